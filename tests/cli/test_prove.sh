@@ -86,6 +86,9 @@ expect 0 fedcat verify old.tlog-proof --charter charter --json
 says "$work/out" '"claim":"superseded"'
 
 # Refused, naming what failed.
+sed 's/$/\r/' rice.tlog-proof >bad
+expect 6 fedcat verify bad --charter charter
+says "$work/err" "Windows line ends"
 sed 's/^index 3$/index 1/' rice.tlog-proof >bad
 expect 6 fedcat verify bad --charter charter
 says "$work/err" "bad: not proven: the inclusion proof of the entry"

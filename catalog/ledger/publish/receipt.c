@@ -270,6 +270,10 @@ static int read_lines(struct catalog_receipt *receipt, struct catalog_span rest,
 	struct catalog_span line = {0}, value = {0};
 	int r;
 
+	if (rest.len > strlen(HEADER) && memcmp(rest.bytes, HEADER "\r", strlen(HEADER) + 1) == 0)
+		return fail(why, -EBADMSG,
+			    "the receipt has Windows line ends (CRLF); convert them to LF, or ask "
+			    "for the original file");
 	if (catalog_note_line(&rest, &line) != 0 || !catalog_note_is(line, HEADER))
 		return fail(why, -EBADMSG, "not a receipt: the first line must be " HEADER);
 	if (catalog_note_line(&rest, &line) != 0 || after(line, EXTRA, &value) != 0)
