@@ -250,7 +250,10 @@ int tools_command_token_revoke(const struct tools_call *call)
 	struct node_error error;
 	int r = 0, status = find_node(call, dir);
 
-	for (size_t i = 0; status == 0 && i < call->word_count; i++) {
+	if (status != 0)
+		return status;
+	/* A mistyped name must not leave the other tokens valid. */
+	for (size_t i = 0; i < call->word_count; i++) {
 		r = node_tokens_remove(dir, call->words[i], &error);
 		if (r != 0)
 			status = fail(call, r, &error);
