@@ -64,6 +64,22 @@ within 60 is_linked b
 stop a
 stop b
 
+# doctor reports what a reload did not apply, or would reject.
+printf 'listen = 127.0.0.1:0\nhttp = 127.0.0.1:0\nlog-level = warning\n' >"$a/config"
+rm -f "$a/addresses"
+fedcatd --dir "$a" 2>>a.log &
+pid_a=$! nodes="$nodes $!"
+within 60 test -s "$a/addresses"
+fedcat doctor --json --dir "$a" >out || :
+grep -q "security events are not logged" out || fail "log-level: $(cat out)"
+grep -q "still uses\|charter has no member" out && fail "nothing has changed: $(cat out)"
+printf 'listen = 127.0.0.1:0\nhttp = off\nsite-filter = member:who\n' >"$a/config"
+fedcat doctor --json --dir "$a" >out && fail "an invalid site-filter is accepted"
+grep -q "http has changed in the file, but fedcatd still uses 127.0.0.1:0" out || fail "http: $(cat out)"
+grep -q "charter has no member" out || fail "site-filter: $(cat out)"
+stop a
+: >"$a/config"
+
 # A terminal that goes takes the node with it, in good order; one that logs elsewhere stays.
 cat >terminal.py <<'P'
 """terminal.py COMMAND...: run it at a terminal of its own, which goes when our input ends; end as it does."""

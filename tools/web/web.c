@@ -289,8 +289,9 @@ static int say(const struct tools_web *web, int r, CURLcode code, struct node_er
 
 	(void)curl_easy_getinfo(web->curl, CURLINFO_HTTP_CONNECTCODE, &tunnel); /* or stays 0 */
 	if (r == -EIO && tunnel >= 400)
-		return node_error_set(error, r, "cannot fetch %s: the proxy returned HTTP %ld; %s",
-				      url, tunnel,
+		return node_error_set(error, r,
+				      "cannot fetch %s: " TOOLS_WEB_PROXY_REFUSAL " %ld; %s", url,
+				      tunnel,
 				      tunnel == 407 ? "check the setting proxy-credentials-file"
 						    : "ask its administrator to allow this server");
 	if (web->coding_error != 0)

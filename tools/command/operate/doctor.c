@@ -27,6 +27,7 @@
 #include "tools/command/dial.h"
 #include "tools/harvest/fetch.h"
 #include "tools/web/outgoing.h"
+#include "tools/web/web.h"
 #include "tools/command/operate/firewall.h"
 #include "tools/command/operate/health.h"
 #include "tools/command/operate/route_check.h"
@@ -200,13 +201,41 @@ static void check_fedcatd(struct doctor *doctor, enum tools_running running, con
 }
 
 /* Only the file is checked: the options and environment of fedcatd may set http-open. */
+/* A reload does not change the ports that fedcatd has open. */
+static void check_ports(struct doctor *doctor, const struct node_config *config)
+{
+	const struct node_config_setting *rows;
+	size_t count = node_config_settings(&rows);
+
+	for (size_t i = 0; i < count; i++) {
+		const char *name = rows[i].name;
+		const char *source = catalog_value_get_text(
+			catalog_values_find(doctor->settings, "name", name), "source");
+
+		if ((strcmp(name, "listen") == 0 || strcmp(name, "http") == 0) &&
+		    (strcmp(source, "file") == 0 || strcmp(source, "default") == 0) &&
+		    strcmp(node_config_text(config, i), setting(doctor, name)) != 0)
+			find(doctor, STATE_WORSE, "config", "Restart fedcatd.",
+			     "%s has changed in the file, but fedcatd still uses %s", name,
+			     setting(doctor, name));
+	}
+}
+
 static void check_config(struct doctor *doctor)
 {
 	const char *const flags[] = {"--dir", doctor->dir, "--http-open=yes"};
 	struct node_config config;
 	struct node_error error;
+	const char *level = setting(doctor, "log-level");
+	int r = node_config_load(3, flags, (const char *const[]){NULL}, &config, &error);
 
-	if (node_config_load(3, flags, (const char *const[]){NULL}, &config, &error) == -EINVAL)
+	if (r == 0)
+		check_ports(doctor, &config);
+	if (strcmp(level, "error") == 0 || strcmp(level, "warning") == 0)
+		find(doctor, STATE_WORSE, "config",
+		     "Set log-level to info if you need a record of who changed what.",
+		     "security events are not logged at log-level %s", level);
+	if (r == -EINVAL)
 		find(doctor, STATE_BAD, "config",
 		     "Correct the file. Until then, fedcatd cannot start or reload its settings.",
 		     "%s", error.text);
@@ -505,8 +534,12 @@ static bool is_ours(const struct doctor *doctor, const struct catalog_buffer *te
 }
 
 /* What to do when the node's public address does not give its status. */
-static const char *proxy_advice(int code)
+static const char *proxy_advice(int code, const char *text)
 {
+	if (strstr(text, TOOLS_WEB_PROXY_REFUSAL) != NULL)
+		return "The web proxy refused the request for this node's own URL. If the node "
+		       "needs "
+		       "no proxy for it, add its host to no-proxy.";
 	switch (code) {
 	case -EKEYREJECTED:
 		return "Renew the certificate and reload the proxy ('systemctl reload nginx'). If "
@@ -568,7 +601,7 @@ static void check_proxy(struct doctor *doctor)
 	r = fetch(doctor, "/api/v1/status", &text, &error);
 	if (r != 0) {
 		leave_out_advice(&error);
-		find(doctor, STATE_BAD, "proxy", proxy_advice(r), "%s", error.text);
+		find(doctor, STATE_BAD, "proxy", proxy_advice(r, error.text), "%s", error.text);
 		catalog_buffer_close(&text);
 		return;
 	}
@@ -589,13 +622,17 @@ static void check_proxy(struct doctor *doctor)
 
 /* --- the web pages -------------------------------------------------------------------------- */
 
+/* Check the settings in use, and those of the file, which may have changed since. */
 static void check_site(struct doctor *doctor)
 {
+	const char *const flags[] = {"--dir", doctor->dir, "--http-open=yes"};
 	struct node_config config;
 	struct node_error error;
 
-	if (tools_site_settings(doctor->dir, &config, &error) == 0 &&
-	    tools_site_check(&config, &error) != 0)
+	if ((tools_site_settings(doctor->dir, &config, &error) == 0 &&
+	     tools_site_check(&config, &error) != 0) ||
+	    (node_config_load(3, flags, (const char *const *)environ, &config, &error) == 0 &&
+	     tools_site_check(&config, &error) != 0))
 		find(doctor, STATE_BAD, "site",
 		     "Correct the file or the setting. Until then, fedcatd cannot start or reload "
 		     "its settings.",

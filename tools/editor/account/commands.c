@@ -159,7 +159,13 @@ static int show_invitation(const struct tools_call *call, const struct editor_se
 		catalog_map_bool(&map, "reset", invitation->was_reset);
 		return print_json(call, map);
 	}
-	if (account->is_proxy) {
+	if (account->is_proxy && settings->proxy_header[0] == '\0') {
+		tools_terminal_print(
+			&call->out,
+			"%s can sign in as an %s once the editor runs with proxy-header and "
+			"proxy-secret-file.\n",
+			account->name, editor_store_role(account));
+	} else if (account->is_proxy) {
 		tools_terminal_print(&call->out, "%s can now sign in through the proxy as an %s.\n",
 				     account->name, editor_store_role(account));
 	} else {
