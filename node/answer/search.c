@@ -373,8 +373,6 @@ static void add_remarks(const struct catalog_found *found, uint64_t unindexed,
 	if (found->cursor != NULL)
 		catalog_map_text(fields, "cursor", found->cursor);
 	catalog_map_optional(fields, "shortened", found->shortened);
-	if (found->did_you_mean != NULL)
-		catalog_map_text(fields, "did_you_mean", found->did_you_mean);
 	if (found->partial || unindexed > 0)
 		catalog_map_value(fields, "partial", catalog_value_new_bool(true));
 	if (unindexed > 0)
@@ -475,6 +473,11 @@ static int answer(const struct node_control_options *options, const struct catal
 		r = add_left_out(&search, &found, &fields);
 		catalog_map_value(&fields, "understood", understood_list(asked.query.text, &found));
 		add_remarks(&found, unindexed, &fields);
+		/* A word that is in a dictionary and finds listings is not a typing error. */
+		if (found.did_you_mean != NULL &&
+		    (found.total == 0 || asked.query.widen == NULL ||
+		     !node_translations_know(others, found.did_you_mean)))
+			catalog_map_text(&fields, "did_you_mean", found.did_you_mean);
 		if (asked.query.facets != 0)
 			add_facets(&search, &found, &fields);
 		if (asked.query.widen != NULL)

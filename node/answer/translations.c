@@ -133,6 +133,11 @@ static bool is_mistyped(const struct node_translations *others, const char *mean
 	return any;
 }
 
+bool node_translations_know(const struct node_translations *others, const char *meant)
+{
+	return others->widen.count > 0 && !is_mistyped(others, meant);
+}
+
 bool node_translations_are_common(const struct node_translations *others)
 {
 	uint64_t found = 0;

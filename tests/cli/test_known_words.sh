@@ -46,3 +46,13 @@ jq -r '.hits[0].explanation' out >explanation
 says explanation 'whole title "Kitas"'
 expect 0 fedcat search urn:x:care-1 --explain --json
 jq -e '.hits[0].explanation | test("^[ -~]+$")' out >/dev/null || fail "binary in the explanation: $(cat out)"
+
+# A word that the built-in vocabulary translates is no typing error: "population" is one letter from "housing".
+cat >data.json <<-'END'
+	{"@type": "dcat:Catalog", "dataset": [
+	{"identifier": "housing", "title": {"ar": "السكن"}}, {"identifier": "people", "title": {"en": "Population"}}
+	]}
+END
+expect 0 fedcat publish data.json --rejects 0
+expect 0 env fedcat search السكان --lang ar --json
+jq -e '.total > 0 and .did_you_mean == null' out >/dev/null || fail "a translated word is corrected: $(cat out)"
