@@ -315,6 +315,9 @@ class SimulatedNode(Case):
             "fedcat:scan": {"date": "2024-01-01", "dialect": {"header_row": 3}},
             "schema": {"fields": [{"name": name} for name in expected]}}))
         self.assertEqual(dataset.to_pandas().to_dict("list"), expected)
+        for sheet in "Data", 2:
+            self.assertEqual(dataset.to_pandas(dataset.files[0], sheet_name=sheet).to_dict("list"), expected)
+        self.assertEqual(dataset.to_pandas(sheet_name="Codes").to_dict("list"), {"a": [1, 2], "b": [3, 4]})
 
     def test_dialects_and_cache(self) -> None:
         def scanned(name: str, content: bytes, **dialect: Any) -> dict[str, Any]:

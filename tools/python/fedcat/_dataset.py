@@ -1,5 +1,6 @@
 """A verified listing, and the ways to obtain its files."""
 import fnmatch
+import glob
 import json
 import os
 import re
@@ -79,7 +80,9 @@ class Dataset:
                 lines.append(f"A usage policy{suffix} applies; see {self.url}")
         return lines or ["No terms of use are stated; ask the publisher before reusing the data."]
 
-    def _select(self, pattern: str | None) -> list[File]:
+    def _select(self, pattern: str | File | None) -> list[File]:
+        if isinstance(pattern, File):
+            pattern = glob.escape(pattern.name)
         if pattern is None and lookup(self.listing, "public", "accessRights") != "public":
             # Access rights are free text in any language, so the node classifies them.
             why = lookup(self._node.json(f"/api/v1/listings/{self._path}"), "", "use", "because", "why")
@@ -98,7 +101,7 @@ class Dataset:
             raise ValueError(f"name one of the dataset's files: {[file.name for file in files]}")
         return files[0]
 
-    def fetch(self, file: str | None = None, *, accept_changed: bool = False, refresh: bool = False,
+    def fetch(self, file: str | File | None = None, *, accept_changed: bool = False, refresh: bool = False,
               max_bytes: int | None = DEFAULT_BYTES_MAX) -> Path:
         """Return the path of one file in the cache. A cached copy is verified again, or kept a day without a digest."""
         chosen = self._one(self._select(file))
@@ -113,7 +116,7 @@ class Dataset:
             warn(f"{chosen.name} is not verified: {WARNINGS[result]}")
         return path
 
-    def to_pandas(self, file: str | None = None, *, accept_changed: bool = False, refresh: bool = False,
+    def to_pandas(self, file: str | File | None = None, *, accept_changed: bool = False, refresh: bool = False,
                   max_bytes: int | None = DEFAULT_BYTES_MAX, **options: Any) -> Any:
         """Download, verify and cache a table, and return it as a DataFrame.
 
@@ -162,7 +165,7 @@ class Dataset:
             "licenses": [{"path": "LICENSE.txt", "title": self.licence or "Terms of use"}]}
         replace(folder / PACKAGE, json.dumps(package, indent=2, sort_keys=True, ensure_ascii=False).encode() + b"\n")
 
-    def download(self, folder: PathLike | None = None, *, file: str | None = None, accept_changed: bool = False,
+    def download(self, folder: PathLike | None = None, *, file: str | File | None = None, accept_changed: bool = False,
                  max_bytes: int | None = DEFAULT_BYTES_MAX) -> Folder:
         """Save the files, receipt, charter, licence and citation, as `fedcat get` does. Repeat the call to resume.
 

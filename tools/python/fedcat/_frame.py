@@ -55,12 +55,13 @@ def _csv_options(path: Path, dialect: dict[str, Any]) -> dict[str, Any]:
             "index_col": False}
 
 
-def _scanned_sheet(file: File, path: Path, skip: int, engine: str | None) -> Any:
-    """The scan records no sheet name, so find the first sheet whose header row best matches its columns."""
+def _scanned_sheet(file: File, path: Path, skip: int, engine: str | None) -> tuple[int, Any]:
+    """The scan records no sheet, so find the index and name of the first whose header row best matches its columns."""
     heads = import_pandas().read_excel(path, sheet_name=None, header=None, nrows=skip + 1, dtype=str, engine=engine)
     names = {sheet: {cell.strip() for cell in head.iloc[skip].dropna()} if len(head) > skip else set()
              for sheet, head in heads.items()}
-    return max(names, key=lambda sheet: (len(names[sheet] & file.columns.keys()), min(len(names[sheet]), 2)), default=0)
+    scores = {sheet: (len(cells & file.columns.keys()), min(len(cells), 2)) for sheet, cells in names.items()}
+    return max(enumerate(scores), key=lambda each: scores[each[1]], default=(0, 0))
 
 
 def read_frame(file: File, path: Path, options: dict[str, Any]) -> Any:
@@ -68,8 +69,10 @@ def read_frame(file: File, path: Path, options: dict[str, Any]) -> Any:
     defaults = _csv_options(path, dialect) if reader == "csv" else {}
     if reader in ("csv", "excel"):
         defaults["skiprows"] = dialect.get("header_row", 1) - 1
-    if reader == "excel" and "header_row" in dialect and "sheet_name" not in options:
-        defaults["sheet_name"] = _scanned_sheet(file, path, defaults["skiprows"], options.get("engine"))
+    if reader == "excel" and "header_row" in dialect:
+        index, defaults["sheet_name"] = _scanned_sheet(file, path, defaults["skiprows"], options.get("engine"))
+        if options.get("sheet_name", index) not in (index, defaults["sheet_name"]):
+            defaults["skiprows"] = 0
     if "delimiter" in options:
         defaults.pop("sep", None)
     try:
