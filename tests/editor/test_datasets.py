@@ -65,7 +65,8 @@ def test_selected_listings(site: Site, user: Browser) -> None:
     def values(name: str) -> list[object]:
         return [stored(site, f"s-{n}").get(name) for n in "abc"]
 
-    site.publish([dataset("s-a", keyword=["old"], license="Own terms"), dataset("s-b"), dataset("s-c")])
+    site.publish([dataset("s-a", keyword=["old"], license="Own terms"), dataset("s-b", license="notspecified"),
+                  dataset("s-c")])
     assert "select at least one" in user.get("/listings").submit("selected").text
     assert start("license").submit(REVIEW).status == 422 and start("title").status == 400
     for mode, expected in [("fill", ["Own terms", BY]), ("replace", [BY, BY]), ("remove", [None, None])]:

@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/vocabulary/licence.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/form/history.h"
 #include "tools/editor/form/list.h"
@@ -72,12 +73,24 @@ static int add_items(struct catalog_value *map, const char *key, const struct ca
 	return r;
 }
 
+/* A placeholder such as "notspecified" is not a licence. */
+static bool has_value(const struct catalog_property *property, const struct catalog_value *listing)
+{
+	const struct catalog_value *value = catalog_value_get(listing, property->name);
+	const char *text = catalog_value_text(value);
+	struct catalog_licence licence;
+
+	if (text != NULL && property->type == CATALOG_PROPERTY_LICENCE)
+		return catalog_licence_read(text, strlen(text), &licence) != -ENODATA;
+	return value != NULL;
+}
+
 static int change(const struct bulk *bulk, struct catalog_value *listing)
 {
 	const char *name = bulk->property->name;
 
 	if (catalog_value_type(listing) != CATALOG_VALUE_MAP ||
-	    (strcmp(bulk->mode, "fill") == 0 && catalog_value_get(listing, name) != NULL))
+	    (strcmp(bulk->mode, "fill") == 0 && has_value(bulk->property, listing)))
 		return 0;
 	if (strcmp(bulk->mode, "add") == 0 && can_add(bulk->property))
 		return add_items(listing, name, bulk->value);
