@@ -1,5 +1,6 @@
 #include "tools/editor/council/propose.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -164,6 +165,17 @@ static int read_admissions(struct editor_request *request, struct catalog_value 
 	return r;
 }
 
+/* Whether a pasted command has "--after N", which must not be dropped unnoticed. */
+static bool names_cut_off(const char *text)
+{
+	while ((text = strstr(text, "--after")) != NULL) {
+		text += strlen("--after");
+		if (isdigit((unsigned char)text[strspn(text, "=" SPACES)]))
+			return true;
+	}
+	return false;
+}
+
 static int read_change(struct editor_request *request, enum catalog_change_verb verb,
 		       const struct catalog_member *member, struct catalog_value *changes)
 {
@@ -175,6 +187,8 @@ static int read_change(struct editor_request *request, enum catalog_change_verb 
 
 	if (is_single && id[strspn(id, SPACES)] == '\0')
 		return editor_officer_refuse(request, "no-id");
+	if (names_cut_off(key))
+		return editor_officer_refuse(request, "reserved-cut-off");
 	change = catalog_map_of("verb", catalog_value_new_string(catalog_change_word(verb)));
 	catalog_map_text(&change, "member", member->name);
 	if (is_single)
@@ -185,10 +199,14 @@ static int read_change(struct editor_request *request, enum catalog_change_verb 
 	set_trimmed(&change, "title", field(request, "title"));
 	if (strcmp(field(request, "country"), member->country) != 0)
 		set_trimmed(&change, "country", field(request, "country"));
-	/* Members send their new key as a command that ends in "--rotate NAME=KEY". */
+	/* Members send their new key in a message with the command "... --rotate NAME=KEY". */
 	snprintf(option, sizeof option, " %s=", member->name);
-	set_trimmed(&change, "key",
-		    strstr(key, option) != NULL ? strstr(key, option) + strlen(option) : key);
+	if (strstr(key, option) != NULL) {
+		key = strstr(key, option) + strlen(option);
+		catalog_map_text_n(&change, "key", key, strcspn(key, SPACES));
+	} else {
+		set_trimmed(&change, "key", key);
+	}
 	return catalog_map_append(&change, changes);
 }
 
