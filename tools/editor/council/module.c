@@ -32,7 +32,9 @@ static int read_council(struct editor_request *request, const char *id,
 static void add_motion(struct node_page *page, struct node_view *view,
 		       const struct catalog_value *motion, enum node_amendment_detail detail)
 {
-	node_view_copy(view, motion, "id state title signed needed has_voted invalid");
+	node_view_copy(view, motion,
+		       "id state title signed needed council_changes new_signed new_needed "
+		       "has_voted invalid");
 	node_view_text(view, "code", catalog_value_get_text(motion, "reserved"));
 	node_view_print(view, "short_id", "%.16s", catalog_value_get_text(motion, "id"));
 	node_view_time(view, "time", NODE_VIEW_DATE, catalog_value_get_text(motion, "time"));

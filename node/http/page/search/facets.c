@@ -122,9 +122,8 @@ static void add_unstated(struct node_page *page, struct node_view *list, const s
 		return;
 	view = node_view_map(list, NULL);
 	node_view_number(view, "count", count);
-	node_page_label(page, view, "label",
-			strcmp(filter->name, "bbox") == 0 ? NODE_WORDS("Location (decimal degrees)")
-							  : filter->title);
+	node_view_text(view, "filter", filter->name);
+	node_page_label(page, view, "label", filter->title);
 }
 
 void node_facets_add_filters(struct node_page *page, const struct catalog_value *found)
