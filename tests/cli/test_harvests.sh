@@ -83,7 +83,7 @@ done
 [ "$(wc -l <wrong)" -eq 1 ] || fail "told more than once: $(cat wrong)"
 code=0
 fedcat harvest --once protal --dir "$dir" 2>err || code=$?
-[ "$code" -eq 3 ] && grep -q 'no section \[harvest protal\]' err || fail "a name that there is not: $code $(cat err)"
+[ "$code" -eq 3 ] && grep -q 'no harvest is named "protal"' err || fail "a name that there is not: $code $(cat err)"
 
 # A failed harvest is retried as soon as its settings change.
 printf '[harvest portal]\nurl = %s/absent\nprefix = p-\n' "$work" >"$dir/config"
