@@ -364,8 +364,10 @@ static void check_revoked(struct doctor *doctor)
 	count = catalog_value_get_count(answer, "count");
 	if (count > 0)
 		find(doctor, STATE_WORSE, "revoked",
-		     "Withdrawn listings may be public again. Run 'fedcat revoked'.",
-		     "a key rotation revoked %" PRIu64 " %s", count,
+		     "Withdrawn listings may be public again. Run 'fedcat revoked'. If a "
+		     "suspension revoked them, the member also needs a new key before it can "
+		     "publish.",
+		     "an amendment revoked %" PRIu64 " %s", count,
 		     count == 1 ? "change" : "changes");
 	catalog_value_free(answer);
 }
