@@ -68,7 +68,7 @@ stop b
 printf 'listen = 127.0.0.1:0\nhttp = 127.0.0.1:0\nlog-level = warning\n' >"$a/config"
 rm -f "$a/addresses"
 fedcatd --dir "$a" 2>>a.log &
-pid_a=$! nodes="$nodes $!"
+nodes="$nodes $!"
 within 60 test -s "$a/addresses"
 fedcat doctor --json --dir "$a" >out || :
 grep -q "security events are not logged" out || fail "log-level: $(cat out)"
@@ -77,7 +77,7 @@ printf 'listen = 127.0.0.1:0\nhttp = off\nsite-filter = member:who\n' >"$a/confi
 fedcat doctor --json --dir "$a" >out && fail "an invalid site-filter is accepted"
 grep -q "http has changed in the file, but fedcatd still uses 127.0.0.1:0" out || fail "http: $(cat out)"
 grep -q "charter has no member" out || fail "site-filter: $(cat out)"
-stop a
+fedcat stop --dir "$a" >out || fail "not stopped: $(cat out)"
 : >"$a/config"
 
 # A terminal that goes takes the node with it, in good order; one that logs elsewhere stays.

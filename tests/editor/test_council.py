@@ -141,7 +141,8 @@ def test_keys(site: Site, amina: Browser, passkey: Passkey) -> None:
     page, command = start(amina, "Replace").click("Health"), "fedcat charter propose --rotate"
     assert problem(page.submit(CHECK, {"key": f"{command} uni={pasted.hex()}"})) == "invalid-change"
     assert problem(page.submit(CHECK, {"key": f"{command} moh={pasted.hex()} --after 5"})) == "reserved-cut-off"
-    adopt(page.submit(CHECK, {"key": f"Hello,\n{command} moh={pasted.hex()}\nThank you"}), passkey, pasted[:8].hex(" ", 2))
+    message = f"Hello,\n{command} moh={pasted.hex()}\nThank you"
+    adopt(page.submit(CHECK, {"key": message}), passkey, pasted[:8].hex(" ", 2))
     link = site.fedcat("host", "invite", "moh", "--url", URL).stdout.strip()
     (site.dir / "editor/hosted/moh/next-key").write_bytes(waiting)
     adopt(start(amina, "Replace").submit(CHECK), passkey, waiting[:8].hex(" ", 2))
