@@ -110,13 +110,15 @@ void node_translations_free(struct node_translations *others)
 	free(others);
 }
 
-/* Whether only such words were spelt otherwise than they are meant as have no translation: Yilan,
- * which has one, is no "bilan". */
-static bool is_mistyped(const struct node_translations *others, const char *meant)
+/* Count the words that a spelling correction replaces, and those of them that have a translation.
+ */
+static size_t count_replaced(const struct node_translations *others, const char *meant,
+			     size_t *ret_translated)
 {
 	const struct catalog_words_topics *widen = &others->widen;
-	bool any = false;
+	size_t count = 0;
 
+	*ret_translated = 0;
 	for (size_t i = 0; i < widen->question.count; i++) {
 		char typed[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1];
 
@@ -124,18 +126,31 @@ static bool is_mistyped(const struct node_translations *others, const char *mean
 			       (const char *)widen->typed[i].bytes); /* cut: as good */
 		if (strcasestr(meant, typed) != NULL)
 			continue;
-		any = true;
+		count++;
 		for (size_t k = 0; k < widen->count; k++)
 			if (i >= widen->meant[k].first &&
-			    i < widen->meant[k].first + widen->meant[k].count)
-				return false;
+			    i < widen->meant[k].first + widen->meant[k].count) {
+				++*ret_translated;
+				break;
+			}
 	}
-	return any;
+	return count;
+}
+
+/* Whether only such words were spelt otherwise than they are meant as have no translation: Yilan,
+ * which has one, is no "bilan". */
+static bool is_mistyped(const struct node_translations *others, const char *meant)
+{
+	size_t translated;
+
+	return count_replaced(others, meant, &translated) > 0 && translated == 0;
 }
 
 bool node_translations_know(const struct node_translations *others, const char *meant)
 {
-	return others->widen.count > 0 && !is_mistyped(others, meant);
+	size_t translated, count = count_replaced(others, meant, &translated);
+
+	return count > 0 && translated == count;
 }
 
 bool node_translations_are_common(const struct node_translations *others)

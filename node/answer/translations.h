@@ -39,7 +39,7 @@ int node_translations_new(const struct node_control_options *options,
 			  struct node_translations **ret_others, struct node_error *ret_error);
 void node_translations_free(struct node_translations *others); /* NULL is allowed */
 
-/* Whether the first search translated a word that the spelling correction `meant` replaces. */
+/* Whether the first search translated every word that the spelling correction `meant` replaces. */
 bool node_translations_know(const struct node_translations *others, const char *meant);
 
 /* Whether the second search would cost about as much as the first, after which this is called. */

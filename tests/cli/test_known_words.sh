@@ -56,3 +56,5 @@ END
 expect 0 fedcat publish data.json --rejects 0
 expect 0 env fedcat search السكان --lang ar --json
 jq -e '.total > 0 and .did_you_mean == null' out >/dev/null || fail "a translated word is corrected: $(cat out)"
+expect 0 env fedcat search people populatio --lang en --json
+jq -e '.did_you_mean | test("population")' out >/dev/null || fail "a typing error is not corrected: $(cat out)"
