@@ -10,13 +10,17 @@
 #include <sodium.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/motion.h"
 #include "catalog/ledger/hiding/display.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/model/entry.h"
+#include "catalog/model/listing.h"
 #include "node/home/keyfile.h"
+
+#define TITLE_BYTES_MAX 200 /* of a listing, so that a long motion fits into one reply */
 
 struct description {
 	struct catalog_txn *txn;
@@ -149,13 +153,19 @@ static int add_listing_title(struct catalog_txn *txn, struct catalog_value **fie
 	struct catalog_value *listing = NULL;
 	struct catalog_buffer bytes = {0};
 	struct catalog_entry entry;
+	const char *title = NULL;
 	int r = catalog_display_read(txn, log, index, &bytes, NULL);
 
 	if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &entry) == 0 &&
-	    catalog_value_decode(entry.body, &listing) == 0 &&
-	    catalog_value_get(listing, "title") != NULL)
-		catalog_map_value(fields, "listing_title",
-				  catalog_value_clone(catalog_value_get(listing, "title")));
+	    catalog_value_decode(entry.body, &listing) == 0)
+		title = catalog_listing_text(catalog_value_get(listing, "title"), NULL, NULL);
+	if (title != NULL) {
+		size_t len = strnlen(title, TITLE_BYTES_MAX);
+
+		while (catalog_utf8_check(title, len) != 0)
+			len--;
+		catalog_map_text_n(fields, "listing_title", title, len);
+	}
 	catalog_value_free(listing);
 	catalog_buffer_close(&bytes);
 	return r == CATALOG_HIDDEN_ERROR ? 0 : r;

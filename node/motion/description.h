@@ -15,8 +15,8 @@
  *   pending    whether consequences are included.  A change to a member then has listings (the
  *              number affected), on_council, [revoked] (the known entries after cut_off) and
  *              [restores] (cut_off includes entries that a suspension revoked).  A delisting has
- *              [listing_title] if the listing is visible.  An admission or renaming has [namesake]
- *              (another member with that title).
+ *              [listing_title], shortened, if the listing is visible.  An admission or renaming
+ *              has [namesake] (another member with that title).
  *   old_nodes  [{member, title}]: members whose nodes may ignore the delistings or the edition
  */
 #ifndef NODE_MOTION_DESCRIPTION_H

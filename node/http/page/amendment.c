@@ -63,10 +63,8 @@ static void add_change(struct node_page *page, struct node_view *view,
 		       "verb ignored title old_title namesake fingerprint old_fingerprint "
 		       "cut_off listings revoked restores on_council needed number address word");
 	/* A public page must not advertise the listings that the council takes down. */
-	node_view_copy(view, detail == NODE_AMENDMENT_FULL ? change : NULL, "id reason");
-	if (detail == NODE_AMENDMENT_FULL)
-		node_page_text(page, view, "listing_title",
-			       catalog_value_get(change, "listing_title"), SIZE_MAX);
+	node_view_copy(view, detail == NODE_AMENDMENT_FULL ? change : NULL,
+		       "id listing_title reason");
 	node_view_flag(view, "whole", catalog_value_get_text(change, "id")[0] == '\0');
 	node_view_text(view, "name", catalog_value_get_text(change, "member"));
 	node_view_text(view, "member",
