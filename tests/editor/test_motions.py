@@ -98,8 +98,8 @@ def test_other_changes() -> str:
     assert changes["suspend"]["revoked"] == site.json("status")["members"][0]["entries"] > 0, changes
     assert [one["member"] for one in changes["council"]["leaving"]] == ["three"], changes
     check_page("Delisting of a dataset", "already published will be undone", "to Second (country: Kenya)", "Renamed",
-               "changes: 77", "https://example.org/themes/", changes["rotate"]["fingerprint"], "this decision: Three")
-    assert not any(text in get("/federation") for text in ("patients", "mistyped", "Personal data"))
+               "changes: 77", "https://example.org/themes/", changes["rotate"]["fingerprint"], "this decision Three")
+    assert not any(text in get("/federation") for text in ("patients", "Visits", "mistyped", "Personal data"))
     return motion
 
 
