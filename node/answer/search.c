@@ -366,6 +366,18 @@ static struct catalog_value *understood_list(const char *text, const struct cata
 	return NULL;
 }
 
+/* Add the spelling correction, unless the words were translated and found listings.  others is NULL
+ * if the search did not translate. */
+static void add_suggestion(const struct catalog_found *found,
+			   const struct node_translations *others, struct catalog_value **fields)
+{
+	const char *meant = found->did_you_mean;
+
+	if (meant != NULL &&
+	    (found->total == 0 || others == NULL || !node_translations_know(others, meant)))
+		catalog_map_text(fields, "did_you_mean", meant);
+}
+
 /* What is said of the answer as a whole, where there is something to say. */
 static void add_remarks(const struct catalog_found *found, uint64_t unindexed,
 			struct catalog_value **fields)
@@ -473,11 +485,7 @@ static int answer(const struct node_control_options *options, const struct catal
 		r = add_left_out(&search, &found, &fields);
 		catalog_map_value(&fields, "understood", understood_list(asked.query.text, &found));
 		add_remarks(&found, unindexed, &fields);
-		/* A word that is in a dictionary and finds listings is not a typing error. */
-		if (found.did_you_mean != NULL &&
-		    (found.total == 0 || asked.query.widen == NULL ||
-		     !node_translations_know(others, found.did_you_mean)))
-			catalog_map_text(&fields, "did_you_mean", found.did_you_mean);
+		add_suggestion(&found, asked.query.widen != NULL ? others : NULL, &fields);
 		if (asked.query.facets != 0)
 			add_facets(&search, &found, &fields);
 		if (asked.query.widen != NULL)
