@@ -391,7 +391,7 @@ int node_catchup_new(const struct node_catchup_options *options, struct node_cat
 	catchup->options = *options;
 	(void)uv_timer_init(options->loop, &catchup->timer); /* never fails */
 	catchup->timer.data = catchup;
-	(void)uv_timer_start(&catchup->timer, on_timer, options->period_ms, options->period_ms);
+	look_in(catchup, options->period_ms);
 	*ret_catchup = catchup;
 	return 0;
 }
