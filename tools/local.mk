@@ -57,6 +57,8 @@ libtools_a_SOURCES = \
 	%D%/command/charter/charter.c %D%/command/charter/charter.h \
 	%D%/command/dial.c %D%/command/dial.h \
 	%D%/command/operate/doctor.c %D%/command/operate/doctor.h \
+	%D%/command/operate/doctor_network.c %D%/command/operate/doctor_network.h \
+	%D%/command/operate/doctor_report.c %D%/command/operate/doctor_report.h \
 	%D%/command/operate/erased.c %D%/command/operate/erased.h \
 	%D%/command/operate/scrub.c %D%/command/operate/scrub.h \
 	%D%/command/operate/firewall.c %D%/command/operate/firewall.h \

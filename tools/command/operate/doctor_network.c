@@ -1,0 +1,351 @@
+#include "tools/command/operate/doctor_network.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
+#include "node/answer/trust.h"
+#include "node/home/config.h"
+#include "node/home/services.h"
+#include "tools/command/dial.h"
+#include "tools/command/operate/rotation.h"
+#include "tools/command/operate/route_check.h"
+#include "tools/harvest/fetch.h"
+#include "tools/web/web.h"
+
+#define DIALLED_MAX    5
+#define PAGE_BYTES_MAX (16u * 1024 * 1024)
+#define LINKED_S       60 /* after the start there is a link, if there can be one */
+
+/* --- the network ---------------------------------------------------------------------------- */
+
+static void report_failures(struct tools_doctor *doctor, enum tools_doctor_state state,
+			    const char *name, const struct tools_route_check *check)
+{
+	for (size_t i = 0; i < check->failure_count && doctor->count < TOOLS_DOCTOR_FINDINGS_MAX;
+	     i++) {
+		const struct node_step_failure *failure = &check->failures[i];
+
+		tools_doctor_add(doctor, state, name, tools_route_check_advice(failure->step), "%s",
+				 failure->error.text);
+		doctor->findings[doctor->count - 1].step = node_step_name(failure->step);
+	}
+}
+
+/* Try other members' addresses, of which one is enough. */
+static void check_dialling(struct tools_doctor *doctor)
+{
+	const char *own = catalog_value_get_text(doctor->status, "member");
+	const struct tools_network *network = doctor->network;
+	struct tools_route_check checks[DIALLED_MAX];
+	bool has_answered = false;
+	size_t tried = 0;
+
+	if (network == NULL)
+		return;
+	for (; !has_answered && tried < DIALLED_MAX && tried < network->target_count; tried++)
+		has_answered =
+			tools_route_check_run(network, &network->targets[tried], &checks[tried]);
+	if (tried == 0)
+		tools_doctor_add(
+			doctor, TOOLS_DOCTOR_WARNING, "peers",
+			"Add the address of another node to the configuration file: peers = "
+			"MEMBER@HOST:PORT or MEMBER@URL",
+			"no addresses of other members are available");
+	else if (!has_answered)
+		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "peers",
+				 "The other nodes may be down. If they are running, allow outgoing "
+				 "connections "
+				 "to their ports in the host and network firewalls.",
+				 "cannot connect to any other node (%zu tried)", tried);
+	else if (own[0] == '\0' && node_datadir_is_joining(doctor->dir))
+		tools_doctor_add(
+			doctor, TOOLS_DOCTOR_GOOD, "peers", "",
+			"another member's node is reachable and will accept connections once this "
+			"member is admitted");
+	else if (catalog_value_get_count(doctor->status, "uptime_s") < LINKED_S)
+		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
+				 "no peers connected yet, but another member's node is reachable");
+	else
+		tools_doctor_add(
+			doctor, TOOLS_DOCTOR_WARNING, "peers",
+			"Check the fedcatd log ('journalctl -u fedcatd'). The peer may not "
+			"recognise "
+			"this node's key.",
+			"a peer address is reachable, but no peer connection was established");
+	for (size_t i = 0; i < tried && !has_answered; i++)
+		report_failures(doctor, TOOLS_DOCTOR_BAD, "route", &checks[i]);
+}
+
+/* The problems that fedcatd itself does not meet until it dials. */
+static void check_outgoing(struct tools_doctor *doctor)
+{
+	const struct node_config *config = &doctor->network->config;
+	char credentials[NODE_PROXY_CREDENTIALS_BYTES];
+	struct node_error error;
+
+	if (config->proxy_problem[0] != '\0' && config->proxy.place.host[0] == '\0')
+		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "outgoing",
+				 "Set proxy = http://HOST:PORT or proxy = none.", "%s",
+				 config->proxy_problem);
+	if (node_proxy_credentials(&config->proxy, credentials, &error) != 0)
+		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "outgoing",
+				 tools_route_check_advice(NODE_STEP_PROXY_AUTH), "%s", error.text);
+}
+
+static void check_peers(struct tools_doctor *doctor)
+{
+	const struct catalog_value *peers = catalog_value_get(doctor->status, "peers");
+	bool is_member = catalog_value_get_text(doctor->status, "member")[0] != '\0';
+	char full[TOOLS_ROTATION_TEXT_BYTES];
+	size_t in = 0, linked = 0;
+
+	if (is_member && catalog_value_count(catalog_value_get(doctor->status, "members")) == 1) {
+		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
+				 "no peers needed; the federation has only one member");
+		return;
+	}
+	for (size_t i = 0; i < catalog_value_count(peers); i++) {
+		const struct catalog_value *peer = catalog_value_at(peers, i, NULL);
+
+		if (!catalog_value_get_bool(peer, "greeted"))
+			continue;
+		linked++;
+		in += strcmp(catalog_value_get_text(peer, "direction"), "in") == 0;
+	}
+	if (linked == 0 && is_member && node_trust_count_with_node(doctor->status) == 1)
+		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
+				 "no peers needed; no other member has a node");
+	else if (tools_rotation_is_full(doctor->status, full))
+		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "peers", TOOLS_ROTATION_ADVICE, "%s",
+				 full);
+	else if (linked == 0 && tools_rotation_is_turned_away(doctor->status))
+		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "peers", TOOLS_ROTATION_ADVICE,
+				 TOOLS_ROTATION_WAITING);
+	else if (linked == 0)
+		check_dialling(doctor);
+	else
+		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
+				 "%zu connected (%zu incoming)", linked, in);
+}
+
+/* Whether others can call this node, as far as can be told from here. */
+static void check_address(struct tools_doctor *doctor)
+{
+	const char *listen = tools_doctor_setting(doctor, "listen"),
+		   *named = tools_doctor_setting(doctor, "address");
+	struct node_socket_address address;
+	struct node_socket_place place;
+	char first[NODE_CONFIG_VALUE_MAX + 1];
+	int r;
+
+	if (doctor->settings == NULL || node_config_address(listen, &address, NULL) != 0)
+		return;
+	if (node_config_is_loopback(&address)) {
+		tools_doctor_add(
+			doctor, TOOLS_DOCTOR_WARNING, "address",
+			"This is sufficient if this node can connect to other nodes. To accept "
+			"connections, set listen = 0.0.0.0:7420 and address = NAME:7420 in the "
+			"configuration file, and open the port in the firewall.",
+			"not reachable from other machines: listening on %s", listen);
+		return;
+	}
+	(void)snprintf(first, sizeof first, "%.*s", (int)strcspn(named, ","), named); /* it fits */
+	if (first[0] == '\0' || node_config_place(first, &place, NULL) != 0) {
+		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "address", "", "listening on %s",
+				 listen);
+		return;
+	}
+	r = tools_dial_try(&place, TOOLS_DIAL_MS);
+	if (r == 0)
+		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "address", "", "%s is reachable",
+				 first);
+	else
+		tools_doctor_add(
+			doctor, TOOLS_DOCTOR_WARNING, "address",
+			"Open the port in the firewall. Some networks block connections from "
+			"inside "
+			"to their own public address; in that case, ask another member to test the "
+			"address.",
+			"the advertised address %s is not reachable from this machine: %s", first,
+			r == -ENOENT ? "unknown host" : node_error_words(r));
+}
+
+/* --- the reverse proxy ---------------------------------------------------------------------- */
+
+static int fetch(const struct tools_doctor *doctor, const char *path, struct catalog_buffer *text,
+		 struct node_error *error)
+{
+	char url[NODE_CONFIG_URL_BYTES + 40];
+
+	(void)snprintf(url, sizeof url, "%s%s", tools_doctor_setting(doctor, "public-url"),
+		       path); /* it fits */
+	return tools_fetch_get(url, NULL, PAGE_BYTES_MAX, text, error);
+}
+
+/* Whether the answer is one of our federation's nodes. */
+static bool is_ours(const struct tools_doctor *doctor, const struct catalog_buffer *text)
+{
+	const struct catalog_value *ours = catalog_value_get(doctor->status, "federation");
+	struct catalog_value *answer = NULL;
+	bool is;
+
+	is = catalog_json_read(catalog_buffer_span(text), &answer, NULL) == 0 &&
+	     strcmp(catalog_value_get_text(catalog_value_get(answer, "federation"), "id"),
+		    catalog_value_get_text(ours, "id")) == 0;
+	catalog_value_free(answer);
+	return is;
+}
+
+/* What to do when the node's public address does not give its status. */
+static const char *proxy_advice(int code, const char *text)
+{
+	if (strstr(text, TOOLS_WEB_PROXY_REFUSAL) != NULL)
+		return "The web proxy refused the request for this node's own URL. If the node "
+		       "needs no proxy for it, add its host to no-proxy.";
+	switch (code) {
+	case -EKEYREJECTED:
+		return "Renew the certificate and reload the proxy ('systemctl reload nginx'). If "
+		       "you use a private certificate authority, set ca-file, or install its "
+		       "certificate on this machine ('update-ca-certificates').";
+	case -ENXIO:
+		return "Point the DNS name to the proxy, or correct public-url in the "
+		       "configuration file.";
+	case -ECONNREFUSED:
+	case -ETIMEDOUT:
+		return "Start the proxy (check 'systemctl status nginx'), and open its port in the "
+		       "firewall.";
+	default:
+		return "The proxy must forward requests, with their Host header, to the address in "
+		       "the http setting. See docs/reference/reverse-proxy.md.";
+	}
+}
+
+/* The sentence without what it advises whoever fetches a file. */
+static void leave_out_advice(struct node_error *error)
+{
+	static const char *const advice[] = {"; check the URL",
+					     "; for a private certificate authority"};
+
+	for (size_t i = 0; i < sizeof advice / sizeof advice[0]; i++) {
+		char *at = strstr(error->text, advice[i]);
+
+		if (at != NULL)
+			*at = '\0';
+	}
+}
+
+/* Peers can also use the node's own port, so a failure is only a warning. */
+static void check_link(struct tools_doctor *doctor, const char *url)
+{
+	struct tools_network_target target = {0};
+	struct tools_route_check check;
+
+	if (doctor->network == NULL || node_url_parse(url, &(struct node_url){0}, NULL) != 0)
+		return;
+	(void)snprintf(target.member, sizeof target.member, "%s",
+		       catalog_value_get_text(doctor->status, "member")); /* both fit */
+	(void)snprintf(target.address, sizeof target.address, "%s", url);
+	if (tools_route_check_run(doctor->network, &target, &check))
+		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "link", "", "peers can connect at %s",
+				 url);
+	else
+		report_failures(doctor, TOOLS_DOCTOR_WARNING, "link", &check);
+}
+
+static void check_proxy(struct tools_doctor *doctor)
+{
+	const char *url = tools_doctor_setting(doctor, "public-url");
+	struct catalog_buffer text = {0};
+	struct node_error error;
+	int r;
+
+	if (url[0] == '\0')
+		return;
+	r = fetch(doctor, "/api/v1/status", &text, &error);
+	if (r != 0) {
+		leave_out_advice(&error);
+		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "proxy", proxy_advice(r, error.text),
+				 "%s", error.text);
+		catalog_buffer_close(&text);
+		return;
+	}
+	if (!is_ours(doctor, &text))
+		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "proxy",
+				 "Correct public-url or the proxy configuration.",
+				 "%s is not a node of this federation", url);
+	else
+		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "proxy", "", "%s is reachable", url);
+	check_link(doctor, url);
+	text.len = 0;
+	if (fetch(doctor, "/metrics", &text, &error) == 0)
+		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "proxy",
+				 "Configure the proxy to return 404 for /metrics, and let "
+				 "Prometheus connect "
+				 "to the node directly.",
+				 "%s/metrics is publicly accessible", url);
+	catalog_buffer_close(&text);
+}
+
+void tools_doctor_check_network(struct tools_doctor *doctor)
+{
+	if (doctor->network != NULL)
+		check_outgoing(doctor);
+	check_peers(doctor);
+	check_address(doctor);
+	check_proxy(doctor);
+}
+
+/* --- the other services --------------------------------------------------------------------- */
+
+/* In a container, localhost is not the machine that the browser means, so it is not tried. */
+static bool is_unreachable(const char *base, struct node_error *error)
+{
+	char url[NODE_CONFIG_URL_BYTES + CATALOG_DETAILS_URL_BYTES_MAX];
+	struct catalog_buffer text = {0};
+	int r;
+
+	if (base == NULL || base[0] == '\0' || strncmp(base, "http://localhost:", 17) == 0)
+		return false;
+	(void)snprintf(url, sizeof url, "%s%shealthz", base,
+		       base[strlen(base) - 1] == '/' ? "" : "/"); /* it fits */
+	r = tools_fetch_get(url, NULL, PAGE_BYTES_MAX, &text, error);
+	catalog_buffer_close(&text);
+	return r != 0;
+}
+
+void tools_doctor_check_services(struct tools_doctor *doctor)
+{
+	const char *inbox = doctor->network != NULL ? doctor->network->inbox : "";
+	char editor[NODE_CONFIG_URL_BYTES], advice[NODE_ERROR_BYTES];
+	const char *urls[NODE_SERVICES] = {
+		[NODE_SERVICE_EDITOR] = editor, [NODE_SERVICE_INBOX] = inbox};
+	struct node_service_state states[NODE_SERVICES];
+	struct node_error error;
+
+	(void)node_services_read(doctor->dir, NODE_SERVICES_EDITOR_URL, editor, sizeof editor);
+	node_services_check(doctor->dir, inbox, states);
+	for (size_t i = 0; i < NODE_SERVICES; i++) {
+		const struct node_service_state *one = &states[i];
+
+		(void)snprintf(advice, sizeof advice,
+			       "%s To stop this check, run 'fedcat doctor --watch %s=off'.",
+			       one->advice, one->name); /* it fits */
+		if (one->is_failing || one->is_retrying) {
+			tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, one->name, advice, "%s",
+					 one->text);
+		} else if (one->is_watched && doctor->network != NULL &&
+			   is_unreachable(urls[i], &error)) {
+			leave_out_advice(&error);
+			tools_doctor_add(
+				doctor, TOOLS_DOCTOR_WARNING, one->name,
+				"Check the DNS name, the certificate and the reverse proxy, which "
+				"must forward /healthz without a sign-in.",
+				"running, but not reachable: %s", error.text);
+		} else if (one->is_watched) {
+			tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, one->name, "", "%s", one->text);
+		}
+	}
+}

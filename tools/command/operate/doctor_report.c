@@ -1,0 +1,107 @@
+#include "tools/command/operate/doctor_report.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+
+#define STATE_COLUMNS 9
+#define NAME_COLUMNS  10
+
+static const char *const words[] = {"good", "warning", "bad"};
+
+void tools_doctor_add(struct tools_doctor *doctor, enum tools_doctor_state state, const char *check,
+		      const char *advice, const char *format, ...)
+{
+	struct tools_doctor_finding *finding = &doctor->findings[doctor->count];
+	va_list args;
+
+	if (doctor->count == TOOLS_DOCTOR_FINDINGS_MAX)
+		return;
+	doctor->count++;
+	finding->state = state;
+	finding->check = check;
+	(void)snprintf(finding->advice, sizeof finding->advice, "%s", advice); /* cut: for people */
+	va_start(args, format);
+	(void)vsnprintf(finding->text, sizeof finding->text, format, args); /* likewise */
+	va_end(args);
+}
+
+const char *tools_doctor_setting(const struct tools_doctor *doctor, const char *name)
+{
+	return catalog_value_get_text(catalog_values_find(doctor->settings, "name", name), "value");
+}
+
+static int print_json(const struct tools_doctor *doctor, enum tools_doctor_state worst)
+{
+	struct catalog_value *list = catalog_value_new_list(), *report;
+	int status;
+
+	for (size_t i = 0; i < doctor->count && list != NULL; i++) {
+		const struct tools_doctor_finding *finding = &doctor->findings[i];
+		struct catalog_value *one = catalog_value_new_map();
+
+		catalog_map_optional(&one, "check", finding->check);
+		catalog_map_optional(&one, "state", words[finding->state]);
+		catalog_map_optional(&one, "text", finding->text);
+		catalog_map_optional(&one, "advice", finding->advice);
+		if (finding->step != NULL)
+			catalog_map_optional(&one, "step", finding->step);
+		if (catalog_value_append(list, one) != 0) {
+			catalog_value_free(list);
+			list = NULL;
+		}
+	}
+	report = catalog_value_new_map();
+	catalog_map_optional(&report, "state", words[worst]);
+	catalog_map_value(&report, "checks", list);
+	status = tools_call_print_json(doctor->call, report);
+	catalog_value_free(report);
+	return status;
+}
+
+static void print(const struct tools_doctor *doctor)
+{
+	static const enum tools_terminal_style styles[] = {
+		TOOLS_TERMINAL_GOOD, TOOLS_TERMINAL_WORSE, TOOLS_TERMINAL_BAD};
+	const struct tools_terminal *t = &doctor->call->out;
+
+	for (size_t i = 0; i < doctor->count; i++) {
+		const struct tools_doctor_finding *finding = &doctor->findings[i];
+
+		tools_terminal_cell(t, styles[finding->state], words[finding->state],
+				    STATE_COLUMNS);
+		tools_terminal_cell(t, TOOLS_TERMINAL_BOLD, finding->check, NAME_COLUMNS);
+		tools_terminal_wrap(t, TOOLS_TERMINAL_PLAIN, finding->text,
+				    STATE_COLUMNS + NAME_COLUMNS);
+		if (finding->advice[0] == '\0')
+			continue;
+		tools_terminal_print(t, "%*s", STATE_COLUMNS + NAME_COLUMNS, "");
+		tools_terminal_wrap(t, TOOLS_TERMINAL_DIM, finding->advice,
+				    STATE_COLUMNS + NAME_COLUMNS);
+	}
+}
+
+static enum tools_doctor_state worst_of(const struct tools_doctor *doctor)
+{
+	enum tools_doctor_state worst = TOOLS_DOCTOR_GOOD;
+
+	for (size_t i = 0; i < doctor->count; i++)
+		if (doctor->findings[i].state > worst)
+			worst = doctor->findings[i].state;
+	return worst;
+}
+
+int tools_doctor_print(const struct tools_doctor *doctor)
+{
+	enum tools_doctor_state worst = worst_of(doctor);
+	int status = 0;
+
+	if (doctor->call->json)
+		status = print_json(doctor, worst);
+	else
+		print(doctor);
+	return status == 0 && worst == TOOLS_DOCTOR_BAD ? TOOLS_EXIT_FAILED : status;
+}
