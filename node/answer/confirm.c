@@ -7,6 +7,8 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/log/signed.h"
 #include "node/home/keyfile.h"
 #include "node/peer/peers.h"
 #include "node/peer/recovery.h"
@@ -177,6 +179,25 @@ static bool is_key_replaced(const struct node_control_options *options)
 	return member != NULL && memcmp(&member->key, &key, sizeof key) != 0;
 }
 
+/* Whether a cut-off has revoked entries that the key signed, so that it may not sign again. */
+static bool is_key_spent(const struct node_control_options *options)
+{
+	struct catalog_log_status log;
+	struct catalog_txn *txn;
+	struct catalog_key key;
+	uint64_t signed_size;
+	bool is_spent;
+
+	if (catalog_store_begin(options->store, &txn) != 0)
+		return false;
+	node_keyfile_public(options->secret, &key);
+	is_spent = catalog_log_status(txn, options->member->index, &log) == 0 &&
+		   catalog_signed_largest(txn, &key, &signed_size) == 0 &&
+		   log.size == log.target_size && signed_size > log.size;
+	catalog_store_end(txn);
+	return is_spent;
+}
+
 void node_confirm_field(struct catalog_value **fields, const struct node_control_options *options)
 {
 	struct gossip_confirm confirm;
@@ -198,6 +219,7 @@ void node_confirm_field(struct catalog_value **fields, const struct node_control
 	catalog_map_count(&inner, "lost", had - held);
 	catalog_map_bool(&inner, "recovering", confirm.is_recovering);
 	catalog_map_bool(&inner, "key_replaced", is_key_replaced(options));
+	catalog_map_bool(&inner, "key_spent", had == held && is_key_spent(options));
 	add_awaited(&inner, options->charter, &confirm);
 	(void)catalog_map_close(&inner, &map); /* NULL says it */
 	catalog_map_value(fields, "signing", map);

@@ -84,6 +84,7 @@ start a # a member's key that is lost is no mirror's quiet beginning
 grep -q "member.key is missing" a.log || fail "nobody is told of the lost key"
 fedcat doctor --dir "$a" >out && fail "all is well without the key: $(cat out)"
 grep -q "^bad *keys .*key is missing" out || fail "no word of the lost key: $(cat out)"
+! fedcat health --strict --dir "$a" >out && grep -q "key is missing" out || fail "health: $(cat out)"
 stop a
 rm -rf "$a"
 fedcat init --charter federation/charter --key saved.key --dir "$a" --json >out || fail "init"

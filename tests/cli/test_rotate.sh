@@ -127,6 +127,32 @@ within 60 test -s "$(dir bank)/addresses"
 lines 1 6 >data.jsonl
 publish bank
 within 60 are_equal 6 bank other
+
+# A suspension revokes a batch.  After readmission the member needs a new key, and is told so.
+has_key_spent() { [ "$(ask bank .signing.key_spent)" = "$1" ]; }
+has_key_spent false || fail "a valid key is reported as spent"
+entries=$(ask bank '.members[0].entries')
+lines 7 7 >late.jsonl
+fedcat publish late.jsonl --dir "$(dir bank)" >out || fail "publish before the suspension"
+within 60 are_equal 7 bank other
+fedcat charter propose --suspend bank --after "$entries" --output suspend.txt --dir "$(dir other)" >out || fail "suspend"
+fedcat charter submit suspend.txt --dir "$(dir other)" >out || fail "submit the suspension"
+within 60 are_at 2 bank other
+fedcat charter propose --readmit bank --output readmit.txt --dir "$(dir other)" >out || fail "readmit"
+fedcat charter submit readmit.txt --dir "$(dir other)" >out || fail "submit the readmission"
+within 60 are_at 3 bank other
+within 60 has_key_spent true
+fedcat doctor --dir "$(dir bank)" | grep -q "^bad  *keys  *bank needs a new key" || fail "doctor accepts the key"
+! fedcat health --strict --dir "$(dir bank)" >out && grep -q "replaces its member key" out || fail "health: $(cat out)"
+old=$(key bank member)
+fedcat key rotate --output again.txt --dir "$(dir bank)" >out || fail "rotate after readmission"
+fedcat charter sign again.txt --dir "$(dir other)" >out || fail "sign the rotation"
+fedcat charter submit again.txt --dir "$(dir other)" >out || fail "submit the rotation"
+has_new_key() { ! is_key bank member "$old"; }
+within 60 has_new_key
+within 60 has_key_spent false
+fedcat publish late.jsonl --dir "$(dir bank)" >out || fail "publish with the new key"
+within 60 are_equal 7 bank other
 stop bank
 stop other
 

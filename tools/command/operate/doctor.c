@@ -10,7 +10,7 @@
 #include <sys/resource.h>
 #include <sys/statvfs.h>
 #include <sys/timex.h>
-#include <time.h>
+#include <unistd.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
@@ -20,7 +20,6 @@
 #include "node/home/config.h"
 #include "node/home/datadir.h"
 #include "node/home/services.h"
-#include "node/peer/seen.h"
 #include "tools/web/outgoing.h"
 #include "tools/command/operate/doctor_network.h"
 #include "tools/command/operate/firewall.h"
@@ -228,17 +227,6 @@ static void check_reader(struct tools_doctor *doctor)
 	catalog_value_free(answer);
 }
 
-/* Whether this node once signed, with whichever key. */
-static bool has_published(const struct tools_doctor *doctor)
-{
-	struct node_seen *seen = NULL;
-	bool has = node_seen_open(doctor->dir, (int64_t)time(NULL), &seen, NULL) == 0 &&
-		   node_seen_has_own(seen);
-
-	node_seen_free(seen);
-	return has;
-}
-
 static void report_unconfirmed(struct tools_doctor *doctor, const char *member,
 			       const struct catalog_value *signing)
 {
@@ -273,8 +261,10 @@ static void check_keys(struct tools_doctor *doctor)
 {
 	const struct catalog_value *signing = catalog_value_get(doctor->status, "signing");
 	const char *member = catalog_value_get_text(doctor->status, "member");
+	const char *standing = catalog_value_get_text(doctor->status, "standing");
+	bool lacks_key = tools_command_health_lacks_key(doctor->dir, doctor->status);
 
-	if (member[0] == '\0' && node_datadir_is_joining(doctor->dir) && !has_published(doctor)) {
+	if (member[0] == '\0' && node_datadir_is_joining(doctor->dir) && !lacks_key) {
 		tools_doctor_add(
 			doctor, TOOLS_DOCTOR_WARNING, "keys",
 			"Contact the council member who received your join request. A copy of the "
@@ -284,7 +274,7 @@ static void check_keys(struct tools_doctor *doctor)
 			"or has not reached this node");
 		return;
 	}
-	if (member[0] == '\0' && has_published(doctor)) {
+	if (lacks_key) {
 		tools_doctor_add(
 			doctor, TOOLS_DOCTOR_BAD, "keys",
 			"Restore member.key from a backup and restart fedcatd. If there is no "
@@ -306,6 +296,16 @@ static void check_keys(struct tools_doctor *doctor)
 			"may "
 			"be in replaced-TIME. If it is lost, the council must approve a new key.",
 			"%s cannot sign: the charter names another member key", member);
+	else if (catalog_value_get_bool(signing, "key_spent"))
+		tools_doctor_add(
+			doctor, TOOLS_DOCTOR_BAD, "keys",
+			"Run 'fedcat key rotate --output FILE', and send FILE to the council for "
+			"signing.",
+			"%s needs a new key: a cut-off has revoked entries that this key signed",
+			member);
+	else if (strcmp(standing, "suspended") == 0 || strcmp(standing, "expelled") == 0)
+		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "keys", "Contact the council.",
+				 "%s cannot publish: it is %s", member, standing);
 	else if (catalog_value_type(signing) != CATALOG_VALUE_MAP ||
 		 catalog_value_get_bool(signing, "confirmed"))
 		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "keys", "", "%s can publish", member);
@@ -338,13 +338,10 @@ static void check_revoked(struct tools_doctor *doctor)
 	(void)tools_running_send(doctor->dir, request, &answer, &ignored); /* a mirror refuses */
 	count = catalog_value_get_count(answer, "count");
 	if (count > 0)
-		tools_doctor_add(
-			doctor, TOOLS_DOCTOR_WARNING, "revoked",
-			"Withdrawn listings may be public again. Run 'fedcat revoked'. If a "
-			"suspension revoked them, the member also needs a new key before it can "
-			"publish.",
-			"an amendment revoked %" PRIu64 " %s", count,
-			count == 1 ? "change" : "changes");
+		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "revoked",
+				 "Withdrawn listings may be public again. Run 'fedcat revoked'.",
+				 "an amendment revoked %" PRIu64 " %s", count,
+				 count == 1 ? "change" : "changes");
 	catalog_value_free(answer);
 }
 

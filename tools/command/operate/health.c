@@ -18,6 +18,7 @@
 #include "node/answer/trust.h"
 #include "node/home/age.h"
 #include "node/home/services.h"
+#include "node/peer/seen.h"
 #include "tools/command/output.h"
 #include "tools/command/operate/rotation.h"
 #include "tools/command/operate/running.h"
@@ -196,6 +197,20 @@ static void check_standing(const struct catalog_value *answer, struct finding *f
 	else if (catalog_value_get_bool(catalog_value_get(answer, "signing"), "key_replaced"))
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
 		      "%s cannot publish: the charter names another member key", own);
+	else if (catalog_value_get_bool(catalog_value_get(answer, "signing"), "key_spent"))
+		found(findings, CHECK_LOGS, STATE_DEGRADED,
+		      "%s cannot publish until the council replaces its member key", own);
+}
+
+bool tools_command_health_lacks_key(const char *dir, const struct catalog_value *status)
+{
+	struct node_seen *seen = NULL;
+	bool lacks = catalog_value_get_text(status, "member")[0] == '\0' &&
+		     node_seen_open(dir, (int64_t)time(NULL), &seen, NULL) == 0 &&
+		     node_seen_has_own(seen);
+
+	node_seen_free(seen);
+	return lacks;
 }
 
 /* Other members' nodes may yet give back what a store has lost. */
@@ -504,6 +519,9 @@ int tools_command_health_run(const struct tools_call *call)
 	answer = ask(dir, findings);
 	if (answer != NULL) {
 		check_storing(answer, findings);
+		if (tools_command_health_lacks_key(dir, answer))
+			found(findings, CHECK_LOGS, STATE_DEGRADED,
+			      "the member key is missing or retired; see 'fedcat doctor'");
 		check_logs_and_clock(dir, answer, findings);
 		check_peers(answer, findings);
 		check_http(answer, findings);

@@ -22,4 +22,7 @@ int tools_command_health_run(const struct tools_call *call);
 int tools_command_health_problem(const char *dir, const struct catalog_value *status,
 				 struct node_error *ret_error);
 
+/* Whether the node has published before, but now runs without a member key. */
+bool tools_command_health_lacks_key(const char *dir, const struct catalog_value *status);
+
 #endif

@@ -70,11 +70,12 @@ static void show_signing(const struct tools_call *call, const struct catalog_val
 			 bool is_running)
 {
 	const struct tools_terminal *t = &call->out;
+	bool is_replaced = catalog_value_get_bool(signing, "key_replaced");
 	char awaited[NODE_CONFIRM_AWAITED_BYTES];
 
-	if (catalog_value_get_bool(signing, "key_replaced")) {
+	if (is_replaced || catalog_value_get_bool(signing, "key_spent")) {
 		label(t, "Signing");
-		tools_terminal_text(t, TOOLS_TERMINAL_BAD, "member key replaced");
+		tools_terminal_text(t, TOOLS_TERMINAL_BAD, is_replaced ? "member key replaced" : "new member key needed");
 		tools_terminal_print(t, "; see 'fedcat doctor'\n");
 		return;
 	}
