@@ -21,6 +21,7 @@
 #include "node/home/keyfile.h"
 
 #define TITLE_BYTES_MAX 200 /* of a listing, so that a long motion fits into one reply */
+#define VOTES_READ_MAX  32  /* entries after a cut-off */
 
 struct description {
 	struct catalog_txn *txn;
@@ -46,6 +47,25 @@ static void add_names(struct catalog_value **fields, const char *name, const cha
 	catalog_map_text(fields, "title", title);
 }
 
+/* Whether the entries from index to end are all stored, and are only motions and votes.  A council
+ * member that proposes its own key rotation always writes these after the cut-off. */
+static bool has_only_votes(struct catalog_txn *txn, uint32_t log, uint64_t index, uint64_t end)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_entry entry;
+	bool has = end - index <= VOTES_READ_MAX;
+
+	for (; has && index < end; index++) {
+		bytes.len = 0;
+		has = catalog_log_read(txn, log, index, &bytes) == 0 &&
+		      catalog_entry_decode(catalog_buffer_span(&bytes), &entry) == 0 &&
+		      (entry.kind == CATALOG_ENTRY_MOTION || entry.kind == CATALOG_ENTRY_VOTE ||
+		       entry.kind == CATALOG_ENTRY_STATE);
+	}
+	catalog_buffer_close(&bytes);
+	return has;
+}
+
 /* Add the member that a change applies to.  Returns NULL if the charter does not have it. */
 static const struct catalog_member *add_member(struct description *d, struct catalog_value **fields,
 					       uint32_t index, const struct catalog_line *cut_off)
@@ -64,8 +84,11 @@ static const struct catalog_member *add_member(struct description *d, struct cat
 	d->error = catalog_log_status(d->txn, index, &log);
 	catalog_map_count(fields, "listings", log.live);
 	catalog_map_bool(fields, "on_council", catalog_motion_is_voter(d->charter, member));
-	if (cut_off != NULL && cut_off->size < log.target_size)
+	if (cut_off != NULL && cut_off->size < log.target_size) {
 		catalog_map_count(fields, "revoked", log.target_size - cut_off->size);
+		catalog_map_bool(fields, "only_votes",
+				 has_only_votes(d->txn, index, cut_off->size, log.target_size));
+	}
 	if (cut_off != NULL && cut_off->size > catalog_charter_end(d->charter, index))
 		catalog_map_bool(fields, "restores", true);
 	return member;

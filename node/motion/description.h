@@ -13,10 +13,11 @@
  *     edition: number; base: address; other and malformed: word
  *   more       the number of changes that are not in the list
  *   pending    whether consequences are included.  A change to a member then has listings (the
- *              number affected), on_council, [revoked] (the known entries after cut_off) and
- *              [restores] (cut_off includes entries that a suspension revoked).  A delisting has
- *              [listing_title], shortened, if the listing is visible.  An admission or renaming
- *              has [namesake] (another member with that title).
+ *              number affected), on_council, [revoked] (the known entries after cut_off),
+ *              [only_votes] (those entries are only motions and votes) and [restores] (cut_off
+ *              includes entries that a suspension revoked).  A delisting has [listing_title],
+ *              shortened, if the listing is visible.  An admission or renaming has [namesake]
+ *              (another member with that title).
  *   old_nodes  [{member, title}]: members whose nodes may ignore the delistings or the edition
  */
 #ifndef NODE_MOTION_DESCRIPTION_H

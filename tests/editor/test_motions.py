@@ -103,6 +103,23 @@ def test_other_changes() -> str:
     return motion
 
 
+def test_own_rotation() -> None:
+    """The motion itself follows the cut-off, but only a published change justifies the warning."""
+    motion = site.json("key", "rotate", "--online")["id"]
+    assert describe(motion)["changes"][0]["only_votes"]
+    warnings = get("/federation").count("already published will be undone")
+    site.publish([{"id": "clinics", "listing": {"title": {"en": "Clinics"}}}])
+    assert not describe(motion)["changes"][0]["only_votes"]
+    assert get("/federation").count("already published will be undone") == warnings + 1
+
+
+def test_long_title() -> None:
+    title = "\u6c34" * 100
+    site.publish([{"id": "long", "listing": {"title": {"en": title}}}])
+    shown = describe(propose("--delist=nbs/long"))["changes"][0]["listing_title"]
+    assert 60 < len(shown) < len(title) and title.startswith(shown.rstrip("\u2026")), shown
+
+
 def check_status(count: int, waiting: int, first: str) -> None:
     status, expires = site.json("status")["motions"], describe(first)["expires"]
     assert (status["open"], status["waiting"], status["waiting_expires"]) == (count, waiting, expires), status
@@ -139,3 +156,5 @@ with CouncilSite() as site:
     site.fedcat("charter", "officer", "add", OFFICER, "--url", "http://localhost")
     check_mail(12, OFFICER, "expire bientôt", many, slow)
     check_mail(13, OFFICER, "")
+    test_own_rotation()
+    test_long_title()
