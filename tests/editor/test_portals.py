@@ -127,8 +127,8 @@ def check_runs(site: Site, browser: Browser, portal: Portal) -> None:
     assert not any(portal.authorizations)
     portal.authorizations.clear()
     assert site.fedcat("harvest", "--once", status=None).returncode != 0 and not portal.authorizations
-    assert "The last run failed" in browser.get("/sources").text
-    assert "portal The last run failed" in browser.get("/").all("#harvests")[0].text
+    assert "The last run needs attention" in browser.get("/sources").text
+    assert "portal The last run needs attention" in browser.get("/").all("#harvests")[0].text
 
 
 def submit(page: Page, action: str, values: dict[str, str]) -> Page:

@@ -68,6 +68,9 @@ static void add_numbers(struct node_view *view, const struct editor_plan_summary
 	bool with = has_checkbox && editor_plan_needs_number(summary, true);
 
 	node_view_flag(view, "needs_number", without || with);
+	node_view_flag(view, "counts_one_source",
+		       summary->is_inventory && !summary->is_all_sources &&
+			       summary->source != NULL);
 	node_view_count(view, "number_without",
 			without ? (int64_t)editor_plan_withdrawals(summary, is_included) : 0);
 	node_view_count(view, "number_with",
