@@ -105,6 +105,13 @@ def test_partial_matches_are_not_counted() -> None:
 def test_a_filter_reports_datasets_without_a_value() -> None:
     assert "Time period: 1 dataset was left out" in text(get("/?q=rice&from=2010"))
     assert "left out" not in get("/?q=census&from=2010")
+    assert "left out because they have no coordinates: 1." in text(get("/?q=census&bbox=0,0,10,10"))
+    assert "terms of use are missing or unclear: 1." in text(get("/?q=census&purpose=research&may=yes"))
+
+
+def test_a_permitted_purpose_does_not_hide_a_restriction() -> None:
+    page = text(get("/?q=maize&purpose=research&may=yes"))
+    assert "Permitted" in page and "Non-commercial use only" in page, page
 
 
 def test_a_mistake_keeps_all_input() -> None:

@@ -175,6 +175,7 @@ def test_votes(site: Site, ordinary: str, reserved: str) -> None:
     assert "Only an officer" in page.text and not page.forms, page
     page = amina.get(COUNCIL).click(reserved[:16])
     assert f"fedcat charter vote {reserved}" in page.text and "expulsions" in page.text and not page.forms, page
+    assert "New council: 1 of 2 required" in amina.get(COUNCIL).text
     ballot = amina.get(PREFIX + "/").click(ordinary[:16])
     for text in ("Suspension of Health", "1 of 3", "University Voted in favour", "Statistics Not voted", "Open until",
                  "cannot be withdrawn", "To oppose", "JavaScript"):
@@ -203,8 +204,8 @@ def test_motions() -> None:
     with Site("--url", URL, start=False) as site:
         found(site, "--council=nbs,uni,met", "--threshold=3", "--edition=2")
         site.dir = site.dir.with_name("uni")
-        ordinary, reserved = (site.json("charter", "propose", "--online", *change)["id"]
-                              for change in (("--suspend", "moh"), ("--name", "Other")))
+        changes = (("--suspend", "moh"), ("--name", "Other"), ("--council", "nbs,uni", "--threshold", "2"))
+        ordinary, reserved, _ = (site.json("charter", "propose", "--online", *change)["id"] for change in changes)
         site.fedcat("bundle", "export", site.work / "motions")
         for name in ("nbs", "moh"):
             site.dir = site.dir.with_name(name)
