@@ -42,13 +42,13 @@ static void check_clock(struct tools_doctor *doctor)
 	if (adjtimex(&clock) == -1)
 		return; /* nothing can be said */
 	if ((clock.status & STA_UNSYNC) != 0)
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "clock",
 			"Enable time synchronisation (timedatectl set-ntp true), because signed "
 			"entries contain timestamps.",
 			"the system clock is not synchronised");
 	else
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "clock", "", "synchronised");
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "clock", "", "synchronised");
 }
 
 static void check_disk(struct tools_doctor *doctor)
@@ -59,18 +59,20 @@ static void check_disk(struct tools_doctor *doctor)
 	uint64_t free_bytes;
 
 	if (statvfs(doctor->dir, &disk) != 0) {
-		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "disk",
-				 "Create a node in this directory; see 'fedcat join --help'.",
-				 "%s: %s", doctor->dir, strerror(errno));
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_BAD, "disk",
+			"Create a node in this directory; see 'fedcat join --help'.", "%s: %s",
+			doctor->dir, strerror(errno));
 		return;
 	}
 	free_bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
 	tools_output_bytes(free_bytes, text);
 	if (trouble[0] != '\0')
-		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "disk",
-				 "The node continues to serve its existing data.", "%s", trouble);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "disk",
+					"The node continues to serve its existing data.", "%s",
+					trouble);
 	else if (free_bytes < TOOLS_COMMAND_HEALTH_DISK_WORSE)
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor,
 			free_bytes < TOOLS_COMMAND_HEALTH_DISK_BAD ? TOOLS_DOCTOR_BAD
 								   : TOOLS_DOCTOR_WARNING,
@@ -78,7 +80,7 @@ static void check_disk(struct tools_doctor *doctor)
 			"Free some disk space, or move the node directory to a larger disk.",
 			"%s free", text);
 	else
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "disk", "", "%s free", text);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "disk", "", "%s free", text);
 }
 
 /* The process of the running fedcatd, which its lock names; 0: ours, whose limits it would have. */
@@ -104,15 +106,16 @@ static void check_limits(struct tools_doctor *doctor)
 	if (prlimit(process_of(doctor), RLIMIT_NOFILE, NULL, &files) != 0)
 		return; /* nothing can be said */
 	if (files.rlim_max < FILES_WANTED)
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "limits",
 			"Raise the limit with 'ulimit -n', or with LimitNOFILE= in the systemd "
 			"unit.",
 			"the open file limit is only %llu, so fedcatd accepts fewer connections",
 			(unsigned long long)files.rlim_max);
 	else
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "limits", "", "up to %llu open files",
-				 (unsigned long long)files.rlim_max);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "limits", "",
+					"up to %llu open files",
+					(unsigned long long)files.rlim_max);
 }
 
 /* --- the node ------------------------------------------------------------------------------- */
@@ -122,33 +125,34 @@ static void check_fedcatd(struct tools_doctor *doctor, enum tools_running runnin
 	char time[TOOLS_OUTPUT_TEXT_BYTES], version[TOOLS_OUTPUT_TEXT_BYTES];
 
 	if (running == TOOLS_RUNNING_NOT && node_via_is_hosted(doctor->dir)) {
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "fedcatd", "",
-				 "not needed; this member publishes through a host");
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "fedcatd", "",
+					"not needed; this member publishes through a host");
 		return;
 	}
 	if (running != TOOLS_RUNNING_ANSWERS || doctor->status == NULL) {
-		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "fedcatd",
-				 running == TOOLS_RUNNING_NOT
-					 ? "Start fedcatd ('systemctl start fedcatd' or 'fedcatd "
-					   "--dir DIR'). "
-					   "If it does not start, run 'fedcatd --check'."
-					 : "Check the fedcatd log. If the problem persists, kill "
-					   "the process "
-					   "and start fedcatd again. The process id is in the file "
-					   "\"lock\" in "
-					   "the node directory.",
-				 "%s", why);
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_BAD, "fedcatd",
+			running == TOOLS_RUNNING_NOT
+				? "Start fedcatd ('systemctl start fedcatd' or 'fedcatd "
+				  "--dir DIR'). "
+				  "If it does not start, run 'fedcatd --check'."
+				: "Check the fedcatd log. If the problem persists, kill "
+				  "the process "
+				  "and start fedcatd again. The process id is in the file "
+				  "\"lock\" in "
+				  "the node directory.",
+			"%s", why);
 		return;
 	}
 	tools_output_duration(catalog_value_get_count(doctor->status, "uptime_s"), time);
 	tools_output_version(doctor->status, version);
-	tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "fedcatd", "", "version %s, running for %s",
-			 version, time);
+	tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "fedcatd", "",
+				"version %s, running for %s", version, time);
 	if (strcmp(catalog_value_get_text(doctor->status, "version"), PACKAGE_VERSION) != 0)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "version",
-				 "Restart fedcatd after an upgrade.",
-				 "fedcat is version " PACKAGE_VERSION ", but fedcatd is %s",
-				 version);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "version",
+					"Restart fedcatd after an upgrade.",
+					"fedcat is version " PACKAGE_VERSION ", but fedcatd is %s",
+					version);
 }
 
 /* A reload does not change the ports that fedcatd has open. */
@@ -164,10 +168,12 @@ static void check_ports(struct tools_doctor *doctor, const struct node_config *c
 
 		if ((strcmp(name, "listen") == 0 || strcmp(name, "http") == 0) &&
 		    (strcmp(source, "file") == 0 || strcmp(source, "default") == 0) &&
-		    strcmp(node_config_text(config, i), tools_doctor_setting(doctor, name)) != 0)
-			tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "config", "Restart fedcatd.",
-					 "%s has changed in the file, but fedcatd still uses %s",
-					 name, tools_doctor_setting(doctor, name));
+		    strcmp(node_config_text(config, i),
+			   tools_doctor_report_setting(doctor, name)) != 0)
+			tools_doctor_report_add(
+				doctor, TOOLS_DOCTOR_WARNING, "config", "Restart fedcatd.",
+				"%s has changed in the file, but fedcatd still uses %s", name,
+				tools_doctor_report_setting(doctor, name));
 	}
 }
 
@@ -177,23 +183,25 @@ static void check_config(struct tools_doctor *doctor)
 	const char *const flags[] = {"--dir", doctor->dir, "--http-open=yes"};
 	struct node_config config;
 	struct node_error error;
-	const char *level = tools_doctor_setting(doctor, "log-level");
+	const char *level = tools_doctor_report_setting(doctor, "log-level");
 	int r = node_config_load(3, flags, (const char *const[]){NULL}, &config, &error);
 
 	if (r == 0)
 		check_ports(doctor, &config);
 	if (strcmp(level, "error") == 0 || strcmp(level, "warning") == 0)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "config",
-				 "Set log-level to info if you need a record of who changed what.",
-				 "security events are not logged at log-level %s", level);
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_WARNING, "config",
+			"Set log-level to info if you need a record of who changed what.",
+			"security events are not logged at log-level %s", level);
 	if (r == -EINVAL)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "config",
-				 "Correct the file. Until then, fedcatd cannot start or reload its "
-				 "settings.",
-				 "%s", error.text);
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_BAD, "config",
+			"Correct the file. Until then, fedcatd cannot start or reload its "
+			"settings.",
+			"%s", error.text);
 	else if (tools_harvest_check_file(doctor->dir, NULL) > 0)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "config", "Run 'fedcatd --check'.",
-				 "invalid harvest section");
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "config",
+					"Run 'fedcatd --check'.", "invalid harvest section");
 }
 
 /* fedcatd starts the reader for this, because its unit or container may forbid what works here. */
@@ -208,22 +216,24 @@ static void check_reader(struct tools_doctor *doctor)
 	state = catalog_value_get_text(answer, "state");
 	problem = catalog_value_get_text(answer, "problem");
 	if (strcmp(state, "confined") == 0)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "reader", "",
-				 "sandboxed with Landlock and seccomp");
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "reader", "",
+					"sandboxed with Landlock and seccomp");
 	else if (strcmp(state, "unconfined") == 0)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "reader",
-				 "Use Linux 5.13 or later with Landlock enabled "
-				 "(lsm=landlock,...), and allow "
-				 "the system calls landlock_create_ruleset, landlock_add_rule, "
-				 "landlock_restrict_self and seccomp in the unit or the "
-				 "container's profile.",
-				 "%s", problem);
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_WARNING, "reader",
+			"Use Linux 5.13 or later with Landlock enabled "
+			"(lsm=landlock,...), and allow "
+			"the system calls landlock_create_ruleset, landlock_add_rule, "
+			"landlock_restrict_self and seccomp in the unit or the "
+			"container's profile.",
+			"%s", problem);
 	else if (answer != NULL)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "reader",
-				 "Without fedcat-reader, only JSON Lines and single listings can "
-				 "be published "
-				 "over HTTP. After an upgrade, restart fedcatd.",
-				 "%s", problem);
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_BAD, "reader",
+			"Without fedcat-reader, only JSON Lines and single listings can "
+			"be published "
+			"over HTTP. After an upgrade, restart fedcatd.",
+			"%s", problem);
 	catalog_value_free(answer);
 }
 
@@ -233,7 +243,7 @@ static void report_unconfirmed(struct tools_doctor *doctor, const char *member,
 	char awaited[NODE_CONFIRM_AWAITED_BYTES];
 
 	node_confirm_awaited(signing, awaited);
-	tools_doctor_add(
+	tools_doctor_report_add(
 		doctor, TOOLS_DOCTOR_WARNING, "keys",
 		catalog_value_get_bool(signing, "recovering")
 			? "The store is empty, incomplete or restored from a backup. Check that "
@@ -265,7 +275,7 @@ static void check_keys(struct tools_doctor *doctor)
 	bool lacks_key = tools_command_health_lacks_key(doctor->dir, doctor->status);
 
 	if (member[0] == '\0' && node_datadir_is_joining(doctor->dir) && !lacks_key) {
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "keys",
 			"Contact the council member who received your join request. A copy of the "
 			"request is in the file \"joining\" in the node directory.",
@@ -275,7 +285,7 @@ static void check_keys(struct tools_doctor *doctor)
 		return;
 	}
 	if (lacks_key) {
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_BAD, "keys",
 			"Restore member.key from a backup and restart fedcatd. If there is no "
 			"backup, "
@@ -285,35 +295,37 @@ static void check_keys(struct tools_doctor *doctor)
 		return;
 	}
 	if (member[0] == '\0') {
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "keys", "",
-				 "no member key; this node is a mirror");
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "keys", "",
+					"no member key; this node is a mirror");
 		return;
 	}
 	if (catalog_value_get_bool(signing, "key_replaced"))
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_BAD, "keys",
 			"Install the current member.key, and restart fedcatd. After a restore, it "
 			"may "
 			"be in replaced-TIME. If it is lost, the council must approve a new key.",
 			"%s cannot sign: the charter names another member key", member);
 	else if (catalog_value_get_bool(signing, "key_spent"))
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_BAD, "keys",
 			"Run 'fedcat key rotate --output FILE', and send FILE to the council for "
 			"signing.",
 			"%s needs a new key: a cut-off has revoked entries that this key signed",
 			member);
 	else if (strcmp(standing, "suspended") == 0 || strcmp(standing, "expelled") == 0)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "keys", "Contact the council.",
-				 "%s cannot publish: it is %s", member, standing);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "keys",
+					"Contact the council.", "%s cannot publish: it is %s",
+					member, standing);
 	else if (catalog_value_type(signing) != CATALOG_VALUE_MAP ||
 		 catalog_value_get_bool(signing, "confirmed"))
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "keys", "", "%s can publish", member);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "keys", "", "%s can publish",
+					member);
 	else if (catalog_value_get_count(signing, "answered") <
 		 catalog_value_get_count(signing, "needed"))
 		report_unconfirmed(doctor, member, signing);
 	else if (catalog_value_get_count(signing, "lost") > 0)
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "keys",
 			"If no peer supplies them, stop fedcatd and put back the newest store/ "
 			"(after a restore: replaced-TIME/store), or use 'fedcat bundle import'.",
@@ -321,7 +333,7 @@ static void check_keys(struct tools_doctor *doctor)
 			")",
 			member, catalog_value_get_count(signing, "lost"));
 	else
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "keys",
 			"'fedcat status' shows the state of the log.",
 			"%s cannot sign: its log is incomplete, forked or still being checked",
@@ -338,10 +350,11 @@ static void check_revoked(struct tools_doctor *doctor)
 	(void)tools_running_send(doctor->dir, request, &answer, &ignored); /* a mirror refuses */
 	count = catalog_value_get_count(answer, "count");
 	if (count > 0)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "revoked",
-				 "Withdrawn listings may be public again. Run 'fedcat revoked'.",
-				 "an amendment revoked %" PRIu64 " %s", count,
-				 count == 1 ? "change" : "changes");
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_WARNING, "revoked",
+			"Withdrawn listings may be public again. Run 'fedcat revoked'.",
+			"an amendment revoked %" PRIu64 " %s", count,
+			count == 1 ? "change" : "changes");
 	catalog_value_free(answer);
 }
 
@@ -358,14 +371,15 @@ static void check_site(struct tools_doctor *doctor)
 	     tools_site_check(&config, &error) != 0) ||
 	    (node_config_load(3, flags, (const char *const *)environ, &config, &error) == 0 &&
 	     tools_site_check(&config, &error) != 0))
-		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "site",
-				 "Correct the file or the setting. Until then, fedcatd cannot "
-				 "start or reload "
-				 "its settings.",
-				 "%s", error.text);
-	if (tools_doctor_setting(doctor, "public-url")[0] != '\0' &&
-	    tools_doctor_setting(doctor, "operator-contact")[0] == '\0')
-		tools_doctor_add(
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_BAD, "site",
+			"Correct the file or the setting. Until then, fedcatd cannot "
+			"start or reload "
+			"its settings.",
+			"%s", error.text);
+	if (tools_doctor_report_setting(doctor, "public-url")[0] != '\0' &&
+	    tools_doctor_report_setting(doctor, "operator-contact")[0] == '\0')
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "contact",
 			"Run 'fedcat setup --contact EMAIL', or add operator-contact = EMAIL to "
 			"the "
@@ -381,7 +395,7 @@ static void check_dictionaries(struct tools_doctor *doctor)
 	int r = tools_suggestion_find(doctor->dir, &suggestion);
 
 	if (r == -EBADMSG)
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "search",
 			"Delete the file \"words\" in the node directory, and add the dictionaries "
 			"again.",
@@ -391,10 +405,10 @@ static void check_dictionaries(struct tools_doctor *doctor)
 	(void)snprintf(advice, sizeof advice,
 		       "To translate more words, run 'fedcat dictionary install en%s'.",
 		       suggestion.languages); /* it fits */
-	tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "search", advice, "%s",
-			 suggestion.has_dictionaries
-				 ? "some languages of the catalogue have no dictionary"
-				 : "no dictionaries; only the built-in vocabulary is used");
+	tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "search", advice, "%s",
+				suggestion.has_dictionaries
+					? "some languages of the catalogue have no dictionary"
+					: "no dictionaries; only the built-in vocabulary is used");
 }
 
 /* --- the other services --------------------------------------------------------------------- */
@@ -413,10 +427,10 @@ static void check_harvests(struct tools_doctor *doctor)
 		bool failed = catalog_value_get_bool(one, "failed");
 
 		if (failed || catalog_value_get_bool(one, "late"))
-			tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "harvest",
-					 "See 'fedcat harvests'.", "%s %s",
-					 catalog_value_get_text(one, "name"),
-					 failed ? "failed" : "is overdue");
+			tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "harvest",
+						"See 'fedcat harvests'.", "%s %s",
+						catalog_value_get_text(one, "name"),
+						failed ? "failed" : "is overdue");
 	}
 	catalog_value_free(answer);
 }
@@ -452,9 +466,9 @@ int tools_command_doctor_run(const struct tools_call *call)
 		if (tools_network_new(doctor.dir, &doctor.network, &ignored) == 0)
 			tools_outgoing_set(&doctor.network->config);
 		else
-			tools_doctor_add(&doctor, TOOLS_DOCTOR_BAD, "peers",
-					 "Restore the node directory from a backup.", "%s",
-					 ignored.text);
+			tools_doctor_report_add(&doctor, TOOLS_DOCTOR_BAD, "peers",
+						"Restore the node directory from a backup.", "%s",
+						ignored.text);
 	}
 	doctor.status = status_answer;
 	doctor.settings = catalog_value_get(settings, "settings");
@@ -467,17 +481,17 @@ int tools_command_doctor_run(const struct tools_call *call)
 		check_reader(&doctor);
 		check_keys(&doctor);
 		check_revoked(&doctor);
-		tools_doctor_check_network(&doctor);
+		tools_doctor_network_check(&doctor);
 		check_dictionaries(&doctor);
 		if (tools_command_health_problem(doctor.dir, doctor.status, &why) != 0)
-			tools_doctor_add(&doctor, TOOLS_DOCTOR_WARNING, "health",
-					 "See 'fedcat health'.", "%s", why.text);
+			tools_doctor_report_add(&doctor, TOOLS_DOCTOR_WARNING, "health",
+						"See 'fedcat health'.", "%s", why.text);
 	}
 	check_site(&doctor);
-	tools_doctor_check_services(&doctor);
+	tools_doctor_network_check_services(&doctor);
 	if (doctor.status != NULL)
 		check_harvests(&doctor);
-	status = tools_doctor_print(&doctor);
+	status = tools_doctor_report_print(&doctor);
 	catalog_value_free(status_answer);
 	catalog_value_free(settings);
 	tools_network_free(doctor.network);

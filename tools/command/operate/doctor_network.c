@@ -28,8 +28,9 @@ static void report_failures(struct tools_doctor *doctor, enum tools_doctor_state
 	     i++) {
 		const struct node_step_failure *failure = &check->failures[i];
 
-		tools_doctor_add(doctor, state, name, tools_route_check_advice(failure->step), "%s",
-				 failure->error.text);
+		tools_doctor_report_add(doctor, state, name,
+					tools_route_check_advice(failure->step), "%s",
+					failure->error.text);
 		doctor->findings[doctor->count - 1].step = node_step_name(failure->step);
 	}
 }
@@ -49,27 +50,29 @@ static void check_dialling(struct tools_doctor *doctor)
 		has_answered =
 			tools_route_check_run(network, &network->targets[tried], &checks[tried]);
 	if (tried == 0)
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "peers",
 			"Add the address of another node to the configuration file: peers = "
 			"MEMBER@HOST:PORT or MEMBER@URL",
 			"no addresses of other members are available");
 	else if (!has_answered)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "peers",
-				 "The other nodes may be down. If they are running, allow outgoing "
-				 "connections "
-				 "to their ports in the host and network firewalls.",
-				 "cannot connect to any other node (%zu tried)", tried);
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_BAD, "peers",
+			"The other nodes may be down. If they are running, allow outgoing "
+			"connections "
+			"to their ports in the host and network firewalls.",
+			"cannot connect to any other node (%zu tried)", tried);
 	else if (own[0] == '\0' && node_datadir_is_joining(doctor->dir))
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_GOOD, "peers", "",
 			"another member's node is reachable and will accept connections once this "
 			"member is admitted");
 	else if (catalog_value_get_count(doctor->status, "uptime_s") < LINKED_S)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
-				 "no peers connected yet, but another member's node is reachable");
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_GOOD, "peers", "",
+			"no peers connected yet, but another member's node is reachable");
 	else
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "peers",
 			"Check the fedcatd log ('journalctl -u fedcatd'). The peer may not "
 			"recognise "
@@ -87,12 +90,13 @@ static void check_outgoing(struct tools_doctor *doctor)
 	struct node_error error;
 
 	if (config->proxy_problem[0] != '\0' && config->proxy.place.host[0] == '\0')
-		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "outgoing",
-				 "Set proxy = http://HOST:PORT or proxy = none.", "%s",
-				 config->proxy_problem);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "outgoing",
+					"Set proxy = http://HOST:PORT or proxy = none.", "%s",
+					config->proxy_problem);
 	if (node_proxy_credentials(&config->proxy, credentials, &error) != 0)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "outgoing",
-				 tools_route_check_advice(NODE_STEP_PROXY_AUTH), "%s", error.text);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "outgoing",
+					tools_route_check_advice(NODE_STEP_PROXY_AUTH), "%s",
+					error.text);
 }
 
 static void check_peers(struct tools_doctor *doctor)
@@ -103,8 +107,8 @@ static void check_peers(struct tools_doctor *doctor)
 	size_t in = 0, linked = 0;
 
 	if (is_member && catalog_value_count(catalog_value_get(doctor->status, "members")) == 1) {
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
-				 "no peers needed; the federation has only one member");
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
+					"no peers needed; the federation has only one member");
 		return;
 	}
 	for (size_t i = 0; i < catalog_value_count(peers); i++) {
@@ -116,26 +120,26 @@ static void check_peers(struct tools_doctor *doctor)
 		in += strcmp(catalog_value_get_text(peer, "direction"), "in") == 0;
 	}
 	if (linked == 0 && is_member && node_trust_count_with_node(doctor->status) == 1)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
-				 "no peers needed; no other member has a node");
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
+					"no peers needed; no other member has a node");
 	else if (tools_rotation_is_full(doctor->status, full))
-		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "peers", TOOLS_ROTATION_ADVICE, "%s",
-				 full);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "peers",
+					TOOLS_ROTATION_ADVICE, "%s", full);
 	else if (linked == 0 && tools_rotation_is_turned_away(doctor->status))
-		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "peers", TOOLS_ROTATION_ADVICE,
-				 TOOLS_ROTATION_WAITING);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "peers",
+					TOOLS_ROTATION_ADVICE, TOOLS_ROTATION_WAITING);
 	else if (linked == 0)
 		check_dialling(doctor);
 	else
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
-				 "%zu connected (%zu incoming)", linked, in);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
+					"%zu connected (%zu incoming)", linked, in);
 }
 
 /* Whether others can call this node, as far as can be told from here. */
 static void check_address(struct tools_doctor *doctor)
 {
-	const char *listen = tools_doctor_setting(doctor, "listen"),
-		   *named = tools_doctor_setting(doctor, "address");
+	const char *listen = tools_doctor_report_setting(doctor, "listen"),
+		   *named = tools_doctor_report_setting(doctor, "address");
 	struct node_socket_address address;
 	struct node_socket_place place;
 	char first[NODE_CONFIG_VALUE_MAX + 1];
@@ -144,7 +148,7 @@ static void check_address(struct tools_doctor *doctor)
 	if (doctor->settings == NULL || node_config_address(listen, &address, NULL) != 0)
 		return;
 	if (node_config_is_loopback(&address)) {
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "address",
 			"This is sufficient if this node can connect to other nodes. To accept "
 			"connections, set listen = 0.0.0.0:7420 and address = NAME:7420 in the "
@@ -154,16 +158,16 @@ static void check_address(struct tools_doctor *doctor)
 	}
 	(void)snprintf(first, sizeof first, "%.*s", (int)strcspn(named, ","), named); /* it fits */
 	if (first[0] == '\0' || node_config_place(first, &place, NULL) != 0) {
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "address", "", "listening on %s",
-				 listen);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "address", "", "listening on %s",
+					listen);
 		return;
 	}
 	r = tools_dial_try(&place, TOOLS_DIAL_MS);
 	if (r == 0)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "address", "", "%s is reachable",
-				 first);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "address", "", "%s is reachable",
+					first);
 	else
-		tools_doctor_add(
+		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "address",
 			"Open the port in the firewall. Some networks block connections from "
 			"inside "
@@ -180,7 +184,7 @@ static int fetch(const struct tools_doctor *doctor, const char *path, struct cat
 {
 	char url[NODE_CONFIG_URL_BYTES + 40];
 
-	(void)snprintf(url, sizeof url, "%s%s", tools_doctor_setting(doctor, "public-url"),
+	(void)snprintf(url, sizeof url, "%s%s", tools_doctor_report_setting(doctor, "public-url"),
 		       path); /* it fits */
 	return tools_fetch_get(url, NULL, PAGE_BYTES_MAX, text, error);
 }
@@ -249,15 +253,15 @@ static void check_link(struct tools_doctor *doctor, const char *url)
 		       catalog_value_get_text(doctor->status, "member")); /* both fit */
 	(void)snprintf(target.address, sizeof target.address, "%s", url);
 	if (tools_route_check_run(doctor->network, &target, &check))
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "link", "", "peers can connect at %s",
-				 url);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "link", "",
+					"peers can connect at %s", url);
 	else
 		report_failures(doctor, TOOLS_DOCTOR_WARNING, "link", &check);
 }
 
 static void check_proxy(struct tools_doctor *doctor)
 {
-	const char *url = tools_doctor_setting(doctor, "public-url");
+	const char *url = tools_doctor_report_setting(doctor, "public-url");
 	struct catalog_buffer text = {0};
 	struct node_error error;
 	int r;
@@ -267,29 +271,30 @@ static void check_proxy(struct tools_doctor *doctor)
 	r = fetch(doctor, "/api/v1/status", &text, &error);
 	if (r != 0) {
 		leave_out_advice(&error);
-		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "proxy", proxy_advice(r, error.text),
-				 "%s", error.text);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "proxy",
+					proxy_advice(r, error.text), "%s", error.text);
 		catalog_buffer_close(&text);
 		return;
 	}
 	if (!is_ours(doctor, &text))
-		tools_doctor_add(doctor, TOOLS_DOCTOR_BAD, "proxy",
-				 "Correct public-url or the proxy configuration.",
-				 "%s is not a node of this federation", url);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "proxy",
+					"Correct public-url or the proxy configuration.",
+					"%s is not a node of this federation", url);
 	else
-		tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, "proxy", "", "%s is reachable", url);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "proxy", "", "%s is reachable",
+					url);
 	check_link(doctor, url);
 	text.len = 0;
 	if (fetch(doctor, "/metrics", &text, &error) == 0)
-		tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, "proxy",
-				 "Configure the proxy to return 404 for /metrics, and let "
-				 "Prometheus connect "
-				 "to the node directly.",
-				 "%s/metrics is publicly accessible", url);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "proxy",
+					"Configure the proxy to return 404 for /metrics, and let "
+					"Prometheus connect "
+					"to the node directly.",
+					"%s/metrics is publicly accessible", url);
 	catalog_buffer_close(&text);
 }
 
-void tools_doctor_check_network(struct tools_doctor *doctor)
+void tools_doctor_network_check(struct tools_doctor *doctor)
 {
 	if (doctor->network != NULL)
 		check_outgoing(doctor);
@@ -316,7 +321,7 @@ static bool is_unreachable(const char *base, struct node_error *error)
 	return r != 0;
 }
 
-void tools_doctor_check_services(struct tools_doctor *doctor)
+void tools_doctor_network_check_services(struct tools_doctor *doctor)
 {
 	const char *inbox = doctor->network != NULL ? doctor->network->inbox : "";
 	char editor[NODE_CONFIG_URL_BYTES], advice[NODE_ERROR_BYTES];
@@ -334,18 +339,19 @@ void tools_doctor_check_services(struct tools_doctor *doctor)
 			       "%s To stop this check, run 'fedcat doctor --watch %s=off'.",
 			       one->advice, one->name); /* it fits */
 		if (one->is_failing || one->is_retrying) {
-			tools_doctor_add(doctor, TOOLS_DOCTOR_WARNING, one->name, advice, "%s",
-					 one->text);
+			tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, one->name, advice,
+						"%s", one->text);
 		} else if (one->is_watched && doctor->network != NULL &&
 			   is_unreachable(urls[i], &error)) {
 			leave_out_advice(&error);
-			tools_doctor_add(
+			tools_doctor_report_add(
 				doctor, TOOLS_DOCTOR_WARNING, one->name,
 				"Check the DNS name, the certificate and the reverse proxy, which "
 				"must forward /healthz without a sign-in.",
 				"running, but not reachable: %s", error.text);
 		} else if (one->is_watched) {
-			tools_doctor_add(doctor, TOOLS_DOCTOR_GOOD, one->name, "", "%s", one->text);
+			tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, one->name, "", "%s",
+						one->text);
 		}
 	}
 }

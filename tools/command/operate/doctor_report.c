@@ -12,8 +12,8 @@
 
 static const char *const words[] = {"good", "warning", "bad"};
 
-void tools_doctor_add(struct tools_doctor *doctor, enum tools_doctor_state state, const char *check,
-		      const char *advice, const char *format, ...)
+void tools_doctor_report_add(struct tools_doctor *doctor, enum tools_doctor_state state,
+			     const char *check, const char *advice, const char *format, ...)
 {
 	struct tools_doctor_finding *finding = &doctor->findings[doctor->count];
 	va_list args;
@@ -29,7 +29,7 @@ void tools_doctor_add(struct tools_doctor *doctor, enum tools_doctor_state state
 	va_end(args);
 }
 
-const char *tools_doctor_setting(const struct tools_doctor *doctor, const char *name)
+const char *tools_doctor_report_setting(const struct tools_doctor *doctor, const char *name)
 {
 	return catalog_value_get_text(catalog_values_find(doctor->settings, "name", name), "value");
 }
@@ -94,7 +94,7 @@ static enum tools_doctor_state worst_of(const struct tools_doctor *doctor)
 	return worst;
 }
 
-int tools_doctor_print(const struct tools_doctor *doctor)
+int tools_doctor_report_print(const struct tools_doctor *doctor)
 {
 	enum tools_doctor_state worst = worst_of(doctor);
 	int status = 0;

@@ -29,14 +29,14 @@ struct tools_doctor {
 };
 
 /* Add a finding, unless the report is full.  advice says what to do, or is "". */
-void tools_doctor_add(struct tools_doctor *doctor, enum tools_doctor_state state, const char *check,
-		      const char *advice, const char *format, ...)
+void tools_doctor_report_add(struct tools_doctor *doctor, enum tools_doctor_state state,
+			     const char *check, const char *advice, const char *format, ...)
 	__attribute__((format(printf, 5, 6)));
 
 /* A setting of the running fedcatd, or "" if there is none. */
-const char *tools_doctor_setting(const struct tools_doctor *doctor, const char *name);
+const char *tools_doctor_report_setting(const struct tools_doctor *doctor, const char *name);
 
 /* Print the findings as text or JSON.  Returns the command's exit status. */
-int tools_doctor_print(const struct tools_doctor *doctor);
+int tools_doctor_report_print(const struct tools_doctor *doctor);
 
 #endif
