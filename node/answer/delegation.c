@@ -9,6 +9,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/model/edition.h"
+#include "catalog/ledger/council/revoked.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/node.h"
 #include "catalog/base/value_get.h"
@@ -25,6 +26,7 @@ struct page {
 	struct catalog_node nodes[CATALOG_NODE_PLACES];
 	bool is_upgraded; /* the log tells of another fedcat than ours */
 	bool is_silent;   /* it tells of none, being empty */
+	bool is_rekeyed;  /* it needs a checkpoint by the member's new key */
 };
 
 static const struct catalog_node *find(const struct page *page, const struct catalog_node_key *key)
@@ -157,6 +159,28 @@ static int look_at_edition(struct catalog_txn *txn, struct page *page)
 	return r;
 }
 
+/* A new member key can attest only to a checkpoint of its own.  Revoked changes come first, because
+ * the member must review them before anything else is signed. */
+static int look_at_key(struct catalog_txn *txn, const struct catalog_charter *charter,
+		       struct page *page)
+{
+	const struct catalog_member *member = page->member;
+	struct catalog_revoked revoked = {0};
+	struct catalog_log_status log;
+	const struct catalog_key *key;
+	int r = catalog_log_status(txn, member->index, &log);
+
+	if (r != 0 || log.size == 0)
+		return r;
+	key = catalog_charter_key(charter, member->index, log.size);
+	if (key != NULL && memcmp(key, &member->key, sizeof *key) == 0)
+		return 0;
+	r = catalog_revoked_find(txn, charter, member->index, false, &revoked);
+	page->is_rekeyed = r == 0 && revoked.count == 0;
+	free(revoked.changes);
+	return r;
+}
+
 static int open_page(const struct node_control_options *options, const char *verb,
 		     struct page **ret_page, struct node_error *error)
 {
@@ -176,6 +200,8 @@ static int open_page(const struct node_control_options *options, const char *ver
 		r = catalog_node_list(txn, options->member->index, page->nodes, &page->count);
 		if (r == 0)
 			r = look_at_edition(txn, page);
+		if (r == 0)
+			r = look_at_key(txn, options->charter, page);
 	}
 	catalog_store_end(txn);
 	if (page == NULL || r != 0) {
@@ -200,7 +226,8 @@ static int read_key(const struct catalog_value *request, struct catalog_node_key
 		return 0;
 	return node_error_set(error, -EINVAL,
 			      "\"%.70s\" is not a valid node key; expected 64 hexadecimal digits, "
-			      "as printed by 'fedcat key show' or 'fedcat key make'",
+			      "as printed by 'fedcat key show', 'fedcat key make' or "
+			      "'fedcat nodes --json'",
 			      hex);
 }
 
@@ -361,7 +388,7 @@ int node_delegation_name(const struct node_control_options *options,
 				   "create a new key with 'fedcat key rotate --node'",
 				   page->member->name);
 	is_told = r == 0 && !page->is_upgraded &&
-		  !(page->is_silent && catalog_value_get_bool(request, "tell"));
+		  !((page->is_silent || page->is_rekeyed) && catalog_value_get_bool(request, "tell"));
 	has_changed = r == 0 && !(is_renewal && is_told && is_known(page, request, node));
 	if (has_changed)
 		r = append(options, request, verb, page, node, ret_error);

@@ -5,6 +5,7 @@ import json
 import re
 
 from client import Site, wait_for
+from test_scan_results import ask
 
 WARNING = "key rotation is pending"
 
@@ -39,6 +40,22 @@ def adopt(site: Site) -> None:
     site.start_node()
 
 
+def announces(site: Site) -> bool:
+    """Whether the node appends an announcement when it has run for an hour."""
+    key = site.json("key", "show")["node"]["public"]
+    request = {"op": "node-name", "key": key, "role": "publisher", "renew": True, "tell": True}
+    return bool(ask(site, request, path="control.sock")["changed"])
+
+
+def check_attestation(site: Site) -> None:
+    """Without a checkpoint of its own, the new key could never attest."""
+    publish(site, "m,Millet")
+    assert not announces(site)
+    propose(site)
+    adopt(site)
+    assert announces(site) and not announces(site)
+
+
 def check_command(site: Site) -> None:
     assert WARNING not in publish(site, "a,Apples b,Beans c,Marrows d,Marrows e,Eggs")
     propose(site)
@@ -51,7 +68,7 @@ def check_command(site: Site) -> None:
     publish(site, "d,Dates", "--erase-older")
     wanted = titles(site)
     adopt(site)
-    assert "b" in titles(site)
+    assert "b" in titles(site) and not announces(site)
     assert actions(site) == {"a": "publish", "b": "withdraw", "c": "erase", "d": "publish", "f": "publish"}
     text = site.fedcat("status").stdout
     assert "Avocados" in text and "Marrows" not in text, text
@@ -134,5 +151,6 @@ if __name__ == "__main__":
         check_command(own)
         check_editor(own)
         check_choices(own)
+        check_attestation(own)
     with Host(start=False) as shared:
         check_hosted(shared)

@@ -39,10 +39,10 @@ def publish_file(site: Site, content: bytes, *options: str, name: str = "data.js
     return report["changed"], report["unchanged"]
 
 
-def ask(site: Site, *requests: dict[str, Any]) -> Any:
-    """Send requests to the restricted socket, and return the first error or the last answer."""
+def ask(site: Site, *requests: dict[str, Any], path: str = "publish/sock") -> Any:
+    """Send requests, by default to the restricted socket, and return the first error or the last answer."""
     with socket.socket(socket.AF_UNIX) as connection:
-        connection.connect(str(site.dir / "publish/sock"))
+        connection.connect(str(site.dir / path))
         with connection.makefile("rb") as replies:
             for request in map(pack, requests):
                 connection.sendall(len(request).to_bytes(4, "big") + request)
