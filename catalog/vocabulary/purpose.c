@@ -30,11 +30,12 @@ static bool take_last(const uint8_t *text, size_t *len, const char *word)
 /* Whether a text denies the word that follows it: "research, not for ". */
 static bool ends_in_denial(const uint8_t *text, size_t len)
 {
-	static const char *const between[] = {"for",   "de",  "di", "fines", "fins",
-					      "scopo", "but", "ال", "用于",  "用於"};
+	static const char *const between[] = {"for", "de", "di",   "fines", "fins", "scopo",
+					      "but", "ال", "用于", "用於",  "ki"};
 	/* What may be written in one with the word, or is several words. */
-	static const char *const prefixes[] = {"non", "no", "not", "nicht",    "не",       "غير",
-					       "गैर",  "非", "不",  "isiyo ya", "yasiyo ya"};
+	static const char *const prefixes[] = {"non", "no",       "not",       "nicht",
+					       "не",  "غير",      "गैर",        "非",
+					       "不",  "isiyo ya", "yasiyo ya", "usio wa"};
 	size_t start;
 
 	for (size_t i = 0; i < COUNT(between); i++)

@@ -58,3 +58,9 @@ expect 0 env fedcat search السكان --lang ar --json
 jq -e '.total > 0 and .did_you_mean == null' out >/dev/null || fail "a translated word is corrected: $(cat out)"
 expect 0 env fedcat search people populatio --lang en --json
 jq -e '.did_you_mean | test("population")' out >/dev/null || fail "a typing error is not corrected: $(cat out)"
+
+# A word that only asks is no typing error either.
+echo '{"@type": "dcat:Catalog", "dataset": [{"identifier": "tales", "title": {"es": "Cuentos de escuelas"}}]}' >data.json
+expect 0 fedcat publish data.json --rejects 0
+corrects null cuántos escuelas --lang es
+corrects "cuentos escuelas" cuentod escuelas --lang es

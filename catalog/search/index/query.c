@@ -297,6 +297,16 @@ static int word(struct parser *parser, uint16_t *ret_node)
 	return leaf(parser, start, 0, start, len, false, ret_node);
 }
 
+/* Whether the next word ends in a hyphen.  Spanish titles enclose acronyms in hyphens: "-CAJ-". */
+static bool ends_in_hyphen(const struct parser *parser)
+{
+	const char *at = parser->at;
+
+	while (!is_end_of_word(parser, at + 1))
+		at++;
+	return *at == '-';
+}
+
 static int one(struct parser *parser, uint16_t *ret_node)
 {
 	uint16_t child;
@@ -304,8 +314,8 @@ static int one(struct parser *parser, uint16_t *ret_node)
 
 	if (*parser->at == '-' && !is_end_of_word(parser, parser->at + 1)) {
 		parser->at++;
-		if (*parser->at == '-')
-			return word(parser, ret_node); /* "--x" is text */
+		if (*parser->at == '-' || ends_in_hyphen(parser))
+			return word(parser, ret_node); /* "--x" and "-x-" are text */
 	} else if (*parser->at == '-' && parser->at + 1 < parser->end &&
 		   (parser->at[1] == '(' || parser->at[1] == '"')) {
 		parser->at++;

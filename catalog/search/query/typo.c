@@ -144,7 +144,7 @@ int catalog_index_typo_correct(struct catalog_index_prepared *question, bool *re
 		size_t count = 0;
 
 		if (leaf->kind != CATALOG_INDEX_LEAF_WORD || !leaf->scored || leaf->quoted ||
-		    leaf->typed > 0 || leaf->count == 0)
+		    leaf->small || leaf->typed > 0 || leaf->count == 0)
 			continue;
 		word = (struct catalog_span){copy, plan->terms[leaf->first].len};
 		memcpy(copy, plan->terms[leaf->first].bytes, word.len);

@@ -502,6 +502,9 @@ static void test_a_purpose_is_known_in_its_forms(void **state)
 	expect(form, "CC BY-NC 4.0", "वाणिज्यिक", "no");
 	expect(form, "CC BY-NC 4.0", "gewerbe", "no");
 	expect(form, "CC BY-NC 4.0", "ni biashara", "no");
+	expect(form, "CC BY-NC 4.0", "matumizi ya kibiashara", "no");
+	expect(form, "CC BY-NC 4.0", "matumizi yasiyo ya kibiashara", "noncommercial");
+	expect(form, "CC BY-NC 4.0", "utafiti usio wa kibiashara", "noncommercial");
 	expect(form, "CC BY-NC 4.0", "pas de commerce", "noncommercial");
 	expect(form, "CC BY-NC 4.0", "sin fines de lucro", "noncommercial");
 	expect(form, "CC BY-NC 4.0", "research on companies", "noncommercial");

@@ -142,6 +142,8 @@ static void test_not_and_and_are_operators(void **state)
 	expect(*state, "maize NOT \"maize of india\"", "bf");
 	expect(*state, "maize NOT “maize of india”", "bf");
 	expect(*state, "maize -title:« maize of india »", "bf");
+	expect(*state, "maize -irrigated", "bdf");
+	expect(*state, "maize -irrigated-", "c");
 	expect(*state, "「india maize」", "");
 	expect(*state, "“india maize", "cd");
 	expect(*state, "maize NOT country:KE", "cdf");
