@@ -15,7 +15,8 @@ static const char *meaning_of(const struct catalog_receipt_outcome *outcome)
 {
 	switch (outcome->claim) {
 	case CATALOG_RECEIPT_CURRENT:
-		return "the member lists this dataset, and this is the latest version";
+		return "at the time as_of, the member listed this dataset, and this was the latest "
+		       "version; a saved receipt does not show later changes";
 	case CATALOG_RECEIPT_WITHDRAWN: return "the member has withdrawn this dataset";
 	case CATALOG_RECEIPT_SUPERSEDED:
 		return "the member signed this version and later replaced it";

@@ -58,6 +58,12 @@ fedcat harvest --once portal --dir "$dir" >out 2>&1 && fail "withdrew more than 
 grep -q "fedcat harvest --once --yes portal" told || fail "no advice: $(cat told)"
 fedcat harvest --once --yes portal --dir "$dir" >out || fail "not withdrawn: $(cat out)"
 [ "$(ask nbs .listings)" -eq 23 ] || fail "not withdrawn with --yes"
+lines 1 200 >portal.jsonl
+echo '{"id": "untitled", "listing": {}}' >>portal.jsonl
+fedcat harvest --once portal --dir "$dir" >out 2>&1 || :
+grep -q "0 withdrawn, 1 rejected" out || fail "a rejected record is not counted: $(cat out)"
+lines 1 23 >portal.jsonl
+fedcat harvest --once --yes portal --dir "$dir" >out || fail "not withdrawn: $(cat out)"
 
 printf '[harvest x]\nurl = a\nevrey = 5s\n' >"$dir/config"
 code=0

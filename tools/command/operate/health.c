@@ -16,6 +16,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/trust.h"
+#include "node/answer/via.h"
 #include "node/home/age.h"
 #include "node/home/services.h"
 #include "node/peer/seen.h"
@@ -152,8 +153,8 @@ static void check_logs(const struct catalog_value *answer, struct finding *findi
 		else if (catalog_value_get_bool(member, "old") && strcmp(name, own) == 0)
 			found(findings, CHECK_LOGS, STATE_DEGRADED,
 			      "this node has not signed an attestation for %s in two days, so "
-			      "other nodes report the log as stale; the member key is missing, or "
-			      "the log state is not confirmed yet",
+			      "other nodes report the log as stale; the member key is missing or "
+			      "new, or the log state is not confirmed yet",
 			      name);
 		else if (bad)
 			add_name(&marked, name);
@@ -227,7 +228,7 @@ static void check_lost(const struct catalog_value *answer, struct finding *findi
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
 		      "%" PRIu64
 		      " %s of this member's log %s missing from the store, so signing is "
-		      "blocked; run 'fedcat publish' for recovery instructions",
+		      "blocked; see 'fedcat doctor'",
 		      lost, lost == 1 ? "entry" : "entries", lost == 1 ? "is" : "are");
 }
 
@@ -397,8 +398,12 @@ static struct catalog_value *ask(const char *dir, struct finding *findings)
 
 	switch (tools_running_ask(dir, "status", &answer, &error)) {
 	case TOOLS_RUNNING_NOT:
-		found(findings, CHECK_FEDCATD, STATE_UNHEALTHY,
-		      "%s; start fedcatd and check its log", error.text);
+		if (node_via_is_hosted(dir))
+			found(findings, CHECK_PEERS, STATE_OK,
+			      "this member publishes through a host, and needs no fedcatd");
+		else
+			found(findings, CHECK_FEDCATD, STATE_UNHEALTHY,
+			      "%s; start fedcatd and check its log", error.text);
 		break;
 	case TOOLS_RUNNING_SILENT:
 		found(findings, CHECK_FEDCATD, STATE_UNHEALTHY, "%s", error.text);

@@ -276,7 +276,7 @@ static void tell_what_is_missing(const struct restore *restore)
 			t,
 			"This member's log had %s %s on this node, and there is no other "
 			"member to fetch missing entries from. Signing is blocked until they are "
-			"recovered. Run 'fedcat publish' for recovery instructions.",
+			"recovered. Start fedcatd, and see 'fedcat doctor'.",
 			count, restore->known == 1 ? "entry" : "entries");
 	} else {
 		tools_terminal_say(t, "There is no other member to fetch newer entries from. If "

@@ -91,7 +91,7 @@ static void show_signing(const struct tools_call *call, const struct catalog_val
 		tools_terminal_print(
 			t,
 			"; %" PRIu64 " %s of this member's log %s missing from the store; "
-			"run 'fedcat publish' for recovery instructions\n",
+			"see 'fedcat doctor'\n",
 			catalog_value_get_count(signing, "lost"),
 			catalog_value_get_count(signing, "lost") == 1 ? "entry" : "entries",
 			catalog_value_get_count(signing, "lost") == 1 ? "is" : "are");
@@ -126,8 +126,8 @@ static void show_standing(const struct tools_terminal *t, const struct catalog_v
 	tools_terminal_print(t, strcmp(standing, "expelled") == 0
 					? " by the council; other nodes reject this node's entries "
 					  "and connections\n"
-					: " by the council; this node still replicates, but cannot "
-					  "publish until the member is readmitted\n");
+					: " by the council; until it is readmitted, the member cannot "
+					  "publish, and only its nodes in the charter replicate\n");
 }
 
 /* Only while something is known of and lacking. */

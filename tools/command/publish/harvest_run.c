@@ -233,15 +233,20 @@ static void sum_up(const struct outcome *outcome, char ret_text[NODE_ERROR_BYTES
 {
 	const struct catalog_value *error = catalog_value_get(outcome->problem, "error");
 	const char *text = catalog_value_get_text(error, "text");
+	uint64_t count = catalog_value_get_count(outcome->answer, "rejected");
+	char rejected[40] = "";
 
+	if (count > 0)
+		(void)snprintf(rejected, sizeof rejected, ", %" PRIu64 " rejected",
+			       count); /* it fits */
 	if (catalog_value_get_bool(outcome->answer, "spooled"))
 		(void)snprintf(ret_text, NODE_ERROR_BYTES, "fetched for review in the editor");
 	else if (outcome->status == 0)
 		(void)snprintf(ret_text, NODE_ERROR_BYTES,
-			       "%" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " withdrawn%s",
+			       "%" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " withdrawn%s%s",
 			       catalog_value_get_count(outcome->answer, "new"),
 			       catalog_value_get_count(outcome->answer, "changed"),
-			       catalog_value_get_count(outcome->answer, "withdrawn"),
+			       catalog_value_get_count(outcome->answer, "withdrawn"), rejected,
 			       catalog_value_get_count(outcome->answer, "conflicts") > 0
 				       ? "; 'fedcat source show' lists conflicts"
 				       : "");

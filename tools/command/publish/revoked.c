@@ -203,8 +203,10 @@ static void show(const struct tools_call *call, const struct catalog_value *answ
 
 	show_changes(&call->out, catalog_value_get(answer, "changes"));
 	if (count == 0)
-		tools_terminal_say(&call->out,
-				   "No revoked changes are stored in this node directory.");
+		tools_terminal_say(
+			&call->out,
+			"No revoked changes are stored in this node directory. Changes to node "
+			"keys, member details and motions are not listed; repeat them yourself.");
 	else if (tools_call_option(call, "sign") != NULL ||
 		 tools_call_option(call, "dismiss") != NULL)
 		tools_terminal_say(&call->out, "%s %" PRIu64 " revoked change%s.",
