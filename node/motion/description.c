@@ -198,6 +198,7 @@ static void add_delisting(struct description *d, struct catalog_value **fields,
 			  const struct catalog_change *change)
 {
 	const char *id = change->as.delist.id;
+	struct catalog_delisting current;
 	enum catalog_entry_kind kind;
 	uint64_t index;
 	int r;
@@ -208,6 +209,10 @@ static void add_delisting(struct description *d, struct catalog_value **fields,
 		catalog_map_text(fields, "reason",
 				 catalog_delisting_reason(change->as.delist.reason));
 		d->edition = MAX(d->edition, CATALOG_EDITION_DISPLAY);
+	} else if (d->txn != NULL &&
+		   catalog_delisting_find(catalog_charter_delistings(d->charter),
+					  change->as.delist.member, id, &current)) {
+		catalog_map_text(fields, "reason", current.reason);
 	}
 	if (d->txn == NULL || id[0] == '\0')
 		return;

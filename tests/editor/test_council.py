@@ -128,7 +128,10 @@ def test_delisting(site: Site, amina: Browser, passkey: Passkey) -> None:
     pasted = page.submit(CHECK, {"id": " https://data.example.org/listing/nbs/a%2Fb%26c?lang=fr#files "})
     assert "Patients a/b&c Reason" in pasted.text and "no published dataset" not in pasted.text, pasted
     adopt(page.submit(CHECK, {"id": "a/b&c"}), passkey, "Patients a/b&c Reason Legal requirement")
-    assert "Patients" not in start(amina, "Relist").click("Statistics: a/b&c").text
+    choice = start(amina, "Relist")
+    relisting = choice.click("Statistics: a/b&c").text
+    assert "Legal requirement" in choice.text and "Reason for the delisting Legal requirement" in relisting, relisting
+    assert "Patients" not in relisting
     adopt(page.submit(CHECK, {"scope": "all"}), passkey, "Delisting of all datasets of Statistics")
     adopt(start(amina, "Relist").click("Statistics: a/b&c"), passkey, "Relisting of a dataset")
     adopt(start(amina, "Relist").click("Statistics"), passkey, "Relisting of the datasets")

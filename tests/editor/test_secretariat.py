@@ -213,7 +213,7 @@ def test_fingerprint() -> Applicant:
     one.confirm()
     ready, one.key = amina.get(QUEUE), Key(site, "new")
     one.join()
-    assert "key has changed" in one.page("requested").text and ready.submit("Propose").status == 409
+    assert "details have changed" in one.page("requested").text and ready.submit("Propose").status == 409
     assert page.submit("Confirm", {"fingerprint": old.fingerprint}).status == 409
     one.confirm()
     return one

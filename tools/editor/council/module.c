@@ -150,8 +150,9 @@ static int show_motion(struct editor_request *request)
 	if (motion == NULL) {
 		catalog_value_free(council);
 		return editor_response_error(
-			request, 404, NODE_WORDS("Page not found"),
-			NODE_WORDS("This motion is closed, or has not arrived yet."));
+			request, 404, NODE_WORDS("Motion not available"),
+			NODE_WORDS("This motion is closed, or has not arrived yet. If it was "
+				   "adopted, it is among the council's recent decisions."));
 	}
 	add_motion(&request->page, view, motion,
 		   is_officer ? NODE_AMENDMENT_FULL : NODE_AMENDMENT_PUBLIC);

@@ -111,6 +111,8 @@ static void add_candidates(struct editor_request *request, enum catalog_change_v
 		view = node_view_map(list, NULL);
 		node_page_member(&request->page, view, "member", member->name);
 		node_view_text(view, "id", id);
+		if (is_relist)
+			node_view_text(view, "reason", catalog_delisting_at(delistings, i).reason);
 	}
 	node_view_flag(request->view, "truncated", found > CANDIDATES_SHOWN);
 }
