@@ -75,7 +75,8 @@ static void show_signing(const struct tools_call *call, const struct catalog_val
 
 	if (is_replaced || catalog_value_get_bool(signing, "key_spent")) {
 		label(t, "Signing");
-		tools_terminal_text(t, TOOLS_TERMINAL_BAD, is_replaced ? "member key replaced" : "new member key needed");
+		tools_terminal_text(t, TOOLS_TERMINAL_BAD,
+				    is_replaced ? "member key replaced" : "new member key needed");
 		tools_terminal_print(t, "; see 'fedcat doctor'\n");
 		return;
 	}
@@ -126,8 +127,9 @@ static void show_standing(const struct tools_terminal *t, const struct catalog_v
 	tools_terminal_print(t, strcmp(standing, "expelled") == 0
 					? " by the council; other nodes reject this node's entries "
 					  "and connections\n"
-					: " by the council; until it is readmitted, the member cannot "
-					  "publish, and only its nodes in the charter replicate\n");
+					: " by the council; until it is readmitted, the member "
+					  "cannot publish, and only its nodes in the charter "
+					  "replicate\n");
 }
 
 /* Only while something is known of and lacking. */
