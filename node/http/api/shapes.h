@@ -49,7 +49,8 @@
 	"{entries:int,bytes:int,bytes_s:int|null,seconds:int|null,waiting:bool,still:"             \
 	"int}|null,"                                                                               \
 	"signing:{confirmed:bool,answered:int,needed:int,lost:int,recovering:bool,"                \
-	"key_replaced:bool,unanswered:int,waiting_for:[{member:text,address:text|null}]}|null}"
+	"key_replaced:bool,key_spent:bool,unanswered:int,"                                         \
+	"waiting_for:[{member:text,address:text|null}]}|null}"
 #define MEMBERS_SHAPE                                                                              \
 	"{members:[{" MEMBER ",version:text|null,edition:int|null,key:text,"                       \
 	"fingerprint:text,verifier_key:text,council:bool,addresses:[text],"                        \
