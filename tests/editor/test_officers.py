@@ -149,7 +149,10 @@ def test_policy() -> None:
             ("council", f"--rotate six={SPARE}"), ("council", f"--admit x=X,key={SPARE},country=KE"),
             ("cut-off", "--suspend four --after 0"), ("cut-off", f"--rotate four={FRESH} --after 0")):
         motion = three.move(*options.split())
-        refused(one.propose(motion), "stale-draft" if code == "cut-off" else f"reserved-{code}")
+        draft = altered(motion, time=body_of(motion)["time"] - 1)  # not yet a motion
+        refused(one.propose(draft), "stale-draft" if code == "cut-off" else f"reserved-{code}")
+        one.motion(motion)
+        refused(one.propose(motion), f"reserved-{code}")
         reserved.append((motion, code))
     for motion, code in reserved:
         refused(one.vote(motion), f"reserved-{code}")
