@@ -79,9 +79,15 @@ async def server(websocket: Any) -> None:
     await bridge(websocket, *await asyncio.open_connection(HOST, PORT))
 
 
+async def read_unless_idle(source: asyncio.StreamReader, size: int) -> bytes:
+    # In Python 3.11, wait_for() ignores a cancellation that coincides with the arrival of data.
+    async with asyncio.timeout(IDLE_SECONDS):
+        return await source.read(size)
+
+
 async def relay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     async def copy(source: asyncio.StreamReader, target: asyncio.StreamWriter, name: str, left: int) -> None:
-        while left > 0 and (data := await asyncio.wait_for(source.read(min(left, 65536)), IDLE_SECONDS)):
+        while left > 0 and (data := await read_unless_idle(source, min(left, 65536))):
             if data[:2] in (b"\x89\x00", b"\x89\x80", b"\x8a\x00", b"\x8a\x80"):
                 report(f"keep-alive from {name}")
             target.write(data)
