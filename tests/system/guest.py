@@ -27,6 +27,7 @@ T = TypeVar("T")
 TOP = Path(__file__).resolve().parents[2]
 CACHE = Path(os.environ.get("GUEST_CACHE", TOP / "build-guests")).resolve()
 TIMEOUT_S = 600
+SSH_FAILED = 255
 # Most of these turn off work that is slow under emulation.
 KERNEL_ARGUMENTS = ("console=ttyS0 quiet panic=-1 mitigations=off norandmaps nokaslr cryptomgr.notests no_timer_check "
                     f"init_on_alloc=0 audit=0 systemd.default_timeout_start_sec={TIMEOUT_S}")
@@ -149,6 +150,9 @@ class Guest:
         result = self.execute(script, data, timeout_s)
         if result.returncode:
             output = (result.stdout + result.stderr).decode(errors="replace")
+            if result.returncode == SSH_FAILED and self.qemu:
+                console = (self.directory / "console").read_text(errors="replace")[-4000:]
+                output += f"\nQEMU's exit status: {self.qemu.poll()}; the guest's console:\n{console}"
             raise AssertionError(f"exit status {result.returncode} in the guest: {script}\n{output}")
         return result.stdout.decode(errors="replace")
 
