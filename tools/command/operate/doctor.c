@@ -42,11 +42,10 @@ static void check_clock(struct tools_doctor *doctor)
 	if (adjtimex(&clock) == -1)
 		return; /* nothing can be said */
 	if ((clock.status & STA_UNSYNC) != 0)
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "clock",
-			"Enable time synchronisation (timedatectl set-ntp true), because signed "
-			"entries contain timestamps.",
-			"the system clock is not synchronised");
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "clock",
+					"Enable time synchronisation (timedatectl set-ntp true), "
+					"because signed entries contain timestamps.",
+					"the system clock is not synchronised");
 	else
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "clock", "", "synchronised");
 }
@@ -133,14 +132,11 @@ static void check_fedcatd(struct tools_doctor *doctor, enum tools_running runnin
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_BAD, "fedcatd",
 			running == TOOLS_RUNNING_NOT
-				? "Start fedcatd ('systemctl start fedcatd' or 'fedcatd "
-				  "--dir DIR'). "
-				  "If it does not start, run 'fedcatd --check'."
-				: "Check the fedcatd log. If the problem persists, kill "
-				  "the process "
-				  "and start fedcatd again. The process id is in the file "
-				  "\"lock\" in "
-				  "the node directory.",
+				? "Start fedcatd ('systemctl start fedcatd' or 'fedcatd --dir "
+				  "DIR'). If it does not start, run 'fedcatd --check'."
+				: "Check the fedcatd log. If the problem persists, kill the "
+				  "process and start fedcatd again. The process id is in the file "
+				  "\"lock\" in the node directory.",
 			"%s", why);
 		return;
 	}
@@ -194,11 +190,10 @@ static void check_config(struct tools_doctor *doctor)
 			"Set log-level to info if you need a record of who changed what.",
 			"security events are not logged at log-level %s", level);
 	if (r == -EINVAL)
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_BAD, "config",
-			"Correct the file. Until then, fedcatd cannot start or reload its "
-			"settings.",
-			"%s", error.text);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "config",
+					"Correct the file. Until then, fedcatd cannot start or "
+					"reload its settings.",
+					"%s", error.text);
 	else if (tools_harvest_check_file(doctor->dir, NULL) > 0)
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "config",
 					"Run 'fedcatd --check'.", "invalid harvest section");
@@ -221,18 +216,16 @@ static void check_reader(struct tools_doctor *doctor)
 	else if (strcmp(state, "unconfined") == 0)
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "reader",
-			"Use Linux 5.13 or later with Landlock enabled "
-			"(lsm=landlock,...), and allow "
-			"the system calls landlock_create_ruleset, landlock_add_rule, "
-			"landlock_restrict_self and seccomp in the unit or the "
-			"container's profile.",
+			"Use Linux 5.13 or later with Landlock enabled (lsm=landlock,...), and "
+			"allow the system calls landlock_create_ruleset, landlock_add_rule, "
+			"landlock_restrict_self and seccomp in the unit or the container's "
+			"profile.",
 			"%s", problem);
 	else if (answer != NULL)
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_BAD, "reader",
-			"Without fedcat-reader, only JSON Lines and single listings can "
-			"be published "
-			"over HTTP. After an upgrade, restart fedcatd.",
+			"Without fedcat-reader, only JSON Lines and single listings can be "
+			"published over HTTP. After an upgrade, restart fedcatd.",
 			"%s", problem);
 	catalog_value_free(answer);
 }
@@ -247,18 +240,14 @@ static void report_unconfirmed(struct tools_doctor *doctor, const char *member,
 		doctor, TOOLS_DOCTOR_WARNING, "keys",
 		catalog_value_get_bool(signing, "recovering")
 			? "The store is empty, incomplete or restored from a backup. Check that "
-			  "the "
-			  "other members' nodes are running and not blocked by a firewall. A "
-			  "member "
-			  "without an address must connect to this node, which can take ten "
-			  "minutes. "
-			  "If that is not possible, ask its operator which log size 'fedcat "
-			  "status' "
-			  "shows for your member, then run 'fedcat confirm MEMBER=SIZE'."
+			  "the other members' nodes are running and not blocked by a firewall. A "
+			  "member without an address must connect to this node, which can take ten "
+			  "minutes. If that is not possible, ask its operator which log size "
+			  "'fedcat status' shows for your member, then run 'fedcat confirm "
+			  "MEMBER=SIZE'."
 			: "One confirmation is sufficient once fedcatd has run for ten seconds. "
-			  "Check "
-			  "that the other members' nodes are running and that this machine may "
-			  "connect to their addresses.",
+			  "Check that the other members' nodes are running and that this machine "
+			  "may connect to their addresses.",
 		"%s cannot sign yet: %" PRIu64 " of %" PRIu64
 		" %s confirmed the state of its log%s",
 		member, catalog_value_get_count(signing, "answered"),
@@ -267,45 +256,43 @@ static void report_unconfirmed(struct tools_doctor *doctor, const char *member,
 		awaited);
 }
 
-static void check_keys(struct tools_doctor *doctor)
+/* A node without a member key has lost it, is waiting for admission, or is a mirror. */
+static void report_no_member(struct tools_doctor *doctor)
 {
-	const struct catalog_value *signing = catalog_value_get(doctor->status, "signing");
-	const char *member = catalog_value_get_text(doctor->status, "member");
-	const char *standing = catalog_value_get_text(doctor->status, "standing");
-	bool lacks_key = tools_command_health_lacks_key(doctor->dir, doctor->status);
-
-	if (member[0] == '\0' && node_datadir_is_joining(doctor->dir) && !lacks_key) {
+	if (tools_command_health_lacks_key(doctor->dir, doctor->status))
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_BAD, "keys",
+			"Restore member.key from a backup and restart fedcatd. If there is no "
+			"backup, the council must approve a new key. To run this node as a mirror "
+			"instead, stop fedcatd and remove the file \"seen\".",
+			"the member key is missing or retired, but this node has published before");
+	else if (node_datadir_is_joining(doctor->dir))
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "keys",
 			"Contact the council member who received your join request. A copy of the "
 			"request is in the file \"joining\" in the node directory.",
 			"this member is not admitted yet: the amendment needs more council "
-			"signatures "
-			"or has not reached this node");
-		return;
-	}
-	if (lacks_key) {
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_BAD, "keys",
-			"Restore member.key from a backup and restart fedcatd. If there is no "
-			"backup, "
-			"the council must approve a new key. To run this node as a mirror instead, "
-			"stop fedcatd and remove the file \"seen\".",
-			"the member key is missing or retired, but this node has published before");
-		return;
-	}
-	if (member[0] == '\0') {
+			"signatures or has not reached this node");
+	else
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "keys", "",
 					"no member key; this node is a mirror");
-		return;
-	}
-	if (catalog_value_get_bool(signing, "key_replaced"))
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_BAD, "keys",
-			"Install the current member.key, and restart fedcatd. After a restore, it "
-			"may "
-			"be in replaced-TIME. If it is lost, the council must approve a new key.",
-			"%s cannot sign: the charter names another member key", member);
+}
+
+static void check_keys(struct tools_doctor *doctor)
+{
+	const struct catalog_value *signing = catalog_value_get(doctor->status, "signing");
+	const char *member = catalog_value_get_text(doctor->status, "member");
+	const char *standing = catalog_value_get_text(doctor->status, "standing");
+
+	if (member[0] == '\0')
+		report_no_member(doctor);
+	else if (catalog_value_get_bool(signing, "key_replaced"))
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "keys",
+					"Install the current member.key, and restart fedcatd. "
+					"After a restore, it may be in replaced-TIME. If it is "
+					"lost, the council must approve a new key.",
+					"%s cannot sign: the charter names another member key",
+					member);
 	else if (catalog_value_get_bool(signing, "key_spent"))
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_BAD, "keys",
@@ -371,19 +358,16 @@ static void check_site(struct tools_doctor *doctor)
 	     tools_site_check(&config, &error) != 0) ||
 	    (node_config_load(3, flags, (const char *const *)environ, &config, &error) == 0 &&
 	     tools_site_check(&config, &error) != 0))
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_BAD, "site",
-			"Correct the file or the setting. Until then, fedcatd cannot "
-			"start or reload "
-			"its settings.",
-			"%s", error.text);
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "site",
+					"Correct the file or the setting. Until then, fedcatd "
+					"cannot start or reload its settings.",
+					"%s", error.text);
 	if (tools_doctor_report_setting(doctor, "public-url")[0] != '\0' &&
 	    tools_doctor_report_setting(doctor, "operator-contact")[0] == '\0')
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "contact",
 			"Run 'fedcat setup --contact EMAIL', or add operator-contact = EMAIL to "
-			"the "
-			"configuration file.",
+			"the configuration file.",
 			"this node is public, but readers have no address for legal complaints");
 }
 
@@ -395,11 +379,10 @@ static void check_dictionaries(struct tools_doctor *doctor)
 	int r = tools_suggestion_find(doctor->dir, &suggestion);
 
 	if (r == -EBADMSG)
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "search",
-			"Delete the file \"words\" in the node directory, and add the dictionaries "
-			"again.",
-			"the translation table is damaged");
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "search",
+					"Delete the file \"words\" in the node directory, and add "
+					"the dictionaries again.",
+					"the translation table is damaged");
 	if (r != 0 || suggestion.languages[0] == '\0')
 		return;
 	(void)snprintf(advice, sizeof advice,

@@ -50,23 +50,20 @@ static void check_dialling(struct tools_doctor *doctor)
 		has_answered =
 			tools_route_check_run(network, &network->targets[tried], &checks[tried]);
 	if (tried == 0)
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "peers",
-			"Add the address of another node to the configuration file: peers = "
-			"MEMBER@HOST:PORT or MEMBER@URL",
-			"no addresses of other members are available");
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "peers",
+					"Add the address of another node to the configuration "
+					"file: peers = MEMBER@HOST:PORT or MEMBER@URL",
+					"no addresses of other members are available");
 	else if (!has_answered)
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_BAD, "peers",
 			"The other nodes may be down. If they are running, allow outgoing "
-			"connections "
-			"to their ports in the host and network firewalls.",
+			"connections to their ports in the host and network firewalls.",
 			"cannot connect to any other node (%zu tried)", tried);
 	else if (own[0] == '\0' && node_datadir_is_joining(doctor->dir))
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_GOOD, "peers", "",
-			"another member's node is reachable and will accept connections once this "
-			"member is admitted");
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
+					"another member's node is reachable and will accept "
+					"connections once this member is admitted");
 	else if (catalog_value_get_count(doctor->status, "uptime_s") < LINKED_S)
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_GOOD, "peers", "",
@@ -75,8 +72,7 @@ static void check_dialling(struct tools_doctor *doctor)
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "peers",
 			"Check the fedcatd log ('journalctl -u fedcatd'). The peer may not "
-			"recognise "
-			"this node's key.",
+			"recognise this node's key.",
 			"a peer address is reachable, but no peer connection was established");
 	for (size_t i = 0; i < tried && !has_answered; i++)
 		report_failures(doctor, TOOLS_DOCTOR_BAD, "route", &checks[i]);
@@ -170,9 +166,8 @@ static void check_address(struct tools_doctor *doctor)
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "address",
 			"Open the port in the firewall. Some networks block connections from "
-			"inside "
-			"to their own public address; in that case, ask another member to test the "
-			"address.",
+			"inside to their own public address; in that case, ask another member to "
+			"test the address.",
 			"the advertised address %s is not reachable from this machine: %s", first,
 			r == -ENOENT ? "unknown host" : node_error_words(r));
 }
@@ -288,8 +283,7 @@ static void check_proxy(struct tools_doctor *doctor)
 	if (fetch(doctor, "/metrics", &text, &error) == 0)
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "proxy",
 					"Configure the proxy to return 404 for /metrics, and let "
-					"Prometheus connect "
-					"to the node directly.",
+					"Prometheus connect to the node directly.",
 					"%s/metrics is publicly accessible", url);
 	catalog_buffer_close(&text);
 }
