@@ -25,8 +25,7 @@ struct page {
 	size_t count;
 	struct catalog_node nodes[CATALOG_NODE_PLACES];
 	bool is_upgraded; /* the log tells of another fedcat than ours */
-	bool is_silent;   /* it tells of none, being empty */
-	bool is_rekeyed;  /* it needs a checkpoint by the member's new key */
+	bool needs_entry; /* the log is empty, or the current member key has signed none of it */
 };
 
 static const struct catalog_node *find(const struct page *page, const struct catalog_node_key *key)
@@ -155,7 +154,7 @@ static int look_at_edition(struct catalog_txn *txn, struct page *page)
 
 	if (r == 0)
 		page->is_upgraded = edition.is_known && !catalog_edition_is_ours(&edition);
-	page->is_silent = r == 0 && !edition.is_known;
+	page->needs_entry = r == 0 && !edition.is_known;
 	return r;
 }
 
@@ -176,7 +175,7 @@ static int look_at_key(struct catalog_txn *txn, const struct catalog_charter *ch
 	if (key != NULL && memcmp(key, &member->key, sizeof *key) == 0)
 		return 0;
 	r = catalog_revoked_find(txn, charter, member->index, false, &revoked);
-	page->is_rekeyed = r == 0 && revoked.count == 0;
+	page->needs_entry |= r == 0 && revoked.count == 0;
 	free(revoked.changes);
 	return r;
 }
@@ -388,7 +387,7 @@ int node_delegation_name(const struct node_control_options *options,
 				   "create a new key with 'fedcat key rotate --node'",
 				   page->member->name);
 	is_told = r == 0 && !page->is_upgraded &&
-		  !((page->is_silent || page->is_rekeyed) && catalog_value_get_bool(request, "tell"));
+		  !(page->needs_entry && catalog_value_get_bool(request, "tell"));
 	has_changed = r == 0 && !(is_renewal && is_told && is_known(page, request, node));
 	if (has_changed)
 		r = append(options, request, verb, page, node, ret_error);
