@@ -26,7 +26,8 @@ on a host add ngo
 on ngo publish data.jsonl --json
 reports '.unchanged == 3 and .complete and .via.batches_sent == 1 and .via.host == "a"'
 has a 3 || fail "the host lacks the listings"
-on ngo health
+on ngo health --json
+reports '.health == "ok" and any(.checks[]; .check == "fedcatd" and (.text | startswith("not needed")))'
 on ngo doctor
 says "not needed; this member publishes through a host"
 on ngo backup ngo-backup

@@ -399,8 +399,8 @@ static struct catalog_value *ask(const char *dir, struct finding *findings)
 	switch (tools_running_ask(dir, "status", &answer, &error)) {
 	case TOOLS_RUNNING_NOT:
 		if (node_via_is_hosted(dir))
-			found(findings, CHECK_PEERS, STATE_OK,
-			      "this member publishes through a host, and needs no fedcatd");
+			found(findings, CHECK_FEDCATD, STATE_OK,
+			      "not needed; this member publishes through a host");
 		else
 			found(findings, CHECK_FEDCATD, STATE_UNHEALTHY,
 			      "%s; start fedcatd and check its log", error.text);
