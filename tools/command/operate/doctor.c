@@ -298,12 +298,12 @@ static void check_keys(struct tools_doctor *doctor)
 			doctor, TOOLS_DOCTOR_BAD, "keys",
 			"Run 'fedcat key rotate --output FILE', and send FILE to the council for "
 			"signing.",
-			"%s needs a new key: a cut-off has revoked entries that this key signed",
+			"%s needs a new key: the council has revoked changes that this key signed",
 			member);
 	else if (strcmp(standing, "suspended") == 0 || strcmp(standing, "expelled") == 0)
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "keys",
-					"Contact the council.", "%s cannot publish: it is %s",
-					member, standing);
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_WARNING, "keys", "Contact the council.",
+			"%s cannot publish, because the council has %s it", member, standing);
 	else if (catalog_value_type(signing) != CATALOG_VALUE_MAP ||
 		 catalog_value_get_bool(signing, "confirmed"))
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "keys", "", "%s can publish",

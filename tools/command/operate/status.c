@@ -127,9 +127,9 @@ static void show_standing(const struct tools_terminal *t, const struct catalog_v
 	tools_terminal_print(t, strcmp(standing, "expelled") == 0
 					? " by the council; other nodes reject this node's entries "
 					  "and connections\n"
-					: " by the council; until it is readmitted, the member "
-					  "cannot publish, and only its nodes in the charter "
-					  "replicate\n");
+					: " by the council; the member cannot publish until it is "
+					  "readmitted, and this node gets updates only if its key "
+					  "is in the charter\n");
 }
 
 /* Only while something is known of and lacking. */

@@ -205,8 +205,9 @@ static void show(const struct tools_call *call, const struct catalog_value *answ
 	if (count == 0)
 		tools_terminal_say(
 			&call->out,
-			"No revoked changes are stored in this node directory. Changes to node "
-			"keys, member details and motions are not listed; repeat them yourself.");
+			"No revoked changes are stored in this node directory. This list covers "
+			"only listings. If you changed node keys or member details, or proposed a "
+			"motion, during a vote on your key, do that again.");
 	else if (tools_call_option(call, "sign") != NULL ||
 		 tools_call_option(call, "dismiss") != NULL)
 		tools_terminal_say(&call->out, "%s %" PRIu64 " revoked change%s.",
