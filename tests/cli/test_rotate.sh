@@ -143,6 +143,7 @@ fedcat charter submit readmit.txt --dir "$(dir other)" >out || fail "submit the 
 within 60 are_at 3 bank other
 within 60 has_key_spent true
 fedcat doctor --dir "$(dir bank)" | grep -q "^bad  *keys  *bank needs a new key" || fail "doctor accepts the key"
+fedcat status --dir "$(dir bank)" | grep -q "new member key needed" || fail "status accepts the key"
 ! fedcat health --strict --dir "$(dir bank)" >out && grep -q "replaces its member key" out || fail "health: $(cat out)"
 old=$(key bank member)
 fedcat key rotate --output again.txt --dir "$(dir bank)" >out || fail "rotate after readmission"
@@ -153,6 +154,13 @@ within 60 has_new_key
 within 60 has_key_spent false
 fedcat publish late.jsonl --dir "$(dir bank)" >out || fail "publish with the new key"
 within 60 are_equal 7 bank other
+
+# A suspension that revokes nothing leaves the key valid, but still blocks publishing.
+fedcat charter propose --suspend bank --output pause.txt --dir "$(dir other)" >out || fail "suspend again"
+fedcat charter submit pause.txt --dir "$(dir other)" >out || fail "submit the second suspension"
+within 60 are_at 5 bank other
+has_key_spent false || fail "a suspension alone spends the key"
+fedcat doctor --dir "$(dir bank)" | grep -q "^warning  *keys  *bank cannot publish" || fail "doctor ignores it"
 stop bank
 stop other
 

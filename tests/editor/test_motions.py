@@ -113,6 +113,16 @@ def test_own_rotation() -> None:
     assert get("/federation").count("already published will be undone") == warnings + 1
 
 
+def test_many_votes() -> None:
+    """Only 32 entries are read. Beyond that, the warning is shown."""
+    motion = site.json("key", "rotate", "--online")["id"]
+    for number in range(12):
+        change = describe(motion)["changes"][0]
+        assert change["only_votes"] == (change["revoked"] <= 32), change
+        site.fedcat("charter", "propose", "--online", f"--rename=two=Name {number}")
+    assert not change["only_votes"], change
+
+
 def test_long_title() -> None:
     title = "\u6c34" * 100
     site.publish([{"id": "long", "listing": {"title": {"en": title}}}])
@@ -157,4 +167,5 @@ with CouncilSite() as site:
     check_mail(12, OFFICER, "expire bientôt", many, slow)
     check_mail(13, OFFICER, "")
     test_own_rotation()
+    test_many_votes()
     test_long_title()

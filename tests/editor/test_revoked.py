@@ -95,6 +95,7 @@ def check_editor(site: Site) -> None:
     review = amina.get("/").click("Revoked changes").submit("Review changes")
     assert "Two different people" in review.text, review
     review.submit("Submit for approval")
+    assert "this source" not in ben.get(review.path).all("#number-hint")[0].text
     progress = ben.get(review.path).form("/publish").submit({"number": "2"})
     result = ben.wait(progress.url, lambda page: not page.path.endswith("/progress"))
     assert titles(site) == wanted and not amina.get("/").all("#revoked"), result

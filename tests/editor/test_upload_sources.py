@@ -95,7 +95,9 @@ def test_first_choices(site: Site, amina: Browser) -> None:
     table = b"ID,Title,Ampel\n1,Wells,green\n2,Lakes,green\n3,Staff,red\n"
     page = settle(upload(amina, "a.csv", table).submit("review", {"visibility": "ampel"}))
     publish(review(page, {box(page, "green"): "yes"}))
-    publish(review(upload(amina, "a.csv", table.replace(b"Lakes,green", b"Lakes,red"))), {"number": "1"})
+    page = review(upload(amina, "a.csv", table.replace(b"Lakes,green", b"Lakes,red")))
+    assert "only to the datasets of this source" in page.all("#number-hint")[0].text, page
+    publish(page, {"number": "1"})
     assert titles(site) == {"1": "Wells"}
     assert review(upload(amina, "a.csv", b"ID,Title,Ampel\n8,Roads,green\n")).all("#unrelated")
 
