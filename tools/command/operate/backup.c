@@ -10,6 +10,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/audit.h"
 #include "node/home/security_queue.h"
 #include "node/home/services.h"
 #include "tools/command/operate/copy.h"
@@ -105,6 +106,24 @@ struct backup {
 	tools_erased_cleaner clean;
 };
 
+/* A damaged copy must not replace a sound backup.  Returns 0 or an exit status. */
+static int audit_copy(const struct tools_call *call, const struct backup *backup)
+{
+	struct node_audit_report report;
+	struct node_error error;
+	int r = node_audit_run(backup->set.part, NODE_AUDIT_LOCKED, backup->keys.charter, NULL, NULL,
+			       &report, &error);
+
+	if (r != 0)
+		return tools_call_fail_code(call, r, &error);
+	if (!report.is_damaged)
+		return 0;
+	return tools_call_fail(call, TOOLS_EXIT_DAMAGED,
+			       "the copy of the store is damaged: %s; no backup was made or deleted; "
+			       "run 'fedcat audit', and check the backup disk if it finds no damage",
+			       report.finding.text);
+}
+
 /* Write and verify the new backup.  Returns 0 or an exit status. */
 static int copy(const struct tools_call *call, struct backup *backup)
 {
@@ -117,6 +136,8 @@ static int copy(const struct tools_call *call, struct backup *backup)
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
 	status = compare(call, part, keys);
+	if (status == 0 && has_store)
+		status = audit_copy(call, backup);
 	if (status != 0)
 		return status;
 	if (has_store)
