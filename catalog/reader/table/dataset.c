@@ -328,12 +328,32 @@ static bool is_repeated(const struct catalog_reader_dataset *dataset,
 	return text != NULL && first != NULL && strcmp(text, first) == 0;
 }
 
+/* Whether a file column has a link that differs from the first row's. */
+static bool has_other_file(const struct catalog_reader_dataset *dataset,
+			   const struct catalog_value *cells)
+{
+	const struct catalog_reader_columns *columns = dataset->columns;
+
+	for (size_t i = 0; i < columns->count; i++) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+		char room[32];
+		const char *text = catalog_reader_columns_value(columns, cells, i, room);
+
+		if (text != NULL && column->header.property != NULL &&
+		    catalog_reader_put_is_of_file(column) &&
+		    column->header.property->kind == CATALOG_READER_PROPERTY_LINK &&
+		    !is_said_first(dataset, i, text))
+			return true;
+	}
+	return false;
+}
+
 /* Whether both rows have the same title and no identifier, and each a link to a file of its own. */
 static bool is_titled_again(const struct catalog_reader_dataset *dataset,
 			    const struct catalog_value *cells)
 {
 	const struct catalog_reader_columns *columns = dataset->columns;
-	bool has_title = false, has_file = false;
+	bool has_title = false;
 
 	for (size_t i = 0; i < columns->count; i++) {
 		const struct catalog_reader_property *property =
@@ -347,11 +367,8 @@ static bool is_titled_again(const struct catalog_reader_dataset *dataset,
 			return false;
 		has_title = has_title || (strcmp(property->name, "title") == 0 &&
 					  is_said_first(dataset, i, text));
-		has_file = has_file || (catalog_reader_put_is_of_file(&columns->columns[i]) &&
-					property->kind == CATALOG_READER_PROPERTY_LINK &&
-					!is_said_first(dataset, i, text));
 	}
-	return has_title && has_file;
+	return has_title && has_other_file(dataset, cells);
 }
 
 /* Find the column, such as "Link", in which a row with the dataset's identifier has another data
@@ -393,8 +410,10 @@ bool catalog_reader_dataset_goes_on(const struct catalog_reader_dataset *dataset
 	const struct catalog_reader_columns *columns = dataset->columns;
 	bool has_file = false, is_named = is_repeated(dataset, cells, "identifier");
 	bool is_titled = !is_named && is_titled_again(dataset, cells);
-	bool is_same_page = is_titled && has_own_page && is_repeated(dataset, cells, "landingPage");
 	size_t file_link = find_file_link(dataset, cells);
+	bool describes_file =
+		is_named ? file_link != CATALOG_READER_COLUMNS_NONE || has_other_file(dataset, cells)
+			 : is_titled && has_own_page && is_repeated(dataset, cells, "landingPage");
 
 	/* Otherwise a source's datasets would depend on the order of its rows. */
 	if (columns->options->is_source && !columns->options->is_grouped && !is_named &&
@@ -406,7 +425,7 @@ bool catalog_reader_dataset_goes_on(const struct catalog_reader_dataset *dataset
 		const char *text = catalog_reader_columns_value(columns, cells, i, room);
 
 		if (text == NULL || column->is_unit || column->is_unlisted ||
-		    (is_same_page && is_description(column)))
+		    (describes_file && is_description(column)))
 			continue;
 		if (catalog_reader_put_is_of_file(column) || i == file_link)
 			has_file = true;

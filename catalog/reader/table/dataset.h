@@ -13,8 +13,9 @@ int catalog_reader_dataset_new(const struct catalog_reader_columns *columns,
 void catalog_reader_dataset_free(struct catalog_reader_dataset *dataset);
 
 /* Test whether a row adds another file to the dataset: it has a file and no dataset values beyond
- * those of the first row, except for lists (years, keywords) under the same identifier.  If
- * has_own_page, no other title shares its landing page, and the descriptions may differ. */
+ * those of the first row, except for lists (years, keywords) and the description of another file
+ * under the same identifier.  If has_own_page, no other title shares its landing page, and the
+ * descriptions may differ without an identifier too. */
 bool catalog_reader_dataset_goes_on(const struct catalog_reader_dataset *dataset,
 				    const struct catalog_value *cells, bool has_own_page);
 
