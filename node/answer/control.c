@@ -884,10 +884,12 @@ static bool begins_signing(const struct op *op)
 static void warn_of_rotation(const struct node_control_options *options, const struct op *op,
 			     struct catalog_value *answer)
 {
-	if ((!begins_signing(op) && op->who.handle != handle_end) ||
-	    !node_revoked_is_pending(options))
+	bool begins = begins_signing(op) || op->who.answer == node_delegation_withdraw;
+
+	if ((!begins && op->who.handle != handle_end) ||
+	    (!node_revoked_is_pending(options) && !node_revoked_is_suspending(options)))
 		return;
-	if (options->log != NULL && begins_signing(op))
+	if (options->log != NULL && begins)
 		node_log_line(options->log, NODE_LOG_WARNING, "%s", NODE_REVOKED_WARNING);
 	/* The request has succeeded even if there is no memory for this. */
 	(void)catalog_value_set(answer, "warning", catalog_value_new_string(NODE_REVOKED_WARNING));

@@ -1,6 +1,7 @@
 #include "node/answer/revoked.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -15,20 +16,22 @@
 #include "node/answer/expected.h"
 #include "node/home/datadir.h"
 #include "node/home/mounted.h"
+#include "node/home/nodekey.h"
 #include "node/home/rotation.h"
 
 #define PAGE_BYTES   (NODE_CONTROL_REPLY_MAX / 2)
 #define FIELDS_BYTES 128 /* of a change, without its id and body */
 #define DIGEST_BYTES 8
 
-struct catalog_value *node_revoked_rotating(const struct node_control_options *options)
+static struct catalog_value *list_affected(const struct node_control_options *options,
+					   enum catalog_change_verb verb)
 {
 	struct catalog_value *names = catalog_value_new_list();
 	struct catalog_txn *txn;
 	int r = names != NULL ? catalog_store_begin(options->store, &txn) : -ENOMEM;
 
 	if (r == 0) {
-		r = catalog_revoked_pending(txn, options->charter, time(NULL), names);
+		r = catalog_revoked_pending(txn, options->charter, verb, time(NULL), names);
 		catalog_store_end(txn);
 	}
 	if (r != 0)
@@ -36,11 +39,28 @@ struct catalog_value *node_revoked_rotating(const struct node_control_options *o
 	return names;
 }
 
+struct catalog_value *node_revoked_rotating(const struct node_control_options *options)
+{
+	return list_affected(options, CATALOG_CHANGE_ROTATE);
+}
+
+static bool is_affected(const struct node_control_options *options, enum catalog_change_verb verb)
+{
+	struct catalog_value *names = list_affected(options, verb);
+	bool is_listed = catalog_revoked_is_pending(names, options->member->name);
+
+	catalog_value_free(names);
+	return is_listed;
+}
+
+bool node_revoked_is_suspending(const struct node_control_options *options)
+{
+	return options->member != NULL && is_affected(options, CATALOG_CHANGE_SUSPEND);
+}
+
 bool node_revoked_is_pending(const struct node_control_options *options)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
-	struct catalog_value *names;
-	bool is_pending;
 
 	if (options->member == NULL)
 		return false;
@@ -49,10 +69,7 @@ bool node_revoked_is_pending(const struct node_control_options *options)
 	    node_rotation_next(options->dir, NODE_DATADIR_KEY, path, NULL) == 0 &&
 	    access(path, F_OK) == 0 && !node_mounted_use_next(options->dir, options->charter, path))
 		return true;
-	names = node_revoked_rotating(options);
-	is_pending = catalog_revoked_is_pending(names, options->member->name);
-	catalog_value_free(names);
-	return is_pending;
+	return is_affected(options, CATALOG_CHANGE_ROTATE);
 }
 
 int node_revoked_rotation(const struct node_control_options *options,
@@ -62,6 +79,7 @@ int node_revoked_rotation(const struct node_control_options *options,
 	(void)request; /* it has no parameters */
 	*ret_answer =
 		catalog_map_of("pending", catalog_value_new_bool(node_revoked_is_pending(options)));
+	catalog_map_bool(ret_answer, "suspending", node_revoked_is_suspending(options));
 	return *ret_answer != NULL ? 0 : node_answer_failed(ret_error, -ENOMEM, "rotation");
 }
 
@@ -69,6 +87,7 @@ struct query {
 	const struct node_control_options *options;
 	const struct catalog_value *request;
 	struct catalog_value *changes; /* NULL to dismiss them */
+	struct catalog_value *withdrawals;
 	size_t count, len;
 	char digest[2 * DIGEST_BYTES + 1];
 };
@@ -113,17 +132,42 @@ static int add_change(void *arg, const struct catalog_revoked_change *change,
 	return catalog_map_append(&fields, query->changes);
 }
 
+static int add_withdrawal(const struct catalog_revoked_withdrawal *withdrawal,
+			  struct catalog_value *list)
+{
+	char hex[NODE_NODEKEY_HEX_BYTES], command[sizeof "fedcat key withdraw " + sizeof hex];
+	struct catalog_value *fields = catalog_map_new();
+
+	node_nodekey_hex(&withdrawal->key, hex);
+	(void)snprintf(command, sizeof command, "fedcat key withdraw %s", hex); /* it fits */
+	catalog_map_text(&fields, "key", hex);
+	catalog_map_time(&fields, "time", withdrawal->time_s);
+	catalog_map_count(&fields, "amendment", withdrawal->amendment);
+	catalog_map_text(&fields, "command", command);
+	return catalog_map_append(&fields, list);
+}
+
 static int run_query(struct catalog_txn *txn, void *arg)
 {
 	struct query *query = arg;
 	const char *digest = catalog_value_text(catalog_value_get(query->request, "digest"));
+	bool with_dismissed = catalog_value_get_bool(query->request, "dismissed");
 	struct catalog_revoked revoked;
 	int r;
 
 	if (query->options->member == NULL)
 		return -ENOKEY;
+	catalog_map_drop(&query->withdrawals); /* a write transaction may be repeated */
+	query->withdrawals = catalog_value_new_list();
+	if (query->withdrawals == NULL)
+		return -ENOMEM;
 	r = catalog_revoked_find(txn, query->options->charter, query->options->member->index,
-				 catalog_value_get_bool(query->request, "dismissed"), &revoked);
+				 with_dismissed, &revoked);
+	if (r == 0)
+		r = catalog_revoked_find_withdrawals(txn, query->options->charter, with_dismissed,
+						     time(NULL), &revoked);
+	for (size_t i = 0; r == 0 && i < revoked.withdrawal_count; i++)
+		r = add_withdrawal(&revoked.withdrawals[i], query->withdrawals);
 	query->count = revoked.count;
 	sodium_bin2hex(query->digest, sizeof query->digest, revoked.digest.bytes, DIGEST_BYTES);
 	if (r == 0 && digest != NULL && strcmp(digest, query->digest) != 0)
@@ -147,6 +191,7 @@ static int finish(struct query *query, int r, struct catalog_value **ret_answer,
 	catalog_map_text(&fields, "digest", query->digest);
 	if (query->changes != NULL)
 		catalog_map_value(&fields, "changes", query->changes);
+	catalog_map_value(&fields, "node_withdrawals", query->withdrawals);
 	if (r == 0)
 		r = catalog_map_close(&fields, ret_answer);
 	catalog_map_drop(&fields);

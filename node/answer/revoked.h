@@ -1,12 +1,15 @@
 /* node/answer/revoked.h - the member's revoked changes (catalog/ledger/council/revoked.h).
  *
- * rotation         {} -> {pending}.  Whether a new key is proposed for the member.
+ * rotation         {} -> {pending, suspending}.  Whether a new key is proposed for the member, and
+ *                  whether its suspension is.
  * revoked          {[offset], [limit], [digest], [dismissed]} -> {count, digest, changes: [{id,
  *                  action: "publish"|"withdraw"|"erase"|"uncertain", erase, time, amendment,
- *                  expected_entry, [listing], [reason]}]}.  A page may have fewer changes than
- *                  limit.  Each is a valid item of publish-put or publish-withdraw, unless it is
- *                  uncertain.  dismissed includes the dismissed changes.
- * revoked-dismiss  {digest} -> {count, digest}
+ *                  expected_entry, [listing], [reason]}], node_withdrawals: [{key, time, amendment,
+ *                  command}]}.  A page may have fewer changes than limit.  Each is a valid item of
+ *                  publish-put or publish-withdraw, unless it is uncertain.  count excludes
+ *                  node_withdrawals, which is complete on every page.  dismissed includes the
+ *                  dismissed changes and withdrawals.
+ * revoked-dismiss  {digest} -> {count, digest, node_withdrawals}
  *
  * Errors   -EBADE if digest is not that of the current list; -ENOKEY on a mirror; -ENOMEM, -EIO.
  */
@@ -16,9 +19,9 @@
 #include "node/answer/control.h"
 
 #define NODE_REVOKED_WARNING                                                                       \
-	"a key rotation is pending for this member; changes signed now will be revoked when the "  \
-	"council adopts it, and withdrawn listings will be public again; afterwards, run 'fedcat " \
-	"revoked' to sign them again"
+	"a suspension or key rotation is pending for this member; changes signed now will be "     \
+	"revoked when the council adopts it, including withdrawals of listings and node keys; "    \
+	"afterwards, run 'fedcat revoked' to sign them again"
 
 /* The list of members whose keys open motions would replace, or NULL after an error.  The caller
  * owns it. */
@@ -26,6 +29,9 @@ struct catalog_value *node_revoked_rotating(const struct node_control_options *o
 
 /* Whether the node's member is one of them, or a new key is waiting in the node directory. */
 bool node_revoked_is_pending(const struct node_control_options *options);
+
+/* Whether an open motion would suspend the node's member. */
+bool node_revoked_is_suspending(const struct node_control_options *options);
 
 /* The three requests.  The caller owns *ret_answer. */
 int node_revoked_rotation(const struct node_control_options *options,

@@ -117,6 +117,72 @@ def check_choices(site: Site) -> None:
     site.fedcat("audit")
 
 
+def node_states(site: Site, *keys: str) -> list[str]:
+    states = {node["key"]: node["state"] for node in site.json("nodes")["nodes"]}
+    return [states.get(key, "unnamed") for key in keys]
+
+
+def withdrawals(site: Site, *options: str) -> list[str]:
+    return [withdrawal["key"] for withdrawal in site.json("revoked", *options)["node_withdrawals"]]
+
+
+def check_node_keys(site: Site) -> None:
+    """A revoked withdrawal makes a node key valid again."""
+    keys = first, second, third, earlier, kept, brief = [str(digit) * 64 for digit in range(1, 7)]
+    for key in keys[:-1]:
+        site.fedcat("key", "delegate", key)
+    assert "warning" not in site.json("key", "withdraw", earlier)
+    propose(site)
+    assert WARNING in site.fedcat("key", "withdraw", first).stderr
+    answer = site.json("key", "withdraw", second)
+    for key in (first, brief):
+        site.fedcat("key", "delegate", key)
+    for key in (first, brief, third):
+        site.fedcat("key", "withdraw", key)
+    adopt(site)
+    assert node_states(site, *keys) == ["good", "good", "good", "withdrawn", "good", "unnamed"]
+    for command in ("revoked", "status"):
+        text = site.fedcat(command).stdout
+        assert re.findall(r"fedcat key withdraw (\w+)", text) == [first, second, third], text
+        assert "No revoked changes" not in text, text
+    assert WARNING in answer["warning"]
+    assert "revoked 3 node key withdrawals" in site.fedcat("doctor", status=None).stdout
+    listed = site.json("revoked")
+    assert listed["count"] == 0 and site.json("status")["revoked"] == listed
+    assert [withdrawal["amendment"] for withdrawal in listed["node_withdrawals"]] == [5, 5, 5]
+    site.fedcat(*listed["node_withdrawals"][0]["command"].split()[1:])
+    assert withdrawals(site) == [second, third] and withdrawals(site, third) == [third]
+    assert "does not match" in site.fedcat("revoked", "--sign", listed["digest"], status=None).stderr
+    text = site.fedcat("revoked", third, "--sign", site.json("revoked")["digest"]).stdout
+    assert "Signed 1 revoked change." in text, text
+    assert node_states(site, first, second, third) == ["withdrawn", "good", "withdrawn"]
+    site.fedcat("revoked", "--dismiss", site.json("revoked")["digest"])
+    assert not withdrawals(site) and withdrawals(site, "--all") == [second]
+
+    propose(site)
+    publish(site, "n,Nuts")
+    site.fedcat("withdraw", "m", "--erase")
+    site.fedcat("key", "withdraw", kept)
+    adopt(site)
+    page = site.sign_in("chen").get("/revoked").submit("Dismiss these changes")
+    assert "fedcat revoked" in page.text and withdrawals(site) == [kept], page
+    assert site.json("revoked", "--sign", site.json("revoked")["digest"])["signed"] == 3
+    assert node_states(site, second, kept) == ["good", "withdrawn"]
+    assert "n" in titles(site) and "No revoked changes" in site.fedcat("revoked").stdout
+
+
+def check_suspension(host: Site) -> None:
+    """Only a vote on the member's own suspension causes the warning."""
+    key = "7" * 64
+    host.fedcat("charter", "propose", "--suspend", "ngo", "--online")
+    assert WARNING not in host.fedcat("key", "delegate", key).stderr
+    host.fedcat("charter", "propose", "--suspend", "nbs", "--online")
+    assert "suspension" in host.fedcat("key", "withdraw", key).stderr
+    assert WARNING in publish(host, "s,Sorghum")
+    assert "suspension" in host.json("withdraw", "s")["warning"]
+    assert ask(host, {"op": "members"}, path="control.sock")["rotating"] == []
+
+
 def check_hosted(host: Site) -> None:
     ngo = copy.copy(host)
     ngo.dir = host.dir.parent / "ngo"
@@ -153,5 +219,7 @@ if __name__ == "__main__":
         check_editor(own)
         check_choices(own)
         check_attestation(own)
+        check_node_keys(own)
     with Host(start=False) as shared:
         check_hosted(shared)
+        check_suspension(shared)

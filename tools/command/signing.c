@@ -114,15 +114,21 @@ void tools_signing_warn_rotation(const struct tools_call *call)
 			    sizeof "fedcat: " - 1);
 }
 
-bool tools_signing_is_rotating(struct node_client *client)
+static bool is_cut_off_pending(struct node_client *client, bool with_suspension)
 {
 	struct catalog_value *answer = NULL;
 	bool is_pending =
 		node_client_call(client, tools_call_request("rotation"), &answer, NULL) == 0 &&
-		catalog_value_get_bool(answer, "pending");
+		(catalog_value_get_bool(answer, "pending") ||
+		 (with_suspension && catalog_value_get_bool(answer, "suspending")));
 
 	catalog_value_free(answer);
 	return is_pending;
+}
+
+bool tools_signing_is_rotating(struct node_client *client)
+{
+	return is_cut_off_pending(client, false);
 }
 
 /* Motions and votes are part of the rotation, and a rehearsal is followed by the real run. */
@@ -153,7 +159,7 @@ int tools_signing_ask_awaited(const struct tools_call *call, struct node_client 
 		catalog_value_free(request);
 		return status;
 	}
-	if (needs_warning(call, request) && tools_signing_is_rotating(client))
+	if (needs_warning(call, request) && is_cut_off_pending(client, true))
 		tools_signing_warn_rotation(call);
 	r = ask(call, client, request, awaited, insists ? 0 : timeout_s * 1000, ret_answer,
 		&error);

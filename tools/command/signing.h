@@ -25,7 +25,7 @@ int tools_signing_ask_awaited(const struct tools_call *call, struct node_client 
 			      struct catalog_value **ret_answer);
 
 /* Whether the node knows of a pending key rotation for its member, and the warning about it, which
- * the functions above print before signing. */
+ * the functions above print before signing, also during a vote on the member's suspension. */
 bool tools_signing_is_rotating(struct node_client *client);
 void tools_signing_warn_rotation(const struct tools_call *call);
 

@@ -14,10 +14,14 @@ struct walk {
 	int (*visit)(struct walk *walk, const struct catalog_chunk_item *item);
 	struct catalog_beyond_row row;
 	size_t position;
-	/* For collect(): */
+	/* For collect() and collect_withdrawal(): */
 	const struct catalog_charter *charter;
 	struct catalog_revoked *found;
 	uint64_t dismissed, cut_off;
+	/* For collect_withdrawal(), which visits node entries instead of listings: */
+	const struct catalog_node *nodes;
+	size_t node_count;
+	int64_t now_s;
 	/* For report(): */
 	const struct catalog_revoked *revoked;
 	size_t next;
@@ -65,7 +69,9 @@ static int walk_entries(struct catalog_txn *txn, uint32_t log, struct walk *walk
 		for (size_t i = 0; r == 0 && i < chunk->item_count; i++) {
 			const struct catalog_chunk_item *item = &chunk->items[i];
 
-			if (item->entry == NULL || !catalog_entry_is_listing(item->entry->kind))
+			if (item->entry == NULL ||
+			    (walk->nodes != NULL ? item->entry->kind != CATALOG_ENTRY_NODE
+						 : !catalog_entry_is_listing(item->entry->kind)))
 				continue;
 			r = walk->visit(walk, item);
 			walk->position++;
@@ -183,6 +189,52 @@ int catalog_revoked_find(struct catalog_txn *txn, const struct catalog_charter *
 	return r;
 }
 
+static int collect_withdrawal(struct walk *walk, const struct catalog_chunk_item *item)
+{
+	struct catalog_revoked *found = walk->found;
+	const struct catalog_hash chain[] = {found->digest, item->hash};
+	struct catalog_node node = {0};
+	enum catalog_node_state state;
+	size_t i = 0;
+
+	if (walk->row.cause.number <= walk->dismissed || item->at < walk->cut_off ||
+	    catalog_node_decode(item->entry->body, &node) != 0 || node.expires_s != 0)
+		return 0;
+	state = catalog_node_judge(catalog_charter_member(walk->charter, found->log), walk->nodes,
+				   walk->node_count, &node.key, walk->now_s, NULL);
+	if (state != CATALOG_NODE_GOOD && state != CATALOG_NODE_SUSPENDED)
+		return 0;
+	while (i < found->withdrawal_count &&
+	       memcmp(&found->withdrawals[i].key, &node.key, sizeof node.key) != 0)
+		i++;
+	if (i == found->withdrawal_count)
+		found->withdrawal_count++; /* there is room for every key in the log and charter */
+	if (walk->row.cause.number >= found->withdrawals[i].amendment)
+		found->withdrawals[i] = (struct catalog_revoked_withdrawal){
+			node.key, walk->row.cause.number, item->entry->time_s};
+	catalog_hash_of(chain, sizeof chain, &found->digest);
+	return 0;
+}
+
+int catalog_revoked_find_withdrawals(struct catalog_txn *txn, const struct catalog_charter *charter,
+				     bool with_dismissed, int64_t now_s,
+				     struct catalog_revoked *revoked)
+{
+	struct catalog_node nodes[CATALOG_NODE_PLACES];
+	struct walk walk = {.visit = collect_withdrawal,
+			    .charter = charter,
+			    .found = revoked,
+			    .nodes = nodes,
+			    .now_s = now_s};
+	struct catalog_beyond_notes notes;
+	int r = catalog_beyond_row_get_notes(txn, revoked->log, &notes);
+
+	walk.dismissed = with_dismissed ? 0 : notes.dismissed;
+	if (r == 0)
+		r = catalog_node_list(txn, revoked->log, nodes, &walk.node_count);
+	return r != 0 ? r : walk_entries(txn, revoked->log, &walk);
+}
+
 static int report(struct walk *walk, const struct catalog_chunk_item *item)
 {
 	struct catalog_entry entry;
@@ -212,16 +264,20 @@ int catalog_revoked_dismiss(struct catalog_txn *txn, const struct catalog_revoke
 	for (size_t i = 0; i < revoked->count; i++)
 		if (revoked->changes[i].amendment > notes.dismissed)
 			notes.dismissed = revoked->changes[i].amendment;
+	for (size_t i = 0; i < revoked->withdrawal_count; i++)
+		if (revoked->withdrawals[i].amendment > notes.dismissed)
+			notes.dismissed = revoked->withdrawals[i].amendment;
 	return r != 0 ? r : catalog_beyond_row_set_notes(txn, revoked->log, &notes);
 }
 
 struct pending {
 	const struct catalog_charter *charter;
+	enum catalog_change_verb verb;
 	int64_t now_s;
 	struct catalog_value *names;
 };
 
-static int add_rotated(void *arg, const struct catalog_motion *motion)
+static int add_affected(void *arg, const struct catalog_motion *motion)
 {
 	const struct pending *pending = arg;
 	struct catalog_amendment amendment;
@@ -233,7 +289,7 @@ static int add_rotated(void *arg, const struct catalog_motion *motion)
 		return 0;
 	while (r == 0 && catalog_amendment_next(&amendment.changes, &change, NULL) == 0) {
 		const struct catalog_member *member =
-			change.verb == CATALOG_CHANGE_ROTATE
+			change.verb == pending->verb
 				? catalog_charter_member(pending->charter, change.as.move.member)
 				: NULL;
 
@@ -245,10 +301,11 @@ static int add_rotated(void *arg, const struct catalog_motion *motion)
 }
 
 int catalog_revoked_pending(struct catalog_txn *txn, const struct catalog_charter *charter,
-			    int64_t now_s, struct catalog_value *names)
+			    enum catalog_change_verb verb, int64_t now_s,
+			    struct catalog_value *names)
 {
-	return catalog_motion_walk(txn, charter, now_s, add_rotated,
-				   &(struct pending){charter, now_s, names});
+	return catalog_motion_walk(txn, charter, now_s, add_affected,
+				   &(struct pending){charter, verb, now_s, names});
 }
 
 bool catalog_revoked_is_pending(const struct catalog_value *names, const char *member)

@@ -1,5 +1,5 @@
-/* catalog/ledger/council/revoked.h - the changes to listings that a cut-off has undone, and the
- * motions that would undo more.
+/* catalog/ledger/council/revoked.h - the changes to listings and the node key withdrawals that a
+ * cut-off has undone, and the motions that would undo more.
  *
  * The changes are read from the revoked entries (beyond.h).  Only the last change to each listing
  * counts, and only until the member changes that listing again.
@@ -11,6 +11,7 @@
 #define CATALOG_LEDGER_COUNCIL_REVOKED_H
 
 #include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/log/node.h"
 #include "catalog/model/entry.h"
 #include "catalog/store/store.h"
 
@@ -25,16 +26,32 @@ struct catalog_revoked_change {
 	bool is_uncertain; /* a put that an entry which is no longer stored may have superseded */
 };
 
+struct catalog_revoked_withdrawal {
+	struct catalog_node_key key;
+	uint64_t amendment;
+	int64_t time_s;
+};
+
 struct catalog_revoked {
 	uint32_t log;
 	struct catalog_revoked_change *changes;
 	size_t count, room;
-	struct catalog_hash digest; /* identifies the list */
+	struct catalog_revoked_withdrawal
+		withdrawals[CATALOG_NODE_PLACES + CATALOG_CHARTER_NODES_MAX];
+	size_t withdrawal_count;
+	struct catalog_hash digest; /* identifies both lists */
 };
 
 /* Find a log's revoked changes.  The caller frees ret_revoked->changes, also after an error. */
 int catalog_revoked_find(struct catalog_txn *txn, const struct catalog_charter *charter,
 			 uint32_t log, bool with_dismissed, struct catalog_revoked *ret_revoked);
+
+/* After catalog_revoked_find(), add each node key that has a revoked withdrawal and is valid, or
+ * will be on readmission.  Later authorisations do not hide it: they may be a thief's, or automatic
+ * renewals. */
+int catalog_revoked_find_withdrawals(struct catalog_txn *txn, const struct catalog_charter *charter,
+				     bool with_dismissed, int64_t now_s,
+				     struct catalog_revoked *revoked);
 
 /* In the same transaction, call each for the changes from number first on.  Its arguments are
  * borrowed; a result other than 0 stops the walk and is returned. */
@@ -46,9 +63,10 @@ int catalog_revoked_read(struct catalog_txn *txn, const struct catalog_revoked *
 /* Inside catalog_store_write(): stop reporting these changes.  The entries stay stored. */
 int catalog_revoked_dismiss(struct catalog_txn *txn, const struct catalog_revoked *revoked);
 
-/* Append to a list the name of each member whose key an open motion would replace. */
+/* Append to a list the name of each member that an open motion would rotate or suspend (verb). */
 int catalog_revoked_pending(struct catalog_txn *txn, const struct catalog_charter *charter,
-			    int64_t now_s, struct catalog_value *names);
+			    enum catalog_change_verb verb, int64_t now_s,
+			    struct catalog_value *names);
 
 /* Whether such a list, which may be NULL, names a member. */
 bool catalog_revoked_is_pending(const struct catalog_value *names, const char *member);

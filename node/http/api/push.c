@@ -137,7 +137,8 @@ static int answer(const struct node_http_context *context, const char *id, const
 	catalog_map_text(&fields, "id", id);
 	catalog_map_text(&fields, "outcome", outcome);
 	if (node_http_api_ask_op(context->session, "rotation", &rotation, error) == 0 &&
-	    catalog_value_get_bool(rotation, "pending"))
+	    (catalog_value_get_bool(rotation, "pending") ||
+	     catalog_value_get_bool(rotation, "suspending")))
 		catalog_map_text(&fields, "warning", NODE_REVOKED_WARNING);
 	else
 		catalog_map_null(&fields, "warning");

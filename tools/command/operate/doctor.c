@@ -342,6 +342,13 @@ static void check_revoked(struct tools_doctor *doctor)
 			"Withdrawn listings may be public again. Run 'fedcat revoked'.",
 			"an amendment revoked %" PRIu64 " %s", count,
 			count == 1 ? "change" : "changes");
+	count = catalog_value_count(catalog_value_get(answer, "node_withdrawals"));
+	if (count > 0)
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_WARNING, "revoked",
+			"Withdrawn node keys are valid again. Run 'fedcat revoked'.",
+			"an amendment revoked %" PRIu64 " node key withdrawal%s", count,
+			count == 1 ? "" : "s");
 	catalog_value_free(answer);
 }
 

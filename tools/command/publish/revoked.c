@@ -12,6 +12,31 @@
 #define STATUS_CHANGES 10
 #define REQUEST_ITEMS  500
 
+static uint64_t count_all(const struct catalog_value *answer)
+{
+	return catalog_value_get_count(answer, "count") +
+	       catalog_value_count(catalog_value_get(answer, "node_withdrawals"));
+}
+
+static void show_withdrawals(const struct tools_terminal *out, const struct catalog_value *answer,
+			     bool with_commands)
+{
+	const struct catalog_value *list = catalog_value_get(answer, "node_withdrawals");
+
+	for (size_t i = 0; i < catalog_value_count(list); i++) {
+		const struct catalog_value *one = catalog_value_at(list, i, NULL);
+
+		tools_terminal_print(out, "  %s  withdraw   node key %s\n",
+				     catalog_value_get_text(one, "time"),
+				     catalog_value_get_text(one, "key"));
+		if (with_commands)
+			tools_terminal_print(out,
+					     "    This key is no longer withdrawn. To withdraw it "
+					     "again, run:\n    %s\n",
+					     catalog_value_get_text(one, "command"));
+	}
+}
+
 static void show_changes(const struct tools_terminal *out, const struct catalog_value *changes)
 {
 	for (size_t i = 0; i < catalog_value_count(changes); i++) {
@@ -39,24 +64,37 @@ void tools_command_revoked_status(const struct tools_call *call, struct node_cli
 
 	catalog_map_count(&request, "limit", STATUS_CHANGES);
 	(void)node_client_call(client, request, &answer, NULL); /* a mirror or older node refuses */
-	count = catalog_value_get_count(answer, "count");
+	count = count_all(answer);
 	if (count > 0 && call->json) {
 		catalog_map_value(status, "revoked", catalog_value_clone(answer));
 	} else if (count > 0) {
 		tools_terminal_print(&call->out, "\nRevoked changes (%" PRIu64 "):\n", count);
 		show_changes(&call->out, catalog_value_get(answer, "changes"));
+		show_withdrawals(&call->out, answer, true);
 		tools_terminal_say(&call->out,
 				   "Run 'fedcat revoked' to sign them again or dismiss them.");
 	}
 	catalog_value_free(answer);
 }
 
-static bool is_selected(const struct tools_call *call, const struct catalog_value *change)
+static bool is_selected(const struct tools_call *call, const char *id)
 {
 	for (size_t i = 0; i < call->word_count; i++)
-		if (strcmp(call->words[i], catalog_value_get_text(change, "id")) == 0)
+		if (strcmp(call->words[i], id) == 0)
 			return true;
 	return call->word_count == 0;
+}
+
+/* Append the items whose field is one of the command's arguments, or all if it has none. */
+static void add_selected(const struct tools_call *call, const struct catalog_value *items,
+			 const char *field, struct catalog_value *selected, int *r)
+{
+	for (size_t i = 0; i < catalog_value_count(items); i++) {
+		const struct catalog_value *item = catalog_value_at(items, i, NULL);
+
+		if (is_selected(call, catalog_value_get_text(item, field)))
+			catalog_map_push(r, selected, catalog_value_clone(item));
+	}
 }
 
 /* Read all pages before signing, because an erasure deletes revoked entries. */
@@ -65,6 +103,7 @@ static int fetch(const struct tools_call *call, struct node_client *client,
 {
 	const char *digest = tools_call_option(call, "sign");
 	struct catalog_value *changes = catalog_value_new_list();
+	struct catalog_value *withdrawals = catalog_value_new_list();
 	size_t offset = 0;
 	int status, r = 0;
 
@@ -79,18 +118,18 @@ static int fetch(const struct tools_call *call, struct node_client *client,
 		status = tools_call_ask(call, client, request, answer);
 		digest = catalog_value_get_text(*answer, "digest");
 		page = catalog_value_get(*answer, "changes");
-		for (size_t i = 0; i < catalog_value_count(page); i++, offset++)
-			if (is_selected(call, catalog_value_at(page, i, NULL)))
-				catalog_map_push(
-					&r, changes,
-					catalog_value_clone(catalog_value_at(page, i, NULL)));
+		add_selected(call, page, "id", changes, &r);
+		offset += catalog_value_count(page);
 	} while (status == 0 && offset < catalog_value_get_count(*answer, "count"));
-	if (status == 0 && r == 0 && catalog_value_count(changes) < call->word_count)
+	add_selected(call, catalog_value_get(*answer, "node_withdrawals"), "key", withdrawals, &r);
+	if (status == 0 && r == 0 &&
+	    catalog_value_count(changes) + catalog_value_count(withdrawals) < call->word_count)
 		status = tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
 					 "an id is repeated or has no revoked change; run 'fedcat "
 					 "revoked' for the list");
 	catalog_map_count(answer, "count", catalog_value_count(changes));
 	catalog_map_value(answer, "changes", changes);
+	catalog_map_value(answer, "node_withdrawals", withdrawals);
 	return status == 0 && (r != 0 || *answer == NULL)
 		       ? tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory")
 		       : status;
@@ -174,19 +213,40 @@ static int sign_run(const struct tools_call *call, struct node_client *client,
 	return status;
 }
 
+static int withdraw_nodes(const struct tools_call *call, struct node_client *client,
+			  const struct catalog_value *withdrawals, size_t *count)
+{
+	int status = 0;
+
+	for (size_t i = 0; status == 0 && i < catalog_value_count(withdrawals); i++) {
+		struct catalog_value *request = tools_call_request("node-withdraw"), *answer = NULL;
+
+		catalog_map_text(
+			&request, "key",
+			catalog_value_get_text(catalog_value_at(withdrawals, i, NULL), "key"));
+		status = tools_signing_ask(call, client, request, &answer);
+		*count += status == 0;
+		catalog_value_free(answer);
+	}
+	return status;
+}
+
 static int sign(const struct tools_call *call, struct node_client *client, struct tools_via *via,
 		struct catalog_value **answer)
 {
 	const struct catalog_value *changes = catalog_value_get(*answer, "changes");
-	size_t count = 0, total = catalog_value_count(changes);
+	size_t count = 0, total = count_all(*answer);
 	/* Erasures come first, because any other batch would repeat them. */
 	int status = sign_run(call, client, changes, true, &count);
 
 	if (status == 0)
 		status = sign_run(call, client, changes, false, &count);
-	catalog_map_count(answer, "signed", count);
 	if (status == 0)
 		status = tools_via_finish(via, answer);
+	if (status == 0)
+		status = withdraw_nodes(call, client,
+					catalog_value_get(*answer, "node_withdrawals"), &count);
+	catalog_map_count(answer, "signed", count);
 	if (status == 0 && count < total)
 		return tools_call_fail(
 			call, TOOLS_EXIT_REFUSED,
@@ -199,15 +259,17 @@ static int sign(const struct tools_call *call, struct node_client *client, struc
 static void show(const struct tools_call *call, const struct catalog_value *answer)
 {
 	const char *digest = catalog_value_get_text(answer, "digest");
-	uint64_t count = catalog_value_get_count(answer, "count");
+	uint64_t count = count_all(answer);
 
 	show_changes(&call->out, catalog_value_get(answer, "changes"));
+	show_withdrawals(&call->out, answer, tools_call_option(call, "sign") == NULL);
 	if (count == 0)
 		tools_terminal_say(
 			&call->out,
 			"No revoked changes are stored in this node directory. This list covers "
-			"only listings. If you changed node keys or member details, or proposed a "
-			"motion, during a vote on your key, do that again.");
+			"only listings and node key withdrawals. If you authorised a node, changed "
+			"member details or proposed a motion during a vote on your key, do that "
+			"again.");
 	else if (tools_call_option(call, "sign") != NULL ||
 		 tools_call_option(call, "dismiss") != NULL)
 		tools_terminal_say(&call->out, "%s %" PRIu64 " revoked change%s.",

@@ -131,9 +131,18 @@ int editor_revoked_draft(struct editor_request *request)
 
 int editor_revoked_dismiss(struct editor_request *request)
 {
-	struct catalog_value *message = catalog_map_new();
-	int r;
+	struct catalog_value *message, *answer = NULL;
+	int r = ask(request, 0, 0, &answer);
 
+	/* The page does not show them, so they would be dismissed unseen. */
+	if (r == 0 && catalog_value_count(catalog_value_get(answer, "node_withdrawals")) > 0)
+		r = node_error_set(&request->error, -EPERM,
+				   "the revoked changes include node key withdrawals; ask the "
+				   "node's operator to review them with 'fedcat revoked'");
+	catalog_value_free(answer);
+	if (r != 0)
+		return r == -EBADE ? editor_response_redirect(request, NULL, "/revoked") : r;
+	message = catalog_map_new();
 	catalog_map_text(&message, "op", "revoked-dismiss");
 	catalog_map_text(&message, "digest", editor_request_field(request, "digest"));
 	r = editor_request_ask(request, message, NULL);
