@@ -15,6 +15,9 @@ static void test_small_words_are_told_by_their_language(void **state)
 	(void)state;
 	assert_true(catalog_index_detect_is_small_in(span("como"), "es"));
 	assert_false(catalog_index_detect_is_small_in(span("como"), "de"));
+	assert_true(catalog_index_detect_is_small_in(span("aos"), "pt"));
+	assert_true(catalog_index_detect_is_small_in(span("pelas"), "pt"));
+	assert_false(catalog_index_detect_is_small_in(span("pelos"), "es"));
 	assert_true(catalog_index_detect_is_small(span("a"), 0)); /* the first of all */
 	assert_false(catalog_index_detect_is_small(span("water"), 0));
 	assert_false(catalog_index_detect_is_small(span("zzzzzzzz"), 0));
