@@ -1,6 +1,6 @@
 #!/bin/sh
 # fedcat harvest: the sources of the file config are published by themselves, and what is wrong is told.
-. "${srcdir:?}/tests/cli/nodes.sh"
+. "${srcdir:?}/tests/cli/source.sh"
 found nbs
 dir=$(dir nbs)
 lines 1 30 >portal.jsonl
@@ -140,4 +140,49 @@ printf '[harvest a]\nurl = a\n[harvest b]\nurl = b\n' >"$dir/config"
 code=0
 fedcat harvest --once --dir "$dir" 2>err || code=$?
 [ "$code" -eq 2 ] && grep -q 'would withdraw the listings of' err || fail "two without a prefix: $code $(cat err)"
+stop nbs
+
+# After the loss of the store, a section that has run waits for a manual run: its source may have omitted a column.
+export FEDCAT_DIR="$dir"
+: >"$dir/config"
+printf 'ID,Title,Description,Informant\n1,Clinics,Locations of clinics,Wanjiru\n' >health.csv
+exits 0 publish health.csv --source health --map Informant=omit --accept-layout
+printf '[harvest health]\nurl = %s/health.csv\nprefix = health-\n' "$work" >"$dir/config"
+exits 0 harvest --once
+exits 0 bundle export log.bundle
+rm -r "$dir/store"
+exits 0 bundle import log.bundle
+echo '2,Beds,Beds by ward,Otieno' >>health.csv
+start nbs
+is_held() {
+	exits 4 harvest --once "$@"
+	says "source health is missing from the store, so nothing was published"
+	says "fedcat publish URL --source health"
+	is_absent Wanjiru
+	is_absent Beds
+}
+is_held
+# Neither --yes, a dry run nor another failure ends the hold.
+is_held --yes
+exits 0 publish health.csv --source health --dry-run
+echo 'evrey = 1d' >>"$dir/config"
+exits 2 harvest --once
+sed -i 's/^evrey.*/map = Informant=omit/' "$dir/config"
+# A new section is not held.
+printf '[harvest new]\nurl = %s/late.jsonl\nprefix = new-\n' "$work" >>"$dir/config"
+is_held
+gives '.listings == 2' source show new
+gives '.new == 1 and .unchanged == 1' publish health.csv --source health --map Informant=omit
+echo '3,Wards,Wards by county,Achieng' >>health.csv
+exits 0 harvest --once health
+says "health: 1 new, 0 changed, 0 withdrawn"
+is_public Wards
+for informant in Wanjiru Otieno Achieng; do is_absent "$informant"; done
+
+# A source that was removed is not lost.
+mv "$dir/config" config.saved
+exits 0 source remove new
+mv config.saved "$dir/config"
+exits 0 harvest --once new
+says "new: 0 new, 0 changed, 0 withdrawn"
 stop nbs

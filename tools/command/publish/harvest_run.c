@@ -20,6 +20,7 @@
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/harvest_check.h"
 #include "tools/command/publish/harvest_portals.h"
+#include "tools/command/publish/publish_layout.h"
 #include "tools/command/publish/publish_sources.h"
 
 #define ANSWER_BYTES_MAX (4u * 1024 * 1024)
@@ -52,6 +53,24 @@ static int64_t read_succeeded_s(const char *dir, const char *name)
 	return time_s;
 }
 
+/* Whether a report of `fedcat publish` shows that the store has the source. */
+static bool shows_source(const struct catalog_value *answer)
+{
+	return catalog_value_get(answer, "source") != NULL &&
+	       !catalog_value_get_bool(answer, "dry_run");
+}
+
+/* Whether any run before the current one saved the source.  The result file outlasts the store. */
+static bool read_source_saved(const char *dir, const char *name)
+{
+	struct catalog_value *kept = node_harvests_report(dir, name);
+	bool is_saved = catalog_value_get_bool(kept, "source_saved") ||
+			shows_source(catalog_value_get(kept, "answer"));
+
+	catalog_value_free(kept);
+	return is_saved;
+}
+
 static int keep(const char *dir, const struct tools_plan_source *source, int64_t began_s,
 		const struct told *told, struct outcome *outcome, struct node_error *error)
 {
@@ -75,6 +94,8 @@ static int keep(const char *dir, const struct tools_plan_source *source, int64_t
 			  catalog_value_new_int(outcome->status == 0
 							? began_s
 							: read_succeeded_s(dir, source->name)));
+	catalog_map_bool(&kept, "source_saved",
+			 shows_source(outcome->answer) || read_source_saved(dir, source->name));
 	catalog_map_value(&kept, "told_s", catalog_value_new_int(told->time_s));
 	catalog_map_optional(&kept, "told", told->text);
 	if (outcome->answer != NULL)
@@ -103,7 +124,7 @@ static int keep(const char *dir, const struct tools_plan_source *source, int64_t
 /* What the section says, as a command line: names and values are arguments of their own, so nothing
  * in them is read as anything else. */
 struct command {
-	bool is_portal;
+	bool is_portal, expects_source;
 	const char *arguments[ARGUMENTS_MAX + 1];
 	size_t count;
 	char names[TOOLS_PLAN_OPTIONS_MAX][ARGUMENT_BYTES];
@@ -121,6 +142,7 @@ static int make_command(const struct tools_plan_source *source, const char *dir,
 	*command = (struct command){
 		.arguments = {"fedcat", "publish", source->url, "--dir", dir, "--json"},
 		.is_portal = source->portal != NULL,
+		.expects_source = read_source_saved(dir, source->name),
 		.count = 6};
 	for (size_t i = 0; i < source->option_count; i++) {
 		const char *name = source->options[i].name, *value = source->options[i].value;
@@ -190,6 +212,8 @@ static void become(const struct command *command, int out, int err)
 	ssize_t len = readlink("/proc/self/exe", path, sizeof path - 1);
 
 	if (command->is_portal && setenv(TOOLS_PUBLISH_PORTAL_VARIABLE, "1", 1) != 0)
+		_exit(TOOLS_EXIT_FAILED);
+	if (command->expects_source && setenv(TOOLS_PUBLISH_SAVED_VARIABLE, "1", 1) != 0)
 		_exit(TOOLS_EXIT_FAILED);
 	if (len > 0 && dup2(out, STDOUT_FILENO) >= 0 && dup2(err, STDERR_FILENO) >= 0) {
 		path[len] = '\0';

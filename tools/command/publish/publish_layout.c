@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <poll.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>
@@ -407,12 +408,39 @@ static int decide_layout(struct tools_publish_run *run,
 	return status;
 }
 
+/* Refuse a source that the store lacks.  Every [harvest] section is listed, but only a stored
+ * source has a salt, which it keeps when it is removed. */
+static int check_saved(const struct tools_publish_run *run)
+{
+	struct catalog_value *request = tools_call_request("source-list"), *answer = NULL;
+	const char *name = run->options.source;
+	const struct catalog_value *sources;
+	int status;
+
+	catalog_map_text(&request, "name", name);
+	catalog_map_bool(&request, "counts", false);
+	status = tools_call_ask(run->call, run->client, request, &answer);
+	sources = catalog_value_get(answer, "sources");
+	if (status == 0 && (catalog_value_count(sources) == 0 ||
+			    catalog_value_get(catalog_value_at(sources, 0, NULL), "salt") == NULL))
+		status = tools_call_fail(
+			run->call, TOOLS_EXIT_REFUSED,
+			"source %s is missing from the store, so nothing was published: it may "
+			"have left out columns or rows; restore a backup, or review the source and "
+			"run 'fedcat publish URL --source %s' once (see 'man fedcat-harvest')",
+			name, name);
+	catalog_value_free(answer);
+	return status;
+}
+
 int tools_publish_layout_decide(struct tools_publish_run *run,
 				struct catalog_reader_options *options)
 {
 	struct tools_publish_named *named = run->named;
-	int status;
+	int status = getenv(TOOLS_PUBLISH_SAVED_VARIABLE) != NULL ? check_saved(run) : 0;
 
+	if (status != 0)
+		return status;
 	named->changes = catalog_map_of("name", catalog_value_new_string(run->options.source));
 	catalog_map_optional(&named->changes, "prefix", tools_call_option(run->call, "prefix"));
 	status = complete(run);

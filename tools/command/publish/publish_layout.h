@@ -5,6 +5,10 @@
 
 #include "tools/command/publish/publish_named.h"
 
+/* The harvester sets this environment variable if an earlier run saved the source.  The run then
+ * fails if the store lacks the source, instead of creating it with default settings. */
+#define TOOLS_PUBLISH_SAVED_VARIABLE "_FEDCAT_SOURCE_SAVED"
+
 /* Fill run->named, and apply it to the run's prefix and the reader's options.  Saves nothing.
  * Returns 0, or an exit status after reporting the error. */
 int tools_publish_layout_decide(struct tools_publish_run *run,
