@@ -157,7 +157,7 @@ start nbs
 is_held() {
 	exits 4 harvest --once "$@"
 	says "source health is missing from the store, so nothing was published"
-	says "fedcat publish URL --source health"
+	says "fedcat publish URL --source health --dry-run"
 	is_absent Wanjiru
 	is_absent Beds
 }

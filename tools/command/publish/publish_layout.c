@@ -426,8 +426,9 @@ static int check_saved(const struct tools_publish_run *run)
 		status = tools_call_fail(
 			run->call, TOOLS_EXIT_REFUSED,
 			"source %s is missing from the store, so nothing was published: it may "
-			"have left out columns or rows; restore a backup, or review the source and "
-			"run 'fedcat publish URL --source %s' once (see 'man fedcat-harvest')",
+			"have left out columns or rows; restore a backup, or review 'fedcat "
+			"publish URL --source %s --dry-run' and then publish the source manually "
+			"(see 'man fedcat-harvest')",
 			name, name);
 	catalog_value_free(answer);
 	return status;
