@@ -412,8 +412,9 @@ bool catalog_reader_dataset_goes_on(const struct catalog_reader_dataset *dataset
 	bool is_titled = !is_named && is_titled_again(dataset, cells);
 	size_t file_link = find_file_link(dataset, cells);
 	bool describes_file =
-		is_named ? file_link != CATALOG_READER_COLUMNS_NONE || has_other_file(dataset, cells)
-			 : is_titled && has_own_page && is_repeated(dataset, cells, "landingPage");
+		is_named
+			? file_link != CATALOG_READER_COLUMNS_NONE || has_other_file(dataset, cells)
+			: is_titled && has_own_page && is_repeated(dataset, cells, "landingPage");
 
 	/* Otherwise a source's datasets would depend on the order of its rows. */
 	if (columns->options->is_source && !columns->options->is_grouped && !is_named &&

@@ -111,17 +111,18 @@ static int audit_copy(const struct tools_call *call, const struct backup *backup
 {
 	struct node_audit_report report;
 	struct node_error error;
-	int r = node_audit_run(backup->set.part, NODE_AUDIT_LOCKED, backup->keys.charter, NULL, NULL,
-			       &report, &error);
+	int r = node_audit_run(backup->set.part, NODE_AUDIT_LOCKED, backup->keys.charter, NULL,
+			       NULL, &report, &error);
 
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
 	if (!report.is_damaged)
 		return 0;
-	return tools_call_fail(call, TOOLS_EXIT_DAMAGED,
-			       "the copy of the store is damaged: %s; no backup was made or deleted; "
-			       "run 'fedcat audit', and check the backup disk if it finds no damage",
-			       report.finding.text);
+	return tools_call_fail(
+		call, TOOLS_EXIT_DAMAGED,
+		"the copy of the store is damaged: %s; no backup was made or deleted; "
+		"run 'fedcat audit', and check the backup disk if it finds no damage",
+		report.finding.text);
 }
 
 /* Write and verify the new backup.  Returns 0 or an exit status. */
