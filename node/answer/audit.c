@@ -139,6 +139,10 @@ static int audit_log(struct child *child, struct catalog_txn *txn,
 	r = catalog_audit_log(txn, child->charter, member, say_progress, child, &message.finding);
 	if (r != 0)
 		return r;
+	/* With an outdated key, a sound log looks damaged, and a repair would delete it. */
+	if (message.finding.class == CATALOG_AUDIT_CHECKPOINT &&
+	    catalog_charter_store_is_whole(txn, child->charter) == -ESTALE)
+		return -ESTALE;
 	message.kind = MESSAGE_FINDING;
 	say(child, &message);
 	*found = message.finding.class != CATALOG_AUDIT_NOTHING;
@@ -393,6 +397,10 @@ static int explain(const struct child *child, int code, struct node_error *error
 				      "%s: the store is being written to, and this user cannot "
 				      "lock it; run the command as the user that runs fedcatd",
 				      child->store);
+	case -ESTALE:
+		return node_error_set(error, code,
+				      "cannot verify the store: the file \"charter\" lacks the latest "
+				      "amendments; restart fedcatd to update it, and try again");
 	case -EPROTONOSUPPORT:
 		return node_error_set(
 			error, code,

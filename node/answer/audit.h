@@ -40,7 +40,8 @@ struct node_audit_report {
 /* Audit everything in the store below dir, to the first damage: beside others, or while the caller
  * holds the directory's lock.  progress may be NULL.  Returns 0 (damaged or not), -ENOENT if there
  * is no store, -EPROTONOSUPPORT if a newer fedcat wrote it, -EBUSY if it is being written and its
- * locks are not for this user, -EACCES, -ENOMEM, -EINTR if something else ended the child. */
+ * locks are not for this user, -EACCES, -ENOMEM, -EINTR if something else ended the child, -ESTALE
+ * if a checkpoint fails verification and charter lacks amendments that the store has. */
 enum node_audit_lock { NODE_AUDIT_BESIDE, NODE_AUDIT_LOCKED };
 int node_audit_run(const char *dir, enum node_audit_lock lock,
 		   const struct catalog_charter *charter, node_audit_progress progress, void *arg,

@@ -110,6 +110,18 @@ keeps "a key"
 cmp good/member.key "$newest.old-000001/member.key"
 ! fedcat show rice-2 --dir "$newest" >out.log 2>err.log || fail "the cut-off revoked nothing"
 
+# A charter file from before the rotation is not damage, so a repair must not delete the log.
+cp good/charter node/charter
+refuses 1 fedcat backup other-disk --dir node
+grep -q "lacks the latest amendments" err.log || fail "the backup does not report the outdated charter"
+mv node/member.key rotated.key # as on the node of any other member
+refuses 1 fedcat audit --repair --dir node
+grep -q "lacks the latest amendments" err.log || fail "the audit does not report the outdated charter"
+run fedcat show rice-3 --dir node
+mv rotated.key node/member.key
+publish 4
+back_up
+
 # A lost, shorter or diverged store, until the entries return.
 reset
 rm -r node/store
