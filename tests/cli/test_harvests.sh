@@ -157,7 +157,7 @@ start nbs
 is_held() {
 	exits 4 harvest --once "$@"
 	says "source health is missing from the store, so nothing was published"
-	says "fedcat publish URL --source health --dry-run"
+	says "man fedcat-harvest"
 	is_absent Wanjiru
 	is_absent Beds
 }
@@ -165,6 +165,8 @@ is_held
 # Neither --yes, a dry run nor another failure ends the hold.
 is_held --yes
 exits 0 publish health.csv --source health --dry-run
+exits 3 publish helth.csv --source health --map Informant=omit
+is_held
 echo 'evrey = 1d' >>"$dir/config"
 exits 2 harvest --once
 sed -i 's/^evrey.*/map = Informant=omit/' "$dir/config"

@@ -213,7 +213,7 @@ static void become(const struct command *command, int out, int err)
 
 	if (command->is_portal && setenv(TOOLS_PUBLISH_PORTAL_VARIABLE, "1", 1) != 0)
 		_exit(TOOLS_EXIT_FAILED);
-	if (command->expects_source && setenv(TOOLS_PUBLISH_SAVED_VARIABLE, "1", 1) != 0)
+	if (setenv(TOOLS_PUBLISH_SAVED_VARIABLE, command->expects_source ? "1" : "0", 1) != 0)
 		_exit(TOOLS_EXIT_FAILED);
 	if (len > 0 && dup2(out, STDOUT_FILENO) >= 0 && dup2(err, STDERR_FILENO) >= 0) {
 		path[len] = '\0';

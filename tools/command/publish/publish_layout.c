@@ -426,19 +426,32 @@ static int check_saved(const struct tools_publish_run *run)
 		status = tools_call_fail(
 			run->call, TOOLS_EXIT_REFUSED,
 			"source %s is missing from the store, so nothing was published: it may "
-			"have left out columns or rows; restore a backup, or review 'fedcat "
-			"publish URL --source %s --dry-run' and then publish the source manually "
-			"(see 'man fedcat-harvest')",
-			name, name);
+			"have left out columns or rows; restore a backup, or follow \"Lost store\" "
+			"in 'man fedcat-harvest'",
+			name);
 	catalog_value_free(answer);
 	return status;
+}
+
+/* A run saves its source before it reads the input, which would end the hold of check_saved().
+ * The first manual run of a [harvest] section therefore checks that the input is readable. */
+static int check_readable(struct tools_publish_run *run,
+			  const struct catalog_reader_options *options)
+{
+	struct survey survey = {.run = run, .options = options, .layout = catalog_value_new_map()};
+	int r = describe(&survey, true);
+
+	catalog_value_free(survey.layout);
+	catalog_value_free(survey.description);
+	return r == 0 ? 0 : fail_reading(&survey, r);
 }
 
 int tools_publish_layout_decide(struct tools_publish_run *run,
 				struct catalog_reader_options *options)
 {
 	struct tools_publish_named *named = run->named;
-	int status = getenv(TOOLS_PUBLISH_SAVED_VARIABLE) != NULL ? check_saved(run) : 0;
+	const char *is_saved = getenv(TOOLS_PUBLISH_SAVED_VARIABLE);
+	int status = is_saved != NULL && strcmp(is_saved, "1") == 0 ? check_saved(run) : 0;
 
 	if (status != 0)
 		return status;
@@ -450,6 +463,9 @@ int tools_publish_layout_decide(struct tools_publish_run *run,
 		status = tools_source_options_settings(run->call, named->settings, &named->changes);
 	if (status == 0 && named->has_layout)
 		status = decide_layout(run, options);
+	else if (status == 0 && is_saved == NULL &&
+		 !catalog_value_get_bool(named->settings, "has_run"))
+		status = check_readable(run, options);
 	if (status != 0)
 		return status;
 	run->options.prefix = catalog_value_get_text(named->settings, "prefix");

@@ -5,8 +5,9 @@
 
 #include "tools/command/publish/publish_named.h"
 
-/* The harvester sets this environment variable if an earlier run saved the source.  The run then
- * fails if the store lacks the source, instead of creating it with default settings. */
+/* The harvester sets this environment variable: to 1 if an earlier run saved the source, otherwise
+ * to 0.  With 1, the run fails if the store lacks the source, instead of creating it with default
+ * settings. */
 #define TOOLS_PUBLISH_SAVED_VARIABLE "_FEDCAT_SOURCE_SAVED"
 
 /* Fill run->named, and apply it to the run's prefix and the reader's options.  Saves nothing.
