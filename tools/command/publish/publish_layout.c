@@ -425,9 +425,9 @@ static int check_saved(const struct tools_publish_run *run)
 			    catalog_value_get(catalog_value_at(sources, 0, NULL), "salt") == NULL))
 		status = tools_call_fail(
 			run->call, TOOLS_EXIT_REFUSED,
-			"source %s is missing from the store, so nothing was published: it may "
-			"have left out columns or rows; restore a backup, or follow \"Lost store\" "
-			"in 'man fedcat-harvest'",
+			"source %s is missing from the store, so nothing was published; without "
+			"its saved settings, private columns or rows could become public; restore "
+			"a backup, or follow \"Lost store\" in 'man fedcat-harvest'",
 			name);
 	catalog_value_free(answer);
 	return status;
