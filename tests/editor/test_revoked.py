@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Changes signed during a key rotation: the warnings, the list, and signing them again."""
 import copy
+import http.client
 import json
 import re
 
@@ -171,12 +172,27 @@ def check_node_keys(site: Site) -> None:
     assert "n" in titles(site) and "No revoked changes" in site.fedcat("revoked").stdout
 
 
+def push_warning(site: Site, token: str, title: str) -> str | None:
+    """Publish through the write API, and return the warning of its response."""
+    addresses = dict(line.split()[:2] for line in (site.dir / "addresses").read_text().splitlines())
+    connection = http.client.HTTPConnection(addresses["http"], timeout=60)
+    connection.request("PUT", "/api/v1/listings/pushed", json.dumps({"title": {"en": title}}),
+                       {"Authorization": f"Bearer {token}", "Content-Type": "application/json"})
+    answer = json.load(connection.getresponse())
+    connection.close()
+    assert "warning" in answer, answer
+    return answer["warning"]
+
+
 def check_suspension(host: Site) -> None:
     """Only a vote on the member's own suspension causes the warning."""
     key = "7" * 64
     host.fedcat("charter", "propose", "--suspend", "ngo", "--online")
     assert WARNING not in host.fedcat("key", "delegate", key).stderr
+    token = host.fedcat("token", "make", "library").stdout.strip()
+    assert push_warning(host, token, "Millet") is None
     host.fedcat("charter", "propose", "--suspend", "nbs", "--online")
+    assert "suspension" in str(push_warning(host, token, "Pearl millet"))
     assert "suspension" in host.fedcat("key", "withdraw", key).stderr
     assert WARNING in publish(host, "s,Sorghum")
     assert "suspension" in host.json("withdraw", "s")["warning"]
