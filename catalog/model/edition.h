@@ -17,11 +17,12 @@
 #include "catalog/model/entry.h"
 
 #define CATALOG_EDITION_FIRST 1 /* does not announce its edition */
-#define CATALOG_EDITION       3 /* this build's edition */
+#define CATALOG_EDITION       4 /* this build's edition */
 #define CATALOG_EDITION_MAX   255
 
 #define CATALOG_EDITION_OPEN    2 /* the first whose nodes forward unknown data */
 #define CATALOG_EDITION_DISPLAY 3 /* adds the changes delist, relist and rename */
+#define CATALOG_EDITION_BALLOTS 4 /* adds approvals, ballots and the change latest */
 
 #define CATALOG_EDITION_VERSION_BYTES 12 /* "255.255.255", with the NUL */
 

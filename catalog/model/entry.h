@@ -36,7 +36,9 @@
 	X(MOTION,   4,     4,     1,      false, false)                 \
 	X(VOTE,     5,     5,     1,      false, false)                 \
 	X(STATE,    6,     6,     1,      false, false) /* ends each batch; has no id */ \
-	X(MEMBER,   7,     7,     3,      true,  true)  /* the member's profile */
+	X(MEMBER,   7,     7,     3,      true,  true)  /* the member's profile */ \
+	X(APPROVAL, 8,     8,     4,      true,  true)  /* a seat's vote */ \
+	X(BALLOT,   9,     9,     4,      true,  true)
 
 #define CATALOG_ENTRY_ENUMERATOR(name, number, ...) CATALOG_ENTRY_##name = (number),
 enum catalog_entry_kind {

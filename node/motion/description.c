@@ -273,6 +273,7 @@ static const char *add_change(struct description *d, struct catalog_value **fiel
 		catalog_map_text(fields, "country", change->as.rename.country);
 		add_namesake(d, fields, member, change->as.rename.title);
 		break;
+	case CATALOG_CHANGE_LATEST: break;
 	case CATALOG_CHANGE_OTHER:
 		catalog_map_text(fields, "word", change->as.other.word);
 		return change->as.other.is_malformed ? "malformed" : "other";

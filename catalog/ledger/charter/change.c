@@ -12,7 +12,7 @@
 
 static const char *const words[] = {"profile", "council", "admit", "rotate",
 				    "suspend", "readmit", "expel", "edition", "base",
-				    "delist",  "relist",  "rename"};
+				    "delist",  "relist",  "rename", "latest"};
 #define WORD_COUNT (sizeof words / sizeof *words)
 
 const char *catalog_change_word(enum catalog_change_verb verb)
@@ -234,6 +234,7 @@ int catalog_change_encode(const struct catalog_change *change, struct catalog_bu
 					 change->as.rename.title, "country",
 					 change->as.rename.country);
 			break;
+		case CATALOG_CHANGE_LATEST: r = catalog_pack_map(buffer, 0); break;
 		case CATALOG_CHANGE_OTHER:
 			r = catalog_buffer_append(buffer, other->bytes, other->len);
 			break;
@@ -529,6 +530,19 @@ static bool read_display(struct catalog_unpack *from, struct catalog_change *cha
 	return read_other(from, word, change);
 }
 
+static bool read_latest(struct catalog_unpack *from, struct catalog_change *change)
+{
+	struct catalog_unpack map = *from;
+
+	(void)catalog_unpack_map(&map, 0); /* any field sets is_bad */
+	if (!map.is_bad) {
+		*from = map;
+		return true;
+	}
+	change->as.other.is_malformed = true;
+	return read_other(from, catalog_change_word(CATALOG_CHANGE_LATEST), change);
+}
+
 static bool read_verb(struct catalog_unpack *from, struct catalog_change *change,
 		      bool *ret_is_strange)
 {
@@ -554,6 +568,7 @@ static bool read_verb(struct catalog_unpack *from, struct catalog_change *change
 	case CATALOG_CHANGE_DELIST:
 	case CATALOG_CHANGE_RELIST:
 	case CATALOG_CHANGE_RENAME: return read_display(from, change);
+	case CATALOG_CHANGE_LATEST: return read_latest(from, change);
 	case CATALOG_CHANGE_OTHER: break; /* it has no word */
 	}
 	return false;

@@ -17,9 +17,10 @@
  *   relist  {member, id}          removes the delisting with the same member and id
  *   rename  {member, title, country}
  *                                 without country, the member keeps its country
+ *   latest  {}                    no effect; permits later cut-offs (catalog/ledger/council/latest.h)
  *
- * The last three belong to edition 3.  Older nodes accept them unread, so a malformed one is decoded
- * as CATALOG_CHANGE_OTHER instead of being refused.
+ * The last four belong to editions 3 and 4.  Older nodes accept them unread, so a malformed one is
+ * decoded as CATALOG_CHANGE_OTHER instead of being refused.
  *
  * `member` is an index.  A line (`after`, `at`) is {size, root, note}: a checkpoint that the member
  * signed, with its note, so that whoever knows the charter holds what it draws lines at.  The line
@@ -121,6 +122,7 @@ enum catalog_change_verb {
 	CATALOG_CHANGE_DELIST,
 	CATALOG_CHANGE_RELIST,
 	CATALOG_CHANGE_RENAME,
+	CATALOG_CHANGE_LATEST,
 	CATALOG_CHANGE_OTHER, /* not understood by this version */
 };
 

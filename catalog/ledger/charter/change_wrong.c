@@ -177,6 +177,7 @@ const char *catalog_change_wrong(const struct catalog_change *change)
 	case CATALOG_CHANGE_RELIST: return wrong_with_delisting(change);
 	case CATALOG_CHANGE_RENAME:
 		return wrong_with_rename(change->as.rename.title, change->as.rename.country);
+	case CATALOG_CHANGE_LATEST: return NULL;
 	case CATALOG_CHANGE_OTHER:
 		return name_is_good(change->as.other.word)
 			       ? NULL

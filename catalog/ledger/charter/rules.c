@@ -295,6 +295,7 @@ int catalog_charter_rules_apply(struct catalog_charter_rules *state,
 	case CATALOG_CHANGE_DELIST:
 	case CATALOG_CHANGE_RELIST:
 	case CATALOG_CHANGE_RENAME: return catalog_charter_rules_display(state, change);
+	case CATALOG_CHANGE_LATEST: return 0;
 	case CATALOG_CHANGE_OTHER:
 		if (change->as.other.is_malformed)
 			return catalog_charter_rules_ignore(state, "it is malformed");

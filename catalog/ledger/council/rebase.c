@@ -214,6 +214,7 @@ static int touch(struct touched *touched, const struct catalog_change *change)
 				     change->as.delist.id);
 	case CATALOG_CHANGE_RENAME:
 		return touch_display(touched, &touched->renamed, change->as.rename.member, "");
+	case CATALOG_CHANGE_LATEST: return 0;
 	case CATALOG_CHANGE_OTHER: touched->other = true; return 0;
 	case CATALOG_CHANGE_ADMIT:
 		index = change->as.admit.index;
@@ -305,6 +306,7 @@ static int contradicts(struct reading *reading, const struct touched *touched,
 	case CATALOG_CHANGE_RENAME:
 		return contradicts_display(touched, &touched->renamed, change->as.rename.member,
 					   "");
+	case CATALOG_CHANGE_LATEST: return 0;
 	case CATALOG_CHANGE_OTHER: return 1;
 	case CATALOG_CHANGE_ADMIT:
 		return catalog_charter_member_named(charter, change->as.admit.name) != NULL ||

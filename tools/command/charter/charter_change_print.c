@@ -74,6 +74,9 @@ void tools_charter_change_print(const struct tools_terminal *terminal,
 	case CATALOG_CHANGE_DELIST:
 	case CATALOG_CHANGE_RELIST:
 	case CATALOG_CHANGE_RENAME: tools_charter_display_print(terminal, charter, change); break;
+	case CATALOG_CHANGE_LATEST:
+		tools_terminal_print(terminal, "  keep the member's changes until the vote ends\n");
+		break;
 	case CATALOG_CHANGE_OTHER:
 		tools_terminal_print(terminal, "  %s: %s\n", change->as.other.word,
 				     change->as.other.is_malformed
