@@ -279,6 +279,7 @@ int gossip_amend_take(struct gossip_node *node, uint64_t now_ms)
 	node->amendment = number;
 	node->amendment_hash = hash;
 	gossip_confirm_amended(node);
+	gossip_pace_amended(node);
 	begin_anew(node, now_ms);
 	gossip_node_queue(node, &action);
 	return 0;

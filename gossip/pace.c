@@ -76,6 +76,21 @@ bool gossip_pace_may_tell(struct gossip_node *node, const struct gossip_link *li
 	return true;
 }
 
+void gossip_pace_amended(struct gossip_node *node)
+{
+	const struct catalog_council *council = catalog_charter_council(node->charter);
+
+	for (size_t i = 0; i < council->count; i++) {
+		const struct catalog_member *member =
+			catalog_charter_member_with_key(node->charter, &council->keys[i]);
+		size_t log = member != NULL ? gossip_node_position(node, member->index)
+					    : node->log_count;
+
+		if (log < node->log_count)
+			node->logs[log].paced_ms = 0;
+	}
+}
+
 uint64_t gossip_pace_wait_ms(const struct gossip_node *node, uint64_t now_ms)
 {
 	size_t own = gossip_node_position(node, node->options.self);

@@ -243,6 +243,9 @@ void gossip_exchange_doubt(struct gossip_node *node);
 bool gossip_pace_may_tell(struct gossip_node *node, const struct gossip_link *link, size_t log,
 			  uint64_t now_ms, uint64_t *due_ms);
 
+/* Refill the announcement burst of every seat's log, since a decision takes several checkpoints. */
+void gossip_pace_amended(struct gossip_node *node);
+
 /* Whether our own newest checkpoint waits for its turn. */
 bool gossip_pace_gathers(const struct gossip_node *node);
 
