@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "catalog/ledger/log/prune.h"
+#include "catalog/ledger/council/cut_off.h"
 #include "node/error.h"
 #include "node/home/age.h"
 #include "node/periodic.h"
@@ -41,8 +41,8 @@ static void run(void *arg)
 	int64_t now_s = node_age_now(pruner->dir, (int64_t)time(NULL));
 
 	pruner->step = 0;
-	pruner->outcome = catalog_prune_step(
-		pruner->store, now_s - retention_of(pruner), &pruner->step);
+	pruner->outcome = catalog_cut_off_prune(pruner->store, pruner->charter, now_s,
+						now_s - retention_of(pruner), &pruner->step);
 }
 
 static void done(void *arg)

@@ -208,6 +208,13 @@ struct attempt {
 	struct extent *cuts; /* logs that the body shortened when it was last tried */
 };
 
+/* The entries that a routine rotation keeps are copied too, with the old key's checkpoints: they may
+ * still be rolled back before the new key signs them. */
+static uint64_t signed_size(const struct catalog_log_status *status)
+{
+	return status->size < status->target_size ? status->size : status->target_size;
+}
+
 /* How far each log goes that something is held of. */
 static int measure(struct catalog_txn *txn, struct extent **ret_extents, size_t *ret_count)
 {
@@ -233,7 +240,8 @@ static int measure(struct catalog_txn *txn, struct extent **ret_extents, size_t 
 		if (r != 0)
 			break;
 		extents[count++] = (struct extent){
-			.log = (uint32_t)catalog_number_get(key.bytes, 4), .held = status.size};
+			.log = (uint32_t)catalog_number_get(key.bytes, 4),
+			.held = signed_size(&status)};
 	}
 	catalog_store_cursor_close(cursor);
 	if (r != 0 && r != -ENOENT) {
@@ -273,9 +281,9 @@ static int attempt_body(struct catalog_txn *txn, void *arg)
 		struct catalog_log_status status;
 
 		r = catalog_log_status(txn, cut.log, &status);
-		if (r != 0 || status.size >= cut.held)
+		if (r != 0 || signed_size(&status) >= cut.held)
 			continue;
-		cut.size = status.size;
+		cut.size = signed_size(&status);
 		cut.from = find_copied(attempt, &cut);
 		is_copied = is_copied && cut.from >= cut.held;
 		extents[cuts++] = cut;

@@ -9,6 +9,7 @@
 #include "catalog/ledger/log/beyond_row.h"
 #include "catalog/ledger/chunk/chunk.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/proof/note.h"
 
 #define GROUP_MAX 32 /* chunks committed at once */
@@ -60,7 +61,8 @@ static int take_checkpoint(struct catalog_txn *txn, const struct way *way,
 					   &checkpoint);
 	if (r != -ENOMEM && (r != 0 || checkpoint.size != row->size))
 		r = -ESTALE;
-	if (r == 0 && row->to == row->size && way->is_told)
+	if (r == 0 && row->to == row->size && way->is_told &&
+	    (r = catalog_rotation_yield(txn, way->charter, row->log, &checkpoint)) == 0)
 		r = tell(txn, row->log, &checkpoint, catalog_buffer_span(&note));
 	catalog_buffer_close(&note);
 	return r;
@@ -78,7 +80,7 @@ static int follow(struct catalog_txn *txn, void *arg)
 	way->end = 0;
 	if (r != 0 || status.health != CATALOG_LOG_GOOD)
 		return r;
-	reach = status.size;
+	reach = status.size < status.target_size ? status.size : status.target_size;
 	while ((r = catalog_beyond_row_next(txn, &row, &row)) == 0 && row.log == way->log &&
 	       row.from <= reach) {
 		if (row.to <= reach || !is_free(way, &row))

@@ -8,6 +8,7 @@
 #include "catalog/ledger/chunk/data.h"
 #include "catalog/ledger/council/motion.h"
 #include "catalog/ledger/log/beyond_row.h"
+#include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/log/view.h"
 
 struct walk {
@@ -30,24 +31,34 @@ struct walk {
 };
 
 /* The index from which the valid entries of the log were signed after those of the row. */
-static uint64_t find_cut_off(const struct catalog_charter *charter,
-			     const struct catalog_beyond_row *row)
+static int find_cut_off(struct catalog_txn *txn, const struct catalog_charter *charter,
+			const struct catalog_beyond_row *row, uint64_t *ret_index)
 {
 	struct catalog_amendment amendment;
 	struct catalog_change change;
 	uint64_t size = UINT64_MAX;
+	int r = 0;
 
 	for (uint64_t i = row->cause.number; i <= catalog_charter_number(charter); i++) {
 		if (catalog_amendment_decode(catalog_charter_amendment(charter, i), &amendment) !=
 		    0)
 			continue;
-		while (catalog_amendment_next(&amendment.changes, &change, NULL) == 0)
-			if (change.verb >= CATALOG_CHANGE_ROTATE &&
-			    change.verb <= CATALOG_CHANGE_EXPEL &&
-			    change.as.move.member == row->log && change.as.move.line.size < size)
-				size = change.as.move.line.size;
+		while (r == 0 && catalog_amendment_next(&amendment.changes, &change, NULL) == 0) {
+			uint64_t end;
+
+			if (change.verb < CATALOG_CHANGE_ROTATE ||
+			    change.verb > CATALOG_CHANGE_EXPEL || change.as.move.member != row->log)
+				continue;
+			end = change.as.move.line.size;
+			if (change.verb == CATALOG_CHANGE_ROTATE)
+				r = catalog_rotation_end(txn, row->log, &change.as.move.key,
+							 &change.as.move.line, &end);
+			if (end < size)
+				size = end;
+		}
 	}
-	return size != UINT64_MAX ? size : row->from;
+	*ret_index = size != UINT64_MAX ? size : row->from;
+	return r;
 }
 
 static int walk_entries(struct catalog_txn *txn, uint32_t log, struct walk *walk)
@@ -65,7 +76,7 @@ static int walk_entries(struct catalog_txn *txn, uint32_t log, struct walk *walk
 		if (r != 0)
 			return r == -ENOMEM ? r : -EIO;
 		if (walk->charter != NULL)
-			walk->cut_off = find_cut_off(walk->charter, &walk->row);
+			r = find_cut_off(txn, walk->charter, &walk->row, &walk->cut_off);
 		for (size_t i = 0; r == 0 && i < chunk->item_count; i++) {
 			const struct catalog_chunk_item *item = &chunk->items[i];
 

@@ -12,7 +12,10 @@
 #include "catalog/ledger/log/fork.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/back.h"
+#include "catalog/ledger/log/prune.h"
+#include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/log/row.h"
+#include "catalog/ledger/log/signed.h"
 #include "catalog/ledger/proof/merkle.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/base/number.h"
@@ -219,10 +222,32 @@ static int is_mark_settled(struct catalog_txn *txn, const struct catalog_charter
 
 static int step_back(struct catalog_txn *txn, const struct catalog_member *member, uint64_t size)
 {
-	int r = catalog_log_back_to(txn, member, size);
+	int r = catalog_prune_check_state(txn, member->index, size);
 
+	if (r == 0)
+		r = catalog_log_back_to(txn, member, size);
 	/* What was pruned may span the place; to nothing it can always go. */
 	return r == -ENODATA ? catalog_log_back_to(txn, member, 0) : r;
+}
+
+/* If the newest cut-off is a routine rotation whose key has not signed yet, raise *size to include
+ * this node's own entries. */
+static int keep_own(struct catalog_txn *txn, const struct catalog_charter *charter, uint32_t log,
+		    uint64_t target_size, uint64_t *size)
+{
+	struct catalog_charter_line line;
+	uint64_t signed_size;
+	int r = catalog_charter_line(charter, log, CATALOG_CHARTER_NEWEST, &line);
+
+	if (r != 0 || line.size != *size || line.size != target_size ||
+	    catalog_charter_end(charter, log) != CATALOG_CHARTER_OPEN)
+		return r;
+	r = catalog_signed_largest(txn, &line.key, &signed_size);
+	if (r != 0 || signed_size > 0)
+		return r;
+	return catalog_rotation_end(txn, log, &line.key,
+				    &(struct catalog_line){.size = line.size, .root = line.root},
+				    size);
 }
 
 static int bring(struct catalog_txn *txn, const struct catalog_charter *charter,
@@ -249,6 +274,7 @@ static int bring(struct catalog_txn *txn, const struct catalog_charter *charter,
 	if (status.health != CATALOG_LOG_GOOD && is_settled)
 		size = line_below(charter, log, size);
 	if ((r = sound_size(txn, charter, log, size, &size)) != 0 ||
+	    (is_settled && (r = keep_own(txn, charter, log, last.size, &size)) != 0) ||
 	    (size < status.size && (r = step_back(txn, member, size)) != 0) ||
 	    (r = catalog_log_status(txn, log, &status)) != 0)
 		return r;

@@ -16,6 +16,7 @@ libledger_a_SOURCES += \
 	%D%/log_view.c %D%/log_view.h \
 	%D%/node.c %D%/node.h \
 	%D%/prune.c %D%/prune.h \
+	%D%/rotation.c %D%/rotation.h \
 	%D%/row.c %D%/row.h \
 	%D%/runs.c %D%/runs.h \
 	%D%/signed.c %D%/signed.h \

@@ -80,6 +80,17 @@ static int has_entry(struct catalog_txn *txn, uint32_t log, uint64_t index, bool
 	return r == -ENOENT ? 0 : r;
 }
 
+int catalog_prune_check_state(struct catalog_txn *txn, uint32_t log, uint64_t size)
+{
+	struct catalog_log_status status;
+	bool has = true;
+	int r = catalog_log_status(txn, log, &status);
+
+	if (r == 0 && size > 0 && size <= status.size)
+		r = has_entry(txn, log, size - 1, &has);
+	return r == 0 && !has ? -ENODATA : r;
+}
+
 int catalog_prune_collapse(struct catalog_txn *txn, uint32_t log, uint64_t index)
 {
 	uint64_t tile = index / CATALOG_TREE_TILE;
@@ -100,10 +111,38 @@ int catalog_prune_collapse(struct catalog_txn *txn, uint32_t log, uint64_t index
 
 struct step {
 	uint64_t before;
+	catalog_prune_exempt *exempt; /* or NULL */
+	void *arg;
+	struct catalog_buffer exempt_logs; /* sorted */
 	size_t count;
 	struct stale stales[CATALOG_PRUNE_STEP_MAX]; /* sorted by log and index */
 	size_t expired;                              /* parts of what was set aside */
 };
+
+static int by_log(const void *a, const void *b)
+{
+	return memcmp(a, b, sizeof(uint32_t));
+}
+
+static int find_exempt(struct catalog_txn *txn, struct step *step)
+{
+	struct catalog_buffer *logs = &step->exempt_logs;
+	int r;
+
+	logs->len = 0;
+	r = step->exempt != NULL ? step->exempt(txn, step->arg, logs) : 0;
+	if (logs->len > 0)
+		qsort(logs->bytes, logs->len / sizeof(uint32_t), sizeof(uint32_t), by_log);
+	return r;
+}
+
+static bool is_exempt(const struct step *step, uint32_t log)
+{
+	const struct catalog_buffer *logs = &step->exempt_logs;
+
+	return logs->len > 0 &&
+	       bsearch(&log, logs->bytes, logs->len / sizeof log, sizeof log, by_log) != NULL;
+}
 
 static int find_stale(struct catalog_txn *txn, struct step *step)
 {
@@ -122,7 +161,7 @@ static int find_stale(struct catalog_txn *txn, struct step *step)
 		r = stale_from(key, stale);
 		if (r != 0 || stale->time >= step->before)
 			break;
-		step->count++;
+		step->count += !is_exempt(step, stale->log);
 		r = catalog_store_cursor_next(cursor, &key, &value);
 	}
 	catalog_store_cursor_close(cursor);
@@ -215,8 +254,10 @@ static int drop_of_log(struct catalog_txn *txn, const struct stale *stales, size
 static int step_body(struct catalog_txn *txn, void *arg)
 {
 	struct step *step = arg;
-	int r = find_stale(txn, step);
+	int r = find_exempt(txn, step);
 
+	if (r == 0)
+		r = find_stale(txn, step);
 	qsort(step->stales, step->count, sizeof step->stales[0], by_index);
 	for (size_t at = 0, end; at < step->count && r == 0; at = end) {
 		for (end = at + 1;
@@ -232,6 +273,12 @@ static int step_body(struct catalog_txn *txn, void *arg)
 
 int catalog_prune_step(struct catalog_store *store, int64_t before_s, size_t *ret_count)
 {
+	return catalog_prune_step_except(store, before_s, NULL, NULL, ret_count);
+}
+
+int catalog_prune_step_except(struct catalog_store *store, int64_t before_s,
+			      catalog_prune_exempt *exempt, void *arg, size_t *ret_count)
+{
 	struct step *step;
 	int r;
 
@@ -239,13 +286,16 @@ int catalog_prune_step(struct catalog_store *store, int64_t before_s, size_t *re
 		*ret_count = 0;
 		return 0;
 	}
-	step = malloc(sizeof *step);
+	step = calloc(1, sizeof *step);
 	if (step == NULL)
 		return -ENOMEM;
 	step->before = (uint64_t)before_s;
+	step->exempt = exempt;
+	step->arg = arg;
 	r = catalog_store_write(store, step_body, step);
 	if (r == 0)
 		*ret_count = step->count + step->expired;
+	catalog_buffer_close(&step->exempt_logs);
 	free(step);
 	return r;
 }

@@ -25,6 +25,15 @@
  * Returns 0, -ENOMEM, -ENOSPC, -EIO. */
 int catalog_prune_step(struct catalog_store *store, int64_t before_s, size_t *ret_count);
 
+/* The same, but skip the logs (uint32_t each) that exempt appends within the transaction. */
+typedef int catalog_prune_exempt(struct catalog_txn *txn, void *arg, struct catalog_buffer *logs);
+int catalog_prune_step_except(struct catalog_store *store, int64_t before_s,
+			      catalog_prune_exempt *exempt, void *arg, size_t *ret_count);
+
+/* Returns -ENODATA if the log has reached the checkpoint of this size, but its state entry was
+ * pruned; otherwise 0, -ENOMEM, -EIO. */
+int catalog_prune_check_state(struct catalog_txn *txn, uint32_t log, uint64_t size);
+
 /* --- for catalog/log_batch, inside catalog_store_write() ------------------------------------ */
 
 /* An entry about thing (NULL: a state entry) was superseded by one of that time.  Returns 0,

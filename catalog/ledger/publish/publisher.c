@@ -574,3 +574,19 @@ int catalog_publisher_flush(struct catalog_publisher *publisher, int64_t now_s,
 		r = fly(publisher, now_s, salt);
 	return r == 0 ? land(publisher) : r;
 }
+
+int catalog_publisher_finish_rotation(struct catalog_publisher *publisher, int64_t now_s,
+				      const uint8_t salt[CATALOG_ENTRY_SALT_BYTES])
+{
+	struct catalog_publisher_batch *batch = pending(publisher);
+	int r;
+
+	assert(publisher->flown == 0 && batch->count == 0);
+	/* No peer could fetch a kept entry that a thief has erased, until it is superseded. */
+	r = withdraw_again(publisher, now_s, salt);
+	if (r != 0 || pending(publisher)->count > 0)
+		return r != 0 ? r : catalog_publisher_flush(publisher, now_s, salt);
+	batch->size = publisher->size;
+	batch->now_s = now_s;
+	return catalog_publisher_batch_commit(batch);
+}

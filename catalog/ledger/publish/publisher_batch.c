@@ -12,6 +12,7 @@
 #include "catalog/ledger/proof/cosignature.h"
 #include "catalog/model/edition.h"
 #include "catalog/ledger/log/batch.h"
+#include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/log/signed.h"
 
 #define AMENDING_PAUSES 20 /* of 10 ms: the charter follows its store at once */
@@ -203,16 +204,24 @@ int catalog_publisher_batch_may_sign(const struct catalog_publisher_signer *sign
  * sign over anything else is a fork.  And whether we may sign: the charter may have drawn a line
  * just here, beyond which nobody takes what we sign.  Returns 0, -ESTALE, -EAGAIN if the charter is
  * being amended, -EKEYREJECTED, -EPERM, -EIO. */
-static int check_place(struct catalog_txn *txn, const struct catalog_publisher_batch *closed)
+static int check_place(struct catalog_txn *txn, const struct catalog_publisher_batch *closed,
+		       const struct catalog_log_status *status)
 {
-	struct catalog_log_status status;
-	int r = catalog_log_status(txn, closed->signer->member->index, &status);
+	int r = 0;
 
-	if (r == 0 && (status.size != closed->size || status.target_size != status.size))
+	if (status->size != closed->size || status->target_size > status->size)
 		r = -ESTALE;
 	if (r == 0 && (r = catalog_charter_store_is_whole(txn, closed->signer->charter)) == -ESTALE)
 		r = -EAGAIN;
 	return r == 0 ? catalog_publisher_batch_may_sign(closed->signer) : r;
+}
+
+/* Sign the entries that a routine rotation has kept.  Returns -ESTALE for any other entries. */
+static int sign_kept(struct catalog_txn *txn, const struct catalog_publisher_batch *closed)
+{
+	int r = catalog_rotation_is_unsigned(txn, closed->signer->member);
+
+	return r > 0 ? sign(txn, closed->signer, closed->now_s) : r == 0 ? -ESTALE : r;
 }
 
 static int write_body(struct catalog_txn *txn, void *arg)
@@ -220,10 +229,16 @@ static int write_body(struct catalog_txn *txn, void *arg)
 	const struct catalog_publisher_batch *closed = arg;
 	const struct catalog_publisher_signer *signer = closed->signer;
 	struct catalog_log_batch *batch = NULL;
-	int r;
+	struct catalog_log_status before;
+	int r = catalog_log_status(txn, signer->member->index, &before);
 
-	if ((r = check_place(txn, closed)) == 0 &&
-	    (r = catalog_log_batch_new(txn, CATALOG_LOG_BATCH_ROOT_NOW, &batch)) == 0 &&
+	if (r == 0)
+		r = check_place(txn, closed, &before);
+	if (r == 0 && before.size > before.target_size)
+		r = sign_kept(txn, closed);
+	if (r != 0 || closed->count == 0)
+		return r;
+	if ((r = catalog_log_batch_new(txn, CATALOG_LOG_BATCH_ROOT_NOW, &batch)) == 0 &&
 	    (r = catalog_log_batch_append(batch, signer->member, closed->entries, closed->count)) ==
 		    0 &&
 	    (r = catalog_log_batch_settle(batch)) == 0 &&
@@ -231,6 +246,8 @@ static int write_body(struct catalog_txn *txn, void *arg)
 	    (r = catalog_log_batch_finish(batch)) == 0)
 		r = sign(txn, signer, closed->now_s);
 	catalog_log_batch_free(batch);
+	if (r == 0)
+		r = catalog_rotation_advance(txn, signer->member, &before.root);
 	if (r == 0 && closed->attached.len > 0)
 		r = closed->store_attached(txn, signer->member->index,
 					   catalog_buffer_span(&closed->attached));

@@ -79,7 +79,8 @@ int catalog_publisher_batch_prepare(struct catalog_publisher_batch *batch);
 
 /* Commit a prepared batch.  Returns 0 when it is durable, -ESTALE if the log is not what the batch
  * continues, -EAGAIN if the store has an amendment that the signer's charter lacks, and did not get
- * soon, -EROFS, -ENOMEM, -ENOSPC, -EIO. */
+ * soon, -EROFS, -ENOMEM, -ENOSPC, -EIO.  The entries that a routine rotation has kept are signed
+ * first; an empty batch does only that. */
 int catalog_publisher_batch_commit(struct catalog_publisher_batch *batch);
 
 #endif
