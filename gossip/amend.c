@@ -25,7 +25,7 @@ bool gossip_amend_is_same(const struct gossip_node *node, const struct gossip_li
 
 bool gossip_amend_is_to_blame(const struct gossip_link *link, uint64_t said, uint64_t judged)
 {
-	return said == judged && !link->is_astray;
+	return said == judged && !link->is_astray && link->rival.number == 0;
 }
 
 /* --- saying ---------------------------------------------------------------------------------- */
@@ -70,7 +70,8 @@ static int choose(struct gossip_node *node, struct gossip_link *link)
 
 void gossip_amend_say(struct gossip_node *node, struct gossip_link *link)
 {
-	while (is_greeted(link) && gossip_frame_writer_waiting(link->writer) < WAITING_MAX) {
+	while (gossip_link_carries_charter(link) &&
+	       gossip_frame_writer_waiting(link->writer) < WAITING_MAX) {
 		int r = link->saying.len > 0 ? 0 : choose(node, link);
 
 		if (r == -ENOENT)
@@ -109,7 +110,7 @@ static bool has_room(const struct gossip_node *node, const struct gossip_link *l
 {
 	size_t limit = node->options.peer_bytes_max - GOSSIP_LINK_BYTES_MAX;
 	size_t held = gossip_pull_bytes(node->pull, link->id) + link->judged +
-		      room_of(amendment->len_all);
+		      link->rival.branch.room + room_of(amendment->len_all);
 
 	if (link->amendments.len > 0) /* then it is put behind those */
 		held += room_of(link->amendments.len + amendment->len_all);
@@ -194,7 +195,9 @@ void gossip_amend_begin(struct gossip_node *node)
 		job->link = link->id;
 		job->wire = link->amendments;
 		link->amendments = (struct catalog_buffer){0};
-		link->judged = job->wire.room;
+		job->rival = link->rival;
+		link->rival.branch = (struct catalog_buffer){0};
+		link->judged = job->wire.room + job->rival.branch.room;
 		node->amend_turn = next + 1;
 		gossip_work_hand_out(node, job);
 		return;
@@ -232,7 +235,6 @@ static void begin_anew(struct gossip_node *node, uint64_t now_ms)
 
 	known.as.amendment.number = node->amendment;
 	known.as.amendment.part = (struct catalog_span){course.bytes, sizeof course.bytes};
-	gossip_course_of(node->charter, node->amendment, &course);
 	for (size_t i = 0; i < node->log_count; i++)
 		gossip_pull_reset(node->pull, i);
 	for (size_t i = 0; i < node->link_count; i++) {
@@ -246,6 +248,8 @@ static void begin_anew(struct gossip_node *node, uint64_t now_ms)
 				gossip_pull_leaf(node->pull, link->id,
 						 gossip_node_position(node, link->member));
 		}
+		gossip_course_amended(node, link);
+		gossip_course_of(node, link, node->amendment, &course);
 		if (link->amendment >= known.as.amendment.number)
 			gossip_link_say(link, &known);
 		else
@@ -290,6 +294,11 @@ void gossip_amend_done(struct gossip_node *node, struct gossip_job *job, uint64_
 	struct gossip_link *link = gossip_node_link(node, job->link);
 
 	if (link != NULL) {
+		if (job->outcome == -EPROTO ||
+		    !catalog_hash_equal(&job->rival.last, &link->rival.last))
+			gossip_course_doubt(node, link);
+		link->rival = job->rival;
+		job->rival.branch = (struct catalog_buffer){0};
 		link->judged = 0;
 		gossip_pull_elsewhere(node->pull, link->id, gossip_link_amending(link));
 	}

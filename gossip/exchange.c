@@ -78,6 +78,11 @@ static int gather_heads(struct gossip_node *node, struct gossip_link *link,
 		if (log->note.len == 0 ||
 		    (node->options.is_leaf && log->index != node->options.self))
 			continue;
+		/* A peer on another branch may never accept it, and would ban us for repetitions. */
+		if (gossip_link_is_divided(link) &&
+		    link->told_of[i].size == log->status.target_size &&
+		    link->told_of[i].attested_s == (uint64_t)log->status.attested_s)
+			continue;
 		origin_of(node, i, origin);
 		r = catalog_note_pack_make(catalog_buffer_span(&log->note), origin,
 					   log->status.target_size, packed);
@@ -226,16 +231,10 @@ static void on_hello(struct gossip_node *node, struct gossip_link *link,
 			GOSSIP_PROTOCOL_VERSION, hello->version);
 		return;
 	}
-	if (link->is_parting) {
+	if (link->is_parting ||
+	    (hello->member != GOSSIP_MESSAGE_MEMBER_NONE && hello->member != link->named_by &&
+	     !gossip_meet_is_named_by(node, link, hello->member))) {
 		gossip_meet_part(node, link, hello);
-		return;
-	}
-	if (hello->member != GOSSIP_MESSAGE_MEMBER_NONE && hello->member != link->named_by &&
-	    !gossip_meet_is_named_by(node, link, hello->member)) {
-		gossip_link_close(
-			link, GOSSIP_BOOK_MISBEHAVED,
-			"the hello message names member %u, but the node key belongs to member %u",
-			hello->member, link->named_by);
 		return;
 	}
 	if (hello->incarnation == catalog_store_incarnation(node->store)) {
@@ -390,7 +389,9 @@ static void note_repeat(struct gossip_node *node, struct gossip_link *link, size
 	if (known->sent == head->size && known->sent_s == head->attested_s &&
 	    head->size >= known->target && !is_ahead(node, (int64_t)head->attested_s) &&
 	    ++link->repeats > REPEATS_MAX)
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED,
+		gossip_link_close(link,
+				  gossip_link_is_divided(link) ? GOSSIP_BOOK_FAILED
+							       : GOSSIP_BOOK_MISBEHAVED,
 				  "too many repeated checkpoint announcements");
 	if (head->size < known->sent ||
 	    (head->size == known->sent && head->attested_s < known->sent_s))
@@ -491,8 +492,12 @@ static void on_message(struct gossip_node *node, struct gossip_link *link,
 {
 	struct gossip_message pong = {.kind = GOSSIP_MESSAGE_PONG};
 
+	if (link->is_charter_only && message->kind != GOSSIP_MESSAGE_BYE &&
+	    message->kind != GOSSIP_MESSAGE_TRAIL &&
+	    (message->kind != GOSSIP_MESSAGE_AMENDMENT || link->is_parting))
+		return;
 	if (message->kind != GOSSIP_MESSAGE_HELLO && message->kind != GOSSIP_MESSAGE_BYE &&
-	    !is_greeted(link)) {
+	    !gossip_link_carries_charter(link)) {
 		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "message received before hello");
 		return;
 	}
@@ -553,7 +558,7 @@ void gossip_exchange_message(struct gossip_node *node, struct gossip_link *link,
 		gossip_link_close(link, GOSSIP_BOOK_FAILED, "out of memory");
 		return;
 	}
-	if (r == -EPROTONOSUPPORT && is_greeted(link))
+	if (r == -EPROTONOSUPPORT && gossip_link_carries_charter(link))
 		return; /* the peer knows more than we do */
 	if (r != 0) {
 		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "malformed message");

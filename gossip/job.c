@@ -55,6 +55,7 @@ void gossip_job_free(struct gossip_job *job)
 	forget_places(job);
 	catalog_buffer_close(&job->wire);
 	catalog_buffer_close(&job->begun);
+	catalog_buffer_close(&job->rival.branch);
 	free(job->edge);
 	free(job);
 }
@@ -556,8 +557,8 @@ void gossip_job_run(struct gossip_job *job, struct catalog_store *store,
 	case GOSSIP_JOB_READ: job->outcome = run_read(job, store); return;
 	case GOSSIP_JOB_STATUS: break; /* the places say of which logs */
 	case GOSSIP_JOB_AMEND:
-		job->outcome = catalog_charter_store_take(
-			store, charter, catalog_buffer_span(&job->wire), job->why);
+		job->outcome = catalog_charter_store_take_from(
+			store, charter, catalog_buffer_span(&job->wire), &job->rival, job->why);
 		return;
 	case GOSSIP_JOB_FORKS: job->outcome = run_forks(job, store, charter); break;
 	case GOSSIP_JOB_COSIGN:

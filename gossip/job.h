@@ -15,6 +15,7 @@
 #include "catalog/base/buffer.h"
 #include "catalog/ledger/chunk/chunk.h"
 #include "catalog/ledger/chunk/edge.h"
+#include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/node.h"
 #include "gossip/node.h"
@@ -97,6 +98,7 @@ struct gossip_job {
 
 	/* AMEND: wire is the amendments; why they were refused. */
 	char why[CATALOG_CHANGE_WHY_BYTES];
+	struct catalog_charter_store_rival rival; /* the link's, while the job is out */
 
 	/* FORKS */
 	size_t fork_count;

@@ -77,6 +77,7 @@ void gossip_link_free(struct gossip_link *link)
 	catalog_buffer_close(&link->amendments);
 	catalog_buffer_close(&link->amending);
 	catalog_buffer_close(&link->saying);
+	catalog_buffer_close(&link->rival.branch);
 	free(link->told_of);
 	free(link->is_dirty);
 	free(link->compared);
@@ -127,7 +128,18 @@ void gossip_link_drained(struct gossip_link *link, size_t len, uint64_t now_ms)
 
 size_t gossip_link_amending(const struct gossip_link *link)
 {
-	return link->amendments.room + link->amending.room + link->judged;
+	return link->amendments.room + link->amending.room + link->judged + link->rival.branch.room;
+}
+
+bool gossip_link_is_divided(const struct gossip_link *link)
+{
+	return link->is_astray && link->rival.number != 0;
+}
+
+bool gossip_link_carries_charter(const struct gossip_link *link)
+{
+	return link->state == GOSSIP_LINK_GREETED ||
+	       (link->state == GOSSIP_LINK_OPEN && link->is_charter_only);
 }
 
 static int push(struct gossip_link *link, const struct gossip_message *message)

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/council/charter_store.h"
 #include "catalog/base/hash.h"
 #include "gossip/book.h"
 #include "gossip/channel.h"
@@ -137,6 +138,10 @@ struct gossip_link {
 	size_t heads_pending;             /* that it sent and that are not judged yet */
 	size_t forks_pending;
 	struct gossip_link_cosign cosign;
+	struct catalog_charter_store_rival rival; /* the last that it sent */
+	struct gossip_step ahead; /* the newest in its trail until we reach it; then number 0 */
+	bool is_charter_only; /* its hello will be refused, after the charters are compared */
+	uint32_t claimed;     /* the member that this hello names */
 
 	size_t want_count;
 	struct gossip_link_want wants[GOSSIP_LINK_WANTS_MAX]; /* in the order in which they came */
@@ -163,6 +168,12 @@ void gossip_link_free(struct gossip_link *link); /* NULL is allowed */
 
 /* There are more logs now.  Returns 0, -ENOMEM. */
 int gossip_link_grow(struct gossip_link *link, size_t log_count);
+
+/* Whether the peer has shown a rival and follows another branch, which can last indefinitely. */
+bool gossip_link_is_divided(const struct gossip_link *link);
+
+/* Whether amendments and trails may be sent. */
+bool gossip_link_carries_charter(const struct gossip_link *link);
 
 /* Queue a message; a chunk goes in the bulk lane.  If it cannot be queued the link closes. */
 void gossip_link_say(struct gossip_link *link, const struct gossip_message *message);

@@ -210,9 +210,24 @@ void gossip_meet_part(struct gossip_node *node, struct gossip_link *link,
 		      const struct gossip_hello *hello)
 {
 	link->amendment = link->amendment_told = hello->amendment;
-	link->state = GOSSIP_LINK_GREETED;
+	link->is_charter_only = true;
+	link->claimed = hello->member;
+	gossip_course_heard(node, link, hello->amendment, &hello->course);
 	gossip_amend_say(node, link);
-	refuse(node, link, link->named_by, CATALOG_NODE_EXPELLED, GOSSIP_BOOK_MISBEHAVED);
+	if (hello->amendment == 0 ||
+	    (!link->is_astray && hello->amendment <= catalog_charter_number(node->charter)))
+		gossip_meet_dismiss(node, link);
+}
+
+void gossip_meet_dismiss(struct gossip_node *node, struct gossip_link *link)
+{
+	if (link->is_parting)
+		refuse(node, link, link->named_by, CATALOG_NODE_EXPELLED, GOSSIP_BOOK_MISBEHAVED);
+	else
+		gossip_link_close(
+			link, link->is_astray ? GOSSIP_BOOK_FAILED : GOSSIP_BOOK_MISBEHAVED,
+			"the hello message names member %u, but the node key belongs to member %u",
+			link->claimed, link->named_by);
 }
 
 bool gossip_meet_is_named_by(struct gossip_node *node, struct gossip_link *link, uint32_t member)

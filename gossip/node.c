@@ -103,7 +103,7 @@ int gossip_node_new(struct catalog_store *store, const struct catalog_charter *c
 	node->end = &node->first;
 	node->amendment = catalog_charter_number(charter);
 	node->amendment_hash = *catalog_charter_hash(charter, node->amendment);
-	(void)catalog_charter_conflicts(charter, &node->conflict_count);
+	gossip_course_select(node);
 	gossip_score_recall(&node->score, options->scores, options->score_count, now_ms);
 	node->log_count = catalog_charter_member_count(charter);
 	node->look_next = node->log_count;
@@ -392,6 +392,8 @@ static void watch_link(struct gossip_node *node, struct gossip_link *link, uint6
 		lower(due_ms, gossip_channel_due_ms(link->channel));
 		if (now_ms >= gossip_channel_due_ms(link->channel))
 			gossip_meet_break(link, -ETIMEDOUT);
+		else if (now_ms >= link->since_ms + HELLO_MS_MAX && link->is_charter_only)
+			gossip_meet_dismiss(node, link);
 		else if (now_ms >= link->since_ms + HELLO_MS_MAX)
 			gossip_link_close(link, GOSSIP_BOOK_FAILED, "timed out waiting for hello");
 		else
@@ -679,6 +681,9 @@ size_t gossip_node_peers(const struct gossip_node *node, struct gossip_peer_stat
 			.entries_out = link->entries_out,
 			.since_ms = link->since_ms,
 			.equal = is_equal(node, link),
+			.rival = link->is_astray && link->amendment >= node->amendment
+					 ? link->rival.number
+					 : 0,
 			.stalls = gossip_pull_stalls(node->pull, link->id),
 			.memory = gossip_link_bytes(link) + gossip_link_amending(link) +
 				  gossip_pull_bytes(node->pull, link->id),

@@ -211,6 +211,9 @@ struct gossip_peer_status {
 	uint64_t since_ms;
 	bool equal;      /* its vector hash is ours, as last heard */
 	unsigned stalls; /* how often it left us waiting in vain since it answered last */
+	/* The amendment number at which its charter leaves ours, if its branch is at least as long;
+	 * otherwise 0. */
+	uint64_t rival;
 	size_t memory;   /* that it makes us hold */
 	uint64_t rate;   /* bytes a second of what it sends us, 0: not known */
 };

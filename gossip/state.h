@@ -120,7 +120,9 @@ struct gossip_node {
 
 	uint64_t amendment; /* the newest that what follows is made for, */
 	struct catalog_hash amendment_hash;
-	size_t conflict_count; /* proofs that peers are told of */
+	size_t conflict_count; /* stored proofs, when the following were selected */
+	size_t proof_count;    /* those that peers are told of, by number */
+	uint64_t proofs[CATALOG_CHARTER_CONFLICTS_MAX];
 	bool has_turned;       /* the charter goes another way now */
 	size_t log_count;      /* in the charter's order */
 	struct gossip_standing *logs;
@@ -198,9 +200,12 @@ void gossip_meet_received(struct gossip_node *node, struct gossip_link *link,
 /* Whether a member has named the node at the other end, too: then it counts as the one who did. */
 bool gossip_meet_is_named_by(struct gossip_node *node, struct gossip_link *link, uint32_t member);
 
-/* Tell a node whose member was expelled of the amendments that it lacks, and end the link. */
+/* Refuse a hello from an expelled member, or one that names the wrong member, after sending the
+ * amendments that the peer lacks.  If it may be on another branch, the link carries only the charter
+ * until the time limit for the hello, and gossip_meet_dismiss() then closes it. */
 void gossip_meet_part(struct gossip_node *node, struct gossip_link *link,
 		      const struct gossip_hello *hello);
+void gossip_meet_dismiss(struct gossip_node *node, struct gossip_link *link);
 
 /* A member's log names these nodes now. Returns 0, -ENOMEM. */
 int gossip_meet_told(struct gossip_node *node, uint32_t member, const struct catalog_node *nodes,
@@ -372,8 +377,17 @@ bool gossip_amend_is_same(const struct gossip_node *node, const struct gossip_li
 /* --- course ----------------------------------------------------------------------------------- */
 
 /* What tells a charter up to a number, and the proofs that are known, from others. */
-void gossip_course_of(const struct catalog_charter *charter, uint64_t number,
-		      struct gossip_course *ret_course);
+void gossip_course_of(const struct gossip_node *node, const struct gossip_link *link,
+		      uint64_t number, struct gossip_course *ret_course);
+
+/* Select the proofs that peers are told of: those in which the smaller hash decides. */
+void gossip_course_select(struct gossip_node *node);
+
+/* We have adopted an amendment, which may show that a peer is on our branch after all. */
+void gossip_course_amended(struct gossip_node *node, struct gossip_link *link);
+
+/* A peer sent an amendment of another branch: compare trails, unless that has been done. */
+void gossip_course_doubt(struct gossip_node *node, struct gossip_link *link);
 
 /* Fill in what a hello tells of our course. */
 void gossip_course_greet(struct gossip_node *node, struct gossip_link *link,

@@ -329,7 +329,7 @@ static void hear_again(struct gossip_node *node, uint32_t index, uint64_t now_ms
 	for (size_t i = 0; i < node->link_count && log < node->log_count; i++) {
 		struct gossip_link *link = node->links[i];
 
-		if (link->state == GOSSIP_LINK_GREETED &&
+		if (link->state == GOSSIP_LINK_GREETED && !gossip_link_is_divided(link) &&
 		    gossip_pull_known(node->pull, link->id, log)->target >
 			    node->logs[log].status.target_size)
 			link->exchange_ms = now_ms;
@@ -473,6 +473,10 @@ static void after_unproven(struct gossip_node *node, uint64_t link_id,
 		return;
 	}
 	known = gossip_pull_known(node->pull, link->id, log);
+	if (gossip_link_is_divided(link)) { /* its branch may allow another history of this log */
+		known->held = 0;
+		return;
+	}
 	if (known->sent == catalog_chunk_size(chunk) || !is_excused(node, link->named_by, now_ms)) {
 		blame(node, link_id, reason, now_ms);
 		return;

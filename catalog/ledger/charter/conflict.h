@@ -2,9 +2,8 @@
  *
  * msgpack [1, amendment, amendment]: two bins, each an amendment with the signatures that were
  * needed, the one with the smaller hash first.  It is checked with nothing but the federation's
- * charter up to the amendment before, of whichever course.  Such a council contradicts itself, so
- * the same of the two must count everywhere, whichever a node heard of first: the one with the
- * smaller hash (catalog/charter_store).
+ * charter up to the amendment before, of whichever course.  charter_store.h has the rules that
+ * decide between the two.
  */
 #ifndef CATALOG_LEDGER_CHARTER_CONFLICT_H
 #define CATALOG_LEDGER_CHARTER_CONFLICT_H
@@ -44,6 +43,10 @@ int catalog_conflict_decode(struct catalog_span proof, struct catalog_conflict *
 int catalog_conflict_verify(const struct catalog_charter *charter, struct catalog_span proof,
 			    struct catalog_conflict *ret_conflict,
 			    char ret_why[CATALOG_CHANGE_WHY_BYTES]);
+
+/* Whether the smaller hash decides between a charter and a rival amendment, because neither has
+ * edition 4.  The rival need not be verified.  Returns 1, 0, -ENOMEM. */
+int catalog_conflict_is_by_hash(const struct catalog_charter *charter, struct catalog_span rival);
 
 /* --- in the store, inside its transactions ---------------------------------------------------- */
 

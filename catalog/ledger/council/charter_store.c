@@ -86,9 +86,9 @@ static int course_body(struct catalog_txn *txn, void *arg)
 		return r;
 	for (uint64_t i = course->number; i <= last && r == 0; i++)
 		r = catalog_store_del(txn, CATALOG_TABLE_CHARTER, key_of(i, key));
-	if (r == 0)
-		r = catalog_store_put(txn, CATALOG_TABLE_CHARTER, key_of(course->number, key),
-				      catalog_charter_amendment(course->to, course->number));
+	for (uint64_t i = course->number; i <= catalog_charter_number(course->to) && r == 0; i++)
+		r = catalog_store_put(txn, CATALOG_TABLE_CHARTER, key_of(i, key),
+				      catalog_charter_amendment(course->to, i));
 	if (r == 0)
 		r = catalog_charter_lines_turn(txn, course->from, course->to);
 	return r != 0 ? r : catalog_hiding_reconcile(txn, course->to);
@@ -152,14 +152,18 @@ static int note_conflicts(struct catalog_store *store, struct catalog_charter *c
 {
 	uint64_t numbers[CATALOG_CHARTER_CONFLICTS_MAX];
 	struct catalog_txn *txn;
-	size_t count;
+	size_t count, known_count;
+	const uint64_t *known = catalog_charter_conflicts(charter, &known_count);
 	int r = catalog_store_begin(store, &txn);
 
 	if (r != 0)
 		return r;
 	r = catalog_conflict_numbers(txn, numbers, &count);
 	catalog_store_end(txn);
-	return r != 0 ? r : catalog_charter_set_conflicts(charter, numbers, count);
+	/* Each change keeps a copy of the charter in memory, and peers can repeat a rival. */
+	if (r != 0 || (count == known_count && memcmp(numbers, known, count * sizeof *known) == 0))
+		return r;
+	return catalog_charter_set_conflicts(charter, numbers, count);
 }
 
 static bool is_known(struct catalog_store *store, const struct heading *heading)
@@ -174,48 +178,165 @@ static bool is_known(struct catalog_store *store, const struct heading *heading)
 	return r == 0;
 }
 
-/* Take one of a number that the charter has another of.  *ret_lost is the one of the two that does
- * not count.  Returns 0 if the proof was known. */
-static int take_other(struct catalog_store *store, struct catalog_charter *charter,
-		      struct catalog_span amendment, const struct heading *heading,
-		      struct catalog_hash *ret_lost, char *ret_why)
-{
-	struct catalog_charter *other = NULL;
-	struct catalog_buffer proof = {0};
-	struct course course = {.from = charter, .number = heading->number};
-	struct catalog_hash ours = *catalog_charter_hash(charter, heading->number);
-	struct catalog_beyond_cause cause = cause_of(heading);
-	bool is_less = memcmp(heading->hash.bytes, ours.bytes, sizeof ours.bytes) < 0;
-	int r;
+/* A verified rival, with any successors. */
+struct branch {
+	uint64_t number; /* of the rival */
+	struct catalog_charter *charter;
+	struct catalog_buffer proof;
+};
 
-	if (!is_less && is_known(store, heading)) {
-		*ret_lost = heading->hash;
-		return 0;
-	}
-	r = catalog_conflict_make(charter, amendment, &proof, &other, ret_why);
-	course.proof = catalog_buffer_span(&proof);
-	course.to = is_less ? other : NULL;
-	if (r == 0)
-		r = catalog_beyond_write(store, course_body, &course, &cause);
-	if (r == 0 && is_less) {
-		catalog_charter_replace(charter, other);
-		other = NULL; /* charter's now */
-	}
-	if (r == 0) {
-		*ret_lost = is_less ? ours : heading->hash;
-		r = note_conflicts(store, charter);
-	}
-	catalog_charter_free(other);
-	catalog_buffer_close(&proof);
-	return r != 0 ? r
-		      : catalog_change_refuse(ret_why, -ENOTUNIQ,
-					      "the council has signed a different amendment with "
-					      "the same number");
+static void close_branch(struct branch *branch)
+{
+	catalog_charter_free(branch->charter);
+	catalog_buffer_close(&branch->proof);
 }
 
-/* *lost is the last one seen that does not count, or follows one such. */
+/* The caller closes the branch, also after a failure. */
+static int verify_branch(const struct catalog_charter *charter, struct catalog_span bytes,
+			 struct branch *ret_branch, char *ret_why)
+{
+	struct catalog_charter *longer = NULL;
+	size_t len;
+	int r = catalog_unpack_measure(bytes, &len);
+
+	*ret_branch = (struct branch){0};
+	if (r != 0)
+		return catalog_change_refuse(ret_why, r, "the amendment is malformed or truncated");
+	r = catalog_conflict_make(charter, (struct catalog_span){bytes.bytes, len},
+				  &ret_branch->proof, &ret_branch->charter, ret_why);
+	if (r == -EEXIST || r == -ENOENT)
+		return catalog_change_refuse(ret_why, -EPROTO,
+					     "the amendment does not conflict with this charter");
+	if (r != 0)
+		return r;
+	ret_branch->number = catalog_charter_number(ret_branch->charter);
+	if (len == bytes.len)
+		return 0;
+	r = catalog_charter_amend(ret_branch->charter,
+				  (struct catalog_span){bytes.bytes + len, bytes.len - len},
+				  &longer, ret_why);
+	catalog_charter_free(ret_branch->charter);
+	ret_branch->charter = longer;
+	return r;
+}
+
+/* Store the proof, and switch to the branch if it wins. */
+static int store_branch(struct catalog_store *store, struct catalog_charter *charter,
+			struct branch *branch, bool wins)
+{
+	struct course course = {.from = charter,
+				.to = wins ? branch->charter : NULL,
+				.number = branch->number,
+				.proof = catalog_buffer_span(&branch->proof)};
+	uint64_t last = catalog_charter_number(branch->charter);
+	struct catalog_beyond_cause cause;
+	struct heading newest;
+	int r = read_heading(charter, catalog_charter_amendment(branch->charter, last), &newest);
+
+	if (r != 0)
+		return r;
+	cause = cause_of(&newest);
+	r = catalog_beyond_write(store, course_body, &course, &cause);
+	if (r == 0 && wins) {
+		catalog_charter_replace(charter, branch->charter);
+		branch->charter = NULL; /* charter's now */
+	}
+	return r != 0 ? r : note_conflicts(store, charter);
+}
+
+/* Take an amendment for whose number the charter has another.  Returns 0 if the proof was known. */
+static int take_rival(struct catalog_store *store, struct catalog_charter *charter,
+		      struct catalog_span amendment, const struct heading *heading,
+		      struct catalog_charter_store_rival *rival, char *ret_why)
+{
+	struct catalog_hash ours = *catalog_charter_hash(charter, heading->number);
+	int r = 0, by_hash = catalog_conflict_is_by_hash(charter, amendment);
+	bool wins = by_hash == 1 && memcmp(heading->hash.bytes, ours.bytes, sizeof ours.bytes) < 0;
+	bool is_new = wins || !is_known(store, heading);
+
+	if (by_hash < 0)
+		return by_hash;
+	if (is_new) {
+		struct branch branch;
+
+		r = verify_branch(charter, amendment, &branch, ret_why);
+		if (r == 0)
+			r = store_branch(store, charter, &branch, wins);
+		close_branch(&branch);
+	}
+	if (r != 0)
+		return r;
+	catalog_buffer_close(&rival->branch);
+	*rival = (struct catalog_charter_store_rival){.number = heading->number,
+						      .last = wins ? ours : heading->hash,
+						      .is_by_hash = by_hash == 1};
+	if (!wins && heading->number == catalog_charter_number(charter))
+		r = catalog_buffer_append(&rival->branch, amendment.bytes, amendment.len);
+	if (r != 0 || !is_new)
+		return r;
+	return catalog_change_refuse(
+		ret_why, -ENOTUNIQ,
+		"the council has signed a different amendment with the same number");
+}
+
+/* Whether the rival's successor meets the threshold of our council.  Returns 1, 0, -ENOMEM. */
+static int is_ratified(const struct catalog_charter *charter, const struct branch *branch)
+{
+	const struct catalog_council *council = catalog_charter_council(charter);
+	struct catalog_span bytes = catalog_charter_amendment(branch->charter, branch->number + 1);
+	struct catalog_amendment *successor = malloc(sizeof *successor);
+	int r = successor == NULL ? -ENOMEM : catalog_amendment_decode(bytes, successor);
+
+	if (r == 0)
+		r = catalog_amendment_keep(successor, council->keys, council->count) >=
+		    council->threshold;
+	free(successor);
+	return r;
+}
+
+/* Take the next amendment of a rival's branch.  Before edition 4 the branch is only collected, since
+ * a later amendment on it may introduce that edition. */
+static int take_successor(struct catalog_store *store, struct catalog_charter *charter,
+			  struct catalog_span amendment, struct catalog_charter_store_rival *rival,
+			  char *ret_why)
+{
+	struct branch branch = {0};
+	int r = 0;
+
+	if (rival->number != catalog_charter_number(charter) || rival->branch.len == 0 ||
+	    rival->branch.len > CATALOG_AMENDMENT_BYTES_MAX)
+		goto out;
+	r = catalog_buffer_append(&rival->branch, amendment.bytes, amendment.len);
+	if (r == 0 && rival->is_by_hash)
+		r = catalog_conflict_is_by_hash(charter, amendment);
+	if (r == 1)
+		return 0;
+	if (r == 0)
+		r = verify_branch(charter, catalog_buffer_span(&rival->branch), &branch, ret_why);
+	if (r == 0)
+		r = is_ratified(charter, &branch);
+	if (r == 1)
+		r = store_branch(store, charter, &branch, true);
+out:
+	close_branch(&branch);
+	catalog_buffer_close(&rival->branch);
+	return r;
+}
+
+static bool follows_rival(const struct catalog_charter *charter, const struct heading *heading,
+			  const struct catalog_charter_store_rival *rival)
+{
+	const struct catalog_hash *ours;
+
+	if (rival->number == 0 || !catalog_hash_equal(&heading->prev, &rival->last))
+		return false;
+	ours = catalog_charter_hash(charter, heading->number - 1);
+	return ours == NULL || !catalog_hash_equal(ours, &heading->prev); /* else it has won */
+}
+
 static int take_one(struct catalog_store *store, struct catalog_charter *charter,
-		    struct catalog_span bytes, struct catalog_hash *lost, char *ret_why)
+		    struct catalog_span bytes, struct catalog_charter_store_rival *rival,
+		    char *ret_why)
 {
 	struct heading heading;
 	int r = read_heading(charter, bytes, &heading);
@@ -227,9 +348,9 @@ static int take_one(struct catalog_store *store, struct catalog_charter *charter
 	if (r != 0)
 		return r == -ENOMEM ? r
 				    : catalog_change_refuse(ret_why, r, "not a valid amendment");
-	if (heading.number > 0 && catalog_hash_equal(&heading.prev, lost)) {
-		*lost = heading.hash;
-		return 0;
+	if (follows_rival(charter, &heading, rival)) {
+		rival->last = heading.hash;
+		return take_successor(store, charter, bytes, rival, ret_why);
 	}
 	if (heading.number > catalog_charter_number(charter) + 1)
 		return catalog_change_refuse(
@@ -238,13 +359,13 @@ static int take_one(struct catalog_store *store, struct catalog_charter *charter
 		return take_next(store, charter, bytes, &heading, ret_why);
 	if (catalog_hash_equal(&heading.hash, catalog_charter_hash(charter, heading.number)))
 		return 0;
-	return take_other(store, charter, bytes, &heading, lost, ret_why);
+	return take_rival(store, charter, bytes, &heading, rival, ret_why);
 }
 
 static int take_all(struct catalog_store *store, struct catalog_charter *charter,
-		    struct catalog_span amendments, char *ret_why)
+		    struct catalog_span amendments, struct catalog_charter_store_rival *rival,
+		    char *ret_why)
 {
-	struct catalog_hash lost = {0}; /* the hash of nothing */
 	char why[CATALOG_CHANGE_WHY_BYTES] = "";
 	int out_of_place = 0;
 	bool is_conflict = false;
@@ -256,7 +377,7 @@ static int take_all(struct catalog_store *store, struct catalog_charter *charter
 		if (r != 0)
 			return catalog_change_refuse(ret_why, r,
 						     "the amendment is malformed or truncated");
-		r = take_one(store, charter, (struct catalog_span){amendments.bytes, len}, &lost,
+		r = take_one(store, charter, (struct catalog_span){amendments.bytes, len}, rival,
 			     why);
 		if (r == -ENOTUNIQ) {
 			is_conflict = true;
@@ -275,11 +396,37 @@ int catalog_charter_store_take(struct catalog_store *store, struct catalog_chart
 			       struct catalog_span amendments,
 			       char ret_why[CATALOG_CHANGE_WHY_BYTES])
 {
-	int r = take_all(store, charter, amendments, ret_why);
+	struct catalog_charter_store_rival rival = {0};
+	int r = catalog_charter_store_take_from(store, charter, amendments, &rival, ret_why);
+
+	catalog_buffer_close(&rival.branch);
+	return r;
+}
+
+int catalog_charter_store_take_from(struct catalog_store *store, struct catalog_charter *charter,
+				    struct catalog_span amendments,
+				    struct catalog_charter_store_rival *rival,
+				    char ret_why[CATALOG_CHANGE_WHY_BYTES])
+{
+	int r = take_all(store, charter, amendments, rival, ret_why);
 
 	/* What earlier lines took away may count by what the charter says now.  The amendments
 	 * count whatever comes of that; it is tried again whenever the store is opened. */
 	(void)catalog_beyond_return_all(store, charter);
+	return r;
+}
+
+int catalog_charter_store_replace(struct catalog_store *store, struct catalog_charter *charter,
+				  struct catalog_span branch,
+				  char ret_why[CATALOG_CHANGE_WHY_BYTES])
+{
+	struct branch verified;
+	int r = verify_branch(charter, branch, &verified, ret_why);
+
+	if (r == 0)
+		r = store_branch(store, charter, &verified, true);
+	close_branch(&verified);
+	(void)catalog_beyond_return_all(store, charter); /* repeated when the store is opened */
 	return r;
 }
 

@@ -7,11 +7,13 @@
  *
  * Delistings take effect in the same transaction (catalog/ledger/hiding/hiding.h).
  *
- * Of two amendments of one number that the council signed both, the one with the smaller hash
- * counts, at every node, whichever it heard of first; the proof (catalog/conflict) is kept.  A node
- * that followed the other changes course: in one transaction it forgets what it decided and all
- * that came after it, takes the one that counts, and brings the logs to its lines.  What lines took
- * away from the logs was set aside (catalog/beyond), and comes back where it counts again.
+ * Rivals are two fully signed amendments with the same predecessor; the store keeps them as a proof
+ * (catalog/ledger/charter/conflict.h).  If neither branch has edition 4, the smaller hash wins at
+ * any depth.  Otherwise an amendment with a successor is final, and the newest amendment is replaced
+ * only by a rival whose successor also meets the threshold of the node's current council.
+ *
+ * A node switches branches in one transaction, which also applies the new cut-offs.  Entries that
+ * only the discarded branch revoked are restored (beyond.h).
  *
  * Threads  none of its own; amendments are taken one after the other, and not while anybody else
  *          writes to logs by an older charter.
@@ -56,5 +58,27 @@ int catalog_charter_store_check(struct catalog_txn *txn);
 int catalog_charter_store_take(struct catalog_store *store, struct catalog_charter *charter,
 			       struct catalog_span amendments,
 			       char ret_why[CATALOG_CHANGE_WHY_BYTES]);
+
+/* The last rival from one source, whose successor may arrive later.  Initialise it with zeros, and
+ * close `branch` after use. */
+struct catalog_charter_store_rival {
+	uint64_t number;              /* 0: there is none */
+	struct catalog_hash last;     /* the newest amendment seen on its branch */
+	struct catalog_buffer branch; /* the rival and its successors, while they may still win */
+	bool is_by_hash;              /* no amendment so far has introduced edition 4 */
+};
+
+/* Like catalog_charter_store_take(), for a source that delivers a branch in several calls. */
+int catalog_charter_store_take_from(struct catalog_store *store, struct catalog_charter *charter,
+				    struct catalog_span amendments,
+				    struct catalog_charter_store_rival *rival,
+				    char ret_why[CATALOG_CHANGE_WHY_BYTES]);
+
+/* Switch to a branch (a rival and any successors) on the operator's order, regardless of the rules
+ * above.  Returns 0, -EPROTO if the first amendment is not a rival, else as catalog_charter_amend()
+ * or -ENOSPC, -EIO. */
+int catalog_charter_store_replace(struct catalog_store *store, struct catalog_charter *charter,
+				  struct catalog_span branch,
+				  char ret_why[CATALOG_CHANGE_WHY_BYTES]);
 
 #endif
