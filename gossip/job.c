@@ -8,6 +8,7 @@
 #include "catalog/ledger/log/details.h"
 #include "catalog/ledger/council/beyond_return.h"
 #include "catalog/ledger/council/charter_store.h"
+#include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/proof/checkpoint.h"
 #include "catalog/ledger/chunk/fork.h"
 #include "catalog/ledger/chunk/resume.h"
@@ -121,6 +122,9 @@ int gossip_job_look(struct catalog_txn *txn, uint32_t log, struct gossip_job_pla
 		r = catalog_details_url(txn, log, place.url);
 	if (r == 0 && place.status.size > 0)
 		r = catalog_details_hosting(txn, log, &hosting);
+	/* Peers learn of the entries that a rotation has kept once the new key has signed them. */
+	if (place.status.size > place.status.target_size)
+		place.status.size = place.status.target_size;
 	place.is_hosted = hosting.host[0] != '\0';
 	if (r != 0) {
 		place_close(&place);
@@ -247,6 +251,9 @@ static int heads_body(struct catalog_txn *txn, void *arg)
 		head->outcome = heads->verified[i];
 		if (head->outcome != 0)
 			continue;
+		r = catalog_rotation_yield(txn, heads->charter, head->log, &heads->checkpoints[i]);
+		if (r != 0)
+			return r;
 		head->outcome = take_head(txn, head, &heads->checkpoints[i], heads->now_s);
 		switch (head->outcome) {
 		case 0:
