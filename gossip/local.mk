@@ -33,5 +33,6 @@ libgossip_a_SOURCES = \
 	%D%/pace.c %D%/pace.h \
 	%D%/step.c \
 	%D%/thin.c %D%/thin.h \
+	%D%/unserved.c %D%/unserved.h \
 	%D%/witness.c \
 	%D%/work.c
