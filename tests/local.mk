@@ -18,12 +18,14 @@ BROWSER_TESTS =
 SERVICES_TESTS =
 # Build an earlier release:
 RELEASES_TESTS =
+# Check a model with Spin:
+MODELS_TESTS =
 # Build containers or networks as root:
 SYSTEM_TESTS =
 # Run the benchmarks:
 BENCH_TESTS =
 TESTS = $(SYSTEM_TESTS) $(BROWSER_TESTS) $(SLOW_TESTS) $(SERVICES_TESTS) $(RELEASES_TESTS) $(BENCH_TESTS) \
-	$(LINT_TESTS) $(DEFAULT_TESTS)
+	$(MODELS_TESTS) $(LINT_TESTS) $(DEFAULT_TESTS)
 
 # Tests from the lists above that run a second time, with sanitizers, because they send input to a parser or server.
 SANITIZE_TESTS =
@@ -74,6 +76,8 @@ include $(srcdir)/tests/translate/local.mk
 include $(srcdir)/tests/system/local.mk
 include $(srcdir)/tests/upgrade/local.mk
 include $(srcdir)/tests/year/local.mk
+include $(srcdir)/tests/council/local.mk
+include $(srcdir)/tests/model/local.mk
 include $(srcdir)/tests/bench/local.mk
 EXTRA_DIST += %D%/gossip/noise_sessions.py
 check_PROGRAMS += %D%/gossip/test_noise_dissononce

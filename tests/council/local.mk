@@ -1,0 +1,4 @@
+EXTRA_DIST += %D%/federation.py %D%/history.py %D%/network.py
+SLOW_TESTS += %D%/test_decisions.py
+SLOW_TESTS += %D%/test_faults.py
+RELEASES_TESTS += %D%/test_releases.py

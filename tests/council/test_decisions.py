@@ -1,0 +1,113 @@
+#!/usr/bin/env python3
+"""A council of real nodes decides despite abandoned drafts, absent seats, stolen keys and late rivals."""
+from __future__ import annotations
+
+import sys
+import time
+
+sys.dont_write_bytecode = True
+from federation import PATIENT, Federation, await_charter, run, submit_rival, wait_for  # noqa: E402
+
+
+def test_abandoned_drafts() -> None:
+    """Signing a file does not restrict a seat's ballot for the same number."""
+    with Federation("abc", council="abc") as federation:
+        a, b, c = federation.start("abc")
+        for node in (a, b, c):
+            federation.draft([node], "--name", f"Draft of {node}")
+        federation.decide([a, b], "--name", "Voted")
+        await_charter(a.charter(), b, c)
+        assert len(c.charter()) == 2 and c.status()["federation"]["name"] == "Voted"
+        assert not any(node.conflicts() for node in (a, b, c))
+
+
+def test_rotation_with_absent_seat() -> None:
+    """The rotating seat is needed for both thresholds, and for the next decision without its retired key."""
+    with Federation("abc", council="abc") as federation:
+        a, b, c = federation.start("abc")
+        a.put("early", "Early")
+        b.await_confirmation()
+        c.halt(kill=True)
+        motion = a.json("key", "rotate", "--online")
+        a.fedcat("withdraw", "early", "--erase")
+        a.put("late", "Late")
+        federation.adopt(motion, [b])
+        wait_for((a.dir / "member.key.old").exists, "the change of key")
+        (a.dir / "member.key.old").unlink()
+        federation.decide([b, a], "--name", "Voted")
+        c.boot()
+        await_charter(a.charter(), b, c)
+        for node in (a, b, c):
+            node.await_catalogue({"a/late": "Late"})
+            node.fedcat("audit")
+
+
+def test_rotation_with_thief() -> None:
+    """A routine rotation keeps the node's own entries, but none from a second node with the same key."""
+    with Federation("abc", council="ab") as federation:
+        federation.hurry()
+        a, b, c = federation.start("abc")
+        motion = c.json("key", "rotate", "--online", PATIENT)
+        c.put("own", "Own")
+        thief = federation.add("thief")
+        c.fedcat("backup", thief.work / "backup")
+        thief.fedcat("restore", thief.work / "backup")
+        thief.put("stolen", "Stolen", "--force-new-log")
+        thief.fedcat("bundle", "export", thief.work / "bundle")
+        a.fedcat("bundle", "import", thief.work / "bundle")
+        c.await_catalogue({"c/own": "Own", "c/stolen": "Stolen"})
+        federation.adopt(motion, [a, b])
+        for node in (a, b, c):
+            node.await_catalogue({"c/own": "Own"})
+
+
+def test_restore_after_rotation() -> None:
+    """The backup's charter does not name the current key. The seat catches up, and its ballots are needed again."""
+    with Federation("ab", council="ab") as federation:
+        a, b = federation.start("ab")
+        a.fedcat("backup", a.work / "backup")
+        federation.adopt(a.json("key", "rotate", "--online", PATIENT), [b])
+        a.put("late", "Late")
+        b.await_catalogue({"a/late": "Late"})
+        a.halt()
+        a.restore()
+        wait_for(a.is_confirmed, "the confirmation of the restored log")
+        federation.decide([a, b], "--name", "Voted")
+        assert a.catalogue() == {"a/late": "Late"}
+
+
+def test_late_rival_of_edition() -> None:
+    """The rival has edition 3 and the smaller hash. A seat that adopted it returns after the next decision."""
+    with Federation("abc", "--edition=3", council="abc") as federation:
+        a, b, c = federation.start("abc")
+        for node in (a, b):
+            node.await_confirmation()
+        c.halt()
+        federation.decide([a, b], "--edition=4", "--yes")
+        charter = a.charter()
+        rival = federation.rival(charter, 1)
+        submit_rival(b, rival, 1)
+        c.fedcat("charter", "submit", rival)
+        c.boot()
+        wait_for(lambda: a.conflicts() == c.conflicts() == [1], "the exchange of the rivals")
+        assert a.charter() == b.charter() == charter != c.charter()
+        federation.decide([a, b], "--name", "Voted")
+        assert a.charter()[:-1] == charter
+        await_charter(a.charter(), b, c, federation.start_mirror(c))
+
+
+def test_ten_decisions() -> None:
+    """At the default announcement rate, each decision needs the burst that the previous one refills."""
+    with Federation("abc", council="abc") as federation:
+        a, b, c = federation.start("abc")
+        start = time.monotonic()
+        for number in range(1, 11):
+            federation.decide([a, b], "--name", f"Decision {number}")
+        await_charter(a.charter(), b, c)
+        print(f"ten decisions took {time.monotonic() - start:.1f} s")
+        assert len(c.charter()) == 11 and c.status()["federation"]["name"] == "Decision 10"
+        assert not any(node.conflicts() for node in (a, b, c))
+
+
+run(test_abandoned_drafts, test_rotation_with_absent_seat, test_rotation_with_thief, test_restore_after_rotation,
+    test_late_rival_of_edition, test_ten_decisions)

@@ -1,0 +1,253 @@
+#!/usr/bin/env python3
+"""Five real nodes publish, erase, vote and rotate keys while they are killed, split and restored at random.
+
+The arguments, or else COUNCIL_SEEDS, select the seeds. A seed fixes the council and the order of the steps, but not the
+nodes' timing, which can change a step's target. docs/testing.md lists the invariants.
+"""
+from __future__ import annotations
+
+import collections
+import json
+import os
+import random
+import re
+import sys
+from typing import Any
+
+sys.dont_write_bytecode = True
+from federation import Federation, Peer, await_charter, is_interrupted, submit_rival, wait_for  # noqa: E402
+from history import Change, History, Rotation, is_approved, listings_of  # noqa: E402
+
+NAMES = "abcde"
+STEPS = {"publish": 16, "withdraw": 2, "erase": 6, "propose": 6, "vote": 22, "rotate": 3, "suspend": 1, "kill": 4,
+         "restart": 6, "split": 4, "heal": 5, "backup": 3, "restore": 2}
+
+
+class Run:
+    def __init__(self, federation: Federation, seed: int) -> None:
+        self.federation, self.network, self.history = federation, federation.network, History(federation)
+        self.random = random.Random(seed)
+        self.nodes = federation.nodes(NAMES)
+        self.counts: collections.Counter[str] = collections.Counter()
+
+    def running(self) -> list[Peer]:
+        return [node for node in self.nodes if node.node]
+
+    def observe(self) -> None:
+        for node in self.running():
+            self.history.observe(node)
+
+    def note(self, step: str, details: object) -> None:
+        self.counts[step] += 1
+        print(f"  at amendment {len(self.history.charter) - 1}: {step} {details}", flush=True)
+
+    def sign(self, step: str, node: Peer, *arguments: Any) -> Any:
+        """Run a command that signs. Return its output, None if the node refuses, or {} if the outcome is unknown."""
+        is_connected = sum(self.network.can_reach(node.name, other.name) for other in self.nodes) > 3
+        result = node.fedcat(*arguments, f"--timeout={10 if is_connected else 1}", "--json", status=None)
+        if is_interrupted(result):
+            self.note("interrupted", f"{step} on {node}")
+            return {}
+        assert result.returncode in (0, 3, 4), result
+        if result.returncode != 0:
+            self.note("refused", f"{step} on {node}: {' '.join((result.stdout + result.stderr).split())[:200]}")
+            return None
+        self.note(step, f"on {node}: {' '.join(map(str, arguments))}")
+        return json.loads(result.stdout)
+
+    def change(self, step: str, node: Peer, identifier: str, title: str | None, *arguments: Any) -> None:
+        number, size = len(node.charter()) - 1, node.log(node)["entries"]
+        if (output := self.sign(step, node, *arguments)) is not None:
+            size = max(size + 1, node.log(node)["entries"])
+            self.history.changes.append(
+                Change(node, f"{node}/{identifier}", title, step == "erase", bool(output), size, number))
+
+    def publish(self, node: Peer) -> None:
+        identifier, title = f"listing-{self.random.randrange(3)}", f"Version {next(self.federation.serial)}"
+        self.change("publish", node, identifier, title, "publish", node.listing_file(identifier, title))
+
+    def withdraw(self, node: Peer, *options: str) -> None:
+        if listings := sorted(listings_of(node, node)):
+            identifier = self.random.choice(listings).partition("/")[2]
+            self.change("erase" if options else "withdraw", node, identifier, None, "withdraw", identifier, *options)
+
+    def erase(self, node: Peer) -> None:
+        self.withdraw(node, "--erase")
+
+    def move(self, step: str, *changes: str) -> None:
+        seat = self.random.choice([node for node in self.federation.seats if node.node])
+        if motion := self.sign(step, seat, "charter", "propose", "--online", *changes):
+            self.history.voters[motion["id"]].add(seat)
+
+    def propose(self, node: Peer) -> None:
+        self.move("propose", "--rename", f"{node}=Title {next(self.federation.serial)}")
+
+    def suspend(self, node: Peer) -> None:
+        self.move("suspend", "--suspend", node.name)
+
+    def vote(self, _: Peer) -> None:
+        seat = self.random.choice([node for node in self.federation.seats if node.node])
+        choices = [one["id"] for one in motions(seat)
+                   if one["state"] == "open" and seat not in self.history.voters[one["id"]]]
+        if choices and self.sign("vote", seat, "charter", "vote", chosen := self.random.choice(choices)):
+            self.history.voters[chosen].add(seat)
+
+    def rotate(self, node: Peer) -> None:
+        if (node.dir / "member.key.next").exists():
+            return
+        ordinal = len(self.history.cut_offs(node, "rotate"))
+        if motion := self.sign("rotate", node, "key", "rotate", "--online"):
+            self.history.rotations.append(Rotation(node, ordinal))
+            self.history.voters[motion["id"]].update({node} & {*self.federation.seats})
+            self.random.choice([self.publish, self.erase])(node)
+
+    def kill(self, node: Peer) -> None:
+        if len(self.running()) == 3:
+            self.restart(node)
+        node.halt(kill=True)
+        self.history.observe(node)
+        self.note("kill", node)
+
+    def restart(self, _: Peer | None = None) -> None:
+        for node in self.nodes:
+            if not node.node:
+                node.boot()
+                self.note("restart", node)
+
+    def split(self, _: Peer) -> None:
+        names, size = self.random.sample(NAMES, 5), self.random.choice([1, 2])
+        self.network.split(names[:size], names[size:])
+        self.note("split", names[:size])
+
+    def heal(self, _: Peer | None = None) -> None:
+        if self.network.groups:
+            self.network.heal()
+            self.note("heal", "the network")
+
+    def backup(self, node: Peer) -> None:
+        node.fedcat("backup", node.work / "backup")
+        self.note("backup", node)
+
+    def is_replicated(self, node: Peer) -> bool:
+        """A restored node asks three of its four peers, so it is sure to recover only entries that two of them have."""
+        def position(holder: Peer) -> Any:
+            log = holder.log(node)
+            return len(holder.charter()), log["entries"], log["target"]
+        own = position(node)
+        return sum(position(peer) == own for peer in self.running() if peer is not node) >= 2
+
+    def restore(self, node: Peer) -> None:
+        while True:
+            is_recovering = any(one.is_recovering() for one in {node, *self.active()})
+            node.halt(kill=True)
+            self.history.observe(node)
+            if not is_recovering and self.is_replicated(node):
+                break
+            self.heal()
+            self.restart()
+            wait_for(self.has_converged, "the logs to be replicated before a restore")
+        for rotation in self.history.rotations:
+            rotation.is_record_lost |= rotation.node is node and not self.is_finished(rotation)
+        node.restore()
+        self.note("restore", node)
+
+    def is_finished(self, rotation: Rotation) -> bool:
+        """Whether a peer has a checkpoint of the new key, after which the record is no longer needed."""
+        adopted = self.history.cut_offs(rotation.node, "rotate")[rotation.ordinal:][:1]
+        return any(len(peer.charter()) > number and peer.log(rotation.node)["entries"] > size
+                   for number, size in adopted for peer in self.running())
+
+    def active(self) -> list[Peer]:
+        return [node for node in self.nodes if not self.history.cut_offs(node, "suspend")]
+
+    def has_log(self, node: Peer, member: Peer) -> bool:
+        log = node.log(member)
+        return bool(log["entries"] == log["target"] == member.log(member)["entries"])
+
+    def has_converged(self) -> bool:
+        self.observe()
+        members = [one for one in self.nodes if not self.history.has_erasure_after_cut_off(one)]
+        return (all(node.charter() == self.history.charter for node in self.nodes)
+                and all(self.has_log(node, member) for node in self.nodes for member in members)
+                and all(node.is_confirmed() for node in self.active()))
+
+    def play(self) -> None:
+        self.federation.hurry()
+        for node in self.federation.start(NAMES):
+            node.await_confirmation()
+            self.history.observe(node)
+            self.publish(node)
+            self.backup(node)
+        steps = [step for step, count in STEPS.items() for _ in range(count)]
+        self.random.shuffle(steps)
+        for step in steps:
+            self.observe()
+            getattr(self, step)(self.random.choice(self.running()))
+
+    def check_progress(self) -> None:
+        """Any t seats that may sign finish the approved motions alone. Then all nodes are connected."""
+        self.restart()
+        able = [node for node in self.federation.seats if node in self.active() and not node.is_recovering()]
+        if len(able) >= self.federation.threshold:
+            seats = self.random.sample(able, self.federation.threshold)
+            self.network.split([node.name for node in seats])
+            self.note("quorum", seats)
+
+            def is_done() -> bool:
+                self.observe()
+                has_lost_seat = not {*seats} <= {*self.active()}
+                return has_lost_seat or not any(is_approved(one) for node in seats for one in motions(node))
+            wait_for(is_done, f"{seats} to decide alone")
+        self.heal()
+
+        def is_settled() -> bool:
+            number = len(self.history.charter)
+            return (self.has_converged()
+                    and not any(self.history.is_undecided(one) for node in self.nodes for one in motions(node))
+                    and self.has_converged() and len(self.history.charter) == number)
+        wait_for(is_settled, "all nodes to agree and to decide the approved motions")
+
+    def check_catalogue(self) -> None:
+        """Invariant 4: all nodes are alike, including an empty one whose only peer stores a rival."""
+        peer = self.random.choice([node for node in self.active() if node.name != "a"])
+        submit_rival(peer, self.federation.rival(self.history.charter, 1), 1)
+        mirror = self.federation.start_mirror(peer)
+        await_charter(self.history.charter, mirror, *self.nodes)
+        for member in self.nodes:
+            cause = "a suspension" if member not in self.active() else "a lost rotation record"
+            self.counts[f"listings reverted by {cause}"] += self.history.check_changes(member)
+            is_exempt, expected = self.history.has_erasure_after_cut_off(member), listings_of(member, member)
+
+            def is_alike(node: Peer) -> bool:
+                return self.has_log(node, member) and listings_of(member, node) == expected
+            for node in [mirror] if is_exempt else [mirror, *self.nodes]:
+                wait_for(lambda: is_alike(node) or (is_exempt and reports_unavailable(node, member)),
+                         f"the log of {member} on {node}")
+            self.counts["logs unavailable after an erasure"] += is_exempt and not is_alike(mirror)
+        for node in self.nodes:
+            node.fedcat("audit")
+
+
+def motions(node: Peer) -> list[Any]:
+    return list(node.json("charter", "list")["motions"])
+
+
+def reports_unavailable(node: Peer, member: Peer) -> bool:
+    checks = json.loads(node.fedcat("health", "--json", status=None).stdout)["checks"]
+    return any(one["check"] == "replication" and re.search(rf"log of (\w, )*{member}\b", one["text"])
+               for one in checks)
+
+
+def main() -> None:
+    for seed in map(int, sys.argv[1:] or os.environ.get("COUNCIL_SEEDS", "1 2 3").split()):
+        council = NAMES[:3 + seed % 3]
+        print(f"seed {seed}, council {council}", flush=True)
+        with Federation(NAMES, council=council) as federation:
+            run = Run(federation, seed)
+            run.play()
+            run.check_progress()
+            run.check_catalogue()
+        print(f"seed {seed} passed with {len(run.history.charter) - 2} decisions: {dict(run.counts)}", flush=True)
+
+
+main()
