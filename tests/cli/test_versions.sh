@@ -43,7 +43,7 @@ fedcat publish data.jsonl --dir "$(dir one)" >/dev/null || fail "publish with th
 within 60 are_equal 30 one two three
 PATH=$old fedcat publish data.jsonl --dir "$(dir two)" >/dev/null || fail "publish with the released one"
 within 60 are_equal 60 one two three
-[ "$(runs one) $(runs two) $(runs three)" = "3 $edition null" ] || fail "members runs $(runs one) $(runs two) $(runs three)"
+[ "$(runs one) $(runs two) $(runs three)" = "4 $edition null" ] || fail "members runs $(runs one) $(runs two) $(runs three)"
 fedcat members --dir "$(dir one)" | grep "^two " | grep -qF "$described" || fail "members does not say what two runs"
 
 # They amend the charter by what both know: proposed here, voted for there, and the other way round.
@@ -105,7 +105,7 @@ fedcat charter propose --edition 2 --dir "$(dir one)" >out 2>err || code=$?
 stop two
 at "$new" two
 within 60 are_equal 60 one two three
-knows_edition() { [ "$(runs two)" = 3 ]; }
+knows_edition() { [ "$(runs two)" = 4 ]; }
 within 60 knows_edition
 grep -q "appended a node announcement" two.log || fail "two does not say that it told of itself"
 id=$(fedcat charter propose --edition 2 --yes --online --dir "$(dir one)" --json 2>err | jq -r .id)

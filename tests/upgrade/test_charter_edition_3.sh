@@ -14,8 +14,8 @@ start_old() {
 is_at() { [ "$(ask "$2" .federation.amendment)" = "$1" ]; }
 finds() { [ "$(get "$1" "/api/v1/search?$2" | jq .total)" = "$3" ]; }
 
-fedcat federation create Test --out federation --council one,two --threshold 1 --member "one=One,country=KE" \
-	--member "two=Two,country=KE" >/dev/null
+fedcat federation create Test --out federation --edition 3 --council one,two --threshold 1 \
+	--member "one=One,country=KE" --member "two=Two,country=KE" >/dev/null
 start one
 start_old two
 PATH=$old fedcat join "http://$(address http one)" --as "three=Three,country=KE" --dir "$(dir three)" --wait no >request 2>err ||

@@ -31,7 +31,7 @@ shown() {
 shows() { [ "$(shown "$1")" = "$2" ] || fail "$1 shows $(shown "$1") instead of $2"; }
 has_details() { get "$1" /api/v1/members | grep -q desk@example.org; }
 
-[ "$(on a charter show --json | jq .edition)" = 3 ] || fail "a new federation is not at edition 3"
+[ "$(on a charter show --json | jq .edition)" = 4 ] || fail "a new federation is not at edition 4"
 amend --checkpoint-seconds 1
 
 # a and b never run at the same time, so everything that b learns has passed through c.
