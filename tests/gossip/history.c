@@ -130,7 +130,8 @@ static void move(struct history *h, size_t node, enum catalog_change_verb verb, 
 /* Member 0 stays what it is, so that there is always somebody to compare with. */
 static void move_some_member(struct history *h, size_t node)
 {
-	uint32_t index = 1 + (uint32_t)history_draw(h, HISTORY_NODES - 1);
+	uint32_t index =
+		h->newcomer != 0 ? h->newcomer : 1 + (uint32_t)history_draw(h, HISTORY_NODES - 1);
 	const struct catalog_member *member =
 		catalog_charter_member(history_charter(h, node), index);
 
@@ -196,7 +197,7 @@ static bool write_body(struct history *h, size_t node, struct catalog_buffer *bo
 
 	h->changes.len = 0;
 	h->change_count = 0;
-	switch (history_draw(h, 6)) {
+	switch (h->newcomer != 0 ? 2 : history_draw(h, 6)) {
 	case 0: change_council(h, node); break;
 	case 1: change_profile(h); break;
 	default: move_some_member(h, node); break;
@@ -233,7 +234,7 @@ void history_amend(struct history *h, size_t node)
 	struct catalog_amendment *amendment = malloc(sizeof *amendment);
 	struct catalog_charter_tally tally;
 	struct catalog_buffer body = {0}, bytes = {0};
-	unsigned but = history_draw(h, 5) == 0 ? 1 : 0;
+	unsigned but = h->newcomer == 0 && history_draw(h, 5) == 0 ? 1 : 0;
 	uint64_t number = catalog_charter_number(charter);
 	int r = -EPROTO;
 

@@ -26,6 +26,8 @@ struct history {
 	struct catalog_buffer changes, note;
 	size_t change_count;
 	unsigned amended, refused, published, voted, conflicts, wiped;
+	uint32_t newcomer; /* unless it is 0, the next amendment admits this member */
+	struct gossip_step final[HISTORY_NODES]; /* each node's newest amendment with a successor */
 	char failed[HISTORY_FAILED_BYTES]; /* failure reason, or "" */
 };
 

@@ -6,10 +6,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <sodium.h>
+
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/ledger/charter/conflict.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/model/edition.h"
+#include "gossip/pace.h"
 #include "tests/gossip/amending.h"
 #include "tests/gossip/world.h"
 
@@ -203,6 +207,206 @@ static void test_two_halves_come_together_again(void **state)
 	assert_true(turns > 0);
 }
 
+#define MINUTE_MS UINT64_C(60000)
+
+static void edition(unsigned number)
+{
+	memset(&change, 0, sizeof change);
+	change.verb = CATALOG_CHANGE_EDITION;
+	change.as.edition = number;
+}
+
+static struct world *begin(struct world_options options, unsigned number)
+{
+	struct world *world = world_new(&options);
+
+	print_message("seed %llu\n", (unsigned long long)options.seed);
+	edition(number);
+	for (size_t i = 0; i < options.node_count; i++)
+		amend(world, i, 1);
+	world_pass(world, MINUTE_MS);
+	return world;
+}
+
+/* Write `change` as a node's next amendment, with a hash in the lower or upper half. */
+static void write_ranked(struct world *world, size_t node, bool is_small,
+			 struct catalog_buffer *amendment)
+{
+	struct catalog_hash hash;
+	int64_t time_s = 0;
+
+	do
+		write_amendment(world, node, &change, ++time_s, amendment, &hash);
+	while ((hash.bytes[0] < 128) != is_small);
+}
+
+static void amend_ranked(struct world *world, size_t node, bool is_small)
+{
+	struct catalog_buffer amendment = {0};
+
+	write_ranked(world, node, is_small, &amendment);
+	assert_int_equal(world_amend(world, node, catalog_buffer_span(&amendment)), 0);
+	catalog_buffer_close(&amendment);
+}
+
+static void assert_follows(struct world *world, size_t node, size_t other)
+{
+	assert_memory_equal(catalog_charter_head(world_charter_of(world, node)),
+			    catalog_charter_head(world_charter_of(world, other)),
+			    sizeof(struct catalog_hash));
+}
+
+static uint64_t rival_of_peer(struct world *world, size_t node)
+{
+	struct gossip_peer_status peer;
+
+	assert_int_equal(gossip_node_peers(world_node(world, node), &peer, 1), 1);
+	return peer.rival;
+}
+
+static void test_a_successor_ends_a_tie_on_open_connections(void **state)
+{
+	(void)state;
+	for (uint64_t seed = 1; seed <= 8; seed++) {
+		struct world *world = begin((struct world_options){.seed = seed, .node_count = 5},
+					    CATALOG_EDITION_BALLOTS);
+
+		profile("Outdated");
+		amend_ranked(world, 1, true);
+		profile("Council");
+		amend_ranked(world, 2, false);
+		world_pass(world, seed % 2 * MINUTE_MS);
+		assert_int_equal(world_counts(world)->turns, 0);
+		profile("Successor");
+		amend(world, 2, 1);
+		world_pass(world, MINUTE_MS);
+		for (size_t i = 0; i < 5; i++)
+			assert_string_equal(catalog_charter_name(world_charter_of(world, i)),
+					    "Successor");
+		world_free(world);
+	}
+}
+
+static void test_a_new_node_gets_no_rival(void **state)
+{
+	(void)state;
+	/* In edition 3, it is the rival that has edition 4. */
+	for (unsigned number = 3; number <= 4; number++) {
+		struct world *world =
+			begin((struct world_options){.seed = 1, .node_count = 2}, number);
+		struct catalog_buffer rival = {0};
+		size_t count;
+
+		world_kill(world, 1);
+		world_wipe(world, 1);
+		profile("Rival");
+		if (number == 3)
+			edition(4);
+		write_ranked(world, 0, true, &rival);
+		profile("Council");
+		amend_ranked(world, 0, false);
+		assert_int_equal(world_amend(world, 0, catalog_buffer_span(&rival)), -ENOTUNIQ);
+		world_start(world, 1);
+		world_pass(world, 5 * MINUTE_MS);
+		assert_string_equal(catalog_charter_name(world_charter_of(world, 1)), "Council");
+		(void)catalog_charter_conflicts(world_charter_of(world, 1), &count);
+		assert_int_equal(count, 0);
+		catalog_buffer_close(&rival);
+		world_free(world);
+	}
+}
+
+static void test_divided_nodes_stay_connected_and_quiet(void **state)
+{
+	struct world *world =
+		begin((struct world_options){.seed = 1, .node_count = 2, .has_one_address = true},
+		      CATALOG_EDITION_BALLOTS);
+	uint64_t bytes;
+
+	(void)state;
+	/* Node 1 can never accept the checkpoints of member 0. */
+	memset(&change, 0, sizeof change);
+	change.verb = CATALOG_CHANGE_ROTATE;
+	(void)crypto_sign_seed_keypair(change.as.move.key.bytes, (uint8_t[64]){0},
+				       (uint8_t[32]){99});
+	catalog_hash_of(NULL, 0, &change.as.move.line.root);
+	amend(world, 1, 1);
+	profile("Long");
+	amend(world, 1, 1);
+	amend(world, 0, 1);
+	amend(world, 0, 1);
+	world_pass(world, MINUTE_MS);
+	world_publish(world, 0, 0, 3);
+	world_publish(world, 1, 0, 5);
+	world_pass(world, 10 * MINUTE_MS);
+	assert_int_equal(world_status(world, 0, 1).live, 5);
+	assert_int_equal(rival_of_peer(world, 0), 2);
+	bytes = world_counts(world)->bytes;
+	world_pass(world, 600 * MINUTE_MS);
+	assert_in_range((world_counts(world)->bytes - bytes) / 600, 0, 1000);
+	/* Only the node on the shorter branch keeps reporting the other. */
+	amend(world, 0, 1);
+	world_pass(world, MINUTE_MS);
+	assert_int_equal(rival_of_peer(world, 0), 0);
+	assert_int_equal(rival_of_peer(world, 1), 2);
+	assert_int_equal(world_counts(world)->closes, 0);
+	world_free(world);
+}
+
+/* Its hello names an index that the other branch does not give it. */
+static void test_a_member_admitted_on_a_discarded_branch_recovers(void **state)
+{
+	(void)state;
+	for (unsigned number = 3; number <= 4; number++) {
+		struct world_options options = {
+			.seed = 1, .node_count = 2, .founded = 1, .has_one_address = true};
+		struct world *world = begin(options, number);
+
+		world_kill(world, 1);
+		profile("Larger than the send queue");
+		for (size_t i = 0; i < 100; i++)
+			amend(world, i % 2, 1);
+		memset(&change, 0, sizeof change);
+		change.verb = CATALOG_CHANGE_ADMIT;
+		world_member(world, 1, &change.as.admit);
+		amend_ranked(world, 1, false);
+		change.as.admit.index = 2;
+		amend_ranked(world, 0, true);
+		profile("Successor");
+		amend(world, 0, 1);
+		world_start(world, 1);
+		world_pass(world, MINUTE_MS);
+		assert_follows(world, 1, 0);
+		world_free(world);
+	}
+}
+
+/* Node 0 has the only seat. */
+static void test_an_amendment_refills_the_burst_of_seats(void **state)
+{
+	struct world *world =
+		begin((struct world_options){.seed = 1, .node_count = 3}, CATALOG_EDITION_BALLOTS);
+
+	(void)state;
+	world_part(world, 0, 2, true); /* node 1 is the relay */
+	profile("Next");
+	for (unsigned i = 0; i < 4 * GOSSIP_PACE_TURNS; i++) {
+		if (i % 4 == 0)
+			amend(world, 0, 1);
+		world_publish(world, 0, i, 1);
+		world_publish(world, 1, i, 1);
+		world_pass(world, 1000);
+		assert_int_equal(world_status(world, 2, 0).live, i + 1);
+	}
+	assert_int_equal(world_status(world, 2, 1).live, GOSSIP_PACE_TURNS);
+	world_free(world);
+}
+
 TEST_MAIN("gossip/course", cmocka_unit_test(test_the_proof_goes_to_all_and_all_keep_to_one),
+	  cmocka_unit_test(test_a_successor_ends_a_tie_on_open_connections),
+	  cmocka_unit_test(test_a_new_node_gets_no_rival),
+	  cmocka_unit_test(test_divided_nodes_stay_connected_and_quiet),
+	  cmocka_unit_test(test_a_member_admitted_on_a_discarded_branch_recovers),
+	  cmocka_unit_test(test_an_amendment_refills_the_burst_of_seats),
 	  cmocka_unit_test(test_one_node_that_knows_tells_all),
 	  cmocka_unit_test(test_two_halves_come_together_again))

@@ -2,7 +2,8 @@
  * motions and votes, two amendments of one number, publishing, partitions, kills and wiped disks,
  * at several nodes in whatever order things arrive.  In the end all nodes have the same charter,
  * the same proofs against the council, and the same catalogue, and nobody who signed one history is
- * taken for two.
+ * taken for two.  In edition 4, no node ever discards an amendment that has a successor, and operators
+ * replace the branches that the rules cannot resolve.
  *
  * What happens at a step depends on the seed and on what happened before, so a prefix of a history
  * is a history: of one that fails the shortest prefix that fails is printed, with how to run it.
@@ -15,13 +16,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/model/edition.h"
+#include "tests/gossip/amending.h"
 #include "tests/gossip/history.h"
 
 #define FOUNDED 4
 #define STEPS   28
 #define RUNS    6
 #define SETTLE  4000000
+
+static bool is_final; /* the histories have edition 4 */
 
 /* --- what happens ----------------------------------------------------------------------------- */
 
@@ -54,8 +60,27 @@ static void restart(struct history *h, size_t node, bool is_wiped)
 	if (is_wiped) {
 		world_wipe(h->world, node);
 		h->wiped++;
+		h->final[node].number = 0;
 	}
 	world_start(h->world, node);
+}
+
+static void check_finality(struct history *h)
+{
+	for (size_t node = 0; node < HISTORY_NODES && is_final; node++) {
+		const struct catalog_charter *charter = history_charter(h, node);
+		uint64_t number = catalog_charter_number(charter);
+		struct gossip_step *final = &h->final[node];
+
+		if (final->number > 0 &&
+		    (number <= final->number ||
+		     !catalog_hash_equal(catalog_charter_hash(charter, final->number), &final->hash)))
+			history_fail(h, "node %zu discarded amendment %llu", node,
+				     (unsigned long long)final->number);
+		if (number > 0)
+			*final = (struct gossip_step){number - 1,
+						      *catalog_charter_hash(charter, number - 1)};
+	}
 }
 
 static void step(struct history *h, unsigned number)
@@ -94,10 +119,13 @@ static void step(struct history *h, unsigned number)
 		break;
 	default: history_publish(h, node); break;
 	}
-	for (uint64_t i = history_draw(h, 400); i > 0; i--)
+	for (uint64_t i = history_draw(h, 400); i > 0; i--) {
+		check_finality(h);
 		(void)world_step(h->world);
+	}
 	if (history_draw(h, 4) == 0)
 		world_pass(h->world, history_draw(h, 30000));
+	check_finality(h);
 }
 
 /* --- what must hold --------------------------------------------------------------------------- */
@@ -149,8 +177,9 @@ static void compare(struct history *h)
 			history_fail(h, "node %zu is at amendment %llu, node 0 at %llu", node,
 				     (unsigned long long)catalog_charter_number(charter),
 				     (unsigned long long)catalog_charter_number(first));
-		else if (count != first_count ||
-			 memcmp(conflicts, first_conflicts, count * sizeof *conflicts) != 0)
+		else if (!is_final &&
+			 (count != first_count ||
+			  memcmp(conflicts, first_conflicts, count * sizeof *conflicts) != 0))
 			history_fail(h, "node %zu knows of %zu conflicts, node 0 of %zu", node,
 				     count, first_count);
 		else
@@ -158,20 +187,82 @@ static void compare(struct history *h)
 	}
 }
 
-/* Everything is well again; who is no member, or was expelled, may stay outside. */
+static bool is_expelled(const struct history *h, size_t node, size_t index)
+{
+	const struct catalog_member *member =
+		catalog_charter_member(history_charter(h, node), (uint32_t)index);
+
+	return member != NULL && member->standing == CATALOG_STANDING_EXPELLED;
+}
+
+/* Node 0's amendments from the first for which a node has a rival; empty if there is none. */
+static struct catalog_span branch_of(const struct history *h, size_t node)
+{
+	const struct catalog_charter *first = history_charter(h, 0), *own = history_charter(h, node);
+	struct catalog_span rest = catalog_charter_bytes(first);
+
+	for (uint64_t i = 0; rest.len > 0 && i <= catalog_charter_number(own); i++) {
+		size_t len = catalog_charter_amendment(first, i).len;
+
+		if (!catalog_hash_equal(catalog_charter_hash(first, i), catalog_charter_hash(own, i)))
+			return rest;
+		rest = (struct catalog_span){rest.bytes + len, rest.len - len};
+	}
+	return (struct catalog_span){0};
+}
+
+/* A node may remain on another branch only if it knows of the conflict and the rules keep it there.
+ * In edition 4, its operator then replaces the charter. */
+static void resolve(struct history *h, size_t node)
+{
+	size_t conflicts;
+
+	if (branch_of(h, node).len == 0)
+		return;
+	(void)catalog_charter_conflicts(history_charter(h, node), &conflicts);
+	(void)world_amend(h->world, node, branch_of(h, node)); /* it must change nothing */
+	if (conflicts == 0 || branch_of(h, node).len == 0) {
+		history_fail(h, "node %zu did not receive the branch of node 0", node);
+	} else if (is_final) {
+		assert_int_equal(catalog_charter_store_replace(world_store(h->world, node),
+							       h->world->nodes[node].charter,
+							       branch_of(h, node), NULL),
+				 0);
+		h->final[node].number = 0;
+		restart(h, node, false);
+	}
+}
+
+static void wait_for_retries(struct history *h)
+{
+	world_pass(h->world, 25 * 60 * 1000);
+	check_finality(h);
+}
+
+/* The network heals.  The newcomer is admitted, or admitted again if its branch was discarded. */
 static void come_together(struct history *h)
 {
 	for (size_t i = 0; i < HISTORY_NODES; i++)
 		for (size_t k = 0; k < i; k++)
 			world_part(h->world, i, k, false);
 	world_calm(h->world);
-	world_pass(h->world, 25 * 60 * 1000);
+	wait_for_retries(h);
+	h->newcomer = FOUNDED;
+	for (size_t i = 0; catalog_charter_member(history_charter(h, 0), FOUNDED) == NULL; i++) {
+		assert_true(i < STEPS); /* each repetition needs a rival that only it had */
+		history_amend(h, 0);
+		wait_for_retries(h);
+	}
+	for (size_t i = 1; i < HISTORY_NODES; i++)
+		resolve(h, i);
+	wait_for_retries(h);
+	/* An expelled member gets the charter, but no logs. */
 	for (size_t i = 1; i < HISTORY_NODES; i++) {
-		const struct catalog_member *member =
-			catalog_charter_member(history_charter(h, 0), (uint32_t)i);
-
-		if (member == NULL || member->standing == CATALOG_STANDING_EXPELLED)
-			world_kill(h->world, i);
+		if (!is_expelled(h, 0, i))
+			continue;
+		if (!is_expelled(h, i, i) && branch_of(h, i).len == 0)
+			history_fail(h, "node %zu does not know that it was expelled", i);
+		world_kill(h->world, i);
 	}
 	if (!world_settle(h->world, SETTLE))
 		history_fail(h, "they do not come to rest");
@@ -179,6 +270,18 @@ static void come_together(struct history *h)
 	compare(h);
 	history_show(h, "  the last link closed: %s; the last notice: %s\n",
 		     world_counts(h->world)->reason, world_counts(h->world)->notice);
+}
+
+static void upgrade(struct history *h)
+{
+	struct catalog_buffer amendment = {0};
+
+	h->change->verb = CATALOG_CHANGE_EDITION;
+	h->change->as.edition = CATALOG_EDITION_BALLOTS;
+	write_amendment(h->world, 0, h->change, 1, &amendment, NULL);
+	for (size_t node = 0; node < HISTORY_NODES; node++)
+		assert_int_equal(world_amend(h->world, node, catalog_buffer_span(&amendment)), 0);
+	catalog_buffer_close(&amendment);
 }
 
 /* Returns whether all held. */
@@ -198,6 +301,8 @@ static bool run(struct history *h, uint64_t seed, unsigned steps, bool is_shown)
 	assert_non_null(h->change);
 	h->world = world_new(&options);
 	history_make_keys(h);
+	if (is_final)
+		upgrade(h);
 	for (unsigned i = 0; i < steps && h->failed[0] == '\0'; i++, h->steps++)
 		step(h, i);
 	come_together(h);
@@ -265,6 +370,12 @@ static void test_all_nodes_end_alike_after_any_history(void **state)
 	assert_int_equal(failed, 0);
 }
 
+static void test_amendments_are_final_in_edition_4(void **state)
+{
+	is_final = true; /* this test is the last */
+	test_all_nodes_end_alike_after_any_history(state);
+}
+
 /* A newcomer that goes another way than all others: each was sent only what follows what the other
  * had said, so neither heard of the amendments that they differ in. */
 static void test_who_comes_from_another_course_is_told_all_of_ours(void **state)
@@ -314,4 +425,5 @@ TEST_MAIN("gossip/histories",
 	  cmocka_unit_test(test_who_comes_from_another_course_is_told_all_of_ours),
 	  cmocka_unit_test(test_what_a_lost_course_took_away_comes_back),
 	  cmocka_unit_test(test_what_is_left_of_a_log_is_the_same_everywhere),
-	  cmocka_unit_test(test_all_nodes_end_alike_after_any_history))
+	  cmocka_unit_test(test_all_nodes_end_alike_after_any_history),
+	  cmocka_unit_test(test_amendments_are_final_in_edition_4))

@@ -8,6 +8,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "catalog/base/value.h"
+#include "catalog/model/edition.h"
 #include "catalog/search/index/subscriber.h"
 #include "tests/scratch.h"
 
@@ -587,10 +588,145 @@ static void test_so_many_proofs_are_kept_and_all_are_judged(void **state)
 	assert_int_equal(conflicts(), CATALOG_CHARTER_CONFLICTS_MAX);
 }
 
+/* --- edition 4 -------------------------------------------------------------------------------- */
+
+static void add_edition(void)
+{
+	memset(&c.change, 0, sizeof c.change);
+	c.change.verb = CATALOG_CHANGE_EDITION;
+	c.change.as.edition = CATALOG_EDITION_BALLOTS;
+	council_add(&c);
+}
+
+/* Extend the council's branch by the added changes and an admission. */
+static void extend(size_t at, uint64_t signers)
+{
+	council_admit(&c, (uint32_t)catalog_charter_member_count(c.charter), 30 + (unsigned)at);
+	assert_int_equal(council_amend(&c, signers), 0);
+	keep(at);
+}
+
+/* Write both branches; the amendments in the bit mask `upgrades` introduce edition 4. */
+static void write_rivals(unsigned upgrades)
+{
+	static const size_t order[] = {HIGH, AFTER_HIGH, LOW, AFTER_LOW, AFTER_AFTER_LOW};
+
+	do {
+		c.nonce++;
+		for (size_t i = 0; i < AMENDMENTS; i++) {
+			if (order[i] == LOW || order[i] == HIGH)
+				step_back();
+			if ((upgrades >> order[i] & 1) != 0)
+				add_edition();
+			extend(order[i], 3);
+		}
+	} while (compare(LOW, HIGH) > 0);
+}
+
+/* Deliver a rival and two more amendments separately, as a peer does. */
+static void deliver(size_t first, size_t second, size_t third)
+{
+	struct catalog_charter_store_rival rival = {0};
+	const size_t order[] = {first, second, third};
+
+	for (size_t i = 0; i < 3; i++) {
+		int r = catalog_charter_store_take_from(
+			store, charter, catalog_buffer_span(&amendments[order[i]]), &rival, c.why);
+
+		assert_true(r == 0 || (i == 0 && r == -ENOTUNIQ));
+	}
+	catalog_buffer_close(&rival.branch);
+}
+
+static void assert_newest(size_t which)
+{
+	struct catalog_hash hash = hash_of(&amendments[which]);
+
+	assert_memory_equal(catalog_charter_head(charter), &hash, sizeof hash);
+	restart();
+	assert_memory_equal(catalog_charter_head(charter), &hash, sizeof hash);
+	assert_int_equal(conflicts(), 1);
+}
+
+static void test_only_the_operator_discards_an_amendment_with_a_successor(void **state)
+{
+	struct catalog_span low;
+
+	(void)state;
+	write_rivals(1U << AFTER_HIGH); /* the rivals precede the edition */
+	low = catalog_buffer_span(&amendments[LOW]);
+	assert_int_equal(take(HIGH), 0);
+	assert_int_equal(take(AFTER_HIGH), 0);
+	deliver(LOW, AFTER_LOW, AFTER_AFTER_LOW);
+	assert_newest(AFTER_HIGH);
+	assert_int_equal(catalog_charter_store_open(store, c.charter, c.why), 0); /* as a file */
+	assert_newest(AFTER_HIGH);
+	assert_int_equal(catalog_charter_store_replace(store, charter, low, c.why), 0);
+	assert_newest(LOW);
+	assert_int_equal(catalog_charter_store_replace(store, charter, low, c.why), -EPROTO);
+}
+
+static void test_a_rival_needs_its_successor(void **state)
+{
+	(void)state;
+	for (unsigned upgrades = 1; upgrades <= (1U << LOW | 1U << HIGH); upgrades++) {
+		close_store();
+		open_store();
+		write_rivals(upgrades);
+		assert_int_equal(take(HIGH), 0);
+		assert_int_equal(take(LOW), -ENOTUNIQ);
+		assert_newest(HIGH);
+		if (upgrades == 1) /* as a file */
+			assert_int_equal(catalog_charter_store_open(store, c.charter, c.why), 0);
+		else
+			deliver(LOW, AFTER_LOW, AFTER_AFTER_LOW);
+		restart();
+		assert_newest(AFTER_AFTER_LOW);
+	}
+}
+
+static void test_the_successor_needs_our_councils_threshold(void **state)
+{
+	(void)state;
+	add_edition();
+	council_change(&c, 1, 3, 2);
+	extend(HIGH, 6);
+	assert_int_equal(take(HIGH), 0);
+	for (uint64_t signers = 3; signers <= 6; signers += 3) { /* keys 0 and 1, then 1 and 2 */
+		step_back();
+		extend(LOW, 3);
+		extend(AFTER_LOW, signers);
+		extend(AFTER_AFTER_LOW, 6);
+		deliver(LOW, AFTER_LOW, AFTER_AFTER_LOW);
+		assert_newest(signers == 3 ? HIGH : AFTER_AFTER_LOW);
+	}
+}
+
+/* This is the state of an upgraded node that followed a late rival with a smaller hash. */
+static void test_a_branch_can_reach_edition_4_later(void **state)
+{
+	(void)state;
+	write_rivals(0);
+	step_back();
+	follow(&amendments[HIGH]);
+	follow(&amendments[AFTER_HIGH]);
+	add_edition();
+	extend(AMENDMENTS - 1, 3);
+	assert_int_equal(take(LOW), 0);
+	deliver(HIGH, AFTER_HIGH, LOW);
+	assert_newest(LOW);
+	deliver(HIGH, AFTER_HIGH, AMENDMENTS - 1);
+	assert_newest(AMENDMENTS - 1);
+}
+
 #define A_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/conflict", A_TEST(test_two_amendments_of_one_number_are_a_proof),
 	  A_TEST(test_what_is_no_proof_is_refused),
+	  A_TEST(test_only_the_operator_discards_an_amendment_with_a_successor),
+	  A_TEST(test_a_rival_needs_its_successor),
+	  A_TEST(test_the_successor_needs_our_councils_threshold),
+	  A_TEST(test_a_branch_can_reach_edition_4_later),
 	  A_TEST(test_in_every_order_all_end_with_the_smaller_hash),
 	  A_TEST(test_a_course_that_comes_whole_is_taken_whole),
 	  A_TEST(test_what_follows_another_does_not_hide_what_is_behind_it),
