@@ -39,6 +39,7 @@ libtools_a_SOURCES = \
 	%D%/command/search/changes.c %D%/command/search/changes.h \
 	%D%/command/charter/charter_change.c %D%/command/charter/charter_change.h \
 	%D%/command/charter/charter_request.c %D%/command/charter/charter_request.h \
+	%D%/command/charter/seats.c %D%/command/charter/seats.h \
 	%D%/command/charter/reach.c %D%/command/charter/reach.h \
 	%D%/command/charter/charter_change_print.c \
 	%D%/command/charter/charter_display.c %D%/command/charter/charter_display.h \
@@ -148,6 +149,7 @@ libtools_a_SOURCES = \
 	%D%/command/search/phrase.c %D%/command/search/phrase.h \
 	%D%/command/program.c %D%/command/program.h \
 	%D%/command/progress.c %D%/command/progress.h \
+	%D%/command/question.c %D%/command/question.h \
 	%D%/command/publish/publish_confirm.c %D%/command/publish/publish_confirm.h \
 	%D%/command/publish/publish_read.c %D%/command/publish/publish_read.h \
 	%D%/command/publish/publish_doubt.c %D%/command/publish/publish_doubt.h \

@@ -102,7 +102,7 @@ keeps "a key"
 
 # A rotation keeps one backup with the old key. Revoked entries are not a loss.
 reset
-run fedcat key rotate --after 1 --dir node
+run fedcat key rotate --after 0 --dir node
 publish 3
 back_up
 back_up

@@ -19,6 +19,8 @@
 #include "tools/command/charter/charter_edition.h"
 #include "tools/command/charter/charter_profile.h"
 #include "tools/command/charter/charter_request.h"
+#include "tools/command/charter/seats.h"
+#include "tools/command/question.h"
 
 /* What is being read. */
 struct reading {
@@ -33,7 +35,7 @@ struct reading {
 	struct catalog_profile profile;
 	bool is_profile_new;
 	struct catalog_council
-		council; /* as it is, but for keys that are rotated, and --threshold */
+		council; /* the current one after --rotate, --expel and --threshold */
 	bool is_council_new;
 };
 
@@ -203,6 +205,23 @@ static int read_requests(struct reading *reading, const char *path)
 
 /* --- lines ----------------------------------------------------------------------------------- */
 
+/* --after N found no checkpoint, so the cut-off falls back to 0. */
+static int confirm_empty_log(const struct tools_call *call, const char *name, unsigned long after)
+{
+	char question[NODE_ERROR_BYTES];
+
+	(void)snprintf(question, sizeof question,
+		       "This node has no checkpoint of %s up to entry %lu. Revoke its whole log?",
+		       name, after); /* it fits */
+	if (tools_question_confirm(call, question))
+		return 0;
+	return tools_call_fail(call, TOOLS_EXIT_REFUSED,
+			       "--after %lu: this node has no checkpoint of %s up to that entry; "
+			       "choose one from 'fedcat log --member %s --checkpoints', or use "
+			       "--after 0 to revoke the whole log",
+			       after, name, name);
+}
+
 /* Ask the node for the newest checkpoint of a member, and draw the line there. */
 static int read_line(struct reading *reading, const char *option, const char *name,
 		     const char *value)
@@ -240,10 +259,23 @@ static int read_line(struct reading *reading, const char *option, const char *na
 		line->size = (uint64_t)catalog_value_int(size);
 		line->note = (struct catalog_span){(const uint8_t *)catalog_value_text(note),
 						   catalog_value_text_len(note)};
-		status = add(reading, option, value);
+		if (line->size == 0 && after > 0)
+			status = confirm_empty_log(reading->call, name, after);
+		if (status == 0)
+			status = add(reading, option, value);
 	}
 	catalog_value_free(answer);
 	return status;
+}
+
+/* Whether a member, which may be NULL, is named by --expel. */
+static bool is_being_expelled(const struct tools_call *call, const struct catalog_member *member)
+{
+	for (size_t i = 0; member != NULL && i < call->given_count; i++)
+		if (strcmp(call->given[i].option->name, "expel") == 0 &&
+		    strcmp(call->given[i].value, member->name) == 0)
+			return true;
+	return false;
 }
 
 /* Put a key in another's place.  Returns whether the council had that one. */
@@ -264,8 +296,10 @@ static bool replace_key(struct catalog_council *council, const struct catalog_ke
 static void rotate_on_council(struct reading *reading, const struct catalog_key *old,
 			      const struct catalog_key *key)
 {
+	const struct catalog_council *current = catalog_charter_council(reading->charter);
+
 	if (tools_call_option(reading->call, "council") == NULL &&
-	    reading->council.count > reading->council.threshold &&
+	    current->count > current->threshold &&
 	    replace_key(&reading->council, old, key))
 		reading->is_council_new = true;
 }
@@ -313,6 +347,11 @@ static int read_council(struct reading *reading, const char *names)
 		else if (read_key(name, &key) != 0)
 			status = refuse(reading, "council", name,
 					"expected a member name or a key of 64 hexadecimal digits");
+		member = status == 0 ? tools_seats_owner(reading->charter, &key) : NULL;
+		if (member != NULL && (member->standing == CATALOG_STANDING_EXPELLED ||
+				       is_being_expelled(reading->call, member)))
+			status = refuse(reading, "council", name,
+					"an expelled member cannot have a seat; omit it");
 		if (status == 0 && council->count == CATALOG_CHARTER_COUNCIL_MAX)
 			status = refuse(reading, "council", names,
 					"too many council keys (limit 64)");
@@ -325,6 +364,42 @@ static int read_council(struct reading *reading, const char *names)
 					   council->count / 2 + 1, &threshold);
 	council->threshold = (unsigned)threshold;
 	return status != 0 ? status : add(reading, "council", names);
+}
+
+/* This precedes the other options, so that --threshold applies to the remaining seats. */
+static int remove_expelled_seats(struct reading *reading)
+{
+	struct catalog_council *council = &reading->council;
+	size_t count = 0;
+
+	if (tools_call_option(reading->call, "council") != NULL)
+		return 0;
+	for (size_t i = 0; i < council->count; i++)
+		if (!is_being_expelled(reading->call,
+				       tools_seats_owner(reading->charter, &council->keys[i])))
+			council->keys[count++] = council->keys[i];
+	if (count == 0)
+		return refuse(reading, "expel", tools_call_option(reading->call, "expel"),
+			      "no council seat would remain; name a new council with --council");
+	reading->is_council_new = count < council->count;
+	council->count = count;
+	if (council->threshold > count)
+		council->threshold = (unsigned)count;
+	return 0;
+}
+
+/* Whether an older version expelled the member without removing its seat. */
+static bool has_leftover_seat(const struct catalog_charter *charter, const char *name)
+{
+	const struct catalog_council *council = catalog_charter_council(charter);
+
+	for (size_t i = 0; i < council->count; i++) {
+		const struct catalog_member *member = tools_seats_owner(charter, &council->keys[i]);
+
+		if (member != NULL && strcmp(member->name, name) == 0)
+			return member->standing == CATALOG_STANDING_EXPELLED;
+	}
+	return false;
 }
 
 /* --threshold alone: the council stays. */
@@ -467,6 +542,8 @@ static int read_option(struct reading *reading, const char *option, const char *
 		reading->is_profile_new = true; /* they make one change together */
 		return wrong == NULL ? 0 : refuse(reading, option, value, wrong);
 	}
+	if (strcmp(option, "expel") == 0 && has_leftover_seat(reading->charter, value))
+		return 0; /* only the council changes */
 	for (size_t i = 0; i < sizeof moves / sizeof *moves; i++) {
 		if (strcmp(moves[i].option, option) != 0)
 			continue;
@@ -490,7 +567,9 @@ int tools_charter_change_read(const struct tools_call *call, const struct catalo
 	reading.next_index = catalog_rebase_next_index(charter);
 	reading.profile = *catalog_charter_profile(charter);
 	reading.council = *catalog_charter_council(charter);
-	status = read_edition(&reading);
+	status = remove_expelled_seats(&reading);
+	if (status == 0)
+		status = read_edition(&reading);
 	for (size_t i = 0; i < call->given_count && status == 0; i++)
 		status = read_option(&reading, call->given[i].option->name, call->given[i].value);
 	if (status == 0 && reading.is_profile_new) {

@@ -5,6 +5,7 @@
 #include "catalog/base/map.h"
 #include "catalog/model/edition.h"
 #include "catalog/base/value_get.h"
+#include "tools/command/charter/seats.h"
 #include "tools/command/output.h"
 
 #define NAMED_MAX 10 /* members in the sentence */
@@ -50,10 +51,42 @@ static int warn_older(const struct tools_call *call, const struct catalog_value 
 	if (count > 0 && edition > CATALOG_EDITION_OPEN)
 		tools_terminal_print(
 			&call->err,
-			"Edition 2 nodes stay synchronised, but ignore the new features "
+			"Nodes from edition 2 stay synchronised, but ignore the new features "
 			"and cannot vote for this amendment.\n");
 	catalog_buffer_close(&names);
 	return count < 0 ? count : 0;
+}
+
+/* An older seat writes no ballots, and votes from before edition 4 can still create a rival. */
+static int check_ballots(const struct tools_call *call, struct node_client *client,
+			 const struct catalog_value *members)
+{
+	struct catalog_value *answer = NULL;
+	int status;
+
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+		char version[TOOLS_OUTPUT_TEXT_BYTES];
+
+		if (!catalog_value_get_bool(member, "council") || !tools_seats_is_outdated(member))
+			continue;
+		tools_output_edition(member, version);
+		return tools_call_fail(
+			call, TOOLS_EXIT_REFUSED,
+			"the council member %s (%s) does not support edition 4; wait "
+			"until 'fedcat members' shows that all council members have "
+			"upgraded, which can take an hour, or add --yes",
+			catalog_value_get_text(member, "name"), version);
+	}
+	status = tools_call_ask(call, client, tools_call_request("status"), &answer);
+	if (catalog_value_get_count(catalog_value_get(answer, "motions"), "open") > 0)
+		status = tools_call_fail(
+			call, TOOLS_EXIT_REFUSED,
+			"another motion is open, and its adoption could conflict "
+			"with that of edition 4; wait until it is adopted or expires "
+			"(see 'fedcat charter list'), or add --yes");
+	catalog_value_free(answer);
+	return status;
 }
 
 int tools_charter_edition_read(const struct tools_call *call, const struct catalog_charter *charter,
@@ -79,7 +112,10 @@ int tools_charter_edition_read(const struct tools_call *call, const struct catal
 	/* Only edition 1 nodes are left behind, and only when the federation leaves edition 1. */
 	if (current < CATALOG_EDITION_OPEN && tools_call_option(call, "yes") == NULL)
 		count = name_late(members, CATALOG_EDITION_OPEN, &names);
-	if (count == 0 && !call->json)
+	if (count == 0 && current < CATALOG_EDITION_BALLOTS && edition >= CATALOG_EDITION_BALLOTS &&
+	    tools_call_option(call, "yes") == NULL)
+		status = check_ballots(call, client, members);
+	if (status == 0 && count == 0 && !call->json)
 		count = warn_older(call, members, (unsigned)edition);
 	if (count < 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");

@@ -9,7 +9,8 @@
 #include "tools/command/call.h"
 
 /* Read --edition, and name the members whose nodes do not support it according to their logs.  If
- * one may be an edition 1 node, --yes is required.  *ret_edition is the current edition if
+ * one may be an edition 1 node, --yes is required.  Edition 4 also requires it while a seat reports
+ * an older version or a motion is open.  *ret_edition is the current edition if
  * --edition names that or an older one.  Returns 0 or an exit status. */
 int tools_charter_edition_read(const struct tools_call *call, const struct catalog_charter *charter,
 			       struct node_client *client, unsigned *ret_edition);

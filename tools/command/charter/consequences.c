@@ -8,12 +8,14 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/edition.h"
 #include "node/motion/description.h"
+#include "tools/command/charter/seats.h"
 #include "tools/command/output.h"
 
 /* What an amendment does. */
 struct summary {
 	struct catalog_delisting_set expelled, delisted; /* as sets of members and ids */
 	unsigned edition;
+	bool has_cut_off, is_latest; /* of a suspension or expulsion */
 };
 
 static int summarise(struct catalog_span changes, struct summary *summary)
@@ -22,6 +24,9 @@ static int summarise(struct catalog_span changes, struct summary *summary)
 	int r = change == NULL ? -ENOMEM : 0;
 
 	while (r != -ENOMEM && catalog_amendment_next(&changes, change, NULL) == 0) {
+		summary->has_cut_off |= change->verb == CATALOG_CHANGE_SUSPEND ||
+					change->verb == CATALOG_CHANGE_EXPEL;
+		summary->is_latest |= change->verb == CATALOG_CHANGE_LATEST;
 		if (change->verb == CATALOG_CHANGE_EDITION)
 			summary->edition = change->as.edition;
 		else if (change->verb == CATALOG_CHANGE_EXPEL)
@@ -135,11 +140,13 @@ int tools_charter_consequences_find(const struct tools_call *call,
 	struct summary summary = {.edition = catalog_charter_edition(charter)};
 	struct catalog_value *answer = NULL, *fields = NULL;
 	const struct catalog_value *members;
-	int status = 0;
+	int status = tools_seats_review(call, charter, client, changes);
 
+	if (status != 0)
+		goto out;
 	if (summarise(changes, &summary) != 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	else if (summary.expelled.count + summary.delisted.count > 0)
+	else if (summary.has_cut_off || summary.delisted.count > 0)
 		status = tools_call_ask(call, client, tools_call_request("members"), &answer);
 	if (status != 0 || answer == NULL)
 		goto out;
@@ -151,6 +158,8 @@ int tools_charter_consequences_find(const struct tools_call *call,
 						     : catalog_value_new_null());
 	catalog_map_value(&fields, "not_found", list_not_found(charter, &summary, client));
 	catalog_map_count(&fields, "edition", summary.edition);
+	if (summary.has_cut_off)
+		catalog_map_text(&fields, "cut_off", summary.is_latest ? "latest" : "fixed");
 	if (fields == NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 out:
@@ -162,23 +171,26 @@ out:
 }
 
 static void print_remaining(const struct tools_call *call, const struct catalog_value *remaining,
-			    uint64_t edition)
+			    const struct catalog_value *consequences)
 {
+	uint64_t edition = catalog_value_get_count(consequences, "edition");
+	bool may_differ = tools_call_option(call, "after") != NULL ||
+			  strcmp(catalog_value_get_text(consequences, "cut_off"), "latest") == 0;
 	const char *name = catalog_value_get_text(remaining, "member");
 	uint64_t count = catalog_value_get_count(remaining, "listings");
 	char text[TOOLS_OUTPUT_TEXT_BYTES];
 
 	tools_output_count(count, text);
-	if (tools_call_option(call, "after") != NULL)
+	if (may_differ)
 		tools_terminal_print(
 			&call->out,
-			"%s has %s listing%s. Those that it had at the cut-off will stay "
+			"%s has %s listing%s. Those that it has at the cut-off will stay "
 			"in the catalogue.\n",
 			name, text, count == 1 ? "" : "s");
 	else
 		tools_terminal_print(&call->out, "%s listing%s of %s will stay in the catalogue.\n",
 				     text, count == 1 ? "" : "s", name);
-	if (count > 0 || tools_call_option(call, "after") != NULL)
+	if (count > 0 || may_differ)
 		tools_terminal_print(&call->out,
 				     "To hide its listings: fedcat charter propose %s--delist %s\n",
 				     edition < CATALOG_EDITION_DISPLAY ? "--edition 3 " : "", name);
@@ -201,6 +213,16 @@ static void print_shown_by(const struct tools_terminal *t, const struct catalog_
 				"listings until it is upgraded.\n");
 }
 
+static void print_cut_off(const struct tools_terminal *t, const char *cut_off)
+{
+	if (strcmp(cut_off, "latest") == 0)
+		tools_terminal_say(t, "Changes that reach the council during the vote are kept. To "
+				      "revoke them, use --after.");
+	else if (strcmp(cut_off, "fixed") == 0)
+		tools_terminal_say(t, "The cut-off is fixed: the amendment revokes all later "
+				      "changes, including withdrawals.");
+}
+
 void tools_charter_consequences_print(const struct tools_call *call,
 				      const struct catalog_value *consequences)
 {
@@ -210,8 +232,8 @@ void tools_charter_consequences_print(const struct tools_call *call,
 		return;
 	list = catalog_value_get(consequences, "remaining");
 	for (size_t i = 0; i < catalog_value_count(list); i++)
-		print_remaining(call, catalog_value_at(list, i, NULL),
-				catalog_value_get_count(consequences, "edition"));
+		print_remaining(call, catalog_value_at(list, i, NULL), consequences);
+	print_cut_off(&call->out, catalog_value_get_text(consequences, "cut_off"));
 	list = catalog_value_get(consequences, "shown_by");
 	if (catalog_value_type(list) == CATALOG_VALUE_LIST)
 		print_shown_by(&call->out, list);

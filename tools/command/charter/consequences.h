@@ -8,15 +8,16 @@
 #include "tools/command/call.h"
 
 /* Find the consequences of an amendment's changes before it is adopted.  *ret_consequences, which
- * the caller frees, is NULL if it neither expels nor delists, and otherwise a map:
+ * the caller frees, is NULL unless it suspends, expels or delists, and otherwise a map:
  *
  *   remaining    [{member, listings}]: expelled members whose listings stay visible
  *   shown_by     [{member, version}]: members whose nodes may not apply a delisting; null if the
  *                amendment delists nothing
  *   not_found    [{member, id}]: delisted ids that have no current listing on this node
  *   edition      the federation's edition after the amendment
+ *   cut_off      "latest" or "fixed"; only for a suspension or expulsion
  *
- * Returns 0 or an exit status. */
+ * Also prints the warnings of tools_seats_review().  Returns 0 or an exit status. */
 int tools_charter_consequences_find(const struct tools_call *call,
 				    const struct catalog_charter *charter,
 				    struct node_client *client, struct catalog_span changes,

@@ -18,6 +18,7 @@
 #include "tools/command/draft.h"
 #include "tools/command/charter/institutions.h"
 #include "tools/command/charter/invitation.h"
+#include "tools/command/charter/seats.h"
 #include "tools/command/table.h"
 
 #define MEMBERS_MAX TOOLS_COMMAND_FEDERATION_MEMBERS_MAX
@@ -374,7 +375,8 @@ static void show_council(const struct tools_terminal *t, const struct founding *
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, "/" SPARE_KEY);
 	tools_terminal_print(t, founding->count == 1
 					? "\nMove it to offline storage: anyone with this key can "
-					  "amend the charter.\n"
+					  "amend the charter.\nAfter handing over to a larger council, "
+					  "rotate the member key and destroy\nthe spare key.\n"
 					: "\nGive it to a trusted third party: a member with this "
 					  "key could amend the charter alone.\n");
 }
@@ -397,6 +399,7 @@ static int show_text(const struct tools_call *call, const struct catalog_charter
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_charter_name(charter));
 	tools_terminal_print(t, " created (federation %.16s)\n", id);
 	show_council(t, founding, out);
+	tools_seats_warn(call, charter);
 	tools_terminal_print(t, "Edition %lu. Nodes of fedcat 0.1.0 %s.\n", founding->edition,
 			     founding->edition > CATALOG_EDITION_FIRST
 				     ? "can join only a federation created with --edition 1"

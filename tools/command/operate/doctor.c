@@ -15,12 +15,14 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/model/edition.h"
 #include "node/answer/confirm.h"
 #include "node/answer/via.h"
 #include "node/home/config.h"
 #include "node/home/datadir.h"
 #include "node/home/services.h"
 #include "tools/web/outgoing.h"
+#include "tools/command/charter/seats.h"
 #include "tools/command/operate/doctor_network.h"
 #include "tools/command/operate/firewall.h"
 #include "tools/command/operate/health.h"
@@ -352,6 +354,37 @@ static void check_revoked(struct tools_doctor *doctor)
 	catalog_value_free(answer);
 }
 
+static void check_council(struct tools_doctor *doctor)
+{
+	const struct catalog_council *council;
+	const struct catalog_member *expelled;
+	struct catalog_charter *charter = NULL;
+	struct node_error ignored;
+
+	if (node_datadir_charter(doctor->dir, &charter, &ignored) != 0)
+		return; /* the checks of fedcatd and its peers report this */
+	council = catalog_charter_council(charter);
+	expelled = tools_seats_expelled(charter, council);
+	if (tools_seats_can_split(charter))
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_WARNING, "council",
+			"Ask the council to run 'fedcat charter propose --threshold N'.",
+			TOOLS_SEATS_MINORITY, council->threshold, council->count);
+	if (expelled != NULL)
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_WARNING, "council",
+			"Ask the council to run 'fedcat charter propose --expel NAME' again.",
+			"%s is expelled but still has a council seat", expelled->name);
+	if (catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS)
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_WARNING, "edition",
+			"Ask the council to upgrade its nodes and run 'fedcat charter "
+			"propose --edition 4 --online'.",
+			"in edition %u, a late vote can undo adopted amendments",
+			catalog_charter_edition(charter));
+	catalog_charter_free(charter);
+}
+
 /* --- the web pages -------------------------------------------------------------------------- */
 
 /* Check the settings in use, and those of the file, which may have changed since. */
@@ -477,6 +510,7 @@ int tools_command_doctor_run(const struct tools_call *call)
 			tools_doctor_report_add(&doctor, TOOLS_DOCTOR_WARNING, "health",
 						"See 'fedcat health'.", "%s", why.text);
 	}
+	check_council(&doctor);
 	check_site(&doctor);
 	tools_doctor_network_check_services(&doctor);
 	if (doctor.status != NULL)

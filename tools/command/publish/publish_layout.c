@@ -2,7 +2,6 @@
 
 #include <errno.h>
 #include <inttypes.h>
-#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -18,6 +17,7 @@
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"
+#include "tools/command/question.h"
 
 /* Listings to adopt are sought for the first records, and then for every hundredth. */
 #define SAMPLES_FIRST 200
@@ -328,29 +328,14 @@ static int print_proposal(const struct survey *survey)
 	return r == 0 ? 0 : fail_memory(survey->run);
 }
 
-static bool ask(const struct tools_terminal *t)
-{
-	char line[16];
-
-	tools_terminal_print(t, "Publish with this layout? [y/N] ");
-	(void)fflush(t->file); /* errors are detected at exit */
-	/* Unlike read(), poll() is not restarted after Ctrl-C. */
-	if (tools_interrupt_came() ||
-	    poll(&(struct pollfd){.fd = STDIN_FILENO, .events = POLLIN}, 1, -1) != 1 ||
-	    fgets(line, sizeof line, stdin) == NULL)
-		line[0] = '\0';
-	tools_terminal_print(t, "\n");
-	return strcasecmp(line, "y\n") == 0 || strcasecmp(line, "yes\n") == 0;
-}
-
 static int confirm(const struct survey *survey)
 {
 	const struct tools_call *call = survey->run->call;
-	bool asks = !call->json && isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1;
+	bool asks = tools_question_can_ask(call);
 	int status = call->json ? 0 : print_proposal(survey);
 
 	if (status != 0 || tools_source_options_find(call, "accept-layout dry-run") != NULL ||
-	    (asks && ask(&call->out)))
+	    tools_question_ask(call, "Publish with this layout?"))
 		return status;
 	if (tools_interrupt_came())
 		return fail_reading(survey, -EINTR);
