@@ -18,9 +18,9 @@ answers() { [ "$(status_of "$1" "$2")" = "$3" ]; }
 finds() { [ "$(get "$1" "/api/v1/search?$2" | jq .total)" = "$3" ]; }
 
 fedcat federation create New --out new --member "one=One,country=KE" >out
-says "Edition 3. Nodes of fedcat 0.1.0 can join only a federation created with --edition 1"
-[ "$(fedcat charter show new/charter --json | jq -c '[.edition, .amendment]')" = "[3,0]" ] || fail "a new charter"
-fedcat federation create Later --edition 4 --member "one=One,country=KE" 2>err && fail "edition 4 was accepted"
+says "Edition 4. Nodes of fedcat 0.1.0 can join only a federation created with --edition 1"
+[ "$(fedcat charter show new/charter --json | jq -c '[.edition, .amendment]')" = "[4,0]" ] || fail "a new charter"
+fedcat federation create Later --edition 5 --member "one=One,country=KE" 2>err && fail "edition 5 was accepted"
 
 fedcat federation create Test --out federation --edition 2 --council one --member "one=One,country=KE" \
 	--member "two=Two,country=KE" --member "three=Three,country=KE" --member "idle=Idle,country=KE" >/dev/null

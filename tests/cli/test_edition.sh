@@ -20,12 +20,12 @@ code=0
 fedcat charter propose --edition 2 --dir "$(dir one)" >out 2>err || code=$?
 [ "$code" = 4 ] && tr '\n' ' ' <err | tr -s ' ' | grep -q "may not be supported by: two (unknown), three (unknown)" || fail "propose: $code $(cat out err)"
 code=0
-fedcat charter propose --edition 4 --yes --dir "$(dir one)" >out 2>err || code=$?
+fedcat charter propose --edition 5 --yes --dir "$(dir one)" >out 2>err || code=$?
 [ "$code" = 2 ] || fail "an edition that is not there yet: $code $(cat out err)"
 fedcat publish data.jsonl --dir "$(dir two)" >/dev/null || fail "publish at two"
 within 60 are_equal 10 one two
 fedcat members --dir "$(dir one)" >out
-[ "$(grep -c ", edition 3" out)" = 2 ] || fail "members says $(cat out)"
+[ "$(grep -c ", edition 4" out)" = 2 ] || fail "members says $(cat out)"
 fedcat charter propose --edition 2 --yes --dir "$(dir one)" >out 2>err || fail "propose: $(cat err)"
 grep -q "^Warning: edition 2 may not be supported by: three (unknown)" err || fail "propose says $(cat err)"
 grep -q "enable edition 2" out || fail "propose says $(cat out)"

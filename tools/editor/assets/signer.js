@@ -5,7 +5,7 @@
  * the log, and the protocol that prevents forks. Hashes and public keys are held as hexadecimal text. */
 
 const [PUT, WITHDRAW, STATE, MEMBER] = [1, 2, 6, 7]; // kinds of entry
-const EDITION = 3;
+const EDITION = 4;
 const ITERATIONS = 600_000;
 const INTERVAL_DAYS = 90;
 const ENTRY_BYTES_MAX = 256 * 1024;
