@@ -9,6 +9,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/model/edition.h"
 #include "catalog/search/index/later.h"
@@ -343,6 +344,48 @@ static struct catalog_value *fetching_of(const struct node_control_options *opti
 	return map;
 }
 
+/* Whether a cut-off made an erased listing current again.  The member's next batch repairs this, so
+ * only a log that ends at its cut-off is searched.  Returns 1, 0, -ENOMEM, -EIO. */
+static int lacks_erased(struct catalog_txn *txn, const struct catalog_charter *charter, uint32_t log)
+{
+	struct catalog_charter_line line = {0};
+	struct catalog_log_status status;
+	uint64_t index;
+	int r;
+
+	(void)catalog_charter_line(charter, log, CATALOG_CHARTER_NEWEST, &line); /* or size 0 */
+	if (line.size == 0)
+		return 0;
+	r = catalog_log_status(txn, log, &status);
+	if (r != 0 || status.size != line.size)
+		return r;
+	r = catalog_erased_next_current(txn, log, 0, line.size, &index, NULL);
+	return r == 0 || r == -ENOENT ? r == 0 : r;
+}
+
+/* The members whose log this node cannot serve, or cannot get from any peer.  The caller owns
+ * *ret_list, also after a failure. */
+static int list_unserved(const struct node_control_options *options, struct catalog_txn *txn,
+			 struct catalog_value **ret_list)
+{
+	struct node_peers_work work = {.unserved_count = 0};
+	int r = (*ret_list = catalog_value_new_list()) == NULL ? -ENOMEM : 0;
+
+	if (options->peers != NULL)
+		node_peers_get_work(options->peers, &work);
+	for (size_t i = 0; r == 0 && i < catalog_charter_member_count(options->charter); i++) {
+		const struct catalog_member *member =
+			catalog_charter_member_at(options->charter, i);
+
+		r = lacks_erased(txn, options->charter, member->index);
+		for (size_t k = 0; r == 0 && k < work.unserved_count; k++)
+			r = work.unserved[k] == member->index;
+		if (r > 0)
+			r = catalog_value_append(*ret_list, catalog_value_new_string(member->name));
+	}
+	return r;
+}
+
 static struct catalog_value *federation_of(const struct catalog_charter *charter)
 {
 	struct catalog_value *map = NULL;
@@ -378,7 +421,7 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	uint64_t disk_free_bytes = 0, store_bytes = 0, index_bytes = 0, missing = 0, hidden = 0;
 	bool is_hiding = false;
 	const char *trouble = NULL;
-	struct catalog_value *members = NULL;
+	struct catalog_value *members = NULL, *unserved = NULL;
 	struct catalog_log_status sum;
 	struct catalog_hash vector;
 	struct catalog_value *fields;
@@ -400,10 +443,14 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	if (r == 0)
 		r = catalog_hidden_any(txn, CATALOG_HIDDEN_ALL_LOGS, &is_hiding);
 	if (r == 0)
+		r = list_unserved(options, txn, &unserved);
+	if (r == 0)
 		r = list_members(options, txn, WITHOUT_KEYS, &sum, &hidden, &members);
 	catalog_store_end(txn);
-	if (r != 0)
+	if (r != 0) {
+		catalog_value_free(unserved);
 		return node_answer_failed(ret_error, r, "status");
+	}
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "version", PACKAGE_VERSION);
 	catalog_map_text(&fields, "build", node_build_commit());
@@ -435,6 +482,7 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	catalog_map_value(&fields, "work", work_of(options));
 	catalog_map_value(&fields, "http", http_of(options->places));
 	catalog_map_value(&fields, "fetching", fetching_of(options));
+	catalog_map_value(&fields, "unserved", unserved);
 	catalog_map_value(&fields, "kept_out", out_of(options));
 	node_confirm_field(&fields, options);
 	r = catalog_map_close(&fields, ret_answer);

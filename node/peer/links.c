@@ -13,6 +13,7 @@
 #include <sodium.h>
 
 #include "gossip/pace.h"
+#include "gossip/unserved.h"
 #include "node/peer/links_state.h"
 #include "node/socket.h"
 #include "node/security.h"
@@ -412,6 +413,8 @@ void node_links_show(struct node_links *links)
 
 	gossip_node_totals(links->node, &work.totals);
 	gossip_thin_look(links->node, &work.fetching);
+	work.unserved_count =
+		gossip_unserved_list(links->node, NODE_PEERS_UNSERVED_MAX, work.unserved);
 	work.now_ms = now_ms(links);
 	work.wait_ms = gossip_pace_wait_ms(links->node, work.now_ms);
 	work.out_count = gossip_score_look(links->node, work.now_ms, work.out, NODE_PEERS_OUT_MAX);

@@ -18,6 +18,8 @@
 #define NODE_PEERS_MAX     GOSSIP_NODE_LINKS_MAX
 #define NODE_PEERS_OUT_MAX 16
 
+#define NODE_PEERS_UNSERVED_MAX 16
+
 struct node_peers;
 
 /* The caller owns *ret_peers.  Returns 0, -ENOMEM. */
@@ -37,6 +39,8 @@ size_t node_peers_get(struct node_peers *peers, struct gossip_peer_status ret_ta
 struct node_peers_work {
 	struct gossip_totals totals;
 	struct gossip_thin_estimate fetching;
+	uint32_t unserved[NODE_PEERS_UNSERVED_MAX]; /* gossip_unserved_list() */
+	size_t unserved_count;
 	uint64_t now_ms;  /* when this was so */
 	uint64_t wait_ms; /* gossip_pace_wait_ms() */
 	size_t out_count; /* nodes that are kept out, or were lately */

@@ -30,14 +30,15 @@
 	"{licences:[text],vocabularies:[text],listing_bytes:int|null,listings:int|null,"           \
 	"retention_days:int|null,checkpoint_seconds:int|null}},member:text|null,standing:text|"    \
 	"null,"                                                                                    \
-	"motions:{open:int,expires:text|null,waiting:int,waiting_expires:text|null}|null,"         \
+	"motions:{open:int,expires:text|null,waiting:int,waiting_expires:text|null,"               \
+	"approved:int,approved_since:text|null,waiting_for:[text]}|null,"                          \
 	"vector:text,listings:int,hiding:bool,hidden:int,withdrawn:int,"                           \
-	"joining:bool,"                                                                            \
+	"joining:bool,unserved:[text],"                                                            \
 	"entries:int,disk_free_bytes:int,store_bytes:int,index_bytes:int,index_missing:int,"       \
 	"trouble:text|null,uptime_s:int|null,"                                                     \
 	"members:[{" MEMBER "}],peers:[{member:text|null,address:text|null,direction:text,"        \
 	"greeted:bool,equal:bool,bytes_in:int,bytes_out:int,entries_in:int,entries_out:"           \
-	"int,"                                                                                     \
+	"int,rival?:int,"                                                                          \
 	"seconds:int,bytes_s:int,memory:int,stalls:int}],work:{links_in:int,links_out:int,"        \
 	"links_refused:int,links_rotated:int,slots:int,members_waiting:int,"                       \
 	"longest_wait_s:int,full:bool,turned_away:bool,"                                           \

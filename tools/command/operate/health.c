@@ -15,6 +15,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "node/answer/trust.h"
 #include "node/answer/via.h"
 #include "node/home/age.h"
@@ -28,16 +29,30 @@
 #define TIMEOUT_STANDARD 5
 #define TIMEOUT_MAX      600
 #define NAMES_SHOWN      3
+#define APPROVED_S       3600 /* in which an approved motion should be adopted */
 
 enum state { STATE_OK, STATE_DEGRADED, STATE_UNHEALTHY };
 
 static const char *const words[] = {"ok", "degraded", "unhealthy"};
 
-enum check { CHECK_FEDCATD, CHECK_STORE, CHECK_DISK, CHECK_LOGS, CHECK_PEERS, CHECK_CLOCK, OWN };
+enum check {
+	CHECK_FEDCATD,
+	CHECK_STORE,
+	CHECK_DISK,
+	CHECK_LOGS,
+	CHECK_PEERS,
+	CHECK_CLOCK,
+	CHECK_REPLICATION,
+	CHECK_CHARTER,
+	CHECK_MOTIONS,
+	CHECK_KEYS,
+	OWN
+};
 
 #define CHECKS (OWN + NODE_SERVICES) /* the services follow fedcatd's own checks */
 
-static const char *const names[OWN] = {"fedcatd", "store", "disk", "logs", "peers", "clock"};
+static const char *const names[OWN] = {"fedcatd", "store",       "disk",    "logs",    "peers",
+				       "clock",   "replication", "charter", "motions", "keys"};
 
 struct finding {
 	const char *service;
@@ -69,7 +84,7 @@ static void found(struct finding *findings, enum check check, enum state state, 
 /* Names in a sentence: the first few, and how many more. */
 struct list {
 	size_t count;
-	char text[NAMES_SHOWN * (CATALOG_MEMBER_NAME_BYTES_MAX + 2) + 32];
+	char text[NAMES_SHOWN * (CATALOG_HASH_HEX_BYTES + 2) + 32]; /* member names or keys */
 };
 
 static void add_name(struct list *list, const char *name)
@@ -251,6 +266,94 @@ static void check_fetching(const struct catalog_value *answer, struct finding *f
 		      still_s / 60);
 }
 
+/* The condition can be permanent, so hiding the member's listings ends the report. */
+static void check_unserved(const struct catalog_value *answer, struct finding *findings)
+{
+	const struct catalog_value *members = catalog_value_get(answer, "members");
+	struct list missing = {0}, held = {0};
+
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+		const char *name = catalog_value_get_text(member, "name");
+		bool is_partial = strcmp(catalog_value_get_text(member, "state"), "partial") == 0;
+
+		if (catalog_values_contain_text(catalog_value_get(answer, "unserved"), name) &&
+		    catalog_value_get_text(member, "hidden_by")[0] == '\0')
+			add_name(is_partial ? &missing : &held, name);
+	}
+	end_list(&missing);
+	end_list(&held);
+	if (missing.count > 0)
+		found(findings, CHECK_REPLICATION, STATE_DEGRADED,
+		      "no connected peer can serve the log of %s; a listing may have been erased "
+		      "after a cut-off; see 'man fedcat-health'",
+		      missing.text);
+	if (held.count > 0)
+		found(findings, CHECK_REPLICATION, STATE_DEGRADED,
+		      "new nodes cannot get the log of %s from this node, because a listing was "
+		      "erased after the cut-off; see 'man fedcat-health'",
+		      held.text);
+}
+
+static void check_rivals(const struct catalog_value *answer, struct finding *findings)
+{
+	const struct catalog_value *peers = catalog_value_get(answer, "peers");
+
+	for (size_t i = 0; i < catalog_value_count(peers); i++) {
+		const struct catalog_value *peer = catalog_value_at(peers, i, NULL);
+		const char *name = catalog_value_get_text(peer, "member");
+		uint64_t number = catalog_value_get_count(peer, "rival");
+
+		if (number > 0)
+			found(findings, CHECK_CHARTER, STATE_DEGRADED,
+			      "a node of %s follows a rival of amendment %" PRIu64
+			      "; unless the next amendment resolves this, run 'fedcat charter submit "
+			      "CHARTER --replace' on the nodes of the wrong branch",
+			      name[0] != '\0' ? name : "an unknown member", number);
+	}
+}
+
+static void check_motions(const struct catalog_value *answer, struct finding *findings)
+{
+	const struct catalog_value *motions = catalog_value_get(answer, "motions");
+	const struct catalog_value *seats = catalog_value_get(motions, "waiting_for");
+	const char *since = catalog_value_get_text(motions, "approved_since");
+	char limit[CATALOG_DATE_BYTES_MAX + 1];
+	struct list waiting = {0};
+
+	catalog_date_from_seconds((int64_t)time(NULL) - APPROVED_S, limit);
+	if (since[0] == '\0' || strcmp(since, limit) > 0) /* dates of this form sort as text */
+		return;
+	for (size_t i = 0; i < catalog_value_count(seats); i++)
+		add_name(&waiting, catalog_value_text(catalog_value_at(seats, i, NULL)));
+	end_list(&waiting);
+	found(findings, CHECK_MOTIONS, STATE_DEGRADED,
+	      "a motion was approved over an hour ago but is not adopted%s%s; see 'fedcat charter "
+	      "list', or use an amendment file",
+	      waiting.count > 0 ? ", waiting for the nodes of " : "", waiting.text);
+}
+
+static void check_node_keys(const char *dir, struct finding *findings)
+{
+	struct catalog_value *request = tools_call_request("revoked"), *answer = NULL;
+	const struct catalog_value *list;
+	struct node_error ignored;
+	struct list keys = {0};
+
+	catalog_map_count(&request, "limit", 1);
+	(void)tools_running_send(dir, request, &answer, &ignored); /* a mirror refuses */
+	list = catalog_value_get(answer, "node_withdrawals");
+	for (size_t i = 0; i < catalog_value_count(list); i++)
+		add_name(&keys, catalog_value_get_text(catalog_value_at(list, i, NULL), "key"));
+	end_list(&keys);
+	if (keys.count > 0)
+		found(findings, CHECK_KEYS, STATE_DEGRADED,
+		      "an amendment revoked the withdrawal of these node keys: %s; run 'fedcat "
+		      "revoked'",
+		      keys.text);
+	catalog_value_free(answer);
+}
+
 static void check_peers(const struct catalog_value *answer, struct finding *findings)
 {
 	const struct catalog_value *peers = catalog_value_get(answer, "peers");
@@ -343,8 +446,8 @@ static void check_jump(const char *dir, const char *service, struct finding *fin
 		      service, (record.wait_s + 3599) / 3600);
 }
 
-static void check_logs_and_clock(const char *dir, const struct catalog_value *answer,
-				 struct finding *findings)
+static void check_federation(const char *dir, const struct catalog_value *answer,
+			     struct finding *findings)
 {
 	char editor[NODE_DATADIR_PATH_BYTES];
 
@@ -352,6 +455,9 @@ static void check_logs_and_clock(const char *dir, const struct catalog_value *an
 	check_lost(answer, findings);
 	check_logs(answer, findings);
 	check_fetching(answer, findings);
+	check_unserved(answer, findings);
+	check_rivals(answer, findings);
+	check_motions(answer, findings);
 	check_clock(answer, findings);
 	check_jump(dir, "fedcatd", findings);
 	if (node_datadir_path(dir, "editor", editor, NULL) == 0)
@@ -362,11 +468,12 @@ int tools_command_health_problem(const char *dir, const struct catalog_value *st
 				 struct node_error *ret_error)
 {
 	struct finding findings[CHECKS] = {0};
-	const struct finding *one;
 
-	check_logs_and_clock(dir, status, findings);
-	one = &findings[findings[CHECK_LOGS].state != STATE_OK ? CHECK_LOGS : CHECK_CLOCK];
-	return one->state == STATE_OK ? 0 : node_error_set(ret_error, -EIO, "%s", one->text);
+	check_federation(dir, status, findings);
+	for (size_t i = 0; i < OWN; i++)
+		if (findings[i].state != STATE_OK)
+			return node_error_set(ret_error, -EIO, "%s", findings[i].text);
+	return 0;
 }
 
 /* Never unhealthy: restarting fedcatd does not repair another service. */
@@ -527,7 +634,8 @@ int tools_command_health_run(const struct tools_call *call)
 		if (tools_command_health_lacks_key(dir, answer))
 			found(findings, CHECK_LOGS, STATE_DEGRADED,
 			      "the member key is missing or retired; see 'fedcat doctor'");
-		check_logs_and_clock(dir, answer, findings);
+		check_federation(dir, answer, findings);
+		check_node_keys(dir, findings);
 		check_peers(answer, findings);
 		check_http(answer, findings);
 		check_services(dir, findings);

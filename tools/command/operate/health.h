@@ -18,7 +18,7 @@
 /* Run `fedcat health`.  Returns an exit status (enum tools_exit) after saying what is wrong. */
 int tools_command_health_run(const struct tools_call *call);
 
-/* Check the logs and the clock in a status.  Returns 0, or -EIO with the first problem. */
+/* Check the logs, council and clock in a status.  Returns 0, or -EIO with the first problem. */
 int tools_command_health_problem(const char *dir, const struct catalog_value *status,
 				 struct node_error *ret_error);
 
