@@ -10,6 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "catalog/ledger/charter/pin.h"
 #include "node/home/mounted.h"
 
 #define PROGRAM        "fedcat"
@@ -51,11 +52,10 @@ int node_daemon_join_check(const struct node_config *config, struct node_error *
 
 static bool is_admitted(const struct node_config *config, const struct catalog_charter *charter)
 {
-	char path[NODE_DATADIR_PATH_BYTES], id[CATALOG_HASH_HEX_BYTES];
+	char path[NODE_DATADIR_PATH_BYTES];
 	const struct catalog_member *member;
 
-	catalog_hash_to_hex(catalog_charter_federation(charter), id);
-	if (strncmp(id, config->join_federation, strlen(config->join_federation)) != 0)
+	if (!catalog_pin_matches(charter, config->join_federation))
 		return false; /* `fedcat join` reports the mismatch */
 	if (node_mounted_use_next(config->dir, charter, path))
 		return true;

@@ -61,7 +61,7 @@ check_system() {
 
 # Find the state of an existing node, and refuse options that describe another one.
 read_state() {
-	local status member federation='"id":"([0-9a-f]{64})","name":("([^"\]|\\.)*")'
+	local status member is_other='' federation='"id":"([0-9a-f]{64})","name":("([^"\]|\\.)*")'
 	[[ -e $dir/charter ]] || return 0
 	if [[ -e $dir/joining ]]; then state=waiting; fi
 	status=$(fedcat status --json 2>&1) || [[ $state == waiting || ! -e $dir/store ]] ||
@@ -75,8 +75,8 @@ read_state() {
 	state=member member=${BASH_REMATCH[1]}
 	[[ ${value[as]:-$member=} == "$member="* ]] || fail refused "$dir already belongs to the member $member; omit --as"
 	[[ $status =~ $federation ]] || fail failed "cannot read the federation of $dir; see 'fedcat status'"
-	[[ ${BASH_REMATCH[1]} == "${value[federation]-}"* &&
-		(-z ${value[create]-} || ${BASH_REMATCH[2]} == "$(json_string "${value[create]}")") ]] ||
+	[[ -z ${value[federation]-} ]] || fedcat status --federation "${value[federation]}" >/dev/null 2>&1 || is_other=yes
+	[[ -z $is_other && (-z ${value[create]-} || ${BASH_REMATCH[2]} == "$(json_string "${value[create]}")") ]] ||
 		fail refused "$dir already belongs to the federation ${BASH_REMATCH[2]}; omit --create and --federation"
 	say "Keep the keys and the membership of $member in ${BASH_REMATCH[2]}"
 	[[ $status != *'"edition":'[12]',"id"'* ]] ||

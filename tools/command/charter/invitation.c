@@ -41,7 +41,7 @@ static int write_letter(const struct tools_invitation *invitation,
 	char id[CATALOG_HASH_HEX_BYTES];
 	int r;
 
-	catalog_hash_to_hex(catalog_charter_federation(invitation->charter), id);
+	catalog_hash_to_hex(catalog_charter_head(invitation->charter), id);
 	r = catalog_buffer_print(
 		letter,
 		"%s\n\n"

@@ -126,7 +126,7 @@ static void show_trust(const struct tools_call *call, const struct tools_charter
 				     member != NULL ? member->name : "(belongs to no member)");
 	}
 	if (source->is_known)
-		tools_terminal_print(t, "The id matches --federation.\n\n");
+		tools_terminal_print(t, "The charter matches --federation.\n\n");
 	else if (source->is_there)
 		tools_terminal_print(t,
 				     "The node directory already belongs to this federation.\n\n");

@@ -8,6 +8,7 @@
 #include <sodium.h>
 
 #include "catalog/base/json.h"
+#include "catalog/ledger/charter/pin.h"
 #include "catalog/ledger/log/node.h"
 #include "node/home/datadir.h"
 #include "tools/command/operate/seeds.h"
@@ -89,15 +90,17 @@ int tools_charter_source_check(const struct tools_call *call, struct tools_chart
 	if (strlen(wanted) < ID_DIGITS_MIN || strlen(wanted) > strlen(id) ||
 	    strspn(wanted, "0123456789abcdef") != strlen(wanted))
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "--federation \"%.70s\": expected a federation id of 64 "
+				       "--federation \"%.70s\": expected a federation id or "
+				       "amendment hash of 64 "
 				       "hexadecimal digits, or at least its first %d digits",
 				       wanted, ID_DIGITS_MIN);
-	if (strncmp(wanted, id, strlen(wanted)) != 0)
-		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
-				       "%s is the charter of another federation, %s (%s); nothing "
-				       "was created; check the id with the person who sent it, and "
-				       "do not join until the ids match",
-				       source->name, id, catalog_charter_name(source->charter));
+	if (!catalog_pin_matches(source->charter, wanted))
+		return tools_call_fail(
+			call, TOOLS_EXIT_UNVERIFIED,
+			"%s is the charter of another federation, or lacks the "
+			"amendment given with --federation; its id is %s (%s); check "
+			"the value with the person who sent it, or use another node",
+			source->name, id, catalog_charter_name(source->charter));
 	source->is_known = true;
 	return 0;
 }

@@ -26,7 +26,7 @@ struct tools_charter_source {
  * from reading. */
 int tools_charter_source_read(struct tools_charter_source *source, struct node_error *error);
 
-/* Compare the federation id with --federation, if given.  Returns 0 or an exit status. */
+/* Compare the charter with --federation, if given.  Returns 0 or an exit status. */
 int tools_charter_source_check(const struct tools_call *call, struct tools_charter_source *source);
 
 /* Record in dir the peer addresses that the node at the URL knows, because those in the charter may

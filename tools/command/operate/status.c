@@ -15,6 +15,7 @@
 #include "node/answer/via.h"
 #include "node/answer/confirm.h"
 #include "node/answer/trust.h"
+#include "tools/command/operate/charter_source.h"
 #include "tools/command/operate/health.h"
 #include "tools/command/operate/pull.h"
 #include "tools/command/operate/rotation.h"
@@ -319,7 +320,7 @@ static void show_conflicts(const struct tools_call *call, const struct catalog_v
 		tools_terminal_print(
 			t,
 			" two conflicting versions of amendment %" PRId64
-			" were signed. All nodes use the version with the smaller hash.\n         "
+			" were signed.\n         "
 			"To export the proof: fedcat charter conflict %" PRId64 " --output %" PRId64
 			".conflict\n",
 			number, number, number);
@@ -540,6 +541,20 @@ static int wait_first(const struct tools_call *call, struct node_client *client)
 	return status;
 }
 
+static int check_federation(const struct tools_call *call)
+{
+	struct tools_charter_source source = {.name = "this node's charter"};
+	int status;
+
+	if (tools_call_option(call, "federation") == NULL)
+		return 0;
+	status = tools_call_charter(call, &source.charter);
+	if (status == 0)
+		status = tools_charter_source_check(call, &source);
+	catalog_charter_free(source.charter);
+	return status;
+}
+
 int tools_command_status_run(const struct tools_call *call)
 {
 	struct catalog_value *answer = NULL;
@@ -552,6 +567,8 @@ int tools_command_status_run(const struct tools_call *call)
 		return status;
 	is_running = node_client_running(client);
 	status = wait_first(call, client);
+	if (status == 0)
+		status = check_federation(call);
 	if (status == 0)
 		status = tools_call_ask(call, client, tools_call_request("status"), &answer);
 	if (status == 0 && call->json) {

@@ -3,6 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/ledger/charter/pin.h"
+
 #define CHARTER_BYTES_MAX (64u * 1024 * 1024)
 
 static int read_hex(const struct tools_call *call, const char *option, const char *text,
@@ -77,12 +79,11 @@ int tools_belief_read(const struct tools_call *call, struct tools_belief *belief
 	if (key != NULL) {
 		belief->trust.key = &belief->key;
 		belief->trust.federation = federation != NULL ? &belief->federation : NULL;
-	} else if (federation != NULL &&
-		   !catalog_hash_equal(&belief->federation,
-				       catalog_charter_federation(belief->charter))) {
+	} else if (federation != NULL && !catalog_pin_matches(belief->charter, federation)) {
 		return tools_call_fail(
 			call, TOOLS_EXIT_UNVERIFIED,
-			"the federation id of the charter does not match --federation");
+			"the charter does not match --federation: it belongs to another federation "
+			"or branch, or is older than that amendment");
 	}
 	return 0;
 }

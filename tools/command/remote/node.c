@@ -9,6 +9,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/charter/pin.h"
 #include "catalog/ledger/log/hidden.h"
 #include "tools/command/output.h"
 #include "tools/command/prove/belief.h"
@@ -131,6 +132,12 @@ int tools_remote_node_get(const struct tools_remote_node *node, const char *path
 
 /* --- the charter ------------------------------------------------------------------------------ */
 
+static bool is_pinned(const struct tools_call *call)
+{
+	return tools_call_option(call, "charter") != NULL ||
+	       tools_call_option(call, "federation") != NULL;
+}
+
 void tools_remote_node_warn(struct tools_remote_node *node, const struct node_error *error)
 {
 	if (!node->has_warned)
@@ -145,7 +152,7 @@ int tools_remote_node_check_read(struct tools_remote_node *node, int r,
 {
 	if (r == 0 || r == -ENOENT || r == -ENOTDIR)
 		return 0;
-	if (r == -EBADMSG || tools_call_option(node->call, "charter") == NULL)
+	if (r == -EBADMSG || !is_pinned(node->call))
 		return tools_call_fail(node->call, TOOLS_EXIT_FAILED, "%s", error->text);
 	tools_remote_node_warn(node, error);
 	return 0;
@@ -175,21 +182,24 @@ static int fetch_charter(struct tools_remote_node *node)
 	return status;
 }
 
-/* Check that the node's charter is the known one, which is in the file at path, or extends it. */
+/* Check that the node's charter is the known one, which is in the file at path, or extends it.
+ * advice says how to resolve a conflict. */
 static int check_extends(const struct tools_remote_node *node, const struct catalog_charter *known,
-			 const char *path)
+			 const char *path, const char *advice)
 {
 	uint64_t number = catalog_charter_number(node->charter);
 	uint64_t known_number = catalog_charter_number(known);
 	uint64_t common = number < known_number ? number : known_number;
 
-	if (!catalog_hash_equal(catalog_charter_hash(node->charter, common),
-				catalog_charter_hash(known, common)))
-		return tools_call_fail(node->call, TOOLS_EXIT_UNVERIFIED,
-				       "the charter of %s contradicts an earlier one: the council "
-				       "signed conflicting amendments; ask the federation which is "
-				       "valid before you remove or replace %s",
-				       node->url.text, path);
+	for (uint64_t i = 1; i <= common; i++)
+		if (!catalog_hash_equal(catalog_charter_hash(node->charter, i),
+					catalog_charter_hash(known, i)))
+			return tools_call_fail(
+				node->call, TOOLS_EXIT_UNVERIFIED,
+				"the charter of %s contradicts an earlier one: the council "
+				"signed conflicting amendments with the number %" PRIu64
+				"; %s; the earlier charter is in %s",
+				node->url.text, i, advice, path);
 	if (number < known_number)
 		return tools_call_fail(node->call, TOOLS_EXIT_UNVERIFIED,
 				       "%s has an older charter (amendment %" PRIu64
@@ -226,13 +236,12 @@ static int check_federation(struct tools_remote_node *node, const struct catalog
 static int remember_node(struct tools_remote_node *node)
 {
 	const struct catalog_hash *federation = catalog_charter_federation(node->charter);
-	bool is_pinned = tools_call_option(node->call, "charter") != NULL;
 	char hex[CATALOG_HASH_HEX_BYTES];
 	struct node_error error;
 	int r = tools_remote_state_write_node(&node->state, node->url.text, federation, &error);
 
 	catalog_hash_to_hex(federation, hex);
-	if (r != 0 && !is_pinned)
+	if (r != 0 && !is_pinned(node->call))
 		return tools_call_fail(
 			node->call, TOOLS_EXIT_FAILED,
 			"cannot remember the federation of %s: %s; set "
@@ -240,7 +249,7 @@ static int remember_node(struct tools_remote_node *node)
 			node->url.text, error.text);
 	if (r != 0)
 		tools_remote_node_warn(node, &error);
-	else if (!is_pinned)
+	else if (!is_pinned(node->call))
 		tools_remote_node_notice(node->call,
 					 "First use of %s. Its federation id is %s. Compare this "
 					 "id with the one that the federation publishes. "
@@ -260,43 +269,65 @@ static int read_known(struct tools_remote_node *node, const struct catalog_hash 
 	return tools_remote_node_check_read(node, r, &error);
 }
 
-/* given is the charter of --charter, or NULL.  It overrides the remembered federation of the URL.
- */
+static int check_pin(const struct tools_remote_node *node, const char *pin)
+{
+	if (catalog_pin_matches(node->charter, pin))
+		return 0;
+	return tools_call_fail(node->call, TOOLS_EXIT_UNVERIFIED,
+			       "the charter of %s does not match --federation: the node belongs to "
+			       "another federation or branch, or is behind; check the hash, or use "
+			       "another node",
+			       node->url.text);
+}
+
+/* given is the charter of --charter, or NULL.  Like --federation, it overrides the remembered
+ * federation of the URL. */
 static int establish(struct tools_remote_node *node, const struct catalog_charter *given)
 {
-	const struct catalog_hash *expected =
-		given != NULL ? catalog_charter_federation(given) : NULL;
+	const struct catalog_hash *federation,
+		*expected = given != NULL ? catalog_charter_federation(given) : NULL;
 	const char *given_path = tools_call_option(node->call, "charter");
+	const char *pin = tools_call_option(node->call, "federation");
 	char node_path[TOOLS_REMOTE_STATE_PATH_BYTES];
 	struct catalog_charter *known = NULL;
 	struct catalog_hash remembered;
 	struct node_error error;
 	int r = tools_remote_state_read_node(&node->state, node->url.text, &remembered, &error);
-	int status = given != NULL ? 0 : tools_remote_node_check_read(node, r, &error);
-	bool is_remembered = r == 0 && (given == NULL || catalog_hash_equal(expected, &remembered));
+	int status = is_pinned(node->call) ? 0 : tools_remote_node_check_read(node, r, &error);
 
 	memcpy(node_path, node->state.path, sizeof node_path);
-	if (is_remembered)
+	if (r == 0 && given == NULL)
 		expected = &remembered;
 	if (status == 0 && expected != NULL)
 		status = read_known(node, expected, &known);
 	if (status == 0)
 		status = fetch_charter(node);
-	if (status == 0 && expected != NULL)
+	if (status == 0 && pin != NULL)
+		status = check_pin(node, pin);
+	else if (status == 0 && expected != NULL)
 		status = check_federation(node, expected, given != NULL ? given_path : node_path);
-	else if (status == 0) /* the federation may be known from another node */
-		status = read_known(node, catalog_charter_federation(node->charter), &known);
+	if (status != 0)
+		goto out;
+	federation = catalog_charter_federation(node->charter);
+	if (expected == NULL || !catalog_hash_equal(expected, federation)) {
+		catalog_charter_free(known);
+		known = NULL;
+		status = read_known(node, federation, &known); /* possibly from another node */
+	}
 	if (status == 0 && given != NULL)
-		status = check_extends(node, given, given_path);
-	if (status == 0 && known != NULL)
-		status = check_extends(node, known, node->state.path);
-	if (status == 0 && !is_remembered)
+		status = check_extends(node, given, given_path,
+				       "ask a council member for the current charter");
+	if (status == 0 && !tools_remote_state_replaces(node->charter, known, pin))
+		status = check_extends(
+			node, known, node->state.path,
+			"ask a council member for the hash of the newest amendment "
+			"('fedcat charter show'), and give it once with --federation");
+	if (status == 0 && (r != 0 || !catalog_hash_equal(&remembered, federation)))
 		status = remember_node(node);
-	if (status == 0 &&
-	    (known == NULL ||
-	     catalog_charter_number(known) < catalog_charter_number(node->charter)) &&
-	    tools_remote_state_write_charter(&node->state, node->charter, &error) != 0)
+	if (status == 0 && tools_remote_state_replaces(node->charter, known, pin) &&
+	    tools_remote_state_write_charter(&node->state, node->charter, pin, &error) != 0)
 		tools_remote_node_warn(node, &error);
+out:
 	catalog_charter_free(known);
 	return status;
 }
@@ -315,21 +346,25 @@ static const char *url_of(const struct tools_call *call)
 
 bool tools_remote_node_is_wanted(const struct tools_call *call)
 {
-	return url_of(call) != NULL || tools_call_option(call, "charter") != NULL;
+	return url_of(call) != NULL || is_pinned(call);
 }
 
 int tools_remote_node_open(const struct tools_call *call, struct tools_remote_node *ret_node)
 {
-	const char *url = url_of(call);
+	const char *url = url_of(call), *pin = tools_call_option(call, "federation");
 	struct tools_belief belief = {0};
 	struct node_error error;
 	int status = 0;
 
 	*ret_node = (struct tools_remote_node){.call = call};
 	if (url == NULL)
-		return tools_call_fail(
-			call, TOOLS_EXIT_USAGE,
-			"--charter requires --url; a local node has its own charter");
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "--%s requires --url; a local node has its own charter",
+				       pin != NULL ? "federation" : "charter");
+	if (pin != NULL && (strlen(pin) != CATALOG_HASH_HEX_BYTES - 1 ||
+			    catalog_hash_from_hex(pin, &belief.federation) != 0))
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "--federation: \"%.80s\" is not 64 hexadecimal digits", pin);
 	if (tools_call_option(call, "dir") != NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "--url cannot be combined with --dir");

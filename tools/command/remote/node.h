@@ -22,7 +22,7 @@ struct tools_remote_node {
  */
 bool tools_remote_node_is_wanted(const struct tools_call *call);
 
-/* Fetch the charter, compare it with --charter and with what is remembered, and remember it.  The
+/* Fetch the charter, compare it with the options and the remembered one, and remember it.  The
  * caller ends *ret_node with tools_remote_node_close(), also after a failure. */
 int tools_remote_node_open(const struct tools_call *call, struct tools_remote_node *ret_node);
 void tools_remote_node_close(struct tools_remote_node *node);
@@ -33,8 +33,8 @@ void tools_remote_node_close(struct tools_remote_node *node);
 int tools_remote_node_get(const struct tools_remote_node *node, const char *path, size_t len_max,
 			  struct catalog_buffer *ret_body, struct node_error *ret_error);
 
-/* Handle the result of reading the state.  A missing file is no failure; with --charter, neither is
- * an inaccessible one. */
+/* Handle the result of reading the state.  A missing file is no failure; with --charter or
+ * --federation, neither is an inaccessible one. */
 int tools_remote_node_check_read(struct tools_remote_node *node, int r,
 				 const struct node_error *error);
 

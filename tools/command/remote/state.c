@@ -1,5 +1,6 @@
 #include "tools/command/remote/state.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -10,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "catalog/ledger/charter/pin.h"
 #include "node/home/datadir.h"
 
 #define NODE_BYTES_MAX 512
@@ -203,23 +205,67 @@ static void forget_readmitted(const struct tools_remote_state *state,
 	}
 }
 
+/* Another branch may have other members, keys and cut-offs. */
+static int forget_checkpoints(const struct tools_remote_state *state,
+			      const struct catalog_hash *federation, struct node_error *error)
+{
+	struct tools_remote_state folder = *state;
+	const struct dirent *entry;
+	DIR *dir;
+	int r;
+
+	select_file(&folder, federation, "");
+	dir = opendir(folder.path);
+	r = dir == NULL ? -errno : 0;
+	while (dir != NULL && (entry = readdir(dir)) != NULL)
+		if (entry->d_name[0] != '.' && strchr(entry->d_name, '.') != NULL &&
+		    unlinkat(dirfd(dir), entry->d_name, 0) != 0)
+			r = -errno;
+	if (dir != NULL)
+		(void)closedir(dir); /* it was only read */
+	return r == 0 ? 0
+		      : node_error_set(error, r, "cannot remove the checkpoints in %s: %s",
+				       folder.path, node_error_words(r));
+}
+
+static bool extends(const struct catalog_charter *charter, const struct catalog_charter *known)
+{
+	uint64_t number = catalog_charter_number(known);
+
+	return number < catalog_charter_number(charter) &&
+	       catalog_hash_equal(catalog_charter_hash(charter, number),
+				  catalog_charter_head(known));
+}
+
+bool tools_remote_state_replaces(const struct catalog_charter *charter,
+				 const struct catalog_charter *known, const char *pin)
+{
+	return known == NULL || extends(charter, known) ||
+	       (pin != NULL && !catalog_pin_matches(known, pin));
+}
+
 int tools_remote_state_write_charter(struct tools_remote_state *state,
-				     const struct catalog_charter *charter,
+				     const struct catalog_charter *charter, const char *pin,
 				     struct node_error *ret_error)
 {
 	const struct catalog_hash *federation = catalog_charter_federation(charter);
 	struct catalog_charter *known = NULL;
+	bool replaces;
 	int fd, r = 0;
 
 	select_file(state, federation, "charter");
 	fd = lock(state, ret_error);
 	if (fd < 0)
 		return fd;
-	if (tools_remote_state_read_charter(state, federation, &known, NULL) == 0)
+	(void)tools_remote_state_read_charter(state, federation, &known, NULL); /* or NULL */
+	replaces = tools_remote_state_replaces(charter, known, pin);
+	if (known != NULL && extends(charter, known))
 		for (uint64_t i = catalog_charter_number(known);
 		     i < catalog_charter_number(charter); i++)
 			forget_readmitted(state, charter, i + 1);
-	if (known == NULL || catalog_charter_number(known) < catalog_charter_number(charter))
+	else if (known != NULL && replaces)
+		r = forget_checkpoints(state, federation, ret_error);
+	if (r == 0 && replaces)
 		r = node_datadir_write(state->path, catalog_charter_bytes(charter), 0600,
 				       ret_error);
 	catalog_charter_free(known);

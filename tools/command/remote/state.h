@@ -48,8 +48,15 @@ int tools_remote_state_read_charter(struct tools_remote_state *state,
 				    const struct catalog_hash *federation,
 				    struct catalog_charter **ret_charter,
 				    struct node_error *ret_error);
+
+/* Whether charter replaces the remembered one, which may be NULL: it has further amendments, or
+ * only it contains the pin.  pin is NULL, or a trusted hash that charter contains. */
+bool tools_remote_state_replaces(const struct catalog_charter *charter,
+				 const struct catalog_charter *known, const char *pin);
+
+/* Remember a charter under that rule.  A change of branch forgets the federation's checkpoints. */
 int tools_remote_state_write_charter(struct tools_remote_state *state,
-				     const struct catalog_charter *charter,
+				     const struct catalog_charter *charter, const char *pin,
 				     struct node_error *ret_error);
 
 /* A checkpoint that the charter has revoked counts as not remembered. */

@@ -46,7 +46,7 @@ static void add_command(struct editor_request *request, struct node_view *view,
 	struct catalog_value *own = NULL;
 
 	(void)editor_request_ask(request, tools_call_request("member"), &own); /* or no URL */
-	catalog_hash_to_hex(catalog_charter_federation(request->charter), federation);
+	catalog_hash_to_hex(catalog_charter_head(request->charter), federation);
 	node_view_text(view, "federation", federation);
 	snprintf(spec, sizeof spec, "%s=%s,country=%s,sector=%s", member->name, member->title,
 		 member->country, member->sector);

@@ -63,7 +63,8 @@ class Catalogue:
         self._charter = Charter(node.read("/charter", CHARTER_BYTES_MAX))
         self._charter.expect(federation)
         self.url, self.name, self.federation = node.url, self._charter.name, self._charter.federation
-        if trust.accept_charter(self.url, self._charter, federation is not None) and federation is None:
+        self._pin = federation or self.federation
+        if trust.accept_charter(self.url, self._charter, federation) and federation is None:
             print(f"First use of {self.url}. Compare its federation id with the published one: {self.federation}",
                   file=sys.stderr)
 
@@ -90,8 +91,8 @@ class Catalogue:
         """Fetch the charter again, because a notebook may outlive a key rotation."""
         data = self._node.read("/charter", CHARTER_BYTES_MAX)
         charter = self._charter if data == self._charter.data else Charter(data)
-        charter.expect(self.federation)
-        self._trust.accept_charter(self.url, charter, False)
+        charter.expect(self._pin)
+        self._trust.accept_charter(self.url, charter, None)
         self._charter = charter
         return charter
 
@@ -144,7 +145,8 @@ def connect(url: str, *, federation: str | None = None, private_addresses: bool 
             state_dir: PathLike | None = None, cache_dir: PathLike | None = None) -> Catalogue:
     """Connect to any node of a federation, and verify its charter.
 
-    `federation` is a trusted federation id; without it, the first id seen at this URL is required from then on.
+    `federation` is a trusted federation id, or the hash of any amendment that the charter must contain.
+    Without it, the first id seen at this URL is required from then on.
     `private_addresses` allows downloads from private networks. `lang` is the language of queries and titles.
     """
     state = Path(state_dir or _user_directory("state", ".local/state", "Library/Application Support"))

@@ -90,8 +90,10 @@ class Charter:
         return self.hashes[0].hex()
 
     def expect(self, federation: str | None) -> None:
-        require(federation is None or federation.lower() == self.federation,
-                f"the charter belongs to federation {self.federation}, not to {federation}")
+        """Require the amendment with this hash. The federation id is the hash of amendment 0."""
+        require(federation is None or any(federation.lower() == each.hex() for each in self.hashes),
+                f"the charter belongs to federation {self.federation} and has no amendment {federation}; "
+                "it is from another federation or branch, or is outdated")
 
     def _amend(self, data: bytes, signatures: list[Any]) -> None:
         name = f"amendment {len(self.hashes)}"

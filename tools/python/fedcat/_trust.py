@@ -65,19 +65,32 @@ class Trust:
         except sqlite3.Error as error:
             raise Error(f"cannot use {self._path}: {error}; repair it or choose another state_dir") from error
 
-    def accept_charter(self, url: str, charter: Charter, is_trusted: bool) -> bool:
-        """Remember a node's charter. Return whether this is the first use of the URL."""
+    def accept_charter(self, url: str, charter: Charter, pin: str | None) -> bool:
+        """Remember a node's charter. Return whether this is the first use of the URL.
+
+        `pin` is a trusted hash in the charter. If the remembered branch lacks it, that branch is replaced.
+        """
         with self._transaction() as db:
             known = _get(db, f"node {url}")
-            require(is_trusted or known in (b"", charter.hashes[0]),
+            require(pin is not None or known in (b"", charter.hashes[0]),
                     f"{url} belonged to federation {known.hex()} and now claims {charter.federation}; "
                     "if a trusted source confirms the change, pass the new id as federation=")
-            seen, chain = _get(db, f"charter {charter.federation}"), b"".join(charter.hashes)
-            require(chain.startswith(seen), f"the charter at {url} "
-                    + ("is older than" if seen.startswith(chain) else "conflicts with")
-                    + " one seen before; try again later or use another node")
+            chain = _get(db, f"charter {charter.federation}")
+            seen = [chain[i:i + 32] for i in range(0, len(chain), 32)]
+            conflict = next((i for i, (old, new) in enumerate(zip(seen, charter.hashes)) if old != new), None)
+            if conflict is None:
+                require(len(seen) <= len(charter.hashes),
+                        f"the charter at {url} is older than one seen before; try again later or use another node")
+            else:
+                require(pin is not None and bytes.fromhex(pin) not in seen,
+                        f"the charter at {url} conflicts with one seen before: the council signed two amendments "
+                        f"with the number {conflict}; ask a council member for the hash of the newest amendment "
+                        "('fedcat charter show'), and pass it once to connect() as federation=")
+                # The other branch may have other members, keys and cut-offs.
+                for prefix in "checkpoint", "unchecked checkpoint":
+                    db.execute("DELETE FROM trust WHERE key GLOB ?", (f"{prefix} {charter.federation} *",))
             _put(db, f"node {url}", charter.hashes[0])
-            _put(db, f"charter {charter.federation}", chain)
+            _put(db, f"charter {charter.federation}", b"".join(charter.hashes))
         return not known
 
     def base(self, charter: Charter, member: Member) -> Tree:

@@ -1,0 +1,31 @@
+# shellcheck shell=sh
+# A conflict in edition 3, for the tests of clients.  Source remote.sh first.  The nodes $winner and $loser follow
+# different versions of amendment 2, and each has its own log of the member d, which only these amendments admit.
+newest() { fedcat charter show --json --dir "$(dir "$1")" | jq -er .hash; }
+
+expect 0 fedcat federation create Test --out federation --edition 3 --council a,b --threshold 1 \
+	--member a=A,country=KE --member b=B,country=KE
+id=$(newest a)
+on a charter propose --checkpoint-seconds 1
+on b charter submit "$(dir a)/charter"
+common=$(newest a)
+on d-a join federation/charter --as d=D,country=KE
+cp -a "$(dir d-a)" "$(dir d-b)"
+for side in a b; do
+	on "$side" charter propose --name "Branch $side" --admit-request "$(dir "d-$side")/joining"
+done
+if [ "$(printf '%s\n' "$(newest a)" "$(newest b)" | LC_ALL=C sort | head -n 1)" = "$(newest a)" ]; then
+	winner=d-a loser=d-b
+else
+	winner=d-b loser=d-a
+fi
+on "${loser#d-}" charter propose --retention 90 # the losing branch is longer
+for side in a b; do
+	on "d-$side" charter submit "$(dir "$side")/charter"
+	lines 1 2 "d-$side" >listings.jsonl
+	on "d-$side" publish listings.jsonl --force-new-log
+	start "d-$side"
+done
+winning=$(newest "$winner") losing=$(newest "$loser")
+winner_url=http://$(address http "$winner") loser_url=http://$(address http "$loser")
+export id common winner loser winning losing winner_url loser_url
