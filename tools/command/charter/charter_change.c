@@ -12,6 +12,7 @@
 #include "catalog/ledger/charter/join.h"
 #include "catalog/ledger/council/rebase.h"
 #include "catalog/vocabulary/reader_country.h"
+#include "node/base64.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
@@ -37,6 +38,7 @@ struct reading {
 	struct catalog_council
 		council; /* the current one after --rotate, --expel and --threshold */
 	bool is_council_new;
+	const struct catalog_value *recorded; /* the cut-off of a routine rotation, or NULL */
 };
 
 static int refuse(const struct reading *reading, const char *option, const char *value,
@@ -244,6 +246,8 @@ static int read_line(struct reading *reading, const char *option, const char *na
 	catalog_map_optional(&request, "member", name);
 	if (tools_call_option(reading->call, "after") != NULL)
 		catalog_map_value(&request, "after", catalog_value_new_int((int64_t)after));
+	if (reading->recorded != NULL)
+		catalog_map_value(&request, "after", catalog_value_clone(reading->recorded));
 	status = tools_call_ask(reading->call, reading->client, request, &answer);
 	if (status != 0)
 		return status;
@@ -593,6 +597,33 @@ int tools_charter_change_read(const struct tools_call *call, const struct catalo
 	return status;
 }
 
+/* A routine rotation uses the cut-off that the node records for it.  --after cancels the records,
+ * because this node may have signed an intruder's changes.  An older fedcatd knows neither request
+ * (-EINVAL), and keeps nothing. */
+static int read_own_cut_off(struct reading *reading, const char *name, const struct catalog_key *key)
+{
+	bool is_routine = tools_call_option(reading->call, "after") == NULL;
+	int r, status = is_routine ? 0 : read_line(reading, "rotate", name, name);
+	struct catalog_value *request, *answer = NULL;
+	struct node_error error;
+
+	if (status != 0)
+		return status;
+	request = tools_call_request(is_routine ? "rotation-begin" : "rotation-cancel");
+	if (is_routine)
+		catalog_map_value(&request, "key",
+				  node_base64_value((struct catalog_span){key->bytes, sizeof *key}));
+	r = node_client_call(reading->client, request, &answer, &error);
+	if (r != 0 && r != -EINVAL)
+		return tools_call_fail_code(reading->call, r, &error);
+	reading->recorded = catalog_value_get(answer, "size");
+	if (is_routine)
+		status = read_line(reading, "rotate", name, name);
+	reading->recorded = NULL;
+	catalog_value_free(answer);
+	return status;
+}
+
 int tools_charter_change_rotate(const struct tools_call *call,
 				const struct catalog_charter *charter, struct node_client *client,
 				const struct catalog_member *member, const struct catalog_key *key,
@@ -607,7 +638,7 @@ int tools_charter_change_rotate(const struct tools_call *call,
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	reading.change->verb = CATALOG_CHANGE_ROTATE;
 	reading.change->as.move.key = *key;
-	status = read_line(&reading, "rotate", member->name, member->name);
+	status = read_own_cut_off(&reading, member->name, key);
 	memset(reading.change, 0, sizeof *reading.change);
 	reading.change->verb = CATALOG_CHANGE_COUNCIL;
 	reading.change->as.council = *catalog_charter_council(charter);
