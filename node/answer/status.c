@@ -199,6 +199,8 @@ static struct catalog_value *list_peers(const struct node_control_options *optio
 		catalog_map_count(&fields, "bytes_s", peer->rate);
 		catalog_map_count(&fields, "memory", peer->memory);
 		catalog_map_count(&fields, "stalls", peer->stalls);
+		if (peer->rival > 0)
+			catalog_map_count(&fields, "rival", peer->rival);
 		if (catalog_map_append(&fields, list) != 0) {
 			catalog_value_free(list);
 			return NULL;
