@@ -106,8 +106,12 @@ static bool is_needed(const struct gossip_node *node, const struct catalog_membe
 	if (gossip_roster_judge(node->roster, self->index, key, node->now_s, NULL) !=
 	    CATALOG_NODE_GOOD)
 		return is_safe || self->node_count == 0;
-	/* The entry that authorises the key may not have left this node yet. */
-	return is_safe && self->node_count == 0;
+	for (size_t i = 0; i < self->node_count; i++)
+		if (memcmp(&self->nodes[i], key, sizeof *key) == 0)
+			return false;
+	/* The entry that authorises the key may not have left this node yet, or peers may have
+	 * rolled it back for a key rotation. */
+	return is_safe;
 }
 
 void gossip_introduction_send(struct gossip_node *node, uint64_t link_id,
