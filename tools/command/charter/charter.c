@@ -167,6 +167,20 @@ static int print_draft(const struct tools_call *call, const struct draft *draft,
 
 /* --- signing and submitting ------------------------------------------------------------------ */
 
+/* Refuse a cut-off whose state the node has pruned.  Any other failure is ignored, because files
+ * must stay signable with a damaged store or an older fedcatd. */
+static int check_cut_offs(const struct tools_call *call, struct node_client *client,
+			  const struct draft *draft)
+{
+	struct catalog_value *request = tools_call_request("cut-off-check");
+	struct node_error error;
+
+	catalog_map_value(&request, "body", node_base64_value(draft->amendment->body));
+	return node_client_call(client, request, NULL, &error) == -ENODATA
+		       ? tools_call_fail(call, TOOLS_EXIT_REFUSED, "%s", error.text)
+		       : 0;
+}
+
 /* Add a key's signature.  is_asked: it is an error if it has signed already, or is on no council.
  */
 static int add_signature(const struct tools_call *call, struct draft *draft,
@@ -309,6 +323,8 @@ static int write_body(const struct tools_call *call, struct node_client *client,
 	else
 		status = judge(call, draft);
 	if (status == 0)
+		status = check_cut_offs(call, client, draft);
+	if (status == 0)
 		status = tools_charter_display_check(call, draft->charter, draft->amendment,
 						     &draft->tally);
 	if (status == 0)
@@ -410,11 +426,18 @@ int tools_command_charter_rotate(const struct tools_call *call, const struct cat
 int tools_command_charter_sign(const struct tools_call *call)
 {
 	const char *key = tools_call_option(call, "key");
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct node_client *client = NULL;
 	struct draft draft = {0};
 	int status = read_draft(call, call->words[0], &draft);
 
 	if (status == 0)
 		status = judge(call, &draft);
+	if (status == 0)
+		status = tools_call_dir(call, dir);
+	if (status == 0 && node_client_open_to_read(dir, &client, NULL) == 0)
+		status = check_cut_offs(call, client, &draft);
+	node_client_close(client);
 	if (status == 0)
 		status = key != NULL ? sign_with(call, key, &draft) : sign(call, &draft, true);
 	if (status == 0)
