@@ -230,6 +230,7 @@ libnode_a_SOURCES = \
 	%D%/answer/brief.c %D%/answer/brief.h \
 	%D%/answer/repeats.c %D%/answer/repeats.h \
 	%D%/answer/scan_results.c %D%/answer/scan_results.h \
+	%D%/answer/seat.c %D%/answer/seat.h \
 	%D%/answer/search.c %D%/answer/search.h \
 	%D%/answer/translations.c %D%/answer/translations.h \
 	%D%/answer/search_query.c %D%/answer/search_query.h \

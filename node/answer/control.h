@@ -103,18 +103,20 @@
  *          hash is of the one that counts; the numbers are in the status
  * charter-motions {} -> {motions: [{id, number, state: "open"|"early"|"expired"|"adopted"|
  *          "overtaken", member, time, expires, [voters: [name or fingerprint], signed, needed,
- *          council_changes, new_signed, new_needed], [amendment: base64 of its body]}]}.  The
+ *          council_changes, new_signed, new_needed, approved, waiting_for: [name]],
+ *          [amendment: base64 of its body]}]}.  The
  *          council's, by member, and others' for another key; id is the amendment's hash as it was
  *          proposed, number the one that it has now.  What is in brackets is there of those
  *          that are open; the body as long as all of them are at most 2 MiB
  * charter-propose {amendment: base64 of a body, [days 1..365, default 14], [new_vote: base64 of a
  *          vote's body, by the key that the amendment gives us], [force_new_log]} -> as one that is
- *          open, and taken: whether the charter is amended now.  Puts a motion and our vote into
+ *          open, and taken: whether the motion is adopted now.  Puts a motion and our vote into
  *          our log
  * charter-vote    {id: at least 8 of its digits, [force_new_log]} -> likewise.  Puts our vote into
  *          our log
- * charter-carry   {} -> {votes, changed}.  Votes again for the motions that our member has voted
- *          for and that have another number since; votes is how many
+ * charter-carry   {} -> {votes, changed, wait_ms}.  Adopts decided amendments, repeats our votes
+ *          for renumbered motions and writes our ballot.  votes counts the repeated votes.  Unless
+ *          wait_ms is 0, the request must be sent again after that time
  * nodes    {[member]} -> {nodes: [{member, key, fingerprint, charter, state: "good"|"expired"|
  *          "withdrawn"|"suspended"|"expelled", role|null, expires: time|null, addresses: [text]}]}.
  *          The nodes that members name (catalog/ledger/log/node.h); charter: their charter does, too.
@@ -286,6 +288,7 @@ struct node_control_options {
 	struct node_peers *peers;            /* NULL: no fedcatd */
 	struct node_log *log;                /* NULL: no fedcatd */
 	const struct node_slots *places;     /* of HTTP; NULL: no fedcatd */
+	struct catalog_seat_timer *ballot_timer; /* the writer's; NULL: no fedcatd */
 	const char *public_url; /* of our HTTP, for others (node/evidence.h); NULL: none */
 	struct node_seen *seen; /* knows how long our log was; NULL: nobody does */
 	size_t others; /* without fedcatd: how many members must be asked before anything is signed

@@ -7,7 +7,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/council/votes.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"
 #include "node/home/keyfile.h"
@@ -50,6 +50,7 @@ void node_council_tally(struct catalog_value **fields, const struct catalog_char
 	catalog_map_count(fields, "new_signed",
 			  tally->is_council_changed ? tally->new_signed_count : 0);
 	catalog_map_count(fields, "new_needed", tally->is_council_changed ? tally->new_needed : 0);
+	catalog_map_bool(fields, "approved", catalog_charter_tally_is_full(tally));
 }
 
 struct listing {
@@ -68,14 +69,17 @@ static int open_fields(struct listing *listing, const struct catalog_motion *mot
 {
 	const struct catalog_charter *charter = listing->options->charter;
 	struct catalog_charter_tally tally = {0};
-	int r = catalog_motion_gather(listing->txn, charter, motion->body, listing->amendment);
+	int r = catalog_votes_gather(listing->txn, charter, motion->body, listing->amendment);
 
 	if (r == 0)
-		r = catalog_charter_judge(charter, listing->amendment, &tally, NULL);
+		r = catalog_votes_judge(charter, listing->amendment, &tally, NULL);
 	if (r == -ENOMEM || r == -EIO)
 		return r;
-	if (r == 0) /* else it is against a rule, and nobody can vote for it */
+	if (r == 0) { /* else it is against a rule, and nobody can vote for it */
 		node_council_tally(fields, charter, listing->amendment, &tally);
+		node_agenda_add_awaited(fields, listing->txn, charter,
+					catalog_charter_tally_is_full(&tally));
+	}
 	if (listing->council != NULL) {
 		catalog_map_bool(fields, "invalid", r != 0);
 		if (tally.ignored.cause != NULL)

@@ -7,18 +7,19 @@
 #include <time.h>
 
 #include "catalog/base/map.h"
-#include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/council/ballot.h"
+#include "catalog/ledger/council/votes.h"
 #include "node/answer/answer.h"
 #include "node/answer/council.h"
 #include "node/answer/own_log.h"
+#include "node/answer/seat.h"
 #include "node/base64.h"
-#include "node/officer/policy.h"
+#include "node/motion/agenda.h"
 
 #define DIGITS_MIN       8
 #define DAYS             14
 #define DAYS_MAX         365
 #define DAY_S            (24 * 60 * 60)
-#define PATIENT_S        60
 
 /* --- voting ---------------------------------------------------------------------------------- */
 
@@ -30,17 +31,17 @@ struct ballot {
 	int64_t expires_s;
 	struct catalog_amendment *amendment; /* borrows from body */
 	struct catalog_charter_tally tally;
-	struct catalog_buffer vote, motion, new_vote; /* bodies of the entries, or empty */
+	struct catalog_buffer motion, new_vote;       /* bodies of the entries, or empty */
 	struct catalog_hash motion_id;                /* by which people know it */
 	char id[CATALOG_MOTION_ID_BYTES], place[12];
 	char new_id[CATALOG_MOTION_ID_BYTES + sizeof CATALOG_MOTION_NEW];
-	bool repeats_officer; /* it repeats an officer's vote */
+	struct catalog_seat_batch batch;
 };
 
 static void close_ballot(struct ballot *ballot)
 {
 	catalog_buffer_close(&ballot->body);
-	catalog_buffer_close(&ballot->vote);
+	catalog_seat_close(&ballot->batch);
 	catalog_buffer_close(&ballot->motion);
 	catalog_buffer_close(&ballot->new_vote);
 	free(ballot->amendment);
@@ -70,14 +71,15 @@ static int judge(struct ballot *ballot, struct node_error *error)
 
 	if (r != 0)
 		return r;
-	ballot->amendment = malloc(sizeof *ballot->amendment);
+	if (ballot->amendment == NULL)
+		ballot->amendment = malloc(sizeof *ballot->amendment);
 	r = ballot->amendment == NULL
 		    ? -ENOMEM
-		    : catalog_motion_gather(txn, options->charter,
-					    catalog_buffer_span(&ballot->body), ballot->amendment);
+		    : catalog_votes_gather(txn, options->charter,
+					   catalog_buffer_span(&ballot->body), ballot->amendment);
 	catalog_store_end(txn);
 	if (r == 0)
-		r = catalog_charter_judge(options->charter, ballot->amendment, &ballot->tally, why);
+		r = catalog_votes_judge(options->charter, ballot->amendment, &ballot->tally, why);
 	if (r == -ENOMEM || r == -EIO)
 		return node_answer_failed(error, r, ballot->verb);
 	if (r != 0)
@@ -87,12 +89,12 @@ static int judge(struct ballot *ballot, struct node_error *error)
 }
 
 /* Judge the amendment, and sign it as our member. */
-static int sign(struct ballot *ballot, struct node_error *error)
+static int sign(struct ballot *ballot, const struct catalog_value *request,
+		struct node_error *error)
 {
 	const struct node_control_options *options = ballot->options;
 	char why[CATALOG_CHANGE_WHY_BYTES];
-	struct catalog_signature signature;
-	size_t count;
+	const struct catalog_seat seat = {.charter = options->charter, .secret = options->secret};
 	int r = judge(ballot, error);
 
 	if (r != 0)
@@ -101,21 +103,19 @@ static int sign(struct ballot *ballot, struct node_error *error)
 		return node_error_set(error, -EPERM,
 				      "%s; upgrade fedcat on this node before voting as %s", why,
 				      options->member->name);
-	catalog_amendment_sign(&ballot->amendment->hash, options->secret, &signature);
-	count = ballot->amendment->signature_count;
-	r = catalog_amendment_add(ballot->amendment, &signature);
-	if (r != 0)
-		return node_error_set(
-			error, -EPERM,
-			r == -EEXIST ? "%s has already voted for this motion"
-				     : "cannot add the vote of %s: the motion has too many votes",
-			options->member->name);
-	if (catalog_charter_judge(options->charter, ballot->amendment, &ballot->tally, NULL) != 0)
-		return node_answer_failed(error, -ENOMEM, ballot->verb);
-	if (ballot->amendment->signature_count == count)
+	if (!catalog_votes_is_asked(options->charter, ballot->amendment, &options->member->key))
 		return node_error_set(error, -EPERM, "cannot vote: %s is not on the council",
 				      options->member->name);
-	r = catalog_motion_encode_vote(&ballot->amendment->hash, &signature, &ballot->vote);
+	if (!catalog_votes_has_key(ballot->amendment, &options->member->key))
+		r = catalog_seat_vote(&seat, &ballot->amendment->hash,
+				      catalog_value_get(request, "officer") != NULL
+					      ? CATALOG_SEAT_OFFICER
+					      : CATALOG_SEAT_OPERATOR,
+				      &ballot->batch);
+	/* Without fedcatd, voting again continues the ballots for an approved motion. */
+	else if (options->peers != NULL || !catalog_charter_tally_is_full(&ballot->tally))
+		return node_error_set(error, -EPERM, "%s has already voted for this motion",
+				      options->member->name);
 	return r == 0 ? 0 : node_answer_failed(error, r, ballot->verb);
 }
 
@@ -124,30 +124,13 @@ static int cast(struct ballot *ballot, const struct catalog_value *request,
 		struct catalog_value **ret_answer, struct node_error *error)
 {
 	const struct node_control_options *options = ballot->options;
-	struct node_own_log_entry entries[4];
-	char mark[CATALOG_MOTION_ID_BYTES + sizeof CATALOG_MOTION_OFFICER];
-	size_t count = 0;
-	uint64_t before = catalog_charter_number(options->charter);
+	struct node_seat_result result;
 	struct catalog_value *fields;
-	unsigned taken;
-	int r;
+	struct catalog_txn *txn;
+	bool is_taken;
+	int r = node_seat_append(options, request, ballot->verb, &ballot->batch, error);
 
-	if (ballot->vote.len > 0)
-		entries[count++] = (struct node_own_log_entry){CATALOG_ENTRY_VOTE, ballot->id,
-							       catalog_buffer_span(&ballot->vote)};
-	/* The mark is in the log, so that it returns with the vote after a restore. */
-	(void)snprintf(mark, sizeof mark, "%s" CATALOG_MOTION_OFFICER, ballot->id); /* it fits */
-	if (ballot->repeats_officer || catalog_value_get(request, "officer") != NULL)
-		entries[count++] = (struct node_own_log_entry){CATALOG_ENTRY_VOTE, mark,
-							       catalog_buffer_span(&ballot->vote)};
-	if (ballot->motion.len > 0)
-		entries[count++] = (struct node_own_log_entry){
-			CATALOG_ENTRY_MOTION, ballot->place, catalog_buffer_span(&ballot->motion)};
-	if (ballot->new_vote.len > 0)
-		entries[count++] = (struct node_own_log_entry){
-			CATALOG_ENTRY_VOTE, ballot->new_id, catalog_buffer_span(&ballot->new_vote)};
-	r = node_own_log_append(options, request, ballot->verb, entries, count, error);
-	if (r != 0)
+	if (r != 0 || (r = judge(ballot, error)) != 0)
 		return r;
 	fields = catalog_map_new(); /* first: the votes are counted by the charter as it was */
 	catalog_map_hash(&fields, "id", &ballot->motion_id);
@@ -156,12 +139,18 @@ static int cast(struct ballot *ballot, const struct catalog_value *request,
 	node_council_tally(&fields, options->charter, ballot->amendment, &ballot->tally);
 	catalog_map_value(&fields, "amendment",
 			  node_base64_value(catalog_buffer_span(&ballot->body)));
-	r = catalog_motion_assemble(options->store, options->charter, (int64_t)time(NULL), &taken);
-	catalog_map_bool(&fields, "taken", catalog_charter_number(options->charter) > before);
+	r = node_seat_run(options, request, &result, error);
+	if (r != -ENOMEM && r != -ENOSPC && r != -EIO) /* the vote counts if later steps must wait */
+		r = node_answer_begin(options, &txn, ballot->verb, error);
 	if (r != 0) {
 		catalog_map_drop(&fields);
-		return node_answer_failed(error, r, ballot->verb);
+		return r;
 	}
+	is_taken = catalog_motion_is_adopted(options->charter, catalog_buffer_span(&ballot->body));
+	catalog_map_bool(&fields, "taken", is_taken);
+	node_agenda_add_awaited(&fields, txn, options->charter,
+				!is_taken && catalog_charter_tally_is_full(&ballot->tally));
+	catalog_store_end(txn);
 	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(error, r, ballot->verb);
 }
@@ -182,10 +171,10 @@ static int read_new_vote(struct ballot *ballot, const struct catalog_value *requ
 		return node_error_set(error, -EINVAL, "new_vote is not a vote for this amendment");
 	(void)snprintf(ballot->new_id, sizeof ballot->new_id, "%s" CATALOG_MOTION_NEW,
 		       ballot->id); /* it fits */
-	if (catalog_amendment_add(ballot->amendment, &signature) == -EKEYREJECTED)
+	if (catalog_amendment_verify(&hash, &signature) != 0)
 		return node_error_set(error, -EINVAL, "new_vote has an invalid signature");
-	return catalog_charter_judge(ballot->options->charter, ballot->amendment, &ballot->tally,
-				     NULL) == 0
+	return catalog_seat_add(&ballot->batch, CATALOG_ENTRY_VOTE, ballot->new_id,
+				catalog_buffer_span(&ballot->new_vote)) == 0
 		       ? 0
 		       : node_answer_failed(error, -ENOMEM, ballot->verb);
 }
@@ -213,6 +202,9 @@ static int find_place(struct ballot *ballot, struct node_error *error)
 		r = catalog_motion_encode(catalog_buffer_span(&ballot->body), ballot->expires_s,
 					  &ballot->motion);
 	}
+	if (r == 0)
+		r = catalog_seat_add(&ballot->batch, CATALOG_ENTRY_MOTION, ballot->place,
+				     catalog_buffer_span(&ballot->motion));
 	return r == 0 ? 0 : node_answer_failed(error, r, ballot->verb);
 }
 
@@ -236,9 +228,14 @@ int node_motions_propose(const struct node_control_options *options,
 				   "%s is not on the council and can only propose a change of its "
 				   "own key; see 'fedcat key rotate --online'",
 				   options->member->name);
+	if (r == 0 && ballot.body.len > CATALOG_BALLOT_BODIES_BYTES_MAX &&
+	    catalog_charter_edition(options->charter) >= CATALOG_EDITION_BALLOTS)
+		r = node_error_set(ret_error, -E2BIG,
+				   "cannot propose: the motion is too large (limit 240 KiB); split "
+				   "it, or propose it without --online");
 	ballot.expires_s = (int64_t)time(NULL) + (int64_t)days * DAY_S;
 	if (r == 0)
-		r = votes ? sign(&ballot, ret_error) : judge(&ballot, ret_error);
+		r = votes ? sign(&ballot, request, ret_error) : judge(&ballot, ret_error);
 	if (r == 0)
 		ballot.motion_id = ballot.amendment->hash;
 	if (r == 0 && votes)
@@ -338,132 +335,11 @@ int node_motions_vote(const struct node_control_options *options,
 	if (r == 0)
 		r = find(&ballot, catalog_value_text(catalog_value_get(request, "id")), ret_error);
 	if (r == 0)
-		r = sign(&ballot, ret_error);
+		r = sign(&ballot, request, ret_error);
+	if (r == 0)
+		r = node_seat_check_connection(options, request, ret_error);
 	if (r == 0)
 		r = cast(&ballot, request, ret_answer, ret_error);
-	close_ballot(&ballot);
-	return r;
-}
-
-/* --- voting again ---------------------------------------------------------------------------- */
-
-/* The search for a motion that waits for our vote, since it has another number now. */
-struct carrying {
-	const struct node_control_options *options;
-	struct catalog_txn *txn;
-	int64_t now_s;
-	size_t passed_over; /* as many of those that are found first */
-	bool is_decided;    /* one that was found has votes enough, once all are given again */
-	bool is_waiting;    /* another has, too: it follows that one */
-	struct ballot *ballot;
-};
-
-/* Whether so many of the council have voted for a motion, whatever its number was, that it will be
- * in force when their nodes have voted again. */
-static int is_supported(const struct carrying *carrying, const struct catalog_motion *motion,
-			bool *ret_is_supported)
-{
-	const struct catalog_charter *charter = carrying->options->charter;
-	const struct catalog_council *council = catalog_charter_council(charter);
-	enum catalog_motion_vote vote;
-	int64_t time_s;
-	size_t count = 0;
-	int r = 0;
-
-	for (size_t i = 0; i < council->count && r == 0; i++) {
-		const struct catalog_member *member =
-			catalog_charter_member_with_key(charter, &council->keys[i]);
-
-		if (member == NULL)
-			continue;
-		r = catalog_motion_find_vote(carrying->txn, charter, motion, member->index, &vote,
-					     &time_s);
-		count += r == 0 && vote != CATALOG_MOTION_NOT_VOTED;
-	}
-	*ret_is_supported = count >= council->threshold;
-	return r;
-}
-
-/* Two that are decided at one time would contradict each other by their number: the second waits
- * until the first is in force, or has had PATIENT_S for it. */
-static int seek(void *arg, const struct catalog_motion *motion)
-{
-	struct carrying *carrying = arg;
-	const struct node_control_options *options = carrying->options;
-	enum catalog_motion_vote vote;
-	const char *reserved = NULL;
-	bool has_support;
-	int64_t time_s;
-	int r;
-
-	if (motion->number == motion->first_number ||
-	    catalog_motion_state(options->charter, motion, carrying->now_s) != CATALOG_MOTION_OPEN)
-		return 0;
-	r = catalog_motion_find_vote(carrying->txn, options->charter, motion,
-				     options->member->index, &vote, &time_s);
-	if (r == 0 && vote != CATALOG_MOTION_NOT_VOTED)
-		r = is_supported(carrying, motion, &has_support);
-	if (r != 0 || vote == CATALOG_MOTION_NOT_VOTED)
-		return r;
-	r = catalog_motion_is_officer_vote(carrying->txn, options->charter, motion,
-					   options->member->index);
-	carrying->ballot->repeats_officer = r == 1;
-	if (r == 1 && vote == CATALOG_MOTION_VOTED_BEFORE)
-		r = node_officer_policy_check(carrying->txn, options->charter, motion->body, motion,
-					      &reserved);
-	if (r < 0 || reserved != NULL)
-		return r;
-	if (has_support && carrying->is_decided) {
-		carrying->is_waiting |= vote == CATALOG_MOTION_VOTED_BEFORE;
-		return 0;
-	}
-	carrying->is_decided |= has_support && (vote == CATALOG_MOTION_VOTED_BEFORE ||
-						carrying->now_s - time_s < PATIENT_S);
-	if (vote == CATALOG_MOTION_VOTED)
-		return 0;
-	if (carrying->passed_over > 0) {
-		carrying->passed_over--;
-		return 0;
-	}
-	carrying->ballot->motion_id = motion->id;
-	carrying->ballot->expires_s = motion->expires_s;
-	r = catalog_buffer_append(&carrying->ballot->body, motion->body.bytes, motion->body.len);
-	return r == 0 ? 1 : r;
-}
-
-/* Vote again for the first motion that waits for it, but for so many.  Returns 1 if there is one,
- * with *ret_is_cast, 0 if there is none, -EAGAIN if one must wait, ... */
-static int vote_again(const struct node_control_options *options, size_t passed_over,
-		      bool *ret_is_cast, struct node_error *error)
-{
-	struct ballot ballot = {.options = options, .verb = "vote"};
-	struct carrying carrying = {.options = options,
-				    .now_s = (int64_t)time(NULL),
-				    .passed_over = passed_over,
-				    .ballot = &ballot};
-	struct catalog_value *answer = NULL;
-	int r = node_answer_begin(options, &carrying.txn, ballot.verb, error);
-
-	if (r != 0)
-		return r;
-	r = catalog_motion_walk(carrying.txn, options->charter, carrying.now_s, seek, &carrying);
-	catalog_store_end(carrying.txn);
-	if (r < 0)
-		r = node_answer_failed(error, r, ballot.verb);
-	else if (r == 0 && carrying.is_waiting)
-		r = node_error_set(error, -EAGAIN,
-				   "the vote is postponed until another motion takes effect");
-	if (r == 1) {
-		*ret_is_cast = false;
-		r = sign(&ballot, error);
-		if (r == 0) {
-			r = cast(&ballot, NULL, &answer, error);
-			*ret_is_cast = r == 0;
-		}
-		/* One that we may not vote for any more is left alone. */
-		r = r == 0 || r == -EPERM ? 1 : r;
-	}
-	catalog_value_free(answer);
 	close_ballot(&ballot);
 	return r;
 }
@@ -473,23 +349,15 @@ int node_motions_carry(const struct node_control_options *options,
 		       struct node_error *ret_error)
 {
 	struct catalog_value *fields;
-	size_t passed_over = 0, count = 0;
-	bool is_cast = false;
-	int r = check_voter(options, ret_error);
+	struct node_seat_result result;
+	int r = node_seat_run(options, request, &result, ret_error);
 
-	(void)request; /* takes nothing */
-	if (r == 0 && !catalog_motion_is_voter(options->charter, options->member))
-		r = 0;
-	else if (r == 0)
-		while ((r = vote_again(options, passed_over, &is_cast, ret_error)) == 1) {
-			count += is_cast;
-			passed_over += !is_cast;
-		}
-	if (r != 0 && count == 0)
+	if (r != 0 && !result.has_appended) /* otherwise, the next request reports it */
 		return r;
 	fields = catalog_map_new();
-	catalog_map_count(&fields, "votes", count);
-	catalog_map_bool(&fields, "changed", count > 0);
+	catalog_map_count(&fields, "votes", result.vote_count);
+	catalog_map_bool(&fields, "changed", result.has_appended);
+	catalog_map_count(&fields, "wait_ms", result.wait_ms);
 	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "vote");
 }

@@ -20,8 +20,8 @@ int node_motions_vote(const struct node_control_options *options,
 		      const struct catalog_value *request, struct catalog_value **ret_answer,
 		      struct node_error *ret_error);
 
-/* Vote again for the motions that our member has voted for and that have another number since
- * (catalog/ledger/council/rebase.h).  Returns likewise; -EAGAIN if one must wait for another. */
+/* Adopt decided amendments, and append the entries that are due (catalog/ledger/council/seat.h).
+ * Returns likewise; -EAGAIN if a vote must wait for another motion. */
 int node_motions_carry(const struct node_control_options *options,
 		       const struct catalog_value *request, struct catalog_value **ret_answer,
 		       struct node_error *ret_error);

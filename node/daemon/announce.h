@@ -1,6 +1,5 @@
-/* node/daemon/announce.h - has our member's log say which this node is and where, and renews that;
- * replaces the node's key when a new one waits (node/rotation); and repeats our member's votes for
- * motions that have another number since.
+/* node/daemon/announce.h - has our member's log say which this node is and where, and renews that, and
+ * replaces the node's key when a new one waits (node/rotation).
  *
  * A new key is named in the log first; it is used when our member's log names it and the linked
  * nodes hold what we hold, so that they know it; then the old one is withdrawn.  A mirror's member

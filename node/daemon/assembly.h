@@ -1,5 +1,5 @@
-/* node/daemon/assembly.h - has the charter amended when enough votes are in the logs that this node holds,
- * whoever's node it is.
+/* node/daemon/assembly.h - adopts the amendments that the stored logs decide, and has a council
+ * member's node repeat its votes and write its ballots.
  *
  * Threads  the loop's alone; the work is a job of the writer's.
  */
@@ -8,6 +8,7 @@
 
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/store/store.h"
+#include "node/answer/control.h"
 #include "node/jobs.h"
 #include "node/log.h"
 
@@ -15,11 +16,13 @@ struct node_assembly;
 
 /* All borrowed until it is stopped and the loop has run dry. */
 struct node_assembly_options {
+	uv_loop_t *loop;
+	struct node_control *control;
 	struct node_jobs *jobs;
 	struct catalog_store *store;
 	struct catalog_charter *charter; /* amended */
 	struct node_log *log;
-	void (*assembled)(void *arg); /* the charter was amended: tell those who tell others */
+	void (*changed)(void *arg); /* the charter or our log has changed */
 	void *arg;
 };
 

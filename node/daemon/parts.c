@@ -64,14 +64,6 @@ static void on_publishing(void *arg)
 	node_links_publishing(daemon->links);
 }
 
-/* The votes in the logs have amended the charter. */
-static void on_assembled(void *arg)
-{
-	struct node_daemon *daemon = arg;
-
-	node_links_published(daemon->links);
-}
-
 static void look_at_keys(struct node_daemon *daemon)
 {
 	if (daemon->announce != NULL)
@@ -188,6 +180,7 @@ static int open_control(struct node_daemon *daemon, struct node_error *ret_error
 		options.words = daemon->words;
 		options.dir = daemon->config->dir;
 		options.places = &daemon->places;
+		options.ballot_timer = &daemon->ballot_timer;
 		options.is_leaf = daemon->config->is_leaf;
 		if (daemon->config->public_url[0] != '\0')
 			options.public_url = daemon->config->public_url;
@@ -495,11 +488,13 @@ static int open_indexer(struct node_daemon *daemon, struct node_error *ret_error
 static int open_assembly(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	struct node_assembly_options options = {
+		.loop = &daemon->loop,
+		.control = daemon->control,
 		.jobs = daemon->jobs,
 		.store = daemon->home.store,
 		.charter = daemon->home.charter,
 		.log = daemon->log,
-		.assembled = on_assembled,
+		.changed = on_published,
 		.arg = daemon,
 	};
 	int r = node_assembly_new(&options, &daemon->assembly);

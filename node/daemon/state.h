@@ -6,6 +6,7 @@
 
 #include <uv.h>
 
+#include "catalog/ledger/council/seat.h"
 #include "node/answer/control.h"
 #include "node/ask/server.h"
 #include "node/daemon/announce.h"
@@ -45,6 +46,7 @@ struct node_daemon {
 	struct node_security_watch *security;
 	struct node_pruner *pruner;     /* NULL: history is kept for ever */
 	struct node_assembly *assembly; /* NULL: stopped */
+	struct catalog_seat_timer ballot_timer;
 	struct node_announce *announce; /* likewise */
 	struct node_links *links;
 	struct node_server *server;

@@ -18,9 +18,15 @@ int node_agenda_has_voted(struct catalog_txn *txn, const struct catalog_charter 
 			  const struct catalog_motion *motion, uint32_t member,
 			  bool *ret_has_voted);
 
+/* Add waiting_for to a map: if is_approved, the names of the members whose nodes have not answered
+ * the latest ballot, and otherwise an empty list.  The map is dropped on failure. */
+void node_agenda_add_awaited(struct catalog_value **fields, struct catalog_txn *txn,
+			     const struct catalog_charter *charter, bool is_approved);
+
 /* {open, expires|null, waiting, waiting_expires|null}: the number and earliest expiry of the open
- * motions, and of those that member can still vote for.  The value is null if the logs cannot be
- * read.  The caller owns it; NULL when out of memory. */
+ * motions, and of those that member can still vote for.  {approved, approved_since|null,
+ * waiting_for} describe the open motions with enough votes; each dates from its last vote.  The value
+ * is null if the logs cannot be read.  The caller owns it; NULL when out of memory. */
 struct catalog_value *node_agenda_count(struct catalog_store *store,
 					const struct catalog_charter *charter,
 					const struct catalog_member *member, int64_t now_s);

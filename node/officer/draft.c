@@ -8,6 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/charter/join.h"
+#include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/council/rebase.h"
 #include "catalog/ledger/log/log.h"
 #include "node/officer/policy.h"
@@ -127,6 +128,8 @@ int node_officer_draft_write(const struct node_officer_draft *draft,
 		if (r == 0)
 			r = catalog_change_encode(&change, &encoded);
 	}
+	if (r == 0)
+		r = catalog_latest_append(draft->charter, &encoded, &count);
 	if (r == 0)
 		r = catalog_amendment_write(catalog_charter_number(draft->charter) + 1,
 					    catalog_charter_head(draft->charter), time(NULL),

@@ -103,6 +103,7 @@ int node_officer_policy_check(struct catalog_txn *txn, const struct catalog_char
 	while (r == 0 && code == NULL &&
 	       (r = catalog_amendment_next(&amendment.changes, &change, NULL)) == 0) {
 		switch (change.verb) {
+		case CATALOG_CHANGE_LATEST:
 		case CATALOG_CHANGE_RENAME:
 		case CATALOG_CHANGE_DELIST:
 		case CATALOG_CHANGE_RELIST: break;

@@ -12,7 +12,7 @@
 #include "catalog/base/pack.h"
 #include "catalog/base/unpack.h"
 #include "catalog/ledger/council/rebase.h"
-#include "catalog/ledger/council/charter_store.h"
+#include "catalog/ledger/council/votes.h"
 #include "catalog/model/entry.h"
 #include "catalog/ledger/log/log.h"
 
@@ -151,12 +151,7 @@ static int read_motion(struct catalog_txn *txn, const struct catalog_charter *ch
 bool catalog_motion_is_voter(const struct catalog_charter *charter,
 			     const struct catalog_member *member)
 {
-	const struct catalog_council *council = catalog_charter_council(charter);
-
-	for (size_t i = 0; i < council->count; i++)
-		if (memcmp(&council->keys[i], &member->key, sizeof member->key) == 0)
-			return true;
-	return false;
+	return catalog_votes_has_seat(catalog_charter_council(charter), &member->key);
 }
 
 static unsigned places_of(const struct catalog_charter *charter,
@@ -244,8 +239,6 @@ enum catalog_motion_state catalog_motion_state(const struct catalog_charter *cha
 					       const struct catalog_motion *motion, int64_t now_s)
 {
 	uint64_t newest = catalog_charter_number(charter);
-	struct catalog_amendment *ours;
-	bool is_ours;
 
 	if (motion->number > newest + 1)
 		return CATALOG_MOTION_EARLY;
@@ -254,13 +247,18 @@ enum catalog_motion_state catalog_motion_state(const struct catalog_charter *cha
 		return motion->expires_s < now_s ? CATALOG_MOTION_EXPIRED : CATALOG_MOTION_OPEN;
 	if (motion->number > newest)
 		return CATALOG_MOTION_OVERTAKEN;
-	ours = malloc(sizeof *ours);
-	is_ours = ours != NULL &&
-		  catalog_amendment_decode(catalog_charter_amendment(charter, motion->number),
-					   ours) == 0 &&
-		  catalog_hash_equal(&ours->hash, &motion->hash);
-	free(ours);
-	return is_ours ? CATALOG_MOTION_ADOPTED : CATALOG_MOTION_OVERTAKEN;
+	return catalog_rebase_is_in_force(charter, motion->body) ? CATALOG_MOTION_ADOPTED
+								 : CATALOG_MOTION_OVERTAKEN;
+}
+
+bool catalog_motion_is_adopted(const struct catalog_charter *charter, struct catalog_span body)
+{
+	struct catalog_buffer rebased = {0};
+	bool is_adopted = catalog_rebase_on(charter, body, &rebased) == 0 &&
+			  catalog_rebase_is_in_force(charter, catalog_buffer_span(&rebased));
+
+	catalog_buffer_close(&rebased);
+	return is_adopted;
 }
 
 const char *catalog_motion_state_word(enum catalog_motion_state state)
@@ -302,85 +300,28 @@ int catalog_motion_place(struct catalog_txn *txn, const struct catalog_charter *
 
 /* --- votes ----------------------------------------------------------------------------------- */
 
-/* Add the vote by this key in a log, if there is one that is true. */
-static int add_vote_of(struct catalog_txn *txn, uint32_t log, const struct catalog_key *key,
-		       const char *suffix, struct catalog_buffer *bytes,
-		       struct catalog_amendment *amendment)
+int catalog_motion_read_vote(struct catalog_txn *txn, uint32_t log, const struct catalog_hash *hash,
+			     const char *suffix, struct catalog_buffer *bytes,
+			     struct catalog_entry *ret_entry)
 {
-	char hex[CATALOG_MOTION_ID_BYTES], id[sizeof hex + sizeof CATALOG_MOTION_NEW];
-	struct catalog_signature signature;
-	struct catalog_entry entry;
-	struct catalog_hash hash;
+	char hex[CATALOG_MOTION_ID_BYTES], id[sizeof hex + sizeof CATALOG_MOTION_OFFICER];
 	int r;
 
-	catalog_hash_to_hex(&amendment->hash, hex);
+	catalog_hash_to_hex(hash, hex);
 	(void)snprintf(id, sizeof id, "%s%s", hex, suffix); /* it fits */
-	r = catalog_log_newest(txn, log, CATALOG_ENTRY_VOTE, id, bytes, &entry);
-	if (r != 0)
-		return r == -ENOENT ? 0 : r;
-	if (catalog_motion_decode_vote(entry.body, &hash, &signature) == 0 &&
-	    catalog_hash_equal(&hash, &amendment->hash) &&
-	    memcmp(signature.key.bytes, key->bytes, sizeof key->bytes) == 0)
-		(void)catalog_amendment_add(amendment, &signature); /* false, or there already */
-	return 0;
-}
-
-/* Add the vote of the member with this key, if there is one that is true. */
-static int add_vote(struct catalog_txn *txn, const struct catalog_charter *charter,
-		    const struct catalog_key *key, struct catalog_buffer *bytes,
-		    struct catalog_amendment *amendment)
-{
-	const struct catalog_member *member = catalog_charter_member_with_key(charter, key);
-
-	return member == NULL ? 0 : add_vote_of(txn, member->index, key, "", bytes, amendment);
-}
-
-static int add_votes(struct catalog_txn *txn, const struct catalog_charter *charter,
-		     const struct catalog_council *council, struct catalog_buffer *bytes,
-		     struct catalog_amendment *amendment)
-{
-	int r = 0;
-
-	for (size_t i = 0; i < council->count && r == 0; i++)
-		r = add_vote(txn, charter, &council->keys[i], bytes, amendment);
-	return r;
-}
-
-int catalog_motion_gather(struct catalog_txn *txn, const struct catalog_charter *charter,
-			  struct catalog_span body, struct catalog_amendment *ret_amendment)
-{
-	struct catalog_change *change = malloc(sizeof *change);
-	struct catalog_buffer bytes = {0};
-	struct catalog_span changes;
-	int r = change == NULL ? -ENOMEM : catalog_amendment_decode_body(body, ret_amendment);
-
-	if (r == 0)
-		r = add_votes(txn, charter, catalog_charter_council(charter), &bytes,
-			      ret_amendment);
-	changes = r == 0 ? ret_amendment->changes : (struct catalog_span){NULL, 0};
-	/* One that cannot be read is told by who judges it. */
-	while (r == 0 && catalog_amendment_next(&changes, change, NULL) == 0) {
-		if (change->verb == CATALOG_CHANGE_COUNCIL)
-			r = add_votes(txn, charter, &change->as.council, &bytes, ret_amendment);
-		if (change->verb == CATALOG_CHANGE_ROTATE)
-			r = add_vote_of(txn, change->as.move.member, &change->as.move.key,
-					CATALOG_MOTION_NEW, &bytes, ret_amendment);
-	}
-	catalog_buffer_close(&bytes);
-	free(change);
-	return r;
+	r = catalog_log_newest(txn, log, CATALOG_ENTRY_VOTE, id, bytes, ret_entry);
+	return r == -ENOENT
+		       ? catalog_log_newest(txn, log, CATALOG_ENTRY_APPROVAL, id, bytes, ret_entry)
+		       : r;
 }
 
 /* When a log voted for the amendment with this hash.  Returns 0, -ENOENT, -ENOMEM, -EIO. */
 static int find_vote(struct catalog_txn *txn, uint32_t log, const struct catalog_hash *hash,
 		     struct catalog_buffer *bytes, int64_t *ret_time_s)
 {
-	char id[CATALOG_MOTION_ID_BYTES];
 	struct catalog_entry entry;
-	int r;
+	int r = catalog_motion_read_vote(txn, log, hash, "", bytes, &entry);
 
-	catalog_hash_to_hex(hash, id);
-	r = catalog_log_newest(txn, log, CATALOG_ENTRY_VOTE, id, bytes, &entry);
 	if (r == 0)
 		*ret_time_s = entry.time_s;
 	return r;
@@ -441,82 +382,16 @@ int catalog_motion_find_vote(struct catalog_txn *txn, const struct catalog_chart
 int catalog_motion_is_officer_vote(struct catalog_txn *txn, const struct catalog_charter *charter,
 				   const struct catalog_motion *motion, uint32_t member)
 {
-	char hex[CATALOG_MOTION_ID_BYTES], id[sizeof hex + sizeof CATALOG_MOTION_OFFICER];
+	struct catalog_buffer bytes = {0};
 	enum catalog_motion_vote vote;
 	struct catalog_hash hash;
-	uint64_t index;
+	struct catalog_entry entry;
 	int64_t time_s;
 	int r = find_latest(txn, charter, motion, member, &vote, &time_s, &hash);
 
-	catalog_hash_to_hex(&hash, hex);
-	(void)snprintf(id, sizeof id, "%s" CATALOG_MOTION_OFFICER, hex); /* it fits */
 	if (r == 0)
-		r = catalog_log_find(txn, member, CATALOG_ENTRY_VOTE, id, &index, NULL);
+		r = catalog_motion_read_vote(txn, member, &hash, CATALOG_MOTION_OFFICER, &bytes,
+					     &entry);
+	catalog_buffer_close(&bytes);
 	return r == 0 || r == -ENOENT ? r == 0 : r;
-}
-
-/* --- assembling ------------------------------------------------------------------------------ */
-
-struct assembly {
-	struct catalog_txn *txn;
-	const struct catalog_charter *charter;
-	int64_t now_s;
-	struct catalog_amendment *amendment;
-	struct catalog_buffer bytes; /* of one that enough have signed */
-};
-
-static int consider(void *arg, const struct catalog_motion *motion)
-{
-	struct assembly *assembly = arg;
-	struct catalog_charter_tally tally;
-	int r;
-
-	if (catalog_motion_state(assembly->charter, motion, assembly->now_s) != CATALOG_MOTION_OPEN)
-		return 0;
-	r = catalog_motion_gather(assembly->txn, assembly->charter, motion->body,
-				  assembly->amendment);
-	if (r != 0)
-		return r == -ENOMEM || r == -EIO ? r : 0;
-	if (assembly->amendment->signature_count <
-	    catalog_charter_council(assembly->charter)->threshold)
-		return 0; /* to judge it takes a copy of the charter */
-	r = catalog_charter_judge(assembly->charter, assembly->amendment, &tally, NULL);
-	if (r != 0)
-		return r == -ENOMEM ? r : 0;
-	if (!catalog_charter_tally_is_full(&tally))
-		return 0;
-	r = catalog_amendment_encode(assembly->amendment->body, assembly->amendment->signatures,
-				     assembly->amendment->signature_count, &assembly->bytes);
-	return r != 0 ? r : 1;
-}
-
-int catalog_motion_assemble(struct catalog_store *store, struct catalog_charter *charter,
-			    int64_t now_s, unsigned *ret_taken)
-{
-	struct assembly assembly = {.charter = charter, .now_s = now_s};
-	int r = 1;
-
-	*ret_taken = 0;
-	assembly.amendment = malloc(sizeof *assembly.amendment);
-	if (assembly.amendment == NULL)
-		return -ENOMEM;
-	while (r == 1) {
-		assembly.bytes.len = 0;
-		r = catalog_store_begin(store, &assembly.txn);
-		if (r != 0)
-			break;
-		r = catalog_motion_walk(assembly.txn, charter, now_s, consider, &assembly);
-		catalog_store_end(assembly.txn);
-		if (r != 1)
-			break;
-		r = catalog_charter_store_take(store, charter, catalog_buffer_span(&assembly.bytes),
-					       NULL);
-		if (r == 0) {
-			(*ret_taken)++;
-			r = 1; /* another may follow it */
-		}
-	}
-	catalog_buffer_close(&assembly.bytes);
-	free(assembly.amendment);
-	return r;
 }

@@ -1,18 +1,17 @@
 /* catalog/ledger/council/motion.h - charter business in the members' own logs: motions (amendments that are to be
- * decided), votes (signatures on them), and the amendment that comes of enough votes.
+ * decided) and votes.  catalog/ledger/council/votes.h counts the votes.
  *
  * A motion is an entry of a council member's log whose id is its place, "0" and up to
  * CATALOG_MOTION_PLACES: a member takes its places in their order and uses one again when its
  * motion is settled, so nobody has more motions than places.  A vote's id is the amendment's hash
  * in hexadecimal digits; that of a vote by the key that the amendment is to give the member has
- * CATALOG_MOTION_NEW after it.  Neither is believed: what counts is the signatures, by the charter,
- * so any node may put the amendment together.
+ * CATALOG_MOTION_NEW after it.  Neither is believed: what counts is the signatures, by the charter.
  *
  * A motion goes on behind amendments that do not contradict it (catalog/ledger/council/rebase.h).  A member
  * outside the council has one place, for a motion that gives it another key and does nothing else.
  *
  * Time     informs: a node that is late with its clock may yet assemble what has expired.
- * Threads  any, but catalog_motion_assemble(): as catalog_charter_store_take().
+ * Threads  any.
  */
 #ifndef CATALOG_LEDGER_COUNCIL_MOTION_H
 #define CATALOG_LEDGER_COUNCIL_MOTION_H
@@ -24,6 +23,7 @@
 #include "catalog/base/buffer.h"
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/base/hash.h"
+#include "catalog/model/entry.h"
 #include "catalog/store/store.h"
 
 #define CATALOG_MOTION_PLACES   16 /* of one member */
@@ -104,16 +104,14 @@ const char *catalog_motion_state_word(enum catalog_motion_state state);
 int catalog_motion_place(struct catalog_txn *txn, const struct catalog_charter *charter,
 			 uint32_t member, int64_t now_s, unsigned *ret_place);
 
-/* The amendment of a body, with all signatures that the logs of those hold who are asked: the
- * council, and the one that it would make.  Borrows from body.
- * Returns 0, -EBADMSG, -E2BIG, -ENOMEM, -EIO. */
-int catalog_motion_gather(struct catalog_txn *txn, const struct catalog_charter *charter,
-			  struct catalog_span body, struct catalog_amendment *ret_amendment);
+/* Read a log's approval or other vote for the amendment with this hash, as catalog_log_newest()
+ * does.  suffix is "", CATALOG_MOTION_NEW or CATALOG_MOTION_OFFICER.  Nothing is verified. */
+int catalog_motion_read_vote(struct catalog_txn *txn, uint32_t log, const struct catalog_hash *hash,
+			     const char *suffix, struct catalog_buffer *bytes,
+			     struct catalog_entry *ret_entry);
 
-/* Take every amendment that enough have voted for into the store and the charter.  *ret_taken (it
- * is written always) is how many.  Returns 0, or as catalog_charter_store_take(). */
-int catalog_motion_assemble(struct catalog_store *store, struct catalog_charter *charter,
-			    int64_t now_s, unsigned *ret_taken);
+/* Whether the charter contains the motion with this body, under any number. */
+bool catalog_motion_is_adopted(const struct catalog_charter *charter, struct catalog_span body);
 
 /* Whether the member's key is on the council. */
 bool catalog_motion_is_voter(const struct catalog_charter *charter,

@@ -5,6 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/ledger/council/latest.h"
+#include "catalog/ledger/council/votes.h"
+
 /* --- writing a motion anew ------------------------------------------------------------------- */
 
 /* What is read while a motion is compared with the amendments that took its place: too much for the
@@ -239,14 +242,6 @@ static bool has_touched(const struct touched *touched, uint32_t member)
 	return false;
 }
 
-static bool has_key(const struct catalog_council *council, const struct catalog_key *key)
-{
-	for (size_t i = 0; i < council->count; i++)
-		if (memcmp(&council->keys[i], key, sizeof *key) == 0)
-			return true;
-	return false;
-}
-
 /* Whether a council would have a key that was a member's before the amendment of a number, and is
  * no longer.  Returns 1 if so, 0, -ENOMEM. */
 static int has_replaced_key(const struct catalog_charter *charter, uint64_t number,
@@ -314,7 +309,7 @@ static int contradicts(struct reading *reading, const struct touched *touched,
 	case CATALOG_CHANGE_ROTATE:
 		member = catalog_charter_member(charter, change->as.move.member);
 		if (touched->council && !is_council_named && member != NULL &&
-		    has_key(catalog_charter_council(charter), &member->key))
+		    catalog_votes_has_seat(catalog_charter_council(charter), &member->key))
 			return 1; /* the key that it replaces would stay on the council */
 		return has_touched(touched, change->as.move.member);
 	case CATALOG_CHANGE_SUSPEND:
@@ -343,26 +338,36 @@ static int compare(struct reading *reading, const struct touched *touched)
 	return r == -ENOENT ? 0 : r;
 }
 
+bool catalog_rebase_is_in_force(const struct catalog_charter *charter, struct catalog_span body)
+{
+	struct catalog_amendment motion, adopted;
+
+	return catalog_amendment_decode_body(body, &motion) == 0 &&
+	       motion.number <= catalog_charter_number(charter) &&
+	       catalog_amendment_decode(catalog_charter_amendment(charter, motion.number),
+					&adopted) == 0 &&
+	       (catalog_hash_equal(&motion.hash, &adopted.hash) ||
+		catalog_latest_matches(&motion, &adopted));
+}
+
 /* Whether the amendment of a number, which is in reading->other, is the motion.  Then its body is
  * appended.  Returns 1 if so, 0, -EBADMSG, -ENOMEM. */
 static int is_in_force(struct reading *reading, struct catalog_buffer *ret_body)
 {
-	struct catalog_hash hash = reading->other.hash, ours = reading->motion.hash;
 	uint64_t number = reading->other.number;
 	struct catalog_buffer body = {0};
 	int r = 0;
 
 	if (reading->other.time_s != reading->motion.time_s ||
-	    reading->other.change_count != reading->motion.change_count)
+	    reading->other.change_count > reading->motion.change_count)
 		return 0;
 	if (number > reading->motion.number) {
 		r = write_for(reading, &reading->motion, number, &body);
-		catalog_hash_of(body.bytes, body.len, &ours);
 	} else {
 		r = catalog_buffer_append(&body, reading->motion.body.bytes,
 					  reading->motion.body.len);
 	}
-	if (r == 0 && catalog_hash_equal(&ours, &hash)) {
+	if (r == 0 && catalog_rebase_is_in_force(reading->charter, catalog_buffer_span(&body))) {
 		r = catalog_buffer_append(ret_body, body.bytes, body.len);
 		r = r == 0 ? 1 : r;
 	}

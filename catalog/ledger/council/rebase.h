@@ -30,8 +30,11 @@ int catalog_rebase_write(const struct catalog_charter *charter,
 			 const struct catalog_amendment *amendment, uint64_t number,
 			 struct catalog_buffer *body);
 
-/* Append what has become of an amendment's body whose number is taken: as it is in force, if it is,
- * else as it is written for the next number.  Returns 0, -ESTALE if it contradicts what is in force
+/* Whether the charter has this body under its own number, possibly with later cut-offs. */
+bool catalog_rebase_is_in_force(const struct catalog_charter *charter, struct catalog_span body);
+
+/* Append a motion's body whose number is taken, rewritten for the number under which it was adopted,
+ * or else for the next number.  Returns 0, -ESTALE if it contradicts what is in force
  * or followed another amendment, -EBADMSG, -ENOMEM. */
 int catalog_rebase_on(const struct catalog_charter *charter, struct catalog_span body,
 		      struct catalog_buffer *ret_body);

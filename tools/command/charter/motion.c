@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <uv.h>
+
 #include "catalog/base/map.h"
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/council/motion.h"
@@ -12,10 +14,14 @@
 #include "node/home/datadir.h"
 #include "tools/command/charter/charter_change.h"
 #include "tools/command/charter/charter_display.h"
+#include "tools/command/progress.h"
 #include "tools/command/signing.h"
 
 #define DAYS     14
 #define DAYS_MAX 365
+
+#define ADOPTION_MS 10000
+#define POLL_MS     50
 
 /* --- printing -------------------------------------------------------------------------------- */
 
@@ -71,6 +77,20 @@ static void print_votes(const struct tools_terminal *t, const struct catalog_val
 	tools_terminal_print(t, "\n");
 }
 
+static void print_awaited(const struct tools_terminal *t, const struct catalog_value *motion)
+{
+	const struct catalog_value *names = catalog_value_get(motion, "waiting_for");
+	size_t count = catalog_value_count(names);
+
+	if (!catalog_value_get_bool(motion, "approved") || catalog_value_get_bool(motion, "taken"))
+		return;
+	tools_terminal_print(t, "Approved, waiting for %s", count == 0 ? "the council's nodes" : "");
+	for (size_t i = 0; i < count; i++)
+		tools_terminal_print(t, "%s%s's node", i == 0 ? "" : ", ",
+				     catalog_value_text(catalog_value_at(names, i, NULL)));
+	tools_terminal_print(t, "\n");
+}
+
 static void print_motion(const struct tools_terminal *t, const struct catalog_charter *charter,
 			 const struct catalog_value *motion)
 {
@@ -90,6 +110,7 @@ static void print_motion(const struct tools_terminal *t, const struct catalog_ch
 		return;
 	print_changes(t, charter, motion);
 	print_votes(t, motion);
+	print_awaited(t, motion);
 }
 
 static int print_cast(const struct tools_call *call, const struct catalog_charter *charter,
@@ -102,6 +123,12 @@ static int print_cast(const struct tools_call *call, const struct catalog_charte
 	print_motion(t, charter, answer);
 	if (catalog_value_get_bool(answer, "taken"))
 		tools_terminal_print(t, "The amendment is in force.\n");
+	else if (strcmp(catalog_value_get_text(answer, "state"), "overtaken") == 0)
+		tools_terminal_print(t, "The council adopted a conflicting motion first. Propose "
+					"this one again if it is still needed.\n");
+	else if (catalog_value_get_bool(answer, "approved"))
+		tools_terminal_print(t, "No further vote is needed. The amendment takes effect once "
+					"enough council nodes are running and connected.\n");
 	else
 		tools_terminal_print(
 			t, "Other council members can vote with: fedcat charter vote %.16s\n",
@@ -110,6 +137,59 @@ static int print_cast(const struct tools_call *call, const struct catalog_charte
 }
 
 /* --- the commands ---------------------------------------------------------------------------- */
+
+static bool is_adopted(const char *dir, struct catalog_span body)
+{
+	struct catalog_charter *charter = NULL;
+	bool has = node_datadir_charter(dir, &charter, NULL) == 0 &&
+		   catalog_motion_is_adopted(charter, body);
+
+	catalog_charter_free(charter);
+	return has;
+}
+
+/* Copy the current state of the motion into the answer to a vote. */
+static void refresh(struct node_client *client, struct catalog_value **answer)
+{
+	struct catalog_value *request = tools_call_request("council"), *council = NULL;
+	const struct catalog_value *motion, *names;
+
+	catalog_map_text(&request, "id", catalog_value_get_text(*answer, "id"));
+	(void)node_client_call(client, request, &council, NULL); /* the vote has succeeded */
+	motion = catalog_value_first(catalog_value_get(council, "motions"));
+	names = catalog_value_get(motion, "waiting_for");
+	if (catalog_value_get_bool(motion, "approved"))
+		catalog_map_value(answer, "waiting_for", catalog_value_clone(names));
+	else if (strcmp(catalog_value_get_text(motion, "state"), "overtaken") == 0)
+		catalog_map_text(answer, "state", "overtaken");
+	catalog_value_free(council);
+}
+
+/* Wait for the adoption of an approved motion.  This reads the charter file, because fedcatd
+ * restarts if the amendment rotates its key. */
+static void await_adoption(const struct tools_call *call, struct node_client *client,
+			   struct catalog_value **answer)
+{
+	uint64_t end_ms = tools_progress_now_ms() + ADOPTION_MS;
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct catalog_buffer body = {0};
+	bool is_taken;
+
+	if (!catalog_value_get_bool(*answer, "approved") ||
+	    catalog_value_get_bool(*answer, "taken") || !node_client_running(client) ||
+	    tools_call_dir(call, dir) != 0 ||
+	    node_base64_read(catalog_value_get(*answer, "amendment"), &body) != 0)
+		return;
+	while (!(is_taken = is_adopted(dir, catalog_buffer_span(&body))) &&
+	       tools_progress_now_ms() < end_ms)
+		uv_sleep(POLL_MS);
+	catalog_map_bool(answer, "taken", is_taken);
+	if (is_taken)
+		catalog_map_value(answer, "waiting_for", catalog_value_new_list());
+	else
+		refresh(client, answer);
+	catalog_buffer_close(&body);
+}
 
 int tools_command_motion_propose(const struct tools_call *call, struct node_client *client,
 				 const struct catalog_charter *charter, struct catalog_span body,
@@ -137,6 +217,8 @@ int tools_command_motion_propose(const struct tools_call *call, struct node_clie
 		return status;
 	}
 	status = tools_signing_ask(call, client, request, &answer);
+	if (status == 0)
+		await_adoption(call, client, &answer);
 	if (status == 0 && consequences != NULL)
 		catalog_map_value(&answer, "consequences", catalog_value_clone(consequences));
 	if (status == 0)
@@ -159,6 +241,8 @@ int tools_command_motion_vote(const struct tools_call *call)
 		catalog_map_optional(&request, "id", call->words[0]);
 		status = tools_signing_ask_awaited(call, client, request, "motion", &answer);
 	}
+	if (status == 0)
+		await_adoption(call, client, &answer);
 	if (status == 0)
 		status = print_cast(call, charter, answer);
 	catalog_value_free(answer);

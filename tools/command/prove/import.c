@@ -13,6 +13,8 @@
 #include <sys/stat.h>
 
 #include "catalog/base/map.h"
+#include "catalog/ledger/council/motion.h"
+#include "catalog/model/edition.h"
 #include "catalog/ledger/chunk/bundle.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
@@ -580,6 +582,43 @@ static void close_import(struct import *import)
 	catalog_charter_free(import->charter);
 }
 
+/* Without fedcatd, adopt what the imported ballots decide, and answer them if the member may sign.
+ * The import has succeeded whatever happens here. */
+static void apply_ballots(struct import *import, const char *dir)
+{
+	struct catalog_value *status = NULL, *answer = NULL;
+	const struct catalog_member *member;
+	struct node_error error;
+	int r = 0;
+
+	if (node_client_running(import->client) ||
+	    catalog_charter_edition(import->charter) < CATALOG_EDITION_BALLOTS ||
+	    node_client_call(import->client, tools_call_request("charter-carry"), NULL, NULL) != 0 ||
+	    node_client_call(import->client, tools_call_request("status"), &status, NULL) != 0)
+		return;
+	/* Opening the key may ask for a passphrase. */
+	if (catalog_value_get_count(catalog_value_get(status, "motions"), "open") > 0 &&
+	    node_datadir_whose(dir, import->charter, &member, NULL) == 0 &&
+	    catalog_motion_is_voter(import->charter, member)) {
+		node_client_close(import->client);
+		import->client = NULL;
+		r = node_client_open(dir, &import->client, &error);
+		if (r == 0)
+			r = node_client_call(import->client, tools_call_request("charter-carry"),
+					     &answer, &error);
+	}
+	if (r != 0 && !import->call->json)
+		tools_terminal_print(&import->call->err,
+				     "fedcat: warning: a motion may be waiting for this node: %s\n",
+				     error.text);
+	if (catalog_value_get_bool(answer, "changed") && !import->call->json)
+		tools_terminal_print(&import->call->out,
+				     "This node has answered the council. Send a new bundle to the "
+				     "other council members.\n");
+	catalog_value_free(status);
+	catalog_value_free(answer);
+}
+
 int tools_command_import_run(const struct tools_call *call)
 {
 	struct import import = {.call = call};
@@ -605,6 +644,8 @@ int tools_command_import_run(const struct tools_call *call)
 	}
 	if (status == 0)
 		status = report(&import);
+	if (status == 0)
+		apply_ballots(&import, dir);
 	close_import(&import);
 	return status;
 }

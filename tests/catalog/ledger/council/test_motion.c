@@ -14,6 +14,7 @@
 #include "catalog/ledger/charter/founding.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/council/poll.h"
 #include "catalog/ledger/publish/publisher.h"
 
 #define MEMBERS 4 /* the first three are the council; two of them must sign */
@@ -164,7 +165,7 @@ static unsigned assemble(struct fixture *f, int64_t now_s)
 {
 	unsigned taken = 99;
 
-	assert_int_equal(catalog_motion_assemble(f->store, f->charter, now_s, &taken), 0);
+	assert_int_equal(catalog_poll_adopt(f->store, f->charter, now_s, &taken), 0);
 	return taken;
 }
 

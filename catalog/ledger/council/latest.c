@@ -1,0 +1,144 @@
+#include "catalog/ledger/council/latest.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/ledger/council/votes.h"
+#include "catalog/ledger/log/log.h"
+
+static bool ends_log(const struct catalog_change *change)
+{
+	return change->verb == CATALOG_CHANGE_SUSPEND || change->verb == CATALOG_CHANGE_EXPEL;
+}
+
+/* Whether the changes may have later cut-offs.  *ret_last is the verb of the last one. */
+static bool is_eligible(const struct catalog_charter *charter, struct catalog_span changes,
+			enum catalog_change_verb *ret_last)
+{
+	struct catalog_council proposed;
+	struct catalog_change change;
+	bool has_cut_off = false;
+
+	catalog_votes_council(charter, changes, &proposed);
+	for (size_t i = 0; i < proposed.count; i++)
+		if (!catalog_votes_has_seat(catalog_charter_council(charter), &proposed.keys[i]))
+			return false;
+	while (catalog_amendment_next(&changes, &change, NULL) == 0) {
+		if (change.verb == CATALOG_CHANGE_ROTATE || change.verb == CATALOG_CHANGE_READMIT)
+			return false;
+		has_cut_off |= ends_log(&change);
+		*ret_last = change.verb;
+	}
+	return has_cut_off && catalog_charter_edition(charter) >= CATALOG_EDITION_BALLOTS;
+}
+
+int catalog_latest_append(const struct catalog_charter *charter, struct catalog_buffer *changes,
+			  size_t *count)
+{
+	enum catalog_change_verb last;
+	int r;
+
+	if (!is_eligible(charter, catalog_buffer_span(changes), &last))
+		return 0;
+	r = catalog_change_encode(&(struct catalog_change){.verb = CATALOG_CHANGE_LATEST}, changes);
+	if (r == 0)
+		(*count)++;
+	return r;
+}
+
+bool catalog_latest_applies(const struct catalog_charter *charter,
+			    const struct catalog_amendment *motion)
+{
+	enum catalog_change_verb last = CATALOG_CHANGE_OTHER;
+
+	return is_eligible(charter, motion->changes, &last) && last == CATALOG_CHANGE_LATEST;
+}
+
+/* Like catalog_amendment_next(), but returns the change's bytes, which are empty on failure. */
+static struct catalog_span next(struct catalog_span *changes, struct catalog_change *ret_change)
+{
+	struct catalog_span before = *changes;
+
+	if (catalog_amendment_next(changes, ret_change, NULL) != 0)
+		return (struct catalog_span){NULL, 0};
+	return (struct catalog_span){before.bytes, before.len - changes->len};
+}
+
+/* Append the change with a later cut-off.  Returns 0, -ENOENT if there is none, -ENOMEM, -EIO. */
+static int write_later(struct catalog_txn *txn, const struct catalog_charter *charter,
+		       struct catalog_change *change, struct catalog_buffer *changes)
+{
+	uint32_t log = change->as.move.member;
+	struct catalog_buffer note = {0};
+	struct catalog_checkpoint newest;
+	struct catalog_log_status status;
+	int r = catalog_log_status(txn, log, &status);
+
+	if (r == 0 && status.health != CATALOG_LOG_GOOD)
+		r = -ENOENT;
+	if (r == 0)
+		r = catalog_log_checkpoint_up_to(txn, log, status.settled, &note);
+	if (r == 0 &&
+	    (catalog_charter_verify(charter, log, catalog_buffer_span(&note), &newest) != 0 ||
+	     newest.size <= change->as.move.line.size))
+		r = -ENOENT;
+	if (r == 0) {
+		change->as.move.line =
+			(struct catalog_line){newest.size, newest.root, catalog_buffer_span(&note)};
+		r = catalog_change_wrong(change) == NULL ? catalog_change_encode(change, changes)
+							 : -ENOENT;
+	}
+	catalog_buffer_close(&note);
+	return r;
+}
+
+int catalog_latest_write(struct catalog_txn *txn, const struct catalog_charter *charter,
+			 const struct catalog_amendment *motion, struct catalog_buffer *body)
+{
+	struct catalog_span rest = motion->changes;
+	struct catalog_buffer changes = {0};
+	struct catalog_change change;
+	int r = 0;
+
+	assert(motion->change_count > 1);
+	for (size_t i = 0; r == 0 && i + 1 < motion->change_count; i++) {
+		struct catalog_span bytes = next(&rest, &change);
+
+		assert(bytes.len > 0);
+		r = ends_log(&change) ? write_later(txn, charter, &change, &changes) : -ENOENT;
+		if (r == -ENOENT)
+			r = catalog_buffer_append(&changes, bytes.bytes, bytes.len);
+	}
+	if (r == 0)
+		r = catalog_amendment_write(motion->number, &motion->prev, motion->time_s,
+					    catalog_buffer_span(&changes), motion->change_count - 1,
+					    body);
+	catalog_buffer_close(&changes);
+	return r;
+}
+
+bool catalog_latest_matches(const struct catalog_amendment *motion,
+			    const struct catalog_amendment *amendment)
+{
+	struct catalog_span proposed = motion->changes, adopted = amendment->changes;
+	struct catalog_change before, after;
+
+	if (amendment->number != motion->number || amendment->time_s != motion->time_s ||
+	    !catalog_hash_equal(&amendment->prev, &motion->prev) ||
+	    amendment->change_count + 1 != motion->change_count)
+		return false;
+	for (size_t i = 0; i < amendment->change_count; i++) {
+		struct catalog_span a = next(&proposed, &before), b = next(&adopted, &after);
+
+		if (a.len == 0 || b.len == 0)
+			return false;
+		if (a.len == b.len && memcmp(a.bytes, b.bytes, a.len) == 0)
+			continue;
+		if (!ends_log(&before) || after.verb != before.verb ||
+		    after.as.move.member != before.as.move.member ||
+		    after.as.move.line.size <= before.as.move.line.size)
+			return false;
+	}
+	return next(&proposed, &before).len > 0 && before.verb == CATALOG_CHANGE_LATEST;
+}

@@ -1,0 +1,32 @@
+/* catalog/ledger/council/latest.h - later cut-offs, which keep a member's changes during the vote
+ * on its suspension or expulsion.
+ *
+ * If a motion ends with the change "latest", the council may adopt it without that change and with
+ * larger cut-offs.  This never applies to a motion with a rotation, whose later entries may be a
+ * thief's, with a readmission, or with an incoming council key, which signs the motion itself.
+ */
+#ifndef CATALOG_LEDGER_COUNCIL_LATEST_H
+#define CATALOG_LEDGER_COUNCIL_LATEST_H
+
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/store/store.h"
+
+/* Append "latest" to the encoded changes of a new motion and increment *count, if the edition and
+ * the changes permit it.  Returns 0, -ENOMEM. */
+int catalog_latest_append(const struct catalog_charter *charter, struct catalog_buffer *changes,
+			  size_t *count);
+
+/* Whether a motion for the next number may be adopted with later cut-offs. */
+bool catalog_latest_applies(const struct catalog_charter *charter,
+			    const struct catalog_amendment *motion);
+
+/* Append the body of such a motion with the newest complete checkpoints as its cut-offs.  A faulty
+ * log keeps the proposed one.  Returns 0, -ENOMEM, -EIO. */
+int catalog_latest_write(struct catalog_txn *txn, const struct catalog_charter *charter,
+			 const struct catalog_amendment *motion, struct catalog_buffer *body);
+
+/* Whether amendment is motion without its final "latest", and with equal or larger cut-offs. */
+bool catalog_latest_matches(const struct catalog_amendment *motion,
+			    const struct catalog_amendment *amendment);
+
+#endif

@@ -1,0 +1,312 @@
+#include "catalog/ledger/council/seat.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include <sodium.h>
+
+#include "catalog/ledger/council/latest.h"
+#include "catalog/ledger/council/poll.h"
+#include "catalog/ledger/council/votes.h"
+#include "catalog/ledger/log/log.h"
+
+#define PATIENCE_S        60 /* for another motion's adoption, before edition 4 */
+#define WAIT_MS_PER_ROUND UINT64_C(2000)
+#define WAIT_MS_MAX       UINT64_C(60000)
+
+int catalog_seat_add(struct catalog_seat_batch *batch, enum catalog_entry_kind kind, const char *id,
+		     struct catalog_span body)
+{
+	struct catalog_seat_entry entry = {.kind = kind}, *entries;
+
+	assert(strlen(id) < sizeof entry.id);
+	for (size_t i = 0; i < batch->count; i++)
+		if (batch->entries[i].kind == kind && strcmp(batch->entries[i].id, id) == 0)
+			return 0; /* two members have proposed the same motion */
+	entries = reallocarray(batch->entries, batch->count + 1, sizeof entry);
+	if (entries == NULL)
+		return -ENOMEM;
+	batch->entries = entries;
+	memcpy(entry.id, id, strlen(id) + 1);
+	if (catalog_buffer_append(&entry.body, body.bytes, body.len) != 0)
+		return -ENOMEM;
+	entries[batch->count++] = entry;
+	return 0;
+}
+
+void catalog_seat_close(struct catalog_seat_batch *batch)
+{
+	for (size_t i = 0; i < batch->count; i++)
+		catalog_buffer_close(&batch->entries[i].body);
+	free(batch->entries);
+	*batch = (struct catalog_seat_batch){0};
+}
+
+/* --- votes ----------------------------------------------------------------------------------- */
+
+int catalog_seat_vote(const struct catalog_seat *seat, const struct catalog_hash *hash,
+		      enum catalog_seat_voter voter, struct catalog_seat_batch *batch)
+{
+	char id[CATALOG_MOTION_ID_BYTES], mark[CATALOG_SEAT_ID_BYTES];
+	struct catalog_buffer body = {0};
+	struct catalog_signature vote;
+	enum catalog_entry_kind kind = catalog_votes_sign(seat->charter, hash, seat->secret, &vote);
+	int r = catalog_motion_encode_vote(hash, &vote, &body);
+
+	catalog_hash_to_hex(hash, id);
+	if (r == 0)
+		r = catalog_seat_add(batch, kind, id, catalog_buffer_span(&body));
+	/* The mark is in the log, so that it returns with the vote after a restore. */
+	(void)snprintf(mark, sizeof mark, "%s" CATALOG_MOTION_OFFICER, id); /* it fits */
+	if (r == 0 && voter == CATALOG_SEAT_OFFICER)
+		r = catalog_seat_add(batch, kind, mark, catalog_buffer_span(&body));
+	catalog_buffer_close(&body);
+	return r;
+}
+
+struct repetition {
+	struct catalog_txn *txn;
+	const struct catalog_seat *seat;
+	const struct catalog_key *key;
+	struct catalog_seat_batch *batch;
+	/* Before edition 4: */
+	bool is_decided; /* an earlier motion will be adopted once its votes are repeated */
+	bool is_waiting; /* a vote was postponed because of it */
+};
+
+/* Whether the threshold has voted for a motion, under any number.  Returns 1, 0, -ENOMEM, -EIO. */
+static int is_supported(struct catalog_txn *txn, const struct catalog_charter *charter,
+			const struct catalog_motion *motion)
+{
+	const struct catalog_council *council = catalog_charter_council(charter);
+	size_t count = 0;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < council->count; i++) {
+		const struct catalog_member *member =
+			catalog_charter_member_with_key(charter, &council->keys[i]);
+		enum catalog_motion_vote vote = CATALOG_MOTION_NOT_VOTED;
+		int64_t time_s;
+
+		if (member != NULL)
+			r = catalog_motion_find_vote(txn, charter, motion, member->index, &vote,
+						     &time_s);
+		if (vote != CATALOG_MOTION_NOT_VOTED)
+			count++;
+	}
+	return r != 0 ? r : count >= council->threshold;
+}
+
+/* Whether an earlier vote may be given for the renumbered motion.  Returns 1, 0, -ENOMEM, -EIO. */
+static int may_repeat(const struct repetition *repetition, const struct catalog_motion *motion,
+		      enum catalog_seat_voter *ret_voter)
+{
+	const struct catalog_seat *seat = repetition->seat;
+	char why[CATALOG_CHANGE_WHY_BYTES];
+	struct catalog_amendment amendment;
+	struct catalog_charter_tally tally;
+	int r;
+
+	if (catalog_amendment_decode_body(motion->body, &amendment) != 0 ||
+	    !catalog_votes_is_asked(seat->charter, &amendment, repetition->key) ||
+	    !catalog_amendment_is_understood(&amendment, why))
+		return 0;
+	r = catalog_charter_judge(seat->charter, &amendment, &tally, NULL);
+	if (r != 0)
+		return r == -ENOMEM ? r : 0;
+	r = catalog_motion_is_officer_vote(repetition->txn, seat->charter, motion, seat->member);
+	*ret_voter = r == 1 ? CATALOG_SEAT_OFFICER : CATALOG_SEAT_OPERATOR;
+	if (r == 1 && seat->may_repeat != NULL)
+		return seat->may_repeat(repetition->txn, seat->charter, motion);
+	return r < 0 ? r : 1;
+}
+
+static int repeat_vote(void *arg, const struct catalog_motion *motion)
+{
+	struct repetition *repetition = arg;
+	const struct catalog_seat *seat = repetition->seat;
+	enum catalog_seat_voter voter = CATALOG_SEAT_OPERATOR;
+	enum catalog_motion_vote vote;
+	int64_t time_s;
+	bool is_due;
+	int r;
+
+	if (motion->number == motion->first_number ||
+	    catalog_motion_state(seat->charter, motion, seat->now_s) != CATALOG_MOTION_OPEN)
+		return 0;
+	r = catalog_motion_find_vote(repetition->txn, seat->charter, motion, seat->member, &vote,
+				     &time_s);
+	if (r != 0 || vote == CATALOG_MOTION_NOT_VOTED)
+		return r;
+	is_due = vote == CATALOG_MOTION_VOTED_BEFORE;
+	if (is_due && (r = may_repeat(repetition, motion, &voter)) != 1)
+		return r;
+	/* Without ballots, repeating the votes of two supported motions would create rivals. */
+	if (catalog_charter_edition(seat->charter) < CATALOG_EDITION_BALLOTS &&
+	    (r = is_supported(repetition->txn, seat->charter, motion)) != 0) {
+		if (r < 0 || repetition->is_decided) {
+			repetition->is_waiting |= is_due;
+			return MIN(r, 0);
+		}
+		repetition->is_decided = is_due || time_s > seat->now_s - PATIENCE_S;
+	}
+	return is_due ? catalog_seat_vote(seat, &motion->hash, voter, repetition->batch) : 0;
+}
+
+/* --- ballots --------------------------------------------------------------------------------- */
+
+/* The search for the oldest approved motion. */
+struct opening {
+	struct catalog_txn *txn;
+	const struct catalog_seat *seat;
+	struct catalog_buffer bytes;  /* empty until one is found */
+	struct catalog_ballot ballot; /* borrows from bytes */
+};
+
+/* Keep a ballot with this content if other nodes would accept it.  Returns 1, 0, -ENOMEM. */
+static int try_ballot(struct opening *opening, const struct catalog_amendment *motion,
+		      struct catalog_span amendment)
+{
+	struct catalog_buffer content = {0}, bytes = {0};
+	struct catalog_ballot ballot;
+	int r = catalog_ballot_write_content(motion, amendment, &content);
+	struct catalog_rounds_ballot state = {.round = 1, .content = catalog_buffer_span(&content)};
+
+	if (r == 0 && (r = catalog_ballot_encode(&state, NULL, &bytes)) == 0 &&
+	    (r = catalog_ballot_decode(catalog_buffer_span(&bytes), &ballot)) == 0)
+		r = catalog_ballot_verify(opening->seat->charter, &ballot);
+	catalog_buffer_close(&content);
+	if (r != 0) {
+		catalog_buffer_close(&bytes);
+		return r == -ENOMEM ? r : 0;
+	}
+	catalog_buffer_close(&opening->bytes);
+	opening->bytes = bytes;
+	opening->ballot = ballot;
+	return 1;
+}
+
+static bool is_older(const struct catalog_amendment *a, const struct catalog_amendment *b)
+{
+	return a->time_s != b->time_s ? a->time_s < b->time_s
+				      : memcmp(&a->hash, &b->hash, sizeof a->hash) < 0;
+}
+
+static int consider(void *arg, const struct catalog_motion *motion)
+{
+	struct opening *opening = arg;
+	const struct catalog_charter *charter = opening->seat->charter;
+	struct catalog_buffer later = {0};
+	struct catalog_amendment approved;
+	int r = catalog_votes_approve(opening->txn, charter, motion, opening->seat->now_s,
+				      &approved);
+
+	if (r != 1 || (opening->bytes.len > 0 && !is_older(&approved, &opening->ballot.motion)))
+		return MIN(r, 0);
+	r = 0;
+	if (catalog_latest_applies(charter, &approved) &&
+	    (r = catalog_latest_write(opening->txn, charter, &approved, &later)) == 0)
+		r = try_ballot(opening, &approved, catalog_buffer_span(&later));
+	if (r == 0)
+		r = try_ballot(opening, &approved, (struct catalog_span){NULL, 0});
+	catalog_buffer_close(&later);
+	return MIN(r, 0);
+}
+
+/* Apply the rules until nothing changes.  timer is the state before this call.  Returns whether the
+ * ballot has changed. */
+static bool apply_rules(const struct catalog_seat *seat, struct catalog_seat_timer timer,
+			struct catalog_rounds *rounds, struct catalog_rounds_ballot *own)
+{
+	uint64_t number = catalog_charter_number(seat->charter) + 1;
+	enum catalog_rounds_result result;
+	bool is_changed = false;
+
+	if (seat->timer == NULL)
+		rounds->waited_round = CATALOG_ROUNDS_LAST;
+	else if (timer.number == number && timer.due_ms <= seat->now_ms)
+		rounds->waited_round = timer.round;
+	while ((result = catalog_rounds_apply(rounds, own)) == CATALOG_ROUNDS_CHANGED)
+		is_changed = true;
+	if (result != CATALOG_ROUNDS_WAIT)
+		return is_changed;
+	if (timer.number != number || timer.round != own->round) {
+		uint64_t wait_ms =
+			1 + seat->random % MIN(WAIT_MS_PER_ROUND * own->round, WAIT_MS_MAX);
+
+		timer = (struct catalog_seat_timer){seat->now_ms + wait_ms, number, own->round};
+	}
+	assert(seat->timer != NULL);
+	*seat->timer = timer;
+	return is_changed;
+}
+
+static int add_ballot(struct catalog_txn *txn, const struct catalog_seat *seat,
+		      struct catalog_seat_timer timer, struct catalog_seat_batch *batch)
+{
+	struct catalog_rounds_ballot others[CATALOG_CHARTER_COUNCIL_MAX], own = {0};
+	struct catalog_rounds rounds = {
+		.others = others, .threshold = catalog_charter_council(seat->charter)->threshold};
+	struct opening opening = {.txn = txn, .seat = seat};
+	struct catalog_buffer body = {0};
+	struct catalog_poll poll;
+	bool may_write = false;
+	int r = catalog_poll_read(txn, seat->charter, &poll);
+
+	for (size_t i = 0; r == 0 && i < poll.count; i++) {
+		const struct catalog_poll_seat *each = &poll.seats[i];
+		bool is_own = each->member != NULL && each->member->index == seat->member;
+
+		if (each->ballot != NULL)
+			*(is_own ? &own : &others[rounds.other_count++]) = each->ballot->state;
+		/* After a restore, the charter can be behind the log.  The stored ballot then looks
+		 * invalid, but replacing it would let the seat contradict it later. */
+		if (is_own)
+			may_write = each->ballot != NULL ||
+				    each->number <= catalog_charter_number(seat->charter);
+	}
+	if (may_write && own.round == 0 && rounds.other_count == 0)
+		r = catalog_motion_walk(txn, seat->charter, seat->now_s, consider, &opening);
+	if (opening.bytes.len > 0)
+		rounds.approved = &opening.ballot.state;
+	if (r == 0 && may_write && apply_rules(seat, timer, &rounds, &own) &&
+	    (r = catalog_ballot_encode(&own, seat->secret, &body)) == 0)
+		r = catalog_seat_add(batch, CATALOG_ENTRY_BALLOT, CATALOG_BALLOT_ID,
+				     catalog_buffer_span(&body));
+	catalog_buffer_close(&body);
+	catalog_buffer_close(&opening.bytes);
+	catalog_poll_close(&poll);
+	return r;
+}
+
+int catalog_seat_next(struct catalog_txn *txn, const struct catalog_seat *seat,
+		      struct catalog_seat_batch *batch)
+{
+	const struct catalog_member *member = catalog_charter_member(seat->charter, seat->member);
+	struct catalog_seat_timer timer = {0};
+	struct catalog_key key;
+	struct repetition repetition = {.txn = txn, .seat = seat, .key = &key, .batch = batch};
+	int r;
+
+	assert(batch->count == 0);
+	if (seat->timer != NULL) { /* it continues only if rule 5 still matches */
+		timer = *seat->timer;
+		*seat->timer = (struct catalog_seat_timer){0};
+	}
+	(void)crypto_sign_ed25519_sk_to_pk(key.bytes, seat->secret->bytes); /* always 0 */
+	if (member == NULL || member->standing != CATALOG_STANDING_MEMBER ||
+	    memcmp(&member->key, &key, sizeof key) != 0)
+		return 0;
+	/* An incoming key's vote can decide a motion, which only ballots put in order. */
+	if (!catalog_motion_is_voter(seat->charter, member) &&
+	    catalog_charter_edition(seat->charter) < CATALOG_EDITION_BALLOTS)
+		return 0;
+	r = catalog_motion_walk(txn, seat->charter, seat->now_s, repeat_vote, &repetition);
+	if (r != 0 || batch->count > 0 || !catalog_motion_is_voter(seat->charter, member))
+		return r;
+	return repetition.is_waiting ? -EAGAIN : add_ballot(txn, seat, timer, batch);
+}

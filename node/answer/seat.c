@@ -1,0 +1,129 @@
+#include "node/answer/seat.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include <sodium.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/council/poll.h"
+#include "node/answer/answer.h"
+#include "node/answer/own_log.h"
+#include "node/clock.h"
+#include "node/officer/policy.h"
+#include "node/peer/peers.h"
+
+int node_seat_check_connection(const struct node_control_options *options,
+			       const struct catalog_value *request, struct node_error *ret_error)
+{
+	struct gossip_peer_status peers[NODE_PEERS_MAX];
+	struct gossip_confirm confirm;
+	uint64_t now_ms;
+
+	if (options->peers == NULL || catalog_value_get_bool(request, "force_new_log") ||
+	    catalog_charter_edition(options->charter) >= CATALOG_EDITION_BALLOTS)
+		return 0;
+	node_peers_get_confirm(options->peers, &confirm);
+	if (confirm.needed == 0 || !confirm.is_confirmed)
+		return 0; /* signing reports a missing confirmation */
+	for (size_t i = node_peers_get(options->peers, peers, &now_ms); i-- > 0;)
+		if (peers[i].greeted)
+			return 0;
+	return node_error_set(
+		ret_error, -EINPROGRESS,
+		"cannot vote yet: this node has no connection, so its vote could undo "
+		"amendments that it has not received; check the network with 'fedcat "
+		"doctor', or vote anyway with --force-new-log");
+}
+
+int node_seat_append(const struct node_control_options *options,
+		     const struct catalog_value *request, const char *verb,
+		     const struct catalog_seat_batch *batch, struct node_error *ret_error)
+{
+	struct node_own_log_entry *entries = calloc(batch->count + 1, sizeof *entries);
+	int r;
+
+	if (entries == NULL)
+		return node_answer_failed(ret_error, -ENOMEM, verb);
+	for (size_t i = 0; i < batch->count; i++) {
+		const struct catalog_seat_entry *entry = &batch->entries[i];
+
+		entries[i] = (struct node_own_log_entry){entry->kind, entry->id,
+							 catalog_buffer_span(&entry->body)};
+	}
+	r = node_own_log_append(options, request, verb, entries, batch->count, ret_error);
+	free(entries);
+	return r;
+}
+
+static int is_routine(struct catalog_txn *txn, const struct catalog_charter *charter,
+		      const struct catalog_motion *motion)
+{
+	const char *reserved = NULL;
+	int r = node_officer_policy_check(txn, charter, motion->body, motion, &reserved);
+
+	return r != 0 ? r : reserved == NULL;
+}
+
+static int find_due(const struct node_control_options *options, struct catalog_seat_batch *batch,
+		    uint64_t *ret_wait_ms)
+{
+	const struct catalog_seat seat = {.charter = options->charter,
+					  .member = options->member->index,
+					  .secret = options->secret,
+					  .now_s = (int64_t)time(NULL),
+					  .now_ms = node_clock_ms(),
+					  .random = randombytes_random(),
+					  .timer = options->ballot_timer,
+					  .may_repeat = is_routine};
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(options->store, &txn);
+
+	if (r != 0)
+		return r;
+	r = catalog_seat_next(txn, &seat, batch);
+	catalog_store_end(txn);
+	*ret_wait_ms =
+		seat.timer != NULL && seat.timer->due_ms > 0 ? seat.timer->due_ms - seat.now_ms : 0;
+	return r;
+}
+
+/* Returns 1 after committing a batch, 0 if none is due, or a negative errno. */
+static int step(const struct node_control_options *options, const struct catalog_value *request,
+		struct node_seat_result *result, struct node_error *error)
+{
+	struct catalog_seat_batch batch = {0};
+	unsigned adopted;
+	int r = catalog_poll_adopt(options->store, options->charter, (int64_t)time(NULL), &adopted);
+
+	if (r == 0 && options->member != NULL && options->secret != NULL)
+		r = find_due(options, &batch, &result->wait_ms);
+	if (r == -EAGAIN)
+		r = node_error_set(error, r,
+				   "the vote is postponed until another motion takes effect");
+	else if (r != 0)
+		r = node_answer_failed(error, r, "vote");
+	else if (batch.count > 0 &&
+		 (r = node_seat_check_connection(options, request, error)) == 0 &&
+		 (r = node_seat_append(options, request, "vote", &batch, error)) == 0)
+		r = 1;
+	for (size_t i = 0; r == 1 && i < batch.count; i++)
+		if (batch.entries[i].kind != CATALOG_ENTRY_BALLOT &&
+		    strstr(batch.entries[i].id, CATALOG_MOTION_OFFICER) == NULL)
+			result->vote_count++;
+	catalog_seat_close(&batch);
+	return r;
+}
+
+int node_seat_run(const struct node_control_options *options, const struct catalog_value *request,
+		  struct node_seat_result *ret_result, struct node_error *ret_error)
+{
+	int r;
+
+	*ret_result = (struct node_seat_result){0};
+	while ((r = step(options, request, ret_result, ret_error)) == 1)
+		ret_result->has_appended = true;
+	return r;
+}
