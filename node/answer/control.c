@@ -26,6 +26,7 @@
 #include "node/answer/council.h"
 #include "node/answer/coverage.h"
 #include "node/answer/dead_links.h"
+#include "node/answer/cut_off.h"
 #include "node/answer/delegation.h"
 #include "node/answer/details.h"
 #include "node/answer/display.h"
@@ -733,6 +734,16 @@ static const struct op {
 	  {"offset", CATALOG_VALUE_INT, OPTIONAL, 0},
 	  {"limit", CATALOG_VALUE_INT, OPTIONAL, 0}}},
 	{"rotation", NODE_CONTROL_READ, NODE(node_revoked_rotation), {{0}}},
+	{"rotation-begin",
+	 NODE_CONTROL_WRITE,
+	 NODE(node_cut_off_begin_rotation),
+	 {{"key", CATALOG_VALUE_STRING, NEEDED, ID_MAX}}},
+	{"rotation-cancel", NODE_CONTROL_WRITE, NODE(node_cut_off_cancel_rotation), {{0}}},
+	{"rotation-finish", NODE_CONTROL_WRITE, ALONE(node_cut_off_finish_rotation), {{0}}},
+	{"cut-off-check",
+	 NODE_CONTROL_READ,
+	 NODE(node_cut_off_check),
+	 {{"body", CATALOG_VALUE_STRING, NEEDED, NODE_CONTROL_REQUEST_MAX}}},
 	{"revoked",
 	 NODE_CONTROL_READ,
 	 NODE(node_revoked_list),

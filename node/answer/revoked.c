@@ -12,9 +12,11 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/revoked.h"
+#include "catalog/ledger/log/rotation.h"
 #include "node/answer/answer.h"
 #include "node/answer/expected.h"
 #include "node/home/datadir.h"
+#include "node/home/keyfile.h"
 #include "node/home/mounted.h"
 #include "node/home/nodekey.h"
 #include "node/home/rotation.h"
@@ -24,14 +26,15 @@
 #define DIGEST_BYTES 8
 
 static struct catalog_value *list_affected(const struct node_control_options *options,
-					   enum catalog_change_verb verb)
+					   enum catalog_change_verb verb, bool only_revoking)
 {
 	struct catalog_value *names = catalog_value_new_list();
 	struct catalog_txn *txn;
 	int r = names != NULL ? catalog_store_begin(options->store, &txn) : -ENOMEM;
 
 	if (r == 0) {
-		r = catalog_revoked_pending(txn, options->charter, verb, time(NULL), names);
+		r = catalog_revoked_pending(txn, options->charter, verb, only_revoking, time(NULL),
+					    names);
 		catalog_store_end(txn);
 	}
 	if (r != 0)
@@ -41,12 +44,12 @@ static struct catalog_value *list_affected(const struct node_control_options *op
 
 struct catalog_value *node_revoked_rotating(const struct node_control_options *options)
 {
-	return list_affected(options, CATALOG_CHANGE_ROTATE);
+	return list_affected(options, CATALOG_CHANGE_ROTATE, false);
 }
 
 static bool is_affected(const struct node_control_options *options, enum catalog_change_verb verb)
 {
-	struct catalog_value *names = list_affected(options, verb);
+	struct catalog_value *names = list_affected(options, verb, true);
 	bool is_listed = catalog_revoked_is_pending(names, options->member->name);
 
 	catalog_value_free(names);
@@ -58,6 +61,21 @@ bool node_revoked_is_suspending(const struct node_control_options *options)
 	return options->member != NULL && is_affected(options, CATALOG_CHANGE_SUSPEND);
 }
 
+/* Whether the rotation to the key in a file would keep a batch signed now. */
+static bool keeps_changes(const struct node_control_options *options, const char *path)
+{
+	struct catalog_txn *txn;
+	struct catalog_key key;
+	bool is_encrypted, keeps;
+
+	if (node_keyfile_look(path, &is_encrypted, &key, NULL) != 0 ||
+	    catalog_store_begin(options->store, &txn) != 0)
+		return false;
+	keeps = catalog_rotation_keeps_next(txn, options->member->index, &key, NULL) > 0;
+	catalog_store_end(txn);
+	return keeps;
+}
+
 bool node_revoked_is_pending(const struct node_control_options *options)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
@@ -67,7 +85,9 @@ bool node_revoked_is_pending(const struct node_control_options *options)
 	/* An amendment that circulates as a file has no motion. */
 	if (options->dir != NULL &&
 	    node_rotation_next(options->dir, NODE_DATADIR_KEY, path, NULL) == 0 &&
-	    access(path, F_OK) == 0 && !node_mounted_use_next(options->dir, options->charter, path))
+	    access(path, F_OK) == 0 &&
+	    !node_mounted_use_next(options->dir, options->charter, path) &&
+	    !keeps_changes(options, path))
 		return true;
 	return is_affected(options, CATALOG_CHANGE_ROTATE);
 }

@@ -1,7 +1,7 @@
 /* node/answer/revoked.h - the member's revoked changes (catalog/ledger/council/revoked.h).
  *
- * rotation         {} -> {pending, suspending}.  Whether a new key is proposed for the member, and
- *                  whether its suspension is.
+ * rotation         {} -> {pending, suspending}.  Whether a proposed key rotation would revoke a
+ *                  change signed now, and whether a proposed suspension would.
  * revoked          {[offset], [limit], [digest], [dismissed]} -> {count, digest, changes: [{id,
  *                  action: "publish"|"withdraw"|"erase"|"uncertain", erase, time, amendment,
  *                  expected_entry, [listing], [reason]}], node_withdrawals: [{key, time, amendment,
@@ -27,10 +27,10 @@
  * owns it. */
 struct catalog_value *node_revoked_rotating(const struct node_control_options *options);
 
-/* Whether the node's member is one of them, or a new key is waiting in the node directory. */
+/* Whether such a motion, or the new key in the node directory, would revoke a change signed now. */
 bool node_revoked_is_pending(const struct node_control_options *options);
 
-/* Whether an open motion would suspend the node's member. */
+/* Whether an open motion would suspend the node's member and revoke such a change. */
 bool node_revoked_is_suspending(const struct node_control_options *options);
 
 /* The three requests.  The caller owns *ret_answer. */

@@ -21,6 +21,7 @@
 #include "node/home/age.h"
 #include "node/home/config.h"
 #include "node/answer/control.h"
+#include "node/answer/cut_off.h"
 #include "node/answer/hide.h"
 #include "node/answer/via.h"
 #include "node/home/datadir.h"
@@ -346,6 +347,8 @@ void node_standalone_free(struct node_standalone *alone)
 	if (alone == NULL)
 		return;
 	node_control_session_free(alone->session);
+	if (alone->use != NODE_STANDALONE_READ && alone->control != NULL)
+		node_cut_off_finish_standalone(&alone->options);
 	node_control_free(alone->control);
 	node_seen_free(alone->seen);
 	/* It may have been amended just now.  If that fails the next one to open it sees to it. */

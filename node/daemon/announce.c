@@ -102,20 +102,6 @@ static int withdraw(struct node_announce *announce, const struct catalog_node_ke
 	return ask(announce, request);
 }
 
-/* Our member's votes for motions that go on behind an amendment. */
-static int carry_votes(struct node_announce *announce)
-{
-	struct catalog_value *request = NULL;
-	struct catalog_value *fields;
-	int r;
-
-	fields = catalog_map_new();
-	catalog_map_text(&fields, "op", "charter-carry");
-	(void)catalog_map_close(&fields, &request); /* NULL says it */
-	r = ask(announce, request);
-	return r == -EPERM ? 0 : r; /* one that is suspended votes for nothing */
-}
-
 /* The URL that this node last put into the member's details; "" if there is none. */
 static void read_announced(const char *path, char ret_url[CATALOG_DETAILS_URL_BYTES_MAX + 1])
 {
@@ -311,6 +297,8 @@ static void run(void *arg)
 		look_at_end(announce);
 
 	if (announce->options.is_member)
+		r = ask(announce, catalog_map_of("op", catalog_value_new_string("rotation-finish")));
+	if (r == 0 && announce->options.is_member)
 		r = name(announce, &announce->key);
 	if (r == 0 || r == -EKEYREJECTED) /* withdrawn: another takes its place */
 		announce->outcome = look_at_next(announce);
@@ -318,8 +306,6 @@ static void run(void *arg)
 		r = announce->outcome;
 	if (r == 0 && announce->options.is_member)
 		r = look_at_old(announce);
-	if (r == 0 && announce->options.is_member)
-		r = carry_votes(announce);
 	if (r == 0 && announce->options.is_member)
 		r = announce_url(announce, "url", announce->options.url, NODE_ANNOUNCE_URL_FILE);
 	if (r == 0 && announce->options.is_member)
@@ -410,7 +396,7 @@ static void done(void *arg)
 	if (announce->has_appended) {
 		node_log_line(
 			announce->options.log, NODE_LOG_INFO,
-			"appended a node announcement or a renewed vote to this member's log");
+			"appended a node announcement or a checkpoint to this member's log");
 		announce->options.published(announce->options.arg);
 	}
 	if (announce->has_next && announce->is_next_named && is_spread(announce)) {

@@ -226,6 +226,10 @@ UNIT_TESTS += %D%/ledger/publish/test_prover
 UNIT_TESTS += %D%/ledger/publish/test_receipt
 %C%_ledger_publish_test_receipt_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/ledger/council/test_cut_off
+%C%_ledger_council_test_cut_off_SOURCES = %D%/ledger/council/test_cut_off.c %D%/pair.c %D%/pair.h
+%C%_ledger_council_test_cut_off_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/ledger/council/test_beyond
 %C%_ledger_council_test_beyond_SOURCES = %D%/ledger/council/test_beyond.c %D%/pair.c %D%/pair.h
 %C%_ledger_council_test_beyond_LDADD = $(GOSSIP) $(CMOCKA_LIBS)

@@ -103,6 +103,7 @@ DEFAULT_TESTS += %D%/test_replication.sh
 DEFAULT_TESTS += %D%/test_resolution.sh
 DEFAULT_TESTS += %D%/test_results_page.sh
 DEFAULT_TESTS += %D%/test_rotate.sh
+DEFAULT_TESTS += %D%/test_routine_rotation.sh
 DEFAULT_TESTS += %D%/test_rotation.sh
 DEFAULT_TESTS += %D%/test_routes.sh
 DEFAULT_TESTS += %D%/test_search.sh

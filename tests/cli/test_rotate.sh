@@ -46,7 +46,6 @@ within 60 test -s "$(dir one)/addresses"
 lines 1 9 >data.jsonl
 publish one
 within 60 are_equal 9 one two three
-# The log that had the motion has stepped back behind it.
 code=0
 fedcat charter vote "$id" --dir "$(dir three)" >out 2>err || code=$?
 [ "$code" -eq 4 ] && grep -q "cannot vote: motion .* is adopted" err || fail "a vote for what is in force: $code, $(cat err)"

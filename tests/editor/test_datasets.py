@@ -132,7 +132,7 @@ def test_a_value_that_the_log_lacks(site: Site, user: Browser) -> None:
 
 
 def test_a_truncated_log(site: Site, user: Browser) -> None:
-    site.fedcat("key", "rotate", "--output", site.work / "rotation")
+    site.fedcat("key", "rotate", "--after", "1000000", "--output", site.work / "rotation")
     site.publish([dataset("o-0", title="Revoked"), dataset("late", title="Revoked too")])
     assert titles(user, "q=revoked") == ["Revoked too", "Revoked"]
     site.fedcat("charter", "submit", site.work / "rotation")

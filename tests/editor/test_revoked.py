@@ -30,8 +30,9 @@ def actions(site: Site, *options: str) -> dict[str, str]:
 
 
 def propose(site: Site) -> None:
+    """Propose a rotation that revokes everything after the newest checkpoint."""
     (site.work / "rotation").unlink(missing_ok=True)
-    site.fedcat("key", "rotate", "--output", site.work / "rotation")
+    site.fedcat("key", "rotate", "--after", "1000000", "--output", site.work / "rotation")
 
 
 def adopt(site: Site) -> None:
@@ -82,6 +83,7 @@ def check_command(site: Site) -> None:
 
 def check_editor(site: Site) -> None:
     amina, ben = site.sign_in("amina"), site.sign_in("ben")
+    site.fedcat("key", "rotate", "--output", site.work / "routine")
     assert not amina.get("/").all(".notice")
     propose(site)
     for url in ("/", "/member", "/scan"):
@@ -191,7 +193,9 @@ def check_suspension(host: Site) -> None:
     assert WARNING not in host.fedcat("key", "delegate", key).stderr
     token = host.fedcat("token", "make", "library").stdout.strip()
     assert push_warning(host, token, "Millet") is None
-    host.fedcat("charter", "propose", "--suspend", "nbs", "--online")
+    host.fedcat("charter", "propose", "--suspend", "nbs", "--online")  # its cut-off will move
+    assert push_warning(host, token, "Finger millet") is None
+    host.fedcat("charter", "propose", "--suspend", "nbs", "--after", "1000000", "--online")
     assert "suspension" in str(push_warning(host, token, "Pearl millet"))
     assert "suspension" in host.fedcat("key", "withdraw", key).stderr
     assert WARNING in publish(host, "s,Sorghum")
@@ -207,7 +211,7 @@ def check_hosted(host: Site) -> None:
     host.start_editor()
     address = re.findall(r"http\W+(127\S+)", (host.dir / "addresses").read_text())[0]
     assert WARNING not in publish(ngo, "w,Wells r,Rivers", "--via", f"http://{address}")
-    propose(ngo)
+    assert "will then be revoked" in ngo.fedcat("key", "rotate", "--output", host.work / "rotation").stdout
     (ngo.dir / "member.key.next").rename(host.work / "next")  # only the host's motion is left to warn
     key = re.findall("[0-9a-f]{64}", host.fedcat("key", "make", "--member", host.work / "other").stdout)[0]
     host.fedcat("charter", "propose", "--rotate", f"ngo={key}", "--online", "--force-new-log")

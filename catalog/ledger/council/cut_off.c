@@ -88,10 +88,11 @@ int catalog_cut_off_check(struct catalog_store *store, const struct catalog_char
 			continue;
 		r = catalog_prune_check_state(txn, member->index, change.as.move.line.size);
 		if (r == -ENODATA)
-			(void)snprintf(ret_why, CATALOG_CHANGE_WHY_BYTES,
-				       "the log of %.40s has been pruned at the cut-off (size %" PRIu64
-				       "); propose it again with a later cut-off",
-				       member->name, change.as.move.line.size); /* it fits */
+			(void)snprintf(
+				ret_why, CATALOG_CHANGE_WHY_BYTES,
+				"the log of %.40s has been pruned at the cut-off (size %" PRIu64
+				"); propose it again with a later cut-off",
+				member->name, change.as.move.line.size); /* it fits */
 	}
 	catalog_store_end(txn);
 	return r;

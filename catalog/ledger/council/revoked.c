@@ -6,6 +6,7 @@
 
 #include "catalog/base/array.h"
 #include "catalog/ledger/chunk/data.h"
+#include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/council/motion.h"
 #include "catalog/ledger/log/beyond_row.h"
 #include "catalog/ledger/log/rotation.h"
@@ -282,8 +283,10 @@ int catalog_revoked_dismiss(struct catalog_txn *txn, const struct catalog_revoke
 }
 
 struct pending {
+	struct catalog_txn *txn;
 	const struct catalog_charter *charter;
 	enum catalog_change_verb verb;
+	bool only_revoking;
 	int64_t now_s;
 	struct catalog_value *names;
 };
@@ -296,7 +299,8 @@ static int add_affected(void *arg, const struct catalog_motion *motion)
 	int r = 0;
 
 	if (catalog_motion_state(pending->charter, motion, pending->now_s) != CATALOG_MOTION_OPEN ||
-	    catalog_amendment_decode_body(motion->body, &amendment) != 0)
+	    catalog_amendment_decode_body(motion->body, &amendment) != 0 ||
+	    (pending->only_revoking && catalog_latest_applies(pending->charter, &amendment)))
 		return 0;
 	while (r == 0 && catalog_amendment_next(&amendment.changes, &change, NULL) == 0) {
 		const struct catalog_member *member =
@@ -304,7 +308,14 @@ static int add_affected(void *arg, const struct catalog_motion *motion)
 				? catalog_charter_member(pending->charter, change.as.move.member)
 				: NULL;
 
-		if (member != NULL && !catalog_revoked_is_pending(pending->names, member->name))
+		if (member == NULL || catalog_revoked_is_pending(pending->names, member->name))
+			continue;
+		if (pending->only_revoking && change.verb == CATALOG_CHANGE_ROTATE)
+			r = catalog_rotation_keeps_next(pending->txn, member->index,
+							&change.as.move.key, &change.as.move.line);
+		if (r > 0)
+			r = 0;
+		else if (r == 0)
 			r = catalog_value_append(pending->names,
 						 catalog_value_new_string(member->name));
 	}
@@ -312,11 +323,12 @@ static int add_affected(void *arg, const struct catalog_motion *motion)
 }
 
 int catalog_revoked_pending(struct catalog_txn *txn, const struct catalog_charter *charter,
-			    enum catalog_change_verb verb, int64_t now_s,
+			    enum catalog_change_verb verb, bool only_revoking, int64_t now_s,
 			    struct catalog_value *names)
 {
-	return catalog_motion_walk(txn, charter, now_s, add_affected,
-				   &(struct pending){charter, verb, now_s, names});
+	return catalog_motion_walk(
+		txn, charter, now_s, add_affected,
+		&(struct pending){txn, charter, verb, only_revoking, now_s, names});
 }
 
 bool catalog_revoked_is_pending(const struct catalog_value *names, const char *member)

@@ -63,9 +63,10 @@ int catalog_revoked_read(struct catalog_txn *txn, const struct catalog_revoked *
 /* Inside catalog_store_write(): stop reporting these changes.  The entries stay stored. */
 int catalog_revoked_dismiss(struct catalog_txn *txn, const struct catalog_revoked *revoked);
 
-/* Append to a list the name of each member that an open motion would rotate or suspend (verb). */
+/* Append to a list the name of each member that an open motion would rotate or suspend (verb).
+ * only_revoking skips the motions that would keep a batch which this store signs now. */
 int catalog_revoked_pending(struct catalog_txn *txn, const struct catalog_charter *charter,
-			    enum catalog_change_verb verb, int64_t now_s,
+			    enum catalog_change_verb verb, bool only_revoking, int64_t now_s,
 			    struct catalog_value *names);
 
 /* Whether such a list, which may be NULL, names a member. */

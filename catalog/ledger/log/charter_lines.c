@@ -308,8 +308,9 @@ static int is_plain(struct catalog_txn *txn, const struct catalog_charter *chart
 	if (!*ret_is_plain)
 		return 0;
 	r = catalog_log_status(txn, log, &status);
-	if (r == 0 && course == COURSE_CHANGED && status.health != CATALOG_LOG_GOOD) {
-		*ret_is_plain = false; /* what it was marked for may be no more */
+	if (r == 0 && course == COURSE_CHANGED &&
+	    (status.health != CATALOG_LOG_GOOD || status.size > status.target_size)) {
+		*ret_is_plain = false; /* the cause of the mark, or the rotation, may be gone */
 		return 0;
 	}
 	if (r == 0)

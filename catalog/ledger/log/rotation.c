@@ -265,7 +265,8 @@ int catalog_rotation_yield(struct catalog_txn *txn, const struct catalog_charter
 
 	if (r != 0 || member == NULL || status.size <= status.target_size ||
 	    checkpoint->size <= status.target_size ||
-	    (checkpoint->size == status.size && catalog_hash_equal(&checkpoint->root, &status.root)))
+	    (checkpoint->size == status.size &&
+	     catalog_hash_equal(&checkpoint->root, &status.root)))
 		return r;
 	r = catalog_log_back_to(txn, member, status.target_size);
 	return r == -ENODATA ? catalog_log_back_to(txn, member, 0) : r;

@@ -39,6 +39,7 @@ struct flight {
 struct catalog_publisher {
 	struct catalog_publisher_signer signer;
 	uint64_t size;                  /* of the log that the pending batch continues */
+	uint64_t first_unsigned;        /* when the publisher was created */
 	struct flight flights[FLIGHTS]; /* batch n is in place n, round and round */
 	uint64_t flown;                 /* batches that have flown; the next one takes entries */
 	uint64_t kept;                  /* entries that were put or withdrawn, and are committed */
@@ -128,6 +129,7 @@ int catalog_publisher_new(struct catalog_store *store, const struct catalog_char
 	publisher->signer = (struct catalog_publisher_signer){
 		store, charter, catalog_charter_member(charter, member), NULL};
 	publisher->size = status.size;
+	publisher->first_unsigned = status.target_size;
 	r = sodium_init(); /* before its memory is asked for; again it does nothing */
 	assert(r >= 0);
 	publisher->signer.secret = sodium_malloc(sizeof *publisher->signer.secret);
@@ -579,13 +581,17 @@ int catalog_publisher_finish_rotation(struct catalog_publisher *publisher, int64
 				      const uint8_t salt[CATALOG_ENTRY_SALT_BYTES])
 {
 	struct catalog_publisher_batch *batch = pending(publisher);
+	uint64_t from = publisher->first_unsigned;
+	char id[CATALOG_ID_BYTES_MAX + 1];
 	int r;
 
 	assert(publisher->flown == 0 && batch->count == 0);
 	/* No peer could fetch a kept entry that a thief has erased, until it is superseded. */
-	r = withdraw_again(publisher, now_s, salt);
-	if (r != 0 || pending(publisher)->count > 0)
-		return r != 0 ? r : catalog_publisher_flush(publisher, now_s, salt);
+	r = find_erased(publisher, &from, id);
+	if (r == 0 && (r = withdraw_again(publisher, now_s, salt)) == 0)
+		return catalog_publisher_flush(publisher, now_s, salt);
+	if (r != -ENOENT)
+		return r;
 	batch->size = publisher->size;
 	batch->now_s = now_s;
 	return catalog_publisher_batch_commit(batch);

@@ -93,8 +93,8 @@ int catalog_publisher_flush(struct catalog_publisher *publisher, int64_t now_s,
 			    const uint8_t salt[CATALOG_ENTRY_SALT_BYTES]);
 
 /* With a new publisher, once the log is confirmed: sign the entries that a routine rotation has
- * kept (catalog/ledger/log/rotation.h), if any.  As in every batch, listings whose erasure was
- * revoked are then withdrawn again.  Returns as catalog_publisher_flush(). */
+ * kept (catalog/ledger/log/rotation.h), if any.  If a revoked entry has erased one of them, a batch
+ * follows that withdraws it again.  Returns as catalog_publisher_flush(). */
 int catalog_publisher_finish_rotation(struct catalog_publisher *publisher, int64_t now_s,
 				      const uint8_t salt[CATALOG_ENTRY_SALT_BYTES]);
 

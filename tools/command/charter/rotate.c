@@ -14,6 +14,7 @@
 #include "node/home/nodekey.h"
 #include "node/home/rotation.h"
 #include "tools/command/charter/charter.h"
+#include "tools/command/signing.h"
 
 /* Tell the fedcatd that runs here, if one does. */
 static bool tell_daemon(const char *dir)
@@ -186,6 +187,27 @@ static int finish_last_rotation(const char *dir, const char *mounted, struct nod
 	return r;
 }
 
+static void print_advice(const struct tools_call *call, const char *dir)
+{
+	struct node_client *client = NULL;
+	bool revokes = tools_call_option(call, "after") != NULL ||
+		       (node_client_open_to_read(dir, &client, NULL) == 0 &&
+			tools_signing_is_rotating(client));
+
+	node_client_close(client);
+	tools_terminal_say(&call->out,
+			   "The new key is in member.key.next. Back it up with 'fedcat key backup'.\n"
+			   "The current key is used until the amendment is in force.");
+	tools_terminal_say(&call->out,
+			   revokes ? "Changes after the cut-off will then be revoked. Run 'fedcat "
+				     "revoked' to sign your own again."
+				   : "Changes that this node signs until then are kept.");
+	if (tools_call_option(call, "after") == NULL)
+		tools_terminal_say(&call->out,
+				   "After an intrusion on this node, or the theft of a token or key, "
+				   "use --after to revoke the unauthorised changes.");
+}
+
 static int rotate_member(const struct tools_call *call, const char *dir)
 {
 	struct catalog_secret *secret = NULL;
@@ -205,12 +227,7 @@ static int rotate_member(const struct tools_call *call, const char *dir)
 			: tools_call_fail_code(call, r, &error);
 	node_keyfile_free(secret);
 	if (status == 0 && !call->json)
-		tools_terminal_say(
-			&call->out,
-			"The new key is in member.key.next. Back it up with 'fedcat key "
-			"backup'.\nThe current key is used until the amendment is in force. After "
-			"that, run 'fedcat revoked' to sign again any changes made since this "
-			"proposal.");
+		print_advice(call, dir);
 	if (status == 0 && !call->json && is_mounted)
 		tools_terminal_print(&call->out,
 				     "When the amendment is in force, and not before, copy\n  %s\n"

@@ -1,0 +1,199 @@
+#include "node/answer/cut_off.h"
+
+#include <errno.h>
+#include <string.h>
+#include <time.h>
+
+#include <sodium.h>
+
+#include "catalog/base/map.h"
+#include "catalog/ledger/council/cut_off.h"
+#include "catalog/ledger/log/rotation.h"
+#include "catalog/ledger/publish/publisher.h"
+#include "node/answer/answer.h"
+#include "node/answer/own_log.h"
+#include "node/answer/via.h"
+#include "node/base64.h"
+#include "node/home/keyfile.h"
+#include "node/home/mounted.h"
+#include "node/home/rotation.h"
+#include "node/log.h"
+
+/* The node's member as of the newest amendment, or NULL. */
+static const struct catalog_member *own_member(const struct node_control_options *options)
+{
+	return options->member != NULL
+		       ? catalog_charter_member(options->charter, options->member->index)
+		       : NULL;
+}
+
+static int refuse_mirror(const struct node_control_options *options, struct node_error *error)
+{
+	return node_error_set(error, -ENOKEY, "cannot rotate the key: %s",
+			      node_own_log_no_key(options));
+}
+
+/* Takes fields. */
+static int reply(int r, const char *op, struct catalog_value *fields,
+		 struct catalog_value **ret_answer, struct node_error *error)
+{
+	if (r == 0)
+		r = catalog_map_close(&fields, ret_answer);
+	catalog_map_drop(&fields);
+	return r == 0 ? 0 : node_answer_failed(error, r, op);
+}
+
+int node_cut_off_begin_rotation(const struct node_control_options *options,
+				const struct catalog_value *request,
+				struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_value *fields;
+	struct catalog_key key;
+	uint64_t size = 0;
+	int r;
+
+	if (own_member(options) == NULL)
+		return refuse_mirror(options, ret_error);
+	r = node_base64_read(catalog_value_get(request, "key"), &bytes);
+	if (r == 0 && bytes.len != sizeof key.bytes)
+		r = -EBADMSG;
+	if (r == 0)
+		memcpy(key.bytes, bytes.bytes, sizeof key.bytes);
+	catalog_buffer_close(&bytes);
+	if (r == -EBADMSG)
+		return node_error_set(ret_error, -EINVAL,
+				      "rotation-begin: invalid key; expected 32 bytes in base64");
+	fields = catalog_map_new();
+	if (r == 0 && (options->dir == NULL || !node_via_is_hosted(options->dir))) {
+		r = catalog_rotation_begin(options->store, options->charter, options->member->index,
+					   &key, &size);
+		catalog_map_count(&fields, "size", size);
+	}
+	return reply(r, "rotation-begin", fields, ret_answer, ret_error);
+}
+
+int node_cut_off_cancel_rotation(const struct node_control_options *options,
+				 const struct catalog_value *request,
+				 struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	const struct catalog_member *member = own_member(options);
+
+	(void)request; /* it has no parameters */
+	if (member == NULL)
+		return refuse_mirror(options, ret_error);
+	return reply(catalog_rotation_cancel(options->store, member), "rotation-cancel",
+		     catalog_map_new(), ret_answer, ret_error);
+}
+
+/* Run catalog_rotation_is_open() or catalog_rotation_is_unsigned(). */
+static int query(struct catalog_store *store, const struct catalog_member *member,
+		 int (*test)(struct catalog_txn *txn, const struct catalog_member *member))
+{
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(store, &txn);
+
+	if (r != 0)
+		return r;
+	r = test(txn, member);
+	catalog_store_end(txn);
+	return r;
+}
+
+static bool has_key_of(const struct node_control_options *options,
+		       const struct catalog_member *member)
+{
+	struct catalog_key key;
+
+	if (member == NULL || options->secret == NULL)
+		return false;
+	node_keyfile_public(options->secret, &key);
+	return memcmp(&key, &member->key, sizeof key) == 0;
+}
+
+static int sign_kept(const struct node_control_options *options, struct node_error *error)
+{
+	struct catalog_publisher *publisher = NULL;
+	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
+	struct catalog_log_status status;
+	int r = node_own_log_check(options, NULL, "finish the key rotation", &status, error);
+
+	if (r != 0)
+		return r;
+	randombytes_buf(salt, sizeof salt);
+	r = catalog_publisher_new(options->store, options->charter, options->member->index,
+				  options->secret, &publisher);
+	if (r == 0)
+		r = catalog_publisher_finish_rotation(publisher, time(NULL), salt);
+	catalog_publisher_free(publisher);
+	return r == 0 ? 0 : node_own_log_failed(options, error, r);
+}
+
+int node_cut_off_finish_rotation(const struct node_control_options *options,
+				 const struct catalog_value *request,
+				 struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	const struct catalog_member *member = own_member(options);
+	bool has_key = has_key_of(options, member);
+	int r = has_key ? query(options->store, member, catalog_rotation_is_unsigned) : 0;
+	bool is_changed = r > 0;
+
+	(void)request; /* it has no parameters */
+	if (is_changed && (r = sign_kept(options, ret_error)) != 0)
+		return r;
+	if (is_changed && options->log != NULL)
+		node_log_line(options->log, NODE_LOG_INFO,
+			      "the new member key has signed the changes made during the vote");
+	/* An abandoned rotation must not suspend pruning for ever. */
+	if (r == 0 && has_key && options->dir != NULL &&
+	    !node_rotation_is_on(options->dir, NODE_DATADIR_KEY))
+		r = query(options->store, member, catalog_rotation_is_open);
+	if (r > 0)
+		r = catalog_rotation_cancel(options->store, member);
+	return reply(r, "rotation-finish",
+		     catalog_map_of("changed", catalog_value_new_bool(is_changed)), ret_answer,
+		     ret_error);
+}
+
+void node_cut_off_finish_standalone(const struct node_control_options *options)
+{
+	struct node_control_options signing = *options;
+	struct catalog_secret *secret = NULL;
+	char path[NODE_DATADIR_PATH_BYTES];
+	uint64_t signed_here = UINT64_MAX;
+	struct node_error ignored;
+	struct catalog_key key;
+	bool is_encrypted;
+
+	signing.member = own_member(options);
+	if (signing.member == NULL ||
+	    query(options->store, signing.member, catalog_rotation_is_unsigned) <= 0)
+		return;
+	if (node_mounted_use_next(options->dir, options->charter, path) &&
+	    node_keyfile_look(path, &is_encrypted, &key, &ignored) == 0 && !is_encrypted &&
+	    node_keyfile_new(&secret) == 0 && node_keyfile_read(path, secret, &ignored) == 0)
+		signing.secret = secret;
+	if (has_key_of(&signing, signing.member) && sign_kept(&signing, &ignored) == 0)
+		(void)node_own_log_note(&signing, &signed_here, &ignored); /* or the next write */
+	node_keyfile_free(secret);
+}
+
+int node_cut_off_check(const struct node_control_options *options,
+		       const struct catalog_value *request, struct catalog_value **ret_answer,
+		       struct node_error *ret_error)
+{
+	char why[CATALOG_CHANGE_WHY_BYTES];
+	struct catalog_buffer body = {0};
+	int r = node_base64_read(catalog_value_get(request, "body"), &body);
+
+	if (r == 0)
+		r = catalog_cut_off_check(options->store, options->charter,
+					  catalog_buffer_span(&body), why);
+	catalog_buffer_close(&body);
+	if (r == -ENODATA)
+		return node_error_set(ret_error, r, "cannot sign the amendment: %s", why);
+	if (r != 0 && r != -ENOMEM && r != -EIO)
+		return node_error_set(ret_error, -EINVAL,
+				      "cut-off-check: \"body\" is not a valid amendment");
+	return reply(r, "cut-off-check", catalog_map_new(), ret_answer, ret_error);
+}

@@ -1,0 +1,37 @@
+/* node/answer/cut_off.h - routine key rotations (catalog/ledger/log/rotation.h), and the check of
+ * an amendment's cut-offs.
+ *
+ * rotation-begin   {key} -> {[size]}.  Records a routine rotation to the key (base64), which must
+ *                  be proposed with that cut-off.  A hosted member gets no record and no size.
+ * rotation-cancel  {} -> {}.  Pending rotations will keep nothing after their cut-offs.
+ * rotation-finish  {} -> {changed}.  Signs the entries that an adopted rotation has kept, and
+ *                  forgets pending rotations if member.key.next was removed.
+ * cut-off-check    {body} -> {}.  Fails with -ENODATA if the amendment's body (base64) has a
+ *                  cut-off whose state was pruned.
+ *
+ * Errors   -EINVAL, -ENOKEY on a mirror, or as node_own_log_check().
+ */
+#ifndef NODE_ANSWER_CUT_OFF_H
+#define NODE_ANSWER_CUT_OFF_H
+
+#include "node/answer/control.h"
+
+/* The four requests.  The caller owns *ret_answer. */
+int node_cut_off_begin_rotation(const struct node_control_options *options,
+				const struct catalog_value *request,
+				struct catalog_value **ret_answer, struct node_error *ret_error);
+int node_cut_off_cancel_rotation(const struct node_control_options *options,
+				 const struct catalog_value *request,
+				 struct catalog_value **ret_answer, struct node_error *ret_error);
+int node_cut_off_finish_rotation(const struct node_control_options *options,
+				 const struct catalog_value *request,
+				 struct catalog_value **ret_answer, struct node_error *ret_error);
+int node_cut_off_check(const struct node_control_options *options,
+		       const struct catalog_value *request, struct catalog_value **ret_answer,
+		       struct node_error *ret_error);
+
+/* Without fedcatd: finish a rotation now if the log needs no confirmation, and the new key is
+ * loaded or waits unencrypted in the node directory.  Otherwise the next batch finishes it. */
+void node_cut_off_finish_standalone(const struct node_control_options *options);
+
+#endif
