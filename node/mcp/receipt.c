@@ -24,6 +24,9 @@ static const char *meaning_of(const struct catalog_receipt_outcome *outcome)
 	case CATALOG_RECEIPT_OTHER:
 		if (outcome->entry.kind == CATALOG_ENTRY_MEMBER)
 			return "the member signed these details about itself";
+		if (outcome->entry.kind == CATALOG_ENTRY_APPROVAL ||
+		    outcome->entry.kind == CATALOG_ENTRY_BALLOT)
+			return "the member signed this council vote or ballot";
 		return "the member signed an entry that requires a newer version of fedcat";
 	}
 	return "";

@@ -224,6 +224,10 @@ static int say_claim(struct catalog_buffer *words, const struct catalog_receipt_
 		if (outcome->entry.kind == CATALOG_ENTRY_MEMBER)
 			return catalog_buffer_print(
 				words, " signed entry %s with its member details, as of", number);
+		if (outcome->entry.kind == CATALOG_ENTRY_APPROVAL ||
+		    outcome->entry.kind == CATALOG_ENTRY_BALLOT)
+			return catalog_buffer_print(
+				words, " signed entry %s with a council vote or ballot, as of", number);
 		return catalog_buffer_print(words,
 					    " signed entry %s about %s, whose kind (%u) is not "
 					    "supported by this version, as of",
