@@ -10,6 +10,7 @@
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/model/edition.h"
 #include "catalog/ledger/charter/join.h"
+#include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/council/rebase.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "node/base64.h"
@@ -589,6 +590,10 @@ int tools_charter_change_read(const struct tools_call *call, const struct catalo
 		status = add(&reading, "council", "current members");
 	}
 	free(reading.change);
+	if (status == 0 && tools_call_option(call, "online") != NULL &&
+	    tools_call_option(call, "after") == NULL &&
+	    catalog_latest_append(charter, changes, &reading.count) != 0)
+		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	if (status == 0 && reading.count == 0 && tools_call_option(call, "edition") == NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
 					 "no change specified; give an option such as --suspend "
