@@ -1,10 +1,16 @@
 #include "node/answer/governing.h"
 
 #include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/unpack.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/charter/conflict.h"
 #include "catalog/ledger/council/charter_store.h"
+#include "catalog/ledger/council/poll.h"
 #include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"
@@ -77,22 +83,82 @@ int node_governing_line(const struct node_control_options *options,
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "charter-line");
 }
 
-int node_governing_submit(const struct node_control_options *options,
-			  const struct catalog_value *request, struct catalog_value **ret_answer,
-			  struct node_error *ret_error)
-{
-	uint64_t before = catalog_charter_number(options->charter);
-	char why[CATALOG_CHANGE_WHY_BYTES] = "not a valid amendment";
-	struct catalog_buffer amendment = {0};
-	struct catalog_value *fields;
-	int r = node_base64_read(catalog_value_get(request, "amendment"), &amendment);
+/* The amendments of a request. */
+struct submission {
+	struct catalog_buffer bytes;
+	bool has_next, is_by_hash;
+	struct catalog_hash next; /* the one that follows our newest */
+	uint64_t last_number;
+	struct catalog_hash last;
+};
 
-	if (r == 0)
-		r = catalog_charter_store_take(options->store, options->charter,
-					       catalog_buffer_span(&amendment), why);
-	catalog_buffer_close(&amendment);
+/* Stops at a malformed amendment, which the charter store reports.  Returns 0, -ENOMEM. */
+static int survey(const struct catalog_charter *charter, struct submission *submission)
+{
+	struct catalog_span rest = catalog_buffer_span(&submission->bytes);
+	struct catalog_amendment *amendment = malloc(sizeof *amendment);
+	size_t len;
+
+	if (amendment == NULL)
+		return -ENOMEM;
+	submission->last = *catalog_charter_federation(charter);
+	submission->is_by_hash = true;
+	for (; catalog_unpack_measure(rest, &len) == 0; rest.bytes += len, rest.len -= len) {
+		struct catalog_span one = {rest.bytes, len};
+
+		if (catalog_amendment_decode(one, amendment) != 0)
+			break;
+		if (!submission->has_next &&
+		    catalog_hash_equal(&amendment->prev, catalog_charter_head(charter))) {
+			submission->has_next = true;
+			submission->next = amendment->hash;
+		}
+		submission->is_by_hash &= catalog_conflict_is_by_hash(charter, one) == 1;
+		submission->last_number = amendment->number;
+		submission->last = amendment->hash;
+	}
+	free(amendment);
+	return 0;
+}
+
+static int check_ballots(const struct node_control_options *options,
+			 const struct catalog_hash *hash, struct node_error *ret_error)
+{
+	struct catalog_txn *txn;
+	int r = node_answer_begin(options, &txn, "charter-submit", ret_error);
+
+	if (r != 0)
+		return r;
+	r = catalog_poll_has_other(txn, options->charter, hash);
+	catalog_store_end(txn);
+	if (r <= 0)
+		return r == 0 ? 0 : node_answer_failed(ret_error, r, "charter-submit");
+	return node_error_set(ret_error, -EPERM,
+			      "the council's nodes are adopting a motion as amendment %" PRIu64
+			      "; see 'fedcat charter list'; if they cannot finish, use 'fedcat "
+			      "charter submit FILE --force'",
+			      catalog_charter_number(options->charter) + 1);
+}
+
+/* replaced: the hash of the newest amendment that the operator agreed to discard, or NULL. */
+static int take(const struct node_control_options *options, const struct submission *submission,
+		const char *replaced, struct node_error *ret_error)
+{
+	char why[CATALOG_CHANGE_WHY_BYTES] = "not a valid amendment", head[CATALOG_HASH_HEX_BYTES];
+	struct catalog_span bytes = catalog_buffer_span(&submission->bytes);
+	const struct catalog_hash *ours;
+	int r;
+
+	catalog_hash_to_hex(catalog_charter_head(options->charter), head);
+	if (replaced != NULL && strcmp(replaced, head) != 0)
+		return node_error_set(ret_error, -EPERM,
+				      "the charter has changed in the meantime; repeat the command");
+	r = replaced != NULL
+		    ? catalog_charter_store_replace(options->store, options->charter, bytes, why)
+		    : catalog_charter_store_take(options->store, options->charter, bytes, why);
 	switch (r) {
-	case 0: break;
+	case 0:
+	case -ENOTUNIQ: break;
 	case -EBADMSG:
 	case -EPROTO:
 	case -EPROTONOSUPPORT:
@@ -101,17 +167,46 @@ int node_governing_submit(const struct node_control_options *options,
 	case -EAGAIN:
 		return node_error_set(ret_error, r == -EKEYREJECTED ? r : -EPERM,
 				      "amendment rejected: %s", why);
-	case -ENOTUNIQ:
-		return node_error_set(ret_error, -EPERM,
-				      "the council has signed another amendment with the same "
-				      "number; all nodes use the amendment with the smaller hash; "
-				      "see 'fedcat status' and 'fedcat charter conflict'");
 	default: return node_answer_failed(ret_error, r, "charter-submit");
 	}
+	ours = catalog_charter_hash(options->charter, submission->last_number);
+	if (ours != NULL && catalog_hash_equal(ours, &submission->last))
+		return 0;
+	return node_error_set(ret_error, -EPERM,
+			      "the council has signed another amendment with the same number; %s",
+			      submission->is_by_hash
+				      ? "all nodes use the amendment with the smaller hash; see "
+					"'fedcat status' and 'fedcat charter conflict'"
+				      : "this node keeps its own; to discard it, use 'fedcat "
+					"charter submit CHARTER --replace'");
+}
+
+int node_governing_submit(const struct node_control_options *options,
+			  const struct catalog_value *request, struct catalog_value **ret_answer,
+			  struct node_error *ret_error)
+{
+	struct catalog_hash before = *catalog_charter_head(options->charter);
+	struct submission submission = {0};
+	struct catalog_value *fields;
+	int r = node_base64_read(catalog_value_get(request, "amendment"), &submission.bytes);
+
+	if (r == 0)
+		r = survey(options->charter, &submission);
+	if (r == -ENOMEM)
+		r = node_answer_failed(ret_error, r, "charter-submit");
+	else if (r != 0)
+		r = node_error_set(ret_error, -EPERM, "amendment rejected: not a valid amendment");
+	if (r == 0 && submission.has_next && !catalog_value_get_bool(request, "force"))
+		r = check_ballots(options, &submission.next, ret_error);
+	if (r == 0)
+		r = take(options, &submission,
+			 catalog_value_text(catalog_value_get(request, "replace")), ret_error);
+	catalog_buffer_close(&submission.bytes);
+	if (r != 0)
+		return r;
 	fields = catalog_map_new();
 	catalog_map_count(&fields, "number", catalog_charter_number(options->charter));
-	catalog_map_value(
-		&fields, "taken",
-		catalog_value_new_bool(catalog_charter_number(options->charter) > before));
+	catalog_map_bool(&fields, "taken",
+			 !catalog_hash_equal(catalog_charter_head(options->charter), &before));
 	return catalog_map_close(&fields, ret_answer);
 }

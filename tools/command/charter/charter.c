@@ -265,8 +265,7 @@ static int submit(const struct tools_call *call, struct node_client *client,
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 		goto out;
 	}
-	request = tools_call_request("charter-submit");
-	catalog_map_value(&request, "amendment", node_base64_value(catalog_buffer_span(&bytes)));
+	request = tools_charter_charter_file_request(call, catalog_buffer_span(&bytes));
 	status = tools_call_ask(call, client, request, &answer);
 out:
 	catalog_value_free(answer);
@@ -462,6 +461,11 @@ int tools_command_charter_submit(const struct tools_call *call)
 
 	if (status == 0 && whole != NULL)
 		status = tools_charter_charter_file_submit(call, call->words[0], whole);
+	else if (status == 0 && tools_call_option(call, "replace") != NULL)
+		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
+					 "%s is not a complete charter; --replace needs the file "
+					 "'charter' of a node on the right branch",
+					 call->words[0]);
 	if (status != 0 || whole != NULL) {
 		catalog_charter_free(whole);
 		close_draft(&draft);
@@ -528,6 +532,8 @@ static int show_charter(const struct tools_call *call, const struct catalog_char
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_charter_name(charter));
 	tools_terminal_print(t, " (federation %.16s), amendment %" PRIu64 "\n", id,
 			     catalog_charter_number(charter));
+	catalog_hash_to_hex(catalog_charter_head(charter), id);
+	tools_terminal_print(t, "Amendment hash: %s\n", id);
 	tools_charter_profile_print(t, catalog_charter_profile(charter));
 	tools_terminal_print(t, "Edition: %u%s\n", catalog_charter_edition(charter),
 			     catalog_charter_edition(charter) > CATALOG_EDITION
@@ -587,6 +593,7 @@ static int show_charter_json(const struct tools_call *call, const struct catalog
 	catalog_map_optional(&answer, "id", id);
 	catalog_map_value(&answer, "amendment",
 			  catalog_value_new_int((int64_t)catalog_charter_number(charter)));
+	catalog_map_hash(&answer, "hash", catalog_charter_head(charter));
 	catalog_map_value(&answer, "edition",
 			  catalog_value_new_int(catalog_charter_edition(charter)));
 	catalog_map_value(&answer, "not_understood",

@@ -2,27 +2,81 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <stdlib.h>
 
 #include "catalog/base/map.h"
+#include "catalog/model/edition.h"
+#include "node/answer/control.h"
 #include "node/base64.h"
 #include "node/home/datadir.h"
+#include "tools/command/charter/charter_change.h"
+#include "tools/command/question.h"
 
-/* Hand over the amendments from a number on. */
-static int submit_from(const struct tools_call *call, const struct catalog_charter *charter,
-		       uint64_t number)
+#define BATCH_BYTES_MAX (NODE_CONTROL_REQUEST_MAX / 4 * 3 - 1024) /* before base64 encoding */
+
+struct catalog_value *tools_charter_charter_file_request(const struct tools_call *call,
+							 struct catalog_span amendments)
 {
+	struct catalog_value *request = tools_call_request("charter-submit");
+
+	catalog_map_value(&request, "amendment", node_base64_value(amendments));
+	if (tools_call_option(call, "force") != NULL)
+		catalog_map_bool(&request, "force", true);
+	return request;
+}
+
+/* Submit the amendments from a number on.  They go in batches, because a rival needs its successor.
+ * replaced is the node's newest amendment if its branch is to be discarded, or NULL. */
+static int submit_from(const struct tools_call *call, const struct catalog_charter *charter,
+		       uint64_t number, const struct catalog_hash *replaced)
+{
+	uint64_t last = catalog_charter_number(charter);
 	struct node_client *client = NULL;
 	int status = tools_call_open(call, &client);
 
-	for (; status == 0 && number <= catalog_charter_number(charter); number++) {
-		struct catalog_value *request = tools_call_request("charter-submit");
+	for (; status == 0 && number <= last; replaced = NULL) {
+		struct catalog_span batch = catalog_charter_amendment(charter, number++);
+		struct catalog_value *request;
 
-		catalog_map_value(&request, "amendment",
-				  node_base64_value(catalog_charter_amendment(charter, number)));
+		while (number <= last &&
+		       batch.len + catalog_charter_amendment(charter, number).len <= BATCH_BYTES_MAX)
+			batch.len += catalog_charter_amendment(charter, number++).len; /* adjacent */
+		request = tools_charter_charter_file_request(call, batch);
+		if (replaced != NULL)
+			catalog_map_hash(&request, "replace", replaced);
 		status = tools_call_ask(call, client, request, NULL);
 	}
 	node_client_close(client);
 	return status;
+}
+
+/* Show the node's amendments from a number on, and ask whether to discard them. */
+static int confirm_discard(const struct tools_call *call, const struct catalog_charter *own,
+			   uint64_t first)
+{
+	const struct tools_terminal *t = call->json ? &call->err : &call->out;
+	struct catalog_amendment *amendment = malloc(sizeof *amendment);
+	struct catalog_change *change = malloc(sizeof *change);
+	int r = amendment == NULL || change == NULL ? -ENOMEM : 0;
+
+	tools_terminal_print(t, "Replacing the charter discards these amendments on this node:\n");
+	for (uint64_t i = first; r == 0 && i <= catalog_charter_number(own); i++) {
+		char hash[CATALOG_HASH_HEX_BYTES];
+
+		catalog_hash_to_hex(catalog_charter_hash(own, i), hash);
+		tools_terminal_print(t, "Amendment %" PRIu64 " (%.16s):\n", i, hash);
+		r = catalog_amendment_decode(catalog_charter_amendment(own, i), amendment);
+		while (r == 0 && catalog_amendment_next(&amendment->changes, change, NULL) == 0)
+			tools_charter_change_print(t, own, change);
+	}
+	free(amendment);
+	free(change);
+	if (r != 0)
+		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	if (tools_question_confirm(call, "Discard these amendments?"))
+		return 0;
+	return tools_call_fail(call, TOOLS_EXIT_REFUSED,
+			       "the charter was not replaced; use --yes to discard the amendments");
 }
 
 static int report(const struct tools_call *call, const struct catalog_charter *charter,
@@ -57,6 +111,7 @@ int tools_charter_charter_file_submit(const struct tools_call *call, const char 
 {
 	struct catalog_charter *own = NULL;
 	uint64_t known = 0;
+	bool replaces;
 	int status = tools_call_charter(call, &own);
 
 	if (status != 0)
@@ -71,7 +126,18 @@ int tools_charter_charter_file_submit(const struct tools_call *call, const char 
 	       catalog_hash_equal(catalog_charter_hash(own, known),
 				  catalog_charter_hash(charter, known)))
 		known++;
-	status = submit_from(call, charter, known);
+	replaces = tools_call_option(call, "replace") != NULL &&
+		   known <= catalog_charter_number(charter) && known <= catalog_charter_number(own);
+	if (replaces && catalog_charter_edition(own) < CATALOG_EDITION_BALLOTS &&
+	    catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS)
+		status = tools_call_fail(call, TOOLS_EXIT_REFUSED,
+					 "--replace needs edition 4; in earlier editions, all nodes "
+					 "use the amendment with the smaller hash");
+	else if (replaces)
+		status = confirm_discard(call, own, known);
+	if (status == 0)
+		status = submit_from(call, charter, known,
+				     replaces ? catalog_charter_head(own) : NULL);
 	if (status == 0)
 		status = report(call, charter, catalog_charter_number(charter) + 1 - known);
 out:

@@ -18,8 +18,12 @@ bool tools_command_conflict_is(struct catalog_span bytes)
 	return bytes.len > 2 && bytes.bytes[0] == 0x93 && bytes.bytes[1] == 1;
 }
 
-static void show(const struct tools_call *call, const struct catalog_conflict *conflict)
+static void show(const struct tools_call *call, const struct catalog_charter *charter,
+		 const struct catalog_conflict *conflict)
 {
+	const struct catalog_hash *ours = catalog_charter_hash(charter, conflict->number);
+	bool is_by_hash = catalog_conflict_is_by_hash(charter, conflict->amendments[0]) == 1 &&
+			  catalog_conflict_is_by_hash(charter, conflict->amendments[1]) == 1;
 	const struct tools_terminal *t = &call->out;
 
 	tools_terminal_text(t, TOOLS_TERMINAL_BAD, "Proven:");
@@ -32,25 +36,32 @@ static void show(const struct tools_call *call, const struct catalog_conflict *c
 		char hex[CATALOG_HASH_HEX_BYTES];
 
 		catalog_hash_to_hex(&conflict->hashes[i], hex);
-		tools_terminal_print(t, "  %s%s\n", hex, i == 0 ? "  (takes precedence)" : "");
+		tools_terminal_print(t, "  %s%s%s\n", hex,
+				     is_by_hash && i == 0 ? "  (takes precedence)" : "",
+				     ours != NULL && catalog_hash_equal(ours, &conflict->hashes[i])
+					     ? "  (in this charter)"
+					     : "");
 	}
 }
 
 /* What a verified proof shows, on standard output. */
-static int report(const struct tools_call *call, const struct catalog_conflict *conflict,
-		  const char *output)
+static int report(const struct tools_call *call, const struct catalog_charter *charter,
+		  const struct catalog_conflict *conflict, const char *output)
 {
+	const struct catalog_hash *ours = catalog_charter_hash(charter, conflict->number);
 	struct catalog_value *value;
 	int status;
 
 	if (!call->json) {
-		show(call, conflict);
+		show(call, charter, conflict);
 		return 0;
 	}
 	value = catalog_value_new_map();
 	catalog_map_text(&value, "claim", "council-conflict");
 	catalog_map_value(&value, "number", catalog_value_new_int((int64_t)conflict->number));
 	catalog_map_value(&value, "hashes", node_conflicts_proof_value(conflict));
+	if (ours != NULL)
+		catalog_map_hash(&value, "adopted", ours);
 	if (output != NULL)
 		catalog_map_optional(&value, "output", output);
 	status = value != NULL ? tools_call_print_json(call, value)
@@ -85,7 +96,7 @@ int tools_command_conflict_verify(const struct tools_call *call, const char *nam
 				       "against the charter; use --charter FILE instead of --key",
 				       name);
 	status = verify(call, name, charter, bytes, &conflict);
-	return status == 0 ? report(call, &conflict, NULL) : status;
+	return status == 0 ? report(call, charter, &conflict, NULL) : status;
 }
 
 /* Ask for the proof, and verify it by our own copy of the charter. */
@@ -121,7 +132,7 @@ static int fetch(const struct tools_call *call, struct node_client *client,
 			status = tools_call_fail_code(call, r, &error);
 	}
 	if (status == 0)
-		status = report(call, &conflict, path);
+		status = report(call, charter, &conflict, path);
 	catalog_value_free(answer);
 	catalog_buffer_close(&proof);
 	return status;
