@@ -10,7 +10,7 @@
 #include <sodium.h>
 
 #include "catalog/ledger/council/charter_store.h"
-#include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/council/poll.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "catalog/base/value.h"
 #include "catalog/search/index/subscriber.h"
@@ -413,7 +413,7 @@ static void assemble(struct world *world, struct node *node)
 {
 	unsigned taken;
 
-	must(catalog_motion_assemble(node->store, node->charter, world_now_s(world), &taken) == 0,
+	must(catalog_poll_adopt(node->store, node->charter, world_now_s(world), &taken) == 0,
 	     "count votes");
 	node->is_settled = false;
 }
