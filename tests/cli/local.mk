@@ -39,6 +39,7 @@ DEFAULT_TESTS += %D%/test_config.sh
 DEFAULT_TESTS += %D%/test_confirm.sh
 DEFAULT_TESTS += %D%/test_copies.sh
 DEFAULT_TESTS += %D%/test_council.sh
+DEFAULT_TESTS += %D%/test_rivals.sh
 DEFAULT_TESTS += %D%/test_daemon.sh
 DEFAULT_TESTS += %D%/test_dataset_page.sh
 DEFAULT_TESTS += %D%/test_delist.sh
