@@ -206,13 +206,8 @@ static int open_store_to_read(struct node_standalone *alone, struct node_error *
 static int find_whose(const struct node_standalone *alone, const struct catalog_member **ret_member,
 		      struct node_error *error)
 {
-	char next[NODE_DATADIR_PATH_BYTES];
 	int r = node_datadir_whose(alone->dir, alone->charter, ret_member, error);
 
-	if (r == -EKEYREJECTED && node_rotation_is_on(alone->dir, NODE_DATADIR_KEY) &&
-	    node_rotation_next(alone->dir, NODE_DATADIR_KEY, next, NULL) == 0 &&
-	    node_datadir_whose_at(next, alone->charter, ret_member, NULL) == 0)
-		return 0;
 	return alone->use == NODE_STANDALONE_READ && (r == -EACCES || r == -EPERM) ? -ENOENT : r;
 }
 

@@ -437,6 +437,15 @@ int node_datadir_key_path(const char *dir, const char *name, char ret_path[NODE_
 		       : node_datadir_path(dir, name, ret_path, ret_error);
 }
 
+/* The new key counts from the adoption of a rotation, even before its file is renamed. */
+static int current_key_path(const char *dir, const struct catalog_charter *charter,
+			    char ret_path[NODE_DATADIR_PATH_BYTES], struct node_error *error)
+{
+	return node_mounted_use_next(dir, charter, ret_path)
+		       ? 0
+		       : node_datadir_key_path(dir, NODE_DATADIR_KEY, ret_path, error);
+}
+
 int node_datadir_member(const char *dir, const struct catalog_charter *charter,
 			struct catalog_secret *ret_secret, const struct catalog_member **ret_member,
 			struct node_error *ret_error)
@@ -446,7 +455,7 @@ int node_datadir_member(const char *dir, const struct catalog_charter *charter,
 	struct catalog_key key;
 	int r;
 
-	r = node_mounted_member_key(dir, charter, path, ret_error);
+	r = current_key_path(dir, charter, path, ret_error);
 	if (r == 0)
 		r = node_keyfile_read(path, &secret, ret_error);
 	if (r != 0)
@@ -463,7 +472,7 @@ int node_datadir_whose(const char *dir, const struct catalog_charter *charter,
 		       const struct catalog_member **ret_member, struct node_error *ret_error)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
-	int r = node_mounted_member_key(dir, charter, path, ret_error);
+	int r = current_key_path(dir, charter, path, ret_error);
 
 	return r == 0 ? node_datadir_whose_at(path, charter, ret_member, ret_error) : r;
 }
