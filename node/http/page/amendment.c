@@ -62,7 +62,7 @@ static void add_change(struct node_page *page, struct node_view *view,
 	node_view_copy(view, change,
 		       "verb ignored title old_title namesake fingerprint old_fingerprint "
 		       "cut_off listings revoked only_votes restores on_council needed number "
-		       "address word");
+		       "address word keeps");
 	/* A public page must not advertise the listings that the council takes down. */
 	node_view_copy(view, detail == NODE_AMENDMENT_FULL ? change : NULL,
 		       "id listing_title reason");
