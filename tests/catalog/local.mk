@@ -197,6 +197,12 @@ UNIT_TESTS += %D%/ledger/log/test_log
 UNIT_TESTS += %D%/ledger/council/test_rebase
 %C%_ledger_council_test_rebase_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/ledger/council/test_rounds
+%C%_ledger_council_test_rounds_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
+UNIT_TESTS += %D%/ledger/council/test_seat
+%C%_ledger_council_test_seat_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/ledger/council/test_motion
 %C%_ledger_council_test_motion_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

@@ -112,6 +112,10 @@ FUZZ_TARGETS += %D%/fuzz_message
 %C%_fuzz_message_SOURCES = %D%/fuzz_message.c $(FUZZ_MAIN)
 %C%_fuzz_message_LDADD = $(GOSSIP) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_ballot
+%C%_fuzz_ballot_SOURCES = %D%/fuzz_ballot.c $(FUZZ_MAIN)
+%C%_fuzz_ballot_LDADD = $(CATALOG) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_motion
 %C%_fuzz_motion_SOURCES = %D%/fuzz_motion.c $(FUZZ_MAIN)
 %C%_fuzz_motion_LDADD = $(CATALOG) $(FUZZ_ENGINE)
