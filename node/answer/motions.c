@@ -8,6 +8,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/ledger/council/ballot.h"
+#include "catalog/ledger/council/cut_off.h"
 #include "catalog/ledger/council/votes.h"
 #include "node/answer/answer.h"
 #include "node/answer/council.h"
@@ -106,6 +107,10 @@ static int sign(struct ballot *ballot, const struct catalog_value *request,
 	if (!catalog_votes_is_asked(options->charter, ballot->amendment, &options->member->key))
 		return node_error_set(error, -EPERM, "cannot vote: %s is not on the council",
 				      options->member->name);
+	r = catalog_cut_off_check(options->store, options->charter, ballot->amendment->body, why);
+	if (r != 0)
+		return r == -ENODATA ? node_error_set(error, -EPERM, "cannot vote: %s", why)
+				     : node_answer_failed(error, r, ballot->verb);
 	if (!catalog_votes_has_key(ballot->amendment, &options->member->key))
 		r = catalog_seat_vote(&seat, &ballot->amendment->hash,
 				      catalog_value_get(request, "officer") != NULL

@@ -12,6 +12,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/council/motion.h"
 #include "catalog/ledger/hiding/display.h"
 #include "catalog/ledger/log/details.h"
@@ -29,6 +30,7 @@ struct description {
 	struct catalog_value *changes;
 	unsigned edition; /* that a node needs in order to apply them; 0: any */
 	int error;
+	bool has_later_cut_offs;
 };
 
 static void add_key(struct catalog_value **fields, const struct catalog_key *key)
@@ -60,6 +62,7 @@ static bool has_only_votes(struct catalog_txn *txn, uint32_t log, uint64_t index
 		has = catalog_log_read(txn, log, index, &bytes) == 0 &&
 		      catalog_entry_decode(catalog_buffer_span(&bytes), &entry) == 0 &&
 		      (entry.kind == CATALOG_ENTRY_MOTION || entry.kind == CATALOG_ENTRY_VOTE ||
+		       entry.kind == CATALOG_ENTRY_APPROVAL || entry.kind == CATALOG_ENTRY_BALLOT ||
 		       entry.kind == CATALOG_ENTRY_STATE);
 	}
 	catalog_buffer_close(&bytes);
@@ -84,7 +87,9 @@ static const struct catalog_member *add_member(struct description *d, struct cat
 	d->error = catalog_log_status(d->txn, index, &log);
 	catalog_map_count(fields, "listings", log.live);
 	catalog_map_bool(fields, "on_council", catalog_motion_is_voter(d->charter, member));
-	if (cut_off != NULL && cut_off->size < log.target_size) {
+	if (cut_off != NULL && d->has_later_cut_offs && log.health == CATALOG_LOG_GOOD) {
+		catalog_map_bool(fields, "keeps", true);
+	} else if (cut_off != NULL && cut_off->size < log.target_size) {
 		catalog_map_count(fields, "revoked", log.target_size - cut_off->size);
 		catalog_map_bool(fields, "only_votes",
 				 has_only_votes(d->txn, index, cut_off->size, log.target_size));
@@ -324,7 +329,8 @@ int node_description_add(struct catalog_value **fields, struct catalog_txn *txn,
 			 const struct catalog_charter *charter,
 			 const struct catalog_amendment *amendment, size_t limit)
 {
-	struct description d = {txn, charter, catalog_value_new_list(), 0, 0};
+	struct description d = {txn, charter, catalog_value_new_list(), 0, 0,
+				txn != NULL && catalog_latest_applies(charter, amendment)};
 	const struct catalog_hash *adopted = catalog_charter_hash(charter, amendment->number);
 	struct catalog_change *change = malloc(sizeof *change);
 	struct catalog_span changes = amendment->changes;
@@ -332,10 +338,15 @@ int node_description_add(struct catalog_value **fields, struct catalog_txn *txn,
 
 	if (change == NULL)
 		d.error = -ENOMEM;
-	for (; d.error == 0 && count < limit && catalog_amendment_next(&changes, change, NULL) == 0;
+	for (; d.error == 0 && catalog_amendment_next(&changes, change, NULL) == 0;
 	     count++) {
-		struct catalog_value *one = catalog_map_new();
+		struct catalog_value *one;
 
+		if (change->verb == CATALOG_CHANGE_LATEST)
+			continue; /* it appears as "keeps" */
+		if (count >= limit)
+			break;
+		one = catalog_map_new();
 		catalog_map_text(&one, "verb", add_change(&d, &one, change));
 		if (adopted != NULL && catalog_hash_equal(adopted, &amendment->hash) &&
 		    catalog_charter_ignored_cause(charter, amendment->number, count) != NULL)

@@ -17,7 +17,8 @@
  *              [only_votes] (those entries are only motions and votes) and [restores] (cut_off
  *              includes entries that a suspension revoked).  A delisting has [listing_title],
  *              shortened, if the listing is visible.  An admission or renaming has [namesake]
- *              (another member with that title).
+ *              (another member with that title).  [keeps] replaces revoked if the cut-off will
+ *              move to the end of the log.
  *   old_nodes  [{member, title}]: members whose nodes may ignore the delistings or the edition
  */
 #ifndef NODE_MOTION_DESCRIPTION_H

@@ -54,7 +54,7 @@ def press(page: Page, passkey: Passkey) -> Page:
 
 
 def adopt(page: Page, passkey: Passkey, text: str) -> None:
-    assert text in page.text and "takes effect immediately" in page.text and not page.all("#injected"), page
+    assert text in page.text and "Your vote decides" in page.text and not page.all("#injected"), page
     page = press(page, passkey)
     assert "Your vote is recorded" in page.text and "Adopted" in page.text and not page.forms, page
 

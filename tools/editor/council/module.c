@@ -32,9 +32,20 @@ static int read_council(struct editor_request *request, const char *id,
 static void add_motion(struct node_page *page, struct node_view *view,
 		       const struct catalog_value *motion, enum node_amendment_detail detail)
 {
+	const struct catalog_value *names = catalog_value_get(motion, "waiting_for");
+	struct node_view *awaited = node_view_list(view, "waiting_for");
+
 	node_view_copy(view, motion,
 		       "id state title signed needed council_changes new_signed new_needed "
 		       "has_voted invalid");
+	for (size_t i = 0; i < catalog_value_count(names); i++) {
+		const char *name = catalog_value_text(catalog_value_at(names, i, NULL));
+		const struct catalog_member *member =
+			catalog_charter_member_named(page->reader.charter, name);
+
+		node_view_text(node_view_map(awaited, NULL), "member",
+			       member != NULL ? member->title : name);
+	}
 	node_view_text(view, "code", catalog_value_get_text(motion, "reserved"));
 	node_view_print(view, "short_id", "%.16s", catalog_value_get_text(motion, "id"));
 	node_view_time(view, "time", NODE_VIEW_DATE, catalog_value_get_text(motion, "time"));
@@ -160,7 +171,7 @@ static int show_motion(struct editor_request *request)
 		  catalog_value_get(motion, "voters"));
 	node_view_flag(view, "decisive",
 		       !catalog_value_get_bool(motion, "council_changes") &&
-			       catalog_value_get_count(motion, "signed") + 1 >=
+			       catalog_value_get_count(motion, "signed") + 1 ==
 				       catalog_value_get_count(motion, "needed"));
 	if (catalog_value_get_count(motion, "more") == 0)
 		editor_officer_add_passkey(request, "vote", request->segment,
