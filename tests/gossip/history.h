@@ -28,7 +28,7 @@ struct history {
 	unsigned amended, refused, published, voted, conflicts, wiped;
 	uint32_t newcomer; /* unless it is 0, the next amendment admits this member */
 	struct gossip_step final[HISTORY_NODES]; /* each node's newest amendment with a successor */
-	char failed[HISTORY_FAILED_BYTES]; /* failure reason, or "" */
+	char failed[HISTORY_FAILED_BYTES];       /* failure reason, or "" */
 };
 
 /* Return a random number less than `below`. */

@@ -39,8 +39,10 @@ static int submit_from(const struct tools_call *call, const struct catalog_chart
 		struct catalog_value *request;
 
 		while (number <= last &&
-		       batch.len + catalog_charter_amendment(charter, number).len <= BATCH_BYTES_MAX)
-			batch.len += catalog_charter_amendment(charter, number++).len; /* adjacent */
+		       batch.len + catalog_charter_amendment(charter, number).len <=
+			       BATCH_BYTES_MAX)
+			batch.len +=
+				catalog_charter_amendment(charter, number++).len; /* adjacent */
 		request = tools_charter_charter_file_request(call, batch);
 		if (replaced != NULL)
 			catalog_map_hash(&request, "replace", replaced);
@@ -130,9 +132,10 @@ int tools_charter_charter_file_submit(const struct tools_call *call, const char 
 		   known <= catalog_charter_number(charter) && known <= catalog_charter_number(own);
 	if (replaces && catalog_charter_edition(own) < CATALOG_EDITION_BALLOTS &&
 	    catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS)
-		status = tools_call_fail(call, TOOLS_EXIT_REFUSED,
-					 "--replace needs edition 4; in earlier editions, all nodes "
-					 "use the amendment with the smaller hash");
+		status =
+			tools_call_fail(call, TOOLS_EXIT_REFUSED,
+					"--replace needs edition 4; in earlier editions, all nodes "
+					"use the amendment with the smaller hash");
 	else if (replaces)
 		status = confirm_discard(call, own, known);
 	if (status == 0)
