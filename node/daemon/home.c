@@ -15,6 +15,7 @@
 #include "node/home/nodekey.h"
 #include "node/home/passphrase.h"
 #include "node/home/rotation.h"
+#include "node/peer/recovery.h"
 
 #define LOCK_MS_MAX   5000 /* a command that has the directory is waited for */
 #define LOCK_PAUSE_MS 50
@@ -200,11 +201,16 @@ static int open_member_key(const struct node_config *config, const struct catalo
 			      "no member key found; running as a mirror, which cannot publish");
 		return 0;
 	}
-	home->is_waiting = r == -EKEYREJECTED && may_wait(config->dir, home->charter);
-	if (home->is_waiting)
+	home->is_waiting = r == -EKEYREJECTED;
+	if (home->is_waiting && may_wait(config->dir, home->charter))
 		node_log_line(log, NODE_LOG_INFO,
 			      "waiting for the council to admit this member; replication and "
 			      "publishing start automatically after admission");
+	else if (home->is_waiting && node_recovery_is_marked(config->dir))
+		node_log_line(log, NODE_LOG_WARNING,
+			      "the restored charter does not name the key in %s; publishing starts "
+			      "when a peer sends the amendment that rotated it",
+			      path);
 	else if (r != 0)
 		return node_error_set(ret_error, r, "%s", why.text);
 	r = node_keyfile_new(&home->secret);
