@@ -27,11 +27,21 @@ from typing import Any
 from network import Network
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "editor"))
-from client import BUILD, TIMEOUT_S, wait_for  # noqa: E402
+from client import BUILD, TIMEOUT_S  # noqa: E402
 from officer import Node, pack, unpack  # noqa: E402
 
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 PATIENT = f"--timeout={TIMEOUT_S}"
+
+
+def wait_for(condition: Callable[[], Any], what: str) -> Any:
+    """Poll less and less often, because a condition that queries five nodes competes with them for the processor."""
+    start = time.monotonic()
+    while not (result := condition()):
+        elapsed = time.monotonic() - start
+        assert elapsed < 2 * TIMEOUT_S, f"timed out waiting for {what}"
+        time.sleep(min(0.05 + elapsed / 4, 2))
+    return result
 
 
 @dataclasses.dataclass(frozen=True)
@@ -230,7 +240,7 @@ class Federation(contextlib.ExitStack):
         voters[0].await_amendment(motion["number"])
 
     def rival(self, charter: list[Amendment], number: int, is_smaller: bool = True) -> pathlib.Path:
-        """Sign another amendment of that number, with a smaller or larger hash, with the founding council's keys."""
+        """A charter file that ends with a rival of that number, signed with the founding council's keys."""
         bodies = (pack({"v": 1, "number": number, "prev": bytes.fromhex(charter[number - 1].hash),
                         "time": int(time.time()),
                         "changes": [["profile", {"name": f"Rival {attempt}", "limits": {"checkpoint_s": 1}}]]})
@@ -243,7 +253,8 @@ class Federation(contextlib.ExitStack):
         path.write_text(f"-----BEGIN FEDCAT AMENDMENT-----\n{text}-----END FEDCAT AMENDMENT-----\n")
         for seat in self.seats[:self.threshold]:
             outdated.fedcat("charter", "sign", path, "--key", seat.work / "founding.key")
-        return path
+        outdated.fedcat("charter", "submit", path)
+        return outdated.dir / "charter"
 
 
 def submit_rival(node: Peer, path: pathlib.Path, number: int) -> None:
