@@ -35,6 +35,7 @@ class History:
         self.changes: list[Change] = []
         self.rotations: list[Rotation] = []
         self.voters: dict[str, set[Peer]] = collections.defaultdict(set)  # by motion
+        self.first_numbers: dict[str, int] = {}  # of the motions for rotations
 
     def observe(self, node: Peer) -> None:
         """Invariant 1: every charter that any node ever had is a prefix of the final one."""
@@ -62,9 +63,15 @@ class History:
     def has_erasure_after_cut_off(self, node: Peer) -> bool:
         return any(one.node is node and one.is_erasure and self.may_be_revoked(one) for one in self.changes)
 
+    def lacks_incoming_key(self, motion: Any) -> bool:
+        """A seat's next key signs only at the proposal. After renumbering, the new threshold needs t other seats."""
+        return bool(motion.get("council_changes") and motion["number"] != self.first_numbers.get(motion["id"]))
+
     def is_undecided(self, motion: Any) -> bool:
         """Invariant 2: no motion stays open with enough votes, by the node's count or by the acknowledged votes."""
         voters = [node for node in self.voters[motion["id"]] if not self.revoking_cut_offs(node)]
+        if self.lacks_incoming_key(motion):
+            voters = [node for node in voters if node.name != motion["member"]]
         return is_approved(motion) or (motion["state"] == "open" and len(voters) >= self.federation.threshold)
 
     def check_changes(self, node: Peer) -> int:

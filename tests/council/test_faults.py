@@ -19,7 +19,7 @@ from federation import Federation, Peer, await_charter, is_interrupted, submit_r
 from history import Change, History, Rotation, is_approved, listings_of  # noqa: E402
 
 NAMES = "abcde"
-STEPS = {"publish": 16, "withdraw": 2, "erase": 6, "propose": 6, "vote": 22, "rotate": 3, "suspend": 1, "kill": 4,
+STEPS = {"publish": 16, "withdraw": 2, "erase": 6, "propose": 6, "vote": 28, "rotate": 3, "suspend": 1, "kill": 4,
          "restart": 6, "split": 4, "heal": 5, "backup": 3, "restore": 2}
 
 
@@ -84,6 +84,7 @@ class Run:
 
     def suspend(self, node: Peer) -> None:
         self.move("suspend", "--suspend", node.name)
+        self.erase(node)
 
     def vote(self, _: Peer) -> None:
         seat = self.random.choice([node for node in self.federation.seats if node.node])
@@ -98,6 +99,7 @@ class Run:
         ordinal = len(self.history.cut_offs(node, "rotate"))
         if motion := self.sign("rotate", node, "key", "rotate", "--online"):
             self.history.rotations.append(Rotation(node, ordinal))
+            self.history.first_numbers[motion["id"]] = motion["number"]
             self.history.voters[motion["id"]].update({node} & {*self.federation.seats})
             self.random.choice([self.publish, self.erase])(node)
 
@@ -185,7 +187,7 @@ class Run:
             getattr(self, step)(self.random.choice(self.running()))
 
     def check_progress(self) -> None:
-        """Any t seats that may sign finish the approved motions alone. Then all nodes are connected."""
+        """Any t seats that may sign finish the approved motions alone, while all t count for both thresholds."""
         self.restart()
         able = [node for node in self.federation.seats if node in self.active() and not node.is_recovering()]
         if len(able) >= self.federation.threshold:
@@ -195,8 +197,10 @@ class Run:
 
             def is_done() -> bool:
                 self.observe()
-                has_lost_seat = not {*seats} <= {*self.active()}
-                return has_lost_seat or not any(is_approved(one) for node in seats for one in motions(node))
+                approved = [one for node in seats for one in motions(node) if is_approved(one)]
+                leaving = self.federation.nodes(one["member"] for one in approved
+                                                if self.history.lacks_incoming_key(one))
+                return not approved or not {*seats} <= {*self.active()} - {*leaving}
             wait_for(is_done, f"{seats} to decide alone")
         self.heal()
 
