@@ -313,6 +313,14 @@ static int is_plain(struct catalog_txn *txn, const struct catalog_charter *chart
 		*ret_is_plain = false; /* the cause of the mark, or the rotation, may be gone */
 		return 0;
 	}
+	/* A rotation at size 0 ends a fork, even if the store has only the proof and no checkpoint. */
+	if (r == 0 && status.health == CATALOG_LOG_FORKED) {
+		bool is_settled;
+
+		r = is_mark_settled(txn, charter, log, &status, &is_settled);
+		*ret_is_plain = !is_settled;
+		return r;
+	}
 	if (r == 0)
 		r = catalog_log_checkpoint(txn, log, &note);
 	if (r == 0)

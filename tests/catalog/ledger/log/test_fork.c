@@ -10,6 +10,7 @@
 
 #include <sodium.h>
 
+#include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/proof/cosignature.h"
 #include "catalog/ledger/log/fork.h"
 #include "catalog/ledger/log/log.h"
@@ -237,10 +238,59 @@ static void test_the_first_proof_is_kept_and_marks_the_log(void **state)
 	scratch_end(dir, store);
 }
 
+static void test_a_rotation_at_size_0_ends_the_fork_of_an_empty_log(void **state)
+{
+	struct fixture *f = *state;
+	struct catalog_buffer a = note_of(f, 0, 30, &f->secret), b = note_of(f, 1, 30, &f->secret);
+	struct catalog_buffer proof = {0}, changes = {0}, body = {0}, amendment = {0};
+	struct catalog_change change = {.verb = CATALOG_CHANGE_ROTATE, .as.move.member = 5};
+	struct catalog_fork fork = {.log = 5};
+	struct catalog_signature signature;
+	struct catalog_log_status status;
+	struct catalog_hash hash;
+	struct catalog_txn *txn;
+	char dir[SCRATCH_BYTES];
+	struct catalog_store *store = scratch_store(dir, 1);
+
+	assert_int_equal(catalog_charter_store_open(store, f->charter, NULL), 0);
+	fork.sides[0].note = catalog_buffer_span(&a);
+	fork.sides[1].note = catalog_buffer_span(&b);
+	assert_int_equal(catalog_fork_encode(f->charter, &fork, &proof), 0);
+	fork.sides[0].note = catalog_buffer_span(&proof);
+	assert_int_equal(catalog_store_write(store, keep_body, &fork), 0);
+
+	crypto_sign_ed25519_sk_to_pk(change.as.move.key.bytes, f->stranger.bytes);
+	catalog_hash_of(NULL, 0, &change.as.move.line.root);
+	assert_int_equal(catalog_change_encode(&change, &changes), 0);
+	assert_int_equal(catalog_amendment_write(1, catalog_charter_head(f->charter), 1,
+						 catalog_buffer_span(&changes), 1, &body),
+			 0);
+	catalog_hash_of(body.bytes, body.len, &hash);
+	catalog_amendment_sign(&hash, &f->secret, &signature);
+	assert_int_equal(
+		catalog_amendment_encode(catalog_buffer_span(&body), &signature, 1, &amendment), 0);
+	assert_int_equal(
+		catalog_charter_store_take(store, f->charter, catalog_buffer_span(&amendment), NULL), 0);
+
+	assert_int_equal(catalog_store_begin(store, &txn), 0);
+	assert_int_equal(catalog_log_status(txn, 5, &status), 0);
+	assert_int_equal(status.health, CATALOG_LOG_GOOD);
+	assert_int_equal(catalog_fork_read(txn, 5, &proof), -ENOENT);
+	catalog_store_end(txn);
+	scratch_end(dir, store);
+	catalog_buffer_close(&a);
+	catalog_buffer_close(&b);
+	catalog_buffer_close(&proof);
+	catalog_buffer_close(&changes);
+	catalog_buffer_close(&body);
+	catalog_buffer_close(&amendment);
+}
+
 #define FORK_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/fork", FORK_TEST(test_one_size_and_two_roots_are_a_fork),
 	  FORK_TEST(test_a_subtree_with_two_hashes_is_a_fork),
 	  FORK_TEST(test_what_is_no_fork_proves_nothing),
 	  FORK_TEST(test_a_changed_or_cut_proof_is_refused),
+	  FORK_TEST(test_a_rotation_at_size_0_ends_the_fork_of_an_empty_log),
 	  FORK_TEST(test_the_first_proof_is_kept_and_marks_the_log))
