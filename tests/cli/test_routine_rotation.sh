@@ -105,3 +105,12 @@ on sole key rotate --after "$size"
 on sole revoked --json
 expect 'any(.changes[]; .id == "rice-5")'
 on sole audit
+
+# A cut-off whose state was pruned is not signed.
+on sole key rotate --output late.txt
+publish sole 6 6
+"$top_builddir/tests/cli/flip" "$(dir sole)/store" prune
+code=0
+fedcat charter sign late.txt --key federation/council-spare.key --dir "$(dir sole)" 2>err || code=$?
+[ "$code" -eq 4 ] || fail "signing a pruned cut-off exits with $code: $(cat err)"
+grep -q "pruned at the cut-off" err || fail "no reason: $(cat err)"

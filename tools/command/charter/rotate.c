@@ -170,20 +170,28 @@ static int make_key(const char *dir, const char *next, struct catalog_secret *re
 	return r;
 }
 
-/* member.key.next may be the only copy of the key in use, so it must not be reused. */
+/* member.key.next may be the only copy of the key in use, so it must not be reused.  mounted is
+ * NULL if the key is in the node directory. */
 static int finish_last_rotation(const char *dir, const char *mounted, struct node_error *error)
 {
 	struct catalog_charter *charter = NULL;
+	struct node_client *client = NULL;
 	char next[NODE_DATADIR_PATH_BYTES];
 	int r = node_datadir_charter(dir, &charter, error);
+	bool is_adopted = r == 0 && node_mounted_use_next(dir, charter, next);
 
-	if (r == 0 && node_mounted_use_next(dir, charter, next) &&
-	    !node_mounted_remove_next(dir, NODE_DATADIR_KEY, mounted))
-		r = node_error_set(error, -EPERM,
-				   "the last rotation is not finished; copy %s into the secret that "
-				   "is mounted at %s, and restart fedcatd",
-				   next, mounted);
 	catalog_charter_free(charter);
+	if (!is_adopted || (mounted != NULL && node_mounted_remove_next(dir, NODE_DATADIR_KEY, mounted)))
+		return r;
+	if (mounted != NULL)
+		return node_error_set(error, -EPERM,
+				      "the last rotation is not finished; copy %s into the secret "
+				      "that is mounted at %s, and restart fedcatd",
+				      next, mounted);
+	r = node_client_open(dir, &client, error); /* without fedcatd, this switches the keys */
+	node_client_close(client);
+	if (r == 0 && node_rotation_is_on(dir, NODE_DATADIR_KEY))
+		r = node_error_set(error, -EPERM, "the last rotation is not finished; restart fedcatd");
 	return r;
 }
 
@@ -216,8 +224,8 @@ static int rotate_member(const struct tools_call *call, const char *dir)
 	struct node_error error;
 	int status, r = node_rotation_next(dir, NODE_DATADIR_KEY, next, &error);
 
-	if (r == 0 && is_mounted)
-		r = finish_last_rotation(dir, mounted, &error);
+	if (r == 0)
+		r = finish_last_rotation(dir, is_mounted ? mounted : NULL, &error);
 	if (r == 0 && node_keyfile_new(&secret) != 0)
 		r = node_error_set(&error, -ENOMEM, "out of memory");
 	if (r == 0)
