@@ -1,4 +1,5 @@
 EXTRA_DIST += %D%/federation.py %D%/history.py %D%/network.py
 SLOW_TESTS += %D%/test_decisions.py
 SLOW_TESTS += %D%/test_faults.py
+SLOW_TESTS += %D%/test_isolated.py
 RELEASES_TESTS += %D%/test_releases.py

@@ -182,7 +182,7 @@ def test_votes(site: Site, ordinary: str, reserved: str) -> None:
     ballot = amina.get(PREFIX + "/").click(ordinary[:16])
     for text in ("Suspension of Health", "1 of 3", "University Voted in favour", "Statistics Not voted", "Open until",
                  "cannot be withdrawn", "To oppose", "JavaScript"):
-        assert text in ballot.text and "immediately" not in ballot.text, (text, ballot)
+        assert text in ballot.text and "Your vote decides" not in ballot.text, (text, ballot)
     page = press(ballot, passkey)
     assert "2 of 3" in page.text and "Statistics Voted in favour" in page.text and not page.forms, page
     assert problem(press(ballot, passkey)) == "already-voted"
@@ -220,6 +220,25 @@ def test_motions() -> None:
             site.stop_node()
 
 
+def test_waiting() -> None:
+    """The deciding vote on an isolated node leaves the motion approved."""
+    with Site("--url", URL, start=False) as site:
+        found(site, "--council=nbs,uni")
+        site.dir = site.dir.with_name("uni")
+        motion = site.json("charter", "propose", "--online", "--suspend", "moh")["id"]
+        site.fedcat("bundle", "export", site.work / "motions")
+        site.dir = site.dir.with_name("nbs")
+        site.fedcat("bundle", "import", site.work / "motions")
+        site.start_node()
+        site.start_editor()
+        amina = sign_in(site, "amina")
+        passkey = appoint(site.dir, "amina", URL)
+        for page in (press(amina.get(COUNCIL).click(motion[:16]), passkey), amina.get(COUNCIL)):
+            assert [one.text for one in page.all("p.awaited")] == ["Approved, waiting for University's node"], page
+            assert "Adopted" not in page.text and "will be undone" not in page.text, page
+
+
 if __name__ == "__main__":
     test_proposals()
     test_motions()
+    test_waiting()

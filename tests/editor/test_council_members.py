@@ -39,7 +39,7 @@ class Member(Log):
     def append(self, *fields: Any) -> None:
         kind, name, _, prev, salt, body = fields
         if kind == STATE and self.version:
-            salt = b"fedcat\3" + self.version + salt[10:]
+            salt = b"fedcat\4" + self.version + salt[10:]
         super().append(kind, name, self.time, prev, salt, body)
 
 

@@ -124,7 +124,7 @@ def test_concurrent() -> None:
     refused(one.vote(first), "already-voted")
     assert two.vote(first)["signed"] == one.vote(second)["signed"] == 2
     three.await_voters(first, "one", "two")
-    assert three.vote(first)["taken"] and "three" in three.vote(second)["voters"]
+    assert three.vote(first)["approved"] and "three" in three.vote(second)["voters"]
     settle(first["number"] + 1)
     assert not any(node.json("status")["federation"]["conflicts"] for node in nodes)
     refused(one.propose(stale), "stale-draft")

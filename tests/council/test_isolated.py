@@ -1,0 +1,62 @@
+#!/usr/bin/env python3
+"""Votes on nodes that have no connection."""
+from __future__ import annotations
+
+import sys
+
+sys.dont_write_bytecode = True
+from federation import PATIENT, Federation, Peer, run, wait_for  # noqa: E402
+
+
+def send_bundle(sender: Peer, receiver: Peer) -> str:
+    path = sender.work / f"bundle-{next(sender.federation.serial)}"
+    sender.fedcat("bundle", "export", path)
+    return receiver.fedcat("bundle", "import", path).stdout
+
+
+def test_bundles() -> None:
+    """Without fedcatd, each import continues the ballots. A node without a seat adopts their result."""
+    with Federation("abc", council="ab") as federation:
+        a, b, c = federation.nodes("abc")
+        motion = a.move("--name", "Voted")
+        assert "answered the council" not in send_bundle(a, b)
+        vote = b.approve(motion)
+        assert (vote["approved"], vote["taken"], vote["waiting_for"]) == (True, False, ["a"]), vote
+        assert b.approve(motion) == vote
+        assert "Approved, waiting for a's node" in b.fedcat("charter", "list").stdout
+        for sender, receiver in ((b, a), (a, b), (b, a)):
+            assert len(a.charter()) == len(b.charter()) == 1
+            assert "answered the council" in send_bundle(sender, receiver)
+        for node in (b, c):
+            send_bundle(a, node)
+        assert [node.charter()[-1].hash for node in (a, b, c)] == [motion["id"]] * 3
+
+
+def isolate_voter(federation: Federation) -> tuple[Peer, Peer, dict[str, str]]:
+    a, b = federation.start("ab")
+    motion = b.motion(a.move("--name", "Voted", PATIENT))
+    b.await_confirmation()
+    a.halt()
+    wait_for(lambda: not b.json("status")["peers"], "the end of the connection")
+    return a, b, motion
+
+
+def test_vote_waits_for_nodes() -> None:
+    with Federation("ab", council="ab") as federation:
+        a, b, motion = isolate_voter(federation)
+        vote = b.approve(motion)
+        assert (vote["taken"], vote["waiting_for"]) == (False, ["a"]) and len(b.charter()) == 1, vote
+        assert b.status()["motions"]["waiting_for"] == ["a"]
+        a.boot()
+        b.await_amendment(1)
+
+
+def test_edition_3_waits_for_connection() -> None:
+    with Federation("ab", "--edition=3", council="ab") as federation:
+        _, b, motion = isolate_voter(federation)
+        result = b.fedcat("charter", "vote", motion["id"], "--timeout=0", status=None)
+        assert result.returncode != 0 and "has no connection" in result.stderr and len(b.charter()) == 1, result
+        assert b.json("charter", "vote", motion["id"], "--force-new-log")["taken"]
+
+
+run(test_bundles, test_vote_waits_for_nodes, test_edition_3_waits_for_connection)
