@@ -79,7 +79,7 @@ expect 0 fedcat federation create Test --out federation --member a=A,country=KE
 is_empty err
 doctor
 ! grep -q "majority\|edition 4" out || fail "doctor warns: $(cat out)"
-on a key rotate
+on a key rotate --output rotation
 is_empty err
 draft --threshold 2
 warns "destroy the old key"
