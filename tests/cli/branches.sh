@@ -9,22 +9,22 @@ id=$(newest a)
 on a charter propose --checkpoint-seconds 1
 on b charter submit "$(dir a)/charter"
 common=$(newest a)
-on d-a join federation/charter --as d=D,country=KE
-cp -a "$(dir d-a)" "$(dir d-b)"
+on d_a join federation/charter --as d=D,country=KE
+cp -a "$(dir d_a)" "$(dir d_b)"
 for side in a b; do
-	on "$side" charter propose --name "Branch $side" --admit-request "$(dir "d-$side")/joining"
+	on "$side" charter propose --name "Branch $side" --admit-request "$(dir "d_$side")/joining"
 done
 if [ "$(printf '%s\n' "$(newest a)" "$(newest b)" | LC_ALL=C sort | head -n 1)" = "$(newest a)" ]; then
-	winner=d-a loser=d-b
+	winner=d_a loser=d_b
 else
-	winner=d-b loser=d-a
+	winner=d_b loser=d_a
 fi
-on "${loser#d-}" charter propose --retention 90 # the losing branch is longer
+on "${loser#d_}" charter propose --retention 90 # the losing branch is longer
 for side in a b; do
-	on "d-$side" charter submit "$(dir "$side")/charter"
-	lines 1 2 "d-$side" >listings.jsonl
-	on "d-$side" publish listings.jsonl --force-new-log
-	start "d-$side"
+	on "d_$side" charter submit "$(dir "$side")/charter"
+	lines 1 2 "d_$side" >listings.jsonl
+	on "d_$side" publish listings.jsonl --force-new-log
+	start "d_$side"
 done
 winning=$(newest "$winner") losing=$(newest "$loser")
 winner_url=http://$(address http "$winner") loser_url=http://$(address http "$loser")

@@ -38,11 +38,11 @@ expect 6 fedcat status --federation "$short" --dir "$(dir "$loser")"
 
 # A node changes its branch under the same URL.
 export XDG_STATE_HOME="$work/second"
-start "${loser#d-}"
-url=http://$(address http "${loser#d-}")
+start "${loser#d_}"
+url=http://$(address http "${loser#d_}")
 expect 0 fedcat search --url "$url"
-start "${winner#d-}" --peers="${loser#d-}@$(address gossip "${loser#d-}")"
-has_switched() { [ "$(ask "${loser#d-}" .federation.amendment)" = 2 ]; }
+start "${winner#d_}" --peers="${loser#d_}@$(address gossip "${loser#d_}")"
+has_switched() { [ "$(ask "${loser#d_}" .federation.amendment)" = 2 ]; }
 within 60 has_switched
 refuses 6 "conflicting amendments" fedcat search --url "$url"
 expect 0 fedcat search --url "$url" --federation "$winning"
