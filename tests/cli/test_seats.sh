@@ -49,6 +49,10 @@ rejects 4 "expelled" --expel c
 lines 1 3 >listings.jsonl
 on a publish listings.jsonl --force-new-log
 rejects 4 "use --after 0" --suspend a --after 1
+answer() { echo "$1" | script -qec "fedcat charter propose --output draft --suspend a --after 1 --dir $(dir a)" /dev/null; }
+expect 4 answer n
+expect 0 answer y
+says out "Revoke its whole log?"
 draft --suspend a --after 1 --yes
 draft --suspend a --after 0
 says out "The cut-off is fixed"

@@ -79,6 +79,13 @@ expect 0 fedcatd --dir cut --check
 expect 4 setup stray "${new[@]}"
 cmp stray/member.key cut/member.key
 
+# An invitation's amendment hash is still accepted after later amendments.
+expect 0 fedcat charter propose --retention 90 --dir cut --json
+pin=$(jq -r .amendment out)
+expect 0 fedcat charter propose --retention 91 --dir cut
+expect 0 setup cut --federation "$pin"
+expect 4 setup cut --federation 0123456789abcdef
+
 # A pending request is repeated without its source, and can be corrected.
 cp cut/charter charter
 expect 0 setup joiner --join charter --as uni=U,country=VN "${urls[@]}"
