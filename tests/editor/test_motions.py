@@ -39,6 +39,16 @@ def propose(*options: str) -> str:
     return str(motion["id"])
 
 
+def exchange_ballots() -> bool:
+    """Carry one bundle in each direction. Returns whether the charter is amended."""
+    bundle = site.work / "ballots"
+    for sender, receiver in ((site.fedcat, as_two), (as_two, site.fedcat)):
+        sender("bundle", "export", str(bundle))
+        receiver("bundle", "import", str(bundle))
+        bundle.unlink()
+    return bool(site.json("charter", "show")["amendment"])
+
+
 def describe(motion: str) -> Any:
     found, = ask(site, {"op": "council", "id": motion})["motions"]
     return found
@@ -113,6 +123,12 @@ def test_own_rotation() -> None:
     assert get("/federation").count("already published will be undone") == warnings + 1
 
 
+def test_later_cut_off() -> None:
+    warnings = get("/federation").count("during the vote will be undone")
+    assert describe(propose("--suspend=two"))["changes"][0]["keeps"]
+    assert get("/federation").count("during the vote will be undone") == warnings
+
+
 def test_many_votes() -> None:
     """Only 32 entries are read. Beyond that, the warning is shown."""
     motion = site.json("key", "rotate", "--online")["id"]
@@ -146,7 +162,8 @@ with CouncilSite() as site:
     site.stop_editor()
     (site.dir / "editor/config").write_text(f"mail-server = {server.url}\nmail-from = {USER}\n")
     site.publish([{"id": "patients", "listing": {"title": {"en": "Visits"}}}], "--force-new-log")
-    assert site.json("status")["motions"] == {"open": 0, "expires": None, "waiting": 0, "waiting_expires": None}
+    assert site.json("status")["motions"] == {"open": 0, "expires": None, "waiting": 0, "waiting_expires": None,
+                                              "approved": 0, "approved_since": None, "waiting_for": []}
     many, urgent = test_admissions(), test_other_changes()
     assert "reserved" in describe(urgent) and "reserved" not in describe(many)
     twins = [propose(f"--admit=twin=Twin,country=UG,key={key(name)}") for name in "ab"]
@@ -157,6 +174,7 @@ with CouncilSite() as site:
 
     # This renumbers the other motions, and leaves the second twin without a free name.
     site.fedcat("charter", "vote", twins[0])
+    wait_for(exchange_ballots, "the amendment")
     assert describe(many)["number"] == 2 and describe(own)["has_voted"]
     assert describe(twins[1])["state"] == "overtaken" and not describe(twins[0])["pending"]
     check_status(4, 3, urgent)
@@ -166,6 +184,7 @@ with CouncilSite() as site:
     site.fedcat("charter", "officer", "add", OFFICER, "--url", "http://localhost")
     check_mail(12, OFFICER, "expire bientôt", many, slow)
     check_mail(13, OFFICER, "")
+    test_later_cut_off()
     test_own_rotation()
     test_many_votes()
     test_long_title()

@@ -150,6 +150,7 @@ def check_node_keys(site: Site) -> None:
         assert "No revoked changes" not in text, text
     assert WARNING in answer["warning"]
     assert "revoked 3 node key withdrawals" in site.fedcat("doctor", status=None).stdout
+    assert first[:16] in site.fedcat("health", status=None).stdout.replace(" ", "")
     listed = site.json("revoked")
     assert listed["count"] == 0 and site.json("status")["revoked"] == listed
     assert [withdrawal["amendment"] for withdrawal in listed["node_withdrawals"]] == [5, 5, 5]
