@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/ledger/log/prune.h"
+#include "catalog/ledger/council/cut_off.h"
 #include "gossip/confirm.h"
 #include "gossip/job.h"
 #include "gossip/score.h"
@@ -31,14 +31,37 @@ void chaos_fail(struct chaos *chaos, const char *format, ...)
 
 bool chaos_is_distrusted(const struct chaos *chaos, uint32_t log)
 {
-	return plan_is_liar(chaos->plan, log) && !chaos->plan->prunes; /* else nobody forks */
+	return plan_is_liar(chaos->plan, log) ||
+	       truth_theft(chaos->truth, log, chaos->charter) != UINT64_MAX;
 }
 
 /* --- looking ---------------------------------------------------------------------------------- */
 
-uint64_t chaos_amendment(const struct chaos *chaos, size_t node)
+void chaos_trace(const struct chaos *chaos, size_t node, const char *format, ...)
 {
-	return catalog_charter_number(net_charter(chaos->net, node));
+	va_list args;
+
+	if (!chaos->is_verbose)
+		return;
+	fprintf(stderr, "%9.3f node %zu: ", (double)net_now_ms(chaos->net) / 1000, node);
+	va_start(args, format);
+	vfprintf(stderr, format, args);
+	va_end(args);
+	fputc('\n', stderr);
+}
+
+bool chaos_is_current(const struct chaos *chaos, size_t node)
+{
+	return catalog_hash_equal(catalog_charter_head(net_charter(chaos->net, node)),
+				  catalog_charter_head(chaos->charter));
+}
+
+struct catalog_txn *chaos_read(struct chaos *chaos, size_t node)
+{
+	struct catalog_txn *txn;
+
+	CHAOS_MUST(chaos, catalog_store_begin(net_store(chaos->net, node), &txn) == 0);
+	return txn;
 }
 
 struct catalog_log_status chaos_status(struct chaos *chaos, size_t node, uint32_t log)
@@ -57,7 +80,7 @@ struct catalog_log_status chaos_status(struct chaos *chaos, size_t node, uint32_
 static void check_log(struct chaos *chaos, struct catalog_txn *txn, size_t node, uint32_t log)
 {
 	struct chaos_seen *seen = &chaos->members[node].seen[log];
-	uint64_t amendment = chaos_amendment(chaos, node);
+	struct catalog_hash amendment = *catalog_charter_head(net_charter(chaos->net, node));
 	struct catalog_log_status status;
 	char why[TRUTH_WHY_BYTES];
 
@@ -67,7 +90,7 @@ static void check_log(struct chaos *chaos, struct catalog_txn *txn, size_t node,
 		chaos_fail(chaos, "node %zu: %.300s", node, why);
 	if (catalog_log_status(txn, log, &status) != 0)
 		chaos_fail(chaos, "node %zu cannot read its store", node);
-	if (seen->amendment == amendment && status.target_size < seen->target)
+	if (catalog_hash_equal(&seen->amendment, &amendment) && status.target_size < seen->target)
 		chaos_fail(chaos,
 			   "node %zu: the largest checkpoint of log %u was of %llu, now %llu", node,
 			   log, (unsigned long long)seen->target,
@@ -103,20 +126,6 @@ static bool is_liar(const struct chaos *chaos, size_t node)
 	return plan_is_liar(chaos->plan, node);
 }
 
-/* --- secrets ---------------------------------------------------------------------------------- */
-
-/* The node signs with the key that the charter names, as far as it knows. */
-void chaos_choose_secret(struct chaos *chaos, size_t node)
-{
-	const struct catalog_member *member =
-		catalog_charter_member(net_charter(chaos->net, node), (uint32_t)node);
-	struct chaos_member *ours = &chaos->members[node];
-
-	for (size_t i = 0; i < ours->secret_count && member != NULL; i++)
-		if (memcmp(ours->secrets[i].bytes + 32, member->key.bytes, 32) == 0)
-			*net_secret(chaos->net, node) = ours->secrets[i];
-}
-
 /* --- what nodes do ---------------------------------------------------------------------------- */
 
 static void on_ran(void *arg, size_t node, struct gossip_job *job)
@@ -130,12 +139,16 @@ static void on_ran(void *arg, size_t node, struct gossip_job *job)
 	}
 	for (size_t i = 0; i < job->chunk_count && job->kind == GOSSIP_JOB_COMMIT; i++)
 		if (!is_liar(chaos, node) &&
-		    !chaos_is_distrusted(chaos, catalog_chunk_log(job->chunks[i])))
+		    !chaos_is_distrusted(chaos, catalog_chunk_log(job->chunks[i])) &&
+		    !truth_brings_back(chaos->truth, catalog_chunk_log(job->chunks[i]),
+				       chaos->charter))
 			chaos->taken += catalog_chunk_entries(job->chunks[i]);
 	if (job->kind == GOSSIP_JOB_AMEND) {
-		chaos_choose_secret(chaos, node);
+		chaos_observe(chaos, node);
 		chaos_check_node(chaos, node);
 	} else if (gossip_job_writes(job)) {
+		if (job->kind == GOSSIP_JOB_COMMIT)
+			member->must_adopt = true;
 		check_places(chaos, node, job);
 	}
 }
@@ -150,11 +163,7 @@ static void on_speaks(void *arg, size_t node)
 
 static void on_noticed(void *arg, size_t node, const char *text)
 {
-	const struct chaos *chaos = arg;
-
-	if (chaos->is_verbose)
-		fprintf(stderr, "%9.3f node %zu: %s\n", (double)net_now_ms(chaos->net) / 1000, node,
-			text);
+	chaos_trace(arg, node, "%s", text);
 }
 
 /* Links that end in good order, or because they broke, say less. */
@@ -197,7 +206,7 @@ void chaos_learn(struct chaos *chaos, size_t node, uint32_t log)
 	char why[TRUTH_WHY_BYTES];
 
 	if (!truth_learn(chaos->truth, net_store(chaos->net, node), net_charter(chaos->net, node),
-			 log, why))
+			 log, log == node || is_liar(chaos, log) ? TRUTH_MEMBER : TRUTH_THIEF, why))
 		chaos_fail(chaos, "node %zu: %.300s", node, why);
 }
 
@@ -205,10 +214,11 @@ void chaos_learn(struct chaos *chaos, size_t node, uint32_t log)
 static void check_after_start(struct chaos *chaos, size_t node)
 {
 	uint64_t size = chaos_status(chaos, node, (uint32_t)node).size;
-	uint64_t known = truth_size(chaos->truth, (uint32_t)node, chaos_amendment(chaos, node));
+	uint64_t known = truth_size(chaos->truth, (uint32_t)node, net_charter(chaos->net, node));
 
 	chaos_learn(chaos, node, (uint32_t)node);
-	if (size < known && !chaos->members[node].is_recovering && !is_liar(chaos, node))
+	if (size < known && !chaos->members[node].is_recovering && !is_liar(chaos, node) &&
+	    truth_theft(chaos->truth, (uint32_t)node, net_charter(chaos->net, node)) == UINT64_MAX)
 		chaos_fail(chaos, "node %zu: %llu entries were durable, and %llu are there", node,
 			   (unsigned long long)known, (unsigned long long)size);
 	chaos_check_node(chaos, node);
@@ -217,7 +227,11 @@ static void check_after_start(struct chaos *chaos, size_t node)
 static void start(struct chaos *chaos, size_t node, struct catalog_span charter)
 {
 	net_start(chaos->net, node, charter);
-	chaos_choose_secret(chaos, node);
+	if (chaos->members[node].theft != NULL)
+		chaos_learn(chaos, node, (uint32_t)chaos->members[node].theft->node);
+	chaos->members[node].theft = NULL;
+	chaos->members[node].timer = (struct catalog_seat_timer){0};
+	chaos_observe(chaos, node);
 	check_after_start(chaos, node);
 	(void)chaos_may_sign(chaos, node); /* not before it has heard of what it lost */
 }
@@ -233,10 +247,8 @@ static void kill(struct chaos *chaos, size_t node, uint64_t for_ms)
 /* By the charter of now: by the one that it begins with its log may be another. */
 static bool knows_all_of(struct chaos *chaos, size_t node, uint32_t log)
 {
-	uint64_t newest = catalog_charter_number(chaos->charter);
-
-	return net_is_up(chaos->net, node) && chaos_amendment(chaos, node) == newest &&
-	       chaos_status(chaos, node, log).size == truth_size(chaos->truth, log, newest);
+	return net_is_up(chaos->net, node) && chaos_is_current(chaos, node) &&
+	       chaos_status(chaos, node, log).size == truth_size(chaos->truth, log, chaos->charter);
 }
 
 /* What one peer makes it hold is bounded; and nobody speaks with who was expelled. */
@@ -277,13 +289,32 @@ static void check_blame(struct chaos *chaos, size_t node)
 				   node, out[i].member, out[i].reason);
 }
 
+/* An admitted member receives the charter, also if an earlier admission was discarded. */
+static void join(struct chaos *chaos, size_t node)
+{
+	struct catalog_span charter = catalog_charter_bytes(chaos->charter);
+	struct chaos_member *member = &chaos->members[node];
+
+	member->was_dropped = false;
+	member->invitation.len = 0;
+	CHAOS_MUST(chaos, catalog_buffer_append(&member->invitation, charter.bytes, charter.len) == 0);
+	kill(chaos, node, 0);
+}
+
 /* A node that has crashed by itself is down for a while, too. */
 void chaos_tend(struct chaos *chaos)
 {
 	for (size_t i = 0; i < chaos->plan->node_count; i++) {
 		struct chaos_member *member = &chaos->members[i];
 
-		if (!net_has_started(chaos->net, i) || member->is_gone)
+		if (catalog_charter_member(chaos->charter, (uint32_t)i) == NULL)
+			continue;
+		if (!net_has_started(chaos->net, i) || member->was_dropped)
+			join(chaos, i);
+		/* Half of the expelled members keep their nodes running. */
+		if (member->is_gone && i % 2 == 0)
+			kill(chaos, i, 0);
+		if (member->is_gone)
 			continue;
 		if (net_is_up(chaos->net, i)) {
 			check_peers(chaos, i);
@@ -297,9 +328,7 @@ void chaos_tend(struct chaos *chaos)
 		} else if (net_now_ms(chaos->net) >= member->up_ms) {
 			member->is_down = false;
 			/* Who came later has joined with the charter of then. */
-			start(chaos, i,
-			      i < chaos->plan->founded ? (struct catalog_span){NULL, 0}
-						       : catalog_charter_bytes(chaos->charter));
+			start(chaos, i, catalog_buffer_span(&member->invitation));
 		}
 	}
 }
@@ -322,9 +351,7 @@ static bool may_lose(struct chaos *chaos, size_t node)
 {
 	size_t unknowing = 0, askable = 0;
 
-	if (!net_is_up(chaos->net, node) ||
-	    truth_brings_back(chaos->truth, (uint32_t)node, catalog_charter_number(chaos->charter),
-			      UINT64_MAX))
+	if (!net_is_up(chaos->net, node))
 		return false;
 	for (size_t i = 0; i < chaos->plan->node_count; i++) {
 		const struct catalog_member *member =
@@ -341,6 +368,17 @@ static bool may_lose(struct chaos *chaos, size_t node)
 	       unknowing < GOSSIP_CONFIRM_MEMBERS;
 }
 
+void chaos_note_loss(struct chaos *chaos, size_t node)
+{
+	struct chaos_member *member = &chaos->members[node];
+
+	chaos_trace(chaos, node, "has lost its store");
+	member->is_recovering = member->is_behind = true;
+	memset(member->seen, 0, chaos->plan->node_count * sizeof(struct chaos_seen));
+	for (size_t i = 0; i < member->secret_count; i++)
+		member->keys[i].is_record_lost = true;
+}
+
 static void lose(struct chaos *chaos, const struct plan_fault *fault)
 {
 	bool may = !is_liar(chaos, fault->node) && may_lose(chaos, fault->node);
@@ -352,9 +390,7 @@ static void lose(struct chaos *chaos, const struct plan_fault *fault)
 		net_restore(chaos->net, fault->node);
 	else
 		net_wipe(chaos->net, fault->node);
-	chaos->members[fault->node].is_recovering = true;
-	memset(chaos->members[fault->node].seen, 0,
-	       chaos->plan->node_count * sizeof(struct chaos_seen));
+	chaos_note_loss(chaos, fault->node);
 	chaos->result->losses++;
 }
 
@@ -369,7 +405,8 @@ static void prune(struct chaos *chaos, size_t node)
 	size_t count = 1;
 
 	while (count > 0 && net_is_up(chaos->net, node)) {
-		if (catalog_prune_step(net_store(chaos->net, node), INT64_MAX, &count) != 0)
+		if (catalog_cut_off_prune(net_store(chaos->net, node), net_charter(chaos->net, node),
+					  net_clock_s(chaos->net, node), INT64_MAX, &count) != 0)
 			count = 0;
 		if (chaos_is_alive(chaos, node))
 			chaos_check_node(chaos, node);
@@ -427,7 +464,12 @@ static void happen(struct chaos *chaos, const struct plan_fault *fault)
 		member->attacker.random = &chaos->random;
 		break;
 	case PLAN_FORGE: chaos_forge(chaos, fault); break;
-	case PLAN_TWO: chaos_amend_twice(chaos); break;
+	case PLAN_STEAL: chaos_steal(chaos, fault); break;
+	case PLAN_LATE: chaos_isolate_seat(chaos, fault); break;
+	case PLAN_TWO: chaos_amend_twice(chaos, fault); break;
+	case PLAN_DELIST:
+	case PLAN_SEAT:
+	case PLAN_READMIT:
 	case PLAN_ADMIT:
 	case PLAN_ROTATE:
 	case PLAN_SUSPEND:
@@ -453,6 +495,11 @@ static void end(struct chaos *chaos, const struct plan_fault *fault)
 	case PLAN_LIE: chaos->members[fault->node].is_lying = false; break;
 	case PLAN_RAVE: chaos->members[fault->node].is_raving = false; break;
 	case PLAN_SUSPEND: chaos_readmit(chaos, fault); break;
+	case PLAN_LATE: chaos_vote_late(chaos, fault); break;
+	case PLAN_STEAL:
+	case PLAN_DELIST:
+	case PLAN_SEAT:
+	case PLAN_READMIT:
 	case PLAN_PUBLISH:
 	case PLAN_FORK:
 	case PLAN_FALSIFY:
@@ -508,8 +555,9 @@ static void go_through_faults(struct chaos *chaos)
 
 		if (next_ms > chaos->plan->end_ms)
 			next_ms = chaos->plan->end_ms;
-		net_run(chaos->net, next_ms - at_ms);
+		chaos_pass(chaos, next_ms - at_ms);
 		happen_between(chaos, at_ms, next_ms);
+		chaos_submit_files(chaos);
 		chaos_tend(chaos);
 		at_ms = next_ms;
 	}
@@ -538,6 +586,8 @@ static void begin(struct chaos *chaos)
 		.founded = plan->founded,
 		.nat_percent = plan->nat_percent,
 		.is_rough = true,
+		.extra_seats = plan->seats - 1,
+		.edition = plan->omission == PLAN_OMIT_BALLOTS ? CATALOG_EDITION_DISPLAY : plan->edition,
 		.watch = {chaos, on_speaks, on_ran, on_noticed, on_closed},
 	};
 
@@ -552,11 +602,11 @@ static void begin(struct chaos *chaos)
 	for (size_t i = 0; i < plan->node_count; i++) {
 		struct chaos_member *member = &chaos->members[i];
 
-		member->secrets[member->secret_count++] = *net_secret(chaos->net, i);
+		member->keys[member->secret_count++].secret = *net_secret(chaos->net, i);
 		member->seen = calloc(plan->node_count, sizeof *member->seen);
 		if (member->seen == NULL)
 			abort();
-		if (chaos_is_distrusted(chaos, (uint32_t)i))
+		if (is_liar(chaos, i))
 			truth_distrust(chaos->truth, (uint32_t)i);
 	}
 	if (catalog_charter_new(catalog_charter_bytes(net_charter(chaos->net, 0)),
@@ -567,14 +617,18 @@ static void begin(struct chaos *chaos)
 static void finish(struct chaos *chaos)
 {
 	chaos->result->trace = net_trace(chaos->net);
+	chaos->result->amendments = (unsigned)catalog_charter_number(chaos->charter);
 	net_free(chaos->net);
 	truth_free(chaos->truth);
 	for (size_t i = 0; i < chaos->plan->node_count; i++) {
 		catalog_buffer_close(&chaos->members[i].kept_wire);
+		catalog_buffer_close(&chaos->members[i].invitation);
 		attacker_close(&chaos->members[i].attacker);
 		chaos->result->attacks += chaos->members[i].attacker.attacks;
 		free(chaos->members[i].seen);
 	}
+	for (size_t i = 0; i < CHAOS_FILES_MAX; i++)
+		catalog_buffer_close(&chaos->files[i].bytes);
 	free(chaos->members);
 	free(chaos->is_forked);
 	catalog_charter_free(chaos->charter);

@@ -10,6 +10,8 @@
  * log, every entry as it was written and as current as it is; all agree on who forked; every member
  * may publish, what it publishes reaches everybody, and then nothing more is sent.  NAT and
  * firewalls stay; only a recovering node that they cut off from too many members needs its operator.
+ *
+ * docs/testing.md lists the four invariants of the council's decisions.
  */
 #ifndef TESTS_SIM_CHAOS_H
 #define TESTS_SIM_CHAOS_H
@@ -20,7 +22,23 @@
 #include "tests/sim/plan.h"
 #include "tests/sim/truth.h"
 
+/* Events that are summed over all seeds.  The last two are the exceptions to the invariants. */
+enum chaos_count {
+	CHAOS_MOTIONS,
+	CHAOS_LATE_VOTES,
+	CHAOS_BALLOTS,
+	CHAOS_FILES,
+	CHAOS_DISCARDS,
+	CHAOS_REPLACEMENTS,
+	CHAOS_THEFTS,
+	CHAOS_KEPT_ROTATIONS,
+	CHAOS_LOST_RECORDS,
+	CHAOS_ERASED_LOGS,
+	CHAOS_COUNTS
+};
+
 struct chaos_result {
+	unsigned counts[CHAOS_COUNTS];
 	bool is_done;              /* to its end */
 	char why[TRUTH_WHY_BYTES]; /* what did not hold; "" if all did */
 	char kind[80];             /* the same for failures that may have one cause */

@@ -1,13 +1,16 @@
 /* tests/sim/chaos_end.c - the faults are over: everybody must become well, and then be quiet. */
+#include <errno.h>
 #include <stdlib.h>
 
 #include "gossip/confirm.h"
 #include "gossip/pace.h"
+#include "gossip/unserved.h"
 #include "tests/sim/chaos_state.h"
 
 #define STEP_MS       1000
 #define WELL_MS_MAX   (40u * 60 * 1000)
 #define REST_MS       (6u * 60 * 1000) /* dead links are seen to be dead, and pauses are over */
+#define OPERATORS_MS  (4u * 60 * 1000) /* between interventions */
 #define REACH_MS      30000
 #define TURNS_MS_MAX  (3u * 60 * 1000) /* until what has waited for its turn is everywhere */
 #define ATTEST_MS_MAX (75u * 60 * 1000)
@@ -19,6 +22,18 @@ static bool is_honest(const struct chaos *chaos, size_t node)
 	       catalog_charter_member(chaos->charter, (uint32_t)node) != NULL;
 }
 
+/* The exception to invariant 4: a log with an erasure after its cut-off, if the node reports it. */
+static bool is_excepted(struct chaos *chaos, size_t node, uint32_t log)
+{
+	uint32_t logs[PLAN_NODES_MAX];
+	size_t count = gossip_unserved_list(net_gossip(chaos->net, node), PLAN_NODES_MAX, logs);
+
+	for (size_t i = 0; i < count; i++)
+		if (logs[i] == log)
+			return truth_brings_back(chaos->truth, log, chaos->charter);
+	return false;
+}
+
 /* The malicious nodes have lost what they signed, in half of the runs: then nobody but the honest
  * can tell of a fork. */
 static void forget_lies(struct chaos *chaos)
@@ -26,13 +41,14 @@ static void forget_lies(struct chaos *chaos)
 	if (gossip_random_below(&chaos->random, 2) == 0)
 		return;
 	for (size_t i = 0; i < chaos->plan->node_count; i++) {
-		if (!chaos_is_distrusted(chaos, (uint32_t)i) || !net_has_started(chaos->net, i) ||
+		if (!plan_is_liar(chaos->plan, i) || !net_has_started(chaos->net, i) ||
 		    chaos->members[i].is_gone)
 			continue;
 		if (net_is_up(chaos->net, i))
 			net_kill(chaos->net, i);
 		chaos->members[i].is_down = true;
 		net_wipe(chaos->net, i);
+		chaos_note_loss(chaos, i);
 	}
 }
 
@@ -46,6 +62,7 @@ static void end_faults(struct chaos *chaos)
 	net_garble(net, 0);
 	net_part(net, 0, false);
 	for (size_t i = 0; i < chaos->plan->node_count; i++) {
+		chaos->members[i].must_adopt = true;
 		chaos->members[i].is_lying = false;
 		chaos->members[i].is_raving = false;
 		chaos->members[i].up_ms = 0;
@@ -62,9 +79,9 @@ static void end_faults(struct chaos *chaos)
 	for (size_t i = 0; i < chaos->plan->node_count; i++)
 		chaos->members[i].up_ms = 0;
 	chaos_tend(chaos);
-	/* What a node was handed and lost with its power is handed in again. */
-	(void)net_amend(net, 0, catalog_charter_bytes(chaos->charter));
-	chaos_check_node(chaos, 0);
+	chaos->has_ended = true;
+	chaos_follow(chaos, 0);
+	chaos_submit_files(chaos);
 }
 
 static size_t count_conflicts(const struct chaos *chaos, size_t node)
@@ -87,24 +104,24 @@ static void find_conflicts(struct chaos *chaos)
 /* What a node lacks yet; "" if nothing. */
 static void find_lack(struct chaos *chaos, size_t node, char lack[TRUTH_WHY_BYTES])
 {
-	uint64_t newest = catalog_charter_number(chaos->charter);
 	struct gossip_confirm confirm;
 
 	lack[0] = '\0';
-	if (chaos_amendment(chaos, node) != newest) {
+	if (!chaos_is_current(chaos, node)) {
 		snprintf(lack, TRUTH_WHY_BYTES, "knows amendment %llu of %llu",
-			 (unsigned long long)chaos_amendment(chaos, node),
-			 (unsigned long long)newest);
+			 (unsigned long long)catalog_charter_number(net_charter(chaos->net, node)),
+			 (unsigned long long)catalog_charter_number(chaos->charter));
 		return;
 	}
-	if (count_conflicts(chaos, node) != chaos->conflicts) {
+	if (catalog_charter_edition(chaos->charter) < CATALOG_EDITION_BALLOTS &&
+	    count_conflicts(chaos, node) != chaos->conflicts) {
 		snprintf(lack, TRUTH_WHY_BYTES,
 			 "has %zu proofs of amendments with one number, of %zu",
 			 count_conflicts(chaos, node), chaos->conflicts);
 		return;
 	}
 	for (uint32_t log = 0; log < chaos->plan->node_count && lack[0] == '\0'; log++) {
-		uint64_t size = truth_size(chaos->truth, log, newest);
+		uint64_t size = truth_size(chaos->truth, log, chaos->charter);
 		struct catalog_log_status status;
 
 		if (catalog_charter_member(chaos->charter, log) == NULL)
@@ -115,13 +132,15 @@ static void find_lack(struct chaos *chaos, size_t node, char lack[TRUTH_WHY_BYTE
 				snprintf(lack, TRUTH_WHY_BYTES,
 					 "does not know that log %u is forked", log);
 		} else if (!chaos->members[log].has_forged &&
-			   (status.size != size || status.target_size != size)) {
+			   (status.size != size || status.target_size != size) &&
+			   !is_excepted(chaos, node, log)) {
 			snprintf(lack, TRUTH_WHY_BYTES, "holds %llu entries of log %u, of %llu",
 				 (unsigned long long)status.size, log, (unsigned long long)size);
 		}
 	}
 	gossip_confirm_look(net_gossip(chaos->net, node), &confirm);
-	if (lack[0] == '\0' && !confirm.is_confirmed)
+	if (lack[0] == '\0' && !confirm.is_confirmed && !chaos_is_distrusted(chaos, (uint32_t)node) &&
+	    !is_excepted(chaos, node, (uint32_t)node))
 		snprintf(lack, TRUTH_WHY_BYTES, "may not sign: %zu members of %zu have answered",
 			 confirm.answered, confirm.needed);
 }
@@ -143,12 +162,10 @@ static void find_forks(struct chaos *chaos)
 /* A line may have brought back what was erased: the next batch of each such member mends that. */
 static void mend(struct chaos *chaos)
 {
-	uint64_t newest = catalog_charter_number(chaos->charter);
-
 	for (size_t i = 0; i < chaos->plan->node_count; i++)
-		if (is_honest(chaos, i) && chaos_amendment(chaos, i) == newest &&
+		if (is_honest(chaos, i) && chaos_is_current(chaos, i) &&
 		    !chaos_is_distrusted(chaos, (uint32_t)i) &&
-		    truth_brings_back(chaos->truth, (uint32_t)i, newest, UINT64_MAX))
+		    truth_brings_back(chaos->truth, (uint32_t)i, chaos->charter))
 			chaos_publish(chaos, i, 1);
 }
 
@@ -156,13 +173,12 @@ static void mend(struct chaos *chaos)
  * by design.  Its operator overrides the wait once the whole log is back. */
 static void override_if_cut_off(struct chaos *chaos, size_t node)
 {
-	uint64_t newest = catalog_charter_number(chaos->charter);
 	struct gossip_confirm confirm;
 	size_t reachable = 0;
 
 	gossip_confirm_look(net_gossip(chaos->net, node), &confirm);
-	if (!confirm.is_recovering || chaos_amendment(chaos, node) != newest ||
-	    confirm.held != truth_size(chaos->truth, (uint32_t)node, newest))
+	if (!confirm.is_recovering || !chaos_is_current(chaos, node) ||
+	    confirm.held != truth_size(chaos->truth, (uint32_t)node, chaos->charter))
 		return;
 	for (size_t i = 0; i < chaos->plan->node_count; i++)
 		reachable += i != node && is_honest(chaos, i) &&
@@ -171,15 +187,47 @@ static void override_if_cut_off(struct chaos *chaos, size_t node)
 		net_override(chaos->net, node);
 }
 
+/* From edition 4, rival files can divide the nodes.  The council first extends its branch, and the
+ * operators of the nodes that still do not return use --replace. */
+static void reunite(struct chaos *chaos, uint64_t waited_ms)
+{
+	if (catalog_charter_edition(chaos->charter) < CATALOG_EDITION_BALLOTS)
+		return;
+	for (size_t i = 0; i < chaos->plan->node_count; i++) {
+		if (chaos->members[i].is_gone || !net_is_up(chaos->net, i) ||
+		    !chaos_has_diverged(chaos, i))
+			continue;
+		if (waited_ms < 2 * OPERATORS_MS && chaos_decree(chaos, PLAN_DELIST, 0))
+			return;
+		chaos_replace(chaos, i);
+	}
+}
+
+/* A member needs a new key if a discarded cut-off has destroyed entries that its key signed. */
+static void replace_exhausted_keys(struct chaos *chaos)
+{
+	for (size_t i = 0; i < chaos->plan->node_count; i++)
+		if (chaos->result->counts[CHAOS_DISCARDS] > 0 && is_honest(chaos, i) &&
+		    chaos_is_current(chaos, i) && chaos_try_publisher(chaos, i) == -EEXIST)
+			(void)chaos_decree(chaos, PLAN_ROTATE, i); /* or at the next attempt */
+}
+
 /* Wait until nobody lacks anything. */
 static void wait_until_well(struct chaos *chaos, uint64_t ms_max, const char *what)
 {
 	uint64_t start_ms = net_now_ms(chaos->net);
+	uint64_t operators_ms = start_ms + OPERATORS_MS;
 	char lack[TRUTH_WHY_BYTES] = "";
 
 	for (;;) {
 		size_t i = 0;
 
+		chaos_tend(chaos);
+		if (net_now_ms(chaos->net) >= operators_ms) {
+			operators_ms += OPERATORS_MS;
+			reunite(chaos, net_now_ms(chaos->net) - start_ms);
+			replace_exhausted_keys(chaos);
+		}
 		for (size_t node = 0; node < chaos->plan->node_count; node++)
 			if (is_honest(chaos, node))
 				override_if_cut_off(chaos, node);
@@ -189,12 +237,14 @@ static void wait_until_well(struct chaos *chaos, uint64_t ms_max, const char *wh
 		for (lack[0] = '\0'; i < chaos->plan->node_count && lack[0] == '\0'; i++)
 			if (is_honest(chaos, i))
 				find_lack(chaos, i, lack);
+		if (lack[0] == '\0' && chaos_has_undecided(chaos))
+			snprintf(lack, sizeof lack, "has an undecided approved motion (invariant 2)");
 		if (lack[0] == '\0')
 			break;
 		if (net_now_ms(chaos->net) - start_ms >= ms_max)
 			chaos_fail(chaos, "%llu s after %s node %zu %.300s",
 				   (unsigned long long)ms_max / 1000, what, i - 1, lack);
-		net_run(chaos->net, STEP_MS);
+		chaos_pass(chaos, STEP_MS);
 	}
 }
 
@@ -233,7 +283,7 @@ static bool stands_alike(struct chaos *chaos, uint32_t log, char difference[TRUT
 	for (size_t i = 0; i < chaos->plan->node_count; i++) {
 		struct catalog_log_status status;
 
-		if (!is_honest(chaos, i))
+		if (!is_honest(chaos, i) || is_excepted(chaos, i, log))
 			continue;
 		status = chaos_status(chaos, i, log);
 		if (first_node == SIZE_MAX) {
@@ -262,13 +312,13 @@ static void wait_until_alike(struct chaos *chaos)
 	char difference[TRUTH_WHY_BYTES];
 
 	for (uint32_t log = 0; log < chaos->plan->node_count; log++) {
-		if (plan_is_liar(chaos->plan, log) ||
+		if (chaos_is_distrusted(chaos, log) ||
 		    catalog_charter_member(chaos->charter, log) == NULL)
 			continue;
 		while (!stands_alike(chaos, log, difference)) {
 			if (net_now_ms(chaos->net) - start_ms >= ATTEST_MS_MAX)
 				chaos_fail(chaos, "all are well, and %.300s", difference);
-			net_run(chaos->net, REACH_MS);
+			chaos_pass(chaos, REACH_MS);
 		}
 	}
 }
@@ -282,9 +332,35 @@ static void publish_in_a_row(struct chaos *chaos)
 		node++;
 	for (unsigned i = 0; i < GOSSIP_PACE_TURNS + 2; i++) {
 		chaos_publish(chaos, node, 1);
-		net_run(chaos->net, STEP_MS);
+		chaos_pass(chaos, STEP_MS);
 	}
 	wait_until_well(chaos, TURNS_MS_MAX, "much was published in a row");
+}
+
+/* The council revokes the thieves' entries that are still valid. */
+static void revoke_thefts(struct chaos *chaos)
+{
+	for (size_t i = 0; i < chaos->plan->node_count; i++)
+		if (is_honest(chaos, i) && chaos_is_distrusted(chaos, (uint32_t)i) &&
+		    chaos_decree(chaos, PLAN_ROTATE, i))
+			wait_until_well(chaos, WELL_MS_MAX, "a stolen key was replaced");
+}
+
+/* Invariant 4: an empty node that starts from amendment 0 gets the same charter and catalogue. */
+static void start_empty_node(struct chaos *chaos)
+{
+	size_t node = chaos->plan->founded - 1;
+
+	while (!is_honest(chaos, node))
+		node--;
+	net_kill(chaos->net, node);
+	net_wipe(chaos->net, node);
+	chaos_note_loss(chaos, node);
+	chaos->members[node].is_down = true;
+	wait_until_well(chaos, WELL_MS_MAX, "an empty node started (invariant 4)");
+	check_entries(chaos);
+	for (uint32_t log = 0; log < chaos->plan->node_count; log++)
+		chaos->result->counts[CHAOS_ERASED_LOGS] += is_excepted(chaos, node, log);
 }
 
 void chaos_demand_health(struct chaos *chaos)
@@ -294,20 +370,23 @@ void chaos_demand_health(struct chaos *chaos)
 	end_faults(chaos);
 	wait_until_well(chaos, WELL_MS_MAX, "the end of the faults");
 	chaos->result->settled_ms = net_now_ms(chaos->net) - start_ms;
-	net_run(chaos->net, REST_MS);
-	net_run(chaos->net, REST_MS);
+	revoke_thefts(chaos);
+	chaos_pass(chaos, REST_MS);
+	chaos_pass(chaos, REST_MS);
 	for (size_t i = 0; i < chaos->plan->node_count; i += 3)
 		if (is_honest(chaos, i))
 			chaos_publish(chaos, i, 3);
 	wait_until_well(chaos, REACH_MS, "something was published");
 	publish_in_a_row(chaos);
 	check_entries(chaos);
-	net_run(chaos->net, STEP_MS);
+	chaos_pass(chaos, STEP_MS);
 	chaos->taken = 0;
-	net_run(chaos->net, ROUND_MS);
+	chaos_pass(chaos, ROUND_MS);
 	if (chaos->taken > 0)
 		chaos_fail(chaos, "a round of anti-entropy without news moved %llu entries",
 			   (unsigned long long)chaos->taken);
 	wait_until_well(chaos, 0, "nothing");
 	wait_until_alike(chaos);
+	start_empty_node(chaos);
+	chaos_check_final_charter(chaos);
 }

@@ -3,11 +3,39 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/ledger/publish/publisher.h"
 #include "gossip/confirm.h"
 #include "tests/sim/chaos_state.h"
 #include "tests/sim/writer.h"
 
 /* --- publishing ------------------------------------------------------------------------------- */
+
+bool chaos_committed(struct chaos *chaos, size_t node, int r)
+{
+	const struct catalog_charter *charter = net_charter(chaos->net, node);
+	uint64_t before = truth_size(chaos->truth, (uint32_t)node, charter);
+	struct chaos_key *key = chaos_key(chaos, charter, node);
+	struct catalog_log_status status;
+
+	if (!chaos_is_alive(chaos, node))
+		return false; /* whether it is durable shows when it starts again */
+	chaos_learn(chaos, node, (uint32_t)node);
+	if (r != 0 && !plan_is_liar(chaos->plan, node) &&
+	    truth_size(chaos->truth, (uint32_t)node, charter) != before)
+		chaos_fail(chaos, "node %zu published, and was told that it failed (%d)", node, r);
+	status = chaos_status(chaos, node, (uint32_t)node);
+	chaos_trace(chaos, node, "commits (%d), and has %llu entries", r,
+		    (unsigned long long)status.size);
+	if (r == 0) {
+		key->acknowledged = status.size;
+		key->acknowledged_root = status.root;
+		chaos->result->batches++;
+		chaos->members[node].must_adopt = true;
+	}
+	chaos_check_node(chaos, node);
+	net_published(chaos->net, node);
+	return r == 0;
+}
 
 static void publish_as(struct chaos *chaos, size_t node, uint32_t member, unsigned count)
 {
@@ -16,43 +44,58 @@ static void publish_as(struct chaos *chaos, size_t node, uint32_t member, unsign
 				     .secret = net_secret(chaos->net, member),
 				     .count = count,
 				     .may_erase = chaos->plan->erases &&
-						  !chaos_is_distrusted(chaos, member)};
-	uint64_t before = truth_size(chaos->truth, member, chaos_amendment(chaos, node));
+						  !plan_is_liar(chaos->plan, member)};
 	int r = writer_publish(chaos->net, &batch, &chaos->random);
 
-	if (!chaos_is_alive(chaos, node))
-		return; /* whether it is durable shows when it starts again */
-	chaos_learn(chaos, node, member);
-	if (r != 0 && !plan_is_liar(chaos->plan, member) &&
-	    truth_size(chaos->truth, member, chaos_amendment(chaos, node)) != before)
-		chaos_fail(chaos, "node %zu published, and was told that it failed (%d)", node, r);
-	chaos->result->batches += r == 0;
-	chaos_check_node(chaos, node);
-	net_published(chaos->net, node);
+	if (member == node) {
+		(void)chaos_committed(chaos, node, r); /* a failed batch is not repeated */
+	} else if (chaos_is_alive(chaos, node)) {
+		chaos_learn(chaos, node, member);
+		net_published(chaos->net, node);
+	}
+}
+
+int chaos_try_publisher(struct chaos *chaos, size_t node)
+{
+	struct catalog_publisher *publisher = NULL;
+	int r = catalog_publisher_new(net_store(chaos->net, node), net_charter(chaos->net, node),
+				      (uint32_t)node, net_secret(chaos->net, node), &publisher);
+
+	catalog_publisher_free(publisher);
+	return r;
 }
 
 bool chaos_may_sign(struct chaos *chaos, size_t node)
 {
-	const struct catalog_member *member =
-		catalog_charter_member(net_charter(chaos->net, node), (uint32_t)node);
+	const struct catalog_charter *charter = net_charter(chaos->net, node);
+	const struct catalog_member *member = catalog_charter_member(charter, (uint32_t)node);
 	struct gossip_confirm confirm;
-	uint64_t size, known;
+	struct catalog_log_status status;
+	uint64_t known;
 
-	chaos_choose_secret(chaos, node);
 	gossip_confirm_look(net_gossip(chaos->net, node), &confirm);
 	if (!confirm.is_confirmed || member == NULL || member->standing != CATALOG_STANDING_MEMBER)
 		return false;
-	size = chaos_status(chaos, node, (uint32_t)node).size;
-	known = truth_size(chaos->truth, (uint32_t)node, chaos_amendment(chaos, node));
-	if (size < known && !plan_is_liar(chaos->plan, node))
+	status = chaos_status(chaos, node, (uint32_t)node);
+	known = truth_size(chaos->truth, (uint32_t)node, charter);
+	if (status.size >= known || plan_is_liar(chaos->plan, node) ||
+	    chaos_key(chaos, charter, node)->is_stolen)
+		return true;
+	if (chaos_try_publisher(chaos, node) == 0)
 		chaos_fail(chaos, "node %zu may sign, with %llu of the %llu entries of its log",
-			   node, (unsigned long long)size, (unsigned long long)known);
-	return true;
+			   node, (unsigned long long)status.size, (unsigned long long)known);
+	return false;
+}
+
+bool chaos_prepare(struct chaos *chaos, size_t node)
+{
+	return net_is_up(chaos->net, node) && chaos_may_sign(chaos, node) &&
+	       chaos_finish_rotation(chaos, node);
 }
 
 void chaos_publish(struct chaos *chaos, size_t node, unsigned count)
 {
-	if (net_is_up(chaos->net, node) && chaos_may_sign(chaos, node))
+	if (chaos_prepare(chaos, node))
 		publish_as(chaos, node, (uint32_t)node, count);
 }
 

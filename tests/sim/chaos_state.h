@@ -1,11 +1,11 @@
 /* tests/sim/chaos_state.h - what chaos knows of a federation while it goes through a plan, shared
- * by chaos (nodes and faults), chaos_publish, chaos_amend (the charter) and chaos_end (afterwards).
- * Nobody else includes this.
+ * by the files chaos*.c.  Nobody else includes this.
  */
 #ifndef TESTS_SIM_CHAOS_STATE_H
 #define TESTS_SIM_CHAOS_STATE_H
 
 #include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/council/seat.h"
 #include "gossip/random.h"
 #include "tests/sim/attacker.h"
 #include "tests/sim/chaos.h"
@@ -14,16 +14,61 @@
 #include "tests/sim/plan.h"
 #include "tests/sim/truth.h"
 
-#define CHAOS_SECRETS_MAX 16
+#define CHAOS_SECRETS_MAX    64
+#define CHAOS_FILES_MAX      128
+#define CHAOS_AMENDMENTS_MAX 512
+
+/* One of a member's keys, and the routine rotation to it, if there was one. */
+struct chaos_key {
+	struct catalog_secret secret;
+	bool is_stolen;
+	bool is_record_lost; /* the store was restored or lost before this key signed */
+	bool was_adopted;    /* by the member's node */
+	bool was_checked;    /* against invariant 3 */
+	const struct chaos_key *previous; /* the key that it replaces routinely, or NULL */
+	uint64_t acknowledged; /* the tree of the last batch that the member signed with this key */
+	struct catalog_hash acknowledged_root;
+};
+
+/* An amendment that a node has adopted, on any branch. */
+struct chaos_adopted {
+	uint64_t number;
+	struct catalog_hash hash;
+	uint64_t seats; /* of the resulting council, one bit for each node */
+	uint64_t holders; /* the nodes that have it */
+	int threshold;
+};
+
+/* An unsigned amendment. */
+struct chaos_draft {
+	struct catalog_buffer body;
+	struct catalog_hash hash;
+	uint32_t member;                 /* that it is about */
+	const struct chaos_key *new_key; /* of a rotation */
+};
+
+enum chaos_procedure { CHAOS_BY_MOTION, CHAOS_BY_FILE };
 
 /* The largest checkpoint of a log that a node knew, as of an amendment. */
 struct chaos_seen {
-	uint64_t amendment, target;
+	struct catalog_hash amendment;
+	uint64_t target;
 };
 
 struct chaos_member {
 	size_t secret_count;
-	struct catalog_secret secrets[CHAOS_SECRETS_MAX]; /* its keys, the oldest first */
+	struct chaos_key keys[CHAOS_SECRETS_MAX];         /* the oldest first */
+	struct catalog_hash head;                         /* of its charter at the last check */
+	struct catalog_hash branch[CHAOS_AMENDMENTS_MAX]; /* that its node has, or had before a loss */
+	uint64_t branch_number;
+	bool is_behind;      /* its node has lost a part of that branch, or replaces it */
+	bool was_dropped;    /* its node has discarded its admission */
+	struct catalog_buffer invitation; /* the charter with which it joined */
+	bool must_adopt, must_respond;    /* its store has changed since these steps */
+	struct catalog_seat_timer timer;
+	uint64_t vote_ms; /* when its officer next reads the motions */
+	const struct plan_fault *isolation;
+	const struct plan_fault *theft; /* that was interrupted by a power failure on this node */
 	struct chaos_seen *seen;                          /* by log: what its node knew */
 	bool is_gone;                                     /* expelled */
 	bool is_down;                                     /* and it is back at up_ms */
@@ -44,7 +89,15 @@ struct chaos {
 	struct net *net;
 	struct truth *truth;
 	struct gossip_random random;
-	struct catalog_charter *charter; /* all that the council has decided */
+	struct catalog_charter *charter; /* the reference: the branch of node 0 */
+	bool has_ended;                  /* the faults are over */
+	struct chaos_adopted adopted[CHAOS_AMENDMENTS_MAX];
+	size_t adopted_count;
+	uint64_t faulty; /* the nodes that changed branches by --replace or a restore, a bit each */
+	struct chaos_file {
+		struct catalog_buffer bytes; /* signed, but not yet submitted; or empty */
+		uint64_t due_ms;
+	} files[CHAOS_FILES_MAX];
 	struct chaos_member *members;
 	bool *is_forked;  /* by log: somebody honest knows it */
 	size_t conflicts; /* amendments that somebody honest knows to be signed beside others */
@@ -57,8 +110,22 @@ _Noreturn void chaos_fail(struct chaos *chaos, const char *format, ...)
 
 struct catalog_log_status chaos_status(struct chaos *chaos, size_t node, uint32_t log);
 
-/* The newest amendment that a node knows. */
-uint64_t chaos_amendment(const struct chaos *chaos, size_t node);
+/* Fail unless a step that cannot fail has succeeded. */
+#define CHAOS_MUST(chaos, holds) \
+	((holds) ? (void)0 : chaos_fail(chaos, "%s:%d: %s", __FILE__, __LINE__, #holds))
+
+/* Print a line if SIM_VERBOSE is set. */
+void chaos_trace(const struct chaos *chaos, size_t node, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
+
+/* Start a read transaction on a running node. */
+struct catalog_txn *chaos_read(struct chaos *chaos, size_t node);
+
+/* Whether a node has exactly chaos->charter. */
+bool chaos_is_current(const struct chaos *chaos, size_t node);
+
+/* A node's store was restored or lost. */
+void chaos_note_loss(struct chaos *chaos, size_t node);
 
 /* Look at all that must always hold of a node that is up. */
 void chaos_check_node(struct chaos *chaos, size_t node);
@@ -69,14 +136,17 @@ void chaos_tend(struct chaos *chaos);
 /* What a log's writer holds is what it wrote: learn it. */
 void chaos_learn(struct chaos *chaos, size_t node, uint32_t log);
 
-/* The node signs with the key that the charter names, as far as it knows. */
-void chaos_choose_secret(struct chaos *chaos, size_t node);
-
 /* A write of ours at a node has ended.  Returns whether its power has held; else it is down. */
 bool chaos_is_alive(struct chaos *chaos, size_t node);
 
 /* Whether a node's member may sign; nobody may who lacks a part of its own log. */
 bool chaos_may_sign(struct chaos *chaos, size_t node);
+
+/* Whether a node is running and may sign.  It finishes its key rotation first. */
+bool chaos_prepare(struct chaos *chaos, size_t node);
+
+/* The result of catalog_publisher_new() for a node's own log. */
+int chaos_try_publisher(struct chaos *chaos, size_t node);
 
 /* A node's member publishes, if it may. */
 void chaos_publish(struct chaos *chaos, size_t node, unsigned count);
@@ -94,13 +164,79 @@ void chaos_demand_health(struct chaos *chaos);
 /* Whether a node's member may sign two histories, or lie. */
 bool chaos_is_distrusted(const struct chaos *chaos, uint32_t log);
 
-/* The council decides what a fault says, and hands it to a node. */
+/* Record the result r of a batch in a node's own log.  Returns whether it was acknowledged. */
+bool chaos_committed(struct chaos *chaos, size_t node, int r);
+
+/* --- chaos_amend.c --- */
+
+bool chaos_has_seat(const struct catalog_charter *charter, size_t member);
+
+/* A random running node that has a seat in its own charter, or SIZE_MAX. */
+size_t chaos_pick_seat(struct chaos *chaos);
+
+/* Whether a node would vote for or sign the amendment with this body. */
+bool chaos_accepts(struct chaos *chaos, size_t node, struct catalog_span body);
+
+/* Start the decision that a fault describes. */
 void chaos_amend(struct chaos *chaos, const struct plan_fault *fault);
-
-/* It decides two things with one number, and hands each to another node. */
-void chaos_amend_twice(struct chaos *chaos);
-
-/* A suspension ends. */
+void chaos_amend_twice(struct chaos *chaos, const struct plan_fault *fault);
 void chaos_readmit(struct chaos *chaos, const struct plan_fault *fault);
+
+/* Submit the signed files that are due. */
+void chaos_submit_files(struct chaos *chaos);
+
+/* After the faults: decide by file on node 0.  Returns whether enough seats signed. */
+bool chaos_decree(struct chaos *chaos, enum plan_kind kind, size_t member);
+
+/* --- chaos_council.c --- */
+
+void chaos_propose(struct chaos *chaos, size_t node, const struct chaos_draft *draft);
+
+/* Start and end PLAN_LATE. */
+void chaos_isolate_seat(struct chaos *chaos, const struct plan_fault *fault);
+void chaos_vote_late(struct chaos *chaos, const struct plan_fault *fault);
+
+/* Advance the time, while officers vote and nodes apply the ballot rules. */
+void chaos_pass(struct chaos *chaos, uint64_t ms);
+
+/* Invariant 2: whether an approved motion is open although enough seats can decide it. */
+bool chaos_has_undecided(struct chaos *chaos);
+
+/* --- chaos_branches.c --- */
+
+/* Invariant 1: call whenever the charter of a running node may have changed. */
+void chaos_observe(struct chaos *chaos, size_t node);
+
+/* The same after a write by the simulator.  Returns whether the node is still running. */
+bool chaos_amended(struct chaos *chaos, size_t node);
+
+/* Make a node's charter the reference, chaos->charter. */
+void chaos_follow(struct chaos *chaos, size_t node);
+
+/* Whether a node's charter and the reference contain rivals. */
+bool chaos_has_diverged(const struct chaos *chaos, size_t node);
+
+/* The operator runs `charter submit --replace` with the reference. */
+void chaos_replace(struct chaos *chaos, size_t node);
+
+/* With motions alone, the reference must contain every amendment that any node ever had. */
+void chaos_check_final_charter(struct chaos *chaos);
+
+/* --- chaos_keys.c --- */
+
+/* A member's key in a charter, or NULL if it is no member. */
+struct chaos_key *chaos_key(struct chaos *chaos, const struct catalog_charter *charter,
+			    size_t member);
+struct catalog_key chaos_public_key(const struct chaos_key *key);
+struct chaos_key *chaos_new_key(struct chaos *chaos, size_t member);
+
+/* `key rotate` without --after.  Returns the next key, or NULL if the node refuses or fails. */
+struct chaos_key *chaos_start_rotation(struct chaos *chaos, size_t node, uint64_t *ret_cut_off);
+
+/* Let a node that may sign finish its rotation, and check invariant 3.  Returns false if the
+ * write failed. */
+bool chaos_finish_rotation(struct chaos *chaos, size_t node);
+
+void chaos_steal(struct chaos *chaos, const struct plan_fault *fault);
 
 #endif

@@ -29,7 +29,7 @@ struct disk {
 	ino_t inode;
 	struct gossip_random random;
 	unsigned long operations, fail_at; /* ULONG_MAX: never */
-	bool has_failed, is_full;
+	bool has_failed, is_full, is_steady;
 	size_t count, room;
 	struct written
 		*written; /* since the last synchronisation; of a failed disk, what is left */
@@ -95,6 +95,18 @@ void disk_free(struct disk *disk)
 void disk_arm(struct disk *disk, unsigned long operations)
 {
 	disk->fail_at = disk->operations + operations;
+	disk->is_steady = false;
+}
+
+void disk_steady(struct disk *disk)
+{
+	disk->is_steady = true;
+	disk->fail_at = ULONG_MAX;
+}
+
+static bool is_bypassed(const struct disk *disk)
+{
+	return disk == NULL || (disk->is_steady && !disk->is_full);
 }
 
 bool disk_has_failed(const struct disk *disk)
@@ -187,7 +199,7 @@ static ssize_t write_at(int fd, const void *bytes, size_t len, off_t at)
 	struct disk *disk = disk_of(fd, &file);
 	bool is_durable;
 
-	if (disk == NULL)
+	if (is_bypassed(disk))
 		return real_pwrite(fd, bytes, len, at);
 	if (disk->has_failed)
 		return fail(EIO);
@@ -270,7 +282,7 @@ ssize_t writev(int fd, const struct iovec *parts, int count)
 	off_t at;
 	ssize_t sum = 0;
 
-	if (disk_of(fd, &file) == NULL)
+	if (is_bypassed(disk_of(fd, &file)))
 		return syscall(SYS_writev, fd, parts, count);
 	at = lseek(fd, 0, SEEK_CUR);
 	for (int i = 0; i < count; i++) {

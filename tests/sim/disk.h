@@ -38,4 +38,7 @@ void disk_fill(struct disk *disk, bool is_full);
 /* Writes and synchronisations that there were. */
 unsigned long disk_operations(const struct disk *disk);
 
+/* The power does not fail until the next disk_arm(), so writes need not be recorded. */
+void disk_steady(struct disk *disk);
+
 #endif

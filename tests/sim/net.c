@@ -303,17 +303,20 @@ void net_member(const struct net *net, size_t i, struct catalog_member *ret_memb
 
 static void found(struct net *net)
 {
-	size_t count = net->options.founded;
+	size_t count = net->options.founded, seats = 1 + net->options.extra_seats;
 	struct catalog_member *members = calloc(count, sizeof *members);
 	struct catalog_founding founding = {.name = "Simulation",
 					    .members = members,
 					    .member_count = count,
-					    .council_count = 1,
-					    .threshold = 1};
+					    .council_count = seats,
+					    .threshold = (unsigned)seats / 2 + 1,
+					    .edition = net->options.edition};
+	struct catalog_secret secrets[CATALOG_CHARTER_COUNCIL_MAX];
+	struct catalog_key keys[CATALOG_CHARTER_COUNCIL_MAX];
 	struct catalog_buffer amendment = {0};
 
 	net_must(members != NULL, "memory");
-	founding.council = &members[0].key;
+	founding.council = keys;
 	for (size_t i = 0; i < net->options.node_count; i++) {
 		uint8_t seed[32] = {(uint8_t)i, (uint8_t)(i >> 8), 1}, key[32];
 		struct net_node *node = &net->nodes[i];
@@ -323,8 +326,11 @@ static void found(struct net *net)
 		if (i < count)
 			net_member(net, i, &members[i]);
 	}
-	net_must(catalog_founding_sign(&founding, &net->nodes[0].secret, 1, &amendment, NULL) == 0,
-		 "found");
+	for (size_t i = 0; i < seats; i++) {
+		keys[i] = members[(count - i) % count].key;
+		secrets[i] = net->nodes[(count - i) % count].secret;
+	}
+	net_must(catalog_founding_sign(&founding, secrets, seats, &amendment, NULL) == 0, "found");
 	net_must(catalog_charter_new(catalog_buffer_span(&amendment), &net->charter) == 0,
 		 "read the charter");
 	catalog_buffer_close(&amendment);
@@ -384,6 +390,7 @@ void net_start(struct net *net, size_t number, struct catalog_span charter)
 		catalog_store_leave_search(node->store);
 	if (net->options.is_rough) {
 		node->disk = disk_new(path, gossip_random_next(&net->random));
+		disk_steady(node->disk);
 		node->epoch_ms = gossip_random_below(&net->random, EPOCH_MS_MAX);
 	}
 	open_charter(net, node, charter);
@@ -586,17 +593,6 @@ void net_moved(struct net *net, size_t number)
 	net_drain(net, number);
 }
 
-int net_amend(struct net *net, size_t number, struct catalog_span amendment)
-{
-	struct net_node *node = &net->nodes[number];
-	int r = catalog_charter_store_take(node->store, node->charter, amendment, NULL);
-
-	if (disk_has_failed(node->disk))
-		net_kill(net, number);
-	net_drain(net, number);
-	return r;
-}
-
 /* --- looking ---------------------------------------------------------------------------------- */
 
 bool net_is_up(const struct net *net, size_t node)
@@ -614,7 +610,7 @@ struct catalog_store *net_store(struct net *net, size_t node)
 	return net->nodes[node].store;
 }
 
-const struct catalog_charter *net_charter(const struct net *net, size_t node)
+struct catalog_charter *net_charter(const struct net *net, size_t node)
 {
 	return net->nodes[node].charter;
 }

@@ -41,6 +41,8 @@ struct net_options {
 	size_t incoming_links; /* of each node (0: the default) */
 	bool is_rough;
 	size_t founded; /* members at first (0: all), whose nodes start at once */
+	size_t extra_seats; /* the last founding members join the council; a majority decides */
+	unsigned edition;   /* 0: the first */
 	struct net_watch watch;
 };
 
@@ -64,8 +66,8 @@ void net_published(struct net *net, size_t node);
 /* Likewise, if any log has moved. */
 void net_moved(struct net *net, size_t node);
 
-/* Hand an amendment to a node.  Returns what it makes of it. */
-int net_amend(struct net *net, size_t node, struct catalog_span amendment);
+/* Let a node do all that it has to do, for example after its charter was amended. */
+void net_drain(struct net *net, size_t node);
 
 /* --- faults ----------------------------------------------------------------------------------- */
 
@@ -139,7 +141,7 @@ void net_cut(struct net *net, size_t node, enum net_cut cut);
 bool net_is_up(const struct net *net, size_t node);
 bool net_has_started(const struct net *net, size_t node);      /* ever */
 struct catalog_store *net_store(struct net *net, size_t node); /* NULL while it is down */
-const struct catalog_charter *net_charter(const struct net *net, size_t node);
+struct catalog_charter *net_charter(const struct net *net, size_t node);
 struct gossip_node *net_gossip(struct net *net, size_t node);
 int64_t net_clock_s(const struct net *net, size_t node);
 bool net_has_failed(const struct net *net,

@@ -112,9 +112,6 @@ void net_speaks(struct net *net, size_t node);            /* it is about to do s
 struct net_event *net_add_event(struct net *net, enum net_event_kind kind, size_t node,
 				uint64_t at_us);
 
-/* Let a node do all that it has to do. */
-void net_drain(struct net *net, size_t node);
-
 /* --- wires ------------------------------------------------------------------------------------ */
 
 void net_wires_dial(struct net *net, size_t from, const struct gossip_action *action);

@@ -6,6 +6,8 @@
 #include "tests/sim/liar.h"
 #include "tests/sim/net.h"
 
+#define FOLLOW_MS_MAX 6000
+
 #define YEAR_S (365 * 24 * 60 * 60)
 
 /* What a fault of a kind is like. */
@@ -42,11 +44,16 @@ static const struct kind kinds[PLAN_KINDS] = {
 	[PLAN_RAVE] = {"says what it likes, percent:", 0, 20, 200, 1, 30}, /* see add_attacks() */
 	[PLAN_GARBLE] = {"(everybody) has packets that are changed on their way, thousandths:", 0,
 			 10, 60, 1, 100},
-	[PLAN_TWO] = {"(the council) has two amendments of one number", 3, 0, 0, 0, 0},
-	[PLAN_ADMIT] = {"(nobody yet) is admitted", 4, 0, 0, 0, 0},
-	[PLAN_ROTATE] = {"gets another key, checkpoints back:", 4, 0, 0, 0, 2},
-	[PLAN_SUSPEND] = {"is suspended, and readmitted, checkpoints back:", 6, 10, 90, 0, 2},
-	[PLAN_EXPEL] = {"is expelled, checkpoints back:", 1, 0, 0, 0, 2},
+	[PLAN_STEAL] = {"has its key used by a thief, changes:", 0, 0, 0, 1, 5},
+	[PLAN_LATE] = {"(a seat) is disconnected, and then votes", 0, 10, 90, 0, 0},
+	[PLAN_TWO] = {"(the council) signs two rival files", 6, 0, 40, 0, 0},
+	[PLAN_ADMIT] = {"(nobody yet) is admitted", 3, 0, 0, 0, 0},
+	[PLAN_DELIST] = {"is delisted or relisted, listing:", 4, 0, 0, 0, 3},
+	[PLAN_SEAT] = {"gains or loses a seat", 3, 0, 0, 0, 0},
+	[PLAN_ROTATE] = {"gets another key, checkpoints back:", 6, 0, 0, -3, 2},
+	[PLAN_SUSPEND] = {"is suspended, and readmitted, checkpoints back:", 4, 30, 120, -2, 2},
+	[PLAN_EXPEL] = {"is expelled, checkpoints back:", 1, 0, 0, -2, 2},
+	[PLAN_READMIT] = {"is readmitted", 0, 0, 0, 0, 0},
 };
 
 bool plan_is_liar(const struct plan *plan, size_t node)
@@ -82,7 +89,7 @@ static size_t choose_node(const struct plan *plan, enum plan_kind kind,
 {
 	if (is_malicious(kind))
 		return (size_t)between(random, 1, plan->liar_count > 0 ? plan->liar_count : 1);
-	if (kind == PLAN_ROTATE || kind == PLAN_SUSPEND || kind == PLAN_EXPEL || kind == PLAN_PART)
+	if (kind >= PLAN_SEAT || kind == PLAN_PART)
 		return (size_t)between(random, plan->liar_count + 1, plan->founded - 1);
 	return (size_t)gossip_random_below(random, plan->node_count);
 }
@@ -108,15 +115,53 @@ static void make_fault(const struct plan *plan, enum plan_kind kind, struct goss
 		ret_fault->other = (size_t)between(random, 1, plan->liar_count);
 }
 
-/* Without a grace, what was pruned cannot be had back when a line is drawn before it; and of
- * forked logs we read all. */
+void plan_make_decision(const struct plan *plan, struct gossip_random *random,
+			struct plan_fault *ret_fault)
+{
+	do
+		make_fault(plan, choose(random), random, ret_fault);
+	while (ret_fault->kind < PLAN_ADMIT);
+}
+
 static bool is_out_of_place(const struct plan *plan, enum plan_kind kind)
 {
-	bool moves_lines = kind == PLAN_ROTATE || kind == PLAN_SUSPEND || kind == PLAN_EXPEL;
+	return (is_malicious(kind) && plan->liar_count == 0) ||
+	       (kind == PLAN_PRUNE && !plan->prunes) || (kind == PLAN_TWO && !plan->uses_files);
+}
 
-	if (is_malicious(kind) && plan->liar_count == 0)
-		return true;
-	return plan->prunes ? moves_lines || kind == PLAN_FORK : kind == PLAN_PRUNE;
+/* With the given probability, add a fault for the same node shortly after another. */
+static void follow(struct plan *plan, const struct plan_fault *first, enum plan_kind kind,
+		   unsigned percent, struct gossip_random *random)
+{
+	struct plan_fault *fault = &plan->faults[plan->count];
+
+	if (gossip_random_below(random, 100) >= percent || plan->count == PLAN_FAULTS_MAX ||
+	    is_out_of_place(plan, kind))
+		return;
+	make_fault(plan, kind, random, fault);
+	fault->at_ms = first->at_ms + between(random, 1, FOLLOW_MS_MAX);
+	if (kind != PLAN_PRUNE || between(random, 0, 1) == 0)
+		fault->node = first->node;
+	plan->count++;
+}
+
+/* Independent faults would rarely affect a member during the vote about it. */
+static void disturb_votes(struct plan *plan, struct gossip_random *random)
+{
+	for (size_t i = 0, count = plan->count; i < count; i++) {
+		const struct plan_fault *fault = &plan->faults[i];
+
+		if (fault->kind < PLAN_ADMIT)
+			continue;
+		follow(plan, fault, PLAN_DELIST, 25, random);
+		follow(plan, fault, PLAN_LATE, 25, random);
+		if (fault->kind < PLAN_ROTATE)
+			continue;
+		follow(plan, fault, PLAN_PUBLISH, 80, random);
+		follow(plan, fault, PLAN_PUBLISH, 40, random);
+		follow(plan, fault, PLAN_PRUNE, 80, random);
+		follow(plan, fault, PLAN_STEAL, fault->kind == PLAN_ROTATE ? 25 : 0, random);
+	}
 }
 
 static int by_time(const void *a, const void *b)
@@ -134,7 +179,7 @@ static void add_attacks(struct plan *plan)
 	struct gossip_random random = {plan->seed ^ 0x72617665};
 	size_t ravings = plan->liar_count > 0 ? (size_t)between(&random, 0, 3) : 0;
 	size_t changes = (size_t)between(&random, 0, 1);
-	size_t forks = plan->liar_count > 0 && !plan->prunes ? (size_t)between(&random, 0, 3) : 0;
+	size_t forks = plan->liar_count > 0 ? (size_t)between(&random, 0, 3) : 0;
 	size_t falsities = forks > 0 ? forks - 1 : 0;
 	const struct {
 		enum plan_kind kind;
@@ -183,6 +228,9 @@ void plan_make(struct plan *plan, uint64_t seed, enum plan_size size)
 					  : between(&random, 60000, 1200000);
 	plan->count = (size_t)between(&random, size == PLAN_SHORT ? 30 : 40,
 				      size == PLAN_SHORT ? 80 : PLAN_FAULTS_MAX);
+	plan->seats = (size_t)between(&random, 3, 5);
+	plan->edition = seed % 4 == 3 ? CATALOG_EDITION_DISPLAY : CATALOG_EDITION_BALLOTS;
+	plan->uses_files = seed % 4 >= 2;
 	plan->prunes = between(&random, 0, 2) == 0;
 	plan->erases = plan->prunes || between(&random, 0, 1) == 0;
 	for (size_t i = 0; i < plan->count; i++) {
@@ -190,6 +238,7 @@ void plan_make(struct plan *plan, uint64_t seed, enum plan_size size)
 			make_fault(plan, choose(&random), &random, &plan->faults[i]);
 		while (is_out_of_place(plan, plan->faults[i].kind));
 	}
+	disturb_votes(plan, &random);
 	add_attacks(plan);
 	choose_network(plan);
 	qsort(plan->faults, plan->count, sizeof plan->faults[0], by_time);
@@ -206,7 +255,8 @@ void plan_print(const struct plan *plan, size_t i, FILE *file)
 		(double)fault->at_ms / 1000, fault->node, kind->words);
 	if (kind->number_max > kind->number_min)
 		fprintf(file, " %lld", (long long)fault->number);
-	if (fault->kind == PLAN_BLOCK || fault->kind == PLAN_FORK || fault->kind == PLAN_FORGE)
+	if (fault->kind == PLAN_BLOCK || fault->kind == PLAN_FORK || fault->kind == PLAN_FORGE ||
+	    fault->kind == PLAN_STEAL)
 		fprintf(file, ", other %zu", fault->other);
 	if (fault->for_ms > 0)
 		fprintf(file, "; for %.3f s", (double)fault->for_ms / 1000);

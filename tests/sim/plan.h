@@ -9,7 +9,10 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#include "gossip/random.h"
+
 #define PLAN_FAULTS_MAX 400
+#define PLAN_NODES_MAX  64 /* sets of nodes are bit masks */
 
 enum plan_kind {
 	PLAN_PUBLISH, /* `node` publishes `number` changes */
@@ -36,11 +39,17 @@ enum plan_kind {
 	PLAN_FORGE,   /* likewise it tells a checkpoint of other's log that other did not sign */
 	PLAN_RAVE,    /* likewise it says what it likes, in `number` percent of its messages */
 	PLAN_GARBLE,  /* in `number` thousandths of the packets a bit is changed */
-	PLAN_TWO,     /* the council signs two amendments of one number */
+	PLAN_STEAL,   /* a thief publishes `number` changes with node's key, on the node `other` */
+	PLAN_LATE,    /* a seat is disconnected, and votes for all its open motions at the end */
+	PLAN_TWO,     /* the council signs two rival files; the second is submitted at the end */
+	/* Decisions.  If `number` is positive, a cut-off is that many checkpoints back. */
 	PLAN_ADMIT,   /* the next member is admitted */
-	PLAN_ROTATE,  /* `node`'s member gets another key, `number` checkpoints back */
-	PLAN_SUSPEND, /* likewise it is suspended, and readmitted afterwards */
+	PLAN_DELIST,  /* a listing of `node` is delisted or relisted */
+	PLAN_SEAT,    /* `node` gains or loses a seat */
+	PLAN_ROTATE,  /* it gets another key: routinely, unless `number` is positive */
+	PLAN_SUSPEND, /* it is suspended, and its readmission is proposed at the end */
 	PLAN_EXPEL,
+	PLAN_READMIT,
 	PLAN_KINDS
 };
 
@@ -52,13 +61,20 @@ struct plan_fault {
 	size_t number_in_plan; /* before it was cut down */
 };
 
+/* A safeguard that is left out, to show that an invariant depends on it. */
+enum plan_omission { PLAN_OMIT_NOTHING, PLAN_OMIT_BALLOTS, PLAN_OMIT_RECORD };
+
 struct plan {
 	uint64_t seed;
 	size_t node_count, founded;
 	size_t liar_count; /* malicious ones: nodes 1.. */
 	unsigned nat_percent;      /* of the nodes but node 0: they have no address */
 	unsigned firewall_percent; /* of the ordered pairs of those nodes: one cannot dial the other */
-	bool prunes;       /* nodes prune, without a grace; then no line is drawn */
+	size_t seats;      /* of the first council */
+	unsigned edition;
+	bool uses_files;   /* otherwise the council uses only motions while the faults last */
+	enum plan_omission omission;
+	bool prunes;       /* nodes prune, without a grace */
 	bool erases;       /* publishers erase */
 	uint64_t end_ms;   /* of the faults */
 	size_t count;
@@ -69,6 +85,10 @@ struct plan {
 enum plan_size { PLAN_SHORT, PLAN_LONG };
 
 void plan_make(struct plan *plan, uint64_t seed, enum plan_size size);
+
+/* A random decision of the council. */
+void plan_make_decision(const struct plan *plan, struct gossip_random *random,
+			struct plan_fault *ret_fault);
 
 /* One line that says what a fault is. */
 void plan_print(const struct plan *plan, size_t fault, FILE *file);

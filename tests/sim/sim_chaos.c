@@ -2,13 +2,14 @@
  * hold holds.
  *
  * Usage: sim_chaos [--seed S] [--seeds N] [--overnight] [--long] [--only I,I,...] [--quick]
- *        [--list]
+ *        [--list] [--without ballots|record]
  *
  * Without arguments it is a test: a few seeds, one of them twice.  --seeds runs N from S on,
  * --overnight until it is interrupted, larger federations with --long.  Each run is a process of
  * its own, so that an assert that fails is a failure like another.  When one fails, the plan is cut
  * down as far as it still fails, and what is left is printed, with the command that repeats it
  * (not with --quick).
+ * --without leaves out a safeguard, so that some seeds must fail.
  * SIM_SEED=n is --seed n; SIM_VERBOSE=1 shows what the nodes have to say. */
 #include <errno.h>
 #include <getopt.h>
@@ -54,7 +55,9 @@ struct task {
 	uint64_t seed, count;             /* UINT64_MAX: until interrupted */
 	bool is_long, is_twice, is_quick; /* quick: a failure is not cut down */
 	const char *only;
+	enum plan_omission omission;
 	unsigned failed, done;
+	unsigned counts[CHAOS_COUNTS];
 };
 
 /* --- one run ---------------------------------------------------------------------------------- */
@@ -207,6 +210,7 @@ static void run_seed(struct task *task, uint64_t seed, struct chaos_result *resu
 	uint64_t trace;
 
 	plan_make(&plan, seed, task->is_long ? PLAN_LONG : PLAN_SHORT);
+	plan.omission = task->omission;
 	if (task->only != NULL)
 		choose_only(&plan, task->only);
 	task->done++;
@@ -216,6 +220,8 @@ static void run_seed(struct task *task, uint64_t seed, struct chaos_result *resu
 		return;
 	}
 	tell_success(&plan, result);
+	for (size_t i = 0; i < CHAOS_COUNTS; i++)
+		task->counts[i] += result->counts[i];
 	trace = result->trace;
 	if (!task->is_twice || seed != task->seed)
 		return;
@@ -224,6 +230,25 @@ static void run_seed(struct task *task, uint64_t seed, struct chaos_result *resu
 		printf("seed %llu FAILED: run again, it went another way (trace %016llx)\n",
 		       (unsigned long long)seed, (unsigned long long)result->trace);
 	}
+}
+
+static void print_counts(const struct task *task)
+{
+	static const char *const names[CHAOS_COUNTS] = {
+		[CHAOS_MOTIONS] = "motions",
+		[CHAOS_LATE_VOTES] = "votes on disconnected nodes",
+		[CHAOS_BALLOTS] = "ballots",
+		[CHAOS_FILES] = "submitted files",
+		[CHAOS_DISCARDS] = "changes of branch",
+		[CHAOS_REPLACEMENTS] = "uses of --replace",
+		[CHAOS_THEFTS] = "batches by thieves",
+		[CHAOS_KEPT_ROTATIONS] = "rotations that kept entries after the cut-off",
+		[CHAOS_LOST_RECORDS] = "exceptions to invariant 3: lost rotation record",
+		[CHAOS_ERASED_LOGS] = "exceptions to invariant 4: erasure after a cut-off",
+	};
+
+	for (size_t i = 0; i < CHAOS_COUNTS; i++)
+		printf("%7u %s\n", task->counts[i], names[i]);
 }
 
 static int run_all(struct task *task)
@@ -235,6 +260,7 @@ static int run_all(struct task *task)
 		run_seed(task, task->seed + i, result);
 	if (task->is_twice && task->count == TEST_SEEDS)
 		run_seed(task, STEP_SEED, result);
+	print_counts(task);
 	printf("%u seeds from %llu on in %lld s, %u failed\n", task->done,
 	       (unsigned long long)task->seed, (long long)(time(NULL) - start_s), task->failed);
 	return task->failed == 0 ? 0 : 1;
@@ -248,6 +274,8 @@ static int list(const struct task *task)
 	printf("seed %llu: %zu members at first, %zu later, %zu malicious, faults for %.0f s\n",
 	       (unsigned long long)plan.seed, plan.founded, plan.node_count - plan.founded,
 	       plan.liar_count, (double)plan.end_ms / 1000);
+	printf("edition %u, %zu seats, %s\n", plan.edition, plan.seats,
+	       plan.uses_files ? "motions and files" : "motions alone");
 	printf("%u %% of the nodes behind NAT, %u %% of the routes firewalled\n", plan.nat_percent,
 	       plan.firewall_percent);
 	for (size_t i = 0; i < plan.count; i++)
@@ -261,7 +289,8 @@ int main(int argc, char **argv)
 		{"seed", required_argument, NULL, 's'}, {"seeds", required_argument, NULL, 'n'},
 		{"overnight", no_argument, NULL, 'o'},  {"long", no_argument, NULL, 'l'},
 		{"only", required_argument, NULL, 'i'}, {"list", no_argument, NULL, 'p'},
-		{"quick", no_argument, NULL, 'q'},      {NULL, 0, NULL, 0},
+		{"quick", no_argument, NULL, 'q'},      {"without", required_argument, NULL, 'w'},
+		{NULL, 0, NULL, 0},
 	};
 	const char *given = getenv("SIM_SEED");
 	struct task task = {.program = argv[0], .seed = STANDARD_SEED, .count = TEST_SEEDS};
@@ -283,6 +312,13 @@ int main(int argc, char **argv)
 		case 'i': task.only = optarg; break;
 		case 'q': task.is_quick = true; break;
 		case 'p': is_list = true; break;
+		case 'w':
+			if (strcmp(optarg, "ballots") != 0 && strcmp(optarg, "record") != 0) {
+				fprintf(stderr, "sim_chaos: --without takes ballots or record\n");
+				return 2;
+			}
+			task.omission = optarg[0] == 'b' ? PLAN_OMIT_BALLOTS : PLAN_OMIT_RECORD;
+			break;
 		default: return 2;
 		}
 	}

@@ -8,6 +8,8 @@
 
 #include <sodium.h>
 
+#include "catalog/ledger/log/rotation.h"
+#include "catalog/ledger/proof/merkle.h"
 #include "catalog/model/entry.h"
 #include "catalog/base/value.h"
 
@@ -17,17 +19,25 @@ struct step {
 	struct catalog_hash view_root; /* of a state entry */
 	enum catalog_entry_kind kind;
 	bool is_erased;             /* a withdrawal, of whatever history, told everybody to */
-	struct catalog_buffer note; /* of the checkpoint that ends here, if its writer showed one */
+	bool is_stolen;             /* a thief wrote it */
 };
 
 struct history {
-	uint64_t amendment; /* since which it counts */
 	size_t size, room;
 	struct step *steps;
 	struct history *next; /* an older one, or of one who is not trusted another */
 };
 
+struct checkpoint {
+	const struct history *history;
+	uint64_t size;
+	struct catalog_key key;
+	uint64_t theft; /* the start of its batch if a thief signed it; otherwise UINT64_MAX */
+	struct checkpoint *next;
+};
+
 struct truth {
+	struct checkpoint **checkpoints; /* by log */
 	size_t log_count;
 	struct history **logs;
 	bool *is_distrusted;
@@ -55,12 +65,11 @@ static void must(bool holds, const char *what)
 
 /* --- histories -------------------------------------------------------------------------------- */
 
-static struct history *history_new(struct truth *truth, uint32_t log, uint64_t amendment)
+static struct history *history_new(struct truth *truth, uint32_t log)
 {
 	struct history *history = calloc(1, sizeof *history);
 
 	must(history != NULL, "memory");
-	history->amendment = amendment;
 	history->next = truth->logs[log];
 	truth->logs[log] = history;
 	return history;
@@ -72,11 +81,13 @@ struct truth *truth_new(size_t log_count)
 
 	must(truth != NULL, "memory");
 	truth->log_count = log_count;
+	truth->checkpoints = calloc(log_count, sizeof(struct checkpoint *));
+	must(truth->checkpoints != NULL, "memory");
 	truth->logs = calloc(log_count, sizeof(struct history *));
 	truth->is_distrusted = calloc(log_count, sizeof *truth->is_distrusted);
 	must(truth->logs != NULL && truth->is_distrusted != NULL, "memory");
 	for (uint32_t log = 0; log < log_count; log++)
-		(void)history_new(truth, log, 0);
+		(void)history_new(truth, log);
 	return truth;
 }
 
@@ -87,12 +98,17 @@ void truth_free(struct truth *truth)
 			struct history *history = truth->logs[log];
 
 			truth->logs[log] = history->next;
-			for (size_t i = 0; i < history->size; i++)
-				catalog_buffer_close(&history->steps[i].note);
 			free(history->steps);
 			free(history);
 		}
+		while (truth->checkpoints[log] != NULL) {
+			struct checkpoint *checkpoint = truth->checkpoints[log];
+
+			truth->checkpoints[log] = checkpoint->next;
+			free(checkpoint);
+		}
 	}
+	free(truth->checkpoints);
 	free(truth->logs);
 	free(truth->is_distrusted);
 	free(truth);
@@ -101,15 +117,6 @@ void truth_free(struct truth *truth)
 void truth_distrust(struct truth *truth, uint32_t log)
 {
 	truth->is_distrusted[log] = true;
-}
-
-static struct history *history_of(const struct truth *truth, uint32_t log, uint64_t amendment)
-{
-	struct history *history = truth->logs[log];
-
-	while (history->amendment > amendment)
-		history = history->next;
-	return history;
 }
 
 /* --- hashes, by RFC 6962 ---------------------------------------------------------------------- */
@@ -153,7 +160,8 @@ static bool has_root(const struct history *history, uint64_t size, const struct 
 {
 	struct catalog_hash none;
 
-	crypto_hash_sha256(none.bytes, NULL, 0);
+	if (size == 0)
+		crypto_hash_sha256(none.bytes, NULL, 0);
 	return size <= history->size &&
 	       catalog_hash_equal(size == 0 ? &none : &history->steps[size - 1].root, root);
 }
@@ -222,101 +230,166 @@ static bool learn_entry(struct truth *truth, struct history *history, struct cat
 	return true;
 }
 
-/* The history that a log of this size and root goes on from; of one who is not trusted perhaps a
- * new one. */
-static struct history *choose(struct truth *truth, const struct catalog_charter *charter,
-			      uint32_t log, const struct catalog_log_status *status)
+/* The history in which the stored log is to be recorded: the one with the longest common prefix,
+ * or a copy of that prefix if the two diverge. */
+static struct history *choose(struct truth *truth, struct catalog_txn *txn, uint32_t log,
+			      uint64_t size)
 {
-	struct history *history = history_of(truth, log, catalog_charter_number(charter));
+	struct catalog_log_tree tree = {txn, log};
+	struct history *found = NULL, *copy;
+	uint64_t common = size + 1;
 
-	if (!truth->is_distrusted[log])
-		return history;
-	for (history = truth->logs[log]; history != NULL; history = history->next)
-		if (has_root(history, status->size, &status->root))
-			return history;
-	return history_new(truth, log, 0);
+	while (found == NULL) {
+		struct catalog_hash root;
+
+		if (catalog_merkle_root_at(--common, catalog_log_tree_read, &tree, &root) != 0)
+			continue; /* inside a pruned subtree */
+		for (found = truth->logs[log]; found != NULL && !has_root(found, common, &root);)
+			found = found->next;
+	}
+	if (common == size || common == found->size)
+		return found;
+	copy = history_new(truth, log);
+	for (size_t i = 0; i < common; i++)
+		append(copy, &found->steps[i]);
+	return copy;
 }
 
-static void learn_note(struct history *history, struct catalog_txn *txn, uint32_t log,
-		       const struct catalog_log_status *status)
+static bool is_prefix(const struct checkpoint *a, const struct checkpoint *b)
 {
-	struct catalog_buffer note = {0};
-	struct step *step;
+	return a->size <= b->size &&
+	       has_root(b->history, a->size, &a->history->steps[a->size - 1].root);
+}
 
-	if (status->size == 0 || status->size != status->target_size)
-		return;
-	step = &history->steps[status->size - 1];
-	if (step->note.len == 0 && catalog_log_checkpoint(txn, log, &note) == 0)
-		step->note = note;
-	else
-		catalog_buffer_close(&note);
+/* Returns false if an honest member's key has now signed two histories. */
+static bool add_checkpoint(struct truth *truth, uint32_t log, struct checkpoint new)
+{
+	bool may_fork = truth->is_distrusted[log] || new.theft != UINT64_MAX, forks = false;
+
+	new.next = truth->checkpoints[log];
+	for (const struct checkpoint *old = new.next; old != NULL; old = old->next) {
+		if (memcmp(&old->key, &new.key, sizeof new.key) != 0)
+			continue;
+		if (old->size == new.size && is_prefix(old, &new))
+			return true;
+		may_fork = may_fork || old->theft != UINT64_MAX;
+		forks = forks || (!is_prefix(old, &new) && !is_prefix(&new, old));
+	}
+	truth->checkpoints[log] = malloc(sizeof new);
+	must(truth->checkpoints[log] != NULL, "memory");
+	*truth->checkpoints[log] = new;
+	return may_fork || !forks;
 }
 
 static bool learn(struct truth *truth, struct catalog_txn *txn,
-		  const struct catalog_charter *charter, uint32_t log, char why[TRUTH_WHY_BYTES])
+		  const struct catalog_charter *charter, uint32_t log, enum truth_writer writer,
+		  char why[TRUTH_WHY_BYTES])
 {
+	struct checkpoint checkpoint = {.theft = UINT64_MAX};
 	struct catalog_log_status status;
 	struct history *history;
 
 	must(catalog_log_status(txn, log, &status) == 0, "read a log's status");
-	history = choose(truth, charter, log, &status);
-	while (history->size < status.size)
+	if (status.size == 0)
+		return true;
+	history = choose(truth, txn, log, status.size);
+	if (writer == TRUTH_THIEF && history->size < status.size)
+		checkpoint.theft = history->size;
+	while (history->size < status.size) {
 		if (!learn_entry(truth, history, txn, log, why))
 			return false;
-	if (!has_root(history, status.size, &status.root))
-		return fail(why, "the member of log %u has signed two histories", log);
-	learn_note(history, txn, log, &status);
-	return true;
+		history->steps[history->size - 1].is_stolen = writer == TRUTH_THIEF;
+	}
+	if (status.size != status.target_size)
+		return true;
+	checkpoint.history = history;
+	checkpoint.size = status.size;
+	checkpoint.key = *catalog_charter_key(charter, log, status.size);
+	return add_checkpoint(truth, log, checkpoint) ||
+	       fail(why, "the member of log %u has signed two histories", log);
 }
 
 bool truth_learn(struct truth *truth, struct catalog_store *store,
-		 const struct catalog_charter *charter, uint32_t log, char why[TRUTH_WHY_BYTES])
+		 const struct catalog_charter *charter, uint32_t log, enum truth_writer writer,
+		 char why[TRUTH_WHY_BYTES])
 {
 	struct catalog_txn *txn;
 	bool ok;
 
 	must(catalog_store_begin(store, &txn) == 0, "read a store");
-	ok = learn(truth, txn, charter, log, why);
+	ok = learn(truth, txn, charter, log, writer, why);
 	catalog_store_end(txn);
 	return ok;
 }
 
-void truth_cut(struct truth *truth, uint32_t log, uint64_t amendment, uint64_t size)
+/* --- the log under a charter ------------------------------------------------------------------ */
+
+static bool has_valid_key(const struct checkpoint *checkpoint, uint32_t log,
+			  const struct catalog_charter *charter)
 {
-	const struct history *old = history_of(truth, log, amendment);
-	struct history *history = history_new(truth, log, amendment);
+	const struct catalog_key *key = catalog_charter_key(charter, log, checkpoint->size);
 
-	must(size <= old->size, "a line beyond its log");
-	for (size_t i = 0; i < size; i++) {
-		struct step step = old->steps[i];
-
-		step.note = (struct catalog_buffer){0};
-		must(catalog_buffer_append(&step.note, old->steps[i].note.bytes,
-					   old->steps[i].note.len) == 0,
-		     "memory");
-		append(history, &step);
-	}
+	return key != NULL && memcmp(key, &checkpoint->key, sizeof *key) == 0 &&
+	       checkpoint->size <= catalog_charter_end(charter, log);
 }
 
-uint64_t truth_size(const struct truth *truth, uint32_t log, uint64_t amendment)
+static struct checkpoint largest(const struct truth *truth, uint32_t log,
+				 const struct catalog_charter *charter)
 {
-	return history_of(truth, log, amendment)->size;
+	struct checkpoint best = {.history = truth->logs[log]};
+	struct catalog_charter_line line;
+
+	if (catalog_charter_line(charter, log, CATALOG_CHARTER_NEWEST, &line) != 0)
+		return best;
+	best.size = line.size;
+	while (!has_root(best.history, line.size, &line.root)) {
+		best.history = best.history->next;
+		must(best.history != NULL, "a cut-off outside every history");
+	}
+	for (const struct checkpoint *at = truth->checkpoints[log]; at != NULL; at = at->next)
+		if (at->size > best.size && has_valid_key(at, log, charter) &&
+		    has_root(at->history, line.size, &line.root))
+			best = *at;
+	return best;
 }
 
-bool truth_checkpoint(const struct truth *truth, uint32_t log, uint64_t amendment, size_t back,
-		      struct catalog_line *ret_line)
+uint64_t truth_size(const struct truth *truth, uint32_t log, const struct catalog_charter *charter)
 {
-	const struct history *history = history_of(truth, log, amendment);
+	return largest(truth, log, charter).size;
+}
 
-	for (size_t i = history->size; i > 0; i--) {
-		const struct step *step = &history->steps[i - 1];
+bool truth_contains(const struct truth *truth, uint32_t log, const struct catalog_charter *charter,
+		    uint64_t size, const struct catalog_hash *root)
+{
+	struct checkpoint end = largest(truth, log, charter);
 
-		if (step->note.len == 0 || back-- > 0)
-			continue;
-		*ret_line = (struct catalog_line){i, step->root, catalog_buffer_span(&step->note)};
-		return true;
-	}
+	return size <= end.size && has_root(end.history, size, root);
+}
+
+bool truth_has_stolen_entry(const struct truth *truth, uint32_t log,
+			    const struct catalog_charter *charter, uint64_t from)
+{
+	struct checkpoint end = largest(truth, log, charter);
+
+	for (uint64_t i = from; i < end.size; i++)
+		if (end.history->steps[i].is_stolen)
+			return true;
 	return false;
+}
+
+uint64_t truth_theft(const struct truth *truth, uint32_t log, const struct catalog_charter *charter)
+{
+	uint64_t first = UINT64_MAX;
+
+	for (const struct checkpoint *at = truth->checkpoints[log]; at != NULL; at = at->next)
+		if (at->theft < first && has_valid_key(at, log, charter))
+			first = at->theft;
+	return first;
+}
+
+static bool may_fork(const struct truth *truth, uint32_t log, const struct catalog_charter *charter)
+{
+	return truth->is_distrusted[log] || truth_theft(truth, log, charter) != UINT64_MAX;
 }
 
 /* --- checking --------------------------------------------------------------------------------- */
@@ -373,16 +446,17 @@ static bool check_distrusted(const struct truth *truth, uint32_t log,
 bool truth_check(const struct truth *truth, struct catalog_txn *txn,
 		 const struct catalog_charter *charter, uint32_t log, char why[TRUTH_WHY_BYTES])
 {
-	const struct history *history = history_of(truth, log, catalog_charter_number(charter));
+	const struct history *history = largest(truth, log, charter).history;
 	struct catalog_log_status status;
 
 	must(catalog_log_status(txn, log, &status) == 0, "read a log's status");
-	if (status.size > status.target_size)
+	if (status.size > status.target_size &&
+	    catalog_rotation_is_unsigned(txn, catalog_charter_member(charter, log)) != 1)
 		return fail(why, "more of log %u is held than was signed", log);
 	if (status.target_size > 0 && status.health == CATALOG_LOG_GOOD &&
 	    !check_note(txn, charter, log, &status, why))
 		return false;
-	if (truth->is_distrusted[log])
+	if (may_fork(truth, log, charter) || status.size > status.target_size)
 		return check_distrusted(truth, log, &status, why);
 	if (status.health != CATALOG_LOG_GOOD)
 		return fail(why, "log %u, whose member is honest, is marked", log);
@@ -463,12 +537,13 @@ static size_t count_current(const struct history *history, uint64_t size)
 	return count;
 }
 
-bool truth_brings_back(const struct truth *truth, uint32_t log, uint64_t amendment, uint64_t size)
+bool truth_brings_back(const struct truth *truth, uint32_t log,
+		       const struct catalog_charter *charter)
 {
-	const struct history *history = history_of(truth, log, amendment);
+	struct checkpoint end = largest(truth, log, charter);
+	const struct history *history = end.history;
+	uint64_t size = end.size;
 
-	if (size > history->size)
-		size = history->size;
 	for (uint64_t i = 0; i < size; i++)
 		if (history->steps[i].kind == CATALOG_ENTRY_PUT && history->steps[i].is_erased &&
 		    !is_superseded(history, size, i))
@@ -485,9 +560,9 @@ bool truth_check_entries(const struct truth *truth, struct catalog_txn *txn,
 	size_t count;
 	int r;
 
-	if (truth->is_distrusted[log])
+	if (may_fork(truth, log, charter))
 		return true;
-	looking.history = history_of(truth, log, catalog_charter_number(charter));
+	looking.history = largest(truth, log, charter).history;
 	must(catalog_log_status(txn, log, &status) == 0, "read a log's status");
 	looking.size = status.size;
 	for (uint64_t i = 0; i < status.size; i++)

@@ -2,9 +2,9 @@
  * cut it, and whether what a node holds is that.
  *
  * It knows a log by its entries' bytes, and computes leaf hashes and roots by itself, with
- * libsodium.  A line of the charter begins another history, of which the part before the line is
- * the same: what holds for a node is the history as of the newest amendment that it knows.  Who is
- * not trusted may sign several histories.
+ * libsodium.  It records every history and every signed checkpoint.  The log under a charter, of
+ * any branch, ends at the largest checkpoint that this charter's keys and cut-offs allow.  Only a
+ * distrusted member or a stolen key may sign two histories.
  */
 #ifndef TESTS_SIM_TRUTH_H
 #define TESTS_SIM_TRUTH_H
@@ -25,23 +25,34 @@ struct truth *truth_new(size_t log_count);
 void truth_free(struct truth *truth);
 void truth_distrust(struct truth *truth, uint32_t log);
 
+enum truth_writer { TRUTH_MEMBER, TRUTH_THIEF };
+
 /* A log's writer has written, or might have: learn what its store holds more.  Returns whether that
  * goes on from what was known; if not, `why` says how it does not. */
 bool truth_learn(struct truth *truth, struct catalog_store *store,
-		 const struct catalog_charter *charter, uint32_t log, char why[TRUTH_WHY_BYTES]);
+		 const struct catalog_charter *charter, uint32_t log, enum truth_writer writer,
+		 char why[TRUTH_WHY_BYTES]);
 
-/* An amendment cuts a log at a size. */
-void truth_cut(struct truth *truth, uint32_t log, uint64_t amendment, uint64_t size);
+/* The number of entries in a log under a charter. */
+uint64_t truth_size(const struct truth *truth, uint32_t log, const struct catalog_charter *charter);
 
-/* Entries of a log as of an amendment, and a checkpoint of it: the newest (back 0) or one before.
- * Returns whether there is one; note is borrowed until the next change. */
-uint64_t truth_size(const struct truth *truth, uint32_t log, uint64_t amendment);
-/* Whether something that was erased is current in the first size entries (at most all): nobody who
- * begins anew can verify them there. */
-bool truth_brings_back(const struct truth *truth, uint32_t log, uint64_t amendment, uint64_t size);
+/* Whether the log under a charter starts with this tree. */
+bool truth_contains(const struct truth *truth, uint32_t log, const struct catalog_charter *charter,
+		    uint64_t size, const struct catalog_hash *root);
 
-bool truth_checkpoint(const struct truth *truth, uint32_t log, uint64_t amendment, size_t back,
-		      struct catalog_line *ret_line);
+/* Whether it has a thief's entry at or after an index. */
+bool truth_has_stolen_entry(const struct truth *truth, uint32_t log,
+			    const struct catalog_charter *charter, uint64_t from);
+
+/* The first index at which a thief wrote under a checkpoint whose key the charter still accepts;
+ * UINT64_MAX if there is none. */
+uint64_t truth_theft(const struct truth *truth, uint32_t log,
+		     const struct catalog_charter *charter);
+
+/* Whether a listing that was erased after a cut-off is current again.  An empty node cannot verify
+ * such a log. */
+bool truth_brings_back(const struct truth *truth, uint32_t log,
+		       const struct catalog_charter *charter);
 
 /* Whether what a store says of a log is true.  The second looks at every entry and at what is
  * current, too. */

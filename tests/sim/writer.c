@@ -80,6 +80,27 @@ int writer_publish(struct net *net, const struct writer_batch *batch, struct gos
 	return r;
 }
 
+int writer_append(struct net *net, size_t node, const struct catalog_seat_batch *batch,
+		  struct gossip_random *random)
+{
+	struct catalog_publisher *publisher = NULL;
+	enum catalog_publisher_outcome outcome;
+	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
+	int64_t now_s = net_clock_s(net, node);
+	int r = catalog_publisher_new(net_store(net, node), net_charter(net, node), (uint32_t)node,
+				      net_secret(net, node), &publisher);
+
+	salt_of(random, salt);
+	for (size_t i = 0; i < batch->count && r == 0; i++)
+		r = catalog_publisher_append(publisher, batch->entries[i].kind, batch->entries[i].id,
+					     catalog_buffer_span(&batch->entries[i].body), now_s,
+					     salt, &outcome);
+	if (r == 0)
+		r = catalog_publisher_flush(publisher, now_s, salt);
+	catalog_publisher_free(publisher);
+	return r;
+}
+
 /* --- a false view ----------------------------------------------------------------------------- */
 
 struct falsity {

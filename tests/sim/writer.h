@@ -3,6 +3,7 @@
 #ifndef TESTS_SIM_WRITER_H
 #define TESTS_SIM_WRITER_H
 
+#include "catalog/ledger/council/seat.h"
 #include "gossip/random.h"
 #include "tests/sim/net.h"
 
@@ -19,6 +20,10 @@ struct writer_batch {
 /* Publish a batch at a node, which is up and may sign.  Returns 0 when it is durable, or what the
  * publisher said: then nothing of it is, or, if the node's power went, perhaps all. */
 int writer_publish(struct net *net, const struct writer_batch *batch, struct gossip_random *random);
+
+/* Commit motions, votes or a ballot to the node's own log.  Returns likewise. */
+int writer_append(struct net *net, size_t node, const struct catalog_seat_batch *batch,
+		  struct gossip_random *random);
 
 /* The member signs a state entry whose view root is not that of what is current.  Returns
  * likewise. */

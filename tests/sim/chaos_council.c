@@ -1,0 +1,309 @@
+/* tests/sim/chaos_council.c - motions, the officers' votes, and the steps that fedcatd performs for
+ * a seat.  Checks invariant 2. */
+#include <errno.h>
+#include <stdio.h>
+
+#include "catalog/ledger/council/poll.h"
+#include "catalog/ledger/council/votes.h"
+#include "tests/sim/chaos_state.h"
+#include "tests/sim/writer.h"
+
+#define STEP_MS      350
+#define VOTE_MS_MAX  20000 /* between two visits by an officer */
+#define VOTE_PERCENT 60    /* of the open motions, at each visit */
+#define LONG_LIFE_S  1209600
+#define SHORT_LIFE_S 20
+
+static struct catalog_seat seat_of(struct chaos *chaos, size_t node)
+{
+	return (struct catalog_seat){.charter = net_charter(chaos->net, node),
+				     .member = (uint32_t)node,
+				     .secret = net_secret(chaos->net, node),
+				     .now_s = net_clock_s(chaos->net, node),
+				     .now_ms = net_now_ms(chaos->net),
+				     .random = (uint32_t)gossip_random_next(&chaos->random),
+				     .timer = &chaos->members[node].timer};
+}
+
+/* Commit and close a batch.  Returns false if the write failed. */
+static bool commit(struct chaos *chaos, size_t node, struct catalog_seat_batch *batch)
+{
+	bool ok = true;
+
+	for (size_t i = 0; i < batch->count; i++) {
+		chaos_trace(chaos, node, "appends kind %d, %.8s", (int)batch->entries[i].kind,
+			    batch->entries[i].id);
+		chaos->result->counts[CHAOS_BALLOTS] +=
+			batch->entries[i].kind == CATALOG_ENTRY_BALLOT;
+	}
+	if (batch->count > 0)
+		ok = chaos_committed(chaos, node,
+				     writer_append(chaos->net, node, batch, &chaos->random));
+	catalog_seat_close(batch);
+	return ok;
+}
+
+/* --- people ----------------------------------------------------------------------------------- */
+
+static void add_new_key_vote(struct chaos *chaos, const struct chaos_draft *draft,
+			     struct catalog_seat_batch *batch)
+{
+	char hex[CATALOG_HASH_HEX_BYTES], id[CATALOG_SEAT_ID_BYTES];
+	struct catalog_signature signature;
+	struct catalog_buffer body = {0};
+
+	catalog_hash_to_hex(&draft->hash, hex);
+	snprintf(id, sizeof id, "%s" CATALOG_MOTION_NEW, hex);
+	catalog_amendment_sign(&draft->hash, &draft->new_key->secret, &signature);
+	CHAOS_MUST(chaos, catalog_motion_encode_vote(&draft->hash, &signature, &body) == 0);
+	CHAOS_MUST(chaos, catalog_seat_add(batch, CATALOG_ENTRY_VOTE, id,
+					   catalog_buffer_span(&body)) == 0);
+	catalog_buffer_close(&body);
+}
+
+void chaos_propose(struct chaos *chaos, size_t node, const struct chaos_draft *draft)
+{
+	struct catalog_seat seat = seat_of(chaos, node);
+	int64_t expires_s = seat.now_s + (seat.random % 8 == 0 ? SHORT_LIFE_S : LONG_LIFE_S);
+	struct catalog_txn *txn = chaos_read(chaos, node);
+	struct catalog_seat_batch batch = {0};
+	struct catalog_buffer body = {0};
+	unsigned place;
+	char id[12];
+	int r = catalog_motion_place(txn, seat.charter, seat.member, seat.now_s, &place);
+
+	catalog_store_end(txn);
+	if (r == -ENOSPC)
+		return;
+	CHAOS_MUST(chaos, r == 0);
+	snprintf(id, sizeof id, "%u", place);
+	CHAOS_MUST(chaos,
+		   catalog_motion_encode(catalog_buffer_span(&draft->body), expires_s, &body) == 0);
+	CHAOS_MUST(chaos, catalog_seat_add(&batch, CATALOG_ENTRY_MOTION, id,
+					   catalog_buffer_span(&body)) == 0);
+	catalog_buffer_close(&body);
+	if (chaos_has_seat(seat.charter, node)) {
+		CHAOS_MUST(chaos, catalog_seat_vote(&seat, &draft->hash, CATALOG_SEAT_OPERATOR,
+						    &batch) == 0);
+		if (draft->new_key != NULL && draft->member == node)
+			add_new_key_vote(chaos, draft, &batch);
+	}
+	chaos->result->counts[CHAOS_MOTIONS] += commit(chaos, node, &batch);
+}
+
+struct visit {
+	struct chaos *chaos;
+	struct catalog_txn *txn;
+	struct catalog_seat seat;
+	unsigned percent;
+	struct catalog_seat_batch batch;
+};
+
+static int consider(void *arg, const struct catalog_motion *motion)
+{
+	struct visit *visit = arg;
+	const struct catalog_seat *seat = &visit->seat;
+	enum catalog_motion_vote vote;
+	int64_t time_s;
+	int r;
+
+	if (catalog_motion_state(seat->charter, motion, seat->now_s) != CATALOG_MOTION_OPEN ||
+	    gossip_random_below(&visit->chaos->random, 100) >= visit->percent)
+		return 0;
+	r = catalog_motion_find_vote(visit->txn, seat->charter, motion, seat->member, &vote,
+				     &time_s);
+	if (r != 0 || vote != CATALOG_MOTION_NOT_VOTED ||
+	    !chaos_accepts(visit->chaos, seat->member, motion->body))
+		return r;
+	return catalog_seat_vote(seat, &motion->hash, CATALOG_SEAT_OPERATOR, &visit->batch);
+}
+
+/* Vote for this share of the open motions.  Returns the number of votes. */
+static unsigned vote(struct chaos *chaos, size_t node, unsigned percent)
+{
+	struct visit visit = {.chaos = chaos, .percent = percent};
+	unsigned count;
+
+	if (!chaos_prepare(chaos, node))
+		return 0;
+	visit.seat = seat_of(chaos, node);
+	visit.txn = chaos_read(chaos, node);
+	CHAOS_MUST(chaos, catalog_motion_walk(visit.txn, visit.seat.charter, visit.seat.now_s,
+					      consider, &visit) == 0);
+	catalog_store_end(visit.txn);
+	count = (unsigned)visit.batch.count;
+	return commit(chaos, node, &visit.batch) ? count : 0;
+}
+
+/* --- nodes ------------------------------------------------------------------------------------ */
+
+static void adopt(struct chaos *chaos, size_t node)
+{
+	struct chaos_member *member = &chaos->members[node];
+	unsigned count;
+	int r = catalog_poll_adopt(net_store(chaos->net, node), net_charter(chaos->net, node),
+				   net_clock_s(chaos->net, node), &count);
+
+	if ((count > 0 ? chaos_amended(chaos, node) : chaos_is_alive(chaos, node)) && r != 0 &&
+	    r != -ENOSPC)
+		chaos_fail(chaos, "node %zu cannot count the ballots (%d)", node, r);
+	member->must_adopt = r != 0;
+	member->must_respond = true;
+}
+
+static void respond(struct chaos *chaos, size_t node)
+{
+	struct catalog_seat seat = seat_of(chaos, node);
+	struct catalog_txn *txn = chaos_read(chaos, node);
+	struct catalog_seat_batch batch = {0};
+	int r = catalog_seat_next(txn, &seat, &batch);
+
+	catalog_store_end(txn);
+	CHAOS_MUST(chaos, r == 0 || r == -EAGAIN);
+	chaos->members[node].must_respond = !commit(chaos, node, &batch) || r == -EAGAIN;
+}
+
+static void step(struct chaos *chaos, size_t node)
+{
+	struct chaos_member *member = &chaos->members[node];
+	uint64_t now_ms = net_now_ms(chaos->net);
+	bool is_due = member->timer.due_ms != 0 && now_ms >= member->timer.due_ms;
+
+	if (!chaos->has_ended && member->isolation == NULL && now_ms >= member->vote_ms) {
+		member->vote_ms = now_ms + gossip_random_below(&chaos->random, VOTE_MS_MAX);
+		(void)vote(chaos, node, VOTE_PERCENT); /* only late votes are counted */
+	}
+	if (member->must_adopt && net_is_up(chaos->net, node))
+		adopt(chaos, node);
+	if ((member->must_respond || is_due) && chaos_prepare(chaos, node))
+		respond(chaos, node);
+}
+
+void chaos_pass(struct chaos *chaos, uint64_t ms)
+{
+	for (uint64_t at_ms = 0; at_ms < ms; at_ms += STEP_MS) {
+		net_run(chaos->net, ms - at_ms < STEP_MS ? ms - at_ms : STEP_MS);
+		for (size_t node = 0; node < chaos->plan->node_count; node++)
+			step(chaos, node);
+	}
+}
+
+/* --- late votes ------------------------------------------------------------------------------- */
+
+static void set_isolation(struct chaos *chaos, size_t node, const struct plan_fault *fault)
+{
+	chaos->members[node].isolation = fault;
+	for (size_t other = 0; other < chaos->plan->node_count; other++) {
+		net_block(chaos->net, node, other, fault != NULL);
+		net_block(chaos->net, other, node, fault != NULL);
+	}
+}
+
+void chaos_isolate_seat(struct chaos *chaos, const struct plan_fault *fault)
+{
+	size_t node = chaos_pick_seat(chaos);
+
+	if (node == SIZE_MAX)
+		return;
+	net_cut(chaos->net, node, NET_CUT_ALL);
+	set_isolation(chaos, node, fault);
+}
+
+void chaos_vote_late(struct chaos *chaos, const struct plan_fault *fault)
+{
+	for (size_t node = 0; node < chaos->plan->node_count; node++) {
+		if (chaos->members[node].isolation != fault)
+			continue;
+		chaos->result->counts[CHAOS_LATE_VOTES] += vote(chaos, node, 100);
+		step(chaos, node);
+		set_isolation(chaos, node, NULL);
+	}
+}
+
+/* --- invariant 2 ------------------------------------------------------------------------------ */
+
+struct review {
+	struct chaos *chaos;
+	struct catalog_txn *txn;
+	uint64_t working; /* the seats that may sign, one bit for each node */
+	bool has_undecided;
+	bool lacks_seats; /* too few working seats remain for a proposed council's threshold */
+};
+
+/* Whether the working seats and the incoming keys' votes can meet both thresholds. */
+static bool can_sign(const struct review *review, struct catalog_amendment *motion)
+{
+	const struct catalog_charter *charter = review->chaos->charter;
+	struct catalog_charter_tally tally;
+	size_t count = 0;
+
+	for (size_t i = 0; i < motion->signature_count; i++)
+		if (!catalog_votes_has_seat(catalog_charter_council(charter),
+					    &motion->signatures[i].key))
+			motion->signatures[count++] = motion->signatures[i];
+	for (size_t node = 0; node < review->chaos->plan->node_count; node++)
+		if (review->working >> node & 1)
+			catalog_amendment_sign(&motion->hash, net_secret(review->chaos->net, node),
+					       &motion->signatures[count++]);
+	motion->signature_count = count;
+	return catalog_charter_judge(charter, motion, &tally, NULL) == 0 &&
+	       catalog_charter_tally_is_full(&tally);
+}
+
+/* Whether t working seats voted for a motion under any number, so that their nodes must repeat the
+ * votes. */
+static bool is_supported(const struct review *review, const struct catalog_motion *motion)
+{
+	struct review voters = *review;
+	struct catalog_amendment amendment;
+
+	for (uint32_t node = 0; node < review->chaos->plan->node_count; node++) {
+		enum catalog_motion_vote vote;
+		int64_t time_s;
+
+		if ((review->working >> node & 1) == 0)
+			continue;
+		CHAOS_MUST(review->chaos,
+			   catalog_motion_find_vote(review->txn, review->chaos->charter, motion,
+						    node, &vote, &time_s) == 0);
+		if (vote == CATALOG_MOTION_NOT_VOTED)
+			voters.working &= ~((uint64_t)1 << node);
+	}
+	return catalog_amendment_decode_body(motion->body, &amendment) == 0 &&
+	       can_sign(&voters, &amendment);
+}
+
+static int review_motion(void *arg, const struct catalog_motion *motion)
+{
+	struct review *review = arg;
+	const struct catalog_charter *charter = review->chaos->charter;
+	int64_t now_s = net_clock_s(review->chaos->net, 0);
+	struct catalog_amendment votes;
+	int r;
+
+	if (catalog_motion_state(charter, motion, now_s) != CATALOG_MOTION_OPEN)
+		return 0;
+	r = catalog_votes_approve(review->txn, charter, motion, now_s, &votes);
+	if (r == 1 && catalog_charter_edition(charter) >= CATALOG_EDITION_BALLOTS &&
+	    !can_sign(review, &votes))
+		review->lacks_seats = true;
+	if (r == 1 || is_supported(review, motion))
+		review->has_undecided = true;
+	return r < 0 ? r : 0;
+}
+
+bool chaos_has_undecided(struct chaos *chaos)
+{
+	struct review review = {.chaos = chaos};
+
+	for (size_t node = 0; node < chaos->plan->node_count; node++)
+		if (chaos_has_seat(chaos->charter, node) && net_is_up(chaos->net, node) &&
+		    chaos_is_current(chaos, node) && chaos_may_sign(chaos, node))
+			review.working |= (uint64_t)1 << node;
+	review.txn = chaos_read(chaos, 0);
+	CHAOS_MUST(chaos,
+		   catalog_motion_walk(review.txn, chaos->charter, net_clock_s(chaos->net, 0),
+				       review_motion, &review) == 0);
+	catalog_store_end(review.txn);
+	return review.has_undecided && !review.lacks_seats;
+}
