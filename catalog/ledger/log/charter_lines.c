@@ -419,11 +419,15 @@ int catalog_charter_lines_turn(struct catalog_txn *txn, const struct catalog_cha
 	for (size_t i = 0; i < count && r == 0; i++) {
 		const struct catalog_member *member = catalog_charter_member_at(from, i);
 		uint8_t key[ROW_KEY_BYTES];
+		uint64_t kept = 0;
 
 		r = catalog_store_del(txn, CATALOG_TABLE_CHARTER, key_of(member->index, key));
 		if (r == -ENOENT)
 			r = 0;
-		if (r == 0 && !is_same_member(from, to, member))
+		/* A routine rotation at size 0 changes the first key of the same log. */
+		if (r == 0 && catalog_charter_member(to, member->index) != NULL)
+			r = keep_own(txn, to, member->index, 0, &kept);
+		if (r == 0 && kept == 0 && !is_same_member(from, to, member))
 			r = forget(txn, member);
 	}
 	return r != 0 ? r : apply(txn, to, COURSE_CHANGED);

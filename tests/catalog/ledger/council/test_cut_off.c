@@ -101,23 +101,31 @@ static int apply(struct catalog_txn *txn, void *arg)
 	return catalog_charter_lines_apply(txn, arg);
 }
 
-/* Every store adopts the rotation, and is then reopened. */
-static void adopt(void)
+static struct catalog_charter *amend(void)
 {
-	struct catalog_beyond_cause cause = {.number = 1, .time_s = TIME_S};
+	struct catalog_hash hash;
 	struct catalog_buffer bytes = {0};
 	struct catalog_signature signature;
 	struct catalog_charter *amended;
 
-	catalog_hash_of(body.bytes, body.len, &cause.hash);
-	catalog_amendment_sign(&cause.hash, &pair->secret, &signature);
+	catalog_hash_of(body.bytes, body.len, &hash);
+	catalog_amendment_sign(&hash, &pair->secret, &signature);
 	assert_int_equal(
 		catalog_amendment_encode(catalog_buffer_span(&body), &signature, 1, &bytes), 0);
 	assert_int_equal(
 		catalog_charter_amend(pair->charter, catalog_buffer_span(&bytes), &amended, NULL),
 		0);
 	catalog_buffer_close(&bytes);
-	catalog_charter_replace(pair->charter, amended);
+	return amended;
+}
+
+/* Every store adopts the rotation, and is then reopened. */
+static void adopt(void)
+{
+	struct catalog_beyond_cause cause = {.number = 1, .time_s = TIME_S};
+
+	catalog_charter_replace(pair->charter, amend());
+	cause.hash = *catalog_charter_head(pair->charter);
 	pair->secret = next;
 	for (size_t i = 0; i < PAIR_STORES; i++) {
 		assert_int_equal(
@@ -219,6 +227,39 @@ static void test_a_batch_signs_the_kept_tree_first(void **state)
 	catalog_buffer_close(&note);
 	finish();
 	assert_int_equal(pair_find(pair, FRESH, "own"), 2);
+}
+
+static int switch_branch(struct catalog_txn *txn, void *arg)
+{
+	return catalog_charter_lines_turn(txn, pair->charter, arg);
+}
+
+static void test_a_rotation_at_size_0_survives_a_change_of_branch(void **state)
+{
+	struct catalog_change change = {.verb = CATALOG_CHANGE_ROTATE,
+					.as.move = {.member = PAIR_SELF, .key = next_key}};
+	struct catalog_store *store = pair->stores[FRESH];
+	struct catalog_buffer changes = {0};
+	struct catalog_charter *other;
+
+	(void)state;
+	pair->stores[FRESH] = pair->stores[OWN];
+	pair->stores[OWN] = store;
+	assert_int_equal(record(&next_key), 0);
+	pair_publish(pair, 0, 2, "own", TIME_S);
+	catalog_hash_of(NULL, 0, &change.as.move.line.root);
+	assert_int_equal(catalog_change_encode(&change, &changes), 0);
+	body.len = 0;
+	assert_int_equal(catalog_amendment_write(1, catalog_charter_head(pair->charter), TIME_S,
+						 catalog_buffer_span(&changes), 1, &body),
+			 0);
+	catalog_buffer_close(&changes);
+	other = amend();
+	assert_int_equal(catalog_store_write(store, switch_branch, other), 0);
+	catalog_charter_replace(pair->charter, other);
+	assert_int_equal(pair_status(pair, OWN).size, 3);
+	assert_int_equal(pair_status(pair, OWN).target_size, 0);
+	audit(OWN);
 }
 
 static void test_a_thiefs_entries_are_never_kept(void **state)
@@ -367,6 +408,7 @@ static void test_a_motion_suspends_pruning_until_it_expires(void **state)
 #define TEST(function) cmocka_unit_test_setup_teardown(function, set_up, tear_down)
 
 TEST_MAIN("catalog/cut_off", TEST(test_own_entries_are_kept),
+	  TEST(test_a_rotation_at_size_0_survives_a_change_of_branch),
 	  TEST(test_a_batch_signs_the_kept_tree_first), TEST(test_a_thiefs_entries_are_never_kept),
 	  TEST(test_a_thiefs_erasure_does_not_block_peers),
 	  TEST(test_only_the_recorded_key_and_cut_off_count),
