@@ -39,7 +39,6 @@ libtools_a_SOURCES = \
 	%D%/command/search/changes.c %D%/command/search/changes.h \
 	%D%/command/charter/charter_change.c %D%/command/charter/charter_change.h \
 	%D%/command/charter/charter_request.c %D%/command/charter/charter_request.h \
-	%D%/command/charter/seats.c %D%/command/charter/seats.h \
 	%D%/command/charter/reach.c %D%/command/charter/reach.h \
 	%D%/command/charter/charter_change_print.c \
 	%D%/command/charter/charter_display.c %D%/command/charter/charter_display.h \
@@ -163,6 +162,7 @@ libtools_a_SOURCES = \
 	%D%/command/operate/rotation.c %D%/command/operate/rotation.h \
 	%D%/command/operate/running.c %D%/command/operate/running.h \
 	%D%/command/operate/screen.c %D%/command/operate/screen.h \
+	%D%/command/seats.c %D%/command/seats.h \
 	%D%/command/sheet.c %D%/command/sheet.h \
 	%D%/command/signing.c %D%/command/signing.h \
 	%D%/command/table.c %D%/command/table.h \

@@ -21,7 +21,7 @@
 #include "tools/command/charter/charter_edition.h"
 #include "tools/command/charter/charter_profile.h"
 #include "tools/command/charter/charter_request.h"
-#include "tools/command/charter/seats.h"
+#include "tools/command/seats.h"
 #include "tools/command/question.h"
 
 /* What is being read. */

@@ -5,7 +5,7 @@
 #include "catalog/base/map.h"
 #include "catalog/model/edition.h"
 #include "catalog/base/value_get.h"
-#include "tools/command/charter/seats.h"
+#include "tools/command/seats.h"
 #include "tools/command/output.h"
 
 #define NAMED_MAX 10 /* members in the sentence */

@@ -8,7 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/edition.h"
 #include "node/motion/description.h"
-#include "tools/command/charter/seats.h"
+#include "tools/command/seats.h"
 #include "tools/command/output.h"
 
 /* What an amendment does. */

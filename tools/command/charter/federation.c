@@ -18,7 +18,7 @@
 #include "tools/command/draft.h"
 #include "tools/command/charter/institutions.h"
 #include "tools/command/charter/invitation.h"
-#include "tools/command/charter/seats.h"
+#include "tools/command/seats.h"
 #include "tools/command/table.h"
 
 #define MEMBERS_MAX TOOLS_COMMAND_FEDERATION_MEMBERS_MAX

@@ -22,7 +22,7 @@
 #include "node/home/datadir.h"
 #include "node/home/services.h"
 #include "tools/web/outgoing.h"
-#include "tools/command/charter/seats.h"
+#include "tools/command/seats.h"
 #include "tools/command/operate/doctor_network.h"
 #include "tools/command/operate/firewall.h"
 #include "tools/command/operate/health.h"

@@ -1,6 +1,6 @@
-/* tools/command/charter/seats.h - finds weaknesses of a council, and warns about them. */
-#ifndef TOOLS_COMMAND_CHARTER_SEATS_H
-#define TOOLS_COMMAND_CHARTER_SEATS_H
+/* tools/command/seats.h - finds weaknesses of a council, and warns about them. */
+#ifndef TOOLS_COMMAND_SEATS_H
+#define TOOLS_COMMAND_SEATS_H
 
 #include "catalog/ledger/charter/charter.h"
 #include "node/ask/client.h"

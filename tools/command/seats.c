@@ -1,4 +1,4 @@
-#include "tools/command/charter/seats.h"
+#include "tools/command/seats.h"
 
 #include <string.h>
 
