@@ -433,6 +433,10 @@ static void exchange_with_somebody(struct gossip_node *node, uint64_t now_ms, ui
 
 			link->exchange_ms = now_ms;
 			link->exchange_pause_ms = 0;
+			/* Other comparisons wait until the node is idle, which it never is while
+			 * it requests entries that no peer has. */
+			if (!gossip_thin_is_idle(node) && link->state == GOSSIP_LINK_GREETED)
+				gossip_compare_begin(node, link);
 		}
 	}
 	lower(due_ms, node->exchange_ms);
