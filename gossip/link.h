@@ -46,6 +46,7 @@ enum gossip_link_state {
 struct gossip_link_told {
 	uint64_t size; /* of the checkpoint, and when it was attested to */
 	uint64_t attested_s;
+	uint64_t reported; /* a size that was sent without its rate-limited checkpoint */
 	bool is_forked; /* the proof of its fork */
 };
 

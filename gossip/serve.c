@@ -142,6 +142,25 @@ void gossip_serve_begin(struct gossip_node *node, uint64_t now_ms, uint64_t *due
 	}
 }
 
+/* A chunk may lack entries that a rate-limited checkpoint has erased.  The peer would ban us for
+ * withholding them, unless it knows that our log is longer. */
+static void report_unannounced(struct gossip_node *node, struct gossip_link *link,
+			       const struct gossip_job *job)
+{
+	size_t i = gossip_node_position(node, job->log);
+	const struct catalog_log_status *status = &node->logs[i].status;
+	struct gossip_place place = gossip_compare_place(&node->logs[i]);
+	struct gossip_message message = {
+		.kind = GOSSIP_MESSAGE_VECTOR,
+		.as.vector = {.is_answer = true, .count = 1, .places = &place}};
+
+	if (status->kept < status->size && job->size < status->size &&
+	    node->logs[i].told_size < status->target_size && link->told_of[i].reported <= job->size) {
+		link->told_of[i].reported = status->target_size;
+		gossip_link_say(link, &message);
+	}
+}
+
 void gossip_serve_done(struct gossip_node *node, struct gossip_job *job, uint64_t now_ms)
 {
 	struct gossip_link *link = gossip_node_link(node, job->link);
@@ -160,6 +179,7 @@ void gossip_serve_done(struct gossip_node *node, struct gossip_job *job, uint64_
 						 .to = job->outcome == 0 ? job->to : job->from,
 						 .at_ms = now_ms});
 	if (job->outcome == 0) {
+		report_unannounced(node, link, job);
 		message.as.chunk.request = job->request;
 		message.as.chunk.wire = catalog_buffer_span(&job->wire);
 		if (job->is_hasty)

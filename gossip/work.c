@@ -14,6 +14,7 @@
 #define STALLS_MAX        2                 /* so often a peer may leave us waiting in vain */
 #define COMMIT_CHUNKS_MAX 16                /* so that a small change waits for few others */
 #define TROUBLE_PAUSE_MS  30000             /* after the disk was full, say */
+#define UNANNOUNCED_MS 3000 /* between requests that need a checkpoint which we lack */
 #define WITHHELD_MS       (10u * 60 * 1000) /* so long a member has no second excuse */
 
 static void lower(uint64_t *due_ms, uint64_t ms)
@@ -438,6 +439,13 @@ static void after_withheld(struct gossip_node *node, const struct catalog_chunk 
 	if (is_known && !is_excused(node, link->named_by, now_ms))
 		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "entries of %s were withheld",
 				  catalog_charter_member_at(node->charter, log)->name);
+	/* The peer's newer checkpoint may be rate-limited, and until then its answer is the same. */
+	if (link != NULL && link->is_joined) {
+		struct gossip_pull_known *known = gossip_pull_known(node->pull, link->id, log);
+
+		if (known->target > node->logs[log].status.target_size)
+			known->again_ms = now_ms + UNANNOUNCED_MS;
+	}
 	/* Entries that are current under a step (gossip/step) can be erased or pruned by now.  The
 	 * same request would then fail for ever, so fetch under the newest checkpoint instead. */
 	if (catalog_chunk_size(chunk) == node->logs[log].step)

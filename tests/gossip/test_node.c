@@ -7,6 +7,7 @@
 #include "catalog/ledger/publish/publisher.h"
 #include "catalog/ledger/log/runs.h"
 #include "gossip/job.h"
+#include "gossip/pace.h"
 #include "gossip/random.h"
 #include "tests/gossip/world.h"
 
@@ -465,6 +466,26 @@ static void test_who_erased_meanwhile_has_withheld_nothing(void **state)
 	}
 }
 
+static void test_a_rate_limited_erasure_is_not_withholding(void **state)
+{
+	struct world *world = world_new(&(struct world_options){.seed = 12, .node_count = 2});
+
+	(void)state;
+	world_pass(world, 5000);
+	world_hold(world, 1, true);
+	for (unsigned i = 0; i < GOSSIP_PACE_TURNS; i++) {
+		world_publish(world, 0, i, 1);
+		world_pass(world, 100);
+	}
+	erase(world, "dataset-0");
+	world_hold(world, 1, false);
+	world_pass(world, 2000 * GOSSIP_PACE_S);
+	assert_null(strstr(world_counts(world)->reasons, "withheld"));
+	assert_int_equal(world_status(world, 1, 0).live, GOSSIP_PACE_TURNS - 1);
+	assert_in_range(world_counts(world)->chunks, 1, 50);
+	world_free(world);
+}
+
 TEST_MAIN("gossip/node", cmocka_unit_test(test_three_nodes_come_to_hold_the_same),
 	  cmocka_unit_test(test_equal_nodes_have_nothing_to_say),
 	  cmocka_unit_test(test_links_that_break_cost_time_and_nothing_else),
@@ -478,4 +499,5 @@ TEST_MAIN("gossip/node", cmocka_unit_test(test_three_nodes_come_to_hold_the_same
 	  cmocka_unit_test(test_a_node_that_was_away_for_long_begins_anew),
 	  cmocka_unit_test(test_who_withholds_is_found_out_and_another_is_asked),
 	  cmocka_unit_test(test_who_withholds_on_one_link_after_another_is_found_out),
+	  cmocka_unit_test(test_a_rate_limited_erasure_is_not_withholding),
 	  cmocka_unit_test(test_who_erased_meanwhile_has_withheld_nothing))
