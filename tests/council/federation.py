@@ -206,10 +206,11 @@ class Federation(contextlib.ExitStack):
             node.boot()
         return self.nodes(names)
 
-    def start_mirror(self, peer: Peer) -> Peer:
-        """Start an empty node that has only amendment 0 and one peer. It belongs to the first member."""
+    def start_mirror(self, peer: Peer, charter: pathlib.Path | None = None) -> Peer:
+        """Start an empty node of the first member. It has one peer, and by default only amendment 0."""
         mirror = self.add("mirror")
-        mirror.fedcat("init", "--charter", self.work / "nodes/charter", "--node-key", self.work / "mirror.key")
+        mirror.fedcat("init", "--charter", charter or self.work / "nodes/charter",
+                      "--node-key", self.work / "mirror.key")
         mirror.boot([peer.name])
         return mirror
 

@@ -81,15 +81,15 @@ def test_relay_0_1() -> None:
         wait_for(lambda: relay.log(a)["state"] == "broken", "the relay to stop at the approval")
         assert relay.charter() == charter[:2]
 
-        submit_rival(relay, federation.rival(charter, 1), 1)
-        assert relay.charter()[1] != charter[1]
+        mirror = federation.start_mirror(relay, federation.rival(charter, 1))  # 0.1.0 cannot submit a rival
+        await_charter(mirror.charter(), relay)
         wait_for(lambda: a.conflicts() == b.conflicts() == [1], "the relay's proof")
         assert a.charter() == b.charter() == charter
 
         relay.upgrade()
         federation.adopt(motion, [b])
         assert b.charter()[:-1] == charter
-        await_charter(b.charter(), a, relay)
+        await_charter(b.charter(), a, relay, mirror)
 
 
 def test_released_seat() -> None:
