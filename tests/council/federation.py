@@ -16,6 +16,7 @@ import itertools
 import json
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -143,6 +144,11 @@ class Peer(Node):
     def conflicts(self) -> list[int]:
         return list(self.status()["federation"]["conflicts"])
 
+    def reports_unavailable(self, member: Peer) -> bool:
+        checks = json.loads(self.fedcat("health", "--json", status=None).stdout)["checks"]
+        return any(one["check"] == "replication" and re.search(rf"log of (\w, )*{member}\b", one["text"])
+                   for one in checks)
+
     def charter(self) -> list[Amendment]:
         data = self.get("/charter") if self.node else (self.dir / "charter").read_bytes()
         stream, amendments = io.BytesIO(data), []
@@ -170,6 +176,10 @@ class Peer(Node):
 
     def await_amendment(self, number: int) -> None:
         wait_for(lambda: len(self.charter()) > number, f"amendment {number} on {self}")
+
+    def await_new_key(self) -> None:
+        wait_for((self.dir / "member.key.old").exists, f"the change of key on {self}")
+        wait_for(self.is_confirmed, f"the confirmation of the log of {self}")
 
     def await_catalogue(self, expected: dict[str, str]) -> None:
         wait_for(lambda: self.catalogue() == expected, f"{expected} on {self}")

@@ -32,7 +32,7 @@ def test_rotation_with_absent_seat() -> None:
         a.fedcat("withdraw", "early", "--erase")
         a.put("late", "Late")
         federation.adopt(motion, [b])
-        wait_for((a.dir / "member.key.old").exists, "the change of key")
+        a.await_new_key()
         (a.dir / "member.key.old").unlink()
         federation.decide([b, a], "--name", "Voted")
         c.boot()
@@ -67,6 +67,7 @@ def test_restore_after_rotation() -> None:
         a, b = federation.start("ab")
         a.fedcat("backup", a.work / "backup")
         federation.adopt(a.json("key", "rotate", "--online", PATIENT), [b])
+        a.await_new_key()
         a.put("late", "Late")
         b.await_catalogue({"a/late": "Late"})
         a.halt()
@@ -74,6 +75,29 @@ def test_restore_after_rotation() -> None:
         wait_for(a.is_confirmed, "the confirmation of the restored log")
         federation.decide([a, b], "--name", "Voted")
         assert a.catalogue() == {"a/late": "Late"}
+
+
+def test_erasure_and_suspension() -> None:
+    """A motion's cut-off moves past an erasure. A file's cannot, so a new node reports that log as unavailable."""
+    with Federation("abcd", council="ab") as federation:
+        federation.hurry()
+        a, b, c, d = federation.start("abcd")
+        for node in (c, d):
+            node.put("kept", "Kept")
+            node.put("erased", "Erased")
+        for node in (a, b):
+            wait_for(lambda: len(node.catalogue()) == 4, "the listings")
+        motion, draft = a.move("--suspend", "c", PATIENT), federation.draft([a, b], "--suspend", "d")
+        for node in (c, d):
+            node.fedcat("withdraw", "erased", "--erase")
+        for node in (a, b):
+            node.await_catalogue({"c/kept": "Kept", "d/kept": "Kept"})
+        b.fedcat("charter", "submit", draft)
+        b.approve(motion)
+        b.await_amendment(3)
+        mirror = federation.start_mirror(b)
+        wait_for(lambda: "c/kept" in mirror.catalogue() and mirror.reports_unavailable(d), "the mirror")
+        assert "Erased" not in mirror.catalogue().values() and not mirror.reports_unavailable(c)
 
 
 def test_late_rival_of_edition() -> None:
@@ -110,4 +134,4 @@ def test_ten_decisions() -> None:
 
 
 run(test_abandoned_drafts, test_rotation_with_absent_seat, test_rotation_with_thief, test_restore_after_rotation,
-    test_late_rival_of_edition, test_ten_decisions)
+    test_erasure_and_suspension, test_late_rival_of_edition, test_ten_decisions)

@@ -10,7 +10,6 @@ import collections
 import json
 import os
 import random
-import re
 import sys
 from typing import Any
 
@@ -225,7 +224,7 @@ class Run:
             def is_alike(node: Peer) -> bool:
                 return self.has_log(node, member) and listings_of(member, node) == expected
             for node in [mirror] if is_exempt else [mirror, *self.nodes]:
-                wait_for(lambda: is_alike(node) or (is_exempt and reports_unavailable(node, member)),
+                wait_for(lambda: is_alike(node) or (is_exempt and node.reports_unavailable(member)),
                          f"the log of {member} on {node}")
             self.counts["logs unavailable after an erasure"] += is_exempt and not is_alike(mirror)
         for node in self.nodes:
@@ -234,12 +233,6 @@ class Run:
 
 def motions(node: Peer) -> list[Any]:
     return list(node.json("charter", "list")["motions"])
-
-
-def reports_unavailable(node: Peer, member: Peer) -> bool:
-    checks = json.loads(node.fedcat("health", "--json", status=None).stdout)["checks"]
-    return any(one["check"] == "replication" and re.search(rf"log of (\w, )*{member}\b", one["text"])
-               for one in checks)
 
 
 def main() -> None:

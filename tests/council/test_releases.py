@@ -121,6 +121,7 @@ def test_routine_rotation() -> None:
         old.await_catalogue({"a/late": "Late"})
         federation.adopt(motion, [b])
         await_charter(b.charter(), a, old)
+        a.await_new_key()
         wait_for(lambda: old.status()["vector"] == a.status()["vector"], "the checkpoint of the new key")
         a.put("new", "New")
         old.await_catalogue({"a/late": "Late", "a/new": "New"})

@@ -4,7 +4,7 @@
 
 search() { # DEFINITION...: writes the verifier's report to the file "report"
 	nice spin "${@/#/-D}" -a "$srcdir/tests/model/${model:?}" >report 2>&1 &&
-		nice cc -w "$optimisation" -DSAFETY -DNOFAIR -DMEMLIM=2048 -o pan pan.c >report 2>&1 ||
+		nice cc -w "${optimisation:?}" -DSAFETY -DNOFAIR -DMEMLIM=2048 -o pan pan.c >report 2>&1 ||
 		fail "cannot compile $model with $*: $(cat report)"
 	# A broken rule can violate several assertions, so the search continues after the first error.
 	nice ./pan -n -w20 -c1000 >report 2>&1 || :
