@@ -10,12 +10,16 @@
  * ends it is told at once. */
 #include "gossip/pace.h"
 
+#include <sys/param.h>
+
 #include "gossip/state.h"
 
-static uint64_t turn_ms(const struct gossip_node *node)
+static uint64_t turn_ms(const struct gossip_node *node, const struct gossip_standing *log)
 {
 	uint64_t seconds = catalog_charter_profile(node->charter)->checkpoint_seconds;
 
+	if (log->is_urgent)
+		return 1000;
 	return (seconds > 0 ? seconds : GOSSIP_PACE_S) * 1000;
 }
 
@@ -25,15 +29,15 @@ static void shorten(const struct gossip_node *node, struct gossip_standing *log,
 	uint64_t turns =
 		log->index == node->options.self ? GOSSIP_PACE_TURNS : 2 * GOSSIP_PACE_TURNS;
 
-	if (log->paced_ms > now_ms + turns * turn_ms(node))
-		log->paced_ms = now_ms + turns * turn_ms(node);
+	if (log->paced_ms > now_ms + turns * turn_ms(node, log))
+		log->paced_ms = now_ms + turns * turn_ms(node, log);
 }
 
 /* When a log that may use so many turns at once has the next. */
 static uint64_t next_ms(const struct gossip_node *node, const struct gossip_standing *log,
 			unsigned turns)
 {
-	uint64_t credit_ms = (turns - 1) * turn_ms(node);
+	uint64_t credit_ms = (turns - 1) * turn_ms(node, log);
 
 	return log->paced_ms > credit_ms ? log->paced_ms - credit_ms : 0;
 }
@@ -70,7 +74,7 @@ bool gossip_pace_may_tell(struct gossip_node *node, const struct gossip_link *li
 				*due_ms = at_ms;
 			return false;
 		}
-		log->paced_ms = (log->paced_ms > now_ms ? log->paced_ms : now_ms) + turn_ms(node);
+		log->paced_ms = (log->paced_ms > now_ms ? log->paced_ms : now_ms) + turn_ms(node, log);
 	}
 	log->told_size = log->status.target_size;
 	return true;
@@ -91,6 +95,20 @@ void gossip_pace_amended(struct gossip_node *node)
 	}
 }
 
+void gossip_pace_set_urgent(struct gossip_node *node, const uint32_t *members, size_t count)
+{
+	for (size_t i = 0; i < node->log_count; i++) {
+		struct gossip_standing *log = &node->logs[i];
+		bool is_urgent = false;
+
+		for (size_t k = 0; k < count && !is_urgent; k++)
+			is_urgent = members[k] == log->index;
+		if (is_urgent && !log->is_urgent)
+			log->paced_ms = 0;
+		log->is_urgent = is_urgent;
+	}
+}
+
 uint64_t gossip_pace_wait_ms(const struct gossip_node *node, uint64_t now_ms)
 {
 	size_t own = gossip_node_position(node, node->options.self);
@@ -99,7 +117,7 @@ uint64_t gossip_pace_wait_ms(const struct gossip_node *node, uint64_t now_ms)
 
 	if (at_ms <= now_ms)
 		return 0;
-	return at_ms - now_ms < turn_ms(node) ? at_ms - now_ms : turn_ms(node);
+	return MIN(at_ms - now_ms, turn_ms(node, &node->logs[own]));
 }
 
 bool gossip_pace_gathers(const struct gossip_node *node)

@@ -16,4 +16,8 @@
 /* How long a checkpoint that our member signs now is kept before others are told of it. */
 uint64_t gossip_pace_wait_ms(const struct gossip_node *node, uint64_t now_ms);
 
+/* From now on, announce exactly these members' logs every second.  The council is voting on their
+ * cut-offs, and a checkpoint that waits would be revoked. */
+void gossip_pace_set_urgent(struct gossip_node *node, const uint32_t *members, size_t count);
+
 #endif

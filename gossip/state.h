@@ -63,6 +63,7 @@ struct gossip_standing {
 	uint64_t step;        /* gossip/step: fetch it up to there first; 0: to its target */
 	uint64_t paced_ms;    /* likewise its newer checkpoints that were told to others, */
 	uint64_t told_size;   /* the newest of which has this size */
+	bool is_urgent;       /* see gossip_pace_set_urgent() */
 	bool has_answered;    /* its member has told since the start where our log stands */
 	unsigned chances;     /* that it had to do so, and did not */
 	uint64_t vouched;     /* size of our log according to its operator, until we reach it */

@@ -7,6 +7,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/council/poll.h"
 #include "catalog/ledger/council/votes.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"
@@ -62,6 +63,7 @@ struct listing {
 	size_t bodies_len;
 	const struct catalog_value *council; /* that request; NULL for charter-motions */
 	size_t described_count;
+	struct catalog_poll poll; /* read only for the request council */
 };
 
 static int open_fields(struct listing *listing, const struct catalog_motion *motion,
@@ -91,6 +93,17 @@ static int open_fields(struct listing *listing, const struct catalog_motion *mot
 	return 0;
 }
 
+/* A motion's body, with the cut-offs that its ballots have fixed, if there are any. */
+static struct catalog_span decided_body(const struct catalog_poll *poll,
+					const struct catalog_motion *motion)
+{
+	for (size_t i = 0; i < poll->count; i++)
+		if (poll->seats[i].ballot != NULL &&
+		    catalog_hash_equal(&poll->seats[i].ballot->motion.hash, &motion->hash))
+			return poll->seats[i].ballot->amendment;
+	return motion->body;
+}
+
 static int council_fields(struct listing *listing, const struct catalog_motion *motion,
 			  bool is_open, struct catalog_value **fields)
 {
@@ -100,7 +113,8 @@ static int council_fields(struct listing *listing, const struct catalog_motion *
 	size_t limit = CATALOG_AMENDMENT_CHANGES_MAX;
 	const char *reserved = NULL;
 	bool has_voted = false;
-	int r = catalog_amendment_decode_body(motion->body, listing->amendment);
+	int r = catalog_amendment_decode_body(decided_body(&listing->poll, motion),
+					      listing->amendment);
 
 	if (catalog_value_get(listing->council, "id") == NULL &&
 	    (!is_open || catalog_value_get_bool(listing->council, "brief") ||
@@ -194,9 +208,12 @@ int node_council_list(const struct node_control_options *options,
 	listing.motions = catalog_value_new_list();
 	listing.amendment = malloc(sizeof *listing.amendment);
 	r = listing.motions == NULL || listing.amendment == NULL ? -ENOMEM : 0;
+	if (r == 0 && listing.council != NULL)
+		r = catalog_poll_read(listing.txn, options->charter, &listing.poll);
 	if (r == 0)
 		r = catalog_motion_walk(listing.txn, options->charter, listing.now_s, list_one,
 					&listing);
+	catalog_poll_close(&listing.poll);
 	catalog_store_end(listing.txn);
 	free(listing.amendment);
 	if (r != 0) {

@@ -8,6 +8,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/council/poll.h"
 #include "node/error.h"
 #include "node/periodic.h"
@@ -23,6 +24,7 @@ struct node_assembly {
 	int logged; /* the outcome that was logged last */
 	/* Of this look: */
 	bool is_amended, is_changed;
+	struct catalog_latest_members urgent;
 	uint64_t wait_ms;
 	int outcome;
 	struct node_error error;
@@ -47,6 +49,9 @@ static void run(void *arg)
 	if (r == -EBUSY)
 		(void)catalog_poll_adopt(assembly->options.store, assembly->options.charter,
 					 (int64_t)time(NULL), &count);
+	/* The request reads the same motions, and reports any failure. */
+	(void)catalog_latest_list(assembly->options.store, assembly->options.charter,
+				  (int64_t)time(NULL), &assembly->urgent);
 	assembly->outcome = r;
 	assembly->is_amended = catalog_charter_number(assembly->options.charter) > number;
 	assembly->is_changed = catalog_value_get_bool(answer, "changed");
@@ -60,6 +65,7 @@ static void done(void *arg)
 {
 	struct node_assembly *assembly = arg;
 	int r = assembly->outcome;
+	bool has_news = assembly->is_amended || assembly->is_changed;
 	bool is_temporary = r == -EINPROGRESS || r == -EBUSY || r == -EAGAIN || r == -ESTALE;
 
 	if (r != 0 && r != assembly->logged)
@@ -75,7 +81,10 @@ static void done(void *arg)
 	if (r != 0 || assembly->wait_ms > 0)
 		node_periodic_schedule(&assembly->periodic,
 				       r != 0 ? assembly->retry_ms : assembly->wait_ms, 0);
-	if (assembly->is_amended || assembly->is_changed)
+	/* Either call may start the next run, which overwrites the results. */
+	node_links_set_urgent(assembly->options.links, assembly->urgent.indexes,
+			      assembly->urgent.count);
+	if (has_news)
 		assembly->options.changed(assembly->options.arg); /* may have us stop */
 	if (assembly->is_asked_again) {
 		assembly->is_asked_again = false;

@@ -11,6 +11,7 @@
 #include "node/answer/control.h"
 #include "node/jobs.h"
 #include "node/log.h"
+#include "node/peer/links.h"
 
 struct node_assembly;
 
@@ -18,6 +19,7 @@ struct node_assembly;
 struct node_assembly_options {
 	uv_loop_t *loop;
 	struct node_control *control;
+	struct node_links *links;
 	struct node_jobs *jobs;
 	struct catalog_store *store;
 	struct catalog_charter *charter; /* amended */

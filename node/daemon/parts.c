@@ -488,6 +488,7 @@ static int open_indexer(struct node_daemon *daemon, struct node_error *ret_error
 static int open_assembly(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	struct node_assembly_options options = {
+		.links = daemon->links,
 		.loop = &daemon->loop,
 		.control = daemon->control,
 		.jobs = daemon->jobs,

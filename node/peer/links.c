@@ -318,6 +318,14 @@ void node_links_limited(struct node_links *links)
 	node_links_drain(links);
 }
 
+void node_links_set_urgent(struct node_links *links, const uint32_t *members, size_t count)
+{
+	if (links->stopped)
+		return;
+	gossip_pace_set_urgent(links->node, members, count);
+	node_links_drain(links);
+}
+
 void node_links_published(struct node_links *links)
 {
 	if (links->stopped)

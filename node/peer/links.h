@@ -77,6 +77,9 @@ const struct node_socket_address *node_links_address(const struct node_links *li
 /* The limits of the options are others now. */
 void node_links_limited(struct node_links *links);
 
+/* As gossip_pace_set_urgent(). */
+void node_links_set_urgent(struct node_links *links, const uint32_t *members, size_t count);
+
 /* Our own log has grown; and more follows, until node_links_published(). */
 void node_links_published(struct node_links *links);
 void node_links_publishing(struct node_links *links);

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Votes on nodes that have no connection."""
+"""Votes on nodes that have no connection, or that lack a member's newest entries."""
 from __future__ import annotations
 
 import sys
@@ -59,4 +59,21 @@ def test_edition_3_waits_for_connection() -> None:
         assert b.json("charter", "vote", motion["id"], "--force-new-log")["taken"]
 
 
-run(test_bundles, test_vote_waits_for_nodes, test_edition_3_waits_for_connection)
+def test_rate_limit_hides_nothing_from_a_suspension() -> None:
+    """The member has used up its announcements for the next hour when it erases a listing."""
+    with Federation("abc", council="ab") as federation:
+        a, b, c = federation.start("abc")
+        federation.decide([a, b], "--checkpoint-seconds=3600")
+        c.await_amendment(1)
+        for number in range(13):
+            c.put("private", f"Version {number}")
+        c.put("kept", "Kept")
+        motion = a.move("--suspend", "c")
+        c.fedcat("withdraw", "private", "--erase")
+        b.await_catalogue({"c/kept": "Kept"})
+        federation.adopt(motion, [b])
+        assert b.catalogue() == {"c/kept": "Kept"}
+
+
+run(test_rate_limit_hides_nothing_from_a_suspension, test_bundles,
+    test_vote_waits_for_nodes, test_edition_3_waits_for_connection)

@@ -233,9 +233,12 @@ def test_waiting() -> None:
         site.start_editor()
         amina = sign_in(site, "amina")
         passkey = appoint(site.dir, "amina", URL)
-        for page in (press(amina.get(COUNCIL).click(motion[:16]), passkey), amina.get(COUNCIL)):
+        before = amina.get(COUNCIL).click(motion[:16])
+        after = press(before, passkey)
+        assert "will be undone" not in before.text and "further changes will be undone" in after.text
+        for page in (after, amina.get(COUNCIL)):
             assert [one.text for one in page.all("p.awaited")] == ["Approved, waiting for University's node"], page
-            assert "Adopted" not in page.text and "will be undone" not in page.text, page
+            assert "Adopted" not in page.text, page
 
 
 if __name__ == "__main__":

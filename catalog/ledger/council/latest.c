@@ -55,6 +55,45 @@ bool catalog_latest_applies(const struct catalog_charter *charter,
 	return is_eligible(charter, motion->changes, &last) && last == CATALOG_CHANGE_LATEST;
 }
 
+struct search {
+	const struct catalog_charter *charter;
+	int64_t now_s;
+	struct catalog_latest_members *members;
+};
+
+static int add_members(void *arg, const struct catalog_motion *motion)
+{
+	const struct search *search = arg;
+	struct catalog_latest_members *members = search->members;
+	struct catalog_amendment amendment;
+	struct catalog_change change;
+
+	if (catalog_motion_state(search->charter, motion, search->now_s) != CATALOG_MOTION_OPEN ||
+	    catalog_amendment_decode_body(motion->body, &amendment) != 0 ||
+	    !catalog_latest_applies(search->charter, &amendment))
+		return 0;
+	while (catalog_amendment_next(&amendment.changes, &change, NULL) == 0)
+		if (ends_log(&change) && members->count < CATALOG_CHARTER_MEMBERS_MAX)
+			members->indexes[members->count++] = change.as.move.member;
+	return 0;
+}
+
+int catalog_latest_list(struct catalog_store *store, const struct catalog_charter *charter,
+			int64_t now_s, struct catalog_latest_members *ret_members)
+{
+	struct catalog_txn *txn;
+	int r = 0;
+
+	ret_members->count = 0;
+	if (catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS ||
+	    (r = catalog_store_begin(store, &txn)) != 0)
+		return r;
+	r = catalog_motion_walk(txn, charter, now_s, add_members,
+				&(struct search){charter, now_s, ret_members});
+	catalog_store_end(txn);
+	return r;
+}
+
 /* Like catalog_amendment_next(), but returns the change's bytes, which are empty on failure. */
 static struct catalog_span next(struct catalog_span *changes, struct catalog_change *ret_change)
 {

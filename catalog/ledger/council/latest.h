@@ -20,6 +20,15 @@ int catalog_latest_append(const struct catalog_charter *charter, struct catalog_
 bool catalog_latest_applies(const struct catalog_charter *charter,
 			    const struct catalog_amendment *motion);
 
+struct catalog_latest_members {
+	size_t count;
+	uint32_t indexes[CATALOG_CHARTER_MEMBERS_MAX];
+};
+
+/* List the members whose cut-off in an open motion may move.  Returns 0, -ENOMEM, -EIO. */
+int catalog_latest_list(struct catalog_store *store, const struct catalog_charter *charter,
+			int64_t now_s, struct catalog_latest_members *ret_members);
+
 /* Append the body of such a motion with the newest complete checkpoints as its cut-offs.  A faulty
  * log keeps the proposed one.  Returns 0, -ENOMEM, -EIO. */
 int catalog_latest_write(struct catalog_txn *txn, const struct catalog_charter *charter,

@@ -100,7 +100,7 @@ void node_amendment_add(struct node_page *page, struct node_view *view,
 				   catalog_value_at(changes, i, NULL), detail);
 	node_view_count(map, "more", more);
 	node_view_flag(map, "detailed", detail != NODE_AMENDMENT_BRIEF);
-	node_view_copy(map, description, "pending invalid ineffective");
+	node_view_copy(map, description, "pending invalid ineffective approved");
 	add_list(map, description, "old_nodes");
 }
 

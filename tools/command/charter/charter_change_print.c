@@ -75,7 +75,9 @@ void tools_charter_change_print(const struct tools_terminal *terminal,
 	case CATALOG_CHANGE_RELIST:
 	case CATALOG_CHANGE_RENAME: tools_charter_display_print(terminal, charter, change); break;
 	case CATALOG_CHANGE_LATEST:
-		tools_terminal_print(terminal, "  keep the member's changes until the vote ends\n");
+		tools_terminal_print(
+			terminal,
+			"  move the cut-off past changes that arrive before the last vote\n");
 		break;
 	case CATALOG_CHANGE_OTHER:
 		tools_terminal_print(terminal, "  %s: %s\n", change->as.other.word,

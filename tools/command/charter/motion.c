@@ -158,6 +158,8 @@ static void refresh(struct node_client *client, struct catalog_value **answer)
 	(void)node_client_call(client, request, &council, NULL); /* the vote has succeeded */
 	motion = catalog_value_first(catalog_value_get(council, "motions"));
 	names = catalog_value_get(motion, "waiting_for");
+	if (motion != NULL)
+		catalog_map_count(answer, "number", catalog_value_get_count(motion, "number"));
 	if (catalog_value_get_bool(motion, "approved"))
 		catalog_map_value(answer, "waiting_for", catalog_value_clone(names));
 	else if (strcmp(catalog_value_get_text(motion, "state"), "overtaken") == 0)
@@ -186,8 +188,7 @@ static void await_adoption(const struct tools_call *call, struct node_client *cl
 	catalog_map_bool(answer, "taken", is_taken);
 	if (is_taken)
 		catalog_map_value(answer, "waiting_for", catalog_value_new_list());
-	else
-		refresh(client, answer);
+	refresh(client, answer);
 	catalog_buffer_close(&body);
 }
 
