@@ -92,6 +92,16 @@ static void remove_at(struct records *records, size_t i)
 		(records->count - i) * sizeof(struct record));
 }
 
+/* An unsigned log needs the record of the current key. */
+static void remove_oldest(struct records *records, const struct catalog_key *current)
+{
+	size_t i = 0;
+
+	while (i + 1 < records->count && matches(&records->items[i], current, NULL))
+		i++;
+	remove_at(records, i);
+}
+
 static bool is_unsigned(const struct records *records, const struct catalog_member *member)
 {
 	const struct catalog_log_status *status = &records->status;
@@ -136,14 +146,8 @@ static int begin_body(struct catalog_txn *txn, void *arg)
 	for (size_t i = records.count; i-- > 0;)
 		if (matches(&records.items[i], proposal->key, cut_off))
 			remove_at(&records, i);
-	if (records.count == CATALOG_ROTATION_RECORDS_MAX) {
-		/* An unsigned log needs the record of the current key. */
-		size_t i = 0;
-
-		while (i + 1 < records.count && matches(&records.items[i], &record.old_key, NULL))
-			i++;
-		remove_at(&records, i);
-	}
+	if (records.count == CATALOG_ROTATION_RECORDS_MAX)
+		remove_oldest(&records, &record.old_key);
 	records.items[records.count++] = record;
 	return save(txn, &records);
 }
@@ -181,6 +185,50 @@ int catalog_rotation_cancel(struct catalog_store *store, const struct catalog_me
 	return catalog_store_write(store, cancel_body, &(struct proposal){.member = member});
 }
 
+static bool contains(const struct records *records, const struct record *record)
+{
+	for (size_t i = 0; i < records->count; i++)
+		if (memcmp(&records->items[i], record, sizeof *record) == 0)
+			return true;
+	return false;
+}
+
+struct merge {
+	uint32_t log;
+	struct records replaced;
+};
+
+static int merge_body(struct catalog_txn *txn, void *arg)
+{
+	const struct merge *merge = arg;
+	struct records records;
+	int r = load(txn, merge->log, &records);
+
+	for (size_t i = 0; r == 0 && i < merge->replaced.count; i++) {
+		if (contains(&records, &merge->replaced.items[i]))
+			continue;
+		if (records.count == CATALOG_ROTATION_RECORDS_MAX)
+			remove_oldest(&records, &merge->replaced.items[i].old_key);
+		records.items[records.count++] = merge->replaced.items[i];
+	}
+	return r != 0 ? r : save(txn, &records);
+}
+
+int catalog_rotation_merge(struct catalog_store *store, struct catalog_store *replaced,
+			   uint32_t log)
+{
+	struct merge merge = {.log = log};
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(replaced, &txn);
+
+	if (r != 0)
+		return r;
+	r = load(txn, log, &merge.replaced);
+	catalog_store_end(txn);
+	return r != 0 || merge.replaced.count == 0 ? r
+						   : catalog_store_write(store, merge_body, &merge);
+}
+
 int catalog_rotation_is_open(struct catalog_txn *txn, const struct catalog_member *member)
 {
 	struct records records;
@@ -215,7 +263,7 @@ int catalog_rotation_end(struct catalog_txn *txn, uint32_t log, const struct cat
 		if (!matches(&records.items[i], key, cut_off) || size_of(end) > records.status.size)
 			continue;
 		r = catalog_merkle_root_at(size_of(end), catalog_log_tree_read, &tree, &root);
-		if (r == 0 && catalog_hash_equal(&root, &end->root))
+		if (r == 0 && size_of(end) > *ret_end && catalog_hash_equal(&root, &end->root))
 			*ret_end = size_of(end);
 	}
 	return r == -ENOENT ? 0 : r;
@@ -228,9 +276,13 @@ int catalog_rotation_keeps_next(struct catalog_txn *txn, uint32_t log,
 	int r = load(txn, log, &records);
 
 	for (size_t i = 0; i < records.count; i++) {
-		if (!matches(&records.items[i], key, cut_off))
+		struct record current = records.items[i];
+
+		if (!matches(&current, key, cut_off))
 			continue;
-		if (!catalog_hash_equal(&records.items[i].end.root, &records.status.root))
+		/* After a restore, a proposal can have several ends. */
+		current.end = make_tree(records.status.size, &records.status.root);
+		if (!contains(&records, &current))
 			return 0;
 		r = 1;
 	}

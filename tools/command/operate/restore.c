@@ -13,9 +13,11 @@
 
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
+#include "catalog/ledger/log/rotation.h"
 #include "node/answer/via.h"
 #include "node/home/keyfile.h"
 #include "node/home/owner.h"
+#include "node/home/rotation.h"
 #include "node/home/services.h"
 #include "node/home/tokens.h"
 #include "node/peer/recovery.h"
@@ -197,6 +199,48 @@ static int keep_revocations(const struct restore *restore, struct node_error *er
 	free(old);
 	free(saved);
 	return r;
+}
+
+/* Whether the replaced node's rotation records were copied.  Those of another member or history
+ * have no effect, because their keys and trees do not match. */
+static bool keep_rotations(const struct restore *restore)
+{
+	struct catalog_store *store = NULL, *replaced = NULL;
+	struct node_error ignored;
+	bool is_kept = restore->keys.member != NULL &&
+		       node_datadir_store_shared(restore->aside, &replaced, &ignored) == 0 &&
+		       node_datadir_store(restore->dir, &store, &ignored) == 0 &&
+		       catalog_rotation_merge(store, replaced, restore->keys.member->index) == 0;
+
+	catalog_store_close(store);
+	catalog_store_close(replaced);
+	return is_kept;
+}
+
+/* Call this last: the replaced store may be damaged. */
+static void resume_rotation(const struct restore *restore)
+{
+	const struct tools_terminal *t = &restore->call->err;
+	bool has_key = node_rotation_is_on(restore->dir, NODE_DATADIR_KEY);
+	bool had_key =
+		restore->aside[0] != '\0' && node_rotation_is_on(restore->aside, NODE_DATADIR_KEY);
+
+	if (had_key && !has_key)
+		tools_terminal_say(
+			t,
+			"Warning: the backup lacks the new key of a pending rotation. Copy "
+			"%s/member.key.next back before you start the node.",
+			restore->aside);
+	if (had_key && keep_rotations(restore))
+		tools_terminal_say(
+			t, "A key rotation is pending. A routine rotation keeps the changes "
+			   "made since the backup only if this node fetches them before "
+			   "the council adopts it.");
+	else if (had_key || has_key)
+		tools_terminal_say(t,
+				   "Warning: a key rotation is pending, and may revoke the changes "
+				   "made since the backup, including withdrawals. After its "
+				   "adoption, check your listings and run 'fedcat revoked'.");
 }
 
 /* The mark was written before the charter, when nothing showed whose directory it is. */
@@ -404,6 +448,8 @@ static int replace(struct restore *restore)
 	/* The lock was made when nothing told yet whose directory it is. */
 	if (status == 0 && node_datadir_path(restore->dir, NODE_DATADIR_LOCK, path, NULL) == 0)
 		node_owner_give(lock, path);
+	if (status == 0)
+		resume_rotation(restore);
 	node_datadir_unlock(lock);
 	return status;
 }
