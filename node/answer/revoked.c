@@ -58,7 +58,8 @@ static bool is_affected(const struct node_control_options *options, enum catalog
 
 bool node_revoked_is_suspending(const struct node_control_options *options)
 {
-	return options->member != NULL && is_affected(options, CATALOG_CHANGE_SUSPEND);
+	return options->member != NULL && (is_affected(options, CATALOG_CHANGE_SUSPEND) ||
+					   is_affected(options, CATALOG_CHANGE_EXPEL));
 }
 
 /* Whether the rotation to the key in a file would keep a batch signed now. */
@@ -202,6 +203,14 @@ static int run_query(struct catalog_txn *txn, void *arg)
 	return r > 0 ? 0 : r;
 }
 
+static bool is_expelled(const struct node_control_options *options)
+{
+	const struct catalog_member *member =
+		catalog_charter_member(options->charter, options->member->index);
+
+	return member != NULL && member->standing == CATALOG_STANDING_EXPELLED;
+}
+
 static int finish(struct query *query, int r, struct catalog_value **ret_answer,
 		  struct node_error *error)
 {
@@ -212,6 +221,8 @@ static int finish(struct query *query, int r, struct catalog_value **ret_answer,
 	if (query->changes != NULL)
 		catalog_map_value(&fields, "changes", query->changes);
 	catalog_map_value(&fields, "node_withdrawals", query->withdrawals);
+	if (r == 0 && is_expelled(query->options))
+		catalog_map_bool(&fields, "expelled", true);
 	if (r == 0)
 		r = catalog_map_close(&fields, ret_answer);
 	catalog_map_drop(&fields);

@@ -1,14 +1,14 @@
 /* node/answer/revoked.h - the member's revoked changes (catalog/ledger/council/revoked.h).
  *
  * rotation         {} -> {pending, suspending}.  Whether a proposed key rotation would revoke a
- *                  change signed now, and whether a proposed suspension would.
+ *                  change signed now, and whether a proposed suspension or expulsion would.
  * revoked          {[offset], [limit], [digest], [dismissed]} -> {count, digest, changes: [{id,
  *                  action: "publish"|"withdraw"|"erase"|"uncertain", erase, time, amendment,
  *                  expected_entry, [listing], [reason]}], node_withdrawals: [{key, time, amendment,
  *                  command}]}.  A page may have fewer changes than limit.  Each is a valid item of
  *                  publish-put or publish-withdraw, unless it is uncertain.  count excludes
  *                  node_withdrawals, which is complete on every page.  dismissed includes the
- *                  dismissed changes and withdrawals.
+ *                  dismissed changes and withdrawals.  An expelled member also gets expelled: true.
  * revoked-dismiss  {digest} -> {count, digest, node_withdrawals}
  *
  * Errors   -EBADE if digest is not that of the current list; -ENOKEY on a mirror; -ENOMEM, -EIO.
@@ -19,9 +19,9 @@
 #include "node/answer/control.h"
 
 #define NODE_REVOKED_WARNING                                                                       \
-	"a suspension or key rotation is pending for this member; changes signed now will be "     \
-	"revoked when the council adopts it, including withdrawals of listings and node keys; "    \
-	"afterwards, run 'fedcat revoked' to sign them again"
+	"a suspension, expulsion or key rotation is pending for this member; changes signed now "  \
+	"may be revoked when the council decides, including withdrawals of listings and node "     \
+	"keys; afterwards, run 'fedcat revoked' to review them"
 
 /* The list of members whose keys open motions would replace, or NULL after an error.  The caller
  * owns it. */
@@ -30,7 +30,7 @@ struct catalog_value *node_revoked_rotating(const struct node_control_options *o
 /* Whether such a motion, or the new key in the node directory, would revoke a change signed now. */
 bool node_revoked_is_pending(const struct node_control_options *options);
 
-/* Whether an open motion would suspend the node's member and revoke such a change. */
+/* Whether a motion would suspend or expel the node's member and revoke such a change. */
 bool node_revoked_is_suspending(const struct node_control_options *options);
 
 /* The three requests.  The caller owns *ret_answer. */

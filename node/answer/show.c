@@ -59,9 +59,11 @@ static int not_erased(struct catalog_txn *txn, const struct catalog_member *memb
 	if (!is_erased)
 		return 0;
 	return node_error_set(error, -ENOENT,
-			      "%s (%s) has erased listing \"%s\" and only its hash remains; it "
-			      "will be withdrawn again when the member next publishes",
-			      member->title, member->name, id);
+			      "%s (%s) has erased listing \"%s\" and only its hash remains%s",
+			      member->title, member->name, id,
+			      member->standing == CATALOG_STANDING_EXPELLED
+				      ? ""
+				      : "; it will be withdrawn again when the member next publishes");
 }
 
 static struct catalog_value *checkpoint_of(const struct node_verify *verify,

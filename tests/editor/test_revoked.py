@@ -201,6 +201,7 @@ def check_suspension(host: Site) -> None:
     assert "suspension" in host.fedcat("key", "withdraw", key).stderr
     assert WARNING in publish(host, "s,Sorghum")
     assert "suspension" in host.json("withdraw", "s")["warning"]
+    assert host.sign_in("ben").get("/").all("#suspension-warning")
     assert ask(host, {"op": "members"}, path="control.sock")["rotating"] == []
 
 

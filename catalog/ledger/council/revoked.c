@@ -7,7 +7,8 @@
 #include "catalog/base/array.h"
 #include "catalog/ledger/chunk/data.h"
 #include "catalog/ledger/council/latest.h"
-#include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/council/poll.h"
+#include "catalog/ledger/council/votes.h"
 #include "catalog/ledger/log/beyond_row.h"
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/log/view.h"
@@ -291,18 +292,12 @@ struct pending {
 	struct catalog_value *names;
 };
 
-static int add_affected(void *arg, const struct catalog_motion *motion)
+static int add_members(const struct pending *pending, struct catalog_span changes)
 {
-	const struct pending *pending = arg;
-	struct catalog_amendment amendment;
 	struct catalog_change change;
 	int r = 0;
 
-	if (catalog_motion_state(pending->charter, motion, pending->now_s) != CATALOG_MOTION_OPEN ||
-	    catalog_amendment_decode_body(motion->body, &amendment) != 0 ||
-	    (pending->only_revoking && catalog_latest_applies(pending->charter, &amendment)))
-		return 0;
-	while (r == 0 && catalog_amendment_next(&amendment.changes, &change, NULL) == 0) {
+	while (r == 0 && catalog_amendment_next(&changes, &change, NULL) == 0) {
 		const struct catalog_member *member =
 			change.verb == pending->verb
 				? catalog_charter_member(pending->charter, change.as.move.member)
@@ -322,13 +317,40 @@ static int add_affected(void *arg, const struct catalog_motion *motion)
 	return r;
 }
 
+static int add_affected(void *arg, const struct catalog_motion *motion)
+{
+	const struct pending *pending = arg;
+	struct catalog_amendment amendment;
+
+	if (catalog_motion_state(pending->charter, motion, pending->now_s) != CATALOG_MOTION_OPEN ||
+	    catalog_amendment_decode_body(motion->body, &amendment) != 0)
+		return 0;
+	/* The first ballot fixes a later cut-off, and may exist as soon as the motion is approved.
+	 */
+	if (pending->only_revoking && catalog_latest_applies(pending->charter, &amendment)) {
+		int r = catalog_votes_approve(pending->txn, pending->charter, motion,
+					      pending->now_s, &amendment);
+
+		if (r <= 0)
+			return r;
+	}
+	return add_members(pending, amendment.changes);
+}
+
 int catalog_revoked_pending(struct catalog_txn *txn, const struct catalog_charter *charter,
 			    enum catalog_change_verb verb, bool only_revoking, int64_t now_s,
 			    struct catalog_value *names)
 {
-	return catalog_motion_walk(
-		txn, charter, now_s, add_affected,
-		&(struct pending){txn, charter, verb, only_revoking, now_s, names});
+	struct pending pending = {txn, charter, verb, only_revoking, now_s, names};
+	struct catalog_poll poll;
+	int r = catalog_poll_read(txn, charter, &poll);
+
+	/* A ballot stays valid after its motion has expired or was replaced. */
+	for (size_t i = 0; r == 0 && i < poll.count; i++)
+		if (poll.seats[i].ballot != NULL)
+			r = add_members(&pending, poll.seats[i].ballot->motion.changes);
+	catalog_poll_close(&poll);
+	return r != 0 ? r : catalog_motion_walk(txn, charter, now_s, add_affected, &pending);
 }
 
 bool catalog_revoked_is_pending(const struct catalog_value *names, const char *member)

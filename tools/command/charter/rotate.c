@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "catalog/base/map.h"
+#include "node/answer/via.h"
 #include "node/ask/channel.h"
 #include "node/home/keyfile.h"
 #include "node/home/mounted.h"
@@ -198,9 +199,9 @@ static int finish_last_rotation(const char *dir, const char *mounted, struct nod
 static void print_advice(const struct tools_call *call, const char *dir)
 {
 	struct node_client *client = NULL;
-	bool revokes = tools_call_option(call, "after") != NULL ||
-		       (node_client_open_to_read(dir, &client, NULL) == 0 &&
-			tools_signing_is_rotating(client));
+	bool revokes = tools_call_option(call, "after") != NULL || node_via_is_hosted(dir);
+	bool may_revoke = node_client_open_to_read(dir, &client, NULL) == 0 &&
+			  tools_signing_is_rotating(client);
 
 	node_client_close(client);
 	tools_terminal_say(&call->out,
@@ -209,6 +210,8 @@ static void print_advice(const struct tools_call *call, const char *dir)
 	tools_terminal_say(&call->out,
 			   revokes ? "Changes after the cut-off will then be revoked. Run 'fedcat "
 				     "revoked' to sign your own again."
+			   : may_revoke ? "Changes may be revoked, depending on which proposal the "
+					  "council adopts. Afterwards, run 'fedcat revoked'."
 				   : "Changes that this node signs until then are kept.");
 	if (tools_call_option(call, "after") == NULL)
 		tools_terminal_say(&call->out,

@@ -71,8 +71,11 @@ void tools_command_revoked_status(const struct tools_call *call, struct node_cli
 		tools_terminal_print(&call->out, "\nRevoked changes (%" PRIu64 "):\n", count);
 		show_changes(&call->out, catalog_value_get(answer, "changes"));
 		show_withdrawals(&call->out, answer, true);
-		tools_terminal_say(&call->out,
-				   "Run 'fedcat revoked' to sign them again or dismiss them.");
+		tools_terminal_say(
+			&call->out,
+			catalog_value_get_bool(answer, "expelled")
+				? "Run 'fedcat revoked' to review or dismiss them."
+				: "Run 'fedcat revoked' to sign them again or dismiss them.");
 	}
 	catalog_value_free(answer);
 }
@@ -275,6 +278,12 @@ static void show(const struct tools_call *call, const struct catalog_value *answ
 		tools_terminal_say(&call->out, "%s %" PRIu64 " revoked change%s.",
 				   tools_call_option(call, "sign") != NULL ? "Signed" : "Dismissed",
 				   count, count == 1 ? "" : "s");
+	else if (catalog_value_get_bool(answer, "expelled"))
+		tools_terminal_print(&call->out,
+				     "\nAn expelled member cannot sign these changes again.\n"
+				     "To hide a listing, ask the council to delist it.\n"
+				     "To dismiss all of them: fedcat revoked --dismiss %s\n",
+				     digest);
 	else
 		tools_terminal_print(
 			&call->out,

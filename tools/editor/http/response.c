@@ -12,8 +12,9 @@
 #include <sodium.h>
 
 #include "catalog/base/date.h"
+#include "catalog/base/value_get.h"
 #include "catalog/ledger/council/motion.h"
-#include "tools/command/signing.h"
+#include "tools/command/call.h"
 #include "tools/editor/http/embedded.h"
 
 #define NOTICE_BYTES_MAX 512
@@ -108,11 +109,16 @@ static int add_notice(struct editor_request *request, struct node_view *frame)
 
 void editor_response_warn_rotation(struct editor_request *request)
 {
+	struct catalog_value *answer = NULL;
 	struct node_client *client;
 
+	if (editor_request_node(request, &client) == 0) /* an older node refuses */
+		(void)node_client_call(client, tools_call_request("rotation"), &answer, NULL);
 	node_view_flag(request->view, "rotation_pending",
-		       editor_request_node(request, &client) == 0 &&
-			       tools_signing_is_rotating(client));
+		       catalog_value_get_bool(answer, "pending"));
+	node_view_flag(request->view, "suspension_pending",
+		       catalog_value_get_bool(answer, "suspending"));
+	catalog_value_free(answer);
 }
 
 static bool has_council_seat(const struct editor_request *request)
