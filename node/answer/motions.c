@@ -197,10 +197,11 @@ static int find_place(struct ballot *ballot, struct node_error *error)
 	r = catalog_motion_place(txn, options->charter, options->member->index, (int64_t)time(NULL),
 				 &place);
 	catalog_store_end(txn);
+	/* Outside the council, a new rotation replaces the open one, which may be a thief's. */
+	if (r == -ENOSPC && !catalog_motion_is_voter(options->charter, options->member))
+		r = 0;
 	if (r == -ENOSPC)
-		return node_error_set(error, -EPERM,
-				      "%s has too many open motions (limit %d for council members, "
-				      "1 for other members)",
+		return node_error_set(error, -EPERM, "%s has too many open motions (limit %d)",
 				      options->member->name, CATALOG_MOTION_PLACES);
 	if (r == 0) {
 		(void)snprintf(ballot->place, sizeof ballot->place, "%u", place); /* it fits */
