@@ -15,6 +15,8 @@ from fedcat import VerificationError, connect
 refused = TestCase().assertRaisesRegex
 with refused(VerificationError, "has no amendment"):
     connect(env["loser_url"], federation=env["winning"])
+with refused(VerificationError, "not 64 hexadecimal digits"):
+    connect(env["loser_url"], federation=env["losing"][:16])
 old = connect(env["loser_url"], federation=env["losing"])
 assert old.federation == env["id"] and env["loser"] in old.dataset("d/rice-1").title
 for pin in None, env["id"], env["common"]:

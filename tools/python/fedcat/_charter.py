@@ -91,6 +91,8 @@ class Charter:
 
     def expect(self, federation: str | None) -> None:
         """Require the amendment with this hash. The federation id is the hash of amendment 0."""
+        require(federation is None or re.fullmatch("[0-9a-fA-F]{64}", federation),
+                f'federation: "{federation!s:.80}" is not 64 hexadecimal digits')
         require(federation is None or any(federation.lower() == each.hex() for each in self.hashes),
                 f"the charter belongs to federation {self.federation} and has no amendment {federation}; "
                 "it is from another federation or branch, or is outdated")
