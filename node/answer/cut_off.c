@@ -8,6 +8,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/ledger/council/cut_off.h"
+#include "catalog/ledger/log/beyond_row.h"
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "node/answer/answer.h"
@@ -73,19 +74,6 @@ int node_cut_off_begin_rotation(const struct node_control_options *options,
 	return reply(r, "rotation-begin", fields, ret_answer, ret_error);
 }
 
-int node_cut_off_cancel_rotation(const struct node_control_options *options,
-				 const struct catalog_value *request,
-				 struct catalog_value **ret_answer, struct node_error *ret_error)
-{
-	const struct catalog_member *member = own_member(options);
-
-	(void)request; /* it has no parameters */
-	if (member == NULL)
-		return refuse_mirror(options, ret_error);
-	return reply(catalog_rotation_cancel(options->store, member), "rotation-cancel",
-		     catalog_map_new(), ret_answer, ret_error);
-}
-
 /* Run catalog_rotation_is_open() or catalog_rotation_is_unsigned(). */
 static int query(struct catalog_store *store, const struct catalog_member *member,
 		 int (*test)(struct catalog_txn *txn, const struct catalog_member *member))
@@ -98,6 +86,22 @@ static int query(struct catalog_store *store, const struct catalog_member *membe
 	r = test(txn, member);
 	catalog_store_end(txn);
 	return r;
+}
+
+int node_cut_off_cancel_rotation(const struct node_control_options *options,
+				 const struct catalog_value *request,
+				 struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	const struct catalog_member *member = own_member(options);
+	bool was_pending;
+
+	(void)request; /* it has no parameters */
+	if (member == NULL)
+		return refuse_mirror(options, ret_error);
+	was_pending = query(options->store, member, catalog_rotation_is_open) > 0;
+	return reply(catalog_rotation_cancel(options->store, member), "rotation-cancel",
+		     catalog_map_of("was_pending", catalog_value_new_bool(was_pending)), ret_answer,
+		     ret_error);
 }
 
 static bool has_key_of(const struct node_control_options *options,
@@ -178,22 +182,128 @@ void node_cut_off_finish_standalone(const struct node_control_options *options)
 	node_keyfile_free(secret);
 }
 
+static bool has_change(struct catalog_span changes, enum catalog_change_verb verb, uint32_t log)
+{
+	struct catalog_change change;
+
+	while (catalog_amendment_next(&changes, &change, NULL) == 0)
+		if (change.verb == verb && change.as.move.member == log)
+			return true;
+	return false;
+}
+
+/* The number of the newest amendment with such a change, or 0. */
+static uint64_t find_last(const struct catalog_charter *charter, enum catalog_change_verb verb,
+			  uint32_t log)
+{
+	struct catalog_amendment amendment;
+
+	for (uint64_t i = catalog_charter_number(charter); i > 0; i--)
+		if (catalog_amendment_decode(catalog_charter_amendment(charter, i), &amendment) ==
+			    0 &&
+		    has_change(amendment.changes, verb, log))
+			return i;
+	return 0;
+}
+
+/* Whether the store has entries of the log that this amendment revoked. */
+static bool has_revoked(struct catalog_txn *txn, uint32_t log, uint64_t number)
+{
+	struct catalog_beyond_row row = {.log = log};
+
+	while (catalog_beyond_row_next(txn, &row, &row) == 0 && row.log == log)
+		if (row.cause.number == number)
+			return true;
+	return false;
+}
+
+/* The warning about one of the changes, which concerns member; or NULL. */
+static const char *find_warning(struct catalog_txn *txn, const struct catalog_charter *charter,
+				struct catalog_span changes, const struct catalog_change *change,
+				const struct catalog_member *member)
+{
+	uint32_t log = member->index;
+	uint64_t rotated = find_last(charter, CATALOG_CHANGE_ROTATE, log);
+	uint64_t suspended = find_last(charter, CATALOG_CHANGE_SUSPEND, log);
+	struct catalog_charter_line line;
+
+	if (change->verb != CATALOG_CHANGE_READMIT) {
+		if (rotated <= suspended || !has_revoked(txn, log, rotated) ||
+		    catalog_charter_line(charter, log, CATALOG_CHARTER_NEWEST, &line) != 0 ||
+		    line.size != change->as.move.line.size)
+			return NULL;
+		return "its log ends at the cut-off of a key rotation, so its later changes, "
+		       "including withdrawals, would stay revoked; to keep them, wait until its "
+		       "new "
+		       "key has signed them, and propose again";
+	}
+	if (rotated >= suspended || has_change(changes, CATALOG_CHANGE_ROTATE, log))
+		return NULL;
+	if (has_revoked(txn, log, suspended))
+		return "its key has signed entries after the cut-off, so it needs a new key to "
+		       "publish; add --rotate";
+	/* Entries that arrive after the suspension are refused, so the store may lack them. */
+	return "if its key has signed anything after the cut-off, such as a council ballot, it "
+	       "needs "
+	       "a new key to publish; ask it to run 'fedcat doctor', and add --rotate if so";
+}
+
+static int list_warnings(const struct node_control_options *options, struct catalog_span body,
+			 struct catalog_value *warnings)
+{
+	struct catalog_amendment amendment;
+	struct catalog_change change;
+	struct catalog_span rest;
+	struct catalog_txn *txn;
+	int r = catalog_amendment_decode_body(body, &amendment);
+
+	if (r != 0 || (r = catalog_store_begin(options->store, &txn)) != 0)
+		return r;
+	rest = amendment.changes;
+	while (r == 0 && catalog_amendment_next(&rest, &change, NULL) == 0) {
+		const struct catalog_member *member = NULL;
+		struct catalog_value *fields;
+		const char *text = NULL;
+
+		if (change.verb >= CATALOG_CHANGE_SUSPEND && change.verb <= CATALOG_CHANGE_EXPEL)
+			member = catalog_charter_member(options->charter, change.as.move.member);
+		if (member != NULL)
+			text = find_warning(txn, options->charter, amendment.changes, &change,
+					    member);
+		if (text == NULL)
+			continue;
+		fields = catalog_map_new();
+		catalog_map_text(&fields, "member", member->name);
+		catalog_map_text(&fields, "text", text);
+		r = catalog_map_append(&fields, warnings);
+	}
+	catalog_store_end(txn);
+	return r;
+}
+
 int node_cut_off_check(const struct node_control_options *options,
 		       const struct catalog_value *request, struct catalog_value **ret_answer,
 		       struct node_error *ret_error)
 {
 	char why[CATALOG_CHANGE_WHY_BYTES];
+	struct catalog_value *warnings = catalog_value_new_list();
 	struct catalog_buffer body = {0};
 	int r = node_base64_read(catalog_value_get(request, "body"), &body);
 
 	if (r == 0)
 		r = catalog_cut_off_check(options->store, options->charter,
 					  catalog_buffer_span(&body), why);
+	if (r == 0)
+		r = warnings != NULL ? list_warnings(options, catalog_buffer_span(&body), warnings)
+				     : -ENOMEM;
+	if (r != 0)
+		catalog_map_drop(&warnings);
 	catalog_buffer_close(&body);
 	if (r == -ENODATA)
 		return node_error_set(ret_error, r, "cannot sign the amendment: %s", why);
 	if (r != 0 && r != -ENOMEM && r != -EIO)
 		return node_error_set(ret_error, -EINVAL,
 				      "cut-off-check: \"body\" is not a valid amendment");
-	return reply(r, "cut-off-check", catalog_map_new(), ret_answer, ret_error);
+	return reply(r, "cut-off-check", catalog_map_of("warnings", warnings), ret_answer,
+		     ret_error);
 }

@@ -3,11 +3,11 @@
  *
  * rotation-begin   {key} -> {[size]}.  Records a routine rotation to the key (base64), which must
  *                  be proposed with that cut-off.  A hosted member gets no record and no size.
- * rotation-cancel  {} -> {}.  Pending rotations will keep nothing after their cut-offs.
+ * rotation-cancel  {} -> {was_pending}.  Pending rotations will keep nothing after their cut-offs.
  * rotation-finish  {} -> {changed}.  Signs the entries that an adopted rotation has kept, and
  *                  forgets pending rotations if member.key.next was removed.
- * cut-off-check    {body} -> {}.  Fails with -ENODATA if the amendment's body (base64) has a
- *                  cut-off whose state was pruned.
+ * cut-off-check    {body} -> {warnings: [{member, text}]}.  Fails with -ENODATA if the
+ *                  amendment's body (base64) has a cut-off whose state was pruned.
  *
  * Errors   -EINVAL, -ENOKEY on a mirror, or as node_own_log_check().
  */

@@ -114,3 +114,92 @@ code=0
 fedcat charter sign late.txt --key federation/council-spare.key --dir "$(dir sole)" 2>err || code=$?
 [ "$code" -eq 4 ] || fail "signing a pruned cut-off exits with $code: $(cat err)"
 grep -q "pruned at the cut-off" err || fail "no reason: $(cat err)"
+
+says() { cat out err | tr -s ' \n' ' ' | grep -q -e "$1" || fail "expected $1: $(cat out err)"; }
+send() {
+	rm -f sent.bundle
+	on "$1" bundle export sent.bundle
+	on "$2" bundle import sent.bundle
+}
+
+# A restore carries over the newer record, and warns if there is none.
+rm -r federation
+found sole
+publish sole 1 2
+on sole key rotate --output restored.txt
+on sole backup pending
+on sole withdraw rice-1
+on sole bundle export newer.bundle
+on elsewhere restore pending
+says "may revoke the changes made since the backup"
+on sole restore pending --yes
+on sole bundle import newer.bundle
+on sole charter submit restored.txt
+on sole revoked --json
+expect '.count == 0'
+on sole members --json
+expect '.members[0].live == 1'
+
+# A member without a seat replaces its rotation motion.
+rm -r federation
+found one two three
+on one charter propose --council one,two --threshold 2 --output council.txt
+on two charter sign council.txt
+for name in one two three; do on "$name" charter submit council.txt; done
+publish three 1 3
+size=$(jq .checkpoint.size out)
+on three key rotate --online --json
+motion=$(jq -r .id out)
+publish three 4 4
+on three key rotate --online --after "$size" --json
+says "cancelled, even if this proposal fails"
+on three key rotate --online --json
+newest=$(jq -r .id out)
+send three two
+has_motion "$newest" || fail "the new motion is missing"
+! has_motion "$motion" || fail "the old motion is still listed"
+
+# A suspension before the new key has signed would leave a withdrawal revoked.
+on three key rotate --output kept.txt
+on three withdraw rice-1
+send three one
+for name in one two; do on "$name" charter sign kept.txt; done
+for name in one two three; do on "$name" charter submit kept.txt; done
+on one charter propose --suspend three --output early.txt
+says "would stay revoked"
+publish three 5 5
+send three one
+on one charter propose --suspend three --output suspend.txt --json
+expect '.consequences.warnings == null'
+
+# The first ballot fixes the cut-off of an expulsion.
+on one charter propose --expel three --online --json
+motion=$(jq -r .id out)
+send one three
+publish three 6 6
+expect '.warning == null'
+send one two
+on two charter vote "$motion"
+send two three
+on three withdraw rice-2 --erase
+says "may be revoked"
+
+# A file suspends the member first.  Its key has signed past the cut-off.
+send three two
+on two charter sign suspend.txt
+for name in one two three; do on "$name" charter submit suspend.txt --force; done
+on two charter propose --readmit three --output readmit.txt
+says "add --rotate"
+on one charter propose --expel three --output expel.txt
+on two charter sign expel.txt
+on three charter submit expel.txt --force
+on three revoked
+says "An expelled member cannot sign"
+
+# Files whose number is taken.
+for verb in show submit; do
+	! fedcat charter "$verb" expel.txt --dir "$(dir three)" >out 2>err || fail "$verb accepts it twice"
+	says "already in force"
+	! fedcat charter "$verb" readmit.txt --dir "$(dir three)" >out 2>err || fail "$verb accepts a rival"
+	says "another amendment has its number"
+done

@@ -55,7 +55,15 @@ static int judge(const struct tools_call *call, struct draft *draft)
 {
 	char why[CATALOG_CHANGE_WHY_BYTES] = "";
 	int r = catalog_charter_judge(draft->charter, draft->amendment, &draft->tally, why);
+	uint64_t number = draft->amendment->number;
 
+	if (r != 0 && number <= catalog_charter_number(draft->charter))
+		return tools_call_fail(call, TOOLS_EXIT_REFUSED, "amendment %" PRIu64 " %s", number,
+				       catalog_hash_equal(catalog_charter_hash(draft->charter, number),
+							  &draft->amendment->hash)
+					       ? "is already in force"
+					       : "cannot be adopted: another amendment has its number; "
+						 "propose the changes again");
 	return r == 0 ? 0
 		      : tools_call_fail(call, r == -ENOMEM ? TOOLS_EXIT_FAILED : TOOLS_EXIT_REFUSED,
 					"invalid amendment: %s",

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/model/edition.h"
 #include "catalog/ledger/charter/join.h"
@@ -621,6 +622,11 @@ static int read_own_cut_off(struct reading *reading, const char *name, const str
 	r = node_client_call(reading->client, request, &answer, &error);
 	if (r != 0 && r != -EINVAL)
 		return tools_call_fail_code(reading->call, r, &error);
+	if (catalog_value_get_bool(answer, "was_pending"))
+		tools_terminal_say(&reading->call->err,
+				   "Warning: the record of the pending routine rotation is cancelled, "
+				   "even if this proposal fails. If the council adopts that rotation, "
+				   "all changes after its cut-off are revoked.");
 	reading->recorded = catalog_value_get(answer, "size");
 	if (is_routine)
 		status = read_line(reading, "rotate", name, name);

@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/edition.h"
+#include "node/base64.h"
 #include "node/motion/description.h"
 #include "tools/command/seats.h"
 #include "tools/command/output.h"
@@ -14,7 +15,9 @@
 /* What an amendment does. */
 struct summary {
 	struct catalog_delisting_set expelled, delisted; /* as sets of members and ids */
+	size_t count;                                    /* of changes */
 	unsigned edition;
+	bool readmits;
 	bool has_cut_off, is_latest; /* of a suspension or expulsion */
 };
 
@@ -26,6 +29,8 @@ static int summarise(struct catalog_span changes, struct summary *summary)
 	while (r != -ENOMEM && catalog_amendment_next(&changes, change, NULL) == 0) {
 		summary->has_cut_off |= change->verb == CATALOG_CHANGE_SUSPEND ||
 					change->verb == CATALOG_CHANGE_EXPEL;
+		summary->count++;
+		summary->readmits |= change->verb == CATALOG_CHANGE_READMIT;
 		summary->is_latest |= change->verb == CATALOG_CHANGE_LATEST;
 		if (change->verb == CATALOG_CHANGE_EDITION)
 			summary->edition = change->as.edition;
@@ -132,6 +137,25 @@ static struct catalog_value *list_not_found(const struct catalog_charter *charte
 	return list_or_null(list, r);
 }
 
+/* Add the node's warnings about cut-offs, if it has any.  An older fedcatd refuses the request. */
+static void add_warnings(struct catalog_value **fields, const struct catalog_charter *charter,
+			 struct node_client *client, struct catalog_span changes, size_t count)
+{
+	struct catalog_value *request, *answer = NULL;
+	struct catalog_buffer body = {0};
+
+	if (catalog_amendment_write(catalog_charter_number(charter) + 1,
+				    catalog_charter_head(charter), 0, changes, count, &body) != 0)
+		catalog_map_drop(fields);
+	request = tools_call_request("cut-off-check");
+	catalog_map_value(&request, "body", node_base64_value(catalog_buffer_span(&body)));
+	if (node_client_call(client, request, &answer, NULL) == 0 &&
+	    catalog_value_count(catalog_value_get(answer, "warnings")) > 0)
+		catalog_map_value(fields, "warnings", catalog_value_take(answer, "warnings"));
+	catalog_value_free(answer);
+	catalog_buffer_close(&body);
+}
+
 int tools_charter_consequences_find(const struct tools_call *call,
 				    const struct catalog_charter *charter,
 				    struct node_client *client, struct catalog_span changes,
@@ -146,7 +170,7 @@ int tools_charter_consequences_find(const struct tools_call *call,
 		goto out;
 	if (summarise(changes, &summary) != 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	else if (summary.has_cut_off || summary.delisted.count > 0)
+	else if (summary.has_cut_off || summary.readmits || summary.delisted.count > 0)
 		status = tools_call_ask(call, client, tools_call_request("members"), &answer);
 	if (status != 0 || answer == NULL)
 		goto out;
@@ -160,6 +184,7 @@ int tools_charter_consequences_find(const struct tools_call *call,
 	catalog_map_count(&fields, "edition", summary.edition);
 	if (summary.has_cut_off)
 		catalog_map_text(&fields, "cut_off", summary.is_latest ? "latest" : "fixed");
+	add_warnings(&fields, charter, client, changes, summary.count);
 	if (fields == NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 out:
@@ -234,6 +259,14 @@ void tools_charter_consequences_print(const struct tools_call *call,
 	for (size_t i = 0; i < catalog_value_count(list); i++)
 		print_remaining(call, catalog_value_at(list, i, NULL), consequences);
 	print_cut_off(&call->out, catalog_value_get_text(consequences, "cut_off"));
+	list = catalog_value_get(consequences, "warnings");
+	for (size_t i = 0; i < catalog_value_count(list); i++) {
+		const struct catalog_value *warning = catalog_value_at(list, i, NULL);
+
+		tools_terminal_say(&call->err, "Warning: %s: %s",
+				   catalog_value_get_text(warning, "member"),
+				   catalog_value_get_text(warning, "text"));
+	}
 	list = catalog_value_get(consequences, "shown_by");
 	if (catalog_value_type(list) == CATALOG_VALUE_LIST)
 		print_shown_by(&call->out, list);

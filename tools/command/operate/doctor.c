@@ -300,7 +300,7 @@ static void check_keys(struct tools_doctor *doctor)
 			doctor, TOOLS_DOCTOR_BAD, "keys",
 			"Run 'fedcat key rotate --output FILE', and send FILE to the council for "
 			"signing.",
-			"%s needs a new key: the council has revoked changes that this key signed",
+			"%s needs a new key: the current key has signed entries after its cut-off",
 			member);
 	else if (strcmp(standing, "suspended") == 0 || strcmp(standing, "expelled") == 0)
 		tools_doctor_report_add(
