@@ -74,9 +74,9 @@ class History:
             voters = [node for node in voters if node.name != motion["member"]]
         return is_approved(motion) or (motion["state"] == "open" and len(voters) >= self.federation.threshold)
 
-    def check_changes(self, node: Peer) -> int:
+    def check_changes(self, node: Peer, catalogue: dict[str, str]) -> int:
         """Invariant 3: a member's listings are as it last left them. Return the number that a cut-off has reverted."""
-        catalogue, reverted = listings_of(node, node), 0
+        reverted = 0
         listings = {change.listing for change in self.changes if change.node is node}
         assert catalogue.keys() <= listings, catalogue
         for listing in listings:

@@ -137,16 +137,24 @@ class Run:
         own = position(node)
         return sum(position(peer) == own for peer in self.running() if peer is not node) >= 2
 
+    def halt_if_replicated(self, node: Peer) -> bool:
+        """Kill the node for a restore. If that could lose entries, connect all nodes and let them catch up instead."""
+        self.observe()
+        is_recovering = any(one.is_recovering() for one in self.active()) or not node.status().get("member")
+        node.halt(kill=True)
+        self.history.observe(node)
+        if not is_recovering and self.is_replicated(node):
+            return True
+        self.heal()
+        self.restart()
+        wait_for(self.has_converged, "the logs to be replicated before a restore")
+        return False
+
     def restore(self, node: Peer) -> None:
-        while True:
-            is_recovering = any(one.is_recovering() for one in {node, *self.active()})
-            node.halt(kill=True)
-            self.history.observe(node)
-            if not is_recovering and self.is_replicated(node):
-                break
-            self.heal()
-            self.restart()
-            wait_for(self.has_converged, "the logs to be replicated before a restore")
+        wait_for(lambda: self.halt_if_replicated(node) or self.history.has_erasure_after_cut_off(node), "a restore")
+        if node.node:
+            self.note("restores omitted", f"because the log of {node} cannot be replicated")
+            return
         for rotation in self.history.rotations:
             rotation.is_record_lost |= rotation.node is node and not self.is_finished(rotation)
         node.restore()
@@ -159,18 +167,38 @@ class Run:
                    for number, size in adopted for peer in self.running())
 
     def active(self) -> list[Peer]:
-        return [node for node in self.nodes if not self.history.cut_offs(node, "suspend")]
+        """The members that can sign once they are connected."""
+        return [node for node in self.nodes if not self.is_suspended(node) and not self.lacks(node, node)]
+
+    def is_suspended(self, node: Peer) -> bool:
+        return bool(self.history.cut_offs(node, "suspend"))
+
+    def lacks(self, node: Peer, member: Peer) -> bool:
+        """The exception of invariant 4. It also affects restored nodes, including the member's own."""
+        return bool(self.history.has_erasure_after_cut_off(member) and node.node
+                    and not is_complete(node.log(member)) and node.reports_unavailable(member))
 
     def has_log(self, node: Peer, member: Peer) -> bool:
         log = node.log(member)
-        return bool(log["entries"] == log["target"] == member.log(member)["entries"])
+        return is_complete(log) and bool(log["target"] == member.log(member)["target"])
 
     def has_converged(self) -> bool:
         self.observe()
-        members = [one for one in self.nodes if not self.history.has_erasure_after_cut_off(one)]
         return (all(node.charter() == self.history.charter for node in self.nodes)
-                and all(self.has_log(node, member) for node in self.nodes for member in members)
+                and all(self.has_log(node, member) or self.lacks(node, member)
+                        for node in self.nodes for member in self.nodes)
                 and all(node.is_confirmed() for node in self.active()))
+
+    def can_finish(self, seats: list[Peer]) -> bool:
+        """Whether t of these seats can sign, and count for the new threshold of each approved motion."""
+        able = {*seats} & {*self.active()}
+        leaving = [self.federation.members[one["member"]] for node in seats for one in motions(node)
+                   if is_approved(one) and self.history.lacks_incoming_key(one)]
+        return len(able) - any(node in able for node in leaving) >= self.federation.threshold
+
+    def has_undecided_motion(self) -> bool:
+        return (any(self.history.is_undecided(one) for node in self.nodes for one in motions(node))
+                and self.can_finish(self.federation.seats))
 
     def play(self) -> None:
         self.federation.hurry()
@@ -186,7 +214,7 @@ class Run:
             getattr(self, step)(self.random.choice(self.running()))
 
     def check_progress(self) -> None:
-        """Any t seats that may sign finish the approved motions alone, while all t count for both thresholds."""
+        """Any t seats that may sign finish the approved motions alone. Then all nodes are connected."""
         self.restart()
         able = [node for node in self.federation.seats if node in self.active() and not node.is_recovering()]
         if len(able) >= self.federation.threshold:
@@ -196,17 +224,14 @@ class Run:
 
             def is_done() -> bool:
                 self.observe()
-                approved = [one for node in seats for one in motions(node) if is_approved(one)]
-                leaving = self.federation.nodes(one["member"] for one in approved
-                                                if self.history.lacks_incoming_key(one))
-                return not approved or not {*seats} <= {*self.active()} - {*leaving}
+                is_waiting = any(is_approved(one) for node in seats for one in motions(node))
+                return not is_waiting or not self.can_finish(seats)
             wait_for(is_done, f"{seats} to decide alone")
         self.heal()
 
         def is_settled() -> bool:
             number = len(self.history.charter)
-            return (self.has_converged()
-                    and not any(self.history.is_undecided(one) for node in self.nodes for one in motions(node))
+            return (self.has_converged() and not self.has_undecided_motion()
                     and self.has_converged() and len(self.history.charter) == number)
         wait_for(is_settled, "all nodes to agree and to decide the approved motions")
 
@@ -217,18 +242,21 @@ class Run:
         mirror = self.federation.start_mirror(peer)
         await_charter(self.history.charter, mirror, *self.nodes)
         for member in self.nodes:
-            cause = "a suspension" if member not in self.active() else "a lost rotation record"
-            self.counts[f"listings reverted by {cause}"] += self.history.check_changes(member)
-            is_exempt, expected = self.history.has_erasure_after_cut_off(member), listings_of(member, member)
-
-            def is_alike(node: Peer) -> bool:
-                return self.has_log(node, member) and listings_of(member, node) == expected
-            for node in [mirror] if is_exempt else [mirror, *self.nodes]:
-                wait_for(lambda: is_alike(node) or (is_exempt and node.reports_unavailable(member)),
-                         f"the log of {member} on {node}")
-            self.counts["logs unavailable after an erasure"] += is_exempt and not is_alike(mirror)
+            for node in (mirror, *self.nodes):
+                wait_for(lambda: self.has_log(node, member) or self.lacks(node, member), f"{member}'s log on {node}")
+            holders = [node for node in (mirror, *self.nodes) if not self.lacks(node, member)]
+            catalogues = [listings_of(member, node) for node in holders]
+            assert all(one == catalogues[0] for one in catalogues), (holders, catalogues)
+            cause = "a suspension" if self.is_suspended(member) else "a lost rotation record"
+            for catalogue in catalogues[:1]:
+                self.counts[f"listings reverted by {cause}"] += self.history.check_changes(member, catalogue)
+            self.counts["logs unavailable after an erasure"] += len(holders) <= len(self.nodes)
         for node in self.nodes:
             node.fedcat("audit")
+
+
+def is_complete(log: Any) -> bool:
+    return bool(log["entries"] == log["target"])
 
 
 def motions(node: Peer) -> list[Any]:
@@ -247,4 +275,5 @@ def main() -> None:
         print(f"seed {seed} passed with {len(run.history.charter) - 2} decisions: {dict(run.counts)}", flush=True)
 
 
-main()
+if __name__ == "__main__":
+    main()
