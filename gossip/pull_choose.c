@@ -161,6 +161,25 @@ static size_t pending_max(const struct gossip_pull_slot *slot, const struct goss
 							   : GOSSIP_PULL_PEER_MAX - 1;
 }
 
+/* Whether the peer has the start of a range, and all our requests to it are for entries of other
+ * logs that it lacks.  These use no bandwidth, and may be repeated indefinitely. */
+static bool is_only_waiting(const struct gossip_pull *pull, const struct gossip_pull_slot *slot,
+			    const struct gossip_pull_peer *peer)
+{
+	if (peer->known[slot->log].held <= slot->from)
+		return false;
+	for (size_t i = 0; i < GOSSIP_PULL_SLOTS; i++) {
+		const struct gossip_pull_slot *other = &pull->slots[i];
+
+		if (other->state == GOSSIP_PULL_ASKED &&
+		    gossip_pull_slot_is_asked(other, peer->link) &&
+		    (other->log == slot->log ||
+		     gossip_pull_peer_has(peer, other->log, other->to, other->size)))
+			return false;
+	}
+	return true;
+}
+
 static bool is_allowed(const struct gossip_pull *pull, const struct gossip_pull_slot *slot,
 		       const struct gossip_pull_peer *peer, uint64_t now_ms)
 {
@@ -168,12 +187,14 @@ static bool is_allowed(const struct gossip_pull *pull, const struct gossip_pull_
 	bool is_large = is_large_gap(track);
 	size_t most = is_large && peer->rate == 0 ? GOSSIP_PULL_FIRST_MAX
 						  : share_of(GOSSIP_PULL_PEER_MAX, is_large);
+	bool has_capacity =
+		peer->asked < most &&
+		(peer->asked < GOSSIP_PULL_FIRST_MAX ||
+		 gossip_pull_peer_takes_ms(peer, 0) < (is_large ? AHEAD_MS : 2 * AHEAD_MS));
 
 	return can_give(pull, peer, slot->log, slot->size) &&
-	       peer->known[slot->log].again_ms <= now_ms && peer->asked < most &&
-	       peer->asked < pending_max(slot, peer) &&
-	       (peer->asked < GOSSIP_PULL_FIRST_MAX ||
-		gossip_pull_peer_takes_ms(peer, 0) < (is_large ? AHEAD_MS : 2 * AHEAD_MS)) &&
+	       peer->known[slot->log].again_ms <= now_ms && peer->asked < pending_max(slot, peer) &&
+	       (has_capacity || is_only_waiting(pull, slot, peer)) &&
 	       peer->held_ms <= now_ms && gossip_pull_choose_again_ms(pull, slot, peer) <= now_ms;
 }
 

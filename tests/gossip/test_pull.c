@@ -412,6 +412,26 @@ static void check_update_after_lost_logs(size_t lost_count, uint64_t held)
 	gossip_pull_free(pull);
 }
 
+static void test_lost_entries_do_not_block_a_slow_peer(void **state)
+{
+	struct gossip_pull_request request;
+	struct gossip_pull *pull;
+	uint64_t due_ms;
+
+	(void)state;
+	assert_int_equal(gossip_pull_new(3, GOSSIP_PULL_BYTES_MAX, &pull), 0);
+	assert_int_equal(gossip_pull_join(pull, 1, 0), 0);
+	pull->peers[0].rate = 1;
+	for (size_t log = 0; log < 3; log++) {
+		*gossip_pull_known(pull, 1, log) =
+			(struct gossip_pull_known){.target = 1, .held = log == 2};
+		gossip_pull_set(pull, log, 0, 1, false);
+		assert_int_equal(gossip_pull_next(pull, 0, &request, &due_ms), 0);
+		assert_int_equal(request.log, log);
+	}
+	gossip_pull_free(pull);
+}
+
 static void test_lost_entries_do_not_block_the_only_peer(void **state)
 {
 	(void)state;
@@ -437,7 +457,8 @@ int main(void)
 		cmocka_unit_test(test_so_is_what_did_not_lead_to_the_root),
 		cmocka_unit_test(test_what_was_too_large_gets_room_for_any_chunk),
 		cmocka_unit_test(test_what_comes_next_is_asked_for_whatever_waits),
-		cmocka_unit_test(test_lost_entries_do_not_block_the_only_peer),
+		cmocka_unit_test(test_lost_entries_do_not_block_a_slow_peer),
+	  cmocka_unit_test(test_lost_entries_do_not_block_the_only_peer),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
