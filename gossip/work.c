@@ -485,6 +485,11 @@ static void after_unproven(struct gossip_node *node, uint64_t link_id,
 		known->held = 0;
 		return;
 	}
+	/* Its larger checkpoint, which may be rate-limited, can be on the other side of a fork. */
+	if (known->sent != catalog_chunk_size(chunk) && known->target > catalog_chunk_size(chunk)) {
+		known->again_ms = now_ms + UNANNOUNCED_MS;
+		return;
+	}
 	if (known->sent == catalog_chunk_size(chunk) || !is_excused(node, link->named_by, now_ms)) {
 		blame(node, link_id, reason, now_ms);
 		return;
