@@ -387,6 +387,11 @@ static void after_parse(struct gossip_node *node, struct gossip_job *job, uint64
 		return;
 	}
 	job->chunk_count = 0; /* pull's now */
+	if (chunk != NULL && gossip_node_position(node, catalog_chunk_log(chunk)) == node->log_count) {
+		catalog_chunk_free(chunk);
+		chunk = NULL;
+		job->outcome = -EBADMSG;
+	}
 	r = gossip_pull_parsed(node->pull, job->request, chunk, job->outcome);
 	/* What else failed is our store's, or our memory. */
 	if (r == -EPROTO || job->outcome == -EBADMSG || job->outcome == -E2BIG ||

@@ -194,6 +194,22 @@ static void test_who_changes_what_it_sends_is_found_out(void **state)
 	}
 }
 
+static void name_unknown_log(void *arg, struct catalog_buffer *wire)
+{
+	(void)arg;
+	assert_int_equal(wire->bytes[2], PUBLISHER); /* after the array header and the version */
+	wire->bytes[2] = NODES;
+}
+
+static void test_a_chunk_of_an_unknown_log_is_refused(void **state)
+{
+	struct world *world = begin(70);
+
+	(void)state;
+	world_lie(world, LIAR, name_unknown_log, NULL);
+	assert_found_out(world, "the log is unknown");
+}
+
 static bool is_committing(struct world *world, size_t node)
 {
 	const struct gossip_pull *pull = world_node(world, node)->pull;
@@ -263,6 +279,7 @@ int main(void)
 		cmocka_unit_test(test_who_hides_what_is_current_is_found_out),
 		cmocka_unit_test(test_a_stale_checkpoint_moves_nobody_back),
 		cmocka_unit_test(test_who_changes_what_it_sends_is_found_out),
+		cmocka_unit_test(test_a_chunk_of_an_unknown_log_is_refused),
 		cmocka_unit_test(test_who_lies_and_takes_its_leave_is_remembered),
 	};
 
