@@ -23,8 +23,33 @@ struct way {
 
 /* --- what counts ------------------------------------------------------------------------------ */
 
+/* Whether an amendment after the cause admits the member or rotates its key, and its standing has
+ * not changed since the cause.  The checkpoints' signatures then show which entries are valid. */
+static bool has_new_key(const struct way *way, uint64_t cause)
+{
+	struct catalog_amendment amendment;
+	struct catalog_change change;
+	bool has = false;
+
+	for (uint64_t i = cause; i <= catalog_charter_number(way->charter); i++) {
+		if (catalog_amendment_decode(catalog_charter_amendment(way->charter, i), &amendment) != 0)
+			return false;
+		while (catalog_amendment_next(&amendment.changes, &change, NULL) == 0) {
+			if (change.verb == CATALOG_CHANGE_ADMIT)
+				has |= i > cause && change.as.admit.index == way->log;
+			else if (change.verb == CATALOG_CHANGE_ROTATE)
+				has |= i > cause && change.as.move.member == way->log;
+			else if (change.verb >= CATALOG_CHANGE_SUSPEND &&
+				 change.verb <= CATALOG_CHANGE_EXPEL && change.as.move.member == way->log)
+				return false;
+		}
+	}
+	return has;
+}
+
 /* What the federation has taken away by an amendment that counts comes back only up to where it has
- * drawn another line since. */
+ * drawn another line since.  Entries that only a change of branch removed return if the discarded
+ * admission or rotation is adopted again. */
 static bool is_free(const struct way *way, const struct catalog_beyond_row *row)
 {
 	const struct catalog_hash *hash = catalog_charter_hash(way->charter, row->cause.number);
@@ -32,7 +57,7 @@ static bool is_free(const struct way *way, const struct catalog_beyond_row *row)
 
 	return hash == NULL || !catalog_hash_equal(hash, &row->cause.hash) ||
 	       (catalog_charter_line(way->charter, row->log, CATALOG_CHARTER_NEWEST, &line) == 0 &&
-		row->size <= line.size);
+		(row->size <= line.size || has_new_key(way, row->cause.number)));
 }
 
 /* Make a checkpoint the log's target, or known beside it.  Returns -ESTALE if the log speaks
