@@ -1,5 +1,4 @@
 /* tests/sim/chaos_end.c - the faults are over: everybody must become well, and then be quiet. */
-#include <errno.h>
 #include <stdlib.h>
 
 #include "gossip/confirm.h"
@@ -203,13 +202,19 @@ static void reunite(struct chaos *chaos, uint64_t waited_ms)
 	}
 }
 
-/* A member needs a new key if a discarded cut-off has destroyed entries that its key signed. */
-static void replace_exhausted_keys(struct chaos *chaos)
+static void trace_incomplete_logs(struct chaos *chaos)
 {
-	for (size_t i = 0; i < chaos->plan->node_count; i++)
-		if (chaos->result->counts[CHAOS_DISCARDS] > 0 && is_honest(chaos, i) &&
-		    chaos_is_current(chaos, i) && chaos_try_publisher(chaos, i) == -EEXIST)
-			(void)chaos_decree(chaos, PLAN_ROTATE, i); /* or at the next attempt */
+	for (size_t node = 0; node < chaos->plan->node_count; node++) {
+		for (uint32_t log = 0; log < chaos->plan->node_count && is_honest(chaos, node); log++) {
+			struct catalog_log_status status = chaos_status(chaos, node, log);
+
+			if (status.size != truth_size(chaos->truth, log, chaos->charter))
+				chaos_trace(chaos, node, "log %u: size %llu, target %llu, erasure %d", log,
+					    (unsigned long long)status.size,
+					    (unsigned long long)status.target_size,
+					    truth_brings_back(chaos->truth, log, chaos->charter));
+		}
+	}
 }
 
 /* Wait until nobody lacks anything. */
@@ -226,7 +231,6 @@ static void wait_until_well(struct chaos *chaos, uint64_t ms_max, const char *wh
 		if (net_now_ms(chaos->net) >= operators_ms) {
 			operators_ms += OPERATORS_MS;
 			reunite(chaos, net_now_ms(chaos->net) - start_ms);
-			replace_exhausted_keys(chaos);
 		}
 		for (size_t node = 0; node < chaos->plan->node_count; node++)
 			if (is_honest(chaos, node))
@@ -241,9 +245,11 @@ static void wait_until_well(struct chaos *chaos, uint64_t ms_max, const char *wh
 			snprintf(lack, sizeof lack, "has an undecided approved motion (invariant 2)");
 		if (lack[0] == '\0')
 			break;
-		if (net_now_ms(chaos->net) - start_ms >= ms_max)
+		if (net_now_ms(chaos->net) - start_ms >= ms_max) {
+			trace_incomplete_logs(chaos);
 			chaos_fail(chaos, "%llu s after %s node %zu %.300s",
 				   (unsigned long long)ms_max / 1000, what, i - 1, lack);
+		}
 		chaos_pass(chaos, STEP_MS);
 	}
 }

@@ -55,7 +55,7 @@ static void publish_as(struct chaos *chaos, size_t node, uint32_t member, unsign
 	}
 }
 
-int chaos_try_publisher(struct chaos *chaos, size_t node)
+static int try_publisher(struct chaos *chaos, size_t node)
 {
 	struct catalog_publisher *publisher = NULL;
 	int r = catalog_publisher_new(net_store(chaos->net, node), net_charter(chaos->net, node),
@@ -81,7 +81,7 @@ bool chaos_may_sign(struct chaos *chaos, size_t node)
 	if (status.size >= known || plan_is_liar(chaos->plan, node) ||
 	    chaos_key(chaos, charter, node)->is_stolen)
 		return true;
-	if (chaos_try_publisher(chaos, node) == 0)
+	if (try_publisher(chaos, node) == 0)
 		chaos_fail(chaos, "node %zu may sign, with %llu of the %llu entries of its log",
 			   node, (unsigned long long)status.size, (unsigned long long)known);
 	return false;

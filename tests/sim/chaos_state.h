@@ -145,9 +145,6 @@ bool chaos_may_sign(struct chaos *chaos, size_t node);
 /* Whether a node is running and may sign.  It finishes its key rotation first. */
 bool chaos_prepare(struct chaos *chaos, size_t node);
 
-/* The result of catalog_publisher_new() for a node's own log. */
-int chaos_try_publisher(struct chaos *chaos, size_t node);
-
 /* A node's member publishes, if it may. */
 void chaos_publish(struct chaos *chaos, size_t node, unsigned count);
 

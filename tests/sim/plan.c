@@ -140,12 +140,15 @@ static void follow(struct plan *plan, const struct plan_fault *first, enum plan_
 		return;
 	make_fault(plan, kind, random, fault);
 	fault->at_ms = first->at_ms + between(random, 1, FOLLOW_MS_MAX);
+	if (kind == PLAN_RESTORE || kind == PLAN_WIPE)
+		fault->at_ms += FOLLOW_MS_MAX / 2;
 	if (kind != PLAN_PRUNE || between(random, 0, 1) == 0)
 		fault->node = first->node;
 	plan->count++;
 }
 
-/* Independent faults would rarely affect a member during the vote about it. */
+/* Independent faults would rarely affect a member during the vote about it.  In a fifth of the
+ * seeds, it may also lose its store then. */
 static void disturb_votes(struct plan *plan, struct gossip_random *random)
 {
 	for (size_t i = 0, count = plan->count; i < count; i++) {
@@ -161,6 +164,11 @@ static void disturb_votes(struct plan *plan, struct gossip_random *random)
 		follow(plan, fault, PLAN_PUBLISH, 40, random);
 		follow(plan, fault, PLAN_PRUNE, 80, random);
 		follow(plan, fault, PLAN_STEAL, fault->kind == PLAN_ROTATE ? 25 : 0, random);
+		if (plan->seed % 5 != 0)
+			continue;
+		follow(plan, fault, PLAN_KEEP, 30, random);
+		follow(plan, fault, PLAN_RESTORE, 50, random);
+		follow(plan, fault, PLAN_WIPE, 50, random);
 	}
 }
 

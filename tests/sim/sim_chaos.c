@@ -24,11 +24,17 @@
 
 #include "tests/sim/chaos.h"
 
-#define TEST_SEEDS      6
+#define TEST_SEEDS      4
 #define STANDARD_SEED   1
-#define STEP_SEED       15 /* a node with one peer fetches under a step whose entries are erased */
+#define STEP_SEED       343 /* a node with one peer fetches under a step whose entries are erased */
+#define BUSY_SEED       32  /* a node that is never idle must still compare vectors */
+#define FORK_SEED       264 /* an honest peer serves the other side of an undetected fork */
+#define ADMISSION_SEED  339 /* a member publishes, loses its admission, and is admitted again */
+#define CONTROL_SEED    12  /* fails without the ballots, and without the rotation record */
 #define SHRINK_RUNS_MAX 400
 #define SHRINK_S_MAX    300
+
+static const char *const omissions[] = {"", " --without ballots", " --without record"};
 
 static volatile sig_atomic_t is_interrupted;
 
@@ -156,7 +162,8 @@ static void tell_failure(const struct plan *plan, const struct chaos_result *res
 
 	printf("seed %llu FAILED after %.3f simulated s: %s\n", (unsigned long long)plan->seed,
 	       (double)result->failed_ms / 1000, result->why);
-	printf("replay: %s%s --seed %llu\n", program, size, (unsigned long long)plan->seed);
+	printf("replay: %s%s%s --seed %llu\n", program, size, omissions[plan->omission],
+	       (unsigned long long)plan->seed);
 	if (task->is_quick)
 		return;
 	again = share_result();
@@ -166,8 +173,8 @@ static void tell_failure(const struct plan *plan, const struct chaos_result *res
 	       small.count, plan->count, small.founded, small.liar_count);
 	for (size_t i = 0; i < small.count; i++)
 		plan_print(&small, i, stdout);
-	printf("  %s\nreplay: %s%s --seed %llu --only ", again->why, program, size,
-	       (unsigned long long)plan->seed);
+	printf("  %s\nreplay: %s%s%s --seed %llu --only ", again->why, program, size,
+	       omissions[plan->omission], (unsigned long long)plan->seed);
 	for (size_t i = 0; i < small.count; i++)
 		printf("%s%zu", i > 0 ? "," : "", small.faults[i].number_in_plan);
 	printf("%s\n", small.count == 0 ? "none" : "");
@@ -232,6 +239,21 @@ static void run_seed(struct task *task, uint64_t seed, struct chaos_result *resu
 	}
 }
 
+/* Check that the simulator detects the absence of a safeguard. */
+static void run_control(struct task *task, enum plan_omission omission, const char *invariant,
+			struct chaos_result *result)
+{
+	static struct plan plan; /* large */
+	bool is_detected;
+
+	plan_make(&plan, CONTROL_SEED, PLAN_SHORT);
+	plan.omission = omission;
+	is_detected = !run(&plan, false, result) && strstr(result->why, invariant) != NULL;
+	printf("seed %d%s %s %s\n", CONTROL_SEED, omissions[omission],
+	       is_detected ? "breaks" : "FAILED to break", invariant);
+	task->failed += !is_detected;
+}
+
 static void print_counts(const struct task *task)
 {
 	static const char *const names[CHAOS_COUNTS] = {
@@ -258,8 +280,14 @@ static int run_all(struct task *task)
 
 	for (uint64_t i = 0; i < task->count && !is_interrupted; i++)
 		run_seed(task, task->seed + i, result);
-	if (task->is_twice && task->count == TEST_SEEDS)
+	if (task->is_twice && task->count == TEST_SEEDS) {
 		run_seed(task, STEP_SEED, result);
+		run_seed(task, BUSY_SEED, result);
+		run_seed(task, FORK_SEED, result);
+		run_seed(task, ADMISSION_SEED, result);
+		run_control(task, PLAN_OMIT_BALLOTS, "invariant 1", result);
+		run_control(task, PLAN_OMIT_RECORD, "invariant 3", result);
+	}
 	print_counts(task);
 	printf("%u seeds from %llu on in %lld s, %u failed\n", task->done,
 	       (unsigned long long)task->seed, (long long)(time(NULL) - start_s), task->failed);
