@@ -1,6 +1,8 @@
 #include "tests/test.h"
 
+#include "catalog/ledger/log/prune.h"
 #include "gossip/message.h"
+#include "gossip/state.h"
 #include "tests/gossip/speak.h"
 #include "tests/gossip/world.h"
 
@@ -113,5 +115,38 @@ static void test_who_claims_it_and_refuses_it_is_not_waited_for(void **state)
 	world_free(world);
 }
 
+/* Node 1 offers its older checkpoint, and prunes that state before node 2 requests it. */
+static void test_a_step_that_was_pruned_meanwhile_is_given_up(void **state)
+{
+	struct world *world = world_new(&(struct world_options){.seed = 702, .node_count = 3});
+	size_t pruned;
+
+	(void)state;
+	world_part(world, 0, 2, true);
+	world_slow(world, 2, 100, 0);
+	world_pass(world, 5000);
+	world_kill(world, 2);
+	world_publish(world, 0, 0, 31);
+	world_pass(world, 5000);
+	world_publish(world, 0, 0, 1);
+	while (world_status(world, 1, 0).target_size < 34)
+		if (!world_step(world))
+			world_pass(world, 1);
+	world_hold(world, 0, true);
+	world_start(world, 2);
+	for (unsigned i = 0; i < 10000 && world_node(world, 2)->logs[0].step == 0; i++)
+		world_pass(world, 1);
+	assert_int_equal(world_node(world, 2)->logs[0].step, 32);
+	world_hold(world, 0, false);
+	world_pass(world, 10);
+	assert_int_equal(catalog_prune_step(world_store(world, 1), INT64_MAX, &pruned), 0);
+	assert_int_equal(pruned, 2);
+	world_pass(world, 10000);
+	assert_int_equal(world_status(world, 2, 0).size, 34);
+	assert_in_range(world_counts(world)->chunks, 1, 15);
+	world_free(world);
+}
+
 TEST_MAIN("gossip/step", cmocka_unit_test(test_what_was_lost_meanwhile_is_not_waited_for),
+	  cmocka_unit_test(test_a_step_that_was_pruned_meanwhile_is_given_up),
 	  cmocka_unit_test(test_who_claims_it_and_refuses_it_is_not_waited_for))

@@ -26,7 +26,6 @@
 
 #define TEST_SEEDS      4
 #define STANDARD_SEED   1
-#define STEP_SEED       343 /* a node with one peer fetches under a step whose entries are erased */
 #define BUSY_SEED       32  /* a node that is never idle must still compare vectors */
 #define FORK_SEED       264 /* an honest peer serves the other side of an undetected fork */
 #define ADMISSION_SEED  339 /* a member publishes, loses its admission, and is admitted again */
@@ -281,7 +280,6 @@ static int run_all(struct task *task)
 	for (uint64_t i = 0; i < task->count && !is_interrupted; i++)
 		run_seed(task, task->seed + i, result);
 	if (task->is_twice && task->count == TEST_SEEDS) {
-		run_seed(task, STEP_SEED, result);
 		run_seed(task, BUSY_SEED, result);
 		run_seed(task, FORK_SEED, result);
 		run_seed(task, ADMISSION_SEED, result);
