@@ -58,6 +58,32 @@
  * hosted-submit takes [source] with the last piece, and [rows] with any piece.  They are stored
  *               with the batch.
  *
+ * The gate (node/source/gate.h) adds the following, with or without a source.
+ *
+ * settings      [absent_terms: "keep"|"remove"].  With "remove", absence is always a statement.
+ * publish-begin and compare take [absent_terms] too, and [yes], which permits duplicates.  compare
+ *               also takes [review: true] and [erase_older].
+ * item          [stated: true]: absence is a statement (form, PUT, native format).  [open: true]:
+ *               the portal's flags say "open", so a missing access level is one.  take and release
+ *               need no source.  Outside a review, they confirm only the record that the last run
+ *               reported, if it reported one.
+ * conflict      gains [reason]: "absent" (a restriction has no value in the record), "erased" (the
+ *               record restores an erased value) or, only in a review, "loosened".  The listing's
+ *               value stays until take selects the path.  keep does not end these conflicts.
+ * hold          gains the reasons "like_erased", "like_withheld" (a withdrawn, unticked or private
+ *               row), "duplicate" (another source's listing) and "replaced" (another dataset under
+ *               an edited id), with [like: the matching id].  release confirms them.  Without a
+ *               source, the item is rejected instead, with the problem's path "id".  Send a held
+ *               result of compare back as the row {id, base}, as for "erased".
+ * compare       Results gain [reset: [path]]: edits that go because their column is now omitted.
+ * publish-end   adds {loosened, loosened_ids: [{id, paths: [path]}]}, and conflict_ids gain
+ *               [reason], the first one.  Without a source, these and conflicts appear unless 0.
+ * result        has counts.loosened, counts.waiting (records held or kept back by the gate),
+ *               counts.newly_waiting (those that no earlier run reported) and [loosened_ids].
+ *               publish-end has waiting and newly_waiting too.
+ * source-rows   Rows gain [waiting: a reason of the gate] and [like].  "waiting": true in the
+ *               request lists only those.
+ *
  * node/ask/client.h sends records with node_client_put(), and rows with node_client_put_item().
  */
 #ifndef NODE_ANSWER_SOURCE_H
