@@ -27,13 +27,17 @@ static const struct option {
 	size_t offset;
 	enum kind kind;
 } table[] = {
-	{OPTION(format_name)},   {OPTION(mapping)},        {OPTION(mapping_name)},
-	{OPTION(name)},          {OPTION(encoding)},       {OPTION(default_language)},
-	{OPTION(base_url)},      {OPTION(sheet)},          {OPTION(leave_out)},
-	{OPTION(today)},         {OPTION(explains)},       {OPTION(date_order)},
-	{OPTION(is_source)},     {OPTION(is_closed)},      {OPTION(visibility_column)},
-	{OPTION(public_values)}, {OPTION(private_values)}, {OPTION(hold_columns)},
-	{OPTION(is_grouped)},
+	{OPTION(format_name)},       {OPTION(mapping)},
+	{OPTION(mapping_name)},      {OPTION(name)},
+	{OPTION(encoding)},          {OPTION(default_language)},
+	{OPTION(base_url)},          {OPTION(sheet)},
+	{OPTION(leave_out)},         {OPTION(today)},
+	{OPTION(explains)},          {OPTION(date_order)},
+	{OPTION(is_source)},         {OPTION(is_closed)},
+	{OPTION(visibility_column)}, {OPTION(public_values)},
+	{OPTION(private_values)},    {OPTION(hold_columns)},
+	{OPTION(is_grouped)},        {OPTION(accepted_cells)},
+	{OPTION(refused_cells)},     {OPTION(has_several_tables)},
 };
 
 void node_reader_records_put_options(struct node_reader_out *out,
@@ -108,7 +112,9 @@ enum flag {
 	IS_TAKEN = 1 << 2,
 	IS_DOUBTFUL = 1 << 3,
 	IS_REJECTED = 1 << 4,
-	ALL_FLAGS = (1 << 5) - 1,
+	IS_OPEN = 1 << 5,
+	IS_STATED = 1 << 6,
+	ALL_FLAGS = (1 << 7) - 1,
 };
 
 static void put_hold(struct node_reader_out *out, const struct catalog_reader_hold *hold)
@@ -135,6 +141,8 @@ int node_reader_records_put(struct node_reader_out *out, const struct node_reade
 	node_reader_wire_put_number(out, (record->is_repeat ? IS_REPEAT : 0) |
 						 (record->has_identifier ? HAS_IDENTIFIER : 0) |
 						 (record->is_taken ? IS_TAKEN : 0) |
+						 (record->is_open ? IS_OPEN : 0) |
+						 (record->is_stated ? IS_STATED : 0) |
 						 (record->is_doubtful ? IS_DOUBTFUL : 0) |
 						 (record->problem != NULL ? IS_REJECTED : 0));
 	node_reader_wire_put_number(out, record->hidden);
@@ -179,6 +187,8 @@ int node_reader_records_take(struct node_reader_in *in, struct node_reader_recor
 	struct catalog_reader_record record = {.is_repeat = (flags & IS_REPEAT) != 0,
 					       .has_identifier = (flags & HAS_IDENTIFIER) != 0,
 					       .is_taken = (flags & IS_TAKEN) != 0,
+					       .is_open = (flags & IS_OPEN) != 0,
+					       .is_stated = (flags & IS_STATED) != 0,
 					       .is_doubtful = (flags & IS_DOUBTFUL) != 0};
 	struct catalog_span repairs = {0};
 

@@ -38,6 +38,9 @@ enum catalog_reader_verdict {
 	CATALOG_READER_VERDICT_UNDECIDED,
 	CATALOG_READER_VERDICT_PUBLIC,
 	CATALOG_READER_VERDICT_PRIVATE,
+	/* These are undecided in the visibility column.  In a column that only holds rows: */
+	CATALOG_READER_VERDICT_ACCEPTABLE, /* it can be proposed as an accepted value */
+	CATALOG_READER_VERDICT_EXEMPT,     /* it is not a category, and needs no decision */
 };
 
 /* A distinct value of a column.  Its verdict is the layout's for the visibility column, and
@@ -68,7 +71,7 @@ struct catalog_reader_fact {
 	bool withholds;    /* its heading and some of its cells suggest that rows are not public */
 	bool may_withdraw; /* it is known to state whether a row is published */
 	bool has_more_values;
-	size_t value_count; /* 0 if there are too many, except in the visibility column */
+	size_t value_count; /* 0 if there are too many, unless the column withholds rows */
 	struct catalog_reader_fact_value values[CATALOG_READER_FACT_VALUES];
 };
 

@@ -333,6 +333,8 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 		record.hold.title = title_of(build->listing, excerpt);
 	} else {
 		record.listing = build->listing;
+		record.is_open = place->is_open;
+		record.is_stated = place->is_stated;
 		record.encoded = catalog_buffer_span(&sink->bytes);
 	}
 	return tell(sink, place, &record);

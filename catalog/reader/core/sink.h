@@ -22,6 +22,7 @@ struct catalog_reader_place {
 	bool is_outer;    /* it stands alone, or is a line of JSON lines: in no catalogue object */
 	struct catalog_reader_hold hold; /* of a row: the cell that withholds it */
 	bool is_name_derived;            /* its name is a link or title, not an identifier */
+	bool is_open, is_stated;         /* as in catalog_reader_record */
 };
 
 struct catalog_reader_sink {

@@ -53,6 +53,8 @@ struct catalog_reader_record {
 	bool is_repeat;                        /* an earlier record said exactly the same */
 	bool has_identifier;               /* id is of its identifier, not of its page or title */
 	bool is_taken;                     /* rejected: another file of the run has the id */
+	bool is_open;                      /* the source's flags say that access is open */
+	bool is_stated;                    /* native format: an absent property is a statement */
 	enum catalog_reader_hidden hidden; /* why it is left out */
 	bool is_doubtful; /* it is left out, but some sources say the same of what is public */
 	/* Of a record that is left out.  With options->is_source, it also has `encoded` if its
@@ -108,6 +110,8 @@ struct catalog_reader_options {
 	bool is_closed;                /* `maps` has the keys of all columns that may be read */
 	const char *visibility_column; /* its key; NULL: none */
 	const char *public_values, *private_values, *hold_columns;
+	const char *accepted_cells, *refused_cells; /* "KEY=value", for hold_columns */
+	bool has_several_tables;                    /* each may lack some columns of the layout */
 	/* "day-first" or "month-first", for dates whose column, or file without columns, does not
 	 * show the order; NULL: such dates follow the other columns, or are omitted. */
 	const char *date_order;

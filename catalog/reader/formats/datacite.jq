@@ -39,10 +39,15 @@ def limited_access:
                     "/c_14cb")
            or IN("Restricted Access", "Embargoed Access", "Closed Access"));
 
+def has_open_access:
+  any(.rightsList | items | text("rightsUri", "rightsURI", "rights");
+      endswith("/openAccess", "/c_abf2") or . == "Open Access");
+
 def record:
   unwrap("data")
   | unwrap("attributes")
   | default("accessRights"; limited_access)
+  | .["@open"] = (.accessRights == null and has_open_access)
   | when(.geoLocations | type == "array"; .geoLocations |= map(polygons))
   | extract_date("Issued"; "issued")
   | extract_date("Available"; "issued")

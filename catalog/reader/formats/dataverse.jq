@@ -201,6 +201,7 @@ def record:
                      as_original)
               | with_folder]
   | with_access
+  | .["@open"] = (.accessRights == null and .files != [] and all(.files[]; .restricted == false))
   | .files |= within_limits($page);
 
 def state: strings | {DRAFT: "draft", DEACCESSIONED: "deleted"}[.];

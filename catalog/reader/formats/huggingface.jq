@@ -55,6 +55,7 @@ def record:
   | set_text("owner"; $id | if contains("/") then split("/")[0] else "" end)
   | set_text("owner"; text("author") | cut(200))
   | when(.private == false; del(.private))
+  | .["@open"] = (.gated == false)
   # "auto" or "manual": a user has to log in and accept terms.
   | when(.gated | type == "string" or . == true; .access = "restricted");
 

@@ -44,6 +44,18 @@ static int add_access(struct catalog_value *listing, const struct catalog_value 
 	return catalog_value_set(listing, "accessRights", catalog_value_new_string(level));
 }
 
+/* Whether the fields of add_access() state that there is no restriction. */
+static bool is_open(const struct catalog_value *package)
+{
+	const struct catalog_value *request = catalog_value_get(package, "is_requestdata_type");
+	const char *level = catalog_value_get_text(package, "accessLevel");
+
+	if (catalog_value_get_bool(package, "is_requestdata_type"))
+		return false;
+	return level[0] != '\0' ? strcmp(level, "public") == 0
+				: catalog_value_type(request) == CATALOG_VALUE_BOOL;
+}
+
 static void note_dkan(struct reading *reading, const struct catalog_value *package)
 {
 	static const struct catalog_reader_note note = {
@@ -69,9 +81,11 @@ static int put(const struct reading *reading, const struct catalog_reader_place 
 	bool is_fetched = base != NULL && name != NULL && strcmp(base, name) == 0;
 	char page[CATALOG_URL_BYTES_MAX];
 	struct catalog_reader_build build;
+	struct catalog_reader_place marked = *place;
 	struct catalog_reader_own own;
 	int r;
 
+	marked.is_open = is_open(package);
 	catalog_reader_own_take(package, &own);
 	r = catalog_reader_ckan_build(reading->options->default_language, package, &own, &build);
 	if (r == 0 && !own.is_ours &&
@@ -82,7 +96,7 @@ static int put(const struct reading *reading, const struct catalog_reader_place 
 	if (r == -ENOMEM)
 		catalog_reader_build_close(&build);
 	else
-		r = catalog_reader_sink_put(reading->sink, place, own.is_ours ? own.id : NULL,
+		r = catalog_reader_sink_put(reading->sink, &marked, own.is_ours ? own.id : NULL,
 					    &build);
 	catalog_reader_own_close(&own);
 	return r;

@@ -201,9 +201,9 @@ void catalog_reader_mapping_free(struct catalog_reader_mapping *mapping)
 /* --- records ----------------------------------------------------------------------------- */
 
 /* Make a dataset of data.json; *ret_node, which the caller owns, is NULL if the record describes
- * none.  record may be changed.  Returns as call(). */
+ * none.  record may be changed.  The member "@open" becomes *ret_is_open.  Returns as call(). */
 static int map_record(struct catalog_reader_mapping *mapping, struct catalog_value *record,
-		      struct catalog_value **ret_node)
+		      struct catalog_value **ret_node, bool *ret_is_open)
 {
 	struct catalog_value *made = NULL;
 	int r = mapping->has_record ? call(mapping, "record", record, &made) : 0;
@@ -213,6 +213,9 @@ static int map_record(struct catalog_reader_mapping *mapping, struct catalog_val
 	if (r == 0 && record != NULL && catalog_value_type(record) != CATALOG_VALUE_MAP)
 		r = refuse(mapping, mapping->has_record ? "record" : "records", record,
 			   "expected an object");
+	*ret_is_open = catalog_value_get_bool(made, "@open");
+	if (catalog_value_get(made, "@open") != NULL)
+		catalog_value_free(catalog_value_take(made, "@open"));
 	if (r == 0 && (record == NULL || mapping->fields == NULL)) {
 		*ret_node = made;
 		return 0;
@@ -228,7 +231,8 @@ static int each_record(void *arg, struct catalog_value *record,
 {
 	struct catalog_reader_mapping *mapping = arg;
 	struct catalog_value *node = NULL;
-	int r = map_record(mapping, record, &node);
+	struct catalog_reader_place marked = *place;
+	int r = map_record(mapping, record, &node, &marked.is_open);
 
 	mapping->has_untitled_outer |=
 		place->is_outer &&
@@ -247,7 +251,7 @@ static int each_record(void *arg, struct catalog_value *record,
 		return r;
 	if (node == NULL)
 		return catalog_reader_sink_pass_over(mapping->sink);
-	r = catalog_reader_datajson_put(mapping->sink, place, mapping->options->default_language,
+	r = catalog_reader_datajson_put(mapping->sink, &marked, mapping->options->default_language,
 					node);
 	catalog_value_free(node);
 	return r;

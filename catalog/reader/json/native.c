@@ -13,6 +13,7 @@ static int each_record(void *arg, struct catalog_value *record,
 	struct catalog_value *listing = catalog_value_take(record, "listing");
 	const char *id = catalog_value_text(catalog_value_get(record, "id"));
 	const char *member = catalog_value_text(catalog_value_get(record, "member"));
+	struct catalog_reader_place stated = *place;
 	struct catalog_reader_build build;
 
 	if (listing == NULL || id == NULL) {
@@ -28,7 +29,8 @@ static int each_record(void *arg, struct catalog_value *record,
 	build.is_exact = true;
 	if (member != NULL)
 		(void)snprintf(build.member, sizeof build.member, "%s", member);
-	return catalog_reader_sink_put(sink, place, id, &build);
+	stated.is_stated = true;
+	return catalog_reader_sink_put(sink, &stated, id, &build);
 }
 
 int catalog_reader_native_read(struct catalog_reader_source *source,
