@@ -386,6 +386,7 @@ int tools_layout_apply(const struct catalog_value *layout, struct tools_layout_o
 	options->is_grouped = catalog_value_get_bool(layout, "grouped");
 	options->is_closed = tools_layout_is_closed(layout);
 	options->visibility_column = catalog_value_text(catalog_value_get(visibility, "column"));
+	set_option(layout, "mapping", &options->mapping);
 	set_option(layout, "sheet", &options->sheet);
 	set_option(layout, "encoding", &options->encoding);
 	set_option(layout, "date_order", &options->date_order);

@@ -2,7 +2,7 @@
  *
  * A layout is a map, all of whose members are optional:
  *
- *   sheet, encoding, date_order, language   as the reader's options
+ *   sheet, encoding, date_order, language, mapping   as the reader's options
  *   columns      {KEY: "title@fr" | ... | "extra" | "omit"}; other columns are not published
  *   visibility   {column: KEY, public: [value], private: [value]}; other values hold their rows
  *   holds        [KEY]: further columns, such as "Confidential?", that hold the rows they mark

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
 #include "catalog/reader/json/convert.h"
 #include "catalog/reader/json/datajson_put.h"
 #include "catalog/reader/json/filter.h"
