@@ -35,6 +35,7 @@ libnode_a_SOURCES = \
 	%D%/answer/confirm.c %D%/answer/confirm.h \
 	%D%/answer/conflicts.c %D%/answer/conflicts.h \
 	%D%/ask/connection.c %D%/ask/connection.h \
+	%D%/answer/requests.c %D%/answer/requests.h \
 	%D%/answer/control.c %D%/answer/control.h \
 	%D%/daemon/check.c %D%/daemon/check.h \
 	%D%/budget.c %D%/budget.h \

@@ -5,21 +5,11 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
-#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
 #include "node/answer/hosting.h"
+#include "node/answer/requests.h"
 #include "node/hosting/list.h"
-
-/* All applicants share one log index, so none of these requests may store anything. */
-static bool prepares_draft(const char *op, const struct catalog_value *request)
-{
-	static const char *const reads[] = {"compare",  "version",     "origin",
-					    "overview", "source-list", "source-rows"};
-
-	return catalog_one_of_texts(op, reads, sizeof reads / sizeof *reads) ||
-	       (strcmp(op, "source-set") == 0 && catalog_value_get_bool(request, "dry"));
-}
 
 int node_acting_begin(struct node_acting *acting, const struct node_control_options *options,
 		      const struct catalog_value *request, struct catalog_value **ret_answer,
@@ -57,27 +47,27 @@ int node_acting_begin(struct node_acting *acting, const struct node_control_opti
 }
 
 int node_acting_apply(const struct node_acting *acting, const struct catalog_value *request,
-		      enum node_control_kind kind, struct node_control_options *options,
-		      struct node_error *ret_error)
+		      struct node_control_options *options, struct node_error *ret_error)
 {
 	const char *op = catalog_value_get_text(request, "op");
-	bool is_hosting = strcmp(op, "hosted-state") == 0 || strcmp(op, "hosted-submit") == 0;
-	/* These write, but sign nothing. */
-	bool is_local = strcmp(op, "revoked-dismiss") == 0 || strncmp(op, "source-", 7) == 0;
+	unsigned allow = node_requests_find(request)->allow;
+	bool prepares_draft = (allow & NODE_REQUESTS_APPLICANT) != 0 ||
+			      ((allow & NODE_REQUESTS_APPLICANT_DRY) != 0 &&
+			       catalog_value_get_bool(request, "dry"));
 
-	if (strcmp(op, "hosted") == 0 ||
-	    (is_hosting && strcmp(catalog_value_get_text(request, "member"), acting->member) == 0))
+	if ((allow & NODE_REQUESTS_GUEST) != 0 ||
+	    ((allow & NODE_REQUESTS_NAMED_GUEST) != 0 &&
+	     strcmp(catalog_value_get_text(request, "member"), acting->member) == 0))
 		return 0;
-	if (is_hosting || (kind != NODE_CONTROL_READ && !is_local) || strcmp(op, "act-as") == 0 ||
-	    strncmp(op, "officer-", 8) == 0)
+	if ((allow & NODE_REQUESTS_TENANT) == 0)
 		return node_error_set(ret_error, -EPERM,
 				      "this request \"%s\" is not allowed on a connection that "
 				      "acts as the hosted member %s",
 				      op, acting->member);
-	if (acting->is_applicant && strcmp(op, "history") == 0)
+	if (acting->is_applicant && (allow & NODE_REQUESTS_APPLICANT_NOT_FOUND) != 0)
 		return node_error_set(ret_error, -ENOENT, "%s has no listings yet", acting->member);
 	if (acting->is_applicant)
-		options->member = prepares_draft(op, request) ? &acting->applicant : NULL;
+		options->member = prepares_draft ? &acting->applicant : NULL;
 	else
 		options->member = catalog_charter_member_named(options->charter, acting->member);
 	options->secret = NULL;

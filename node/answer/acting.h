@@ -4,8 +4,8 @@
  *
  * For the rest of the connection, read requests are answered as if the member were the node's own,
  * without the node's harvests and link checks.
- * hosted-state and hosted-submit are accepted for this member only.  All other writes, and a second
- * act-as, are refused.
+ * hosted-state and hosted-submit are accepted for this member only.  Other requests are refused
+ * unless node/answer/requests.h allows them.
  *
  * A connection that starts before the admission has an empty log and no sources for as long as it
  * lasts.  It can make the requests that prepare a draft; the others fail with no-key.
@@ -32,7 +32,6 @@ int node_acting_begin(struct node_acting *acting, const struct node_control_opti
 /* Check a request of a connection that acts as a member, and change a copy of the node's options to
  * those with which it is answered.  Returns 0, -EPERM, -ENOKEY. */
 int node_acting_apply(const struct node_acting *acting, const struct catalog_value *request,
-		      enum node_control_kind kind, struct node_control_options *options,
-		      struct node_error *ret_error);
+		      struct node_control_options *options, struct node_error *ret_error);
 
 #endif

@@ -324,10 +324,3 @@ int node_bundle_back(const struct node_control_options *options,
 	*ret_answer = catalog_value_new_map();
 	return *ret_answer != NULL ? 0 : failed(-ENOMEM, ret_error);
 }
-
-bool node_bundle_is(const struct catalog_value *request)
-{
-	const char *op = catalog_value_text(catalog_value_get(request, "op"));
-
-	return op != NULL && (strncmp(op, "bundle-", 7) == 0 || strcmp(op, "hosted-submit") == 0);
-}

@@ -24,7 +24,4 @@ int node_bundle_back(const struct node_control_options *options,
 		     const struct catalog_value *request, struct catalog_value **ret_answer,
 		     struct node_error *ret_error);
 
-/* Whether a request is one of these or "hosted-submit", so that logs may have moved. */
-bool node_bundle_is(const struct catalog_value *request);
-
 #endif

@@ -151,47 +151,96 @@ void node_trail_report(struct node_trail *trail, const struct node_control_optio
 }
 
 void node_trail_hiding(const struct node_trail *trail, const struct node_control_options *options,
-		       const char *op, const struct catalog_value *answer)
+		       const struct catalog_value *request, const struct catalog_value *answer,
+		       const struct node_error *refusal)
 {
 	static const char *const keys[] = {"member", "id", "reason", "until"};
 	const struct catalog_value *rules = catalog_value_get(answer, "rules");
 	struct node_security_fields actor, event;
 
+	(void)refusal; /* not reported */
 	identify(&trail->origin, &actor);
 	for (size_t i = 0; i < catalog_value_count(rules); i++) {
 		const struct catalog_value *rule = catalog_value_at(rules, i, NULL);
 
-		node_security_init(&event, op, &actor);
+		node_security_init(&event, catalog_value_get_text(request, "op"), &actor);
 		for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++)
 			node_security_text(&event, keys[k], catalog_value_get_text(rule, keys[k]));
 		record(options, &event);
 	}
 }
 
-void node_trail_host_list(const struct node_trail *trail,
-			  const struct node_control_options *options, const char *op,
-			  const struct catalog_value *answer)
+/* Start an event that is named after the request. */
+static void begin_event(const struct node_trail *trail, const struct catalog_value *request,
+			struct node_security_fields *ret_event)
 {
-	struct node_security_fields actor, event;
+	struct node_security_fields actor;
 
+	identify(&trail->origin, &actor);
+	node_security_init(ret_event, catalog_value_get_text(request, "op"), &actor);
+}
+
+void node_trail_host_list(const struct node_trail *trail,
+			  const struct node_control_options *options,
+			  const struct catalog_value *request, const struct catalog_value *answer,
+			  const struct node_error *refusal)
+{
+	struct node_security_fields event;
+
+	(void)refusal; /* not reported */
 	if (!catalog_value_get_bool(answer, "changed"))
 		return;
-	identify(&trail->origin, &actor);
-	node_security_init(&event, op, &actor);
+	begin_event(trail, request, &event);
 	node_security_text(&event, "member", catalog_value_get_text(answer, "member"));
 	record(options, &event);
 }
 
+void node_trail_delegation(const struct node_trail *trail,
+			   const struct node_control_options *options,
+			   const struct catalog_value *request, const struct catalog_value *answer,
+			   const struct node_error *refusal)
+{
+	struct node_security_fields event;
+
+	(void)refusal; /* not reported */
+	if (!catalog_value_get_bool(answer, "changed"))
+		return;
+	if (catalog_value_get_bool(request, "renew") && !trail->origin.is_local)
+		return; /* fedcatd announces its own key */
+	begin_event(trail, request, &event);
+	node_security_text(&event, "key", catalog_value_get_text(request, "key"));
+	node_security_text(&event, "role", catalog_value_get_text(answer, "role"));
+	record(options, &event);
+}
+
+void node_trail_charter(const struct node_trail *trail, const struct node_control_options *options,
+			const struct catalog_value *request, const struct catalog_value *answer,
+			const struct node_error *refusal)
+{
+	struct node_security_fields event;
+
+	(void)refusal; /* not reported */
+	if (answer == NULL)
+		return;
+	begin_event(trail, request, &event);
+	node_security_text(&event, "motion", catalog_value_get_text(answer, "id"));
+	node_security_number(&event, "amendment", catalog_value_get_count(answer, "number"));
+	node_security_text(&event, "replaced", catalog_value_get_text(request, "replace"));
+	record(options, &event);
+}
+
 void node_trail_batch(const struct node_trail *trail, const struct node_control_options *options,
-		      const struct catalog_value *request, const struct catalog_value *answer)
+		      const struct catalog_value *request, const struct catalog_value *answer,
+		      const struct node_error *refusal)
 {
 	struct node_security_fields actor, event;
 
+	(void)refusal; /* not reported */
 	identify(&trail->origin, &actor);
 	node_security_text(&actor, "account", catalog_value_get_text(request, "account"));
 	node_security_text(&actor, "account_client",
 			   catalog_value_get_text(request, "account_client"));
-	if (node_hosting_batch_event(answer, &actor, &event))
+	if (answer != NULL && node_hosting_batch_event(answer, &actor, &event))
 		record(options, &event);
 }
 

@@ -52,22 +52,19 @@ void node_trail_begin(struct node_trail *trail, const struct node_control_option
 void node_trail_report(struct node_trail *trail, const struct node_control_options *options,
 		       bool is_over);
 
-/* Report the rules in the answer to a "hide" or "unhide" request, without their notes. */
-void node_trail_hiding(const struct node_trail *trail, const struct node_control_options *options,
-		       const char *op, const struct catalog_value *answer);
+/* Report the outcome of a request.  answer is NULL if it failed, and refusal is NULL unless it was
+ * refused. */
+typedef void node_trail_reporter(const struct node_trail *trail,
+				 const struct node_control_options *options,
+				 const struct catalog_value *request,
+				 const struct catalog_value *answer,
+				 const struct node_error *refusal);
 
-/* Report the answer to a "host-add" or "host-remove" request, if the list has changed. */
-void node_trail_host_list(const struct node_trail *trail,
-			  const struct node_control_options *options, const char *op,
-			  const struct catalog_value *answer);
-
-/* Report the answer to a "hosted-submit" request, if it added entries. */
-void node_trail_batch(const struct node_trail *trail, const struct node_control_options *options,
-		      const struct catalog_value *request, const struct catalog_value *answer);
-
-/* Report an officer request that has an answer or was refused; either or both are NULL. */
-void node_trail_officer(const struct node_trail *trail, const struct node_control_options *options,
-			const struct catalog_value *request, const struct catalog_value *answer,
-			const struct node_error *refusal);
+node_trail_reporter node_trail_hiding;     /* the rules, without their notes */
+node_trail_reporter node_trail_host_list;  /* a change of the list */
+node_trail_reporter node_trail_delegation; /* a change of a node key */
+node_trail_reporter node_trail_charter;    /* a proposal, vote or submitted amendment */
+node_trail_reporter node_trail_batch;      /* a hosted member's new entries */
+node_trail_reporter node_trail_officer;    /* also reports refusals */
 
 #endif

@@ -19,6 +19,7 @@
 #include "catalog/ledger/log/signed.h"
 #include "node/answer/details.h"
 #include "node/answer/own_log.h"
+#include "node/answer/requests.h"
 #include "node/home/datadir.h"
 #include "node/hosting/authorization.h"
 #include "node/hosting/limits.h"
@@ -105,7 +106,7 @@ bool node_via_is_hosted(const char *dir)
 
 bool node_via_is_request(const struct catalog_value *request)
 {
-	return strncmp(catalog_value_get_text(request, "op"), "via-", 4) == 0;
+	return node_requests_find(request)->handler == NODE_REQUESTS_ON_VIA;
 }
 
 int node_via_answer(const struct node_control_options *options, struct node_via *via,

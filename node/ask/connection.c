@@ -11,7 +11,7 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
-#include "node/answer/bundle.h"
+#include "node/answer/requests.h"
 #include "node/answer/trail.h"
 #include "node/ask/request.h"
 #include "node/ask/restricted.h"
@@ -237,37 +237,20 @@ static void run_handle(void *arg)
 		request->own_size = node_connection_own_size(request->connection->shared);
 }
 
-/* The charter may be another now, which whoever speaks to other nodes must be told; our log may
- * have grown by a vote and stepped back by what came of it. */
-static bool may_amend(const struct node_request *request)
-{
-	const char *op = catalog_value_text(catalog_value_get(request->value, "op"));
-
-	return op != NULL &&
-	       (strcmp(op, "charter-submit") == 0 || strcmp(op, "charter-propose") == 0 ||
-		strcmp(op, "charter-vote") == 0 || strcmp(op, "officer-act") == 0);
-}
-
-/* Whether a run of publishing goes on after it. */
-static bool is_amid_run(const struct node_request *request)
-{
-	const char *op = catalog_value_text(catalog_value_get(request->value, "op"));
-
-	return op != NULL && (strcmp(op, "publish-put") == 0 || strcmp(op, "publish-reject") == 0);
-}
-
 static void handle_done(void *arg)
 {
 	struct request *request = arg;
 	struct node_connection *connection = request->connection;
 	struct node_connection_shared *shared = connection->shared;
 	uint64_t size = request->own_size;
-	bool goes_on = is_amid_run(&request->it);
+	unsigned effects = node_requests_find(request->it.value)->effects;
+	bool goes_on = (effects & NODE_REQUESTS_CONTINUES_RUN) != 0;
 
 	request->state = REQUEST_READY;
-	if (request->job.kind == NODE_JOBS_WRITE && node_bundle_is(request->it.value))
+	if ((effects & NODE_REQUESTS_IMPORTS) != 0)
 		shared->moved(shared->arg);
-	if ((size != UINT64_MAX && size != shared->own_size) || may_amend(&request->it) ||
+	if ((size != UINT64_MAX && size != shared->own_size) ||
+	    (effects & NODE_REQUESTS_AMENDS) != 0 ||
 	    (shared->publisher == connection && size != UINT64_MAX && !goes_on)) {
 		shared->own_size = size;
 		shared->publisher = goes_on ? connection : NULL;
@@ -466,7 +449,7 @@ static bool begin_first(struct node_connection *connection)
 	/* The session refuses what the loop would do for the node's own member. */
 	if (node_control_session_is_acting(connection->session) &&
 	    node_control_kind(request->it.value) == NODE_CONTROL_LOOP &&
-	    !node_waiting_is(request->it.value, "config")) {
+	    (node_requests_find(request->it.value)->allow & NODE_REQUESTS_GUEST) == 0) {
 		handle(request, NODE_JOBS_READ);
 		return false;
 	}

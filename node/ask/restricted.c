@@ -4,68 +4,17 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "node/answer/requests.h"
 #include "node/home/datadir.h"
 
 _Static_assert(sizeof NODE_RESTRICTED_SOCKET <= sizeof NODE_DATADIR_CONTROL, "see the header");
 
-/* A request that is not listed here is refused. */
-static const struct {
-	const char *op;
-	enum node_restricted_access access;
-} allowed[] = {
-	{"status", NODE_RESTRICTED_READ},
-	{"config", NODE_RESTRICTED_READ},
-	{"council", NODE_RESTRICTED_READ},
-	{"show", NODE_RESTRICTED_READ},
-	{"history", NODE_RESTRICTED_READ},
-	{"prove", NODE_RESTRICTED_READ},
-	{"export", NODE_RESTRICTED_READ},
-	{"follow", NODE_RESTRICTED_READ},
-	{"harvests", NODE_RESTRICTED_READ},
-	{"dead-links", NODE_RESTRICTED_READ},
-	{"compare", NODE_RESTRICTED_READ},
-	{"erasures", NODE_RESTRICTED_READ},
-	{"version", NODE_RESTRICTED_READ},
-	{"origin", NODE_RESTRICTED_READ},
-	{"overview", NODE_RESTRICTED_READ},
-	{"rotation", NODE_RESTRICTED_READ},
-	{"revoked", NODE_RESTRICTED_READ},
-	{"revoked-dismiss", NODE_RESTRICTED_PUBLISH},
-	{"member", NODE_RESTRICTED_READ},
-	{"members", NODE_RESTRICTED_READ},
-	{"hosted", NODE_RESTRICTED_READ},
-	{"hosted-state", NODE_RESTRICTED_READ},
-	{"hosted-submit", NODE_RESTRICTED_PUBLISH},
-	{"act-as", NODE_RESTRICTED_READ},
-	{"member-set", NODE_RESTRICTED_PUBLISH},
-	{"officer-list", NODE_RESTRICTED_READ},
-	{"officer-invitation", NODE_RESTRICTED_READ},
-	{"officer-draft", NODE_RESTRICTED_READ},
-	{"officer-register", NODE_RESTRICTED_PUBLISH},
-	{"officer-challenge", NODE_RESTRICTED_PUBLISH},
-	{"officer-act", NODE_RESTRICTED_PUBLISH},
-	{"source-list", NODE_RESTRICTED_READ},
-	{"source-rows", NODE_RESTRICTED_READ},
-	{"source-set", NODE_RESTRICTED_PUBLISH},
-	{"source-remove", NODE_RESTRICTED_PUBLISH},
-	{"source-result", NODE_RESTRICTED_PUBLISH},
-	{"source-run", NODE_RESTRICTED_PUBLISH},
-	{"source-hold", NODE_RESTRICTED_PUBLISH},
-	{"source-commit", NODE_RESTRICTED_PUBLISH},
-	{"publish-begin", NODE_RESTRICTED_PUBLISH},
-	{"publish-put", NODE_RESTRICTED_PUBLISH},
-	{"publish-reject", NODE_RESTRICTED_PUBLISH},
-	{"publish-hide", NODE_RESTRICTED_PUBLISH},
-	{"publish-withdraw", NODE_RESTRICTED_PUBLISH},
-	{"publish-end", NODE_RESTRICTED_PUBLISH},
-	{"publish-abort", NODE_RESTRICTED_PUBLISH},
-	{"withdraw", NODE_RESTRICTED_PUBLISH},
-	{"witness", NODE_RESTRICTED_PUBLISH},
-	{"bundle-take", NODE_RESTRICTED_VIA},
-	{"via-identify", NODE_RESTRICTED_VIA},
-	{"via-back", NODE_RESTRICTED_VIA},
-	{"via-ready", NODE_RESTRICTED_VIA},
-};
+static bool is_allowed(enum node_restricted_access access, unsigned allow)
+{
+	return (allow & NODE_REQUESTS_READER) != 0 ||
+	       ((allow & NODE_REQUESTS_PUBLISHER) != 0 && access >= NODE_RESTRICTED_PUBLISH) ||
+	       ((allow & NODE_REQUESTS_SIGNER) != 0 && access >= NODE_RESTRICTED_VIA);
+}
 
 int node_restricted_check(enum node_restricted_access access, const struct catalog_value *request,
 			  struct node_error *ret_error)
@@ -87,9 +36,8 @@ int node_restricted_check(enum node_restricted_access access, const struct catal
 	    catalog_value_get(request, "host") != NULL)
 		return node_error_set(ret_error, -EPERM,
 				      "changing the host is not allowed on the restricted socket");
-	for (size_t i = 0; i < sizeof allowed / sizeof allowed[0]; i++)
-		if (strcmp(allowed[i].op, op) == 0 && allowed[i].access <= access)
-			return 0;
+	if (is_allowed(access, node_requests_find(request)->allow))
+		return 0;
 	return node_error_set(ret_error, -EPERM,
 			      "the request \"%.40s\" is not allowed on the restricted socket; send "
 			      "it to " NODE_DATADIR_CONTROL,

@@ -51,6 +51,15 @@ run unhide nbs/rice-2
 logged "unhide $me member=nbs id=rice-2"
 run member set --contact data@example.org
 logged "member-details $me entry=[0-9]+"
+key=$(fedcat key make mirror.key --json | jq -r .public)
+run key delegate "$key"
+logged "node-name $me key=$key role=mirror"
+run key withdraw "$key"
+logged "node-withdraw $me key=$key( role=mirror)?"
+run charter propose --name First
+logged "charter-submit $me amendment=1"
+run charter propose --name Second --online --json
+logged "charter-propose $me motion=$(jq -r .id out) amendment=2"
 
 # Tokens.
 write PUT lib-user=root "$token" 192.0.2.1

@@ -49,6 +49,8 @@ def test_vote_waits_for_nodes() -> None:
         assert b.status()["motions"]["waiting_for"] == ["a"]
         a.boot()
         b.await_amendment(1)
+        [event] = [line for line in (b.work / "fedcatd.log").read_text().splitlines() if "event=charter-vote" in line]
+        assert f"motion={motion['id']} amendment=1" in event, event
 
 
 def test_edition_3_waits_for_connection() -> None:

@@ -10,6 +10,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/confirm.h"
+#include "node/answer/requests.h"
 #include "node/answer/revoked.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/progress.h"
@@ -134,7 +135,7 @@ bool tools_signing_is_rotating(struct node_client *client)
 /* Motions and votes are part of the rotation, and a rehearsal is followed by the real run. */
 static bool needs_warning(const struct tools_call *call, const struct catalog_value *request)
 {
-	return strncmp(catalog_value_get_text(request, "op"), "charter-", 8) != 0 &&
+	return (node_requests_find(request)->effects & NODE_REQUESTS_AMENDS) == 0 &&
 	       (!catalog_value_get_bool(request, "dry") ||
 		tools_call_option(call, "dry-run") != NULL);
 }

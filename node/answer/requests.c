@@ -1,0 +1,431 @@
+#include "node/answer/requests.h"
+
+#include <string.h>
+
+#include "catalog/ledger/hiding/rule.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "catalog/model/id.h"
+#include "catalog/search/index/facets.h"
+#include "catalog/search/query/index.h"
+#include "node/answer/body.h"
+#include "node/answer/bundle.h"
+#include "node/answer/changes.h"
+#include "node/answer/compare.h"
+#include "node/answer/conflicts.h"
+#include "node/answer/council.h"
+#include "node/answer/coverage.h"
+#include "node/answer/cut_off.h"
+#include "node/answer/dead_links.h"
+#include "node/answer/delegation.h"
+#include "node/answer/details.h"
+#include "node/answer/display.h"
+#include "node/answer/erasures.h"
+#include "node/answer/export.h"
+#include "node/answer/follow.h"
+#include "node/answer/governing.h"
+#include "node/answer/growth.h"
+#include "node/answer/harvests.h"
+#include "node/answer/hide.h"
+#include "node/answer/history.h"
+#include "node/answer/hosted_state.h"
+#include "node/answer/hosting.h"
+#include "node/answer/motions.h"
+#include "node/answer/officers.h"
+#include "node/answer/origin.h"
+#include "node/answer/overview.h"
+#include "node/answer/prove.h"
+#include "node/answer/publish.h"
+#include "node/answer/revoked.h"
+#include "node/answer/search.h"
+#include "node/answer/show.h"
+#include "node/answer/source.h"
+#include "node/answer/status.h"
+#include "node/answer/summary.h"
+#include "node/answer/trust.h"
+#include "node/answer/withdrawing.h"
+
+#define READ  NODE_CONTROL_READ
+#define WRITE NODE_CONTROL_WRITE
+#define LOOP  NODE_CONTROL_LOOP
+
+#define NODE(function)  .answer = (function)
+#define ALONE(function) .answer = (function), .is_alone = true
+#define RUN(function)   .step = (function)
+#define SESSION(name)   .handler = NODE_REQUESTS_ON_##name
+
+#define READER              NODE_REQUESTS_READER
+#define PUBLISHER           NODE_REQUESTS_PUBLISHER
+#define SIGNER              NODE_REQUESTS_SIGNER
+#define TENANT              NODE_REQUESTS_TENANT
+#define APPLICANT           NODE_REQUESTS_APPLICANT
+#define APPLICANT_DRY       NODE_REQUESTS_APPLICANT_DRY
+#define APPLICANT_NOT_FOUND NODE_REQUESTS_APPLICANT_NOT_FOUND
+#define GUEST               NODE_REQUESTS_GUEST
+#define NAMED_GUEST         NODE_REQUESTS_NAMED_GUEST
+#define SIGNS               NODE_REQUESTS_SIGNS
+#define REVOCABLE           NODE_REQUESTS_REVOCABLE
+#define AMENDS              NODE_REQUESTS_AMENDS
+#define IMPORTS             NODE_REQUESTS_IMPORTS
+#define CONTINUES_RUN       NODE_REQUESTS_CONTINUES_RUN
+
+#define OPTIONAL NODE_PARAMETERS_OPTIONAL
+#define NEEDED   NODE_PARAMETERS_NEEDED
+#define SEVERAL  NODE_PARAMETERS_SEVERAL
+
+#define ID_MAX     CATALOG_ID_BYTES_MAX
+#define NAME_BYTES CATALOG_MEMBER_NAME_BYTES_MAX
+#define QUERY_MAX  1024 /* also of a theme */
+#define LANG_MAX   40
+#define AFTER_MAX  100
+#define REASON_MAX 1000
+#define FACETS_MAX 200
+#define CURSOR_MAX 2000
+
+#define ACCOUNT_MAX 256  /* of the editor */
+#define PASSKEY_MAX 8192 /* of a field in base64url */
+
+#define FACET_FIELD(number, id, name, ...) {name, CATALOG_VALUE_STRING, SEVERAL, QUERY_MAX},
+
+/* The filters and paging of a search. */
+#define SEARCH_FIELDS                                                                              \
+	{"text", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_INDEX_QUESTION_BYTES_MAX},                \
+		CATALOG_INDEX_FACETS(FACET_FIELD){"usage", CATALOG_VALUE_STRING, OPTIONAL,         \
+						  AFTER_MAX},                                      \
+		{"since", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},                               \
+		{"time", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},                               \
+		{"bbox", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},                               \
+		{"box", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},                                 \
+		{"cursor", CATALOG_VALUE_STRING, OPTIONAL, CURSOR_MAX},                            \
+		{"limit", CATALOG_VALUE_INT, OPTIONAL, 0},                                         \
+		{"translate", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},                           \
+		{"literal", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},                             \
+	{                                                                                          \
+		"lang", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX                                   \
+	}
+
+static const struct node_requests_row rows[] = {
+	{"status", READ, SESSION(STATUS), .allow = READER | TENANT},
+	{"summary", READ, NODE(node_summary_answer), .allow = TENANT,
+	 .parameters = {{"skip_hidden", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"volatile", READ, NODE(node_summary_volatile), .allow = TENANT,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
+	{"act-as", READ, SESSION(ACT_AS), .allow = READER,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
+	{"members", READ, NODE(node_status_members), .allow = READER | TENANT,
+	 .parameters = {{"brief", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"member", READ, NODE(node_details_answer), .allow = READER | TENANT,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
+	{"member-set", WRITE, ALONE(node_details_set), .allow = PUBLISHER,
+	 .effects = SIGNS | REVOCABLE,
+	 .parameters = {{"contact", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
+			{"homepage", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
+			{"url", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
+			{"inbox", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
+			{"applications", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"description", CATALOG_VALUE_MAP, OPTIONAL, 0},
+			{"host", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES},
+			{"interval", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"account", CATALOG_VALUE_STRING, OPTIONAL, ACCOUNT_MAX},
+			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
+			{"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"show", READ, NODE(node_show_answer), .allow = READER | TENANT,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
+			{"lang", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+			{"own", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"history", READ, NODE(node_history_answer), .allow = READER | TENANT | APPLICANT_NOT_FOUND,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
+			{"lang", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+			{"own", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"coverage", READ, NODE(node_coverage_answer), .allow = TENANT},
+	{"hidden-counts", READ, NODE(node_display_counts), .allow = TENANT},
+	{"growth", READ, NODE(node_growth_answer), .allow = TENANT},
+	{"harvests", READ, NODE(node_harvests_answer), .allow = READER | TENANT},
+	{"dead-links", READ, NODE(node_dead_links_answer), .allow = READER | TENANT,
+	 .parameters = {{"after", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"prove", READ, NODE(node_prove_answer), .allow = READER | TENANT,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
+			{"absent", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"entry", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"own", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"fork", READ, NODE(node_trust_answer_fork), .allow = TENANT,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
+	{"charter-line", READ, NODE(node_governing_line), .allow = TENANT,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"after", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"charter-conflict", READ, NODE(node_conflicts_answer), .allow = TENANT,
+	 .parameters = {{"number", CATALOG_VALUE_INT, NEEDED, 0}}},
+	{"charter-motions", READ, NODE(node_council_list), .allow = TENANT},
+	{"council", READ, NODE(node_council_list), .allow = READER | TENANT,
+	 .parameters = {{"id", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_HASH_HEX_BYTES - 1},
+			{"brief", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"charter-propose", WRITE, ALONE(node_motions_propose), .effects = AMENDS,
+	 .report = node_trail_charter,
+	 .parameters = {{"amendment", CATALOG_VALUE_STRING, NEEDED, NODE_CONTROL_REQUEST_MAX},
+			{"new_vote", CATALOG_VALUE_STRING, OPTIONAL, REASON_MAX},
+			{"days", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"charter-vote", WRITE, ALONE(node_motions_vote), .effects = AMENDS,
+	 .report = node_trail_charter,
+	 .parameters = {{"id", CATALOG_VALUE_STRING, NEEDED, CATALOG_HASH_HEX_BYTES - 1},
+			{"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"charter-carry", WRITE, ALONE(node_motions_carry), .effects = AMENDS},
+	{"charter-submit", WRITE, NODE(node_governing_submit), .effects = AMENDS,
+	 .report = node_trail_charter,
+	 .parameters = {{"amendment", CATALOG_VALUE_STRING, NEEDED, NODE_CONTROL_REQUEST_MAX},
+			{"force", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"replace", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_HASH_HEX_BYTES - 1}}},
+	{"officer-list", READ, NODE(node_officers_roster), .allow = READER},
+	{"officer-add", WRITE, NODE(node_officers_roster), .report = node_trail_officer,
+	 .parameters = {{"name", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX},
+			{"origin", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX},
+			{"rp_id", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX}}},
+	{"officer-remove", WRITE, NODE(node_officers_roster), .report = node_trail_officer,
+	 .parameters = {{"name", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX}}},
+	{"officer-invitation", READ, NODE(node_officers_roster), .allow = READER,
+	 .parameters = {{"token", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX}}},
+	{"officer-register", WRITE, NODE(node_officers_roster), .allow = PUBLISHER,
+	 .report = node_trail_officer,
+	 .parameters = {{"token", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+			{"algorithm", CATALOG_VALUE_INT, NEEDED, 0},
+			{"key", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+			{"client_data", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+			{"authenticator_data", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
+	{"officer-draft", READ, NODE(node_officers_draft), .allow = READER,
+	 .parameters = {{"changes", CATALOG_VALUE_LIST, NEEDED, 0}}},
+	{"officer-challenge", WRITE, NODE(node_officers_roster), .allow = PUBLISHER,
+	 .parameters = {{"officer", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX},
+			{"action", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"subject", CATALOG_VALUE_STRING, NEEDED, AFTER_MAX}}},
+	{"officer-act", WRITE, ALONE(node_officers_act), .allow = PUBLISHER, .effects = AMENDS,
+	 .report = node_trail_officer,
+	 .parameters = {{"officer", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX},
+			{"action", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"subject", CATALOG_VALUE_STRING, NEEDED, AFTER_MAX},
+			{"amendment", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
+			{"nonce", CATALOG_VALUE_STRING, NEEDED, AFTER_MAX},
+			{"signature", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+			{"client_data", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+			{"authenticator_data", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
+	{"nodes", READ, NODE(node_delegation_list), .allow = TENANT,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
+	{"node-name", WRITE, ALONE(node_delegation_name), .report = node_trail_delegation,
+	 .parameters = {{"key", CATALOG_VALUE_STRING, NEEDED, CATALOG_HASH_HEX_BYTES - 1},
+			{"role", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES},
+			{"days", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"addresses", CATALOG_VALUE_LIST, OPTIONAL, 0},
+			{"renew", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"tell", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"node-withdraw", WRITE, ALONE(node_delegation_withdraw), .effects = REVOCABLE,
+	 .report = node_trail_delegation,
+	 .parameters = {{"key", CATALOG_VALUE_STRING, NEEDED, CATALOG_HASH_HEX_BYTES - 1},
+			{"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"search", READ, NODE(node_search_answer), .allow = TENANT,
+	 .parameters = {SEARCH_FIELDS,
+			{"offset", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"sort", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+			{"facets", CATALOG_VALUE_STRING, OPTIONAL, FACETS_MAX},
+			{"values", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"titles", CATALOG_VALUE_BOOL, OPTIONAL,
+			 0}, /* no snippets, terms of use or left_out */
+			{"rarest", CATALOG_VALUE_BOOL, OPTIONAL, 0}, /* see struct catalog_query */
+			{"explain", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+			{"like", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+			{"skip_tail", CATALOG_VALUE_BOOL, OPTIONAL,
+			 0}, /* clears catalog_query.continues */
+			{"skip_labels", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"skip_common", CATALOG_VALUE_BOOL, OPTIONAL,
+			 0}, /* no second list if it is costly */
+			{"copies", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+			{"others", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"changes", READ, NODE(node_changes_answer), .allow = TENANT,
+	 .parameters = {SEARCH_FIELDS, {"partial", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX}}},
+	{"reindex", WRITE, NODE(node_search_reindex),
+	 .parameters = {{"begin", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"suggest", READ, NODE(node_search_suggest), .allow = TENANT,
+	 .parameters = {{"text", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX}}},
+	{"export", READ, NODE(node_export_answer), .allow = READER | TENANT,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES},
+			{"after", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
+			{"limit", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"titles", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"withdrawn", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"own", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"follow", READ, NODE(node_follow_answer), .allow = READER | TENANT,
+	 .parameters = {{"after", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
+			{"limit", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"hide", WRITE, NODE(node_hide_add), .report = node_trail_hiding,
+	 .parameters = {{"targets", CATALOG_VALUE_LIST, NEEDED, 0},
+			{"reason", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"note", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_HIDING_NOTE_BYTES_MAX},
+			{"until", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"unhide", WRITE, NODE(node_hide_remove), .report = node_trail_hiding,
+	 .parameters = {{"targets", CATALOG_VALUE_LIST, NEEDED, 0}}},
+	{"hidden", READ, NODE(node_hide_list), .allow = TENANT,
+	 .parameters = {{"after", CATALOG_VALUE_STRING, OPTIONAL, NODE_HIDE_AFTER_BYTES_MAX}}},
+	{"hosted", READ, NODE(node_hosting_answer), .allow = READER | GUEST},
+	{"host-add", WRITE, NODE(node_hosting_add), .report = node_trail_host_list,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
+	{"host-remove", WRITE, NODE(node_hosting_remove), .report = node_trail_host_list,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
+	{"hosted-state", READ, NODE(node_hosted_state_answer), .allow = READER | NAMED_GUEST,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"since", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"hosted-submit", WRITE, SESSION(SUBMIT), .allow = PUBLISHER | NAMED_GUEST,
+	 .effects = IMPORTS, .report = node_trail_batch,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"bundle", CATALOG_VALUE_STRING, NEEDED, NODE_CONTROL_REQUEST_MAX},
+			{"more", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"source", CATALOG_VALUE_MAP, OPTIONAL, 0},
+			{"rows", CATALOG_VALUE_LIST, OPTIONAL, 0},
+			{"account", CATALOG_VALUE_STRING, OPTIONAL, ACCOUNT_MAX},
+			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
+	{"wait", LOOP, SESSION(LOOP),
+	 .parameters = {{"vector", CATALOG_VALUE_STRING, OPTIONAL, 64},
+			{"equal", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"timeout_ms", CATALOG_VALUE_INT, NEEDED, 0}}},
+	{"witness", LOOP, SESSION(LOOP), .allow = PUBLISHER,
+	 .parameters = {{"count", CATALOG_VALUE_INT, NEEDED, 0},
+			{"timeout_ms", CATALOG_VALUE_INT, NEEDED, 0}}},
+	{"keys", LOOP, SESSION(LOOP)},
+	{"pull", LOOP, SESSION(LOOP)},
+	{"confirm", LOOP, SESSION(LOOP),
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"size", CATALOG_VALUE_INT, NEEDED, 0}}},
+	{"reader", READ, NODE(node_body_check_reader), .allow = TENANT},
+	{"config", LOOP, SESSION(LOOP), .allow = READER | GUEST},
+	{"stop", LOOP, SESSION(LOOP)},
+	{"bundle-take", WRITE, NODE(node_bundle_take), .allow = SIGNER, .effects = IMPORTS,
+	 .parameters = {{"items", CATALOG_VALUE_LIST, NEEDED, 0}}},
+	{"bundle-back", WRITE, NODE(node_bundle_back), .effects = IMPORTS,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
+	{"compare", READ, NODE(node_compare_answer), .allow = READER | TENANT | APPLICANT,
+	 .parameters = {{"items", CATALOG_VALUE_LIST, OPTIONAL, 0},
+			{"prefix", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_PREFIX_BYTES_MAX},
+			{"created", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"check_prefix", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"source", CATALOG_VALUE_MAP, OPTIONAL, 0},
+			{"edited", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"old", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"erasures", READ, NODE(node_erasures_answer), .allow = READER | TENANT,
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"from", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"origin", READ, NODE(node_origin_answer), .allow = READER | TENANT | APPLICANT,
+	 .parameters = {{"id", CATALOG_VALUE_STRING, NEEDED, CATALOG_ID_BYTES_MAX},
+			{"listing", CATALOG_VALUE_MAP, OPTIONAL, 0},
+			{"property", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
+	{"overview", READ, NODE(node_overview_answer), .allow = READER | TENANT | APPLICANT,
+	 .parameters = {{"q", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
+			{"state", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
+			{"source", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
+			{"sort", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
+			{"lang", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
+			{"after", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
+			{"offset", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"limit", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"rotation", READ, NODE(node_revoked_rotation), .allow = READER | TENANT},
+	{"rotation-begin", WRITE, NODE(node_cut_off_begin_rotation),
+	 .parameters = {{"key", CATALOG_VALUE_STRING, NEEDED, ID_MAX}}},
+	{"rotation-cancel", WRITE, NODE(node_cut_off_cancel_rotation)},
+	{"rotation-finish", WRITE, ALONE(node_cut_off_finish_rotation)},
+	{"cut-off-check", READ, NODE(node_cut_off_check), .allow = TENANT,
+	 .parameters = {{"body", CATALOG_VALUE_STRING, NEEDED, NODE_CONTROL_REQUEST_MAX}}},
+	{"revoked", READ, NODE(node_revoked_list), .allow = READER | TENANT,
+	 .parameters = {{"offset", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"limit", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"digest", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
+			{"dismissed", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"revoked-dismiss", WRITE, NODE(node_revoked_dismiss), .allow = PUBLISHER | TENANT,
+	 .parameters = {{"digest", CATALOG_VALUE_STRING, NEEDED, AFTER_MAX}}},
+	{"version", READ, NODE(node_compare_version), .allow = READER | TENANT | APPLICANT,
+	 .parameters = {{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
+			{"entry", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"source-list", READ, NODE(node_source_answer_list), .allow = READER | TENANT | APPLICANT,
+	 .parameters = {{"name", CATALOG_VALUE_STRING, OPTIONAL, ID_MAX},
+			{"counts", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"source-rows", READ, NODE(node_source_answer_rows), .allow = READER | TENANT | APPLICANT,
+	 .parameters = {{"name", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
+			{"prefix", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_PREFIX_BYTES_MAX},
+			{"salt", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
+			{"cursor", CATALOG_VALUE_STRING, OPTIONAL, ID_MAX + 1},
+			{"held", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"source-set", WRITE, SESSION(SOURCE), .allow = PUBLISHER | TENANT | APPLICANT_DRY,
+	 .parameters = {{"source", CATALOG_VALUE_MAP, NEEDED, 0},
+			{"expected_revision", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"dry", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"adopt", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"source-remove", WRITE, SESSION(SOURCE), .allow = PUBLISHER | TENANT,
+	 .parameters = {{"name", CATALOG_VALUE_STRING, NEEDED, ID_MAX}}},
+	{"source-result", WRITE, NODE(node_source_answer_write), .allow = PUBLISHER | TENANT,
+	 .parameters = {{"name", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
+			{"result", CATALOG_VALUE_MAP, NEEDED, 0}}},
+	{"source-run", WRITE, NODE(node_source_answer_write), .allow = PUBLISHER | TENANT,
+	 .parameters = {{"name", CATALOG_VALUE_STRING, NEEDED, ID_MAX}}},
+	{"source-hold", WRITE, SESSION(SOURCE), .allow = PUBLISHER | TENANT,
+	 .parameters = {{"name", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
+			{"hold", CATALOG_VALUE_LIST, OPTIONAL, 0},
+			{"release", CATALOG_VALUE_LIST, OPTIONAL, 0}}},
+	{"source-commit", WRITE, SESSION(SOURCE), .allow = PUBLISHER | TENANT,
+	 .parameters = {{"source", CATALOG_VALUE_MAP, OPTIONAL, 0},
+			{"rows", CATALOG_VALUE_LIST, OPTIONAL, 0}}},
+	{"publish-begin", WRITE, SESSION(BEGIN), .allow = PUBLISHER, .effects = SIGNS | REVOCABLE,
+	 .parameters = {{"items", CATALOG_VALUE_LIST, OPTIONAL, 0},
+			{"withdraw_missing", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"withdraw_percent", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"yes", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"dry", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"exact", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"erase_older", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"source", CATALOG_VALUE_MAP, OPTIONAL, 0},
+			{"account", CATALOG_VALUE_STRING, OPTIONAL, ACCOUNT_MAX},
+			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
+			{"prefix", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_PREFIX_BYTES_MAX},
+			{"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"publish-put", WRITE, RUN(node_publish_put), .allow = PUBLISHER, .effects = CONTINUES_RUN,
+	 .parameters = {{"items", CATALOG_VALUE_LIST, NEEDED, 0}}},
+	{"publish-reject", WRITE, RUN(node_publish_reject), .allow = PUBLISHER,
+	 .effects = CONTINUES_RUN, .parameters = {{"ids", CATALOG_VALUE_LIST, NEEDED, 0}}},
+	{"publish-hide", WRITE, RUN(node_publish_hide), .allow = PUBLISHER,
+	 .parameters = {{"ids", CATALOG_VALUE_LIST, NEEDED, 0},
+			{"reason", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"keep", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"publish-withdraw", WRITE, RUN(node_publish_withdrawals), .allow = PUBLISHER,
+	 .parameters = {{"items", CATALOG_VALUE_LIST, NEEDED, 0}}},
+	{"publish-end", WRITE, SESSION(END), .allow = PUBLISHER, .effects = REVOCABLE,
+	 .parameters = {{"keep_missing", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"publish-abort", WRITE, SESSION(ABORT), .allow = PUBLISHER},
+	{"withdraw", WRITE, ALONE(node_withdrawing_one), .allow = PUBLISHER,
+	 .effects = SIGNS | REVOCABLE,
+	 .parameters = {{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
+			{"reason", CATALOG_VALUE_STRING, OPTIONAL, REASON_MAX},
+			{"erase", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"expected_entry", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"via-identify", NODE_CONTROL_BAD, SESSION(VIA), .allow = SIGNER},
+	{"via-back", NODE_CONTROL_BAD, SESSION(VIA), .allow = SIGNER},
+	{"via-ready", NODE_CONTROL_BAD, SESSION(VIA), .allow = SIGNER},
+};
+
+size_t node_requests_count(void)
+{
+	return sizeof rows / sizeof *rows;
+}
+
+const struct node_requests_row *node_requests_find(const struct catalog_value *request)
+{
+	static const struct node_requests_row unknown = {.name = "", .kind = NODE_CONTROL_BAD};
+	const struct catalog_value *op = catalog_value_get(request, "op");
+	const char *name = catalog_value_text(op);
+
+	if (name == NULL || strlen(name) != catalog_value_text_len(op))
+		return &unknown;
+	for (size_t i = 0; i < node_requests_count(); i++)
+		if (strcmp(rows[i].name, name) == 0)
+			return &rows[i];
+	return &unknown;
+}
