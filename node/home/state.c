@@ -1,0 +1,139 @@
+#include "node/home/state.h"
+
+#include <string.h>
+
+#include "catalog/base/count.h"
+
+#define EDITOR    NODE_STATE_EDITOR
+#define HARVESTER NODE_STATE_HARVESTER
+#define SCANNER   NODE_STATE_SCANNER
+#define LINKS     NODE_STATE_LINKS
+#define WRITABLE  NODE_STATE_WRITABLE
+#define REQUIRED  NODE_STATE_REQUIRED
+#define DIRECTORY NODE_STATE_DIRECTORY
+#define TREE      NODE_STATE_TREE
+#define PUBLIC    NODE_STATE_PUBLIC
+#define OMITTED   NODE_STATE_OMITTED
+#define MACHINE   NODE_STATE_MACHINE
+#define HOSTED    NODE_STATE_HOSTED
+
+#define ROW(pattern, class, format, flags, description)                                            \
+	{                                                                                          \
+		pattern, NODE_STATE_##class, NODE_STATE_##format, flags, description               \
+	}
+
+const struct node_state node_state_table[] = {
+	ROW("member.key", SECRET, IDENTITY, 0, "member key"),
+	ROW("member.key.next", SECRET, IDENTITY, 0, "proposed member key"),
+	ROW("node.key", SECRET, IDENTITY, 0, "node key"),
+	ROW("node.key.next", SECRET, PLAIN, OMITTED, "proposed node key"),
+	ROW("*.key.old", SECRET, PLAIN, OMITTED, "retired keys, which you can remove"),
+	ROW("council-spare.key", SECRET, PLAIN, OMITTED, "spare council key, to be kept offline"),
+	ROW("application*", SECRET, PLAIN, OMITTED, "status link of `fedcat join --apply`"),
+	ROW("proxy-credentials", SECRET, PLAIN, OMITTED | HARVESTER | SCANNER | LINKS,
+	    "password for the proxy"),
+	ROW("translator-key", SECRET, PLAIN, OMITTED | HARVESTER,
+	    "key for the translation service"),
+	ROW("charter", SETTING, IDENTITY, EDITOR, "charter"),
+	ROW("joining", SETTING, IDENTITY, 0, "pending request to join"),
+	ROW("ca.pem", SETTING, PLAIN, PUBLIC | HARVESTER | SCANNER | LINKS,
+	    "authorities from `fedcat join --ca`"),
+	ROW("host", SETTING, PLAIN, PUBLIC, "a hosted member's host"),
+	ROW("seen", SETTING, PLAIN, 0, "peer addresses, and the largest size of the member's log"),
+	ROW("clock", SETTING, PLAIN, 0, "last known time"),
+	ROW("site", SETTING, PLAIN, TREE | REQUIRED | EDITOR, "files of the web pages"),
+	ROW("watch", SETTING, PLAIN, TREE | MACHINE, "watched services"),
+	ROW("words", SETTING, PLAIN, OMITTED, "dictionaries"),
+	ROW("config", DECISION, CONFIG, PUBLIC | REQUIRED | EDITOR | HARVESTER | SCANNER | LINKS,
+	    "settings and `[harvest]` sections"),
+	ROW("columns", DECISION, COLUMNS, PUBLIC | REQUIRED | WRITABLE | EDITOR | HARVESTER,
+	    "mappings from `--map`"),
+	ROW("tokens", DECISION, TOKENS, 0, "tokens of the write API"),
+
+	ROW("editor", WORK, PLAIN, TREE | REQUIRED | WRITABLE | EDITOR,
+	    "the editor's files and audit log"),
+	ROW("editor/config", DECISION, CONFIG, 0, "the editor's settings"),
+	ROW("editor/two-people", DECISION, MARKER, 0, ""),
+	ROW("editor/accounts", DECISION, ACCOUNTS, TREE, "accounts"),
+	ROW("editor/account-changes.json", DECISION, GRANTS, 0, ""),
+	ROW("editor/inbox", WORK, INBOX, TREE, "access requests and applications"),
+	ROW("editor/drafts", WORK, DRAFTS, TREE, "drafts"),
+	ROW("editor/mail", RUNTIME, PLAIN, TREE, "mail queue"),
+	ROW("editor/hosted/*/config", DECISION, CONFIG, HOSTED, ""),
+	ROW("editor/hosted/*/accounts", DECISION, ACCOUNTS, TREE | HOSTED,
+	    "accounts of hosted members"),
+	ROW("editor/hosted/*/account-changes.json", DECISION, GRANTS, HOSTED, ""),
+	ROW("editor/hosted/*/inbox", WORK, INBOX, TREE | HOSTED, ""),
+	ROW("editor/hosted/*/drafts", WORK, DRAFTS, TREE | HOSTED, ""),
+
+	ROW("scan", RUNTIME, PLAIN, TREE | REQUIRED | WRITABLE | EDITOR | SCANNER,
+	    "requests for scans"),
+	ROW("scan/headers", DECISION, HEADERS, 0, "confirmed header rows"),
+	ROW("scan/files", CACHE, PLAIN, 0, "results of scans"),
+	ROW("scan/status", CACHE, PLAIN, 0, ""),
+	ROW("scan/member.*/scan/headers", DECISION, HEADERS, HOSTED, ""),
+	ROW("scan/member.*/scan/files", CACHE, PLAIN, HOSTED, ""),
+	ROW("scan/member.*/scan/status", CACHE, PLAIN, HOSTED, ""),
+	ROW("scan/run.?*.", CACHE, PLAIN, HOSTED, ""),
+	ROW("harvest", RUNTIME, PLAIN, TREE | REQUIRED | WRITABLE | HARVESTER, "state of harvests"),
+	ROW("harvest/*/[0-9]*", CACHE, PLAIN, 0, "fetched pages"),
+	ROW("harvest/review/*/[0-9]*", CACHE, PLAIN, 0, ""),
+	ROW("spool", RUNTIME, PLAIN, TREE | REQUIRED | WRITABLE | EDITOR | HARVESTER,
+	    "requests to the harvester"),
+	ROW("spool/result..*", CACHE, PLAIN, 0, ""),
+	ROW("spool/run..", CACHE, PLAIN, 0, ""),
+	ROW("spool/translated..", CACHE, PLAIN, 0, ""),
+	ROW("spool/result.[!.]*", CACHE, PLAIN, HOSTED, ""),
+	ROW("spool/run.[!.]*", CACHE, PLAIN, HOSTED, ""),
+	ROW("link-check", RUNTIME, PLAIN, DIRECTORY | REQUIRED | WRITABLE | LINKS,
+	    "files of the link check"),
+	ROW("link-check/links", WORK, PLAIN, 0, "dates of broken links"),
+	ROW("link-check/link-report", CACHE, PLAIN, 0, "last link report"),
+	/* The link check used these two until version 0.4.0. */
+	ROW("links", WORK, PLAIN, PUBLIC | LINKS, ""),
+	ROW("link-report", CACHE, PLAIN, 0, ""),
+
+	/* After the editor: every draft that a backup shows as published is then in its log. */
+	ROW("store", DECISION, STORE, TREE,
+	    "logs, search index, hiding rules, officers, host list and sources"),
+	ROW("decisions", DECISION, STORE_COPY, 0,
+	    "copy of the store's decisions, for a lost store"),
+
+	ROW("publish", RUNTIME, PLAIN, TREE | REQUIRED | EDITOR | HARVESTER | SCANNER | LINKS,
+	    "restricted socket"),
+	ROW("new", RUNTIME, PLAIN, 0, "marks a member that has never signed"),
+	ROW("recovering", RUNTIME, PLAIN, 0, "marks a log that other members must confirm"),
+	ROW("restoring", RUNTIME, PLAIN, 0, "marks an unfinished restore"),
+	ROW("replaced-*", SECRET, PLAIN, TREE | OMITTED, "the node that a restore replaced"),
+	ROW("editor-view", RUNTIME, PLAIN, TREE | EDITOR, ""),
+	ROW("lock", RUNTIME, PLAIN, 0, ""),
+	ROW("control.sock", RUNTIME, PLAIN, 0, ""),
+	ROW("addresses", RUNTIME, PLAIN, 0, ""),
+	ROW("announced-*", RUNTIME, PLAIN, 0, ""),
+	ROW("joining-options", RUNTIME, PLAIN, 0, ""),
+	ROW("security-queue", RUNTIME, PLAIN, 0, ""),
+	ROW("last-backup", RUNTIME, PLAIN, 0, ""),
+	ROW(".fedcat~*", RUNTIME, PLAIN, 0, ""),
+	{0},
+};
+
+_Static_assert(COUNT(node_state_table) <= NODE_STATE_ROWS_MAX, "raise the limit");
+
+bool node_state_is_saved(const struct node_state *state)
+{
+	return state->class != NODE_STATE_CACHE && state->class != NODE_STATE_RUNTIME &&
+	       (state->flags & OMITTED) == 0;
+}
+
+bool node_state_has_saved_parent(const struct node_state *state)
+{
+	for (const struct node_state *parent = node_state_table; parent != state; parent++) {
+		size_t len = strlen(parent->pattern);
+
+		if (node_state_is_saved(parent) &&
+		    strncmp(parent->pattern, state->pattern, len) == 0 &&
+		    state->pattern[len] == '/')
+			return true;
+	}
+	return false;
+}
