@@ -275,7 +275,9 @@ cli/test_mapping.sh fedcat publish https://museum.example/api/search --mapping m
 cli/test_motions.sh fedcat charter vote ID
 cli/test_motions.sh fedcat charter propose --online --suspend moh
 cli/test_motions.sh fedcat charter vote 3f9a07c1
-cli/test_delist.sh fedcat charter propose --edition 3 --online
+council/test_decisions.py fedcat charter propose --edition 4 --online
+cli/test_rivals.sh fedcat charter submit CHARTER --replace
+cli/test_remote_pin.sh fedcat show nbs/rice-yield-2024 --url https://data.example.org --federation HASH
 cli/test_delist.sh fedcat charter propose --delist moh/patients-2024 --reason personal-data --online
 cli/test_base.sh fedcat charter propose --base https://data.example.org --online
 cli/test_rotate.sh fedcat key rotate --online

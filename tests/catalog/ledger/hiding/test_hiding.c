@@ -1,6 +1,7 @@
 /* tests/catalog/ledger/hiding/test_hiding.c - limits, roll-backs, older versions and damage. */
 #include "tests/catalog/ledger/hiding/fixture.h"
 
+#include "catalog/ledger/publish/publisher.h"
 #include "catalog/ledger/hiding/integrity.h"
 #include "catalog/ledger/log/hidden_row.h"
 #include "catalog/upkeep/hiding_upkeep.h"
@@ -170,6 +171,26 @@ static void write_winner(struct council *c, const struct catalog_hash *rival)
 	free(amendment);
 }
 
+/* Unlike FIXTURE_PUT, this signs a checkpoint, which an entry needs to survive a change of branch.
+ */
+static void publish(struct fixture *f, uint32_t log, const char *id)
+{
+	struct catalog_value *listing = scratch_value("{'title':{'en':'Rice'}}");
+	const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {0};
+	struct catalog_publisher *publisher = NULL;
+	enum catalog_publisher_outcome outcome;
+	int r = -EKEYREJECTED;
+
+	for (size_t key = 0; r == -EKEYREJECTED && key < COUNCIL_KEYS; key++)
+		r = catalog_publisher_new(f->store, f->council.charter, log,
+					  &f->council.secrets[key], &publisher);
+	assert_int_equal(r, 0);
+	assert_int_equal(catalog_publisher_put(publisher, id, listing, 0, salt, &outcome), 0);
+	assert_int_equal(catalog_publisher_flush(publisher, 0, salt), 0);
+	catalog_publisher_free(publisher);
+	catalog_value_free(listing);
+}
+
 static void test_rules_follow_the_member_when_an_amendment_loses(void **state)
 {
 	struct fixture *f = *state;
@@ -178,7 +199,7 @@ static void test_rules_follow_the_member_when_an_amendment_loses(void **state)
 	struct catalog_hiding_rule rule;
 
 	assert_int_equal(catalog_charter_new(catalog_charter_bytes(c->charter), &before), 0);
-	fixture_do(f, FIXTURE_PUT, 0, "a");
+	publish(f, 0, "a");
 	council_admit(c, 2, 20);
 	fixture_delist(f, 0, "a", "legal");
 	fixture_amend(f);
