@@ -49,6 +49,7 @@ libnode_a_SOURCES = \
 	%D%/home/denied.c %D%/home/denied.h \
 	%D%/build.c %D%/build.h \
 	%D%/source/base.c %D%/source/base.h \
+	%D%/source/evidence.c %D%/source/evidence.h \
 	%D%/source/fields.c %D%/source/fields.h \
 	%D%/source/merge.c %D%/source/merge.h \
 	%D%/source/derived.c %D%/source/derived.h \

@@ -2,7 +2,6 @@ libeditor_a_SOURCES += \
 	%D%/choices.c %D%/choices.h \
 	%D%/columns.c %D%/columns.h \
 	%D%/description.c %D%/description.h \
-	%D%/evidence.c %D%/evidence.h \
 	%D%/layout.c %D%/layout.h \
 	%D%/menus.c %D%/menus.h \
 	%D%/migration.c %D%/migration.h \

@@ -18,7 +18,7 @@ static int on_record(void *arg, const struct catalog_reader_record *record,
 		return -ECANCELED;
 	atomic_fetch_add(&pass->state->records, 1);
 	if (pass->builder == NULL)
-		return editor_evidence_add(pass->evidence, record);
+		return node_source_evidence_add(pass->evidence, record);
 	/* After a failure, the commit explains it. */
 	return editor_builder_record(pass->builder, record, repairs) == 0 ? 0 : -ECANCELED;
 }
@@ -90,7 +90,7 @@ int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout
 		options.leave_out |= 1U << i;
 	catalog_date_from_seconds((int64_t)time(NULL), today);
 	atomic_store(&pass->state->records, 0);
-	editor_evidence_clear(pass->evidence);
+	node_source_evidence_clear(pass->evidence);
 	r = tools_layout_apply(layout, &storage, &options);
 	if (r == 0)
 		r = read_file(pass, &options);

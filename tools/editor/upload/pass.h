@@ -3,14 +3,15 @@
 #define TOOLS_EDITOR_UPLOAD_PASS_H
 
 #include "tools/editor/draft/builder.h"
-#include "tools/editor/upload/evidence.h"
+#include "node/source/evidence.h"
+#include "tools/editor/draft/listings.h"
 #include "tools/editor/upload/reading.h"
 
 struct editor_pass {
 	struct editor_drafts *drafts;
 	const struct editor_draft *draft;
 	struct editor_reading_state *state;
-	struct editor_evidence *evidence; /* receives the records while builder is NULL */
+	struct node_source_evidence *evidence; /* receives the records while builder is NULL */
 	struct editor_builder *builder;
 	bool is_check; /* private */
 

@@ -105,7 +105,7 @@ int editor_reading_run(struct editor_drafts *drafts, const char *id,
 	if (r != -EINTR && r != -ESTALE)
 		r = describe(&pass, findings, r, ret_error);
 	editor_builder_free(pass.builder);
-	editor_evidence_free(pass.evidence);
+	node_source_evidence_free(pass.evidence);
 	catalog_value_free(pass.layout);
 	catalog_value_free(pass.description);
 	catalog_value_free(findings);

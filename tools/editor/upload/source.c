@@ -247,11 +247,25 @@ static bool is_namesake(const struct search *search, const struct catalog_value 
 		has_columns(source, description));
 }
 
+/* Returns the score of node/source/evidence.h, or as in listings.h. */
+static int score_of(const struct search *search, const struct catalog_value *settings,
+		    bool has_name)
+{
+	struct editor_pass *pass = search->pass;
+	int r;
+
+	if (node_source_evidence_count(pass->evidence) == 0)
+		return 0;
+	node_source_evidence_begin(pass->evidence, catalog_value_get_text(settings, "prefix"),
+				   catalog_value_get_count(settings, "revision") == 0, has_name);
+	r = editor_listings_rows(search->listings, settings, node_source_evidence_compare,
+				 pass->evidence, &pass->error);
+	return r != 0 ? r : node_source_evidence_score(pass->evidence);
+}
+
 /* Find the candidate that best matches the records of the latest pass. */
 static int compare(struct search *search, int *best)
 {
-	struct editor_pass *pass = search->pass;
-
 	for (size_t i = 0; i < catalog_value_count(search->all); i++) {
 		const struct catalog_value *source = catalog_value_at(search->all, i, NULL);
 		struct catalog_value *settings;
@@ -260,10 +274,8 @@ static int compare(struct search *search, int *best)
 		if (!is_candidate(search, source))
 			continue;
 		settings = settings_of(search, source);
-		score = settings == NULL
-				? -ENOMEM
-				: editor_evidence_score(pass->evidence, search->listings, settings,
-							is_namesake(search, source), &pass->error);
+		score = settings == NULL ? -ENOMEM
+					 : score_of(search, settings, is_namesake(search, source));
 		catalog_value_free(settings);
 		if (score == -EPERM) /* no further source can be created */
 			continue;
@@ -434,7 +446,7 @@ int editor_upload_source_find(struct editor_pass *pass, struct catalog_value **f
 	if (r == 0 && search.salt[0] == '\0')
 		r = ask_salt(&search);
 	if (r == 0)
-		r = editor_evidence_new(search.salt, &pass->evidence);
+		r = node_source_evidence_new(search.salt, &pass->evidence);
 	if (r == 0)
 		r = editor_upload_layout_try(pass, &(struct editor_upload_layout){0});
 	if (r == 0)

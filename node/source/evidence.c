@@ -1,4 +1,4 @@
-#include "tools/editor/upload/evidence.h"
+#include "node/source/evidence.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -7,7 +7,7 @@
 #include "catalog/base/value_get.h"
 #include "node/source/base.h"
 
-#define SLOTS             ((size_t)2 * EDITOR_EVIDENCE_RECORDS_MAX)
+#define SLOTS             ((size_t)2 * NODE_SOURCE_EVIDENCE_RECORDS_MAX)
 #define ID                NODE_BASE_CONTENT    /* the hash of the id takes the place of this key */
 #define KEYS              NODE_BASE_IDENTIFIER /* those before it are compared */
 #define GLOBAL_ID_LEN_MIN 20                   /* a UUID, DOI or URL rather than a serial number */
@@ -28,21 +28,22 @@ struct slot {
 	bool is_shared; /* by several records, so the value identifies none */
 };
 
-struct editor_evidence {
-	struct node_base_source hashing;
-	struct sample samples[EDITOR_EVIDENCE_RECORDS_MAX];
-	struct slot index[KEYS][SLOTS];
-	int count;
-};
-
 struct comparison {
-	struct editor_evidence *evidence;
+	struct node_source_evidence *evidence;
 	const char *prefix;
 	bool adopts, is_namesake;
 	int rows, erased;
 };
 
-int editor_evidence_new(const char *salt, struct editor_evidence **ret_evidence)
+struct node_source_evidence {
+	struct comparison comparison;
+	struct node_base_source hashing;
+	struct sample samples[NODE_SOURCE_EVIDENCE_RECORDS_MAX];
+	struct slot index[KEYS][SLOTS];
+	int count;
+};
+
+int node_source_evidence_new(const char *salt, struct node_source_evidence **ret_evidence)
 {
 	struct node_base_source hashing;
 
@@ -53,19 +54,19 @@ int editor_evidence_new(const char *salt, struct editor_evidence **ret_evidence)
 	return 0;
 }
 
-void editor_evidence_free(struct editor_evidence *evidence)
+void node_source_evidence_free(struct node_source_evidence *evidence)
 {
 	free(evidence);
 }
 
-void editor_evidence_clear(struct editor_evidence *evidence)
+void node_source_evidence_clear(struct node_source_evidence *evidence)
 {
 	memset(evidence->index, 0, sizeof evidence->index);
 	evidence->count = 0;
 }
 
 /* The position of a hash in the index of a key, or a free one. */
-static size_t find(const struct editor_evidence *evidence, size_t key, uint64_t hash)
+static size_t find(const struct node_source_evidence *evidence, size_t key, uint64_t hash)
 {
 	const struct slot *slots = evidence->index[key];
 	size_t at = hash % SLOTS;
@@ -75,14 +76,14 @@ static size_t find(const struct editor_evidence *evidence, size_t key, uint64_t 
 	return at;
 }
 
-int editor_evidence_add(struct editor_evidence *evidence,
-			const struct catalog_reader_record *record)
+int node_source_evidence_add(struct node_source_evidence *evidence,
+			     const struct catalog_reader_record *record)
 {
 	struct sample *sample = evidence->samples + evidence->count;
 	struct catalog_value *listing = NULL;
 	int r;
 
-	if (evidence->count == EDITOR_EVIDENCE_RECORDS_MAX || record->is_repeat ||
+	if (evidence->count == NODE_SOURCE_EVIDENCE_RECORDS_MAX || record->is_repeat ||
 	    record->encoded.len == 0)
 		return 0;
 	r = catalog_value_decode(record->encoded, &listing);
@@ -106,8 +107,8 @@ int editor_evidence_add(struct editor_evidence *evidence,
 	return 0;
 }
 
-bool editor_evidence_covers(const struct editor_evidence *evidence,
-			    const struct catalog_value *listing)
+bool node_source_evidence_covers(const struct node_source_evidence *evidence,
+				 const struct catalog_value *listing)
 {
 	struct node_base_keys keys;
 
@@ -116,13 +117,13 @@ bool editor_evidence_covers(const struct editor_evidence *evidence,
 	for (size_t key = ID + 1; key < KEYS; key++)
 		if (evidence->index[key][find(evidence, key, keys.exact[key])].sample != NULL)
 			return true;
-	return evidence->count == EDITOR_EVIDENCE_RECORDS_MAX;
+	return evidence->count == NODE_SOURCE_EVIDENCE_RECORDS_MAX;
 }
 
 static int points_of(const struct comparison *comparison, const uint64_t *record,
 		     const uint64_t *row, const char *id)
 {
-	const struct editor_evidence *evidence = comparison->evidence;
+	const struct node_source_evidence *evidence = comparison->evidence;
 	bool has_id = record[ID] == row[ID];
 	int same = 0, different = 0;
 
@@ -147,7 +148,7 @@ static int points_of(const struct comparison *comparison, const uint64_t *record
 static void compare_row(struct comparison *comparison, const struct catalog_value *row,
 			const struct catalog_value *version)
 {
-	struct editor_evidence *evidence = comparison->evidence;
+	struct node_source_evidence *evidence = comparison->evidence;
 	const char *id = catalog_value_get_text(row, "id");
 	struct node_base_keys keys;
 	bool has_keys = node_base_keys_from_value(version, &keys) == 0;
@@ -176,9 +177,9 @@ static void compare_row(struct comparison *comparison, const struct catalog_valu
 	}
 }
 
-static int compare_rows(void *arg, const struct catalog_value *rows)
+int node_source_evidence_compare(void *evidence, const struct catalog_value *rows)
 {
-	struct comparison *comparison = arg;
+	struct comparison *comparison = &((struct node_source_evidence *)evidence)->comparison;
 
 	for (size_t i = 0; i < catalog_value_count(rows); i++) {
 		const struct catalog_value *row = catalog_value_at(rows, i, NULL);
@@ -193,23 +194,39 @@ static int compare_rows(void *arg, const struct catalog_value *rows)
 	return 0;
 }
 
-int editor_evidence_score(struct editor_evidence *evidence, struct editor_listings *listings,
-			  const struct catalog_value *source, bool is_namesake,
-			  struct node_error *ret_error)
+void node_source_evidence_begin(struct node_source_evidence *evidence, const char *prefix,
+				bool adopts, bool is_namesake)
 {
-	struct comparison comparison = {.evidence = evidence,
-					.prefix = catalog_value_get_text(source, "prefix"),
-					.adopts = catalog_value_get_count(source, "revision") == 0,
-					.is_namesake = is_namesake};
-	int r, points = 0, doubts = 0;
+	evidence->comparison = (struct comparison){.evidence = evidence,
+						   .prefix = prefix,
+						   .adopts = adopts,
+						   .is_namesake = is_namesake};
+	for (int i = 0; i < evidence->count; i++)
+		evidence->samples[i].points = 0;
+}
+
+int node_source_evidence_count(const struct node_source_evidence *evidence)
+{
+	return evidence->count;
+}
+
+int node_source_evidence_matches(const struct node_source_evidence *evidence)
+{
+	int matches = 0;
+
+	for (int i = 0; i < evidence->count; i++)
+		matches += evidence->samples[i].points >= LIKELY;
+	return matches;
+}
+
+int node_source_evidence_score(const struct node_source_evidence *evidence)
+{
+	const struct comparison comparison = evidence->comparison;
+	bool is_namesake = comparison.is_namesake;
+	int points = 0, doubts = 0;
 
 	if (evidence->count == 0)
 		return 0;
-	for (int i = 0; i < evidence->count; i++)
-		evidence->samples[i].points = 0;
-	r = editor_listings_rows(listings, source, compare_rows, &comparison, ret_error);
-	if (r != 0)
-		return r;
 	for (int i = 0; i < evidence->count; i++) {
 		points += evidence->samples[i].points;
 		doubts +=
