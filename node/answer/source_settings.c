@@ -15,6 +15,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/model/listing.h"
+#include "catalog/reader/core/types.h"
 #include "node/answer/acting.h"
 #include "node/answer/answer.h"
 #include "node/answer/parameters.h"
@@ -43,8 +44,10 @@ static const struct node_parameter source_fields[NODE_PARAMETERS_MAX] = {
 	{"layout", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"defaults", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"portal", CATALOG_VALUE_MAP, OPTIONAL, 0},
+	{"absent_terms", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
 	{"kind", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
 	{"revision", CATALOG_VALUE_INT, OPTIONAL, 0},
+	{"rebuilt", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"has_run", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"run_requested", CATALOG_VALUE_INT, OPTIONAL, 0},
 };
@@ -53,10 +56,15 @@ static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {
 	{"encoding", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
 	{"date_order", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
 	{"language", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
+	{"mapping", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_READER_MAPPING_BYTES_MAX},
 	{"columns", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"headings", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"visibility", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"holds", CATALOG_VALUE_LIST, OPTIONAL, 0},
+	{"accepted", CATALOG_VALUE_MAP, OPTIONAL, 0},
+	{"added", CATALOG_VALUE_LIST, OPTIONAL, 0},
+	{"positions", CATALOG_VALUE_MAP, OPTIONAL, 0},
+	{"several", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"grouped", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"open", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 };
@@ -68,6 +76,12 @@ static const struct node_parameter visibility_fields[NODE_PARAMETERS_MAX] = {
 static const struct node_parameter portal_fields[NODE_PARAMETERS_MAX] = {
 	{"url", CATALOG_VALUE_STRING, NEEDED, CATALOG_URL_BYTES_MAX},
 	{"every_s", CATALOG_VALUE_INT, NEEDED, 0},
+	{"review", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+};
+static const struct node_parameter accepted_fields[NODE_PARAMETERS_MAX] = {
+	{"public", CATALOG_VALUE_LIST, OPTIONAL, 0},
+	{"private", CATALOG_VALUE_LIST, OPTIONAL, 0},
+	{"complete", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 };
 
 /* --- validation ------------------------------------------------------------------------------- */
@@ -91,12 +105,18 @@ static bool are_texts(const struct catalog_value *values)
 static int check_layout(const struct catalog_value *layout, struct node_error *error)
 {
 	const struct catalog_value *visibility = catalog_value_get(layout, "visibility");
+	const struct catalog_value *accepted = catalog_value_get(layout, "accepted");
 	int r = check_fields("layout", layout_fields, layout, error);
 
 	if (r == 0)
 		r = check_fields("visibility", visibility_fields, visibility, error);
+	if (r == 0)
+		r = check_fields("accepted", accepted_fields, accepted, error);
 	if (r == 0 && !(are_texts(catalog_value_get(layout, "columns")) &&
 			are_texts(catalog_value_get(layout, "holds")) &&
+			are_texts(catalog_value_get(layout, "added")) &&
+			are_texts(catalog_value_get(accepted, "public")) &&
+			are_texts(catalog_value_get(accepted, "private")) &&
 			are_texts(catalog_value_get(visibility, "public")) &&
 			are_texts(catalog_value_get(visibility, "private"))))
 		return node_error_set(error, -EINVAL,
@@ -149,6 +169,11 @@ static int check_defaults(const struct catalog_value *defaults, struct node_erro
 			      problem.path, problem.found, problem.expected);
 }
 
+static const char *mapping_of(const struct catalog_value *settings)
+{
+	return catalog_value_get_text(catalog_value_get(settings, "layout"), "mapping");
+}
+
 static int check(const struct catalog_value *settings, struct node_error *error)
 {
 	const char *name = catalog_value_get_text(settings, "name");
@@ -169,8 +194,12 @@ static int check(const struct catalog_value *settings, struct node_error *error)
 	if (strspn(catalog_value_get_text(settings, "salt"), "0123456789abcdef") != SALT_DIGITS)
 		return node_error_set(error, -EINVAL, "source: salt must be %zu hexadecimal digits",
 				      SALT_DIGITS);
+	if (catalog_value_get(settings, "absent_terms") != NULL &&
+	    !catalog_one_of_words(catalog_value_get_text(settings, "absent_terms"), "keep remove"))
+		return node_error_set(error, -EINVAL,
+				      "source: absent_terms must be keep or remove");
 	if (catalog_value_measure(settings, CATALOG_LISTING_DEPTH_MAX, &len) != 0 ||
-	    len > BYTES_MAX)
+	    len > BYTES_MAX + strlen(mapping_of(settings)))
 		return node_error_set(error, -E2BIG,
 				      "the settings of source %s are too large (limit %zu KiB)",
 				      name, BYTES_MAX / 1024);
@@ -345,10 +374,25 @@ static void add_salt(const struct node_control_options *options, const struct ca
 
 static bool is_read_only(const char *key)
 {
-	static const char *const keys[] = {"kind",          "revision", "has_run", "result",
-					   "run_requested", "listings", "held",    "unconfigured"};
+	static const char *const keys[] = {"kind",   "revision",      "has_run",
+					   "result", "run_requested", "listings",
+					   "held",   "unconfigured",  "rebuilt"};
 
 	return catalog_one_of_texts(key, keys, COUNT(keys));
+}
+
+/* Only an empty text removes a mapping.  A layout that lacks one may come from an older draft. */
+static void keep_mapping(const struct catalog_value *old, struct catalog_value **settings)
+{
+	const struct catalog_value *given = catalog_value_get(*settings, "layout");
+	struct catalog_value *layout;
+
+	if (mapping_of(old)[0] == '\0' || catalog_value_get(given, "mapping") != NULL ||
+	    (given != NULL && catalog_value_type(given) != CATALOG_VALUE_MAP))
+		return;
+	layout = given != NULL ? catalog_value_clone(given) : catalog_map_new();
+	catalog_map_text(&layout, "mapping", mapping_of(old));
+	catalog_map_value(settings, "layout", layout);
 }
 
 /* Return the stored settings with the request's changes; NULL when out of memory. */
@@ -379,6 +423,7 @@ static struct catalog_value *complete(const struct node_control_options *options
 		else
 			catalog_map_named(&settings, key, catalog_value_clone(value));
 	}
+	keep_mapping(old, &settings);
 	/* An applicant's drafts can be published in any order, so no source is the first. */
 	if (options->member->index == NODE_ACTING_APPLICANT_LOG)
 		is_bare = false;

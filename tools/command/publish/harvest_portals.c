@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <ftw.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <time.h>
@@ -89,6 +90,31 @@ void tools_harvest_portals_add(const char *dir, bool may_open, struct tools_plan
 	catalog_value_free(hosted);
 }
 
+char *tools_harvest_portals_mapping(const char *dir, const char *member, const char *name,
+				    const char *url)
+{
+	struct catalog_value *request = tools_call_request("source-list"), *answer;
+	const struct catalog_value *list;
+	char *copy = NULL;
+
+	catalog_map_bool(&request, "counts", false);
+	catalog_map_optional(&request, "name", name);
+	answer = ask_as(dir, member, name != NULL && member[0] == '\0', request);
+	list = catalog_value_get(answer, "sources");
+	for (size_t i = 0; copy == NULL && i < catalog_value_count(list); i++) {
+		const struct catalog_value *source = catalog_value_at(list, i, NULL);
+		const struct catalog_value *portal = catalog_value_get(source, "portal");
+		const char *text =
+			catalog_value_get_text(catalog_value_get(source, "layout"), "mapping");
+
+		if (text[0] != '\0' &&
+		    (name != NULL || strcmp(catalog_value_get_text(portal, "url"), url) == 0))
+			copy = strdup(text);
+	}
+	catalog_value_free(answer);
+	return copy;
+}
+
 static struct catalog_value *request_about(const char *op, const struct tools_plan_source *source)
 {
 	struct catalog_value *request = tools_call_request(op);
@@ -107,8 +133,11 @@ bool tools_harvest_portals_is_stale(const char *dir, const struct tools_plan_sou
 							request_about("source-list", source));
 	const struct catalog_value *portal = catalog_value_get(
 		catalog_value_first(catalog_value_get(answer, "sources")), "portal");
-	bool is_stale =
-		answer != NULL && strcmp(catalog_value_get_text(portal, "url"), source->url) != 0;
+	bool is_stale = answer != NULL &&
+			(strcmp(catalog_value_get_text(portal, "url"), source->url) != 0 ||
+			 catalog_value_get_bool(portal, "review") !=
+				 catalog_value_get_bool(catalog_value_get(source->portal, "portal"),
+							"review"));
 
 	catalog_value_free(answer);
 	return is_stale;
@@ -268,6 +297,7 @@ int tools_harvest_portals_fetch(const struct tools_call *call, const struct tool
 			   .a_minute = 120,
 			   .bytes_max = bytes_max,
 			   .seconds_max = is_hosted ? HOSTED_FETCH_S : FETCH_S}};
+	char *mapping;
 	int lock, r;
 
 	if (!tools_fetch_is_url(url))
@@ -281,7 +311,12 @@ int tools_harvest_portals_fetch(const struct tools_call *call, const struct tool
 	if (lock < 0)
 		return node_error_set(ret_error, lock, "cannot use harvest/review: %s",
 				      node_error_words(lock));
+	mapping = tools_harvest_portals_mapping(
+		file->dir, file->member, strcmp(file->kind, "run") == 0 ? file->key : NULL, url);
+	options.mapping = mapping;
+	options.mapping_name = "mapping";
 	r = download(call, file, url, &options, ret_error);
+	free(mapping);
 	(void)close(lock); /* only read */
 	/* The message may quote a response, or be cut within a character. */
 	if (r != 0 && catalog_utf8_check(ret_error->text, strlen(ret_error->text)) != 0)

@@ -26,4 +26,10 @@ uint64_t tools_harvest_portals_serve(const struct tools_call *call, const char *
 /* Whether a portal was removed or given another URL since it was added to the plan. */
 bool tools_harvest_portals_is_stale(const char *dir, const struct tools_plan_source *source);
 
+/* Return the stored mapping of the source with this name or, if name is NULL, this URL.  member is
+ * a hosted member, or "".  The caller frees the text; NULL if there is none or it is unavailable.
+ */
+char *tools_harvest_portals_mapping(const char *dir, const char *member, const char *name,
+				    const char *url);
+
 #endif

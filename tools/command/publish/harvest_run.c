@@ -161,7 +161,7 @@ static int make_command(const struct tools_plan_source *source, const char *dir,
 		}
 		if (value_count == 0 && !is_yes)
 			continue;
-		if (strcmp(name, "mapping") == 0 && value[0] != '/') {
+		if (strcmp(name, "mapping") == 0 && value[0] != '/' && value[0] != '\0') {
 			if (node_datadir_path(dir, value, command->mapping, error) != 0)
 				return -ENAMETOOLONG;
 			value = command->mapping;
@@ -257,12 +257,17 @@ static void sum_up(const struct outcome *outcome, char ret_text[NODE_ERROR_BYTES
 {
 	const struct catalog_value *error = catalog_value_get(outcome->problem, "error");
 	const char *text = catalog_value_get_text(error, "text");
-	uint64_t count = catalog_value_get_count(outcome->answer, "rejected");
-	char rejected[40] = "";
+	static const char *const keys[] = {"rejected", "waiting", "loosened"};
+	char others[120] = "";
 
-	if (count > 0)
-		(void)snprintf(rejected, sizeof rejected, ", %" PRIu64 " rejected",
-			       count); /* it fits */
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+		uint64_t count = catalog_value_get_count(outcome->answer, keys[i]);
+		size_t len = strlen(others);
+
+		if (count > 0)
+			(void)snprintf(others + len, sizeof others - len, ", %" PRIu64 " %s", count,
+				       keys[i]); /* all fit */
+	}
 	if (catalog_value_get_bool(outcome->answer, "spooled"))
 		(void)snprintf(ret_text, NODE_ERROR_BYTES, "fetched for review in the editor");
 	else if (outcome->status == 0)
@@ -270,9 +275,11 @@ static void sum_up(const struct outcome *outcome, char ret_text[NODE_ERROR_BYTES
 			       "%" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " withdrawn%s%s",
 			       catalog_value_get_count(outcome->answer, "new"),
 			       catalog_value_get_count(outcome->answer, "changed"),
-			       catalog_value_get_count(outcome->answer, "withdrawn"), rejected,
+			       catalog_value_get_count(outcome->answer, "withdrawn"), others,
 			       catalog_value_get_count(outcome->answer, "conflicts") > 0
 				       ? "; 'fedcat source show' lists conflicts"
+			       : catalog_value_get_count(outcome->answer, "waiting") > 0
+				       ? "; 'fedcat source show' lists the held rows"
 				       : "");
 	else
 		(void)snprintf(ret_text, NODE_ERROR_BYTES, "%s",
@@ -391,8 +398,8 @@ static const char *public_problem(const struct tools_plan_source *source,
 		       : "the run was not completed; 'fedcat harvests' shows the reason";
 }
 
-/* Only a hosted member can sign its changes, so the editor makes a draft of the pages, and stores
- * the result. */
+/* For a hosted member, or a portal whose runs need a review, the editor makes a draft of the pages
+ * and stores the result. */
 static int spool(const struct tools_call *call, const char *dir,
 		 const struct tools_plan_source *source, struct outcome *ret_outcome,
 		 struct node_error *error)
@@ -415,14 +422,16 @@ int tools_harvest_run_source(const struct tools_call *call, const char *dir,
 	struct node_error error;
 	char text[NODE_ERROR_BYTES];
 	int64_t began_s = (int64_t)time(NULL);
-	bool tells, is_hosted = tools_plan_hosted(source)[0] != '\0';
+	bool tells, needs_draft = tools_plan_hosted(source)[0] != '\0' ||
+				  catalog_value_get_bool(
+					  catalog_value_get(source->portal, "portal"), "review");
 	int status, r = make_command(source, dir, &command, &error);
 
 	if (r == 0 && tools_call_option(call, "yes") != NULL)
 		command.arguments[command.count++] = "--yes";
 	if (r == 0)
-		r = is_hosted ? spool(call, dir, source, &outcome, &error)
-			      : publish(call, dir, &command, &outcome, &error);
+		r = needs_draft ? spool(call, dir, source, &outcome, &error)
+				: publish(call, dir, &command, &outcome, &error);
 	if (r != 0)
 		note_failure(call, r, &error, &outcome);
 	else

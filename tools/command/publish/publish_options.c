@@ -41,40 +41,22 @@ static int read_include(const struct tools_call *call, unsigned *ret_leave_out)
 	return 0;
 }
 
-/* Read the file of --mapping.  Returns 0 or an exit status. */
-static int read_mapping(const struct tools_call *call,
-			char ret_text[CATALOG_READER_MAPPING_BYTES_MAX + 1])
-{
-	const char *path = tools_call_option(call, "mapping");
-	struct catalog_buffer text = {0};
-	struct node_error error;
-	int status = 0;
-
-	if (node_datadir_read(path, CATALOG_READER_MAPPING_BYTES_MAX, &text, &error) != 0)
-		status = tools_call_fail(call, TOOLS_EXIT_USAGE, "--mapping: %s", error.text);
-	else if (text.len == 0 || memchr(text.bytes, '\0', text.len) != NULL)
-		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
-					 "--mapping: %s is empty or not a text file", path);
-	else
-		(void)snprintf(ret_text, CATALOG_READER_MAPPING_BYTES_MAX + 1, "%.*s",
-			       (int)text.len, (const char *)text.bytes); /* it fits */
-	catalog_buffer_close(&text);
-	return status;
-}
-
 int tools_publish_options_read(const struct tools_call *call,
 			       struct tools_publish_options *ret_options,
 			       struct catalog_reader_options *ret_reader)
 {
 	struct catalog_reader_options reader = {.format = CATALOG_READER_AUTO};
 	struct tools_publish_options options = {.report = tools_call_option(call, "report")};
-	const char *needs_source = tools_source_options_find(
-		call, "accept-layout public private default take-source keep-edit property");
+	const char *mapping = tools_call_option(call, "mapping");
+	const char *needs_source =
+		tools_source_options_find(call, "accept-layout public private default keep-edit");
 
 	options.source = tools_call_option(call, "source");
 	if (options.source == NULL && needs_source != NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--%s needs --source NAME",
 				       needs_source);
+	if (options.source == NULL && mapping != NULL && mapping[0] == '\0')
+		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--mapping '' needs --source NAME");
 	options.is_strict = tools_call_option(call, "strict") != NULL;
 	options.withdraws = tools_call_option(call, "withdraw-missing") != NULL;
 	options.erases_older = tools_call_option(call, "erase-older") != NULL;
@@ -90,7 +72,7 @@ int tools_publish_options_read(const struct tools_call *call,
 	if (read_include(call, &reader.leave_out) != 0 || tools_source_options_check(call) != 0)
 		return TOOLS_EXIT_USAGE;
 	reader.format_name = tools_call_option(call, "format");
-	reader.mapping_name = tools_call_option(call, "mapping");
+	reader.mapping_name = mapping != NULL && mapping[0] != '\0' ? mapping : NULL;
 	if (reader.mapping_name != NULL && reader.format_name != NULL &&
 	    !catalog_one_of_words(reader.format_name, "auto yaml"))
 		return tools_call_fail(
@@ -110,11 +92,10 @@ int tools_publish_options_read(const struct tools_call *call,
 	    tools_call_number(call, "rejects", 0, REJECTS_MAX, REJECTS_STANDARD,
 			      &options.rejections_max) != 0)
 		return TOOLS_EXIT_USAGE;
-	if (reader.mapping_name != NULL && read_mapping(call, options.mapping) != 0)
+	if (reader.mapping_name != NULL && tools_source_options_mapping(call, &reader.mapping) != 0)
 		return TOOLS_EXIT_USAGE;
 	catalog_date_from_seconds((int64_t)time(NULL), options.today);
 	*ret_options = options;
-	reader.mapping = reader.mapping_name != NULL ? ret_options->mapping : NULL;
 	reader.today = ret_options->today;
 	*ret_reader = reader;
 	return 0;

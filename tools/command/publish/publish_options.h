@@ -18,7 +18,6 @@ struct tools_publish_options {
 	unsigned long witnesses;     /* cosignatures to collect after publishing */
 	unsigned long withdraw_most; /* percent of the listings */
 	char today[CATALOG_DATE_BYTES_MAX + 1];
-	char mapping[CATALOG_READER_MAPPING_BYTES_MAX + 1]; /* the text of --mapping */
 };
 
 /* Parse the options.  ret_reader also borrows from ret_options.

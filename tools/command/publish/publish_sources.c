@@ -11,6 +11,7 @@
 #include "tools/harvest/fetch.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"
+#include "tools/command/publish/harvest_portals.h"
 #include "tools/command/publish/publish_own.h"
 #include "tools/web/web_options.h"
 
@@ -60,11 +61,14 @@ int tools_publish_sources_list(const struct tools_call *call, struct tools_publi
 	sources->count = 0;
 	for (size_t i = 0; r == 0 && i < call->word_count; i++) {
 		const char *word = call->words[i];
+		size_t first = sources->count;
 
 		r = tools_fetch_is_url(word)
 			    ? add_harvest(sources, sources->harvests[harvest++])
 			    : add(sources, &(struct tools_publish_source){
 						   .path = word, .name = word, .given = word});
+		while (first < sources->count)
+			sources->list[first++].word = i;
 	}
 	return r;
 }
@@ -92,6 +96,7 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 						.reader = sources->reader,
 						.mapping = sources->mapping,
 						.mapping_name = tools_call_option(call, "mapping")};
+	const char *name = tools_call_option(call, "source");
 	struct tools_harvest *harvest = NULL;
 	const struct tools_pages *pages;
 	struct tools_progress progress;
@@ -104,6 +109,12 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 		status = tools_web_options_read(call, &options.limits);
 	if (status != 0)
 		return status;
+	if (name != NULL && options.mapping_name == NULL) { /* a mapping also selects the pages */
+		if (sources->harvest_count == 0)
+			sources->stored_mapping = tools_harvest_portals_mapping(dir, "", name, url);
+		options.mapping = sources->stored_mapping;
+		options.mapping_name = "mapping";
+	}
 	r = node_datadir_path(dir, NODE_DATADIR_HARVEST, below, &error);
 	if (r == 0 && getenv(TOOLS_PUBLISH_PORTAL_VARIABLE) != NULL) {
 		(void)mkdir(below, 0700); /* opening the cache reports a failure */
@@ -159,6 +170,7 @@ void tools_publish_sources_close(struct tools_publish_sources *sources, bool is_
 		tools_harvest_free(sources->harvests[i], is_done);
 	free(sources->harvests);
 	free(sources->list);
+	free(sources->stored_mapping);
 	*sources = (struct tools_publish_sources){0};
 }
 

@@ -19,6 +19,7 @@ struct tools_publish_source {
 	const char *path;
 	const char *name;   /* name in the report: the path or the page's URL */
 	const char *given;  /* the argument that it belongs to */
+	size_t word;        /* the position of that argument */
 	const char *format; /* the portal's protocol; NULL for a local file */
 	bool is_page;       /* part of a list that the harvester checked for completeness */
 	bool is_supplement; /* as in struct tools_pages_item */
@@ -27,6 +28,7 @@ struct tools_publish_source {
 struct tools_publish_sources {
 	struct node_reader *reader; /* parses them; borrowed */
 	const char *mapping;        /* the text of --mapping, borrowed; NULL: none */
+	char *stored_mapping;       /* of --source, if it was used for fetching instead */
 	struct tools_publish_source *list;
 	size_t count, room;
 	struct tools_harvest **harvests; /* one per URL */

@@ -8,6 +8,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "tools/harvest/plan.h"
 #include "tools/source/layout.h"
@@ -72,6 +73,44 @@ int tools_source_options_check(const struct tools_call *call)
 	return 0;
 }
 
+int tools_source_options_mapping(const struct tools_call *call, const char **ret_text)
+{
+	static char mapping[CATALOG_READER_MAPPING_BYTES_MAX + 1];
+	const char *path = tools_call_option(call, "mapping");
+	struct catalog_buffer text = {0};
+	struct node_error error;
+	int status = 0;
+
+	*ret_text = path != NULL ? mapping : NULL;
+	if (path == NULL || path[0] == '\0' || mapping[0] != '\0')
+		return 0;
+	if (node_datadir_read(path, CATALOG_READER_MAPPING_BYTES_MAX, &text, &error) != 0)
+		status = tools_call_fail(call, TOOLS_EXIT_USAGE, "--mapping: %s", error.text);
+	else if (text.len == 0 || memchr(text.bytes, '\0', text.len) != NULL)
+		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
+					 "--mapping: %s is empty or not a text file", path);
+	else
+		(void)snprintf(mapping, sizeof mapping, "%.*s", (int)text.len,
+			       (const char *)text.bytes); /* it fits */
+	catalog_buffer_close(&text);
+	return status;
+}
+
+static int set_mapping(const struct tools_call *call, struct catalog_value **layout)
+{
+	const char *text;
+	int status = tools_source_options_mapping(call, &text);
+
+	if (status != 0 || text == NULL)
+		return status;
+	if (catalog_utf8_check(text, strlen(text)) != 0)
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "--mapping: %s is not UTF-8; convert it",
+				       tools_call_option(call, "mapping"));
+	catalog_map_text(layout, "mapping", text);
+	return 0;
+}
+
 int tools_source_options_layout(const struct tools_call *call, struct catalog_value **layout)
 {
 	static const struct {
@@ -81,7 +120,10 @@ int tools_source_options_layout(const struct tools_call *call, struct catalog_va
 		      {"date-order", "date_order"},
 		      {"lang", "language"}};
 	const char *text;
+	int status = set_mapping(call, layout);
 
+	if (status != 0)
+		return status;
 	for (size_t i = 0; *layout != NULL && i < sizeof fields / sizeof *fields; i++) {
 		text = tools_call_option(call, fields[i].option);
 		if (text != NULL && text[0] == '\0')
@@ -204,6 +246,8 @@ static int set_portal(const struct tools_call *call, const struct catalog_value 
 				       every);
 	portal = catalog_map_of("url", catalog_value_new_string(url));
 	catalog_map_count(&portal, "every_s", every_s);
+	if (catalog_value_get_bool(old, "review"))
+		catalog_map_bool(&portal, "review", true);
 	catalog_map_value(changes, "portal", portal);
 	return 0;
 }
@@ -213,14 +257,21 @@ int tools_source_options_settings(const struct tools_call *call, const struct ca
 {
 	const char *text =
 		tools_source_options_find(call, "default title url every public private");
+	bool is_section = strcmp(catalog_value_get_text(stored, "kind"), "config") == 0;
 	int status = 0;
 
-	if (strcmp(catalog_value_get_text(stored, "kind"), "config") == 0 &&
-	    (text != NULL || catalog_value_get(*changes, "layout") != NULL))
+	if (is_section && (text != NULL || catalog_value_get(*changes, "layout") != NULL ||
+			   catalog_value_get(*changes, "absent_terms") != NULL))
 		return tools_call_fail(
 			call, TOOLS_EXIT_REFUSED,
 			"source %s is a [harvest] section; change it in the configuration file",
 			catalog_value_get_text(stored, "name"));
+	if (is_section && tools_call_option(call, "mapping") != NULL) {
+		struct catalog_value *layout = catalog_map_new();
+
+		status = set_mapping(call, &layout);
+		catalog_map_value(changes, "layout", layout);
+	}
 	catalog_map_optional(changes, "title", tools_call_option(call, "title"));
 	if (tools_call_option(call, "default") != NULL) {
 		struct catalog_value *defaults = tools_source_options_copy(stored, "defaults");

@@ -26,14 +26,19 @@ struct catalog_value *tools_source_options_copy(const struct catalog_value *sett
 /* Validate --property. */
 int tools_source_options_check(const struct tools_call *call);
 
-/* Apply --sheet, --encoding, --date-order, --lang and --map, after tools_columns_open(). */
+/* Read the file of --mapping, only once per process.  *ret_text is static; it is NULL without the
+ * option, and "" for an empty argument. */
+int tools_source_options_mapping(const struct tools_call *call, const char **ret_text);
+
+/* Apply --sheet, --encoding, --date-order, --lang, --mapping and --map, after tools_columns_open().
+ */
 int tools_source_options_layout(const struct tools_call *call, struct catalog_value **layout);
 
 /* Apply --public and --private. */
 int tools_source_options_values(const struct tools_call *call, struct catalog_value *layout);
 
 /* Add the fields that --default, --title, --url and --every change to *changes.  Refuses to change
- * a [harvest] section. */
+ * a [harvest] section, except that its runs store their mapping. */
 int tools_source_options_settings(const struct tools_call *call, const struct catalog_value *stored,
 				  struct catalog_value **changes);
 
