@@ -50,6 +50,7 @@ libnode_a_SOURCES = \
 	%D%/build.c %D%/build.h \
 	%D%/source/base.c %D%/source/base.h \
 	%D%/source/evidence.c %D%/source/evidence.h \
+	tools/source/description.c tools/source/layout.c tools/source/match.c tools/source/pairing.c \
 	%D%/source/fields.c %D%/source/fields.h \
 	%D%/source/merge.c %D%/source/merge.h \
 	%D%/source/derived.c %D%/source/derived.h \
@@ -173,6 +174,7 @@ libnode_a_SOURCES = \
 	%D%/home/group.c %D%/home/group.h \
 	%D%/home/mounted.c %D%/home/mounted.h \
 	%D%/answer/acting.c %D%/answer/acting.h \
+	%D%/answer/publishing/known_file.c %D%/answer/publishing/known_file.h \
 	%D%/answer/publishing/alias.c %D%/answer/publishing/alias.h \
 	%D%/answer/publishing/prefix_check.c %D%/answer/publishing/prefix_check.h \
 	%D%/limits.c %D%/limits.h \

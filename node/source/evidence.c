@@ -205,6 +205,18 @@ void node_source_evidence_begin(struct node_source_evidence *evidence, const cha
 		evidence->samples[i].points = 0;
 }
 
+int node_source_evidence_compare_title(struct node_source_evidence *evidence,
+				       const struct catalog_value *listing)
+{
+	struct node_base_keys keys;
+	int r = node_base_keys_of(&evidence->hashing, listing, &keys);
+
+	for (int i = 0; r == 0 && i < evidence->count; i++)
+		if (evidence->samples[i].keys.exact[NODE_BASE_TITLE] == keys.exact[NODE_BASE_TITLE])
+			evidence->samples[i].points = LIKELY;
+	return r == -ENOMEM ? r : 0;
+}
+
 int node_source_evidence_count(const struct node_source_evidence *evidence)
 {
 	return evidence->count;

@@ -32,6 +32,10 @@ void node_source_evidence_begin(struct node_source_evidence *evidence, const cha
 /* Compare a page of source-rows (node/answer/source.h).  Returns 0. */
 int node_source_evidence_compare(void *evidence, const struct catalog_value *rows);
 
+/* Compare a listing that was found by id, so that its title is enough.  Returns 0, -ENOMEM. */
+int node_source_evidence_compare_title(struct node_source_evidence *evidence,
+				       const struct catalog_value *listing);
+
 /* The results: a score, which is 0 for another list, and the number of recognised records. */
 int node_source_evidence_score(const struct node_source_evidence *evidence);
 int node_source_evidence_matches(const struct node_source_evidence *evidence);

@@ -59,3 +59,63 @@ int node_published_has(node_published_ask ask, void *arg, const char *prefix, co
 	catalog_value_free(listing);
 	return r;
 }
+
+int node_published_rows(node_published_ask ask, void *arg, const struct catalog_value *source,
+			int (*visit)(void *arg, const struct catalog_value *rows), void *visit_arg,
+			struct node_error *ret_error)
+{
+	struct catalog_value *cursor = NULL;
+	int r;
+
+	do {
+		struct catalog_value *request = catalog_map_new(), *answer = NULL;
+
+		catalog_map_text(&request, "op", "source-rows");
+		catalog_map_text(&request, "name", catalog_value_get_text(source, "name"));
+		catalog_map_text(&request, "prefix", catalog_value_get_text(source, "prefix"));
+		catalog_map_text(&request, "salt", catalog_value_get_text(source, "salt"));
+		if (cursor != NULL)
+			catalog_map_value(&request, "cursor", cursor);
+		r = ask(arg, request, &answer, ret_error);
+		if (r == 0)
+			r = visit(visit_arg, catalog_value_get(answer, "rows"));
+		cursor = r == 0 ? catalog_value_take(answer, "cursor") : NULL;
+		catalog_value_free(answer);
+	} while (cursor != NULL);
+	return r;
+}
+
+static struct catalog_value *make_hold(const struct catalog_reader_hold *cause)
+{
+	struct catalog_value *hold =
+		catalog_map_of("reason", catalog_value_new_string("visibility"));
+
+	if (cause->column != NULL && cause->column[0] != '\0') {
+		catalog_map_text(&hold, "column", cause->column);
+		catalog_map_optional(&hold, "value", cause->value);
+	}
+	return hold;
+}
+
+int node_published_item(const char *id, const struct catalog_reader_record *record,
+			struct catalog_value **ret_item)
+{
+	bool is_public = record->hidden == CATALOG_READER_SHOWN;
+	struct catalog_value *listing = NULL, *item;
+	int r = is_public || record->encoded.len > 0
+			? catalog_value_decode(record->encoded, &listing)
+			: 0;
+
+	if (r != 0)
+		return r;
+	item = catalog_map_of("id", catalog_value_new_string(id));
+	if (listing != NULL)
+		catalog_map_value(&item, is_public ? "listing" : "record", listing);
+	if (!is_public)
+		catalog_map_value(&item, "hold", make_hold(&record->hold));
+	if (is_public && record->is_stated)
+		catalog_map_bool(&item, "stated", true);
+	if (is_public && record->is_open)
+		catalog_map_bool(&item, "open", true);
+	return catalog_map_close(&item, ret_item);
+}

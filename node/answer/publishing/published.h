@@ -1,10 +1,11 @@
-/* node/answer/publishing/published.h - finds out with a "compare" request whether the member has
- * already published a row of a table, for the option is_published of a reader.
+/* node/answer/publishing/published.h - the requests and items that `fedcat publish` and the write
+ * API share.
  */
 #ifndef NODE_ANSWER_PUBLISHING_PUBLISHED_H
 #define NODE_ANSWER_PUBLISHING_PUBLISHED_H
 
 #include "catalog/base/value.h"
+#include "catalog/reader/core/types.h"
 #include "node/error.h"
 
 /* Makes a request as node_client_call() does, and takes it. */
@@ -16,5 +17,17 @@ typedef int (*node_published_ask)(void *arg, struct catalog_value *request,
  * rows.  Returns 1, 0, or as ask. */
 int node_published_has(node_published_ask ask, void *arg, const char *prefix, const char *id,
 		       struct catalog_span encoded, struct node_error *ret_error);
+
+/* Pass each page of the rows of a source, given by its settings, to visit.  Returns 0, or as ask or
+ * visit. */
+int node_published_rows(node_published_ask ask, void *arg, const struct catalog_value *source,
+			int (*visit)(void *arg, const struct catalog_value *rows), void *visit_arg,
+			struct node_error *ret_error);
+
+/* Make the item of publish-put for a valid record, or the row of a source's record that is not
+ * public.  id includes the prefix.  The caller owns *ret_item.  Returns as catalog_value_decode().
+ */
+int node_published_item(const char *id, const struct catalog_reader_record *record,
+			struct catalog_value **ret_item);
 
 #endif

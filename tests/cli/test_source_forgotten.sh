@@ -1,0 +1,86 @@
+#!/bin/sh
+# A forgotten --source, --mapping or source= publishes nothing that a source withholds.
+. "${srcdir:?}/tests/cli/source.sh"
+found nbs uni
+FEDCAT_DIR=$(dir nbs)
+export FEDCAT_DIR
+
+cat >health.csv <<END
+ID,Title,Description,Case worker,Stage
+1,Wells,Depths of wells,SECRET,Cleared
+2,Rainfall,Daily rain,SECRET,Cleared
+3,Clinics,Locations of clinics,SECRET,Cleared
+4,SECRET plan,Inspections,SECRET,Legal
+END
+exits 0 publish health.csv --source health --prefix h- --accept-layout --map 'Case worker=omit' \
+	--map Stage=visibility --public Cleared --private Legal
+printf 'ID,Title,Description,Case worker,Stage\n1,Roads,Lengths,Ann,Done\n2,Bridges,Spans,Bob,Done\n' >roads.csv
+sed '1s/.*/Identifier,Title,Description,Officer,Step/' health.csv >renamed.csv
+sed -n '1p;5p' health.csv >private.csv
+{ head -2 health.csv && seq 10 30 | sed 's/.*/&,Survey &,Round &,SECRET,Cleared/'; } >grown.csv
+for arguments in health.csv 'health.csv --yes' 'health.csv --prefix h-' 'health.csv --prefix x-' \
+	'health.csv --dry-run' 'roads.csv health.csv' renamed.csv private.csv grown.csv; do
+	# shellcheck disable=SC2086 # several arguments
+	exits 4 publish $arguments
+	says 'updates the source "health"; nothing was published; add --source health'
+done
+! fedcat publish - <health.csv >out 2>err || fail "standard input was published"
+says 'add --source health'
+is_absent Roads
+# Another department uses the same template and row numbers.
+fedcat publish - <roads.csv >out || fail "another list was refused"
+is_public Roads
+fedcat export --format native >own.jsonl
+gives '.unchanged == 5' publish own.jsonl
+fedcat export --format datajson >own.json
+exits 0 publish own.json --dry-run
+
+cat >shop.json <<END
+{"dataset": [{"identifier": "calls", "title": "SECRET name", "label": "Port calls", "tier": "partners"},
+ {"identifier": "targets", "title": "SECRET targets", "label": "SECRET", "tier": "board"}]}
+END
+echo 'def record: select(.tier == "partners") | {identifier, title: .label};' >only.jq
+echo 'def record: {identifier, title};' >all.jq
+gives '.new == 1' publish shop.json --source shop --mapping only.jq
+exits 0 source set shop --lang ''
+gives '.new == 0 and .unchanged == 1' publish shop.json --source shop
+exits 4 publish shop.json
+says 'add --source shop'
+exits 4 publish shop.json --mapping all.jq
+exits 0 publish shop.json --mapping only.jq --prefix shop- --dry-run
+gives '.new == 1' publish shop.json --source shop --mapping '' --dry-run
+exits 0 source set shop --mapping all.jq
+gives '.new == 1' publish shop.json --source shop --dry-run
+exits 0 source set shop --mapping only.jq
+
+# A section keeps its mapping if the line is lost.
+sed 's/calls/dues/g; s/targets/fees/g; s/name/code/' shop.json >port.json
+printf '[harvest port]\nurl = %s\nprefix = p-\nevery = 1d\nmapping = %s\n' "$PWD/port.json" "$PWD/only.jq" >>"$FEDCAT_DIR/config"
+exits 0 harvest --once port
+is_public 'Port dues'
+sed -i '/^mapping/d' "$FEDCAT_DIR/config"
+exits 0 harvest --once port
+says '0 new, 0 changed'
+
+start nbs
+start uni --peers="nbs@$(address gossip nbs)"
+# sends STATUS METHOD PATH FILE [FILTER]
+sends() {
+	code=$(curl -sS -o out -w '%{http_code}' -X "$2" -H "Authorization: Bearer $token" --data-binary "@$4" \
+		"http://$(address http nbs)/api/v1/listings$3")
+	[ "$code" = "$1" ] && jq -e "${5:-.}" out >/dev/null || fail "$*: status $code: $(cat out)"
+}
+exits 0 publish health.csv --source health
+token=$(fedcat token make narrow --prefix x- 2>err)
+sends 403 POST '?source=health' health.csv
+token=$(fedcat token make wide 2>err)
+sends 409 POST '' health.csv '.detail | contains("source=health")'
+sends 409 POST '?source=' shop.json
+sends 404 POST '?source=helth' health.csv
+sends 400 POST '?absent_terms=yes' roads.csv
+sends 200 POST '' roads.csv '.unchanged == 2'
+echo '5,Beds,Beds by ward,SECRET,Cleared' >>health.csv
+sends 200 POST '?source=health' health.csv '.new == 1 and .unchanged == 3 and .rejections[0].id == "h-4"'
+sends 400 POST '?source=health' renamed.csv
+sends 200 POST '?source=shop' shop.json '.new == 0 and .unchanged == 1'
+is_absent SECRET
