@@ -28,6 +28,7 @@
 #define NOT_LOOKED   UINT64_MAX
 #define PRUNED_MAX   64 /* entries without bytes that are stepped over, one after the other */
 #define KEYWORDS_MAX 12 /* of an item */
+#define SKIP_COUNT   256 /* current listings that are skipped in one step */
 
 /* Where the answer before ended: the withdrawals of the log at `log` below `below` are next, and
  * the search goes on at `search`. */
@@ -428,17 +429,22 @@ static int walk_log(struct changes *changes, const struct catalog_member *member
 		return r;
 	if (changes->place.below > status.size)
 		changes->place.below = status.size;
-	if (!changes->has_since && status.size - first > NODE_CHANGES_NEWEST)
-		first = status.size - NODE_CHANGES_NEWEST;
 	for (; changes->place.below > first; changes->place.below--) {
 		uint64_t index = changes->place.below - 1;
 		struct catalog_entry entry;
 
 		if (is_full(changes))
 			return 1;
-		changes->scanned++;
+		if (index % SKIP_COUNT == SKIP_COUNT - 1 &&
+		    catalog_index_entry_count(&changes->indexed, member->index,
+					      index + 1 - SKIP_COUNT, SKIP_COUNT) == SKIP_COUNT) {
+			changes->place.below -= SKIP_COUNT - 1;
+			changes->scanned++;
+			continue;
+		}
 		if (catalog_index_entry_count(&changes->indexed, member->index, index, 1) > 0)
 			continue; /* a current listing, which need not be decompressed */
+		changes->scanned++;
 		r = read_entry(changes, member->index, index, &entry);
 		if (r == 0 && entry.kind == CATALOG_ENTRY_WITHDRAW)
 			r = add_withdrawal(changes, member, index, &entry);
@@ -577,8 +583,6 @@ static int answer(struct changes *changes, struct catalog_value **ret_answer, co
 		r = find_items(changes, ret_why);
 	if (r == 0 && !changes->place.withdrawals_done)
 		r = walk(changes);
-	if (!changes->has_since)
-		changes->place.withdrawals_done = true; /* who wants all says since when */
 	return r == 0 ? make_answer(changes, ret_answer) : r;
 }
 

@@ -1,6 +1,8 @@
 /* What is new in a search, and since when: the times are those that the member signed. */
 #include "tests/node/session.h"
 
+#include <time.h>
+
 #include "catalog/base/date.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "node/answer/changes.h"
@@ -157,6 +159,31 @@ static void test_withdrawals_are_told_once_and_since_then(void **state)
 	catalog_value_free(answer);
 }
 
+static void test_newer_listings_do_not_displace_a_withdrawal(void **state)
+{
+	struct catalog_value *answer, *listing = scratch_value("{'title':{'en':'Tract'}}");
+	uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {3};
+	enum catalog_publisher_outcome outcome;
+	int64_t now_s = (int64_t)time(NULL);
+
+	(void)state;
+	put_at("gone", "Gone", now_s);
+	withdraw_at("gone", now_s);
+	for (int i = 1; i <= NODE_CHANGES_SCANNED_MAX + 500; i++) {
+		char id[16];
+
+		snprintf(id, sizeof id, "t%d", i);
+		assert_int_equal(
+			catalog_publisher_put(publisher, id, listing, now_s, salt, &outcome), 0);
+		if (i % 500 == 0)
+			assert_int_equal(catalog_publisher_flush(publisher, now_s, salt), 0);
+	}
+	answer = ask("{'op':'changes'}");
+	assert_int_equal(catalog_value_count(scratch_at(answer, "withdrawn")), 1);
+	catalog_value_free(answer);
+	catalog_value_free(listing);
+}
+
 static void test_a_clock_that_was_set_back_for_hours_hides_nothing(void **state)
 {
 	(void)state;
@@ -175,4 +202,5 @@ static void test_a_clock_that_was_set_back_for_hours_hides_nothing(void **state)
 TEST_MAIN("node/changes", TEST(test_every_since_gives_what_was_signed_then_or_later),
 	  TEST(test_a_listing_counts_as_of_its_newest_version),
 	  TEST(test_withdrawals_are_told_once_and_since_then),
+	  TEST(test_newer_listings_do_not_displace_a_withdrawal),
 	  TEST(test_a_clock_that_was_set_back_for_hours_hides_nothing))

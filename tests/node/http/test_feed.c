@@ -317,7 +317,6 @@ static void test_many_withdrawals_take_several_pages(void **state)
 {
 	char url[URL_BYTES] = "http://localhost/feed.atom?q=zzz&since=2020-01-01";
 	unsigned pages = 0, deleted = 0;
-	struct catalog_value *value;
 	static char list[64 * 1024];
 	size_t len = 0;
 
@@ -344,12 +343,14 @@ static void test_many_withdrawals_take_several_pages(void **state)
 	}
 	assert_int_equal(deleted, 450);
 	assert_true(pages >= 3);
-	/* Who does not say since when gets one page of the newest. */
-	get("/feed.json?q=zzz");
-	value = json();
-	assert_in_range(catalog_value_count(scratch_at(value, "_fedcat/withdrawn")), 50, 200);
-	assert_null(scratch_at(value, "next_url"));
-	catalog_value_free(value);
+	/* Without since, the pages have the same withdrawals. */
+	snprintf(url, sizeof url, "http://localhost/feed.atom?q=zzz");
+	while (url[0] != '\0') {
+		deleted -=
+			take_page(url, "count(/a:feed/t:deleted-entry[contains(@ref,':bulk-')])");
+		assert_true(++pages < 40);
+	}
+	assert_int_equal(deleted, 0);
 }
 
 static void test_an_unchanged_feed_is_not_sent_again(void **state)
