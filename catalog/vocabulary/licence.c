@@ -299,7 +299,7 @@ static struct catalog_span strip(const char *text, size_t len)
 		len -= (size_t)(name - text);
 		text = name;
 	}
-	if (len > COMMONS_LEN && strncasecmp(text, "creativecommons.org/", COMMONS_LEN) == 0)
+	if (is_at(text, len, "creativecommons.org/") || is_at(text, len, "rightsstatements.org/"))
 		for (size_t i = COMMONS_LEN; i < len; i++)
 			if (text[i] == '?' || text[i] == '#' || is_at(text + i, len - i, "/deed") ||
 			    is_at(text + i, len - i, "/legalcode"))

@@ -275,7 +275,7 @@ struct judged {
 	struct rule near; /* a prohibition that may be of what is asked for */
 	enum fit permitted, prohibited;
 	unsigned terms; /* that prohibitions of narrower actions leave */
-	bool conflict, doubt;
+	bool conflict, doubt, names_purpose, bans_others;
 };
 
 /* Whether a prohibition of another action may well be one of what is asked for: of selling, where
@@ -312,6 +312,7 @@ static void judge_narrower(struct judged *judged, const struct rule *rule, enum 
 static void judge(struct catalog_span rules, const struct catalog_odrl_question *question,
 		  struct judged *judged)
 {
+	const struct catalog_odrl_question any_purpose = {NULL, question->country};
 	struct catalog_span text;
 
 	for (size_t pass = 0; pass < 2; pass++) /* permissions first: prohibitions limit them */
@@ -324,6 +325,11 @@ static void judge(struct catalog_span rules, const struct catalog_odrl_question 
 
 			if (text.len < 2 || rule.permits != (pass == 0))
 				continue;
+			if (!rule.permits)
+				judged->bans_others |= holds(&rule, &any_purpose) != FITS_NOT;
+			else if (fit == FITS && question->purpose != NULL)
+				judged->names_purpose |=
+					rule.purposes.len > 0 || is(rule.action, question->purpose);
 			if (is_about(&rule, question)) {
 				if (fit > *so_far) {
 					*so_far = fit;
@@ -417,6 +423,8 @@ static void answer_policy(struct catalog_span rules, char strategy,
 	bool only_commerce;
 
 	judge(rules, question, &judged);
+	told->names_purpose = judged.names_purpose;
+	told->bans_others = judged.bans_others;
 	told->terms = strategy == 'p' && judged.permitted != FITS_NOT ? 0 : judged.terms;
 	only_commerce = !judged.prohibition.other && judged.prohibition.places.len == 0 &&
 			are_all(judged.prohibition.purposes, catalog_purpose_is_commercial);
@@ -466,6 +474,7 @@ void catalog_odrl_answer_ask(struct catalog_span line, const struct catalog_odrl
 			     struct catalog_odrl_told *ret_told)
 {
 	unsigned limits = 0; /* what any of the policies prohibits */
+	bool names_purpose = false, bans_others = false;
 	struct catalog_span text;
 
 	*ret_told = (struct catalog_odrl_told){.terms = 0};
@@ -492,6 +501,8 @@ void catalog_odrl_answer_ask(struct catalog_span line, const struct catalog_odrl
 			(void)begin_reason(&told, CATALOG_ODRL_DOUBTFUL, "policy-inherits");
 		}
 		limits |= told.terms & LIMITS;
+		names_purpose |= told.names_purpose;
+		bans_others |= told.bans_others;
 		if (told.answer > ret_told->answer ||
 		    (told.answer == ret_told->answer && told.is_disputed))
 			*ret_told = told;
@@ -499,6 +510,8 @@ void catalog_odrl_answer_ask(struct catalog_span line, const struct catalog_odrl
 			ret_told->terms |= told.terms;
 	}
 	ret_told->terms |= limits;
+	ret_told->names_purpose = names_purpose;
+	ret_told->bans_others = bans_others;
 }
 
 int catalog_odrl_answer_words(const struct catalog_value *policies, struct catalog_buffer *words)

@@ -41,7 +41,9 @@ struct catalog_odrl_told {
 	bool is_disputed;
 	const char *why; /* a reason code from docs/reference/api.md: "policy-permits" */
 	char reason[CATALOG_ODRL_REASON_BYTES]; /* "permitted: use for research in KE" */
-	size_t rule; /* offset in reason of the colon before the rule, or of its end */
+	size_t rule;        /* offset in reason of the colon before the rule, or of its end */
+	bool names_purpose; /* a permission that applies names the requested purpose */
+	bool bans_others;   /* some action or purpose is prohibited in the requested country */
 };
 
 /* Evaluate encoded policies (catalog/vocabulary/odrl.h) for a query. */

@@ -238,3 +238,11 @@ int catalog_permission_read_limits(const char *text, size_t len, unsigned *ret_t
 {
 	return read_terms(text, len, NC | ND, ret_terms);
 }
+
+bool catalog_permission_is_open(const char *text, size_t len)
+{
+	unsigned terms;
+
+	return read_terms(text, len, MAY | SOURCE, &terms) == 0 &&
+	       (terms & ~(unsigned)CATALOG_LICENCES_SOURCE) == 0;
+}

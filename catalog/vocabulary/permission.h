@@ -8,6 +8,7 @@
 #ifndef CATALOG_VOCABULARY_PERMISSION_H
 #define CATALOG_VOCABULARY_PERMISSION_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /* Parse the permission in text[0..len) into bits of enum catalog_licences_terms.  Returns 0,
@@ -17,5 +18,8 @@ int catalog_permission_read(const char *text, size_t len, unsigned *ret_terms);
 /* Parse as above, for text that need not permit anything but clearly excludes commercial use or
  * modification: "Not for commercial use", "No derivatives". */
 int catalog_permission_read_limits(const char *text, size_t len, unsigned *ret_terms);
+
+/* Test whether text only permits use or requests attribution: "Please cite the source". */
+bool catalog_permission_is_open(const char *text, size_t len);
 
 #endif

@@ -85,3 +85,13 @@ const char *catalog_purpose_action(const char *purpose)
 		action = catalog_wordlist_concept(&catalog_list_purpose_nouns, purpose);
 	return action != NULL ? action : "use";
 }
+
+bool catalog_purpose_is_recognised(const char *purpose)
+{
+	if (purpose == NULL || catalog_wordlist_has(&catalog_list_purpose_nouns, purpose))
+		return true;
+	for (size_t i = 0; i < catalog_list_commerce.count; i++)
+		if (strstr(purpose, catalog_list_commerce.entries[i].word) != NULL)
+			return true; /* commercial or non-commercial */
+	return strcmp(catalog_purpose_action(purpose), "use") != 0;
+}

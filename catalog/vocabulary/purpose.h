@@ -12,6 +12,10 @@
  * "derive", or otherwise (also for NULL) "use". */
 const char *catalog_purpose_action(const char *purpose);
 
+/* Test whether purpose is NULL, has an action other than "use", or is known to be general use:
+ * research, education or non-commercial use. */
+bool catalog_purpose_is_recognised(const char *purpose);
+
 /* Test whether purpose is commercial, in any portal language: "commercial_use", "kommerziell". */
 bool catalog_purpose_is_commercial(struct catalog_span purpose);
 

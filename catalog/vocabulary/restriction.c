@@ -8,8 +8,11 @@
 #include <string.h>
 
 #include "catalog/base/casefold.h"
+#include "catalog/base/url.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/denial.h"
+#include "catalog/vocabulary/open_words.h"
+#include "catalog/vocabulary/permission.h"
 #include "catalog/vocabulary/fold.h"
 
 #define SENTENCE_BYTES 300 /* on either side of a word, at most */
@@ -29,7 +32,7 @@ extern const struct catalog_wordlist catalog_list_restrictions_forbids,
 	catalog_list_restrictions_disclaimer, catalog_list_restrictions_commerce,
 	catalog_list_restrictions_non_commercial, catalog_list_restrictions_harmless,
 	catalog_list_restrictions_reported, catalog_list_restrictions_negation_end,
-	catalog_list_restrictions_before_commerce;
+	catalog_list_restrictions_before_commerce, catalog_list_restrictions_neutral;
 
 /* A part of a text. */
 struct part {
@@ -382,6 +385,32 @@ bool catalog_restriction_is_said(const char *text)
 	       has(plain, LIST(permission), is_needed) ||
 	       has(plain, LIST(obstacle), is_in_the_way) || has(plain, LIST(narrows), narrows) ||
 	       has(plain, LIST(cannot), denies_use);
+}
+
+static bool is_neutral_sentence(const char *sentence, size_t len)
+{
+	struct catalog_span core = catalog_url_core(sentence);
+
+	return catalog_wordlist_find(LIST(neutral), (const char *)core.bytes, core.len) != NULL ||
+	       catalog_open_words_are(sentence, len) || catalog_permission_is_open(sentence, len);
+}
+
+bool catalog_restriction_is_absent(const char *text)
+{
+	char plain[CATALOG_RESTRICTION_TEXT_BYTES], *start = plain;
+
+	if (!write_plain(text, plain))
+		return false;
+	for (char *at = plain, *end = plain + strlen(plain); at <= end; at++) {
+		if (at < end && !(*at == '.' && strchr(" \n", at[1]) != NULL))
+			continue;
+		*at = '\0';
+		start += strspn(start, " \n");
+		if (start < at && !is_neutral_sentence(start, (size_t)(at - start)))
+			return false;
+		start = at + 1;
+	}
+	return !catalog_restriction_is_said(text);
 }
 
 bool catalog_restriction_is_of_commerce(const char *text)

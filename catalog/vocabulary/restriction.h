@@ -14,6 +14,11 @@
  * CATALOG_RESTRICTION_TEXT_BYTES or more is not parsed and counts as restrictive. */
 bool catalog_restriction_is_said(const char *text);
 
+/* Test whether every sentence of text is known to restrict nothing: it states open access, requests
+ * attribution or is listed as neutral.  Unrecognised text fails both this test and the one above.
+ */
+bool catalog_restriction_is_absent(const char *text);
+
 /* Test whether text mentions non-commercial use, other than in one phrase with commercial use. */
 bool catalog_restriction_is_of_commerce(const char *text);
 

@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/url.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/licence_text.h"
@@ -21,6 +22,9 @@
 #include "catalog/vocabulary/restriction.h"
 
 #define NAMES_MAX CATALOG_USE_NAMES_MAX
+#define BANS                                                                                       \
+	(CATALOG_LICENCES_NO_COMMERCE | CATALOG_LICENCES_NO_CHANGES |                              \
+	 CATALOG_LICENCES_NO_SHARING | CATALOG_LICENCES_ASK_COMMERCE)
 
 /* Terms: their letters in a line, and their words for programs. */
 static const struct {
@@ -147,54 +151,6 @@ static void add_stated(struct catalog_use_licences *all, struct catalog_licence_
 		add_licence(all, &parts[i]);
 }
 
-/* Whether rights in unknown words take away more than the terms that hold already. */
-static bool restricts(const char *text, unsigned terms)
-{
-	return catalog_restriction_is_said(text) || ((terms & CATALOG_LICENCES_NO_COMMERCE) == 0 &&
-						     catalog_restriction_is_of_commerce(text));
-}
-
-/* Whether a text has been taken as a licence. */
-static bool is_added(const struct catalog_use_licences *all, const char *text)
-{
-	for (size_t i = 0; i < all->count && i < NAMES_MAX; i++)
-		if (strcmp(all->each[i].text, text) == 0)
-			return true;
-	return false;
-}
-
-/* Add the rights that stand beside a licence, if they limit it: "Non-commercial use only".  The
- * licence may be a file's, or another text of the rights. */
-static void add_limits(struct catalog_use_licences *all, struct catalog_licence_memory *memory,
-		       const struct catalog_value *map)
-{
-	const unsigned limits = CATALOG_LICENCES_NO_COMMERCE | CATALOG_LICENCES_NO_CHANGES |
-				CATALOG_LICENCES_NO_SHARING | CATALOG_LICENCES_ASK_COMMERCE;
-	const struct catalog_value *rights = catalog_value_get(map, "rights");
-	struct catalog_use_stated stated;
-
-	if (!all->yes)
-		return;
-	for (size_t i = 0; all->restriction == NULL && i < catalog_value_count(rights); i++) {
-		unsigned *terms = &stated.licence.terms;
-
-		if (!state(memory, catalog_value_text(catalog_value_at(rights, i, NULL)),
-			   &stated) ||
-		    (text_of(map, "license") == NULL && is_added(all, stated.text)))
-			continue;
-		if ((*terms & CATALOG_LICENCES_ASK) != 0) /* else they stay */
-			(void)catalog_permission_read_limits(stated.text, strlen(stated.text),
-							     terms);
-		if ((*terms & CATALOG_LICENCES_NOTHING) != 0 ||
-		    ((*terms & CATALOG_LICENCES_ASK) != 0 && restricts(stated.text, all->terms))) {
-			all->restriction = stated.text;
-		} else if ((*terms & limits & ~all->terms) != 0) {
-			all->terms |= *terms & limits;
-			all->limit = stated.text;
-		}
-	}
-}
-
 /* Whether a text is the copyright notice of a publisher or a creator. */
 static bool is_notice_of(const char *text, const struct catalog_value *agent)
 {
@@ -207,6 +163,82 @@ static bool is_notice_of(const char *text, const struct catalog_value *agent)
 			return true;
 	}
 	return false;
+}
+
+static bool is_own_notice(const struct catalog_value *listing, const char *text)
+{
+	return is_notice_of(text, catalog_value_get(listing, "publisher")) ||
+	       is_notice_of(text, catalog_value_first(catalog_value_get(listing, "creator")));
+}
+
+/* Whether a statement that grants nothing is known to restrict nothing either. */
+static bool is_neutral(const struct catalog_value *listing, const struct catalog_use_stated *stated)
+{
+	return is_own_notice(listing, stated->text) ||
+	       catalog_restriction_is_absent(stated->licence.name[0] != '\0' ? stated->licence.name
+									     : stated->text);
+}
+
+/* Whether a text has been taken as a licence. */
+static bool is_added(const struct catalog_use_licences *all, const char *text)
+{
+	for (size_t i = 0; i < all->count && i < NAMES_MAX; i++)
+		if (strcmp(all->each[i].text, text) == 0)
+			return true;
+	return false;
+}
+
+/* Whether the licences so far, or a policy beside unknown ones, could give a yes. */
+static bool may_permit(const struct catalog_use_licences *all, const struct catalog_value *listing)
+{
+	const struct catalog_value *file =
+		catalog_value_first(catalog_value_get(listing, "distribution"));
+
+	return all->yes || (all->ask && (catalog_value_get(listing, "policy") != NULL ||
+					 catalog_value_get(file, "policy") != NULL));
+}
+
+/* Add terms that follow a public access level: "Public. No AI training." */
+static void add_access_terms(struct catalog_use_licences *all, const struct catalog_value *listing)
+{
+	const char *text = text_of(listing, "accessRights");
+	const char *rest = text != NULL ? strstr(text, ". ") : NULL;
+	struct catalog_licence licence;
+
+	if (rest != NULL && all->restriction == NULL && may_permit(all, listing) &&
+	    catalog_access_read(text) == '\0' && !catalog_restriction_is_absent(rest) &&
+	    catalog_licence_text_read(text, strlen(text), &licence) != 0)
+		all->restriction = text;
+}
+
+/* Add the rights that stand beside a licence, if they limit it: "Non-commercial use only".  The
+ * licence may be a file's, or another text of the rights. */
+static void add_limits(struct catalog_use_licences *all, struct catalog_licence_memory *memory,
+		       const struct catalog_value *listing, const struct catalog_value *map)
+{
+	const struct catalog_value *rights = catalog_value_get(map, "rights");
+	struct catalog_use_stated stated;
+
+	if (!may_permit(all, listing))
+		return;
+	for (size_t i = 0; all->restriction == NULL && i < catalog_value_count(rights); i++) {
+		unsigned *terms = &stated.licence.terms;
+
+		if (!state(memory, catalog_value_text(catalog_value_at(rights, i, NULL)),
+			   &stated) ||
+		    (text_of(map, "license") == NULL && is_added(all, stated.text)))
+			continue;
+		if ((*terms & CATALOG_LICENCES_ASK) != 0) /* else they stay */
+			(void)catalog_permission_read_limits(stated.text, strlen(stated.text),
+							     terms);
+		if ((*terms & CATALOG_LICENCES_NOTHING) != 0 ||
+		    ((*terms & CATALOG_LICENCES_ASK) != 0 && !is_neutral(listing, &stated))) {
+			all->restriction = stated.text;
+		} else if ((*terms & BANS & ~all->terms) != 0) {
+			all->terms |= *terms & BANS;
+			all->limit = stated.text;
+		}
+	}
 }
 
 /* Whether all that a file states is that the copyright is of those who have licensed the dataset.
@@ -222,9 +254,7 @@ static bool has_only_notices(const struct catalog_value *listing, const struct c
 	for (size_t i = 0; i < catalog_value_count(rights); i++) {
 		const char *text = catalog_value_text(catalog_value_at(rights, i, NULL));
 
-		if (text == NULL || (!is_notice_of(text, catalog_value_get(listing, "publisher")) &&
-				     !is_notice_of(text, catalog_value_first(catalog_value_get(
-								 listing, "creator")))))
+		if (text == NULL || !is_own_notice(listing, text))
 			return false;
 	}
 	return true;
@@ -265,13 +295,14 @@ static void read_licences(const struct catalog_value *listing,
 			add_stated(ret_all, memory, &own);
 		if (own.text == NULL || (has_licence && own.text != text_of(file, "license")))
 			add_stated(ret_all, memory, &general);
-		add_limits(ret_all, memory, file);
+		add_limits(ret_all, memory, listing, file);
 		if (i > 0 && ret_all->count > before)
 			ret_all->files_differ = true;
 	}
 	if (catalog_value_count(files) == 0)
 		add_stated(ret_all, memory, &general);
-	add_limits(ret_all, memory, listing);
+	add_limits(ret_all, memory, listing, listing);
+	add_access_terms(ret_all, listing);
 }
 
 /* --- policies ----------------------------------------------------------------------------- */
@@ -312,14 +343,18 @@ static void write_policies(const struct catalog_value *listing, char line[CATALO
 	}
 }
 
-/* Whether licences that cannot be judged plainly keep something back. */
-static bool keep_back(const struct catalog_use_licences *all)
+/* Whether licences that cannot be judged may restrict what a policy permits.  A plain URL counts
+ * as the address of the terms that the policy expresses. */
+static bool keep_back(const struct catalog_value *listing, const struct catalog_use_licences *all)
 {
-	bool any = all->no || all->is_closed || all->count > NAMES_MAX;
+	bool any = all->no || all->is_closed || all->limit != NULL || all->count > NAMES_MAX;
 
 	for (size_t i = 0; !any && i < all->count; i++)
 		any = (all->each[i].licence.terms & CATALOG_LICENCES_ASK) != 0 &&
-		      restricts(all->each[i].text, 0);
+		      (catalog_url_check(all->each[i].text) == 0
+			       ? catalog_restriction_is_said(all->each[i].text) ||
+					 catalog_restriction_is_of_commerce(all->each[i].text)
+			       : !is_neutral(listing, &all->each[i]));
 	return any;
 }
 
@@ -334,7 +369,7 @@ static void write_line(const struct catalog_value *listing, const struct catalog
 	if (all->count > 0) {
 		bool mixed = all->untold || all->ask || (all->yes && all->no);
 		bool is_limited = all->restriction != NULL ||
-				  (mixed && policies[0] != '\0' && keep_back(all));
+				  (mixed && policies[0] != '\0' && keep_back(listing, all));
 
 		ret_line[len++] = '=';
 		ret_line[len++] = "yknl"[is_limited ? 3 : mixed ? 1 : all->no ? 2 : 0];
@@ -449,6 +484,10 @@ void catalog_use_ask(struct catalog_span line, const struct catalog_odrl_questio
 	} else if (said == CATALOG_ODRL_SILENT) {
 		use.source = CATALOG_USE_BY_LICENCE;
 	}
+	if (use.answer == CATALOG_USE_YES && ((use.terms & BANS) != 0 || policy.bans_others) &&
+	    !policy.names_purpose && !catalog_purpose_is_recognised(question->purpose))
+		use = (struct catalog_use){.answer = CATALOG_USE_ASK,
+					   .source = CATALOG_USE_BY_PURPOSE};
 	if (use.source == CATALOG_USE_BY_POLICY)
 		use.policy = policy;
 	*ret_use = use;

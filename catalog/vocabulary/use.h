@@ -33,6 +33,7 @@ enum catalog_use_source {
 	CATALOG_USE_BY_LICENCE,
 	CATALOG_USE_BY_ACCESS,
 	CATALOG_USE_BY_POLICY,
+	CATALOG_USE_BY_PURPOSE, /* it is not recognised, and the terms ban something */
 };
 
 struct catalog_use {

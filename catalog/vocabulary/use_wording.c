@@ -301,6 +301,11 @@ void catalog_use_wording_read(const struct catalog_value *listing,
 	case CATALOG_USE_BY_LICENCE: say_licence(&all, &ret_told->use, ret_told); break;
 	case CATALOG_USE_BY_POLICY: say_policy(listing, &ret_told->use, ret_told); break;
 	case CATALOG_USE_BY_ACCESS: say_access(listing, ret_told); break;
+	case CATALOG_USE_BY_PURPOSE:
+		say_why(ret_told, "purpose-unknown", "");
+		put(ret_told->reason, sizeof ret_told->reason,
+		    "This purpose is not recognised, and the terms exclude some uses.");
+		break;
 	case CATALOG_USE_BY_NOTHING:
 		say_why(ret_told, "unsaid", "");
 		put(ret_told->reason, sizeof ret_told->reason,

@@ -7,7 +7,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/base/trim.h"
-#include "catalog/vocabulary/licence.h"
+#include "catalog/vocabulary/licence_text.h"
 #include "catalog/format/build/field.h"
 #include "catalog/format/build/tree.h"
 #include "catalog/base/url.h"
@@ -313,6 +313,15 @@ bool catalog_reader_rights_limit(const char *text)
 	       catalog_permission_read_limits(text, strlen(text), &terms) == 0;
 }
 
+bool catalog_reader_rights_may_limit(const char *text)
+{
+	struct catalog_licence licence;
+
+	return catalog_reader_rights_limit(text) ||
+	       (catalog_licence_text_read(text, strlen(text), &licence) == -ENOENT &&
+		!catalog_restriction_is_absent(text));
+}
+
 static const char *language_of(const struct catalog_reader_build *build,
 			       const struct catalog_value *text)
 {
@@ -350,7 +359,7 @@ void catalog_reader_rights_texts(struct catalog_reader_build *build,
 		const char *text = catalog_reader_build_text(one, room);
 		bool is_more = is_displaced(build, value, i);
 
-		if (text == NULL || (is_more && !catalog_reader_rights_limit(text)))
+		if (text == NULL || (is_more && !catalog_reader_rights_may_limit(text)))
 			continue;
 		has_more = has_more || is_more;
 		if (catalog_value_append(texts, catalog_value_clone(one)) != 0)

@@ -39,5 +39,7 @@ void catalog_reader_rights_texts(struct catalog_reader_build *build,
 
 /* Test whether a rights statement would restrict an accompanying open licence. */
 bool catalog_reader_rights_limit(const char *text);
+/* The same, but also true for unrecognised text, which must not be dropped. */
+bool catalog_reader_rights_may_limit(const char *text);
 
 #endif

@@ -38,7 +38,8 @@ static void test_the_first_rights_hide_none_that_limit_use(void **state)
 	(void)state;
 	expect("dct:rights " STATEMENT("InC") ", " STATEMENT("NoC-CR"), "ask");
 	expect("dct:rights 'Acme'@en, 'Please cite'@en, 'No redistribution'@en", "ask");
-	expect("dct:rights 'Acme', 'Please cite'", "free");
+	expect("dct:rights 'Open access', 'Please cite'", "free");
+	expect("dct:rights 'Open access', 'No AI training'", "ask");
 }
 
 static void test_a_label_hides_no_statement_that_limits_use(void **state)
@@ -48,7 +49,7 @@ static void test_a_label_hides_no_statement_that_limits_use(void **state)
 		       "NoC-CR") " dct:title 'Vertrag'@de",
 	       "ask");
 	expect("dct:rights " STATEMENT("InC-NC") " . " STATEMENT("InC-NC") " dct:title 'Haki'@sw",
-	       "noncommercial");
+	       "ask"); /* the label is not recognised */
 }
 
 TEST_MAIN("catalog/reader/limits",

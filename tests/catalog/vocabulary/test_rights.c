@@ -57,7 +57,7 @@ static void test_a_statement_that_limits_use_means_ask(void **state)
 	(void)state;
 	EXPECT(BESIDE("CC BY 4.0"), "ask", STATEMENT("InC-EDU"), STATEMENT("NoC-CR"),
 	       STATEMENT("NoC-OKLR"), STATEMENT("InC-OW-EU"), STATEMENT("InC-RUU"), PAGE("NoC-CR"),
-	       PAGE("InC-NC"), "NoC-NC", "In Copyright - Educational Use Permitted",
+	       "NoC-NC", "In Copyright - Educational Use Permitted",
 	       "No Copyright - Contractual Restrictions", "In Copyright - EU Orphan Work",
 	       "No Copyright – Other Known Legal Restrictions",
 	       "The library is contractually required to limit its use",
@@ -67,7 +67,8 @@ static void test_a_statement_that_limits_use_means_ask(void **state)
 static void test_a_statement_may_keep_commerce_out(void **state)
 {
 	(void)state;
-	EXPECT(BESIDE("CC BY 4.0"), "noncommercial", STATEMENT("InC-NC"), STATEMENT("NoC-NC"));
+	EXPECT(BESIDE("CC BY 4.0"), "noncommercial", STATEMENT("InC-NC"), STATEMENT("NoC-NC"),
+	       PAGE("InC-NC"));
 	EXPECT(BESIDE("CC BY-NC 4.0"), "noncommercial", STATEMENT("InC-NC"), PAGE("InC-NC"));
 }
 
@@ -82,8 +83,34 @@ static void test_rights_limit_a_licence_wherever_it_stands(void **state)
 	for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
 		EXPECT(forms[i], "ask", STATEMENT("InC-EDU"), "Redistribution is prohibited");
 		EXPECT(forms[i], "noncommercial", "Not for commercial use");
-		EXPECT(forms[i], "source", "© Acme", "Please cite the survey");
+		EXPECT(forms[i], "source", "Open access", "Please cite the source");
+		EXPECT(forms[i], "ask", "© Acme", "No AI training.");
 	}
+}
+
+static void test_unrecognised_text_means_ask(void **state)
+{
+	static const char *const forms[] = {
+		BESIDE("CC0"),
+		OF_A_FILE("CC0"),
+		"{'distribution':[{'license':'CC0','rights':{'und':'%s'}}]}",
+		"{'license':'CC BY 4.0. %s'}",
+		"{'license':'https://creativecommons.org/licenses/by/4.0/ %s'}",
+		"{'license':'CC0','rights':{'en':'Attribution required. %s'}}",
+		"{'license':'CC0','accessRights':'Public. %s'}",
+		"{'rights':{'en':'%s'},'policy':{'permission':{'action':'use'}}}",
+		("{'license':'https://example.org/terms','rights':{'en':'%s'},"
+		 "'policy':{'permission':{'action':'use'}}}")};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof forms / sizeof *forms; i++)
+		EXPECT(forms[i], "ask", "No AI training.", "Text and data mining reserved",
+		       "Kein KI-Training", "Delete after 30 days", "No download", "TDM Opt-Out");
+	EXPECT(BESIDE("CC0"), "free", "CC0 Waiver", "Open access. No warranty.",
+	       "http://publications.europa.eu/resource/authority/access-right/PUBLIC",
+	       "info:eu-repo/semantics/openAccess");
+	EXPECT("{'license':'CC0','publisher':{'name':{'en':'Acme'}},'rights':{'en':'%s'}}", "free",
+	       "Copyright 2020 Acme");
 }
 
 static void test_rights_may_repeat_that_changes_are_out(void **state)
@@ -119,5 +146,6 @@ TEST_MAIN("rights", cmocka_unit_test(test_in_copyright_leaves_a_licence_as_it_is
 	  cmocka_unit_test(test_a_statement_that_limits_use_means_ask),
 	  cmocka_unit_test(test_a_statement_may_keep_commerce_out),
 	  cmocka_unit_test(test_rights_limit_a_licence_wherever_it_stands),
+	  cmocka_unit_test(test_unrecognised_text_means_ask),
 	  cmocka_unit_test(test_rights_may_repeat_that_changes_are_out),
 	  cmocka_unit_test(test_a_policy_of_the_dataset_lifts_no_doubt_about_a_file))

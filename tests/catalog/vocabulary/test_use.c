@@ -210,8 +210,8 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 		/* Rights limit a licence, and do not lift it. */
 		{"{'license':" CC_BY ",'rights':{'en':'Non-commercial use only'}}", NULL,
 		 "noncommercial", NULL, "Custom terms apply: Non-commercial use only", NULL},
-		{"{'license':" CC_BY ",'rights':{'en':'Copyright 2020 Acme'}}", NULL, "source",
-		 NULL, NULL, NULL},
+		{"{'license':" CC_BY ",'rights':{'en':'Copyright 2020 Acme'}}", NULL, "ask", NULL,
+		 "Custom terms apply: Copyright 2020 Acme", NULL},
 		{"{'license':'CC BY-NC 4.0','distribution':[{'rights':{'en':'Public domain'}}]}",
 		 NULL, "noncommercial", NULL, NULL, NULL},
 		/* That a file is the publisher's says nothing of its terms. */
@@ -299,7 +299,7 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 		 NULL, "no", NULL, NULL, NULL},
 		{"{'rights':{'en':'Copyright Acme'},'distribution':[{'rights':{'en':'CC BY "
 		 "4.0'}}]}",
-		 NULL, "source", NULL, NULL, NULL},
+		 NULL, "ask", NULL, NULL, NULL},
 		{"{'policy':{'permission':{'action':'use','constraint':{'leftOperand':'purpose','"
 		 "rightOperand':'research-non-profit'}}}}",
 		 "commercial", "ask", NULL, NULL, NULL},
@@ -383,11 +383,12 @@ static void test_rights_that_take_something_away_mean_ask(void **state)
 	EXPECT(form, "noncommercial", "Not for commercial use", "No commercial use",
 	       "Keine kommerzielle Nutzung");
 	EXPECT(form, "source", "Use constraints: none", "No permission is needed", "No fee",
-	       "Please cite the survey", "Quelle: Stadt Nürnberg", "Solomon Islands Government",
-	       "Provided as is, without warranty", "Feedback is welcome",
-	       "May be reproduced without permission", "For informational purposes only",
-	       "The city shall not be liable for errors", "Certains droits réservés",
+	       "Provided as is, without warranty", "May be reproduced without permission",
+	       "Please cite the source", "Certains droits réservés",
 	       "Commercial and non-commercial use is permitted", "Nutzung genehmigungsfrei");
+	EXPECT(form, "ask", "Quelle: Stadt Nürnberg", "Solomon Islands Government",
+	       "Feedback is welcome", "For informational purposes only",
+	       "The city shall not be liable for errors");
 }
 
 static void test_rights_may_repeat_that_commerce_is_out(void **state)
@@ -404,7 +405,7 @@ static void test_rights_may_repeat_that_commerce_is_out(void **state)
 		       "Non-commercial use is prohibited", "Academic non-commercial use only",
 		       "Commercial use is prohibited. Staff only", "Internal");
 	}
-	EXPECT(nc, "noncommercial", "Strictly non-commercial", "Licensed for noncommercial use");
+	EXPECT(nc, "ask", "Strictly non-commercial", "Licensed for noncommercial use");
 	EXPECT(by, "ask", "Strictly non-commercial", "Licensed for noncommercial use");
 }
 
@@ -496,7 +497,7 @@ static void test_a_purpose_is_known_in_its_forms(void **state)
 	(void)state;
 	expect(form, "CC BY-ND 4.0", "changing", "no");
 	expect(form, "CC BY-ND 4.0", "modifying the tables", "no");
-	expect(form, "CC BY-ND 4.0", "change in climate", "unchanged");
+	expect(form, "CC BY-ND 4.0", "change in climate", "ask");
 	expect(form, "CC BY-NC 4.0", "営利", "no");
 	expect(form, "CC BY-NC 4.0", "非営利", "noncommercial");
 	expect(form, "CC BY-NC 4.0", "वाणिज्यिक", "no");
@@ -507,7 +508,30 @@ static void test_a_purpose_is_known_in_its_forms(void **state)
 	expect(form, "CC BY-NC 4.0", "utafiti usio wa kibiashara", "noncommercial");
 	expect(form, "CC BY-NC 4.0", "pas de commerce", "noncommercial");
 	expect(form, "CC BY-NC 4.0", "sin fines de lucro", "noncommercial");
-	expect(form, "CC BY-NC 4.0", "research on companies", "noncommercial");
+	expect(form, "CC BY-NC 4.0", "research", "noncommercial");
+	expect(form, "CC BY-NC 4.0", "éducation", "noncommercial");
+}
+
+static void test_an_unknown_purpose_needs_terms_without_bans(void **state)
+{
+	static const char form[] = "{'license':'%s'}";
+	static const char rule[] =
+		"{'license':'CC0','policy':{'prohibition':{'action':'use','constraint':{"
+		"'leftOperand':'purpose','operator':'eq','rightOperand':'%s'}}}}";
+	static const char named[] =
+		"{'license':'CC BY-NC 4.0','policy':{'permission':{'action':'use','constraint':{"
+		"'leftOperand':'purpose','operator':'eq','rightOperand':'%s'}}}}";
+
+	(void)state;
+	expect(form, "CC BY-SA 4.0", "product development", "alike");
+	expect(form, "CC BY-NC 4.0", "product development", "ask");
+	expect(form, "CC BY-NC 4.0", "research and product development", "ask");
+	expect(form, "CC BY-ND 4.0", "ai training", "ask");
+	expect(form, "All rights reserved", "ai training", "no");
+	expect(rule, "military", "weapon design", "ask");
+	expect(rule, "military", "education", "free");
+	expect(named, "journalism", "journalism", "noncommercial");
+	expect(named, "journalism", "consulting", "ask");
 }
 
 /* What a search finds by a line is what the listing then says. */
@@ -583,6 +607,7 @@ TEST_MAIN("use", cmocka_unit_test(test_a_listing_says_whether_it_may_be_used),
 	  cmocka_unit_test(test_a_licence_lifts_no_duty),
 	  cmocka_unit_test(test_some_kinds_of_policy_are_not_for_everybody),
 	  cmocka_unit_test(test_a_purpose_is_known_in_its_forms),
+	  cmocka_unit_test(test_an_unknown_purpose_needs_terms_without_bans),
 	  cmocka_unit_test(test_each_value_has_a_label),
 	  cmocka_unit_test(test_a_long_rule_is_cut_between_letters),
 	  cmocka_unit_test(test_long_texts_are_cut_between_letters))
