@@ -29,6 +29,7 @@
 #define BUSY_SEED       32  /* a node that is never idle must still compare vectors */
 #define FORK_SEED       264 /* an honest peer serves the other side of an undetected fork */
 #define ADMISSION_SEED  339 /* a member publishes, loses its admission, and is admitted again */
+#define ROTATION_SEED   1039 /* a routine rotation is discarded after the new key has signed */
 #define CONTROL_SEED    12  /* fails without the ballots, and without the rotation record */
 #define SHRINK_RUNS_MAX 400
 #define SHRINK_S_MAX    300
@@ -282,6 +283,7 @@ static int run_all(struct task *task)
 	if (task->is_twice && task->count == TEST_SEEDS) {
 		run_seed(task, BUSY_SEED, result);
 		run_seed(task, FORK_SEED, result);
+		run_seed(task, ROTATION_SEED, result);
 		run_seed(task, ADMISSION_SEED, result);
 		run_control(task, PLAN_OMIT_BALLOTS, "invariant 1", result);
 		run_control(task, PLAN_OMIT_RECORD, "invariant 3", result);

@@ -43,6 +43,24 @@ int catalog_beyond_row_put_of(const struct catalog_hash *thing, uint64_t index,
 	return catalog_buffer_append(puts, put, sizeof put);
 }
 
+/* After a routine rotation, two keys have signed the same tree, and a change of branch can make
+ * either valid again.  A copy with another signature therefore differs in the mark's last byte. */
+static int choose_key(struct catalog_txn *txn, const struct catalog_beyond_row *row,
+		      uint8_t key[KEY_BYTES])
+{
+	struct catalog_span stored, text, signatures;
+	const uint8_t *end;
+	int r = catalog_store_get(txn, CATALOG_TABLE_BEYOND, key_of(row, key), &stored);
+
+	if (r != 0 || catalog_note_split(row->note, &text, &signatures) != 0)
+		return r == -ENOENT ? 0 : r;
+	end = memchr(signatures.bytes, '\n', signatures.len);
+	if (end != NULL &&
+	    memmem(stored.bytes, stored.len, signatures.bytes, (size_t)(end - signatures.bytes)) == NULL)
+		key[KEY_BYTES - 1] ^= 1;
+	return 0;
+}
+
 int catalog_beyond_row_keep(struct catalog_txn *txn, const struct catalog_beyond_row *row)
 {
 	uint8_t key[KEY_BYTES], head[HEAD_BYTES];
@@ -58,8 +76,9 @@ int catalog_beyond_row_keep(struct catalog_txn *txn, const struct catalog_beyond
 	if ((r = catalog_buffer_append(&value, head, sizeof head)) == 0 &&
 	    (r = catalog_buffer_append(&value, row->puts.bytes, row->puts.len)) == 0 &&
 	    (r = catalog_buffer_append(&value, row->note.bytes, row->note.len)) == 0 &&
-	    (r = catalog_buffer_append(&value, row->chunk.bytes, row->chunk.len)) == 0)
-		r = catalog_store_put(txn, CATALOG_TABLE_BEYOND, key_of(row, key),
+	    (r = catalog_buffer_append(&value, row->chunk.bytes, row->chunk.len)) == 0 &&
+	    (r = choose_key(txn, row, key)) == 0)
+		r = catalog_store_put(txn, CATALOG_TABLE_BEYOND, (struct catalog_span){key, KEY_BYTES},
 				      catalog_buffer_span(&value));
 	catalog_buffer_close(&value);
 	return r;
@@ -138,7 +157,7 @@ int catalog_beyond_row_is_known(struct catalog_txn *txn, const struct catalog_be
 	if (r == 0 || r == -ENOENT)
 		*ret_is_known = r == 0 &&
 				catalog_beyond_row_mark(catalog_buffer_span(&note), &mark) == 0 &&
-				memcmp(&mark, &row->mark, sizeof mark) == 0;
+				memcmp(&mark, &row->mark, sizeof mark - 1) == 0; /* see choose_key() */
 	catalog_buffer_close(&note);
 	return r == -ENOENT ? 0 : r;
 }
