@@ -168,6 +168,7 @@ libtools_a_SOURCES = \
 	%D%/command/table.c %D%/command/table.h \
 	%D%/command/terminal.c %D%/command/terminal.h \
 	%D%/source/description.c %D%/source/description.h \
+	%D%/source/accepted.c %D%/source/accepted.h \
 	%D%/source/layout.c %D%/source/layout.h \
 	%D%/web/web_options.c %D%/web/web_options.h \
 	%D%/web/address.c %D%/web/address.h \

@@ -10,7 +10,9 @@ static struct catalog_value *make_values(const struct catalog_reader_fact *fact,
 {
 	static const char *const verdicts[] = {[CATALOG_READER_VERDICT_UNDECIDED] = "undecided",
 					       [CATALOG_READER_VERDICT_PUBLIC] = "public",
-					       [CATALOG_READER_VERDICT_PRIVATE] = "private"};
+					       [CATALOG_READER_VERDICT_PRIVATE] = "private",
+					       [CATALOG_READER_VERDICT_ACCEPTABLE] = "acceptable",
+					       [CATALOG_READER_VERDICT_EXEMPT] = "exempt"};
 	struct catalog_value *values = catalog_value_new_list();
 
 	for (size_t i = 0; i < fact->value_count; i++) {
@@ -158,6 +160,9 @@ void tools_description_add(void *description, const struct catalog_reader_fact *
 		catalog_map_push(&to->error, to->sheets, sheet);
 		break;
 	case CATALOG_READER_FACT_TABLE:
+		if (name[0] == '\0' && catalog_value_get(to->map, "sheet") != NULL)
+			catalog_map_put(&to->error, to->map, "several",
+					catalog_value_new_bool(true));
 		set(to, "sheet", name);
 		(void)snprintf(to->sheet, sizeof to->sheet, "%s", name); /* it fits */
 		break;

@@ -10,8 +10,10 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/reader/core/target.h"
 
-#define KEY_BYTES (CATALOG_HEADING_BYTES_MAX + 12)
+#define KEY_BYTES  (CATALOG_HEADING_BYTES_MAX + 12)
+#define CELL_BYTES (KEY_BYTES + CATALOG_READER_FACT_SAMPLE_BYTES)
 #define NAMED_BYTES_MAX                                                                            \
 	32000 /* a larger layout gets no more headings: settings have a size limit */
 
@@ -27,6 +29,15 @@ static const char *key_of(const char *heading, char key[KEY_BYTES])
 		return heading;
 	catalog_heading_normalise(heading, strlen(heading), key);
 	return key[0] != '\0' ? key : "#1";
+}
+
+bool tools_layout_has_key(const char *heading, const char *key)
+{
+	char room[KEY_BYTES];
+	size_t len = strcspn(key, "#");
+
+	catalog_heading_normalise(heading, strlen(heading), room);
+	return strlen(room) == len && strncmp(room, key, len) == 0;
 }
 
 static bool text_is(const struct catalog_value *map, const char *key, const char *text)
@@ -47,17 +58,50 @@ bool tools_layout_is_closed(const struct catalog_value *layout)
 	       !catalog_value_get_bool(layout, "open");
 }
 
+static bool contains(const struct catalog_value *map, const char *name, const char *item)
+{
+	const struct catalog_value *list = catalog_value_get(map, name);
+
+	for (size_t i = 0; i < catalog_value_count(list); i++)
+		if (strcasecmp(text_at(list, i, NULL), item) == 0)
+			return true;
+	return false;
+}
+
 static bool is_decided(const struct catalog_value *visibility, const char *value)
 {
-	for (int is_public = 0; is_public < 2; is_public++) {
-		const struct catalog_value *list =
-			catalog_value_get(visibility, is_public ? "public" : "private");
+	return contains(visibility, "public", value) || contains(visibility, "private", value);
+}
 
-		for (size_t i = 0; i < catalog_value_count(list); i++)
-			if (strcasecmp(text_at(list, i, NULL), value) == 0)
-				return true;
-	}
-	return false;
+const char *tools_layout_verdict(const struct catalog_value *layout, const char *key,
+				 const struct catalog_value *value)
+{
+	const struct catalog_value *accepted = catalog_value_get(layout, "accepted");
+	char cell[CELL_BYTES];
+
+	(void)snprintf(cell, sizeof cell, "%s=%s", key, catalog_value_get_text(value, "value"));
+	if (!contains(layout, "holds", key) || text_is(value, "verdict", "private") ||
+	    text_is(value, "verdict", "exempt"))
+		return "";
+	if (contains(accepted, "private", cell))
+		return "private";
+	return contains(accepted, "public", cell) ? "public" : "undecided";
+}
+
+static bool is_undecided(const struct catalog_value *layout, const char *key,
+			 const struct catalog_value *value)
+{
+	const struct catalog_value *visibility = catalog_value_get(layout, "visibility");
+
+	return text_is(visibility, "column", key)
+		       ? !is_decided(visibility, catalog_value_get_text(value, "value"))
+		       : strcmp(tools_layout_verdict(layout, key, value), "undecided") == 0;
+}
+
+/* Whether the reader suggests that a value is public or private. */
+static bool is_clear(const struct catalog_value *value)
+{
+	return text_is(value, "verdict", "public") || text_is(value, "verdict", "private");
 }
 
 /* --- decisions ------------------------------------------------------------------------------- */
@@ -91,13 +135,57 @@ const char *tools_layout_target(const struct catalog_value *layout, const char *
 		catalog_value_get(catalog_value_get(layout, "columns"), key_of(heading, key)));
 }
 
+/* The map under name, which is added if necessary; NULL when out of memory. */
+static struct catalog_value *part_of(struct catalog_value *layout, const char *name)
+{
+	struct catalog_value *part = catalog_value_take(layout, name);
+
+	if (part == NULL)
+		part = catalog_value_new_map();
+	return catalog_value_set(layout, name, part) == 0 ? part : NULL;
+}
+
+static int decide(struct catalog_value *lists, const char *item, bool is_public)
+{
+	int r = lists != NULL ? set_member(lists, "public", item, is_public) : -ENOMEM;
+
+	return r == 0 ? set_member(lists, "private", item, !is_public) : r;
+}
+
+int tools_layout_accept(struct catalog_value *layout, const char *key, const char *value,
+			bool is_public)
+{
+	char cell[CELL_BYTES];
+
+	if (snprintf(cell, sizeof cell, "%s=%s", key, value) >= (int)sizeof cell)
+		return 0; /* it could match no cell */
+	return decide(part_of(layout, "accepted"), cell, is_public);
+}
+
+int tools_layout_set_complete(struct catalog_value *layout)
+{
+	int r = 0;
+
+	catalog_map_put(&r, part_of(layout, "accepted"), "complete", catalog_value_new_bool(true));
+	return r;
+}
+
 int tools_layout_set_hold(struct catalog_value *layout, const char *heading, bool holds)
 {
-	char key[KEY_BYTES];
-	int r = set_member(layout, "holds", key_of(heading, key), holds);
+	char room[KEY_BYTES];
+	const char *key = key_of(heading, room);
+	int r = holds && catalog_value_get(layout, "holds") == NULL
+			? tools_layout_set_complete(layout)
+			: 0;
 
-	if (catalog_value_count(catalog_value_get(layout, "holds")) == 0)
+	if (r == 0 && contains(layout, "added", key))
+		r = set_member(layout, "added", key, false);
+	if (r == 0)
+		r = set_member(layout, "holds", key, holds);
+	if (catalog_value_count(catalog_value_get(layout, "holds")) == 0) {
 		catalog_value_free(catalog_value_take(layout, "holds"));
+		catalog_value_free(catalog_value_take(layout, "accepted"));
+	}
 	return r;
 }
 
@@ -125,16 +213,27 @@ int tools_layout_set_visibility(struct catalog_value *layout, const char *headin
 
 int tools_layout_set_value(struct catalog_value *layout, const char *value, bool is_public)
 {
-	struct catalog_value *visibility = catalog_value_take(layout, "visibility");
-	int r;
+	const struct catalog_value *holds = catalog_value_get(layout, "holds");
+	const struct catalog_value *visibility = catalog_value_get(layout, "visibility");
+	char heading[KEY_BYTES], room[KEY_BYTES];
+	size_t len = strcspn(value, "=");
+	int r = 0;
 
-	if (visibility == NULL)
-		return -ENOENT;
-	r = set_member(visibility, "public", value, is_public);
-	if (r == 0)
-		r = set_member(visibility, "private", value, !is_public);
-	catalog_map_put(&r, layout, "visibility", visibility);
-	return r;
+	(void)snprintf(heading, sizeof heading, "%.*s", (int)len, value);
+	if (value[len] == '=' && tools_layout_target(layout, heading) != NULL) {
+		const char *key = key_of(heading, room);
+
+		value += len + 1;
+		if (!text_is(visibility, "column", key)) {
+			r = tools_layout_set_hold(layout, key, true);
+			return r == 0 ? tools_layout_accept(layout, key, value, is_public) : r;
+		}
+	}
+	if (visibility != NULL)
+		return decide(part_of(layout, "visibility"), value, is_public);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(holds); i++)
+		r = tools_layout_accept(layout, text_at(holds, i, NULL), value, is_public);
+	return holds != NULL ? r : -ENOENT;
 }
 
 int tools_layout_set_column(struct catalog_value *layout, const char *heading, const char *target)
@@ -167,6 +266,17 @@ int tools_layout_set_column(struct catalog_value *layout, const char *heading, c
 	return r;
 }
 
+int tools_layout_map(struct catalog_value *layout, const char *heading, const char *target)
+{
+	char key[KEY_BYTES];
+	int r = 0;
+
+	if (tools_layout_is_closed(layout) && tools_layout_target(layout, heading) == NULL &&
+	    catalog_one_of_words(target, "omit extra"))
+		r = set_member(layout, "added", key_of(heading, key), true);
+	return r == 0 ? tools_layout_set_column(layout, heading, target) : r;
+}
+
 const char *tools_layout_heading(const struct catalog_value *layout, const char *key)
 {
 	const char *heading =
@@ -184,18 +294,16 @@ int tools_layout_add_headings(struct catalog_value *layout, const struct catalog
 	for (size_t i = 0, len; r == 0 && i < catalog_value_count(columns); i++) {
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
 		const char *key = catalog_value_get_text(column, "key");
-		struct catalog_value *headings;
 
 		if (strchr(key, '#') != NULL || tools_layout_target(layout, key) == NULL ||
 		    tools_layout_heading(layout, key) != key ||
 		    catalog_value_measure(layout, CATALOG_VALUE_DEPTH_MAX, &len) != 0 ||
 		    len > NAMED_BYTES_MAX)
 			continue;
-		headings = catalog_value_take(layout, "headings");
-		headings = headings != NULL ? headings : catalog_map_new();
-		catalog_map_put(&r, headings, key,
+		catalog_map_put(&r, part_of(layout, "headings"), key,
 				catalog_value_new_string(catalog_value_get_text(column, "name")));
-		catalog_map_put(&r, layout, "headings", headings);
+		catalog_map_put(&r, part_of(layout, "positions"), key,
+				catalog_value_new_int((int64_t)i));
 	}
 	return r;
 }
@@ -234,6 +342,7 @@ static uint64_t visibility_score(const struct catalog_value *column,
 	bool has_public = false;
 
 	if (!catalog_value_get_bool(column, "withholds") ||
+	    catalog_value_get_bool(column, "more_values") ||
 	    (!may_withdraw &&
 	     (proposal != TOOLS_LAYOUT_NEW || catalog_value_get_bool(column, "guessed") ||
 	      !catalog_one_of_words(catalog_value_get_text(column, "target"), "extra omit"))))
@@ -242,7 +351,7 @@ static uint64_t visibility_score(const struct catalog_value *column,
 		const struct catalog_value *value = catalog_value_at(values, i, NULL);
 
 		has_public = has_public || text_is(value, "verdict", "public");
-		if (text_is(value, "verdict", "undecided"))
+		if (!is_clear(value))
 			undecided += catalog_value_get_count(value, "rows");
 		else
 			decided += catalog_value_get_count(value, "rows");
@@ -264,9 +373,27 @@ static int propose_values(struct catalog_value *layout, const struct catalog_val
 		const char *text = catalog_value_get_text(value, "value");
 
 		if (!is_decided(catalog_value_get(layout, "visibility"), text) &&
+		    (proposal == TOOLS_LAYOUT_MIGRATED || is_clear(value)))
+			r = decide(part_of(layout, "visibility"), text,
+				   !text_is(value, "verdict", "private"));
+	}
+	return r;
+}
+
+int tools_layout_propose_accepted(struct catalog_value *layout, const struct catalog_value *column,
+				  enum tools_layout_proposal proposal)
+{
+	const struct catalog_value *values = catalog_value_get(column, "values");
+	const char *key = catalog_value_get_text(column, "key");
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(values); i++) {
+		const struct catalog_value *value = catalog_value_at(values, i, NULL);
+
+		if (strcmp(tools_layout_verdict(layout, key, value), "undecided") == 0 &&
 		    (proposal == TOOLS_LAYOUT_MIGRATED || !text_is(value, "verdict", "undecided")))
-			r = tools_layout_set_value(layout, text,
-						   !text_is(value, "verdict", "private"));
+			r = tools_layout_accept(layout, key, catalog_value_get_text(value, "value"),
+						true);
 	}
 	return r;
 }
@@ -309,9 +436,13 @@ struct catalog_value *tools_layout_propose(const struct catalog_value *descripti
 			 (!tools_layout_is_closed(given) ||
 			  tools_layout_target(given, key) == NULL))
 			r = tools_layout_set_hold(layout, key, true);
+		if (r == 0 && !tools_layout_is_closed(given))
+			r = tools_layout_propose_accepted(layout, column, proposal);
 		if (r == 0)
 			r = propose_column(layout, column, proposal);
 	}
+	if (catalog_value_get_bool(description, "several"))
+		catalog_map_put(&r, layout, "several", catalog_value_new_bool(true));
 	if (proposal == TOOLS_LAYOUT_MIGRATED && catalog_value_count(columns) > 0)
 		catalog_map_put(&r, layout, "grouped", catalog_value_new_bool(true));
 	/* The name of an only sheet is not stored, because exports often put the date in it. */
@@ -354,6 +485,8 @@ int tools_layout_apply(const struct catalog_value *layout, struct tools_layout_o
 {
 	const struct catalog_value *columns = catalog_value_get(layout, "columns");
 	const struct catalog_value *visibility = catalog_value_get(layout, "visibility");
+	const struct catalog_value *accepted = catalog_value_get(layout, "accepted");
+	const struct catalog_value *added = catalog_value_get(layout, "added");
 	struct catalog_buffer *texts = &storage->texts;
 	size_t count = catalog_value_count(columns);
 	const char *cursor;
@@ -363,7 +496,13 @@ int tools_layout_apply(const struct catalog_value *layout, struct tools_layout_o
 	if (storage->maps == NULL ||
 	    append_list(texts, catalog_value_get(visibility, "public")) != 0 ||
 	    append_list(texts, catalog_value_get(visibility, "private")) != 0 ||
-	    append_list(texts, catalog_value_get(layout, "holds")) != 0)
+	    append_list(texts, catalog_value_get(accepted, "public")) != 0 ||
+	    append_list(texts, catalog_value_get(accepted, "private")) != 0)
+		return -ENOMEM;
+	for (size_t i = 0; i < catalog_value_count(added); i++)
+		if (catalog_buffer_print(texts, "?%s\n", text_at(added, i, NULL)) != 0)
+			return -ENOMEM;
+	if (append_list(texts, catalog_value_get(layout, "holds")) != 0)
 		return -ENOMEM;
 	for (size_t i = 0; i < count; i++) {
 		const char *heading, *target = text_at(columns, i, &heading);
@@ -375,6 +514,8 @@ int tools_layout_apply(const struct catalog_value *layout, struct tools_layout_o
 	cursor = (const char *)texts->bytes;
 	options->public_values = next_text(&cursor);
 	options->private_values = next_text(&cursor);
+	options->accepted_cells = next_text(&cursor);
+	options->refused_cells = next_text(&cursor);
 	options->hold_columns = next_text(&cursor);
 	for (size_t i = 0; i < count; i++)
 		storage->maps[i] = next_text(&cursor);
@@ -383,6 +524,7 @@ int tools_layout_apply(const struct catalog_value *layout, struct tools_layout_o
 		options->map_count = count;
 	}
 	options->is_source = true;
+	options->has_several_tables |= catalog_value_get_bool(layout, "several");
 	options->is_grouped = catalog_value_get_bool(layout, "grouped");
 	options->is_closed = tools_layout_is_closed(layout);
 	options->visibility_column = catalog_value_text(catalog_value_get(visibility, "column"));
@@ -421,7 +563,8 @@ static void add_missing(int *error, struct catalog_value *missing, const char *k
 }
 
 static struct catalog_value *find_missing(const struct catalog_value *layout,
-					  const struct catalog_value *columns, int *error)
+					  const struct catalog_value *columns, bool has_new,
+					  int *error)
 {
 	const struct catalog_value *listed = catalog_value_get(layout, "columns");
 	const char *visibility =
@@ -440,6 +583,14 @@ static struct catalog_value *find_missing(const struct catalog_value *layout,
 			title = key;
 			has_title = has_title || has_column(columns, key);
 		}
+		if (has_column(columns, key) || strcmp(key, visibility) == 0 ||
+		    catalog_one_of_words(target, "identifier title"))
+			continue;
+		if (catalog_reader_target_gives_terms(target) ||
+		    (has_new && strcmp(target, "omit") != 0))
+			add_missing(error, missing, key, "published");
+		else if (contains(layout, "holds", key))
+			add_missing(error, missing, key, "hold");
 	}
 	if (title != NULL && !has_title)
 		add_missing(error, missing, title, "title");
@@ -452,8 +603,7 @@ struct catalog_value *tools_layout_changes(const struct catalog_value *layout,
 					   const struct catalog_value *description)
 {
 	const struct catalog_value *columns = catalog_value_get(description, "columns");
-	const struct catalog_value *visibility = catalog_value_get(layout, "visibility");
-	struct catalog_value *new_columns = catalog_value_new_list();
+	struct catalog_value *missing, *new_columns = catalog_value_new_list();
 	struct catalog_value *new_values = catalog_value_new_list(), *changes;
 	int r = 0;
 
@@ -461,9 +611,7 @@ struct catalog_value *tools_layout_changes(const struct catalog_value *layout,
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
 		const char *key = catalog_value_get_text(column, "key");
 		const char *name = catalog_value_get_text(column, "name");
-		const struct catalog_value *values = text_is(visibility, "column", key)
-							     ? catalog_value_get(column, "values")
-							     : NULL;
+		const struct catalog_value *values = catalog_value_get(column, "values");
 
 		if (tools_layout_is_closed(layout) && tools_layout_target(layout, key) == NULL)
 			catalog_map_push(
@@ -474,7 +622,7 @@ struct catalog_value *tools_layout_changes(const struct catalog_value *layout,
 			const struct catalog_value *value = catalog_value_at(values, k, NULL);
 			struct catalog_value *item;
 
-			if (is_decided(visibility, catalog_value_get_text(value, "value")))
+			if (!is_undecided(layout, key, value))
 				continue;
 			item = catalog_map_of("column", catalog_value_new_string(name));
 			catalog_map_text(&item, "value", catalog_value_get_text(value, "value"));
@@ -482,12 +630,62 @@ struct catalog_value *tools_layout_changes(const struct catalog_value *layout,
 			catalog_map_push(&r, new_values, item);
 		}
 	}
+	missing = find_missing(layout, columns, catalog_value_count(new_columns) > 0, &r);
 	changes = catalog_map_of("new_columns", new_columns);
 	catalog_map_value(&changes, "new_values", new_values);
-	catalog_map_value(&changes, "missing", find_missing(layout, columns, &r));
+	catalog_map_value(&changes, "missing", missing);
 	if (r != 0)
 		catalog_map_drop(&changes);
 	return changes;
+}
+
+/* Let the column `to` hold rows as `from` did. */
+static int move_hold(struct catalog_value *layout, const struct catalog_value *stored,
+		     const char *from, const char *to)
+{
+	size_t len = strlen(from);
+	int r = tools_layout_set_hold(layout, to, true);
+
+	for (int is_public = 0; is_public < 2; is_public++) {
+		const struct catalog_value *cells = catalog_value_get(
+			catalog_value_get(stored, "accepted"), is_public ? "public" : "private");
+
+		for (size_t i = 0; r == 0 && i < catalog_value_count(cells); i++) {
+			const char *cell = text_at(cells, i, NULL);
+
+			if (strncmp(cell, from, len) == 0 && cell[len] == '=')
+				r = tools_layout_accept(layout, to, cell + len + 1, is_public);
+		}
+	}
+	return r == 0 ? tools_layout_set_hold(layout, from, false) : r;
+}
+
+int tools_layout_replace(struct catalog_value *layout, const struct catalog_value *stored,
+			 const struct catalog_value *description)
+{
+	const struct catalog_value *columns = catalog_value_get(description, "columns");
+	const struct catalog_value *listed = catalog_value_get(stored, "columns");
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
+		const char *key = catalog_value_get_text(catalog_value_at(columns, i, NULL), "key");
+
+		for (size_t k = 0;
+		     !tools_layout_target(stored, key) && k < catalog_value_count(listed); k++) {
+			const char *old, *target = text_at(listed, k, &old);
+
+			if (catalog_one_of_words(target, "omit identifier") ||
+			    !text_is(catalog_value_get(layout, "columns"), key, target) ||
+			    !text_is(catalog_value_get(layout, "columns"), old, target) ||
+			    has_column(columns, old))
+				continue;
+			r = tools_layout_set_column(layout, old, "");
+			if (r == 0 && contains(layout, "holds", old))
+				r = move_hold(layout, stored, old, key);
+			break;
+		}
+	}
+	return r;
 }
 
 unsigned tools_layout_match(const struct catalog_value *layout,

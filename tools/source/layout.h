@@ -6,12 +6,17 @@
  *   columns      {KEY: "title@fr" | ... | "extra" | "omit"}; other columns are not published
  *   visibility   {column: KEY, public: [value], private: [value]}; other values hold their rows
  *   holds        [KEY]: further columns, such as "Confidential?", that hold the rows they mark
+ *   accepted     {public: ["KEY=value"], private: [...], complete}: for `holds`; any value that is
+ *                not public holds its row.  Without `complete`, see accepted.h
+ *   added        [KEY]: mapped later and not in `holds`; they hold rows as unlisted columns do. The
+ *                reader receives them as "?KEY" in hold_columns
+ *   positions    {KEY: its index when it was first seen}
+ *   several      true: the input has several tables, each of which may lack columns
  *   open         true: unlisted columns are read as by plain `publish`
  *
  * For a new source, read the file with an open layout or none, propose a layout from the
- * description, have it confirmed, and read the file again with it.  If the identifier, title or
- * visibility column of a layout is missing, the reader describes the table and fails before its
- * first record.
+ * description, have it confirmed, and read the file again with it.  If a column on which the layout
+ * depends is missing, the reader describes the table and fails before its first record.
  *
  * A `heading` argument is a heading or a key.  Functions that return int return 0 or -ENOMEM.
  */
@@ -44,15 +49,40 @@ const char *tools_layout_target(const struct catalog_value *layout, const char *
  * "visibility" omits it and makes it the visibility column. */
 int tools_layout_set_column(struct catalog_value *layout, const char *heading, const char *target);
 
+/* Likewise for --map, where nobody is asked whether a new column holds rows: it goes on doing so.
+ */
+int tools_layout_map(struct catalog_value *layout, const char *heading, const char *target);
+
+/* Remove each stored column that a file lacks if layout gives its target to a new column. */
+int tools_layout_replace(struct catalog_value *layout, const struct catalog_value *stored,
+			 const struct catalog_value *description);
+
 /* Select the visibility column, or none if heading is NULL.  Another column's values are dropped.
  */
 int tools_layout_set_visibility(struct catalog_value *layout, const char *heading);
 
-/* Decide a value of the visibility column.  Also returns -ENOENT if there is no such column. */
+/* Decide a value of the visibility column or, without one, of all `holds`.  "HEADING=value" selects
+ * a column, which then holds rows.  Also returns -ENOENT if no column withholds rows. */
 int tools_layout_set_value(struct catalog_value *layout, const char *value, bool is_public);
 
 /* Add a column to `holds`, or remove it. */
 int tools_layout_set_hold(struct catalog_value *layout, const char *heading, bool holds);
+
+/* Decide one value of a column in `holds`; propose the values of a described column; or set
+ * `complete`. */
+int tools_layout_accept(struct catalog_value *layout, const char *key, const char *value,
+			bool is_public);
+int tools_layout_propose_accepted(struct catalog_value *layout, const struct catalog_value *column,
+				  enum tools_layout_proposal proposal);
+int tools_layout_set_complete(struct catalog_value *layout);
+
+/* The decision on a described value of a column in `holds`: "public", "private" or "undecided".  It
+ * is "" for other columns, and for values that need no decision. */
+const char *tools_layout_verdict(const struct catalog_value *layout, const char *key,
+				 const struct catalog_value *value);
+
+/* Whether a column with this heading can have the key. */
+bool tools_layout_has_key(const char *heading, const char *key);
 
 /* The memory behind the reader's options; {0} is empty. */
 struct tools_layout_options {
@@ -70,7 +100,8 @@ void tools_layout_options_close(struct tools_layout_options *storage);
  *
  *   new_columns   [heading]
  *   new_values    [{column, value, rows}]
- *   missing       [{column: KEY, role: "identifier" | "title" | "visibility"}]
+ *   missing       [{column: KEY, role: "identifier" | "title" | "visibility" | "hold" |
+ *                 "published"}]
  *
  * The caller owns the result; NULL when out of memory. */
 struct catalog_value *tools_layout_changes(const struct catalog_value *layout,

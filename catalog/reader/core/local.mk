@@ -15,7 +15,7 @@ libreader_a_SOURCES += \
 	%D%/projection.c %D%/projection.h \
 	%D%/sink.c %D%/sink.h \
 	%D%/source.c %D%/source.h \
-	%D%/types.h \
+	%D%/target.h %D%/types.h \
 	%D%/xml.c %D%/xml.h
 
 WORD_LISTS += catalog/list/identifiers.c

@@ -88,6 +88,7 @@ struct catalog_reader_column {
 	bool has_tick, has_x;                /* beside a tick or a circle, "x" means no */
 	size_t answers, non_answers;         /* cells that do and do not say yes or no */
 	bool has_datasets;                   /* some cells label their row as a dataset */
+	bool has_levels;                     /* some cells resemble access levels */
 	bool has_secrets;                    /* some cells withhold their row */
 	bool has_other_than_answers;         /* some cells are not release values */
 	bool has_mark, has_other_than_mark;  /* non-empty cells that are, or are not, "x" */

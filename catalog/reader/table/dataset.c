@@ -61,6 +61,17 @@ static bool is_of_access(const struct catalog_reader_column *column)
 	       strcmp(column->header.property->name, "accessRights") == 0;
 }
 
+/* Whether a cell of an access column is a level, such as "Secret", and not a yes or no. */
+static bool is_level(const struct catalog_reader_column *column, const char *text)
+{
+	enum catalog_reader_hidden hidden;
+
+	return text != NULL && is_of_access(column) &&
+	       (catalog_reader_release_answers(CATALOG_READER_RELEASE_LEVEL, text, &hidden) ||
+		column->release == CATALOG_READER_RELEASE_STATE ||
+		column->release == CATALOG_READER_RELEASE_EMBARGO);
+}
+
 /* How much a cell keeps from the public: 0 if nothing; least if it is the "no" to "Open data?". */
 static size_t strictness(const struct catalog_reader_column *column, const char *text)
 {
@@ -70,9 +81,8 @@ static size_t strictness(const struct catalog_reader_column *column, const char 
 	if (text == NULL ||
 	    (!is_of_access(column) && column->release != CATALOG_READER_RELEASE_OPEN))
 		return 0;
-	if (catalog_reader_withheld_answers(column, text, &hidden))
-		return column->release == CATALOG_READER_RELEASE_OPEN &&
-		       hidden != CATALOG_READER_SHOWN;
+	if (!is_level(column, text) && catalog_reader_withheld_answers(column, text, &hidden))
+		return hidden != CATALOG_READER_SHOWN;
 	if (!is_of_access(column) || catalog_reader_release_is_unrestricted(column->name, text))
 		return 0;
 	own = catalog_access_strictness(text);
@@ -127,8 +137,15 @@ static bool take_answer(struct catalog_reader_dataset *dataset,
 	if (text != NULL && is_of_access(column) &&
 	    catalog_reader_release_is_unrestricted(column->name, text))
 		return true;
-	if (column->release != CATALOG_READER_RELEASE_OPEN)
-		return catalog_reader_withheld_cell(column, text, &flags);
+	if (is_level(column, text))
+		return false;
+	if (column->release != CATALOG_READER_RELEASE_OPEN) {
+		bool is_answer = catalog_reader_withheld_cell(column, text, &flags);
+
+		if (is_of_access(column) && flags.reasons != 0)
+			dataset->access = "restricted";
+		return is_answer;
+	}
 	if (text == NULL || !catalog_reader_withheld_answers(column, text, &hidden))
 		return false;
 	/* Who is told "no" may still ask. */

@@ -131,18 +131,17 @@ static void describe_visibility(const struct catalog_reader_columns *columns,
 	const struct catalog_reader_options *options = columns->options;
 	bool is_chosen = column->gate == CATALOG_READER_GATE_VALUES;
 
-	fact->withholds =
-		column->is_flag ||
-		(column->release != CATALOG_READER_RELEASE_NONE &&
-		 column->release != CATALOG_READER_RELEASE_OPEN &&
-		 (!column->is_release_likely || column->answers > 0 || !column->has_cells));
+	fact->withholds = catalog_reader_withheld_may_hold(column);
 	fact->may_withdraw = is_chosen || column->is_visibility ||
 			     (column->gate == CATALOG_READER_GATE_LISTED &&
 			      (column->release == CATALOG_READER_RELEASE_PUBLISH ||
 			       column->release == CATALOG_READER_RELEASE_STATE));
 	fact->is_guessed |= fact->withholds && column->gate == CATALOG_READER_GATE_UNDECIDED;
 	fact->has_more_values = samples->has_more_values;
-	fact->value_count = samples->has_more_values && !is_chosen ? 0 : samples->value_count;
+	fact->value_count = samples->has_more_values && !is_chosen && !fact->withholds &&
+					    column->gate != CATALOG_READER_GATE_HOLDS
+				    ? 0
+				    : samples->value_count;
 	for (size_t i = 0; i < fact->value_count; i++) {
 		const char *text = samples->values[i].text;
 		enum catalog_reader_verdict verdict =
@@ -151,7 +150,7 @@ static void describe_visibility(const struct catalog_reader_columns *columns,
 
 		if (verdict == CATALOG_READER_VERDICT_UNDECIDED &&
 		    !(is_chosen && options->is_closed))
-			verdict = catalog_reader_withheld_suggest(column,
+			verdict = catalog_reader_withheld_propose(column,
 								  text[0] != '\0' ? text : NULL);
 		fact->values[i] =
 			(struct catalog_reader_fact_value){text, samples->values[i].rows, verdict};

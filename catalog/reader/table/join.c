@@ -205,6 +205,8 @@ static int read_rows(struct catalog_reader_join *join, const struct catalog_read
 		if (row.cells != NULL)
 			catalog_reader_columns_look(columns, row.cells);
 		catalog_reader_describe_row(join->samples, row.cells);
+		if (row.cells != NULL)
+			catalog_reader_describe_values(join->samples, row.cells, true);
 	}
 	catalog_reader_withheld_omit_internal(columns);
 	if (r == -ENODATA)

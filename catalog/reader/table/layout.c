@@ -6,8 +6,10 @@
 #include <strings.h>
 
 #include "catalog/base/heading.h"
+#include "catalog/base/one_of.h"
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/core/sink.h"
+#include "catalog/reader/core/target.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/header/unit.h"
 #include "catalog/reader/table/reading.h"
@@ -99,7 +101,9 @@ void catalog_reader_layout_apply(struct catalog_reader_columns *columns,
 
 	for (size_t i = 0; i < columns->count; i++) {
 		struct catalog_reader_column *column = &columns->columns[i];
+		char later[sizeof column->key + 1];
 
+		(void)snprintf(later, sizeof later, "?%s", column->key); /* it fits */
 		if (options->is_closed)
 			assign(column, is_listed(columns, i, options)
 					       ? target_of(options, column->key)
@@ -109,6 +113,8 @@ void catalog_reader_layout_apply(struct catalog_reader_columns *columns,
 			column->gate = CATALOG_READER_GATE_VALUES;
 		else if (list_has(options->hold_columns, column->key))
 			column->gate = CATALOG_READER_GATE_HOLDS;
+		else if (list_has(options->hold_columns, later))
+			column->gate = CATALOG_READER_GATE_UNDECIDED;
 		listed += column->has_name && !column->is_unlisted;
 		has_title = has_title || column->header.property == title;
 	}
@@ -132,6 +138,20 @@ catalog_reader_layout_verdict(const struct catalog_reader_columns *columns, cons
 								: CATALOG_READER_VERDICT_UNDECIDED;
 }
 
+enum catalog_reader_verdict
+catalog_reader_layout_accepted(const struct catalog_reader_columns *columns,
+			       const struct catalog_reader_column *column, const char *text)
+{
+	char cell[sizeof column->key + CATALOG_READER_FACT_SAMPLE_BYTES];
+	int len = snprintf(cell, sizeof cell, "%s=", column->key);
+
+	catalog_reader_excerpt(text, cell + len, CATALOG_READER_FACT_SAMPLE_BYTES);
+	if (list_has(columns->options->refused_cells, cell))
+		return CATALOG_READER_VERDICT_PRIVATE;
+	return list_has(columns->options->accepted_cells, cell) ? CATALOG_READER_VERDICT_PUBLIC
+								: CATALOG_READER_VERDICT_UNDECIDED;
+}
+
 bool catalog_reader_layout_is_selected(const struct table *table)
 {
 	const char *sheet = table->options->sheet;
@@ -140,32 +160,46 @@ bool catalog_reader_layout_is_selected(const struct table *table)
 	       (table->sink->sheet == NULL || (sheet != NULL && strcmp(sheet, "all") != 0));
 }
 
-/* The entry of `maps` for an identifier column that a table lacks, or NULL.  The layout of a file
- * with several tables has the columns of all, so one is enough there. */
-static const char *missing_identifier(const struct table *table)
+/* Whether a table is the only one in its file.  Otherwise the layout has the columns of all. */
+static bool is_alone(const struct table *table)
 {
 	const char *sheet = table->options->sheet;
-	bool is_alone = !table->is_beside && table->next_line == 0 && table->rows->join == NULL &&
-			(sheet == NULL || strcmp(sheet, "all") != 0);
+
+	return !table->is_beside && table->next_line == 0 && table->rows->join == NULL &&
+	       (sheet == NULL || strcmp(sheet, "all") != 0);
+}
+
+/* The column for an entry of `maps`, or NULL. */
+static const struct catalog_reader_column *column_of(const struct table *table, const char *map)
+{
+	size_t len = strcspn(map, "=");
+
+	for (size_t i = 0; i < table->columns->count; i++) {
+		const struct catalog_reader_column *column = &table->columns->columns[i];
+
+		if (strncmp(column->key, map, len) == 0 && column->key[len] == '\0')
+			return column;
+	}
+	return NULL;
+}
+
+/* The entry of `maps` for an identifier column that a table lacks, or NULL.  One is enough in a
+ * file with several tables. */
+static const char *missing_identifier(const struct table *table)
+{
 	const char *missing = NULL;
 
 	for (size_t i = 0; i < table->options->map_count; i++) {
 		const char *map = table->options->maps[i];
-		size_t len = strcspn(map, "=");
-		bool is_found = false;
+		const struct catalog_reader_column *column;
 
-		if (strcmp(map + len, "=identifier") != 0)
+		if (strcmp(map + strcspn(map, "="), "=identifier") != 0)
 			continue;
-		for (size_t k = 0; k < table->columns->count && !is_found; k++) {
-			const struct catalog_reader_column *column = &table->columns->columns[k];
-
-			is_found = !column->is_unlisted && strncmp(column->key, map, len) == 0 &&
-				   column->key[len] == '\0';
-		}
-		if (is_found && !is_alone)
-			return NULL;
-		if (!is_found)
+		column = column_of(table, map);
+		if (column == NULL || column->is_unlisted)
 			missing = map;
+		else if (!is_alone(table))
+			return NULL;
 	}
 	return missing;
 }
@@ -177,6 +211,38 @@ static int refuse(const char *role, const char *key, struct catalog_reader_error
 		"the source's %s column \"%.*s\" is missing; restore it or change the layout", role,
 		(int)strcspn(key, "="), key);
 	return -EBADMSG;
+}
+
+/* Refuse a table that lacks a column with restrictions, or in which a published column may have
+ * been renamed.  If the table need not have every column, both signs are required. */
+static int check_columns(const struct table *table, struct catalog_reader_error *ret_error)
+{
+	const struct catalog_reader_options *options = table->options;
+	bool is_whole = is_alone(table) && !table->is_below && table->sink->count == 0 &&
+			!table->rows->is_of_records && !options->has_several_tables;
+	bool has_new = false;
+
+	for (size_t i = 0; i < table->columns->count; i++)
+		has_new |= table->columns->columns[i].has_name &&
+			   table->columns->columns[i].is_unlisted;
+	for (size_t i = 0; (is_whole || has_new) && i < options->map_count; i++) {
+		const char *map = options->maps[i];
+		const struct catalog_reader_column *column = column_of(table, map);
+		size_t len = strcspn(map, "=");
+		const char *target = map + len + (map[len] == '=');
+		char key[sizeof column->key];
+
+		if (column != NULL && !column->is_unlisted)
+			continue;
+		(void)snprintf(key, sizeof key, "%.*s", (int)len, map);
+		if (catalog_reader_target_gives_terms(target) ||
+		    (column == NULL && is_whole && has_new &&
+		     !catalog_one_of_words(target, "omit none title")))
+			return refuse(target, map, ret_error);
+		if (column == NULL && list_has(options->hold_columns, key))
+			return refuse("hold", map, ret_error);
+	}
+	return 0;
 }
 
 int catalog_reader_layout_check(struct table *table, struct catalog_reader_error *ret_error)
@@ -200,11 +266,11 @@ int catalog_reader_layout_check(struct table *table, struct catalog_reader_error
 			       ? -EBADMSG
 			       : -ENOMSG;
 	}
-	if (table->sink->count > 0)
-		return 0; /* a further table; without the visibility column, its rows are held */
-	if (identifier != NULL)
+	/* In a further table without the visibility column, the rows are held. */
+	if (table->sink->count == 0 && identifier != NULL)
 		return refuse("identifier", identifier, ret_error);
-	return columns->lacks_visibility
-		       ? refuse("visibility", options->visibility_column, ret_error)
-		       : 0;
+	if (table->sink->count == 0 && columns->lacks_visibility)
+		return refuse("visibility", options->visibility_column, ret_error);
+	return options->is_closed && !columns->lacks_visibility ? check_columns(table, ret_error)
+								: 0;
 }

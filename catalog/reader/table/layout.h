@@ -17,6 +17,11 @@ void catalog_reader_layout_apply(struct catalog_reader_columns *columns,
 enum catalog_reader_verdict
 catalog_reader_layout_verdict(const struct catalog_reader_columns *columns, const char *text);
 
+/* Likewise for a column that only holds rows. */
+enum catalog_reader_verdict
+catalog_reader_layout_accepted(const struct catalog_reader_columns *columns,
+			       const struct catalog_reader_column *column, const char *text);
+
 /* Check that a table has the columns on which its layout depends.  Returns 0; -ENOMSG if it is an
  * unrelated table in the same file; -EBADMSG.  Both failures set *ret_error. */
 struct table;

@@ -191,6 +191,7 @@ static int put_open(struct table *table)
 {
 	const struct catalog_reader_place place = {
 		.line = table->open_line,
+		.is_open = table->open_withheld.is_open,
 		.hold = {.column = table->open_withheld.column,
 			 .value = table->open_withheld.value,
 			 .is_undecided = table->open_withheld.is_undecided},

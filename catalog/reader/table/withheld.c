@@ -9,9 +9,14 @@
 #include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/layout.h"
 #include "catalog/reader/table/withhold_marker.h"
+#include "catalog/reader/table/words.h"
+#include "catalog/vocabulary/access.h"
 
 extern const struct catalog_wordlist catalog_list_release_unknown_date,
-	catalog_list_release_released, catalog_list_release_ask_public;
+	catalog_list_release_released, catalog_list_release_ask_public,
+	catalog_list_release_ask_open;
+
+#define LEVEL_BYTES_MAX 60 /* a longer cell is an explanation, not an access level */
 
 /* Read a cell as a member of a JSON record.  Without memory, the row is held. */
 static struct catalog_reader_hidden_flags read_flag(const char *name, const char *text)
@@ -144,6 +149,27 @@ static bool is_marked(const struct catalog_reader_column *column, const char *te
 	return catalog_reader_withhold_marker_is(text, place, ret_hidden);
 }
 
+static bool says_open(const char *text)
+{
+	return catalog_reader_names_is_among(text, strlen(text), &catalog_list_release_ask_open) ||
+	       catalog_reader_names_is_among(text, strlen(text), &catalog_list_release_ask_public);
+}
+
+static bool says_restricted(const char *text)
+{
+	char level = catalog_access_read(text);
+
+	return level != 0 && level != 'u';
+}
+
+bool catalog_reader_withheld_may_hold(const struct catalog_reader_column *column)
+{
+	return column->is_flag || (column->release != CATALOG_READER_RELEASE_NONE &&
+				   column->release != CATALOG_READER_RELEASE_OPEN &&
+				   (!column->is_release_likely || column->answers > 0 ||
+				    column->has_levels || !column->has_cells));
+}
+
 bool catalog_reader_withheld_look(struct catalog_reader_column *column, const char *text)
 {
 	enum catalog_reader_hidden hidden;
@@ -166,6 +192,10 @@ bool catalog_reader_withheld_look(struct catalog_reader_column *column, const ch
 	if (!catalog_reader_release_answers(column->release, text, &hidden)) {
 		column->has_other_than_answers = true;
 		column->non_answers++;
+		if (column->is_release_likely && !column->has_levels &&
+		    column->release != CATALOG_READER_RELEASE_PUBLISH)
+			column->has_levels = strlen(text) <= LEVEL_BYTES_MAX &&
+					     (says_open(text) || says_restricted(text));
 		return false;
 	}
 	column->answers++;
@@ -239,6 +269,48 @@ catalog_reader_withheld_suggest(const struct catalog_reader_column *column, cons
 		       : CATALOG_READER_VERDICT_UNDECIDED;
 }
 
+/* Dates and counts of publications are not categories, nor are the places below "State". */
+static bool is_category(const struct catalog_reader_column *column, const char *text)
+{
+	const struct catalog_reader_property *property = column->header.property;
+
+	if (column->release == CATALOG_READER_RELEASE_EMBARGO ||
+	    catalog_reader_property_is_day(property) ||
+	    (property != NULL &&
+	     catalog_one_of_words(property->name, "identifier title spatial version")))
+		return false;
+	if (text == NULL || (column->release != CATALOG_READER_RELEASE_PUBLISH &&
+			     column->release != CATALOG_READER_RELEASE_PUBLIC))
+		return true;
+	return !catalog_reader_words_is_date(text) &&
+	       !(column->is_release_likely && text[strspn(text, "0123456789")] == '\0');
+}
+
+enum catalog_reader_verdict
+catalog_reader_withheld_propose(const struct catalog_reader_column *column, const char *text)
+{
+	enum catalog_reader_verdict verdict = catalog_reader_withheld_suggest(column, text);
+	bool is_acceptable;
+
+	if (verdict != CATALOG_READER_VERDICT_UNDECIDED)
+		return verdict;
+	if (!is_category(column, text))
+		return CATALOG_READER_VERDICT_EXEMPT;
+	if (text == NULL)
+		is_acceptable =
+			column->release != CATALOG_READER_RELEASE_LEVEL || !column->has_cells;
+	else if (column->release == CATALOG_READER_RELEASE_STATE) /* "Ongoing", "Completed" */
+		is_acceptable = says_open(text) || (!column->has_secrets && !says_restricted(text));
+	else if (column->release == CATALOG_READER_RELEASE_NONE) /* "is_draft" */
+		is_acceptable = column->is_flag &&
+				catalog_reader_release_answers(CATALOG_READER_RELEASE_PUBLIC, text,
+							       &(enum catalog_reader_hidden){0});
+	else
+		is_acceptable = says_open(text) ||
+				catalog_reader_release_is_unrestricted(column->name, text);
+	return is_acceptable ? CATALOG_READER_VERDICT_ACCEPTABLE : verdict;
+}
+
 /* A cell that may withhold its row. */
 struct cause {
 	const char *column, *text;
@@ -295,18 +367,37 @@ static bool read_value(const struct catalog_reader_columns *columns,
 	return true;
 }
 
-/* Whether a column that holds rows has an unclear answer, such as "ask legal".  The date of a
- * release or approval is not unclear. */
-static bool is_unclear(const struct catalog_reader_column *column, const char *text)
+/* Hold a row unless its category is accepted.  A row that only adds a file may omit it. */
+static void read_category(const struct catalog_reader_columns *columns,
+			  const struct catalog_value *cells, size_t i,
+			  struct catalog_reader_withheld *withheld)
 {
-	if (column->gate != CATALOG_READER_GATE_HOLDS || column->is_release_likely ||
-	    text == NULL || (text[0] >= '0' && text[0] <= '9') ||
-	    (column->header.property != NULL &&
-	     catalog_reader_property_is_day(column->header.property)))
-		return false;
-	return (column->release == CATALOG_READER_RELEASE_PUBLISH ||
-		column->release == CATALOG_READER_RELEASE_SECRET) &&
-	       catalog_reader_withheld_suggest(column, text) == CATALOG_READER_VERDICT_UNDECIDED;
+	const struct catalog_reader_column *column = &columns->columns[i];
+	struct cause cause = {.column = column->name};
+	enum catalog_reader_verdict verdict;
+	char room[32];
+
+	if (!catalog_reader_columns_is_struck(cells, i))
+		cause.text = catalog_reader_columns_cell(cells, i, room);
+	verdict = catalog_reader_layout_accepted(columns, column, cause.text);
+	if (verdict == CATALOG_READER_VERDICT_PUBLIC ||
+	    (cause.text == NULL &&
+	     catalog_reader_columns_text(columns, cells, catalog_reader_property_named("title"),
+					 room) == NULL))
+		return;
+	cause.is_undecided = verdict == CATALOG_READER_VERDICT_UNDECIDED;
+	if (cause.is_undecided) {
+		verdict = catalog_reader_withheld_propose(column, cause.text);
+		cause.is_undecided = verdict != CATALOG_READER_VERDICT_PRIVATE;
+		/* A new column has no accepted values yet. */
+		if (verdict == CATALOG_READER_VERDICT_EXEMPT ||
+		    (column->gate != CATALOG_READER_GATE_HOLDS &&
+		     (verdict == CATALOG_READER_VERDICT_PUBLIC ||
+		      verdict == CATALOG_READER_VERDICT_ACCEPTABLE || cause.text == NULL)))
+			return;
+	}
+	catalog_reader_hidden_add(&cause.flags, CATALOG_READER_PRIVATE, false);
+	add_cause(withheld, &cause, columns->options);
 }
 
 /* Apply cell i as the answer to its heading.  Returns whether it is one. */
@@ -337,13 +428,28 @@ static bool read_answer(const struct catalog_reader_columns *columns,
 			return is_answer;
 		}
 	}
-	if (is_unclear(column, text))
-		catalog_reader_hidden_add(&cause.flags, CATALOG_READER_PRIVATE, false);
+	if (cause.flags.reasons == 0 && columns->options->is_closed &&
+	    (column->gate == CATALOG_READER_GATE_HOLDS || catalog_reader_withheld_may_hold(column)))
+		read_category(columns, cells, i, withheld);
 	cause.is_undecided = column->gate == CATALOG_READER_GATE_UNDECIDED;
 	cause.flags.is_doubtful = column->gate != CATALOG_READER_GATE_LISTED ||
 				  (cause.flags.is_doubtful && !column->is_visibility);
 	add_cause(withheld, &cause, columns->options);
 	return is_answer;
+}
+
+/* Whether cell i states open access without naming a level: "Access restrictions: none". */
+static bool denies_restriction(const struct catalog_reader_column *column,
+			       const struct catalog_value *cells, size_t i)
+{
+	char room[32];
+	const char *text = catalog_reader_columns_cell(cells, i, room);
+	enum catalog_reader_hidden hidden;
+
+	return text != NULL && !catalog_reader_columns_is_struck(cells, i) &&
+	       (catalog_reader_release_is_unrestricted(column->name, text) ||
+		(catalog_reader_withheld_answers(column, text, &hidden) &&
+		 hidden == CATALOG_READER_SHOWN));
 }
 
 struct catalog_reader_withheld
@@ -363,6 +469,9 @@ catalog_reader_withheld_row(const struct catalog_reader_columns *columns,
 		struct cause cause = {.column = column != NULL ? column->name : NULL, .text = text};
 		enum catalog_reader_hidden hidden;
 
+		if (column != NULL && column->header.property != NULL &&
+		    strcmp(column->header.property->name, "accessRights") == 0)
+			withheld.is_open |= denies_restriction(column, cells, i);
 		/* With a stored layout, only its visibility column withdraws. */
 		if (column != NULL && text != NULL && catalog_reader_columns_is_struck(cells, i)) {
 			catalog_reader_hidden_add(&cause.flags, CATALOG_READER_DELETED,

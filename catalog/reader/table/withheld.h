@@ -11,6 +11,7 @@
 struct catalog_reader_withheld {
 	struct catalog_reader_hidden_flags flags;
 	bool is_answered; /* a release column has a recognised value */
+	bool is_open;     /* an access column denies any restriction */
 	bool is_struck;   /* struck through */
 	/* A marker found outside the release columns; borrowed from the cells, or NULL. */
 	const char *mark;
@@ -30,6 +31,13 @@ void catalog_reader_withheld_omit_internal(struct catalog_reader_columns *column
 /* Suggest the verdict on a cell, which is NULL if it is empty. */
 enum catalog_reader_verdict
 catalog_reader_withheld_suggest(const struct catalog_reader_column *column, const char *text);
+
+/* Likewise, but with the verdicts for a column that only holds rows. */
+enum catalog_reader_verdict
+catalog_reader_withheld_propose(const struct catalog_reader_column *column, const char *text);
+
+/* After the first pass, test whether a column's heading and cells suggest that it holds rows. */
+bool catalog_reader_withheld_may_hold(const struct catalog_reader_column *column);
 
 /* Examine a cell in the first pass.  Returns whether it states its row's release status. */
 bool catalog_reader_withheld_look(struct catalog_reader_column *column, const char *text);

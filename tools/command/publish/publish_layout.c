@@ -18,6 +18,7 @@
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"
 #include "tools/command/question.h"
+#include "tools/source/accepted.h"
 
 /* Listings to adopt are sought for the first records, and then for every hundredth. */
 #define SAMPLES_FIRST 200
@@ -354,6 +355,64 @@ static int confirm(const struct survey *survey)
 					 asks ? "" : ", or accept it with --accept-layout");
 }
 
+static int ask_node(void *arg, struct catalog_value *request, struct catalog_value **ret_answer)
+{
+	const struct survey *survey = arg;
+
+	return node_client_call(survey->run->client, request, ret_answer, &survey->run->error);
+}
+
+static int read_input(void *arg, const struct catalog_value *layout, node_reader_read_each each,
+		      void *each_arg)
+{
+	const struct survey *survey = arg;
+	struct catalog_reader_options options = *survey->options;
+	struct tools_layout_options storage = {0};
+	int r = tools_layout_apply(layout, &storage, &options);
+
+	options.described = NULL;
+	options.leave_out |= 1U << CATALOG_READER_PRIVATE;
+	if (r == 0)
+		r = tools_publish_read_survey(survey->run, &options, each, each_arg);
+	tools_layout_options_close(&storage);
+	return r;
+}
+
+/* Complete a layout that was stored without accepted values, and report those that it gains. */
+static int accept_published(struct survey *survey)
+{
+	const struct tools_accepted_input input = {survey->run->named->settings, ask_node,
+						   read_input, survey};
+	const struct tools_terminal *t = &survey->run->call->err;
+	const struct catalog_value *cells =
+		catalog_value_get(catalog_value_get(survey->layout, "accepted"), "public");
+	size_t count = catalog_value_count(cells);
+	int r = tools_accepted_complete(&input, survey->layout);
+
+	if (r != 0)
+		return fail_reading(survey, r);
+	cells = catalog_value_get(catalog_value_get(survey->layout, "accepted"), "public");
+	if (catalog_value_count(cells) > count)
+		tools_terminal_print(t, "These values are accepted because published rows have "
+					"them. Check that they are public:\n");
+	for (size_t i = count; i < catalog_value_count(cells); i++)
+		tools_source_print_field(t, "  accepted",
+					 catalog_value_text(catalog_value_at(cells, i, NULL)));
+	return 0;
+}
+
+/* Options with which the input cannot be read must not be saved. */
+static int check_options(struct survey *survey, const struct catalog_value *stored)
+{
+	int r = describe(survey, false);
+
+	if (r != -EINTR && tools_layout_replace(survey->layout, stored, survey->description) != 0)
+		return fail_memory(survey->run);
+	if (r == -EBADMSG)
+		r = describe(survey, false);
+	return r == 0 ? 0 : fail_reading(survey, r);
+}
+
 static int decide_layout(struct tools_publish_run *run,
 			 const struct catalog_reader_options *options)
 {
@@ -364,7 +423,7 @@ static int decide_layout(struct tools_publish_run *run,
 				.layout = tools_source_options_copy(named->settings, "layout")};
 	bool is_open = catalog_value_get_bool(stored, "open");
 	bool is_closed = tools_layout_is_closed(stored);
-	int r, status;
+	int status;
 
 	if (!is_closed)
 		catalog_map_bool(&survey.layout, "open", true);
@@ -372,12 +431,12 @@ static int decide_layout(struct tools_publish_run *run,
 	if (status == 0 && !is_closed)
 		status = propose(&survey, !catalog_value_get_bool(named->settings, "has_run"),
 				 is_open);
-	/* Options with which the input cannot be read must not be saved. */
-	else if (status == 0 && !catalog_value_equal(stored, survey.layout) &&
-		 (r = describe(&survey, false)) != 0)
-		status = fail_reading(&survey, r);
+	else if (status == 0 && !catalog_value_equal(stored, survey.layout))
+		status = check_options(&survey, stored);
 	if (status == 0)
 		status = tools_source_options_values(run->call, survey.layout);
+	if (status == 0 && is_closed)
+		status = accept_published(&survey);
 	if (status == 0 && tools_layout_add_headings(survey.layout, survey.description) != 0)
 		status = fail_memory(run);
 	if (status == 0 && (stored == NULL || !catalog_value_equal(stored, survey.layout)))
@@ -440,6 +499,7 @@ int tools_publish_layout_decide(struct tools_publish_run *run,
 
 	if (status != 0)
 		return status;
+	options->has_several_tables = run->call->word_count > 1;
 	named->changes = catalog_map_of("name", catalog_value_new_string(run->options.source));
 	catalog_map_optional(&named->changes, "prefix", tools_call_option(run->call, "prefix"));
 	status = complete(run);

@@ -1,5 +1,7 @@
 #include "tools/editor/upload/choices.h"
 
+#include <string.h>
+
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/source/layout.h"
@@ -64,12 +66,29 @@ static int apply_flags(const struct catalog_value *flags, struct catalog_value *
 	return r;
 }
 
+/* Decide "KEY=value", if that column holds rows. */
+static int set_cell(struct catalog_value *layout, const char *cell, bool is_public)
+{
+	const struct catalog_value *holds = catalog_value_get(layout, "holds");
+
+	for (size_t i = 0; i < catalog_value_count(holds); i++) {
+		const char *key = catalog_value_text(catalog_value_at(holds, i, NULL));
+		size_t len = strlen(key);
+
+		if (strncmp(cell, key, len) == 0 && cell[len] == '=')
+			return tools_layout_accept(layout, key, cell + len + 1, is_public);
+	}
+	return 0;
+}
+
 int editor_choices_apply_visibility(const struct catalog_value *choices,
 				    struct catalog_value *layout)
 {
 	const char *column = catalog_value_text(catalog_value_get(choices, "visibility"));
 	int r = apply_flags(catalog_value_get(choices, "holds"), layout, tools_layout_set_hold);
 
+	if (r == 0)
+		r = apply_flags(catalog_value_get(choices, "accepted"), layout, set_cell);
 	if (r == 0 && column != NULL)
 		r = tools_layout_set_visibility(layout, column[0] != '\0' ? column : NULL);
 	column = catalog_value_get_text(catalog_value_get(layout, "visibility"), "column");

@@ -33,7 +33,7 @@ static const char *key_of(const struct catalog_value *column, char room[KEY_BYTE
 struct table {
 	struct node_page *page;
 	const struct catalog_value *chosen; /* the columns of the choices */
-	const struct catalog_value *marks, *targets;
+	const struct catalog_value *marks, *targets, *replacements;
 	struct catalog_value *counts; /* of the columns with each key */
 	bool is_refused;              /* for lack of a title column */
 	struct node_view *list, *doubts;
@@ -66,6 +66,11 @@ static void add_column(const struct table *table, const struct catalog_value *co
 	const char *target = catalog_value_get_text(column, "target"),
 		   *doubt = doubt_of(column, mark, is_chosen);
 	struct node_view *view = node_view_map(table->list, NULL), *list;
+	const char *replaced = catalog_value_get_text(table->replacements, key);
+	size_t len = strcspn(replaced, "@");
+	struct catalog_value *language =
+		replaced[len] == '@' ? catalog_value_new_string(replaced + len + 1) : NULL;
+	char property[80];
 
 	if (strcmp(catalog_value_get_text(table->targets, key), "omit") == 0)
 		target = "omit";
@@ -73,10 +78,15 @@ static void add_column(const struct table *table, const struct catalog_value *co
 	node_view_flag(view, "mapped", is_chosen || strcmp(mark, "saved") == 0);
 	node_view_print(view, "index", "%zu", i);
 	node_view_text(view, "key", key);
-	node_view_text(view, "target", target);
 	/* The reader accepts a doubtful title column once the user has confirmed it. */
 	node_view_text(view, "was",
 		       table->is_refused && strcmp(target, "title") == 0 ? "" : target);
+	/* A preselected target differs from "was", so submitting the form chooses it. */
+	if (len > 0) {
+		(void)snprintf(property, sizeof property, "%.*s", (int)len, replaced);
+		target = property;
+	}
+	node_view_text(view, "target", target);
 	node_view_text(view, "doubt", doubt);
 	node_view_count(view, "omitted", (int64_t)catalog_value_get_count(column, "unclear"));
 	node_view_flag(view, "chosen", is_chosen);
@@ -86,7 +96,9 @@ static void add_column(const struct table *table, const struct catalog_value *co
 		node_view_text(list, NULL, catalog_value_text(catalog_value_at(samples, k, NULL)));
 	editor_menus_add_properties(table->page, view, target);
 	if (editor_menus_is_text(target))
-		add_languages(table->page, view, catalog_value_get(column, "language"));
+		add_languages(table->page, view,
+			      language != NULL ? language : catalog_value_get(column, "language"));
+	catalog_value_free(language);
 	if (doubt[0] != '\0') {
 		view = node_view_map(table->doubts, NULL);
 		node_view_copy(view, column, "name");
@@ -103,6 +115,7 @@ static void add_columns(struct node_page *page, const struct catalog_value *desc
 		.chosen = catalog_value_get(choices, "columns"),
 		.marks = catalog_value_get(description, "marks"),
 		.targets = catalog_value_get(catalog_value_get(description, "layout"), "columns"),
+		.replacements = catalog_value_get(description, "replacements"),
 		.counts = catalog_value_new_map(),
 		.is_refused = strcmp(catalog_value_get_text(description, "problem"), "title") == 0,
 		.list = node_view_list(page->view, "columns"),
@@ -310,7 +323,7 @@ int editor_columns_read(const struct editor_fields *form, struct catalog_value *
 	for (size_t i = 0; i < TOOLS_DESCRIPTION_COLUMNS_MAX &&
 			   (key = editor_fields_at(form, "without", i)) != NULL;
 	     i++)
-		catalog_map_named(&columns, key, catalog_value_new_string("omit"));
+		catalog_map_named(&columns, key, catalog_value_new_string("none"));
 	for (size_t i = 0; r == 0 && i < TOOLS_DESCRIPTION_COLUMNS_MAX; i++)
 		if (field(form, "key", i, NULL) != NULL)
 			r = read_column(form, i, &columns, ret_error);

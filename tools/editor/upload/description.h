@@ -8,6 +8,7 @@
  *   similar            one of them whose columns resemble those of a new source
  *   layout             the source's, with the choices
  *   marks              {KEY: "new"|"unknown"|"guessed"|"saved"|""}
+ *   replacements       {KEY: the target of the missing column that it seems to replace}
  *   missing            as in tools_layout_changes()
  *   detected           the encoding, unless the user chose one
  *   choices            those with which the file was read (choices.h)

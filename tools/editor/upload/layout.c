@@ -1,13 +1,17 @@
 #include "tools/editor/upload/layout.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "catalog/reader/core/target.h"
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/migration.h"
+#include "tools/source/accepted.h"
 #include "tools/source/layout.h"
 
 static const struct catalog_value *choices_of(const struct editor_pass *pass)
@@ -53,7 +57,8 @@ static int prune(const struct editor_pass *pass, const struct catalog_value *sto
 
 		if (editor_description_column(pass->description, key) == NULL &&
 		    (!tools_layout_is_closed(stored) || tools_layout_target(stored, key) == NULL ||
-		     is_reassigned(catalog_value_get(choices_of(pass), "columns"), target)))
+		     (!catalog_reader_target_gives_terms(target) &&
+		      is_reassigned(catalog_value_get(choices_of(pass), "columns"), target))))
 			catalog_value_free(catalog_value_take(columns, key));
 	}
 	return columns != NULL ? catalog_value_set(layout, "columns", columns) : 0;
@@ -122,7 +127,117 @@ static const char *mark_of(const struct catalog_value *column, const struct cata
 	return strcmp(catalog_value_get_text(column, "target"), "extra") == 0 ? "unknown" : "";
 }
 
-/* Mark the columns, and list the new ones as omitted, so that they are new only once. */
+/* Whether the known columns of a file are still where the layout first saw them. */
+static bool has_same_order(const struct catalog_value *positions,
+			   const struct catalog_value *columns)
+{
+	for (size_t i = 0; i < catalog_value_count(columns); i++)
+		if (catalog_value_get_int(
+			    positions,
+			    catalog_value_get_text(catalog_value_at(columns, i, NULL), "key"),
+			    (int64_t)i) != (int64_t)i)
+			return false;
+	return true;
+}
+
+/* The key of the new column with the meaning of a missing one or, failing that, of an unrecognised
+ * one in its position; NULL if there is none. */
+static const char *find_replacement(const struct editor_pass *pass,
+				    const struct editor_upload_layout *origin, const char *old,
+				    const char *property)
+{
+	const struct catalog_value *columns = catalog_value_get(pass->description, "columns");
+	const struct catalog_value *positions = catalog_value_get(origin->stored, "positions");
+	const char *found = NULL;
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+		const char *key = catalog_value_get_text(column, "key");
+		const char *guess = catalog_value_get_text(
+			editor_description_column(origin->first, key), "target");
+		bool is_unknown = guess[0] == '\0' || strcmp(guess, "extra") == 0;
+
+		if (tools_layout_target(pass->layout, key) != NULL ||
+		    catalog_value_get_bool(column, "internal"))
+			continue;
+		if (!is_unknown && strcmp(guess, property) == 0)
+			return key;
+		if (is_unknown && catalog_value_get_int(positions, old, -1) == (int64_t)i &&
+		    has_same_order(positions, columns))
+			found = key;
+	}
+	return found;
+}
+
+/* Suggest replacements for missing columns.  If the file can be read, list the new columns as
+ * omitted, so that they are new only once. */
+static int settle_new_columns(struct editor_pass *pass, const struct editor_upload_layout *origin,
+			      struct catalog_value *layout, struct catalog_value **findings)
+{
+	const struct catalog_value *columns = catalog_value_get(pass->description, "columns");
+	int r = 0;
+	struct catalog_value *changes =
+		catalog_map_check(&r, tools_layout_changes(layout, pass->description));
+	struct catalog_value *replacements = catalog_value_new_map();
+	const struct catalog_value *missing =
+		pass->failure != 0 ? catalog_value_get(changes, "missing") : NULL;
+
+	for (size_t i = 0; i < catalog_value_count(missing); i++) {
+		const struct catalog_value *item = catalog_value_at(missing, i, NULL);
+		const char *old = catalog_value_get_text(item, "column"), *key;
+		const char *target = tools_layout_target(layout, old);
+		char property[80];
+
+		if (strcmp(catalog_value_get_text(item, "role"), "published") != 0 ||
+		    target == NULL)
+			continue;
+		(void)snprintf(property, sizeof property, "%.*s", (int)strcspn(target, "@"),
+			       target);
+		key = find_replacement(pass, origin, old, property);
+		if (key != NULL)
+			catalog_map_named(&replacements, key, catalog_value_new_string(target));
+	}
+	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+		const char *key = catalog_value_get_text(column, "key");
+
+		if (catalog_value_count(missing) == 0 && tools_layout_target(layout, key) == NULL)
+			r = tools_layout_set_column(layout, key, "omit");
+		if (r == 0 && !catalog_values_contain(catalog_value_get(origin->stored, "holds"),
+						      catalog_value_get(column, "key")))
+			r = tools_layout_propose_accepted(layout, column, TOOLS_LAYOUT_NEW);
+	}
+	catalog_map_value(findings, "replacements", replacements);
+	catalog_value_free(changes);
+	return r;
+}
+
+struct input {
+	struct editor_pass *pass;
+	struct editor_listings *listings;
+};
+
+static int ask_node(void *arg, struct catalog_value *request, struct catalog_value **ret_answer)
+{
+	const struct input *input = arg;
+
+	return editor_listings_call(input->listings, request, ret_answer, &input->pass->error);
+}
+
+static int read_input(void *arg, const struct catalog_value *layout, node_reader_read_each each,
+		      void *each_arg)
+{
+	struct editor_pass *pass = ((struct input *)arg)->pass;
+	int r;
+
+	pass->each = each;
+	pass->each_arg = each_arg;
+	r = editor_pass_run(pass, layout); /* an invalid file gives no plan, and saves no layout */
+	pass->each = NULL;
+	return r;
+}
+
+/* Mark the columns, and let the new ones hold rows. */
 static int mark_columns(const struct editor_pass *pass, const struct catalog_value *stored,
 			struct catalog_value *layout, struct catalog_value **findings)
 {
@@ -135,10 +250,10 @@ static int mark_columns(const struct editor_pass *pass, const struct catalog_val
 		const char *key = catalog_value_get_text(column, "key");
 
 		catalog_map_named(&marks, key, catalog_value_new_string(mark_of(column, stored)));
-		if (tools_layout_target(layout, key) == NULL)
-			r = tools_layout_set_column(layout, key, "omit");
-		if (r == 0 && tools_layout_is_closed(stored) &&
-		    tools_layout_target(stored, key) == NULL &&
+		if (tools_layout_is_closed(stored) &&
+		    (tools_layout_target(stored, key) == NULL ||
+		     catalog_values_contain(catalog_value_get(stored, "added"),
+					    catalog_value_get(column, "key"))) &&
 		    catalog_value_get_bool(column, "withholds"))
 			r = tools_layout_set_hold(layout, key, true);
 	}
@@ -149,6 +264,7 @@ static int mark_columns(const struct editor_pass *pass, const struct catalog_val
 /* A new source has nothing to withdraw, so a value that is left unticked counts as not public. */
 static int decide_values(const struct editor_pass *pass, struct catalog_value *layout)
 {
+	const char *key = catalog_value_get_text(catalog_value_get(layout, "visibility"), "column");
 	const struct catalog_value *values;
 	struct catalog_value *changes;
 	int r = 0;
@@ -156,9 +272,14 @@ static int decide_values(const struct editor_pass *pass, struct catalog_value *l
 	changes = catalog_map_check(&r, tools_layout_changes(layout, pass->description));
 	values = catalog_value_get(changes, "new_values");
 	for (size_t i = 0; r == 0 && i < catalog_value_count(values); i++)
-		r = tools_layout_set_value(
-			layout, catalog_value_get_text(catalog_value_at(values, i, NULL), "value"),
-			false);
+		if (key[0] != '\0' &&
+		    tools_layout_has_key(
+			    catalog_value_get_text(catalog_value_at(values, i, NULL), "column"),
+			    key))
+			r = tools_layout_set_value(
+				layout,
+				catalog_value_get_text(catalog_value_at(values, i, NULL), "value"),
+				false);
 	catalog_value_free(changes);
 	return r;
 }
@@ -188,10 +309,19 @@ int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *
 		r = editor_migration_follow(pass, listings, origin->adopted, layout);
 	if (r == 0)
 		r = editor_choices_apply(choices_of(pass), layout);
+	if (r == 0 && tools_layout_is_closed(origin->stored))
+		r = tools_layout_replace(layout, origin->stored, pass->description);
 	if (r == 0)
 		r = editor_choices_apply_visibility(choices_of(pass), layout);
 	if (r == 0)
 		r = prune(pass, origin->stored, layout);
+	if (r == 0)
+		r = settle_new_columns(pass, origin, layout, findings);
+	if (r == 0 && tools_layout_is_closed(origin->stored))
+		r = tools_accepted_complete(
+			&(struct tools_accepted_input){origin->source, ask_node, read_input,
+						       &(struct input){pass, listings}},
+			layout);
 	if (r == 0 && origin->stored == NULL && !migrates)
 		r = decide_values(pass, layout);
 	if (r == 0)

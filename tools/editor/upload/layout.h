@@ -6,7 +6,7 @@
 
 /* The origin of a layout; {0} for a new source.  Everything is borrowed, and may be NULL. */
 struct editor_upload_layout {
-	const struct catalog_value *stored;
+	const struct catalog_value *source, *stored; /* the settings, and their layout */
 	const struct catalog_value *similar; /* a proposal keeps back whatever this layout does */
 	const struct catalog_value *first;   /* the description of the first pass */
 	const char *adopted;                 /* the prefix of the listings that the source adopts */

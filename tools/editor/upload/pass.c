@@ -17,6 +17,8 @@ static int on_record(void *arg, const struct catalog_reader_record *record,
 	if (pass->is_check)
 		return -ECANCELED;
 	atomic_fetch_add(&pass->state->records, 1);
+	if (pass->each != NULL)
+		return pass->each(pass->each_arg, record, repairs);
 	if (pass->builder == NULL)
 		return node_source_evidence_add(pass->evidence, record);
 	/* After a failure, the commit explains it. */
@@ -83,7 +85,7 @@ int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout
 		.today = today};
 	int r;
 
-	if (pass->builder == NULL && pass->layout != NULL &&
+	if (pass->builder == NULL && pass->each == NULL && pass->layout != NULL &&
 	    catalog_value_equal(pass->layout, layout))
 		return 0;
 	for (unsigned i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)

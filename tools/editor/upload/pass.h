@@ -13,6 +13,8 @@ struct editor_pass {
 	struct editor_reading_state *state;
 	struct node_source_evidence *evidence; /* receives the records while builder is NULL */
 	struct editor_builder *builder;
+	node_reader_read_each each; /* if not NULL, it receives the records instead */
+	void *each_arg;
 	bool is_check; /* private */
 
 	/* The results of the latest pass.  The caller frees both maps. */

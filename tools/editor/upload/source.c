@@ -216,6 +216,7 @@ static struct editor_upload_layout origin_of(const struct search *search,
 	return (struct editor_upload_layout){
 		.stored = catalog_value_get(source, "layout"),
 		.similar = source == NULL ? catalog_value_get(search->similar, "layout") : NULL,
+		.source = source,
 		.first = search->first,
 		.adopted = is_adoption(source) ? catalog_value_get_text(source, "prefix") : NULL};
 }
@@ -296,6 +297,7 @@ static bool is_worth_trying(const struct search *search, const struct catalog_va
 
 	return is_candidate(search, source) &&
 	       (source == catalog_value_get(search->all, ":") || has_title(search, source) ||
+		catalog_value_get_text(catalog_value_get(source, "layout"), "mapping")[0] != '\0' ||
 		has_columns(source, search->first) ||
 		(strcmp(sheet, catalog_value_get_text(search->first, "sheet")) != 0 &&
 		 editor_description_find(search->first, "sheets", "name", sheet) != NULL));

@@ -6,6 +6,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "tools/editor/upload/description.h"
+#include "tools/source/layout.h"
 
 static void add_values(struct node_view *parent, const struct catalog_value *column)
 {
@@ -23,6 +24,30 @@ static void add_values(struct node_view *parent, const struct catalog_value *col
 	}
 }
 
+/* List the values of a column that only holds rows.  *count numbers those of all columns. */
+static void add_cells(struct node_view *parent, const struct catalog_value *layout,
+		      const struct catalog_value *column, size_t *count)
+{
+	const struct catalog_value *values = catalog_value_get(column, "values");
+	struct node_view *list = node_view_list(parent, "cells");
+
+	for (size_t i = 0;
+	     i < catalog_value_count(values) && *count < TOOLS_DESCRIPTION_COLUMNS_MAX; i++) {
+		const struct catalog_value *value = catalog_value_at(values, i, NULL);
+		const char *verdict =
+			tools_layout_verdict(layout, catalog_value_get_text(column, "key"), value);
+		struct node_view *view;
+
+		if (verdict[0] == '\0')
+			continue;
+		view = node_view_map(list, NULL);
+		node_view_copy(view, value, "value");
+		node_view_text(view, "verdict", verdict);
+		node_view_print(view, "index", "%zu", (*count)++);
+		node_view_count(view, "rows", catalog_value_get_int(value, "rows", 0));
+	}
+}
+
 void editor_visibility_add(struct node_view *parent, const struct catalog_value *description)
 {
 	const struct catalog_value *layout = catalog_value_get(description, "layout");
@@ -33,6 +58,7 @@ void editor_visibility_add(struct node_view *parent, const struct catalog_value 
 		current[0] != '\0' ? editor_description_column(description, current) : NULL;
 	struct node_view *section = node_view_map(parent, "visibility");
 	struct node_view *list = node_view_list(section, "candidates");
+	size_t cells = 0;
 
 	node_view_text(section, "current", current);
 	node_view_flag(section, "absent", current[0] != '\0' && selected == NULL);
@@ -51,6 +77,7 @@ void editor_visibility_add(struct node_view *parent, const struct catalog_value 
 		node_view_print(view, "index", "%zu", i);
 		node_view_flag(view, "selected", column == selected);
 		node_view_flag(view, "holds", holds);
+		add_cells(view, layout, column, &cells);
 		node_view_flag(view, "may_hold",
 			       column != selected &&
 				       (holds || catalog_value_get_bool(column, "withholds")));
@@ -90,10 +117,16 @@ static void read_boxes(const struct editor_fields *form, const char *subject, co
 void editor_visibility_read(const struct editor_fields *form, struct catalog_value **changes)
 {
 	struct catalog_value *values = catalog_map_new(), *holds = catalog_map_new();
+	struct catalog_value *cells = catalog_map_new();
 
 	read_boxes(form, "value", "public", true, &values);
 	read_boxes(form, "value", "private", false, &values);
 	read_boxes(form, "key", "hold", true, &holds);
+	read_boxes(form, "cell", "accept", true, &cells);
+	if (cells == NULL || catalog_value_count(cells) > 0)
+		catalog_map_value(changes, "accepted", cells);
+	else
+		catalog_value_free(cells);
 	if (values == NULL || catalog_value_count(values) > 0) {
 		struct catalog_value *by_column = catalog_map_new();
 

@@ -1,0 +1,119 @@
+#include "tools/source/accepted.h"
+
+#include <errno.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "tools/harvest/idset.h"
+#include "tools/source/layout.h"
+#include "tools/source/match.h"
+
+#define VALUES_MAX 200 /* of a column; settings have a size limit */
+
+struct search {
+	const struct tools_accepted_input *input;
+	const char *key;
+	struct catalog_value *values; /* a set */
+	struct tools_idset published;
+};
+
+static int load_rows(void *arg, struct tools_match *match)
+{
+	struct search *search = arg;
+	const struct catalog_value *source = search->input->source, *rows;
+	struct catalog_value *page = NULL;
+	int r;
+
+	do {
+		struct catalog_value *request =
+			catalog_map_of("op", catalog_value_new_string("source-rows"));
+
+		catalog_map_text(&request, "name", catalog_value_get_text(source, "name"));
+		if (page != NULL)
+			catalog_map_value(&request, "cursor", catalog_value_take(page, "cursor"));
+		catalog_map_drop(&page);
+		r = search->input->ask(search->input->arg, request, &page);
+		rows = catalog_value_get(page, "rows");
+		if (r == 0)
+			r = tools_match_add_rows(match, rows);
+		for (size_t i = 0; r == 0 && i < catalog_value_count(rows); i++) {
+			const struct catalog_value *row = catalog_value_at(rows, i, NULL);
+
+			if (catalog_one_of_words(catalog_value_get_text(row, "state"), "listed") &&
+			    catalog_value_get(row, "hold") == NULL &&
+			    !catalog_value_get_bool(row, "adoptable"))
+				r = tools_idset_add(&search->published,
+						    catalog_value_get_text(row, "id"));
+		}
+	} while (r == 0 && catalog_value_get(page, "cursor") != NULL);
+	catalog_value_free(page);
+	return r;
+}
+
+static int collect(void *arg, const struct catalog_reader_record *record,
+		   const struct catalog_value *repairs)
+{
+	struct search *search = arg;
+	const char *prefix = catalog_value_get_text(search->input->source, "prefix");
+	char room[CATALOG_ID_BYTES_MAX + 1];
+
+	(void)repairs;
+	if (record->id == NULL || !record->hold.is_undecided ||
+	    !tools_layout_has_key(record->hold.column, search->key) ||
+	    catalog_value_count(search->values) == VALUES_MAX ||
+	    !tools_idset_has(&search->published, catalog_prefix_apply(prefix, record->id, room)))
+		return 0;
+	return catalog_value_set(search->values, record->hold.value, catalog_value_new_bool(true));
+}
+
+/* A record names only one of the cells that hold it, so the other columns are turned off. */
+static int complete_column(const struct tools_accepted_input *input, const char *key,
+			   struct catalog_value *layout)
+{
+	struct search search = {.input = input, .key = key, .values = catalog_value_new_map()};
+	const struct tools_match_options options = {
+		.salt = catalog_value_get_text(input->source, "salt"),
+		.prefix = catalog_value_get_text(input->source, "prefix"),
+		.load = load_rows,
+		.each = collect,
+		.arg = &search};
+	struct catalog_value *trial = catalog_value_clone(layout);
+	struct tools_match *match = NULL;
+	const char *value;
+	int r;
+
+	catalog_map_value(&trial, "holds", catalog_value_new_list());
+	r = trial == NULL || search.values == NULL ? -ENOMEM
+						   : tools_layout_set_hold(trial, key, true);
+	if (r == 0)
+		r = tools_match_new(&options, &match);
+	if (r == 0)
+		r = input->read(input->arg, trial, tools_match_record, match);
+	if (r == 0)
+		r = tools_match_finish(match);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(search.values); i++) {
+		(void)catalog_value_at(search.values, i, &value); /* only for the key */
+		r = tools_layout_accept(layout, key, value, true);
+	}
+	tools_match_free(match);
+	tools_idset_close(&search.published);
+	catalog_value_free(search.values);
+	catalog_value_free(trial);
+	return r;
+}
+
+int tools_accepted_complete(const struct tools_accepted_input *input, struct catalog_value *layout)
+{
+	const struct catalog_value *holds = catalog_value_get(layout, "holds");
+	int r = 0;
+
+	if (catalog_value_count(holds) == 0 ||
+	    catalog_value_get_bool(catalog_value_get(layout, "accepted"), "complete"))
+		return 0;
+	for (size_t i = 0; r == 0 && i < catalog_value_count(holds); i++)
+		r = complete_column(input, catalog_value_text(catalog_value_at(holds, i, NULL)),
+				    layout);
+	return r == 0 ? tools_layout_set_complete(layout) : r;
+}

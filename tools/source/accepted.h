@@ -1,0 +1,22 @@
+/* tools/source/accepted.h - finds the accepted values for a layout that was stored without them. */
+#ifndef TOOLS_SOURCE_ACCEPTED_H
+#define TOOLS_SOURCE_ACCEPTED_H
+
+#include "node/reader/read.h"
+
+struct tools_accepted_input {
+	const struct catalog_value *source; /* its settings */
+	/* Send a request, which is taken, to the node. */
+	int (*ask)(void *arg, struct catalog_value *request, struct catalog_value **ret_answer);
+	/* Read the input with a layout. */
+	int (*read)(void *arg, const struct catalog_value *layout, node_reader_read_each each,
+		    void *each_arg);
+	void *arg;
+};
+
+/* Accept the undecided values of the rows that are listed and not held, unless the layout's values
+ * are complete.  Reads the input once for each column that holds rows.  Returns 0, a callback's
+ * error, or as tools_match_finish(). */
+int tools_accepted_complete(const struct tools_accepted_input *input, struct catalog_value *layout);
+
+#endif
