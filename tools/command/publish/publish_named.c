@@ -131,17 +131,19 @@ int tools_publish_named_hold(struct tools_publish_run *run, const char *id,
 void tools_publish_named_explain(const struct tools_publish_named *named, struct node_error *error)
 {
 	const char *text = strstr(error->text, "the source's "), *heading;
-	char role[16], key[256];
+	char role[64], key[256];
 
-	if (text == NULL || sscanf(text, "the source's %15s column \"%255[^\"]", role, key) != 2)
+	if (text == NULL || sscanf(text, "the source's %63s column \"%255[^\"]", role, key) != 2)
 		return;
 	heading = tools_layout_heading(catalog_value_get(named->settings, "layout"), key);
 	(void)node_error_set(
 		error, -EBADMSG,
 		"the source's %s column \"%s\" is missing; restore it or, if it was renamed, "
 		"use --map 'OLD=none' --map 'NEW=%s'%s",
-		role, heading, role,
-		strcmp(role, "visibility") == 0 ? " --public VALUE --private VALUE" : "");
+		role, heading, strcmp(role, "hold") == 0 ? "omit" : role,
+		strcmp(role, "visibility") == 0 ? " --public VALUE --private VALUE"
+		: strcmp(role, "hold") == 0     ? " --public 'NEW=VALUE'"
+						: "");
 }
 
 void tools_publish_named_identify(const struct tools_publish_named *named,

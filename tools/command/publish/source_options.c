@@ -136,7 +136,7 @@ int tools_source_options_layout(const struct tools_call *call, struct catalog_va
 		const char *target = strrchr(text, '=') + 1;
 		char *heading = strndup(text, (size_t)(target - text) - 1);
 
-		if (heading == NULL || tools_layout_set_column(*layout, heading, target) != 0)
+		if (heading == NULL || tools_layout_map(*layout, heading, target) != 0)
 			catalog_map_drop(layout);
 		free(heading);
 	}

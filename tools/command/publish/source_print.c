@@ -107,6 +107,12 @@ int tools_source_print_layout(const struct tools_terminal *t, const struct catal
 	tools_source_print_field(t, "Date order", catalog_value_get_text(layout, "date_order"));
 	tools_source_print_field(t, "Language", catalog_value_get_text(layout, "language"));
 	r = print_columns(t, layout, description);
+	if (r == 0 && catalog_value_get(layout, "accepted") != NULL) {
+		tools_terminal_print(t, "\nColumns that hold rows\n");
+		print_values(t, "  accepted",
+			     catalog_value_get(catalog_value_get(layout, "accepted"), "public"));
+		tools_terminal_print(t, "  Rows with any other category are held.\n");
+	}
 	if (r != 0 || visibility == NULL)
 		return r;
 	tools_terminal_print(t, "\nVisibility values\n");
@@ -174,7 +180,7 @@ void tools_source_print_decisions(const struct tools_terminal *t, const char *na
 		{"new_columns", "New columns (not published)", "Decide with: fedcat source set ",
 		 " --map COLUMN=PROPERTY (or =omit)\n", print_column},
 		{"new_values", "Undecided visibility values (rows are held)",
-		 "Decide with: fedcat source set ", " --public VALUE (or --private)\n",
+		 "Decide with: fedcat source set ", " --public COLUMN=VALUE (or --private)\n",
 		 print_value},
 		{"held_ids", "Held rows", "Unless a column holds the row: fedcat source set ",
 		 " --release ID\n", print_held},
