@@ -188,6 +188,50 @@ renamed_columns() {
 		--public yes --private no
 }
 
+categories() {
+	cat >class.csv <<-END
+		ID,Title,Classification
+		p,Parks,Open
+		s,Salaries,Confidential
+		w,Witnesses,Restricted Confidential
+		k,Keys,For government use
+		t,Tunnels,3
+		b,Bunkers,
+	END
+	set -- publish class.csv --source class
+	gives '.new == 1 and (.new_values | length) == 4' "$@" --accept-layout
+	gives '.new == 0' "$@" --accept-layout --yes --public Confidential
+	exits 0 source set class --public 'Classification=For government use' --private 3
+	gives '.new == 1 and (.new_values | length) == 2' "$@"
+	is_public Keys
+	sed -i '1s/Classification/Tier/' class.csv
+	! fedcat "$@" >out 2>err || fail "no classification column"
+	says 'column "Classification" is missing'
+	gives '.new == 0 and .unchanged == 1' "$@" --map Classification=none --map Tier=omit --public Tier=Open
+
+	printf 'ID,Title,Tier,Sensitivity\nm,Moles,Open,Eyes only\nv,Vaults,Open,Secret\n' >class.csv
+	gives '.new == 0' "$@"
+	gives '.new == 0' "$@" --map Sensitivity=omit
+	gives '.new == 2' "$@" --map Sensitivity=none --map Sensitivity=accessRights
+	is_public '"accessRights":"Secret"'
+}
+
+published_columns() {
+	set -- publish terms.csv --source terms
+	printf 'ID,Title,Keywords,Access\nq,Quarries,stone,Restricted\n' >terms.csv
+	gives '.new == 1' "$@" --accept-layout
+	for headings in Keywords,Level Tags,Access Keywords Access,Access; do
+		printf 'ID,Title,%s\nf,Foundries,x\n' "$headings" >terms.csv
+		! fedcat "$@" --accept-layout --yes >out 2>err || fail "read with $headings"
+		says 'is missing'
+	done
+	is_absent Foundries
+	printf 'ID,Title,Keywords,Level\nq,Quarries,stone,Restricted\n' >terms.csv
+	gives '.unchanged == 1' "$@" --map Level=accessRights
+	printf 'ID,Title,Level\nq,Quarries,Restricted\n' >terms.csv
+	gives '.changed == 1' "$@"
+}
+
 found offline online
 start online
 for member in offline online; do
@@ -201,4 +245,6 @@ for member in offline online; do
 done
 unclear_answers
 renamed_columns
+categories
+published_columns
 stop online

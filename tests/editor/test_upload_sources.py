@@ -6,6 +6,7 @@ import sys
 
 sys.dont_write_bytecode = True
 from client import Browser, Page, Site  # noqa: E402
+from test_source_requests import call  # noqa: E402
 from test_upload import doubtful, field, use, workbook  # noqa: E402
 from uploading import listings, publish, review, settle, upload  # noqa: E402
 
@@ -91,6 +92,42 @@ def test_changing_file(site: Site, amina: Browser) -> None:
     assert titles(site) == {"1": "Wells"}
 
 
+def test_renamed_columns(site: Site, amina: Browser) -> None:
+    rows = b"\n1,Wells,Deep,Restricted\n"
+    publish(review(upload(amina, "a.csv", b"ID,Title,Description,Access" + rows)))
+    page = upload(amina, "a.csv", b"ID,Title,Zzz,Access level" + rows + b"2,Staff,Names,Restricted\n")
+    assert "A column is missing" in page.text, page
+    assert [value(page, "use-2"), value(page, "use-3")] == ["description", "accessRights"], page
+    publish(review(page))
+    assert listings(site)["2"]["accessRights"] == listings(site)["1"]["accessRights"]
+    page = upload(amina, "a.csv", b"ID,Title,Access level,Yyy\n1,Wells,Restricted,gossip\n")
+    assert "A column is missing" in page.text and value(page, "use-3") == "omit", page
+    assert not settle(page.submit("columns", {"without": "zzz"})).all(".error-summary")
+
+
+def test_categories(site: Site, amina: Browser) -> None:
+    table = b"ID,Title,Classification\n1,Parks,Open\n2,Pay,Confidential\n3,Keys,Official\n4,Moles,Eyes only\n"
+    publish(review(upload(amina, "a.csv", table)))
+    assert titles(site) == {"1": "Parks"}
+    page = upload(amina, "a.csv", table)
+    assert value(page, "cell-1") == "classification=Official", page
+    publish(review(page, {"accept-1": "yes"}))
+    assert titles(site) == {"1": "Parks", "3": "Keys"}
+
+
+def test_earlier_layout(site: Site, amina: Browser) -> None:
+    """A layout without accepted values gains those of its published rows, and no others."""
+    table = b"Title,Classification,Status\nParks,Open,Active\nKeys,Official,Final\n"
+    publish(review(upload(amina, "a.csv", table), {"accept-1": "yes"}))
+    layout = call(site, "source-list", name="a")["sources"][0]["layout"]
+    accepted = layout.pop("accepted")
+    call(site, "source-set", source={"name": "a", "layout": layout})
+    publish(review(upload(amina, "a.csv", table + b"Moles,Eyes only,Active\nLocks,Official,Active\n")))
+    assert sorted(titles(site).values()) == ["Keys", "Locks", "Parks"]
+    layout = call(site, "source-list", name="a")["sources"][0]["layout"]
+    assert sorted(layout["accepted"]["public"]) == sorted(accepted["public"]), layout
+
+
 def test_first_choices(site: Site, amina: Browser) -> None:
     table = b"ID,Title,Ampel\n1,Wells,green\n2,Lakes,green\n3,Staff,red\n"
     page = settle(upload(amina, "a.csv", table).submit("review", {"visibility": "ampel"}))
@@ -165,6 +202,7 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
 
 if __name__ == "__main__":
     for test in (test_same_template, test_few_known_rows, test_changing_file, test_adoption, test_known_headings,
+                 test_renamed_columns, test_categories, test_earlier_layout,
                  test_first_choices, test_sheets_and_open_drafts):
         print(test.__name__, flush=True)
         with Site() as running:

@@ -127,7 +127,8 @@ static void test_second_month(void **state)
 	(void)state;
 	assert_json(
 		layout,
-		"{'columns':{'confidential':'omit','descriptioninternal':'omit',"
+		"{'accepted':{'complete':true,'private':[],'public':['confidential=No']},"
+		"'columns':{'confidential':'omit','descriptioninternal':'omit',"
 		"'publishonportal':'omit','shelf':'omit','title':'title'},'holds':['confidential'],"
 		"'visibility':{'column':'publishonportal','private':['No'],'public':['Yes']}}");
 	assert_text(&result.records,
