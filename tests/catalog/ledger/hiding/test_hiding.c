@@ -175,12 +175,14 @@ static void write_winner(struct council *c, const struct catalog_hash *rival)
  */
 static void publish(struct fixture *f, uint32_t log, const char *id)
 {
-	struct catalog_value *listing = scratch_value("{'title':{'en':'Rice'}}");
+	struct catalog_value *listing = catalog_value_new_map(), *title = catalog_value_new_map();
 	const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {0};
 	struct catalog_publisher *publisher = NULL;
 	enum catalog_publisher_outcome outcome;
 	int r = -EKEYREJECTED;
 
+	assert_int_equal(catalog_value_set(title, "en", catalog_value_new_string("Rice")), 0);
+	assert_int_equal(catalog_value_set(listing, "title", title), 0);
 	for (size_t key = 0; r == -EKEYREJECTED && key < COUNCIL_KEYS; key++)
 		r = catalog_publisher_new(f->store, f->council.charter, log,
 					  &f->council.secrets[key], &publisher);
