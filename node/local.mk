@@ -52,6 +52,11 @@ libnode_a_SOURCES = \
 	%D%/source/evidence.c %D%/source/evidence.h \
 	tools/source/description.c tools/source/layout.c tools/source/match.c tools/source/pairing.c \
 	%D%/source/fields.c %D%/source/fields.h \
+	%D%/source/erased.c %D%/source/erased.h \
+	%D%/source/gate.c %D%/source/gate.h \
+	%D%/source/gate_record.c %D%/source/gate_record.h \
+	%D%/source/index.c %D%/source/index.h \
+	%D%/source/migrate.c %D%/source/migrate.h \
 	%D%/source/merge.c %D%/source/merge.h \
 	%D%/source/derived.c %D%/source/derived.h \
 	%D%/error.c %D%/error.h \
@@ -176,7 +181,6 @@ libnode_a_SOURCES = \
 	%D%/answer/acting.c %D%/answer/acting.h \
 	%D%/answer/publishing/known_file.c %D%/answer/publishing/known_file.h \
 	%D%/answer/publishing/alias.c %D%/answer/publishing/alias.h \
-	%D%/answer/publishing/prefix_check.c %D%/answer/publishing/prefix_check.h \
 	%D%/limits.c %D%/limits.h \
 	%D%/peer/dial.c %D%/peer/dial.h \
 	%D%/peer/link.c %D%/peer/link.h \

@@ -9,10 +9,10 @@
 #include "catalog/ledger/publish/newest.h"
 #include "node/answer/publishing/alias.h"
 #include "node/answer/answer.h"
-#include "node/answer/publishing/prefix_check.h"
 #include "node/answer/scan_results.h"
 #include "node/answer/source_settings.h"
 #include "node/answer/own_log.h"
+#include "node/source/gate_record.h"
 
 struct comparison {
 	const struct node_control_options *options;
@@ -200,9 +200,12 @@ static int add_decision(struct comparison *comparison, const struct catalog_valu
 		catalog_map_bool(fields, "taken", true);
 	if (decision->verdict == NODE_SOURCE_FOREIGN || decision->verdict == NODE_SOURCE_INVALID) {
 		add_problem(&merged->problem, fields);
+		if (decision->held != NULL)
+			catalog_map_value(fields, "hold",
+					  catalog_value_take(decision->held, "hold"));
 		return 0;
 	}
-	if (decision->row.len > 0) {
+	if (decision->row.len > 0 && comparison->source.settings != NULL) {
 		struct catalog_value *base =
 			merged->base.len > 0
 				? node_base_to_value(catalog_buffer_span(&merged->base))
@@ -221,6 +224,8 @@ static int add_decision(struct comparison *comparison, const struct catalog_valu
 		add_large(comparison, fields, "listing", &merged->listing);
 	if (merged->conflicts != NULL)
 		add_large(comparison, fields, "conflicts", &merged->conflicts);
+	if (merged->reset != NULL)
+		add_large(comparison, fields, "reset", &merged->reset);
 	return r;
 }
 
@@ -237,11 +242,11 @@ static int add_item(struct comparison *comparison, const char *id, const struct 
 	if (r != 0)
 		return r;
 	r = node_source_describe(source, txn, id, comparison->wants_edited, listing, fields);
-	if (r == 0 && listing != NULL && source->settings != NULL)
+	if (r == 0 && listing != NULL)
 		r = node_source_decide(source, txn, id, item, true, &decision);
 	catalog_store_end(txn);
 	if (r == 0 && listing != NULL)
-		r = source->settings != NULL
+		r = source->settings != NULL || decision.waits
 			    ? add_decision(comparison, listing, &decision, newest, fields, ret_same)
 			    : add_carried(comparison, item, newest, fields, ret_same);
 	node_source_decision_close(&decision);
@@ -339,11 +344,10 @@ static int check_items(const struct catalog_value *items, struct node_error *err
 }
 
 /* Add the fields about the log as a whole. */
-static int add_log(struct comparison *comparison, bool checks_prefix, struct catalog_value **fields)
+static int add_log(struct comparison *comparison, struct catalog_value **fields)
 {
 	const struct node_control_options *options = comparison->options;
 	struct catalog_log_status status;
-	struct node_error warning;
 	struct catalog_txn *txn;
 	int r = catalog_store_begin(options->store, &txn);
 
@@ -357,12 +361,7 @@ static int add_log(struct comparison *comparison, bool checks_prefix, struct cat
 	catalog_map_text(fields, "member", options->member->name);
 	catalog_map_count(fields, "live", status.live);
 	catalog_map_value(fields, "prefixes", catalog_value_clone(comparison->source.prefixes));
-	if (checks_prefix)
-		r = node_prefix_check_check(options->store, options->member->index,
-					    comparison->items, &warning);
-	if (r == -EPERM)
-		catalog_map_text(fields, "prefix_warning", warning.text);
-	return r == -EPERM || r == -ENOENT ? 0 : r;
+	return 0;
 }
 
 int node_compare_answer(const struct node_control_options *options,
@@ -387,13 +386,12 @@ int node_compare_answer(const struct node_control_options *options,
 		node_source_close(&comparison.source);
 		return r;
 	}
+	node_gate_configure(&comparison.source, request);
 	if (comparison.source.settings != NULL)
 		comparison.prefix = comparison.source.prefix;
 	fields = catalog_map_new();
 	results = catalog_value_new_list();
-	r = results == NULL ? -ENOMEM
-			    : add_log(&comparison, catalog_value_get_bool(request, "check_prefix"),
-				      &fields);
+	r = results == NULL ? -ENOMEM : add_log(&comparison, &fields);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(comparison.items) &&
 			   comparison.old_len < NODE_COMPARE_OLD_BYTES;
 	     i++)

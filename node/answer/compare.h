@@ -1,8 +1,8 @@
 /* node/answer/compare.h - compares listings with the member's log without publishing them, and
  * reads earlier versions.  Both requests only read, so they do not wait for a publishing run.
  *
- * compare  {[items: [{id, [listing], [exact], [scanned]}]], [prefix], [created], [check_prefix]} ->
- *          {member, live, prefixes: [text], [prefix_warning],
+ * compare  {[items: [{id, [listing], [exact], [scanned]}]], [prefix], [created]} ->
+ *          {member, live, prefixes: [text],
  *          results: [{id, state: "absent"|"listed"|
  *          "withdrawn"|"erased", [entry], [prev], [before_erasure], [older], [outcome: "new"|
  *          "changed"|"unchanged"|"rejected"], [problem: {path, found, expected}], [old],
@@ -14,8 +14,8 @@
  *          older is true if erase_older would erase anything.  old is the current listing, unless
  *          the item is unchanged; "old": false in the request omits it.  created is the number of
  *          new listings in earlier requests, which count towards the charter's limit.  If the
- *          response would be too large, there are fewer results than items.  prefix_warning is the
- *          error of publishing/prefix_check.h.  listing is what would be signed, if scan results
+ *          response would be too large, there are fewer results than items.
+ *          listing is what would be signed, if scan results
  *          make it differ from the item's (node/answer/scan_results.h); it is omitted like old.
  *
  * version  {id, [entry]} -> {listing, entry}.  The member's listing at that entry, or the current

@@ -24,12 +24,13 @@
 #include "node/answer/compare.h"
 #include "node/answer/expected.h"
 #include "node/answer/own_log.h"
-#include "node/answer/publishing/prefix_check.h"
 #include "node/answer/scan_results.h"
 #include "node/answer/source_run.h"
 #include "node/answer/source_settings.h"
 #include "node/answer/via.h"
 #include "node/answer/withdrawing.h"
+#include "node/source/erased.h"
+#include "node/source/gate_record.h"
 
 #define SALTS 16 /* that are asked of the system at once */
 
@@ -44,7 +45,6 @@ struct node_publish {
 	bool dry, erases_older;
 	bool may_scan, needs_scan; /* to replace scan results that this run drops */
 	bool exact; /* ids are used as given, without aliases */
-	bool looks; /* whether the source may be listed under a prefix that was forgotten */
 	struct catalog_log_status before;
 	struct node_source_run sourced;
 	char prefix[CATALOG_PREFIX_BYTES_MAX + 1]; /* of a run without a named source */
@@ -91,14 +91,13 @@ static int open_source(struct node_publish *run, const struct catalog_value *req
 	struct node_source *source = &run->sourced.source;
 	int r = node_source_settings_open(run->options, request, source, error);
 
+	node_gate_configure(source, request);
 	run->sourced.store = run->options->store;
 	run->sourced.dry = run->dry;
 	strncpy(run->prefix, catalog_value_get_text(request, "prefix"), sizeof run->prefix - 1);
 	if (source->settings == NULL)
 		source->prefix = run->prefix;
 	run->exact = catalog_value_get_bool(request, "exact");
-	run->looks = (source->settings == NULL || source->is_config) && source->prefix[0] == '\0' &&
-		     !run->exact && !catalog_value_get_bool(request, "yes");
 	return r;
 }
 
@@ -138,6 +137,8 @@ int node_publish_begin(const struct node_control_options *options,
 	}
 	r = catalog_publisher_new(options->store, options->charter, options->member->index,
 				  options->secret, &run->publisher);
+	if (r == 0)
+		catalog_publisher_watch(run->publisher, node_erased_record);
 	if (r == 0 && !run->dry)
 		r = node_via_add_details(options, run->publisher);
 	if (r == 0)
@@ -304,8 +305,8 @@ static int put_decided(struct node_publish *run, const char *id, const struct ca
 	int r = 0;
 
 	if (merged->listing == NULL && catalog_value_get(item, "base") == NULL)
-		r = node_scan_results_for_item(run->options, id, item, &run->entry,
-					       &merged->listing);
+		r = node_scan_results_carry(run->options->charter, item, decision->current,
+					    &merged->listing);
 	listing = merged->listing != NULL ? merged->listing : catalog_value_get(item, "listing");
 	if (r == 0)
 		r = check_profile(run, id, listing, counts, &merged->problem);
@@ -334,6 +335,11 @@ static int put_decided(struct node_publish *run, const char *id, const struct ca
 static int carry_out(struct node_publish *run, const char *id, const struct catalog_value *item,
 		     struct node_source_decision *decision, struct counts *counts)
 {
+	if (decision->verdict == NODE_SOURCE_INVALID && decision->waits) {
+		int r = node_source_run_record(&run->sourced, id, decision, NULL);
+
+		return r != 0 ? r : -EBADMSG;
+	}
 	if (decision->verdict == NODE_SOURCE_INVALID || decision->verdict == NODE_SOURCE_FOREIGN)
 		return catalog_value_get(item, "listing") != NULL ? -EBADMSG : 0;
 	if (decision->verdict == NODE_SOURCE_PUT && catalog_value_get(item, "listing") != NULL)
@@ -369,9 +375,7 @@ static int put_item(struct node_publish *run, const struct catalog_value *items,
 		return r;
 	if (r == 0)
 		id = known_as;
-	r = 0;
-	if (run->sourced.source.settings != NULL || catalog_value_get(item, "reset") != NULL)
-		r = node_source_run_decide(&run->sourced, id, item, run->erases_older, &decision);
+	r = node_source_run_decide(&run->sourced, id, item, run->erases_older, &decision);
 	if (r == 0)
 		r = carry_out(run, id, item, &decision, counts);
 	if (r == -EBADMSG) {
@@ -408,14 +412,15 @@ static int answer_step(const struct node_publish *run, struct catalog_value *fie
 
 static bool is_item(const struct catalog_value *item, bool has_source)
 {
-	static const char *const keys[] = {"base", "hold", "record", "take", "keep", "release"};
+	static const char *const keys[] = {"stated", "open", "take", "release", "waiting",
+					   "like",   "base", "hold", "record",  "keep"};
+	size_t allowed = has_source ? sizeof keys / sizeof *keys : 6; /* the rest need one */
 	size_t count = 1U + (catalog_value_get(item, "listing") != NULL) +
 		       (catalog_value_get(item, "reset") != NULL);
 
 	if (count == 1 && !has_source)
 		return false;
-	for (size_t i = 0;
-	     has_source && count < catalog_value_count(item) && i < sizeof keys / sizeof *keys; i++)
+	for (size_t i = 0; count < catalog_value_count(item) && i < allowed; i++)
 		count += catalog_value_get(item, keys[i]) != NULL;
 	if (catalog_value_get(item, NODE_EXPECTED_KEY) != NULL)
 		count += catalog_value_get(item, NODE_SCAN_RESULTS_KEY) != NULL ? 2 : 1;
@@ -455,15 +460,6 @@ int node_publish_put(struct node_publish *run, const struct catalog_value *reque
 		return r;
 	rejected = catalog_value_new_list();
 	r = rejected == NULL ? -ENOMEM : 0;
-	if (r == 0 && run->looks) {
-		run->looks = false; /* the first request tells */
-		r = node_prefix_check_check(run->options->store, run->options->member->index, items,
-				     ret_error);
-		if (r == -EPERM) {
-			catalog_value_free(rejected);
-			return r;
-		}
-	}
 	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++) {
 		const struct catalog_value *item = catalog_value_at(items, i, NULL);
 

@@ -84,23 +84,6 @@ static int read_current(const struct node_control_options *options, const char *
 	return 0;
 }
 
-int node_scan_results_for_item(const struct node_control_options *options, const char *id,
-			       const struct catalog_value *item, struct catalog_buffer *scratch,
-			       struct catalog_value **ret_listing)
-{
-	const struct catalog_value *listing = catalog_value_get(item, "listing");
-	struct catalog_span current = {NULL, 0};
-	int r;
-
-	*ret_listing = NULL;
-	if (catalog_value_get_bool(item, NODE_SCAN_RESULTS_KEY))
-		return carry(options->charter, listing, listing, ret_listing);
-	r = read_current(options, id, scratch, &current);
-	if (r != 0)
-		return r;
-	return node_scan_results_carry(options->charter, item, current, ret_listing);
-}
-
 static bool has_file(const char *dir, const char *name)
 {
 	char path[NODE_DATADIR_PATH_BYTES];

@@ -18,12 +18,6 @@
 int node_scan_results_carry(const struct catalog_charter *charter, const struct catalog_value *item,
 			    struct catalog_span current, struct catalog_value **ret_listing);
 
-/* The same for an item of publish-put that will be stored under id. scratch is overwritten.
- * Returns 0, -ENOMEM, -EIO. */
-int node_scan_results_for_item(const struct node_control_options *options, const char *id,
-			       const struct catalog_value *item, struct catalog_buffer *scratch,
-			       struct catalog_value **ret_listing);
-
 /* Whether the member has run a scan of all its listings. Others get no scan without asking. */
 bool node_scan_results_are_wanted(const struct node_control_options *options);
 

@@ -14,6 +14,7 @@
 #include "node/answer/scan_results.h"
 #include "node/answer/source_settings.h"
 #include "node/source/derived.h"
+#include "node/source/gate_record.h"
 
 #define PAGE_ROWS        1000
 #define PAGE_FULL        1 /* ends a walk */
@@ -80,6 +81,20 @@ static int read_list(struct call *call, const char *key, int (*fill)(struct call
 	return r;
 }
 
+/* Read what waits at the gate, unless the row has since been released, held or withdrawn. */
+static int read_waiting(const struct call *call, const char *id,
+			const struct node_source_state *state,
+			struct node_source_waiting *ret_waiting)
+{
+	int r = node_source_row_waiting(call->txn, call->source.log, NODE_SOURCE_WAITING, id,
+					ret_waiting);
+
+	if (r != 0 || state->hold != NODE_SOURCE_NOT_HELD ||
+	    (node_source_row_is_held(ret_waiting) ? state->row.is_released : !state->is_listed))
+		ret_waiting->reason = NULL;
+	return r;
+}
+
 /* --- source-list ------------------------------------------------------------------------------ */
 
 static int compare_name(const void *name, const void *count)
@@ -93,7 +108,8 @@ static int count_row(void *arg, const char *id, const struct node_source_row *ro
 	struct count *count =
 		bsearch(row->source, call->counts, catalog_value_count(call->source.all),
 			sizeof *count, compare_name);
-	struct node_source_state state = {.hold = row->hold};
+	struct node_source_state state = {.row = *row, .hold = row->hold};
+	struct node_source_waiting waiting = {0};
 	enum catalog_entry_kind kind;
 	int r;
 
@@ -106,8 +122,10 @@ static int count_row(void *arg, const char *id, const struct node_source_row *ro
 	else if (r == 0)
 		r = node_source_row_state(call->txn, call->source.log, id, &call->source.entry,
 					  &state);
-	count->held += state.hold != NODE_SOURCE_NOT_HELD;
-	return r == -ENOENT ? 0 : r;
+	if (r == 0 || r == -ENOENT)
+		r = read_waiting(call, id, &state, &waiting);
+	count->held += state.hold != NODE_SOURCE_NOT_HELD || node_source_row_is_held(&waiting);
+	return r;
 }
 
 static int add_source(struct call *call, const struct catalog_value *settings,
@@ -230,16 +248,22 @@ static int add_row(struct call *call, const char *id, const struct node_source_r
 	struct node_source *source = &call->source;
 	enum node_source_claim claim = node_source_claim(source, id, row);
 	bool only_held = catalog_value_get_bool(call->request, "held");
+	bool only_waiting = catalog_value_get_bool(call->request, "waiting");
+	struct node_source_waiting waiting;
 	struct node_source_state state;
 	struct catalog_value *fields;
 	int r;
 
-	if (claim != NODE_SOURCE_OWN && (only_held || claim == NODE_SOURCE_TAKEN ||
+	if (claim != NODE_SOURCE_OWN && (only_held || only_waiting || claim == NODE_SOURCE_TAKEN ||
 					 (claim == NODE_SOURCE_OUTSIDE && row->source[0] == '\0')))
 		return 0;
 	r = node_source_row_state(call->txn, source->log, id, &source->entry, &state);
+	if (r == 0)
+		r = read_waiting(call, id, &state, &waiting);
 	/* The erased rows of a removed source concern its successor, whatever the prefix. */
-	if (r != 0 || (only_held && state.hold == NODE_SOURCE_NOT_HELD) ||
+	if (r != 0 || (only_waiting && waiting.reason == NULL) ||
+	    (only_held && state.hold == NODE_SOURCE_NOT_HELD &&
+	     !node_source_row_is_held(&waiting)) ||
 	    (claim == NODE_SOURCE_OUTSIDE && state.hold != NODE_SOURCE_ERASED))
 		return r;
 	fields = catalog_map_new();
@@ -256,6 +280,11 @@ static int add_row(struct call *call, const char *id, const struct node_source_r
 	if (!node_source_can_miss(source, id, row))
 		catalog_map_bool(&fields, "stays", true);
 	node_source_row_add_hold(&state, &fields);
+	if (only_held || only_waiting)
+		node_gate_add_hold(&waiting, &fields);
+	catalog_map_optional(&fields, "waiting", waiting.reason);
+	if (node_source_row_is_held(&waiting))
+		catalog_map_text(&fields, "like", waiting.like);
 	r = add_keys(call, &state, &fields);
 	catalog_map_push(&r, call->list, fields);
 	return r;
@@ -279,6 +308,16 @@ static int visit_stored(void *arg, const char *id, const struct node_source_row 
 	int r = add_row(arg, id, row);
 
 	return r != 0 ? r : end_page(arg, 'r', id);
+}
+
+static int visit_waiting(void *arg, const char *id, struct catalog_span unused)
+{
+	struct call *call = arg;
+	struct node_source_row row;
+	int r = node_source_row_get(call->txn, call->source.log, id, &row);
+
+	(void)unused;
+	return r == 0 || r == -ENOENT ? visit_stored(call, id, &row) : r;
 }
 
 /* Add the log's ids that have no row. */
@@ -316,6 +355,11 @@ static int fill_rows(struct call *call)
 	const char *cursor = catalog_value_get_text(call->request, "cursor");
 	int r = 0;
 
+	if (catalog_value_get_bool(call->request, "waiting")) {
+		r = node_source_store_each(call->txn, call->source.log, NODE_SOURCE_WAITING,
+					   cursor + (cursor[0] == 'r'), visit_waiting, call);
+		return r == PAGE_FULL ? 0 : r;
+	}
 	if (cursor[0] != 'v')
 		r = node_source_row_each(call->txn, call->source.log, cursor + (cursor[0] == 'r'),
 					 visit_stored, call);

@@ -73,16 +73,17 @@
  * hold          gains the reasons "like_erased", "like_withheld" (a withdrawn, unticked or private
  *               row), "duplicate" (another source's listing) and "replaced" (another dataset under
  *               an edited id), with [like: the matching id].  release confirms them.  Without a
- *               source, the item is rejected instead, with the problem's path "id".  Send a held
- *               result of compare back as the row {id, base}, as for "erased".
- * compare       Results gain [reset: [path]]: edits that go because their column is now omitted.
- * publish-end   adds {loosened, loosened_ids: [{id, paths: [path]}]}, and conflict_ids gain
- *               [reason], the first one.  Without a source, these and conflicts appear unless 0.
- * result        has counts.loosened, counts.waiting (records held or kept back by the gate),
- *               counts.newly_waiting (those that no earlier run reported) and [loosened_ids].
- *               publish-end has waiting and newly_waiting too.
- * source-rows   Rows gain [waiting: a reason of the gate] and [like].  "waiting": true in the
- *               request lists only those.
+ *               source, the item is rejected instead, with the problem's path "id".  A review still
+ *               has the outcome "held".  With exact, publish-put signs reviewed listings unjudged.
+ * row           gains [waiting: reason] and [like] if it still waits after a review.  reset
+ * confirms these paths of the record that waits, and release confirms its hold. compare Results
+ * gain [reset: [path]]: edits that go because their column is now omitted. publish-end   adds
+ * {loosened, loosened_ids: [{id, paths: [path]}]}, and conflict_ids gain [reason], the first one.
+ * Without a source, these and conflicts appear unless 0. result        has counts.loosened,
+ * counts.waiting (records held or kept back by the gate), counts.newly_waiting (those that no
+ * earlier run reported) and [loosened_ids], which have a time and stay for 30 days. publish-end has
+ * waiting and newly_waiting too. source-rows   Rows gain [waiting: a reason of the gate] and
+ * [like].  "waiting": true in the request lists only those.
  *
  * node/ask/client.h sends records with node_client_put(), and rows with node_client_put_item().
  */

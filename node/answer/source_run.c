@@ -7,24 +7,28 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/source.h"
+#include "node/source/migrate.h"
 
 #define QUEUE_BYTES ((size_t)1024 * 1024)
 #define PATHS_MAX   20 /* reported for one listing */
 
 static int save(struct catalog_txn *txn, void *arg)
 {
-	return node_source_save(arg, txn, false);
+	int r = node_source_migrate_index(txn);
+
+	return r != 0 ? r : node_source_save(arg, txn, false);
 }
 
 int node_source_run_begin(struct node_source_run *run)
 {
-	if (run->source.settings == NULL)
-		return 0;
+	run->loosened_ids = catalog_value_new_list();
 	run->held_ids = catalog_value_new_list();
 	run->conflict_ids = catalog_value_new_list();
-	if (run->held_ids == NULL || run->conflict_ids == NULL)
+	if (run->held_ids == NULL || run->conflict_ids == NULL || run->loosened_ids == NULL)
 		return -ENOMEM;
-	return run->dry ? 0 : catalog_store_write(run->store, save, &run->source);
+	return run->dry || run->source.settings == NULL
+		       ? 0
+		       : catalog_store_write(run->store, save, &run->source);
 }
 
 void node_source_run_close(struct node_source_run *run)
@@ -34,6 +38,7 @@ void node_source_run_close(struct node_source_run *run)
 	catalog_buffer_close(&run->unpublished);
 	catalog_value_free(run->held_ids);
 	catalog_value_free(run->conflict_ids);
+	catalog_value_free(run->loosened_ids);
 }
 
 int node_source_run_decide(struct node_source_run *run, const char *id,
@@ -69,19 +74,23 @@ int node_source_run_check_owner(struct node_source_run *run, const char *id)
 	return r;
 }
 
-static int report_conflicts(struct node_source_run *run, const char *id,
-			    const struct catalog_value *conflicts)
+/* Add an id to a report.  found is a list of conflicts or paths. */
+static int report(struct catalog_value *ids, const char *id, const struct catalog_value *found,
+		  const char *reason)
 {
 	struct catalog_value *paths = catalog_value_new_list(), *fields;
 	int r = 0;
 
-	for (size_t i = 0; i < catalog_value_count(conflicts) && i < PATHS_MAX; i++)
-		catalog_map_push(&r, paths,
-				 catalog_value_new_string(catalog_value_get_text(
-					 catalog_value_at(conflicts, i, NULL), "path")));
+	for (size_t i = 0; i < catalog_value_count(found) && i < PATHS_MAX; i++) {
+		const struct catalog_value *one = catalog_value_at(found, i, NULL),
+					   *path = catalog_value_get(one, "path");
+
+		catalog_map_push(&r, paths, catalog_value_clone(path != NULL ? path : one));
+	}
 	fields = catalog_map_of("paths", paths);
 	catalog_map_text(&fields, "id", id);
-	catalog_map_push(&r, run->conflict_ids, fields);
+	catalog_map_optional(&fields, "reason", reason);
+	catalog_map_push(&r, ids, fields);
 	return r;
 }
 
@@ -95,7 +104,12 @@ int node_source_run_record(struct node_source_run *run, const char *id,
 		r = catalog_value_append(run->held_ids, catalog_value_clone(decision->held));
 	else if (catalog_value_count(decision->merged.conflicts) > 0 &&
 		 run->conflicts++ < NODE_SOURCE_NAMED_MAX)
-		r = report_conflicts(run, id, decision->merged.conflicts);
+		r = report(run->conflict_ids, id, decision->merged.conflicts,
+			   decision->merged.reason);
+	if (r == 0 && decision->merged.loosened != NULL && run->loosened++ < NODE_SOURCE_NAMED_MAX)
+		r = report(run->loosened_ids, id, decision->merged.loosened, NULL);
+	run->waiting += decision->waits;
+	run->newly_waiting += decision->is_news;
 	if (r == 0 && run->source.settings != NULL && publisher == NULL &&
 	    decision->index == CATALOG_ENTRY_PREV_NONE) {
 		uint64_t hash = node_base_hash(&run->source.hashing, id, strlen(id));
@@ -144,7 +158,7 @@ static int find_gone(void *arg, const char *id, const struct node_source_row *ro
 	const struct catalog_buffer *seen = ending->unpublished;
 	uint64_t hash;
 
-	if (row->hold != NODE_SOURCE_VISIBILITY ||
+	if (row->hold == NODE_SOURCE_UNTICKED || row->is_released ||
 	    row->versions[0].index != CATALOG_ENTRY_PREV_NONE ||
 	    strcmp(row->source, ending->source->name) != 0)
 		return 0;
@@ -166,7 +180,7 @@ static int forget_gone(struct catalog_txn *txn, struct ending *ending)
 	for (size_t at = 0; r == 0 && at < ending->gone.len;) {
 		const char *id = (const char *)ending->gone.bytes + at;
 
-		r = node_source_store_put(txn, ending->source->log, NODE_SOURCE_ROW, id, NULL);
+		r = node_source_row_delete(txn, ending->source->log, id);
 		at += strlen(id) + 1;
 	}
 	catalog_buffer_close(&ending->gone);
@@ -181,6 +195,8 @@ static int store_result(struct catalog_txn *txn, void *arg)
 	int r = node_source_store_get(txn, source->log, NODE_SOURCE_SETTINGS, source->name,
 				      &settings);
 
+	if (settings != NULL)
+		catalog_value_free(catalog_value_take(settings, "rebuilt"));
 	catalog_map_put(&r, settings, "has_run", catalog_value_new_bool(true));
 	if (r == 0)
 		r = node_source_store_put(txn, source->log, NODE_SOURCE_SETTINGS, source->name,
@@ -195,25 +211,37 @@ static int store_result(struct catalog_txn *txn, void *arg)
 int node_source_run_end(struct node_source_run *run, bool is_complete,
 			struct catalog_value **answer)
 {
-	static const char *const keys[] = {"new",       "changed", "unchanged", "rejected",
-					   "withdrawn", "held",    "conflicts"};
+	static const char *const keys[] = {"new",       "changed",      "unchanged", "rejected",
+					   "withdrawn", "held",         "conflicts", "loosened",
+					   "waiting",   "newly_waiting"};
 	struct ending ending = {.source = &run->source,
 				.unpublished = is_complete ? &run->unpublished : NULL};
 	struct catalog_value *counts;
 	int r;
 
+	if (run->source.settings != NULL || run->conflicts > 0) {
+		catalog_map_count(answer, "conflicts", run->conflicts);
+		catalog_map_value(answer, "conflict_ids", catalog_value_clone(run->conflict_ids));
+	}
+	if (run->source.settings != NULL || run->loosened > 0) {
+		catalog_map_count(answer, "loosened", run->loosened);
+		catalog_map_value(answer, "loosened_ids", catalog_value_clone(run->loosened_ids));
+	}
 	if (run->source.settings == NULL)
 		return 0;
 	catalog_map_count(answer, "held", run->held);
-	catalog_map_count(answer, "conflicts", run->conflicts);
 	catalog_map_value(answer, "held_ids", catalog_value_clone(run->held_ids));
-	catalog_map_value(answer, "conflict_ids", catalog_value_clone(run->conflict_ids));
+	catalog_map_count(answer, "waiting", run->waiting);
+	catalog_map_count(answer, "newly_waiting", run->newly_waiting);
 	if (run->dry || *answer == NULL)
 		return 0;
 	counts = catalog_map_new();
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		catalog_map_count(&counts, keys[i], catalog_value_get_count(*answer, keys[i]));
 	ending.result = catalog_map_of("counts", counts);
+	if (run->loosened > 0)
+		catalog_map_value(&ending.result, "loosened_ids",
+				  catalog_value_clone(run->loosened_ids));
 	r = ending.result == NULL ? -ENOMEM
 				  : catalog_store_write(run->store, store_result, &ending);
 	catalog_value_free(ending.result);

@@ -15,8 +15,8 @@ struct node_source_run {
 	bool dry;
 	struct catalog_buffer rows;        /* for which nothing was signed */
 	struct catalog_buffer unpublished; /* hashes of the input's ids that are not in the log */
-	uint64_t held, conflicts;
-	struct catalog_value *held_ids, *conflict_ids;
+	uint64_t held, conflicts, loosened, waiting, newly_waiting;
+	struct catalog_value *held_ids, *conflict_ids, *loosened_ids;
 };
 
 /* Save the settings.  The caller has set the first three fields. */

@@ -15,6 +15,7 @@
 #include "catalog/model/id.h"
 #include "catalog/format/spool/queue.h"
 #include "node/missing.h"
+#include "node/source/erased.h"
 #include "node/source/source.h"
 #include "node/answer/expected.h"
 #include "node/answer/own_log.h"
@@ -498,6 +499,7 @@ int node_withdrawing_one(const struct node_control_options *options,
 				  options->secret, &publisher);
 	if (r != 0)
 		return node_own_log_failed(options, ret_error, r);
+	catalog_publisher_watch(publisher, node_erased_record);
 	randombytes_buf(salt, sizeof salt);
 	if (withdrawal != CATALOG_PUBLISHER_ERASE ||
 	    !is_erased_already(options, id, reason != NULL ? reason : ""))

@@ -23,6 +23,7 @@
 #include "node/home/federation_dir.h"
 #include "node/home/mounted.h"
 #include "node/home/owner.h"
+#include "node/source/migrate.h"
 
 /* Whether this machine has a service, whose node we may see to. */
 static bool has_service(void)
@@ -509,8 +510,10 @@ static int64_t now_s(void)
 
 static int catch_up(struct catalog_txn *txn, void *arg)
 {
+	int r = catalog_arrival_catch_up(txn);
+
 	(void)arg; /* there is none */
-	return catalog_arrival_catch_up(txn);
+	return r != 0 ? r : node_source_migrate_index(txn);
 }
 
 int node_datadir_store(const char *dir, struct catalog_store **ret_store,

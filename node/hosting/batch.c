@@ -15,6 +15,7 @@
 #include "catalog/ledger/proof/note.h"
 #include "node/hosting/limits.h"
 #include "node/hosting/list.h"
+#include "node/source/erased.h"
 
 /* Returned by a step that has set the verdict.  It also abandons a write transaction. */
 #define DECIDED (-ECANCELED)
@@ -332,14 +333,29 @@ static int append(struct review *review, struct catalog_txn *txn)
 	}
 }
 
+static int record_erasures(const struct review *review, struct catalog_txn *txn)
+{
+	const struct catalog_submission *submission = review->submission;
+	uint64_t count = submission->to - submission->from;
+	int r = 0;
+
+	for (uint64_t i = 0; r == 0 && i < count; i++)
+		r = node_erased_record(txn, review->member->index, submission->entries[i],
+				       i + 1 < count ? submission->entries[i + 1]
+						     : (struct catalog_span){0});
+	return r;
+}
+
 /* Only the writer changes logs, so what screen() found is still true.  The proofs are verified
  * before the listings, which cost more. */
 static int store_batch(struct catalog_txn *txn, void *arg)
 {
 	struct review *review = arg;
 	const struct catalog_submission *submission = review->submission;
-	int r = append(review, txn);
+	int r = record_erasures(review, txn);
 
+	if (r == 0)
+		r = append(review, txn);
 	for (uint64_t index = submission->from; r == 0 && index < submission->to; index++)
 		r = check_entry(review, index);
 	if (r == 0)

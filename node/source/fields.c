@@ -7,6 +7,7 @@
 
 #include "catalog/base/array.h"
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/ledger/publish/equivalent.h"
 #include "catalog/model/property.h"
@@ -259,6 +260,31 @@ void node_fields_follow_languages(struct node_fields *fields)
 		move_edits(fields->items + i, end - i, true);
 		move_edits(fields->items + i, end - i, false);
 	}
+}
+
+void node_fields_put(int *error, struct catalog_value *part, const struct node_field *field,
+		     enum node_fields_side side)
+{
+	const char *key = field->subkey != NULL ? field->subkey : field->key;
+	struct catalog_value *map = part;
+
+	if (*error != 0 || key == NULL)
+		return;
+	if (field->subkey != NULL) {
+		map = catalog_value_take(part, field->key);
+		if (catalog_value_type(map) != CATALOG_VALUE_MAP) {
+			catalog_value_free(map);
+			map = catalog_map_check(error, catalog_value_new_map());
+		}
+	}
+	if (field->value[side] != NULL)
+		catalog_map_put(error, map, key, catalog_value_clone(field->value[side]));
+	else if (map != NULL)
+		catalog_value_free(catalog_value_take(map, key));
+	if (map != part && catalog_value_count(map) > 0)
+		catalog_map_put(error, part, field->key, map);
+	else if (map != part)
+		catalog_value_free(map);
 }
 
 void node_fields_close(struct node_fields *fields)

@@ -47,4 +47,8 @@ size_t node_fields_end(const struct node_fields *fields, size_t first);
  * has the field, this is the nearest path above it that is known. */
 const char *node_fields_path(struct node_fields *fields, const struct node_field *field);
 
+/* Set a field of a listing or file to its value on one side, or remove it. */
+void node_fields_put(int *error, struct catalog_value *part, const struct node_field *field,
+		     enum node_fields_side side);
+
 #endif

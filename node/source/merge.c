@@ -6,20 +6,20 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/ledger/publish/equivalent.h"
 #include "catalog/model/exact.h"
 #include "catalog/model/scanned.h"
-#include "catalog/vocabulary/access.h"
-#include "catalog/vocabulary/use.h"
 #include "node/source/derived.h"
+#include "node/source/erased.h"
 #include "node/source/fields.h"
+#include "node/source/gate.h"
 
 #define RECORD  NODE_FIELDS_RECORD
 #define LISTING NODE_FIELDS_LISTING
 #define BASE    NODE_FIELDS_BASE
-#define TERMS   "license rights policy"
 
 struct merge {
 	const struct node_merge_input *input;
@@ -28,6 +28,10 @@ struct merge {
 	struct node_fields fields;
 	struct catalog_value **files; /* of the result, once an edit concerns them; NULL: removed */
 	size_t file_count;
+	struct node_gate_parts parts;    /* that are being merged */
+	struct catalog_value *inherited; /* paths of the terms that new files took from old ones */
+	bool may_lose_terms;
+	bool keeps_terms; /* the record lacks them, so default terms do not apply */
 	bool drops_edits; /* they do not fit together with stricter terms */
 	bool has_kept, has_taken, has_open_conflict, has_same_originals;
 	int error;
@@ -56,76 +60,10 @@ int node_merge_defaults(struct catalog_value *record, const struct catalog_value
 		const struct catalog_value *value = catalog_value_at(defaults, i, &key);
 
 		if (catalog_value_get(record, key) == NULL &&
-		    !(states_terms && catalog_one_of_words(key, TERMS)))
+		    !(states_terms && catalog_one_of_words(key, NODE_GATE_TERMS)))
 			catalog_map_put(&r, record, key, catalog_value_clone(value));
 	}
 	return r;
-}
-
-/* Set a field of a listing or file to its value on one side, or remove it. */
-static void put_field(int *error, struct catalog_value *part, const struct node_field *field,
-		      enum node_fields_side side)
-{
-	const char *key = field->subkey != NULL ? field->subkey : field->key;
-	struct catalog_value *map = part;
-
-	if (*error != 0 || key == NULL)
-		return;
-	if (field->subkey != NULL) {
-		map = catalog_value_take(part, field->key);
-		if (catalog_value_type(map) != CATALOG_VALUE_MAP) {
-			catalog_value_free(map);
-			map = catalog_map_check(error, catalog_value_new_map());
-		}
-	}
-	if (field->value[side] != NULL)
-		catalog_map_put(error, map, key, catalog_value_clone(field->value[side]));
-	else if (map != NULL)
-		catalog_value_free(catalog_value_take(map, key));
-	if (map != part && catalog_value_count(map) > 0)
-		catalog_map_put(error, part, field->key, map);
-	else if (map != part)
-		catalog_value_free(map);
-}
-
-/* What one side's value of a field denies to readers, as bits. */
-static unsigned denials(int *error, const struct node_field *field, enum node_fields_side side)
-{
-	struct catalog_value *part = catalog_map_check(
-		error,
-		catalog_map_of("license",
-			       catalog_value_new_string(
-				       "https://creativecommons.org/publicdomain/zero/1.0/")));
-	struct catalog_use_licences licences;
-	struct catalog_use use = {0};
-
-	put_field(error, part, field, side);
-	if (*error == 0 && !node_derived_is_public_file(part))
-		use.answer = CATALOG_USE_NO;
-	else if (*error == 0)
-		catalog_use_judge(part, NULL, &(struct catalog_odrl_question){0}, &use, &licences);
-	catalog_value_free(part);
-	if (use.answer == CATALOG_USE_YES)
-		return use.terms;
-	/* Without a licence nothing is granted, but an explicit restriction is stricter still. */
-	return ~0u >> (use.answer == CATALOG_USE_NO ? 0 : use.answer == CATALOG_USE_ASK ? 1 : 2);
-}
-
-/* Whether the source's value denies something that the listing's allows. */
-static bool is_stricter(int *error, const struct node_field *field)
-{
-	if (field->key == NULL || field->value[RECORD] == NULL ||
-	    field->hash[RECORD] == field->hash[LISTING])
-		return false;
-	if (strcmp(field->key, "accessRights") == 0)
-		return catalog_access_strictness(catalog_value_text(field->value[RECORD])) >
-		       catalog_access_strictness(catalog_value_text(field->value[LISTING]));
-	if (!catalog_one_of_words(field->key, TERMS " extra"))
-		return false;
-	/* Policies that permit only some uses have no order, so the source's counts as stricter. */
-	if (strcmp(field->key, "policy") == 0)
-		return denials(error, field, RECORD) != 0;
-	return (denials(error, field, RECORD) & ~denials(error, field, LISTING)) != 0;
 }
 
 static bool selects(const struct catalog_value *paths, const char *path)
@@ -142,12 +80,13 @@ static bool selects(const struct catalog_value *paths, const char *path)
 }
 
 static void report(struct merge *merge, const struct node_field *field, const char *path,
-		   const char *url, bool is_applied)
+		   const char *url, bool is_applied, const char *reason)
 {
 	struct catalog_value *conflict = catalog_map_new();
 
 	catalog_map_text(&conflict, "path", path);
 	catalog_map_optional(&conflict, "file", url);
+	catalog_map_optional(&conflict, "reason", reason);
 	if (field->value[LISTING] != NULL)
 		catalog_map_value(&conflict, "listing", catalog_value_clone(field->value[LISTING]));
 	if (field->value[RECORD] != NULL)
@@ -157,6 +96,46 @@ static void report(struct merge *merge, const struct node_field *field, const ch
 	if (merge->result->conflicts == NULL)
 		merge->result->conflicts = catalog_value_new_list();
 	catalog_map_push(&merge->error, merge->result->conflicts, conflict);
+}
+
+static void add_path(struct merge *merge, struct catalog_value **paths, const char *path)
+{
+	if (*paths == NULL)
+		*paths = catalog_value_new_list();
+	catalog_map_push(&merge->error, *paths, catalog_value_new_string(path));
+}
+
+/* Ask the gate about a value that would be replaced. Returns true if it stays. */
+static bool is_stopped(struct merge *merge, struct node_field *field, const char *url)
+{
+	const struct node_gate *gate = merge->input->gate;
+	struct node_gate_verdict verdict;
+	const char *path;
+
+	if (gate == NULL)
+		return false;
+	verdict = node_gate_judge(&merge->error, gate, &merge->parts, field);
+	if (verdict.reason == NULL && !verdict.loosens)
+		return merge->keeps_terms && field->key != NULL && field->value[RECORD] != NULL &&
+		       catalog_one_of_words(field->key, NODE_GATE_TERMS) &&
+		       catalog_value_get(merge->parts.raw, field->key) == NULL;
+	path = node_fields_path(&merge->fields, field);
+	if (path == NULL) {
+		merge->error = -ENOMEM;
+		return false;
+	}
+	if (verdict.reason == NULL || selects(gate->take, path)) {
+		if (verdict.loosens)
+			add_path(merge, &merge->result->loosened, path);
+		return false;
+	}
+	report(merge, field, path, url, false, verdict.reason);
+	if (merge->result->reason == NULL)
+		merge->result->reason = verdict.reason;
+	merge->keeps_terms |=
+		field->key != NULL && catalog_one_of_words(field->key, NODE_GATE_TERMS);
+	merge->has_open_conflict = true;
+	return true;
 }
 
 /* Decide about an edited field. Returns true if the edit stays. */
@@ -174,13 +153,17 @@ static bool keeps_edit(struct merge *merge, struct node_field *field, const char
 	if (path == NULL || (selects(merge->input->take, path) &&
 			     (is_conflict || !selects(merge->input->take, ""))))
 		return false;
-	if (!merge->drops_edits && (!is_conflict || selects(merge->input->keep, path)))
-		return true;
-	if (merge->drops_edits || is_stricter(&merge->error, field)) {
-		report(merge, field, path, url, true);
+	if (node_gate_resets(merge->input->gate, field)) {
+		add_path(merge, &merge->result->reset, path);
 		return false;
 	}
-	report(merge, field, path, url, false);
+	if (!merge->drops_edits && (!is_conflict || selects(merge->input->keep, path)))
+		return true;
+	if (merge->drops_edits || node_gate_is_stricter(&merge->error, field)) {
+		report(merge, field, path, url, true, NULL);
+		return false;
+	}
+	report(merge, field, path, url, false, NULL);
 	field->next = field->hash[BASE];
 	merge->has_open_conflict = true;
 	return true;
@@ -194,6 +177,11 @@ static bool keeps(struct merge *merge, struct node_field *field, const char *url
 	if (field->hash[RECORD] == field->hash[LISTING])
 		return false;
 	is_kept = field->hash[LISTING] != field->hash[BASE] && keeps_edit(merge, field, url);
+	merge->result->has_edits |= is_kept;
+	if (!is_kept && is_stopped(merge, field, url)) {
+		field->next = field->hash[BASE];
+		is_kept = true;
+	}
 	merge->has_kept |= is_kept;
 	merge->has_taken |= !is_kept;
 	return is_kept;
@@ -234,20 +222,79 @@ static void close_files(struct merge *merge)
 	merge->file_count = 0;
 }
 
+/* The removed file that a new one most probably replaces, or NULL. */
+static const struct catalog_value *predecessor(const struct merge *merge,
+					       const struct node_field *file)
+{
+	static const char *const keys[] = {"downloadURL", "title", "accessURL", "format"};
+	const struct catalog_value *best = NULL;
+	unsigned best_score = 0;
+
+	for (size_t i = 0; i < merge->fields.count; i++) {
+		const struct node_field *old = &merge->fields.items[i];
+		unsigned score = 1;
+
+		if (old->key != NULL || old->value[LISTING] == NULL || old->value[RECORD] != NULL)
+			continue;
+		for (size_t k = 0; k < COUNT(keys); k++) {
+			const struct catalog_value *a = catalog_value_get(old->value[LISTING],
+									  keys[k]),
+						   *b = catalog_value_get(file->value[RECORD],
+									  keys[k]);
+
+			score = 2 * score + (a != NULL && b != NULL && catalog_value_equal(a, b));
+		}
+		score = 2 * score + node_gate_terms_differ(old->value[LISTING], NULL);
+		if (score > best_score) {
+			best_score = score;
+			best = old->value[LISTING];
+		}
+	}
+	return best;
+}
+
+/* A file whose URL or id changes keeps the restrictions for which it has no value. */
+static void inherit_terms(struct merge *merge, const struct node_field *file, const char *url)
+{
+	struct node_field term;
+
+	merge->parts.listing = predecessor(merge, file);
+	for (size_t i = 0; node_gate_term(merge->parts.listing, i, &term); i++) {
+		struct node_field given;
+
+		(void)node_gate_term(file->value[RECORD], i, &given);
+		term.value[RECORD] = given.value[LISTING];
+		term.path = file->path;
+		if (term.value[LISTING] == NULL || !is_stopped(merge, &term, url) ||
+		    !open_files(merge))
+			continue;
+		node_fields_put(&merge->error, merge->files[file->position], &term, LISTING);
+		add_path(merge, &merge->inherited, node_fields_path(&merge->fields, &term));
+		merge->has_kept = true;
+	}
+}
+
 /* Merge a file by field if both sides have it, and otherwise as a whole. */
 static void merge_file(struct merge *merge, struct node_field *file, size_t count)
 {
 	const char *url =
 		catalog_scanned_url(file->value[file->value[RECORD] != NULL ? RECORD : LISTING]);
 
+	merge->parts = (struct node_gate_parts){file->value[RECORD], file->value[RECORD],
+						file->value[LISTING]};
 	if (file->value[RECORD] != NULL && file->value[LISTING] != NULL) {
 		for (size_t i = 1; i < count; i++)
 			if (keeps(merge, &file[i], url) && open_files(merge))
-				put_field(&merge->error, merge->files[file->position], &file[i],
-					  LISTING);
+				node_fields_put(&merge->error, merge->files[file->position],
+						&file[i], LISTING);
 		return;
 	}
-	if (!keeps(merge, file, url) || !open_files(merge))
+	if (!keeps(merge, file, url)) {
+		if (file->value[RECORD] != NULL && merge->may_lose_terms)
+			inherit_terms(merge, file, url);
+		return;
+	}
+	if (!open_files(merge))
 		return;
 	for (size_t i = 1; i < count && file->next != file->hash[RECORD]; i++)
 		file[i].next = file[i].hash[BASE];
@@ -274,6 +321,12 @@ static bool agree_at(const struct catalog_value *a, const struct catalog_value *
 	return a == NULL || b == NULL ? a == b : catalog_value_equal(a, b);
 }
 
+static bool is_erased_original(struct merge *merge, const struct catalog_value *value)
+{
+	return merge->input->gate != NULL &&
+	       node_erased_is_in(&merge->error, merge->input->gate->erased, "original", value);
+}
+
 /* The original of a repaired value follows that value, so it cannot restore text that an edit has
  * removed. */
 static void merge_originals(struct merge *merge)
@@ -286,7 +339,7 @@ static void merge_originals(struct merge *merge)
 	for (size_t i = 0; !merge->has_same_originals && i < catalog_value_count(theirs); i++) {
 		const struct catalog_value *value = catalog_value_at(theirs, i, &path);
 
-		if (agree_at(merged, merge->record, path))
+		if (agree_at(merged, merge->record, path) && !is_erased_original(merge, value))
 			catalog_map_put(&merge->error, originals, path, catalog_value_clone(value));
 	}
 	for (size_t i = 0;
@@ -311,14 +364,17 @@ static void merge_fields(struct merge *merge)
 		struct node_field *field = &merge->fields.items[i];
 
 		end = i + 1;
+		merge->parts = (struct node_gate_parts){merge->input->record, merge->record,
+							merge->listing};
 		if ((field->path & NODE_FIELDS_IN_FILE) != 0) {
 			end = node_fields_end(&merge->fields, i);
 			merge_file(merge, field, end - i);
 		} else if (field->key != NULL && strcmp(field->key, "original") == 0) {
 			merge->has_same_originals = field->hash[RECORD] == field->hash[BASE];
-			merge->has_kept |= field->hash[LISTING] != field->hash[BASE];
+			merge->has_kept |= field->hash[LISTING] != field->hash[BASE] ||
+					   is_erased_original(merge, field->value[RECORD]);
 		} else if (keeps(merge, field, NULL)) {
-			put_field(&merge->error, merge->result->listing, field, LISTING);
+			node_fields_put(&merge->error, merge->result->listing, field, LISTING);
 		}
 	}
 	if (merge->files != NULL)
@@ -403,6 +459,20 @@ static int write_base(const struct node_fields *fields, uint64_t stamp,
 	return r;
 }
 
+/* Inherited terms are not edits, so a later statement replaces them. */
+static int add_inherited(struct merge *merge)
+{
+	struct node_merge_result *result = merge->result;
+	struct catalog_buffer base = result->base;
+	int r;
+
+	result->base = (struct catalog_buffer){0};
+	r = node_merge_reset(merge->input->source, catalog_buffer_span(&base), result->listing,
+			     merge->inherited, &result->base);
+	catalog_buffer_close(&base);
+	return r;
+}
+
 static int run(struct merge *merge, size_t bytes_max)
 {
 	const struct node_merge_input *input = merge->input;
@@ -420,14 +490,15 @@ static int run(struct merge *merge, size_t bytes_max)
 	for (size_t i = 0; base.count == 0 && i < merge->fields.count; i++)
 		merge->fields.items[i].hash[BASE] = merge->fields.items[i].hash[LISTING];
 	node_fields_follow_languages(&merge->fields);
+	merge->may_lose_terms = node_gate_terms_differ(merge->listing, merge->record);
 	r = build(merge, bytes_max);
 	for (size_t i = 0; r == -EBADMSG && i < merge->fields.count; i++) {
 		const struct node_field *field = &merge->fields.items[i];
 
 		merge->drops_edits |= field->hash[RECORD] != field->hash[BASE] &&
-				      is_stricter(&merge->error, field);
+				      node_gate_is_stricter(&merge->error, field);
 	}
-	if (merge->drops_edits)
+	if (merge->drops_edits || (merge->keeps_terms && input->source->defaults != NULL))
 		r = build(merge, bytes_max);
 	if (r == 0)
 		r = follow_chosen(merge);
@@ -437,6 +508,8 @@ static int run(struct merge *merge, size_t bytes_max)
 							: keys.exact[NODE_BASE_CONTENT] +
 								  input->source->defaults_hash,
 			       &keys, &result->base);
+	if (r == 0 && merge->inherited != NULL)
+		r = add_inherited(merge);
 	if (r != 0)
 		return r;
 	if (merge->has_taken || keys.exact[NODE_BASE_CONTENT] != base.keys.exact[NODE_BASE_CONTENT])
@@ -478,6 +551,7 @@ int node_merge_record(const struct node_merge_input *input, struct node_merge_re
 	if (r == 0)
 		r = run(&merge, has_limit ? input->bytes_max : CATALOG_LISTING_BYTES_MAX);
 	node_fields_close(&merge.fields);
+	catalog_value_free(merge.inherited);
 	catalog_value_free(record);
 	catalog_value_free(listing);
 	return r;
@@ -488,7 +562,11 @@ void node_merge_close(struct node_merge_result *result)
 	catalog_value_free(result->listing);
 	catalog_value_free(result->conflicts);
 	catalog_buffer_close(&result->base);
-	result->listing = result->conflicts = NULL;
+	catalog_value_free(result->loosened);
+	catalog_value_free(result->reset);
+	result->listing = result->conflicts = result->loosened = result->reset = NULL;
+	result->reason = NULL;
+	result->has_edits = false;
 }
 
 /* Add the paths of the edited fields of one property or file to the keys of a map. */

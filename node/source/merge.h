@@ -18,6 +18,8 @@
 #include "catalog/model/listing.h"
 #include "node/source/base.h"
 
+struct node_gate;
+
 struct node_merge_input {
 	const struct node_base_source *source;
 	const struct catalog_value *record;  /* raw, without defaults */
@@ -25,7 +27,8 @@ struct node_merge_input {
 	struct catalog_span base;            /* if empty or invalid, the record's values apply */
 	/* Lists of paths, or NULL: conflicts that are decided for the source, and for the edit. */
 	const struct catalog_value *take, *keep;
-	size_t bytes_max; /* the charter's limit for a listing, or 0 */
+	size_t bytes_max;             /* the charter's limit for a listing, or 0 */
+	const struct node_gate *gate; /* judges the values that would be replaced; may be NULL */
 };
 
 struct node_merge_result {
@@ -34,6 +37,9 @@ struct node_merge_result {
 	/* NULL, or a list of {path, listing?, source?, file?, applied?}: the two values, the URL of
 	 * the file concerned, and true if the source's value replaced the edit. */
 	struct catalog_value *conflicts;
+	const char *reason; /* of the first conflict that the gate added, with "reason"; or NULL */
+	struct catalog_value *loosened, *reset; /* NULL, or lists of paths */
+	bool has_edits;
 	struct catalog_problem problem;
 };
 

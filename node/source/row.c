@@ -7,9 +7,11 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/number.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/log.h"
+#include "node/source/index.h"
 
 #define NONE         CATALOG_ENTRY_PREV_NONE
 #define RELEASED     3 /* stored in place of a hold */
@@ -335,6 +337,63 @@ int node_source_row_describe(struct catalog_txn *txn, uint32_t log, const char *
 	return r == -ENOENT ? 0 : r;
 }
 
+/* --- waiting records -------------------------------------------------------------------------- */
+
+static int take_waiting(struct catalog_span *rest, struct node_source_waiting *waiting)
+{
+	waiting->reason = take_text(rest);
+	waiting->like = take_text(rest);
+	return waiting->reason != NULL && waiting->like != NULL && take_number(rest, &waiting->hash)
+		       ? 0
+		       : -EIO;
+}
+
+int node_source_row_waiting(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
+			    const char *id, struct node_source_waiting *ret_waiting)
+{
+	struct catalog_span bytes;
+	int r = node_source_store_read(txn, log, part, id, &bytes);
+
+	*ret_waiting = (struct node_source_waiting){.like = ""};
+	return bytes.len > 0 ? take_waiting(&bytes, ret_waiting) : r;
+}
+
+bool node_source_row_is_held(const struct node_source_waiting *waiting)
+{
+	return waiting->reason != NULL &&
+	       catalog_one_of_words(waiting->reason,
+				    "like_erased like_withheld duplicate replaced");
+}
+
+/* In a queue, an empty id introduces it. */
+int node_source_row_queue_waiting(enum node_source_part part, const char *id,
+				  const struct node_source_waiting *waiting,
+				  struct catalog_buffer *queue)
+{
+	const char *texts[] = {id, waiting->reason != NULL ? waiting->reason : "", waiting->like};
+	uint8_t bytes[1 + NUMBER_BYTES] = {0, (uint8_t)part};
+	int r = catalog_buffer_append(queue, bytes, 2);
+
+	for (size_t i = 0; r == 0 && i < 3; i++)
+		r = catalog_buffer_append(queue, texts[i], strlen(texts[i]) + 1);
+	return r != 0 ? r
+		      : catalog_buffer_append(queue, bytes,
+					      (size_t)(put_number(bytes, waiting->hash) - bytes));
+}
+
+static int store_waiting(struct catalog_txn *txn, uint32_t log, struct catalog_span *queue)
+{
+	const uint8_t *part = take(queue, 1);
+	const char *id = take_text(queue);
+	struct catalog_span bytes = *queue;
+	struct node_source_waiting waiting;
+
+	if (part == NULL || id == NULL || take_waiting(queue, &waiting) != 0)
+		return -EIO;
+	bytes.len = waiting.reason[0] != '\0' ? bytes.len - queue->len : 0;
+	return node_source_store_write(txn, log, (enum node_source_part)part[0], id, bytes);
+}
+
 /* --- writing ---------------------------------------------------------------------------------- */
 
 int node_source_row_queue(const char *id, const struct node_source_row *row,
@@ -358,6 +417,10 @@ int node_source_row_store(struct catalog_txn *txn, uint32_t log, struct catalog_
 		struct node_source_key room;
 		struct node_source_row row;
 
+		if (id != NULL && id[0] == '\0') {
+			r = store_waiting(txn, log, &queue);
+			continue;
+		}
 		r = id != NULL ? node_source_row_decode(&queue, &row) : -EIO;
 		if (r == 0)
 			r = node_source_row_state(txn, log, id, &scratch, &old);
@@ -371,6 +434,9 @@ int node_source_row_store(struct catalog_txn *txn, uint32_t log, struct catalog_
 		scratch.len = 0;
 		r = encode(&row, &scratch);
 		if (r == 0)
+			r = node_index_update(txn, log, id, old.row.versions[0].base,
+					      row.versions[0].base);
+		if (r == 0)
 			r = catalog_store_put(
 				txn, CATALOG_TABLE_SOURCES,
 				node_source_store_key(log, NODE_SOURCE_ROW, id, &room),
@@ -378,4 +444,17 @@ int node_source_row_store(struct catalog_txn *txn, uint32_t log, struct catalog_
 	}
 	catalog_buffer_close(&scratch);
 	return r;
+}
+
+int node_source_row_delete(struct catalog_txn *txn, uint32_t log, const char *id)
+{
+	const struct catalog_span none = {0};
+	struct node_source_row row;
+	int r = node_source_row_get(txn, log, id, &row);
+
+	if (r == 0)
+		r = node_index_update(txn, log, id, row.versions[0].base, none);
+	if (r == 0)
+		r = node_source_store_write(txn, log, NODE_SOURCE_WAITING, id, none);
+	return r != 0 ? r : node_source_store_write(txn, log, NODE_SOURCE_ROW, id, none);
 }

@@ -43,6 +43,23 @@ struct node_source_state {
 	struct catalog_span body; /* of the listing, in the scratch buffer */
 };
 
+/* A record that waits for confirmation at the gate. */
+struct node_source_waiting {
+	const char *reason; /* of its hold or conflict (node/answer/source.h); NULL: none waits */
+	const char *like;   /* the matching id, or a line for each confirmed path, or "" */
+	uint64_t hash;      /* of the record; 0 if it is unknown */
+};
+
+/* Read one, or append it to a queue of rows.  part is NODE_SOURCE_WAITING or its plain variant. */
+int node_source_row_waiting(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
+			    const char *id, struct node_source_waiting *ret_waiting);
+int node_source_row_queue_waiting(enum node_source_part part, const char *id,
+				  const struct node_source_waiting *waiting,
+				  struct catalog_buffer *queue);
+
+/* Whether the whole record waits, and not only some of its properties. */
+bool node_source_row_is_held(const struct node_source_waiting *waiting);
+
 /* The reason with which a source withdraws a listing that it hides or, for CATALOG_READER_SHOWN,
  * lacks.  A withdrawal with any other reason holds the id. */
 const char *node_source_row_reason(enum catalog_reader_hidden hidden);
@@ -86,5 +103,8 @@ int node_source_row_queue(const char *id, const struct node_source_row *row,
 
 /* Store the rows of a queue, after their entries.  Also returns -ENOSPC. */
 int node_source_row_store(struct catalog_txn *txn, uint32_t log, struct catalog_span queue);
+
+/* Delete a row.  Also returns -ENOSPC. */
+int node_source_row_delete(struct catalog_txn *txn, uint32_t log, const char *id);
 
 #endif

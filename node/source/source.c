@@ -2,12 +2,16 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/charter/profile.h"
 #include "catalog/ledger/publish/prefix.h"
+#include "node/source/gate.h"
+#include "node/source/gate_record.h"
 
 #define NONE          CATALOG_ENTRY_PREV_NONE
 #define HOLD_TEXT_MAX 1000 /* bytes of a column or value; a longer one is not stored */
@@ -46,17 +50,8 @@ int node_source_open(struct catalog_txn *txn, const struct catalog_charter *char
 		.log = log,
 		.name = "",
 		.prefix = "",
-		.retired = catalog_value_new_list(),
 		.bytes_max = (size_t)catalog_charter_profile(charter)->listing_bytes_max};
 	r = node_source_store_load(txn, log, &ret_source->all);
-	for (size_t i = 0; r == 0 && i < catalog_value_count(ret_source->all); i++) {
-		const struct catalog_value *other = catalog_value_at(ret_source->all, i, NULL);
-
-		if (catalog_value_get_bool(other, "removed"))
-			catalog_map_push(
-				&r, ret_source->retired,
-				catalog_value_new_string(catalog_value_get_text(other, "prefix")));
-	}
 	return r != 0 ? r : node_source_store_prefixes(txn, log, &ret_source->prefixes);
 }
 
@@ -64,7 +59,9 @@ void node_source_close(struct node_source *source)
 {
 	catalog_value_free(source->all);
 	catalog_value_free(source->prefixes);
-	catalog_value_free(source->retired);
+	catalog_value_free(source->changes);
+	catalog_buffer_close(&source->hashings);
+	free(source->memory);
 	catalog_value_free(source->sections);
 	catalog_value_free(source->settings);
 	catalog_buffer_close(&source->entry);
@@ -87,17 +84,40 @@ int node_source_select(struct node_source *source, struct catalog_value *setting
 	return settings != NULL ? hashing_of(settings, &source->hashing) : -ENOMEM;
 }
 
+/* Keep the choices of the last run until a run has applied the new ones. */
+static int save_choices(const struct node_source *source, struct catalog_txn *txn,
+			const struct catalog_value *old)
+{
+	struct catalog_value *choices = NULL;
+	int r = 0;
+
+	if (node_source_is_named(old)) {
+		r = node_source_store_get(txn, source->log, NODE_SOURCE_CHOICES, source->name,
+					  &choices);
+		if (choices == NULL)
+			choices = catalog_map_check(&r, node_gate_choices(old));
+	}
+	if (r == 0)
+		r = node_source_store_put(txn, source->log, NODE_SOURCE_CHOICES, source->name,
+					  choices);
+	catalog_value_free(choices);
+	return r;
+}
+
 int node_source_save(struct node_source *source, struct catalog_txn *txn, bool has_run)
 {
 	const struct catalog_value *old = catalog_value_get(source->all, source->name);
 	struct catalog_value *saved;
 	int r = 0;
 
-	if (old == NULL || !catalog_value_equal(old, source->settings))
+	if ((old == NULL || !catalog_value_equal(old, source->settings)) &&
+	    (r = save_choices(source, txn, old)) == 0)
 		r = catalog_value_set(
 			source->settings, "revision",
 			catalog_value_new_int(catalog_value_get_int(old, "revision", 0) + 1));
 	saved = catalog_value_clone(source->settings);
+	if (has_run && saved != NULL)
+		catalog_value_free(catalog_value_take(saved, "rebuilt"));
 	if (has_run)
 		catalog_map_bool(&saved, "has_run", true);
 	if (r == 0)
@@ -175,24 +195,13 @@ struct catalog_span node_source_base(const struct node_source *source,
 
 /* --- deciding --------------------------------------------------------------------------------- */
 
-struct step {
-	struct node_source *source;
-	struct catalog_txn *txn;
-	const char *id;
-	const struct catalog_value *item;
-	struct node_source_state state;
-	struct node_source_row row; /* to be stored */
-	struct catalog_span base;   /* the stored one */
-	struct node_source_decision *decision;
-};
-
-static int last_listing(const struct step *step, struct catalog_value **ret_listing)
+static int last_listing(const struct node_source_step *step, struct catalog_value **ret_listing)
 {
 	return node_source_row_listing(step->txn, step->source->log, &step->state, ret_listing);
 }
 
 /* Copy the stored base if a held record has a new identifier, which must still match later. */
-static int renumber(struct step *step, uint64_t identifier)
+static int renumber(struct node_source_step *step, uint64_t identifier)
 {
 	struct catalog_buffer *out = &step->decision->merged.base;
 	struct node_base base;
@@ -209,7 +218,7 @@ static int renumber(struct step *step, uint64_t identifier)
 }
 
 /* Keep the identity of a held record, but not in place of a base that a later merge will need. */
-static int identify(struct step *step, const struct catalog_value *record)
+static int identify(struct node_source_step *step, const struct catalog_value *record)
 {
 	struct catalog_buffer *base = &step->decision->merged.base;
 	struct node_base old = {0}, now;
@@ -232,51 +241,25 @@ static int identify(struct step *step, const struct catalog_value *record)
 	return r == -E2BIG ? 0 : r;
 }
 
-/* Take over the hold of another id, if that belongs to this source or to a removed one, or if the
- * name is opaque and so was made of the same content. */
-static int inherit_from(struct step *step, const char *prefix, const char *name, bool is_opaque)
+/* After the loss of the store, the first source no longer gets the empty prefix, and the gate has
+ * no hashes.  An opaque id is made of the content, so the log's id without a prefix still holds it.
+ */
+static int inherit_hold(struct node_source_step *step)
 {
-	char id[CATALOG_ID_BYTES_MAX + 1], room[CATALOG_ID_BYTES_MAX + 1];
 	struct node_source *source = step->source;
+	const char *name = step->id + strnlen(step->id, strlen(source->prefix));
 	struct node_source_state old;
 	int r;
 
-	if (name == NULL || catalog_id_make(name, id) != 0)
+	if (step->state.index != NONE || step->state.row.is_released ||
+	    !catalog_prefix_owns(NULL, source->prefix, step->id) ||
+	    strspn(name, "0123456789abcdef") != 2 * sizeof(uint64_t))
 		return 0;
-	r = node_source_row_state(step->txn, source->log, catalog_prefix_apply(prefix, id, room),
-				  &source->bytes, &old);
-	if (r == 0 && old.hold != NODE_SOURCE_NOT_HELD && old.hold != NODE_SOURCE_VISIBILITY &&
-	    (strcmp(old.row.source, source->name) == 0 ||
-	     (is_opaque && old.row.source[0] == '\0') ||
-	     catalog_value_get_bool(catalog_value_get(source->all, old.row.source), "removed"))) {
+	r = node_source_row_state(step->txn, source->log, name, &source->bytes, &old);
+	if (r == 0 && old.hold != NODE_SOURCE_NOT_HELD && old.row.source[0] == '\0') {
 		step->state.hold = old.hold;
 		step->row.hold = NODE_SOURCE_UNTICKED;
 	}
-	return r;
-}
-
-/* A held record can return with a new id: under another prefix after its source was removed, or
- * because its identifiers are in a different order. */
-static int inherit_hold(struct step *step, const struct catalog_value *record)
-{
-	const struct catalog_value *identifiers = catalog_value_get(record, "identifier");
-	const struct node_source *source = step->source;
-	int r = 0;
-
-	if (step->state.index != NONE || step->state.row.is_released ||
-	    !catalog_prefix_owns(NULL, source->prefix, step->id))
-		return 0;
-	for (size_t i = 0; r == 0 && i < catalog_value_count(source->retired); i++)
-		r = inherit_from(step,
-				 catalog_value_text(catalog_value_at(source->retired, i, NULL)),
-				 step->id + strlen(source->prefix), false);
-	/* After the loss of the store, the first source no longer gets the empty prefix. */
-	if (r == 0 &&
-	    strspn(step->id + strlen(source->prefix), "0123456789abcdef") == 2 * sizeof(uint64_t))
-		r = inherit_from(step, "", step->id + strlen(source->prefix), true);
-	for (size_t i = 1; r == 0 && i < catalog_value_count(identifiers); i++)
-		r = inherit_from(step, source->prefix,
-				 catalog_value_text(catalog_value_at(identifiers, i, NULL)), false);
 	return r;
 }
 
@@ -294,7 +277,7 @@ static void set_hold(struct node_source_row *row, enum node_source_hold hold,
 
 /* Without a base, the record replaces values that may have been edits.  Nobody reviews the run of
  * a [harvest] section, so they are reported as conflicts. */
-static int report_replaced(struct step *step, const struct catalog_value *listing)
+static int report_replaced(struct node_source_step *step, const struct catalog_value *listing)
 {
 	struct node_merge_result *merged = &step->decision->merged;
 	struct catalog_value *paths = NULL;
@@ -311,35 +294,43 @@ static int report_replaced(struct step *step, const struct catalog_value *listin
 	return r;
 }
 
-static int merge(struct step *step, const struct catalog_value *record)
+static int merge(struct node_source_step *step, const struct catalog_value *record)
 {
-	struct node_merge_input input = {.source = &step->source->hashing,
-					 .record = record,
-					 .base = step->base,
-					 .take = catalog_value_get(step->item, "take"),
-					 .keep = catalog_value_get(step->item, "keep"),
-					 .bytes_max = step->source->bytes_max};
 	struct catalog_value *listing;
 	int r = last_listing(step, &listing);
 
-	input.listing = listing;
 	if (r == 0)
-		r = node_merge_record(&input, &step->decision->merged);
-	if (r == 0 && step->source->is_config && step->base.len == 0 && listing != NULL &&
-	    step->state.prev != NONE)
+		r = node_gate_record(step, listing);
+	if (r == 0 && step->decision->verdict == NODE_SOURCE_HELD && step->source->settings != NULL)
+		r = identify(step, record);
+	else if (r == 0 && step->source->is_config && step->base.len == 0 && listing != NULL &&
+		 step->state.prev != NONE)
 		r = report_replaced(step, listing);
 	catalog_value_free(listing);
-	if (r != -EBADMSG)
-		return r;
-	step->decision->verdict = NODE_SOURCE_INVALID;
-	return 0;
+	return r;
 }
 
-static int decide_record(struct step *step, const struct catalog_value *record, bool needs_listing)
+/* A listing that is published without a source. */
+static int decide_plain(struct node_source_step *step, const struct catalog_value *listing)
+{
+	struct catalog_span current = step->decision->current;
+	struct catalog_buffer *bytes = &step->source->bytes;
+
+	if (step->source->is_reviewed)
+		return 0;
+	bytes->len = 0;
+	if (current.len > 0 && catalog_value_encode(listing, bytes) == 0 &&
+	    bytes->len == current.len && memcmp(bytes->bytes, current.bytes, current.len) == 0)
+		return 0;
+	return merge(step, listing);
+}
+
+static int decide_record(struct node_source_step *step, const struct catalog_value *record,
+			 bool needs_listing)
 {
 	struct node_source_decision *decision = step->decision;
 	struct node_source *source = step->source;
-	int r = inherit_hold(step, record);
+	int r = inherit_hold(step);
 
 	if (r != 0)
 		return r;
@@ -364,12 +355,32 @@ static int decide_record(struct step *step, const struct catalog_value *record, 
 	return 0;
 }
 
+/* Store what still waits after a review. */
+static int keep_waiting(struct node_source_step *step, const char *reason)
+{
+	struct catalog_span given = catalog_buffer_span(&step->decision->merged.base);
+	const char *like = catalog_value_get_text(step->item, "like");
+	struct node_base base = {0};
+
+	step->waits.reason = reason;
+	if (!node_source_row_is_held(&step->waits) &&
+	    !catalog_one_of_words(reason, "absent erased loosened"))
+		return -EINVAL;
+	/* A held record does not replace the base of a listing, so its hash is not known here. */
+	if (!node_source_row_is_held(&step->waits) || step->state.index == NONE)
+		(void)node_base_decode(given.len > 0 ? given : step->base, &base);
+	step->waits.hash = base.keys.exact[NODE_BASE_CONTENT];
+	step->waits.like = catalog_id_check(like) == 0 ? like : "";
+	return 0;
+}
+
 /* A row, or a listing that the client has merged. */
-static int decide_row(struct step *step)
+static int decide_row(struct node_source_step *step)
 {
 	const struct catalog_value *base = catalog_value_get(step->item, "base"),
 				   *hold = catalog_value_get(step->item, "hold");
 	const char *reason = catalog_value_get_text(hold, "reason");
+	const char *waiting = catalog_value_text(catalog_value_get(step->item, "waiting"));
 	bool releases = catalog_value_get_bool(step->item, "release");
 	int r = 0;
 
@@ -381,7 +392,13 @@ static int decide_row(struct step *step)
 		if (base != NULL || releases)
 			set_hold(&step->row, NODE_SOURCE_NOT_HELD, NULL);
 		step->row.is_released |= releases;
-		return 0;
+		if (base == NULL)
+			step->waits = step->waited;
+		return waiting != NULL ? keep_waiting(step, waiting) : 0;
+	}
+	if (node_source_row_is_held(&(struct node_source_waiting){.reason = reason})) {
+		r = identify(step, catalog_value_get(step->item, "record"));
+		return r != 0 ? r : keep_waiting(step, reason);
 	}
 	if (strcmp(reason, "unticked") == 0)
 		set_hold(&step->row, NODE_SOURCE_UNTICKED, hold);
@@ -394,7 +411,7 @@ static int decide_row(struct step *step)
 }
 
 /* Change the base for whichever source owns the id. */
-static int reset(struct step *step, const struct catalog_value *paths)
+static int reset(struct node_source_step *step, const struct catalog_value *paths)
 {
 	const struct catalog_value *listing = catalog_value_get(step->item, "listing");
 	struct catalog_value *published = NULL;
@@ -410,10 +427,10 @@ static int reset(struct step *step, const struct catalog_value *paths)
 		r = node_merge_reset(&hashing, step->base, listing, paths,
 				     &step->decision->merged.base);
 	catalog_value_free(published);
-	return r == -EBADMSG ? 0 : r;
+	return r == 0 || r == -EBADMSG ? node_gate_confirm(step, paths) : r;
 }
 
-static bool is_foreign(const struct step *step)
+static bool is_foreign(const struct node_source_step *step)
 {
 	enum node_source_claim claim = node_source_claim(step->source, step->id, &step->state.row);
 	struct catalog_problem *problem = &step->decision->merged.problem;
@@ -442,13 +459,14 @@ static int count_unpublished(void *arg, const char *id, const struct node_source
 }
 
 /* Limit the rows of ids that are not in the log, because its quotas do not cover them. */
-static int check_limit(const struct step *step)
+static int check_limit(const struct node_source_step *step)
 {
 	struct node_source *source = step->source;
 	int r = 0;
 
 	if (step->state.index != NONE || step->state.row.source[0] != '\0' ||
 	    (step->row.hold == NODE_SOURCE_NOT_HELD &&
+	     step->decision->verdict != NODE_SOURCE_HELD &&
 	     catalog_value_get(step->item, "listing") != NULL))
 		return 0;
 	if (source->unpublished == 0)
@@ -456,7 +474,7 @@ static int check_limit(const struct step *step)
 	return r == 0 && ++source->unpublished > NODE_SOURCE_HELD_MAX ? NODE_SOURCE_FULL : r;
 }
 
-static int queue_if_changed(struct step *step)
+static int queue_if_changed(struct node_source_step *step)
 {
 	const struct node_source_row *old = &step->state.row;
 	struct catalog_span base = catalog_buffer_span(&step->decision->merged.base);
@@ -467,6 +485,7 @@ static int queue_if_changed(struct step *step)
 		base = step->base;
 		/* A listing that is about to be put needs a row that refers to its entry. */
 		if ((step->state.is_listed || row->source[0] == '\0' ||
+		     step->decision->verdict == NODE_SOURCE_HELD ||
 		     step->state.hold != NODE_SOURCE_NOT_HELD) &&
 		    step->state.valid.index == old->versions[0].index && row->hold == old->hold &&
 		    row->is_released == old->is_released && strcmp(row->source, old->source) == 0 &&
@@ -477,17 +496,44 @@ static int queue_if_changed(struct step *step)
 	return node_source_row_queue(step->id, row, &step->decision->row);
 }
 
+static enum node_source_part waiting_part(const struct node_source *source)
+{
+	return source->settings != NULL ? NODE_SOURCE_WAITING : NODE_SOURCE_WAITING_PLAIN;
+}
+
+static int queue_waiting(struct node_source_step *step)
+{
+	const struct node_source_waiting *old = &step->waited, *now = &step->waits;
+	bool is_same = old->reason == NULL || now->reason == NULL
+			       ? old->reason == now->reason
+			       : old->hash == now->hash && strcmp(old->reason, now->reason) == 0 &&
+					 strcmp(old->like, now->like) == 0;
+
+	return is_same ? 0
+		       : node_source_row_queue_waiting(waiting_part(step->source), step->id,
+						       &step->waits, &step->decision->row);
+}
+
 int node_source_decide(struct node_source *source, struct catalog_txn *txn, const char *id,
 		       const struct catalog_value *item, bool needs_listing,
 		       struct node_source_decision *ret_decision)
 {
 	const struct catalog_value *listing = catalog_value_get(item, "listing"),
 				   *paths = catalog_value_get(item, "reset");
-	struct step step = {
-		.source = source, .txn = txn, .id = id, .item = item, .decision = ret_decision};
+	struct node_source_step step = {.source = source,
+					.txn = txn,
+					.id = id,
+					.item = item,
+					.waits.like = "",
+					.decision = ret_decision};
 	int r = node_source_row_state(txn, source->log, id, &source->entry, &step.state);
 
 	*ret_decision = (struct node_source_decision){.index = step.state.index};
+	if (step.state.is_listed)
+		ret_decision->current = step.state.body;
+	if (r == 0)
+		r = node_source_row_waiting(txn, source->log, waiting_part(source), id,
+					    &step.waited);
 	if (r != 0)
 		return r;
 	step.row = step.state.row;
@@ -500,16 +546,26 @@ int node_source_decide(struct node_source *source, struct catalog_txn *txn, cons
 		step.row.source = source->name;
 		step.base = node_source_base(source, &step.state);
 	}
+	if (source->settings == NULL && listing != NULL) {
+		r = decide_plain(&step, listing);
+		if (r != 0 || paths == NULL)
+			return r != 0 ? r : queue_waiting(&step);
+	}
 	if (paths != NULL)
 		r = reset(&step, paths);
-	else if (source->settings == NULL)
-		r = -EINVAL;
+	else if (source->settings == NULL) /* a confirmation has done its work in the review */
+		r = catalog_value_get(item, "release") != NULL ||
+				    catalog_value_get(item, "take") != NULL
+			    ? 0
+			    : -EINVAL;
 	else if (listing != NULL && catalog_value_get(item, "base") == NULL)
 		r = decide_record(&step, listing, needs_listing);
 	else
 		r = decide_row(&step);
 	if (r == 0)
 		r = check_limit(&step);
+	if (r == 0 && paths == NULL)
+		r = queue_waiting(&step);
 	return r != 0 || ret_decision->verdict == NODE_SOURCE_INVALID ? r : queue_if_changed(&step);
 }
 
@@ -550,7 +606,7 @@ int node_source_describe(struct node_source *source, struct catalog_txn *txn, co
 			 bool wants_edited, const struct catalog_value *listing,
 			 struct catalog_value **fields)
 {
-	struct step step = {.source = source, .txn = txn};
+	struct node_source_step step = {.source = source, .txn = txn};
 	struct catalog_value *published = NULL, *paths;
 	struct node_base_source hashing;
 	int r = node_source_row_get(txn, source->log, id, &step.row);

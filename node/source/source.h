@@ -18,7 +18,6 @@ struct node_source {
 	uint32_t log;
 	size_t bytes_max;                     /* of a listing */
 	struct catalog_value *all, *prefixes; /* as in node/source/store.h */
-	struct catalog_value *retired;        /* the prefixes of removed sources */
 	struct catalog_value *sections;       /* a map of the names in the configuration file */
 	struct catalog_value *settings;       /* of the selected source; NULL: plain publishing */
 	const char *name, *prefix;
@@ -26,6 +25,11 @@ struct node_source {
 	size_t unpublished; /* rows; 0 until they are counted */
 	struct node_base_source hashing;
 	struct catalog_buffer entry, bytes; /* scratch */
+	/* For node/source/gate_record.h: */
+	bool is_stated, is_review, is_reviewed, erases_older, permits_duplicates;
+	struct catalog_value *changes;
+	struct catalog_buffer hashings;
+	struct catalog_licence_memory *memory;
 };
 
 enum node_source_claim {
@@ -47,6 +51,9 @@ struct node_source_decision {
 	struct node_merge_result merged;
 	struct catalog_value *held; /* {id, hold} */
 	struct catalog_buffer row;  /* a queue of node/source/row.h; empty if nothing changes */
+	struct catalog_span
+		current;     /* the encoded listing, if any; valid until the next decision */
+	bool waits, is_news; /* at the gate; and no earlier run has reported that */
 };
 
 /* Whether settings, which may be NULL, are of a kind, or of a source that exists and has a name. */

@@ -10,8 +10,10 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/publish/prefix.h"
 
-#define HEAD_BYTES 5          /* of a key: the log and the part */
-#define OLD_KEY    "prefixes" /* in the table meta, up to release 0.3.0 */
+#define LOOSENED_MAX 20 /* ids in a result */
+#define LOOSENED_S   ((int64_t)30 * 86400)
+#define HEAD_BYTES   5          /* of a key: the log and the part */
+#define OLD_KEY      "prefixes" /* in the table meta, up to release 0.3.0 */
 
 struct catalog_span node_source_store_key(uint32_t log, enum node_source_part part,
 					  const char *name, struct node_source_key *room)
@@ -91,16 +93,78 @@ int node_source_store_put(struct catalog_txn *txn, uint32_t log, enum node_sourc
 	return r == -ENOENT ? 0 : r;
 }
 
+int node_source_store_read(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
+			   const char *name, struct catalog_span *ret_bytes)
+{
+	struct node_source_key room;
+	int r = catalog_store_get(txn, CATALOG_TABLE_SOURCES,
+				  node_source_store_key(log, part, name, &room), ret_bytes);
+
+	if (r != 0)
+		*ret_bytes = (struct catalog_span){0};
+	return r == -ENOENT ? 0 : r;
+}
+
+int node_source_store_write(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
+			    const char *name, struct catalog_span bytes)
+{
+	struct node_source_key room;
+	struct catalog_span key = node_source_store_key(log, part, name, &room);
+	int r = bytes.len > 0 ? catalog_store_put(txn, CATALOG_TABLE_SOURCES, key, bytes)
+			      : catalog_store_del(txn, CATALOG_TABLE_SOURCES, key);
+
+	return r == -ENOENT ? 0 : r;
+}
+
+/* Add the recently loosened listings of a result to a list, so that the next run does not hide
+ * them. */
+static void add_loosened(int *error, const struct catalog_value *result, struct catalog_value *list)
+{
+	const struct catalog_value *ids = catalog_value_get(result, "loosened_ids");
+	int64_t now_s = (int64_t)time(NULL);
+
+	for (size_t i = 0; i < catalog_value_count(ids) && catalog_value_count(list) < LOOSENED_MAX;
+	     i++) {
+		const struct catalog_value *one = catalog_value_at(ids, i, NULL);
+		const char *id = catalog_value_get_text(one, "id");
+		int64_t time_s = catalog_value_get_int(one, "time", now_s);
+		bool is_wanted = id[0] != '\0' && time_s > now_s - LOOSENED_S;
+		struct catalog_value *copy;
+
+		for (size_t k = 0; k < catalog_value_count(list); k++)
+			is_wanted &=
+				strcmp(id, catalog_value_get_text(catalog_value_at(list, k, NULL),
+								  "id")) != 0;
+		if (!is_wanted)
+			continue;
+		copy = catalog_value_clone(one);
+		catalog_map_count(&copy, "time", (uint64_t)time_s);
+		catalog_map_push(error, list, copy);
+	}
+}
+
 int node_source_store_result(struct catalog_txn *txn, uint32_t log, const char *name,
 			     const struct catalog_value *result)
 {
-	struct catalog_value *dated = catalog_value_clone(result);
-	int r;
+	struct catalog_value *dated = catalog_value_clone(result),
+			     *loosened = catalog_value_new_list(), *old;
+	int r = node_source_store_get(txn, log, NODE_SOURCE_RESULT, name, &old);
 
+	add_loosened(&r, result, loosened);
+	add_loosened(&r, old, loosened);
+	catalog_value_free(old);
+	if (catalog_value_count(loosened) > 0)
+		catalog_map_value(&dated, "loosened_ids", loosened);
+	else
+		catalog_value_free(loosened);
 	if (catalog_value_get(result, "time") == NULL)
 		catalog_map_count(&dated, "time", (uint64_t)time(NULL));
-	r = dated == NULL ? -ENOMEM
-			  : node_source_store_put(txn, log, NODE_SOURCE_RESULT, name, dated);
+	if (r == 0)
+		r = dated == NULL
+			    ? -ENOMEM
+			    : node_source_store_put(txn, log, NODE_SOURCE_RESULT, name, dated);
+	if (r == 0 && catalog_value_get(result, "counts") != NULL) /* the settings were applied */
+		r = node_source_store_put(txn, log, NODE_SOURCE_CHOICES, name, NULL);
 	catalog_value_free(dated);
 	return r;
 }

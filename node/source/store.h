@@ -20,6 +20,15 @@ enum node_source_part {
 	NODE_SOURCE_ROW = 'r',           /* node/source/row.h */
 	NODE_SOURCE_MISSING_TOTAL = 'm', /* the number of listings when withdrawals were refused */
 	NODE_SOURCE_HIDDEN_TOTAL = 'h',
+	NODE_SOURCE_CHOICES = 'c', /* of the last run, if the settings have changed since */
+	NODE_SOURCE_WAITING = 'w', /* node/source/row.h */
+	NODE_SOURCE_WAITING_PLAIN = 'p',
+	NODE_SOURCE_ROW_INDEX = 'i', /* node/source/index.h */
+	NODE_SOURCE_ERASED_INDEX = 'j',
+	NODE_SOURCE_INDEXED = 'v',
+	NODE_SOURCE_ERASED_KEYS = 'e', /* node/source/erased.h */
+	NODE_SOURCE_ERASED_TEXTS = 't',
+	NODE_SOURCE_SALT = 'k',
 };
 
 struct node_source_key {
@@ -40,6 +49,12 @@ int node_source_store_get(struct catalog_txn *txn, uint32_t log, enum node_sourc
 			  const char *name, struct catalog_value **ret_value);
 int node_source_store_put(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
 			  const char *name, const struct catalog_value *value);
+
+/* The same for bytes, which are borrowed from the transaction.  Empty stands for none. */
+int node_source_store_read(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
+			   const char *name, struct catalog_span *ret_bytes);
+int node_source_store_write(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
+			    const char *name, struct catalog_span bytes);
 
 /* Write a result, with the current time unless it has one. */
 int node_source_store_result(struct catalog_txn *txn, uint32_t log, const char *name,

@@ -127,7 +127,7 @@ int catalog_publisher_new(struct catalog_store *store, const struct catalog_char
 	(void)pthread_mutex_init(&publisher->lock, NULL); /* neither fails on Linux */
 	(void)pthread_cond_init(&publisher->turned, NULL);
 	publisher->signer = (struct catalog_publisher_signer){
-		store, charter, catalog_charter_member(charter, member), NULL};
+		store, charter, catalog_charter_member(charter, member), NULL, NULL};
 	publisher->size = status.size;
 	publisher->first_unsigned = status.target_size;
 	r = sodium_init(); /* before its memory is asked for; again it does nothing */
@@ -456,6 +456,11 @@ int catalog_publisher_attach(struct catalog_publisher *publisher, catalog_publis
 	assert(batch->count > 0);
 	batch->store_attached = store;
 	return catalog_buffer_append(&batch->attached, bytes.bytes, bytes.len);
+}
+
+void catalog_publisher_watch(struct catalog_publisher *publisher, catalog_publisher_watcher *watch)
+{
+	publisher->signer.watch = watch;
 }
 
 int catalog_publisher_append(struct catalog_publisher *publisher, enum catalog_entry_kind kind,

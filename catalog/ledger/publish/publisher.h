@@ -61,6 +61,12 @@ typedef int catalog_publisher_store(struct catalog_txn *txn, uint32_t log, struc
 int catalog_publisher_attach(struct catalog_publisher *publisher, catalog_publisher_store *store,
 			     struct catalog_span bytes);
 
+/* Before the first entry: have watch called for each encoded withdrawal and the entry after it (may
+ * be empty), in the transaction that commits them, while the older versions can still be read. */
+typedef int catalog_publisher_watcher(struct catalog_txn *txn, uint32_t log,
+				      struct catalog_span entry, struct catalog_span next);
+void catalog_publisher_watch(struct catalog_publisher *publisher, catalog_publisher_watcher *watch);
+
 enum catalog_publisher_withdrawal {
 	CATALOG_PUBLISHER_WITHDRAW,
 	CATALOG_PUBLISHER_ERASE, /* and the bodies of all its versions go from every node that this

@@ -224,6 +224,24 @@ static int sign_kept(struct catalog_txn *txn, const struct catalog_publisher_bat
 	return r > 0 ? sign(txn, closed->signer, closed->now_s) : r == 0 ? -ESTALE : r;
 }
 
+static int watch_withdrawals(struct catalog_txn *txn, const struct catalog_publisher_batch *closed)
+{
+	const struct catalog_publisher_signer *signer = closed->signer;
+	const uint8_t *bytes = closed->bytes.bytes;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && signer->watch != NULL && i < closed->count; i++) {
+		size_t start = i > 0 ? closed->ends[i - 1] : 0, end = closed->ends[i];
+		size_t next_len = i + 1 < closed->count ? closed->ends[i + 1] - end : 0;
+
+		if (closed->entries[i].kind == CATALOG_ENTRY_WITHDRAW)
+			r = signer->watch(txn, signer->member->index,
+					  (struct catalog_span){bytes + start, end - start},
+					  (struct catalog_span){bytes + end, next_len});
+	}
+	return r;
+}
+
 static int write_body(struct catalog_txn *txn, void *arg)
 {
 	const struct catalog_publisher_batch *closed = arg;
@@ -236,6 +254,8 @@ static int write_body(struct catalog_txn *txn, void *arg)
 		r = check_place(txn, closed, &before);
 	if (r == 0 && before.size > before.target_size)
 		r = sign_kept(txn, closed);
+	if (r == 0)
+		r = watch_withdrawals(txn, closed);
 	if (r != 0 || closed->count == 0)
 		return r;
 	if ((r = catalog_log_batch_new(txn, CATALOG_LOG_BATCH_ROOT_NOW, &batch)) == 0 &&

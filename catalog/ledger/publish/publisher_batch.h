@@ -28,6 +28,8 @@ struct catalog_publisher_signer {
 	const struct catalog_charter *charter;
 	const struct catalog_member *member;
 	struct catalog_secret *secret; /* in guarded memory */
+	int (*watch)(struct catalog_txn *txn, uint32_t log, struct catalog_span entry,
+		     struct catalog_span next); /* see catalog_publisher_watch(); may be NULL */
 };
 
 /* Whether the charter lets who signs publish, as it is now.  Returns 0, -EKEYREJECTED if its key is

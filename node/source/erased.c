@@ -1,0 +1,333 @@
+#include "node/source/erased.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <sodium.h>
+
+#include "catalog/base/number.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/publish/canonical.h"
+#include "node/source/derived.h"
+#include "node/source/index.h"
+#include "node/source/source.h"
+
+#define HASH_BYTES   ((size_t)8)
+#define KEYS_BYTES   (3 * HASH_BYTES)
+#define VERSIONS_MAX 1000                 /* the newest ones of an erasure */
+#define BYTES_MAX    (KEYS_BYTES * 20000) /* of one id's keys or texts; the newest stay */
+#define TEXTS                                                                                      \
+	"title description keyword provenance versionNotes rights contact creator publisher "      \
+	"extra original landingPage page downloadURL accessURL"
+
+/* --- sets of hashes --------------------------------------------------------------------------- */
+
+static int compare_hashes(const void *a, const void *b)
+{
+	return memcmp(a, b, HASH_BYTES);
+}
+
+static int compare_keys(const void *a, const void *b)
+{
+	return memcmp(a, b, KEYS_BYTES);
+}
+
+static bool contains(const struct catalog_buffer *set, const uint8_t *hash)
+{
+	return set != NULL && set->len > 0 &&
+	       bsearch(hash, set->bytes, set->len / HASH_BYTES, HASH_BYTES, compare_hashes) != NULL;
+}
+
+/* Sort items of len bytes, and remove repeated ones and those in except, which may be NULL. */
+static void make_set(struct catalog_buffer *set, size_t len, const struct catalog_buffer *except)
+{
+	size_t end = 0;
+
+	if (set->len > 0)
+		qsort(set->bytes, set->len / len, len,
+		      len == HASH_BYTES ? compare_hashes : compare_keys);
+	for (size_t at = 0; at + len <= set->len; at += len)
+		if ((end == 0 || memcmp(set->bytes + end - len, set->bytes + at, len) != 0) &&
+		    !contains(except, set->bytes + at)) {
+			memmove(set->bytes + end, set->bytes + at, len);
+			end += len;
+		}
+	set->len = end;
+}
+
+static int add_hash(struct catalog_buffer *set, uint64_t hash)
+{
+	uint8_t bytes[HASH_BYTES];
+
+	(void)catalog_number_put(bytes, hash, sizeof bytes);
+	return catalog_buffer_append(set, bytes, sizeof bytes);
+}
+
+static int add_strings(struct node_erased *set, const struct catalog_value *value)
+{
+	const struct node_base_source *hashings = (const void *)set->hashings.bytes;
+	struct catalog_buffer text = {0};
+	int r = catalog_value_text(value) != NULL
+			? catalog_canonical_write(catalog_value_text(value), &text)
+			: 0;
+
+	for (size_t i = 0; r == 0 && text.len > 0 && i < set->hashings.len / sizeof *hashings; i++)
+		r = add_hash(&set->hashes, node_base_hash(&hashings[i], text.bytes, text.len));
+	catalog_buffer_close(&text);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(value); i++)
+		r = add_strings(set, catalog_value_at(value, i, NULL));
+	return r;
+}
+
+/* key is as in node_erased_is_in(). */
+static int add_texts(struct node_erased *set, const char *key, const struct catalog_value *value)
+{
+	bool is_map = catalog_value_type(value) == CATALOG_VALUE_MAP;
+	int r = 0;
+
+	if (key != NULL && strcmp(key, "distribution") != 0)
+		return catalog_one_of_words(key, TEXTS) ? add_strings(set, value) : 0;
+	for (size_t i = 0; r == 0 && i < catalog_value_count(value); i++) {
+		const char *name = NULL;
+		const struct catalog_value *child =
+			catalog_value_at(value, i, is_map ? &name : NULL);
+
+		r = add_texts(set, name, child);
+	}
+	return r;
+}
+
+static int remove_texts(struct node_erased *set, const struct catalog_value *listing)
+{
+	struct node_erased present = {.hashings = set->hashings};
+	int r = add_texts(&present, NULL, listing);
+
+	make_set(&present.hashes, HASH_BYTES, NULL);
+	make_set(&set->hashes, HASH_BYTES, &present.hashes);
+	catalog_buffer_close(&present.hashes);
+	return r;
+}
+
+static struct node_base_keys keys_at(const uint8_t *at)
+{
+	struct node_base_keys keys = {0};
+
+	for (size_t i = NODE_BASE_LINK; i <= NODE_BASE_DESCRIPTION; i++, at += HASH_BYTES)
+		keys.exact[i] = catalog_number_get(at, HASH_BYTES);
+	return keys;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static int add_salt(void *arg, const char *salt, struct catalog_span unused)
+{
+	struct catalog_buffer *hashings = arg;
+	struct node_base_source hashing;
+	int r = node_base_source_init(salt, NULL, &hashing);
+
+	(void)unused;
+	for (size_t at = 0; at < hashings->len; at += sizeof hashing)
+		if (memcmp(hashings->bytes + at + offsetof(struct node_base_source, key),
+			   hashing.key, sizeof hashing.key) == 0)
+			return r;
+	return r != 0 || salt[0] == '\0'
+		       ? r
+		       : catalog_buffer_append(hashings, &hashing, sizeof hashing);
+}
+
+int node_erased_hashings(struct catalog_txn *txn, uint32_t log, const struct catalog_value *all,
+			 struct catalog_buffer *hashings)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(all); i++)
+		r = add_salt(hashings,
+			     catalog_value_get_text(catalog_value_at(all, i, NULL), "salt"),
+			     (struct catalog_span){0});
+	return r != 0 ? r
+		      : node_source_store_each(txn, log, NODE_SOURCE_SALT, "", add_salt, hashings);
+}
+
+int node_erased_match(struct catalog_txn *txn, uint32_t log, const char *id,
+		      const struct node_base_keys *keys, bool *matches)
+{
+	struct catalog_span stored;
+	int r = node_source_store_read(txn, log, NODE_SOURCE_ERASED_KEYS, id, &stored);
+
+	for (size_t at = 0; at + KEYS_BYTES <= stored.len; at += KEYS_BYTES) {
+		struct node_base_keys version = keys_at(stored.bytes + at);
+
+		*matches |= node_index_matches(keys, &version);
+	}
+	return r;
+}
+
+int node_erased_load(struct catalog_txn *txn, uint32_t log, const char *id,
+		     const struct catalog_value *listing, struct node_erased *erased)
+{
+	struct catalog_span stored;
+	int r = node_source_store_read(txn, log, NODE_SOURCE_ERASED_TEXTS, id, &stored);
+
+	if (stored.len == 0)
+		return r;
+	r = catalog_buffer_append(&erased->hashes, stored.bytes, stored.len);
+	return r != 0 ? r : remove_texts(erased, listing);
+}
+
+bool node_erased_is_in(int *error, const struct node_erased *erased, const char *key,
+		       const struct catalog_value *value)
+{
+	struct node_erased given = {0};
+	bool is_found = false;
+
+	if (*error != 0 || erased == NULL || erased->hashes.len == 0)
+		return false;
+	given.hashings = erased->hashings;
+	*error = add_texts(&given, key, value);
+	for (size_t at = 0; at < given.hashes.len; at += HASH_BYTES)
+		is_found |= contains(&erased->hashes, given.hashes.bytes + at);
+	catalog_buffer_close(&given.hashes);
+	return is_found;
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+int node_erased_merge(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
+		      const char *id, struct catalog_span bytes)
+{
+	const struct node_index index = {txn, log, NODE_SOURCE_ERASED_INDEX};
+	size_t len = part == NODE_SOURCE_ERASED_KEYS ? KEYS_BYTES : HASH_BYTES;
+	struct catalog_buffer set = {0};
+	struct catalog_span stored;
+	int r = node_source_store_read(txn, log, part, id, &stored);
+
+	if (r != 0 || bytes.len == 0)
+		return r;
+	r = catalog_buffer_append(&set, bytes.bytes, bytes.len);
+	if (r == 0 && stored.len > 0)
+		r = catalog_buffer_append(&set, stored.bytes, stored.len);
+	if (set.len > BYTES_MAX)
+		set.len = BYTES_MAX;
+	make_set(&set, len, NULL);
+	if (r == 0)
+		r = node_source_store_write(txn, log, part, id, catalog_buffer_span(&set));
+	for (size_t at = 0; r == 0 && len == KEYS_BYTES && at < set.len; at += len) {
+		struct node_base_keys keys = keys_at(set.bytes + at);
+
+		r = node_index_add(&index, id, &keys);
+	}
+	catalog_buffer_close(&set);
+	return r;
+}
+
+/* Use the salt of the member's sources.  A member without sources gets one for its erasures. */
+static int choose_salt(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *hashings)
+{
+	const struct catalog_span mark = {(const uint8_t *)"", 1};
+	char digits[2 * NODE_SOURCE_SALT_BYTES + 1];
+	uint8_t salt[NODE_SOURCE_SALT_BYTES];
+	struct catalog_value *all = NULL;
+	int r = node_source_store_load(txn, log, &all);
+
+	if (r == 0)
+		r = node_erased_hashings(txn, log, all, hashings);
+	catalog_value_free(all);
+	if (r != 0 || hashings->len > 0)
+		return r;
+	randombytes_buf(salt, sizeof salt);
+	r = add_salt(hashings, sodium_bin2hex(digits, sizeof digits, salt, sizeof salt), mark);
+	return r != 0 ? r : node_source_store_write(txn, log, NODE_SOURCE_SALT, digits, mark);
+}
+
+/* *ret_listing is NULL unless the entry puts a valid listing. */
+static int listing_of(const struct catalog_entry *entry, struct catalog_value **ret_listing)
+{
+	int r;
+
+	*ret_listing = NULL;
+	r = entry->kind == CATALOG_ENTRY_PUT ? catalog_value_decode(entry->body, ret_listing)
+					     : -ENOENT;
+	if (r == 0 && (r = catalog_listing_check(*ret_listing, NULL)) == 0)
+		return node_derived_strip(*ret_listing);
+	catalog_value_free(*ret_listing);
+	*ret_listing = NULL;
+	return r == -ENOMEM ? r : 0;
+}
+
+static int add_version(const struct catalog_entry *entry, struct catalog_buffer *all_keys,
+		       struct node_erased *texts)
+{
+	struct catalog_value *listing;
+	struct node_base_keys keys;
+	int r = listing_of(entry, &listing);
+
+	if (listing == NULL)
+		return r;
+	if (r == 0)
+		r = node_base_keys_of((const void *)texts->hashings.bytes, listing, &keys);
+	for (size_t i = NODE_BASE_LINK; r == 0 && i <= NODE_BASE_DESCRIPTION; i++)
+		r = add_hash(all_keys, keys.exact[i]);
+	if (r == 0 && texts->hashes.len < BYTES_MAX) {
+		r = add_texts(texts, NULL, listing);
+		make_set(&texts->hashes, HASH_BYTES, NULL);
+	}
+	catalog_value_free(listing);
+	return r == -E2BIG ? 0 : r;
+}
+
+static int add_versions(struct catalog_txn *txn, uint32_t log, const char *id,
+			struct catalog_buffer *keys, struct node_erased *texts)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_entry entry;
+	int r = catalog_log_find(txn, log, CATALOG_ENTRY_PUT, id, &entry.prev, NULL);
+
+	for (size_t i = 0; r == 0 && entry.prev != CATALOG_ENTRY_PREV_NONE && i < VERSIONS_MAX;
+	     i++) {
+		bytes.len = 0;
+		r = catalog_log_read(txn, log, entry.prev, &bytes);
+		if (r == 0)
+			r = catalog_entry_decode(catalog_buffer_span(&bytes), &entry) == 0
+				    ? add_version(&entry, keys, texts)
+				    : -EIO;
+	}
+	catalog_buffer_close(&bytes);
+	return r == -ENOENT ? 0 : r; /* older versions are erased or pruned */
+}
+
+int node_erased_record(struct catalog_txn *txn, uint32_t log, struct catalog_span entry,
+		       struct catalog_span next)
+{
+	struct catalog_buffer hashings = {0}, keys = {0};
+	struct catalog_value *listing = NULL;
+	struct catalog_entry erasure, put;
+	struct node_erased texts = {0};
+	bool erases = false;
+	int r = catalog_entry_decode(entry, &erasure) == 0
+			? catalog_entry_erases(erasure.kind, erasure.body, &erases)
+			: 0;
+
+	if (r != 0 || !erases)
+		return r;
+	r = choose_salt(txn, log, &hashings);
+	texts.hashings = (struct catalog_span){hashings.bytes, sizeof(struct node_base_source)};
+	if (r == 0)
+		r = add_versions(txn, log, erasure.id, &keys, &texts);
+	if (r == 0)
+		r = node_erased_merge(txn, log, NODE_SOURCE_ERASED_KEYS, erasure.id,
+				      catalog_buffer_span(&keys));
+	if (r == 0 && next.len > 0 && catalog_entry_decode(next, &put) == 0 &&
+	    strcmp(put.id, erasure.id) == 0)
+		r = listing_of(&put, &listing);
+	if (r == 0 && listing != NULL && (r = remove_texts(&texts, listing)) == 0)
+		r = node_erased_merge(txn, log, NODE_SOURCE_ERASED_TEXTS, erasure.id,
+				      catalog_buffer_span(&texts.hashes));
+	catalog_value_free(listing);
+	catalog_buffer_close(&texts.hashes);
+	catalog_buffer_close(&keys);
+	catalog_buffer_close(&hashings);
+	return r;
+}

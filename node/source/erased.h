@@ -1,0 +1,42 @@
+/* node/source/erased.h - salted hashes of what a member has erased, so that it is recognised if an
+ * input brings it back.  Functions return 0, -ENOMEM, -EIO and, if they write, -ENOSPC.
+ */
+#ifndef NODE_SOURCE_ERASED_H
+#define NODE_SOURCE_ERASED_H
+
+#include "node/source/base.h"
+#include "node/source/store.h"
+
+/* The texts that were erased from one listing. */
+struct node_erased {
+	struct catalog_span hashings; /* borrowed, from node_erased_hashings() */
+	struct catalog_buffer hashes; /* sorted; the caller closes it */
+};
+
+/* Append a struct node_base_source for each salt of a member.  There is usually one. */
+int node_erased_hashings(struct catalog_txn *txn, uint32_t log, const struct catalog_value *all,
+			 struct catalog_buffer *hashings);
+
+/* Call this before an encoded entry is appended.  If it erases a listing, store the keys of its
+ * versions and, if next (may be empty) puts it again, the hashes of the texts that it loses. */
+int node_erased_record(struct catalog_txn *txn, uint32_t log, struct catalog_span entry,
+		       struct catalog_span next);
+
+/* Add NODE_SOURCE_ERASED_KEYS or NODE_SOURCE_ERASED_TEXTS from another store. */
+int node_erased_merge(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
+		      const char *id, struct catalog_span bytes);
+
+/* Set *matches if an erased version of id matches keys. */
+int node_erased_match(struct catalog_txn *txn, uint32_t log, const char *id,
+		      const struct node_base_keys *keys, bool *matches);
+
+/* Load the hashes of id, except for texts that its listing (may be NULL) has again. */
+int node_erased_load(struct catalog_txn *txn, uint32_t log, const char *id,
+		     const struct catalog_value *listing, struct node_erased *erased);
+
+/* Whether the value of a property or, if key is NULL, a dataset or file has an erased text.  erased
+ * may be NULL. */
+bool node_erased_is_in(int *error, const struct node_erased *erased, const char *key,
+		       const struct catalog_value *value);
+
+#endif

@@ -1,0 +1,294 @@
+#include "node/source/gate.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/count.h"
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/value_get.h"
+#include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/use.h"
+#include "node/source/derived.h"
+#include "node/source/erased.h"
+
+#define RECORD  NODE_FIELDS_RECORD
+#define LISTING NODE_FIELDS_LISTING
+
+/* Without a licence nothing is granted, but an explicit restriction is stricter still. */
+#define DENIES_ALL     (~0u)
+#define DENIES_UNCLEAR (~0u >> 1)
+#define DENIES_UNSAID  (~0u >> 2)
+#define DUTIES         (CATALOG_LICENCES_SOURCE | CATALOG_LICENCES_ALIKE | CATALOG_LICENCES_CHANGES)
+#define HAS_POLICY     (1u << 16)
+
+static const struct {
+	const char *key, *subkey;
+} terms[] = {
+	{"accessRights", NULL},     {"license", NULL},
+	{"rights", NULL},           {"policy", NULL},
+	{"extra", "accessLevel"},   {"extra", "accessRights"},
+	{"extra", "access_rights"}, {"extra", "http://purl.org/dc/terms/accessRights"},
+	{"extra", "restricted"},
+};
+
+static bool is(const struct node_field *field, const char *key)
+{
+	return field->key != NULL && strcmp(field->key, key) == 0;
+}
+
+static bool is_term(const struct node_field *field)
+{
+	for (size_t i = 0; i < COUNT(terms); i++)
+		if (is(field, terms[i].key) &&
+		    (terms[i].subkey == NULL ||
+		     (field->subkey != NULL && strcmp(field->subkey, terms[i].subkey) == 0)))
+			return true;
+	return false;
+}
+
+static bool differ(const struct catalog_value *a, const struct catalog_value *b)
+{
+	return a == NULL || b == NULL ? a != b : !catalog_value_equal(a, b);
+}
+
+static const struct catalog_value *value_in(const struct catalog_value *part,
+					    const struct node_field *field)
+{
+	const struct catalog_value *value = catalog_value_get(part, field->key);
+
+	return field->subkey != NULL ? catalog_value_get(value, field->subkey) : value;
+}
+
+bool node_gate_term(const struct catalog_value *part, size_t n, struct node_field *ret_field)
+{
+	if (n >= COUNT(terms))
+		return false;
+	*ret_field = (struct node_field){.key = terms[n].key, .subkey = terms[n].subkey};
+	ret_field->value[LISTING] = value_in(part, ret_field);
+	return true;
+}
+
+static bool part_differs(const struct catalog_value *old, const struct catalog_value *now)
+{
+	struct node_field field;
+
+	for (size_t i = 0; node_gate_term(old, i, &field); i++)
+		if (field.value[LISTING] != NULL &&
+		    (differ(field.value[LISTING], value_in(now, &field)) ||
+		     differ(catalog_value_get(old, "downloadURL"),
+			    catalog_value_get(now, "downloadURL")) ||
+		     differ(catalog_value_get(old, "accessURL"),
+			    catalog_value_get(now, "accessURL"))))
+			return true;
+	return false;
+}
+
+bool node_gate_terms_differ(const struct catalog_value *listing, const struct catalog_value *record)
+{
+	const struct catalog_value *old = catalog_value_get(listing, "distribution"),
+				   *now = catalog_value_get(record, "distribution");
+
+	for (size_t i = 0; i < catalog_value_count(old); i++)
+		if (part_differs(catalog_value_at(old, i, NULL),
+				 i < catalog_value_count(now) ? catalog_value_at(now, i, NULL)
+							      : NULL))
+			return true;
+	return part_differs(listing, record);
+}
+
+/* --- restrictions ----------------------------------------------------------------------------- */
+
+/* What one side's value of a field denies to readers, as bits. */
+static unsigned denials(int *error, const struct node_gate *gate, const struct node_field *field,
+			enum node_fields_side side)
+{
+	static const char *const owners[] = {"publisher", "creator"};
+	struct catalog_value *part = catalog_map_check(
+		error,
+		catalog_map_of("license",
+			       catalog_value_new_string(
+				       "https://creativecommons.org/publicdomain/zero/1.0/")));
+	struct catalog_use_licences licences;
+	struct catalog_use use = {0};
+
+	/* Their copyright notice is no restriction. */
+	for (size_t i = 0; gate != NULL && is(field, "rights") && i < COUNT(owners); i++)
+		if (catalog_value_get(gate->listing, owners[i]) != NULL)
+			catalog_map_put(
+				error, part, owners[i],
+				catalog_value_clone(catalog_value_get(gate->listing, owners[i])));
+	node_fields_put(error, part, field, side);
+	if (*error == 0 && !node_derived_is_public_file(part))
+		use.answer = CATALOG_USE_NO;
+	else if (*error == 0)
+		catalog_use_judge(part, gate != NULL ? gate->memory : NULL,
+				  &(struct catalog_odrl_question){0}, &use, &licences);
+	catalog_value_free(part);
+	if (use.answer == CATALOG_USE_YES)
+		return use.terms;
+	if (use.answer == CATALOG_USE_NO)
+		return DENIES_ALL;
+	return use.answer == CATALOG_USE_ASK ? DENIES_UNCLEAR : DENIES_UNSAID;
+}
+
+bool node_gate_is_stricter(int *error, const struct node_field *field)
+{
+	if (!is_term(field) || field->value[RECORD] == NULL ||
+	    field->hash[RECORD] == field->hash[LISTING])
+		return false;
+	if (is(field, "accessRights"))
+		return catalog_access_strictness(catalog_value_text(field->value[RECORD])) >
+		       catalog_access_strictness(catalog_value_text(field->value[LISTING]));
+	/* Policies that permit only some uses have no order, so the source's counts as stricter. */
+	if (is(field, "policy"))
+		return denials(error, NULL, field, RECORD) != 0;
+	return (denials(error, NULL, field, RECORD) & ~denials(error, NULL, field, LISTING)) != 0;
+}
+
+/* The denials that are restrictions. */
+static unsigned restrictions(int *error, const struct node_gate *gate,
+			     const struct node_field *field, enum node_fields_side side)
+{
+	unsigned bits;
+
+	if (field->value[side] == NULL)
+		return 0;
+	if (is(field, "accessRights"))
+		return (1u << catalog_access_strictness(catalog_value_text(field->value[side]))) -
+		       1;
+	bits = denials(error, gate, field, side);
+	return (bits == DENIES_UNSAID ? 0 : bits & ~(unsigned)DUTIES) |
+	       (is(field, "policy") ? HAS_POLICY : 0);
+}
+
+/* Whether a value is missing, empty or a placeholder such as "not specified". */
+static bool is_blank(const struct node_gate *gate, const struct catalog_value *value)
+{
+	const char *text = catalog_value_text(value);
+	struct catalog_licence licence;
+
+	if (text != NULL)
+		return text[0] == '\0' || catalog_licence_recall(gate->memory, text, strlen(text),
+								 &licence) == -ENODATA;
+	for (size_t i = 0; i < catalog_value_count(value); i++)
+		if (!is_blank(gate, catalog_value_at(value, i, NULL)))
+			return false;
+	return catalog_value_type(value) != CATALOG_VALUE_BOOL &&
+	       catalog_value_type(value) != CATALOG_VALUE_INT;
+}
+
+struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gate,
+					 const struct node_gate_parts *parts,
+					 const struct node_field *field)
+{
+	struct node_gate_verdict verdict = {0};
+	struct node_field whole = *field;
+	unsigned old, now;
+
+	if (field->subkey != NULL && !is(field, "extra")) { /* all languages count together */
+		whole.subkey = NULL;
+		whole.value[RECORD] = value_in(parts->record, &whole);
+		whole.value[LISTING] = value_in(parts->listing, &whole);
+	}
+	if (node_erased_is_in(error, gate->erased, whole.key, whole.value[RECORD]))
+		verdict.reason = "erased";
+	if (!is_term(&whole) || (old = restrictions(error, gate, &whole, LISTING)) == 0)
+		return verdict;
+	now = restrictions(error, gate, &whole, RECORD);
+	verdict.loosens = (old & ~now) != 0;
+	if (verdict.reason != NULL || gate->only_reports)
+		return verdict;
+	if (is_blank(gate, value_in(parts->raw, &whole))) {
+		if (catalog_value_get_bool(catalog_value_get(gate->changes, "stated"), whole.key) ||
+		    (is(field, "accessRights") && now > old))
+			return verdict;
+		if (!gate->is_stated &&
+		    (!gate->is_open || catalog_one_of_words(whole.key, NODE_GATE_TERMS)))
+			verdict.reason = "absent";
+	}
+	if (verdict.reason == NULL && verdict.loosens && gate->is_review)
+		verdict.reason = "loosened";
+	return verdict;
+}
+
+/* --- changed settings ------------------------------------------------------------------------- */
+
+static const struct catalog_value *columns_of(const struct catalog_value *settings)
+{
+	return catalog_value_get(catalog_value_get(settings, "layout"), "columns");
+}
+
+struct catalog_value *node_gate_choices(const struct catalog_value *settings)
+{
+	struct catalog_value *choices = catalog_map_new();
+	struct node_field field;
+
+	if (columns_of(settings) != NULL)
+		catalog_map_value(&choices, "columns", catalog_value_clone(columns_of(settings)));
+	for (size_t i = 0; node_gate_term(catalog_value_get(settings, "defaults"), i, &field); i++)
+		if (field.subkey == NULL && field.value[LISTING] != NULL)
+			catalog_map_value(&choices, field.key,
+					  catalog_value_clone(field.value[LISTING]));
+	return choices;
+}
+
+/* Whether a new heading has taken over a target.  That says nothing about its empty cells. */
+static bool is_renamed(const struct catalog_value *old, const struct catalog_value *now,
+		       const struct catalog_value *target)
+{
+	for (size_t i = 0; i < catalog_value_count(now); i++) {
+		const char *heading;
+
+		if (!differ(catalog_value_at(now, i, &heading), target) &&
+		    catalog_value_get(old, heading) == NULL)
+			return true;
+	}
+	return false;
+}
+
+struct catalog_value *node_gate_changes(const struct catalog_value *choices,
+					const struct catalog_value *settings)
+{
+	const struct catalog_value *old = catalog_value_get(choices, "columns"),
+				   *now = columns_of(settings);
+	struct catalog_value *stated = catalog_map_new(), *omitted = catalog_map_new(), *changes;
+	struct node_field field;
+
+	for (size_t i = 0; node_gate_term(catalog_value_get(settings, "defaults"), i, &field); i++)
+		if (field.subkey == NULL &&
+		    differ(field.value[LISTING], catalog_value_get(choices, field.key)))
+			catalog_map_bool(&stated, field.key, true);
+	for (size_t i = 0; i < catalog_value_count(old); i++) {
+		const char *heading;
+		const struct catalog_value *target = catalog_value_at(old, i, &heading);
+		const char *before = catalog_value_get_text(old, heading),
+			   *after = catalog_value_get_text(now, heading);
+		size_t len = strcspn(before, ".@");
+		char property[32];
+
+		if (after[0] == '\0' ||
+		    (strcspn(after, ".@") == len && memcmp(before, after, len) == 0))
+			continue;
+		(void)snprintf(property, sizeof property, "%.*s", (int)len, before);
+		if (strcmp(property, "extra") != 0 && !is_renamed(old, now, target))
+			catalog_map_named(&stated, property, catalog_value_new_bool(true));
+		if (catalog_one_of_words(after, "omit none"))
+			catalog_map_named(&omitted, property, catalog_value_new_bool(true));
+	}
+	changes = catalog_map_of("stated", stated);
+	catalog_map_value(&changes, "omitted", omitted);
+	return changes;
+}
+
+bool node_gate_resets(const struct node_gate *gate, const struct node_field *field)
+{
+	const char *property =
+		(field->path & NODE_FIELDS_IN_FILE) != 0 ? "distribution" : field->key;
+
+	return gate != NULL && property != NULL &&
+	       field->hash[RECORD] != field->hash[NODE_FIELDS_BASE] &&
+	       (!is(field, "extra") || field->value[RECORD] == NULL) &&
+	       catalog_value_get_bool(catalog_value_get(gate->changes, "omitted"), property);
+}

@@ -1,0 +1,66 @@
+/* node/source/gate.h - only a statement lifts a restriction.  These are the rules for the
+ * properties of a listing; node/source/gate_record.h applies them to a record.  Pure functions.
+ *
+ * A restriction is an access level other than public, a policy, a ban on commerce, changes or
+ * sharing, or unrecognised terms.
+ */
+#ifndef NODE_SOURCE_GATE_H
+#define NODE_SOURCE_GATE_H
+
+#include "node/source/fields.h"
+
+#define NODE_GATE_TERMS "license rights policy"
+
+struct catalog_licence_memory;
+struct node_erased;
+
+/* What is known about one record.  Pointers are borrowed, and may be NULL. */
+struct node_gate {
+	bool only_reports;                   /* no source is involved */
+	bool is_review;                      /* a stated loosening waits too */
+	bool is_stated, is_open;             /* absence is a statement: always, or about access */
+	const struct catalog_value *changes; /* from node_gate_changes() */
+	const struct catalog_value *take;    /* the confirmed paths */
+	const struct catalog_value *listing; /* as published */
+	const struct node_erased *erased;
+	struct catalog_licence_memory *memory;
+};
+
+/* A dataset or file as the source gave it, with defaults, and as it was published. */
+struct node_gate_parts {
+	const struct catalog_value *raw, *record, *listing;
+};
+
+struct node_gate_verdict {
+	const char *reason; /* why the listing's value stays unless confirmed, or NULL */
+	bool loosens;
+};
+
+/* Judge a field whose value the record would replace.  Errors are set in *error. */
+struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gate,
+					 const struct node_gate_parts *parts,
+					 const struct node_field *field);
+
+/* Whether the record's value denies something that the listing's allows. */
+bool node_gate_is_stricter(int *error, const struct node_field *field);
+
+/* Make field the nth field of a published dataset or file that can hold a restriction.  Its value
+ * may be NULL.  Returns false after the last. */
+bool node_gate_term(const struct catalog_value *part, size_t n, struct node_field *ret_field);
+
+/* A quick test: if false, the record has all terms of the listing and its files. */
+bool node_gate_terms_differ(const struct catalog_value *listing,
+			    const struct catalog_value *record);
+
+/* The part of a source's settings that node_gate_changes() compares; NULL when out of memory. */
+struct catalog_value *node_gate_choices(const struct catalog_value *settings);
+
+/* Find the properties whose column or default differs from earlier choices.  The caller owns the
+ * result; NULL when out of memory. */
+struct catalog_value *node_gate_changes(const struct catalog_value *choices,
+					const struct catalog_value *settings);
+
+/* Whether an edit goes because a column that supplied the field is now omitted. */
+bool node_gate_resets(const struct node_gate *gate, const struct node_field *field);
+
+#endif

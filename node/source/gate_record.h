@@ -1,0 +1,36 @@
+/* node/source/gate_record.h - passes a record through the gate, with or without a source: applies
+ * the rules of node/source/gate.h, holds a record that matches a withheld one, and remembers which
+ * record waits for confirmation.  Functions return 0, -ENOMEM, -EIO.
+ */
+#ifndef NODE_SOURCE_GATE_RECORD_H
+#define NODE_SOURCE_GATE_RECORD_H
+
+#include "node/source/source.h"
+
+/* One item on its way to a decision. */
+struct node_source_step {
+	struct node_source *source;
+	struct catalog_txn *txn;
+	const char *id;
+	const struct catalog_value *item;
+	struct node_source_state state;
+	struct node_source_row row;               /* to be stored */
+	struct catalog_span base;                 /* the stored one */
+	struct node_source_waiting waited, waits; /* stored, and to be stored */
+	struct node_source_decision *decision;
+};
+
+/* Read the gate's options from publish-begin or compare. */
+void node_gate_configure(struct node_source *source, const struct catalog_value *request);
+
+/* Merge the item's record into listing, the id's last version or NULL, and set the decision and
+ * `waits`.  Without a source, there is a merged listing only if the gate has kept a value. */
+int node_gate_record(struct node_source_step *step, const struct catalog_value *listing);
+
+/* Confirm paths of the record that waits, for the next run of its source. */
+int node_gate_confirm(struct node_source_step *step, const struct catalog_value *paths);
+
+/* Add "hold" to a map of catalog/base/map.h if the whole record waits. */
+void node_gate_add_hold(const struct node_source_waiting *waiting, struct catalog_value **fields);
+
+#endif
