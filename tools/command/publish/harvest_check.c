@@ -23,7 +23,7 @@ int tools_harvest_check_option(const char *where, const char *key, const char *v
 					      "%s: the node setting %s is ignored in a section; "
 					      "move it above the first section",
 					      where, key);
-	if (option->name == NULL || strcmp(key, "yes") == 0 || strcmp(key, "dry-run") == 0)
+	if (option->name == NULL || catalog_one_of_words(key, "yes dry-run release"))
 		return node_error_set(ret_error, -EINVAL,
 				      "%s: unknown setting \"%.40s\"; use url, every, trouble or "
 				      "an option of 'fedcat publish'",

@@ -150,6 +150,7 @@ static int begin(struct tools_publish_run *run, char ret_member[CATALOG_MEMBER_N
 		catalog_map_count(&request, "withdraw_percent", run->options.withdraw_most);
 	if (run->options.erases_older) /* older nodes refuse the parameter */
 		catalog_map_bool(&request, "erase_older", true);
+	catalog_map_optional(&request, "absent_terms", tools_call_option(run->call, "absent-terms"));
 	catalog_map_bool(&request, "yes", run->options.yes);
 	catalog_map_bool(&request, "dry", run->is_dry);
 	if (run->named != NULL)
@@ -285,8 +286,7 @@ static int publish(struct tools_publish_run *run, struct catalog_reader_options 
 		.answer = *ret_ended ? answer : NULL});
 	catalog_map_optional(ret_report, "warning",
 			     catalog_value_text(catalog_value_get(answer, "warning")));
-	if (run->named != NULL)
-		tools_publish_named_report(run, answer, ret_report);
+	tools_publish_named_report(run, answer, ret_report);
 	catalog_value_free(answer);
 	return 0;
 }
@@ -491,7 +491,11 @@ int tools_command_publish_run(const struct tools_call *call)
 	if (status == 0 && run.options.source != NULL) {
 		run.named = &named;
 		status = tools_publish_layout_decide(&run, &options);
+		if (status == 0)
+			status = tools_publish_named_use_mapping(&run, &options);
 	}
+	if (status == 0)
+		status = tools_publish_read_check(&run, &options);
 	if (status != 0)
 		goto out;
 	if (run.options.withdraws && tools_publish_confirm_is_needed(&sources))

@@ -6,6 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/publishing/published.h"
 #include "tools/command/publish/source_options.h"
 
 #define SAVED_CONFLICTS_MAX 1000
@@ -18,30 +19,36 @@ void tools_publish_named_close(struct tools_publish_named *named)
 	tools_layout_options_close(&named->storage);
 }
 
+int tools_publish_named_use_mapping(const struct tools_publish_run *run,
+				    struct catalog_reader_options *options)
+{
+	const char *stored = catalog_value_get_text(
+		catalog_value_get(run->named->settings, "layout"), "mapping");
+	const char *fetched = run->sources->stored_mapping;
+
+	if (tools_call_option(run->call, "mapping") != NULL)
+		return 0;
+	if (run->sources->harvest_count > 0 && strcmp(stored, fetched != NULL ? fetched : "") != 0)
+		return tools_call_fail(
+			run->call, TOOLS_EXIT_BUSY,
+			"the mapping of source %s was changed or unavailable during the download, "
+			"so nothing was published; repeat the command",
+			run->options.source);
+	options->mapping = stored[0] != '\0' ? stored : NULL;
+	return 0;
+}
+
+static int add_rows(void *match, const struct catalog_value *rows)
+{
+	return tools_match_add_rows(match, rows);
+}
+
 static int load_rows(void *arg, struct tools_match *match)
 {
 	struct tools_publish_run *run = arg;
-	struct catalog_value *cursor = NULL;
-	int r;
 
-	do {
-		struct catalog_value *request = tools_call_request("source-rows"), *answer = NULL;
-
-		catalog_map_text(&request, "name", run->options.source);
-		catalog_map_text(&request, "prefix", run->options.prefix);
-		catalog_map_text(&request, "salt",
-				 catalog_value_get_text(run->named->settings, "salt"));
-		if (cursor != NULL)
-			catalog_map_value(&request, "cursor", cursor);
-		r = run->error_code = node_client_call(run->client, request, &answer, &run->error);
-		if (r != 0)
-			run->ending = ENDING_NODE;
-		else
-			r = tools_match_add_rows(match, catalog_value_get(answer, "rows"));
-		cursor = r == 0 ? catalog_value_take(answer, "cursor") : NULL;
-		catalog_value_free(answer);
-	} while (cursor != NULL);
-	return r;
+	return node_published_rows(tools_publish_read_ask, run, run->named->settings, add_rows,
+				   match, &run->error);
 }
 
 int tools_publish_named_match(struct tools_publish_run *run, node_reader_read_each each)
@@ -54,25 +61,6 @@ int tools_publish_named_match(struct tools_publish_run *run, node_reader_read_ea
 		.arg = run};
 
 	return tools_match_new(&options, &run->match);
-}
-
-/* Send an item, which is taken, with the id and any record under key. */
-static int put_item(struct tools_publish_run *run, const char *id, struct catalog_value *item,
-		    const char *key, struct catalog_span record)
-{
-	struct catalog_value *listing = NULL;
-	int r = record.len > 0 ? catalog_value_decode(record, &listing) : 0;
-
-	if (record.len > 0)
-		catalog_map_value(&item, key, listing);
-	catalog_map_text(&item, "id", id);
-	if (item == NULL)
-		return node_error_set(&run->error, r != 0 ? r : -ENOMEM,
-				      "cannot send the record %s: %s", id,
-				      node_error_words(r != 0 ? r : -ENOMEM));
-	r = node_client_put_item(run->client, item, &run->error);
-	catalog_value_free(item);
-	return r;
 }
 
 static bool names(const struct tools_call *call, const char *option, const char *id)
@@ -92,9 +80,12 @@ int tools_publish_named_put(struct tools_publish_run *run, const char *id,
 			       : names(run->call, "take-source", id) ? "take"
 								     : NULL;
 	const char *old = run->match != NULL ? tools_match_renamed(run->match) : NULL;
-	struct catalog_value *item;
+	bool is_public = record->hidden == CATALOG_READER_SHOWN;
+	bool releases = names(run->call, "release", id);
+	struct catalog_value *item = NULL;
+	int r;
 
-	if (old != NULL)
+	if (is_public && old != NULL)
 		tools_publish_findings_add(
 			run->tally.finds,
 			&(struct tools_publish_find){.what = "new",
@@ -103,29 +94,24 @@ int tools_publish_named_put(struct tools_publish_run *run, const char *id,
 						     .place = record->place,
 						     .id = id,
 						     .found = old});
-	if (decision == NULL)
+	if (is_public && decision == NULL && !releases &&
+	    !(run->has_sources && (record->is_stated || record->is_open)))
 		return node_client_put(run->client, id, record->encoded, &run->error);
-	item = catalog_map_new();
-	if (tools_call_option(run->call, "property") != NULL)
+	r = node_published_item(id, record, &item);
+	if (is_public && releases)
+		catalog_map_bool(&item, "release", true);
+	if (is_public && decision != NULL && tools_call_option(run->call, "property") != NULL)
 		catalog_map_value(&item, decision,
 				  tools_source_options_list(run->call, "property"));
-	else /* the empty path selects all conflicts */
+	else if (is_public && decision != NULL) /* the empty path selects all conflicts */
 		catalog_map_texts(&item, decision, "", 1, 1);
-	return put_item(run, id, item, "listing", record->encoded);
-}
-
-int tools_publish_named_hold(struct tools_publish_run *run, const char *id,
-			     const struct catalog_reader_record *record)
-{
-	struct catalog_value *hold =
-		catalog_map_of("reason", catalog_value_new_string("visibility"));
-
-	if (record->hold.column != NULL && record->hold.column[0] != '\0') {
-		catalog_map_text(&hold, "column", record->hold.column);
-		catalog_map_optional(&hold, "value", record->hold.value);
-	}
-	return put_item(run, id, catalog_map_of("hold", hold), "record",
-			record->has_identifier ? (struct catalog_span){0} : record->encoded);
+	if (item == NULL)
+		return node_error_set(&run->error, r != 0 ? r : -ENOMEM,
+				      "cannot send the record %s: %s", id,
+				      node_error_words(r != 0 ? r : -ENOMEM));
+	r = node_client_put_item(run->client, item, &run->error);
+	catalog_value_free(item);
+	return r;
 }
 
 void tools_publish_named_explain(const struct tools_publish_named *named, struct node_error *error)
@@ -164,9 +150,12 @@ static void add_list(struct tools_publish_run *run, const struct catalog_value *
 		const struct catalog_value *item = catalog_value_at(list, i, NULL);
 		const struct catalog_value *paths = catalog_value_get(item, "paths");
 		const struct catalog_value *hold = catalog_value_get(item, "hold");
+		const char *reason = catalog_value_get_text(hold != NULL ? hold : item, "reason");
 		struct tools_publish_find find = {
 			.what = what,
-			.kind = hold != NULL ? catalog_value_get_text(hold, "reason") : "undecided",
+			.kind = reason[0] != '\0'               ? reason
+				: strcmp(what, "loosened") == 0 ? "published"
+								: "undecided",
 			.id = catalog_value_text(catalog_value_get(item, "id")),
 			.path = catalog_value_get_text(item, "column"),
 			.found = catalog_value_text(catalog_value_count(item) > 0
@@ -184,8 +173,7 @@ static void add_list(struct tools_publish_run *run, const struct catalog_value *
 			  list != NULL ? catalog_value_clone(list) : catalog_value_new_list());
 }
 
-void tools_publish_named_report(struct tools_publish_run *run, const struct catalog_value *answer,
-				struct catalog_value **report)
+static void report_layout(struct tools_publish_run *run, struct catalog_value **report)
 {
 	struct tools_publish_named *named = run->named;
 	struct catalog_value *description = tools_description_take(&named->facts), *changes = NULL;
@@ -196,18 +184,38 @@ void tools_publish_named_report(struct tools_publish_run *run, const struct cata
 					     description)) == NULL))
 		catalog_map_drop(report);
 	tools_publish_named_identify(named, report);
-	catalog_map_count(report, "held", catalog_value_get_count(answer, "held"));
-	catalog_map_count(report, "conflicts", catalog_value_get_count(answer, "conflicts"));
-	add_list(run, answer, "held_ids", "held", report);
-	add_list(run, answer, "conflict_ids", "conflict", report);
 	add_list(run, changes, "new_columns", "new column", report);
 	add_list(run, changes, "new_values", "new value", report);
-	catalog_map_value(report, "findings", tools_publish_findings_list(run->tally.finds));
 	catalog_value_free(changes);
 	catalog_value_free(description);
 }
 
-/* Make [{id, path}] of the first conflicts; NULL when out of memory. */
+void tools_publish_named_report(struct tools_publish_run *run, const struct catalog_value *answer,
+				struct catalog_value **report)
+{
+	static const struct {
+		const char *count, *list, *what;
+	} fields[] = {{"held", "held_ids", "held"},
+		      {"conflicts", "conflict_ids", "conflict"},
+		      {"loosened", "loosened_ids", "loosened"},
+		      {"waiting", NULL, NULL},
+		      {"newly_waiting", NULL, NULL}};
+
+	for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
+		uint64_t count = catalog_value_get_count(answer, fields[i].count);
+
+		if (run->named == NULL && count == 0)
+			continue;
+		catalog_map_count(report, fields[i].count, count);
+		if (fields[i].list != NULL)
+			add_list(run, answer, fields[i].list, fields[i].what, report);
+	}
+	if (run->named != NULL)
+		report_layout(run, report);
+	catalog_map_value(report, "findings", tools_publish_findings_list(run->tally.finds));
+}
+
+/* Make [{id, path, [reason]}] of the first conflicts; NULL when out of memory. */
 static struct catalog_value *list_conflicts(const struct catalog_value *rows)
 {
 	struct catalog_value *list = catalog_value_new_list();
@@ -224,6 +232,8 @@ static struct catalog_value *list_conflicts(const struct catalog_value *rows)
 				"path", catalog_value_clone(catalog_value_at(paths, k, NULL)));
 
 			catalog_map_text(&conflict, "id", catalog_value_get_text(row, "id"));
+			catalog_map_optional(&conflict, "reason",
+					     catalog_value_text(catalog_value_get(row, "reason")));
 			catalog_map_push(&r, list, conflict);
 		}
 	}
@@ -235,8 +245,9 @@ static struct catalog_value *list_conflicts(const struct catalog_value *rows)
 void tools_publish_named_save(const struct tools_publish_run *run,
 			      const struct catalog_value *report)
 {
-	static const char *const keys[] = {"new",       "changed", "unchanged", "rejected",
-					   "withdrawn", "held",    "conflicts"};
+	static const char *const keys[] = {"new",       "changed",      "unchanged", "rejected",
+					   "withdrawn", "held",         "conflicts", "loosened",
+					   "waiting",   "newly_waiting"};
 	struct catalog_value *request = tools_call_request("source-result"), *answer = NULL;
 	struct catalog_value *counts = catalog_map_new(), *result = catalog_map_new();
 
@@ -245,6 +256,8 @@ void tools_publish_named_save(const struct tools_publish_run *run,
 	catalog_map_value(&result, "counts", counts);
 	catalog_map_value(&result, "conflicts",
 			  list_conflicts(catalog_value_get(report, "conflict_ids")));
+	catalog_map_value(&result, "loosened_ids",
+			  tools_source_options_copy(report, "loosened_ids"));
 	catalog_map_value(&result, "new_columns", tools_source_options_copy(report, "new_columns"));
 	catalog_map_value(&result, "new_values", tools_source_options_copy(report, "new_values"));
 	/* The error itself may quote a record, which a result must not contain. */

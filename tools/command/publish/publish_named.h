@@ -1,5 +1,5 @@
-/* tools/command/publish/publish_named.h - the parts of a publishing run that only a named source
- * has: matching, held rows, decisions about conflicts, and its result. */
+/* tools/command/publish/publish_named.h - the parts of a publishing run that concern named
+ * sources: matching, held rows, decisions about conflicts, and its result. */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_NAMED_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_NAMED_H
 
@@ -18,15 +18,17 @@ struct tools_publish_named {
 
 void tools_publish_named_close(struct tools_publish_named *named);
 
+/* Read with the stored mapping, unless --mapping was given.  Returns 0 or an exit status. */
+int tools_publish_named_use_mapping(const struct tools_publish_run *run,
+				    struct catalog_reader_options *options);
+
 /* Create run->match, which passes records to each(run, ...).  Returns 0, -ENOMEM. */
 int tools_publish_named_match(struct tools_publish_run *run, node_reader_read_each each);
 
 /* Send a record with any decision about its conflicts, or the row of a record that is not public.
- * id includes the prefix.  Return as node_client_put(). */
+ * id includes the prefix.  Any run may use this.  Returns as node_client_put(). */
 int tools_publish_named_put(struct tools_publish_run *run, const char *id,
 			    const struct catalog_reader_record *record);
-int tools_publish_named_hold(struct tools_publish_run *run, const char *id,
-			     const struct catalog_reader_record *record);
 
 /* If the reader's error is about a missing column, of which it knows only the key, give the heading
  * and the remedy. */
@@ -36,8 +38,8 @@ void tools_publish_named_explain(const struct tools_publish_named *named, struct
 void tools_publish_named_identify(const struct tools_publish_named *named,
 				  struct catalog_value **map);
 
-/* Add the source's fields to a report and to the file of --report.  answer is that of publish-end,
- * or NULL. */
+/* Add the fields of the gate and of any source to a report and to the file of --report.  answer is
+ * that of publish-end, or NULL. */
 void tools_publish_named_report(struct tools_publish_run *run, const struct catalog_value *answer,
 				struct catalog_value **report);
 

@@ -11,7 +11,8 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/format/spool/input.h"
 #include "catalog/format/spool/queue.h"
-#include "node/answer/publishing/published.h"
+#include "node/answer/publishing/known_file.h"
+#include "node/source/source.h"
 #include "node/temporary.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/missing_file.h"
@@ -72,11 +73,9 @@ static int pass_on(struct tools_publish_run *run, const struct catalog_reader_re
 		return r;
 	id = tools_publish_read_id(run, read_id, room);
 	if (record->hidden == CATALOG_READER_SHOWN && record->problem == NULL)
-		return run->named != NULL
-			       ? tools_publish_named_put(run, id, record)
-			       : node_client_put(run->client, id, record->encoded, &run->error);
+		return tools_publish_named_put(run, id, record);
 	if (run->match != NULL && record->hidden != CATALOG_READER_SHOWN &&
-	    (r = tools_publish_named_hold(run, id, record)) != 0)
+	    (r = tools_publish_named_put(run, id, record)) != 0)
 		return r;
 	/* What may be public is neither published nor withdrawn. */
 	if (record->hidden == CATALOG_READER_SHOWN || record->is_doubtful)
@@ -137,11 +136,15 @@ static int receive(void *arg, const struct catalog_reader_record *record,
 				  : each(run, record, repairs);
 }
 
-/* A node_published_ask. */
-static int ask_node(void *arg, struct catalog_value *request, struct catalog_value **ret_answer,
-		    struct node_error *ret_error)
+int tools_publish_read_ask(void *arg, struct catalog_value *request,
+			   struct catalog_value **ret_answer, struct node_error *ret_error)
 {
-	return node_client_call(arg, request, ret_answer, ret_error);
+	struct tools_publish_run *run = arg;
+
+	run->error_code = node_client_call(run->client, request, ret_answer, ret_error);
+	if (run->error_code != 0)
+		run->ending = ENDING_NODE;
+	return run->error_code;
 }
 
 /* options->is_published.  One page of a source that was published accepts its later pages. */
@@ -153,7 +156,7 @@ static int is_published(void *arg, const struct catalog_reader_record *record)
 
 	if (run->source->is_page && run->published_source == run->source->given)
 		return 1;
-	r = node_published_has(ask_node, run->client, run->options.prefix,
+	r = node_published_has(tools_publish_read_ask, run, run->options.prefix,
 			       tools_publish_read_id(run, record->id, room), record->encoded,
 			       &run->error);
 	if (r > 0)
@@ -320,6 +323,59 @@ int tools_publish_read_survey(struct tools_publish_run *run,
 		read_file(run, options, callback, arg);
 	}
 	return run->error_code;
+}
+
+/* Read the files of one argument for node_known_file_check(), whose error is run->error. */
+static int survey_argument(void *arg, size_t word, const struct catalog_reader_options *options,
+			   node_reader_read_each callback, void *callback_arg,
+			   struct node_error *ret_error)
+{
+	struct tools_publish_run *run = arg;
+
+	run->ending = ENDING_WHOLE;
+	run->error_code = node_reader_read_begin(run->sources->reader, ret_error);
+	for (size_t i = 0; i < run->sources->count && run->error_code == 0; i++) {
+		run->source = &run->sources->list[i];
+		if (run->source->word == word)
+			read_file(run, options, callback, callback_arg);
+	}
+	return run->error_code;
+}
+
+int tools_publish_read_check(struct tools_publish_run *run,
+			     const struct catalog_reader_options *options)
+{
+	const struct node_known_file_input input = {
+		.names = (const char *const *)run->call->words,
+		.count = run->call->word_count,
+		.options = options,
+		.section = run->named != NULL ? run->named->settings : NULL,
+		.checks_prefix = run->options.prefix[0] == '\0' && !run->options.yes,
+		.ask = tools_publish_read_ask,
+		.read = survey_argument,
+		.arg = run};
+	struct catalog_value *request, *answer = NULL;
+	const struct catalog_value *sources;
+	int r;
+
+	run->has_sources = run->named != NULL;
+	if (run->named != NULL && run->named->has_layout)
+		return 0;
+	request = tools_call_request("source-list");
+	catalog_map_bool(&request, "counts", false);
+	r = node_client_call(run->client, request, &answer, &run->error);
+	/* An older node has no sources, and publish-begin explains a missing key. */
+	if (r == -EINVAL || r == -ENOKEY)
+		return 0;
+	sources = catalog_value_get(answer, "sources");
+	run->has_sources |= node_source_count(sources, NULL) > 0;
+	if (r == 0)
+		r = node_known_file_check(&input, sources, &run->error);
+	catalog_value_free(answer);
+	if (r == -EINTR)
+		return tools_call_fail(run->call, TOOLS_EXIT_INTERRUPTED,
+				       "interrupted: nothing was changed");
+	return r == 0 ? 0 : tools_call_fail_code(run->call, r, &run->error);
 }
 
 static void check_match(struct tools_publish_run *run, int r)

@@ -38,6 +38,7 @@ struct tools_publish_run {
 	uint64_t received, understood; /* records from the reader; those that were well-formed */
 	struct tools_publish_options options;
 	bool is_dry;
+	bool has_sources; /* the member has named sources, so the gate needs the records' marks */
 	const struct tools_publish_sources *sources;
 	const struct tools_publish_source *source; /* being read */
 	const char *published_source; /* `given` of the last one with a table that was published */
@@ -65,6 +66,15 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 int tools_publish_read_survey(struct tools_publish_run *run,
 			      const struct catalog_reader_options *options,
 			      node_reader_read_each callback, void *arg);
+
+/* Refuse an input that belongs to another source or prefix, and set run->has_sources.
+ * Returns 0, or an exit status after reporting the error. */
+int tools_publish_read_check(struct tools_publish_run *run,
+			     const struct catalog_reader_options *options);
+
+/* A node_published_ask whose argument is a run.  A failure ends the run. */
+int tools_publish_read_ask(void *arg, struct catalog_value *request,
+			   struct catalog_value **ret_answer, struct node_error *ret_error);
 
 /* A reader's id as the member's log has it, with the prefix; either id itself or room. */
 const char *tools_publish_read_id(const struct tools_publish_run *run, const char *id,

@@ -15,8 +15,8 @@
 #include "tools/command/publish/source_print.h"
 #include "tools/command/table.h"
 
-#define LAYOUT_OPTIONS   "map sheet encoding date-order lang public private"
-#define SETTINGS_OPTIONS LAYOUT_OPTIONS " title default url every"
+#define LAYOUT_OPTIONS   "map mapping sheet encoding date-order lang public private"
+#define SETTINGS_OPTIONS LAYOUT_OPTIONS " title default url every absent-terms"
 
 /* A command about one source. */
 struct command {
@@ -96,6 +96,8 @@ static const char *summarise(const struct catalog_value *result)
 		return "failed";
 	if (catalog_value_get_count(catalog_value_get(result, "counts"), "conflicts") > 0)
 		return "conflicts";
+	if (catalog_value_get_count(catalog_value_get(result, "counts"), "waiting") > 0)
+		return "rows waiting";
 	if (catalog_value_count(catalog_value_get(result, "new_columns")) > 0)
 		return "new columns";
 	if (catalog_value_count(catalog_value_get(result, "new_values")) > 0)
@@ -206,6 +208,8 @@ static int print_settings(const struct tools_terminal *t, const struct catalog_v
 	tools_source_print_field(t, "Kind", catalog_value_get_text(settings, "kind"));
 	tools_source_print_field(t, "Id prefix", catalog_value_get_text(settings, "prefix"));
 	tools_source_print_field(t, "URL", catalog_value_get_text(portal, "url"));
+	tools_source_print_field(t, "Absent terms",
+				 catalog_value_get_text(settings, "absent_terms"));
 	tools_output_duration(catalog_value_get_count(portal, "every_s"), text);
 	if (catalog_value_get_count(portal, "every_s") > 0)
 		tools_source_print_field(t, "Runs every", text);
@@ -291,6 +295,8 @@ static int change_settings(const struct command *command)
 	struct catalog_value *request = tools_call_request("source-set");
 	int status = 0;
 
+	catalog_map_optional(&changes, "absent_terms",
+			     tools_call_option(command->call, "absent-terms"));
 	if (tools_source_options_find(command->call, LAYOUT_OPTIONS) != NULL)
 		status = change_layout(command, &changes);
 	if (status == 0)

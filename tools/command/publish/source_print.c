@@ -106,6 +106,8 @@ int tools_source_print_layout(const struct tools_terminal *t, const struct catal
 	tools_source_print_field(t, "Encoding", catalog_value_get_text(layout, "encoding"));
 	tools_source_print_field(t, "Date order", catalog_value_get_text(layout, "date_order"));
 	tools_source_print_field(t, "Language", catalog_value_get_text(layout, "language"));
+	if (catalog_value_get_text(layout, "mapping")[0] != '\0')
+		tools_source_print_field(t, "Mapping", "stored; --json shows its text");
 	r = print_columns(t, layout, description);
 	if (r == 0 && catalog_value_get(layout, "accepted") != NULL) {
 		tools_terminal_print(t, "\nColumns that hold rows\n");
@@ -142,20 +144,34 @@ static void print_value(const struct tools_terminal *t, const struct catalog_val
 	tools_terminal_print(t, " in %" PRIu64 " row%s\n", rows, rows == 1 ? "" : "s");
 }
 
+static const char *explain_hold(const char *reason)
+{
+	static const char *const texts[][2] = {
+		{"unticked", "held manually"},
+		{"visibility", "not public at the source"},
+		{"like_erased", "matches an erased listing"},
+		{"like_withheld", "matches a withdrawn, held or private row"},
+		{"duplicate", "matches a listing of another source"},
+		{"replaced", "a different dataset would inherit the edits of this id"},
+	};
+
+	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+		if (strcmp(texts[i][0], reason) == 0)
+			return texts[i][1];
+	return reason;
+}
+
 static void print_held(const struct tools_terminal *t, const struct catalog_value *row)
 {
 	const struct catalog_value *hold = catalog_value_get(row, "hold");
-	const char *reason = catalog_value_get_text(hold, "reason");
 
 	print_text(t, "  ", catalog_value_get_text(row, "id"), ": ");
 	if (catalog_value_get_text(hold, "column")[0] != '\0')
 		print_cell(t, "\"", hold);
 	else
-		print_text(t, "",
-			   strcmp(reason, "unticked") == 0     ? "held manually"
-			   : strcmp(reason, "visibility") == 0 ? "not public at the source"
-							       : reason,
-			   "");
+		print_text(t, "", explain_hold(catalog_value_get_text(hold, "reason")), "");
+	if (catalog_value_get_text(hold, "like")[0] != '\0')
+		print_text(t, " (", catalog_value_get_text(hold, "like"), ")");
 	tools_terminal_print(t, "\n");
 }
 
@@ -170,39 +186,59 @@ static void print_conflict(const struct tools_terminal *t, const struct catalog_
 	print_text(t, "", catalog_value_get_text(row, "path"), "\n");
 }
 
+/* The items of a report's list that have one reason.  The next step is `before`, followed by the
+ * source's name and `after` unless that is NULL. */
+static const struct section {
+	const char *key, *reason, *heading, *before, *after;
+	void (*print)(const struct tools_terminal *t, const struct catalog_value *item);
+} sections[] = {
+	{"new_columns", "", "New columns (not published)", "Decide with: fedcat source set ",
+	 " --map COLUMN=PROPERTY (or =omit)", print_column},
+	{"new_values", "", "Undecided visibility values (rows are held)",
+	 "Decide with: fedcat source set ", " --public COLUMN=VALUE (or --private)", print_value},
+	{"held_ids", "", "Held rows", "Unless a column holds the row: fedcat source set ",
+	 " --release ID", print_held},
+	{"conflict_ids", "", "Conflicts (edited here, and changed at the source)",
+	 "Publish again with --source ", " and --take-source ID or --keep-edit ID.",
+	 print_conflict},
+	{"conflict_ids", "absent", "Restrictions kept (the record has no value for them)",
+	 "State the new value in the input, or publish again with --take-source ID.", NULL,
+	 print_conflict},
+	{"conflict_ids", "erased", "Erased values (not published again)",
+	 "Correct the input, or publish again with --take-source ID.", NULL, print_conflict},
+	{"loosened_ids", "", "Restrictions lifted by the input",
+	 "If this is a mistake, correct the input and publish again.", NULL, print_conflict},
+};
+
 void tools_source_print_decisions(const struct tools_terminal *t, const char *name,
 				  const struct catalog_value *report, size_t most)
 {
-	static const struct {
-		const char *key, *heading, *before, *after;
-		void (*print)(const struct tools_terminal *t, const struct catalog_value *item);
-	} lists[] = {
-		{"new_columns", "New columns (not published)", "Decide with: fedcat source set ",
-		 " --map COLUMN=PROPERTY (or =omit)\n", print_column},
-		{"new_values", "Undecided visibility values (rows are held)",
-		 "Decide with: fedcat source set ", " --public COLUMN=VALUE (or --private)\n",
-		 print_value},
-		{"held_ids", "Held rows", "Unless a column holds the row: fedcat source set ",
-		 " --release ID\n", print_held},
-		{"conflict_ids", "Conflicts (edited here, and changed at the source)",
-		 "Publish again with --source ", " and --take-source ID or --keep-edit ID.\n",
-		 print_conflict},
-	};
+	for (size_t i = 0; i < sizeof sections / sizeof *sections; i++) {
+		const struct section *section = &sections[i];
+		const struct catalog_value *items = catalog_value_get(report, section->key);
+		size_t count = 0;
 
-	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
-		const struct catalog_value *items = catalog_value_get(report, lists[i].key);
+		for (size_t k = 0; k < catalog_value_count(items); k++) {
+			const struct catalog_value *item = catalog_value_at(items, k, NULL);
 
-		if (catalog_value_count(items) == 0)
+			if (strcmp(catalog_value_get_text(item, "reason"), section->reason) != 0)
+				continue;
+			if (count++ == 0) {
+				tools_terminal_print(t, "\n");
+				tools_terminal_text(t, TOOLS_TERMINAL_BOLD, section->heading);
+				tools_terminal_print(t, "\n");
+			}
+			if (count <= most)
+				section->print(t, item);
+		}
+		if (count == 0)
 			continue;
-		tools_terminal_print(t, "\n");
-		tools_terminal_text(t, TOOLS_TERMINAL_BOLD, lists[i].heading);
-		tools_terminal_print(t, "\n");
-		for (size_t k = 0; k < catalog_value_count(items) && k < most; k++)
-			lists[i].print(t, catalog_value_at(items, k, NULL));
-		if (catalog_value_count(items) > most)
+		if (count > most)
 			tools_terminal_print(
 				t, "  ... and more; use --report FILE.csv to list them\n");
-		tools_terminal_print(t, "  ");
-		print_text(t, lists[i].before, name, lists[i].after);
+		tools_terminal_print(t, "  %s", section->before);
+		if (section->after != NULL)
+			print_text(t, "", name, section->after);
+		tools_terminal_print(t, "\n");
 	}
 }
