@@ -4,14 +4,12 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/format/spool/duplicates.h"
 #include "catalog/model/id.h"
-#include "node/home/columns.h"
 #include "node/reader/records.h"
 
 #define LINE_BYTES_MAX ((size_t)1024 * 1024) /* as for PUT; longer lines go to the reader */
@@ -48,7 +46,8 @@ struct lines {
 static int add_line(struct lines *lines, struct catalog_span text)
 {
 	char id[CATALOG_ID_BYTES_MAX + 1], place[64];
-	struct catalog_reader_record record = {.place = place, .id = id, .has_identifier = true};
+	struct catalog_reader_record record = {
+		.place = place, .id = id, .has_identifier = true, .is_stated = true};
 	struct catalog_value *line = NULL;
 	int r = text.len > LINE_BYTES_MAX ? -E2BIG : catalog_json_read(text, &line, NULL);
 	const char *name = catalog_value_text(catalog_value_get(line, "id"));
@@ -118,49 +117,40 @@ static int replay(struct catalog_span records, node_reader_read_each each, void 
 
 /* --- other bodies ---------------------------------------------------------------------------- */
 
-static int read_foreign(struct catalog_span body, const char *dir, const atomic_bool *is_stopped,
-			catalog_reader_each is_published, node_reader_read_each each, void *arg,
+static int read_foreign(struct catalog_span body, const struct catalog_reader_options *options,
+			const atomic_bool *is_stopped, node_reader_read_each each, void *arg,
 			struct node_error *error)
 {
 	const struct node_reader_options limits = {.memory_bytes = NODE_BODY_MEMORY_BYTES,
 						   .temporary_bytes = NODE_BODY_TEMPORARY_BYTES,
 						   .total_ms = NODE_BODY_TOTAL_MS,
 						   .is_stopped = is_stopped};
-	char today[CATALOG_DATE_BYTES_MAX + 1];
-	struct catalog_reader_options options = {
-		.today = today, .is_published = is_published, .is_published_arg = arg};
-	struct node_columns columns = {0};
+	enum node_reader_read_role role =
+		options->mapping != NULL ? NODE_READER_READ_FILE : NODE_READER_READ_BODY;
 	struct node_reader *reader = NULL;
-	int file = -1, r = dir != NULL ? node_columns_open(dir, 0, &columns, error) : 0;
+	int file = -1, r = node_reader_new(&limits, &reader);
 
-	for (unsigned i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)
-		options.leave_out |= 1u << i;
-	catalog_date_from_seconds((int64_t)time(NULL), today);
-	options.maps = columns.maps;
-	options.map_count = columns.count;
-	if (r == 0)
-		r = node_reader_new(&limits, &reader);
+	if (r == 0 && role == NODE_READER_READ_FILE)
+		r = node_reader_read_begin(reader, error);
 	if (r == 0)
 		r = node_reader_file_of(body, &file, error);
 	if (r == 0)
-		r = node_reader_read_file(reader, file, NODE_READER_READ_BODY, &options, each, arg,
-					  error);
+		r = node_reader_read_file(reader, file, role, options, each, arg, error);
 	if (file >= 0)
 		(void)close(file); /* it is discarded */
 	node_reader_free(reader);
-	node_columns_close(&columns);
 	return r;
 }
 
-int node_body_read(struct catalog_span body, const char *dir, const atomic_bool *is_stopped,
-		   catalog_reader_each is_published, node_reader_read_each each, void *arg,
+int node_body_read(struct catalog_span body, const struct catalog_reader_options *options,
+		   const atomic_bool *is_stopped, node_reader_read_each each, void *arg,
 		   struct node_error *ret_error)
 {
 	struct catalog_buffer records = {0};
 	int r;
 
-	if (!convert(body, &records))
-		return read_foreign(body, dir, is_stopped, is_published, each, arg, ret_error);
+	if (options->mapping != NULL || !convert(body, &records))
+		return read_foreign(body, options, is_stopped, each, arg, ret_error);
 	r = replay(catalog_buffer_span(&records), each, arg);
 	catalog_buffer_close(&records);
 	return r;

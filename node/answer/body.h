@@ -14,12 +14,10 @@
 #define NODE_BODY_TEMPORARY_BYTES ((uint64_t)512 * 1024 * 1024) /* /tmp may be memory */
 #define NODE_BODY_TOTAL_MS        300000                        /* other writes wait meanwhile */
 
-/* Pass each record to each, as node_reader_read_file() does.  Records that are not public are left
- * out, and the column mappings in dir (may be NULL) apply, as in `fedcat publish`.  is_stopped (may
- * be NULL) interrupts the reader.  is_published (may be NULL) is the reader's option of that name,
- * and gets arg too.  Returns as node_reader_call(). */
-int node_body_read(struct catalog_span body, const char *dir, const atomic_bool *is_stopped,
-		   catalog_reader_each is_published, node_reader_read_each each, void *arg,
+/* Pass each record to each, as node_reader_read_file() does.  is_stopped (may be NULL) interrupts
+ * the reader.  Returns as node_reader_call(). */
+int node_body_read(struct catalog_span body, const struct catalog_reader_options *options,
+		   const atomic_bool *is_stopped, node_reader_read_each each, void *arg,
 		   struct node_error *ret_error);
 
 /* The answer to the request "reader": {state: "confined"|"unconfined"|"failed", problem: text}, of

@@ -3,12 +3,19 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
+#include "catalog/base/date.h"
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/body.h"
-#include "node/answer/publishing/published.h"
+#include "node/answer/publishing/known_file.h"
+#include "node/home/columns.h"
+#include "node/source/source.h"
+#include "tools/source/layout.h"
+#include "tools/source/match.h"
 
 #define ITEMS_AT_ONCE 500
 
@@ -49,10 +56,15 @@ static struct catalog_value *request_with(const char *op, const char *key, const
 
 static int begin(const struct node_push *push, struct node_error *error)
 {
-	return tell(push,
-		    request_with("publish-begin", "prefix",
-				 push->prefix[0] != '\0' ? push->prefix : NULL),
-		    error);
+	struct catalog_value *request =
+		request_with("publish-begin", "absent_terms", push->absent_terms);
+
+	if (push->source != NULL)
+		catalog_map_value(&request, "source",
+				  catalog_map_of("name", catalog_value_new_string(push->source)));
+	else if (push->prefix[0] != '\0')
+		catalog_map_text(&request, "prefix", push->prefix);
+	return tell(push, request, error);
 }
 
 /* Put items, which are taken. */
@@ -69,15 +81,32 @@ static int put(const struct node_push *push, struct catalog_value *items,
 	return ask(push, request, ret_answer, error);
 }
 
-/* Takes listing; NULL is out of memory. */
-static int add_item(struct catalog_value *items, const char *id, struct catalog_value *listing)
+/* Append an item, which is taken, with the client's confirmation.  NULL is out of memory. */
+static int add_item(const struct node_push *push, struct catalog_value *items,
+		    struct catalog_value *item)
 {
-	struct catalog_value *fields;
+	if (catalog_value_get(item, "listing") != NULL &&
+	    catalog_one_of_texts(catalog_value_get_text(item, "id"), push->released,
+				 push->released_count)) {
+		catalog_map_bool(&item, "release", true);
+		catalog_map_texts(&item, "take", "", 1, 1); /* all paths */
+	}
+	return catalog_map_append(&item, items);
+}
 
-	fields = catalog_map_new();
-	catalog_map_text(&fields, "id", id);
-	catalog_map_value(&fields, "listing", listing);
-	return catalog_map_append(&fields, items);
+void node_push_add_findings(const struct catalog_value *from, struct catalog_value **fields)
+{
+	static const char *const keys[][2] = {
+		{"held", "held_ids"}, {"conflicts", "conflict_ids"}, {"loosened", "loosened_ids"}};
+
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+		const struct catalog_value *list = catalog_value_get(from, keys[i][1]);
+
+		catalog_map_count(fields, keys[i][0], catalog_value_get_count(from, keys[i][0]));
+		catalog_map_value(fields, keys[i][1],
+				  list != NULL ? catalog_value_clone(list)
+					       : catalog_value_new_list());
+	}
 }
 
 int node_push_look(const struct node_push *push, const char *id, struct catalog_value **ret_show,
@@ -94,7 +123,7 @@ int node_push_look(const struct node_push *push, const char *id, struct catalog_
 
 /* Say what the node made of the one item of a request. */
 static int make_answer(const struct catalog_value *put_answer, const char *id,
-		       struct catalog_value **ret_answer)
+		       const struct catalog_value *end, struct catalog_value **ret_answer)
 {
 	const struct catalog_value *rejected = catalog_value_get(put_answer, "rejected");
 	const struct catalog_value *known_as = catalog_value_get(put_answer, "known_as");
@@ -109,6 +138,7 @@ static int make_answer(const struct catalog_value *put_answer, const char *id,
 	if (catalog_value_count(known_as) > 0)
 		id = catalog_value_get_text(catalog_value_first(known_as), "as");
 	catalog_map_text(&fields, "id", id);
+	node_push_add_findings(end, &fields);
 	catalog_map_text(&fields, "outcome",
 			 catalog_value_get_count(put_answer, "new") > 0       ? "new"
 			 : catalog_value_get_count(put_answer, "changed") > 0 ? "changed"
@@ -119,22 +149,26 @@ static int make_answer(const struct catalog_value *put_answer, const char *id,
 int node_push_put(const struct node_push *push, const char *id, const struct catalog_value *listing,
 		  struct catalog_value **ret_answer, struct node_error *ret_error)
 {
-	struct catalog_value *items = catalog_value_new_list(), *answer = NULL;
+	struct catalog_value *items = catalog_value_new_list(), *answer = NULL, *end = NULL, *item;
 	int r = begin(push, ret_error);
 
 	if (r != 0) {
 		catalog_value_free(items);
 		return r;
 	}
-	if (items == NULL || add_item(items, id, catalog_value_clone(listing)) != 0) {
+	item = items != NULL ? catalog_map_of("listing", catalog_value_clone(listing)) : NULL;
+	catalog_map_text(&item, "id", id);
+	catalog_map_bool(&item, "stated", true);
+	if (item == NULL || add_item(push, items, item) != 0) {
 		catalog_value_free(items);
 		items = NULL; /* there is no request, then; the run ends with the session */
 	}
 	r = put(push, items, &answer, ret_error);
 	if (r == 0)
-		r = tell(push, request_with("publish-end", NULL, NULL), ret_error);
-	if (r == 0 && make_answer(answer, id, ret_answer) != 0)
+		r = ask(push, request_with("publish-end", NULL, NULL), &end, ret_error);
+	if (r == 0 && make_answer(answer, id, end, ret_answer) != 0)
 		r = node_error_set(ret_error, -ENOMEM, "out of memory");
+	catalog_value_free(end);
 	catalog_value_free(answer);
 	return r;
 }
@@ -156,8 +190,14 @@ int node_push_withdraw(const struct node_push *push, const char *id, const char 
 
 struct lines {
 	const struct node_push *push;
-	struct catalog_value *items;      /* to be put; NULL: none */
-	struct catalog_value *rejections; /* the first of them */
+	struct catalog_span body;
+	struct catalog_reader_options options;
+	char today[CATALOG_DATE_BYTES_MAX + 1];
+	struct node_columns columns;
+	struct catalog_value *source_list;  /* the response to that request */
+	const struct catalog_value *source; /* in it; NULL: plain publishing */
+	struct catalog_value *items;        /* to be put; NULL: none */
+	struct catalog_value *rejections;   /* the first of them */
 	uint64_t created, changed, unchanged, rejected, read;
 	struct node_error *error;
 	bool has_ended; /* the node ended the run */
@@ -232,42 +272,191 @@ static int is_published(void *arg, const struct catalog_reader_record *record)
 				  lines->error);
 }
 
+static int gather(struct lines *lines, const char *id, const struct catalog_reader_record *record)
+{
+	struct catalog_value *item = NULL;
+	int r;
+
+	if (lines->items == NULL)
+		lines->items = catalog_value_new_list();
+	r = lines->items == NULL ? -ENOMEM : node_published_item(id, record, &item);
+	if (r != 0 && r != -ENOMEM)
+		return reject(lines, record->place, id, "", "invalid MessagePack", "a listing");
+	if (r != 0 || add_item(lines->push, lines->items, item) != 0)
+		return out_of_memory(lines);
+	return catalog_value_count(lines->items) < ITEMS_AT_ONCE ? 0 : put_items(lines);
+}
+
 /* A node_reader_read_each. */
 static int each(void *arg, const struct catalog_reader_record *record,
 		const struct catalog_value *repairs)
 {
 	struct lines *lines = arg;
-	const char *prefix = lines->push->prefix;
-	char expected[CATALOG_PREFIX_BYTES_MAX + 60];
-	struct catalog_value *listing = NULL;
+	const char *prefix = lines->push->prefix, *id = record->id;
+	char expected[CATALOG_PREFIX_BYTES_MAX + 60], room[CATALOG_ID_BYTES_MAX + 1];
 	int r;
 
 	(void)repairs; /* the response does not list them */
 	lines->read++;
+	if (lines->source != NULL && id != NULL) {
+		id = catalog_prefix_apply(catalog_value_get_text(lines->source, "prefix"), id,
+					  room);
+		if (record->hidden != CATALOG_READER_SHOWN && (r = gather(lines, id, record)) != 0)
+			return r;
+	}
 	if (record->hidden != CATALOG_READER_SHOWN)
-		return reject(lines, record->place, record->id, "",
+		return reject(lines, record->place, id, "",
 			      catalog_reader_hidden_name(record->hidden),
 			      "a public record; use DELETE to withdraw a listing that is no longer "
 			      "public");
 	if (record->problem != NULL)
-		return reject(lines, record->place, record->id, record->problem->path,
+		return reject(lines, record->place, id, record->problem->path,
 			      record->problem->found, record->problem->expected);
-	if (strncmp(record->id, prefix, strlen(prefix)) != 0) {
+	if (strncmp(id, prefix, strlen(prefix)) != 0) {
 		(void)snprintf(expected, sizeof expected,
 			       "an id that begins with the token's prefix \"%s\"", prefix);
-		return reject(lines, record->place, record->id, "/identifier", record->id,
-			      expected);
+		return reject(lines, record->place, id, "/identifier", id, expected);
 	}
-	if (lines->items == NULL)
-		lines->items = catalog_value_new_list();
-	r = lines->items == NULL ? -ENOMEM : catalog_value_decode(record->encoded, &listing);
-	if (r != 0 && r != -ENOMEM)
-		return reject(lines, record->place, record->id, "", "invalid MessagePack",
-			      "a listing");
-	if (r != 0 || add_item(lines->items, record->id, listing) != 0)
-		return out_of_memory(lines);
-	return catalog_value_count(lines->items) < ITEMS_AT_ONCE ? 0 : put_items(lines);
+	return gather(lines, id, record);
 }
+
+/* --- sources -------------------------------------------------------------------------------- */
+
+static int read_body(void *arg, size_t file, const struct catalog_reader_options *options,
+		     node_reader_read_each callback, void *callback_arg,
+		     struct node_error *ret_error)
+{
+	const struct lines *lines = arg;
+
+	(void)file; /* there is only one */
+	return node_body_read(lines->body, options, lines->push->is_stopped, callback, callback_arg,
+			      ret_error);
+}
+
+static int add_rows(void *match, const struct catalog_value *rows)
+{
+	return tools_match_add_rows(match, rows);
+}
+
+static int load_rows(void *arg, struct tools_match *match)
+{
+	struct lines *lines = arg;
+
+	return node_published_rows(ask_node, lines, lines->source, add_rows, match, lines->error);
+}
+
+/* Read the body with the source's layout, and give its records the ids of the source's rows. */
+static int read_as_source(struct lines *lines, struct node_error *error)
+{
+	const struct catalog_value *layout = catalog_value_get(lines->source, "layout");
+	const struct tools_match_options matching = {
+		.salt = catalog_value_get_text(lines->source, "salt"),
+		.prefix = catalog_value_get_text(lines->source, "prefix"),
+		.load = load_rows,
+		.each = each,
+		.arg = lines};
+	struct catalog_reader_options options = lines->options;
+	struct tools_layout_options storage = {0};
+	struct tools_match *match = NULL;
+	int r = tools_layout_apply(layout, &storage, &options);
+
+	options.is_closed =
+		!catalog_value_get_bool(layout, "open"); /* nobody confirms columns here */
+	if (r == 0)
+		r = tools_match_new(&matching, &match);
+	if (r == 0)
+		r = read_body(lines, 0, &options, tools_match_record, match, error);
+	if (r == 0)
+		r = tools_match_finish(match);
+	tools_match_free(match);
+	tools_layout_options_close(&storage);
+	return r;
+}
+
+static int select_source(struct lines *lines, const struct catalog_value *source)
+{
+	const struct node_push *push = lines->push;
+
+	if (!node_source_is_named(source))
+		return node_error_set(
+			lines->error, -ENOENT,
+			"there is no source named %s; create it in the editor or with "
+			"'fedcat publish --source'",
+			push->source);
+	if (strncmp(catalog_value_get_text(source, "prefix"), push->prefix, strlen(push->prefix)) !=
+	    0)
+		return node_error_set(lines->error, -EACCES,
+				      "the token only permits sources whose ids begin with \"%s\"",
+				      push->prefix);
+	if (node_source_is_kind(source, "config"))
+		return node_error_set(
+			lines->error, -EPERM,
+			"source %s is a [harvest] section; run it with 'fedcat harvest'",
+			push->source);
+	if (catalog_value_get_bool(source, "rebuilt"))
+		return node_error_set(
+			lines->error, -EPERM,
+			"source %s was rebuilt after the loss of the store; restore a "
+			"backup, or review and publish it once in the editor or with "
+			"'fedcat publish'",
+			push->source);
+	lines->source = source;
+	return 0;
+}
+
+/* The error of the request for one of the reader. */
+static int translate_error(int r, struct node_error *error)
+{
+	if (r == -EINTR)
+		return node_error_set(error, -ESHUTDOWN,
+				      "this node is shutting down; send the request again");
+	return r == -ECHILD ? -EBADMSG : r; /* the reader failed on this body */
+}
+
+/* Apply the saved column mappings, and refuse the file of a source. */
+static int prepare_plain(struct lines *lines, const struct catalog_value *sources)
+{
+	static const char *const names[] = {"the file"};
+	const char *dir = node_control_session_dir(lines->push->session);
+	const struct node_known_file_input input = {.names = names,
+						    .count = 1,
+						    .options = &lines->options,
+						    .checks_prefix = lines->push->prefix[0] == '\0',
+						    .is_http = true,
+						    .ask = ask_node,
+						    .read = read_body,
+						    .arg = lines};
+	int r = dir != NULL ? node_columns_open(dir, 0, &lines->columns, lines->error) : 0;
+
+	lines->options.maps = lines->columns.maps;
+	lines->options.map_count = lines->columns.count;
+	if (r == 0)
+		r = node_known_file_check(&input, sources, lines->error);
+	return translate_error(r, lines->error);
+}
+
+/* Decide how the body is read. */
+static int prepare(struct lines *lines)
+{
+	struct catalog_value *request = request_with("source-list", "name", lines->push->source);
+	const struct catalog_value *sources;
+	int r;
+
+	catalog_date_from_seconds((int64_t)time(NULL), lines->today);
+	lines->options = (struct catalog_reader_options){
+		.today = lines->today, .is_published = is_published, .is_published_arg = lines};
+	for (unsigned i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)
+		lines->options.leave_out |= 1u << i;
+	catalog_map_bool(&request, "counts", false);
+	r = ask(lines->push, request, &lines->source_list, lines->error);
+	if (r != 0)
+		return r;
+	sources = catalog_value_get(lines->source_list, "sources");
+	return lines->push->source != NULL ? select_source(lines, catalog_value_first(sources))
+					   : prepare_plain(lines, sources);
+}
+
+/* --- a run ---------------------------------------------------------------------------------- */
 
 /* Takes what was rejected. */
 static int make_report(struct lines *lines, struct catalog_value *end,
@@ -282,29 +471,26 @@ static int make_report(struct lines *lines, struct catalog_value *end,
 	catalog_map_count(&fields, "rejected", lines->rejected);
 	catalog_map_value(&fields, "rejections", lines->rejections);
 	lines->rejections = NULL; /* taken */
+	node_push_add_findings(end, &fields);
 	catalog_map_value(&fields, "checkpoint", catalog_value_take(end, "checkpoint"));
 	catalog_map_text(&fields, "warning", catalog_value_text(catalog_value_get(end, "warning")));
 	return catalog_map_close(&fields, ret_answer) == 0 ? 0 : out_of_memory(lines);
 }
 
 /* Read them all into the run.  Returns 0, -EBADMSG, or as node_control_handle(). */
-static int read_lines(struct lines *lines, struct catalog_span text)
+static int read_lines(struct lines *lines)
 {
 	struct node_error why = {""};
 	int r, put_error;
 
 	lines->error->text[0] = '\0';
-	r = node_body_read(text, node_control_session_dir(lines->push->session),
-			   lines->push->is_stopped, is_published, each, lines, &why);
+	r = lines->source != NULL ? read_as_source(lines, &why)
+				  : read_body(lines, 0, &lines->options, each, lines, &why);
 	if (r == 0)
 		return put_items(lines);
 	if (lines->error->text[0] != '\0')
 		return r; /* the node's, or memory */
-	if (r == -EINTR)
-		r = node_error_set(&why, -ESHUTDOWN,
-				   "this node is shutting down; send the request again");
-	if (r == -ECHILD) /* the reader failed on this body */
-		r = -EBADMSG;
+	r = translate_error(r, &why);
 	put_error = put_items(lines);
 	if (put_error != 0)
 		return put_error;
@@ -316,15 +502,17 @@ static int read_lines(struct lines *lines, struct catalog_span text)
 int node_push_lines(const struct node_push *push, struct catalog_span text,
 		    struct catalog_value **ret_answer, struct node_error *ret_error)
 {
-	struct lines lines = {.push = push, .error = ret_error};
+	struct lines lines = {.push = push, .body = text, .error = ret_error};
 	struct catalog_value *end = NULL;
 	struct node_error why;
-	int r = begin(push, ret_error), ended;
+	int r = prepare(&lines), ended;
 
+	if (r == 0)
+		r = begin(push, ret_error);
 	if (r != 0)
-		return r;
+		goto out;
 	lines.rejections = catalog_value_new_list();
-	r = lines.rejections != NULL ? read_lines(&lines, text) : out_of_memory(&lines);
+	r = lines.rejections != NULL ? read_lines(&lines) : out_of_memory(&lines);
 	/* What was read is kept, whatever came then. */
 	ended = lines.has_ended ? 0
 				: ask(push, request_with("publish-end", NULL, NULL), &end, &why);
@@ -337,6 +525,9 @@ int node_push_lines(const struct node_push *push, struct catalog_span text,
 				   "--format native'");
 	if (r == 0)
 		r = make_report(&lines, end, ret_answer);
+out:
+	node_columns_close(&lines.columns);
+	catalog_value_free(lines.source_list);
 	catalog_value_free(end);
 	catalog_value_free(lines.items);
 	catalog_value_free(lines.rejections);

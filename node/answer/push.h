@@ -14,6 +14,7 @@
 #include "node/answer/control.h"
 
 #define NODE_PUSH_REJECTIONS_MAX 100 /* reported individually */
+#define NODE_PUSH_RELEASED_MAX   48
 
 /* All fields are borrowed. */
 struct node_push {
@@ -22,6 +23,11 @@ struct node_push {
 	const char *prefix;            /* required prefix of written ids; "": any */
 	const atomic_bool *is_stopped; /* whether the node is stopping; may be NULL */
 	bool is_owner;                 /* the client has a token, so it sees hidden listings */
+	const char *source;            /* the name of a stored source to update; may be NULL */
+	const char *absent_terms;      /* as in publish-begin; may be NULL */
+	const char
+		*released[NODE_PUSH_RELEASED_MAX]; /* ids whose holds and conflicts are confirmed */
+	size_t released_count;
 };
 
 /* Look up an id as `show` does, including withdrawn listings.
@@ -37,7 +43,9 @@ int node_push_put(const struct node_push *push, const char *id, const struct cat
 
 /* Publish the listings in a body (node/answer/body.h).  The response is {new, changed, unchanged,
  * rejected, rejections: [{record: text|null, id: text|null, path, found, expected}], checkpoint:
- * {size, root}|null}.
+ * {size, root}|null}.  This and the response above also have the held, conflicting and loosened
+ * listings of publish-end.  The file of a source gives -EPERM (publishing/known_file.h), an unknown
+ * source -ENOENT, and one outside the prefix -EACCES.
  * Returns 0, -EBADMSG if they cannot be read to their end (earlier ones are published), -ENOEXEC if
  * fedcat-reader is needed and cannot run, -ESHUTDOWN, or as node_control_handle(). */
 int node_push_lines(const struct node_push *push, struct catalog_span lines,
@@ -47,5 +55,8 @@ int node_push_lines(const struct node_push *push, struct catalog_span lines,
  * Returns 0, -ENOENT if the id has no current listing, or as node_control_handle(). */
 int node_push_withdraw(const struct node_push *push, const char *id, const char *reason,
 		       struct node_error *ret_error);
+
+/* Copy the held, conflicting and loosened listings of a response to a map of catalog/base/map.h. */
+void node_push_add_findings(const struct catalog_value *from, struct catalog_value **fields);
 
 #endif

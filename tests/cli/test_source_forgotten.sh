@@ -7,17 +7,17 @@ export FEDCAT_DIR
 
 cat >health.csv <<END
 ID,Title,Description,Case worker,Stage
-1,Wells,Depths of wells,SECRET,Cleared
-2,Rainfall,Daily rain,SECRET,Cleared
-3,Clinics,Locations of clinics,SECRET,Cleared
-4,SECRET plan,Inspections,SECRET,Legal
+1,Wells,Depths of wells,Zebra,Cleared
+2,Rainfall,Daily rain,Zebra,Cleared
+3,Clinics,Locations of clinics,Zebra,Cleared
+4,Zebra plan,Inspections,Zebra,Legal
 END
 exits 0 publish health.csv --source health --prefix h- --accept-layout --map 'Case worker=omit' \
 	--map Stage=visibility --public Cleared --private Legal
 printf 'ID,Title,Description,Case worker,Stage\n1,Roads,Lengths,Ann,Done\n2,Bridges,Spans,Bob,Done\n' >roads.csv
 sed '1s/.*/Identifier,Title,Description,Officer,Step/' health.csv >renamed.csv
 sed -n '1p;5p' health.csv >private.csv
-{ head -2 health.csv && seq 10 30 | sed 's/.*/&,Survey &,Round &,SECRET,Cleared/'; } >grown.csv
+{ head -2 health.csv && seq 10 30 | sed 's/.*/&,Survey &,Round &,Zebra,Cleared/'; } >grown.csv
 for arguments in health.csv 'health.csv --yes' 'health.csv --prefix h-' 'health.csv --prefix x-' \
 	'health.csv --dry-run' 'roads.csv health.csv' renamed.csv private.csv grown.csv; do
 	# shellcheck disable=SC2086 # several arguments
@@ -36,8 +36,8 @@ fedcat export --format datajson >own.json
 exits 0 publish own.json --dry-run
 
 cat >shop.json <<END
-{"dataset": [{"identifier": "calls", "title": "SECRET name", "label": "Port calls", "tier": "partners"},
- {"identifier": "targets", "title": "SECRET targets", "label": "SECRET", "tier": "board"}]}
+{"dataset": [{"identifier": "calls", "title": "Zebra name", "label": "Port calls", "tier": "partners"},
+ {"identifier": "targets", "title": "Zebra targets", "label": "Zebra", "tier": "board"}]}
 END
 echo 'def record: select(.tier == "partners") | {identifier, title: .label};' >only.jq
 echo 'def record: {identifier, title};' >all.jq
@@ -79,8 +79,53 @@ sends 409 POST '?source=' shop.json
 sends 404 POST '?source=helth' health.csv
 sends 400 POST '?absent_terms=yes' roads.csv
 sends 200 POST '' roads.csv '.unchanged == 2'
-echo '5,Beds,Beds by ward,SECRET,Cleared' >>health.csv
+echo '5,Beds,Beds by ward,Zebra,Cleared' >>health.csv
 sends 200 POST '?source=health' health.csv '.new == 1 and .unchanged == 3 and .rejections[0].id == "h-4"'
 sends 400 POST '?source=health' renamed.csv
 sends 200 POST '?source=shop' shop.json '.new == 0 and .unchanged == 1'
-is_absent SECRET
+is_absent Zebra
+
+# The gate's findings, and their confirmation.
+survey() { echo "{\"dataset\": [{\"identifier\": \"a\", \"title\": \"Incomes\", \"description\": \"By household\"$1}]}"; }
+survey ', "accessLevel": "non-public"' >closed.json
+survey '' >silent.json
+restrict() { exits 0 publish closed.json --source s; }
+restrict
+gives '.conflict_ids[0].reason == "absent" and .changed == 0' publish silent.json --source s --yes --accept-layout
+exits 0 source show s
+says 'Restrictions kept (the record has no value for them) s-a: /accessRights'
+exits 0 publish silent.json --prefix s-
+says 'publish again with --take-source ID'
+gives '.changed == 1' publish silent.json --prefix s- --take-source s-a --dry-run
+gives '.loosened_ids[0].id == "s-a"' publish silent.json --source s --absent-terms remove
+restrict
+sends 200 POST '?source=s' silent.json '.conflicts == 1 and .changed == 0'
+sends 200 POST '?source=s&release=x&release=s-a' silent.json '.conflicts == 0 and .changed == 1'
+restrict
+sends 200 POST '?source=s&absent_terms=remove' silent.json '.loosened == 1'
+restrict
+gives '.conflicts == 1' publish silent.json --source s
+exits 0 source set s --take-source s-a
+gives '.changed == 1' publish silent.json --source s
+restrict
+exits 0 source set s --absent-terms remove
+gives '.conflicts == 1' publish silent.json --source s --absent-terms keep
+exits 0 publish silent.json --source s
+says 'Restrictions lifted by the input s-a: /accessRights'
+exits 0 source set s --absent-terms keep
+restrict
+echo '{"title": {"und": "Incomes"}, "description": {"und": "By household"}}' >listing.json
+jq -c '{id: "s-a", listing: .}' listing.json >native.jsonl
+gives '.loosened == 1' publish native.jsonl --dry-run
+sends 200 PUT /s-a listing.json '.loosened == 1 and .conflicts == 0'
+
+exits 0 withdraw s-a --erase
+exits 5 publish silent.json --yes
+says '--release'
+gives '.new == 1' publish silent.json --release a --dry-run
+exits 0 publish silent.json --source t --yes
+says 't-a: matches an erased listing (s-a)'
+sends 422 PUT /b listing.json
+sends 422 PUT '/b?release=c' listing.json
+is_absent Incomes
+sends 201 PUT '/b?release=b' listing.json

@@ -8,6 +8,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/follow.h"
 #include "node/answer/push.h"
@@ -16,13 +17,24 @@
 #include "node/http/api/api.h"
 #include "node/http/writes.h"
 
+_Static_assert(NODE_HTTP_REQUEST_PARAMETERS_MAX <= NODE_PUSH_RELEASED_MAX,
+	       "every parameter may be release");
+
 static struct node_push push_of(const struct node_http_context *context)
 {
-	return (struct node_push){.session = context->session,
-				  .member = context->member,
-				  .is_owner = context->writer != NULL,
-				  .prefix = context->writer != NULL ? context->writer->token.prefix
-								    : ""};
+	const struct node_http_request *request = context->request;
+	struct node_push push = {
+		.session = context->session,
+		.member = context->member,
+		.is_owner = context->writer != NULL,
+		.prefix = context->writer != NULL ? context->writer->token.prefix : "",
+		.source = node_http_request_parameter(request, "source"),
+		.absent_terms = node_http_request_parameter(request, "absent_terms")};
+
+	for (size_t i = 0; i < request->parameter_count; i++)
+		if (strcmp(request->parameters[i].name, "release") == 0)
+			push.released[push.released_count++] = request->parameters[i].value;
+	return push;
 }
 
 /* The id that a path names: "rice", and as in other places "nbs/rice" of our member nbs.  Returns
@@ -126,8 +138,8 @@ static struct catalog_value *checkpoint_of(const struct catalog_value *show)
 
 /* Say what was done, and what proves it: show is how it is now. */
 static int answer(const struct node_http_context *context, const char *id, const char *outcome,
-		  const struct catalog_value *show, struct node_http_reply *reply,
-		  struct node_error *error)
+		  const struct catalog_value *done, const struct catalog_value *show,
+		  struct node_http_reply *reply, struct node_error *error)
 {
 	struct catalog_value *value = NULL, *rotation = NULL;
 	struct catalog_value *fields;
@@ -136,6 +148,7 @@ static int answer(const struct node_http_context *context, const char *id, const
 	catalog_map_text(&fields, "member", context->member);
 	catalog_map_text(&fields, "id", id);
 	catalog_map_text(&fields, "outcome", outcome);
+	node_push_add_findings(done, &fields);
 	if (node_http_api_ask_op(context->session, "rotation", &rotation, error) == 0 &&
 	    (catalog_value_get_bool(rotation, "pending") ||
 	     catalog_value_get_bool(rotation, "suspending")))
@@ -252,7 +265,7 @@ static int put(const struct node_http_context *context, const char *id,
 		r = node_push_look(&push, id, &show, error);
 	}
 	if (r == 0)
-		r = answer(context, id, catalog_value_get_text(done, "outcome"), show, reply,
+		r = answer(context, id, catalog_value_get_text(done, "outcome"), done, show, reply,
 			   error);
 	catalog_value_free(show);
 	catalog_value_free(done);
@@ -306,7 +319,7 @@ int node_http_push_withdraw(struct node_http_context *context, struct node_http_
 			r = node_push_look(&push, id, &show, ret_error);
 	}
 	if (r == 0)
-		r = answer(context, id, outcome, show, reply, ret_error);
+		r = answer(context, id, outcome, NULL, show, reply, ret_error);
 	catalog_value_free(show);
 	return r;
 }
@@ -319,6 +332,8 @@ int node_http_push_lines(struct node_http_context *context, struct node_http_rep
 	uint64_t good, rejected;
 	int r;
 
+	if (push.absent_terms != NULL && !catalog_one_of_words(push.absent_terms, "keep remove"))
+		return node_error_set(ret_error, -EINVAL, "absent_terms must be keep or remove");
 	push.is_stopped = context->writer->is_stopped;
 	r = node_push_lines(&push, context->request->json, &done, ret_error);
 	if (r != 0)
@@ -329,9 +344,10 @@ int node_http_push_lines(struct node_http_context *context, struct node_http_rep
 	node_log_line(context->log, NODE_LOG_INFO,
 		      "http: token %s: %" PRIu64 " listing%s accepted, %" PRIu64 " rejected",
 		      context->writer->token.name, good, good == 1 ? "" : "s", rejected);
-	r = good == 0 ? node_http_reply_problem(
-				reply, 422,
-				"all records were rejected; see \"rejections\" for details", done)
-		      : node_http_reply_json(reply, done);
+	r = good + catalog_value_get_count(done, "held") == 0
+		    ? node_http_reply_problem(
+			      reply, 422,
+			      "all records were rejected; see \"rejections\" for details", done)
+		    : node_http_reply_json(reply, done);
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }

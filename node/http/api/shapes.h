@@ -102,12 +102,16 @@
 	"int}"
 
 #define SIGNED "{size:int,root:text}|null"
+#define FINDINGS                                                                                   \
+	"held:int,held_ids:[{id:text,hold:{reason:text,like?:text,column?:text,value?:text}}],"    \
+	"conflicts:int,conflict_ids:[{id:text,paths:[text],reason?:text}],"                        \
+	"loosened:int,loosened_ids:[{id:text,paths:[text]}]"
 #define WRITTEN_SHAPE                                                                              \
 	"{member:text,id:text,outcome:text,warning:text|null,entry:int,checkpoint:" SIGNED         \
-	"," PROOF "}"
+	"," FINDINGS "," PROOF "}"
 #define PUBLISHED_SHAPE                                                                            \
 	"{new:int,changed:int,unchanged:int,rejected:int,rejections:[{record:text|null,"           \
 	"id:text|null,path:text,found:text,expected:text}],warning:text|null,checkpoint:" SIGNED   \
-	"}"
+	"," FINDINGS "}"
 
 #endif
