@@ -9,20 +9,34 @@
 #include "tools/editor/draft/source.h"
 #include "tools/editor/draft/storage.h"
 
-/* Returns 0, -ENOENT if an entry is not the plan's, -EBADMSG, -ENOMEM. */
+/* The browser adds the member's details and pending erasures to the changes of any draft. */
+static bool may_be_added(const struct catalog_entry *entry)
+{
+	bool erases = false;
+
+	if (entry->kind != CATALOG_ENTRY_WITHDRAW)
+		return entry->kind != CATALOG_ENTRY_PUT;
+	return catalog_entry_erases(entry->kind, entry->body, &erases) == 0 && erases;
+}
+
+/* Returns 0, -ENOENT if the batch is not the plan's, -EBADMSG, -ENOMEM. */
 static int collect_rows(const struct editor_plan *plan, const struct catalog_submission *batch,
 			struct catalog_value *rows)
 {
 	const struct editor_plan_summary *summary = editor_plan_summary(plan);
+	bool has_item = false;
 	int r = 0;
 
 	for (uint64_t i = 0; r == 0 && batch->from + i + 1 < batch->to; i++) {
 		struct catalog_entry entry;
 		struct editor_item item;
 
-		r = catalog_entry_decode(batch->entries[i], &entry) == 0
-			    ? editor_plan_find(plan, entry.id, &item)
-			    : -ENOENT;
+		if (catalog_entry_decode(batch->entries[i], &entry) != 0)
+			return -ENOENT;
+		if (may_be_added(&entry))
+			continue;
+		has_item = true;
+		r = editor_plan_find(plan, entry.id, &item);
 		if (r != 0 || entry.kind != CATALOG_ENTRY_PUT)
 			continue;
 		if (entry.body.len != item.listing.len ||
@@ -31,7 +45,7 @@ static int collect_rows(const struct editor_plan *plan, const struct catalog_sub
 		if (summary->source != NULL || item.paths.len > 0)
 			catalog_map_push(&r, rows, editor_draft_source_row(summary, &item));
 	}
-	return r;
+	return r == 0 && !has_item ? -ENOENT : r;
 }
 
 /* A late batch must not undo newer settings.  The holds are stored after the last batch. */
