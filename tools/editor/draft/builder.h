@@ -88,7 +88,8 @@ int editor_builder_commit(struct editor_builder *builder, struct node_error *ret
  * user, digest and choices may all be NULL.  Choices are about the items of the plan with this
  * digest: {ID: {publish, [renamed], [paths: {[take], [keep]}]}}.  publish unticks or releases a
  * row.  If the plan changes, the user becomes an author and the draft is ready.  Also returns
- * -EBUSY if it is partly published. */
+ * -EBUSY if it is partly published.  The key EDITOR_CHOICE_PORTAL replaces the source's portal. */
+#define EDITOR_CHOICE_PORTAL "source portal" /* not a valid id */
 int editor_builder_choose(struct editor_drafts *drafts, const char *id, const char *user,
 			  const char *digest, const struct catalog_value *choices,
 			  struct node_error *ret_error);

@@ -3,8 +3,10 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/publish/prefix.h"
+#include "tools/editor/draft/builder.h"
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/source.h"
 
@@ -74,6 +76,7 @@ int editor_revision_classify(struct editor_drafts *drafts, struct editor_listing
 			     struct node_error *ret_error)
 {
 	struct editor_plan_summary summary = *editor_plan_summary(plan);
+	const struct catalog_value *portal = catalog_value_get(choices, EDITOR_CHOICE_PORTAL);
 	struct catalog_value *source = NULL, *stored = NULL;
 	struct editor_temporary temporary = {0};
 	struct editor_plan *input = NULL;
@@ -88,6 +91,8 @@ int editor_revision_classify(struct editor_drafts *drafts, struct editor_listing
 	}
 	if (r == 0) {
 		r = editor_storage_begin(drafts, &temporary);
+		if (portal != NULL)
+			catalog_map_put(&r, source, "portal", catalog_value_clone(portal));
 		if (r == 0)
 			r = write_revised(plan, &summary, choices, temporary.file);
 		if (r == 0)

@@ -213,8 +213,9 @@ static int submit(struct editor_review *review)
 static int save_rows(struct editor_review *review, int (*next)(struct editor_review *review))
 {
 	struct editor_request *request = review->request;
-	int r = editor_fields_at(&request->form, "row", 0) != NULL ? editor_review_save_rows(review)
-								   : -EALREADY;
+	bool has_choices = editor_fields_at(&request->form, "row", 0) != NULL ||
+			   editor_fields_at(&request->form, "runs", 0) != NULL;
+	int r = has_choices ? editor_review_save_rows(review) : -EALREADY;
 
 	if (r == -EALREADY && next != NULL)
 		return next(review);

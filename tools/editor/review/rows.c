@@ -160,6 +160,48 @@ static int read_row(const struct editor_review *review, const struct editor_item
 	return r;
 }
 
+/* Add the choice between automatic runs and drafts, if it was offered and has changed. */
+static int read_portal(const struct editor_review *review, struct catalog_value *choices)
+{
+	const struct catalog_value *old = catalog_value_get(review->summary->source, "portal");
+	bool wants_drafts = editor_request_field(review->request, "review_runs")[0] != '\0';
+	struct catalog_value *portal;
+	int r = 0;
+
+	if (editor_request_field(review->request, "runs")[0] == '\0' ||
+	    catalog_value_count(old) == 0 || wants_drafts == catalog_value_get_bool(old, "review"))
+		return 0;
+	portal = catalog_value_clone(old);
+	if (wants_drafts)
+		catalog_map_bool(&portal, "review", true);
+	else if (portal != NULL)
+		catalog_value_free(catalog_value_take(portal, "review"));
+	catalog_map_put(&r, choices, EDITOR_CHOICE_PORTAL, portal);
+	return r;
+}
+
+static int save_choices(struct editor_review *review, const struct catalog_value *choices)
+{
+	struct editor_request *request = review->request;
+	const struct catalog_value *portal = catalog_value_get(choices, EDITOR_CHOICE_PORTAL);
+	/* Asking for drafts publishes nothing, so an approver who does so can still approve. */
+	bool is_author =
+		catalog_value_count(choices) > 1 || !catalog_value_get_bool(portal, "review");
+	struct catalog_value *options;
+	int r = editor_builder_choose(request->editor->drafts, review->draft.id,
+				      is_author ? request->user.name : NULL,
+				      review->summary->digest, choices, &request->error);
+
+	if (r != 0 || portal == NULL)
+		return r;
+	options = catalog_map_of("portal", catalog_value_clone(portal)); /* for the next reading */
+	r = options == NULL ? -ENOMEM
+			    : editor_drafts_update(request->editor->drafts, review->draft.id, NULL,
+						   NULL, options, &request->error);
+	catalog_value_free(options);
+	return r;
+}
+
 int editor_review_save_rows(struct editor_review *review)
 {
 	struct editor_request *request = review->request;
@@ -179,11 +221,9 @@ int editor_review_save_rows(struct editor_review *review)
 				    : -ESTALE;
 	}
 	if (r == 0)
-		r = catalog_value_count(choices) == 0
-			    ? -EALREADY
-			    : editor_builder_choose(request->editor->drafts, review->draft.id,
-						    request->user.name, digest, choices,
-						    &request->error);
+		r = read_portal(review, choices);
+	if (r == 0)
+		r = catalog_value_count(choices) == 0 ? -EALREADY : save_choices(review, choices);
 	catalog_value_free(choices);
 	return r;
 }

@@ -17,6 +17,7 @@ static const struct {
 	{NODE_WORDS("ID prefix"), {"prefix"}, false},
 	{NODE_WORDS("Portal address"), {"portal", "url"}, false},
 	{NODE_WORDS("Time between runs"), {"portal", "every_s"}, false},
+	{NODE_WORDS("Make a draft for each run"), {"portal", "review"}, false},
 	{NODE_WORDS("Sheet"), {"layout", "sheet"}, false},
 	{NODE_WORDS("Character encoding"), {"layout", "encoding"}, false},
 	{NODE_WORDS("Date order"), {"layout", "date_order"}, false},
@@ -140,21 +141,25 @@ void editor_review_add_settings(struct editor_review *review)
 	static const char *const defaults[3] = {"defaults"};
 	const struct editor_plan_summary *summary = review->summary;
 	struct node_page *page = &review->request->page;
+	const struct catalog_value *portal;
 	struct node_view *view, *list;
 
 	if (summary == NULL || summary->source == NULL)
 		return;
+	portal = catalog_value_get(summary->source, "portal");
 	view = node_view_map(page->view, "origin");
 	node_view_copy(view, summary->source, "name title");
 	node_view_flag(view, "is_new", summary->old_source == NULL);
 	node_view_flag(view, "is_removed", summary->removes_source);
+	if (!summary->removes_source && catalog_value_count(portal) > 0)
+		node_view_flag(node_view_map(view, "runs"), "are_drafts",
+			       catalog_value_get_bool(portal, "review"));
 	if (summary->removes_source || !editor_draft_source_differs(summary))
 		return;
 	node_view_flag(view, "differs", true);
 	node_view_flag(view, "is_open",
 		       summary->old_source != NULL || !summary->is_inventory ||
-			       catalog_value_count(catalog_value_get(summary->source, "portal")) >
-				       0);
+			       catalog_value_count(portal) > 0);
 	list = node_view_list(view, "settings");
 	for (size_t i = 0; i < sizeof settings / sizeof *settings; i++) {
 		const struct catalog_value *old = find(summary->old_source, settings[i].path),

@@ -129,7 +129,7 @@ static void collect(void *arg, const struct tools_spool_file *file, const struct
 
 	if (r == 0 && file->member[0] != '\0')
 		r = editor_tenants_find(collector->tenants, file->member, &run.editor);
-	else if (r == 0 && !is_translation)
+	else if (r == 0 && is_scan)
 		r = -ENOENT;
 	if (r == 0)
 		r = editor_listings_open(run.editor->drafts, &listings, &run.error);

@@ -66,6 +66,8 @@ static struct catalog_value *read_portal(const struct editor_request *request)
 		catalog_map_text(&portal, "url", url);
 	catalog_map_count(&portal, "every_s",
 			  (uint32_t)strtoul(editor_request_field(request, "every"), NULL, 10));
+	if (editor_request_field(request, "review_runs")[0] != '\0')
+		catalog_map_bool(&portal, "review", true);
 	catalog_buffer_close(&repaired);
 	free(url);
 	return portal;
@@ -205,10 +207,14 @@ static int take_connect(struct editor_request *request)
 static int show_source(struct editor_request *request, const struct catalog_value *sources,
 		       const struct catalog_value *typed)
 {
+	bool makes_drafts = catalog_value_get_bool(catalog_value_get(typed, "portal"), "review");
 	int r = editor_source_view_list(request, sources);
 
 	if (r == 0)
 		r = editor_source_view_details(request, catalog_value_first(sources));
+	node_view_flag(request->view, "makes_drafts", makes_drafts);
+	node_view_flag(request->view, "offers_drafts",
+		       makes_drafts || request->editor->settings.needs_two_people);
 	editor_defaults_add(request, catalog_value_get(typed, "defaults"));
 	node_view_text(request->view, "typed_title", catalog_value_get_text(typed, "title"));
 	if (url_of(typed)[0] != '\0')
