@@ -11,7 +11,7 @@
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/source.h"
 
-#define ITEM_OVERHEAD_BYTES 64 /* keys and lengths */
+#define ITEM_OVERHEAD_BYTES 96 /* keys and lengths */
 
 struct run {
 	struct editor_attempt *attempt;
@@ -19,6 +19,7 @@ struct run {
 	struct editor_plan_writer *writer; /* of the result */
 	struct tools_idset signed_ids;     /* by earlier attempts */
 	bool is_after;                     /* the survey follows the signing */
+	bool has_checked_matches;
 	uint64_t stale;                    /* items whose compared version is not current */
 	struct tools_idset stale_ids;
 	uint64_t unsigned_count;
@@ -98,7 +99,7 @@ static bool is_current(const struct run *run, const struct editor_item *item,
 		return !compared->is_listed;
 	if (item->action == EDITOR_ACTION_KEEP && !is_put(run, item)) /* any version is kept */
 		return compared->is_listed == (strcmp(item->kind, "withdrawn") != 0);
-	if (compared->entry != item->entry || compared->problem != NULL)
+	if (compared->entry != item->entry || compared->problem != NULL || compared->is_held)
 		return false;
 	if (run->summary->source == NULL)
 		return true;
@@ -152,12 +153,48 @@ static int on_compared(void *arg, const struct editor_item *item,
 	return r;
 }
 
+static int count_held(void *arg, const struct editor_item *item, const struct editor_compared *compared)
+{
+	struct run *run = arg;
+
+	(void)item;
+	run->stale += compared->is_held;
+	return 0;
+}
+
+/* Since the review, a listing that matches a new record may have been published or erased.  Only
+ * the record's source can tell, so this is a separate comparison. */
+static int check_matches(struct run *run)
+{
+	struct editor_comparer comparer = {.listings = run->attempt->listings,
+					   .prefix = run->summary->prefix,
+					   .source = run->summary->source,
+					   .each = count_held,
+					   .arg = run,
+					   .error = run->error};
+	struct editor_item item;
+	int r = 0;
+
+	run->has_checked_matches = true;
+	for (uint64_t i = 0; r == 0 && editor_plan_at(run->attempt->plan, EDITOR_OUTCOME_NEW, i, &item) == 0; i++) {
+		if (item.record.len > 0)
+			item.listing = item.record;
+		if (!tools_idset_has(&run->signed_ids, item.id))
+			r = editor_comparer_add(&comparer, &item, EDITOR_QUESTION_LISTING);
+	}
+	if (r == 0)
+		r = editor_comparer_flush(&comparer);
+	editor_comparer_close(&comparer);
+	return r;
+}
+
 /* Begin a new result, and compare all items. */
 static int survey(struct run *run)
 {
 	struct editor_attempt *attempt = run->attempt;
 	struct editor_comparer comparer = {.listings = attempt->listings,
 					   .prefix = run->summary->prefix,
+					   .releases = run->summary->source != NULL,
 					   .each = on_compared,
 					   .arg = run,
 					   .error = run->error};
@@ -185,6 +222,8 @@ static int survey(struct run *run)
 		r = editor_draft_source_check(attempt->listings, run->summary,
 					      &attempt->is_source_stale, run->error);
 	run->stale += attempt->is_source_stale;
+	if (r == 0 && run->stale == 0 && run->summary->source != NULL && !run->has_checked_matches)
+		r = check_matches(run);
 	return r;
 }
 
@@ -238,8 +277,7 @@ static int add_item(struct run *run, const struct editor_item *item)
 	if (is_put(run, item)) {
 		r = catalog_value_decode(item->listing, &listing);
 		catalog_map_value(&fields, "listing", listing);
-		if ((item->flags & EDITOR_ITEM_RELEASED) != 0)
-			catalog_map_bool(&fields, "release", true);
+		catalog_map_bool(&fields, "stated", true);
 		if ((item->flags & EDITOR_ITEM_SCANNED) != 0)
 			catalog_map_bool(&fields, "scanned", true);
 	} else {

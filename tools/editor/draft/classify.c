@@ -79,6 +79,7 @@ static void decide_put(struct editor_item *item, const struct editor_compared *c
 	} else if (compared->is_held || (item->flags & EDITOR_ITEM_UNTICKED) != 0) {
 		item->outcome = EDITOR_OUTCOME_LEFT_OUT;
 		item->kind = "held";
+		item->expected = compared->like;
 	} else if (compared->problem != NULL) {
 		item->outcome = EDITOR_OUTCOME_REJECTED;
 		item->kind = "node";
@@ -142,6 +143,24 @@ static bool saves_row(const struct classifier *classifier, const struct editor_i
 	       (compared->changes_row || (item->flags & EDITOR_ITEM_UNTICKED) != 0);
 }
 
+/* The edits that an omitted column resets are listed as conflicts with the reason "omitted". */
+static int encode_conflicts(const struct editor_compared *compared, struct catalog_buffer *out)
+{
+	struct catalog_value *list = compared->conflicts != NULL ? catalog_value_clone(compared->conflicts) : catalog_value_new_list();
+	int r = list == NULL ? -ENOMEM : 0;
+
+	for (size_t i = 0; i < catalog_value_count(compared->reset); i++) {
+		struct catalog_value *one = catalog_map_of("path", catalog_value_clone(catalog_value_at(compared->reset, i, NULL)));
+
+		catalog_map_text(&one, "reason", "omitted");
+		catalog_map_push(&r, list, one);
+	}
+	if (r == 0)
+		r = catalog_value_encode(list, out);
+	catalog_value_free(list);
+	return r;
+}
+
 /* Take over the result of merging.  The item borrows the classifier's buffers. */
 static int set_merged(struct classifier *classifier, struct editor_item *item,
 		      const struct editor_compared *compared)
@@ -151,19 +170,19 @@ static int set_merged(struct classifier *classifier, struct editor_item *item,
 
 	classifier->merged.len = classifier->conflicts.len = 0;
 	item->base = compared->base;
-	if (has_source && (item->flags & EDITOR_ITEM_RELEASED) == 0)
-		item->hold = compared->hold;
+	if ((item->flags & EDITOR_ITEM_RELEASED) == 0)
+		item->hold = has_source || compared->is_held ? compared->hold : "";
 	if (compared->is_held)
 		item->flags &= ~(unsigned)EDITOR_ITEM_UNTICKED;
 	if (compared->listing != NULL && compared->problem == NULL) {
 		r = catalog_value_encode(compared->listing, &classifier->merged);
-		if (has_source)
+		if (has_source || compared->conflicts != NULL)
 			item->record = item->listing;
 		item->listing = catalog_buffer_span(&classifier->merged);
 	}
-	if (r == 0 && catalog_value_count(compared->conflicts) > 0)
-		r = catalog_value_encode(compared->conflicts, &classifier->conflicts);
-	if (item->paths.len == 0) /* else the node omits the decided ones */
+	if (r == 0 && catalog_value_count(compared->conflicts) + catalog_value_count(compared->reset) > 0)
+		r = encode_conflicts(compared, &classifier->conflicts);
+	if (item->paths.len == 0 || item->conflicts.len == 0) /* else the node omits the decided ones */
 		item->conflicts = catalog_buffer_span(&classifier->conflicts);
 	if (!compared->is_listed)
 		item->flags |= EDITOR_ITEM_UNLISTED;
@@ -382,44 +401,13 @@ static int find_missing(struct classifier *classifier, const struct editor_plan 
 				    classifier->error);
 }
 
-/* The input's notes, with the node's current warning about a prefix.  NULL when out of memory. */
-static struct catalog_value *merge_notes(const struct catalog_value *given, const char *warning)
-{
-	struct catalog_value *notes = catalog_value_new_list(), *note;
-	int r = 0;
-
-	for (size_t i = 0; i < catalog_value_count(given); i++) {
-		const struct catalog_value *one = catalog_value_at(given, i, NULL);
-
-		if (strcmp(catalog_value_get_text(one, "kind"), "prefix") != 0)
-			catalog_map_push(&r, notes, catalog_value_clone(one));
-	}
-	if (warning[0] != '\0') {
-		note = catalog_map_new();
-		catalog_map_text(&note, "kind", "prefix");
-		catalog_map_text(&note, "name", "");
-		catalog_map_text(&note, "text", warning);
-		catalog_map_push(&r, notes, note);
-	}
-	if (r == 0)
-		return notes;
-	catalog_value_free(notes);
-	return NULL;
-}
-
 static int finish(struct classifier *classifier)
 {
 	struct editor_plan_summary *summary = &classifier->summary;
-	struct catalog_value *notes =
-		merge_notes(summary->notes, classifier->comparer.prefix_warning);
-	int r;
 
-	summary->notes = notes;
 	summary->member = editor_listings_member(classifier->listings);
 	summary->live = editor_listings_count(classifier->listings);
-	r = notes == NULL ? -ENOMEM : editor_plan_writer_finish(classifier->writer, summary);
-	catalog_value_free(notes);
-	return r;
+	return editor_plan_writer_finish(classifier->writer, summary);
 }
 
 int editor_classify(struct editor_drafts *drafts, struct editor_listings *listings,
@@ -435,7 +423,6 @@ int editor_classify(struct editor_drafts *drafts, struct editor_listings *listin
 					 .prefix = classifier.summary.prefix,
 					 .source = classifier.summary.source,
 					 .wants_old = true,
-					 .checks_prefix = classifier.summary.prefix[0] == '\0',
 					 .each = on_compared,
 					 .arg = &classifier,
 					 .error = ret_error};

@@ -10,14 +10,14 @@
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/storage.h"
 
-#define ITEM_OVERHEAD_BYTES 40 /* keys and lengths */
+#define ITEM_OVERHEAD_BYTES 64 /* keys and lengths */
 
 struct waiting {
 	struct editor_item item;
 	enum editor_question question;
 };
 
-static int add_question(struct catalog_value *items, const struct waiting *waiting)
+static int add_question(const struct editor_comparer *comparer, struct catalog_value *items, const struct waiting *waiting)
 {
 	struct catalog_value *fields, *listing = NULL;
 
@@ -29,11 +29,17 @@ static int add_question(struct catalog_value *items, const struct waiting *waiti
 		if (r != 0)
 			return r;
 	}
-	if (waiting->item.action != EDITOR_ACTION_RECORD || waiting->item.paths.len == 0)
+	if (waiting->item.paths.len == 0)
 		fields = catalog_map_new();
 	else if (catalog_value_decode(waiting->item.paths, &fields) != 0) /* take and keep */
 		fields = NULL;
-	if ((waiting->item.flags & EDITOR_ITEM_RELEASED) != 0)
+	if (fields != NULL) /* it takes effect when the item is published */
+		catalog_value_free(catalog_value_take(fields, "reset"));
+	if (comparer->source == NULL || (waiting->item.flags & EDITOR_ITEM_STATED) != 0)
+		catalog_map_bool(&fields, "stated", true);
+	if ((waiting->item.flags & EDITOR_ITEM_OPEN) != 0)
+		catalog_map_bool(&fields, "open", true);
+	if (comparer->releases || (waiting->item.flags & EDITOR_ITEM_RELEASED) != 0)
 		catalog_map_bool(&fields, "release", true);
 	if ((waiting->item.flags & EDITOR_ITEM_SCANNED) != 0)
 		catalog_map_bool(&fields, "scanned", true);
@@ -52,7 +58,7 @@ static int ask(struct editor_comparer *comparer, const struct waiting *list, siz
 	int r = items == NULL ? -ENOMEM : 0;
 
 	for (size_t i = 0; r == 0 && i < count; i++)
-		r = add_question(items, &list[i]);
+		r = add_question(comparer, items, &list[i]);
 	if (r != 0 || catalog_value_count(items) == 0) {
 		catalog_value_free(items);
 		return editor_storage_fail(r, comparer->error);
@@ -63,15 +69,11 @@ static int ask(struct editor_comparer *comparer, const struct waiting *list, siz
 	if (comparer->source != NULL)
 		catalog_map_value(&request, "source", catalog_value_clone(comparer->source));
 	catalog_map_count(&request, "created", comparer->created);
-	catalog_map_bool(&request, "check_prefix", comparer->checks_prefix);
+	catalog_map_bool(&request, "review", true);
 	catalog_map_bool(&request, "old", comparer->wants_old);
 	r = editor_listings_call(comparer->listings, request, ret_answer, comparer->error);
 	if (r != 0)
 		return r;
-	if (comparer->checks_prefix) /* as in `fedcat publish`, the first request decides */
-		editor_storage_shorten(catalog_value_get_text(*ret_answer, "prefix_warning"),
-				       comparer->prefix_warning, sizeof comparer->prefix_warning);
-	comparer->checks_prefix = false;
 	if (catalog_value_count(catalog_value_get(*ret_answer, "results")) == 0)
 		return node_error_set(comparer->error, -EPROTO, "invalid response from fedcatd");
 	return 0;
@@ -102,6 +104,8 @@ static int pass_on(struct editor_comparer *comparer, const struct editor_item *i
 		.hold = is_visibility ? "" : catalog_value_get_text(hold, "reason"),
 		.visibility = is_visibility ? hold : NULL,
 		.conflicts = catalog_value_get(result, "conflicts"),
+		.reset = catalog_value_get(result, "reset"),
+		.like = catalog_value_get_text(hold, "like"),
 		.problem = catalog_value_get(result, "problem"),
 		.old = catalog_value_get(result, "old"),
 		.listing = catalog_value_get(result, "listing")};

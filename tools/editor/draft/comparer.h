@@ -22,7 +22,8 @@ struct editor_compared {
 	const char *source, *base;           /* "": none */
 	const char *hold;                    /* the reason of a hold that needs a release, or "" */
 	const struct catalog_value *visibility; /* or the hold that needs none */
-	const struct catalog_value *conflicts;
+	const char *like; /* the id that a held item matches, or "" */
+	const struct catalog_value *conflicts, *reset;
 	bool is_held, is_taken, changes_row;
 };
 
@@ -37,15 +38,14 @@ struct editor_comparer {
 	struct editor_listings *listings;
 	const char *prefix;
 	const struct catalog_value *source; /* the listings are its records; may be NULL */
-	bool wants_old, checks_prefix;
+	bool wants_old;
+	bool releases; /* no listing is held because it matches another */
 	/* Receives each item; compared is NULL if nothing was asked.  Its error ends the
 	 * comparison, and it sets the message. */
 	int (*each)(void *arg, const struct editor_item *item,
 		    const struct editor_compared *compared);
 	void *arg;
 	struct node_error *error;
-
-	char prefix_warning[NODE_ERROR_BYTES]; /* the result of checks_prefix */
 
 	/* Private, and 0 at first. */
 	struct catalog_buffer waiting;

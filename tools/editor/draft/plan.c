@@ -10,6 +10,7 @@
 
 #include "catalog/base/number.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/format/build/hidden.h"
 #include "node/answer/control.h"
 #include "tools/editor/draft/plan_file.h"
@@ -315,8 +316,56 @@ bool editor_item_is_optional(const struct editor_item *item)
 
 bool editor_item_has_question(const struct editor_item *item)
 {
-	return item->action == EDITOR_ACTION_RECORD && item->outcome != EDITOR_OUTCOME_LEFT_OUT &&
+	return (item->action == EDITOR_ACTION_RECORD || editor_item_is_optional(item)) && item->outcome != EDITOR_OUTCOME_LEFT_OUT &&
 	       (item->conflicts.len > 0 || (item->former_id != NULL && item->former_id[0] != '\0'));
+}
+
+bool editor_hold_is_match(const char *reason)
+{
+	return strcmp(reason, "like_erased") == 0 || strcmp(reason, "like_withheld") == 0 ||
+	       strcmp(reason, "duplicate") == 0 || strcmp(reason, "replaced") == 0;
+}
+
+struct catalog_value *editor_item_paths(const struct editor_item *item, const char *key)
+{
+	struct catalog_value *paths = NULL, *list = NULL;
+
+	if (item->paths.len > 0 && catalog_value_decode(item->paths, &paths) == 0 &&
+	    catalog_value_get(paths, key) != NULL)
+		list = catalog_value_take(paths, key);
+	catalog_value_free(paths);
+	return list;
+}
+
+bool editor_item_is_kept_back(const struct editor_item *item, const char *reason)
+{
+	struct catalog_value *conflicts = NULL, *taken;
+	bool is_found = false;
+
+	if (item->conflicts.len == 0 || catalog_value_decode(item->conflicts, &conflicts) != 0)
+		return false;
+	taken = editor_item_paths(item, "take");
+	for (size_t i = 0; !is_found && i < catalog_value_count(conflicts); i++) {
+		const struct catalog_value *conflict = catalog_value_at(conflicts, i, NULL);
+
+		is_found = strcmp(catalog_value_get_text(conflict, "reason"), reason) == 0 &&
+			   !catalog_values_contain_text(taken, catalog_value_get_text(conflict, "path"));
+	}
+	catalog_value_free(taken);
+	catalog_value_free(conflicts);
+	return is_found;
+}
+
+const char *editor_item_waiting(const struct editor_item *item)
+{
+	static const char *const reasons[] = {"erased", "absent", "loosened"};
+
+	if (item->outcome == EDITOR_OUTCOME_LEFT_OUT)
+		return editor_item_is_optional(item) && editor_hold_is_match(item->hold) ? item->hold : NULL;
+	for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)
+		if (editor_item_is_kept_back(item, reasons[i]))
+			return reasons[i];
+	return NULL;
 }
 
 uint64_t editor_plan_withdrawals(const struct editor_plan_summary *summary, bool withdraws_missing)

@@ -48,6 +48,8 @@ enum {
 	EDITOR_ITEM_SAVES_ROW = 16, /* publishing changes its base or hold */
 	EDITOR_ITEM_UNDECIDED = 32, /* nobody has said whether its visibility value is public */
 	EDITOR_ITEM_SCANNED = 64,   /* its scan results replace the published ones */
+	EDITOR_ITEM_STATED = 128,   /* a value that its record lacks is removed on purpose */
+	EDITOR_ITEM_OPEN = 256,     /* its portal says that access is open */
 };
 
 /* Texts are never NULL; "" and an empty span mean none.  Spans are MessagePack.
@@ -60,6 +62,7 @@ enum {
  * left out   "private", "draft", "deleted",            path, found: the column and its value
  *            "embargoed", "hidden"
  *            "held"                                    hold, or EDITOR_ITEM_UNTICKED
+ *                                                      expected: the id that it matches
  * withdraw   as for left out; "" if a user asked       reason
  * unchanged  "withdrawn" if there is nothing to withdraw or erase; else ""
  *
@@ -109,8 +112,7 @@ struct editor_plan_summary {
 	 * "harvest" (only in plans of 0.3.0). */
 	const char *doubt;
 	const char *doubt_text; /* the English sentence of `fedcat publish` */
-	/* [{kind, name, text}] about the source as a whole.  Kind "prefix": the same datasets seem
-	 * to be listed under an id prefix already. */
+	/* [{kind, name, text}] about the source as a whole. */
 	const struct catalog_value *notes;
 	/* Repairs and other findings by kind, as tools_publish_findings_list() gives them. */
 	const struct catalog_value *findings;
@@ -158,6 +160,18 @@ bool editor_item_has_older(const struct editor_item *item);
  * released. */
 bool editor_item_has_question(const struct editor_item *item);
 bool editor_item_is_optional(const struct editor_item *item);
+
+/* Whether a hold has one of the reasons of the gate (node/answer/source.h). */
+bool editor_hold_is_match(const char *reason);
+
+/* Whether an item has an undecided conflict with this reason of the gate. */
+bool editor_item_is_kept_back(const struct editor_item *item, const char *reason);
+
+/* The reason for which the gate holds an item or keeps back one of its values, or NULL. */
+const char *editor_item_waiting(const struct editor_item *item);
+
+/* The list "take", "keep" or "reset" of an item, which the caller owns; NULL if there is none. */
+struct catalog_value *editor_item_paths(const struct editor_item *item, const char *key);
 
 /* How many listings publishing would withdraw or erase, and how many it would change at all. */
 uint64_t editor_plan_withdrawals(const struct editor_plan_summary *summary, bool withdraws_missing);

@@ -171,24 +171,34 @@ struct catalog_value *editor_draft_source_interim(const struct editor_plan_summa
 	return settings;
 }
 
+static void add_paths(struct catalog_value **row, const struct editor_item *item, const char *key)
+{
+	struct catalog_value *paths = editor_item_paths(item, key);
+
+	if (paths != NULL)
+		catalog_map_value(row, key, paths);
+}
+
 struct catalog_value *editor_draft_source_row(const struct editor_plan_summary *summary,
 					      const struct editor_item *item)
 {
 	struct catalog_span record = item->record.len > 0 ? item->record : item->listing;
 	struct catalog_value *row = catalog_map_new(), *hold, *value = NULL;
+	const char *waiting = editor_item_waiting(item);
 	bool is_hidden = item->action == EDITOR_ACTION_HIDE || item->action == EDITOR_ACTION_STAY;
 
 	catalog_map_text(&row, "id", item->id);
-	if (item->action == EDITOR_ACTION_PUT && item->paths.len > 0) {
-		catalog_map_value(&row, "reset",
-				  catalog_value_decode(item->paths, &value) == 0
-					  ? catalog_value_take(value, "reset")
-					  : NULL);
-		catalog_value_free(value);
-	}
+	add_paths(&row, item, "reset");
+	if (item->outcome != EDITOR_OUTCOME_LEFT_OUT)
+		add_paths(&row, item, "take");
+	if ((item->flags & EDITOR_ITEM_RELEASED) != 0)
+		catalog_map_bool(&row, "release", true);
 	if (summary->source == NULL)
 		return row;
-	if (!is_hidden && item->outcome != EDITOR_OUTCOME_LEFT_OUT) {
+	catalog_map_optional(&row, "waiting", waiting);
+	if (waiting != NULL && item->expected[0] != '\0')
+		catalog_map_text(&row, "like", item->expected);
+	if (!is_hidden && (item->outcome != EDITOR_OUTCOME_LEFT_OUT || waiting != NULL)) {
 		catalog_map_text(&row, "base", item->base);
 		return row;
 	}

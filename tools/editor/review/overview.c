@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "catalog/base/value_get.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/response.h"
@@ -124,7 +123,7 @@ static bool releases_erased(const struct editor_plan *plan)
 	struct editor_item item;
 
 	for (uint64_t i = 0; editor_plan_at(plan, EDITOR_OUTCOME_NEW, i, &item) == 0; i++)
-		if (strcmp(item.hold, "erased") == 0)
+		if (strcmp(item.hold, "erased") == 0 || strcmp(item.hold, "like_erased") == 0)
 			return true;
 	return false;
 }
@@ -142,6 +141,16 @@ static void add_staying(struct editor_review *review, struct node_view *view)
 			editor_review_add_item(review, node_view_map(list, NULL), &item);
 	node_view_count(view, "staying_count", count);
 	node_view_flag(view, "staying_more", count > STAYING_MAX);
+}
+
+static int64_t count_matches(const struct editor_plan *plan)
+{
+	struct editor_item item;
+	int64_t count = 0;
+
+	for (uint64_t i = 0; editor_plan_at(plan, EDITOR_OUTCOME_LEFT_OUT, i, &item) == 0; i++)
+		count += editor_item_waiting(&item) != NULL;
+	return count;
 }
 
 static void add_decision(struct editor_review *review, struct node_view *view)
@@ -172,11 +181,7 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 				(int64_t)summary->counts[outcome]);
 	node_view_text(view, "doubt", summary->doubt);
 	node_view_text(view, "doubt_text", summary->doubt_text);
-	for (size_t i = 0; i < catalog_value_count(summary->notes); i++)
-		if (strcmp(catalog_value_get_text(catalog_value_at(summary->notes, i, NULL),
-						  "kind"),
-			   "prefix") == 0)
-			node_view_flag(view, "has_duplicates", true);
+	node_view_count(view, "held_matches", count_matches(review->plan));
 	node_view_text(view, "mistake", mistake);
 	node_view_flag(view, "settings_only",
 		       review->draft.kind == EDITOR_DRAFT_SOURCE || summary->removes_source);

@@ -27,6 +27,7 @@ static void add_conflict(struct editor_review *review, struct node_view *view,
 	char room[FIELD_BYTES];
 
 	node_view_copy(view, conflict, "file applied");
+	node_view_text(view, "cause", catalog_value_get_text(conflict, "reason"));
 	node_view_flag(view, "takes",
 		       catalog_values_contain_text(catalog_value_get(paths, "take"), path));
 	node_view_flag(view, "keeps",
@@ -73,14 +74,21 @@ static int add_questions(struct editor_review *review, struct node_view *view,
 	return r;
 }
 
+static bool has_checkbox(const struct editor_review *review, const struct editor_item *item)
+{
+	return editor_item_is_optional(item) && (editor_draft_is_file(&review->draft) || item->hold[0] != '\0');
+}
+
 int editor_review_add_row(struct editor_review *review, struct node_view *view,
 			  const struct editor_item *item)
 {
-	bool is_optional = editor_draft_is_file(&review->draft) && editor_item_is_optional(item);
+	bool is_optional = has_checkbox(review, item);
 	bool has_question = editor_item_has_question(item);
 
 	node_view_text(view, "hold",
 		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
+	node_view_text(view, "cause", editor_hold_is_match(item->hold) ? item->hold : "");
+	node_view_text(view, "like", item->outcome == EDITOR_OUTCOME_LEFT_OUT ? item->expected : "");
 	node_view_flag(view, "undecided",
 		       (item->flags & EDITOR_ITEM_UNDECIDED) != 0 ||
 			       review->summary->old_source == NULL);
@@ -146,12 +154,15 @@ static int read_row(const struct editor_review *review, const struct editor_item
 		    struct catalog_value *choices)
 {
 	struct catalog_value *paths = catalog_map_new(), *choice;
+	struct catalog_value *reset = editor_item_paths(item, "reset");
 	int r = read_side(review, item, "take", &paths);
 
 	if (r == 0)
 		r = read_side(review, item, "keep", &paths);
+	if (reset != NULL)
+		catalog_map_value(&paths, "reset", reset);
 	choice = catalog_map_of("paths", paths);
-	catalog_map_bool(&choice, "publish", posted(review, "publish", item->id)[0] != '\0');
+	catalog_map_bool(&choice, "publish", !has_checkbox(review, item) || posted(review, "publish", item->id)[0] != '\0');
 	catalog_map_bool(&choice, "renamed", posted(review, "renamed", item->id)[0] != '\0');
 	if (choice == NULL || differs(item, choice))
 		catalog_map_put(&r, choices, item->id, choice);
