@@ -157,6 +157,19 @@ def test_sources() -> str:
     return url
 
 
+def test_waiting_rows() -> None:
+    table = site.work / "farms.csv"
+    for first, second, is_reported in (("restricted", "restricted", False), ("", "restricted", True),
+                                       ("", "restricted", False), ("", "", True), ("", "", False)):
+        table.write_text(f"id,title,access rights\n1,Farms,{first}\n2,Herds,{second}\n")
+        site.fedcat("publish", table, "--source", "farms", "--accept-layout")
+        site.restart()
+        if is_reported:
+            subject, text = server.take(ANN)
+            assert subject == "Some rows need a decision" and site.url + "/sources/farms" in text, text
+        check_nothing_else()
+
+
 def test_hosted_source(url: str) -> None:
     def harvest() -> None:
         site.fedcat("harvest", "--once", *ALLOW, status=None)
@@ -278,5 +291,6 @@ with MailSite("--two-people", "yes") as site:
     test_outage()
     test_refusals()
     test_hosted_source(test_sources())
+    test_waiting_rows()
     test_tls()
     test_full_queue()

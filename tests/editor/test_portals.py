@@ -325,6 +325,31 @@ def check_two_people(site: Site, portal: Portal) -> None:
     assert ann.get("/sources/portal2").status == 404
 
 
+def check_draft_for_each_run(site: Site, portal: Portal) -> None:
+    ann, ben = site.sign_in("ann"), site.sign_in("ben")
+    page = connect(ann, portal.url + "/list.csv")
+    site.fedcat("harvest", "--once", *ALLOW)
+    page = ben.get(review(fetched(page)).path)
+    assert "published automatically" in page.text, page
+    page = page.submit("Publish", {"review_runs": "yes"})
+    assert "published automatically" not in page.text and not listings(site), page
+    review(ann.get(page.path + "/columns"), {"language": "fr"})
+    publish(ben.get(page.path))
+    publish(ben.get(submit(ann.get("/sources/portal"), "settings", {"every": "3600"}).path))
+    site.fedcat("source", "set", "portal", "--every", "2h")
+
+    portal.table = portal.table.replace("Daily", "Hourly")
+    site.fedcat("harvest", "--once", *ALLOW)
+    wait_for(lambda: not list(site.dir.glob("spool/run*")), "the editor to read the run")
+    assert "Hourly" not in str(listings(site))
+    page = ben.get("/sources/portal").click("Open the draft").submit("Publish", {"review_runs": None})
+    assert ben.post(page.path + "/publish", page.form("Submit for approval").pairs).status == 403
+    publish(ann.get(page.path))
+    assert "Hourly" in str(listings(site))
+    portal.table = portal.table.replace("Hourly", "Weekly")
+    assert "1 changed" in site.fedcat("harvest", "--once", *ALLOW).stdout
+
+
 def main() -> None:
     with Host() as site:
         browser, portal = site.sign_in("steward"), Portal("127.0.0.1")
@@ -339,6 +364,8 @@ def main() -> None:
         check_interrupted_holds(site, site.sign_in("steward"), Portal("127.0.0.1"))
     with Site("--two-people", "yes") as site:
         check_two_people(site, Portal("127.0.0.1"))
+    with Site("--two-people", "yes") as site:
+        check_draft_for_each_run(site, Portal("127.0.0.1"))
 
 
 if __name__ == "__main__":

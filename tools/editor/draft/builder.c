@@ -289,6 +289,8 @@ static int add_record(void *arg, const struct catalog_reader_record *record,
 		if (tools_idset_has(&builder->unticked, record->place) ||
 		    (id != NULL && tools_idset_has(&builder->unticked, item.id)))
 			item.flags = EDITOR_ITEM_UNTICKED;
+		item.flags |= (record->is_stated ? EDITOR_ITEM_STATED : 0U) |
+			      (record->is_open ? EDITOR_ITEM_OPEN : 0U);
 	} else {
 		set_rejected(&item, "record", record->problem);
 	}

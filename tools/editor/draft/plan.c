@@ -203,17 +203,18 @@ static int read_item(const struct editor_plan *plan, size_t *at, struct editor_i
 		return -EBADMSG;
 	head = plan->bytes.bytes + *at;
 	if (head[0] >= EDITOR_OUTCOME_COUNT || head[1] >= EDITOR_ACTION_COUNT ||
-	    head[2] >= CATALOG_READER_HIDDEN_COUNT)
+	    (head[2] & 0x0f) >= CATALOG_READER_HIDDEN_COUNT)
 		return -EBADMSG;
-	*item = (struct editor_item){.outcome = head[0],
-				     .action = head[1],
-				     .hidden = head[2],
-				     .flags = plan->is_version_1 ? 0 : head[head_len - 1],
-				     .base = "",
-				     .hold = "",
-				     .former_id = "",
-				     .entry = (int64_t)catalog_number_get(head + 3, 8),
-				     .seen = (int64_t)catalog_number_get(head + 11, 8)};
+	*item = (struct editor_item){
+		.outcome = head[0],
+		.action = head[1],
+		.hidden = head[2] & 0x0f,
+		.flags = plan->is_version_1 ? 0 : head[head_len - 1] | (head[2] & 0xf0U) << 4,
+		.base = "",
+		.hold = "",
+		.former_id = "",
+		.entry = (int64_t)catalog_number_get(head + 3, 8),
+		.seen = (int64_t)catalog_number_get(head + 11, 8)};
 	*at += head_len;
 	for (size_t i = 0; i < sizeof texts / sizeof *texts - absent; i++) {
 		struct catalog_span text;
@@ -316,7 +317,8 @@ bool editor_item_is_optional(const struct editor_item *item)
 
 bool editor_item_has_question(const struct editor_item *item)
 {
-	return (item->action == EDITOR_ACTION_RECORD || editor_item_is_optional(item)) && item->outcome != EDITOR_OUTCOME_LEFT_OUT &&
+	return (item->action == EDITOR_ACTION_RECORD || editor_item_is_optional(item)) &&
+	       item->outcome != EDITOR_OUTCOME_LEFT_OUT &&
 	       (item->conflicts.len > 0 || (item->former_id != NULL && item->former_id[0] != '\0'));
 }
 
@@ -349,7 +351,8 @@ bool editor_item_is_kept_back(const struct editor_item *item, const char *reason
 		const struct catalog_value *conflict = catalog_value_at(conflicts, i, NULL);
 
 		is_found = strcmp(catalog_value_get_text(conflict, "reason"), reason) == 0 &&
-			   !catalog_values_contain_text(taken, catalog_value_get_text(conflict, "path"));
+			   !catalog_values_contain_text(taken,
+							catalog_value_get_text(conflict, "path"));
 	}
 	catalog_value_free(taken);
 	catalog_value_free(conflicts);
@@ -361,7 +364,9 @@ const char *editor_item_waiting(const struct editor_item *item)
 	static const char *const reasons[] = {"erased", "absent", "loosened"};
 
 	if (item->outcome == EDITOR_OUTCOME_LEFT_OUT)
-		return editor_item_is_optional(item) && editor_hold_is_match(item->hold) ? item->hold : NULL;
+		return editor_item_is_optional(item) && editor_hold_is_match(item->hold)
+			       ? item->hold
+			       : NULL;
 	for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)
 		if (editor_item_is_kept_back(item, reasons[i]))
 			return reasons[i];

@@ -154,6 +154,7 @@ int editor_plan_writer_add(struct editor_plan_writer *writer, const struct edito
 
 	(void)catalog_number_put(catalog_number_put(head + 3, (uint64_t)item->entry, 8),
 				 (uint64_t)item->seen, 8); /* the place after them */
+	head[2] |= (uint8_t)(item->flags >> 8 << 4);
 	head[sizeof head - 1] = (uint8_t)item->flags;
 	if (r == 0)
 		r = put_bytes(writer, (struct catalog_span){head, sizeof head});

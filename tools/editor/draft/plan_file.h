@@ -9,7 +9,8 @@
  *
  * Numbers are big-endian.  The digest is the SHA-256 of everything before the summary, followed by
  * the member, the prefix and the doubt, each with its NUL, and by the source's settings
- * if there are any.  Version 1 lacks the flags, and the last three texts and spans.
+ * if there are any.  Version 1 lacks the flags, and the last three texts and spans.  The upper
+ * half of the byte "hidden" has bits 8 to 11 of the flags.
  *
  * Threads  one caller at a time for each writer.
  */

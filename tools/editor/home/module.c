@@ -16,8 +16,10 @@
 #include "tools/editor/http/response.h"
 #include "tools/editor/member/hosted.h"
 #include "tools/editor/secretariat/module.h"
+#include "tools/editor/source/waiting.h"
 
 #define ITEMS_SHOWN        5
+#define ROWS_SHOWN         20 /* of one source */
 #define IMPROVEMENTS_SHOWN 3
 
 static int add_harvest_problems(struct editor_request *request)
@@ -72,6 +74,21 @@ static int add_hidden(struct editor_request *request)
 	return r;
 }
 
+static int add_waiting(struct editor_request *request)
+{
+	struct catalog_value *message =
+				     catalog_map_of("op", catalog_value_new_string("source-list")),
+			     *answer = NULL;
+	int r;
+
+	catalog_map_bool(&message, "counts", false);
+	r = editor_request_ask(request, message, &answer);
+	if (r == 0)
+		r = editor_waiting_add(request, catalog_value_get(answer, "sources"), ROWS_SHOWN);
+	catalog_value_free(answer);
+	return r;
+}
+
 static int add_catalogue(struct editor_request *request)
 {
 	struct editor_cached cached;
@@ -105,7 +122,7 @@ static int show_home(struct editor_request *request)
 		return editor_response_page(request, "home", NODE_WORDS("Home"));
 	}
 	/* Drafts remain available while the node is down. */
-	if (add_hidden(request) != 0 || add_catalogue(request) != 0)
+	if (add_hidden(request) != 0 || add_catalogue(request) != 0 || add_waiting(request) != 0)
 		node_view_text(request->view, "node_problem", request->error.text);
 	editor_desk_list_add(request, ITEMS_SHOWN);
 	editor_member_add_update(request);

@@ -17,7 +17,7 @@
 #include "tools/editor/draft/drafts.h"
 #include "tools/editor/inbox/application.h"
 
-#define FAILING_FILE      "failing-sources" /* the reported names, each between two line breaks */
+#define FAILING_FILE      "failing-sources" /* reported states, each between two line breaks */
 #define FAILING_BYTES_MAX ((size_t)1024 * 1024)
 #define MOTIONS_FILE      "mailed-motions" /* a line "ID KIND" for each recent notification */
 #define MOTIONS_BYTES_MAX ((size_t)1024 * 1024)
@@ -223,35 +223,72 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 		queue(&notice, request->email, request->language);
 }
 
-static void report_failures(struct editor *editor, const struct catalog_value *sources)
+/* Append the record of a source's state to now.  Returns whether old lacks it. */
+static bool note_state(int *r, const struct catalog_buffer *old, struct catalog_buffer *now,
+		       const char *name, const char *state)
+{
+	size_t start = now->len;
+
+	if (*r == 0)
+		*r = catalog_buffer_print(now, "\n%s%s\n", name, state);
+	return *r == 0 && (old->len == 0 || memmem(old->bytes, old->len, now->bytes + start,
+						   now->len - start) == NULL);
+}
+
+static int report_failure(struct editor *editor, const struct catalog_value *source,
+			  const struct catalog_buffer *old, struct catalog_buffer *now)
+{
+	const char *name = catalog_value_get_text(source, "name");
+	size_t start = now->len;
+	int r = 0;
+
+	if (catalog_value_get_text(catalog_value_get(source, "result"), "problem")[0] != '\0' &&
+	    strcmp(catalog_value_get_text(source, "kind"), "file") != 0 &&
+	    !catalog_value_get_bool(source, "unconfigured") && note_state(&r, old, now, name, "") &&
+	    !editor_notify_source(editor, "failure", name))
+		now->len = start;
+	return r;
+}
+
+/* Report that rows have started to wait, or that the last run has added some. */
+static int report_waiting(struct editor *editor, const struct catalog_value *source,
+			  const struct catalog_buffer *old, struct catalog_buffer *now)
+{
+	const struct catalog_value *result = catalog_value_get(source, "result"),
+				   *counts = catalog_value_get(result, "counts");
+	const char *name = catalog_value_get_text(source, "name");
+	int64_t count =
+		catalog_value_get_int(counts, "waiting", -1); /* failures and reviews lack it */
+	size_t start = now->len;
+	char run[64];
+	int r = 0;
+	bool is_new = count != 0 && note_state(&r, old, now, name, " waiting");
+
+	snprintf(run, sizeof run, " waiting %lld %lld", (long long)count,
+		 (long long)catalog_value_get_int(result, "time", 0));
+	if (catalog_value_get_count(counts, "newly_waiting") > 0)
+		is_new |= note_state(&r, old, now, name, run);
+	if (is_new && (count < 0 || !editor_notify_source(editor, "waiting", name)))
+		now->len = start;
+	return r;
+}
+
+static void report_sources(struct editor *editor, const struct catalog_value *sources)
 {
 	struct catalog_buffer old = {0}, now = {0};
 	int r = 0, fd = editor_directory_open(editor->dir, NULL, false);
-	bool has_new = false;
 
 	if (fd < 0)
 		return;
 	(void)editor_directory_read(fd, FAILING_FILE, FAILING_BYTES_MAX, &old); /* or none */
 	for (size_t i = 0; r == 0 && i < catalog_value_count(sources); i++) {
-		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
-		const char *name = catalog_value_get_text(source, "name");
-		size_t start = now.len;
-
-		if (catalog_value_get_text(catalog_value_get(source, "result"), "problem")[0] ==
-			    '\0' ||
-		    strcmp(catalog_value_get_text(source, "kind"), "file") == 0 ||
-		    catalog_value_get_bool(source, "unconfigured"))
-			continue;
-		r = catalog_buffer_print(&now, "\n%s\n", name);
-		if (r != 0 || (old.len > 0 && memmem(old.bytes, old.len, now.bytes + start,
-						     now.len - start) != NULL))
-			continue;
-		if (editor_notify_source(editor, "failure", name))
-			has_new = true;
-		else
-			now.len = start;
+		r = report_failure(editor, catalog_value_at(sources, i, NULL), &old, &now);
+		if (r == 0)
+			r = report_waiting(editor, catalog_value_at(sources, i, NULL), &old, &now);
 	}
-	if (r == 0 && (has_new || now.len != old.len)) /* after a failure, the mail is repeated */
+	/* If the file cannot be written, the mail is repeated. */
+	if (r == 0 &&
+	    (now.len != old.len || (now.len > 0 && memcmp(now.bytes, old.bytes, now.len) != 0)))
 		(void)editor_directory_replace(fd, FAILING_FILE, catalog_buffer_span(&now));
 	catalog_buffer_close(&old);
 	catalog_buffer_close(&now);
@@ -265,7 +302,7 @@ static void check_sources(struct editor *editor)
 	catalog_map_bool(&request, "counts", false);
 	answer = ask(editor, request);
 	if (answer != NULL)
-		report_failures(editor, catalog_value_get(answer, "sources"));
+		report_sources(editor, catalog_value_get(answer, "sources"));
 	catalog_value_free(answer);
 }
 

@@ -20,8 +20,8 @@ void editor_notify_colleague(struct editor *editor, const char *id, const char *
 bool editor_notify_invitation(struct editor *editor, const char *to, const char *language,
 			      const char *link);
 
-/* Notify the approvers about a source; kind is "harvest" or "failure".  Returns whether any
- * message was queued. */
+/* Notify the approvers about a source; kind is "harvest", "waiting" or "failure".  Returns whether
+ * any message was queued. */
 bool editor_notify_source(struct editor *editor, const char *kind, const char *name);
 
 /* Send the link PATH/ID to the officers of the node's own editor, or to its approvers if no officer
@@ -38,7 +38,8 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 void editor_notify_applicant(struct editor *editor, const char *kind,
 			     const struct editor_inbox_request *request);
 
-/* Report the scheduled sources of all members that have started to fail.  One thread at a time. */
+/* Report all members' sources that have started to fail or have waiting rows.  One thread at a
+ * time. */
 void editor_notify_sources(struct editor *host, struct editor_tenants *tenants);
 
 /* Report new and expiring motions to a council member's officers.  One thread at a time. */

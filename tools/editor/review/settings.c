@@ -26,6 +26,8 @@ static const struct {
 	{NODE_WORDS("Public values"), {"layout", "visibility", "public"}, false},
 	{NODE_WORDS("Values that are not public"), {"layout", "visibility", "private"}, false},
 	{NODE_WORDS("Other columns that leave out rows"), {"layout", "holds"}, true},
+	{NODE_WORDS("Public values"), {"layout", "accepted", "public"}, false},
+	{NODE_WORDS("Values that are not public"), {"layout", "accepted", "private"}, false},
 	{NODE_WORDS("Publish new columns automatically"), {"layout", "open"}, false},
 };
 

@@ -50,8 +50,21 @@ static int replace_earlier(struct run *run, const char *digest)
 	return r;
 }
 
-static int conclude(struct run *run, const struct editor_plan_summary *summary)
+/* Whether the gate found something that no published draft has recorded. */
+static bool needs_decision(const struct editor_plan *plan)
 {
+	struct editor_item item;
+	size_t cursor = 0;
+
+	while (editor_plan_next(plan, &cursor, &item) == 0)
+		if (editor_item_waiting(&item) != NULL && (item.flags & EDITOR_ITEM_SAVES_ROW) != 0)
+			return true;
+	return false;
+}
+
+static int conclude(struct run *run, const struct editor_plan *plan)
+{
+	const struct editor_plan_summary *summary = editor_plan_summary(plan);
 	struct catalog_value *options =
 		catalog_map_of(DIGEST, catalog_value_new_string(summary->digest));
 	struct catalog_value *counts = catalog_map_new();
@@ -59,7 +72,8 @@ static int conclude(struct run *run, const struct editor_plan_summary *summary)
 				     &run->error);
 
 	catalog_value_free(options);
-	run->is_kept = editor_plan_changes(summary, summary->doubt[0] == '\0') > 0;
+	run->is_kept =
+		editor_plan_changes(summary, summary->doubt[0] == '\0') > 0 || needs_decision(plan);
 	catalog_map_count(&counts, "rejected", summary->counts[EDITOR_OUTCOME_REJECTED]);
 	catalog_map_count(&counts, "conflicts", summary->questions);
 	catalog_map_value(&run->result, "counts", counts);
@@ -87,7 +101,7 @@ static int make_draft(struct run *run, const struct catalog_value *source, int f
 				   "the fetched catalogue cannot be read with the source's layout; "
 				   "review the portal in the editor");
 	if (r == 0)
-		r = conclude(run, editor_plan_summary(plan));
+		r = conclude(run, plan);
 	editor_plan_close(plan);
 	if (r != 0)
 		catalog_map_text(&run->result, "problem", run->error.text);

@@ -1,5 +1,5 @@
-/* tools/editor/source/collector.h - turns hosted members' scans and scheduled harvests into
- * drafts.  A source has at most one such draft, and none if nothing changed. */
+/* tools/editor/source/collector.h - turns hosted members' scans, and the scheduled harvests that
+ * need a review, into drafts.  A source has at most one such draft, and none if nothing changed. */
 #ifndef TOOLS_EDITOR_SOURCE_COLLECTOR_H
 #define TOOLS_EDITOR_SOURCE_COLLECTOR_H
 

@@ -4,4 +4,5 @@ libeditor_a_SOURCES += \
 	%D%/fetch.c %D%/fetch.h \
 	%D%/module.c %D%/module.h \
 	%D%/scans.c %D%/scans.h \
-	%D%/view.c %D%/view.h
+	%D%/view.c %D%/view.h \
+	%D%/waiting.c %D%/waiting.h

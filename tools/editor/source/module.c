@@ -17,6 +17,7 @@
 #include "tools/editor/source/defaults.h"
 #include "tools/editor/source/fetch.h"
 #include "tools/editor/source/view.h"
+#include "tools/editor/source/waiting.h"
 #include "tools/harvest/spool.h"
 
 #define DAY_S      86400
@@ -212,6 +213,8 @@ static int show_source(struct editor_request *request, const struct catalog_valu
 
 	if (r == 0)
 		r = editor_source_view_details(request, catalog_value_first(sources));
+	if (r == 0)
+		r = editor_waiting_add(request, sources, EDITOR_WAITING_SHOWN_MAX);
 	node_view_flag(request->view, "makes_drafts", makes_drafts);
 	node_view_flag(request->view, "offers_drafts",
 		       makes_drafts || request->editor->settings.needs_two_people);
