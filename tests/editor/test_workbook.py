@@ -212,11 +212,22 @@ def test_edits_survive_the_source(site: Site, browser: Browser) -> None:
     assert [listings(site)["sea-1"][name]["en"] for name in ("title", "description")] == ["Ferry routes", "Times"]
 
 
+def test_empty_cell_lifts_a_restriction(site: Site, browser: Browser) -> None:
+    (site.work / "ports.csv").write_text("ID,Title,Access rights\n1,Ports,restricted\n")
+    site.fedcat("publish", site.work / "ports.csv", "--source", "ports", "--accept-layout")
+    assert listings(site)["ports-1"]["accessRights"] == "restricted"
+    book = Book(browser)
+    book.cell("ports-1", "accessRights").value = None
+    publish(book.upload())
+    assert "accessRights" not in listings(site)["ports-1"]
+
+
 def main() -> None:
     with Site() as site:
         browser = site.sign_in("amina")
         for test in (test_template, test_template_on_command_line, test_changed_cells, test_refusals,
-                     test_text_stays_text, test_harvested, test_edits_survive_the_source):
+                     test_text_stays_text, test_harvested, test_edits_survive_the_source,
+                     test_empty_cell_lifts_a_restriction):
             print(test.__name__, flush=True)
             test(site, browser)
 
