@@ -272,7 +272,7 @@ static int add_record(void *arg, const struct catalog_reader_record *record,
 		item.path = record->hold.column;
 		item.found = record->hold.value;
 		item.flags = record->hold.is_undecided ? EDITOR_ITEM_UNDECIDED : 0;
-		if (!record->has_identifier && record->encoded.len <= CATALOG_ENTRY_BYTES_MAX)
+		if (record->encoded.len <= CATALOG_ENTRY_BYTES_MAX)
 			item.record = record->encoded;
 		item.outcome = EDITOR_OUTCOME_LEFT_OUT;
 		item.hidden = record->hidden;

@@ -217,7 +217,8 @@ static int add_held(struct editor_request *request, const struct catalog_value *
 			if (position < paging.first || position >= paging.end)
 				continue;
 			view = node_view_map(list, NULL);
-			node_view_copy(view, row, "id state");
+			node_view_copy(view, row, "id state like");
+			node_view_text(view, "cause", catalog_value_get_text(row, "waiting"));
 			node_view_copy(view, catalog_value_get(row, "hold"), "reason column value");
 		}
 		cursor = r == 0 ? catalog_value_take(page, "cursor") : NULL;
