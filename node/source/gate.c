@@ -9,6 +9,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/placeholder.h"
 #include "catalog/vocabulary/use.h"
 #include "node/source/derived.h"
 #include "node/source/erased.h"
@@ -170,8 +171,9 @@ static bool is_blank(const struct node_gate *gate, const struct catalog_value *v
 	struct catalog_licence licence;
 
 	if (text != NULL)
-		return text[0] == '\0' || catalog_licence_recall(gate->memory, text, strlen(text),
-								 &licence) == -ENODATA;
+		return catalog_placeholder_is(text, strlen(text)) ||
+		       catalog_licence_recall(gate->memory, text, strlen(text), &licence) ==
+			       -ENODATA;
 	for (size_t i = 0; i < catalog_value_count(value); i++)
 		if (!is_blank(gate, catalog_value_at(value, i, NULL)))
 			return false;
