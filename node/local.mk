@@ -23,6 +23,7 @@ libnode_a_SOURCES = \
 	%D%/ask/client.c %D%/ask/client.h \
 	%D%/home/age.c %D%/home/age.h \
 	%D%/home/services.c %D%/home/services.h \
+	%D%/home/state.c %D%/home/state.h \
 	%D%/home/config.c %D%/home/config.h \
 	%D%/home/config_file.c %D%/home/config_file.h \
 	%D%/home/config_list.c %D%/home/config_list.h \
@@ -261,6 +262,10 @@ libnode_a_SOURCES = \
 	%D%/source/row.c %D%/source/row.h \
 	%D%/source/source.c %D%/source/source.h \
 	%D%/source/store.c %D%/source/store.h \
+	%D%/decision/file.c %D%/decision/file.h \
+	%D%/decision/merge.c %D%/decision/merge.h \
+	%D%/decision/snapshot.c %D%/decision/snapshot.h \
+	%D%/decision/sources.c %D%/decision/sources.h \
 	%D%/snippet.c %D%/snippet.h \
 	%D%/socket.c %D%/socket.h \
 	%D%/spelling.c %D%/spelling.h \

@@ -18,6 +18,7 @@
 #include "catalog/upkeep/index_renames.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "gossip/confirm.h"
+#include "node/decision/file.h"
 #include "node/home/age.h"
 #include "node/home/config.h"
 #include "node/answer/control.h"
@@ -168,8 +169,12 @@ static void expire_rules(struct node_standalone *alone)
 static int open_store(struct node_standalone *alone, struct node_error *error)
 {
 	char mounted[NODE_DATADIR_PATH_BYTES];
-	int r = node_datadir_store(alone->dir, &alone->store, error);
+	int r = node_decision_file_check_restore(alone->dir, error);
 
+	if (r == 0)
+		r = node_datadir_store(alone->dir, &alone->store, error);
+	if (r == 0)
+		r = node_decision_file_open(alone->dir, alone->store, alone->charter, error);
 	if (r == 0)
 		r = node_datadir_amended(alone->dir, alone->store, alone->charter, error);
 	if (r == 0)
@@ -185,12 +190,18 @@ static int open_store(struct node_standalone *alone, struct node_error *error)
 static int open_store_to_read(struct node_standalone *alone, struct node_error *error)
 {
 	char why[CATALOG_CHANGE_WHY_BYTES] = "";
-	int r = node_datadir_store_shared(alone->dir, &alone->store, error);
+	int r = node_decision_file_check_restore(alone->dir, error);
 
+	if (r == 0)
+		r = node_datadir_store_shared(alone->dir, &alone->store, error);
 	if (r == -ENOENT) {
 		r = catalog_store_open_empty(&catalog_index_subscriber, &alone->store);
 		if (r == 0)
 			r = catalog_charter_store_open(alone->store, alone->charter, why);
+		/* It has no listings to hide; a command that writes reports a damaged file. */
+		if (r == 0 &&
+		    node_decision_file_rebuild(alone->dir, alone->store, alone->charter, NULL) == 0)
+			r = catalog_hiding_upkeep_run(alone->store, alone->charter, 0);
 	} else if (r == 0) {
 		r = catalog_charter_store_read(alone->store, alone->charter, why);
 	} else {

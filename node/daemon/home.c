@@ -9,6 +9,7 @@
 #include "gossip/roster.h"
 #include "node/answer/via.h"
 #include "node/ask/channel.h"
+#include "node/decision/file.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 #include "node/home/mounted.h"
@@ -234,12 +235,16 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 		home->lock = -1;
 		return r;
 	}
-	r = node_datadir_charter(dir, &home->charter, ret_error);
+	r = node_decision_file_check_restore(dir, ret_error);
+	if (r == 0)
+		r = node_datadir_charter(dir, &home->charter, ret_error);
 	if (r != 0)
 		return r;
 	r = node_datadir_store(dir, &home->store, ret_error);
 	if (r == 0)
 		catalog_store_search_later(home->store, later_of(config));
+	if (r == 0)
+		r = node_decision_file_open(dir, home->store, home->charter, ret_error);
 	if (r == 0)
 		r = node_datadir_amended(dir, home->store, home->charter, ret_error);
 	if (r != 0)

@@ -4,7 +4,10 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <fnmatch.h>
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -12,22 +15,10 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
 #include "node/answer/erasures.h"
-#include "node/home/link_report.h"
+#include "node/home/state.h"
 #include "node/periodic.h"
 
 #define PERIOD_MS 1000
-
-/* Patterns for the components of a path.  A command locks the directory of the files that it uses.
- */
-static const char *const copies[][5] = {{NODE_LINK_REPORT_FILE},
-					{"scan", "files"},
-					{"scan", "status"},
-					{"harvest", "*", "[0-9]*"},
-					{"harvest", "review", "*", "[0-9]*"},
-					{"spool", "result..*"},
-					{"spool", "run.."},
-					{"spool", "translated.."}};
-#define COPY_COUNT (sizeof copies / sizeof *copies)
 
 struct node_purge {
 	struct node_periodic periodic;
@@ -35,14 +26,17 @@ struct node_purge {
 	const char *dir;
 	uint32_t log;
 	uint64_t next;
-	int64_t until_s[COPY_COUNT]; /* delete files that were changed until then; 0: none */
+	int64_t until_s[NODE_STATE_ROWS_MAX]; /* delete files that were changed until then; 0: none
+					       */
 	bool has_more;
 };
 
-/* Closes fd, which may be -1.  Returns whether a directory was locked.  Less privileged processes
- * write these directories, so links are not followed. */
-static bool remove_matching(int fd, const char *const *patterns, int64_t until_s)
+/* Closes fd, which may be -1.  Returns whether a command had locked a directory.  Less privileged
+ * processes write these directories, so links are not followed. */
+static bool remove_matching(int fd, const char *pattern, int64_t until_s)
 {
+	const char *rest = pattern + strcspn(pattern, "/");
+	char first[NAME_MAX + 1];
 	DIR *dir = fd >= 0 ? fdopendir(fd) : NULL;
 	const struct dirent *entry;
 	struct stat file;
@@ -53,15 +47,16 @@ static bool remove_matching(int fd, const char *const *patterns, int64_t until_s
 			(void)close(fd); /* only read */
 		return false;
 	}
+	(void)snprintf(first, sizeof first, "%.*s", (int)(rest - pattern), pattern); /* it fits */
 	while ((entry = readdir(dir)) != NULL) {
 		const char *name = entry->d_name;
 
-		if (fnmatch(patterns[0], name, FNM_PERIOD) != 0)
+		if (fnmatch(first, name, FNM_PERIOD) != 0)
 			continue;
-		if (patterns[1] != NULL)
+		if (*rest != '\0')
 			is_busy |= remove_matching(
 				openat(fd, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC),
-				patterns + 1, until_s);
+				rest + 1, until_s);
 		else if (fstatat(fd, name, &file, AT_SYMLINK_NOFOLLOW) != 0 ||
 			 file.st_mtime > until_s)
 			continue;
@@ -84,18 +79,20 @@ static void run(void *arg)
 		purge->next = catalog_value_get_count(page, "next");
 	purge->has_more = purge->next < catalog_value_get_count(page, "size");
 	list = catalog_value_get(page, "erasures");
-	for (size_t i = 0; i < COPY_COUNT; i++) {
+	for (size_t i = 0; node_state_table[i].pattern != NULL; i++) {
+		const struct node_state *state = &node_state_table[i];
 		int64_t *until_s = &purge->until_s[i];
 		size_t count = catalog_value_count(list);
 
-		if (count > 0)
+		if (count > 0 && state->class == NODE_STATE_CACHE &&
+		    (state->flags & NODE_STATE_HOSTED) == 0)
 			*until_s = catalog_value_get_int(catalog_value_at(list, count - 1, NULL),
 							 "time_s", 0);
 		if (*until_s == 0 || purge->has_more)
 			continue;
 		/* A running command may write the erased text again before it ends. */
 		*until_s = remove_matching(open(purge->dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC),
-					   copies[i], *until_s)
+					   state->pattern, *until_s)
 				   ? INT64_MAX
 				   : 0;
 	}
@@ -117,7 +114,7 @@ static bool is_due(void *arg)
 	struct catalog_txn *txn;
 	int r;
 
-	for (size_t i = 0; i < COPY_COUNT; i++)
+	for (size_t i = 0; i < NODE_STATE_ROWS_MAX; i++)
 		if (purge->until_s[i] != 0)
 			return true;
 	if (catalog_store_begin(purge->store, &txn) != 0)

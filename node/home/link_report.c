@@ -1,11 +1,15 @@
 #include "node/home/link_report.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "node/home/datadir.h"
+#include "node/home/owner.h"
+#include "node/home/state.h"
 
 static int append_line(struct catalog_buffer *text, const struct catalog_value *value)
 {
@@ -14,10 +18,40 @@ static int append_line(struct catalog_buffer *text, const struct catalog_value *
 	return r == 0 ? catalog_buffer_append(text, "\n", 1) : r;
 }
 
+static int path_of(const char *dir, const char *name, char ret_path[NODE_DATADIR_PATH_BYTES],
+		   struct node_error *error)
+{
+	char folder[NODE_DATADIR_PATH_BYTES];
+	int r = node_datadir_path(dir, NODE_STATE_LINK_DIR, folder, error);
+
+	return r != 0 ? r : node_datadir_path(folder, name, ret_path, error);
+}
+
+int node_link_report_find(const char *dir, const char *name, char ret_path[NODE_DATADIR_PATH_BYTES])
+{
+	if (path_of(dir, name, ret_path, NULL) == 0 && access(ret_path, F_OK) == 0)
+		return 0;
+	return node_datadir_path(dir, name, ret_path, NULL);
+}
+
+int node_link_report_save(const char *dir, const char *name, struct catalog_span bytes,
+			  struct node_error *ret_error)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	int r = node_owner_create(dir, NODE_STATE_LINK_DIR, true, ret_error);
+
+	if (r == 0)
+		r = path_of(dir, name, path, ret_error);
+	if (r == 0)
+		r = node_datadir_write(path, bytes, 0644, ret_error);
+	if (r == 0 && node_datadir_path(dir, name, path, NULL) == 0)
+		(void)unlink(path); /* the old file is no longer read */
+	return r;
+}
+
 int node_link_report_write(const char *dir, const struct catalog_value *summary,
 			   const struct catalog_value *dead, struct node_error *ret_error)
 {
-	char path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_buffer text = {0};
 	int r = append_line(&text, summary);
 
@@ -26,9 +60,8 @@ int node_link_report_write(const char *dir, const struct catalog_value *summary,
 	if (r != 0)
 		r = node_error_set(ret_error, r, "out of memory");
 	if (r == 0)
-		r = node_datadir_path(dir, NODE_LINK_REPORT_FILE, path, ret_error);
-	if (r == 0)
-		r = node_datadir_write(path, catalog_buffer_span(&text), 0644, ret_error);
+		r = node_link_report_save(dir, NODE_LINK_REPORT_FILE, catalog_buffer_span(&text),
+					  ret_error);
 	catalog_buffer_close(&text);
 	return r;
 }
@@ -80,10 +113,13 @@ int node_link_report_read(const char *dir, int64_t after, struct catalog_value *
 	struct catalog_value *summary = NULL;
 	char path[NODE_DATADIR_PATH_BYTES];
 	FILE *file = NULL;
-	int r = -ENODATA;
+	int fd = -1, r = -ENODATA;
 
-	if (dir != NULL && node_datadir_path(dir, NODE_LINK_REPORT_FILE, path, NULL) == 0)
-		file = fopen(path, "re");
+	/* The sandboxed check must not make the node read another file, or wait for a pipe. */
+	if (dir != NULL && node_link_report_find(dir, NODE_LINK_REPORT_FILE, path) == 0)
+		fd = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+	if (fd >= 0 && (file = fdopen(fd, "r")) == NULL)
+		(void)close(fd); /* only read */
 	if (file != NULL && links != NULL)
 		r = read_line(file, &summary);
 	if (r == 0 && after > 0)

@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 #include "catalog/base/value.h"
-#include "node/error.h"
+#include "node/home/datadir.h"
 
 #define NODE_LINK_REPORT_FILE       "link-report"
 #define NODE_LINK_REPORT_LINE_MAX   16384
@@ -26,5 +26,14 @@ int node_link_report_write(const char *dir, const struct catalog_value *summary,
  * position of the first page. A missing or damaged file has no summary, and damaged lines are
  * skipped. The caller owns *ret_page. Returns 0, -ENOMEM. */
 int node_link_report_read(const char *dir, int64_t after, struct catalog_value **ret_page);
+
+/* Find a file of the link check: in its directory, or else in dir, where versions up to 0.4.0 wrote
+ * it.  Returns 0, -ENAMETOOLONG. */
+int node_link_report_find(const char *dir, const char *name,
+			  char ret_path[NODE_DATADIR_PATH_BYTES]);
+
+/* Replace a file of the link check.  Returns as node_datadir_write(). */
+int node_link_report_save(const char *dir, const char *name, struct catalog_span bytes,
+			  struct node_error *ret_error);
 
 #endif

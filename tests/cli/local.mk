@@ -25,6 +25,7 @@ DEFAULT_TESTS += %D%/test_audit.sh
 DEFAULT_TESTS += %D%/test_auditor.sh
 DEFAULT_TESTS += %D%/test_backup.sh
 DEFAULT_TESTS += %D%/test_backup_safety.sh
+DEFAULT_TESTS += %D%/test_restore_decisions.py %D%/test_state_mounts.py
 DEFAULT_TESTS += %D%/test_bad_disk.sh
 DEFAULT_TESTS += %D%/test_bad_input.sh
 DEFAULT_TESTS += %D%/test_base.sh

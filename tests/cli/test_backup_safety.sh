@@ -186,6 +186,8 @@ reports '(.files | length) == 7 and .omitted == [$work + "/one.jsonl", $work + "
 run fedcat restore "$newest" --dir restored
 echo edited >restored/maps/new/a.jq
 run fedcat restore "$newest" --dir restored --yes
+grep -q edited restored/maps/new/a.jq || fail "the later mapping was lost"
+run fedcat restore "$newest" --dir restored --yes --exact
 for file in $files; do cmp "node/$file" "restored/$file"; done
 [ -x restored/hook ] || fail "the hook is not executable"
 grep -q edited restored/replaced-*/maps/new/a.jq

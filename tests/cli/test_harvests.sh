@@ -152,6 +152,12 @@ exits 0 harvest --once
 exits 0 bundle export log.bundle
 rm -r "$dir/store"
 exits 0 bundle import log.bundle
+start nbs
+exits 4 harvest --once --yes
+says "source health was rebuilt"
+stop nbs
+rm -r "$dir/store" "$dir/decisions"
+exits 0 bundle import log.bundle
 echo '2,Beds,Beds by ward,Otieno' >>health.csv
 start nbs
 is_held() {

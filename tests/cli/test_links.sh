@@ -47,8 +47,8 @@ jq -e '.good == 4' out >/dev/null || fail "two servers were asked one after the 
 for id in both-one both-two; do expect 0 fedcat withdraw "$id"; done
 
 # Since when is remembered.
-sed 's/:"20[0-9-]*"/:"2020-02-02"/g' "$FEDCAT_DIR/links" >older
-mv older "$FEDCAT_DIR/links"
+sed 's/:"20[0-9-]*"/:"2020-02-02"/g' "$FEDCAT_DIR/link-check/links" >older
+mv older "$FEDCAT_DIR/link-check/links"
 links
 says out "2020-02-02"
 says out "2 good, 1 dead, 2 doubtful, 1 not checked"

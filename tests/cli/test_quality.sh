@@ -52,14 +52,14 @@ done
 
 # A report of several pages, with a damaged line.
 {
-	head -n 1 "$FEDCAT_DIR/link-report"
+	head -n 1 "$FEDCAT_DIR/link-check/link-report"
 	awk 'BEGIN { for (i = 100000; i < 125000; i++) printf "{\"url\": \"http://0.example/%d\", \"what\": \"404\"}\n", i }'
 	echo '{"url": '
 	echo "{\"url\": \"$web/good\"}"
 } >report
-mv report "$FEDCAT_DIR/link-report"
+mv report "$FEDCAT_DIR/link-check/link-report"
 expect 0 fedcat quality good --json
 holds '.listings[0].dead_url | endswith("/good")'
-echo damaged >"$FEDCAT_DIR/link-report"
+echo damaged >"$FEDCAT_DIR/link-check/link-report"
 expect 0 fedcat quality --json
 holds '.links_checked == null'

@@ -122,6 +122,18 @@ send() {
 	on "$2" bundle import sent.bundle
 }
 
+# A restore does not revive a cancelled record, also if the store is lost.
+rm -r federation
+found sole
+publish sole 1 2
+on sole key rotate --output cancelled.txt
+publish sole 3 3
+on sole backup uncancelled
+on sole key rotate --after 1 --output instead.txt
+rm -r "$(dir sole)/store"
+on sole restore uncancelled --yes --json
+expect '.kept == ["A routine key rotation stays cancelled."]'
+
 # A restore carries over the newer record, and warns if there is none.
 rm -r federation
 found sole

@@ -21,12 +21,12 @@ has a 1 || fail "the host lacks the withdrawal"
 on ngo source --json
 reports '.limit == 20 and .sources[0].listings == 1'
 
-# Erased rows do not return after the store is lost, even if they are renumbered.
+# Erased rows do not return after the store and decisions are lost, even if they are renumbered.
 printf 'ID,Title\n1,Tenants\n2,Farms\n' >land.csv
 on ngo publish land.csv --source land --prefix land- --accept-layout
 on ngo withdraw land-1 --erase
 on ngo withdraw "$(fedcat --dir "$(dir ngo)" export --format native | jq -r 'select(.listing.title.und == "Wells") | .id')" --erase
-rm -r "$(dir ngo)/store"
+rm -r "$(dir ngo)/store" "$(dir ngo)/decisions"
 on ngo publish water.csv --source water --accept-layout --json
 reports '.new == 0 and .held == 1'
 printf 'ID,Title\n1,Farms\n2,Tenants\n' >land.csv
@@ -36,6 +36,6 @@ reports '.new == 0 and .changed == 1 and .rejected == 1'
 # Listings with opaque ids are adopted again.
 printf 'Title,Description\nDams,Heights of dams\n' >dams.csv
 on ngo publish dams.csv --source dams --prefix '' --accept-layout
-rm -r "$(dir ngo)/store"
+rm -r "$(dir ngo)/store" "$(dir ngo)/decisions"
 on ngo publish dams.csv --source dams --accept-layout --json
 reports '.new == 0 and .unchanged == 1'

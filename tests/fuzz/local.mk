@@ -84,6 +84,9 @@ FUZZ_TARGETS += %D%/fuzz_address
 %C%_fuzz_address_SOURCES = %D%/fuzz_address.c $(FUZZ_MAIN)
 %C%_fuzz_address_LDADD = $(NODE) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_snapshot
+%C%_fuzz_snapshot_SOURCES = %D%/fuzz_snapshot.c $(FUZZ_MAIN)
+%C%_fuzz_snapshot_LDADD = $(NODE) $(FUZZ_ENGINE)
 FUZZ_TARGETS += %D%/fuzz_link_report
 %C%_fuzz_link_report_SOURCES = %D%/fuzz_link_report.c $(FUZZ_MAIN)
 %C%_fuzz_link_report_LDADD = $(NODE) $(FUZZ_ENGINE)

@@ -209,7 +209,7 @@ def check_joining(council: list[Container]) -> None:
     editor.env["FEDCAT_EDITOR_INBOX_URL"] = "https://data.moh.example/requests"
     check_member(node, editor, services["harvester"], "moh", volume("m-backup"))
     services["links"].start()  # before admission it has nothing to check, and waits for an hour
-    wait_for("the link report", (volume("m-node") / "link-report").exists)
+    wait_for("the link report", (volume("m-node") / "link-check/link-report").exists)
     for service in services.values():
         service.stop()
 

@@ -25,6 +25,8 @@ def check_backup(site: Site) -> None:
     for name in names:
         (site.dir / name).write_text("{}")
     site.fedcat("restore", f"{backup}/", "--yes")
+    assert all((site.dir / name).read_text() == "{}" for name in names), "a cancelled confirmation returned"
+    site.fedcat("restore", f"{backup}/", "--yes", "--exact")
     for name in names:
         assert (site.dir / name).read_text() == confirmed
         assert next(site.dir.glob(f"replaced-*/{name}")).read_text() == "{}"

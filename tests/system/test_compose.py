@@ -71,7 +71,7 @@ def test_services(server: DockerServer) -> None:
     for name in SERVICES - {"caddy"}:
         found = server.run(f"find {roots[name]}{NODE} -name '*.key' -o -name control.sock")
         assert bool(found) == (name in ("node", "backup")), (name, found)
-    for path in "/backup/???/member.key", f"{NODE}/link-report", f"{NODE}/scan/status":
+    for path in "/backup/???/member.key", f"{NODE}/link-check/link-report", f"{NODE}/scan/status":
         wait_for(path, functools.partial(server.succeeds, f"ls {roots['backup']}{path}"))
 
 

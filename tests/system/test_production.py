@@ -140,7 +140,7 @@ def scan_on_request(server: Server) -> None:
 
 
 def dead_links(server: Server) -> set[str]:
-    return set(re.findall(r"/(\w+)\.csv", server.run(f"cat {NODE}/link-report")))
+    return set(re.findall(r"/(\w+)\.csv", server.run(f"cat {NODE}/link-check/link-report")))
 
 
 def check_links(server: Server) -> None:

@@ -3,10 +3,11 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
 #include <unistd.h>
 
-#include "catalog/base/count.h"
+#include "node/home/state.h"
 #include "tools/scan/directory.h"
 
 const char *tools_scan_hosted_dir(const char *node_dir, const char *member,
@@ -65,15 +66,17 @@ int tools_scan_hosted_request(const char *node_dir, const char *member,
 
 int tools_scan_hosted_erase(const char *node_dir, const char *member, int64_t erased_s)
 {
-	static const char *const names[] = {TOOLS_SCAN_DIRECTORY "/" TOOLS_SCAN_FILES,
-					    TOOLS_SCAN_DIRECTORY "/" TOOLS_SCAN_STATUS};
+	static const char prefix[] = TOOLS_SCAN_DIRECTORY "/member.*/";
 	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES];
 	struct stat file;
 
 	if (tools_scan_directory_is_locked(tools_scan_hosted_dir(node_dir, member, dir)))
 		return -EBUSY;
-	for (size_t i = 0; i < COUNT(names); i++)
-		if (node_datadir_path(dir, names[i], path, NULL) == 0 && lstat(path, &file) == 0 &&
+	for (const struct node_state *state = node_state_table; state->pattern != NULL; state++)
+		if (state->class == NODE_STATE_CACHE &&
+		    strncmp(state->pattern, prefix, strlen(prefix)) == 0 &&
+		    node_datadir_path(dir, state->pattern + strlen(prefix), path, NULL) == 0 &&
+		    lstat(path, &file) == 0 &&
 		    file.st_mtime - (int64_t)2 * TOOLS_SCAN_HOSTED_SECONDS_MAX <= erased_s &&
 		    unlink(path) != 0)
 			return -errno;

@@ -193,40 +193,44 @@ static bool contains(const struct records *records, const struct record *record)
 	return false;
 }
 
-struct merge {
-	uint32_t log;
-	struct records replaced;
-};
-
-static int merge_body(struct catalog_txn *txn, void *arg)
+static bool has_proposal(const struct records *records, const struct record *record)
 {
-	const struct merge *merge = arg;
-	struct records records;
-	int r = load(txn, merge->log, &records);
+	struct catalog_line cut_off = {.size = size_of(&record->cut_off),
+				       .root = record->cut_off.root};
 
-	for (size_t i = 0; r == 0 && i < merge->replaced.count; i++) {
-		if (contains(&records, &merge->replaced.items[i]))
-			continue;
-		if (records.count == CATALOG_ROTATION_RECORDS_MAX)
-			remove_oldest(&records, &merge->replaced.items[i].old_key);
-		records.items[records.count++] = merge->replaced.items[i];
-	}
-	return r != 0 ? r : save(txn, &records);
+	for (size_t i = 0; i < records->count; i++)
+		if (matches(&records->items[i], &record->new_key, &cut_off))
+			return true;
+	return false;
 }
 
-int catalog_rotation_merge(struct catalog_store *store, struct catalog_store *replaced,
-			   uint32_t log)
+int catalog_rotation_merge(struct catalog_txn *txn, struct catalog_span key,
+			   struct catalog_span row, bool is_later)
 {
-	struct merge merge = {.log = log};
-	struct catalog_txn *txn;
-	int r = catalog_store_begin(replaced, &txn);
+	struct records records, other = {.count = row.len / sizeof(struct record)};
+	int cancelled = 0, r;
 
+	if (key.len != ROW_KEY_BYTES || row.len > sizeof other.items ||
+	    row.len % sizeof(struct record) != 0)
+		return -EIO;
+	memcpy(other.items, row.bytes, row.len);
+	r = load(txn, (uint32_t)catalog_number_get(key.bytes + 3, 4), &records);
 	if (r != 0)
 		return r;
-	r = load(txn, log, &merge.replaced);
-	catalog_store_end(txn);
-	return r != 0 || merge.replaced.count == 0 ? r
-						   : catalog_store_write(store, merge_body, &merge);
+	for (size_t i = records.count; is_later && i-- > 0;)
+		if (!has_proposal(&other, &records.items[i])) {
+			remove_at(&records, i);
+			cancelled++;
+		}
+	for (size_t i = 0; i < other.count; i++) {
+		if (contains(&records, &other.items[i]))
+			continue;
+		if (records.count == CATALOG_ROTATION_RECORDS_MAX)
+			remove_oldest(&records, &other.items[i].old_key);
+		records.items[records.count++] = other.items[i];
+	}
+	r = save(txn, &records);
+	return r != 0 ? r : cancelled;
 }
 
 int catalog_rotation_is_open(struct catalog_txn *txn, const struct catalog_member *member)

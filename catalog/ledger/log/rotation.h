@@ -27,10 +27,11 @@ int catalog_rotation_begin(struct catalog_store *store, const struct catalog_cha
 /* Forget the proposals that the council has not adopted, so that they keep no entries. */
 int catalog_rotation_cancel(struct catalog_store *store, const struct catalog_member *member);
 
-/* After a restore: add the records of the replaced store.  The backup's own ends still apply until
- * the newer entries have returned. */
-int catalog_rotation_merge(struct catalog_store *store, struct catalog_store *replaced,
-			   uint32_t log);
+/* After a restore: add the records in a row of the replaced store.  The backup's own ends still
+ * apply until the newer entries have returned.  If the row is later, proposals that it lacks were
+ * cancelled, and are removed.  Returns their number. */
+int catalog_rotation_merge(struct catalog_txn *txn, struct catalog_span key,
+			   struct catalog_span row, bool is_later);
 
 /* Whether a recorded rotation awaits the council or the new key's signature.  Returns 1 or 0. */
 int catalog_rotation_is_open(struct catalog_txn *txn, const struct catalog_member *member);

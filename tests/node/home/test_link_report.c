@@ -47,7 +47,7 @@ static void test_round_trip(void **state)
 	static const char *const pieces[] = {"a", "\"", "\\", "\n", "\u00e9", "}", "https://x/"};
 	struct catalog_value *summary = scratch_value("{'run': 'r'}"), *found;
 	struct catalog_value *dead = catalog_value_new_list();
-	char dir[] = "/tmp/fedcat_test.XXXXXX";
+	char dir[] = "/tmp/fedcat_test.XXXXXX", path[64];
 	unsigned seed = first_seed();
 	size_t pages;
 
@@ -70,6 +70,8 @@ static void test_round_trip(void **state)
 	catalog_value_free(found);
 	catalog_value_free(dead);
 	catalog_value_free(summary);
+	snprintf(path, sizeof path, "%s/link-check", dir);
+	scratch_empty(path);
 	scratch_empty(dir);
 }
 

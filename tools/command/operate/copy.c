@@ -11,55 +11,65 @@
 
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/log.h"
-#include "node/branding/branding.h"
-#include "node/home/age.h"
+#include "node/home/datadir.h"
 #include "node/home/owner.h"
-#include "node/home/config_proxy.h"
-#include "node/home/services.h"
-#include "node/peer/seen.h"
 #include "tools/command/operate/named_files.h"
 #include "tools/command/operate/scrub.h"
 #include "tools/command/operate/tree.h"
-#include "tools/scan/directory.h"
-#include "tools/scan/headers.h"
 
-#define FILE_BYTES_MAX (16u * 1024 * 1024)
-#define EDITOR_DIR     "editor"
-#define EDITOR_INBOX   EDITOR_DIR "/inbox"
-#define EDITOR_LOCK    EDITOR_DIR "/serve.lock"
-#define SCAN_HEADERS   "/" TOOLS_SCAN_DIRECTORY "/" TOOLS_SCAN_HEADERS
+#define FILE_BYTES_MAX (256u * 1024 * 1024)
+#define EDITOR_LOCK    "editor/serve.lock"
 
-/* What is neither a key nor the charter (tools/command/operate/keys.h) nor the store. */
-static const struct {
-	const char *name;
-	unsigned mode;
-} files[] = {
-	{NODE_DATADIR_CONFIG, 0644}, {NODE_DATADIR_COLUMNS, 0644},
-	{NODE_DATADIR_LINKS, 0644},  {NODE_DATADIR_TOKENS, 0600},
-	{NODE_SEEN_FILE, 0600},      {NODE_CONFIG_PROXY_CA_FILE, 0644},
-	{NODE_DATADIR_HOST, 0644},   {NODE_AGE_FILE, 0600},
+/* A backup has these besides the paths of node/home/state.h. */
+static const char *const metadata[] = {TOOLS_COPY_MARK, TOOLS_NAMED_FILES_LIST};
+
+int tools_copy_find(const char *dir, const struct node_state *state, glob_t *ret_found)
+{
+	char prefix[NODE_DATADIR_PATH_BYTES];
+
+	if ((size_t)snprintf(prefix, sizeof prefix, "%s/", dir) >= sizeof prefix)
+		return -ENAMETOOLONG;
+	return tools_tree_find(prefix, state->pattern, ret_found) == GLOB_NOSPACE ? -ENOMEM : 0;
+}
+
+struct walk {
+	const char *from, *to;
+	struct node_error *error;
+	bool has_store;
 };
 
-/* All that a copy may have at its top but the store's directory. */
-static const char *const names[] = {
-	NODE_DATADIR_CHARTER,
-	NODE_DATADIR_KEY,
-	(NODE_DATADIR_KEY ".next"),
-	NODE_DATADIR_NODE_KEY,
-	NODE_DATADIR_JOINING,
-	NODE_DATADIR_CONFIG,
-	NODE_DATADIR_COLUMNS,
-	NODE_DATADIR_LINKS,
-	NODE_DATADIR_TOKENS,
-	NODE_DATADIR_HOST,
-	NODE_SEEN_FILE,
-	NODE_AGE_FILE,
-	NODE_CONFIG_PROXY_CA_FILE,
-	TOOLS_COPY_MARK,
-	TOOLS_NAMED_FILES_LIST,
-	(NODE_DATADIR_STORE "/data.mdb"),
-	(NODE_DATADIR_STORE "/lock.mdb"),
-};
+/* Visit each declared path that exists in walk->from. */
+static int each_path(struct walk *walk,
+		     int (*visit)(struct walk *walk, const struct node_state *state,
+				  const char *name))
+{
+	int r = 0;
+
+	for (const struct node_state *state = node_state_table; r == 0 && state->pattern != NULL;
+	     state++) {
+		glob_t found = {0};
+
+		r = tools_copy_find(walk->from, state, &found);
+		if (r != 0)
+			r = node_error_set(walk->error, r, "cannot list %s: %s", walk->from,
+					   node_error_words(r));
+		for (size_t i = 0; r == 0 && i < found.gl_pathc; i++)
+			r = visit(walk, state, found.gl_pathv[i] + strlen(walk->from) + 1);
+		globfree(&found);
+	}
+	return r;
+}
+
+/* Whether a backup copies the path itself, and not as part of a directory. */
+static bool is_copied(const struct node_state *state)
+{
+	return node_state_is_saved(state) && !node_state_has_saved_parent(state);
+}
+
+static bool is_replaced(const struct node_state *state)
+{
+	return is_copied(state) && (state->flags & NODE_STATE_MACHINE) == 0;
+}
 
 /* --- making --------------------------------------------------------------------------------- */
 
@@ -144,48 +154,32 @@ static int copy_store(const char *from, const char *to, bool *ret_has_store,
 	return r;
 }
 
-/* Visit each member's file of confirmed header rows.  The rest of the scanner's state is a cache.
- */
-static int each_headers(int (*visit)(const char *from, const char *to, const char *name,
-				     struct node_error *error),
-			const char *from, const char *to, struct node_error *error)
+static int copy_path(struct walk *walk, const struct node_state *state, const char *name)
 {
-	static const char *const patterns[] = {SCAN_HEADERS,
-					       ("/" TOOLS_SCAN_DIRECTORY "/member.*" SCAN_HEADERS)};
-	int r = 0;
-
-	for (size_t i = 0; r == 0 && i < sizeof patterns / sizeof *patterns; i++) {
-		glob_t found = {0};
-
-		if (tools_tree_find(from, patterns[i], &found) == GLOB_NOSPACE)
-			r = node_error_set(error, -ENOMEM, "out of memory");
-		for (size_t k = 0; r == 0 && k < found.gl_pathc; k++)
-			r = visit(from, to, found.gl_pathv[k] + strlen(from) + 1, error);
-		globfree(&found);
-	}
-	return r;
+	if (!node_state_is_saved(state) && node_state_has_saved_parent(state))
+		return tools_tree_remove(walk->to, name, walk->error);
+	if (!is_copied(state) || state->format == NODE_STATE_IDENTITY ||
+	    (state->format == NODE_STATE_STORE_COPY && walk->has_store) ||
+	    (!is_replaced(state) && tools_tree_check_absent(walk->to, NULL, name, NULL) != 0))
+		return 0;
+	if (state->format == NODE_STATE_STORE)
+		return copy_store(walk->from, walk->to, &walk->has_store, walk->error);
+	if ((state->flags & NODE_STATE_TREE) != 0 || strchr(name, '/') != NULL)
+		return tools_tree_copy(walk->from, walk->to, name, walk->error);
+	return copy_file(walk->from, walk->to, name,
+			 (state->flags & NODE_STATE_PUBLIC) != 0 ? 0644 : 0600, walk->error);
 }
 
 int tools_copy_make(const char *from, const char *to, const struct tools_keys *keys,
 		    bool *ret_has_store, struct node_error *ret_error)
 {
+	struct walk walk = {from, to, ret_error, false};
 	int r = tools_keys_copy(from, to, keys, ret_error);
 
-	for (size_t i = 0; r == 0 && i < sizeof files / sizeof files[0]; i++)
-		r = copy_file(from, to, files[i].name, files[i].mode, ret_error);
 	if (r == 0)
-		r = tools_tree_copy(from, to, NODE_BRANDING_DIR, ret_error);
-	if (r == 0)
-		r = each_headers(tools_tree_copy, from, to, ret_error);
-	/* Before the store: every draft that the copy shows as published is then in its log. */
-	if (r == 0)
-		r = tools_tree_copy(from, to, EDITOR_DIR, ret_error);
-	if (r == 0) /* by the time of a restore, these messages have been sent */
-		r = tools_tree_remove(to, NODE_SERVICES_MAIL, ret_error);
-	/* The services that were set up on this machine take precedence. */
-	if (r == 0 && tools_tree_check_absent(to, NULL, NODE_SERVICES_DIR, ret_error) == 0)
-		r = tools_tree_copy(from, to, NODE_SERVICES_DIR, ret_error);
-	return r == 0 ? copy_store(from, to, ret_has_store, ret_error) : r;
+		r = each_path(&walk, copy_path);
+	*ret_has_store = walk.has_store;
+	return r;
 }
 
 /* --- what it says of itself ----------------------------------------------------------------- */
@@ -281,9 +275,16 @@ static void remove_matches(const char *path, const char *pattern)
 	globfree(&found);
 }
 
+static int remove_path(struct walk *walk, const struct node_state *state, const char *name)
+{
+	/* The directory of a service contains saved paths, and perhaps their empty parents. */
+	return is_copied(state) || (state->flags & NODE_STATE_WRITABLE) != 0
+		       ? tools_tree_remove(walk->from, name, walk->error)
+		       : 0;
+}
+
 int tools_copy_remove(const char *path, struct node_error *ret_error)
 {
-	char one[NODE_DATADIR_PATH_BYTES];
 	int r;
 
 	/* The temporary files of node/file.h and node/home/secretfile.h. */
@@ -295,25 +296,9 @@ int tools_copy_remove(const char *path, struct node_error *ret_error)
 	if (r == 0)
 		r = tools_named_files_each(path, remove_named, path, NULL, ret_error);
 	if (r == 0)
-		r = tools_tree_remove(path, NODE_DATADIR_STORE "/" TOOLS_SCRUB_DIR, ret_error);
+		r = tools_tree_remove(path, TOOLS_NAMED_FILES_LIST, ret_error);
 	if (r == 0)
-		r = tools_tree_remove(path, EDITOR_DIR, ret_error);
-	if (r == 0)
-		r = tools_tree_remove(path, NODE_SERVICES_DIR, ret_error);
-	if (r == 0)
-		r = tools_tree_remove(path, TOOLS_SCAN_DIRECTORY, ret_error);
-	if (r == 0)
-		r = tools_tree_remove(path, NODE_BRANDING_DIR, ret_error);
-	for (size_t i = 0; r == 0 && i < sizeof names / sizeof names[0]; i++) {
-		r = node_datadir_path(path, names[i], one, ret_error);
-		if (r == 0 && unlink(one) != 0 && errno != ENOENT)
-			r = node_error_set(ret_error, -errno, "cannot remove %s: %s", one,
-					   strerror(errno));
-	}
-	if (r == 0)
-		r = node_datadir_path(path, NODE_DATADIR_STORE, one, ret_error);
-	if (r == 0)
-		(void)rmdir(one); /* else the next one says why */
+		r = each_path(&(struct walk){.from = path, .error = ret_error}, remove_path);
 	if (r == 0 && rmdir(path) != 0 && errno != ENOENT)
 		r = node_error_set(
 			ret_error, -errno, "cannot remove %s: %s", path,
@@ -323,19 +308,20 @@ int tools_copy_remove(const char *path, struct node_error *ret_error)
 	return r;
 }
 
+static int check_free(struct walk *walk, const struct node_state *state, const char *name)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	if (!is_replaced(state) || node_datadir_path(walk->from, name, path, NULL) != 0)
+		return 0;
+	if (state->format == NODE_STATE_STORE) /* it cannot be copied into an existing directory */
+		return -EEXIST;
+	return (state->flags & NODE_STATE_TREE) == 0 || tools_tree_has_entries(path) ? -EEXIST : 0;
+}
+
 bool tools_copy_is_taken(const char *path)
 {
-	char one[NODE_DATADIR_PATH_BYTES];
-	struct node_error ignored;
-	bool is_taken = node_datadir_path(path, EDITOR_DIR, one, &ignored) == 0 &&
-			tools_tree_has_entries(one);
-
-	if (!is_taken && node_datadir_path(path, NODE_BRANDING_DIR, one, &ignored) == 0)
-		is_taken = tools_tree_has_entries(one);
-	for (size_t i = 0; !is_taken && i < sizeof names / sizeof names[0]; i++)
-		is_taken = node_datadir_path(path, names[i], one, &ignored) == 0 &&
-			   access(one, F_OK) == 0;
-	return is_taken || each_headers(tools_tree_check_absent, path, NULL, &ignored) == -EEXIST;
+	return each_path(&(struct walk){.from = path}, check_free) != 0;
 }
 
 static int move(const char *path, const char *aside, const char *name, struct node_error *error)
@@ -351,55 +337,42 @@ static int move(const char *path, const char *aside, const char *name, struct no
 	return r;
 }
 
+/* Move a path below a directory that a service writes, in place of any copy. */
+static int replace(const struct walk *walk, const char *name)
+{
+	int r = tools_tree_remove(walk->to, name, walk->error);
+
+	return r == 0 ? tools_tree_move(walk->from, walk->to, name, walk->error) : r;
+}
+
+static int move_path(struct walk *walk, const struct node_state *state, const char *name)
+{
+	if (state->class ==
+	    NODE_STATE_CACHE) /* links and directories are not the services' caches */
+		(void)tools_tree_unlink(walk->from, name);
+	if (!is_replaced(state))
+		return 0;
+	return strchr(name, '/') != NULL ? replace(walk, name)
+					 : move(walk->from, walk->to, name, walk->error);
+}
+
 int tools_copy_move(const char *path, const char *aside, struct node_error *ret_error)
 {
-	int r = move(path, aside, EDITOR_DIR, ret_error);
+	int r = each_path(&(struct walk){path, aside, ret_error, false}, move_path);
 
-	if (r == 0)
-		r = move(path, aside, NODE_BRANDING_DIR, ret_error);
-	if (r == 0)
-		r = each_headers(tools_tree_move, path, aside, ret_error);
-	for (size_t i = 0; r == 0 && i < sizeof names / sizeof names[0]; i++) {
-		/* The store moves as a whole. */
-		const char *name = strchr(names[i], '/') == NULL ? names[i] : NODE_DATADIR_STORE;
-
-		r = move(path, aside, name, ret_error);
-	}
+	for (size_t i = 0; r == 0 && i < sizeof metadata / sizeof *metadata; i++)
+		r = move(path, aside, metadata[i], ret_error);
 	return r;
 }
 
-static int keep_own_inbox(const char *path, const char *aside, struct node_error *ret_error)
+static int move_inbox(struct walk *walk, const struct node_state *state, const char *name)
 {
-	char old[NODE_DATADIR_PATH_BYTES], editor[NODE_DATADIR_PATH_BYTES];
-	struct stat status;
-	int r = node_datadir_path(aside, EDITOR_INBOX, old, ret_error);
-
-	if (r != 0 || lstat(old, &status) != 0 || !S_ISDIR(status.st_mode))
-		return r;
-	r = node_datadir_path(path, EDITOR_DIR, editor, ret_error);
-	if (r == 0)
-		r = node_owner_create(path, EDITOR_DIR, true, ret_error);
-	if (r == 0)
-		r = tools_tree_remove(editor, "inbox", ret_error);
-	return r == 0 ? move(aside, path, EDITOR_INBOX, ret_error) : r;
+	return state->format == NODE_STATE_INBOX ? replace(walk, name) : 0;
 }
 
 int tools_copy_keep_inbox(const char *path, const char *aside, struct node_error *ret_error)
 {
-	glob_t found = {0};
-	int r = tools_tree_find(aside, "/" EDITOR_DIR "/hosted/*/inbox", &found) == GLOB_NOSPACE
-			? node_error_set(ret_error, -ENOMEM, "out of memory")
-			: keep_own_inbox(path, aside, ret_error);
-
-	for (size_t i = 0; r == 0 && i < found.gl_pathc; i++) {
-		const char *name = found.gl_pathv[i] + strlen(aside) + 1;
-
-		r = tools_tree_remove(path, name, ret_error);
-		if (r == 0)
-			r = tools_tree_move(aside, path, name, ret_error);
-	}
-	globfree(&found);
-	return r;
+	return each_path(&(struct walk){aside, path, ret_error, false}, move_inbox);
 }
 
 bool tools_copy_has_running_editor(const char *path)

@@ -5,12 +5,18 @@
 #ifndef TOOLS_COMMAND_OPERATE_COPY_H
 #define TOOLS_COMMAND_OPERATE_COPY_H
 
+#include <glob.h>
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "node/home/state.h"
 #include "tools/command/operate/keys.h"
 
 #define TOOLS_COPY_MARK "backup"
+
+/* Find the paths of a row in dir.  The caller frees *ret_found.  Returns 0, -ENOMEM, -ENAMETOOLONG.
+ */
+int tools_copy_find(const char *dir, const struct node_state *state, glob_t *ret_found);
 
 /* Copy the directory `from` into `to`, which must exist and hold only files that
  * tools_copy_remove() deletes.  *ret_has_store reports whether there was a store.
@@ -33,7 +39,8 @@ void tools_copy_time(const char *path, char ret_time[TOOLS_COPY_TIME_BYTES]);
  * Returns 0, -ENOTEMPTY, ... */
 int tools_copy_remove(const char *path, struct node_error *ret_error);
 
-/* Move any files at path that a backup would contain into the directory aside. */
+/* Move any files at path that a backup would contain into the directory aside, and delete the
+ * caches. */
 int tools_copy_move(const char *path, const char *aside, struct node_error *ret_error);
 
 /* Move the inboxes in aside, also those of hosted members, back in place of the restored ones.

@@ -5,27 +5,18 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
-#include "node/home/datadir.h"
+#include "node/home/link_report.h"
 
 #define BYTES_MAX ((size_t)256 * 1024 * 1024)
 
-/* Returns 0, -EINVAL after saying what is wrong with the directory, or as node_datadir_path(). */
-static int path_of(const struct tools_call *call, char ret_path[NODE_DATADIR_PATH_BYTES],
-		   struct node_error *error)
-{
-	char dir[NODE_DATADIR_PATH_BYTES];
-
-	return tools_call_dir(call, dir) == 0
-		       ? node_datadir_path(dir, NODE_DATADIR_LINKS, ret_path, error)
-		       : node_error_set(error, -EINVAL, "no node directory");
-}
-
 struct catalog_value *tools_links_since_load(const struct tools_call *call)
 {
-	char path[NODE_DATADIR_PATH_BYTES];
+	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_value *since = NULL;
 	struct catalog_buffer text = {0};
-	int r = path_of(call, path, NULL);
+	int r = tools_call_dir(call, dir) == 0
+			? node_link_report_find(dir, NODE_DATADIR_LINKS, path)
+			: -EINVAL;
 
 	if (r == 0)
 		r = node_datadir_read(path, BYTES_MAX, &text, NULL);
@@ -51,15 +42,18 @@ const char *tools_links_since_find(const struct catalog_value *since, const char
 
 void tools_links_since_keep(const struct tools_call *call, const struct catalog_value *since)
 {
-	char path[NODE_DATADIR_PATH_BYTES];
+	char dir[NODE_DATADIR_PATH_BYTES];
 	struct node_error error = {"out of memory"};
 	struct catalog_buffer text = {0};
-	int r = path_of(call, path, &error);
+	int r = tools_call_dir(call, dir) == 0
+			? 0
+			: node_error_set(&error, -EINVAL, "no node directory");
 
 	if (r == 0)
 		r = catalog_json_write(since, CATALOG_JSON_COMPACT, &text);
 	if (r == 0)
-		r = node_datadir_write(path, catalog_buffer_span(&text), 0644, &error);
+		r = node_link_report_save(dir, NODE_DATADIR_LINKS, catalog_buffer_span(&text),
+					  &error);
 	catalog_buffer_close(&text);
 	if (r != 0)
 		tools_terminal_print(&call->err,

@@ -13,18 +13,18 @@
 
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
-#include "catalog/ledger/log/rotation.h"
 #include "node/answer/via.h"
+#include "node/decision/file.h"
 #include "node/home/keyfile.h"
 #include "node/home/owner.h"
 #include "node/home/rotation.h"
 #include "node/home/services.h"
-#include "node/home/tokens.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
 #include "tools/command/operate/backup.h"
 #include "tools/command/operate/copy.h"
 #include "tools/command/operate/generations.h"
+#include "tools/command/operate/later.h"
 #include "tools/command/operate/named_files.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/operate/tree.h"
@@ -34,7 +34,11 @@ struct restore {
 	const struct tools_call *call;
 	const char *from;
 	char dir[NODE_DATADIR_PATH_BYTES];
-	char aside[NODE_DATADIR_PATH_BYTES]; /* where what is in dir goes; "": nothing is */
+	char aside[NODE_DATADIR_PATH_BYTES];    /* where what is in dir goes; "": nothing is */
+	char previous[NODE_DATADIR_PATH_BYTES]; /* the replaced node: aside, or that of an
+						   interrupted restore */
+	struct tools_later later;
+	bool is_merged;
 	char time[TOOLS_COPY_TIME_BYTES];
 	struct tools_keys keys;
 	bool has_store;
@@ -101,35 +105,72 @@ static void tell(const struct restore *restore)
 	tools_terminal_print(t, "\nand replaces them with the backup.\n");
 }
 
-/* Where what is in the directory goes: a name that is free. */
+/* Choose a free name for the existing files.  The file "restoring" has "moving NAME" or "copying
+ * NAME", so that a repeated restore finds the node that an interrupted one replaced. */
 static int choose_aside(struct restore *restore)
 {
-	char now[CATALOG_DATE_BYTES_MAX + 1], name[CATALOG_DATE_BYTES_MAX + 20];
+	char now[CATALOG_DATE_BYTES_MAX + 1], name[CATALOG_DATE_BYTES_MAX + 30] = "";
+	int64_t now_s = (int64_t)time(NULL);
 	struct node_error error;
-	int r;
+	const char *earlier;
+	int r = 0;
 
-	if (!tools_copy_is_taken(restore->dir) &&
-	    tools_named_files_each(restore->from, tools_tree_check_absent, restore->dir, NULL,
-				   &error) != -EEXIST)
+	(void)node_services_read(restore->dir, NODE_STATE_RESTORING, name, sizeof name); /* or "" */
+	earlier = strstr(name, "replaced-");
+	if (earlier != NULL && strchr(earlier, '/') == NULL)
+		r = node_datadir_path(restore->dir, earlier, restore->previous, &error);
+	else if (!tools_copy_is_taken(restore->dir) &&
+		 tools_named_files_each(restore->from, tools_tree_check_absent, restore->dir, NULL,
+					&error) != -EEXIST)
 		return 0;
-	catalog_date_from_seconds((int64_t)time(NULL), now);
-	(void)snprintf(name, sizeof name, "replaced-%s", now); /* it fits */
-	r = node_datadir_path(restore->dir, name, restore->aside, &error);
+	if (strncmp(name, "moving", strlen("moving")) == 0)
+		memcpy(restore->aside, restore->previous, sizeof restore->aside);
+	while (r == 0 && restore->aside[0] == '\0') {
+		catalog_date_from_seconds(now_s++, now);
+		(void)snprintf(name, sizeof name, "replaced-%s", now); /* it fits */
+		if (tools_tree_check_absent(restore->dir, NULL, name, NULL) == 0)
+			r = node_datadir_path(restore->dir, name, restore->aside, &error);
+	}
+	if (restore->previous[0] == '\0')
+		memcpy(restore->previous, restore->aside, sizeof restore->previous);
 	return r == 0 ? 0 : tools_call_fail_code(restore->call, r, &error);
+}
+
+static int mark_step(const struct restore *restore, const char *step, struct node_error *error)
+{
+	char path[NODE_DATADIR_PATH_BYTES], line[NODE_DATADIR_PATH_BYTES];
+	const char *slash = strrchr(restore->previous, '/');
+	int r = node_datadir_path(restore->dir, NODE_STATE_RESTORING, path, error);
+
+	(void)snprintf(line, sizeof line, "%s %.100s\n", step,
+		       slash != NULL ? slash + 1 : ""); /* it fits */
+	return r != 0 ? r
+		      : node_datadir_write(
+				path, (struct catalog_span){(const uint8_t *)line, strlen(line)},
+				0644, error);
 }
 
 static int move_aside(const struct restore *restore, struct node_error *error)
 {
+	int r = 0;
+
 	if (restore->aside[0] == '\0')
 		return 0;
-	if (mkdir(restore->aside, 0700) != 0)
+	if (mkdir(restore->aside, 0700) != 0 && errno != EEXIST)
 		return node_error_set(error, -errno, "cannot create %s: %s", restore->aside,
 				      strerror(errno));
-	return tools_copy_move(restore->dir, restore->aside, error);
+	if (strcmp(restore->aside, restore->previous) == 0)
+		r = mark_step(restore, "moving", error);
+	if (r == 0)
+		r = tools_copy_move(restore->dir, restore->aside, error);
+	return r != 0 ? r
+		      : tools_named_files_each(restore->from, tools_tree_move, restore->dir,
+					       restore->aside, error);
 }
 
 /* Whoever follows this node had places in the store that was lost. */
-static int renew_store(const char *dir, struct node_error *error)
+static int renew_store(const char *dir, const struct catalog_charter *charter,
+		       struct node_error *error)
 {
 	struct catalog_store *store = NULL;
 	uint64_t incarnation;
@@ -139,6 +180,8 @@ static int renew_store(const char *dir, struct node_error *error)
 		return r;
 	randombytes_buf(&incarnation, sizeof incarnation);
 	r = catalog_store_renew(store, incarnation);
+	if (r == 0)
+		r = node_decision_file_save(dir, store, charter);
 	catalog_store_close(store);
 	return r == 0 ? 0
 		      : node_error_set(error, r, "cannot write to the store in %s: %s", dir,
@@ -156,7 +199,7 @@ static int keep_newer(struct restore *restore, struct node_error *error)
 
 	if (restore->aside[0] == '\0' || !restore->keys.has_member)
 		return 0;
-	r = node_seen_open(restore->aside, now_s, &old, error);
+	r = node_seen_open(restore->previous, now_s, &old, error);
 	if (r == 0)
 		r = node_seen_open(restore->dir, now_s, &new, error);
 	if (r == 0 && node_seen_own(old, key) > node_seen_own(new, key)) {
@@ -167,71 +210,46 @@ static int keep_newer(struct restore *restore, struct node_error *error)
 	 * must not return, and those that were moved aside would never expire. */
 	if (r == 0 && node_seen_own(old, key) > 0)
 		r = tools_copy_keep_inbox(restore->dir, restore->aside, error);
+	if (r == 0 && node_seen_own(old, key) > 0) /* unless an interrupted restore has moved it */
+		r = tools_copy_keep_inbox(restore->dir, restore->previous, error);
 	node_seen_free(old);
 	node_seen_free(new);
 	return r;
 }
 
-/* Revoke the backup's tokens that the replaced node no longer had.  A missing or damaged file shows
- * no revocations. */
-static int keep_revocations(const struct restore *restore, struct node_error *error)
+static int keep_restrictions(struct restore *restore, struct node_error *error)
 {
-	struct node_token *old = NULL, *saved = NULL;
-	size_t old_count = 0, count = 0;
-	int r = 0;
+	struct catalog_charter *charter = NULL;
+	int r;
 
-	if (restore->aside[0] != '\0' &&
-	    tools_tree_check_absent(restore->aside, NULL, NODE_DATADIR_TOKENS, NULL) == -EEXIST &&
-	    node_tokens_read(restore->aside, &old, &old_count, NULL) == 0)
-		(void)node_tokens_read(restore->dir, &saved, &count, NULL); /* else none is valid */
-	for (size_t i = 0; r == 0 && i < count; i++) {
-		size_t k = 0;
-
-		while (k < old_count && memcmp(&old[k].hash, &saved[i].hash, sizeof old->hash) != 0)
-			k++;
-		if (k < old_count)
-			continue;
-		r = node_tokens_remove(restore->dir, saved[i].name, error);
-		if (r == 0 && !restore->call->json)
-			tools_terminal_say(&restore->call->out, "Token \"%s\" stays revoked.",
-					   saved[i].name);
-	}
-	free(old);
-	free(saved);
+	restore->later = (struct tools_later){.dir = restore->dir, .replaced = restore->previous};
+	restore->is_merged = restore->previous[0] != '\0' &&
+			     tools_call_option(restore->call, "exact") == NULL &&
+			     tools_later_is_same(restore->previous, &restore->keys);
+	if (!restore->is_merged)
+		return 0;
+	r = node_datadir_charter(restore->dir, &charter,
+				 error); /* a copy that the store may amend */
+	if (r == 0)
+		r = tools_later_keep(&restore->later, charter, error);
+	catalog_charter_free(charter);
 	return r;
 }
 
-/* Whether the replaced node's rotation records were copied.  Those of another member or history
- * have no effect, because their keys and trees do not match. */
-static bool keep_rotations(const struct restore *restore)
-{
-	struct catalog_store *store = NULL, *replaced = NULL;
-	struct node_error ignored;
-	bool is_kept = restore->keys.member != NULL &&
-		       node_datadir_store_shared(restore->aside, &replaced, &ignored) == 0 &&
-		       node_datadir_store(restore->dir, &store, &ignored) == 0 &&
-		       catalog_rotation_merge(store, replaced, restore->keys.member->index) == 0;
-
-	catalog_store_close(store);
-	catalog_store_close(replaced);
-	return is_kept;
-}
-
-/* Call this last: the replaced store may be damaged. */
 static void resume_rotation(const struct restore *restore)
 {
 	const struct tools_terminal *t = &restore->call->err;
 	bool has_key = node_rotation_is_on(restore->dir, NODE_DATADIR_KEY);
-	bool had_key =
-		restore->aside[0] != '\0' && node_rotation_is_on(restore->aside, NODE_DATADIR_KEY);
+	bool had_key = restore->aside[0] != '\0' &&
+		       node_rotation_is_on(restore->previous, NODE_DATADIR_KEY);
 
 	if (had_key && !has_key)
 		tools_terminal_say(
 			t,
 			"Warning: the backup lacks the new key of a pending rotation. Copy "
 			"%s/member.key.next back before you start the node.",
-			restore->aside);
-	if (had_key && keep_rotations(restore))
+			restore->previous);
+	if (had_key && restore->later.has_store)
 		tools_terminal_say(
 			t, "A key rotation is pending. A routine rotation keeps the changes "
 			   "made since the backup only if this node fetches them before "
@@ -262,12 +280,12 @@ static void give_mark_to_owner(const char *dir)
  * them to report: a path may be the operator's symbolic link. */
 static void create_mounts(const struct restore *restore)
 {
-	static const char *const dirs[] = {"editor", "harvest", "publish", "scan", "site", "spool"};
-
-	for (size_t i = 0; i < sizeof dirs / sizeof *dirs; i++)
-		(void)node_owner_create(restore->dir, dirs[i], true, NULL);
-	(void)node_owner_create(restore->dir, NODE_DATADIR_CONFIG, false, NULL);
-	(void)node_owner_create(restore->dir, NODE_DATADIR_COLUMNS, false, NULL);
+	for (const struct node_state *state = node_state_table; state->pattern != NULL; state++)
+		if ((state->flags & NODE_STATE_REQUIRED) != 0)
+			(void)node_owner_create(
+				restore->dir, state->pattern,
+				(state->flags & (NODE_STATE_TREE | NODE_STATE_DIRECTORY)) != 0,
+				NULL);
 	if (restore->aside[0] != '\0') /* it exists, but may belong to root */
 		(void)node_owner_create(restore->dir, strrchr(restore->aside, '/') + 1, true, NULL);
 }
@@ -279,6 +297,8 @@ static int carry_out(struct restore *restore)
 	int r;
 
 	r = move_aside(restore, &error);
+	if (r == 0)
+		r = mark_step(restore, "copying", &error);
 	if (r == 0) /* first, so that an interrupted restore is marked too */
 		r = node_recovery_begin(restore->dir, &error);
 	if (r == 0)
@@ -286,19 +306,19 @@ static int carry_out(struct restore *restore)
 				    &error);
 	give_mark_to_owner(restore->dir);
 	if (r == 0)
-		r = keep_revocations(restore, &error);
-	if (r == 0 && has_store)
-		r = renew_store(restore->dir, &error);
-	if (r == 0)
 		r = keep_newer(restore, &error);
-	if (r == 0 && restore->aside[0] != '\0')
-		r = tools_named_files_each(restore->from, tools_tree_move, restore->dir,
-					   restore->aside, &error);
 	if (r == 0)
 		r = tools_named_files_each(restore->from, tools_tree_copy, restore->from,
 					   restore->dir, &error);
 	if (r == 0)
+		r = keep_restrictions(restore, &error);
+	if (r == 0 && has_store) /* after the merge, which compares serial numbers */
+		r = renew_store(restore->dir, restore->keys.charter, &error);
+	if (r == 0)
 		create_mounts(restore);
+	if (r == 0 && (r = tools_tree_unlink(restore->dir, NODE_STATE_RESTORING)) != 0)
+		r = node_error_set(&error, r, "cannot remove %s/" NODE_STATE_RESTORING ": %s",
+				   restore->dir, node_error_words(r));
 	return r == 0 ? 0 : tools_call_fail_code(restore->call, r, &error);
 }
 
@@ -329,7 +349,7 @@ static void tell_what_is_missing(const struct restore *restore)
 	}
 	if (restore->known > 0)
 		tools_terminal_say(t, "Keep %s/store: it may have the only copy of some entries.",
-				   restore->aside);
+				   restore->previous);
 	tools_terminal_say(t, "Do not start the original node again: two nodes that sign with the "
 			      "same key fork the member's log.");
 }
@@ -363,7 +383,7 @@ static void warn_of_other_key(const struct restore *restore)
 	bool is_encrypted;
 
 	if (restore->aside[0] != '\0' &&
-	    node_datadir_path(restore->aside, NODE_DATADIR_KEY, path, &ignored) == 0 &&
+	    node_datadir_path(restore->previous, NODE_DATADIR_KEY, path, &ignored) == 0 &&
 	    node_keyfile_look(path, &is_encrypted, &key, &ignored) == 0 &&
 	    memcmp(&key, &restore->keys.member_key, sizeof key) != 0)
 		tools_terminal_say(
@@ -371,6 +391,57 @@ static void warn_of_other_key(const struct restore *restore)
 			"Warning: the backup does not have the replaced node's member key. If "
 			"that key is current, copy %s back before you start the node.",
 			path);
+}
+
+/* Returns a list; NULL when out of memory. */
+static struct catalog_value *split_lines(const struct catalog_buffer *text)
+{
+	struct catalog_value *list = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t start = 0, end = 0; end < text->len; end++)
+		if (text->bytes[end] == '\n') {
+			catalog_map_push(&r, list,
+					 catalog_value_new_string_n(
+						 (const char *)text->bytes + start, end - start));
+			start = end + 1;
+		}
+	if (r != 0)
+		catalog_map_drop(&list);
+	return list;
+}
+
+static void print_lines(const struct tools_terminal *t, const struct catalog_buffer *text)
+{
+	struct catalog_value *lines = split_lines(text);
+
+	for (size_t i = 0; i < catalog_value_count(lines); i++) {
+		tools_terminal_print(t, "  ");
+		tools_terminal_text(t, TOOLS_TERMINAL_PLAIN,
+				    catalog_value_text(catalog_value_at(lines, i, NULL)));
+		tools_terminal_print(t, "\n");
+	}
+	catalog_value_free(lines);
+}
+
+static void tell_decisions(const struct restore *restore)
+{
+	const struct tools_terminal *t = &restore->call->out;
+	char when[TOOLS_OUTPUT_TEXT_BYTES];
+
+	tools_output_time(restore->time, when);
+	if (restore->later.kept.len > 0)
+		tools_terminal_say(t, "Later restrictions were kept (--exact discards them):");
+	print_lines(t, &restore->later.kept);
+	if (restore->is_merged && restore->later.unknown.len == 0)
+		return;
+	tools_terminal_say(
+		t, "Decisions made after %s are missing%s", when[0] != '\0' ? when : "the backup",
+		restore->is_merged ? " from these files, which were lost or damaged:" : ".");
+	print_lines(t, &restore->later.unknown);
+	tools_terminal_say(
+		t, "Before you start the node, repeat any later hiding rule, change to a source or "
+		   "password, and removal of an account, token, officer or hosted member.");
 }
 
 static int report_restored(const struct restore *restore)
@@ -387,11 +458,16 @@ static int report_restored(const struct restore *restore)
 		catalog_map_value(&answer, "entries",
 				  catalog_value_new_int((int64_t)restore->entries));
 		catalog_map_optional(&answer, "replaced",
-				     restore->aside[0] != '\0' ? restore->aside : NULL);
+				     restore->aside[0] != '\0' ? restore->previous : NULL);
+		catalog_map_value(&answer, "kept", split_lines(&restore->later.kept));
+		catalog_map_value(&answer, "unknown", split_lines(&restore->later.unknown));
+		catalog_map_bool(&answer, "decisions_missing",
+				 !restore->is_merged || restore->later.unknown.len > 0);
 		status = tools_call_print_json(restore->call, answer);
 		catalog_value_free(answer);
 		return status;
 	}
+	tell_decisions(restore);
 	if (node_via_is_hosted(restore->dir)) {
 		tools_terminal_say(t, "Backup restored. This member publishes through a host, and "
 				      "needs no fedcatd.");
@@ -400,9 +476,6 @@ static int report_restored(const struct restore *restore)
 	tools_terminal_print(t, "Backup restored. Start the node with: ");
 	tools_running_print_start(t, restore->dir);
 	print_services(t, restore->dir);
-	tools_terminal_say(
-		t, "Keys, settings, accounts, tokens, sources, hiding rules and the host list are "
-		   "those of the backup. If they changed later, first see 'man fedcat-restore'.");
 	if (restore->keys.has_member)
 		tell_what_is_missing(restore);
 	return 0;
@@ -469,6 +542,8 @@ int tools_command_restore_run(const struct tools_call *call)
 		status = replace(&restore);
 	if (status == 0)
 		status = report_restored(&restore);
+	catalog_buffer_close(&restore.later.kept);
+	catalog_buffer_close(&restore.later.unknown);
 	catalog_charter_free(restore.keys.charter);
 	return status;
 }

@@ -199,6 +199,89 @@ int tools_tree_move(const char *from, const char *to, const char *name,
 	return r == 0 ? tools_tree_remove(from, name, ret_error) : r;
 }
 
+/* Open the directory that contains path, and get the last component.  Returns its descriptor. */
+static int open_parent(const char *dir, const char *path, bool creates, char ret_name[NAME_MAX + 1])
+{
+	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+	if (fd < 0)
+		return -errno;
+	while (fd >= 0) {
+		int next;
+
+		if (!split(path, ret_name, &path))
+			next = -EINVAL;
+		else if (path == NULL)
+			break;
+		else if (creates)
+			next = create_entry(fd, ret_name, S_IFDIR);
+		else if ((next = openat(fd, ret_name, OPEN_ENTRY | O_DIRECTORY)) < 0)
+			next = -errno;
+		(void)close(fd); /* only read */
+		fd = next;
+	}
+	return fd;
+}
+
+int tools_tree_read(const char *dir, const char *name, struct catalog_buffer *out)
+{
+	char last[NAME_MAX + 1], block[4096];
+	int parent = open_parent(dir, name, false, last), fd, r;
+	ssize_t len;
+
+	if (parent < 0)
+		return parent;
+	fd = openat(parent, last, OPEN_ENTRY);
+	r = fd < 0 ? -errno : 0;
+	while (r == 0 && (len = read(fd, block, sizeof block)) != 0)
+		r = len < 0 ? -errno
+		    : out->len > TOOLS_TREE_READ_MAX
+			    ? -E2BIG
+			    : catalog_buffer_append(out, block, (size_t)len);
+	if (fd >= 0)
+		(void)close(fd); /* only read */
+	(void)close(parent);     /* only read */
+	return r;
+}
+
+int tools_tree_write(const char *dir, const char *name, struct catalog_span bytes)
+{
+	char last[NAME_MAX + 1];
+	int parent = open_parent(dir, name, true, last), fd, r;
+
+	if (parent < 0)
+		return parent;
+	(void)unlinkat(parent, last, 0); /* else the next call fails */
+	fd = create_entry(parent, last, S_IFREG);
+	r = fd < 0 ? fd : 0;
+	for (size_t done = 0; r == 0 && done < bytes.len;) {
+		ssize_t len = write(fd, bytes.bytes + done, bytes.len - done);
+
+		if (len < 0)
+			r = -errno;
+		else
+			done += (size_t)len;
+	}
+	if (r == 0 && (fsync(fd) != 0 || fsync(parent) != 0))
+		r = -errno;
+	if (fd >= 0)
+		(void)close(fd); /* flushed above */
+	(void)close(parent);     /* flushed above */
+	return r;
+}
+
+int tools_tree_unlink(const char *dir, const char *name)
+{
+	char last[NAME_MAX + 1];
+	int parent = open_parent(dir, name, false, last), r;
+
+	if (parent < 0)
+		return parent;
+	r = unlinkat(parent, last, 0) == 0 && fsync(parent) == 0 ? 0 : -errno;
+	(void)close(parent); /* flushed above */
+	return r;
+}
+
 int tools_tree_check_absent(const char *dir, const char *unused, const char *name,
 			    struct node_error *ret_error)
 {

@@ -11,9 +11,11 @@
 #include <glob.h>
 #include <stdbool.h>
 
+#include "catalog/base/buffer.h"
 #include "node/error.h"
 
 #define TOOLS_TREE_DEPTH_MAX 8
+#define TOOLS_TREE_READ_MAX  ((size_t)256 * 1024 * 1024)
 
 /* Copy the relative path `name` from the directory `from` into the directory `to`, and flush it to
  * disk. Only directories and regular files are copied; a missing tree, or a file that disappears
@@ -29,6 +31,16 @@ int tools_tree_remove(const char *dir, const char *name, struct node_error *ret_
 /* Copy, and then remove the original.  Returns likewise. */
 int tools_tree_move(const char *from, const char *to, const char *name,
 		    struct node_error *ret_error);
+
+/* Append a regular file.  Returns 0, -E2BIG, -ENOMEM, or an error of the file system. */
+int tools_tree_read(const char *dir, const char *name, struct catalog_buffer *out);
+
+/* Replace or create a file and its parents, as a copy does.  This is not atomic.  Returns likewise.
+ */
+int tools_tree_write(const char *dir, const char *name, struct catalog_span bytes);
+
+/* Remove a file, but not its parents.  Returns likewise. */
+int tools_tree_unlink(const char *dir, const char *name);
 
 /* Returns -EEXIST if `name` is in the first directory.  It has the type of tools_tree_copy(). */
 int tools_tree_check_absent(const char *dir, const char *unused, const char *name,

@@ -100,11 +100,11 @@ services:
     <<: *service
     entrypoint: [links-weekly]
     volumes:
-      - {type: volume, source: node, target: /var/lib/fedcat, volume: {subpath: link-check, nocopy: true}}
+      - {type: volume, source: node, target: /var/lib/fedcat/link-check, volume: {subpath: link-check}}
       - *socket
       - *config
 
-  # Seven nightly backups, which contain the keys.  Also passes the charter to the editor and link reports to the node.
+  # Seven nightly backups, which contain the keys.  Also passes the charter to the editor.
   backup:
     <<: *service
     entrypoint: [sh, -c, "relay-files & exec backup-nightly /backup"]

@@ -9,6 +9,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/clock.h"
+#include "node/home/state.h"
 #include "tools/command/call.h"
 #include "tools/editor/draft/erased.h"
 #include "tools/editor/home/headers.h"
@@ -59,23 +60,41 @@ static int read_page(struct node_client *client, const char *member, struct edit
 	return r;
 }
 
+/* Clean each of a member's paths, also after an error.  Returns the most serious one. */
+static int clean_paths(struct editor *editor, bool is_own, const struct node_erasures *set,
+		       size_t *ret_discarded)
+{
+	int worst = 0;
+
+	for (const struct node_state *state = node_state_table; state->pattern != NULL; state++) {
+		int r = 0;
+
+		if (((state->flags & NODE_STATE_HOSTED) == 0) != is_own)
+			continue;
+		if (state->format == NODE_STATE_INBOX)
+			r = editor_inbox_erase(editor->dir, set);
+		else if (state->format == NODE_STATE_DRAFTS)
+			r = editor_erased_clean(editor->drafts, set, ret_discarded);
+		else if (state->format == NODE_STATE_HEADERS)
+			r = editor_headers_erase(editor, set);
+		if (r != 0 && (worst == 0 || worst == -EBUSY))
+			worst = r;
+	}
+	return worst;
+}
+
 static void clean(const struct editor_follower *follower, const char *member, bool is_own,
 		  struct editor_followed *log)
 {
 	struct editor *editor = follower->host;
 	size_t discarded = 0;
 	int r = is_own ? 0 : editor_tenants_find(follower->tenants, member, &editor);
-	int inbox = r == 0 ? editor_inbox_erase(editor->dir, &log->set) : 0;
 
 	tools_spool_expire(editor->node_dir, is_own ? "" : member, log->erased_s);
 	if (r == 0)
-		r = editor_headers_erase(editor, &log->set);
-	if (r == 0)
-		r = editor_erased_clean(editor->drafts, &log->set, &discarded);
+		r = clean_paths(editor, is_own, &log->set, &discarded);
 	if (r == 0 && !is_own)
 		r = tools_scan_hosted_erase(editor->node_dir, member, log->erased_s);
-	if (inbox != 0)
-		r = inbox;
 	if (discarded > 0)
 		node_log_line(editor->log, NODE_LOG_INFO,
 			      "open drafts of %s discarded because of an erasure: %zu", member,

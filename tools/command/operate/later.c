@@ -1,0 +1,180 @@
+#include "tools/command/operate/later.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "node/decision/file.h"
+#include "node/decision/merge.h"
+#include "node/home/datadir.h"
+#include "tools/command/operate/copy.h"
+#include "tools/command/operate/later_files.h"
+#include "tools/command/operate/tree.h"
+
+#define READ_SECONDS_MAX 600
+
+bool tools_later_is_same(const char *replaced, const struct tools_keys *keys)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	const struct catalog_member *member = NULL;
+	struct catalog_charter *charter = NULL;
+	struct node_error ignored;
+	bool is_same = node_datadir_charter(replaced, &charter, &ignored) != 0 ||
+		       catalog_hash_equal(catalog_charter_federation(charter),
+					  catalog_charter_federation(keys->charter));
+
+	if (is_same && keys->member != NULL &&
+	    node_datadir_path(replaced, NODE_DATADIR_KEY, path, NULL) == 0 &&
+	    node_datadir_whose_at(path, charter != NULL ? charter : keys->charter, &member,
+				  &ignored) == 0)
+		is_same = strcmp(member->name, keys->member->name) == 0;
+	catalog_charter_free(charter);
+	return is_same;
+}
+
+static _Noreturn void send_snapshot(const char *dir, const struct catalog_charter *charter, int fd)
+{
+	struct catalog_buffer bytes = {0};
+	struct node_snapshot snapshot;
+	struct catalog_store *store;
+	struct node_error ignored;
+	FILE *out = fdopen(fd, "w");
+
+	(void)close(STDERR_FILENO); /* the parent reports the damage */
+	alarm(READ_SECONDS_MAX);
+	_exit(out == NULL || node_datadir_store_shared(dir, &store, &ignored) != 0 ||
+	      node_snapshot_take(store, charter, true, &snapshot) != 0 ||
+	      node_snapshot_encode(&snapshot, &bytes) != 0 ||
+	      fwrite(bytes.bytes, bytes.len, 1, out) != 1 || fflush(out) != 0);
+}
+
+/* A damaged store can crash its reader, so a child process reads it.  Returns -EBADMSG then. */
+static int read_store(const char *dir, const struct catalog_charter *charter,
+		      struct node_snapshot *ret_snapshot)
+{
+	struct catalog_buffer bytes = {0};
+	char block[BUFSIZ];
+	int ends[2], r;
+	ssize_t len;
+	pid_t child;
+
+	if (pipe(ends) != 0)
+		return -errno;
+	child = fork();
+	r = child < 0 ? -errno : 0;
+	(void)close(ends[child == 0 ? 0 : 1]); /* unused */
+	if (child == 0)
+		send_snapshot(dir, charter, ends[1]);
+	while (r == 0 && (len = read(ends[0], block, sizeof block)) != 0)
+		r = len < 0 ? -errno : catalog_buffer_append(&bytes, block, (size_t)len);
+	(void)close(ends[0]); /* only read */
+	if (child > 0)
+		(void)waitpid(child, NULL, 0); /* the checksum shows whether it succeeded */
+	if (r == 0)
+		r = node_snapshot_decode(catalog_buffer_span(&bytes), ret_snapshot);
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
+static int apply(struct tools_later *later, struct catalog_store *store,
+		 struct node_decision_merge merge)
+{
+	int r = catalog_store_write(store, node_decision_merge, &merge);
+
+	if (r == 0 && (merge.is_related || merge.is_rebuild))
+		later->is_related = true;
+	if (r == 0 && merge.kept.len > 0)
+		r = catalog_buffer_append(&later->kept, merge.kept.bytes, merge.kept.len);
+	catalog_buffer_close(&merge.kept);
+	return r;
+}
+
+static int keep_store(struct tools_later *later, struct catalog_charter *charter,
+		      struct node_error *error)
+{
+	struct node_snapshot full = {0}, file;
+	struct node_decision_merge merge = {.charter = charter, .other = &full, .is_full = true};
+	struct catalog_store *store = NULL;
+	bool has_file = node_decision_file_read(later->replaced, charter, &file) == 0;
+	int r = read_store(later->replaced, charter, &full);
+
+	later->has_store = r == 0;
+	if (r == -EBADMSG)
+		r = 0;
+	if (r != 0 || !(later->has_store || has_file))
+		goto out;
+	/* A key backup has no decisions. */
+	merge.is_rebuild = tools_tree_check_absent(later->dir, NULL, NODE_DATADIR_STORE, NULL) == 0;
+	r = node_datadir_store(later->dir, &store, error);
+	if (r == 0)
+		r = node_decision_file_rebuild(later->dir, store, charter, error);
+	if (r == 0 && later->has_store && (r = apply(later, store, merge)) == -EIO) {
+		later->has_store = false; /* one of its rows is damaged */
+		r = 0;
+	}
+	merge.other = &file;
+	merge.is_full = false;
+	if (r == 0 && has_file &&
+	    (!later->has_store || file.version.serial > full.version.serial ||
+	     file.version.history != full.version.history))
+		r = apply(later, store, merge);
+	if (r == 0)
+		r = node_datadir_amended(later->dir, store, charter, error);
+	if (r == 0)
+		r = node_decision_file_save(later->dir, store, charter);
+out:
+	if (r == 0 && !later->is_related)
+		r = catalog_buffer_print(&later->unknown, NODE_DATADIR_STORE "\n");
+	catalog_store_close(store);
+	catalog_buffer_close(&full.rows);
+	catalog_buffer_close(&file.rows);
+	return r;
+}
+
+static int keep_files(struct tools_later *later, const struct node_state *state)
+{
+	glob_t restored = {0}, replaced = {0};
+	int r = tools_copy_find(later->dir, state, &restored);
+
+	if (r == 0)
+		r = tools_copy_find(later->replaced, state, &replaced);
+	for (size_t i = 0; r == 0 && state->format != NODE_STATE_MARKER && i < restored.gl_pathc;
+	     i++) {
+		const char *name = restored.gl_pathv[i] + strlen(later->dir) + 1;
+
+		if (tools_tree_check_absent(later->replaced, NULL, name, NULL) == 0)
+			r = catalog_buffer_print(&later->unknown, "%s\n", name);
+	}
+	for (size_t i = 0; r == 0 && i < replaced.gl_pathc; i++) {
+		const char *name = replaced.gl_pathv[i] + strlen(later->replaced) + 1;
+
+		r = tools_later_files_merge(later, state->format, name);
+		if (r == -EBADMSG)
+			r = catalog_buffer_print(&later->unknown, "%s\n", name);
+	}
+	globfree(&restored);
+	globfree(&replaced);
+	return r;
+}
+
+int tools_later_keep(struct tools_later *later, struct catalog_charter *charter,
+		     struct node_error *ret_error)
+{
+	const char *name = NODE_DATADIR_STORE;
+	int r = keep_store(later, charter, ret_error);
+
+	for (const struct node_state *state = node_state_table; r == 0 && state->pattern != NULL;
+	     state++) {
+		name = state->pattern;
+		if (state->class == NODE_STATE_DECISION && state->format != NODE_STATE_STORE &&
+		    state->format != NODE_STATE_STORE_COPY)
+			r = keep_files(later, state);
+	}
+	return r == 0 ? 0
+		      : node_error_set(ret_error, r,
+				       "cannot keep the later restrictions in %s: %s; repeat the "
+				       "restore, or add --exact to discard them",
+				       name, node_error_words(r));
+}

@@ -1,0 +1,23 @@
+/* tools/command/operate/later.h - keeps a replaced node's later restrictions after a restore. */
+#ifndef TOOLS_COMMAND_OPERATE_LATER_H
+#define TOOLS_COMMAND_OPERATE_LATER_H
+
+#include "tools/command/operate/keys.h"
+
+struct tools_later {
+	const char *dir, *replaced;
+	/* The results.  The caller closes the buffers, which have one item per line. */
+	struct catalog_buffer kept;    /* sentences */
+	struct catalog_buffer unknown; /* paths whose later state is missing or unreadable */
+	bool has_store;                /* the replaced store was readable */
+	bool is_related;               /* it had the backup's history of decisions */
+};
+
+/* Whether the node in `replaced` may be the backup's: it has no other federation or member. */
+bool tools_later_is_same(const char *replaced, const struct tools_keys *keys);
+
+/* Merge every decision of node/home/state.h.  Returns 0, or an error with a message. */
+int tools_later_keep(struct tools_later *later, struct catalog_charter *charter,
+		     struct node_error *ret_error);
+
+#endif

@@ -1,0 +1,401 @@
+/* Sandboxed services write some of these files, so they are accessed through tree.h. */
+#include "tools/command/operate/later_files.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/json.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "node/home/columns.h"
+#include "node/home/config_file.h"
+#include "node/home/config_value.h"
+#include "node/home/tokens.h"
+#include "tools/command/operate/tree.h"
+
+static int merge_tokens(struct tools_later *later)
+{
+	struct node_token *other = NULL, *own = NULL;
+	size_t other_count = 0, count = 0;
+	int r = 0;
+
+	if (node_tokens_read(later->replaced, &other, &other_count, NULL) != 0)
+		return -EBADMSG;
+	(void)node_tokens_read(later->dir, &own, &count, NULL); /* else none is valid */
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		size_t k = 0;
+
+		while (k < other_count &&
+		       memcmp(&other[k].hash, &own[i].hash, sizeof own->hash) != 0)
+			k++;
+		if (k == other_count &&
+		    (r = node_tokens_remove(later->dir, own[i].name, NULL)) == 0)
+			r = catalog_buffer_print(&later->kept, "Token \"%s\" stays revoked.\n",
+						 own[i].name);
+	}
+	free(other);
+	free(own);
+	return r;
+}
+
+/* --- JSON files ------------------------------------------------------------------------------ */
+
+/* Returns NULL unless the file has an object. */
+static struct catalog_value *read_object(const char *dir, const char *name)
+{
+	struct catalog_value *value = NULL;
+	struct catalog_buffer text = {0};
+
+	if (tools_tree_read(dir, name, &text) == 0 &&
+	    catalog_json_read(catalog_buffer_span(&text), &value, NULL) == 0 &&
+	    catalog_value_type(value) != CATALOG_VALUE_MAP)
+		catalog_map_drop(&value);
+	catalog_buffer_close(&text);
+	return value;
+}
+
+static int write_object(const char *dir, const char *name, const struct catalog_value *value)
+{
+	struct catalog_buffer text = {0};
+	int r = value != NULL ? catalog_json_write(value, CATALOG_JSON_COMPACT, &text) : -ENOMEM;
+
+	if (r == 0)
+		r = tools_tree_write(dir, name, catalog_buffer_span(&text));
+	catalog_buffer_close(&text);
+	return r;
+}
+
+static bool agree(const struct catalog_value *a, const struct catalog_value *b, const char *key)
+{
+	a = catalog_value_get(a, key);
+	b = catalog_value_get(b, key);
+	return a == NULL || b == NULL ? a == b : catalog_value_equal(a, b);
+}
+
+/* Keep only the entries that both files have. */
+static int merge_grants(struct tools_later *later, const char *name)
+{
+	struct catalog_value *own = read_object(later->dir, name);
+	struct catalog_value *other = read_object(later->replaced, name);
+	size_t count = catalog_value_count(own);
+	int r = other != NULL ? 0 : -EBADMSG;
+
+	for (size_t i = count; r == 0 && i-- > 0;) {
+		const char *key;
+
+		(void)catalog_value_at(own, i, &key);
+		if (!agree(own, other, key))
+			catalog_value_free(catalog_value_take(own, key));
+	}
+	if (catalog_value_count(own) < count && (r = write_object(later->dir, name, own)) == 0)
+		r = catalog_buffer_print(&later->kept,
+					 "Approvals in %s that stay cancelled: %zu.\n", name,
+					 count - catalog_value_count(own));
+	catalog_value_free(own);
+	catalog_value_free(other);
+	return r;
+}
+
+static int rank(const struct catalog_value *account)
+{
+	const char *role = catalog_value_get_text(account, "role");
+
+	return strcmp(role, "admin") == 0 ? 2 : strcmp(role, "approver") == 0;
+}
+
+/* The replaced node may itself come from an older backup. */
+static bool is_older(const struct catalog_value *a, const struct catalog_value *b)
+{
+	const char *key = !agree(a, b, "handle")     ? "created"
+			  : !agree(a, b, "revision") ? "revision"
+						     : "signed_in";
+
+	return catalog_value_get_count(a, key) < catalog_value_get_count(b, key);
+}
+
+/* An account has the later credentials and sessions, and the lower role. */
+static int merge_account(struct tools_later *later, const char *folder, const char *name)
+{
+	struct catalog_value *own = read_object(later->dir, name), *merged = NULL;
+	struct catalog_value *other = read_object(later->replaced, name);
+	const char *outcome = NULL;
+	int r = 0;
+
+	if (tools_tree_check_absent(later->replaced, NULL, name, NULL) == 0) {
+		outcome = "stays removed";
+		r = tools_tree_unlink(later->dir, name);
+	} else if (catalog_value_get(other, "name") == NULL) {
+		r = catalog_buffer_print(&later->unknown, "%s\n", name);
+	} else if (own != NULL && !catalog_value_equal(own, other)) {
+		merged = catalog_value_clone(is_older(other, own) ? own : other);
+		catalog_map_text(
+			&merged, "role",
+			catalog_value_get_text(rank(other) < rank(own) ? other : own, "role"));
+		if (!agree(own, merged, "role"))
+			outcome = "keeps its lower role and later credentials";
+		else if (!agree(own, merged, "password") || !agree(own, merged, "passkeys") ||
+			 !agree(own, merged, "invitation"))
+			outcome = "keeps its later credentials";
+		r = write_object(later->dir, name, merged);
+	}
+	if (r == 0 && outcome != NULL)
+		r = catalog_buffer_print(&later->kept, "Account \"%s\" in %s %s.\n",
+					 catalog_value_get_text(own, "name"), folder, outcome);
+	catalog_value_free(merged);
+	catalog_value_free(own);
+	catalog_value_free(other);
+	return r;
+}
+
+static int merge_accounts(struct tools_later *later, const char *folder)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	glob_t found = {0};
+	int r = node_datadir_path(later->dir, folder, path, NULL);
+
+	if (r == 0 && tools_tree_find(path, "/*", &found) == GLOB_NOSPACE)
+		r = -ENOMEM;
+	for (size_t i = 0; r == 0 && i < found.gl_pathc; i++)
+		r = merge_account(later, folder, found.gl_pathv[i] + strlen(later->dir) + 1);
+	globfree(&found);
+	return r;
+}
+
+/* --- columns --------------------------------------------------------------------------------- */
+
+static bool withholds(const char *map)
+{
+	const char *target = strrchr(map, '=');
+
+	return target != NULL && (strcmp(target, "=omit") == 0 || strcmp(target, "=none") == 0 ||
+				  strcmp(target, "=visibility") == 0);
+}
+
+/* The mapping that applies to the same column, which is the last one; "" if there is none. */
+static const char *find_map(const struct node_columns *columns, const char *map)
+{
+	for (size_t i = columns->count; i-- > 0;)
+		if (strncmp(columns->maps[i], map, (size_t)(strrchr(map, '=') + 1 - map)) == 0)
+			return columns->maps[i];
+	return "";
+}
+
+/* Any later mapping may restrict, for example by supplying the access rights. */
+static int merge_columns(struct tools_later *later, const char *name)
+{
+	struct node_columns own = {0}, other = {0};
+	struct catalog_buffer text = {0};
+	size_t before = later->kept.len;
+	int r = node_columns_open(later->replaced, 0, &other, NULL) == 0
+			? node_columns_open(later->dir, 0, &own, NULL)
+			: -EBADMSG;
+
+	for (size_t i = 0; r == 0 && i < own.count; i++)
+		r = catalog_buffer_print(&text, "%s\n", own.maps[i]);
+	for (size_t i = 0; r == 0 && i < other.count; i++) {
+		const char *map = other.maps[i], *old = find_map(&own, map);
+
+		if (find_map(&other, map) != map || strcmp(old, map) == 0 ||
+		    (withholds(old) && !withholds(map)))
+			continue;
+		r = catalog_buffer_print(&text, "%s\n", map);
+		if (r == 0)
+			r = catalog_buffer_print(&later->kept, "The mapping \"%s\" stays.\n", map);
+	}
+	if (r == 0 && later->kept.len > before)
+		r = tools_tree_write(later->dir, name, catalog_buffer_span(&text));
+	catalog_buffer_close(&text);
+	node_columns_close(&own);
+	node_columns_close(&other);
+	return r;
+}
+
+/* --- configuration files --------------------------------------------------------------------- */
+
+struct config {
+	struct catalog_buffer text;
+	size_t head_len; /* of the text before the first section */
+	struct catalog_value
+		*sections; /* a map from headers to lists of alternating keys and values */
+	bool needs_two_people;
+};
+
+static int parse_config(struct node_config_file *file, struct config *config)
+{
+	bool is_head = true;
+	int r;
+
+	while ((r = node_config_file_next(file, NULL)) == 1) {
+		struct catalog_value *lines;
+
+		r = 0;
+		if (file->section == NULL) {
+			if (strcmp(file->key, "two-people") == 0 &&
+			    node_config_value_yes(file->value, &config->needs_two_people, NULL) !=
+				    0)
+				return -EBADMSG;
+			continue;
+		}
+		if (is_head) {
+			config->head_len = (size_t)(file->section - (const char *)file->text.bytes);
+			while (config->head_len > 0 &&
+			       config->text.bytes[config->head_len - 1] != '\n')
+				config->head_len--;
+			is_head = false;
+		}
+		lines = catalog_value_take(config->sections, file->section);
+		if (lines == NULL)
+			lines = catalog_value_new_list();
+		if (file->key != NULL) {
+			catalog_map_push(&r, lines, catalog_value_new_string(file->key));
+			catalog_map_push(&r, lines, catalog_value_new_string(file->value));
+		}
+		catalog_map_put(&r, config->sections, file->section, lines);
+		if (r != 0)
+			return r;
+	}
+	return r == 0 ? 0 : -EBADMSG;
+}
+
+/* A missing file is empty.  The caller closes *ret_config in any case. */
+static int open_config(const char *dir, const char *name, struct config *ret_config)
+{
+	struct node_config_file file = {0};
+	struct catalog_buffer *text = &ret_config->text;
+	int r = node_datadir_path(dir, name, file.path, NULL);
+
+	if (r == 0) /* the node's own file may be the operator's symbolic link */
+		r = strchr(name, '/') == NULL
+			    ? node_datadir_read(file.path, TOOLS_TREE_READ_MAX, text, NULL)
+			    : tools_tree_read(dir, name, text);
+	if (r != 0 && r != -ENOENT)
+		return -EBADMSG;
+	ret_config->head_len = text->len;
+	ret_config->sections = catalog_value_new_map();
+	if (ret_config->sections == NULL || catalog_buffer_append(text, "", 1) != 0)
+		return -ENOMEM;
+	if (strlen((const char *)text->bytes) != ret_config->head_len)
+		return -EBADMSG;
+	r = catalog_buffer_append(&file.text, text->bytes, text->len);
+	file.rest = (char *)file.text.bytes;
+	if (r == 0)
+		r = parse_config(&file, ret_config);
+	catalog_buffer_close(&file.text);
+	return r;
+}
+
+static const char *text_at(const struct catalog_value *list, size_t i)
+{
+	return catalog_value_text(catalog_value_at(list, i, NULL));
+}
+
+/* Keep the later version of a mapping file that the restore has replaced. */
+static int keep_mapping(struct tools_later *later, const char *name)
+{
+	struct catalog_buffer own = {0}, other = {0};
+	char *dir = realpath(later->dir, NULL);
+	int r = 0;
+
+	if (dir != NULL && strncmp(name, dir, strlen(dir)) == 0 && name[strlen(dir)] == '/')
+		name += strlen(dir) + 1;
+	while (strncmp(name, "./", 2) == 0)
+		name += 2;
+	if (tools_tree_read(later->replaced, name, &other) == 0 && other.len > 0 &&
+	    tools_tree_read(later->dir, name, &own) == 0 &&
+	    (own.len != other.len || memcmp(own.bytes, other.bytes, own.len) != 0) &&
+	    (r = tools_tree_write(later->dir, name, catalog_buffer_span(&other))) == 0)
+		r = catalog_buffer_print(&later->kept,
+					 "The mapping file %s keeps its later version.\n", name);
+	catalog_buffer_close(&own);
+	catalog_buffer_close(&other);
+	free(dir);
+	return r;
+}
+
+static bool has_text(const struct catalog_value *list, const char *text)
+{
+	for (size_t i = 0; i < catalog_value_count(list); i++)
+		if (strcmp(text_at(list, i), text) == 0)
+			return true;
+	return false;
+}
+
+/* Append the later form of a section, with the columns that the backup's omits. */
+static int merge_section(struct tools_later *later, const char *header,
+			 const struct catalog_value *own, const struct catalog_value *other,
+			 struct catalog_buffer *text)
+{
+	int r;
+
+	if (other == NULL && later->is_related)
+		return catalog_buffer_print(&later->kept, "Section [%s] stays removed.\n", header);
+	if (other == NULL)
+		other = own;
+	r = catalog_buffer_print(text, "\n[%s]\n", header);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(other); i += 2) {
+		r = catalog_buffer_print(text, "%s = %s\n", text_at(other, i),
+					 text_at(other, i + 1));
+		if (r == 0 && strcmp(text_at(other, i), "mapping") == 0)
+			r = keep_mapping(later, text_at(other, i + 1));
+	}
+	for (size_t i = 0; r == 0 && i < catalog_value_count(own); i += 2) {
+		const char *key = text_at(own, i), *value = text_at(own, i + 1);
+
+		if ((strcmp(key, "map") == 0 && withholds(value) && !has_text(other, value)) ||
+		    (strcmp(key, "mapping") == 0 && !has_text(other, key)))
+			r = catalog_buffer_print(text, "%s = %s\n", key, value);
+	}
+	if (r == 0 && !catalog_value_equal(own, other))
+		r = catalog_buffer_print(&later->kept, "Section [%s] keeps its later settings.\n",
+					 header);
+	return r;
+}
+
+static int merge_config(struct tools_later *later, const char *name)
+{
+	struct config own = {0}, other = {0};
+	struct catalog_buffer text = {0};
+	size_t before = later->kept.len;
+	int r = open_config(later->replaced, name, &other);
+
+	if (r == 0)
+		r = open_config(later->dir, name, &own);
+	if (r == 0)
+		r = catalog_buffer_append(&text, own.text.bytes, own.head_len);
+	if (r == 0 && other.needs_two_people && !own.needs_two_people &&
+	    (r = catalog_buffer_print(&text, "\ntwo-people = yes\n")) == 0)
+		r = catalog_buffer_print(&later->kept, "The two-people rule in %s stays on.\n",
+					 name);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(own.sections); i++) {
+		const char *header;
+		const struct catalog_value *lines = catalog_value_at(own.sections, i, &header);
+
+		r = merge_section(later, header, lines, catalog_value_get(other.sections, header),
+				  &text);
+	}
+	if (r == 0 && later->kept.len > before)
+		r = tools_tree_write(later->dir, name, catalog_buffer_span(&text));
+	catalog_buffer_close(&text);
+	catalog_buffer_close(&own.text);
+	catalog_buffer_close(&other.text);
+	catalog_value_free(own.sections);
+	catalog_value_free(other.sections);
+	return r;
+}
+
+int tools_later_files_merge(struct tools_later *later, enum node_state_format format,
+			    const char *name)
+{
+	switch (format) {
+	case NODE_STATE_CONFIG: return merge_config(later, name);
+	case NODE_STATE_COLUMNS: return merge_columns(later, name);
+	case NODE_STATE_TOKENS: return merge_tokens(later);
+	case NODE_STATE_ACCOUNTS: return merge_accounts(later, name);
+	case NODE_STATE_MARKER: return tools_tree_write(later->dir, name, (struct catalog_span){0});
+	default:
+		assert(format == NODE_STATE_GRANTS || format == NODE_STATE_HEADERS);
+		return merge_grants(later, name);
+	}
+}
