@@ -124,7 +124,7 @@ static bool counts(const struct catalog_reader_columns *columns, const struct ca
 		return i == strictest;
 	return catalog_reader_columns_counts(columns, cells, i) ||
 	       (strcmp(column->header.property->name, "rights") == 0 &&
-		catalog_reader_rights_limit(text));
+		catalog_reader_rights_may_limit(text));
 }
 
 /* Whether a cell answers if the row, or its data, are for the public; then it says no more. */

@@ -213,6 +213,23 @@ static int refuse(const char *role, const char *key, struct catalog_reader_error
 	return -EBADMSG;
 }
 
+/* Whether a column has accepted values, none of which is the empty cell. */
+static bool needs_value(const struct catalog_reader_options *options, const char *map)
+{
+	size_t len = strcspn(map, "=") + 1;
+	const char *list = options->accepted_cells;
+	bool has_values = false;
+
+	for (const char *end; list != NULL && (end = strchr(list, '\n')) != NULL; list = end + 1) {
+		if (strncmp(list, map, len) != 0)
+			continue;
+		if (list + len == end)
+			return false;
+		has_values = true;
+	}
+	return has_values;
+}
+
 /* Refuse a table that lacks a column with restrictions, or in which a published column may have
  * been renamed.  If the table need not have every column, both signs are required. */
 static int check_columns(const struct table *table, struct catalog_reader_error *ret_error)
@@ -225,7 +242,7 @@ static int check_columns(const struct table *table, struct catalog_reader_error 
 	for (size_t i = 0; i < table->columns->count; i++)
 		has_new |= table->columns->columns[i].has_name &&
 			   table->columns->columns[i].is_unlisted;
-	for (size_t i = 0; (is_whole || has_new) && i < options->map_count; i++) {
+	for (size_t i = 0; i < options->map_count; i++) {
 		const char *map = options->maps[i];
 		const struct catalog_reader_column *column = column_of(table, map);
 		size_t len = strcspn(map, "=");
@@ -233,6 +250,9 @@ static int check_columns(const struct table *table, struct catalog_reader_error 
 		char key[sizeof column->key];
 
 		if (column != NULL && !column->is_unlisted)
+			continue;
+		if (!is_whole && !has_new &&
+		    !(table->rows->is_of_records && needs_value(options, map)))
 			continue;
 		(void)snprintf(key, sizeof key, "%.*s", (int)len, map);
 		if (catalog_reader_target_gives_terms(target) ||

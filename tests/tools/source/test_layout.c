@@ -186,6 +186,51 @@ static void test_repeats(void **state)
 	catalog_value_free(layout);
 }
 
+static int count_open(void *arg, const struct catalog_reader_record *record)
+{
+	assert_non_null(record->listing);
+	assert_null(memmem(record->encoded.bytes, record->encoded.len, "@open", 5));
+	*(int *)arg += record->is_open;
+	return 0;
+}
+
+static void test_open_mark(void **state)
+{
+	static const struct {
+		const char *format, *before, *values[3], *after; /* open, restricted, absent */
+	} cases[] = {
+		{"huggingface", "[{\"id\":\"a/b\",\"gated\":", {"false", "true", "null"}, "}]"},
+		{"ckan",
+		 "[{\"name\":\"a\",\"title\":\"A\",\"is_requestdata_type\":",
+		 {"false", "true", "null"},
+		 "}]"},
+		{"dataverse",
+		 "[{\"title\":\"A\",\"files\":[{\"restricted\":",
+		 {"false", "true", "null"},
+		 "}]}]"},
+		{"csv", "ID,Title,Access restrictions\na,A,", {"None", "Staff", ""}, "\n"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < 3 * (sizeof cases / sizeof *cases); i++) {
+		struct catalog_reader_options options = {.format_name = cases[i / 3].format};
+		struct catalog_reader_error error;
+		FILE *file = tmpfile();
+		char path[40];
+		int count = 0;
+
+		assert_true(file != NULL &&
+			    fprintf(file, "%s%s%s", cases[i / 3].before, cases[i / 3].values[i % 3],
+				    cases[i / 3].after) > 0 &&
+			    fflush(file) == 0);
+		(void)snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
+		assert_int_equal(catalog_reader_read(path, &options, count_open, &count, &error),
+				 0);
+		assert_int_equal(count, i % 3 == 0);
+		assert_int_equal(fclose(file), 0);
+	}
+}
+
 /* Storing the guesses about a file changes none of its listings. */
 static void test_migration(void **state)
 {
@@ -223,7 +268,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_second_month),       cmocka_unit_test(test_missing_columns),
 		cmocka_unit_test(test_unrelated_question), cmocka_unit_test(test_repeats),
-		cmocka_unit_test(test_migration),
+		cmocka_unit_test(test_migration),          cmocka_unit_test(test_open_mark),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
