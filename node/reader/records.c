@@ -114,7 +114,8 @@ enum flag {
 	IS_REJECTED = 1 << 4,
 	IS_OPEN = 1 << 5,
 	IS_STATED = 1 << 6,
-	ALL_FLAGS = (1 << 7) - 1,
+	IS_EXPORT = 1 << 7,
+	ALL_FLAGS = (1 << 8) - 1,
 };
 
 static void put_hold(struct node_reader_out *out, const struct catalog_reader_hold *hold)
@@ -143,6 +144,7 @@ int node_reader_records_put(struct node_reader_out *out, const struct node_reade
 						 (record->is_taken ? IS_TAKEN : 0) |
 						 (record->is_open ? IS_OPEN : 0) |
 						 (record->is_stated ? IS_STATED : 0) |
+						 (record->is_export ? IS_EXPORT : 0) |
 						 (record->is_doubtful ? IS_DOUBTFUL : 0) |
 						 (record->problem != NULL ? IS_REJECTED : 0));
 	node_reader_wire_put_number(out, record->hidden);
@@ -189,6 +191,7 @@ int node_reader_records_take(struct node_reader_in *in, struct node_reader_recor
 					       .is_taken = (flags & IS_TAKEN) != 0,
 					       .is_open = (flags & IS_OPEN) != 0,
 					       .is_stated = (flags & IS_STATED) != 0,
+					       .is_export = (flags & IS_EXPORT) != 0,
 					       .is_doubtful = (flags & IS_DOUBTFUL) != 0};
 	struct catalog_span repairs = {0};
 

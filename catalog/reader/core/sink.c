@@ -335,6 +335,7 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 		record.listing = build->listing;
 		record.is_open = place->is_open;
 		record.is_stated = place->is_stated;
+		record.is_export = build->is_exact;
 		record.encoded = catalog_buffer_span(&sink->bytes);
 	}
 	return tell(sink, place, &record);

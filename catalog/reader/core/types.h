@@ -55,6 +55,7 @@ struct catalog_reader_record {
 	bool is_taken;                     /* rejected: another file of the run has the id */
 	bool is_open;                      /* the source's flags say that access is open */
 	bool is_stated;                    /* native format: an absent property is a statement */
+	bool is_export;                    /* written by fedcat, in any format */
 	enum catalog_reader_hidden hidden; /* why it is left out */
 	bool is_doubtful; /* it is left out, but some sources say the same of what is public */
 	/* Of a record that is left out.  With options->is_source, it also has `encoded` if its

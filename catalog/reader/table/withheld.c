@@ -192,8 +192,10 @@ bool catalog_reader_withheld_look(struct catalog_reader_column *column, const ch
 	if (!catalog_reader_release_answers(column->release, text, &hidden)) {
 		column->has_other_than_answers = true;
 		column->non_answers++;
-		if (column->is_release_likely && !column->has_levels &&
-		    column->release != CATALOG_READER_RELEASE_PUBLISH)
+		if (column->release == CATALOG_READER_RELEASE_STATE)
+			column->has_levels = column->has_levels || says_restricted(text);
+		else if (column->is_release_likely && !column->has_levels &&
+			 column->release != CATALOG_READER_RELEASE_PUBLISH)
 			column->has_levels = strlen(text) <= LEVEL_BYTES_MAX &&
 					     (says_open(text) || says_restricted(text));
 		return false;
@@ -300,7 +302,9 @@ catalog_reader_withheld_propose(const struct catalog_reader_column *column, cons
 		is_acceptable =
 			column->release != CATALOG_READER_RELEASE_LEVEL || !column->has_cells;
 	else if (column->release == CATALOG_READER_RELEASE_STATE) /* "Ongoing", "Completed" */
-		is_acceptable = says_open(text) || (!column->has_secrets && !says_restricted(text));
+		is_acceptable = says_open(text) ||
+				(!column->has_secrets && !column->has_levels &&
+				 strcmp(column->key, "visibility") != 0 && !says_restricted(text));
 	else if (column->release == CATALOG_READER_RELEASE_NONE) /* "is_draft" */
 		is_acceptable = column->is_flag &&
 				catalog_reader_release_answers(CATALOG_READER_RELEASE_PUBLIC, text,
