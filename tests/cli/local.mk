@@ -113,6 +113,7 @@ DEFAULT_TESTS += %D%/test_security_log.sh
 DEFAULT_TESTS += %D%/test_site.sh
 DEFAULT_TESTS += %D%/test_source.sh
 DEFAULT_TESTS += %D%/test_source_forgotten.sh
+DEFAULT_TESTS += %D%/test_source_gate.sh
 DEFAULT_TESTS += %D%/test_source_identity.sh
 DEFAULT_TESTS += %D%/test_source_via.sh
 EXTRA_DIST += %D%/source.sh

@@ -91,7 +91,8 @@ conflicts() {
 	edit schools-2 '.title.und = "Edited exams" | .version = "edited-version"'
 	gives '.unchanged == 2 and .conflicts == 0' publish schools.csv --source schools
 	sed -i 's/Schools,All/Academies,Most/; s/Exams/Tests/' schools.csv
-	exits 0 publish schools.csv --source schools --report report.csv
+	gives '.held_ids[0].hold.reason == "replaced"' publish schools.csv --source schools
+	exits 0 publish schools.csv --source schools --report report.csv --release schools-1
 	says 'schools-2: /title/und'
 	grep -q 'conflict.*schools-1.*/description/und' report.csv || fail "$(cat report.csv)"
 	exits 4 source set health --take-source schools-2 --property /title

@@ -1,0 +1,110 @@
+#!/bin/sh
+# Only a statement lifts a restriction (node/source/gate.h).
+. "${srcdir:?}/tests/cli/source.sh"
+found nbs
+export FEDCAT_DIR="$work/federation/nbs"
+
+record() { echo '{"dataset": [{"identifier": "s", "title": "Clinic visits"'"$1"'}]}' >data.json; }
+portal() {
+	filter=$1
+	shift
+	gives "$filter" publish data.json --source portal "$@"
+}
+absent='.conflict_ids[0].reason == "absent"'
+lifted='.conflicts == 0 and .loosened == 1'
+restrict() {
+	record ', "accessLevel": "non-public"'
+	portal '.conflicts == 0'
+	record ''
+}
+
+# A missing value stays on every run, until a statement replaces it.
+restrict
+portal "$absent" --yes
+portal "$absent and .unchanged == 1"
+gives "$absent" publish data.json
+record ', "accessLevel": "n/a", "description": "By month"'
+portal "$absent and .changed == 1"
+is_public non-public
+record ', "accessLevel": "public"'
+portal "$lifted"
+
+# A confirmation covers only the reported record.
+restrict
+portal "$absent"
+record ', "description": "By year"'
+portal "$absent" --take-source s
+portal "$lifted" --take-source s
+restrict
+portal "$absent"
+exits 0 source set portal --take-source s
+portal "$lifted"
+restrict
+portal "$lifted" --absent-terms remove
+
+# A default is no value, but changing it is a statement, for one run.
+exits 0 source set portal --default license=CC0-1.0
+record ', "rights": "No AI training"'
+portal '.changed == 1'
+record ''
+portal "$absent and .unchanged == 1"
+record ', "license": "CC-BY-NC-4.0"'
+portal "$absent"
+portal "$lifted" --take-source s
+record ''
+portal "$absent and .unchanged == 1"
+exits 0 source set portal --default license=ODbL-1.0
+portal "$lifted"
+
+# A file keeps its terms when it moves.
+link() { record ', "distribution": [{"downloadURL": "https://example.org/'"$1"'"'"$2"'}]'; }
+link 1.csv ', "license": "CC-BY-ND-4.0"'
+portal '.changed == 1'
+link 2.csv ''
+portal "$absent and .changed == 1"
+portal "$absent and .unchanged == 1"
+link 2.csv ', "license": "CC0-1.0"'
+portal "$lifted"
+
+table() { printf '%s\n' ID,Title,Description,Link "$@" >list.csv; }
+list() {
+	name=$1 filter=$2
+	shift 2
+	gives "$filter" publish list.csv --source "$name" --accept-layout "$@"
+}
+holds() { echo "[.held_ids[].hold.reason] == [$1]"; }
+
+# An erased text returns neither under its id nor under another.
+table '1,Wells,Dug by Okoth,https://example.org/w'
+list water '.new == 1'
+table '1,Wells,Dug by hand,https://example.org/w'
+list water '.changed == 1' --erase-older
+table '1,Wells,Dug by Okoth,https://example.org/w'
+list water '.conflict_ids[0].reason == "erased"'
+list copy "$(holds '"like_erased"')" --yes
+is_absent Okoth
+list water '.changed == 1' --take-source water-1
+
+# Merged lists, with more rows on one link than a bucket of the index takes.
+table
+seq 40 | sed 's|.*|&,Road &,Traffic on road &,https://example.org/roads|' >>list.csv
+list roads '.new == 40'
+exits 0 withdraw roads-38 --erase
+exits 0 withdraw roads-39
+table
+seq 38 40 | sed 's|.*|x&,Street &,Traffic on road &,https://example.org/roads|' >>list.csv
+list all "$(holds '"like_erased", "like_withheld", "duplicate"')"
+fedcat publish list.csv --json >out 2>err || :
+is_absent Street
+list all '.new == 1 and .held == 2' --yes
+exits 0 source set all --release all-x38 --release all-x39
+sed -i 's/Street 38/Lane 38/' list.csv
+list all ".new == 1 and $(holds '"like_erased"')"
+
+# Without a source, an erased listing can be published again, but no source brings it back.
+table 'p,Ports,Cargo by port,https://example.org/p'
+for _ in first second; do
+	gives '.new == 1' publish list.csv
+	exits 0 withdraw p --erase
+done
+list ports "$(holds '"like_erased"')"
