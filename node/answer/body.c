@@ -46,8 +46,11 @@ struct lines {
 static int add_line(struct lines *lines, struct catalog_span text)
 {
 	char id[CATALOG_ID_BYTES_MAX + 1], place[64];
-	struct catalog_reader_record record = {
-		.place = place, .id = id, .has_identifier = true, .is_stated = true};
+	struct catalog_reader_record record = {.place = place,
+					       .id = id,
+					       .has_identifier = true,
+					       .is_stated = true,
+					       .is_export = true};
 	struct catalog_value *line = NULL;
 	int r = text.len > LINE_BYTES_MAX ? -E2BIG : catalog_json_read(text, &line, NULL);
 	const char *name = catalog_value_text(catalog_value_get(line, "id"));

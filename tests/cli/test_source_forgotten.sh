@@ -32,8 +32,6 @@ fedcat publish - <roads.csv >out || fail "another list was refused"
 is_public Roads
 fedcat export --format native >own.jsonl
 gives '.unchanged == 5' publish own.jsonl
-fedcat export --format datajson >own.json
-exits 0 publish own.json --dry-run
 
 cat >shop.json <<END
 {"dataset": [{"identifier": "calls", "title": "Zebra name", "label": "Port calls", "tier": "partners"},
@@ -61,6 +59,10 @@ is_public 'Port dues'
 sed -i '/^mapping/d' "$FEDCAT_DIR/config"
 exits 0 harvest --once port
 says '0 new, 0 changed'
+for format in datajson ckan jsonld; do
+	fedcat export --format "$format" >own.json
+	gives '.new == 0' publish own.json --dry-run
+done
 
 start nbs
 start uni --peers="nbs@$(address gossip nbs)"

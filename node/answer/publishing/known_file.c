@@ -32,7 +32,8 @@ struct survey {
 	struct node_source_evidence *evidence;
 	struct tools_description facts;
 	struct catalog_value *description;
-	bool is_native, is_readable;
+	bool has_exports, has_others; /* valid records that fedcat wrote, or did not */
+	bool is_readable;
 };
 
 /* --- sources ---------------------------------------------------------------------------------- */
@@ -105,7 +106,8 @@ static int sample(void *arg, const struct catalog_reader_record *record,
 	int r = node_source_evidence_add(survey->evidence, record);
 
 	(void)repairs;
-	survey->is_native = record->is_stated;
+	survey->has_exports |= record->is_export;
+	survey->has_others |= !record->is_export && record->encoded.len > 0;
 	if (r == 0 && survey->source == NULL && check->id_count < FIRST_MAX && record->id != NULL &&
 	    record->encoded.len > 0 && catalog_id_check(record->id) == 0) {
 		memcpy(check->ids[check->id_count++], record->id, strlen(record->id) + 1);
@@ -113,7 +115,7 @@ static int sample(void *arg, const struct catalog_reader_record *record,
 	}
 	if (r != 0)
 		return r;
-	if (check->salt == NULL || survey->is_native)
+	if (check->salt == NULL || record->is_stated)
 		return check->id_count == FIRST_MAX ? -ECANCELED : 0;
 	/* The columns of a table are described after its rows. */
 	return node_source_evidence_count(survey->evidence) == NODE_SOURCE_EVIDENCE_RECORDS_MAX &&
@@ -223,8 +225,9 @@ static int check_file(struct check *check, const struct catalog_value *sources)
 {
 	struct survey plain = {.check = check};
 	int r = survey_read(&plain, check->salt != NULL ? check->salt : "");
+	bool is_export = plain.has_exports && !plain.has_others;
 
-	for (size_t i = 0; r == 0 && !plain.is_native && i < catalog_value_count(sources); i++)
+	for (size_t i = 0; r == 0 && !is_export && i < catalog_value_count(sources); i++)
 		if (withholds(check, catalog_value_at(sources, i, NULL)))
 			r = check_source(&plain, catalog_value_at(sources, i, NULL));
 	survey_close(&plain);
