@@ -39,3 +39,9 @@ on ngo publish dams.csv --source dams --prefix '' --accept-layout
 rm -r "$(dir ngo)/store" "$(dir ngo)/decisions"
 on ngo publish dams.csv --source dams --accept-layout --json
 reports '.new == 0 and .unchanged == 1'
+
+# The file of a source with an omitted column is refused without --source.
+printf 'ID,Title,Keeper\n1,Beehives,Ann\n' >bees.csv
+on ngo publish bees.csv --source bees --map Keeper=omit --accept-layout
+exits 4 ngo publish bees.csv --via "$a" --yes
+says 'add --source bees'
