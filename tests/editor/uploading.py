@@ -23,7 +23,7 @@ def review(page: Page, values: dict[str, str] | None = None) -> Page:
     """Go on to the review, unless page is that already."""
     if page.path.endswith("/columns"):
         page = settle(page.submit("review", values))
-    assert page.path.count("/") == 2, page
+    assert page.path.split("/")[-2] == "drafts", page
     return page
 
 

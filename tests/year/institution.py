@@ -1,50 +1,69 @@
 """An institution's node, editor, spreadsheets and portal, and the ways to publish them."""
 from __future__ import annotations
 
+import copy
 import http.server
 import json
+import pathlib
 import random
 import re
+import shutil
 import string
 import threading
+import time
+import urllib.error
 import urllib.request
 from collections.abc import Callable
 from typing import Any
 
-from client import Browser, Page, Site
-from model import MARKER, Conflicts, Listing, Row, Source, View
+from client import Page, Site, wait_for
+from model import MARKER, OPEN, OWN, Conflicts, Listing, Row, Source, View
+from signer import Signer
 from test_scan_results import ask
 from translator import translations
 from uploading import review, settle
 
 LOOPBACK = ("--private-addresses", "yes")
 CORE = ("title", "description", "url")
-HEADINGS = {"number": "ID", "title": "Title", "description": "Description", "url": "Download URL",
-            "visibility": "Publish on portal?", "keyword": "Keywords", "comment": "Comments (do not publish)",
-            "cited": "Used in a publication?"}
+COMMON = (*CORE, *OPEN)
+MAPPING = 'def record: select(.tier == "yes") | del(.tier, .worker);'
+PASSWORD = "a password that is long enough"
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
+class Host(Site):
+    """ngo publishes with --via, and lab in the editor."""
+
+    others = ("ngo=Farm Network,country=MW", "lab=Soil Laboratory,country=GH")
+
+
 class Portal(http.server.HTTPServer):
-    """Serves a source as /data.json, and a small table at any other path."""
+    """Serves a source as /data.json, the given files, and a small table at any other path."""
 
     def __init__(self, source: Source) -> None:
         super().__init__(("127.0.0.1", 0), Handler)
         self.source, self.url = source, f"http://127.0.0.1:{self.server_port}"
+        self.files: dict[str, str] = {}
         self.interruptions: list[Callable[[], None]] = []  # one is called in the middle of the next response
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
+
+    def catalogue(self) -> str:
+        keys = {"title": "title", "description": "description", "accessRights": "accessLevel", "rights": "rights",
+                "worker": "worker"}
+        return json.dumps({"@type": "dcat:Catalog", "dataset": [
+            {"identifier": str(row.number), "tier": row.visibility, "license": "CC0-1.0",
+             "distribution": [{"downloadURL": row.cells["url"]}],
+             **{key: row.cells[name] for name, key in keys.items() if row.cells[name]}}
+            for row in self.source.rows if row.is_present]})
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
     server: Portal
 
     def do_GET(self) -> None:
-        body = "county,total\nKisumu,4\nNakuru,7\n"
+        body = self.server.files.get(self.path, "county,total\nKisumu,4\nNakuru,7\n")
         if self.path == "/data.json":
-            body = json.dumps({"@type": "dcat:Catalog", "dataset": [
-                {"identifier": str(row.number), "title": row.cells["title"], "description": row.cells["description"],
-                 "distribution": [{"downloadURL": row.cells["url"]}]}
-                for row in self.server.source.rows if row.is_present]})
+            body = self.server.catalogue()
         self.send_response(200)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
@@ -59,7 +78,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 def read_listing(record: Any) -> Listing:
     listing = record["listing"]
-    values = {name: "|".join(listing[name].values()) for name in ("title", "description") if name in listing}
+    values = {name: "|".join(listing[name].values()) for name in ("title", "description", "rights") if name in listing}
+    values.update({name: listing[name] for name in ("accessRights", "version") if name in listing})
     if "keyword" in listing:
         values["keyword"] = "|".join(word for words in listing["keyword"].values() for word in words)
     files = listing.get("distribution", [])
@@ -71,11 +91,31 @@ def read_listing(record: Any) -> Listing:
 class Institution:
     def __init__(self, site: Site, seed: int) -> None:
         self.site, self.random = site, random.Random(seed)
-        self.steward: Browser = site.sign_in("steward")
-        self.sheets = [Source("health", True, ["number", *CORE, "visibility", "keyword"], {*CORE, "keyword"}),
-                       Source("water", False, [*CORE, "visibility"], {*CORE})]
-        self.portal = Portal(Source("portal", True, [*CORE], {*CORE}))
+        columns = [*COMMON, "worker", "visibility"]
+        self.sheets = [Source("health", True, ["number", *columns, "keyword", "version"],
+                              {*COMMON, "keyword", "version"}),
+                       Source("water", False, [*columns], {*COMMON}),
+                       Source("farms", True, ["number", *columns], {*COMMON}, ("command",), "ngo"),
+                       Source("soil", False, [*columns], {*COMMON}, ("editor",), "lab")]
+        self.portal = Portal(Source("portal", True, [*COMMON], {*COMMON}, ("harvester",)))
         self.sources = [*self.sheets, self.portal.source]
+        self.turn = seed
+        for member in ("ngo", "lab"):
+            site.fedcat("host", "add", member)
+        self.signer = Signer(site, "lab", 2)
+        self.token = site.json("token", "make", "script")["token"]
+        self.stewards = {OWN: site.sign_in("steward"), "lab": site.visitor()}
+        link = site.fedcat("editor", "invite", "steward", "--role", "approver", "--member", "lab").stdout.strip()
+        self.stewards["lab"].get(link).submit("Save the password", {"password": PASSWORD, "repeat": PASSWORD})
+
+    @property
+    def url(self) -> str:
+        lines = (self.site.dir / "addresses").read_text().splitlines()
+        return "http://" + dict(line.split()[:2] for line in lines)["http"]
+
+    @property
+    def own_rows(self) -> list[Row]:
+        return [row for source in self.sources if source.member == OWN for row in source.rows]
 
     @property
     def rows(self) -> list[Row]:
@@ -85,34 +125,96 @@ class Institution:
         """Texts share no words, because a new row that resembles a missing held one is deliberately held too."""
         marker = "zq" + "".join(self.random.choices(string.ascii_lowercase, k=8))
         text = f"{marker[:1:-1].title()} {marker}"
-        return {"url": f"{self.portal.url}/{marker}.csv", "title": text, "description": text + "."}.get(name, marker)
+        return {"url": f"{self.portal.url}/{marker}.csv", "title": text, "description": text + ".",
+                "rights": f"No {marker} training"}.get(name, marker)
 
     def add_row(self, source: Source, visibility: str = "yes") -> Row:
-        cells = {name: self.invent(name) for name in (*CORE, "keyword", "comment")}
+        cells = {name: self.invent(name) for name in (*CORE, "keyword", "comment", "worker", "version")}
+        cells["accessRights"] = self.random.choice(("public", "restricted"))
+        cells["rights"] = self.random.choice((OPEN["rights"], self.invent("rights")))
         cells["cited"] = self.random.choice(("yes", "yes", "yes", "no"))
         number = 1 + max((row.number for row in source.rows), default=0)
         source.rows.append(Row(number, cells, self.random.choice(CORE), visibility))
         return source.rows[-1]
 
+    def source_of(self, row: Row) -> Source:
+        return next(source for source in self.sources if row in source.rows)
+
+    def take_turn(self, sources: list[Source]) -> Source:
+        """Choose in rotation, so that few seeds cover every way of publishing."""
+        self.turn += 1
+        return sources[self.turn % len(sources)]
+
+    def get(self, path: str) -> str:
+        with HTTP.open(self.url + path) as response:
+            return str(response.read().decode())
+
+    def write(self, method: str, path: str, body: bytes, status: int) -> None:
+        request = urllib.request.Request(f"{self.url}/api/v1/listings{path}", body, method=method,
+                                         headers={"Authorization": f"Bearer {self.token}"})
+        try:
+            response = HTTP.open(request)
+        except urllib.error.HTTPError as error:
+            response = error
+        with response:
+            assert response.status == status, (response.status, response.read())
+
     def look(self) -> View:
-        address = dict(line.split()[:2] for line in (self.site.dir / "addresses").read_text().splitlines())["http"]
-
-        def get(path: str) -> str:
-            with HTTP.open(f"http://{address}{path}") as response:
-                return str(response.read().decode())
-
-        export = get("/api/v1/export")
-        paths = ["/api/v1/changes.ndjson", "/api/v1/search?limit=100"]
-        paths += [f"/api/v1/listings/nbs/{row.id}/history" for row in self.rows if row.hold == "erased"]
-        size = int(get("/log/nbs/checkpoint").split("\n")[1]) if any(row.base for row in self.rows) else 0
+        export, search = self.get("/api/v1/export"), self.get("/api/v1/search?limit=100")
+        paths = ["/api/v1/changes.ndjson", "/feed.atom"]
+        paths += [f"/api/v1/listings/{source.member}/{row.id}/history" for source in self.sources for row in source.rows
+                  if row.hold == "erased" or (row.erased_values and row.is_live)]
+        members = {source.member for source in self.sources if any(row.base for row in source.rows)}
         return View({record["id"]: read_listing(record) for record in map(json.loads, export.splitlines())},
-                    export + "".join(map(get, paths)), size)
+                    export + search + "".join(map(self.get, paths)),
+                    sum(int(self.get(f"/log/{member}/checkpoint").split("\n")[1]) for member in members),
+                    {hit["id"]: hit["use"]["value"] for hit in json.loads(search)["hits"]})
 
-    def run_command(self, source: Source, *options: str) -> Conflicts:
+    def restore(self, backup: pathlib.Path, loses_disk: bool) -> None:
+        """A bundle supplies the newer entries, as another node would."""
+        site, bundle = self.site, backup.with_suffix(".bundle")
+        site.fedcat("bundle", "export", bundle)
+        site.stop_editor(kill=True)
+        site.stop_node(kill=True)
+        if loses_disk:
+            shutil.rmtree(site.dir)
+        site.fedcat("restore", backup, "--yes")
+        site.start_node()
+        site.fedcat("bundle", "import", bundle)
+        site.start_editor()
+
+    @staticmethod
+    def pass_erasure() -> None:
+        """Entries have whole seconds, so the editor also cleans a file that is uploaded in the second of an erasure."""
+        later_s = int(time.time()) + 1.05
+        wait_for(lambda: time.time() > later_s, "the next second")
+
+    def command(self, source: Source, *arguments: str, status: int | None = 0) -> str:
+        """Run a command as the source's member."""
+        site = copy.copy(self.site)
+        site.dir = site.dir.parent / source.member
+        via = ["--via", self.url] if source.member != OWN and arguments[0] != "source" else []
+        return site.fedcat(*arguments, *via, status=status).stdout
+
+    def open(self, source: Source, path: str, **query: str) -> Page:
+        """Open a page of the editor as the source's steward."""
+        browser, base = self.stewards[source.member], "" if source.member == OWN else f"/hosted/{source.member}"
+        page = browser.get(base + path, query)
+        if page.path.endswith("/sign-in"):
+            page.submit("Sign in with a password", {"name": "steward", "password": PASSWORD})
+            page = browser.get(base + path, query)
+        return page
+
+    def publish(self, source: Source, *options: str, status: int | None = 0) -> str:
         path = self.site.work / "list.csv"
         path.write_bytes(table(source))
-        report = self.site.json("publish", path, "--source", source.name, "--accept-layout", "--withdraw-missing",
-                                "--yes", *options)
+        return self.command(source, "publish", str(path), *options, status=status)
+
+    def run_command(self, source: Source, *options: str) -> Conflicts:
+        if not any(row.id for row in source.rows):
+            options += ("--map", "Case worker=omit", *(["--prefix", "farms-"] if source.member != OWN else []))
+        report = json.loads(self.publish(source, "--source", source.name, "--accept-layout", "--withdraw-missing",
+                                         "--yes", "--json", *options))
         return {(one["id"], pointer.split("/")[1]) for one in report["conflict_ids"] for pointer in one["paths"]}
 
     def run_harvester(self) -> Conflicts:
@@ -123,10 +225,13 @@ class Institution:
     def upload(self, source: Source) -> Page:
         """Upload a spreadsheet, accept the editor's suggestions, including the source, and return the review."""
         files = {"file": (f"{source.name}.csv", table(source))}
-        page = settle(self.steward.get("/upload").submit("Upload and continue", files=files))
-        if any(row.id for row in source.rows) and page.form("review").fields["source"] != source.name:
+        page = settle(self.open(source, "/upload").submit("Upload and continue", files=files))
+        if not any(row.id for row in source.rows):
+            return review(page, {f"use-{source.columns.index('worker')}": "omit"})
+        if page.form("review").fields["source"] != source.name:
             # A file without a known row could be another department's, so the steward must choose.
-            assert not any(row.id and row.is_present for row in source.rows), f"the source was not recognised: {page}"
+            is_known = any(row.id and row.is_present for row in source.rows)
+            assert source.copies or not is_known, f"the source was not recognised: {page}"
             page = settle(page.submit("review", {"source": source.name}))
         return review(page)
 
@@ -137,7 +242,8 @@ class Institution:
             names = {text: name for row in source.rows for name, value in row.cells.items()
                      for text in MARKER.findall(value)}
             boxes = {box.all("input")[0].attrs["name"]: box.text for box in page.all("fieldset.conflict")}
-            conflicts = {(key.partition(":")[2], names[MARKER.findall(text)[-1]]) for key, text in boxes.items()}
+            conflicts = {(key.partition(":")[2], names[marker]) for key, text in boxes.items()
+                         for marker in MARKER.findall(text) if marker in names}
             if decision and boxes:
                 page = settle(page.submit("Save choices", dict.fromkeys(boxes, decision)))
         self.approve(page)
@@ -155,11 +261,14 @@ class Institution:
         answer = form.submit(values, follow=False)
         assert answer.status == 303, answer
         if wait:
-            done = self.steward.wait(page.path, lambda now: not now.headers["Refresh"])
+            if page.path.startswith("/hosted/"):
+                self.signer.complete(page.browser.get(page.path))
+            done = page.browser.wait(page.path, lambda now: not now.headers["Refresh"])
             assert not done.all("#decision"), done
 
 
 def table(source: Source) -> bytes:
-    lines = [HEADINGS, *({**row.cells, "number": str(row.number), "visibility": row.visibility}
-                         for row in source.rows if row.is_present)]
+    lines = [source.headings, *({**row.cells, "number": str(row.number), "visibility": row.visibility}
+                                for row in source.rows if row.is_present)]
+    lines += [{**row.cells, "visibility": "yes", "cited": "yes"} for row in source.copies]
     return "".join(",".join(line[name] for name in source.columns) + "\r\n" for line in lines).encode()

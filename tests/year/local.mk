@@ -1,2 +1,2 @@
-EXTRA_DIST += %D%/institution.py %D%/model.py %D%/steps.py
+EXTRA_DIST += %D%/institution.py %D%/mistakes.py %D%/model.py %D%/signer.py %D%/steps.py
 SLOW_TESTS += %D%/test_year.py

@@ -8,6 +8,12 @@ import dataclasses
 import re
 
 MARKER = re.compile(r"zq[a-z]{8}")
+OWN = "nbs"  # the member with the node
+OPEN = {"accessRights": "public", "rights": "Open access"}  # any other value is a restriction
+HEADINGS = {"number": "ID", "title": "Title", "description": "Description", "url": "Download URL",
+            "visibility": "Publish on portal?", "keyword": "Keywords", "comment": "Comments (do not publish)",
+            "cited": "Used in a publication?", "accessRights": "Access", "rights": "Rights", "version": "Version",
+            "worker": "Case worker"}
 Values = dict[str, str]  # by property
 Conflicts = set[tuple[str, str]]  # id and property
 
@@ -29,10 +35,16 @@ class Row:
     scanned_url: str = ""
     translated: Values = dataclasses.field(default_factory=dict)  # the originals that have a translation
     disclosed: set[str] = dataclasses.field(default_factory=set)  # the markers that its history may contain
+    erased_values: set[str] = dataclasses.field(default_factory=set)  # by --erase-older
+    restrictions: Values = dataclasses.field(default_factory=dict)  # seen in public, and not lifted by a statement
 
     @property
     def values(self) -> Values:
         return {**self.base, **self.edits}
+
+    def refuses(self, name: str) -> bool:
+        """Whether a cell would restore an erased value, or lift a restriction by being empty."""
+        return self.cells[name] in self.erased_values or (not self.cells[name] and name in restrictions(self.base))
 
     def disclose(self) -> None:
         self.disclosed.update(MARKER.findall(str(self.values)))
@@ -44,6 +56,10 @@ class Source:
     has_ids: bool
     columns: list[str]
     accepted: set[str]  # the columns that may be published
+    programs: tuple[str, ...] = ("command", "command", "editor")
+    member: str = OWN
+    headings: Values = dataclasses.field(default_factory=HEADINGS.copy)
+    copies: list[Row] = dataclasses.field(default_factory=list)  # other sources' rows, pasted into the file
     public: set[str] = dataclasses.field(default_factory=lambda: {"yes"})
     ignored: set[str] = dataclasses.field(default_factory=set)
     rows: list[Row] = dataclasses.field(default_factory=list)
@@ -62,6 +78,9 @@ class Source:
             elif self.allows(row):
                 row.is_live = True
                 for name in self.accepted:
+                    if row.refuses(name):
+                        conflicts.add((row.id, name))
+                        continue
                     if name in row.edits and row.cells[name] != row.base.get(name):
                         conflicts.add((row.id, name))
                         if not decision:
@@ -69,6 +88,7 @@ class Source:
                         if decision == "take":
                             del row.edits[name]
                     row.base[name] = row.cells[name]
+                row.base = {name: value for name, value in row.base.items() if value and name in self.accepted}
                 row.disclose()
         return conflicts
 
@@ -88,12 +108,26 @@ class View:
     listings: dict[str, Listing]
     text: str
     log_size: int
+    uses: Values  # the answers to "May I use it?" in search results
 
 
 def check_privacy(rows: list[Row], view: View) -> None:
     leaked = set(MARKER.findall(view.text)).difference(*(row.disclosed for row in rows))
     leaked.update(row.id for row in rows if not row.is_live and row.id in view.listings)
-    assert not leaked, f"held or erased, but public: {leaked}"
+    assert not leaked, f"held, omitted or erased, but public: {leaked}"
+
+
+def restrictions(values: Values) -> Values:
+    return {name: values[name] for name in OPEN if values.get(name, OPEN[name]) != OPEN[name]}
+
+
+def check_restrictions(rows: list[Row], view: View) -> None:
+    """Compares only public states, so it does not depend on Source.run()."""
+    for row in rows:
+        if found := view.listings.get(row.id):
+            assert row.restrictions.items() <= found.values.items(), f"a restriction is lost: {row}, found {found}"
+            row.restrictions = restrictions(found.values)
+            assert not row.restrictions or view.uses.get(row.id, "ask") == "ask", f"offered for reuse: {found}"
 
 
 def check_edits(rows: list[Row], view: View) -> None:

@@ -5,13 +5,11 @@ A step is a generator of actions. Each action is performed, checked, repeated an
 from __future__ import annotations
 
 import dataclasses
-import shutil
-import time
+import json
 from collections.abc import Callable, Iterator
 
-from client import wait_for
-from institution import CORE, LOOPBACK, Institution
-from model import Row, Source, check_reported
+from institution import CORE, LOOPBACK, MAPPING, Institution
+from model import OPEN, OWN, Row, Source, check_reported
 from translator import Translator
 from uploading import settle
 
@@ -26,21 +24,21 @@ class Action:
 Actions = Iterator[Action]
 
 
-def run(world: Institution, source: Source, decision: str = "") -> Action:
+def run(world: Institution, source: Source, decision: str = "", program: str = "") -> Action:
     """Publish a source. A spreadsheet's repetition may use the other program."""
     def perform() -> None:
         expected = source.run(decision)
         if source not in world.sheets:
             check_reported(expected, world.run_harvester())
         elif programs.pop(0) == "editor":
-            check_reported(expected, world.run_editor(source, decision))
+            check_reported({one for one in expected if one[1] not in OPEN}, world.run_editor(source, decision))
         elif decision:
             option = {"take": "--take-source", "keep": "--keep-edit"}[decision]
             check_reported(set(), world.run_command(source, *sorted({f"{option}={key}" for key, _ in expected})))
         else:
             check_reported(expected, world.run_command(source))
 
-    programs = world.random.choices(("command", "editor"), (2, 1), k=2) if source in world.sheets else ["harvester"]
+    programs = [program or world.random.choice(source.programs), world.random.choice(source.programs)]
     return Action(f"publish {source.name} ({', '.join(programs)}) {decision}", source.rows, perform)
 
 
@@ -73,11 +71,11 @@ def begin(world: Institution) -> Actions:
     for source in world.random.sample(world.sources, len(world.sources)):
         for _ in range(4):
             world.add_row(source)
-        if source in world.sheets:
-            world.add_row(source, "no")
-        else:
-            url = world.portal.url + "/data.json"
-            world.site.fedcat("publish", url, "--source", source.name, *LOOPBACK)
+        world.add_row(source, "no")
+        if source not in world.sheets:
+            url, mapping = world.portal.url + "/data.json", world.site.work / "mapping.jq"
+            mapping.write_text(MAPPING)
+            world.site.fedcat("publish", url, "--source", source.name, "--mapping", mapping, *LOOPBACK)
             world.site.fedcat("source", "set", source.name, "--url", url)
         yield run(world, source)
 
@@ -94,7 +92,7 @@ def update_portal(world: Institution) -> Actions:
 
 
 def accept_changes(world: Institution) -> Actions:
-    source = world.random.choice(world.sheets)
+    source = world.random.choice([source for source in world.sheets if "command" in source.programs])
     options = ["--public", "ask legal"]
     source.public.add("ask legal")
     if "keyword" in source.columns:
@@ -103,35 +101,41 @@ def accept_changes(world: Institution) -> Actions:
     if "cited" in source.columns:
         options += ["--map", "Used in a publication?=none"]
         source.ignored.add("cited")
-    world.site.fedcat("source", "set", source.name, *options)
+    world.command(source, "source", "set", source.name, *options)
     yield run(world, source)
 
 
 def edit(world: Institution) -> Actions:
     def perform() -> None:
-        form = world.steward.get("/listing", {"id": row.id}).form("Review changes")
+        form = world.open(world.source_of(row), "/listing", id=row.id).form("Review changes")
         originals = [key for key, text in form.fields.items() if key.startswith(f"/{name}/") and "(sw)" not in text]
         field = max(originals, key=lambda key: len(form.fields[key]))
         page = form.submit({field: row.edits[name]}, button="Review changes")
         if "no changes to save" not in page.text:
             world.approve(page)
 
-    for row in pick(world, world.rows):
+    def put() -> None:
+        listing = json.loads(world.get(f"/api/v1/listings/{OWN}/{row.id}"))["listing"]
+        listing[name] = dict.fromkeys(listing[name], row.edits[name])
+        world.write("PUT", f"/{row.id}", json.dumps(listing).encode(), 200)
+
+    for row in pick(world, [row for row in world.rows if world.source_of(row).member != "ngo"]):
         name = world.random.choice(("title", "description", "keyword"))
         row.edits[name] = world.invent(name)
         row.disclose()
-        yield Action(f"edit the {name} of {row.id}", [row], perform)
+        uses_put = row in world.own_rows and name != "keyword" and not row.translated and world.random.random() < 0.4
+        yield Action(f"{'PUT' if uses_put else 'edit'} the {name} of {row.id}", [row], put if uses_put else perform)
 
 
 def scan(world: Institution) -> Actions:
-    live = [row for row in world.rows if row.is_live]
+    live = [row for row in world.own_rows if row.is_live and row.values["accessRights"] == "public"]
     for row in live:
         row.scanned_url = row.values["url"]
     yield Action("scan", live, lambda: world.site.fedcat("scan", "--rate", "60000", *LOOPBACK))
 
 
 def translate(world: Institution) -> Actions:
-    service, live = Translator(lambda text, *_: text + " (sw)"), [row for row in world.rows if row.is_live]
+    service, live = Translator(lambda text, *_: text + " (sw)"), [row for row in world.own_rows if row.is_live]
     known = {text for row in live for text in row.translated.values()}
     for row in live:
         row.translated = {name: row.values[name] for name in ("title", "description")}
@@ -143,13 +147,13 @@ def translate(world: Institution) -> Actions:
 def erase(world: Institution, source: Source | None = None) -> Actions:
     for row in pick(world, (source or world).rows):
         row.hold, row.is_live, row.edits, row.scanned_url, row.disclosed = "erased", False, {}, "", set()
-        if world.random.random() < 0.5:
-            page = world.steward.get("/listing/erase", {"id": row.id})
+        owner = world.source_of(row)
+        if owner.member == "lab" or (owner.member == OWN and world.random.random() < 0.5):
+            page = world.open(owner, "/listing/erase", id=row.id)
             world.approve(page.submit("Review changes", {"confirm": "on"}))
-        yield Action(f"erase {row.id}", [row], lambda: world.site.fedcat("withdraw", row.id, "--erase"))
-        # Entries have whole seconds, so the editor also cleans a file that is uploaded in the second of an erasure.
-        later_s = int(time.time()) + 1.05
-        wait_for(lambda: time.time() > later_s, "the next second")
+        yield Action(f"erase {row.id}", [row],
+                     lambda: owner.member == "lab" or world.command(owner, "withdraw", row.id, "--erase"))
+        world.pass_erasure()
 
 
 def correct_erased(world: Institution) -> Actions:
@@ -174,13 +178,13 @@ def renumber(world: Institution) -> Actions:
 
 
 def withdraw(world: Institution) -> Actions:
-    for row in pick(world, world.rows):
+    for row in pick(world, world.own_rows):
         row.hold, row.is_live = "withdrawn", False
         yield Action(f"withdraw {row.id}", [row], lambda: world.site.fedcat("withdraw", row.id, status=None))
 
 
 def untick(world: Institution) -> Actions:
-    source = world.random.choice(world.sheets)
+    source = world.random.choice([source for source in world.sheets if "editor" in source.programs])
     row = world.add_row(source)
     row.hold, row.cells["cited"] = "unticked", "yes"
     page = world.upload(source).click("New")
@@ -191,16 +195,16 @@ def untick(world: Institution) -> Actions:
 
 
 def release(world: Institution) -> Actions:
-    held = [(source, row) for source in world.sources for row in source.rows if row.hold]
+    held = [(source, row) for source in world.sources for row in source.rows if row.hold and source.member != "lab"]
     for source, row in world.random.sample(held, min(1, len(held))):
-        world.site.fedcat("source", "set", source.name, "--release", row.id)
+        world.command(source, "source", "set", source.name, "--release", row.id)
         row.hold = ""
         yield run(world, source)
 
 
 def kill_during_upload(world: Institution) -> Actions:
     """However much of the draft was signed, the next run must give the same result."""
-    site, source = world.site, world.random.choice(world.sheets)
+    site, source = world.site, world.random.choice(world.sheets[:2])
     change(world, source)
     world.approve(world.upload(source), wait=False)
     if world.random.random() < 0.5:
@@ -222,21 +226,14 @@ def kill_during_harvest(world: Institution) -> Actions:
 
 
 def restore(world: Institution) -> Actions:
-    """Lose the disk some time after a backup. A bundle supplies the newer entries, as another node would."""
+    """Lose the disk some time after a backup."""
     site, source = world.site, world.random.choice(world.sources)
     site.fedcat("backup", site.work / "backup")
     yield from edit(world)
     change(world, source)
     yield run(world, source)
     yield from erase(world)
-    site.fedcat("bundle", "export", site.work / "bundle")
-    site.stop_editor(kill=True)
-    site.stop_node(kill=True)
-    shutil.rmtree(site.dir)
-    site.fedcat("restore", site.work / "backup")
-    site.start_node()
-    site.fedcat("bundle", "import", site.work / "bundle")
-    site.start_editor()
+    world.restore(site.work / "backup", loses_disk=True)
     for source in world.sources:
         yield dataclasses.replace(run(world, source), scope=[])
 

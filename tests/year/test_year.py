@@ -1,5 +1,5 @@
-#!/usr/bin/env python3
-"""Play twelve months of one institution through the real programs, and compare each step with a model.
+#!/usr/bin/python3
+"""Play twelve months of a host and two hosted members through the real programs, and compare each step with a model.
 
 Usage: test_year.py [SEED...]. The default is $YEAR_SEEDS, or else 1 and 2.
 """
@@ -10,10 +10,12 @@ import pathlib
 import sys
 
 sys.dont_write_bytecode = True
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "editor"))
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path += [str(ROOT / name) for name in ("tests/editor", "tests/cli", "tools")]
 import model  # noqa: E402
-from client import Site  # noqa: E402
-from institution import Institution  # noqa: E402
+import state_table  # noqa: E402
+from institution import Host, Institution  # noqa: E402
+from mistakes import MISTAKES  # noqa: E402
 from steps import STEPS, Action, begin  # noqa: E402
 
 
@@ -21,18 +23,21 @@ def perform(world: Institution, action: Action, before: model.View) -> model.Vie
     action.perform()
     after = world.look()
     model.check_privacy(world.rows, after)
+    model.check_restrictions(world.rows, after)
     model.check_separation([row for row in world.rows if row not in action.scope], before, after)
     model.check_edits(world.rows, after)
     model.check_contents(world.rows, after)
     model.check_translations(world.rows, after)
+    for directory in world.site.dir.parent.glob("*/"):
+        assert not (paths := state_table.undeclared(directory)), f"node/home/state.c does not declare {paths}"
     return after
 
 
 def play(seed: int) -> None:
     print(f"seed {seed}", flush=True)
-    with Site() as site:
+    with Host() as site:
         world = Institution(site, seed)
-        steps = [step for step, count in STEPS.items() for _ in range(count)]
+        steps = [step for step, count in {**STEPS, **MISTAKES}.items() for _ in range(count)]
         world.random.shuffle(steps)
         view = world.look()
         for index, step in enumerate([begin, *steps]):
