@@ -306,6 +306,7 @@ integration/test_container.sh docker compose exec -T bureau fedcat publish - <da
 system/test_compose.py docker compose up -d
 system/test_compose.py docker compose logs setup
 cli/test_first_start.sh docker run -v fedcat:/var/lib/fedcat -e FEDCAT_JOIN=https://example.org -e FEDCAT_JOIN_AS=moh=MoH,country=UG fedcat
+cli/test_source_forgotten.sh curl -H "Authorization: Bearer $TOKEN" --data-binary @inventory.xlsx 'localhost:7480/api/v1/listings?source=health'
 COMMANDS
 
 comm -23 printed <(sort -u run) >left

@@ -83,3 +83,10 @@ mv museum.jq "$FEDCAT_DIR/"
 } >>"$FEDCAT_DIR/config"
 expect 0 fedcat harvest --once
 says out 'museum: 23 new'
+
+# The stored mapping also selects the pages.
+sed -i '/^mapping/d' "$FEDCAT_DIR/config"
+expect 0 fedcat harvest --once museum
+says out 'museum: 0 new, 0 changed, 0 withdrawn'
+echo 'mapping =' >>"$FEDCAT_DIR/config"
+expect 1 fedcat harvest --once museum
