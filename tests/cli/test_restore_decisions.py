@@ -66,7 +66,8 @@ def prepare() -> None:
     copy("node/editor/accounts", "node/editor/hosted/guest/accounts")
     fedcat("backup old")
     assert not restrictions()
-    for command in ("hide a/cases --reason personal-data", "source set health --map Desk=omit", "editor remove leaver",
+    for command in ("hide a/health-cases --reason personal-data", "source set health --map Desk=omit",
+                    "editor remove leaver",
                     "editor invite boss --role editor", "charter officer remove deputy", "host remove tenant",
                     "token revoke library", "bundle export log"):
         fedcat(command)
@@ -85,7 +86,7 @@ def test_restore_over_the_node() -> None:
     for _ in range(2):
         result = json.loads(fedcat("restore old --yes --json"))
         assert not result["decisions_missing"], result
-        for word in "a/cases", "deputy", "tenant", "desk", "leaver", "boss", "library", "city", "two-people":
+        for word in "a/health-cases", "deputy", "tenant", "desk", "leaver", "boss", "library", "city", "two-people":
             assert word in " ".join(result["kept"]).lower(), (word, result)
         check_kept()
     assert accounts() == before and "Counts" not in fedcat("export --format native")
@@ -167,7 +168,7 @@ def test_interrupted_restore() -> None:
 
 
 def test_erased_row_under_another_id() -> None:
-    fedcat("withdraw wells --erase")
+    fedcat("withdraw health-wells --erase")
     fedcat("bundle export erased")
     shutil.rmtree(NODE / "store")
     fedcat("restore old --yes")

@@ -129,7 +129,7 @@ publish sole 1 2
 on sole key rotate --output cancelled.txt
 publish sole 3 3
 on sole backup uncancelled
-on sole key rotate --after 1 --output instead.txt
+on sole key rotate --after 0 --output instead.txt
 rm -r "$(dir sole)/store"
 on sole restore uncancelled --yes --json
 expect '.kept == ["A routine key rotation stays cancelled."]'
