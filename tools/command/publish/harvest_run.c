@@ -271,16 +271,19 @@ static void sum_up(const struct outcome *outcome, char ret_text[NODE_ERROR_BYTES
 	if (catalog_value_get_bool(outcome->answer, "spooled"))
 		(void)snprintf(ret_text, NODE_ERROR_BYTES, "fetched for review in the editor");
 	else if (outcome->status == 0)
-		(void)snprintf(ret_text, NODE_ERROR_BYTES,
-			       "%" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " withdrawn%s%s",
-			       catalog_value_get_count(outcome->answer, "new"),
-			       catalog_value_get_count(outcome->answer, "changed"),
-			       catalog_value_get_count(outcome->answer, "withdrawn"), others,
-			       catalog_value_get_count(outcome->answer, "conflicts") > 0
-				       ? "; 'fedcat source show' lists conflicts"
-			       : catalog_value_get_count(outcome->answer, "waiting") > 0
-				       ? "; 'fedcat source show' lists the held rows"
-				       : "");
+		(void)snprintf(
+			ret_text, NODE_ERROR_BYTES,
+			"%" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " withdrawn%s%s",
+			catalog_value_get_count(outcome->answer, "new"),
+			catalog_value_get_count(outcome->answer, "changed"),
+			catalog_value_get_count(outcome->answer, "withdrawn"), others,
+			catalog_value_get_count(outcome->answer, "accepted") > 0
+				? "; check the newly accepted values with 'fedcat source show'"
+			: catalog_value_get_count(outcome->answer, "conflicts") > 0
+				? "; 'fedcat source show' lists conflicts"
+			: catalog_value_get_count(outcome->answer, "waiting") > 0
+				? "; 'fedcat source show' lists the held rows"
+				: "");
 	else
 		(void)snprintf(ret_text, NODE_ERROR_BYTES, "%s",
 			       text[0] != '\0' ? text : "terminated"); /* it fits */

@@ -392,9 +392,11 @@ static int accept_published(struct survey *survey)
 	if (r != 0)
 		return fail_reading(survey, r);
 	cells = catalog_value_get(catalog_value_get(survey->layout, "accepted"), "public");
-	if (catalog_value_count(cells) > count)
-		tools_terminal_print(t, "These values are accepted because published rows have "
-					"them. Check that they are public:\n");
+	survey->run->named->accepted = catalog_value_count(cells) - count;
+	if (survey->run->named->accepted == 0 || survey->run->call->json)
+		return 0;
+	tools_terminal_print(t, "These values are accepted because published rows have "
+				"them. Check that they are public:\n");
 	for (size_t i = count; i < catalog_value_count(cells); i++)
 		tools_source_print_field(t, "  accepted",
 					 catalog_value_text(catalog_value_at(cells, i, NULL)));

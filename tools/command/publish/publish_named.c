@@ -184,6 +184,8 @@ static void report_layout(struct tools_publish_run *run, struct catalog_value **
 					     description)) == NULL))
 		catalog_map_drop(report);
 	tools_publish_named_identify(named, report);
+	if (named->accepted > 0)
+		catalog_map_count(report, "accepted", named->accepted);
 	add_list(run, changes, "new_columns", "new column", report);
 	add_list(run, changes, "new_values", "new value", report);
 	catalog_value_free(changes);

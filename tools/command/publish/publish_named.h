@@ -13,6 +13,7 @@ struct tools_publish_named {
 	struct catalog_value *changes;  /* for publish-begin, which keeps the other stored fields */
 	bool has_layout; /* false for a [harvest] section, which is read like plain `publish` */
 	struct tools_layout_options storage;
+	size_t accepted; /* values that an earlier layout gained from its published rows */
 	struct tools_description facts; /* of the current pass */
 };
 
