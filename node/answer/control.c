@@ -20,6 +20,7 @@
 #include "node/answer/status.h"
 #include "node/answer/display_case.h"
 #include "node/answer/trail.h"
+#include "node/decision/file.h"
 #include "node/home/system_data.h"
 #include "node/log.h"
 
@@ -28,6 +29,7 @@
 struct node_control {
 	struct node_control_options options;
 	int64_t started_s;               /* on the monotonic clock */
+	bool has_unsaved_decisions;
 	uint64_t signed_here;            /* node_own_log_note()'s; the writer's */
 	struct node_session *publishing; /* whose run it is, if one is under way; the writer's */
 };
@@ -359,6 +361,30 @@ static void warn_of_rotation(const struct node_control_options *options,
 	(void)catalog_value_set(answer, "warning", catalog_value_new_string(NODE_REVOKED_WARNING));
 }
 
+/* Saving reads the rows of all sources, so plain publishing and the batches of a run skip it. */
+static void save_decisions(struct node_control *control, const struct node_requests_row *op,
+			   const struct catalog_value *request)
+{
+	const struct node_control_options *options = &control->options;
+	int r;
+
+	if ((op->effects & NODE_REQUESTS_DECIDES) != 0 ||
+	    catalog_value_get(request, "source") != NULL || catalog_value_get_bool(request, "erase") ||
+	    catalog_value_get_bool(request, "erase_older"))
+		control->has_unsaved_decisions = true;
+	else if (control->publishing != NULL)
+		return;
+	if (!control->has_unsaved_decisions || op->step != NULL || options->dir == NULL ||
+	    catalog_store_subscriber(options->store) == NULL)
+		return;
+	r = node_decision_file_save(options->dir, options->store, options->charter);
+	control->has_unsaved_decisions = r != 0 || control->publishing != NULL;
+	if (r != 0 && options->log != NULL)
+		node_log_line(options->log, NODE_LOG_WARNING,
+			      "cannot save %s/decisions: %s; will retry after the next change",
+			      options->dir, node_error_words(r));
+}
+
 int node_control_handle(struct node_session *session, const struct catalog_value *request,
 			struct catalog_value **ret_answer, struct node_error *ret_error)
 {
@@ -387,6 +413,7 @@ int node_control_handle(struct node_session *session, const struct catalog_value
 	if (op->kind != NODE_CONTROL_WRITE)
 		return r;
 	note_own_log(session->control); /* also of what was signed before it failed */
+	save_decisions(session->control, op, request);
 	node_trail_report(&session->trail, &session->control->options, session->run == NULL);
 	if (r == 0)
 		warn_of_rotation(options_of(session), op, *ret_answer);

@@ -34,6 +34,7 @@ enum node_requests_effect {
 	NODE_REQUESTS_AMENDS = 1 << 2,    /* may change the charter */
 	NODE_REQUESTS_IMPORTS = 1 << 3,   /* may change any member's log */
 	NODE_REQUESTS_CONTINUES_RUN = 1 << 4, /* more batches follow */
+	NODE_REQUESTS_DECIDES = 1 << 5,       /* may change what node/decision/file.h saves */
 };
 
 /* The handlers in node/answer/control.c, which use the session. */
