@@ -233,6 +233,14 @@ class Institution:
             is_known = any(row.id and row.is_present for row in source.rows)
             assert source.copies or not is_known, f"the source was not recognised: {page}"
             page = settle(page.submit("review", {"source": source.name}))
+        if "decides which rows are public. Nothing is published" in page.text:
+            page = settle(page.submit("columns", {"visibility": source.headings["visibility"].lower()}))
+            form = page.form("review")
+            ticks = {key.replace("value", "private" if value == "no" else "public"): "yes"
+                     for key, value in form.fields.items()
+                     if key.startswith("value-") and value in {*source.public, "no"}}
+            offered = {control.attrs.get("name") for control in form.controls}
+            return review(page, {key: tick for key, tick in ticks.items() if key in offered})
         return review(page)
 
     def run_editor(self, source: Source, decision: str = "") -> Conflicts:

@@ -48,7 +48,8 @@ def rename_heading(world: Institution) -> Actions:
     name = world.random.choice([name for name in NEW_HEADINGS if source.headings[name] != NEW_HEADINGS[name]])
     old, source.headings[name] = source.headings[name], NEW_HEADINGS[name]
     add_restricted(world, source)
-    world.add_row(source, "no")
+    for value in sorted({*source.public, "no"} - {"yes"}):
+        world.add_row(source, value)
     program = world.random.choice(source.programs)
     if program == "command" and name != "worker":
         yield Action(f"rename {old} in {source.name}", [], lambda: world.publish(
