@@ -152,6 +152,12 @@ static int gather(struct catalog_txn *txn, const struct way *way, struct group *
 		r = catalog_beyond_row_is_known(txn, &row, &is_known);
 		if (r != 0 || !is_known)
 			continue;
+		/* Another key's copy must remain for the next change of branch. */
+		r = take_checkpoint(txn, &(struct way){.charter = way->charter}, &row);
+		if (r != 0) {
+			r = r == -ESTALE ? 0 : r;
+			continue;
+		}
 		group->rows[group->count++] = row;
 		r = catalog_chunk_read(row.chunk, &reader, chunk);
 		if (r != 0)

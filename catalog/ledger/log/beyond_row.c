@@ -43,21 +43,22 @@ int catalog_beyond_row_put_of(const struct catalog_hash *thing, uint64_t index,
 	return catalog_buffer_append(puts, put, sizeof put);
 }
 
-/* After a routine rotation, two keys have signed the same tree, and a change of branch can make
- * either valid again.  A copy with another signature therefore differs in the mark's last byte. */
+/* After routine rotations, several keys have signed the same tree, and a change of branch can make
+ * any of them valid again.  Copies with different signatures differ in the mark's last byte. */
 static int choose_key(struct catalog_txn *txn, const struct catalog_beyond_row *row,
 		      uint8_t key[KEY_BYTES])
 {
-	struct catalog_span stored, text, signatures;
-	const uint8_t *end;
-	int r = catalog_store_get(txn, CATALOG_TABLE_BEYOND, key_of(row, key), &stored);
+	struct catalog_span candidate = key_of(row, key), stored, text, signatures, first;
 
-	if (r != 0 || catalog_note_split(row->note, &text, &signatures) != 0)
-		return r == -ENOENT ? 0 : r;
-	end = memchr(signatures.bytes, '\n', signatures.len);
-	if (end != NULL &&
-	    memmem(stored.bytes, stored.len, signatures.bytes, (size_t)(end - signatures.bytes)) == NULL)
-		key[KEY_BYTES - 1] ^= 1;
+	if (catalog_note_split(row->note, &text, &signatures) != 0 ||
+	    catalog_note_line(&signatures, &first) != 0)
+		return 0;
+	for (unsigned i = 0; i < UINT8_MAX; i++, key[KEY_BYTES - 1]++) {
+		int r = catalog_store_get(txn, CATALOG_TABLE_BEYOND, candidate, &stored);
+
+		if (r != 0 || memmem(stored.bytes, stored.len, first.bytes, first.len) != NULL)
+			return r == -ENOENT ? 0 : r;
+	}
 	return 0;
 }
 

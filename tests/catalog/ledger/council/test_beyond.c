@@ -12,6 +12,7 @@
 #include "catalog/ledger/chunk/data.h"
 #include "catalog/ledger/log/back.h"
 #include "catalog/ledger/log/prune.h"
+#include "catalog/ledger/proof/note.h"
 #include "catalog/search/index/subscriber.h"
 #include "tests/catalog/pair.h"
 
@@ -344,6 +345,56 @@ static void test_a_malformed_line_keeps_nothing_away(void **state)
 	pair_assert_equal(pair, 0, 1);
 }
 
+/* Store the first row again after copies with the signatures of two other keys. */
+static int copy_body(struct catalog_txn *txn, void *arg)
+{
+	struct catalog_buffer note = {0}, chunk = {0};
+	struct catalog_beyond_row row = {0};
+	struct catalog_span text, signatures;
+
+	(void)arg;
+	assert_int_equal(catalog_beyond_row_next(txn, &row, &row), 0);
+	assert_int_equal(catalog_buffer_append(&note, row.note.bytes, row.note.len), 0);
+	assert_int_equal(catalog_buffer_append(&chunk, row.chunk.bytes, row.chunk.len), 0);
+	assert_int_equal(catalog_note_split(catalog_buffer_span(&note), &text, &signatures), 0);
+	assert_int_equal(catalog_beyond_row_drop(txn, &row), 0);
+	row.chunk = catalog_buffer_span(&chunk);
+	row.puts.len = 0;
+	for (uint8_t i = 0; i < 4; i++) {
+		const uint8_t signature[68] = {i % 2};
+		struct catalog_buffer other = {0};
+
+		assert_int_equal(catalog_buffer_append(&other, text.bytes, text.len + 1), 0);
+		assert_int_equal(catalog_note_append(&other, "rotated", signature, sizeof signature), 0);
+		row.note = catalog_buffer_span(&other);
+		assert_int_equal(catalog_beyond_row_keep(txn, &row), 0);
+		catalog_buffer_close(&other);
+	}
+	row.note = catalog_buffer_span(&note);
+	assert_int_equal(catalog_beyond_row_keep(txn, &row), 0);
+	catalog_buffer_close(&note);
+	catalog_buffer_close(&chunk);
+	return 0;
+}
+
+static void test_the_copies_of_other_keys_remain(void **state)
+{
+	struct pair *pair = *state;
+	struct catalog_beyond_row row = {0};
+	struct catalog_txn *txn;
+	size_t count = 0;
+
+	draw_line(pair, 1);
+	assert_int_equal(catalog_store_write(pair->stores[1], copy_body, NULL), 0);
+	take_back(pair, 1);
+	pair_assert_equal(pair, 0, 1);
+	assert_int_equal(catalog_store_begin(pair->stores[1], &txn), 0);
+	for (; catalog_beyond_row_next(txn, &row, &row) == 0; count++)
+		assert_non_null(memmem(row.note.bytes, row.note.len, "rotated", strlen("rotated")));
+	catalog_store_end(txn);
+	assert_int_equal(count, 2);
+}
+
 /* Leave nothing of the log's last checkpoint. */
 static int spoil_body(struct catalog_txn *txn, void *arg)
 {
@@ -407,4 +458,5 @@ TEST_MAIN("catalog/beyond", TEST(test_what_counts_again_comes_back), TEST(test_i
 	  TEST(test_an_erasure_reaches_it), TEST(test_what_was_put_after_an_erasure_stays),
 	  TEST(test_no_more_is_set_aside_than_its_bound), TEST(test_what_is_damaged_is_let_go),
 	  TEST(test_a_damaged_checkpoint_keeps_no_line_from_being_drawn),
+	  TEST(test_the_copies_of_other_keys_remain),
 	  TEST(test_a_malformed_line_keeps_nothing_away), TEST(test_pruned_history_comes_back))
