@@ -182,18 +182,14 @@ static bool is_key_replaced(const struct node_control_options *options)
 /* Whether a cut-off has revoked entries that the key signed, so that it may not sign again. */
 static bool is_key_spent(const struct node_control_options *options)
 {
-	struct catalog_log_status log;
 	struct catalog_txn *txn;
 	struct catalog_key key;
-	uint64_t signed_size;
 	bool is_spent;
 
 	if (catalog_store_begin(options->store, &txn) != 0)
 		return false;
 	node_keyfile_public(options->secret, &key);
-	is_spent = catalog_log_status(txn, options->member->index, &log) == 0 &&
-		   catalog_signed_largest(txn, &key, &signed_size) == 0 &&
-		   log.size == log.target_size && signed_size > log.size;
+	is_spent = catalog_signed_is_spent(txn, options->member->index, &key) > 0;
 	catalog_store_end(txn);
 	return is_spent;
 }

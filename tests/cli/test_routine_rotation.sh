@@ -215,3 +215,37 @@ for verb in show submit; do
 	! fedcat charter "$verb" readmit.txt --dir "$(dir three)" >out 2>err || fail "$verb accepts a rival"
 	says "another amendment has its number"
 done
+
+# A rival discards a rotation after the new key has erased a listing.  The old key's batch cannot return.
+reports() { fedcat health --dir "$(dir two)" | grep -q "$1"; }
+rm -r federation
+found one two
+on one charter propose --rename two=Second --output rival.txt
+on two charter sign rival.txt
+publish two 1 1
+on two key rotate --output discarded.txt
+publish two 2 4
+on one charter sign discarded.txt
+on two charter submit discarded.txt
+on two withdraw rice-2 --erase
+on one charter submit rival.txt
+start two
+on two charter submit "$(dir one)/charter" --replace --yes
+within 60 reports "missing or retired; see 'fedcat doctor'"
+fedcat doctor --dir "$(dir two)" >out 2>err || true
+says "member.key.old"
+stop two
+mv "$(dir two)/member.key.old" "$(dir two)/member.key"
+start two
+within 60 reports "run 'fedcat key rotate', and then 'fedcat revoked'"
+stop two
+on two key rotate --output repair.txt
+on one charter sign repair.txt
+for name in one two; do on "$name" charter submit repair.txt; done
+on two revoked --json
+expect '[.changes[].id] == ["rice-3", "rice-4"]'
+on two revoked --sign "$(jq -r .digest out)"
+send two one
+on one members --json
+expect '.members[1].live == 3'
+for name in one two; do on "$name" audit; done

@@ -1,6 +1,7 @@
 /* tests/sim/chaos_end.c - the faults are over: everybody must become well, and then be quiet. */
 #include <stdlib.h>
 
+#include "catalog/ledger/log/signed.h"
 #include "gossip/confirm.h"
 #include "gossip/pace.h"
 #include "gossip/unserved.h"
@@ -202,6 +203,39 @@ static void reunite(struct chaos *chaos, uint64_t waited_ms)
 	}
 }
 
+/* Whether a log has valid entries that no honest node knows of, and an erasure explains that. */
+static bool is_lost_by_erasure(struct chaos *chaos, uint32_t log)
+{
+	uint64_t size = truth_size(chaos->truth, log, chaos->charter);
+
+	for (size_t i = 0; i < chaos->plan->node_count; i++)
+		if (is_honest(chaos, i) &&
+		    (!chaos_is_current(chaos, i) || chaos_status(chaos, i, log).target_size >= size))
+			return false;
+	return truth_brings_back(chaos->truth, log, chaos->charter);
+}
+
+/* The exception to invariant 4, if a rival discards the cut-off after the erasure.  The member's
+ * node must report that it needs a new key, and the rotation must then repair the log. */
+static void replace_spent_keys(struct chaos *chaos)
+{
+	for (uint32_t log = 0; log < chaos->plan->node_count; log++) {
+		struct catalog_txn *txn;
+		int r;
+
+		if (!is_honest(chaos, log) || chaos_is_distrusted(chaos, log) ||
+		    !is_lost_by_erasure(chaos, log))
+			continue;
+		txn = chaos_read(chaos, log);
+		r = catalog_signed_is_spent(txn, log,
+					    &catalog_charter_member(chaos->charter, log)->key);
+		catalog_store_end(txn);
+		if (r != 1)
+			chaos_fail(chaos, "invariant 4: node %u does not report its lost entries", log);
+		chaos->result->counts[CHAOS_SPENT_KEYS] += chaos_decree(chaos, PLAN_ROTATE, log);
+	}
+}
+
 static void trace_incomplete_logs(struct chaos *chaos)
 {
 	for (size_t node = 0; node < chaos->plan->node_count; node++) {
@@ -231,6 +265,7 @@ static void wait_until_well(struct chaos *chaos, uint64_t ms_max, const char *wh
 		if (net_now_ms(chaos->net) >= operators_ms) {
 			operators_ms += OPERATORS_MS;
 			reunite(chaos, net_now_ms(chaos->net) - start_ms);
+			replace_spent_keys(chaos);
 		}
 		for (size_t node = 0; node < chaos->plan->node_count; node++)
 			if (is_honest(chaos, node))

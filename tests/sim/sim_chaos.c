@@ -30,6 +30,7 @@
 #define FORK_SEED       264 /* an honest peer serves the other side of an undetected fork */
 #define ADMISSION_SEED  339 /* a member publishes, loses its admission, and is admitted again */
 #define ROTATION_SEED   1039 /* a routine rotation is discarded after the new key has signed */
+#define ERASURE_SEED    915  /* the same, after the new key has erased a listing */
 #define CONTROL_SEED    12  /* fails without the ballots, and without the rotation record */
 #define SHRINK_RUNS_MAX 400
 #define SHRINK_S_MAX    300
@@ -267,6 +268,7 @@ static void print_counts(const struct task *task)
 		[CHAOS_KEPT_ROTATIONS] = "rotations that kept entries after the cut-off",
 		[CHAOS_LOST_RECORDS] = "exceptions to invariant 3: lost rotation record",
 		[CHAOS_ERASED_LOGS] = "exceptions to invariant 4: erasure after a cut-off",
+		[CHAOS_SPENT_KEYS] = "exceptions to invariant 4: erasure after a discarded cut-off",
 	};
 
 	for (size_t i = 0; i < CHAOS_COUNTS; i++)
@@ -284,6 +286,7 @@ static int run_all(struct task *task)
 		run_seed(task, BUSY_SEED, result);
 		run_seed(task, FORK_SEED, result);
 		run_seed(task, ROTATION_SEED, result);
+		run_seed(task, ERASURE_SEED, result);
 		run_seed(task, ADMISSION_SEED, result);
 		run_control(task, PLAN_OMIT_BALLOTS, "invariant 1", result);
 		run_control(task, PLAN_OMIT_RECORD, "invariant 3", result);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/number.h"
+#include "catalog/ledger/log/log.h"
 
 #define PREFIX     "sgn"
 #define SIZE_BYTES 8
@@ -42,4 +43,15 @@ int catalog_signed_largest(struct catalog_txn *txn, const struct catalog_key *ke
 		return r;
 	*ret_size = r == 0 ? catalog_number_get(value.bytes, SIZE_BYTES) : 0;
 	return 0;
+}
+
+int catalog_signed_is_spent(struct catalog_txn *txn, uint32_t log, const struct catalog_key *key)
+{
+	struct catalog_log_status status;
+	uint64_t signed_size = 0;
+	int r = catalog_log_status(txn, log, &status);
+
+	if (r == 0)
+		r = catalog_signed_largest(txn, key, &signed_size);
+	return r != 0 ? r : status.size == status.target_size && signed_size > status.size;
 }

@@ -19,4 +19,8 @@ int catalog_signed_note(struct catalog_txn *txn, const struct catalog_key *key, 
 int catalog_signed_largest(struct catalog_txn *txn, const struct catalog_key *key,
 			   uint64_t *ret_size);
 
+/* Whether the key has signed entries that the complete log no longer has, so that it must be
+ * replaced.  Returns 1, 0, -EIO. */
+int catalog_signed_is_spent(struct catalog_txn *txn, uint32_t log, const struct catalog_key *key);
+
 #endif

@@ -264,7 +264,8 @@ static void report_no_member(struct tools_doctor *doctor)
 	if (tools_command_health_lacks_key(doctor->dir, doctor->status))
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_BAD, "keys",
-			"Restore member.key from a backup and restart fedcatd. If there is no "
+			"Restore member.key from a backup, or from member.key.old after a "
+			"discarded rotation, and restart fedcatd. If there is no "
 			"backup, the council must approve a new key. To run this node as a mirror "
 			"instead, stop fedcatd and remove the file \"seen\".",
 			"the member key is missing or retired, but this node has published before");

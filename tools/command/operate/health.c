@@ -212,10 +212,14 @@ static void check_standing(const struct catalog_value *answer, struct finding *f
 		      "%s is suspended and cannot publish until the council readmits it", own);
 	else if (catalog_value_get_bool(catalog_value_get(answer, "signing"), "key_replaced"))
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
-		      "%s cannot publish: the charter names another member key", own);
+		      "%s cannot publish: the charter names another member key; see 'fedcat "
+		      "doctor'",
+		      own);
 	else if (catalog_value_get_bool(catalog_value_get(answer, "signing"), "key_spent"))
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
-		      "%s cannot publish until the council replaces its member key", own);
+		      "%s cannot publish until the council replaces its member key; run 'fedcat "
+		      "key rotate', and then 'fedcat revoked'",
+		      own);
 }
 
 bool tools_command_health_lacks_key(const char *dir, const struct catalog_value *status)
