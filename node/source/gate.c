@@ -181,6 +181,23 @@ static bool is_blank(const struct node_gate *gate, const struct catalog_value *v
 	       catalog_value_type(value) != CATALOG_VALUE_INT;
 }
 
+/* Whether a reader computes a field from the portal's access flags.  A file has no access level, so
+ * it gets one of two phrases as its rights. */
+static bool is_from_flags(const struct node_field *field)
+{
+	static const char embargo[] = "Embargoed until ";
+	const struct catalog_value *texts = field->value[LISTING];
+	const char *text = catalog_value_count(texts) == 1
+				   ? catalog_value_text(catalog_value_first(texts))
+				   : NULL;
+
+	if (!is(field, "rights") || (field->path & NODE_FIELDS_IN_FILE) == 0 || text == NULL)
+		return !catalog_one_of_words(field->key, NODE_GATE_TERMS);
+	return strcmp(text, "Restricted access") == 0 ||
+	       (strncmp(text, embargo, strlen(embargo)) == 0 &&
+		strchr(text + strlen(embargo), ' ') == NULL);
+}
+
 struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gate,
 					 const struct node_gate_parts *parts,
 					 const struct node_field *field)
@@ -206,8 +223,7 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 		if (catalog_value_get_bool(catalog_value_get(gate->changes, "stated"), whole.key) ||
 		    (is(field, "accessRights") && now > old))
 			return verdict;
-		if (!gate->is_stated &&
-		    (!gate->is_open || catalog_one_of_words(whole.key, NODE_GATE_TERMS)))
+		if (!gate->is_stated && !(gate->is_open && is_from_flags(&whole)))
 			verdict.reason = "absent";
 	}
 	if (verdict.reason == NULL && verdict.loosens && gate->is_review)

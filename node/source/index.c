@@ -115,17 +115,49 @@ int node_index_add(const struct node_index *index, const char *id,
 	return 0;
 }
 
+static int find_id(void *arg, const char *id)
+{
+	return strcmp(*(const char **)arg, id) == 0;
+}
+
+static int each_in(const struct node_index *index, uint64_t hash,
+		   int (*visit)(void *arg, const char *id), void *arg)
+{
+	struct bucket bucket;
+	int r = read_bucket(index, hash, &bucket);
+
+	for (size_t at = 0; r == 0 && at < bucket.ids.len;) {
+		const char *id = (const char *)bucket.ids.bytes + at;
+
+		r = catalog_id_check(id) == 0 ? visit(arg, id) : -EIO;
+		at += strlen(id) + 1;
+	}
+	return r;
+}
+
+/* Whether an id found no room under its title or link, and so is in the buckets of pairs. */
+static bool has_overflowed(const struct node_index *index, const char *id,
+			   const struct node_base_keys *keys)
+{
+	for (size_t i = 0; i < SINGLES; i++)
+		if (hash_of(keys, i) != 0 && each_in(index, hash_of(keys, i), find_id, &id) != 1)
+			return true;
+	return false;
+}
+
 int node_index_update(struct catalog_txn *txn, uint32_t log, const char *id,
 		      struct catalog_span old, struct catalog_span base)
 {
 	const struct node_index index = {txn, log, NODE_SOURCE_ROW_INDEX};
 	struct node_base before = {0}, after = {0};
 	bool has_changed = false;
+	size_t count;
 	int r = 0;
 
 	(void)node_base_decode(old, &before); /* else they stay empty */
 	(void)node_base_decode(base, &after);
-	for (size_t i = 0; r == 0 && i < BUCKETS; i++)
+	count = has_overflowed(&index, id, &before.keys) ? BUCKETS : SINGLES;
+	for (size_t i = 0; r == 0 && i < count; i++)
 		if (hash_of(&before.keys, i) != hash_of(&after.keys, i)) {
 			has_changed = true;
 			r = change(&index, hash_of(&before.keys, i), id, false);
@@ -143,16 +175,7 @@ int node_index_each(const struct node_index *index, const struct node_base_keys 
 {
 	int r = 0;
 
-	for (size_t i = 0; r == 0 && i < BUCKETS; i++) {
-		struct bucket bucket;
-
-		r = read_bucket(index, hash_of(keys, i), &bucket);
-		for (size_t at = 0; r == 0 && at < bucket.ids.len;) {
-			const char *id = (const char *)bucket.ids.bytes + at;
-
-			r = catalog_id_check(id) == 0 ? visit(arg, id) : -EIO;
-			at += strlen(id) + 1;
-		}
-	}
+	for (size_t i = 0; r == 0 && i < BUCKETS; i++)
+		r = each_in(index, hash_of(keys, i), visit, arg);
 	return r;
 }
