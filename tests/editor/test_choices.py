@@ -13,9 +13,10 @@ SUBMIT = "Submit for approval"
 
 def prepare(site: Site, author: Browser) -> Page:
     """A draft that changes one listing and lacks two."""
-    (site.work / "list.csv").write_text(HEADER + "".join(f"{name},Before,,,\n" for name in "abc"))
+    number = site.json("status")["entries"]  # a text that was erased would not be published again
+    (site.work / "list.csv").write_text(HEADER + "".join(f"{name},Before {name}{number},,,\n" for name in "abc"))
     site.fedcat("publish", site.work / "list.csv", "--source", "list", "--accept-layout")
-    return upload(author, ["a,After,,,"])
+    return upload(author, [f"a,After {number},,,"])
 
 
 def assert_refused(site: Site, page: Page, choices: dict[str, str]) -> None:

@@ -205,7 +205,7 @@ def test_aliases_prefixes_and_doubts(e: Engine) -> None:
     assert e.publish(e.upload(plain(*"abc"), source={"name": "p"})) == PUBLISHED
     assert e.outcomes(e.upload(plain(*"ab"), source={"name": "p"})) == {
         "p-a": "unchanged", "p-b": "unchanged", "p-c": "missing"}
-    assert "prefix" in [note["kind"] for note in e.call("plan", draft=e.upload(plain(*"abc")))["notes"]]
+    assert e.outcomes(e.upload(plain(*"abc"))).items() >= dict.fromkeys("abc", "left-out").items()
     for doubt, items in (("empty", []), ("no-valid-records", [{"id": "z", "action": "reject"}]),
                          ("unnamed", [put("y", "Y"), {"action": "reject"}])):
         draft = e.draft(items, inventory=True)
@@ -237,9 +237,9 @@ def test_source_settings_are_saved_only_by_publishing(e: Engine) -> None:
     assert e.stored("list") is None
     assert e.publish(first) == PUBLISHED
     assert e.publish(second) == ("ready", "source-changed") and e.stored("other") is None
-    assert e.outcomes(second) == {"other-a": "new", "other-b": "new"}
+    assert e.outcomes(second) == {"other-a": "left-out", "other-b": "new"}
     assert e.publish(second) == PUBLISHED
-    assert e.items(e.upload(plain("other-a")))["other-a"]["kind"] == "taken"
+    assert e.items(e.upload(plain("other-b")))["other-b"]["kind"] == "taken"
 
     draft, entries = e.upload(plain("a", "c"), source={"name": "list", "title": "Surveys"}), e.entries()
     defaults = {"publisher": {"name": {"en": "Survey unit"}}}

@@ -177,7 +177,8 @@ STEPS: list[Callable[[Node, Browser], None]] = [
 def spread(site: Node, user: Browser) -> None:
     # The others keep the segment from being merged, and have facet values on both sides of the marker.
     site.publish([{"id": "case", "title": MARKER, "keywords": [MARKER]},
-                  *({"id": word, "title": f"{word} {next(site.numbers)}", "keywords": [word]} for word in OTHERS)])
+                  *({"id": word, "title": f"{word} {next(site.numbers)}", "keywords": [word]} for word in OTHERS)],
+                 "--release", "case", "--take-source", "case")
     assert marked_tables(site) >= {b"entries", b"postings", b"index"}
     for step in STEPS:
         before = copies(site.dir)
@@ -275,7 +276,7 @@ def test_cleaned_backup_works(site: Node) -> None:
     site.stop_node()
     shutil.rmtree(site.dir)
     site.fedcat("restore", site.work / "new")
-    site.publish([{"id": "quillon", "title": MARKER, "keywords": [MARKER]}], "--force-new-log")
+    site.publish([{"id": "quillon", "title": MARKER, "keywords": [MARKER]}], "--force-new-log", "--release", "quillon")
     check_keywords(site, "quillon", *OTHERS)
     site.fedcat("audit")
 

@@ -247,6 +247,7 @@ def check_section(site: Site, browser: Browser, portal: Portal) -> None:
     publish(submit(browser.get(page.url), "remove", {}))
     assert browser.get(page.url).status == 404 and "Edited rainfall" in titles(site)
 
+    portal.table = "id,title,description,version\nrain,Storms,Daily storms,3\n"
     site.fedcat("publish", url, "--prefix", "u-", *ALLOW)
     site.fedcat("publish", url, "--prefix", "u-", "--map", "version=omit", *ALLOW)  # an edit before the first run
     (site.dir / "config").write_text(f"[harvest late]\nurl = {url}\nprefix = u-\nmap = version=version\n"

@@ -115,7 +115,7 @@ def test_matches(site: Site, ann: Browser, ben: Browser) -> None:
 
     # A match that appears after the review stops the publication.
     page = ben.get(update(ann, "roads", table("Bridges", "Homes", "Ferries", "Nurses")).path)
-    run(site, "care", table("Homes", "Nurses"))
+    run(site, "care", table("Homes", "Clinics", "Zebulon", "Nurses"))
     page.submit("Publish")
     page = ben.wait(page.url, lambda now: "Review it again" in now.text)
     assert counts(page)["left-out"] == 1 and len(titled(site, "Nurses")) == 1

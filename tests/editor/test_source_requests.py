@@ -89,7 +89,7 @@ def test_edits(site: Site) -> None:
 
 
 def test_holds(site: Site) -> None:
-    items = [item(f"h-{number}") for number in range(4)]
+    items = [item(f"h-{number}", f"Herd {number}") for number in range(4)]
     hidden = {"reason": "visibility", "column": "status", "value": "draft"}
     assert run(site, "h", *items[:2], {"id": "h-3", "hold": hidden, "record": items[3]["listing"]}) == {"new": 2}
     call(site, "withdraw", id="h-0", erase=True)
@@ -102,9 +102,9 @@ def test_holds(site: Site) -> None:
     call(site, "withdraw", id="h-1", erase=True)
     assert run(site, "h", *items) == {"new": 2, "unchanged": 1, "held": 1}, "a release covered a later erasure"
     call(site, "source-remove", name="h")
-    assert run(site, "i", item("i-1")) == {"held": 1}
+    assert run(site, "i", item("i-1", "Herd 1")) == {"held": 1}
     assert run(site, "h", *items) == {"unchanged": 3, "held": 1}
-    assert run(site, "h", item("h-doi", identifier=["doi", "1"])) == {"held": 1}
+    assert run(site, "h", item("h-doi", "Herd 1", identifier=["doi", "1"])) == {"held": 1}
     run(site, "v", {"id": "v-7", "hold": hidden}, {"id": "v-8", "hold": hidden})
     run(site, "v", {"id": "v-8", "hold": hidden}, withdraw_missing=True)
     assert [row["id"] for row in rows(site, "v")] == ["v-8"]
@@ -125,7 +125,7 @@ def test_adoption(site: Site) -> None:
 
 
 def test_kill_and_restore(site: Site) -> None:
-    items = [item(f"k-{number}") for number in range(4500)]
+    items = [item(f"k-{number}", f"Kiln {number}") for number in range(4500)]
     kept = ask(site, {"op": "publish-begin", "source": {"name": "k"}}, {"op": "publish-put", "items": items})["kept"]
     site.stop_node(kill=True)
     site.start_node()

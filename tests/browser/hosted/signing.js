@@ -157,6 +157,8 @@ const steps = {
 		const update = async () => {
 			await user.page.goto(`${editor}/upload?source=farms`);
 			await user.upload(file);
+			await user.find("button[value=review], #decision").waitFor();
+			await user.page.goto(user.page.url().replace(/\/columns.*/, ""));
 			await scene.see(user, "kept-restriction", "[name='0:1']");
 		};
 		const stored = async () => (await (await fetch(`${alpha.url}/api/v1/listings/farm/1`)).json()).listing;
@@ -168,6 +170,7 @@ const steps = {
 		await publish(user);
 		assert.deepEqual([(await stored()).version, (await stored()).accessRights], ["2", "restricted"]);
 		await user.page.goto(`${editor}/`);
+		await user.press("#admitted button");
 		await scene.see(user, "waiting-rows", "#waiting-rows");
 		await update();
 		await user.find("[name='0:1']").check();
