@@ -20,7 +20,7 @@ struct run {
 	struct tools_idset signed_ids;     /* by earlier attempts */
 	bool is_after;                     /* the survey follows the signing */
 	bool has_checked_matches;
-	uint64_t stale;                    /* items whose compared version is not current */
+	uint64_t stale; /* items whose compared version is not current */
 	struct tools_idset stale_ids;
 	uint64_t unsigned_count;
 	uint64_t done, total;        /* of the step */
@@ -153,7 +153,8 @@ static int on_compared(void *arg, const struct editor_item *item,
 	return r;
 }
 
-static int count_held(void *arg, const struct editor_item *item, const struct editor_compared *compared)
+static int count_held(void *arg, const struct editor_item *item,
+		      const struct editor_compared *compared)
 {
 	struct run *run = arg;
 
@@ -176,7 +177,8 @@ static int check_matches(struct run *run)
 	int r = 0;
 
 	run->has_checked_matches = true;
-	for (uint64_t i = 0; r == 0 && editor_plan_at(run->attempt->plan, EDITOR_OUTCOME_NEW, i, &item) == 0; i++) {
+	for (uint64_t i = 0;
+	     r == 0 && editor_plan_at(run->attempt->plan, EDITOR_OUTCOME_NEW, i, &item) == 0; i++) {
 		if (item.record.len > 0)
 			item.listing = item.record;
 		if (!tools_idset_has(&run->signed_ids, item.id))

@@ -146,11 +146,14 @@ static bool saves_row(const struct classifier *classifier, const struct editor_i
 /* The edits that an omitted column resets are listed as conflicts with the reason "omitted". */
 static int encode_conflicts(const struct editor_compared *compared, struct catalog_buffer *out)
 {
-	struct catalog_value *list = compared->conflicts != NULL ? catalog_value_clone(compared->conflicts) : catalog_value_new_list();
+	struct catalog_value *list = compared->conflicts != NULL
+					     ? catalog_value_clone(compared->conflicts)
+					     : catalog_value_new_list();
 	int r = list == NULL ? -ENOMEM : 0;
 
 	for (size_t i = 0; i < catalog_value_count(compared->reset); i++) {
-		struct catalog_value *one = catalog_map_of("path", catalog_value_clone(catalog_value_at(compared->reset, i, NULL)));
+		struct catalog_value *one = catalog_map_of(
+			"path", catalog_value_clone(catalog_value_at(compared->reset, i, NULL)));
 
 		catalog_map_text(&one, "reason", "omitted");
 		catalog_map_push(&r, list, one);
@@ -180,9 +183,11 @@ static int set_merged(struct classifier *classifier, struct editor_item *item,
 			item->record = item->listing;
 		item->listing = catalog_buffer_span(&classifier->merged);
 	}
-	if (r == 0 && catalog_value_count(compared->conflicts) + catalog_value_count(compared->reset) > 0)
+	if (r == 0 &&
+	    catalog_value_count(compared->conflicts) + catalog_value_count(compared->reset) > 0)
 		r = encode_conflicts(compared, &classifier->conflicts);
-	if (item->paths.len == 0 || item->conflicts.len == 0) /* else the node omits the decided ones */
+	if (item->paths.len == 0 ||
+	    item->conflicts.len == 0) /* else the node omits the decided ones */
 		item->conflicts = catalog_buffer_span(&classifier->conflicts);
 	if (!compared->is_listed)
 		item->flags |= EDITOR_ITEM_UNLISTED;
@@ -418,14 +423,13 @@ int editor_classify(struct editor_drafts *drafts, struct editor_listings *listin
 		.listings = listings, .summary = *editor_plan_summary(input), .error = ret_error};
 	int r = editor_storage_begin(drafts, ret_temporary);
 
-	classifier.comparer =
-		(struct editor_comparer){.listings = listings,
-					 .prefix = classifier.summary.prefix,
-					 .source = classifier.summary.source,
-					 .wants_old = true,
-					 .each = on_compared,
-					 .arg = &classifier,
-					 .error = ret_error};
+	classifier.comparer = (struct editor_comparer){.listings = listings,
+						       .prefix = classifier.summary.prefix,
+						       .source = classifier.summary.source,
+						       .wants_old = true,
+						       .each = on_compared,
+						       .arg = &classifier,
+						       .error = ret_error};
 	if (r == 0)
 		r = editor_plan_writer_new(ret_temporary->file, &classifier.writer);
 	r = r == 0 ? add_items(&classifier, input) : editor_storage_fail(r, ret_error);

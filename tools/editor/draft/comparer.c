@@ -17,7 +17,8 @@ struct waiting {
 	enum editor_question question;
 };
 
-static int add_question(const struct editor_comparer *comparer, struct catalog_value *items, const struct waiting *waiting)
+static int add_question(const struct editor_comparer *comparer, struct catalog_value *items,
+			const struct waiting *waiting)
 {
 	struct catalog_value *fields, *listing = NULL;
 

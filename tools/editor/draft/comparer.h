@@ -22,7 +22,7 @@ struct editor_compared {
 	const char *source, *base;           /* "": none */
 	const char *hold;                    /* the reason of a hold that needs a release, or "" */
 	const struct catalog_value *visibility; /* or the hold that needs none */
-	const char *like; /* the id that a held item matches, or "" */
+	const char *like;                       /* the id that a held item matches, or "" */
 	const struct catalog_value *conflicts, *reset;
 	bool is_held, is_taken, changes_row;
 };

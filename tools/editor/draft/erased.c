@@ -27,16 +27,21 @@ enum extent { EXTENT_NONE, EXTENT_PLAN, EXTENT_FILES };
 
 static bool is_held_erased(const struct editor_item *item)
 {
-	return editor_item_is_kept_back(item, "erased") || (item->outcome == EDITOR_OUTCOME_LEFT_OUT && (strcmp(item->hold, "erased") == 0 || strcmp(item->hold, "like_erased") == 0));
+	return editor_item_is_kept_back(item, "erased") ||
+	       (item->outcome == EDITOR_OUTCOME_LEFT_OUT &&
+		(strcmp(item->hold, "erased") == 0 || strcmp(item->hold, "like_erased") == 0));
 }
 
 static bool is_erased(const struct cleaning *cleaning, const struct editor_item *item)
 {
 	const struct node_erasure *erasure = node_erasures_find(cleaning->set, item->id);
 	const struct node_erasure *former = node_erasures_find(cleaning->set, item->former_id);
-	const struct node_erasure *like = editor_hold_is_match(item->hold) ? node_erasures_find(cleaning->set, item->expected) : NULL;
+	const struct node_erasure *like =
+		editor_hold_is_match(item->hold) ? node_erasures_find(cleaning->set, item->expected)
+						 : NULL;
 
-	if (like != NULL && strcmp(item->hold, "like_erased") != 0 && cleaning->draft->created_s <= like->time_s)
+	if (like != NULL && strcmp(item->hold, "like_erased") != 0 &&
+	    cleaning->draft->created_s <= like->time_s)
 		return true;
 	if (former != NULL && cleaning->draft->created_s <= former->time_s)
 		return true;

@@ -76,7 +76,8 @@ static int add_questions(struct editor_review *review, struct node_view *view,
 
 static bool has_checkbox(const struct editor_review *review, const struct editor_item *item)
 {
-	return editor_item_is_optional(item) && (editor_draft_is_file(&review->draft) || item->hold[0] != '\0');
+	return editor_item_is_optional(item) &&
+	       (editor_draft_is_file(&review->draft) || item->hold[0] != '\0');
 }
 
 int editor_review_add_row(struct editor_review *review, struct node_view *view,
@@ -88,7 +89,8 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	node_view_text(view, "hold",
 		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
 	node_view_text(view, "cause", editor_hold_is_match(item->hold) ? item->hold : "");
-	node_view_text(view, "like", item->outcome == EDITOR_OUTCOME_LEFT_OUT ? item->expected : "");
+	node_view_text(view, "like",
+		       item->outcome == EDITOR_OUTCOME_LEFT_OUT ? item->expected : "");
 	node_view_flag(view, "undecided",
 		       (item->flags & EDITOR_ITEM_UNDECIDED) != 0 ||
 			       review->summary->old_source == NULL);
@@ -162,7 +164,9 @@ static int read_row(const struct editor_review *review, const struct editor_item
 	if (reset != NULL)
 		catalog_map_value(&paths, "reset", reset);
 	choice = catalog_map_of("paths", paths);
-	catalog_map_bool(&choice, "publish", !has_checkbox(review, item) || posted(review, "publish", item->id)[0] != '\0');
+	catalog_map_bool(&choice, "publish",
+			 !has_checkbox(review, item) ||
+				 posted(review, "publish", item->id)[0] != '\0');
 	catalog_map_bool(&choice, "renamed", posted(review, "renamed", item->id)[0] != '\0');
 	if (choice == NULL || differs(item, choice))
 		catalog_map_put(&r, choices, item->id, choice);
