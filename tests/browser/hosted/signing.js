@@ -146,39 +146,6 @@ const steps = {
 		await scene.expectGrowth(before, 3);
 	},
 
-	async "a first batch keeps its source, and a restriction stays until it is confirmed"(scene) {
-		const { alpha } = scene.federation;
-		const user = await scene.open();
-		const editor = await acceptInvitation(user, await invite(alpha, "farm=Farm Union,country=MW"));
-		await createKey(user, scene.federation);
-		await admit(alpha, "farm");
-		const file = path.join(alpha.dir, "../farms.csv");
-		const write = (/** @type {string} */ cells) => fs.writeFileSync(file, `ID,Title,Version,Access rights\n1,Farms,${cells}\n`);
-		const update = async () => {
-			await user.page.goto(`${editor}/upload?source=farms`);
-			await user.upload(file);
-			await user.find("button[value=review], #decision").waitFor();
-			await user.page.goto(user.page.url().replace(/\/columns.*/, ""));
-			await scene.see(user, "kept-restriction", "[name='0:1']");
-		};
-		const stored = async () => (await (await fetch(`${alpha.url}/api/v1/listings/farm/1`)).json()).listing;
-		write("1,restricted");
-		await prepare(user, editor, file);
-		await publish(user); // with the member's details
-		write("2,");
-		await update();
-		await publish(user);
-		assert.deepEqual([(await stored()).version, (await stored()).accessRights], ["2", "restricted"]);
-		await user.page.goto(`${editor}/`);
-		await user.press("#admitted button");
-		await scene.see(user, "waiting-rows", "#waiting-rows");
-		await update();
-		await user.find("[name='0:1']").check();
-		await user.press(".save-rows button");
-		await publish(user);
-		assert.equal((await stored()).accessRights, undefined);
-	},
-
 	async "bases and holds are stored with the batch, or without one"(scene) {
 		const { user } = scene;
 		const untick = async (/** @type {string} */ id) => {
@@ -475,6 +442,39 @@ const steps = {
 		await scene.see(user, "stopped", PUBLISH);
 		assert.deepEqual(scene.audit(draft), ["approve", "publish-failed"]);
 		await scene.expectGrowth(before, 0);
+	},
+
+	async "a first batch keeps its source, and a restriction stays until it is confirmed"(scene) {
+		const { alpha } = scene.federation;
+		const user = await scene.open();
+		const editor = await acceptInvitation(user, await invite(alpha, "farm=Farm Union,country=MW"));
+		await createKey(user, scene.federation);
+		await admit(alpha, "farm");
+		const file = path.join(alpha.dir, "../farms.csv");
+		const write = (/** @type {string} */ cells) => fs.writeFileSync(file, `ID,Title,Version,Access rights\n1,Farms,${cells}\n`);
+		const update = async () => {
+			await user.page.goto(`${editor}/upload?source=farms`);
+			await user.upload(file);
+			await user.find("button[value=review], #decision").waitFor();
+			await user.page.goto(user.page.url().replace(/\/columns.*/, ""));
+			await scene.see(user, "kept-restriction", "[name='0:1']");
+		};
+		const stored = async () => (await (await fetch(`${alpha.url}/api/v1/listings/farm/1`)).json()).listing;
+		write("1,restricted");
+		await prepare(user, editor, file);
+		await publish(user); // with the member's details
+		write("2,");
+		await update();
+		await publish(user);
+		assert.deepEqual([(await stored()).version, (await stored()).accessRights], ["2", "restricted"]);
+		await user.page.goto(`${editor}/`);
+		await user.press("#admitted button");
+		await scene.see(user, "waiting-rows", "#waiting-rows");
+		await update();
+		await user.find("[name='0:1']").check();
+		await user.press(".save-rows button");
+		await publish(user);
+		assert.equal((await stored()).accessRights, undefined);
 	},
 };
 
