@@ -103,6 +103,10 @@ def test_renamed_columns(site: Site, amina: Browser) -> None:
     page = upload(amina, "a.csv", b"ID,Title,Access level,Yyy\n1,Wells,Restricted,gossip\n")
     assert "A column is missing" in page.text and value(page, "use-3") == "omit", page
     assert not settle(page.submit("columns", {"without": "zzz"})).all(".error-summary")
+    moved = b"ID,Xxx,Title,Zzz,Access level\n1,gossip,Wells,Deeper,Restricted\n"
+    publish(review(upload(amina, "a.csv", moved)))
+    page = upload(amina, "a.csv", moved.replace(b"Access level", b"Www"))
+    assert value(page, "use-4") == "accessRights", page
 
 
 def test_categories(site: Site, amina: Browser) -> None:

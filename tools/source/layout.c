@@ -289,6 +289,7 @@ const char *tools_layout_heading(const struct catalog_value *layout, const char 
 int tools_layout_add_headings(struct catalog_value *layout, const struct catalog_value *description)
 {
 	const struct catalog_value *columns = catalog_value_get(description, "columns");
+	bool has_new = false;
 	int r = 0;
 
 	for (size_t i = 0, len; r == 0 && i < catalog_value_count(columns); i++) {
@@ -302,8 +303,15 @@ int tools_layout_add_headings(struct catalog_value *layout, const struct catalog
 			continue;
 		catalog_map_put(&r, part_of(layout, "headings"), key,
 				catalog_value_new_string(catalog_value_get_text(column, "name")));
-		catalog_map_put(&r, part_of(layout, "positions"), key,
-				catalog_value_new_int((int64_t)i));
+		has_new = true;
+	}
+	/* A new column moves the others.  Reordering alone is not a change of the settings. */
+	for (size_t i = 0; has_new && r == 0 && i < catalog_value_count(columns); i++) {
+		const char *key = catalog_value_get_text(catalog_value_at(columns, i, NULL), "key");
+
+		if (tools_layout_heading(layout, key) != key)
+			catalog_map_put(&r, part_of(layout, "positions"), key,
+					catalog_value_new_int((int64_t)i));
 	}
 	return r;
 }

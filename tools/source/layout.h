@@ -10,7 +10,7 @@
  *                not public holds its row.  Without `complete`, see accepted.h
  *   added        [KEY]: mapped later and not in `holds`; they hold rows as unlisted columns do. The
  *                reader receives them as "?KEY" in hold_columns
- *   positions    {KEY: its index when it was first seen}
+ *   positions    {KEY: its index when the last column was added}
  *   several      true: the input has several tables, each of which may lack columns
  *   open         true: unlisted columns are read as by plain `publish`
  *

@@ -127,7 +127,7 @@ static const char *mark_of(const struct catalog_value *column, const struct cata
 	return strcmp(catalog_value_get_text(column, "target"), "extra") == 0 ? "unknown" : "";
 }
 
-/* Whether the known columns of a file are still where the layout first saw them. */
+/* Whether the known columns of a file are still where the layout recorded them. */
 static bool has_same_order(const struct catalog_value *positions,
 			   const struct catalog_value *columns)
 {
