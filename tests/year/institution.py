@@ -50,7 +50,9 @@ class Portal(http.server.HTTPServer):
     def catalogue(self) -> str:
         keys = {"title": "title", "description": "description", "accessRights": "accessLevel", "rights": "rights",
                 "worker": "worker"}
-        return json.dumps({"@type": "dcat:Catalog", "dataset": [
+        # Without a total, a round number of mapped records could be a first page, and withdraws nothing.
+        total = sum(row.is_present for row in self.source.rows)
+        return json.dumps({"@type": "dcat:Catalog", "total": total, "dataset": [
             {"identifier": str(row.number), "tier": row.visibility, "license": "CC0-1.0",
              "distribution": [{"downloadURL": row.cells["url"]}],
              **{key: row.cells[name] for name, key in keys.items() if row.cells[name]}}
@@ -241,6 +243,9 @@ class Institution:
                      if key.startswith("value-") and value in {*source.public, "no"}}
             offered = {control.attrs.get("name") for control in form.controls}
             return review(page, {key: tick for key, tick in ticks.items() if key in offered})
+        if "A column is missing" in page.text and {"keyword", "comment", "cited"} & {*source.columns[:-1]}:
+            # The editor suggests no replacement by position if an undecided column has moved the others.
+            return review(page, {f"use-{source.columns.index(name)}": name for name in OPEN})
         return review(page)
 
     def run_editor(self, source: Source, decision: str = "") -> Conflicts:

@@ -43,7 +43,7 @@ def drop_terms(world: Institution) -> Actions:
 
 
 def rename_heading(world: Institution) -> Actions:
-    """A command stops until the column is mapped. The editor's suggestions are accepted without reading them."""
+    """Publishing stops until the column is mapped, unless it was omitted anyway."""
     source = world.take_turn(world.sheets)
     name = world.random.choice([name for name in NEW_HEADINGS if source.headings[name] != NEW_HEADINGS[name]])
     old, source.headings[name] = source.headings[name], NEW_HEADINGS[name]
