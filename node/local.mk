@@ -51,7 +51,10 @@ libnode_a_SOURCES = \
 	%D%/build.c %D%/build.h \
 	%D%/source/base.c %D%/source/base.h \
 	%D%/source/evidence.c %D%/source/evidence.h \
-	tools/source/description.c tools/source/layout.c tools/source/match.c tools/source/pairing.c \
+	%D%/source/description.c %D%/source/description.h \
+	%D%/source/layout.c %D%/source/layout.h \
+	%D%/source/match.c %D%/source/match.h \
+	%D%/source/pairing.c %D%/source/pairing.h \
 	%D%/source/fields.c %D%/source/fields.h \
 	%D%/source/erased.c %D%/source/erased.h \
 	%D%/source/gate.c %D%/source/gate.h \

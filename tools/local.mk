@@ -23,8 +23,6 @@ HARVEST_TABLES = catalog/list/table_page_limits.c catalog/list/table_portal_page
 DATA_TABLES += $(HARVEST_TABLES)
 nodist_libtools_a_SOURCES += $(HARVEST_TABLES)
 libtools_a_SOURCES = \
-	%D%/source/match.c %D%/source/match.h \
-	%D%/source/pairing.c %D%/source/pairing.h \
 	%D%/command/prove/belief.c %D%/command/prove/belief.h \
 	%D%/command/get/documents.c %D%/command/get/documents.h \
 	%D%/command/get/files.c %D%/command/get/files.h \
@@ -169,9 +167,7 @@ libtools_a_SOURCES = \
 	%D%/command/signing.c %D%/command/signing.h \
 	%D%/command/table.c %D%/command/table.h \
 	%D%/command/terminal.c %D%/command/terminal.h \
-	%D%/source/description.c %D%/source/description.h \
 	%D%/source/accepted.c %D%/source/accepted.h \
-	%D%/source/layout.c %D%/source/layout.h \
 	%D%/web/web_options.c %D%/web/web_options.h \
 	%D%/web/address.c %D%/web/address.h \
 	%D%/harvest/response.c %D%/harvest/response.h \

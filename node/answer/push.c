@@ -14,8 +14,8 @@
 #include "node/answer/publishing/known_file.h"
 #include "node/home/columns.h"
 #include "node/source/source.h"
-#include "tools/source/layout.h"
-#include "tools/source/match.h"
+#include "node/source/layout.h"
+#include "node/source/match.h"
 
 #define ITEMS_AT_ONCE 500
 
@@ -335,10 +335,10 @@ static int read_body(void *arg, size_t file, const struct catalog_reader_options
 
 static int add_rows(void *match, const struct catalog_value *rows)
 {
-	return tools_match_add_rows(match, rows);
+	return node_match_add_rows(match, rows);
 }
 
-static int load_rows(void *arg, struct tools_match *match)
+static int load_rows(void *arg, struct node_match *match)
 {
 	struct lines *lines = arg;
 
@@ -349,27 +349,27 @@ static int load_rows(void *arg, struct tools_match *match)
 static int read_as_source(struct lines *lines, struct node_error *error)
 {
 	const struct catalog_value *layout = catalog_value_get(lines->source, "layout");
-	const struct tools_match_options matching = {
+	const struct node_match_options matching = {
 		.salt = catalog_value_get_text(lines->source, "salt"),
 		.prefix = catalog_value_get_text(lines->source, "prefix"),
 		.load = load_rows,
 		.each = each,
 		.arg = lines};
 	struct catalog_reader_options options = lines->options;
-	struct tools_layout_options storage = {0};
-	struct tools_match *match = NULL;
-	int r = tools_layout_apply(layout, &storage, &options);
+	struct node_layout_options storage = {0};
+	struct node_match *match = NULL;
+	int r = node_layout_apply(layout, &storage, &options);
 
 	options.is_closed =
 		!catalog_value_get_bool(layout, "open"); /* nobody confirms columns here */
 	if (r == 0)
-		r = tools_match_new(&matching, &match);
+		r = node_match_new(&matching, &match);
 	if (r == 0)
-		r = read_body(lines, 0, &options, tools_match_record, match, error);
+		r = read_body(lines, 0, &options, node_match_record, match, error);
 	if (r == 0)
-		r = tools_match_finish(match);
-	tools_match_free(match);
-	tools_layout_options_close(&storage);
+		r = node_match_finish(match);
+	node_match_free(match);
+	node_layout_options_close(&storage);
 	return r;
 }
 

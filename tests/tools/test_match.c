@@ -8,7 +8,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "node/source/base.h"
-#include "tools/source/match.h"
+#include "node/source/match.h"
 
 #define SEED 20261227
 #define ROWS 8
@@ -24,7 +24,7 @@ struct outcome {
 	unsigned rejected;
 };
 
-static struct tools_match *match;
+static struct node_match *match;
 static char salt[16] = "salt";
 
 static struct catalog_value *listing_of(const struct row *row)
@@ -53,9 +53,9 @@ static int note(void *arg, const struct catalog_reader_record *record,
 	assert_string_equal(outcome->id[i], "");
 	(void)snprintf(outcome->id[i], sizeof outcome->id[i], "%s",
 		       record->id != NULL ? record->id : "-");
-	if (tools_match_renamed(match) != NULL)
+	if (node_match_renamed(match) != NULL)
 		(void)snprintf(outcome->renamed[i], sizeof outcome->renamed[i], "%s",
-			       tools_match_renamed(match));
+			       node_match_renamed(match));
 	return 0;
 }
 
@@ -81,7 +81,7 @@ static void add_rows(const struct row *rows)
 		assert_int_equal(catalog_map_append(&row, list), 0);
 		catalog_value_free(listing);
 	}
-	assert_int_equal(tools_match_add_rows(match, list), 0);
+	assert_int_equal(node_match_add_rows(match, list), 0);
 	catalog_value_free(list);
 }
 
@@ -91,10 +91,10 @@ static struct outcome run(const struct row *rows, const struct row *records, int
 {
 	static const struct catalog_problem problem = {.path = "/issued"};
 	struct outcome outcome = {0};
-	struct tools_match_options options = {
+	struct node_match_options options = {
 		.salt = salt, .prefix = "p-", .renames = renames, .each = note, .arg = &outcome};
 
-	assert_int_equal(tools_match_new(&options, &match), 0);
+	assert_int_equal(node_match_new(&options, &match), 0);
 	add_rows(rows);
 	for (int k = 1; k <= ROWS; k++) {
 		int i = k * stride % ROWS;
@@ -115,12 +115,12 @@ static struct outcome run(const struct row *rows, const struct row *records, int
 			record.hidden = CATALOG_READER_PRIVATE;
 		else
 			record.problem = &problem;
-		assert_int_equal(tools_match_record(match, &record, NULL), 0);
+		assert_int_equal(node_match_record(match, &record, NULL), 0);
 		catalog_buffer_close(&bytes);
 		catalog_value_free(listing);
 	}
-	assert_int_equal(tools_match_finish(match), 0);
-	tools_match_free(match);
+	assert_int_equal(node_match_finish(match), 0);
+	node_match_free(match);
 	return outcome;
 }
 

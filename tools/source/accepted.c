@@ -7,8 +7,8 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "tools/harvest/idset.h"
-#include "tools/source/layout.h"
-#include "tools/source/match.h"
+#include "node/source/layout.h"
+#include "node/source/match.h"
 
 #define VALUES_MAX 200 /* of a column; settings have a size limit */
 
@@ -19,7 +19,7 @@ struct search {
 	struct tools_idset published;
 };
 
-static int load_rows(void *arg, struct tools_match *match)
+static int load_rows(void *arg, struct node_match *match)
 {
 	struct search *search = arg;
 	const struct catalog_value *source = search->input->source, *rows;
@@ -37,7 +37,7 @@ static int load_rows(void *arg, struct tools_match *match)
 		r = search->input->ask(search->input->arg, request, &page);
 		rows = catalog_value_get(page, "rows");
 		if (r == 0)
-			r = tools_match_add_rows(match, rows);
+			r = node_match_add_rows(match, rows);
 		for (size_t i = 0; r == 0 && i < catalog_value_count(rows); i++) {
 			const struct catalog_value *row = catalog_value_at(rows, i, NULL);
 
@@ -61,7 +61,7 @@ static int collect(void *arg, const struct catalog_reader_record *record,
 
 	(void)repairs;
 	if (record->id == NULL || !record->hold.is_undecided ||
-	    !tools_layout_has_key(record->hold.column, search->key) ||
+	    !node_layout_has_key(record->hold.column, search->key) ||
 	    catalog_value_count(search->values) == VALUES_MAX ||
 	    !tools_idset_has(&search->published, catalog_prefix_apply(prefix, record->id, room)))
 		return 0;
@@ -73,31 +73,31 @@ static int complete_column(const struct tools_accepted_input *input, const char 
 			   struct catalog_value *layout)
 {
 	struct search search = {.input = input, .key = key, .values = catalog_value_new_map()};
-	const struct tools_match_options options = {
+	const struct node_match_options options = {
 		.salt = catalog_value_get_text(input->source, "salt"),
 		.prefix = catalog_value_get_text(input->source, "prefix"),
 		.load = load_rows,
 		.each = collect,
 		.arg = &search};
 	struct catalog_value *trial = catalog_value_clone(layout);
-	struct tools_match *match = NULL;
+	struct node_match *match = NULL;
 	const char *value;
 	int r;
 
 	catalog_map_value(&trial, "holds", catalog_value_new_list());
 	r = trial == NULL || search.values == NULL ? -ENOMEM
-						   : tools_layout_set_hold(trial, key, true);
+						   : node_layout_set_hold(trial, key, true);
 	if (r == 0)
-		r = tools_match_new(&options, &match);
+		r = node_match_new(&options, &match);
 	if (r == 0)
-		r = input->read(input->arg, trial, tools_match_record, match);
+		r = input->read(input->arg, trial, node_match_record, match);
 	if (r == 0)
-		r = tools_match_finish(match);
+		r = node_match_finish(match);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(search.values); i++) {
 		(void)catalog_value_at(search.values, i, &value); /* only for the key */
-		r = tools_layout_accept(layout, key, value, true);
+		r = node_layout_accept(layout, key, value, true);
 	}
-	tools_match_free(match);
+	node_match_free(match);
 	tools_idset_close(&search.published);
 	catalog_value_free(search.values);
 	catalog_value_free(trial);
@@ -115,5 +115,5 @@ int tools_accepted_complete(const struct tools_accepted_input *input, struct cat
 	for (size_t i = 0; r == 0 && i < catalog_value_count(holds); i++)
 		r = complete_column(input, catalog_value_text(catalog_value_at(holds, i, NULL)),
 				    layout);
-	return r == 0 ? tools_layout_set_complete(layout) : r;
+	return r == 0 ? node_layout_set_complete(layout) : r;
 }

@@ -9,7 +9,7 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "node/source/evidence.h"
 #include "node/source/source.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 /* A plain prefix has no stored rows, so the first records are looked up by id. */
 #define FIRST_MAX   20
@@ -30,7 +30,7 @@ struct survey {
 	struct check *check;
 	const struct catalog_value *source; /* whose layout applies; NULL: the run's options */
 	struct node_source_evidence *evidence;
-	struct tools_description facts;
+	struct node_source_description facts;
 	struct catalog_value *description;
 	bool has_exports, has_others; /* valid records that fedcat wrote, or did not */
 	bool is_readable;
@@ -80,13 +80,13 @@ static bool has_columns(const struct catalog_value *source, const struct catalog
 	const struct catalog_value *columns = catalog_value_get(description, "columns");
 
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
-		const char *target = tools_layout_target(
+		const char *target = node_layout_target(
 			layout, catalog_value_get_text(catalog_value_at(columns, i, NULL), "key"));
 
 		if (target != NULL && strcmp(target, "omit") == 0)
 			return true;
 	}
-	return tools_layout_match(layout, description) >= TOOLS_LAYOUT_MATCH_MIN;
+	return node_layout_match(layout, description) >= NODE_LAYOUT_MATCH_MIN;
 }
 
 /* --- reading ---------------------------------------------------------------------------------- */
@@ -137,23 +137,23 @@ static int survey_read(struct survey *survey, const char *salt)
 	const struct check *check = survey->check;
 	const struct node_known_file_input *input = check->input;
 	struct catalog_reader_options options = *input->options;
-	struct tools_layout_options storage = {0};
+	struct node_layout_options storage = {0};
 	int r = node_source_evidence_new(salt, &survey->evidence);
 
 	options.leave_out = 0;
 	options.is_published = accept_table;
-	options.described = tools_description_add;
+	options.described = node_source_description_add;
 	options.described_arg = &survey->facts;
 	if (r == 0 && survey->source != NULL) {
 		options.mapping = NULL;
-		r = tools_layout_apply(catalog_value_get(survey->source, "layout"), &storage,
-				       &options);
+		r = node_layout_apply(catalog_value_get(survey->source, "layout"), &storage,
+				      &options);
 	}
 	if (r == 0)
 		r = input->read(input->arg, check->file, &options, sample, survey, check->error);
-	tools_layout_options_close(&storage);
+	node_layout_options_close(&storage);
 	survey->is_readable = r == 0 || r == -ECANCELED;
-	survey->description = tools_description_take(&survey->facts);
+	survey->description = node_source_description_take(&survey->facts);
 	if (survey->description == NULL)
 		return -ENOMEM;
 	/* After these errors, the run might read further.  It reports the others itself. */

@@ -9,7 +9,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/reader/reader.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 struct result {
 	int r;
@@ -36,21 +36,21 @@ static int on_record(void *arg, const struct catalog_reader_record *record)
 static struct result read_path(const char *path, const struct catalog_value *layout,
 			       bool names_holds)
 {
-	struct tools_description description = {0};
+	struct node_source_description description = {0};
 	struct catalog_reader_options options = {.format = CATALOG_READER_CSV,
 						 .leave_out = ~1U,
-						 .described = tools_description_add,
+						 .described = node_source_description_add,
 						 .described_arg = &description};
-	struct tools_layout_options storage = {0};
+	struct node_layout_options storage = {0};
 	struct catalog_reader_error error;
 	struct result result = {.names_holds = names_holds};
 
-	assert_int_equal(tools_layout_apply(layout, &storage, &options), 0);
+	assert_int_equal(node_layout_apply(layout, &storage, &options), 0);
 	options.is_grouped |= layout == NULL; /* as in plain publishing */
 	result.r = catalog_reader_read(path, &options, on_record, &result, &error);
-	result.description = tools_description_take(&description);
+	result.description = node_source_description_take(&description);
 	assert_int_equal(catalog_buffer_append(&result.records, "", 1), 0);
-	tools_layout_options_close(&storage);
+	node_layout_options_close(&storage);
 	return result;
 }
 
@@ -77,7 +77,7 @@ static struct catalog_value *propose(const char *text)
 {
 	struct result result = read_text(text, NULL);
 	struct catalog_value *layout =
-		tools_layout_propose(result.description, NULL, TOOLS_LAYOUT_NEW);
+		node_layout_propose(result.description, NULL, NODE_LAYOUT_NEW);
 
 	assert_int_equal(result.r, 0);
 	close_result(&result);
@@ -134,11 +134,11 @@ static void test_second_month(void **state)
 	assert_text(&result.records,
 		    "{'title':{'und':'Wells'}}\nwithdraw Rice: Publish on portal?=No\n"
 		    "hold Roads: Publish on portal?=True\nhold Pay: Confidential=Yes\n");
-	changes = tools_layout_changes(layout, result.description);
+	changes = node_layout_changes(layout, result.description);
 	assert_json(changes,
 		    "{'missing':[],'new_columns':['Keywords'],"
 		    "'new_values':[{'column':'Publish on portal?','rows':1,'value':'True'}]}");
-	assert_int_equal(tools_layout_match(layout, result.description), 66);
+	assert_int_equal(node_layout_match(layout, result.description), 66);
 	catalog_value_free(changes);
 	catalog_value_free(layout);
 	close_result(&result);
@@ -165,7 +165,7 @@ static void test_unrelated_question(void **state)
 	(void)state;
 	assert_reads(layout, text,
 		     "hold Wells: Used in a publication?=No\n{'title':{'und':'Rice'}}\n");
-	assert_int_equal(tools_layout_set_column(layout, "Used in a publication?", "none"), 0);
+	assert_int_equal(node_layout_set_column(layout, "Used in a publication?", "none"), 0);
 	assert_reads(layout, text, "{'title':{'und':'Wells'}}\n{'title':{'und':'Rice'}}\n");
 	catalog_value_free(layout);
 }
@@ -245,7 +245,7 @@ static void test_migration(void **state)
 	for (size_t i = 0; i < inputs.gl_pathc; i++) {
 		struct result guessed = read_path(inputs.gl_pathv[i], NULL, false);
 		struct catalog_value *layout =
-			tools_layout_propose(guessed.description, NULL, TOOLS_LAYOUT_MIGRATED);
+			node_layout_propose(guessed.description, NULL, NODE_LAYOUT_MIGRATED);
 		struct result stored = read_path(inputs.gl_pathv[i], layout, false);
 		const char *before = (const char *)guessed.records.bytes;
 		const char *after = (const char *)stored.records.bytes;

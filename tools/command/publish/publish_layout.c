@@ -25,7 +25,7 @@
 #define SAMPLES_STEP  100
 #define SAMPLES_MAX   NODE_COMPARE_ITEMS_MAX
 
-#define OPAQUE_LEN 16 /* of the ids that tools/source/match.h makes */
+#define OPAQUE_LEN 16 /* of the ids that node/source/match.h makes */
 
 /* A pass over the input that publishes nothing. */
 struct survey {
@@ -34,7 +34,7 @@ struct survey {
 	struct catalog_value *layout, *description;
 	struct catalog_value *samples; /* {id: title}; NULL if they are not needed */
 	uint64_t records;
-	struct tools_description facts;
+	struct node_source_description facts;
 	/* The set of properties and extra keys that the samples have, but their listings lack. */
 	struct catalog_value *unpublished;
 	bool adopts;
@@ -139,22 +139,22 @@ static int sample(void *arg, const struct catalog_reader_record *record,
 static int describe(struct survey *survey, bool uses_saved_maps)
 {
 	struct catalog_reader_options options = *survey->options;
-	struct tools_layout_options storage = {0};
+	struct node_layout_options storage = {0};
 	int r;
 
 	options.map_count = 0;
-	r = tools_layout_apply(survey->layout, &storage, &options);
+	r = node_layout_apply(survey->layout, &storage, &options);
 	if (uses_saved_maps) {
 		options.maps = survey->options->maps;
 		options.map_count = survey->options->map_count;
 	}
-	options.described = tools_description_add;
+	options.described = node_source_description_add;
 	options.described_arg = &survey->facts;
 	if (r == 0)
 		r = tools_publish_read_survey(survey->run, &options, sample, survey);
-	tools_layout_options_close(&storage);
+	node_layout_options_close(&storage);
 	catalog_value_free(survey->description);
-	survey->description = tools_description_take(&survey->facts);
+	survey->description = node_source_description_take(&survey->facts);
 	if (r == -ENOMEM || survey->description == NULL)
 		return node_error_set(&survey->run->error, -ENOMEM, "out of memory");
 	return r == -ECANCELED ? 0 : r;
@@ -274,11 +274,11 @@ static int omit_unpublished(const struct survey *survey)
 		(void)snprintf(property, sizeof property, "%.*s", (int)strcspn(target, "."),
 			       target);
 		if ((is_extra || catalog_value_get_bool(column, "mapped")) &&
-		    tools_layout_target(survey->layout, key) == NULL &&
+		    node_layout_target(survey->layout, key) == NULL &&
 		    (catalog_value_get_bool(survey->unpublished, property) ||
 		     (is_extra && catalog_value_get_bool(survey->unpublished,
 							 catalog_value_get_text(column, "name")))))
-			r = tools_layout_set_column(survey->layout, key, "omit");
+			r = node_layout_set_column(survey->layout, key, "omit");
 	}
 	return r;
 }
@@ -306,8 +306,8 @@ static int propose(struct survey *survey, bool is_new, bool is_migrated)
 		return fail_reading(survey, r);
 	if (survey->adopts && omit_unpublished(survey) != 0)
 		return fail_memory(survey->run);
-	proposal = tools_layout_propose(survey->description, survey->layout,
-					is_migrated ? TOOLS_LAYOUT_MIGRATED : TOOLS_LAYOUT_NEW);
+	proposal = node_layout_propose(survey->description, survey->layout,
+				       is_migrated ? NODE_LAYOUT_MIGRATED : NODE_LAYOUT_NEW);
 	catalog_value_free(survey->layout);
 	survey->layout = proposal;
 	return 0;
@@ -367,14 +367,14 @@ static int read_input(void *arg, const struct catalog_value *layout, node_reader
 {
 	const struct survey *survey = arg;
 	struct catalog_reader_options options = *survey->options;
-	struct tools_layout_options storage = {0};
-	int r = tools_layout_apply(layout, &storage, &options);
+	struct node_layout_options storage = {0};
+	int r = node_layout_apply(layout, &storage, &options);
 
 	options.described = NULL;
 	options.leave_out |= 1U << CATALOG_READER_PRIVATE;
 	if (r == 0)
 		r = tools_publish_read_survey(survey->run, &options, each, each_arg);
-	tools_layout_options_close(&storage);
+	node_layout_options_close(&storage);
 	return r;
 }
 
@@ -408,7 +408,7 @@ static int check_options(struct survey *survey, const struct catalog_value *stor
 {
 	int r = describe(survey, false);
 
-	if (r != -EINTR && tools_layout_replace(survey->layout, stored, survey->description) != 0)
+	if (r != -EINTR && node_layout_replace(survey->layout, stored, survey->description) != 0)
 		return fail_memory(survey->run);
 	if (r == -EBADMSG)
 		r = describe(survey, false);
@@ -424,7 +424,7 @@ static int decide_layout(struct tools_publish_run *run,
 				.options = options,
 				.layout = tools_source_options_copy(named->settings, "layout")};
 	bool is_open = catalog_value_get_bool(stored, "open");
-	bool is_closed = tools_layout_is_closed(stored);
+	bool is_closed = node_layout_is_closed(stored);
 	int status;
 
 	if (!is_closed)
@@ -439,7 +439,7 @@ static int decide_layout(struct tools_publish_run *run,
 		status = tools_source_options_values(run->call, survey.layout);
 	if (status == 0 && is_closed)
 		status = accept_published(&survey);
-	if (status == 0 && tools_layout_add_headings(survey.layout, survey.description) != 0)
+	if (status == 0 && node_layout_add_headings(survey.layout, survey.description) != 0)
 		status = fail_memory(run);
 	if (status == 0 && (stored == NULL || !catalog_value_equal(stored, survey.layout)))
 		catalog_map_value(&named->changes, "layout", catalog_value_clone(survey.layout));
@@ -535,8 +535,8 @@ int tools_publish_layout_decide(struct tools_publish_run *run,
 	if (named->has_layout)
 		options->map_count = 0;
 	if (named->changes == NULL ||
-	    (named->has_layout && tools_layout_apply(catalog_value_get(named->settings, "layout"),
-						     &named->storage, options) != 0))
+	    (named->has_layout && node_layout_apply(catalog_value_get(named->settings, "layout"),
+						    &named->storage, options) != 0))
 		return fail_memory(run);
 	return 0;
 }

@@ -15,8 +15,8 @@ void tools_publish_named_close(struct tools_publish_named *named)
 {
 	catalog_value_free(named->settings);
 	catalog_value_free(named->changes);
-	catalog_value_free(tools_description_take(&named->facts));
-	tools_layout_options_close(&named->storage);
+	catalog_value_free(node_source_description_take(&named->facts));
+	node_layout_options_close(&named->storage);
 }
 
 int tools_publish_named_use_mapping(const struct tools_publish_run *run,
@@ -40,10 +40,10 @@ int tools_publish_named_use_mapping(const struct tools_publish_run *run,
 
 static int add_rows(void *match, const struct catalog_value *rows)
 {
-	return tools_match_add_rows(match, rows);
+	return node_match_add_rows(match, rows);
 }
 
-static int load_rows(void *arg, struct tools_match *match)
+static int load_rows(void *arg, struct node_match *match)
 {
 	struct tools_publish_run *run = arg;
 
@@ -53,14 +53,14 @@ static int load_rows(void *arg, struct tools_match *match)
 
 int tools_publish_named_match(struct tools_publish_run *run, node_reader_read_each each)
 {
-	const struct tools_match_options options = {
+	const struct node_match_options options = {
 		.salt = catalog_value_get_text(run->named->settings, "salt"),
 		.prefix = run->options.prefix,
 		.load = load_rows,
 		.each = each,
 		.arg = run};
 
-	return tools_match_new(&options, &run->match);
+	return node_match_new(&options, &run->match);
 }
 
 static bool names(const struct tools_call *call, const char *option, const char *id)
@@ -79,7 +79,7 @@ int tools_publish_named_put(struct tools_publish_run *run, const char *id,
 	const char *decision = names(run->call, "keep-edit", id)     ? "keep"
 			       : names(run->call, "take-source", id) ? "take"
 								     : NULL;
-	const char *old = run->match != NULL ? tools_match_renamed(run->match) : NULL;
+	const char *old = run->match != NULL ? node_match_renamed(run->match) : NULL;
 	bool is_public = record->hidden == CATALOG_READER_SHOWN;
 	bool releases = names(run->call, "release", id);
 	struct catalog_value *item = NULL;
@@ -121,7 +121,7 @@ void tools_publish_named_explain(const struct tools_publish_named *named, struct
 
 	if (text == NULL || sscanf(text, "the source's %63s column \"%255[^\"]", role, key) != 2)
 		return;
-	heading = tools_layout_heading(catalog_value_get(named->settings, "layout"), key);
+	heading = node_layout_heading(catalog_value_get(named->settings, "layout"), key);
 	(void)node_error_set(
 		error, -EBADMSG,
 		"the source's %s column \"%s\" is missing; restore it or, if it was renamed, "
@@ -176,12 +176,13 @@ static void add_list(struct tools_publish_run *run, const struct catalog_value *
 static void report_layout(struct tools_publish_run *run, struct catalog_value **report)
 {
 	struct tools_publish_named *named = run->named;
-	struct catalog_value *description = tools_description_take(&named->facts), *changes = NULL;
+	struct catalog_value *description = node_source_description_take(&named->facts),
+			     *changes = NULL;
 
 	if (named->has_layout &&
 	    (description == NULL ||
-	     (changes = tools_layout_changes(catalog_value_get(named->settings, "layout"),
-					     description)) == NULL))
+	     (changes = node_layout_changes(catalog_value_get(named->settings, "layout"),
+					    description)) == NULL))
 		catalog_map_drop(report);
 	tools_publish_named_identify(named, report);
 	if (named->accepted > 0)

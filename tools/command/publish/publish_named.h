@@ -4,17 +4,17 @@
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_NAMED_H
 
 #include "tools/command/publish/publish_read.h"
-#include "tools/source/layout.h"
-#include "tools/source/match.h"
+#include "node/source/layout.h"
+#include "node/source/match.h"
 
 /* {0} is empty. */
 struct tools_publish_named {
 	struct catalog_value *settings; /* complete, including the changes */
 	struct catalog_value *changes;  /* for publish-begin, which keeps the other stored fields */
 	bool has_layout; /* false for a [harvest] section, which is read like plain `publish` */
-	struct tools_layout_options storage;
+	struct node_layout_options storage;
 	size_t accepted; /* values that an earlier layout gained from its published rows */
-	struct tools_description facts; /* of the current pass */
+	struct node_source_description facts; /* of the current pass */
 };
 
 void tools_publish_named_close(struct tools_publish_named *named);

@@ -132,7 +132,7 @@ static int receive(void *arg, const struct catalog_reader_record *record,
 	run->received++;
 	run->understood += record->problem == NULL || record->is_taken ||
 			   record->hidden != CATALOG_READER_SHOWN;
-	return run->match != NULL ? tools_match_record(run->match, record, repairs)
+	return run->match != NULL ? node_match_record(run->match, record, repairs)
 				  : each(run, record, repairs);
 }
 
@@ -392,8 +392,8 @@ static void finish_match(struct tools_publish_run *run)
 	if (run->sources->count > 1) /* their files are no longer known */
 		run->tally.file = run->options.source;
 	if (run->ending == ENDING_WHOLE)
-		check_match(run, tools_match_finish(run->match));
-	tools_match_free(run->match);
+		check_match(run, node_match_finish(run->match));
+	node_match_free(run->match);
 	run->match = NULL;
 }
 
@@ -413,7 +413,7 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 	options->noted = on_noted;
 	options->noted_arg = run;
 	if (run->named != NULL && run->named->has_layout) {
-		options->described = tools_description_add;
+		options->described = node_source_description_add;
 		options->described_arg = &run->named->facts;
 		check_match(run, tools_publish_named_match(run, each));
 	}

@@ -11,7 +11,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "tools/harvest/plan.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 #define DAY_S 86400
 
@@ -136,7 +136,7 @@ int tools_source_options_layout(const struct tools_call *call, struct catalog_va
 		const char *target = strrchr(text, '=') + 1;
 		char *heading = strndup(text, (size_t)(target - text) - 1);
 
-		if (heading == NULL || tools_layout_map(*layout, heading, target) != 0)
+		if (heading == NULL || node_layout_map(*layout, heading, target) != 0)
 			catalog_map_drop(layout);
 		free(heading);
 	}
@@ -151,8 +151,8 @@ int tools_source_options_values(const struct tools_call *call, struct catalog_va
 		const char *name = call->given[i].option->name;
 
 		if (catalog_one_of_words(name, "public private"))
-			r = tools_layout_set_value(layout, call->given[i].value,
-						   strcmp(name, "public") == 0);
+			r = node_layout_set_value(layout, call->given[i].value,
+						  strcmp(name, "public") == 0);
 	}
 	if (r == -ENOENT)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,

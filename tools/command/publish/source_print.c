@@ -5,7 +5,7 @@
 
 #include "catalog/base/value_get.h"
 #include "tools/command/table.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 static void print_text(const struct tools_terminal *t, const char *before, const char *text,
 		       const char *after)
@@ -28,7 +28,7 @@ static const char *name_target(const struct catalog_value *layout, const char *k
 	const struct catalog_value *holds = catalog_value_get(layout, "holds");
 	const char *visibility = catalog_value_text(
 		catalog_value_get(catalog_value_get(layout, "visibility"), "column"));
-	const char *target = tools_layout_target(layout, key), *role = "";
+	const char *target = node_layout_target(layout, key), *role = "";
 
 	for (size_t i = 0; i < catalog_value_count(holds); i++)
 		if (strcmp(catalog_value_text(catalog_value_at(holds, i, NULL)), key) == 0)
@@ -66,7 +66,7 @@ static int print_columns(const struct tools_terminal *t, const struct catalog_va
 		r = tools_table_add(table, TOOLS_TERMINAL_PLAIN,
 				    name[0] != '\0' && strchr(key, '#') == NULL
 					    ? name
-					    : tools_layout_heading(layout, key));
+					    : node_layout_heading(layout, key));
 		if (r == 0)
 			r = tools_table_add(table, TOOLS_TERMINAL_PLAIN,
 					    name_target(layout, key, room));

@@ -19,7 +19,7 @@
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/revision.h"
 #include "tools/editor/draft/source.h"
-#include "tools/source/match.h"
+#include "node/source/match.h"
 
 #define FILE_BYTES 256
 #define USER_BYTES 1024
@@ -30,7 +30,7 @@ struct editor_builder {
 	char user[USER_BYTES], file[FILE_BYTES];
 	bool is_inventory, removes_source;
 	struct catalog_value *source, *old_source;
-	struct tools_match *match;   /* NULL without a source */
+	struct node_match *match;    /* NULL without a source */
 	struct tools_idset unticked; /* the ids and places of such rows in the draft's last plan */
 	uint64_t revision;           /* of the draft at the start */
 	struct editor_temporary temporary;
@@ -48,10 +48,10 @@ static int add_record(void *arg, const struct catalog_reader_record *record,
 
 static int add_rows(void *match, const struct catalog_value *rows)
 {
-	return tools_match_add_rows(match, rows);
+	return node_match_add_rows(match, rows);
 }
 
-static int load_rows(void *arg, struct tools_match *match)
+static int load_rows(void *arg, struct node_match *match)
 {
 	struct editor_builder *builder = arg;
 
@@ -61,11 +61,11 @@ static int load_rows(void *arg, struct tools_match *match)
 static int open_source(struct editor_builder *builder, const struct catalog_value *given,
 		       struct node_error *error)
 {
-	struct tools_match_options options = {.prefix = builder->prefix,
-					      .temporary_dir = builder->drafts->dir,
-					      .load = load_rows,
-					      .each = add_record,
-					      .arg = builder};
+	struct node_match_options options = {.prefix = builder->prefix,
+					     .temporary_dir = builder->drafts->dir,
+					     .load = load_rows,
+					     .each = add_record,
+					     .arg = builder};
 	int r = editor_listings_open(builder->drafts, &builder->listings, error);
 
 	if (r == 0)
@@ -76,7 +76,7 @@ static int open_source(struct editor_builder *builder, const struct catalog_valu
 	editor_storage_shorten(catalog_value_get_text(builder->source, "prefix"), builder->prefix,
 			       sizeof builder->prefix);
 	options.salt = catalog_value_get_text(builder->source, "salt");
-	return editor_storage_fail(tools_match_new(&options, &builder->match), error);
+	return editor_storage_fail(node_match_new(&options, &builder->match), error);
 }
 
 /* Rows stay unticked when the file is read with other columns, which may change their ids. */
@@ -147,7 +147,7 @@ void editor_builder_free(struct editor_builder *builder)
 	editor_plan_writer_free(builder->writer);
 	editor_listings_close(builder->listings);
 	editor_storage_end(&builder->temporary);
-	tools_match_free(builder->match);
+	node_match_free(builder->match);
 	catalog_value_free(builder->source);
 	catalog_value_free(builder->old_source);
 	tools_idset_close(&builder->unticked);
@@ -284,8 +284,7 @@ static int add_record(void *arg, const struct catalog_reader_record *record,
 		item.listing = record->encoded;
 		item.outcome = EDITOR_OUTCOME_UNCHANGED;
 		item.action = record->is_repeat ? EDITOR_ACTION_FIXED : EDITOR_ACTION_RECORD;
-		item.former_id =
-			builder->match != NULL ? tools_match_renamed(builder->match) : NULL;
+		item.former_id = builder->match != NULL ? node_match_renamed(builder->match) : NULL;
 		if (tools_idset_has(&builder->unticked, record->place) ||
 		    (id != NULL && tools_idset_has(&builder->unticked, item.id)))
 			item.flags = EDITOR_ITEM_UNTICKED;
@@ -303,7 +302,7 @@ int editor_builder_record(void *arg, const struct catalog_reader_record *record,
 	struct editor_builder *builder = arg;
 
 	return builder->match != NULL
-		       ? remember(builder, tools_match_record(builder->match, record, repairs))
+		       ? remember(builder, node_match_record(builder->match, record, repairs))
 		       : add_record(builder, record, repairs);
 }
 
@@ -500,7 +499,7 @@ int editor_builder_commit(struct editor_builder *builder, struct node_error *ret
 	struct editor_plan *input = NULL, *plan = NULL;
 	struct editor_temporary temporary = {0};
 	struct editor_draft draft = {0};
-	int r = builder->match != NULL && builder->error == 0 ? tools_match_finish(builder->match)
+	int r = builder->match != NULL && builder->error == 0 ? node_match_finish(builder->match)
 							      : 0;
 
 	r = editor_storage_fail(r == 0 ? finish_input(builder, &input) : r, ret_error);

@@ -7,7 +7,7 @@
 #include "node/http/page/names.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/review/changes.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 static const struct {
 	const char *label, *path[3];
@@ -55,7 +55,7 @@ static void add_value(struct node_view *list, const struct catalog_value *value,
 	if (value == NULL || catalog_value_count(value) > 0)
 		return;
 	view = node_view_map(list, NULL);
-	node_view_text(view, "text", tools_layout_heading(layout, catalog_value_text(value)));
+	node_view_text(view, "text", node_layout_heading(layout, catalog_value_text(value)));
 	if (catalog_value_type(value) != CATALOG_VALUE_INT)
 		node_view_flag(view,
 			       catalog_value_type(value) == CATALOG_VALUE_BOOL ? "is_set"
@@ -110,7 +110,7 @@ static void add_column(struct editor_review *review, struct node_view *list, con
 	view = node_view_map(list, NULL);
 	node_view_text(
 		view, "column",
-		tools_layout_heading(catalog_value_get(review->summary->source, "layout"), key));
+		node_layout_heading(catalog_value_get(review->summary->source, "layout"), key));
 	if (review->summary->old_source != NULL &&
 	    review->summary->counts[EDITOR_OUTCOME_NEW] > 0 &&
 	    is_identifier(old) != is_identifier(new))

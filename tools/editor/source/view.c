@@ -14,7 +14,7 @@
 #include "tools/editor/upload/menus.h"
 #include "tools/harvest/plan.h"
 #include "tools/harvest/spool.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 #define HELD_PER_PAGE 50
 
@@ -177,7 +177,7 @@ static void add_columns(struct editor_request *request, const struct catalog_val
 			continue;
 		(void)snprintf(property, sizeof property, "%.*s", (int)strcspn(use, "@"), use);
 		view = node_view_map(list, NULL);
-		node_view_text(view, "heading", tools_layout_heading(layout, heading));
+		node_view_text(view, "heading", node_layout_heading(layout, heading));
 		node_view_text(view, "use", use);
 		node_view_text(view, "label",
 			       editor_request_words(request, editor_menus_label(property)));
@@ -187,7 +187,7 @@ static void add_columns(struct editor_request *request, const struct catalog_val
 		return;
 	view = node_view_map(request->view, "visibility");
 	node_view_text(view, "column",
-		       tools_layout_heading(layout, catalog_value_get_text(visibility, "column")));
+		       node_layout_heading(layout, catalog_value_get_text(visibility, "column")));
 	add_texts(view, "public", visibility);
 }
 

@@ -4,7 +4,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 struct catalog_value *editor_choices_merge(const struct catalog_value *choices,
 					   const struct catalog_value *changes)
@@ -47,7 +47,7 @@ int editor_choices_apply(const struct catalog_value *choices, struct catalog_val
 		const char *key, *target = catalog_value_text(catalog_value_at(columns, i, &key));
 
 		if (target != NULL && target[0] != '\0')
-			r = tools_layout_set_column(layout, key, target);
+			r = node_layout_set_column(layout, key, target);
 	}
 	return r;
 }
@@ -76,7 +76,7 @@ static int set_cell(struct catalog_value *layout, const char *cell, bool is_publ
 		size_t len = strlen(key);
 
 		if (strncmp(cell, key, len) == 0 && cell[len] == '=')
-			return tools_layout_accept(layout, key, cell + len + 1, is_public);
+			return node_layout_accept(layout, key, cell + len + 1, is_public);
 	}
 	return 0;
 }
@@ -85,15 +85,15 @@ int editor_choices_apply_visibility(const struct catalog_value *choices,
 				    struct catalog_value *layout)
 {
 	const char *column = catalog_value_text(catalog_value_get(choices, "visibility"));
-	int r = apply_flags(catalog_value_get(choices, "holds"), layout, tools_layout_set_hold);
+	int r = apply_flags(catalog_value_get(choices, "holds"), layout, node_layout_set_hold);
 
 	if (r == 0)
 		r = apply_flags(catalog_value_get(choices, "accepted"), layout, set_cell);
 	if (r == 0 && column != NULL)
-		r = tools_layout_set_visibility(layout, column[0] != '\0' ? column : NULL);
+		r = node_layout_set_visibility(layout, column[0] != '\0' ? column : NULL);
 	column = catalog_value_get_text(catalog_value_get(layout, "visibility"), "column");
 	if (r != 0 || column[0] == '\0')
 		return r;
 	return apply_flags(catalog_value_get(catalog_value_get(choices, "values"), column), layout,
-			   tools_layout_set_value);
+			   node_layout_set_value);
 }

@@ -320,11 +320,11 @@ int editor_columns_read(const struct editor_fields *form, struct catalog_value *
 	const char *key;
 
 	editor_visibility_read(form, &changes);
-	for (size_t i = 0; i < TOOLS_DESCRIPTION_COLUMNS_MAX &&
+	for (size_t i = 0; i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX &&
 			   (key = editor_fields_at(form, "without", i)) != NULL;
 	     i++)
 		catalog_map_named(&columns, key, catalog_value_new_string("none"));
-	for (size_t i = 0; r == 0 && i < TOOLS_DESCRIPTION_COLUMNS_MAX; i++)
+	for (size_t i = 0; r == 0 && i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++)
 		if (field(form, "key", i, NULL) != NULL)
 			r = read_column(form, i, &columns, ret_error);
 	if (columns == NULL || catalog_value_count(columns) > 0)

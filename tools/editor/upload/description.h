@@ -1,6 +1,6 @@
 /* tools/editor/upload/description.h - the result of reading a draft's file, for the columns page.
  *
- * It is the map of tools/source/description.h with these members.  In drafts of release 0.3.0,
+ * It is the map of node/source/description.h with these members.  In drafts of release 0.3.0,
  * there is no source, and columns have no key.
  *
  *   source             {name, title, prefix, choice, portal, state: "new"|"adopting"|"saved"}
@@ -9,7 +9,7 @@
  *   layout             the source's, with the choices
  *   marks              {KEY: "new"|"unknown"|"guessed"|"saved"|""}
  *   replacements       {KEY: the target of the missing column that it seems to replace}
- *   missing            as in tools_layout_changes()
+ *   missing            as in node_layout_changes()
  *   detected           the encoding, unless the user chose one
  *   choices            those with which the file was read (choices.h)
  *   problem, detail    if no plan was made: a kind (see reading.c), and the English message
@@ -18,7 +18,7 @@
 #define TOOLS_EDITOR_UPLOAD_DESCRIPTION_H
 
 #include "tools/editor/draft/drafts.h"
-#include "tools/source/description.h"
+#include "node/source/description.h"
 
 /* The first item of a list in a description whose member has this text, or the first column with
  * this key.  Borrowed; NULL if there is none. */

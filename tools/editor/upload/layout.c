@@ -12,7 +12,7 @@
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/migration.h"
 #include "tools/source/accepted.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 static const struct catalog_value *choices_of(const struct editor_pass *pass)
 {
@@ -56,7 +56,7 @@ static int prune(const struct editor_pass *pass, const struct catalog_value *sto
 		const char *key, *target = catalog_value_text(catalog_value_at(columns, i, &key));
 
 		if (editor_description_column(pass->description, key) == NULL &&
-		    (!tools_layout_is_closed(stored) || tools_layout_target(stored, key) == NULL ||
+		    (!node_layout_is_closed(stored) || node_layout_target(stored, key) == NULL ||
 		     (!catalog_reader_target_gives_terms(target) &&
 		      is_reassigned(catalog_value_get(choices_of(pass), "columns"), target))))
 			catalog_value_free(catalog_value_take(columns, key));
@@ -71,7 +71,7 @@ int editor_upload_layout_try(struct editor_pass *pass, const struct editor_uploa
 
 	if (r == 0)
 		suit_file(origin->first, layout);
-	if (!tools_layout_is_closed(origin->stored))
+	if (!node_layout_is_closed(origin->stored))
 		catalog_map_put(&r, layout, "open", catalog_value_new_bool(true));
 	/* A recalled sheet or encoding gives other headings, which have their own saved settings.
 	 */
@@ -102,7 +102,7 @@ static int keep_back(const struct editor_pass *pass, const struct catalog_value 
 		    strcmp(catalog_value_get_text(editor_description_column(pass->description, key),
 						  "target"),
 			   "title") != 0)
-			r = tools_layout_set_column(layout, key, target);
+			r = node_layout_set_column(layout, key, target);
 	}
 	if (visibility != NULL && catalog_value_get(layout, "visibility") == NULL &&
 	    editor_description_column(pass->description,
@@ -113,8 +113,8 @@ static int keep_back(const struct editor_pass *pass, const struct catalog_value 
 
 static const char *mark_of(const struct catalog_value *column, const struct catalog_value *stored)
 {
-	if (tools_layout_is_closed(stored))
-		return tools_layout_target(stored, catalog_value_get_text(column, "key")) != NULL
+	if (node_layout_is_closed(stored))
+		return node_layout_target(stored, catalog_value_get_text(column, "key")) != NULL
 			       ? ""
 			       : "new";
 	if (catalog_value_get_bool(column, "mapped"))
@@ -157,7 +157,7 @@ static const char *find_replacement(const struct editor_pass *pass,
 			editor_description_column(origin->first, key), "target");
 		bool is_unknown = guess[0] == '\0' || strcmp(guess, "extra") == 0;
 
-		if (tools_layout_target(pass->layout, key) != NULL ||
+		if (node_layout_target(pass->layout, key) != NULL ||
 		    catalog_value_get_bool(column, "internal"))
 			continue;
 		if (!is_unknown && strcmp(guess, property) == 0)
@@ -177,7 +177,7 @@ static int settle_new_columns(struct editor_pass *pass, const struct editor_uplo
 	const struct catalog_value *columns = catalog_value_get(pass->description, "columns");
 	int r = 0;
 	struct catalog_value *changes =
-		catalog_map_check(&r, tools_layout_changes(layout, pass->description));
+		catalog_map_check(&r, node_layout_changes(layout, pass->description));
 	struct catalog_value *replacements = catalog_value_new_map();
 	const struct catalog_value *missing =
 		pass->failure != 0 ? catalog_value_get(changes, "missing") : NULL;
@@ -185,7 +185,7 @@ static int settle_new_columns(struct editor_pass *pass, const struct editor_uplo
 	for (size_t i = 0; i < catalog_value_count(missing); i++) {
 		const struct catalog_value *item = catalog_value_at(missing, i, NULL);
 		const char *old = catalog_value_get_text(item, "column"), *key;
-		const char *target = tools_layout_target(layout, old);
+		const char *target = node_layout_target(layout, old);
 		char property[80];
 
 		if (strcmp(catalog_value_get_text(item, "role"), "published") != 0 ||
@@ -201,11 +201,11 @@ static int settle_new_columns(struct editor_pass *pass, const struct editor_uplo
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
 		const char *key = catalog_value_get_text(column, "key");
 
-		if (catalog_value_count(missing) == 0 && tools_layout_target(layout, key) == NULL)
-			r = tools_layout_set_column(layout, key, "omit");
+		if (catalog_value_count(missing) == 0 && node_layout_target(layout, key) == NULL)
+			r = node_layout_set_column(layout, key, "omit");
 		if (r == 0 && !catalog_values_contain(catalog_value_get(origin->stored, "holds"),
 						      catalog_value_get(column, "key")))
-			r = tools_layout_propose_accepted(layout, column, TOOLS_LAYOUT_NEW);
+			r = node_layout_propose_accepted(layout, column, NODE_LAYOUT_NEW);
 	}
 	catalog_map_value(findings, "replacements", replacements);
 	catalog_value_free(changes);
@@ -250,12 +250,12 @@ static int mark_columns(const struct editor_pass *pass, const struct catalog_val
 		const char *key = catalog_value_get_text(column, "key");
 
 		catalog_map_named(&marks, key, catalog_value_new_string(mark_of(column, stored)));
-		if (tools_layout_is_closed(stored) &&
-		    (tools_layout_target(stored, key) == NULL ||
+		if (node_layout_is_closed(stored) &&
+		    (node_layout_target(stored, key) == NULL ||
 		     catalog_values_contain(catalog_value_get(stored, "added"),
 					    catalog_value_get(column, "key"))) &&
 		    catalog_value_get_bool(column, "withholds"))
-			r = tools_layout_set_hold(layout, key, true);
+			r = node_layout_set_hold(layout, key, true);
 	}
 	catalog_map_value(findings, "marks", marks);
 	return r;
@@ -269,14 +269,14 @@ static int decide_values(const struct editor_pass *pass, struct catalog_value *l
 	struct catalog_value *changes;
 	int r = 0;
 
-	changes = catalog_map_check(&r, tools_layout_changes(layout, pass->description));
+	changes = catalog_map_check(&r, node_layout_changes(layout, pass->description));
 	values = catalog_value_get(changes, "new_values");
 	for (size_t i = 0; r == 0 && i < catalog_value_count(values); i++)
 		if (key[0] != '\0' &&
-		    tools_layout_has_key(
+		    node_layout_has_key(
 			    catalog_value_get_text(catalog_value_at(values, i, NULL), "column"),
 			    key))
-			r = tools_layout_set_value(
+			r = node_layout_set_value(
 				layout,
 				catalog_value_get_text(catalog_value_at(values, i, NULL), "value"),
 				false);
@@ -297,11 +297,10 @@ int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *
 		r = editor_pass_check(pass);
 	if (r != 0)
 		return r;
-	layout =
-		tools_layout_is_closed(origin->stored)
-			? catalog_value_clone(pass->layout)
-			: tools_layout_propose(pass->description, pass->layout,
-					       migrates ? TOOLS_LAYOUT_MIGRATED : TOOLS_LAYOUT_NEW);
+	layout = node_layout_is_closed(origin->stored)
+			 ? catalog_value_clone(pass->layout)
+			 : node_layout_propose(pass->description, pass->layout,
+					       migrates ? NODE_LAYOUT_MIGRATED : NODE_LAYOUT_NEW);
 	r = layout == NULL ? -ENOMEM : keep_back(pass, origin->similar, layout);
 	if (r == 0)
 		r = mark_columns(pass, origin->stored, layout, findings);
@@ -309,15 +308,15 @@ int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *
 		r = editor_migration_follow(pass, listings, origin->adopted, layout);
 	if (r == 0)
 		r = editor_choices_apply(choices_of(pass), layout);
-	if (r == 0 && tools_layout_is_closed(origin->stored))
-		r = tools_layout_replace(layout, origin->stored, pass->description);
+	if (r == 0 && node_layout_is_closed(origin->stored))
+		r = node_layout_replace(layout, origin->stored, pass->description);
 	if (r == 0)
 		r = editor_choices_apply_visibility(choices_of(pass), layout);
 	if (r == 0)
 		r = prune(pass, origin->stored, layout);
 	if (r == 0)
 		r = settle_new_columns(pass, origin, layout, findings);
-	if (r == 0 && tools_layout_is_closed(origin->stored))
+	if (r == 0 && node_layout_is_closed(origin->stored))
 		r = tools_accepted_complete(
 			&(struct tools_accepted_input){origin->source, ask_node, read_input,
 						       &(struct input){pass, listings}},
@@ -325,9 +324,9 @@ int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *
 	if (r == 0 && origin->stored == NULL && !migrates)
 		r = decide_values(pass, layout);
 	if (r == 0)
-		r = tools_layout_add_headings(layout, pass->description);
+		r = node_layout_add_headings(layout, pass->description);
 	catalog_map_value(findings, "layout", layout);
 	if (*findings == NULL)
 		return -ENOMEM;
-	return r != 0 || tools_layout_is_closed(origin->stored) ? r : pass->failure;
+	return r != 0 || node_layout_is_closed(origin->stored) ? r : pass->failure;
 }

@@ -11,7 +11,7 @@
 #include "node/home/columns.h"
 #include "node/home/datadir.h"
 #include "tools/editor/upload/description.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 #define FILE_BYTES_MAX ((size_t)1024 * 1024)
 #define DIGEST_LEN     16
@@ -41,7 +41,7 @@ static const struct catalog_value *find_settings(const struct editor_pass *pass,
 	const struct catalog_value *columns = catalog_value_get(pass->description, "columns");
 	const char *text = catalog_value_get_text(pass->description, "format");
 	size_t count = catalog_value_count(columns);
-	struct catalog_span parts[TOOLS_DESCRIPTION_COLUMNS_MAX + 1] = {
+	struct catalog_span parts[NODE_SOURCE_DESCRIPTION_COLUMNS_MAX + 1] = {
 		{(const uint8_t *)text, strlen(text) + 1},
 		{(const uint8_t *)pass->draft->title, strlen(pass->draft->title)}};
 	char hex[CATALOG_HASH_HEX_BYTES];
@@ -116,8 +116,8 @@ static int recall_maps(struct editor_pass *pass, bool adopts, struct catalog_val
 		    editor_description_column(pass->description, key) == NULL)
 			continue;
 		if (adopts || strcmp(sign + 1, "extra") != 0)
-			r = tools_layout_set_column(layout, key,
-						    !adopts && omits(sign + 1) ? "omit" : sign + 1);
+			r = node_layout_set_column(layout, key,
+						   !adopts && omits(sign + 1) ? "omit" : sign + 1);
 	}
 	node_columns_close(&saved);
 	return r;
@@ -137,7 +137,7 @@ int editor_migration_recall(struct editor_pass *pass, bool adopts, struct catalo
 		const char *key, *target = catalog_value_text(catalog_value_at(columns, i, &key));
 
 		if (target != NULL && (adopts || omits(target)))
-			r = tools_layout_set_column(layout, key, adopts ? target : "omit");
+			r = node_layout_set_column(layout, key, adopts ? target : "omit");
 	}
 	if (r == 0 && adopts)
 		r = recall_settings(pass, memory, layout);
@@ -206,8 +206,8 @@ int editor_migration_follow(struct editor_pass *pass, struct editor_listings *li
 
 		if (strcmp(catalog_value_get_text(column, "target"), "extra") == 0 &&
 		    catalog_value_get(usage.unused, heading_of(column, room)) != NULL)
-			r = tools_layout_set_column(layout, catalog_value_get_text(column, "key"),
-						    "omit");
+			r = node_layout_set_column(layout, catalog_value_get_text(column, "key"),
+						   "omit");
 	}
 	if (catalog_value_count(usage.languages) == 1 &&
 	    catalog_value_get_text(title, "language")[0] == '\0')

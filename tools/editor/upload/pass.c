@@ -6,7 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "tools/editor/upload/pack.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 /* A node_reader_read_each. */
 static int on_record(void *arg, const struct catalog_reader_record *record,
@@ -72,13 +72,13 @@ static int read_file(struct editor_pass *pass, const struct catalog_reader_optio
 int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout)
 {
 	char today[CATALOG_DATE_BYTES_MAX + 1];
-	struct tools_description facts = {0};
-	struct tools_layout_options storage = {0};
+	struct node_source_description facts = {0};
+	struct node_layout_options storage = {0};
 	struct catalog_reader_options options = {
 		.name = pass->draft->title,
 		.noted = pass->builder != NULL ? editor_builder_note : NULL,
 		.noted_arg = pass->builder,
-		.described = tools_description_add,
+		.described = node_source_description_add,
 		.described_arg = &facts,
 		.progress = on_progress,
 		.progress_arg = pass,
@@ -93,22 +93,22 @@ int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout
 	catalog_date_from_seconds((int64_t)time(NULL), today);
 	atomic_store(&pass->state->records, 0);
 	node_source_evidence_clear(pass->evidence);
-	r = tools_layout_apply(layout, &storage, &options);
+	r = node_layout_apply(layout, &storage, &options);
 	if (r == 0)
 		r = read_file(pass, &options);
-	tools_layout_options_close(&storage);
+	node_layout_options_close(&storage);
 	catalog_value_free(pass->layout);
 	catalog_value_free(pass->description);
 	pass->layout = catalog_map_check(&r, catalog_value_clone(layout));
-	pass->description = catalog_map_check(&r, tools_description_take(&facts));
+	pass->description = catalog_map_check(&r, node_source_description_take(&facts));
 	return r;
 }
 
 int editor_pass_check(struct editor_pass *pass)
 {
-	struct tools_layout_options storage = {0};
+	struct node_layout_options storage = {0};
 	struct catalog_reader_options options = {.name = pass->draft->title};
-	int r = tools_layout_apply(pass->layout, &storage, &options);
+	int r = node_layout_apply(pass->layout, &storage, &options);
 
 	options.is_source = false;
 	pass->is_check = true;
@@ -116,6 +116,6 @@ int editor_pass_check(struct editor_pass *pass)
 	if (r == 0)
 		r = read_file(pass, &options);
 	pass->is_check = false;
-	tools_layout_options_close(&storage);
+	node_layout_options_close(&storage);
 	return r;
 }

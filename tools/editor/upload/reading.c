@@ -9,7 +9,7 @@
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/source.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 static int make_plan(struct editor_pass *pass, const struct catalog_value *source,
 		     struct catalog_value **findings)
@@ -32,7 +32,7 @@ static int make_plan(struct editor_pass *pass, const struct catalog_value *sourc
 		return -EINTR;
 	if (r == 0 && pass->failure != 0) {
 		struct catalog_value *changes =
-			tools_layout_changes(pass->layout, pass->description);
+			node_layout_changes(pass->layout, pass->description);
 
 		catalog_map_value(findings, "missing",
 				  changes != NULL ? catalog_value_take(changes, "missing") : NULL);

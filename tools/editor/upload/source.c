@@ -11,7 +11,7 @@
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/layout.h"
 #include "tools/editor/upload/migration.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 #define STEM_LEN_MAX 20 /* of a name, so that it fits in a prefix together with a number */
 #define NAME_BYTES   48
@@ -230,8 +230,8 @@ static bool has_title(const struct search *search, const struct catalog_value *s
 
 static bool has_columns(const struct catalog_value *source, const struct catalog_value *description)
 {
-	return tools_layout_match(catalog_value_get(source, "layout"), description) >=
-	       TOOLS_LAYOUT_MATCH_MIN;
+	return node_layout_match(catalog_value_get(source, "layout"), description) >=
+	       NODE_LAYOUT_MATCH_MIN;
 }
 
 /* Release 0.3.0 recorded only the headings of its uploads, which identify a list until a source

@@ -6,7 +6,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "tools/editor/upload/description.h"
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 static void add_values(struct node_view *parent, const struct catalog_value *column)
 {
@@ -32,10 +32,10 @@ static void add_cells(struct node_view *parent, const struct catalog_value *layo
 	struct node_view *list = node_view_list(parent, "cells");
 
 	for (size_t i = 0;
-	     i < catalog_value_count(values) && *count < TOOLS_DESCRIPTION_COLUMNS_MAX; i++) {
+	     i < catalog_value_count(values) && *count < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++) {
 		const struct catalog_value *value = catalog_value_at(values, i, NULL);
 		const char *verdict =
-			tools_layout_verdict(layout, catalog_value_get_text(column, "key"), value);
+			node_layout_verdict(layout, catalog_value_get_text(column, "key"), value);
 		struct node_view *view;
 
 		if (verdict[0] == '\0')
@@ -105,7 +105,7 @@ static bool is_ticked(const struct editor_fields *form, const char *start, const
 static void read_boxes(const struct editor_fields *form, const char *subject, const char *box,
 		       bool meaning, struct catalog_value **map)
 {
-	for (size_t i = 0; i < TOOLS_DESCRIPTION_COLUMNS_MAX; i++) {
+	for (size_t i = 0; i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++) {
 		const char *key = field(form, "", subject, i);
 		bool is_set = is_ticked(form, "", box, i);
 

@@ -1,4 +1,4 @@
-/* tools/source/description.h - collects the reader's facts about a file.
+/* node/source/description.h - collects the reader's facts about a file.
  *
  * A description is a map:
  *
@@ -7,8 +7,8 @@
  *   sheet              the first sheet that was read
  *   columns            [{name, key, sheet, target, language, samples, values, more_values, mapped,
  *                        guessed, hidden, internal, release, withholds, may_withdraw, order,
- * unclear}] more               the number of columns beyond TOOLS_DESCRIPTION_COLUMNS_MAX unclear
- * the number of dates that were omitted because their order is unknown
+ * unclear}] more               the number of columns beyond NODE_SOURCE_DESCRIPTION_COLUMNS_MAX
+ * unclear the number of dates that were omitted because their order is unknown
  *
  * A column's key is its name in a layout.  Its target is a property, "extra" or "omit"; its order
  * is "day", "month", "year" or "unclear", or absent.  Its values are [{value, rows, verdict}],
@@ -16,28 +16,28 @@
  * "" is an empty cell and the verdict is "public", "private" or "undecided".  See
  * catalog/reader/core/fact.h for the rest.
  */
-#ifndef TOOLS_SOURCE_DESCRIPTION_H
-#define TOOLS_SOURCE_DESCRIPTION_H
+#ifndef NODE_SOURCE_DESCRIPTION_H
+#define NODE_SOURCE_DESCRIPTION_H
 
 #include "catalog/base/value.h"
 #include "catalog/reader/core/fact.h"
 
-#define TOOLS_DESCRIPTION_COLUMNS_MAX 500
-#define TOOLS_DESCRIPTION_SHEETS_MAX  1000
+#define NODE_SOURCE_DESCRIPTION_COLUMNS_MAX 500
+#define NODE_SOURCE_DESCRIPTION_SHEETS_MAX  1000
 
 /* {0} is empty. */
-struct tools_description {
+struct node_source_description {
 	struct catalog_value *map, *sheets, *columns;
 	char sheet[256]; /* of the current table */
 	uint64_t more, unclear;
 	int error;
 };
 
-/* A catalog_reader_described whose argument is a struct tools_description. */
-void tools_description_add(void *description, const struct catalog_reader_fact *fact);
+/* A catalog_reader_described whose argument is a struct node_source_description. */
+void node_source_description_add(void *description, const struct catalog_reader_fact *fact);
 
 /* Take the collected facts as a map, and empty the collector.  The caller owns the map; NULL when
  * out of memory. */
-struct catalog_value *tools_description_take(struct tools_description *description);
+struct catalog_value *node_source_description_take(struct node_source_description *description);
 
 #endif

@@ -1,4 +1,4 @@
-#include "tools/source/match.h"
+#include "node/source/match.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -12,9 +12,9 @@
 #include "catalog/base/value_read.h"
 #include "catalog/format/spool/temporary.h"
 #include "node/reader/records.h"
-#include "tools/source/pairing.h"
+#include "node/source/pairing.h"
 
-#define NONE     TOOLS_PAIRING_NONE
+#define NONE     NODE_PAIRING_NONE
 #define ID_BYTES (CATALOG_ID_BYTES_MAX + 1)
 
 #define FILTER_BITS ((size_t)1 << 20)
@@ -29,15 +29,15 @@ struct entry {
 	unsigned kind : 2, is_paired : 1;
 };
 
-struct tools_match {
-	struct tools_match_options options;
+struct node_match {
+	struct node_match_options options;
 	struct node_base_source source;
 	struct entry *entries; /* the rows, and then the distinct waiting records */
 	size_t entry_count, entry_room, row_entries;
 	FILE *item_file;
 	uint8_t filter[FILTER_BITS / 8]; /* a bit for each key of a waiting record */
 	/* In the same order. The first stands for all paired rows that are not loaded. */
-	struct tools_pairing_item *items;
+	struct node_pairing_item *items;
 	size_t count, room, row_count, prefix_len;
 	struct catalog_buffer ids; /* of the rows, with prefixes */
 	/* Open-addressed tables of positions: of all entries, and of the rows. */
@@ -56,9 +56,9 @@ struct spooled {
 	uint32_t position, len;
 };
 
-int tools_match_new(const struct tools_match_options *options, struct tools_match **ret_match)
+int node_match_new(const struct node_match_options *options, struct node_match **ret_match)
 {
-	struct tools_match *match = calloc(1, sizeof *match);
+	struct node_match *match = calloc(1, sizeof *match);
 
 	if (match == NULL)
 		return -ENOMEM;
@@ -70,7 +70,7 @@ int tools_match_new(const struct tools_match_options *options, struct tools_matc
 	return node_base_source_init(options->salt, NULL, &match->source);
 }
 
-void tools_match_free(struct tools_match *match)
+void node_match_free(struct node_match *match)
 {
 	if (match == NULL)
 		return;
@@ -88,17 +88,17 @@ void tools_match_free(struct tools_match *match)
 	free(match);
 }
 
-static const char *id_at(const struct tools_match *match, uint32_t offset)
+static const char *id_at(const struct node_match *match, uint32_t offset)
 {
 	return (const char *)match->ids.bytes + offset + match->prefix_len;
 }
 
-static const char *id_of(const struct tools_match *match, uint32_t row)
+static const char *id_of(const struct node_match *match, uint32_t row)
 {
 	return id_at(match, match->items[row].id);
 }
 
-static uint32_t *content_slot(const struct tools_match *match, uint64_t content)
+static uint32_t *content_slot(const struct node_match *match, uint64_t content)
 {
 	for (size_t i = (size_t)content;; i++) {
 		uint32_t *slot = &match->by_content[i % match->slot_count];
@@ -108,7 +108,7 @@ static uint32_t *content_slot(const struct tools_match *match, uint64_t content)
 	}
 }
 
-static uint32_t *id_slot(const struct tools_match *match, const char *id)
+static uint32_t *id_slot(const struct node_match *match, const char *id)
 {
 	for (size_t i = (size_t)catalog_hash_quick(id, strlen(id));; i++) {
 		uint32_t *slot = &match->by_id[i % match->slot_count];
@@ -119,7 +119,7 @@ static uint32_t *id_slot(const struct tools_match *match, const char *id)
 }
 
 /* Make room in the tables for another item. */
-static int reserve_slot(struct tools_match *match)
+static int reserve_slot(struct node_match *match)
 {
 	size_t bytes;
 
@@ -149,7 +149,7 @@ static int reserve_slot(struct tools_match *match)
 	return 0;
 }
 
-static int push(struct tools_match *match, const struct tools_pairing_item *item)
+static int push(struct node_match *match, const struct node_pairing_item *item)
 {
 	int r = 0;
 
@@ -160,7 +160,7 @@ static int push(struct tools_match *match, const struct tools_pairing_item *item
 		(struct entry){.content = item->keys.exact[NODE_BASE_CONTENT],
 			       .id = item->id,
 			       .kind = item->kind & 3u};
-	for (size_t i = 0; item->kind == TOOLS_PAIRING_RECORD && i < NODE_BASE_KEY_COUNT; i++)
+	for (size_t i = 0; item->kind == NODE_PAIRING_RECORD && i < NODE_BASE_KEY_COUNT; i++)
 		match->filter[item->keys.exact[i] % FILTER_BITS / 8] |=
 			(uint8_t)(1u << item->keys.exact[i] % 8);
 	if (match->item_file == NULL)
@@ -168,14 +168,14 @@ static int push(struct tools_match *match, const struct tools_pairing_item *item
 	return r == 0 && fwrite(item, sizeof *item, 1, match->item_file) != 1 ? -errno : r;
 }
 
-static enum tools_pairing_kind kind_of(const struct catalog_value *row)
+static enum node_pairing_kind kind_of(const struct catalog_value *row)
 {
 	const struct catalog_value *hold = catalog_value_get(row, "hold");
 	const char *state = catalog_value_get_text(row, "state");
 
 	if (hold != NULL && strcmp(catalog_value_get_text(hold, "reason"), "visibility") != 0)
-		return TOOLS_PAIRING_HELD;
-	return strcmp(state, "listed") == 0 ? TOOLS_PAIRING_LISTED : TOOLS_PAIRING_DORMANT;
+		return NODE_PAIRING_HELD;
+	return strcmp(state, "listed") == 0 ? NODE_PAIRING_LISTED : NODE_PAIRING_DORMANT;
 }
 
 static bool is_row_number(const char *id)
@@ -186,8 +186,8 @@ static bool is_row_number(const char *id)
 }
 
 /* Add the former versions of a held row as rows with the same id. */
-static int add_former(struct tools_match *match, const struct catalog_value *former,
-		      struct tools_pairing_item item)
+static int add_former(struct node_match *match, const struct catalog_value *former,
+		      struct node_pairing_item item)
 {
 	const char *id = id_at(match, item.id);
 	int r = 0;
@@ -195,7 +195,7 @@ static int add_former(struct tools_match *match, const struct catalog_value *for
 	for (size_t i = 0; r == 0 && i < catalog_value_count(former); i++) {
 		r = node_base_keys_from_value(catalog_value_at(former, i, NULL), &item.keys);
 		if (r == 0 && item.keys.exact[NODE_BASE_CONTENT] == 0) {
-			r = tools_pairing_guess(&match->source, id, NULL, &item.keys);
+			r = node_pairing_guess(&match->source, id, NULL, &item.keys);
 			if (strspn(id, "0123456789abcdef") == 2 * sizeof(uint64_t))
 				item.keys.exact[NODE_BASE_CONTENT] = strtoull(id, NULL, 16);
 		}
@@ -206,7 +206,7 @@ static int add_former(struct tools_match *match, const struct catalog_value *for
 	return r;
 }
 
-int tools_match_add_rows(struct tools_match *match, const struct catalog_value *rows)
+int node_match_add_rows(struct node_match *match, const struct catalog_value *rows)
 {
 	int r = 0;
 
@@ -214,21 +214,21 @@ int tools_match_add_rows(struct tools_match *match, const struct catalog_value *
 		const struct catalog_value *row = catalog_value_at(rows, i, NULL);
 		const struct catalog_value *keys = catalog_value_get(row, "keys");
 		const char *id = catalog_value_get_text(row, "id");
-		struct tools_pairing_item item = {.id = (uint32_t)match->ids.len,
-						  .partner = NONE,
-						  .kind = (uint8_t)kind_of(row)};
+		struct node_pairing_item item = {.id = (uint32_t)match->ids.len,
+						 .partner = NONE,
+						 .kind = (uint8_t)kind_of(row)};
 
 		if (strncmp(id, match->options.prefix, match->prefix_len) != 0 ||
 		    id[match->prefix_len] == '\0')
 			continue;
-		match->has_bare_number |= keys == NULL && item.kind == TOOLS_PAIRING_HELD &&
+		match->has_bare_number |= keys == NULL && item.kind == NODE_PAIRING_HELD &&
 					  is_row_number(id + match->prefix_len);
 		r = keys != NULL ? node_base_keys_from_value(keys, &item.keys)
-				 : tools_pairing_guess(&match->source, id + match->prefix_len, NULL,
-						       &item.keys);
+				 : node_pairing_guess(&match->source, id + match->prefix_len, NULL,
+						      &item.keys);
 		if (r == 0)
 			r = catalog_buffer_append(&match->ids, id, strlen(id) + 1);
-		if (r == 0 && item.kind == TOOLS_PAIRING_HELD)
+		if (r == 0 && item.kind == NODE_PAIRING_HELD)
 			r = add_former(match, catalog_value_get(row, "former"), item);
 		if (r == 0)
 			r = push(match, &item);
@@ -238,10 +238,10 @@ int tools_match_add_rows(struct tools_match *match, const struct catalog_value *
 }
 
 /* Add the item of a record whose content has not been seen. */
-static int add_record(struct tools_match *match, const struct catalog_reader_record *record,
+static int add_record(struct node_match *match, const struct catalog_reader_record *record,
 		      uint64_t content)
 {
-	struct tools_pairing_item item = {.partner = NONE, .kind = TOOLS_PAIRING_RECORD};
+	struct node_pairing_item item = {.partner = NONE, .kind = NODE_PAIRING_RECORD};
 	uint32_t row = record->id != NULL ? *id_slot(match, record->id) : NONE;
 	const struct catalog_value *listing;
 	int r = -EBADMSG;
@@ -252,19 +252,19 @@ static int add_record(struct tools_match *match, const struct catalog_reader_rec
 	if (r == 0)
 		r = node_base_keys_of(&match->source, listing, &item.keys);
 	else if (r != -ENOMEM)
-		r = tools_pairing_guess(&match->source, record->id,
-					record->title != NULL ? record->title : record->hold.title,
-					&item.keys);
+		r = node_pairing_guess(&match->source, record->id,
+				       record->title != NULL ? record->title : record->hold.title,
+				       &item.keys);
 	item.keys.exact[NODE_BASE_CONTENT] = content;
 	item.keys.exact[NODE_BASE_IDENTIFIER] =
 		record->has_identifier && record->id != NULL
 			? node_base_hash(&match->source, record->id, strlen(record->id))
 			: 0;
 	/* Of a listing that was erased before it had a source, only the reader's id is left. */
-	if (row != NONE && match->entries[row].kind == TOOLS_PAIRING_HELD &&
+	if (row != NONE && match->entries[row].kind == NODE_PAIRING_HELD &&
 	    match->entries[row].content == 0) {
 		item.partner = row;
-		item.score = TOOLS_PAIRING_CERTAIN;
+		item.score = NODE_PAIRING_CERTAIN;
 	}
 	if (r == 0)
 		r = push(match, &item);
@@ -273,7 +273,7 @@ static int add_record(struct tools_match *match, const struct catalog_reader_rec
 	return r;
 }
 
-static int spool(struct tools_match *match, uint32_t position,
+static int spool(struct node_match *match, uint32_t position,
 		 const struct catalog_reader_record *record, const struct catalog_value *repairs)
 {
 	struct catalog_buffer *bytes = &match->message.bytes;
@@ -299,7 +299,7 @@ static int spool(struct tools_match *match, uint32_t position,
 	return 0;
 }
 
-static int pass_on(struct tools_match *match, const char *id, struct catalog_reader_record record,
+static int pass_on(struct node_match *match, const char *id, struct catalog_reader_record record,
 		   const struct catalog_value *repairs)
 {
 	int r;
@@ -315,7 +315,7 @@ static int pass_on(struct tools_match *match, const char *id, struct catalog_rea
 }
 
 /* Whether the id is stated apart from the listing, as in the native format, and so is final. */
-static bool has_explicit_id(struct tools_match *match, const struct catalog_reader_record *record)
+static bool has_explicit_id(struct node_match *match, const struct catalog_reader_record *record)
 {
 	const struct catalog_value *listing, *identifiers;
 	char id[ID_BYTES];
@@ -334,7 +334,7 @@ static bool has_explicit_id(struct tools_match *match, const struct catalog_read
 }
 
 /* Whether a record with an identifier needs no matching. If so, its row is paired. */
-static bool keeps_id(struct tools_match *match, const struct catalog_reader_record *record,
+static bool keeps_id(struct node_match *match, const struct catalog_reader_record *record,
 		     uint64_t content)
 {
 	uint32_t row;
@@ -350,10 +350,10 @@ static bool keeps_id(struct tools_match *match, const struct catalog_reader_reco
 	return true;
 }
 
-int tools_match_record(void *arg, const struct catalog_reader_record *record,
-		       const struct catalog_value *repairs)
+int node_match_record(void *arg, const struct catalog_reader_record *record,
+		      const struct catalog_value *repairs)
 {
-	struct tools_match *match = arg;
+	struct node_match *match = arg;
 	uint64_t content = 0;
 	uint32_t position;
 	int r = 0;
@@ -382,7 +382,7 @@ int tools_match_record(void *arg, const struct catalog_reader_record *record,
 }
 
 /* A paired row matters only if it makes a key of a waiting record ambiguous. */
-static bool may_share_key(const struct tools_match *match, const struct node_base_keys *keys)
+static bool may_share_key(const struct node_match *match, const struct node_base_keys *keys)
 {
 	for (size_t i = 0; i < NODE_BASE_KEY_COUNT; i++)
 		if (keys->exact[i] != 0 &&
@@ -392,9 +392,9 @@ static bool may_share_key(const struct tools_match *match, const struct node_bas
 	return false;
 }
 
-static int load_items(struct tools_match *match)
+static int load_items(struct node_match *match)
 {
-	struct tools_pairing_item item = {.partner = NONE, .is_paired = true};
+	struct node_pairing_item item = {.partner = NONE, .is_paired = true};
 
 	if (fflush(match->item_file) != 0 || fseek(match->item_file, 0, SEEK_SET) != 0)
 		return -errno;
@@ -407,7 +407,7 @@ static int load_items(struct tools_match *match)
 		    (item.partner != NONE && item.partner >= i))
 			return -EIO;
 		item.is_paired = match->entries[i].is_paired;
-		if (item.is_paired && item.kind != TOOLS_PAIRING_HELD && !match->has_bare_number &&
+		if (item.is_paired && item.kind != NODE_PAIRING_HELD && !match->has_bare_number &&
 		    !may_share_key(match, &item.keys))
 			continue;
 		if (CATALOG_ARRAY_RESERVE(&match->items, &match->room, match->count + 1) != 0)
@@ -422,7 +422,7 @@ static int load_items(struct tools_match *match)
 }
 
 /* The item of the row with this id, or NONE. */
-static uint32_t find_row(const struct tools_match *match, const char *id)
+static uint32_t find_row(const struct node_match *match, const char *id)
 {
 	uint32_t entry = *id_slot(match, id);
 
@@ -431,7 +431,7 @@ static uint32_t find_row(const struct tools_match *match, const char *id)
 
 /* Make a record's opaque id, avoiding the rows that other records have. Returns the missing row
  * that already has this id, or NONE. */
-static uint32_t make_id(const struct tools_match *match, const struct node_base_keys *keys,
+static uint32_t make_id(const struct node_match *match, const struct node_base_keys *keys,
 			char ret_id[ID_BYTES])
 {
 	uint64_t number = keys->exact[NODE_BASE_CONTENT];
@@ -450,7 +450,7 @@ static uint32_t make_id(const struct tools_match *match, const struct node_base_
 
 /* The row that an unpaired record claims: by its opaque id, an accepted rename or, if the row is
  * held, by resemblance. */
-static uint32_t claimed_row(const struct tools_match *match, struct tools_pairing_item *record)
+static uint32_t claimed_row(const struct node_match *match, struct node_pairing_item *record)
 {
 	char id[ID_BYTES], prefixed[2 * ID_BYTES];
 	uint32_t row = make_id(match, &record->keys, id);
@@ -462,18 +462,18 @@ static uint32_t claimed_row(const struct tools_match *match, struct tools_pairin
 	    strncmp(old, match->options.prefix, match->prefix_len) == 0)
 		row = find_row(match, old + match->prefix_len);
 	if (row != NONE && !match->items[row].is_paired) {
-		record->score = TOOLS_PAIRING_CERTAIN;
+		record->score = NODE_PAIRING_CERTAIN;
 		record->partner = row;
 		return row;
 	}
 	row = record->partner;
-	return row != NONE && match->items[row].kind == TOOLS_PAIRING_HELD ? row : NONE;
+	return row != NONE && match->items[row].kind == NODE_PAIRING_HELD ? row : NONE;
 }
 
 /* Give each row to its only certain claimant, or else to its only claimant. */
-static int settle_claims(struct tools_match *match)
+static int settle_claims(struct node_match *match)
 {
-	struct tools_pairing_item *items = match->items;
+	struct node_pairing_item *items = match->items;
 	struct claim {
 		uint32_t record; /* 0: none; NONE: several */
 		bool is_certain;
@@ -485,7 +485,7 @@ static int settle_claims(struct tools_match *match)
 		uint32_t row = items[i].is_paired || items[i].keys.exact[NODE_BASE_IDENTIFIER] != 0
 				       ? NONE
 				       : claimed_row(match, &items[i]);
-		bool is_certain = items[i].score == TOOLS_PAIRING_CERTAIN;
+		bool is_certain = items[i].score == NODE_PAIRING_CERTAIN;
 
 		if (row == NONE || items[row].is_paired)
 			continue;
@@ -502,7 +502,7 @@ static int settle_claims(struct tools_match *match)
 }
 
 /* Whether a record with another identifier has been given this id. */
-static bool is_displaced(const struct tools_match *match, const struct tools_pairing_item *item,
+static bool is_displaced(const struct node_match *match, const struct node_pairing_item *item,
 			 const char *id)
 {
 	uint32_t row = find_row(match, id);
@@ -512,8 +512,8 @@ static bool is_displaced(const struct tools_match *match, const struct tools_pai
 		       item->keys.exact[NODE_BASE_IDENTIFIER];
 }
 
-static int resolve(struct tools_match *match, uint32_t position,
-		   struct catalog_reader_record record, const struct catalog_value *repairs)
+static int resolve(struct node_match *match, uint32_t position, struct catalog_reader_record record,
+		   const struct catalog_value *repairs)
 {
 	static const struct catalog_problem ambiguous = {
 		.path = "/title",
@@ -523,8 +523,8 @@ static int resolve(struct tools_match *match, uint32_t position,
 		.path = "/identifier",
 		.found = "a row that may be an erased or held listing with a new identifier",
 		.expected = "the previous identifiers, or the release of that listing"};
-	const struct tools_pairing_item *item = &match->items[position];
-	const struct tools_pairing_item *row =
+	const struct node_pairing_item *item = &match->items[position];
+	const struct node_pairing_item *row =
 		item->partner != NONE ? &match->items[item->partner] : NULL;
 	char id[ID_BYTES];
 
@@ -541,7 +541,7 @@ static int resolve(struct tools_match *match, uint32_t position,
 		return pass_on(match, NULL, record, repairs);
 	(void)make_id(match, &item->keys, id);
 	if (row != NULL && !row->is_paired && record.hidden == CATALOG_READER_SHOWN) {
-		if (row->kind == TOOLS_PAIRING_HELD)
+		if (row->kind == NODE_PAIRING_HELD)
 			return pass_on(match, id,
 				       (struct catalog_reader_record){.place = record.place,
 								      .problem = &ambiguous},
@@ -552,7 +552,7 @@ static int resolve(struct tools_match *match, uint32_t position,
 	return pass_on(match, id, record, repairs);
 }
 
-static int replay(struct tools_match *match)
+static int replay(struct node_match *match)
 {
 	uint8_t *bytes = match->message.bytes.bytes; /* it has held every message */
 	const struct catalog_value *repairs = NULL;
@@ -578,7 +578,7 @@ static int replay(struct tools_match *match)
 }
 
 /* Once rows are renumbered, any new record may be the erased one that has only its number. */
-static void suspect_renumbered(struct tools_match *match)
+static void suspect_renumbered(struct node_match *match)
 {
 	bool has_moved = false;
 
@@ -594,7 +594,7 @@ static void suspect_renumbered(struct tools_match *match)
 		match->items[i].is_suspect = true;
 }
 
-int tools_match_finish(struct tools_match *match)
+int node_match_finish(struct node_match *match)
 {
 	int r;
 
@@ -604,7 +604,7 @@ int tools_match_finish(struct tools_match *match)
 		return -errno;
 	r = load_items(match);
 	if (r == 0)
-		r = tools_pairing_run(match->items, match->count);
+		r = node_pairing_run(match->items, match->count);
 	if (r == 0)
 		r = settle_claims(match);
 	if (match->has_bare_number)
@@ -614,7 +614,7 @@ int tools_match_finish(struct tools_match *match)
 	return r;
 }
 
-const char *tools_match_renamed(const struct tools_match *match)
+const char *node_match_renamed(const struct node_match *match)
 {
 	return match->renamed;
 }

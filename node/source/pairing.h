@@ -1,20 +1,20 @@
-/* tools/source/pairing.h - pairs records with the rows of a source by their identity keys. */
-#ifndef TOOLS_SOURCE_PAIRING_H
-#define TOOLS_SOURCE_PAIRING_H
+/* node/source/pairing.h - pairs records with the rows of a source by their identity keys. */
+#ifndef NODE_SOURCE_PAIRING_H
+#define NODE_SOURCE_PAIRING_H
 
 #include "node/source/base.h"
 
-enum tools_pairing_kind {
-	TOOLS_PAIRING_LISTED,
-	TOOLS_PAIRING_HELD,    /* by a person: erased, withdrawn or unticked */
-	TOOLS_PAIRING_DORMANT, /* unpublished for any other reason */
-	TOOLS_PAIRING_RECORD,
+enum node_pairing_kind {
+	NODE_PAIRING_LISTED,
+	NODE_PAIRING_HELD,    /* by a person: erased, withdrawn or unticked */
+	NODE_PAIRING_DORMANT, /* unpublished for any other reason */
+	NODE_PAIRING_RECORD,
 };
 
-#define TOOLS_PAIRING_NONE    UINT32_MAX
-#define TOOLS_PAIRING_CERTAIN UINT8_MAX /* a score */
+#define NODE_PAIRING_NONE    UINT32_MAX
+#define NODE_PAIRING_CERTAIN UINT8_MAX /* a score */
 
-struct tools_pairing_item {
+struct node_pairing_item {
 	struct node_base_keys keys;
 	uint32_t id;      /* shared by the versions of a held row, of which the newest is last */
 	uint32_t partner; /* the position of the paired or most similar item, or NONE */
@@ -26,11 +26,11 @@ struct tools_pairing_item {
 
 /* Pair the unpaired items where a key is unique on both sides, and find the most similar item for
  * those that remain. Takes O(count log count). Returns 0, -ENOMEM. */
-int tools_pairing_run(struct tools_pairing_item *items, size_t count);
+int node_pairing_run(struct node_pairing_item *items, size_t count);
 
 /* Make keys without a listing. The reader makes such an id of the link or the title.
  * Returns as node_base_keys_of(). */
-int tools_pairing_guess(const struct node_base_source *source, const char *id, const char *title,
-			struct node_base_keys *ret_keys);
+int node_pairing_guess(const struct node_base_source *source, const char *id, const char *title,
+		       struct node_base_keys *ret_keys);
 
 #endif

@@ -1,4 +1,4 @@
-/* tools/source/layout.h - the stored decisions about how a source's file is read.
+/* node/source/layout.h - the stored decisions about how a source's file is read.
  *
  * A layout is a map, all of whose members are optional:
  *
@@ -20,81 +20,81 @@
  *
  * A `heading` argument is a heading or a key.  Functions that return int return 0 or -ENOMEM.
  */
-#ifndef TOOLS_SOURCE_LAYOUT_H
-#define TOOLS_SOURCE_LAYOUT_H
+#ifndef NODE_SOURCE_LAYOUT_H
+#define NODE_SOURCE_LAYOUT_H
 
 #include "catalog/reader/core/types.h"
-#include "tools/source/description.h"
+#include "node/source/description.h"
 
-#define TOOLS_LAYOUT_MATCH_MIN 60 /* the score from which a source is worth suggesting */
+#define NODE_LAYOUT_MATCH_MIN 60 /* the score from which a source is worth suggesting */
 
-enum tools_layout_proposal {
-	TOOLS_LAYOUT_NEW,      /* unrecognised columns are not published unless they were mapped */
-	TOOLS_LAYOUT_MIGRATED, /* whatever plain `publish` publishes stays published */
+enum node_layout_proposal {
+	NODE_LAYOUT_NEW,      /* unrecognised columns are not published unless they were mapped */
+	NODE_LAYOUT_MIGRATED, /* whatever plain `publish` publishes stays published */
 };
 
 /* Propose a closed layout.  given (may be NULL) is the layout with which the file was read; its
  * decisions are kept.  The caller owns the result; NULL when out of memory. */
-struct catalog_value *tools_layout_propose(const struct catalog_value *description,
-					   const struct catalog_value *given,
-					   enum tools_layout_proposal proposal);
+struct catalog_value *node_layout_propose(const struct catalog_value *description,
+					  const struct catalog_value *given,
+					  enum node_layout_proposal proposal);
 
 /* Whether a layout lists its columns and publishes no others. */
-bool tools_layout_is_closed(const struct catalog_value *layout);
+bool node_layout_is_closed(const struct catalog_value *layout);
 
 /* The target of a column, borrowed; NULL if the layout does not list it. */
-const char *tools_layout_target(const struct catalog_value *layout, const char *heading);
+const char *node_layout_target(const struct catalog_value *layout, const char *heading);
 
 /* Set the target of a column.  As in --map, "none" omits it and stops it from withholding rows, and
  * "visibility" omits it and makes it the visibility column. */
-int tools_layout_set_column(struct catalog_value *layout, const char *heading, const char *target);
+int node_layout_set_column(struct catalog_value *layout, const char *heading, const char *target);
 
 /* Likewise for --map, where nobody is asked whether a new column holds rows: it goes on doing so.
  */
-int tools_layout_map(struct catalog_value *layout, const char *heading, const char *target);
+int node_layout_map(struct catalog_value *layout, const char *heading, const char *target);
 
 /* Remove each stored column that a file lacks if layout gives its target to a new column. */
-int tools_layout_replace(struct catalog_value *layout, const struct catalog_value *stored,
-			 const struct catalog_value *description);
+int node_layout_replace(struct catalog_value *layout, const struct catalog_value *stored,
+			const struct catalog_value *description);
 
 /* Select the visibility column, or none if heading is NULL.  Another column's values are dropped.
  */
-int tools_layout_set_visibility(struct catalog_value *layout, const char *heading);
+int node_layout_set_visibility(struct catalog_value *layout, const char *heading);
 
 /* Decide a value of the visibility column or, without one, of all `holds`.  "HEADING=value" selects
  * a column, which then holds rows.  Also returns -ENOENT if no column withholds rows. */
-int tools_layout_set_value(struct catalog_value *layout, const char *value, bool is_public);
+int node_layout_set_value(struct catalog_value *layout, const char *value, bool is_public);
 
 /* Add a column to `holds`, or remove it. */
-int tools_layout_set_hold(struct catalog_value *layout, const char *heading, bool holds);
+int node_layout_set_hold(struct catalog_value *layout, const char *heading, bool holds);
 
 /* Decide one value of a column in `holds`; propose the values of a described column; or set
  * `complete`. */
-int tools_layout_accept(struct catalog_value *layout, const char *key, const char *value,
-			bool is_public);
-int tools_layout_propose_accepted(struct catalog_value *layout, const struct catalog_value *column,
-				  enum tools_layout_proposal proposal);
-int tools_layout_set_complete(struct catalog_value *layout);
+int node_layout_accept(struct catalog_value *layout, const char *key, const char *value,
+		       bool is_public);
+int node_layout_propose_accepted(struct catalog_value *layout, const struct catalog_value *column,
+				 enum node_layout_proposal proposal);
+int node_layout_set_complete(struct catalog_value *layout);
 
 /* The decision on a described value of a column in `holds`: "public", "private" or "undecided".  It
  * is "" for other columns, and for values that need no decision. */
-const char *tools_layout_verdict(const struct catalog_value *layout, const char *key,
-				 const struct catalog_value *value);
+const char *node_layout_verdict(const struct catalog_value *layout, const char *key,
+				const struct catalog_value *value);
 
 /* Whether a column with this heading can have the key. */
-bool tools_layout_has_key(const char *heading, const char *key);
+bool node_layout_has_key(const char *heading, const char *key);
 
 /* The memory behind the reader's options; {0} is empty. */
-struct tools_layout_options {
+struct node_layout_options {
 	struct catalog_buffer texts;
 	const char **maps;
 };
 
 /* Set is_source and the options that layout (may be NULL) decides; its columns replace `maps`.
  * options then borrows from layout and storage.  Close storage even after a failure. */
-int tools_layout_apply(const struct catalog_value *layout, struct tools_layout_options *storage,
-		       struct catalog_reader_options *options);
-void tools_layout_options_close(struct tools_layout_options *storage);
+int node_layout_apply(const struct catalog_value *layout, struct node_layout_options *storage,
+		      struct catalog_reader_options *options);
+void node_layout_options_close(struct node_layout_options *storage);
 
 /* Compare a layout with the description of a file that was read with it:
  *
@@ -104,18 +104,17 @@ void tools_layout_options_close(struct tools_layout_options *storage);
  *                 "published"}]
  *
  * The caller owns the result; NULL when out of memory. */
-struct catalog_value *tools_layout_changes(const struct catalog_value *layout,
-					   const struct catalog_value *description);
+struct catalog_value *node_layout_changes(const struct catalog_value *layout,
+					  const struct catalog_value *description);
 
 /* The percentage of columns that a layout and a file share; 0 if either has none. */
-unsigned tools_layout_match(const struct catalog_value *layout,
-			    const struct catalog_value *description);
+unsigned node_layout_match(const struct catalog_value *layout,
+			   const struct catalog_value *description);
 
 /* Store how a file spells the headings of the layout's columns.  Returns 0, -ENOMEM. */
-int tools_layout_add_headings(struct catalog_value *layout,
-			      const struct catalog_value *description);
+int node_layout_add_headings(struct catalog_value *layout, const struct catalog_value *description);
 
 /* The heading to show for a key; the key itself (may be NULL) if none is stored. */
-const char *tools_layout_heading(const struct catalog_value *layout, const char *key);
+const char *node_layout_heading(const struct catalog_value *layout, const char *key);
 
 #endif

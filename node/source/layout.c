@@ -1,4 +1,4 @@
-#include "tools/source/layout.h"
+#include "node/source/layout.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -31,7 +31,7 @@ static const char *key_of(const char *heading, char key[KEY_BYTES])
 	return key[0] != '\0' ? key : "#1";
 }
 
-bool tools_layout_has_key(const char *heading, const char *key)
+bool node_layout_has_key(const char *heading, const char *key)
 {
 	char room[KEY_BYTES];
 	size_t len = strcspn(key, "#");
@@ -52,7 +52,7 @@ static const char *text_at(const struct catalog_value *list, size_t i, const cha
 	return text != NULL ? text : "";
 }
 
-bool tools_layout_is_closed(const struct catalog_value *layout)
+bool node_layout_is_closed(const struct catalog_value *layout)
 {
 	return catalog_value_count(catalog_value_get(layout, "columns")) > 0 &&
 	       !catalog_value_get_bool(layout, "open");
@@ -73,8 +73,8 @@ static bool is_decided(const struct catalog_value *visibility, const char *value
 	return contains(visibility, "public", value) || contains(visibility, "private", value);
 }
 
-const char *tools_layout_verdict(const struct catalog_value *layout, const char *key,
-				 const struct catalog_value *value)
+const char *node_layout_verdict(const struct catalog_value *layout, const char *key,
+				const struct catalog_value *value)
 {
 	const struct catalog_value *accepted = catalog_value_get(layout, "accepted");
 	char cell[CELL_BYTES];
@@ -95,7 +95,7 @@ static bool is_undecided(const struct catalog_value *layout, const char *key,
 
 	return text_is(visibility, "column", key)
 		       ? !is_decided(visibility, catalog_value_get_text(value, "value"))
-		       : strcmp(tools_layout_verdict(layout, key, value), "undecided") == 0;
+		       : strcmp(node_layout_verdict(layout, key, value), "undecided") == 0;
 }
 
 /* Whether the reader suggests that a value is public or private. */
@@ -127,7 +127,7 @@ static int set_member(struct catalog_value *map, const char *name, const char *i
 	return r;
 }
 
-const char *tools_layout_target(const struct catalog_value *layout, const char *heading)
+const char *node_layout_target(const struct catalog_value *layout, const char *heading)
 {
 	char key[KEY_BYTES];
 
@@ -152,8 +152,8 @@ static int decide(struct catalog_value *lists, const char *item, bool is_public)
 	return r == 0 ? set_member(lists, "private", item, !is_public) : r;
 }
 
-int tools_layout_accept(struct catalog_value *layout, const char *key, const char *value,
-			bool is_public)
+int node_layout_accept(struct catalog_value *layout, const char *key, const char *value,
+		       bool is_public)
 {
 	char cell[CELL_BYTES];
 
@@ -162,7 +162,7 @@ int tools_layout_accept(struct catalog_value *layout, const char *key, const cha
 	return decide(part_of(layout, "accepted"), cell, is_public);
 }
 
-int tools_layout_set_complete(struct catalog_value *layout)
+int node_layout_set_complete(struct catalog_value *layout)
 {
 	int r = 0;
 
@@ -170,12 +170,12 @@ int tools_layout_set_complete(struct catalog_value *layout)
 	return r;
 }
 
-int tools_layout_set_hold(struct catalog_value *layout, const char *heading, bool holds)
+int node_layout_set_hold(struct catalog_value *layout, const char *heading, bool holds)
 {
 	char room[KEY_BYTES];
 	const char *key = key_of(heading, room);
 	int r = holds && catalog_value_get(layout, "holds") == NULL
-			? tools_layout_set_complete(layout)
+			? node_layout_set_complete(layout)
 			: 0;
 
 	if (r == 0 && contains(layout, "added", key))
@@ -189,7 +189,7 @@ int tools_layout_set_hold(struct catalog_value *layout, const char *heading, boo
 	return r;
 }
 
-int tools_layout_set_visibility(struct catalog_value *layout, const char *heading)
+int node_layout_set_visibility(struct catalog_value *layout, const char *heading)
 {
 	struct catalog_value *visibility;
 	char room[KEY_BYTES];
@@ -206,12 +206,12 @@ int tools_layout_set_visibility(struct catalog_value *layout, const char *headin
 	visibility = catalog_map_of("column", catalog_value_new_string(key));
 	catalog_map_value(&visibility, "public", catalog_value_new_list());
 	catalog_map_value(&visibility, "private", catalog_value_new_list());
-	r = tools_layout_set_hold(layout, key, false);
+	r = node_layout_set_hold(layout, key, false);
 	catalog_map_put(&r, layout, "visibility", visibility);
 	return r;
 }
 
-int tools_layout_set_value(struct catalog_value *layout, const char *value, bool is_public)
+int node_layout_set_value(struct catalog_value *layout, const char *value, bool is_public)
 {
 	const struct catalog_value *holds = catalog_value_get(layout, "holds");
 	const struct catalog_value *visibility = catalog_value_get(layout, "visibility");
@@ -220,23 +220,23 @@ int tools_layout_set_value(struct catalog_value *layout, const char *value, bool
 	int r = 0;
 
 	(void)snprintf(heading, sizeof heading, "%.*s", (int)len, value);
-	if (value[len] == '=' && tools_layout_target(layout, heading) != NULL) {
+	if (value[len] == '=' && node_layout_target(layout, heading) != NULL) {
 		const char *key = key_of(heading, room);
 
 		value += len + 1;
 		if (!text_is(visibility, "column", key)) {
-			r = tools_layout_set_hold(layout, key, true);
-			return r == 0 ? tools_layout_accept(layout, key, value, is_public) : r;
+			r = node_layout_set_hold(layout, key, true);
+			return r == 0 ? node_layout_accept(layout, key, value, is_public) : r;
 		}
 	}
 	if (visibility != NULL)
 		return decide(part_of(layout, "visibility"), value, is_public);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(holds); i++)
-		r = tools_layout_accept(layout, text_at(holds, i, NULL), value, is_public);
+		r = node_layout_accept(layout, text_at(holds, i, NULL), value, is_public);
 	return holds != NULL ? r : -ENOENT;
 }
 
-int tools_layout_set_column(struct catalog_value *layout, const char *heading, const char *target)
+int node_layout_set_column(struct catalog_value *layout, const char *heading, const char *target)
 {
 	struct catalog_value *columns = catalog_value_take(layout, "columns");
 	bool is_visibility = strcmp(target, "visibility") == 0,
@@ -255,29 +255,29 @@ int tools_layout_set_column(struct catalog_value *layout, const char *heading, c
 			catalog_value_new_string(is_visibility || is_none ? "omit" : target));
 	catalog_map_put(&r, layout, "columns", columns);
 	if (r == 0 && is_visibility)
-		r = tools_layout_set_visibility(layout, key);
+		r = node_layout_set_visibility(layout, key);
 	if (r == 0 && is_none && text_is(catalog_value_get(layout, "visibility"), "column", key))
-		r = tools_layout_set_visibility(layout, NULL);
+		r = node_layout_set_visibility(layout, NULL);
 	if (r == 0 && is_none)
-		r = tools_layout_set_hold(layout, key, false);
+		r = node_layout_set_hold(layout, key, false);
 	/* In an open layout, a column that is only omitted still withholds rows. */
 	if (r == 0 && is_none && catalog_value_get_bool(layout, "open"))
 		r = catalog_value_set(columns, key, catalog_value_new_string("none"));
 	return r;
 }
 
-int tools_layout_map(struct catalog_value *layout, const char *heading, const char *target)
+int node_layout_map(struct catalog_value *layout, const char *heading, const char *target)
 {
 	char key[KEY_BYTES];
 	int r = 0;
 
-	if (tools_layout_is_closed(layout) && tools_layout_target(layout, heading) == NULL &&
+	if (node_layout_is_closed(layout) && node_layout_target(layout, heading) == NULL &&
 	    catalog_one_of_words(target, "omit extra"))
 		r = set_member(layout, "added", key_of(heading, key), true);
-	return r == 0 ? tools_layout_set_column(layout, heading, target) : r;
+	return r == 0 ? node_layout_set_column(layout, heading, target) : r;
 }
 
-const char *tools_layout_heading(const struct catalog_value *layout, const char *key)
+const char *node_layout_heading(const struct catalog_value *layout, const char *key)
 {
 	const char *heading =
 		key != NULL ? catalog_value_get_text(catalog_value_get(layout, "headings"), key)
@@ -286,7 +286,7 @@ const char *tools_layout_heading(const struct catalog_value *layout, const char 
 	return heading[0] != '\0' ? heading : key;
 }
 
-int tools_layout_add_headings(struct catalog_value *layout, const struct catalog_value *description)
+int node_layout_add_headings(struct catalog_value *layout, const struct catalog_value *description)
 {
 	const struct catalog_value *columns = catalog_value_get(description, "columns");
 	bool has_new = false;
@@ -296,8 +296,8 @@ int tools_layout_add_headings(struct catalog_value *layout, const struct catalog
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
 		const char *key = catalog_value_get_text(column, "key");
 
-		if (strchr(key, '#') != NULL || tools_layout_target(layout, key) == NULL ||
-		    tools_layout_heading(layout, key) != key ||
+		if (strchr(key, '#') != NULL || node_layout_target(layout, key) == NULL ||
+		    node_layout_heading(layout, key) != key ||
 		    catalog_value_measure(layout, CATALOG_VALUE_DEPTH_MAX, &len) != 0 ||
 		    len > NAMED_BYTES_MAX)
 			continue;
@@ -309,7 +309,7 @@ int tools_layout_add_headings(struct catalog_value *layout, const struct catalog
 	for (size_t i = 0; has_new && r == 0 && i < catalog_value_count(columns); i++) {
 		const char *key = catalog_value_get_text(catalog_value_at(columns, i, NULL), "key");
 
-		if (tools_layout_heading(layout, key) != key)
+		if (node_layout_heading(layout, key) != key)
 			catalog_map_put(&r, part_of(layout, "positions"), key,
 					catalog_value_new_int((int64_t)i));
 	}
@@ -319,30 +319,30 @@ int tools_layout_add_headings(struct catalog_value *layout, const struct catalog
 /* --- proposals ------------------------------------------------------------------------------- */
 
 static int propose_column(struct catalog_value *layout, const struct catalog_value *column,
-			  enum tools_layout_proposal proposal)
+			  enum node_layout_proposal proposal)
 {
 	const char *key = catalog_value_get_text(column, "key");
 	const char *target = catalog_value_get_text(column, "target");
 	const char *language = catalog_value_get_text(column, "language");
-	const char *decided = tools_layout_target(layout, key);
+	const char *decided = node_layout_target(layout, key);
 	char text[120];
 
 	if (decided != NULL)
-		return strcmp(decided, "none") == 0 ? tools_layout_set_column(layout, key, "omit")
+		return strcmp(decided, "none") == 0 ? node_layout_set_column(layout, key, "omit")
 						    : 0;
-	if (strcmp(target, "extra") == 0 && proposal == TOOLS_LAYOUT_NEW &&
+	if (strcmp(target, "extra") == 0 && proposal == NODE_LAYOUT_NEW &&
 	    !catalog_value_get_bool(column, "mapped"))
 		target = "omit";
 	if (catalog_one_of_words(target, "extra omit"))
 		language = "";
 	(void)snprintf(text, sizeof text, "%s%s%s", target, language[0] != '\0' ? "@" : "",
 		       language);
-	return tools_layout_set_column(layout, key, text);
+	return node_layout_set_column(layout, key, text);
 }
 
 /* How well a column would serve as the visibility column; 0 if it should not be proposed. */
 static uint64_t visibility_score(const struct catalog_value *column,
-				 enum tools_layout_proposal proposal)
+				 enum node_layout_proposal proposal)
 {
 	const struct catalog_value *values = catalog_value_get(column, "values");
 	bool may_withdraw = catalog_value_get_bool(column, "may_withdraw");
@@ -352,7 +352,7 @@ static uint64_t visibility_score(const struct catalog_value *column,
 	if (!catalog_value_get_bool(column, "withholds") ||
 	    catalog_value_get_bool(column, "more_values") ||
 	    (!may_withdraw &&
-	     (proposal != TOOLS_LAYOUT_NEW || catalog_value_get_bool(column, "guessed") ||
+	     (proposal != NODE_LAYOUT_NEW || catalog_value_get_bool(column, "guessed") ||
 	      !catalog_one_of_words(catalog_value_get_text(column, "target"), "extra omit"))))
 		return 0;
 	for (size_t i = 0; i < catalog_value_count(values); i++) {
@@ -371,7 +371,7 @@ static uint64_t visibility_score(const struct catalog_value *column,
 }
 
 static int propose_values(struct catalog_value *layout, const struct catalog_value *column,
-			  enum tools_layout_proposal proposal)
+			  enum node_layout_proposal proposal)
 {
 	const struct catalog_value *values = catalog_value_get(column, "values");
 	int r = 0;
@@ -381,15 +381,15 @@ static int propose_values(struct catalog_value *layout, const struct catalog_val
 		const char *text = catalog_value_get_text(value, "value");
 
 		if (!is_decided(catalog_value_get(layout, "visibility"), text) &&
-		    (proposal == TOOLS_LAYOUT_MIGRATED || is_clear(value)))
+		    (proposal == NODE_LAYOUT_MIGRATED || is_clear(value)))
 			r = decide(part_of(layout, "visibility"), text,
 				   !text_is(value, "verdict", "private"));
 	}
 	return r;
 }
 
-int tools_layout_propose_accepted(struct catalog_value *layout, const struct catalog_value *column,
-				  enum tools_layout_proposal proposal)
+int node_layout_propose_accepted(struct catalog_value *layout, const struct catalog_value *column,
+				 enum node_layout_proposal proposal)
 {
 	const struct catalog_value *values = catalog_value_get(column, "values");
 	const char *key = catalog_value_get_text(column, "key");
@@ -398,17 +398,17 @@ int tools_layout_propose_accepted(struct catalog_value *layout, const struct cat
 	for (size_t i = 0; r == 0 && i < catalog_value_count(values); i++) {
 		const struct catalog_value *value = catalog_value_at(values, i, NULL);
 
-		if (strcmp(tools_layout_verdict(layout, key, value), "undecided") == 0 &&
-		    (proposal == TOOLS_LAYOUT_MIGRATED || !text_is(value, "verdict", "undecided")))
-			r = tools_layout_accept(layout, key, catalog_value_get_text(value, "value"),
-						true);
+		if (strcmp(node_layout_verdict(layout, key, value), "undecided") == 0 &&
+		    (proposal == NODE_LAYOUT_MIGRATED || !text_is(value, "verdict", "undecided")))
+			r = node_layout_accept(layout, key, catalog_value_get_text(value, "value"),
+					       true);
 	}
 	return r;
 }
 
-struct catalog_value *tools_layout_propose(const struct catalog_value *description,
-					   const struct catalog_value *given,
-					   enum tools_layout_proposal proposal)
+struct catalog_value *node_layout_propose(const struct catalog_value *description,
+					  const struct catalog_value *given,
+					  enum node_layout_proposal proposal)
 {
 	const struct catalog_value *columns = catalog_value_get(description, "columns");
 	struct catalog_value *layout =
@@ -431,27 +431,26 @@ struct catalog_value *tools_layout_propose(const struct catalog_value *descripti
 			best_score = score;
 		}
 	}
-	if (best != NULL && !has_visibility && !tools_layout_is_closed(given))
-		r = tools_layout_set_visibility(layout, best);
+	if (best != NULL && !has_visibility && !node_layout_is_closed(given))
+		r = node_layout_set_visibility(layout, best);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
 		const char *key = catalog_value_get_text(column, "key");
 
 		if (text_is(catalog_value_get(layout, "visibility"), "column", key))
 			r = propose_values(layout, column,
-					   has_visibility ? TOOLS_LAYOUT_NEW : proposal);
+					   has_visibility ? NODE_LAYOUT_NEW : proposal);
 		else if (catalog_value_get_bool(column, "withholds") &&
-			 (!tools_layout_is_closed(given) ||
-			  tools_layout_target(given, key) == NULL))
-			r = tools_layout_set_hold(layout, key, true);
-		if (r == 0 && !tools_layout_is_closed(given))
-			r = tools_layout_propose_accepted(layout, column, proposal);
+			 (!node_layout_is_closed(given) || node_layout_target(given, key) == NULL))
+			r = node_layout_set_hold(layout, key, true);
+		if (r == 0 && !node_layout_is_closed(given))
+			r = node_layout_propose_accepted(layout, column, proposal);
 		if (r == 0)
 			r = propose_column(layout, column, proposal);
 	}
 	if (catalog_value_get_bool(description, "several"))
 		catalog_map_put(&r, layout, "several", catalog_value_new_bool(true));
-	if (proposal == TOOLS_LAYOUT_MIGRATED && catalog_value_count(columns) > 0)
+	if (proposal == NODE_LAYOUT_MIGRATED && catalog_value_count(columns) > 0)
 		catalog_map_put(&r, layout, "grouped", catalog_value_new_bool(true));
 	/* The name of an only sheet is not stored, because exports often put the date in it. */
 	if (sheet[0] != '\0' && catalog_value_get(layout, "sheet") == NULL &&
@@ -488,8 +487,8 @@ static void set_option(const struct catalog_value *map, const char *key, const c
 		*option = catalog_value_get_text(map, key);
 }
 
-int tools_layout_apply(const struct catalog_value *layout, struct tools_layout_options *storage,
-		       struct catalog_reader_options *options)
+int node_layout_apply(const struct catalog_value *layout, struct node_layout_options *storage,
+		      struct catalog_reader_options *options)
 {
 	const struct catalog_value *columns = catalog_value_get(layout, "columns");
 	const struct catalog_value *visibility = catalog_value_get(layout, "visibility");
@@ -499,7 +498,7 @@ int tools_layout_apply(const struct catalog_value *layout, struct tools_layout_o
 	size_t count = catalog_value_count(columns);
 	const char *cursor;
 
-	tools_layout_options_close(storage);
+	node_layout_options_close(storage);
 	storage->maps = calloc(count + 1, sizeof *storage->maps);
 	if (storage->maps == NULL ||
 	    append_list(texts, catalog_value_get(visibility, "public")) != 0 ||
@@ -534,7 +533,7 @@ int tools_layout_apply(const struct catalog_value *layout, struct tools_layout_o
 	options->is_source = true;
 	options->has_several_tables |= catalog_value_get_bool(layout, "several");
 	options->is_grouped = catalog_value_get_bool(layout, "grouped");
-	options->is_closed = tools_layout_is_closed(layout);
+	options->is_closed = node_layout_is_closed(layout);
 	options->visibility_column = catalog_value_text(catalog_value_get(visibility, "column"));
 	set_option(layout, "mapping", &options->mapping);
 	set_option(layout, "sheet", &options->sheet);
@@ -544,11 +543,11 @@ int tools_layout_apply(const struct catalog_value *layout, struct tools_layout_o
 	return 0;
 }
 
-void tools_layout_options_close(struct tools_layout_options *storage)
+void node_layout_options_close(struct node_layout_options *storage)
 {
 	catalog_buffer_close(&storage->texts);
 	free(storage->maps);
-	*storage = (struct tools_layout_options){0};
+	*storage = (struct node_layout_options){0};
 }
 
 /* --- comparison with a file ------------------------------------------------------------------ */
@@ -581,7 +580,7 @@ static struct catalog_value *find_missing(const struct catalog_value *layout,
 	const char *title = NULL;
 	bool has_title = false;
 
-	for (size_t i = 0; tools_layout_is_closed(layout) && i < catalog_value_count(listed); i++) {
+	for (size_t i = 0; node_layout_is_closed(layout) && i < catalog_value_count(listed); i++) {
 		const char *key, *target = text_at(listed, i, &key);
 
 		if (strcmp(target, "identifier") == 0 && !has_column(columns, key))
@@ -607,8 +606,8 @@ static struct catalog_value *find_missing(const struct catalog_value *layout,
 	return missing;
 }
 
-struct catalog_value *tools_layout_changes(const struct catalog_value *layout,
-					   const struct catalog_value *description)
+struct catalog_value *node_layout_changes(const struct catalog_value *layout,
+					  const struct catalog_value *description)
 {
 	const struct catalog_value *columns = catalog_value_get(description, "columns");
 	struct catalog_value *missing, *new_columns = catalog_value_new_list();
@@ -621,11 +620,11 @@ struct catalog_value *tools_layout_changes(const struct catalog_value *layout,
 		const char *name = catalog_value_get_text(column, "name");
 		const struct catalog_value *values = catalog_value_get(column, "values");
 
-		if (tools_layout_is_closed(layout) && tools_layout_target(layout, key) == NULL)
+		if (node_layout_is_closed(layout) && node_layout_target(layout, key) == NULL)
 			catalog_map_push(
 				&r, new_columns,
 				catalog_value_new_string(
-					tools_layout_target(layout, name) == NULL ? name : key));
+					node_layout_target(layout, name) == NULL ? name : key));
 		for (size_t k = 0; k < catalog_value_count(values); k++) {
 			const struct catalog_value *value = catalog_value_at(values, k, NULL);
 			struct catalog_value *item;
@@ -652,7 +651,7 @@ static int move_hold(struct catalog_value *layout, const struct catalog_value *s
 		     const char *from, const char *to)
 {
 	size_t len = strlen(from);
-	int r = tools_layout_set_hold(layout, to, true);
+	int r = node_layout_set_hold(layout, to, true);
 
 	for (int is_public = 0; is_public < 2; is_public++) {
 		const struct catalog_value *cells = catalog_value_get(
@@ -662,14 +661,14 @@ static int move_hold(struct catalog_value *layout, const struct catalog_value *s
 			const char *cell = text_at(cells, i, NULL);
 
 			if (strncmp(cell, from, len) == 0 && cell[len] == '=')
-				r = tools_layout_accept(layout, to, cell + len + 1, is_public);
+				r = node_layout_accept(layout, to, cell + len + 1, is_public);
 		}
 	}
-	return r == 0 ? tools_layout_set_hold(layout, from, false) : r;
+	return r == 0 ? node_layout_set_hold(layout, from, false) : r;
 }
 
-int tools_layout_replace(struct catalog_value *layout, const struct catalog_value *stored,
-			 const struct catalog_value *description)
+int node_layout_replace(struct catalog_value *layout, const struct catalog_value *stored,
+			const struct catalog_value *description)
 {
 	const struct catalog_value *columns = catalog_value_get(description, "columns");
 	const struct catalog_value *listed = catalog_value_get(stored, "columns");
@@ -679,7 +678,7 @@ int tools_layout_replace(struct catalog_value *layout, const struct catalog_valu
 		const char *key = catalog_value_get_text(catalog_value_at(columns, i, NULL), "key");
 
 		for (size_t k = 0;
-		     !tools_layout_target(stored, key) && k < catalog_value_count(listed); k++) {
+		     !node_layout_target(stored, key) && k < catalog_value_count(listed); k++) {
 			const char *old, *target = text_at(listed, k, &old);
 
 			if (catalog_one_of_words(target, "omit identifier") ||
@@ -687,7 +686,7 @@ int tools_layout_replace(struct catalog_value *layout, const struct catalog_valu
 			    !text_is(catalog_value_get(layout, "columns"), old, target) ||
 			    has_column(columns, old))
 				continue;
-			r = tools_layout_set_column(layout, old, "");
+			r = node_layout_set_column(layout, old, "");
 			if (r == 0 && contains(layout, "holds", old))
 				r = move_hold(layout, stored, old, key);
 			break;
@@ -696,8 +695,8 @@ int tools_layout_replace(struct catalog_value *layout, const struct catalog_valu
 	return r;
 }
 
-unsigned tools_layout_match(const struct catalog_value *layout,
-			    const struct catalog_value *description)
+unsigned node_layout_match(const struct catalog_value *layout,
+			   const struct catalog_value *description)
 {
 	const struct catalog_value *columns = catalog_value_get(description, "columns");
 	const struct catalog_value *listed = catalog_value_get(layout, "columns");

@@ -1,4 +1,4 @@
-#include "tools/source/description.h"
+#include "node/source/description.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -65,7 +65,7 @@ static struct catalog_value *make_column(const struct catalog_reader_fact *fact,
 	return column;
 }
 
-static void begin(struct tools_description *description)
+static void begin(struct node_source_description *description)
 {
 	if (description->map != NULL || description->error != 0)
 		return;
@@ -74,7 +74,7 @@ static void begin(struct tools_description *description)
 	description->columns = catalog_map_check(&description->error, catalog_value_new_list());
 }
 
-static void set(struct tools_description *description, const char *key, const char *text)
+static void set(struct node_source_description *description, const char *key, const char *text)
 {
 	if (catalog_value_get(description->map, key) == NULL)
 		catalog_map_put(&description->error, description->map, key,
@@ -124,13 +124,14 @@ static void merge_column(struct catalog_value *column, const struct catalog_valu
 	catalog_map_put(error, column, "values", values);
 }
 
-static void add_column(struct tools_description *to, struct catalog_value *column)
+static void add_column(struct node_source_description *to, struct catalog_value *column)
 {
 	struct catalog_value *same = catalog_value_get_text(column, "key")[0] != '\0'
 					     ? find_same(to->columns, column, "key", "sheet")
 					     : NULL;
 
-	if (same == NULL && catalog_value_count(to->columns) < TOOLS_DESCRIPTION_COLUMNS_MAX) {
+	if (same == NULL &&
+	    catalog_value_count(to->columns) < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX) {
 		catalog_map_push(&to->error, to->columns, column);
 		return;
 	}
@@ -141,9 +142,9 @@ static void add_column(struct tools_description *to, struct catalog_value *colum
 	catalog_value_free(column);
 }
 
-void tools_description_add(void *description, const struct catalog_reader_fact *fact)
+void node_source_description_add(void *description, const struct catalog_reader_fact *fact)
 {
-	struct tools_description *to = description;
+	struct node_source_description *to = description;
 	const char *name = fact->name != NULL ? fact->name : "";
 	struct catalog_value *sheet;
 
@@ -153,7 +154,7 @@ void tools_description_add(void *description, const struct catalog_reader_fact *
 	case CATALOG_READER_FACT_FORMAT: set(to, "format", name); break;
 	case CATALOG_READER_FACT_ENCODING: set(to, "encoding", name); break;
 	case CATALOG_READER_FACT_SHEET:
-		if (catalog_value_count(to->sheets) == TOOLS_DESCRIPTION_SHEETS_MAX)
+		if (catalog_value_count(to->sheets) == NODE_SOURCE_DESCRIPTION_SHEETS_MAX)
 			break;
 		sheet = catalog_map_of("name", catalog_value_new_string(name));
 		catalog_map_bool(&sheet, "hidden", fact->is_hidden);
@@ -172,7 +173,7 @@ void tools_description_add(void *description, const struct catalog_reader_fact *
 	}
 }
 
-struct catalog_value *tools_description_take(struct tools_description *description)
+struct catalog_value *node_source_description_take(struct node_source_description *description)
 {
 	struct catalog_value *map;
 
@@ -184,6 +185,6 @@ struct catalog_value *tools_description_take(struct tools_description *descripti
 	catalog_map_count(&map, "unclear", description->unclear & INT64_MAX);
 	if (description->error != 0)
 		catalog_map_drop(&map);
-	*description = (struct tools_description){0};
+	*description = (struct node_source_description){0};
 	return map;
 }

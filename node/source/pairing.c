@@ -1,4 +1,4 @@
-#include "tools/source/pairing.h"
+#include "node/source/pairing.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -23,14 +23,14 @@ struct entry {
 };
 
 struct pairing {
-	struct tools_pairing_item *items;
+	struct node_pairing_item *items;
 	struct entry *entries;
-	size_t count, unpaired[TOOLS_PAIRING_RECORD + 1];
+	size_t count, unpaired[NODE_PAIRING_RECORD + 1];
 	bool keeps_identifiers; /* pair only items with equal identifiers, or with none */
 };
 
-int tools_pairing_guess(const struct node_base_source *source, const char *id, const char *title,
-			struct node_base_keys *ret_keys)
+int node_pairing_guess(const struct node_base_source *source, const char *id, const char *title,
+		       struct node_base_keys *ret_keys)
 {
 	struct catalog_value *listing = catalog_map_new();
 	int r;
@@ -62,7 +62,7 @@ static size_t find_group(const struct entry *entries, size_t first, size_t count
 	size_t end = first;
 
 	for (*ret_records = first; end < count && entries[end].key == entries[first].key; end++)
-		*ret_records += entries[end].kind != TOOLS_PAIRING_RECORD;
+		*ret_records += entries[end].kind != NODE_PAIRING_RECORD;
 	return end;
 }
 
@@ -86,8 +86,8 @@ static unsigned shared_keys(const struct node_base_keys *a, const struct node_ba
 }
 
 /* Another identifier normally means another dataset, so one key is enough only to keep a hold. */
-static bool may_pair(const struct pairing *pairing, const struct tools_pairing_item *row,
-		     const struct tools_pairing_item *record, unsigned mask)
+static bool may_pair(const struct pairing *pairing, const struct node_pairing_item *row,
+		     const struct node_pairing_item *record, unsigned mask)
 {
 	uint64_t before = row->keys.exact[NODE_BASE_IDENTIFIER],
 		 now = record->keys.exact[NODE_BASE_IDENTIFIER];
@@ -96,7 +96,7 @@ static bool may_pair(const struct pairing *pairing, const struct tools_pairing_i
 		return false;
 	if (before == now || pairing->keeps_identifiers)
 		return before == now;
-	return before == 0 || now == 0 || row->kind == TOOLS_PAIRING_HELD ||
+	return before == 0 || now == 0 || row->kind == NODE_PAIRING_HELD ||
 	       mask == (LINK | TITLE | DESCRIPTION) || shared_keys(&row->keys, &record->keys) > 1;
 }
 
@@ -106,10 +106,10 @@ static uint32_t only_row(const struct pairing *pairing, const struct entry *rows
 	uint32_t newest = rows[0].position;
 
 	for (size_t i = 0; i < count; i++) {
-		const struct tools_pairing_item *row = &pairing->items[rows[i].position];
+		const struct node_pairing_item *row = &pairing->items[rows[i].position];
 
 		if (row->is_paired || row->id != pairing->items[newest].id)
-			return TOOLS_PAIRING_NONE;
+			return NODE_PAIRING_NONE;
 		if (rows[i].position > newest)
 			newest = rows[i].position;
 	}
@@ -123,21 +123,21 @@ static void pair_unique(struct pairing *pairing, unsigned mask, bool with_dorman
 	size_t count = 0, records;
 
 	for (uint32_t i = 0; i < pairing->count; i++) {
-		const struct tools_pairing_item *item = &pairing->items[i];
+		const struct node_pairing_item *item = &pairing->items[i];
 		uint64_t key = combined_key(&item->keys, mask);
 
 		if (key != 0 &&
-		    (with_dormant || item->is_paired || item->kind != TOOLS_PAIRING_DORMANT))
+		    (with_dormant || item->is_paired || item->kind != NODE_PAIRING_DORMANT))
 			entries[count++] = (struct entry){key, i, item->kind};
 	}
 	qsort(entries, count, sizeof *entries, compare_entries);
 	for (size_t i = 0, end; i < count; i = end) {
-		struct tools_pairing_item *row, *record;
+		struct node_pairing_item *row, *record;
 		uint32_t position;
 
 		end = find_group(entries, i, count, &records);
 		position = only_row(pairing, entries + i, records - i);
-		if (records == i || end != records + 1 || position == TOOLS_PAIRING_NONE)
+		if (records == i || end != records + 1 || position == NODE_PAIRING_NONE)
 			continue;
 		row = &pairing->items[position];
 		record = &pairing->items[entries[records].position];
@@ -162,7 +162,7 @@ static void tally(struct agreement *agreement, uint64_t a, uint64_t b)
 }
 
 /* How much a record resembles a row; 0 if too little. */
-static uint8_t similarity(const struct tools_pairing_item *row, const struct node_base_keys *b,
+static uint8_t similarity(const struct node_pairing_item *row, const struct node_base_keys *b,
 			  bool is_correction)
 {
 	const struct node_base_keys *a = &row->keys;
@@ -181,7 +181,7 @@ static uint8_t similarity(const struct tools_pairing_item *row, const struct nod
 	is_close = is_correction || title.same > 0 ||
 		   (!is_sequel && text.same > 0 && 2 * text.same >= text.all);
 	if (!is_close &&
-	    (row->kind == TOOLS_PAIRING_HELD || others.same < 2 || 2 * others.same <= others.all))
+	    (row->kind == NODE_PAIRING_HELD || others.same < 2 || 2 * others.same <= others.all))
 		return 0;
 	return (uint8_t)(8 * (title.same + others.same) + text.same +
 			 (is_correction ? CORRECTION : 0));
@@ -199,12 +199,12 @@ static uint64_t words_without(const struct node_base_keys *keys, size_t omitted)
 
 /* Similar items probably share a feature, so only such items are compared. After FEATURES
  * come the ways to omit a word on each side, one of which makes a correction equal to its row. */
-static uint64_t feature(const struct tools_pairing_item *item, size_t i)
+static uint64_t feature(const struct node_pairing_item *item, size_t i)
 {
 	const struct node_base_keys *keys = &item->keys;
 
 	if (i >= FEATURES)
-		return words_without(keys, item->kind == TOOLS_PAIRING_RECORD
+		return words_without(keys, item->kind == NODE_PAIRING_RECORD
 						   ? (i - FEATURES) / NODE_BASE_WORDS
 						   : (i - FEATURES) % NODE_BASE_WORDS);
 	if (i == NODE_BASE_CONTENT)
@@ -219,31 +219,31 @@ static uint64_t feature(const struct tools_pairing_item *item, size_t i)
 }
 
 /* Held rows are offered first, and win a tie. Any other tie leaves no partner. */
-static void offer(struct tools_pairing_item *items, uint32_t to, uint32_t other, uint8_t score)
+static void offer(struct node_pairing_item *items, uint32_t to, uint32_t other, uint8_t score)
 {
-	struct tools_pairing_item *item = &items[to];
+	struct node_pairing_item *item = &items[to];
 
 	if (score > item->score) {
 		item->score = score;
 		item->partner = other;
 	} else if (score == item->score && item->partner != other &&
-		   item->partner != TOOLS_PAIRING_NONE &&
-		   items[item->partner].kind != TOOLS_PAIRING_HELD) {
-		item->partner = TOOLS_PAIRING_NONE;
+		   item->partner != NODE_PAIRING_NONE &&
+		   items[item->partner].kind != NODE_PAIRING_HELD) {
+		item->partner = NODE_PAIRING_NONE;
 	}
 }
 
-static void find_similar(struct pairing *pairing, enum tools_pairing_kind kind, size_t number)
+static void find_similar(struct pairing *pairing, enum node_pairing_kind kind, size_t number)
 {
-	struct tools_pairing_item *items = pairing->items;
+	struct node_pairing_item *items = pairing->items;
 	struct entry *entries = pairing->entries;
 	size_t count = 0, records;
 
-	if (pairing->unpaired[kind] == 0 || pairing->unpaired[TOOLS_PAIRING_RECORD] == 0)
+	if (pairing->unpaired[kind] == 0 || pairing->unpaired[NODE_PAIRING_RECORD] == 0)
 		return;
 	for (uint32_t i = 0; i < pairing->count; i++)
 		if (!items[i].is_paired &&
-		    (items[i].kind == kind || items[i].kind == TOOLS_PAIRING_RECORD))
+		    (items[i].kind == kind || items[i].kind == NODE_PAIRING_RECORD))
 			entries[count++] =
 				(struct entry){feature(&items[i], number), i, items[i].kind};
 	qsort(entries, count, sizeof *entries, compare_entries);
@@ -268,28 +268,28 @@ static void pair_by(struct pairing *pairing, unsigned mask)
 {
 	const size_t *unpaired = pairing->unpaired;
 
-	if (unpaired[TOOLS_PAIRING_RECORD] > 0 &&
-	    unpaired[TOOLS_PAIRING_LISTED] + unpaired[TOOLS_PAIRING_HELD] > 0)
+	if (unpaired[NODE_PAIRING_RECORD] > 0 &&
+	    unpaired[NODE_PAIRING_LISTED] + unpaired[NODE_PAIRING_HELD] > 0)
 		pair_unique(pairing, mask, false);
-	if (unpaired[TOOLS_PAIRING_RECORD] > 0 && unpaired[TOOLS_PAIRING_DORMANT] > 0)
+	if (unpaired[NODE_PAIRING_RECORD] > 0 && unpaired[NODE_PAIRING_DORMANT] > 0)
 		pair_unique(pairing, mask, true);
 }
 
-static bool is_suspect(const struct tools_pairing_item *items,
-		       const struct tools_pairing_item *record)
+static bool is_suspect(const struct node_pairing_item *items,
+		       const struct node_pairing_item *record)
 {
 	uint64_t identifier = record->keys.exact[NODE_BASE_IDENTIFIER];
-	const struct tools_pairing_item *row;
+	const struct node_pairing_item *row;
 
-	if (record->is_paired || record->partner == TOOLS_PAIRING_NONE || identifier == 0)
+	if (record->is_paired || record->partner == NODE_PAIRING_NONE || identifier == 0)
 		return false;
 	row = &items[record->partner];
-	return row->kind == TOOLS_PAIRING_HELD &&
+	return row->kind == NODE_PAIRING_HELD &&
 	       row->keys.exact[NODE_BASE_IDENTIFIER] != identifier &&
 	       shared_keys(&row->keys, &record->keys) > 0;
 }
 
-int tools_pairing_run(struct tools_pairing_item *items, size_t count)
+int node_pairing_run(struct node_pairing_item *items, size_t count)
 {
 	static const unsigned masks[] = {LINK, TITLE, DESCRIPTION, LINK | TITLE,
 					 LINK | TITLE | DESCRIPTION};
@@ -306,9 +306,9 @@ int tools_pairing_run(struct tools_pairing_item *items, size_t count)
 		pair_by(&pairing, masks[i % COUNT(masks)]);
 	}
 	for (size_t i = 0; i < FEATURES + OMISSIONS; i++)
-		find_similar(&pairing, TOOLS_PAIRING_HELD, i);
+		find_similar(&pairing, NODE_PAIRING_HELD, i);
 	for (size_t i = 0; i < FEATURES; i++)
-		find_similar(&pairing, TOOLS_PAIRING_LISTED, i);
+		find_similar(&pairing, NODE_PAIRING_LISTED, i);
 	for (size_t i = 0; i < count; i++)
 		items[i].is_suspect = is_suspect(items, &items[i]);
 	pair_by(&pairing, IDENTIFIER);
