@@ -1,11 +1,14 @@
 #include "tools/source/accepted.h"
 
 #include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/publish/prefix.h"
+#include "node/source/base.h"
 #include "tools/harvest/idset.h"
 #include "node/source/layout.h"
 #include "node/source/match.h"
@@ -15,9 +18,28 @@
 struct search {
 	const struct tools_accepted_input *input;
 	const char *key;
-	struct catalog_value *values; /* a set */
-	struct tools_idset published;
+	struct catalog_value *values; /* {value: whether an unchanged record has it} */
+	struct node_base_source hashing;
+	struct tools_idset published, contents; /* ids, and the hashes of their last records */
 };
+
+static const char *hash_text(uint64_t hash, char room[CATALOG_ID_BYTES_MAX + 1])
+{
+	(void)snprintf(room, CATALOG_ID_BYTES_MAX + 1, "%" PRIx64, hash);
+	return room;
+}
+
+static int add_published(struct search *search, const struct catalog_value *row)
+{
+	char room[CATALOG_ID_BYTES_MAX + 1];
+	struct node_base_keys keys;
+	int r = tools_idset_add(&search->published, catalog_value_get_text(row, "id"));
+
+	if (r == 0 && node_base_keys_from_value(catalog_value_get(row, "keys"), &keys) == 0)
+		r = tools_idset_add(&search->contents,
+				    hash_text(keys.exact[NODE_BASE_CONTENT], room));
+	return r;
+}
 
 static int load_rows(void *arg, struct node_match *match)
 {
@@ -44,8 +66,7 @@ static int load_rows(void *arg, struct node_match *match)
 			if (catalog_one_of_words(catalog_value_get_text(row, "state"), "listed") &&
 			    catalog_value_get(row, "hold") == NULL &&
 			    !catalog_value_get_bool(row, "adoptable"))
-				r = tools_idset_add(&search->published,
-						    catalog_value_get_text(row, "id"));
+				r = add_published(search, row);
 		}
 	} while (r == 0 && catalog_value_get(page, "cursor") != NULL);
 	catalog_value_free(page);
@@ -58,14 +79,32 @@ static int collect(void *arg, const struct catalog_reader_record *record,
 	struct search *search = arg;
 	const char *prefix = catalog_value_get_text(search->input->source, "prefix");
 	char room[CATALOG_ID_BYTES_MAX + 1];
+	uint64_t hash;
 
 	(void)repairs;
 	if (record->id == NULL || !record->hold.is_undecided ||
 	    !node_layout_has_key(record->hold.column, search->key) ||
 	    catalog_value_count(search->values) == VALUES_MAX ||
+	    catalog_value_get_bool(search->values, record->hold.value) ||
 	    !tools_idset_has(&search->published, catalog_prefix_apply(prefix, record->id, room)))
 		return 0;
-	return catalog_value_set(search->values, record->hold.value, catalog_value_new_bool(true));
+	hash = node_base_hash(&search->hashing, record->encoded.bytes, record->encoded.len);
+	return catalog_value_set(
+		search->values, record->hold.value,
+		catalog_value_new_bool(tools_idset_has(&search->contents, hash_text(hash, room))));
+}
+
+/* A value that only changed records have may be new, so it must pass as in a new column. */
+static int drop_doubtful(void *arg, const struct catalog_reader_record *record,
+			 const struct catalog_value *repairs)
+{
+	struct search *search = arg;
+
+	(void)repairs;
+	if (record->hold.is_undecided && node_layout_has_key(record->hold.column, search->key) &&
+	    !catalog_value_get_bool(search->values, record->hold.value))
+		catalog_value_free(catalog_value_take(search->values, record->hold.value));
+	return 0;
 }
 
 /* A record names only one of the cells that hold it, so the other columns are turned off. */
@@ -88,17 +127,25 @@ static int complete_column(const struct tools_accepted_input *input, const char 
 	r = trial == NULL || search.values == NULL ? -ENOMEM
 						   : node_layout_set_hold(trial, key, true);
 	if (r == 0)
+		r = node_base_source_init(options.salt, NULL, &search.hashing);
+	if (r == 0)
 		r = node_match_new(&options, &match);
 	if (r == 0)
 		r = input->read(input->arg, trial, node_match_record, match);
 	if (r == 0)
 		r = node_match_finish(match);
+	if (r == 0)
+		r = catalog_value_set(trial, "added", catalog_value_take(trial, "holds"));
+	if (r == 0)
+		r = input->read(input->arg, trial, drop_doubtful, &search);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(search.values); i++) {
 		(void)catalog_value_at(search.values, i, &value); /* only for the key */
-		r = node_layout_accept(layout, key, value, true);
+		if (value[0] != '\0' || catalog_value_get_bool(search.values, value))
+			r = node_layout_accept(layout, key, value, true);
 	}
 	node_match_free(match);
 	tools_idset_close(&search.published);
+	tools_idset_close(&search.contents);
 	catalog_value_free(search.values);
 	catalog_value_free(trial);
 	return r;

@@ -15,8 +15,9 @@ struct tools_accepted_input {
 };
 
 /* Accept the undecided values of the rows that are listed and not held, unless the layout's values
- * are complete.  Reads the input once for each column that holds rows.  Returns 0, a callback's
- * error, or as node_match_finish(). */
+ * are complete.  A value that is not clearly public also needs a record that equals its base. Reads
+ * the input twice for each column that holds rows.  Returns 0, a callback's error, or as
+ * node_match_finish(). */
 int tools_accepted_complete(const struct tools_accepted_input *input, struct catalog_value *layout);
 
 #endif
