@@ -206,6 +206,8 @@ int node_erased_merge(struct catalog_txn *txn, uint32_t log, enum node_source_pa
 
 	if (r != 0 || bytes.len == 0)
 		return r;
+	if (bytes.len % len != 0) /* it would shift the stored hashes */
+		return -EIO;
 	r = catalog_buffer_append(&set, bytes.bytes, bytes.len);
 	if (r == 0 && stored.len > 0)
 		r = catalog_buffer_append(&set, stored.bytes, stored.len);

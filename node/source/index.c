@@ -47,7 +47,7 @@ static uint64_t hash_of(const struct node_base_keys *keys, size_t n)
 	uint64_t title = keys->exact[NODE_BASE_TITLE], link = keys->exact[NODE_BASE_LINK],
 		 text = keys->exact[NODE_BASE_DESCRIPTION];
 	const uint64_t hashes[BUCKETS] = {title, link, pair(title, link), pair(link, text),
-					  pair(title, link == 0 && text == 0 ? 1 : text)};
+					  pair(title, link == 0 && text == 0 ? title : text)};
 
 	return hashes[n];
 }

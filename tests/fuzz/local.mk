@@ -239,6 +239,10 @@ FUZZ_TARGETS += %D%/fuzz_base
 %C%_fuzz_base_SOURCES = %D%/fuzz_base.c $(FUZZ_MAIN)
 %C%_fuzz_base_LDADD = $(NODE) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_source_store
+%C%_fuzz_source_store_SOURCES = %D%/fuzz_source_store.c $(FUZZ_MAIN)
+%C%_fuzz_source_store_LDADD = $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_use
 %C%_fuzz_use_SOURCES = %D%/fuzz_use.c $(FUZZ_MAIN)
 %C%_fuzz_use_LDADD = $(CATALOG) $(FUZZ_ENGINE)
