@@ -2,23 +2,27 @@
 """The review shows what the gate holds or keeps back, and only a tick confirms it."""
 from __future__ import annotations
 
-from client import Browser, Page, Site
+import json
+
+from client import Browser, Page, Site, wait_for
+from test_portals import ALLOW, Portal
 from test_review import counts, has_button
 from test_review_rows import choose, control, prepare
-from uploading import listings, publish, review, settle
+from test_source_requests import call
+from uploading import listings, publish, review, settle, upload
 
 REVIEW = "Review changes"
 FARMS = "ID,Title,Description,Access rights\n1,Farms,Census of {},{}\n2,Herds,Cattle by county,{}\n"
 
 
-def update(user: Browser, source: str, content: str) -> Page:
+def update(user: Browser, source: str, content: str, name: str = "list.csv") -> Page:
     form = user.get("/upload", {"source": source})
-    return review(settle(form.submit("Upload and continue", files={"file": ("list.csv", content.encode())})))
+    return review(settle(form.submit("Upload and continue", files={"file": (name, content.encode())})))
 
 
-def run(site: Site, source: str, content: str) -> None:
-    (site.work / "list.csv").write_text(content)
-    site.fedcat("publish", site.work / "list.csv", "--source", source, "--accept-layout")
+def run(site: Site, source: str, content: str, name: str = "list.csv", *options: str) -> None:
+    (site.work / name).write_text(content)
+    site.fedcat("publish", site.work / name, "--source", source, "--accept-layout", *options)
 
 
 def table(*titles: str) -> str:
@@ -147,9 +151,61 @@ def test_edits(site: Site, ann: Browser, ben: Browser) -> None:
     assert titled(site, "Fares") == ["1"]
 
 
+def dataverse(embargo: str | None = None, **flags: bool) -> str:
+    file = {"label": "a.csv", "dataFile": {"id": 7, "embargo": embargo and {"dateAvailable": embargo}}, **flags}
+    title = {"typeName": "title", "typeClass": "primitive", "multiple": False, "value": "Crops"}
+    return json.dumps({"persistentUrl": "https://doi.org/10.5072/A", "datasetVersion": {
+        "datasetPersistentId": "doi:10.5072/A", "versionState": "RELEASED", "releaseTime": "2020-01-01T00:00:00Z",
+        "metadataBlocks": {"citation": {"fields": [title]}}, "files": [file]}})
+
+
+def test_end_of_embargo(site: Site, ann: Browser, ben: Browser) -> None:
+    def restrictions() -> int:
+        listing, = listings(site).values()
+        return ("accessRights" in listing) + ("rights" in listing["distribution"][0])
+
+    for closed in (dataverse("2021-01-01", restricted=False), dataverse(restricted=True)):
+        for content, count in ((closed, 2), (dataverse(), 2), (dataverse(restricted=False), 0), (closed, 2)):
+            run(site, "crops", content, "a.json")
+            assert restrictions() == count, (content, listings(site))
+        page = update(ann, "crops", dataverse(restricted=False), "a.json")
+        assert "has relaxed a restriction" in page.text and "no longer states" not in page.text, page
+        takes = {box.all("input")[0].attrs["name"]: "take" for box in page.all("fieldset.conflict")}
+        publish(ben.get(choose(page, "Decisions", takes).path))
+        assert restrictions() == 0
+
+
+def test_stored_mapping(site: Site, ann: Browser, ben: Browser) -> None:
+    def shop(count: int) -> str:
+        return json.dumps({"dataset": [{"identifier": f"d{i}", "title": f"Zebulon {i}", "label": f"Port {i}"}
+                                       for i in range(count)]})
+
+    def check(count: int) -> None:
+        assert len(listings(site)) == count and "Zebulon" not in str(listings(site)), listings(site)
+
+    (site.work / "only.jq").write_text("def record: {identifier, title: .label};")
+    run(site, "shop", shop(3), "shop.json", "--mapping", str(site.work / "only.jq"))
+    publish(ben.get(update(ann, "shop", shop(4), "shop.json").path))
+    check(4)
+    publish(ben.get(review(upload(ann, "export.json", shop(5).encode())).path))
+    check(5)
+    portal = Portal("127.0.0.1")
+    portal.table = shop(6)
+    site.fedcat("source", "set", "shop", "--url", portal.url + "/shop.json", "--every", "1d")
+    site.fedcat("harvest", "--once", *ALLOW)
+    check(6)
+    portal.table = shop(7)
+    settings = call(site, "source-list", name="shop")["sources"][0]["portal"]
+    call(site, "source-set", source={"name": "shop", "portal": {**settings, "review": True}})
+    site.fedcat("harvest", "--once", *ALLOW)
+    wait_for(lambda: not list(site.dir.glob("spool/run*")), "the editor to read the run")
+    publish(ben.get("/sources/shop").click("Open the draft"))
+    check(7)
+
+
 def main() -> None:
     for test in (test_restrictions, test_unattended_run, test_deliberate_edits, test_erased_text, test_matches,
-                 test_edits):
+                 test_edits, test_end_of_embargo, test_stored_mapping):
         with Site("--two-people", "yes") as site:
             test(site, site.sign_in("ann"), site.sign_in("ben"))
 

@@ -28,6 +28,8 @@ class Signer(Log):
         for form in (form for form in page.forms if form.action.endswith("/sign")):
             while changes := json.loads(form.submit().body).get("changes"):
                 for change in changes:
+                    if change.get("eraseOlder"):
+                        self.add(WITHDRAW, change["id"], {"erase": True})
                     if change["type"] == "put":
                         self.add(PUT, change["id"], base64.b64decode(change["body"]))
                     else:
