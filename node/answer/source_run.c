@@ -239,6 +239,8 @@ int node_source_run_end(struct node_source_run *run, bool is_complete,
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		catalog_map_count(&counts, keys[i], catalog_value_get_count(*answer, keys[i]));
 	ending.result = catalog_map_of("counts", counts);
+	if (run->newly_waiting > 0)
+		catalog_map_count(&ending.result, "waiting_runs", 1);
 	if (run->loosened > 0)
 		catalog_map_value(&ending.result, "loosened_ids",
 				  catalog_value_clone(run->loosened_ids));

@@ -149,7 +149,12 @@ int node_source_store_result(struct catalog_txn *txn, uint32_t log, const char *
 	struct catalog_value *dated = catalog_value_clone(result),
 			     *loosened = catalog_value_new_list(), *old;
 	int r = node_source_store_get(txn, log, NODE_SOURCE_RESULT, name, &old);
+	/* This count accumulates, so that the next result does not hide new waiting rows. */
+	uint64_t runs = catalog_value_get_count(old, "waiting_runs") +
+			(catalog_value_get_count(result, "waiting_runs") > 0);
 
+	if (runs > 0)
+		catalog_map_count(&dated, "waiting_runs", runs);
 	add_loosened(&r, result, loosened);
 	add_loosened(&r, old, loosened);
 	catalog_value_free(old);

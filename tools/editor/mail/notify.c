@@ -250,7 +250,7 @@ static int report_failure(struct editor *editor, const struct catalog_value *sou
 	return r;
 }
 
-/* Report that rows have started to wait, or that the last run has added some. */
+/* Report that runs since the last check have added waiting rows. */
 static int report_waiting(struct editor *editor, const struct catalog_value *source,
 			  const struct catalog_buffer *old, struct catalog_buffer *now)
 {
@@ -259,16 +259,14 @@ static int report_waiting(struct editor *editor, const struct catalog_value *sou
 	const char *name = catalog_value_get_text(source, "name");
 	int64_t count =
 		catalog_value_get_int(counts, "waiting", -1); /* failures and reviews lack it */
+	uint64_t runs = catalog_value_get_count(result, "waiting_runs");
 	size_t start = now->len;
-	char run[64];
+	char state[64];
 	int r = 0;
-	bool is_new = count != 0 && note_state(&r, old, now, name, " waiting");
 
-	snprintf(run, sizeof run, " waiting %lld %lld", (long long)count,
-		 (long long)catalog_value_get_int(result, "time", 0));
-	if (catalog_value_get_count(counts, "newly_waiting") > 0)
-		is_new |= note_state(&r, old, now, name, run);
-	if (is_new && (count < 0 || !editor_notify_source(editor, "waiting", name)))
+	snprintf(state, sizeof state, " waiting %llu", (unsigned long long)runs);
+	if (runs > 0 && note_state(&r, old, now, name, state) && count != 0 &&
+	    !editor_notify_source(editor, "waiting", name))
 		now->len = start;
 	return r;
 }
