@@ -242,6 +242,12 @@ static int add_item(struct comparison *comparison, const char *id, const struct 
 	if (r != 0)
 		return r;
 	r = node_source_describe(source, txn, id, comparison->wants_edited, listing, fields);
+	if (r == 0 && catalog_value_get(*fields, "hold") != NULL) {
+		struct node_source_waiting waiting;
+
+		r = node_source_row_waiting(txn, source->log, NODE_SOURCE_WAITING, id, &waiting);
+		catalog_map_optional(fields, "waiting", waiting.reason);
+	}
 	if (r == 0 && listing != NULL)
 		r = node_source_decide(source, txn, id, item, true, &decision);
 	catalog_store_end(txn);

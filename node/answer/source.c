@@ -88,9 +88,17 @@ static int read_waiting(const struct call *call, const char *id,
 {
 	int r = node_source_row_waiting(call->txn, call->source.log, NODE_SOURCE_WAITING, id,
 					ret_waiting);
+	bool is_over;
 
-	if (r != 0 || state->hold != NODE_SOURCE_NOT_HELD ||
-	    (node_source_row_is_held(ret_waiting) ? state->row.is_released : !state->is_listed))
+	if (r != 0 || ret_waiting->reason == NULL)
+		return r;
+	if (strcmp(ret_waiting->reason, "undecided") == 0)
+		is_over = state->hold != NODE_SOURCE_VISIBILITY;
+	else
+		is_over = state->hold != NODE_SOURCE_NOT_HELD ||
+			  (node_source_row_is_held(ret_waiting) ? state->row.is_released
+								: !state->is_listed);
+	if (is_over)
 		ret_waiting->reason = NULL;
 	return r;
 }

@@ -170,6 +170,24 @@ def test_waiting_rows() -> None:
         check_nothing_else()
 
 
+def test_undecided_rows() -> None:
+    """Each step has two runs between two mail checks."""
+    table, rows = site.work / "parks.csv", "id,title,Publish on portal?\n"
+    for added, is_reported in (("1,Parks,yes\n2,Pay,no\n", False), ("3,Keys,ask Jo\n", True), ("4,Loans,no\n", False),
+                               ("5,Moles,ask Jo\n", True)):
+        rows += added
+        table.write_text(rows)
+        site.stop_editor()
+        for _ in range(2):
+            site.fedcat("publish", table, "--source", "parks", "--accept-layout")
+        (site.work / "editor.log").write_text("")
+        site.start_editor()
+        if is_reported:
+            subject, text = server.take(ANN)
+            assert subject == "Some rows need a decision" and site.url + "/sources/parks" in text, text
+        check_nothing_else()
+
+
 def test_hosted_source(url: str) -> None:
     def harvest() -> None:
         site.fedcat("harvest", "--once", *ALLOW, status=None)
@@ -292,5 +310,6 @@ with MailSite("--two-people", "yes") as site:
     test_refusals()
     test_hosted_source(test_sources())
     test_waiting_rows()
+    test_undecided_rows()
     test_tls()
     test_full_queue()

@@ -351,6 +351,36 @@ def check_draft_for_each_run(site: Site, portal: Portal) -> None:
     assert "1 changed" in site.fedcat("harvest", "--once", *ALLOW).stdout
 
 
+def check_restrictions_in_drafts(site: Site, portal: Portal) -> None:
+    """A run's draft has no author, but whoever confirms a change in it becomes one."""
+    def run(year: int, first: str, second: str, more: str = "") -> Page:
+        portal.table = table.format(year, first, second) + more
+        site.fedcat("harvest", "--once", *ALLOW)
+        wait_for(lambda: not list(site.dir.glob("spool/run*")), "the editor to read the run")
+        return ben.get("/sources/portal").click("Open the draft")
+
+    def access() -> list[str | None]:
+        return [listing.get("accessRights") for _, listing in sorted(listings(site).items())]
+
+    ann, ben = site.sign_in("ann"), site.sign_in("ben")
+    table = "id,title,access rights,Publish on portal?\n1,Farms {},{},yes\n2,Herds,{},yes\n"
+    portal.table = table.format(2020, "restricted", "restricted")
+    page = connect(ann, portal.url + "/list.csv")
+    site.fedcat("harvest", "--once", *ALLOW)
+    publish(ben.get(review(fetched(page)).path).submit("Publish", {"review_runs": "yes"}))
+    publish(run(2021, "", "public"))
+    assert access() == ["restricted"] * 2 and "2021" in str(listings(site))
+
+    page = run(2022, "", "public").click("Decisions")
+    page.submit("Publish", {f"0:{key}": "take" for key in listings(site)})
+    page = run(2022, "", "public")  # the same input keeps the draft and its authors
+    assert ben.post(page.path + "/publish", page.form("Submit for approval").pairs).status == 403
+    assert access() == ["restricted"] * 2
+    publish(ann.get(page.path))
+    assert access() == [None, "public"]
+    assert "ask Jo" in run(2022, "", "public", "3,Keys,,ask Jo\n").click("Left out").text
+
+
 def main() -> None:
     with Host() as site:
         browser, portal = site.sign_in("steward"), Portal("127.0.0.1")
@@ -367,6 +397,8 @@ def main() -> None:
         check_two_people(site, Portal("127.0.0.1"))
     with Site("--two-people", "yes") as site:
         check_draft_for_each_run(site, Portal("127.0.0.1"))
+    with Site("--two-people", "yes") as site:
+        check_restrictions_in_drafts(site, Portal("127.0.0.1"))
 
 
 if __name__ == "__main__":

@@ -70,6 +70,24 @@ def test_unattended_run(site: Site, ann: Browser, _: Browser) -> None:
         assert page.all("#loosened-rows")[0].text.endswith("farms (1) 2"), page
 
 
+def test_undecided_values(site: Site, ann: Browser, ben: Browser) -> None:
+    def waiting() -> list[str]:
+        return [one.text for section in ann.get("/").all("#waiting-rows") for one in section.all("p")]
+
+    rows = "ID,Title,Classification\n1,Parks,Open\n2,Pay,Confidential\n"
+    run(site, "parks", rows + "3,Keys,Open\n")
+    assert not waiting()
+    rows += "3,Keys,Official\n4,Moles,Tier B\n"
+    run(site, "parks", rows)
+    assert waiting() == ["3 Classification Official New value", "4 Classification Tier B New value"], waiting()
+    site.fedcat("source", "set", "parks", "--public", "Classification=Official")
+    run(site, "parks", rows)
+    assert waiting() == ["4 Classification Tier B New value"] and titled(site, "Keys"), waiting()
+    page = ann.get(update(ann, "parks", rows).path + "/columns")
+    publish(ben.get(review(page, {control(page, "refuse-"): "yes"}).path))
+    assert not waiting() and not titled(site, "Moles"), waiting()
+
+
 def test_deliberate_edits(site: Site, ann: Browser, ben: Browser) -> None:
     run(site, "farms", FARMS.format(2020, "", ""))
     run(site, "farms", FARMS.format(2020, "restricted", "restricted"))
@@ -205,7 +223,7 @@ def test_stored_mapping(site: Site, ann: Browser, ben: Browser) -> None:
 
 def main() -> None:
     for test in (test_restrictions, test_unattended_run, test_deliberate_edits, test_erased_text, test_matches,
-                 test_edits, test_end_of_embargo, test_stored_mapping):
+                 test_edits, test_undecided_values, test_end_of_embargo, test_stored_mapping):
         with Site("--two-people", "yes") as site:
             test(site, site.sign_in("ann"), site.sign_in("ben"))
 

@@ -94,6 +94,8 @@ static struct catalog_value *make_hold(const struct catalog_reader_hold *cause)
 		catalog_map_text(&hold, "column", cause->column);
 		catalog_map_optional(&hold, "value", cause->value);
 	}
+	if (cause->is_undecided)
+		catalog_map_bool(&hold, "undecided", true);
 	return hold;
 }
 

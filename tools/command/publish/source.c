@@ -96,12 +96,12 @@ static const char *summarise(const struct catalog_value *result)
 		return "failed";
 	if (catalog_value_get_count(catalog_value_get(result, "counts"), "conflicts") > 0)
 		return "conflicts";
-	if (catalog_value_get_count(catalog_value_get(result, "counts"), "waiting") > 0)
-		return "rows waiting";
 	if (catalog_value_count(catalog_value_get(result, "new_columns")) > 0)
 		return "new columns";
 	if (catalog_value_count(catalog_value_get(result, "new_values")) > 0)
 		return "new values";
+	if (catalog_value_get_count(catalog_value_get(result, "counts"), "waiting") > 0)
+		return "rows waiting";
 	return result != NULL ? "ok" : "";
 }
 

@@ -136,6 +136,7 @@ static bool saves_row(const struct classifier *classifier, const struct editor_i
 	if (is_hidden(item))
 		return compared->hold[0] == '\0' &&
 		       (compared->visibility == NULL ||
+			compared->is_undecided != ((item->flags & EDITOR_ITEM_UNDECIDED) != 0) ||
 			(item->path[0] != '\0' &&
 			 strcmp(catalog_value_get_text(compared->visibility, "value"),
 				item->found) != 0));

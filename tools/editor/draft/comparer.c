@@ -103,6 +103,7 @@ static int pass_on(struct editor_comparer *comparer, const struct editor_item *i
 		.source = catalog_value_get_text(result, "source"),
 		.base = catalog_value_get_text(result, "base"),
 		.hold = is_visibility ? "" : catalog_value_get_text(hold, "reason"),
+		.is_undecided = strcmp(catalog_value_get_text(result, "waiting"), "undecided") == 0,
 		.visibility = is_visibility ? hold : NULL,
 		.conflicts = catalog_value_get(result, "conflicts"),
 		.reset = catalog_value_get(result, "reset"),

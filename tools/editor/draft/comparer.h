@@ -25,6 +25,7 @@ struct editor_compared {
 	const char *like;                       /* the id that a held item matches, or "" */
 	const struct catalog_value *conflicts, *reset;
 	bool is_held, is_taken, changes_row;
+	bool is_undecided; /* the node lists it as waiting for a decision about its value */
 };
 
 enum editor_question {

@@ -50,14 +50,16 @@ static int replace_earlier(struct run *run, const char *digest)
 	return r;
 }
 
-/* Whether the gate found something that no published draft has recorded. */
+/* Whether a row waits for a reason that no published draft has recorded. */
 static bool needs_decision(const struct editor_plan *plan)
 {
 	struct editor_item item;
 	size_t cursor = 0;
 
 	while (editor_plan_next(plan, &cursor, &item) == 0)
-		if (editor_item_waiting(&item) != NULL && (item.flags & EDITOR_ITEM_SAVES_ROW) != 0)
+		if ((editor_item_waiting(&item) != NULL ||
+		     (item.flags & EDITOR_ITEM_UNDECIDED) != 0) &&
+		    (item.flags & EDITOR_ITEM_SAVES_ROW) != 0)
 			return true;
 	return false;
 }

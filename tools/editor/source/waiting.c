@@ -25,6 +25,7 @@ static void add_rows(struct group *group, const struct catalog_value *rows)
 			continue;
 		view = node_view_map(group->rows, NULL);
 		node_view_copy(view, row, "id like");
+		node_view_copy(view, catalog_value_get(row, "hold"), "column value");
 		node_view_text(view, "cause", catalog_value_get_text(row, "waiting"));
 	}
 }

@@ -123,6 +123,7 @@ void editor_visibility_read(const struct editor_fields *form, struct catalog_val
 	read_boxes(form, "value", "private", false, &values);
 	read_boxes(form, "key", "hold", true, &holds);
 	read_boxes(form, "cell", "accept", true, &cells);
+	read_boxes(form, "cell", "refuse", false, &cells);
 	if (cells == NULL || catalog_value_count(cells) > 0)
 		catalog_map_value(changes, "accepted", cells);
 	else
