@@ -3,6 +3,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -10,6 +11,8 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/search/translate/shared_table.h"
+#include "catalog/ledger/log/rotation.h"
+#include "catalog/ledger/publish/prefix.h"
 #include "node/answer/acting.h"
 #include "node/answer/hosting.h"
 #include "node/answer/own_log.h"
@@ -23,6 +26,7 @@
 #include "node/decision/file.h"
 #include "node/home/system_data.h"
 #include "node/log.h"
+#include "node/source/store.h"
 
 #define OP_MAX 40 /* bytes of a name that is quoted in an error */
 
@@ -56,6 +60,22 @@ static int64_t monotonic_s(void)
 static void note_own_log(struct node_control *control)
 {
 	(void)node_own_log_note(&control->options, &control->signed_here, NULL);
+}
+
+static void save_decisions(struct node_control *control)
+{
+	const struct node_control_options *options = &control->options;
+	int r;
+
+	if (!control->has_unsaved_decisions || options->dir == NULL ||
+	    catalog_store_subscriber(options->store) == NULL)
+		return;
+	r = node_decision_file_save(options->dir, options->store, options->charter);
+	control->has_unsaved_decisions = r != 0 || control->publishing != NULL;
+	if (r != 0 && options->log != NULL)
+		node_log_line(options->log, NODE_LOG_WARNING,
+			      "cannot save %s/decisions: %s; will retry after the next change",
+			      options->dir, node_error_words(r));
 }
 
 int node_control_new(const struct node_control_options *options, struct node_control **ret_control)
@@ -124,6 +144,7 @@ static void end_run(struct node_session *session)
 	node_publish_free(session->run);
 	session->run = NULL;
 	session->control->publishing = NULL;
+	save_decisions(session->control); /* also if the run was abandoned */
 }
 
 void node_control_session_set_origin(struct node_session *session,
@@ -214,12 +235,29 @@ static int check_run(const struct node_session *session, struct node_error *erro
 			      "with publish-begin");
 }
 
+/* Whether the store has recorded the request's plain prefix. */
+static bool knows_prefix(const struct node_control_options *options, const struct catalog_value *request)
+{
+	char name[CATALOG_PREFIX_BYTES_MAX + 2];
+	struct catalog_span row = {0};
+	struct catalog_txn *txn;
+
+	if (snprintf(name, sizeof name, ":%s", catalog_value_get_text(request, "prefix")) == 1 ||
+	    options->member == NULL || catalog_store_begin(options->store, &txn) != 0)
+		return false;
+	(void)node_source_store_read(txn, options->member->index, NODE_SOURCE_SETTINGS, name,
+				     &row); /* or it stays empty */
+	catalog_store_end(txn);
+	return row.len > 0;
+}
+
 /* With "items", this request is a whole run, so that no other run is refused because of it.  The
  * response is then that of publish-put. */
 static int handle_begin(struct node_session *session, const struct catalog_value *request,
 			struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	struct catalog_value *end = NULL;
+	bool knew_prefix = knows_prefix(&session->control->options, request);
 	int r = check_free(session, ret_error);
 
 	if (r == 0)
@@ -227,6 +265,8 @@ static int handle_begin(struct node_session *session, const struct catalog_value
 				       ret_answer, ret_error);
 	if (r == 0)
 		session->control->publishing = session;
+	if (!knew_prefix && knows_prefix(&session->control->options, request))
+		session->control->has_unsaved_decisions = true;
 	if (r != 0 || catalog_value_get(request, "items") == NULL)
 		return r;
 	catalog_map_drop(ret_answer);
@@ -361,28 +401,32 @@ static void warn_of_rotation(const struct node_control_options *options,
 	(void)catalog_value_set(answer, "warning", catalog_value_new_string(NODE_REVOKED_WARNING));
 }
 
+/* A pending routine rotation records the end of each batch. */
+static bool is_rotating(const struct node_control_options *options)
+{
+	struct catalog_txn *txn;
+	bool is_open;
+
+	if (options->member == NULL || catalog_store_begin(options->store, &txn) != 0)
+		return false;
+	is_open = catalog_rotation_is_open(txn, options->member) == 1;
+	catalog_store_end(txn);
+	return is_open;
+}
+
 /* Saving reads the rows of all sources, so plain publishing and the batches of a run skip it. */
-static void save_decisions(struct node_control *control, const struct node_requests_row *op,
+static void note_decisions(struct node_control *control, const struct node_requests_row *op,
 			   const struct catalog_value *request)
 {
-	const struct node_control_options *options = &control->options;
-	int r;
+	bool decides = (op->effects & NODE_REQUESTS_DECIDES) != 0 ||
+		       catalog_value_get(request, "source") != NULL ||
+		       catalog_value_get_bool(request, "erase") ||
+		       catalog_value_get_bool(request, "erase_older") ||
+		       ((op->effects & NODE_REQUESTS_REVOCABLE) != 0 && is_rotating(&control->options));
 
-	if ((op->effects & NODE_REQUESTS_DECIDES) != 0 ||
-	    catalog_value_get(request, "source") != NULL || catalog_value_get_bool(request, "erase") ||
-	    catalog_value_get_bool(request, "erase_older"))
-		control->has_unsaved_decisions = true;
-	else if (control->publishing != NULL)
-		return;
-	if (!control->has_unsaved_decisions || op->step != NULL || options->dir == NULL ||
-	    catalog_store_subscriber(options->store) == NULL)
-		return;
-	r = node_decision_file_save(options->dir, options->store, options->charter);
-	control->has_unsaved_decisions = r != 0 || control->publishing != NULL;
-	if (r != 0 && options->log != NULL)
-		node_log_line(options->log, NODE_LOG_WARNING,
-			      "cannot save %s/decisions: %s; will retry after the next change",
-			      options->dir, node_error_words(r));
+	control->has_unsaved_decisions |= decides;
+	if (control->publishing == NULL || (decides && op->step == NULL))
+		save_decisions(control);
 }
 
 int node_control_handle(struct node_session *session, const struct catalog_value *request,
@@ -413,7 +457,7 @@ int node_control_handle(struct node_session *session, const struct catalog_value
 	if (op->kind != NODE_CONTROL_WRITE)
 		return r;
 	note_own_log(session->control); /* also of what was signed before it failed */
-	save_decisions(session->control, op, request);
+	note_decisions(session->control, op, request);
 	node_trail_report(&session->trail, &session->control->options, session->run == NULL);
 	if (r == 0)
 		warn_of_rotation(options_of(session), op, *ret_answer);

@@ -373,6 +373,7 @@ static const struct node_requests_row rows[] = {
 	{"source-remove", WRITE, SESSION(SOURCE), .allow = PUBLISHER | TENANT, .effects = DECIDES,
 	 .parameters = {{"name", CATALOG_VALUE_STRING, NEEDED, ID_MAX}}},
 	{"source-result", WRITE, NODE(node_source_answer_write), .allow = PUBLISHER | TENANT,
+	 .effects = DECIDES,
 	 .parameters = {{"name", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
 			{"result", CATALOG_VALUE_MAP, NEEDED, 0}}},
 	{"source-run", WRITE, NODE(node_source_answer_write), .allow = PUBLISHER | TENANT,
