@@ -19,10 +19,12 @@ static int merge_tokens(struct tools_later *later)
 {
 	struct node_token *other = NULL, *own = NULL;
 	size_t other_count = 0, count = 0;
+	const char *outcome = "stays revoked";
 	int r = 0;
 
 	if (node_tokens_read(later->replaced, &other, &other_count, NULL) != 0)
-		return -EBADMSG;
+		outcome = "is revoked, because the replaced file is damaged; replace it with "
+			  "'fedcat token make'";
 	(void)node_tokens_read(later->dir, &own, &count, NULL); /* else none is valid */
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		size_t k = 0;
@@ -32,8 +34,8 @@ static int merge_tokens(struct tools_later *later)
 			k++;
 		if (k == other_count &&
 		    (r = node_tokens_remove(later->dir, own[i].name, NULL)) == 0)
-			r = catalog_buffer_print(&later->kept, "Token \"%s\" stays revoked.\n",
-						 own[i].name);
+			r = catalog_buffer_print(&later->kept, "Token \"%s\" %s.\n", own[i].name,
+						 outcome);
 	}
 	free(other);
 	free(own);
@@ -74,15 +76,15 @@ static bool agree(const struct catalog_value *a, const struct catalog_value *b, 
 	return a == NULL || b == NULL ? a == b : catalog_value_equal(a, b);
 }
 
-/* Keep only the entries that both files have. */
+/* Keep only the entries that both files have.  A damaged file has none. */
 static int merge_grants(struct tools_later *later, const char *name)
 {
 	struct catalog_value *own = read_object(later->dir, name);
 	struct catalog_value *other = read_object(later->replaced, name);
 	size_t count = catalog_value_count(own);
-	int r = other != NULL ? 0 : -EBADMSG;
+	int r = 0;
 
-	for (size_t i = count; r == 0 && i-- > 0;) {
+	for (size_t i = count; i-- > 0;) {
 		const char *key;
 
 		(void)catalog_value_at(own, i, &key);
@@ -127,7 +129,9 @@ static int merge_account(struct tools_later *later, const char *folder, const ch
 		outcome = "stays removed";
 		r = tools_tree_unlink(later->dir, name);
 	} else if (catalog_value_get(other, "name") == NULL) {
-		r = catalog_buffer_print(&later->unknown, "%s\n", name);
+		outcome = "is removed, because the replaced file is damaged; add it again with "
+			  "'fedcat editor invite'";
+		r = tools_tree_unlink(later->dir, name);
 	} else if (own != NULL && !catalog_value_equal(own, other)) {
 		merged = catalog_value_clone(is_older(other, own) ? own : other);
 		catalog_map_text(
@@ -217,18 +221,33 @@ static int merge_columns(struct tools_later *later, const char *name)
 struct config {
 	struct catalog_buffer text;
 	size_t head_len; /* of the text before the first section */
-	struct catalog_value
-		*sections; /* a map from headers to lists of alternating keys and values */
+	/* A map from headers to lists of {[key], [value], text}, one for each header or setting.
+	 * The text is its line and the comments that follow. */
+	struct catalog_value *sections;
 	bool needs_two_people;
 };
 
+/* The length of a line together with the comments and empty lines after it. */
+static size_t commented_len(const char *line)
+{
+	size_t len = 0;
+
+	do {
+		len += strcspn(line + len, "\n");
+		len += line[len] != '\0';
+	} while (line[len] != '\0' &&
+		 strchr("#\n", line[len + strspn(line + len, " \t\r")]) != NULL);
+	return len;
+}
+
 static int parse_config(struct node_config_file *file, struct config *config)
 {
-	bool is_head = true;
+	const char *text = (const char *)config->text.bytes;
 	int r;
 
 	while ((r = node_config_file_next(file, NULL)) == 1) {
-		struct catalog_value *lines;
+		struct catalog_value *lines, *line;
+		size_t at;
 
 		r = 0;
 		if (file->section == NULL) {
@@ -238,20 +257,20 @@ static int parse_config(struct node_config_file *file, struct config *config)
 				return -EBADMSG;
 			continue;
 		}
-		if (is_head) {
-			config->head_len = (size_t)(file->section - (const char *)file->text.bytes);
-			while (config->head_len > 0 &&
-			       config->text.bytes[config->head_len - 1] != '\n')
-				config->head_len--;
-			is_head = false;
-		}
+		at = (size_t)((file->key != NULL ? file->key : file->section) -
+			      (const char *)file->text.bytes);
+		while (at > 0 && text[at - 1] != '\n')
+			at--;
+		if (at < config->head_len)
+			config->head_len = at;
 		lines = catalog_value_take(config->sections, file->section);
 		if (lines == NULL)
 			lines = catalog_value_new_list();
-		if (file->key != NULL) {
-			catalog_map_push(&r, lines, catalog_value_new_string(file->key));
-			catalog_map_push(&r, lines, catalog_value_new_string(file->value));
-		}
+		line = catalog_map_of(
+			"text", catalog_value_new_string_n(text + at, commented_len(text + at)));
+		catalog_map_optional(&line, "key", file->key);
+		catalog_map_optional(&line, "value", file->value);
+		catalog_map_push(&r, lines, line);
 		catalog_map_put(&r, config->sections, file->section, lines);
 		if (r != 0)
 			return r;
@@ -286,9 +305,9 @@ static int open_config(const char *dir, const char *name, struct config *ret_con
 	return r;
 }
 
-static const char *text_at(const struct catalog_value *list, size_t i)
+static const char *text_at(const struct catalog_value *list, size_t i, const char *part)
 {
-	return catalog_value_text(catalog_value_at(list, i, NULL));
+	return catalog_value_get_text(catalog_value_at(list, i, NULL), part);
 }
 
 /* Keep the later version of a mapping file that the restore has replaced. */
@@ -314,12 +333,40 @@ static int keep_mapping(struct tools_later *later, const char *name)
 	return r;
 }
 
-static bool has_text(const struct catalog_value *list, const char *text)
+static bool has_text(const struct catalog_value *list, const char *part, const char *text)
 {
 	for (size_t i = 0; i < catalog_value_count(list); i++)
-		if (strcmp(text_at(list, i), text) == 0)
+		if (strcmp(text_at(list, i, part), text) == 0)
 			return true;
 	return false;
+}
+
+static int append_lines(struct catalog_buffer *text, const char *lines)
+{
+	bool is_open = text->len > 0 && text->bytes[text->len - 1] != '\n';
+
+	return catalog_buffer_print(text, "%s%s", is_open ? "\n" : "", lines);
+}
+
+/* Append as comments the lines of a file that the merged text lacks. */
+static int append_unused(struct catalog_buffer *text, const struct config *config,
+			 const char *title)
+{
+	const char *line = (const char *)config->text.bytes;
+	int r = 0;
+
+	for (size_t len = 0; r == 0 && *line != '\0'; line += len) {
+		len = strcspn(line, "\n");
+		len += line[len] != '\0';
+		if (text->len > 0 && memmem(text->bytes, text->len, line, len) != NULL)
+			continue;
+		r = append_lines(text, title);
+		if (r == 0)
+			r = catalog_buffer_print(text, "%s%.*s", line[0] == '#' ? "" : "# ",
+						 (int)len, line);
+		title = "";
+	}
+	return r;
 }
 
 /* Append the later form of a section, with the columns that the backup's omits. */
@@ -327,25 +374,24 @@ static int merge_section(struct tools_later *later, const char *header,
 			 const struct catalog_value *own, const struct catalog_value *other,
 			 struct catalog_buffer *text)
 {
-	int r;
+	int r = 0;
 
 	if (other == NULL && later->is_related)
 		return catalog_buffer_print(&later->kept, "Section [%s] stays removed.\n", header);
 	if (other == NULL)
 		other = own;
-	r = catalog_buffer_print(text, "\n[%s]\n", header);
-	for (size_t i = 0; r == 0 && i < catalog_value_count(other); i += 2) {
-		r = catalog_buffer_print(text, "%s = %s\n", text_at(other, i),
-					 text_at(other, i + 1));
-		if (r == 0 && strcmp(text_at(other, i), "mapping") == 0)
-			r = keep_mapping(later, text_at(other, i + 1));
+	for (size_t i = 0; r == 0 && i < catalog_value_count(other); i++) {
+		r = append_lines(text, text_at(other, i, "text"));
+		if (r == 0 && strcmp(text_at(other, i, "key"), "mapping") == 0)
+			r = keep_mapping(later, text_at(other, i, "value"));
 	}
-	for (size_t i = 0; r == 0 && i < catalog_value_count(own); i += 2) {
-		const char *key = text_at(own, i), *value = text_at(own, i + 1);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(own); i++) {
+		const char *key = text_at(own, i, "key"), *value = text_at(own, i, "value");
 
-		if ((strcmp(key, "map") == 0 && withholds(value) && !has_text(other, value)) ||
-		    (strcmp(key, "mapping") == 0 && !has_text(other, key)))
-			r = catalog_buffer_print(text, "%s = %s\n", key, value);
+		if ((strcmp(key, "map") == 0 && withholds(value) &&
+		     !has_text(other, "value", value)) ||
+		    (strcmp(key, "mapping") == 0 && !has_text(other, "key", key)))
+			r = append_lines(text, text_at(own, i, "text"));
 	}
 	if (r == 0 && !catalog_value_equal(own, other))
 		r = catalog_buffer_print(&later->kept, "Section [%s] keeps its later settings.\n",
@@ -375,6 +421,10 @@ static int merge_config(struct tools_later *later, const char *name)
 		r = merge_section(later, header, lines, catalog_value_get(other.sections, header),
 				  &text);
 	}
+	if (r == 0)
+		r = append_unused(&text, &own, "\n# Unused lines of the backup:\n");
+	if (r == 0)
+		r = append_unused(&text, &other, "\n# Unused lines of the replaced file:\n");
 	if (r == 0 && later->kept.len > before)
 		r = tools_tree_write(later->dir, name, catalog_buffer_span(&text));
 	catalog_buffer_close(&text);
