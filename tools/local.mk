@@ -51,6 +51,7 @@ libtools_a_SOURCES = \
 	%D%/command/operate/backup.c %D%/command/operate/backup.h \
 	%D%/command/operate/later.c %D%/command/operate/later.h \
 	%D%/command/operate/later_files.c %D%/command/operate/later_files.h \
+	%D%/command/operate/later_logs.c %D%/command/operate/later_logs.h \
 	%D%/command/operate/restore.c %D%/command/operate/restore.h \
 	%D%/command/operate/copy.c %D%/command/operate/copy.h \
 	%D%/command/prove/bundle.c %D%/command/prove/bundle.h \

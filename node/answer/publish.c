@@ -85,6 +85,33 @@ static int begin_withdrawing(struct node_publish *run, const struct catalog_valu
 	return node_withdrawing_new(&options, &run->withdrawing);
 }
 
+/* A rebuilt source cannot tell edits from its own values, so a person must review its next run.
+ * Its listings have no owner meanwhile, so no other run may take over its prefix. */
+static int check_rebuilt(const struct node_source *source, const struct catalog_value *request,
+			 struct node_error *error)
+{
+	const char *code = catalog_value_text(catalog_value_get(source->settings, "rebuilt"));
+	const char *given = catalog_value_get_text(catalog_value_get(request, "source"), "reviewed");
+	const char *held = code != NULL && strcmp(code, given) != 0 ? source->name : NULL;
+	bool adopts = code == NULL && !catalog_value_get_bool(source->settings, "has_run") &&
+		      (source->is_config || source->prefix[0] != '\0');
+
+	for (size_t i = 0; adopts && i < catalog_value_count(source->all); i++) {
+		const char *name;
+		const struct catalog_value *other = catalog_value_at(source->all, i, &name);
+
+		if (catalog_value_get(other, "rebuilt") != NULL &&
+		    strcmp(catalog_value_get_text(other, "prefix"), source->prefix) == 0)
+			held = name;
+	}
+	if (held == NULL)
+		return 0;
+	return node_error_set(error, -EPERM,
+			      "source %s was rebuilt without its record of edits, so nothing was "
+			      "published; restore a backup, or review a run in the editor or with "
+			      "'fedcat publish FILE --source %s --dry-run'", held, held);
+}
+
 static int open_source(struct node_publish *run, const struct catalog_value *request,
 		       struct node_error *error)
 {
@@ -98,7 +125,7 @@ static int open_source(struct node_publish *run, const struct catalog_value *req
 	if (source->settings == NULL)
 		source->prefix = run->prefix;
 	run->exact = catalog_value_get_bool(request, "exact");
-	return r;
+	return r != 0 || run->dry || run->exact ? r : check_rebuilt(source, request, error);
 }
 
 int node_publish_begin(const struct node_control_options *options,

@@ -393,13 +393,6 @@ static int select_source(struct lines *lines, const struct catalog_value *source
 			lines->error, -EPERM,
 			"source %s is a [harvest] section; run it with 'fedcat harvest'",
 			push->source);
-	if (catalog_value_get_bool(source, "rebuilt"))
-		return node_error_set(
-			lines->error, -EPERM,
-			"source %s was rebuilt after the loss of the store; restore a "
-			"backup, or review and publish it once in the editor or with "
-			"'fedcat publish'",
-			push->source);
 	lines->source = source;
 	return 0;
 }

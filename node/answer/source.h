@@ -13,6 +13,8 @@
  *     ("file", "portal", "config" for a [harvest] section, "prefix" for a plain --prefix, whose
  *     name is ":" and the prefix), revision (0: not saved), [has_run], [result], [run_requested:
  *     seconds] and, in source-list, listings, held and [unconfigured] (its section is gone).
+ *     After the loss of the store they add [rebuilt: code].  publish-begin then needs dry, exact or
+ *     [reviewed: code] in the settings, and the end of that run removes the mark.
  * hold      {reason: "erased"|"withdrawn"|"unticked"|"visibility", [column], [value]}
  *     The first two follow from the log: the id was erased, or withdrawn with a reason other than
  *     those of node_withdrawing_reason().  "visibility" ends when the source offers the record

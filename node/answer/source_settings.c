@@ -47,7 +47,7 @@ static const struct node_parameter source_fields[NODE_PARAMETERS_MAX] = {
 	{"absent_terms", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
 	{"kind", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
 	{"revision", CATALOG_VALUE_INT, OPTIONAL, 0},
-	{"rebuilt", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	{"rebuilt", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
 	{"has_run", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"run_requested", CATALOG_VALUE_INT, OPTIONAL, 0},
 };
@@ -374,9 +374,9 @@ static void add_salt(const struct node_control_options *options, const struct ca
 
 static bool is_read_only(const char *key)
 {
-	static const char *const keys[] = {"kind",   "revision",      "has_run",
-					   "result", "run_requested", "listings",
-					   "held",   "unconfigured",  "rebuilt"};
+	static const char *const keys[] = {"kind",          "revision", "has_run", "result",
+					   "run_requested", "listings", "held",    "unconfigured",
+					   "rebuilt",       "reviewed"};
 
 	return catalog_one_of_texts(key, keys, COUNT(keys));
 }

@@ -179,6 +179,26 @@ static void choose_mounted_key(const struct node_config *config,
 		      ret_path, mounted);
 }
 
+/* The member that had this key before a rotation, or NULL. */
+static const struct catalog_member *find_former(const char *path, const struct catalog_charter *charter)
+{
+	struct catalog_charter_line line;
+	struct node_error ignored;
+	struct catalog_key key;
+	bool is_encrypted;
+
+	if (node_keyfile_look(path, &is_encrypted, &key, &ignored) != 0)
+		return NULL;
+	for (size_t i = 0; i < catalog_charter_member_count(charter); i++) {
+		const struct catalog_member *member = catalog_charter_member_at(charter, i);
+
+		for (size_t k = 0; catalog_charter_line(charter, member->index, k, &line) == 0; k++)
+			if (memcmp(&line.key, &key, sizeof key) == 0)
+				return member;
+	}
+	return NULL;
+}
+
 /* The member's key, which is in the directory or where the settings say.  Whose it is is asked
  * first, else a wrong passphrase would look like a key that waits. */
 static int open_member_key(const struct node_config *config, const struct catalog_secret *before,
@@ -202,6 +222,10 @@ static int open_member_key(const struct node_config *config, const struct catalo
 			      "no member key found; running as a mirror, which cannot publish");
 		return 0;
 	}
+	/* A restore keeps the later charter.  The node then runs, and reports its replaced key. */
+	if (r == -EKEYREJECTED && node_recovery_is_marked(config->dir) &&
+	    (home->member = find_former(path, home->charter)) != NULL)
+		r = 0;
 	home->is_waiting = r == -EKEYREJECTED;
 	if (home->is_waiting && may_wait(config->dir, home->charter))
 		node_log_line(log, NODE_LOG_INFO,

@@ -3,6 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
+#include <sodium.h>
+
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/number.h"
@@ -16,7 +18,7 @@
 
 struct item {
 	struct catalog_txn *txn;
-	struct node_decision_merge *merge;
+	struct node_decision_merge *merge; /* NULL when taking the later bases */
 	uint32_t log;
 	const char *member;
 	char name[CATALOG_ID_BYTES_MAX + 1];
@@ -82,6 +84,17 @@ static int add_omitted(const struct item *item, const struct catalog_value *from
 	return r;
 }
 
+/* The code that confirms a review is random, so that no existing script can have it. */
+static void mark_rebuilt(struct catalog_value **settings)
+{
+	uint8_t bytes[4];
+	char code[2 * sizeof bytes + 1];
+
+	randombytes_buf(bytes, sizeof bytes);
+	catalog_map_text(settings, "rebuilt",
+			 sodium_bin2hex(code, sizeof code, bytes, sizeof bytes));
+}
+
 /* A mapping or a default cannot be compared for strictness, so the later settings apply. */
 static int merge_settings(const struct item *item, const struct catalog_value *own,
 			  const struct catalog_value *other)
@@ -89,8 +102,8 @@ static int merge_settings(const struct item *item, const struct catalog_value *o
 	struct node_decision_merge *merge = item->merge;
 	bool has_own = node_source_is_named(own);
 	bool takes = own == NULL || merge->is_later || !merge->is_related;
-	bool lacks_bases = has_own ? catalog_value_get_bool(own, "rebuilt")
-				   : !merge->is_full || catalog_value_get_bool(other, "rebuilt");
+	bool lacks_bases = has_own ? catalog_value_get(own, "rebuilt") != NULL
+				   : !merge->is_full || catalog_value_get(other, "rebuilt") != NULL;
 	bool waits = lacks_bases || (own != NULL && !merge->is_later);
 	struct catalog_value *settings = catalog_value_clone(takes ? other : own);
 	const char *outcome = waits ? "waits for a reviewed run" : "keeps its later settings";
@@ -105,7 +118,7 @@ static int merge_settings(const struct item *item, const struct catalog_value *o
 	if (catalog_value_get_bool(settings, "removed"))
 		outcome = "stays removed";
 	else if (waits && node_source_is_named(settings))
-		catalog_map_bool(&settings, "rebuilt", true);
+		mark_rebuilt(&settings);
 	if (settings == NULL)
 		return -ENOMEM;
 	if (has_own || node_source_is_named(other))
@@ -143,7 +156,17 @@ static int merge_source(const struct item *item, struct catalog_span bytes)
 	return r;
 }
 
-/* A published row keeps the store's base, which matches the store's log. */
+static int put_row(const struct item *item, const struct node_snapshot_row *row,
+		   const struct node_source_row *own, const struct node_source_row *other)
+{
+	int r = node_index_update(item->txn, item->log, item->name, own->versions[0].base,
+				  other->versions[0].base);
+
+	return r != 0 ? r
+		      : catalog_store_put(item->txn, CATALOG_TABLE_SOURCES, row->key, row->value);
+}
+
+/* A published row keeps the store's base until the log has the later entries. */
 static int merge_row(const struct item *item, const struct node_snapshot_row *row)
 {
 	struct catalog_span bytes = row->value;
@@ -154,16 +177,17 @@ static int merge_row(const struct item *item, const struct node_snapshot_row *ro
 
 	if ((r != 0 && r != -ENOENT) || node_source_row_decode(&bytes, &other) != 0)
 		return -EIO;
+	if (item->merge == NULL)
+		return other.hold == own.hold && !other.is_released
+			       ? put_row(item, row, &own, &other)
+			       : 0;
 	is_new_hold = other.hold != NODE_SOURCE_NOT_HELD && other.hold != own.hold &&
 		      own.hold != NODE_SOURCE_UNTICKED;
 	is_later_identity = item->merge->is_later && other.hold == own.hold && !other.is_released &&
 			    node_base_decode(other.versions[0].base, &base) == 0 && base.count == 0;
 	if (r == 0 && !is_new_hold && !is_later_identity)
 		return 0;
-	r = node_index_update(item->txn, item->log, item->name, own.versions[0].base,
-			      other.versions[0].base);
-	if (r == 0)
-		r = catalog_store_put(item->txn, CATALOG_TABLE_SOURCES, row->key, row->value);
+	r = put_row(item, row, &own, &other);
 	if (r == 0 && is_new_hold)
 		r = catalog_buffer_print(&item->merge->kept, "Row %s/%s stays held.\n",
 					 item->member, item->name);
@@ -210,4 +234,25 @@ int node_decision_sources_merge(struct catalog_txn *txn, struct node_decision_me
 		return catalog_store_put(txn, CATALOG_TABLE_SOURCES, row->key, row->value);
 	default: return 0;
 	}
+}
+
+int node_decision_sources_take_bases(struct catalog_txn *txn, void *bases)
+{
+	const struct node_decision_bases *later = bases;
+	struct catalog_span rest = catalog_buffer_span(&later->snapshot->rows);
+	struct node_snapshot_row row;
+	int r = 0;
+
+	while (r == 0 && node_snapshot_next(&rest, &row)) {
+		struct item item = {.txn = txn, .log = later->log};
+
+		if (row.kind != NODE_SNAPSHOT_SOURCE || row.key.len < KEY_HEAD_BYTES ||
+		    row.key.len - KEY_HEAD_BYTES >= sizeof item.name ||
+		    row.key.bytes[4] != NODE_SOURCE_ROW ||
+		    catalog_number_get(row.key.bytes, 4) != item.log)
+			continue;
+		memcpy(item.name, row.key.bytes + KEY_HEAD_BYTES, row.key.len - KEY_HEAD_BYTES);
+		r = merge_row(&item, &row);
+	}
+	return r;
 }

@@ -9,4 +9,13 @@
 int node_decision_sources_merge(struct catalog_txn *txn, struct node_decision_merge *merge,
 				const struct node_snapshot_row *row);
 
+struct node_decision_bases {
+	const struct node_snapshot *snapshot; /* a full one, of the store's history */
+	uint32_t log; /* which now has all entries of the snapshot's store */
+};
+
+/* For catalog_store_write(): take the later bases, without which a later edit could pass for the
+ * source's value.  Releases no row.  Returns as node_decision_merge(). */
+int node_decision_sources_take_bases(struct catalog_txn *txn, void *bases);
+
 #endif

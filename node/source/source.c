@@ -576,12 +576,20 @@ void node_source_decision_close(struct node_source_decision *decision)
 	catalog_buffer_close(&decision->row);
 }
 
+/* Holding or releasing rows does not confirm a rebuilt source.  A reviewed draft has bases. */
+static bool is_run(const struct node_source *source, const struct catalog_value *rows)
+{
+	for (size_t i = 0; i < catalog_value_count(rows); i++)
+		if (catalog_value_get(source->settings, "rebuilt") == NULL ||
+		    catalog_value_get(catalog_value_at(rows, i, NULL), "base") != NULL)
+			return true;
+	return false;
+}
+
 int node_source_commit(struct node_source *source, struct catalog_txn *txn,
 		       const struct catalog_value *rows)
 {
-	int r = source->settings != NULL
-			? node_source_save(source, txn, catalog_value_count(rows) > 0)
-			: 0;
+	int r = source->settings != NULL ? node_source_save(source, txn, is_run(source, rows)) : 0;
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(rows); i++) {
 		const struct catalog_value *row = catalog_value_at(rows, i, NULL);

@@ -62,7 +62,7 @@ publish third.jsonl
 fedcat backup "$PWD/backup" --dir "$a" >/dev/null || fail "backup"
 lines 36 36 >fifth.jsonl
 publish fifth.jsonl
-fedcat restore "$PWD/backup" --dir "$a" --yes >out || fail "restore"
+fedcat restore "$PWD/backup" --dir "$a" --yes --exact >out || fail "restore"
 grep -q "no other member to fetch missing entries from" out || fail "restore does not tell what is missing: $(cat out)"
 lines 37 37 >sixth.jsonl
 lost "but the store has only" fedcat publish --dir "$a" sixth.jsonl

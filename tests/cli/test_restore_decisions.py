@@ -3,6 +3,7 @@
 import json
 import os
 import random
+import re
 import runpy
 import shutil
 import subprocess
@@ -17,11 +18,11 @@ SECTION = "[harvest city]\nsource = http://127.0.0.1:9/data.csv\n"
 ALL = {"hiding", "officer", "host", "column", "account", "hosted account", "role", "token", "section", "two-people"}
 
 
-def fedcat(command: str, status: int = 0) -> str:
+def fedcat(command: str, status: int = 0, stderr: bool = False) -> str:
     done = subprocess.run([str(FEDCAT), *command.split()], capture_output=True, text=True, stdin=subprocess.DEVNULL,
                           env={**os.environ, "FEDCAT_DIR": str(NODE)}, check=False)
     assert done.returncode == status, (command, done)
-    return done.stdout if status == 0 else done.stderr
+    return done.stdout if status == 0 and not stderr else done.stderr
 
 
 def restrictions() -> set[str]:
@@ -50,6 +51,17 @@ def check_kept() -> None:
 def copy(source: str, target: str) -> None:
     shutil.rmtree(target, ignore_errors=True)
     shutil.copytree(source, target)
+
+
+def resume(file: str, source: str) -> None:
+    command = f"publish {file} --source {source} "
+    fedcat(command + re.findall(r"--reviewed=\w+", fedcat(command + "--dry-run", stderr=True))[0])
+
+
+def lose_store() -> None:
+    fedcat("bundle export all")
+    shutil.rmtree(NODE / "store")
+    fedcat("bundle import all")
 
 
 def prepare() -> None:
@@ -119,14 +131,20 @@ def test_lost_store() -> None:
     check_kept()
     fedcat("publish in.csv --source health")
     copy("rebuilt", "node")
-    fedcat("publish in.csv --source health --accept-layout")
+    fedcat("source set health --hold health-later")
+    for options in "--accept-layout --yes", "--reviewed 0", "--reviewed 00000000":
+        assert "was rebuilt" in fedcat(f"publish in.csv --source health {options}", 4)
+    assert "--source health" in fedcat("publish in.csv --yes", 4)
+    Path("part.csv").write_text("ID,Title,Description\nnew,Rain,Daily\n")
+    assert "was rebuilt" in fedcat("publish part.csv --prefix health- --yes", 4)
+    resume("in.csv", "health")
     fedcat("publish in.csv --source health")
     assert "North" not in fedcat("export --format native")
 
 
 def test_damaged_store() -> None:
     os.truncate(NODE / "store/data.mdb", 8192)
-    fedcat("restore old --yes")
+    assert "Later withdrawals" in fedcat("restore old --yes")
     check_kept()
 
 
@@ -177,6 +195,95 @@ def test_erased_row_under_another_id() -> None:
     fedcat("publish other.csv --source other --accept-layout --yes")
     exported = fedcat("export --format native")
     assert "Daily" in exported and "Depths" not in exported
+
+
+def test_later_entries() -> None:
+    fedcat("withdraw health-wells --erase")
+    for backup in "old", "old", "keys":
+        result = json.loads(fedcat(f"restore {backup} --yes --json"))
+        assert not result["entries_missing"] and "Later entries in the log of a" in str(result["kept"]), result
+        assert (NODE / "recovering").exists() and "Depths" not in fedcat("export --format native")
+        fedcat("audit")
+    fedcat("publish in.csv --source health")
+    assert "Depths" not in fedcat("export --format native")
+    fedcat("restore old --yes --exact")
+    assert "Depths" in fedcat("export --format native")
+
+
+def test_later_edit() -> None:
+    """The edit has the backup's value, so the backup's base would not recognise it."""
+    Path("edit.jsonl").write_text(fedcat("export --format native"))
+    Path("later.csv").write_text(ROWS.replace("Depths", "Owners"))
+    fedcat("publish later.csv --source health")
+    fedcat("publish edit.jsonl")
+    fedcat("restore old --yes")
+    fedcat("publish later.csv --source health")
+    assert "Owners" not in fedcat("export --format native")
+
+
+def test_later_delisting() -> None:
+    fedcat("charter propose --delist a/health-wells --reason copyright --output delist")
+    fedcat("charter submit delist")
+    for _ in "readable store", "lost store":
+        assert "The charter stays" in fedcat("restore old --yes")
+        assert "Depths" not in fedcat("export --format native")
+        shutil.rmtree(NODE / "store")
+
+
+def test_fork_is_not_imported() -> None:
+    shutil.rmtree(NODE / "store")
+    Path("fork.csv").write_text("ID,Title,Description\n" + "".join(f"{n},Fork {n},Text {n}\n" for n in range(9)))
+    fedcat("publish fork.csv --source fork --accept-layout --force-new-log")
+    assert json.loads(fedcat("restore old --yes --json"))["entries_missing"]
+    assert "forked" not in fedcat("members --json") and "Depths" in fedcat("export --format native")
+
+
+def test_damaged_credentials() -> None:
+    for path in NODE / "tokens", *NODE.glob("editor/accounts/*"):
+        path.write_text("{")
+    output = fedcat("restore old --yes")
+    assert "fedcat token make" in output and "fedcat editor invite" in output, output
+    assert "boss" not in fedcat("editor users")
+    check_kept()
+
+
+def test_comments() -> None:
+    (NODE / "config").write_text(f"# head\n{SECTION}# old\nmap = Fax=omit # private\n[harvest gone] # why\nurl = /a\n")
+    fedcat("backup commented")
+    later = f"{SECTION}  # new\n\nmap = Phone=omit # asked"
+    (NODE / "config").write_text(later)
+    for _ in range(2):
+        fedcat("restore commented --yes")
+        assert (NODE / "config").read_text() == (
+            f"# head\n{later}\nmap = Fax=omit # private\n\n"
+            "# Unused lines of the backup:\n# old\n# [harvest gone] # why\n# url = /a\n")
+
+
+def test_held_rows_and_private_values() -> None:
+    head = "ID,Title,Description,Status\n1,Roads,Lengths,Final\n"
+    Path("rows.csv").write_text(head)
+    fedcat("publish rows.csv --source rows --accept-layout --map Status=visibility --public Final --public Early")
+    fedcat("backup before")
+    fedcat("source set rows --hold rows-2 --private Early")
+    Path("rows.csv").write_text(head + "2,Shelters,Addresses,Final\n3,Raids,Plans,Early\n4,Rain,Daily,Final\n")
+    copy("node", "held")
+    for is_lost in False, True:
+        copy("held", "node")
+        if is_lost:
+            lose_store()
+            resume("rows.csv", "rows")
+        else:
+            assert "rows-2 stays held" in fedcat("restore before --yes")
+        fedcat("publish rows.csv --source rows")
+        exported = fedcat("export --format native")
+        assert "Daily" in exported and "Shelters" not in exported and "Raids" not in exported
+
+
+def test_plain_run_of_a_rebuilt_source() -> None:
+    Path("open.csv").write_text("Title,Description\nRoads,Lengths\nRain,Daily\n")
+    fedcat("publish open.csv --source open --accept-layout")
+    lose_store()
+    assert "--source open" in fedcat("publish open.csv --yes", 4)
 
 
 with tempfile.TemporaryDirectory() as work:

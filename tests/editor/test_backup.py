@@ -2,9 +2,11 @@
 """A backup has the editor's accounts, drafts and audit log, and the editor works after a restore."""
 from __future__ import annotations
 
+import re
 import shutil
 
-from client import Site
+from client import Site, wait_for
+from test_scan_results import ask
 from uploading import listings, publish, review, upload
 
 with Site() as site:
@@ -40,3 +42,34 @@ with Site() as site:
     site.start_editor()
     publish(browser.get(draft))
     assert list(listings(site)) == ["wells"]
+
+    for password in "the password in the backup", "the password that replaced it":
+        site.fedcat("backup", backup)
+        link = site.fedcat("editor", "invite", "ben", "--role", "editor").stdout
+        site.visitor().get(re.findall(r"http\S+", link)[0]).submit(
+            "Save the password", {"password": password, "repeat": password})
+    site.stop_editor()
+    site.stop_node()
+    assert "keeps its later credentials" in site.fedcat("restore", backup, "--yes").stdout
+    site.start_node()
+    site.start_editor()
+    for attempt in "the password in the backup", password:
+        page = site.visitor().get("/sign-in").submit("Sign in with a password", {"name": "ben", "password": attempt},
+                                                     follow=False)
+        assert (page.status == 303) == (attempt == password), page
+
+    # Saving the decisions would create the file again.
+    decisions = site.dir / "decisions"
+    item = {"id": "api-1", "listing": {"title": {"en": "Rain"}, "description": {"en": "Daily"}}}
+    for is_new_prefix in True, False:
+        decisions.unlink()
+        assert "live" in ask(site, {"op": "publish-begin", "prefix": "api-"}, {"op": "publish-put", "items": [item]},
+                             {"op": "publish-end"})
+        assert decisions.exists() == is_new_prefix
+    site.fedcat("withdraw", "api-1", "--erase")
+    assert b"api-1" in decisions.read_bytes()
+    # A run stores its rows after each megabyte.
+    rows = [{"id": f"s-abandoned-{number:0180}", "hold": {"reason": "unticked"}} for number in range(6000)]
+    ask(site, {"op": "publish-begin", "source": {"name": "s"}},
+        *({"op": "publish-put", "items": rows[at:at + 500]} for at in range(0, len(rows), 500)))
+    wait_for(lambda: b"s-abandoned" in decisions.read_bytes(), "the hold of an abandoned run")

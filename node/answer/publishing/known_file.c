@@ -61,6 +61,11 @@ static bool withholds_cells(const struct catalog_value *source)
 	       catalog_value_count(catalog_value_get(result, "new_columns")) > 0;
 }
 
+static bool is_rebuilt(const struct catalog_value *source)
+{
+	return catalog_value_get(source, "rebuilt") != NULL;
+}
+
 static bool withholds(const struct check *check, const struct catalog_value *source)
 {
 	const struct catalog_value *section = check->input->section;
@@ -70,7 +75,7 @@ static bool withholds(const struct check *check, const struct catalog_value *sou
 	if (section != NULL &&
 	    (node_source_is_kind(source, "config") || catalog_value_get_bool(section, "has_run")))
 		return false;
-	return lacks_mapping(check, source) || withholds_cells(source);
+	return lacks_mapping(check, source) || withholds_cells(source) || is_rebuilt(source);
 }
 
 /* Whether a table has the source's headings, or at least one that the source omits. */
@@ -183,7 +188,7 @@ static int is_from(const struct survey *survey, const struct catalog_value *sour
 		return 0;
 	/* A source that was rebuilt after the loss of the store has no rows. */
 	node_source_evidence_begin(evidence, catalog_value_get_text(source, "prefix"),
-				   is_alike && catalog_value_get_bool(source, "rebuilt"), false);
+				   is_rebuilt(source), false);
 	r = node_published_rows(check->input->ask, check->input->arg, source,
 				node_source_evidence_compare, evidence, check->error);
 	if (r != 0)
@@ -206,7 +211,7 @@ static int check_source(const struct survey *plain, const struct catalog_value *
 		if (r == 0)
 			r = is_from(&own, source, true);
 	}
-	if (r == 0 && (own.is_readable || may_be_table(plain->description)))
+	if (r == 0 && (own.is_readable || is_rebuilt(source) || may_be_table(plain->description)))
 		r = is_from(plain, source, is_alike);
 	survey_close(&own);
 	if (r <= 0)

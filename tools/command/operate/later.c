@@ -6,14 +6,14 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "node/answer/via.h"
 #include "node/decision/file.h"
 #include "node/decision/merge.h"
 #include "node/home/datadir.h"
 #include "tools/command/operate/copy.h"
 #include "tools/command/operate/later_files.h"
+#include "tools/command/operate/later_logs.h"
 #include "tools/command/operate/tree.h"
-
-#define READ_SECONDS_MAX 600
 
 bool tools_later_is_same(const char *replaced, const struct tools_keys *keys)
 {
@@ -34,29 +34,26 @@ bool tools_later_is_same(const char *replaced, const struct tools_keys *keys)
 	return is_same;
 }
 
-static _Noreturn void send_snapshot(const char *dir, const struct catalog_charter *charter, int fd)
+static bool send_snapshot(const char *dir, const struct catalog_charter *charter, FILE *out)
 {
 	struct catalog_buffer bytes = {0};
 	struct node_snapshot snapshot;
 	struct catalog_store *store;
 	struct node_error ignored;
-	FILE *out = fdopen(fd, "w");
 
-	(void)close(STDERR_FILENO); /* the parent reports the damage */
-	alarm(READ_SECONDS_MAX);
-	_exit(out == NULL || node_datadir_store_shared(dir, &store, &ignored) != 0 ||
-	      node_snapshot_take(store, charter, true, &snapshot) != 0 ||
-	      node_snapshot_encode(&snapshot, &bytes) != 0 ||
-	      fwrite(bytes.bytes, bytes.len, 1, out) != 1 || fflush(out) != 0);
+	return node_datadir_store_shared(dir, &store, &ignored) == 0 &&
+	       node_snapshot_take(store, charter, true, &snapshot) == 0 &&
+	       node_snapshot_encode(&snapshot, &bytes) == 0 &&
+	       fwrite(bytes.bytes, bytes.len, 1, out) == 1 && fflush(out) == 0;
 }
 
-/* A damaged store can crash its reader, so a child process reads it.  Returns -EBADMSG then. */
-static int read_store(const char *dir, const struct catalog_charter *charter,
-		      struct node_snapshot *ret_snapshot)
+/* A damaged store can crash its reader, so a child process reads it: first its snapshot, and then,
+ * given that, its logs.  Appends the child's output, and returns -EBADMSG if the child failed. */
+static int read_store(const struct tools_later *later, struct catalog_charter *charter,
+		      const struct node_snapshot *full, struct catalog_buffer *output)
 {
-	struct catalog_buffer bytes = {0};
 	char block[BUFSIZ];
-	int ends[2], r;
+	int ends[2], status = 1, r;
 	ssize_t len;
 	pid_t child;
 
@@ -65,17 +62,22 @@ static int read_store(const char *dir, const struct catalog_charter *charter,
 	child = fork();
 	r = child < 0 ? -errno : 0;
 	(void)close(ends[child == 0 ? 0 : 1]); /* unused */
-	if (child == 0)
-		send_snapshot(dir, charter, ends[1]);
+	if (child == 0) {
+		FILE *out = fdopen(ends[1], "w");
+
+		/* The parent reports the damage.  No store may get this descriptor. */
+		if (out == NULL || freopen("/dev/null", "w", stderr) == NULL)
+			_exit(1);
+		alarm(TOOLS_LATER_LOGS_SECONDS_MAX);
+		_exit(full == NULL ? !send_snapshot(later->replaced, charter, out)
+				   : !tools_later_logs_import(later, charter, full, out));
+	}
 	while (r == 0 && (len = read(ends[0], block, sizeof block)) != 0)
-		r = len < 0 ? -errno : catalog_buffer_append(&bytes, block, (size_t)len);
+		r = len < 0 ? -errno : catalog_buffer_append(output, block, (size_t)len);
 	(void)close(ends[0]); /* only read */
 	if (child > 0)
-		(void)waitpid(child, NULL, 0); /* the checksum shows whether it succeeded */
-	if (r == 0)
-		r = node_snapshot_decode(catalog_buffer_span(&bytes), ret_snapshot);
-	catalog_buffer_close(&bytes);
-	return r;
+		(void)waitpid(child, &status, 0); /* or status stays 1 */
+	return r == 0 && status != 0 ? -EBADMSG : r;
 }
 
 static int apply(struct tools_later *later, struct catalog_store *store,
@@ -98,8 +100,12 @@ static int keep_store(struct tools_later *later, struct catalog_charter *charter
 	struct node_decision_merge merge = {.charter = charter, .other = &full, .is_full = true};
 	struct catalog_store *store = NULL;
 	bool has_file = node_decision_file_read(later->replaced, charter, &file) == 0;
-	int r = read_store(later->replaced, charter, &full);
+	struct catalog_buffer bytes = {0};
+	int r = read_store(later, charter, NULL, &bytes);
 
+	if (r == 0)
+		r = node_snapshot_decode(catalog_buffer_span(&bytes), &full);
+	catalog_buffer_close(&bytes);
 	later->has_store = r == 0;
 	if (r == -EBADMSG)
 		r = 0;
@@ -128,6 +134,14 @@ out:
 	if (r == 0 && !later->is_related)
 		r = catalog_buffer_print(&later->unknown, NODE_DATADIR_STORE "\n");
 	catalog_store_close(store);
+	/* After the decisions, which say what a key rotation keeps.  A hosted member's store may
+	 * have unsent batches, so only its host supplies entries. */
+	if (r == 0 && !node_via_is_hosted(later->dir) && !node_via_is_hosted(later->replaced)) {
+		r = read_store(later, charter, &full, &later->kept);
+		later->has_entries = r == 0;
+		if (r == -EBADMSG)
+			r = 0;
+	}
 	catalog_buffer_close(&full.rows);
 	catalog_buffer_close(&file.rows);
 	return r;

@@ -10,6 +10,7 @@ struct tools_later {
 	struct catalog_buffer kept;    /* sentences */
 	struct catalog_buffer unknown; /* paths whose later state is missing or unreadable */
 	bool has_store;                /* the replaced store was readable */
+	bool has_entries;              /* all its later entries were imported */
 	bool is_related;               /* it had the backup's history of decisions */
 };
 

@@ -232,6 +232,8 @@ static int keep_restrictions(struct restore *restore, struct node_error *error)
 				 error); /* a copy that the store may amend */
 	if (r == 0)
 		r = tools_later_keep(&restore->later, charter, error);
+	if (restore->later.has_entries)
+		restore->known = 0;
 	catalog_charter_free(charter);
 	return r;
 }
@@ -249,6 +251,8 @@ static void resume_rotation(const struct restore *restore)
 			"Warning: the backup lacks the new key of a pending rotation. Copy "
 			"%s/member.key.next back before you start the node.",
 			restore->previous);
+	if (restore->later.has_entries)
+		return;
 	if (had_key && restore->later.has_store)
 		tools_terminal_say(
 			t, "A key rotation is pending. A routine rotation keeps the changes "
@@ -342,7 +346,7 @@ static void tell_what_is_missing(const struct restore *restore)
 			"member to fetch missing entries from. Signing is blocked until they are "
 			"recovered. Start fedcatd, and see 'fedcat doctor'.",
 			count, restore->known == 1 ? "entry" : "entries");
-	} else {
+	} else if (!restore->later.has_entries) {
 		tools_terminal_say(t, "There is no other member to fetch newer entries from. If "
 				      "anything was published after the backup, first import it "
 				      "from a mirror: fedcat bundle import FILE");
@@ -433,6 +437,11 @@ static void tell_decisions(const struct restore *restore)
 	if (restore->later.kept.len > 0)
 		tools_terminal_say(t, "Later restrictions were kept (--exact discards them):");
 	print_lines(t, &restore->later.kept);
+	if (!restore->later.has_entries && !node_via_is_hosted(restore->dir))
+		tools_terminal_say(t,
+				   "Later withdrawals, erasures and other changes to listings are "
+				   "missing until peers or a bundle supply them. Until then, this "
+				   "node shows those listings as they were in the backup.");
 	if (restore->is_merged && restore->later.unknown.len == 0)
 		return;
 	tools_terminal_say(
@@ -461,6 +470,7 @@ static int report_restored(const struct restore *restore)
 				     restore->aside[0] != '\0' ? restore->previous : NULL);
 		catalog_map_value(&answer, "kept", split_lines(&restore->later.kept));
 		catalog_map_value(&answer, "unknown", split_lines(&restore->later.unknown));
+		catalog_map_bool(&answer, "entries_missing", !restore->later.has_entries);
 		catalog_map_bool(&answer, "decisions_missing",
 				 !restore->is_merged || restore->later.unknown.len > 0);
 		status = tools_call_print_json(restore->call, answer);

@@ -506,19 +506,18 @@ int tools_publish_layout_decide(struct tools_publish_run *run,
 	catalog_map_optional(&named->changes, "prefix", tools_call_option(run->call, "prefix"));
 	status = complete(run);
 	named->has_layout = strcmp(catalog_value_get_text(named->settings, "kind"), "config") != 0;
-	/* Any manual run confirms a [harvest] section, which has no layout to accept. */
-	if (status == 0 && catalog_value_get_bool(named->settings, "rebuilt") &&
-	    (is_saved != NULL ||
-	     (named->has_layout &&
-	      tools_source_options_find(run->call, "accept-layout dry-run") == NULL)))
-		status = tools_call_fail(
-			run->call, TOOLS_EXIT_REFUSED,
-			"source %s was rebuilt without its record of edits, so nothing was "
-			"published; "
-			"restore a backup, or review a manual run with --dry-run and confirm it "
-			"with "
-			"--accept-layout; see \"Lost store\" in 'man fedcat-harvest'",
-			run->options.source);
+	if (catalog_value_get(named->settings, "rebuilt") != NULL) {
+		catalog_map_optional(&named->changes, "reviewed",
+				     tools_call_option(run->call, "reviewed"));
+		if (tools_call_option(run->call, "dry-run") != NULL)
+			tools_terminal_say(
+				&run->call->err,
+				"Source %s was rebuilt, so this run may replace edits. If its "
+				"changes "
+				"are correct, repeat it with --reviewed=%s instead of --dry-run.",
+				run->options.source,
+				catalog_value_get_text(named->settings, "rebuilt"));
+	}
 	if (status == 0)
 		status = tools_source_options_settings(run->call, named->settings, &named->changes);
 	if (status == 0 && named->has_layout)

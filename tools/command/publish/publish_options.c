@@ -48,8 +48,8 @@ int tools_publish_options_read(const struct tools_call *call,
 	struct catalog_reader_options reader = {.format = CATALOG_READER_AUTO};
 	struct tools_publish_options options = {.report = tools_call_option(call, "report")};
 	const char *mapping = tools_call_option(call, "mapping");
-	const char *needs_source =
-		tools_source_options_find(call, "accept-layout public private default keep-edit");
+	const char *needs_source = tools_source_options_find(
+		call, "accept-layout reviewed public private default keep-edit");
 
 	options.source = tools_call_option(call, "source");
 	if (options.source == NULL && needs_source != NULL)
