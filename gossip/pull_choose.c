@@ -161,12 +161,13 @@ static size_t pending_max(const struct gossip_pull_slot *slot, const struct goss
 							   : GOSSIP_PULL_PEER_MAX - 1;
 }
 
-/* Whether the peer has the start of a range, and all our requests to it are for entries of other
- * logs that it lacks.  These use no bandwidth, and may be repeated indefinitely. */
+/* Whether all our requests to the peer are for entries of other logs that it lacks.  These use no
+ * bandwidth, and may be repeated indefinitely.  For a large gap, the peer must have the start of
+ * the range; a relay announces a small update before it has the entries. */
 static bool is_only_waiting(const struct gossip_pull *pull, const struct gossip_pull_slot *slot,
 			    const struct gossip_pull_peer *peer)
 {
-	if (peer->known[slot->log].held <= slot->from)
+	if (is_large_gap(&pull->tracks[slot->log]) && peer->known[slot->log].held <= slot->from)
 		return false;
 	for (size_t i = 0; i < GOSSIP_PULL_SLOTS; i++) {
 		const struct gossip_pull_slot *other = &pull->slots[i];

@@ -419,12 +419,12 @@ static void test_lost_entries_do_not_block_a_slow_peer(void **state)
 	uint64_t due_ms;
 
 	(void)state;
-	assert_int_equal(gossip_pull_new(3, GOSSIP_PULL_BYTES_MAX, &pull), 0);
+	assert_int_equal(gossip_pull_new(4, GOSSIP_PULL_BYTES_MAX, &pull), 0);
 	assert_int_equal(gossip_pull_join(pull, 1, 0), 0);
 	pull->peers[0].rate = 1;
-	for (size_t log = 0; log < 3; log++) {
+	for (size_t log = 0; log < 4; log++) { /* the peer is still fetching log 2 */
 		*gossip_pull_known(pull, 1, log) =
-			(struct gossip_pull_known){.target = 1, .held = log == 2};
+			(struct gossip_pull_known){.target = 1, .held = log == 3};
 		gossip_pull_set(pull, log, 0, 1, false);
 		assert_int_equal(gossip_pull_next(pull, 0, &request, &due_ms), 0);
 		assert_int_equal(request.log, log);
