@@ -58,6 +58,16 @@ with Site() as site:
                                                      follow=False)
         assert (page.status == 303) == (attempt == password), page
 
+    # A reviewed upload resumes a source that was rebuilt.
+    site.stop_node()
+    site.fedcat("bundle", "export", site.work / "log")
+    shutil.rmtree(site.dir / "store")
+    site.fedcat("bundle", "import", site.work / "log")
+    site.start_node()
+    assert "rebuilt" in ask(site, {"op": "source-list"})["sources"][0]
+    publish(review(upload(browser, "wells.csv", b"id,title,description\nwells,Wells,Depths in metres\n")))
+    assert ["rebuilt" in source for source in ask(site, {"op": "source-list"})["sources"]] == [False]
+
     # Saving the decisions would create the file again.
     decisions = site.dir / "decisions"
     item = {"id": "api-1", "listing": {"title": {"en": "Rain"}, "description": {"en": "Daily"}}}

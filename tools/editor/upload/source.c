@@ -258,7 +258,9 @@ static int score_of(const struct search *search, const struct catalog_value *set
 	if (node_source_evidence_count(pass->evidence) == 0)
 		return 0;
 	node_source_evidence_begin(pass->evidence, catalog_value_get_text(settings, "prefix"),
-				   catalog_value_get_count(settings, "revision") == 0, has_name);
+				   catalog_value_get_count(settings, "revision") == 0 ||
+					   catalog_value_get(settings, "rebuilt") != NULL,
+				   has_name);
 	r = editor_listings_rows(search->listings, settings, node_source_evidence_compare,
 				 pass->evidence, &pass->error);
 	return r != 0 ? r : node_source_evidence_score(pass->evidence);
