@@ -307,8 +307,8 @@ static int each(void *arg, const struct catalog_reader_record *record,
 	if (record->hidden != CATALOG_READER_SHOWN)
 		return reject(lines, record->place, id, "",
 			      catalog_reader_hidden_name(record->hidden),
-			      "a public record; use DELETE to withdraw a listing that is no longer "
-			      "public");
+			      "a public record; an existing listing stays public until you "
+			      "withdraw it with DELETE");
 	if (record->problem != NULL)
 		return reject(lines, record->place, id, record->problem->path,
 			      record->problem->found, record->problem->expected);
@@ -375,6 +375,7 @@ static int read_as_source(struct lines *lines, struct node_error *error)
 
 static int select_source(struct lines *lines, const struct catalog_value *source)
 {
+	const struct catalog_value *layout = catalog_value_get(source, "layout");
 	const struct node_push *push = lines->push;
 
 	if (!node_source_is_named(source))
@@ -393,6 +394,14 @@ static int select_source(struct lines *lines, const struct catalog_value *source
 			lines->error, -EPERM,
 			"source %s is a [harvest] section; run it with 'fedcat harvest'",
 			push->source);
+	/* This run would hold every row, and the values of held rows are not accepted later. */
+	if (catalog_value_count(catalog_value_get(layout, "holds")) > 0 &&
+	    !catalog_value_get_bool(catalog_value_get(layout, "accepted"), "complete"))
+		return node_error_set(
+			lines->error, -EPERM,
+			"source %s has a layout from version 0.4.0, so nothing was published; "
+			"publish it once in the editor or with 'fedcat publish FILE --source %s'",
+			push->source, push->source);
 	lines->source = source;
 	return 0;
 }

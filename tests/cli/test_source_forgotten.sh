@@ -83,6 +83,10 @@ sends 400 POST '?absent_terms=yes' roads.csv
 sends 200 POST '' roads.csv '.unchanged == 2'
 echo '5,Beds,Beds by ward,Zebra,Cleared' >>health.csv
 sends 200 POST '?source=health' health.csv '.new == 1 and .unchanged == 3 and .rejections[0].id == "h-4"'
+sed -i '$s/Cleared/Legal/' health.csv
+sends 200 POST '?source=health' health.csv '.rejections[] | select(.id == "h-5") | .expected | contains("stays public")'
+is_public Beds
+gives '.withdrawn == 1' publish health.csv --source health --yes
 sends 400 POST '?source=health' renamed.csv
 sends 200 POST '?source=shop' shop.json '.new == 0 and .unchanged == 1'
 is_absent Zebra

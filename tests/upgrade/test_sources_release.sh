@@ -44,3 +44,27 @@ done
 gives '.listings == 2' source show weather
 exits 4 source set weather --map Room=omit
 stop nbs
+
+# A layout of 0.4.0 accepts the categories of unchanged records, and clearly public ones.
+old=$("$srcdir/tests/upgrade/build_release.sh" 5c93956) || exit
+mv federation earlier
+found uni
+FEDCAT_DIR=$(dir uni)
+table() { printf '%s\n' ID,Title,Classification "$@" >class.csv; }
+table 1,Parks,Open 2,Keys,Official 3,Locks,Open 4,Pay,Confidential
+"$old/fedcat" publish class.csv --source class --accept-layout
+"$old/fedcat" publish class.csv --source class --map Classification=extra
+table 1,Gardens,Open 2,Keys,Official '3,Locks,For government use' '5,Vaults,For government use' 6,Doors,Official
+start uni
+token=$(fedcat token make script 2>err)
+post() {
+	curl -sS -o out -w '%{http_code}' -H "Authorization: Bearer $token" --data-binary @class.csv \
+		"http://$(address http uni)/api/v1/listings?source=class"
+}
+[ "$(post)" = 409 ] || fail "the write API used an old layout: $(cat out)"
+says 'fedcat publish FILE --source class'
+is_absent Doors
+gives '.new == 1 and .changed == 1 and [.new_values[].value] == ["For government use"]' publish class.csv --source class
+[ "$(post)" = 200 ] || fail "the write API refused the new layout: $(cat out)"
+is_absent government
+stop uni
