@@ -308,5 +308,6 @@ bool node_gate_resets(const struct node_gate *gate, const struct node_field *fie
 	return gate != NULL && property != NULL &&
 	       field->hash[RECORD] != field->hash[NODE_FIELDS_BASE] &&
 	       (!is(field, "extra") || field->value[RECORD] == NULL) &&
-	       catalog_value_get_bool(catalog_value_get(gate->changes, "omitted"), property);
+	       (catalog_value_get_bool(catalog_value_get(gate->changes, "omitted"), property) ||
+		catalog_value_get_bool(catalog_value_get(gate->missed, "omitted"), property));
 }

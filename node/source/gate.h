@@ -20,6 +20,7 @@ struct node_gate {
 	bool is_review;                      /* a stated loosening waits too */
 	bool is_stated, is_open;             /* absence is a statement: always, or about access */
 	const struct catalog_value *changes; /* from node_gate_changes() */
+	const struct catalog_value *missed;  /* likewise, since the base of this row */
 	const struct catalog_value *take;    /* the confirmed paths */
 	const struct catalog_value *listing; /* as published */
 	const struct node_erased *erased;

@@ -223,6 +223,91 @@ static int check_holds(struct node_source_step *step)
 	return decision->held != NULL ? 0 : -ENOMEM;
 }
 
+/* --- omitted columns -------------------------------------------------------------------------- */
+
+static int64_t content_of(struct catalog_span bytes)
+{
+	struct node_base base = {0};
+
+	(void)node_base_decode(bytes, &base); /* else it stays empty */
+	return (int64_t)(base.keys.exact[NODE_BASE_CONTENT] >> 1);
+}
+
+/* The choices that a row has kept, or NULL.  They expire when another record becomes its base. */
+static struct catalog_value *row_choices(int *error, const struct node_source_step *step)
+{
+	struct catalog_value *choices = NULL;
+
+	if (*error == 0 && step->base.len > 0)
+		*error = node_source_store_get(step->txn, step->source->log,
+					       NODE_SOURCE_ROW_CHOICES, step->id, &choices);
+	if (choices != NULL &&
+	    catalog_value_get_int(choices, "content", -1) != content_of(step->base))
+		catalog_map_drop(&choices);
+	return choices;
+}
+
+static int mark_row(struct node_source_step *step, const struct catalog_value *omitted,
+		    struct catalog_value *choices)
+{
+	struct node_source *source = step->source;
+	struct catalog_value *listing = NULL, *paths = NULL, *kept;
+	bool is_edited = false;
+	int r = node_source_row_state(step->txn, source->log, step->id, &source->entry,
+				      &step->state);
+
+	step->base = step->state.valid.base;
+	kept = row_choices(&r, step);
+	if (r == 0 && kept == NULL && strcmp(step->state.row.source, source->name) == 0)
+		r = node_source_row_listing(step->txn, source->log, &step->state, &listing);
+	if (listing != NULL && catalog_listing_check(listing, NULL) == 0)
+		r = node_merge_edited(&source->hashing, step->base, listing, &paths);
+	for (size_t i = 0; i < catalog_value_count(paths); i++) {
+		char property[32];
+
+		is_edited |= sscanf(catalog_value_text(catalog_value_at(paths, i, NULL)),
+				    "/%31[^/]", property) == 1 &&
+			     catalog_value_get_bool(omitted, property);
+	}
+	catalog_map_put(&r, choices, "content", catalog_value_new_int(content_of(step->base)));
+	if (r == 0 && is_edited)
+		r = node_source_store_put(step->txn, source->log, NODE_SOURCE_ROW_CHOICES, step->id,
+					  choices);
+	catalog_value_free(kept);
+	catalog_value_free(paths);
+	catalog_value_free(listing);
+	return r;
+}
+
+static int add_id(void *ids, const char *id, struct catalog_span row)
+{
+	(void)row;
+	return catalog_buffer_append(ids, id, strlen(id) + 1);
+}
+
+int node_gate_record_mark_edits(struct node_source *source, struct catalog_txn *txn,
+				const struct catalog_value *old)
+{
+	struct node_source_step step = {.source = source, .txn = txn};
+	struct catalog_buffer ids = {0};
+	int r = 0;
+	struct catalog_value *choices = catalog_map_check(&r, node_gate_choices(old));
+	struct catalog_value *changes =
+		catalog_map_check(&r, node_gate_changes(choices, source->settings));
+	const struct catalog_value *omitted = catalog_value_get(changes, "omitted");
+
+	if (r == 0 && catalog_value_count(omitted) > 0)
+		r = node_source_store_each(txn, source->log, NODE_SOURCE_ROW, "", add_id, &ids);
+	for (size_t at = 0; r == 0 && at < ids.len; at += strlen(step.id) + 1) {
+		step.id = (const char *)ids.bytes + at;
+		r = mark_row(&step, omitted, choices);
+	}
+	catalog_buffer_close(&ids);
+	catalog_value_free(changes);
+	catalog_value_free(choices);
+	return r;
+}
+
 /* --- merging ---------------------------------------------------------------------------------- */
 
 /* Load what all records of a request share. */
@@ -257,6 +342,12 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 	struct node_merge_result *merged = &step->decision->merged;
 	bool has_source = source->settings != NULL;
 	struct node_erased erased = {.hashings = catalog_buffer_span(&source->hashings)};
+	int r = 0;
+	struct catalog_value *choices = has_source ? row_choices(&r, step) : NULL;
+	struct catalog_value *missed =
+		choices != NULL
+			? catalog_map_check(&r, node_gate_changes(choices, source->settings))
+			: NULL;
 	const struct node_gate gate = {
 		.only_reports = !has_source && !node_source_is_named(catalog_value_get(
 						       source->all, step->state.row.source)),
@@ -264,6 +355,7 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 		.is_stated = source->is_stated || catalog_value_get_bool(step->item, "stated"),
 		.is_open = catalog_value_get_bool(step->item, "open"),
 		.changes = source->changes,
+		.missed = missed,
 		.take = take,
 		.listing = listing,
 		.erased = &erased,
@@ -277,14 +369,15 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 					       .keep = catalog_value_get(step->item, "keep"),
 					       .bytes_max = source->bytes_max,
 					       .gate = &gate};
-	int r = 0;
 
-	if (listing != NULL && !gate.only_reports)
+	if (r == 0 && listing != NULL && !gate.only_reports)
 		r = node_erased_load(step->txn, source->log, step->id, listing, &erased);
 	if (r == 0 &&
 	    (has_source || erased.hashes.len > 0 || node_gate_terms_differ(listing, input.record)))
 		r = node_merge_record(&input, merged);
 	catalog_buffer_close(&erased.hashes);
+	catalog_value_free(missed);
+	catalog_value_free(choices);
 	if (!has_source) {
 		merged->base.len = 0;
 		if (merged->reason == NULL)

@@ -27,6 +27,11 @@ void node_gate_configure(struct node_source *source, const struct catalog_value 
  * `waits`.  Without a source, there is a merged listing only if the gate has kept a value. */
 int node_gate_record(struct node_source_step *step, const struct catalog_value *listing);
 
+/* Call this when the settings replace `old`.  If they omit a column, each row with an edit of its
+ * property keeps the old choices, because the next run may lack that row.  Also returns -ENOSPC. */
+int node_gate_record_mark_edits(struct node_source *source, struct catalog_txn *txn,
+				const struct catalog_value *old);
+
 /* Confirm paths of the record that waits, for the next run of its source. */
 int node_gate_confirm(struct node_source_step *step, const struct catalog_value *paths);
 

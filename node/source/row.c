@@ -456,5 +456,7 @@ int node_source_row_delete(struct catalog_txn *txn, uint32_t log, const char *id
 		r = node_index_update(txn, log, id, row.versions[0].base, none);
 	if (r == 0)
 		r = node_source_store_write(txn, log, NODE_SOURCE_WAITING, id, none);
+	if (r == 0)
+		r = node_source_store_write(txn, log, NODE_SOURCE_ROW_CHOICES, id, none);
 	return r != 0 ? r : node_source_store_write(txn, log, NODE_SOURCE_ROW, id, none);
 }

@@ -85,7 +85,7 @@ int node_source_select(struct node_source *source, struct catalog_value *setting
 }
 
 /* Keep the choices of the last run until a run has applied the new ones. */
-static int save_choices(const struct node_source *source, struct catalog_txn *txn,
+static int save_choices(struct node_source *source, struct catalog_txn *txn,
 			const struct catalog_value *old)
 {
 	struct catalog_value *choices = NULL;
@@ -96,6 +96,8 @@ static int save_choices(const struct node_source *source, struct catalog_txn *tx
 					  &choices);
 		if (choices == NULL)
 			choices = catalog_map_check(&r, node_gate_choices(old));
+		if (r == 0)
+			r = node_gate_record_mark_edits(source, txn, old);
 	}
 	if (r == 0)
 		r = node_source_store_put(txn, source->log, NODE_SOURCE_CHOICES, source->name,

@@ -20,8 +20,9 @@ enum node_source_part {
 	NODE_SOURCE_ROW = 'r',           /* node/source/row.h */
 	NODE_SOURCE_MISSING_TOTAL = 'm', /* the number of listings when withdrawals were refused */
 	NODE_SOURCE_HIDDEN_TOTAL = 'h',
-	NODE_SOURCE_CHOICES = 'c', /* of the last run, if the settings have changed since */
-	NODE_SOURCE_WAITING = 'w', /* node/source/row.h */
+	NODE_SOURCE_CHOICES = 'c',     /* of the last run, if the settings have changed since */
+	NODE_SOURCE_ROW_CHOICES = 'b', /* of an edited row's base, before a column was omitted */
+	NODE_SOURCE_WAITING = 'w',     /* node/source/row.h */
 	NODE_SOURCE_WAITING_PLAIN = 'p',
 	NODE_SOURCE_ROW_INDEX = 'i', /* node/source/index.h */
 	NODE_SOURCE_ERASED_INDEX = 'j',

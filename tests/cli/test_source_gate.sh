@@ -108,3 +108,32 @@ for _ in first second; do
 	exits 0 withdraw p --erase
 done
 list ports "$(holds '"like_erased"')"
+
+# An omitted column leaves the edits of rows that return after being withdrawn, held or missing.
+staff() { printf '%s\n' 'ID,Title,Contact name,Contact email,Confidential?' 1,Inns,Desk,,no "$@" >list.csv; }
+edit_contacts() {
+	fedcat export --format native |
+		jq -c 'select(.id | test("^staff-[234]")) | .listing.contact[0].url = "https://example.org/help"' >edits.jsonl
+	gives '.changed == 3' publish edits.jsonl
+}
+set -- 2,Mills,Desk,jane@example.org,no 3,Kilns,Desk,jane@example.org,no 4,Looms,Desk,jane@example.org,no
+staff "$@"
+list staff '.new == 4'
+edit_contacts
+staff "$1" "$2"
+list staff '.withdrawn == 1' --withdraw-missing --yes
+staff 2,Mills,Desk,jane@example.org,maybe
+list staff '.changed == 0' --map 'Contact email=omit'
+staff "$@"
+list staff '.conflicts == 0 and .new + .changed == 3'
+is_absent jane@
+edit_contacts
+sed -i s/Desk/Office/ list.csv
+list staff '.conflicts == 3'
+
+# --include applies to one run, and decides no value of the layout.
+printf '%s\n' 'ID,Title,Publish on portal?,Classification' 1,Oaks,yes,Open 2,Elms,no,Open 3,Firs,yes,Official >list.csv
+list trees '.new == 3' --include private,draft,deleted,embargoed,hidden
+printf '%s\n' 4,Yews,no,Open 5,Yewberries,yes,Official >>list.csv
+list trees '.new == 0 and .withdrawn == 1' --yes
+is_absent Yew
