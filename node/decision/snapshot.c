@@ -66,6 +66,7 @@ static bool is_source_decision(struct catalog_span key, struct catalog_span valu
 	switch (key.len > 4 ? key.bytes[4] : 0) {
 	case NODE_SOURCE_SETTINGS:
 	case NODE_SOURCE_CHOICES:
+	case NODE_SOURCE_ROW_CHOICES:
 	case NODE_SOURCE_SALT:
 	case NODE_SOURCE_ERASED_KEYS:
 	case NODE_SOURCE_ERASED_TEXTS: return true;
