@@ -55,3 +55,11 @@ reports '.new == 0 and .new_values[0].value == "For government use"'
 sed -i 1s/Access/Zzz/ fish.csv
 exits 1 ngo publish fish.csv --source fish --accept-layout --yes
 says 'is missing'
+
+# A source that was rebuilt after the loss of the store waits for a review.
+rm -r "$(dir ngo)/store"
+exits 4 ngo publish bees.csv --source bees --accept-layout --yes
+says "source bees was rebuilt"
+on ngo publish bees.csv --source bees --dry-run
+on ngo publish bees.csv --source bees "$(grep -o -e '--reviewed=[0-9a-f]*' err)"
+on ngo publish bees.csv --source bees
