@@ -285,7 +285,7 @@ const steps = {
 		for (const member of federation.members) {
 			for (const [name, title] of Object.entries(titles))
 				await waitFor(async () => (await member.member(name)).title === title, `"${title}" on ${member.name}`);
-			await waitFor(() => member.charter().equals(scene.delta.charter()), `the charter on ${member.name}`);
+			await waitFor(async () => await member.charter() === await scene.delta.charter(), `the charter on ${member.name}`);
 			assert.match(await (await fetch(`${member.url}/metrics`)).text(), /^fedcat_council_conflicts 0$/m);
 			assert.doesNotMatch(fs.readFileSync(member.log, "utf8"), /charter conflict/i);
 		}

@@ -93,9 +93,11 @@ class Member {
 		return fs.readFileSync(this.log, "utf8").slice(-4000);
 	}
 
-	/** @returns {Buffer} */
-	charter() {
-		return fs.readFileSync(path.join(this.dir, "charter"));
+	/** Nodes may store an amendment with different signatures. @returns {Promise<string>} the newest one's hash */
+	async charter() {
+		const { hash } = await this.json("charter", "show");
+		assert.match(hash, /^[0-9a-f]{64}$/);
+		return hash;
 	}
 
 	/** Switch the member's servers off. Their failures are added to those of the federation. */
@@ -199,7 +201,7 @@ class Federation {
 	async amend(...options) {
 		await this.gamma.fedcat("charter", "propose", ...options);
 		for (const member of this.running())
-			await waitFor(() => member.charter().equals(this.gamma.charter()), `the amendment on ${member.name}`);
+			await waitFor(async () => await member.charter() === await this.gamma.charter(), `the amendment on ${member.name}`);
 	}
 }
 

@@ -65,7 +65,7 @@ class Journey extends Scene {
 	/** Require that the first receipt is valid, that the council has signed nothing more, and that there is no fork. */
 	async expectContinuity() {
 		for (const node of this.federation.running()) {
-			assert(node.charter().equals(this.admission), `the charter on ${node.name} has changed`);
+			assert.equal(await node.charter(), this.admission, `the charter on ${node.name} has changed`);
 			assert.equal((await node.json("verify", this.receipt)).claim, "current");
 		}
 		await this.federation.expectNoFork();
@@ -79,7 +79,7 @@ const stages = {
 		const user = journey.user = await journey.open();
 		journey.reader = await journey.open();
 		const { editor, file } = await join(user, alpha);
-		Object.assign(journey, { file, admission: gamma.charter() });
+		Object.assign(journey, { file, admission: await gamma.charter() });
 		await prepare(user, editor, journey.table({ zomba: "Boreholes in Zomba", dedza: "Rainfall in Dedza" }));
 		await publish(user);
 		journey.receipt = await user.download("a[href*='/receipt?id=zomba']", federation.work);
