@@ -17,6 +17,7 @@
 #include "catalog/reader/archive.h"
 #include "catalog/reader/plain_xml.h"
 #include "catalog/reader/readme.h"
+#include "catalog/reader/table/layout.h"
 #include "catalog/reader/workbook/workbook.h"
 #include "catalog/reader/yaml.h"
 #include "catalog/vocabulary/reader_language.h"
@@ -343,6 +344,7 @@ static int read_source(struct catalog_reader_source *source,
 		catalog_reader_sink_init(&sink, each, arg);
 	sink.leave_out = options->leave_out;
 	sink.is_source = options->is_source;
+	sink.needs_table = catalog_reader_layout_withholds(options);
 	sink.today = options->today;
 	sink.files = options->files;
 	if (sink.files != NULL)
@@ -358,7 +360,12 @@ static int read_source(struct catalog_reader_source *source,
 		sink.dates.order = catalog_reader_dates_order(options->date_order);
 	if (r == 0)
 		r = dispatch(source, &settled, &sink, ret_error);
-	if (r == -ENOMSG) /* no table is a catalogue */
+	if (sink.is_refused)
+		snprintf(ret_error->text, sizeof ret_error->text,
+			 "the input is not a table, so the source cannot withhold its private "
+			 "columns and rows; use a table or, if all of this input is public, remove "
+			 "the source and create it again");
+	if (r == -ENOMSG || sink.is_refused) /* no table is a catalogue */
 		r = -EBADMSG;
 	describe_result(&settled, &sink.dates);
 	note_strays(options, source);

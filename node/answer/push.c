@@ -420,14 +420,16 @@ static int prepare_plain(struct lines *lines, const struct catalog_value *source
 {
 	static const char *const names[] = {"the file"};
 	const char *dir = node_control_session_dir(lines->push->session);
-	const struct node_known_file_input input = {.names = names,
-						    .count = 1,
-						    .options = &lines->options,
-						    .checks_prefix = lines->push->prefix[0] == '\0',
-						    .is_http = true,
-						    .ask = ask_node,
-						    .read = read_body,
-						    .arg = lines};
+	const struct node_known_file_input input = {
+		.names = names,
+		.count = 1,
+		.options = &lines->options,
+		.checks_prefix = lines->push->prefix[0] == '\0',
+		.is_http = true,
+		.removed = catalog_value_get(lines->source_list, "removed"),
+		.ask = ask_node,
+		.read = read_body,
+		.arg = lines};
 	int r = dir != NULL ? node_columns_open(dir, 0, &lines->columns, lines->error) : 0;
 
 	lines->options.maps = lines->columns.maps;

@@ -15,6 +15,7 @@
 #include "node/answer/source_settings.h"
 #include "node/source/derived.h"
 #include "node/source/gate_record.h"
+#include "node/source/layout.h"
 
 #define PAGE_ROWS        1000
 #define PAGE_FULL        1 /* ends a walk */
@@ -170,6 +171,7 @@ static int add_source(struct call *call, const struct catalog_value *settings,
 static int fill_sources(struct call *call)
 {
 	const struct catalog_value *all = call->source.all;
+	struct catalog_value *removed = NULL;
 	struct count *counts;
 	size_t limit;
 	int r = node_source_settings_limit(call->options, call->txn, &limit);
@@ -194,7 +196,14 @@ static int fill_sources(struct call *call)
 		if (!catalog_value_get_bool(settings, "removed") &&
 		    (call->name[0] == '\0' || strcmp(call->name, name) == 0))
 			r = add_source(call, settings, &counts[i]);
+		if (node_source_is_named(settings) || !catalog_value_get_bool(settings, "withheld"))
+			continue;
+		if (removed == NULL)
+			removed = catalog_value_new_list();
+		catalog_map_push(&r, removed, catalog_value_clone(settings));
 	}
+	if (removed != NULL)
+		catalog_map_value(&call->answer, "removed", removed);
 	call->counts = NULL;
 	free(counts);
 	return r;
@@ -470,6 +479,7 @@ static int store_removal(struct catalog_txn *txn, void *arg)
 	const struct call *call = arg;
 	const struct catalog_value *old = catalog_value_get(call->source.all, call->name);
 	const char *prefix = catalog_value_get_text(old, "prefix");
+	const struct catalog_value *layout = catalog_value_get(old, "layout");
 	struct catalog_value *rest;
 	int r;
 
@@ -477,6 +487,10 @@ static int store_removal(struct catalog_txn *txn, void *arg)
 		return node_source_store_use_prefix(txn, call->source.log, call->name + 1, false);
 	rest = catalog_map_of("removed", catalog_value_new_bool(true));
 	catalog_map_text(&rest, "prefix", prefix);
+	if (node_layout_withholds(layout) || catalog_value_get_text(layout, "mapping")[0] != '\0') {
+		catalog_map_text(&rest, "name", call->name);
+		catalog_map_bool(&rest, "withheld", true);
+	}
 	catalog_map_optional(&rest, "salt", catalog_value_text(catalog_value_get(old, "salt")));
 	r = rest == NULL ? -ENOMEM
 			 : node_source_store_put(txn, call->source.log, NODE_SOURCE_SETTINGS,

@@ -25,7 +25,8 @@
  *     next run take the source's values at these paths, and needs no source in the request.
  *
  * source-list   {[name], [counts: false]} -> {sources: [settings], limit, [two_people]}, in order
- *               of name.  Without a name, long fields of results are left out
+ *               of name.  Without a name, long fields of results are left out.  [removed: [{name,
+ *               prefix, salt}]] has the removed sources that withheld anything
  * source-set    {source: settings, [expected_revision], [dry], [adopt]} -> {source: settings}
  *               Use dry to complete a new source.  With adopt, the default prefix is "" even if
  *               there are listings without a prefix.

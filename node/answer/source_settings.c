@@ -63,6 +63,7 @@ static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {
 	{"holds", CATALOG_VALUE_LIST, OPTIONAL, 0},
 	{"accepted", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"added", CATALOG_VALUE_LIST, OPTIONAL, 0},
+	{"retired", CATALOG_VALUE_LIST, OPTIONAL, 0},
 	{"positions", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"several", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"grouped", CATALOG_VALUE_BOOL, OPTIONAL, 0},
@@ -115,6 +116,7 @@ static int check_layout(const struct catalog_value *layout, struct node_error *e
 	if (r == 0 && !(are_texts(catalog_value_get(layout, "columns")) &&
 			are_texts(catalog_value_get(layout, "holds")) &&
 			are_texts(catalog_value_get(layout, "added")) &&
+			are_texts(catalog_value_get(layout, "retired")) &&
 			are_texts(catalog_value_get(accepted, "public")) &&
 			are_texts(catalog_value_get(accepted, "private")) &&
 			are_texts(catalog_value_get(visibility, "public")) &&
@@ -410,8 +412,10 @@ static struct catalog_value *complete(const struct node_control_options *options
 			       : live == 0 && node_source_count(all, NULL) == 0;
 	char prefix[NODE_SOURCE_NAME_BYTES_MAX + 2];
 
-	if (settings != NULL)
+	if (settings != NULL) {
 		catalog_value_free(catalog_value_take(settings, "removed"));
+		catalog_value_free(catalog_value_take(settings, "withheld"));
+	}
 	for (size_t i = 0; settings != NULL && i < catalog_value_count(given); i++) {
 		const char *key;
 		const struct catalog_value *value = catalog_value_at(given, i, &key);

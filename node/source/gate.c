@@ -134,10 +134,28 @@ static unsigned denials(int *error, const struct node_gate *gate, const struct n
 	return use.answer == CATALOG_USE_ASK ? DENIES_UNCLEAR : DENIES_UNSAID;
 }
 
+/* Whether unrecognised text would replace a recognised ban, and so turn "no" into "ask". */
+static bool obscures(int *error, const struct node_gate *gate, const struct node_field *field)
+{
+	const char *text = catalog_value_text(field->value[RECORD]);
+	struct catalog_licence licence;
+	unsigned old;
+
+	if (is(field, "accessRights"))
+		return catalog_access_read(text) == 'u' &&
+		       catalog_access_strictness(catalog_value_text(field->value[LISTING])) >
+			       catalog_access_strictness(text);
+	if (is(field, "policy") || denials(error, gate, field, RECORD) != DENIES_UNCLEAR ||
+	    (text != NULL && catalog_licence_recall(NULL, text, strlen(text), &licence) == 0))
+		return false;
+	old = denials(error, gate, field, LISTING);
+	return old != DENIES_UNCLEAR && old != DENIES_UNSAID && (old & ~(unsigned)DUTIES) != 0;
+}
+
 bool node_gate_is_stricter(int *error, const struct node_field *field)
 {
 	if (!is_term(field) || field->value[RECORD] == NULL ||
-	    field->hash[RECORD] == field->hash[LISTING])
+	    field->hash[RECORD] == field->hash[LISTING] || obscures(error, NULL, field))
 		return false;
 	if (is(field, "accessRights"))
 		return catalog_access_strictness(catalog_value_text(field->value[RECORD])) >
@@ -205,6 +223,7 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 	struct node_gate_verdict verdict = {0};
 	struct node_field whole = *field;
 	unsigned old, now;
+	bool is_obscured;
 
 	if (field->subkey != NULL && !is(field, "extra")) { /* all languages count together */
 		whole.subkey = NULL;
@@ -216,7 +235,8 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 	if (!is_term(&whole) || (old = restrictions(error, gate, &whole, LISTING)) == 0)
 		return verdict;
 	now = restrictions(error, gate, &whole, RECORD);
-	verdict.loosens = (old & ~now) != 0;
+	is_obscured = obscures(error, gate, &whole);
+	verdict.loosens = (old & ~now) != 0 || is_obscured;
 	if (verdict.reason != NULL || gate->only_reports)
 		return verdict;
 	if (is_blank(gate, value_in(parts->raw, &whole))) {
@@ -225,6 +245,8 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 			return verdict;
 		if (!gate->is_stated && !(gate->is_open && is_from_flags(&whole)))
 			verdict.reason = "absent";
+	} else if (is_obscured && !gate->is_verbatim) {
+		verdict.reason = "absent";
 	}
 	if (verdict.reason == NULL && verdict.loosens && gate->is_review)
 		verdict.reason = "loosened";

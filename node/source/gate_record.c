@@ -353,6 +353,7 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 						       source->all, step->state.row.source)),
 		.is_review = source->is_review && has_source && !source->erases_older,
 		.is_stated = source->is_stated || catalog_value_get_bool(step->item, "stated"),
+		.is_verbatim = source->erases_older || catalog_value_get_bool(step->item, "stated"),
 		.is_open = catalog_value_get_bool(step->item, "open"),
 		.changes = source->changes,
 		.missed = missed,

@@ -277,6 +277,53 @@ int node_layout_map(struct catalog_value *layout, const char *heading, const cha
 	return r == 0 ? node_layout_set_column(layout, heading, target) : r;
 }
 
+bool node_layout_withholds(const struct catalog_value *layout)
+{
+	const struct catalog_value *columns = catalog_value_get(layout, "columns");
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++)
+		if (catalog_one_of_words(text_at(columns, i, NULL), "omit none"))
+			return true;
+	return catalog_value_get(layout, "visibility") != NULL ||
+	       catalog_value_count(catalog_value_get(layout, "holds")) > 0;
+}
+
+/* How a column restricts: its target if that gives terms, "rows", or "". */
+static const char *role_of(const struct catalog_value *layout, const char *key)
+{
+	const char *target = catalog_value_get_text(catalog_value_get(layout, "columns"), key);
+
+	if (catalog_reader_target_gives_terms(target))
+		return target;
+	return contains(layout, "holds", key) ||
+			       text_is(catalog_value_get(layout, "visibility"), "column", key)
+		       ? "rows"
+		       : "";
+}
+
+int node_layout_retire(struct catalog_value *layout, const struct catalog_value *stored)
+{
+	const struct catalog_value *before = catalog_value_get(stored, "columns");
+	const struct catalog_value *after = catalog_value_get(layout, "columns");
+	const char *old, *key;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(before); i++) {
+		bool is_retired;
+
+		(void)catalog_value_at(before, i, &old); /* only for the key */
+		is_retired = role_of(stored, old)[0] != '\0' && role_of(layout, old)[0] == '\0';
+		for (size_t k = 0; is_retired && k < catalog_value_count(after); k++) {
+			(void)catalog_value_at(after, k, &key);
+			is_retired = role_of(stored, key)[0] != '\0' ||
+				     strcmp(role_of(layout, key), role_of(stored, old)) != 0;
+		}
+		if (is_retired)
+			r = set_member(layout, "retired", old, true);
+	}
+	return r;
+}
+
 const char *node_layout_heading(const struct catalog_value *layout, const char *key)
 {
 	const char *heading =
@@ -494,6 +541,7 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 	const struct catalog_value *visibility = catalog_value_get(layout, "visibility");
 	const struct catalog_value *accepted = catalog_value_get(layout, "accepted");
 	const struct catalog_value *added = catalog_value_get(layout, "added");
+	const struct catalog_value *retired = catalog_value_get(layout, "retired");
 	struct catalog_buffer *texts = &storage->texts;
 	size_t count = catalog_value_count(columns);
 	const char *cursor;
@@ -508,6 +556,9 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 		return -ENOMEM;
 	for (size_t i = 0; i < catalog_value_count(added); i++)
 		if (catalog_buffer_print(texts, "?%s\n", text_at(added, i, NULL)) != 0)
+			return -ENOMEM;
+	for (size_t i = 0; i < catalog_value_count(retired); i++)
+		if (catalog_buffer_print(texts, "!%s\n", text_at(retired, i, NULL)) != 0)
 			return -ENOMEM;
 	if (append_list(texts, catalog_value_get(layout, "holds")) != 0)
 		return -ENOMEM;
@@ -558,6 +609,29 @@ static bool has_column(const struct catalog_value *columns, const char *key)
 		if (text_is(catalog_value_at(columns, i, NULL), "key", key))
 			return true;
 	return false;
+}
+
+bool node_layout_describes(const struct catalog_value *description, const char *heading)
+{
+	char key[KEY_BYTES];
+
+	return catalog_value_get_count(description, "more") > 0 ||
+	       has_column(catalog_value_get(description, "columns"), key_of(heading, key));
+}
+
+static struct catalog_value *find_unmatched(const struct catalog_value *layout,
+					    const struct catalog_value *description, int *error)
+{
+	const struct catalog_value *listed = catalog_value_get(layout, "columns");
+	struct catalog_value *keys = catalog_value_new_list();
+	const char *key;
+
+	for (size_t i = 0; i < catalog_value_count(listed); i++)
+		if (strcmp(text_at(listed, i, &key), "omit") == 0 && strchr(key, '#') == NULL &&
+		    node_layout_heading(layout, key) == key &&
+		    !node_layout_describes(description, key))
+			catalog_map_push(error, keys, catalog_value_new_string(key));
+	return keys;
 }
 
 static void add_missing(int *error, struct catalog_value *missing, const char *key,
@@ -641,6 +715,7 @@ struct catalog_value *node_layout_changes(const struct catalog_value *layout,
 	changes = catalog_map_of("new_columns", new_columns);
 	catalog_map_value(&changes, "new_values", new_values);
 	catalog_map_value(&changes, "missing", missing);
+	catalog_map_value(&changes, "unmatched_columns", find_unmatched(layout, description, &r));
 	if (r != 0)
 		catalog_map_drop(&changes);
 	return changes;

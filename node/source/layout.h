@@ -10,6 +10,8 @@
  *                not public holds its row.  Without `complete`, see accepted.h
  *   added        [KEY]: mapped later and not in `holds`; they hold rows as unlisted columns do. The
  *                reader receives them as "?KEY" in hold_columns
+ *   retired      [KEY]: gave terms or withheld rows, and have no successor.  While one is missing,
+ *                a new heading stops the run.  The reader receives them as "!KEY"
  *   positions    {KEY: its index when the last column was added}
  *   several      true: the input has several tables, each of which may lack columns
  *   open         true: unlisted columns are read as by plain `publish`
@@ -57,6 +59,15 @@ int node_layout_map(struct catalog_value *layout, const char *heading, const cha
 int node_layout_replace(struct catalog_value *layout, const struct catalog_value *stored,
 			const struct catalog_value *description);
 
+/* Add to `retired` the columns that restrict in stored, but no longer in layout. */
+int node_layout_retire(struct catalog_value *layout, const struct catalog_value *stored);
+
+/* Whether a layout omits a column or withholds rows. */
+bool node_layout_withholds(const struct catalog_value *layout);
+
+/* Whether a described file may have a column. */
+bool node_layout_describes(const struct catalog_value *description, const char *heading);
+
 /* Select the visibility column, or none if heading is NULL.  Another column's values are dropped.
  */
 int node_layout_set_visibility(struct catalog_value *layout, const char *heading);
@@ -99,6 +110,7 @@ void node_layout_options_close(struct node_layout_options *storage);
 /* Compare a layout with the description of a file that was read with it:
  *
  *   new_columns   [heading]
+ *   unmatched_columns [KEY]: omitted, but neither in this file nor known from an earlier one
  *   new_values    [{column, value, rows}]
  *   missing       [{column: KEY, role: "identifier" | "title" | "visibility" | "hold" |
  *                 "published"}]

@@ -274,6 +274,14 @@ static void inherit_terms(struct merge *merge, const struct node_field *file, co
 	}
 }
 
+static bool is_unedited(const struct node_field *file, size_t count)
+{
+	for (size_t i = 1; i < count; i++)
+		if (file[i].hash[LISTING] != file[i].hash[BASE])
+			return false;
+	return count > 1;
+}
+
 /* Merge a file by field if both sides have it, and otherwise as a whole. */
 static void merge_file(struct merge *merge, struct node_field *file, size_t count)
 {
@@ -289,6 +297,9 @@ static void merge_file(struct merge *merge, struct node_field *file, size_t coun
 						&file[i], LISTING);
 		return;
 	}
+	/* The base of the whole file lacks the values that the gate kept, which are not edits. */
+	if (file->value[LISTING] != NULL && is_unedited(file, count))
+		file->hash[BASE] = file->hash[LISTING];
 	if (!keeps(merge, file, url)) {
 		if (file->value[RECORD] != NULL && merge->may_lose_terms)
 			inherit_terms(merge, file, url);

@@ -87,6 +87,7 @@ sed -i '$s/Cleared/Legal/' health.csv
 sends 200 POST '?source=health' health.csv '.rejections[] | select(.id == "h-5") | .expected | contains("stays public")'
 is_public Beds
 gives '.withdrawn == 1' publish health.csv --source health --yes
+sends 400 POST '?source=health' shop.json '.detail | contains("not a table")'
 sends 400 POST '?source=health' renamed.csv
 sends 200 POST '?source=shop' shop.json '.new == 0 and .unchanged == 1'
 is_absent Zebra
@@ -99,7 +100,7 @@ restrict() { exits 0 publish closed.json --source s; }
 restrict
 gives '.conflict_ids[0].reason == "absent" and .changed == 0' publish silent.json --source s --yes --accept-layout
 exits 0 source show s
-says 'Restrictions kept (the record has no value for them) s-a: /accessRights'
+says 'Restrictions kept (the record has no recognised value for them) s-a: /accessRights'
 exits 0 publish silent.json --prefix s-
 says 'publish again with --take-source ID'
 gives '.changed == 1' publish silent.json --prefix s- --take-source s-a --dry-run
@@ -117,7 +118,7 @@ restrict
 exits 0 source set s --absent-terms remove
 gives '.conflicts == 1' publish silent.json --source s --absent-terms keep
 exits 0 publish silent.json --source s
-says 'Restrictions lifted by the input s-a: /accessRights'
+says 'Restrictions lifted by the input or by changed settings s-a: /accessRights'
 exits 0 source set s --absent-terms keep
 restrict
 echo '{"title": {"und": "Incomes"}, "description": {"und": "By household"}}' >listing.json

@@ -87,6 +87,11 @@ def test_undecided_values(site: Site, ann: Browser, ben: Browser) -> None:
     publish(ben.get(review(page, {control(page, "refuse-"): "yes"}).path))
     assert not waiting() and not titled(site, "Moles"), waiting()
 
+    run(site, "bees", "ID,Title,Keeper\n1,Hives,Ann\n", "list.csv", "--map", "Keeper=omit")
+    other = ("data.json", json.dumps({"dataset": [{"identifier": "1", "title": "Hives"}]}).encode())
+    page = settle(ann.get("/upload", {"source": "bees"}).submit("Upload and continue", files={"file": other}))
+    assert "its file must be a table" in page.text, page
+
 
 def test_deliberate_edits(site: Site, ann: Browser, ben: Browser) -> None:
     run(site, "farms", FARMS.format(2020, "", ""))

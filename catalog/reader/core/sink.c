@@ -369,6 +369,10 @@ int catalog_reader_sink_put(struct catalog_reader_sink *sink,
 {
 	int r = build->error;
 
+	if (sink->needs_table && !sink->is_in_table) {
+		sink->is_refused = true;
+		r = -EBADMSG;
+	}
 	if (r == 0 && sink->is_repository && !build->is_exact && is_literature(build)) {
 		catalog_reader_build_close(build);
 		return catalog_reader_sink_pass_over(sink);

@@ -55,6 +55,15 @@ static const char *target_of(const struct catalog_reader_options *options, const
 	return NULL;
 }
 
+bool catalog_reader_layout_withholds(const struct catalog_reader_options *options)
+{
+	for (size_t i = 0; options->is_closed && i < options->map_count; i++)
+		if (strcmp(options->maps[i] + strcspn(options->maps[i], "="), "=omit") == 0)
+			return true;
+	return options->visibility_column != NULL ||
+	       (options->hold_columns != NULL && options->hold_columns[0] != '\0');
+}
+
 /* If a heading occurs more often than in the layout, any of its columns may be the new one. */
 static bool is_listed(const struct catalog_reader_columns *columns, size_t i,
 		      const struct catalog_reader_options *options)
@@ -172,7 +181,7 @@ static bool is_alone(const struct table *table)
 /* The column for an entry of `maps`, or NULL. */
 static const struct catalog_reader_column *column_of(const struct table *table, const char *map)
 {
-	size_t len = strcspn(map, "=");
+	size_t len = strcspn(map, "=\n");
 
 	for (size_t i = 0; i < table->columns->count; i++) {
 		const struct catalog_reader_column *column = &table->columns->columns[i];
@@ -230,6 +239,28 @@ static bool needs_value(const struct catalog_reader_options *options, const char
 	return has_values;
 }
 
+/* Refuse a new heading while a retired column is missing: it may have that column's restrictions.
+ */
+static int check_retired(const struct table *table, const char *heading,
+			 struct catalog_reader_error *ret_error)
+{
+	const char *list = table->options->hold_columns;
+	char name[80];
+
+	for (const char *end; list != NULL && (end = strchr(list, '\n')) != NULL; list = end + 1) {
+		if (list[0] != '!' || column_of(table, list + 1) != NULL)
+			continue;
+		catalog_reader_excerpt(heading, name, sizeof name);
+		(void)snprintf(
+			ret_error->text, sizeof ret_error->text,
+			"the new column \"%s\" may replace a column with restrictions; decide "
+			"it with --map 'COLUMN=PROPERTY' (or =visibility, or =omit)",
+			name);
+		return -EBADMSG;
+	}
+	return 0;
+}
+
 /* Refuse a table that lacks a column with restrictions, or in which a published column may have
  * been renamed.  If the table need not have every column, both signs are required. */
 static int check_columns(const struct table *table, struct catalog_reader_error *ret_error)
@@ -239,9 +270,13 @@ static int check_columns(const struct table *table, struct catalog_reader_error 
 			!table->rows->is_of_records && !options->has_several_tables;
 	bool has_new = false;
 
-	for (size_t i = 0; i < table->columns->count; i++)
-		has_new |= table->columns->columns[i].has_name &&
-			   table->columns->columns[i].is_unlisted;
+	for (size_t i = 0; i < table->columns->count; i++) {
+		const struct catalog_reader_column *column = &table->columns->columns[i];
+
+		has_new |= column->has_name && column->is_unlisted;
+		if (has_new && check_retired(table, column->name, ret_error) != 0)
+			return -EBADMSG;
+	}
 	for (size_t i = 0; i < options->map_count; i++) {
 		const char *map = options->maps[i];
 		const struct catalog_reader_column *column = column_of(table, map);

@@ -9,6 +9,9 @@
  * second column with that heading, and so on. */
 void catalog_reader_layout_key(struct catalog_reader_columns *columns, size_t i);
 
+/* Whether a confirmed layout omits a column or withholds rows. */
+bool catalog_reader_layout_withholds(const struct catalog_reader_options *options);
+
 /* Replace what the headings suggest with the decisions in options. */
 void catalog_reader_layout_apply(struct catalog_reader_columns *columns,
 				 const struct catalog_reader_options *options);

@@ -561,7 +561,9 @@ static int read_table(struct table *table)
 		/* A file of which nothing was read must not look like an empty catalogue. */
 		if (!table->has_rows)
 			catalog_reader_left_out_all(table->options, table->header.line);
+		table->sink->is_in_table = true;
 		r = make(table);
+		table->sink->is_in_table = false;
 	}
 	catalog_reader_rules_report(table);
 	catalog_reader_left_out_hidden(table->options, table->hidden_rows);

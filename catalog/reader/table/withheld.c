@@ -371,20 +371,23 @@ static bool read_value(const struct catalog_reader_columns *columns,
 	return true;
 }
 
-/* Hold a row unless its category is accepted.  A row that only adds a file may omit it. */
+/* Hold a row unless its category is accepted, and withdraw it if a person declared the category
+ * private.  A row that only adds a file may omit it. */
 static void read_category(const struct catalog_reader_columns *columns,
-			  const struct catalog_value *cells, size_t i,
+			  const struct catalog_value *cells, size_t i, bool is_held,
 			  struct catalog_reader_withheld *withheld)
 {
 	const struct catalog_reader_column *column = &columns->columns[i];
 	struct cause cause = {.column = column->name};
 	enum catalog_reader_verdict verdict;
 	char room[32];
+	bool withdraws;
 
 	if (!catalog_reader_columns_is_struck(cells, i))
 		cause.text = catalog_reader_columns_cell(cells, i, room);
 	verdict = catalog_reader_layout_accepted(columns, column, cause.text);
-	if (verdict == CATALOG_READER_VERDICT_PUBLIC ||
+	withdraws = verdict == CATALOG_READER_VERDICT_PRIVATE;
+	if (verdict == CATALOG_READER_VERDICT_PUBLIC || (is_held && !withdraws) ||
 	    (cause.text == NULL &&
 	     catalog_reader_columns_text(columns, cells, catalog_reader_property_named("title"),
 					 room) == NULL))
@@ -400,7 +403,7 @@ static void read_category(const struct catalog_reader_columns *columns,
 		      verdict == CATALOG_READER_VERDICT_ACCEPTABLE || cause.text == NULL)))
 			return;
 	}
-	catalog_reader_hidden_add(&cause.flags, CATALOG_READER_PRIVATE, false);
+	catalog_reader_hidden_add(&cause.flags, CATALOG_READER_PRIVATE, withdraws);
 	add_cause(withheld, &cause, columns->options);
 }
 
@@ -432,9 +435,9 @@ static bool read_answer(const struct catalog_reader_columns *columns,
 			return is_answer;
 		}
 	}
-	if (cause.flags.reasons == 0 && columns->options->is_closed &&
+	if (columns->options->is_closed &&
 	    (column->gate == CATALOG_READER_GATE_HOLDS || catalog_reader_withheld_may_hold(column)))
-		read_category(columns, cells, i, withheld);
+		read_category(columns, cells, i, cause.flags.reasons != 0, withheld);
 	cause.is_undecided = column->gate == CATALOG_READER_GATE_UNDECIDED;
 	cause.flags.is_doubtful = column->gate != CATALOG_READER_GATE_LISTED ||
 				  (cause.flags.is_doubtful && !column->is_visibility);
@@ -476,7 +479,7 @@ catalog_reader_withheld_row(const struct catalog_reader_columns *columns,
 		if (column != NULL && column->header.property != NULL &&
 		    strcmp(column->header.property->name, "accessRights") == 0)
 			withheld.is_open |= denies_restriction(column, cells, i);
-		/* With a stored layout, only its visibility column withdraws. */
+		/* With a stored layout, only its private values withdraw. */
 		if (column != NULL && text != NULL && catalog_reader_columns_is_struck(cells, i)) {
 			catalog_reader_hidden_add(&cause.flags, CATALOG_READER_DELETED,
 						  !options->is_closed);

@@ -18,6 +18,7 @@
 struct check {
 	const struct node_known_file_input *input;
 	const char *salt; /* NULL: no source withholds anything */
+	const struct catalog_value *removed;
 	size_t file;
 	struct node_source_evidence *first;
 	char ids[FIRST_MAX][CATALOG_ID_BYTES_MAX + 1];
@@ -48,16 +49,9 @@ static bool lacks_mapping(const struct check *check, const struct catalog_value 
 
 static bool withholds_cells(const struct catalog_value *source)
 {
-	const struct catalog_value *layout = catalog_value_get(source, "layout");
-	const struct catalog_value *columns = catalog_value_get(layout, "columns");
 	const struct catalog_value *result = catalog_value_get(source, "result");
 
-	for (size_t i = 0; i < catalog_value_count(columns); i++)
-		if (catalog_one_of_words(catalog_value_text(catalog_value_at(columns, i, NULL)),
-					 "omit none"))
-			return true;
-	return catalog_value_get(layout, "visibility") != NULL ||
-	       catalog_value_count(catalog_value_get(layout, "holds")) > 0 ||
+	return node_layout_withholds(catalog_value_get(source, "layout")) ||
 	       catalog_value_count(catalog_value_get(result, "new_columns")) > 0;
 }
 
@@ -211,7 +205,8 @@ static int check_source(const struct survey *plain, const struct catalog_value *
 		if (r == 0)
 			r = is_from(&own, source, true);
 	}
-	if (r == 0 && (own.is_readable || is_rebuilt(source) || may_be_table(plain->description)))
+	if (r == 0 && (own.is_readable || withholds_cells(source) || is_rebuilt(source) ||
+		       may_be_table(plain->description)))
 		r = is_from(plain, source, is_alike);
 	survey_close(&own);
 	if (r <= 0)
@@ -226,6 +221,21 @@ static int check_source(const struct survey *plain, const struct catalog_value *
 			      name);
 }
 
+static int check_removed(const struct survey *plain, const struct catalog_value *source)
+{
+	const struct check *check = plain->check;
+	int r = is_from(plain, source, false);
+
+	if (r <= 0)
+		return r == -EPERM ? 0 : r; /* another source has taken over its prefix */
+	return node_error_set(
+		check->error, -EPERM,
+		"%.200s belongs to the removed source \"%s\", which withheld columns or rows; "
+		"nothing was published; create the source again%s",
+		check->input->names[check->file], catalog_value_get_text(source, "name"),
+		check->input->is_http ? "" : " with --source, or add --yes to publish them");
+}
+
 static int check_file(struct check *check, const struct catalog_value *sources)
 {
 	struct survey plain = {.check = check};
@@ -235,6 +245,8 @@ static int check_file(struct check *check, const struct catalog_value *sources)
 	for (size_t i = 0; r == 0 && !is_export && i < catalog_value_count(sources); i++)
 		if (withholds(check, catalog_value_at(sources, i, NULL)))
 			r = check_source(&plain, catalog_value_at(sources, i, NULL));
+	for (size_t i = 0; r == 0 && !is_export && i < catalog_value_count(check->removed); i++)
+		r = check_removed(&plain, catalog_value_at(check->removed, i, NULL));
 	survey_close(&plain);
 	return r;
 }
@@ -312,6 +324,10 @@ int node_known_file_check(const struct node_known_file_input *input,
 	bool checks_prefix = false;
 	int r;
 
+	if (input->removed != NULL && !catalog_value_get_bool(input->section, "has_run")) {
+		check.removed = input->removed;
+		check.salt = catalog_value_get_text(catalog_value_first(check.removed), "salt");
+	}
 	for (size_t i = 0; i < catalog_value_count(sources); i++) {
 		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
 

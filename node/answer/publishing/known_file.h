@@ -17,6 +17,7 @@ struct node_known_file_input {
 	size_t count;
 	const struct catalog_reader_options *options; /* of the run */
 	const struct catalog_value *section; /* its settings, if it is a [harvest] section */
+	const struct catalog_value *removed; /* of source-list; NULL permits their files */
 	bool checks_prefix, is_http;
 	node_published_ask ask;
 	/* Reads one of the files, as node_reader_read_file() does. */

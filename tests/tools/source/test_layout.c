@@ -137,7 +137,8 @@ static void test_second_month(void **state)
 	changes = node_layout_changes(layout, result.description);
 	assert_json(changes,
 		    "{'missing':[],'new_columns':['Keywords'],"
-		    "'new_values':[{'column':'Publish on portal?','rows':1,'value':'True'}]}");
+		    "'new_values':[{'column':'Publish on portal?','rows':1,'value':'True'}],"
+		    "'unmatched_columns':['descriptioninternal']}");
 	assert_int_equal(node_layout_match(layout, result.description), 66);
 	catalog_value_free(changes);
 	catalog_value_free(layout);

@@ -362,7 +362,8 @@ static void tell_what_is_missing(const struct restore *restore)
 static void print_services(const struct tools_terminal *t, const char *dir)
 {
 	struct node_service_state states[NODE_SERVICES];
-	const char *before = "\nAlso start or schedule: ";
+	const char *before =
+		"\nThese services ran before; make sure that they are started or scheduled: ";
 	glob_t units = {0};
 
 	if (tools_running_has_systemd(dir) &&

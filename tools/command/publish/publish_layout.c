@@ -12,6 +12,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/format/naming.h"
 #include "catalog/ledger/publish/prefix.h"
+#include "catalog/reader/core/target.h"
 #include "node/answer/compare.h"
 #include "node/source/base.h"
 #include "tools/command/interrupt.h"
@@ -258,7 +259,8 @@ static int fail_reading(const struct survey *survey, int r)
 	return tools_call_fail_code(survey->run->call, r, &error);
 }
 
-/* Adoption must not begin to publish a column that is unrecognised or has only a saved mapping. */
+/* Adoption must not begin to publish a column that is unrecognised, has only a saved mapping,
+ * or was omitted by a removed source. */
 static int omit_unpublished(const struct survey *survey)
 {
 	const struct catalog_value *columns = catalog_value_get(survey->description, "columns");
@@ -273,7 +275,8 @@ static int omit_unpublished(const struct survey *survey)
 
 		(void)snprintf(property, sizeof property, "%.*s", (int)strcspn(target, "."),
 			       target);
-		if ((is_extra || catalog_value_get_bool(column, "mapped")) &&
+		if ((is_extra || catalog_value_get_bool(column, "mapped") ||
+		     (survey->had_source && !catalog_reader_target_gives_terms(target))) &&
 		    node_layout_target(survey->layout, key) == NULL &&
 		    (catalog_value_get_bool(survey->unpublished, property) ||
 		     (is_extra && catalog_value_get_bool(survey->unpublished,
@@ -415,6 +418,38 @@ static int check_options(struct survey *survey, const struct catalog_value *stor
 	return r == 0 ? 0 : fail_reading(survey, r);
 }
 
+/* A mistyped omission would publish the column. */
+static int check_omissions(const struct survey *survey, const struct catalog_value *stored)
+{
+	const struct tools_call *call = survey->run->call;
+	const char *map = tools_source_options_unmatched(call, stored, survey->description);
+
+	return map == NULL
+		       ? 0
+		       : tools_call_fail(
+				 call, TOOLS_EXIT_REFUSED,
+				 "--map \"%.100s\" matches no column, so nothing was published; %s",
+				 map,
+				 catalog_value_count(
+					 catalog_value_get(survey->description, "columns")) > 0
+					 ? "correct or remove it"
+					 : "the input is not a table; for JSON, use --mapping");
+}
+
+/* Retired columns are forgotten once an input has no new heading that could replace them. */
+static int check_retired(struct survey *survey, const struct catalog_value *stored)
+{
+	int r;
+
+	if (node_layout_retire(survey->layout, stored) != 0)
+		return fail_memory(survey->run);
+	if (catalog_value_get(survey->layout, "retired") == NULL)
+		return 0;
+	r = describe(survey, false);
+	catalog_value_free(catalog_value_take(survey->layout, "retired"));
+	return r == 0 ? 0 : fail_reading(survey, r);
+}
+
 static int decide_layout(struct tools_publish_run *run,
 			 const struct catalog_reader_options *options)
 {
@@ -437,6 +472,10 @@ static int decide_layout(struct tools_publish_run *run,
 		status = check_options(&survey, stored);
 	if (status == 0)
 		status = tools_source_options_values(run->call, survey.layout);
+	if (status == 0 && survey.description != NULL)
+		status = check_omissions(&survey, stored);
+	if (status == 0 && is_closed)
+		status = check_retired(&survey, stored);
 	if (status == 0 && is_closed)
 		status = accept_published(&survey);
 	if (status == 0 && node_layout_add_headings(survey.layout, survey.description) != 0)
@@ -480,16 +519,18 @@ static int check_saved(const struct tools_publish_run *run)
 }
 
 /* A run saves its source before it reads the input, which would end the hold of check_saved().
- * The first manual run of a [harvest] section therefore checks that the input is readable. */
+ * The first manual run of a [harvest] section therefore checks that the input is readable.  Every
+ * run checks the omissions, because a section publishes all other columns. */
 static int check_readable(struct tools_publish_run *run,
 			  const struct catalog_reader_options *options)
 {
 	struct survey survey = {.run = run, .options = options, .layout = catalog_value_new_map()};
 	int r = describe(&survey, true);
+	int status = r == 0 ? check_omissions(&survey, NULL) : fail_reading(&survey, r);
 
 	catalog_value_free(survey.layout);
 	catalog_value_free(survey.description);
-	return r == 0 ? 0 : fail_reading(&survey, r);
+	return status;
 }
 
 int tools_publish_layout_decide(struct tools_publish_run *run,
@@ -522,8 +563,9 @@ int tools_publish_layout_decide(struct tools_publish_run *run,
 		status = tools_source_options_settings(run->call, named->settings, &named->changes);
 	if (status == 0 && named->has_layout)
 		status = decide_layout(run, options);
-	else if (status == 0 && is_saved == NULL &&
-		 !catalog_value_get_bool(named->settings, "has_run"))
+	else if (status == 0 &&
+		 ((is_saved == NULL && !catalog_value_get_bool(named->settings, "has_run")) ||
+		  tools_source_options_unmatched(run->call, NULL, NULL) != NULL))
 		status = check_readable(run, options);
 	if (status != 0)
 		return status;

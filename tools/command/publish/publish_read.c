@@ -18,6 +18,7 @@
 #include "tools/command/missing_file.h"
 #include "tools/command/output.h"
 #include "tools/command/publish/publish_named.h"
+#include "tools/command/publish/source_options.h"
 
 /* A node_client_rejected: the node did not like what the reader took. */
 static void on_rejected(void *arg, const char *id, const char *path, const char *found,
@@ -345,7 +346,7 @@ static int survey_argument(void *arg, size_t word, const struct catalog_reader_o
 int tools_publish_read_check(struct tools_publish_run *run,
 			     const struct catalog_reader_options *options)
 {
-	const struct node_known_file_input input = {
+	struct node_known_file_input input = {
 		.names = (const char *const *)run->call->words,
 		.count = run->call->word_count,
 		.options = options,
@@ -368,6 +369,7 @@ int tools_publish_read_check(struct tools_publish_run *run,
 	if (r == -EINVAL || r == -ENOKEY)
 		return 0;
 	sources = catalog_value_get(answer, "sources");
+	input.removed = run->options.yes ? NULL : catalog_value_get(answer, "removed");
 	run->has_sources |= node_source_count(sources, NULL) > 0;
 	if (r == 0)
 		r = node_known_file_check(&input, sources, &run->error);
@@ -397,9 +399,27 @@ static void finish_match(struct tools_publish_run *run)
 	run->match = NULL;
 }
 
+/* Without a source, --map is also saved for other files, so it need not match this one. */
+static void warn_of_unmatched(const struct tools_publish_run *run,
+			      struct node_source_description *facts)
+{
+	struct catalog_value *description = node_source_description_take(facts);
+	const char *map = tools_source_options_unmatched(run->call, NULL, description);
+
+	if (map != NULL && run->ending == ENDING_WHOLE)
+		tools_terminal_say(&run->call->err,
+				   "fedcat: warning: --map \"%.100s\" matches no column, so it "
+				   "withheld nothing",
+				   map);
+	catalog_value_free(description);
+}
+
 void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader_options *options)
 {
 	const struct tools_publish_sources *sources = run->sources;
+	struct node_source_description facts = {0};
+	bool omits =
+		run->named == NULL && tools_source_options_unmatched(run->call, NULL, NULL) != NULL;
 	struct stat status;
 
 	node_client_on_rejected(run->client, on_rejected, run);
@@ -416,6 +436,9 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 		options->described = node_source_description_add;
 		options->described_arg = &run->named->facts;
 		check_match(run, tools_publish_named_match(run, each));
+	} else if (omits) {
+		options->described = node_source_description_add;
+		options->described_arg = &facts;
 	}
 	tools_publish_sources_note(sources, &run->tally);
 	tools_progress_init(&run->progress, &run->call->err, tools_progress_now_ms());
@@ -427,5 +450,9 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 	for (size_t i = 0; i < sources->harvest_count; i++)
 		retain(run, tools_harvest_retained(sources->harvests[i]));
 	tools_progress_clear(&run->progress);
+	options->described = NULL;
+	options->described_arg = NULL;
+	if (omits)
+		warn_of_unmatched(run, &facts);
 	tools_idset_close(&run->seen);
 }

@@ -1,3 +1,4 @@
+#include "node/source/layout.h"
 #include "tools/command/publish/source.h"
 
 #include <errno.h>
@@ -268,6 +269,28 @@ int tools_command_source_show(const struct tools_call *call)
 	return run(call, false, show);
 }
 
+/* Warn of an omission that matches no column of the layout, and no new column of the last run. */
+static int warn_of_unmatched(const struct command *command)
+{
+	const struct catalog_value *headings =
+		catalog_value_get(catalog_value_get(command->settings, "result"), "new_columns");
+	struct catalog_value *known = tools_source_options_copy(command->settings, "layout");
+	const char *text;
+	int r = known != NULL ? 0 : -ENOMEM;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(headings); i++)
+		if ((text = catalog_value_text(catalog_value_at(headings, i, NULL))) != NULL)
+			r = node_layout_set_column(known, text, "omit");
+	if (r == 0 && (text = tools_source_options_unmatched(command->call, known, NULL)) != NULL)
+		tools_terminal_say(
+			&command->call->err,
+			"fedcat: warning: --map \"%.100s\" matches no known column; check "
+			"the spelling with 'fedcat source show %s'",
+			text, command->name);
+	catalog_value_free(known);
+	return check_memory(command->call, r);
+}
+
 static int change_layout(const struct command *command, struct catalog_value **changes)
 {
 	struct catalog_value *layout = tools_source_options_copy(command->settings, "layout");
@@ -282,6 +305,12 @@ static int change_layout(const struct command *command, struct catalog_value **c
 		status = tools_source_options_layout(command->call, &layout);
 	if (status == 0)
 		status = tools_source_options_values(command->call, layout);
+	if (status == 0)
+		status = warn_of_unmatched(command);
+	if (status == 0)
+		status = check_memory(
+			command->call,
+			node_layout_retire(layout, catalog_value_get(command->settings, "layout")));
 	catalog_map_value(changes, "layout", layout);
 	tools_columns_close(&columns);
 	node_reader_free(reader);
@@ -436,9 +465,13 @@ static int remove_source(struct command *command)
 	if (status == 0 && command->call->json)
 		return tools_call_print_json(command->call, command->settings);
 	if (status == 0)
-		tools_terminal_say(&command->call->out,
-				   "Removed source %s. Its listings stay published.",
-				   command->name);
+		tools_terminal_say(
+			&command->call->out, "Removed source %s. Its listings stay published.%s",
+			command->name,
+			node_layout_withholds(catalog_value_get(command->settings, "layout"))
+				? " Its layout withheld columns or rows; choose them again before "
+				  "you publish its file."
+				: "");
 	return status;
 }
 

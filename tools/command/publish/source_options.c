@@ -143,6 +143,25 @@ int tools_source_options_layout(const struct tools_call *call, struct catalog_va
 	return *layout != NULL ? 0 : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 }
 
+const char *tools_source_options_unmatched(const struct tools_call *call,
+					   const struct catalog_value *layout,
+					   const struct catalog_value *description)
+{
+	const char *text;
+
+	for (size_t i = 0; (text = tools_source_options_next(call, "map", &i)) != NULL;) {
+		const char *equals = strrchr(text, '=');
+		char heading[1024];
+
+		(void)snprintf(heading, sizeof heading, "%.*s", (int)(equals - text), text);
+		if (catalog_one_of_words(equals + 1, "omit none visibility") &&
+		    node_layout_target(layout, heading) == NULL &&
+		    !node_layout_describes(description, heading))
+			return text;
+	}
+	return NULL;
+}
+
 int tools_source_options_values(const struct tools_call *call, struct catalog_value *layout)
 {
 	int r = layout != NULL ? 0 : -ENOMEM;

@@ -42,4 +42,10 @@ int tools_source_options_values(const struct tools_call *call, struct catalog_va
 int tools_source_options_settings(const struct tools_call *call, const struct catalog_value *stored,
 				  struct catalog_value **changes);
 
+/* The first --map that withholds a column which neither layout nor description has, or NULL.  Both
+ * may be NULL. */
+const char *tools_source_options_unmatched(const struct tools_call *call,
+					   const struct catalog_value *layout,
+					   const struct catalog_value *description);
+
 #endif

@@ -194,6 +194,8 @@ static const struct section {
 } sections[] = {
 	{"new_columns", "", "New columns (not published)", "Decide with: fedcat source set ",
 	 " --map COLUMN=PROPERTY (or =omit)", print_column},
+	{"unmatched_columns", "", "Omitted columns that the input does not have",
+	 "Check the spelling. Remove one with: fedcat source set ", " --map COLUMN=", print_column},
 	{"new_values", "", "Undecided visibility values (rows are held)",
 	 "Decide with: fedcat source set ", " --public COLUMN=VALUE (or --private)", print_value},
 	{"held_ids", "", "Held rows", "Unless a column holds the row: fedcat source set ",
@@ -201,13 +203,14 @@ static const struct section {
 	{"conflict_ids", "", "Conflicts (edited here, and changed at the source)",
 	 "Publish again with --source ", " and --take-source ID or --keep-edit ID.",
 	 print_conflict},
-	{"conflict_ids", "absent", "Restrictions kept (the record has no value for them)",
+	{"conflict_ids", "absent",
+	 "Restrictions kept (the record has no recognised value for them)",
 	 "State the new value in the input, or publish again with --take-source ID.", NULL,
 	 print_conflict},
 	{"conflict_ids", "erased", "Erased values (not published again)",
 	 "Correct the input, or publish again with --take-source ID.", NULL, print_conflict},
-	{"loosened_ids", "", "Restrictions lifted by the input",
-	 "If this is a mistake, correct the input and publish again.", NULL, print_conflict},
+	{"loosened_ids", "", "Restrictions lifted by the input or by changed settings",
+	 "If this is a mistake, correct it and publish again.", NULL, print_conflict},
 };
 
 void tools_source_print_decisions(const struct tools_terminal *t, const char *name,
@@ -217,12 +220,16 @@ void tools_source_print_decisions(const struct tools_terminal *t, const char *na
 		const struct section *section = &sections[i];
 		const struct catalog_value *items = catalog_value_get(report, section->key);
 		size_t count = 0;
+		bool has_duplicate = false;
 
 		for (size_t k = 0; k < catalog_value_count(items); k++) {
 			const struct catalog_value *item = catalog_value_at(items, k, NULL);
 
 			if (strcmp(catalog_value_get_text(item, "reason"), section->reason) != 0)
 				continue;
+			has_duplicate |= strcmp(catalog_value_get_text(
+							catalog_value_get(item, "hold"), "reason"),
+						"duplicate") == 0;
 			if (count++ == 0) {
 				tools_terminal_print(t, "\n");
 				tools_terminal_text(t, TOOLS_TERMINAL_BOLD, section->heading);
@@ -236,6 +243,10 @@ void tools_source_print_decisions(const struct tools_terminal *t, const char *na
 		if (count > most)
 			tools_terminal_print(
 				t, "  ... and more; use --report FILE.csv to list them\n");
+		if (has_duplicate)
+			tools_terminal_print(
+				t, "  If this input updates an existing source, give that name "
+				   "with --source; 'fedcat source' lists them.\n");
 		tools_terminal_print(t, "  %s", section->before);
 		if (section->after != NULL)
 			print_text(t, "", name, section->after);

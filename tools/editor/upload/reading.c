@@ -59,7 +59,8 @@ static const char *problem_of(const struct editor_pass *pass,
 	if (atomic_load(&pass->state->records) > 0)
 		return "damaged";
 	if (catalog_value_count(catalog_value_get(description, "columns")) == 0)
-		return "format";
+		return strstr(pass->error.text, "the input is not a table") != NULL ? "table"
+										    : "format";
 	return catalog_value_count(catalog_value_get(description, "missing")) > 0 ? "missing"
 										  : "title";
 }
