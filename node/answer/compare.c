@@ -392,7 +392,7 @@ int node_compare_answer(const struct node_control_options *options,
 		node_source_close(&comparison.source);
 		return r;
 	}
-	node_gate_configure(&comparison.source, request);
+	node_gate_record_configure(&comparison.source, request);
 	if (comparison.source.settings != NULL)
 		comparison.prefix = comparison.source.prefix;
 	fields = catalog_map_new();

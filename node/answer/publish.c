@@ -118,7 +118,7 @@ static int open_source(struct node_publish *run, const struct catalog_value *req
 	struct node_source *source = &run->sourced.source;
 	int r = node_source_settings_open(run->options, request, source, error);
 
-	node_gate_configure(source, request);
+	node_gate_record_configure(source, request);
 	run->sourced.store = run->options->store;
 	run->sourced.dry = run->dry;
 	strncpy(run->prefix, catalog_value_get_text(request, "prefix"), sizeof run->prefix - 1);

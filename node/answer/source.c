@@ -298,7 +298,7 @@ static int add_row(struct call *call, const char *id, const struct node_source_r
 		catalog_map_bool(&fields, "stays", true);
 	node_source_row_add_hold(&state, &fields);
 	if (only_held || only_waiting)
-		node_gate_add_hold(&waiting, &fields);
+		node_gate_record_add_hold(&waiting, &fields);
 	catalog_map_optional(&fields, "waiting", waiting.reason);
 	if (node_source_row_is_held(&waiting))
 		catalog_map_text(&fields, "like", waiting.like);

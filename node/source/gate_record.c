@@ -33,7 +33,7 @@ struct search {
 	const char *like;
 };
 
-void node_gate_configure(struct node_source *source, const struct catalog_value *request)
+void node_gate_record_configure(struct node_source *source, const struct catalog_value *request)
 {
 	const struct catalog_value *chooser =
 		catalog_value_get(request, "absent_terms") != NULL ? request : source->settings;
@@ -172,7 +172,8 @@ static bool is_replaced(const struct node_source_step *step, const struct node_b
 	return likeness.same == 0 && likeness.different >= 2;
 }
 
-void node_gate_add_hold(const struct node_source_waiting *waiting, struct catalog_value **fields)
+void node_gate_record_add_hold(const struct node_source_waiting *waiting,
+			       struct catalog_value **fields)
 {
 	struct catalog_value *hold;
 
@@ -209,7 +210,7 @@ static int check_holds(struct node_source_step *step)
 	decision->verdict =
 		has_source || step->source->is_review ? NODE_SOURCE_HELD : NODE_SOURCE_INVALID;
 	decision->held = catalog_map_of("id", catalog_value_new_string(step->id));
-	node_gate_add_hold(&step->waits, &decision->held);
+	node_gate_record_add_hold(&step->waits, &decision->held);
 	if (!has_source) {
 		*problem = (struct catalog_problem){
 			.path = "id",
@@ -418,7 +419,7 @@ static struct catalog_value *confirmed_paths(int *error, const struct node_sourc
 	return paths;
 }
 
-int node_gate_confirm(struct node_source_step *step, const struct catalog_value *paths)
+int node_gate_record_confirm(struct node_source_step *step, const struct catalog_value *paths)
 {
 	struct catalog_buffer lines = {0};
 	struct node_source_waiting waiting;

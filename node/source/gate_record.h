@@ -21,7 +21,7 @@ struct node_source_step {
 };
 
 /* Read the gate's options from publish-begin or compare. */
-void node_gate_configure(struct node_source *source, const struct catalog_value *request);
+void node_gate_record_configure(struct node_source *source, const struct catalog_value *request);
 
 /* Merge the item's record into listing, the id's last version or NULL, and set the decision and
  * `waits`.  Without a source, there is a merged listing only if the gate has kept a value. */
@@ -33,9 +33,10 @@ int node_gate_record_mark_edits(struct node_source *source, struct catalog_txn *
 				const struct catalog_value *old);
 
 /* Confirm paths of the record that waits, for the next run of its source. */
-int node_gate_confirm(struct node_source_step *step, const struct catalog_value *paths);
+int node_gate_record_confirm(struct node_source_step *step, const struct catalog_value *paths);
 
 /* Add "hold" to a map of catalog/base/map.h if the whole record waits. */
-void node_gate_add_hold(const struct node_source_waiting *waiting, struct catalog_value **fields);
+void node_gate_record_add_hold(const struct node_source_waiting *waiting,
+			       struct catalog_value **fields);
 
 #endif

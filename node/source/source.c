@@ -429,7 +429,7 @@ static int reset(struct node_source_step *step, const struct catalog_value *path
 		r = node_merge_reset(&hashing, step->base, listing, paths,
 				     &step->decision->merged.base);
 	catalog_value_free(published);
-	return r == 0 || r == -EBADMSG ? node_gate_confirm(step, paths) : r;
+	return r == 0 || r == -EBADMSG ? node_gate_record_confirm(step, paths) : r;
 }
 
 static bool is_foreign(const struct node_source_step *step)
