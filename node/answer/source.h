@@ -18,7 +18,8 @@
  * hold      {reason: "erased"|"withdrawn"|"unticked"|"visibility", [column], [value]}
  *     The first two follow from the log: the id was erased, or withdrawn with a reason other than
  *     those of node_withdrawing_reason().  "visibility" ends when the source offers the record
- *     again; the others end when they are released.
+ *     again; the others end when they are released.  With [undecided: true], nobody has decided
+ *     about the value, and the row waits with the reason "undecided", which compare reports too.
  * row       {id, [base], [hold], [record], [release], [reset: [path]]}
  *     base is from compare.  Instead of it, a held row may have the source's record, of which only
  *     hashes are kept.  A row with base and without hold ends an "unticked" hold.  reset makes the
@@ -32,7 +33,8 @@
  *               there are listings without a prefix.
  * source-remove {name} -> {}.  Listings and holds stay, and the prefix becomes a plain one
  * source-result {name, result: map} -> {}.  Adds result.time (seconds) if it is absent, and clears
- *               run_requested.  publish-end stores {time, counts} itself
+ *               run_requested.  publish-end stores {time, counts} itself.  result.waiting_runs
+ *               counts the runs in which rows began to wait, and later results keep it
  * source-run    {name} -> {}.  Sets run_requested
  * source-rows   {name, [prefix], [salt], [cursor], [held]} -> {rows: [{id, state, [entry], [hold],
  *               [keys], [former], [adoptable], [stays]}], [cursor]}.  former lists the keys of a

@@ -409,6 +409,14 @@ static int decide_row(struct node_source_step *step)
 		return -EINVAL;
 	else if (strcmp(reason, "visibility") == 0 && step->row.hold != NODE_SOURCE_UNTICKED)
 		set_hold(&step->row, NODE_SOURCE_VISIBILITY, step->state.is_erased ? NULL : hold);
+	if (catalog_value_get_bool(hold, "undecided") &&
+	    (step->state.hold == NODE_SOURCE_NOT_HELD ||
+	     step->state.hold == NODE_SOURCE_VISIBILITY)) {
+		step->waits.reason = "undecided";
+		step->decision->waits = true;
+		step->decision->is_news = step->waited.reason == NULL ||
+					  strcmp(step->waited.reason, step->waits.reason) != 0;
+	}
 	return identify(step, catalog_value_get(step->item, "record"));
 }
 
