@@ -58,6 +58,11 @@ run(Scene, `officer-${LANGUAGE}`, async (scene) => {
 			await scene.see(officer, "motion", "#passkey-status:not(:empty)");
 			await session.send("WebAuthn.addCredential", { authenticatorId, credential });
 			await officer.follow("#passkey-button");
+			/* The nodes agree on the amendment after the last vote. */
+			await waitFor(async () => {
+				await page.reload();
+				return await officer.count("#motion[data-state=adopted]") > 0;
+			}, "the adoption");
 			await scene.see(officer, "adopted", "#motion[data-state=adopted]");
 		},
 		async "propose a delisting"() {
