@@ -14,7 +14,7 @@ UNIT_TESTS += %D%/command/test_sheet %D%/harvest/test_entry_point %D%/harvest/te
 %C%_harvest_test_web_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/source/test_layout
-%C%_source_test_layout_LDADD = $(NODE) $(CATALOG) $(CMOCKA_LIBS)
+%C%_source_test_layout_LDADD = $(NODE) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/command/test_name
 %C%_command_test_name_LDADD = libtools.a $(NODE) $(CMOCKA_LIBS)
