@@ -95,12 +95,12 @@
  * charter-line    {member, [after: entries]} -> {size, root, note: text}.  The newest checkpoint of
  *          the member's log of which all is here, and of no more entries than that, for an
  *          amendment that draws a line; size 0 and no note: none
- * charter-submit  {amendment: base64} -> {number, taken}.  The node takes it, if enough of the
- *          council signed it, and tells the others; number is that of its newest then.  code
+ * charter-submit  {amendment: base64, [force], [replace: the node's newest hash]} -> {number, taken}.
+ *          Adopts and announces fully signed amendments; number is then the node's newest.  code
  *          key-rejected or refused with the reason otherwise
  * charter-conflict {number} -> {number, hashes: [hash, hash], proof: base64 of the proof that the
  *          council signed two amendments of that number (catalog/ledger/charter/conflict.h)}.  The first
- *          hash is of the one that counts; the numbers are in the status
+ *          hash is the smaller; the numbers are in the status
  * charter-motions {} -> {motions: [{id, number, state: "open"|"early"|"expired"|"adopted"|
  *          "overtaken", member, time, expires, [voters: [name or fingerprint], signed, needed,
  *          council_changes, new_signed, new_needed, approved, waiting_for: [name]],
@@ -162,7 +162,7 @@
  *          [{member, id, time, reason|null, entry}], [index_missing], [cursor]}.  What a search
  *          finds, as it came to this node, the newest first, and what was withdrawn
  *          (node/answer/changes.h); of what was signed since, if that is given, else of all, and
- *          the newest withdrawals of the last 30 days.  A page may hold fewer than limit, or none;
+ *          all withdrawals of the last 30 days.  A page may hold fewer than limit, or none;
  *          go on while there is a cursor
  * reindex  {[begin: true]} -> {done, more}.  Makes a part of the search index anew, from the start
  *          with begin; ask again while there is more.  Searches find everything meanwhile.  fedcatd
