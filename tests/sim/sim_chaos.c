@@ -32,6 +32,7 @@
 #define ROTATION_SEED   1039 /* a routine rotation is discarded after the new key has signed */
 #define ERASURE_SEED    915  /* the same, after the new key has erased a listing */
 #define RELAY_SEED      1324 /* requests for lost entries wait at a slow relay, the only peer */
+#define EXPIRY_SEED     1335 /* a suspension is discarded after the retention period */
 #define CONTROL_SEED    12  /* fails without the ballots, and without the rotation record */
 #define SHRINK_RUNS_MAX 400
 #define SHRINK_S_MAX    300
@@ -289,6 +290,7 @@ static int run_all(struct task *task)
 		run_seed(task, ROTATION_SEED, result);
 		run_seed(task, ERASURE_SEED, result);
 		run_seed(task, RELAY_SEED, result);
+		run_seed(task, EXPIRY_SEED, result);
 		run_seed(task, ADMISSION_SEED, result);
 		run_control(task, PLAN_OMIT_BALLOTS, "invariant 1", result);
 		run_control(task, PLAN_OMIT_RECORD, "invariant 3", result);

@@ -7,6 +7,7 @@
 #include "catalog/ledger/council/motion.h"
 #include "catalog/ledger/log/prune.h"
 #include "catalog/ledger/log/rotation.h"
+#include "catalog/ledger/log/signed.h"
 
 static bool next_cut_off(struct catalog_amendment *amendment, struct catalog_change *ret_change)
 {
@@ -57,6 +58,9 @@ static int list_exempt(struct catalog_txn *txn, void *arg, struct catalog_buffer
 		const struct catalog_member *member = catalog_charter_member_at(search->charter, i);
 
 		r = catalog_rotation_is_open(txn, member);
+		/* This node may have the only copy of entries that a rival makes valid again. */
+		if (r == 0 && member->standing != CATALOG_STANDING_EXPELLED)
+			r = catalog_signed_is_spent(txn, member->index, &member->key);
 		if (r > 0)
 			r = add_log(search, member->index);
 	}

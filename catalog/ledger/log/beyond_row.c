@@ -252,6 +252,7 @@ int catalog_beyond_row_erase(struct catalog_txn *txn, uint32_t log,
 }
 
 int catalog_beyond_row_expire(struct catalog_txn *txn, int64_t before_s, size_t max,
+			      bool (*is_exempt)(const void *arg, uint32_t log), const void *arg,
 			      size_t *ret_count)
 {
 	struct catalog_beyond_row row = {0};
@@ -259,7 +260,7 @@ int catalog_beyond_row_expire(struct catalog_txn *txn, int64_t before_s, size_t 
 	int r = 0;
 
 	while (count < max && (r = catalog_beyond_row_next(txn, &row, &row)) == 0) {
-		if (row.cause.time_s >= before_s)
+		if (row.cause.time_s >= before_s || is_exempt(arg, row.log))
 			continue;
 		r = catalog_beyond_row_drop(txn, &row);
 		if (r != 0)

@@ -84,6 +84,7 @@ int catalog_beyond_row_erase(struct catalog_txn *txn, uint32_t log,
 /* Inside catalog_store_write(): forget rows of before before_s, at most max.  *ret_count is how
  * many.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
 int catalog_beyond_row_expire(struct catalog_txn *txn, int64_t before_s, size_t max,
+			      bool (*is_exempt)(const void *arg, uint32_t log), const void *arg,
 			      size_t *ret_count);
 
 #endif

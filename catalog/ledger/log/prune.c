@@ -136,8 +136,9 @@ static int find_exempt(struct catalog_txn *txn, struct step *step)
 	return r;
 }
 
-static bool is_exempt(const struct step *step, uint32_t log)
+static bool is_exempt(const void *arg, uint32_t log)
 {
+	const struct step *step = arg;
 	const struct catalog_buffer *logs = &step->exempt_logs;
 
 	return logs->len > 0 &&
@@ -267,7 +268,8 @@ static int step_body(struct catalog_txn *txn, void *arg)
 	}
 	if (r == 0)
 		r = catalog_beyond_row_expire(txn, (int64_t)step->before,
-					      CATALOG_PRUNE_STEP_MAX - step->count, &step->expired);
+					      CATALOG_PRUNE_STEP_MAX - step->count, is_exempt, step,
+					      &step->expired);
 	return r;
 }
 
