@@ -292,6 +292,25 @@ static int review_motion(void *arg, const struct catalog_motion *motion)
 	return r < 0 ? r : 0;
 }
 
+bool chaos_has_blocked_seat(struct chaos *chaos)
+{
+	struct catalog_txn *txn = chaos_read(chaos, 0);
+	struct catalog_poll poll;
+	bool has = false;
+
+	CHAOS_MUST(chaos, catalog_poll_read(txn, chaos->charter, &poll) == 0);
+	for (size_t i = 0; i < poll.count; i++) {
+		const struct catalog_poll_seat *seat = &poll.seats[i];
+
+		has |= seat->ballot == NULL &&
+		       seat->number > catalog_charter_number(chaos->charter) &&
+		       (chaos->faulty >> seat->member->index & 1) != 0;
+	}
+	catalog_poll_close(&poll);
+	catalog_store_end(txn);
+	return has;
+}
+
 bool chaos_has_undecided(struct chaos *chaos)
 {
 	struct review review = {.chaos = chaos};

@@ -159,13 +159,15 @@ static void find_forks(struct chaos *chaos)
 	}
 }
 
-/* A line may have brought back what was erased: the next batch of each such member mends that. */
+/* A cut-off can revoke an erasure.  The member's next batch repeats it, unless its node has fetched
+ * the listing again from a peer that missed the erasure.  The member must then repeat it. */
 static void mend(struct chaos *chaos)
 {
 	for (size_t i = 0; i < chaos->plan->node_count; i++)
 		if (is_honest(chaos, i) && chaos_is_current(chaos, i) &&
 		    !chaos_is_distrusted(chaos, (uint32_t)i) &&
-		    truth_brings_back(chaos->truth, (uint32_t)i, chaos->charter))
+		    truth_brings_back(chaos->truth, (uint32_t)i, chaos->charter) &&
+		    !chaos_repeat_erasures(chaos, i))
 			chaos_publish(chaos, i, 1);
 }
 
@@ -188,7 +190,8 @@ static void override_if_cut_off(struct chaos *chaos, size_t node)
 }
 
 /* From edition 4, rival files can divide the nodes.  The council first extends its branch, and the
- * operators of the nodes that still do not return use --replace. */
+ * operators of the nodes that still do not return use --replace.  If that stalls the ballots, the
+ * council passes the affected numbers with files. */
 static void reunite(struct chaos *chaos, uint64_t waited_ms)
 {
 	if (catalog_charter_edition(chaos->charter) < CATALOG_EDITION_BALLOTS)
@@ -201,6 +204,8 @@ static void reunite(struct chaos *chaos, uint64_t waited_ms)
 			return;
 		chaos_replace(chaos, i);
 	}
+	if (chaos_has_blocked_seat(chaos) && chaos_has_undecided(chaos))
+		(void)chaos_decree(chaos, PLAN_DELIST, 0); /* the next intervention retries */
 }
 
 /* Whether a log has valid entries that no honest node knows of, and an erasure explains that. */

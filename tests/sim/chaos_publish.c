@@ -99,6 +99,48 @@ void chaos_publish(struct chaos *chaos, size_t node, unsigned count)
 		publish_as(chaos, node, (uint32_t)node, count);
 }
 
+/* Add an erasure for each erased listing whose body the node has again.  Returns their number. */
+static unsigned add_erasures(struct chaos *chaos, uint32_t node, struct catalog_publisher *publisher)
+{
+	const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {0};
+	unsigned count = 0;
+
+	for (uint64_t i = 0;
+	     (i = truth_next_erased(chaos->truth, node, chaos->charter, i)) != UINT64_MAX; i++) {
+		struct catalog_txn *txn = chaos_read(chaos, node);
+		struct catalog_buffer bytes = {0};
+		struct catalog_entry put;
+		int r = catalog_log_read(txn, node, i, &bytes);
+
+		catalog_store_end(txn);
+		if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &put) == 0) {
+			chaos_trace(chaos, node, "erases %s again", put.id);
+			r = catalog_publisher_withdraw(publisher, put.id, CATALOG_PUBLISHER_ERASE,
+						       NULL, net_clock_s(chaos->net, node), salt);
+			count += r == 0;
+		}
+		catalog_buffer_close(&bytes);
+	}
+	return count;
+}
+
+bool chaos_repeat_erasures(struct chaos *chaos, size_t node)
+{
+	const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {0};
+	struct catalog_publisher *publisher;
+	unsigned count;
+	int r;
+
+	if (!chaos_prepare(chaos, node) ||
+	    catalog_publisher_new(net_store(chaos->net, node), net_charter(chaos->net, node),
+				  (uint32_t)node, net_secret(chaos->net, node), &publisher) != 0)
+		return false;
+	count = add_erasures(chaos, (uint32_t)node, publisher);
+	r = catalog_publisher_flush(publisher, net_clock_s(chaos->net, node), salt);
+	catalog_publisher_free(publisher);
+	return count > 0 && chaos_committed(chaos, node, r);
+}
+
 void chaos_fork(struct chaos *chaos, const struct plan_fault *fault)
 {
 	unsigned count = (unsigned)fault->number;

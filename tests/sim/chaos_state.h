@@ -148,6 +148,10 @@ bool chaos_prepare(struct chaos *chaos, size_t node);
 /* A node's member publishes, if it may. */
 void chaos_publish(struct chaos *chaos, size_t node, unsigned count);
 
+/* The member repeats the revoked erasures of listings that its node shows again.  Returns whether
+ * it has committed any. */
+bool chaos_repeat_erasures(struct chaos *chaos, size_t node);
+
 /* Two malicious nodes fork the log of one; one tells a checkpoint that another did not sign. */
 void chaos_fork(struct chaos *chaos, const struct plan_fault *fault);
 void chaos_forge(struct chaos *chaos, const struct plan_fault *fault);
@@ -198,6 +202,9 @@ void chaos_pass(struct chaos *chaos, uint64_t ms);
 
 /* Invariant 2: whether an approved motion is open although enough seats can decide it. */
 bool chaos_has_undecided(struct chaos *chaos);
+
+/* Whether a faulty seat may write no ballot, because it has one from a discarded branch. */
+bool chaos_has_blocked_seat(struct chaos *chaos);
 
 /* --- chaos_branches.c --- */
 

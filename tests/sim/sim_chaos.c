@@ -33,6 +33,9 @@
 #define ERASURE_SEED    915  /* the same, after the new key has erased a listing */
 #define RELAY_SEED      1324 /* requests for lost entries wait at a slow relay, the only peer */
 #define EXPIRY_SEED     1335 /* a suspension is discarded after the retention period */
+#define REFETCH_SEED    1566 /* after a cut-off, a member fetches a listing that it had erased */
+#define RETURN_SEED     1619 /* the same, after a change of branch */
+#define REPLACE_SEED    1626 /* after --replace, two seats have ballots from the discarded branch */
 #define CONTROL_SEED    12  /* fails without the ballots, and without the rotation record */
 #define SHRINK_RUNS_MAX 400
 #define SHRINK_S_MAX    300
@@ -291,6 +294,9 @@ static int run_all(struct task *task)
 		run_seed(task, ERASURE_SEED, result);
 		run_seed(task, RELAY_SEED, result);
 		run_seed(task, EXPIRY_SEED, result);
+		run_seed(task, REFETCH_SEED, result);
+		run_seed(task, RETURN_SEED, result);
+		run_seed(task, REPLACE_SEED, result);
 		run_seed(task, ADMISSION_SEED, result);
 		run_control(task, PLAN_OMIT_BALLOTS, "invariant 1", result);
 		run_control(task, PLAN_OMIT_RECORD, "invariant 3", result);

@@ -537,18 +537,24 @@ static size_t count_current(const struct history *history, uint64_t size)
 	return count;
 }
 
-bool truth_brings_back(const struct truth *truth, uint32_t log,
-		       const struct catalog_charter *charter)
+uint64_t truth_next_erased(const struct truth *truth, uint32_t log,
+			   const struct catalog_charter *charter, uint64_t from)
 {
 	struct checkpoint end = largest(truth, log, charter);
 	const struct history *history = end.history;
 	uint64_t size = end.size;
 
-	for (uint64_t i = 0; i < size; i++)
+	for (uint64_t i = from; i < size; i++)
 		if (history->steps[i].kind == CATALOG_ENTRY_PUT && history->steps[i].is_erased &&
 		    !is_superseded(history, size, i))
-			return true;
-	return false;
+			return i;
+	return UINT64_MAX;
+}
+
+bool truth_brings_back(const struct truth *truth, uint32_t log,
+		       const struct catalog_charter *charter)
+{
+	return truth_next_erased(truth, log, charter, 0) != UINT64_MAX;
 }
 
 bool truth_check_entries(const struct truth *truth, struct catalog_txn *txn,

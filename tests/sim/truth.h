@@ -49,6 +49,10 @@ bool truth_has_stolen_entry(const struct truth *truth, uint32_t log,
 uint64_t truth_theft(const struct truth *truth, uint32_t log,
 		     const struct catalog_charter *charter);
 
+/* The first index, starting at from, of an erased listing that is current again; or UINT64_MAX. */
+uint64_t truth_next_erased(const struct truth *truth, uint32_t log,
+			   const struct catalog_charter *charter, uint64_t from);
+
 /* Whether a listing that was erased after a cut-off is current again.  An empty node cannot verify
  * such a log. */
 bool truth_brings_back(const struct truth *truth, uint32_t log,
