@@ -6,7 +6,8 @@ set -eu
 
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
-(cd "$srcdir" && tar cf - tools/docs-tables docs/reference catalog/data/properties.txt catalog/data/tables catalog/reader/formats) |
+(cd "$srcdir" && tar cf - tools/docs-tables tools/state_table.py node/home docs/reference \
+	catalog/data/properties.txt catalog/data/tables catalog/reader/formats) |
 	(cd "$copy" && tar xf -)
 chmod -R u+w "$copy"
 echo '# A museum API.  Only datasets are read.' >"$copy/catalog/reader/formats/museum.jq"

@@ -326,7 +326,7 @@ def check_two_people(site: Site, portal: Portal) -> None:
     assert ann.get("/sources/portal2").status == 404
 
 
-def check_draft_for_each_run(site: Site, portal: Portal) -> None:
+def test_draft_for_each_run(site: Site, portal: Portal) -> None:
     ann, ben = site.sign_in("ann"), site.sign_in("ben")
     page = connect(ann, portal.url + "/list.csv")
     site.fedcat("harvest", "--once", *ALLOW)
@@ -396,7 +396,7 @@ def main() -> None:
     with Site("--two-people", "yes") as site:
         check_two_people(site, Portal("127.0.0.1"))
     with Site("--two-people", "yes") as site:
-        check_draft_for_each_run(site, Portal("127.0.0.1"))
+        test_draft_for_each_run(site, Portal("127.0.0.1"))
     with Site("--two-people", "yes") as site:
         check_restrictions_in_drafts(site, Portal("127.0.0.1"))
 

@@ -133,7 +133,7 @@ def check_exclusion() -> None:
 
 
 def check_restore() -> None:
-    assert "or schedule: editor, scanner\n" in site.fedcat("restore", backup, "--yes").stdout
+    assert "or scheduled: editor, scanner\n" in site.fedcat("restore", backup, "--yes").stdout
     assert not (site.dir / "editor/mail").exists() and not (backup / "editor/mail").exists()
     assert list(site.dir.glob("replaced-*/editor/mail/one.json"))
     shutil.rmtree(site.dir)
