@@ -155,7 +155,8 @@ static void report_unannounced(struct gossip_node *node, struct gossip_link *lin
 		.as.vector = {.is_answer = true, .count = 1, .places = &place}};
 
 	if (status->kept < status->size && job->size < status->size &&
-	    node->logs[i].told_size < status->target_size && link->told_of[i].reported <= job->size) {
+	    node->logs[i].told_size < status->target_size &&
+	    link->told_of[i].reported <= job->size) {
 		link->told_of[i].reported = status->target_size;
 		gossip_link_say(link, &message);
 	}

@@ -95,8 +95,8 @@ static int count_approved(struct walk *walk, const struct catalog_motion *motion
 		int64_t time_s = 0;
 
 		if (member != NULL)
-			r = catalog_motion_find_vote(walk->txn, walk->charter, motion, member->index,
-						     &vote, &time_s);
+			r = catalog_motion_find_vote(walk->txn, walk->charter, motion,
+						     member->index, &vote, &time_s);
 		/* A vote from a wrong clock must not postpone the warning for long. */
 		if (time_s <= walk->now_s + CLOCK_SKEW_S)
 			since_s = MAX(since_s, time_s);

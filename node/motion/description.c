@@ -329,8 +329,9 @@ int node_description_add(struct catalog_value **fields, struct catalog_txn *txn,
 			 const struct catalog_charter *charter,
 			 const struct catalog_amendment *amendment, size_t limit)
 {
-	struct description d = {txn, charter, catalog_value_new_list(), 0, 0,
-				txn != NULL && catalog_latest_applies(charter, amendment)};
+	struct description d = {
+		txn, charter, catalog_value_new_list(),
+		0,   0,       txn != NULL && catalog_latest_applies(charter, amendment)};
 	const struct catalog_hash *adopted = catalog_charter_hash(charter, amendment->number);
 	struct catalog_change *change = malloc(sizeof *change);
 	struct catalog_span changes = amendment->changes;
@@ -338,8 +339,7 @@ int node_description_add(struct catalog_value **fields, struct catalog_txn *txn,
 
 	if (change == NULL)
 		d.error = -ENOMEM;
-	for (; d.error == 0 && catalog_amendment_next(&changes, change, NULL) == 0;
-	     count++) {
+	for (; d.error == 0 && catalog_amendment_next(&changes, change, NULL) == 0; count++) {
 		struct catalog_value *one;
 
 		if (change->verb == CATALOG_CHANGE_LATEST)

@@ -11,9 +11,10 @@
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/ledger/council/rounds.h"
 
-#define CATALOG_BALLOT_ID               "ballot"
-#define CATALOG_BALLOT_BODIES_BYTES_MAX ((size_t)240 * 1024) /* of motion and amendment together   \
-							      */
+#define CATALOG_BALLOT_ID "ballot"
+#define CATALOG_BALLOT_BODIES_BYTES_MAX                                                            \
+	((size_t)240 * 1024) /* of motion and amendment together                                   \
+			      */
 
 /* All spans are borrowed from the decoded bytes. */
 struct catalog_ballot {

@@ -33,9 +33,9 @@ int catalog_rebase_write(const struct catalog_charter *charter,
 /* Whether the charter has this body under its own number, possibly with later cut-offs. */
 bool catalog_rebase_is_in_force(const struct catalog_charter *charter, struct catalog_span body);
 
-/* Append a motion's body whose number is taken, rewritten for the number under which it was adopted,
- * or else for the next number.  Returns 0, -ESTALE if it contradicts what is in force
- * or followed another amendment, -EBADMSG, -ENOMEM. */
+/* Append a motion's body whose number is taken, rewritten for the number under which it was
+ * adopted, or else for the next number.  Returns 0, -ESTALE if it contradicts what is in force or
+ * followed another amendment, -EBADMSG, -ENOMEM. */
 int catalog_rebase_on(const struct catalog_charter *charter, struct catalog_span body,
 		      struct catalog_buffer *ret_body);
 
