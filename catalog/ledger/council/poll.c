@@ -59,12 +59,13 @@ int catalog_poll_read(struct catalog_txn *txn, const struct catalog_charter *cha
 	if (catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS)
 		return 0;
 	for (size_t i = 0; r == 0 && i < council->count; i++) {
-		struct catalog_poll_seat *seat = &ret_poll->seats[ret_poll->count++];
+		struct catalog_poll_seat *seat = &ret_poll->seats[i];
 
 		*seat = (struct catalog_poll_seat){
 			.member = catalog_charter_member_with_key(charter, &council->keys[i])};
 		if (seat->member != NULL)
 			r = read_seat(txn, charter, ret_poll, seat);
+		ret_poll->count = i + 1;
 	}
 	return r;
 }
