@@ -81,15 +81,18 @@ static void check_log(struct chaos *chaos, struct catalog_txn *txn, size_t node,
 {
 	struct chaos_seen *seen = &chaos->members[node].seen[log];
 	struct catalog_hash amendment = *catalog_charter_head(net_charter(chaos->net, node));
+	uint64_t *max = node == log ? &chaos->members[log].own_max : &chaos->members[log].peers_max;
 	struct catalog_log_status status;
 	char why[TRUTH_WHY_BYTES];
 
+	if (catalog_log_status(txn, log, &status) != 0)
+		chaos_fail(chaos, "node %zu cannot read its store", node);
+	if (status.target_size > *max)
+		*max = status.target_size;
 	if (plan_is_liar(chaos->plan, node))
 		return; /* it may believe what it likes */
 	if (!truth_check(chaos->truth, txn, net_charter(chaos->net, node), log, why))
 		chaos_fail(chaos, "node %zu: %.300s", node, why);
-	if (catalog_log_status(txn, log, &status) != 0)
-		chaos_fail(chaos, "node %zu cannot read its store", node);
 	if (catalog_hash_equal(&seen->amendment, &amendment) && status.target_size < seen->target)
 		chaos_fail(chaos,
 			   "node %zu: the largest checkpoint of log %u was of %llu, now %llu", node,
@@ -379,6 +382,23 @@ void chaos_note_loss(struct chaos *chaos, size_t node)
 		member->keys[i].is_record_lost = true;
 }
 
+/* A cut-off can revoke a batch before any peer receives it.  If the only store with that batch is
+ * then destroyed, a rival that discards the cut-off cannot bring it back. */
+static void forget_only_copies(struct chaos *chaos, const struct plan_fault *fault)
+{
+	const struct chaos_member *member = &chaos->members[fault->node];
+	uint32_t log = (uint32_t)fault->node;
+	uint64_t size = truth_size(chaos->truth, log, chaos->charter);
+
+	if (member->peers_max > size)
+		size = member->peers_max;
+	if (member->backup_max > size)
+		size = member->backup_max;
+	if (truth_forget(chaos->truth, log, size) > 0)
+		chaos_trace(chaos, log, "had the only copy of its revoked entries after %llu",
+			    (unsigned long long)size);
+}
+
 static void lose(struct chaos *chaos, const struct plan_fault *fault)
 {
 	bool may = !is_liar(chaos, fault->node) && may_lose(chaos, fault->node);
@@ -391,6 +411,7 @@ static void lose(struct chaos *chaos, const struct plan_fault *fault)
 	else
 		net_wipe(chaos->net, fault->node);
 	chaos_note_loss(chaos, fault->node);
+	forget_only_copies(chaos, fault);
 	chaos->result->losses++;
 }
 
@@ -398,6 +419,7 @@ static void keep(struct chaos *chaos, size_t node)
 {
 	kill(chaos, node, STEP_MS);
 	net_keep(chaos->net, node);
+	chaos->members[node].backup_max = chaos->members[node].own_max;
 }
 
 static void prune(struct chaos *chaos, size_t node)

@@ -74,6 +74,8 @@ struct chaos_member {
 	bool is_down;                                     /* and it is back at up_ms */
 	uint64_t up_ms;
 	bool is_recovering; /* its own log is not whole yet, since its store was lost */
+	/* The largest checkpoint of its log ever stored by its node, its backup and other nodes. */
+	uint64_t own_max, backup_max, peers_max;
 	bool is_lying;
 	bool has_forged; /* and tells it for ever: nobody need listen to it, and have its log */
 	enum liar_lie lie;

@@ -322,6 +322,24 @@ bool truth_learn(struct truth *truth, struct catalog_store *store,
 	return ok;
 }
 
+size_t truth_forget(struct truth *truth, uint32_t log, uint64_t size)
+{
+	size_t count = 0;
+
+	for (struct checkpoint **link = &truth->checkpoints[log]; *link != NULL;) {
+		struct checkpoint *checkpoint = *link;
+
+		if (checkpoint->size <= size || checkpoint->theft != UINT64_MAX) {
+			link = &checkpoint->next;
+			continue;
+		}
+		*link = checkpoint->next;
+		free(checkpoint);
+		count++;
+	}
+	return count;
+}
+
 /* --- the log under a charter ------------------------------------------------------------------ */
 
 static bool has_valid_key(const struct checkpoint *checkpoint, uint32_t log,

@@ -33,6 +33,10 @@ bool truth_learn(struct truth *truth, struct catalog_store *store,
 		 const struct catalog_charter *charter, uint32_t log, enum truth_writer writer,
 		 char why[TRUTH_WHY_BYTES]);
 
+/* Forget the member's checkpoints above a size, because their only copy was destroyed.  Returns
+ * their number. */
+size_t truth_forget(struct truth *truth, uint32_t log, uint64_t size);
+
 /* The number of entries in a log under a charter. */
 uint64_t truth_size(const struct truth *truth, uint32_t log, const struct catalog_charter *charter);
 
