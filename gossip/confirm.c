@@ -272,6 +272,17 @@ static bool is_claim(const struct gossip_node *node, const struct gossip_link *l
 					    node->logs[own].status.target_size;
 }
 
+/* Whether the charter fixes all of our log.  That ends a dispute about its root, although the peer
+ * may never say so: vectors leave out logs that are equal. */
+static bool is_fixed_by_charter(const struct gossip_node *node, size_t own)
+{
+	struct catalog_charter_line line;
+
+	return catalog_charter_line(node->charter, node->options.self, CATALOG_CHARTER_NEWEST,
+				    &line) == 0 &&
+	       node->logs[own].status.target_size <= line.size;
+}
+
 static bool waits_to_be_verified(const struct gossip_node *node)
 {
 	for (size_t i = 0; i < node->head_count; i++)
@@ -419,6 +430,8 @@ void gossip_confirm_settle(struct gossip_node *node, uint64_t now_ms, uint64_t *
 
 		if (link->state != GOSSIP_LINK_GREETED || member == node->log_count)
 			continue;
+		if (link->is_disputed && is_fixed_by_charter(node, own))
+			link->is_disputed = false;
 		claims = is_claim(node, link, own);
 		if (claims)
 			wait_for_proof(node, member, now_ms, due_ms);

@@ -37,6 +37,7 @@
 #define RETURN_SEED     1619 /* the same, after a change of branch */
 #define REPLACE_SEED    1626 /* after --replace, two seats have ballots from the discarded branch */
 #define ONLY_COPY_SEED  1099 /* a suspension is discarded after the only copy of a batch is lost */
+#define DISPUTE_SEED    440  /* a node restarts with a forked log, which a rotation then repairs */
 #define CONTROL_SEED    12  /* fails without the ballots, and without the rotation record */
 #define SHRINK_RUNS_MAX 400
 #define SHRINK_S_MAX    300
@@ -299,6 +300,7 @@ static int run_all(struct task *task)
 		run_seed(task, RETURN_SEED, result);
 		run_seed(task, REPLACE_SEED, result);
 		run_seed(task, ONLY_COPY_SEED, result);
+		run_seed(task, DISPUTE_SEED, result);
 		run_seed(task, ADMISSION_SEED, result);
 		run_control(task, PLAN_OMIT_BALLOTS, "invariant 1", result);
 		run_control(task, PLAN_OMIT_RECORD, "invariant 3", result);
