@@ -95,7 +95,8 @@ class Member {
 
 	/** Nodes may store an amendment with different signatures. @returns {Promise<string>} the newest one's hash */
 	async charter() {
-		const { hash } = await this.json("charter", "show");
+		// The member may run a release that does not print the hash.
+		const { hash } = JSON.parse(await this.federation.run("charter", "show", path.join(this.dir, "charter"), "--json"));
 		assert.match(hash, /^[0-9a-f]{64}$/);
 		return hash;
 	}
