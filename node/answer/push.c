@@ -1,5 +1,6 @@
 #include "node/answer/push.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -312,6 +313,7 @@ static int each(void *arg, const struct catalog_reader_record *record,
 	if (record->problem != NULL)
 		return reject(lines, record->place, id, record->problem->path,
 			      record->problem->found, record->problem->expected);
+	assert(id != NULL); /* the reader rejects a record without one */
 	if (strncmp(id, prefix, strlen(prefix)) != 0) {
 		(void)snprintf(expected, sizeof expected,
 			       "an id that begins with the token's prefix \"%s\"", prefix);
