@@ -62,6 +62,21 @@ def test_few_known_rows(site: Site, amina: Browser) -> None:
         assert value(upload(amina, name, others + row), "source") == source, row
 
 
+def test_held_copies(site: Site, amina: Browser) -> None:
+    """A merged list has more of a file's rows than the file's own source, but would omit its column Access."""
+    health = b"Title,Description,Access\nClinics,Rural,Restricted\nBeds,Free,Public\n"
+    moved = b"Wells,Deep,Restricted\n"
+    publish(review(upload(amina, "health.csv", health)))
+    publish(review(upload(amina, "water.csv", b"Title,Description,Access\n" + moved)))
+    merged = b"Title,Description\nClinics,Rural\nBeds,Free\nWells,Deep\n"
+    (site.work / "all.csv").write_bytes(merged)
+    site.fedcat("publish", site.work / "all.csv", "--source", "all", "--accept-layout")
+    for name in ("health.csv", "May.csv"):
+        assert value(upload(amina, name, health + moved), "source") == "health", name
+    assert value(upload(amina, "May.csv", merged), "source") == "all"
+    assert value(upload(amina, "all.csv", merged.replace(b"\n", b",Zzz\n")), "source") == "all"
+
+
 def test_changing_file(site: Site, amina: Browser) -> None:
     page = upload(amina, "a.csv", b"ID,Title,Ampel\n1,Wells,green\n2,Lakes,green\n3,Staff,red\n")
     page = settle(page.submit("review", {"visibility": "ampel"}))
@@ -206,7 +221,7 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
 
 if __name__ == "__main__":
     for test in (test_same_template, test_few_known_rows, test_changing_file, test_adoption, test_known_headings,
-                 test_renamed_columns, test_categories, test_earlier_layout,
+                 test_renamed_columns, test_categories, test_earlier_layout, test_held_copies,
                  test_first_choices, test_sheets_and_open_drafts):
         print(test.__name__, flush=True)
         with Site() as running:

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "tools/editor/upload/choices.h"
@@ -248,11 +249,33 @@ static bool is_namesake(const struct search *search, const struct catalog_value 
 		has_columns(source, description));
 }
 
+/* Compare a page of rows, except for those that are held as copies of other rows. */
+static int compare_originals(void *evidence, const struct catalog_value *rows)
+{
+	struct catalog_value *originals = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(rows); i++) {
+		const struct catalog_value *row = catalog_value_at(rows, i, NULL);
+
+		if (!catalog_one_of_words(catalog_value_get_text(row, "waiting"),
+					  "duplicate like_withheld like_erased"))
+			catalog_map_push(&r, originals, catalog_value_clone(row));
+	}
+	if (r == 0)
+		r = node_source_evidence_compare(evidence, originals);
+	catalog_value_free(originals);
+	return r;
+}
+
 /* Returns the score of node/source/evidence.h, or as in listings.h. */
 static int score_of(const struct search *search, const struct catalog_value *settings,
 		    bool has_name)
 {
 	struct editor_pass *pass = search->pass;
+	/* A merged list must not attract the files that it copied: it may omit their terms. */
+	bool counts_copies = has_name || node_layout_match(catalog_value_get(settings, "layout"),
+							   pass->description) == 100;
 	int r;
 
 	if (node_source_evidence_count(pass->evidence) == 0)
@@ -261,7 +284,8 @@ static int score_of(const struct search *search, const struct catalog_value *set
 				   catalog_value_get_count(settings, "revision") == 0 ||
 					   catalog_value_get(settings, "rebuilt") != NULL,
 				   has_name);
-	r = editor_listings_rows(search->listings, settings, node_source_evidence_compare,
+	r = editor_listings_rows(search->listings, settings,
+				 counts_copies ? node_source_evidence_compare : compare_originals,
 				 pass->evidence, &pass->error);
 	return r != 0 ? r : node_source_evidence_score(pass->evidence);
 }
