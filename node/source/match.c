@@ -505,11 +505,22 @@ static int settle_claims(struct node_match *match)
 static bool is_displaced(const struct node_match *match, const struct node_pairing_item *item,
 			 const char *id)
 {
-	uint32_t row = find_row(match, id);
+	uint32_t position = find_row(match, id);
+	const struct node_pairing_item *row;
 
-	return row != NONE && match->items[row].is_paired &&
-	       match->items[row].keys.exact[NODE_BASE_IDENTIFIER] !=
-		       item->keys.exact[NODE_BASE_IDENTIFIER];
+	if (position == NONE)
+		return false;
+	row = &match->items[position];
+	if (row->keys.exact[NODE_BASE_IDENTIFIER] == item->keys.exact[NODE_BASE_IDENTIFIER])
+		return false;
+	if (row->is_paired)
+		return true;
+	/* A renumbered row keeps its id while it is missing, unless the record may be that row. */
+	for (size_t key = NODE_BASE_LINK; key <= NODE_BASE_DESCRIPTION; key++)
+		if (row->keys.exact[key] != 0 && row->keys.exact[key] == item->keys.exact[key])
+			return false;
+	return row->kind != NODE_PAIRING_HELD && row->keys.exact[NODE_BASE_IDENTIFIER] != 0 &&
+	       is_row_number(id);
 }
 
 static int resolve(struct node_match *match, uint32_t position, struct catalog_reader_record record,

@@ -77,6 +77,12 @@ def test_held_copies(site: Site, amina: Browser) -> None:
     assert value(upload(amina, "all.csv", merged.replace(b"\n", b",Zzz\n")), "source") == "all"
 
 
+def test_number_of_missing_row(site: Site, amina: Browser) -> None:
+    for rows in (b"1,Wells,Deep\n2,Lakes,Wide\n", b"1,Wells,Deep\n3,Lakes,Wide\n", b"1,Wells,Deep\n2,Dams,High\n"):
+        publish(review(upload(amina, "a.csv", b"ID,Title,Description\n5,Pumps,Old\n" + rows)))
+    assert (found := titles(site))["2"] == "Lakes" and "Dams" in found.values(), found
+
+
 def test_changing_file(site: Site, amina: Browser) -> None:
     page = upload(amina, "a.csv", b"ID,Title,Ampel\n1,Wells,green\n2,Lakes,green\n3,Staff,red\n")
     page = settle(page.submit("review", {"visibility": "ampel"}))
@@ -222,7 +228,7 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
 if __name__ == "__main__":
     for test in (test_same_template, test_few_known_rows, test_changing_file, test_adoption, test_known_headings,
                  test_renamed_columns, test_categories, test_earlier_layout, test_held_copies,
-                 test_first_choices, test_sheets_and_open_drafts):
+                 test_number_of_missing_row, test_first_choices, test_sheets_and_open_drafts):
         print(test.__name__, flush=True)
         with Site() as running:
             test(running, running.sign_in("amina"))
