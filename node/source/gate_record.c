@@ -184,6 +184,25 @@ void node_gate_record_add_hold(const struct node_source_waiting *waiting,
 	catalog_map_value(fields, "hold", hold);
 }
 
+/* A source forgets a private row that leaves its file, but that does not release a held copy. */
+static int match_forgotten(struct search *search)
+{
+	const struct node_source_step *step = search->step;
+	const struct node_source_waiting *waited = &step->waited;
+	struct node_source_row row;
+	int r;
+
+	if (waited->reason == NULL || strcmp(waited->reason, matches[WITHHELD].reason) != 0 ||
+	    waited->like[0] == '\0')
+		return 0;
+	r = node_source_row_get(step->txn, step->source->log, waited->like, &row);
+	if (r != -ENOENT)
+		return r;
+	search->match = WITHHELD;
+	search->like = waited->like;
+	return 0;
+}
+
 static int check_holds(struct node_source_step *step)
 {
 	struct node_source_decision *decision = step->decision;
@@ -202,6 +221,9 @@ static int check_holds(struct node_source_step *step)
 		return 0;
 	if (r == 0 && !step->state.is_listed)
 		r = find_match(&search, has_source ? &base.keys : NULL);
+	if (r == 0 && !step->state.is_listed && search.match == NO_MATCH && has_source &&
+	    matches_row(&base.keys, &step->state.row))
+		r = match_forgotten(&search);
 	if (r != 0 || (search.match == NO_MATCH && !is_replaced(step, &base.keys)))
 		return r;
 	step->waits.reason = search.match != NO_MATCH ? matches[search.match].reason : "replaced";

@@ -83,6 +83,22 @@ def test_number_of_missing_row(site: Site, amina: Browser) -> None:
     assert (found := titles(site))["2"] == "Lakes" and "Dams" in found.values(), found
 
 
+def test_copy_of_deleted_row(site: Site, amina: Browser) -> None:
+    def run(name: str, table: bytes, *options: str) -> None:
+        (site.work / "x.csv").write_bytes(table)
+        site.fedcat("publish", site.work / "x.csv", "--source", name, "--accept-layout", "--withdraw-missing", *options)
+
+    own, merged = b"Title,Description,Publish on portal?\nWells,Deep,yes\n", b"Title,Description\nStaff,Names\n"
+    for private in (b"Staff,Names,no\n", b""):
+        run("own", own + private)
+        run("all", merged)
+    publish(review(upload(amina, "all.csv", merged := merged + b"Dams,High\n")))
+    run("all", merged)
+    assert sorted(titles(site).values()) == ["Dams", "Wells"]
+    run("all", merged, "--release", call(site, "source-rows", name="all", held=True)["rows"][0]["id"])
+    assert "Staff" in titles(site).values()
+
+
 def test_changing_file(site: Site, amina: Browser) -> None:
     page = upload(amina, "a.csv", b"ID,Title,Ampel\n1,Wells,green\n2,Lakes,green\n3,Staff,red\n")
     page = settle(page.submit("review", {"visibility": "ampel"}))
@@ -228,7 +244,7 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
 if __name__ == "__main__":
     for test in (test_same_template, test_few_known_rows, test_changing_file, test_adoption, test_known_headings,
                  test_renamed_columns, test_categories, test_earlier_layout, test_held_copies,
-                 test_number_of_missing_row, test_first_choices, test_sheets_and_open_drafts):
+                 test_number_of_missing_row, test_copy_of_deleted_row, test_first_choices, test_sheets_and_open_drafts):
         print(test.__name__, flush=True)
         with Site() as running:
             test(running, running.sign_in("amina"))
