@@ -473,8 +473,9 @@ void catalog_use_ask(struct catalog_span line, const struct catalog_odrl_questio
 	} else if (said == CATALOG_ODRL_DOUBTFUL || policy.is_disputed) {
 		use.answer = CATALOG_USE_ASK; /* perhaps prohibited, whatever a licence says */
 	} else if (licence == CATALOG_USE_YES) {
-		use = (struct catalog_use){
-			licence, CATALOG_USE_BY_LICENCE, front.terms | policy.terms, {0}};
+		use = (struct catalog_use){.answer = licence,
+					   .source = CATALOG_USE_BY_LICENCE,
+					   .terms = front.terms | policy.terms};
 	} else if (said == CATALOG_ODRL_PERMITS) {
 		use.answer = CATALOG_USE_YES;
 		use.terms = policy.terms;
@@ -490,6 +491,7 @@ void catalog_use_ask(struct catalog_span line, const struct catalog_odrl_questio
 					   .source = CATALOG_USE_BY_PURPOSE};
 	if (use.source == CATALOG_USE_BY_POLICY)
 		use.policy = policy;
+	use.access = front.access;
 	*ret_use = use;
 }
 
@@ -525,6 +527,15 @@ const char *catalog_use_value(const struct catalog_use *use)
 	if ((use->terms & CATALOG_LICENCES_ALIKE) != 0)
 		return "alike";
 	return use->terms != 0 ? "source" : "free";
+}
+
+const char *catalog_use_availability(const struct catalog_use *use)
+{
+	if (use->access == 'c')
+		return "none";
+	if (use->access != '\0' || use->answer == CATALOG_USE_NO)
+		return "request";
+	return use->answer == CATALOG_USE_UNSAID ? "unspecified" : "open";
 }
 
 const char *catalog_use_yes(size_t number)

@@ -44,6 +44,7 @@ static struct catalog_value *use_of(const struct catalog_use_wording *wording)
 	struct catalog_value *fields = catalog_map_new();
 
 	catalog_map_text(&fields, "value", wording->value);
+	catalog_map_text(&fields, "availability", catalog_use_availability(&wording->use));
 	catalog_map_text(&fields, "answer", wording->answer);
 	catalog_map_text(&fields, "reason", wording->reason);
 	catalog_map_text(&fields, "url", wording->url[0] != '\0' ? wording->url : NULL);

@@ -140,7 +140,8 @@
  *          {total, [more: those with some of the words, which follow], offset, hits: [{member,
  *          member_title, id, title, title_lang, snippet|null, snippet_lang|null, entry, score,
  *          modified|null, publisher|null, licence|null (names), use: {value:
- *          "free"|"source"|"alike"|"unchanged"|"noncommercial"|"no"|"ask"|"unsaid", answer, reason
+ *          "free"|"source"|"alike"|"unchanged"|"noncommercial"|"no"|"ask"|"unsaid", availability:
+ *          "open"|"request"|"none"|"unspecified", answer, reason
  *          (for people), url|null (of the licence or policy that decides), because: {why: a word,
  *          by: the licences, own terms or rule|null, terms: [word]}}, formats: [text], issued|null,
  *          temporal|null (such as "1990..2000", if it is one period), countries: [code], [usage:

@@ -34,7 +34,7 @@ static bool is_over(void *arg)
 	return node_budget_is_past(query->deadline_ms);
 }
 
-static int check_country(const char *given, struct node_error *error)
+static int check_country(const char *name, const char *given, struct node_error *error)
 {
 	bool is_code = strlen(given) == 2 && isalpha((unsigned char)given[0]) &&
 		       isalpha((unsigned char)given[1]);
@@ -42,17 +42,18 @@ static int check_country(const char *given, struct node_error *error)
 
 	if (!is_code && catalog_reader_country_find(given, code) != 0)
 		return node_error_set(error, -EINVAL,
-				      "country: \"%.40s\" is not a known country; expected a name "
+				      "%s: \"%.40s\" is not a known country; expected a name "
 				      "or a two-letter ISO 3166-1 code, such as KE",
-				      given);
+				      name, given);
 	return 0;
 }
 
-static int check_use(const char *given, struct node_error *error)
+static int check_choice(enum catalog_index_facet facet, const char *given, struct node_error *error)
 {
-	if (!catalog_index_facet_may_have(CATALOG_INDEX_FACET_USE, given, strlen(given)))
-		return node_error_set(error, -EINVAL, "use: \"%.40s\" is not one of %s", given,
-				      catalog_index_facet_choices(CATALOG_INDEX_FACET_USE));
+	if (!catalog_index_facet_may_have(facet, given, strlen(given)))
+		return node_error_set(error, -EINVAL, "%s: \"%.40s\" is not one of %s",
+				      catalog_index_facet_name(facet), given,
+				      catalog_index_facet_choices(facet));
 	return 0;
 }
 
@@ -65,8 +66,8 @@ static int check_known(const struct node_control_options *options, enum catalog_
 
 	if (facet == CATALOG_INDEX_FACET_MEMBER)
 		return node_answer_member(options, value, &member, error);
-	if (facet == CATALOG_INDEX_FACET_USE)
-		return check_use(value, error);
+	if (facet != CATALOG_INDEX_FACET_DOI && catalog_index_facet_choices(facet) != NULL)
+		return check_choice(facet, value, error);
 	if (facet == CATALOG_INDEX_FACET_REGION && catalog_region_meant(value, 0) == NULL)
 		return node_error_set(
 			error, -EINVAL,
@@ -79,7 +80,9 @@ static int check_known(const struct node_control_options *options, enum catalog_
 				      "frequency: \"%.40s\" is not a known frequency; expected a "
 				      "word such as daily, monthly, yearly or irregular",
 				      value);
-	return facet == CATALOG_INDEX_FACET_COUNTRY ? check_country(value, error) : 0;
+	if (facet == CATALOG_INDEX_FACET_COUNTRY || facet == CATALOG_INDEX_FACET_PLACE)
+		return check_country(catalog_index_facet_name(facet), value, error);
+	return 0;
 }
 
 /* Names can contain commas, so a comma does not separate values. */

@@ -79,7 +79,7 @@ static int check_term(struct node_branding_filter_term *term, const struct catal
 	struct catalog_value *request;
 	int r;
 
-	if (facet == CATALOG_INDEX_FACET_COUNTRY)
+	if (facet == CATALOG_INDEX_FACET_COUNTRY || facet == CATALOG_INDEX_FACET_PLACE)
 		return check_country(term->value, error);
 	if (facet == CATALOG_INDEX_FACET_MEMBER)
 		return charter == NULL || catalog_charter_member_named(charter, term->value) != NULL

@@ -388,6 +388,8 @@ static int give_theme(const struct values *values, const char *text)
 			catalog_index_facet_industry(themes[i].industry, industry);
 			r = give(values, CATALOG_INDEX_FACET_THEME_URL, industry);
 		}
+		if (r == 0)
+			r = give(values, CATALOG_INDEX_FACET_INDUSTRY, themes[i].industry);
 	}
 	if (r == 0 && count > 0)
 		r = values->each(values->arg, CATALOG_INDEX_FACET_THEME_URL,
@@ -430,17 +432,44 @@ static int give_frequency(const struct values *values, const char *text)
 		    text != NULL ? catalog_frequency_find(text, strlen(text)) : NULL);
 }
 
+static int give_purposes(const struct values *values, struct catalog_span line)
+{
+	static const struct {
+		const char *value, *purpose;
+	} purposes[] = {{"research", "research"},
+			{"education", "education"},
+			{"commercial", "commercial"},
+			{"ai-training", "ai training"}};
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < sizeof purposes / sizeof *purposes; i++) {
+		struct catalog_use use;
+
+		catalog_use_ask(line, &(struct catalog_odrl_question){.purpose = purposes[i].purpose},
+				&use);
+		if (use.answer == CATALOG_USE_YES)
+			r = give(values, CATALOG_INDEX_FACET_PERMITS, purposes[i].value);
+	}
+	return r;
+}
+
 /* The line that answers questions of use, and what it answers to the plainest. */
 static int give_use(const struct values *values, const struct catalog_value *listing)
 {
 	static const struct catalog_odrl_question any = {NULL, NULL};
 	char line[CATALOG_USE_LINE_BYTES];
+	struct catalog_span encoded;
 	struct catalog_use use;
 	int r;
 
 	catalog_use_write(listing, values->memory, line);
-	catalog_use_ask((struct catalog_span){(const uint8_t *)line, strlen(line)}, &any, &use);
+	encoded = (struct catalog_span){(const uint8_t *)line, strlen(line)};
+	catalog_use_ask(encoded, &any, &use);
 	r = give(values, CATALOG_INDEX_FACET_USE, catalog_use_value(&use));
+	if (r == 0)
+		r = give(values, CATALOG_INDEX_FACET_AVAILABILITY, catalog_use_availability(&use));
+	if (r == 0)
+		r = give_purposes(values, encoded);
 	return r == 0 ? give(values, CATALOG_INDEX_FACET_POLICY, line) : r;
 }
 
@@ -498,6 +527,22 @@ static int give_languages(const struct values *values, const struct catalog_valu
 	return r;
 }
 
+static int give_places(const struct values *values, const struct catalog_value *places)
+{
+	bool has_box = false;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(places); i++) {
+		const struct catalog_value *place = catalog_value_at(places, i, NULL);
+
+		has_box = has_box || catalog_value_count(catalog_value_get(place, "bbox")) == 4;
+		r = give(values, CATALOG_INDEX_FACET_COUNTRY, text_of(place, "country"));
+		if (r == 0)
+			r = give(values, CATALOG_INDEX_FACET_PLACE, text_of(place, "country"));
+	}
+	return r == 0 ? give(values, CATALOG_INDEX_FACET_COORDINATES, has_box ? "yes" : "no") : r;
+}
+
 void catalog_index_facet_industry(const char *name,
 				  char ret_value[CATALOG_INDEX_FACET_INDUSTRY_BYTES])
 {
@@ -513,16 +558,13 @@ int catalog_index_facet_values(const struct catalog_value *listing,
 			       void *arg)
 {
 	const struct values values = {memory, themes, each, arg};
-	const struct catalog_value *spatial = catalog_value_get(listing, "spatial");
 	const char *issued = text_of(listing, "issued");
-	int r = 0;
+	int r;
 
 	if (issued == NULL)
 		issued = text_of(listing, "modified");
-	for (size_t i = 0; r == 0 && i < catalog_value_count(spatial); i++)
-		r = give(&values, CATALOG_INDEX_FACET_COUNTRY,
-			 text_of(catalog_value_at(spatial, i, NULL), "country"));
-	if (r != 0 || (r = give_themes(&values, catalog_value_get(listing, "theme"))) != 0 ||
+	if ((r = give_places(&values, catalog_value_get(listing, "spatial"))) != 0 ||
+	    (r = give_themes(&values, catalog_value_get(listing, "theme"))) != 0 ||
 	    (r = give_licence(&values, text_of(listing, "license"))) != 0 ||
 	    (r = give_distributions(&values, listing)) != 0 ||
 	    (r = give_access(&values, text_of(listing, "accessRights"))) != 0 ||

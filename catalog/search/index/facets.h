@@ -14,11 +14,29 @@
 
 /* clang-format off */
 #define CATALOG_INDEX_FACETS(FACET)                                                                \
+	FACET(18, AVAILABILITY, "availability", "Access to data", "STATE",                         \
+	      "open request none unspecified",                                                     \
+	      "Filter by availability: open, request (on request), none (not available) or "       \
+	      "unspecified (no terms).")                                                           \
+	FACET(19, PERMITS, "permits", "Permitted use", "PURPOSE",                                  \
+	      "research education commercial ai-training",                                         \
+	      "Filter by a purpose that the terms permit: research, education, commercial or "     \
+	      "ai-training.")                                                                      \
+	FACET(20, PLACE, "place", "Place covered", "COUNTRY", NULL,                                \
+	      "Filter by a country or area that the listing states or its title names: a code, "   \
+	      "such as KE, or a name.")                                                            \
+	FACET(21, INDUSTRY, "industry", "Sector", "SECTOR",                                        \
+	      "agriculture manufacturing energy water construction trade transport tourism "       \
+	      "information finance science government education health",                           \
+	      "Filter by the sector of the data: agriculture, manufacturing, energy, water, "      \
+	      "construction, trade, transport, tourism, information, finance, science, "           \
+	      "government, education or health.")                                                  \
 	FACET(3, THEME, "theme", "Theme", "THEME", NULL,                                           \
 	      "Filter by EU data theme (heal or Health), industry (finance), or the name or URL "  \
 	      "of any other theme.")                                                               \
-	FACET(2, COUNTRY, "country", "Country or area", "COUNTRY", NULL,                           \
-	      "Filter by the country or area that the data covers: a code, such as KE, or a name.") \
+	FACET(2, COUNTRY, "country", "Country of data or member", "COUNTRY", NULL,                 \
+	      "Filter by the country or area that the data covers, or else by that of the "        \
+	      "member: a code, such as KE, or a name.")                                            \
 	FACET(15, REGION, "region", "Region", "REGION", NULL,                                      \
 	      "Filter by United Nations region, such as Eastern Africa, or by "                    \
 	      "\"least developed countries\".")                                                    \
@@ -26,7 +44,7 @@
 	      "Filter by the short name of a member.")                                             \
 	FACET(13, PUBLISHER, "publisher", "Publisher", "NAME", NULL,                               \
 	      "Filter by the name of the publisher.")                                              \
-	FACET(1, SECTOR, "sector", "Sector", "WORD", NULL,                                         \
+	FACET(1, SECTOR, "sector", "Sector of the member", "WORD", NULL,                           \
 	      "Filter by the sector of the member.")                                               \
 	FACET(5, FORMAT, "format", "Format", "FORMAT", NULL,                                       \
 	      "Filter by file format or media type, such as csv.")                                 \
@@ -47,6 +65,8 @@
 	      "Filter by a complete keyword.")                                                     \
 	FACET(9, YEAR, "year", "Year issued", "YEAR", NULL,                                        \
 	      "Filter by year of publication.")                                                    \
+	FACET(22, COORDINATES, "coordinates", "Coordinates", "yes|no", "yes no",                   \
+	      "Filter by whether the dataset has a bounding box.")                                 \
 	FACET(10, DOI, "doi", "DOI", "yes|no", "yes no",                                           \
 	      "Filter by whether the dataset has a DOI.")
 /* clang-format on */

@@ -513,8 +513,11 @@ static int add_derived(struct catalog_index_words *words, const struct catalog_m
 
 	catalog_index_derive_coverage(listing, member->country, &coverage);
 	catalog_index_derive_period(&coverage, &words->numbers[words->count - 1]);
-	for (size_t i = 0; r == 0 && i < coverage.country_count; i++)
+	for (size_t i = 0; r == 0 && i < coverage.country_count; i++) {
 		r = each_value(words, CATALOG_INDEX_FACET_COUNTRY, coverage.countries[i], 2);
+		if (r == 0)
+			r = each_value(words, CATALOG_INDEX_FACET_PLACE, coverage.countries[i], 2);
+	}
 	return r;
 }
 

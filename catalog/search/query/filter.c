@@ -290,7 +290,7 @@ static int read_one(struct catalog_txn *txn, const struct catalog_index_state *s
 		facet = ask_theme(&value, industry);
 	else if (facet == CATALOG_INDEX_FACET_ACCESS)
 		value = catalog_index_facet_access(text, len);
-	else if (facet == CATALOG_INDEX_FACET_COUNTRY)
+	else if (facet == CATALOG_INDEX_FACET_COUNTRY || facet == CATALOG_INDEX_FACET_PLACE)
 		value = ask_country(value, code);
 	else if (facet == CATALOG_INDEX_FACET_FREQUENCY)
 		value = ask_frequency(value);

@@ -12,7 +12,7 @@
 	"hidden:int,hidden_reason:text|null,hidden_by:text|null,old:bool," HOSTING ",fork:" FORK
 #define PROOF   "receipt:text,log:text"
 #define BECAUSE "{why:text,by:text|null,terms:[text]}"
-#define USE     "{value:text,answer:text,reason:text,url:text|null,because:" BECAUSE "}"
+#define USE "{value:text,availability:text,answer:text,reason:text,url:text|null,because:" BECAUSE "}"
 #define BRIEF                                                                                      \
 	"publisher:text|null,licence:text|null,use:" USE ",formats:[text],issued:text|null,"       \
 	"temporal:text|null,countries:[text]"

@@ -26,6 +26,11 @@ static const struct parameter {
 } parameters[] = {
 	{.name = "member", .cause = "member"},
 	{.name = "country", .cause = "country"},
+	{.name = "place", .cause = "country"},
+	{.name = "availability", .cause = "value", .example = "open"},
+	{.name = "permits", .cause = "value", .example = "research"},
+	{.name = "industry", .cause = "value", .example = "health"},
+	{.name = "coordinates", .cause = "value", .example = "yes"},
 	{.name = "since", .cause = "date", .fields = {"since"}},
 	{.name = "time", .cause = "period", .fields = {"from", "to"}},
 	{.name = "bbox", .cause = "area", .fields = {"west", "south", "east", "north"}},
