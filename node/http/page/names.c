@@ -5,6 +5,10 @@
 #include <string.h>
 #include <strings.h>
 
+#include <unicode/uchar.h>
+
+#include "catalog/base/one_of.h"
+#include "catalog/base/utf8.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/region.h"
 #include "catalog/vocabulary/theme.h"
@@ -14,6 +18,7 @@
 #include "node/http/page/words.h"
 
 #define ACRONYM_MAX 6 /* letters */
+#define HUES        6 /* of monograms: .c0 to .c5 in style.css */
 
 static const char *theme_of(const char *value)
 {
@@ -240,7 +245,7 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 	const struct catalog_member *member;
 	const char *name = NULL;
 
-	if (strcmp(facet, "country") == 0)
+	if (strcmp(facet, "country") == 0 || strcmp(facet, "place") == 0)
 		return country_of(page, value, room);
 	if (strcmp(facet, "language") == 0)
 		return node_locale_name(&page->locale, node_locale_language, value, room) ? room
@@ -253,11 +258,11 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 		return year_of(page, value, room) ? room : value;
 	if (strcmp(facet, "format") == 0)
 		name = format_of(value, room);
-	else if (strcmp(facet, "use") == 0)
+	else if (catalog_one_of_words(facet, "use availability permits"))
 		name = node_terms_english(value);
 	else if (strcmp(facet, "sector") == 0)
 		name = sector_of(value);
-	else if (strcmp(facet, "theme") == 0)
+	else if (strcmp(facet, "theme") == 0 || strcmp(facet, "industry") == 0)
 		name = theme_of(value);
 	else if (strcmp(facet, "region") == 0)
 		name = node_locale_name(&page->locale, node_locale_region, value, room)
@@ -268,6 +273,9 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 	else if (strcmp(facet, "doi") == 0)
 		name = strcmp(value, "yes") == 0 ? NODE_WORDS("With DOI")
 						 : NODE_WORDS("Without DOI");
+	else if (strcmp(facet, "coordinates") == 0)
+		name = strcmp(value, "yes") == 0 ? NODE_WORDS("With coordinates")
+						 : NODE_WORDS("Without coordinates");
 	else if (strcmp(facet, "member") == 0 &&
 		 (member = catalog_charter_member_named(page->reader.charter, value)) != NULL)
 		return member->title;
@@ -284,4 +292,35 @@ void node_names_add(struct node_page *page, struct node_view *parent, const char
 
 	node_view_text(parent, key,
 		       value[0] != '\0' ? node_names_of(page, facet, value, room) : "");
+}
+
+/* The first character of a title, after any quotation marks or brackets. */
+static void add_monogram(struct node_view *view, const char *name, const char *title)
+{
+	uint32_t character = 0;
+	unsigned hash = 0;
+	int len;
+
+	while ((len = catalog_utf8_next(title, strlen(title), &character)) > 0 &&
+	       !u_isalnum((UChar32)character))
+		title += len;
+	for (; *name != '\0'; name++)
+		hash = hash * 31 + (unsigned char)*name;
+	node_view_text_n(view, "initial", title, len > 0 ? (size_t)len : 0);
+	node_view_print(view, "hue", "%u", hash % HUES);
+}
+
+struct node_view *node_names_add_member(struct node_page *page, struct node_view *parent,
+					const char *key, const char *name)
+{
+	const struct catalog_member *member =
+		catalog_charter_member_named(page->reader.charter, name);
+	const char *title = member != NULL ? member->title : name;
+	struct node_view *view = node_view_map(parent, key);
+
+	node_view_text(view, "name", name);
+	node_view_text(view, "title", title);
+	node_names_add(page, view, "based_in", "country", member != NULL ? member->country : "");
+	add_monogram(view, name, title);
+	return view;
 }

@@ -12,6 +12,10 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 void node_names_add(struct node_page *page, struct node_view *parent, const char *key,
 		    const char *facet, const char *value);
 
+/* Add and return the data of by.html and monogram.html for the member with this short name. */
+struct node_view *node_names_add_member(struct node_page *page, struct node_view *parent,
+					const char *key, const char *name);
+
 /* Return "Updated daily" for the term "daily" of catalog_frequency_find(), in the reader's
  * language. */
 const char *node_names_update_phrase(const struct node_page *page, const char *term);

@@ -315,15 +315,11 @@ static bool is_endless(const struct node_page *page)
 	return filters > 1 || filters > members;
 }
 
-/* Returns whether the document is set. */
-static bool add_document(struct node_view *site, const char *key,
+static void add_document(struct node_view *site, const char *key,
 			 const struct node_branding_document *document)
 {
-	bool is_set = document->url[0] != '\0' || document->count > 0;
-
-	if (is_set)
+	if (document->url[0] != '\0' || document->count > 0)
 		node_view_text(node_view_map(site, key), "external", document->url);
-	return is_set;
 }
 
 static void add_branding(const struct node_page *page, struct node_view *frame)
@@ -333,16 +329,14 @@ static void add_branding(const struct node_page *page, struct node_view *frame)
 	bool has_title = branding != NULL && branding->title[0] != '\0' &&
 			 strcmp(branding->title, federation) != 0;
 	struct node_view *site = node_view_map(frame, "site");
-	bool has_imprint, has_privacy;
 
 	node_view_text(site, "name", has_title ? branding->title : federation);
 	node_view_flag(site, "has_title", has_title);
 	if (branding == NULL)
 		return;
 	node_view_text(site, "logo", branding->logo_version);
-	has_imprint = add_document(site, "imprint", &branding->imprint);
-	has_privacy = add_document(site, "privacy", &branding->privacy);
-	node_view_flag(site, "has_legal", has_imprint || has_privacy);
+	add_document(site, "imprint", &branding->imprint);
+	add_document(site, "privacy", &branding->privacy);
 }
 
 void node_page_add_frame(struct node_page *page, const char *title)

@@ -17,11 +17,28 @@ static const struct {
 	{"unsaid", "warn", NODE_WORDS("Terms not specified")},
 };
 
+/* The values of the facets "availability" and "permits". */
+static const struct {
+	const char *value, *english;
+} labels[] = {
+	{"open", NODE_WORDS("Open")},
+	{"request", NODE_WORDS("On request")},
+	{"none", NODE_WORDS("Not available")},
+	{"unspecified", NODE_WORDS("Terms not specified")},
+	{"research", NODE_WORDS("Research")},
+	{"education", NODE_WORDS("Education")},
+	{"commercial", NODE_WORDS("Commercial use")},
+	{"ai-training", NODE_WORDS("AI training")},
+};
+
 const char *node_terms_english(const char *value)
 {
 	for (size_t i = 0; i < sizeof terms / sizeof terms[0]; i++)
 		if (strcmp(terms[i].value, value) == 0)
 			return terms[i].english;
+	for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++)
+		if (strcmp(labels[i].value, value) == 0)
+			return labels[i].english;
 	return NULL;
 }
 
@@ -40,6 +57,7 @@ void node_terms_add_use(const struct node_page *page, struct node_view *view,
 			const struct catalog_value *use)
 {
 	const char *value = catalog_value_get_text(use, "value");
+	const char *availability = catalog_value_get_text(use, "availability");
 	/* "unchanged" also covers terms that allow derivatives but prohibit redistribution. */
 	bool is_unshared = strcmp(value, "unchanged") == 0 && !has_duty(use, "no-changes");
 
@@ -47,6 +65,8 @@ void node_terms_add_use(const struct node_page *page, struct node_view *view,
 		if (strcmp(terms[i].value, value) != 0)
 			continue;
 		view = node_view_map(view, "use");
+		node_view_text(view, "availability", availability);
+		node_page_label(page, view, "state", node_terms_english(availability));
 		node_view_text(view, "rating", terms[i].rating);
 		node_page_label(page, view, "label",
 				is_unshared ? NODE_WORDS("No redistribution") : terms[i].english);

@@ -25,8 +25,8 @@ scan-editor: # never a file
 # base.css comes first, so that the other style sheets can override it.
 %D%/assets_made.c: scan-editor
 	$(AM_V_at)$(MKDIR_P) $(@D) && assets=$(srcdir)/tools/editor/assets && \
-	cat $(srcdir)/node/http/page/assets/style.css $$assets/base.css \
-		`LC_ALL=C ls $$assets/*.css | grep -v '/base\.css$$'` >$@.css && \
+	cat $$assets/portal.css $$assets/base.css \
+		`LC_ALL=C ls $$assets/*.css | grep -v -e '/base\.css$$' -e '/portal\.css$$'` >$@.css && \
 	{ echo && cat /dev/null `LC_ALL=C ls $$assets/*.js | grep -v '/signer\.js$$'`; } >$@.js && \
 	LC_ALL=C $(AWK) -f $(srcdir)/node/http/page/assets/embed.awk NAME=editor_style $@.css \
 		NAME=editor_script $@.js | sed 's/^\(const char [a-z_]*\[\] =\)/\1 ""/' >$@.new && \

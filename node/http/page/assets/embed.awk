@@ -1,8 +1,10 @@
 # Make a C string of a style sheet, a script or a drawing: without indentation, empty lines and the comments
 # that have lines of their own.
+# Consecutive files with the same NAME become one string.
 # Usage: awk -f embed.awk NAME=node_embedded_style style.css >>embedded.c
 BEGIN { print "/* Made by node/http/page/assets/embed.awk. */\n#include \"node/http/page/assets/embedded.h\"\n" }
-FNR == 1 {
+FNR == 1 && NAME != last {
+	last = NAME
 	if (open)
 		print ";"
 	printf "const char %s[] =", NAME

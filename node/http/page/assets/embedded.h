@@ -4,7 +4,7 @@
 #ifndef NODE_HTTP_PAGE_ASSETS_EMBEDDED_H
 #define NODE_HTTP_PAGE_ASSETS_EMBEDDED_H
 
-extern const char node_embedded_style[];  /* style.css */
+extern const char node_embedded_style[];  /* all style sheets */
 extern const char node_embedded_script[]; /* script.js */
 extern const char node_embedded_world[];  /* world.svg */
 

@@ -5,7 +5,6 @@
 	var q = document.getElementById("q");
 	var list = document.getElementById("words");
 	var said = document.getElementById("said");
-	var tongues = document.querySelector(".tongues");
 	var timer;
 	var asked = 0;
 
@@ -47,7 +46,7 @@
 				var page = new DOMParser().parseFromString(text, "text/html");
 				if (mine !== asked || !page.querySelector(".found")) return;
 				document.title = page.title;
-				["main", ".tongues ul"].forEach(function (part) {
+				["main", "#languages ul"].forEach(function (part) {
 					document.querySelector(part).replaceWith(page.querySelector(part));
 				});
 				said.textContent = document.querySelector("h1").textContent;
@@ -72,15 +71,18 @@
 		q.addEventListener("compositionend", typed);
 	}
 
-	/* --- the menu of languages ------------------------------------------------------------ */
+	/* --- menus ---------------------------------------------------------------------------- */
 
 	document.addEventListener("click", function (event) {
-		if (!tongues.contains(event.target)) tongues.open = false;
+		document.querySelectorAll(".menu[open]").forEach(function (menu) {
+			if (!menu.contains(event.target)) menu.open = false;
+		});
 	});
-	tongues.addEventListener("keydown", function (event) {
-		if (event.key !== "Escape") return;
-		tongues.open = false;
-		tongues.firstElementChild.focus();
+	document.addEventListener("keydown", function (event) {
+		var menu = event.key === "Escape" && event.target.closest(".menu[open]");
+		if (!menu) return;
+		menu.open = false;
+		menu.firstElementChild.focus();
 	});
 
 	/* --- a page's own part, which may be replaced ------------------------------------------ */

@@ -89,7 +89,7 @@ void node_front_write(struct node_page *page, const struct catalog_value *status
 	const struct catalog_value *facets = catalog_value_get(found, "facets");
 	struct node_view *view = page->view;
 
-	node_view_flag(view, "front", true);
+	node_view_flag(view, "has_search", true);
 	node_front_add_figures(page, status);
 	if (node_front_is_filtered(page))
 		add_filtered(page, found);
