@@ -351,6 +351,7 @@ void node_page_add_frame(struct node_page *page, const char *title)
 	node_view_text(frame, "lang", page->locale.tag);
 	node_view_flag(frame, "rtl", node_locale_is_rtl(&page->locale));
 	node_view_flag(frame, "noindex", is_endless(page));
+	node_view_flag(frame, "solitary", catalog_charter_member_count(page->reader.charter) == 1);
 	if (target != NULL && target[0] == '/')
 		node_view_text_n(frame, "section", target + 1, strcspn(target + 1, "/?"));
 	if (page->search != NULL) {
