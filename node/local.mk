@@ -328,7 +328,7 @@ libnode_a_SOURCES = \
 
 # What the pages say, and look like, stands in files of its own, which become C.
 PAGE_STYLES = %D%/http/page/assets/style.css %D%/http/page/assets/search.css %D%/http/page/assets/dataset.css \
-	%D%/http/page/assets/federation.css
+	%D%/http/page/assets/hits.css %D%/http/page/assets/federation.css
 EXTRA_DIST += %D%/http/page/assets/embed.awk $(PAGE_STYLES) %D%/http/page/assets/script.js \
 	%D%/http/page/assets/world.svg %D%/http/page/places.inc %D%/http/page/words.awk %D%/http/page/words
 nodist_libnode_a_SOURCES = %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
@@ -337,7 +337,7 @@ CLEANFILES += %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 %D%/http/page/assets/embedded.c: %D%/http/page/assets/embed.awk $(PAGE_STYLES) \
 		%D%/http/page/assets/script.js %D%/http/page/assets/world.svg
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && cd $(srcdir)/%D%/http/page/assets && \
-		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css search.css dataset.css federation.css \
+		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css search.css hits.css dataset.css federation.css \
 		NAME=node_embedded_script script.js NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
 
 # Looked at each time, so that a new language is a file and nothing else.

@@ -1,5 +1,6 @@
 #include "node/http/page/search/hits.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/value_get.h"
@@ -7,8 +8,7 @@
 #include "node/http/page/names.h"
 #include "node/http/page/terms.h"
 
-#define LICENCE_MAX 40   /* bytes: a longer one is no name, but words of its own */
-#define FORMATS_MAX 5    /* of one dataset */
+#define FORMATS_MAX 3    /* of one dataset */
 #define SNIPPET_MAX 1000 /* bytes: 200 characters are fewer */
 
 /* Who publishes it, the country and when it was changed. */
@@ -55,7 +55,8 @@ static struct node_view *add_title(struct node_page *page, struct node_view *lis
 	node_page_terminator(view, CATALOG_ADDRESS_PAGE, catalog_value_get_text(hit, "id"));
 	node_view_text(view, "title", title[0] != '\0' ? title : catalog_value_get_text(hit, "id"));
 	node_page_lang(view, tag);
-	add_origin(page, view, hit);
+	node_names_add_member(page, view, "signer", catalog_value_get_text(hit, "member"));
+	node_terms_add_use(page, view, catalog_value_get(hit, "use"));
 	return view;
 }
 
@@ -117,7 +118,7 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 {
 	const struct catalog_value *formats = catalog_value_get(hit, "formats");
 	const struct catalog_value *like = catalog_value_get(hit, "like");
-	const char *licence = catalog_value_get_text(hit, "licence");
+	char year[5];
 	struct node_view *view = add_title(page, list, hit);
 	struct node_view *names = node_view_list(view, "formats");
 
@@ -125,8 +126,9 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 			    catalog_value_get_text(hit, "id"));
 	add_snippet(view, hit);
 	add_usage(view, hit);
-	node_terms_add_use(page, view, catalog_value_get(hit, "use"));
-	node_view_text(view, "licence", strlen(licence) <= LICENCE_MAX ? licence : "");
+	(void)snprintf(year, sizeof year, "%.4s", catalog_value_get_text(hit, "modified")); /* fits */
+	node_names_add(page, view, "updated", "year", year);
+	node_view_flag(view, "has_facts", year[0] != '\0' || catalog_value_count(formats) > 0);
 	for (size_t i = 0; i < catalog_value_count(formats) && i < FORMATS_MAX; i++)
 		node_names_add(page, names, NULL, "format",
 			       catalog_value_text(catalog_value_at(formats, i, NULL)));
@@ -147,6 +149,7 @@ void node_hits_add(struct node_page *page, struct node_view *view, const struct 
 	struct node_view *list = node_view_list(view, "hits");
 	bool folded[NODE_SEARCH_HITS_MAX];
 
+	node_view_flag(view, "nested", view != page->view || page->search == NULL);
 	node_page_copies_fold(page, hits, folded);
 	for (size_t i = 0; i < catalog_value_count(hits); i++)
 		if (!folded[i])
@@ -159,5 +162,6 @@ void node_hits_add_titles(struct node_page *page, struct node_view *view,
 	struct node_view *list = node_view_list(view, "hits");
 
 	for (size_t i = 0; i < catalog_value_count(hits) && i < max_count; i++)
-		add_title(page, list, catalog_value_at(hits, i, NULL));
+		add_origin(page, add_title(page, list, catalog_value_at(hits, i, NULL)),
+			   catalog_value_at(hits, i, NULL));
 }

@@ -10,7 +10,8 @@
 void node_hits_add(struct node_page *page, struct node_view *view,
 		   const struct catalog_value *hits);
 
-/* Add "hits", for titles.html: at most max_count of them. */
+/* Add "hits", for titles.html: at most max_count of them, each with "signer" (by.html) and "use".
+ * "use" is false if the search asked for titles only. */
 void node_hits_add_titles(struct node_page *page, struct node_view *view,
 			  const struct catalog_value *hits, size_t max_count);
 
