@@ -20,6 +20,7 @@ libvocab_a_SOURCES += \
 	%D%/memo.c %D%/memo.h \
 	%D%/region.c %D%/region.h \
 	%D%/restriction.c %D%/restriction.h \
+	%D%/sector.c %D%/sector.h \
 	%D%/sign_in.c %D%/sign_in.h \
 	%D%/storage.c %D%/storage.h \
 	%D%/tables.h \
@@ -58,6 +59,7 @@ VOCABULARY_LISTS = \
 	catalog/list/purpose_nouns.c \
 	catalog/list/purpose_verbs.c \
 	catalog/list/restrictions.c \
+	catalog/list/sectors.c \
 	catalog/list/sign_in.c \
 	catalog/list/theme_words.c \
 	catalog/list/themes.c

@@ -1,7 +1,20 @@
 #include "catalog/search/index/derive.h"
 
+#include <assert.h>
+#include <string.h>
+
 #include "catalog/base/date.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
+#include "catalog/vocabulary/sector.h"
+
+static struct catalog_span span_of(const struct catalog_value *text)
+{
+	if (catalog_value_type(text) != CATALOG_VALUE_STRING)
+		return (struct catalog_span){(const uint8_t *)"", 0};
+	return (struct catalog_span){(const uint8_t *)catalog_value_text(text),
+				     catalog_value_text_len(text)};
+}
 
 static bool states_country(const struct catalog_value *listing)
 {
@@ -23,13 +36,8 @@ void catalog_index_derive_coverage(const struct catalog_value *listing, const ch
 		const char *tag = NULL;
 		const struct catalog_value *title = catalog_value_at(titles, i, &tag);
 
-		if (catalog_value_type(title) != CATALOG_VALUE_STRING)
-			continue;
-		catalog_mention_add_title(
-			ret_coverage,
-			(struct catalog_span){(const uint8_t *)catalog_value_text(title),
-					      catalog_value_text_len(title)},
-			tag, member_country[0] != '\0' ? member_country : NULL);
+		catalog_mention_add_title(ret_coverage, span_of(title), tag,
+					  member_country[0] != '\0' ? member_country : NULL);
 	}
 	if (states_country(listing))
 		ret_coverage->country_count = 0;
@@ -46,4 +54,96 @@ void catalog_index_derive_period(const struct catalog_mention_coverage *coverage
 	numbers->end = coverage->to == CATALOG_MENTION_YEAR_MAX
 			       ? INT32_MAX
 			       : catalog_date_days(coverage->to, 12, 31);
+}
+
+static void add_place(struct catalog_index_derive_places *places, const char *code)
+{
+	if (code == NULL || strlen(code) != 2 || places->count == CATALOG_INDEX_FACET_VALUES_MAX)
+		return;
+	for (size_t i = 0; i < places->count; i++)
+		if (strcmp(places->codes[i], code) == 0)
+			return;
+	memcpy(places->codes[places->count++], code, 3);
+}
+
+static void add_named_places(struct catalog_index_derive_places *places,
+			     const struct catalog_value *names, const char *member_country)
+{
+	for (size_t i = 0; i < catalog_value_count(names); i++) {
+		struct catalog_mention_options options = {NULL, member_country, true};
+		struct catalog_span name = span_of(catalog_value_at(names, i, &options.language));
+		struct catalog_mention mentions[CATALOG_MENTION_MAX];
+		size_t count = catalog_mention_find(name, &options, mentions);
+
+		for (size_t k = 0; k < count; k++) {
+			const struct catalog_place *place = mentions[k].place;
+
+			/* A location that consists of the name is no accidental match. */
+			if (place != NULL && mentions[k].len == name.len)
+				add_place(places, catalog_place_countries(place));
+			else
+				add_place(places, catalog_mention_country(name, &mentions[k],
+									  member_country));
+		}
+	}
+}
+
+void catalog_index_derive_places(const struct catalog_value *listing, const char *member_country,
+				 const struct catalog_mention_coverage *titles,
+				 struct catalog_index_derive_places *ret_places)
+{
+	const struct catalog_value *spatial = catalog_value_get(listing, "spatial");
+	bool has_code = states_country(listing);
+	struct catalog_mention_coverage coverage;
+
+	ret_places->count = 0;
+	for (size_t i = 0; i < catalog_value_count(spatial); i++) {
+		const struct catalog_value *place = catalog_value_at(spatial, i, NULL);
+
+		if (has_code)
+			add_place(ret_places, catalog_value_get_text(place, "country"));
+		else
+			add_named_places(ret_places, catalog_value_get(place, "name"),
+					 member_country);
+	}
+	if (ret_places->count > 0)
+		return;
+	if (titles == NULL) {
+		catalog_index_derive_coverage(listing, member_country, &coverage);
+		titles = &coverage;
+	}
+	for (size_t i = 0; i < titles->place_count; i++)
+		add_place(ret_places, titles->places[i]);
+}
+
+static size_t add_sector(const char *names[CATALOG_THEME_INDUSTRIES], size_t count,
+			 const char *name)
+{
+	if (name == NULL)
+		return count;
+	for (size_t i = 0; i < count; i++)
+		if (strcmp(names[i], name) == 0)
+			return count;
+	assert(count < CATALOG_THEME_INDUSTRIES);
+	names[count] = name;
+	return count + 1;
+}
+
+size_t catalog_index_derive_sectors(const struct catalog_value *listing, const char *member_sector,
+				    const char *ret_names[CATALOG_THEME_INDUSTRIES])
+{
+	const struct catalog_value *themes = catalog_value_get(listing, "theme");
+	size_t count = 0;
+
+	for (size_t i = 0; i < catalog_value_count(themes); i++) {
+		struct catalog_span text = span_of(catalog_value_at(themes, i, NULL));
+		struct catalog_span tail = catalog_url_tail((const char *)text.bytes, text.len);
+		struct catalog_theme found[CATALOG_THEME_PARTS_MAX];
+		size_t parts = catalog_theme_find_all((const char *)tail.bytes, tail.len, found);
+
+		for (size_t k = 0; k < parts; k++)
+			count = add_sector(ret_names, count, found[k].industry);
+	}
+	return count > 0 ? count
+			 : add_sector(ret_names, 0, catalog_sector_of_member(member_sector));
 }

@@ -1,5 +1,5 @@
-/* catalog/search/index/derive.h - the countries and years that a listing's titles name, which stand
- * in for those that it does not state.  The listing itself is never changed. */
+/* catalog/search/index/derive.h - the places, years and sectors that the index derives for a
+ * listing.  The listing itself is never changed. */
 #ifndef CATALOG_SEARCH_INDEX_DERIVE_H
 #define CATALOG_SEARCH_INDEX_DERIVE_H
 
@@ -15,5 +15,22 @@ void catalog_index_derive_coverage(const struct catalog_value *listing, const ch
 /* Set the period in numbers to the years of coverage, unless it has a period. */
 void catalog_index_derive_period(const struct catalog_mention_coverage *coverage,
 				 struct catalog_index_numbers *numbers);
+
+struct catalog_index_derive_places {
+	char codes[CATALOG_INDEX_FACET_VALUES_MAX][3]; /* distinct alpha-2 codes, in capitals */
+	size_t count;
+};
+
+/* Get the values of the facet "place": the countries that a listing states, by code or by name, or
+ * else those that its titles name.  member_country only settles ambiguous names.  titles is the
+ * result of catalog_index_derive_coverage(), or NULL to have it computed. */
+void catalog_index_derive_places(const struct catalog_value *listing, const char *member_country,
+				 const struct catalog_mention_coverage *titles,
+				 struct catalog_index_derive_places *ret_places);
+
+/* Get the values of the facet "industry", as constant names, and return their number.  They come
+ * from the listing's themes, or else its titles and keywords, or else member_sector ("": none). */
+size_t catalog_index_derive_sectors(const struct catalog_value *listing, const char *member_sector,
+				    const char *ret_names[CATALOG_THEME_INDUSTRIES]);
 
 #endif

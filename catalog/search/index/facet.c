@@ -388,8 +388,6 @@ static int give_theme(const struct values *values, const char *text)
 			catalog_index_facet_industry(themes[i].industry, industry);
 			r = give(values, CATALOG_INDEX_FACET_THEME_URL, industry);
 		}
-		if (r == 0)
-			r = give(values, CATALOG_INDEX_FACET_INDUSTRY, themes[i].industry);
 	}
 	if (r == 0 && count > 0)
 		r = values->each(values->arg, CATALOG_INDEX_FACET_THEME_URL,
@@ -537,8 +535,6 @@ static int give_places(const struct values *values, const struct catalog_value *
 
 		has_box = has_box || catalog_value_count(catalog_value_get(place, "bbox")) == 4;
 		r = give(values, CATALOG_INDEX_FACET_COUNTRY, text_of(place, "country"));
-		if (r == 0)
-			r = give(values, CATALOG_INDEX_FACET_PLACE, text_of(place, "country"));
 	}
 	return r == 0 ? give(values, CATALOG_INDEX_FACET_COORDINATES, has_box ? "yes" : "no") : r;
 }

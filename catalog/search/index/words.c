@@ -43,6 +43,7 @@ struct catalog_index_words {
 	struct catalog_index_numbers *numbers; /* of each; they never move, since they are lent */
 	bool *placed;
 	char member_title[CATALOG_CHARTER_TITLE_BYTES_MAX + 1], member_country[3]; /* of the last */
+	char member_sector[CATALOG_CHARTER_SECTOR_BYTES_MAX + 1];
 	/* The slot at hand. */
 	uint16_t counts[CATALOG_INDEX_FIELD_COUNT];
 	uint32_t position;
@@ -490,6 +491,7 @@ static int add_names(struct catalog_index_words *words, const struct catalog_mem
 
 	memcpy(words->member_title, member->title, sizeof words->member_title);
 	memcpy(words->member_country, member->country, sizeof words->member_country);
+	memcpy(words->member_sector, member->sector, sizeof words->member_sector);
 	if ((r = add_name(words, CATALOG_INDEX_FIELD_MEMBER, member->title)) != 0 ||
 	    (r = add_name(words, CATALOG_INDEX_FIELD_MEMBER, member->name)) != 0 ||
 	    (r = add_creators(words, catalog_value_get(listing, "creator"))) != 0)
@@ -501,23 +503,29 @@ bool catalog_index_words_are_stale(const struct catalog_index_words *words,
 				   const struct catalog_member *member)
 {
 	return strcmp(words->member_title, member->title) != 0 ||
-	       strcmp(words->member_country, member->country) != 0;
+	       strcmp(words->member_country, member->country) != 0 ||
+	       strcmp(words->member_sector, member->sector) != 0;
 }
 
 /* What the titles say in place of what the listing does not state. */
 static int add_derived(struct catalog_index_words *words, const struct catalog_member *member,
 		       const struct catalog_value *listing)
 {
+	const char *sectors[CATALOG_THEME_INDUSTRIES];
+	size_t sector_count = catalog_index_derive_sectors(listing, member->sector, sectors);
+	struct catalog_index_derive_places places;
 	struct catalog_mention_coverage coverage;
 	int r = 0;
 
 	catalog_index_derive_coverage(listing, member->country, &coverage);
 	catalog_index_derive_period(&coverage, &words->numbers[words->count - 1]);
-	for (size_t i = 0; r == 0 && i < coverage.country_count; i++) {
+	catalog_index_derive_places(listing, member->country, &coverage, &places);
+	for (size_t i = 0; r == 0 && i < coverage.country_count; i++)
 		r = each_value(words, CATALOG_INDEX_FACET_COUNTRY, coverage.countries[i], 2);
-		if (r == 0)
-			r = each_value(words, CATALOG_INDEX_FACET_PLACE, coverage.countries[i], 2);
-	}
+	for (size_t i = 0; r == 0 && i < places.count; i++)
+		r = each_value(words, CATALOG_INDEX_FACET_PLACE, places.codes[i], 2);
+	for (size_t i = 0; r == 0 && i < sector_count; i++)
+		r = each_value(words, CATALOG_INDEX_FACET_INDUSTRY, sectors[i], strlen(sectors[i]));
 	return r;
 }
 

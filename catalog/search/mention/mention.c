@@ -1,10 +1,14 @@
 #include "catalog/search/mention/mention.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/search/mention/gazetteer.h"
 #include "catalog/search/mention/place_name.h"
 #include "catalog/search/mention/years.h"
+#include "catalog/vocabulary/reader_language.h"
+
+#define DEMONYM_BYTES 64
 
 static bool starts_word_or_number(const struct catalog_folded *text, size_t at)
 {
@@ -55,17 +59,35 @@ size_t catalog_mention_find(struct catalog_span text, const struct catalog_menti
 
 static bool is_country(const struct catalog_mention *mention)
 {
-	return mention->place != NULL &&
+	return mention->place != NULL && !mention->is_demonym &&
 	       catalog_place_kind(mention->place) == CATALOG_PLACE_COUNTRY;
 }
 
-static void add_country(struct catalog_mention_coverage *coverage, const char *code)
+static void add_code(char codes[CATALOG_MENTION_COUNTRIES_MAX][3], size_t *count, const char *code)
 {
-	for (size_t i = 0; i < coverage->country_count; i++)
-		if (strcmp(coverage->countries[i], code) == 0)
+	for (size_t i = 0; i < *count; i++)
+		if (strcmp(codes[i], code) == 0)
 			return;
-	if (coverage->country_count < CATALOG_MENTION_COUNTRIES_MAX)
-		memcpy(coverage->countries[coverage->country_count++], code, 3);
+	if (*count < CATALOG_MENTION_COUNTRIES_MAX)
+		memcpy(codes[(*count)++], code, 3);
+}
+
+const char *catalog_mention_country(struct catalog_span text, const struct catalog_mention *mention,
+				    const char *country)
+{
+	char word[DEMONYM_BYTES], tag[CATALOG_READER_LANGUAGE_BYTES];
+	const char *code;
+
+	if (mention->place == NULL || catalog_place_kind(mention->place) == CATALOG_PLACE_REGION)
+		return NULL;
+	code = catalog_place_countries(mention->place);
+	if (is_country(mention) || (country != NULL && strcmp(code, country) == 0))
+		return code;
+	if (!mention->is_demonym)
+		return NULL;
+	(void)snprintf(word, sizeof word, "%.*s", (int)mention->len, /* longer ones are no language */
+		       (const char *)text.bytes + mention->at);
+	return catalog_reader_language_find(word, tag) != 0 ? code : NULL;
 }
 
 /* Whether a title has a word such as "exports", or one such as "to" before a country. */
@@ -103,7 +125,7 @@ static bool keeps_own(struct catalog_span title, const struct catalog_mention *m
 	for (const struct catalog_mention *m = mentions; m < mentions + count; m++) {
 		has_country = has_country || is_country(m);
 		has_own_place =
-			has_own_place || (m->place != NULL && !is_country(m) &&
+			has_own_place || (m->place != NULL && !m->is_demonym && !is_country(m) &&
 					  strcmp(catalog_place_countries(m->place), own) == 0);
 	}
 	return has_country && (has_own_place || names_partner(title, mentions, count));
@@ -117,8 +139,12 @@ void catalog_mention_add_title(struct catalog_mention_coverage *coverage, struct
 	size_t count = catalog_mention_find(title, &options, mentions);
 
 	if (country != NULL && strlen(country) == 2 && keeps_own(title, mentions, count, country))
-		add_country(coverage, country);
+		add_code(coverage->countries, &coverage->country_count, country);
 	for (const struct catalog_mention *m = mentions; m < mentions + count; m++) {
+		const char *code = catalog_mention_country(title, m, country);
+
+		if (code != NULL)
+			add_code(coverage->places, &coverage->place_count, code);
 		if (m->kind == CATALOG_MENTION_PERIOD) {
 			if (!coverage->has_years || m->from < coverage->from)
 				coverage->from = m->from;
@@ -126,7 +152,7 @@ void catalog_mention_add_title(struct catalog_mention_coverage *coverage, struct
 				coverage->to = m->to;
 			coverage->has_years = true;
 		} else if (is_country(m)) {
-			add_country(coverage, catalog_place_code(m->place));
+			add_code(coverage->countries, &coverage->country_count, code);
 		}
 	}
 }

@@ -48,18 +48,26 @@ struct catalog_mention_options {
 size_t catalog_mention_find(struct catalog_span text, const struct catalog_mention_options *options,
 			    struct catalog_mention ret_mentions[CATALOG_MENTION_MAX]);
 
+/* Return the alpha-2 code of the country that a mention places a dataset in, or NULL.  The name of
+ * a subdivision or city, and a demonym that is also the name of a language, are ambiguous: they
+ * count only if they agree with the author's country, which may be NULL. */
+const char *catalog_mention_country(struct catalog_span text, const struct catalog_mention *mention,
+				    const char *country);
+
 /* What the titles of one listing say that it covers.  Start with all fields zero. */
 struct catalog_mention_coverage {
 	char countries[CATALOG_MENTION_COUNTRIES_MAX][3]; /* distinct alpha-2 codes, in capitals */
 	size_t country_count;
+	char places[CATALOG_MENTION_COUNTRIES_MAX][3]; /* likewise; see catalog_mention_country() */
+	size_t place_count;
 	bool has_years;
 	int from, to; /* the earliest and the latest year; see CATALOG_MENTION_YEAR_MIN */
 };
 
-/* Add the countries and years of one title to coverage.  Only the name of a country counts: a
- * region, subdivision, city or demonym does not.  language and country are as in the options.
- * country, in capitals, is also added if the title names another country as its partner ("Exports
- * to Brazil") or together with a place in it. */
+/* Add the countries, places and years of one title to coverage.  language and country are as in the
+ * options.  Only the name of a country adds to .countries.  country, in capitals, is also added
+ * there, but not to .places, if the title names another country as its partner ("Exports to
+ * Brazil") or together with a place in it. */
 void catalog_mention_add_title(struct catalog_mention_coverage *coverage, struct catalog_span title,
 			       const char *language, const char *country);
 

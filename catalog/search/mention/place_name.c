@@ -118,7 +118,7 @@ static bool is_demonym_a_place(const struct candidate *c)
 {
 	size_t next = catalog_folded_skip_space(c->text, c->end);
 
-	return !c->options->is_title && !(is_break(c->text, c->end) && follows_preposition(c)) &&
+	return !(is_break(c->text, c->end) && follows_preposition(c)) &&
 	       catalog_gazetteer_at(c->text, next, CATALOG_GAZETTEER_LANGUAGE_NOUN) == NULL &&
 	       catalog_gazetteer_before(c->text, c->start, CATALOG_GAZETTEER_LANGUAGE_NOUN, NULL) ==
 		       c->start;
