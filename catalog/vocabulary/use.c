@@ -492,6 +492,7 @@ void catalog_use_ask(struct catalog_span line, const struct catalog_odrl_questio
 	if (use.source == CATALOG_USE_BY_POLICY)
 		use.policy = policy;
 	use.access = front.access;
+	use.is_licensed = front.licence == 'y';
 	*ret_use = use;
 }
 
@@ -533,9 +534,12 @@ const char *catalog_use_availability(const struct catalog_use *use)
 {
 	if (use->access == 'c')
 		return "none";
-	if (use->access != '\0' || use->answer == CATALOG_USE_NO)
+	if (use->access == 'r' || use->access == 'e' || use->answer == CATALOG_USE_NO)
 		return "request";
-	return use->answer == CATALOG_USE_UNSAID ? "unspecified" : "open";
+	/* Custom terms can be a contract for sale, so they are no evidence of open access. */
+	return use->access == '\0' && (use->answer == CATALOG_USE_YES || use->is_licensed)
+		       ? "open"
+		       : "unspecified";
 }
 
 const char *catalog_use_yes(size_t number)

@@ -42,6 +42,7 @@ struct catalog_use {
 	unsigned terms;                  /* for a yes: bits of enum catalog_licences_terms */
 	struct catalog_odrl_told policy; /* the policy's result, if it decided */
 	char access;                     /* as catalog_access_read() classifies the access rights */
+	bool is_licensed;                /* the licences alone permit some use */
 };
 
 /* The licence statement of a dataset or file. */
@@ -84,7 +85,7 @@ const char *catalog_use_term(unsigned terms, size_t number);
  * "noncommercial", "unchanged" (all of which mean yes), "no", "ask" or "unsaid". */
 const char *catalog_use_value(const struct catalog_use *use);
 /* Return how the data can be obtained, for an answer to {NULL, NULL}: "open" (its use may still be
- * limited), "request", "none" or "unspecified". */
+ * limited), "request", "none" or, also if the terms cannot be evaluated, "unspecified". */
 const char *catalog_use_availability(const struct catalog_use *use);
 /* Return the nth category that means yes, or NULL after the last. */
 const char *catalog_use_yes(size_t number);

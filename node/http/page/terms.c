@@ -2,25 +2,21 @@
 
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/value_get.h"
 
-static const struct {
-	const char *value, *rating, *english;
-} terms[] = {
-	{"free", "good", NODE_WORDS("Free to reuse")},
-	{"source", "good", NODE_WORDS("Attribution required")},
-	{"alike", "good", NODE_WORDS("Attribution and share-alike required")},
-	{"unchanged", "warn", NODE_WORDS("No derivatives")},
-	{"noncommercial", "warn", NODE_WORDS("Non-commercial use only")},
-	{"no", "bad", NODE_WORDS("Permission required")},
-	{"ask", "warn", NODE_WORDS("Check with the publisher")},
-	{"unsaid", "warn", NODE_WORDS("Terms not specified")},
-};
-
-/* The values of the facets "availability" and "permits". */
+/* The values of the facets "use", "availability" and "permits". */
 static const struct {
 	const char *value, *english;
 } labels[] = {
+	{"free", NODE_WORDS("Free to reuse")},
+	{"source", NODE_WORDS("Attribution required")},
+	{"alike", NODE_WORDS("Attribution and share-alike required")},
+	{"unchanged", NODE_WORDS("No derivatives")},
+	{"noncommercial", NODE_WORDS("Non-commercial use only")},
+	{"no", NODE_WORDS("Permission required")},
+	{"ask", NODE_WORDS("Check with the publisher")},
+	{"unsaid", NODE_WORDS("Terms not specified")},
 	{"open", NODE_WORDS("Open")},
 	{"request", NODE_WORDS("On request")},
 	{"none", NODE_WORDS("Not available")},
@@ -33,10 +29,7 @@ static const struct {
 
 const char *node_terms_english(const char *value)
 {
-	for (size_t i = 0; i < sizeof terms / sizeof terms[0]; i++)
-		if (strcmp(terms[i].value, value) == 0)
-			return terms[i].english;
-	for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++)
+	for (size_t i = 0; i < COUNT(labels); i++)
 		if (strcmp(labels[i].value, value) == 0)
 			return labels[i].english;
 	return NULL;
@@ -53,26 +46,46 @@ static bool has_duty(const struct catalog_value *use, const char *duty)
 	return false;
 }
 
-void node_terms_add_use(const struct node_page *page, struct node_view *view,
-			const struct catalog_value *use)
+static bool is(const struct catalog_value *map, const char *key, const char *text)
 {
-	const char *value = catalog_value_get_text(use, "value");
-	const char *availability = catalog_value_get_text(use, "availability");
-	/* "unchanged" also covers terms that allow derivatives but prohibit redistribution. */
-	bool is_unshared = strcmp(value, "unchanged") == 0 && !has_duty(use, "no-changes");
+	return strcmp(catalog_value_get_text(map, key), text) == 0;
+}
 
-	for (size_t i = 0; i < sizeof terms / sizeof terms[0]; i++) {
-		if (strcmp(terms[i].value, value) != 0)
-			continue;
-		view = node_view_map(view, "use");
-		node_view_text(view, "availability", availability);
-		node_page_label(page, view, "state", node_terms_english(availability));
-		node_view_text(view, "rating", terms[i].rating);
-		node_page_label(page, view, "label",
-				is_unshared ? NODE_WORDS("No redistribution") : terms[i].english);
-		return;
+/* The text beside the badge; NULL if the badge says as much. */
+static const char *label_of(const struct catalog_value *use)
+{
+	if (is(catalog_value_get(use, "because"), "why", "embargo"))
+		return NODE_WORDS("Under embargo");
+	if (!is(use, "availability", "open"))
+		return is(use, "availability", "request") && is(use, "value", "no")
+			       ? node_terms_english("no")
+			       : NULL;
+	/* "unchanged" also covers terms that allow derivatives but prohibit redistribution. */
+	if (is(use, "value", "unchanged") && !has_duty(use, "no-changes"))
+		return NODE_WORDS("No redistribution");
+	return node_terms_english(catalog_value_get_text(use, "value"));
+}
+
+struct node_view *node_terms_add_use(const struct node_page *page, struct node_view *view,
+				     const struct catalog_value *use)
+{
+	const char *state = node_terms_english(catalog_value_get_text(use, "availability"));
+	const char *label = label_of(use);
+
+	if (state == NULL) {
+		node_view_flag(view, "use", false);
+		return NULL;
 	}
-	node_view_flag(view, "use", false);
+	if (is(use, "availability", "unspecified") && is(use, "value", "ask"))
+		state = NODE_WORDS("Check the terms");
+	view = node_view_map(view, "use");
+	node_view_copy(view, use, "availability");
+	node_page_label(page, view, "state", state);
+	node_view_text(view, "label", label != NULL ? node_words_text(page->words, label) : "");
+	node_view_flag(view, "limited",
+		       !is(use, "value", "free") && !is(use, "value", "source") &&
+			       !is(use, "value", "alike"));
+	return view;
 }
 
 void node_terms_add_reason(struct node_view *view, const struct catalog_value *because)

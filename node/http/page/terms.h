@@ -4,10 +4,10 @@
 
 #include "node/http/page/page.h"
 
-/* Add "use", for use.html: the answer in the `use` of a hit or listing (node/answer/control.h).
- * It is false if use is NULL. */
-void node_terms_add_use(const struct node_page *page, struct node_view *view,
-			const struct catalog_value *use);
+/* Add and return "use", for availability.html and use.html: the answer in the `use` of a hit or
+ * listing (node/answer/control.h).  If use is NULL, it is false and the result is NULL. */
+struct node_view *node_terms_add_use(const struct node_page *page, struct node_view *view,
+				     const struct catalog_value *use);
 
 /* Add the data of use-reason.html, or of use-duties.html, from `because`, which may be NULL. */
 void node_terms_add_reason(struct node_view *view, const struct catalog_value *because);
