@@ -106,11 +106,9 @@ static int shape_page(const struct node_http_search *search, struct catalog_valu
 	bool is_home =
 		!node_http_search_asks(search) && node_http_search_get(search, "sort") == NULL;
 	int r = node_http_search_get(search, "facets") == NULL
-			? put_text(request, "facets", is_home ? "country,theme" : "all")
+			? put_text(request, "facets", is_home ? "industry" : NODE_HTTP_API_MAIN_FACETS)
 			: 0;
 
-	if (r == 0 && is_home && node_http_search_get(search, "facets") == NULL)
-		r = catalog_value_set(request, "titles", catalog_value_new_bool(true));
 	if (r == 0) /* the page labels only the few values that it shows */
 		r = catalog_value_set(request, "skip_labels", catalog_value_new_bool(true));
 	if (r == 0)

@@ -13,6 +13,9 @@ node_http_route_answer node_http_api_status, node_http_api_members, node_http_ap
 
 /* --- for pages and feeds ------------------------------------------------------------------- */
 
+/* The filters of a results page, in their order.  The others are counted only on request. */
+#define NODE_HTTP_API_MAIN_FACETS "availability,permits,place,industry,year,format"
+
 enum node_http_api_question {
 	NODE_HTTP_API_SEARCH,
 	NODE_HTTP_API_EACH,    /* a search without grouping by title */

@@ -218,7 +218,7 @@ static void write_rejected(struct node_page *page, const char *cause, const char
 	(void)node_http_search_read(&valid, &search, NULL); /* it has the query in any case */
 	page->search = &search;
 	if (has_form)
-		node_form_add_refine(page, node_view_map(page->view, "refine"));
+		node_form_add_refine(page, node_view_map(page->view, "refine"), true);
 	node_page_render(page, "error", title);
 	page->search = rejected_search;
 }

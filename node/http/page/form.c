@@ -1,11 +1,16 @@
 #include "node/http/page/form.h"
 
-#include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
+#include "catalog/base/count.h"
+#include "catalog/base/one_of.h"
 #include "catalog/search/index/facets.h"
+#include "catalog/vocabulary/tables.h"
 #include "catalog/vocabulary/use.h"
 #include "node/http/page/map.h"
+#include "node/http/page/names.h"
+#include "node/http/page/order.h"
 
 /* What else a search has, and goes along unseen. */
 static const char *const unseen[] = {CATALOG_INDEX_FACETS_NAMES "usage",
@@ -101,21 +106,49 @@ static const char *whole_of(const struct node_page *page, const char *name)
 	return typed != NULL ? typed : node_page_parameter(page, name);
 }
 
-static void add_usage(const struct node_page *page, struct node_view *view)
+static void add_option(struct node_page *page, struct node_view *list, const char *facet,
+		       const char *value, const char *chosen)
 {
-	const char *whole = whole_of(page, "usage");
-	struct catalog_use_text usage;
+	struct node_view *view = node_view_map(list, NULL);
 
-	add_field(page, view, "may", split_usage(whole, &usage), NULL);
-	for (char *c = usage.country; *c != '\0'; c++)
-		*c = (char)toupper((unsigned char)*c);
-	add_field(page, view, "purpose",
-		  usage.purpose[0] != '\0' || usage.country[0] != '\0' ? usage.purpose : whole,
-		  NULL);
-	add_field(page, view, "where", usage.country, NULL);
+	node_view_text(view, "value", value);
+	node_names_add(page, view, "name", facet, value);
+	node_view_flag(view, "selected", strcasecmp(value, chosen) == 0);
 }
 
-void node_form_add_refine(struct node_page *page, struct node_view *view)
+/* A value that a URL gives is offered as well, so that the form keeps it. */
+static void add_usage(struct node_page *page, struct node_view *view)
+{
+	static const char *const purposes[] = {"research", "education", "commercial"};
+	const char *whole = whole_of(page, "usage");
+	const char *purpose = node_http_request_parameter(page->reader.request, "purpose");
+	const char *where = node_http_request_parameter(page->reader.request, "where");
+	struct node_view *list = node_view_list(view, "purposes");
+	struct catalog_use_text usage;
+	bool is_listed = false;
+
+	add_field(page, view, "may", split_usage(whole, &usage), NULL);
+	if (purpose == NULL && where == NULL) {
+		purpose = usage.purpose[0] != '\0' || usage.country[0] != '\0' ? usage.purpose : whole;
+		where = usage.country;
+	}
+	purpose = purpose != NULL ? purpose : "";
+	where = where != NULL ? where : "";
+	for (size_t i = 0; i < COUNT(purposes); i++)
+		add_option(page, list, "permits", purposes[i], purpose);
+	if (purpose[0] != '\0' && !catalog_one_of_texts(purpose, purposes, COUNT(purposes)))
+		add_option(page, list, "keyword", purpose, purpose);
+	list = node_view_list(view, "countries");
+	for (size_t i = 0; i < catalog_countries_count; i++) {
+		add_option(page, list, "country", catalog_countries_table[i].alpha2, where);
+		is_listed = is_listed || strcasecmp(catalog_countries_table[i].alpha2, where) == 0;
+	}
+	if (where[0] != '\0' && !is_listed)
+		add_option(page, list, "keyword", where, where);
+	node_order_by_name(page, list, "name");
+}
+
+void node_form_add_refine(struct node_page *page, struct node_view *view, bool has_coordinates)
 {
 	static const char *const sides[] = {"west", "south", "east", "north"};
 	struct node_view *hidden = node_view_list(view, "hidden");
@@ -128,7 +161,8 @@ void node_form_add_refine(struct node_page *page, struct node_view *view)
 	for (size_t i = 0; i < UNSEEN; i++)
 		if (!has_field(unseen[i]))
 			add_hidden(hidden, unseen[i], node_page_parameter(page, unseen[i]));
-	node_map_add_field(view, node_page_parameter(page, "bbox"));
+	if (has_coordinates || bbox[0] != '\0')
+		node_map_add_field(view, node_page_parameter(page, "bbox"));
 	for (size_t i = 0; i < sizeof sides / sizeof sides[0]; i++)
 		bbox = add_field(page, view, sides[i], bbox, ",");
 	node_view_text(view, "box", node_page_parameter(page, "box"));

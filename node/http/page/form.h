@@ -7,7 +7,8 @@
 /* Add the data of search-box.html: the query, and the filters that it keeps. */
 void node_form_add_search(const struct node_page *page, struct node_view *view);
 
-/* Add the data of refine.html: the filters that no list of values can offer. */
-void node_form_add_refine(struct node_page *page, struct node_view *view);
+/* Add the data of refine.html: the filters that no list of values can offer.  The map is left
+ * out if no result has coordinates, unless the search has a box. */
+void node_form_add_refine(struct node_page *page, struct node_view *view, bool has_coordinates);
 
 #endif

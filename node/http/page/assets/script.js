@@ -61,7 +61,7 @@
 		asked++;
 		timer = setTimeout(function () {
 			suggest();
-			if (document.querySelector(".found > .results > .head")) follow();
+			if (document.querySelector(".found")) follow();
 		}, 200);
 	}
 

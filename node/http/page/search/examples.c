@@ -46,6 +46,7 @@ struct examples {
 	char tried[TOPICS_MAX][TOPIC_BYTES];
 	size_t tried_count;
 	bool is_partial; /* a search failed or was incomplete */
+	bool is_foreign; /* the topics are not in the reader's language, in which places are named */
 };
 
 /* Search with the page's filters.  The caller frees the response; NULL if the search fails. */
@@ -86,7 +87,7 @@ static const struct catalog_value *values_of(const struct catalog_value *found, 
 static const char *find_country(struct node_page *page, const struct catalog_value *found,
 				char room[NODE_LOCALE_NAME_BYTES])
 {
-	const struct catalog_value *countries = values_of(found, "country");
+	const struct catalog_value *countries = values_of(found, "place");
 
 	if (catalog_value_count(countries) == 0)
 		return "";
@@ -138,6 +139,7 @@ static void try_topic(struct examples *examples, const char *topic)
 {
 	char room[NODE_LOCALE_NAME_BYTES], query[QUERY_BYTES];
 	struct catalog_value *found, *narrowed = NULL;
+	bool with_place = examples->choice.count == 0 && !examples->is_foreign;
 	const char *detail;
 
 	if (examples->choice.count == EXAMPLES_MAX || examples->tried_count == TOPICS_MAX ||
@@ -145,13 +147,12 @@ static void try_topic(struct examples *examples, const char *topic)
 		return;
 	(void)snprintf(examples->tried[examples->tried_count++], TOPIC_BYTES, "%s",
 		       topic); /* fits */
-	found = search(examples, topic, examples->choice.count == 0 ? "country" : "", NULL);
+	found = search(examples, topic, with_place ? "place" : "", NULL);
 	if (!has_results(found)) {
 		catalog_value_free(found);
 		return;
 	}
-	detail = examples->choice.count == 0 ? find_country(examples->page, found, room)
-					     : find_year(found, room);
+	detail = with_place ? find_country(examples->page, found, room) : find_year(found, room);
 	if (detail[0] != '\0' && strcasestr(topic, detail) == NULL &&
 	    snprintf(query, sizeof query, "%s %s", topic, detail) < (int)sizeof query)
 		narrowed = search(examples, query, "", NULL);
@@ -244,6 +245,7 @@ static void try_language(struct examples *examples, const struct node_words *wor
 static void choose(struct examples *examples, const struct catalog_value *newest)
 {
 	try_language(examples, examples->page->words);
+	examples->is_foreign = true;
 	if (examples->page->words != &node_words_english)
 		try_language(examples, &node_words_english);
 	if (examples->choice.count < EXAMPLES_MAX) {

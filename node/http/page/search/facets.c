@@ -1,20 +1,21 @@
 #include "node/http/page/search/facets.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "catalog/search/index/facets.h"
+#include "catalog/base/one_of.h"
+#include "catalog/search/index/facet.h"
 #include "catalog/base/value_get.h"
+#include "catalog/search/query/index.h"
 #include "catalog/vocabulary/use.h"
+#include "node/http/api/api.h"
+#include "node/http/page/form.h"
 #include "node/http/page/names.h"
 #include "node/http/page/order.h"
 
-#define SHOWN    5  /* values of a facet */
-#define MORE     8  /* and behind a click; more are on a page of their own */
-#define OPEN     5  /* facets that one sees the values of at once */
-#define YEARS    40 /* of a histogram */
-#define YEAR_MAX 2200
+#define SHOWN 5 /* values of a facet */
+#define MORE  8 /* and behind a click; more are on a page of their own */
+#define OPEN  4 /* facets whose values are visible at first */
 
 static const struct facet {
 	const char *name, *title;
@@ -25,12 +26,9 @@ static const struct facet {
 };
 #define FACETS (sizeof facets / sizeof facets[0])
 
-/* The order of the facets on the page; any other follows. */
-static const char *const useful[] = {"country", "year",     "format", "use",     "publisher",
-				     "theme",   "language", "member", "licence", "frequency",
-				     "keyword", "region",   "access", "sector"};
-#define USEFUL (sizeof useful / sizeof useful[0])
-#define PLACES (2 * (USEFUL + 1))
+/* The facets under "More filters", in their order.  Themes and the sectors of members are left out,
+ * because the pages show one classification. */
+#define MORE_FACETS "member,publisher,language,licence,use,access,frequency,keyword,country,region,doi"
 
 /* --- what is chosen ----------------------------------------------------------------------- */
 
@@ -42,14 +40,14 @@ static const char *question_of(struct node_page *page, const char *usage,
 	const char *colon = strchr(usage, ':'), *purpose, *country;
 	struct catalog_odrl_question question;
 	struct catalog_use_text text = {0};
-	char name[NODE_LOCALE_NAME_BYTES];
+	char names[2][NODE_LOCALE_NAME_BYTES];
 	int len;
 
 	usage = colon != NULL ? colon + 1 : usage;
 	if (catalog_use_question(usage, &text, &question) != 0)
 		return usage;
-	purpose = node_words_text(page->words, text.purpose);
-	country = node_names_of(page, "country", text.country, name);
+	purpose = node_names_of(page, "permits", text.purpose, names[0]);
+	country = node_names_of(page, "country", text.country, names[1]);
 	len = snprintf(room, NODE_LOCALE_NAME_BYTES, "%s%s%s", purpose,
 		       purpose[0] != '\0' && country[0] != '\0' ? " \302\267 " : "", country);
 	return len < NODE_LOCALE_NAME_BYTES ? room : usage;
@@ -92,6 +90,7 @@ static void add_filter(struct node_page *page, struct node_view *list, const cha
 	node_page_target(page, view, "url", "/", without, 2);
 	node_page_label(page, view, "label", title);
 	node_view_text(view, "value", value);
+	node_view_flag(view, "plain", catalog_one_of_words(name, "availability place industry format"));
 	node_view_flag(view, "numeric", is_number);
 }
 
@@ -171,10 +170,13 @@ static void add_toggle(struct node_page *page, struct node_view *list, const cha
 	char lines[NODE_HTTP_REQUEST_TARGET_MAX];
 	bool is_chosen = node_http_search_toggle(page->search, name,
 						 catalog_value_get_text(one, "value"), lines);
-	const struct node_http_search_change with[] = {
+	struct node_http_search_change with[] = {
 		{name, lines[0] != '\0' ? lines : NULL}, {"facets", NULL}, {"values", NULL}};
 	struct node_view *view = add_value(page, list, name, one);
 
+	/* Values are alternatives, but a reader who ticked two purposes would expect both. */
+	if (strcmp(name, "permits") == 0 && !is_chosen)
+		with[0].value = catalog_value_get_text(one, "value");
 	node_page_target(page, view, "url", "/", with, 3);
 	node_view_flag(view, "current", is_chosen);
 }
@@ -197,125 +199,68 @@ void node_facets_add_values(struct node_page *page, struct node_view *list,
 	node_order_by_count(page, list, "name");
 }
 
-/* --- years -------------------------------------------------------------------------------- */
-
-struct year {
-	long year;
-	int64_t count;
-};
-
-static int compare_years(const void *a, const void *b)
-{
-	return (int)(((const struct year *)a)->year - ((const struct year *)b)->year);
-}
-
-static void add_bar(const struct node_page *page, struct node_view *bars, const struct year *year,
-		    long x, double height)
-{
-	char value[24];
-	const struct node_http_search_change with = {"year", value};
-	struct node_view *view = node_view_map(bars, NULL);
-
-	(void)snprintf(value, sizeof value, "%ld", year->year); /* it fits */
-	node_page_target(page, view, "url", "/", &with, 1);
-	node_view_print(view, "x", "%ld", x);
-	node_view_print(view, "y", "%.3g", 30 - height);
-	node_view_print(view, "height", "%.3g", height);
-	node_view_print(view, "tip", "%s: %lld", value, (long long)year->count);
-}
-
-static void add_year(struct node_page *page, struct node_view *view, const char *key, long year)
-{
-	char value[24];
-
-	(void)snprintf(value, sizeof value, "%ld", year); /* it fits */
-	node_names_add(page, view, key, "year", value);
-}
-
-/* A histogram of the newest YEARS years. */
-static void add_years(struct node_page *page, struct node_view *view,
-		      const struct catalog_value *values)
-{
-	struct node_view *bars;
-	struct year years[YEARS * 2];
-	double largest = 1;
-	size_t count = 0, first = 0;
-
-	for (size_t i = 0; i < catalog_value_count(values) && count < YEARS * 2; i++) {
-		const struct catalog_value *one = catalog_value_at(values, i, NULL);
-		long year = strtol(catalog_value_get_text(one, "value"), NULL, 10);
-
-		if (year > 0 && year < YEAR_MAX)
-			years[count++] =
-				(struct year){year, catalog_value_get_int(one, "count", 0)};
-	}
-	if (count < 3)
-		return;
-	qsort(years, count, sizeof years[0], compare_years);
-	while (years[first].year + YEARS <= years[count - 1].year)
-		first++;
-	for (size_t i = first; i < count; i++)
-		largest = (double)years[i].count > largest ? (double)years[i].count : largest;
-	view = node_view_map(view, "years");
-	node_view_print(view, "width", "%ld", 5 * (years[count - 1].year - years[first].year + 1));
-	bars = node_view_list(view, "bars");
-	for (size_t i = first; i < count; i++)
-		add_bar(page, bars, &years[i], 5 * (years[i].year - years[first].year),
-			1 + 29 * (double)years[i].count / largest);
-	add_year(page, view, "first", years[first].year);
-	add_year(page, view, "last", years[count - 1].year);
-}
-
 /* --- the list of facets ------------------------------------------------------------------- */
 
-static const struct catalog_value *values_of(const struct catalog_value *found,
-					     const struct facet *facet)
+static const struct catalog_value *values_of(const struct catalog_value *found, const char *name)
 {
-	return catalog_value_get(catalog_value_get(found, "facets"), facet->name);
+	return catalog_value_get(catalog_value_get(found, "facets"), name);
 }
 
-/* The number of listings that the facets count. */
-static int64_t counted(const struct catalog_value *found)
+/* Whether a value comes before another: years from the newest, and terms as the table of facets
+ * lists them.  All other values keep their order, which is by count. */
+static bool precedes(const char *name, const struct catalog_value *one,
+		     const struct catalog_value *other)
 {
-	int64_t total = catalog_value_get_int(found, "total", 0);
+	const char *a = catalog_value_get_text(one, "value");
+	const char *b = catalog_value_get_text(other, "value");
+	const char *choices;
 
-	return total > 0 ? total : catalog_value_get_int(found, "more", 0);
+	if (strcmp(name, "year") == 0)
+		return strcmp(a, b) > 0;
+	if (!catalog_one_of_words(name, "availability permits"))
+		return false;
+	choices = catalog_index_facet_choices(catalog_index_facet_of(name, strlen(name)));
+	return strstr(choices, a) < strstr(choices, b);
 }
 
-/* Whether a facet's values narrow anything down: what everything has alike does not. */
-static bool narrows(const struct node_page *page, const struct catalog_value *found,
-		    const struct facet *facet)
+static size_t sort_values(const char *name, const struct catalog_value *values,
+			  const struct catalog_value *ret_sorted[CATALOG_INDEX_VALUES_MAX])
 {
-	const struct catalog_value *values = values_of(found, facet);
-	int64_t total = counted(found);
+	size_t count = 0;
 
-	return catalog_value_count(values) > 1 ||
-	       (catalog_value_count(values) == 1 && !node_page_is_given(page, facet->name) &&
-		catalog_value_get_int(catalog_value_first(values), "count", 0) != total);
+	for (; count < catalog_value_count(values) && count < CATALOG_INDEX_VALUES_MAX; count++) {
+		const struct catalog_value *one = catalog_value_at(values, count, NULL);
+		size_t at = count;
+
+		for (; at > 0 && precedes(name, one, ret_sorted[at - 1]); at--)
+			ret_sorted[at] = ret_sorted[at - 1];
+		ret_sorted[at] = one;
+	}
+	return count;
 }
 
 /* Values beyond the first few are folded, or, if there are many, on a page of this facet alone. */
-static void add_facet(struct node_page *page, struct node_view *view, const struct facet *facet,
-		      const struct catalog_value *values)
+static void add_facet(struct node_page *page, struct node_view *list, const struct facet *facet,
+		      const struct catalog_value *values, bool is_open)
 {
 	const struct node_http_search_change alone[] = {{"facets", facet->name},
 							{"values", "1000"}};
 	bool is_alone = strcmp(node_page_parameter(page, "facets"), facet->name) == 0;
+	const struct catalog_value *sorted[CATALOG_INDEX_VALUES_MAX];
+	size_t count = sort_values(facet->name, values, sorted);
+	struct node_view *view = node_view_map(list, NULL);
 	struct node_view *shown = node_view_list(view, "values");
 	struct node_view *folded = node_view_list(view, "folded");
-	size_t count = catalog_value_count(values);
 
 	node_page_label(page, view, "label", facet->title);
-	if (strcmp(facet->name, "year") == 0)
-		add_years(page, view, values);
+	node_view_flag(view, "open", is_open || is_alone || node_page_is_given(page, facet->name));
 	if (count > MORE && !is_alone) {
 		node_page_target(page, view, "all_url", "/", alone, 2);
 		count = SHOWN;
 	}
 	for (size_t i = 0; i < count; i++)
-		add_toggle(page, i < SHOWN || is_alone ? shown : folded, facet->name,
-			   catalog_value_at(values, i, NULL));
-	if (strcmp(facet->name, "year") == 0)
+		add_toggle(page, i < SHOWN || is_alone ? shown : folded, facet->name, sorted[i]);
+	if (catalog_one_of_words(facet->name, "availability permits year"))
 		return;
 	if (is_alone)
 		node_order_by_name(page, shown, "name");
@@ -324,46 +269,49 @@ static void add_facet(struct node_page *page, struct node_view *view, const stru
 	node_order_by_count(page, folded, "name");
 }
 
-/* Whether three quarters of the results have no value for a facet. */
-static bool is_sparse(const struct catalog_value *found, const struct facet *facet)
+/* Add the facets that have values, of a list of names between commas. */
+static void add_named(struct node_page *page, struct node_view *list,
+		      const struct catalog_value *found, const char *names, size_t open_count)
 {
-	const struct catalog_value *values = values_of(found, facet);
-	int64_t stated = 0;
+	for (size_t len, at = 0; *names != '\0'; names += len + (names[len] == ','), at++) {
+		len = strcspn(names, ",");
+		for (size_t i = 0; i < FACETS; i++) {
+			const char *name = facets[i].name;
 
-	for (size_t i = 0; i < catalog_value_count(values); i++)
-		stated += catalog_value_get_int(catalog_value_at(values, i, NULL), "count", 0);
-	return 4 * stated < counted(found);
+			if (strncmp(name, names, len) == 0 && name[len] == '\0' &&
+			    catalog_value_count(values_of(found, name)) > 0)
+				add_facet(page, list, &facets[i], values_of(found, name),
+					  at < open_count);
+		}
+	}
 }
 
-/* A facet's place in the list, less than PLACES: first those that people choose data by, and last
- * those that say little about these results. */
-static size_t place_of(const struct catalog_value *found, const struct facet *facet)
+static bool has_coordinates(const struct catalog_value *found)
 {
-	size_t place = 0;
+	const struct catalog_value *values = values_of(found, "coordinates");
 
-	while (place < USEFUL && strcmp(useful[place], facet->name) != 0)
-		place++;
-	return is_sparse(found, facet) ? USEFUL + 1 + place : place;
+	for (size_t i = 0; i < catalog_value_count(values); i++)
+		if (strcmp(catalog_value_get_text(catalog_value_at(values, i, NULL), "value"),
+			   "yes") == 0)
+			return true;
+	return false;
 }
 
 void node_facets_add(struct node_page *page, const struct catalog_value *found)
 {
-	struct node_view *list = node_view_list(page->view, "facets");
-	size_t places[FACETS], added = 0;
+	const struct node_http_search_change all[] = {{"facets", "all"}, {"values", NULL}};
+	const char *asked = node_page_parameter(page, "facets");
+	struct node_view *list = node_view_list(page->view, "facets"), *more;
+	bool is_all = strcmp(asked, "all") == 0;
 
-	for (size_t i = 0; i < FACETS; i++)
-		places[i] = narrows(page, found, &facets[i]) ? place_of(found, &facets[i]) : PLACES;
-	for (size_t place = 0; place < PLACES; place++) {
-		for (size_t i = 0; i < FACETS; i++) {
-			struct node_view *view;
-
-			if (places[i] != place)
-				continue;
-			view = node_view_map(list, NULL);
-			node_view_flag(view, "open",
-				       added++ < OPEN || node_page_is_given(page, facets[i].name));
-			add_facet(page, view, &facets[i], values_of(found, &facets[i]));
-		}
+	node_view_flag(page->view, "expanded", asked[0] != '\0');
+	add_named(page, list, found, asked[0] == '\0' || is_all ? NODE_HTTP_API_MAIN_FACETS : asked,
+		  is_all ? 0 : OPEN);
+	if (!is_all) {
+		node_page_target(page, page->view, "more_filters_url", "/", all, 2);
+		return;
 	}
-	node_view_flag(page->view, "one_facet", added == 1 && node_page_is_given(page, "facets"));
+	more = node_view_map(page->view, "more_filters");
+	add_named(page, node_view_list(more, "facets"), found, MORE_FACETS, 0);
+	node_form_add_refine(page, node_view_map(more, "refine"), has_coordinates(found));
 }

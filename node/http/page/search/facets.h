@@ -8,7 +8,8 @@
  * "unstated": the matches of found that each filter left out for having no value. */
 void node_facets_add_filters(struct node_page *page, const struct catalog_value *found);
 
-/* Add "facets", for facets.html: those that can narrow down found, the response to "search". */
+/* Add "facets", for facets.html: the main filters of found, the response to "search".  With
+ * the parameter facets=all, also add "more_filters". */
 void node_facets_add(struct node_page *page, const struct catalog_value *found);
 
 /* Add to a list the max_count most frequent values of a facet of found, as {value, name, count}. */

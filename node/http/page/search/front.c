@@ -2,16 +2,16 @@
 
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/vocabulary/theme.h"
 #include "node/answer/display.h"
 #include "node/branding/branding.h"
 #include "node/http/page/search/facets.h"
 #include "node/http/page/search/hits.h"
-#include "node/http/page/map.h"
 
-#define COUNTRIES 14
-#define THEMES    14
-#define NEWEST    6 /* as many as the home page without a filter asks for */
+#define NEWEST     6 /* datasets */
+#define PER_MEMBER 2 /* of them */
 
 /* How many countries the members are of. */
 static int64_t count_countries(const struct catalog_charter *charter)
@@ -72,32 +72,137 @@ void node_front_request(const struct node_page *page, struct node_http_request *
 							     filter->terms[i].value};
 }
 
-/* The active filters, and the number of datasets that pass them. */
-static void add_filtered(struct node_page *page, const struct catalog_value *found)
+static bool has_text(const struct catalog_value *hit, const char *key, const char *text)
 {
-	const struct node_http_search_change newest = {"sort", "entry"};
-	struct node_view *view = node_view_map(page->view, "filtered");
-
-	node_facets_add_filters(page, found);
-	node_view_number(view, "count", catalog_value_get_int(found, "total", 0));
-	node_page_target(page, view, "url", "/", &newest, 1);
+	return strcmp(catalog_value_get_text(hit, key), text) == 0;
 }
 
-void node_front_write(struct node_page *page, const struct catalog_value *status,
-		      const struct catalog_value *found)
+/* Count a member's hits, or only those with an id unless that is NULL. */
+static size_t count_of(const struct catalog_value *hits, const char *member, const char *id)
 {
-	const struct catalog_value *facets = catalog_value_get(found, "facets");
-	struct node_view *view = page->view;
+	size_t count = 0;
 
-	node_view_flag(view, "has_search", true);
+	for (size_t i = 0; i < catalog_value_count(hits); i++) {
+		const struct catalog_value *hit = catalog_value_at(hits, i, NULL);
+
+		count += has_text(hit, "member", member) && (id == NULL || has_text(hit, "id", id));
+	}
+	return count;
+}
+
+/* Append hits to newest until a member has its share, and exclude that member in query.  The rest
+ * is taken from the next search.  Returns whether there has to be one. */
+static bool take_newest(const struct catalog_value *hits, struct catalog_value *newest,
+			struct catalog_buffer *query)
+{
+	size_t old_count = catalog_value_count(newest);
+
+	for (size_t i = 0; i < catalog_value_count(hits) && catalog_value_count(newest) < NEWEST;
+	     i++) {
+		const struct catalog_value *hit = catalog_value_at(hits, i, NULL);
+		const char *member = catalog_value_get_text(hit, "member");
+		size_t count = count_of(newest, member, NULL);
+
+		if (count == PER_MEMBER ||
+		    count_of(newest, member, catalog_value_get_text(hit, "id")) > 0)
+			continue;
+		if (catalog_value_append(newest, catalog_value_clone(hit)) != 0 ||
+		    (count + 1 == PER_MEMBER &&
+		     catalog_buffer_print(query, "-member:%s ", member) != 0))
+			return false;
+	}
+	return catalog_value_count(hits) >= NEWEST && catalog_value_count(newest) > old_count &&
+	       catalog_value_count(newest) < NEWEST;
+}
+
+/* The caller frees the response; NULL if the search fails. */
+static struct catalog_value *search_newest(const struct node_page *page,
+					   struct node_session *session,
+					   const struct catalog_buffer *query)
+{
+	struct catalog_value *request = catalog_map_new(), *found = NULL;
+
+	if (request == NULL || node_http_search_fill(page->search, "search", request, NULL) != 0) {
+		catalog_value_free(request);
+		return NULL;
+	}
+	catalog_map_text(&request, "op", "search");
+	catalog_map_value(&request, "text",
+			  catalog_value_new_string_n((const char *)query->bytes, query->len));
+	catalog_map_text(&request, "sort", "entry");
+	catalog_map_text(&request, "translate", "no");
+	catalog_map_count(&request, "limit", NEWEST);
+	if (page->texts[0] != '\0')
+		catalog_map_text(&request, "lang", page->texts);
+	if (request != NULL)
+		(void)node_control_handle(session, request, &found, NULL); /* else fewer are shown */
+	catalog_value_free(request);
+	return found;
+}
+
+/* One upload would fill the list, so it has only the newest few of each member. */
+static void add_newest(struct node_page *page, struct node_session *session,
+		       const struct catalog_value *found)
+{
+	struct catalog_value *newest = catalog_value_new_list(), *further = NULL;
+	struct catalog_buffer query = {0};
+
+	if (catalog_charter_member_count(page->reader.charter) == 1 || newest == NULL) {
+		node_hits_add_titles(page, page->view, catalog_value_get(found, "hits"), NEWEST);
+		catalog_value_free(newest);
+		return;
+	}
+	while (take_newest(catalog_value_get(found, "hits"), newest, &query)) {
+		catalog_value_free(further);
+		found = further = search_newest(page, session, &query);
+	}
+	node_hits_add_titles(page, page->view, newest, NEWEST);
+	catalog_value_free(further);
+	catalog_value_free(newest);
+	catalog_buffer_close(&query);
+}
+
+/* The sectors that have datasets, in the order of the classification. */
+static void add_sectors(struct node_page *page, const struct catalog_value *found)
+{
+	const struct catalog_value *values =
+		catalog_value_get(catalog_value_get(found, "facets"), "industry");
+	struct node_view *list = node_view_list(page->view, "sectors");
+
+	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++) {
+		const struct catalog_theme_industry *industry = catalog_theme_industry(i);
+		const struct node_http_search_change with = {"industry", industry->name};
+
+		for (size_t k = 0; k < catalog_value_count(values); k++) {
+			const struct catalog_value *one = catalog_value_at(values, k, NULL);
+			struct node_view *view;
+
+			if (!has_text(one, "value", industry->name))
+				continue;
+			view = node_view_map(list, NULL);
+			node_view_copy(view, one, "value count");
+			node_page_label(page, view, "name", industry->title);
+			node_page_target(page, view, "url", "/", &with, 1);
+		}
+	}
+}
+
+void node_front_write(struct node_page *page, struct node_session *session,
+		      const struct catalog_value *status, const struct catalog_value *found)
+{
+	const struct node_http_search_change all[] = {{"sort", "entry"}, {"limit", "20"}};
+
+	node_view_flag(page->view, "has_search", true);
 	node_front_add_figures(page, status);
-	if (node_front_is_filtered(page))
-		add_filtered(page, found);
-	node_map_add_countries(page, view, catalog_value_get(facets, "country"));
-	node_facets_add_values(page, node_view_list(view, "countries"), found, "country",
-			       COUNTRIES);
-	node_facets_add_values(page, node_view_list(view, "themes"), found, "theme", THEMES);
-	node_hits_add_titles(page, view, catalog_value_get(found, "hits"),
-			     node_front_is_filtered(page) ? NEWEST : SIZE_MAX);
+	if (node_front_is_filtered(page)) {
+		node_view_flag(page->view, "filtered", true);
+		node_facets_add_filters(page, found);
+	}
+	node_view_count(page->view, "searchable",
+			node_front_is_filtered(page) ? catalog_value_get_int(found, "total", 0)
+						     : (int64_t)node_display_shown(status, "listings"));
+	node_page_target(page, page->view, "all_url", "/", all, 2);
+	add_sectors(page, found);
+	add_newest(page, session, found);
 	node_page_render(page, "front", "");
 }

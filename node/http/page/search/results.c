@@ -6,24 +6,10 @@
 #include "catalog/base/value_get.h"
 #include "node/http/page/search/examples.h"
 #include "node/http/page/search/facets.h"
-#include "node/http/page/form.h"
 #include "node/http/page/search/front.h"
 #include "node/http/page/search/hits.h"
 #include "node/http/page/search/translated.h"
 #include "node/http/page/search/understood.h"
-
-/* --- choices ------------------------------------------------------------------------------ */
-
-static void add_choice(const struct node_page *page, struct node_view *list,
-		       const struct node_http_search_change *change, const char *english,
-		       bool is_current)
-{
-	struct node_view *view = node_view_map(list, NULL);
-
-	node_page_target(page, view, "url", "/", change, 1);
-	node_page_label(page, view, "label", english);
-	node_view_flag(view, "current", is_current);
-}
 
 static void add_orders(const struct node_page *page)
 {
@@ -37,39 +23,14 @@ static void add_orders(const struct node_page *page)
 
 	for (size_t i = 0; i < sizeof orders / sizeof orders[0]; i++) {
 		const struct node_http_search_change with = {"sort", orders[i].sort};
+		struct node_view *view = node_view_map(list, NULL);
 
-		add_choice(page, list, &with, orders[i].english,
-			   with.value != NULL ? strcmp(sort, with.value) == 0
-					      : sort[0] == '\0' || strcmp(sort, "relevance") == 0);
-	}
-}
-
-/* Whether a usage, with its colon if it has one, asks for this answer; yes is what none means. */
-static bool is_answer(const char *usage, const char *colon, const char *answer)
-{
-	size_t len = colon != NULL ? (size_t)(colon - usage) : 0;
-
-	return colon == NULL ? strcmp(answer, "yes") == 0
-			     : strlen(answer) == len && memcmp(usage, answer, len) == 0;
-}
-
-/* The same question about use, and what else may be the answer. */
-static void add_answers(const struct node_page *page)
-{
-	static const char *const answers[][2] = {{"yes", NODE_WORDS("Permitted")},
-						 {"no", NODE_WORDS("Not permitted")},
-						 {"unknown", NODE_WORDS("Undetermined")}};
-	const char *usage = node_page_parameter(page, "usage"), *colon = strchr(usage, ':');
-	struct node_view *list = node_view_list(page->view, "answers");
-
-	for (size_t i = 0; i < sizeof answers / sizeof answers[0] && usage[0] != '\0'; i++) {
-		char other[NODE_HTTP_SEARCH_PART_BYTES + 16];
-		const struct node_http_search_change with = {"usage", other};
-
-		(void)snprintf(other, sizeof other, "%s:%s", answers[i][0],
-			       colon != NULL ? colon + 1 : usage); /* cut: an answer will say */
-		add_choice(page, list, &with, answers[i][1],
-			   is_answer(usage, colon, answers[i][0]));
+		node_page_target(page, view, "url", "/", &with, 1);
+		node_page_label(page, view, "label", orders[i].english);
+		node_view_flag(view, "current",
+			       with.value != NULL
+				       ? strcmp(sort, with.value) == 0
+				       : sort[0] == '\0' || strcmp(sort, "relevance") == 0);
 	}
 }
 
@@ -166,15 +127,12 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	bool has_others;
 
 	node_view_number(view, "count", total);
-	node_view_count(view, "more", more);
 	node_view_copy(view, found, "total shortened partial");
 	add_orders(page);
-	add_answers(page);
 	add_meant(page, catalog_value_get_text(found, "did_you_mean"));
 	node_understood_add(page, found);
 	node_facets_add_filters(page, found);
 	node_facets_add(page, found);
-	node_form_add_refine(page, node_view_map(view, "refine"));
 	node_highlight_read(&page->highlight, query);
 	node_highlight_skip(&page->highlight, query, page->texts);
 	node_hits_add(page, view, hits);
@@ -202,6 +160,6 @@ void node_results_write(struct node_page *page, struct node_session *session,
 		write_found(page, found);
 	} else {
 		node_examples_add(page, session, found);
-		node_front_write(page, status, found);
+		node_front_write(page, session, status, found);
 	}
 }

@@ -6,6 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/names.h"
+#include "node/http/page/order.h"
 #include "node/http/page/search/hits.h"
 
 #define SUGGESTED_MAX 5 /* languages */
@@ -32,14 +33,18 @@ static bool is_listed(const struct node_view *list, const char *text)
 }
 
 /* List each translation once, and highlight it in translated hits. */
-static void add_words(struct node_page *page, struct node_view *list,
+static void add_words(struct node_page *page, struct node_view *list, struct node_view *languages,
 		      const struct catalog_value *searched)
 {
 	for (size_t i = 0; i < catalog_value_count(searched); i++) {
 		const struct catalog_value *one = catalog_value_at(searched, i, NULL);
 		const struct catalog_value *words = catalog_value_get(one, "translations");
 		const char *language = catalog_value_get_text(one, "language");
+		char room[NODE_LOCALE_NAME_BYTES];
+		const char *name = node_names_of(page, "language", language, room);
 
+		if (language[0] != '\0' && !is_listed(languages, name))
+			node_view_text(node_view_map(languages, NULL), "text", name);
 		for (size_t k = 0; k < catalog_value_count(words); k++) {
 			const char *text = catalog_value_text(catalog_value_at(words, k, NULL));
 			struct node_view *word;
@@ -59,7 +64,7 @@ static void add_translations(struct node_page *page, const struct catalog_value 
 {
 	const struct catalog_value *first = catalog_value_get(found, "searched");
 	const struct catalog_value *second = catalog_value_get(others, "searched");
-	struct node_view *view, *list;
+	struct node_view *view, *list, *languages;
 
 	page->translations = page->highlight;
 	if (catalog_value_count(first) + catalog_value_count(second) == 0)
@@ -67,8 +72,10 @@ static void add_translations(struct node_page *page, const struct catalog_value 
 	view = node_view_map(page->view, "translations");
 	add_url(page, view, "url", "no", NULL);
 	list = node_view_list(view, "words");
-	add_words(page, list, first);
-	add_words(page, list, second);
+	languages = node_view_list(view, "languages");
+	add_words(page, list, languages, first);
+	add_words(page, list, languages, second);
+	node_order_by_name(page, languages, "text");
 }
 
 static bool has_same(const struct catalog_value *a, const struct catalog_value *b, const char *key)
@@ -152,6 +159,7 @@ bool node_translated_add(struct node_page *page, const struct catalog_value *fou
 	if (has_hits || catalog_value_get(others, "left_out") != NULL) {
 		view = node_view_map(page->view, "others");
 		node_view_flag(view, "left_out", !has_hits);
+		node_view_flag(view, "nested", true);
 		node_hits_add(page, view, hits);
 		node_view_number(view, "count", total);
 		if ((int64_t)catalog_value_count(all) < total)
