@@ -88,7 +88,7 @@ def test_announcement(site: Desk, amina: Browser, eli: Browser) -> None:
         site.restart("--inbox-url", url)
         assert ("Other computers cannot reach" in amina.get("/member").text) == is_local, url
     site.restart()
-    assert "is not announced" in eli.get("/member").text and not eli.get("/member").all("button")
+    assert "is not announced" in eli.get("/member").text and not eli.get("/member").all("main")[0].all("button")
     assert "Other computers cannot reach" in amina.get("/member").text
     site.fedcat("member", "set", "--inbox", "https://example.org/ask")
     assert "differs from" in amina.get("/member").text
@@ -166,7 +166,7 @@ def test_spam(site: Desk, amina: Browser, eli: Browser) -> None:
     for name in (secrets.token_hex(8) for _ in range(30)):
         original.with_stem(name).write_text(original.read_text().replace(original.stem, name))
     first = eli.get("/inbox")
-    assert len(listed(eli.get("/"))) == 5 and len(listed(first)) == 25 and not first.all("button")
+    assert len(listed(eli.get("/"))) == 5 and len(listed(first)) == 25 and not first.all("main")[0].all("button")
     assert len({*listed(first), *listed(first.click("Next"))}) == 31
     assert "are deleted" in amina.get(path).submit("Delete").text
     assert amina.get(path).status == reload(status).status == 404

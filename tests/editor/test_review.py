@@ -31,7 +31,7 @@ def finish(page: Page) -> Page:
 
 
 def counts(page: Page) -> dict[str, int]:
-    return {tab.attrs["class"][4:]: int(tab.all("b")[0].text.replace(",", "")) for tab in page.all(".counts")[0].all("a")}
+    return {tab.attrs["class"].split("tab-")[1]: int(tab.all("b")[0].text.replace(",", "")) for tab in page.all(".totals")[0].all("a")}
 
 
 def has_button(page: Page, label: str) -> bool:

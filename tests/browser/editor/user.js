@@ -68,8 +68,10 @@ class User {
 
 	/** Press a link or a button, and wait for the next page. @param {string} selector */
 	async follow(selector) {
-		await this.find(selector).waitFor();
+		await this.find(selector).waitFor({ state: "attached" });
 		await this.page.waitForLoadState(); // the next "load" event must be that of the next page
+		if (await this.find(selector).evaluate((target) => target.closest("#menu")?.checkVisibility() === false))
+			await this.press("[popovertarget=menu]");
 		await Promise.all([this.page.waitForEvent("load"), this.press(selector)]);
 	}
 

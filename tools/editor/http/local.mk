@@ -22,11 +22,11 @@ EDITOR_RENAME = sed -e 's/^\(const [a-z_ ]*\) node_\([a-z]*_table\[\]\)/\1 edito
 	if cmp -s $@.tmp $@; then rm -f $@.tmp; else mv $@.tmp $@; fi
 scan-editor: # never a file
 
-# base.css comes first, so that the other style sheets can override it.
+# The public site's style sheets and base.css come first, so that the others can override them.
 %D%/assets_made.c: scan-editor
 	$(AM_V_at)$(MKDIR_P) $(@D) && assets=$(srcdir)/tools/editor/assets && \
-	cat $$assets/portal.css $$assets/base.css \
-		`LC_ALL=C ls $$assets/*.css | grep -v -e '/base\.css$$' -e '/portal\.css$$'` >$@.css && \
+	cat $(srcdir)/node/http/page/assets/style.css $(srcdir)/node/http/page/assets/dataset.css $$assets/base.css \
+		`LC_ALL=C ls $$assets/*.css | grep -v '/base\.css$$'` >$@.css && \
 	{ echo && cat /dev/null `LC_ALL=C ls $$assets/*.js | grep -v '/signer\.js$$'`; } >$@.js && \
 	LC_ALL=C $(AWK) -f $(srcdir)/node/http/page/assets/embed.awk NAME=editor_style $@.css \
 		NAME=editor_script $@.js | sed 's/^\(const char [a-z_]*\[\] =\)/\1 ""/' >$@.new && \

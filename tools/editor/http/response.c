@@ -14,6 +14,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/motion.h"
+#include "node/http/page/names.h"
 #include "tools/command/call.h"
 #include "tools/editor/http/embedded.h"
 
@@ -148,6 +149,8 @@ int editor_response_page(struct editor_request *request, const char *template, c
 	node_view_flag(frame, "posted", request->is_post);
 	node_view_flag(frame, "invalid", request->status == 422);
 	node_page_member(page, frame, "member", request->member);
+	if (request->member[0] != '\0')
+		node_names_add_member(page, frame, "monogram", request->member);
 	node_page_add_frame(page, editor_request_words(request, title));
 	node_template_render(page, editor_template_table, template, request->view);
 	if (page->html.failed == -ENOENT)

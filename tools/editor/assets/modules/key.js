@@ -146,7 +146,6 @@ function showScreen(unchecked) {
 	showProblem(null);
 	for (const section of document.querySelectorAll("[data-screen]")) section.hidden = section.dataset.screen !== screen;
 	[...byId("steps").children].forEach((step, i) => {
-		step.classList.toggle("done", i < SCREENS.indexOf(screen));
 		i === SCREENS.indexOf(screen) ? step.setAttribute("aria-current", "step") : step.removeAttribute("aria-current");
 	});
 	byId("steps").hidden = false;
@@ -159,7 +158,7 @@ function showScreen(unchecked) {
 /** @param {boolean} isDownloaded */
 function offerNextScreen(isDownloaded) {
 	byId("saved").hidden = !isDownloaded;
-	byId("download").classList.toggle("secondary", isDownloaded);
+	byId("download").classList.toggle("primary", !isDownloaded);
 }
 
 /** @param {Page} page @param {string} text */

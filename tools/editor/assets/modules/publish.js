@@ -38,7 +38,7 @@ function showState(root, error) {
 	part("progress").hidden = !!error;
 	part("problem").hidden = !error;
 	part("retry").hidden = !error || needsConsent || (needsKey && !!part("stop")); // a draft's link leads back here
-	part("retry").classList.toggle("secondary", needsKey);
+	part("retry").classList.toggle("primary", !needsKey);
 	if (!error) return;
 	part("pending").hidden = !error.facts?.pending || needsConsent;
 	part("problem").querySelector("details p").textContent =
