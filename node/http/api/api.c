@@ -18,7 +18,7 @@
 
 #define NUMBER_DIGITS_MAX 18
 #define EXPORT_LISTINGS   100 /* of one snapshot */
-#define NEWEST            6   /* listings on the first page, when nothing is asked for */
+#define NEWEST            2   /* listings that the home page starts with */
 
 /* --- asking ----------------------------------------------------------------------------- */
 
@@ -115,7 +115,7 @@ static int shape_page(const struct node_http_search *search, struct catalog_valu
 		r = catalog_value_set(request, "skip_common", catalog_value_new_bool(true));
 	if (r == 0 && node_http_search_asks(search))
 		r = put_text(request, "copies", "yes");
-	if (r == 0 && !node_http_search_asks(search) &&
+	if (r == 0 && is_home && node_http_search_get(search, "facets") == NULL &&
 	    node_http_search_get(search, "limit") == NULL)
 		r = catalog_value_set(request, "limit", catalog_value_new_int(NEWEST));
 	return r == 0 ? 0 : node_error_set(error, r, "out of memory");

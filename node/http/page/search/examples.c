@@ -242,7 +242,7 @@ static void try_language(struct examples *examples, const struct node_words *wor
 	catalog_value_free(found);
 }
 
-static void choose(struct examples *examples, const struct catalog_value *newest)
+static void choose(struct examples *examples)
 {
 	try_language(examples, examples->page->words);
 	examples->is_foreign = true;
@@ -253,9 +253,9 @@ static void choose(struct examples *examples, const struct catalog_value *newest
 
 		try_keywords(examples, found, true);
 		try_keywords(examples, found, false);
+		try_titles(examples, found);
 		catalog_value_free(found);
 	}
-	try_titles(examples, newest);
 }
 
 /* Find a cached choice.  In a small catalogue, any write outdates it.  In a large one it lasts up
@@ -307,7 +307,7 @@ void node_examples_add(struct node_page *page, struct node_session *session,
 
 	if (r == 0 && (r = find_cached(&examples, total, &key)) == -ENOENT) {
 		examples.choice = (struct choice){.total = total};
-		choose(&examples, found);
+		choose(&examples);
 		if (!examples.is_partial && !node_budget_is_spent())
 			node_memo_put(&choices, &key, &examples.choice);
 		r = 0;

@@ -77,49 +77,43 @@ static bool has_text(const struct catalog_value *hit, const char *key, const cha
 	return strcmp(catalog_value_get_text(hit, key), text) == 0;
 }
 
-/* Count a member's hits, or only those with an id unless that is NULL. */
-static size_t count_of(const struct catalog_value *hits, const char *member, const char *id)
-{
-	size_t count = 0;
+/* The newest datasets so far, and the search that continues after them. */
+struct newest {
+	struct catalog_value *hits;
+	struct catalog_buffer query; /* excludes the members that have their share */
+	uint64_t offset;             /* the number of hits of all other members */
+};
 
+/* Take the hits of a search.  Returns whether another search is needed. */
+static bool take_newest(const struct catalog_value *hits, struct newest *newest)
+{
 	for (size_t i = 0; i < catalog_value_count(hits); i++) {
 		const struct catalog_value *hit = catalog_value_at(hits, i, NULL);
-
-		count += has_text(hit, "member", member) && (id == NULL || has_text(hit, "id", id));
-	}
-	return count;
-}
-
-/* Append hits to newest until a member has its share, and exclude that member in query.  The rest
- * is taken from the next search.  Returns whether there has to be one. */
-static bool take_newest(const struct catalog_value *hits, struct catalog_value *newest,
-			struct catalog_buffer *query)
-{
-	size_t old_count = catalog_value_count(newest);
-
-	for (size_t i = 0; i < catalog_value_count(hits) && catalog_value_count(newest) < NEWEST;
-	     i++) {
-		const struct catalog_value *hit = catalog_value_at(hits, i, NULL);
 		const char *member = catalog_value_get_text(hit, "member");
-		size_t count = count_of(newest, member, NULL);
+		size_t count = 0;
 
-		if (count == PER_MEMBER ||
-		    count_of(newest, member, catalog_value_get_text(hit, "id")) > 0)
+		for (size_t k = 0; k < catalog_value_count(newest->hits); k++)
+			count += has_text(catalog_value_at(newest->hits, k, NULL), "member", member);
+		if (count == PER_MEMBER)
 			continue;
-		if (catalog_value_append(newest, catalog_value_clone(hit)) != 0 ||
-		    (count + 1 == PER_MEMBER &&
-		     catalog_buffer_print(query, "-member:%s ", member) != 0))
+		if (catalog_value_append(newest->hits, catalog_value_clone(hit)) != 0)
+			return false;
+		newest->offset++;
+		if (count + 1 < PER_MEMBER)
+			continue;
+		newest->offset -= PER_MEMBER;
+		if (catalog_buffer_print(&newest->query, "-member:%s ", member) != 0)
 			return false;
 	}
-	return catalog_value_count(hits) >= NEWEST && catalog_value_count(newest) > old_count &&
-	       catalog_value_count(newest) < NEWEST;
+	return catalog_value_count(hits) >= PER_MEMBER && catalog_value_count(newest->hits) < NEWEST;
 }
 
 /* The caller frees the response; NULL if the search fails. */
 static struct catalog_value *search_newest(const struct node_page *page,
 					   struct node_session *session,
-					   const struct catalog_buffer *query)
+					   const struct newest *newest, uint64_t limit)
 {
+	const char *query = newest->query.len > 0 ? (const char *)newest->query.bytes : "";
 	struct catalog_value *request = catalog_map_new(), *found = NULL;
 
 	if (request == NULL || node_http_search_fill(page->search, "search", request, NULL) != 0) {
@@ -127,11 +121,11 @@ static struct catalog_value *search_newest(const struct node_page *page,
 		return NULL;
 	}
 	catalog_map_text(&request, "op", "search");
-	catalog_map_value(&request, "text",
-			  catalog_value_new_string_n((const char *)query->bytes, query->len));
+	catalog_map_value(&request, "text", catalog_value_new_string_n(query, newest->query.len));
 	catalog_map_text(&request, "sort", "entry");
 	catalog_map_text(&request, "translate", "no");
-	catalog_map_count(&request, "limit", NEWEST);
+	catalog_map_count(&request, "offset", newest->offset);
+	catalog_map_count(&request, "limit", limit);
 	if (page->texts[0] != '\0')
 		catalog_map_text(&request, "lang", page->texts);
 	if (request != NULL)
@@ -140,26 +134,28 @@ static struct catalog_value *search_newest(const struct node_page *page,
 	return found;
 }
 
-/* One upload would fill the list, so it has only the newest few of each member. */
+/* One upload would fill the list, so it has only the newest few of each member.  A hit costs more
+ * than a search, so each search returns no more hits than one member may have. */
 static void add_newest(struct node_page *page, struct node_session *session,
 		       const struct catalog_value *found)
 {
-	struct catalog_value *newest = catalog_value_new_list(), *further = NULL;
-	struct catalog_buffer query = {0};
+	struct newest newest = {.hits = catalog_value_new_list()};
+	struct catalog_value *further = NULL;
 
-	if (catalog_charter_member_count(page->reader.charter) == 1 || newest == NULL) {
-		node_hits_add_titles(page, page->view, catalog_value_get(found, "hits"), NEWEST);
-		catalog_value_free(newest);
-		return;
-	}
-	while (take_newest(catalog_value_get(found, "hits"), newest, &query)) {
-		catalog_value_free(further);
-		found = further = search_newest(page, session, &query);
-	}
-	node_hits_add_titles(page, page->view, newest, NEWEST);
+	if (catalog_charter_member_count(page->reader.charter) == 1)
+		found = further = search_newest(page, session, &newest, NEWEST);
+	else if (newest.hits != NULL)
+		while (take_newest(catalog_value_get(found, "hits"), &newest)) {
+			catalog_value_free(further);
+			found = further = search_newest(page, session, &newest, PER_MEMBER);
+		}
+	node_hits_add_titles(page, page->view,
+			     catalog_value_count(newest.hits) > 0 ? newest.hits
+								  : catalog_value_get(found, "hits"),
+			     NEWEST);
 	catalog_value_free(further);
-	catalog_value_free(newest);
-	catalog_buffer_close(&query);
+	catalog_value_free(newest.hits);
+	catalog_buffer_close(&newest.query);
 }
 
 /* The sectors that have datasets, in the order of the classification. */
@@ -190,7 +186,7 @@ static void add_sectors(struct node_page *page, const struct catalog_value *foun
 void node_front_write(struct node_page *page, struct node_session *session,
 		      const struct catalog_value *status, const struct catalog_value *found)
 {
-	const struct node_http_search_change all[] = {{"sort", "entry"}, {"limit", "20"}};
+	const struct node_http_search_change all = {"sort", "entry"};
 
 	node_view_flag(page->view, "has_search", true);
 	node_front_add_figures(page, status);
@@ -201,7 +197,7 @@ void node_front_write(struct node_page *page, struct node_session *session,
 	node_view_count(page->view, "searchable",
 			node_front_is_filtered(page) ? catalog_value_get_int(found, "total", 0)
 						     : (int64_t)node_display_shown(status, "listings"));
-	node_page_target(page, page->view, "all_url", "/", all, 2);
+	node_page_target(page, page->view, "all_url", "/", &all, 1);
 	add_sectors(page, found);
 	add_newest(page, session, found);
 	node_page_render(page, "front", "");
