@@ -11,7 +11,8 @@ const PATIENCE = 60000; // ms; only a hang takes as long
 const glaciers = "/listing/university/glaciares-retroceso";
 const pages = ["/", "/?q=water", "/?q=zzzz&country=KE", "/?usage=research&bbox=-80,-20,-60,0&time=1990..", "/members",
 	"/members/university", "/coverage", "/federation", "/operator", glaciers, "/nothing", "/help",
-	"/?q=water+Peru+2015", "/?q=water&from=01/2015&country=Narnia"];
+	"/?q=water&facets=all", "/developers", "/hidden", "/?q=water+Peru+2015",
+	"/?q=water&from=01/2015&country=Narnia"];
 
 function expect(found, what) {
 	if (!found) throw new Error(what);
@@ -50,7 +51,7 @@ const tests = {
 		await page.press("#q", "Enter");
 		await page.waitForSelector(".hits");
 		const all = await count_of(page);
-		await page.click("aside .facet .values a >> nth=0");
+		await page.click("#filters li a >> nth=0");
 		await page.waitForSelector(".chosen a");
 		const some = await count_of(page);
 		expect(some > 0 && some <= all, `${some} of ${all} after narrowing down`);
@@ -58,12 +59,12 @@ const tests = {
 		await page.waitForSelector(".chosen", { state: "detached" });
 		expect(await count_of(page) === all, "undone, it is not as before");
 		await page.goto(`${base}/?sort=entry&limit=2`);
-		const first = await page.textContent(".hits h3");
+		const first = await page.textContent(".hit .title");
 		await page.click("a[rel=next]");
 		await page.waitForSelector("a[rel=first]");
-		expect(await page.textContent(".hits h3") !== first, "the next page begins like the first");
+		expect(await page.textContent(".hit .title") !== first, "the next page begins like the first");
 		await page.goto(`${base}/?q=glaciers`);
-		await page.click(".hits h3 a >> nth=0");
+		await page.click(".hit .title >> nth=0");
 		await page.waitForSelector(".citing");
 		expect(/\(\d{4}\)/.test(await page.textContent("cite")), "no year in the citation");
 		await page.click(".citing .copy");
@@ -74,7 +75,7 @@ const tests = {
 	async "results follow what one types"(browser) {
 		const page = await open(browser, "/?q=malaria");
 		await page.fill("#q", "glaciers");
-		await page.waitForFunction(() => document.querySelector(".hits h3").textContent.includes("lacier"));
+		await page.waitForFunction(() => document.querySelector(".hit .title").textContent.includes("lacier"));
 		expect(page.url().includes("q=glaciers"), `the address is ${page.url()}`);
 		await close(page);
 	},
@@ -82,14 +83,14 @@ const tests = {
 	async "a box drawn on the map is searched for"(browser) {
 		const page = await open(browser, "/?q=");
 		await page.goto(`${base}/?facets=all`);
-		await page.click(".refine > summary");
-		const map = await (await page.waitForSelector("#draw")).boundingBox();
+		await page.locator("#draw").scrollIntoViewIfNeeded();
+		const map = await page.locator("#draw").boundingBox();
 		await page.mouse.move(map.x + map.width * 0.25, map.y + map.height * 0.55);
 		await page.mouse.down();
 		await page.mouse.move(map.x + map.width * 0.4, map.y + map.height * 0.8, { steps: 3 });
 		await page.mouse.up();
 		expect(parseFloat(await page.inputValue("[name=west]")) < -60, "no west");
-		await page.click(".panel button");
+		await page.click(".refine button");
 		await page.waitForSelector(".chosen a");
 		expect(/bbox=-\d/.test(page.url()) || /west=-\d/.test(page.url()), `no box in ${page.url()}`);
 		await close(page);
@@ -97,17 +98,17 @@ const tests = {
 
 	async "Arabic, by the menu"(browser) {
 		const page = await open(browser, glaciers);
-		await page.click(".tongues summary");
+		await page.click("#languages summary");
 		await page.keyboard.press("Escape");
-		await page.waitForSelector(".tongues:not([open])");
+		await page.waitForSelector("#languages:not([open])");
 		await page.keyboard.press("Enter");
-		await page.click(".tongues a[hreflang=ar]");
+		await page.click("#languages a[hreflang=ar]");
 		await page.waitForSelector("html[lang=ar][dir=rtl]");
 		await page.click("nav a >> nth=0");
 		await page.waitForSelector("html[lang=ar]");
 		expect(page.url().includes("lang=ar"), "the language is lost on the way");
 		await page.goto(`${base}/?facets=frequency&lang=fr`);
-		expect(/mensuel/i.test(await page.textContent("aside")), "how often data is updated is not in French");
+		expect(/mensuel/i.test(await page.textContent("#filters")), "how often data is updated is not in French");
 		await close(page);
 	},
 
@@ -127,10 +128,10 @@ const tests = {
 
 	async "without scripts"(browser) {
 		const page = await open(browser, "/?q=water", { javaScriptEnabled: false });
-		await page.click(".refine > summary");
+		await page.click("text=More filters");
 		for (const [side, value] of Object.entries({ west: "-80", south: "-20", east: "-60", north: "0" }))
 			await page.fill(`[name=${side}]`, value);
-		await page.click(".panel button");
+		await page.click(".refine button");
 		await page.waitForSelector(".chosen a");
 		expect(await page.locator(".hits > li").count() > 0, "nothing in the box");
 		expect(!await page.isVisible(".copy"), "a button that does nothing");
@@ -140,14 +141,27 @@ const tests = {
 	async "filters on a phone, without scripts"(browser) {
 		const page = await open(browser, "/?sort=entry", { viewport: { width: 360, height: 700 }, javaScriptEnabled: false });
 		const isInView = async (selector) => (await page.locator(selector).first().boundingBox()).y < 700;
-		expect(await isInView(".results .sheet") && await isInView(".hits"), "the first screen lacks filters or hits");
-		await page.click(".results .sheet");
-		expect(await isInView("#facets .values a"), "the filters do not open");
-		await page.click("#facets .sheet");
-		expect(!await page.isVisible("#facets"), "the filters do not close");
-		await page.click(".results .sheet");
-		await page.click("#facets .values a >> nth=0");
+		expect(await isInView(".results [popovertarget=filters]") && await isInView(".hits"), "the first screen lacks filters or hits");
+		await page.click(".results [popovertarget=filters]");
+		expect(await isInView("#filters li a"), "the filters do not open");
+		await page.click("#filters > button");
+		expect(!await page.isVisible("#filters"), "the filters do not close");
+		await page.click(".results [popovertarget=filters]");
+		await page.click("#filters li a >> nth=0");
 		await page.waitForSelector(".chosen a");
+		await close(page);
+	},
+
+	async "the first result starts within 260 px on a phone, in every language"(browser) {
+		const page = await open(browser, "/", { viewport: { width: 390, height: 760 } });
+		const tags = await page.locator("#languages a").evaluateAll((links) => links.map((link) => link.lang));
+		expect(tags.length === 11, `${tags.length} languages`);
+		for (const tag of tags)
+			for (const query of ["q=water", "q=water&industry=water", "q=water+glaciers+Peru"]) {
+				await page.goto(`${base}/?${query}&lang=${tag}`);
+				const top = (await page.locator(".hit").first().boundingBox()).y;
+				expect(top <= 260, `the first result of ${query} in ${tag} starts at ${top} px`);
+			}
 		await close(page);
 	},
 
@@ -161,8 +175,8 @@ const tests = {
 				}, size);
 				expect(width <= 360, `${path} is ${width} wide with text at ${size}`);
 			}
-			const paper = await page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
-			expect(paper === "rgb(20, 25, 28)", `${path} is ${paper} in the dark`);
+			const paper = await page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+			expect(paper === "rgb(17, 22, 25)", `${path} is ${paper} in the dark`);
 			await page.emulateMedia({ media: "print", colorScheme: "light" });
 			expect(!await page.isVisible("nav"), `${path} prints its menu`);
 			await close(page);
@@ -171,8 +185,8 @@ const tests = {
 
 	async "nothing that others wrote becomes markup"(browser) {
 		const page = await open(browser, "/?q=hostile");
-		await page.hover(".hits h3 a >> nth=0");
-		await page.click(".hits h3 a >> nth=0");
+		await page.hover(".hit .title >> nth=0");
+		await page.click(".hit .title >> nth=0");
 		await page.waitForSelector(".listing");
 		for (const summary of await page.locator("details > summary").all()) await summary.click();
 		expect(await page.evaluate(() => window.hacked) === undefined, "a script ran");

@@ -30,11 +30,11 @@ def part(page: str, pattern: str) -> str:
 
 
 def links(markup: str) -> dict[str, str]:
-    return {text(label): html.unescape(url) for url, label in re.findall(r'(?s)<a href="([^"]*)"[^>]*>(.*?)</a>', markup)}
+    return {text(label): html.unescape(url) for url, label in re.findall(r'(?s)<a (?:class="chip" )?href="([^"]*)"[^>]*>(.*?)</a>', markup)}
 
 
 def titles(page: str) -> list[str]:
-    return [text(title) for title in re.findall(r"(?s)<li><h3>(.*?)</h3>", page)]
+    return [text(title) for title in re.findall(r'(?s)<a class="title clamp"[^>]*>(.*?)</a>', page)]
 
 
 def headline(page: str) -> str:
@@ -44,6 +44,8 @@ def headline(page: str) -> str:
 def fields(form: str) -> dict[str, tuple[str, bool]]:
     """The value of each field that has one or is marked as invalid, and whether it is marked."""
     found = re.findall(r'<input[^>]* name="(\w+)"[^>]*?\svalue="([^"]*)"([^>]*)>', form)
+    for name, rest, options in re.findall(r'(?s)<select name="(purpose|where)"([^>]*)>(.*?)</select>', form):
+        found += [(name, value, rest) for value in re.findall(r'value="([^"]*)" selected', options)]
     return {name: (html.unescape(value), 'aria-invalid="true"' in rest)
             for name, value, rest in found if name != "box" and (value or "aria-invalid" in rest)}
 
@@ -69,18 +71,18 @@ def test_every_example_of_the_help_page_works() -> None:
 
 def test_the_examples_of_the_home_page_have_results() -> None:
     for language in "en", "ar", "zh":
-        examples = links(part(get(f"/?lang={language}"), r'<p class="examples">.*?</p>'))
+        examples = links(part(get(f"/?lang={language}"), r'<p class="line examples">.*?</p>'))
         assert len(examples) == 3, examples
         assert all(titles(get(url)) for url in examples.values()), examples
 
 
 def test_the_reading_of_a_query_is_shown_and_can_be_undone() -> None:
     page = get("/?q=rice+Kenya+2015")
-    assert "in Kenya 2015" in text(part(page, r'<p class="understood">.*?</p>'))
-    literal = get(links(page)["Search the words only"])
-    assert "Understood as" not in literal and 'name="literal" value="yes"' in literal
+    assert "in Kenya 2015" in text(part(page, r'<a class="chip understood".*?</a>'))
+    literal = get(html.unescape(part(page, r'(?<=class="chip understood" href=")[^"]*')))
+    assert "Understood as" not in literal and 'name="literal" value="yes"' in get(links(literal)["More filters"])
     assert get(links(literal)["Recognise places and years"]) == get("/?q=rice%20Kenya%202015")
-    assert "肯尼亚" in part(get("/?q=rice+Kenya&lang=zh"), r'<p class="understood">.*?</p>')
+    assert "肯尼亚" in part(get("/?q=rice+Kenya&lang=zh"), r'<a class="chip understood".*?</a>')
     assert "1990 to 1999" in text(get("/?q=census+1990s"))
     assert "From 1990" in text(get("/?q=census+since+1990"))
     assert "Understood as" not in get("/?q=rice")
@@ -89,7 +91,7 @@ def test_the_reading_of_a_query_is_shown_and_can_be_undone() -> None:
 def test_translated_hits_are_marked_and_listed_once() -> None:
     page = get("/?q=hospital&lang=en")
     assert titles(page) == ["Hospital beds", "Klinik am See"], titles(page)
-    assert page.count('class="translated"') == 1 and page.count("<mark>Klinik</mark>") == 1
+    assert page.count('class="meta translated"') == 1 and page.count("<mark>Klinik</mark>") == 1
     assert "Results in other languages" not in page
     page = get("/?q=rain&lang=en")
     assert titles(page) == ["Regen am See"] and "No datasets match" not in page
@@ -127,12 +129,36 @@ def test_a_mistake_keeps_all_input() -> None:
     kept = {"q": ("rice", False), "format": ("csv", False)}
     for parameters, wanted in cases.items():
         page = get(f"/?q=rice&format=csv&{parameters}", 400)
-        found = fields(part(page, r'<details class="refine" open>.*?</form>'))
+        found = fields(part(page, r'<form action="/" class="refine">.*?</form>'))
         assert found == {**kept, **wanted}, (parameters, found)
         assert 'id="problem"' in page
         search_box = fields(part(page, r"<form.*?</form>"))
         assert search_box.keys() - {"usage", "time"} == kept.keys(), search_box
     assert fields(part(get("/?q=r*", 400), r"<form.*?</form>")) == {"q": ("r*", True)}
+
+
+def filters(page: str) -> dict[str, list[str]]:
+    """The values of each filter, with their counts."""
+    folds = re.findall(r"(?s)<summary>([^<]*)</summary>\s*<div><ul>(.*?)</ul>", part(page, r'id="filters".*</section>'))
+    return {name: list(links(values)) for name, values in folds}
+
+
+def test_six_filters_have_a_fixed_order() -> None:
+    page = get("/?sort=entry")
+    found = filters(page)
+    assert list(found) == ["Access to data", "Permitted use", "Place covered", "Sector", "Year issued", "Format"], found
+    assert found["Access to data"] == ["Open 1", "Terms not specified 6"]
+    assert found["Permitted use"] == ["Research 1", "Education 1"]  # the licence is non-commercial
+    assert found["Place covered"] == ["Kenya 1"]  # not the member's country
+    assert found["Year issued"] == ["2024 1", "2020 1"]
+    assert titles(get(links(page)["Research 1"])) == [MAIZE]
+
+
+def test_more_filters_have_a_map_only_for_results_with_coordinates() -> None:
+    page = get(links(get("/?q=census"))["More filters"])
+    assert {"Member", "Language"} <= filters(page).keys() and 'name="from"' in page and 'id="draw"' not in page
+    assert not {"Theme", "Sector of the member"} & filters(page).keys()
+    assert 'id="draw"' in get(links(get("/?q=beds"))["More filters"])
 
 
 def test_names_are_in_the_readers_order() -> None:

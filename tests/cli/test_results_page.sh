@@ -11,8 +11,9 @@ cat >data.json <<-'END'
 	 "distribution": [{"downloadURL": "https://example.org/rice.csv", "mediaType": "text/csv"}]},
 	{"identifier": "maize", "title": "Yields of maize and rice", "modified": "2020-01-01", "language": ["en"],
 	 "license": "https://creativecommons.org/licenses/by-nc/4.0/"},
-	{"identifier": "census", "title": "Agricultural census", "temporal": "1995-01-01/1996-12-31", "language": ["en"]},
-	{"identifier": "beds", "title": "Hospital beds", "description": "Not a Klinik.", "language": ["en"]},
+	{"identifier": "census", "title": "Agricultural census", "theme": ["Agriculture"], "temporal": "1995-01-01/1996-12-31", "language": ["en"]},
+	{"identifier": "beds", "title": "Hospital beds", "description": "Not a Klinik.", "language": ["en"],
+	 "spatial": "20,20,21,21"},
 	{"identifier": "klinik", "title": "Klinik am See", "language": ["de"]},
 	{"identifier": "regen", "title": "Regen am See", "language": ["de"]}
 	]}
@@ -37,3 +38,11 @@ has_example() {
 has_example || fail "the newest title is not an example"
 fedcat hide a/wells --reason legal --dir "$(dir a)" >/dev/null || fail "cannot hide the listing"
 ! has_example || fail "a hidden listing is still an example"
+
+# One upload does not fill "Recently added".
+printf 'id,title\nx1,Older table\nx2,Newer table\nx3,Newest table\n' >b.csv
+fedcat publish b.csv --dir "$(dir b)" --force-new-log >/dev/null 2>&1 || fail "cannot publish b.csv"
+fedcat bundle export b.bundle --dir "$(dir b)" >/dev/null || fail "cannot export the bundle"
+fedcat bundle import b.bundle --dir "$(dir a)" >/dev/null || fail "cannot import the bundle"
+recent=$(curl -fsS "http://$(address http a)/" | grep -o 'href="/listing/[^"]*' | sed 's,.*/listing/,,' | xargs)
+[ "$recent" = "b/x3 b/x2 a/regen a/klinik" ] || fail "recently added: $recent"
