@@ -37,7 +37,7 @@
 	FACET(2, COUNTRY, "country", "Country of data or member", "COUNTRY", NULL,                 \
 	      "Filter by the country or area that the data covers, or else by that of the "        \
 	      "member: a code, such as KE, or a name.")                                            \
-	FACET(15, REGION, "region", "Region", "REGION", NULL,                                      \
+	FACET(15, REGION, "region", "Region of data or member", "REGION", NULL,                    \
 	      "Filter by United Nations region, such as Eastern Africa, or by "                    \
 	      "\"least developed countries\".")                                                    \
 	FACET(0, MEMBER, "member", "Member", "MEMBER", NULL,                                       \
