@@ -309,6 +309,8 @@ libnode_a_SOURCES = \
 	%D%/http/page/pool.c %D%/http/page/pool.h %D%/http/state.h \
 	%D%/http/page/template.c %D%/http/page/template.h \
 	%D%/http/page/view.c %D%/http/page/view.h \
+	%D%/http/page/join.c %D%/http/page/join.h \
+	%D%/http/page/member_search.c %D%/http/page/member_search.h \
 	%D%/http/page/trust.c %D%/http/page/trust.h \
 	%D%/http/page/words.c %D%/http/page/words.h \
 	%D%/http/page/search/copies.c %D%/http/page/search/copies.h \

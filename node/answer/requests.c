@@ -113,7 +113,9 @@ static const struct node_requests_row rows[] = {
 	{"act-as", READ, SESSION(ACT_AS), .allow = READER,
 	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
 	{"members", READ, NODE(node_status_members), .allow = READER | TENANT,
-	 .parameters = {{"brief", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	 .parameters = {{"brief", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			/* only this member and the members that it hosts */
+			{"with_hosted", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
 	{"member", READ, NODE(node_details_answer), .allow = READER | TENANT,
 	 .parameters = {{"member", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
 	{"member-set", WRITE, ALONE(node_details_set), .allow = PUBLISHER,

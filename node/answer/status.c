@@ -109,10 +109,11 @@ static int hidden_fields(struct catalog_value **fields, struct catalog_txn *txn,
 	return 0;
 }
 
-/* The list of members and, in *ret_sum, all their logs together.  Adds to *hidden. */
+/* The list of members and, in *ret_sum, all their logs together.  Adds to *hidden.  If only is a
+ * name, the list has that member and the members that it hosts. */
 static int list_members(const struct node_control_options *options, struct catalog_txn *txn,
-			enum detail detail, struct catalog_log_status *ret_sum, uint64_t *hidden,
-			struct catalog_value **ret_list)
+			enum detail detail, const char *only, struct catalog_log_status *ret_sum,
+			uint64_t *hidden, struct catalog_value **ret_list)
 {
 	struct catalog_value *list = catalog_value_new_list();
 	struct catalog_log_status sum = {0};
@@ -123,8 +124,13 @@ static int list_members(const struct node_control_options *options, struct catal
 		const struct catalog_member *member =
 			catalog_charter_member_at(options->charter, i);
 		struct catalog_log_status status;
+		struct catalog_details_hosting hosting;
 		struct catalog_value *fields;
 
+		if (only != NULL && strcmp(member->name, only) != 0 &&
+		    ((r = catalog_details_hosting(txn, member->index, &hosting)) != 0 ||
+		     strcmp(hosting.host, only) != 0))
+			continue;
 		r = catalog_log_status(txn, member->index, &status);
 		if (r != 0)
 			break;
@@ -447,7 +453,7 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	if (r == 0)
 		r = list_unserved(options, txn, &unserved);
 	if (r == 0)
-		r = list_members(options, txn, WITHOUT_KEYS, &sum, &hidden, &members);
+		r = list_members(options, txn, WITHOUT_KEYS, NULL, &sum, &hidden, &members);
 	catalog_store_end(txn);
 	if (r != 0) {
 		catalog_value_free(unserved);
@@ -506,7 +512,8 @@ int node_status_members(const struct node_control_options *options,
 	if (r != 0)
 		return r;
 	r = list_members(options, txn, catalog_value_get_bool(request, "brief") ? BRIEF : WITH_KEYS,
-			 &sum, &hidden, &members);
+			 catalog_value_text(catalog_value_get(request, "with_hosted")), &sum,
+			 &hidden, &members);
 	catalog_store_end(txn);
 	if (r == 0) {
 		fields = catalog_map_new();

@@ -3,9 +3,10 @@
 #include <math.h>
 #include <stdio.h>
 
-/* The backgrounds with the least contrast: --shade in node/http/page/assets/style.css. */
-#define LIGHT_SHADE 0xf3f4efU
-#define DARK_SHADE  0x1d2428U
+/* Bounds for the backgrounds of links in node/http/page/assets/style.css.  The tints and alerts
+ * have the least contrast. */
+#define LIGHT_SHADE 0xefefefU
+#define DARK_SHADE  0x2a2c2eU
 
 #define CONTRAST_MIN 4.6 /* a little above the requirement, since checkers round differently */
 

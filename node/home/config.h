@@ -61,6 +61,7 @@ struct node_config_site {
 	char title[NODE_CONFIG_URL_BYTES], colour[8], filter[NODE_CONFIG_URL_BYTES];
 	char logo[NODE_CONFIG_PATH_BYTES], place_names[NODE_CONFIG_PATH_BYTES];
 	char imprint[NODE_CONFIG_PATH_BYTES], privacy[NODE_CONFIG_PATH_BYTES]; /* or a URL */
+	char editor[NODE_CONFIG_URL_BYTES];
 };
 
 struct node_config {

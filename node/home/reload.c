@@ -39,6 +39,7 @@ static const struct {
 	FIELD("contact", contact, NODE_RELOAD_ANEW),
 	FIELD("operator-contact", operator_contact, NODE_RELOAD_ANEW),
 	FIELD("site-title", site.title, NODE_RELOAD_ANEW),
+	FIELD("site-editor", site.editor, NODE_RELOAD_ANEW),
 	FIELD("site-logo", site.logo, NODE_RELOAD_ANEW),
 	FIELD("site-colour", site.colour, NODE_RELOAD_ANEW),
 	FIELD("site-imprint", site.imprint, NODE_RELOAD_ANEW),

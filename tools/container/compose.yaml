@@ -54,6 +54,7 @@ services:
       FEDCAT_HTTP: 0.0.0.0:7480
       FEDCAT_HTTP_OPEN: "yes"
       FEDCAT_BEHIND_TLS: "yes" # accept tokens; publish this port only through the proxy
+      FEDCAT_SITE_EDITOR: http://localhost:7490
       # FEDCAT_PUBLIC_URL: https://data.example.org
     volumes: ["bureau:/var/lib/fedcat"]
     secrets:
@@ -62,7 +63,8 @@ services:
       - {source: bureau_node, target: node.key}
 
   # The bureau's web editor, at http://localhost:7490.  It mounts only its own directory, the node's restricted
-  # socket and its settings, and gets no key.  For other machines, put it behind the proxy and change FEDCAT_EDITOR_URL.
+  # socket and its settings, and gets no key.  For other machines, put it behind the proxy and change FEDCAT_EDITOR_URL
+  # and the node's FEDCAT_SITE_EDITOR.
   # The same applies to its inbox for access requests, at port 7491.  Announce that under "Member details".
   editor:
     <<: *node

@@ -47,6 +47,7 @@ spec:
             - {name: FEDCAT_NODE_KEY_FILE, value: /run/secrets/fedcat/node.key}
             - {name: FEDCAT_ADDRESS, value: "node.example.org:7420"}
             - {name: FEDCAT_PUBLIC_URL, value: "https://data.example.org"}
+            - {name: FEDCAT_SITE_EDITOR, value: "https://edit.example.org"}
             - {name: FEDCAT_HTTP, value: "0.0.0.0:7480"}
             - {name: FEDCAT_HTTP_OPEN, value: "yes"}
             - {name: FEDCAT_BEHIND_TLS, value: "yes"} # accept tokens; see the NetworkPolicy

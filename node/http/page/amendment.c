@@ -1,5 +1,6 @@
 #include "node/http/page/amendment.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -99,13 +100,16 @@ void node_amendment_add(struct node_page *page, struct node_view *view,
 			add_change(page, node_view_map(list, NULL),
 				   catalog_value_at(changes, i, NULL), detail);
 	node_view_count(map, "more", more);
-	node_view_flag(map, "detailed", detail != NODE_AMENDMENT_BRIEF);
+	node_view_flag(map, "detailed", detail >= NODE_AMENDMENT_PUBLIC);
 	node_view_copy(map, description, "pending invalid ineffective approved");
 	add_list(map, description, "old_nodes");
 }
 
 void node_amendment_add_history(struct node_page *page)
 {
+	const struct node_http_request *request = page->reader.request;
+	const char *expanded =
+		request != NULL ? node_http_request_parameter(request, "amendment") : NULL;
 	struct catalog_amendment *amendment = malloc(sizeof *amendment);
 	uint64_t newest = catalog_charter_number(page->reader.charter);
 	struct node_view *list = node_view_list(page->view, "amendments");
@@ -115,6 +119,7 @@ void node_amendment_add_history(struct node_page *page)
 		return;
 	}
 	for (uint64_t i = 0; i <= newest && i < AMENDMENTS_MAX; i++) {
+		bool is_whole = expanded != NULL && strtoull(expanded, NULL, 10) == newest - i;
 		char date[CATALOG_DATE_BYTES_MAX + 1];
 		struct catalog_value *description;
 		struct node_view *view;
@@ -127,12 +132,13 @@ void node_amendment_add_history(struct node_page *page)
 		view = node_view_map(list, NULL);
 		node_view_time(view, "date", NODE_VIEW_DATE, date);
 		node_view_number(view, "number", (int64_t)(newest - i));
+		node_view_print(view, "anchor", "%" PRIu64, newest - i);
 		node_view_number(view, "count", (int64_t)amendment->signature_count);
 		description = catalog_map_new();
 		if (node_description_add(&description, NULL, page->reader.charter, amendment,
-					 NODE_DESCRIPTION_BRIEF) != 0)
+					 is_whole ? SIZE_MAX : NODE_DESCRIPTION_BRIEF) != 0)
 			node_view_fail(view);
-		node_amendment_add(page, view, description, NODE_AMENDMENT_BRIEF);
+		node_amendment_add(page, view, description, NODE_AMENDMENT_LINES);
 		catalog_value_free(description);
 	}
 	free(amendment);

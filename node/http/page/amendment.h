@@ -6,6 +6,7 @@
 
 enum node_amendment_detail {
 	NODE_AMENDMENT_BRIEF,  /* one line for each of the first changes */
+	NODE_AMENDMENT_LINES,  /* one line for every change */
 	NODE_AMENDMENT_PUBLIC, /* everything except the ids and reasons of delistings */
 	NODE_AMENDMENT_FULL,
 };
@@ -14,7 +15,8 @@ enum node_amendment_detail {
 void node_amendment_add(struct node_page *page, struct node_view *view,
 			const struct catalog_value *description, enum node_amendment_detail detail);
 
-/* Add "amendments" to the page: the most recent ones, newest first. */
+/* Add "amendments" to the page: the most recent ones, newest first.  Only the one that the
+ * parameter "amendment" names lists all its changes. */
 void node_amendment_add_history(struct node_page *page);
 
 /* Add the data of "rules", from the description of a profile. */

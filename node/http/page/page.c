@@ -10,6 +10,7 @@
 #include "catalog/model/listing.h"
 #include "node/branding/branding.h"
 #include "node/http/page/form.h"
+#include "node/http/page/join.h"
 #include "node/http/page/assets/embedded.h"
 #include "node/http/page/template.h"
 
@@ -335,6 +336,9 @@ static void add_branding(const struct node_page *page, struct node_view *frame)
 	if (branding == NULL)
 		return;
 	node_view_text(site, "logo", branding->logo_version);
+	if (branding->editor[0] != '\0')
+		node_view_print(frame, "sign_in", "%s/sign-in?lang=%s", branding->editor,
+				page->words->tag);
 	add_document(site, "imprint", &branding->imprint);
 	add_document(site, "privacy", &branding->privacy);
 }
@@ -360,6 +364,9 @@ void node_page_add_frame(struct node_page *page, const char *title)
 		add_feed(page, feeds, "atom", "/feed.atom");
 		add_feed(page, feeds, "json", "/feed.json");
 	}
+	node_page_member(page, frame, "operator",
+			 page->reader.member != NULL ? page->reader.member : "");
+	node_join_add_link(page, frame);
 	add_branding(page, frame);
 	add_languages(page, frame);
 	node_form_add_search(page, frame);

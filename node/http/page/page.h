@@ -37,6 +37,7 @@ struct node_page_reader {
 	struct node_display_case *display_case; /* NULL: show names as indexed */
 	struct node_pool *locales;              /* NULL: the page creates its own */
 	const char *operator_contact;           /* for legal complaints; NULL or "": none */
+	const char *member;                     /* the node's own; NULL: none */
 	const struct node_branding *branding;   /* NULL: none */
 };
 

@@ -3,7 +3,9 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "catalog/base/date.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/answer.h"
 #include "node/answer/display.h"
 #include "node/answer/trust.h"
 
@@ -44,25 +46,36 @@ void node_trust_add_warnings(struct node_page *page, const struct catalog_value 
 		add_progress(node_view_map(page->view, "indexing"), summary);
 }
 
-static const char *state_of(const struct catalog_value *member)
+int node_trust_add_problem(const struct node_page *page, struct node_view *parent,
+			   struct catalog_txn *txn, const struct catalog_member *member,
+			   const struct catalog_log_status *status)
 {
-	static const char *const states[] = {"forked", "broken", "empty", "partial"};
-	const char *standing = catalog_value_get_text(member, "standing");
+	const char *state = node_answer_state(status);
+	char date[CATALOG_DATE_BYTES_MAX + 1] = "";
+	struct node_view *view;
 
-	if (strcmp(standing, "suspended") == 0 || strcmp(standing, "expelled") == 0)
-		return standing;
-	for (size_t i = 0; i < sizeof states / sizeof states[0]; i++)
-		if (strcmp(catalog_value_get_text(member, "state"), states[i]) == 0)
-			return states[i];
-	if (!catalog_value_get_bool(member, "old"))
-		return "current";
-	return node_trust_is_hosted(member) ? "overdue" : "silent";
-}
+	if (member->standing != CATALOG_STANDING_MEMBER) {
+		state = catalog_change_standing_word(member->standing);
+	} else if (strcmp(state, "empty") == 0) {
+		return 0;
+	} else if (strcmp(state, "complete") == 0) {
+		struct catalog_details_hosting hosting;
+		struct node_trust_freshness freshness;
+		int r = catalog_details_hosting(txn, member->index, &hosting);
 
-void node_trust_add_state(struct node_view *view, const struct catalog_value *member)
-{
-	node_view_text(view, "state", state_of(member));
-	node_view_number(view, "held", catalog_value_get_int(member, "entries", 0));
-	node_view_number(view, "all", catalog_value_get_int(member, "target", 0));
-	node_view_time(view, "date", NODE_VIEW_DATE, catalog_value_get_text(member, "current"));
+		if (r != 0)
+			return r;
+		freshness = node_trust_judge(member, status, &hosting, page->now_s);
+		if (!freshness.is_old)
+			return 0;
+		if (freshness.current_s > 0)
+			catalog_date_from_seconds(freshness.current_s, date);
+		state = hosting.host[0] != '\0' ? "overdue" : "silent";
+	}
+	view = node_view_map(parent, "problem");
+	node_view_text(view, "state", state);
+	node_view_number(view, "held", (int64_t)status->size);
+	node_view_number(view, "all", (int64_t)status->target_size);
+	node_view_time(view, "date", NODE_VIEW_DATE, date);
+	return 0;
 }

@@ -6,13 +6,16 @@
 #ifndef NODE_HTTP_PAGE_TRUST_H
 #define NODE_HTTP_PAGE_TRUST_H
 
+#include "catalog/ledger/log/log.h"
 #include "node/http/page/page.h"
 
 /* Add the data of warnings.html: forked logs, conflicting amendments, no peers, and the
  * progress of indexing.  summary is that of node/answer/summary.h. */
 void node_trust_add_warnings(struct node_page *page, const struct catalog_value *summary);
 
-/* Add the data of member-state.html: "up to date", "silent since 3 March 2026". */
-void node_trust_add_state(struct node_view *view, const struct catalog_value *member);
+/* Add "problem", for member-state.html, if the member has one.  Returns 0, -ENOMEM, -EIO. */
+int node_trust_add_problem(const struct node_page *page, struct node_view *parent,
+			   struct catalog_txn *txn, const struct catalog_member *member,
+			   const struct catalog_log_status *status);
 
 #endif

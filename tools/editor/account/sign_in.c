@@ -1,8 +1,11 @@
 /* The sign-in page, and signing out. */
 #include <errno.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "node/http/page/order.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/pages.h"
 #include "tools/editor/account/passkey.h"
@@ -18,6 +21,23 @@ static const char *next_page(const struct editor_request *request)
 	return next[0] != '\0' ? next : editor_request_query(request, "next");
 }
 
+/* Add the members that have an editor on this host, each with its own accounts. */
+static void add_hosted(struct editor_request *request)
+{
+	struct node_view *list = node_view_list(request->view, "institutions");
+
+	for (size_t i = 0; i < catalog_charter_member_count(request->charter); i++) {
+		const struct catalog_member *member = catalog_charter_member_at(request->charter, i);
+		char path[PATH_MAX];
+
+		if ((size_t)snprintf(path, sizeof path, "%s/" EDITOR_HOSTED_DIR "/%s",
+				     request->editor->dir, member->name) < sizeof path &&
+		    member->standing != CATALOG_STANDING_EXPELLED && access(path, F_OK) == 0)
+			node_page_member(&request->page, list, NULL, member->name);
+	}
+	node_order_by_name(&request->page, list, "title");
+}
+
 static int render(struct editor_request *request, const char *field, const char *problem)
 {
 	editor_session_add_problem(request, field, problem);
@@ -28,11 +48,18 @@ static int render(struct editor_request *request, const char *field, const char 
 					: request->user.name);
 	if (request->user.name[0] == '\0' && request->editor->hosted[0] == '\0')
 		node_view_text(request->view, "stranger", editor_gate_proxy_user(request));
+	if (request->editor->hosted[0] == '\0' && request->charter != NULL)
+		add_hosted(request);
 	return editor_response_page(request, "account-sign-in", NODE_WORDS("Sign in"));
 }
 
 int editor_sign_in_show(struct editor_request *request)
 {
+	const char *member = editor_request_query(request, "member");
+
+	if (request->editor->hosted[0] == '\0' && editor_settings_is_member(member))
+		return editor_response_redirect(request, NULL, "/" EDITOR_HOSTED_DIR "/%s/sign-in",
+						member);
 	if (request->user.name[0] != '\0' && editor_request_query(request, "again")[0] == '\0')
 		return editor_response_return(request, NULL, next_page(request));
 	return render(request, NULL, NULL);

@@ -7,8 +7,11 @@
 #include "node/http/page/amendment.h"
 #include "node/http/page/search/front.h"
 #include "node/http/page/federation/growth.h"
+#include "node/http/page/join.h"
 #include "node/http/page/order.h"
 #include "node/motion/description.h"
+
+#define UNFOLDED_MAX 3 /* changes of a motion */
 
 /* --- the charter -------------------------------------------------------------------------- */
 
@@ -38,7 +41,10 @@ static void add_motion(struct node_page *page, struct node_view *view,
 	const struct catalog_charter *charter = page->reader.charter;
 	const struct catalog_value *voters = catalog_value_get(motion, "voters");
 	struct node_view *list = node_view_list(view, "voters");
+	int64_t changes = (int64_t)catalog_value_count(catalog_value_get(motion, "changes")) +
+			  catalog_value_get_int(motion, "more", 0);
 
+	node_view_count(view, "folded", changes > UNFOLDED_MAX ? changes : 0);
 	node_view_print(view, "id", "%.16s", catalog_value_get_text(motion, "id"));
 	node_view_text(view, "member", catalog_value_get_text(motion, "title"));
 	node_view_time(view, "date", NODE_VIEW_DATE, catalog_value_get_text(motion, "expires"));
@@ -73,6 +79,7 @@ void node_federation_write(struct node_page *page, const struct catalog_value *s
 	struct catalog_value *profile = catalog_map_new();
 
 	node_front_add_figures(page, status);
+	node_join_add_forms(page);
 	add_council(page);
 	node_description_add_profile(&profile, catalog_charter_profile(page->reader.charter));
 	node_amendment_add_rules(node_view_map(page->view, "rules"), profile);

@@ -4,20 +4,15 @@
 
 #include "node/http/page/page.h"
 
-/* Render the member list, filtered by country and sector (NULL: any).  A long list starts with a
- * choice of countries.  status is the response to "status". */
-void node_members_write(struct node_page *page, const struct catalog_value *status,
-			const char *country, const char *sector);
+/* Render the members that match the parameters q, country and sector.  Both functions return 0,
+ * -ENOMEM, -EIO. */
+int node_members_write(struct node_page *page, struct node_error *ret_error);
 
 /* Render the page of one member of the "members" response.  found has its newest datasets, with
  * facets.  newest is the "show" response for the first of them (NULL: none) and supplies the
  * contact. */
-void node_members_write_one(struct node_page *page, const struct catalog_value *members,
-			    const struct catalog_value *member, const struct catalog_value *found,
-			    const struct catalog_value *newest);
-
-/* Add "application_forms": a link for each member that accepts applications for membership. */
-void node_members_add_application_forms(struct node_page *page,
-					const struct catalog_value *members);
+int node_members_write_one(struct node_page *page, const struct catalog_value *members,
+			   const struct catalog_value *member, const struct catalog_value *found,
+			   const struct catalog_value *newest, struct node_error *ret_error);
 
 #endif

@@ -47,6 +47,7 @@ void node_pages_open(const struct node_http_context *context, struct node_http_r
 						.display_case = context->display_case,
 						.locales = state->locales,
 						.operator_contact = context->operator_contact,
+						.member = context->member,
 						.branding = context->branding};
 
 	node_page_open(ret_page, &reader, &reply->body);
@@ -190,20 +191,14 @@ int node_pages_help(struct node_http_context *context, struct node_http_reply *r
 int node_pages_members(struct node_http_context *context, struct node_http_reply *reply,
 		       struct node_error *ret_error)
 {
-	struct catalog_value *status = NULL;
 	struct node_page page;
-	int r = node_http_api_ask_op(context->session, "status", &status, ret_error);
+	int r;
 
 	node_pages_open(context, reply, &page);
+	r = add_summary(&page, context->session, NULL, ret_error);
 	if (r == 0)
-		r = add_summary(&page, context->session, NULL, ret_error);
-	if (r == 0)
-		node_members_write(&page, status,
-				   node_http_request_parameter(context->request, "country"),
-				   node_http_request_parameter(context->request, "sector"));
-	r = close_page(&page, r, ret_error, reply);
-	catalog_value_free(status);
-	return r;
+		r = node_members_write(&page, ret_error);
+	return close_page(&page, r, ret_error, reply);
 }
 
 static const struct catalog_value *find_member(const struct catalog_value *answer, const char *name)
@@ -228,7 +223,7 @@ static int ask_newest(struct node_session *session, const char *member, const ch
 	begin_request(&fields, "search");
 	catalog_map_text(&fields, "member", member);
 	catalog_map_text(&fields, "sort", "modified");
-	catalog_map_text(&fields, "facets", "theme,format,use,licence");
+	catalog_map_text(&fields, "facets", "availability,industry,format");
 	catalog_map_count(&fields, "limit", NEWEST);
 	if (lang[0] != '\0')
 		catalog_map_text(&fields, "lang", lang);
@@ -255,11 +250,16 @@ int node_pages_member(struct node_http_context *context, struct node_http_reply 
 		      struct node_error *ret_error)
 {
 	const char *name = context->request->member;
-	struct catalog_value *members = NULL, *found = NULL, *newest = NULL;
+	struct catalog_value *fields, *members = NULL, *found = NULL, *newest = NULL;
 	const struct catalog_value *member = NULL;
 	struct node_page page;
-	int r = node_http_api_ask_op(context->session, "members", &members, ret_error);
+	int r = 0;
 
+	if (catalog_charter_member_named(context->charter, name) != NULL) {
+		begin_request(&fields, "members");
+		catalog_map_text(&fields, "with_hosted", name);
+		r = ask(context->session, &fields, &members, ret_error);
+	}
 	node_pages_open(context, reply, &page);
 	if (r == 0 && (member = find_member(members, name)) == NULL)
 		r = node_error_set(ret_error, -ENOENT, "member \"%.40s\" not found", name);
@@ -269,8 +269,8 @@ int node_pages_member(struct node_http_context *context, struct node_http_reply 
 		r = add_summary(&page, context->session, NULL, ret_error);
 	if (r == 0) {
 		newest = show_first(context->session, found);
-		node_members_write_one(&page, catalog_value_get(members, "members"), member, found,
-				       newest);
+		r = node_members_write_one(&page, catalog_value_get(members, "members"), member,
+					   found, newest, ret_error);
 	}
 	r = close_page(&page, r, ret_error, reply);
 	catalog_value_free(members);
@@ -282,7 +282,7 @@ int node_pages_member(struct node_http_context *context, struct node_http_reply 
 int node_pages_federation(struct node_http_context *context, struct node_http_reply *reply,
 			  struct node_error *ret_error)
 {
-	struct catalog_value *status = NULL, *motions = NULL, *growth = NULL, *members = NULL;
+	struct catalog_value *status = NULL, *motions = NULL, *growth = NULL;
 	struct node_page page;
 	int r;
 
@@ -293,15 +293,11 @@ int node_pages_federation(struct node_http_context *context, struct node_http_re
 	if (r == 0)
 		r = node_http_api_ask_op(context->session, "growth", &growth, ret_error);
 	if (r == 0)
-		r = node_http_api_ask_op(context->session, "members", &members, ret_error);
-	node_members_add_application_forms(&page, catalog_value_get(members, "members"));
-	if (r == 0)
 		node_federation_write(&page, status, motions, growth);
 	r = close_page(&page, r, ret_error, reply);
 	catalog_value_free(status);
 	catalog_value_free(motions);
 	catalog_value_free(growth);
-	catalog_value_free(members);
 	return r;
 }
 

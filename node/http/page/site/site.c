@@ -86,3 +86,17 @@ int node_site_privacy(struct node_http_context *context, struct node_http_reply 
 	return answer(context, context->branding != NULL ? &context->branding->privacy : NULL,
 		      NODE_WORDS("Privacy"), reply, ret_error);
 }
+
+int node_site_developers(struct node_http_context *context, struct node_http_reply *reply,
+			 struct node_error *ret_error)
+{
+	struct node_page page;
+
+	(void)ret_error;
+	node_pages_open(context, reply, &page);
+	node_view_text(page.view, "base",
+		       context->base[0] != '\0' ? context->base : context->prefix);
+	node_view_flag(page.view, "has_index", catalog_store_later(context->store) != 0);
+	node_page_render(&page, "developers", node_words_text(page.words, NODE_WORDS("API for developers")));
+	return node_page_close(&page);
+}

@@ -5,6 +5,6 @@
 
 #include "node/http/route.h"
 
-node_http_route_answer node_site_logo, node_site_imprint, node_site_privacy;
+node_http_route_answer node_site_logo, node_site_imprint, node_site_privacy, node_site_developers;
 
 #endif
