@@ -4,9 +4,17 @@
 #include <string.h>
 
 #include "catalog/base/date.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
+#include "catalog/search/mention/topic.h"
 #include "catalog/vocabulary/sector.h"
+
+#define TITLE_FACTOR 3  /* a term counts this much more in a title than in a keyword */
+#define KEYWORDS_MAX 20 /* that are read, in each language */
+
+/* These themes span several sectors, so a title may name a better one. */
+#define BROAD_THEMES "econ educ gove"
 
 static struct catalog_span span_of(const struct catalog_value *text)
 {
@@ -116,23 +124,59 @@ void catalog_index_derive_places(const struct catalog_value *listing, const char
 		add_place(ret_places, titles->places[i]);
 }
 
+static bool has_sector(const char *const *names, size_t count, const char *name)
+{
+	while (count > 0 && strcmp(names[count - 1], name) != 0)
+		count--;
+	return count > 0;
+}
+
 static size_t add_sector(const char *names[CATALOG_THEME_INDUSTRIES], size_t count,
 			 const char *name)
 {
-	if (name == NULL)
+	if (name == NULL || has_sector(names, count, name))
 		return count;
-	for (size_t i = 0; i < count; i++)
-		if (strcmp(names[i], name) == 0)
-			return count;
 	assert(count < CATALOG_THEME_INDUSTRIES);
 	names[count] = name;
 	return count + 1;
+}
+
+/* Score a map from language to a text, or to a list of texts. */
+static void score_texts(const struct catalog_value *map, unsigned factor,
+			unsigned scores[CATALOG_THEME_INDUSTRIES])
+{
+	for (size_t i = 0; i < catalog_value_count(map); i++) {
+		const char *tag = "und";
+		const struct catalog_value *texts = catalog_value_at(map, i, &tag);
+
+		if (catalog_value_type(texts) == CATALOG_VALUE_STRING)
+			catalog_topic_score(span_of(texts), tag, factor, scores);
+		for (size_t k = 0; k < catalog_value_count(texts) && k < KEYWORDS_MAX; k++)
+			catalog_topic_score(span_of(catalog_value_at(texts, k, NULL)), tag, factor,
+					    scores);
+	}
+}
+
+/* The industry with the highest score above minimum, or NULL. */
+static const char *best_sector(const unsigned scores[CATALOG_THEME_INDUSTRIES], unsigned minimum)
+{
+	const char *best = NULL;
+
+	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
+		if (scores[i] > minimum) {
+			minimum = scores[i];
+			best = catalog_theme_industry(i)->name;
+		}
+	return best;
 }
 
 size_t catalog_index_derive_sectors(const struct catalog_value *listing, const char *member_sector,
 				    const char *ret_names[CATALOG_THEME_INDUSTRIES])
 {
 	const struct catalog_value *themes = catalog_value_get(listing, "theme");
+	unsigned scores[CATALOG_THEME_INDUSTRIES] = {0};
+	const char *best;
+	bool is_specific = false;
 	size_t count = 0;
 
 	for (size_t i = 0; i < catalog_value_count(themes); i++) {
@@ -141,9 +185,29 @@ size_t catalog_index_derive_sectors(const struct catalog_value *listing, const c
 		struct catalog_theme found[CATALOG_THEME_PARTS_MAX];
 		size_t parts = catalog_theme_find_all((const char *)tail.bytes, tail.len, found);
 
-		for (size_t k = 0; k < parts; k++)
+		if (parts == 0)
+			catalog_topic_score(tail, "und", 1, scores);
+		for (size_t k = 0; k < parts; k++) {
 			count = add_sector(ret_names, count, found[k].industry);
+			is_specific |= found[k].industry != NULL &&
+				       (found[k].code == NULL ||
+					!catalog_one_of_words(found[k].code, BROAD_THEMES));
+		}
 	}
-	return count > 0 ? count
-			 : add_sector(ret_names, 0, catalog_sector_of_member(member_sector));
+	if (is_specific)
+		return count;
+	score_texts(catalog_value_get(listing, "title"), TITLE_FACTOR, scores);
+	if (count > 0) {
+		for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
+			if (has_sector(ret_names, count, catalog_theme_industry(i)->name))
+				scores[i] += TITLE_FACTOR; /* a theme is worth a hint */
+		best = best_sector(scores, 2 * TITLE_FACTOR - 1);
+		return best != NULL && !has_sector(ret_names, count, best)
+			       ? add_sector(ret_names, 0, best)
+			       : count;
+	}
+	score_texts(catalog_value_get(listing, "keyword"), 1, scores);
+	best = best_sector(scores, TITLE_FACTOR - 1);
+	return add_sector(ret_names, 0,
+			  best != NULL ? best : catalog_sector_of_member(member_sector));
 }
