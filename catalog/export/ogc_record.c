@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/bounds.h"
 #include "catalog/base/count.h"
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
@@ -93,53 +94,6 @@ static void add_link(struct record *record, const char *rel, const char *href, c
 
 /* --- space and time ------------------------------------------------------------------------- */
 
-static bool read_box(const struct catalog_value *place, double ret_box[SIDES])
-{
-	const struct catalog_value *box = catalog_value_get(place, "bbox");
-
-	if (catalog_value_count(box) != SIDES)
-		return false;
-	for (size_t i = 0; i < SIDES; i++) {
-		const struct catalog_value *side = catalog_value_at(box, i, NULL);
-
-		if (catalog_value_type(side) != CATALOG_VALUE_INT &&
-		    catalog_value_type(side) != CATALOG_VALUE_DOUBLE)
-			return false;
-		ret_box[i] = catalog_value_double(side);
-	}
-	return true;
-}
-
-/* The box around all places.  If it crosses the date line, its east side is beyond 180. */
-static bool find_box(const struct catalog_value *places, double ret_box[SIDES])
-{
-	bool crosses = false, has_box = false;
-	double box[SIDES];
-
-	for (size_t i = 0; i < catalog_value_count(places); i++)
-		if (read_box(catalog_value_at(places, i, NULL), box) && box[WEST] > box[EAST])
-			crosses = true;
-	for (size_t i = 0; i < catalog_value_count(places); i++) {
-		if (!read_box(catalog_value_at(places, i, NULL), box))
-			continue;
-		if (box[WEST] > box[EAST]) {
-			box[EAST] += 360;
-		} else if (crosses && box[EAST] < 0) {
-			box[WEST] += 360;
-			box[EAST] += 360;
-		}
-		for (size_t k = 0; k < SIDES; k++)
-			if (!has_box || (k < EAST ? box[k] < ret_box[k] : box[k] > ret_box[k]))
-				ret_box[k] = box[k];
-		has_box = true;
-	}
-	if (has_box && ret_box[EAST] - ret_box[WEST] >= 360) {
-		ret_box[WEST] = -180;
-		ret_box[EAST] = 180;
-	}
-	return has_box;
-}
-
 static struct catalog_value *numbers(struct record *record, const double *values, size_t count)
 {
 	struct catalog_value *list = catalog_value_new_list();
@@ -156,12 +110,15 @@ static void add_geometry(struct record *record, struct catalog_value **feature)
 	static const int corners[][2] = {
 		{WEST, SOUTH}, {EAST, SOUTH}, {EAST, NORTH}, {WEST, NORTH}, {WEST, SOUTH}};
 	struct catalog_value *ring, *polygon;
-	double box[SIDES] = {0};
+	struct catalog_bounds all;
+	double box[SIDES];
 
-	if (!find_box(catalog_value_get(record->listing, "spatial"), box)) {
+	if (!catalog_bounds_merge(catalog_value_get(record->listing, "spatial"), &all)) {
 		catalog_map_null(feature, "geometry");
 		return;
 	}
+	memcpy(box, (double[]){all.west, all.south, catalog_bounds_reach(&all), all.north},
+	       sizeof box);
 	ring = catalog_value_new_list();
 	for (size_t i = 0; i < COUNT(corners); i++)
 		catalog_map_push(
@@ -170,8 +127,7 @@ static void add_geometry(struct record *record, struct catalog_value **feature)
 	polygon = catalog_map_of("coordinates", list_of(record, ring));
 	catalog_map_text(&polygon, "type", "Polygon");
 	catalog_map_value(feature, "geometry", polygon);
-	if (box[EAST] > 180)
-		box[EAST] -= 360;
+	box[EAST] = all.east;
 	catalog_map_value(feature, "bbox", numbers(record, box, SIDES));
 	catalog_map_put(&record->error, record->properties, "extent",
 			catalog_map_of("spatial",

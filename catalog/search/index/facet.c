@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "catalog/base/one_of.h"
+#include "catalog/base/bounds.h"
 #include "catalog/base/date.h"
 #include "catalog/base/casefold.h"
 #include "catalog/base/scan.h"
@@ -127,34 +128,6 @@ static const char *text_of(const struct catalog_value *map, const char *key)
 	return catalog_value_text(catalog_value_get(map, key));
 }
 
-static void read_bbox(const struct catalog_value *place, struct catalog_index_numbers *numbers)
-{
-	const struct catalog_value *bbox = catalog_value_get(place, "bbox");
-	double corners[4];
-
-	if (catalog_value_type(bbox) != CATALOG_VALUE_LIST || catalog_value_count(bbox) != 4)
-		return;
-	for (size_t i = 0; i < 4; i++) {
-		const struct catalog_value *corner = catalog_value_at(bbox, i, NULL);
-
-		if (catalog_value_type(corner) != CATALOG_VALUE_INT &&
-		    catalog_value_type(corner) != CATALOG_VALUE_DOUBLE)
-			return;
-		corners[i] = catalog_value_double(corner);
-	}
-	if (isnan(numbers->bbox[0])) {
-		for (size_t i = 0; i < 4; i++)
-			numbers->bbox[i] = (float)corners[i];
-		return;
-	}
-	for (size_t i = 0; i < 2; i++) { /* several places: the box around all */
-		if ((float)corners[i] < numbers->bbox[i])
-			numbers->bbox[i] = (float)corners[i];
-		if ((float)corners[i + 2] > numbers->bbox[i + 2])
-			numbers->bbox[i + 2] = (float)corners[i + 2];
-	}
-}
-
 void catalog_index_facet_numbers(const struct catalog_value *listing, int64_t signed_s,
 				 struct catalog_index_numbers *ret_numbers)
 {
@@ -167,9 +140,12 @@ void catalog_index_facet_numbers(const struct catalog_value *listing, int64_t si
 		.start = CATALOG_INDEX_FACET_NO_DAY,
 		.end = CATALOG_INDEX_FACET_NO_DAY,
 		.bbox = {NAN, NAN, NAN, NAN}};
+	struct catalog_bounds box;
 
-	for (size_t i = 0; i < catalog_value_count(spatial); i++)
-		read_bbox(catalog_value_at(spatial, i, NULL), &numbers);
+	if (catalog_bounds_merge(spatial, &box))
+		memcpy(numbers.bbox,
+		       (float[]){(float)box.west, (float)box.south, (float)box.east, (float)box.north},
+		       sizeof numbers.bbox);
 	for (size_t i = 0; i < catalog_value_count(temporal); i++) {
 		const struct catalog_value *time = catalog_value_at(temporal, i, NULL);
 		int32_t start =

@@ -17,6 +17,8 @@ static bool meets_box(const struct catalog_index_leaf *leaf, const float box[4])
 		return false;
 	if (leaf->within) {
 		south_north = box[1] >= asked[1] && box[3] <= asked[3];
+		if (asked[0] <= -180 && asked[2] >= 180)
+			return south_north;
 		if (!crosses)
 			return south_north && !own_crosses && box[0] >= asked[0] &&
 			       box[2] <= asked[2];

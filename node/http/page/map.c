@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/bounds.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/names.h"
 
@@ -93,28 +94,9 @@ struct box {
 	double west, south, east, north; /* east may be over 180 */
 };
 
-static bool read_box(const struct catalog_value *place, struct box *ret_box)
+static struct box unwrap(const struct catalog_bounds *box)
 {
-	const struct catalog_value *bbox = catalog_value_get(place, "bbox");
-	double sides[4];
-
-	if (catalog_value_count(bbox) != 4)
-		return false;
-	for (size_t i = 0; i < 4; i++) {
-		const struct catalog_value *side = catalog_value_at(bbox, i, NULL);
-
-		if (catalog_value_type(side) != CATALOG_VALUE_INT &&
-		    catalog_value_type(side) != CATALOG_VALUE_DOUBLE)
-			return false;
-		sides[i] = catalog_value_double(side);
-	}
-	if (!(fabs(sides[0]) <= 180) || !(fabs(sides[2]) <= 180) || !(fabs(sides[1]) <= 90) ||
-	    !(fabs(sides[3]) <= 90))
-		return false;
-	*ret_box = (struct box){sides[0], sides[1], sides[2], sides[3]};
-	if (ret_box->east < ret_box->west)
-		ret_box->east += 360;
-	return true;
+	return (struct box){box->west, box->south, catalog_bounds_reach(box), box->north};
 }
 
 /* A box, which one must see however small it is; over the date line it stands at both ends. */
@@ -151,28 +133,26 @@ static struct box frame_of(const struct box *all)
 
 void node_map_add_places(struct node_view *parent, const struct catalog_value *places)
 {
-	struct box boxes[BOXES_MAX], all = {0}, frame;
+	struct catalog_bounds bounds;
+	struct box box, frame;
 	struct node_view *list;
-	size_t count = 0;
 
-	for (size_t i = 0; i < catalog_value_count(places) && count < BOXES_MAX; i++) {
-		struct box *box = &boxes[count];
-
-		if (!read_box(catalog_value_at(places, i, NULL), box))
-			continue;
-		all.west = count == 0 ? box->west : fmin(all.west, box->west);
-		all.south = count == 0 ? box->south : fmin(all.south, box->south);
-		all.east = count == 0 ? box->east : fmax(all.east, box->east);
-		all.north = count == 0 ? box->north : fmax(all.north, box->north);
-		count++;
-	}
-	if (count == 0)
+	if (!catalog_bounds_merge(places, &bounds))
 		return;
-	frame = frame_of(&all);
+	box = unwrap(&bounds);
+	if (box.east > 180) /* the map ends at the date line, so it shows both ends */
+		box = (struct box){-180, box.south, 180, box.north};
+	frame = frame_of(&box);
 	list = node_view_list(add_map(parent, frame.west, frame.north, frame.east, frame.south),
 			      "boxes");
-	for (size_t i = 0; i < count; i++)
-		add_box(list, &boxes[i], frame.east);
+	for (size_t i = 0, count = 0; i < catalog_value_count(places) && count < BOXES_MAX; i++) {
+		if (!catalog_bounds_read(
+			    catalog_value_get(catalog_value_at(places, i, NULL), "bbox"), &bounds))
+			continue;
+		box = unwrap(&bounds);
+		add_box(list, &box, frame.east);
+		count++;
+	}
 }
 
 /* Read "west,south,east,north". */
