@@ -145,6 +145,9 @@ UNIT_TESTS += %D%/search/index/test_fields
 %C%_search_index_test_fields_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/search/index/test_bits
 %C%_search_index_test_bits_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_derive
+%C%_search_index_test_derive_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/search/index/test_facet
 %C%_search_index_test_facet_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/search/index/test_list
@@ -173,6 +176,9 @@ UNIT_TESTS += %D%/search/index/test_words
 %C%_search_index_test_words_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/search/index/test_index_query
 %C%_search_index_test_index_query_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
+UNIT_TESTS += %D%/base/test_bounds
+%C%_base_test_bounds_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/base/test_date
 %C%_base_test_date_LDADD = $(CATALOG) $(CMOCKA_LIBS)

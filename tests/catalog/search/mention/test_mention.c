@@ -163,7 +163,7 @@ static void test_titles(void **state)
 		{"en", "US", "Schools in Georgia", "Georgia=US-GA"},
 		{"en", "GE", "Schools in Georgia", "Georgia=GE"},
 		{"en", "FR", "Schools in Georgia", ""},
-		{"en", "GB", "Gulf of Mexico, Australian waters", ""},
+		{"en", "GB", "Gulf of Mexico, Australian waters", "Australian=AU"},
 		{"en", "GB", "Prices in US$", ""},
 		{"en", "GB", "TELL US MORE", ""},
 		{"und", NULL, "Comercio con Alemania", "Alemania=DE"},
@@ -185,7 +185,7 @@ static void test_coverage(void **state)
 	struct catalog_mention_coverage coverage = {0};
 
 	(void)state;
-	catalog_mention_add_title(&coverage, span("New Jersey, Africa"), "en", NULL);
+	catalog_mention_add_title(&coverage, span("New Jersey, Africa, Australian waters"), "en", NULL);
 	assert_true(coverage.country_count == 0 && !coverage.has_years);
 	catalog_mention_add_title(&coverage, span("Kenya 2015 and 2011"), "en", NULL);
 	catalog_mention_add_title(&coverage, span("Kenia, Peru 2013"), "de", NULL);

@@ -1,0 +1,126 @@
+/* The places and sectors that the index derives for a listing. */
+#include "tests/test.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/json.h"
+#include "catalog/search/index/derive.h"
+#include "catalog/vocabulary/sector.h"
+
+#define TITLE(language, text) "'title':{'" language "':'" text "'}"
+
+struct example {
+	const char *fields, *member, *expected;
+};
+
+/* Single quotes stand for double ones. */
+static struct catalog_value *listing_of(const char *fields)
+{
+	struct catalog_json_error error;
+	struct catalog_value *listing;
+	char json[400];
+	int len = snprintf(json, sizeof json, "{%s}", fields);
+
+	for (char *quote; (quote = strchr(json, '\'')) != NULL;)
+		*quote = '"';
+	assert_int_equal(catalog_json_read((struct catalog_span){(uint8_t *)json, (size_t)len},
+					   &listing, &error),
+			 0);
+	return listing;
+}
+
+static void append(char text[100], const char *word)
+{
+	size_t len = strlen(text);
+
+	(void)snprintf(text + len, 100 - len, "%s%s", len > 0 ? " " : "", word);
+}
+
+static void test_places(void **state)
+{
+	static const struct example examples[] = {
+		{TITLE("en", "Rainfall"), "KE", ""},
+		{TITLE("en", "Exports to Brazil"), "AR", "BR"},
+		{TITLE("en", "Moroccan folk tales"), "SA", "MA"},
+		{TITLE("en", "German word list"), "SA", ""},
+		{TITLE("en", "Crop maps of Africa"), "US", ""},
+		{TITLE("de", "Brunnen in Hamburg"), "DE", "DE"},
+		{TITLE("en", "Letters to Victoria"), "KE", ""},
+		{TITLE("en", "Ports of Peru") ",'spatial':[{'country':'CL'},{'country':'CL'}]", "AR",
+		 "CL"},
+		{TITLE("en", "Ports of Peru") ",'spatial':[{'name':{'en':'Nairobi'}}]", "", "KE"},
+		{TITLE("en", "Ports of Peru") ",'spatial':[{'name':{'en':'National'}}]", "AR", "PE"},
+		{"'spatial':[{'name':{'en':'Northern parts of Ghana'}}]", "FR", "GH"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof examples / sizeof *examples; i++) {
+		struct catalog_value *listing = listing_of(examples[i].fields);
+		struct catalog_index_derive_places places;
+		char text[100] = "";
+
+		catalog_index_derive_places(listing, examples[i].member, NULL, &places);
+		for (size_t k = 0; k < places.count; k++)
+			append(text, places.codes[k]);
+		assert_string_equal(text, examples[i].expected);
+		catalog_value_free(listing);
+	}
+}
+
+static void test_sectors(void **state)
+{
+	static const struct example examples[] = {
+		{TITLE("en", "Table 4"), "", ""},
+		{TITLE("en", "Table 4"), "Retail", "trade"},
+		{TITLE("en", "Hospitals by district"), "Retail", "health"},
+		{TITLE("de", "Kreiskrankenhaus Nord"), "", "health"},
+		{TITLE("zh-Hant", "各區發電量"), "", "energy"},
+		{TITLE("und", "Mavuno ya mahindi"), "", "agriculture"},
+		{TITLE("en", "Machine learning"), "", "information"},
+		{TITLE("en", "Business cards"), "", ""},
+		{TITLE("en", "Table 4") ",'keyword':{'en':['wheat','barley']}", "", "agriculture"},
+		{TITLE("en", "Table 4") ",'keyword':{'en':['wheat']}", "energy", "energy"},
+		{TITLE("en", "Hospitals") ",'theme':['TRAN','Energy','tran']", "", "transport energy"},
+		{TITLE("en", "Table 4") ",'theme':['ECON']", "health", "finance"},
+		{TITLE("en", "Steel factories") ",'theme':['ECON']", "", "manufacturing"},
+		{TITLE("en", "Bank loans for wheat") ",'theme':['ECON']", "", "finance"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof examples / sizeof *examples; i++) {
+		struct catalog_value *listing = listing_of(examples[i].fields);
+		const char *names[CATALOG_THEME_INDUSTRIES];
+		size_t count = catalog_index_derive_sectors(listing, examples[i].member, names);
+		char text[100] = "";
+
+		for (size_t k = 0; k < count; k++)
+			append(text, names[k]);
+		assert_string_equal(text, examples[i].expected);
+		catalog_value_free(listing);
+	}
+}
+
+static void test_sectors_of_members(void **state)
+{
+	static const char *const words[][2] = {
+		{"Research", "science"},  {"STATISTICS", "government"},
+		{"environment", "water"}, {"Information  technology", "information"},
+		{"Santé", "health"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+		assert_string_equal(catalog_sector_of_member(words[i][0]), words[i][1]);
+	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++) {
+		const struct catalog_theme_industry *industry = catalog_theme_industry(i);
+
+		assert_string_equal(catalog_sector_of_member(industry->name), industry->name);
+		assert_string_equal(catalog_sector_of_member(industry->title), industry->name);
+	}
+	assert_null(catalog_sector_of_member("general"));
+	assert_null(catalog_sector_of_member(""));
+}
+
+TEST_MAIN("derive", cmocka_unit_test(test_places), cmocka_unit_test(test_sectors),
+	  cmocka_unit_test(test_sectors_of_members))
