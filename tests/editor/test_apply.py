@@ -73,6 +73,9 @@ def test_form() -> str:
         page = site.requester().post("/apply", {**APPLICATION, name: value})
         assert page.status == 422 and f'href="#{name}"' in page.html, page
         assert all(page.forms[0].fields[key] == text for key, text in APPLICATION.items() if key != name), page
+    page = site.requester().post("/apply", {**APPLICATION, "sector": "research", "email": "x"})
+    assert page.forms[0].fields["sector"] == "science" and 'href="#sector"' not in page.html, page
+    assert "Mining and manufacturing" in page.text and "Santé et" in site.requester().get("/apply?lang=fr").text
     form = site.requester().get("/apply")
     for _ in range(2):
         page = form.submit("Send", {**APPLICATION, "institution": TITLE, "short_name": "MoH"})

@@ -11,6 +11,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/region.h"
+#include "catalog/vocabulary/sector.h"
 #include "catalog/vocabulary/theme.h"
 #include "node/answer/display_case.h"
 #include "node/branding/branding.h"
@@ -30,20 +31,14 @@ static const char *theme_of(const char *value)
 	return label;
 }
 
-/* What members say of their sector is their own; these are the usual ones. */
+/* The one of the 14 sectors that a member's own word belongs to, or NULL. */
 static const char *sector_of(const char *value)
 {
-	static const char *const sectors[] = {
-		NODE_WORDS("Statistics"), NODE_WORDS("Research"),    NODE_WORDS("Government"),
-		NODE_WORDS("Health"),     NODE_WORDS("Education"),   NODE_WORDS("Agriculture"),
-		NODE_WORDS("Finance"),    NODE_WORDS("Environment"), NODE_WORDS("Energy"),
-		NODE_WORDS("Transport"),  NODE_WORDS("General"),
-	};
+	const char *industry = catalog_sector_of_member(value);
 
-	for (size_t i = 0; i < sizeof sectors / sizeof sectors[0]; i++)
-		if (strcasecmp(sectors[i], value) == 0)
-			return sectors[i];
-	return NULL;
+	if (industry != NULL)
+		return theme_of(industry);
+	return strcasecmp(value, "general") == 0 ? NODE_WORDS("General") : NULL;
 }
 
 /* The label of a term in catalog/data/frequency_terms.txt; any other value is returned as it is. */

@@ -150,7 +150,7 @@ const steps = {
 		await scene.see(applicant, "apply", "#send");
 		for (const [name, text] of Object.entries(FORM)) await applicant.type(`[name=${name}]`, text);
 		await applicant.select("#country", "MW");
-		await applicant.select("#sector", "environment");
+		await applicant.select("#sector", "water");
 		scene.sector = await applicant.text("#sector :checked");
 		await applicant.press("#host-yes");
 		await applicant.follow("#send");

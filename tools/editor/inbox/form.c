@@ -14,6 +14,8 @@
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/reader_country.h"
+#include "catalog/vocabulary/sector.h"
+#include "catalog/vocabulary/theme.h"
 #include "tools/command/call.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/hosted/enrolment.h"
@@ -108,6 +110,22 @@ static void make_key(char ret_key[CATALOG_HASH_HEX_BYTES])
 	catalog_hash_to_hex(&random, ret_key);
 }
 
+static void add_sectors(struct editor_request *request, struct node_view *field)
+{
+	const char *chosen = catalog_sector_of_member(editor_request_field(request, "sector"));
+	struct node_view *options = node_view_list(field, "options");
+
+	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++) {
+		const struct catalog_theme_industry *sector = catalog_theme_industry(i);
+		struct node_view *option = node_view_map(options, NULL);
+
+		node_view_text(option, "value", sector->name);
+		node_page_label(&request->page, option, "label", sector->title);
+		node_view_flag(option, "selected",
+			       chosen != NULL && strcmp(chosen, sector->name) == 0);
+	}
+}
+
 static int show_application(struct editor_request *request, const struct form *form)
 {
 	struct catalog_value *country =
@@ -140,6 +158,8 @@ static int show(struct editor_request *request, const struct form *form)
 
 		node_view_text(field, "anchor", fields[i].name);
 		node_view_text(field, "value", editor_request_field(request, fields[i].name));
+		if (i == SECTOR)
+			add_sectors(request, field);
 		if (form->errors[i] == NULL)
 			continue;
 		node_page_label(&request->page, field, "error", form->errors[i]);
