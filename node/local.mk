@@ -111,6 +111,7 @@ libnode_a_SOURCES = \
 	%D%/http/framing.c %D%/http/framing.h \
 	%D%/http/http.c %D%/http/http.h \
 	%D%/http/api/api.c %D%/http/api/api.h \
+	%D%/http/api/coverage.c %D%/http/api/coverage.h \
 	%D%/http/ckan/call.c %D%/http/ckan/call.h \
 	%D%/http/ckan/ckan.c %D%/http/ckan/ckan.h \
 	%D%/http/ckan/complete.c %D%/http/ckan/complete.h \
@@ -330,7 +331,7 @@ libnode_a_SOURCES = \
 
 # What the pages say, and look like, stands in files of its own, which become C.
 PAGE_STYLES = %D%/http/page/assets/style.css %D%/http/page/assets/search.css %D%/http/page/assets/dataset.css \
-	%D%/http/page/assets/hits.css %D%/http/page/assets/federation.css
+	%D%/http/page/assets/hits.css %D%/http/page/assets/federation.css %D%/http/page/assets/coverage.css
 EXTRA_DIST += %D%/http/page/assets/embed.awk $(PAGE_STYLES) %D%/http/page/assets/script.js \
 	%D%/http/page/assets/world.svg %D%/http/page/places.inc %D%/http/page/words.awk %D%/http/page/words
 nodist_libnode_a_SOURCES = %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
@@ -339,7 +340,7 @@ CLEANFILES += %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 %D%/http/page/assets/embedded.c: %D%/http/page/assets/embed.awk $(PAGE_STYLES) \
 		%D%/http/page/assets/script.js %D%/http/page/assets/world.svg
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && cd $(srcdir)/%D%/http/page/assets && \
-		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css search.css hits.css dataset.css federation.css \
+		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css search.css hits.css dataset.css federation.css coverage.css \
 		NAME=node_embedded_script script.js NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
 
 # Looked at each time, so that a new language is a file and nothing else.

@@ -10,7 +10,9 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/search/query/index.h"
+#include "catalog/search/query/left_out.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/search/index/later.h"
 #include "catalog/vocabulary/region.h"
@@ -26,24 +28,30 @@
 
 struct table {
 	uint64_t counts[COUNTRIES][COLUMNS]; /* column 0: all */
+	uint64_t unplaced;                   /* if by_place */
+	bool by_place; /* by the facets place and industry, instead of country and theme */
 	bool is_partial;
 };
 
-static struct node_memo last_table = NODE_MEMO_OF(struct table, 1);
+static struct node_memo last_table = NODE_MEMO_OF(struct table, 2);
 
-/* Count the listings with any of the themes (one per line; NULL: all) by country, in a column. */
-static int count(struct catalog_txn *txn, const char *theme, size_t column, struct table *table,
-		 const char **why)
+/* Count the listings with any of the industries (one per line; NULL: all) by country, in a column.
+ */
+static int count(struct catalog_txn *txn, const char *industries, size_t column,
+		 struct table *table, const char **why)
 {
-	const struct catalog_query query = {.text = "",
-					    .values[CATALOG_INDEX_FACET_THEME] = theme,
-					    .facets = UINT32_C(1) << CATALOG_INDEX_FACET_COUNTRY,
-					    .facet_values = CATALOG_INDEX_VALUES_MAX,
-					    .limit = 1};
+	int rows = table->by_place ? CATALOG_INDEX_FACET_PLACE : CATALOG_INDEX_FACET_COUNTRY;
+	struct catalog_query query = {.text = "",
+				      .facets = UINT32_C(1) << rows,
+				      .facet_values = CATALOG_INDEX_VALUES_MAX,
+				      .limit = 1};
 	struct catalog_found found = {0};
-	int r = catalog_index_find(txn, &query, &found, why);
-	const struct catalog_facet *facet = &found.facets[CATALOG_INDEX_FACET_COUNTRY];
+	const struct catalog_facet *facet = &found.facets[rows];
+	int r;
 
+	query.values[table->by_place ? CATALOG_INDEX_FACET_INDUSTRY : CATALOG_INDEX_FACET_THEME] =
+		industries;
+	r = catalog_index_find(txn, &query, &found, why);
 	for (size_t i = 0; r == 0 && i < facet->count; i++) {
 		const char *code = facet->values[i].value;
 
@@ -59,13 +67,25 @@ static int count(struct catalog_txn *txn, const char *theme, size_t column, stru
 	return r;
 }
 
+/* Every filter by place leaves out the same listings for naming none. */
+static int count_unplaced(struct catalog_txn *txn, struct table *table)
+{
+	const struct catalog_query query = {.text = "", .values[CATALOG_INDEX_FACET_PLACE] = "AQ"};
+	struct catalog_found found = {0};
+	int r = catalog_index_left_out_count(txn, &query, CATALOG_INDEX_FACET_PLACE, &found,
+					     &table->unplaced);
+
+	table->is_partial = table->is_partial || found.partial;
+	return r;
+}
+
 static int count_all(struct catalog_txn *txn, struct table *table, const char **why)
 {
 	struct catalog_buffer any = {0};
 	struct catalog_hash key;
 	int r;
 
-	node_memo_key(txn, "", 0, &key);
+	node_memo_key(txn, &table->by_place, sizeof table->by_place, &key);
 	if (node_memo_get(&last_table, &key, table))
 		return 0;
 	r = count(txn, NULL, 0, table, why);
@@ -79,6 +99,8 @@ static int count_all(struct catalog_txn *txn, struct table *table, const char **
 	}
 	if (r == 0)
 		r = count(txn, (const char *)any.bytes, ANY, table, why);
+	if (r == 0 && table->by_place)
+		r = count_unplaced(txn, table);
 	if (r == 0 && !table->is_partial)
 		node_memo_put(&last_table, &key, table);
 	catalog_buffer_close(&any);
@@ -150,15 +172,20 @@ int node_coverage_answer(const struct node_control_options *options,
 			 struct node_error *ret_error)
 {
 	struct catalog_value *countries = NULL;
-	struct table *table = calloc(1, sizeof *table);
+	const char *by = catalog_value_get_text(request, "by");
+	bool by_place = strcmp(by, "place") == 0;
+	struct table *table;
 	struct catalog_value *fields;
 	struct catalog_txn *txn;
 	bool is_partial;
-	uint64_t missing = 0;
+	uint64_t missing = 0, unplaced;
 	const char *why = "";
 	int r;
 
-	(void)request; /* takes nothing */
+	if (!by_place && by[0] != '\0' && strcmp(by, "country") != 0)
+		return node_error_set(ret_error, -EINVAL,
+				      "by: \"%.40s\" is not valid; expected country or place", by);
+	table = calloc(1, sizeof *table);
 	if (table == NULL)
 		return node_answer_failed(ret_error, -ENOMEM, "coverage");
 	r = node_answer_begin(options, &txn, "coverage", ret_error);
@@ -166,6 +193,7 @@ int node_coverage_answer(const struct node_control_options *options,
 		free(table);
 		return r;
 	}
+	table->by_place = by_place;
 	r = count_all(txn, table, &why);
 	if (r == 0)
 		r = catalog_index_later_count(txn, &missing);
@@ -178,11 +206,14 @@ int node_coverage_answer(const struct node_control_options *options,
 	for (size_t i = 0; i < COUNTRIES && r == 0; i++)
 		if (table->counts[i][0] > 0 || is_country(i))
 			r = add_country(table, i, countries);
+	unplaced = table->unplaced;
 	free(table);
 	if (r == 0) {
 		fields = catalog_map_new();
 		catalog_map_value(&fields, "countries", countries);
 		catalog_map_bool(&fields, "partial", is_partial);
+		if (by_place)
+			catalog_map_count(&fields, "unplaced", unplaced);
 		countries = NULL; /* taken */
 		r = catalog_map_close(&fields, ret_answer);
 	}

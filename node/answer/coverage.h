@@ -10,7 +10,7 @@
 #include "node/answer/control.h"
 
 /* Handle "coverage".
- * Returns 0, -EPROTONOSUPPORT (the index has another version), -ENOMEM, -EIO. */
+ * Returns 0, -EINVAL, -EPROTONOSUPPORT (the index has another version), -ENOMEM, -EIO. */
 int node_coverage_answer(const struct node_control_options *options,
 			 const struct catalog_value *request, struct catalog_value **ret_answer,
 			 struct node_error *ret_error);

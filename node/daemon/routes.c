@@ -8,6 +8,7 @@
 #include "node/hosting/limits.h"
 #include "node/http/api/api.h"
 #include "node/http/api/bundles.h"
+#include "node/http/api/coverage.h"
 #include "node/http/api/feeds.h"
 #include "node/http/api/follow.h"
 #include "node/http/api/llms.h"
@@ -143,7 +144,7 @@ static const struct node_http_route reads[] = {
 	 .summary = "Export all search results as BibTeX"},
 	{.path = "/coverage.csv",
 	 .forms = {NODE_HTTP_REQUEST_CSV},
-	 .parameters = "",
+	 .parameters = "by",
 	 .has_state_tag = true,
 	 .answer = node_pages_coverage_csv,
 	 .name = "gaps",
@@ -448,9 +449,9 @@ static const struct node_http_route reads[] = {
 	 .shape = "map"},
 	{.path = "/api/v1/coverage",
 	 .forms = {NODE_HTTP_REQUEST_JSON},
-	 .parameters = "",
+	 .parameters = "by",
 	 .has_state_tag = true,
-	 .answer = node_http_api_coverage,
+	 .answer = node_http_coverage_answer,
 	 .name = "coverage",
 	 .summary = "Count datasets by country and industry",
 	 .shape = COVERAGE_SHAPE},

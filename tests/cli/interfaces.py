@@ -285,8 +285,19 @@ def test_coverage() -> None:
     for country, unclassified, gaps in ("FR", 18, "unknown"), ("TW", 0, "known"), ("UG", 0, "known"):
         assert (rows[country]["unclassified"], rows[country]["gaps"]) == (unclassified, gaps), rows[country]
         assert (table[country]["unclassified"], table[country]["gaps"]) == (str(unclassified), gaps)
-    marks = {re.findall(r"country=(\w+)", row)[0]: row.count(">?") for row in get("/coverage").split("<tr>")[2:]}
-    assert marks == {"KE": 13, "FR": 14, "TW": 0}, marks
+    assert "unplaced" not in json.loads(get("/api/v1/coverage?by=country"))
+    placed = json.loads(get("/api/v1/coverage?by=place"))
+    counts = {row["country"]: row["datasets"] for row in placed["countries"] if row["datasets"]}
+    assert set(counts) == {"FR", "TW"} and rows["KE"]["datasets"] > 0, counts  # KE is only the member's
+    assert placed["unplaced"] == json.loads(get("/api/v1/search"))["total"] - sum(counts.values())
+    table = {row["country"]: row for row in csv.DictReader(io.StringIO(get("/coverage.csv?by=place")))}
+    assert (table["KE"]["datasets"], table["FR"]["datasets"]) == ("0", str(counts["FR"]))
+    page = get("/coverage")
+    assert ">?" not in page and f"in this table: {placed['unplaced']:,}." in re.sub("<[^>]*>", "", page)
+    links = re.findall(r'href="/\?(place=[^"]*)">(\d+)<', page)
+    assert "place=FR&amp;industry=transport" in dict(links), links
+    for query, count in links:
+        assert json.loads(get("/api/v1/search?" + query.replace("&amp;", "&")))["total"] == int(count), query
 
 
 if len(sys.argv) == 1:

@@ -41,7 +41,7 @@ PARAMETERS = {
 # These only narrow, page or format a response that the walk also requests without them.
 NARROWING = set("""access after bbox bom box cursor doi east frequency from keyword language licence may north offset
     others publisher purpose region sector south theme time to use v values west where year""".split())
-NARROWING |= {"datetime", "externalIds", "f"}
+NARROWING |= {"datetime", "externalIds", "f", "availability", "by", "coordinates", "industry", "permits", "place"}
 # Harvesters need the id of a hidden listing to delete their copy.
 REPORTS_DELETIONS = ("/oai", "/api/v1/changes.ndjson")
 

@@ -62,6 +62,9 @@ static const struct parameter {
 	{"values", "Maximum number of values per facet (default 50).", "1..1000"},
 	{"explain", "Include an explanation of each score.", "1"},
 	{"copies", "List the same dataset at other members with each result.", "yes no"},
+	{"by",
+	 "How to count: by the filters country and theme (default), or by place and industry.",
+	 "country place"},
 	{"bom", "Start with a byte order mark, which Excel needs to read UTF-8 correctly.", "true"},
 	{"like",
 	 "The like.key of a result, to list all results with the same title; or \"all\", to turn "

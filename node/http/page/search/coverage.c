@@ -79,7 +79,7 @@ static void add_regions(struct node_page *page, const char *chosen)
 {
 	struct node_view *list = node_view_list(page->view, "regions");
 
-	node_view_flag(page->view, "filtered", chosen != NULL);
+	node_names_add(page, page->view, "chosen", "region", chosen != NULL ? chosen : "");
 	for (size_t i = 0; i < sizeof regions / sizeof regions[0]; i++) {
 		struct node_view *view = node_view_map(list, NULL);
 
@@ -101,7 +101,7 @@ static void add_cell(struct node_view *cells, const char *industry, int64_t coun
 	struct node_view *view = node_view_map(cells, NULL);
 
 	node_view_number(view, "count", count);
-	node_view_text(view, "theme", industry);
+	node_view_text(view, "industry", industry);
 	node_view_text(view, "shade", shade_of(count));
 }
 
@@ -113,8 +113,6 @@ static void add_row(struct node_page *page, struct node_view *list, const struct
 	node_view_copy(view, one, "country");
 	node_view_number(view, "count", catalog_value_get_int(one, "datasets", 0));
 	node_view_count(view, "unclassified", catalog_value_get_int(one, "unclassified", 0));
-	node_view_flag(view, "unknown",
-		       strcmp(catalog_value_get_text(one, "gaps"), "unknown") == 0);
 	node_names_add(page, view, "name", "country", catalog_value_get_text(one, "country"));
 	add_cell(cells, "", catalog_value_get_int(one, "datasets", 0));
 	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++) {
@@ -138,6 +136,7 @@ void node_coverage_write(struct node_page *page, const struct catalog_value *cov
 		node_view_fail(page->view);
 	add_regions(page, region);
 	node_view_copy(page->view, coverage, "partial");
+	node_view_count(page->view, "unplaced", catalog_value_get_int(coverage, "unplaced", 0));
 	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
 		node_page_label(page, industries, NULL, catalog_theme_industry(i)->title);
 	for (size_t i = 0; i < count; i++)

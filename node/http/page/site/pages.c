@@ -14,6 +14,7 @@
 #include "catalog/base/value_get.h"
 #include "node/answer/copies.h"
 #include "node/http/api/api.h"
+#include "node/http/api/coverage.h"
 #include "node/http/export/item.h"
 #include "node/http/export/links.h"
 #include "node/http/page/search/copies.h"
@@ -306,7 +307,7 @@ int node_pages_coverage(struct node_http_context *context, struct node_http_repl
 {
 	struct catalog_value *coverage = NULL;
 	struct node_page page;
-	int r = node_http_api_ask_op(context->session, "coverage", &coverage, ret_error);
+	int r = node_http_coverage_ask(context->session, "place", &coverage, ret_error);
 
 	node_pages_open(context, reply, &page);
 	if (r == 0)
@@ -323,7 +324,8 @@ int node_pages_coverage_csv(struct node_http_context *context, struct node_http_
 			    struct node_error *ret_error)
 {
 	struct catalog_value *coverage = NULL;
-	int r = node_http_api_ask_op(context->session, "coverage", &coverage, ret_error);
+	const char *by = node_http_request_parameter(context->request, "by");
+	int r = node_http_coverage_ask(context->session, by, &coverage, ret_error);
 
 	if (r == 0 && node_coverage_write_csv(coverage, &reply->body) != 0)
 		r = node_error_set(ret_error, -ENOMEM, "out of memory");
