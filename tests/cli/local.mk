@@ -112,6 +112,7 @@ DEFAULT_TESTS += %D%/test_rotation.sh
 DEFAULT_TESTS += %D%/test_routes.sh
 DEFAULT_TESTS += %D%/test_search.sh
 DEFAULT_TESTS += %D%/test_security_log.sh
+DEFAULT_TESTS += %D%/test_member_pages.sh
 DEFAULT_TESTS += %D%/test_site.sh
 DEFAULT_TESTS += %D%/test_notation.sh
 DEFAULT_TESTS += %D%/test_source.sh

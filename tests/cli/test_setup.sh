@@ -48,6 +48,7 @@ expect 0 setup node --mail-server smtps://localhost --mail-from a@b.example --ma
 	--mail-password-file password
 expect 0 setup node --url https://new.localhost
 says node/config "public-inbox = https://new.localhost/requests"
+says node/config "site-editor = $(sed -n 's/^url = //p' node/editor/config)"
 says node/editor/config 'mail-user = a&{{url}}\1'
 cmp password node/editor/mail-password
 [ "$(stat -c %a node/editor/mail-password)" = 600 ] || fail "others can read the mail password"

@@ -290,6 +290,13 @@ def check_prefixes(site: Host) -> None:
             assert f"; Path={prefix}/hosted/lab;" in page.headers["Set-Cookie"]
 
 
+def check_choice_of_institution(site: Host) -> None:
+    page = site.visitor().get("/sign-in")
+    assert [option.text for option in page.all("option")] == ["", "Soil Laboratory", "Water Network"], page
+    page = page.submit("Continue", {"member": "ngo"})
+    assert page.path == "/hosted/ngo/sign-in" and not page.all("option"), page
+
+
 def main() -> None:
     with Host("--two-people", "yes", start=False) as site:
         for member in MEMBERS:
@@ -307,6 +314,7 @@ def main() -> None:
         browsers = {member: site.join(member) for member in MEMBERS}
         drafts = {member: review(upload(browser, member, f"id,title\nmaize,Maize only-{member}\n")).path[-32:]
                   for member, browser in browsers.items()}
+        check_choice_of_institution(site)
         check_socket(site)
         check_pages(site, browsers, drafts)
         check_credentials(site, browsers, drafts)

@@ -85,7 +85,8 @@ static void test_a_member_that_keeps_its_interval_is_current(void **state)
 {
 	(void)state;
 	publish_hosted("{'host':'nbs','interval':30,'url':'https://former.example.org'}", 34);
-	expect_page("/members/uni", "Up to date", "former.example.org");
+	expect_page("/members/uni", "1 dataset", "former.example.org");
+	expect_no_text("Update overdue");
 	expect_text("href=\"/members/nbs\"");
 	expect_text("30 days");
 	expect_page("/members/nbs", "href=\"/members/uni\"", "id=\"host\"");

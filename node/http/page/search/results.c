@@ -8,6 +8,7 @@
 #include "node/http/page/search/facets.h"
 #include "node/http/page/search/front.h"
 #include "node/http/page/search/hits.h"
+#include "node/http/page/member_search.h"
 #include "node/http/page/search/translated.h"
 #include "node/http/page/search/understood.h"
 
@@ -143,6 +144,7 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	has_others = node_translated_add(page, found);
 	node_view_flag(view, "inexact", total == 0 && (more > 0 || has_others));
 	node_view_flag(view, "nothing", catalog_value_count(hits) == 0 && !has_others);
+	node_member_search_add(page, total > 0);
 	add_paging(page, found);
 	node_page_render(page, "search", query);
 }
