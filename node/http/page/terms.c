@@ -4,6 +4,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/value_get.h"
+#include "catalog/vocabulary/use.h"
 
 /* The values of the facets "use", "availability" and "permits". */
 static const struct {
@@ -93,12 +94,64 @@ void node_terms_add_reason(struct node_view *view, const struct catalog_value *b
 	node_view_copy(view, because, "why by");
 }
 
-void node_terms_add_duties(struct node_view *view, const struct catalog_value *because)
+static enum catalog_use_answer ask(const char *line, const char *purpose)
 {
-	const struct catalog_value *duties = catalog_value_get(because, "terms");
-	struct node_view *list = node_view_list(view, "duties");
+	struct catalog_use use;
 
+	catalog_use_ask((struct catalog_span){(const uint8_t *)line, strlen(line)},
+			&(struct catalog_odrl_question){.purpose = purpose}, &use);
+	return use.answer;
+}
+
+/* Sort the common purposes by their answers, unless they add nothing to the general answer. */
+static void add_purposes(const struct node_page *page, struct node_view *view,
+			 const struct catalog_value *listing)
+{
+	static const char *const purposes[][2] = {
+		{"research", NODE_WORDS("Research")},
+		{"education", NODE_WORDS("Education")},
+		{"commercial", NODE_WORDS("Commercial use")},
+		{"ai training", NODE_WORDS("AI training")},
+		{"redistribution", NODE_WORDS("Redistribution")},
+	};
+	struct node_view *lists[CATALOG_USE_ANSWERS];
+	enum catalog_use_answer answers[COUNT(purposes)], general;
+	char line[CATALOG_USE_LINE_BYTES];
+	size_t same = 0;
+
+	catalog_use_write(listing, NULL, line);
+	general = ask(line, NULL);
+	for (size_t i = 0; i < COUNT(purposes); i++)
+		same += (answers[i] = ask(line, purposes[i][0])) == general;
+	if (same == COUNT(purposes) && general != CATALOG_USE_YES)
+		return;
+	/* A purpose that is not recognised is permitted only if the terms ban nothing. */
+	if (same == COUNT(purposes) && ask(line, "unrecognised") == CATALOG_USE_YES) {
+		node_view_flag(view, "any_purpose", true);
+		return;
+	}
+	lists[CATALOG_USE_YES] = node_view_list(view, "permitted");
+	lists[CATALOG_USE_NO] = node_view_list(view, "prohibited");
+	lists[CATALOG_USE_ASK] = lists[CATALOG_USE_UNSAID] = node_view_list(view, "undecided");
+	for (size_t i = 0; i < COUNT(purposes); i++)
+		node_page_label(page, lists[answers[i]], NULL, purposes[i][1]);
+}
+
+void node_terms_add_statement(const struct node_page *page, struct node_view *view,
+			      const struct catalog_value *use, const struct catalog_value *listing)
+{
+	const struct catalog_value *because = catalog_value_get(use, "because");
+	const struct catalog_value *duties = catalog_value_get(because, "terms");
+	const char *url = catalog_value_get_text(use, "url");
+	struct node_view *list;
+
+	view = node_terms_add_use(page, view, use);
+	node_terms_add_reason(view, because);
+	node_view_text(view, "terms_url", node_html_is_safe(url) ? url : "");
+	list = node_view_list(view, "duties");
 	for (size_t i = 0; i < catalog_value_count(duties); i++)
 		node_view_text(node_view_map(list, NULL), "duty",
 			       catalog_value_text(catalog_value_at(duties, i, NULL)));
+	if (!is(use, "value", "unsaid"))
+		add_purposes(page, view, listing);
 }

@@ -9,9 +9,13 @@
 struct node_view *node_terms_add_use(const struct node_page *page, struct node_view *view,
 				     const struct catalog_value *use);
 
-/* Add the data of use-reason.html, or of use-duties.html, from `because`, which may be NULL. */
+/* Add the same with the reason, purposes and conditions, for terms-summary.html and terms.html.
+ * use must be the answer for listing. */
+void node_terms_add_statement(const struct node_page *page, struct node_view *view,
+			      const struct catalog_value *use, const struct catalog_value *listing);
+
+/* Add the data of use-reason.html from `because`, which may be NULL. */
 void node_terms_add_reason(struct node_view *view, const struct catalog_value *because);
-void node_terms_add_duties(struct node_view *view, const struct catalog_value *because);
 
 /* Return the English label for `value`, as in the translation table; NULL if there is none. */
 const char *node_terms_english(const char *value);

@@ -1,7 +1,6 @@
 #include "node/http/page/dataset/facts.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -15,16 +14,15 @@
 #include "catalog/model/property.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
+#include "catalog/search/index/derive.h"
 #include "node/http/page/map.h"
 #include "node/http/page/names.h"
 #include "node/http/page/order.h"
 #include "node/http/page/dataset/report.h"
-#include "node/http/page/terms.h"
 
 #define TERMS_MAX     40 /* keywords, themes: of each */
 #define CONTACTS_MAX  5
 #define PERIODS_MAX   5
-#define FREQUENCY_MAX 40  /* bytes of a frequency below the title */
 #define PHRASE_MAX    100 /* bytes of a creator's name that are searched for */
 #define SITE_MAX      253 /* bytes of a host name */
 
@@ -33,6 +31,7 @@ struct facts {
 	struct node_page *page;
 	struct node_view *list;
 	const struct catalog_value *listing;
+	const struct catalog_member *member; /* may be NULL */
 };
 
 static struct node_view *add_labelled(const struct facts *facts, const char *english)
@@ -92,8 +91,8 @@ static const char *facet_name(const struct catalog_value *names)
 	return catalog_value_text(english != NULL ? english : catalog_value_first(names));
 }
 
-void node_facts_add_agent(const struct node_page *page, struct node_view *view,
-			  const struct catalog_value *agent, bool is_publisher)
+static void add_agent(const struct node_page *page, struct node_view *view,
+		      const struct catalog_value *agent, bool is_publisher)
 {
 	const struct catalog_value *names = catalog_value_get(agent, "name");
 	const char *name = catalog_listing_text(names, page->texts, NULL);
@@ -125,12 +124,12 @@ static void add_agents(const struct facts *facts, const char *name)
 	bool is_publisher = strcmp(name, "publisher") == 0;
 
 	if (catalog_value_type(agents) == CATALOG_VALUE_MAP) {
-		node_facts_add_agent(facts->page, node_view_map(list, NULL), agents, is_publisher);
+		add_agent(facts->page, node_view_map(list, NULL), agents, is_publisher);
 		return;
 	}
 	for (size_t i = 0; i < catalog_value_count(agents) && i < TERMS_MAX; i++)
-		node_facts_add_agent(facts->page, node_view_map(list, NULL),
-				     catalog_value_at(agents, i, NULL), is_publisher);
+		add_agent(facts->page, node_view_map(list, NULL), catalog_value_at(agents, i, NULL),
+			  is_publisher);
 }
 
 void node_facts_add_contacts(struct node_view *view, const struct catalog_value *contacts)
@@ -172,62 +171,28 @@ static void add_contact(const struct facts *facts)
 
 /* --- when --------------------------------------------------------------------------------- */
 
-/* A sentence about updates stands among the facts, not below the title. */
-static bool is_long_frequency(const char *frequency)
+static void add_frequency(const struct facts *facts)
 {
-	return strlen(frequency) > FREQUENCY_MAX &&
-	       catalog_frequency_find(frequency, strlen(frequency)) == NULL;
-}
-
-static void add_long_frequency(const struct facts *facts)
-{
-	const char *frequency = catalog_value_get_text(facts->listing, "frequency");
+	const char *text = catalog_value_get_text(facts->listing, "frequency");
+	const char *term = catalog_frequency_find(text, strlen(text));
 	const struct catalog_value *value;
 
-	if (is_long_frequency(frequency))
+	if (strcasecmp(text, "unknown") != 0)
 		node_view_text(node_view_list(add_fact(facts, "frequency", &value), "names"), NULL,
-			       frequency);
+			       term != NULL ? node_names_update_phrase(facts->page, term) : text);
 }
 
-/* How often the dataset is updated, and when it last was. */
-static void add_updates(const struct node_page *page, const struct catalog_value *listing)
+/* The date of the last change, or else of publication. */
+static void add_updated(const struct facts *facts)
 {
-	const char *frequency = catalog_value_get_text(listing, "frequency"),
-		   *modified = catalog_value_get_text(listing, "modified");
-	const char *word = catalog_frequency_find(frequency, strlen(frequency));
-	struct node_view *view;
+	const char *date = catalog_value_get_text(facts->listing, "modified");
+	const char *label = date[0] != '\0' ? NODE_WORDS("Updated") : NODE_WORDS("Issued");
 
-	if (modified[0] == '\0')
-		modified = catalog_value_get_text(listing, "issued");
-	if (strcasecmp(frequency, "unknown") == 0 || is_long_frequency(frequency))
-		frequency = "";
-	if (frequency[0] == '\0' && modified[0] == '\0')
-		return;
-	view = node_view_map(page->view, "updates");
-	if (word != NULL)
-		node_view_text(view, "rhythm", node_names_update_phrase(page, word));
-	else
-		node_view_text(view, "frequency", frequency);
-	node_view_time(view, "ago", NODE_VIEW_AGO, modified);
-}
-
-/* A period as a bar on the years from 1900, or from where it begins, to this one or its end. */
-static void add_bar(const struct node_page *page, struct node_view *view, long start, long end)
-{
-	long this = 1970 + (long)(page->now_s / 31556952), from = 1900, to;
-
-	if (start <= 0)
-		start = end;
-	if (end <= 0)
-		end = this;
-	if (start < 1 || end < start || end > 9999)
-		return;
-	from = start < from ? start : from;
-	to = end > this ? end : this;
-	view = node_view_map(view, "bar");
-	node_view_print(view, "years", "%ld", to - from + 1);
-	node_view_print(view, "x", "%ld", start - from);
-	node_view_print(view, "width", "%ld", end - start + 1);
+	if (date[0] == '\0')
+		date = catalog_value_get_text(facts->listing, "issued");
+	if (date[0] != '\0')
+		node_view_time(add_labelled(facts, label), "day", NODE_VIEW_DATE, date);
+	node_view_flag(facts->page->view, "dated", date[0] != '\0');
 }
 
 static const char *kind_of_period(const char *start, const char *end)
@@ -241,9 +206,12 @@ static const char *kind_of_period(const char *start, const char *end)
 
 static void add_periods(const struct facts *facts)
 {
-	const struct catalog_value *times;
-	struct node_view *list = node_view_list(add_fact(facts, "temporal", &times), "periods");
+	const struct catalog_value *times = catalog_value_get(facts->listing, "temporal");
+	struct node_view *list;
 
+	if (catalog_value_count(times) == 0)
+		return;
+	list = node_view_list(add_labelled(facts, NODE_WORDS("Period")), "periods");
 	for (size_t i = 0; i < catalog_value_count(times) && i < PERIODS_MAX; i++) {
 		const struct catalog_value *time = catalog_value_at(times, i, NULL);
 		const char *start = catalog_value_get_text(time, "start"),
@@ -254,44 +222,73 @@ static void add_periods(const struct facts *facts)
 		node_view_time(view, "start", NODE_VIEW_DATE, start);
 		node_view_time(view, "end", NODE_VIEW_DATE, end);
 		node_view_copy(view, time, "text");
-		add_bar(facts->page, view, strtol(start, NULL, 10), strtol(end, NULL, 10));
 	}
 }
 
 /* --- where -------------------------------------------------------------------------------- */
 
+/* Whether the name of a place only repeats one of the countries. */
+static bool is_country(const struct node_view *countries, const char *name)
+{
+	for (const struct node_view *one = countries->first; one != NULL; one = one->next)
+		for (const struct node_view *text = one->first; text != NULL; text = text->next)
+			if (strcasecmp(text->text, name) == 0)
+				return true;
+	return false;
+}
+
+/* The stated places, and the countries under which the facet "place" has the listing. */
 static void add_places(const struct facts *facts)
 {
-	const struct catalog_value *places;
-	struct node_view *fact = add_fact(facts, "spatial", &places);
+	const struct catalog_value *places = catalog_value_get(facts->listing, "spatial");
+	struct node_view *fact = node_view_map(facts->page->view, "where");
+	struct node_view *countries = node_view_list(fact, "countries");
 	struct node_view *list = node_view_list(fact, "places");
+	struct catalog_index_derive_places derived;
 
-	for (size_t i = 0, added = 0; i < catalog_value_count(places) && added < TERMS_MAX; i++) {
-		const struct catalog_value *place = catalog_value_at(places, i, NULL);
-		const struct catalog_value *names = catalog_value_get(place, "name");
-		const char *country = catalog_value_get_text(place, "country");
-		const char *name = catalog_listing_text(names, facts->page->texts, NULL);
-		char room[NODE_LOCALE_NAME_BYTES];
-		const char *label = country[0] != '\0'
-					    ? node_names_of(facts->page, "country", country, room)
-					    : "";
-		struct node_view *view;
+	if (countries == NULL || list == NULL)
+		return;
+	catalog_index_derive_places(facts->listing,
+				    facts->member != NULL ? facts->member->country : "", NULL,
+				    &derived);
+	for (size_t i = 0; i < derived.count && i < TERMS_MAX; i++) {
+		struct node_view *view = node_view_map(countries, NULL);
 
-		if (country[0] == '\0' && name == NULL)
-			continue;
-		added++;
-		view = node_view_map(list, NULL);
-		if (name != NULL && strcasecmp(name, country) != 0 && strcasecmp(name, label) != 0)
-			node_page_text(facts->page, view, "name", names, SIZE_MAX);
-		node_view_text(view, "code", country);
-		node_view_text(view, "country", label);
+		node_view_text(view, "code", derived.codes[i]);
+		node_names_add(facts->page, view, "country", "country", derived.codes[i]);
 	}
-	node_order_by_name(facts->page, list, "name.text");
-	node_order_by_name(facts->page, list, "country");
+	for (size_t i = 0; i < catalog_value_count(places) && i < TERMS_MAX; i++) {
+		const struct catalog_value *names =
+			catalog_value_get(catalog_value_at(places, i, NULL), "name");
+		const char *name = catalog_listing_text(names, facts->page->texts, NULL);
+
+		if (name != NULL && !is_country(countries, name))
+			node_page_text(facts->page, list, NULL, names, SIZE_MAX);
+	}
+	node_view_flag(fact, "named", countries->number + list->number > 0);
+	node_order_by_name(facts->page, list, "text");
+	node_order_by_name(facts->page, countries, "country");
 	node_map_add_places(fact, places);
 }
 
 /* --- about what --------------------------------------------------------------------------- */
+
+static void add_sectors(const struct facts *facts)
+{
+	const char *names[CATALOG_THEME_INDUSTRIES];
+	size_t count = catalog_index_derive_sectors(
+		facts->listing, facts->member != NULL ? facts->member->sector : "", names);
+	struct node_view *list =
+		count > 0 ? node_view_list(add_labelled(facts, NODE_WORDS("Sector")), "sectors")
+			  : NULL;
+
+	for (size_t i = 0; i < count; i++) {
+		struct node_view *view = node_view_map(list, NULL);
+
+		node_view_text(view, "value", names[i]);
+		node_names_add(facts->page, view, "name", "industry", names[i]);
+	}
+}
 
 static void add_keywords(const struct facts *facts)
 {
@@ -388,20 +385,19 @@ static void add_licence(const struct facts *facts)
 		add_named(facts->page, node_view_list(fact, "links"), text);
 }
 
-/* Why one may use it or not, and under which licence. */
-static void add_terms(const struct facts *facts, const struct catalog_value *because)
+/* The licence belongs to the terms, unless their summary links to it already. */
+static void add_terms(const struct facts *legal, const struct facts *rest,
+		      const struct catalog_value *because)
 {
-	const char *licence = catalog_value_get_text(facts->listing, "license");
+	const char *licence = catalog_value_get_text(legal->listing, "license");
 	const char *why = catalog_value_get_text(because, "why");
 	const char *by = catalog_value_get_text(because, "by");
 	size_t uncut = strlen(by) > 3 ? strlen(by) - 3 : strlen(by); /* without "..." */
 
-	/* Words of its own that are its licence stand below. */
-	if (strcmp(why, "own-terms") != 0 || strncmp(by, licence, uncut) != 0)
-		node_terms_add_reason(node_view_map(facts->page->view, "use_reason"), because);
-	node_terms_add_duties(facts->page->view, because);
+	node_view_flag(legal->page->view, "quoted",
+		       strcmp(why, "own-terms") == 0 && strncmp(by, licence, uncut) == 0);
 	if (strcmp(why, "unsaid") != 0) /* "notspecified" is no licence */
-		add_licence(facts);
+		add_licence(strcmp(why, "licence-permits") == 0 ? rest : legal);
 }
 
 /* --- other properties --------------------------------------------------------------------- */
@@ -450,18 +446,29 @@ static void add_property(const struct facts *facts, const struct catalog_propert
 
 void node_facts_add(struct node_page *page, const struct catalog_value *show)
 {
-	const struct facts facts = {page, node_view_list(page->view, "facts"),
-				    catalog_value_get(show, "listing")};
+	const struct catalog_value *listing = catalog_value_get(show, "listing");
+	const struct catalog_value *owner = catalog_value_get(show, "member");
+	const struct catalog_member *member = catalog_charter_member_named(
+		page->reader.charter, catalog_value_get_text(owner, "name"));
+	const struct facts summary = {page, node_view_list(page->view, "summary"), listing, member};
+	const struct facts legal = {page, node_view_list(page->view, "legal"), listing, member};
+	const struct facts facts = {page, node_view_list(page->view, "facts"), listing, member};
+	const char *publisher = catalog_listing_text(
+		catalog_value_get(catalog_value_get(listing, "publisher"), "name"), page->texts,
+		NULL);
+	bool is_other = publisher != NULL &&
+			strcasecmp(publisher, catalog_value_get_text(owner, "title")) != 0;
 
-	add_updates(page, facts.listing);
-	add_terms(&facts, catalog_value_get(catalog_value_get(show, "use"), "because"));
+	add_places(&summary);
+	add_periods(&summary);
+	add_agents(is_other ? &summary : &facts, "publisher");
+	add_updated(&summary);
+	add_sectors(&facts);
+	add_terms(&legal, &facts, catalog_value_get(catalog_value_get(show, "use"), "because"));
 	add_names(&facts, "accessRights", "access");
-	add_agents(&facts, "publisher");
 	add_agents(&facts, "creator");
 	add_contact(&facts);
-	add_long_frequency(&facts);
-	add_periods(&facts);
-	add_places(&facts);
+	add_frequency(&facts);
 	add_themes(&facts);
 	add_keywords(&facts);
 	add_names(&facts, "language", "language");

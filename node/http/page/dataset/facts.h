@@ -6,14 +6,11 @@
 
 #include "node/http/page/page.h"
 
-/* Add the data of facts.html, and "updates" for listing.html; show is the response to "show". */
+/* Add three lists for fact.html: "summary" for below the title, "legal" for the terms, and "facts"
+ * for the rest.  show is the response to "show". */
 void node_facts_add(struct node_page *page, const struct catalog_value *show);
 
 /* Add "contacts", for contacts.html. */
 void node_facts_add_contacts(struct node_view *view, const struct catalog_value *contacts);
-
-/* Add the data of agent.html: the name, the search that finds the agent's datasets, and "site". */
-void node_facts_add_agent(const struct node_page *page, struct node_view *view,
-			  const struct catalog_value *agent, bool is_publisher);
 
 #endif

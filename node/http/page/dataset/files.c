@@ -12,6 +12,7 @@
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/base/value_get.h"
+#include "node/http/page/dataset/report.h"
 #include "node/http/page/names.h"
 #include "catalog/vocabulary/sign_in.h"
 #include "catalog/vocabulary/storage.h"
@@ -22,10 +23,22 @@
 #define LONG_TITLE 120  /* bytes: a longer one is a sentence, and stands as text */
 #define NAME_BYTES 512  /* limit for the name of an untitled file */
 
-#define COLUMNS_SHOWN 20 /* a longer list of bare names is folded */
+#define COLUMNS_SHOWN 20 /* a longer table is folded */
 
 #define PLAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 #define SPDX  "checksumAlgorithm_" /* precedes the name in an algorithm's IRI */
+
+/* The ways to reach a distribution, from the least suitable for the main action to the most. */
+enum reach { REACH_NONE, REACH_ADDRESS, REACH_LINK, REACH_FILE, REACH_DATA };
+
+struct files {
+	struct node_page *page;
+	const struct catalog_value *listing;
+	bool all_need_sign_in;
+	bool has_columns;                 /* the section "Columns" is taken */
+	const struct catalog_value *main; /* the first distribution with the best reach */
+	enum reach reach;
+};
 
 static bool is_web(const char *url)
 {
@@ -49,33 +62,22 @@ static void add_format(struct node_page *page, struct node_view *view,
 	node_names_add(page, view, "format", "format", name);
 }
 
-/* The server that a web address names. */
-static void add_host(struct node_view *view, const char *url)
-{
-	const char *host = strstr(url, "://") + 3;
-
-	node_view_flag(view, "has_host", true);
-	node_view_text_n(view, "host", host, strcspn(host, "/?#"));
-}
-
-/* For file-button.html. */
-static struct node_view *add_button(struct node_page *page, struct node_view *parent,
-				    const struct catalog_value *one, const char *url)
+/* For file.html and action.html. */
+static struct node_view *add_button(struct node_view *parent, const char *url)
 {
 	struct node_view *view = node_view_map(parent, "button");
-	int64_t bytes = catalog_value_get_int(one, "byteSize", 0);
+	const char *host = strstr(url, "://") + 3;
 
 	node_view_text(view, "url", url);
-	add_format(page, view, one);
-	node_view_bytes(view, "size", bytes > 0 ? bytes : 0);
+	node_view_text_n(view, "host", host, strcspn(host, "/?#"));
 	return view;
 }
 
 /* --- files -------------------------------------------------------------------------------- */
 
 /* The columns that the source describes in a table schema of Frictionless Data, or in "field" of
- * Argentina's data.json, where the title is the name. */
-static void add_columns(struct node_view *view, const struct catalog_value *one)
+ * Argentina's data.json, where the title is the name.  Returns whether there are any. */
+static bool add_columns(struct node_view *view, const struct catalog_value *one)
 {
 	const struct catalog_value *extra = catalog_value_get(one, "extra");
 	const struct catalog_value *fields =
@@ -88,7 +90,7 @@ static void add_columns(struct node_view *view, const struct catalog_value *one)
 		fields = catalog_value_get(extra, "field");
 	count = catalog_value_count(fields);
 	if (catalog_value_type(fields) != CATALOG_VALUE_LIST || count == 0)
-		return;
+		return false;
 	view = node_view_map(view, "table");
 	node_view_number(view, "count", (int64_t)count);
 	list = node_view_list(view, "columns");
@@ -106,7 +108,8 @@ static void add_columns(struct node_view *view, const struct catalog_value *one)
 		is_described |= about[0] != '\0' || (name[0] != '\0' && title[0] != '\0');
 	}
 	node_view_flag(view, "described", is_described);
-	node_view_flag(view, "wide", !is_described && count > COLUMNS_SHOWN);
+	node_view_flag(view, "wide", count > COLUMNS_SHOWN);
+	return true;
 }
 
 /* The digest, and the usual name of its algorithm: "SHA-256". */
@@ -141,7 +144,7 @@ static void add_scan(struct node_view *view, const struct catalog_value *one)
 		return;
 	view = node_view_map(view, "scan");
 	node_view_time(view, "date", NODE_VIEW_DATE, scan.date);
-	/* The button has the size, unless the source states another. */
+	/* The size is shown already, unless the source states none or another. */
 	if (scan.size == 0 || scan.size != catalog_value_get_int(one, "byteSize", 0))
 		node_view_bytes(node_view_map(view, "measured"), "bytes", scan.size);
 	if (scan.rows >= 0)
@@ -203,28 +206,38 @@ static void add_title(const struct node_page *page, struct node_view *view,
 
 /* The link to the data, in the form that its address allows.  A bucket that refuses anonymous
  * requests gets neither a link nor a command. */
-static void add_access(struct node_page *page, struct node_view *view,
-		       const struct catalog_value *one, bool all_need_sign_in)
+static enum reach add_access(const struct files *files, struct node_view *view,
+			     const struct catalog_value *one)
 {
 	const char *download = catalog_value_get_text(one, "downloadURL");
 	const char *url = download[0] != '\0' ? download : catalog_value_get_text(one, "accessURL");
+	int64_t bytes = catalog_value_get_int(one, "byteSize", 0);
 	struct catalog_storage storage;
 
+	add_format(files->page, view, one);
+	node_view_bytes(view, "size", bytes > 0 ? bytes : 0);
 	if (is_web(url)) {
-		view = add_button(page, view, one, url);
-		node_view_flag(view, "download", download[0] != '\0');
-		add_host(view, url);
-	} else if (url[0] == '\0') {
-		add_format(page, node_view_map(view, "unlinked"), one);
-	} else if (catalog_storage_read(url, &storage) != 0) {
+		bool is_file = catalog_file_is_http(url) ? catalog_file_is(files->listing, one)
+							 : download[0] != '\0';
+
+		node_view_flag(add_button(view, url), "download", is_file);
+		if (!is_file)
+			return REACH_LINK;
+		return catalog_file_classes(one) & CATALOG_FILE_DATA ? REACH_DATA : REACH_FILE;
+	}
+	if (url[0] == '\0')
+		return REACH_NONE;
+	if (catalog_storage_read(url, &storage) != 0) {
 		node_view_text(view, "address", url);
-	} else if (all_need_sign_in || catalog_sign_in_is_for_file(one)) {
+	} else if (files->all_need_sign_in || catalog_sign_in_is_for_file(one)) {
 		node_view_text(view, "command", storage.address);
 		node_view_flag(view, "sign_in", true);
 	} else {
-		add_button(page, view, one, storage.url);
+		add_button(view, storage.url);
 		node_view_text(view, "command", storage.command);
+		return REACH_LINK;
 	}
+	return REACH_ADDRESS;
 }
 
 /* The extra properties of a distribution. */
@@ -253,37 +266,45 @@ static void add_properties(const struct node_page *page, struct node_view *list,
 }
 
 /* Add "files": the distributions from one index up to another. */
-static void add_files(struct node_page *page, struct node_view *parent,
-		      const struct catalog_value *listing, size_t from, size_t to,
-		      bool all_need_sign_in)
+static void add_files(struct files *files, struct node_view *parent, size_t from, size_t to)
 {
-	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	const struct catalog_value *listing = files->listing;
+	const struct catalog_value *all = catalog_value_get(listing, "distribution");
 	struct node_view *list = node_view_list(parent, "files");
+	struct node_page *page = files->page;
 
-	for (size_t i = from; i < to && i < catalog_value_count(files); i++) {
-		const struct catalog_value *one = catalog_value_at(files, i, NULL);
+	for (size_t i = from; i < to && i < catalog_value_count(all); i++) {
+		const struct catalog_value *one = catalog_value_at(all, i, NULL);
 		const char *licence = catalog_value_get_text(one, "license");
 		struct node_view *view = node_view_map(list, NULL);
+		enum reach reach;
 
 		add_title(page, view, listing, one);
 		node_page_text(page, view, "description", catalog_value_get(one, "description"),
 			       SIZE_MAX);
-		add_access(page, view, one, all_need_sign_in);
+		reach = add_access(files, view, one);
+		if (reach > files->reach) {
+			files->reach = reach;
+			files->main = one;
+		}
+		node_view_flag(view, "data", reach == REACH_DATA);
 		add_checksum(view, one);
 		add_scan(view, one);
 		if (strcmp(licence, catalog_value_get_text(listing, "license")) != 0)
 			node_names_add(page, view, "licence", "licence", licence);
 		add_properties(page, node_view_list(view, "properties"), one);
-		add_columns(view, one);
+		if (add_columns(view, one) && !files->has_columns && i < SHOWN)
+			node_view_flag(view, "featured", files->has_columns = true);
 	}
 }
 
-static void add_services(struct node_page *page, const struct catalog_value *listing)
+/* Returns the URL of the first service, or NULL. */
+static const char *add_services(struct node_page *page, const struct catalog_value *listing)
 {
 	const struct catalog_value *services = catalog_value_get(listing, "service");
 	struct node_view *list = node_view_list(page->view, "services");
+	const char *first = NULL;
 
-	node_view_flag(page->view, "has_services", catalog_value_count(services) > 0);
 	for (size_t i = 0; i < catalog_value_count(services) && i < SHOWN; i++) {
 		const struct catalog_value *one = catalog_value_at(services, i, NULL);
 		const struct catalog_value *urls = catalog_value_get(one, "endpointURL");
@@ -298,45 +319,73 @@ static void add_services(struct node_page *page, const struct catalog_value *lis
 		else
 			node_page_text(page, view, "title", catalog_value_get(one, "title"),
 				       SIZE_MAX);
-		add_host(add_button(page, view, one, url), url);
+		node_view_flag(view, "description", false);
+		add_format(page, view, one);
+		add_button(view, url);
+		first = first != NULL ? first : url;
 	}
+	return first;
 }
 
-static bool has_address(const struct catalog_value *files)
+/* Add "action", the most direct way to the data, and return its kind. */
+static const char *add_action(const struct files *files, const char *service)
 {
-	for (size_t i = 0; i < catalog_value_count(files); i++)
-		if (catalog_scanned_url(catalog_value_at(files, i, NULL)) != NULL)
-			return true;
-	return false;
+	const char *landing = catalog_value_get_text(files->listing, "landingPage");
+	struct node_view *view = node_view_map(files->page->view, "action");
+	char room[CATALOG_READER_EMAIL_BYTES];
+
+	if (catalog_contact_needs_request(files->listing)) {
+		if (is_web(landing))
+			node_view_text(view, "source_url", landing);
+		return "request";
+	}
+	node_view_flag(view, "sign_in", files->all_need_sign_in);
+	if (files->reach >= REACH_LINK) {
+		add_access(files, view, files->main);
+		if (files->reach > REACH_LINK)
+			return "download";
+		return strcmp(catalog_value_get_text(files->main, "accessURL"), landing) == 0 &&
+				       is_web(landing)
+			       ? "source"
+			       : "link";
+	}
+	if (service != NULL || is_web(landing)) {
+		add_button(view, service != NULL ? service : landing);
+		return service != NULL ? "service" : "source";
+	}
+	if (files->reach == REACH_ADDRESS)
+		return "address";
+	if (catalog_contact_email(files->listing, NULL, room)[0] != '\0')
+		node_report_add_mailto(view, room);
+	node_view_flag(view, "has_contact",
+		       catalog_value_count(catalog_value_get(files->listing, "contact")) > 0);
+	return "contact";
 }
 
 void node_files_add(struct node_page *page, const struct catalog_value *listing)
 {
-	const struct catalog_value *services = catalog_value_get(listing, "service");
-	const char *landing = catalog_value_get_text(listing, "landingPage");
 	size_t count = catalog_value_count(catalog_value_get(listing, "distribution"));
-	bool all_need_sign_in = count > 0 && catalog_sign_in_is_for_all(listing);
-	char email[CATALOG_READER_EMAIL_BYTES];
-	struct node_view *view;
+	struct files files = {
+		.page = page,
+		.listing = listing,
+		.all_need_sign_in = count > 0 && catalog_sign_in_is_for_all(listing),
+	};
+	const char *service = add_services(page, listing), *kind;
+	bool is_lone;
 
-	add_files(page, page->view, listing, 0, SHOWN, all_need_sign_in);
-	node_view_flag(page->view, "single_file", count == 1);
+	add_files(&files, page->view, 0, SHOWN);
 	if (count > SHOWN) {
-		view = node_view_map(page->view, "folded");
+		struct node_view *view = node_view_map(page->view, "folded");
+
 		node_view_number(view, "count", (int64_t)(count - SHOWN));
 		node_view_flag(view, "truncated", count > MORE);
-		add_files(page, view, listing, SHOWN, MORE, all_need_sign_in);
+		add_files(&files, view, SHOWN, MORE);
 	}
-	add_services(page, listing);
-	if (has_address(catalog_value_get(listing, "distribution")) ||
-	    catalog_value_count(services) > 0)
-		return;
-	view = node_view_map(page->view, "no_files");
-	node_view_flag(view, "has_contact",
-		       catalog_value_count(catalog_value_get(listing, "contact")) > 0 ||
-			       catalog_contact_email(listing, NULL, email)[0] != '\0');
-	if (is_web(landing)) {
-		node_view_text(view, "url", landing);
-		add_host(view, landing);
-	}
+	kind = add_action(&files, service);
+	node_view_text(page->view, "action_kind", kind);
+	node_view_count(page->view, "several_files", count > 1 ? (int64_t)count : 0);
+	/* The main action stands for a single download, which then needs no section. */
+	is_lone = count == 1 && service == NULL && strcmp(kind, "download") == 0;
+	node_view_flag(page->view, "lone_file", is_lone);
+	node_view_flag(page->view, "has_files", !is_lone && (count > 0 || service != NULL));
 }

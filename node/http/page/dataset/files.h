@@ -6,8 +6,8 @@
 
 #include "node/http/page/page.h"
 
-/* Add the data of files.html: the distributions and services of a listing
- * (catalog/model/listing.h), or else its landing page or contact. */
+/* Add the data of files.html and action.html: the distributions and services of a listing
+ * (catalog/model/listing.h), and the main action of its page. */
 void node_files_add(struct node_page *page, const struct catalog_value *listing);
 
 #endif

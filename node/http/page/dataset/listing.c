@@ -2,7 +2,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "catalog/base/json.h"
 #include "catalog/model/listing.h"
@@ -15,12 +14,13 @@
 #include "node/http/page/dataset/report.h"
 #include "node/http/page/dataset/snippet.h"
 #include "node/http/page/dataset/versions.h"
+#include "node/http/page/names.h"
 #include "node/http/page/terms.h"
 #include "node/http/reply.h"
 
-#define LIKE       5    /* other datasets like it */
-#define LONG_TITLE 140  /* bytes: longer ones stand in smaller letters */
-#define LONG_TEXT  3000 /* bytes: a longer description is folded, so that the files are near */
+#define LIKE       5   /* other datasets like it */
+#define LONG_TITLE 140 /* bytes: longer ones stand in smaller letters */
+#define LONG_TEXT  500 /* bytes: a longer description is folded, so that the action is near */
 
 /* Add a property in the reader's language.  A machine translation has the original beside it. */
 static void add_text(const struct node_page *page, const struct catalog_value *listing,
@@ -47,18 +47,12 @@ static void add_heading(const struct node_page *page, const struct catalog_value
 {
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
 	const struct catalog_value *title = catalog_value_get(listing, "title");
-	const struct catalog_value *publisher = catalog_value_get(listing, "publisher");
-	const char *name =
-		catalog_listing_text(catalog_value_get(publisher, "name"), page->texts, NULL);
-	const char *member = catalog_value_get_text(catalog_value_get(show, "member"), "title");
 
 	if (catalog_listing_text(title, page->texts, NULL) != NULL)
 		add_text(page, listing, "title", "heading", "original_title", LONG_TITLE);
 	else
 		node_view_text(node_view_map(page->view, "heading"), "text",
 			       catalog_value_get_text(show, "id"));
-	if (name != NULL && strcasecmp(name, member) != 0)
-		node_facts_add_agent(page, node_view_map(page->view, "publisher"), publisher, true);
 }
 
 static void add_language(struct node_view *list, const char *tag, const char *title,
@@ -123,7 +117,7 @@ static void add_common(struct node_page *page, const struct node_listing_answers
 	struct node_view *view = page->view;
 	char file_id[CATALOG_ID_BYTES_MAX + 1];
 
-	node_page_member(page, view, "owner", catalog_value_get_text(member, "name"));
+	node_names_add_member(page, view, "owner", catalog_value_get_text(member, "name"));
 	node_view_copy(view, show, "id verified");
 	(void)snprintf(file_id, sizeof file_id, "%s", catalog_value_get_text(show, "id"));
 	node_http_reply_file_id(file_id);
@@ -152,7 +146,7 @@ void node_listing_add(struct node_page *page, const struct node_listing_answers 
 
 	add_common(page, answers);
 	add_heading(page, show);
-	node_terms_add_use(page, view, catalog_value_get(show, "use"));
+	node_terms_add_statement(page, view, catalog_value_get(show, "use"), listing);
 	node_files_add(page, listing);
 	add_text(page, listing, "description", "description", "original_text", LONG_TEXT);
 	add_other_languages(page, listing);
