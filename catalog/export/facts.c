@@ -170,7 +170,8 @@ bool catalog_export_facts_doi_url(const char *text, char ret_url[CATALOG_EXPORT_
 const char *catalog_export_facts_link(const struct catalog_export_item *item,
 				      char room[CATALOG_EXPORT_FACTS_LINK_BYTES])
 {
-	const char *const addresses[] = {catalog_export_facts_address(item), item->page, item->uri};
+	const char *const addresses[] = {item->shares_landing_page ? item->page : NULL,
+					 catalog_export_facts_address(item), item->page, item->uri};
 	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES];
 
 	if (catalog_export_facts_doi(item, doi)) {

@@ -4,6 +4,7 @@
 #ifndef CATALOG_EXPORT_ITEM_H
 #define CATALOG_EXPORT_ITEM_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/value.h"
@@ -22,6 +23,7 @@ struct catalog_export_item {
 	const char *log; /* base URL of the member's log (catalog/ledger/log/tile.h), to which
 			    "/checkpoint" etc. are appended; may be NULL */
 	const struct catalog_value *listing;
+	bool shares_landing_page; /* with other listings of the member, so it identifies none */
 };
 
 /* Hydra pagination of an RDF catalogue. */

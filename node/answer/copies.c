@@ -287,6 +287,29 @@ int node_copies_of(struct node_copies *finder, uint32_t log, uint64_t index,
 	return find(finder, log, index, listing, NODE_COPIES_HIT_FILES_MAX, ret_copies);
 }
 
+bool node_copies_shares_page(struct catalog_txn *txn, const struct catalog_charter *charter,
+			     uint32_t log, const struct catalog_value *listing)
+{
+	const char *address = catalog_value_get_text(listing, "landingPage");
+	struct catalog_index_holder found[CATALOG_INDEX_HOLDERS_MAX];
+	const struct catalog_value *other;
+	struct node_copies *finder;
+	struct catalog_entry entry;
+	size_t count = 0, same = 0;
+	int r;
+
+	if (address[0] == '\0' || node_copies_new(txn, charter, "", &finder) != 0)
+		return false;
+	r = catalog_index_holders_find(finder->holders, address, found, &count);
+	for (size_t i = 0; r == 0 && i < count && same < 2; i++)
+		same += found[i].log == log &&
+			node_answer_look(txn, log, found[i].index, unread, &finder->other, &entry,
+					 &other) == 0 &&
+			has_address(other, address);
+	node_copies_free(finder);
+	return r == -E2BIG || same > 1;
+}
+
 int node_copies_find(struct catalog_store *store, const struct catalog_charter *charter,
 		     const char *member, uint64_t entry, const char *lang,
 		     struct catalog_value **ret_copies)

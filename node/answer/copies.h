@@ -11,6 +11,7 @@
 #ifndef NODE_ANSWER_COPIES_H
 #define NODE_ANSWER_COPIES_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/value.h"
@@ -26,6 +27,11 @@
 int node_copies_find(struct catalog_store *store, const struct catalog_charter *charter,
 		     const char *member, uint64_t entry, const char *lang,
 		     struct catalog_value **ret_copies);
+
+/* Whether other listings in a log have the landing page of this one.  False if the index cannot
+ * tell. */
+bool node_copies_shares_page(struct catalog_txn *txn, const struct catalog_charter *charter,
+			     uint32_t log, const struct catalog_value *listing);
 
 /* Finds the copies of several search hits, for one caller at a time.  Free it before the
  * transaction ends.  Returns the same. */

@@ -8,6 +8,7 @@
 #include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
+#include "node/answer/copies.h"
 #include "node/answer/display.h"
 #include "node/evidence.h"
 #include "node/answer/trust.h"
@@ -125,7 +126,7 @@ static int read_signer(const struct catalog_charter *charter, struct catalog_txn
 static int make_show(const struct catalog_member *member, struct catalog_value *signer,
 		     const char *id, uint64_t index, const struct catalog_entry *entry,
 		     struct catalog_value *body, const struct node_verify *verify,
-		     const struct catalog_buffer *note, const char *public_url,
+		     const struct catalog_buffer *note, const char *public_url, bool shares_page,
 		     struct catalog_value **ret_answer)
 {
 	bool current = entry->kind == CATALOG_ENTRY_PUT;
@@ -149,6 +150,8 @@ static int make_show(const struct catalog_member *member, struct catalog_value *
 	catalog_map_value(&fields, "checkpoint", checkpoint_of(verify, note));
 	catalog_map_bool(&fields, "verified", verify->verified);
 	catalog_map_text(&fields, "verification", verify->sentence);
+	if (shares_page)
+		catalog_map_bool(&fields, "shares_landing_page", true);
 	node_evidence_fields(&fields, public_url, member->name, id);
 	return catalog_map_close(&fields, ret_answer);
 }
@@ -198,7 +201,9 @@ int node_show_answer(const struct node_control_options *options,
 		r = read_signer(options->charter, txn, member, &signer);
 	if (r == 0) {
 		r = make_show(member, signer, id, index, &entry, body, &verify, &note,
-			      options->public_url, ret_answer);
+			      options->public_url,
+			      node_copies_shares_page(txn, options->charter, member->index, body),
+			      ret_answer);
 		body = NULL; /* taken */
 	}
 	if (r != 0)

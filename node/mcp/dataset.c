@@ -114,6 +114,7 @@ static int add_citation(const struct node_mcp *mcp, const struct catalog_value *
 			.receipt =
 				has_site ? catalog_value_text(catalog_value_get(*fields, "receipt"))
 					 : NULL,
+			.shares_landing_page = catalog_value_get_bool(show, "shares_landing_page"),
 			.listing = catalog_value_get(show, "listing")};
 
 		r = catalog_export_cite_write(CATALOG_EXPORT_CITE_TEXT, &item, &text);

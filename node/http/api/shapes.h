@@ -85,7 +85,8 @@
 	"state:text,current:text|null,old:bool," HOSTING "},id:text,state:text,use:" USE           \
 	"|null,listing:map|null,"                                                                  \
 	"reason:text|null,entry:{index:int,time:text,prev:int|null},checkpoint:{size:int,"         \
-	"root:text,note:text}|null,verified:bool,verification:text," PROOF "}"
+	"root:text,note:text}|null,verified:bool,verification:text,"                          \
+	"shares_landing_page?:bool," PROOF "}"
 
 #define HISTORY_SHAPE                                                                              \
 	"{member:text,id:text,versions:[{entry:int,time:text,state:text,reason:text|null,"         \

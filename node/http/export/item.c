@@ -101,6 +101,7 @@ int node_http_item_of(struct node_http_context *context, const struct catalog_va
 		return -EIO;
 	ret_item->taken_s = when(context, member, catalog_value_get(show, "entry"));
 	ret_item->item.listing = catalog_value_get(show, "listing");
+	ret_item->item.shares_landing_page = catalog_value_get_bool(show, "shares_landing_page");
 	r = name_it(&place, member, catalog_value_get_text(show, "id"), ret_item);
 	if (r < 0)
 		node_http_item_close(ret_item);

@@ -1,3 +1,4 @@
+#include "node/answer/copies.h"
 #include "node/http/page/lists.h"
 
 #include <errno.h>
@@ -185,6 +186,9 @@ static int put_hit(struct saving *saving, struct catalog_txn *txn, const struct 
 		r = node_http_item_read(&place, &arrival, &item);
 	if (r != 0)
 		return r == -ENOENT || r == CATALOG_HIDDEN_ERROR ? 0 : r;
+	item.item.shares_landing_page =
+		!saving->is_table &&
+		node_copies_shares_page(txn, saving->charter, arrival.log, item.listing);
 	r = saving->is_table ? put_row(saving, hit, &item)
 			     : catalog_export_cite_write(CATALOG_EXPORT_CITE_BIBTEX, &item.item,
 							 &saving->text);

@@ -90,8 +90,7 @@ void editor_form_terms_add_answer(struct node_page *page, struct node_view *view
 
 	if (use == NULL)
 		node_view_fail(view);
-	node_terms_add_use(page, view, use);
-	node_terms_add_reason(view, catalog_value_get(use, "because"));
+	node_terms_add_statement(page, view, use, work);
 	catalog_value_free(use);
 	if (policies == NULL || editor_form_policy_read(policies, &choices) != 0)
 		return;

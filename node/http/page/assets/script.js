@@ -85,6 +85,17 @@
 		menu.firstElementChild.focus();
 	});
 
+	/* Older browsers do not open the fold that contains the target of a link. */
+	function unfold() {
+		var target = document.getElementById(location.hash.slice(1));
+		var fold = target && target.parentElement.closest("details:not([open])");
+		if (!fold) return;
+		fold.open = true;
+		target.scrollIntoView();
+	}
+	window.addEventListener("hashchange", unfold);
+	unfold();
+
 	/* --- a page's own part, which may be replaced ------------------------------------------ */
 
 	function copy(event) {
