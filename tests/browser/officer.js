@@ -49,7 +49,7 @@ run(Scene, `officer-${LANGUAGE}`, async (scene) => {
 			await scene.see(officer, "home", "#motions");
 		},
 		async "vote after a failed prompt"() {
-			await officer.follow("#motions li > a");
+			await officer.follow("#motions .grow > a");
 			/* With only the sign-in passkey, the prompt fails as if it were cancelled. */
 			const { credentials } = await session.send("WebAuthn.getCredentials", { authenticatorId });
 			const credential = { ...credentials.find((one) => !one.isResidentCredential), rpId: "localhost" };
