@@ -3,6 +3,10 @@ EXTRA_DIST += tests/browser/editor/inspector.js tests/browser/editor/path.js tes
 	tests/browser/editor/site.js tests/browser/editor/steps.js tests/browser/editor/user.js
 BROWSER_TESTS += tests/browser/test_editor.sh
 
+# The public site and the editor in WebKit.
+EXTRA_DIST += tests/browser/webkit/driver.js tests/browser/webkit/path.js
+BROWSER_TESTS += tests/browser/test_webkit.sh
+
 # Hosted members in Chromium, and their signer in Firefox.
 EXTRA_DIST += tests/browser/hosted
 BROWSER_TESTS += tests/browser/test_admission.sh

@@ -94,4 +94,4 @@ async function axeDefects(audit) {
 	return violations.map(({ id, help, nodes }) => `${id}: ${help} (${nodes.length}): ${nodes[0].html.slice(0, 200)}`);
 }
 
-module.exports = { Inspector };
+module.exports = { AXE, Inspector, axeDefects, layoutDefects };

@@ -113,10 +113,14 @@ class Site {
 		return Object.fromEntries(items.map((item) => [item.id, item.listing]));
 	}
 
-	/** @param {string} url @returns {Promise<Response>} a public page, from the node's loopback address */
+	/** @returns {string} the origin of the public site, at the node's loopback address */
+	origin() {
+		return `http://${fs.readFileSync(path.join(this.dir, "addresses"), "utf8").match(/^http\W+(127\S+)/m)[1]}`;
+	}
+
+	/** @param {string} url @returns {Promise<Response>} a public page */
 	publicPage(url) {
-		const address = fs.readFileSync(path.join(this.dir, "addresses"), "utf8").match(/^http\W+(127\S+)/m)[1];
-		return fetch(`http://${address}${new URL(url).pathname}`);
+		return fetch(this.origin() + new URL(url).pathname);
 	}
 }
 
