@@ -162,8 +162,8 @@ def test_more_filters_have_a_map_only_for_results_with_coordinates() -> None:
 
 
 def test_names_are_in_the_readers_order() -> None:
-    for language, wanted in ("en", "Belgium Institut Germany Église Zentrum"), ("fr", "Allemagne Église Zentrum Belgique Institut"):
-        names = re.findall(r'(?s)<th scope="row.*?</th>', get(f"/members?lang={language}"))
+    for language, wanted in ("en", "Église Institut Zentrum"), ("fr", "Église Institut Zentrum"):
+        names = re.findall(r'(?s)<span class="grow"><b>.*?</b>', get(f"/members?lang={language}"))
         assert " ".join(map(text, names)) == wanted, names
 
 

@@ -66,7 +66,8 @@ for dir in node hd/nbs; do
 	says out "    public-inbox = https://data.localhost/requests"
 done
 ! grep -E 'public-url|listen' out || fail "setup asks for an unnecessary change"
-sed -i '1i public-inbox = https://data.localhost/requests' hd/nbs/config
+says out "    site-editor = https://"
+sed -i -e '1i public-inbox = https://data.localhost/requests' -e "1i $(sed -n 's/^    \(site-editor = \)/\1/p' out)" hd/nbs/config
 expect 0 setup hd/nbs
 ! grep "was edited" out || fail "setup still asks for a change"
 

@@ -20,6 +20,8 @@ static void test_pages_are_of_a_piece(void **state)
 	expect_text("<h1>1 dataset</h1>");
 	get("/members");
 	expect(200, NULL);
+	expect_text("href=\"/members/uni\"");
+	get("/members/uni");
 	expect_text("No datasets yet");
 	get("/members/nbs");
 	expect(200, NULL);
