@@ -29,6 +29,7 @@
 struct table {
 	uint64_t counts[COUNTRIES][COLUMNS]; /* column 0: all */
 	uint64_t unplaced;                   /* if by_place */
+	bool is_country[COUNTRIES], is_least_developed[COUNTRIES];
 	bool by_place; /* by the facets place and industry, instead of country and theme */
 	bool is_partial;
 };
@@ -79,6 +80,27 @@ static int count_unplaced(struct catalog_txn *txn, struct table *table)
 	return r;
 }
 
+static void write_code(size_t place, char ret_code[3])
+{
+	ret_code[0] = (char)('A' + place / LETTERS);
+	ret_code[1] = (char)('A' + place % LETTERS);
+	ret_code[2] = '\0';
+}
+
+static void describe_country(struct table *table, size_t place)
+{
+	const char *names[CATALOG_REGION_OF_COUNTRY_MAX];
+	char country[3];
+	int n;
+
+	write_code(place, country);
+	n = catalog_region_find(country, names);
+	table->is_country[place] = n > 0;
+	for (int i = 0; i < n; i++)
+		if (strcmp(names[i], "Least developed countries") == 0)
+			table->is_least_developed[place] = true;
+}
+
 static int count_all(struct catalog_txn *txn, struct table *table, const char **why)
 {
 	struct catalog_buffer any = {0};
@@ -88,6 +110,8 @@ static int count_all(struct catalog_txn *txn, struct table *table, const char **
 	node_memo_key(txn, &table->by_place, sizeof table->by_place, &key);
 	if (node_memo_get(&last_table, &key, table))
 		return 0;
+	for (size_t i = 0; i < COUNTRIES; i++)
+		describe_country(table, i);
 	r = count(txn, NULL, 0, table, why);
 	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES && r == 0; i++) {
 		const char *name = catalog_theme_industry(i)->name;
@@ -105,36 +129,6 @@ static int count_all(struct catalog_txn *txn, struct table *table, const char **
 		node_memo_put(&last_table, &key, table);
 	catalog_buffer_close(&any);
 	return r;
-}
-
-static void write_code(size_t place, char ret_code[3])
-{
-	ret_code[0] = (char)('A' + place / LETTERS);
-	ret_code[1] = (char)('A' + place % LETTERS);
-	ret_code[2] = '\0';
-}
-
-static bool is_least_developed(size_t place)
-{
-	char country[3];
-	const char *names[CATALOG_REGION_OF_COUNTRY_MAX];
-	int n;
-
-	write_code(place, country);
-	n = catalog_region_find(country, names);
-	for (int i = 0; i < n; i++)
-		if (strcmp(names[i], "Least developed countries") == 0)
-			return true;
-	return false;
-}
-
-static bool is_country(size_t place)
-{
-	const char *names[CATALOG_REGION_OF_COUNTRY_MAX];
-	char country[3];
-
-	write_code(place, country);
-	return catalog_region_find(country, names) > 0;
 }
 
 static int add_country(const struct table *table, size_t place, struct catalog_value *countries)
@@ -157,7 +151,7 @@ static int add_country(const struct table *table, size_t place, struct catalog_v
 	}
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "country", code);
-	catalog_map_bool(&fields, "least_developed", is_least_developed(place));
+	catalog_map_bool(&fields, "least_developed", table->is_least_developed[place]);
 	catalog_map_count(&fields, "datasets", all);
 	catalog_map_value(&fields, "industries", industries);
 	catalog_map_count(&fields, "unclassified", unclassified);
@@ -204,7 +198,7 @@ int node_coverage_answer(const struct node_control_options *options,
 		r = -ENOMEM;
 	/* Those that nothing is about, too: they are the gaps. */
 	for (size_t i = 0; i < COUNTRIES && r == 0; i++)
-		if (table->counts[i][0] > 0 || is_country(i))
+		if (table->counts[i][0] > 0 || table->is_country[i])
 			r = add_country(table, i, countries);
 	unplaced = table->unplaced;
 	free(table);

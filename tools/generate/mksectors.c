@@ -30,7 +30,8 @@ int main(void)
 			language += 2;
 		if (industry == CATALOG_THEME_INDUSTRIES || language / 2 == LANGUAGES_MAX ||
 		    count > CATALOG_TOPIC_SLOTS * 2 / 3) {
-			(void)fprintf(stderr, "%s: %s: unknown sector, or too many terms\n", sector, term);
+			(void)fprintf(stderr, "%s: %s: unknown sector, or too many terms\n", sector,
+				      term);
 			return 1;
 		}
 		memcpy(languages + language, tag, 2);

@@ -85,7 +85,8 @@ const char *catalog_mention_country(struct catalog_span text, const struct catal
 		return code;
 	if (!mention->is_demonym)
 		return NULL;
-	(void)snprintf(word, sizeof word, "%.*s", (int)mention->len, /* longer ones are no language */
+	(void)snprintf(word, sizeof word, "%.*s",
+		       (int)mention->len, /* longer ones are no language */
 		       (const char *)text.bytes + mention->at);
 	return catalog_reader_language_find(word, tag) != 0 ? code : NULL;
 }

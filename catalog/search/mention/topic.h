@@ -1,7 +1,7 @@
 /* catalog/search/mention/topic.h - scores a text for each sector by the terms that it contains.
  *
- * tools/generate/mksectors.c compiles the terms (catalog/data/sector_terms.txt) to a hash table that
- * has their fingerprints only.  A change alters the search index: raise CATALOG_INDEX_VERSION.
+ * tools/generate/mksectors.c compiles the terms (catalog/data/sector_terms.txt) to a hash table
+ * that has their fingerprints only.  A change alters the search index: raise CATALOG_INDEX_VERSION.
  *
  * Threads  any: the data is constant, and nothing is allocated.
  */

@@ -94,7 +94,7 @@
 	"removed?:int,scan?:bool}]}],older:bool}"
 #define COVERAGE_SHAPE                                                                             \
 	"{countries:[{country:text,least_developed:bool,datasets:int,industries:map,"              \
-	"unclassified:int,gaps:text}],partial:bool}"
+	"unclassified:int,gaps:text}],partial:bool,unplaced?:int}"
 
 #define HIDDEN_SHAPE "{listings:int,reasons:[{reason:text,by:text,listings:int}]}"
 

@@ -16,9 +16,10 @@ static bool merge(const char *json, struct catalog_bounds *ret_box)
 	struct catalog_value *places;
 	bool has_box;
 
-	assert_int_equal(catalog_json_read((struct catalog_span){(const uint8_t *)json, strlen(json)},
-					   &places, &error),
-			 0);
+	assert_int_equal(
+		catalog_json_read((struct catalog_span){(const uint8_t *)json, strlen(json)},
+				  &places, &error),
+		0);
 	has_box = catalog_bounds_merge(places, ret_box);
 	catalog_value_free(places);
 	return has_box;

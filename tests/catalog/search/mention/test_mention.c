@@ -185,7 +185,8 @@ static void test_coverage(void **state)
 	struct catalog_mention_coverage coverage = {0};
 
 	(void)state;
-	catalog_mention_add_title(&coverage, span("New Jersey, Africa, Australian waters"), "en", NULL);
+	catalog_mention_add_title(&coverage, span("New Jersey, Africa, Australian waters"), "en",
+				  NULL);
 	assert_true(coverage.country_count == 0 && !coverage.has_years);
 	catalog_mention_add_title(&coverage, span("Kenya 2015 and 2011"), "en", NULL);
 	catalog_mention_add_title(&coverage, span("Kenia, Peru 2013"), "de", NULL);
