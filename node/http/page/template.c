@@ -143,9 +143,9 @@ static void write_value(struct renderer *renderer, const struct node_view *view,
 /* Append the reader's choice of language to a link, if that leads to a page. */
 static void keep_language(struct renderer *renderer, const struct node_template_op *op)
 {
-	static const char *const others[] = {
-		"/api/", "/log/", "/charter",  "/feed",      "/metrics", "/coverage.csv",
-		"/oai",  "/ogc",  "/catalog.", "/data.json", "/dcat-us", "/llms.txt"};
+	static const char *const others[] = {"/api/",     "/log/",         "/charter", "/feed",
+					     "/metrics",  "/coverage.csv", "/oai",     "/ogc",
+					     "/catalog.", "/data.json",    "/dcat-us", "/llms.txt"};
 
 	if (renderer->page->lang == NULL)
 		return;

@@ -27,7 +27,8 @@ static void add_hosted(struct editor_request *request)
 	struct node_view *list = node_view_list(request->view, "institutions");
 
 	for (size_t i = 0; i < catalog_charter_member_count(request->charter); i++) {
-		const struct catalog_member *member = catalog_charter_member_at(request->charter, i);
+		const struct catalog_member *member =
+			catalog_charter_member_at(request->charter, i);
 		char path[PATH_MAX];
 
 		if ((size_t)snprintf(path, sizeof path, "%s/" EDITOR_HOSTED_DIR "/%s",

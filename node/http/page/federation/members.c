@@ -64,7 +64,8 @@ static void add_map(struct node_page *page, const unsigned counts[LETTERS * LETT
 	}
 	if (catalog_value_count(values) > 1) {
 		node_view_count(page->view, "countries", (int64_t)catalog_value_count(values));
-		node_view_flag(node_map_add_countries(page, page->view, values), "of_members", true);
+		node_view_flag(node_map_add_countries(page, page->view, values), "of_members",
+			       true);
 	}
 	catalog_value_free(values);
 }

@@ -97,6 +97,7 @@ int node_site_developers(struct node_http_context *context, struct node_http_rep
 	node_view_text(page.view, "base",
 		       context->base[0] != '\0' ? context->base : context->prefix);
 	node_view_flag(page.view, "has_index", catalog_store_later(context->store) != 0);
-	node_page_render(&page, "developers", node_words_text(page.words, NODE_WORDS("API for developers")));
+	node_page_render(&page, "developers",
+			 node_words_text(page.words, NODE_WORDS("API for developers")));
 	return node_page_close(&page);
 }
