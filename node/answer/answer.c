@@ -100,6 +100,12 @@ static int read_entry(struct catalog_txn *txn, uint32_t log, uint64_t index, boo
 	return catalog_entry_decode(catalog_buffer_span(bytes), ret_entry) != 0 ? -EIO : 0;
 }
 
+int node_answer_entry_head(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			   struct catalog_buffer *bytes, struct catalog_entry *ret_entry)
+{
+	return read_entry(txn, log, index, false, bytes, ret_entry);
+}
+
 int node_answer_entry(struct catalog_txn *txn, uint32_t log, uint64_t index,
 		      struct catalog_buffer *bytes, struct catalog_entry *ret_entry,
 		      struct catalog_value **ret_body)

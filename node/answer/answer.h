@@ -61,4 +61,8 @@ int node_answer_number(const struct catalog_value *request, const char *key, int
 		       int64_t least, int64_t most, size_t *ret_number,
 		       struct node_error *ret_error);
 
+/* Read an entry as node_answer_entry() does, without decoding its body. */
+int node_answer_entry_head(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			   struct catalog_buffer *bytes, struct catalog_entry *ret_entry);
+
 #endif

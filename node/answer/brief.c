@@ -9,6 +9,8 @@
 #include "catalog/search/index/derive.h"
 #include "catalog/vocabulary/use_wording.h"
 #include "catalog/base/value_get.h"
+#include "catalog/search/index/verbatim.h"
+#include "node/answer/answer.h"
 
 #define FORMATS_MAX   8
 #define COUNTRIES_MAX 8
@@ -162,6 +164,13 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 				   *periods = catalog_value_get(listing, "temporal");
 	struct catalog_use_wording wording;
 
+	if (member_country == NULL && memory != NULL) {
+		read_use(listing, memory, &wording);
+		catalog_map_value(fields, "use", use_of(&wording));
+		catalog_map_value(fields, "formats", formats_of(listing));
+	}
+	if (member_country == NULL)
+		return;
 	catalog_map_text(fields, "publisher",
 			 catalog_listing_text(catalog_value_get(publisher, "name"), lang, NULL));
 	if (memory != NULL) {
@@ -178,4 +187,40 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 	else
 		catalog_map_null(fields, "temporal");
 	catalog_map_value(fields, "countries", countries_of(listing, member_country));
+}
+
+int node_brief_add_match(struct catalog_txn *txn, const struct catalog_hit *hit,
+			 struct catalog_value **fields)
+{
+	char key[CATALOG_INDEX_VERBATIM_KEY_BYTES];
+	struct catalog_buffer bytes = {0};
+	struct catalog_value *years;
+	int r = 0;
+
+	catalog_map_optional(fields, "missing", hit->missing);
+	catalog_map_optional(fields, "by_translation", hit->by_translation);
+	catalog_map_optional(fields, "by_member", hit->by_member);
+	if (hit->has_other_members)
+		catalog_map_bool(fields, "other_members", true);
+	if (!hit->is_series)
+		return 0;
+	catalog_index_verbatim_key(hit->title, key);
+	catalog_map_text(fields, "series", key);
+	years = catalog_value_new_list();
+	for (size_t i = 0; r == 0 && years != NULL && i < hit->year_count; i++) {
+		struct catalog_value *year;
+		struct catalog_entry entry;
+
+		r = node_answer_entry_head(txn, hit->log, hit->years[i].index, &bytes, &entry);
+		if (r != 0)
+			break;
+		year = catalog_map_new();
+		catalog_map_text(&year, "id", entry.id);
+		catalog_map_count(&year, "from", (uint64_t)hit->years[i].from);
+		catalog_map_count(&year, "to", (uint64_t)hit->years[i].to);
+		r = catalog_map_append(&year, years);
+	}
+	catalog_map_value(fields, "years", years);
+	catalog_buffer_close(&bytes);
+	return r;
 }

@@ -7,14 +7,22 @@
 #include "catalog/base/map.h"
 #include "catalog/vocabulary/use_wording.h"
 #include "catalog/base/value.h"
+#include "catalog/search/query/index.h"
 #include "catalog/vocabulary/licence.h"
 
 /* Add a listing's publisher, licence, use, formats, issued, temporal and countries, as specified
  * for `search` in node/answer/control.h.  member_country is the default for a listing without a
- * country.  memory is a cache shared between listings; NULL omits licence, use and formats. */
+ * country; NULL adds only use and formats.
+ * memory is a cache shared between listings; NULL omits licence, use and formats. */
 void node_brief_add(struct catalog_value **fields, const struct catalog_value *listing,
 		    const char *lang, const char *member_country,
 		    struct catalog_licence_memory *memory);
+
+/* Add the fields that only web pages show, from struct catalog_hit: [missing], [by_translation],
+ * [by_member], [other_members], [series: a key, as in like], [years: [{id, from, to}]].
+ * Returns 0, -ENOMEM, -EIO. */
+int node_brief_add_match(struct catalog_txn *txn, const struct catalog_hit *hit,
+			 struct catalog_value **fields);
 
 /* Build only "use": {value, answer, reason, url|null, because}.  The caller owns it; NULL: out of
  * memory. */

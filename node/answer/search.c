@@ -35,6 +35,7 @@ struct search {
 	struct node_answer_room room; /* of the listing at hand */
 	struct catalog_buffer line;
 	struct node_copies *copies; /* NULL unless requested */
+	const char *query_lang;     /* that translations are from */
 	bool skip_labels;
 };
 
@@ -140,6 +141,7 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 {
 	const struct catalog_member *member =
 		catalog_charter_member(search->options->charter, hit->log);
+	bool for_page = search->query->for_page;
 	const char *title, *title_tag = NULL, *tag = NULL;
 	const struct catalog_value *listing;
 	struct catalog_entry entry;
@@ -172,9 +174,10 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 		catalog_map_null(&fields, "snippet");
 	catalog_map_text(&fields, "snippet_lang", tag);
 	catalog_map_count(&fields, "entry", hit->index);
-	catalog_map_value(&fields, "score", catalog_value_new_double(hit->score));
+	if (!for_page)
+		catalog_map_value(&fields, "score", catalog_value_new_double(hit->score));
 	catalog_map_text(&fields, "modified", modified_of(listing));
-	node_brief_add(&fields, listing, search->lang, member->country,
+	node_brief_add(&fields, listing, search->lang, for_page ? NULL : member->country,
 		       search->snippet != NULL ? node_snippet_licences(search->snippet) : NULL);
 	add_usage(search, listing, &fields);
 	add_translations(search, entry.body, &fields);
@@ -183,9 +186,14 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	catalog_map_bool(&fields, "translated", hit->translated);
 	if (hit->explanation != NULL)
 		catalog_map_text(&fields, "explanation", hit->explanation);
-	node_evidence_fields(&fields, search->options->public_url, member->name, entry.id);
-	if (search->copies != NULL &&
-	    (r = node_copies_of(search->copies, hit->log, hit->index, entry.body, &copies)) != 0) {
+	if (!for_page)
+		node_evidence_fields(&fields, search->options->public_url, member->name, entry.id);
+	if (hit->by_translation != NULL)
+		catalog_map_text(&fields, "query_lang", search->query_lang);
+	r = for_page ? node_brief_add_match(search->txn, hit, &fields) : 0;
+	if (r == 0 && search->copies != NULL)
+		r = node_copies_of(search->copies, hit->log, hit->index, entry.body, &copies);
+	if (r != 0) {
 		catalog_map_drop(&fields);
 		return r;
 	}
@@ -459,6 +467,7 @@ static int answer(const struct node_control_options *options, const struct catal
 		return r;
 	}
 	search.query = &asked.query;
+	search.query_lang = others->widen.question.language;
 	asked.query.continues = !catalog_value_get_bool(request, "skip_tail");
 	list = catalog_value_new_list();
 	r = list == NULL ? -ENOMEM : catalog_index_find(search.txn, &asked.query, &found, &why);

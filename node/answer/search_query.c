@@ -324,6 +324,7 @@ int node_search_query_read(const struct node_control_options *options,
 	query->text = text != NULL ? text : "";
 	query->lenient = true;
 	query->rarest = catalog_value_get_bool(request, "rarest");
+	query->for_page = catalog_value_get_bool(request, "for_page");
 	query->postings_max = query->rarest ? RAREST_POSTINGS_MAX : 0;
 	query->lang = text_of(request, "lang");
 	if (query->lang != NULL)

@@ -22,7 +22,7 @@
 #define HEADER    CATALOG_INDEX_COLUMNS_ENCODE_HEADER
 
 /* Those of numbers, in the order of their keys. */
-static const uint8_t kinds[] = {'B', 'D', 'E', 'G', 'I', 'L', 'M', 'N', 'S', 'T'};
+static const uint8_t kinds[] = {'B', 'D', 'E', 'G', 'H', 'I', 'L', 'M', 'N', 'S', 'T', 'Y'};
 
 #define ROWS_HEADER(facets) (2 + 2 * (size_t)(facets))
 
@@ -280,6 +280,8 @@ static int open_column(int found, struct catalog_span bytes, uint8_t kind, uint3
 			break;
 		case CATALOG_INDEX_COLUMNS_MODIFIED:
 		case CATALOG_INDEX_COLUMNS_TITLE:
+		case CATALOG_INDEX_COLUMNS_GROUP:
+		case CATALOG_INDEX_COLUMNS_YEARS:
 		case CATALOG_INDEX_COLUMNS_ISSUED: each = 4; break;
 		case CATALOG_INDEX_COLUMNS_TIME: each = 8; break;
 		case CATALOG_INDEX_COLUMNS_ENTRY:

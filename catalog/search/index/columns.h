@@ -25,6 +25,8 @@ enum catalog_index_column_kind {
 	CATALOG_INDEX_COLUMNS_TIME = 'T', /* i32 start, i32 end; none: nobody says */
 	CATALOG_INDEX_COLUMNS_BBOX = 'B', /* four f32; likewise */
 	CATALOG_INDEX_COLUMNS_TITLE = 'G',
+	CATALOG_INDEX_COLUMNS_GROUP = 'H', /* u32: its series, or else its title */
+	CATALOG_INDEX_COLUMNS_YEARS = 'Y', /* u32, as in struct catalog_index_numbers */
 	CATALOG_INDEX_COLUMNS_KEYS = 'N', /* catalog/search/index/keys.h */
 	CATALOG_INDEX_COLUMNS_TRIGRAMS = 'S', /* catalog/search/index/trigrams.h */
 	/* u8 count, so many sets of languages (u32), u8 for each slot: which; 0: not known */

@@ -188,6 +188,14 @@ static size_t encode_languages(const struct catalog_index_window *window, uint8_
 	return (size_t)(slots - to) + window->count;
 }
 
+static uint32_t group_number(const struct catalog_index_numbers *numbers, uint8_t kind)
+{
+	if (kind == CATALOG_INDEX_COLUMNS_YEARS)
+		return numbers->years;
+	return kind == CATALOG_INDEX_COLUMNS_GROUP && numbers->years != 0 ? numbers->series
+									  : numbers->title;
+}
+
 size_t catalog_index_columns_encode_numbers(const struct catalog_index_window *window, uint8_t kind,
 					    uint8_t *to)
 {
@@ -207,8 +215,10 @@ size_t catalog_index_columns_encode_numbers(const struct catalog_index_window *w
 			to = mempcpy(to, numbers->trigrams, sizeof numbers->trigrams);
 			break;
 		case CATALOG_INDEX_COLUMNS_TITLE:
-			any = any || numbers->title != 0;
-			catalog_index_little_endian_put_u32(to, numbers->title);
+		case CATALOG_INDEX_COLUMNS_GROUP:
+		case CATALOG_INDEX_COLUMNS_YEARS:
+			any = any || group_number(numbers, kind) != 0;
+			catalog_index_little_endian_put_u32(to, group_number(numbers, kind));
 			to += 4;
 			break;
 		case CATALOG_INDEX_COLUMNS_MODIFIED:

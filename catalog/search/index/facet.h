@@ -68,6 +68,8 @@ struct catalog_index_numbers {
 	int32_t start, end; /* days of the time that the data is about, first and last */
 	float bbox[4];      /* west, south, east, north; west is NAN if there is none */
 	uint32_t title;     /* catalog/search/index/verbatim; 0: none */
+	uint32_t series;    /* like title, of its series (catalog/search/index/series.h); 0: none */
+	uint32_t years;     /* of a series' title: the last << 16 | the first; 0: none */
 	uint32_t languages; /* of its texts, a set (catalog/search/text/text); 0: not known */
 	struct catalog_index_keys keys;
 	char slug[CATALOG_NAME_SLUG_BYTES];

@@ -33,5 +33,6 @@ libsearch_a_SOURCES += \
 	%D%/table.c %D%/table.h \
 	%D%/trigrams.c %D%/trigrams.h \
 	%D%/value.c %D%/value.h \
+	%D%/series.c %D%/series.h \
 	%D%/verbatim.c %D%/verbatim.h \
 	%D%/words.c %D%/words.h

@@ -17,6 +17,8 @@ int catalog_index_rows_open(struct catalog_txn *txn, const struct catalog_index_
 		{CATALOG_INDEX_COLUMNS_TIME, &rows->time},
 		{CATALOG_INDEX_COLUMNS_BBOX, &rows->bbox},
 		{CATALOG_INDEX_COLUMNS_TITLE, &rows->title},
+		{CATALOG_INDEX_COLUMNS_GROUP, &rows->group},
+		{CATALOG_INDEX_COLUMNS_YEARS, &rows->years},
 		{CATALOG_INDEX_COLUMNS_LANGUAGES, &rows->languages},
 		{CATALOG_INDEX_COLUMNS_KEYS, &rows->keys},
 		{CATALOG_INDEX_COLUMNS_TRIGRAMS, &rows->trigrams},
@@ -49,6 +51,8 @@ int catalog_index_rows_copy(const struct catalog_index_rows *rows, uint32_t slot
 	catalog_index_columns_time(&rows->time, slot, &numbers->start, &numbers->end);
 	catalog_index_columns_bbox(&rows->bbox, slot, numbers->bbox);
 	numbers->title = catalog_index_columns_u32(&rows->title, slot);
+	numbers->years = catalog_index_columns_u32(&rows->years, slot);
+	numbers->series = numbers->years != 0 ? catalog_index_columns_u32(&rows->group, slot) : 0;
 	numbers->languages = catalog_index_columns_languages(&rows->languages, slot);
 	memset(numbers->trigrams, 0xff, sizeof numbers->trigrams); /* excludes nothing */
 	if (!rows->trigrams.none)

@@ -12,7 +12,7 @@
 /* All columns of a window of a segment; borrows from the transaction. */
 struct catalog_index_rows {
 	struct catalog_index_column doc, entry, modified, issued, time, bbox, title, languages,
-		keys, trigrams;
+		keys, trigrams, group, years;
 	struct catalog_index_column facets[CATALOG_INDEX_FACET_COUNTED];
 };
 /* Open the columns of a window.  Returns 0, -EIO. */

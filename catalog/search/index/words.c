@@ -18,6 +18,7 @@
 #include "catalog/search/text/detect.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/search/index/postings.h"
+#include "catalog/search/index/series.h"
 #include "catalog/search/index/trigrams.h"
 #include "catalog/search/lists/terms.h"
 #include "catalog/search/text/letter.h"
@@ -289,20 +290,27 @@ static int add_text(struct catalog_index_words *words, const struct catalog_valu
 		is_plain ? again_words : NULL, words);
 }
 
-/* Note the title that was just added, as a whole. */
-static int add_title(struct catalog_index_words *words)
+/* Note the term of a whole title or of a series; 0 has none. */
+static int add_whole(struct catalog_index_words *words, uint32_t number)
 {
-	uint32_t number = catalog_index_verbatim_end(words->title);
-	uint32_t *first = &words->numbers[words->count - 1].title;
 	uint8_t term[CATALOG_INDEX_VERBATIM_TITLE_BYTES];
 	struct catalog_index_occurrence *occurrence;
 
 	if (number == 0)
 		return 0;
-	*first = *first == 0 ? number : *first;
 	catalog_index_verbatim_title_term(number, term);
 	return catalog_index_postings_note(
 		words->postings, (struct catalog_span){term, sizeof term}, 0, &occurrence);
+}
+
+/* Note the title that was just added, as a whole. */
+static int add_title(struct catalog_index_words *words)
+{
+	uint32_t number = catalog_index_verbatim_end(words->title);
+	uint32_t *first = &words->numbers[words->count - 1].title;
+
+	*first = *first == 0 ? number : *first;
+	return add_whole(words, number);
 }
 
 static int each_name(void *arg, enum catalog_index_text_form form, struct catalog_span name)
@@ -513,12 +521,16 @@ static int add_derived(struct catalog_index_words *words, const struct catalog_m
 {
 	const char *sectors[CATALOG_THEME_INDUSTRIES];
 	size_t sector_count = catalog_index_derive_sectors(listing, member->sector, sectors);
+	struct catalog_index_numbers *numbers = &words->numbers[words->count - 1];
 	struct catalog_index_derive_places places;
 	struct catalog_mention_coverage coverage;
 	int r = 0;
 
 	catalog_index_derive_coverage(listing, member->country, &coverage);
-	catalog_index_derive_period(&coverage, &words->numbers[words->count - 1]);
+	catalog_index_derive_period(&coverage, numbers);
+	if (coverage.has_years &&
+	    (r = catalog_index_series_read(words->text, member, listing, numbers)) == 0)
+		r = add_whole(words, numbers->series);
 	catalog_index_derive_places(listing, member->country, &coverage, &places);
 	for (size_t i = 0; r == 0 && i < coverage.country_count; i++)
 		r = each_value(words, CATALOG_INDEX_FACET_COUNTRY, coverage.countries[i], 2);

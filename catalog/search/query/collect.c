@@ -5,6 +5,7 @@
 #include "catalog/search/index/bits.h"
 #include "catalog/search/index/columns.h"
 #include "catalog/search/query/leaf.h"
+#include "catalog/search/query/missing.h"
 
 #define WINDOW       CATALOG_INDEX_LIST_WINDOW
 #define WINDOW_WORDS CATALOG_INDEX_LIST_WINDOW_WORDS
@@ -37,6 +38,8 @@ void catalog_index_collect_newest(struct catalog_index_search *search,
 			}
 			hit.translated =
 				grades != NULL && has(grades->translated, hit.slot - start);
+			if (search->query->for_page)
+				catalog_index_missing_note(search, &hit);
 			catalog_index_best_keep(&search->best, &hit);
 			left--;
 		}
@@ -118,6 +121,14 @@ static bool is_outranked(const struct catalog_index_search *search,
 	       hit->whole == least->whole && hit->key < least->key;
 }
 
+/* Whether enough newer hits are kept. */
+static bool is_older(const struct catalog_index_search *search, const struct catalog_index_hit *hit)
+{
+	const struct catalog_index_hit *least = catalog_index_best_least(&search->best);
+
+	return least != NULL && (least->segment > hit->segment || least->slot > hit->slot);
+}
+
 /* A number for each slot of a window that an order or titles need. */
 static int open_column(const struct catalog_index_search *search,
 		       const struct catalog_index_part *segment, uint32_t window, uint8_t kind,
@@ -128,6 +139,43 @@ static int open_column(const struct catalog_index_search *search,
 	return catalog_index_columns_seek(search->columns, of->id, window, kind,
 					  catalog_index_segment_window_slots(of->slots, window),
 					  ret_column);
+}
+
+/* Open the columns by which a window's matches are grouped, and note the matches. */
+static int open_groups(struct catalog_index_search *search,
+		       const struct catalog_index_part *segment, uint32_t window,
+		       const uint16_t *slots, size_t count,
+		       struct catalog_index_same_title_window *groups)
+{
+	bool for_page = search->query->for_page;
+	int r = open_column(search, segment, window,
+			    for_page ? CATALOG_INDEX_COLUMNS_GROUP : CATALOG_INDEX_COLUMNS_TITLE,
+			    &groups->titles);
+
+	groups->segment = segment->at;
+	groups->start = window * WINDOW;
+	if (r == 0 && for_page)
+		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_YEARS, &groups->years);
+	if (r == 0 && for_page)
+		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_ENTRY,
+				&groups->entries);
+	if (r != 0 || groups->titles.none || search->query->rarest)
+		return r;
+	return catalog_index_same_title_note(
+		groups, slots, count,
+		search->prefers_latest ? catalog_index_match_whole(search->match) : NULL,
+		&search->met);
+}
+
+/* The group of a slot; 0: none.  Equal titles are grouped only in the order by relevance. */
+static uint32_t group_of(const struct catalog_index_search *search,
+			 const struct catalog_index_same_title_window *groups, uint32_t at)
+{
+	bool by_title = !search->flat && search->query->sort == CATALOG_QUERY_RELEVANCE;
+
+	if (groups->titles.none || (!by_title && catalog_index_columns_u32(&groups->years, at) == 0))
+		return 0;
+	return catalog_index_columns_u32(&groups->titles, at);
 }
 
 /* Whether a listing says its language, and it is none of some. */
@@ -162,9 +210,10 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 	const float *scores = catalog_index_match_scores(search->match);
 	const uint64_t *whole = catalog_index_match_whole(search->match);
 	bool by_time = search->query->sort == CATALOG_QUERY_BY_MODIFIED;
-	struct catalog_index_column modified = {0}, titles = {.none = true}, spoken;
+	struct catalog_index_column modified = {0}, spoken;
+	struct catalog_index_same_title_window groups = {.titles.none = true};
 	const struct catalog_index_grades *grades = catalog_index_match_grades(search->match);
-	uint32_t own = by_time || grades != NULL ? 0 : search->plan->own; /* see scorer.c */
+	uint32_t own = by_time || search->flat || grades != NULL ? 0 : search->plan->own; /* scorer.c */
 	float floor = floor_of(search, lone);
 	int r = 0;
 
@@ -173,15 +222,13 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 	if (r == 0 && own != 0)
 		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_LANGUAGES, &spoken);
 	if (r == 0 && search->best.titles != NULL)
-		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_TITLE, &titles);
-	if (r == 0 && !titles.none && !search->query->rarest)
-		r = catalog_index_same_title_note(&titles, slots, count, &search->met);
+		r = open_groups(search, segment, window, slots, count, &groups);
 	for (size_t i = count; r == 0 && i > 0; i--) {
 		uint32_t at = slots[i - 1];
 		struct catalog_index_hit hit;
 		bool given;
 
-		if (scores[at] < floor)
+		if (!search->flat && scores[at] < floor)
 			continue;
 		hit = (struct catalog_index_hit){
 			.key = by_time        ? catalog_index_columns_u32(&modified, at)
@@ -201,11 +248,19 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 			hit.whole = hit.whole && (!search->relaxed || hit.key >= search->thin);
 		}
 		hit.whole |= search->in_tail; /* the tail has one tier */
+		if (search->flat) { /* as in catalog_index_collect_newest() */
+			hit.key = 0;
+			hit.whole = !search->relaxed;
+			if (is_older(search, &hit))
+				break;
+		}
 		if (is_outranked(search, &hit))
 			continue;
-		hit.title = titles.none ? 0 : catalog_index_columns_u32(&titles, at);
+		hit.title = group_of(search, &groups, at);
 		given = search->from != NULL && was_given(search->from, segment, &hit);
 		if (search->doing == CATALOG_INDEX_SEARCH_NOTE_GIVEN) {
+			if (search->flat && !given)
+				break;
 			r = given ? catalog_index_same_title_add(&search->given, hit.title) : 0;
 			continue;
 		}
@@ -213,6 +268,8 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 			continue;
 		if (search->query->least > 0 && is_poor(search, &hit))
 			continue;
+		if (search->query->for_page)
+			catalog_index_missing_note(search, &hit);
 		if (catalog_index_best_keep(&search->best, &hit))
 			floor = floor_of(search, lone);
 	}

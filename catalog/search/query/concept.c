@@ -59,8 +59,7 @@ bool catalog_index_concept_is_capitalised(const struct catalog_index_plan *plan,
 	return c > 0 && u_isupper(c);
 }
 
-/* The leaf of a word as it was typed. */
-static uint16_t typed_leaf(const struct catalog_index_plan *plan, uint16_t node)
+uint16_t catalog_index_concept_typed_leaf(const struct catalog_index_plan *plan, uint16_t node)
 {
 	while (plan->nodes[node].leaf == NONE)
 		node = plan->nodes[node].child;
@@ -99,7 +98,7 @@ static void add_minor_ways(struct catalog_index_plan *plan,
 static int add_topic(struct catalog_index_plan *plan, uint16_t node, uint64_t docs)
 {
 	struct catalog_index_concepts *concepts = &plan->concepts;
-	uint16_t typed = typed_leaf(plan, node);
+	uint16_t typed = catalog_index_concept_typed_leaf(plan, node);
 	struct catalog_index_leaf *leaf = &plan->leaves[typed];
 
 	if (concepts->count == CATALOG_INDEX_CONCEPTS_MAX)

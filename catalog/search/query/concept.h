@@ -35,6 +35,7 @@ enum catalog_index_way_kind {
 	CATALOG_INDEX_WAY_COUNTRY,
 	CATALOG_INDEX_WAY_TIME,
 	CATALOG_INDEX_WAY_UNDATED,
+	CATALOG_INDEX_WAY_STATED, /* after COUNTRY: it is the data's own; this has no worth */
 };
 
 struct catalog_index_way {
@@ -64,6 +65,7 @@ struct catalog_index_concepts {
 	enum catalog_index_demand demand;
 	bool has_place;
 	bool has_literal; /* a phrase, prefix or group selects the results, as topic words do */
+	uint32_t reader;  /* translations count most in these languages, then English; 0: alike */
 	bool promotes;    /* full matches rank first even if they need a translation */
 	struct catalog_index_concept
 		items[CATALOG_INDEX_CONCEPTS_MAX]; /* places and periods first */
@@ -81,6 +83,9 @@ int catalog_index_concept_add_name(struct catalog_index_plan *plan, uint16_t own
 
 /* Whether the word of a leaf was typed with a capital. */
 bool catalog_index_concept_is_capitalised(const struct catalog_index_plan *plan, uint16_t leaf);
+
+/* The leaf of a word's node that has the word as it was typed. */
+uint16_t catalog_index_concept_typed_leaf(const struct catalog_index_plan *plan, uint16_t node);
 
 /* If the plan has any ways, replace its top-level words with one node of concepts. Call it last,
  * when the leaves have their rarity. docs is the size of the index. Returns 0, -E2BIG. */

@@ -41,6 +41,7 @@ static int count_freely(struct catalog_txn *txn, const struct catalog_query *que
 	free_query.facets = UINT32_C(1) << facet;
 	free_query.cursor = NULL;
 	free_query.explain = free_query.gather = free_query.continues = false;
+	free_query.for_page = false;
 	free_query.offset = 0;
 	free_query.limit = 1;
 	r = catalog_index_query_run(txn, &free_query, &other, &none, &why);
@@ -89,8 +90,12 @@ int catalog_index_find(struct catalog_txn *txn, const struct catalog_query *quer
 
 void catalog_index_found_close(struct catalog_found *found)
 {
-	for (size_t i = 0; i < found->count; i++)
+	for (size_t i = 0; i < found->count; i++) {
 		free(found->hits[i].explanation);
+		free(found->hits[i].missing);
+		free(found->hits[i].by_translation);
+		free(found->hits[i].by_member);
+	}
 	free(found->hits);
 	free(found->shortened);
 	free(found->did_you_mean);
@@ -112,7 +117,8 @@ int catalog_index_search(struct catalog_txn *txn, const struct catalog_query *qu
 		return r;
 	for (size_t i = 0; i < found.count; i++) {
 		ret_hits[i] = found.hits[i];
-		ret_hits[i].explanation = NULL;
+		ret_hits[i].explanation = ret_hits[i].missing = NULL;
+		ret_hits[i].by_translation = ret_hits[i].by_member = NULL;
 	}
 	*ret_count = found.count;
 	*ret_total = found.total;

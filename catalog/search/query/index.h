@@ -18,6 +18,7 @@
 #define CATALOG_INDEX_VALUES_DEFAULT  50
 #define CATALOG_INDEX_VALUES_MAX      1000
 #define CATALOG_INDEX_SUGGEST_MAX     20
+#define CATALOG_INDEX_YEARS_MAX       9  /* of a series that a hit lists */
 #define CATALOG_INDEX_ENOUGH          10 /* with all words: where there are fewer, some do */
 
 #define CATALOG_INDEX_QUESTION_BYTES_MAX 4096 /* before it is shortened */
@@ -72,7 +73,9 @@ struct catalog_query {
 	bool recognise;      /* places and periods in the text (catalog/search/query/concept.h) */
 	bool anywhere;       /* stems count in listings of every language: to compare totals */
 	bool gather;         /* by relevance: of listings with one title only the best is a hit */
-	uint32_t title;      /* only those with this title (catalog_hit); 0: any */
+	bool for_page;       /* gather series in any order, prefer the reader's language among
+				translations, and describe how each hit matched */
+	uint32_t title;      /* only those with this title or series (catalog_hit); 0: any */
 	uint8_t unstated;    /* 1 + a filter to replace (catalog/search/query/left_out.h); 0: none */
 	bool rarest;         /* match any of the rarest words only (catalog/search/query/relax.h) */
 	bool explain;
@@ -114,6 +117,17 @@ struct catalog_hit {
 	uint64_t like;     /* how many others with this title match, if they are gathered */
 	char *explanation; /* NULL if it was not asked for */
 	bool translated;   /* a word matched only through a translation or synonym */
+	/* The rest is set only with for_page.  For a hit of a series, title is the series. */
+	bool is_series;
+	bool has_other_members; /* among the others with this title */
+	char *missing;          /* words, places and periods of the query that it lacks; or NULL */
+	char *by_translation;   /* words that it has only in another language; or NULL */
+	char *by_member;        /* places that it has only as its member's country; or NULL */
+	size_t year_count;
+	struct catalog_hit_year {
+		uint64_t index;
+		int from, to;
+	} years[CATALOG_INDEX_YEARS_MAX]; /* of the series' matches, without its own; latest first */
 };
 
 /* A place or period that was recognised in the query. */

@@ -167,15 +167,16 @@ static int take_window(struct catalog_index_search *search,
 		       const uint64_t *bits)
 {
 	uint32_t facets = ~(search->aside.facets | search->aside.settled);
+	bool is_plain = search->flat && search->best.titles == NULL;
 	uint16_t slots[WINDOW];
 	size_t count = 0;
 	int r = 0;
 
 	if (search->skip > 0 && (r = catalog_index_collect_defer(search, segment, window, bits)) != 0)
 		return r;
-	if (search->flat && search->skip == 0)
+	if (is_plain && search->skip == 0)
 		catalog_index_collect_newest(search, segment, window * WINDOW, bits);
-	if (search->flat && search->query->facets == 0 &&
+	if (is_plain && search->query->facets == 0 &&
 	    search->query->partial != CATALOG_QUERY_PARTIAL_AS_RELEVANCE) {
 		add_found(search, bits, catalog_index_bits_count(bits));
 		return 0;
@@ -183,7 +184,7 @@ static int take_window(struct catalog_index_search *search,
 	(void)catalog_index_bits_list(bits, WINDOW, slots, &count); /* room for all */
 	add_found(search, bits, count);
 	search->good += catalog_index_collect_good(search, slots, count);
-	if (!search->flat)
+	if (!is_plain)
 		r = catalog_index_collect_best(search, segment, window, slots, count);
 	if (r != 0 || (search->query->facets & facets) == 0 ||
 	    search->doing != CATALOG_INDEX_SEARCH_RANK)
@@ -410,8 +411,10 @@ static void set_demand(struct catalog_index_search *search)
 /* Whether only the best listing of each title is a hit. */
 static bool gathers(const struct catalog_index_search *search)
 {
-	return search->query->gather && search->query->sort == CATALOG_QUERY_RELEVANCE &&
-	       search->query->title == 0 && !is_flat(search);
+	const struct catalog_query *query = search->query;
+
+	return query->gather && query->title == 0 &&
+	       (query->for_page || (query->sort == CATALOG_QUERY_RELEVANCE && !is_flat(search)));
 }
 
 /* Rank the matches after the cursor, without the titles of earlier pages. */
@@ -468,6 +471,7 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 	if (r == 0 && (search->query->rarest || (search->from != NULL && search->from->relaxed)))
 		search->relaxed = catalog_index_relax_words(search->plan);
 	if (r == 0 && gathers(search)) {
+		search->prefers_latest = catalog_index_results_prefers_latest(search);
 		search->best.spare = 0;
 		search->best.titles = calloc(search->best.room, sizeof *search->best.titles);
 		r = search->best.titles == NULL ? -ENOMEM : 0;

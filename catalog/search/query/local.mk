@@ -18,6 +18,7 @@ libsearch_a_SOURCES += \
 	%D%/index_query.c %D%/index_query.h \
 	%D%/joined.c %D%/joined.h \
 	%D%/leaf.c %D%/leaf.h \
+	%D%/missing.c %D%/missing.h \
 	%D%/same_title.c %D%/same_title.h \
 	%D%/plan_builder.c %D%/plan_builder.h \
 	%D%/left_out.c %D%/left_out.h \

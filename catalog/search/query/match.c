@@ -139,6 +139,11 @@ catalog_index_match_grades(const struct catalog_index_match *match)
 	return match->hands.plan->concepts.count > 0 ? &match->scorer.grades : NULL;
 }
 
+const uint64_t *catalog_index_match_met(const struct catalog_index_match *match, size_t nth)
+{
+	return match->scorer.grades.met[nth];
+}
+
 int catalog_index_match_look_up(struct catalog_cursor *cursor,
 				const struct catalog_index_plan *plan, uint32_t segment,
 				struct catalog_index_list *ret_lists)
@@ -410,6 +415,7 @@ static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 	const struct catalog_index_node *nodes = match->hands.plan->nodes, *node = &nodes[nth];
 	struct catalog_index_choice *choice = node->by_best ? &match->choice : NULL;
 	uint64_t own[WINDOW_WORDS];
+	size_t words = 0;
 	int r = 0;
 
 	switch (node->kind) {
@@ -427,8 +433,11 @@ static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 				catalog_index_choice_take(choice, own, match->scores,
 							  match->scored);
 			catalog_index_bits_or(bits, own);
-			if (node->tiers && !nodes[at].optional)
-				catalog_index_bits_and(match->whole, own);
+			if (!node->tiers || nodes[at].optional)
+				continue;
+			catalog_index_bits_and(match->whole, own);
+			if (words < CATALOG_INDEX_CONCEPTS_MAX)
+				memcpy(match->scorer.grades.met[words++], own, sizeof own);
 		}
 		if (choice != NULL)
 			catalog_index_choice_end(choice, match->scores, match->scored);

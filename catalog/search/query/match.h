@@ -58,6 +58,8 @@ int catalog_index_match_few(struct catalog_index_match *match, uint32_t window,
 const struct catalog_index_leaf *catalog_index_match_lone(const struct catalog_index_match *match);
 /* Which of them have all the words, after catalog_index_relax_words(); others' bits say nothing. */
 const uint64_t *catalog_index_match_whole(const struct catalog_index_match *match);
+/* Which of them meet the nth concept, or else the nth required word of a relaxed plan. */
+const uint64_t *catalog_index_match_met(const struct catalog_index_match *match, size_t nth);
 /* How well they meet the plan's concepts; NULL if it has none. */
 const struct catalog_index_grades *
 catalog_index_match_grades(const struct catalog_index_match *match);

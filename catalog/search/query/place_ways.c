@@ -33,7 +33,8 @@ struct names {
 	size_t count;
 };
 
-static int add_countries(struct catalog_index_prepared *question, uint16_t owner, const char *codes)
+static int add_countries(struct catalog_index_prepared *question, uint16_t owner, const char *codes,
+			 enum catalog_index_way_kind kind)
 {
 	struct catalog_index_plan_builder maker = {.plan = &question->plan};
 	struct catalog_index_leaf *leaf;
@@ -42,13 +43,12 @@ static int add_countries(struct catalog_index_prepared *question, uint16_t owner
 
 	if (r != 0)
 		return r;
-	leaf->facet = CATALOG_INDEX_FACET_COUNTRY;
+	leaf->facet = kind == CATALOG_INDEX_WAY_STATED ? CATALOG_INDEX_FACET_PLACE
+						       : CATALOG_INDEX_FACET_COUNTRY;
 	for (size_t at = 0, len = strlen(codes); r == 0 && at + 2 <= len; at += 3)
 		r = catalog_index_filter_read(question->txn, question->state, question->text,
 					      leaf->facet, codes + at, 2, &leaf->values);
-	return r != 0 ? r
-		      : catalog_index_concept_add_way(&question->plan, owner,
-						      CATALOG_INDEX_WAY_COUNTRY, node, 1);
+	return r != 0 ? r : catalog_index_concept_add_way(&question->plan, owner, kind, node, 1);
 }
 
 static void list_language(struct names *names, const struct catalog_place *place, const char *tag,
@@ -228,12 +228,16 @@ int catalog_index_place_ways_add(struct catalog_index_prepared *question, uint16
 				 const struct catalog_place *place)
 {
 	enum catalog_place_kind kind = catalog_place_kind(place);
+	bool has_countries = kind == CATALOG_PLACE_COUNTRY || kind == CATALOG_PLACE_REGION;
+	const char *codes = catalog_place_countries(place);
 	struct names names;
 	size_t phrases = 0;
 	int r = list_names(question, place, &names);
 
-	if (r == 0 && (kind == CATALOG_PLACE_COUNTRY || kind == CATALOG_PLACE_REGION))
-		r = add_countries(question, owner, catalog_place_countries(place));
+	if (r == 0 && has_countries)
+		r = add_countries(question, owner, codes, CATALOG_INDEX_WAY_COUNTRY);
+	if (r == 0 && has_countries && question->query->for_page)
+		r = add_countries(question, owner, codes, CATALOG_INDEX_WAY_STATED);
 	for (size_t i = 0; r == 0 && i < names.count; i++)
 		r = read_name(question->text, &names.items[i]);
 	if (r == 0)

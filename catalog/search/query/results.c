@@ -4,11 +4,14 @@
 #include <float.h>
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "catalog/search/index/columns.h"
 #include "catalog/search/query/answer.h"
+#include "catalog/search/query/missing.h"
 
-#define WINDOW CATALOG_INDEX_LIST_WINDOW
+#define WINDOW       CATALOG_INDEX_LIST_WINDOW
+#define DAYS_IN_YEAR 365.2425
 
 static int explain_concepts(struct catalog_index_search *search,
 			    const struct catalog_index_hit *hit, struct catalog_buffer *buffer)
@@ -52,6 +55,20 @@ static int seek_column(const struct catalog_index_search *search,
 					  ret_column);
 }
 
+/* Add what only pages show.  The title of a hit in a series is the series, even if ungrouped. */
+static int describe(struct catalog_index_search *search, const struct catalog_index_hit *hit,
+		    struct catalog_hit *ret_hit)
+{
+	struct catalog_index_column column;
+	int r = seek_column(search, hit, CATALOG_INDEX_COLUMNS_YEARS, &column);
+
+	ret_hit->is_series = r == 0 && catalog_index_columns_u32(&column, hit->slot % WINDOW) != 0;
+	if (ret_hit->is_series &&
+	    (r = seek_column(search, hit, CATALOG_INDEX_COLUMNS_GROUP, &column)) == 0)
+		ret_hit->title = catalog_index_columns_u32(&column, hit->slot % WINDOW);
+	return r == 0 ? catalog_index_missing_describe(search, hit, ret_hit) : r;
+}
+
 static int give_hit(struct catalog_index_search *search, const struct catalog_index_hit *hit,
 		    struct catalog_hit *ret_hit)
 {
@@ -67,7 +84,9 @@ static int give_hit(struct catalog_index_search *search, const struct catalog_in
 	ret_hit->score = hit->key;
 	ret_hit->title = hit->title;
 	ret_hit->translated = hit->translated;
-	if (search->query->explain) {
+	if (search->query->for_page)
+		r = describe(search, hit, ret_hit);
+	if (r == 0 && search->query->explain) {
 		r = search->plan->concepts.count > 0 ? explain_concepts(search, hit, &buffer)
 						     : explain(search, hit, &buffer);
 		if (r == 0)
@@ -126,6 +145,39 @@ static void drop_poor(struct catalog_index_search *search)
 	search->found->more = 0;
 }
 
+bool catalog_index_results_prefers_latest(const struct catalog_index_search *search)
+{
+	const struct catalog_query *query = search->query;
+
+	for (const char *at = query->text; *at != '\0'; at++)
+		if (strspn(at, "0123456789") > 2)
+			return false;
+	return query->for_page && query->sort == CATALOG_QUERY_RELEVANCE && !query->explain &&
+	       search->plan->concepts.mention_count == 0;
+}
+
+/* Count the groups of some hits.  The years that the query or a filter names come first. */
+static int count_groups(const struct catalog_index_search *search, struct catalog_found *added)
+{
+	const struct catalog_query *query = search->query;
+	const char *year = query->values[CATALOG_INDEX_FACET_YEAR];
+	int from = year != NULL ? (int)strtol(year, NULL, 10) : 0, to = from;
+
+	if (query->time_from != 0 || query->time_to != 0) { /* two days allow for leap years */
+		from = 1970 + (int)floor((query->time_from + 2.0) / DAYS_IN_YEAR);
+		to = 1970 + (int)floor((query->time_to - 2.0) / DAYS_IN_YEAR);
+	}
+	for (size_t i = 0; i < search->found->understood_count; i++) {
+		const struct catalog_understood *period = &search->found->understood[i];
+
+		if (period->is_place || period->to == 0)
+			continue;
+		from = to == 0 || period->from < from ? period->from : from;
+		to = period->to > to ? period->to : to;
+	}
+	return catalog_index_same_title_count(catalog_buffer_span(&search->met), from, to, added);
+}
+
 int catalog_index_results_add_hits(struct catalog_index_search *search)
 {
 	struct catalog_found *found = search->found, added = {.hits = found->hits + found->count};
@@ -141,7 +193,7 @@ int catalog_index_results_add_hits(struct catalog_index_search *search)
 	added.count = next - search->first;
 	/* Searches for the rarest words find similar datasets, which show no such count. */
 	if (r == 0 && search->best.titles != NULL && !search->query->rarest)
-		r = catalog_index_same_title_count(catalog_buffer_span(&search->met), &added);
+		r = count_groups(search, &added);
 	/* One more than was asked for was kept, to know whether there is a next page. */
 	if (r != 0 || search->query->least > 0 || next >= search->best.count)
 		return r;

@@ -16,4 +16,8 @@ uint64_t catalog_index_results_hash(struct catalog_txn *txn, const struct catalo
  */
 int catalog_index_results_add_hits(struct catalog_index_search *search);
 
+/* Whether a series is shown as its latest full match.  It is not if the order, a number in the
+ * query or a place makes its listings differ. */
+bool catalog_index_results_prefers_latest(const struct catalog_index_search *search);
+
 #endif

@@ -1,5 +1,6 @@
 /* catalog/search/query/same_title.h - collapses listings with the same title: tracks the titles
- * already returned, and counts the listings that each hit represents.
+ * already returned, and counts the listings that each hit represents.  For pages, a series
+ * (catalog/search/index/series.h) takes the place of a title.
  */
 #ifndef CATALOG_SEARCH_QUERY_SAME_TITLE_H
 #define CATALOG_SEARCH_QUERY_SAME_TITLE_H
@@ -21,13 +22,22 @@ int catalog_index_same_title_add(struct catalog_index_same_title *like, uint32_t
 bool catalog_index_same_title_has(const struct catalog_index_same_title *like, uint32_t title);
 void catalog_index_same_title_close(struct catalog_index_same_title *like);
 
-/* Append the matching slots of a window and its borrowed column of titles to met.  This takes at
- * most a bit for each slot of the window.  Returns 0, -ENOMEM. */
-int catalog_index_same_title_note(const struct catalog_index_column *titles, const uint16_t *slots,
-				  size_t count, struct catalog_buffer *met);
+/* The columns of a window, borrowed.  Only searches for pages need more than titles. */
+struct catalog_index_same_title_window {
+	struct catalog_index_column titles, entries, years;
+	uint32_t segment, start; /* as in struct catalog_hit, of its first slot */
+};
 
-/* Tell each hit how many others have its title.  met: all matches, including the hits.
- * Returns 0, -ENOMEM. */
-int catalog_index_same_title_count(struct catalog_span met, struct catalog_found *found);
+/* Append the matching slots of a window to met, in two bits for each slot of the window.  leaders
+ * has the slots that may represent their series, or is NULL.  Returns 0, -ENOMEM. */
+int catalog_index_same_title_note(const struct catalog_index_same_title_window *window,
+				  const uint16_t *slots, size_t count, const uint64_t *leaders,
+				  struct catalog_buffer *met);
+
+/* Tell each hit how many others have its title; met has all matches, including the hits.  A hit of
+ * a series gets its other years, those from `from` to `to` first.  If it is a leader, the first of
+ * the leaders in that order replaces it.  Returns 0, -ENOMEM. */
+int catalog_index_same_title_count(struct catalog_span met, int from, int to,
+				   struct catalog_found *found);
 
 #endif

@@ -9,6 +9,8 @@
 #define PLACE_WEIGHT  4.0f
 #define PERIOD_WEIGHT 2.5f
 #define PLACE_MISSED  0.65f
+#define IN_ENGLISH    0.8f /* factors of translations that are not in the reader's language */
+#define IN_ANOTHER    0.5f
 #define WORTH_MAX     (CATALOG_INDEX_IMPACT_K1 + 1)
 
 static const struct rule {
@@ -40,7 +42,8 @@ struct pass {
 	float topic_weight; /* of all topic words */
 	uint32_t window;
 	uint64_t some[WORDS]; /* slots that have any way */
-	uint64_t met[WORDS];  /* a way that makes a full match */
+	uint64_t *met;        /* a way that makes a full match */
+	uint64_t *indirect;   /* as in struct catalog_index_grades */
 	uint64_t own[WORDS];  /* such a way that needs no translation */
 	const char *best;     /* name of the last way that was a slot's best */
 };
@@ -95,6 +98,16 @@ static float language_factor(const struct catalog_index_hands *hands, uint32_t a
 	return set != 0 && (set & own) == 0 ? (float)CATALOG_INDEX_PLAN_FOREIGN : 1;
 }
 
+/* The factor of translations in a listing.  Text in an unknown language counts as English. */
+static float reader_factor(const struct catalog_index_hands *hands, uint32_t at, uint32_t english)
+{
+	uint32_t set = catalog_index_columns_languages(&hands->spoken, at);
+
+	if (((set != 0 ? set : english) & hands->plan->concepts.reader) != 0)
+		return 1;
+	return set == 0 || (set & english) != 0 ? IN_ENGLISH : IN_ANOTHER;
+}
+
 /* About how many listings of the segment meet a way; 0 only if none does. */
 static uint64_t estimate(const struct catalog_index_hands *hands, uint16_t nth)
 {
@@ -131,6 +144,9 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 	float most = rule->worth * pass->weight, scale = typed ? 1 : pass->weight;
 	float factor = way->factor, coverage = rule->coverage;
 	bool by_language = typed && scorer->hands->plan->own != 0, is_best = false;
+	bool is_translation = rule->is_translated && way->kind != CATALOG_INDEX_WAY_SYNONYM;
+	bool by_reader = is_translation && scorer->hands->plan->concepts.reader != 0;
+	uint32_t english = by_reader ? catalog_index_text_language("en") : 0;
 	size_t count = list_slots(scorer, bits);
 
 	for (size_t i = 0; i < count; i++) {
@@ -144,6 +160,8 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 		if (by_language)
 			evidence *= language_factor(scorer->hands, at);
 		value = evidence * factor;
+		if (by_reader)
+			value *= reader_factor(scorer->hands, at, english);
 		value = value < most ? value : most;
 		is_best |= value >= best;
 		slot->best = larger(value, best);
@@ -157,6 +175,8 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 		catalog_index_bits_or(pass->met, bits);
 	if (!rule->is_partial && !rule->is_translated)
 		catalog_index_bits_or(pass->own, bits);
+	if (is_translation || way->kind == CATALOG_INDEX_WAY_COUNTRY)
+		catalog_index_bits_or(pass->indirect, bits);
 }
 
 static int trace_concept(struct catalog_index_scorer *scorer, const struct pass *pass, float value)
@@ -225,7 +245,8 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 	pass->concept = &concepts->items[nth];
 	pass->weight = weight_of(plan, pass->concept);
 	memset(pass->some, 0, sizeof pass->some);
-	memset(pass->met, 0, sizeof pass->met);
+	pass->met = memset(scorer->grades.met[nth], 0, sizeof bits);
+	pass->indirect = memset(scorer->grades.indirect[nth], 0, sizeof bits);
 	memset(pass->own, 0, sizeof pass->own);
 	for (size_t i = 0; i < concepts->way_count; i++) {
 		const struct catalog_index_way *way = &concepts->ways[i];
@@ -240,7 +261,10 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 		r = scorer->evaluate(scorer->arg, way->node, pass->window, need, bits);
 		if (r != 0)
 			return r;
-		if (!catalog_index_bits_are_none(bits))
+		if (way->kind == CATALOG_INDEX_WAY_STATED)
+			for (size_t w = 0; w < WORDS; w++)
+				pass->indirect[w] &= ~bits[w];
+		else if (!catalog_index_bits_are_none(bits))
 			take_way(scorer, pass, way, bits);
 	}
 	catalog_index_bits_and(scorer->grades.full, pass->met);
@@ -281,8 +305,10 @@ static int score_topics(struct catalog_index_scorer *scorer, struct pass *pass, 
 		if (r != 0)
 			return r;
 		pass->topic_weight += pass->weight;
-		for (size_t w = 0; w < WORDS; w++)
+		for (size_t w = 0; w < WORDS; w++) {
 			scorer->grades.translated[w] |= pass->met[w] & ~pass->own[w];
+			pass->indirect[w] &= ~pass->own[w];
+		}
 		if (any)
 			catalog_index_bits_or(some, pass->some);
 		else
@@ -387,7 +413,7 @@ int catalog_index_scorer_window(struct catalog_index_scorer *scorer, uint32_t wi
 	struct pass pass = {.window = window};
 	int r = 0;
 
-	if (scorer->hands->plan->own != 0)
+	if (scorer->hands->plan->own != 0 || scorer->hands->plan->concepts.reader != 0)
 		r = catalog_index_leaf_open_spoken(scorer->hands, window);
 	memcpy(bits, need, sizeof placed);
 	memset(scorer->grades.full, 0xff, sizeof scorer->grades.full);

@@ -18,6 +18,10 @@ struct catalog_index_grades {
 	uint64_t on_topic[CATALOG_INDEX_LIST_WINDOW_WORDS];   /* meet every topic word */
 	uint64_t translated[CATALOG_INDEX_LIST_WINDOW_WORDS]; /* need a translation or synonym */
 	uint64_t strong[CATALOG_INDEX_LIST_WINDOW_WORDS]; /* full, and rank above partial matches */
+	/* Of each concept; in a relaxed plan without concepts, met is of each required word. */
+	uint64_t met[CATALOG_INDEX_CONCEPTS_MAX][CATALOG_INDEX_LIST_WINDOW_WORDS];
+	/* Met by a translation alone, or by a country that is only the member's. */
+	uint64_t indirect[CATALOG_INDEX_CONCEPTS_MAX][CATALOG_INDEX_LIST_WINDOW_WORDS];
 };
 
 struct catalog_index_scorer {

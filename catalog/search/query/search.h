@@ -37,6 +37,7 @@ struct catalog_index_search {
 	uint32_t bound;                    /* documents from this one on are ignored */
 	bool flat;                         /* unscored: ordered by entry only */
 	bool relaxed;
+	bool prefers_latest; /* a series is shown as its latest full match, not its best */
 	bool in_tail;  /* ranking only the listings that the plan missed before it was relaxed */
 	double thin;   /* a full match below this score counts as partial */
 	uint64_t good; /* full matches that are not below thin */

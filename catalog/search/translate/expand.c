@@ -547,6 +547,7 @@ int catalog_words_expand_plan(void *arg, struct catalog_index_prepared *question
 {
 	struct catalog_words_topics *widen = arg;
 	struct catalog_index_plan *plan = &question->plan;
+	uint32_t english = catalog_index_text_language("en");
 	int r = catalog_words_topics_find(widen, question, NULL, 0);
 
 	if (r == 0 && lacks_topic(plan, widen))
@@ -555,6 +556,11 @@ int catalog_words_expand_plan(void *arg, struct catalog_index_prepared *question
 		return r;
 	if (!question->query->lenient)
 		catalog_index_relax_small(plan, plan->root);
+	/* For an English reader and query, no translation is in a preferred language. */
+	if (question->query->for_page && (strcmp(widen->question.language, "en") != 0 ||
+					  (question->query->languages & ~english) != 0))
+		plan->concepts.reader =
+			question->query->languages != 0 ? question->query->languages : english;
 	if (question->query->values[CATALOG_INDEX_FACET_LANGUAGE] != NULL) {
 		plan->concepts.promotes = true;
 		plan->own = 0;

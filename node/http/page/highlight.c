@@ -7,6 +7,7 @@
 #include <unicode/unorm2.h>
 
 #include "catalog/search/text/detect.h"
+#include "catalog/search/text/letter.h"
 #include "catalog/base/utf8.h"
 
 #define WHOLE_MAX 4      /* letters: a shorter word is marked only as a whole */
@@ -14,7 +15,7 @@
 #define ENDING    3      /* letters that it may have in their place */
 #define SPACELESS 0x2e80 /* from here on scripts write no spaces: a word may begin anywhere */
 
-/* A letter without case and accent. */
+/* A letter without case and accent; a Chinese character in its simplified form. */
 static uint32_t fold(const UNormalizer2 *normalizer, uint32_t c)
 {
 	UErrorCode status = U_ZERO_ERROR;
@@ -22,6 +23,8 @@ static uint32_t fold(const UNormalizer2 *normalizer, uint32_t c)
 
 	if (c < 0x80)
 		return c >= 'A' && c <= 'Z' ? c + 32 : c;
+	if (c >= SPACELESS && c <= UINT16_MAX)
+		c = catalog_index_letter_simplify((uint16_t)c);
 	if (c < SPACELESS && normalizer != NULL &&
 	    unorm2_getDecomposition(normalizer, (UChar32)c, parts, 8, &status) > 0 &&
 	    U_SUCCESS(status) && parts[0] < 0xd800)
@@ -39,6 +42,8 @@ static const UNormalizer2 *open_normalizer(void)
 
 static bool is_letter(uint32_t c)
 {
+	if (c < 0x80)
+		return (c | 0x20) - 'a' < 26 || c - '0' < 10;
 	return u_isalnum((UChar32)c) || u_charType((UChar32)c) == U_NON_SPACING_MARK;
 }
 
@@ -114,14 +119,14 @@ void node_highlight_add(struct node_highlight *highlight, const char *text, cons
 	(void)snprintf(two, sizeof two, "%.2s", tag); /* it fits */
 	append_words(highlight, text);
 	for (size_t i = kept; i < highlight->count; i++)
-		if (!is_small(highlight, i, two))
+		if (!is_small(highlight, i, two) && !is_small(highlight, i, "en"))
 			highlight->words[kept++] = highlight->words[i];
 	highlight->count = kept;
 }
 
-/* How many bytes of text from at on are a form of a word; 0: none is. */
+/* How many bytes of text from at on, whose folded first letter is given, are a form of a word; 0: none is. */
 static size_t match(const struct node_highlight *highlight, const UNormalizer2 *normalizer,
-		    const char *text, size_t len, size_t at)
+		    const char *text, size_t len, size_t at, uint32_t first)
 {
 	size_t best = 0;
 
@@ -135,6 +140,8 @@ static size_t match(const struct node_highlight *highlight, const UNormalizer2 *
 					: word - (word < LONG ? 1 : 2);
 		size_t whole, more = 0;
 
+		if (letters[0] != first)
+			continue;
 		while (to < len && n < word &&
 		       fold(normalizer, next(text, len, &to)) == letters[n]) {
 			n++;
@@ -145,6 +152,9 @@ static size_t match(const struct node_highlight *highlight, const UNormalizer2 *
 		whole = end;
 		for (to = end; !is_spaceless && to < len && is_letter(next(text, len, &to)); more++)
 			end = to;
+		if (n < word && catalog_index_detect_is_small(
+					(struct catalog_span){(const uint8_t *)text + at, end - at}, 0))
+			continue; /* "are" is no form of "ares" */
 		if (n < word && more > (is_short ? 0 : ENDING))
 			continue; /* "water" is no part of "watchdog", and no bed of "bedrock" */
 		if (end - at > best && (!is_short || end <= whole + 1)) /* "map" and "maps" */
@@ -165,7 +175,7 @@ void node_highlight_write(struct node_html *html, const struct node_highlight *h
 		uint32_t c = next(text, len, &at);
 
 		if (is_letter(c) && (!was_letter || c >= SPACELESS))
-			found = match(highlight, normalizer, text, len, start);
+			found = match(highlight, normalizer, text, len, start, fold(normalizer, c));
 		was_letter = is_letter(c);
 		if (found == 0)
 			continue;

@@ -26,7 +26,7 @@ void node_highlight_read(struct node_highlight *highlight, const char *query);
  * reader's (a tag): a search does without them.  Where there are no others they stay. */
 void node_highlight_skip(struct node_highlight *highlight, const char *query, const char *reader);
 
-/* Add the words of a translation, except the stop words of its language (a tag). */
+/* Add the words of a translation, except the stop words of its language (a tag) and of English. */
 void node_highlight_add(struct node_highlight *highlight, const char *text, const char *tag);
 
 /* Write text, of which nothing but these marks is markup. */

@@ -29,10 +29,13 @@ static bool has_copy(const struct catalog_value *hits, size_t hit, size_t copy)
 				    catalog_value_at(hits, copy, NULL)) != NULL;
 }
 
-/* Whether all hits in the group of leader list a later hit as a copy. */
+/* Whether all hits in the group of leader list a later hit as a copy, and lack the same words. */
 static bool can_join(const struct catalog_value *hits, const size_t *leaders, size_t leader,
 		     size_t hit)
 {
+	if (!is_equal(catalog_value_at(hits, leader, NULL), catalog_value_at(hits, hit, NULL),
+		      "missing"))
+		return false;
 	for (size_t i = leader; i < hit; i++)
 		if (leaders[i] == leader && !has_copy(hits, i, hit))
 			return false;
@@ -61,19 +64,37 @@ void node_page_copies_fold(const struct node_page *page, const struct catalog_va
 	}
 }
 
-/* A folded hit keeps its link to the other listings with its title. */
-static void add_same_title(const struct node_page *page, struct node_view *view,
-			   const struct catalog_value *like)
+void node_page_copies_add_group(struct node_page *page, struct node_view *view,
+				const struct catalog_value *hit)
 {
+	const struct catalog_value *like = catalog_value_get(hit, "like");
+	const struct catalog_value *years = catalog_value_get(hit, "years");
 	const struct node_http_search_change with = {"like", catalog_value_get_text(like, "key")};
+	int64_t count = catalog_value_get_int(like, "count", 0);
+	struct node_view *list;
 
 	if (like == NULL || page->search == NULL) {
 		node_view_flag(view, "alike", false);
 		return;
 	}
 	view = node_view_map(view, "alike");
-	node_page_target(page, view, "url", "/", &with, 1);
-	node_view_copy(view, like, "count");
+	if (count > (int64_t)catalog_value_count(years))
+		node_page_target(page, view, "url", "/", &with, 1);
+	else
+		node_view_flag(view, "url", false);
+	node_view_number(view, "count", count + (catalog_value_count(years) > 0));
+	node_view_copy(view, hit, "other_members");
+	list = node_view_list(view, "years");
+	for (size_t i = 0; i < catalog_value_count(years); i++) {
+		const struct catalog_value *year = catalog_value_at(years, i, NULL);
+		int from = (int)catalog_value_get_int(year, "from", 0);
+		int to = (int)catalog_value_get_int(year, "to", 0);
+
+		view = node_view_map(list, NULL);
+		node_view_copy(view, year, "id");
+		node_page_terminator(view, CATALOG_ADDRESS_PAGE, catalog_value_get_text(year, "id"));
+		node_view_print(view, "label", from == to ? "%d" : "%d–%d", from, to);
+	}
 }
 
 void node_page_copies_add(struct node_page *page, struct node_view *view,
@@ -89,8 +110,7 @@ void node_page_copies_add(struct node_page *page, struct node_view *view,
 		node_page_terminator(view, CATALOG_ADDRESS_PAGE,
 				     catalog_value_get_text(copy, "id"));
 		node_page_lang(view, catalog_value_get_text(copy, "title_lang"));
-		add_same_title(page, view,
-			       catalog_value_get(node_page_copies_get(hits, copy), "like"));
+		node_page_copies_add_group(page, view, node_page_copies_get(hits, copy));
 	}
 	node_order_by_name(page, list, "member_title");
 }

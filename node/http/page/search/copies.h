@@ -14,6 +14,11 @@
 void node_page_copies_fold(const struct node_page *page, const struct catalog_value *hits,
 			   bool ret_folded[NODE_SEARCH_HITS_MAX]);
 
+/* Add "alike", for alike.html: the other years of a hit's series, or the other listings with its
+ * title.  hit may be NULL. */
+void node_page_copies_add_group(struct node_page *page, struct node_view *view,
+				const struct catalog_value *hit);
+
 /* Add "copies", for copies.html.  hits is the list that the page shows, or NULL. */
 void node_page_copies_add(struct node_page *page, struct node_view *view,
 			  const struct catalog_value *copies, const struct catalog_value *hits);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "catalog/search/text/detect.h"
 #include "node/http/page/search/copies.h"
 #include "node/http/page/names.h"
 #include "node/http/page/terms.h"
@@ -113,11 +114,30 @@ static void add_usage(struct node_view *view, const struct catalog_value *hit)
 	node_terms_add_reason(view, catalog_value_get(hit, "usage_because"));
 }
 
+/* The language in which a hit has the translated words: that of its title, or else its snippet,
+ * unless it is the query's own.  "" if it is unknown. */
+static const char *language_of(const struct catalog_value *hit)
+{
+	static const char *const keys[][2] = {{"title_lang", "title"}, {"snippet_lang", "snippet"}};
+
+	for (size_t i = 0; i < 2 && catalog_value_get(hit, "by_translation") != NULL; i++) {
+		const char *tag = catalog_value_get_text(hit, keys[i][0]);
+		const char *text = catalog_value_get_text(hit, keys[i][1]);
+
+		if (strcmp(tag, "und") == 0)
+			tag = catalog_index_detect_tag(
+				(struct catalog_span){(const uint8_t *)text, strlen(text)});
+		if (tag != NULL && tag[0] != '\0' &&
+		    strncmp(tag, catalog_value_get_text(hit, "query_lang"), 2) != 0)
+			return tag;
+	}
+	return "";
+}
+
 static void add_hit(struct node_page *page, struct node_view *list, const struct catalog_value *hit,
-		    const struct catalog_value *hits)
+		    const struct catalog_value *hits, bool is_nested)
 {
 	const struct catalog_value *formats = catalog_value_get(hit, "formats");
-	const struct catalog_value *like = catalog_value_get(hit, "like");
 	char year[5];
 	struct node_view *view = add_title(page, list, hit);
 	struct node_view *names = node_view_list(view, "formats");
@@ -132,28 +152,29 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 	for (size_t i = 0; i < catalog_value_count(formats) && i < FORMATS_MAX; i++)
 		node_names_add(page, names, NULL, "format",
 			       catalog_value_text(catalog_value_at(formats, i, NULL)));
-	node_view_copy(view, hit, "explanation translated");
+	node_view_copy(view, hit, "explanation translated missing by_translation by_member");
+	node_names_add(page, view, "language", "language", language_of(hit));
+	node_view_flag(view, "nested", is_nested);
 	node_page_copies_add(page, view, catalog_value_get(hit, "copies"), hits);
-	if (like != NULL && page->search != NULL) { /* others with the same title */
-		const struct node_http_search_change with = {"like",
-							     catalog_value_get_text(like, "key")};
-
-		view = node_view_map(view, "alike");
-		node_page_target(page, view, "url", "/", &with, 1);
-		node_view_copy(view, like, "count");
-	}
+	node_page_copies_add_group(page, view, hit);
 }
 
 void node_hits_add(struct node_page *page, struct node_view *view, const struct catalog_value *hits)
 {
-	struct node_view *list = node_view_list(view, "hits");
-	bool folded[NODE_SEARCH_HITS_MAX];
+	struct node_view *all = node_view_list(view, "hits");
+	struct node_view *full = node_view_list(view, "full_hits");
+	struct node_view *partial = node_view_list(view, "partial_hits");
+	bool folded[NODE_SEARCH_HITS_MAX], is_nested = view != page->view || page->search == NULL;
 
-	node_view_flag(view, "nested", view != page->view || page->search == NULL);
 	node_page_copies_fold(page, hits, folded);
-	for (size_t i = 0; i < catalog_value_count(hits); i++)
+	for (size_t i = 0; i < catalog_value_count(hits); i++) {
+		const struct catalog_value *hit = catalog_value_at(hits, i, NULL);
+		bool is_partial = !is_nested && catalog_value_get(hit, "missing") != NULL;
+
+		node_view_flag(all, NULL, true);
 		if (!folded[i])
-			add_hit(page, list, catalog_value_at(hits, i, NULL), hits);
+			add_hit(page, is_partial ? partial : full, hit, hits, is_nested || is_partial);
+	}
 }
 
 void node_hits_add_titles(struct node_page *page, struct node_view *view,

@@ -5,7 +5,7 @@
 
 #include "node/http/page/page.h"
 
-/* Add "hits", for hits.html; hits is a list as in the response to "search"
+/* Add the data of hits.html, and "hits.length"; hits is a list as in the response to "search"
  * (node/answer/control.h). */
 void node_hits_add(struct node_page *page, struct node_view *view,
 		   const struct catalog_value *hits);

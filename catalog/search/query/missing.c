@@ -1,0 +1,90 @@
+#include "catalog/search/query/missing.h"
+
+#define NONE CATALOG_INDEX_PLAN_NONE
+
+/* List the leaves of the required words of a relaxed plan without concepts; return their number. */
+static size_t list_words(const struct catalog_index_plan *plan,
+			 uint16_t ret_leaves[CATALOG_INDEX_CONCEPTS_MAX])
+{
+	uint16_t any = plan->nodes[plan->root].child;
+	size_t count = 0;
+
+	if (any == NONE || !plan->nodes[any].tiers)
+		return 0;
+	for (uint16_t at = plan->nodes[any].child; at != NONE; at = plan->nodes[at].next)
+		if (!plan->nodes[at].optional && count < CATALOG_INDEX_CONCEPTS_MAX)
+			ret_leaves[count++] = catalog_index_concept_typed_leaf(plan, at);
+	return count;
+}
+
+void catalog_index_missing_note(const struct catalog_index_search *search,
+				struct catalog_index_hit *hit)
+{
+	const struct catalog_index_grades *grades = catalog_index_match_grades(search->match);
+	uint32_t word = hit->slot % CATALOG_INDEX_LIST_WINDOW / 64, bit = hit->slot % 64;
+	uint16_t leaves[CATALOG_INDEX_CONCEPTS_MAX];
+	size_t count =
+		grades != NULL ? search->plan->concepts.count : list_words(search->plan, leaves);
+
+	for (size_t i = 0; i < count; i++) {
+		hit->missing |= (~catalog_index_match_met(search->match, i)[word] >> bit & 1) << i;
+		if (grades != NULL)
+			hit->indirect |= (grades->indirect[i][word] >> bit & 1) << i;
+	}
+}
+
+/* A word as it was typed.  In scripts without spaces, several words share one text. */
+static struct catalog_span text_of(const struct catalog_index_plan *plan, const uint16_t *leaves,
+				   size_t first, size_t count, size_t nth)
+{
+	const struct catalog_index_leaf *leaf = &plan->leaves[leaves[nth]];
+
+	for (size_t i = first; i < count && leaf->count > 0; i++)
+		if (i != nth && plan->leaves[leaves[i]].text == leaf->text)
+			return (struct catalog_span){plan->terms[leaf->first].bytes,
+						     plan->terms[leaf->first].len};
+	return (struct catalog_span){(const uint8_t *)leaf->text, leaf->text_len};
+}
+
+/* Join the texts of the parts in a set: the words, then the places and periods. */
+static int join(const struct catalog_index_plan *plan, uint64_t set, const char *separator,
+		char **ret_text)
+{
+	const struct catalog_index_concepts *concepts = &plan->concepts;
+	uint16_t leaves[CATALOG_INDEX_CONCEPTS_MAX] = {0};
+	size_t count = concepts->count > 0 ? concepts->count : list_words(plan, leaves);
+	size_t first = concepts->mention_count;
+	struct catalog_buffer text = {0};
+	int r = 0;
+
+	for (size_t i = first; i < concepts->count; i++)
+		leaves[i] = concepts->items[i].leaf;
+	for (size_t k = 0; r == 0 && k < count; k++) {
+		size_t i = (first + k) % count;
+		struct catalog_span part;
+
+		if ((set >> i & 1) == 0)
+			continue;
+		part = i >= first ? text_of(plan, leaves, first, count, i)
+				  : (struct catalog_span){(const uint8_t *)concepts->items[i].text,
+							  concepts->items[i].text_len};
+		r = catalog_buffer_print(&text, "%s%.*s", text.len > 0 ? separator : "",
+					 (int)part.len, (const char *)part.bytes);
+	}
+	if (r == 0 && text.len > 0)
+		r = catalog_buffer_append(&text, "", 1);
+	*ret_text = (char *)text.bytes; /* freed with the hit, also after a failure */
+	return r;
+}
+
+int catalog_index_missing_describe(const struct catalog_index_search *search,
+				   const struct catalog_index_hit *hit, struct catalog_hit *ret_hit)
+{
+	const struct catalog_index_plan *plan = search->plan;
+	uint64_t mentions = (UINT64_C(1) << plan->concepts.mention_count) - 1;
+	int r = join(plan, hit->missing, ", ", &ret_hit->missing);
+
+	if (r == 0)
+		r = join(plan, hit->indirect & mentions, ", ", &ret_hit->by_member);
+	return r == 0 ? join(plan, hit->indirect & ~mentions, " ", &ret_hit->by_translation) : r;
+}

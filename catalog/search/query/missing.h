@@ -1,0 +1,17 @@
+/* catalog/search/query/missing.h - describes which parts of a query a hit lacks, or meets only
+ * indirectly.  The parts are the plan's concepts, or else the required words of a relaxed plan. */
+#ifndef CATALOG_SEARCH_QUERY_MISSING_H
+#define CATALOG_SEARCH_QUERY_MISSING_H
+
+#include "catalog/search/query/search.h"
+
+/* Set missing and indirect of a hit in the window that was matched last. */
+void catalog_index_missing_note(const struct catalog_index_search *search,
+				struct catalog_index_hit *hit);
+
+/* Set missing, by_translation and by_member of ret_hit from those bits.  Returns 0, -ENOMEM. */
+int catalog_index_missing_describe(const struct catalog_index_search *search,
+				   const struct catalog_index_hit *hit,
+				   struct catalog_hit *ret_hit);
+
+#endif
