@@ -5,7 +5,7 @@ EXTRA_DIST += %D%/downloads.py %D%/file_server.py
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/ckan_paging.py %D%/door.py %D%/engine.py %D%/gateway.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
 	%D%/bad_input.py %D%/guide.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
 EXTRA_DIST += %D%/omit.sh
-EXTRA_DIST += %D%/results_page.py %D%/relay.py %D%/recovery.mjs
+EXTRA_DIST += %D%/result_rows.py %D%/results_page.py %D%/relay.py %D%/recovery.mjs
 EXTRA_DIST += %D%/remote.sh %D%/tamper_proxy.py
 EXTRA_DIST += %D%/via_mock.py %D%/via.sh
 EXTRA_DIST += %D%/websocket_mock.py
@@ -105,6 +105,7 @@ DEFAULT_TESTS += %D%/test_seats.sh
 RELEASES_TESTS += %D%/test_seats_release.sh
 DEFAULT_TESTS += %D%/test_replication.sh
 DEFAULT_TESTS += %D%/test_resolution.sh
+DEFAULT_TESTS += %D%/test_result_rows.sh
 DEFAULT_TESTS += %D%/test_results_page.sh
 DEFAULT_TESTS += %D%/test_rotate.sh
 DEFAULT_TESTS += %D%/test_routine_rotation.sh

@@ -98,14 +98,15 @@ static float language_factor(const struct catalog_index_hands *hands, uint32_t a
 	return set != 0 && (set & own) == 0 ? (float)CATALOG_INDEX_PLAN_FOREIGN : 1;
 }
 
-/* The factor of translations in a listing.  Text in an unknown language counts as English. */
+/* The factor of translations in a listing.  Languages without a stemmer, such as Chinese, have
+ * the empty set. */
 static float reader_factor(const struct catalog_index_hands *hands, uint32_t at, uint32_t english)
 {
 	uint32_t set = catalog_index_columns_languages(&hands->spoken, at);
 
-	if (((set != 0 ? set : english) & hands->plan->concepts.reader) != 0)
+	if (set == hands->plan->concepts.reader || (set & hands->plan->concepts.reader) != 0)
 		return 1;
-	return set == 0 || (set & english) != 0 ? IN_ENGLISH : IN_ANOTHER;
+	return (set & english) != 0 ? IN_ENGLISH : IN_ANOTHER;
 }
 
 /* About how many listings of the segment meet a way; 0 only if none does. */
@@ -145,7 +146,7 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 	float factor = way->factor, coverage = rule->coverage;
 	bool by_language = typed && scorer->hands->plan->own != 0, is_best = false;
 	bool is_translation = rule->is_translated && way->kind != CATALOG_INDEX_WAY_SYNONYM;
-	bool by_reader = is_translation && scorer->hands->plan->concepts.reader != 0;
+	bool by_reader = is_translation && scorer->hands->plan->concepts.has_reader;
 	uint32_t english = by_reader ? catalog_index_text_language("en") : 0;
 	size_t count = list_slots(scorer, bits);
 
@@ -160,9 +161,9 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 		if (by_language)
 			evidence *= language_factor(scorer->hands, at);
 		value = evidence * factor;
+		value = value < most ? value : most;
 		if (by_reader)
 			value *= reader_factor(scorer->hands, at, english);
-		value = value < most ? value : most;
 		is_best |= value >= best;
 		slot->best = larger(value, best);
 		slot->best_coverage = larger(coverage, if_valid(&slot->best_coverage, is_valid));
@@ -413,7 +414,7 @@ int catalog_index_scorer_window(struct catalog_index_scorer *scorer, uint32_t wi
 	struct pass pass = {.window = window};
 	int r = 0;
 
-	if (scorer->hands->plan->own != 0 || scorer->hands->plan->concepts.reader != 0)
+	if (scorer->hands->plan->own != 0 || scorer->hands->plan->concepts.has_reader)
 		r = catalog_index_leaf_open_spoken(scorer->hands, window);
 	memcpy(bits, need, sizeof placed);
 	memset(scorer->grades.full, 0xff, sizeof scorer->grades.full);

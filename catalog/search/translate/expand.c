@@ -557,10 +557,10 @@ int catalog_words_expand_plan(void *arg, struct catalog_index_prepared *question
 	if (!question->query->lenient)
 		catalog_index_relax_small(plan, plan->root);
 	/* For an English reader and query, no translation is in a preferred language. */
-	if (question->query->for_page && (strcmp(widen->question.language, "en") != 0 ||
-					  (question->query->languages & ~english) != 0))
-		plan->concepts.reader =
-			question->query->languages != 0 ? question->query->languages : english;
+	plan->concepts.reader = question->query->lang != NULL ? question->query->languages : english;
+	plan->concepts.has_reader =
+		question->query->for_page &&
+		(plan->concepts.reader != english || strcmp(widen->question.language, "en") != 0);
 	if (question->query->values[CATALOG_INDEX_FACET_LANGUAGE] != NULL) {
 		plan->concepts.promotes = true;
 		plan->own = 0;

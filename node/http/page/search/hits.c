@@ -138,7 +138,8 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 		    const struct catalog_value *hits, bool is_nested)
 {
 	const struct catalog_value *formats = catalog_value_get(hit, "formats");
-	char year[5];
+	const char *language = language_of(hit);
+	char year[5], tag[NODE_WORDS_TAG_BYTES];
 	struct node_view *view = add_title(page, list, hit);
 	struct node_view *names = node_view_list(view, "formats");
 
@@ -153,7 +154,8 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 		node_names_add(page, names, NULL, "format",
 			       catalog_value_text(catalog_value_at(formats, i, NULL)));
 	node_view_copy(view, hit, "explanation translated missing by_translation by_member");
-	node_names_add(page, view, "language", "language", language_of(hit));
+	(void)snprintf(tag, sizeof tag, "%.*s", (int)strcspn(language, "-"), language); /* fits */
+	node_names_add(page, view, "language", "language", tag);
 	node_view_flag(view, "nested", is_nested);
 	node_page_copies_add(page, view, catalog_value_get(hit, "copies"), hits);
 	node_page_copies_add_group(page, view, hit);

@@ -94,14 +94,16 @@ static bool is_among(const struct catalog_value *hit, const struct catalog_value
 	return false;
 }
 
-/* Whether the main list has a hit: itself, as a copy, or in a group with the same title. */
+/* Whether the main list has a hit: itself, as a copy, or in a group of its title or series. */
 static bool is_shown(const struct catalog_value *hit, const struct catalog_value *shown)
 {
 	for (size_t i = 0; i < catalog_value_count(shown); i++) {
 		const struct catalog_value *other = catalog_value_at(shown, i, NULL);
 
 		if (is_among(hit, catalog_value_get(other, "copies")) ||
-		    (catalog_value_get(other, "like") != NULL && has_same(hit, other, "title")))
+		    (catalog_value_get(other, "like") != NULL &&
+		     has_same(hit, other,
+			      catalog_value_get(other, "series") != NULL ? "series" : "title")))
 			return true;
 	}
 	return is_among(hit, shown);

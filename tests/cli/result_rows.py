@@ -1,0 +1,134 @@
+"""Listings and checks for test_result_rows.sh.  Usage: result_rows.py listings MEMBER | check BASE-URL"""
+import html
+import json
+import re
+import sys
+import urllib.parse
+import urllib.request
+
+OPEN = "https://creativecommons.org/licenses/by/4.0/"
+YEARS = range(1980, 2020)
+
+
+def listing(name: str, title: str, lang: str = "en", **more: object) -> None:
+    print(json.dumps({"id": name, "listing": {"title": {lang: title}, "license": OPEN, **more}}))
+
+
+def listings(member: str) -> None:
+    listing("buoys", "Buoys")
+    if member == "b":
+        listing("ferry", "Ferry crossings 2021")
+        listing("tolls", "Bridge tolls")
+        listing("tolls-stated", "Road tolls", spatial=[{"country": "PE"}])
+        return
+    for n, year in enumerate(sorted(YEARS, key=lambda year: year * 7 % 40)):
+        listing(f"ferry-{year}", f"Ferry crossings {year}")
+        if n < 6:
+            listing(f"pier-{n}", f"Ferry pier {'ABCDEF'[n]}x")
+    listing("ferry-closed", "Ferry crossings 2020", accessRights="restricted")
+    listing("tolls", "Tunnel tolls")
+    for year in (111, 113, 112):
+        listing(f"dengue-{year}", f"{year}年登革熱病例", "zh-Hant")
+    for month in ("2020-01", "2020-02", "2021-01"):
+        listing(f"tide-{month}", f"Tides {month}")
+    listing("air-en", "Stations that measure air quality along the coast")
+    listing("air-zh", "空氣品質", "zh-Hant")
+    listing("air-fr", "Qualité de l'air", "fr")
+
+
+def get(target: str) -> str:
+    with urllib.request.urlopen(sys.argv[2] + urllib.parse.quote(target, "/?&=%+"), timeout=60) as response:
+        return response.read().decode()
+
+
+def rows(page: str) -> dict[str, str]:
+    """The markup of each row, by the member and id of its listing."""
+    found = re.findall(r'(?s)<li class="hit">.*?</div>', page)
+    return {re.findall(r'href="/listing/([^"?]*)', row)[0]: row for row in found}
+
+
+def text(markup: str) -> str:
+    return " ".join(html.unescape(re.sub(r"<[^>]+>", "", markup)).split())
+
+
+def years(row: str) -> list[int]:
+    return [int(year) for year in re.findall(r">(\d{4})</a>", row)]
+
+
+def all_rows(target: str) -> list[str]:
+    page = get(target)
+    after = re.search(r'rel="next"[^>]* href="([^"]*)"', page)
+    return list(rows(page)) + (all_rows(html.unescape(after[1])) if after else [])
+
+
+def test_a_series_is_one_row_on_all_pages() -> None:
+    for query in ("q=ferry", "q=ferry&sort=entry", "q=ferry&sort=modified", "licence=CC+BY", "q=ferry+unicorns"):
+        found = all_rows(f"/?{query}&limit=2")
+        assert len(found) == len(set(found)), (query, found)
+        assert sum(bool(re.fullmatch(r"a/ferry-\d+", name)) for name in found) == 1, (query, found)
+        assert {"a/ferry-closed", "b/ferry", *(f"a/pier-{n}" for n in range(6))} <= set(found), (query, found)
+
+
+def test_every_year_is_reachable() -> None:
+    row = rows(get("/?q=ferry+crossings"))["a/ferry-2019"]
+    assert years(row) == list(range(2018, 2009, -1)), row
+    link = html.unescape(re.findall(r'href="([^"]*)">Show all \(40\)', row)[0])
+    assert sorted(all_rows(link)) == [f"a/ferry-{year}" for year in YEARS]
+
+
+def test_a_named_year_is_shown() -> None:
+    for query in ("q=ferry+1984", "q=ferry+1984&literal=yes", "q=ferry&time=1984"):
+        assert next(iter(rows(get("/?" + query)))) == "a/ferry-1984", query
+
+
+def test_only_years_fold() -> None:
+    found = rows(get("/?q=tides"))
+    assert {name: years(row) for name, row in found.items()} == {"a/tide-2021-01": [2020], "a/tide-2020-02": []}
+
+
+def test_minguo_years_and_simplified_characters() -> None:
+    row = rows(get("/?q=登革热"))["a/dengue-113"]
+    assert years(row) == [2023, 2022] and "<mark>登革熱</mark>" in row, row
+
+
+def test_the_api_does_not_fold_series() -> None:
+    answer = json.loads(get("/api/v1/search?q=ferry&limit=100"))
+    assert len(answer["hits"]) == answer["total"] == 48
+    assert not any({"years", "series", "missing"} & hit.keys() for hit in answer["hits"])
+
+
+def test_an_equal_title_of_another_member_is_declared() -> None:
+    found = rows(get("/?q=buoys"))
+    assert len(found) == 1, found
+    (row,) = found.values()
+    assert "1 more dataset with this title (also from other members)" in text(row), row
+
+
+def test_a_partial_match_says_what_it_lacks() -> None:
+    for options in ("", "&translate=no"):
+        full, partial = get("/?q=tunnel+tolls" + options).split("<h2>Partial matches</h2>")
+        assert list(rows(full)) == ["a/tolls"] and "Missing:" not in full
+        assert text(rows(partial)["b/tolls"]).endswith("Missing: tunnel")
+    assert text(rows(get("/?q=tunnel+Chile+1950"))["a/tolls"]).endswith("Missing: Chile, 1950")
+
+
+def test_the_country_of_a_member_is_not_that_of_the_data() -> None:
+    found = {name: text(row) for name, row in rows(get("/?q=tolls+Peru")).items()}
+    assert "“Peru” matches the member’s country" in found["b/tolls"]
+    assert found["b/tolls-stated"].endswith("Lake Institute based in Peru")
+    assert found["a/tolls"].endswith("Missing: Peru")
+
+
+def test_translations() -> None:
+    assert "Matches “air quality” in French" not in text(rows(get("/?q=air+quality"))["a/air-en"])
+    assert "Matches “quality” in French" in text(rows(get("/?q=air+quality"))["a/air-fr"])
+    for lang, first in (("ar", ["a/air-en"]), ("fr", ["a/air-fr", "a/air-en"]), ("zh", ["a/air-zh", "a/air-en"])):
+        found = list(rows(get(f"/?q=جودة+الهواء&lang={lang}")))
+        assert len(found) == 3 and found[:len(first)] == first, (lang, found)
+
+
+if sys.argv[1] == "listings":
+    listings(sys.argv[2])
+else:
+    for test in [value for key, value in list(globals().items()) if key.startswith("test_")]:
+        test()
