@@ -42,11 +42,11 @@ is() { [ "$2" = "$3" ] || fail "$1: expected \"$3\", got \"$2\""; } # WHAT ACTUA
 links() { grep -o 'href="/listing/[a-z/-]*"' | sed 's|.*/listing/||; s|"||' | sort -u | xargs; }
 # The first element of a page that starts with START, up to END.
 part() { get a "$1" | tr -d '\n' | sed "s|$2|\n@|" | sed -n "s|^@||p" | sed "s|$3.*||"; } # PATH START END
-copies() { is "copies of $1" "$(part "/listing/$1" '<ul class="copies">' '</ul>' | links)" "$2"; }
+copies() { is "copies of $1" "$(part "/listing/$1" '<ul class="copies meta">' '</ul>' | links)" "$2"; }
 similar() { is "similar to $1" "$(part "/listing/$1" '<section class="like">' '</section>' | links)" "$2"; }
 results() { # QUERY ENTRIES LINKS
-	part "/?$1" '<ol class="hits">' '</ol>' >hits
-	is "entries for $1" "$(grep -o '<h3>' hits | wc -l)" "$2"
+	part "/?$1" '<ol class="card parts hits">' '</main>' >hits
+	is "entries for $1" "$(grep -o '<li class="hit">' hits | wc -l)" "$2"
 	is "links for $1" "$(links <hits)" "$3"
 }
 

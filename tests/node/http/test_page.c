@@ -172,7 +172,7 @@ static void test_text_goes_its_own_way(void **state)
 
 	(void)state;
 	expect_count(doc, "Arabic", "//input[@name = 'q' and @dir = 'auto']", 1);
-	expect_count(doc, "Arabic", "//li/h3/a[@lang = 'ar' and @dir = 'auto']", 1);
+	expect_count(doc, "Arabic", "//li//h2/a/bdi[@lang = 'ar']", 1);
 	/* Names of others are isolated from what stands around them. */
 	expect_count(doc, "Arabic", "//aside//li/a[not(bdi)]", 0);
 	xmlFreeDoc(doc);
@@ -183,8 +183,8 @@ static void test_a_member_names_whom_it_publishes_for(void **state)
 	htmlDocPtr doc = parse("/members/nbs");
 
 	(void)state;
-	expect_count(doc, "nbs", "//span[@class = 'who' and . = 'Mills of the lake']", 1);
-	expect_count(doc, "nbs", "//span[contains(@class, 'itself')]", 4);
+	expect_count(doc, "nbs", "//p[@class = 'meta who']/bdi[. = 'Mills of the lake']", 1);
+	expect_count(doc, "nbs", "//p[@class = 'meta who']", 1);
 	xmlFreeDoc(doc);
 }
 
@@ -302,7 +302,7 @@ static void test_of_a_whole_paragraph_the_beginning_is_asked_for(void **state)
 		(void)strncat(target, "+yields", sizeof target - strlen(target) - 1);
 	doc = parse(target);
 	expect_count(doc, target, "//p[@class = 'notice'][contains(., 'too long')]", 1);
-	expect_count(doc, target, "//li/h3/a[contains(., 'ice')]", 1);
+	expect_count(doc, target, "//li//h2/a[contains(., 'ice')]", 1);
 	/* It stands in the field, and in all links. */
 	expect_count(doc, target, "//input[@type = 'search' and string-length(@value) < 300]", 1);
 	xmlFreeDoc(doc);

@@ -12,32 +12,6 @@
 #define FORMATS_MAX 3    /* of one dataset */
 #define SNIPPET_MAX 1000 /* bytes: 200 characters are fewer */
 
-/* Who publishes it, the country and when it was changed. */
-static void add_origin(struct node_page *page, struct node_view *view,
-		       const struct catalog_value *hit)
-{
-	const char *name = catalog_value_get_text(hit, "member"),
-		   *publisher = catalog_value_get_text(hit, "publisher"),
-		   *modified = catalog_value_get_text(hit, "modified"), *country = "";
-	const struct catalog_value *countries = catalog_value_get(hit, "countries");
-	const struct catalog_member *member =
-		catalog_charter_member_named(page->reader.charter, name);
-	const char *title = member != NULL ? member->title : name;
-
-	if (publisher[0] == '\0')
-		publisher = title;
-	if (catalog_value_count(countries) == 1)
-		country = catalog_value_text(catalog_value_first(countries));
-	/* A listing that names no country has its member's, which need not be the publisher's. */
-	if (member != NULL && strcmp(country, member->country) == 0 &&
-	    strcmp(publisher, title) != 0)
-		country = "";
-	node_view_text(view, "publisher", publisher);
-	node_view_flag(view, "itself", strcmp(publisher, title) == 0);
-	node_names_add(page, view, "country", "country", country);
-	node_view_time(view, "date", NODE_VIEW_DATE, modified);
-}
-
 static struct node_view *add_title(struct node_page *page, struct node_view *list,
 				   const struct catalog_value *hit)
 {
@@ -139,12 +113,15 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 {
 	const struct catalog_value *formats = catalog_value_get(hit, "formats");
 	const char *language = language_of(hit);
+	const char *publisher = catalog_value_get_text(hit, "publisher");
 	char year[5], tag[NODE_WORDS_TAG_BYTES];
 	struct node_view *view = add_title(page, list, hit);
 	struct node_view *names = node_view_list(view, "formats");
 
 	node_page_reference(view, catalog_value_get_text(hit, "member"),
 			    catalog_value_get_text(hit, "id"));
+	if (strcmp(publisher, catalog_value_get_text(hit, "member_title")) != 0)
+		node_view_text(view, "published_by", publisher); /* only a member's page has it */
 	add_snippet(view, hit);
 	add_usage(view, hit);
 	(void)snprintf(year, sizeof year, "%.4s", catalog_value_get_text(hit, "modified")); /* fits */
@@ -185,6 +162,5 @@ void node_hits_add_titles(struct node_page *page, struct node_view *view,
 	struct node_view *list = node_view_list(view, "hits");
 
 	for (size_t i = 0; i < catalog_value_count(hits) && i < max_count; i++)
-		add_origin(page, add_title(page, list, catalog_value_at(hits, i, NULL)),
-			   catalog_value_at(hits, i, NULL));
+		add_title(page, list, catalog_value_at(hits, i, NULL));
 }

@@ -1,4 +1,4 @@
-/* node/http/page/search/hits.h - the entries of a result list: title, publisher and availability.
+/* node/http/page/search/hits.h - the entries of a result list: title, member and availability.
  */
 #ifndef NODE_HTTP_PAGE_SEARCH_HITS_H
 #define NODE_HTTP_PAGE_SEARCH_HITS_H
@@ -10,7 +10,7 @@
 void node_hits_add(struct node_page *page, struct node_view *view,
 		   const struct catalog_value *hits);
 
-/* Add "hits", for titles.html: at most max_count of them, each with "signer" (by.html) and "use".
+/* Add "hits", for a short list: at most max_count of them, each with "signer" (by.html) and "use".
  * "use" is false if the search asked for titles only. */
 void node_hits_add_titles(struct node_page *page, struct node_view *view,
 			  const struct catalog_value *hits, size_t max_count);
