@@ -1,6 +1,6 @@
 #!/bin/bash
 # The dataset page: the order of its parts, checksums, columns, links to searches, buckets that refuse anonymous
-# requests, and the country beside a publisher.
+# requests, the place, and the address in citations.
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
 # shellcheck source=tests/cli/nodes.sh
@@ -29,17 +29,20 @@ bucket() {
 		jq '.distribution += [{accessURL: "s3://ice-controlled/x"}]'
 	jq -n '{identifier: "snow", title: "Snow", description: "A table.", publisher: {name: "Finnish R&D Institute"},
 		creator: [{name: "Aino \"Ai\" Virtanen"}]}'
+	jq -n '{identifier: "dates", title: "Date harvest in Morocco", landingPage: "https://portal.example/1/23"},
+		{identifier: "figs", title: "Figs", landingPage: "https://portal.example/12/3"},
+		{identifier: ("oats", "rye"), title: "Grain", landingPage: "https://portal.example/all"}'
 	jq -n '{identifier: "ice:é/$1", title: "Ice", spatial: "Kenya", theme: ["envi", "البيئة"]}'
 } | jq -s '{dataset: .}' >data.json
 for file in wells.json data.json; do
 	fedcat publish "$file" --dir "$(dir a)" --force-new-log >/dev/null 2>&1 || fail "cannot publish $file"
 done
-start a
+start a --public-url=https://data.example
 
 page() { get a "$1" | tr -d '\n' | sed 's/.*<main//'; }
 
-[[ $(page /listing/a/wells) == *"<td>strike</td>"*levels.csv*SHA-256*"$digest"*depth_m* ]] ||
-	fail "the description, file, checksum and columns are not shown in this order"
+[[ $(page /listing/a/wells) == *"<td>strike</td>"*levels.csv*depth_m*SHA-256*"$digest"* ]] ||
+	fail "the description, file, columns and checksum are not shown in this order"
 
 [[ $(page /listing/a/open) == *"--no-sign-request s3://ice/x"* ]] || fail "no command for an open bucket"
 for id in restricted login paid paid-all protected; do
@@ -56,13 +59,21 @@ for start in 'publisher=' 'q=creator'; do
 	[[ $html == *"<h1>1 dataset</h1>"*'href="/listing/a/snow"'* ]] || fail "$link does not find the dataset"
 done
 
-[[ $(page "/?q=snow") != *'class="place"'* ]] || fail "the member's country stands beside another publisher"
-[[ $(page "/?q=wells") == *'class="place"><bdi>Kenya'* ]] || fail "the member's own dataset has no country"
+[[ $(page /listing/a/snow) != *'?place='* ]] || fail "the member's country is shown as the place"
+[[ $(page /listing/a/dates) == *'?place=MA"><bdi>Morocco'* ]] || fail "the place in the title is not shown"
+
+for suffix in "" .bib .ris .csl.json; do
+	for pair in "oats https://data.example/listing/a/oats" "dates https://portal.example/1/23"; do
+		cited=$(get a "/listing/a/${pair% *}$suffix" | grep -E '<cite|^  url =|^UR|"URL"')
+		[[ $cited == *"${pair#* }"* ]] || fail "${pair% *}$suffix does not cite ${pair#* }: $cited"
+	done
+done
 
 path=/listing/a/ice%3A%C3%A9%2F%241
 html=$(page "$path")
 [[ $html == *"fedcat verify a-ice-é--1.tlog-proof "* ]] || fail "the command does not name the receipt"
-[[ $html == *'country=KE"><bdi>Kenya'* && $html != *">Kenya<"*">Kenya<"* ]] || fail "the country is not shown once"
+[[ $html == *'place=KE"><bdi>Kenya'* && ${html#*</h1>} != *">Kenya<"*">Kenya<"* ]] || fail "the country is not shown once"
+[[ $html == *'?industry=water"'* ]] || fail "the sector is not shown"
 [ "$(page "$path?lang=ar" | grep -o '?theme=' | wc -l)" -eq 1 ] || fail "the theme is not shown once"
 
 site=http://$(address http a)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A dataset's public page: "Request access", the results of a scan, and "Use this dataset".
+"""A dataset's public page: "Request access", the results of a scan, and "Download with code".
 
 The snippets are run against a local server, with seeded hostile ids and URLs.  Stand-ins for fedcat, pandas and
 geopandas print their arguments.  test_dataset_page_r.py also runs the R snippets.
@@ -7,6 +7,7 @@ geopandas print their arguments.  test_dataset_page_r.py also runs the R snippet
 import ast
 import hashlib
 import http.server
+import json
 import os
 import random
 import subprocess
@@ -127,7 +128,7 @@ def check_request(site: Site, base: str) -> None:
 
     site.fedcat("member", "set", "--contact", "data@example.org")
     page = listing_page(site, name)
-    assert page.all("article")[0].all("section")[0].attrs["id"] == "request"
+    assert [a.text for a in page.all("#use")[0].all("a.primary")] == ["Request access"], page
     assert mails(page, "#request") == [("data@example.org", {
         "subject": "Access request: Cases",
         "body": f"Cases\r\nnbs/{name}\r\n{page.browser.site.url}{page.url}\r\n\r\n"
@@ -157,7 +158,9 @@ def check_scan(site: Site, base: str) -> None:
         page = listing_page(site, name)
         text = page.all("ul.files")[0].text
         assert "2 rows" in text and f"{len(TABLE)} byte" in text and "Scanned on" in text, text
-        assert "district string" in text and "cases integer" in text and text.lower().count(sha256) == 1, text
+        columns = page.all("#columns")[0].text
+        assert "district string" in columns and "cases integer" in columns, columns
+        assert text.lower().count(sha256) == 1, text
         assert (md5 in text) == (name == "md5"), text
         assert "Scan results updated" in page.text and "removed" not in page.text, page
         assert "fedcat:scan" not in page.text and "Other metadata" not in page.text, page
@@ -171,8 +174,9 @@ def check_names(site: Site, base: str) -> None:
     files = [{"downloadURL": base + path} for path in names] + [{"accessURL": f"{base}/b.zip"}]
     site.publish([record("names", distribution=[*files, {"downloadURL": f"{base}/c.csv", "title": {"en": "Own"}}],
                          service=[{"endpointURL": [f"{base}/wms"]}])])
-    found = [heading.text for heading in listing_page(site, "names").all("section.data")[0].all("h3")]
-    assert found == [*names.values(), "b.zip", "Own", "Cases"], found
+    found = [heading.text for heading in listing_page(site, "names").all("#files")[0].all("h3")]
+    titles = [*names.values(), "b.zip", "Own"]
+    assert found == [*titles[:8], "Cases", *titles[8:]], found  # the service precedes the folded files
 
 
 def check_sparse_records(site: Site, base: str) -> None:
@@ -180,11 +184,56 @@ def check_sparse_records(site: Site, base: str) -> None:
                          publisher={"name": {"en": "Archive"}, "email": "archive@example.org"}),
                   record("two", distribution=[{"downloadURL": f"{base}/part_{i}", "format": "CSV"} for i in (1, 2)])])
     page = listing_page(site, "paper")
-    text = page.all("section.data")[0].text
-    assert "PDF" in text and "use the contact details" in text, text
-    assert mails(page)[0][0] == "archive@example.org" and "archive@example.org" in page.all("dl.facts")[0].text, page
+    assert "PDF" in page.all("#files")[0].text and mails(page, "#use") == [("archive@example.org", {})], page
+    assert mails(page)[0][0] == "archive@example.org" and "archive@example.org" in page.all("#details")[0].text, page
     page = listing_page(site, "two")
     assert snippets(page)[-1].endswith(f'to_pandas("{base}/part_1")') and "part_2" in page.text, page
+
+
+def check_actions(site: Site, base: str) -> None:
+    page_url, table = f"{base}/about", {"downloadURL": f"{base}/a.csv", "format": "CSV"}
+    cases: dict[str, tuple[dict[str, Any], list[tuple[str, str]]]] = {
+        "data": ({"distribution": [{"downloadURL": f"{base}/a.pdf"}, table]}, [("Download CSV", f"{base}/a.csv")]),
+        "link": ({"distribution": [{"accessURL": f"{base}/viewer"}]}, [("Access the data", f"{base}/viewer")]),
+        "source": ({"landingPage": page_url}, [("Visit the source page", page_url)]),
+        "service": ({"service": [{"endpointURL": [f"{base}/wms"]}]}, [("Open the data service", f"{base}/wms")]),
+        "address": ({"distribution": [{"accessURL": "s3://ice-protected/x"}]}, [("Show the data's address", "#files")]),
+        "nothing": ({}, [("Contact the publisher", "/members/nbs")]),
+        "closed": ({"accessRights": "non-public", "distribution": [table]}, []),
+    }
+    site.publish([record(name, **listing) for name, (listing, _) in cases.items()])
+    for name, (_, expected) in cases.items():
+        found = [(a.text, a.attrs["href"]) for a in listing_page(site, name).all("a.primary")]
+        assert found == expected, (name, found)
+    text = listing_page(site, "closed").all("#use")[0].text
+    assert "Not available" in text and "Request access" in text, text
+
+
+def check_terms(site: Site, _: str) -> None:
+    ban = [{"prohibition": [{"action": "print"}]}]
+    every = ["ai-training", "commercial", "education", "research"]
+    cases: dict[str, tuple[dict[str, Any], str, str, list[str]]] = {
+        "by": ({"license": "CC-BY-4.0"}, "Open", "open", every),
+        "nc": ({"license": "CC-BY-NC-4.0"}, "Open", "open", ["education", "research"]),
+        "ban": ({"license": "CC-BY-4.0", "policy": ban}, "Open", "open", every[1:]),
+        "custom": ({"license": "Subscriber agreement"}, "Check the terms", "unspecified", []),
+        "bare": ({}, "Terms not specified", "unspecified", []),
+        "held": ({"license": "CC0-1.0", "accessRights": "restricted"}, "On request", "request", []),
+        "shut": ({"accessRights": "non-public"}, "Not available", "none", []),
+    }
+    site.publish([record(name, keyword={"en": ["terms"]}, **case[0]) for name, case in cases.items()])
+
+    def found(*options: str) -> set[str]:
+        return {hit["id"] for hit in json.loads(site.fedcat("search", "--keyword", "terms", "--json", *options).stdout)["hits"]}
+
+    for name, (_listing, state, availability, _permits) in cases.items():
+        card = listing_page(site, name).all("#use")[0]
+        assert card.all("h2")[0].text == state and ("Any purpose" in card.text) == (name == "by"), card.text
+        assert found("--availability", availability) == {key for key, case in cases.items() if case[2] == availability}
+    for purpose in every:
+        assert found("--permits", purpose) == {key for key, case in cases.items() if purpose in case[3]}, purpose
+    lists = [[item.text for item in ul.all("li")] for ul in listing_page(site, "nc").all("#use")[0].all("ul")]
+    assert lists == [["Research", "Education", "Redistribution"], ["Commercial use"], ["AI training"]], lists
 
 
 def main(with_r: bool = False) -> None:
@@ -198,7 +247,8 @@ def main(with_r: bool = False) -> None:
             (site.work / "reader" / f"{module}.py").write_text(STAND_IN)
         site.start_node()
         check_quoting(site, base, seed, with_r)
-        for check in (check_formats, check_sparse_records, check_request, check_scan, check_names):
+        for check in (check_formats, check_sparse_records, check_request, check_scan, check_names, check_actions,
+                      check_terms):
             check(site, base)
         server.shutdown()
 

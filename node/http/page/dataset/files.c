@@ -204,6 +204,16 @@ static void add_title(const struct node_page *page, struct node_view *view,
 			       strstr(text, "](http") != NULL ? 0 : LONG_TITLE);
 }
 
+/* A PDF beside other files is usually their documentation. */
+static bool is_data(const struct catalog_value *one, const char *url)
+{
+	char extension[CATALOG_FILE_EXTENSION_MAX + 2];
+
+	catalog_file_format_extension(one, extension);
+	return (catalog_file_classes(one) & CATALOG_FILE_DATA) != 0 &&
+	       strcasecmp(extension, ".pdf") != 0 && strcasestr(url, ".pdf") == NULL;
+}
+
 /* The link to the data, in the form that its address allows.  A bucket that refuses anonymous
  * requests gets neither a link nor a command. */
 static enum reach add_access(const struct files *files, struct node_view *view,
@@ -223,7 +233,7 @@ static enum reach add_access(const struct files *files, struct node_view *view,
 		node_view_flag(add_button(view, url), "download", is_file);
 		if (!is_file)
 			return REACH_LINK;
-		return catalog_file_classes(one) & CATALOG_FILE_DATA ? REACH_DATA : REACH_FILE;
+		return is_data(one, url) ? REACH_DATA : REACH_FILE;
 	}
 	if (url[0] == '\0')
 		return REACH_NONE;
