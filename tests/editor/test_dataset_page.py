@@ -224,7 +224,8 @@ def check_terms(site: Site, _: str) -> None:
     site.publish([record(name, keyword={"en": ["terms"]}, **case[0]) for name, case in cases.items()])
 
     def found(*options: str) -> set[str]:
-        return {hit["id"] for hit in json.loads(site.fedcat("search", "--keyword", "terms", "--json", *options).stdout)["hits"]}
+        output = site.fedcat("search", "--keyword", "terms", "--json", *options).stdout
+        return {hit["id"] for hit in json.loads(output)["hits"]}
 
     for name, (_listing, state, availability, _permits) in cases.items():
         card = listing_page(site, name).all("#use")[0]

@@ -20,11 +20,11 @@
 #include "node/http/page/order.h"
 #include "node/http/page/dataset/report.h"
 
-#define TERMS_MAX     40 /* keywords, themes: of each */
-#define CONTACTS_MAX  5
-#define PERIODS_MAX   5
-#define PHRASE_MAX    100 /* bytes of a creator's name that are searched for */
-#define SITE_MAX      253 /* bytes of a host name */
+#define TERMS_MAX    40 /* keywords, themes: of each */
+#define CONTACTS_MAX 5
+#define PERIODS_MAX  5
+#define PHRASE_MAX   100 /* bytes of a creator's name that are searched for */
+#define SITE_MAX     253 /* bytes of a host name */
 
 /* The list of facts, and the listing that they describe. */
 struct facts {

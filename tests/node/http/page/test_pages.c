@@ -49,10 +49,10 @@ static void test_a_page_speaks_the_readers_language_where_the_listing_does(void 
 	(void)state;
 	ask_with("GET", "/listing/nbs/rice", "Accept-Language: ar-EG,en;q=0.5\r\n");
 	expect(200, "Vary: Accept-Language");
-	expect_text("<h1 lang=\"ar\" dir=\"auto\">\331\205\330\255</h1>");
+	expect_text("<h1><bdi lang=\"ar\">\331\205\330\255</bdi></h1>");
 	expect_text("<html lang=\"ar-EG\" dir=\"rtl\">");
 	get("/listing/nbs/rice?lang=en");
-	expect_text("<h1 lang=\"en\" dir=\"auto\">Rice yield</h1>");
+	expect_text("<h1><bdi lang=\"en\">Rice yield</bdi></h1>");
 }
 
 static void test_a_page_speaks_the_language_that_its_reader_likes_best(void **state)
@@ -211,11 +211,11 @@ static void test_stored_values_are_shown_with_labels(void **state)
 	do_control("{'op':'publish-end'}");
 	do_control("{'op':'withdraw','id':'winds','reason':'deleted at its source'}");
 	get("/listing/nbs/tides");
-	expect_text("<span>Updated every six months</span>");
+	expect_text("<bdi>Updated every six months</bdi>");
 	get("/?frequency=half-yearly");
 	expect_text("<bdi>Every six months</bdi>");
 	get("/listing/nbs/rain");
-	expect_text(">No redistribution</span>");
+	expect_text("#i-no\"/></svg> Redistribution</li>");
 	get("/listing/nbs/winds");
 	expect_text("Reason: <bdi>Deleted from the source catalogue</bdi>");
 }
