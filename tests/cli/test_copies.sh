@@ -81,7 +81,7 @@ get a /listing/a/wind | grep -qF 'Similar datasets' && fail "an empty section of
 # The totals of the home page and the coverage table are cached, and follow each change below.
 total() {
 	for turn in first cached; do
-		is "$turn total" "$(part / 'limit=20"><b>' '</b>')" "$1"
+		is "$turn total" "$(part / 'placeholder="Search ' ' ')" "$1"
 		is "$turn coverage" "$(get a /api/v1/coverage | jq '[.countries[].datasets] | add')" "$1"
 	done
 }

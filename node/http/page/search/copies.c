@@ -92,7 +92,8 @@ void node_page_copies_add_group(struct node_page *page, struct node_view *view,
 
 		view = node_view_map(list, NULL);
 		node_view_copy(view, year, "id");
-		node_page_terminator(view, CATALOG_ADDRESS_PAGE, catalog_value_get_text(year, "id"));
+		node_page_terminator(view, CATALOG_ADDRESS_PAGE,
+				     catalog_value_get_text(year, "id"));
 		node_view_print(view, "label", from == to ? "%d" : "%d–%d", from, to);
 	}
 }

@@ -124,7 +124,8 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 		node_view_text(view, "published_by", publisher); /* only a member's page has it */
 	add_snippet(view, hit);
 	add_usage(view, hit);
-	(void)snprintf(year, sizeof year, "%.4s", catalog_value_get_text(hit, "modified")); /* fits */
+	(void)snprintf(year, sizeof year, "%.4s",
+		       catalog_value_get_text(hit, "modified")); /* fits */
 	node_names_add(page, view, "updated", "year", year);
 	node_view_flag(view, "has_facts", year[0] != '\0' || catalog_value_count(formats) > 0);
 	for (size_t i = 0; i < catalog_value_count(formats) && i < FORMATS_MAX; i++)
@@ -152,7 +153,8 @@ void node_hits_add(struct node_page *page, struct node_view *view, const struct 
 
 		node_view_flag(all, NULL, true);
 		if (!folded[i])
-			add_hit(page, is_partial ? partial : full, hit, hits, is_nested || is_partial);
+			add_hit(page, is_partial ? partial : full, hit, hits,
+				is_nested || is_partial);
 	}
 }
 
