@@ -107,7 +107,7 @@ def check_report(site: Site) -> None:
     address, headers = mails(listing_page(site, "own"))[0]
     assert address == "rice?cc=x@example.org" and set(headers) == {"subject", "body"}
     assert headers["subject"].endswith("é…"), headers
-    assert mails(listing_page(site, "own"), "dl.facts") == [("rice?cc=x@example.org", {})]
+    assert mails(listing_page(site, "own"), "#details") == [("rice?cc=x@example.org", {})]
     site.fedcat("withdraw", "own")
     assert mails(listing_page(site, "own"))[0][0] == "data@example.org"
 
