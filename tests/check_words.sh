@@ -10,7 +10,7 @@ trap 'rm -rf "$copy"' EXIT
 (cd "$srcdir" && tar cf - tools/words tools/editor catalog/data node/http/page node/answer catalog/search/index/facets.h) | (cd "$copy" && tar xf -)
 chmod -R u+w "$copy"
 fr=$copy/node/http/page/words/fr.po
-sed -i -e '/^msgid "Search"$/{n;s/.*/msgstr ""/}' -e '/^msgid "Remove filter {value}"$/{n;s/.*/msgstr "Retirer {valeur}"/}' "$fr"
+sed -i -e '/^msgid "Search"$/{n;s/.*/msgstr ""/}' -e '/^msgid "based in {based_in}"$/{n;s/.*/msgstr "Retirer {valeur}"/}' "$fr"
 echo 'Serch => A button.' >>"$copy/node/http/page/words/comments.txt"
 echo 'every minute: 1MIN' >>"$copy/catalog/data/frequency_terms.txt"
 echo 'msgstr Copier' >>"$fr"

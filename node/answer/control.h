@@ -70,8 +70,8 @@
  *          [added, removed]}]]}], older}.  The versions of a listing that are held, the newest first,
  *          at most 20; changes are to the one before, with values where both are texts, and counts
  *          where both are lists.  older: there were more
- * coverage {} -> {countries: [{country, least_developed, datasets, industries: {name: count}}],
- *          partial}.  How many listings are about each country there is, by the industries of
+ * coverage {[by: "place"]} -> {countries: [{country, least_developed, datasets, industries: {name:
+ *          count}}], partial, [unplaced]}.  With by, the facets place and industry are counted.  How many listings are about each country there is, by the industries of
  *          docs/reference/search.md
  * hidden-counts {} -> {listings, reasons: [{reason, by: "operator"|"council", listings}]}.  The
  *          current listings that this node hides.  show, history and prove refuse them with code

@@ -56,7 +56,7 @@ const tests = {
 		const some = await count_of(page);
 		expect(some > 0 && some <= all, `${some} of ${all} after narrowing down`);
 		await page.click(".chosen a");
-		await page.waitForSelector(".chosen", { state: "detached" });
+		await page.waitForSelector(".chosen a", { state: "detached" });
 		expect(await count_of(page) === all, "undone, it is not as before");
 		await page.goto(`${base}/?sort=entry&limit=2`);
 		const first = await page.textContent(".hit .title");

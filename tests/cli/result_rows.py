@@ -26,6 +26,9 @@ def listings(member: str) -> None:
         if n < 6:
             listing(f"pier-{n}", f"Ferry pier {'ABCDEF'[n]}x")
     listing("ferry-closed", "Ferry crossings 2020", accessRights="restricted")
+    listing("copra-to", "Copra 2020", spatial=[{"country": "TO"}])
+    listing("copra-ws", "Copra 2021", spatial=[{"country": "WS"}])
+    listing("copra-mill", "Copra 2022", spatial=[{"country": "WS"}], publisher={"name": {"en": "Mill"}})
     listing("tolls", "Tunnel tolls")
     for year in (111, 113, 112):
         listing(f"dengue-{year}", f"{year}年登革熱病例", "zh-Hant")
@@ -59,6 +62,10 @@ def all_rows(target: str) -> list[str]:
     page = get(target)
     after = re.search(r'rel="next"[^>]* href="([^"]*)"', page)
     return list(rows(page)) + (all_rows(html.unescape(after[1])) if after else [])
+
+
+def test_another_place_or_publisher_is_not_another_year() -> None:
+    assert rows(get("/?q=copra")).keys() == {"a/copra-to", "a/copra-ws", "a/copra-mill"}
 
 
 def test_a_series_is_one_row_on_all_pages() -> None:

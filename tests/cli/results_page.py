@@ -44,7 +44,7 @@ def headline(page: str) -> str:
 def fields(form: str) -> dict[str, tuple[str, bool]]:
     """The value of each field that has one or is marked as invalid, and whether it is marked."""
     found = re.findall(r'<input[^>]* name="(\w+)"[^>]*?\svalue="([^"]*)"([^>]*)>', form)
-    for name, rest, options in re.findall(r'(?s)<select name="(purpose|where)"([^>]*)>(.*?)</select>', form):
+    for name, rest, options in re.findall(r'(?s)<select name="(purpose)"([^>]*)>(.*?)</select>', form):
         found += [(name, value, rest) for value in re.findall(r'value="([^"]*)" selected', options)]
     return {name: (html.unescape(value), 'aria-invalid="true"' in rest)
             for name, value, rest in found if name != "box" and (value or "aria-invalid" in rest)}
@@ -147,7 +147,7 @@ def test_six_filters_have_a_fixed_order() -> None:
     page = get("/?sort=entry")
     found = filters(page)
     assert list(found) == ["Access to data", "Permitted use", "Place covered", "Sector", "Year issued", "Format"], found
-    assert found["Access to data"] == ["Open 1", "Terms not specified 6"]
+    assert found["Access to data"] == ["Open 1", "Terms missing or unclear 6"]
     assert found["Permitted use"] == ["Research 1", "Education 1"]  # the licence is non-commercial
     assert found["Place covered"] == ["Kenya 1"]  # not the member's country
     assert found["Year issued"] == ["2024 1", "2020 1"]

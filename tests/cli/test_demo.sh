@@ -46,8 +46,8 @@ curl -fsS --max-time 30 -o "$work/page" "${url%%/\?*}/?q=water&lang=en"
 grep -q university/shuidao-shiyan "$work/page" || fail "water finds no Chinese listing"
 grep -qi niebla "$work/page" || fail "water finds no Spanish listing"
 curl -fsS --max-time 30 -o "$work/page" "${url%%/\?*}/?lang=en"
-grep -q 'Agriculture, fisheries' "$work/page" || fail "the home page lacks a theme"
-! grep -E 'Agriculture and food|Agriculture, pêche' "$work/page" || fail "one theme is listed under several labels"
+grep -q 'Agriculture, forestry and fishing' "$work/page" || fail "the home page lacks a sector"
+! grep -E 'Agriculture and food|Agriculture, (pêche|fisheries)' "$work/page" || fail "the home page lists themes"
 url=$(sed -n 's/^   editor: //p' "$work/out")
 [ "$(curl -sS --max-time 30 "$url" | grep -c 'type="password"')" -ge 1 ] || fail "$url is not an invitation"
 

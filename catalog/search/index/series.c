@@ -28,17 +28,22 @@ static bool blank_years(char *title, const struct catalog_mention *period)
 	return is_blanked;
 }
 
-/* Append what a listing or a distribution states about its terms. */
+/* Append what a listing or a distribution states about its terms.  A listing's place and publisher
+ * count as well, since with another one it is not the same dataset for another year. */
 static int append_terms(const struct catalog_value *part, struct catalog_buffer *terms)
 {
-	static const char *const keys[] = {"license", "accessRights", "rights", "policy"};
+	static const char *const keys[] = {"license", "accessRights", "rights",
+					   "policy",  "spatial",      "publisher"};
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < sizeof keys / sizeof *keys; i++) {
 		const struct catalog_value *value = catalog_value_get(part, keys[i]);
 
-		r = value != NULL ? catalog_value_encode(value, terms)
-				  : catalog_buffer_append(terms, "", 1);
+		if (value == NULL)
+			continue;
+		r = catalog_buffer_append(terms, keys[i], strlen(keys[i]));
+		if (r == 0)
+			r = catalog_value_encode(value, terms);
 	}
 	return r;
 }
@@ -58,9 +63,9 @@ static int hash_terms(const struct catalog_value *listing, uint64_t *sum)
 		r = append_terms(i == 0 ? listing : catalog_value_at(files, i - 1, NULL), &terms);
 		own = catalog_index_verbatim_add(CATALOG_INDEX_VERBATIM_BEGIN,
 						 catalog_buffer_span(&terms));
-		if (own != before && (i == 0 || terms.len > 4)) /* four bytes: it states nothing */
+		if (own != before && (i == 0 || terms.len > 0))
 			*sum = catalog_index_verbatim_add(*sum, catalog_buffer_span(&terms));
-		before = terms.len > 4 ? own : before;
+		before = terms.len > 0 ? own : before;
 	}
 	catalog_buffer_close(&terms);
 	return r;

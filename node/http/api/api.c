@@ -474,12 +474,6 @@ int node_http_api_history(struct node_http_context *context, struct node_http_re
 	return r == 0 ? node_http_reply_json(reply, answer) : r;
 }
 
-int node_http_api_coverage(struct node_http_context *context, struct node_http_reply *reply,
-			   struct node_error *ret_error)
-{
-	return answer_op(context, "coverage", reply, ret_error);
-}
-
 int node_http_api_hidden(struct node_http_context *context, struct node_http_reply *reply,
 			 struct node_error *ret_error)
 {

@@ -9,7 +9,7 @@
 node_http_route_answer node_http_api_status, node_http_api_members, node_http_api_nodes,
 	node_http_api_search, node_http_api_suggest, node_http_api_listing, node_http_api_receipt,
 	node_http_api_fork, node_http_api_conflict, node_http_api_export, node_http_api_description,
-	node_http_api_history, node_http_api_coverage, node_http_api_hidden;
+	node_http_api_history, node_http_api_hidden;
 
 /* --- for pages and feeds ------------------------------------------------------------------- */
 

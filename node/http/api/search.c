@@ -9,6 +9,7 @@
 #include "catalog/base/casefold.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/vocabulary/reader_country.h"
 
 /* In the order in which URLs have them. */
 static const char *const names[NODE_HTTP_SEARCH_FIELDS] = {
@@ -65,10 +66,13 @@ static int read_usage(const struct node_http_request *request, struct node_http_
 	const char *where = node_http_request_parameter(request, "where");
 	const char *may = node_http_request_parameter(request, "may");
 	static const char *const answers[] = {"yes", "no", "unknown"};
+	char code[3];
 	int len;
 
 	if (purpose == NULL && where == NULL)
 		return 0; /* the form says what may is even so */
+	if (where != NULL && strlen(where) > 2 && catalog_reader_country_find(where, code) == 0)
+		where = code;
 	if (may != NULL && !catalog_one_of_texts(may, answers, 3))
 		return node_error_set(error, -EINVAL,
 				      "may: \"%.40s\" is not one of yes, no, unknown", may);

@@ -1,16 +1,15 @@
 #include "node/http/page/form.h"
 
+#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/one_of.h"
 #include "catalog/search/index/facets.h"
-#include "catalog/vocabulary/tables.h"
 #include "catalog/vocabulary/use.h"
 #include "node/http/page/map.h"
 #include "node/http/page/names.h"
-#include "node/http/page/order.h"
 
 /* What else a search has, and goes along unseen. */
 static const char *const unseen[] = {CATALOG_INDEX_FACETS_NAMES "usage",
@@ -122,30 +121,21 @@ static void add_usage(struct node_page *page, struct node_view *view)
 	static const char *const purposes[] = {"research", "education", "commercial"};
 	const char *whole = whole_of(page, "usage");
 	const char *purpose = node_http_request_parameter(page->reader.request, "purpose");
-	const char *where = node_http_request_parameter(page->reader.request, "where");
 	struct node_view *list = node_view_list(view, "purposes");
 	struct catalog_use_text usage;
-	bool is_listed = false;
 
 	add_field(page, view, "may", split_usage(whole, &usage), NULL);
-	if (purpose == NULL && where == NULL) {
+	for (char *c = usage.country; *c != '\0'; c++)
+		*c = (char)toupper((unsigned char)*c);
+	add_field(page, view, "where", usage.country, NULL);
+	if (purpose == NULL && node_http_request_parameter(page->reader.request, "where") != NULL)
+		purpose = "";
+	if (purpose == NULL)
 		purpose = usage.purpose[0] != '\0' || usage.country[0] != '\0' ? usage.purpose : whole;
-		where = usage.country;
-	}
-	purpose = purpose != NULL ? purpose : "";
-	where = where != NULL ? where : "";
 	for (size_t i = 0; i < COUNT(purposes); i++)
 		add_option(page, list, "permits", purposes[i], purpose);
 	if (purpose[0] != '\0' && !catalog_one_of_texts(purpose, purposes, COUNT(purposes)))
 		add_option(page, list, "keyword", purpose, purpose);
-	list = node_view_list(view, "countries");
-	for (size_t i = 0; i < catalog_countries_count; i++) {
-		add_option(page, list, "country", catalog_countries_table[i].alpha2, where);
-		is_listed = is_listed || strcasecmp(catalog_countries_table[i].alpha2, where) == 0;
-	}
-	if (where[0] != '\0' && !is_listed)
-		add_option(page, list, "keyword", where, where);
-	node_order_by_name(page, list, "name");
 }
 
 void node_form_add_refine(struct node_page *page, struct node_view *view, bool has_coordinates)

@@ -21,7 +21,7 @@ static const struct {
 	{"open", NODE_WORDS("Open")},
 	{"request", NODE_WORDS("On request")},
 	{"none", NODE_WORDS("Not available")},
-	{"unspecified", NODE_WORDS("Terms not specified")},
+	{"unspecified", NODE_WORDS("Terms missing or unclear")},
 	{"research", NODE_WORDS("Research")},
 	{"education", NODE_WORDS("Education")},
 	{"commercial", NODE_WORDS("Commercial use")},
@@ -77,8 +77,9 @@ struct node_view *node_terms_add_use(const struct node_page *page, struct node_v
 		node_view_flag(view, "use", false);
 		return NULL;
 	}
-	if (is(use, "availability", "unspecified") && is(use, "value", "ask"))
-		state = NODE_WORDS("Check the terms");
+	if (is(use, "availability", "unspecified"))
+		state = is(use, "value", "ask") ? NODE_WORDS("Check the terms")
+						: node_terms_english("unsaid");
 	view = node_view_map(view, "use");
 	node_view_copy(view, use, "availability");
 	node_page_label(page, view, "state", state);

@@ -179,10 +179,12 @@ static void test_the_page_says_whether_it_may_be_used_and_why(void **state)
 	(void)state;
 	get("/?usage=research+in+KE");
 	expect_text("<b>Permitted.</b> The usage policy permits: <bdi>use for research");
+	get("/?purpose=research&where=Kenya");
+	expect_text("<bdi>Research \302\267 Kenya</bdi>");
 	get("/?usage=no:research");
 	expect_text("<b>Not permitted.</b> The usage policy prohibits: <bdi>use");
 	get("/?usage=no:research+in+KE&lang=es");
-	expect_text("<bdi>investigaci\303\263n \302\267 Kenia</bdi>");
+	expect_text("<bdi>Investigaci\303\263n \302\267 Kenia</bdi>");
 	get("/?usage=unknown:research");
 	expect_text("<b>Undetermined.</b> The publisher has not specified a licence");
 }
@@ -191,7 +193,7 @@ static void test_the_page_says_whether_it_may_be_used_and_why(void **state)
 static void test_publishers_are_written_as_names(void **state)
 {
 	(void)state;
-	get("/?q=malaria+OR+coral");
+	get("/?q=malaria+OR+coral&facets=all");
 	expect_text("<bdi>Océan et IUCN</bdi>");
 	expect_text("<bdi>Ministry of Health</bdi>");
 }
@@ -247,8 +249,9 @@ static void test_several_values_of_a_facet_are_alternatives(void **state)
 	/* On the page a link adds a value, or takes one away. */
 	get("/?theme=agri&theme=heal");
 	expect_text("href=\"/?theme=heal\"");
-	expect_text("href=\"/?theme=agri&amp;theme=heal&amp;theme=tourism\"");
 	expect_text("type=\"hidden\" name=\"theme\" value=\"heal\"");
+	get("/?theme=agri&theme=heal&facets=theme");
+	expect_text("href=\"/?theme=agri&amp;theme=heal&amp;theme=tourism\"");
 }
 
 static void test_facets_are_counted_over_the_whole_result(void **state)
@@ -480,24 +483,25 @@ static void test_links_of_the_page_keep_the_search(void **state)
 	expect_text("href=\"/?q=census&amp;country=KE&amp;doi=no&amp;limit=10&amp;lang=en&amp;"
 		    "cursor=");
 	/* Without one filter; and with another. */
-	expect_text("href=\"/?q=census&amp;doi=no&amp;limit=10&amp;lang=en\" title=\"Remove "
-		    "filter \342\201\250Kenya\342\201\251\"");
+	expect_text("href=\"/?q=census&amp;doi=no&amp;limit=10&amp;lang=en\"><span "
+		    "class=\"unseen\">Remove filter: </span><span>Country of data or member "
+		    "</span><bdi>Kenya</bdi>");
 	expect_no_text("No datasets match your search");
 	get("/?q=census&country=KE&cursor=&theme=&facets=");
 	expect_text("rel=\"next\"");
 	expect_no_text("rel=\"first\"");
 	get("/?q=rcie");
 	expect(200, NULL);
-	get("/?usage=no:research+in+KE");
-	expect_text("href=\"/?usage=yes:research%20in%20KE\"");
-	expect_text("name=\"purpose\" value=\"research\"");
+	get("/?usage=no:research+in+KE&facets=all");
+	expect_text("<option value=\"research\" selected>");
+	expect_text("name=\"where\" value=\"KE\"");
 	expect_text("<option value=\"no\" selected>");
-	get("/?bbox=1,-2,3,4&time=1990..&box=within");
+	get("/?bbox=1,-2,3,4&time=1990..&box=within&facets=all");
 	expect_text("name=\"south\" value=\"-2\"");
 	expect_text("name=\"from\" value=\"1990\"");
 	expect_text("value=\"within\" checked");
-	expect_text("href=\"/?time=1990..\" title=\"Remove filter \342\201\250"
-		    "1,-2,3,4\342\201\251\"");
+	expect_text("href=\"/?time=1990..&amp;facets=all\"><span class=\"unseen\">Remove filter: "
+		    "</span><span>Location </span><bdi dir=\"ltr\">1,-2,3,4</bdi>");
 	get("/?since=2020-01-01&q=census&sort=modified");
 	expect_text("href=\"/feed.atom?q=census%20modified:2020-01-01..\"");
 }

@@ -147,7 +147,7 @@ static void expect_rebuilding(const char *progress)
 		assert_null(strstr(f.body, "0 datasets"));
 		assert_null(strstr(f.body, "timed out"));
 	}
-	expect_text("<b>2</b> datasets");
+	expect_text("Search 2 datasets");
 	get("/listing/nbs/rice");
 	expect(200, NULL);
 	get("/healthz");

@@ -154,6 +154,8 @@ static void test_titles(void **state)
 	static const struct example examples[] = {
 		{"en", "US", "Court judgments of India", "India=IN"},
 		{"en", "US", "Turkey production", ""},
+		{"en", "US", "Global Surface Urban Heat Islands", ""},
+		{NULL, "FJ", "Palau Islands", "Palau=PW"},
 		{"en", "US", "Guinea Pig Genome", ""},
 		{"en", "US", "Michael Jordan interviews", ""},
 		{"en", "US", "Letters of Jordan Smith", ""},

@@ -11,12 +11,13 @@ static void test_pages_are_of_a_piece(void **state)
 	expect_text("<form action=\"/\"");
 	expect_text("East African Data");
 	expect_text("Bureau of Statistics");
+	get("/?sort=entry");
 	expect_text("href=\"/listing/nbs/rice\"");
 	expect_text("href=\"/listing/nbs/a%2Fb%3Fc%3Dd%26e%2525\"");
 	get("/?q=rice&member=nbs&country=&theme=");
 	expect(200, NULL);
 	expect_text("value=\"rice\"");
-	expect_text("Remove filter \342\201\250Bureau of Statistics\342\201\251");
+	expect_text("Remove filter: </span><span>Member </span><bdi>Bureau of Statistics</bdi>");
 	expect_text("<h1>1 dataset</h1>");
 	get("/members");
 	expect(200, NULL);
