@@ -136,7 +136,8 @@
  *          [values: of each facet, 1..1000, default 50], [cursor], [explain: "1"],
  *          [like: "all"|the key of a hit's], [offset], [limit 1..100, default 20], [lang],
  *          [translate: "no"|"only"], [others 0..100, default 5], [literal: "yes"], [copies: "yes"],
- *          [skip_labels], [skip_common], [for_page: fields of node_brief_add_match()]} ->
+ *          [skip_labels], [skip_common], [skip_details: no snippet, countries or publisher],
+ *          [for_page: fields of node_brief_add_match()]} ->
  *          {total, [more: those with some of the words, which follow], offset, hits: [{member,
  *          member_title, id, title, title_lang, snippet|null, snippet_lang|null, entry, score,
  *          modified|null, publisher|null, licence|null (names), use: {value:

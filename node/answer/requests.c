@@ -245,6 +245,7 @@ static const struct node_requests_row rows[] = {
 			{"skip_tail", CATALOG_VALUE_BOOL, OPTIONAL,
 			 0}, /* clears catalog_query.continues */
 			{"skip_labels", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"skip_details", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"for_page", CATALOG_VALUE_BOOL, OPTIONAL, 0}, /* see struct catalog_query */
 			{"skip_common", CATALOG_VALUE_BOOL, OPTIONAL,
 			 0}, /* no second list if it is costly */

@@ -37,6 +37,7 @@ struct search {
 	struct node_copies *copies; /* NULL unless requested */
 	const char *query_lang;     /* that translations are from */
 	bool skip_labels;
+	bool skip_details; /* hits have no snippet, countries or publisher */
 };
 
 /* What takes most of a listing's bytes, and has no say in a hit. */
@@ -155,7 +156,7 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 		return r;
 	search->line.len = 0;
 	r = -ENOENT;
-	if (search->snippet != NULL)
+	if (search->snippet != NULL && !search->skip_details)
 		r = node_snippet_of(search->snippet, catalog_value_get(listing, "description"),
 				    search->lang, &search->line, &tag);
 	if (r != 0 && r != -ENOENT)
@@ -177,7 +178,8 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	if (!for_page)
 		catalog_map_value(&fields, "score", catalog_value_new_double(hit->score));
 	catalog_map_text(&fields, "modified", modified_of(listing));
-	node_brief_add(&fields, listing, search->lang, for_page ? NULL : member->country,
+	node_brief_add(&fields, listing, search->lang,
+		       for_page || search->skip_details ? NULL : member->country,
 		       search->snippet != NULL ? node_snippet_licences(search->snippet) : NULL);
 	add_usage(search, listing, &fields);
 	add_translations(search, entry.body, &fields);
@@ -447,6 +449,7 @@ static int answer(const struct node_control_options *options, const struct catal
 	const struct catalog_value *skip_labels = catalog_value_get(request, "skip_labels");
 	struct search search = {.options = options,
 				.skip_labels = skip_labels != NULL && catalog_value_bool(skip_labels),
+				.skip_details = catalog_value_get_bool(request, "skip_details"),
 				.lang = catalog_value_text(catalog_value_get(request, "lang"))};
 	struct catalog_value *list = NULL;
 	struct catalog_found found = {0};

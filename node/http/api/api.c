@@ -113,8 +113,12 @@ static int shape_page(const struct node_http_search *search, struct catalog_valu
 		r = catalog_value_set(request, "skip_labels", catalog_value_new_bool(true));
 	if (r == 0)
 		r = catalog_value_set(request, "skip_common", catalog_value_new_bool(true));
-	if (r == 0 && (!is_home || node_http_search_get(search, "facets") != NULL))
-		r = catalog_value_set(request, "for_page", catalog_value_new_bool(true));
+	if (r == 0)
+		r = catalog_value_set(request,
+				      is_home && node_http_search_get(search, "facets") == NULL
+					      ? "skip_details"
+					      : "for_page",
+				      catalog_value_new_bool(true));
 	if (r == 0 && node_http_search_asks(search))
 		r = put_text(request, "copies", "yes");
 	if (r == 0 && is_home && node_http_search_get(search, "facets") == NULL &&

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/map.h"
@@ -11,8 +12,13 @@
 #include "catalog/ledger/log/hidden.h"
 #include "node/memo.h"
 
+#define LARGE_MEMBERS 50
+#define RESCAN_S      5
+
 struct forms {
-	size_t count;
+	struct catalog_hash state; /* of the store when they were counted */
+	int64_t counted_s;
+	size_t count, first_member;
 	char first[CATALOG_DETAILS_URL_BYTES_MAX + 1]; /* the URL of an inbox */
 };
 
@@ -51,34 +57,57 @@ static struct node_view *add_form(const struct node_page *page, struct node_view
 	return view;
 }
 
+/* Reading the details of all members after every write would slow down the pages of a large
+ * federation.  There a new form may appear a little late, but one that has closed is never linked. */
+static bool are_current(const struct node_page *page, struct catalog_txn *txn,
+			const struct forms *forms, const struct catalog_hash *state)
+{
+	const struct catalog_charter *charter = page->reader.charter;
+	char inbox[sizeof forms->first];
+
+	if (catalog_hash_equal(&forms->state, state))
+		return true;
+	if (catalog_charter_member_count(charter) < LARGE_MEMBERS ||
+	    llabs(page->now_s - forms->counted_s) >= RESCAN_S)
+		return false;
+	return forms->count == 0 ||
+	       (read_inbox(txn, catalog_charter_member_at(charter, forms->first_member), inbox) == 0 &&
+		strcmp(inbox, forms->first) == 0);
+}
+
 /* Count the forms, and add them to list unless that is NULL.  Without a readable store, the page
  * is shown without them. */
 static struct forms find_forms(const struct node_page *page, struct node_view *list)
 {
 	const struct catalog_charter *charter = page->reader.charter;
 	struct forms forms = {0};
-	struct catalog_hash key;
+	struct catalog_hash state;
 	struct catalog_txn *txn;
 	bool is_known;
 	int r = 0;
 
 	if (page->reader.store == NULL || catalog_store_begin(page->reader.store, &txn) != 0)
 		return forms;
-	node_memo_key(txn, catalog_charter_head(charter), sizeof(struct catalog_hash), &key);
-	is_known = list == NULL && node_memo_get(&last_forms, &key, &forms);
+	node_memo_key(txn, "", 0, &state);
+	is_known = list == NULL && node_memo_get(&last_forms, catalog_charter_head(charter), &forms) &&
+		   are_current(page, txn, &forms, &state);
+	if (!is_known)
+		forms = (struct forms){.state = state, .counted_s = page->now_s};
 	for (size_t i = 0; r == 0 && !is_known && i < catalog_charter_member_count(charter); i++) {
 		const struct catalog_member *member = catalog_charter_member_at(charter, i);
 		char inbox[sizeof forms.first];
 
 		r = read_inbox(txn, member, inbox);
-		if (inbox[0] != '\0' && forms.count++ == 0)
+		if (inbox[0] != '\0' && forms.count++ == 0) {
 			memcpy(forms.first, inbox, sizeof inbox);
+			forms.first_member = i;
+		}
 		if (inbox[0] != '\0')
 			node_view_text(add_form(page, list, NULL, inbox), "title", member->title);
 	}
 	catalog_store_end(txn);
 	if (r == 0 && !is_known)
-		node_memo_put(&last_forms, &key, &forms);
+		node_memo_put(&last_forms, catalog_charter_head(charter), &forms);
 	return forms;
 }
 

@@ -5,7 +5,7 @@
 #include "node/http/page/page.h"
 
 /* Add "join": {url, several}, for the first member that accepts applications.  It is absent if
- * there is none.  The result is cached until the store or the charter changes. */
+ * there is none. */
 void node_join_add_link(const struct node_page *page, struct node_view *parent);
 
 /* Add "application_forms" to the page: {title, url} for each of these members. */

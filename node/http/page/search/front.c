@@ -124,6 +124,7 @@ static struct catalog_value *search_newest(const struct node_page *page,
 	catalog_map_value(&request, "text", catalog_value_new_string_n(query, newest->query.len));
 	catalog_map_text(&request, "sort", "entry");
 	catalog_map_text(&request, "translate", "no");
+	catalog_map_bool(&request, "skip_details", true);
 	catalog_map_count(&request, "offset", newest->offset);
 	catalog_map_count(&request, "limit", limit);
 	if (page->texts[0] != '\0')

@@ -89,6 +89,7 @@ static int search(const struct node_page *page, struct node_session *session, co
 	write_query(title, is_large ? NULL : keywords, query);
 	catalog_map_bool(&fields, "rarest", is_large);
 	catalog_map_bool(&fields, "titles", true);
+	catalog_map_bool(&fields, "skip_details", true);
 	catalog_map_bool(&fields, "skip_tail", true);
 	catalog_map_text(&fields, "op", "search");
 	catalog_map_text(&fields, "text", query);
