@@ -47,6 +47,10 @@ enum editor_draft_kind {
 	EDITOR_DRAFT_BULK,    /* one change to many listings; its title must not quote a listing */
 	EDITOR_DRAFT_SCAN,    /* the scan results of a hosted member */
 	EDITOR_DRAFT_TRANSLATION,
+	/* "Remove personal data".  Publishing always erases the older versions of its items, so its
+	 * review shows a warning and no choice; editor_proposal_get() has erases_older set.  Items
+	 * may also have the outcome "erase".  It has no title, and never has the searched text. */
+	EDITOR_DRAFT_PERSONAL_DATA,
 	EDITOR_DRAFT_KIND_COUNT
 };
 
@@ -165,8 +169,8 @@ bool editor_draft_is_file(const struct editor_draft *draft);
 bool editor_draft_is_author(const struct editor_draft *draft, const char *user);
 
 /* "upload", "form", "workbook", "withdrawal", "erasure", "restore", "source", "source-removal",
- * "harvest", "bulk", "scan", "translation"; and "preparing", "ready", "submitted", "returned",
- * "publishing", "published", "failed". */
+ * "harvest", "bulk", "scan", "translation", "personal-data"; and "preparing", "ready", "submitted",
+ * "returned", "publishing", "published", "failed". */
 const char *editor_draft_kind_name(enum editor_draft_kind kind);
 const char *editor_draft_state_name(enum editor_draft_state state);
 

@@ -187,7 +187,8 @@ static int approve(struct editor_job *job, const struct editor_approval *approva
 	job->is_partial = draft->is_partial;
 	job->withdraws_missing =
 		approval->withdraws_missing && summary->counts[EDITOR_OUTCOME_MISSING] > 0;
-	job->erases_older = approval->erases_older && summary->older > 0;
+	job->erases_older = summary->older > 0 &&
+			    (approval->erases_older || draft->kind == EDITOR_DRAFT_PERSONAL_DATA);
 	if (draft->is_partial && job->erases_older != draft->erases_older)
 		return node_error_set(error, -ESTALE,
 				      "the draft is partly published, so the choice to erase older "

@@ -19,6 +19,8 @@ static bool are_current(const struct editor_draft *draft)
 
 struct editor_proposal editor_proposal_get(const struct editor_draft *draft)
 {
+	if (draft->kind == EDITOR_DRAFT_PERSONAL_DATA)
+		return (struct editor_proposal){.erases_older = true};
 	if (!are_current(draft))
 		return (struct editor_proposal){0};
 	return (struct editor_proposal){catalog_value_get_bool(draft->meta, MISSING),
@@ -30,13 +32,15 @@ bool editor_proposal_matches(const struct editor_draft *draft, struct editor_pro
 	struct editor_proposal stored = editor_proposal_get(draft);
 
 	return stored.withdraws_missing == choices.withdraws_missing &&
-	       stored.erases_older == choices.erases_older;
+	       (stored.erases_older == choices.erases_older ||
+		draft->kind == EDITOR_DRAFT_PERSONAL_DATA);
 }
 
 bool editor_proposal_has_expired(const struct editor_draft *draft)
 {
-	return !are_current(draft) && (catalog_value_get_bool(draft->meta, MISSING) ||
-				       catalog_value_get_bool(draft->meta, OLDER));
+	return draft->kind != EDITOR_DRAFT_PERSONAL_DATA && !are_current(draft) &&
+	       (catalog_value_get_bool(draft->meta, MISSING) ||
+		catalog_value_get_bool(draft->meta, OLDER));
 }
 
 void editor_proposal_set(struct editor_draft *draft, const char *user,

@@ -21,8 +21,9 @@
 #define META_FILE_MAX (2 * EDITOR_DRAFT_META_MAX)
 
 static const char *const kind_names[EDITOR_DRAFT_KIND_COUNT] = {
-	"upload", "form",           "workbook", "withdrawal", "erasure", "restore",
-	"source", "source-removal", "harvest",  "bulk",       "scan",    "translation"};
+	"upload",  "form",        "workbook",       "withdrawal", "erasure",
+	"restore", "source",      "source-removal", "harvest",    "bulk",
+	"scan",    "translation", "personal-data"};
 static const char *const state_names[EDITOR_DRAFT_STATE_COUNT] = {
 	"preparing", "ready", "submitted", "returned", "publishing", "published", "failed"};
 
