@@ -1,0 +1,225 @@
+#include "node/answer/usage.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/view.h"
+#include "catalog/model/listing.h"
+#include "node/answer/answer.h"
+#include "node/home/datadir.h"
+
+#define REPORT_BYTES_MAX ((size_t)4 << 20)
+#define TITLE_BYTES_MAX  4000
+
+/* The totals of a month, or of a listing with its rows. */
+struct sum {
+	uint64_t views, clicks;
+	const struct node_usage_row *rows;
+	size_t count;
+};
+
+struct catalog_value *node_usage_report(const char *dir)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_value *report = NULL;
+	struct catalog_buffer json = {0};
+
+	if (node_datadir_path(dir, NODE_USAGE_REPORT, path, NULL) != 0 ||
+	    node_datadir_read(path, REPORT_BYTES_MAX, &json, NULL) != 0 ||
+	    catalog_json_read(catalog_buffer_span(&json), &report, NULL) != 0)
+		report = NULL;
+	catalog_buffer_close(&json);
+	return report;
+}
+
+int node_usage_parameter(const struct catalog_value *request, const char *key, uint32_t *month,
+			 struct node_error *ret_error)
+{
+	const char *text = catalog_value_text(catalog_value_get(request, key));
+
+	if (text == NULL || node_usage_month_parse(text, month) == 0)
+		return 0;
+	return node_error_set(ret_error, -EINVAL, "invalid %s: use a month such as 2026-03", key);
+}
+
+struct catalog_value *node_usage_fields(uint32_t month, uint64_t views, uint64_t clicks)
+{
+	struct catalog_value *fields = catalog_map_new();
+	char text[NODE_USAGE_MONTH_BYTES];
+
+	node_usage_month_print(month, text);
+	catalog_map_text(&fields, "month", text);
+	catalog_map_count(&fields, "views", views);
+	catalog_map_count(&fields, "clicks", clicks);
+	return fields;
+}
+
+/* Add up the nodes.  Of several tables with one node's name the higher figure counts, so a node
+ * with two URLs counts once, and one that claims another's name cannot remove anything. */
+static int add_tables(const struct node_control_options *options, struct catalog_txn *txn,
+		      uint32_t from, struct node_usage_rows *all)
+{
+	const struct catalog_member *member = options->member;
+	struct node_usage_rows node = {0}, rows = {0};
+	struct node_usage_names names;
+	int r = node_usage_table_list(options->dir, member->name, "*", &names);
+
+	for (size_t i = 0; r == 0 && i < names.count; i++) {
+		const char *name = names.items[i]->d_name;
+		const char *next = i + 1 < names.count ? names.items[i + 1]->d_name : "";
+
+		r = node_usage_table_read(options->dir, member->name, name, NULL,
+					  NODE_USAGE_ROWS_MAX, &rows);
+		if (r == 0)
+			r = node_usage_table_filter(txn, member->index, from, false, &rows);
+		if (r == 0)
+			r = node_usage_table_merge(&node, &rows, NODE_USAGE_HIGHER);
+		if (r == 0 && strncmp(name, next, NODE_USAGE_NODE_BYTES) != 0) {
+			r = node_usage_table_merge(all, &node, NODE_USAGE_ADD);
+			node.count = 0;
+		}
+	}
+	node_usage_table_list_close(&names);
+	free(node.items);
+	free(rows.items);
+	return r;
+}
+
+static int compare(const void *a, const void *b)
+{
+	const struct sum *one = a, *other = b;
+	uint64_t mine = one->views + one->clicks, theirs = other->views + other->clicks;
+
+	if (mine != theirs)
+		return mine > theirs ? -1 : 1;
+	return (one->rows > other->rows) - (one->rows < other->rows);
+}
+
+/* Append a listing to list.  Returns 0, -ENOMEM, -EIO. */
+static int describe(struct catalog_txn *txn, uint32_t log, const struct catalog_value *request,
+		    const struct sum *sum, struct catalog_value *list)
+{
+	struct catalog_value *fields = catalog_map_new(), *body = NULL;
+	struct catalog_buffer bytes = {0};
+	struct catalog_view_row row = {0};
+	struct catalog_entry entry = {0};
+	const char *title;
+	int r = catalog_view_get(txn, log, &sum->rows->record, &row);
+	bool is_withdrawn = row.kind != CATALOG_ENTRY_PUT;
+
+	if (r == 0)
+		r = node_answer_entry_head(txn, log, row.index, &bytes, &entry);
+	catalog_map_text(&fields, "id", entry.id);
+	if (r == 0 && node_answer_entry(txn, log, is_withdrawn ? entry.prev : row.index, &bytes,
+					&entry, &body) != 0)
+		body = NULL; /* the version before a withdrawal is pruned after some time */
+	title = catalog_listing_text(catalog_value_get(body, "title"),
+				     catalog_value_get_text(request, "lang"), NULL);
+	catalog_map_text(&fields, "title",
+			 title != NULL && strlen(title) <= TITLE_BYTES_MAX ? title : NULL);
+	catalog_map_bool(&fields, "withdrawn", is_withdrawn);
+	catalog_map_count(&fields, "views", sum->views);
+	catalog_map_count(&fields, "clicks", sum->clicks);
+	catalog_value_free(body);
+	catalog_buffer_close(&bytes);
+	if (catalog_value_get_bool(request, "by_month")) {
+		struct catalog_value *months = catalog_value_new_list();
+
+		for (const struct node_usage_row *at = sum->rows; at < sum->rows + sum->count; at++)
+			catalog_map_push(&r, months,
+					 node_usage_fields(at->month, at->views, at->clicks));
+		catalog_map_value(&fields, "months", months);
+	}
+	catalog_map_push(&r, list, fields);
+	return r;
+}
+
+static void add_collection(const char *dir, struct catalog_value **answer)
+{
+	struct catalog_value *report = node_usage_report(dir), *nodes = catalog_map_new();
+
+	catalog_map_count(&nodes, "counted", 1 + catalog_value_get_count(report, "counted"));
+	catalog_map_count(&nodes, "known", 1 + catalog_value_get_count(report, "known"));
+	catalog_map_value(answer, "nodes", nodes);
+	catalog_map_null(answer, "collected");
+	if (report != NULL)
+		catalog_map_time(answer, "collected", catalog_value_get_int(report, "time_s", 0));
+	catalog_value_free(report);
+}
+
+static int summarise(const struct node_control_options *options, struct catalog_txn *txn,
+		     const struct catalog_value *request, uint32_t from, uint32_t to, size_t offset,
+		     size_t limit, struct catalog_value **ret_answer)
+{
+	struct catalog_value *months = catalog_value_new_list(), *list = catalog_value_new_list();
+	struct catalog_value *answer = catalog_map_new();
+	struct sum by_month[NODE_USAGE_MONTHS] = {0}, *sums;
+	struct node_usage_rows all = {0};
+	size_t count = 0;
+	int r = add_tables(options, txn, from, &all);
+
+	sums = calloc(all.count + 1, sizeof *sums);
+	if (sums == NULL)
+		r = -ENOMEM;
+	for (size_t i = 0; r == 0 && i < all.count; i++) {
+		const struct node_usage_row *row = &all.items[i];
+
+		if (row->month > to)
+			continue;
+		if (count == 0 || !catalog_hash_equal(&sums[count - 1].rows->record, &row->record))
+			sums[count++].rows = row;
+		sums[count - 1].count++;
+		sums[count - 1].views += row->views;
+		sums[count - 1].clicks += row->clicks;
+		by_month[row->month - from].views += row->views;
+		by_month[row->month - from].clicks += row->clicks;
+	}
+	if (r == 0)
+		qsort(sums, count, sizeof *sums, compare);
+	for (size_t i = offset; r == 0 && i < count && i - offset < limit; i++)
+		r = describe(txn, options->member->index, request, &sums[i], list);
+	for (uint32_t i = 0; from + i <= to; i++)
+		catalog_map_push(&r, months,
+				 node_usage_fields(from + i, by_month[i].views, by_month[i].clicks));
+	free(sums);
+	free(all.items);
+	catalog_map_value(&answer, "months", months);
+	catalog_map_value(&answer, "listings", list);
+	catalog_map_count(&answer, "total", count);
+	add_collection(options->dir, &answer);
+	if (r != 0)
+		catalog_map_drop(&answer);
+	return r == 0 ? catalog_map_close(&answer, ret_answer) : r;
+}
+
+int node_usage_answer(const struct node_control_options *options,
+		      const struct catalog_value *request, struct catalog_value **ret_answer,
+		      struct node_error *ret_error)
+{
+	uint32_t now = node_usage_month_now(), oldest = now - (NODE_USAGE_MONTHS - 1);
+	uint32_t from = 0, to = UINT32_MAX;
+	struct catalog_txn *txn;
+	size_t offset, limit;
+	int r;
+
+	if (options->member == NULL || options->dir == NULL)
+		return node_error_set(ret_error, -ENOKEY,
+				      "this node has no member; its counts are at /api/v1/usage");
+	if (node_usage_parameter(request, "from", &from, ret_error) != 0 ||
+	    node_usage_parameter(request, "to", &to, ret_error) != 0 ||
+	    node_answer_number(request, "offset", 0, 0, INT32_MAX, &offset, ret_error) != 0 ||
+	    node_answer_number(request, "limit", 20, 0, NODE_USAGE_LIMIT_MAX, &limit, ret_error) != 0)
+		return -EINVAL;
+	if (from > to)
+		return node_error_set(ret_error, -EINVAL, "invalid range: from is later than to");
+	r = node_answer_begin(options, &txn, "usage", ret_error);
+	if (r != 0)
+		return r;
+	r = summarise(options, txn, request, from > oldest ? from : oldest, to < now ? to : now,
+		      offset, limit, ret_answer);
+	catalog_store_end(txn);
+	return r == 0 ? 0 : node_answer_failed(ret_error, r, "usage");
+}

@@ -1,0 +1,272 @@
+#include "node/usage/table.h"
+
+#include <endian.h>
+#include <errno.h>
+#include <fnmatch.h>
+#include <sodium.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "catalog/base/array.h"
+#include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/log/view.h"
+#include "node/file.h"
+#include "node/home/datadir.h"
+
+#define ROW_BYTES sizeof(struct node_usage_row)
+
+_Static_assert(ROW_BYTES == 44, "rows are stored without padding");
+
+uint32_t node_usage_month_now(void)
+{
+	struct tm now;
+
+	gmtime_r(&(time_t){time(NULL)}, &now);
+	return (uint32_t)((now.tm_year + 1900) * 12 + now.tm_mon);
+}
+
+void node_usage_month_print(uint32_t month, char ret_text[NODE_USAGE_MONTH_BYTES])
+{
+	snprintf(ret_text, NODE_USAGE_MONTH_BYTES, "%04u-%02u", month / 12 % 10000, month % 12 + 1);
+}
+
+int node_usage_month_parse(const char *text, uint32_t *ret_month)
+{
+	char again[NODE_USAGE_MONTH_BYTES];
+
+	if (strlen(text) != sizeof again - 1)
+		return -EINVAL;
+	*ret_month = (uint32_t)(strtoul(text, NULL, 10) * 12 + strtoul(text + 5, NULL, 10) - 1);
+	node_usage_month_print(*ret_month, again);
+	return strcmp(text, again) == 0 ? 0 : -EINVAL;
+}
+
+static int path_of(const char *dir, const char *member, const char *name, char ret_path[PATH_MAX])
+{
+	int len = snprintf(ret_path, PATH_MAX, "%s/usage/%s/%s", dir, member, name);
+
+	return len < PATH_MAX ? 0 : -ENAMETOOLONG;
+}
+
+static int write_file(const char *path, const void *bytes, size_t len)
+{
+	node_datadir_make_parents(path);
+	return node_datadir_write(path, (struct catalog_span){bytes, len}, 0600, NULL);
+}
+
+int node_usage_table_node(const char *dir, bool may_create, char ret_node[NODE_USAGE_NODE_BYTES])
+{
+	uint8_t node[NODE_USAGE_NODE_BYTES / 2];
+	struct catalog_buffer bytes = {0};
+	char path[PATH_MAX];
+	int r = path_of(dir, "", "node.id", path);
+
+	if (r == 0)
+		r = node_datadir_read(path, sizeof node, &bytes, NULL);
+	if (r == -E2BIG || (r == 0 && bytes.len != sizeof node))
+		r = -ENOENT;
+	randombytes_buf(node, sizeof node);
+	if (r == 0)
+		memcpy(node, bytes.bytes, sizeof node);
+	else if (r == -ENOENT && may_create)
+		r = write_file(path, node, sizeof node);
+	catalog_buffer_close(&bytes);
+	sodium_bin2hex(ret_node, NODE_USAGE_NODE_BYTES, node, sizeof node);
+	return r;
+}
+
+int node_usage_table_list(const char *dir, const char *member, const char *pattern,
+			  struct node_usage_names *ret_names)
+{
+	char path[PATH_MAX];
+	int count, r = path_of(dir, member, "", path);
+
+	*ret_names = (struct node_usage_names){0};
+	if (r != 0)
+		return r;
+	count = scandir(path, &ret_names->items, NULL, alphasort);
+	for (int i = 0; i < count; i++)
+		if (fnmatch(pattern, ret_names->items[i]->d_name, FNM_PERIOD) == 0)
+			ret_names->items[ret_names->count++] = ret_names->items[i];
+		else
+			free(ret_names->items[i]);
+	return count >= 0 || errno == ENOENT ? 0 : -errno;
+}
+
+void node_usage_table_list_close(struct node_usage_names *names)
+{
+	while (names->count > 0)
+		free(names->items[--names->count]);
+	free(names->items);
+}
+
+/* Convert between the byte orders of the file and the processor. */
+static void convert(struct node_usage_rows *rows)
+{
+	for (struct node_usage_row *row = rows->items; row != rows->items + rows->count; row++)
+		*row = (struct node_usage_row){row->record, htole32(row->month),
+					       htole32(row->views), htole32(row->clicks)};
+}
+
+int node_usage_table_read(const char *dir, const char *member, const char *name,
+			  const struct catalog_hash *after, size_t count_max,
+			  struct node_usage_rows *rows)
+{
+	char path[PATH_MAX];
+	struct stat file = {0};
+	size_t first = 0, count;
+	int fd, r = path_of(dir, member, name, path);
+
+	rows->count = 0;
+	if (r != 0)
+		return r;
+	fd = open(path, O_RDONLY | O_CLOEXEC);
+	if (fd < 0)
+		return errno == ENOENT ? 0 : -errno;
+	r = fstat(fd, &file) == 0 ? 0 : -errno;
+	count = (size_t)file.st_size / ROW_BYTES;
+	for (size_t end = after != NULL ? count : 0; r == 0 && first < end;) {
+		size_t middle = (first + end) / 2;
+		struct catalog_hash record;
+
+		if (pread(fd, &record, sizeof record, (off_t)(middle * ROW_BYTES)) != sizeof record)
+			r = -EIO;
+		else if (memcmp(&record, after, sizeof record) <= 0)
+			first = middle + 1;
+		else
+			end = middle;
+	}
+	count = count - first < count_max ? count - first : count_max;
+	if (r == 0)
+		r = CATALOG_ARRAY_RESERVE(&rows->items, &rows->room, count);
+	if (r == 0 && pread(fd, rows->items, count * ROW_BYTES, (off_t)(first * ROW_BYTES)) !=
+			      (ssize_t)(count * ROW_BYTES))
+		r = -EIO;
+	(void)close(fd); /* only read */
+	rows->count = r == 0 ? count : 0;
+	convert(rows);
+	return r;
+}
+
+static int compare(const void *a, const void *b)
+{
+	const struct node_usage_row *one = a, *other = b;
+	int order = memcmp(&one->record, &other->record, sizeof one->record);
+
+	return order != 0 ? order : (one->month > other->month) - (one->month < other->month);
+}
+
+static uint32_t combine(uint32_t old, uint32_t new, enum node_usage_merge how)
+{
+	if (how == NODE_USAGE_ADD)
+		return new > UINT32_MAX - old ? UINT32_MAX : old + new;
+	return how == NODE_USAGE_HIGHER && old > new ? old : new;
+}
+
+int node_usage_table_merge(struct node_usage_rows *into, struct node_usage_rows *rows,
+			   enum node_usage_merge how)
+{
+	size_t room = into->count + rows->count, count = 0;
+	struct node_usage_row *items;
+
+	if (rows->count == 0)
+		return 0;
+	items = calloc(room, ROW_BYTES);
+	if (items == NULL)
+		return -ENOMEM;
+	qsort(rows->items, rows->count, ROW_BYTES, compare);
+	for (size_t i = 0, k = 0; i + k < room;) {
+		bool is_old = k == rows->count ||
+			      (i < into->count && compare(&into->items[i], &rows->items[k]) <= 0);
+		const struct node_usage_row *row = is_old ? &into->items[i++] : &rows->items[k++];
+
+		if (count == 0 || compare(&items[count - 1], row) != 0) {
+			items[count++] = *row;
+			continue;
+		}
+		items[count - 1].views = combine(items[count - 1].views, row->views, how);
+		items[count - 1].clicks = combine(items[count - 1].clicks, row->clicks, how);
+	}
+	free(into->items);
+	*into = (struct node_usage_rows){items, count, room};
+	return 0;
+}
+
+/* Returns 1 if a listing's rows stay, 0, -ENOMEM, -EIO. */
+static int stays(struct catalog_txn *txn, uint32_t log, const struct catalog_hash *record,
+		 bool keeps_hidden)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_view_row row;
+	struct catalog_entry entry;
+	bool erases = false;
+	int r = catalog_view_get(txn, log, record, &row);
+
+	if (r == 0 && !keeps_hidden)
+		r = catalog_hidden_check_record(txn, log, record, NULL);
+	if (r == 0 && row.kind == CATALOG_ENTRY_WITHDRAW) {
+		r = catalog_log_read(txn, log, row.index, &bytes);
+		if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &entry) == 0)
+			r = catalog_entry_erases(entry.kind, entry.body, &erases);
+		catalog_buffer_close(&bytes);
+	}
+	/* A store that is being replicated again does not have all listings yet. */
+	if (r == -ENOENT || r == CATALOG_HIDDEN_ERROR)
+		return keeps_hidden;
+	return r == 0 ? !erases : r;
+}
+
+int node_usage_table_filter(struct catalog_txn *txn, uint32_t log, uint32_t first_month,
+			    bool keeps_hidden, struct node_usage_rows *rows)
+{
+	struct catalog_hash checked = {0};
+	size_t count = 0;
+	int r = 0;
+
+	for (size_t i = 0; r >= 0 && i < rows->count; i++) {
+		const struct node_usage_row *row = &rows->items[i];
+
+		if (row->month < first_month)
+			continue;
+		if (!catalog_hash_equal(&checked, &row->record))
+			r = stays(txn, log, &row->record, keeps_hidden);
+		checked = row->record;
+		if (r > 0)
+			rows->items[count++] = *row;
+	}
+	rows->count = count;
+	return r < 0 ? r : 0;
+}
+
+int node_usage_table_update(const char *dir, struct catalog_store *store,
+			    const struct catalog_member *member, const char *name,
+			    struct node_usage_rows *rows, enum node_usage_merge how)
+{
+	uint32_t first_month = node_usage_month_now() - (NODE_USAGE_MONTHS - 1);
+	struct node_usage_rows all = {0};
+	struct catalog_txn *txn;
+	char path[PATH_MAX];
+	int r = node_usage_table_read(dir, member->name, name, NULL, NODE_USAGE_ROWS_MAX, &all);
+	size_t old_count = all.count;
+
+	if (r == 0)
+		r = node_usage_table_merge(&all, rows, how);
+	if (r == 0 && (r = catalog_store_begin(store, &txn)) == 0) {
+		do
+			r = node_usage_table_filter(txn, member->index, first_month++, true, &all);
+		while (r == 0 && all.count > NODE_USAGE_ROWS_MAX);
+		catalog_store_end(txn);
+	}
+	convert(&all);
+	if (r == 0)
+		r = path_of(dir, member->name, name, path);
+	if (r == 0 && all.count == 0)
+		r = unlink(path) == 0 || errno == ENOENT ? 0 : -errno;
+	else if (r == 0 && (rows->count > 0 || all.count != old_count))
+		r = write_file(path, all.items, all.count * ROW_BYTES);
+	free(all.items);
+	return r;
+}
