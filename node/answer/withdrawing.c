@@ -23,6 +23,8 @@
 #include "node/answer/verify.h"
 #include "node/peer/peers.h"
 
+#define PENDING_NAMED_MAX 20
+
 struct node_withdrawing {
 	struct node_withdrawing_options options;
 	const char *prefix;
@@ -351,6 +353,59 @@ static int guard(const struct node_withdrawing *withdrawing, enum node_source_pa
 	return is_refused ? refuse(withdrawing, count, of, what, way_on, error) : 0;
 }
 
+struct pending {
+	const struct node_source *source;
+	struct catalog_value *value;
+};
+
+static int write_pending(struct catalog_txn *txn, void *arg)
+{
+	const struct pending *pending = arg;
+	const struct node_source *source = pending->source;
+	struct catalog_value *result = NULL;
+	int r = node_source_store_get(txn, source->log, NODE_SOURCE_RESULT, source->name, &result);
+
+	if (r == 0 && result == NULL)
+		result = catalog_map_new();
+	catalog_map_value(&result, "pending", catalog_value_clone(pending->value));
+	if (r == 0)
+		r = result == NULL ? -ENOMEM
+				   : node_source_store_put(txn, source->log, NODE_SOURCE_RESULT,
+							   source->name, result);
+	catalog_value_free(result);
+	return r;
+}
+
+/* Add refused withdrawals to the source's result as "pending": {count, ids}, for the editor. */
+static void note_pending(struct node_withdrawing *withdrawing, uint64_t count, bool are_hidden)
+{
+	struct pending pending = {withdrawing->options.source, NULL};
+	struct catalog_value *ids;
+	const char *id;
+	uint64_t reason;
+	int r;
+
+	if (withdrawing->options.dry || pending.source->settings == NULL)
+		return;
+	r = are_hidden ? catalog_reader_queue_finish(withdrawing->hidden)
+		       : withdraw_missing(withdrawing, NULL);
+	ids = catalog_value_new_list();
+	for (size_t i = 0; r == 0 && i < count && i < PENDING_NAMED_MAX; i++) {
+		if (are_hidden)
+			r = catalog_reader_queue_next(withdrawing->hidden, &reason, &id);
+		else
+			id = catalog_value_text(catalog_value_at(withdrawing->missing_ids, i, NULL));
+		if (r == 0 && id != NULL)
+			catalog_map_push(&r, ids, catalog_value_new_string(id));
+	}
+	pending.value = catalog_map_of("ids", ids);
+	catalog_map_count(&pending.value, "count", count);
+	if (pending.value != NULL) /* the caller reports the refusal in any case */
+		(void)catalog_store_write(withdrawing->options.control->store, write_pending,
+					  &pending);
+	catalog_value_free(pending.value);
+}
+
 /* A source that has become empty gives its prefix back. */
 static int forget(struct catalog_txn *txn, void *arg)
 {
@@ -403,14 +458,17 @@ int node_withdrawing_settle(struct node_withdrawing *withdrawing,
 		r = guard(withdrawing, NODE_SOURCE_MISSING_TOTAL, missing, options->live - others,
 			  "are missing from the input, which may be incomplete",
 			  "add --yes to withdraw them", ret_error);
-	if (r == 0)
-		r = guard(withdrawing, NODE_SOURCE_HIDDEN_TOTAL,
-			  withdrawing->hidden_count > NODE_CONTROL_HIDDEN_FEW
-				  ? withdrawing->hidden_count
-				  : 0,
-			  options->live, "are now private, drafts or deleted at their source",
-			  "add --yes to withdraw them, or --include REASON to publish them",
-			  ret_error);
+	if (r == -EPERM)
+		note_pending(withdrawing, missing, false);
+	if (r != 0)
+		return r;
+	r = guard(withdrawing, NODE_SOURCE_HIDDEN_TOTAL,
+		  withdrawing->hidden_count > NODE_CONTROL_HIDDEN_FEW ? withdrawing->hidden_count
+								      : 0,
+		  options->live, "are now private, drafts or deleted at their source",
+		  "add --yes to withdraw them, or --include REASON to publish them", ret_error);
+	if (r == -EPERM)
+		note_pending(withdrawing, withdrawing->hidden_count, true);
 	if (r != 0)
 		return r;
 	r = carry_out(withdrawing, publisher, &counts);

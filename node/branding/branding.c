@@ -306,6 +306,7 @@ int node_branding_load(const struct node_config *config, const struct catalog_ch
 		node_branding_free(branding);
 		return node_error_set(ret_error, r, "%s: %s", setting, why.text);
 	}
+	memcpy(branding->contact, config->operator_contact, sizeof branding->contact);
 	*ret_branding = branding;
 	return 0;
 }

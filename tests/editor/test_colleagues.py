@@ -86,7 +86,7 @@ def last_event() -> tuple[str, str, str]:
 
 def test_alone() -> None:
     name = "<b>Zoë & co"
-    page = ann.get("/").click("Colleagues").submit("Invite", {"name": name})
+    page = ann.get("/").click("Settings").click("Colleagues").submit("Invite", {"name": name})
     assert last_event()[:2] == ("ann", "invite-editor") and "no-store" in page.headers["Cache-Control"]
     zoe = accept(page.all("#link")[0].text)
     assert zoe.get("/colleagues").status == 403

@@ -68,7 +68,8 @@ def reply(page: Page, choice: str | None, message: str = "") -> Page:
 
 
 def listed(page: Page) -> list[str]:
-    return [a.attrs["href"] for rows in page.all(".desk-list") for a in rows.all("a")]
+    return [a.attrs["href"] for rows in page.all(".desk-list") + page.all("#inbox") for a in rows.all("a")
+            if "/inbox/" in a.attrs["href"]]
 
 
 def test_announcement(site: Desk, amina: Browser, eli: Browser) -> None:
@@ -99,7 +100,8 @@ def test_announcement(site: Desk, amina: Browser, eli: Browser) -> None:
 
 def test_conversation(site: Desk, amina: Browser, eli: Browser) -> None:
     status, path = site.send()
-    for page in (eli.get("/"), eli.get("/").click("Inbox"), eli.get(path)):
+    assert "1 request is waiting for a reply" in eli.get("/").all("#inbox")[0].text
+    for page in (eli.get("/").click("Reply"), eli.get("/").click("Inbox"), eli.get(path)):
         assert PERSON["name"] in page.text and PERSON["institution"] in page.text and not page.all("img"), page
     assert all(" ".join(value.split()) in page.text for value in PERSON.values()), page
     for choice in ("granted", "refused"):
@@ -111,7 +113,7 @@ def test_conversation(site: Desk, amina: Browser, eli: Browser) -> None:
         assert reply(amina.get(path), choice, text).status == 422 and not site.audit()
 
     assert "Which years? " + MARKUP in reply(page, "asked", "Which years?\n" + MARKUP).text
-    assert not listed(eli.get("/")) and listed(eli.get("/").click("Waiting for an answer (1)")) == [path]
+    assert not listed(eli.get("/")) and listed(eli.get("/inbox?show=asked")) == [path]
     seen, status = amina.get(path), reload(status)
     assert "Which years?" in status.text and "eli" not in status.text.split(), status
     next(form for form in status.forms if "answer" in form.fields).submit({"answer": "Since 2019 " + MARKUP})

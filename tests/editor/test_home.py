@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The editor's home page and its advice."""
+"""The editor's home page, its advice, Settings and Help."""
 import http.server
 import json
 import threading
@@ -36,18 +36,43 @@ def current(browser: Browser, url: str) -> Page:
     return page
 
 
-def section(page: Page, name: str) -> str:
-    return " ".join(element.text for element in page.all(f"section#{name}"))
+def section(page: Page, selector: str) -> str:
+    return " ".join(element.text for element in page.all(selector))
+
+
+def show(browser: Browser, task: str) -> Page:
+    """Press the button of a task on the home page."""
+    return browser.get(current(browser, "/").all(task)[0].all("a.button")[0].attrs["href"])
 
 
 def check_empty(site: Site, amina: Browser) -> None:
-    for url in ("/", "/advice", "/advice?id=a", "/drafts"):
+    for url in ("/", "/advice", "/advice?id=a", "/drafts", "/settings", "/help"):
         assert site.visitor().get(url, follow=False).headers["Location"].startswith("/sign-in"), url
     home = current(amina, "/")
-    assert "Publish your first dataset" in home.text and not home.all("section"), home
+    assert "Publish your first dataset" in home.text and not home.all("#sources"), home
+    assert section(home, "#to-do") == "To do Nothing needs your attention.", home
+    assert [link.attrs["href"] for link in home.all("#add-datasets")[0].all("a")] == [
+        "/upload", "/sources/new/portal", "/listing/new"]
+    assert "Operator: National Bureau of Statistics" in section(home, "footer") and len(home.all("script")) == 1
     assert "after you publish" in current(amina, "/advice").text
     for url in ("/advice?indicator=unknown", "/advice?id=unknown", "/drafts?show=unknown"):
         assert amina.get(url).status == 404, url
+
+
+def check_settings_and_help(site: Site, amina: Browser) -> None:
+    def links(browser: Browser) -> set[str]:
+        return {link.attrs["href"] for link in browser.get("/").click("Settings").all("main")[0].all("a")}
+
+    assert {"/account", "/member"} <= links(amina)
+    assert links(site.sign_in("chen")) - links(amina) == {"/colleagues", "/audit"}
+    page = amina.get("/").click("Help")
+    guide = page.all(".guide")[0]
+    assert guide.all("h1")[0].text == "Publisher's guide" and len(guide.all("h2")) > 4, page
+    assert not guide.all("img") and not guide.all("a") and not page.all(".notice"), page
+    assert "](" not in guide.text and "tools/demo" not in guide.text, page
+    page = amina.get("/help?lang=fr")
+    assert "anglais" in section(page, ".notice") and page.all(".guide")[0].attrs["lang"] == "en", page
+    amina.get("/?lang=en")
 
 
 def check_advice(site: Site, amina: Browser) -> None:
@@ -56,10 +81,14 @@ def check_advice(site: Site, amina: Browser) -> None:
                    for i in range(32)] + [{"identifier": ODD_ID, "title": ODD_TITLE}])
     home = current(amina, "/")
     assert "33 published datasets" in home.text, home
-    assert section(home, "overdue").count("was due on 1 February 2020") == 5, home
-    assert "have not been checked" in section(home, "dead-links") and "No dead links" not in home.text, home
+    assert home.link("View your public page").endswith("/members/nbs") and not home.all("#nothing-to-do"), home
+    assert section(home, "#overdue").startswith("30 datasets are overdue for an update Rain 00"), home
+    assert [(link.text, link.attrs["href"]) for task in ("#no-licence", "#no-contact") for link in home.all(task)[0].all("a")] == [
+        ("Set for all 33", f"/listings/change?lacking={name}") for name in ("license", "contact")]
+    assert "have not been checked" in show(amina, "#improvements").text and not home.all("#dead-links"), home
 
-    first = home.click("Show all (30)")
+    first = show(amina, "#overdue")
+    assert first.text.count("was due on 1 February 2020") == 25, first
     assert first.link("Rain 00") == "/listing?id=rain-00&at=/modified#field-modified", first
     second = first.click("Next")
     assert "Rain 25" in second.text and "Rain 24" not in second.text and "Rain 30" not in second.text, second
@@ -72,24 +101,26 @@ def check_advice(site: Site, amina: Browser) -> None:
     assert odd.link("No keywords") == "/listing?id=a%2Fb%3Fc%3Dd%26e%23f&at=/keyword#field-keyword", odd.link("No keywords")
 
     site.fedcat("withdraw", "rain-00")
-    assert "Show all (29)" in current(amina, "/").text
+    assert "29 datasets are overdue" in current(amina, "/").text
     assert amina.get("/advice?id=rain-00").status == 404
 
     # An edited listing replaces its old assessment, and a withdrawn one can return.
     publish(site, [{"identifier": "rain-01", "title": "Drizzle"}])
-    overdue = current(amina, "/").click("Show all (28)")
+    overdue = show(amina, "#overdue")
+    assert "28 datasets" in overdue.text, overdue
     assert "Rain 01" not in overdue.text and "Drizzle" in current(amina, "/advice?indicator=keywords").text, overdue
     publish(site, [{"identifier": "rain-00", "title": "Back", "accrualPeriodicity": "R/P1M", "modified": "2020-01-01"}])
-    assert current(amina, "/").click("Show all (29)").link("Back")
+    assert (overdue := show(amina, "#overdue")).link("Back") and "29 datasets" in overdue.text
 
 
 def check_links(site: Site, amina: Browser, origin: str) -> None:
     publish(site, [{"identifier": "gone", "title": "Gone", "distribution": [{"downloadURL": f"{origin}/a.csv"}]}])
     assert origin not in current(amina, "/").text
-    for Files.status, expected in ((404, f"Gone {origin}/a.csv Not working since"), (200, "No dead links")):
+    for Files.status, expected in ((404, "1 dataset has a dead link Gone Show"), (200, "")):
         site.fedcat("links", "--private-addresses", "yes", "--rate", "60000", "--tries", "1")
         home = current(amina, "/")
-        assert expected in section(home, "dead-links"), home
+        assert section(home, "#dead-links") == expected, home
+        assert not expected or f"Gone {origin}/a.csv Not working since" in show(amina, "#dead-links").text
 
 
 def check_harvests(site: Site, amina: Browser, origin: str) -> None:
@@ -99,7 +130,7 @@ def check_harvests(site: Site, amina: Browser, origin: str) -> None:
     (site.dir / "harvest").mkdir(exist_ok=True)
     (site.dir / "harvest/broken.json").write_text(json.dumps(
         {"began": "2020-01-01T00:00:00Z", "status": 1, "problem": {"error": {"text": "HTTP status 500"}}}))
-    text = section(current(amina, "/"), "harvests")
+    text = section(current(amina, "/"), ".task-outage")
     assert "broken" in text and "HTTP status 500" in text and "working" not in text, text
 
 
@@ -115,11 +146,11 @@ def check_drafts(site: Site, amina: Browser) -> None:
             "approver": "chen", "commenter": "chen", "comment": "Add the licence.", "options": {},
             "created_s": time_s, "changed_s": time_s, "published_s": time_s if state == "published" else 0}))
     home = current(amina, "/")
-    waiting, mine = section(home, "waiting"), section(home, "mine")
+    waiting, mine = section(home, ".draft-waiting"), section(home, ".draft-mine")
     assert waiting.count("Inventory") == 4 and "Failed Publishing did not finish" in waiting, home
     assert "Unfinished" in mine and "Returned by chen" in mine and mine.count("Add the licence.") == 1, mine
-    assert "Finished" in section(home, "published") and "Not mine" not in home.text, home
-    assert home.link("Finished") == f"/drafts/{len(drafts) - 1:032x}"
+    assert "Finished" not in home.text and "Not mine" not in home.text, home
+    assert amina.get("/drafts?show=published").link("Finished") == f"/drafts/{len(drafts) - 1:032x}"
     assert "Not mine" in home.click("Colleagues' drafts").text
     last = home.click("Show all (27)").click("Next")
     assert "Inventory 00" in last.text and "Inventory 02" not in last.text, last
@@ -131,6 +162,7 @@ def main() -> None:
         origin = f"http://127.0.0.1:{server.server_port}"
         amina = site.sign_in("amina", "editor")
         check_empty(site, amina)
+        check_settings_and_help(site, amina)
         check_advice(site, amina)
         check_links(site, amina, origin)
         check_harvests(site, amina, origin)

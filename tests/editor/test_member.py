@@ -115,7 +115,7 @@ def check_report(site: Site) -> None:
 def check_editor(site: Site) -> None:
     amina, baraka = site.sign_in("amina"), site.sign_in("baraka", "editor")
     before, count = details(site), entries(site)
-    page = baraka.get("/").click("Member details")
+    page = baraka.get("/").click("Settings").click("Member details")
     assert "Only approvers" in page.text and not page.form("/member").buttons, page
     assert page.form("/member").submit({"contact": "baraka@example.org"}).status == 403
 

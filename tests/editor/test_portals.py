@@ -122,13 +122,40 @@ def check_runs(site: Site, browser: Browser, portal: Portal) -> None:
         site.publish([{"identifier": titles(site)["Wells"], "title": "Edited wells", "description": "Survey 0"}])
         portal.titles = ["Boreholes", "Rivers", "Lakes"]
         page.submit("Run now")
-        page = browser.wait(page.url, lambda now: now.all("#conflicts"))
+        page = browser.wait(page.url, lambda now: now.all(".task-decision"))
+        for task in (one.all(".task-decision")[0].text for one in (page, browser.get("/"))):
+            assert task.startswith("1 dataset needs your decision portal · Edited wells") and "(Title)" in task, task
+            assert "/title" not in task, task
         assert set(titles(site)) == {"Edited wells", "Rivers", "Lakes"} and "1 new dataset" in page.text, page
     assert not any(portal.authorizations)
     portal.authorizations.clear()
     assert site.fedcat("harvest", "--once", status=None).returncode != 0 and not portal.authorizations
-    assert "The last run needs attention" in browser.get("/sources").text
-    assert "portal The last run needs attention" in browser.get("/").all("#harvests")[0].text
+    for path in ("/", "/sources", "/sources/portal"):
+        task = browser.get(path).all(".task-outage")[0]
+        assert task.text.startswith("The portal could not be read portal"), task.text
+        assert [button.text for button in task.all("button")] == ["Try again"]
+
+
+def check_pending_withdrawals(site: Site, browser: Browser, portal: Portal) -> None:
+    """Refused withdrawals are named, survive an outage, and end with a complete run."""
+    def run(table: str, *options: str) -> list[str]:
+        portal.table = table
+        site.fedcat("harvest", "--once", *options, status=None)
+        return [task.text for task in browser.get("/").all(".task-missing")]
+
+    before, url = portal.table, portal.url + "/many.csv"
+    rows = ["id,title,description\n"] + [f"m{i:02},Census {i:02},Households in district {i}\n" for i in range(40)]
+    portal.table = "".join(rows)
+    site.fedcat("publish", url, "--source", "many", "--accept-layout", *ALLOW)
+    site.fedcat("source", "set", "many", "--url", url, "--every", "1d")
+    tasks = run("".join(rows[:16]), *ALLOW)
+    assert len(tasks) == 1 and tasks[0].startswith("25 datasets are no longer in their source many · Census 15"), tasks
+    page = browser.get("/sources/many")
+    assert "fedcat" not in page.text and not page.all(".task-unfinished") and not page.all(".task-outage"), page
+    assert run("".join(rows)) == tasks and browser.get(page.url).all(".task-outage")
+    assert run("".join(rows), *ALLOW) == [] and not browser.get(page.url).all(".tasks")
+    site.fedcat("source", "remove", "many")
+    portal.table = before
 
 
 def submit(page: Page, action: str, values: dict[str, str]) -> Page:
@@ -253,7 +280,7 @@ def check_section(site: Site, browser: Browser, portal: Portal) -> None:
     (site.dir / "config").write_text(f"[harvest late]\nurl = {url}\nprefix = u-\nmap = version=version\n"
                                      "private-addresses = yes\n")
     assert "lists conflicts" in site.fedcat("harvest", "--once").stdout
-    assert "u-rain /version" in browser.get("/sources/late").all("#conflicts")[0].text
+    assert "Storms (Version)" in browser.get("/sources/late").all(".task-decision")[0].text
     assert "conflicts" not in site.fedcat("harvest", "--once").stdout
     (site.dir / "config").write_text("")
 
@@ -388,6 +415,7 @@ def main() -> None:
         check_runs(site, browser, portal)
         check_changes(site, browser)
         check_paged_table(site, browser, portal)
+        check_pending_withdrawals(site, browser, portal)
         check_section(site, browser, portal)
         check_hosted(site, portal)
     with Site() as site:

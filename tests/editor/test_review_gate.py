@@ -50,15 +50,19 @@ def test_restrictions(site: Site, ann: Browser, ben: Browser) -> None:
     assert "no longer states a restriction" in page.text and "has relaxed a restriction" in page.text, page
     publish(ben.get(page.path))
     assert access(site) == ["restricted"] * 2 and "2021" in str(listings(site))
-    assert "1 The source no longer states" in ann.get("/").text
+    assert "The source no longer states" in ann.get("/").all(".task-decision")[0].text
 
     page = update(ann, "farms", FARMS.format(2021, "", "public"))
     page = choose(ben.get(page.path), "Decisions", {"0:1": "take", "0:2": "take"})
     assert not has_button(page, "Publish"), page
     publish(site.sign_in("cai").get(page.path))
     assert access(site) == [None, "public"]
-    assert not ann.get("/").all("#waiting-rows") and not ann.get("/").all("#loosened-rows")
+    assert not ann.get("/").all(".task-decision") and not ann.get("/").all(".task-loosened")
     assert "nothing to publish" in update(ann, "farms", FARMS.format(2021, "", "public")).text
+
+
+def title(site: Site, listing: str) -> str:
+    return str(next(iter(listings(site)[listing]["title"].values())))
 
 
 def test_unattended_run(site: Site, ann: Browser, _: Browser) -> None:
@@ -66,20 +70,21 @@ def test_unattended_run(site: Site, ann: Browser, _: Browser) -> None:
     for path in ("/", "/sources/farms"):
         run(site, "farms", FARMS.format(2020, "", "public"))
         page = ann.get(path)
-        assert page.all("#waiting-rows")[0].text.endswith("(1) 1 The source no longer states a restriction."), page
-        assert page.all("#loosened-rows")[0].text.endswith("farms (1) 2"), page
+        assert [row.text for row in page.all(".task-decision")[0].all("p")] == [
+            f"{title(site, '1')} The source no longer states a restriction."], page
+        assert f"(1) farms · {title(site, '2')}" in page.all(".task-loosened")[0].text, page
 
 
 def test_undecided_values(site: Site, ann: Browser, ben: Browser) -> None:
     def waiting() -> list[str]:
-        return [one.text for section in ann.get("/").all("#waiting-rows") for one in section.all("p")]
+        return [one.text for section in ann.get("/").all(".task-decision") for one in section.all("p")]
 
     rows = "ID,Title,Classification\n1,Parks,Open\n2,Pay,Confidential\n"
     run(site, "parks", rows + "3,Keys,Open\n")
     assert not waiting()
     rows += "3,Keys,Official\n4,Moles,Tier B\n"
     run(site, "parks", rows)
-    assert waiting() == ["3 Classification Official New value", "4 Classification Tier B New value"], waiting()
+    assert waiting() == ["Keys Classification Official New value", "4 Classification Tier B New value"], waiting()
     site.fedcat("source", "set", "parks", "--public", "Classification=Official")
     run(site, "parks", rows)
     assert waiting() == ["4 Classification Tier B New value"] and titled(site, "Keys"), waiting()
@@ -135,10 +140,10 @@ def test_matches(site: Site, ann: Browser, ben: Browser) -> None:
         assert text in page.text, page
     publish(ben.get(page.path))
     assert len(listings(site)) == 3 and not is_in_drafts(site, b"Zebulon")
-    assert "roads (3)" in ann.get("/").text
+    assert "3 datasets need your decision roads" in ann.get("/").text
     page = update(ann, "roads", merged).click("Left out")
     publish(ben.get(choose(page, "Left out", {control(page, "publish:"): "yes"}).path))
-    assert len(titled(site, "Homes")) == 2 and "roads (2)" in ann.get("/").text
+    assert len(titled(site, "Homes")) == 2 and "2 datasets need your decision roads" in ann.get("/").text
 
     # A match that appears after the review stops the publication.
     page = ben.get(update(ann, "roads", table("Bridges", "Homes", "Ferries", "Nurses")).path)

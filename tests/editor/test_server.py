@@ -64,7 +64,7 @@ def test_pages(site: Site, amina: Browser) -> None:
     check_headers(page)
     assert page.status == 404 and "Page not found" in page.text, page
     assert [a.text for a in page.all("nav")[0].all("a") if "hreflang" not in a.attrs] == [
-        "Home", "Datasets", "Sources", "Upload", "Workbook", "Advice", "Council", "Account amina"]
+        "Home", "Datasets", "Sources", "Council", "Settings", "Help", "Account amina"]
     assert "National Bureau of Statistics" in page.all("header")[0].text
     assert page.headers["Content-Encoding"] == "gzip" and page.size < 15_000, page.size
     assert amina.get("/nothing", headers={"Accept-Encoding": "zstd"}).body[:4] == b"\x28\xb5\x2f\xfd"

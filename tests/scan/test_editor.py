@@ -30,7 +30,7 @@ def check_scan(site: Site, server: Server) -> None:
     assert "No scan has been started" in page.text and START not in page.text, page
     assert editor.post("/scan", {"_token": editor.get("/upload").form("/upload").fields["_token"]}).status == 403
 
-    page = amina.wait("/", lambda page: page.all("#scan")).submit(START)
+    page = amina.get("/settings").click("File scan").submit(START)
     assert "waiting to start" in page.text and page.headers["Refresh"] and START not in page.text, page
     os.utime(site.dir / "scan/request", (1000, 1000))
     assert "has not started" in amina.get("/scan").text
@@ -38,11 +38,12 @@ def check_scan(site: Site, server: Server) -> None:
                                env=site.environment, stdout=subprocess.DEVNULL)
     try:
         wait_for(lambda: any(name == "a.csv" for name, _ in server.requests), "the download")
-        assert " of 2" in amina.get("/scan").text and amina.get("/").all("progress")
+        assert " of 2" in amina.get("/scan").text and amina.get("/scan").all("progress")
         gate.set()
         page = amina.wait("/scan", lambda page: "last scan ended" in page.text)
         assert "New files: 1." in page.text and not page.headers["Refresh"] and digest(site, "a.csv"), page
         assert "<b> The file was not found." in page.all("#scan-problems")[0].text, page
+        assert "1 file has a problem" in amina.get("/").all("#scan-problems")[0].text
         page.submit(START)
         amina.wait("/scan", lambda page: "Unchanged: 1." in page.text)
     finally:

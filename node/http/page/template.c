@@ -20,6 +20,7 @@ struct renderer {
 	struct node_html *html;
 	const struct node_template *table;
 	struct catalog_buffer formatted; /* reused for each number and date */
+	bool has_script;                 /* several partials may ask for it, but it must run once */
 };
 
 /* The values of the open sections, innermost first. */
@@ -132,7 +133,7 @@ static void write_value(struct renderer *renderer, const struct node_view *view,
 		catalog_date_whole(view->text, datetime);
 		node_html_raw(html, "<time datetime=\"");
 		node_html_text(html, datetime);
-		node_html_raw(html, "\">");
+		node_html_raw(html, view->kind == NODE_VIEW_MOMENT ? "\" data-moment>" : "\">");
 		node_html_text(html, text);
 		node_html_raw(html, "</time>");
 	} else {
@@ -274,6 +275,9 @@ static void call_helper(struct renderer *renderer, const struct node_template_op
 		node_html_raw(html, "</style>");
 		break;
 	case NODE_TEMPLATE_SCRIPT:
+		if (renderer->has_script)
+			break;
+		renderer->has_script = true;
 		node_html_raw(html, "<script>");
 		node_html_raw(html, page->script != NULL ? page->script : node_embedded_script);
 		node_html_raw(html, "</script>");

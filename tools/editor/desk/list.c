@@ -84,6 +84,10 @@ static void add_selection(const struct editor_request *request, struct node_view
 
 	for (size_t i = 0; i < TAB_COUNT; i++)
 		node_view_number(counts, tab_names[i], (int64_t)selection->counts[i]);
+	node_view_count(view, "open", (int64_t)selection->counts[EDITOR_DESK_OPEN]);
+	if (selection->rows.len > 0)
+		editor_response_add_time(view, "oldest", NODE_VIEW_AGO,
+					 rows[selection->counts[selection->tab] - 1].changed_s);
 	for (size_t i = range.first; i < range.end && i < selection->counts[selection->tab]; i++) {
 		struct editor_inbox_request item;
 

@@ -106,7 +106,7 @@ int editor_draft_lists_add(struct editor_request *request, size_t count_max)
 	struct drafts drafts = {0};
 	int r = list_drafts(request, &drafts);
 
-	for (enum group group = WAITING; r == 0 && group < GROUPS; group++)
+	for (enum group group = WAITING; r == 0 && group < PUBLISHED; group++)
 		if (count_group(request, &drafts, group) > 0)
 			add_group(request, groups[group].name, &drafts, group,
 				  (struct editor_paging){0, count_max});

@@ -7,8 +7,8 @@
 
 int editor_draft_lists_show(struct editor_request *request);
 
-/* Add each list that is not empty, under its name, with at most count_max drafts. Returns as
- * editor_drafts_list(). */
+/* Add each list of unpublished drafts that is not empty, under its name, with at most count_max
+ * drafts. Returns as editor_drafts_list(). */
 int editor_draft_lists_add(struct editor_request *request, size_t count_max);
 
 #endif

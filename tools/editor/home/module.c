@@ -1,4 +1,4 @@
-/* tools/editor/home/module.c - the home page, which shows everything that needs attention. */
+/* tools/editor/home/module.c - the home page with its to-do list, Settings and Help. */
 #include "tools/editor/home/module.h"
 
 #include "catalog/base/map.h"
@@ -13,38 +13,15 @@
 #include "tools/editor/home/revoked.h"
 #include "tools/editor/home/scan.h"
 #include "tools/editor/hosted/module.h"
+#include "tools/editor/http/embedded.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/member/hosted.h"
+#include "tools/editor/review/session.h"
 #include "tools/editor/secretariat/module.h"
+#include "tools/editor/source/view.h"
 #include "tools/editor/source/waiting.h"
 
-#define ITEMS_SHOWN        5
-#define ROWS_SHOWN         20 /* of one source */
-#define IMPROVEMENTS_SHOWN 3
-
-static int add_harvest_problems(struct editor_request *request)
-{
-	struct node_view *list = node_view_list(request->view, "harvests");
-	struct catalog_value *answer = NULL;
-	int r = editor_request_ask(
-		request, catalog_map_of("op", catalog_value_new_string("harvests")), &answer);
-	const struct catalog_value *harvests = catalog_value_get(answer, "harvests");
-
-	for (size_t i = 0; i < catalog_value_count(harvests); i++) {
-		const struct catalog_value *harvest = catalog_value_at(harvests, i, NULL);
-		struct node_view *view;
-
-		if (catalog_value_get_text(harvest, "trouble")[0] == '\0' &&
-		    !catalog_value_get_bool(harvest, "late"))
-			continue;
-		view = node_view_map(list, NULL);
-		node_view_copy(view, harvest, "name late trouble");
-		node_view_time(view, "ago", NODE_VIEW_AGO,
-			       catalog_value_get_text(harvest, "began"));
-	}
-	catalog_value_free(answer);
-	return r;
-}
+#define ITEMS_SHOWN 5
 
 static void add_problem(struct editor_request *request, const char *key,
 			const struct tools_quality_report *report, int indicator)
@@ -74,19 +51,27 @@ static int add_hidden(struct editor_request *request)
 	return r;
 }
 
-static int add_waiting(struct editor_request *request)
+static int add_sources(struct editor_request *request)
 {
-	struct catalog_value *message =
-				     catalog_map_of("op", catalog_value_new_string("source-list")),
-			     *answer = NULL;
-	int r;
+	struct catalog_value *answer = NULL;
+	int r = editor_request_ask(
+		request, catalog_map_of("op", catalog_value_new_string("source-list")), &answer);
 
-	catalog_map_bool(&message, "counts", false);
-	r = editor_request_ask(request, message, &answer);
 	if (r == 0)
-		r = editor_waiting_add(request, catalog_value_get(answer, "sources"), ROWS_SHOWN);
+		r = editor_source_view_list(request, catalog_value_get(answer, "sources"),
+					    EDITOR_WAITING_BRIEF_MAX);
 	catalog_value_free(answer);
 	return r;
+}
+
+static void add_public_page(struct editor_request *request)
+{
+	char site[NODE_CONFIG_URL_BYTES];
+
+	(void)editor_review_site(&(struct editor_review){.request = request}, site); /* any URL */
+	if (site[0] != '\0')
+		node_view_print(request->view, "public_page", "%s/members/%s", site,
+				request->member);
 }
 
 static int add_catalogue(struct editor_request *request)
@@ -100,12 +85,18 @@ static int add_catalogue(struct editor_request *request)
 	node_view_flag(request->view, "empty", cached.listing_count == 0);
 	node_view_flag(request->view, "updating", cached.is_updating);
 	if (cached.report != NULL && cached.listing_count > 0) {
-		editor_advice_add_summary(request, cached.report, IMPROVEMENTS_SHOWN);
+		editor_advice_add_summary(request, cached.report, ITEMS_SHOWN);
+		node_view_count(request->view, "advised", (int64_t)cached.report->advised_count);
+		node_view_count(request->view, "no_licence",
+				(int64_t)cached.report->affected[TOOLS_QUALITY_LICENCE]);
+		node_view_count(request->view, "no_contact",
+				(int64_t)cached.report->affected[TOOLS_QUALITY_CONTACT]);
 		add_problem(request, "dead_links", cached.report, TOOLS_QUALITY_DEAD_LINK);
 		add_problem(request, "overdue_updates", cached.report, TOOLS_QUALITY_OVERDUE);
 	}
 	editor_cache_return(&cached);
-	return add_harvest_problems(request);
+	add_public_page(request);
+	return 0;
 }
 
 static int show_home(struct editor_request *request)
@@ -122,7 +113,7 @@ static int show_home(struct editor_request *request)
 		return editor_response_page(request, "home", NODE_WORDS("Home"));
 	}
 	/* Drafts remain available while the node is down. */
-	if (add_hidden(request) != 0 || add_catalogue(request) != 0 || add_waiting(request) != 0)
+	if (add_hidden(request) != 0 || add_catalogue(request) != 0 || add_sources(request) != 0)
 		node_view_text(request->view, "node_problem", request->error.text);
 	editor_desk_list_add(request, ITEMS_SHOWN);
 	editor_member_add_update(request);
@@ -135,10 +126,23 @@ static int show_home(struct editor_request *request)
 	return editor_response_page(request, "home", NODE_WORDS("Home"));
 }
 
+static int show_settings(struct editor_request *request)
+{
+	return editor_response_page(request, "settings", NODE_WORDS("Settings"));
+}
+
+static int show_help(struct editor_request *request)
+{
+	node_view_text(request->view, "guide", editor_guide);
+	return editor_response_page(request, "guide", NODE_WORDS("Help"));
+}
+
 static const struct editor_route routes[] = {
 	{"GET", "/", EDITOR_ROLE_EDITOR, 0, show_home},
 	{"GET", "/advice", EDITOR_ROLE_EDITOR, 0, editor_advice_show},
 	{"GET", "/drafts", EDITOR_ROLE_EDITOR, 0, editor_draft_lists_show},
+	{"GET", "/help", EDITOR_ROLE_EDITOR, 0, show_help},
+	{"GET", "/settings", EDITOR_ROLE_EDITOR, 0, show_settings},
 	{"GET", "/revoked", EDITOR_ROLE_EDITOR, 0, editor_revoked_show},
 	{"POST", "/revoked", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, editor_revoked_draft},
 	{"POST", "/revoked/dismiss", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM,

@@ -8,6 +8,9 @@
 /* The portal's style sheet followed by those in assets/, and the scripts in assets/. */
 extern const char editor_style[], editor_script[];
 
+/* docs/guides/publisher.md as Markdown, without its images, links and the command line. */
+extern const char *const editor_guide;
+
 /* assets/signer.js and the files in assets/modules/, named without ".js".  Ends with {0}. */
 struct editor_module_script {
 	const char *name, *text;

@@ -131,14 +131,15 @@ static int refuse_method(struct editor_request *request, const struct editor_sit
 				NODE_WORDS("Go back, reload the page and try again."));
 }
 
-/* A tenant always has the pages for its key and its accounts. */
+/* A tenant always has the pages for its key, its accounts and help. */
 static bool needs_admission(const struct editor_site *site, struct editor_request *request)
 {
 	const char *member = request->editor->hosted, *path = request->route->path;
 
 	return member[0] != '\0' && request->route->role != EDITOR_ROLE_NONE &&
 	       !site->permits_tenant(request) && strncmp(path, "/key", 4) != 0 &&
-	       strcmp(path, "/account") != 0 && strcmp(path, "/audit") != 0;
+	       strcmp(path, "/account") != 0 && strcmp(path, "/audit") != 0 &&
+	       strcmp(path, "/settings") != 0 && strcmp(path, "/help") != 0;
 }
 
 static int refuse_removed_tenant(struct editor_request *request)

@@ -14,6 +14,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/motion.h"
+#include "node/branding/branding.h"
 #include "node/http/page/names.h"
 #include "tools/command/call.h"
 #include "tools/editor/http/embedded.h"
@@ -131,6 +132,19 @@ static bool has_council_seat(const struct editor_request *request)
 	       catalog_motion_is_voter(request->charter, member);
 }
 
+/* The operator is the node's own member, also in a tenant's editor. */
+static void add_operator(struct editor_request *request, struct node_view *frame)
+{
+	const struct editor *editor = request->editor;
+	char host[EDITOR_MEMBER_BYTES] = "";
+
+	if (editor->hosted[0] != '\0' && !editor->is_public) /* or the footer has no name */
+		(void)editor_member(editor->host, host, &(struct node_error){""});
+	node_page_member(&request->page, frame, "operator",
+			 editor->hosted[0] != '\0' ? host : request->member);
+	node_view_text(frame, "contact", editor->branding != NULL ? editor->branding->contact : "");
+}
+
 int editor_response_page(struct editor_request *request, const char *template, const char *title)
 {
 	struct node_view *frame = node_view_map(request->view, "editor");
@@ -151,6 +165,7 @@ int editor_response_page(struct editor_request *request, const char *template, c
 	node_page_member(page, frame, "member", request->member);
 	if (request->member[0] != '\0')
 		node_names_add_member(page, frame, "monogram", request->member);
+	add_operator(request, frame);
 	node_page_add_frame(page, editor_request_words(request, title));
 	node_template_render(page, editor_template_table, template, request->view);
 	if (page->html.failed == -ENOENT)

@@ -11,6 +11,7 @@
 #include "tools/command/call.h"
 #include "tools/editor/draft/drafts.h"
 #include "tools/editor/http/paging.h"
+#include "tools/editor/source/waiting.h"
 #include "tools/editor/upload/menus.h"
 #include "tools/harvest/plan.h"
 #include "tools/harvest/spool.h"
@@ -88,13 +89,13 @@ static void add_result(struct node_view *view, const struct catalog_value *resul
 
 	catalog_date_from_seconds((uint32_t)catalog_value_get_count(result, "time"), date);
 	node_view_time(view, "date", NODE_VIEW_MOMENT, date);
-	node_view_text(view, "problem", catalog_value_get_text(result, "problem"));
+	node_view_time(view, "ago", NODE_VIEW_AGO, date);
+	node_view_flag(view, "problem", catalog_value_get_text(result, "problem")[0] != '\0');
 	node_view_flag(view, "drafted", catalog_value_get_bool(result, "drafted"));
 	add_count(changes, "new", counts, "new");
 	add_count(changes, "changed", counts, "changed");
 	add_count(changes, "withdraw", counts, "withdrawn");
 	add_count(view, "rejected", counts, "rejected");
-	add_count(view, "conflicts", counts, "conflicts");
 }
 
 static bool is_about(const struct editor_draft *draft, const char *name)
@@ -104,9 +105,11 @@ static bool is_about(const struct editor_draft *draft, const char *name)
 	       strcmp(draft->title, name) == 0;
 }
 
-int editor_source_view_list(struct editor_request *request, const struct catalog_value *sources)
+int editor_source_view_list(struct editor_request *request, const struct catalog_value *sources,
+			    size_t rows_max)
 {
 	struct node_view *list = node_view_list(request->view, "sources");
+	struct catalog_value *harvests = NULL;
 	struct editor_draft *drafts = NULL;
 	struct tools_plan plan;
 	struct node_error ignored;
@@ -115,8 +118,10 @@ int editor_source_view_list(struct editor_request *request, const struct catalog
 	int r = editor_drafts_list(request->editor->drafts, EDITOR_DRAFTS_UNPUBLISHED, &drafts,
 				   &count, &request->error);
 
+	if (r == 0)
+		r = editor_request_ask(request, tools_call_request("harvests"), &harvests);
 	(void)tools_plan_open(request->editor->node_dir, &plan, &ignored); /* or it is empty */
-	for (size_t i = 0; i < catalog_value_count(sources); i++) {
+	for (size_t i = 0; r == 0 && i < catalog_value_count(sources); i++) {
 		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
 		const struct catalog_value *portal = catalog_value_get(source, "portal");
 		const char *name = catalog_value_get_text(source, "name"),
@@ -136,6 +141,7 @@ int editor_source_view_list(struct editor_request *request, const struct catalog
 				catalog_value_get_count(source, "revision"));
 		node_view_number(view, "listings",
 				 (int64_t)catalog_value_get_count(source, "listings"));
+		add_count(view, "datasets", source, "listings");
 		add_count(view, "held", source, "held");
 		node_view_flag(view, "requested",
 			       catalog_value_get(source, "run_requested") != NULL);
@@ -153,10 +159,15 @@ int editor_source_view_list(struct editor_request *request, const struct catalog
 		for (size_t k = 0; k < count; k++)
 			if (is_about(&drafts[k], name))
 				node_view_text(open, NULL, drafts[k].id);
+		r = editor_waiting_add(
+			request, view, source,
+			catalog_values_find(catalog_value_get(harvests, "harvests"), "name", name),
+			rows_max);
 	}
 	node_view_flag(request->view, "unattended",
 		       needs_harvester && !tools_spool_is_attended(request->editor->node_dir));
 	tools_plan_close(&plan);
+	catalog_value_free(harvests);
 	editor_drafts_list_free(drafts, count);
 	return r;
 }
@@ -230,14 +241,7 @@ static int add_held(struct editor_request *request, const struct catalog_value *
 
 int editor_source_view_details(struct editor_request *request, const struct catalog_value *source)
 {
-	const struct catalog_value *result = catalog_value_get(source, "result");
-	const struct catalog_value *conflicts = catalog_value_get(result, "conflicts");
-	struct node_view *list = node_view_list(request->view, "conflicting");
-
-	for (size_t i = 0; i < catalog_value_count(conflicts); i++)
-		node_view_copy(node_view_map(list, NULL), catalog_value_at(conflicts, i, NULL),
-			       "id path");
-	add_texts(request->view, "new_columns", result);
+	add_texts(request->view, "new_columns", catalog_value_get(source, "result"));
 	add_columns(request, catalog_value_get(source, "layout"));
 	return add_held(request, source);
 }

@@ -4,11 +4,12 @@
 
 #include "tools/editor/http/request.h"
 
-/* Describe an entry of source-list, with its last result and its open drafts, in each item of the
- * list "sources".  Returns as in drafts.h. */
-int editor_source_view_list(struct editor_request *request, const struct catalog_value *sources);
+/* Describe an entry of source-list, with its last result, open drafts and tasks (waiting.h), in each
+ * item of the list "sources".  Returns as in drafts.h, or as editor_request_ask(). */
+int editor_source_view_list(struct editor_request *request, const struct catalog_value *sources,
+			    size_t rows_max);
 
-/* Add the columns, conflicts and held rows of one source.  Returns as editor_request_ask(). */
+/* Add the columns and held rows of one source.  Returns as editor_request_ask(). */
 int editor_source_view_details(struct editor_request *request, const struct catalog_value *source);
 
 /* Add "portal", the data of the partial "source-portal". */

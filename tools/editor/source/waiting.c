@@ -1,103 +1,182 @@
 #include "tools/editor/source/waiting.h"
 
+#include <errno.h>
+#include <string.h>
+
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/call.h"
+#include "tools/editor/review/session.h"
 
-/* The rows of one source in one list of the page. */
-struct group {
-	struct node_view *list, *view, *rows; /* the last two are NULL until there is a row */
-	const struct catalog_value *source;
-	size_t count, shown_max;
+#define TITLES_SHOWN 3 /* outside the details */
+
+struct task {
+	struct editor_request *request;
+	struct node_view *list; /* of the source's tasks */
+	const char *name;
+	size_t shown_max, count;
+	struct node_view *view, *rows, *titles; /* NULL until the task has begun */
 };
 
-static void add_rows(struct group *group, const struct catalog_value *rows)
+static void begin(struct task *task)
 {
-	for (size_t i = 0; i < catalog_value_count(rows); i++) {
-		const struct catalog_value *row = catalog_value_at(rows, i, NULL);
-		struct node_view *view;
+	task->view = node_view_map(task->list, NULL);
+	task->rows = node_view_list(task->view, "rows");
+	task->titles = node_view_list(task->view, "titles");
+	node_view_text(task->view, "task", task->name);
+}
 
-		if (group->count++ == 0) {
-			group->view = node_view_map(group->list, NULL);
-			group->rows = node_view_list(group->view, "rows");
-		}
-		if (group->count > group->shown_max)
-			continue;
-		view = node_view_map(group->rows, NULL);
-		node_view_copy(view, row, "id like");
-		node_view_copy(view, catalog_value_get(row, "hold"), "column value");
-		node_view_text(view, "cause", catalog_value_get_text(row, "waiting"));
+/* Add the title of a published listing to a row.  The source itself stores no titles. */
+static void add_title(struct task *task, struct node_view *view, const char *id)
+{
+	struct catalog_value *message = tools_call_request("version"), *answer = NULL;
+	const struct node_page *page = &task->request->page;
+	const struct catalog_value *title;
+	struct node_client *client;
+
+	catalog_map_text(&message, "id", id);
+	if (editor_request_node(task->request, &client) == 0) /* a held row may not be listed */
+		(void)node_client_call(client, message, &answer, NULL);
+	else
+		catalog_value_free(message);
+	title = catalog_value_get(catalog_value_get(answer, "listing"), "title");
+	node_page_text(page, view, "dataset", title, SIZE_MAX);
+	if (title != NULL && task->count <= TITLES_SHOWN)
+		node_page_text(page, node_view_map(task->titles, NULL), "dataset", title, SIZE_MAX);
+	catalog_value_free(answer);
+}
+
+/* row is an id, or a map with an id. */
+static void add_row(struct task *task, const struct catalog_value *row)
+{
+	const char *id = catalog_value_text(row) != NULL ? catalog_value_text(row)
+							 : catalog_value_get_text(row, "id");
+	struct node_view *view;
+
+	if (task->count++ == 0)
+		begin(task);
+	if (task->count > task->shown_max)
+		return;
+	view = node_view_map(task->rows, NULL);
+	node_view_text(view, "id", id);
+	node_view_copy(view, row, "like");
+	node_view_copy(view, catalog_value_get(row, "hold"), "column value");
+	node_view_text(view, "cause", catalog_value_get_text(row, "waiting"));
+	(void)editor_review_add_field(&(struct editor_review){.request = task->request}, view,
+				      catalog_value_get_text(row, "path")); /* only its label */
+	add_title(task, view, id);
+}
+
+static void add_rows(struct task *task, const struct catalog_value *rows)
+{
+	for (size_t i = 0; i < catalog_value_count(rows); i++)
+		add_row(task, catalog_value_at(rows, i, NULL));
+}
+
+/* total can exceed the number of rows that were added. */
+static void finish(const struct task *task, size_t total)
+{
+	if (task->titles == NULL)
+		return;
+	node_view_number(task->view, "count", (int64_t)total);
+	node_view_flag(task->view, "more", total > task->shown_max || total > task->count);
+	node_view_flag(task->view, "more_titles", total > (size_t)task->titles->number);
+}
+
+static void add_pending(struct task task, const struct catalog_value *pending)
+{
+	task.name = "missing";
+	add_rows(&task, catalog_value_get(pending, "ids"));
+	finish(&task, catalog_value_get_count(pending, "count"));
+}
+
+static void add_failure(struct task task, const struct catalog_value *result,
+			const struct catalog_value *harvest)
+{
+	const char *problem = catalog_value_get_text(harvest, "trouble");
+	/* A run that could read nothing stores no counts. */
+	bool has_read = catalog_value_count(catalog_value_get(result, "counts")) > 0;
+
+	if (problem[0] == '\0' || catalog_value_get(result, "time") != NULL)
+		problem = catalog_value_get_text(result, "problem");
+	if (has_read && catalog_value_get(result, "pending") != NULL)
+		problem = ""; /* it has a task of its own */
+	if (problem[0] == '\0' && !catalog_value_get_bool(harvest, "late"))
+		return;
+	task.name = problem[0] == '\0' ? "late" : has_read ? "unfinished" : "outage";
+	begin(&task);
+	node_view_text(task.view, "trouble", problem);
+	node_view_time(task.view, "began", NODE_VIEW_AGO, catalog_value_get_text(harvest, "began"));
+}
+
+/* A conflict with a reason belongs to a row that waits.  One listing's conflicts are adjacent. */
+static void add_conflicts(struct task *task, const struct catalog_value *conflicts)
+{
+	const char *previous = "";
+
+	for (size_t i = 0; i < catalog_value_count(conflicts); i++) {
+		const struct catalog_value *conflict = catalog_value_at(conflicts, i, NULL);
+		const char *id = catalog_value_get_text(conflict, "id");
+
+		if (catalog_value_get(conflict, "reason") == NULL && strcmp(id, previous) != 0)
+			add_row(task, conflict);
+		previous = id;
 	}
 }
 
-static void finish(const struct group *group)
-{
-	const char *name = catalog_value_get_text(group->source, "name"),
-		   *title = catalog_value_get_text(group->source, "title");
-
-	if (group->count == 0)
-		return;
-	node_view_text(group->view, "name", name);
-	node_view_text(group->view, "title", title[0] != '\0' ? title : name);
-	node_view_number(group->view, "count", (int64_t)group->count);
-	node_view_flag(group->view, "more", group->count > group->shown_max);
-}
-
-static int add_waiting(struct editor_request *request, struct group group)
+static int add_decisions(struct task task, const char *name, const struct catalog_value *result)
 {
 	struct catalog_value *cursor = NULL;
 	int r;
 
+	task.name = "decision";
+	add_conflicts(&task, catalog_value_get(result, "conflicts"));
 	do {
 		struct catalog_value *message = tools_call_request("source-rows"), *page = NULL;
 
-		catalog_map_text(&message, "name", catalog_value_get_text(group.source, "name"));
+		catalog_map_text(&message, "name", name);
 		catalog_map_bool(&message, "waiting", true);
 		if (cursor != NULL)
 			catalog_map_value(&message, "cursor", cursor);
-		r = editor_request_ask(request, message, &page);
-		add_rows(&group, catalog_value_get(page, "rows"));
+		r = editor_request_ask(task.request, message, &page);
+		add_rows(&task, catalog_value_get(page, "rows"));
 		cursor = r == 0 ? catalog_value_take(page, "cursor") : NULL;
 		catalog_value_free(page);
 	} while (cursor != NULL);
-	finish(&group);
+	finish(&task, task.count);
 	return r;
 }
 
-/* The list of all sources omits the long fields of their results. */
-static int add_loosened(struct editor_request *request, struct group group)
-{
-	struct catalog_value *message = tools_call_request("source-list"), *answer = NULL;
-	const struct catalog_value *source;
-	int r;
-
-	catalog_map_text(&message, "name", catalog_value_get_text(group.source, "name"));
-	catalog_map_bool(&message, "counts", false);
-	r = editor_request_ask(request, message, &answer);
-	source = catalog_value_first(catalog_value_get(answer, "sources"));
-	add_rows(&group, catalog_value_get(catalog_value_get(source, "result"), "loosened_ids"));
-	finish(&group);
-	catalog_value_free(answer);
-	return r;
-}
-
-int editor_waiting_add(struct editor_request *request, const struct catalog_value *sources,
+int editor_waiting_add(struct editor_request *request, struct node_view *view,
+		       const struct catalog_value *source, const struct catalog_value *harvest,
 		       size_t shown_max)
 {
-	struct node_view *waiting = node_view_list(request->view, "waiting_rows"),
-			 *loosened = node_view_list(request->view, "loosened_rows");
-	int r = 0;
+	struct task task = {.request = request,
+			    .list = node_view_list(view, "tasks"),
+			    .name = "loosened",
+			    .shown_max = shown_max};
+	const struct catalog_value *result = catalog_value_get(source, "result");
+	const char *name = catalog_value_get_text(source, "name");
+	struct catalog_value *answer = NULL;
+	int r = task.list != NULL ? 0 : -ENOMEM;
 
-	for (size_t i = 0; r == 0 && i < catalog_value_count(sources); i++) {
-		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
-		struct group group = {.list = waiting, .source = source, .shown_max = shown_max};
+	if (r == 0 && result != NULL) { /* the list of all sources omits its long fields */
+		struct catalog_value *message = tools_call_request("source-list");
 
-		if (catalog_value_get(source, "result") == NULL) /* it has never run */
-			continue;
-		r = add_waiting(request, group);
-		group.list = loosened;
-		if (r == 0)
-			r = add_loosened(request, group);
+		catalog_map_text(&message, "name", name);
+		catalog_map_bool(&message, "counts", false);
+		r = editor_request_ask(request, message, &answer);
+		result = catalog_value_get(
+			catalog_value_first(catalog_value_get(answer, "sources")), "result");
 	}
+	add_failure(task, result, harvest);
+	add_pending(task, catalog_value_get(result, "pending"));
+	if (r == 0 && result != NULL)
+		r = add_decisions(task, name, result);
+	add_rows(&task, catalog_value_get(result, "loosened_ids"));
+	finish(&task, task.count);
+	if (r == 0 && task.list->number > 0)
+		node_view_flag(request->view, "has_source_tasks", true);
+	catalog_value_free(answer);
 	return r;
 }
