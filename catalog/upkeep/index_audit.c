@@ -14,7 +14,7 @@
 #include "catalog/ledger/log/log.h"
 
 struct window {
-	struct catalog_index_column doc, entry, modified, issued, time, bbox, keys;
+	struct catalog_index_column doc, entry, modified, issued, time, bbox, keys, title, group;
 };
 
 struct audit {
@@ -40,6 +40,8 @@ static int window_open(struct catalog_txn *txn, const struct catalog_index_state
 		{CATALOG_INDEX_COLUMNS_TIME, &ret_window->time},
 		{CATALOG_INDEX_COLUMNS_BBOX, &ret_window->bbox},
 		{CATALOG_INDEX_COLUMNS_KEYS, &ret_window->keys},
+		{CATALOG_INDEX_COLUMNS_TITLE, &ret_window->title},
+		{CATALOG_INDEX_COLUMNS_GROUP, &ret_window->group},
 	};
 	uint32_t slots = catalog_index_segment_window_slots(segment->slots, number), ids[256];
 	struct catalog_index_column facet;
@@ -48,6 +50,8 @@ static int window_open(struct catalog_txn *txn, const struct catalog_index_state
 	for (size_t i = 0; r == 0 && i < sizeof columns / sizeof columns[0]; i++)
 		r = catalog_index_columns_get(txn, segment->id, number, (uint8_t)columns[i].kind,
 					      slots, columns[i].column);
+	if (r == 0 && ret_window->title.none != ret_window->group.none)
+		r = -EIO; /* a listing with a title is in a group */
 	for (uint8_t i = 0; r == 0 && i < CATALOG_INDEX_FACET_COUNTED; i++) {
 		r = catalog_index_columns_get_facet(txn, segment->id, number,
 						    (enum catalog_index_facet)i, slots, &facet);

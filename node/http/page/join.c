@@ -58,11 +58,13 @@ static struct node_view *add_form(const struct node_page *page, struct node_view
 }
 
 /* Reading the details of all members after every write would slow down the pages of a large
- * federation.  There a new form may appear a little late, but one that has closed is never linked. */
+ * federation.  There, another member's new form may appear a little late, but one that has closed
+ * is never linked. */
 static bool are_current(const struct node_page *page, struct catalog_txn *txn,
 			const struct forms *forms, const struct catalog_hash *state)
 {
 	const struct catalog_charter *charter = page->reader.charter;
+	const struct catalog_member *member = NULL;
 	char inbox[sizeof forms->first];
 
 	if (catalog_hash_equal(&forms->state, state))
@@ -70,9 +72,12 @@ static bool are_current(const struct node_page *page, struct catalog_txn *txn,
 	if (catalog_charter_member_count(charter) < LARGE_MEMBERS ||
 	    llabs(page->now_s - forms->counted_s) >= RESCAN_S)
 		return false;
-	return forms->count == 0 ||
-	       (read_inbox(txn, catalog_charter_member_at(charter, forms->first_member), inbox) == 0 &&
-		strcmp(inbox, forms->first) == 0);
+	if (forms->count > 0)
+		member = catalog_charter_member_at(charter, forms->first_member);
+	else if (page->reader.member != NULL)
+		member = catalog_charter_member_named(charter, page->reader.member);
+	return member == NULL ||
+	       (read_inbox(txn, member, inbox) == 0 && strcmp(inbox, forms->first) == 0);
 }
 
 /* Count the forms, and add them to list unless that is NULL.  Without a readable store, the page
