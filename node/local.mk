@@ -59,6 +59,8 @@ libnode_a_SOURCES = \
 	%D%/source/erased.c %D%/source/erased.h \
 	%D%/source/gate.c %D%/source/gate.h \
 	%D%/source/gate_record.c %D%/source/gate_record.h \
+	%D%/source/publication.c %D%/source/publication.h \
+	%D%/source/restore.c %D%/source/restore.h \
 	%D%/source/index.c %D%/source/index.h \
 	%D%/source/migrate.c %D%/source/migrate.h \
 	%D%/source/merge.c %D%/source/merge.h \
@@ -84,6 +86,7 @@ libnode_a_SOURCES = \
 	%D%/answer/dead_links.c %D%/answer/dead_links.h \
 	%D%/home/link_report.c %D%/home/link_report.h \
 	%D%/home/mail.c %D%/home/mail.h \
+	%D%/answer/publication.c %D%/answer/publication.h \
 	%D%/answer/trail.c %D%/answer/trail.h \
 	%D%/answer/hosted_state.c %D%/answer/hosted_state.h \
 	%D%/answer/hosting.c %D%/answer/hosting.h \

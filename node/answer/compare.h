@@ -17,6 +17,7 @@
  *          response would be too large, there are fewer results than items.
  *          listing is what would be signed, if scan results
  *          make it differ from the item's (node/answer/scan_results.h); it is omitted like old.
+ *          An item with "restores": true is an earlier version (node/source/restore.h).
  *
  * version  {id, [entry]} -> {listing, entry}.  The member's listing at that entry, or the current
  *          one; not-found if it is no version of that id, or has been erased or pruned.

@@ -320,6 +320,7 @@ int node_hosting_receive(const struct node_control_options *options,
 	struct node_hosting_batch batch = {.store = options->store,
 					   .charter = options->charter,
 					   .is_leaf = options->is_leaf,
+					   .request = request,
 					   .member = catalog_value_get_text(request, "member"),
 					   .now_s = (int64_t)time(NULL)};
 	int r = 0;

@@ -34,6 +34,7 @@
 #include "node/answer/origin.h"
 #include "node/answer/overview.h"
 #include "node/answer/prove.h"
+#include "node/answer/publication.h"
 #include "node/answer/publish.h"
 #include "node/answer/revoked.h"
 #include "node/answer/search.h"
@@ -293,6 +294,7 @@ static const struct node_requests_row rows[] = {
 			{"more", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"source", CATALOG_VALUE_MAP, OPTIONAL, 0},
 			{"rows", CATALOG_VALUE_LIST, OPTIONAL, 0},
+			{"publication", CATALOG_VALUE_MAP, OPTIONAL, 0},
 			{"account", CATALOG_VALUE_STRING, OPTIONAL, ACCOUNT_MAX},
 			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
 	{"wait", LOOP, SESSION(LOOP),
@@ -333,6 +335,12 @@ static const struct node_requests_row rows[] = {
 	 .parameters = {{"id", CATALOG_VALUE_STRING, NEEDED, CATALOG_ID_BYTES_MAX},
 			{"listing", CATALOG_VALUE_MAP, OPTIONAL, 0},
 			{"property", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
+	{"publication", READ, NODE(node_publication_answer), .allow = READER | TENANT | APPLICANT,
+	 .parameters = {{"before", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"source", CATALOG_VALUE_STRING, OPTIONAL, ID_MAX},
+			{"from", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"limit", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"counts", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"overview", READ, NODE(node_overview_answer), .allow = READER | TENANT | APPLICANT,
 	 .parameters = {{"q", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
 			{"state", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
@@ -402,6 +410,7 @@ static const struct node_requests_row rows[] = {
 			{"exact", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"erase_older", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"source", CATALOG_VALUE_MAP, OPTIONAL, 0},
+			{"publication", CATALOG_VALUE_MAP, OPTIONAL, 0},
 			{"account", CATALOG_VALUE_STRING, OPTIONAL, ACCOUNT_MAX},
 			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
 			{"prefix", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_PREFIX_BYTES_MAX},

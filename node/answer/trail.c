@@ -3,13 +3,16 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/model/entry.h"
 #include "node/answer/own_log.h"
 #include "node/home/security_queue.h"
 #include "node/hosting/batch.h"
+#include "node/source/publication.h"
 
 static const char *const names[NODE_TRAIL_KINDS] = {
 	[NODE_TRAIL_PUBLISH] = "publish",
@@ -42,6 +45,40 @@ static void identify(const struct node_trail_origin *origin, struct node_securit
 		node_security_self(ret_actor);
 }
 
+/* The first field of an actor is its user or token.  A scan or translation is one process that
+ * makes many runs, each in a single request. */
+static struct catalog_value *describe(const struct node_trail *trail,
+				      const struct catalog_value *request)
+{
+	const char *login = strstr(trail->actor.text, " login=");
+	char by[16] = "", author[128] = "", run[32];
+
+	if (catalog_value_get(request, "items") != NULL && catalog_value_get_bool(request, "exact")) {
+		(void)snprintf(run, sizeof run, "p%ld", /* it fits */
+			       (long)(trail->origin.is_local ? trail->origin.pid : getpid()));
+		return node_publication_describe(request, "derived", "", run);
+	}
+	(void)sscanf(trail->actor.text, "%15[a-z]=%127[!-~]", by, author); /* or they stay empty */
+	if (login != NULL)
+		(void)sscanf(login, " login=%127[!-~]", author);
+	(void)snprintf(run, sizeof run, "%" PRIu64, trail->next); /* it fits */
+	return node_publication_describe(request, by, author, run);
+}
+
+struct addition {
+	const struct node_trail *trail;
+	uint32_t log;
+	uint64_t first;
+};
+
+static int add_publication(struct catalog_txn *txn, void *arg)
+{
+	const struct addition *new = arg;
+
+	return node_publication_add(txn, new->log, new->first, new->trail->next,
+				    new->trail->publication);
+}
+
 void node_trail_begin(struct node_trail *trail, const struct node_control_options *options,
 		      const struct catalog_value *request)
 {
@@ -54,6 +91,8 @@ void node_trail_begin(struct node_trail *trail, const struct node_control_option
 	trail->next = status.size;
 	memset(trail->named, 0, sizeof trail->named);
 	identify(&trail->origin, &trail->actor);
+	catalog_value_free(trail->publication);
+	trail->publication = describe(trail, request);
 	node_security_text(&trail->actor, "account", catalog_value_get_text(request, "account"));
 	node_security_text(&trail->actor, "account_client",
 			   catalog_value_get_text(request, "account_client"));
@@ -130,6 +169,7 @@ void node_trail_report(struct node_trail *trail, const struct node_control_optio
 	struct catalog_buffer bytes = {0};
 	struct catalog_log_status status;
 	struct catalog_txn *txn;
+	uint64_t first = trail->next;
 	int r;
 
 	if (!trail->is_active)
@@ -144,6 +184,12 @@ void node_trail_report(struct node_trail *trail, const struct node_control_optio
 	}
 	catalog_buffer_close(&bytes);
 	report_ranges(trail, options, ranges);
+	/* If this fails, the entries appear without an author. */
+	if (trail->next > first && trail->publication != NULL)
+		(void)catalog_store_write(options->store, add_publication,
+					  &(struct addition){trail, options->member->index, first});
+	if (is_over)
+		catalog_map_drop(&trail->publication);
 	if (r != 0 && is_over && options->log != NULL)
 		node_log_line(options->log, NODE_LOG_ERROR,
 			      "cannot report the entries from %" PRIu64 " that %s signed: %s",

@@ -3,6 +3,8 @@
  * Signed changes are read back from the member's log, so the events show what was committed, also
  * when a run fails or is abandoned.  Without fedcatd they go to node/home/security_queue.h.
  *
+ * The same entries are recorded as a publication.
+ *
  * Threads  the writer.
  * Limits   a run has an event for each of its first NODE_TRAIL_NAMED_MAX changes of each kind.
  *          Later ones are reported as counts, with the range of their log entries.
@@ -38,6 +40,7 @@ struct node_trail_origin {
 struct node_trail {
 	struct node_trail_origin origin;
 	struct node_security_fields actor; /* of the current run */
+	struct catalog_value *publication; /* its record (node/source/publication.h) */
 	bool is_active;
 	uint64_t next; /* the first log entry that has not been reported */
 	unsigned named[NODE_TRAIL_KINDS];

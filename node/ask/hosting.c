@@ -30,7 +30,8 @@ int node_hosting_submit(struct node_client *client, const char *member, struct c
 			struct node_error *ret_error)
 {
 	const struct catalog_value *rows = catalog_value_get(local, "rows"),
-				   *source = catalog_value_get(local, "source");
+				   *source = catalog_value_get(local, "source"),
+				   *publication = catalog_value_get(local, "publication");
 
 	for (size_t next = 0;;) {
 		bool has_rows = next < catalog_value_count(rows),
@@ -51,6 +52,8 @@ int node_hosting_submit(struct node_client *client, const char *member, struct c
 			add_rows(&request, rows, &next);
 		if (!has_more && source != NULL)
 			catalog_map_value(&request, "source", catalog_value_clone(source));
+		if (!has_more && publication != NULL)
+			catalog_map_value(&request, "publication", catalog_value_clone(publication));
 		r = node_client_call(client, request, has_more ? &answer : ret_answer, ret_error);
 		catalog_value_free(answer);
 		if (r != 0 || !has_more)

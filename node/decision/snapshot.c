@@ -67,6 +67,7 @@ static bool is_source_decision(struct catalog_span key, struct catalog_span valu
 	case NODE_SOURCE_SETTINGS:
 	case NODE_SOURCE_CHOICES:
 	case NODE_SOURCE_ROW_CHOICES:
+	case NODE_SOURCE_OMITTED:
 	case NODE_SOURCE_SALT:
 	case NODE_SOURCE_ERASED_KEYS:
 	case NODE_SOURCE_ERASED_TEXTS: return true;

@@ -226,6 +226,7 @@ int node_decision_sources_merge(struct catalog_txn *txn, struct node_decision_me
 	case NODE_SOURCE_ERASED_KEYS:
 	case NODE_SOURCE_ERASED_TEXTS:
 		return merge_erasure(&item, (enum node_source_part)row->key.bytes[4], row->value);
+	case NODE_SOURCE_OMITTED:
 	case NODE_SOURCE_CHOICES:
 	case NODE_SOURCE_ROW_CHOICES:
 		return merge->is_later || merge->is_rebuild

@@ -16,6 +16,7 @@
 #include "node/hosting/limits.h"
 #include "node/hosting/list.h"
 #include "node/source/erased.h"
+#include "node/source/publication.h"
 
 /* Returned by a step that has set the verdict.  It also abandons a write transaction. */
 #define DECIDED (-ECANCELED)
@@ -346,6 +347,18 @@ static int record_erasures(const struct review *review, struct catalog_txn *txn)
 	return r;
 }
 
+static int record_publication(const struct review *review, struct catalog_txn *txn)
+{
+	struct catalog_value *record =
+		node_publication_describe(review->batch->request, "via", "", "");
+	int r = record == NULL ? -ENOMEM
+			       : node_publication_add(txn, review->member->index,
+						      review->before.size, review->after.size, record);
+
+	catalog_value_free(record);
+	return r;
+}
+
 /* Only the writer changes logs, so what screen() found is still true.  The proofs are verified
  * before the listings, which cost more. */
 static int store_batch(struct catalog_txn *txn, void *arg)
@@ -369,6 +382,8 @@ static int store_batch(struct catalog_txn *txn, void *arg)
 				review, INVALID,
 				"a row of the batch is invalid, or belongs to another source");
 	}
+	if (r == 0)
+		r = record_publication(review, txn);
 	if (r == 0) /* again, because this function can run twice */
 		r = node_hosting_list_get(txn, review->member->name, &review->row);
 	return r != 0 ? r : node_hosting_list_count_batch(txn, &review->row, review->batch->now_s);

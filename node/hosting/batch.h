@@ -33,6 +33,7 @@ struct node_hosting_batch {
 	/* If not NULL, this stores local state with the batch.  -EINVAL and -EPERM refuse it. */
 	catalog_store_body store_rows;
 	void *rows_arg;
+	const struct catalog_value *request; /* the hosted-submit, if any; it names the author */
 };
 
 /* Answer from the checkpoint alone, if possible; otherwise *ret_answer is NULL.  The bundle may be

@@ -189,6 +189,20 @@ int node_erased_load(struct catalog_txn *txn, uint32_t log, const char *id,
 	return r != 0 ? r : remove_texts(erased, listing);
 }
 
+static int add_stored(void *hashes, const char *id, struct catalog_span stored)
+{
+	(void)id;
+	return catalog_buffer_append(hashes, stored.bytes, stored.len);
+}
+
+int node_erased_load_all(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *hashes)
+{
+	int r = node_source_store_each(txn, log, NODE_SOURCE_ERASED_TEXTS, "", add_stored, hashes);
+
+	make_set(hashes, HASH_BYTES, NULL);
+	return r;
+}
+
 bool node_erased_is_in(int *error, const struct node_erased *erased, const char *key,
 		       const struct catalog_value *value)
 {

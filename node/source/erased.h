@@ -39,6 +39,9 @@ int node_erased_match(struct catalog_txn *txn, uint32_t log, const char *id,
 int node_erased_load(struct catalog_txn *txn, uint32_t log, const char *id,
 		     const struct catalog_value *listing, struct node_erased *erased);
 
+/* Append the hashes of all ids to an empty buffer, sorted. */
+int node_erased_load_all(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *hashes);
+
 /* Whether the value of a property or, if key is NULL, a dataset or file has an erased text.  erased
  * may be NULL. */
 bool node_erased_is_in(int *error, const struct node_erased *erased, const char *key,

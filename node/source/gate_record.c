@@ -336,8 +336,7 @@ int node_gate_record_mark_edits(struct node_source *source, struct catalog_txn *
 
 /* --- merging ---------------------------------------------------------------------------------- */
 
-/* Load what all records of a request share. */
-static int prepare(struct node_source *source, struct catalog_txn *txn)
+int node_gate_record_prepare(struct node_source *source, struct catalog_txn *txn)
 {
 	const struct catalog_value *old = catalog_value_get(source->all, source->name);
 	struct catalog_value *choices = NULL;
@@ -367,6 +366,7 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 	struct node_source *source = step->source;
 	struct node_merge_result *merged = &step->decision->merged;
 	bool has_source = source->settings != NULL;
+	bool restores = catalog_value_get_bool(step->item, "restores");
 	struct node_erased erased = {.hashings = catalog_buffer_span(&source->hashings)};
 	int r = 0;
 	struct catalog_value *choices = has_source ? row_choices(&r, step) : NULL;
@@ -375,9 +375,10 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 			? catalog_map_check(&r, node_gate_changes(choices, source->settings))
 			: NULL;
 	const struct node_gate gate = {
-		.only_reports = !has_source && !node_source_is_named(catalog_value_get(
-						       source->all, step->state.row.source)),
-		.is_review = source->is_review && has_source && !source->erases_older,
+		.only_reports =
+			!has_source && !restores &&
+			!node_source_is_named(catalog_value_get(source->all, step->state.row.source)),
+		.is_review = source->is_review && (has_source || restores) && !source->erases_older,
 		.is_stated = source->is_stated || catalog_value_get_bool(step->item, "stated"),
 		.is_verbatim = source->erases_older || catalog_value_get_bool(step->item, "stated"),
 		.is_open = catalog_value_get_bool(step->item, "open"),
@@ -476,7 +477,7 @@ int node_gate_record(struct node_source_step *step, const struct catalog_value *
 	struct node_source_decision *decision = step->decision;
 	struct catalog_value *take = NULL;
 	bool is_reported, may_confirm;
-	int r = prepare(step->source, step->txn);
+	int r = node_gate_record_prepare(step->source, step->txn);
 
 	if (r == 0 && step->waited.hash != 0)
 		r = hash_record(step);

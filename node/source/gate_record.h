@@ -23,6 +23,9 @@ struct node_source_step {
 /* Read the gate's options from publish-begin or compare. */
 void node_gate_record_configure(struct node_source *source, const struct catalog_value *request);
 
+/* Load what all records of a request share, unless that was done. */
+int node_gate_record_prepare(struct node_source *source, struct catalog_txn *txn);
+
 /* Merge the item's record into listing, the id's last version or NULL, and set the decision and
  * `waits`.  Without a source, there is a merged listing only if the gate has kept a value. */
 int node_gate_record(struct node_source_step *step, const struct catalog_value *listing);

@@ -11,7 +11,7 @@
 #include "catalog/ledger/charter/profile.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "node/source/gate.h"
-#include "node/source/gate_record.h"
+#include "node/source/restore.h"
 
 #define NONE          CATALOG_ENTRY_PREV_NONE
 #define HOLD_TEXT_MAX 1000 /* bytes of a column or value; a longer one is not stored */
@@ -61,6 +61,7 @@ void node_source_close(struct node_source *source)
 	catalog_value_free(source->prefixes);
 	catalog_value_free(source->changes);
 	catalog_buffer_close(&source->hashings);
+	catalog_buffer_close(&source->erased_texts);
 	free(source->memory);
 	catalog_value_free(source->sections);
 	catalog_value_free(source->settings);
@@ -98,6 +99,8 @@ static int save_choices(struct node_source *source, struct catalog_txn *txn,
 			choices = catalog_map_check(&r, node_gate_choices(old));
 		if (r == 0)
 			r = node_gate_record_mark_edits(source, txn, old);
+		if (r == 0)
+			r = node_restore_note_omitted(source, txn, old);
 	}
 	if (r == 0)
 		r = node_source_store_put(txn, source->log, NODE_SOURCE_CHOICES, source->name,
@@ -302,7 +305,9 @@ static int merge(struct node_source_step *step, const struct catalog_value *reco
 	int r = last_listing(step, &listing);
 
 	if (r == 0)
-		r = node_gate_record(step, listing);
+		r = catalog_value_get_bool(step->item, "restores")
+			    ? node_restore_record(step, listing)
+			    : node_gate_record(step, listing);
 	if (r == 0 && step->decision->verdict == NODE_SOURCE_HELD && step->source->settings != NULL)
 		r = identify(step, record);
 	else if (r == 0 && step->source->is_config && step->base.len == 0 && listing != NULL &&

@@ -7,6 +7,7 @@
 #include "catalog/base/value_get.h"
 #include "node/answer/compare.h"
 #include "node/answer/expected.h"
+#include "tools/editor/draft/batch.h"
 #include "tools/editor/draft/comparer.h"
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/source.h"
@@ -101,8 +102,8 @@ static bool is_current(const struct run *run, const struct editor_item *item,
 		return compared->is_listed == (strcmp(item->kind, "withdrawn") != 0);
 	if (compared->entry != item->entry || compared->problem != NULL || compared->is_held)
 		return false;
-	if (run->summary->source == NULL)
-		return true;
+	if (run->summary->source == NULL) /* a value that it restores may have been barred since */
+		return compared->reset == NULL;
 	/* Since the comparison, another source may have adopted the listing, or a steward held it.
 	 */
 	if (compared->source[0] != '\0' && compared->is_listed &&
@@ -363,6 +364,8 @@ static int begin(const struct run *run)
 	catalog_map_text(&request, "prefix", run->summary->prefix);
 	if (run->summary->source != NULL)
 		catalog_map_value(&request, "source", editor_draft_source_name(run->summary));
+	catalog_map_value(&request, "publication",
+			  editor_batch_publication(run->attempt->drafts, run->attempt->draft));
 	if (run->attempt->account != NULL)
 		catalog_map_text(&request, "account", run->attempt->account);
 	if (run->attempt->client != NULL)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/ledger/chunk/submission.h"
 #include "catalog/model/entry.h"
 #include "tools/editor/draft/source.h"
@@ -66,6 +67,18 @@ static int add_source(struct editor_drafts *drafts, const struct editor_plan_sum
 	return r;
 }
 
+struct catalog_value *editor_batch_publication(struct editor_drafts *drafts, const char *id)
+{
+	struct catalog_value *publication = catalog_map_of("run", catalog_value_new_string(id));
+	struct editor_draft draft = {0};
+
+	if (editor_drafts_get(drafts, id, &draft, NULL) == 0)
+		catalog_map_count(&publication, "undoes",
+				  catalog_value_get_count(draft.options, "undoes"));
+	editor_draft_close(&draft);
+	return publication;
+}
+
 static int try_draft(struct editor_drafts *drafts, const char *id,
 		     const struct catalog_submission *batch, struct catalog_value **ret_local,
 		     struct node_error *error)
@@ -77,6 +90,7 @@ static int try_draft(struct editor_drafts *drafts, const char *id,
 	if (r == 0)
 		r = editor_storage_fail(collect_rows(plan, batch, rows), error);
 	local = catalog_map_of("rows", rows);
+	catalog_map_value(&local, "publication", editor_batch_publication(drafts, id));
 	if (r == 0 && editor_plan_summary(plan)->source != NULL)
 		r = add_source(drafts, editor_plan_summary(plan), &local, error);
 	if (r == 0)

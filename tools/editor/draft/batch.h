@@ -13,4 +13,8 @@
 int editor_batch_find_rows(struct editor_drafts *drafts, struct catalog_span bundle,
 			   struct catalog_value **ret_local, struct node_error *ret_error);
 
+/* The "publication" of the requests that sign a draft (node/source/publication.h).  The caller owns
+ * it; NULL when out of memory. */
+struct catalog_value *editor_batch_publication(struct editor_drafts *drafts, const char *id);
+
 #endif

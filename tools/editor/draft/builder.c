@@ -388,6 +388,24 @@ int editor_builder_put_reset(struct editor_builder *builder, const char *id,
 	return remember(builder, r);
 }
 
+int editor_builder_restore(struct editor_builder *builder, const char *id,
+			   const struct catalog_value *version, int64_t seen, bool has_derived)
+{
+	struct catalog_buffer bytes = {0};
+	int r = version != NULL ? catalog_value_encode(version, &bytes) : 0;
+	const struct editor_item item = {
+		.action = version != NULL ? EDITOR_ACTION_PUT : EDITOR_ACTION_WITHDRAW,
+		.id = id,
+		.listing = catalog_buffer_span(&bytes),
+		.seen = seen,
+		.flags = EDITOR_ITEM_RESTORES | (has_derived ? EDITOR_ITEM_SCANNED : 0U)};
+
+	if (r == 0)
+		r = add_valid(builder, item);
+	catalog_buffer_close(&bytes);
+	return remember(builder, r);
+}
+
 int editor_builder_keep(struct editor_builder *builder, const char *id, const char *place)
 {
 	return add_valid(builder, (struct editor_item){.action = EDITOR_ACTION_KEEP,

@@ -65,6 +65,12 @@ int editor_builder_put_reset(struct editor_builder *builder, const char *id,
 int editor_builder_put_scanned(struct editor_builder *builder, const char *id,
 			       struct catalog_span listing, int64_t seen);
 
+/* Return a listing to an earlier version, within the limits of node/source/restore.h, or withdraw
+ * it if version is NULL.  Looser terms need a decision, and so does a listing that is no longer at
+ * the entry seen.  has_derived is as above. */
+int editor_builder_restore(struct editor_builder *builder, const char *id,
+			   const struct catalog_value *version, int64_t seen, bool has_derived);
+
 /* Add a listing that the user left as it was: it is unchanged whatever its current version is, and
  * not missing. */
 int editor_builder_keep(struct editor_builder *builder, const char *id, const char *place);

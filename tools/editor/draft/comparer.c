@@ -44,6 +44,8 @@ static int add_question(const struct editor_comparer *comparer, struct catalog_v
 		catalog_map_bool(&fields, "release", true);
 	if ((waiting->item.flags & EDITOR_ITEM_SCANNED) != 0)
 		catalog_map_bool(&fields, "scanned", true);
+	if ((waiting->item.flags & EDITOR_ITEM_RESTORES) != 0)
+		catalog_map_bool(&fields, "restores", true);
 	catalog_map_text(&fields, "id", waiting->item.id);
 	if (listing != NULL)
 		catalog_map_value(&fields, "listing", listing);
@@ -80,14 +82,32 @@ static int ask(struct editor_comparer *comparer, const struct waiting *list, siz
 	return 0;
 }
 
-static int pass_on(struct editor_comparer *comparer, const struct editor_item *item,
+/* Hold an item that would restore a listing which has changed since the user saw it.  A release
+ * applies to one version. */
+static void hold_if_changed(struct editor_item *item, struct editor_compared *compared)
+{
+	if (item->seen == EDITOR_ENTRY_NONE ? compared->is_listed : item->seen != compared->entry)
+		item->hold = "changed";
+	if (item->entry != compared->entry)
+		item->flags &= ~(unsigned)EDITOR_ITEM_RELEASED;
+	if (strcmp(item->hold, "changed") != 0 || compared->problem != NULL ||
+	    (item->action == EDITOR_ACTION_PUT ? compared->is_same : !compared->is_listed))
+		return;
+	compared->hold = item->hold;
+	compared->is_held = (item->flags & EDITOR_ITEM_RELEASED) == 0;
+	if (!compared->is_held)
+		item->seen = compared->entry;
+}
+
+static int pass_on(struct editor_comparer *comparer, const struct editor_item *given,
 		   const struct catalog_value *result)
 {
 	const char *state = catalog_value_get_text(result, "state"),
 		   *outcome = catalog_value_get_text(result, "outcome");
 	const struct catalog_value *hold = catalog_value_get(result, "hold");
 	bool is_visibility = strcmp(catalog_value_get_text(hold, "reason"), "visibility") == 0;
-	const struct editor_compared compared = {
+	struct editor_item item = *given;
+	struct editor_compared compared = {
 		.id = catalog_value_get_text(result, "id"),
 		.entry = catalog_value_get_int(result, "entry", EDITOR_ENTRY_NONE),
 		.prev = catalog_value_get_int(result, "prev", EDITOR_ENTRY_NONE),
@@ -112,9 +132,11 @@ static int pass_on(struct editor_comparer *comparer, const struct editor_item *i
 		.old = catalog_value_get(result, "old"),
 		.listing = catalog_value_get(result, "listing")};
 
+	if (comparer->wants_old && (item.flags & EDITOR_ITEM_RESTORES) != 0)
+		hold_if_changed(&item, &compared);
 	comparer->created +=
-		strcmp(outcome, "new") == 0 && (item->flags & EDITOR_ITEM_UNTICKED) == 0;
-	return comparer->each(comparer->arg, item, &compared);
+		strcmp(outcome, "new") == 0 && (item.flags & EDITOR_ITEM_UNTICKED) == 0;
+	return comparer->each(comparer->arg, &item, &compared);
 }
 
 int editor_comparer_flush(struct editor_comparer *comparer)

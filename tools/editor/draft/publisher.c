@@ -148,6 +148,7 @@ static void publish(struct job *job)
 {
 	struct editor_attempt attempt = {.drafts = job->publisher->drafts,
 					 .plan = job->draft.plan,
+					 .draft = job->draft.id,
 					 .account = job->account,
 					 .client = job->client,
 					 .withdraws_missing = job->draft.withdraws_missing,

@@ -11,8 +11,8 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/form/origin.h"
+#include "tools/editor/form/publications.h"
 #include "tools/editor/http/response.h"
-#include "tools/editor/review/changes.h"
 
 #define REASON_BYTES_MAX 1000 /* see editor_builder_withdraw() */
 
@@ -135,27 +135,17 @@ static void close_subject(struct subject *subject)
 
 /* --- versions --------------------------------------------------------------------------- */
 
-static void add_version(struct editor_request *request, struct node_view *list,
-			const struct catalog_value *version, bool is_restorable)
+static int add_version(struct editor_request *request, struct node_view *list,
+		       const struct catalog_value *version, bool is_restorable)
 {
-	const struct catalog_value *changes = catalog_value_get(version, "changes");
-	struct node_view *view = node_view_map(list, NULL),
-			 *fields = node_view_list(view, "fields");
+	uint64_t entry = catalog_value_get_count(version, "entry");
+	struct node_view *view = node_view_map(list, NULL);
 
 	node_view_time(view, "date", NODE_VIEW_MOMENT, catalog_value_get_text(version, "time"));
 	node_view_copy(view, version, "state reason title");
-	node_view_print(view, "version", "%" PRId64, catalog_value_get_int(version, "entry", 0));
+	node_view_print(view, "version", "%" PRIu64, entry);
 	node_view_flag(view, "restorable", is_restorable && is_listed(version));
-	for (size_t i = 0; i < catalog_value_count(changes); i++) {
-		const char *name =
-			catalog_value_get_text(catalog_value_at(changes, i, NULL), "field");
-		const struct catalog_property *property =
-			catalog_property_find(CATALOG_PROPERTY_DATASET, name);
-
-		node_view_text(fields, NULL,
-			       property != NULL ? editor_changes_label(&request->page, property)
-						: name);
-	}
+	return editor_publications_add_version(request, view, entry);
 }
 
 /* The history does not distinguish an erasure from a withdrawal. */
@@ -188,8 +178,8 @@ int editor_form_history_show(struct editor_request *request)
 	struct subject subject;
 	int r = open_subject(request, &subject);
 
-	for (size_t i = 0; i < catalog_value_count(subject.versions); i++)
-		add_version(request, list, catalog_value_at(subject.versions, i, NULL), i > 0);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(subject.versions); i++)
+		r = add_version(request, list, catalog_value_at(subject.versions, i, NULL), i > 0);
 	node_view_flag(request->view, "older", catalog_value_get_bool(subject.history, "older"));
 	if (r == 0 && subject.entry == EDITOR_ENTRY_NONE)
 		r = add_erased(request, &subject);
@@ -211,14 +201,17 @@ static int64_t entry_field(const struct editor_request *request, const char *nam
 	return entry >= 0 ? entry : EDITOR_ENTRY_NONE;
 }
 
-static int plan_removal(struct editor_request *request, const char *draft, const char *id,
-			bool erases)
+static int make_plan(struct editor_request *request, const char *draft, const char *id,
+		     const struct catalog_value *listing, bool erases)
 {
 	const char *reason = editor_request_field(request, "reason");
 	struct editor_builder *builder = NULL;
 	int r = new_builder(request, draft, &builder);
 
-	if (r == 0)
+	if (r == 0 && listing != NULL)
+		r = editor_builder_restore(builder, id, listing, entry_field(request, "entry"),
+					   false);
+	else if (r == 0)
 		r = editor_builder_withdraw(builder, id, erases, reason[0] != '\0' ? reason : NULL,
 					    entry_field(request, "entry"), NULL);
 	if (r == 0)
@@ -237,10 +230,7 @@ static int make_draft(struct editor_request *request, const struct subject *subj
 
 	if (r != 0)
 		return r;
-	r = listing != NULL
-		    ? editor_form_history_plan(request, draft, subject->id, listing,
-					       entry_field(request, "entry"), NULL, false)
-		    : plan_removal(request, draft, subject->id, kind == EDITOR_DRAFT_ERASURE);
+	r = make_plan(request, draft, subject->id, listing, kind == EDITOR_DRAFT_ERASURE);
 	if (r == 0) {
 		editor_form_history_record(request, kind, draft, subject->id);
 		return editor_response_redirect(request, NULL, "/drafts/%s", draft);

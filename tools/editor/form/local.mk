@@ -10,6 +10,7 @@ libeditor_a_SOURCES += \
 	%D%/module.c %D%/module.h \
 	%D%/origin.c %D%/origin.h \
 	%D%/policy.c %D%/policy.h \
+	%D%/publications.c %D%/publications.h \
 	%D%/rows.c %D%/rows.h \
 	%D%/state.c %D%/state.h \
 	%D%/terms.c %D%/terms.h \

@@ -4,6 +4,7 @@
 #include "tools/editor/form/edit.h"
 #include "tools/editor/form/history.h"
 #include "tools/editor/form/list.h"
+#include "tools/editor/form/publications.h"
 
 #define EDITOR EDITOR_ROLE_EDITOR
 
@@ -16,6 +17,9 @@ static const struct editor_route routes[] = {
 	{"POST", "/listing/new", EDITOR, EDITOR_BODY_LONG_FORM, editor_form_edit_submit},
 	{"GET", "/drafts/{draft}/form", EDITOR, 0, editor_form_edit_show},
 	{"POST", "/drafts/{draft}/form", EDITOR, EDITOR_BODY_LONG_FORM, editor_form_edit_submit},
+	{"GET", "/history", EDITOR, 0, editor_publications_list},
+	{"GET", "/history/publication", EDITOR, 0, editor_publications_show},
+	{"POST", "/history/undo", EDITOR, EDITOR_BODY_FORM, editor_publications_undo},
 	{"GET", "/listing/history", EDITOR, 0, editor_form_history_show},
 	{"POST", "/listing/restore", EDITOR, EDITOR_BODY_FORM, editor_form_history_restore},
 	{"GET", "/listing/withdraw", EDITOR, 0, editor_form_history_remove},

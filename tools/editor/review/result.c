@@ -55,6 +55,10 @@ static int add_items(struct editor_review *review, const char *site)
 
 			if (r != 0)
 				return r;
+			if (index == paging.first && review->summary->older == 0 &&
+			    review->summary->counts[EDITOR_OUTCOME_ERASE] == 0)
+				node_view_print(review->request->view, "end", "%" PRId64,
+						item.entry + 1); /* within the publication */
 			view = node_view_map(list, NULL);
 			editor_review_add_item(review, view, &item);
 			editor_result_add_public_url(view, site, review->request->member, item.id);

@@ -1,0 +1,225 @@
+#include "node/source/restore.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "catalog/ledger/log/log.h"
+#include "node/source/erased.h"
+#include "node/source/gate.h"
+#include "node/source/layout.h"
+#include "node/source/publication.h"
+
+#define VERSIONS_MAX 1000
+
+struct limits {
+	struct node_source_step *step;
+	const struct catalog_value *current;  /* NULL unless it is listed */
+	const struct catalog_value *settings; /* of the id's source */
+	struct catalog_value *omitted;        /* as node_restore_note_omitted() stores it */
+	struct node_erased own, all;
+	int error;
+};
+
+int node_restore_note_omitted(struct node_source *source, struct catalog_txn *txn,
+			      const struct catalog_value *old)
+{
+	struct catalog_value *choices = node_gate_choices(old), *sizes = NULL;
+	struct catalog_value *changes = node_gate_changes(choices, source->settings);
+	const struct catalog_value *omitted = catalog_value_get(changes, "omitted");
+	struct catalog_log_status status = {0};
+	int r = choices == NULL || changes == NULL ? -ENOMEM
+						   : catalog_log_status(txn, source->log, &status);
+
+	if (r == 0)
+		r = node_source_store_get(txn, source->log, NODE_SOURCE_OMITTED, source->name,
+					  &sizes);
+	if (sizes == NULL)
+		sizes = catalog_map_new();
+	for (size_t i = 0; i < catalog_value_count(omitted); i++) {
+		const char *property;
+
+		(void)catalog_value_at(omitted, i, &property); /* only the key */
+		catalog_map_put(&r, sizes, property, catalog_value_new_int((int64_t)status.size));
+	}
+	if (r == 0 && catalog_value_count(omitted) > 0)
+		r = node_source_store_put(txn, source->log, NODE_SOURCE_OMITTED, source->name,
+					  sizes);
+	catalog_value_free(sizes);
+	catalog_value_free(changes);
+	catalog_value_free(choices);
+	return r;
+}
+
+/* Whether a version from before a column of the property was omitted has this value. */
+static bool predates_omission(struct limits *limits, const char *key,
+			      const struct catalog_value *value)
+{
+	const struct node_source_step *step = limits->step;
+	uint64_t size = catalog_value_get_count(limits->omitted, key);
+	struct catalog_entry entry = {.prev = step->state.index};
+	struct catalog_buffer bytes = {0};
+	bool is_found = false;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && size > 0 && !is_found && entry.prev != CATALOG_ENTRY_PREV_NONE;
+	     i++) {
+		struct catalog_value *version = NULL;
+		uint64_t index = entry.prev;
+
+		r = node_publication_entry(step->txn, step->source->log, index, &bytes, &entry);
+		if (r == 0 && index < size && entry.kind == CATALOG_ENTRY_PUT)
+			r = catalog_value_decode(entry.body, &version);
+		is_found = i == VERSIONS_MAX ||
+			   catalog_values_match(catalog_value_get(version, key), value);
+		catalog_value_free(version);
+	}
+	catalog_buffer_close(&bytes);
+	if (r != 0 && r != -ENOENT)
+		limits->error = r;
+	return is_found;
+}
+
+/* Whether the source omits a column, and nothing that it publishes can have given the value.  This
+ * needs no record, so it also covers adopted listings and columns that earlier releases omitted. */
+static bool lacks_column(const struct limits *limits, const char *key,
+			 const struct catalog_value *value)
+{
+	const struct catalog_value *layout = catalog_value_get(limits->settings, "layout");
+	const struct catalog_value *columns = catalog_value_get(layout, "columns");
+	const struct catalog_value *current = catalog_value_get(limits->current, key);
+	const char *heading, *target;
+
+	for (size_t i = 0; strcmp(key, "extra") == 0 && i < catalog_value_count(value); i++) {
+		(void)catalog_value_at(value, i, &heading); /* only the key */
+		target = node_layout_target(layout, heading);
+		if (target != NULL && catalog_one_of_words(target, "omit none"))
+			return true;
+	}
+	if (current != NULL || catalog_one_of_words(key, "extra original accessRights policy") ||
+	    catalog_value_get(catalog_value_get(limits->settings, "defaults"), key) != NULL)
+		return false;
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		target = catalog_value_text(catalog_value_at(columns, i, NULL));
+		if (target != NULL && strcspn(target, ".@") == strlen(key) &&
+		    strncmp(target, key, strlen(key)) == 0)
+			return false;
+	}
+	return catalog_values_contain_text(columns, "omit") ||
+	       catalog_values_contain_text(columns, "none");
+}
+
+static bool is_barred(struct limits *limits, const char *key, const struct catalog_value *value)
+{
+	/* Unrelated datasets share these, so another dataset's erasure says nothing about them. */
+	bool is_common = catalog_one_of_words(key, "keyword publisher rights distribution");
+
+	if (catalog_values_match(value, catalog_value_get(limits->current, key)))
+		return false;
+	return node_erased_is_in(&limits->error, is_common ? &limits->own : &limits->all, key,
+				 value) ||
+	       predates_omission(limits, key, value) || lacks_column(limits, key, value);
+}
+
+/* Give the barred properties of a version their current values, and list their paths. */
+static void withhold(struct limits *limits, const struct catalog_value *version,
+		     struct catalog_value *allowed, struct catalog_value *paths)
+{
+	for (size_t i = 0; i < catalog_value_count(version); i++) {
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(version, i, &key);
+		char path[64];
+
+		if (is_barred(limits, key, value)) {
+			(void)snprintf(path, sizeof path, "/%s", key); /* a property's name fits */
+			catalog_map_push(&limits->error, paths, catalog_value_new_string(path));
+			value = catalog_value_get(limits->current, key);
+		}
+		if (value != NULL)
+			catalog_map_put(&limits->error, allowed, key, catalog_value_clone(value));
+	}
+	if (catalog_value_count(paths) > 0 && allowed != NULL) /* it may quote a barred value */
+		catalog_value_free(catalog_value_take(allowed, "original"));
+}
+
+static bool is_private(int *error, const struct node_source_state *state)
+{
+	static const enum catalog_reader_hidden causes[] = {
+		CATALOG_READER_DRAFT, CATALOG_READER_PRIVATE, CATALOG_READER_EMBARGOED,
+		CATALOG_READER_ROW_HIDDEN};
+	struct catalog_value *body = NULL;
+	bool is_found = state->row.hold != NODE_SOURCE_NOT_HELD || state->is_erased;
+
+	if (state->is_listed)
+		return false;
+	if (state->body.len > 0 && catalog_value_decode(state->body, &body) == -ENOMEM)
+		*error = -ENOMEM;
+	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++)
+		is_found |= strcmp(catalog_value_get_text(body, "reason"),
+				   node_source_row_reason(causes[i])) == 0;
+	catalog_value_free(body);
+	return is_found;
+}
+
+static int load(struct limits *limits, const struct catalog_value *listing)
+{
+	const struct node_source_step *step = limits->step;
+	struct node_source *source = step->source;
+	int r = node_gate_record_prepare(source, step->txn);
+
+	limits->current = step->state.is_listed ? listing : NULL;
+	limits->settings = catalog_value_get(source->all, step->state.row.source);
+	limits->own.hashings = limits->all.hashings = catalog_buffer_span(&source->hashings);
+	if (r == 0 && source->erased_texts.len == 0)
+		r = node_erased_load_all(step->txn, source->log, &source->erased_texts);
+	limits->all.hashes = source->erased_texts; /* borrowed */
+	if (r == 0)
+		r = node_erased_load(step->txn, source->log, step->id, listing, &limits->own);
+	return r != 0 ? r
+		      : node_source_store_get(step->txn, source->log, NODE_SOURCE_OMITTED,
+					      step->state.row.source, &limits->omitted);
+}
+
+int node_restore_record(struct node_source_step *step, const struct catalog_value *listing)
+{
+	const struct catalog_value *given = step->item;
+	struct node_source_decision *decision = step->decision;
+	struct catalog_value *item = catalog_value_clone(given), *allowed = catalog_value_new_map(),
+			     *paths = catalog_value_new_list();
+	struct limits limits = {.step = step};
+	int r;
+
+	limits.error = load(&limits, listing);
+	withhold(&limits, catalog_value_get(given, "listing"), allowed, paths);
+	catalog_map_value(&item, "listing", allowed);
+	catalog_map_bool(&item, "release", false);
+	step->item = item;
+	r = item == NULL ? -ENOMEM : limits.error;
+	if (r == 0)
+		r = node_gate_record(step, listing);
+	step->item = given;
+	if (r == 0 && (is_private(&r, &step->state) || decision->verdict == NODE_SOURCE_HELD)) {
+		decision->verdict = NODE_SOURCE_INVALID;
+		catalog_map_drop(&decision->held);
+		decision->merged.problem = (struct catalog_problem){
+			.found = "a private, erased or duplicate dataset",
+			.expected = "a dataset that may be restored"};
+	} else if (r == 0 && catalog_value_count(paths) > 0) {
+		if (decision->merged.listing == NULL)
+			decision->merged.listing = catalog_map_check(
+				&r, catalog_value_take(item, "listing"));
+		catalog_value_free(decision->merged.reset);
+		decision->merged.reset = paths;
+		paths = NULL;
+	}
+	decision->waits |= decision->verdict == NODE_SOURCE_INVALID || paths == NULL;
+	catalog_value_free(item);
+	catalog_value_free(paths);
+	catalog_value_free(limits.omitted);
+	catalog_buffer_close(&limits.own.hashes);
+	return r;
+}

@@ -1,0 +1,176 @@
+#!/usr/bin/python3
+"""Test the page "History", Undo, and the limits that Undo shares with "Restore this version"."""
+from __future__ import annotations
+
+import json
+import sys
+import urllib.request
+from typing import Any
+
+sys.dont_write_bytecode = True
+from client import Browser, Element, Page, Site  # noqa: E402
+from uploading import listings, publish  # noqa: E402
+
+HEADINGS = "ID,Title,Description,Download URL,Access,Keywords,Ward,Publish on portal?"
+
+
+def row(number: int, text: str = "Counts", access: str = "public", keyword: str = "rain", ward: str = "north",
+        shown: str = "yes") -> str:
+    title = ("Rainfall", "Clinics", "Boreholes", "Markets")[number]
+    return f"{number},{title},{text} of {title}.,https://example.org/{title}.csv,{access},{keyword},{ward},{shown}"
+
+
+def run(site: Site, *rows: str, options: tuple[str, ...] = ()) -> None:
+    path = site.work / "list.csv"
+    path.write_text("\n".join((HEADINGS, *rows, "")))
+    site.fedcat("publish", path, "--source", "survey", "--accept-layout", "--withdraw-missing", "--yes", *options)
+
+
+def events(browser: Browser, **query: str) -> list[Element]:
+    return browser.get("/history", query).all("li.event")
+
+
+def undo(browser: Browser, position: int = 0) -> Page:
+    action = events(browser)[position].all("form")[0].attrs["action"]
+    page = browser.get("/history").form(action).submit()
+    assert page.status == 200 and "/drafts/" in page.path, page
+    return page
+
+
+def decide(page: Page, key: str, value: str) -> Page:
+    """Choose a value for the only decision about a listing."""
+    page = page.browser.get(page.path, {"tab": "questions" if value == "take" else "left-out"})
+    [name] = {control.attrs["name"] for control in page.all("input")
+              if control.attrs.get("value") == value and control.attrs["name"].endswith(":" + key)}
+    return page.submit("Save choices", {name: value})
+
+
+def text(site: Site, key: str, name: str = "description") -> str:
+    return "".join(listings(site)[key][name].values())
+
+
+def test_undo(site: Site, browser: Browser) -> None:
+    run(site, row(0), row(1), row(2), options=("--map", "Ward=keyword"))
+    first = listings(site)
+    run(site, row(0, "Totals"), row(1), row(3))
+    second = listings(site)
+    newest = events(browser)[0].text
+    for part in ("survey", "command line", "1 new dataset", "1 changed dataset", "1 withdrawal", "Counts of Rainfall",
+                 "Totals of Rainfall"):
+        assert part in newest, (part, newest)
+    review = undo(browser)
+    assert listings(site) == second
+    publish(review, {"number": "1"})
+    assert listings(site) == first
+    assert "undo by steward" in events(browser)[0].text and "Undone" in events(browser)[1].text
+    assert len(events(browser, source="survey")) == 3 and not events(browser, source="surve")
+    versions = browser.get("/listing/history", {"id": "0"}).text
+    assert "undo by steward" in versions and "Totals of Rainfall" in versions, versions
+
+    publish(undo(browser), {"number": "1"})
+    assert listings(site) == second
+    assert ["Undone" in event.text for event in events(browser)] == [False, True, False, False]
+
+    publish(undo(browser), {"number": "1"})
+    run(site, row(0, "Totals"), row(1), row(2), row(3))
+    assert listings(site) == first, "the next run repeated an undone change"
+    run(site, row(0), row(1), row(2))
+
+
+def test_decisions(site: Site, browser: Browser) -> None:
+    run(site, row(0), row(1, "Sums", "restricted"), row(2))
+    publish(undo(browser))
+    assert (text(site, "1"), listings(site)["1"]["accessRights"]) == ("Counts of Clinics.", "restricted")
+    publish(undo(browser))
+    publish(decide(undo(browser, 2), "1", "take"))
+    assert (text(site, "1"), listings(site)["1"]["accessRights"]) == ("Counts of Clinics.", "public")
+
+    run(site, row(0, "Means"), row(1), row(2, "Means"))
+    run(site, row(0, "Means"), row(1), row(2, "Modes"))
+    publish(undo(browser, 1))
+    assert (text(site, "0"), text(site, "2")) == ("Counts of Rainfall.", "Modes of Boreholes.")
+    publish(decide(undo(browser, 2), "2", "yes"))
+    assert text(site, "2") == "Counts of Boreholes."
+
+
+def restore(browser: Browser, key: str) -> Page:
+    return browser.get("/listing/history", {"id": key}).forms[-1].submit(button="Restore this version")
+
+
+def test_limits(site: Site, browser: Browser) -> None:
+    site.fedcat("source", "set", "survey", "--map", "Ward=omit", "--private", "no")
+    run(site, row(0), row(1, "Lists"), row(2, shown="no"), options=("--take-source", "1"))
+    assert "2" not in listings(site) and "north" not in json.dumps(listings(site)), listings(site)
+    review = undo(browser)
+    publish(review)
+    assert text(site, "1") == "Counts of Clinics."
+    assert "2" not in listings(site) and "north" not in json.dumps(listings(site))
+    assert "1 rejected" in restore(browser, "2").text
+    assert "nothing to publish" in restore(browser, "1").text, "the first version differs only in the omitted column"
+
+
+def listing(key: str, **values: Any) -> dict[str, Any]:
+    return {"id": key, "listing": {"title": {"en": f"Report {key}"}, **values}}
+
+
+def test_erasure(site: Site, browser: Browser) -> None:
+    contact = [{"email": "person@example.org"}]
+    site.publish([listing("a", contact=contact), listing("b", contact=contact, version="1"), listing("c")])
+    site.publish([listing("b", version="2"), listing("c", version="2")])
+    site.publish([listing("a")], "--erase-older")
+    site.fedcat("withdraw", "c", "--erase")
+    for event in events(browser)[:2]:
+        assert "Permanent" in event.text and not event.all("form") and not event.all("table"), event.text
+    page = browser.get("/history")
+    assert "Report c" not in page.text and "Versions no longer stored: 1" in page.all("li.event")[2].text
+    end = page.all("li.event")[0].all("h3")[0].attrs["id"].partition("-")[2]
+    assert browser.post(f"/history/undo?before={end}", page.form("Undo").fields).status == 403
+    review = undo(browser, 2)
+    assert "1 rejected" in review.text, review.text
+    publish(review)
+    assert listings(site)["b"]["version"] == "1" and "contact" not in listings(site)["b"] and "c" not in listings(site)
+
+
+def test_pages(site: Site, browser: Browser) -> None:
+    site.publish([listing(f"many-{number}") for number in range(2100)])
+    addresses = dict(line.split()[:2] for line in (site.dir / "addresses").read_text().splitlines())
+    request = urllib.request.Request(
+        f"http://{addresses['http']}/api/v1/listings/d", json.dumps(listing("d")["listing"]).encode(), method="PUT",
+        headers={"Authorization": "Bearer " + site.json("token", "make", "nightly")["token"]})
+    urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request).close()
+    page = browser.get("/history")
+    put, many, before, *rest = page.all("li.event")
+    assert "Report d" in put.text and "by nightly · API" in put.text, put.text
+    assert "and further changes" in many.text and "undo by" in before.text and len(rest) == 7
+    assert "Report many-50" in page.click("All changes").click("Next").text
+    assert "2,100 withdrawals" in undo(browser, 1).text
+    while "Older publications" in page.text:
+        page = page.click("Older publications")
+    assert "3 new datasets" in page.all("li.event")[-1].text
+
+
+def test_restore(site: Site, browser: Browser) -> None:
+    """The backup has the authors, and a later publication returns from the log without one."""
+    site.fedcat("backup", site.work / "backup")
+    site.publish([listing("d", version="7")])
+    site.fedcat("bundle", "export", site.work / "later.bundle")
+    site.stop_editor()
+    site.stop_node()
+    site.fedcat("restore", site.work / "backup", "--yes")
+    site.start_node()
+    site.fedcat("bundle", "import", site.work / "later.bundle")
+    site.start_editor()
+    browser = site.sign_in("colleague")
+    later, put, *_ = events(browser)
+    assert "1 changed dataset" in later.text and "by " not in later.text and "by nightly" in put.text
+    publish(undo(browser))
+    assert "version" not in listings(site)["d"]
+
+
+if __name__ == "__main__":
+    with Site() as shared:
+        steward = shared.sign_in("steward")
+        assert not events(steward)
+        for test in (test_undo, test_decisions, test_limits, test_erasure, test_pages, test_restore):
+            print(test.__name__, flush=True)
+            test(shared, steward)
