@@ -2,8 +2,11 @@
 """Test the page "History", Undo, and the limits that Undo shares with "Restore this version"."""
 from __future__ import annotations
 
+import functools
+import http.server
 import json
 import sys
+import threading
 import urllib.request
 from typing import Any
 
@@ -149,6 +152,26 @@ def test_pages(site: Site, browser: Browser) -> None:
     assert "3 new datasets" in page.all("li.event")[-1].text
 
 
+def test_automatic(site: Site, browser: Browser) -> None:
+    handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=site.work)
+    with http.server.HTTPServer(("127.0.0.1", 0), handler) as server:
+        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+        url, loopback = f"http://127.0.0.1:{server.server_port}", ("--private-addresses", "yes")
+        (site.work / "table.csv").write_text("county,total\nKisumu,4\n")
+        record = listing("e", license="CC0-1.0", distribution=[{"downloadURL": url + "/table.csv"}])
+        (site.work / "portal.jsonl").write_text(json.dumps(record) + "\n")
+        site.fedcat("source", "set", "portal", "--url", url + "/portal.jsonl", "--every", "1d")
+        site.fedcat("harvest", "--once", *loopback)
+        harvested = listings(site)
+        site.fedcat("scan", "portal-e", *loopback)
+        server.shutdown()
+    scan, harvest = (event.text for event in events(browser)[:2])
+    assert "automatic update" in harvest and "portal" in harvest and "scan or translation" in scan, (scan, harvest)
+    assert listings(site) != harvested
+    publish(undo(browser))
+    assert listings(site) == harvested
+
+
 def test_restore(site: Site, browser: Browser) -> None:
     """The backup has the authors, and a later publication returns from the log without one."""
     site.fedcat("backup", site.work / "backup")
@@ -171,6 +194,6 @@ if __name__ == "__main__":
     with Site() as shared:
         steward = shared.sign_in("steward")
         assert not events(steward)
-        for test in (test_undo, test_decisions, test_limits, test_erasure, test_pages, test_restore):
+        for test in (test_undo, test_decisions, test_limits, test_erasure, test_automatic, test_pages, test_restore):
             print(test.__name__, flush=True)
             test(shared, steward)

@@ -150,6 +150,9 @@ static int begin(struct tools_publish_run *run, char ret_member[CATALOG_MEMBER_N
 		catalog_map_count(&request, "withdraw_percent", run->options.withdraw_most);
 	if (run->options.erases_older) /* older nodes refuse the parameter */
 		catalog_map_bool(&request, "erase_older", true);
+	if (getenv(TOOLS_PUBLISH_SAVED_VARIABLE) != NULL) /* the harvester sets it */
+		catalog_map_value(&request, "publication",
+				  catalog_map_of("by", catalog_value_new_string("harvest")));
 	catalog_map_optional(&request, "absent_terms", tools_call_option(run->call, "absent-terms"));
 	catalog_map_bool(&request, "yes", run->options.yes);
 	catalog_map_bool(&request, "dry", run->is_dry);
