@@ -159,6 +159,8 @@ def test_automatic(site: Site, browser: Browser) -> None:
         url, loopback = f"http://127.0.0.1:{server.server_port}", ("--private-addresses", "yes")
         (site.work / "table.csv").write_text("county,total\nKisumu,4\n")
         record = listing("e", license="CC0-1.0", distribution=[{"downloadURL": url + "/table.csv"}])
+        (site.work / "portal.jsonl").write_text(json.dumps(listing("e")) + "\n")
+        site.fedcat("publish", url + "/portal.jsonl", "--source", "portal", *loopback)
         (site.work / "portal.jsonl").write_text(json.dumps(record) + "\n")
         site.fedcat("source", "set", "portal", "--url", url + "/portal.jsonl", "--every", "1d")
         site.fedcat("harvest", "--once", *loopback)

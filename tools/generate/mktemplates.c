@@ -9,7 +9,7 @@
 
 #include "tools/generate/mustache.h"
 
-#define TEMPLATES_MAX 256
+#define TEMPLATES_MAX 512
 #define NAME_BYTES    64
 
 static int read_template(const char *path, char name[NAME_BYTES],
