@@ -51,7 +51,8 @@ run(Scene, "requests", async (scene) => {
 			await steward.page.goto(link);
 			await steward.setPassword(PASSWORD);
 			await steward.find(HOME).waitFor();
-			await steward.follow("footer [href='/member']");
+			await steward.follow("header [href$='/settings']");
+			await steward.follow("main [href='/member']");
 			await scene.see(steward, "unannounced", "#inbox-warning");
 			await steward.follow("#inbox-warning button");
 			assert.equal(await steward.count("#inbox-warning"), 0);
@@ -70,7 +71,7 @@ run(Scene, "requests", async (scene) => {
 		},
 		async "ask a question"() {
 			await steward.page.goto(editor);
-			await scene.see(steward, "home", "#inbox .desk-list");
+			await scene.see(steward, "home", "#to-do #inbox");
 			await steward.follow("header [href='/inbox']");
 			await scene.see(steward, "list", ".desk-list");
 			await steward.follow(".desk-list a");
@@ -88,7 +89,7 @@ run(Scene, "requests", async (scene) => {
 		},
 		async "grant access"() {
 			await steward.page.goto(editor);
-			await steward.follow("#inbox .desk-list a");
+			await steward.follow("#to-do #inbox small a");
 			assert((await steward.text(".desk-messages")).includes(ANSWER));
 			await reply("granted", " ");
 			await scene.see(steward, "invalid", ".error-summary");

@@ -136,7 +136,8 @@ const steps = {
 	"appoint the officers": (scene) => scene.start(),
 
 	async "accept applications"({ secretary }) {
-		await secretary.follow("footer [href='/member']");
+		await secretary.follow("header [href$='/settings']");
+		await secretary.follow("main [href='/member']");
 		await secretary.follow("#inbox-warning button");
 		await secretary.press("#applications");
 		await secretary.submit("#applications");
@@ -238,7 +239,7 @@ const steps = {
 		await applicant.press("#open-editor");
 		await applicant.press("#admitted button");
 		await scene.see(applicant, "home-member", HOME);
-		await applicant.follow(".home-list [href*='/drafts/']");
+		await applicant.follow("#to-do [href*='/drafts/']");
 		await publish(applicant);
 		await reader.page.goto(`${scene.delta.url}/?q=chilwa`);
 		await awaitChange(reader, "main [href*='/listing/ngo/']");
@@ -254,7 +255,8 @@ const steps = {
 		await applicant.follow("header [href$='/inbox']");
 		await scene.see(applicant, "inbox", ".desk-list");
 		await expectText(applicant, TITLE);
-		await applicant.follow("footer [href$='/colleagues']");
+		await applicant.follow("header [href$='/settings']");
+		await applicant.follow("main [href$='/colleagues']");
 		await scene.see(applicant, "colleagues", "#invite");
 		await applicant.type("#invite #name", "thoko");
 		await applicant.submit("#name");

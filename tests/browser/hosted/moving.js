@@ -45,7 +45,7 @@ run(Scene, "moving", async (scene) => {
 			status = reader.page.url();
 			assert(status.startsWith(`${firstInbox}/status/`), status);
 			await user.page.goto(editor);
-			await scene.see(user, "home", "#inbox .desk-list");
+			await scene.see(user, "home", "#to-do #inbox");
 		},
 		async "a member without an inbox announces it with one button"() {
 			await user.page.goto(`${editor}/member`);
@@ -79,7 +79,7 @@ run(Scene, "moving", async (scene) => {
 			for (const verb of ["remove", "add"]) await alpha.fedcat("host", verb, "ngo");
 			await user.page.goto(`${editor}/key/open`);
 			await chooseFile(user, file);
-			await user.find("#inbox .desk-list").waitFor();
+			await user.find("#to-do #inbox").waitFor();
 			assert.equal((await alpha.json("host")).members[0].moved_to, "beta");
 		},
 		async "an approver moves back"() {

@@ -98,7 +98,8 @@ async function wholePath(scene) {
 	await waitForHost(federation, name, "alpha");
 	const { key, title } = await gamma.member(name);
 	assert.deepEqual([key, title], [keyOf(file), TITLE]);
-	await user.follow("footer a[href$='/key']");
+	await user.follow("header [href$='/settings']");
+	await user.follow("main a[href$='/key']");
 	await see(user, "key", "[data-copy=current]");
 	const signer = Buffer.from(await (await fetch(`${editor}/scripts/signer.js`)).arrayBuffer());
 	assert.equal(await user.find("#signer-hash").textContent(), createHash("sha256").update(signer).digest("hex"));

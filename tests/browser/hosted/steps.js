@@ -10,7 +10,7 @@ const path = require("path");
 const SPEC = "ngo=Water Network,country=MW";
 const PASSWORD = "maize lantern river 42";
 const PASSPHRASE = "seven boats cross the lake";
-const HOME = ".home-actions";
+const HOME = "#to-do";
 
 /** @param {Member} host @param {string} spec a new member's description, or a member's name @returns {Promise<string>} the link */
 async function invite(host, spec = SPEC) {

@@ -47,13 +47,15 @@ const steps = {
 		await inspect("#name");
 		await browser.type("#name", "amina");
 		await browser.enter("#password", PASSWORD);
-		await inspect("main a[href='/upload']");
+		await inspect("#to-do");
 	},
 
 	async "the steward uploads and publishes a file on a phone"() {
 		await browser.resize(PHONE);
 		await openDrawer("menu");
-		await browser.follow("#menu a[href='/upload']");
+		await browser.follow("#menu a[href='/sources']");
+		await browser.press("#add-datasets summary");
+		await browser.follow("#add-datasets a[href='/upload']");
 		await browser.type("#file", site.file("inventory.csv", INVENTORY));
 		await browser.follow("form:has(#file) button");
 		await inspect("button[value=review]");

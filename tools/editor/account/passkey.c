@@ -201,6 +201,6 @@ int editor_passkey_sign_in(struct editor_request *request, const char **ret_prob
 		r != -ENOENT
 			? FAILED
 			: NODE_WORDS("This passkey does not belong to an account here. Try "
-				     "another, or ask your administrator for a new invitation.");
+				     "another, or ask the operator for a new invitation.");
 	return 0;
 }

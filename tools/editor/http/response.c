@@ -383,7 +383,7 @@ static const struct failure {
 	{{EPERM},
 	 403,
 	 NODE_WORDS("You do not have permission"),
-	 NODE_WORDS("Ask an approver or your administrator for help.")},
+	 NODE_WORDS("Ask an approver or the operator for help.")},
 	{{EINVAL, EBADMSG},
 	 400,
 	 NODE_WORDS("The request is not valid"),
@@ -399,7 +399,7 @@ static const struct failure {
 	{{ENOSPC, EDQUOT, EFBIG},
 	 507,
 	 NODE_WORDS("The server's disk is full"),
-	 NODE_WORDS("Saved drafts are safe. Tell your administrator, then try again.")},
+	 NODE_WORDS("Saved drafts are safe. Tell the operator, then try again.")},
 	{{EUSERS}, 429, NODE_WORDS("Too many requests"), NODE_WORDS("Try again in a minute.")},
 	{{EBUSY},
 	 503,
@@ -409,7 +409,7 @@ static const struct failure {
 	 503,
 	 NODE_WORDS("The catalogue is not available"),
 	 NODE_WORDS("It may be restarting. Saved drafts are safe. Try again in a minute, and tell "
-		    "your administrator if the problem continues.")},
+		    "the operator if the problem continues.")},
 	{{ENOKEY},
 	 503,
 	 NODE_WORDS("Waiting for admission"),
@@ -418,12 +418,12 @@ static const struct failure {
 	{{EREMOTE},
 	 503,
 	 NODE_WORDS("This node cannot publish"),
-	 NODE_WORDS("It only keeps a copy of the catalogue. Ask your administrator for the address "
+	 NODE_WORDS("It only keeps a copy of the catalogue. Ask the operator for the address "
 		    "of your institution's editor.")},
 	{{0},
 	 500,
 	 NODE_WORDS("Something went wrong"),
-	 NODE_WORDS("Saved drafts are safe. Tell your administrator, then try again.")},
+	 NODE_WORDS("Saved drafts are safe. Tell the operator, then try again.")},
 };
 
 static const struct failure *find_failure(int code)
