@@ -69,7 +69,7 @@ static const struct property {
 	{"version", NODE_WORDS("Version"), false},
 	{"versionNotes", NODE_WORDS("Version notes"), true},
 	{"provenance", NODE_WORDS("Provenance"), true},
-	{"source", NODE_WORDS("Source"), false},
+	{"source", NODE_WORDS("Derived from"), false},
 	{"conformsTo", NODE_WORDS("Conforms to"), false},
 	{"relation", NODE_WORDS("Related to"), false},
 	{"isVersionOf", NODE_WORDS("Version of"), false},
