@@ -119,7 +119,7 @@ void node_html_link(struct node_html *html, const char *url, const char *text)
 		node_html_text(html, text);
 		return;
 	}
-	node_html_raw(html, "<a rel=\"nofollow noopener noreferrer\" href=\"");
+	node_html_raw(html, "<a rel=\"nofollow noopener\" href=\"");
 	node_html_text(html, url);
 	node_html_raw(html, "\">");
 	node_html_text(html, text);

@@ -76,6 +76,7 @@ libtools_a_SOURCES = \
 	%D%/command/publish/harvest_check.c %D%/command/publish/harvest_check.h \
 	%D%/command/publish/harvest_portals.c %D%/command/publish/harvest_portals.h \
 	%D%/command/publish/harvest_run.c %D%/command/publish/harvest_run.h \
+	%D%/command/publish/harvest_usage.c %D%/command/publish/harvest_usage.h \
 	%D%/command/publish/harvest.c %D%/command/publish/harvest.h \
 	%D%/command/operate/generations.c %D%/command/operate/generations.h \
 	%D%/command/operate/health.c %D%/command/operate/health.h \

@@ -1,18 +1,25 @@
 #include "node/answer/usage.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/log/details.h"
+#include "catalog/ledger/log/node.h"
 #include "catalog/ledger/log/view.h"
 #include "catalog/model/listing.h"
 #include "node/answer/answer.h"
 #include "node/home/datadir.h"
+#include "node/hosting/list.h"
+#include "node/transport/url.h"
 
 #define REPORT_BYTES_MAX ((size_t)4 << 20)
 #define TITLE_BYTES_MAX  4000
+#define URL_NODES_MAX    16 /* behind one URL */
 
 /* The totals of a month, or of a listing with its rows. */
 struct sum {
@@ -33,16 +40,6 @@ struct catalog_value *node_usage_report(const char *dir)
 		report = NULL;
 	catalog_buffer_close(&json);
 	return report;
-}
-
-int node_usage_parameter(const struct catalog_value *request, const char *key, uint32_t *month,
-			 struct node_error *ret_error)
-{
-	const char *text = catalog_value_text(catalog_value_get(request, key));
-
-	if (text == NULL || node_usage_month_parse(text, month) == 0)
-		return 0;
-	return node_error_set(ret_error, -EINVAL, "invalid %s: use a month such as 2026-03", key);
 }
 
 struct catalog_value *node_usage_fields(uint32_t month, uint64_t views, uint64_t clicks)
@@ -71,8 +68,7 @@ static int add_tables(const struct node_control_options *options, struct catalog
 		const char *name = names.items[i]->d_name;
 		const char *next = i + 1 < names.count ? names.items[i + 1]->d_name : "";
 
-		r = node_usage_table_read(options->dir, member->name, name, NULL,
-					  NODE_USAGE_ROWS_MAX, &rows);
+		r = node_usage_table_read(options->dir, member->name, name, &rows);
 		if (r == 0)
 			r = node_usage_table_filter(txn, member->index, from, false, &rows);
 		if (r == 0)
@@ -182,8 +178,9 @@ static int summarise(const struct node_control_options *options, struct catalog_
 	for (size_t i = offset; r == 0 && i < count && i - offset < limit; i++)
 		r = describe(txn, options->member->index, request, &sums[i], list);
 	for (uint32_t i = 0; from + i <= to; i++)
-		catalog_map_push(&r, months,
-				 node_usage_fields(from + i, by_month[i].views, by_month[i].clicks));
+		catalog_map_push(
+			&r, months,
+			node_usage_fields(from + i, by_month[i].views, by_month[i].clicks));
 	free(sums);
 	free(all.items);
 	catalog_map_value(&answer, "months", months);
@@ -208,10 +205,13 @@ int node_usage_answer(const struct node_control_options *options,
 	if (options->member == NULL || options->dir == NULL)
 		return node_error_set(ret_error, -ENOKEY,
 				      "this node has no member; its counts are at /api/v1/usage");
-	if (node_usage_parameter(request, "from", &from, ret_error) != 0 ||
-	    node_usage_parameter(request, "to", &to, ret_error) != 0 ||
+	if (node_usage_month_parse(catalog_value_text(catalog_value_get(request, "from")), &from,
+				   ret_error) != 0 ||
+	    node_usage_month_parse(catalog_value_text(catalog_value_get(request, "to")), &to,
+				   ret_error) != 0 ||
 	    node_answer_number(request, "offset", 0, 0, INT32_MAX, &offset, ret_error) != 0 ||
-	    node_answer_number(request, "limit", 20, 0, NODE_USAGE_LIMIT_MAX, &limit, ret_error) != 0)
+	    node_answer_number(request, "limit", 20, 0, NODE_USAGE_LIMIT_MAX, &limit, ret_error) !=
+		    0)
 		return -EINVAL;
 	if (from > to)
 		return node_error_set(ret_error, -EINVAL, "invalid range: from is later than to");
@@ -222,4 +222,127 @@ int node_usage_answer(const struct node_control_options *options,
 		      offset, limit, ret_answer);
 	catalog_store_end(txn);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "usage");
+}
+
+static bool is_ours(const struct node_control_options *options, struct catalog_txn *txn,
+		    const struct catalog_member *member)
+{
+	return (options->member != NULL && member->index == options->member->index) ||
+	       node_hosting_list_get(txn, member->name, &(struct node_hosting_row){0}) == 0;
+}
+
+static void add_url(const struct node_control_options *options, const char *text,
+		    struct catalog_value **urls)
+{
+	struct node_url url, own = {0};
+
+	if (options->public_url != NULL)
+		(void)node_url_parse(options->public_url, &own, NULL); /* else it equals no URL */
+	if (node_url_parse(text, &url, NULL) == 0)
+		catalog_map_named(urls, url.text,
+				  catalog_value_new_bool(strcmp(url.text, own.text) == 0));
+}
+
+int node_usage_plan(const struct node_control_options *options, const struct catalog_value *request,
+		    struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	struct catalog_value *urls = catalog_value_new_map(), *answer;
+	struct catalog_buffer members = {0};
+	struct catalog_txn *txn = NULL;
+	int r = catalog_store_begin(options->store, &txn);
+
+	(void)request;
+	for (size_t i = 0; r == 0 && i < catalog_charter_member_count(options->charter); i++) {
+		const struct catalog_member *member =
+			catalog_charter_member_at(options->charter, i);
+		char url[CATALOG_DETAILS_URL_BYTES_MAX + 1];
+		struct catalog_node nodes[CATALOG_NODE_PLACES];
+		size_t count = 0;
+
+		if (is_ours(options, txn, member))
+			r = catalog_buffer_print(&members, "%s,", member->name);
+		if (r != 0 || member->standing != CATALOG_STANDING_MEMBER)
+			continue;
+		if ((r = catalog_details_url(txn, member->index, url)) == 0)
+			add_url(options, url, &urls);
+		for (size_t k = 0; k < member->address_count; k++)
+			add_url(options, member->addresses[k], &urls);
+		if (r == 0)
+			r = catalog_node_list(txn, member->index, nodes, &count);
+		for (const struct catalog_node *node = nodes; node < nodes + count; node++)
+			for (size_t k = 0; node->expires_s > time(NULL) && k < node->address_count;
+			     k++)
+				add_url(options, node->addresses[k], &urls);
+	}
+	if (txn != NULL)
+		catalog_store_end(txn);
+	answer = catalog_map_of("urls", urls);
+	catalog_map_text_n(&answer, "members", members.len > 0 ? (char *)members.bytes : "",
+			   members.len);
+	catalog_buffer_close(&members);
+	if (r != 0)
+		catalog_map_drop(&answer);
+	r = r == 0 ? catalog_map_close(&answer, ret_answer) : r;
+	return r == 0 ? 0 : node_answer_failed(ret_error, r, "usage");
+}
+
+static int store_member(const struct node_control_options *options,
+			const struct catalog_member *member, const struct catalog_value *page,
+			const char *name)
+{
+	char pattern[2 * NODE_USAGE_NODE_BYTES];
+	struct node_usage_names names = {0};
+	struct node_usage_rows rows;
+	struct catalog_txn *txn;
+	int r = node_usage_page_read(page, member->name, node_usage_month_now(), &rows);
+	size_t others = 0;
+
+	if (r == 0 && rows.count > 0 && (r = catalog_store_begin(options->store, &txn)) == 0) {
+		rows.count = is_ours(options, txn, member) ? rows.count : 0;
+		r = node_usage_table_filter(txn, member->index, 0, false, &rows);
+		catalog_store_end(txn);
+	}
+	if (r == 0 && rows.count > 0) {
+		snprintf(pattern, sizeof pattern, "*%s", strchr(name, '.'));
+		r = node_usage_table_list(options->dir, member->name, pattern, &names);
+	}
+	for (size_t i = 0; i < names.count; i++)
+		others += strcmp(names.items[i]->d_name, name) != 0;
+	if (r == 0 && rows.count > 0)
+		r = others < URL_NODES_MAX ? node_usage_table_update(options, member, name, &rows,
+								     NODE_USAGE_REPLACE)
+					   : -EBADMSG;
+	node_usage_table_list_close(&names);
+	free(rows.items);
+	return r;
+}
+
+int node_usage_store(const struct node_control_options *options,
+		     const struct catalog_value *request, struct catalog_value **ret_answer,
+		     struct node_error *ret_error)
+{
+	const struct catalog_value *page = catalog_value_get(request, "page");
+	const char *url = catalog_value_get_text(request, "url");
+	const char *node = catalog_value_get_text(page, "node");
+	char own[NODE_USAGE_NODE_BYTES], name[2 * NODE_USAGE_NODE_BYTES],
+		hex[CATALOG_HASH_HEX_BYTES];
+	struct catalog_hash hash;
+	int r = options->dir != NULL ? node_usage_table_node(options->dir, true, own) : -EIO;
+	bool is_own = r == 0 && strcmp(node, own) == 0;
+
+	catalog_hash_of(url, strlen(url), &hash);
+	catalog_hash_to_hex(&hash, hex);
+	snprintf(name, sizeof name, "%.16s.%.16s", node, hex);
+	for (size_t i = 0; r == 0 && !is_own && i < catalog_charter_member_count(options->charter);
+	     i++)
+		r = store_member(options, catalog_charter_member_at(options->charter, i), page,
+				 name);
+	if (r == 0 && (*ret_answer = catalog_map_of("own", catalog_value_new_bool(is_own))) == NULL)
+		r = -ENOMEM;
+	if (r == -EBADMSG)
+		return node_error_set(ret_error, -EINVAL,
+				      "the figures are invalid or exceed a limit");
+	return r == 0 ? 0
+		      : node_error_set(ret_error, r, "cannot store the figures: %s",
+				       node_error_words(r));
 }

@@ -16,13 +16,17 @@
  * nodes      known: this node and the others with a URL; counted: those that have ever answered
  * collected  when the last collection ended
  *
+ * usage-plan   {} -> {members: "own,hosted,", urls: {announced URL: whether it is this node's}}
+ * usage-store  {url, page} -> {own}.  Keeps the rows of this node's own and hosted members from a
+ *              response to /api/v1/usage.  own: it is this node's response, and was ignored.
+ *
  * Threads  any.
  */
 #ifndef NODE_ANSWER_USAGE_H
 #define NODE_ANSWER_USAGE_H
 
 #include "node/answer/control.h"
-#include "node/usage/table.h"
+#include "node/usage/page.h"
 
 #define NODE_USAGE_LIMIT_MAX 500
 
@@ -32,10 +36,6 @@
 /* That result, which the caller owns; NULL if it is missing or unreadable. */
 struct catalog_value *node_usage_report(const char *dir);
 
-/* Read a month of a request into *month, unless it is absent.  Returns 0, -EINVAL. */
-int node_usage_parameter(const struct catalog_value *request, const char *key, uint32_t *month,
-			 struct node_error *ret_error);
-
 /* A map with month, views and clicks, which the caller owns; NULL when out of memory. */
 struct catalog_value *node_usage_fields(uint32_t month, uint64_t views, uint64_t clicks);
 
@@ -43,5 +43,12 @@ struct catalog_value *node_usage_fields(uint32_t month, uint64_t views, uint64_t
 int node_usage_answer(const struct node_control_options *options,
 		      const struct catalog_value *request, struct catalog_value **ret_answer,
 		      struct node_error *ret_error);
+
+/* Answer "usage-plan" and "usage-store".  They return 0, -EINVAL, or an error of the disk. */
+int node_usage_plan(const struct node_control_options *options, const struct catalog_value *request,
+		    struct catalog_value **ret_answer, struct node_error *ret_error);
+int node_usage_store(const struct node_control_options *options,
+		     const struct catalog_value *request, struct catalog_value **ret_answer,
+		     struct node_error *ret_error);
 
 #endif

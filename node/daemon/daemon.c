@@ -358,6 +358,7 @@ static void finish(struct node_daemon *daemon)
 		assert(r == 0);
 		(void)r;
 	}
+	node_usage_counter_free(daemon->usage);
 	node_control_free(daemon->control);
 	node_peers_free(daemon->peers);
 	node_seen_free(daemon->seen);

@@ -185,6 +185,8 @@ static int open_control(struct node_daemon *daemon, struct node_error *ret_error
 		if (daemon->config->public_url[0] != '\0')
 			options.public_url = daemon->config->public_url;
 		r = node_control_new(&options, &daemon->control);
+		if (r == 0)
+			r = node_usage_counter_new(&options, &daemon->usage);
 	}
 	return r == 0 ? 0 : node_error_set(ret_error, r, "cannot start: %s", node_error_words(r));
 }
@@ -385,6 +387,8 @@ static int open_http(struct node_daemon *daemon, unsigned connections, struct no
 		.member = daemon->home.member != NULL ? daemon->home.member->name : NULL,
 		.handover = daemon->handover,
 		.arrivals = daemon->arrivals,
+		.usage = config->counts_usage ? daemon->usage : NULL,
+		.hides_referrer = !config->sends_referrer,
 		.behind_tls = config->behind_tls,
 		.is_leaf = config->is_leaf,
 	};

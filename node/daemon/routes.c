@@ -18,6 +18,7 @@
 #include "node/http/api/push.h"
 #include "node/http/api/search.h"
 #include "node/http/api/shapes.h"
+#include "node/http/api/usage.h"
 #include "node/http/ckan/ckan.h"
 #include "node/http/ckan/page.h"
 #include "node/http/export/browser.h"
@@ -26,6 +27,7 @@
 #include "node/http/export/links.h"
 #include "node/http/export/rdf.h"
 #include "node/http/export/sitemap.h"
+#include "node/http/http.h"
 #include "node/http/oai/oai.h"
 #include "node/http/oai/record.h"
 #include "node/http/ogc/ogc.h"
@@ -403,6 +405,20 @@ static const struct node_http_route reads[] = {
 	 .name = "nodes",
 	 .summary = "List the nodes that members have authorised",
 	 .shape = NODES_SHAPE},
+	{.path = "/api/v1/usage",
+	 .forms = {NODE_HTTP_REQUEST_JSON},
+	 .parameters = "member from after",
+	 .repeated = "member",
+	 .answer = node_http_usage_answer,
+	 .name = "usage",
+	 .summary = "Get the views and clicks that this node has counted, by listing and month",
+	 .shape = USAGE_SHAPE},
+	{.path = NODE_HTTP_USAGE_REPORT,
+	 .forms = {NODE_HTTP_REQUEST_JSON},
+	 .parameters = "",
+	 .answer = node_http_usage_report,
+	 .takes_post = true,
+	 .summary = "Report a view or a click, as the script of a dataset's page does"},
 	{.path = "/api/v1/search",
 	 .forms = {NODE_HTTP_REQUEST_JSON},
 	 .parameters = NODE_HTTP_SEARCH_PARAMETERS " copies",

@@ -27,6 +27,7 @@
 #include "node/peer/peers.h"
 #include "node/peer/seen.h"
 #include "node/disk_health.h"
+#include "node/usage/counter.h"
 
 struct node_daemon {
 	const struct node_config *config; /* settings->now */
@@ -52,6 +53,7 @@ struct node_daemon {
 	struct node_server *server;
 	struct node_handover *handover; /* from http to the writer */
 	struct node_arrivals *arrivals; /* from http to links */
+	struct node_usage_counter *usage;
 	struct node_http *http;
 	struct node_slots places; /* HTTP connection slots */
 	uv_signal_t terminate, interrupt, hangup;

@@ -70,6 +70,7 @@ struct node_config {
 	struct node_socket_address http;
 	bool http_off;
 	bool http_open;  /* it may be where other machines reach it */
+	bool counts_usage, collects_usage, sends_referrer;
 	bool behind_tls; /* and nobody reaches it but through TLS */
 	char public_url[NODE_CONFIG_URL_BYTES]; /* no slash at its end; "": none */
 	char public_inbox[NODE_CONFIG_URL_BYTES]; /* likewise */

@@ -85,9 +85,11 @@ static int set_word(struct node_config *config, enum setting setting, const char
 	static const char *const outputs[] = {"stderr", "stdout", NULL};
 	static const char *const whens[] = {"auto", "yes", "no", NULL};
 	static const char *const searches[] = {"later", "on", "off", NULL};
+	static const char *const switches[] = {"on", "off", NULL};
 	const char *const *words = setting == SETTING_LOG_LEVEL           ? levels
 				   : setting == SETTING_LOG_FORMAT        ? formats
 				   : setting == SETTING_LOG_TO            ? outputs
+				   : setting == SETTING_USAGE             ? switches
 				   : setting == SETTING_PRIVATE_ADDRESSES ? whens
 									  : searches;
 	unsigned at;
@@ -101,6 +103,8 @@ static int set_word(struct node_config *config, enum setting setting, const char
 		config->log_format = (enum node_log_format)at;
 	else if (words == outputs)
 		config->logs_to_stdout = at == 1;
+	else if (words == switches)
+		config->counts_usage = at == 0;
 	else if (words == whens)
 		config->private_addresses = (enum node_config_when)at;
 	else
@@ -199,6 +203,11 @@ int node_config_table_set(struct node_config *config, size_t row, const char *te
 	case SETTING_SITE_FILTER: return set_line(text, config->site.filter, ret_error);
 	case SETTING_SITE_PLACE_NAMES:
 		return node_config_value_path(text, config->site.place_names, ret_error);
+	case SETTING_USAGE: return set_word(config, setting, text, ret_error);
+	case SETTING_COLLECT_USAGE:
+		return node_config_value_yes(text, &config->collects_usage, ret_error);
+	case SETTING_SEND_REFERRER:
+		return node_config_value_yes(text, &config->sends_referrer, ret_error);
 	case SETTING_BEHIND_TLS: return node_config_value_yes(text, &config->behind_tls, ret_error);
 	case SETTING_TRANSLATOR:
 	case SETTING_TRANSLATE_TO:

@@ -93,6 +93,8 @@ const struct node_state node_state_table[] = {
 	ROW("links", WORK, PLAIN, PUBLIC | LINKS, ""),
 	ROW("link-report", CACHE, PLAIN, 0, ""),
 
+	ROW("usage", WORK, PLAIN, TREE, "numbers of views and clicks"),
+
 	/* After the editor: every draft that a backup shows as published is then in its log. */
 	ROW("store", DECISION, STORE, TREE,
 	    "logs, search index, hiding rules, officers, host list and sources"),

@@ -139,6 +139,8 @@ static int call_handler(struct node_http_exchange *exchange, struct node_error *
 		.events = http->events,
 		.event = node_http_send_header(exchange->connection, "Last-Event-ID"),
 		.member = http->options.member,
+		.usage = http->options.usage,
+		.address = exchange->client.key,
 		.client = client_of(exchange->connection),
 		.connection = exchange->connection};
 	int r = node_control_session_new(http->options.control, &context.session);

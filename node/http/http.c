@@ -267,8 +267,9 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
 	}
 	if (status == 0 && exchange->write != NULL && !exchange->has_place)
 		return node_http_dispatch_refuse(exchange, NODE_HTTP_REQUEST_JSON);
-	node_log_line(http->options.log, NODE_LOG_DEBUG, "http: %s %.200s%s%s", method,
-		      exchange->target, status != 0 ? ": " : "", status != 0 ? why : "");
+	if (strcmp(exchange->target, NODE_HTTP_USAGE_REPORT) != 0)
+		node_log_line(http->options.log, NODE_LOG_DEBUG, "http: %s %.200s%s%s", method,
+			      exchange->target, status != 0 ? ": " : "", status != 0 ? why : "");
 	if (status == 0 || exchange->refusal != 0)
 		return MHD_YES; /* called again when the request is whole */
 	return refuse(http, exchange, status, why);
@@ -370,6 +371,7 @@ int node_http_open(const struct node_http_options *options, struct node_http **r
 	http->address = *options->listen;
 	node_http_send_init(&http->send, options->routes, options->charter, options->branding,
 			    options->public_url);
+	http->send.hides_referrer = options->hides_referrer;
 	node_config_print(options->listen, text);
 	r = node_socket_listen(options->listen, BACKLOG, &fd, &http->address.port);
 	if (r != 0)

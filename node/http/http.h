@@ -29,6 +29,8 @@
 #define NODE_HTTP_HEADER_BYTES_MAX 8192              /* all lines together */
 #define NODE_HTTP_MEMORY_BYTES     (48u * 1024)      /* of one connection */
 
+#define NODE_HTTP_USAGE_REPORT "/api/v1/usage/report" /* requests for it are never logged */
+
 struct node_arrivals;
 struct node_branding;
 struct node_http;
@@ -58,6 +60,8 @@ struct node_http_options {
 	struct node_handover *handover; /* to the writer; NULL without tokens_dir */
 	struct node_arrivals *arrivals; /* takes peers at /link; NULL: they are refused */
 	bool behind_tls;                /* a reverse proxy is declared (node/http/client.h) */
+	struct node_usage_counter *usage; /* NULL: usage is not counted */
+	bool hides_referrer;
 	bool is_leaf;    /* the setting leaf */
 };
 

@@ -5,7 +5,7 @@
  * node/daemon/routes.c. A new path is a row and a function. A path with a suffix ("/table.csv") has
  * its own row, which may share a handler; context->form identifies the requested format. A row with
  * several formats uses the one that Accept prefers. Every path accepts GET and HEAD, and also POST
- * if its row allows that. No route in this table changes anything.
+ * if its row allows that. No route in this table changes the store.
  *
  * Write routes have their own table (node/http/writes.h).
  */
@@ -64,6 +64,8 @@ struct node_http_context {
 	const char *event;                      /* the header Last-Event-ID; NULL: none */
 	const char *member;                     /* this node's member; NULL: a mirror */
 	const struct node_http_writer *writer;  /* for a write route (node/http/writes.h) */
+	struct node_usage_counter *usage;       /* NULL: usage is not counted */
+	uint64_t address;                  /* the key of node/http/client.h */
 	uint64_t client;                   /* identifies the client by address and user agent */
 	struct MHD_Connection *connection; /* for headers (node/http/send.h) */
 };

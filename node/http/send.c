@@ -101,7 +101,7 @@ enum MHD_Result node_http_send_response(const struct node_http_send *send,
 	    is_open ? "cross-origin" : "same-origin");
 	if (is_open)
 		add(response, MHD_HTTP_HEADER_ACCESS_CONTROL_ALLOW_ORIGIN, "*");
-	add(response, "Referrer-Policy", "no-referrer");
+	add(response, "Referrer-Policy", send->hides_referrer ? "no-referrer" : "strict-origin");
 	add(response, MHD_HTTP_HEADER_CACHE_CONTROL,
 	    reply->fresh     ? "no-store"
 	    : reply->lasting ? "public, max-age=31536000, immutable"

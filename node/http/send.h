@@ -14,6 +14,7 @@ struct node_http_send {
 	const struct catalog_charter *charter;
 	const struct node_branding *branding; /* NULL: none */
 	const char *prefix;                   /* node/http/prefix.h; "": none */
+	bool hides_referrer;
 	bool is_public; /* pages from anywhere may read us */
 	char policy[NODE_HTTP_ROUTE_POLICY_BYTES];
 };

@@ -1,19 +1,18 @@
 #include "node/usage/table.h"
 
-#include <endian.h>
 #include <errno.h>
 #include <fnmatch.h>
+#include <limits.h>
+#include <pthread.h>
 #include <sodium.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
-#include "catalog/base/array.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/ledger/log/view.h"
-#include "node/file.h"
 #include "node/home/datadir.h"
 
 #define ROW_BYTES sizeof(struct node_usage_row)
@@ -33,15 +32,17 @@ void node_usage_month_print(uint32_t month, char ret_text[NODE_USAGE_MONTH_BYTES
 	snprintf(ret_text, NODE_USAGE_MONTH_BYTES, "%04u-%02u", month / 12 % 10000, month % 12 + 1);
 }
 
-int node_usage_month_parse(const char *text, uint32_t *ret_month)
+int node_usage_month_parse(const char *text, uint32_t *month, struct node_error *ret_error)
 {
-	char again[NODE_USAGE_MONTH_BYTES];
+	char again[NODE_USAGE_MONTH_BYTES] = "?";
 
-	if (strlen(text) != sizeof again - 1)
-		return -EINVAL;
-	*ret_month = (uint32_t)(strtoul(text, NULL, 10) * 12 + strtoul(text + 5, NULL, 10) - 1);
-	node_usage_month_print(*ret_month, again);
-	return strcmp(text, again) == 0 ? 0 : -EINVAL;
+	if (text != NULL && strlen(text) == sizeof again - 1) {
+		*month = (uint32_t)(strtoul(text, NULL, 10) * 12 + strtoul(text + 5, NULL, 10) - 1);
+		node_usage_month_print(*month, again);
+	}
+	if (text == NULL || (again[0] != '?' && strcmp(text, again) == 0))
+		return 0;
+	return node_error_set(ret_error, -EINVAL, "invalid month: use the form 2026-03");
 }
 
 static int path_of(const char *dir, const char *member, const char *name, char ret_path[PATH_MAX])
@@ -103,52 +104,18 @@ void node_usage_table_list_close(struct node_usage_names *names)
 	free(names->items);
 }
 
-/* Convert between the byte orders of the file and the processor. */
-static void convert(struct node_usage_rows *rows)
-{
-	for (struct node_usage_row *row = rows->items; row != rows->items + rows->count; row++)
-		*row = (struct node_usage_row){row->record, htole32(row->month),
-					       htole32(row->views), htole32(row->clicks)};
-}
-
 int node_usage_table_read(const char *dir, const char *member, const char *name,
-			  const struct catalog_hash *after, size_t count_max,
 			  struct node_usage_rows *rows)
 {
+	struct catalog_buffer bytes = {0};
 	char path[PATH_MAX];
-	struct stat file = {0};
-	size_t first = 0, count;
-	int fd, r = path_of(dir, member, name, path);
+	int r = path_of(dir, member, name, path);
 
-	rows->count = 0;
-	if (r != 0)
-		return r;
-	fd = open(path, O_RDONLY | O_CLOEXEC);
-	if (fd < 0)
-		return errno == ENOENT ? 0 : -errno;
-	r = fstat(fd, &file) == 0 ? 0 : -errno;
-	count = (size_t)file.st_size / ROW_BYTES;
-	for (size_t end = after != NULL ? count : 0; r == 0 && first < end;) {
-		size_t middle = (first + end) / 2;
-		struct catalog_hash record;
-
-		if (pread(fd, &record, sizeof record, (off_t)(middle * ROW_BYTES)) != sizeof record)
-			r = -EIO;
-		else if (memcmp(&record, after, sizeof record) <= 0)
-			first = middle + 1;
-		else
-			end = middle;
-	}
-	count = count - first < count_max ? count - first : count_max;
 	if (r == 0)
-		r = CATALOG_ARRAY_RESERVE(&rows->items, &rows->room, count);
-	if (r == 0 && pread(fd, rows->items, count * ROW_BYTES, (off_t)(first * ROW_BYTES)) !=
-			      (ssize_t)(count * ROW_BYTES))
-		r = -EIO;
-	(void)close(fd); /* only read */
-	rows->count = r == 0 ? count : 0;
-	convert(rows);
-	return r;
+		r = node_datadir_read(path, NODE_USAGE_ROWS_MAX * ROW_BYTES, &bytes, NULL);
+	free(rows->items);
+	*rows = (struct node_usage_rows){(void *)bytes.bytes, r == 0 ? bytes.len / ROW_BYTES : 0};
+	return r == -ENOENT ? 0 : r;
 }
 
 static int compare(const void *a, const void *b)
@@ -191,7 +158,7 @@ int node_usage_table_merge(struct node_usage_rows *into, struct node_usage_rows 
 		items[count - 1].clicks = combine(items[count - 1].clicks, row->clicks, how);
 	}
 	free(into->items);
-	*into = (struct node_usage_rows){items, count, room};
+	*into = (struct node_usage_rows){items, count};
 	return 0;
 }
 
@@ -241,32 +208,36 @@ int node_usage_table_filter(struct catalog_txn *txn, uint32_t log, uint32_t firs
 	return r < 0 ? r : 0;
 }
 
-int node_usage_table_update(const char *dir, struct catalog_store *store,
+int node_usage_table_update(const struct node_control_options *options,
 			    const struct catalog_member *member, const char *name,
 			    struct node_usage_rows *rows, enum node_usage_merge how)
 {
+	static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 	uint32_t first_month = node_usage_month_now() - (NODE_USAGE_MONTHS - 1);
 	struct node_usage_rows all = {0};
 	struct catalog_txn *txn;
 	char path[PATH_MAX];
-	int r = node_usage_table_read(dir, member->name, name, NULL, NODE_USAGE_ROWS_MAX, &all);
-	size_t old_count = all.count;
+	size_t old_count;
+	int r;
 
+	pthread_mutex_lock(&mutex);
+	r = node_usage_table_read(options->dir, member->name, name, &all);
+	old_count = all.count;
 	if (r == 0)
 		r = node_usage_table_merge(&all, rows, how);
-	if (r == 0 && (r = catalog_store_begin(store, &txn)) == 0) {
+	if (r == 0 && (r = catalog_store_begin(options->store, &txn)) == 0) {
 		do
 			r = node_usage_table_filter(txn, member->index, first_month++, true, &all);
 		while (r == 0 && all.count > NODE_USAGE_ROWS_MAX);
 		catalog_store_end(txn);
 	}
-	convert(&all);
 	if (r == 0)
-		r = path_of(dir, member->name, name, path);
+		r = path_of(options->dir, member->name, name, path);
 	if (r == 0 && all.count == 0)
 		r = unlink(path) == 0 || errno == ENOENT ? 0 : -errno;
 	else if (r == 0 && (rows->count > 0 || all.count != old_count))
 		r = write_file(path, all.items, all.count * ROW_BYTES);
+	pthread_mutex_unlock(&mutex);
 	free(all.items);
 	return r;
 }

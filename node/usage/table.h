@@ -4,19 +4,17 @@
  *   usage/MEMBER/own        this node's counts
  *   usage/MEMBER/NODE.URL   counts collected from another node; URL is a hash
  *
- * A table is an array of rows, ordered by record key and month, with little-endian numbers.  It has
- * no text, and is replaced as a whole.  It is not in the store, whose revision is in ETags.
+ * A table is an array of rows, ordered by record key and month, in the processor's byte order.  It
+ * has no text, and is replaced as a whole.  It is not in the store, whose revision is in ETags.
  *
- * Threads  any may read; only the store's writer writes.
+ * Threads  any; updates take turns.
  */
 #ifndef NODE_USAGE_TABLE_H
 #define NODE_USAGE_TABLE_H
 
 #include <dirent.h>
 
-#include "catalog/base/hash.h"
-#include "catalog/ledger/charter/charter.h"
-#include "catalog/store/store.h"
+#include "node/answer/control.h"
 
 #define NODE_USAGE_MONTHS      25      /* that are kept, including the current one */
 #define NODE_USAGE_ROWS_MAX    1000000 /* in a table; the oldest months are dropped first */
@@ -33,7 +31,7 @@ struct node_usage_row {
 /* {0} is empty.  The owner frees items. */
 struct node_usage_rows {
 	struct node_usage_row *items;
-	size_t count, room;
+	size_t count;
 };
 
 struct node_usage_names {
@@ -44,10 +42,10 @@ struct node_usage_names {
 /* How two rows of the same listing and month are combined. */
 enum node_usage_merge { NODE_USAGE_ADD, NODE_USAGE_HIGHER, NODE_USAGE_REPLACE };
 
-/* The current month, and months as text.  Parsing returns 0, -EINVAL. */
+/* The current month, and months as text.  Parsing ignores NULL, and returns 0, -EINVAL. */
 uint32_t node_usage_month_now(void);
 void node_usage_month_print(uint32_t month, char ret_text[NODE_USAGE_MONTH_BYTES]);
-int node_usage_month_parse(const char *text, uint32_t *ret_month);
+int node_usage_month_parse(const char *text, uint32_t *month, struct node_error *ret_error);
 
 /* Read the name of this node's counts.  With may_create, a missing or damaged one is replaced.
  * Returns 0 or a negative errno. */
@@ -59,10 +57,8 @@ int node_usage_table_list(const char *dir, const char *member, const char *patte
 			  struct node_usage_names *ret_names);
 void node_usage_table_list_close(struct node_usage_names *names);
 
-/* Replace rows with at most count_max rows of a table, starting after a record key unless that is
- * NULL.  A missing table is empty.  Returns 0 or a negative errno. */
+/* Replace rows with those of a table, which may be missing.  Returns 0 or a negative errno. */
 int node_usage_table_read(const char *dir, const char *member, const char *name,
-			  const struct catalog_hash *after, size_t count_max,
 			  struct node_usage_rows *rows);
 
 /* Sort rows, and merge them into the sorted rows of into.  Returns 0, -ENOMEM. */
@@ -76,7 +72,7 @@ int node_usage_table_filter(struct catalog_txn *txn, uint32_t log, uint32_t firs
 
 /* Merge rows, which may be empty, into a table, and drop what must no longer be stored.  The caller
  * has no open transaction.  Returns 0, or a negative errno with the table unchanged. */
-int node_usage_table_update(const char *dir, struct catalog_store *store,
+int node_usage_table_update(const struct node_control_options *options,
 			    const struct catalog_member *member, const char *name,
 			    struct node_usage_rows *rows, enum node_usage_merge how);
 

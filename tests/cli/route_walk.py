@@ -201,6 +201,10 @@ def list_requests(node: Node, table: str, srcdir: str) -> list[Request]:
                 requests.append(Request(route, f"{path}?{urlencode(query)}", types[0]) if "/3/" in route
                                 else Request(route, path, types[0], json.dumps(query)))
             continue
+        if route == "/api/v1/usage/report":
+            report = {"member": "nbs", "id": CURRENT, "event": "view"}
+            requests.append(Request(route, route, types[0], json.dumps(report)))
+            continue
         assert method == "GET" or route in ("/mcp", "/oai"), f"{route}: the walk has no body to post"
         names = re.findall(r"{(\w+)}", route)
         placeholders["path"] = [resource, resource + "/download"] if "package" in names else tiles

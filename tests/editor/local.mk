@@ -31,3 +31,6 @@ SANITIZE_TESTS += %D%/test_workbook.py
 EXTRA_DIST += %D%/repositories.py tests/cli/oai_arguments.py
 DEFAULT_TESTS += %D%/test_repositories.py
 RELEASES_TESTS += %D%/test_repositories_release.py
+DEFAULT_TESTS += %D%/test_usage_counts.py
+SANITIZE_TESTS += %D%/test_usage_counts.py
+SLOW_TESTS += %D%/test_usage_schedule.py

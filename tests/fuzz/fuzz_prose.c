@@ -20,7 +20,7 @@ static const char *const with_attributes[] = {"p class=\"lines\"",
 					      "td class=\"end\"",
 					      "th class=\"centre\"",
 					      "td class=\"centre\""};
-static const char link_start[] = "a rel=\"nofollow noopener noreferrer\" href=\"";
+static const char link_start[] = "a rel=\"nofollow noopener\" href=\"";
 
 /* The number of the element whose tag is text[0..len). */
 static size_t element_of(const char *text, size_t len)

@@ -87,6 +87,10 @@ FUZZ_TARGETS += %D%/fuzz_address
 FUZZ_TARGETS += %D%/fuzz_snapshot
 %C%_fuzz_snapshot_SOURCES = %D%/fuzz_snapshot.c $(FUZZ_MAIN)
 %C%_fuzz_snapshot_LDADD = $(NODE) $(FUZZ_ENGINE)
+FUZZ_TARGETS += %D%/fuzz_usage
+%C%_fuzz_usage_SOURCES = %D%/fuzz_usage.c $(FUZZ_MAIN)
+%C%_fuzz_usage_LDADD = $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_link_report
 %C%_fuzz_link_report_SOURCES = %D%/fuzz_link_report.c $(FUZZ_MAIN)
 %C%_fuzz_link_report_LDADD = $(NODE) $(FUZZ_ENGINE)

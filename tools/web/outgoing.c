@@ -22,7 +22,7 @@ static void select_environment(const char *ret_variables[VARIABLES_MAX + 1])
 	static const char *const names[] = {
 		"https_proxy=",    "all_proxy=",       "no_proxy=",
 		"FEDCAT_PROXY=",   "FEDCAT_NO_PROXY=", "FEDCAT_PROXY_CREDENTIALS_FILE=",
-		"FEDCAT_CA_FILE=", "FEDCAT_TRANSLAT"};
+		"FEDCAT_CA_FILE=", "FEDCAT_TRANSLAT",  "FEDCAT_COLLECT_USAGE=", "FEDCAT_PRIVATE_ADDRESSES="};
 	size_t count = 0;
 
 	for (char **variable = environ; *variable != NULL; variable++)

@@ -104,6 +104,8 @@ static const struct {
 	{"/catalog", {"limit", "Maximum number of listings.", "1..1000"}, false},
 	{"/catalog", {"page", "Page number. Not with after, cursor or offset.", "1..999999999"}, false},
 	{"/api/v1/bundles", {"from", "Index of the first entry.", "0.."}, false},
+	{"/api/v1/usage", {"member", "Names of members. At least one is required.", NULL}, true},
+	{"/api/v1/usage", {"from", "First month, as YYYY-MM (default: all).", NULL}, false},
 	{"/ogc", {"f", "Response format.", "json"}, false},
 	{"/ogc", {"q", "Search queries, of which a record must match at least one.", NULL}, true},
 	{"/ogc",

@@ -58,6 +58,8 @@
 	"details:{contact:text|null,homepage:text|null,url:text|null,host:text|null,"              \
 	"inbox:text|null,applications:bool,interval:int|null,description:map}|null}],rotating:["   \
 	"text]}"
+#define USAGE_SHAPE                                                                                \
+	"{node:text,after:text|null,usage:[{member:text,id:text,month:text,views:int,clicks:int}]}"
 #define NODES_SHAPE                                                                                \
 	"{nodes:[{member:text,key:text,fingerprint:text,charter:bool,state:text,"                  \
 	"role:text|null,expires:text|null,addresses:[text]}]}"

@@ -114,7 +114,7 @@ static void write_link(struct node_html *html, cmark_node *node, bool is_begin)
 		node_html_raw(html, "</a>");
 		return;
 	}
-	node_html_raw(html, "<a rel=\"nofollow noopener noreferrer\" href=\"");
+	node_html_raw(html, "<a rel=\"nofollow noopener\" href=\"");
 	node_html_text(html, cmark_node_get_url(node));
 	node_html_raw(html, "\">");
 }

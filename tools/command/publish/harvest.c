@@ -2,6 +2,7 @@
 
 #include <signal.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -18,6 +19,7 @@
 #include "tools/command/publish/harvest_portals.h"
 #include "tools/command/table.h"
 #include "tools/command/publish/harvest_run.h"
+#include "tools/command/publish/harvest_usage.h"
 #include "tools/translate/command.h"
 
 #define LOOK_S    60   /* at most, between two looks at the file config */
@@ -168,7 +170,7 @@ struct translator {
 };
 
 /* The signal is repeated, because a child that has only just started may miss it. */
-static void end_translator(pid_t pid, bool may_finish)
+static void end_child(pid_t pid, bool may_finish)
 {
 	for (unsigned naps = 0; pid > 0 && waitpid(pid, NULL, WNOHANG) == 0; naps++) {
 		/* A second signal stops it without saving, and it may have got ours too. */
@@ -185,9 +187,26 @@ static void keep_translator(const struct tools_call *call, const char *dir,
 	if (child->configured_ns == configured_ns(dir) &&
 	    (child->pid == 0 || (child->pid > 0 && waitpid(child->pid, NULL, WNOHANG) == 0)))
 		return;
-	end_translator(child->pid, false);
+	end_child(child->pid, false);
 	child->configured_ns = configured_ns(dir);
 	child->pid = tools_translate_command_start(call, dir, false);
+}
+
+/* So has the collection of usage.  The child checks whether it is due. */
+static void keep_collector(const struct tools_call *call, const char *dir, pid_t *pid,
+			   int64_t *next_s)
+{
+	int status;
+
+	if (*pid > 0 && waitpid(*pid, NULL, WNOHANG) != 0)
+		*pid = -1;
+	if (*pid > 0 || (int64_t)time(NULL) < *next_s)
+		return;
+	*next_s = (int64_t)time(NULL) + RETRY_S;
+	if (fflush(NULL) != 0 || (*pid = fork()) != 0)
+		return;
+	status = prctl(PR_SET_PDEATHSIG, SIGTERM) == 0 ? tools_harvest_usage_collect(call, dir, true) : 1;
+	_exit(fflush(NULL) == 0 ? status : 1);
 }
 
 int tools_command_harvest_run(const struct tools_call *call)
@@ -200,13 +219,18 @@ int tools_command_harvest_run(const struct tools_call *call)
 				       call, TOOLS_EXIT_USAGE,
 				       "--yes requires --once, because it confirms a single run");
 	struct tools_plan plan = {0};
-	int64_t next_s = 0;
+	int64_t next_s = 0, collect_s = (int64_t)time(NULL) + LOOK_S; /* let the node catch up */
+	pid_t collector = -1;
 	struct translator translator = {.pid = -1};
 	int mark;
 	struct node_error error;
 
 	if (status == 0 && node_services_enter(dir, NODE_SERVICE_HARVESTER, &error) != 0)
 		status = tools_call_fail(call, TOOLS_EXIT_BUSY, "%s", error.text);
+	if (status == 0 && tools_call_option(call, "usage") != NULL)
+		return call->word_count == 0
+			       ? tools_harvest_usage_collect(call, dir, false)
+			       : tools_call_fail(call, TOOLS_EXIT_USAGE, "--usage takes no names");
 	mark = status == 0 && !is_once && call->word_count == 0 ? tools_spool_attend(dir) : -1;
 	tools_interrupt_catch();
 	while (status == 0 && !tools_interrupt_came()) {
@@ -214,8 +238,10 @@ int tools_command_harvest_run(const struct tools_call *call)
 				   &plan);
 		if (status != 0)
 			break;
-		if (!is_once && call->word_count == 0)
+		if (!is_once && call->word_count == 0) {
 			keep_translator(call, dir, &translator);
+			keep_collector(call, dir, &collector, &collect_s);
+		}
 		if (tools_harvest_portals_serve(call, dir) == 0 && plan.count == 0 && is_once)
 			status = tools_call_fail(
 				call, TOOLS_EXIT_NOT_FOUND,
@@ -237,7 +263,8 @@ int tools_command_harvest_run(const struct tools_call *call)
 			break;
 		wait_until(call, dir, next_s);
 	}
-	end_translator(translator.pid, is_once);
+	end_child(translator.pid, is_once);
+	end_child(collector, false);
 	if (mark >= 0)
 		(void)close(mark); /* only read */
 	return status;

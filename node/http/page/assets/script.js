@@ -1,5 +1,5 @@
 /* Everything on the pages works without this.  It suggests words and shows results while one types, copies what is
- * there to be copied, and draws the box of a search on the map. */
+ * there to be copied, draws the box of a search on the map, and reports views and clicks. */
 (function () {
 	"use strict";
 	var q = document.getElementById("q");
@@ -95,6 +95,37 @@
 	}
 	window.addEventListener("hashchange", unfold);
 	unfold();
+
+	/* --- usage ---------------------------------------------------------------------------- */
+
+	/* The node marks the dataset only if it counts usage. */
+	var dataset = document.querySelector("article[data-member]");
+
+	/** @param {"view" | "click"} event */
+	function report(event) {
+		navigator.sendBeacon(home() + "api/v1/usage/report", JSON.stringify({
+			member: dataset.getAttribute("data-member"), id: dataset.getAttribute("data-id"), event: event
+		}));
+	}
+
+	/* A page that is loaded in advance or in a background tab may never be seen. */
+	function report_view() {
+		if (document.hidden) document.addEventListener("visibilitychange", report_view, { once: true });
+		else report("view");
+	}
+
+	/** @param {MouseEvent} event of which the middle button opens a new tab */
+	function report_click(event) {
+		if (event.button < 2) report("click");
+	}
+
+	if (dataset && navigator.sendBeacon) {
+		report_view();
+		dataset.querySelectorAll("a[data-click]").forEach(function (link) {
+			link.addEventListener("click", report_click);
+			link.addEventListener("auxclick", report_click);
+		});
+	}
 
 	/* --- a page's own part, which may be replaced ------------------------------------------ */
 

@@ -441,6 +441,7 @@ static void write_current(struct node_http_context *context, struct node_page *p
 	if (r == 0)
 		r = catalog_buffer_append(&cite, "", 1);
 	answers->cite = r == 0 ? (const char *)cite.bytes : "";
+	node_view_flag(page->view, "counted", context->usage != NULL);
 	node_listing_write(page, answers);
 	catalog_buffer_close(&cite);
 }

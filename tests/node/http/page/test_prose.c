@@ -17,7 +17,7 @@ static const char *finish(struct node_html *html)
 
 static void test_markdown_is_shown(void **state)
 {
-#define LINK "<a rel=\"nofollow noopener noreferrer\" href=\""
+#define LINK "<a rel=\"nofollow noopener\" href=\""
 	static const char *const cases[][2] = {
 		{"One.\n\nTwo.", "<p>One.</p>\n<p>Two.</p>\n"},
 		{"# Title\nText", "<p><b>Title</b></p>\n<p>Text</p>\n"},

@@ -1,0 +1,23 @@
+#!/usr/bin/env python3
+"""A harvester without any harvest collects usage a minute after it starts."""
+import subprocess
+import sys
+
+sys.dont_write_bytecode = True
+from client import BUILD, Site, wait_for  # noqa: E402
+from test_scan_results import ask  # noqa: E402
+from test_usage_counts import Peer, row, totals  # noqa: E402
+
+peer, site = Peer(), Site(start=False)
+peer.page = {"node": "a" * 16, "usage": [row("rice", 7, 2)]}
+site.others = (f"uni=University,country=TZ,address={peer.url}",)
+with site:
+    site.publish([{"id": "rice", "listing": {"title": {"en": "Rice"}}}], "--force-new-log")
+    site.start_node()
+    harvester = subprocess.Popen([BUILD / "fedcat", "harvest", "--dir", site.dir],
+                                 env={**site.environment, "FEDCAT_PRIVATE_ADDRESSES": "yes"})
+    try:
+        wait_for(lambda: ask(site, {"op": "usage"})["collected"], "the collection")
+        assert totals(site) == {"rice": (7, 2)}
+    finally:
+        assert site.stop(harvester) == 0
