@@ -1,5 +1,6 @@
 #include "node/source/description.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -167,11 +168,33 @@ struct catalog_value *node_source_description_column(const struct catalog_value 
 	return merged;
 }
 
+static void add_cells(struct node_source_description *to, const struct catalog_reader_fact *fact)
+{
+	struct catalog_value *cells;
+	char line[24];
+
+	if (fact->line == 0) {
+		catalog_value_free(to->top);
+		to->top = catalog_map_check(&to->error, catalog_value_new_map());
+	}
+	if (fact->line == 0 || to->top == NULL ||
+	    catalog_value_count(to->top) == NODE_SOURCE_DESCRIPTION_ROWS_MAX)
+		return;
+	(void)snprintf(line, sizeof line, "%" PRIu64, fact->line); /* it fits */
+	cells = catalog_value_take(to->top, line);
+	cells = cells != NULL ? cells : catalog_value_new_list();
+	for (size_t i = 0; i < fact->value_count &&
+			   catalog_value_count(cells) < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX;
+	     i++)
+		catalog_map_push(&to->error, cells, catalog_value_new_string(fact->values[i].text));
+	catalog_map_put(&to->error, to->top, line, cells);
+}
+
 void node_source_description_add(void *description, const struct catalog_reader_fact *fact)
 {
 	struct node_source_description *to = description;
 	const char *name = fact->name != NULL ? fact->name : "";
-	struct catalog_value *sheet;
+	struct catalog_value *sheet, *column;
 
 	begin(to);
 	to->unclear += fact->unclear;
@@ -194,9 +217,19 @@ void node_source_description_add(void *description, const struct catalog_reader_
 			catalog_map_put(&to->error, to->map, "heading_row",
 					catalog_value_new_int((int64_t)fact->line));
 		set(to, "sheet", name);
+		to->tables++;
 		(void)snprintf(to->sheet, sizeof to->sheet, "%s", name); /* it fits */
 		break;
-	case CATALOG_READER_FACT_COLUMN: add_column(to, make_column(fact, to->sheet)); break;
+	case CATALOG_READER_FACT_COLUMN:
+		column = make_column(fact, to->sheet);
+		if (to->tables == 1)
+			catalog_map_count(&column, "position", fact->line);
+		add_column(to, column);
+		break;
+	case CATALOG_READER_FACT_ROW:
+		if (to->tables == 0)
+			add_cells(to, fact);
+		break;
 	case CATALOG_READER_FACT_DATES:
 	case CATALOG_READER_FACT_KIND_COUNT: break;
 	}
@@ -210,6 +243,8 @@ struct catalog_value *node_source_description_take(struct node_source_descriptio
 	map = description->map;
 	catalog_map_value(&map, "sheets", description->sheets);
 	catalog_map_value(&map, "columns", description->columns);
+	if (description->top != NULL)
+		catalog_map_value(&map, "top", description->top);
 	catalog_map_count(&map, "more", description->more);
 	catalog_map_count(&map, "unclear", description->unclear & INT64_MAX);
 	if (description->error != 0)

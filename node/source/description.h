@@ -6,12 +6,14 @@
  *   sheets             [{name, hidden, key}]
  *   sheet              the first sheet that was read
  *   heading_row        of the first table; absent if it has none
+ *   top                {line: [cell]}: the first rows of that table
  *   columns            [{name, key, sheet, target, language, samples, values, more_values, mapped,
  *                      guessed, hidden, internal, release, withholds, may_withdraw, groups_files,
- *                      groups_datasets, order, unclear}]
+ *                      groups_datasets, order, unclear, position}]
  *   more               the number of columns beyond NODE_SOURCE_DESCRIPTION_COLUMNS_MAX
  *   unclear            the number of dates that were omitted because their order is unknown
  *
+ * Only columns of the first table have a position, from 1.
  * A column's key is its name in a layout.  Its target is a property, "extra" or "omit"; its order
  * is "day", "month", "year" or "unclear", or absent.  Its values are [{value, rows, verdict}],
  * where
@@ -26,12 +28,13 @@
 
 #define NODE_SOURCE_DESCRIPTION_COLUMNS_MAX 500
 #define NODE_SOURCE_DESCRIPTION_SHEETS_MAX  1000
+#define NODE_SOURCE_DESCRIPTION_ROWS_MAX    30
 
 /* {0} is empty. */
 struct node_source_description {
-	struct catalog_value *map, *sheets, *columns;
+	struct catalog_value *map, *sheets, *columns, *top;
 	char sheet[256]; /* of the current table */
-	uint64_t more, unclear;
+	uint64_t more, unclear, tables;
 	int error;
 };
 

@@ -23,6 +23,9 @@ enum catalog_reader_fact_kind {
 	CATALOG_READER_FACT_SHEET,    /* name, is_hidden, key; for each sheet of a workbook */
 	CATALOG_READER_FACT_TABLE,    /* name: its sheet, or ""; line; its columns follow */
 	CATALOG_READER_FACT_COLUMN,   /* name: its heading; all members */
+	/* line, values: cells of one of the first rows of the next table.  A wide row takes
+	 * several facts.  Line 0 comes before the first row. */
+	CATALOG_READER_FACT_ROW,
 	CATALOG_READER_FACT_KIND_COUNT
 };
 
@@ -68,7 +71,7 @@ struct catalog_reader_fact {
 	const char *samples[CATALOG_READER_FACT_SAMPLES]; /* the first distinct values */
 	/* A column's name in a layout.  Sheets that may be proposed together have the same key. */
 	const char *key;
-	uint64_t line; /* of the heading row; 0 if there is none */
+	uint64_t line; /* of the heading row, 0 if there is none; or a column's position from 1 */
 	/* Some rows with the same value seem to be the files of a dataset, or different datasets.
 	 */
 	bool groups_files, groups_datasets;

@@ -17,6 +17,7 @@
 #define SAMPLE_BYTES     CATALOG_READER_FACT_SAMPLE_BYTES
 #define DISTINCT_ROWS    100  /* after these, only columns without any sample are looked at */
 #define REFUSED_ROWS_MAX 1000 /* that are read for the samples of a refused table */
+#define TOP_ROWS         (CATALOG_READER_HEADING_ROWS_MAX + 4)
 
 struct catalog_reader_describe {
 	size_t column_count, row_count;
@@ -175,6 +176,7 @@ static void describe_column(const struct catalog_reader_columns *columns,
 				    : "",
 		.is_mapped = column->is_mapped && !column->is_unlisted,
 		.key = column->key,
+		.line = (uint64_t)(column - columns->columns) + 1,
 		.is_internal = column->is_internal,
 		.groups_files = column->groups_files,
 		.groups_datasets = column->groups_datasets,
@@ -194,6 +196,40 @@ static void describe_column(const struct catalog_reader_columns *columns,
 	for (size_t i = 0; i < samples->count; i++)
 		fact.samples[i] = samples->texts[i];
 	options->described(options->described_arg, &fact);
+}
+
+static void describe_cells(const struct catalog_reader_row *row,
+			   const struct catalog_reader_options *options)
+{
+	struct catalog_reader_fact fact = {.kind = CATALOG_READER_FACT_ROW, .line = row->line};
+	char texts[CATALOG_READER_FACT_VALUES][SAMPLE_BYTES], room[32];
+	size_t count = catalog_value_count(row->cells);
+
+	for (size_t i = 0; i < count; i++) {
+		const char *text = catalog_reader_columns_cell(row->cells, i, room);
+
+		catalog_reader_excerpt(text != NULL ? text : "", texts[fact.value_count],
+				       SAMPLE_BYTES);
+		fact.values[fact.value_count].text = texts[fact.value_count];
+		if (++fact.value_count == CATALOG_READER_FACT_VALUES || i + 1 == count) {
+			options->described(options->described_arg, &fact);
+			fact.value_count = 0;
+		}
+	}
+}
+
+void catalog_reader_describe_top(const struct catalog_reader_rows *rows,
+				 const struct catalog_reader_options *options)
+{
+	struct catalog_reader_row row;
+
+	if (options->described == NULL || rows->rewind(rows->arg) != 0)
+		return;
+	options->described(options->described_arg,
+			   &(struct catalog_reader_fact){.kind = CATALOG_READER_FACT_ROW});
+	for (size_t count = 0; count < TOP_ROWS && rows->next(rows->arg, &row) == 0; count++)
+		if (row.cells != NULL && !catalog_reader_annotation_is_empty(row.cells))
+			describe_cells(&row, options);
 }
 
 void catalog_reader_describe_table(const struct catalog_reader_describe *samples,
@@ -280,6 +316,7 @@ bool catalog_reader_describe_refused(const struct catalog_reader_rows *rows, con
 			return false;
 		chosen.heading_row = (unsigned)top.rows[header].line;
 	}
+	catalog_reader_describe_top(rows, options);
 	r = catalog_reader_heading_chosen(rows, &chosen, &columns);
 	if (r == 0)
 		r = catalog_reader_describe_new(options, columns->count, &samples);

@@ -20,6 +20,10 @@ void catalog_reader_describe_row(struct catalog_reader_describe *samples,
 void catalog_reader_describe_values(struct catalog_reader_describe *samples,
 				    const struct catalog_value *cells, bool counts_empty);
 
+/* Report the first rows, if options->described is set.  The caller must rewind afterwards. */
+void catalog_reader_describe_top(const struct catalog_reader_rows *rows,
+				 const struct catalog_reader_options *options);
+
 /* Report a table and its columns.  samples and sheet may be NULL. */
 void catalog_reader_describe_table(const struct catalog_reader_describe *samples,
 				   const struct catalog_reader_columns *columns, const char *sheet,

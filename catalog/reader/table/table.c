@@ -581,6 +581,8 @@ static int read_table(struct table *table)
 	table->foot = (struct catalog_reader_footer){0};
 	catalog_value_free(table->above);
 	table->above = NULL;
+	if (table->sink->count == 0)
+		catalog_reader_describe_top(table->rows, table->options);
 	r = look(table);
 	if (r == 0) {
 		r = catalog_reader_layout_check(table, table->error);

@@ -22,7 +22,7 @@ static void on_fact(void *arg, const struct catalog_reader_fact *fact)
 	struct catalog_buffer *facts = &((struct result *)arg)->facts;
 	int r;
 
-	if (fact->kind == CATALOG_READER_FACT_TABLE)
+	if (fact->kind == CATALOG_READER_FACT_TABLE || fact->kind == CATALOG_READER_FACT_ROW)
 		return;
 	r = catalog_buffer_print(facts, "%s", fact->name != NULL ? fact->name : "dates");
 	if (fact->kind == CATALOG_READER_FACT_COLUMN)
