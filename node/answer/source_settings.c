@@ -69,6 +69,8 @@ static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {
 	{"accepted", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"added", CATALOG_VALUE_LIST, OPTIONAL, 0},
 	{"retired", CATALOG_VALUE_LIST, OPTIONAL, 0},
+	{"empty", CATALOG_VALUE_LIST, OPTIONAL, 0},
+	{"lost", CATALOG_VALUE_LIST, OPTIONAL, 0},
 	{"positions", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"several", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"grouped", CATALOG_VALUE_BOOL, OPTIONAL, 0},
@@ -129,6 +131,8 @@ static int check_layout(const struct catalog_value *layout, struct node_error *e
 			are_texts(catalog_value_get(layout, "sheets")) &&
 			are_texts(catalog_value_get(layout, "known_sheets")) &&
 			are_texts(catalog_value_get(layout, "retired")) &&
+			are_texts(catalog_value_get(layout, "empty")) &&
+			are_texts(catalog_value_get(layout, "lost")) &&
 			are_texts(catalog_value_get(accepted, "public")) &&
 			are_texts(catalog_value_get(accepted, "private")) &&
 			are_texts(catalog_value_get(visibility, "public")) &&

@@ -128,6 +128,30 @@ static int set_member(struct catalog_value *map, const char *name, const char *i
 	return r;
 }
 
+int node_layout_set_listed(struct catalog_value *layout, const char *list, const char *item,
+			   bool is_listed)
+{
+	int r = set_member(layout, list, item, is_listed);
+
+	if (catalog_value_count(catalog_value_get(layout, list)) == 0)
+		catalog_value_free(catalog_value_take(layout, list));
+	return r;
+}
+
+bool node_layout_gives(const struct catalog_value *layout, const char *property)
+{
+	const struct catalog_value *columns = catalog_value_get(layout, "columns");
+	size_t len = strlen(property);
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const char *target = text_at(columns, i, NULL);
+
+		if (strcspn(target, "@") == len && strncmp(target, property, len) == 0)
+			return true;
+	}
+	return false;
+}
+
 const char *node_layout_target(const struct catalog_value *layout, const char *heading)
 {
 	char key[KEY_BYTES];
@@ -255,6 +279,8 @@ int node_layout_set_column(struct catalog_value *layout, const char *heading, co
 			&r, columns, key,
 			catalog_value_new_string(is_visibility || is_none ? "omit" : target));
 	catalog_map_put(&r, layout, "columns", columns);
+	if (r == 0 && contains(layout, "empty", key))
+		r = node_layout_set_listed(layout, "empty", key, false);
 	if (r == 0 && is_visibility)
 		r = node_layout_set_visibility(layout, key);
 	if (r == 0 && is_none && text_is(catalog_value_get(layout, "visibility"), "column", key))
@@ -541,6 +567,7 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 	const struct catalog_value *accepted = catalog_value_get(layout, "accepted");
 	const struct catalog_value *added = catalog_value_get(layout, "added");
 	const struct catalog_value *retired = catalog_value_get(layout, "retired");
+	const struct catalog_value *empty = catalog_value_get(layout, "empty");
 	struct catalog_buffer *texts = &storage->texts;
 	size_t count = catalog_value_count(columns);
 	const char *cursor, *sheets, *known_sheets;
@@ -557,6 +584,10 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 		return -ENOMEM;
 	for (size_t i = 0; i < catalog_value_count(added); i++)
 		if (catalog_buffer_print(texts, "?%s\n", text_at(added, i, NULL)) != 0)
+			return -ENOMEM;
+	for (size_t i = 0; i < catalog_value_count(empty); i++)
+		if (text_is(columns, text_at(empty, i, NULL), "omit") &&
+		    catalog_buffer_print(texts, "?%s\n", text_at(empty, i, NULL)) != 0)
 			return -ENOMEM;
 	for (size_t i = 0; i < catalog_value_count(retired); i++)
 		if (catalog_buffer_print(texts, "!%s\n", text_at(retired, i, NULL)) != 0)

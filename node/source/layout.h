@@ -13,6 +13,10 @@
  *                reader receives them as "?KEY" in hold_columns
  *   retired      [KEY]: gave terms or withheld rows, and have no successor.  While one is missing,
  *                a new heading stops the run.  The reader receives them as "!KEY"
+ *   empty        [KEY]: had no values, so the editor asks when they get one.  The omitted ones hold
+ *                rows as `added` columns do
+ *   lost         [property]: its column of terms or access has gone.  Until a column or default
+ *                gives it, listings keep their values and new rows are held
  *   positions    {KEY: its index when the last column was added}
  *   several      true: the input has several tables, each of which may lack columns
  *   open         true: unlisted columns are read as by plain `publish`
@@ -64,6 +68,13 @@ int node_layout_replace(struct catalog_value *layout, const struct catalog_value
 
 /* Add to `retired` the columns that restrict in stored, but no longer in layout. */
 int node_layout_retire(struct catalog_value *layout, const struct catalog_value *stored);
+
+/* Add an item to `empty` or `lost`, or remove it.  A list without items is dropped. */
+int node_layout_set_listed(struct catalog_value *layout, const char *list, const char *item,
+			   bool is_listed);
+
+/* Whether a column gives a property, in any language. */
+bool node_layout_gives(const struct catalog_value *layout, const char *property);
 
 /* Whether a layout omits a column or withholds rows. */
 bool node_layout_withholds(const struct catalog_value *layout);

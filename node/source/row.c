@@ -363,7 +363,7 @@ bool node_source_row_is_held(const struct node_source_waiting *waiting)
 {
 	return waiting->reason != NULL &&
 	       catalog_one_of_words(waiting->reason,
-				    "like_erased like_withheld duplicate replaced");
+				    "like_erased like_withheld duplicate replaced no_terms");
 }
 
 /* In a queue, an empty id introduces it. */

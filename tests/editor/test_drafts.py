@@ -202,7 +202,7 @@ def test_aliases_prefixes_and_doubts(e: Engine) -> None:
     draft = e.upload(table("r1,Rice,Yields of rice,no", "r2,Rice,Yields of rice,no"))
     assert e.outcomes(draft) == {name: "changed", "r2": "new"}
     assert e.publish(draft) == PUBLISHED
-    assert e.publish(e.upload(plain(*"abc"), source={"name": "p"})) == PUBLISHED
+    assert e.publish(e.upload(plain(*"abc"), source={"name": "p", "prefix": "p-"})) == PUBLISHED
     assert e.outcomes(e.upload(plain(*"ab"), source={"name": "p"})) == {
         "p-a": "unchanged", "p-b": "unchanged", "p-c": "missing"}
     assert e.outcomes(e.upload(plain(*"abc"))).items() >= dict.fromkeys("abc", "left-out").items()

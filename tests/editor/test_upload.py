@@ -11,7 +11,7 @@ import zipfile
 from xml.sax.saxutils import escape
 
 from client import Browser, Page, Site, wait_for
-from uploading import listings, publish, review, settle, upload
+from uploading import columns, listings, publish, review, settle, upload
 
 TABLE = ("Identifier;Title;Issued;Regal;Bemerkung X;Publish\n"
          "wells;Wells <b>;03/04/2019;Kisumu;ask Omar;yes\n"
@@ -21,16 +21,17 @@ TABLE = ("Identifier;Title;Issued;Regal;Bemerkung X;Publish\n"
 
 def field(page: Page, heading: str, name: str = "use") -> str:
     """The name of a field of the column with this heading."""
-    label = next(label for label in page.all("label") if label.text == heading)
+    label = next(label for label in columns(page).all("label") if label.attrs.get("for", "").startswith("use-")
+                 and (label.text == heading or f"“{heading}”" in label.text))
     return label.attrs["for"].replace("use", name)
 
 
 def use(page: Page, heading: str) -> str:
-    return page.form("review").fields[field(page, heading)]
+    return columns(page).form("review").fields[field(page, heading)]
 
 
 def doubtful(page: Page) -> list[str]:
-    return [row.all("label")[0].text for row in page.all("tr.doubtful")]
+    return [head.all(".column-name")[0].text for head in columns(page).all("th.doubt")]
 
 
 def workbook(sheets: dict[str, list[list[str]]]) -> bytes:
@@ -65,8 +66,9 @@ def test_columns(site: Site, amina: Browser) -> None:
     assert [use(page, name) for name in ("Title", "Issued", "Regal")] == ["title", "issued", "omit"]
     assert doubtful(page) == ["Issued", "Regal", "Bemerkung X"], page
     assert "3 dates will be left out" in page.text and "decides which rows are public" in page.text, page
-    for values in ({field(page, "Regal"): "nothing"}, {"encoding": "x"}, {"date_order": "x"}, {"prefix": "a b"}):
+    for values in ({field(page, "Regal"): "nothing"}, {"encoding": "x"}, {"date_order": "x"}):
         assert page.submit("review", values).status == 400, values
+    assert amina.post(page.path, [*page.form("review").pairs, ("prefix", "a b")]).status == 400
 
     page = settle(page.submit("columns", {
         field(page, "Regal"): "spatial",
@@ -78,7 +80,7 @@ def test_columns(site: Site, amina: Browser) -> None:
     assert found["wells"]["issued"] == "2019-04-03" and list(found["wells"]["title"]) == ["fr"], found
     assert "Kisumu" in json.dumps(found["wells"]["spatial"]) and "Omar" not in json.dumps(found), found
 
-    page = upload(amina, "next year.csv", TABLE)
+    page = columns(upload(amina, "next year.csv", TABLE))
     assert use(page, "Regal") == "spatial" and page.form("review").fields["date_order"] == "day-first", page
     assert doubtful(page) == [], page
     page = settle(page.submit("columns", {field(page, "Regal"): "extra"}))
@@ -87,7 +89,7 @@ def test_columns(site: Site, amina: Browser) -> None:
 
 
 def test_looking_changes_nothing(site: Site, amina: Browser) -> None:
-    page = upload(amina, "list.csv", TABLE)
+    page = columns(upload(amina, "list.csv", TABLE))
     meta = site.dir / "editor" / review(page).path.lstrip("/") / "draft.json"
     before = meta.read_bytes()
     review(site.sign_in("brian").get(page.url))
@@ -124,8 +126,8 @@ def test_sheets(_: Site, amina: Browser) -> None:
     assert "encoding" not in page.form("review").fields, page
     assert "Current" in (page := settle(page.submit("review", {"sheet": "Now"}))).text
     publish(review(page))
-    assert "Current" in upload(amina, "b.ods", workbook({"2019": first, "Now": second})).text
-    assert "Old" in upload(amina, "c.ods", workbook({"2019": first})).text
+    assert "Current" in columns(upload(amina, "b.ods", workbook({"2019": first, "Now": second}))).text
+    assert "Old" in columns(upload(amina, "c.ods", workbook({"2019": first}))).text
 
 
 def test_values_of_all_sheets(_: Site, amina: Browser) -> None:
@@ -168,9 +170,26 @@ def test_heading_row(site: Site, amina: Browser) -> None:
     page = upload(amina, "bare.csv", b"Anvils,https://example.org/anvils\nForges,https://example.org/forges\n")
     assert page.form("/columns").submit({"heading_row": "0"}).status == 400
     page = settle(page.form("/columns").submit({"no_heading_row": "yes"}))
+    assert page.form("review").fields["headings"] == "none", page
     assert use(page, "Column 1") == "title", page
     publish(review(page))
     assert {"Anvils", "Forges"} <= {listing["title"].get("und") for listing in listings(site).values()}
+
+
+def test_grid(site: Site, amina: Browser) -> None:
+    page = upload(amina, "mills.csv", b"Name,Summary\nTitle,Description\nMills,By the river\n")
+    assert [[cell.text for cell in row.all("td")] for row in page.all("tbody")[0].all("tr")] == [
+        ["Name", "Summary"], ["Title", "Description"], ["Mills", "By the river"]], page
+    page = settle(page.submit("review", {"headings": "1"}))
+    assert page.form("review").fields["headings"] == "1" and use(page, "Summary") == "description", page
+    page = settle(page.submit("review", {"headings": "2"}))
+    assert page.form("review").fields["headings"] == "2" and use(page, "Description") == "description", page
+    publish(review(page))
+    found = [listing["title"].get("und") for listing in listings(site).values()]
+    assert "Mills" in found and "Title" not in found, found
+
+    wide = ",".join(f"Zz{i}" for i in range(45)) + ",Title\n" + "x," * 45 + "Sluices\n"
+    assert upload(amina, "wide.csv", wide.encode()).all("tbody")[0].all("tr")[1].all("td")[0].text == "Sluices"
 
 
 def test_encoding(_: Site, amina: Browser) -> None:
@@ -179,15 +198,15 @@ def test_encoding(_: Site, amina: Browser) -> None:
     assert "Café" in page.text, page
     assert "Cafй" in (page := settle(page.submit("review", {"encoding": "windows-1251"}))).text
     publish(review(page))
-    assert "Cafй" in upload(amina, "b.csv", text.encode("cp1252")).text
-    assert "Café" in upload(amina, "c.csv", text.encode()).text
+    assert "Cafй" in columns(upload(amina, "b.csv", text.encode("cp1252"))).text
+    assert "Café" in columns(upload(amina, "c.csv", text.encode())).text
 
 
 def test_without_columns(_: Site, amina: Browser) -> None:
     dataset = {"identifier": "rice", "title": "Rice"}
     page = upload(amina, "data.json", json.dumps({"dataset": [dataset]}).encode())
     assert page.path.count("/") == 2, page
-    review(page.click("Columns and settings"), {"language": "en"})
+    review(page, {"language": "en"})
     page = upload(amina, "data.json", json.dumps({"dataset": [{**dataset, "issued": "03/04/2019"}]}).encode())
     assert "1 date will be left out" in page.text, page
 

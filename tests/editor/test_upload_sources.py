@@ -2,20 +2,21 @@
 """Later uploads: the suggested source, its layout, and the adoption of listings without a source."""
 import hashlib
 import json
+import re
 import sys
 
 sys.dont_write_bytecode = True
 from client import Browser, Page, Site  # noqa: E402
 from test_source_requests import call  # noqa: E402
 from test_upload import doubtful, field, use, workbook  # noqa: E402
-from uploading import listings, publish, review, settle, upload  # noqa: E402
+from uploading import columns, listings, publish, review, settle, upload  # noqa: E402
 
 HEALTH = b"ID,Title,Description,Keywords\n1,Clinics,All clinics,gossip\n2,Budget,Health budget,gossip\n"
 ROADS = b"ID,Title,Description,Keywords\n1,Bridges,All bridges,steel\n2,Budget,Road budget,money\n"
 
 
 def value(page: Page, name: str) -> str:
-    return page.form("review").fields[name]
+    return columns(page).form("review").fields[name]
 
 
 def box(page: Page, cell: str, kind: str = "public") -> str:
@@ -28,30 +29,37 @@ def titles(site: Site) -> dict[str, str]:
     return {name: next(iter(listing["title"].values())) for name, listing in listings(site).items()}
 
 
+def prefix(site: Site, name: str) -> str:
+    found: str = call(site, "source-list", name=name)["sources"][0]["prefix"]
+    assert re.fullmatch(r"[a-z]\d[a-z]\d-", found), found
+    return found
+
+
 def test_same_template(site: Site, amina: Browser) -> None:
     publish(review(upload(amina, "list.csv", HEALTH), {"use-3": "omit", "language": "fr"}))
     page = upload(amina, "list.csv", ROADS)
     assert [value(page, name) for name in ("source", "language", "use-3")] == ["+", "", "omit"], page
-    assert value(page, "prefix") == "list-2-", page
+    assert "prefix" not in page.form("review").fields, page
     publish(review(page, {"use-3": "keyword", "title": "Roads"}))
-    assert titles(site) == {"1": "Clinics", "2": "Budget", "list-2-1": "Bridges", "list-2-2": "Budget"}
+    roads = [prefix(site, "roads") + number for number in "12"]
+    assert titles(site) == {"1": "Clinics", "2": "Budget", roads[0]: "Bridges", roads[1]: "Budget"}
     assert value(upload(amina, "list.csv", ROADS), "source") == "roads"
 
     site.fedcat("withdraw", "2", "--erase", "--reason", "Personal data")
     page = upload(amina, "May.csv", HEALTH + b"3,Beds,All beds,gossip\n")
     assert [value(page, name) for name in ("source", "language")] == ["list", "fr"], page
     publish(review(page))
-    assert sorted(found := listings(site)) == ["1", "3", "list-2-1", "list-2-2"] and "gossip" not in str(found), found
+    assert sorted(found := listings(site)) == ["1", "3", *roads] and "gossip" not in str(found), found
 
     other = b"ID,Title\n1,Tunnels\n"
     page = settle(amina.get("/upload?source=roads").submit("Upload", files={"file": ("x.csv", other)}))
     assert value(page, "source") == "roads", page
-    publish(review(settle(page.submit("review", {"source": "+"}))))
-    assert titles(site)["x-1"] == "Tunnels"
+    publish(review(settle(columns(page).submit("review", {"source": "+"}))))
+    assert titles(site)[prefix(site, "x") + "1"] == "Tunnels"
 
     site.fedcat("source", "remove", "roads")
     publish(review(upload(amina, "again.csv", ROADS)))
-    assert sorted(listings(site)) == ["1", "3", "list-2-1", "list-2-2", "x-1"]
+    assert sorted(listings(site)) == sorted(["1", "3", *roads, prefix(site, "x") + "1"])
 
 
 def test_few_known_rows(site: Site, amina: Browser) -> None:
@@ -118,13 +126,14 @@ def test_changing_file(site: Site, amina: Browser) -> None:
     publish(review(page, {box(page, "amber", "private"): "yes"}), {"number": "1"})
     assert titles(site) == {"1": "Wells"}
 
-    for heading, repair in (("ID", {"use-0": "identifier"}), ("ID", {"without": "id"}), ("Title", {"use-1": "title"}),
-                            ("Ampel", {"visibility": "zzz"})):
-        page = settle(upload(amina, "d.csv", table.replace(heading.encode(), b"Zzz")).submit("review"))
-        assert "A column is missing" in page.text and heading.lower() in page.all(".error-summary")[0].text, page
+    for heading, name, choice, repair in (("ID", "use-0", "identifier", {}), ("Title", "use-1", "title", {}),
+                                          ("ID", "use-0", "identifier", {"use-0": "omit"}),
+                                          ("Ampel", "visibility", "zzz", {})):
+        page = upload(amina, "d.csv", table.replace(heading.encode(), b"Zzz"))
+        assert value(page, name) == choice and amina.get(page.path.removesuffix("/columns")).path == page.path, page
         page = settle(page.submit("columns", repair))
         assert not page.all(".error-summary") and value(page, "source") == "a", page
-    page = settle(upload(amina, "e.csv", table).submit("review", {"use-0": "omit", "use-3": "identifier"}))
+    page = review(upload(amina, "e.csv", table), {"use-0": "omit", "use-3": "identifier"})
     publish(page)
     assert titles(site) == {"1": "Wells"}
 
@@ -133,7 +142,7 @@ def test_renamed_columns(site: Site, amina: Browser) -> None:
     rows = b"\n1,Wells,Deep,Restricted\n"
     publish(review(upload(amina, "a.csv", b"ID,Title,Description,Access" + rows)))
     page = upload(amina, "a.csv", b"ID,Title,Zzz,Access level" + rows + b"2,Staff,Names,Restricted\n")
-    assert "A column is missing" in page.text, page
+    assert "Does “Zzz” replace “Description”?" in page.text, page
     assert [value(page, "use-2"), value(page, "use-3")] == ["description", "accessRights"], page
     publish(review(page))
     assert listings(site)["2"]["accessRights"] == listings(site)["1"]["accessRights"]
@@ -144,6 +153,44 @@ def test_renamed_columns(site: Site, amina: Browser) -> None:
     publish(review(upload(amina, "a.csv", moved)))
     page = upload(amina, "a.csv", moved.replace(b"Access level", b"Www"))
     assert value(page, "use-4") == "accessRights", page
+
+
+def test_routine_update(site: Site, amina: Browser) -> None:
+    """After the file is chosen, there are two clicks, also if none of its rows is known."""
+    page = upload(amina, "May.csv", HEALTH)
+    licence = "https://creativecommons.org/licenses/by/4.0/"
+    publish(review(page, {"license": licence, "email": "desk@example.org"}))
+    table = b"ID,Title,Description,Keywords\n3,Beds,All beds,wards\n"
+    page = settle(amina.get("/upload?source=may").submit("Upload and continue", files={"file": ("June.csv", table)}))
+    assert not page.path.endswith("/columns"), page
+    publish(page)
+    assert [(one["license"], one["contact"]) for one in listings(site).values()] == [
+        (licence, [{"email": "desk@example.org"}])] * 3
+
+
+def test_empty_columns(site: Site, amina: Browser) -> None:
+    head = b"ID,Title,Description,Zzz,Contact email,Confidential\n"
+    page = upload(amina, "a.csv", head + b"1,Wells,Deep,,,\n")
+    assert [name.text for name in page.all(".column-name")] == ["Title", "ID", "Description"], page
+    publish(review(page))
+    assert not upload(amina, "a.csv", head + b"1,Wells,Deeper,,,\n").path.endswith("/columns")
+
+    table = head + b"1,Wells,Deep,No resale,desk@example.org,\n"
+    page = upload(amina, "a.csv", table)
+    assert doubtful(page) == ["Zzz", "Contact email"] and "It used to be empty" in page.text, page
+    publish(review(page))
+    assert "resale" not in str(listings(site))
+    assert doubtful(page := upload(amina, "a.csv", table)) == ["Zzz"], page
+    publish(review(page, {"use-3": "rights"}))
+    assert listings(site)["1"]["rights"] == {"und": "No resale"}
+    assert not upload(amina, "a.csv", table).path.endswith("/columns")
+    publish(review(upload(amina, "a.csv", table + b"2,Staff,Names,,,yes\n")))
+    assert titles(site) == {"1": "Wells"}
+
+    table = b"ID,Title,Zzz,Contact email,Confidential\n1,Wells,No resale,desk@example.org,\n"
+    assert "“Description” is no longer in the file" in (page := upload(amina, "a.csv", table)).text, page
+    publish(review(page))
+    assert not upload(amina, "a.csv", table).path.endswith("/columns")
 
 
 def test_categories(site: Site, amina: Browser) -> None:
@@ -180,9 +227,9 @@ def test_first_choices(site: Site, amina: Browser) -> None:
     assert review(upload(amina, "a.csv", b"ID,Title,Ampel\n8,Roads,green\n")).all("#unrelated")
 
     page = upload(amina, "b.csv", b"ID,Zzz,Yyy\n1,Mines,x\n")
-    assert "Select the title column" in page.text and value(page, "prefix") == "b-", page
+    assert "Select the title column" in page.text, page
     publish(review(page, {"use-1": "title", "title": "Mining"}))
-    assert titles(site) == {"1": "Wells", "b-1": "Mines"}
+    assert titles(site) == {"1": "Wells", prefix(site, "mining") + "1": "Mines"}
 
     north, south = ("ID,Title\n" + "".join(f"{name}{i},{name} {i}\n" for i in range(50)) for name in ("north", "south"))
     publish(review(upload(amina, "data.csv", north.encode())))
@@ -233,7 +280,7 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
 
     book = workbook({name: [["Title", "Description"], [name + "-row", name]] for name in ("North", "South")})
     publish(review(settle(upload(amina, "a.ods", book).submit("review", {"sheet": "all"}))))
-    assert "South-row" in upload(amina, "b.ods", book).text
+    assert "South-row" in columns(upload(amina, "b.ods", book)).text
     book = workbook({name: [["Title", heading], [name + "-row", name]]
                      for name, heading in (("East", "Description"), ("West", "Keywords"))})
     assert "West-row" not in upload(amina, "c.ods", book).text
@@ -244,6 +291,7 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
 
 if __name__ == "__main__":
     for test in (test_same_template, test_few_known_rows, test_changing_file, test_adoption, test_known_headings,
+                 test_routine_update, test_empty_columns,
                  test_renamed_columns, test_categories, test_earlier_layout, test_held_copies,
                  test_number_of_missing_row, test_copy_of_deleted_row, test_first_choices, test_sheets_and_open_drafts):
         print(test.__name__, flush=True)

@@ -19,10 +19,15 @@ def upload(browser: Browser, name: str, content: bytes) -> Page:
     return settle(browser.get("/upload").submit("Upload and continue", files={"file": (name, content)}))
 
 
+def columns(page: Page) -> Page:
+    """Open the columns of an upload, which are skipped if nothing is new."""
+    return page if page.path.endswith("/columns") else settle(page.browser.get(page.path + "/columns"))
+
+
 def review(page: Page, values: dict[str, str] | None = None) -> Page:
-    """Go on to the review, unless page is that already."""
-    if page.path.endswith("/columns"):
-        page = settle(page.submit("review", values))
+    """Go on to the review, unless page is that already and no column is to change."""
+    if values or page.path.endswith("/columns"):
+        page = settle(columns(page).submit("review", values))
     assert page.path.split("/")[-2] == "drafts", page
     return page
 

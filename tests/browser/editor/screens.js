@@ -66,8 +66,8 @@ async function admit(user) {
 	await user.setPassword(PASSWORD);
 	await select(user, "Upload");
 	await user.upload(file);
-	await user.select("tr:has(label:has-text('Terms')) select", "Licence");
-	await user.select("tr:has(label:has-text('Officer')) select", "Do not publish");
+	await user.select(":is(th, .field):has(> label[for^=use-]:has-text('Terms')) select", "Licence");
+	await user.select(":is(th, .field):has(> label[for^=use-]:has-text('Officer')) select", "Do not publish");
 	await user.select("#date_order", "day-first");
 	await user.select("#language", "English");
 	await take(user, "columns", 1680);

@@ -16,7 +16,8 @@ const RESULT = ".result";
 async function prepare(user, editor, file) {
 	await user.page.goto(`${editor}/upload`);
 	await user.upload(file);
-	await user.press("button[value=review]");
+	await user.page.waitForURL((url) => /\/drafts\/\w+(\/columns)?$/.test(url.pathname));
+	if (user.page.url().includes("/columns")) await user.press("button[value=review]");
 	await user.find("#decision").waitFor();
 	return user.page.url().replace(/\?.*/, "");
 }

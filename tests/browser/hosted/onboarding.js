@@ -198,7 +198,12 @@ async function earlyDrafts({ federation, name, device, see }) {
 		assert.equal(await digest(), reviewed);
 		await publish(user);
 	}
-	for (const id of ["lakes-chilwa", "rivers-shire", "malombe"]) assert((await alpha.json("show", `${name}/${id}`)).verified);
+	const ids = ["malombe"];
+	for (const [source, id] of [["lakes", "chilwa"], ["rivers", "shire"]]) {
+		await user.page.goto(`${editor}/sources/${source}`);
+		ids.push(await user.page.locator("main code", { hasText: /^\w{4}-$/ }).first().textContent() + id);
+	}
+	for (const id of ids) assert((await alpha.json("show", `${name}/${id}`)).verified);
 	await user.page.goto(`${editor}/sources`);
 	await user.find("a[href$='/sources/lakes']").first().waitFor();
 	assert.deepEqual((await alpha.json("source")).sources, []);

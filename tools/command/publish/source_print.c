@@ -178,6 +178,7 @@ static const char *explain_hold(const char *reason)
 		{"like_erased", "matches an erased listing"},
 		{"like_withheld", "matches a withdrawn, held or private row"},
 		{"duplicate", "matches a listing of another source"},
+		{"no_terms", "its column of terms or access has gone; add a column or a default"},
 		{"replaced", "a different dataset would inherit the edits of this id"},
 	};
 

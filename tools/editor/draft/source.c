@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/hash.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
@@ -63,18 +64,53 @@ static int load(struct editor_listings *listings, const struct catalog_value *so
 	return r;
 }
 
+void editor_draft_source_prefix(const char *salt, const char *name,
+				char ret_prefix[EDITOR_DRAFT_SOURCE_PREFIX_BYTES])
+{
+	static const char letters[] = "bcdfghjkmnpqrstvwxz";
+	const struct catalog_span texts[] = {{(const uint8_t *)salt, strlen(salt)},
+					     {(const uint8_t *)name, strlen(name)}};
+	const size_t len = EDITOR_DRAFT_SOURCE_PREFIX_BYTES - sizeof "-";
+	struct catalog_hash hash;
+
+	catalog_hash_of_parts(texts, 2, &hash);
+	for (size_t i = 0; i < len; i++) /* with digits between them, letters spell no word */
+		ret_prefix[i] = i % 2 == 0 ? letters[hash.bytes[i] % (sizeof letters - 1)]
+					   : (char)('2' + hash.bytes[i] % 8);
+	memcpy(ret_prefix + len, "-", sizeof "-");
+}
+
+void editor_draft_source_neutralise(const struct catalog_value *given,
+				    struct catalog_value **settings)
+{
+	char prefix[EDITOR_DRAFT_SOURCE_PREFIX_BYTES];
+
+	if (catalog_value_get(given, "prefix") != NULL ||
+	    catalog_value_get_count(*settings, "revision") > 0 ||
+	    catalog_value_get_text(*settings, "prefix")[0] == '\0' ||
+	    strcmp(catalog_value_get_text(*settings, "kind"), "file") != 0)
+		return;
+	editor_draft_source_prefix(catalog_value_get_text(*settings, "salt"),
+				   catalog_value_get_text(*settings, "name"), prefix);
+	catalog_map_text(settings, "prefix", prefix);
+}
+
 static int complete(struct editor_listings *listings, const struct catalog_value *given,
 		    struct catalog_value **ret_source, struct node_error *error)
 {
 	struct catalog_value *request = catalog_map_of("source", catalog_value_clone(given)),
-			     *answer = NULL;
+			     *answer = NULL, *source;
 	int r;
 
 	catalog_map_text(&request, "op", "source-set");
 	catalog_map_bool(&request, "dry", true);
 	r = editor_listings_call(listings, request, &answer, error);
+	source = r == 0 ? catalog_value_take(answer, "source") : NULL;
+	editor_draft_source_neutralise(given, &source);
 	if (r == 0)
-		r = copy_parts(catalog_value_get(answer, "source"), ret_source, error);
+		r = source != NULL ? copy_parts(source, ret_source, error)
+				   : editor_storage_fail(-ENOMEM, error);
+	catalog_value_free(source);
 	catalog_value_free(answer);
 	return r;
 }

@@ -13,6 +13,17 @@
 bool editor_draft_source_differs(const struct editor_plan_summary *summary);
 bool editor_draft_source_saves(const struct editor_plan_summary *summary);
 
+#define EDITOR_DRAFT_SOURCE_PREFIX_BYTES sizeof "abcd-"
+
+/* The id prefix for a new source.  Ids cannot be erased, so it reveals nothing of the name. */
+void editor_draft_source_prefix(const char *salt, const char *name,
+				char ret_prefix[EDITOR_DRAFT_SOURCE_PREFIX_BYTES]);
+
+/* Give that prefix to the completed settings of a new file source, if the node has chosen one.
+ * *settings is a map of catalog/base/map.h. */
+void editor_draft_source_neutralise(const struct catalog_value *given,
+				    struct catalog_value **settings);
+
 /* Have the node check and complete settings, and get the stored ones, or NULL.  Both are in the
  * form that plans have: without state, and with null for an absent part. */
 int editor_draft_source_prepare(struct editor_listings *listings, const struct catalog_value *given,

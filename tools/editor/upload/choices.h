@@ -4,6 +4,7 @@
  *
  *   source          a source's name; ":" and a prefix to adopt listings; or EDITOR_CHOICES_NEW
  *   title, prefix   of a new source
+ *   defaults        of a new source, as in its settings
  *   shown_prefix    the suggested prefix that the user accepted; it does not select a source
  *   heading_row, group, encoding, date_order, language   as in a layout; "" is automatic
  *   sheets          [name]; drafts of earlier releases have `sheet`

@@ -1,24 +1,26 @@
 #include "tools/editor/upload/columns.h"
 
-#include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/heading.h"
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/ledger/publish/prefix.h"
-#include "catalog/model/id.h"
-#include "catalog/vocabulary/reader_language.h"
+#include "catalog/reader/core/target.h"
 #include "tools/editor/http/form_choices.h"
-#include "node/source/shape.h"
+#include "node/source/layout.h"
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/menus.h"
 #include "tools/editor/upload/visibility.h"
 
-#define KEY_BYTES      (CATALOG_HEADING_BYTES_MAX + 1)
-#define NAME_BYTES_MAX 255 /* of a sheet, a column's key or a source */
+#define KEY_BYTES    (CATALOG_HEADING_BYTES_MAX + 1)
+#define GRID_COLUMNS 6 /* unless more are doubtful */
+#define GRID_ROWS    6 /* at least */
+#define ROWS_BELOW   4 /* the heading row */
 
 static const char *key_of(const struct catalog_value *column, char room[KEY_BYTES])
 {
@@ -30,15 +32,19 @@ static const char *key_of(const struct catalog_value *column, char room[KEY_BYTE
 	return room;
 }
 
-/* --- the page -------------------------------------------------------------------------------- */
-
 struct table {
 	struct node_page *page;
+	const struct catalog_value *description;
 	const struct catalog_value *chosen; /* the columns of the choices */
-	const struct catalog_value *marks, *targets, *replacements;
+	const struct catalog_value *layout, *replacements;
 	struct catalog_value *counts; /* of the columns with each key */
 	bool is_refused;              /* for lack of a title column */
-	struct node_view *list, *doubts;
+	bool is_update;               /* of a saved source */
+	struct {
+		const struct catalog_value *column;
+		bool is_doubtful, is_omitted;
+	} grid[NODE_SOURCE_DESCRIPTION_COLUMNS_MAX];
+	size_t grid_count;
 };
 
 static void add_languages(struct node_page *page, struct node_view *parent,
@@ -52,46 +58,108 @@ static void add_languages(struct node_page *page, struct node_view *parent,
 }
 
 /* Why the user should look at a column; "" if there is no reason. */
-static const char *doubt_of(const struct catalog_value *column, const char *mark, bool is_chosen)
+static const char *doubt_of(const struct catalog_value *description,
+			    const struct catalog_value *column)
 {
+	char room[KEY_BYTES];
+	const char *key = key_of(column, room);
+	const char *mark = catalog_value_get_text(catalog_value_get(description, "marks"), key);
+	const struct catalog_value *chosen =
+		catalog_value_get(catalog_value_get(description, "choices"), "columns");
+
+	if (catalog_value_get(catalog_value_get(description, "replaced"), key) != NULL)
+		return "renamed";
 	if (catalog_value_get_count(column, "unclear") > 0)
 		return "dates";
-	return is_chosen || strcmp(mark, "saved") == 0 ? "" : mark;
+	return catalog_value_get_text(chosen, key)[0] != '\0' || strcmp(mark, "saved") == 0 ||
+			       catalog_value_count(catalog_value_get(column, "samples")) == 0
+		       ? ""
+		       : mark;
 }
 
-static void add_column(const struct table *table, const struct catalog_value *column, size_t i)
+static size_t count_doubts(const struct catalog_value *description)
+{
+	const struct catalog_value *columns = catalog_value_get(description, "columns");
+	size_t count = 0;
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++)
+		count += doubt_of(description, catalog_value_at(columns, i, NULL))[0] != '\0';
+	return count;
+}
+
+static bool is_update(const struct catalog_value *description)
+{
+	return strcmp(catalog_value_get_text(catalog_value_get(description, "source"), "state"),
+		      "saved") == 0;
+}
+
+/* Whether a list of node_layout_changes() has items; true when out of memory. */
+static bool has_changes(const struct catalog_value *description, const char *list)
+{
+	struct catalog_value *changes =
+		node_layout_changes(catalog_value_get(description, "layout"), description);
+	bool has = changes == NULL || catalog_value_count(catalog_value_get(changes, list)) > 0;
+
+	catalog_value_free(changes);
+	return has;
+}
+
+bool editor_columns_has_questions(const struct catalog_value *description)
+{
+	return catalog_value_get_count(description, "unclear") > 0 ||
+	       (catalog_value_count(catalog_value_get(description, "columns")) > 0 &&
+		(!is_update(description) || count_doubts(description) > 0 ||
+		 catalog_value_count(catalog_value_get(description, "gone")) > 0 ||
+		 has_changes(description, "new_values") || has_changes(description, "new_sheets")));
+}
+
+static const char *target_of(const struct table *table, const struct catalog_value *column)
+{
+	char room[KEY_BYTES];
+	const char *target = node_layout_target(table->layout, key_of(column, room));
+
+	return target != NULL && strcmp(target, "omit") == 0
+		       ? target
+		       : catalog_value_get_text(column, "target");
+}
+
+static struct node_view *add_column(const struct table *table, struct node_view *parent,
+				    const struct catalog_value *column, size_t i)
 {
 	const struct catalog_value *samples = catalog_value_get(column, "samples");
-	char room[KEY_BYTES];
-	const char *key = key_of(column, room), *mark = catalog_value_get_text(table->marks, key);
-	bool is_chosen = catalog_value_get_text(table->chosen, key)[0] != '\0';
-	const char *target = catalog_value_get_text(column, "target"),
-		   *doubt = doubt_of(column, mark, is_chosen);
-	struct node_view *view = node_view_map(table->list, NULL), *list;
+	char room[KEY_BYTES], property[80];
+	const char *key = key_of(column, room), *target = target_of(table, column);
+	const char *doubt = doubt_of(table->description, column);
 	const char *replaced = catalog_value_get_text(table->replacements, key);
-	size_t len = strcspn(replaced, "@");
+	const char *old =
+		catalog_value_get_text(catalog_value_get(table->description, "replaced"), key);
+	struct node_view *view = node_view_map(parent, NULL), *list;
+	size_t len = strcmp(replaced, "visibility") != 0 ? strcspn(replaced, "@") : 0;
 	struct catalog_value *language =
 		replaced[len] == '@' ? catalog_value_new_string(replaced + len + 1) : NULL;
-	char property[80];
+	bool is_open = strcmp(doubt, "filled") == 0 && strcmp(target, "omit") == 0;
 
-	if (strcmp(catalog_value_get_text(table->targets, key), "omit") == 0)
-		target = "omit";
 	node_view_copy(view, column, "name sheet order hidden");
-	node_view_flag(view, "mapped", is_chosen || strcmp(mark, "saved") == 0);
 	node_view_print(view, "index", "%zu", i);
 	node_view_text(view, "key", key);
 	/* The reader accepts a doubtful title column once the user has confirmed it. */
 	node_view_text(view, "was",
-		       table->is_refused && strcmp(target, "title") == 0 ? "" : target);
+		       is_open || (table->is_refused && strcmp(target, "title") == 0) ? ""
+										      : target);
 	/* A preselected target differs from "was", so submitting the form chooses it. */
 	if (len > 0) {
 		(void)snprintf(property, sizeof property, "%.*s", (int)len, replaced);
 		target = property;
+		node_view_text(view, "old", old);
+		node_view_text(view, "old_name", node_layout_heading(table->layout, old));
 	}
-	node_view_text(view, "target", target);
+	node_view_flag(view, "gives_terms", catalog_reader_target_gives_terms(target));
+	node_view_text(view, "target", is_open ? "" : target);
 	node_view_text(view, "doubt", doubt);
-	node_view_count(view, "omitted", (int64_t)catalog_value_get_count(column, "unclear"));
-	node_view_flag(view, "chosen", is_chosen);
+	node_view_flag(view, "asks",
+		       doubt[0] != '\0' && strcmp(doubt, "dates") != 0 &&
+			       (table->is_update || catalog_value_get(column, "position") == NULL));
+	node_view_flag(view, "chosen", catalog_value_get_text(table->chosen, key)[0] != '\0');
 	node_view_flag(view, "shared", catalog_value_get_count(table->counts, key) > 1);
 	list = node_view_list(view, "samples");
 	for (size_t k = 0; k < catalog_value_count(samples); k++)
@@ -101,11 +169,86 @@ static void add_column(const struct table *table, const struct catalog_value *co
 		add_languages(table->page, view,
 			      language != NULL ? language : catalog_value_get(column, "language"));
 	catalog_value_free(language);
-	if (doubt[0] != '\0') {
-		view = node_view_map(table->doubts, NULL);
-		node_view_copy(view, column, "name");
-		node_view_print(view, "index", "%zu", i);
+	return view;
+}
+
+/* The top of the sheet, for the columns of the grid. */
+static void add_rows(const struct table *table)
+{
+	const struct catalog_value *top = catalog_value_get(table->description, "top");
+	uint64_t heading = catalog_value_get_count(table->description, "heading_row");
+	struct node_view *rows = node_view_list(table->page->view, "rows");
+
+	for (size_t i = 0, below = 0;
+	     i < catalog_value_count(top) && (i < GRID_ROWS || below < ROWS_BELOW); i++) {
+		const char *line;
+		const struct catalog_value *row = catalog_value_at(top, i, &line);
+		struct node_view *view = node_view_map(rows, NULL),
+				 *cells = node_view_list(view, "cells");
+
+		below += strtoull(line, NULL, 10) > heading;
+		node_view_text(view, "line", line);
+		node_view_flag(view, "is_heading", strtoull(line, NULL, 10) == heading);
+		for (size_t k = 0; k < table->grid_count; k++) {
+			uint64_t at =
+				catalog_value_get_count(table->grid[k].column, "position") - 1;
+
+			view = node_view_map(cells, NULL);
+			node_view_text(view, "text",
+				       at < catalog_value_count(row)
+					       ? catalog_value_text(catalog_value_at(row, at, NULL))
+					       : "");
+			node_view_flag(view, "is_doubtful", table->grid[k].is_doubtful);
+			node_view_flag(view, "is_omitted", table->grid[k].is_omitted);
+		}
 	}
+}
+
+enum rank { TITLE, DOUBTFUL, SETTLED, EMPTY };
+
+static enum rank rank_of(const struct table *table, const struct catalog_value *column)
+{
+	if (strcmp(target_of(table, column), "title") == 0)
+		return TITLE;
+	if (doubt_of(table->description, column)[0] != '\0')
+		return DOUBTFUL;
+	return catalog_value_count(catalog_value_get(column, "samples")) > 0 ? SETTLED : EMPTY;
+}
+
+/* The grid has the title, the doubtful columns and the first of the others. */
+static void place_columns(struct table *table)
+{
+	const struct catalog_value *columns = catalog_value_get(table->description, "columns");
+	struct node_view *list = node_view_list(table->page->view, "columns");
+	int64_t folded = 0;
+
+	for (enum rank rank = TITLE; rank <= EMPTY; rank++) {
+		for (size_t i = 0; i < catalog_value_count(columns); i++) {
+			const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+			bool in_grid = catalog_value_get_count(column, "position") > 0 &&
+				       (rank < SETTLED ||
+					(rank == SETTLED && table->grid_count < GRID_COLUMNS));
+			bool is_doubtful = doubt_of(table->description, column)[0] != '\0';
+			struct node_view *view;
+
+			if (rank_of(table, column) != rank)
+				continue;
+			view = add_column(table, list, column, i);
+			node_view_text(view, "place",
+				       in_grid         ? "grid"
+				       : rank == EMPTY ? "none"
+						       : "fold");
+			folded += !in_grid && rank != EMPTY && !is_doubtful;
+			if (!in_grid)
+				continue;
+			table->grid[table->grid_count].column = column;
+			table->grid[table->grid_count].is_doubtful = is_doubtful;
+			table->grid[table->grid_count++].is_omitted =
+				!is_doubtful && strcmp(target_of(table, column), "omit") == 0;
+		}
+	}
+	node_view_count(table->page->view, "folded", folded);
+	node_view_flag(table->page->view, "has_grid", table->grid_count > 0);
 }
 
 static void add_columns(struct node_page *page, const struct catalog_value *description,
@@ -114,14 +257,13 @@ static void add_columns(struct node_page *page, const struct catalog_value *desc
 	const struct catalog_value *columns = catalog_value_get(description, "columns");
 	struct table table = {
 		.page = page,
+		.description = description,
 		.chosen = catalog_value_get(choices, "columns"),
-		.marks = catalog_value_get(description, "marks"),
-		.targets = catalog_value_get(catalog_value_get(description, "layout"), "columns"),
+		.layout = catalog_value_get(description, "layout"),
 		.replacements = catalog_value_get(description, "replacements"),
 		.counts = catalog_value_new_map(),
 		.is_refused = strcmp(catalog_value_get_text(description, "problem"), "title") == 0,
-		.list = node_view_list(page->view, "columns"),
-		.doubts = node_view_list(page->view, "doubts")};
+		.is_update = is_update(description)};
 	char room[KEY_BYTES];
 
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
@@ -131,11 +273,75 @@ static void add_columns(struct node_page *page, const struct catalog_value *desc
 			&table.counts, key,
 			catalog_value_new_int(catalog_value_get_int(table.counts, key, 0) + 1));
 	}
-	for (size_t i = 0; i < catalog_value_count(columns); i++)
-		add_column(&table, catalog_value_at(columns, i, NULL), i);
+	place_columns(&table);
+	add_rows(&table);
+	node_view_count(page->view, "doubts", table.is_update ? (int64_t)count_doubts(description) : 0);
 	if (table.counts == NULL)
 		node_view_fail(page->view);
 	catalog_value_free(table.counts);
+}
+
+/* Whether a column without known gaps has one of these targets. */
+static bool gives(const struct catalog_value *description, const char *targets)
+{
+	const struct catalog_value *columns = catalog_value_get(description, "columns");
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+
+		if (catalog_one_of_words(catalog_value_get_text(column, "target"), targets) &&
+		    catalog_value_count(catalog_value_get(column, "samples")) > 0 &&
+		    catalog_values_find(catalog_value_get(column, "values"), "value", "") == NULL)
+			return true;
+	}
+	return false;
+}
+
+/* The columns that the file lacks, and the properties that its rows lack. */
+static void add_absences(struct node_view *parent, const struct catalog_value *description)
+{
+	const struct catalog_value *layout = catalog_value_get(description, "layout");
+	const struct catalog_value *missing = catalog_value_get(description, "missing");
+	const struct catalog_value *gone = catalog_value_get(description, "gone");
+	struct node_view *list = node_view_list(parent, "missing");
+	size_t answered = 0; /* by a preselected choice */
+
+	for (size_t i = 0; i < catalog_value_count(missing); i++) {
+		const char *key =
+			catalog_value_get_text(catalog_value_at(missing, i, NULL), "column");
+		const char *target = node_layout_target(layout, key);
+		bool gives_terms = target != NULL && catalog_reader_target_gives_terms(target);
+		bool is_replaced = catalog_values_contain_text(
+			catalog_value_get(description, "replaced"), key);
+		struct node_view *view = node_view_map(list, NULL);
+
+		node_view_copy(view, catalog_value_at(missing, i, NULL), "role");
+		node_view_text(view, "key", key);
+		node_view_text(view, "column", node_layout_heading(layout, key));
+		node_view_text(view, "target", target);
+		node_view_flag(view, "gives_terms", gives_terms);
+		node_view_flag(view, "is_replaced", is_replaced);
+		answered += gives_terms || is_replaced;
+	}
+	list = node_view_list(parent, "gone");
+	for (size_t i = 0; i < catalog_value_count(gone); i++)
+		node_view_text(node_view_map(list, NULL), "column",
+			       node_layout_heading(layout, catalog_value_text(catalog_value_at(
+								   gone, i, NULL))));
+	node_view_flag(parent, "is_answered",
+		       answered > 0 && answered == catalog_value_count(missing));
+	node_view_flag(
+		parent, "asks_defaults",
+		catalog_value_get(catalog_value_get(description, "choices"), "defaults") != NULL ||
+			!gives(description, "license distribution.license") ||
+			!gives(description, "contact contact.email contact.phone contact.url"));
+	node_view_flag(parent, "has_new_sheets", has_changes(description, "new_sheets"));
+	node_view_flag(parent, "asks_visibility",
+		       has_changes(description, "new_values") ||
+			       catalog_values_find(missing, "role", "visibility") != NULL ||
+			       (!is_update(description) &&
+				(catalog_value_get(layout, "visibility") != NULL ||
+				 catalog_value_get(layout, "holds") != NULL)));
 }
 
 /* A title is followed by the name if an earlier source has the same title. */
@@ -158,7 +364,6 @@ static void add_source(struct node_view *parent, const struct catalog_value *des
 	const struct catalog_value *source = catalog_value_get(description, "source");
 	const struct catalog_value *sources = catalog_value_get(description, "sources");
 	const struct catalog_value *similar = catalog_value_get(description, "similar");
-	const struct catalog_value *missing = catalog_value_get(description, "missing");
 	struct node_view *view = node_view_map(parent, "source"),
 			 *list = node_view_list(view, "sources");
 
@@ -175,10 +380,7 @@ static void add_source(struct node_view *parent, const struct catalog_value *des
 			       strcmp(catalog_value_get_text(other, "name"),
 				      catalog_value_get_text(source, "choice")) == 0);
 	}
-	list = node_view_list(parent, "missing");
-	for (size_t i = 0; i < catalog_value_count(missing); i++)
-		node_view_copy(node_view_map(list, NULL), catalog_value_at(missing, i, NULL),
-			       "column role");
+	add_absences(parent, description);
 	editor_visibility_add(parent, description);
 }
 
@@ -242,14 +444,20 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 	node_view_count(file, "unclear", (int64_t)catalog_value_get_count(description, "unclear"));
 	node_view_copy(settings, layout, "sheet heading_row group encoding date_order");
 	if (catalog_value_get(description, "heading_row") != NULL)
-		node_view_count(file, "heading",
-				(int64_t)catalog_value_get_count(description, "heading_row"));
+		node_view_print(file, "heading", "%" PRIu64,
+				catalog_value_get_count(description, "heading_row"));
 	node_view_flag(settings, "has_heading_row",
 		       catalog_value_get(layout, "heading_row") != NULL || problem[0] != '\0' ||
 			       catalog_value_get(description, "heading_row") != NULL);
 	node_view_flag(settings, "has_encoding",
 		       catalog_value_get(description, "encoding") != NULL ||
 			       catalog_value_get(layout, "encoding") != NULL);
+	node_view_flag(settings, "has_row_field",
+		       strcmp(catalog_value_get_text(layout, "heading_row"), "none") != 0 ||
+			       catalog_value_count(catalog_value_get(description, "columns")) == 0);
+	node_view_flag(page->view, "opens_settings",
+		       !is_update(description) || has_changes(description, "new_sheets") ||
+			       catalog_value_count(catalog_value_get(description, "columns")) == 0);
 	node_view_flag(page->view, "retries",
 		       problem[0] != '\0' && strcmp(problem, "title") != 0 &&
 			       strcmp(problem, "missing") != 0);
@@ -258,166 +466,4 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 	add_sheets(settings, description, layout);
 	add_groups(settings, description, layout);
 	add_columns(page, description, choices);
-}
-
-/* --- the posted form ------------------------------------------------------------------------- */
-
-static bool is_name(const char *text)
-{
-	return strlen(text) <= NAME_BYTES_MAX;
-}
-
-static bool is_heading_row(const char *text)
-{
-	unsigned row;
-
-	return node_shape_heading_row(text, &row) == 0;
-}
-
-static bool is_date_order(const char *text)
-{
-	return strcmp(text, "day-first") == 0 || strcmp(text, "month-first") == 0;
-}
-
-static bool is_language(const char *text)
-{
-	char tag[CATALOG_READER_LANGUAGE_BYTES];
-
-	return strlen(text) < sizeof tag && catalog_reader_language_find(text, tag) == 0;
-}
-
-static bool is_prefix(const char *text)
-{
-	return strlen(text) <= CATALOG_PREFIX_BYTES_MAX && catalog_id_check(text) == 0;
-}
-
-static int refuse(const char *field, struct node_error *error)
-{
-	return node_error_set(error, -EINVAL,
-			      "invalid value in the field \"%s\"; go back and correct it", field);
-}
-
-static int read_settings(const struct editor_fields *form, struct catalog_value **changes,
-			 struct node_error *error)
-{
-	static const struct {
-		const char *name, *was;
-		bool (*is_valid)(const char *text);
-	} settings[] = {{"group", "was-group", is_name},
-			{"heading_row", "was-heading_row", is_heading_row},
-			{"encoding", "was-encoding", editor_menus_is_encoding},
-			{"date_order", "was-date_order", is_date_order},
-			{"language", "was-language", is_language},
-			{"source", "was-source", is_name},
-			{"title", "was-title", is_name},
-			{"visibility", "was-visibility", is_name},
-			{"prefix", "was-prefix", is_prefix}};
-
-	for (size_t i = 0; i < sizeof settings / sizeof *settings; i++) {
-		const char *value = editor_fields_text(form, settings[i].name);
-
-		if (strcmp(settings[i].name, "heading_row") == 0 &&
-		    editor_fields_at(form, "no_heading_row", 0) != NULL)
-			value = "none";
-		if (strcmp(value, editor_fields_text(form, settings[i].was)) == 0)
-			continue;
-		if (value[0] != '\0' && !settings[i].is_valid(value))
-			return refuse(settings[i].name, error);
-		catalog_map_text(changes, settings[i].name, value);
-	}
-	return 0;
-}
-
-static struct catalog_value *list_of(const struct editor_fields *form, const char *name, int *error)
-{
-	struct catalog_value *list = catalog_value_new_list();
-	const char *text;
-
-	for (size_t i = 0; i < NODE_SOURCE_DESCRIPTION_SHEETS_MAX &&
-			   (text = editor_fields_at(form, name, i)) != NULL;
-	     i++) {
-		if (!is_name(text))
-			*error = -EINVAL;
-		catalog_map_push(error, list, catalog_value_new_string(text));
-	}
-	return list;
-}
-
-/* If no sheet is ticked, the earlier choice stays. */
-static int read_sheets(const struct editor_fields *form, struct catalog_value **changes,
-		       struct node_error *error)
-{
-	int r = 0;
-	struct catalog_value *sheets = list_of(form, "sheet", &r),
-			     *was = list_of(form, "was-sheet", &r);
-
-	if (r == 0 && catalog_value_count(sheets) > 0 && !catalog_values_match(sheets, was))
-		catalog_map_value(changes, "sheets", sheets);
-	else
-		catalog_value_free(sheets);
-	catalog_value_free(was);
-	return r == -EINVAL ? refuse("sheet", error) : r;
-}
-
-/* A field of column i, or `absent`. */
-static const char *field(const struct editor_fields *form, const char *name, size_t i,
-			 const char *absent)
-{
-	char full[40];
-	const char *value;
-
-	(void)snprintf(full, sizeof full, "%s-%zu", name, i); /* it fits */
-	value = editor_fields_at(form, full, 0);
-	return value != NULL ? value : absent;
-}
-
-static int read_column(const struct editor_fields *form, size_t i, struct catalog_value **columns,
-		       struct node_error *error)
-{
-	const char *was = field(form, "was", i, ""), *use = field(form, "use", i, was);
-	const char *language = field(form, "language", i, "");
-	const char *key = field(form, "key", i, "");
-	char target[80];
-
-	if (strcmp(use, was) == 0 && strcmp(language, field(form, "was-language", i, "")) == 0)
-		return 0;
-	if (!editor_menus_is_property(use) && strcmp(use, "auto") != 0 &&
-	    strcmp(use, "extra") != 0 && strcmp(use, "omit") != 0 && strcmp(use, "none") != 0)
-		return refuse("use", error);
-	if (!editor_menus_is_text(use))
-		language = "";
-	if (language[0] != '\0' && !is_language(language))
-		return refuse("language", error);
-	(void)snprintf(target, sizeof target, "%s%s%s", strcmp(use, "auto") == 0 ? "" : use,
-		       language[0] != '\0' ? "@" : "", language); /* it fits */
-	if (!is_name(key))
-		return refuse("key", error);
-	catalog_map_named(columns, key, catalog_value_new_string(target));
-	return 0;
-}
-
-int editor_columns_read(const struct editor_fields *form, struct catalog_value **ret_changes,
-			struct node_error *ret_error)
-{
-	struct catalog_value *changes = catalog_map_new(), *columns = catalog_map_new();
-	int r = read_settings(form, &changes, ret_error);
-	const char *key;
-
-	if (r == 0)
-		r = read_sheets(form, &changes, ret_error);
-	editor_visibility_read(form, &changes);
-	for (size_t i = 0; i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX &&
-			   (key = editor_fields_at(form, "without", i)) != NULL;
-	     i++)
-		catalog_map_named(&columns, key, catalog_value_new_string("none"));
-	for (size_t i = 0; r == 0 && i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++)
-		if (field(form, "key", i, NULL) != NULL)
-			r = read_column(form, i, &columns, ret_error);
-	if (columns == NULL || catalog_value_count(columns) > 0)
-		catalog_map_value(&changes, "columns", columns);
-	else
-		catalog_map_drop(&columns);
-	if (r != 0)
-		catalog_map_drop(&changes);
-	return r != 0 ? r : catalog_map_close(&changes, ret_changes);
 }

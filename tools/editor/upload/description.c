@@ -1,6 +1,7 @@
 #include "tools/editor/upload/description.h"
 
 #include <errno.h>
+#include <string.h>
 
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
@@ -18,6 +19,20 @@ const struct catalog_value *editor_description_column(const struct catalog_value
 						      const char *key)
 {
 	return editor_description_find(description, "columns", "key", key);
+}
+
+bool editor_description_has_values(const struct catalog_value *description, const char *key)
+{
+	const struct catalog_value *columns = catalog_value_get(description, "columns");
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+
+		if (strcmp(catalog_value_get_text(column, "key"), key) == 0 &&
+		    catalog_value_count(catalog_value_get(column, "samples")) > 0)
+			return true;
+	}
+	return false;
 }
 
 int editor_description_save(struct editor_drafts *drafts, const char *id,

@@ -7,8 +7,10 @@
  *   sources            [{name, title, prefix, adopts}] that the user can select
  *   similar            one of them whose columns resemble those of a new source
  *   layout             the source's, with the choices
- *   marks              {KEY: "new"|"unknown"|"guessed"|"saved"|""}
+ *   marks              {KEY: "new"|"filled"|"unknown"|"guessed"|"saved"|""}
  *   replacements       {KEY: the target of the missing column that it seems to replace}
+ *   replaced           {KEY: the key of that column}
+ *   gone               [KEY]: published columns that the file lacks for the first time
  *   missing            as in node_layout_changes()
  *   detected           the encoding, unless the user chose one
  *   choices            those with which the file was read (choices.h)
@@ -27,6 +29,9 @@ const struct catalog_value *editor_description_find(const struct catalog_value *
 						    const char *text);
 const struct catalog_value *editor_description_column(const struct catalog_value *description,
 						      const char *key);
+
+/* Whether a column with this key has a value in any sheet. */
+bool editor_description_has_values(const struct catalog_value *description, const char *key);
 
 /* Store a description with its draft.  Returns as editor_drafts_attach(). */
 int editor_description_save(struct editor_drafts *drafts, const char *id,

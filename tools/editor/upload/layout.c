@@ -112,12 +112,19 @@ static int keep_back(const struct editor_pass *pass, const struct catalog_value 
 	return r;
 }
 
+static bool was_empty(const struct catalog_value *stored, const char *key)
+{
+	return catalog_values_contain_text(catalog_value_get(stored, "empty"), key);
+}
+
 static const char *mark_of(const struct catalog_value *column, const struct catalog_value *stored)
 {
+	const char *key = catalog_value_get_text(column, "key");
+
+	if (was_empty(stored, key))
+		return "filled";
 	if (node_layout_is_closed(stored))
-		return node_layout_target(stored, catalog_value_get_text(column, "key")) != NULL
-			       ? ""
-			       : "new";
+		return node_layout_target(stored, key) != NULL ? "" : "new";
 	if (catalog_value_get_bool(column, "mapped"))
 		return "saved";
 	if (catalog_value_count(catalog_value_get(column, "samples")) == 0 ||
@@ -156,12 +163,15 @@ static const char *find_replacement(const struct editor_pass *pass,
 		const char *key = catalog_value_get_text(column, "key");
 		const char *guess = catalog_value_get_text(
 			editor_description_column(origin->first, key), "target");
-		bool is_unknown = guess[0] == '\0' || strcmp(guess, "extra") == 0;
+		bool is_unknown = guess[0] == '\0' || strcmp(guess, "extra") == 0 ||
+				  (strcmp(guess, "omit") == 0 && strcmp(property, "identifier") == 0);
 
 		if (node_layout_target(pass->layout, key) != NULL ||
 		    catalog_value_get_bool(column, "internal"))
 			continue;
-		if (!is_unknown && strcmp(guess, property) == 0)
+		if (strcmp(property, "visibility") == 0
+			    ? catalog_value_get_bool(column, "withholds")
+			    : strcmp(guess, property) == 0)
 			return key;
 		if (is_unknown && catalog_value_get_int(positions, old, -1) == (int64_t)i &&
 		    has_same_order(positions, columns))
@@ -179,24 +189,28 @@ static int settle_new_columns(struct editor_pass *pass, const struct editor_uplo
 	int r = 0;
 	struct catalog_value *changes =
 		catalog_map_check(&r, node_layout_changes(layout, pass->description));
-	struct catalog_value *replacements = catalog_value_new_map();
+	struct catalog_value *replacements = catalog_value_new_map(),
+			     *replaced = catalog_value_new_map();
 	const struct catalog_value *missing =
 		pass->failure != 0 ? catalog_value_get(changes, "missing") : NULL;
 
 	for (size_t i = 0; i < catalog_value_count(missing); i++) {
 		const struct catalog_value *item = catalog_value_at(missing, i, NULL);
 		const char *old = catalog_value_get_text(item, "column"), *key;
-		const char *target = node_layout_target(layout, old);
+		const char *role = catalog_value_get_text(item, "role");
+		const char *target =
+			strcmp(role, "visibility") == 0 ? role : node_layout_target(layout, old);
 		char property[80];
 
-		if (strcmp(catalog_value_get_text(item, "role"), "published") != 0 ||
-		    target == NULL)
+		if (strcmp(role, "hold") == 0 || target == NULL)
 			continue;
 		(void)snprintf(property, sizeof property, "%.*s", (int)strcspn(target, "@"),
 			       target);
 		key = find_replacement(pass, origin, old, property);
-		if (key != NULL)
-			catalog_map_named(&replacements, key, catalog_value_new_string(target));
+		if (key == NULL)
+			continue;
+		catalog_map_named(&replacements, key, catalog_value_new_string(target));
+		catalog_map_named(&replaced, key, catalog_value_new_string(old));
 	}
 	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
@@ -209,7 +223,75 @@ static int settle_new_columns(struct editor_pass *pass, const struct editor_uplo
 			r = node_layout_propose_accepted(layout, column, NODE_LAYOUT_NEW);
 	}
 	catalog_map_value(findings, "replacements", replacements);
+	catalog_map_value(findings, "replaced", replaced);
 	catalog_value_free(changes);
+	return r;
+}
+
+/* Record the columns of terms that have gone without a replacement.  They leave the layout, because
+ * omitting them would lift the restrictions that they gave. */
+static int note_lost(const struct editor_pass *pass, const struct catalog_value *stored,
+		     struct catalog_value *layout)
+{
+	const struct catalog_value *columns = catalog_value_get(stored, "columns");
+	const struct catalog_value *lost = catalog_value_get(stored, "lost");
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(lost); i++) {
+		const char *property = catalog_value_text(catalog_value_at(lost, i, NULL));
+
+		r = node_layout_set_listed(layout, "lost", property,
+					   !node_layout_gives(layout, property));
+	}
+	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
+		const char *key, *target = catalog_value_text(catalog_value_at(columns, i, &key));
+		const char *now = node_layout_target(layout, key), *dot = strchr(target, '.');
+		char property[80];
+
+		if (!catalog_reader_target_gives_terms(target) || now == NULL ||
+		    strcmp(now, "omit") != 0 || node_layout_describes(pass->description, key))
+			continue;
+		target = dot != NULL ? dot + 1 : target;
+		(void)snprintf(property, sizeof property, "%.*s", (int)strcspn(target, "@"),
+			       target);
+		r = node_layout_set_column(layout, key, "");
+		if (r == 0 && !was_empty(stored, key) && !node_layout_gives(layout, property))
+			r = node_layout_set_listed(layout, "lost", property, true);
+	}
+	return r;
+}
+
+/* Record the columns to ask about when they get a value.  An omitted one stays until the user has
+ * decided it.  A published column that has gone is reported once, and then counts as empty. */
+static int note_empty(const struct editor_pass *pass, const struct catalog_value *stored,
+		      struct catalog_value *layout, struct catalog_value **findings)
+{
+	const struct catalog_value *columns = catalog_value_get(layout, "columns");
+	const struct catalog_value *chosen = catalog_value_get(choices_of(pass), "columns");
+	struct catalog_value *gone = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
+		const char *key, *target = catalog_value_text(catalog_value_at(columns, i, &key));
+		bool is_omitted = strcmp(target, "omit") == 0, is_empty = was_empty(stored, key);
+
+		if (catalog_value_get_text(chosen, key)[0] != '\0')
+			continue;
+		if (editor_description_has_values(pass->description, key)) {
+			is_empty = is_empty && is_omitted;
+		} else if (editor_description_column(pass->description, key) != NULL) {
+			is_empty =
+				is_empty || is_omitted || node_layout_target(stored, key) == NULL;
+		} else if (!is_empty && !is_omitted && pass->failure == 0 &&
+			   !catalog_reader_target_gives_terms(target) &&
+			   !node_layout_describes(pass->description, key)) {
+			catalog_map_push(&r, gone, catalog_value_new_string(key));
+			is_empty = true;
+		}
+		if (r == 0)
+			r = node_layout_set_listed(layout, "empty", key, is_empty);
+	}
+	catalog_map_value(findings, "gone", gone);
 	return r;
 }
 
@@ -253,6 +335,8 @@ static int mark_columns(const struct editor_pass *pass, const struct catalog_val
 		catalog_map_named(&marks, key, catalog_value_new_string(mark_of(column, stored)));
 		if (node_layout_is_closed(stored) &&
 		    (node_layout_target(stored, key) == NULL ||
+		     (was_empty(stored, key) &&
+		      strcmp(node_layout_target(stored, key), "omit") == 0) ||
 		     catalog_values_contain(catalog_value_get(stored, "added"),
 					    catalog_value_get(column, "key"))) &&
 		    catalog_value_get_bool(column, "withholds"))
@@ -330,8 +414,12 @@ int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *
 		r = editor_choices_apply_visibility(choices_of(pass), layout);
 	if (r == 0)
 		r = prune(pass, origin->stored, layout);
+	if (r == 0 && node_layout_is_closed(origin->stored))
+		r = note_lost(pass, origin->stored, layout);
 	if (r == 0)
 		r = settle_new_columns(pass, origin, layout, findings);
+	if (r == 0 && pass->draft->kind == EDITOR_DRAFT_UPLOAD)
+		r = note_empty(pass, origin->stored, layout, findings);
 	if (r == 0 && node_layout_is_closed(origin->stored))
 		r = tools_accepted_complete(
 			&(struct tools_accepted_input){origin->source, ask_node, read_input,

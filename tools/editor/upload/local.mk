@@ -1,4 +1,5 @@
 libeditor_a_SOURCES += \
+	%D%/answers.c %D%/answers.h \
 	%D%/choices.c %D%/choices.h \
 	%D%/columns.c %D%/columns.h \
 	%D%/description.c %D%/description.h \

@@ -6,8 +6,11 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/source/defaults.h"
+#include "tools/editor/upload/answers.h"
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/columns.h"
 #include "tools/editor/upload/description.h"
@@ -47,7 +50,9 @@ static int refuse_upload(struct editor_request *request, const char *refusal)
 	return show_upload(request);
 }
 
-static int save_upload(struct editor_request *request, char ret_id[EDITOR_DRAFT_ID_BYTES])
+/* table replaces the uploaded file, unless it is empty. */
+static int save_upload(struct editor_request *request, struct catalog_span table,
+		       char ret_id[EDITOR_DRAFT_ID_BYTES])
 {
 	struct catalog_value *source =
 		catalog_value_new_string(editor_request_field(request, "source"));
@@ -61,9 +66,11 @@ static int save_upload(struct editor_request *request, char ret_id[EDITOR_DRAFT_
 	catalog_value_free(options);
 	if (r != 0)
 		return r;
-	r = editor_drafts_attach_file(drafts_of(request), ret_id, request->user.name,
-				      EDITOR_READING_ATTACHMENT, request->upload.fd,
-				      &request->error);
+	r = table.len > 0 ? editor_drafts_attach(drafts_of(request), ret_id, request->user.name,
+						 EDITOR_READING_ATTACHMENT, table, &request->error)
+			  : editor_drafts_attach_file(drafts_of(request), ret_id,
+						      request->user.name, EDITOR_READING_ATTACHMENT,
+						      request->upload.fd, &request->error);
 	if (r != 0) /* the first error is the one to report */
 		(void)editor_drafts_discard(drafts_of(request), ret_id, &ignored);
 	return r;
@@ -82,6 +89,7 @@ static bool may_be_workbook(int file)
 static int take_upload(struct editor_request *request)
 {
 	char id[EDITOR_DRAFT_ID_BYTES];
+	struct catalog_buffer table = {0};
 	const char *refusal = NULL;
 	int r;
 
@@ -90,9 +98,10 @@ static int take_upload(struct editor_request *request)
 	if (request->upload.len == 0)
 		return refuse_upload(request,
 				     NODE_WORDS("The file is empty. Select another file."));
-	/* The editor's own workbooks become drafts of another kind. */
-	r = may_be_workbook(request->upload.fd) ? editor_workbook_import(request, id, &refusal)
-						: -ENOENT;
+	/* The editor's workbooks of listings become drafts of another kind. */
+	r = may_be_workbook(request->upload.fd)
+		    ? editor_workbook_import(request, id, &table, &refusal)
+		    : -ENOENT;
 	if (r == 0) {
 		editor_gate_note(request, "upload", id, request->upload.name);
 		return editor_response_redirect(request, NULL, "/drafts/%s", id);
@@ -100,7 +109,8 @@ static int take_upload(struct editor_request *request)
 	if (r != -ENOENT)
 		return refusal != NULL ? refuse_upload(request, refusal) : r;
 	request->error.text[0] = '\0';
-	r = save_upload(request, id);
+	r = save_upload(request, catalog_buffer_span(&table), id);
+	catalog_buffer_close(&table);
 	if (r != 0)
 		return r;
 	editor_gate_note(request, "upload", id, request->upload.name);
@@ -162,11 +172,8 @@ static bool has_columns(const struct upload *upload)
 /* Go to the page that follows a reading.  next is "review", "columns", or "" after an upload. */
 static int go_on(struct editor_request *request, const struct upload *upload, const char *next)
 {
-	bool needs_check =
-		has_columns(upload) || catalog_value_get_count(upload->description, "unclear") > 0;
-
 	if (upload->draft.state == EDITOR_DRAFT_PREPARING || strcmp(next, "columns") == 0 ||
-	    (needs_check && strcmp(next, "review") != 0))
+	    (strcmp(next, "review") != 0 && editor_columns_has_questions(upload->description)))
 		return editor_response_redirect(request, NULL, "/drafts/%s/columns",
 						upload->draft.id);
 	return editor_response_redirect(request, NULL, "/drafts/%s", upload->draft.id);
@@ -216,6 +223,7 @@ static int show_columns(struct editor_request *request)
 		node_view_flag(request->view, "interrupted", !upload.is_described);
 		editor_columns_add(&request->page, upload.is_described ? upload.description : NULL,
 				   upload.choices);
+		editor_defaults_add(request, catalog_value_get(upload.choices, "defaults"));
 		r = editor_response_page(request, "upload-columns",
 					 has_columns(&upload) ? NODE_WORDS("Check the columns")
 							      : NODE_WORDS("File settings"));
@@ -231,14 +239,35 @@ static bool changes_table(const struct catalog_value *changes)
 	       catalog_value_get(changes, "heading_row") != NULL;
 }
 
+/* Add the defaults of a new source to *changes, if the user has changed them. */
+static int read_defaults(const struct editor_request *request, const struct upload *upload,
+			 struct catalog_value **changes)
+{
+	const struct catalog_value *old = catalog_value_get(upload->choices, "defaults");
+	struct catalog_value *defaults;
+
+	if (editor_request_field(request, "defaults")[0] == '\0')
+		return 0;
+	defaults = editor_defaults_read(request, NULL);
+	if (defaults != NULL &&
+	    catalog_values_match(old, catalog_value_count(defaults) > 0 ? defaults : NULL))
+		catalog_value_free(defaults);
+	else
+		catalog_map_value(changes, "defaults", defaults);
+	return *changes != NULL ? 0 : -ENOMEM;
+}
+
 /* Save changes with the draft, and have the file read again. */
 static int apply(struct editor_request *request, const struct upload *upload,
 		 const struct catalog_value *changes)
 {
 	const struct catalog_value *source = catalog_value_get(upload->description, "source");
+	const struct catalog_value *defaults = catalog_value_get(changes, "defaults");
 	struct catalog_value *choices = editor_choices_merge(upload->choices, changes), *options;
 	int r;
 
+	if (catalog_value_count(defaults) > 0) /* they are replaced, not merged */
+		catalog_map_value(&choices, "defaults", catalog_value_clone(defaults));
 	/* The user has accepted the suggested source, unless its rows were not those to be read. */
 	if (strcmp(catalog_value_get_text(source, "state"), "new") != 0 && source != NULL &&
 	    catalog_value_get(upload->description, "problem") == NULL && upload->is_described &&
@@ -275,7 +304,9 @@ static int take_columns(struct editor_request *request)
 	pthread_mutex_lock(&mutex);
 	r = open_upload(request, &upload);
 	if (r == 0)
-		r = editor_columns_read(&request->form, &changes, &request->error);
+		r = editor_answers_read(&request->form, &changes, &request->error);
+	if (r == 0)
+		r = read_defaults(request, &upload, &changes);
 	/* Without a change, the plan stays, and the user does not become an author. */
 	if (r == 0 && is_editable(&upload) &&
 	    (catalog_value_count(changes) > 0 || !upload.is_described ||

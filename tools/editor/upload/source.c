@@ -8,13 +8,14 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "tools/editor/draft/source.h"
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/layout.h"
 #include "tools/editor/upload/migration.h"
 #include "node/source/layout.h"
 
-#define STEM_LEN_MAX 20 /* of a name, so that it fits in a prefix together with a number */
+#define STEM_LEN_MAX 20 /* of a name, without its number */
 #define NAME_BYTES   48
 #define TITLE_BYTES  200
 #define TRIALS_MAX   8 /* stored layouts with which an unrecognised file is read again */
@@ -120,9 +121,9 @@ static void make_title(struct search *search)
 
 static bool is_taken(const struct search *search)
 {
-	char prefix[NAME_BYTES + 1];
+	char prefix[EDITOR_DRAFT_SOURCE_PREFIX_BYTES];
 
-	(void)snprintf(prefix, sizeof prefix, "%s-", search->name); /* it fits */
+	editor_draft_source_prefix(search->salt, search->name, prefix);
 	return catalog_values_find(search->all, "prefix", prefix) != NULL ||
 	       catalog_value_get(search->all, search->name) != NULL;
 }
@@ -156,12 +157,13 @@ static struct catalog_value *settings_of(const struct search *search,
 	const char *prefix =
 		catalog_value_get_text(source != NULL ? source : search->choices, "prefix");
 	const char *shown = catalog_value_get_text(search->choices, "shown_prefix");
+	const struct catalog_value *defaults = catalog_value_get(search->choices, "defaults");
 	struct catalog_value *settings;
-	char room[NAME_BYTES + 1];
+	char room[EDITOR_DRAFT_SOURCE_PREFIX_BYTES];
 
 	if (source != NULL && !is_adoption(source))
 		return catalog_value_clone(source);
-	(void)snprintf(room, sizeof room, "%s-", search->name); /* it fits */
+	editor_draft_source_prefix(search->salt, search->name, room);
 	if (source == NULL && prefix[0] == '\0' &&
 	    catalog_values_find(search->all, "prefix", shown) == NULL)
 		prefix = shown;
@@ -173,6 +175,8 @@ static struct catalog_value *settings_of(const struct search *search,
 	catalog_map_text(&settings, "salt", search->salt);
 	catalog_map_optional(&settings, "prefix",
 			     source != NULL || prefix[0] != '\0' ? prefix : NULL);
+	if (source == NULL && catalog_value_count(defaults) > 0)
+		catalog_map_value(&settings, "defaults", catalog_value_clone(defaults));
 	return settings;
 }
 
@@ -190,8 +194,11 @@ static int complete(struct search *search, struct catalog_value **settings)
 	catalog_map_bool(&request, "adopt", is_adoption(search->found));
 	r = editor_listings_call(search->listings, request, &answer, &search->pass->error);
 	if (r == 0) {
+		struct catalog_value *completed = catalog_value_take(answer, "source");
+
+		editor_draft_source_neutralise(*settings, &completed);
 		catalog_value_free(*settings);
-		*settings = catalog_map_check(&r, catalog_value_take(answer, "source"));
+		*settings = catalog_map_check(&r, completed);
 	}
 	catalog_value_free(answer);
 	return r;
@@ -474,6 +481,7 @@ int editor_upload_source_find(struct editor_pass *pass, struct catalog_value **f
 	make_name(&search);
 	if (r == 0 && search.salt[0] == '\0')
 		r = ask_salt(&search);
+	make_name(&search); /* its prefix depends on the salt */
 	if (r == 0)
 		r = node_source_evidence_new(search.salt, &pass->evidence);
 	if (r == 0)

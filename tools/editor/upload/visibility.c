@@ -1,6 +1,7 @@
 #include "tools/editor/upload/visibility.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
@@ -60,10 +61,12 @@ void editor_visibility_add(struct node_view *parent, const struct catalog_value 
 	struct node_view *section = node_view_map(parent, "visibility");
 	struct node_view *list = node_view_list(section, "candidates");
 	struct catalog_value *merged;
+	const struct catalog_value *replacements = catalog_value_get(description, "replacements");
+	bool is_replaced = catalog_values_contain_text(replacements, "visibility");
 	size_t cells = 0;
 
 	node_view_text(section, "current", current);
-	node_view_flag(section, "absent", current[0] != '\0' && selected == NULL);
+	node_view_flag(section, "absent", current[0] != '\0' && selected == NULL && !is_replaced);
 	merged = selected != NULL ? node_source_description_column(description, current) : NULL;
 	add_values(section, merged != NULL ? merged : selected);
 	catalog_value_free(merged);
@@ -79,7 +82,12 @@ void editor_visibility_add(struct node_view *parent, const struct catalog_value 
 		view = node_view_map(list, NULL);
 		node_view_copy(view, column, "name key");
 		node_view_print(view, "index", "%zu", i);
-		node_view_flag(view, "selected", column == selected);
+		node_view_flag(
+			view, "selected",
+			column == selected ||
+				strcmp(catalog_value_get_text(
+					       replacements, catalog_value_get_text(column, "key")),
+				       "visibility") == 0);
 		node_view_flag(view, "holds", holds);
 		merged = node_source_description_column(description,
 							catalog_value_get_text(column, "key"));

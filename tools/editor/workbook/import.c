@@ -14,6 +14,7 @@
 #include "tools/editor/workbook/row.h"
 #include "tools/editor/workbook/snapshot.h"
 #include "tools/editor/workbook/table.h"
+#include "tools/editor/workbook/template.h"
 
 #define TEMPORARY_BYTES_MAX ((uint64_t)1024 * 1024 * 1024) /* of each file of the reader */
 #define READING_MS_MAX      120000
@@ -319,7 +320,7 @@ static int make_draft(struct import *import, char ret_draft[EDITOR_DRAFT_ID_BYTE
 }
 
 int editor_workbook_import(struct editor_request *request, char ret_draft[EDITOR_DRAFT_ID_BYTES],
-			   const char **ret_refusal)
+			   struct catalog_buffer *ret_table, const char **ret_refusal)
 {
 	struct import *import = calloc(1, sizeof *import);
 	int r;
@@ -329,7 +330,11 @@ int editor_workbook_import(struct editor_request *request, char ret_draft[EDITOR
 		return node_error_set(&request->error, -ENOMEM, "out of memory");
 	import->request = request;
 	r = read_table(import);
-	if (r == 0)
+	if (r == 0 && editor_workbook_template_is(&import->table))
+		r = (r = editor_workbook_template_convert(&import->table, ret_table)) != 0
+			    ? r
+			    : -ENOENT;
+	else if (r == 0)
 		r = make_draft(import, ret_draft);
 	if (r != 0 && r != -ENOENT && request->error.text[0] == '\0')
 		r = node_error_set(&request->error, r, "cannot import the workbook: %s",

@@ -1,0 +1,206 @@
+#include "tools/editor/upload/answers.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/values.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "catalog/model/id.h"
+#include "catalog/vocabulary/reader_language.h"
+#include "node/source/description.h"
+#include "node/source/shape.h"
+#include "tools/editor/upload/menus.h"
+#include "tools/editor/upload/visibility.h"
+
+#define NAME_BYTES_MAX 255 /* of a sheet, a column's key or a source */
+
+static bool is_name(const char *text)
+{
+	return strlen(text) <= NAME_BYTES_MAX;
+}
+
+static bool is_heading_row(const char *text)
+{
+	unsigned row;
+
+	return node_shape_heading_row(text, &row) == 0;
+}
+
+static bool is_date_order(const char *text)
+{
+	return strcmp(text, "day-first") == 0 || strcmp(text, "month-first") == 0;
+}
+
+static bool is_language(const char *text)
+{
+	char tag[CATALOG_READER_LANGUAGE_BYTES];
+
+	return strlen(text) < sizeof tag && catalog_reader_language_find(text, tag) == 0;
+}
+
+static bool is_prefix(const char *text)
+{
+	return strlen(text) <= CATALOG_PREFIX_BYTES_MAX && catalog_id_check(text) == 0;
+}
+
+static int refuse(const char *field, struct node_error *error)
+{
+	return node_error_set(error, -EINVAL,
+			      "invalid value in the field \"%s\"; go back and correct it", field);
+}
+
+/* A row that was selected in the grid has priority over a typed number. */
+static const char *heading_row_of(const struct editor_fields *form)
+{
+	const char *selected = editor_fields_text(form, "headings");
+
+	if (editor_fields_at(form, "no_heading_row", 0) != NULL)
+		return "none";
+	return selected[0] != '\0' &&
+			       strcmp(selected, editor_fields_text(form, "was-headings")) != 0
+		       ? selected
+		       : editor_fields_text(form, "heading_row");
+}
+
+static int read_settings(const struct editor_fields *form, struct catalog_value **changes,
+			 struct node_error *error)
+{
+	static const struct {
+		const char *name, *was;
+		bool (*is_valid)(const char *text);
+	} settings[] = {{"group", "was-group", is_name},
+			{"heading_row", "was-heading_row", is_heading_row},
+			{"encoding", "was-encoding", editor_menus_is_encoding},
+			{"date_order", "was-date_order", is_date_order},
+			{"language", "was-language", is_language},
+			{"source", "was-source", is_name},
+			{"title", "was-title", is_name},
+			{"visibility", "was-visibility", is_name},
+			{"prefix", "was-prefix", is_prefix}};
+
+	for (size_t i = 0; i < sizeof settings / sizeof *settings; i++) {
+		const char *value = editor_fields_text(form, settings[i].name);
+
+		if (strcmp(settings[i].name, "heading_row") == 0)
+			value = heading_row_of(form);
+		if (strcmp(value, editor_fields_text(form, settings[i].was)) == 0)
+			continue;
+		if (value[0] != '\0' && !settings[i].is_valid(value))
+			return refuse(settings[i].name, error);
+		catalog_map_text(changes, settings[i].name, value);
+	}
+	return 0;
+}
+
+static struct catalog_value *list_of(const struct editor_fields *form, const char *name, int *error)
+{
+	struct catalog_value *list = catalog_value_new_list();
+	const char *text;
+
+	for (size_t i = 0; i < NODE_SOURCE_DESCRIPTION_SHEETS_MAX &&
+			   (text = editor_fields_at(form, name, i)) != NULL;
+	     i++) {
+		if (!is_name(text))
+			*error = -EINVAL;
+		catalog_map_push(error, list, catalog_value_new_string(text));
+	}
+	return list;
+}
+
+/* If no sheet is ticked, the earlier choice stays. */
+static int read_sheets(const struct editor_fields *form, struct catalog_value **changes,
+		       struct node_error *error)
+{
+	int r = 0;
+	struct catalog_value *sheets = list_of(form, "sheet", &r),
+			     *was = list_of(form, "was-sheet", &r);
+
+	if (r == 0 && catalog_value_count(sheets) > 0 && !catalog_values_match(sheets, was))
+		catalog_map_value(changes, "sheets", sheets);
+	else
+		catalog_value_free(sheets);
+	catalog_value_free(was);
+	return r == -EINVAL ? refuse("sheet", error) : r;
+}
+
+/* A field of column i, or `absent`. */
+static const char *field(const struct editor_fields *form, const char *name, size_t i,
+			 const char *absent)
+{
+	char full[40];
+	const char *value;
+
+	(void)snprintf(full, sizeof full, "%s-%zu", name, i); /* it fits */
+	value = editor_fields_at(form, full, 0);
+	return value != NULL ? value : absent;
+}
+
+static int read_column(const struct editor_fields *form, size_t i, struct catalog_value **columns,
+		       struct node_error *error)
+{
+	const char *was = field(form, "was", i, ""), *use = field(form, "use", i, was);
+	const char *language = field(form, "language", i, "");
+	const char *key = field(form, "key", i, "");
+	char target[80];
+
+	if (strcmp(use, was) == 0 && strcmp(language, field(form, "was-language", i, "")) == 0)
+		return 0;
+	if (!editor_menus_is_property(use) && strcmp(use, "auto") != 0 &&
+	    strcmp(use, "extra") != 0 && strcmp(use, "omit") != 0 && strcmp(use, "none") != 0)
+		return refuse("use", error);
+	if (!editor_menus_is_text(use))
+		language = "";
+	if (language[0] != '\0' && !is_language(language))
+		return refuse("language", error);
+	(void)snprintf(target, sizeof target, "%s%s%s", strcmp(use, "auto") == 0 ? "" : use,
+		       language[0] != '\0' ? "@" : "", language); /* it fits */
+	if (!is_name(key))
+		return refuse("key", error);
+	catalog_map_named(columns, key, catalog_value_new_string(target));
+	return 0;
+}
+
+/* Drop a missing column, unless another one takes over its target and with it its other roles. */
+static void drop_missing(const struct editor_fields *form, const char *key,
+			 struct catalog_value **columns)
+{
+	char name[sizeof "target:" + NAME_BYTES_MAX];
+	const char *target;
+
+	(void)snprintf(name, sizeof name, "target:%s", key); /* a cut name matches no field */
+	target = editor_fields_text(form, name);
+	if (key[0] != '\0' && (target[0] == '\0' || catalog_one_of_words(target, "omit extra") ||
+			       !catalog_values_contain_text(*columns, target)))
+		catalog_map_named(columns, key, catalog_value_new_string("none"));
+}
+
+int editor_answers_read(const struct editor_fields *form, struct catalog_value **ret_changes,
+			struct node_error *ret_error)
+{
+	struct catalog_value *changes = catalog_map_new(), *columns = catalog_map_new();
+	int r = read_settings(form, &changes, ret_error);
+	const char *key;
+
+	if (r == 0)
+		r = read_sheets(form, &changes, ret_error);
+	editor_visibility_read(form, &changes);
+	for (size_t i = 0; r == 0 && i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++)
+		if (field(form, "key", i, NULL) != NULL)
+			r = read_column(form, i, &columns, ret_error);
+	for (size_t i = 0; i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++) {
+		if ((key = editor_fields_at(form, "without", i)) != NULL)
+			drop_missing(form, key, &columns);
+		if (strcmp(field(form, "use", i, ""), "omit") == 0) /* it was not renamed */
+			drop_missing(form, field(form, "old", i, ""), &columns);
+	}
+	if (columns == NULL || catalog_value_count(columns) > 0)
+		catalog_map_value(&changes, "columns", columns);
+	else
+		catalog_map_drop(&columns);
+	if (r != 0)
+		catalog_map_drop(&changes);
+	return r != 0 ? r : catalog_map_close(&changes, ret_changes);
+}
