@@ -48,7 +48,7 @@ def test_waiting(site: Site) -> None:
     ngo = Applicant(site, "ngo")
     page = ngo.prepare()
     draft, digest = page.path.rpartition("/")[2], page.form("/submit").fields["digest"]
-    assert "2 new" in page.text and "after the council" in page.all("#decision")[0].text, page
+    assert "2 New datasets" in page.text and "after the council" in page.all("#decision")[0].text, page
     assert not page.all("#publish-form")
     pages = ngo.pages(draft, "only-ngo-rice")
     for path, one in (*pages.items(), *ngo.pages(draft).items()):

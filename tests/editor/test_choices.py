@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Withdrawing missing listings and erasing older versions, with and without the two-people rule."""
+"""The posted fields that withdraw all missing listings and erase older versions, with and without the two-people rule."""
 from __future__ import annotations
 
 import json
 
 from client import Browser, Page, Site
-from test_review import HEADER, finish, has_button, upload
+from test_review import HEADER, finish, has_button, post, upload
 
 BOTH = {"withdraw_missing": "yes", "erase_older": "yes"}
 SUBMIT = "Submit for approval"
@@ -21,7 +21,7 @@ def prepare(site: Site, author: Browser) -> Page:
 
 def assert_refused(site: Site, page: Page, choices: dict[str, str]) -> None:
     entries = site.json("status")["entries"]
-    fields = {name: value for name, value in page.form("/submit").fields.items() if name not in BOTH}
+    fields = {name: value for name, value in page.form("/rows").fields.items() if name not in BOTH}
     reply = page.browser.post(page.path + "/publish", {**fields, **choices, "number": "2"})
     assert "has changed since you opened it" in reply.text and site.json("status")["entries"] == entries, reply
 
@@ -36,10 +36,10 @@ def test_a_change_needs_another_approver(site: Site, eve: Browser, ann: Browser,
     page = ann.get(draft)
     for name in BOTH:
         assert_refused(site, page, {name: "yes"})
-    assert has_button(page.submit(SUBMIT), "Publish")  # the same choices are no change
-    page = page.submit(SUBMIT, BOTH)
+    assert has_button(post(page, "/submit", {}), "Publish")  # the same choices are no change
+    page = post(page, "/submit", BOTH)
     assert "Submitted by ann" in page.text and not has_button(page, "Publish"), page
-    assert ann.post(draft + "/publish", {**page.form("/submit").fields, "number": "2"}).status == 403
+    assert post(page, "/publish", {**BOTH, "number": "2"}).status == 403
     page = bob.get(draft)
     assert page.text.count("Included in this draft") == 2, page
     assert_refused(site, page, {})  # as from a page that was opened before the change
@@ -47,7 +47,7 @@ def test_a_change_needs_another_approver(site: Site, eve: Browser, ann: Browser,
 
 
 def test_a_failed_draft_keeps_its_choices(site: Site, eve: Browser, ann: Browser) -> None:
-    page = ann.get(prepare(site, eve).submit(SUBMIT, BOTH).path)
+    page = ann.get(post(prepare(site, eve), "/submit", BOTH).path)
     site.stop_node()
     finish(page.submit("Publish", {"number": "2"}))
     site.start_node()
@@ -64,16 +64,16 @@ def test_an_erasure_that_one_approver_began(site: Site, eve: Browser, ann: Brows
                                 "erases_older": True, "withdraws_missing": True, "withdrew_missing": True}))
     assert not has_button(ann.get(draft), "Publish")
     assert_refused(site, ann.get(draft), {"erase_older": "yes"})
-    eve.get(draft).submit(SUBMIT, {"withdraw_missing": "yes"})
+    post(eve.get(draft), "/submit", {"withdraw_missing": "yes"})
     publish_both(ann.get(draft))
 
 
 def test_without_the_rule(site: Site, eve: Browser, ann: Browser) -> None:
-    publish_both(ann.get(prepare(site, eve).submit(SUBMIT, BOTH).path))
-    page = ann.get(prepare(site, eve).submit(SUBMIT, {"erase_older": "yes"}).path)
-    result = finish(page.submit("Publish", {"erase_older": [], "withdraw_missing": "yes", "number": "2"}))
+    publish_both(ann.get(post(prepare(site, eve), "/submit", BOTH).path))
+    page = ann.get(post(prepare(site, eve), "/submit", {"erase_older": "yes"}).path)
+    result = finish(post(page.submit("Keep the older versions"), "/publish", {"withdraw_missing": "yes", "number": "2"}))
     assert "2 withdrawals" in result.text and "erased" not in result.text, result
-    publish_both(prepare(site, ann).submit(SUBMIT, BOTH))
+    publish_both(post(prepare(site, ann), "/submit", BOTH))
 
 
 def main() -> None:

@@ -213,7 +213,7 @@ def test_running_editor(site: Node, user: Browser) -> None:
     check_directory(site)
     check_store(site)
     page = user.get(draft)
-    assert "erased after" in page.click("Rejected").text, page
+    assert "erased after" in page.all("#list-rejected")[0].text, page
     publish(page)
     assert set(listings(site)) == {"wells", "rice", *OTHERS}
 

@@ -18,16 +18,16 @@ def main() -> None:
     with Site() as site:
         amina = site.sign_in("amina")
         path = review(upload(amina, "water.csv", TABLE)).path
-        for tab, texts in (("rejected", ["Give each dataset its own ID", "Line 2", "Enter a title"]),
-                           ("notes", ["Write each address in full", "Occurrences: 1", "Example: Source: Water <b>"])):
-            english = amina.get(path, {"tab": tab}).all("ol.items")[0]
+        for name, part, texts in (("rejected", "#list-rejected", ["Give each dataset its own ID", "Line 2", "Enter a title"]),
+                           ("notes", "ol.items", ["Write each address in full", "Occurrences: 1", "Example: Source: Water <b>"])):
+            english = amina.get(path, {"show": name}).all(part)[0]
             assert all(text in english.text for text in texts), english.text
             assert "--" not in english.text and not english.all("details"), english.text
-            chinese = amina.get(path, {"tab": tab}, headers={"Accept-Language": "zh"}).all("ol.items")[0]
+            chinese = amina.get(path, {"show": name}, headers={"Accept-Language": "zh"}).all(part)[0]
             assert not any(text in chinese.text for text in texts), chinese.text
 
         path = review(upload(amina, "native.jsonl", LINES)).path
-        known, unknown = amina.get(path, {"tab": "rejected"}).all("ol.items")[0].all("li")
+        known, unknown = amina.get(path, {"show": "rejected"}).all(".row-rejected")
         assert "year-month-day" in known.text and "Found: soon" in known.text, known.text
         assert "expected a known listing property" in unknown.all("details")[0].text, unknown.text
 

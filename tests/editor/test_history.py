@@ -12,6 +12,7 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from client import Browser, Element, Page, Site  # noqa: E402
+from test_review import press  # noqa: E402
 from uploading import listings, publish  # noqa: E402
 
 HEADINGS = "ID,Title,Description,Download URL,Access,Keywords,Ward,Publish on portal?"
@@ -38,14 +39,6 @@ def undo(browser: Browser, position: int = 0) -> Page:
     page = browser.get("/history").form(action).submit()
     assert page.status == 200 and "/drafts/" in page.path, page
     return page
-
-
-def decide(page: Page, key: str, value: str) -> Page:
-    """Choose a value for the only decision about a listing."""
-    page = page.browser.get(page.path, {"tab": "questions" if value == "take" else "left-out"})
-    [name] = {control.attrs["name"] for control in page.all("input")
-              if control.attrs.get("value") == value and control.attrs["name"].endswith(":" + key)}
-    return page.submit("Save choices", {name: value})
 
 
 def text(site: Site, key: str, name: str = "description") -> str:
@@ -85,14 +78,14 @@ def test_decisions(site: Site, browser: Browser) -> None:
     publish(undo(browser))
     assert (text(site, "1"), listings(site)["1"]["accessRights"]) == ("Counts of Clinics.", "restricted")
     publish(undo(browser))
-    publish(decide(undo(browser, 2), "1", "take"))
+    publish(press(undo(browser, 2), "take", "loosened", "1"))
     assert (text(site, "1"), listings(site)["1"]["accessRights"]) == ("Counts of Clinics.", "public")
 
     run(site, row(0, "Means"), row(1), row(2, "Means"))
     run(site, row(0, "Means"), row(1), row(2, "Modes"))
     publish(undo(browser, 1))
     assert (text(site, "0"), text(site, "2")) == ("Counts of Rainfall.", "Modes of Boreholes.")
-    publish(decide(undo(browser, 2), "2", "yes"))
+    publish(press(undo(browser, 2), "in", "superseded", "2"))
     assert text(site, "2") == "Counts of Boreholes."
 
 
@@ -146,7 +139,7 @@ def test_pages(site: Site, browser: Browser) -> None:
     assert "Report d" in put.text and "by nightly · API" in put.text, put.text
     assert "and further changes" in many.text and "undo by" in before.text and len(rest) == 7
     assert "Report many-50" in page.click("All changes").click("Next").text
-    assert "2,100 withdrawals" in undo(browser, 1).text
+    assert "2,100 To withdraw" in undo(browser, 1).text
     while "Older publications" in page.text:
         page = page.click("Older publications")
     assert "3 new datasets" in page.all("li.event")[-1].text

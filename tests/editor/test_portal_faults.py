@@ -25,8 +25,8 @@ def check_skipped(site: Site, browser: Browser, portal: Portal) -> None:
     portal.bad, portal.fault = {1}, "omit"
     page = review(fetched(fetch(site, browser, portal.url + "/csw?request=GetCapabilities")))
     decision = page.all("#decision")[0].text
-    assert "1 rejected record" in decision and "published automatically" in decision and "Exactly" not in decision, page
-    rejected = page.click("Rejected").text
+    assert "1 rejected record" in page.text and "published automatically" in decision, page
+    rejected = page.all("#list-rejected")[0].text
     assert "r1" in rejected and "The portal could not deliver this record" in rejected, rejected
     publish(page)
     assert len(listings(site)) == 2
@@ -49,7 +49,7 @@ def check_protocol(site: Site, browser: Browser, portal: Portal) -> None:
 
 def check_saved_page(browser: Browser) -> None:
     saved = {"count": 9, "dataset": [{"identifier": "dams", "title": "Dams"}]}
-    page = review(upload(browser, "first.json", json.dumps(saved).encode())).click("Notes and corrections")
+    page = review(upload(browser, "first.json", json.dumps(saved).encode()))
     assert "This is only part of the catalogue" in page.text, page
 
 

@@ -14,8 +14,10 @@ import threading
 from collections.abc import Callable, Iterator
 
 from client import BUILD, Browser, Page, Site, wait_for
+from test_review import ids, press
 from uploading import listings, publish, review, settle
 
+EACH_RUN = "Make a draft for each run"
 ALLOW = ("--private-addresses", "yes")
 PASSWORD = "a password that is long enough"
 
@@ -126,7 +128,7 @@ def check_runs(site: Site, browser: Browser, portal: Portal) -> None:
         for task in (one.all(".task-decision")[0].text for one in (page, browser.get("/"))):
             assert task.startswith("1 dataset needs your decision portal · Edited wells") and "(Title)" in task, task
             assert "/title" not in task, task
-        assert set(titles(site)) == {"Edited wells", "Rivers", "Lakes"} and "1 new dataset" in page.text, page
+        assert set(titles(site)) == {"Edited wells", "Rivers", "Lakes"} and "1 New datasets" in page.text, page
     assert not any(portal.authorizations)
     portal.authorizations.clear()
     assert site.fedcat("harvest", "--once", status=None).returncode != 0 and not portal.authorizations
@@ -359,7 +361,7 @@ def test_draft_for_each_run(site: Site, portal: Portal) -> None:
     site.fedcat("harvest", "--once", *ALLOW)
     page = ben.get(review(fetched(page)).path)
     assert "published automatically" in page.text, page
-    page = page.submit("Publish", {"review_runs": "yes"})
+    page = page.submit(EACH_RUN)
     assert "published automatically" not in page.text and not listings(site), page
     review(ann.get(page.path + "/columns"), {"language": "fr"})
     publish(ben.get(page.path))
@@ -370,7 +372,7 @@ def test_draft_for_each_run(site: Site, portal: Portal) -> None:
     site.fedcat("harvest", "--once", *ALLOW)
     wait_for(lambda: not list(site.dir.glob("spool/run*")), "the editor to read the run")
     assert "Hourly" not in str(listings(site))
-    page = ben.get("/sources/portal").click("Open the draft").submit("Publish", {"review_runs": None})
+    page = ben.get("/sources/portal").click("Open the draft").submit(EACH_RUN)
     assert ben.post(page.path + "/publish", page.form("Submit for approval").pairs).status == 403
     publish(ann.get(page.path))
     assert "Hourly" in str(listings(site))
@@ -394,18 +396,19 @@ def check_restrictions_in_drafts(site: Site, portal: Portal) -> None:
     portal.table = table.format(2020, "restricted", "restricted")
     page = connect(ann, portal.url + "/list.csv")
     site.fedcat("harvest", "--once", *ALLOW)
-    publish(ben.get(review(fetched(page)).path).submit("Publish", {"review_runs": "yes"}))
+    publish(ben.get(review(fetched(page)).path).submit(EACH_RUN))
     publish(run(2021, "", "public"))
     assert access() == ["restricted"] * 2 and "2021" in str(listings(site))
 
-    page = run(2022, "", "public").click("Decisions")
-    page.submit("Publish", {f"0:{key}": "take" for key in listings(site)})
+    page = run(2022, "", "public")
+    for name in ("absent", "loosened"):
+        page = press(page, "take", name, *ids(page, name))
     page = run(2022, "", "public")  # the same input keeps the draft and its authors
     assert ben.post(page.path + "/publish", page.form("Submit for approval").pairs).status == 403
     assert access() == ["restricted"] * 2
     publish(ann.get(page.path))
     assert access() == [None, "public"]
-    assert "ask Jo" in run(2022, "", "public", "3,Keys,,ask Jo\n").click("Left out").text
+    assert "ask Jo" in run(2022, "", "public", "3,Keys,,ask Jo\n").text
 
 
 def main() -> None:

@@ -61,7 +61,7 @@ def check(site: Site, prefix: str, removes: bool, name: str) -> None:
             path = template.format_map(collections.defaultdict(lambda: "x", draft=draft, name="signer"))
             assert browser.get(f"{prefix}{path}?id={name}").status < 500, path
     page = browser.get(page.url)
-    assert f"{PORTAL}/" in page.click("Preview").text
+    assert f"{PORTAL}/" in page.browser.get(page.all("a.title")[0].attrs["href"]).text
     page.form("/publish").submit()
     page = browser.wait(page.url, lambda now: "Public page" in now.text)
     assert page.link("Public page") == f"{PORTAL}/listing/nbs/{name}"

@@ -6,7 +6,7 @@ import json
 import re
 from collections.abc import Sequence
 
-from client import Browser, Page, Site
+from client import Browser, Page, Site, Values
 
 HEADER = "Identifier,Title,Description,Keywords,Contact email\n"
 LONG = "Rainfall in each county, as measured by the stations of the national network. " * 8
@@ -31,7 +31,35 @@ def finish(page: Page) -> Page:
 
 
 def counts(page: Page) -> dict[str, int]:
-    return {tab.attrs["class"].split("tab-")[1]: int(tab.all("b")[0].text.replace(",", "")) for tab in page.all(".totals")[0].all("a")}
+    """The number of rows in each list of a review, of all changed datasets, and of contact details."""
+    def number(text: str) -> int:
+        return int(re.findall(r"[\d,]+", text)[0].replace(",", ""))
+
+    found = {"new": 0, "changed": 0}
+    found |= {link.attrs["href"].split("#list-")[1]: number(link.text) for totals in page.all(".totals") for link in totals.all("a")}
+    for fold in page.all("details"):
+        if (name := fold.attrs.get("id", "")).startswith("list-") or name == "contacts":
+            found[name.removeprefix("list-")] = number(fold.all("summary")[0].text)
+    return found | {"changed": number(link.text) for link in page.all("a") if "?show=changed&" in link.attrs.get("href", "")}
+
+
+def ids(page: Page, name: str) -> list[str]:
+    """The ids of the rows that a review shows in a list."""
+    return [row.attrs["data-id"] for row in page.all(f".row-{name}")]
+
+
+def press(page: Page, verb: str, name: str, key: str | None = None) -> Page:
+    """Press the button for a row of a list, or for the whole list."""
+    for button in page.form("/rows").buttons:
+        words = button.attrs["value"].split()
+        if words[:2] == [verb, name] and words[4:] == ([key] if key else []):
+            return page.form("/rows").submit(button=button.attrs["value"])
+    raise AssertionError(f"no button {verb} {name} {key}: {page}")
+
+
+def post(page: Page, action: str, values: Values) -> Page:
+    """Post fields that the review of 0.4.0 had."""
+    return page.browser.post(page.path + action, {**page.form("/rows").fields, **values})
 
 
 def has_button(page: Page, label: str) -> bool:
@@ -45,11 +73,11 @@ def test_first_upload(site: Site, eve: Browser, ann: Browser) -> Page:
     assert counts(page).items() >= {"new": 4, "rejected": 1, "contacts": 2}.items(), page
     assert "Only an approver can publish" in page.text and not has_button(page, "Publish"), page
     assert eve.post(page.path + "/publish", page.form("/submit").fields).status == 403
-    assert re.search(r"(Row|Line) 4.*Title", page.click("Rejected").text), page.click("Rejected")
-    contacts = page.click("Contact details")
+    assert re.search(r"(Row|Line) 4.*Title", page.all("#list-rejected")[0].text), page
+    contacts = page.click("will become public")
     assert contacts.text.count("desk@example.org") == 1 and contacts.text.count("Not yet public") == 2, contacts
 
-    preview = page.click("Preview Rain")
+    preview = page.click("Rain < 5")
     assert preview.all("h1")[0].text == "Rain < 5" and "This draft is not published" in preview.text, preview
     assert "signature" not in preview.text and preview.all("cite")[0].text, preview
     for link in preview.all("main")[0].all("a"):
@@ -84,22 +112,21 @@ def test_changes(site: Site, eve: Browser, ann: Browser) -> None:
     assert [mark.text for mark in page.all("mark")] == ["2020", "2021"] and LONG not in page.text, page
     assert "Keywords Removed a Added c" in page.text, page
     assert LONG in ann.get(draft + "/changes", {"id": "rain"}).text
-    assert "Already public" in page.click("Contact details").text
+    assert "Already public" in page.all("#contacts")[0].text
     assert "withdraw_missing" not in page.form("Publish").fields
 
-    eve.get(draft).submit("Submit for approval", {"withdraw_missing": "yes"})
+    press(eve.get(draft), "take", "missing").submit("Submit for approval")
     refused = ann.get(draft).submit("Publish", {"number": "3"})
     assert refused.status == 422, refused
-    assert refused.form("Publish").fields.items() >= {"withdraw_missing": "yes", "number": "3"}.items()
+    assert refused.form("Publish").fields["number"] == "3"
 
     site.publish([{"identifier": "rain", "title": "Changed meanwhile"}])
     again = finish(refused.submit("Publish", {"number": "2"}))
-    assert "Review it again" in again.text and "also changed in the source" in again.text, again
-    assert "Changed meanwhile" in again.click("Preview").text
-    assert "has changed since you opened it" in page.click("Unchanged").text
-    assert "was cleared" in again.text and "withdraw_missing" not in again.form("Publish").fields, again
-    eve.get(draft).submit("Save choices", {"0:rain": "take"})
-    assert "was cleared" not in eve.get(draft).submit("Submit for approval", {"withdraw_missing": "yes"}).text
+    assert "Review it again" in again.text and "Changed here and in the source" in again.text, again
+    assert "Changed meanwhile" in ann.get(draft + "/preview", {"id": "rain"}).text
+    assert "has changed since you opened it" in page.click("Show all (1) Unchanged").text
+    assert counts(again)["withdraw"] == 2, again
+    press(eve.get(draft), "take", "edited", "rain").submit("Submit for approval")
     result = finish(ann.get(draft).submit("Publish", {"number": "٢"}))
     assert "1 changed dataset" in result.text and "2 withdrawals" in result.text, result
 
@@ -114,10 +141,12 @@ def test_long_draft(site: Site, ann: Browser) -> None:
     page = upload(ann, [f"n{i},Survey {i},,,p{i % 70}@example.org" for i in range(300)])
     assert "another approver must publish" in page.text and not has_button(page, "Publish"), page
     assert ann.post(page.path + "/publish", page.form("/submit").fields).status == 403
+    assert len(ids(page, "new")) == 10, page
+    page = page.click("Show all (300)")
     assert page.size < 40000 and "Survey 50" not in page.text and "Survey 50" in page.click("Next").text
-    assert [h.text for h in page.submit("Search", {"q": "survey 299"}).all("h3")] == ["Survey 299"]
-    last = page.click("Contact details").click("Next")
-    assert len(last.all("h3")) == 20 and "Survey 260" in last.click("Show all 4 datasets").text, last
+    assert ids(page.submit("Search", {"q": "survey 299"}), "new") == ["n299"]
+    last = page.click("will become public").click("Next")
+    assert last.text.count("Not yet public") == 20 and "Survey 260" in last.click("Show all 4 datasets").text, last
     other = site.sign_in("omar", "editor").get(page.path)
     assert other.browser.post(page.path + "/discard", other.form("/submit").fields).status == 403
     page.submit("Discard the draft")
@@ -132,13 +161,15 @@ def test_erase_older(site: Site, eve: Browser, ann: Browser) -> None:
     first = ann.get(upload(eve, ["e1,By Wanjiru,,,", "e2,By Wanjiru,,,", "e3,Three,,,"]).path)
     assert "Also erase" not in first.text, first
     finish(first.submit("Publish"))
-    finish(ann.get(upload(eve, ["e1,One,,,"]).path).submit("Publish"))  # the box is not ticked
+    page = ann.get(upload(eve, ["e1,One,,,"]).path)
+    assert "rase" not in page.text, page
+    finish(page.submit("Publish"))
     assert {"e1", "e2"} < set(traces()), traces()
 
     rows = ["e1,One,,,", "e2,Two,,,", "e3,Three,,,"]
     page = upload(eve, rows)
     assert eve.post(page.path + "/publish", {**page.form("/submit").fields, "erase_older": "yes"}).status == 403
-    page = ann.get(page.submit("Submit for approval", {"erase_older": "yes"}).path)
+    page = ann.get(post(page, "/submit", {"erase_older": "yes"}).path)
     assert "Also erase the older versions of 2 datasets" in page.text, page
     result = finish(page.submit("Publish"))
     assert "Older versions of 2 datasets erased" in result.text and result.click("Receipt One").status == 200, result

@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
-"""The review shows what the gate holds or keeps back, and only a tick confirms it."""
+"""The review shows what the gate holds or keeps back, and only a choice confirms it."""
 from __future__ import annotations
 
 import json
 
 from client import Browser, Page, Site, wait_for
 from test_portals import ALLOW, Portal
-from test_review import counts, has_button
-from test_review_rows import choose, control, prepare
+from test_review import counts, has_button, ids, post, press
+from test_review_rows import control, prepare
 from test_source_requests import call
 from uploading import listings, publish, review, settle, upload
 
@@ -47,13 +47,13 @@ def is_in_drafts(site: Site, word: bytes) -> bool:
 def test_restrictions(site: Site, ann: Browser, ben: Browser) -> None:
     run(site, "farms", FARMS.format(2020, "restricted", "restricted"))
     page = update(ann, "farms", FARMS.format(2021, "", "public"))
-    assert "no longer states a restriction" in page.text and "has relaxed a restriction" in page.text, page
+    assert (ids(page, "absent"), ids(page, "loosened")) == (["1"], ["2"]), page
     publish(ben.get(page.path))
     assert access(site) == ["restricted"] * 2 and "2021" in str(listings(site))
     assert "The source no longer states" in ann.get("/").all(".task-decision")[0].text
 
     page = update(ann, "farms", FARMS.format(2021, "", "public"))
-    page = choose(ben.get(page.path), "Decisions", {"0:1": "take", "0:2": "take"})
+    page = press(press(ben.get(page.path), "take", "absent", "1"), "take", "loosened", "2")
     assert not has_button(page, "Publish"), page
     publish(site.sign_in("cai").get(page.path))
     assert access(site) == [None, "public"]
@@ -101,7 +101,8 @@ def test_undecided_values(site: Site, ann: Browser, ben: Browser) -> None:
 def test_deliberate_edits(site: Site, ann: Browser, ben: Browser) -> None:
     run(site, "farms", FARMS.format(2020, "", ""))
     run(site, "farms", FARMS.format(2020, "restricted", "restricted"))
-    publish(ben.get(ann.get("/listing?id=1").click("Version history").forms[-1].submit().path))
+    page = ann.get("/listing?id=1").click("Version history").forms[-1].submit()
+    publish(ben.get(press(page, "take", "loosened", "1").path))
     page = ann.get("/listings").submit("selected", {"id": ["2"], "property": "accessRights"})
     publish(ben.get(page.submit(REVIEW, {"mode": "remove"}).path))
     assert access(site) == [None, None]
@@ -116,16 +117,16 @@ def test_deliberate_edits(site: Site, ann: Browser, ben: Browser) -> None:
 def test_erased_text(site: Site, ann: Browser, ben: Browser) -> None:
     run(site, "farms", FARMS.format("Zebulon", "", ""))
     page = update(ann, "farms", FARMS.format(2020, "", ""))
-    publish(ben.get(page.submit("Submit for approval", {"erase_older": "yes"}).path))
+    publish(ben.get(post(page, "/submit", {"erase_older": "yes"}).path))
     page = update(ann, "farms", FARMS.format("Zebulon", "", "restricted"))
-    assert "An erased value would become public again" in page.text, page
+    assert ids(page, "erased") == ["1"], page
     publish(ben.get(page.path))
     assert "Zebulon" not in str(listings(site)) and not is_in_drafts(site, b"Zebulon")
 
     page = ann.get("/listing?id=1")
     name = next(name for name in page.form(REVIEW).fields if name.startswith("/description/"))
     page = page.submit(REVIEW, {name: "Census of Zebulon"})
-    publish(ben.get(choose(page, "Decisions", {"0:1": "take"}).path))
+    publish(ben.get(press(page, "take", "erased", "1").path))
     assert "Zebulon" in str(listings(site))
 
 
@@ -135,14 +136,15 @@ def test_matches(site: Site, ann: Browser, ben: Browser) -> None:
     site.fedcat("withdraw", *titled(site, "Clinics"))
     site.fedcat("withdraw", *titled(site, "Zebulon"), "--erase")
     merged = table("Bridges", "Homes", "Clinics", "Zebulon", "Ferries")
-    page = update(ann, "roads", merged).click("Some rows need a decision (3)")
+    page = update(ann, "roads", merged)
+    assert counts(page)["held"] == 3, page
     for text in ("Another source already publishes", "withdrawn or left out", "that was erased"):
         assert text in page.text, page
     publish(ben.get(page.path))
     assert len(listings(site)) == 3 and not is_in_drafts(site, b"Zebulon")
     assert "3 datasets need your decision roads" in ann.get("/").text
-    page = update(ann, "roads", merged).click("Left out")
-    publish(ben.get(choose(page, "Left out", {control(page, "publish:"): "yes"}).path))
+    page = update(ann, "roads", merged)
+    publish(ben.get(press(page, "in", "held", ids(page, "held")[0]).path))
     assert len(titled(site, "Homes")) == 2 and "2 datasets need your decision roads" in ann.get("/").text
 
     # A match that appears after the review stops the publication.
@@ -150,14 +152,14 @@ def test_matches(site: Site, ann: Browser, ben: Browser) -> None:
     run(site, "care", table("Homes", "Clinics", "Zebulon", "Nurses"))
     page.submit("Publish")
     page = ben.wait(page.url, lambda now: "Review it again" in now.text)
-    assert counts(page)["left-out"] == 1 and len(titled(site, "Nurses")) == 1
+    assert counts(page)["held"] == 1 and len(titled(site, "Nurses")) == 1
 
     page = ann.get("/listing/new")
     texts = {"/title/": "Zebulon", "/description/": "About Zebulon"}
     page = page.submit(REVIEW, {next(name for name in page.form(REVIEW).fields if name.startswith(start)): text
                                 for start, text in texts.items()})
     assert "that was erased" in page.text, page
-    publish(ben.get(choose(page, "Left out", {control(page, "publish:"): "yes"}).path))
+    publish(ben.get(press(page, "in", "held", ids(page, "held")[0]).path))
     assert titled(site, "Zebulon")
 
 
@@ -173,9 +175,9 @@ def test_edits(site: Site, ann: Browser, ben: Browser) -> None:
 
     content = content.replace("Stops,All stops", "Fares,Ticket prices")
     publish(ben.get(update(ann, "bus", content.replace("All routes", "Night routes")).path))
-    page = update(ann, "bus", content).click("Left out")
+    page = update(ann, "bus", content)
     assert "seems to be a different dataset" in page.text and titled(site, "Stops"), page
-    publish(ben.get(choose(page, "Left out", {"publish:1": "yes"}).path))
+    publish(ben.get(press(page, "in", "held", "1").path))
     assert titled(site, "Fares") == ["1"]
 
 
@@ -197,9 +199,8 @@ def test_end_of_embargo(site: Site, ann: Browser, ben: Browser) -> None:
             run(site, "crops", content, "a.json")
             assert restrictions() == count, (content, listings(site))
         page = update(ann, "crops", dataverse(restricted=False), "a.json")
-        assert "has relaxed a restriction" in page.text and "no longer states" not in page.text, page
-        takes = {box.all("input")[0].attrs["name"]: "take" for box in page.all("fieldset.conflict")}
-        publish(ben.get(choose(page, "Decisions", takes).path))
+        assert counts(page)["loosened"] == 3 and "absent" not in counts(page), page
+        publish(ben.get(press(page, "take", "loosened").path))
         assert restrictions() == 0
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from client import Browser, Page, Site, Values
-from test_review import counts, finish, has_button
+from test_review import counts, finish, has_button, ids, post, press
 from uploading import listings, publish, review, settle, upload
 
 SURVEYS = """Identifier,Title,Description,Publish on portal?
@@ -22,8 +22,10 @@ def prepare(user: Browser, content: str, name: str = "surveys.csv") -> Page:
     return review(upload(user, name, content.encode()))
 
 
-def choose(page: Page, tab: str, values: Values) -> Page:
-    page = page.click(tab).submit("Save choices", values)
+def choose(page: Page, values: Values) -> Page:
+    """Post the checkboxes of 0.4.0.  A row is ticked unless its "publish:ID" is None."""
+    rows = sorted({name.partition(":")[2] for name in values})
+    page = post(page, "/rows", {"row": rows, **{f"publish:{key}": "yes" for key in rows}, **values})
     assert page.status == 200, page
     return page
 
@@ -35,21 +37,23 @@ def control(page: Page, start: str) -> str:
 def test_unticking(site: Site, ann: Browser, ben: Browser, cai: Browser) -> None:
     first = prepare(ann, SURVEYS)
     assert "New source" in first.text and "Public values yes" in first.text, first
-    assert "The column “Publish on portal?” has the value “no”." in first.click("Left out").text
+    assert "The column “Publish on portal?” has the value “no”." in first.text
     assert "Visibility column Publish on portal?" in first.text and "publishonportal" not in first.text, first
     first.submit("Submit for approval")
     approval = cai.get(first.path).form("/publish")
-    assert has_button(choose(ben.get(first.path), "New", {}), "Publish")  # no change makes no author
-    page = choose(ben.get(first.path), "New", {"publish:soil": None})
+    assert has_button(choose(ben.get(first.path), {"publish:soil": "yes"}), "Publish")  # no change makes no author
+    page = press(ben.get(first.path), "out", "new", "soil")
+    assert counts(page)["new"] == 2 and ids(page, "new") == ["rain", "soil", "case"], page
+    page = press(press(page, "in", "new", "soil"), "out", "new", "soil")
     assert counts(page)["new"] == 2 and not has_button(page, "Publish") and "Waiting for" not in page.text, page
     assert "seen=older" in approval.submit().url and not listings(site)
-    assert "seen=older" in first.submit("Save choices").url
+    assert "seen=older" in choose(first, {"publish:soil": "yes"}).url
     assert counts(review(ann.get(first.path + "/columns"), {"language": "fr"}))["new"] == 2
     publish(cai.get(first.path))
     assert set(listings(site)) == {"rain", "case"}
     page = prepare(ann, SURVEYS)
     assert "chose not to publish" in page.text and "nothing to publish" in page.text, page
-    publish(ben.get(choose(page, "Left out", {"publish:soil": "yes"}).path))
+    publish(ben.get(press(page, "in", "left-out", "soil").path))
     assert counts(prepare(ann, SURVEYS))["unchanged"] == 3
 
 
@@ -59,13 +63,14 @@ def test_conflicts(site: Site, ann: Browser, ben: Browser) -> None:
         publish(ben.get(form.submit("Review changes", {control(form, "/title/"): f"Edited <{name}>"}).path))
     content = SURVEYS.replace("Rainfall,", "Precipitation,").replace("Soil samples", "Soil tests")
     page = prepare(ann, content)
-    assert "edited value Edited <rain> Use the source's value Precipitation" in page.text, page
-    page = choose(page, "Decisions", {"0:rain": "take", "0:soil": "keep"})
-    assert page.form("Save choices").fields.items() >= {"0:rain": "take", "0:soil": "keep"}.items()
+    assert "Edited <rain> changes to Precipitation" in page.text, page
+    page = press(press(page, "keep", "edited", "soil"), "take", "edited")  # only the undecided one
+    assert [b.attrs["value"] for b in page.all("button") if b.attrs.get("aria-pressed") == "true"] == [
+        "take edited 0 0 rain", "keep edited 1 0 soil"], page
     publish(ben.get(page.path))
     assert [listings(site)[name]["title"]["fr"] for name in ("rain", "soil")] == ["Precipitation", "Edited <soil>"]
     page = prepare(ann, content)
-    assert "questions" not in counts(page) and "nothing to publish" in page.text, page
+    assert "edited" not in counts(page) and "nothing to publish" in page.text, page
 
 
 def test_erased_row(site: Site, ann: Browser, ben: Browser) -> None:
@@ -73,13 +78,13 @@ def test_erased_row(site: Site, ann: Browser, ben: Browser) -> None:
     site.fedcat("withdraw", "case", "--erase")
     site.start_editor()
     page = prepare(ann, SURVEYS)
-    assert "This dataset was erased" in page.click("Left out").text, page
+    assert "This dataset was erased" in page.text, page
     publish(ben.get(page.path))
     site.stop_editor()
     assert "case" not in listings(site)
     assert not [path for path in (site.dir / "editor").rglob("*") if path.is_file() and b"Zebulon" in path.read_bytes()]
     site.start_editor()
-    page = choose(prepare(ann, SURVEYS), "Left out", {"publish:case": "yes"})
+    page = press(prepare(ann, SURVEYS), "in", "left-out", "case")
     assert "An erased dataset will be published again" in ben.get(page.path).text
     publish(ben.get(page.path))
     assert "case" in listings(site)
@@ -91,8 +96,8 @@ def test_renaming(site: Site, ann: Browser, ben: Browser) -> None:
     publish(ben.get(page.path))
     before, content = set(listings(site)), MAPS.replace("Road map of the coast", "Coastal highways")
     page = prepare(ann, content, "maps.csv")
-    assert "“Road map of the coast”, renamed" in page.text and counts(page)["missing"] == 1, page
-    page = choose(page, "Decisions", {control(page, "renamed:"): "yes"})
+    assert "Published as “Road map of the coast”" in page.text and counts(page)["missing"] == 1, page
+    page = press(page, "take", "renamed", *ids(page, "renamed"))
     assert counts(page)["changed"] == 1 and "missing" not in counts(page), page
     publish(ben.get(page.path))
     assert set(listings(site)) == before and counts(prepare(ann, content, "maps.csv"))["unchanged"] == 2
@@ -108,49 +113,78 @@ def test_renaming(site: Site, ann: Browser, ben: Browser) -> None:
     assert listings(site)[kept]["identifier"] == ["3"] and "Forest" not in str(listings(site))
 
 
-def test_unsaved_choices(site: Site, ann: Browser, ben: Browser) -> None:
+def test_posted_checkboxes(site: Site, ann: Browser, ben: Browser) -> None:
     page = prepare(ann, "ID,Name,Abstract\nx,Ports,Cargo by port\ny,Ships,Vessels\nz,Crews,Sailors\n", "sea.csv")
-    before = listings(site)
-    for user, button, left in ((ann, "Submit for approval", 2), (ben, "Publish", 1)):
-        page = user.get(page.path).click("New")
-        page = page.submit(button, {control(page, "publish:"): None})
+    before, keys = listings(site), ids(page, "new")
+    for user, action, left in ((ann, "/submit", 2), (ben, "/publish", 1)):
+        page = post(user.get(page.path), action, {"row": keys[left]})
         assert counts(page)["new"] == left and "Waiting for" not in page.text and listings(site) == before, page
 
 
-def test_every_submit_button_saves(ann: Browser, ben: Browser) -> None:
-    def untick(user: Browser, page: Page) -> None:
-        page = user.get(page.path).click("New")
-        after = page.submit("Submit for approval", {control(page, "publish:"): None})
-        assert counts(after)["new"] == counts(page)["new"] - 1, after
-
-    heading = "Identifier,Title,Description\n"
-    page = prepare(ann, heading + "a,Ants,Nests\nb,Bees,Hives\nc,Cats,Strays\n")
-    untick(ben, page)
-    publish(ben.get(prepare(ann, heading + "a,Ants,Nests\nb,Bees,Hives\n").path))
-    page = prepare(ann, heading + "a,Ants,Nests\nd,Dogs,Kennels\ne,Eels,Catches\nf,Foxes,Dens\n")
-    for user in (ann, ben):  # the form that changes what is withdrawn
-        untick(user, ann.get(page.path).submit("Submit for approval"))
+def table(*rows: str) -> str:
+    return "Identifier,Title,Description,Licence,Issued\n" + "".join(row + "\n" for row in rows)
 
 
-def test_enter_key(site: Site, ann: Browser, ben: Browser) -> None:
-    page = prepare(ann, "Identifier,Title,Description\na,Ants,Nests\ng,Goats,Herds\n")
-    page = ben.get(page.submit("Submit for approval", {"withdraw_missing": "yes"}).path).click("New")
-    [form] = [form for form in page.forms if "number" in form.fields]
-    for reply in (form.submit(), form.submit({"number": "1"}, button="Save choices")):
-        assert has_button(reply, "Publish") and reply.status == 200, reply
-    assert "1 withdrawal" in finish(form.submit({"number": "1"})).text and set(listings(site)) == {"a", "g"}
+def test_outdated_page(site: Site, ann: Browser) -> None:
+    first = prepare(ann, table("a,Ants,Nests,CC-BY-4.0,2020-01-01", "b,Bees,Hives,CC-BY-4.0,25.6.2021",
+                               "c,Cats,Strays,CC-BY-4.0,25.6.2021", "d,Dogs,Kennels,,", "e,Eels,Catches,,",
+                               "x,Xenops,One,,", "y,Yaks,Two,,"))
+    assert "Ants Nests Open Attribution required" in first.text and first.text.count("25.6.2021 changes to 2021-06-25") == 1, first
+    saved = first.form("/rows").submit(button="out new 5 0 x", follow=False)
+    assert saved.headers["Location"].endswith("#list-new-5") and ann.get(first.path).all("#list-new-5"), saved.headers
+    between = ann.get(first.path)
+    assert "has changed since you opened it" in press(first, "out", "new", "y").text
+    for reply in (press(between, "in", "new", "x"), first.submit("Publish"), between.submit("Publish")):
+        assert "seen=older" in reply.url and not listings(site), reply
+    assert ids(ann.get(first.path, {"tab": "left-out"}), "left-out") == ["x", "y"]
+    assert ids(ann.get(first.path, {"tab": "questions"}), "new")
+    publish(ann.get(first.path))
+    assert set(listings(site)) == set("abcde")
+
+
+def test_totals_and_missing_rows(site: Site, ann: Browser) -> None:
+    content = table("a,Ants,Large nests,,2020-01-01", "b,Bees,Hives,,26.6.2021", "f,Fish,Landings by port,,")
+    page = prepare(ann, content)
+    assert [link.text for link in page.all(".totals")[0].all("a")] == [
+        "3 Missing from the file", "2 Licence removed", "1 New datasets", "1 Description changed", "1 Issued changed"], page
+    assert "Undecided items that stay as they are: 3" in page.text and "2021-06-26 New" in page.all("#notes")[0].text, page
+    page = press(press(page, "keep", "missing", "c"), "take", "missing")
+    assert ids(page, "withdraw") == ["d", "e"] and "Undecided items" not in page.text, page
+    assert page.submit("Publish").status == 422 and len(listings(site)) == 5
+    page = press(ann.get(page.path, {"show": "new", "former": "e"}), "rename", "new", "f")
+    assert ids(page, "missing") == ["c", "d"] and counts(page)["new"] == 0, page
+    page = review(ann.get(page.path + "/columns"))
+    assert ids(page, "withdraw") == ["d"] and counts(page)["new"] == 0, page
+    publish(page)
+    assert sorted(listings(site)) == list("abce") and "Fish" in str(listings(site)["e"]), listings(site)
+    page = prepare(ann, content)
+    assert counts(page)["unchanged"] == 3 and ids(page, "missing") == ["c"] and "New" not in page.all("#notes")[0].text, page
+
+    # A withdrawal was chosen for a version that has since been replaced.
+    page = press(page, "take", "missing", "c")
+    form = ann.get("/listing?id=c")
+    publish(form.submit("Review changes", {control(form, "/title/"): "Wild cats"}))
+    page = finish(page.submit("Publish", {"number": "1"}))
+    assert "Review it again" in page.text and "withdraw" not in counts(page) and "c" in listings(site), page
+
+
+def test_single_dataset(_: Site, ann: Browser) -> None:
+    form = ann.get("/listing/new")
+    title = control(form, "/title/")
+    page = form.submit("Review changes", {title: "Owls", title.replace("title", "description"): "Sightings"})
+    assert "Owls Sightings" in page.all("article.listing")[0].text, page
 
 
 def main() -> None:
     with Site("--two-people", "yes") as site:
         ann, ben, cai = (site.sign_in(name) for name in ("ann", "ben", "cai"))
         test_unticking(site, ann, ben, cai)
-        for test in (test_conflicts, test_erased_row, test_renaming, test_unsaved_choices):
+        for test in (test_conflicts, test_erased_row, test_renaming, test_posted_checkboxes):
             test(site, ann, ben)
-    with Site("--two-people", "yes") as site:
-        ann, ben = site.sign_in("ann"), site.sign_in("ben")
-        test_every_submit_button_saves(ann, ben)
-        test_enter_key(site, ann, ben)
+    with Site() as site:
+        ann = site.sign_in("ann")
+        for alone in (test_outdated_page, test_totals_and_missing_rows, test_single_dataset):
+            alone(site, ann)
 
 
 if __name__ == "__main__":

@@ -192,7 +192,7 @@ def check_choices(site: Host, author: Browser) -> None:
     page = review(upload(author, "lab", "id,title\nsoil,Soil\n"))
     fields = {**approver.get(page.path).form("Publish").fields, "withdraw_missing": "yes", "number": "1"}
     assert "has changed since you opened it" in approver.post(page.path + "/publish", fields).text
-    page.submit("Submit for approval", {"withdraw_missing": "yes"})
+    author.post(page.path + "/submit", {**page.form("/submit").fields, "withdraw_missing": "yes"})
     assert approver.post(page.path + "/publish", fields).path.endswith("/progress")
 
 

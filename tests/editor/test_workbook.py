@@ -14,7 +14,7 @@ import openpyxl
 import uploading
 from client import Browser, Page, Site
 
-TABS = ("new", "changed", "rejected", "missing", "conflict")
+LISTS = ("new", "changed", "rejected", "missing", "conflict")
 HOSTILE = ["=1+1", "@SUM(A1)", "+1", "-1", "007", "1E5", "TRUE", "#N/A", "2020-03-04", "'a", "a_x000D_b_x005F_x0041_",
            "<r><t>a</t></r>", "]]> &amp; \uffff 🌾", '=HYPERLINK("https://example.org")']
 
@@ -46,14 +46,11 @@ class Book:
 
 
 def outcomes(review: Page) -> dict[str, list[str]]:
-    """The ids on each tab that has items, except the unchanged ones."""
+    """The ids in each list that has items, except the unchanged ones."""
     assert review.status == 200 and re.fullmatch(r"/drafts/\w+", review.path), review
-    links = " ".join(a.attrs["href"] for a in review.all("a"))
-    pages = {tab: review.browser.get(review.path, {"tab": tab}) for tab in TABS if f"tab={tab}" in links}
-    found = {tab: sorted("".join(code.text for code in item.all(".below")[0].all("code"))
-                         for items in page.all("ol.items") for item in items.children
-                         if not isinstance(item, str)) for tab, page in pages.items()}
-    return {tab: ids for tab, ids in found.items() if ids}
+    found = {name: sorted(row.attrs["data-id"] for row in review.browser.get(review.path, {"show": name}).all(f".row-{name}"))
+             for name in LISTS}
+    return {name: ids for name, ids in found.items() if ids}
 
 
 def publish(review: Page) -> None:

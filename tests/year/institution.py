@@ -250,25 +250,31 @@ class Institution:
 
     def run_editor(self, source: Source, decision: str = "") -> Conflicts:
         page, conflicts = self.upload(source), set()
-        if page.all(".tab-questions"):
-            page = page.click("Decisions")
+        if page.all("#list-edited"):
+            page = page.browser.get(page.path, {"show": "edited"})
             names = {text: name for row in source.rows for name, value in row.cells.items()
                      for text in MARKER.findall(value)}
-            boxes = {box.all("input")[0].attrs["name"]: box.text for box in page.all("fieldset.conflict")}
-            conflicts = {(key.partition(":")[2], names[marker]) for key, text in boxes.items()
-                         for marker in MARKER.findall(text) if marker in names}
-            if decision and boxes:
-                page = settle(page.submit("Save choices", dict.fromkeys(boxes, decision)))
+            conflicts = {(row.attrs["data-id"], names[marker]) for row in page.all(".row-edited")
+                         for marker in MARKER.findall(row.all(".values")[0].text) if marker in names}
+            if decision:
+                page = self.choose(page, f"{decision} edited")
         self.approve(page)
         return conflicts
 
+    def choose(self, page: Page, choice: str) -> Page:
+        """Press the first button of a review whose value starts with choice, such as "take missing"."""
+        form = page.form("/rows")
+        return settle(form.submit(button=next(b.attrs["value"] for b in form.buttons if b.attrs["value"].startswith(choice))))
+
     def approve(self, page: Page, wait: bool = True) -> None:
         """Publish a draft with its withdrawals, or discard it if it changes nothing."""
-        if "nothing to publish" in page.text and "Also withdraw" not in page.text:
+        page = page.browser.get(page.path)
+        if any(button.attrs["value"].startswith("take missing") for button in page.form("/rows").buttons):
+            page = self.choose(page, "take missing")
+        if "nothing to publish" in page.text:
             page.submit("Discard the draft", follow=False)
             return
-        form = page.form("/publish")
-        values = {"withdraw_missing": "yes"} if "Also withdraw" in form.element.text else {}
+        form, values = page.form("/publish"), {}
         if "number" in form.fields:
             values["number"] = re.findall(r"ype (\d+) to confirm", form.element.text)[-1]
         answer = form.submit(values, follow=False)

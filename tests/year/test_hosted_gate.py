@@ -21,7 +21,8 @@ def check(site: Host) -> None:
         return settle(form.submit("Upload and continue", files={"file": ("water.csv", content.encode())}))
 
     def sign(page: Page, **values: str) -> None:
-        review(page).form("/publish").submit(values)
+        form = review(page).form("/publish")
+        browser.post(form.action, {**form.fields, **values})
         path = page.path.removesuffix("/columns")
         signer.complete(browser.get(path))
         browser.wait(path, lambda now: not now.headers["Refresh"])
@@ -36,7 +37,7 @@ def check(site: Host) -> None:
     table = TABLE.replace("Okoth", "hand")
     sign(upload(table, source="water"), erase_older="yes")
     page = review(upload(TABLE + "2,Pumps,By village,Restricted,Open\n", source="water"))
-    assert "An erased value would become public again" in page.text, page
+    assert "1 Previously erased values" in page.text, page
     sign(page)
     assert set(titles(site)) == {"Wells", "Pumps"} and "Okoth" not in str(listings(site))
     page = browser.get("/hosted/ngo/listing/new")

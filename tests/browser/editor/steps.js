@@ -46,8 +46,8 @@ const DESCRIPTION = "[name^='/description/']";
 /** @param {User} user @param {string} href an entry of the main menu */
 const menu = (user, href) => user.follow(`header a[href='${href}']`);
 
-/** @param {User} user @param {string} name a tab of the review */
-const tab = (user, name) => user.follow(`a[href*='?tab=${name}&']`);
+/** @param {User} user @param {string} name a list of the review that has a total */
+const total = (user, name) => user.follow(`.totals a[href$='#list-${name}']`);
 
 /** @param {User} user @param {string} expected text that the page must show @param {string} selector */
 async function shows(user, expected, selector = "main") {
@@ -170,17 +170,15 @@ const steps = {
 	async "the editor reviews and submits"(scene) {
 		const { editor, see } = scene;
 		await see(editor, "review", REVIEW);
-		await tab(editor, "changed");
+		await total(editor, "field-description");
 		await see(editor, "review-changed", "mark");
 		assert.deepEqual((await editor.page.locator("mark").allInnerTexts()).map(Number), [40, 55]);
-		await tab(editor, "rejected");
-		await see(editor, "review-rejected", "main h3");
-		await shows(editor, "untitled");
-		await tab(editor, "missing");
-		await see(editor, "review-missing", "main h3");
-		await shows(editor, "Soil samples");
-		await tab(editor, "contacts");
-		await see(editor, "review-contacts", "main h3");
+		await shows(editor, "Soil samples", ".rows:has(#list-missing)");
+		await editor.follow("a[href$='#list-rejected']");
+		await see(editor, "review-rejected", ".row-rejected");
+		await shows(editor, "untitled", ".row-rejected");
+		await editor.follow(".notes a[href*='?show=contacts&']");
+		await see(editor, "review-contacts", "ol.items");
 		await shows(editor, "desk@example.org");
 		await shows(editor, "+254 20 123456");
 		await editor.follow("a[href*='/preview?id=maize']");
@@ -189,7 +187,7 @@ const steps = {
 		await editor.follow("a[href*='/changes?id=maize']");
 		await see(editor, "all-changes", ".added");
 		await shows(editor, "2021-06-05");
-		await tab(editor, "new");
+		await editor.follow("main a[href$='#list-new']");
 		await submit(scene);
 	},
 
@@ -217,7 +215,7 @@ const steps = {
 		await approver.upload(site.file("inventory.csv", INVENTORY));
 		assert.equal(await approver.find("#use-5").inputValue(), "keyword", "the choice was not remembered");
 		await approver.follow(TO_REVIEW);
-		await approver.press("[name=withdraw_missing]");
+		await approver.follow("button[value='take missing']");
 		await approver.follow(PUBLISH);
 		await see(approver, "review-number-error", "#number[aria-invalid=true]");
 		assert.equal(Object.keys(site.listings()).length, 4);

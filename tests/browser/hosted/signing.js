@@ -149,10 +149,8 @@ const steps = {
 	async "bases and holds are stored with the batch, or without one"(scene) {
 		const { user } = scene;
 		const untick = async (/** @type {string} */ id) => {
-			await user.find(`[name='publish:${id}']`).uncheck();
-			assert.equal(await user.page.locator(PUBLISH).first().isVisible(), false);
-			await user.press(".save-rows button");
-			await user.find(".tab-left-out").waitFor();
+			await user.follow(`button[value^='out new '][value$=' ${id}']`);
+			await user.find(`.row-new button[value^='in '][value$=' ${id}']`).waitFor();
 		};
 		await scene.prepare(user, ["zomba", "dedza", "salima"], "Wells at");
 		await untick("salima");
@@ -174,11 +172,12 @@ const steps = {
 		await publish(user);
 		const before = await scene.state();
 		const draft = await scene.prepare(user, ["zomba"]);
-		await user.press("[name=withdraw_missing]");
-		await user.press("[name=erase_older]");
+		await user.follow("button[value^='take missing']");
 		await user.follow(PUBLISH);
 		await user.find("#number[aria-invalid=true]").waitFor();
 		await user.type("#number", "1");
+		await user.find("#publish-form").evaluate((form) => // a field of the form of 0.4.0
+			form.append(Object.assign(document.createElement("input"), { type: "hidden", name: "erase_older", value: "yes" })));
 		await publish(user);
 		assert.deepEqual(scene.audit(draft), ["approve-erase-older", "publish zomba", "withdraw dedza", "erase-older zomba"]);
 		await scene.expectGrowth(before, 4);

@@ -13,7 +13,7 @@
 #include "tools/command/call.h"
 #include "tools/command/output.h"
 
-#define KIND_BYTES  200
+#define KIND_BYTES  TOOLS_PUBLISH_FINDINGS_KIND_BYTES
 #define SHOWN_MAX   20 /* kinds, to people */
 #define FOUND_BYTES 60
 
@@ -115,8 +115,7 @@ void tools_publish_findings_add(struct tools_publish_findings *finds,
 
 /* --- repairs --------------------------------------------------------------------------------- */
 
-/* "/distribution/0/issued" as "distribution.issued". */
-static void name_property(const char *path, char ret_name[KIND_BYTES])
+void tools_publish_findings_property(const char *path, char ret_name[KIND_BYTES])
 {
 	size_t len = 0;
 
@@ -176,7 +175,7 @@ void tools_publish_findings_repairs(struct tools_publish_findings *finds,
 		if (text == NULL && catalog_json_write(was, CATALOG_JSON_COMPACT, &json) == 0 &&
 		    catalog_buffer_append(&json, "", 1) == 0)
 			text = (const char *)json.bytes;
-		name_property(path, name);
+		tools_publish_findings_property(path, name);
 		tools_publish_findings_add(finds, &(struct tools_publish_find){
 							  .what = is_there ? "repaired" : "dropped",
 							  .kind = name,
@@ -197,7 +196,7 @@ void tools_publish_findings_rejected(struct tools_publish_findings *finds,
 	struct tools_publish_find whole = *find;
 	char name[KIND_BYTES], kind[2 * KIND_BYTES];
 
-	name_property(find->path != NULL ? find->path : "", name);
+	tools_publish_findings_property(find->path != NULL ? find->path : "", name);
 	(void)snprintf(kind, sizeof kind, "%s, expected %s", name,
 		       find->expected != NULL ? find->expected : "another"); /* cut, if need be */
 	whole.what = "rejected";

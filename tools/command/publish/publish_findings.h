@@ -15,6 +15,7 @@
 
 #define TOOLS_PUBLISH_FINDINGS_KINDS_MAX  300 /* the rest is counted as "other" */
 #define TOOLS_PUBLISH_FINDINGS_PLACES_MAX 3
+#define TOOLS_PUBLISH_FINDINGS_KIND_BYTES 200
 
 /* Strings are borrowed for the call; all except `what` and `kind` may be NULL. */
 struct tools_publish_find {
@@ -40,6 +41,10 @@ int tools_publish_findings_sheet(const char *path, struct tools_sheet **ret_shee
 
 void tools_publish_findings_add(struct tools_publish_findings *finds,
 				const struct tools_publish_find *find);
+
+/* The kind of a repair: "distribution.issued" for "/distribution/0/issued". */
+void tools_publish_findings_property(const char *path,
+				     char ret_name[TOOLS_PUBLISH_FINDINGS_KIND_BYTES]);
 
 /* Add a rejected record; this function supplies `what` and `kind`. */
 void tools_publish_findings_rejected(struct tools_publish_findings *finds,

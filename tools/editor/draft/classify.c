@@ -15,6 +15,7 @@
 
 struct classifier {
 	struct editor_listings *listings;
+	const struct editor_plan *input;
 	struct editor_plan_summary summary;
 	struct editor_plan_writer *writer;
 	struct editor_comparer comparer;
@@ -300,6 +301,8 @@ static int add_item(struct classifier *classifier, struct editor_item item)
 
 	item.id = chosen_id(&item);
 	item.flags &= ~(unsigned)(EDITOR_ITEM_UNLISTED | EDITOR_ITEM_SAVES_ROW);
+	if ((item.flags & EDITOR_ITEM_REFUSED) != 0) /* a hold may have taken its place */
+		item.flags |= EDITOR_ITEM_UNTICKED;
 	if (item.listing.len > 0 && item.record.len > 0) {
 		item.listing = item.record;
 		item.record = (struct catalog_span){0};
@@ -338,16 +341,24 @@ static int add_missing(void *arg, const char *id, int64_t entry,
 		       const struct catalog_value *listing)
 {
 	struct classifier *classifier = arg;
-	bool is_all = classifier->summary.is_all_sources;
+	bool is_all = classifier->summary.is_all_sources, is_same, withdraws;
+	struct editor_item earlier;
 
 	if (tools_idset_has(&classifier->named, id) ||
 	    (!is_all && !tools_idset_has(&classifier->missing, id)))
 		return 0;
+	/* A choice applies only to the version that it was made for. */
+	is_same = editor_plan_find(classifier->input, id, &earlier) == 0 &&
+		  editor_item_is_missing(&earlier) && earlier.entry == entry;
+	withdraws = is_same && earlier.outcome == EDITOR_OUTCOME_WITHDRAW &&
+		    classifier->summary.doubt[0] == '\0';
 	/* Without a source's reason, the withdrawal is manual, so that no source undoes it. */
 	return write_item(
 		classifier,
 		(struct editor_item){
-			.outcome = EDITOR_OUTCOME_MISSING,
+			.outcome = withdraws ? EDITOR_OUTCOME_WITHDRAW : EDITOR_OUTCOME_MISSING,
+			.kind = withdraws ? "missing" : "",
+			.flags = is_same ? earlier.flags & EDITOR_ITEM_KEPT : 0,
 			.action = EDITOR_ACTION_MISSING,
 			.id = id,
 			.given_id = id,
@@ -394,8 +405,9 @@ static int find_missing(struct classifier *classifier, const struct editor_plan 
 		r = editor_listings_rows(classifier->listings, summary->source, note_rows,
 					 classifier, classifier->error);
 	} else { /* an upload of 0.3.0 has no source, so no further listing becomes missing */
-		for (uint64_t i = 0;
-		     r == 0 && editor_plan_at(input, EDITOR_OUTCOME_MISSING, i, &item) == 0; i++) {
+		for (size_t cursor = 0; r == 0 && editor_plan_next(input, &cursor, &item) == 0;) {
+			if (!editor_item_is_missing(&item))
+				continue;
 			classifier->has_missing = true;
 			r = editor_storage_fail(tools_idset_add(&classifier->missing, item.id),
 						classifier->error);
@@ -420,8 +432,10 @@ int editor_classify(struct editor_drafts *drafts, struct editor_listings *listin
 		    const struct editor_plan *input, struct editor_temporary *ret_temporary,
 		    struct editor_plan **ret_plan, struct node_error *ret_error)
 {
-	struct classifier classifier = {
-		.listings = listings, .summary = *editor_plan_summary(input), .error = ret_error};
+	struct classifier classifier = {.listings = listings,
+					.input = input,
+					.summary = *editor_plan_summary(input),
+					.error = ret_error};
 	int r = editor_storage_begin(drafts, ret_temporary);
 
 	classifier.comparer = (struct editor_comparer){.listings = listings,

@@ -291,18 +291,9 @@ int editor_plan_find(const struct editor_plan *plan, const char *id, struct edit
 	return is_found ? 0 : -ENOENT;
 }
 
-int editor_plan_search(const struct editor_plan *plan, enum editor_outcome outcome,
-		       const char *text, uint64_t *position, struct editor_item *ret_item)
+bool editor_item_is_missing(const struct editor_item *item)
 {
-	int r;
-
-	while ((r = editor_plan_at(plan, outcome, *position, ret_item)) == 0) {
-		++*position;
-		if (strcasestr(ret_item->id, text) != NULL ||
-		    strcasestr(ret_item->title, text) != NULL)
-			break;
-	}
-	return r;
+	return item->action == EDITOR_ACTION_MISSING;
 }
 
 bool editor_item_has_older(const struct editor_item *item)

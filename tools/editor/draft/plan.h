@@ -50,6 +50,8 @@ enum {
 	EDITOR_ITEM_SCANNED = 64,   /* its scan results replace the published ones */
 	EDITOR_ITEM_STATED = 128,   /* a value that its record lacks is removed on purpose */
 	EDITOR_ITEM_OPEN = 256,     /* its portal says that access is open */
+	EDITOR_ITEM_KEPT = 512,     /* a choice: it stays though missing, or is not renamed */
+	EDITOR_ITEM_REFUSED = 1024, /* a choice: it is left out, even if its hold ends */
 };
 
 /* Texts are never NULL; "" and an empty span mean none.  Spans are MessagePack.
@@ -63,7 +65,8 @@ enum {
  *            "embargoed", "hidden"
  *            "held"                                    hold, or EDITOR_ITEM_UNTICKED
  *                                                      expected: the id that it matches
- * withdraw   as for left out; "" if a user asked       reason
+ * withdraw   "missing" if a review chose so, or
+ *            as for left out; "" if a user asked       reason
  * unchanged  "withdrawn" if there is nothing to withdraw or erase; else ""
  *
  * A new, changed or unchanged item has the kind EDITOR_KIND_OLDER if the approver can have its
@@ -150,11 +153,6 @@ int editor_plan_verify(const struct editor_plan *plan);
  * Returns 0, -ENOENT, -EBADMSG. */
 int editor_plan_find(const struct editor_plan *plan, const char *id, struct editor_item *ret_item);
 
-/* The first item of an outcome, from *position on, whose id or title contains text, ignoring ASCII
- * case.  *position becomes the position after it.  Returns as editor_plan_at(). */
-int editor_plan_search(const struct editor_plan *plan, enum editor_outcome outcome,
-		       const char *text, uint64_t *position, struct editor_item *ret_item);
-
 /* Whether an item has the kind EDITOR_KIND_OLDER. */
 bool editor_item_has_older(const struct editor_item *item);
 
@@ -162,6 +160,9 @@ bool editor_item_has_older(const struct editor_item *item);
  * released. */
 bool editor_item_has_question(const struct editor_item *item);
 bool editor_item_is_optional(const struct editor_item *item);
+
+/* Whether the source lacks the item's listing, which may be kept or withdrawn. */
+bool editor_item_is_missing(const struct editor_item *item);
 
 /* Whether a hold has one of the reasons of the gate (node/answer/source.h). */
 bool editor_hold_is_match(const char *reason);

@@ -10,26 +10,39 @@
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/source.h"
 
-/* The item borrows paths. */
+static void set_flag(struct editor_item *item, unsigned flag, bool is_set)
+{
+	item->flags = is_set ? item->flags | flag : item->flags & ~flag;
+}
+
+/* Apply the parts that the choice has.  The item borrows choice and paths. */
 static int apply_choice(struct editor_item *item, const struct catalog_value *choice,
 			struct catalog_buffer *paths)
 {
 	const struct catalog_value *decided = catalog_value_get(choice, "paths");
 	bool publishes = catalog_value_get_bool(choice, "publish");
+	bool is_renamed = catalog_value_get_bool(choice, "renamed");
+	bool withdraws = catalog_value_get_bool(choice, "withdraw");
 	int r = 0;
 
-	if (editor_item_is_optional(item)) {
-		item->flags &= ~(unsigned)(EDITOR_ITEM_UNTICKED | EDITOR_ITEM_RELEASED);
-		if (publishes && item->hold[0] != '\0')
-			item->flags |= EDITOR_ITEM_RELEASED;
-		if (!publishes && item->hold[0] == '\0')
-			item->flags |= EDITOR_ITEM_UNTICKED;
+	if (editor_item_is_missing(item) && catalog_value_get(choice, "withdraw") != NULL) {
+		item->outcome = withdraws ? EDITOR_OUTCOME_WITHDRAW : EDITOR_OUTCOME_MISSING;
+		set_flag(item, EDITOR_ITEM_KEPT, !withdraws);
 	}
+	if (editor_item_is_optional(item) && catalog_value_get(choice, "publish") != NULL) {
+		set_flag(item, EDITOR_ITEM_RELEASED, publishes && item->hold[0] != '\0');
+		set_flag(item, EDITOR_ITEM_UNTICKED | EDITOR_ITEM_REFUSED, !publishes);
+	}
+	if (catalog_value_get(choice, "former") != NULL)
+		item->former_id = catalog_value_get_text(choice, "former");
 	if (!editor_item_has_question(item))
 		return 0;
-	item->flags &= ~(unsigned)EDITOR_ITEM_RENAMED;
-	if (item->former_id[0] != '\0' && catalog_value_get_bool(choice, "renamed"))
-		item->flags |= EDITOR_ITEM_RENAMED;
+	if (item->former_id[0] != '\0' && catalog_value_get(choice, "renamed") != NULL) {
+		set_flag(item, EDITOR_ITEM_RENAMED, is_renamed);
+		set_flag(item, EDITOR_ITEM_KEPT, !is_renamed);
+	}
+	if (decided == NULL)
+		return 0;
 	paths->len = 0;
 	if (catalog_value_count(decided) > 0)
 		r = catalog_value_encode(decided, paths);

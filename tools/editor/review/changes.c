@@ -23,6 +23,7 @@
 #define NAME_BYTES    80   /* of a part's name or a key, in a label */
 #define MARKED_BYTES  24   /* shorter texts are read at a glance and get no marks */
 #define MACHINE       '|'  /* before the tag of a machine translation; it sorts after all tags */
+#define ODRL          "http://www.w3.org/ns/odrl/2/"
 
 struct writer {
 	struct node_page *page;
@@ -132,6 +133,8 @@ static void add_step(struct writer *writer, struct node_view *path,
 		node_view_number(path, NULL, (int64_t)step->index + 1);
 		return;
 	}
+	if (strncmp(name, ODRL, strlen(ODRL)) == 0)
+		name += strlen(ODRL);
 	/* A name is repeated for each value below it.  Keys differ at their end, as URLs do. */
 	len = strlen(name);
 	if (len <= NAME_BYTES)

@@ -359,8 +359,6 @@ static int compare(struct differ *differ, const struct catalog_property *propert
 int editor_diff(const struct catalog_value *before, const struct catalog_value *after,
 		editor_diff_visitor *visit, void *context)
 {
-	static const struct catalog_property listing = {.type = CATALOG_PROPERTY_DATASET};
-	struct differ differ = {.visit = visit, .context = context};
 	struct catalog_buffer old = {0}, new = {0};
 	bool is_same = before == after;
 	int r = before != NULL ? catalog_value_encode(before, &old) : 0;
@@ -372,9 +370,16 @@ int editor_diff(const struct catalog_value *before, const struct catalog_value *
 					       &is_same);
 	catalog_buffer_close(&old);
 	catalog_buffer_close(&new);
-	if (r != 0 || is_same)
-		return r;
-	r = compare(&differ, &listing, before, after);
+	return r != 0 || is_same ? r : editor_diff_known(before, after, visit, context);
+}
+
+int editor_diff_known(const struct catalog_value *before, const struct catalog_value *after,
+		      editor_diff_visitor *visit, void *context)
+{
+	static const struct catalog_property listing = {.type = CATALOG_PROPERTY_DATASET};
+	struct differ differ = {.visit = visit, .context = context};
+	int r = compare(&differ, &listing, before, after);
+
 	if (r != 0 || differ.has_changes)
 		return r;
 	/* Rarely order does matter, as when a path in "original" now points to another file. */

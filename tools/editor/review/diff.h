@@ -42,4 +42,8 @@ typedef int editor_diff_visitor(void *context, const struct editor_diff_change *
 int editor_diff(const struct catalog_value *before, const struct catalog_value *after,
 		editor_diff_visitor *visit, void *context);
 
+/* The same, but faster, for listings that are known not to be equivalent. */
+int editor_diff_known(const struct catalog_value *before, const struct catalog_value *after,
+		      editor_diff_visitor *visit, void *context);
+
 #endif

@@ -84,7 +84,8 @@ static int make_show(const struct catalog_member *member, const char *id, struct
 	return catalog_map_close(&show, ret_show);
 }
 
-int editor_item_write_preview(struct editor_review *review)
+int editor_item_add_preview(struct editor_review *review, struct node_view *view,
+			    const struct editor_item *item)
 {
 	struct editor_request *request = review->request;
 	const struct catalog_member *member;
@@ -92,29 +93,39 @@ int editor_item_write_preview(struct editor_review *review)
 	struct catalog_buffer citation = {0};
 	struct catalog_value *show = NULL;
 	struct catalog_span listing;
-	struct editor_item item;
-	int r = find_item(review, &item);
+	int r = editor_enrolment_read(request->editor->dir, request->member, request->charter,
+				      &enrolment, NULL);
 
-	if (r == 0)
-		r = editor_enrolment_read(request->editor->dir, request->member, request->charter,
-					  &enrolment, NULL);
 	if (r != 0)
 		return r;
 	member = enrolment.member != NULL ? enrolment.member : &enrolment.applicant;
-	listing = item.listing.len > 0 ? item.listing : item.old;
-	r = make_show(member, item.id, listing, &show);
+	listing = item->listing.len > 0 ? item->listing : item->old;
+	r = make_show(member, item->id, listing, &show);
 	if (r == 0 && enrolment.member != NULL)
-		r = write_citation(review, member, item.id, listing, &citation);
+		r = write_citation(review, member, item->id, listing, &citation);
 	if (r == 0) {
-		node_view_flag(request->view, "preview", true);
+		node_view_flag(view, "preview", true);
+		request->page.view = view;
 		node_listing_add(
 			&request->page,
 			&(struct node_listing_answers){
 				.show = show,
 				.cite = citation.len > 0 ? (const char *)citation.bytes : ""});
-		r = editor_response_page(request, "review-preview", NODE_WORDS("Preview"));
+		request->page.view = request->view;
 	}
 	catalog_value_free(show);
 	catalog_buffer_close(&citation);
 	return r;
+}
+
+int editor_item_write_preview(struct editor_review *review)
+{
+	struct editor_item item;
+	int r = find_item(review, &item);
+
+	if (r == 0)
+		r = editor_item_add_preview(review, review->request->view, &item);
+	return r != 0 ? r
+		      : editor_response_page(review->request, "review-preview",
+					     NODE_WORDS("Preview"));
 }

@@ -12,4 +12,8 @@ int editor_item_write_changes(struct editor_review *review);
  * without such bytes, such as a withdrawal, is shown as it is now. */
 int editor_item_write_preview(struct editor_review *review);
 
+/* Add the data of that page's listing.html to view.  Returns 0 or a negative errno. */
+int editor_item_add_preview(struct editor_review *review, struct node_view *view,
+			    const struct editor_item *item);
+
 #endif

@@ -11,10 +11,10 @@
 #include "tools/editor/http/response.h"
 #include "tools/editor/mail/notify.h"
 #include "tools/editor/review/browser.h"
+#include "tools/editor/review/choices.h"
 #include "tools/editor/review/item.h"
 #include "tools/editor/review/overview.h"
 #include "tools/editor/review/result.h"
-#include "tools/editor/review/rows.h"
 #include "tools/editor/review/trail.h"
 
 #define WAIT_MS   1500 /* a draft that is published within this time needs no progress page */
@@ -150,11 +150,11 @@ static int publish(struct editor_review *review)
 
 	if (editor_hosted_is_applicant(request))
 		return go_to_draft(review);
-	/* The form is also shown if only its checkboxes could change something. */
 	if (review->plan != NULL && strcmp(approval.digest, review->summary->digest) == 0 &&
 	    review->draft.state != EDITOR_DRAFT_PUBLISHED &&
 	    editor_plan_signed(review->summary, approval.withdraws_missing,
-			       approval.erases_older) == 0) {
+			       approval.erases_older ||
+				       review->draft.kind == EDITOR_DRAFT_PERSONAL_DATA) == 0) {
 		if (!editor_draft_source_saves(review->summary))
 			return show_mistake(review, "nothing");
 		needs_key = false;
@@ -208,28 +208,48 @@ static int submit(struct editor_review *review)
 	return go_to_draft(review);
 }
 
-/* The choices about rows are posted with the decision.  If they have changed, they are saved and
- * shown for review, and next (may be NULL) is not called. */
-static int save_rows(struct editor_review *review, int (*next)(struct editor_review *review))
+/* Return to the row of a choice, and warn if the page that posted it was outdated. */
+static int go_to_row(struct editor_review *review)
 {
 	struct editor_request *request = review->request;
-	bool has_choices = editor_fields_at(&request->form, "row", 0) != NULL ||
-			   editor_fields_at(&request->form, "runs", 0) != NULL;
-	int r = has_choices ? editor_review_save_rows(review) : -EALREADY;
+	const struct editor_choice choice = editor_choices_read(request);
+	bool is_outdated =
+		strcmp(editor_request_field(request, "digest"), review->summary->digest) != 0;
+
+	if (is_outdated)
+		return show_refusal(review, -ESTALE);
+	if (choice.verb[0] == '\0' || strcmp(choice.verb, "rename") == 0)
+		return editor_response_redirect(request,
+						NODE_WORDS("Your choices were saved in the draft."),
+						"/drafts/%s", review->draft.id);
+	return editor_response_redirect(
+		request, NULL, "/drafts/%s?show=%s&page=%s&q=%s&open=%s#list-%s%s%s",
+		review->draft.id, editor_request_field(request, "show"),
+		editor_request_field(request, "page"), editor_request_field(request, "q"),
+		choice.list, choice.list, choice.number[0] != '\0' ? "-" : "", choice.number);
+}
+
+/* If the posted choices change the draft, they are saved and shown for review, and next (may be
+ * NULL) is not called. */
+static int save_rows(struct editor_review *review, int (*next)(struct editor_review *review))
+{
+	const struct editor_fields *form = &review->request->form;
+	bool has_choices = editor_fields_at(form, "choice", 0) != NULL ||
+			   editor_fields_at(form, "row", 0) != NULL ||
+			   editor_fields_at(form, "runs", 0) != NULL;
+	int r = has_choices ? editor_choices_save(review) : -EALREADY;
 
 	if (r == -EALREADY && next != NULL)
 		return next(review);
-	if (r != 0 && r != -EALREADY)
-		return show_refusal(review, r);
+	if (review->plan == NULL || (r != 0 && r != -EALREADY))
+		return show_refusal(review, review->plan == NULL ? -ESTALE : r);
 	if (r == 0)
 		editor_trail_note(review, "edit", editor_trail_file_name(&review->draft));
-	return editor_response_redirect(
-		request, NODE_WORDS("Your choices were saved in the draft."),
-		"/drafts/%s?tab=%s&page=%s", review->draft.id, editor_request_field(request, "tab"),
-		editor_request_field(request, "page"));
+	return go_to_row(review);
 }
 
-/* Enter in any field presses the same button.  It publishes only if a number was typed. */
+/* In the form of 0.4.0, Enter in any field pressed the same button.  It publishes only if a number
+ * was typed. */
 static bool is_confirmation(const struct editor_request *request)
 {
 	return request->user.role == EDITOR_ROLE_APPROVER &&

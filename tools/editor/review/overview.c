@@ -7,8 +7,8 @@
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/account.h"
 #include "tools/editor/review/limit.h"
+#include "tools/editor/review/sections.h"
 #include "tools/editor/review/settings.h"
-#include "tools/editor/review/tabs.h"
 
 #define STAYING_MAX 5 /* named in the warning */
 
@@ -27,9 +27,13 @@ struct editor_proposal editor_overview_read_choices(const struct editor_request 
 		strcmp(editor_request_field(request, "erase_older"), "yes") == 0};
 }
 
-static bool may_withdraw_missing(const struct editor_plan_summary *summary)
+static struct editor_proposal get_choices(const struct editor_draft *draft)
 {
-	return summary->counts[EDITOR_OUTCOME_MISSING] > 0 && summary->doubt[0] == '\0';
+	struct editor_proposal choices = editor_proposal_get(draft);
+
+	if (draft->is_partial)
+		choices.erases_older = draft->erases_older;
+	return choices;
 }
 
 /* In 0.3.0, one approver could start to erase older versions without a proposal. */
@@ -42,8 +46,10 @@ static bool has_unproposed_erasure(const struct editor_draft *draft)
 static const char *find_obstacle(const struct editor_review *review)
 {
 	const struct editor_request *request = review->request;
+	const struct editor_proposal choices = get_choices(&review->draft);
 
-	if (editor_plan_signed(review->summary, may_withdraw_missing(review->summary), true) == 0 &&
+	if (editor_plan_signed(review->summary, choices.withdraws_missing, choices.erases_older) ==
+		    0 &&
 	    !editor_draft_source_saves(review->summary))
 		return "nothing";
 	if (editor_hosted_is_applicant(request))
@@ -58,65 +64,37 @@ static const char *find_obstacle(const struct editor_review *review)
 	return "none";
 }
 
-/* The number to type, without and with the checkbox for missing listings; false where none is
- * needed. */
-static void add_numbers(struct node_view *view, const struct editor_plan_summary *summary,
-			bool has_checkbox, bool withdraws_missing)
-{
-	bool is_included = !has_checkbox && withdraws_missing;
-	bool without = editor_plan_needs_number(summary, is_included);
-	bool with = has_checkbox && editor_plan_needs_number(summary, true);
-
-	node_view_flag(view, "needs_number", without || with);
-	node_view_flag(view, "counts_one_source",
-		       summary->is_inventory && !summary->is_all_sources &&
-			       summary->source != NULL);
-	node_view_count(view, "number_without",
-			without ? (int64_t)editor_plan_withdrawals(summary, is_included) : 0);
-	node_view_count(view, "number_with",
-			with ? (int64_t)editor_plan_withdrawals(summary, true) : 0);
-}
-
-/* All checkboxes and the buttons that publish or submit belong to one form, rows_form, so that no
- * decision is posted without the choices on the page. */
+/* Missing listings are decided by row, and erasing is a task of its own.  A proposal for all of
+ * them comes from that task, or from the form of 0.4.0. */
 static void add_choices(const struct editor_review *review, struct node_view *view,
 			const char *obstacle)
 {
 	const struct editor_plan_summary *summary = review->summary;
-	const struct editor_request *request = review->request;
 	const struct editor_draft *draft = &review->draft;
-	bool may_publish = strcmp(obstacle, "none") == 0;
-	bool decides_alone = may_publish && !request->editor->settings.needs_two_people;
-	bool is_submitted = draft->state == EDITOR_DRAFT_SUBMITTED;
-	bool has_choices =
-		may_withdraw_missing(summary) || (summary->older > 0 && !draft->is_partial);
-	bool may_revise = has_choices && !decides_alone && (is_submitted || may_publish);
-	bool may_submit = !may_revise && strcmp(obstacle, "nothing") != 0 &&
-			  (!is_submitted || has_unproposed_erasure(draft));
-	struct editor_proposal choices = editor_proposal_get(draft);
+	const struct editor_proposal choices = get_choices(draft);
+	bool withdraws = choices.withdraws_missing;
 
-	if (decides_alone && editor_request_field(request, "digest")[0] != '\0')
-		choices = editor_overview_read_choices(request);
-	node_view_flag(view, "decides_alone", decides_alone);
-	node_view_flag(view, "may_revise", may_revise);
-	node_view_flag(view, "may_submit", may_submit);
-	node_view_text(view, "rows_form",
-		       strcmp(obstacle, "none") == 0 ? "publish-form"
-		       : may_submit || may_revise    ? "submit-form"
-						     : "rows-form");
-	node_view_flag(view, "choices_expired", has_choices && editor_proposal_has_expired(draft));
-	node_view_flag(view, "may_withdraw_missing", may_withdraw_missing(summary));
-	node_view_flag(view, "withdraws_missing", choices.withdraws_missing);
+	node_view_flag(
+		view, "may_submit",
+		strcmp(obstacle, "nothing") != 0 &&
+			(draft->state != EDITOR_DRAFT_SUBMITTED || has_unproposed_erasure(draft)));
+	node_view_flag(view, "choices_expired", editor_proposal_has_expired(draft));
+	node_view_flag(view, "withdraws_missing", withdraws);
+	node_view_flag(view, "erases_older", choices.erases_older);
 	node_view_count(view, "older", (int64_t)summary->older);
-	node_view_flag(view, "may_erase_older", !draft->is_partial);
-	node_view_flag(view, "erases_older",
-		       draft->is_partial ? draft->erases_older : choices.erases_older);
-	node_view_flag(view, "changes_nothing",
-		       editor_plan_signed(summary, may_withdraw_missing(summary),
-					  choices.erases_older) == 0);
+	node_view_count(view, "change_count",
+			(int64_t)editor_plan_signed(summary, withdraws, choices.erases_older));
 	node_view_flag(view, "saves_source", editor_draft_source_saves(summary));
-	add_numbers(view, summary, decides_alone && may_withdraw_missing(summary),
-		    choices.withdraws_missing);
+	node_view_flag(view, "may_rename",
+		       summary->source != NULL && summary->counts[EDITOR_OUTCOME_NEW] > 0);
+	node_view_flag(view, "may_leave_out", editor_draft_is_file(draft) && !draft->is_partial);
+	node_view_flag(view, "counts_one_source",
+		       summary->is_inventory && !summary->is_all_sources &&
+			       summary->source != NULL);
+	node_view_count(view, "needs_number",
+			editor_plan_needs_number(summary, withdraws)
+				? (int64_t)editor_plan_withdrawals(summary, withdraws)
+				: 0);
 }
 
 static bool releases_erased(const struct editor_plan *plan)
@@ -142,16 +120,6 @@ static void add_staying(struct editor_review *review, struct node_view *view)
 			editor_review_add_item(review, node_view_map(list, NULL), &item);
 	node_view_count(view, "staying_count", count);
 	node_view_flag(view, "staying_more", count > STAYING_MAX);
-}
-
-static int64_t count_matches(const struct editor_plan *plan)
-{
-	struct editor_item item;
-	int64_t count = 0;
-
-	for (uint64_t i = 0; editor_plan_at(plan, EDITOR_OUTCOME_LEFT_OUT, i, &item) == 0; i++)
-		count += editor_item_waiting(&item) != NULL;
-	return count;
 }
 
 static void add_decision(struct editor_review *review, struct node_view *view)
@@ -182,7 +150,6 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 				(int64_t)summary->counts[outcome]);
 	node_view_text(view, "doubt", summary->doubt);
 	node_view_text(view, "doubt_text", summary->doubt_text);
-	node_view_count(view, "held_matches", count_matches(review->plan));
 	node_view_text(view, "mistake", mistake);
 	node_view_flag(view, "settings_only",
 		       review->draft.kind == EDITOR_DRAFT_SOURCE || summary->removes_source);
@@ -191,7 +158,7 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 	editor_review_add_account(review);
 	editor_limit_add(review);
 	editor_response_warn_rotation(review->request);
-	r = editor_tabs_add(review);
+	r = editor_sections_add(review);
 	return r != 0 ? r
 		      : editor_response_page(review->request, "review",
 					     NODE_WORDS("Review changes"));

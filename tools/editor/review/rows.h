@@ -1,16 +1,16 @@
-/* tools/editor/review/rows.h - the choices about single rows: publish or hold, which of two
- * conflicting values applies, and whether a row is a renamed listing. */
+/* tools/editor/review/rows.h - one row of a list of the review. */
 #ifndef TOOLS_EDITOR_REVIEW_ROWS_H
 #define TOOLS_EDITOR_REVIEW_ROWS_H
 
-#include "tools/editor/review/session.h"
+#include "tools/editor/review/index.h"
 
-/* Add the data of review-row.html to an item's view.  Returns 0, -EBADMSG, -ENOMEM. */
+/* Add the data of the row at a position in a list.  Returns 0, -EBADMSG, -ENOMEM. */
 int editor_review_add_row(struct editor_review *review, struct node_view *view,
+			  const struct editor_index_list *list, size_t position,
 			  const struct editor_item *item);
 
-/* Apply the posted choices to the draft.  Returns as editor_builder_choose(), or -EALREADY if
- * none differs from the draft. */
-int editor_review_save_rows(struct editor_review *review);
+/* Whether a person can leave out the item, or include it. */
+bool editor_review_may_leave_out(const struct editor_review *review,
+				 const struct editor_item *item);
 
 #endif

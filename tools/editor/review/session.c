@@ -131,6 +131,12 @@ void editor_review_add_place(struct node_view *view, const char *place)
 	size_t digits = strspn(number, "0123456789");
 
 	view = node_view_map(view, "place");
+	if (inner != NULL && strcmp(unit, "line 1)") == 0) { /* JSON on a single line */
+		node_view_text(view, "unit", "record");
+		node_view_print(view, "number", "%lu",
+				strtoul(place + strlen("record "), NULL, 10));
+		return;
+	}
 	for (size_t i = 0; i < sizeof units / sizeof *units; i++)
 		if (len == strlen(units[i]) && memcmp(unit, units[i], len) == 0 && digits > 0 &&
 		    strcmp(number + digits, inner != NULL ? ")" : "") == 0) {

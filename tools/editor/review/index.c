@@ -1,0 +1,283 @@
+/* The file is a cache in the processor's byte order: a header, then the sorted rows. */
+#include "tools/editor/review/index.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "node/source/gate.h"
+#include "tools/command/publish/publish_findings.h"
+#include "tools/editor/review/diff.h"
+
+#define FILE_NAME    "review-index"
+#define HEADER       "1 %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER_BYTES 80
+#define EXAMPLES_MAX 5 /* new and known repairs of each property */
+#define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
+
+static const char *const names[] = {
+	"loosened", "absent",  "erased",   "edited",   "held",     "superseded", "renamed",
+	"missing",  "erase",   "withdraw", "removed",  "terms",    "new",        "field",
+	"added",    "changed", "rejected", "conflict", "left-out", "unchanged",  "repairs"};
+
+struct indexer {
+	struct catalog_buffer *out;
+	uint32_t cursor;
+	size_t item_at; /* in out: the first row of the current item */
+	bool is_included;
+	struct catalog_value *old, *new; /* of a changed item */
+	struct catalog_value *examples;  /* the repaired values of each property */
+	int error;
+};
+
+static void add(struct indexer *indexer, enum editor_list list,
+		const struct catalog_property *property, size_t part, bool is_open)
+{
+	const struct editor_index_row row = {
+		indexer->cursor, (uint32_t)part, (uint16_t)list,
+		property != NULL ? (uint8_t)(property - PROPERTIES + 1) : 0, is_open};
+
+	for (size_t at = indexer->item_at; at < indexer->out->len; at += sizeof row)
+		if (memcmp(indexer->out->bytes + at, &row, sizeof row) == 0)
+			return;
+	if (catalog_buffer_append(indexer->out, &row, sizeof row) != 0)
+		indexer->error = -ENOMEM;
+}
+
+static struct catalog_value *decode(struct indexer *indexer, struct catalog_span bytes)
+{
+	struct catalog_value *value = NULL;
+
+	if (indexer->error == 0 && bytes.len > 0)
+		indexer->error = catalog_value_decode(bytes, &value);
+	return value;
+}
+
+static bool is_term(const char *key)
+{
+	return key != NULL && catalog_one_of_words(key, "accessRights " NODE_GATE_TERMS);
+}
+
+/* The terms of a file count as those of its dataset. */
+static int add_change(void *arg, const struct editor_diff_change *change)
+{
+	struct indexer *indexer = arg;
+	size_t level = change->depth > 2 && strcmp(change->steps[0].key, "distribution") == 0 &&
+				       is_term(change->steps[2].key)
+			       ? 2
+			       : 0;
+	const char *key = change->depth > 0 ? change->steps[level].key : "extra";
+	const struct catalog_property *property =
+		catalog_property_find(CATALOG_PROPERTY_DATASET, key);
+	bool is_whole = change->depth == level + 1;
+	enum editor_list list = is_term(key) ? EDITOR_LIST_TERMS : EDITOR_LIST_FIELD;
+
+	if (change->added.count == 0 &&
+	    (is_whole || (level == 0 && catalog_value_get(indexer->new, key) == NULL)))
+		list = EDITOR_LIST_REMOVED;
+	else if (level == 0 && !is_term(key) && catalog_value_get(indexer->old, key) == NULL)
+		list = EDITOR_LIST_ADDED;
+	if (property != NULL && strcmp(key, "original") != 0) /* the notes show those */
+		add(indexer, list, property, 0, indexer->is_included);
+	return indexer->error;
+}
+
+static void add_changes(struct indexer *indexer, const struct editor_item *item)
+{
+	add(indexer, EDITOR_LIST_CHANGED, NULL, 0, indexer->is_included);
+	indexer->old = decode(indexer, item->old);
+	indexer->new = decode(indexer, item->listing);
+	if (indexer->error == 0)
+		indexer->error = editor_diff_known(indexer->old, indexer->new, add_change, indexer);
+}
+
+static void add_questions(struct indexer *indexer, const struct editor_item *item)
+{
+	struct catalog_value *conflicts = decode(indexer, item->conflicts);
+	struct catalog_value *paths = decode(indexer, item->paths);
+
+	for (size_t i = 0; i < catalog_value_count(conflicts); i++) {
+		const struct catalog_value *conflict = catalog_value_at(conflicts, i, NULL);
+		const char *reason = catalog_value_get_text(conflict, "reason");
+		const char *path = catalog_value_get_text(conflict, "path");
+		enum editor_list list = EDITOR_LIST_LOOSENED;
+
+		while (list < EDITOR_LIST_EDITED && strcmp(reason, names[list]) != 0)
+			list++;
+		if (strcmp(reason, "omitted") != 0) /* there is nothing to choose */
+			add(indexer, list, NULL, i,
+			    !catalog_values_contain_text(catalog_value_get(paths, "take"), path) &&
+				    !catalog_values_contain_text(catalog_value_get(paths, "keep"),
+								 path));
+	}
+	if (item->former_id[0] != '\0')
+		add(indexer, EDITOR_LIST_RENAMED, NULL, 0,
+		    (item->flags & (EDITOR_ITEM_RENAMED | EDITOR_ITEM_KEPT)) == 0);
+	catalog_value_free(conflicts);
+	catalog_value_free(paths);
+}
+
+/* Add the first distinct values.  One is new unless the published listing has the same original. */
+static void add_repairs(struct indexer *indexer, const struct editor_item *item)
+{
+	struct catalog_value *repairs = decode(indexer, item->repairs);
+
+	for (size_t i = 0;
+	     catalog_value_type(repairs) == CATALOG_VALUE_MAP && i < catalog_value_count(repairs);
+	     i++) {
+		const char *path;
+		const struct catalog_value *pair = catalog_value_at(repairs, i, &path), *was, *seen;
+		char name[TOOLS_PUBLISH_FINDINGS_KIND_BYTES + 1];
+		struct catalog_value *list;
+		bool is_new;
+
+		if (catalog_value_count(pair) != 2 ||
+		    catalog_value_type(catalog_value_first(pair)) != CATALOG_VALUE_BOOL)
+			continue;
+		was = catalog_value_at(pair, 1, NULL);
+		is_new = item->outcome != EDITOR_OUTCOME_UNCHANGED &&
+			 !catalog_values_match(
+				 catalog_value_get(catalog_value_get(indexer->old, "original"),
+						   path),
+				 was);
+		name[0] = is_new ? '+' : '=';
+		tools_publish_findings_property(path, name + 1);
+		seen = catalog_value_get(indexer->examples, name);
+		if (catalog_value_count(seen) == EXAMPLES_MAX || catalog_values_contain(seen, was))
+			continue;
+		list = seen != NULL ? catalog_value_take(indexer->examples, name)
+				    : catalog_value_new_list();
+		catalog_map_push(&indexer->error, list, catalog_value_clone(was));
+		catalog_map_put(&indexer->error, indexer->examples, name, list);
+		add(indexer, EDITOR_LIST_REPAIRS, NULL, i, is_new);
+	}
+	catalog_value_free(repairs);
+}
+
+/* A row that a person has left out also stays in the lists that it would be in. */
+static void add_item(struct indexer *indexer, const struct editor_item *item)
+{
+	static const enum editor_list lists[] = {
+		EDITOR_LIST_NEW,      EDITOR_LIST_CHANGED,  EDITOR_LIST_UNCHANGED,
+		EDITOR_LIST_REJECTED, EDITOR_LIST_LEFT_OUT, EDITOR_LIST_MISSING,
+		EDITOR_LIST_WITHDRAW, EDITOR_LIST_ERASE,    EDITOR_LIST_CONFLICT};
+	bool is_unticked = (item->flags & EDITOR_ITEM_UNTICKED) != 0;
+	bool is_superseded = strcmp(item->hold, "changed") == 0;
+	bool is_held = editor_item_is_optional(item) &&
+		       (is_superseded || editor_hold_is_match(item->hold));
+
+	indexer->is_included = item->outcome != EDITOR_OUTCOME_LEFT_OUT;
+	if (is_held)
+		add(indexer, is_superseded ? EDITOR_LIST_SUPERSEDED : EDITOR_LIST_HELD, NULL, 0,
+		    (item->flags & (EDITOR_ITEM_RELEASED | EDITOR_ITEM_REFUSED)) == 0);
+	if (editor_item_is_missing(item))
+		add(indexer, EDITOR_LIST_MISSING, NULL, 0,
+		    item->outcome == EDITOR_OUTCOME_MISSING && !(item->flags & EDITOR_ITEM_KEPT));
+	if (editor_item_has_question(item))
+		add_questions(indexer, item);
+	if (is_unticked && item->listing.len == 0)
+		add(indexer, EDITOR_LIST_WITHDRAW, NULL, 0, false);
+	else if (item->outcome == EDITOR_OUTCOME_CHANGED || (is_unticked && item->old.len > 0))
+		add_changes(indexer, item);
+	else if (is_unticked)
+		add(indexer, EDITOR_LIST_NEW, NULL, 0, false);
+	if (item->outcome != EDITOR_OUTCOME_MISSING && (indexer->is_included || !is_held))
+		add(indexer, lists[item->outcome], NULL, 0, true);
+	if (indexer->is_included && item->listing.len > 0)
+		add_repairs(indexer, item);
+	catalog_value_free(indexer->old);
+	catalog_value_free(indexer->new);
+	indexer->old = indexer->new = NULL;
+}
+
+static int compare_rows(const void *a, const void *b)
+{
+	const struct editor_index_row *one = a, *other = b;
+
+	if (one->list != other->list || one->property != other->property)
+		return (one->list - other->list) * 256 + one->property - other->property;
+	if (one->cursor != other->cursor)
+		return one->cursor < other->cursor ? -1 : 1;
+	return (one->part > other->part) - (one->part < other->part);
+}
+
+int editor_index_open(const struct editor_review *review, struct catalog_buffer *index)
+{
+	struct editor_drafts *drafts = review->request->editor->drafts;
+	struct indexer indexer = {.out = index};
+	char header[HEADER_BYTES + 1];
+	struct editor_item item;
+	int r = 0;
+
+	(void)snprintf(header, sizeof header, HEADER, PACKAGE_VERSION, review->summary->digest);
+	if (editor_drafts_read_file(drafts, review->draft.id, FILE_NAME, index, NULL) == 0 &&
+	    index->len >= HEADER_BYTES && memcmp(index->bytes, header, HEADER_BYTES) == 0 &&
+	    (index->len - HEADER_BYTES) % sizeof(struct editor_index_row) == 0)
+		return 0;
+	index->len = 0;
+	indexer.examples = catalog_value_new_map();
+	indexer.error = indexer.examples == NULL
+				? -ENOMEM
+				: catalog_buffer_append(index, header, HEADER_BYTES);
+	for (size_t cursor = 0;
+	     indexer.error == 0 && (r = editor_plan_next(review->plan, &cursor, &item)) == 0;
+	     indexer.cursor = (uint32_t)cursor) {
+		indexer.item_at = index->len;
+		add_item(&indexer, &item);
+	}
+	catalog_value_free(indexer.examples);
+	if (indexer.error != 0 || r != -ENOENT)
+		return indexer.error != 0 ? indexer.error : r;
+	qsort(index->bytes + HEADER_BYTES,
+	      (index->len - HEADER_BYTES) / sizeof(struct editor_index_row),
+	      sizeof(struct editor_index_row), compare_rows);
+	/* After a failure, the next request builds it again. */
+	(void)editor_drafts_attach(drafts, review->draft.id, NULL, FILE_NAME,
+				   catalog_buffer_span(index), NULL);
+	return 0;
+}
+
+bool editor_index_next(const struct catalog_buffer *index, struct editor_index_list *list)
+{
+	const struct editor_index_row *end = (const void *)(index->bytes + index->len);
+	const struct editor_index_row *first =
+		list->rows != NULL ? list->rows + list->count
+				   : (const void *)(index->bytes + HEADER_BYTES);
+
+	*list = (struct editor_index_list){0};
+	if (first == end || first->list > EDITOR_LIST_REPAIRS)
+		return false;
+	list->rows = first;
+	list->kind = first->list;
+	list->kind_name = names[first->list];
+	for (size_t i = 0; i < first->property && PROPERTIES[i].name != NULL; i++)
+		list->property = &PROPERTIES[i];
+	(void)snprintf(list->name, sizeof list->name, list->property != NULL ? "%s-%s" : "%s%s",
+		       list->kind_name, list->property != NULL ? list->property->name : "");
+	for (const struct editor_index_row *row = first;
+	     row < end && row->list == first->list && row->property == first->property; row++) {
+		list->count++;
+		list->open_count += row->is_open;
+	}
+	return true;
+}
+
+bool editor_index_find(const struct catalog_buffer *index, const char *name,
+		       struct editor_index_list *ret_list)
+{
+	*ret_list = (struct editor_index_list){0};
+	while (editor_index_next(index, ret_list) && strcmp(ret_list->name, name) != 0)
+		continue;
+	return ret_list->count > 0;
+}
+
+int editor_index_item(const struct editor_review *review, const struct editor_index_row *row,
+		      struct editor_item *ret_item)
+{
+	return editor_plan_next(review->plan, &(size_t){row->cursor}, ret_item);
+}
