@@ -394,7 +394,8 @@ static void note_pending(struct node_withdrawing *withdrawing, uint64_t count, b
 		if (are_hidden)
 			r = catalog_reader_queue_next(withdrawing->hidden, &reason, &id);
 		else
-			id = catalog_value_text(catalog_value_at(withdrawing->missing_ids, i, NULL));
+			id = catalog_value_text(
+				catalog_value_at(withdrawing->missing_ids, i, NULL));
 		if (r == 0 && id != NULL)
 			catalog_map_push(&r, ids, catalog_value_new_string(id));
 	}

@@ -156,7 +156,8 @@ int node_source_store_result(struct catalog_txn *txn, uint32_t log, const char *
 	if (runs > 0)
 		catalog_map_count(&dated, "waiting_runs", runs);
 	/* Refused withdrawals stay pending until a run ends without a problem. */
-	if (catalog_value_get(result, "problem") != NULL && catalog_value_get(old, "pending") != NULL)
+	if (catalog_value_get(result, "problem") != NULL &&
+	    catalog_value_get(old, "pending") != NULL)
 		catalog_map_value(&dated, "pending", catalog_value_take(old, "pending"));
 	add_loosened(&r, result, loosened);
 	add_loosened(&r, old, loosened);

@@ -53,7 +53,7 @@ def check_empty(site: Site, amina: Browser) -> None:
     assert section(home, "#to-do") == "To do Nothing needs your attention.", home
     assert [link.attrs["href"] for link in home.all("#add-datasets")[0].all("a")] == [
         "/upload", "/sources/new/portal", "/listing/new"]
-    assert "Operator: National Bureau of Statistics" in section(home, "footer") and len(home.all("script")) == 1
+    assert "Operator: National Bureau of Statistics · it@example.org" in section(home, "footer")
     assert "after you publish" in current(amina, "/advice").text
     for url in ("/advice?indicator=unknown", "/advice?id=unknown", "/drafts?show=unknown"):
         assert amina.get(url).status == 404, url
@@ -113,6 +113,22 @@ def check_advice(site: Site, amina: Browser) -> None:
     assert (overdue := show(amina, "#overdue")).link("Back") and "29 datasets" in overdue.text
 
 
+def check_sources(site: Site, amina: Browser) -> None:
+    for name, count in (("roads", 3), ("wells", 1)):
+        (site.work / "list.csv").write_text("id,title\n" + "".join(f"{i},{name} {i}\n" for i in range(count)))
+        site.fedcat("publish", site.work / "list.csv", "--source", name, "--accept-layout")
+    site.fedcat("withdraw", "roads-0")
+    for path in ("/", "/sources"):
+        rows = current(amina, path).all("ul.sources")[0].all("li")
+        assert [row.all("span")[1].text for row in rows] == ["2 datasets", "1 dataset"], [row.text for row in rows]
+        assert rows[0].all("a.button")[0].attrs["href"] == "/upload?source=roads"
+    # The script converts only times of day, which have an attribute.
+    page = amina.get("/sources/roads")
+    assert [one.text[-3:] for one in page.all("time") if "data-moment" in one.attrs] == ["UTC"], page
+    assert len(page.all("script")) == 1 and page.link("History") == "/history?source=roads", page
+    assert not any("data-moment" in one.attrs for one in amina.get("/sources").all("time"))
+
+
 def check_links(site: Site, amina: Browser, origin: str) -> None:
     publish(site, [{"identifier": "gone", "title": "Gone", "distribution": [{"downloadURL": f"{origin}/a.csv"}]}])
     assert origin not in current(amina, "/").text
@@ -157,13 +173,18 @@ def check_drafts(site: Site, amina: Browser) -> None:
 
 
 def main() -> None:
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Files) as server, Site() as site:
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Files) as server, Site(start=False) as site:
+        with open(site.dir / "config", "a", encoding="utf-8") as config:
+            config.write("operator-contact = it@example.org\n")
+        site.start_node()
+        site.start_editor()
         threading.Thread(target=server.serve_forever, daemon=True).start()
         origin = f"http://127.0.0.1:{server.server_port}"
         amina = site.sign_in("amina", "editor")
         check_empty(site, amina)
         check_settings_and_help(site, amina)
         check_advice(site, amina)
+        check_sources(site, amina)
         check_links(site, amina, origin)
         check_harvests(site, amina, origin)
         check_drafts(site, amina)

@@ -1,5 +1,6 @@
 /* Shows times of day in the reader's time zone. The server writes them in UTC. */
 document.addEventListener("DOMContentLoaded", () => {
+	/** @type {NodeListOf<HTMLTimeElement>} */
 	const times = document.querySelectorAll("time[data-moment][datetime*=T]");
 	if (times.length === 0)
 		return;
@@ -9,7 +10,7 @@ document.addEventListener("DOMContentLoaded", () => {
 	const format = new Intl.DateTimeFormat(`${language === "en" ? "en-GB" : language}-u-nu-${digits}`, {
 		year: "numeric", month: "long", day: "numeric", hour: "numeric", minute: "2-digit", hourCycle: "h23",
 	});
-	times.forEach((/** @type {HTMLTimeElement} */ time) => {
+	times.forEach((time) => {
 		const moment = new Date(time.dateTime);
 		if (Number.isNaN(moment.getTime()))
 			return;

@@ -4,8 +4,8 @@
 
 #include "tools/editor/http/request.h"
 
-/* Describe an entry of source-list, with its last result, open drafts and tasks (waiting.h), in each
- * item of the list "sources".  Returns as in drafts.h, or as editor_request_ask(). */
+/* Describe an entry of source-list, with its last result, open drafts and tasks (waiting.h), in
+ * each item of the list "sources".  Returns as in drafts.h, or as editor_request_ask(). */
 int editor_source_view_list(struct editor_request *request, const struct catalog_value *sources,
 			    size_t rows_max);
 
