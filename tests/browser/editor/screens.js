@@ -64,7 +64,8 @@ async function admit(user) {
 	const user = await User.open(browser, { viewport: { width: WIDTH, height: 500 } });
 	await user.page.goto(invitation);
 	await user.setPassword(PASSWORD);
-	await select(user, "Upload");
+	await user.press("#add-datasets summary");
+	await select(user, "Upload a list");
 	await user.upload(file);
 	await user.select(":is(th, .field):has(> label[for^=use-]:has-text('Terms')) select", "Licence");
 	await user.select(":is(th, .field):has(> label[for^=use-]:has-text('Officer')) select", "Do not publish");

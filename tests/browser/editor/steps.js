@@ -46,6 +46,13 @@ const DESCRIPTION = "[name^='/description/']";
 /** @param {User} user @param {string} href an entry of the main menu */
 const menu = (user, href) => user.follow(`header a[href='${href}']`);
 
+/** @param {User} user */
+async function openUpload(user) {
+	await menu(user, "/");
+	await user.press("#add-datasets summary");
+	await user.follow("#add-datasets a[href='/upload']");
+}
+
 /** @param {User} user @param {string} name a list of the review that has a total */
 const total = (user, name) => user.follow(`.totals a[href$='#list-${name}']`);
 
@@ -73,7 +80,7 @@ async function submit({ approver, editor, see }) {
 	assert.equal(await editor.count(PUBLISH), 0, "an editor is offered the button that publishes");
 	await editor.follow("form[action$='/submit'] button");
 	await see(editor, "review-submitted", REVIEW);
-	const link = `#waiting a[href='${new URL(editor.page.url()).pathname}']`;
+	const link = `.draft-waiting a[href='${new URL(editor.page.url()).pathname}']`;
 	await menu(approver, "/");
 	await see(approver, "home-waiting", link);
 	await approver.follow(link);
@@ -124,7 +131,7 @@ const steps = {
 		await editor.setPassword("short");
 		await see(editor, "invitation-error", "#password-error");
 		await editor.setPassword(PASSWORD);
-		await see(editor, "home-empty", "main a[href='/upload']");
+		await see(editor, "home-empty", "#nothing-to-do");
 		await menu(editor, "/account");
 		await see(editor, "account-password", "#current");
 		await editor.follow("form[action='/sign-out'] button");
@@ -140,7 +147,7 @@ const steps = {
 	async "a file above 50 MB is refused"({ site, editor, see }) {
 		const large = site.file("large.csv", "");
 		fs.truncateSync(large, 60e6);
-		await menu(editor, "/upload");
+		await openUpload(editor);
 		await see(editor, "upload", "#file");
 		await editor.upload(large);
 		await see(editor, "upload-too-large", "main a[href='/upload']");
@@ -211,7 +218,7 @@ const steps = {
 	},
 
 	async "withdrawing more than 20% needs the number"({ site, approver, see }) {
-		await menu(approver, "/upload");
+		await openUpload(approver);
 		await approver.upload(site.file("inventory.csv", INVENTORY));
 		assert.equal(await approver.find("#use-5").inputValue(), "keyword", "the choice was not remembered");
 		await approver.follow(TO_REVIEW);
@@ -285,7 +292,8 @@ const steps = {
 
 	async "the workbook is downloaded, edited and uploaded"({ site, approver, see }) {
 		const before = site.listings();
-		await menu(approver, "/workbook");
+		await menu(approver, "/sources");
+		await approver.follow("main a[href='/workbook']");
 		await see(approver, "workbook", "a[href='/workbook/listings']");
 		const workbook = await approver.download("a[href='/workbook/listings']", site.work);
 		execFileSync("/usr/bin/python3", ["-c", EDIT_WORKBOOK, workbook]);
@@ -298,7 +306,9 @@ const steps = {
 
 	async "advice leads to the field that it is about"({ editor, see }) {
 		await waitFor(async () => { // the page shows the previous report while the next one is being made
-			await menu(editor, "/advice");
+			await menu(editor, "/");
+			if (await editor.count("#improvements") === 0) return false;
+			await editor.follow("#improvements a");
 			return (await editor.text()).includes("Maize prices by week");
 		}, "the advice");
 		await see(editor, "advice", "#improvements");
@@ -318,7 +328,7 @@ const displaySteps = {
 			await see(approver, `hostile-${screen}`, selector);
 			await shows(approver, markup);
 		};
-		await menu(approver, "/upload");
+		await openUpload(approver);
 		await approver.upload(site.file(`${markup}hacked=1>.jsonl`, fs.readFileSync(`${__dirname}/../hostile.jsonl`)));
 		await seeMarkup("review", PUBLISH);
 		await approver.follow("a[href*='/preview?id='][href*=hostile]");
@@ -333,7 +343,8 @@ const displaySteps = {
 		await menu(approver, "/listings");
 		await seeMarkup("listings", "#query");
 		await menu(approver, "/");
-		await seeMarkup("home", "#published");
+		await seeMarkup("home", "#to-do");
+		await menu(approver, "/settings");
 		await approver.follow("a[href='/audit']");
 		await seeMarkup("audit", "h1");
 	},

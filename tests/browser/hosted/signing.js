@@ -468,7 +468,7 @@ const steps = {
 		assert.deepEqual([(await stored()).version, (await stored()).accessRights], ["2", "restricted"]);
 		await user.page.goto(`${editor}/`);
 		await user.press("#admitted button");
-		await scene.see(user, "waiting-rows", "#waiting-rows");
+		await scene.see(user, "waiting-rows", ".task-decision");
 		await update();
 		await user.find("[name='0:1']").check();
 		await user.press(".save-rows button");
