@@ -151,11 +151,20 @@ def check_pending_withdrawals(site: Site, browser: Browser, portal: Portal) -> N
     site.fedcat("publish", url, "--source", "many", "--accept-layout", *ALLOW)
     site.fedcat("source", "set", "many", "--url", url, "--every", "1d")
     tasks = run("".join(rows[:16]), *ALLOW)
-    assert len(tasks) == 1 and tasks[0].startswith("25 datasets are no longer in their source many · Census 15"), tasks
+    assert len(tasks) == 1 and tasks[0].startswith("25 datasets are no longer in their source many · Census"), tasks
+    named = set(re.findall(r"Census (\d+)", tasks[0]))
+    assert len(named) == 20 and min(named) >= "15", tasks
     page = browser.get("/sources/many")
     assert "fedcat" not in page.text and not page.all(".task-unfinished") and not page.all(".task-outage"), page
     assert run("".join(rows)) == tasks and browser.get(page.url).all(".task-outage")
     assert run("".join(rows), *ALLOW) == [] and not browser.get(page.url).all(".tasks")
+    assert run("".join(rows[:16]), *ALLOW)
+    page = browser.get("/").submit("Review")
+    site.fedcat("harvest", "--once", *ALLOW, status=None)
+    page = review(fetched(page))
+    page = page.form("take missing").submit(button="take missing")
+    publish(page, {"number": "25"})
+    assert "Census 15" not in titles(site) and not browser.get("/sources/many").all(".tasks")
     site.fedcat("source", "remove", "many")
     portal.table = before
 

@@ -335,7 +335,7 @@ const displaySteps = {
 		await seeMarkup("preview", "cite");
 		await approver.follow("a[href*='/changes?id='][href*=hostile]");
 		await seeMarkup("changes", ".added");
-		await tab(approver, "new");
+		await approver.follow("main a[href$='#list-new']");
 		await publish(approver);
 		await seeMarkup("result", RESULT);
 		await approver.follow("a[href^='/listing?id='][href*=hostile]");
@@ -343,7 +343,9 @@ const displaySteps = {
 		await menu(approver, "/listings");
 		await seeMarkup("listings", "#query");
 		await menu(approver, "/");
-		await seeMarkup("home", "#to-do");
+		await see(approver, "hostile-home", "#to-do");
+		await approver.page.goto(new URL("/drafts?show=published", approver.page.url()).href);
+		await seeMarkup("drafts", ".draft-published");
 		await menu(approver, "/settings");
 		await approver.follow("a[href='/audit']");
 		await seeMarkup("audit", "h1");
