@@ -2,6 +2,8 @@
 """A hosted applicant prepares drafts before its admission, and never gets another member's listings."""
 from __future__ import annotations
 
+import re
+
 from client import SECRET_HEADER, USER_HEADER, Browser, Page, Site
 from test_enrolment import Key
 from test_tenants import review, routes, upload
@@ -50,7 +52,9 @@ def test_waiting(site: Site) -> None:
     draft, digest = page.path.rpartition("/")[2], page.form("/submit").fields["digest"]
     assert "2 New datasets" in page.text and "after the council" in page.all("#decision")[0].text, page
     assert not page.all("#publish-form")
-    pages = ngo.pages(draft, "only-ngo-rice")
+    [name] = set(re.findall(r"id=(\w{4}-rice)", page.html))
+    site.publish([{"id": name, "listing": {"title": {"en": "Rice only-nbs"}}}])
+    pages = ngo.pages(draft, name)
     for path, one in (*pages.items(), *ngo.pages(draft).items()):
         assert one.status < 500 and b"only-nbs" not in one.body and b"only-lab" not in one.body, (path, one)
     for path in ("/", "/listings", "/listing/new", "/upload", "/workbook", "/colleagues", f"/drafts/{draft}/preview"):
@@ -119,7 +123,7 @@ def test_mirror(site: Site) -> None:
 def main() -> None:
     with Site() as site:
         site.publish([{"id": name, "listing": {"title": {"en": "Rice only-nbs"}}}
-                      for name in ("rice", "only-ngo-rice", "wells")])
+                      for name in ("rice", "wells")])
         site.fedcat("hide", "nbs/wells", "--reason", "legal")
         test_waiting(site)
         test_name_taken(site)

@@ -86,16 +86,23 @@ def test_template(site: Site, browser: Browser) -> None:
               "issued": datetime.date(2024, 3, 4), "temporal.start": 2020, "files": "https://example.org/riz.csv"})
     book.add({"id": 7, "title@fr": 1984})
     book.add({"id": "untitled", "description@fr": "Sans titre"})
-    review = book.upload()
-    assert outcomes(review) == {"new": ["7", "Riz-2024"], "rejected": ["untitled"]}, outcomes(review)
-    publish(review)
-    assert listings(site) == {"7": {"title": {"fr": "1984"}}, "Riz-2024": {
-        "title": {"fr": "Riz 2024"}, "spatial": [{"country": "TZ"}, {"country": "KE"}], "issued": "2024-03-04",
-        "frequency": "http://publications.europa.eu/resource/authority/frequency/MONTHLY",
-        "temporal": [{"start": "2020"}], "distribution": [{"downloadURL": "https://example.org/riz.csv"}]}}
-    assert outcomes(book.upload()) == {"rejected": ["untitled"]}
-    book.cell(7, "title@fr").value = "Another dataset"
-    assert outcomes(book.upload()) == {"rejected": ["7", "untitled"]}
+    page = uploading.settle(book.upload())
+    assert not page.all("th.doubt"), page
+    uploading.publish(uploading.review(page))
+    found = {listing["title"]["fr"]: (id, listing) for id, listing in listings(site).items()}
+    rice_id, rice = found["Riz 2024"]
+    assert found["1984"][0] == "7" and len(found) == 2, found
+    assert [place["country"] for place in rice["spatial"]] == ["TZ", "KE"] and rice["issued"] == "2024-03-04", rice
+    assert rice["frequency"].endswith("/MONTHLY") and rice["temporal"] == [{"start": "2020"}], rice
+    assert rice["distribution"] == [{"downloadURL": "https://example.org/riz.csv"}], rice
+
+    book.cell(7, "frequency").value = "Annuelle"
+    book.sheet.cell(2, book.column("title@fr")).value = 'Riz "paddy" 2024'
+    page = uploading.settle(book.upload())
+    assert not page.path.endswith("/columns"), page
+    uploading.publish(page)
+    assert listings(site) == {rice_id: {**rice, "title": {"fr": 'Riz "paddy" 2024'}}, "7": {
+        **found["1984"][1], "frequency": rice["frequency"].replace("MONTHLY", "ANNUAL")}}, listings(site)
 
 
 def test_template_on_command_line(site: Site, browser: Browser) -> None:
@@ -203,10 +210,11 @@ def test_edits_survive_the_source(site: Site, browser: Browser) -> None:
     table = "ID,Title,Description\n1,Ferries,Routes\n2,Piers,Depths\n"
     publish(uploading.review(uploading.upload(browser, "sea.csv", table.encode()), {"language": "en"}))
     book = Book(browser)
-    book.cell("sea-1", "title@en").value = "Ferry routes"
+    id = next(id for id, listing in listings(site).items() if listing["title"] == {"en": "Ferries"})
+    book.cell(id, "title@en").value = "Ferry routes"
     publish(book.upload())
     publish(uploading.review(uploading.upload(browser, "sea.csv", table.replace("Routes", "Times").encode())))
-    assert [listings(site)["sea-1"][name]["en"] for name in ("title", "description")] == ["Ferry routes", "Times"]
+    assert [listings(site)[id][name]["en"] for name in ("title", "description")] == ["Ferry routes", "Times"]
 
 
 def test_empty_cell_lifts_a_restriction(site: Site, browser: Browser) -> None:

@@ -317,7 +317,8 @@ bool editor_item_has_question(const struct editor_item *item)
 bool editor_hold_is_match(const char *reason)
 {
 	return strcmp(reason, "like_erased") == 0 || strcmp(reason, "like_withheld") == 0 ||
-	       strcmp(reason, "duplicate") == 0 || strcmp(reason, "replaced") == 0;
+	       strcmp(reason, "duplicate") == 0 || strcmp(reason, "replaced") == 0 ||
+	       strcmp(reason, "no_terms") == 0;
 }
 
 struct catalog_value *editor_item_paths(const struct editor_item *item, const char *key)
