@@ -309,9 +309,10 @@ static int store_member(const struct node_control_options *options,
 	for (size_t i = 0; i < names.count; i++)
 		others += strcmp(names.items[i]->d_name, name) != 0;
 	if (r == 0 && rows.count > 0)
-		r = others < URL_NODES_MAX ? node_usage_table_update(options, member, name, &rows,
-								     NODE_USAGE_REPLACE)
-					   : -EBADMSG;
+		r = others < URL_NODES_MAX
+			    ? node_usage_table_update(options->dir, options->store, member, name,
+						      &rows, NODE_USAGE_REPLACE)
+			    : -EBADMSG;
 	node_usage_table_list_close(&names);
 	free(rows.items);
 	return r;

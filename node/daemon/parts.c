@@ -186,7 +186,8 @@ static int open_control(struct node_daemon *daemon, struct node_error *ret_error
 			options.public_url = daemon->config->public_url;
 		r = node_control_new(&options, &daemon->control);
 		if (r == 0)
-			r = node_usage_counter_new(&options, &daemon->usage);
+			r = node_usage_counter_new(options.dir, options.store, options.charter,
+						   options.log, &daemon->usage);
 	}
 	return r == 0 ? 0 : node_error_set(ret_error, r, "cannot start: %s", node_error_words(r));
 }

@@ -7,8 +7,6 @@
 #include <uv.h>
 
 #include "node/clock.h"
-#include "node/log.h"
-#include "node/usage/table.h"
 
 #define SLOTS       65536 /* of each table in memory */
 #define HOUR_MS     UINT64_C(3600000)
@@ -17,7 +15,10 @@
 #define REST_MS_MAX 300000
 
 struct node_usage_counter {
-	struct node_control_options options;
+	const char *dir;
+	struct catalog_store *store;
+	const struct catalog_charter *charter;
+	struct node_log *log;
 	uv_thread_t thread;
 	uv_cond_t stop;
 	uv_mutex_t mutex; /* only the thread changes the first count reports */
@@ -57,7 +58,6 @@ void node_usage_counter_add(struct node_usage_counter *counter, uint64_t address
 static int write_member(struct node_usage_counter *counter, const struct catalog_member *member,
 			size_t count, bool sweeps)
 {
-	const struct node_control_options *options = &counter->options;
 	struct node_usage_rows rows = {calloc(count + 1, sizeof *rows.items), 0};
 	struct node_usage_names names = {0};
 	int r = rows.items != NULL ? 0 : -ENOMEM;
@@ -66,16 +66,17 @@ static int write_member(struct node_usage_counter *counter, const struct catalog
 		if (counter->reports[i].log == member->index)
 			rows.items[rows.count++] = counter->reports[i].row;
 	if (rows.count > 0)
-		r = node_usage_table_update(options, member, NODE_USAGE_OWN, &rows, NODE_USAGE_ADD);
+		r = node_usage_table_update(counter->dir, counter->store, member, NODE_USAGE_OWN,
+					    &rows, NODE_USAGE_ADD);
 	for (size_t i = 0; r == 0 && i < count; i++)
 		if (counter->reports[i].log == member->index)
 			counter->reports[i].row.month = 0;
 	rows.count = 0;
 	if (r == 0 && sweeps)
-		r = node_usage_table_list(options->dir, member->name, "*", &names);
+		r = node_usage_table_list(counter->dir, member->name, "*", &names);
 	for (size_t i = 0; r == 0 && i < names.count; i++)
-		r = node_usage_table_update(options, member, names.items[i]->d_name, &rows,
-					    NODE_USAGE_ADD);
+		r = node_usage_table_update(counter->dir, counter->store, member,
+					    names.items[i]->d_name, &rows, NODE_USAGE_ADD);
 	node_usage_table_list_close(&names);
 	free(rows.items);
 	return r;
@@ -84,23 +85,22 @@ static int write_member(struct node_usage_counter *counter, const struct catalog
 /* Called with the mutex, which it releases while it writes.  Returns how long to rest. */
 static uint64_t write_batch(struct node_usage_counter *counter, bool sweeps)
 {
-	const struct node_control_options *options = &counter->options;
 	char node[NODE_USAGE_NODE_BYTES];
 	uint64_t start_ms = node_clock_ms(), rest_ms;
 	size_t count = counter->count, kept = 0;
 	int worst;
 
 	uv_mutex_unlock(&counter->mutex);
-	worst = node_usage_table_node(options->dir, true, node);
-	for (size_t i = 0; i < catalog_charter_member_count(options->charter); i++) {
-		int r = write_member(counter, catalog_charter_member_at(options->charter, i), count,
+	worst = node_usage_table_node(counter->dir, true, node);
+	for (size_t i = 0; i < catalog_charter_member_count(counter->charter); i++) {
+		int r = write_member(counter, catalog_charter_member_at(counter->charter, i), count,
 				     sweeps);
 
 		worst = r != 0 ? r : worst;
 	}
 	if (worst != 0)
-		node_log_line(options->log, NODE_LOG_WARNING, "cannot write to %s/usage: %s",
-			      options->dir, node_error_words(worst));
+		node_log_line(counter->log, NODE_LOG_WARNING, "cannot write to %s/usage: %s",
+			      counter->dir, node_error_words(worst));
 	uv_mutex_lock(&counter->mutex);
 	for (size_t i = 0; i < counter->count; i++)
 		if (counter->reports[i].row.month != 0)
@@ -137,7 +137,8 @@ static void run(void *arg)
 	uv_mutex_unlock(&counter->mutex);
 }
 
-int node_usage_counter_new(const struct node_control_options *options,
+int node_usage_counter_new(const char *dir, struct catalog_store *store,
+			   const struct catalog_charter *charter, struct node_log *log,
 			   struct node_usage_counter **ret_counter)
 {
 	struct node_usage_counter *counter = calloc(1, sizeof *counter);
@@ -145,9 +146,12 @@ int node_usage_counter_new(const struct node_control_options *options,
 
 	if (counter == NULL)
 		return -ENOMEM;
-	counter->options = *options;
+	counter->dir = dir;
+	counter->store = store;
+	counter->charter = charter;
+	counter->log = log;
 	randombytes_buf(counter->key, sizeof counter->key);
-	(void)node_usage_table_node(options->dir, true,
+	(void)node_usage_table_node(counter->dir, true,
 				    node); /* the first batch reports a failure */
 	if (uv_mutex_init(&counter->mutex) != 0 || uv_cond_init(&counter->stop) != 0 ||
 	    uv_thread_create(&counter->thread, run, counter) != 0) {

@@ -9,14 +9,16 @@
 #ifndef NODE_USAGE_COUNTER_H
 #define NODE_USAGE_COUNTER_H
 
-#include "node/answer/control.h"
+#include "node/log.h"
+#include "node/usage/table.h"
 
 #define NODE_USAGE_CLIENT_MAX 300 /* counted reports from one address in an hour */
 
 struct node_usage_counter;
 
-/* Borrows the dir, store, charter and log in options.  Returns 0, -ENOMEM, -EAGAIN. */
-int node_usage_counter_new(const struct node_control_options *options,
+/* The arguments are borrowed.  Returns 0, -ENOMEM, -EAGAIN. */
+int node_usage_counter_new(const char *dir, struct catalog_store *store,
+			   const struct catalog_charter *charter, struct node_log *log,
 			   struct node_usage_counter **ret_counter);
 void node_usage_counter_free(struct node_usage_counter *counter); /* writes the last batch */
 

@@ -1,5 +1,6 @@
 libnode_a_SOURCES += \
 	%D%/counter.c %D%/counter.h \
+	%D%/month.c %D%/month.h \
 	%D%/page.c %D%/page.h \
 	%D%/table.c %D%/table.h \
 	node/answer/usage.c node/answer/usage.h \

@@ -13,37 +13,12 @@
 
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/ledger/log/view.h"
+#include "node/home/age.h"
 #include "node/home/datadir.h"
 
 #define ROW_BYTES sizeof(struct node_usage_row)
 
 _Static_assert(ROW_BYTES == 44, "rows are stored without padding");
-
-uint32_t node_usage_month_now(void)
-{
-	struct tm now;
-
-	gmtime_r(&(time_t){time(NULL)}, &now);
-	return (uint32_t)((now.tm_year + 1900) * 12 + now.tm_mon);
-}
-
-void node_usage_month_print(uint32_t month, char ret_text[NODE_USAGE_MONTH_BYTES])
-{
-	snprintf(ret_text, NODE_USAGE_MONTH_BYTES, "%04u-%02u", month / 12 % 10000, month % 12 + 1);
-}
-
-int node_usage_month_parse(const char *text, uint32_t *month, struct node_error *ret_error)
-{
-	char again[NODE_USAGE_MONTH_BYTES] = "?";
-
-	if (text != NULL && strlen(text) == sizeof again - 1) {
-		*month = (uint32_t)(strtoul(text, NULL, 10) * 12 + strtoul(text + 5, NULL, 10) - 1);
-		node_usage_month_print(*month, again);
-	}
-	if (text == NULL || (again[0] != '?' && strcmp(text, again) == 0))
-		return 0;
-	return node_error_set(ret_error, -EINVAL, "invalid month: use the form 2026-03");
-}
 
 static int path_of(const char *dir, const char *member, const char *name, char ret_path[PATH_MAX])
 {
@@ -208,7 +183,7 @@ int node_usage_table_filter(struct catalog_txn *txn, uint32_t log, uint32_t firs
 	return r < 0 ? r : 0;
 }
 
-int node_usage_table_update(const struct node_control_options *options,
+int node_usage_table_update(const char *dir, struct catalog_store *store,
 			    const struct catalog_member *member, const char *name,
 			    struct node_usage_rows *rows, enum node_usage_merge how)
 {
@@ -221,18 +196,21 @@ int node_usage_table_update(const struct node_control_options *options,
 	int r;
 
 	pthread_mutex_lock(&mutex);
-	r = node_usage_table_read(options->dir, member->name, name, &all);
+	r = node_usage_table_read(dir, member->name, name, &all);
 	old_count = all.count;
 	if (r == 0)
 		r = node_usage_table_merge(&all, rows, how);
-	if (r == 0 && (r = catalog_store_begin(options->store, &txn)) == 0) {
-		do
-			r = node_usage_table_filter(txn, member->index, first_month++, true, &all);
-		while (r == 0 && all.count > NODE_USAGE_ROWS_MAX);
+	if (r == 0 && (r = catalog_store_begin(store, &txn)) == 0) {
+		bool may_expire = node_age_now(dir, (int64_t)time(NULL)) != 0;
+
+		r = node_usage_table_filter(txn, member->index, may_expire ? first_month : 0, true,
+					    &all);
+		while (r == 0 && all.count > NODE_USAGE_ROWS_MAX)
+			r = node_usage_table_filter(txn, member->index, ++first_month, true, &all);
 		catalog_store_end(txn);
 	}
 	if (r == 0)
-		r = path_of(options->dir, member->name, name, path);
+		r = path_of(dir, member->name, name, path);
 	if (r == 0 && all.count == 0)
 		r = unlink(path) == 0 || errno == ENOENT ? 0 : -errno;
 	else if (r == 0 && (rows->count > 0 || all.count != old_count))

@@ -14,17 +14,18 @@
 
 #include <dirent.h>
 
-#include "node/answer/control.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/store/store.h"
+#include "node/usage/month.h"
 
-#define NODE_USAGE_MONTHS      25      /* that are kept, including the current one */
-#define NODE_USAGE_ROWS_MAX    1000000 /* in a table; the oldest months are dropped first */
-#define NODE_USAGE_MONTH_BYTES 8       /* "2026-12" */
-#define NODE_USAGE_NODE_BYTES  17      /* 16 hexadecimal digits */
-#define NODE_USAGE_OWN         "own"
+#define NODE_USAGE_MONTHS     25      /* that are kept, including the current one */
+#define NODE_USAGE_ROWS_MAX   1000000 /* in a table; the oldest months are dropped first */
+#define NODE_USAGE_NODE_BYTES 17      /* 16 hexadecimal digits */
+#define NODE_USAGE_OWN        "own"
 
 struct node_usage_row {
 	struct catalog_hash record; /* catalog_entry_thing() */
-	uint32_t month;             /* since January of the year 0, in UTC */
+	uint32_t month;             /* node/usage/month.h */
 	uint32_t views, clicks;
 };
 
@@ -41,11 +42,6 @@ struct node_usage_names {
 
 /* How two rows of the same listing and month are combined. */
 enum node_usage_merge { NODE_USAGE_ADD, NODE_USAGE_HIGHER, NODE_USAGE_REPLACE };
-
-/* The current month, and months as text.  Parsing ignores NULL, and returns 0, -EINVAL. */
-uint32_t node_usage_month_now(void);
-void node_usage_month_print(uint32_t month, char ret_text[NODE_USAGE_MONTH_BYTES]);
-int node_usage_month_parse(const char *text, uint32_t *month, struct node_error *ret_error);
 
 /* Read the name of this node's counts.  With may_create, a missing or damaged one is replaced.
  * Returns 0 or a negative errno. */
@@ -72,7 +68,7 @@ int node_usage_table_filter(struct catalog_txn *txn, uint32_t log, uint32_t firs
 
 /* Merge rows, which may be empty, into a table, and drop what must no longer be stored.  The caller
  * has no open transaction.  Returns 0, or a negative errno with the table unchanged. */
-int node_usage_table_update(const struct node_control_options *options,
+int node_usage_table_update(const char *dir, struct catalog_store *store,
 			    const struct catalog_member *member, const char *name,
 			    struct node_usage_rows *rows, enum node_usage_merge how);
 

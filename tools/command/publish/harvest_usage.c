@@ -69,8 +69,9 @@ static int fetch(struct node_client *client, struct tools_web *web, const char *
 	return r;
 }
 
-/* Collect from one URL.  *result keeps how far that got, for which members. */
-static void collect(const struct tools_call *call, struct node_client *client, const char *url,
+/* Collect from one URL.  *result keeps how far that got, for which members.  Each URL has its own
+ * connection to the node, because an invalid page can end that. */
+static void collect(const struct tools_call *call, const char *dir, const char *url,
 		    const char *members, struct catalog_value **result)
 {
 	const char *private = tools_call_option(call, "private-addresses");
@@ -88,8 +89,11 @@ static void collect(const struct tools_call *call, struct node_client *client, c
 	struct node_error error = {"out of memory"};
 	struct tools_web *web = NULL;
 	struct catalog_hash hash;
-	int r = tools_web_new(&limits, &web);
+	struct node_client *client = NULL;
+	int r = node_client_open_socket(dir, &client, &error);
 
+	if (r == 0)
+		r = tools_web_new(&limits, &web);
 	catalog_hash_of(members, strlen(members), &hash);
 	catalog_hash_to_hex(&hash, hex);
 	if (tools_call_option(call, "usage") != NULL || from == 0 || from > now ||
@@ -107,6 +111,7 @@ static void collect(const struct tools_call *call, struct node_client *client, c
 		while (r == 0 && cursor[0] != '\0');
 	}
 	tools_web_free(web);
+	node_client_close(client);
 	if (r == 0) {
 		catalog_map_count(result, "month", now);
 		catalog_map_text(result, "members", hex);
@@ -115,7 +120,7 @@ static void collect(const struct tools_call *call, struct node_client *client, c
 }
 
 /* Collect from each URL, and write the report.  A node that fails keeps its last result. */
-static int collect_all(const struct tools_call *call, const char *dir, struct node_client *client,
+static int collect_all(const struct tools_call *call, const char *dir,
 		       const struct catalog_value *plan, const struct catalog_value *old,
 		       struct node_error *error)
 {
@@ -135,7 +140,7 @@ static int collect_all(const struct tools_call *call, const char *dir, struct no
 		struct catalog_value *result =
 			before != NULL ? catalog_value_clone(before) : catalog_value_new_map();
 
-		collect(call, client, url, catalog_value_get_text(plan, "members"), &result);
+		collect(call, dir, url, catalog_value_get_text(plan, "members"), &result);
 		node = catalog_value_text(catalog_value_get(result, "node"));
 		silent += node == NULL && !is_own;
 		if (node != NULL && node[0] != '\0')
@@ -176,7 +181,7 @@ int tools_harvest_usage_collect(const struct tools_call *call, const char *dir, 
 			r = node_client_call(client, tools_call_request("usage-plan"), &plan,
 					     &error);
 		if (r == 0 && catalog_value_get_text(plan, "members")[0] != '\0')
-			r = collect_all(call, dir, client, plan, old, &error);
+			r = collect_all(call, dir, plan, old, &error);
 	}
 	node_client_close(client);
 	catalog_value_free(plan);
