@@ -72,7 +72,8 @@ int node_acting_apply(const struct node_acting *acting, const struct catalog_val
 		options->member = catalog_charter_member_named(options->charter, acting->member);
 	options->secret = NULL;
 	options->seen = NULL;
-	options->dir = NULL;
+	if ((allow & NODE_REQUESTS_WITH_DIR) == 0)
+		options->dir = NULL;
 	if (options->member == NULL)
 		return node_error_set(
 			ret_error, -ENOKEY,

@@ -26,6 +26,7 @@ enum node_requests_allow {
 	NODE_REQUESTS_APPLICANT = 1 << 6,
 	NODE_REQUESTS_APPLICANT_DRY = 1 << 7,       /* only with "dry" */
 	NODE_REQUESTS_APPLICANT_NOT_FOUND = 1 << 8, /* the error is not-found instead of no-key */
+	NODE_REQUESTS_WITH_DIR = 1 << 9, /* a tenant's handler may read the node directory */
 };
 
 enum node_requests_effect {

@@ -162,7 +162,8 @@ def test_collection(site: Site, uni: Site, alias: Peer, liar: Peer) -> None:
         key + struct.pack("=III", NOW - ago, 1, 0) for key in sorted(map(record, MANY)) for ago in range(25, -1, -1)))
     uni.start_node("--peers=nbs@" + address(site, "gossip"))
     wait_for(lambda: send(uni, "/listing/nbs/rice")[0] == 200, "replication")
-    assert "error" not in ask(uni, {"op": "member-set", "url": "http://" + address(uni)}, path="control.sock")
+    answer = ask(uni, {"op": "member-set", "url": "http://" + address(uni), "force_new_log": True}, path="control.sock")
+    assert "error" not in answer, answer
     wait_for(lambda: len(ask(site, {"op": "usage-plan"})["urls"]) == 3, "the announced URL")
     site.fedcat("host", "add", "uni")
     report(uni, "soil", "click", member="uni")
