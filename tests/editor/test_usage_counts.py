@@ -193,16 +193,14 @@ def test_collection(site: Site, uni: Site, alias: Peer, liar: Peer) -> None:
 
 
 def test_false_figures(site: Site, liar: Peer) -> None:
-    seed = int(os.environ.get("SEED", random.randrange(1 << 32)))
-    print("SEED", seed)
-    chance, expected, node = random.Random(seed), totals(site), "f" * 16
+    expected, node = totals(site), "f" * 16
     wrong = {"views": [-1, 10 ** 7 + 1, 2 ** 32 + 1, 1.5, "1", None], "clicks": [-2 ** 40, [], True],
              "month": ["2026-00", "2026-13", "+026-01", "", 5, month(-1), month(25)],
              "id": ["", "x" * 201, "no such", "unknown", {}], "member": ["alias", "../nbs", 0]}
-    for _ in range(200):
-        key = chance.choice(list(wrong))
-        page = {"node": node, "usage": [{**row("rice", 5), key: chance.choice(wrong[key])}]}
-        ask(site, {"op": "usage-store", "url": liar.url, "page": page})
+    for key, values in wrong.items():
+        for value in values:
+            liar.page = {"node": node, "usage": [{**row("rice", 5), key: value}]}
+            collect(site)
     assert totals(site) == expected and not list(site.dir.glob(f"usage/*/{node}*"))
     for liar.page in (b"<html>", b"[" * 100000, b" " * 3000000, [1], {"node": "../../own", "usage": [row("rice", 5)]},
                       {"node": node, "usage": [row("rice", 5)] * 3000}, {"node": node, "usage": [], "after": "0" * 72},
@@ -213,13 +211,31 @@ def test_false_figures(site: Site, liar: Peer) -> None:
     assert totals(site)["tea"] == (315, 0)
 
 
+def test_sums(site: Site) -> None:
+    """A URL's latest figure replaces its earlier one, the highest of a node counts, and nodes are added."""
+    seed = int(os.environ.get("SEED", random.randrange(1 << 32)))
+    print("SEED", seed)
+    chance, expected = random.Random(seed), totals(site)
+    latest: dict[tuple[str, int, str], dict[str, int]] = {}
+    for _ in range(40):
+        node, url = chance.choice("abc") * 16, chance.choice("xyz")
+        rows = {(chance.choice(MANY[:3]), chance.randrange(3)): chance.randrange(1, 1000) for _ in range(4)}
+        for (name, ago), clicks in rows.items():
+            latest.setdefault((name, ago, node), {})[url] = clicks
+        page = {"node": node, "usage": [row(name, 0, clicks, ago) for (name, ago), clicks in rows.items()]}
+        assert ask(site, {"op": "usage-store", "url": url, "page": page}) == {"own": False}
+    for (name, _, _), by_url in latest.items():
+        expected[name] = (expected[name][0], expected[name][1] + max(by_url.values()))
+    assert totals(site) == expected
+
+
 def test_takedown(site: Site) -> None:
     before = totals(site)
     site.fedcat("hide", "nbs/rice", "--reason", "legal")
     report(site, "rice", client="192.0.2.9")
     assert "rice" not in totals(site) and "rice" not in json.dumps(served(site))
     site.fedcat("unhide", "nbs/rice")
-    assert "error" not in ask(site, {"op": "withdraw", "id": "tea"})
+    site.fedcat("withdraw", "tea", "--force-new-log")
     report(site, "tea", client="192.0.2.9")
     site.stop_node()
     site.fedcat("backup", site.work / "backup")
@@ -227,7 +243,7 @@ def test_takedown(site: Site) -> None:
     assert totals(site) == before and list((site.work / "backup").glob("**/usage/nbs/own"))
     first = ask(site, {"op": "usage"})["listings"][0]
     assert (first["title"], first["withdrawn"]) == ("Title of tea", True)
-    assert "error" not in ask(site, {"op": "withdraw", "id": "rice", "erase": True})
+    site.fedcat("withdraw", "rice", "--erase", "--force-new-log")
     assert "rice" not in totals(site) and "rice" not in json.dumps(served(site))
     site.stop_node()
     site.start_node()
@@ -251,6 +267,7 @@ def main() -> None:
             test_collection(site, uni, alias, liar)
             test_false_figures(site, liar)
             test_takedown(site)
+            test_sums(site)
         finally:
             uni.stop_node()
             shutil.rmtree(uni.work)
