@@ -25,6 +25,7 @@ static uint32_t lower_of(uint32_t character)
 	switch (character) {
 	case 0x66b: return '.';  /* Arabic decimal separator */
 	case 0x66c: return ',';  /* Arabic thousands separator */
+	case 0xa0:               /* a no-break space */
 	case 0x3000: return ' '; /* a space as wide as a character */
 	default: return (uint32_t)u_tolower((UChar32)character);
 	}
@@ -55,20 +56,57 @@ static size_t join_accents(const char *text, size_t len, uint32_t *character)
 	return used;
 }
 
+/* Consume the character at text[*at], and write its lower case.  Returns the bytes written. */
+static size_t take(const char *text, size_t len, size_t *at, char ret_bytes[4])
+{
+	uint32_t character;
+	int taken = catalog_utf8_next(text + *at, len - *at, &character);
+
+	*at += taken < 0 ? 1 : (size_t)taken;
+	if (taken > 0 && *at < len)
+		*at += join_accents(text + *at, len - *at, &character);
+	return taken < 0 ? 0 : catalog_utf8_write(lower_of(character), ret_bytes);
+}
+
+const char *catalog_casefold_find(const char *text, const char *lower, size_t *ret_len)
+{
+	size_t len = strlen(text);
+
+	for (size_t start = 0; lower[0] != '\0' && start < len; start++) {
+		const char *rest = lower;
+		size_t at = start, written;
+		char bytes[4];
+
+		if ((signed char)(text[at] | text[at + 1]) >= 0 &&
+		    (text[at] | 0x20) != (*rest | 0x20))
+			continue; /* the common case: another ASCII character, without an accent */
+		while (*rest != '\0' && at < len) {
+			size_t spaces = *rest == ' ' ? strspn(text + at, " \t\r\n") : 0;
+
+			at += spaces;
+			if (spaces > 0)
+				rest += strspn(rest, " ");
+			else if ((written = take(text, len, &at, bytes)) > 0 &&
+				 strncmp(rest, bytes, written) == 0)
+				rest += written;
+			else
+				break;
+		}
+		*ret_len = at - start;
+		if (*rest == '\0')
+			return text + start;
+	}
+	return NULL;
+}
+
 size_t catalog_casefold_write(const char *text, char *ret_lower, size_t room)
 {
 	size_t len = strlen(text), used = 0;
 
 	for (size_t i = 0; i < len;) {
 		char bytes[4];
-		uint32_t character;
-		int taken = catalog_utf8_next(text + i, len - i, &character);
-		size_t written;
+		size_t written = take(text, len, &i, bytes);
 
-		i += taken < 0 ? 1 : (size_t)taken;
-		if (taken > 0 && i < len)
-			i += join_accents(text + i, len - i, &character);
-		written = taken < 0 ? 0 : catalog_utf8_write(lower_of(character), bytes);
 		if (used + written >= room) {
 			used = 0;
 			break;

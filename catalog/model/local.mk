@@ -6,6 +6,7 @@ libbase_a_SOURCES += \
 	%D%/file.c %D%/file.h \
 	%D%/listing.c %D%/listing.h \
 	%D%/address.c %D%/address.h \
+	%D%/mention.c %D%/mention.h \
 	%D%/name.c %D%/name.h \
 	%D%/property.c %D%/property.h \
 	%D%/scanned.c %D%/scanned.h %D%/dialect.h \

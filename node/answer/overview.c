@@ -9,11 +9,17 @@
 #include "catalog/base/casefold.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/value_read.h"
+#include "catalog/base/values.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/model/listing.h"
+#include "catalog/model/mention.h"
 #include "node/answer/answer.h"
 #include "node/answer/titles.h"
 #include "node/source/row.h"
+
+#define PLACES_MAX    6
+#define CONTEXT_BYTES 50 /* on each side of a match */
 
 enum state { CURRENT, PUBLISHED, HIDDEN, DELISTED, WITHDRAWN, HELD, STATE_COUNT };
 
@@ -44,6 +50,11 @@ struct overview {
 	struct line *lines;
 	struct hidden_entry *hidden;
 	size_t count, room, hidden_count, hidden_room, counts[STATE_COUNT];
+	const char *phrase;
+	struct catalog_buffer bytes, scratch; /* of the last version that was read */
+	struct catalog_value *places;         /* of the item that is being written, or NULL */
+	bool is_older;
+	int error;
 };
 
 static int add_hidden(void *arg, uint64_t index, const struct catalog_hash *record)
@@ -141,21 +152,89 @@ static int read_lines(struct overview *overview)
 	return node_source_row_each(overview->txn, overview->log, "", add_row, overview);
 }
 
-static bool has_all_words(const struct line *line, const char *words)
+/* Read the body of the entry *index, and move to its predecessor.  NULL if it is not stored. */
+static const struct catalog_value *read_version(struct overview *overview, uint64_t *index)
 {
-	char lower[4 * CATALOG_ID_BYTES_MAX];
-	const char *text = line->title != NULL ? line->title->words : lower;
+	const struct catalog_value *body = NULL;
+	struct catalog_entry entry;
+	int r;
 
-	if (line->title == NULL)
-		catalog_casefold_write(line->id, lower, sizeof lower);
-	while (*words != '\0') {
-		size_t len = strcspn(words, " ");
+	overview->bytes.len = 0;
+	r = *index == CATALOG_ENTRY_PREV_NONE
+		    ? -ENOENT
+		    : catalog_log_read(overview->txn, overview->log, *index, &overview->bytes);
+	*index = CATALOG_ENTRY_PREV_NONE;
+	if (r == 0 &&
+	    (r = catalog_entry_decode(catalog_buffer_span(&overview->bytes), &entry)) == 0) {
+		*index = entry.prev;
+		r = catalog_value_read(entry.body, CATALOG_VALUE_DEPTH_MAX, &overview->scratch,
+				       &body);
+	}
+	if (r == -ENOMEM || r == -EIO)
+		overview->error = r;
+	return r == 0 ? body : NULL;
+}
 
-		if (memmem(text, strlen(text), words, len) == NULL)
+/* words has a NUL after each word, and len bytes. */
+static bool has_all_words(struct overview *overview, const struct line *line, const char *words,
+			  size_t len)
+{
+	uint64_t index = line->title != NULL ? line->title->entry : CATALOG_ENTRY_PREV_NONE;
+	const struct catalog_value *listing = NULL;
+
+	for (const char *word = words; word < words + len; word += strlen(word) + 1) {
+		if (word[0] == '\0' || catalog_casefold_find(line->id, word, &(size_t){0}) != NULL)
+			continue;
+		if (listing == NULL && line->title != NULL && line->title->is_withdrawn)
+			(void)read_version(overview, &index); /* the withdrawal */
+		if (listing == NULL)
+			listing = read_version(overview, &index);
+		if (catalog_mention_each(listing, word, NULL, NULL) == 0)
 			return false;
-		words += len + (words[len] == ' ');
 	}
 	return true;
+}
+
+static void add_place(void *arg, const char *property, const char *text)
+{
+	struct overview *overview = arg;
+	size_t len, after;
+	const char *at = catalog_casefold_find(text, overview->phrase, &len), *start;
+	struct catalog_value *place;
+
+	if (at == NULL || overview->places == NULL ||
+	    catalog_value_count(overview->places) >= PLACES_MAX ||
+	    (overview->is_older &&
+	     catalog_values_find(overview->places, "property", property) != NULL))
+		return;
+	for (start = at - text > CONTEXT_BYTES ? at - CONTEXT_BYTES : text;
+	     (*start & 0xc0) == 0x80;)
+		start++;
+	for (after = strnlen(at + len, CONTEXT_BYTES); (at[len + after] & 0xc0) == 0x80;)
+		after++;
+	place = catalog_map_new();
+	catalog_map_text(&place, "property", property);
+	catalog_map_text_n(&place, "before", start, (size_t)(at - start));
+	catalog_map_text_n(&place, "match", at, len);
+	catalog_map_text_n(&place, "after", at + len, after);
+	catalog_map_bool(&place, "older", overview->is_older);
+	catalog_map_push(&overview->error, overview->places, place);
+}
+
+static bool has_phrase(struct overview *overview, const struct line *line)
+{
+	size_t count = catalog_casefold_find(line->id, overview->phrase, &(size_t){0}) != NULL;
+
+	if (line->title == NULL)
+		return false;
+	overview->is_older = false;
+	add_place(overview, "id", line->id);
+	for (uint64_t index = line->title->entry; index != CATALOG_ENTRY_PREV_NONE;) {
+		count += catalog_mention_each(read_version(overview, &index), overview->phrase,
+					      add_place, overview);
+		overview->is_older = true;
+	}
+	return count > 0;
 }
 
 static bool has_state(const struct line *line, enum state state)
@@ -171,23 +250,27 @@ static void filter(struct overview *overview)
 	const char *after = catalog_value_get_text(overview->request, "after");
 	char words[4 * NODE_OVERVIEW_TEXT_BYTES];
 	enum state wanted = HELD;
-	size_t kept = 0;
+	size_t kept = 0, len;
 
 	while (wanted > CURRENT &&
 	       strcmp(state_names[wanted], catalog_value_get_text(overview->request, "state")) != 0)
 		wanted--;
-	catalog_casefold_write(catalog_value_get_text(overview->request, "q"), words, sizeof words);
+	len = catalog_casefold_write(catalog_value_get_text(overview->request, "q"), words,
+				     sizeof words);
+	for (char *space = words; (space = strchr(space, ' ')) != NULL;)
+		*space++ = '\0';
 	for (size_t i = 0; i < overview->count; i++) {
 		const struct line *line = &overview->lines[i];
 
 		if ((source[0] != '\0' &&
 		     strcmp(source, line->source[0] != '\0' ? line->source : ".") != 0) ||
 		    (after[0] != '\0' && strcmp(line->id, after) <= 0) ||
-		    !has_all_words(line, words))
+		    !has_all_words(overview, line, words, len))
 			continue;
 		for (enum state state = CURRENT; state < STATE_COUNT; state++)
 			overview->counts[state] += has_state(line, state);
-		if (has_state(line, wanted))
+		if (overview->phrase[0] != '\0' ? has_phrase(overview, line)
+						: has_state(line, wanted))
 			overview->lines[kept++] = *line;
 	}
 	overview->count = kept;
@@ -226,8 +309,7 @@ static int sort(struct overview *overview)
 	return 0;
 }
 
-static int add_item(const struct overview *overview, const struct line *line,
-		    struct catalog_value *items)
+static int add_item(struct overview *overview, const struct line *line, struct catalog_value *items)
 {
 	struct catalog_value *item = catalog_map_new(), *texts = NULL;
 	struct catalog_hidden hidden;
@@ -247,22 +329,33 @@ static int add_item(const struct overview *overview, const struct line *line,
 						  catalog_value_get_text(overview->request, "lang"),
 						  NULL));
 	catalog_value_free(texts);
+	if (overview->phrase[0] != '\0') {
+		overview->places = catalog_value_new_list();
+		(void)has_phrase(overview, line); /* it adds the places */
+		catalog_map_value(&item, "places", overview->places);
+	}
 	catalog_map_push(&r, items, item);
 	return r;
 }
 
-static int write_page(const struct overview *overview, size_t limit,
-		      struct catalog_value **ret_answer)
+static int write_page(struct overview *overview, size_t limit, struct catalog_value **ret_answer)
 {
 	struct catalog_value *items = catalog_value_new_list(), *counts = catalog_map_new(),
 			     *answer;
 	uint64_t first = catalog_value_get_count(overview->request, "offset");
+	bool only_ids = catalog_value_get_bool(overview->request, "ids");
 	int r = 0;
 
+	limit = only_ids ? NODE_OVERVIEW_IDS_MAX : limit;
 	if (first >= overview->count && overview->count > 0)
 		first = (overview->count - 1) / limit * limit;
 	for (size_t i = first; r == 0 && i < overview->count && i < first + limit; i++)
-		r = add_item(overview, &overview->lines[i], items);
+		if (only_ids)
+			catalog_map_push(&r, items,
+					 catalog_value_new_string(overview->lines[i].id));
+		else
+			r = add_item(overview, &overview->lines[i], items);
+	r = r != 0 ? r : overview->error;
 	for (enum state state = CURRENT; state < STATE_COUNT; state++)
 		catalog_map_count(&counts, state_names[state], overview->counts[state]);
 	answer = catalog_map_of("items", items);
@@ -278,7 +371,8 @@ int node_overview_answer(const struct node_control_options *options,
 			 const struct catalog_value *request, struct catalog_value **ret_answer,
 			 struct node_error *ret_error)
 {
-	struct overview overview = {.request = request};
+	struct overview overview = {.request = request,
+				    .phrase = catalog_value_get_text(request, "phrase")};
 	size_t limit;
 	int r = node_answer_number(request, "limit", NODE_OVERVIEW_ITEMS_MAX, 1,
 				   NODE_OVERVIEW_ITEMS_MAX, &limit, ret_error);
@@ -306,6 +400,8 @@ int node_overview_answer(const struct node_control_options *options,
 	pthread_mutex_unlock(&mutex);
 	catalog_value_free(overview.texts);
 	catalog_value_free(overview.sources);
+	catalog_buffer_close(&overview.bytes);
+	catalog_buffer_close(&overview.scratch);
 	free(overview.lines);
 	free(overview.hidden);
 	return r;

@@ -1,13 +1,18 @@
 /* node/answer/overview.h - the member's own listings with their sources and states, for the editor.
  *
- * overview  {[q], [state], [source], [sort], [lang], [offset], [limit], [after]}
+ * overview  {[q], [phrase], [state], [source], [sort], [lang], [offset], [limit], [after], [ids]}
  *           -> {items: [item], total, counts: {state: number}}
- *     Each word of q is part of the id or a title.  state is "published", "held", "withdrawn",
- *     "hidden" or "delisted"; the default, "current", is all that are signed and not withdrawn.  A
- *     listing whose source's row is held counts under both of its states, and counts ignores the
- *     chosen state.  The source "." is none.  sort is "newest", "oldest", "title", "source" or
- * "id". after selects the ids that follow it.  An offset beyond the end gives the last page. item
- * {id, state, [title], [time], [source], [hold], [reason: why it is hidden]}
+ *     Each word of q is part of the id or of any field of the last listing.  state is "published",
+ *     "held", "withdrawn", "hidden" or "delisted"; the default, "current", is all that are signed
+ * and not withdrawn.  A listing whose source's row is held counts under both of its states, and
+ *     counts ignores the chosen state.  The source "." is none.  sort is "newest", "oldest",
+ * "title", "source" or "id".  after selects the ids that follow it.  An offset beyond the end gives
+ * the last page.  With ids, the items are only ids, and a page is as long as a response allows.
+ *
+ *     phrase, in lower case, replaces q and state.  It is part of the id, of any stored version or
+ *     of the reason for a withdrawal.
+ * item      {id, state, [title], [time], [source], [hold], [reason: why it is hidden], [places]}
+ * place     {property, before, match, after, older}: the first few occurrences of phrase
  *
  * Threads  any; requests take turns.
  */
@@ -17,6 +22,7 @@
 #include "node/answer/control.h"
 
 #define NODE_OVERVIEW_ITEMS_MAX  1000
+#define NODE_OVERVIEW_IDS_MAX    20000
 #define NODE_OVERVIEW_TEXT_BYTES 1024 /* of each text in a request */
 
 /* The caller owns *ret_answer.  Returns 0, -ENOKEY, -EINVAL, -ENOMEM, -EIO. */

@@ -247,7 +247,8 @@ static const struct node_requests_row rows[] = {
 			 0}, /* clears catalog_query.continues */
 			{"skip_labels", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"skip_details", CATALOG_VALUE_BOOL, OPTIONAL, 0},
-			{"for_page", CATALOG_VALUE_BOOL, OPTIONAL, 0}, /* see struct catalog_query */
+			{"for_page", CATALOG_VALUE_BOOL, OPTIONAL,
+			 0}, /* see struct catalog_query */
 			{"skip_common", CATALOG_VALUE_BOOL, OPTIONAL,
 			 0}, /* no second list if it is costly */
 			{"copies", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
@@ -343,6 +344,8 @@ static const struct node_requests_row rows[] = {
 			{"counts", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"overview", READ, NODE(node_overview_answer), .allow = READER | TENANT | APPLICANT,
 	 .parameters = {{"q", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
+			{"phrase", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
+			{"ids", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"state", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
 			{"source", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
 			{"sort", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},

@@ -341,6 +341,8 @@ static int add_row(struct call *call, const char *id, const struct node_source_r
 		catalog_map_bool(&fields, "adoptable", true);
 	if (!node_source_can_miss(source, id, row))
 		catalog_map_bool(&fields, "stays", true);
+	if (row->is_moved)
+		catalog_map_bool(&fields, "moved", true);
 	node_source_row_add_hold(&state, &fields);
 	if (only_held || only_waiting)
 		node_gate_record_add_hold(&waiting, &fields);

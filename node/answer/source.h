@@ -25,6 +25,8 @@
  *     base is from compare.  Instead of it, a held row may have the source's record, of which only
  *     hashes are kept.  A row with base and without hold ends an "unticked" hold.  reset makes the
  *     next run take the source's values at these paths, and needs no source in the request.
+ *     Nor does {id, move: name}, which gives a listing to that source.  The listing keeps its id,
+ *     and is not missing until the source's input has had it; source-rows says [moved].
  *
  * source-list   {[name], [counts: false]} -> {sources: [settings], limit, [two_people]}, in order
  *               of name.  Without a name, long fields of results are left out.  [removed: [{name,

@@ -8,12 +8,10 @@
 #include <unicode/ucol.h>
 
 #include "catalog/base/array.h"
-#include "catalog/base/casefold.h"
 #include "catalog/base/unpack.h"
 #include "catalog/ledger/proof/merkle.h"
 #include "catalog/model/listing.h"
 
-#define WORDS_BYTES  32768
 #define SORTED_BYTES 200 /* of a sort key */
 
 static struct node_titles tables[NODE_TITLES_TABLES_MAX];
@@ -86,32 +84,23 @@ static struct catalog_span title_of(struct catalog_span listing)
 static int store(struct node_titles *titles, uint64_t index, const struct catalog_entry *entry,
 		 struct catalog_span title)
 {
-	char words[WORDS_BYTES], *block;
-	size_t id_len = strlen(entry->id) + 1,
-	       len = catalog_casefold_write(entry->id, words, sizeof words);
+	size_t id_len = strlen(entry->id) + 1;
 	struct catalog_value *texts = NULL;
 	uint32_t *slot;
+	char *block;
 
 	if (make_room(titles) != 0 ||
 	    (title.len > 0 && catalog_value_decode(title, &texts) == -ENOMEM))
 		return -ENOMEM;
-	for (size_t i = 0; i < catalog_value_count(texts) && len + 2 < sizeof words; i++) {
-		const char *text = catalog_value_text(catalog_value_at(texts, i, NULL));
-
-		words[len++] = ' ';
-		len += catalog_casefold_write(text != NULL ? text : "", words + len,
-					      sizeof words - len);
-	}
 	if (catalog_value_type(texts) != CATALOG_VALUE_MAP)
 		title.len = 0;
 	catalog_value_free(texts);
-	block = malloc(id_len + ++len + title.len);
+	block = malloc(id_len + title.len);
 	if (block == NULL)
 		return -ENOMEM;
 	memcpy(block, entry->id, id_len);
-	memcpy(block + id_len, words, len);
 	if (title.len > 0)
-		memcpy(block + id_len + len, title.bytes, title.len);
+		memcpy(block + id_len, title.bytes, title.len);
 	slot = slot_of(titles, entry->id);
 	if (*slot == 0) {
 		*slot = (uint32_t)++titles->count;
@@ -121,8 +110,7 @@ static int store(struct node_titles *titles, uint64_t index, const struct catalo
 	}
 	titles->items[*slot - 1] =
 		(struct node_title){.id = block,
-				    .words = block + id_len,
-				    .title = {(uint8_t *)block + id_len + len, title.len},
+				    .title = {(uint8_t *)block + id_len, title.len},
 				    .entry = index,
 				    .time_s = entry->time_s,
 				    .is_withdrawn = entry->kind == CATALOG_ENTRY_WITHDRAW};

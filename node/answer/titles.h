@@ -15,8 +15,7 @@
 #define NODE_TITLES_TABLES_MAX 8
 
 struct node_title {
-	char *id;                  /* owns the next two as well */
-	const char *words;         /* the id and all titles, in lower case */
+	char *id;                  /* owns the title as well */
 	struct catalog_span title; /* the encoded map; empty if erased or pruned */
 	char *sort_key;            /* see node_titles_collate() */
 	uint64_t entry;

@@ -98,7 +98,8 @@ static enum match classify(const struct node_source_step *step, const char *id,
 	if (state->hold == NODE_SOURCE_VISIBILITY ? claim == NODE_SOURCE_TAKEN
 						  : state->hold != NODE_SOURCE_NOT_HELD)
 		return WITHHELD;
-	return state->is_listed && claim == NODE_SOURCE_TAKEN && !source->permits_duplicates
+	return state->is_listed && (claim == NODE_SOURCE_TAKEN || state->row.is_moved) &&
+			       !source->permits_duplicates
 		       ? DUPLICATE
 		       : NO_MATCH;
 }
@@ -375,9 +376,9 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 			? catalog_map_check(&r, node_gate_changes(choices, source->settings))
 			: NULL;
 	const struct node_gate gate = {
-		.only_reports =
-			!has_source && !restores &&
-			!node_source_is_named(catalog_value_get(source->all, step->state.row.source)),
+		.only_reports = !has_source && !restores &&
+				!node_source_is_named(
+					catalog_value_get(source->all, step->state.row.source)),
 		.is_review = source->is_review && (has_source || restores) && !source->erases_older,
 		.is_stated = source->is_stated || catalog_value_get_bool(step->item, "stated"),
 		.is_verbatim = source->erases_older || catalog_value_get_bool(step->item, "stated"),

@@ -12,6 +12,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/value_read.h"
 #include "catalog/format/spool/temporary.h"
+#include "catalog/ledger/publish/prefix.h"
 #include "node/reader/records.h"
 #include "node/source/fields.h"
 #include "node/source/pairing.h"
@@ -255,10 +256,18 @@ int node_match_add_rows(struct node_match *match, const struct catalog_value *ro
 			.partner = NONE,
 			.has_edited_terms = catalog_value_get_bool(row, "edited_terms"),
 			.kind = (uint8_t)kind_of(row)};
+		char moved[2 * ID_BYTES];
 
 		if (strncmp(id, match->options.prefix, match->prefix_len) != 0 ||
-		    id[match->prefix_len] == '\0')
-			continue;
+		    id[match->prefix_len] == '\0') {
+			if (catalog_value_get_bool(row, "adoptable") ||
+			    (catalog_value_get_bool(row, "stays") &&
+			     !catalog_value_get_bool(row, "moved")))
+				continue;
+			(void)snprintf(moved, sizeof moved, "%s%c%s", match->options.prefix,
+				       CATALOG_PREFIX_NONE, id); /* it fits */
+			id = moved;
+		}
 		match->has_bare_number |= keys == NULL && item.kind == NODE_PAIRING_HELD &&
 					  is_row_number(id + match->prefix_len);
 		r = keys != NULL ? node_base_keys_from_value(keys, &item.keys)
@@ -772,7 +781,8 @@ static int resolve(struct node_match *match, uint32_t position, struct catalog_r
 								      .is_row = record.is_row,
 								      .problem = &ambiguous},
 				       NULL);
-		if (row->partner == position)
+		if (row->partner == position &&
+		    id_of(match, item->partner)[0] != CATALOG_PREFIX_NONE)
 			match->renamed = id_of(match, item->partner) - match->prefix_len;
 	}
 	return pass_on(match, id, record, repairs);

@@ -28,8 +28,9 @@ struct node_source_version {
 struct node_source_row {
 	const char *source; /* "": none; the source may have been removed */
 	enum node_source_hold hold;
-	bool is_released;                       /* the entry of versions[0] does not hold the id */
-	const char *column, *value;             /* that caused the hold, or "" */
+	bool is_released;           /* the entry of versions[0] does not hold the id */
+	bool is_moved;              /* it was given to the source, whose input has not had it yet */
+	const char *column, *value; /* that caused the hold, or "" */
 	struct node_source_version versions[2]; /* newest first */
 };
 

@@ -27,6 +27,11 @@ bool node_source_is_named(const struct catalog_value *settings)
 	       !catalog_value_get_bool(settings, "removed");
 }
 
+bool node_source_takes_moves(const struct catalog_value *settings)
+{
+	return node_source_is_named(settings) && !node_source_is_kind(settings, "config");
+}
+
 size_t node_source_count(const struct catalog_value *all, const char *prefix)
 {
 	size_t count = 0;
@@ -169,7 +174,8 @@ bool node_source_can_miss(const struct node_source *source, const char *id,
 	enum node_source_claim claim = node_source_claim(source, id, row);
 
 	if (claim == NODE_SOURCE_OWN)
-		return !source->is_config || catalog_prefix_owns(NULL, source->prefix, id);
+		return !row->is_moved &&
+		       (!source->is_config || catalog_prefix_owns(NULL, source->prefix, id));
 	/* Without a prefix, nothing shows that a listing ever came from this input. */
 	return claim == NODE_SOURCE_ADOPTABLE &&
 	       (source->settings == NULL || source->is_config ||
@@ -275,6 +281,7 @@ static void set_hold(struct node_source_row *row, enum node_source_hold hold,
 		   *value = catalog_value_get_text(details, "value");
 
 	row->hold = hold;
+	row->is_moved = false;
 	row->is_released &= hold == NODE_SOURCE_VISIBILITY; /* which only postpones a release */
 	row->column = strlen(column) <= HOLD_TEXT_MAX ? column : "";
 	row->value = strlen(value) <= HOLD_TEXT_MAX ? value : "";
@@ -446,6 +453,23 @@ static int reset(struct node_source_step *step, const struct catalog_value *path
 	return r == 0 || r == -EBADMSG ? node_gate_record_confirm(step, paths) : r;
 }
 
+/* Give a listing to another source.  It keeps its base, and so its edits, and any hold. */
+static int move(struct node_source_step *step, const char *name)
+{
+	const struct catalog_value *all = step->source->all, *target = catalog_value_get(all, name);
+
+	if (!node_source_takes_moves(target) || !step->state.is_listed)
+		return -EINVAL;
+	if (strcmp(step->row.source, name) == 0)
+		return 0;
+	if (strcmp(catalog_value_get_text(catalog_value_get(all, step->row.source), "salt"),
+		   catalog_value_get_text(target, "salt")) != 0)
+		step->base.len = 0;
+	step->row.source = name;
+	step->row.is_moved = step->row.hold == NODE_SOURCE_NOT_HELD;
+	return 0;
+}
+
 static bool is_foreign(const struct node_source_step *step)
 {
 	enum node_source_claim claim = node_source_claim(step->source, step->id, &step->state.row);
@@ -504,7 +528,8 @@ static int queue_if_changed(struct node_source_step *step)
 		     step->decision->verdict == NODE_SOURCE_HELD ||
 		     step->state.hold != NODE_SOURCE_NOT_HELD) &&
 		    step->state.valid.index == old->versions[0].index && row->hold == old->hold &&
-		    row->is_released == old->is_released && strcmp(row->source, old->source) == 0 &&
+		    row->is_moved == old->is_moved && row->is_released == old->is_released &&
+		    strcmp(row->source, old->source) == 0 &&
 		    strcmp(row->column, old->column) == 0 && strcmp(row->value, old->value) == 0)
 			return 0;
 	}
@@ -569,6 +594,8 @@ int node_source_decide(struct node_source *source, struct catalog_txn *txn, cons
 	}
 	if (paths != NULL)
 		r = reset(&step, paths);
+	else if (source->settings == NULL && catalog_value_get(item, "move") != NULL)
+		r = move(&step, catalog_value_get_text(item, "move"));
 	else if (source->settings == NULL) /* a confirmation has done its work in the review */
 		r = catalog_value_get(item, "release") != NULL ||
 				    catalog_value_get(item, "take") != NULL

@@ -60,6 +60,9 @@ struct node_source_decision {
 bool node_source_is_kind(const struct catalog_value *settings, const char *kind);
 bool node_source_is_named(const struct catalog_value *settings);
 
+/* Whether a listing can be moved to a source.  A [harvest] section finds its own by their ids. */
+bool node_source_takes_moves(const struct catalog_value *settings);
+
 /* Count the named sources with a prefix, or with any if it is NULL. */
 size_t node_source_count(const struct catalog_value *all, const char *prefix);
 

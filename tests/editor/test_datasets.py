@@ -36,7 +36,7 @@ def test_order_and_pages(site: Site, user: Browser) -> None:
     site.publish([dataset("o-0", title="Barley")])
     assert titles(user, "sort=title")[2] == titles(user, "")[0] == "Barley" and not titles(user, "q=zinc")
     assert titles(user, "q=9+APPLES") == ["Apples 9"]
-    assert user.get("/listings").link("Public page").endswith("/listing/nbs/o-0")
+    assert user.get("/listings").click("Barley").link("Public page").endswith("/listing/nbs/o-0")
     site.publish([dataset(f"p-{n:04}") for n in range(1002)])
     for page in ("41", "9" * 30):
         assert titles(user, f"q=p-&sort=id&page={page}") == ["P-1000", "P-1001"]
@@ -50,7 +50,8 @@ def test_states(site: Site, user: Browser) -> None:
     assert [titles(user, f"q=o-&show={state}") for state in ("hidden", "delisted", "withdrawn", "published")] == [
         ["Barley"], ["apples 10"], ["Écoles"], ["Apples 9"]]
     page = user.get("/").click("Delisted by the council")
-    assert "Public page" not in page.text and "Copyright" in page.click("apples 10").all("#hidden")[0].text
+    page = page.click("apples 10")
+    assert "Public page" not in page.text and "Copyright" in page.all("#hidden")[0].text
     site.fedcat("unhide", "nbs/o-0")
     assert not titles(user, "show=hidden")
     for name in ("o-2", "o-3"):
@@ -60,15 +61,16 @@ def test_states(site: Site, user: Browser) -> None:
 
 def test_selected_listings(site: Site, user: Browser) -> None:
     def start(name: str) -> Page:
-        return user.get("/listings?q=s-").submit("selected", {"id": ["s-a", "s-b"], "property": name})
+        return user.get("/listings?q=s-").submit("Change", {"id": ["s-a", "s-b"]}).submit(name)
 
     def values(name: str) -> list[object]:
         return [stored(site, f"s-{n}").get(name) for n in "abc"]
 
     site.publish([dataset("s-a", keyword=["old"], license="Own terms"), dataset("s-b", license="notspecified"),
                   dataset("s-c")])
-    assert "select at least one" in user.get("/listings").submit("selected").text
-    assert start("license").submit(REVIEW).status == 422 and start("title").status == 400
+    assert "select at least one" in user.get("/listings").submit("Change").text
+    assert start("license").submit(REVIEW).status == 422
+    assert start("license").submit(REVIEW, {"property": "title"}).status == 400
     for mode, expected in [("fill", ["Own terms", BY]), ("replace", [BY, BY]), ("remove", [None, None])]:
         publish(start("license").submit(REVIEW, {"/license": BY, "mode": mode}))
         assert values("license") == [*expected, None]
@@ -84,7 +86,7 @@ def test_selected_listings(site: Site, user: Browser) -> None:
 
 
 def test_all_that_match(site: Site, user: Browser) -> None:
-    page = user.get("/listings?q=p-").submit("all", {"property": "rights"})
+    page = user.get("/listings?q=p-").submit("Change", {"scope": "all"}).submit("rights")
     assert "1,002 datasets" in page.text, page
     publish(page.submit(REVIEW, {"/rights/en": "Partners only"}))
     assert site.fedcat("export", "--format", "native").stdout.count("Partners only") == 1002

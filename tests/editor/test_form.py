@@ -143,7 +143,7 @@ def test_many_files(site: Site, user: Browser) -> None:
     site.publish([dataset("many", distribution=[{"accessURL": f"https://example.org/{n}"} for n in range(1000)])])
     page = edit(user, "many").submit("show:/distribution/990")
     assert page.size < 40_000, page.size
-    page = page.submit("Add a file", {"/distribution/999/format": "CSV"})
+    page = page.submit("Add a link", {"/distribution/999/format": "CSV"})
     assert "This list is full" in page.all(".error-summary")[0].text and not page.all(".success"), page
     publish(page.submit("remove:/distribution/0").submit(REVIEW))
     files = stored(site, "many")["distribution"]

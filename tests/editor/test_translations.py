@@ -112,7 +112,7 @@ def test_editor(site: Site, user: Browser) -> None:
 
 
 def test_bulk_and_workbook(site: Site, user: Browser) -> None:
-    page = user.get("/listings").submit("selected", {"id": ["birds"], "property": "license"})
+    page = user.get("/listings").submit("Change", {"id": ["birds"]}).submit("license")
     publish(page.submit("Review changes", {"/license": "https://creativecommons.org/licenses/by/4.0/"}))
     assert stored(site) == TEXTS
     book, saved = openpyxl.load_workbook(io.BytesIO(user.get("/workbook/listings").body)), io.BytesIO()

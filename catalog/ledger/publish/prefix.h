@@ -17,6 +17,9 @@
 /* Test whether id belongs to prefix or, if that is "", to none of the prefixes. */
 bool catalog_prefix_owns(const struct catalog_value *prefixes, const char *prefix, const char *id);
 
+/* Precedes the complete id of a listing that was moved to a source with another prefix. */
+#define CATALOG_PREFIX_NONE ' '
+
 /* Return a source record's id in the member's log: id if there is no prefix, else room. */
 const char *catalog_prefix_apply(const char *prefix, const char *id,
 				 char room[CATALOG_ID_BYTES_MAX + 1]);

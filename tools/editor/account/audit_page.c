@@ -20,6 +20,7 @@ static const char *label_of(const char *action)
 	} labels[] = {
 		{"upload", NODE_WORDS("Uploaded a file")},
 		{"edit", NODE_WORDS("Edited a draft")},
+		{"two-people", NODE_WORDS("Turned on the two-people rule")},
 		{"submit", NODE_WORDS("Submitted for approval")},
 		{"return", NODE_WORDS("Returned for changes")},
 		{"discard", NODE_WORDS("Discarded a draft")},

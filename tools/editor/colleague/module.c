@@ -3,9 +3,11 @@
 #include <errno.h>
 #include <string.h>
 
+#include "tools/editor/account/gate.h"
 #include "tools/editor/account/record.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/colleague/pending.h"
+#include "tools/editor/home/scan.h"
 #include "tools/editor/http/response.h"
 
 /* Held for each change, so that two admins cannot remove each other at the same time. */
@@ -139,11 +141,61 @@ static int post_decision(struct editor_request *request)
 					"/colleagues");
 }
 
+static int count_approver(const struct editor_account *account, void *count)
+{
+	*(size_t *)count +=
+		account->is_approver && strcmp(editor_store_state(account), "active") == 0;
+	return 0;
+}
+
+static int require_two(struct editor_request *request)
+{
+	struct editor *editor = request->editor;
+	size_t approvers = 0;
+	int r = editor_store_each(editor->dir, count_approver, &approvers, NULL);
+
+	if (r != 0 || editor->settings.needs_two_people)
+		return r;
+	if (approvers < 2)
+		return editor_colleague_refuse(
+			request, "two-people",
+			NODE_WORDS("The rule needs two approvers who can sign in."));
+	if (editor->settings.is_rule_fixed)
+		return editor_colleague_refuse(
+			request, "two-people",
+			NODE_WORDS("Only the server's operator can change this setting."));
+	r = editor_settings_require_two(&editor->settings, &request->error);
+	if (r != 0)
+		return r;
+	/* It logs a failure, which must not leave the rule off. */
+	(void)editor_gate_record(editor, &(struct editor_audit_event){.action = "two-people",
+								      .user = request->user.name,
+								      .client = request->peer});
+	return editor->settings.is_hosted ? 0 : editor_scan_declare_rule(editor, &request->error);
+}
+
+static int post_rule(struct editor_request *request)
+{
+	int r;
+
+	pthread_mutex_lock(&mutex);
+	r = begin(request, true);
+	if (r == 0)
+		r = require_two(request);
+	pthread_mutex_unlock(&mutex);
+	if (r != 0)
+		return r == -EINVAL ? render_list(request) : r;
+	return editor_response_redirect(request, NODE_WORDS("The change has been made."),
+					"/colleagues");
+}
+
 static const struct editor_route routes[] = {
 	{"GET", "/colleagues", EDITOR_ROLE_APPROVER, 0, show},
 	{"POST", "/colleagues", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_change},
 	{"GET", "/colleagues/{change}", EDITOR_ROLE_APPROVER, 0, show},
 	{"POST", "/colleagues/{change}", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_decision},
+	{"POST", "/two-people", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_rule},
+	{"GET", "/two-people", EDITOR_ROLE_APPROVER, 0, show},
 	{0},
 };
 

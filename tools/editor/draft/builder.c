@@ -17,6 +17,7 @@
 #include "tools/editor/draft/classify.h"
 #include "tools/editor/draft/partial.h"
 #include "tools/editor/draft/plan_file.h"
+#include "tools/editor/draft/proposal.h"
 #include "tools/editor/draft/revision.h"
 #include "tools/editor/draft/source.h"
 #include "node/source/match.h"
@@ -363,29 +364,42 @@ int editor_builder_put_scanned(struct editor_builder *builder, const char *id,
 						       .flags = EDITOR_ITEM_SCANNED});
 }
 
+/* Add a put whose paths are {key: value}, or absent if key is NULL.  Takes value. */
+static int put_with(struct editor_builder *builder, struct editor_item item, const char *key,
+		    struct catalog_value *value)
+{
+	struct catalog_value *paths = key != NULL ? catalog_map_of(key, value) : NULL;
+	struct catalog_buffer bytes = {0};
+	int r = key == NULL ? 0 : paths != NULL ? catalog_value_encode(paths, &bytes) : -ENOMEM;
+
+	item.action = EDITOR_ACTION_PUT;
+	item.paths = catalog_buffer_span(&bytes);
+	if (r == 0)
+		r = add_valid(builder, item);
+	catalog_value_free(paths);
+	catalog_buffer_close(&bytes);
+	return remember(builder, r);
+}
+
 int editor_builder_put_reset(struct editor_builder *builder, const char *id,
 			     struct catalog_span listing, int64_t seen,
 			     const struct catalog_value *reset, bool has_derived)
 {
-	struct catalog_buffer bytes = {0};
-	int r = 0;
+	const struct editor_item item = {.id = id,
+					 .listing = listing,
+					 .seen = seen,
+					 .flags = has_derived ? EDITOR_ITEM_SCANNED : 0};
 
-	if (catalog_value_count(reset) > 0) {
-		struct catalog_value *paths = catalog_map_of("reset", catalog_value_clone(reset));
+	return catalog_value_count(reset) > 0
+		       ? put_with(builder, item, "reset", catalog_value_clone(reset))
+		       : put_with(builder, item, NULL, NULL);
+}
 
-		r = paths != NULL ? catalog_value_encode(paths, &bytes) : -ENOMEM;
-		catalog_value_free(paths);
-	}
-	if (r == 0)
-		r = add_valid(builder,
-			      (struct editor_item){.action = EDITOR_ACTION_PUT,
-						   .id = id,
-						   .listing = listing,
-						   .seen = seen,
-						   .flags = has_derived ? EDITOR_ITEM_SCANNED : 0,
-						   .paths = catalog_buffer_span(&bytes)});
-	catalog_buffer_close(&bytes);
-	return remember(builder, r);
+int editor_builder_move(struct editor_builder *builder, const char *id, struct catalog_span listing,
+			int64_t seen, const char *source)
+{
+	return put_with(builder, (struct editor_item){.id = id, .listing = listing, .seen = seen},
+			"move", catalog_value_new_string(source));
 }
 
 int editor_builder_restore(struct editor_builder *builder, const char *id,
@@ -593,7 +607,7 @@ int editor_builder_choose(struct editor_drafts *drafts, const char *id, const ch
 	if (r == 0 && !draft.is_partial && !has_digest(&draft, plan)) {
 		bool is_current = has_digest(&draft, input);
 
-		if (choices != NULL) {
+		if (choices != NULL && !editor_proposal_narrow(&draft, user, input, plan)) {
 			editor_storage_set_author(&draft, user);
 			editor_storage_set_state(&draft, EDITOR_DRAFT_READY);
 		} else if (draft.state == EDITOR_DRAFT_FAILED) {

@@ -61,7 +61,11 @@ int editor_builder_put_reset(struct editor_builder *builder, const char *id,
 			     struct catalog_span listing, int64_t seen,
 			     const struct catalog_value *reset, bool has_derived);
 
-/* The same for a hosted member's listing with new scan results, which are otherwise discarded. */
+/* Add the current version of a listing, which publishing gives to the named source. */
+int editor_builder_move(struct editor_builder *builder, const char *id, struct catalog_span listing,
+			int64_t seen, const char *source);
+
+/* Put a hosted member's listing with new scan results, which are otherwise discarded. */
 int editor_builder_put_scanned(struct editor_builder *builder, const char *id,
 			       struct catalog_span listing, int64_t seen);
 
@@ -95,8 +99,9 @@ int editor_builder_commit(struct editor_builder *builder, struct node_error *ret
  *
  * user, digest and choices may all be NULL.  Choices are about the items of the plan with this
  * digest: {ID: {publish, [renamed], [paths: {[take], [keep]}]}}.  publish unticks or releases a
- * row.  If the plan changes, the user becomes an author and the draft is ready.  Also returns
- * -EBUSY if it is partly published.  The key EDITOR_CHOICE_PORTAL replaces the source's portal. */
+ * row.  If the plan changes, the user becomes an author and the draft is ready, except as in
+ * editor_proposal_narrow().  Also returns -EBUSY if it is partly published.  The key
+ * EDITOR_CHOICE_PORTAL replaces the source's portal. */
 #define EDITOR_CHOICE_PORTAL "source portal" /* not a valid id */
 int editor_builder_choose(struct editor_drafts *drafts, const char *id, const char *user,
 			  const char *digest, const struct catalog_value *choices,

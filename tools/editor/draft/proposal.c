@@ -5,6 +5,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "tools/editor/draft/storage.h"
 
 /* Keys of draft.json. */
@@ -53,6 +54,42 @@ void editor_proposal_set(struct editor_draft *draft, const char *user,
 	catalog_map_text(&draft->meta, DIGEST, draft->digest);
 	catalog_map_bool(&draft->meta, MISSING, choices.withdraws_missing);
 	catalog_map_bool(&draft->meta, OLDER, choices.erases_older);
+}
+
+static bool is_same(struct catalog_span a, struct catalog_span b)
+{
+	return a.len == b.len && (a.len == 0 || memcmp(a.bytes, b.bytes, a.len) == 0);
+}
+
+static bool only_leaves_out(const struct editor_plan *before, const struct editor_plan *after)
+{
+	struct editor_item old, now;
+	size_t old_at = 0, at = 0;
+
+	while (editor_plan_next(before, &old_at, &old) == 0)
+		if (editor_plan_next(after, &at, &now) != 0 || strcmp(old.id, now.id) != 0 ||
+		    (now.outcome != EDITOR_OUTCOME_LEFT_OUT &&
+		     (old.outcome != now.outcome || old.flags != now.flags ||
+		      !is_same(old.listing, now.listing) || !is_same(old.paths, now.paths))))
+			return false;
+	return editor_plan_next(after, &at, &now) == -ENOENT &&
+	       catalog_values_match(editor_plan_summary(before)->source,
+				    editor_plan_summary(after)->source);
+}
+
+bool editor_proposal_narrow(struct editor_draft *draft, const char *user,
+			    const struct editor_plan *before, const struct editor_plan *after)
+{
+	const struct editor_plan_summary *summary = editor_plan_summary(after);
+
+	if (user == NULL || editor_draft_is_author(draft, user) || !only_leaves_out(before, after))
+		return false;
+	if (are_current(draft))
+		catalog_map_text(&draft->meta, DIGEST, summary->digest);
+	if (summary->older == 0)
+		catalog_map_bool(&draft->meta, OLDER, false);
+	catalog_map_count(&draft->meta, "revision", draft->revision + 1);
+	return true;
 }
 
 static void propose(struct editor_draft *draft, const struct editor_plan_summary *summary,

@@ -24,6 +24,11 @@ bool editor_proposal_has_expired(const struct editor_draft *draft);
 void editor_proposal_set(struct editor_draft *draft, const char *user,
 			 struct editor_proposal choices);
 
+/* If a user who is not an author has only left out rows of the plan before, keep the loaded draft's
+ * authors, submission and choices for the plan after, and return true. */
+bool editor_proposal_narrow(struct editor_draft *draft, const char *user,
+			    const struct editor_plan *before, const struct editor_plan *after);
+
 /* Set and save the choices; a change cancels the submission.  Choices that the plan does not offer
  * are ignored, and a partly published draft keeps erases_older.  Returns as
  * editor_drafts_submit(). */

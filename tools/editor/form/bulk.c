@@ -6,16 +6,20 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
-#include "catalog/base/value_get.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/utf8.h"
 #include "catalog/base/values.h"
 #include "catalog/vocabulary/licence.h"
-#include "tools/editor/draft/builder.h"
-#include "tools/editor/form/history.h"
+#include "node/answer/withdrawing.h"
+#include "node/source/source.h"
+#include "tools/editor/draft/listings.h"
 #include "tools/editor/form/list.h"
 #include "tools/editor/form/recover.h"
 #include "tools/editor/form/rows.h"
+#include "tools/editor/form/selection.h"
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/response.h"
+#include "tools/quality/assess.h"
 
 static const char *const names[] = {"license",   "accessRights", "rights",  "policy",
 				    "publisher", "contact",      "keyword", "theme",
@@ -27,12 +31,13 @@ struct bulk {
 	char path[EDITOR_FORM_PATH_BYTES];
 	const char *mode; /* "replace", "add", "fill" or "remove" */
 	const struct catalog_value *value;
+	const char *task, *lacking;
 	bool is_all;
-	struct editor_listings *listings;
-	struct editor_builder *builder;
+	struct catalog_value *ids;
+	struct tools_quality_context quality;
 };
 
-void editor_form_bulk_add_properties(struct editor_request *request)
+static void add_properties(struct editor_request *request)
 {
 	struct node_view *list = node_view_list(request->view, "properties");
 
@@ -97,86 +102,71 @@ static int change(const struct bulk *bulk, struct catalog_value *listing)
 	return editor_form_model_replace(listing, name, bulk->value);
 }
 
-static int add_listing(const struct bulk *bulk, const char *id)
+static int add_listing(const void *arg, struct editor_builder *builder, const char *id,
+		       struct catalog_value *listing, int64_t entry)
 {
-	struct catalog_value *listing = NULL;
+	const struct bulk *bulk = arg;
 	struct catalog_buffer bytes = {0};
-	int64_t entry;
-	int r = editor_listings_version(bulk->listings, id, EDITOR_ENTRY_ANY, &listing, &entry,
-					&bulk->request->error);
+	int r;
 
-	if (r == -ENOENT) /* withdrawn since it was chosen */
+	if (listing == NULL) /* withdrawn since it was chosen */
 		return 0;
-	if (r == 0)
-		r = change(bulk, listing);
+	if (strcmp(bulk->task, "withdraw") == 0)
+		return editor_builder_withdraw(builder, id, false,
+					       editor_request_field(bulk->request, "reason"), entry,
+					       NULL);
+	r = bulk->property != NULL ? change(bulk, listing) : 0;
 	if (r == 0)
 		r = catalog_value_encode(listing, &bytes);
-	if (r == 0)
-		r = editor_builder_put(bulk->builder, id, catalog_buffer_span(&bytes), entry, NULL);
-	catalog_value_free(listing);
+	if (r == 0 && bulk->property != NULL)
+		r = editor_builder_put(builder, id, catalog_buffer_span(&bytes), entry, NULL);
+	else if (r == 0)
+		r = editor_builder_move(builder, id, catalog_buffer_span(&bytes), entry,
+					editor_request_field(bulk->request, "target"));
 	catalog_buffer_close(&bytes);
 	return r;
 }
 
-/* Pages follow the ids, so that concurrent changes neither skip nor repeat a listing. */
-static int add_matching(const struct bulk *bulk)
+static int make_draft(const struct bulk *bulk, const char *title)
 {
-	char id[CATALOG_ID_BYTES_MAX + 1] = "";
-	int r = 0;
-
-	for (bool has_more = true; r == 0 && has_more;) {
-		struct catalog_value *message = editor_form_list_request(bulk->request),
-				     *page = NULL;
-		const struct catalog_value *items;
-
-		catalog_map_text(&message, "sort", "id");
-		catalog_map_text(&message, "after", id);
-		r = editor_request_ask(bulk->request, message, &page);
-		items = catalog_value_get(page, "items");
-		has_more = catalog_value_get_count(page, "total") > catalog_value_count(items);
-		for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++) {
-			snprintf(id, sizeof id, "%s",
-				 catalog_value_get_text(catalog_value_at(items, i, NULL), "id"));
-			r = add_listing(bulk, id);
-		}
-		catalog_value_free(page);
-	}
-	return r;
+	return editor_form_selection_review(bulk->request, EDITOR_DRAFT_BULK, title, bulk->ids,
+					    add_listing, bulk);
 }
 
-static int make_draft(struct bulk *bulk)
+/* The same listings as the advice counts. */
+static int add_lacking(void *arg, const char *id, int64_t entry,
+		       const struct catalog_value *listing)
+{
+	struct bulk *bulk = arg;
+	struct tools_quality_assessment assessment = tools_quality_assess(&bulk->quality, listing);
+
+	(void)entry;
+	return tools_quality_assess_has(&assessment, strcmp(bulk->lacking, "license") == 0
+							     ? TOOLS_QUALITY_LICENCE
+							     : TOOLS_QUALITY_CONTACT)
+		       ? catalog_value_append(bulk->ids, catalog_value_new_string(id))
+		       : 0;
+}
+
+static int read_ids(struct bulk *bulk)
 {
 	struct editor_request *request = bulk->request;
-	struct editor_drafts *drafts = request->editor->drafts;
-	char draft[EDITOR_DRAFT_ID_BYTES];
+	struct editor_listings *listings = NULL;
 	const char *id;
-	int r = editor_drafts_create(drafts, EDITOR_DRAFT_BULK,
-				     editor_request_words(request, bulk->property->label),
-				     request->user.name, NULL, draft, &request->error);
+	int r = 0;
 
-	if (r != 0)
+	if (bulk->lacking[0] != '\0') {
+		r = editor_listings_open(request->editor->drafts, &listings, &request->error);
+		if (r == 0)
+			r = editor_listings_each(listings, add_lacking, bulk, &request->error);
+		editor_listings_close(listings);
 		return r;
-	r = editor_listings_open(drafts, &bulk->listings, &request->error);
-	if (r == 0)
-		r = editor_builder_new(drafts, draft,
-				       &(struct editor_builder_options){.user = request->user.name},
-				       &bulk->builder, &request->error);
-	if (r == 0 && bulk->is_all)
-		r = add_matching(bulk);
-	for (size_t i = 0;
-	     r == 0 && !bulk->is_all && (id = editor_fields_at(&request->form, "id", i)) != NULL;
-	     i++)
-		r = add_listing(bulk, id);
-	if (r == 0)
-		r = editor_builder_commit(bulk->builder, &request->error);
-	editor_builder_free(bulk->builder);
-	editor_listings_close(bulk->listings);
-	if (r == 0) {
-		editor_form_history_record(request, EDITOR_DRAFT_BULK, draft, "");
-		return editor_response_redirect(request, NULL, "/drafts/%s", draft);
 	}
-	(void)editor_drafts_discard(drafts, draft,
-				    &(struct node_error){0}); /* report the first error */
+	if (bulk->is_all)
+		return editor_form_selection_match(request, editor_form_list_request(request),
+						   bulk->ids);
+	for (size_t i = 0; r == 0 && (id = editor_fields_at(&request->form, "id", i)) != NULL; i++)
+		catalog_map_push(&r, bulk->ids, catalog_value_new_string(id));
 	return r;
 }
 
@@ -196,69 +186,115 @@ static int read_form(const struct bulk *bulk, const char *action, struct catalog
 	return r == -ENOMEM ? r : 0; /* -ENOENT: the property is not a list of parts */
 }
 
-static int render(const struct bulk *bulk, const struct catalog_value *work)
+static int render(const struct bulk *bulk, bool is_invalid)
 {
 	struct editor_request *request = bulk->request;
 	struct node_view *view = request->view, *ids = node_view_list(view, "ids");
-	struct catalog_value *answer = NULL;
-	const char *id;
-	size_t count = 0;
 
-	if (bulk->is_all) {
-		int r = editor_request_ask(request, editor_form_list_request(request), &answer);
-
-		if (r != 0)
-			return r;
-		count = catalog_value_get_count(answer, "total");
-		catalog_value_free(answer);
-	}
-	for (; !bulk->is_all && (id = editor_fields_at(&request->form, "id", count)) != NULL;
-	     count++)
-		node_view_text(ids, NULL, id);
+	for (size_t i = 0; !bulk->is_all && i < catalog_value_count(bulk->ids); i++)
+		node_view_text(ids, NULL, catalog_value_text(catalog_value_at(bulk->ids, i, NULL)));
 	editor_form_list_add_filter(request);
-	node_view_count(view, "chosen", (int64_t)count);
+	request->status = is_invalid ? 422 : 200;
+	node_view_flag(view, "invalid", is_invalid);
+	node_view_count(view, "chosen", (int64_t)catalog_value_count(bulk->ids));
 	node_view_flag(view, "all", bulk->is_all);
-	node_view_flag(view, "addable", can_add(bulk->property));
-	node_view_text(view, "property", bulk->property->name);
-	node_view_text(view, "method", bulk->mode);
-	editor_form_rows_add_one(&request->page, view, work, bulk->path);
+	node_view_text(view, "task", bulk->task);
+	node_view_text(view, "lacking", bulk->lacking);
 	return editor_response_page(request, "form-bulk", NODE_WORDS("Change many datasets"));
 }
 
-int editor_form_bulk_submit(struct editor_request *request)
+static int withdraw(const struct bulk *bulk, bool is_final)
 {
-	struct bulk bulk = {.request = request,
-			    .mode = editor_request_field(request, "mode"),
-			    .is_all = strcmp(editor_request_field(request, "scope"), "all") == 0};
-	const char *action = editor_request_field(request, "action");
-	bool removes = strcmp(bulk.mode, "remove") == 0, is_final = strcmp(action, "review") == 0;
+	const char *reason = editor_request_field(bulk->request, "reason");
+
+	if (is_final && reason[strspn(reason, " ")] != '\0' &&
+	    strlen(reason) <= NODE_WITHDRAWING_REASON_MAX &&
+	    catalog_utf8_is_text(reason, strlen(reason), false))
+		return make_draft(bulk,
+				  editor_request_words(bulk->request, NODE_WORDS("Withdrawal")));
+	node_view_text(bulk->request->view, "reason", reason);
+	return render(bulk, is_final);
+}
+
+static int move(const struct bulk *bulk, bool is_final)
+{
+	const char *target = editor_request_field(bulk->request, "target");
+	struct catalog_value *sources = NULL;
+	char title[256];
+	int r = editor_form_list_sources(bulk->request, &sources);
+
+	snprintf(title, sizeof title, "%s: %s",
+		 editor_request_words(bulk->request, NODE_WORDS("Move to another source")), target);
+	editor_form_list_add_sources(bulk->request, sources, true);
+	if (r == 0)
+		r = is_final && node_source_takes_moves(
+					catalog_values_find(sources, "name", target))
+			    ? make_draft(bulk, title)
+			    : render(bulk, is_final);
+	catalog_value_free(sources);
+	return r;
+}
+
+static int set_property(struct bulk *bulk, const char *name, bool is_final)
+{
+	struct editor_request *request = bulk->request;
+	bool removes = strcmp(bulk->mode, "remove") == 0;
 	struct catalog_value *work, *listing = NULL;
 	int r;
 
 	for (size_t i = 0; i < COUNT(names); i++)
-		if (strcmp(names[i], editor_request_field(request, "property")) == 0)
-			bulk.property = catalog_property_find(CATALOG_PROPERTY_DATASET, names[i]);
-	if (bulk.property == NULL)
+		if (strcmp(names[i], name) == 0)
+			bulk->property = catalog_property_find(CATALOG_PROPERTY_DATASET, name);
+	if (bulk->property == NULL)
 		return node_error_set(&request->error, -EINVAL,
 				      "this property cannot be set on many listings");
-	if (bulk.mode[0] == '\0')
-		bulk.mode = can_add(bulk.property) ? "add" : "replace";
-	snprintf(bulk.path, sizeof bulk.path, "/%s", bulk.property->name);
+	if (bulk->mode[0] == '\0')
+		bulk->mode = can_add(bulk->property) ? "add" : "replace";
+	snprintf(bulk->path, sizeof bulk->path, "/%s", name);
 	work = editor_form_model_new(NULL, request->page.words->tag);
-	r = work == NULL ? -ENOMEM : read_form(&bulk, action, work);
+	r = work == NULL ? -ENOMEM : read_form(bulk, editor_request_field(request, "action"), work);
 	if (r == 0 && (listing = editor_form_model_finish(work)) == NULL)
 		r = -ENOMEM;
-	bulk.value = removes ? NULL : catalog_value_get(listing, bulk.property->name);
+	bulk->value = removes ? NULL : catalog_value_get(listing, name);
 	if (r == 0 && is_final &&
-	    (removes || (bulk.value != NULL &&
+	    (removes || (bulk->value != NULL &&
 			 !editor_form_model_has_errors(CATALOG_PROPERTY_DATASET, work)))) {
-		r = make_draft(&bulk);
+		r = make_draft(bulk, editor_request_words(request, bulk->property->label));
 	} else if (r == 0) {
-		request->status = is_final ? 422 : 200;
-		node_view_flag(request->view, "invalid", is_final);
-		r = render(&bulk, work);
+		node_view_flag(request->view, "addable", can_add(bulk->property));
+		node_view_text(request->view, "property", name);
+		node_view_text(request->view, "method", bulk->mode);
+		editor_form_rows_add_one(&request->page, request->view, work, bulk->path);
+		r = render(bulk, is_final);
 	}
 	catalog_value_free(listing);
 	catalog_value_free(work);
+	return r;
+}
+
+int editor_form_bulk_submit(struct editor_request *request)
+{
+	const char *lacking = editor_request_query(request, "lacking");
+	const char *name = lacking[0] != '\0' ? lacking : editor_request_field(request, "property");
+	struct bulk bulk = {.request = request,
+			    .mode = editor_request_field(request, "mode"),
+			    .task = editor_request_field(request, "task"),
+			    .lacking = lacking,
+			    .is_all = lacking[0] != '\0' ||
+				      strcmp(editor_request_field(request, "scope"), "all") == 0};
+	bool is_final = strcmp(editor_request_field(request, "action"), "review") == 0;
+	int r;
+
+	if (lacking[0] != '\0' && !catalog_one_of_words(lacking, "license contact"))
+		return -ENOENT;
+	bulk.ids = catalog_value_new_list();
+	r = bulk.ids != NULL ? read_ids(&bulk) : -ENOMEM;
+	add_properties(request);
+	if (r == 0)
+		r = strcmp(bulk.task, "withdraw") == 0 ? withdraw(&bulk, is_final)
+		    : strcmp(bulk.task, "move") == 0   ? move(&bulk, is_final)
+		    : name[0] != '\0'                  ? set_property(&bulk, name, is_final)
+						       : render(&bulk, false);
+	catalog_value_free(bulk.ids);
 	return r;
 }

@@ -6,23 +6,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/casefold.h"
 #include "catalog/base/value_get.h"
-#include "catalog/format/text/text.h"
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "node/source/derived.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/form/history.h"
+#include "tools/editor/form/naming.h"
 #include "tools/editor/form/origin.h"
 #include "tools/editor/form/recover.h"
 #include "tools/editor/form/rows.h"
 #include "tools/editor/form/state.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
-
-#define PROPOSAL_BYTES_MAX 60 /* of an id that is made from a title */
-#define PROPOSALS_MAX      100
 
 /* Makes reading the newest revision of a draft and adding the next one atomic. */
 static pthread_mutex_t saving = PTHREAD_MUTEX_INITIALIZER;
@@ -139,16 +135,14 @@ static int load_newest(struct edit *edit, struct editor_form_state *ret_state, b
 
 /* --- checks ----------------------------------------------------------------------------- */
 
-/* Returns 1 if the member has ever used the id, 0, or an error. */
-static int is_used(struct edit *edit, const char *id)
+static int propose_id(struct edit *edit)
 {
-	struct catalog_value *history = NULL;
-	int r = editor_form_history_ask(edit->request, edit->listings, id, &history);
+	char id[CATALOG_ID_BYTES_MAX + 1];
+	int r = id_of(edit)[0] == '\0' ? editor_form_naming_propose(edit->request, edit->listings,
+								    edit->state.work, id)
+				       : 0;
 
-	catalog_value_free(history);
-	if (r == -ENOENT)
-		edit->request->error = (struct node_error){0};
-	return r == 0 ? 1 : r == -ENOENT ? 0 : r;
+	return r == 1 ? set_id(edit, id) : r;
 }
 
 static int check_id(struct edit *edit, const char **ret_error)
@@ -161,7 +155,8 @@ static int check_id(struct edit *edit, const char **ret_error)
 				     : NULL;
 	else if (catalog_id_check(id_of(edit)) != 0)
 		*ret_error = NODE_WORDS("Enter a short ID without spaces.");
-	else if (edit->state.is_new && (r = is_used(edit, id_of(edit))) == 1)
+	else if (edit->state.is_new &&
+		 (r = editor_form_naming_is_used(edit->request, edit->listings, id_of(edit))) == 1)
 		*ret_error = NODE_WORDS(
 			"Another dataset has this ID, or had it before. Enter a different one.");
 	return r < 0 ? r : 0;
@@ -228,14 +223,17 @@ static int render(struct edit *edit)
 	struct node_view *view = request->view, *errors = node_view_list(view, "errors");
 	const char *refusal = editor_request_query(request, "refused");
 	struct verdict verdict = {0};
-	int r = state->revision > 0 ? check(edit, &verdict) : 0;
+	int r;
 
+	node_view_text(view, "id", id_of(edit)); /* an empty one is proposed only for the check */
+	r = state->revision > 0 ? propose_id(edit) : 0;
+	if (r == 0 && state->revision > 0)
+		r = check(edit, &verdict);
 	catalog_value_free(verdict.listing);
 	if (r == 0 && !state->is_new)
 		r = editor_form_origin_add(request, id_of(edit), state->work);
 	if (r != 0)
 		return r;
-	node_view_text(view, "id", id_of(edit));
 	node_view_text(view, "draft", edit->draft);
 	node_view_flag(view, "new", state->is_new);
 	node_view_flag(view, "shifted", state->is_shifted);
@@ -272,6 +270,9 @@ int editor_form_edit_show(struct editor_request *request)
 	struct edit edit;
 	int r = open_edit(request, &edit);
 
+	if (r == 0 && edit.draft[0] == '\0' && requested_id(request) != NULL)
+		r = editor_form_state_find(edit.drafts, request->user.name, requested_id(request),
+					   edit.draft, &request->error);
 	if (r == 0 && edit.draft[0] != '\0') {
 		r = load_newest(&edit, &edit.state, &is_closed);
 	} else if (r == 0) {
@@ -351,50 +352,6 @@ static int apply_button(struct edit *edit, const char *action)
 			    : 0; /* -ENOENT: editing a field has dropped this original already */
 }
 
-/* The words of a title in lower case, joined by hyphens. */
-static void make_slug(const char *title, char ret_slug[PROPOSAL_BYTES_MAX + 1])
-{
-	char start[4 * PROPOSAL_BYTES_MAX], lower[4 * sizeof start];
-	size_t len = 0;
-
-	snprintf(start, sizeof start, "%s", title);
-	catalog_casefold_write(start, lower, sizeof lower);
-	for (const char *c = lower; *c != '\0'; c++) {
-		if ((unsigned char)*c >= 0x80 || (*c >= 'a' && *c <= 'z') ||
-		    (*c >= '0' && *c <= '9'))
-			lower[len++] = *c;
-		else if (len > 0 && lower[len - 1] != ' ')
-			lower[len++] = ' ';
-	}
-	lower[len] = '\0';
-	len = catalog_reader_text_cut(lower, len, PROPOSAL_BYTES_MAX);
-	memcpy(ret_slug, lower, len);
-	ret_slug[len] = '\0';
-}
-
-static int propose_id(struct edit *edit)
-{
-	const char *title =
-		catalog_listing_text(catalog_value_get(edit->state.work, "title"), "en", NULL);
-	char slug[PROPOSAL_BYTES_MAX + 1], id[CATALOG_ID_BYTES_MAX + 1];
-
-	if (title == NULL || id_of(edit)[0] != '\0')
-		return 0;
-	make_slug(title, slug);
-	for (unsigned number = 1; number <= PROPOSALS_MAX; number++) {
-		char text[sizeof slug + 16];
-		int r;
-
-		snprintf(text, sizeof text, "%s %.0u", slug, number > 1 ? number : 0);
-		if (catalog_id_make(text, id) != 0)
-			return 0;
-		r = is_used(edit, id);
-		if (r != 1)
-			return r == 0 ? set_id(edit, id) : r;
-	}
-	return 0;
-}
-
 /* Continue from the newest revision of the draft, which another tab may have saved.  If the draft
  * is closed, the edit continues in a new one.  shown is the working copy that the form showed. */
 static int join_newest(struct edit *edit, const struct catalog_value *shown)
@@ -403,6 +360,8 @@ static int join_newest(struct edit *edit, const struct catalog_value *shown)
 	bool is_closed = false;
 	int r = load_newest(edit, &newest, &is_closed);
 
+	if (r == 0 && newest.revision == strtoull(field(edit, "autosaved"), NULL, 10))
+		state->revision = newest.revision;
 	if (r == 0 && newest.revision != state->revision)
 		r = editor_form_state_merge(state, "draft", shown, newest.work);
 	if (r == 0 && state->conflict == NULL && newest.revision != state->revision) {
@@ -449,7 +408,8 @@ static int join_published(struct edit *edit)
 	return r;
 }
 
-/* Continue a form whose draft has been discarded, from the version that it was based on. */
+/* Continue a form whose draft was discarded, or was made after the form was shown, from the
+ * version that it was based on. */
 static int start_again(struct edit *edit, int64_t entry)
 {
 	const char *id = field(edit, "listing");
@@ -457,12 +417,13 @@ static int start_again(struct edit *edit, int64_t entry)
 	int r = editor_drafts_get(edit->drafts, edit->draft, &draft, &edit->request->error);
 
 	editor_draft_close(&draft);
-	if (r != -ENOENT)
+	if (r != -ENOENT && (r != 0 || strcmp(field(edit, "revision"), "0") != 0))
 		return r != 0 ? r : -ENOENT;
 	editor_form_state_close(&edit->state);
 	edit->request->error = (struct node_error){0};
-	edit->draft[0] = '\0';
-	edit->is_recovered = true;
+	edit->is_recovered = r != 0;
+	if (edit->is_recovered)
+		edit->draft[0] = '\0';
 	return start(edit, id[0] != '\0' ? id : NULL, entry);
 }
 
@@ -497,18 +458,19 @@ static int take_form(struct edit *edit)
 
 	if (r != 0)
 		return r;
+	edit->state.is_automatic = strcmp(field(edit, "action"), "autosave") == 0;
 	catalog_value_free(edit->state.conflict); /* the form showed it */
 	edit->state.conflict = NULL;
 	shown = catalog_value_clone(edit->state.work);
 	r = shown == NULL ? -ENOMEM : apply_fields(edit);
-	if (r == 0)
+	if (r == 0 && !edit->state.is_automatic)
 		r = add_language(edit);
 	if (r == 0 && !edit->is_recovered) /* its path may name another part now */
 		r = apply_button(edit, field(edit, "action"));
 	is_changed = r == 0 && !catalog_value_equal(shown, edit->state.work);
 	if (r == 0 && edit->draft[0] != '\0')
 		r = join_newest(edit, shown);
-	if (r == 0)
+	if (r == 0 && !(edit->state.is_new && edit->state.is_automatic))
 		r = edit->state.is_new ? propose_id(edit) : join_published(edit);
 	catalog_value_free(shown);
 	return r != 0 ? r : is_changed;
@@ -552,6 +514,30 @@ static int redirect(struct edit *edit, bool is_ready)
 	return editor_response_redirect(request, notice, "/drafts/%s/form?at=%s", edit->draft, at);
 }
 
+static int autosave(struct edit *edit, bool is_changed)
+{
+	struct editor_request *request = edit->request;
+	char json[128];
+	int r = 0;
+
+	/* The page's revision would be wrong for another draft. */
+	if (request->segment[0] != '\0' && edit->draft[0] == '\0')
+		return node_error_set(&request->error, -ESTALE, "the draft is closed");
+	if (edit->draft[0] != '\0' ? !edit->is_planned : is_changed) {
+		r = editor_form_state_save(edit->drafts, edit->draft, request->user.name,
+					   &edit->state, &request->error);
+		if (r == 0 && field(edit, "autosaved")[0] == '\0')
+			editor_form_history_record(request, EDITOR_DRAFT_FORM, edit->draft,
+						   id_of(edit));
+	}
+	/* A revision with a change that the page lacks must be merged, not replaced. */
+	snprintf(json, sizeof json, "{\"draft\":\"%s\",\"revision\":%" PRIu64 "}", edit->draft,
+		 edit->state.conflict == NULL ? edit->state.revision : 0);
+	return r != 0 ? r
+		      : editor_response_bytes(request, "application/json", NULL,
+					      (struct catalog_span){(uint8_t *)json, strlen(json)});
+}
+
 static int submit(struct edit *edit)
 {
 	struct editor_request *request = edit->request;
@@ -561,6 +547,8 @@ static int submit(struct edit *edit)
 
 	if (r < 0)
 		return r;
+	if (edit->state.is_automatic)
+		return autosave(edit, r == 1);
 	if (r == 0 && edit->draft[0] == '\0' && !edit->state.is_new)
 		return redirect(edit, false);
 	r = check(edit, &verdict);

@@ -2,6 +2,9 @@
  *
  * The first submit creates a draft, and later ones add revisions to it (state.h).  The draft has a
  * plan only while the form is valid and the user has seen every concurrent change.
+ *
+ * assets/autosave.js submits the same form with "action=autosave", which makes no plan and responds
+ * with {draft, revision}.  Later submits repeat that revision as "autosaved", and so replace it.
  */
 #ifndef TOOLS_EDITOR_FORM_EDIT_H
 #define TOOLS_EDITOR_FORM_EDIT_H

@@ -7,10 +7,9 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "tools/editor/form/bulk.h"
+#include "node/source/source.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/http/response.h"
-#include "tools/editor/review/result.h"
 
 #define LISTINGS_PER_PAGE 25
 
@@ -43,18 +42,33 @@ static const char *label_of(const struct catalog_value *sources, const char *nam
 	return title[0] != '\0' ? title : name;
 }
 
-static void add_sources(struct editor_request *request, const struct catalog_value *sources)
+int editor_form_list_sources(struct editor_request *request, struct catalog_value **ret_sources)
+{
+	struct catalog_value *message =
+				     catalog_map_of("op", catalog_value_new_string("source-list")),
+			     *answer = NULL;
+	int r;
+
+	catalog_map_bool(&message, "counts", false);
+	r = editor_request_ask(request, message, &answer);
+	*ret_sources = catalog_value_take(answer, "sources");
+	catalog_value_free(answer);
+	return r;
+}
+
+void editor_form_list_add_sources(struct editor_request *request,
+				  const struct catalog_value *sources, bool only_targets)
 {
 	struct node_view *list = node_view_list(request->view, "options");
 	const char *chosen = editor_request_query(request, "source");
 
 	node_view_flag(request->view, "no_source", strcmp(chosen, ".") == 0);
 	for (size_t i = 0; i < catalog_value_count(sources); i++) {
-		const char *name =
-			catalog_value_get_text(catalog_value_at(sources, i, NULL), "name");
+		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
+		const char *name = catalog_value_get_text(source, "name");
 		struct node_view *option;
 
-		if (name[0] == ':') /* a plain prefix has no rows */
+		if (only_targets ? !node_source_takes_moves(source) : !node_source_is_named(source))
 			continue;
 		option = node_view_map(list, NULL);
 		node_view_text(option, "value", name);
@@ -87,14 +101,20 @@ static void add_tabs(struct editor_request *request, const struct catalog_value 
 	}
 }
 
+/* Whether an id has a hash or UUID, which tells a reader nothing. */
+static bool is_opaque(const char *id)
+{
+	while (*id != '\0' && strspn(id, "0123456789abcdef") < 12)
+		id++;
+	return *id != '\0';
+}
+
 static void add_items(struct editor_request *request, const struct catalog_value *items,
 		      const struct catalog_value *sources)
 {
 	struct node_view *list = node_view_list(request->view, "listings");
 	const char *shown = editor_request_query(request, "show");
-	char site[NODE_CONFIG_URL_BYTES];
 
-	editor_review_site(&(struct editor_review){.request = request}, site);
 	node_view_flag(request->view, "editable",
 		       strcmp(shown, "withdrawn") != 0 && strcmp(shown, "held") != 0);
 	for (size_t i = 0; i < catalog_value_count(items); i++) {
@@ -102,14 +122,12 @@ static void add_items(struct editor_request *request, const struct catalog_value
 		struct node_view *row = node_view_map(list, NULL);
 
 		node_view_copy(row, item, "id title state source reason");
+		node_view_flag(row, "opaque", is_opaque(catalog_value_get_text(item, "id")));
 		node_view_text(row, "source_label",
 			       label_of(sources, catalog_value_get_text(item, "source")));
 		node_view_time(row, "date", NODE_VIEW_DATE, catalog_value_get_text(item, "time"));
 		node_view_copy(node_view_map(row, "hold"), catalog_value_get(item, "hold"),
 			       "reason column value");
-		if (strcmp(catalog_value_get_text(item, "state"), "published") == 0)
-			editor_result_add_public_url(row, site, request->member,
-						     catalog_value_get_text(item, "id"));
 	}
 }
 
@@ -126,9 +144,7 @@ int editor_form_list_show(struct editor_request *request)
 	r = editor_request_ask(request, message, &answer);
 	if (r != 0)
 		return r;
-	message = catalog_map_of("op", catalog_value_new_string("source-list"));
-	catalog_map_bool(&message, "counts", false);
-	r = editor_request_ask(request, message, &sources);
+	r = editor_form_list_sources(request, &sources);
 	if (r == 0) {
 		editor_form_list_add_filter(request);
 		node_view_text(request->view, "language", request->page.lang);
@@ -138,10 +154,8 @@ int editor_form_list_show(struct editor_request *request)
 		editor_paging_add(request, catalog_value_get_count(answer, "total"),
 				  LISTINGS_PER_PAGE);
 		add_tabs(request, catalog_value_get(answer, "counts"));
-		add_sources(request, catalog_value_get(sources, "sources"));
-		add_items(request, catalog_value_get(answer, "items"),
-			  catalog_value_get(sources, "sources"));
-		editor_form_bulk_add_properties(request);
+		editor_form_list_add_sources(request, sources, false);
+		add_items(request, catalog_value_get(answer, "items"), sources);
 		r = editor_response_page(request, "form-list", NODE_WORDS("Datasets"));
 	}
 	catalog_value_free(answer);

@@ -14,4 +14,12 @@ struct catalog_value *editor_form_list_request(const struct editor_request *requ
 /* Add these filters to the page as "filter": {q, show, source, sort}. */
 void editor_form_list_add_filter(struct editor_request *request);
 
+/* The settings of the member's sources, as a list that the caller owns. */
+int editor_form_list_sources(struct editor_request *request, struct catalog_value **ret_sources);
+
+/* Add the sources to the page as "options".  With only_targets, they are those that a listing can
+ * be moved to. */
+void editor_form_list_add_sources(struct editor_request *request,
+				  const struct catalog_value *sources, bool only_targets);
+
 #endif

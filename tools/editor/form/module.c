@@ -1,15 +1,21 @@
 #include "tools/editor/form/module.h"
 
 #include "tools/editor/form/bulk.h"
+#include "tools/editor/form/copy.h"
 #include "tools/editor/form/edit.h"
 #include "tools/editor/form/history.h"
 #include "tools/editor/form/list.h"
+#include "tools/editor/form/personal.h"
 #include "tools/editor/form/publications.h"
 
 #define EDITOR EDITOR_ROLE_EDITOR
 
 static const struct editor_route routes[] = {
 	{"GET", "/listings", EDITOR, 0, editor_form_list_show},
+	{"GET", "/personal-data", EDITOR, 0, editor_form_personal_handle},
+	{"POST", "/personal-data", EDITOR, EDITOR_BODY_FORM, editor_form_personal_handle},
+	{"GET", "/listings/change", EDITOR, 0, editor_form_bulk_submit},
+	{"POST", "/listing/copy", EDITOR, EDITOR_BODY_FORM, editor_form_copy_submit},
 	{"POST", "/listings/change", EDITOR, EDITOR_BODY_LONG_FORM, editor_form_bulk_submit},
 	{"GET", "/listing", EDITOR, 0, editor_form_edit_show},
 	{"POST", "/listing", EDITOR, EDITOR_BODY_LONG_FORM, editor_form_edit_submit},

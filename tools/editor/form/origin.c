@@ -6,6 +6,7 @@
 #include "node/answer/origin.h"
 #include "tools/editor/form/model.h"
 #include "tools/editor/form/tree.h"
+#include "tools/editor/review/result.h"
 
 static struct catalog_value *new_request(const char *id)
 {
@@ -33,6 +34,12 @@ int editor_form_origin_add(struct editor_request *request, const char *id,
 	r = editor_request_ask(request, message, &answer);
 	node_view_copy(view, answer, "source title");
 	node_view_copy(view, catalog_value_get(answer, "hidden"), "by reason");
+	if (work != NULL && catalog_value_get(answer, "hidden") == NULL) {
+		char site[NODE_CONFIG_URL_BYTES];
+
+		editor_review_site(&(struct editor_review){.request = request}, site);
+		editor_result_add_public_url(request->view, site, request->member, id);
+	}
 	node_view_flag(view, "held", catalog_value_get(answer, "hold") != NULL);
 	for (; property->name != NULL; property++) {
 		if (catalog_value_get(catalog_value_get(work, "@reset"), property->name) != NULL)

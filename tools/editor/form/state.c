@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
@@ -92,6 +93,9 @@ int editor_form_state_save(struct editor_drafts *drafts, char draft[EDITOR_DRAFT
 	state->revision++;
 	snprintf(name, sizeof name, "form-%" PRIu64, state->revision);
 	catalog_map_count(&options, "revision", state->revision);
+	catalog_map_text(&options, "resumes",
+			 state->is_automatic && !state->is_new ? catalog_value_text(state->id)
+							       : NULL);
 	r = options == NULL ? -ENOMEM : encode(state, &bytes);
 	if (r == 0 && is_first)
 		r = editor_drafts_create(drafts, EDITOR_DRAFT_FORM, "", user, NULL, draft,
@@ -106,6 +110,21 @@ int editor_form_state_save(struct editor_drafts *drafts, char draft[EDITOR_DRAFT
 					    &(struct node_error){0}); /* it is empty */
 	catalog_value_free(options);
 	catalog_buffer_close(&bytes);
+	return r;
+}
+
+int editor_form_state_find(struct editor_drafts *drafts, const char *user, const char *id,
+			   char draft[EDITOR_DRAFT_ID_BYTES], struct node_error *ret_error)
+{
+	struct editor_draft *list;
+	size_t count;
+	int r = editor_drafts_list(drafts, 1U << EDITOR_DRAFT_PREPARING, &list, &count, ret_error);
+
+	for (size_t i = count; id[0] != '\0' && i-- > 0;)
+		if (strcmp(catalog_value_get_text(list[i].options, "resumes"), id) == 0 &&
+		    editor_draft_is_author(&list[i], user))
+			memcpy(draft, list[i].id, EDITOR_DRAFT_ID_BYTES);
+	editor_drafts_list_free(list, count);
 	return r;
 }
 

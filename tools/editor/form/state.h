@@ -16,6 +16,7 @@ struct editor_form_state {
 	int64_t entry;              /* of base, or EDITOR_ENTRY_NONE */
 	bool is_new;                /* the user chooses the id */
 	bool is_shifted;            /* parts may have other positions than in base */
+	bool is_automatic;          /* for saving: the user has not pressed a button */
 	uint64_t revision;          /* 0: not saved */
 	/* A concurrent change that the user has not seen: {kind: "published", "withdrawn" or
 	 * "draft", [before], [after], clashes}; NULL: none. */
@@ -33,6 +34,11 @@ int editor_form_state_load(struct editor_drafts *drafts, const char *draft, uint
 int editor_form_state_save(struct editor_drafts *drafts, char draft[EDITOR_DRAFT_ID_BYTES],
 			   const char *user, struct editor_form_state *state,
 			   struct node_error *ret_error);
+
+/* Find the user's draft of a listing that was last saved automatically; else draft stays as it is.
+ * Returns as in drafts.h. */
+int editor_form_state_find(struct editor_drafts *drafts, const char *user, const char *id,
+			   char draft[EDITOR_DRAFT_ID_BYTES], struct node_error *ret_error);
 
 /* Merge another change, from the working copy before to after, into state->work, and note it in
  * state->conflict if it altered the listing.  Returns 0, -ENOMEM. */

@@ -77,7 +77,7 @@ static const struct {
 static const struct {
 	const char *hint, *error, *add;
 } types[CATALOG_PROPERTY_TYPES] = {
-	[CATALOG_PROPERTY_DISTRIBUTION] = {.add = NODE_WORDS("Add a file")},
+	[CATALOG_PROPERTY_DISTRIBUTION] = {.add = NODE_WORDS("Add a link")},
 	[CATALOG_PROPERTY_SERVICE] = {.add = NODE_WORDS("Add a service")},
 	[CATALOG_PROPERTY_AGENT] = {.add = NODE_WORDS("Add a person or organisation")},
 	[CATALOG_PROPERTY_CONTACT] = {.add = NODE_WORDS("Add a contact")},

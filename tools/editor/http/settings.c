@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "catalog/model/listing.h"
+#include "node/file.h"
 #include "node/home/config_file.h"
 #include "node/home/config_value.h"
 #include "tools/command/call.h"
@@ -79,7 +80,12 @@ static int set_inbox_url(struct editor_settings *settings, const char *text,
 static int set_two_people(struct editor_settings *settings, const char *text,
 			  struct node_error *error)
 {
-	return node_config_value_yes(text, &settings->needs_two_people, error);
+	bool is_on = false;
+	int r = node_config_value_yes(text, &is_on, error);
+
+	settings->needs_two_people = is_on;
+	settings->is_rule_fixed = true;
+	return r;
 }
 
 static int set_header(struct editor_settings *settings, const char *text, struct node_error *error)
@@ -218,6 +224,7 @@ static int read_file(struct editor_settings *settings, struct node_error *error)
 			    ? set_named(settings, file.key, file.value, file.where, error)
 			    : node_error_set(error, -EINVAL, "%s: unexpected section", file.where);
 	catalog_buffer_close(&file.text);
+	settings->is_rule_fixed = false;
 	return r;
 }
 
@@ -318,6 +325,28 @@ int editor_settings_load_hosted(const struct editor_settings *host, const char *
 			ret_error, -ENAMETOOLONG,
 			"a URL is too long for hosted members; shorten --url or --inbox-url");
 	return read_file(settings, ret_error);
+}
+
+int editor_settings_require_two(struct editor_settings *settings, struct node_error *ret_error)
+{
+	static const uint8_t line[] = "\ntwo-people = yes\n";
+	char path[NODE_DATADIR_PATH_BYTES];
+	int fd, r = node_datadir_path(settings->dir, "config", path, ret_error);
+
+	if (r != 0)
+		return r;
+	/* Appending keeps the owner and mode of the operator's file. */
+	fd = open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
+	r = fd < 0 ? -errno : node_file_append(fd, (struct catalog_span){line, sizeof line - 1});
+	if (r == 0)
+		r = fsync(fd) == 0 ? node_file_sync_parent(AT_FDCWD, path) : -errno;
+	if (fd >= 0)
+		(void)close(fd); /* it was synchronised */
+	if (r != 0)
+		return node_error_set(ret_error, r, "cannot write %s: %s", path,
+				      node_error_words(r));
+	settings->needs_two_people = true;
+	return 0;
 }
 
 void editor_settings_url(const struct editor_settings *settings,

@@ -36,7 +36,8 @@ struct editor_settings {
 	unsigned inbox_hook_timeout_s;
 	struct editor_mail_settings mail;
 	bool is_hosted;
-	bool needs_two_people;
+	_Atomic bool needs_two_people; /* an admin can turn it on while the editor runs */
+	bool is_rule_fixed;            /* the command line or environment overrides the file */
 	char proxy_header[EDITOR_HEADER_BYTES]; /* has the user name; "": no proxy sign-on */
 	char proxy_secret_file[NODE_CONFIG_PATH_BYTES];
 };
@@ -54,6 +55,9 @@ bool editor_settings_is_member(const char *name);
 int editor_settings_load_hosted(const struct editor_settings *host, const char *host_url,
 				const char *member, struct editor_settings *ret_settings,
 				struct node_error *ret_error);
+
+/* Turn the two-people rule on, and append it to the file.  Returns 0 or an error of writing. */
+int editor_settings_require_two(struct editor_settings *settings, struct node_error *ret_error);
 
 /* The base of links that a command prints: the setting "url", else the URL at which the editor was
  * last started, else the setting "listen". */

@@ -1,0 +1,128 @@
+#include "catalog/model/mention.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/casefold.h"
+#include "catalog/base/map.h"
+
+struct search {
+	const char *lower, *replacement;
+	catalog_mention_visit *visit;
+	void *arg;
+	int error;
+};
+
+static bool has_free_keys(const char *key)
+{
+	return key != NULL && (strcmp(key, "extra") == 0 || strcmp(key, "original") == 0);
+}
+
+static bool check(const struct search *search, const char *property, const char *text)
+{
+	if (text == NULL || catalog_casefold_find(text, search->lower, &(size_t){0}) == NULL)
+		return false;
+	if (search->visit != NULL)
+		search->visit(search->arg, property, text);
+	return true;
+}
+
+static size_t walk(const struct search *search, const char *property,
+		   const struct catalog_value *value, bool reads_keys)
+{
+	size_t count = check(search, property, catalog_value_text(value));
+	char digits[24];
+
+	if (catalog_value_type(value) == CATALOG_VALUE_INT) {
+		(void)snprintf(digits, sizeof digits, "%" PRId64, catalog_value_int(value));
+		return check(search, property, digits);
+	}
+	for (size_t i = 0; i < catalog_value_count(value); i++) {
+		const char *key = NULL;
+		const struct catalog_value *child = catalog_value_at(value, i, &key);
+
+		count += reads_keys && check(search, property, key);
+		count += walk(search, property != NULL ? property : key, child,
+			      reads_keys || has_free_keys(key));
+	}
+	return count;
+}
+
+size_t catalog_mention_each(const struct catalog_value *listing, const char *lower,
+			    catalog_mention_visit *visit, void *arg)
+{
+	return walk(&(struct search){.lower = lower, .visit = visit, .arg = arg}, NULL, listing,
+		    false);
+}
+
+/* This and replace() return NULL if nothing remains. */
+static struct catalog_value *replace_text(struct search *search, const char *text)
+{
+	struct catalog_buffer out = {0};
+	struct catalog_value *value = NULL;
+	const char *at;
+	size_t len;
+	int r = 0;
+
+	if (text == NULL || (search->replacement[0] == '\0' && strchr(text, ' ') == NULL &&
+			     strpbrk(text, "/@") != NULL))
+		return NULL;
+	for (; r == 0 && (at = catalog_casefold_find(text, search->lower, &len)) != NULL;
+	     text = at + len)
+		r = catalog_buffer_print(&out, "%.*s%s", (int)(at - text), text,
+					 search->replacement);
+	if (r == 0 && (r = catalog_buffer_append(&out, text, strlen(text) + 1)) == 0) {
+		text = (const char *)out.bytes + strspn((const char *)out.bytes, " \n");
+		for (len = strlen(text); len > 0 && strchr(" \n", text[len - 1]) != NULL;)
+			len--;
+		if (len > 0 && !check(search, NULL, text)) /* the rest may form the text again */
+			value = catalog_map_check(&r, catalog_value_new_string_n(text, len));
+	}
+	catalog_buffer_close(&out);
+	search->error = r != 0 ? r : search->error;
+	return value;
+}
+
+static struct catalog_value *replace(struct search *search, const struct catalog_value *value,
+				     bool reads_keys)
+{
+	bool is_map = catalog_value_type(value) == CATALOG_VALUE_MAP;
+	struct catalog_value *copy;
+
+	if (walk(search, "", value, reads_keys) == 0)
+		return catalog_map_check(&search->error, catalog_value_clone(value));
+	if (catalog_value_count(value) == 0)
+		return replace_text(search, catalog_value_text(value));
+	copy = catalog_map_check(&search->error,
+				 is_map ? catalog_value_new_map() : catalog_value_new_list());
+	for (size_t i = 0; copy != NULL && i < catalog_value_count(value); i++) {
+		const char *key = NULL;
+		const struct catalog_value *old = catalog_value_at(value, i, &key);
+		struct catalog_value *child =
+			reads_keys && check(search, NULL, key)
+				? NULL
+				: replace(search, old, reads_keys || has_free_keys(key));
+
+		if (child != NULL && is_map)
+			catalog_map_put(&search->error, copy, key, child);
+		else if (child != NULL)
+			catalog_map_push(&search->error, copy, child);
+	}
+	if (catalog_value_count(copy) == 0)
+		catalog_map_drop(&copy);
+	return copy;
+}
+
+struct catalog_value *catalog_mention_replace(const struct catalog_value *listing,
+					      const char *lower, const char *replacement)
+{
+	struct search search = {.lower = lower, .replacement = replacement};
+	struct catalog_value *copy = replace(&search, listing, false);
+
+	if (copy == NULL)
+		copy = catalog_value_new_map();
+	if (search.error != 0)
+		catalog_map_drop(&copy);
+	return copy;
+}

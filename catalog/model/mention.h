@@ -1,0 +1,24 @@
+/* catalog/model/mention.h - finds and replaces a text in all fields of a listing.
+ *
+ * lower is the text as catalog_casefold_write() gives it.  Strings, integers and the keys below
+ * "extra" and "original" are searched.  Pure functions.
+ */
+#ifndef CATALOG_MODEL_MENTION_H
+#define CATALOG_MODEL_MENTION_H
+
+#include "catalog/base/value.h"
+
+/* Call visit, which may be NULL, for each text that contains lower, with the key of the listing
+ * under which it is.  Returns their number. */
+typedef void catalog_mention_visit(void *arg, const char *property, const char *text);
+size_t catalog_mention_each(const struct catalog_value *listing, const char *lower,
+			    catalog_mention_visit *visit, void *arg);
+
+/* A copy of a listing with the text replaced.  If replacement is "", a URL or email address
+ * is removed entirely, because the rest would name something else.  So are integers, the
+ * members whose key has the text, and values that become empty.  The caller owns the result and
+ * must check it; NULL when out of memory. */
+struct catalog_value *catalog_mention_replace(const struct catalog_value *listing,
+					      const char *lower, const char *replacement);
+
+#endif

@@ -1,0 +1,145 @@
+#!/usr/bin/env python3
+"""Removing personal data, withdrawing and moving datasets, automatic saving and the two-people rule."""
+from __future__ import annotations
+
+import json
+import sys
+
+sys.dont_write_bytecode = True
+from client import Browser, Page, Site  # noqa: E402
+from test_datasets import BY, titles  # noqa: E402
+from test_form import REVIEW, SAVE, dataset, edit, stored  # noqa: E402
+from uploading import listings, publish  # noqa: E402
+
+
+def run(site: Site, source: str, rows: str, *options: str) -> None:
+    table = site.work / "table.csv"
+    table.write_text("ID,Title,Description\n" + rows)
+    site.fedcat("publish", table, "--source", source, "--prefix", source + "-", "--accept-layout", *options,
+                status=None)
+
+
+def confirm(review: Page, number: int) -> None:
+    publish(review, {"number": str(number)} if "number" in review.form("/publish").fields else {})
+
+
+def find(user: Browser, text: str) -> Page:
+    return user.get("/personal-data").submit("Search", {"text": text})
+
+
+def drafts(site: Site) -> set[str]:
+    return {path.name for path in (site.dir / "editor/drafts").iterdir()}
+
+
+def test_personal_data(site: Site, user: Browser) -> None:
+    rows = "1,Wells,Ask ZOË  Quill first\n2,Pumps,Hand\n"
+    run(site, "water", rows)
+    site.publish([dataset("old", description="By Zoë Quill"), dataset("gone", description="Zoë Quill's"),
+                  dataset("deep", **{"Keeper": "Zoe\u0308 Quill", "Zoë Quill's note": "x"}), dataset("namesake",
+                  description="Zoë Quill, the poet"),
+                  dataset("file", distribution=[{"title": "Zoë Quill", "downloadURL": "https://example.org/a.csv"}])])
+    site.publish([dataset("old", description="By the desk")])
+    site.fedcat("withdraw", "gone", "--reason", "Old")
+    assert sorted(titles(user, "q=quill")) == ["Deep", "File", "Namesake", "Wells"]
+    assert titles(user, "q=quill&show=withdrawn") == ["Gone"] and titles(user, "q=a.csv+QUILL") == ["File"]
+    assert find(user, " ").status == 422
+    page = find(user, " zoë quill ")
+    found = {row.all("a")[0].text: row.text for row in page.all(".mentions")[0].all("li")}
+    assert sorted(found) == ["Deep", "File", "Gone", "Namesake", "Old", "Wells"], page
+    assert "Older version" in found["Old"] and "Older version" not in found["Wells"], page
+    assert not any("quill" in e.attrs.get("href", e.attrs.get("action", "")).lower() for e in page.root.walk())
+    assert page.submit(REVIEW, {"replacement": "not Zoë Quill"}).status == 422
+    confirm(page.submit(REVIEW, {"replacement": "the desk", "skip": "namesake"}), 1)
+    assert [row.all("a")[0].text for row in find(user, "quill").all(".mentions")[0].all("li")] == ["Namesake"]
+    assert list(stored(site, "water-1")["description"].values()) == ["Ask the desk first"]
+    assert stored(site, "deep")["extra"] == {"Keeper": "the desk"}
+    confirm(find(user, "quill").submit(REVIEW, {"mode": "erase"}), 1)
+    for again in (rows, rows.replace("first", "again")):
+        run(site, "water", again)
+        assert "No datasets were found" in find(user, "quill").text
+    kept = [*site.work.glob("*.log"), *(site.dir / "editor").rglob("*")]
+    assert not [path for path in kept if path.is_file() and b"quill" in path.read_bytes().lower()]
+
+
+def test_removal_leaves_a_valid_listing(site: Site, user: Browser) -> None:
+    site.publish([dataset("solo", title="Okoro", landingPage="https://example.org/~okoro/",
+                          contactPoint={"fn": "Desk", "hasEmail": "mailto:okoro@example.org"})])
+    confirm(find(user, "okoro").submit(REVIEW), 0)
+    assert stored(site, "solo") == {"identifier": ["solo"], "title": {"und": "…"}, "contact": [{"name": "Desk"}]}
+
+
+def test_lacking(site: Site, user: Browser) -> None:
+    site.publish([dataset("own", license="Own terms")])
+    page = user.get("/listings/change?lacking=license")
+    assert f"{len(listings(site)) - 1} datasets" in page.text, page
+    publish(page.submit(REVIEW, {"/license": BY}))
+    publish(user.get("/listings/change?lacking=contact").submit(REVIEW, {"/contact/0/email": "data@example.org"}))
+    run(site, "water", "1,Wells,Deep\n2,Pumps,Changed\n")
+    pumps = stored(site, "water-2")
+    assert (pumps["license"], pumps["contact"]) == (BY, [{"email": "data@example.org"}]), pumps
+    assert "Changed" in pumps["description"].values() and stored(site, "own")["license"] == "Own terms"
+    assert "No datasets were found" in user.get("/listings/change?lacking=license").text
+    assert user.get("/listings/change?lacking=title").status == 404
+
+
+def test_automatic_saving(site: Site, user: Browser) -> None:
+    def save(page: Page, values: dict[str, str]) -> Page:
+        """Do what the page's script does, and return the page with the form's new action and revision."""
+        form = page.form(SAVE)
+        saved = json.loads(user.post(form.element.attrs["action"], {**form.fields, **values, "action": "autosave"}).body)
+        form.element.attrs["action"] = f"/drafts/{saved['draft']}/form"
+        next(e for e in page.all("input") if e.attrs.get("name") == "autosaved").attrs["value"] = str(saved["revision"])
+        return page
+
+    before = drafts(site)
+    page = save(save(edit(user, "old"), {"/version": "1"}), {"/version": "12", "/issued": "4 Ma"})
+    assert edit(user, "old").form(SAVE).fields["/issued"] == "4 Ma" and "version" not in stored(site, "old")
+    assert len(drafts(site) - before) == 1
+    publish(page.submit(REVIEW, {"/version": "123"}))
+    assert stored(site, "old")["version"] == "123" and "issued" not in stored(site, "old")
+
+    page = save(edit(user, "old"), {"/version": "4"})
+    site.publish([dataset("old", description="By a colleague", version="123")])
+    page = save(save(page, {"/version": "45"}), {"/version": "456"}).submit(REVIEW, {"/version": "456"})
+    assert page.all("#conflict"), page
+    publish(page.submit(REVIEW))
+    assert (stored(site, "old")["version"], stored(site, "old")["description"]) == ("456", {"und": "By a colleague"})
+
+    page = save(user.get("/listing/new"), {"/title/en": "Ri"})
+    assert not user.get(page.form(SAVE).element.attrs["action"]).all(".error-summary")
+    publish(page.submit(REVIEW, {"/title/en": "Rivers"}))
+    assert stored(site, "rivers") == {"title": {"en": "Rivers"}}
+
+
+def test_copy(site: Site, user: Browser) -> None:
+    page = edit(user, "deep").submit("Copy")
+    publish(page.submit(REVIEW, {"/title/und": "Deeper"}))
+    original = stored(site, "deep")
+    assert stored(site, "deeper") == {"title": {"und": "Deeper"}, "license": BY, "contact": original["contact"]}
+
+
+def test_an_admin_turns_the_rule_on(site: Site, user: Browser) -> None:
+    site.fedcat("editor", "role", "amina", "editor")
+    admin = site.sign_in("root", "admin")
+    assert "needs two approvers" in admin.get("/colleagues").submit("Turn on the rule").text
+    site.fedcat("editor", "role", "amina", "approver")
+    form = admin.get("/colleagues").form("/two-people")
+    assert user.post("/two-people", {"_token": edit(user, "old").form(SAVE).fields["_token"]}).status == 403
+    assert "The rule is on" in form.submit().text and (site.dir / "editor/two-people").exists()
+    assert "Turned on the two-people rule" in admin.get("/audit").text
+    site.stop_editor()
+    site.start_editor()
+    assert "The rule is on" in admin.get("/colleagues").text
+
+
+def main() -> None:
+    with Site() as site:
+        user = site.sign_in("amina")
+        for name, test in list(globals().items()):
+            if name.startswith("test_"):
+                print(name, flush=True)
+                test(site, user)
+
+
+if __name__ == "__main__":
+    main()

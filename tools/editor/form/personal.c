@@ -1,0 +1,180 @@
+#include "tools/editor/form/personal.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/casefold.h"
+#include "catalog/base/map.h"
+#include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
+#include "catalog/model/listing.h"
+#include "catalog/model/mention.h"
+#include "node/answer/overview.h"
+#include "node/source/derived.h"
+#include "tools/editor/form/list.h"
+#include "tools/editor/form/selection.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/review/changes.h"
+
+#define SHOWN_MAX 100
+
+struct removal {
+	struct editor_request *request;
+	char lower[NODE_OVERVIEW_TEXT_BYTES];
+	const char *replacement; /* NULL: erase whole listings */
+};
+
+static struct catalog_value *new_search(const struct removal *removal)
+{
+	struct catalog_value *message = catalog_map_of("op", catalog_value_new_string("overview"));
+
+	catalog_map_text(&message, "phrase", removal->lower);
+	catalog_map_text(&message, "lang", removal->request->page.locale.tag);
+	return message;
+}
+
+/* The listing without the text; NULL when out of memory.  A replacement that is not valid in some
+ * field, such as a URL, is left out. */
+static struct catalog_value *clean(const struct catalog_value *listing, const char *lower,
+				   const char *replacement)
+{
+	struct catalog_value *copy = catalog_mention_replace(listing, lower, replacement);
+
+	if (copy != NULL && catalog_value_get(copy, "title") == NULL)
+		catalog_map_value(&copy, "title",
+				  catalog_map_of("und", catalog_value_new_string("…")));
+	if (copy != NULL && replacement[0] != '\0' && catalog_listing_check(copy, NULL) != 0) {
+		catalog_value_free(copy);
+		return clean(listing, lower, "");
+	}
+	/* This drops the translations of changed texts. */
+	if (copy != NULL &&
+	    (node_derived_carry(copy, listing, CATALOG_LISTING_BYTES_MAX) != 0 ||
+	     (catalog_mention_each(copy, lower, NULL, NULL) > 0 && node_derived_strip(copy) != 0)))
+		catalog_map_drop(&copy);
+	return copy;
+}
+
+static int add_listing(const void *arg, struct editor_builder *builder, const char *id,
+		       struct catalog_value *listing, int64_t entry)
+{
+	const struct removal *removal = arg;
+	struct catalog_buffer bytes = {0};
+	struct catalog_value *copy;
+	const char *skipped;
+	int r;
+
+	for (size_t i = 0; i < SHOWN_MAX &&
+			   (skipped = editor_fields_at(&removal->request->form, "skip", i)) != NULL;
+	     i++)
+		if (strcmp(skipped, id) == 0)
+			return 0;
+	if (listing == NULL || removal->replacement == NULL)
+		return editor_builder_withdraw(builder, id, true, NULL, entry, NULL);
+	if (catalog_mention_each(listing, removal->lower, NULL, NULL) == 0)
+		return editor_builder_keep(builder, id, NULL);
+	copy = clean(listing, removal->lower, removal->replacement);
+	r = copy != NULL ? catalog_value_encode(copy, &bytes) : -ENOMEM;
+	if (r == 0)
+		r = editor_builder_put_reset(builder, id, catalog_buffer_span(&bytes), entry, NULL,
+					     true);
+	catalog_value_free(copy);
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
+static void add_item(struct editor_request *request, struct node_view *view,
+		     const struct catalog_value *item)
+{
+	const struct catalog_value *places = catalog_value_get(item, "places");
+	struct node_view *list = node_view_list(view, "places");
+
+	node_view_copy(view, item, "id title state");
+	for (size_t i = 0; i < catalog_value_count(places); i++) {
+		const struct catalog_value *place = catalog_value_at(places, i, NULL);
+		const struct catalog_property *property = catalog_property_find(
+			CATALOG_PROPERTY_DATASET, catalog_value_get_text(place, "property"));
+		struct node_view *row = node_view_map(list, NULL);
+
+		node_view_copy(row, place, "property before match after older");
+		if (property != NULL)
+			node_view_text(row, "label",
+				       editor_changes_label(&request->page, property));
+	}
+}
+
+static int add_results(const struct removal *removal)
+{
+	struct editor_request *request = removal->request;
+	struct catalog_value *message = new_search(removal), *answer = NULL, *sources = NULL;
+	struct node_view *list = node_view_list(request->view, "found"),
+			 *defaults = node_view_list(request->view, "defaults");
+	const struct catalog_value *items;
+	int r;
+
+	catalog_map_count(&message, "limit", SHOWN_MAX);
+	r = editor_request_ask(request, message, &answer);
+	items = catalog_value_get(answer, "items");
+	for (size_t i = 0; i < catalog_value_count(items); i++)
+		add_item(request, node_view_map(list, NULL), catalog_value_at(items, i, NULL));
+	node_view_flag(request->view, "searched", true);
+	node_view_count(request->view, "total", catalog_value_get_int(answer, "total", 0));
+	node_view_count(request->view, "more",
+			catalog_value_get_int(answer, "total", 0) -
+				(int64_t)catalog_value_count(items));
+	if (r == 0)
+		r = editor_form_list_sources(request, &sources);
+	for (size_t i = 0; i < catalog_value_count(sources); i++) {
+		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
+
+		if (catalog_mention_each(catalog_value_get(source, "defaults"), removal->lower,
+					 NULL, NULL) > 0)
+			node_view_copy(node_view_map(defaults, NULL), source, "name");
+	}
+	catalog_value_free(sources);
+	catalog_value_free(answer);
+	return r;
+}
+
+static int make_draft(const struct removal *removal)
+{
+	struct catalog_value *ids = catalog_value_new_list();
+	int r = editor_form_selection_match(removal->request, new_search(removal), ids);
+
+	if (r == 0)
+		r = editor_form_selection_review(removal->request, EDITOR_DRAFT_PERSONAL_DATA, "",
+						 ids, add_listing, removal);
+	catalog_value_free(ids);
+	return r;
+}
+
+int editor_form_personal_handle(struct editor_request *request)
+{
+	const char *text = editor_request_field(request, "text"),
+		   *replacement = editor_request_field(request, "replacement");
+	bool erases = strcmp(editor_request_field(request, "mode"), "erase") == 0;
+	struct removal removal = {request, .replacement = erases ? NULL : replacement};
+	size_t len = catalog_casefold_write(text + strspn(text, " "), removal.lower,
+					    sizeof removal.lower);
+	const char *problem = "";
+	int r = 0;
+
+	while (len > 0 && removal.lower[len - 1] == ' ')
+		removal.lower[--len] = '\0';
+	if (request->is_post && (len < 3 || !catalog_utf8_is_text(removal.lower, len, false)))
+		problem = "text";
+	else if (strlen(replacement) >= sizeof removal.lower ||
+		 !catalog_utf8_is_text(replacement, strlen(replacement), false) ||
+		 catalog_casefold_find(replacement, removal.lower, &len) != NULL)
+		problem = "replacement";
+	else if (editor_request_field(request, "mode")[0] != '\0')
+		return make_draft(&removal);
+	if (request->is_post && strcmp(problem, "text") != 0)
+		r = add_results(&removal);
+	request->status = problem[0] != '\0' ? 422 : 200;
+	node_view_text(request->view, "refused", problem);
+	node_view_text(request->view, "text", text);
+	return r != 0 ? r
+		      : editor_response_page(request, "form-personal",
+					     NODE_WORDS("Remove personal data"));
+}
