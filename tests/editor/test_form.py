@@ -153,7 +153,7 @@ def test_many_files(site: Site, user: Browser) -> None:
 def test_a_hidden_listing_can_be_corrected(site: Site, user: Browser) -> None:
     site.publish([dataset("census", version="1")])
     site.fedcat("hide", f"{site.member}/census", "--reason", "personal-data")
-    assert "Census" in user.get("/listings?q=census").all("tbody")[0].text
+    assert "Census" in user.get("/listings?q=census").all(".pick")[0].text
     publish(edit(user, "census").submit(REVIEW, {"/version": "2"}))
     assert "Restore this version" in edit(user, "census").click("Version history").text
     site.fedcat("unhide", f"{site.member}/census")
