@@ -15,6 +15,7 @@
 
 #define NONE         CATALOG_ENTRY_PREV_NONE
 #define RELEASED     3 /* stored in place of a hold */
+#define MOVED        4 /* likewise */
 #define NUMBER_BYTES 8
 
 static const char *const reasons[CATALOG_READER_HIDDEN_COUNT] = {
@@ -77,11 +78,12 @@ int node_source_row_decode(struct catalog_span *rest, struct node_source_row *ro
 	row->source = take_text(rest);
 	row->column = take_text(rest);
 	row->value = take_text(rest);
-	if (at == NULL || *at > RELEASED || row->source == NULL || row->column == NULL ||
+	if (at == NULL || *at > MOVED || row->source == NULL || row->column == NULL ||
 	    row->value == NULL)
 		return -EIO;
 	row->is_released = *at == RELEASED;
-	row->hold = row->is_released ? NODE_SOURCE_NOT_HELD : (enum node_source_hold)at[0];
+	row->is_moved = *at == MOVED;
+	row->hold = *at >= RELEASED ? NODE_SOURCE_NOT_HELD : (enum node_source_hold)at[0];
 	for (size_t i = 0; i < 2; i++) {
 		struct node_source_version *version = &row->versions[i];
 		uint64_t len;
@@ -99,7 +101,9 @@ int node_source_row_decode(struct catalog_span *rest, struct node_source_row *ro
 static int encode(const struct node_source_row *row, struct catalog_buffer *bytes)
 {
 	const char *texts[] = {row->source, row->column, row->value};
-	uint8_t head[3 * (1 + NUMBER_BYTES)] = {row->is_released ? RELEASED : (uint8_t)row->hold};
+	uint8_t head[3 * (1 + NUMBER_BYTES)] = {row->is_moved      ? MOVED
+						: row->is_released ? RELEASED
+								   : (uint8_t)row->hold};
 	int r = catalog_buffer_append(bytes, head, 1);
 
 	for (size_t i = 0; r == 0 && i < 3; i++)

@@ -103,7 +103,7 @@ def test_deliberate_edits(site: Site, ann: Browser, ben: Browser) -> None:
     run(site, "farms", FARMS.format(2020, "restricted", "restricted"))
     page = ann.get("/listing?id=1").click("Version history").forms[-1].submit()
     publish(ben.get(press(page, "take", "loosened", "1").path))
-    page = ann.get("/listings").submit("selected", {"id": ["2"], "property": "accessRights"})
+    page = ann.get("/listings").submit("Change", {"id": ["2"]}).submit("accessRights")
     publish(ben.get(page.submit(REVIEW, {"mode": "remove"}).path))
     assert access(site) == [None, None]
     for value in ("restricted", "public", "restricted", ""):

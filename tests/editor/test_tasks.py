@@ -6,7 +6,7 @@ import json
 import sys
 
 sys.dont_write_bytecode = True
-from client import Browser, Page, Site  # noqa: E402
+from client import USER_HEADER, Browser, Page, Site  # noqa: E402
 from test_datasets import BY, titles  # noqa: E402
 from test_form import REVIEW, SAVE, dataset, edit, stored  # noqa: E402
 from uploading import listings, publish  # noqa: E402
@@ -82,6 +82,31 @@ def test_lacking(site: Site, user: Browser) -> None:
     assert user.get("/listings/change?lacking=title").status == 404
 
 
+def test_move_and_withdraw(site: Site, user: Browser) -> None:
+    def check(description: str) -> None:
+        assert titles(user, "q=pumps") == titles(user, "q=pumps&source=farm") == ["Pumps"]
+        pumps = stored(site, "water-2")
+        assert (list(pumps["description"].values()), pumps["license"]) == ([description], BY), pumps
+
+    run(site, "farm", "7,Maize,Yields\n")
+    page = user.get("/listings").submit("move", {"id": "water-2"})
+    assert page.submit(REVIEW, {"target": "none"}).status == 422
+    publish(page.submit(REVIEW, {"target": "farm"}))
+    for source, rows in [("farm", "7,Maize,Yields\n"), ("water", "1,Wells,Deep\n"),
+                         ("water", "1,Wells,Deep\n2,Pumps,Stale\n")]:
+        run(site, source, rows, "--withdraw-missing", "--yes")
+        check("Changed")
+    for description in ("Changed", "Newer"):
+        run(site, "farm", f"7,Maize,Yields\n8,Pumps,{description}\n", "--withdraw-missing", "--yes")
+        check(description)
+    run(site, "farm", "7,Maize,Yields\n", "--withdraw-missing", "--yes")
+    assert titles(user, "q=pumps&show=withdrawn") == ["Pumps"]
+    page = user.get("/listings").submit("withdraw", {"id": ["own", "solo"]})
+    assert page.submit(REVIEW, {"reason": " "}).status == 422
+    confirm(page.submit(REVIEW, {"reason": "Replaced"}), 2)
+    assert not {"own", "solo"} & set(listings(site))
+
+
 def test_automatic_saving(site: Site, user: Browser) -> None:
     def save(page: Page, values: dict[str, str]) -> Page:
         """Do what the page's script does, and return the page with the form's new action and revision."""
@@ -130,6 +155,21 @@ def test_an_admin_turns_the_rule_on(site: Site, user: Browser) -> None:
     site.stop_editor()
     site.start_editor()
     assert "The rule is on" in admin.get("/colleagues").text
+
+
+def test_an_approver_may_only_leave_rows_out(site: Site, user: Browser) -> None:
+    def choose(page: Page, label: str) -> Page:
+        return admin.get(page.submit(label).path)
+
+    def prepare(rights: str) -> Page:
+        page = user.get("/listings").submit("Change", {"id": ["old", "deep"]}).submit("rights")
+        return admin.get(page.submit(REVIEW, {"/rights/en": rights}).submit("Submit for approval").path)
+
+    admin = Browser(site, {**user.headers, USER_HEADER: "root"})
+    publish(choose(prepare("First"), "Leave out"))
+    assert sorted("rights" in stored(site, name) for name in ("old", "deep")) == [False, True]
+    page = choose(choose(prepare("Second"), "Leave out"), "Include")
+    assert json.loads((site.dir / "editor" / page.path[1:] / "draft.json").read_text())["people"] == ["amina", "root"]
 
 
 def main() -> None:

@@ -225,6 +225,7 @@ struct catalog_value *editor_draft_source_row(const struct editor_plan_summary *
 
 	catalog_map_text(&row, "id", item->id);
 	add_paths(&row, item, "reset");
+	add_paths(&row, item, "move");
 	if (item->outcome != EDITOR_OUTCOME_LEFT_OUT)
 		add_paths(&row, item, "take");
 	if ((item->flags & EDITOR_ITEM_RELEASED) != 0)
