@@ -86,7 +86,7 @@ static int add_member(const char *dir, struct catalog_txn *txn, const struct cat
 				    key + sprintf(key, "%08x", member->index));
 		if (strcmp(key, cursor) <= 0)
 			continue;
-		strcpy(cursor, key);
+		memcpy(cursor, key, sizeof key);
 		r = node_usage_table_filter(txn, member->index, from, false, &listing);
 		if (r != 0 || listing.count == 0)
 			continue;
@@ -132,7 +132,7 @@ int node_http_usage_answer(struct node_http_context *context, struct node_http_r
 	if (after != NULL && !node_usage_page_is_cursor(after))
 		return node_error_set(ret_error, -EINVAL,
 				      "invalid after: use the value from the previous response");
-	strcpy(cursor, after != NULL ? after : "");
+	snprintf(cursor, sizeof cursor, "%s", after != NULL ? after : "");
 	list = catalog_value_new_list();
 	r = list != NULL ? node_usage_table_node(dir, false, node) : -ENOMEM;
 	if (r == 0)
