@@ -43,6 +43,7 @@
 #include "node/answer/status.h"
 #include "node/answer/summary.h"
 #include "node/answer/trust.h"
+#include "node/answer/usage.h"
 #include "node/answer/withdrawing.h"
 
 #define READ  NODE_CONTROL_READ
@@ -149,6 +150,17 @@ static const struct node_requests_row rows[] = {
 	{"harvests", READ, NODE(node_harvests_answer), .allow = READER | TENANT},
 	{"dead-links", READ, NODE(node_dead_links_answer), .allow = READER | TENANT,
 	 .parameters = {{"after", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"usage", READ, NODE(node_usage_answer), .allow = READER | TENANT | NODE_REQUESTS_WITH_DIR,
+	 .parameters = {{"from", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+			{"to", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+			{"by_month", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"lang", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+			{"offset", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"limit", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"usage-plan", READ, NODE(node_usage_plan), .allow = READER},
+	{"usage-store", WRITE, NODE(node_usage_store), .allow = PUBLISHER,
+	 .parameters = {{"url", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX},
+			{"page", CATALOG_VALUE_MAP, NEEDED, 0}}},
 	{"prove", READ, NODE(node_prove_answer), .allow = READER | TENANT,
 	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
 			{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},

@@ -26,14 +26,14 @@ static const struct {
 	{"---y----", "bundle-take via-identify via-back via-ready "},
 	{"-yyy----", "member-set officer-register officer-challenge officer-act witness "
 		     "publish-begin publish-put publish-reject publish-hide publish-withdraw "
-		     "publish-end publish-abort withdraw "},
+		     "publish-end publish-abort withdraw usage-store "},
 	{"-yyymmkk", "revoked-dismiss source-remove source-result source-run source-hold "
 		     "source-commit "},
 	{"-yyymmkm", "source-set "},
 	{"-yyyy-yy", "hosted-submit "},
-	{"yyyy----", "act-as officer-list officer-invitation officer-draft "},
+	{"yyyy----", "usage-plan act-as officer-list officer-invitation officer-draft "},
 	{"yyyymmkk", "status members member show harvests dead-links prove council export "
-		     "follow erasures rotation revoked "},
+		     "follow erasures rotation revoked usage "},
 	{"yyyymmmm", "compare origin overview version source-list source-rows source-addresses "},
 	{"yyyymmnn", "history "},
 	{"yyyyy-yy", "hosted-state "},
