@@ -128,7 +128,7 @@ def check_runs(site: Site, browser: Browser, portal: Portal) -> None:
         for task in (one.all(".task-decision")[0].text for one in (page, browser.get("/"))):
             assert task.startswith("1 dataset needs your decision portal · Edited wells") and "(Title)" in task, task
             assert "/title" not in task, task
-        assert set(titles(site)) == {"Edited wells", "Rivers", "Lakes"} and "1 New datasets" in page.text, page
+        assert set(titles(site)) == {"Edited wells", "Rivers", "Lakes"} and "1 new dataset" in page.text, page
     assert not any(portal.authorizations)
     portal.authorizations.clear()
     assert site.fedcat("harvest", "--once", status=None).returncode != 0 and not portal.authorizations

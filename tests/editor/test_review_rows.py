@@ -172,7 +172,7 @@ def test_single_dataset(_: Site, ann: Browser) -> None:
     form = ann.get("/listing/new")
     title = control(form, "/title/")
     page = form.submit("Review changes", {title: "Owls", title.replace("title", "description"): "Sightings"})
-    assert "Owls Sightings" in page.all("article.listing")[0].text, page
+    assert "Owls Description Sightings" in page.all("article.listing")[0].text, page
 
 
 def main() -> None:

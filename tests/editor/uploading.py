@@ -34,7 +34,8 @@ def review(page: Page, values: dict[str, str] | None = None) -> Page:
 
 def publish(page: Page, values: dict[str, str] | None = None) -> None:
     """Publish the draft on a review page, and wait for the end."""
-    done = page.form("/publish").submit(values)
+    done = page.browser.post(page.path + "/publish", {**page.form("/rows").fields, **(values or {})}) \
+        if values and "erase_older" in values else page.form("/publish").submit(values)  # a field of 0.4.0
     assert done.status == 200, done
     meta = page.browser.site.dir / "editor" / page.path.lstrip("/") / "draft.json"
     page.browser.wait(page.url, lambda _: json.loads(meta.read_bytes())["state"] != "publishing")
