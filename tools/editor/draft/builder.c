@@ -89,7 +89,7 @@ static int load_unticked(struct editor_builder *builder)
 
 	for (uint64_t i = 0;
 	     r == 0 && (r = editor_plan_at(plan, EDITOR_OUTCOME_LEFT_OUT, i, &item)) == 0; i++) {
-		if ((item.flags & EDITOR_ITEM_UNTICKED) == 0)
+		if ((item.flags & (EDITOR_ITEM_UNTICKED | EDITOR_ITEM_REFUSED)) == 0)
 			continue;
 		r = tools_idset_add(&builder->unticked, item.given_id);
 		if (r == 0 && item.place[0] != '\0')

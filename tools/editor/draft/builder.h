@@ -98,8 +98,11 @@ int editor_builder_commit(struct editor_builder *builder, struct node_error *ret
  * A draft that is partly published keeps its plan.  Returns as editor_builder_commit().
  *
  * user, digest and choices may all be NULL.  Choices are about the items of the plan with this
- * digest: {ID: {publish, [renamed], [paths: {[take], [keep]}]}}.  publish unticks or releases a
- * row.  If the plan changes, the user becomes an author and the draft is ready, except as in
+ * digest: {ID: {[publish], [withdraw], [former], [renamed], [paths: {[take], [keep]}]}}.  withdraw
+ * is for a missing listing, and former names the one that a row continues.  publish unticks or
+ * releases a row.
+ *
+ * If the plan changes, the user becomes an author and the draft is ready, except as in
  * editor_proposal_narrow().  Also returns -EBUSY if it is partly published.  The key
  * EDITOR_CHOICE_PORTAL replaces the source's portal. */
 #define EDITOR_CHOICE_PORTAL "source portal" /* not a valid id */
