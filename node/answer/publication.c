@@ -106,8 +106,8 @@ static void add_changes(struct reading *in, uint64_t from, uint64_t limit)
 	struct catalog_value *changes = catalog_value_new_list();
 	uint64_t index = from > in->first ? from : in->first, start = index;
 
-	for (size_t len = 0; in->error == 0 && index < in->end &&
-			     index - start < NODE_PUBLICATION_ENTRIES_MAX;
+	for (size_t len = 0;
+	     in->error == 0 && index < in->end && index - start < NODE_PUBLICATION_ENTRIES_MAX;
 	     index++) {
 		const char *state = read_change(in, index);
 

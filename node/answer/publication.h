@@ -1,7 +1,7 @@
 /* node/answer/publication.h - one of the member's publications, with its changes from the log.
  *
- * publication  {[before], [source], [from], [limit], [counts]} -> {} if there is none, or the map of
- *              node_publication_find() with {[source_title], [counts: {STATE: number}], [more],
+ * publication  {[before], [source], [from], [limit], [counts]} -> {} if there is none, or the map
+ *              of node_publication_find() with {[source_title], [counts: {STATE: number}], [more],
  *              changes: [{entry, state, [id], [before], [after], [seen], [repeats]}], [next]}.
  *     state is "new", "changed", "withdraw", "erase" or "lost" (the entry is no longer stored).
  *     changes start at the entry from, and continue at next.  before is absent if that version is

@@ -53,7 +53,8 @@ static struct catalog_value *describe(const struct node_trail *trail,
 	const char *login = strstr(trail->actor.text, " login=");
 	char by[16] = "", author[128] = "", run[32];
 
-	if (catalog_value_get(request, "items") != NULL && catalog_value_get_bool(request, "exact")) {
+	if (catalog_value_get(request, "items") != NULL &&
+	    catalog_value_get_bool(request, "exact")) {
 		(void)snprintf(run, sizeof run, "p%ld", /* it fits */
 			       (long)(trail->origin.is_local ? trail->origin.pid : getpid()));
 		return node_publication_describe(request, "derived", "", run);

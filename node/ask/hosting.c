@@ -53,7 +53,8 @@ int node_hosting_submit(struct node_client *client, const char *member, struct c
 		if (!has_more && source != NULL)
 			catalog_map_value(&request, "source", catalog_value_clone(source));
 		if (!has_more && publication != NULL)
-			catalog_map_value(&request, "publication", catalog_value_clone(publication));
+			catalog_map_value(&request, "publication",
+					  catalog_value_clone(publication));
 		r = node_client_call(client, request, has_more ? &answer : ret_answer, ret_error);
 		catalog_value_free(answer);
 		if (r != 0 || !has_more)

@@ -169,8 +169,9 @@ static int mark_undone(struct catalog_txn *txn, uint32_t log, struct catalog_val
 	uint64_t end = catalog_value_get_count(*undo, "undoes");
 	int r = 0;
 
-	for (size_t depth = 0; r == 0 && end > 0 && end <= catalog_value_get_count(*undo, "first") &&
-			       depth < CATALOG_LOG_BATCH_ENTRIES_MAX;
+	for (size_t depth = 0;
+	     r == 0 && end > 0 && end <= catalog_value_get_count(*undo, "first") &&
+	     depth < CATALOG_LOG_BATCH_ENTRIES_MAX;
 	     depth++) {
 		struct catalog_value *undone;
 

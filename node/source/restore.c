@@ -205,13 +205,13 @@ int node_restore_record(struct node_source_step *step, const struct catalog_valu
 	if (r == 0 && (is_private(&r, &step->state) || decision->verdict == NODE_SOURCE_HELD)) {
 		decision->verdict = NODE_SOURCE_INVALID;
 		catalog_map_drop(&decision->held);
-		decision->merged.problem = (struct catalog_problem){
-			.found = "a private, erased or duplicate dataset",
-			.expected = "a dataset that may be restored"};
+		decision->merged.problem =
+			(struct catalog_problem){.found = "a private, erased or duplicate dataset",
+						 .expected = "a dataset that may be restored"};
 	} else if (r == 0 && catalog_value_count(paths) > 0) {
 		if (decision->merged.listing == NULL)
-			decision->merged.listing = catalog_map_check(
-				&r, catalog_value_take(item, "listing"));
+			decision->merged.listing =
+				catalog_map_check(&r, catalog_value_take(item, "listing"));
 		catalog_value_free(decision->merged.reset);
 		decision->merged.reset = paths;
 		paths = NULL;

@@ -202,6 +202,37 @@ def release(world: Institution) -> Actions:
         yield run(world, source)
 
 
+def undo_update(world: Institution, source: Source) -> Actions:
+    """Undo an update, undo that, and undo it again. The source's next run must not repeat the update."""
+    def perform() -> None:
+        page = world.open(source, "/history")
+        action = page.all("li.event")[0].all("form")[0].attrs["action"]
+        actions[:] = actions or [action]  # the repetition undoes the same publication
+        world.approve(page.form(actions[0]).submit())
+
+    changed, missing, private = (world.add_row(source) for _ in range(3))
+    for row in (changed, missing, private):
+        row.anchor, row.cells["cited"] = "title", "yes"
+    yield run(world, source)
+    old, added = changed.cells["description"], world.add_row(source)
+    added.cells["cited"], changed.cells["description"] = "yes", world.invent("description")
+    missing.is_present, private.visibility = False, "no"
+    yield run(world, source)
+    for is_undone in (True, False, True):
+        actions: list[str] = []
+        changed.edits = {"description": old} if is_undone else {}
+        missing.is_live, added.is_live, added.hold = is_undone, not is_undone, "withdrawn" * is_undone
+        yield Action("undo" if is_undone else "undo the undo", [changed, missing, added], perform)
+    missing.is_present = True
+    yield run(world, source)
+
+
+def undo(world: Institution) -> Actions:
+    """Once for the node's member, and once for the member that signs in its browser."""
+    for source in (world.take_turn(world.sheets[:2]), world.sheets[3]):
+        yield from undo_update(world, source)
+
+
 def kill_during_upload(world: Institution) -> Actions:
     """However much of the draft was signed, the next run must give the same result."""
     site, source = world.site, world.random.choice(world.sheets[:2])
@@ -252,6 +283,7 @@ STEPS: dict[Callable[[Institution], Actions], int] = {
     withdraw: 1,
     untick: 1,
     release: 1,
+    undo: 1,
     kill_during_upload: 1,
     kill_during_harvest: 1,
     restore: 1,

@@ -136,7 +136,7 @@ static void close_subject(struct subject *subject)
 /* --- versions --------------------------------------------------------------------------- */
 
 static int add_version(struct editor_request *request, struct node_view *list,
-		       const struct catalog_value *version, bool is_restorable)
+		       const struct catalog_value *version, bool is_older)
 {
 	uint64_t entry = catalog_value_get_count(version, "entry");
 	struct node_view *view = node_view_map(list, NULL);
@@ -144,32 +144,8 @@ static int add_version(struct editor_request *request, struct node_view *list,
 	node_view_time(view, "date", NODE_VIEW_MOMENT, catalog_value_get_text(version, "time"));
 	node_view_copy(view, version, "state reason title");
 	node_view_print(view, "version", "%" PRIu64, entry);
-	node_view_flag(view, "restorable", is_restorable && is_listed(version));
-	return editor_publications_add_version(request, view, entry);
-}
-
-/* The history does not distinguish an erasure from a withdrawal. */
-static int add_erased(struct editor_request *request, const struct subject *subject)
-{
-	struct catalog_value *item = catalog_map_of("id", catalog_value_new_string(subject->id));
-	struct catalog_value *message = catalog_map_of("op", catalog_value_new_string("compare"));
-	struct catalog_value *items = catalog_value_new_list(), *answer = NULL;
-	const struct catalog_value *result;
-	int r = 0;
-
-	catalog_map_bool(&item, "exact", true);
-	catalog_map_push(&r, items, item);
-	catalog_map_put(&r, message, "items", items);
-	if (r != 0) {
-		catalog_value_free(message);
-		return r;
-	}
-	r = editor_listings_call(subject->listings, message, &answer, &request->error);
-	result = catalog_value_first(catalog_value_get(answer, "results"));
-	node_view_flag(request->view, "erased",
-		       strcmp(catalog_value_get_text(result, "state"), "erased") == 0);
-	catalog_value_free(answer);
-	return r;
+	node_view_flag(view, "restorable", is_older && is_listed(version));
+	return editor_publications_add_version(request, view, entry, !is_older);
 }
 
 int editor_form_history_show(struct editor_request *request)
@@ -181,8 +157,6 @@ int editor_form_history_show(struct editor_request *request)
 	for (size_t i = 0; r == 0 && i < catalog_value_count(subject.versions); i++)
 		r = add_version(request, list, catalog_value_at(subject.versions, i, NULL), i > 0);
 	node_view_flag(request->view, "older", catalog_value_get_bool(subject.history, "older"));
-	if (r == 0 && subject.entry == EDITOR_ENTRY_NONE)
-		r = add_erased(request, &subject);
 	if (r == 0)
 		r = editor_form_origin_add(request, subject.id, NULL);
 	if (r == 0)

@@ -91,14 +91,14 @@ static void add_author(struct node_view *view, const struct catalog_value *publi
 }
 
 static void add_values(struct editor_request *request, struct node_view *view,
-		       const struct catalog_value *change, enum editor_changes_detail detail)
+		       const struct catalog_value *change)
 {
 	const struct catalog_value *before = catalog_value_get(change, "before");
 
 	node_view_flag(view, "is_pruned", has_state(change, "changed") && before == NULL);
 	if (has_state(change, "changed") && before != NULL)
 		editor_changes_add(&request->page, view, before, catalog_value_get(change, "after"),
-				   detail);
+				   EDITOR_CHANGES_BRIEF);
 }
 
 static void add_publication(struct editor_request *request, struct node_view *view,
@@ -115,8 +115,9 @@ static void add_publication(struct editor_request *request, struct node_view *vi
 	node_view_text(view, "name", erases ? "" : name_of(request, publication));
 	node_view_flag(view, "erases", erases);
 	node_view_flag(view, "may_undo",
-		       !erases && (count_of(publication, "lost") == 0 ||
-				   catalog_value_count(catalog_value_get(publication, "counts")) > 1));
+		       !erases &&
+			       (count_of(publication, "lost") == 0 ||
+				catalog_value_count(catalog_value_get(publication, "counts")) > 1));
 	if (catalog_value_get(publication, "next") != NULL && !erases)
 		node_view_print(view, "next", "%" PRIu64,
 				catalog_value_get_count(publication, "next"));
@@ -124,11 +125,12 @@ static void add_publication(struct editor_request *request, struct node_view *vi
 		node_view_count(counts, states[i], (int64_t)count_of(publication, states[i]));
 	for (size_t i = 0; !erases && i < catalog_value_count(changes); i++) {
 		const struct catalog_value *change = catalog_value_at(changes, i, NULL);
-		struct node_view *row = has_state(change, "lost") ? NULL : node_view_map(list, NULL);
+		struct node_view *row =
+			has_state(change, "lost") ? NULL : node_view_map(list, NULL);
 
 		node_view_copy(row, change, "id state");
 		node_view_text(row, "title", title_of(request, change));
-		add_values(request, row, change, EDITOR_CHANGES_BRIEF);
+		add_values(request, row, change);
 	}
 }
 
@@ -197,15 +199,18 @@ int editor_publications_show(struct editor_request *request)
 }
 
 int editor_publications_add_version(struct editor_request *request, struct node_view *view,
-				    uint64_t entry)
+				    uint64_t entry, bool is_newest)
 {
 	struct catalog_value *publication = NULL;
 	int r = ask(request, (struct query){.before = entry + 1, .from = entry, .limit = 1},
 		    &publication);
+	const struct catalog_value *change =
+		catalog_value_first(catalog_value_get(publication, "changes"));
 
 	add_author(view, publication);
-	add_values(request, view, catalog_value_first(catalog_value_get(publication, "changes")),
-		   EDITOR_CHANGES_BRIEF);
+	add_values(request, view, change);
+	if (is_newest)
+		node_view_flag(request->view, "erased", has_state(change, "erase"));
 	catalog_value_free(publication);
 	return r;
 }
@@ -262,17 +267,17 @@ int editor_publications_undo(struct editor_request *request)
 	const char *name = name_of(request, publication);
 
 	(void)snprintf(title, sizeof title, "%s%s%s", /* the draft cuts it anyway */
-		       editor_request_words(request, NODE_WORDS("Undo")), name[0] != '\0' ? ": " : "",
-		       strlen(name) < sizeof title / 2 ? name : "…");
+		       editor_request_words(request, NODE_WORDS("Undo")),
+		       name[0] != '\0' ? ": " : "", strlen(name) < sizeof title / 2 ? name : "…");
 	catalog_map_count(&options, "undoes", end);
 	if (r == 0 && count_of(publication, "erase") > 0)
 		r = node_error_set(&request->error, -EPERM, "an erasure cannot be undone");
 	if (r == 0)
-		r = options == NULL ? -ENOMEM
-				    : editor_drafts_create(request->editor->drafts,
-							   EDITOR_DRAFT_RESTORE, title,
-							   request->user.name, options, draft,
-							   &request->error);
+		r = options == NULL
+			    ? -ENOMEM
+			    : editor_drafts_create(request->editor->drafts, EDITOR_DRAFT_RESTORE,
+						   title, request->user.name, options, draft,
+						   &request->error);
 	catalog_value_free(options);
 	catalog_value_free(publication);
 	if (r != 0)

@@ -10,8 +10,9 @@ int editor_publications_list(struct editor_request *request);
 int editor_publications_show(struct editor_request *request);
 int editor_publications_undo(struct editor_request *request);
 
-/* Add the author and the changes of the version at an entry.  Returns as editor_request_ask(). */
+/* Add the author and the changes of the version at an entry; for the newest, also add "erased" to
+ * the page.  Returns as editor_request_ask(). */
 int editor_publications_add_version(struct editor_request *request, struct node_view *view,
-				    uint64_t entry);
+				    uint64_t entry, bool is_newest);
 
 #endif
