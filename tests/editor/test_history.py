@@ -89,6 +89,29 @@ def test_decisions(site: Site, browser: Browser) -> None:
     assert text(site, "2") == "Counts of Boreholes."
 
 
+def test_changed_since(site: Site, browser: Browser) -> None:
+    """A new dataset that has changed since is withdrawn only on request."""
+    site.publish([listing("f"), listing("g")])
+    site.publish([listing("g", version="2")])
+    review = press(press(undo(browser, 1), "in", "superseded", "g"), "out", "superseded", "g")
+    publish(review)
+    assert "f" not in listings(site) and "g" in listings(site)
+    review = press(undo(browser, 2), "in", "superseded", "g")
+    publish(review, {"number": "1"} if "number" in review.form("/publish").fields else None)
+    assert "g" not in listings(site)
+
+
+def test_two_people(site: Site, browser: Browser) -> None:
+    site.publish([listing("d", version="8")])
+    site.stop_editor()
+    site.start_editor("--two-people", "yes")
+    review = undo(site.sign_in("first"))
+    assert not any(form.action.endswith("/publish") for form in review.forms)
+    review.form("/submit").submit()
+    publish(site.sign_in("second").get(review.path))
+    assert "version" not in listings(site)["d"]
+
+
 def restore(browser: Browser, key: str) -> Page:
     return browser.get("/listing/history", {"id": key}).forms[-1].submit(button="Restore this version")
 
@@ -98,10 +121,11 @@ def test_limits(site: Site, browser: Browser) -> None:
     run(site, row(0), row(1, "Lists"), row(2, shown="no"), options=("--take-source", "1"))
     assert "2" not in listings(site) and "north" not in json.dumps(listings(site)), listings(site)
     review = undo(browser)
+    assert "A value is not restored" in review.text and "This dataset is private" in review.text, review.text
     publish(review)
     assert text(site, "1") == "Counts of Clinics."
     assert "2" not in listings(site) and "north" not in json.dumps(listings(site))
-    assert "1 rejected" in restore(browser, "2").text
+    assert "This dataset is private" in restore(browser, "2").text
     assert "nothing to publish" in restore(browser, "1").text, "the first version differs only in the omitted column"
 
 
@@ -122,7 +146,7 @@ def test_erasure(site: Site, browser: Browser) -> None:
     end = page.all("li.event")[0].all("h3")[0].attrs["id"].partition("-")[2]
     assert browser.post(f"/history/undo?before={end}", page.form("Undo").fields).status == 403
     review = undo(browser, 2)
-    assert "1 rejected" in review.text, review.text
+    assert "The earlier version is no longer stored" in review.text, review.text
     publish(review)
     assert listings(site)["b"]["version"] == "1" and "contact" not in listings(site)["b"] and "c" not in listings(site)
 
@@ -189,6 +213,7 @@ if __name__ == "__main__":
     with Site() as shared:
         steward = shared.sign_in("steward")
         assert not events(steward)
-        for test in (test_undo, test_decisions, test_limits, test_erasure, test_automatic, test_pages, test_restore):
+        for test in (test_undo, test_decisions, test_limits, test_erasure, test_automatic, test_changed_since,
+                     test_pages, test_restore, test_two_people):
             print(test.__name__, flush=True)
             test(shared, steward)

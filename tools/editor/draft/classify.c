@@ -114,6 +114,11 @@ static void decide(struct editor_item *item, const struct editor_compared *compa
 		break;
 	case EDITOR_ACTION_WITHDRAW:
 	case EDITOR_ACTION_ERASE:
+		if (compared->is_held || (item->flags & EDITOR_ITEM_UNTICKED) != 0) {
+			item->outcome = EDITOR_OUTCOME_LEFT_OUT;
+			item->kind = "held";
+			break;
+		}
 		if (compared->is_listed ||
 		    (erases && compared->entry != EDITOR_ENTRY_NONE && !compared->is_erased)) {
 			item->outcome = is_conflict(item, compared) ? EDITOR_OUTCOME_CONFLICT
@@ -181,7 +186,7 @@ static int set_merged(struct classifier *classifier, struct editor_item *item,
 		item->flags &= ~(unsigned)EDITOR_ITEM_UNTICKED;
 	if (compared->listing != NULL && compared->problem == NULL) {
 		r = catalog_value_encode(compared->listing, &classifier->merged);
-		if (has_source || compared->conflicts != NULL)
+		if (has_source || compared->conflicts != NULL || compared->reset != NULL)
 			item->record = item->listing;
 		item->listing = catalog_buffer_span(&classifier->merged);
 	}
