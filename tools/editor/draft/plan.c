@@ -303,7 +303,9 @@ bool editor_item_has_older(const struct editor_item *item)
 
 bool editor_item_is_optional(const struct editor_item *item)
 {
-	return (item->action == EDITOR_ACTION_RECORD || item->action == EDITOR_ACTION_PUT) &&
+	return (item->action == EDITOR_ACTION_RECORD || item->action == EDITOR_ACTION_PUT ||
+		(item->action == EDITOR_ACTION_WITHDRAW && item->hold != NULL &&
+		 strcmp(item->hold, "changed") == 0)) &&
 	       item->outcome != EDITOR_OUTCOME_REJECTED && item->outcome != EDITOR_OUTCOME_CONFLICT;
 }
 
