@@ -89,6 +89,7 @@
  *               an edited id), with [like: the matching id].  release confirms them.  Without a
  *               source, the item is rejected instead, with the problem's path "id".  A review still
  *               has the outcome "held".  With exact, publish-put signs reviewed listings unjudged.
+ *               "no_terms" is a new row that lacks a property of the layout's `lost`.
  * row           gains [waiting: reason] and [like] if it still waits after a review.  reset
  * confirms these paths of the record that waits, and release confirms its hold. compare Results
  * gain [reset: [path]]: edits that go because their column is now omitted. publish-end   adds

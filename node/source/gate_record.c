@@ -12,6 +12,7 @@
 #include "node/source/erased.h"
 #include "node/source/gate.h"
 #include "node/source/index.h"
+#include "node/source/layout.h"
 
 #define CONFIRMED_BYTES_MAX 4096 /* of the paths that are stored for one record */
 
@@ -50,6 +51,51 @@ void node_gate_record_configure(struct node_source *source, const struct catalog
 static const struct catalog_value *record_of(const struct node_source_step *step)
 {
 	return catalog_value_get(step->item, "listing");
+}
+
+/* --- lost columns ----------------------------------------------------------------------------- */
+
+/* The next property of the layout's `lost` that no column or default gives to the record; NULL
+ * after the last.  *cursor starts at 0. */
+static const char *next_lost(const struct node_source_step *step, size_t *cursor)
+{
+	const struct catalog_value *layout = catalog_value_get(step->source->settings, "layout");
+	const struct catalog_value *lost = catalog_value_get(layout, "lost");
+	const struct catalog_value *defaults =
+		catalog_value_get(step->source->settings, "defaults");
+
+	while (*cursor < catalog_value_count(lost)) {
+		const char *key = catalog_value_text(catalog_value_at(lost, (*cursor)++, NULL));
+		/* Default rights do not apply to a record that has a licence. */
+		bool has_default = catalog_value_get(defaults, key) != NULL &&
+				   (strcmp(key, "rights") != 0 ||
+				    catalog_value_get(record_of(step), "license") == NULL);
+
+		if (!has_default && !node_layout_gives(layout, key) &&
+		    catalog_value_get(record_of(step), key) == NULL)
+			return key;
+	}
+	return NULL;
+}
+
+/* A copy of the record with the listing's values of lost columns; NULL if there are none. */
+static struct catalog_value *keep_lost(int *error, const struct node_source_step *step,
+				       const struct catalog_value *listing)
+{
+	struct catalog_value *record = NULL;
+	const char *key;
+
+	if (catalog_value_get_bool(step->item, "release")) /* it may be another dataset */
+		return NULL;
+	for (size_t cursor = 0; *error == 0 && (key = next_lost(step, &cursor)) != NULL;) {
+		const struct catalog_value *value = catalog_value_get(listing, key);
+
+		if (value != NULL && record == NULL)
+			record = catalog_map_check(error, catalog_value_clone(record_of(step)));
+		if (value != NULL)
+			catalog_map_put(error, record, key, catalog_value_clone(value));
+	}
+	return record;
 }
 
 /* --- matching records ------------------------------------------------------------------------- */
@@ -164,13 +210,13 @@ static int find_match(struct search *search, const struct node_base_keys *own)
 	return r == -E2BIG ? 0 : r; /* the caller rejects it */
 }
 
-/* Whether a different dataset would inherit the edits of this id. */
+/* Whether a different dataset would inherit the edits or lost terms of this id. */
 static bool is_replaced(const struct node_source_step *step, const struct node_base_keys *keys)
 {
 	struct node_index_likeness likeness;
 	struct node_base old;
 
-	if (!step->decision->merged.has_edits || node_base_decode(step->base, &old) != 0)
+	if (node_base_decode(step->base, &old) != 0)
 		return false;
 	likeness = node_index_compare(keys, &old.keys);
 	return likeness.same == 0 && likeness.different >= 2;
@@ -214,9 +260,10 @@ static int check_holds(struct node_source_step *step)
 	bool has_source = step->source->settings != NULL;
 	struct search search = {.step = step, .like = step->id};
 	struct node_base base = {0};
+	bool lacks_terms = next_lost(step, &(size_t){0}) != NULL;
 	int r = 0;
 
-	if (step->state.is_listed && !decision->merged.has_edits)
+	if (step->state.is_listed && !decision->merged.has_edits && !lacks_terms)
 		return 0;
 	if (has_source)
 		r = node_base_decode(catalog_buffer_span(&decision->merged.base), &base);
@@ -228,10 +275,17 @@ static int check_holds(struct node_source_step *step)
 	if (r == 0 && !step->state.is_listed && search.match == NO_MATCH && has_source &&
 	    matches_row(&base.keys, &step->state.row))
 		r = match_forgotten(&search);
-	if (r != 0 || (search.match == NO_MATCH && !is_replaced(step, &base.keys)))
+	if (r != 0)
 		return r;
-	step->waits.reason = search.match != NO_MATCH ? matches[search.match].reason : "replaced";
-	step->waits.like = search.like;
+	if (search.match != NO_MATCH)
+		step->waits.reason = matches[search.match].reason;
+	else if (decision->merged.has_edits && is_replaced(step, &base.keys))
+		step->waits.reason = "replaced";
+	else if (lacks_terms && (!step->state.is_listed || is_replaced(step, &base.keys)))
+		step->waits.reason = "no_terms";
+	else
+		return 0;
+	step->waits.like = strcmp(step->waits.reason, "no_terms") != 0 ? search.like : "";
 	node_merge_close(&decision->merged);
 	decision->verdict =
 		has_source || step->source->is_review ? NODE_SOURCE_HELD : NODE_SOURCE_INVALID;
@@ -375,6 +429,7 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 		choices != NULL
 			? catalog_map_check(&r, node_gate_changes(choices, source->settings))
 			: NULL;
+	struct catalog_value *kept = keep_lost(&r, step, listing);
 	const struct node_gate gate = {
 		.only_reports = !has_source && !restores &&
 				!node_source_is_named(
@@ -390,7 +445,7 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 		.erased = &erased,
 		.memory = source->memory};
 	const struct node_merge_input input = {.source = &source->hashing,
-					       .record = record_of(step),
+					       .record = kept != NULL ? kept : record_of(step),
 					       .listing = listing,
 					       .base = has_source ? step->base
 								  : (struct catalog_span){0},
@@ -405,6 +460,7 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 	    (has_source || erased.hashes.len > 0 || node_gate_terms_differ(listing, input.record)))
 		r = node_merge_record(&input, merged);
 	catalog_buffer_close(&erased.hashes);
+	catalog_value_free(kept);
 	catalog_value_free(missed);
 	catalog_value_free(choices);
 	if (!has_source) {

@@ -193,6 +193,27 @@ def test_empty_columns(site: Site, amina: Browser) -> None:
     assert not upload(amina, "a.csv", table).path.endswith("/columns")
 
 
+def test_lost_terms(site: Site, amina: Browser) -> None:
+    publish(review(upload(amina, "a.csv", b"ID,Title,Description,Access,Licence\n1,Wells,Deep,Restricted,CC BY 4.0\n")))
+    before = listings(site)["1"]
+    table = b"ID,Title,Description,Zzz\n1,Wells,Deeper,gossip\n2,Staff,Names,gossip\n"
+    page = settle(amina.get("/upload?source=a").submit("Upload", files={"file": ("a.csv", table)}))
+    assert value(page, "use-3") == "accessRights" and value(page, "without") == "licence", page
+    publish(review(page, {"use-3": "omit"}))
+    kept = {"1": {**before, "description": {"und": "Deeper"}}}
+    assert listings(site) == kept, listings(site)
+    assert [row["waiting"] for row in call(site, "source-rows", name="a", waiting=True)["rows"]] == ["no_terms"]
+
+    (site.work / "a.csv").write_bytes(table)
+    site.fedcat("source", "set", "a", "--default", "license=" + before["license"])
+    site.fedcat("publish", site.work / "a.csv", "--source", "a")
+    assert sorted(listings(site)) == ["1"]
+    table = table.replace(b"\n", b",Restricted\n").replace(b"Zzz,Restricted", b"Zzz,Access rights")
+    publish(review(upload(amina, "a.csv", table), {"use-4": "accessRights"}))
+    assert [(one["accessRights"], one["license"]) for one in listings(site).values()] == [
+        (before["accessRights"], before["license"])] * 2
+
+
 def test_categories(site: Site, amina: Browser) -> None:
     table = b"ID,Title,Classification\n1,Parks,Open\n2,Pay,Confidential\n3,Keys,Official\n4,Moles,Eyes only\n"
     publish(review(upload(amina, "a.csv", table)))
@@ -291,7 +312,7 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
 
 if __name__ == "__main__":
     for test in (test_same_template, test_few_known_rows, test_changing_file, test_adoption, test_known_headings,
-                 test_routine_update, test_empty_columns,
+                 test_routine_update, test_empty_columns, test_lost_terms,
                  test_renamed_columns, test_categories, test_earlier_layout, test_held_copies,
                  test_number_of_missing_row, test_copy_of_deleted_row, test_first_choices, test_sheets_and_open_drafts):
         print(test.__name__, flush=True)
