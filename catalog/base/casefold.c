@@ -25,7 +25,6 @@ static uint32_t lower_of(uint32_t character)
 	switch (character) {
 	case 0x66b: return '.';  /* Arabic decimal separator */
 	case 0x66c: return ',';  /* Arabic thousands separator */
-	case 0xa0:               /* a no-break space */
 	case 0x3000: return ' '; /* a space as wide as a character */
 	default: return (uint32_t)u_tolower((UChar32)character);
 	}
@@ -68,6 +67,16 @@ static size_t take(const char *text, size_t len, size_t *at, char ret_bytes[4])
 	return taken < 0 ? 0 : catalog_utf8_write(lower_of(character), ret_bytes);
 }
 
+/* The bytes of white space, including no-break spaces, at the start of text. */
+static size_t count_spaces(const char *text)
+{
+	size_t len = strspn(text, " \t\r\n");
+
+	while (strncmp(text + len, "\xc2\xa0", 2) == 0)
+		len += 2 + strspn(text + len + 2, " \t\r\n");
+	return len;
+}
+
 const char *catalog_casefold_find(const char *text, const char *lower, size_t *ret_len)
 {
 	size_t len = strlen(text);
@@ -81,7 +90,7 @@ const char *catalog_casefold_find(const char *text, const char *lower, size_t *r
 		    (text[at] | 0x20) != (*rest | 0x20))
 			continue; /* the common case: another ASCII character, without an accent */
 		while (*rest != '\0' && at < len) {
-			size_t spaces = *rest == ' ' ? strspn(text + at, " \t\r\n") : 0;
+			size_t spaces = *rest == ' ' ? count_spaces(text + at) : 0;
 
 			at += spaces;
 			if (spaces > 0)

@@ -121,8 +121,8 @@ def test_sources(site: Site, user: Browser) -> None:
 def test_a_value_that_the_log_lacks(site: Site, user: Browser) -> None:
     tag = next(iter(stored(site, "health-1")["description"]))
     run_source(site, "Ask amina@example.org")
-    review = edit(user, "health-1").submit(REVIEW, {f"/description/{tag}": "Mine"})
-    publish(review, {"erase_older": "yes"})
+    found = user.get("/personal-data").submit("Search", {"text": "Ask amina@example.org"})
+    publish(found.submit(REVIEW, {"replacement": "Mine"}))
     page = edit(user, "health-1").submit("source:/description")
     assert "next update of the source" in page.text and b"amina@" not in page.body, page
     page = page.submit("Keep my value")

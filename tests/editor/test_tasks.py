@@ -34,7 +34,7 @@ def drafts(site: Site) -> set[str]:
 def test_personal_data(site: Site, user: Browser) -> None:
     rows = "1,Wells,Ask ZOË  Quill first\n2,Pumps,Hand\n"
     run(site, "water", rows)
-    site.publish([dataset("old", description="By Zoë Quill"), dataset("gone", description="Zoë Quill's"),
+    site.publish([dataset("old", description="By Zoë\u00a0Quill"), dataset("gone", description="Zoë Quill's"),
                   dataset("deep", **{"Keeper": "Zoe\u0308 Quill", "Zoë Quill's note": "x"}), dataset("namesake",
                   description="Zoë Quill, the poet"),
                   dataset("file", distribution=[{"title": "Zoë Quill", "downloadURL": "https://example.org/a.csv"}])])
@@ -111,7 +111,8 @@ def test_automatic_saving(site: Site, user: Browser) -> None:
     def save(page: Page, values: dict[str, str]) -> Page:
         """Do what the page's script does, and return the page with the form's new action and revision."""
         form = page.form(SAVE)
-        saved = json.loads(user.post(form.element.attrs["action"], {**form.fields, **values, "action": "autosave"}).body)
+        fields = {**form.fields, **values, "action": "autosave"}
+        saved = json.loads(user.post(form.element.attrs["action"], fields).body)
         form.element.attrs["action"] = f"/drafts/{saved['draft']}/form"
         next(e for e in page.all("input") if e.attrs.get("name") == "autosaved").attrs["value"] = str(saved["revision"])
         return page

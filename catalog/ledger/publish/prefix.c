@@ -12,8 +12,10 @@ const char *catalog_prefix_apply(const char *prefix, const char *id,
 
 	if (prefix[0] == '\0')
 		return id;
-	if (id[0] == CATALOG_PREFIX_NONE && catalog_id_check(id + 1) == 0)
-		return memcpy(room, id + 1, strlen(id));
+	if (id[0] == CATALOG_PREFIX_NONE && catalog_id_check(id + 1) == 0) {
+		memcpy(room, id + 1, strlen(id + 1) + 1);
+		return room;
+	}
 	(void)snprintf(text, sizeof text, "%s%s", prefix, id); /* both fit */
 	r = catalog_id_make(text, room);
 	assert(r == 0); /* it is not empty */

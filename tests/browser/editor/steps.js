@@ -353,8 +353,8 @@ const displaySteps = {
 	async "terms are set on the selected listings"({ site, approver, see }) {
 		await menu(approver, "/listings");
 		await approver.press("[name=id][value=maize]");
-		await approver.select("#property", "policy");
-		await approver.follow("button[value=selected]");
+		await approver.follow(".dataset-actions button:not([name])");
+		await approver.follow("button[name=property][value=policy]");
 		await see(approver, "bulk", "[name='/policy/purposes/research']");
 		await approver.press("[name='/policy/purposes/research']");
 		await approver.select("[name='/policy/permitted/add']", "KE");

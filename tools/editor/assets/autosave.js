@@ -1,5 +1,6 @@
 /* Saves the form of a dataset as a draft while the user types, and before a link is followed. */
-document.querySelectorAll("form[data-autosave]").forEach((/** @type {HTMLFormElement} */ form) => {
+document.querySelectorAll("form[data-autosave]").forEach((element) => {
+	const form = /** @type {HTMLFormElement} */ (element);
 	const PAUSE_MS = 3000;
 	let timer = 0;
 	let edits = 0;
@@ -9,8 +10,8 @@ document.querySelectorAll("form[data-autosave]").forEach((/** @type {HTMLFormEle
 
 	/** @param {string} state "saved", "failed" or "" */
 	const show = (state) =>
-		form.querySelectorAll("[data-state]").forEach((/** @type {HTMLElement} */ note) => {
-			note.hidden = note.dataset.state !== state;
+		form.querySelectorAll("[data-state]").forEach((note) => {
+			note.toggleAttribute("hidden", note.getAttribute("data-state") !== state);
 		});
 
 	async function send() {
@@ -21,13 +22,13 @@ document.querySelectorAll("form[data-autosave]").forEach((/** @type {HTMLFormEle
 		isBusy = true;
 		try {
 			/* A field called "action" hides the property of that name. */
-			const reply = await fetch(form.getAttribute("action"), { method: "POST", body, redirect: "error" });
+			const reply = await fetch(form.getAttribute("action") ?? "", { method: "POST", body, redirect: "error" });
 			const { draft, revision } = await reply.json();
 			if (draft) {
-				const url = new URL(form.dataset.url, location.href);
+				const url = new URL(form.dataset.url ?? "", location.href);
 				url.pathname += `${draft}/form`;
 				form.setAttribute("action", url.href);
-				form.elements["autosaved"].value = revision;
+				form.querySelector("[name=autosaved]")?.setAttribute("value", revision);
 				history.replaceState(null, "", url);
 			}
 			savedEdits = sent;
