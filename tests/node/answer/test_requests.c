@@ -35,6 +35,7 @@ static const struct {
 	{"yyyymmkk", "status members member show harvests dead-links prove council export "
 		     "follow erasures rotation revoked usage "},
 	{"yyyymmmm", "compare origin overview version source-list source-rows source-addresses "},
+	{"yyyymmmm", "publication "},
 	{"yyyymmnn", "history "},
 	{"yyyyy-yy", "hosted-state "},
 	{"yyyyyyyy", "hosted config "},
