@@ -11,7 +11,6 @@ from collections.abc import Callable, Iterator
 from institution import CORE, LOOPBACK, MAPPING, Institution
 from model import OPEN, OWN, Row, Source, check_reported
 from translator import Translator
-from uploading import settle
 
 
 @dataclasses.dataclass
@@ -187,10 +186,11 @@ def untick(world: Institution) -> Actions:
     source = world.random.choice([source for source in world.sheets if "editor" in source.programs])
     row = world.add_row(source)
     row.hold, row.cells["cited"] = "unticked", "yes"
-    page = world.upload(source).click("New")
-    [box] = [name for name in page.form("Save choices").fields if name.startswith("publish:")]
-    row.id = box.partition(":")[2]
-    world.approve(settle(page.submit("Save choices", {box: None})))
+    page = world.upload(source)
+    page = page.browser.get(page.path, {"show": "new"})
+    [choice] = [one.attrs["value"] for one in page.form("/rows").buttons if one.attrs["value"].startswith("out new")]
+    row.id = choice.split()[-1]
+    world.approve(world.choose(page, choice))
     yield run(world, source)
 
 
