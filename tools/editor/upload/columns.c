@@ -275,7 +275,8 @@ static void add_columns(struct node_page *page, const struct catalog_value *desc
 	}
 	place_columns(&table);
 	add_rows(&table);
-	node_view_count(page->view, "doubts", table.is_update ? (int64_t)count_doubts(description) : 0);
+	node_view_count(page->view, "doubts",
+			table.is_update ? (int64_t)count_doubts(description) : 0);
 	if (table.counts == NULL)
 		node_view_fail(page->view);
 	catalog_value_free(table.counts);

@@ -163,8 +163,9 @@ static const char *find_replacement(const struct editor_pass *pass,
 		const char *key = catalog_value_get_text(column, "key");
 		const char *guess = catalog_value_get_text(
 			editor_description_column(origin->first, key), "target");
-		bool is_unknown = guess[0] == '\0' || strcmp(guess, "extra") == 0 ||
-				  (strcmp(guess, "omit") == 0 && strcmp(property, "identifier") == 0);
+		bool is_unknown =
+			guess[0] == '\0' || strcmp(guess, "extra") == 0 ||
+			(strcmp(guess, "omit") == 0 && strcmp(property, "identifier") == 0);
 
 		if (node_layout_target(pass->layout, key) != NULL ||
 		    catalog_value_get_bool(column, "internal"))
