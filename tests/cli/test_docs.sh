@@ -76,6 +76,10 @@ typed hd/nbs 'fedcat prove nbs/rice-yield-2024 --output rice.tlog-proof' nbs/ nb
 typed hd/nbs 'fedcat verify rice.tlog-proof --charter hd/charter'
 says out 'newest version'
 
+# usage.md
+typed hd/nbs 'fedcat usage'
+says out counted
+
 # editor.md
 typed hd/nbs 'fedcat quality'
 says out 'Rice yield'

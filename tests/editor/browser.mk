@@ -15,6 +15,7 @@ BROWSER_TESTS += tests/browser/test_journey.sh
 BROWSER_TESTS += tests/browser/test_moving.sh
 BROWSER_TESTS += tests/browser/test_onboarding.sh
 BROWSER_TESTS += tests/browser/test_signing.sh
+BROWSER_TESTS += tests/browser/test_usage.sh
 DEFAULT_TESTS += %D%/test_tenant_inbox.py
 DEFAULT_TESTS += %D%/test_enrolment.py
 SLOW_TESTS += %D%/test_applicant_drafts.py

@@ -34,7 +34,7 @@ class InboxSite(Site):
                                "X-Forwarded-For": client or f"2001:db8:{next(self.numbers):x}::1"})
 
     def requests(self) -> list[pathlib.Path]:
-        return sorted((self.dir / "editor" / "inbox").glob("*"))
+        return sorted(path for path in (self.dir / "editor" / "inbox").glob("*") if path.suffix != ".count")
 
 
 def send_request(browser: Browser, listing: str, **changes: str) -> Page:

@@ -2,6 +2,7 @@
 """The editor's email: its recipients and text, and delivery to a real SMTP server that sometimes fails."""
 from __future__ import annotations
 
+import datetime
 import functools
 import http.server
 import json
@@ -281,6 +282,55 @@ def test_tls() -> None:
     plain.take("plain@example.org")
 
 
+def test_monthly() -> None:
+    """The editor reports the last month that ended at least a day ago."""
+    yesterday = datetime.datetime.now(datetime.timezone.utc) - datetime.timedelta(1)
+    last_day = yesterday.replace(day=1) - datetime.timedelta(1)
+    records = [site.dir / "editor/mailed-month", site.dir / "editor/hosted/ngo/mailed-month"]
+
+    def restart(record: pathlib.Path, month: str) -> None:
+        site.stop_editor()
+        record.write_text(month)
+        site.restart()
+        wait_for(lambda: record.read_text() == f"{last_day:%Y-%m}", "the monthly check")
+
+    for file in site.dir.glob("editor/**/inbox/*.json"):
+        file.unlink()
+    restart(records[0], "2001-01")  # there is nothing to report
+    check_nothing_else()
+    send_request(site.requester(), "rice", email="monthly@example.org")
+    for address in "monthly@example.org", ANN:
+        server.take(address)
+    [file] = site.requests()
+    file.write_text(json.dumps({**json.loads(file.read_text()), "created": int(last_day.timestamp())}))
+    late = {"title": {"en": "Late"}, "frequency": "monthly", "modified": "2020-01-01"}
+    site.publish([{"id": "late", "listing": late}])
+    dan = site.sign_in("dan", "editor")
+    dan.get("/account").submit("email settings", {"email": "dan@example.org"}, headers={"Accept-Language": "fr"})
+    restart(records[0], "2001-01")
+    subject, text = server.take(ANN)
+    assert subject == "Monthly summary of your datasets" and site.url + "/" in text.splitlines(), text
+    assert text.splitlines()[:9] == [
+        f"Usage in {last_day:%B %Y}", "", "Views: 0", "Download clicks: 0", "Access requests: 1", "",
+        "Datasets with an overdue update: 1", "", "Unanswered requests and problem reports: 1"], text
+    assert server.take("dan@example.org")[0] == "Résumé mensuel de vos jeux de données"
+    for month in f"{last_day:%Y-%m}", "2999-01", "":
+        restart(records[0], month)
+        check_nothing_else()
+    restart(records[1], "2001-01")  # the hosted member has nothing to report
+    ann.get("/account").submit("email settings", {"monthly": None})
+    restart(records[0], "2001-01")
+    server.take("dan@example.org")
+    check_nothing_else()
+    site.requester().post("/hosted/ngo/report?id=pumps", {"purpose": "Empty"})
+    server.take(NGO)
+    restart(records[1], "2001-01")
+    text = server.take("editor@ngo.example")[1]
+    assert server.take(NGO)[1] == text
+    assert text.startswith("Unanswered requests and problem reports: 1") and site.url + "/hosted/ngo/" in text, text
+    check_nothing_else()
+
+
 def test_full_queue() -> None:
     site.stop_editor()
     for number in range(1999 - len(site.queued())):
@@ -311,5 +361,6 @@ with MailSite("--two-people", "yes") as site:
     test_hosted_source(test_sources())
     test_waiting_rows()
     test_undecided_rows()
+    test_monthly()
     test_tls()
     test_full_queue()

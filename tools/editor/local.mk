@@ -27,6 +27,7 @@ include $(srcdir)/tools/editor/desk/local.mk
 include $(srcdir)/tools/editor/secretariat/local.mk
 include $(srcdir)/tools/editor/erasure/local.mk
 include $(srcdir)/tools/editor/home/local.mk
+include $(srcdir)/tools/editor/usage/local.mk
 include $(srcdir)/tools/editor/mail/local.mk
 include $(srcdir)/tools/editor/member/local.mk
 include $(srcdir)/tools/editor/hosted/local.mk

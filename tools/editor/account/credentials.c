@@ -47,6 +47,7 @@ static int render(struct editor_request *request, struct editor_account *account
 	node_view_text(view, "name", account->name);
 	node_view_flag(view, "has_mail", request->editor->settings.mail.server[0] != '\0');
 	node_view_text(view, "email", account->email);
+	node_view_flag(view, "monthly", !account->declines_monthly);
 	node_view_flag(view, "is_admin", account->is_admin);
 	node_view_flag(view, "proxy", account->is_proxy);
 	node_view_flag(view, "recent", recent);
@@ -144,6 +145,8 @@ static int set_email(struct editor_account *account, void *context)
 	snprintf(account->email, sizeof account->email, "%s",
 		 editor_request_field(request, "email"));
 	snprintf(account->language, sizeof account->language, "%s", request->page.words->tag);
+	if (editor_request_field(request, "has_monthly")[0] != '\0') /* older forms lack the box */
+		account->declines_monthly = editor_request_field(request, "monthly")[0] == '\0';
 	return 0;
 }
 

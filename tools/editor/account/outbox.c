@@ -53,6 +53,8 @@ static int store(int fd, const struct editor_message *message)
 	catalog_map_text(&map, "link", message->link);
 	catalog_map_text(&map, "hosted", message->hosted);
 	catalog_map_text(&map, "request", message->request);
+	if (message->figures != NULL)
+		catalog_map_value(&map, "figures", catalog_value_clone(message->figures));
 	(void)clock_gettime(CLOCK_REALTIME, &now); /* cannot fail with this clock */
 	snprintf(name, sizeof name, "%011lld%09ld.json", (long long)now.tv_sec, now.tv_nsec);
 	r = map != NULL ? catalog_json_write(map, CATALOG_JSON_INDENTED, &text) : -ENOMEM;

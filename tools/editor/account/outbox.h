@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 
+#include "catalog/base/value.h"
 #include "node/error.h"
 #include "tools/editor/account/store.h"
 
@@ -17,8 +18,9 @@
 /* Stored as a JSON object.  The text is in templates/mail.html, which selects it by kind. */
 struct editor_message {
 	const char *kind, *to, *language, *link;
-	const char *hosted;  /* the hosted member; NULL or "": the node's own */
-	const char *request; /* the id of a request in the inbox; NULL: none */
+	const char *hosted;                  /* the hosted member; NULL or "": the node's own */
+	const char *request;                 /* the id of a request in the inbox; NULL: none */
+	const struct catalog_value *figures; /* of the monthly email; NULL: none */
 };
 
 /* Whether text is one address that needs no quoting in a header or an SMTP command, and that fits

@@ -51,6 +51,7 @@ int editor_record_write(const struct editor_account *account, struct catalog_buf
 	catalog_map_text(&map, "invited_email", account->invited_email);
 	catalog_map_count(&map, "revision", (uint64_t)account->revision);
 	catalog_map_text(&map, "language", account->language);
+	catalog_map_bool(&map, "declines_monthly", account->declines_monthly);
 	catalog_map_text(&map, "handle", account->handle);
 	catalog_map_text(&map, "password", account->password);
 	catalog_map_bool(&map, "proxy", account->is_proxy);
@@ -116,6 +117,7 @@ static bool read_account(const struct catalog_value *map, struct editor_account 
 	editor_store_set_role(account, role);
 	account->revision = read_count(map, "revision");
 	account->is_proxy = catalog_value_get_bool(map, "proxy");
+	account->declines_monthly = catalog_value_get_bool(map, "declines_monthly");
 	account->created_s = read_count(map, "created");
 	account->signed_in_s = read_count(map, "signed_in");
 	account->passkey_count = catalog_value_count(passkeys);

@@ -57,6 +57,7 @@ struct editor_account {
 	int64_t revision;           /* increases with each reset and change of role */
 	bool is_approver, is_admin; /* an admin is also an approver */
 	bool is_proxy;              /* signs in through the sign-on proxy only */
+	bool declines_monthly;      /* has turned off the monthly email */
 	int64_t created_s, signed_in_s;
 	struct editor_token invitation, sessions[EDITOR_STORE_SESSIONS_MAX];
 	struct editor_passkey passkeys[EDITOR_STORE_PASSKEYS_MAX];

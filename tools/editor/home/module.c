@@ -20,6 +20,7 @@
 #include "tools/editor/secretariat/module.h"
 #include "tools/editor/source/view.h"
 #include "tools/editor/source/waiting.h"
+#include "tools/editor/usage/page.h"
 
 #define ITEMS_SHOWN 5
 
@@ -122,6 +123,7 @@ static int show_home(struct editor_request *request)
 	editor_scan_add(request);
 	editor_secretariat_add(request, ITEMS_SHOWN);
 	editor_revoked_add(request);
+	editor_usage_add_home(request);
 	editor_response_warn_rotation(request);
 	return editor_response_page(request, "home", NODE_WORDS("Home"));
 }
@@ -151,6 +153,8 @@ static const struct editor_route routes[] = {
 	{"POST", "/scan", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_scan_post},
 	{"GET", "/scan/headers", EDITOR_ROLE_EDITOR, 0, editor_headers_show},
 	{"POST", "/scan/headers", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_headers_post},
+	{"GET", "/usage", EDITOR_ROLE_EDITOR, 0, editor_usage_show},
+	{"GET", "/usage.csv", EDITOR_ROLE_EDITOR, 0, editor_usage_send_csv},
 	{0},
 };
 

@@ -25,8 +25,10 @@
 
 #define ID_LEN     (EDITOR_INBOX_ID_BYTES - 1)
 #define SUFFIX     ".json"
-#define NAME_BYTES (ID_LEN + sizeof SUFFIX)
+#define COUNTED    ".count"
+#define NAME_BYTES (ID_LEN + sizeof COUNTED)
 
+#define COUNTED_AGE_S    ((int64_t)762 * 24 * 3600) /* at least 25 months */
 #define ERASURE_MARGIN_S 3600 /* an entry is dated before its batch is committed */
 
 /* --- files -------------------------------------------------------------------------------- */
@@ -189,13 +191,16 @@ struct visitor {
 	editor_inbox_visit each;
 	void *arg;
 	int64_t now_s;
+	bool has_counted;
 };
 
 static int visit_file(void *arg, int fd, const char *name)
 {
 	const struct visitor *visitor = arg;
 	struct editor_inbox_request request;
-	int r = is_id_with(name, SUFFIX) ? read_file(fd, name, visitor->now_s, &request) : -ENOENT;
+	int r = is_id_with(name, SUFFIX) || (visitor->has_counted && is_id_with(name, COUNTED))
+			? read_file(fd, name, visitor->now_s, &request)
+			: -ENOENT;
 
 	if (r != 0)
 		return r == -ENOENT || r == -EBADMSG || r == -ETIME ? 0 : r;
@@ -204,16 +209,23 @@ static int visit_file(void *arg, int fd, const char *name)
 	return r;
 }
 
-int editor_inbox_each(const char *dir, editor_inbox_visit each, void *arg)
+static int visit_all(const char *dir, struct visitor visitor)
 {
-	int64_t now_s = node_age_now(dir, (int64_t)time(NULL));
 	int fd = editor_directory_open(dir, EDITOR_INBOX_DIR, false);
-	int r = fd >= 0         ? walk(fd, visit_file, &(struct visitor){each, arg, now_s})
-		: fd == -ENOENT ? 0
-				: fd;
+	int r = fd >= 0 ? walk(fd, visit_file, &visitor) : fd == -ENOENT ? 0 : fd;
 
 	close_folder(fd);
 	return r;
+}
+
+int editor_inbox_each(const char *dir, editor_inbox_visit each, void *arg)
+{
+	return visit_all(dir, (struct visitor){each, arg, node_age_now(dir, time(NULL)), false});
+}
+
+int editor_inbox_each_ever(const char *dir, editor_inbox_visit each, void *arg)
+{
+	return visit_all(dir, (struct visitor){each, arg, 0, true});
 }
 
 /* --- writing ------------------------------------------------------------------------------ */
@@ -250,7 +262,7 @@ static int check_room(int fd, enum editor_inbox_kind kind, int64_t now_s)
 	int r = walk(fd, count_file, &usage.file_count);
 
 	if (r == 0 && usage.file_count >= EDITOR_INBOX_WAITING_MAX)
-		r = walk(fd, visit_file, &(struct visitor){count_request, &usage, now_s});
+		r = walk(fd, visit_file, &(struct visitor){count_request, &usage, now_s, false});
 	return r == 0 && usage.file_count >= EDITOR_INBOX_REQUESTS_MAX ? -EMLINK : r;
 }
 
@@ -353,15 +365,18 @@ static int erase_title(void *set, int fd, const char *name)
 {
 	const struct node_erasure *erasure;
 	struct editor_inbox_request request;
-	int r = is_id_with(name, SUFFIX) ? read_file(fd, name, 0, &request) : -ENOENT;
+	bool is_counted = is_id_with(name, COUNTED);
+	int r = is_counted || is_id_with(name, SUFFIX) ? read_file(fd, name, 0, &request) : -ENOENT;
 
 	if (r != 0)
 		return r == -ENOENT || r == -EBADMSG ? 0 : r;
 	erasure = node_erasures_find(set, request.listing);
 	if (erasure != NULL && request.created_s - ERASURE_MARGIN_S <= erasure->time_s &&
-	    strcmp(request.title, request.listing) != 0) {
+	    !request.is_erased) {
 		request.title = request.listing;
-		r = write_file(fd, &request, editor_inbox_record_hash(&request), NULL);
+		request.is_erased = true;
+		r = is_counted ? (unlinkat(fd, name, 0) == 0 ? 0 : -errno)
+			       : write_file(fd, &request, editor_inbox_record_hash(&request), NULL);
 	}
 	editor_inbox_close(&request);
 	return r;
@@ -397,6 +412,24 @@ struct expiry {
 	int error; /* the last one; it does not stop the walk */
 };
 
+/* Reduce an access request to its listing and day.  Each step is atomic, so it counts once. */
+static bool keep_count(int fd, const char *name)
+{
+	struct editor_inbox_request request, kept = {.kind = EDITOR_INBOX_ACCESS};
+	char hash[CATALOG_HASH_HEX_BYTES], counted[NAME_BYTES];
+	bool is_kept = read_file(fd, name, 0, &request) == 0 && request.kind == kept.kind &&
+		       !request.is_erased;
+
+	kept.created_s = request.created_s - request.created_s % 86400;
+	kept.listing = request.listing;
+	(void)snprintf(hash, sizeof hash, "%.*s%048d", ID_LEN, name, 0); /* both fit */
+	(void)snprintf(counted, sizeof counted, "%.*s" COUNTED, ID_LEN, name);
+	is_kept = is_kept && write_file(fd, &kept, hash, NULL) == 0 &&
+		  renameat(fd, name, fd, counted) == 0;
+	editor_inbox_close(&request);
+	return is_kept;
+}
+
 /* Under the lock, a name that starts with a dot is the temporary file of a killed process. */
 static int expire_file(void *arg, int fd, const char *name)
 {
@@ -405,14 +438,19 @@ static int expire_file(void *arg, int fd, const char *name)
 	struct stat file;
 	int r = name[0] == '.'             ? -ETIME
 		: is_id_with(name, SUFFIX) ? read_file(fd, name, expiry->now_s, &request)
-					   : 0;
+		: is_id_with(name, COUNTED)
+			? read_file(fd, name, expiry->now_s + EDITOR_INBOX_AGE_S - COUNTED_AGE_S,
+				    &request)
+			: 0;
 
 	editor_inbox_close(&request);
 	if (r == -EBADMSG && fstatat(fd, name, &file, AT_SYMLINK_NOFOLLOW) == 0)
 		r = file.st_mtime <= expiry->now_s - EDITOR_INBOX_AGE_S ? -ETIME : 0;
 	if (r == -ETIME) {
-		r = unlinkat(fd, name, 0) == 0 ? 0 : -errno;
-		if (r == 0 && name[0] != '.' && expiry->log != NULL)
+		bool is_request = is_id_with(name, SUFFIX);
+
+		r = (is_request && keep_count(fd, name)) || unlinkat(fd, name, 0) == 0 ? 0 : -errno;
+		if (r == 0 && is_request && expiry->log != NULL)
 			node_log_line(expiry->log, NODE_LOG_INFO,
 				      "deleted the expired request %.*s from the inbox", ID_LEN,
 				      name);

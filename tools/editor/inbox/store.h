@@ -64,6 +64,7 @@ struct editor_inbox_request {
 	enum editor_inbox_state state;
 	int64_t created_s, changed_s, expires_s;
 	const char *listing, *title; /* the id without the member; the title at that time */
+	bool is_erased;              /* the listing was erased after the request */
 	const char *language;        /* of the form */
 	const char *name, *email;    /* not verified; a problem report may have neither */
 	const char *purpose; /* or the description of the problem, or the applicant's message */
@@ -86,6 +87,9 @@ void editor_inbox_close(struct editor_inbox_request *request); /* {0} is allowed
  * than 0 stops the walk and is returned.  Damaged files are skipped.  No lock is held. */
 typedef int (*editor_inbox_visit)(void *arg, const struct editor_inbox_request *request);
 int editor_inbox_each(const char *dir, editor_inbox_visit each, void *arg);
+
+/* The same with the expired requests, of which only kind, listing and day may remain. */
+int editor_inbox_each_ever(const char *dir, editor_inbox_visit each, void *arg);
 
 /* Add a message, with the current time, and take its state.  revision is the message_count that the
  * author saw.  Line ends are normalised.  A steward can change a decision.  ret_request may be
@@ -122,7 +126,7 @@ int editor_inbox_create(const char *dir, const char *token,
 int editor_inbox_find(const char *dir, const char *token, struct editor_inbox_request *ret_request);
 
 /* Delete the requests that have expired at now_s, and damaged files of that age.  Each deletion is
- * logged unless log is NULL. */
+ * logged unless log is NULL.  An access request leaves its listing and day in ID.count. */
 int editor_inbox_expire(const char *dir, int64_t now_s, struct node_log *log);
 
 #endif

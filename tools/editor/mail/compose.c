@@ -18,16 +18,18 @@
 /* Convert the template's output in place. */
 static void remove_markup(char *text)
 {
-	static const char *const pairs[][2] = {
-		{"\n", ""},    {"<p>", "\r\n"},  {"</p>", "\r\n"}, {"&amp;", "&"}, {"&lt;", "<"},
-		{"&gt;", ">"}, {"&quot;", "\""}, {"&#39;", "'"},   {"<bdi>", ""},  {"</bdi>", ""}};
+	static const char *const pairs[][2] = {{"\n", ""},       {"<p>", "\r\n"}, {"</p>", "\r\n"},
+					       {"&amp;", "&"},   {"&lt;", "<"},   {"&gt;", ">"},
+					       {"&quot;", "\""}, {"&#39;", "'"},  {"<br>", "\r\n"}};
 
 	for (const char *from = text; *from != '\0';) {
 		size_t i = 0;
 
 		while (i < COUNT(pairs) && strncmp(from, pairs[i][0], strlen(pairs[i][0])) != 0)
 			i++;
-		if (i == COUNT(pairs)) {
+		if (i == COUNT(pairs) && *from == '<' && strchr(from, '>') != NULL) {
+			from = strchr(from, '>') + 1;
+		} else if (i == COUNT(pairs)) {
 			*text++ = *from++;
 		} else {
 			from += strlen(pairs[i][0]);
@@ -46,6 +48,7 @@ static int render(struct editor *host, const struct catalog_value *message,
 						.accept_language =
 							catalog_value_get_text(message, "language"),
 						.locales = host->locales};
+	const struct catalog_value *figures = catalog_value_get(message, "figures");
 	char own[EDITOR_MEMBER_BYTES];
 	struct node_page page;
 
@@ -55,6 +58,10 @@ static int render(struct editor *host, const struct catalog_value *message,
 		if (strcmp(editor_words_table[i].tag, page.words->tag) == 0)
 			page.words = &editor_words_table[i];
 	node_view_copy(page.view, message, "kind link request");
+	node_view_copy(page.view, figures,
+		       "has_usage enabled views clicks requests overdue unanswered");
+	node_view_time(page.view, "month", NODE_VIEW_DATE,
+		       catalog_value_get_text(figures, "month"));
 	node_page_member(&page, page.view, "member", hosted[0] != '\0' ? hosted : own);
 	node_template_render(&page, editor_template_table, "mail", page.view);
 	node_html_raw_n(&page.html, "", 1);

@@ -3,12 +3,14 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/clock.h"
+#include "node/usage/month.h"
 #include "tools/command/call.h"
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
@@ -16,11 +18,14 @@
 #include "tools/editor/account/session.h"
 #include "tools/editor/draft/drafts.h"
 #include "tools/editor/inbox/application.h"
+#include "tools/editor/usage/report.h"
+#include "tools/quality/report.h"
 
 #define FAILING_FILE      "failing-sources" /* reported states, each between two line breaks */
 #define FAILING_BYTES_MAX ((size_t)1024 * 1024)
 #define MOTIONS_FILE      "mailed-motions" /* a line "ID KIND" for each recent notification */
 #define MOTIONS_BYTES_MAX ((size_t)1024 * 1024)
+#define MONTH_FILE        "mailed-month"       /* the last month that was reported or skipped */
 #define REMINDER_S        ((int64_t)72 * 3600) /* before a motion expires */
 #define REMINDER_AGE_S    ((int64_t)12 * 3600) /* but at least this long after its proposal */
 #define MINUTE_MS         ((uint64_t)60000)
@@ -104,9 +109,10 @@ static void queue(struct notice *notice, const char *to, const char *language)
 
 static int queue_for_approver(const struct editor_account *account, void *arg)
 {
+	bool is_subscriber = !account->declines_monthly && account->invitation.hash[0] == '\0';
 	struct notice *notice = arg;
 
-	if (account->is_approver &&
+	if ((notice->message.figures != NULL ? is_subscriber : account->is_approver) &&
 	    (notice->except == NULL || strcmp(account->name, notice->except) != 0) &&
 	    (notice->subject == NULL || strcmp(account->name, notice->subject) != 0) &&
 	    (notice->draft == NULL || !editor_draft_is_author(notice->draft, account->name)))
@@ -119,7 +125,8 @@ static bool notify_approvers(struct notice notice, const char *kind, const char 
 {
 	char link[2 * NODE_CONFIG_URL_BYTES];
 
-	snprintf(link, sizeof link, "%s/%s/%s", notice.editor->url, path, id);
+	snprintf(link, sizeof link, "%s/%s%s%s", notice.editor->url, path, id[0] != '\0' ? "/" : "",
+		 id);
 	notice.message.kind = kind;
 	notice.message.link = link;
 	if (notice.editor->settings.mail.server[0] != '\0' &&
@@ -293,7 +300,66 @@ static void report_sources(struct editor *editor, const struct catalog_value *so
 	close(fd);
 }
 
-static void check_sources(struct editor *editor)
+/* The caller owns the result, which is NULL after a failure, such as a stopped node. */
+static struct catalog_value *gather_figures(struct editor *editor, const char *month)
+{
+	struct catalog_value *report = NULL, *figures = NULL;
+	struct tools_quality_report *quality = NULL;
+	struct node_client *client = NULL;
+	char member[EDITOR_MEMBER_BYTES];
+	struct editor_usage_query query = {.member = member, .dir = editor->dir, .month = month};
+	struct node_error error;
+
+	if (editor_member(editor, member, &error) == 0 &&
+	    editor_connect(editor, &client, &error) == 0 &&
+	    editor_usage_read(client, &query, &report, &error) == 0 &&
+	    tools_quality_report_new(client, member, NULL, time(NULL), &quality, &error) == 0 &&
+	    catalog_value_count(catalog_value_get(report, "months")) > 0) {
+		figures = catalog_value_clone(
+			catalog_value_first(catalog_value_get(report, "months")));
+		catalog_map_bool(&figures, "has_usage", editor_usage_count_months(report) > 0);
+		catalog_map_bool(&figures, "enabled", catalog_value_get_bool(report, "enabled"));
+		catalog_map_count(&figures, "overdue", quality->affected[TOOLS_QUALITY_OVERDUE]);
+		catalog_map_count(&figures, "unanswered",
+				  catalog_value_get_count(report, "unanswered"));
+	}
+	tools_quality_report_free(quality);
+	catalog_value_free(report);
+	node_client_close(client);
+	return figures;
+}
+
+/* A month is due a day after its end, when the daily collection has completed it.  It is recorded
+ * first, so that a full disk cannot repeat the email.  Without a valid record, or after the clock
+ * was set back, it is only recorded. */
+static void send_monthly(struct editor *editor)
+{
+	char month[NODE_USAGE_MONTH_BYTES];
+	struct catalog_span text = {(const uint8_t *)month, sizeof month - 1};
+	struct catalog_value *figures = NULL;
+	struct catalog_buffer mailed = {0};
+	int order = 1, fd = editor_directory_open(editor->dir, NULL, false);
+	struct tm date;
+
+	if (fd < 0)
+		return;
+	(void)gmtime_r(&(time_t){time(NULL) - 86400}, &date); /* cannot fail */
+	node_usage_month_print((uint32_t)((date.tm_year + 1900) * 12 + date.tm_mon - 1), month);
+	if (editor_directory_read(fd, MONTH_FILE, text.len, &mailed) == 0 && mailed.len == text.len)
+		order = memcmp(mailed.bytes, month, text.len);
+	figures = order < 0 ? gather_figures(editor, month) : NULL;
+	if ((order > 0 || figures != NULL) && editor_directory_replace(fd, MONTH_FILE, text) == 0 &&
+	    (catalog_value_get_bool(figures, "has_usage") ||
+	     catalog_value_get_count(figures, "overdue") > 0 ||
+	     catalog_value_get_count(figures, "unanswered") > 0))
+		notify_approvers((struct notice){.editor = editor, .message.figures = figures},
+				 "monthly", "", "");
+	catalog_value_free(figures);
+	catalog_buffer_close(&mailed);
+	close(fd);
+}
+
+static void check_member(struct editor *editor)
 {
 	struct catalog_value *request = tools_call_request("source-list"), *answer;
 
@@ -302,21 +368,22 @@ static void check_sources(struct editor *editor)
 	if (answer != NULL)
 		report_sources(editor, catalog_value_get(answer, "sources"));
 	catalog_value_free(answer);
+	send_monthly(editor);
 }
 
-void editor_notify_sources(struct editor *host, struct editor_tenants *tenants)
+void editor_notify_members(struct editor *host, struct editor_tenants *tenants)
 {
 	struct editor *tenant;
 	glob_t found = {0};
 
-	check_sources(host);
+	check_member(host);
 	(void)tools_tree_find(host->dir, "/" EDITOR_HOSTED_DIR "/*", &found); /* or none */
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		const char *member = strrchr(found.gl_pathv[i], '/') + 1;
 
 		if (editor_settings_is_member(member) &&
 		    editor_tenants_find(tenants, member, &tenant) == 0)
-			check_sources(tenant);
+			check_member(tenant);
 	}
 	globfree(&found);
 }

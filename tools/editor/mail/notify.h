@@ -38,9 +38,9 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 void editor_notify_applicant(struct editor *editor, const char *kind,
 			     const struct editor_inbox_request *request);
 
-/* Report all members' sources that have started to fail or have waiting rows.  One thread at a
- * time. */
-void editor_notify_sources(struct editor *host, struct editor_tenants *tenants);
+/* Report all members' sources that have started to fail or have waiting rows, and send the
+ * monthly emails that are due.  One thread at a time. */
+void editor_notify_members(struct editor *host, struct editor_tenants *tenants);
 
 /* Report new and expiring motions to a council member's officers.  One thread at a time. */
 void editor_notify_motions(struct editor *host, int64_t now_s);

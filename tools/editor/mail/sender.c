@@ -169,7 +169,7 @@ static void *run(void *arg)
 	int fd;
 
 	if (is_on && node_clock_ms() >= sender->sources_ms) {
-		editor_notify_sources(sender->host, sender->tenants);
+		editor_notify_members(sender->host, sender->tenants);
 		editor_notify_motions(sender->host, (int64_t)time(NULL));
 		sender->sources_ms = node_clock_ms() + SOURCES_MS;
 	}
