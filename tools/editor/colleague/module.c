@@ -3,11 +3,11 @@
 #include <errno.h>
 #include <string.h>
 
+#include "node/answer/scan_results.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/record.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/colleague/pending.h"
-#include "tools/editor/home/scan.h"
 #include "tools/editor/http/response.h"
 
 /* Held for each change, so that two admins cannot remove each other at the same time. */
@@ -151,6 +151,7 @@ static int count_approver(const struct editor_account *account, void *count)
 static int require_two(struct editor_request *request)
 {
 	struct editor *editor = request->editor;
+	char path[NODE_DATADIR_PATH_BYTES];
 	size_t approvers = 0;
 	int r = editor_store_each(editor->dir, count_approver, &approvers, NULL);
 
@@ -171,7 +172,11 @@ static int require_two(struct editor_request *request)
 	(void)editor_gate_record(editor, &(struct editor_audit_event){.action = "two-people",
 								      .user = request->user.name,
 								      .client = request->peer});
-	return editor->settings.is_hosted ? 0 : editor_scan_declare_rule(editor, &request->error);
+	r = node_datadir_path(editor->dir, NODE_SCAN_RESULTS_TWO_PEOPLE, path, &request->error);
+	if (r != 0 || editor->settings.is_hosted)
+		return r;
+	return node_datadir_write(path, (struct catalog_span){(const uint8_t *)"", 0}, 0600,
+				  &request->error);
 }
 
 static int post_rule(struct editor_request *request)
