@@ -104,17 +104,18 @@ def main(table: str, address: str, directory: str, srcdir: str, url: str) -> Non
     targets = {urlsplit(link).path: link.partition("#")[0] for link in sorted(site.page_links, reverse=True)}
     assert len(targets) > 20, targets
     for target in targets.values():
-        assert node.get(target).status in (200, 303, 410), target
+        # The page for developers shows the address of MCP, which accepts only POST.
+        assert node.get(target).status in ((405,) if target == prefix + "/mcp" else (200, 303, 410)), target
 
     assert site.check(page("/no-such-page")).status == 404
     assert node.json("/api/openapi.json")["servers"] == [{"url": prefix}]
-    assert site.passed(page("/")).has('<main id="main" class="front"')
-    assert site.passed(page("")).has('<main id="main" class="front"') == (prefix != "/members")
+    assert site.passed(page("/")).has('<div class="hero">')
+    assert site.passed(page("")).has('<div class="hero">') == (prefix != "/members")
     assert site.passed(page("?q=glacier")).has("/listing/nbs/open-1") == (prefix != "/members")
     assert node.get(prefix + "x/members").status == 404
     assert node.get(f"/%{ord(prefix[1]):02x}{prefix[2:]}/coverage").status == 200
     assert node.get(prefix + "/?q=" + "a" * 5000).status == 414
-    assert not node.send(page("/members/"), {"X-Forwarded-Prefix": prefix}).has('<main id="main" class="front"')
+    assert not node.send(page("/members/"), {"X-Forwarded-Prefix": prefix}).has('<div class="hero">')
 
     for target in (prefix + "/link", "/link"):
         response = node.send(Request("", target, "*/*"), {**site.headers, **UPGRADE})

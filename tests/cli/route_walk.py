@@ -277,7 +277,7 @@ def check_notices(node: Node, reason: str, by: str, count: int) -> None:
     assert counts["listings"] == count, counts
     assert [(one["reason"], one["by"], one["listings"]) for one in counts["reasons"] if one["listings"]] == (
         [(reason, by, count)] if count else []), counts
-    assert node.get("/hidden").has(f'"num">{count}<' if count else "hides no current datasets")
+    assert node.get("/hidden").has(f'"end">{count}<' if count else "hides no current datasets")
     assert node.get("/members/nbs").has(f">{2 - count} dataset")
     assert node.get("/catalog.nt").has(f'#totalitems> "{5 - count}"')
     assert node.json("/api/3/action/package_search")["result"]["count"] == 5 - count
