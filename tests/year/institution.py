@@ -262,6 +262,8 @@ class Institution:
                          for marker in MARKER.findall(row.all(".values")[0].text) if marker in names}
             if decision:
                 page = self.choose(page, f"{decision} edited")
+        if decision == "take" and (page := page.browser.get(page.path)).all("#list-loosened"):
+            page = self.choose(page, "take loosened")
         self.approve(page)
         return conflicts
 
