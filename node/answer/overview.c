@@ -50,6 +50,7 @@ struct overview {
 	struct line *lines;
 	struct hidden_entry *hidden;
 	size_t count, room, hidden_count, hidden_room, counts[STATE_COUNT];
+	struct catalog_value *by_source; /* counts by name */
 	const char *phrase;
 	struct catalog_buffer bytes, scratch; /* of the last version that was read */
 	struct catalog_value *places;         /* of the item that is being written, or NULL */
@@ -338,6 +339,22 @@ static int add_item(struct overview *overview, const struct line *line, struct c
 	return r;
 }
 
+/* Count the current listings of each source.  Those of one source are mostly adjacent. */
+static void count_sources(struct overview *overview)
+{
+	overview->by_source = catalog_map_new();
+	for (size_t i = 0; i < overview->count;) {
+		const char *source = overview->lines[i].source;
+		int64_t count = catalog_value_get_int(overview->by_source, source, 0);
+
+		for (; i < overview->count && overview->lines[i].source == source; i++)
+			count += has_state(&overview->lines[i], CURRENT);
+		if (source[0] != '\0')
+			catalog_map_named(&overview->by_source, source,
+					  catalog_value_new_int(count));
+	}
+}
+
 static int write_page(struct overview *overview, size_t limit, struct catalog_value **ret_answer)
 {
 	struct catalog_value *items = catalog_value_new_list(), *counts = catalog_map_new(),
@@ -360,6 +377,7 @@ static int write_page(struct overview *overview, size_t limit, struct catalog_va
 		catalog_map_count(&counts, state_names[state], overview->counts[state]);
 	answer = catalog_map_of("items", items);
 	catalog_map_value(&answer, "counts", counts);
+	catalog_map_value(&answer, "sources", catalog_value_clone(overview->by_source));
 	catalog_map_count(&answer, "total", overview->count);
 	if (r == 0)
 		return catalog_map_close(&answer, ret_answer);
@@ -388,6 +406,7 @@ int node_overview_answer(const struct node_control_options *options,
 		overview.texts = catalog_value_new_list();
 		r = overview.texts == NULL ? -ENOMEM : read_lines(&overview);
 		if (r == 0) {
+			count_sources(&overview);
 			filter(&overview);
 			r = sort(&overview);
 		}
@@ -400,6 +419,7 @@ int node_overview_answer(const struct node_control_options *options,
 	pthread_mutex_unlock(&mutex);
 	catalog_value_free(overview.texts);
 	catalog_value_free(overview.sources);
+	catalog_value_free(overview.by_source);
 	catalog_buffer_close(&overview.bytes);
 	catalog_buffer_close(&overview.scratch);
 	free(overview.lines);

@@ -1,7 +1,7 @@
 /* node/answer/overview.h - the member's own listings with their sources and states, for the editor.
  *
  * overview  {[q], [phrase], [state], [source], [sort], [lang], [offset], [limit], [after], [ids]}
- *           -> {items: [item], total, counts: {state: number}}
+ *           -> {items: [item], total, counts: {state: number}, sources: {name: listings}}
  *     Each word of q is part of the id or of any field of the last listing.  state is "published",
  *     "held", "withdrawn", "hidden" or "delisted"; the default, "current", is all that are signed
  * and not withdrawn.  A listing whose source's row is held counts under both of its states, and

@@ -3,6 +3,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "tools/command/call.h"
 #include "tools/editor/colleague/pending.h"
 #include "tools/editor/council/module.h"
 #include "tools/editor/desk/list.h"
@@ -38,29 +39,32 @@ static void add_problem(struct editor_request *request, const char *key,
 				   ITEMS_SHOWN);
 }
 
-static int add_hidden(struct editor_request *request)
+/* counts has the number of listings of each source, so that source-list need not count again. */
+static int add_sources(struct editor_request *request, const struct catalog_value *counts)
 {
-	struct catalog_value *message = catalog_map_of("op", catalog_value_new_string("overview")),
-			     *answer = NULL;
+	struct catalog_value *message = tools_call_request("source-list"), *answer = NULL;
+	int r;
+
+	catalog_map_bool(&message, "counts", false);
+	r = editor_request_ask(request, message, &answer);
+	if (r == 0)
+		r = editor_source_view_list(request, catalog_value_get(answer, "sources"), counts,
+					    EDITOR_WAITING_BRIEF_MAX);
+	catalog_value_free(answer);
+	return r;
+}
+
+static int add_overview(struct editor_request *request)
+{
+	struct catalog_value *message = tools_call_request("overview"), *answer = NULL;
 	int r;
 
 	catalog_map_text(&message, "state", "delisted");
 	catalog_map_count(&message, "limit", 1);
 	r = editor_request_ask(request, message, &answer);
 	node_view_copy(request->view, catalog_value_get(answer, "counts"), "hidden delisted");
-	catalog_value_free(answer);
-	return r;
-}
-
-static int add_sources(struct editor_request *request)
-{
-	struct catalog_value *answer = NULL;
-	int r = editor_request_ask(
-		request, catalog_map_of("op", catalog_value_new_string("source-list")), &answer);
-
 	if (r == 0)
-		r = editor_source_view_list(request, catalog_value_get(answer, "sources"),
-					    EDITOR_WAITING_BRIEF_MAX);
+		r = add_sources(request, catalog_value_get(answer, "sources"));
 	catalog_value_free(answer);
 	return r;
 }
@@ -114,7 +118,7 @@ static int show_home(struct editor_request *request)
 		return editor_response_page(request, "home", NODE_WORDS("Home"));
 	}
 	/* Drafts remain available while the node is down. */
-	if (add_hidden(request) != 0 || add_catalogue(request) != 0 || add_sources(request) != 0)
+	if (add_overview(request) != 0 || add_catalogue(request) != 0)
 		node_view_text(request->view, "node_problem", request->error.text);
 	editor_desk_list_add(request, ITEMS_SHOWN);
 	editor_member_add_update(request);

@@ -112,7 +112,7 @@ static int show_list(struct editor_request *request)
 	int r = list_sources(request, NULL, &sources);
 
 	if (r == 0)
-		r = editor_source_view_list(request, sources, EDITOR_WAITING_BRIEF_MAX);
+		r = editor_source_view_list(request, sources, NULL, EDITOR_WAITING_BRIEF_MAX);
 	catalog_value_free(sources);
 	return r != 0 ? r : editor_response_page(request, "sources", NODE_WORDS("Sources"));
 }
@@ -209,7 +209,7 @@ static int show_source(struct editor_request *request, const struct catalog_valu
 		       const struct catalog_value *typed)
 {
 	bool makes_drafts = catalog_value_get_bool(catalog_value_get(typed, "portal"), "review");
-	int r = editor_source_view_list(request, sources, EDITOR_WAITING_SHOWN_MAX);
+	int r = editor_source_view_list(request, sources, NULL, EDITOR_WAITING_SHOWN_MAX);
 
 	if (r == 0)
 		r = editor_source_view_details(request, catalog_value_first(sources));

@@ -106,7 +106,7 @@ static bool is_about(const struct editor_draft *draft, const char *name)
 }
 
 int editor_source_view_list(struct editor_request *request, const struct catalog_value *sources,
-			    size_t rows_max)
+			    const struct catalog_value *counts, size_t rows_max)
 {
 	struct node_view *list = node_view_list(request->view, "sources");
 	struct catalog_value *harvests = NULL;
@@ -141,7 +141,8 @@ int editor_source_view_list(struct editor_request *request, const struct catalog
 				catalog_value_get_count(source, "revision"));
 		node_view_number(view, "listings",
 				 (int64_t)catalog_value_get_count(source, "listings"));
-		add_count(view, "datasets", source, "listings");
+		add_count(view, "datasets", counts != NULL ? counts : source,
+			  counts != NULL ? name : "listings");
 		add_count(view, "held", source, "held");
 		node_view_flag(view, "requested",
 			       catalog_value_get(source, "run_requested") != NULL);

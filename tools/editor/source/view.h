@@ -5,9 +5,10 @@
 #include "tools/editor/http/request.h"
 
 /* Describe an entry of source-list, with its last result, open drafts and tasks (waiting.h), in
- * each item of the list "sources".  Returns as in drafts.h, or as editor_request_ask(). */
+ * each item of the list "sources".  counts, unless NULL, has the number of listings by name.
+ * Returns as in drafts.h, or as editor_request_ask(). */
 int editor_source_view_list(struct editor_request *request, const struct catalog_value *sources,
-			    size_t rows_max);
+			    const struct catalog_value *counts, size_t rows_max);
 
 /* Add the columns and held rows of one source.  Returns as editor_request_ask(). */
 int editor_source_view_details(struct editor_request *request, const struct catalog_value *source);
