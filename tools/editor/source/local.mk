@@ -1,6 +1,5 @@
 libeditor_a_SOURCES += \
 	%D%/collector.c %D%/collector.h \
-	%D%/defaults.c %D%/defaults.h \
 	%D%/fetch.c %D%/fetch.h \
 	%D%/module.c %D%/module.h \
 	%D%/scans.c %D%/scans.h \

@@ -14,7 +14,7 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/http/response.h"
-#include "tools/editor/source/defaults.h"
+#include "tools/editor/upload/defaults.h"
 #include "tools/editor/source/fetch.h"
 #include "tools/editor/source/view.h"
 #include "tools/editor/source/waiting.h"

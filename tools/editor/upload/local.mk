@@ -2,6 +2,7 @@ libeditor_a_SOURCES += \
 	%D%/answers.c %D%/answers.h \
 	%D%/choices.c %D%/choices.h \
 	%D%/columns.c %D%/columns.h \
+	%D%/defaults.c %D%/defaults.h \
 	%D%/description.c %D%/description.h \
 	%D%/layout.c %D%/layout.h \
 	%D%/menus.c %D%/menus.h \

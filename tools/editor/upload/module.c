@@ -9,7 +9,7 @@
 #include "catalog/base/values.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
-#include "tools/editor/source/defaults.h"
+#include "tools/editor/upload/defaults.h"
 #include "tools/editor/upload/answers.h"
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/columns.h"

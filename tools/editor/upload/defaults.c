@@ -1,4 +1,4 @@
-#include "tools/editor/source/defaults.h"
+#include "tools/editor/upload/defaults.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
-/* tools/editor/source/defaults.h - the form for the default values of a source. */
-#ifndef TOOLS_EDITOR_SOURCE_DEFAULTS_H
-#define TOOLS_EDITOR_SOURCE_DEFAULTS_H
+/* tools/editor/upload/defaults.h - the form for the default values of a source. */
+#ifndef TOOLS_EDITOR_UPLOAD_DEFAULTS_H
+#define TOOLS_EDITOR_UPLOAD_DEFAULTS_H
 
 #include "tools/editor/http/request.h"
 
