@@ -17,6 +17,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/hash.h"
+#include "node/file.h"
 #include "node/home/age.h"
 #include "node/answer/erasures.h"
 #include "tools/editor/account/directory.h"
@@ -425,7 +426,7 @@ static bool keep_count(int fd, const char *name)
 	(void)snprintf(hash, sizeof hash, "%.*s%048d", ID_LEN, name, 0); /* both fit */
 	(void)snprintf(counted, sizeof counted, "%.*s" COUNTED, ID_LEN, name);
 	is_kept = is_kept && write_file(fd, &kept, hash, NULL) == 0 &&
-		  renameat(fd, name, fd, counted) == 0;
+		  node_file_move(fd, name, counted, NODE_FILE_REPLACE) == 0;
 	editor_inbox_close(&request);
 	return is_kept;
 }
