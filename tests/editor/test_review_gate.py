@@ -75,6 +75,19 @@ def test_unattended_run(site: Site, ann: Browser, _: Browser) -> None:
         assert f"(1) farms · {title(site, '2')}" in page.all(".task-loosened")[0].text, page
 
 
+def test_a_waiting_row_is_renumbered(site: Site, ann: Browser, ben: Browser) -> None:
+    """Its new number identifies it when only its title is left of the published version."""
+    heading = "ID,Title,Description,Classification\n"
+    run(site, "gates", heading + "1,Sluices,All sluices,Open\n2,Weirs,All weirs,Open\n")
+    rows = heading + "1,Weirs,All weirs,Open\n2,Sluices,All sluices,Official\n"
+    run(site, "gates", heading + "1,Sluices,All sluices,Official\n2,Weirs,All weirs,Open\n")
+    publish(ben.get(update(ann, "gates", rows).path))
+    page = update(ann, "gates", rows.replace("All sluices", "Gates in canals"))
+    assert "Missing from the file" not in page.text and "stays public" in page.text, page
+    page.submit("Discard the draft", follow=False)
+    run(site, "gates", rows.replace("Official", "Open"))
+
+
 def test_undecided_values(site: Site, ann: Browser, ben: Browser) -> None:
     def waiting() -> list[str]:
         return [one.text for section in ann.get("/").all(".task-decision") for one in section.all("p")]
@@ -234,7 +247,8 @@ def test_stored_mapping(site: Site, ann: Browser, ben: Browser) -> None:
 
 def main() -> None:
     for test in (test_restrictions, test_unattended_run, test_deliberate_edits, test_erased_text, test_matches,
-                 test_edits, test_undecided_values, test_end_of_embargo, test_stored_mapping):
+                 test_edits, test_undecided_values, test_a_waiting_row_is_renumbered, test_end_of_embargo,
+                 test_stored_mapping):
         with Site("--two-people", "yes") as site:
             test(site, site.sign_in("ann"), site.sign_in("ben"))
 

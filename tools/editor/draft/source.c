@@ -251,7 +251,7 @@ struct catalog_value *editor_draft_source_row(const struct editor_plan_summary *
 	if ((item->flags & EDITOR_ITEM_UNDECIDED) != 0)
 		catalog_map_bool(&hold, "undecided", true);
 	catalog_map_value(&row, "hold", hold);
-	if (record.len > 0 && (item->flags & EDITOR_ITEM_UNLISTED) != 0)
+	if (record.len > 0 && (is_hidden || (item->flags & EDITOR_ITEM_UNLISTED) != 0))
 		catalog_map_value(&row, "record",
 				  catalog_value_decode(record, &value) == 0 ? value : NULL);
 	return row;
@@ -295,7 +295,11 @@ static int collect_rows(const struct editor_plan *plan, const struct tools_idset
 
 	while (r == 0 && len < EDITOR_COMPARER_REQUEST_BYTES / 2 &&
 	       (r = editor_plan_next(plan, cursor, &item)) == 0) {
-		if ((item.flags & EDITOR_ITEM_SAVES_ROW) == 0 ||
+		/* A published row that is left out may have a new number, which identifies it next time. */
+		bool is_tracked = item.action == EDITOR_ACTION_STAY && item.entry >= 0 &&
+				  editor_plan_summary(plan)->source != NULL;
+
+		if (((item.flags & EDITOR_ITEM_SAVES_ROW) == 0 && !is_tracked) ||
 		    item.outcome == EDITOR_OUTCOME_NEW || item.outcome == EDITOR_OUTCOME_CHANGED ||
 		    tools_idset_has(skipped, item.id))
 			continue;
