@@ -41,8 +41,8 @@ STEPS
 # Name, size in pixels, URL with the port that the guide prints, and texts of the page on which the guide relies.
 cat >images <<'IMAGES'
 translated | 1100,828 | http://127.0.0.1:38461/?q=naissances&lang=fr | Prénoms des nouveau-nés | Heat and premature births
-search     | 1200,758 | http://127.0.0.1:38461/?q=water | Also searched for | Country or area | Kenya | français | Filter by location, time period or intended use | Export results CSV BibTeX | Subscribe Atom
-dataset    | 1100,1150 | http://127.0.0.1:38461/listing/health/cholera-water-points | 48 rows | 6 columns | Use this dataset | Terms of use | Share derived works | Licence | Contact | BibTeX RIS CSL-JSON | Verification | The signature is valid
+search     | 1200,900 | http://127.0.0.1:38461/?q=water | Also searched in: | français | Place covered | Kenya | Permitted use | More filters | based in | Export results CSV BibTeX | Subscribe Atom
+dataset    | 1100,1150 | http://127.0.0.1:38461/listing/health/cholera-water-points | 48 rows | 6 columns | Download CSV | Any purpose | Share derived works | Licence | All details | Contact | Cite this dataset | BibTeX RIS CSL-JSON | Download with code | Report a problem with this dataset | The signature is valid
 operator   | 1100,660 | http://127.0.0.1:7480/operator | No problems detected | In sync
 IMAGES
 
@@ -51,7 +51,7 @@ IMAGES
 cat "$srcdir"/docs/guides/{publisher,secretariat}.md | tr '\n' ' ' |
 	grep -oE '\*\*[^*]+\*\*' | tr -d '*' | grep -v '\.$' >labels
 while read -r label; do
-	grep -qE "^msgid \"$label(\"| \(|( of)? \{count)" "$srcdir"/{node/http/page,tools/editor}/words/fr.po ||
+	grep -qE "^msgid(_plural)? \"$label(\"| \(|( of)? \{count)" "$srcdir"/{node/http/page,tools/editor}/words/fr.po ||
 		fail "the editor has no label '$label'"
 done <labels
 

@@ -39,6 +39,7 @@ const COLUMNS = ".sheet";
 const REVIEW = "#decision";
 const RESULT = "a[href*='/receipt?']";
 const PUBLISH = "form[action$='/publish'] button";
+const UNDO = "form[action^='/history/undo'] button";
 const TO_REVIEW = "button[value=review]";
 const TITLE = "[name^='/title/']";
 const DESCRIPTION = "[name^='/description/']";
@@ -316,6 +317,40 @@ const steps = {
 		await editor.follow("a[href$='#field-license']");
 		await editor.find("#field-license:target").waitFor();
 	},
+
+	async "the last publication is undone"({ site, approver, see }) {
+		const { maize } = site.listings();
+		await menu(approver, "/");
+		await see(approver, "home", "#sources");
+		await approver.follow("main a[href='/history']");
+		await approver.press(".event summary");
+		await see(approver, "publications", UNDO);
+		await shows(approver, "amina", ".event");
+		await shows(approver, "Maize prices by week", ".event ins");
+		await approver.follow(UNDO);
+		await see(approver, "review-undo", PUBLISH);
+		assert.deepEqual(site.listings(), { maize });
+		await publish(approver);
+		assert.deepEqual(site.listings(), { maize: { ...maize, title: { und: "Maize prices" } } });
+	},
+
+	async "a telephone number is removed"({ site, approver, see }) {
+		await menu(approver, "/settings");
+		await see(approver, "settings", "main a[href='/personal-data']");
+		await approver.follow("main a[href='/personal-data']");
+		await see(approver, "personal-data", "#text");
+		await approver.type("#text", "+254 20 123456");
+		await approver.submit("#text");
+		await see(approver, "personal-data-found", ".mentions mark");
+		await approver.type("#replacement", "the desk");
+		await approver.submit("#replacement");
+		await see(approver, "review-personal-data", PUBLISH);
+		await publish(approver);
+		assert.equal(site.listings().maize.description.und, "Call the desk for older years.");
+		await approver.follow("main a[href='/history']");
+		await see(approver, "publications-erased", ".event");
+		assert.doesNotMatch(await approver.page.content(), /123456/);
+	},
 };
 
 /** @type {typeof steps} further screens, which need no new kind of input */
@@ -345,6 +380,8 @@ const displaySteps = {
 		await see(approver, "hostile-home", "#to-do");
 		await approver.page.goto(new URL("/drafts?show=published", approver.page.url()).href);
 		await seeMarkup("drafts", ".draft-published");
+		await approver.page.goto(new URL("/history", approver.page.url()).href);
+		await seeMarkup("publications", UNDO);
 		await menu(approver, "/settings");
 		await approver.follow("a[href='/audit']");
 		await seeMarkup("audit", "h1");
@@ -367,7 +404,7 @@ const displaySteps = {
 
 	async "the sources are listed, and their forms are checked"({ approver, see }) {
 		await menu(approver, "/sources");
-		await see(approver, "sources", "table.sources");
+		await see(approver, "sources", "ul.sources");
 		await approver.follow("main a[href='/sources/inventory']");
 		for (const form of ["settings", "defaults", "remove"]) await approver.press(`details:has(#${form}) > summary`);
 		await see(approver, "source", "#held");
@@ -375,6 +412,7 @@ const displaySteps = {
 		await approver.submit("#title");
 		await see(approver, "review-source", "#source");
 		await menu(approver, "/sources");
+		await approver.press("#add-datasets summary");
 		await approver.follow("a[href='/sources/new/portal']");
 		await approver.type("#url", "file:///inventory.csv");
 		await approver.submit("#url");
@@ -387,6 +425,10 @@ const displaySteps = {
 		await see(editor, "form-new", "#field-id");
 		await approver.page.goto(new URL("/drafts?show=published", links.approver).href);
 		await see(approver, "drafts", "main a[href^='/drafts/']");
+		await menu(editor, "/help");
+		await see(editor, "help", ".guide h1");
+		await editor.page.goto(new URL("/usage", links.editor).href);
+		await see(editor, "usage", "h1");
 		await editor.page.goto(links.editor);
 		await see(editor, "invitation-used", "h1");
 		assert.equal(await editor.count("#password"), 0, "an invitation works twice");

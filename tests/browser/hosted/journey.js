@@ -52,7 +52,7 @@ class Journey extends Scene {
 		}
 		await waitFor(async () => (await federation.gamma.fedcat("search", id)).includes(this.listings[id]), "the search index");
 		await reader.page.goto(`${federation.gamma.url}/?q=${id}`);
-		await reader.follow(`main a:text("${this.listings[id]}")`);
+		await reader.follow(`main a.title:has-text("${this.listings[id]}")`);
 		assert.equal(await reader.text("h1"), this.listings[id]);
 		assert(reader.page.url().includes(`/ngo/${id}`), reader.page.url());
 		await reader.page.goto(`${federation.gamma.url}/members/ngo`);

@@ -15,6 +15,8 @@ const { HOME, acceptInvitation, admit, chooseFile, createKey, invite, join, sign
 
 const BATCH = "**/signing/batch";
 const STATE = "**/signing/state*";
+const UNDO = "form[action*='/history/undo'] button";
+const LOOSEN = ".choice button[value^='take '][aria-pressed=false]";
 const BATCHES_MAX = 60;
 
 class Faults extends Scene {
@@ -188,6 +190,28 @@ const steps = {
 		if (await user.count("#number") > 0) await user.type("#number", "1");
 		await publish(user);
 		assert.deepEqual(scene.audit(user.page.url().replace(/\?.*/, "")), ["approve", "erase dedza"]);
+		await scene.expectGrowth(before, 6);
+	},
+
+	async "a publication is undone"(scene, before) {
+		const { user, editor, federation: { alpha } } = scene;
+		const title = async () => (await (await fetch(`${alpha.url}/api/v1/listings/ngo/undone`)).json()).listing.title.und;
+		for (const words of ["Right", "Wrong"]) {
+			await scene.prepare(user, ["undone"], words);
+			await publish(user);
+		}
+		assert.equal(await title(), "Wrong undone");
+		await user.follow("main a[href$='/history']");
+		await scene.see(user, "history", UNDO);
+		assert.equal(user.page.url(), `${editor}/history`);
+		assert.match(await user.text(".event"), /by ngo/);
+		await user.follow(UNDO);
+		await scene.see(user, "undo", PUBLISH);
+		await publish(user);
+		assert.equal(await title(), "Right undone");
+		await user.follow("main a[href$='/history']");
+		assert.match(await user.text(".event"), /undo by ngo/);
+		assert.equal(await user.text(".event .badge"), "Undone");
 		await scene.expectGrowth(before, 6);
 	},
 
@@ -456,7 +480,7 @@ const steps = {
 			await user.upload(file);
 			await user.find("button[value=review], #decision").waitFor();
 			await user.page.goto(user.page.url().replace(/\/columns.*/, ""));
-			await scene.see(user, "kept-restriction", "[name='0:1']");
+			await scene.see(user, "kept-restriction", LOOSEN);
 		};
 		const stored = async () => (await (await fetch(`${alpha.url}/api/v1/listings/farm/1`)).json()).listing;
 		write("1,restricted");
@@ -470,8 +494,7 @@ const steps = {
 		await user.press("#admitted button");
 		await scene.see(user, "waiting-rows", ".task-decision");
 		await update();
-		await user.find("[name='0:1']").check();
-		await user.press(".save-rows button");
+		await user.follow(LOOSEN);
 		await publish(user);
 		assert.equal((await stored()).accessRights, undefined);
 	},
