@@ -55,21 +55,22 @@ function flush(    i, row) {
 	state = ""
 }
 
-function write_language(    i, k, key, row, symbol) {
+function write_language(    i, k, gap, key, row, symbol) {
 	if (language == "")
 		fail("the header is missing")
-	for (i = 2; i <= count; i++) {
-		key = keys[i]
-		row = rows[i]
-		for (k = i - 1; k > 0 && keys[k] > key; k--) {
-			keys[k + 1] = keys[k]
-			rows[k + 1] = rows[k]
+	for (gap = 364; gap > 0; gap = int(gap / 3)) # Shell sort
+		for (i = gap + 1; i <= count; i++) {
+			key = keys[i]
+			row = rows[i]
+			for (k = i - gap; k > 0 && keys[k] > key; k -= gap) {
+				keys[k + gap] = keys[k]
+				rows[k + gap] = rows[k]
+			}
+			if (k > 0 && keys[k] == key)
+				fail("duplicate msgid: " key)
+			keys[k + gap] = key
+			rows[k + gap] = row
 		}
-		if (k > 0 && keys[k] == key)
-			fail("duplicate msgid: " key)
-		keys[k + 1] = key
-		rows[k + 1] = row
-	}
 	symbol = language
 	gsub(/-/, "_", symbol)
 	print "static unsigned plural_" symbol "(unsigned long n)\n{\n\t(void)n;\n\treturn (unsigned)(" plural ");\n}\n"
