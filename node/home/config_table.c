@@ -193,7 +193,8 @@ int node_config_table_set(struct node_config *config, size_t row, const char *te
 	case SETTING_OPERATOR_CONTACT:
 		return node_config_value_email(text, config->operator_contact, ret_error);
 	case SETTING_SITE_TITLE: return set_line(text, config->site.title, ret_error);
-	case SETTING_SITE_EDITOR: return node_config_value_url(text, config->site.editor, ret_error);
+	case SETTING_SITE_EDITOR:
+		return node_config_value_url(text, config->site.editor, ret_error);
 	case SETTING_SITE_LOGO: return node_config_value_path(text, config->site.logo, ret_error);
 	case SETTING_SITE_COLOUR: return set_colour(text, &config->site, ret_error);
 	case SETTING_SITE_IMPRINT:

@@ -78,7 +78,8 @@ def test_name_taken(site: Site) -> None:
         one.post("/key/ready", opened="yes")
         one.post("/key/next", key="")
         for path, page in one.pages(draft).items():
-            assert page.all("#taken") or path.startswith(("/key", "/account", "/audit", "/settings", "/help")), (path, page)
+            is_personal = path.startswith(("/key", "/account", "/audit", "/settings", "/help"))
+            assert page.all("#taken") or is_personal, (path, page)
         assert one.post("/key/ready", request=one.request(one.key)).all("#taken")
 
     # The admitted key turns out to be a colleague's.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The posted fields that withdraw all missing listings and erase older versions, with and without the two-people rule."""
+"""The posted fields that withdraw missing listings and erase older versions, with and without the two-people rule."""
 from __future__ import annotations
 
 import json
@@ -71,7 +71,8 @@ def test_an_erasure_that_one_approver_began(site: Site, eve: Browser, ann: Brows
 def test_without_the_rule(site: Site, eve: Browser, ann: Browser) -> None:
     publish_both(ann.get(post(prepare(site, eve), "/submit", BOTH).path))
     page = ann.get(post(prepare(site, eve), "/submit", {"erase_older": "yes"}).path)
-    result = finish(post(page.submit("Keep the older versions"), "/publish", {"withdraw_missing": "yes", "number": "2"}))
+    page = page.submit("Keep the older versions")
+    result = finish(post(page, "/publish", {"withdraw_missing": "yes", "number": "2"}))
     assert "2 withdrawals" in result.text and "erased" not in result.text, result
     publish_both(post(prepare(site, ann), "/submit", BOTH))
 

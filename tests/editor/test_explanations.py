@@ -18,8 +18,9 @@ def main() -> None:
     with Site() as site:
         amina = site.sign_in("amina")
         path = review(upload(amina, "water.csv", TABLE)).path
-        for name, part, texts in (("rejected", "#list-rejected", ["Give each dataset its own ID", "Line 2", "Enter a title"]),
-                           ("notes", "ol.items", ["Write each address in full", "Occurrences: 1", "Example: Source: Water <b>"])):
+        for name, part, texts in (
+                ("rejected", "#list-rejected", ["Give each dataset its own ID", "Line 2", "Enter a title"]),
+                ("notes", "ol.items", ["Write each address in full", "Occurrences: 1", "Example: Source: Water <b>"])):
             english = amina.get(path, {"show": name}).all(part)[0]
             assert all(text in english.text for text in texts), english.text
             assert "--" not in english.text and not english.all("details"), english.text

@@ -129,7 +129,8 @@ def test_outdated_page(site: Site, ann: Browser) -> None:
     first = prepare(ann, table("a,Ants,Nests,CC-BY-4.0,2020-01-01", "b,Bees,Hives,CC-BY-4.0,25.6.2021",
                                "c,Cats,Strays,CC-BY-4.0,25.6.2021", "d,Dogs,Kennels,,", "e,Eels,Catches,,",
                                "x,Xenops,One,,", "y,Yaks,Two,,"))
-    assert "Ants Nests Open Attribution required" in first.text and first.text.count("25.6.2021 changes to 2021-06-25") == 1, first
+    assert "Ants Nests Open Attribution required" in first.text, first
+    assert first.text.count("25.6.2021 changes to 2021-06-25") == 1, first
     saved = first.form("/rows").submit(button="out new 5 0 x", follow=False)
     assert saved.headers["Location"].endswith("#list-new-5") and ann.get(first.path).all("#list-new-5"), saved.headers
     between = ann.get(first.path)
@@ -146,8 +147,10 @@ def test_totals_and_missing_rows(site: Site, ann: Browser) -> None:
     content = table("a,Ants,Large nests,,2020-01-01", "b,Bees,Hives,,26.6.2021", "f,Fish,Landings by port,,")
     page = prepare(ann, content)
     assert [link.text for link in page.all(".totals")[0].all("a")] == [
-        "3 Missing from the file", "2 Licence removed", "1 New datasets", "1 Description changed", "1 Issued changed"], page
-    assert "Undecided items that stay as they are: 3" in page.text and "2021-06-26 New" in page.all("#notes")[0].text, page
+        "3 Missing from the file", "2 Licence removed", "1 New datasets", "1 Description changed",
+        "1 Issued changed"], page
+    assert "Undecided items that stay as they are: 3" in page.text, page
+    assert "2021-06-26 New" in page.all("#notes")[0].text, page
     page = press(press(page, "keep", "missing", "c"), "take", "missing")
     assert ids(page, "withdraw") == ["d", "e"] and "Undecided items" not in page.text, page
     assert page.submit("Publish").status == 422 and len(listings(site)) == 5
@@ -158,7 +161,8 @@ def test_totals_and_missing_rows(site: Site, ann: Browser) -> None:
     publish(page)
     assert sorted(listings(site)) == list("abce") and "Fish" in str(listings(site)["e"]), listings(site)
     page = prepare(ann, content)
-    assert counts(page)["unchanged"] == 3 and ids(page, "missing") == ["c"] and "New" not in page.all("#notes")[0].text, page
+    assert counts(page)["unchanged"] == 3 and ids(page, "missing") == ["c"], page
+    assert "New" not in page.all("#notes")[0].text, page
 
     # A withdrawal was chosen for a version that has since been replaced.
     page = press(page, "take", "missing", "c")

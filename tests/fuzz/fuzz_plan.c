@@ -21,8 +21,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 			require(strcmp(found.id, item.id) == 0);
 	}
 	for (enum editor_outcome outcome = 0; outcome < EDITOR_OUTCOME_COUNT; outcome++)
-		for (uint64_t at = 0; editor_plan_search(plan, outcome, "a", &at, &item) == 0;)
-			require(at <= editor_plan_summary(plan)->counts[outcome]);
+		for (uint64_t at = 0; editor_plan_at(plan, outcome, at, &item) == 0; at++)
+			require(at < editor_plan_summary(plan)->counts[outcome]);
 	editor_plan_close(plan);
 	return 0;
 }

@@ -270,7 +270,8 @@ class Institution:
     def choose(self, page: Page, choice: str) -> Page:
         """Press the first button of a review whose value starts with choice, such as "take missing"."""
         form = page.form("/rows")
-        return settle(form.submit(button=next(b.attrs["value"] for b in form.buttons if b.attrs["value"].startswith(choice))))
+        value = next(one.attrs["value"] for one in form.buttons if one.attrs["value"].startswith(choice))
+        return settle(form.submit(button=value))
 
     def approve(self, page: Page, wait: bool = True) -> None:
         """Publish a draft with its withdrawals, or discard it if it changes nothing."""

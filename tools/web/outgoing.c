@@ -19,10 +19,16 @@ static char credentials[3 * NODE_PROXY_CREDENTIALS_BYTES];
 /* Other FEDCAT_ variables are left out, so that a mistake in one does not affect commands. */
 static void select_environment(const char *ret_variables[VARIABLES_MAX + 1])
 {
-	static const char *const names[] = {
-		"https_proxy=",    "all_proxy=",       "no_proxy=",
-		"FEDCAT_PROXY=",   "FEDCAT_NO_PROXY=", "FEDCAT_PROXY_CREDENTIALS_FILE=",
-		"FEDCAT_CA_FILE=", "FEDCAT_TRANSLAT",  "FEDCAT_COLLECT_USAGE=", "FEDCAT_PRIVATE_ADDRESSES="};
+	static const char *const names[] = {"https_proxy=",
+					    "all_proxy=",
+					    "no_proxy=",
+					    "FEDCAT_PROXY=",
+					    "FEDCAT_NO_PROXY=",
+					    "FEDCAT_PROXY_CREDENTIALS_FILE=",
+					    "FEDCAT_CA_FILE=",
+					    "FEDCAT_TRANSLAT",
+					    "FEDCAT_COLLECT_USAGE=",
+					    "FEDCAT_PRIVATE_ADDRESSES="};
 	size_t count = 0;
 
 	for (char **variable = environ; *variable != NULL; variable++)

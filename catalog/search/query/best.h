@@ -17,7 +17,7 @@ struct catalog_index_hit {
 	bool translated;  /* as in struct catalog_hit */
 	uint32_t segment; /* index in the state */
 	uint32_t slot;
-	uint32_t title; /* hash (catalog/search/index/verbatim); 0: unknown */
+	uint32_t title;             /* hash (catalog/search/index/verbatim); 0: unknown */
 	uint64_t missing, indirect; /* a bit for each concept (catalog/search/query/missing.h) */
 };
 

@@ -155,7 +155,8 @@ static int open_groups(struct catalog_index_search *search,
 	groups->segment = segment->at;
 	groups->start = window * WINDOW;
 	if (r == 0 && for_page)
-		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_YEARS, &groups->years);
+		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_YEARS,
+				&groups->years);
 	if (r == 0 && for_page)
 		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_ENTRY,
 				&groups->entries);
@@ -173,7 +174,8 @@ static uint32_t group_of(const struct catalog_index_search *search,
 {
 	bool by_title = !search->flat && search->query->sort == CATALOG_QUERY_RELEVANCE;
 
-	if (groups->titles.none || (!by_title && catalog_index_columns_u32(&groups->years, at) == 0))
+	if (groups->titles.none ||
+	    (!by_title && catalog_index_columns_u32(&groups->years, at) == 0))
 		return 0;
 	return catalog_index_columns_u32(&groups->titles, at);
 }
@@ -213,7 +215,8 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 	struct catalog_index_column modified = {0}, spoken;
 	struct catalog_index_same_title_window groups = {.titles.none = true};
 	const struct catalog_index_grades *grades = catalog_index_match_grades(search->match);
-	uint32_t own = by_time || search->flat || grades != NULL ? 0 : search->plan->own; /* scorer.c */
+	uint32_t own =
+		by_time || search->flat || grades != NULL ? 0 : search->plan->own; /* scorer.c */
 	float floor = floor_of(search, lone);
 	int r = 0;
 
@@ -248,7 +251,7 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 			hit.whole = hit.whole && (!search->relaxed || hit.key >= search->thin);
 		}
 		hit.whole |= search->in_tail; /* the tail has one tier */
-		if (search->flat) { /* as in catalog_index_collect_newest() */
+		if (search->flat) {           /* as in catalog_index_collect_newest() */
 			hit.key = 0;
 			hit.whole = !search->relaxed;
 			if (is_older(search, &hit))

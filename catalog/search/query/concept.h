@@ -67,7 +67,7 @@ struct catalog_index_concepts {
 	bool has_literal; /* a phrase, prefix or group selects the results, as topic words do */
 	uint32_t reader;  /* translations count most in these languages, then in English */
 	bool has_reader;
-	bool promotes;    /* full matches rank first even if they need a translation */
+	bool promotes; /* full matches rank first even if they need a translation */
 	struct catalog_index_concept
 		items[CATALOG_INDEX_CONCEPTS_MAX]; /* places and periods first */
 	struct catalog_index_way ways[CATALOG_INDEX_WAYS_MAX];

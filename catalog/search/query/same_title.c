@@ -24,7 +24,7 @@ struct member {
 struct group {
 	struct catalog_hit *hit;
 	uint64_t count;
-	bool may_change; /* the hit is a leader */
+	bool may_change;                                 /* the hit is a leader */
 	struct member own, leader, years[YEARS_MAX + 1]; /* distinct, by falling rank */
 };
 
@@ -118,7 +118,8 @@ static void add_member(struct group *group, const struct matches *matches, uint3
 	group->hit->has_other_members |= log != group->hit->log;
 	if (years == 0 || log != group->hit->log) /* hashes can collide */
 		return;
-	one.rank = years | (uint32_t)((int)(years & 0xffff) <= to && (int)(years >> 16) >= from) << 31;
+	one.rank = years | (uint32_t)((int)(years & 0xffff) <= to && (int)(years >> 16) >= from)
+				   << 31;
 	if (one.index == group->hit->index) {
 		group->own = one;
 		group->may_change = is_leader;
@@ -144,11 +145,12 @@ static void finish(struct group *group)
 		hit->segment = group->own.segment;
 		hit->slot = group->own.slot;
 	}
-	for (const struct member *one = group->years;
-	     hit->year_count < YEARS_MAX && one->rank != 0; one++)
+	for (const struct member *one = group->years; hit->year_count < YEARS_MAX && one->rank != 0;
+	     one++)
 		if (one->rank != group->own.rank)
-			hit->years[hit->year_count++] = (struct catalog_hit_year){
-				one->index, (int)(one->rank & 0xffff), (int)(one->rank >> 16 & 0x7fff)};
+			hit->years[hit->year_count++] =
+				(struct catalog_hit_year){one->index, (int)(one->rank & 0xffff),
+							  (int)(one->rank >> 16 & 0x7fff)};
 }
 
 int catalog_index_same_title_count(struct catalog_span met, int from, int to,

@@ -557,7 +557,8 @@ int catalog_words_expand_plan(void *arg, struct catalog_index_prepared *question
 	if (!question->query->lenient)
 		catalog_index_relax_small(plan, plan->root);
 	/* For an English reader and query, no translation is in a preferred language. */
-	plan->concepts.reader = question->query->lang != NULL ? question->query->languages : english;
+	plan->concepts.reader =
+		question->query->lang != NULL ? question->query->languages : english;
 	plan->concepts.has_reader =
 		question->query->for_page &&
 		(plan->concepts.reader != english || strcmp(widen->question.language, "en") != 0);

@@ -12,7 +12,8 @@
 	"hidden:int,hidden_reason:text|null,hidden_by:text|null,old:bool," HOSTING ",fork:" FORK
 #define PROOF   "receipt:text,log:text"
 #define BECAUSE "{why:text,by:text|null,terms:[text]}"
-#define USE "{value:text,availability:text,answer:text,reason:text,url:text|null,because:" BECAUSE "}"
+#define USE                                                                                        \
+	"{value:text,availability:text,answer:text,reason:text,url:text|null,because:" BECAUSE "}"
 #define BRIEF                                                                                      \
 	"publisher:text|null,licence:text|null,use:" USE ",formats:[text],issued:text|null,"       \
 	"temporal:text|null,countries:[text]"
@@ -59,7 +60,8 @@
 	"inbox:text|null,applications:bool,interval:int|null,description:map}|null}],rotating:["   \
 	"text]}"
 #define USAGE_SHAPE                                                                                \
-	"{node:text,after:text|null,usage:[{member:text,id:text,month:text,views:int,clicks:int}]}"
+	"{node:text,after:text|null,usage:[{member:text,id:text,month:text,views:int,clicks:int}]" \
+	"}"
 #define NODES_SHAPE                                                                                \
 	"{nodes:[{member:text,key:text,fingerprint:text,charter:bool,state:text,"                  \
 	"role:text|null,expires:text|null,addresses:[text]}]}"
@@ -87,7 +89,7 @@
 	"state:text,current:text|null,old:bool," HOSTING "},id:text,state:text,use:" USE           \
 	"|null,listing:map|null,"                                                                  \
 	"reason:text|null,entry:{index:int,time:text,prev:int|null},checkpoint:{size:int,"         \
-	"root:text,note:text}|null,verified:bool,verification:text,"                          \
+	"root:text,note:text}|null,verified:bool,verification:text,"                               \
 	"shares_landing_page?:bool," PROOF "}"
 
 #define HISTORY_SHAPE                                                                              \

@@ -131,7 +131,8 @@ static void add_usage(struct node_page *page, struct node_view *view)
 	if (purpose == NULL && node_http_request_parameter(page->reader.request, "where") != NULL)
 		purpose = "";
 	if (purpose == NULL)
-		purpose = usage.purpose[0] != '\0' || usage.country[0] != '\0' ? usage.purpose : whole;
+		purpose = usage.purpose[0] != '\0' || usage.country[0] != '\0' ? usage.purpose
+									       : whole;
 	for (size_t i = 0; i < COUNT(purposes); i++)
 		add_option(page, list, "permits", purposes[i], purpose);
 	if (purpose[0] != '\0' && !catalog_one_of_texts(purpose, purposes, COUNT(purposes)))

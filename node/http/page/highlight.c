@@ -124,7 +124,8 @@ void node_highlight_add(struct node_highlight *highlight, const char *text, cons
 	highlight->count = kept;
 }
 
-/* How many bytes of text from at on, whose folded first letter is given, are a form of a word; 0: none is. */
+/* How many bytes of text from at on, whose folded first letter is given, are a form of a word; 0:
+ * none is. */
 static size_t match(const struct node_highlight *highlight, const UNormalizer2 *normalizer,
 		    const char *text, size_t len, size_t at, uint32_t first)
 {
@@ -152,8 +153,9 @@ static size_t match(const struct node_highlight *highlight, const UNormalizer2 *
 		whole = end;
 		for (to = end; !is_spaceless && to < len && is_letter(next(text, len, &to)); more++)
 			end = to;
-		if (n < word && catalog_index_detect_is_small(
-					(struct catalog_span){(const uint8_t *)text + at, end - at}, 0))
+		if (n < word &&
+		    catalog_index_detect_is_small(
+			    (struct catalog_span){(const uint8_t *)text + at, end - at}, 0))
 			continue; /* "are" is no form of "ares" */
 		if (n < word && more > (is_short ? 0 : ENDING))
 			continue; /* "water" is no part of "watchdog", and no bed of "bedrock" */

@@ -94,7 +94,8 @@ static struct forms find_forms(const struct node_page *page, struct node_view *l
 	if (page->reader.store == NULL || catalog_store_begin(page->reader.store, &txn) != 0)
 		return forms;
 	node_memo_key(txn, "", 0, &state);
-	is_known = list == NULL && node_memo_get(&last_forms, catalog_charter_head(charter), &forms) &&
+	is_known = list == NULL &&
+		   node_memo_get(&last_forms, catalog_charter_head(charter), &forms) &&
 		   are_current(page, txn, &forms, &state);
 	if (!is_known)
 		forms = (struct forms){.state = state, .counted_s = page->now_s};

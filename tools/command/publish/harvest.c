@@ -205,7 +205,9 @@ static void keep_collector(const struct tools_call *call, const char *dir, pid_t
 	*next_s = (int64_t)time(NULL) + RETRY_S;
 	if (fflush(NULL) != 0 || (*pid = fork()) != 0)
 		return;
-	status = prctl(PR_SET_PDEATHSIG, SIGTERM) == 0 ? tools_harvest_usage_collect(call, dir, true) : 1;
+	status = prctl(PR_SET_PDEATHSIG, SIGTERM) == 0
+			 ? tools_harvest_usage_collect(call, dir, true)
+			 : 1;
 	_exit(fflush(NULL) == 0 ? status : 1);
 }
 

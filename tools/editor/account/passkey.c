@@ -197,10 +197,9 @@ int editor_passkey_sign_in(struct editor_request *request, const char **ret_prob
 	editor_session_audit_failure(
 		request, search.owner,
 		r == -ESTALE ? "passkey: the counter went back; it may be a copy" : "passkey");
-	*ret_problem =
-		r != -ENOENT
-			? FAILED
-			: NODE_WORDS("This passkey does not belong to an account here. Try "
-				     "another, or ask the operator for a new invitation.");
+	*ret_problem = r != -ENOENT
+			       ? FAILED
+			       : NODE_WORDS("This passkey does not belong to an account here. Try "
+					    "another, or ask the operator for a new invitation.");
 	return 0;
 }

@@ -295,7 +295,8 @@ static int collect_rows(const struct editor_plan *plan, const struct tools_idset
 
 	while (r == 0 && len < EDITOR_COMPARER_REQUEST_BYTES / 2 &&
 	       (r = editor_plan_next(plan, cursor, &item)) == 0) {
-		/* A published row that is left out may have a new number, which identifies it next time. */
+		/* A published row that is left out may have a new number, which identifies it next
+		 * time. */
 		bool is_tracked = item.action == EDITOR_ACTION_STAY && item.entry >= 0 &&
 				  editor_plan_summary(plan)->source != NULL;
 

@@ -46,7 +46,8 @@ struct examples {
 	char tried[TOPICS_MAX][TOPIC_BYTES];
 	size_t tried_count;
 	bool is_partial; /* a search failed or was incomplete */
-	bool is_foreign; /* the topics are not in the reader's language, in which places are named */
+	bool is_foreign; /* the topics are not in the reader's language, in which places are named
+			  */
 };
 
 /* Search with the page's filters.  The caller frees the response; NULL if the search fails. */

@@ -93,7 +93,8 @@ static bool take_newest(const struct catalog_value *hits, struct newest *newest)
 		size_t count = 0;
 
 		for (size_t k = 0; k < catalog_value_count(newest->hits); k++)
-			count += has_text(catalog_value_at(newest->hits, k, NULL), "member", member);
+			count +=
+				has_text(catalog_value_at(newest->hits, k, NULL), "member", member);
 		if (count == PER_MEMBER)
 			continue;
 		if (catalog_value_append(newest->hits, catalog_value_clone(hit)) != 0)
@@ -105,7 +106,8 @@ static bool take_newest(const struct catalog_value *hits, struct newest *newest)
 		if (catalog_buffer_print(&newest->query, "-member:%s ", member) != 0)
 			return false;
 	}
-	return catalog_value_count(hits) >= PER_MEMBER && catalog_value_count(newest->hits) < NEWEST;
+	return catalog_value_count(hits) >= PER_MEMBER &&
+	       catalog_value_count(newest->hits) < NEWEST;
 }
 
 /* The caller frees the response; NULL if the search fails. */
@@ -130,7 +132,8 @@ static struct catalog_value *search_newest(const struct node_page *page,
 	if (page->texts[0] != '\0')
 		catalog_map_text(&request, "lang", page->texts);
 	if (request != NULL)
-		(void)node_control_handle(session, request, &found, NULL); /* else fewer are shown */
+		(void)node_control_handle(session, request, &found,
+					  NULL); /* else fewer are shown */
 	catalog_value_free(request);
 	return found;
 }
@@ -151,8 +154,9 @@ static void add_newest(struct node_page *page, struct node_session *session,
 			found = further = search_newest(page, session, &newest, PER_MEMBER);
 		}
 	node_hits_add_titles(page, page->view,
-			     catalog_value_count(newest.hits) > 0 ? newest.hits
-								  : catalog_value_get(found, "hits"),
+			     catalog_value_count(newest.hits) > 0
+				     ? newest.hits
+				     : catalog_value_get(found, "hits"),
 			     NEWEST);
 	catalog_value_free(further);
 	catalog_value_free(newest.hits);
@@ -196,8 +200,9 @@ void node_front_write(struct node_page *page, struct node_session *session,
 		node_facets_add_filters(page, found);
 	}
 	node_view_count(page->view, "searchable",
-			node_front_is_filtered(page) ? catalog_value_get_int(found, "total", 0)
-						     : (int64_t)node_display_shown(status, "listings"));
+			node_front_is_filtered(page)
+				? catalog_value_get_int(found, "total", 0)
+				: (int64_t)node_display_shown(status, "listings"));
 	node_page_target(page, page->view, "all_url", "/", &all, 1);
 	add_sectors(page, found);
 	add_newest(page, session, found);
