@@ -249,6 +249,7 @@ const steps = {
 
 	async "the new member receives a report and invites a colleague"(scene) {
 		const { applicant, reader } = scene;
+		await reader.press("details:has(#report) > summary");
 		await reader.follow("main [href*='/hosted/ngo/report']");
 		await reader.type("[name=purpose]", "The readings for March are missing.");
 		await reader.submit("[name=purpose]");

@@ -37,7 +37,7 @@ run(Scene, "moving", async (scene) => {
 			firstInbox = await settled("alpha");
 			await waitFor(async () => (await gamma.fedcat("search", "wells").catch(() => "")).includes("Survey"), "the listing");
 			await reader.page.goto(`${gamma.url}/?q=wells`);
-			await reader.follow("main a:text('Survey of wells')");
+			await reader.follow("main a.title:has-text('Survey of wells')");
 			await reader.follow("main a:text-is('Request access')");
 			form = reader.page.url();
 			for (const [name, text] of Object.entries(FORM)) await reader.type(`[name=${name}]`, text);
