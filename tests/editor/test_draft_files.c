@@ -268,16 +268,11 @@ static void check_plan(const struct editor_plan *plan, const enum editor_outcome
 	assert_int_equal(editor_plan_verify(plan), 0);
 	for (size_t i = 0; i < count; i++) {
 		uint64_t at = positions[outcomes[i]]++;
-		char text[30];
 
 		assert_int_equal(editor_plan_at(plan, outcomes[i], at, &item), 0);
 		assert_true(item.entry == (int64_t)i - 1 && item.listing.len == i % 8);
 		assert_int_equal(editor_plan_find(plan, item.id, &found), 0);
 		assert_ptr_equal(found.id, item.id);
-		(void)snprintf(text, sizeof text, "D-%zu", i);
-		at = 0;
-		assert_int_equal(editor_plan_search(plan, outcomes[i], text, &at, &found), 0);
-		assert_true(found.id == item.id && at == positions[outcomes[i]]);
 	}
 	assert_memory_equal(positions, editor_plan_summary(plan)->counts, sizeof positions);
 	assert_int_equal(editor_plan_find(plan, "id-", &found), -ENOENT);

@@ -273,8 +273,8 @@ def check_life_cycle(site: Host, browser: Browser, draft: str) -> None:
 
 def check_datasets(browser: Browser) -> None:
     page = browser.get("/hosted/lab/listings")
-    assert page.link("Public page").endswith("/listing/lab/rice"), page
-    page = page.submit("all", {"property": "keyword"}).submit("Review changes", {"/keyword/en": "paddy"})
+    assert page.click("Rice only-lab").link("Public page").endswith("/listing/lab/rice"), page
+    page = page.submit("Change", {"scope": "all"}).submit("keyword").submit("Review changes", {"/keyword/en": "paddy"})
     assert "Rice only-lab" in page.text and "paddy" in page.text, page
     assert not [form for form in page.all("form") if form.attrs["action"].endswith("/publish")], "two people are needed"
 
@@ -328,4 +328,5 @@ def main() -> None:
         check_prefixes(site)
 
 
-main()
+if __name__ == "__main__":
+    main()
