@@ -9,6 +9,8 @@ const { waitFor } = require("./site");
 const { User, launch } = require("./user");
 
 const WIDTH = 1100;
+const MARGIN = 24;
+const BAR = 70; // the height of the buttons at the bottom of the window
 const PASSWORD = "maize lantern river 42";
 const [, , demo, file, output] = process.argv;
 const printed = fs.readFileSync(demo, "utf8");
@@ -26,6 +28,12 @@ async function take(user, name, height) {
 	await user.page.evaluate(() => scrollTo(0, 0));
 	await user.page.mouse.move(0, 0);
 	await user.page.screenshot({ path: `${output}/editor-${name}.png` });
+}
+
+/** @param {User} user @param {string} selector @returns {Promise<number>} the height of the page down to its end */
+async function endOf(user, selector) {
+	await user.page.waitForLoadState();
+	return user.find(selector).evaluate((element) => Math.round(element.getBoundingClientRect().bottom + scrollY));
 }
 
 /** Select links or buttons in turn. @param {User} user @param {string[]} labels */
@@ -56,7 +64,7 @@ async function admit(user) {
 	await user.follow("#open-motions a");
 	await take(user, "motion", 1050);
 	await select(user, "Vote for this motion");
-	await user.find("#motion[data-state=adopted]").waitFor();
+	await waitFor(async () => await user.page.reload() && await user.count("#motion[data-state=adopted]") > 0, "the adoption");
 }
 
 (async () => {
@@ -71,13 +79,13 @@ async function admit(user) {
 	await user.select(":is(th, .field):has(> label[for^=use-]:has-text('Officer')) select", "Do not publish");
 	await user.select("#date_order", "day-first");
 	await user.select("#language", "English");
-	await take(user, "columns", 1680);
+	await take(user, "columns", await endOf(user, "form > .page") + BAR);
 
 	await select(user, "Continue to review");
 	await user.find("#decision").waitFor();
-	await take(user, "review", 950);
+	await take(user, "review", await endOf(user, "section:has(#list-new)") + MARGIN + BAR);
 	await publish(user);
-	await take(user, "result", 720);
+	await take(user, "result", await endOf(user, "ol.items") + MARGIN);
 
 	await select(user, "Datasets", "Blood bank stocks");
 	await take(user, "form", 885);
