@@ -115,6 +115,9 @@ class WebKit {
 
 	/** Wait for an element. @param {string} selector @returns {Promise<string>} the path of its commands */
 	async find(selector) {
+		// WebDriver's own wait fails if the page is replaced, as a page that shows progress is.
+		await waitFor(() => this.evaluate((/** @type {string} */ wanted) => document.querySelector(wanted) !== null, selector)
+			.catch(() => false), selector);
 		const element = await this.send("POST", "/element", { using: "css selector", value: selector });
 		return `/element/${element[ELEMENT]}`;
 	}
