@@ -45,6 +45,7 @@ static void test_one_licence_has_one_address_however_it_is_named(void **state)
 		{"Licence Ouverte v2", "etalab.gouv.fr/licence-ouverte-open-licence"},
 		{"Open Government Licence 2",
 		 "nationalarchives.gov.uk/doc/open-government-licence/version/2"},
+		{"open government license", "Open Government Licence"}, /* of no known country */
 		{"cc-by", "creativecommons.org/licenses/by"},
 		{"Creative Commons Attribution Share-Alike", "creativecommons.org/licenses/by-sa"},
 		{"CC0", "creativecommons.org/publicdomain/zero/1.0"},
