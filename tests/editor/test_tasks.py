@@ -91,7 +91,9 @@ def test_move_and_withdraw(site: Site, user: Browser) -> None:
     run(site, "farm", "7,Maize,Yields\n")
     page = user.get("/listings").submit("move", {"id": "water-2"})
     assert page.submit(REVIEW, {"target": "none"}).status == 422
-    publish(page.submit(REVIEW, {"target": "farm"}))
+    review = page.submit(REVIEW, {"target": "farm"})
+    assert "Moves to the source “farm”" in review.text and "Stays as it is" not in review.text, review.text
+    publish(review)
     for source, rows in [("farm", "7,Maize,Yields\n"), ("water", "1,Wells,Deep\n"),
                          ("water", "1,Wells,Deep\n2,Pumps,Stale\n")]:
         run(site, source, rows, "--withdraw-missing", "--yes")

@@ -15,15 +15,16 @@
 #include "tools/editor/review/diff.h"
 
 #define FILE_NAME    "review-index"
-#define HEADER       "1 %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER       "2 %-12.12s %.64s " /* layout, program version, digest */
 #define HEADER_BYTES 80
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
 
-static const char *const names[] = {
-	"loosened", "absent",  "erased",   "edited",   "held",     "superseded", "renamed",
-	"missing",  "erase",   "withdraw", "removed",  "terms",    "new",        "field",
-	"added",    "changed", "rejected", "conflict", "left-out", "unchanged",  "repairs"};
+static const char *const names[] = {"loosened",   "absent",  "erased",   "edited",   "held",
+				    "superseded", "renamed", "missing",  "erase",    "withdraw",
+				    "moved",      "removed", "terms",    "new",      "field",
+				    "added",      "changed", "rejected", "conflict", "left-out",
+				    "unchanged",  "repairs"};
 
 struct indexer {
 	struct catalog_buffer *out;
@@ -89,11 +90,21 @@ static int add_change(void *arg, const struct editor_diff_change *change)
 
 static void add_changes(struct indexer *indexer, const struct editor_item *item)
 {
+	size_t len;
+
 	add(indexer, EDITOR_LIST_CHANGED, NULL, 0, indexer->is_included);
+	len = indexer->out->len;
 	indexer->old = decode(indexer, item->old);
 	indexer->new = decode(indexer, item->listing);
 	if (indexer->error == 0)
 		indexer->error = editor_diff_known(indexer->old, indexer->new, add_change, indexer);
+	/* A listing of which nothing else changes must still be in the list of some property. */
+	if (indexer->out->len == len &&
+	    !catalog_values_match(catalog_value_get(indexer->old, "original"),
+				  catalog_value_get(indexer->new, "original")))
+		add(indexer, EDITOR_LIST_FIELD,
+		    catalog_property_find(CATALOG_PROPERTY_DATASET, "original"), 0,
+		    indexer->is_included);
 }
 
 static void add_questions(struct indexer *indexer, const struct editor_item *item)
@@ -170,6 +181,8 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 	bool is_superseded = strcmp(item->hold, "changed") == 0;
 	bool is_held = editor_item_is_optional(item) &&
 		       (is_superseded || editor_hold_is_match(item->hold));
+	struct catalog_value *target =
+		item->outcome == EDITOR_OUTCOME_UNCHANGED ? editor_item_paths(item, "move") : NULL;
 
 	indexer->is_included = item->outcome != EDITOR_OUTCOME_LEFT_OUT;
 	if (is_held)
@@ -187,7 +200,9 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 	else if (is_unticked)
 		add(indexer, EDITOR_LIST_NEW, NULL, 0, false);
 	if (item->outcome != EDITOR_OUTCOME_MISSING && (indexer->is_included || !is_held))
-		add(indexer, lists[item->outcome], NULL, 0, true);
+		add(indexer, target != NULL ? EDITOR_LIST_MOVED : lists[item->outcome], NULL, 0,
+		    true);
+	catalog_value_free(target);
 	if (indexer->is_included && item->listing.len > 0)
 		add_repairs(indexer, item);
 	catalog_value_free(indexer->old);

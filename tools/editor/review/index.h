@@ -24,6 +24,7 @@ enum editor_list {
 	/* Will change. */
 	EDITOR_LIST_ERASE,
 	EDITOR_LIST_WITHDRAW,
+	EDITOR_LIST_MOVED,
 	EDITOR_LIST_REMOVED, /* this and the next: one list for each property */
 	EDITOR_LIST_TERMS,
 	EDITOR_LIST_NEW,

@@ -1,8 +1,10 @@
 #include "tools/editor/review/notes.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/exact.h"
 #include "tools/command/publish/publish_findings.h"
@@ -83,6 +85,20 @@ static size_t count_notes(const struct editor_plan_summary *summary)
 }
 
 /* Add the value before and after a repair, if it belongs to the finding. */
+/* The reader splits a period such as "2001-2014", and files the original under one of its ends. */
+static const struct catalog_value *repaired_value(const struct catalog_value *record,
+						  const char *path)
+{
+	const char *last = strrchr(path, '/');
+	char period[64];
+
+	if (strncmp(path, "/temporal/", strlen("/temporal/")) != 0 ||
+	    !catalog_one_of_words(last + 1, "start end"))
+		return catalog_exact_find(record, path);
+	(void)snprintf(period, sizeof period, "%.*s", (int)(last - path), path); /* it fits */
+	return catalog_exact_find(record, period);
+}
+
 static int add_example(struct editor_review *review, struct node_view *list,
 		       const struct catalog_value *finding, const struct editor_index_row *row)
 {
@@ -109,7 +125,7 @@ static int add_example(struct editor_review *review, struct node_view *list,
 		editor_changes_add_value(&review->request->page, node_view_map(view, "before"),
 					 NULL, catalog_value_at(pair, 1, NULL));
 		editor_changes_add_value(&review->request->page, node_view_map(view, "after"), NULL,
-					 catalog_exact_find(record, path));
+					 repaired_value(record, path));
 	}
 	catalog_value_free(repairs);
 	catalog_value_free(record);

@@ -146,8 +146,12 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	const struct editor_index_row *row = &list->rows[position];
 	struct editor_item shown = *item, former;
 	bool takes = item->outcome != EDITOR_OUTCOME_LEFT_OUT;
+	struct catalog_value *target =
+		list->kind == EDITOR_LIST_MOVED ? editor_item_paths(item, "move") : NULL;
 
 	editor_review_add_item(review, view, item);
+	node_view_text(view, "moves_to", target != NULL ? catalog_value_text(target) : "");
+	catalog_value_free(target);
 	node_view_print(view, "position", "%zu", position);
 	node_view_print(view, "part", "%u", (unsigned)row->part);
 	node_view_flag(view, "decided", !row->is_open);
