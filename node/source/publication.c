@@ -130,6 +130,7 @@ struct catalog_value *node_publication_describe(const struct catalog_value *requ
 	const struct catalog_value *given = catalog_value_get(request, "publication");
 	const char *account = catalog_value_get_text(request, "account");
 	const char *source = catalog_value_get_text(catalog_value_get(request, "source"), "name");
+	const char *preparer = catalog_value_get_text(given, "preparer");
 	struct catalog_value *record = catalog_map_new();
 
 	if (strcmp(catalog_value_get_text(given, "by"), "harvest") == 0) {
@@ -144,6 +145,11 @@ struct catalog_value *node_publication_describe(const struct catalog_value *requ
 	catalog_map_text(&record, "source", source);
 	catalog_map_text(&record, "run", run);
 	catalog_map_count(&record, "undoes", catalog_value_get_count(given, "undoes"));
+	if (catalog_value_get_bool(given, "partial"))
+		catalog_map_bool(&record, "partial", true);
+	if (account[0] != '\0' && preparer[0] != '\0' && strcmp(preparer, account) != 0 &&
+	    strlen(preparer) < 2 * NAME_BYTES)
+		catalog_map_text(&record, "preparer", preparer);
 	return record;
 }
 
@@ -167,6 +173,7 @@ static bool continues(const struct catalog_value *last, uint64_t first,
 static int mark_undone(struct catalog_txn *txn, uint32_t log, struct catalog_value **undo)
 {
 	uint64_t end = catalog_value_get_count(*undo, "undoes");
+	bool is_partial = catalog_value_get_bool(*undo, "partial"), is_left = false;
 	int r = 0;
 
 	for (size_t depth = 0;
@@ -178,7 +185,11 @@ static int mark_undone(struct catalog_txn *txn, uint32_t log, struct catalog_val
 		r = node_publication_find(txn, log, "", end, &undone);
 		end = catalog_value_get_count(undone, "undoes");
 		catalog_map_text(undo, "source", catalog_value_get_text(undone, "source"));
-		catalog_map_bool(&undone, "undone", depth % 2 == 0);
+		catalog_map_bool(&undone, "undone", depth % 2 == 0 && !is_partial);
+		catalog_map_bool(&undone, "partly_undone",
+				 is_partial && (depth % 2 == 0 || is_left));
+		is_left = is_partial;
+		is_partial |= catalog_value_get_bool(undone, "partial");
 		if (r == 0)
 			r = put(txn, log, undone, false);
 		catalog_value_free(undone);

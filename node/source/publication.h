@@ -4,7 +4,9 @@
  * for the entries from first to end - 1.  It has no value of a listing, so erasures do not concern
  * it.  by is "editor", "user", "token", "harvest", "derived" (scans and translations) or "via".
  * Adjacent ranges with the same run and author are one publication.  undoes is the end of another
- * one.  Where no record exists, each batch of the log is a publication with only first and end.
+ * one, which becomes undone or, if this one is partial, partly_undone.  preparer is the account
+ * that prepared what author approved.  Where no record exists, each batch of the log is a
+ * publication with only first and end.
  *
  * Functions return 0, -ENOMEM, -EIO and, if they write, -ENOSPC.
  */
@@ -15,8 +17,8 @@
 #include "node/source/store.h"
 
 /* Make the record of a publish-begin or hosted-submit, without its range.  Its "publication":
- * {[by], [run], [undoes]} has priority over by and run.  The caller owns the result; NULL when out
- * of memory. */
+ * {[by], [run], [undoes], [partial], [preparer]} has priority over by and run.  The caller owns the
+ * result; NULL when out of memory. */
 struct catalog_value *node_publication_describe(const struct catalog_value *request, const char *by,
 						const char *author, const char *run);
 

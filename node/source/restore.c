@@ -19,6 +19,7 @@
 struct limits {
 	struct node_source_step *step;
 	const struct catalog_value *current;  /* NULL unless it is listed */
+	const struct catalog_value *last;     /* also if it is withdrawn */
 	const struct catalog_value *settings; /* of the id's source */
 	struct catalog_value *omitted;        /* as node_restore_note_omitted() stores it */
 	struct node_erased own, all;
@@ -100,7 +101,9 @@ static bool lacks_column(const struct limits *limits, const char *key,
 		if (target != NULL && catalog_one_of_words(target, "omit none"))
 			return true;
 	}
-	if (current != NULL || catalog_one_of_words(key, "extra original accessRights policy") ||
+	if (current != NULL ||
+	    catalog_one_of_words(key, "extra original accessRights license policy") ||
+	    catalog_values_contain_text(catalog_value_get(layout, "lost"), key) ||
 	    catalog_value_get(catalog_value_get(limits->settings, "defaults"), key) != NULL)
 		return false;
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
@@ -117,12 +120,61 @@ static bool is_barred(struct limits *limits, const char *key, const struct catal
 {
 	/* Unrelated datasets share these, so another dataset's erasure says nothing about them. */
 	bool is_common = catalog_one_of_words(key, "keyword publisher rights distribution");
+	/* These have one value, so the last one is not omitted while a column gives it. */
+	bool is_supplied = catalog_one_of_words(key, "accessRights license policy") &&
+			   catalog_values_match(value, catalog_value_get(limits->last, key)) &&
+			   node_layout_gives(catalog_value_get(limits->settings, "layout"), key);
 
 	if (catalog_values_match(value, catalog_value_get(limits->current, key)))
 		return false;
 	return node_erased_is_in(&limits->error, is_common ? &limits->own : &limits->all, key,
 				 value) ||
-	       predates_omission(limits, key, value) || lacks_column(limits, key, value);
+	       (!is_supplied && predates_omission(limits, key, value)) ||
+	       lacks_column(limits, key, value);
+}
+
+/* Whether the property that a path of "original" belongs to is withheld or may be. */
+static bool is_barred_original(const struct limits *limits, const struct catalog_value *version,
+			       const struct catalog_value *paths, const char *path)
+{
+	char owner[64] = "/";
+
+	if (sscanf(path, "/%62[^/]", owner + 1) != 1)
+		return catalog_value_count(paths) > 0;
+	if (catalog_value_get(version, owner + 1) != NULL)
+		return catalog_values_contain_text(paths, owner);
+	return catalog_value_get(limits->omitted, owner + 1) != NULL ||
+	       lacks_column(limits, owner + 1, NULL);
+}
+
+/* An original value may quote a barred one, so it follows its property. */
+static void withhold_originals(struct limits *limits, const struct catalog_value *version,
+			       struct catalog_value *allowed, struct catalog_value *paths)
+{
+	struct catalog_value *then = catalog_value_take(allowed, "original"),
+			     *kept = catalog_map_check(&limits->error, catalog_value_new_map());
+	const struct catalog_value *now = catalog_value_get(limits->current, "original"), *value;
+	const char *path;
+
+	for (size_t i = 0; i < catalog_value_count(then); i++) {
+		value = catalog_value_at(then, i, &path);
+		if (catalog_values_match(value, catalog_value_get(now, path)) ||
+		    !is_barred_original(limits, version, paths, path))
+			catalog_map_put(&limits->error, kept, path, catalog_value_clone(value));
+	}
+	for (size_t i = 0; catalog_value_count(paths) > 0 && i < catalog_value_count(now); i++) {
+		value = catalog_value_at(now, i, &path);
+		if (is_barred_original(limits, version, paths, path))
+			catalog_map_put(&limits->error, kept, path, catalog_value_clone(value));
+	}
+	if (catalog_value_count(paths) == 0 &&
+	    catalog_value_count(kept) < catalog_value_count(then))
+		catalog_map_push(&limits->error, paths, catalog_value_new_string("/original"));
+	if (catalog_value_count(kept) > 0)
+		catalog_map_put(&limits->error, allowed, "original", kept);
+	else
+		catalog_value_free(kept);
+	catalog_value_free(then);
 }
 
 /* Give the barred properties of a version their current values, and list their paths. */
@@ -142,8 +194,32 @@ static void withhold(struct limits *limits, const struct catalog_value *version,
 		if (value != NULL)
 			catalog_map_put(&limits->error, allowed, key, catalog_value_clone(value));
 	}
-	if (catalog_value_count(paths) > 0 && allowed != NULL) /* it may quote a barred value */
-		catalog_value_free(catalog_value_take(allowed, "original"));
+	if (allowed != NULL)
+		withhold_originals(limits, version, allowed, paths);
+}
+
+/* Whether a dataset or file lacks a restriction that its version has. */
+static bool is_looser(int *error, const struct catalog_value *version,
+		      const struct catalog_value *allowed)
+{
+	const struct node_gate gate = {.only_reports = true, .listing = version};
+	const struct node_gate_parts parts = {allowed, allowed, version};
+	const struct catalog_value *then = catalog_value_get(version, "distribution"),
+				   *now = catalog_value_get(allowed, "distribution");
+	struct node_field term, given;
+	bool loosens = false, has_same_files = catalog_values_match(then, now);
+
+	for (size_t i = 0; node_gate_term(version, i, &term); i++) {
+		(void)node_gate_term(allowed, i, &given); /* it has as many */
+		term.value[NODE_FIELDS_RECORD] = given.value[NODE_FIELDS_LISTING];
+		loosens |= !catalog_values_match(term.value[0], term.value[1]) &&
+			   node_gate_judge(error, &gate, &parts, &term).loosens;
+	}
+	for (size_t i = 0; !has_same_files && i < catalog_value_count(then); i++)
+		loosens |= is_looser(error, catalog_value_at(then, i, NULL),
+				     i < catalog_value_count(now) ? catalog_value_at(now, i, NULL)
+								  : NULL);
+	return loosens;
 }
 
 static bool is_private(int *error, const struct node_source_state *state)
@@ -171,6 +247,7 @@ static int load(struct limits *limits, const struct catalog_value *listing)
 	struct node_source *source = step->source;
 	int r = node_gate_record_prepare(source, step->txn);
 
+	limits->last = listing;
 	limits->current = step->state.is_listed ? listing : NULL;
 	limits->settings = catalog_value_get(source->all, step->state.row.source);
 	limits->own.hashings = limits->all.hashings = catalog_buffer_span(&source->hashings);
@@ -208,6 +285,12 @@ int node_restore_record(struct node_source_step *step, const struct catalog_valu
 		decision->merged.problem =
 			(struct catalog_problem){.found = "a private, erased or duplicate dataset",
 						 .expected = "a dataset that may be restored"};
+	} else if (r == 0 && catalog_value_count(paths) > 0 &&
+		   is_looser(&r, catalog_value_get(given, "listing"), allowed)) {
+		decision->verdict = NODE_SOURCE_INVALID;
+		decision->merged.problem = (struct catalog_problem){
+			.found = "an erased or omitted restriction",
+			.expected = "a version whose restrictions may be restored"};
 	} else if (r == 0 && catalog_value_count(paths) > 0) {
 		if (decision->merged.listing == NULL)
 			decision->merged.listing =

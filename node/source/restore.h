@@ -14,7 +14,8 @@ int node_restore_note_omitted(struct node_source *source, struct catalog_txn *tx
 			      const struct catalog_value *old);
 
 /* As node_gate_record(), for an item with "restores".  A property that must not return stays as it
- * is, and is listed in merged.reset.  A withheld dataset is invalid. */
+ * is, and is listed in merged.reset.  A withheld dataset is invalid, and so is a version that
+ * would lose a restriction. */
 int node_restore_record(struct node_source_step *step, const struct catalog_value *listing);
 
 #endif

@@ -13,7 +13,7 @@ from typing import Any
 sys.dont_write_bytecode = True
 from client import Browser, Element, Page, Site  # noqa: E402
 from test_review import press  # noqa: E402
-from uploading import listings, publish  # noqa: E402
+from uploading import listings, publish, review as go_on, upload  # noqa: E402
 
 HEADINGS = "ID,Title,Description,Download URL,Access,Keywords,Ward,Publish on portal?"
 
@@ -84,6 +84,8 @@ def test_decisions(site: Site, browser: Browser) -> None:
     run(site, row(0, "Means"), row(1), row(2, "Means"))
     run(site, row(0, "Means"), row(1), row(2, "Modes"))
     publish(undo(browser, 1))
+    partial = events(browser)[2]
+    assert "Partly undone" in partial.text and "Undone" not in partial.text, partial.text
     assert (text(site, "0"), text(site, "2")) == ("Counts of Rainfall.", "Modes of Boreholes.")
     publish(press(undo(browser, 2), "in", "superseded", "2"))
     assert text(site, "2") == "Counts of Boreholes."
@@ -109,6 +111,8 @@ def test_two_people(site: Site, browser: Browser) -> None:
     assert not any(form.action.endswith("/publish") for form in review.forms)
     review.form("/submit").submit()
     publish(site.sign_in("second").get(review.path))
+    newest = events(site.sign_in("third"))[0].text
+    assert "undo by first" in newest and "approved by second" in newest, newest
     assert "version" not in listings(site)["d"]
 
 
@@ -129,6 +133,39 @@ def test_limits(site: Site, browser: Browser) -> None:
     assert "nothing to publish" in restore(browser, "1").text, "the first version differs only in the omitted column"
 
 
+def test_withheld(site: Site, browser: Browser) -> None:
+    """Withholding a value removes no restriction and no other value, and is not an edit."""
+    def update(*options: str, title: str = "Loans") -> None:
+        path.write_text("ID,Title,Licence,Contact name,Years\n" f"1,{title},CC BY 4.0,Desk,2001-2014\n"
+                        "2,Seeds,CC BY 4.0,Desk,2002-2015\n3,Soils,CC BY-NC 4.0,Desk,2003-2016\n")
+        site.fedcat("publish", path, "--source", "farm", "--accept-layout", "--yes", *options)
+
+    path = site.work / "farm.csv"
+    update("--map", "Years=temporal")
+    first = listings(site)
+    assert "2001-2014" in json.dumps(first["farm-1"]["original"]), first
+    notes = go_on(upload(browser, "years.csv", b"Title,Temporal coverage\nTides,1990-1997\n")).all("div.values")[0].text
+    assert notes.count("1997") == 2, notes
+    site.fedcat("withdraw", "farm-2")
+    site.fedcat("withdraw", "farm-3")
+    update("--map", "Contact name=omit", title="Credit")
+    publish(undo(browser))
+    assert listings(site)["farm-1"] == {key: value for key, value in first["farm-1"].items() if key != "contact"}
+
+    site.fedcat("source", "set", "farm", "--map", "Licence=omit")
+    review = undo(browser, 2)
+    assert "one of its restrictions" in review.text and "nothing to publish" in review.text, review.text
+    publish(undo(browser, 3))
+    assert "farm-3" not in listings(site) and "license" not in listings(site)["farm-2"]
+    update("--map", "Licence=license", "--map", "Contact name=contact.name")
+    assert listings(site)["farm-2"] == first["farm-2"]
+
+    site.fedcat("source", "set", "farm", "--map", "Contact name=omit")
+    site.fedcat("withdraw", "farm-2")
+    publish(undo(browser))
+    assert listings(site)["farm-2"]["license"] == first["farm-2"]["license"]
+
+
 def listing(key: str, **values: Any) -> dict[str, Any]:
     return {"id": key, "listing": {"title": {"en": f"Report {key}"}, **values}}
 
@@ -147,6 +184,7 @@ def test_erasure(site: Site, browser: Browser) -> None:
     assert browser.post(f"/history/undo?before={end}", page.form("Undo").fields).status == 403
     review = undo(browser, 2)
     assert "The earlier version is no longer stored" in review.text, review.text
+    assert "Versions that cannot be restored (1)" in review.text and "rejected" not in review.text, review.text
     publish(review)
     assert listings(site)["b"]["version"] == "1" and "contact" not in listings(site)["b"] and "c" not in listings(site)
 
@@ -213,7 +251,7 @@ if __name__ == "__main__":
     with Site() as shared:
         steward = shared.sign_in("steward")
         assert not events(steward)
-        for test in (test_undo, test_decisions, test_limits, test_erasure, test_automatic, test_changed_since,
-                     test_pages, test_restore, test_two_people):
+        for test in (test_undo, test_decisions, test_limits, test_withheld, test_erasure, test_automatic,
+                     test_changed_since, test_pages, test_restore, test_two_people):
             print(test.__name__, flush=True)
             test(shared, steward)

@@ -67,14 +67,35 @@ static int add_source(struct editor_drafts *drafts, const struct editor_plan_sum
 	return r;
 }
 
+/* Whether a draft leaves one of its listings or values as it is. */
+static bool is_partial(struct editor_drafts *drafts, const char *id)
+{
+	struct editor_plan *plan = NULL;
+	struct editor_item item;
+	bool is_found = editor_drafts_plan(drafts, id, &plan, &(struct node_error){0}) != 0;
+
+	for (size_t cursor = 0; !is_found && editor_plan_next(plan, &cursor, &item) == 0;)
+		is_found = item.outcome == EDITOR_OUTCOME_LEFT_OUT ||
+			   item.outcome == EDITOR_OUTCOME_REJECTED ||
+			   item.outcome == EDITOR_OUTCOME_CONFLICT ||
+			   editor_item_waiting(&item) != NULL;
+	editor_plan_close(plan);
+	return is_found;
+}
+
 struct catalog_value *editor_batch_publication(struct editor_drafts *drafts, const char *id)
 {
 	struct catalog_value *publication = catalog_map_of("run", catalog_value_new_string(id));
 	struct editor_draft draft = {0};
 
-	if (editor_drafts_get(drafts, id, &draft, NULL) == 0)
-		catalog_map_count(&publication, "undoes",
-				  catalog_value_get_count(draft.options, "undoes"));
+	if (editor_drafts_get(drafts, id, &draft, NULL) == 0) {
+		uint64_t undoes = catalog_value_get_count(draft.options, "undoes");
+
+		catalog_map_count(&publication, "undoes", undoes);
+		catalog_map_bool(&publication, "partial", undoes > 0 && is_partial(drafts, id));
+		catalog_map_text(&publication, "preparer",
+				 draft.submitter[0] != '\0' ? draft.submitter : draft.creator);
+	}
 	editor_draft_close(&draft);
 	return publication;
 }

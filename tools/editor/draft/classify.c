@@ -23,7 +23,7 @@ struct classifier {
 	struct tools_idset named;   /* ids that are not missing */
 	struct tools_idset missing; /* unless all sources count */
 	bool has_missing;
-	struct catalog_buffer old, merged, conflicts;
+	struct catalog_buffer old, merged, conflicts, paths;
 	struct node_error *error;
 };
 
@@ -171,6 +171,25 @@ static int encode_conflicts(const struct editor_compared *compared, struct catal
 	return r;
 }
 
+/* The values that a withdrawn listing returns without are not edits, so its source can supply them.
+ */
+static int reset_withheld(struct editor_item *item, const struct catalog_value *withheld,
+			  struct catalog_buffer *out)
+{
+	struct catalog_value *paths = NULL;
+	int r = item->paths.len > 0 ? catalog_value_decode(item->paths, &paths) : 0;
+
+	if (paths == NULL)
+		paths = catalog_value_new_map();
+	catalog_map_put(&r, paths, "reset", catalog_value_clone(withheld));
+	out->len = 0;
+	if (r == 0)
+		r = catalog_value_encode(paths, out);
+	item->paths = catalog_buffer_span(out);
+	catalog_value_free(paths);
+	return r;
+}
+
 /* Take over the result of merging.  The item borrows the classifier's buffers. */
 static int set_merged(struct classifier *classifier, struct editor_item *item,
 		      const struct editor_compared *compared)
@@ -198,6 +217,9 @@ static int set_merged(struct classifier *classifier, struct editor_item *item,
 		item->conflicts = catalog_buffer_span(&classifier->conflicts);
 	if (!compared->is_listed)
 		item->flags |= EDITOR_ITEM_UNLISTED;
+	if (r == 0 && (item->flags & EDITOR_ITEM_RESTORES) != 0 && compared->reset != NULL &&
+	    item->outcome == EDITOR_OUTCOME_NEW && compared->source[0] != '\0')
+		r = reset_withheld(item, compared->reset, &classifier->paths);
 	if (saves_row(classifier, item, compared))
 		item->flags |= EDITOR_ITEM_SAVES_ROW;
 	return r;
@@ -471,6 +493,7 @@ int editor_classify(struct editor_drafts *drafts, struct editor_listings *listin
 	catalog_buffer_close(&classifier.old);
 	catalog_buffer_close(&classifier.merged);
 	catalog_buffer_close(&classifier.conflicts);
+	catalog_buffer_close(&classifier.paths);
 	return r;
 }
 

@@ -85,7 +85,12 @@ static const char *name_of(const struct editor_request *request,
 
 static void add_author(struct node_view *view, const struct catalog_value *publication)
 {
-	node_view_copy(view, publication, "by author source undone more");
+	const char *author = catalog_value_get_text(publication, "author"),
+		   *preparer = catalog_value_get_text(publication, "preparer");
+
+	node_view_copy(view, publication, "by source undone partly_undone more");
+	node_view_text(view, "author", preparer[0] != '\0' ? preparer : author);
+	node_view_text(view, "approver", preparer[0] != '\0' ? author : "");
 	node_view_flag(view, "undoes", catalog_value_get_count(publication, "undoes") > 0);
 	node_view_print(view, "end", "%" PRIu64, catalog_value_get_count(publication, "end"));
 }
