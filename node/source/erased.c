@@ -1,6 +1,7 @@
 #include "node/source/erased.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,6 +10,7 @@
 #include "catalog/base/number.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/format/origin.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/canonical.h"
@@ -109,6 +111,52 @@ static int remove_texts(struct node_erased *set, const struct catalog_value *lis
 	make_set(&present.hashes, HASH_BYTES, NULL);
 	make_set(&set->hashes, HASH_BYTES, &present.hashes);
 	catalog_buffer_close(&present.hashes);
+	return r;
+}
+
+/* A mark records that a property, or for "" any property, has lost a text.  It equals the hash of
+ * no text, because its input is not UTF-8. */
+static uint64_t mark_of(const struct node_base_source *hashing, const char *property)
+{
+	char input[32];
+
+	(void)snprintf(input, sizeof input, "\xff%s", property); /* those of TEXTS fit */
+	return node_base_hash(hashing, input, strlen(input));
+}
+
+static bool has_mark(const struct node_erased *erased, const char *property)
+{
+	const struct node_base_source *hashings = (const void *)erased->hashings.bytes;
+	uint8_t bytes[HASH_BYTES];
+
+	for (size_t i = 0; i < erased->hashings.len / sizeof *hashings; i++) {
+		(void)catalog_number_put(bytes, mark_of(&hashings[i], property), sizeof bytes);
+		if (contains(&erased->hashes, bytes))
+			return true;
+	}
+	return false;
+}
+
+/* Mark the properties of a version that have a text which the kept listing lacks. */
+static int add_marks(struct node_erased *set, const struct catalog_value *version,
+		     const struct catalog_value *kept)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(version); i++) {
+		struct node_erased lost = {.hashings = set->hashings};
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(version, i, &key);
+
+		if (!catalog_values_match(value, catalog_value_get(kept, key)))
+			r = add_texts(&lost, key, value);
+		if (r == 0 && lost.hashes.len > 0)
+			r = remove_texts(&lost, kept);
+		for (int k = 0; r == 0 && lost.hashes.len > 0 && k < 2; k++)
+			r = add_hash(&set->hashes,
+				     mark_of((const void *)set->hashings.bytes, k == 0 ? key : ""));
+		catalog_buffer_close(&lost.hashes);
+	}
 	return r;
 }
 
@@ -219,6 +267,15 @@ bool node_erased_is_in(int *error, const struct node_erased *erased, const char 
 	return is_found;
 }
 
+bool node_erased_was_in(const struct node_erased *erased, const char *property)
+{
+	if (erased == NULL || erased->hashes.len == 0)
+		return false;
+	/* The erasures of earlier releases have no marks. */
+	return has_mark(erased, "") ? has_mark(erased, property)
+				    : catalog_one_of_words(property, TEXTS " distribution");
+}
+
 /* --- writing ---------------------------------------------------------------------------------- */
 
 int node_erased_merge(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
@@ -294,8 +351,8 @@ static int add_keys(struct catalog_buffer *all_keys, const struct node_base_keys
 	return r;
 }
 
-static int add_version(const struct catalog_entry *entry, struct catalog_buffer *all_keys,
-		       struct node_erased *texts)
+static int add_version(const struct catalog_entry *entry, const struct catalog_value *kept,
+		       struct catalog_buffer *all_keys, struct node_erased *texts)
 {
 	struct catalog_value *listing;
 	struct node_base_keys keys;
@@ -311,6 +368,8 @@ static int add_version(const struct catalog_entry *entry, struct catalog_buffer 
 		r = add_keys(all_keys, &keys);
 	if (r == 0 && texts->hashes.len < BYTES_MAX) {
 		r = add_texts(texts, NULL, listing);
+		if (r == 0 && kept != NULL)
+			r = add_marks(texts, listing, kept);
 		make_set(&texts->hashes, HASH_BYTES, NULL);
 	}
 	catalog_value_free(listing);
@@ -318,7 +377,8 @@ static int add_version(const struct catalog_entry *entry, struct catalog_buffer 
 }
 
 static int add_versions(struct catalog_txn *txn, uint32_t log, const char *id,
-			struct catalog_buffer *keys, struct node_erased *texts)
+			const struct catalog_value *kept, struct catalog_buffer *keys,
+			struct node_erased *texts)
 {
 	struct catalog_buffer bytes = {0};
 	struct catalog_entry entry;
@@ -330,7 +390,7 @@ static int add_versions(struct catalog_txn *txn, uint32_t log, const char *id,
 		r = catalog_log_read(txn, log, entry.prev, &bytes);
 		if (r == 0)
 			r = catalog_entry_decode(catalog_buffer_span(&bytes), &entry) == 0
-				    ? add_version(&entry, keys, texts)
+				    ? add_version(&entry, kept, keys, texts)
 				    : -EIO;
 	}
 	catalog_buffer_close(&bytes);
@@ -353,14 +413,14 @@ int node_erased_record(struct catalog_txn *txn, uint32_t log, struct catalog_spa
 		return r;
 	r = choose_salt(txn, log, &hashings);
 	texts.hashings = (struct catalog_span){hashings.bytes, sizeof(struct node_base_source)};
-	if (r == 0)
-		r = add_versions(txn, log, erasure.id, &keys, &texts);
-	if (r == 0)
-		r = node_erased_merge(txn, log, NODE_SOURCE_ERASED_KEYS, erasure.id,
-				      catalog_buffer_span(&keys));
 	if (r == 0 && next.len > 0 && catalog_entry_decode(next, &put) == 0 &&
 	    strcmp(put.id, erasure.id) == 0)
 		r = listing_of(&put, &listing);
+	if (r == 0)
+		r = add_versions(txn, log, erasure.id, listing, &keys, &texts);
+	if (r == 0)
+		r = node_erased_merge(txn, log, NODE_SOURCE_ERASED_KEYS, erasure.id,
+				      catalog_buffer_span(&keys));
 	if (r == 0 && listing != NULL && (r = remove_texts(&texts, listing)) == 0)
 		r = node_erased_merge(txn, log, NODE_SOURCE_ERASED_TEXTS, erasure.id,
 				      catalog_buffer_span(&texts.hashes));

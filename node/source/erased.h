@@ -47,4 +47,7 @@ int node_erased_load_all(struct catalog_txn *txn, uint32_t log, struct catalog_b
 bool node_erased_is_in(int *error, const struct node_erased *erased, const char *key,
 		       const struct catalog_value *value);
 
+/* Whether a text may have been erased from a property of the dataset.  erased may be NULL. */
+bool node_erased_was_in(const struct node_erased *erased, const char *property);
+
 #endif

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/licence.h"
@@ -96,6 +97,17 @@ static struct catalog_value *keep_lost(int *error, const struct node_source_step
 			catalog_map_put(error, record, key, catalog_value_clone(value));
 	}
 	return record;
+}
+
+void node_gate_record_keep_question(struct node_source_step *step)
+{
+	/* A reviewed item has the kept values, so only the settings count. */
+	const struct node_source_step bare = {.source = step->source};
+
+	if (step->waits.reason == NULL && step->waited.reason != NULL &&
+	    catalog_one_of_words(step->waited.reason, "absent loosened") &&
+	    catalog_value_get(step->item, "take") == NULL && next_lost(&bare, &(size_t){0}) != NULL)
+		step->waits = step->waited;
 }
 
 /* --- matching records ------------------------------------------------------------------------- */

@@ -138,6 +138,21 @@ static bool is_stopped(struct merge *merge, struct node_field *field, const char
 	return true;
 }
 
+/* Whether the source's new value for an edited field may repeat an erased text, and needs to be
+ * confirmed.  Hashes recognise only whole texts, so any value of such a property may. */
+static bool may_restore(struct merge *merge, const struct node_field *field, const char *path)
+{
+	const struct node_gate *gate = merge->input->gate;
+	const char *property =
+		(field->path & NODE_FIELDS_IN_FILE) != 0 ? "distribution" : field->key;
+
+	return gate != NULL && path != NULL && field->value[RECORD] != NULL &&
+	       !merge->drops_edits && !selects(gate->take, path) &&
+	       !selects(merge->input->keep, path) && !node_gate_resets(gate, field) &&
+	       (node_erased_was_in(gate->erased, property) ||
+		node_erased_is_in(&merge->error, gate->erased, field->key, field->value[RECORD]));
+}
+
 /* Decide about an edited field. Returns true if the edit stays. */
 static bool keeps_edit(struct merge *merge, struct node_field *field, const char *url)
 {
@@ -149,6 +164,14 @@ static bool keeps_edit(struct merge *merge, struct node_field *field, const char
 
 	if (path == NULL)
 		merge->error = -ENOMEM;
+	if (is_conflict && may_restore(merge, field, path)) {
+		report(merge, field, path, url, false, "erased");
+		if (merge->result->reason == NULL)
+			merge->result->reason = "erased";
+		field->next = field->hash[BASE];
+		merge->has_open_conflict = true;
+		return true;
+	}
 	/* The empty path selects only conflicts; any other edit must be named. */
 	if (path == NULL || (selects(merge->input->take, path) &&
 			     (is_conflict || !selects(merge->input->take, ""))))

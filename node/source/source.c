@@ -605,6 +605,7 @@ int node_source_decide(struct node_source *source, struct catalog_txn *txn, cons
 		r = decide_record(&step, listing, needs_listing);
 	else
 		r = decide_row(&step);
+	node_gate_record_keep_question(&step);
 	if (r == 0)
 		r = check_limit(&step);
 	if (r == 0 && paths == NULL)

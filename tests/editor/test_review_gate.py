@@ -143,6 +143,54 @@ def test_erased_text(site: Site, ann: Browser, ben: Browser) -> None:
     assert "Zebulon" in str(listings(site))
 
 
+def test_reworded_erased_text(site: Site, ann: Browser, ben: Browser) -> None:
+    rows = "ID,Title,Description,Link\n1,Farms,Ask Zebulon{0},\n2,Herds{1},Zebulon counts{0},https://example.org/h.csv\n"
+    run(site, "farms", rows.format("", ""))
+    for key in "12":
+        page = ann.get(f"/listing?id={key}")
+        name = next(name for name in page.form(REVIEW).fields if name.startswith("/description/"))
+        page = page.submit(REVIEW, {name: "Census"})
+        publish(ben.get(post(page, "/submit", {"erase_older": "yes"}).path))
+    page = ann.get("/listing?id=2")
+    name = next(name for name in page.form(REVIEW).fields if name.startswith("/title/"))
+    publish(ben.get(page.submit(REVIEW, {name: "Cattle"}).path))
+
+    page = update(ann, "farms", rows.format(" today", " of cows"))
+    assert (ids(page, "erased"), ids(page, "edited")) == (["1", "2"], ["2"]), page
+    assert "take erased" not in [button.attrs["value"] for button in page.form("/rows").buttons], page
+    post(page, "/rows", {"choice": "take erased"})
+    publish(ben.get(press(ann.get(page.path), "take", "erased", "2").path))
+    assert ["Zebulon" in str(listings(site)[key]) for key in "12"] == [False, True]
+
+
+def test_held_but_public(site: Site, ann: Browser, ben: Browser) -> None:
+    rows = "ID,Title,Description,Licence,Remarks\n1,Farms,Census,{},{}\n2,Herds,Cattle,CC0,\n"
+    run(site, "farms", rows.format("CC0", "Annual"), "list.csv", "--map", "Remarks=extra")
+    site.fedcat("source", "set", "farms", "--map", "Remarks=omit")
+    page = update(ann, "farms", rows.format("All rights reserved", "Internal use only"))
+    assert ids(page, "waiting") == ["1"], page
+    assert all(text in page.all(".row-waiting")[0].text for text in ("Annual", "All rights reserved")), page
+    publish(ben.get(page.path))
+    assert "Farms" in ann.get("/").all(".task-decision")[0].text
+
+
+def test_returning_columns(site: Site, ann: Browser, ben: Browser) -> None:
+    run(site, "farms", FARMS.format(2020, "restricted", "restricted"))
+    publish(ben.get(update(ann, "farms", FARMS.format(2021, "public", "restricted")).path))
+    page = update(ann, "farms", "ID,Title,Description\n1,Farms,Census of 2022\n2,Herds,Cattle by county\n3,Vets,Names\n")
+    assert (ids(page, "no-terms"), ids(page, "held")) == (["3"], []), page
+    publish(ben.get(page.path))
+    assert "Farms The source has relaxed" in ann.get("/").all(".task-decision")[0].text
+
+    rows = FARMS.format(2022, "public", "restricted") + "".join(f"{n},Vets {n},Names {n},restricted\n" for n in range(3, 12))
+    page = update(ann, "farms", rows)
+    assert ids(page, "loosened") == ["1"], page
+    lines = [one.attrs["value"] for one in ann.get(page.path + "/columns").all("input") if one.attrs.get("name") == "headings"]
+    assert lines[:6] == list("123456"), lines
+    publish(ben.get(page.path))
+    assert access(site) == ["restricted"] * 11
+
+
 def test_matches(site: Site, ann: Browser, ben: Browser) -> None:
     run(site, "roads", table("Bridges"))
     run(site, "care", table("Homes", "Clinics", "Zebulon"))
@@ -246,7 +294,8 @@ def test_stored_mapping(site: Site, ann: Browser, ben: Browser) -> None:
 
 
 def main() -> None:
-    for test in (test_restrictions, test_unattended_run, test_deliberate_edits, test_erased_text, test_matches,
+    for test in (test_reworded_erased_text, test_held_but_public, test_returning_columns,
+                 test_restrictions, test_unattended_run, test_deliberate_edits, test_erased_text, test_matches,
                  test_edits, test_undecided_values, test_a_waiting_row_is_renumbered, test_end_of_embargo,
                  test_stored_mapping):
         with Site("--two-people", "yes") as site:

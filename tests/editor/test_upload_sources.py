@@ -178,13 +178,13 @@ def test_empty_columns(site: Site, amina: Browser) -> None:
     table = head + b"1,Wells,Deep,No resale,desk@example.org,\n"
     page = upload(amina, "a.csv", table)
     assert doubtful(page) == ["Zzz", "Contact email"] and "It used to be empty" in page.text, page
-    publish(review(page))
+    page = settle(page.submit("review"))
+    assert page.path.endswith("/columns") and "Answer this to continue" in page.text, page
     assert "resale" not in str(listings(site))
-    assert doubtful(page := upload(amina, "a.csv", table)) == ["Zzz"], page
     publish(review(page, {"use-3": "rights"}))
     assert listings(site)["1"]["rights"] == {"und": "No resale"}
     assert not upload(amina, "a.csv", table).path.endswith("/columns")
-    publish(review(upload(amina, "a.csv", table + b"2,Staff,Names,,,yes\n")))
+    publish(review(upload(amina, "a.csv", table + b"2,Staff,Names,,,yes\n"), {"use-5": "omit"}))
     assert titles(site) == {"1": "Wells"}
 
     table = b"ID,Title,Zzz,Contact email,Confidential\n1,Wells,No resale,desk@example.org,\n"

@@ -111,6 +111,8 @@ static void decide(struct editor_item *item, const struct editor_compared *compa
 					: EDITOR_OUTCOME_LEFT_OUT;
 		if (!compared->is_listed)
 			item->entry = EDITOR_ENTRY_NONE;
+		else if (item->action == EDITOR_ACTION_STAY) /* it stays public until a decision */
+			item->flags |= EDITOR_ITEM_UNDECIDED;
 		break;
 	case EDITOR_ACTION_WITHDRAW:
 	case EDITOR_ACTION_ERASE:

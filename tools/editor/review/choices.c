@@ -150,6 +150,15 @@ static void choose(struct chooser *chooser, const struct editor_choice *choice,
 	}
 }
 
+/* Whether a choice for a whole list may make erased text public again. */
+static bool restores_erased(const struct editor_choice *choice, const struct editor_item *item)
+{
+	return strcmp(choice->verb, "take") == 0
+		       ? strcmp(choice->list, "erased") == 0
+		       : strcmp(choice->verb, "in") == 0 &&
+				 catalog_one_of_words(item->hold, "erased like_erased");
+}
+
 /* A choice for a list applies to its open rows, or to all if none is open. */
 static void read_button(struct chooser *chooser, const struct editor_choice *choice)
 {
@@ -166,7 +175,8 @@ static void read_button(struct chooser *chooser, const struct editor_choice *cho
 		chooser->error = -ESTALE;
 	for (size_t i = 0; chooser->error == 0 && i < list.count; i++)
 		if ((list.rows[i].is_open || list.open_count == 0) &&
-		    (chooser->error = editor_index_item(review, &list.rows[i], &item)) == 0)
+		    (chooser->error = editor_index_item(review, &list.rows[i], &item)) == 0 &&
+		    !restores_erased(choice, &item))
 			choose(chooser, choice, &item, list.rows[i].part);
 	catalog_buffer_close(&index);
 }

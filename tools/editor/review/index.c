@@ -15,16 +15,16 @@
 #include "tools/editor/review/diff.h"
 
 #define FILE_NAME    "review-index"
-#define HEADER       "2 %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER       "3 %-12.12s %.64s " /* layout, program version, digest */
 #define HEADER_BYTES 80
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
 
-static const char *const names[] = {"loosened",   "absent",  "erased",   "edited",   "held",
-				    "superseded", "renamed", "missing",  "erase",    "withdraw",
-				    "moved",      "removed", "terms",    "new",      "field",
-				    "added",      "changed", "rejected", "conflict", "left-out",
-				    "unchanged",  "repairs"};
+static const char *const names[] = {"loosened", "absent",     "erased",    "edited",  "held",
+				    "no-terms", "superseded", "waiting",   "renamed", "missing",
+				    "erase",    "withdraw",   "moved",     "removed", "terms",
+				    "new",      "field",      "added",     "changed", "rejected",
+				    "conflict", "left-out",   "unchanged", "repairs"};
 
 struct indexer {
 	struct catalog_buffer *out;
@@ -186,8 +186,13 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 
 	indexer->is_included = item->outcome != EDITOR_OUTCOME_LEFT_OUT;
 	if (is_held)
-		add(indexer, is_superseded ? EDITOR_LIST_SUPERSEDED : EDITOR_LIST_HELD, NULL, 0,
-		    (item->flags & (EDITOR_ITEM_RELEASED | EDITOR_ITEM_REFUSED)) == 0);
+		add(indexer,
+		    is_superseded                         ? EDITOR_LIST_SUPERSEDED
+		    : strcmp(item->hold, "no_terms") == 0 ? EDITOR_LIST_NO_TERMS
+							  : EDITOR_LIST_HELD,
+		    NULL, 0, (item->flags & (EDITOR_ITEM_RELEASED | EDITOR_ITEM_REFUSED)) == 0);
+	if (!indexer->is_included && item->hidden != 0 && item->old.len > 0)
+		add(indexer, EDITOR_LIST_WAITING, NULL, 0, true);
 	if (editor_item_is_missing(item))
 		add(indexer, EDITOR_LIST_MISSING, NULL, 0,
 		    item->outcome == EDITOR_OUTCOME_MISSING && !(item->flags & EDITOR_ITEM_KEPT));

@@ -18,7 +18,9 @@ enum editor_list {
 	EDITOR_LIST_ERASED,
 	EDITOR_LIST_EDITED,
 	EDITOR_LIST_HELD,
+	EDITOR_LIST_NO_TERMS,   /* held, because a column of terms has gone */
 	EDITOR_LIST_SUPERSEDED, /* held, because Undo would replace a later change */
+	EDITOR_LIST_WAITING,    /* held by a cell, while an earlier version is published */
 	EDITOR_LIST_RENAMED,
 	EDITOR_LIST_MISSING,
 	/* Will change. */

@@ -128,6 +128,8 @@ static int add_versions(struct editor_review *review, struct node_view *view,
 		 (list->kind == EDITOR_LIST_CHANGED || list->kind == EDITOR_LIST_SUPERSEDED ||
 		  list->kind == EDITOR_LIST_CONFLICT))
 		r = editor_review_add_changes(review, view, item, true);
+	else if (r == 0 && new != NULL && list->kind == EDITOR_LIST_WAITING)
+		r = editor_review_add_changes(review, view, item, false);
 	catalog_value_free(old);
 	catalog_value_free(new);
 	return r;
@@ -180,5 +182,7 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	if (list->kind == EDITOR_LIST_RENAMED &&
 	    editor_plan_find(review->plan, item->former_id, &former) == 0)
 		shown.old = former.old;
+	if (list->kind == EDITOR_LIST_WAITING) /* show the changes that do not apply */
+		shown.listing = item->record;
 	return add_versions(review, view, list, &shown);
 }

@@ -60,7 +60,9 @@ static void add_heading(struct editor_review *review, struct node_view *view,
 
 	node_view_text(view, "list", list->name);
 	node_view_text(view, "topic",
-		       list->kind == EDITOR_LIST_SUPERSEDED ? "held" : list->kind_name);
+		       list->kind == EDITOR_LIST_SUPERSEDED || list->kind == EDITOR_LIST_NO_TERMS
+			       ? "held"
+			       : list->kind_name);
 	node_view_text(view, "property",
 		       list->property != NULL
 			       ? editor_changes_label(&review->request->page, list->property)

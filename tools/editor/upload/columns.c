@@ -144,8 +144,10 @@ static struct node_view *add_column(const struct table *table, struct node_view 
 	node_view_text(view, "key", key);
 	/* The reader accepts a doubtful title column once the user has confirmed it. */
 	node_view_text(view, "was",
-		       is_open || (table->is_refused && strcmp(target, "title") == 0) ? ""
-										      : target);
+		       is_open || (len > 0 && old[0] == '\0') ||
+				       (table->is_refused && strcmp(target, "title") == 0)
+			       ? ""
+			       : target);
 	/* A preselected target differs from "was", so submitting the form chooses it. */
 	if (len > 0) {
 		(void)snprintf(property, sizeof property, "%.*s", (int)len, replaced);
@@ -154,7 +156,7 @@ static struct node_view *add_column(const struct table *table, struct node_view 
 		node_view_text(view, "old_name", node_layout_heading(table->layout, old));
 	}
 	node_view_flag(view, "gives_terms", catalog_reader_target_gives_terms(target));
-	node_view_text(view, "target", is_open ? "" : target);
+	node_view_text(view, "target", is_open && len == 0 ? "" : target);
 	node_view_text(view, "doubt", doubt);
 	node_view_flag(view, "asks",
 		       doubt[0] != '\0' && strcmp(doubt, "dates") != 0 &&
@@ -172,17 +174,37 @@ static struct node_view *add_column(const struct table *table, struct node_view 
 	return view;
 }
 
+/* The row that follows *line, which becomes its number; NULL after the last.  The keys of the map
+ * are sorted as text. */
+static const struct catalog_value *next_row(const struct catalog_value *top, const char **line)
+{
+	const struct catalog_value *next = NULL;
+	uint64_t after = strtoull(*line, NULL, 10);
+
+	for (size_t i = 0; i < catalog_value_count(top); i++) {
+		const char *key;
+		const struct catalog_value *row = catalog_value_at(top, i, &key);
+		uint64_t number = strtoull(key, NULL, 10);
+
+		if (number > after && (next == NULL || number < strtoull(*line, NULL, 10))) {
+			next = row;
+			*line = key;
+		}
+	}
+	return next;
+}
+
 /* The top of the sheet, for the columns of the grid. */
 static void add_rows(const struct table *table)
 {
 	const struct catalog_value *top = catalog_value_get(table->description, "top");
 	uint64_t heading = catalog_value_get_count(table->description, "heading_row");
 	struct node_view *rows = node_view_list(table->page->view, "rows");
+	const struct catalog_value *row;
+	const char *line = "0";
 
 	for (size_t i = 0, below = 0;
-	     i < catalog_value_count(top) && (i < GRID_ROWS || below < ROWS_BELOW); i++) {
-		const char *line;
-		const struct catalog_value *row = catalog_value_at(top, i, &line);
+	     (i < GRID_ROWS || below < ROWS_BELOW) && (row = next_row(top, &line)) != NULL; i++) {
 		struct node_view *view = node_view_map(rows, NULL),
 				 *cells = node_view_list(view, "cells");
 
@@ -460,8 +482,8 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 		       !is_update(description) || has_changes(description, "new_sheets") ||
 			       catalog_value_count(catalog_value_get(description, "columns")) == 0);
 	node_view_flag(page->view, "retries",
-		       problem[0] != '\0' && strcmp(problem, "title") != 0 &&
-			       strcmp(problem, "missing") != 0);
+		       problem[0] != '\0' &&
+			       !catalog_one_of_words(problem, "title missing undecided"));
 	add_languages(page, settings, catalog_value_get(layout, "language"));
 	editor_menus_add_encodings(page, settings, catalog_value_get_text(layout, "encoding"));
 	add_sheets(settings, description, layout);

@@ -181,8 +181,26 @@ static const char *find_replacement(const struct editor_pass *pass,
 	return found;
 }
 
-/* Suggest replacements for missing columns.  If the file can be read, list the new columns as
- * omitted, so that they are new only once. */
+/* The terms that an undecided column seems to give, unless another one gives them; or NULL. */
+static const char *suggest_terms(const struct editor_pass *pass,
+				 const struct editor_upload_layout *origin,
+				 const struct catalog_value *layout, const char *key)
+{
+	const char *target = node_layout_target(layout, key);
+	const char *guess =
+		catalog_value_get_text(editor_description_column(origin->first, key), "target");
+
+	if (target != NULL && (strcmp(target, "omit") != 0 || !was_empty(layout, key)))
+		return NULL;
+	return editor_description_has_values(pass->description, key) &&
+			       catalog_reader_target_gives_terms(guess) &&
+			       !node_layout_gives(layout, guess)
+		       ? guess
+		       : NULL;
+}
+
+/* Suggest replacements for missing columns, and the meaning of new ones with terms.  If the file
+ * can be read, list the new columns as omitted, so that they are new only once. */
 static int settle_new_columns(struct editor_pass *pass, const struct editor_upload_layout *origin,
 			      struct catalog_value *layout, struct catalog_value **findings)
 {
@@ -216,7 +234,11 @@ static int settle_new_columns(struct editor_pass *pass, const struct editor_uplo
 	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
 		const char *key = catalog_value_get_text(column, "key");
+		const char *terms = suggest_terms(pass, origin, layout, key);
 
+		if (terms != NULL && node_layout_is_closed(origin->stored) &&
+		    catalog_value_get(replacements, key) == NULL)
+			catalog_map_named(&replacements, key, catalog_value_new_string(terms));
 		if (catalog_value_count(missing) == 0 && node_layout_target(layout, key) == NULL)
 			r = node_layout_set_column(layout, key, "omit");
 		if (r == 0 && !catalog_values_contain(catalog_value_get(origin->stored, "holds"),

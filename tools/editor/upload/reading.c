@@ -11,6 +11,25 @@
 #include "tools/editor/upload/source.h"
 #include "node/source/layout.h"
 
+#define UNDECIDED (-EDOM)
+
+/* Whether a column that used to be empty has values and no answer.  They may restrict their rows,
+ * so there is no plan until it has one. */
+static bool has_undecided(const struct editor_pass *pass)
+{
+	const struct catalog_value *empty = catalog_value_get(pass->layout, "empty");
+	const struct catalog_value *columns = catalog_value_get(pass->layout, "columns");
+
+	for (size_t i = 0; i < catalog_value_count(empty); i++) {
+		const char *key = catalog_value_text(catalog_value_at(empty, i, NULL));
+
+		if (strcmp(catalog_value_get_text(columns, key), "omit") == 0 &&
+		    editor_description_has_values(pass->description, key))
+			return true;
+	}
+	return false;
+}
+
 static int make_plan(struct editor_pass *pass, const struct catalog_value *source,
 		     struct catalog_value **findings)
 {
@@ -39,6 +58,8 @@ static int make_plan(struct editor_pass *pass, const struct catalog_value *sourc
 		catalog_value_free(changes);
 		return pass->failure;
 	}
+	if (r == 0 && pass->draft->kind == EDITOR_DRAFT_UPLOAD && has_undecided(pass))
+		return UNDECIDED;
 	return r == 0 ? editor_builder_commit(pass->builder, &pass->error) : r;
 }
 
@@ -46,6 +67,8 @@ static int make_plan(struct editor_pass *pass, const struct catalog_value *sourc
 static const char *problem_of(const struct editor_pass *pass,
 			      const struct catalog_value *description, int r)
 {
+	if (r == UNDECIDED)
+		return "undecided"; /* its question explains it */
 	if (r == -ENOSPC || r == -EDQUOT)
 		return "space";
 	if (r == -ECHILD || r == -E2BIG)
