@@ -235,6 +235,7 @@ shown 'fedcat search rice --explain' nbs/rice-yield-2024
 shown "curl -s 'localhost:7480/api/v1/search?q=rice&country=KE&country=TZ&facets=year'" 'Rice yield 2024'
 shown "curl -s 'localhost:7480/search.csv?q=rice&bom=true'" 'Rice yield 2024'
 shown 'fedcat search rice --use yes' nbs/rice-yield-2024
+shown "curl -s 'localhost:7480/api/v1/usage?member=nbs&from=2026-03'" '"usage":'
 shown 'fedcat search rice --availability open --permits commercial' nbs/rice-yield-2024
 shown 'fedcat show nbs/rice-yield-2024 --cite bibtex' 'title = {Rice yield 2024}'
 shown 'curl -s localhost:7480/listing/nbs/rice-yield-2024.bib' 'title = {Rice yield 2024}'

@@ -91,8 +91,8 @@ int tools_command_usage_run(const struct tools_call *call)
 
 	if (status == 0 && call->json && is_csv)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE, "use either --csv or --json");
-	if (status == 0)
-		status = tools_call_open_restricted(call, &client);
+	if (status == 0 && (r = node_client_open_socket(node, &client, &error)) != 0)
+		status = tools_call_fail_code(call, r, &error);
 	if (status != 0)
 		return status;
 	request = tools_call_request(hosted != NULL ? "act-as" : "status");
