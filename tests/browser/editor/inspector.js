@@ -90,7 +90,11 @@ async function axeDefects(audit) {
 	const rules = audit === "structure"
 		? { rules: { "target-size": { enabled: true }, "color-contrast": { enabled: false } } }
 		: { runOnly: ["color-contrast", "link-in-text-block"] };
+	// At the end of the page, the action bar is in its own place.  Elsewhere it covers whatever scrolls under it.
+	const { scrollX, scrollY } = window;
+	window.scrollTo(scrollX, document.documentElement.scrollHeight);
 	const { violations } = await window.axe.run({ preload: false, resultTypes: ["violations"], ...rules });
+	window.scrollTo(scrollX, scrollY);
 	return violations.map(({ id, help, nodes }) => `${id}: ${help} (${nodes.length}): ${nodes[0].html.slice(0, 200)}`);
 }
 
