@@ -76,10 +76,6 @@ typed hd/nbs 'fedcat prove nbs/rice-yield-2024 --output rice.tlog-proof' nbs/ nb
 typed hd/nbs 'fedcat verify rice.tlog-proof --charter hd/charter'
 says out 'newest version'
 
-# usage.md
-typed hd/nbs 'fedcat usage'
-says out counted
-
 # editor.md
 typed hd/nbs 'fedcat quality'
 says out 'Rice yield'
@@ -231,6 +227,7 @@ as_printed api.md "curl -s 'localhost:7480/api/v1/search?q=rice&limit=1'"
 as_printed monitoring.md 'fedcat health'
 shown 'fedcat search "rice yield" --country KE' nbs/rice-yield-2024
 shown 'fedcat search --country KE --country TZ --facets year' nbs/rice-yield-2024
+shown 'fedcat usage' counted
 shown 'fedcat search rice --explain' nbs/rice-yield-2024
 shown "curl -s 'localhost:7480/api/v1/search?q=rice&country=KE&country=TZ&facets=year'" 'Rice yield 2024'
 shown "curl -s 'localhost:7480/search.csv?q=rice&bom=true'" 'Rice yield 2024'

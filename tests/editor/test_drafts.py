@@ -237,9 +237,11 @@ def test_source_settings_are_saved_only_by_publishing(e: Engine) -> None:
     assert e.stored("list") is None
     assert e.publish(first) == PUBLISHED
     assert e.publish(second) == ("ready", "source-changed") and e.stored("other") is None
-    assert e.outcomes(second) == {"other-a": "left-out", "other-b": "new"}
+    outcomes = e.outcomes(second)
     assert e.publish(second) == PUBLISHED
-    assert e.items(e.upload(plain("other-b")))["other-b"]["kind"] == "taken"
+    prefix = e.stored("other")["prefix"]
+    assert prefix and outcomes == {f"{prefix}a": "left-out", f"{prefix}b": "new"}, outcomes
+    assert e.items(e.upload(plain(f"{prefix}b")))[f"{prefix}b"]["kind"] == "taken"
 
     draft, entries = e.upload(plain("a", "c"), source={"name": "list", "title": "Surveys"}), e.entries()
     defaults = {"publisher": {"name": {"en": "Survey unit"}}}

@@ -120,10 +120,11 @@ def test_expiry_and_erasure() -> None:
 def test_off() -> None:
     site.stop_node()
     assert "The figures cannot be read" in amina.get("/").text and amina.get("/usage").status == 503
-    assert site.json("usage", "--member", "ngo")["listings"][0]["requests"] == 1
+    assert "check that fedcatd is running" in site.fedcat("usage", status=1).stderr
     with open(site.dir / "config", "a") as config:
         config.write("usage = off\n")
     site.start_node()
+    assert site.json("usage", "--member", "ngo")["listings"][0]["requests"] == 1
     home = amina.get("/")
     assert "turned off the counting" in home.text and len(home.all(".chart")) == 1, home
     assert "usage = off" in site.fedcat("usage").stdout
