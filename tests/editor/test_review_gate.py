@@ -144,7 +144,8 @@ def test_erased_text(site: Site, ann: Browser, ben: Browser) -> None:
 
 
 def test_reworded_erased_text(site: Site, ann: Browser, ben: Browser) -> None:
-    rows = "ID,Title,Description,Link\n1,Farms,Ask Zebulon{0},\n2,Herds{1},Zebulon counts{0},https://example.org/h.csv\n"
+    rows = ("ID,Title,Description,Link\n1,Farms,Ask Zebulon{0},\n"
+            "2,Herds{1},Zebulon counts{0},https://example.org/h.csv\n")
     run(site, "farms", rows.format("", ""))
     for key in "12":
         page = ann.get(f"/listing?id={key}")
@@ -177,15 +178,18 @@ def test_held_but_public(site: Site, ann: Browser, ben: Browser) -> None:
 def test_returning_columns(site: Site, ann: Browser, ben: Browser) -> None:
     run(site, "farms", FARMS.format(2020, "restricted", "restricted"))
     publish(ben.get(update(ann, "farms", FARMS.format(2021, "public", "restricted")).path))
-    page = update(ann, "farms", "ID,Title,Description\n1,Farms,Census of 2022\n2,Herds,Cattle by county\n3,Vets,Names\n")
+    page = update(ann, "farms",
+                  "ID,Title,Description\n1,Farms,Census of 2022\n2,Herds,Cattle by county\n3,Vets,Names\n")
     assert (ids(page, "no-terms"), ids(page, "held")) == (["3"], []), page
     publish(ben.get(page.path))
     assert "Farms The source has relaxed" in ann.get("/").all(".task-decision")[0].text
 
-    rows = FARMS.format(2022, "public", "restricted") + "".join(f"{n},Vets {n},Names {n},restricted\n" for n in range(3, 12))
+    rows = FARMS.format(2022, "public", "restricted")
+    rows += "".join(f"{n},Vets {n},Names {n},restricted\n" for n in range(3, 12))
     page = update(ann, "farms", rows)
     assert ids(page, "loosened") == ["1"], page
-    lines = [one.attrs["value"] for one in ann.get(page.path + "/columns").all("input") if one.attrs.get("name") == "headings"]
+    lines = [one.attrs["value"] for one in ann.get(page.path + "/columns").all("input")
+             if one.attrs.get("name") == "headings"]
     assert lines[:6] == list("123456"), lines
     publish(ben.get(page.path))
     assert access(site) == ["restricted"] * 11
