@@ -77,7 +77,9 @@ static unsigned status_of_get(const char *target)
 	static const struct {
 		const char *target;
 		unsigned status;
-	} routes[] = {{"/api/v1/listings", 405},
+	} routes[] = {{"/api/v1/usage", 404}, /* the test server has no counter */
+		      {"/api/v1/usage/report", 404},
+		      {"/api/v1/listings", 405},
 		      {"/api/v1/bundles", 405},
 		      {"/mcp", 405},
 		      {"/link", 426},

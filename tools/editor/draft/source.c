@@ -75,8 +75,8 @@ void editor_draft_source_prefix(const char *salt, const char *name,
 
 	catalog_hash_of_parts(texts, 2, &hash);
 	for (size_t i = 0; i < len; i++) /* with digits between them, letters spell no word */
-		ret_prefix[i] = i % 2 == 0 ? letters[hash.bytes[i] % (sizeof letters - 1)]
-					   : (char)('2' + hash.bytes[i] % 8);
+		ret_prefix[i] = (char)(i % 2 == 0 ? letters[hash.bytes[i] % (sizeof letters - 1)]
+						  : '2' + hash.bytes[i] % 8);
 	memcpy(ret_prefix + len, "-", sizeof "-");
 }
 
