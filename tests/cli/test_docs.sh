@@ -227,6 +227,7 @@ as_printed api.md "curl -s 'localhost:7480/api/v1/search?q=rice&limit=1'"
 as_printed monitoring.md 'fedcat health'
 shown 'fedcat search "rice yield" --country KE' nbs/rice-yield-2024
 shown 'fedcat search --country KE --country TZ --facets year' nbs/rice-yield-2024
+typed one/nbs 'fedcat harvest --usage'
 shown 'fedcat usage' counted
 shown 'fedcat search rice --explain' nbs/rice-yield-2024
 shown "curl -s 'localhost:7480/api/v1/search?q=rice&country=KE&country=TZ&facets=year'" 'Rice yield 2024'
