@@ -22,8 +22,8 @@ static bool is_accent(UChar32 character, UChar32 before)
 	       (character >= 0x64b && character <= 0x65f) || character == 0x640;
 }
 
-void catalog_heading_normalise(const char *text, size_t len,
-			       char ret_normal[CATALOG_HEADING_BYTES_MAX + 1])
+static void normalise_unicode(const char *text, size_t len,
+			      char ret_normal[CATALOG_HEADING_BYTES_MAX + 1])
 {
 	enum { UNITS = 4 * CATALOG_HEADING_BYTES_MAX };
 	UErrorCode error = U_ZERO_ERROR;
@@ -34,8 +34,6 @@ void catalog_heading_normalise(const char *text, size_t len,
 	int32_t count = 0, kept = 0, used = 0;
 	UChar32 before = 0;
 
-	ret_normal[0] = '\0';
-	len = len < CATALOG_HEADING_BYTES_MAX ? len : CATALOG_HEADING_BYTES_MAX;
 	u_strFromUTF8WithSub(units, UNITS, &count, text, (int32_t)len, ' ', NULL, &error);
 	count = unorm2_normalize(fold, units, count, other, UNITS, &error);
 	count = unorm2_normalize(split, other, count, units, UNITS, &error);
@@ -54,6 +52,26 @@ void catalog_heading_normalise(const char *text, size_t len,
 		U16_NEXT(units, i, count, character);
 		if (u_isalnum(character) && used + 4 <= CATALOG_HEADING_BYTES_MAX)
 			U8_APPEND_UNSAFE(ret_normal, used, character);
+	}
+	ret_normal[used] = '\0';
+}
+
+/* Readers call this for many cells, and ASCII needs none of ICU's passes. */
+void catalog_heading_normalise(const char *text, size_t len,
+			       char ret_normal[CATALOG_HEADING_BYTES_MAX + 1])
+{
+	size_t used = 0;
+
+	len = len < CATALOG_HEADING_BYTES_MAX ? len : CATALOG_HEADING_BYTES_MAX;
+	for (size_t i = 0; i < len; i++) {
+		char lower = (char)(text[i] | 0x20);
+
+		if ((text[i] & 0x80) != 0) {
+			normalise_unicode(text, len, ret_normal);
+			return;
+		}
+		if ((lower >= 'a' && lower <= 'z') || (text[i] >= '0' && text[i] <= '9'))
+			ret_normal[used++] = lower;
 	}
 	ret_normal[used] = '\0';
 }

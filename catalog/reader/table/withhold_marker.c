@@ -65,7 +65,7 @@ static size_t sign_at(const char *text)
 	if (strchr(".,;:!?()[]{}|/\n\r\t\"*<>", *text) != NULL)
 		return 1;
 	for (size_t i = 0; i < COUNT(signs); i++)
-		if (strncmp(text, signs[i], strlen(signs[i])) == 0)
+		if (*text == *signs[i] && strncmp(text, signs[i], strlen(signs[i])) == 0)
 			return strlen(signs[i]);
 	return 0;
 }

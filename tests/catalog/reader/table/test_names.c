@@ -24,6 +24,20 @@ static void test_each_name_is_normal_and_means_one_property(void **state)
 	}
 }
 
+static void test_ascii_is_normalised_as_in_other_text(void **state)
+{
+	char alone[CATALOG_HEADING_BYTES_MAX + 1], mixed[CATALOG_HEADING_BYTES_MAX + 1];
+
+	(void)state;
+	for (int byte = 0; byte < 0x80; byte++) {
+		const char text[] = {'A', (char)byte, '7', '\xc2', '\xa0'}; /* a no-break space */
+
+		catalog_heading_normalise(text, 3, alone);
+		catalog_heading_normalise(text, sizeof text, mixed);
+		assert_string_equal(alone, mixed);
+	}
+}
+
 static void reads(const char *text, const char *property, const char *language, unsigned number)
 {
 	struct catalog_reader_header header;
@@ -160,6 +174,7 @@ static void test_suffixes_that_are_no_languages_are_none(void **state)
 }
 
 TEST_MAIN("catalog/reader_names", cmocka_unit_test(test_each_name_is_normal_and_means_one_property),
+	  cmocka_unit_test(test_ascii_is_normalised_as_in_other_text),
 	  cmocka_unit_test(test_headers_are_read_in_the_members_languages),
 	  cmocka_unit_test(test_headers_have_hints_languages_numbers_and_two_halves),
 	  cmocka_unit_test(test_words_for_the_dataset_and_umlauts_do_not_matter),
