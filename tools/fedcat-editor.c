@@ -21,6 +21,7 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/erasure/follower.h"
 #include "tools/editor/home/scan.h"
+#include "tools/editor/desk/module.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/server.h"
 #include "tools/editor/inbox/listener.h"
@@ -130,7 +131,8 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 	struct editor_site site = {.editor = editor,
 				   .modules = editor_modules,
 				   .identify = editor_gate_identify,
-				   .permits_tenant = editor_hosted_permits};
+				   .permits_tenant = editor_hosted_permits,
+				   .add_menu = editor_desk_add_menu};
 	struct editor_server *server = NULL;
 	struct editor_inbox_listener *inbox = NULL;
 	int fd = -1, r = listen_on(editor, &fd, error);

@@ -101,6 +101,7 @@ def test_announcement(site: Desk, amina: Browser, eli: Browser) -> None:
 def test_conversation(site: Desk, amina: Browser, eli: Browser) -> None:
     status, path = site.send()
     assert "1 request is waiting for a reply" in eli.get("/").all("#inbox")[0].text
+    assert [one.text for one in eli.get("/listings").all("#menu")[0].all(".badge")] == ["1"]
     for page in (eli.get("/").click("Reply"), eli.get("/").click("Inbox"), eli.get(path)):
         assert PERSON["name"] in page.text and PERSON["institution"] in page.text and not page.all("img"), page
     assert all(" ".join(value.split()) in page.text for value in PERSON.values()), page
@@ -125,6 +126,7 @@ def test_conversation(site: Desk, amina: Browser, eli: Browser) -> None:
     assert "Collect it in room 7" in reload(status).text
     assert not eli.get(path).forms and page.submit("Send", {"reply": "asked", "message": "?", "revision": "3"}).status == 403
     assert not listed(amina.get("/inbox")) and listed(amina.get("/inbox?show=done")) == [path]
+    assert not eli.get("/listings").all("#menu")[0].all(".badge")
     assert [(e["action"], e["user"], e["detail"], e["ids"]) for e in site.audit()] == [
         ("inbox-ask", "eli", path[7:], ["census"]), ("inbox-grant", "amina", path[7:], ["census"])]
     assert "Granted access" in amina.get("/audit?q=census").text

@@ -141,6 +141,14 @@ static enum editor_desk_tab classify(void *arg, const struct editor_inbox_reques
 
 static const struct editor_desk_filter for_stewards = {.classify = classify};
 
+size_t editor_desk_list_count(const char *dir)
+{
+	struct selection selection = {.filter = &for_stewards, .tab = EDITOR_DESK_NONE};
+
+	(void)editor_inbox_each(dir, select_one, &selection); /* Home reports a failure */
+	return selection.counts[EDITOR_DESK_OPEN];
+}
+
 int editor_desk_list_show(struct editor_request *request)
 {
 	int r = editor_desk_list_fill(request, &for_stewards, request->view, 0);

@@ -20,6 +20,9 @@ struct editor_desk_filter {
 int editor_desk_list_fill(struct editor_request *request, const struct editor_desk_filter *filter,
 			  struct node_view *view, size_t count_max);
 
+/* The number of requests that wait for a steward, as far as they can be read. */
+size_t editor_desk_list_count(const char *dir);
+
 /* GET /inbox?show=open|asked|done&page=N */
 int editor_desk_list_show(struct editor_request *request);
 

@@ -6,11 +6,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "catalog/base/count.h"
 #include "node/http/page/dataset/report.h"
 #include "tools/editor/account/audit.h"
+#include "tools/editor/account/directory.h"
 #include "tools/editor/desk/hook.h"
 #include "tools/editor/desk/list.h"
 #include "tools/editor/http/response.h"
@@ -23,6 +25,8 @@
 struct desk {
 	pthread_mutex_t mutex; /* held from the check of a revision until the change is stored */
 	struct editor_hook *hook;
+	size_t open_count; /* guarded by the mutex, like counted_s */
+	time_t counted_s;
 };
 
 static const struct reply {
@@ -338,6 +342,27 @@ static void notify(struct editor *editor, const char *event,
 		editor_notify_applicant(editor, event, item);
 	else if (strcmp(event, "withdrawn") != 0)
 		editor_notify_request(editor, item, link);
+}
+
+/* Every change of a request replaces its file, and so changes the time of the folder. */
+void editor_desk_add_menu(struct editor_request *request)
+{
+	struct desk *desk = request->editor->desk;
+	int fd = editor_directory_open(request->editor->dir, EDITOR_INBOX_DIR, false);
+	time_t now_s = time(NULL);
+	struct stat folder;
+
+	if (fd < 0)
+		return;
+	pthread_mutex_lock(&desk->mutex);
+	if (fstat(fd, &folder) != 0 || folder.st_mtime >= desk->counted_s - 1 ||
+	    desk->counted_s > now_s) {
+		desk->open_count = editor_desk_list_count(request->editor->dir);
+		desk->counted_s = now_s;
+	}
+	node_view_count(request->view, "inbox_count", (int64_t)desk->open_count);
+	pthread_mutex_unlock(&desk->mutex);
+	(void)close(fd); /* only read */
 }
 
 static int open_desk(struct editor *editor, struct node_error *ret_error)

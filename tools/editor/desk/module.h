@@ -7,6 +7,9 @@
 
 extern const struct editor_module editor_desk_module;
 
+/* Add "inbox_count", the number of requests that wait for a steward. */
+void editor_desk_add_menu(struct editor_request *request);
+
 /* The officers' queue shares the following functions.  On its routes, they handle only
  * applications, and the caller must have checked that the user is an officer. */
 

@@ -409,6 +409,8 @@ static int call_handler(struct editor_exchange *exchange)
 	if (r != 0)
 		return node_error_set(&request->error, r,
 				      "too many requests of hosted members are in progress");
+	if (exchange->site->add_menu != NULL)
+		exchange->site->add_menu(request);
 	r = request->route->handle(request);
 	editor_tenants_end_handler(tenants, request->editor);
 	return r;

@@ -24,6 +24,8 @@ struct editor_site {
 	int (*identify)(struct editor_request *request);
 	/* See tools/editor/hosted/module.h.  Called only for tenants. */
 	bool (*permits_tenant)(struct editor_request *request);
+	/* Adds the menu's values to the view of a signed-in user.  It may be NULL. */
+	void (*add_menu)(struct editor_request *request);
 };
 
 /* Starts as zero, with the target. */
