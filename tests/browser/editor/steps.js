@@ -323,6 +323,7 @@ const steps = {
 		await menu(approver, "/");
 		await see(approver, "home", "#sources");
 		await approver.follow("main a[href='/history']");
+		assert.match(await approver.find(".day .event time").first().innerText(), /^\P{L}+$/u);
 		await approver.press(".event summary");
 		await see(approver, "publications", UNDO);
 		await shows(approver, "amina", ".event");

@@ -7,9 +7,13 @@ document.addEventListener("DOMContentLoaded", () => {
 	// Keep the server's conventions: British English, and the digits that it uses for Arabic.
 	const language = document.documentElement.lang;
 	const digits = /[\u0660-\u0669]/.test(times[0].textContent) ? "arab" : "latn";
-	const format = new Intl.DateTimeFormat(`${language === "en" ? "en-GB" : language}-u-nu-${digits}`, {
-		year: "numeric", month: "long", day: "numeric", hour: "numeric", minute: "2-digit", hourCycle: "h23",
-	});
+	const locale = `${language === "en" ? "en-GB" : language}-u-nu-${digits}`;
+	/** @type {Intl.DateTimeFormatOptions[]} */
+	const [date, clock] = [
+		{ year: "numeric", month: "long", day: "numeric" },
+		{ hour: "numeric", minute: "2-digit", hourCycle: "h23" },
+	];
+	const format = new Intl.DateTimeFormat(locale, { ...date, ...clock });
 	times.forEach((time) => {
 		const moment = new Date(time.dateTime);
 		if (Number.isNaN(moment.getTime()))
@@ -17,4 +21,24 @@ document.addEventListener("DOMContentLoaded", () => {
 		time.title = time.textContent;
 		time.textContent = format.format(moment);
 	});
+
+	// Group the publications of History by local day. The heading then has the date.
+	const days = document.querySelectorAll("section.day");
+	/** @type {Element | undefined} */
+	let group;
+	document.querySelectorAll("section.day .event").forEach((event) => {
+		const time = /** @type {HTMLTimeElement} */ (event.querySelector("time[data-moment]"));
+		const moment = new Date(time.dateTime);
+		const day = moment.toLocaleDateString(locale, date);
+		if (group?.firstElementChild?.textContent !== day) {
+			const heading = document.createElement("h2");
+			heading.textContent = day;
+			group = /** @type {Element} */ (days[0].cloneNode());
+			group.append(heading, /** @type {Element} */ (event.parentElement).cloneNode());
+			days[0].before(group);
+		}
+		group?.lastElementChild?.append(event);
+		time.textContent = moment.toLocaleTimeString(locale, clock);
+	});
+	days.forEach((day) => day.remove());
 });
