@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Rejection reasons and notes are translated, and say what to change."""
-from client import Site
-from uploading import review, upload
+from client import Browser, Page, Site
+from uploading import listings, publish, review, upload
 
 TABLE = (b"Identifier,Title,Description,Download URL\n"
          b"wells,Wells,Depth of wells,https://example.org/wells.csv\n"
@@ -12,6 +12,18 @@ TABLE = (b"Identifier,Title,Description,Download URL\n"
 LINES = b'{"id": "a", "listing": {"title": {"en": "A"}}}\n' \
         b'{"id": "b", "listing": {"title": {"en": "B"}, "issued": "soon"}}\n' \
         b'{"id": "c", "listing": {"title": {"en": "C"}, "colour": "red"}}\n'
+
+
+def test_renumbered_row(site: Site, user: Browser) -> None:
+    def prepare(*titles: str) -> Page:
+        rows = "".join(f"{number},{title},On {title}\n" for number, title in enumerate(titles, 1))
+        return review(upload(user, "sites.csv", f"ID,Title,Description\n{rows}".encode()))
+
+    publish(prepare("Quarries", "Tenants", "Harbours", "Canals"))
+    [erased] = [key for key, one in listings(site).items() if "Tenants" in str(one)]
+    site.fedcat("withdraw", erased, "--erase")
+    page = prepare("Orchards", "Quarries", "Lodgers", "Harbours", "Canals")
+    assert "may be an erased or held dataset under another ID" in page.all(".row-rejected")[0].text, page
 
 
 def main() -> None:
@@ -31,6 +43,7 @@ def main() -> None:
         known, unknown = amina.get(path, {"show": "rejected"}).all(".row-rejected")
         assert "year-month-day" in known.text and "Found: soon" in known.text, known.text
         assert "expected a known listing property" in unknown.all("details")[0].text, unknown.text
+        test_renumbered_row(site, amina)
 
 
 if __name__ == "__main__":
