@@ -93,6 +93,7 @@ def test_move_and_withdraw(site: Site, user: Browser) -> None:
     assert page.submit(REVIEW, {"target": "none"}).status == 422
     review = page.submit(REVIEW, {"target": "farm"})
     assert "Moves to the source “farm”" in review.text and "Stays as it is" not in review.text, review.text
+    assert review.all("#decision")[0].text.startswith("Changes: 1 "), review.text
     publish(review)
     for source, rows in [("farm", "7,Maize,Yields\n"), ("water", "1,Wells,Deep\n"),
                          ("water", "1,Wells,Deep\n2,Pumps,Stale\n")]:
@@ -140,6 +141,7 @@ def test_automatic_saving(site: Site, user: Browser) -> None:
 
 
 def test_copy(site: Site, user: Browser) -> None:
+    assert edit(user, "deep").forms[0].element.attrs["id"] == "listing"
     page = edit(user, "deep").submit("Copy")
     publish(page.submit(REVIEW, {"/title/und": "Deeper"}))
     original = stored(site, "deep")
