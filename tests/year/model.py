@@ -30,6 +30,7 @@ class Row:
     hold: str = ""  # "erased", "withdrawn" or "unticked"
     id: str = ""
     is_live: bool = False
+    is_known: bool = False  # the node can recognise it by its values
     base: Values = dataclasses.field(default_factory=dict)
     edits: Values = dataclasses.field(default_factory=dict)
     scanned_url: str = ""
@@ -69,10 +70,20 @@ class Source:
         is_doubtful = "cited" in self.columns and "cited" not in self.ignored and row.cells["cited"] == "no"
         return not row.hold and row.visibility in self.public and not is_doubtful
 
+    def rejected(self) -> list[Row]:
+        """Any new row could be an erased one of which a restored node knows only the former number."""
+        present = [row for row in self.rows if row.is_present]
+        is_lost = any(row.hold == "erased" and not row.is_known for row in self.rows)
+        has_moved = any(row.is_known and row.id and not row.id.endswith(f"-{row.number}") for row in present)
+        if not (self.has_ids and is_lost and has_moved):
+            return []
+        return [row for row in present if not row.is_known and self.allows(row)]
+
     def run(self, decision: str = "") -> Conflicts:
         """Publish the rows and return the conflicts found. decision is "take", "keep" or none."""
-        conflicts = set()
-        for row in self.rows:
+        conflicts, rejected = set(), self.rejected()
+        for row in (row for row in self.rows if row not in rejected):
+            row.is_known |= row.is_present and row.hold != "erased"
             if not row.is_present or row.visibility == "no":
                 row.is_live = False
             elif self.allows(row):

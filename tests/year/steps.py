@@ -202,6 +202,14 @@ def release(world: Institution) -> Actions:
         yield run(world, source)
 
 
+def delete_lost(world: Institution, source: Source) -> Actions:
+    """Let a source take new rows again, by deleting and releasing the erased rows that only their number identifies."""
+    for row in [row for row in source.rows if row.hold == "erased" and not row.is_known]:
+        row.hold, row.is_present = "", False
+        world.command(source, "source", "set", source.name, "--release", row.id)
+    yield run(world, source)
+
+
 def undo_update(world: Institution, source: Source) -> Actions:
     """Undo an update, undo that, and undo it again. The source's next run must not repeat the update."""
     def perform() -> None:
@@ -214,6 +222,8 @@ def undo_update(world: Institution, source: Source) -> Actions:
     for row in (changed, missing, private):
         row.anchor, row.cells["cited"] = "title", "yes"
     yield run(world, source)
+    if source.rejected():
+        yield from delete_lost(world, source)
     old, added = changed.cells["description"], world.add_row(source)
     added.cells["cited"], changed.cells["description"] = "yes", world.invent("description")
     missing.is_present, private.visibility = False, "no"
@@ -229,8 +239,7 @@ def undo_update(world: Institution, source: Source) -> Actions:
 
 def undo(world: Institution) -> Actions:
     """Once for the node's member, and once for the member that signs in its browser."""
-    for source in (world.take_turn(world.sheets[:2]), world.sheets[3]):
-        yield from undo_update(world, source)
+    yield from undo_update(world, world.take_turn(world.sheets))
 
 
 def kill_during_upload(world: Institution) -> Actions:
@@ -260,11 +269,14 @@ def restore(world: Institution) -> Actions:
     """Lose the disk some time after a backup."""
     site, source = world.site, world.random.choice(world.sources)
     site.fedcat("backup", site.work / "backup")
+    known = [row for row in world.rows if row.is_known]
     yield from edit(world)
     change(world, source)
     yield run(world, source)
     yield from erase(world)
     world.restore(site.work / "backup", loses_disk=True)
+    for row in world.rows:
+        row.is_known = row in known or row.is_live
     for source in world.sources:
         yield dataclasses.replace(run(world, source), scope=[])
 
@@ -283,7 +295,7 @@ STEPS: dict[Callable[[Institution], Actions], int] = {
     withdraw: 1,
     untick: 1,
     release: 1,
-    undo: 1,
+    undo: 2,
     kill_during_upload: 1,
     kill_during_harvest: 1,
     restore: 1,
