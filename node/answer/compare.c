@@ -253,6 +253,12 @@ static int add_item(struct comparison *comparison, const char *id, const struct 
 	}
 	if (r == 0 && listing != NULL)
 		r = node_source_decide(source, txn, id, item, true, &decision);
+	else if (r == 0 && source->settings != NULL && catalog_value_get(item, "record") != NULL)
+		r = node_gate_record_restrict(source, txn, id, item, &decision.merged.listing);
+	if (listing == NULL && decision.merged.listing != NULL &&
+	    node_compare_admit(comparison->options->charter, decision.merged.listing,
+			       &decision.merged.problem) == 0)
+		add_large(comparison, fields, "listing", &decision.merged.listing);
 	catalog_store_end(txn);
 	if (r == 0 && listing != NULL)
 		r = source->settings != NULL || decision.waits

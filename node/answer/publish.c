@@ -475,7 +475,7 @@ static bool is_item(const struct catalog_value *item, bool has_source)
 	return catalog_value_type(item) == CATALOG_VALUE_MAP &&
 	       catalog_value_count(item) == count &&
 	       (catalog_value_get(item, "listing") == NULL ||
-		catalog_value_get(item, "hold") == NULL) &&
+		catalog_value_get(item, "hold") == NULL || catalog_value_get(item, "base") != NULL) &&
 	       catalog_value_text(catalog_value_get(item, "id")) != NULL;
 }
 

@@ -60,13 +60,16 @@
  *               Results gain [listing] (what would be signed, if it is not the record), [base]
  *               (absent if it is stored already), [conflicts: [{path, listing, source}]] and the
  *               outcome "held".  Another source's id is "rejected", with taken: true.
+ *               For {id, record}, a held row, [listing] is the published one with the record's
+ *               stricter terms and without its omitted columns, if that is a change.
  *               With or without a source, results have [source: name] and [hold], and if the
  *               request has "edited": true, [edited: [path]].
  *               The ids of a removed source have had_source: true instead.
  * publish-begin saves the settings, unless dry, and answers with them in "source".
  * publish-put   {id, listing, [take], [keep], [release]} is a record to merge.  With base,
- *               even "", the listing is signed as it is.  An item without listing is a row, and its
- *               id is not missing.  In any run, an item with a listing may have reset.
+ *               even "", the listing is signed as it is, and its row may keep a hold.  An item
+ *               without listing is a row, and its id is not missing.
+ *               In any run, an item with a listing may have reset.
  * publish-end   adds {held, held_ids: [{id, hold}], conflicts, conflict_ids: [{id, paths: [path]}]}
  *               with the first NODE_SOURCE_NAMED_MAX ids each.  Rows are not counted.
  * hosted-submit takes [source] with the last piece, and [rows] with any piece.  They are stored

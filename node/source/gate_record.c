@@ -51,7 +51,7 @@ void node_gate_record_configure(struct node_source *source, const struct catalog
 
 static const struct catalog_value *record_of(const struct node_source_step *step)
 {
-	return catalog_value_get(step->item, "listing");
+	return catalog_value_get(step->item, step->is_held ? "record" : "listing");
 }
 
 /* --- lost columns ----------------------------------------------------------------------------- */
@@ -464,7 +464,8 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 					       .take = catalog_value_get(step->item, "take"),
 					       .keep = catalog_value_get(step->item, "keep"),
 					       .bytes_max = source->bytes_max,
-					       .gate = &gate};
+					       .gate = &gate,
+					       .is_held = step->is_held};
 
 	if (r == 0 && listing != NULL && !gate.only_reports)
 		r = node_erased_load(step->txn, source->log, step->id, listing, &erased);
@@ -481,6 +482,35 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 			catalog_map_drop(&merged->listing);
 	}
 	return r;
+}
+
+int node_gate_record_restrict(struct node_source *source, struct catalog_txn *txn, const char *id,
+			      const struct catalog_value *item, struct catalog_value **ret_listing)
+{
+	struct node_source_decision decision = {0};
+	struct node_source_step step = {.source = source,
+					.txn = txn,
+					.id = id,
+					.item = item,
+					.decision = &decision,
+					.is_held = true};
+	struct catalog_value *listing = NULL;
+	int r = node_gate_record_prepare(source, txn);
+
+	*ret_listing = NULL;
+	if (r == 0)
+		r = node_source_row_state(txn, source->log, id, &source->entry, &step.state);
+	if (r == 0 && step.state.is_listed && strcmp(step.state.row.source, source->name) == 0)
+		r = node_source_row_listing(txn, source->log, &step.state, &listing);
+	step.base = step.state.valid.base;
+	if (listing != NULL && (r = merge(&step, listing, NULL)) == 0 &&
+	    !catalog_value_equal(decision.merged.listing, listing)) {
+		*ret_listing = decision.merged.listing;
+		decision.merged.listing = NULL;
+	}
+	node_merge_close(&decision.merged);
+	catalog_value_free(listing);
+	return r == -EBADMSG ? 0 : r;
 }
 
 static int hash_record(struct node_source_step *step)

@@ -18,6 +18,7 @@ struct node_source_step {
 	struct catalog_span base;                 /* the stored one */
 	struct node_source_waiting waited, waits; /* stored, and to be stored */
 	struct node_source_decision *decision;
+	bool is_held; /* as in node/source/merge.h */
 };
 
 /* Read the gate's options from publish-begin or compare. */
@@ -29,6 +30,11 @@ int node_gate_record_prepare(struct node_source *source, struct catalog_txn *txn
 /* Merge the item's record into listing, the id's last version or NULL, and set the decision and
  * `waits`.  Without a source, there is a merged listing only if the gate has kept a value. */
 int node_gate_record(struct node_source_step *step, const struct catalog_value *listing);
+
+/* Apply the stricter terms and the omitted columns of a held record, the item's "record", to the
+ * listing of its row.  *ret_listing is NULL if that changes nothing; the caller owns it. */
+int node_gate_record_restrict(struct node_source *source, struct catalog_txn *txn, const char *id,
+			      const struct catalog_value *item, struct catalog_value **ret_listing);
 
 /* Call this when the settings replace `old`.  If they omit a column, each row with an edit of its
  * property keeps the old choices, because the next run may lack that row.  Also returns -ENOSPC. */

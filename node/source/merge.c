@@ -192,6 +192,30 @@ static bool keeps_edit(struct merge *merge, struct node_field *field, const char
 	return true;
 }
 
+/* A held record may restrict its listing, but nothing else of it becomes public.  So a value that
+ * an omitted column has contributed to is removed, and not replaced. */
+static bool keeps_while_held(struct merge *merge, struct node_field *field)
+{
+	const struct node_gate *gate = merge->input->gate;
+	struct node_gate_verdict verdict =
+		node_gate_judge(&merge->error, gate, &merge->parts, field);
+	bool is_allowed = verdict.reason == NULL && !verdict.loosens;
+	bool is_omitted = is_allowed && node_gate_resets(gate, field);
+	bool is_taken = field->value[RECORD] == NULL
+				? is_omitted
+				: is_allowed && field->hash[RECORD] != field->hash[BASE] &&
+					  node_gate_is_stricter(&merge->error, field);
+
+	if (!is_taken && is_omitted && (field->path & NODE_FIELDS_IN_FILE) == 0 &&
+	    strcmp(field->key, "title") != 0) {
+		field->value[LISTING] = NULL;
+		merge->has_taken = true;
+	}
+	merge->has_kept |= !is_taken;
+	merge->has_taken |= is_taken;
+	return !is_taken;
+}
+
 /* Returns true if the listing's value must replace the record's. */
 static bool keeps(struct merge *merge, struct node_field *field, const char *url)
 {
@@ -199,6 +223,8 @@ static bool keeps(struct merge *merge, struct node_field *field, const char *url
 
 	if (field->hash[RECORD] == field->hash[LISTING])
 		return false;
+	if (merge->input->is_held)
+		return keeps_while_held(merge, field);
 	is_kept = field->hash[LISTING] != field->hash[BASE] && keeps_edit(merge, field, url);
 	merge->result->has_edits |= is_kept;
 	if (!is_kept && is_stopped(merge, field, url)) {
@@ -560,7 +586,8 @@ static int run(struct merge *merge, size_t bytes_max)
 		r = add_inherited(merge);
 	if (r != 0)
 		return r;
-	if (merge->has_taken || keys.exact[NODE_BASE_CONTENT] != base.keys.exact[NODE_BASE_CONTENT])
+	if (merge->has_taken || (!input->is_held && keys.exact[NODE_BASE_CONTENT] !=
+							    base.keys.exact[NODE_BASE_CONTENT]))
 		return node_derived_carry(result->listing, input->listing, bytes_max);
 	catalog_value_free(result->listing);
 	result->listing = catalog_value_clone(input->listing);

@@ -29,6 +29,7 @@ struct node_merge_input {
 	const struct catalog_value *take, *keep;
 	size_t bytes_max;             /* the charter's limit for a listing, or 0 */
 	const struct node_gate *gate; /* judges the values that would be replaced; may be NULL */
+	bool is_held; /* apply only stricter terms and omissions; needs a gate and a listing */
 };
 
 struct node_merge_result {

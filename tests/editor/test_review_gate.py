@@ -168,11 +168,21 @@ def test_held_but_public(site: Site, ann: Browser, ben: Browser) -> None:
     rows = "ID,Title,Description,Licence,Remarks\n1,Farms,Census,{},{}\n2,Herds,Cattle,CC0,\n"
     run(site, "farms", rows.format("CC0", "Annual"), "list.csv", "--map", "Remarks=extra")
     site.fedcat("source", "set", "farms", "--map", "Remarks=omit")
-    page = update(ann, "farms", rows.format("All rights reserved", "Internal use only"))
+    held = rows.format("CC BY-NC 4.0", "Internal use only").replace("Census", "Secret")
+    page = update(ann, "farms", held)
     assert ids(page, "waiting") == ["1"], page
-    assert all(text in page.all(".row-waiting")[0].text for text in ("Annual", "All rights reserved")), page
+    assert [text in page.all(".row-waiting")[0].text for text in ("Secret", "Annual")] == [True, False], page
     publish(ben.get(page.path))
+    farms = listings(site)["1"]
+    assert [text in str(farms) for text in ("BY-NC", "Census", "Annual", "Secret", "Internal")] == [
+        True, True, False, False, False], farms
     assert "Farms" in ann.get("/").all(".task-decision")[0].text
+
+    for licence in "CC BY-NC 4.0", "CC BY-ND 4.0", "CC0":  # the second forbids changes, but allows commerce
+        page = update(ann, "farms", held.replace("CC BY-NC 4.0", licence))
+        assert (ids(page, "waiting"), page.all(".row-changed")) == (["1"], []), page
+    publish(ben.get(update(ann, "farms", held.replace("Internal use only", "")).path))
+    assert [text in str(listings(site)["1"]) for text in ("BY-NC", "Secret")] == [True, True]
 
 
 def test_returning_columns(site: Site, ann: Browser, ben: Browser) -> None:

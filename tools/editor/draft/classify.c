@@ -20,6 +20,7 @@ struct classifier {
 	struct editor_plan_writer *writer;
 	struct editor_comparer comparer;
 	struct tools_idset claimed; /* ids whose fate an item decides; there is one item for each */
+	struct tools_idset held;    /* ids that a held record may restrict; the first one counts */
 	struct tools_idset named;   /* ids that are not missing */
 	struct tools_idset missing; /* unless all sources count */
 	bool has_missing;
@@ -113,6 +114,8 @@ static void decide(struct editor_item *item, const struct editor_compared *compa
 			item->entry = EDITOR_ENTRY_NONE;
 		else if (item->action == EDITOR_ACTION_STAY) /* it stays public until a decision */
 			item->flags |= EDITOR_ITEM_UNDECIDED;
+		if (compared->listing != NULL) /* but with stricter terms, or fewer columns */
+			item->outcome = EDITOR_OUTCOME_CHANGED;
 		break;
 	case EDITOR_ACTION_WITHDRAW:
 	case EDITOR_ACTION_ERASE:
@@ -207,7 +210,8 @@ static int set_merged(struct classifier *classifier, struct editor_item *item,
 		item->flags &= ~(unsigned)EDITOR_ITEM_UNTICKED;
 	if (compared->listing != NULL && compared->problem == NULL) {
 		r = catalog_value_encode(compared->listing, &classifier->merged);
-		if (has_source || compared->conflicts != NULL || compared->reset != NULL)
+		if (!is_hidden(item) &&
+		    (has_source || compared->conflicts != NULL || compared->reset != NULL))
 			item->record = item->listing;
 		item->listing = catalog_buffer_span(&classifier->merged);
 	}
@@ -230,7 +234,7 @@ static int set_merged(struct classifier *classifier, struct editor_item *item,
 /* Whether the approver may have the item's older versions erased. */
 static bool offers_erasing(const struct editor_item *item, const struct editor_compared *compared)
 {
-	if (!compared->has_older || item->outcome == EDITOR_OUTCOME_LEFT_OUT)
+	if (!compared->has_older || item->outcome == EDITOR_OUTCOME_LEFT_OUT || is_hidden(item))
 		return false;
 	if (item->action == EDITOR_ACTION_KEEP)
 		return compared->old != NULL;
@@ -332,6 +336,8 @@ static int add_item(struct classifier *classifier, struct editor_item item)
 	item.flags &= ~(unsigned)(EDITOR_ITEM_UNLISTED | EDITOR_ITEM_SAVES_ROW);
 	if ((item.flags & EDITOR_ITEM_REFUSED) != 0) /* a hold may have taken its place */
 		item.flags |= EDITOR_ITEM_UNTICKED;
+	if (is_hidden(&item))
+		item.listing = (struct catalog_span){0};
 	if (item.listing.len > 0 && item.record.len > 0) {
 		item.listing = item.record;
 		item.record = (struct catalog_span){0};
@@ -349,6 +355,11 @@ static int add_item(struct classifier *classifier, struct editor_item item)
 		question = EDITOR_QUESTION_LISTING;
 	else if (item.action == EDITOR_ACTION_RECORD)
 		question = EDITOR_QUESTION_ALIAS;
+	else if (item.action == EDITOR_ACTION_STAY && item.record.len > 0 &&
+		 !tools_idset_has(&classifier->held, item.id))
+		question = EDITOR_QUESTION_HELD;
+	if (question == EDITOR_QUESTION_HELD && tools_idset_add(&classifier->held, item.id) != 0)
+		return editor_storage_fail(-ENOMEM, classifier->error);
 	return editor_comparer_add(&classifier->comparer, &item, question);
 }
 
@@ -490,6 +501,7 @@ int editor_classify(struct editor_drafts *drafts, struct editor_listings *listin
 	editor_plan_writer_free(classifier.writer);
 	editor_comparer_close(&classifier.comparer);
 	tools_idset_close(&classifier.claimed);
+	tools_idset_close(&classifier.held);
 	tools_idset_close(&classifier.named);
 	tools_idset_close(&classifier.missing);
 	catalog_buffer_close(&classifier.old);

@@ -17,15 +17,23 @@ struct waiting {
 	enum editor_question question;
 };
 
+static struct catalog_span sent_bytes(const struct editor_item *item, enum editor_question question)
+{
+	if (question <= EDITOR_QUESTION_STATE)
+		return (struct catalog_span){0};
+	return question == EDITOR_QUESTION_HELD ? item->record : item->listing;
+}
+
 static int add_question(const struct editor_comparer *comparer, struct catalog_value *items,
 			const struct waiting *waiting)
 {
+	struct catalog_span given = sent_bytes(&waiting->item, waiting->question);
 	struct catalog_value *fields, *listing = NULL;
 
 	if (waiting->question == EDITOR_QUESTION_NONE)
 		return 0;
 	if (waiting->question != EDITOR_QUESTION_STATE) {
-		int r = catalog_value_decode(waiting->item.listing, &listing);
+		int r = catalog_value_decode(given, &listing);
 
 		if (r != 0)
 			return r;
@@ -48,7 +56,9 @@ static int add_question(const struct editor_comparer *comparer, struct catalog_v
 		catalog_map_bool(&fields, "restores", true);
 	catalog_map_text(&fields, "id", waiting->item.id);
 	if (listing != NULL)
-		catalog_map_value(&fields, "listing", listing);
+		catalog_map_value(&fields,
+				  waiting->question == EDITOR_QUESTION_HELD ? "record" : "listing",
+				  listing);
 	if (waiting->question == EDITOR_QUESTION_LISTING)
 		catalog_map_bool(&fields, "exact", true);
 	return catalog_map_append(&fields, items);
@@ -175,7 +185,7 @@ int editor_comparer_add(struct editor_comparer *comparer, const struct editor_it
 	if (catalog_buffer_append(&comparer->waiting, &waiting, sizeof waiting) != 0)
 		return editor_storage_fail(-ENOMEM, comparer->error);
 	comparer->bytes += ITEM_OVERHEAD_BYTES + strlen(item->id) + item->paths.len +
-			   (question > EDITOR_QUESTION_STATE ? item->listing.len : 0);
+			   sent_bytes(item, question).len;
 	if (comparer->bytes < EDITOR_COMPARER_REQUEST_BYTES &&
 	    comparer->waiting.len / sizeof waiting < NODE_COMPARE_ITEMS_MAX)
 		return 0;

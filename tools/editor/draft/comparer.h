@@ -33,6 +33,7 @@ enum editor_question {
 	EDITOR_QUESTION_STATE,   /* of item.id */
 	EDITOR_QUESTION_LISTING, /* also compare its listing */
 	EDITOR_QUESTION_ALIAS,   /* also look for an alias */
+	EDITOR_QUESTION_HELD,    /* the state, and the listing as its held record restricts it */
 };
 
 struct editor_comparer {

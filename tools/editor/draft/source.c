@@ -239,6 +239,8 @@ struct catalog_value *editor_draft_source_row(const struct editor_plan_summary *
 		catalog_map_text(&row, "base", item->base);
 		return row;
 	}
+	if (item->outcome == EDITOR_OUTCOME_CHANGED) /* a held row restricts its listing */
+		catalog_map_text(&row, "base", "");
 	hold = catalog_map_new();
 	catalog_map_text(&hold, "reason",
 			 is_hidden                                   ? "visibility"

@@ -191,7 +191,7 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 		    : strcmp(item->hold, "no_terms") == 0 ? EDITOR_LIST_NO_TERMS
 							  : EDITOR_LIST_HELD,
 		    NULL, 0, (item->flags & (EDITOR_ITEM_RELEASED | EDITOR_ITEM_REFUSED)) == 0);
-	if (!indexer->is_included && item->hidden != 0 && item->old.len > 0)
+	if (item->outcome != EDITOR_OUTCOME_WITHDRAW && item->hidden != 0 && item->old.len > 0)
 		add(indexer, EDITOR_LIST_WAITING, NULL, 0, true);
 	if (editor_item_is_missing(item))
 		add(indexer, EDITOR_LIST_MISSING, NULL, 0,

@@ -182,7 +182,9 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	if (list->kind == EDITOR_LIST_RENAMED &&
 	    editor_plan_find(review->plan, item->former_id, &former) == 0)
 		shown.old = former.old;
-	if (list->kind == EDITOR_LIST_WAITING) /* show the changes that do not apply */
+	if (list->kind == EDITOR_LIST_WAITING) { /* show the changes that do not apply */
+		shown.old = item->listing.len > 0 ? item->listing : item->old;
 		shown.listing = item->record;
+	}
 	return add_versions(review, view, list, &shown);
 }
