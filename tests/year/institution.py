@@ -254,13 +254,13 @@ class Institution:
 
     def run_editor(self, source: Source, decision: str = "") -> Conflicts:
         page, conflicts = self.upload(source), set()
-        if page.all("#list-edited"):
-            page = page.browser.get(page.path, {"show": "edited"})
-            names = {text: name for row in source.rows for name, value in row.cells.items()
-                     for text in MARKER.findall(value)}
-            conflicts = {(row.attrs["data-id"], names[marker]) for row in page.all(".row-edited")
-                         for marker in MARKER.findall(row.all(".values")[0].text) if marker in names}
-            if decision:
+        names = {text: name for row in source.rows for name, value in row.cells.items()
+                 for text in MARKER.findall(value)}
+        for kind in [kind for kind in ("erased", "edited") if page.all(f"#list-{kind}")]:
+            page = page.browser.get(page.path, {"show": kind})
+            conflicts |= {(row.attrs["data-id"], names[marker]) for row in page.all(f".row-{kind}")
+                          for marker in MARKER.findall(row.all(".values")[0].text) if marker in names}
+            if decision and kind == "edited":
                 page = self.choose(page, f"{decision} edited")
         if decision == "take" and (page := page.browser.get(page.path)).all("#list-loosened"):
             page = self.choose(page, "take loosened")
