@@ -169,11 +169,23 @@ def test_grouping(site: Site, amina: Browser) -> None:
 def test_heading_row(site: Site, amina: Browser) -> None:
     page = upload(amina, "bare.csv", b"Anvils,https://example.org/anvils\nForges,https://example.org/forges\n")
     assert page.form("/columns").submit({"heading_row": "0"}).status == 400
-    page = settle(page.form("/columns").submit({"no_heading_row": "yes"}))
+    assert [row.all("td")[0].text for row in page.all("tbody")[0].all("tr")] == ["Anvils", "Forges"], page
+    assert page.form("review").fields["headings"] == "none", page
+    released = {**page.form("/columns").fields, "headings": "", "no_heading_row": "yes"}
+    page = settle(amina.post(page.path, released))
     assert page.form("review").fields["headings"] == "none", page
     assert use(page, "Column 1") == "title", page
     publish(review(page))
     assert {"Anvils", "Forges"} <= {listing["title"].get("und") for listing in listings(site).values()}
+
+    # A row without a link is not a heading row, and choosing it does not drop the others silently.
+    table = b"Kilns,https://example.org/kilns\nLooms,https://example.org/looms\nVats,none yet\nOvens,soon\n"
+    page = upload(amina, "late.csv", table)
+    assert page.form("review").fields["headings"] == "none", page
+    page = review(settle(page.submit("review", {"headings": "3"})), {"use-0": "title"})
+    assert "Occurrences: 2 Line 1 Example: Kilns" in page.all("#notes")[0].text, page
+    publish(review(settle(upload(amina, "late.csv", table).submit("review"))))
+    assert {"Kilns", "Looms", "Vats", "Ovens"} <= {one["title"].get("und") for one in listings(site).values()}
 
 
 def test_grid(site: Site, amina: Browser) -> None:

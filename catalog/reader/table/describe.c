@@ -253,18 +253,30 @@ void catalog_reader_describe_table(const struct catalog_reader_describe *samples
 /* The rows that catalog_reader_heading_find() considers. */
 struct top {
 	size_t count;
+	bool has_no_header; /* the table begins with data */
 	struct {
 		uint64_t line;
-		size_t cells, filled; /* filled is 0 if it cannot be a header */
+		size_t cells, filled;
+		bool has_data; /* so it cannot be a header */
 	} rows[CATALOG_READER_HEADING_ROWS_MAX];
 };
 
-/* Find the first row that fills more than half as many cells as the fullest one.  Returns its
- * position, or ret_top->count if there is none. */
+/* The first row with or without data that fills more than half as many cells as the fullest one
+ * without data; top->count if there is none. */
+static size_t find_full(const struct top *top, size_t from, size_t fullest, bool has_data)
+{
+	while (from < top->count &&
+	       (top->rows[from].has_data != has_data || 2 * top->rows[from].filled <= fullest))
+		from++;
+	return from;
+}
+
+/* Find the header, or the first row of a table without one.  A single row of data above a header
+ * may be a remark.  Returns its position, or ret_top->count if there is none. */
 static size_t find_header(const struct catalog_reader_rows *rows, struct top *ret_top)
 {
 	struct catalog_reader_row row;
-	size_t fullest = 0, header = 0, last;
+	size_t fullest = 0, header, data, last;
 	int r = rows->rewind(rows->arg);
 
 	ret_top->count = 0;
@@ -274,16 +286,19 @@ static size_t find_header(const struct catalog_reader_rows *rows, struct top *re
 
 		if (row.cells != NULL && filled == 0)
 			continue;
-		if (catalog_reader_heading_has_data(row.cells))
-			filled = 0;
-		fullest = filled > fullest ? filled : fullest;
+		ret_top->rows[ret_top->count].has_data = catalog_reader_heading_has_data(row.cells);
+		if (!ret_top->rows[ret_top->count].has_data && filled > fullest)
+			fullest = filled;
 		ret_top->rows[ret_top->count].line = row.line;
 		ret_top->rows[ret_top->count].cells = catalog_value_count(row.cells);
 		ret_top->rows[ret_top->count++].filled = filled;
 	}
-	while (header < ret_top->count && 2 * ret_top->rows[header].filled <= fullest)
-		header++;
-	return header;
+	header = find_full(ret_top, 0, fullest, false);
+	data = find_full(ret_top, 0, fullest, true);
+	ret_top->has_no_header =
+		!rows->is_of_records && data < header &&
+		(header == ret_top->count || find_full(ret_top, data + 1, fullest, true) < header);
+	return ret_top->has_no_header ? data : header;
 }
 
 size_t catalog_reader_describe_score(const struct catalog_reader_rows *rows)
@@ -314,7 +329,8 @@ bool catalog_reader_describe_refused(const struct catalog_reader_rows *rows, con
 	if (chosen.heading_row == 0 || rows->is_of_records) {
 		if ((header = find_header(rows, &top)) == top.count)
 			return false;
-		chosen.heading_row = (unsigned)top.rows[header].line;
+		chosen.heading_row = top.has_no_header ? CATALOG_READER_NO_HEADING_ROW
+						       : (unsigned)top.rows[header].line;
 	}
 	catalog_reader_describe_top(rows, options);
 	r = catalog_reader_heading_chosen(rows, &chosen, &columns);

@@ -30,10 +30,10 @@ void catalog_reader_describe_table(const struct catalog_reader_describe *samples
 				   const struct catalog_reader_options *options);
 
 /* How much rows without a title column look like a table, for comparing delimiters; 0 if they have
- * no header of several cells. */
+ * no header or first row of several cells. */
 size_t catalog_reader_describe_score(const struct catalog_reader_rows *rows);
 
-/* Report such a table, if options->described is set.  Returns whether it had a header to report. */
+/* Report such a table, if options->described is set.  Returns whether it had columns to report. */
 bool catalog_reader_describe_refused(const struct catalog_reader_rows *rows, const char *sheet,
 				     const struct catalog_reader_options *options);
 

@@ -52,17 +52,18 @@ static int refuse(const char *field, struct node_error *error)
 			      "invalid value in the field \"%s\"; go back and correct it", field);
 }
 
-/* A row that was selected in the grid has priority over a typed number. */
+/* A row that was selected in the grid has priority over a typed number; a proposal has not. */
 static const char *heading_row_of(const struct editor_fields *form)
 {
 	const char *selected = editor_fields_text(form, "headings");
+	const char *was = editor_fields_text(form, "was-headings");
+	const char *typed = editor_fields_text(form, "heading_row");
 
 	if (editor_fields_at(form, "no_heading_row", 0) != NULL)
 		return "none";
-	return selected[0] != '\0' &&
-			       strcmp(selected, editor_fields_text(form, "was-headings")) != 0
-		       ? selected
-		       : editor_fields_text(form, "heading_row");
+	if (was[0] == '\0' && typed[0] != '\0')
+		was = "none";
+	return selected[0] != '\0' && strcmp(selected, was) != 0 ? selected : typed;
 }
 
 static int read_settings(const struct editor_fields *form, struct catalog_value **changes,
