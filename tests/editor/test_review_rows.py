@@ -99,6 +99,8 @@ def test_renaming(site: Site, ann: Browser, ben: Browser) -> None:
     assert "Published as “Road map of the coast”" in page.text and counts(page)["missing"] == 1, page
     page = press(page, "take", "renamed", *ids(page, "renamed"))
     assert counts(page)["changed"] == 1 and "missing" not in counts(page), page
+    page = review(page, {"date_order": "day-first"})  # the row has no id of its own
+    assert counts(page)["changed"] == 1 and "missing" not in counts(page), page
     publish(ben.get(page.path))
     assert set(listings(site)) == before and counts(prepare(ann, content, "maps.csv"))["unchanged"] == 2
     erased, kept = sorted((key for key, one in listings(site).items() if " unit" in str(one)),
@@ -158,6 +160,10 @@ def test_totals_and_missing_rows(site: Site, ann: Browser) -> None:
     assert ids(page, "missing") == ["c", "d"] and counts(page)["new"] == 0, page
     page = review(ann.get(page.path + "/columns"))
     assert ids(page, "withdraw") == ["d"] and counts(page)["new"] == 0, page
+    for order in ("day-first", ""):  # the file is read again
+        page = review(page, {"date_order": order})
+        assert ids(page, "withdraw") == ["d"] and counts(page)["new"] == 0, page
+        assert ids(page, "missing") == ["c", "d"] and "Undecided items" not in page.text, page
     publish(page)
     assert sorted(listings(site)) == list("abce") and "Fish" in str(listings(site)["e"]), listings(site)
     page = prepare(ann, content)

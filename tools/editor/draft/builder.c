@@ -544,6 +544,31 @@ static int fail_stale(struct node_error *error)
 			      "somebody changed the draft at the same time; review it again");
 }
 
+/* Replace the new plan of a source's file with one that has the choices of the draft's last plan.
+ */
+static int keep_choices(struct editor_builder *builder, struct editor_temporary *temporary,
+			struct editor_plan **plan, struct node_error *error)
+{
+	struct editor_plan *earlier = NULL, *fresh = *plan;
+	struct catalog_value *choices;
+	int r = editor_drafts_plan(builder->drafts, builder->id, &earlier, NULL);
+
+	if (r != 0)
+		return r == -ENOENT || r == -EBADMSG ? 0 : editor_storage_fail(r, error);
+	choices = editor_revision_recall(earlier, fresh);
+	editor_plan_close(earlier);
+	if (catalog_value_count(choices) > 0) {
+		*plan = NULL;
+		editor_storage_end(temporary);
+		r = editor_revision_classify(builder->drafts, builder->listings, fresh, choices,
+					     temporary, plan, error);
+		editor_plan_close(fresh);
+	}
+	r = choices == NULL ? editor_storage_fail(-ENOMEM, error) : r;
+	catalog_value_free(choices);
+	return r;
+}
+
 int editor_builder_commit(struct editor_builder *builder, struct node_error *ret_error)
 {
 	struct editor_drafts *drafts = builder->drafts;
@@ -560,6 +585,8 @@ int editor_builder_commit(struct editor_builder *builder, struct node_error *ret
 		r = editor_classify(drafts, builder->listings, input, &temporary, &plan, ret_error);
 	editor_plan_close(input);
 	editor_storage_end(&builder->temporary);
+	if (r == 0 && builder->source != NULL)
+		r = keep_choices(builder, &temporary, &plan, ret_error);
 	if (r == 0)
 		r = editor_partial_record(drafts, builder->id, ret_error);
 	editor_storage_lock(drafts);

@@ -120,3 +120,39 @@ int editor_revision_classify(struct editor_drafts *drafts, struct editor_listing
 	catalog_value_free(stored);
 	return r;
 }
+
+/* Whether the plan lacks a listing, in the version that a choice was made for. */
+static bool is_still_missing(const struct editor_plan *plan, const struct editor_item *chosen)
+{
+	struct editor_item item;
+
+	return editor_plan_find(plan, chosen->id, &item) == 0 && editor_item_is_missing(&item) &&
+	       item.entry == chosen->entry;
+}
+
+struct catalog_value *editor_revision_recall(const struct editor_plan *earlier,
+					     const struct editor_plan *plan)
+{
+	struct catalog_value *choices = catalog_map_new(), *choice;
+	struct editor_item old, item;
+
+	for (size_t cursor = 0; editor_plan_next(earlier, &cursor, &old) == 0;) {
+		bool is_kept = (old.flags & EDITOR_ITEM_KEPT) != 0;
+		bool is_renamed = (old.flags & EDITOR_ITEM_RENAMED) != 0;
+
+		if (editor_item_is_missing(&old)) {
+			if ((is_kept || old.outcome == EDITOR_OUTCOME_WITHDRAW) &&
+			    is_still_missing(plan, &old))
+				catalog_map_named(&choices, old.id,
+						  catalog_map_of("withdraw",
+								 catalog_value_new_bool(!is_kept)));
+		} else if ((is_kept || (is_renamed && is_still_missing(plan, &old))) &&
+			   editor_plan_find(plan, old.given_id, &item) == 0 &&
+			   (item.flags & EDITOR_ITEM_UNLISTED) != 0) {
+			choice = catalog_map_of("former", catalog_value_new_string(old.former_id));
+			catalog_map_bool(&choice, "renamed", is_renamed);
+			catalog_map_named(&choices, item.id, choice);
+		}
+	}
+	return choices;
+}

@@ -13,4 +13,9 @@ int editor_revision_classify(struct editor_drafts *drafts, struct editor_listing
 			     struct editor_temporary *ret_temporary, struct editor_plan **ret_plan,
 			     struct node_error *ret_error);
 
+/* The choices made in the earlier plan of a file that still apply to its new plan, in the form of
+ * editor_builder_choose().  The caller owns them; NULL when out of memory. */
+struct catalog_value *editor_revision_recall(const struct editor_plan *earlier,
+					     const struct editor_plan *plan);
+
 #endif
