@@ -155,6 +155,37 @@ def test_renamed_columns(site: Site, amina: Browser) -> None:
     assert value(page, "use-4") == "accessRights", page
 
 
+def test_renamed_mapped_columns(site: Site, amina: Browser) -> None:
+    """The place decides, whatever the reader makes of the new heading, and although other columns have moved."""
+    row = b"\n1,Wells,x,water,CC BY 4.0,Deep\n"
+    publish(review(upload(amina, "a.csv", b"ID,Title,Qqq,Zzz,Yyy,Description" + row),
+                   {"use-3": "keyword", "use-4": "license"}))
+    page = upload(amina, "a.csv", b"ID,Title,Qqq,Theme,Rights,Description" + row)
+    assert [value(page, "use-3"), value(page, "use-4")] == ["keyword", "license"], page
+    page = upload(amina, "a.csv", b"ID,Title,Zzz,Xxx,Description" + row.replace(b"x,", b""))
+    assert "Does “Xxx” replace “Yyy”?" in page.text and value(page, "use-3") == "license", page
+    page = upload(amina, "a.csv", b"ID,Title,Qqq,Access rights,Yyy,Description" + row)
+    assert value(page, "use-3") == "accessRights", page
+
+
+def test_omitted_restrictions(site: Site, amina: Browser) -> None:
+    head = b"ID,Title,Restrictions\n1,Wells,\n"
+    publish(review(upload(amina, "a.csv", head)))
+    table = head + b'2,Loans,"Confidential, ask the director"\n3,Lakes,Cite the survey\n'
+    publish(review(upload(amina, "a.csv", table), {"use-2": "omit"}))
+    assert titles(site) == {"1": "Wells", "3": "Lakes"}
+    (site.work / "a.csv").write_bytes(table)
+    site.fedcat("publish", site.work / "a.csv", "--source", "a")
+    assert "2" not in listings(site)
+    publish(settle(columns(upload(amina, "a.csv", table)).submit("review", {"hold-2": None})))
+    assert titles(site)["2"] == "Loans" and "director" not in str(listings(site))
+    assert not upload(amina, "a.csv", table).path.endswith("/columns")
+
+    publish(review(upload(amina, "b.csv", b"Title,Access rights\nParks,Public\nKeys,Restricted\n"), {"use-1": "omit"}))
+    publish(review(upload(amina, "c.csv", b'Title,Zzz,Yyy\nMines,,Closed\nPay,"Confidential; payroll",Open\n')))
+    assert sorted(titles(site).values()) == ["Lakes", "Loans", "Mines", "Parks", "Wells"]
+
+
 def test_routine_update(site: Site, amina: Browser) -> None:
     """After the file is chosen, there are two clicks, also if none of its rows is known."""
     page = upload(amina, "May.csv", HEALTH)
@@ -312,6 +343,7 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
 
 if __name__ == "__main__":
     for test in (test_same_template, test_few_known_rows, test_changing_file, test_adoption, test_known_headings,
+                 test_omitted_restrictions, test_renamed_mapped_columns,
                  test_routine_update, test_empty_columns, test_lost_terms,
                  test_renamed_columns, test_categories, test_earlier_layout, test_held_copies,
                  test_number_of_missing_row, test_copy_of_deleted_row, test_first_choices, test_sheets_and_open_drafts):

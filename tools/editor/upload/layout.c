@@ -8,12 +8,15 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/reader/core/target.h"
+#include "catalog/vocabulary/access.h"
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/migration.h"
 #include "tools/source/accepted.h"
 #include "node/source/layout.h"
 #include "node/source/shape.h"
+
+#define CLAUSE_ENDS ",;("
 
 static const struct catalog_value *choices_of(const struct editor_pass *pass)
 {
@@ -148,37 +151,59 @@ static bool has_same_order(const struct catalog_value *positions,
 	return true;
 }
 
-/* The key of the new column with the meaning of a missing one or, failing that, of an unrecognised
- * one in its position; NULL if there is none. */
+/* The stored position of column i; -1 if it is new or there is none. */
+static int64_t position_of(const struct catalog_value *positions,
+			   const struct catalog_value *columns, size_t i)
+{
+	return catalog_value_get_int(
+		positions, catalog_value_get_text(catalog_value_at(columns, i, NULL), "key"), -1);
+}
+
+/* Whether column i is where old was: at its index, or between its neighbours if others moved. */
+static bool has_place_of(const struct catalog_value *positions, const struct catalog_value *columns,
+			 size_t i, const char *old)
+{
+	int64_t at = catalog_value_get_int(positions, old, -1);
+
+	if (at == (int64_t)i && has_same_order(positions, columns))
+		return true;
+	return at >= 0 &&
+	       (i == 0 ? at == 0 : at > 0 && position_of(positions, columns, i - 1) == at - 1) &&
+	       (i + 1 < catalog_value_count(columns)
+			? position_of(positions, columns, i + 1) == at + 1
+			: (size_t)at + 1 == catalog_value_count(positions));
+}
+
+/* The key of the new column with the meaning of a missing one, or in its place; NULL if there is
+ * none.  The reader's guess does not rule out the place, because the user may have overruled it
+ * before, unless the column would lose its restrictions or is not for publication. */
 static const char *find_replacement(const struct editor_pass *pass,
 				    const struct editor_upload_layout *origin, const char *old,
-				    const char *property)
+				    const char *property, bool by_place)
 {
 	const struct catalog_value *columns = catalog_value_get(pass->description, "columns");
 	const struct catalog_value *positions = catalog_value_get(origin->stored, "positions");
-	const char *found = NULL;
+	bool is_visibility = strcmp(property, "visibility") == 0;
 
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
 		const char *key = catalog_value_get_text(column, "key");
 		const char *guess = catalog_value_get_text(
 			editor_description_column(origin->first, key), "target");
-		bool is_unknown =
-			guess[0] == '\0' || strcmp(guess, "extra") == 0 ||
-			(strcmp(guess, "omit") == 0 && strcmp(property, "identifier") == 0);
+		bool may_replace =
+			catalog_reader_target_gives_terms(guess)
+				? catalog_reader_target_gives_terms(property)
+				: strcmp(guess, "omit") != 0 || strcmp(property, "identifier") == 0;
 
 		if (node_layout_target(pass->layout, key) != NULL ||
 		    catalog_value_get_bool(column, "internal"))
 			continue;
-		if (strcmp(property, "visibility") == 0
-			    ? catalog_value_get_bool(column, "withholds")
-			    : strcmp(guess, property) == 0)
+		if (by_place        ? may_replace && has_place_of(positions, columns, i, old)
+		    : is_visibility ? catalog_value_get_bool(column, "withholds")
+				    : strcmp(guess, property) == 0 && strcmp(guess, "extra") != 0)
 			return key;
-		if (is_unknown && catalog_value_get_int(positions, old, -1) == (int64_t)i &&
-		    has_same_order(positions, columns))
-			found = key;
 	}
-	return found;
+	return NULL;
 }
 
 /* The terms that an undecided column seems to give, unless another one gives them; or NULL. */
@@ -213,20 +238,22 @@ static int settle_new_columns(struct editor_pass *pass, const struct editor_uplo
 	const struct catalog_value *missing =
 		pass->failure != 0 ? catalog_value_get(changes, "missing") : NULL;
 
-	for (size_t i = 0; i < catalog_value_count(missing); i++) {
-		const struct catalog_value *item = catalog_value_at(missing, i, NULL);
+	/* The first round matches by meaning, and the second matches the rest by place. */
+	for (size_t i = 0, count = catalog_value_count(missing); i < 2 * count; i++) {
+		const struct catalog_value *item = catalog_value_at(missing, i % count, NULL);
 		const char *old = catalog_value_get_text(item, "column"), *key;
 		const char *role = catalog_value_get_text(item, "role");
 		const char *target =
 			strcmp(role, "visibility") == 0 ? role : node_layout_target(layout, old);
 		char property[80];
 
-		if (strcmp(role, "hold") == 0 || target == NULL)
+		if (strcmp(role, "hold") == 0 || target == NULL ||
+		    catalog_values_contain_text(replaced, old))
 			continue;
 		(void)snprintf(property, sizeof property, "%.*s", (int)strcspn(target, "@"),
 			       target);
-		key = find_replacement(pass, origin, old, property);
-		if (key == NULL)
+		key = find_replacement(pass, origin, old, property, i >= count);
+		if (key == NULL || (i >= count && catalog_value_get(replaced, key) != NULL))
 			continue;
 		catalog_map_named(&replacements, key, catalog_value_new_string(target));
 		catalog_map_named(&replaced, key, catalog_value_new_string(old));
@@ -369,6 +396,88 @@ static int mark_columns(const struct editor_pass *pass, const struct catalog_val
 	return r;
 }
 
+/* Whether a clause of a cell restricts access: "Confidential, ask the director". */
+static bool restricts(const char *cell)
+{
+	for (const char *at = cell; *at != '\0'; at += strspn(at, CLAUSE_ENDS " ")) {
+		char clause[CATALOG_READER_FACT_SAMPLE_BYTES], level;
+		size_t len = strcspn(at, CLAUSE_ENDS);
+
+		(void)snprintf(clause, sizeof clause, "%.*s", (int)len, at); /* it fits */
+		if ((level = catalog_access_read(clause)) != 0 && level != 'u')
+			return true;
+		at += len;
+	}
+	return false;
+}
+
+/* If a column restricts rows, let it hold them, and accept its other values.  A single word such as
+ * "Closed" may mean something else, and counts only if is_suspect. */
+static int hold_restricted(struct catalog_value *layout, const struct catalog_value *column,
+			   bool is_suspect)
+{
+	const struct catalog_value *values = catalog_value_get(column, "values");
+	const char *key = catalog_value_get_text(column, "key");
+	bool holds = false;
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const char *cell =
+			catalog_value_get_text(catalog_value_at(values, i, NULL), "value");
+
+		holds |= (is_suspect || strpbrk(cell, CLAUSE_ENDS) != NULL) && restricts(cell);
+	}
+	if (holds)
+		r = node_layout_set_hold(layout, key, true);
+	for (size_t i = 0; holds && r == 0 && i < catalog_value_count(values); i++) {
+		const struct catalog_value *value = catalog_value_at(values, i, NULL);
+		const char *cell = catalog_value_get_text(value, "value");
+
+		if (!restricts(cell) &&
+		    strcmp(node_layout_verdict(layout, key, value), "undecided") == 0)
+			r = node_layout_accept(layout, key, cell, true);
+	}
+	return r;
+}
+
+/* A row must not be published without its restriction just because the column is not.  So an
+ * undecided column of restrictions holds rows once it is omitted, until the user turns that off. */
+static int hold_omitted(const struct editor_pass *pass, const struct editor_upload_layout *origin,
+			bool migrates, struct catalog_value *layout)
+{
+	const struct catalog_value *columns = catalog_value_get(pass->description, "columns");
+	const struct catalog_value *chosen = catalog_value_get(choices_of(pass), "columns");
+	const char *visibility =
+		catalog_value_get_text(catalog_value_get(layout, "visibility"), "column");
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
+		const char *key = catalog_value_get_text(catalog_value_at(columns, i, NULL), "key");
+		const char *target = node_layout_target(layout, key),
+			   *choice = catalog_value_get_text(chosen, key);
+		bool is_access =
+			strcmp(catalog_value_get_text(editor_description_column(origin->first, key),
+						      "target"),
+			       "accessRights") == 0;
+		bool is_chosen = strcmp(choice, "omit") == 0;
+		struct catalog_value *column;
+
+		if ((target != NULL && strcmp(target, "omit") != 0) ||
+		    (!is_chosen && (migrates || choice[0] != '\0')) ||
+		    strcmp(key, visibility) == 0 ||
+		    catalog_values_contain_text(catalog_value_get(layout, "holds"), key) ||
+		    (node_layout_target(origin->stored, key) != NULL &&
+		     !was_empty(origin->stored, key)))
+			continue;
+		column = catalog_map_check(&r,
+					   node_source_description_column(pass->description, key));
+		if (r == 0)
+			r = hold_restricted(layout, column, is_chosen || is_access);
+		catalog_value_free(column);
+	}
+	return r;
+}
+
 /* A new source has nothing to withdraw, so a value that is left unticked counts as not public. */
 static int decide_values(const struct editor_pass *pass, struct catalog_value *layout)
 {
@@ -433,6 +542,8 @@ int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *
 		r = editor_choices_apply(choices_of(pass), layout);
 	if (r == 0 && node_layout_is_closed(origin->stored))
 		r = node_layout_replace(layout, origin->stored, pass->description);
+	if (r == 0)
+		r = hold_omitted(pass, origin, migrates, layout);
 	if (r == 0)
 		r = editor_choices_apply_visibility(choices_of(pass), layout);
 	if (r == 0)
