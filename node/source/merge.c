@@ -9,6 +9,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/values.h"
 #include "catalog/ledger/publish/equivalent.h"
 #include "catalog/model/exact.h"
 #include "catalog/model/scanned.h"
@@ -216,6 +217,14 @@ static bool keeps_while_held(struct merge *merge, struct node_field *field)
 	return !is_taken;
 }
 
+/* Whether a person has chosen to keep the licences that the record lacks.  They become edits. */
+static bool keeps_licence(const struct merge *merge, const struct node_field *field)
+{
+	return field->key != NULL && strcmp(field->key, "license") == 0 &&
+	       field->value[RECORD] == NULL && !merge->drops_edits &&
+	       catalog_values_contain_text(merge->input->keep, "/license");
+}
+
 /* Returns true if the listing's value must replace the record's. */
 static bool keeps(struct merge *merge, struct node_field *field, const char *url)
 {
@@ -230,6 +239,8 @@ static bool keeps(struct merge *merge, struct node_field *field, const char *url
 	if (!is_kept && is_stopped(merge, field, url)) {
 		field->next = field->hash[BASE];
 		is_kept = true;
+	} else if (!is_kept && keeps_licence(merge, field)) {
+		is_kept = merge->result->has_edits = true;
 	}
 	merge->has_kept |= is_kept;
 	merge->has_taken |= !is_kept;

@@ -26,6 +26,23 @@ def test_renumbered_row(site: Site, user: Browser) -> None:
     assert "may be an erased or held dataset under another ID" in page.all(".row-rejected")[0].text, page
 
 
+def test_new_notes(user: Browser) -> None:
+    def prepare(*rows: str) -> tuple[Page, list[bool]]:
+        content = "Identifier,Title,Description,Download URL\n" + "".join(row + "\n" for row in rows)
+        page = review(upload(user, "birds.csv", content.encode()))
+        return page, [bool(note.all(".badge")) for note in page.all("ol.items")[0].all("li")]
+
+    owls, terns = "owls,Owls,Nests of owls,files/owls.csv", "terns,Terns,Flocks of terns,files/terns.csv"
+    gulls, kites = "gulls,Gulls,Eggs of gulls,files/gulls.csv", "kites,Kites,Roosts,https://example.org/kites.csv"
+    page, marks = prepare(owls, terns, kites)
+    assert marks == [False], page
+    publish(page)
+    page, marks = prepare(gulls, owls, terns, kites)
+    assert marks == [False] and "open" not in page.all("#notes")[0].attrs, page
+    page, marks = prepare(owls, terns, kites, "Source: Bird club,,,")
+    assert sorted(marks) == [False, True] and "open" in page.all("#notes")[0].attrs, page
+
+
 def main() -> None:
     with Site() as site:
         amina = site.sign_in("amina")
@@ -44,6 +61,7 @@ def main() -> None:
         assert "year-month-day" in known.text and "Found: soon" in known.text, known.text
         assert "expected a known listing property" in unknown.all("details")[0].text, unknown.text
         test_renumbered_row(site, amina)
+        test_new_notes(amina)
 
 
 if __name__ == "__main__":

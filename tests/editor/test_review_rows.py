@@ -2,6 +2,8 @@
 """The choices about rows in the review of a source, under the two-people rule."""
 from __future__ import annotations
 
+import re
+
 from client import Browser, Page, Site, Values
 from test_review import counts, finish, has_button, ids, post, press
 from uploading import listings, publish, review, settle, upload
@@ -149,7 +151,7 @@ def test_totals_and_missing_rows(site: Site, ann: Browser) -> None:
     content = table("a,Ants,Large nests,,2020-01-01", "b,Bees,Hives,,26.6.2021", "f,Fish,Landings by port,,")
     page = prepare(ann, content)
     assert [link.text for link in page.all(".totals")[0].all("a")] == [
-        "3 Missing from the file", "2 Licence removed", "1 New datasets", "1 Description changed",
+        "3 Missing from the file", "2 Licence removed", "1 New dataset", "1 Description changed",
         "1 Issued changed"], page
     assert "Undecided items that stay as they are: 3" in page.text, page
     assert "2021-06-26 New" in page.all("#notes")[0].text, page
@@ -178,6 +180,29 @@ def test_totals_and_missing_rows(site: Site, ann: Browser) -> None:
     assert "Review it again" in page.text and "withdraw" not in counts(page) and "c" in listings(site), page
 
 
+def test_removed_licences(site: Site, ann: Browser) -> None:
+    def content(licence: str, year: int) -> str:
+        return table(f"t,Tea,Sales in {year},{licence},", f"s,Salt,Sales in {year},{licence},",
+                     f"w,Wool,Sales in bales,{licence},")
+
+    def licences() -> list[str | None]:
+        return [one.get("license") for one in listings(site).values() if "Sales in" in str(one)]
+
+    publish(prepare(ann, content("CC-BY-4.0", 2020), "sales.csv"))
+    before, page = licences(), prepare(ann, content("", 2021), "sales.csv")
+    assert page.all(".alert")[0].text.startswith("Datasets that will lose a licence: 3") and all(before), page
+    assert page.text.index("will lose a licence") < page.text.index("3 Licence removed"), page
+    assert len(re.findall("CC.BY", page.all(".row-removed-license")[0].text)) == 1, page
+    page = page.submit("Keep the published licences")
+    assert not page.all("#lost-licences") and counts(page)["changed"] == 2, page
+    publish(page)
+    assert licences() == before and "Sales in 2020" not in str(listings(site))
+    page = prepare(ann, content("", 2022), "sales.csv")
+    assert not page.all("#lost-licences"), page
+    publish(page)
+    assert licences() == before
+
+
 def test_single_dataset(_: Site, ann: Browser) -> None:
     form = ann.get("/listing/new")
     title = control(form, "/title/")
@@ -193,7 +218,7 @@ def main() -> None:
             test(site, ann, ben)
     with Site() as site:
         ann = site.sign_in("ann")
-        for alone in (test_outdated_page, test_totals_and_missing_rows, test_single_dataset):
+        for alone in (test_outdated_page, test_totals_and_missing_rows, test_removed_licences, test_single_dataset):
             alone(site, ann)
 
 

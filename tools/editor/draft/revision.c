@@ -35,7 +35,8 @@ static int apply_choice(struct editor_item *item, const struct catalog_value *ch
 	}
 	if (catalog_value_get(choice, "former") != NULL)
 		item->former_id = catalog_value_get_text(choice, "former");
-	if (!editor_item_has_question(item))
+	/* Any changed listing may be asked to keep its licence. */
+	if (!editor_item_has_question(item) && item->outcome != EDITOR_OUTCOME_CHANGED)
 		return 0;
 	if (item->former_id[0] != '\0' && catalog_value_get(choice, "renamed") != NULL) {
 		set_flag(item, EDITOR_ITEM_RENAMED, is_renamed);

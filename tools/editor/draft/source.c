@@ -1,6 +1,7 @@
 #include "tools/editor/draft/source.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/hash.h"
@@ -12,6 +13,8 @@
 #include "tools/editor/draft/storage.h"
 
 #define ROW_OVERHEAD_BYTES 700 /* the id, the hold and the keys */
+#define NOTE_KEY_DIGITS    8
+#define NOTE_KEYS_MAX      200
 
 static const char *const parts[] = {"name",   "prefix",   "salt",  "title",
 				    "layout", "defaults", "portal"};
@@ -268,11 +271,34 @@ static int call(struct editor_listings *listings, const char *op, struct catalog
 	return editor_listings_call(listings, request, NULL, error);
 }
 
+void editor_draft_source_note_key(const struct editor_plan_summary *summary,
+				  const struct catalog_value *note,
+				  char ret_key[CATALOG_HASH_HEX_BYTES])
+{
+	const char *text = catalog_value_get_text(note, "text"), *example = strstr(text, "example");
+	char words[NODE_ERROR_BYTES];
+	struct catalog_hash hash;
+	size_t len;
+
+	(void)snprintf(words, sizeof words, "%s %s %.200s ",
+		       catalog_value_get_text(summary->source, "salt"),
+		       catalog_value_get_text(note, "kind"), catalog_value_get_text(note, "name"));
+	if (example == NULL)
+		example = strstr(text, " such as ");
+	for (len = strlen(words); *text != '\0' && text != example && len < sizeof words; text++)
+		if (*text < '0' || *text > '9')
+			words[len++] = *text;
+	catalog_hash_of(words, len, &hash);
+	catalog_hash_to_hex(&hash, ret_key);
+	ret_key[NOTE_KEY_DIGITS] = '\0';
+}
+
 int editor_draft_source_report(struct editor_listings *listings,
 			       const struct editor_plan_summary *summary, bool withdraws_missing,
 			       struct node_error *ret_error)
 {
-	struct catalog_value *request, *counts;
+	struct catalog_value *request, *counts, *notes, *result;
+	char key[CATALOG_HASH_HEX_BYTES];
 
 	if (summary->source == NULL || !has_items(summary))
 		return 0;
@@ -283,7 +309,16 @@ int editor_draft_source_report(struct editor_listings *listings,
 	catalog_map_count(&counts, "withdrawn",
 			  editor_plan_withdrawals(summary, withdraws_missing));
 	request = editor_draft_source_name(summary);
-	catalog_map_value(&request, "result", catalog_map_of("counts", counts));
+	notes = catalog_value_new_list();
+	for (size_t i = 0; i < catalog_value_count(summary->notes) && i < NOTE_KEYS_MAX; i++) {
+		editor_draft_source_note_key(summary, catalog_value_at(summary->notes, i, NULL),
+					     key);
+		/* After a failure, the note counts as new next time. */
+		catalog_map_push(&(int){0}, notes, catalog_value_new_string(key));
+	}
+	result = catalog_map_of("counts", counts);
+	catalog_map_value(&result, "notes", notes);
+	catalog_map_value(&request, "result", result);
 	return call(listings, "source-result", request, ret_error);
 }
 

@@ -6,6 +6,7 @@
 #ifndef TOOLS_EDITOR_DRAFT_SOURCE_H
 #define TOOLS_EDITOR_DRAFT_SOURCE_H
 
+#include "catalog/base/hash.h"
 #include "tools/editor/draft/listings.h"
 #include "tools/harvest/idset.h"
 
@@ -59,7 +60,13 @@ int editor_draft_source_commit(struct editor_listings *listings, const struct ed
 			       const struct tools_idset *skipped, bool saves_settings,
 			       struct node_error *ret_error);
 
-/* Store the counts of a published plan as its source's last result. */
+/* A short salted hash that recognises a note of the plan in the next update, whatever its numbers
+ * and its example. */
+void editor_draft_source_note_key(const struct editor_plan_summary *summary,
+				  const struct catalog_value *note,
+				  char ret_key[CATALOG_HASH_HEX_BYTES]);
+
+/* Store the counts and the note keys of a published plan as its source's last result. */
 int editor_draft_source_report(struct editor_listings *listings,
 			       const struct editor_plan_summary *summary, bool withdraws_missing,
 			       struct node_error *ret_error);

@@ -1,9 +1,9 @@
 #include "tools/editor/review/changes.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
@@ -221,6 +221,16 @@ static void add_marked(struct writer *writer, struct node_view *runs, struct cat
 	add_context(writer, runs, text + at, span.len - at, marks->count == 0, true);
 }
 
+/* Whether a name differs from its code only in case and hyphens, as "CC BY 4.0" does. */
+static bool repeats(const char *name, const char *code)
+{
+	for (; *name != '\0'; name++, code++)
+		if (tolower((unsigned char)*name) != tolower((unsigned char)*code) &&
+		    (*name != ' ' || *code != '-'))
+			return false;
+	return *code == '\0';
+}
+
 /* The name of a code or URL from a vocabulary; "" if it has none. */
 static const char *name_of_code(struct node_page *page, const struct catalog_property *property,
 				const char *text, char room[NODE_LOCALE_NAME_BYTES])
@@ -244,7 +254,7 @@ static const char *name_of_code(struct node_page *page, const struct catalog_pro
 		name = node_names_of(page, facets[property->type], text, room);
 	else if (property->type == CATALOG_PROPERTY_THEME && catalog_concept_name(text, room) == 0)
 		name = node_words_text(page->words, room);
-	return name == NULL || strcasecmp(name, text) == 0 ? "" : name;
+	return name == NULL || repeats(name, text) ? "" : name;
 }
 
 /* Add a line for a value.  Anything but text is written as JSON. */

@@ -6,8 +6,10 @@
 
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/model/exact.h"
 #include "tools/command/publish/publish_findings.h"
+#include "tools/editor/draft/source.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/review/changes.h"
 #include "tools/editor/review/contacts.h"
@@ -145,6 +147,21 @@ static int add_repair(struct editor_review *review, struct node_view *view,
 	return r;
 }
 
+/* The stored source, for the notes of its last result; NULL if that is not needed or not known. */
+static struct catalog_value *load_source(const struct editor_review *review)
+{
+	const char *name = catalog_value_get_text(review->summary->old_source, "name");
+	struct editor_listings *listings = NULL;
+	struct catalog_value *source = NULL;
+	struct node_error error;
+
+	if (name[0] != '\0' && catalog_value_count(review->summary->notes) > 0 &&
+	    editor_listings_open(review->request->editor->drafts, &listings, &error) == 0)
+		(void)editor_listings_source(listings, name, &source, &error); /* no marks then */
+	editor_listings_close(listings);
+	return source;
+}
+
 static int add_notes(struct editor_review *review, const struct catalog_buffer *rows, bool is_paged)
 {
 	const struct editor_plan_summary *summary = review->summary;
@@ -155,23 +172,34 @@ static int add_notes(struct editor_review *review, const struct catalog_buffer *
 	struct node_view *notes = node_view_list(review->request->view, "notes");
 	struct node_view *repairs = node_view_list(review->request->view, "repairs");
 	size_t index = catalog_value_count(summary->notes);
+	struct catalog_value *source = load_source(review);
+	const struct catalog_value *known =
+		catalog_value_get(catalog_value_get(source, "result"), "notes");
 	struct editor_index_list examples;
+	bool has_new = false;
 	int r = 0;
 
 	(void)editor_index_find(rows, "repairs", &examples); /* there may be none */
 	node_view_count(review->request->view, "note_count", (int64_t)count);
 	node_view_flag(review->request->view, "more_notes", count > NOTES_PER_PAGE);
-	node_view_count(review->request->view, "new_notes",
-			summary->old_source != NULL ? (int64_t)examples.open_count : 0);
 	for (size_t i = paging.first; i < paging.end && i < index; i++) {
 		const struct catalog_value *note = catalog_value_at(summary->notes, i, NULL);
 		struct node_view *view = node_view_map(notes, NULL);
+		char key[CATALOG_HASH_HEX_BYTES];
+		bool is_new;
 
+		editor_draft_source_note_key(summary, note, key);
+		is_new = known != NULL && !catalog_values_contain_text(known, key);
+		has_new |= is_new;
+		node_view_flag(view, "is_new", is_new);
 		node_view_copy(view, note, "kind");
 		editor_review_add_excerpt(view, "name", catalog_value_get_text(note, "name"));
 		editor_explanation_add_note(review->request, view,
 					    catalog_value_get_text(note, "text"));
 	}
+	catalog_value_free(source);
+	node_view_flag(review->request->view, "new_notes",
+		       has_new || (summary->old_source != NULL && examples.open_count > 0));
 	for (size_t i = 0; i < catalog_value_count(summary->findings) && index < paging.end; i++) {
 		const struct catalog_value *finding = catalog_value_at(summary->findings, i, NULL);
 

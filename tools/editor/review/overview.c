@@ -105,6 +105,7 @@ static void add_choices(const struct editor_review *review, struct node_view *vi
 	node_view_flag(view, "saves_source", editor_draft_source_saves(summary));
 	node_view_flag(view, "may_rename",
 		       summary->source != NULL && summary->counts[EDITOR_OUTCOME_NEW] > 0);
+	node_view_flag(view, "may_keep_licences", summary->source != NULL && !draft->is_partial);
 	node_view_flag(view, "may_leave_out", editor_draft_is_file(draft) && !draft->is_partial);
 	node_view_flag(view, "counts_one_source",
 		       summary->is_inventory && !summary->is_all_sources &&

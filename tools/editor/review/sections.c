@@ -71,6 +71,7 @@ static void add_heading(struct editor_review *review, struct node_view *view,
 	node_view_number(view, "size", (int64_t)list->count);
 	node_view_number(view, "open_count", (int64_t)list->open_count);
 	node_view_flag(view, "several", list->count > 1);
+	node_view_flag(view, "is_one", list->open_count == 1);
 	node_view_flag(view, "has_puts",
 		       list->kind >= EDITOR_LIST_REMOVED && list->kind <= EDITOR_LIST_CHANGED);
 	node_view_flag(view, "risky", list->kind <= EDITOR_LIST_TERMS);
@@ -112,6 +113,8 @@ static int add_lists(struct editor_review *review, const struct catalog_buffer *
 		    editor_proposal_get(&review->draft).withdraws_missing)
 			list.open_count = 0;
 		undecided += group == 0 ? (int64_t)list.open_count : 0;
+		if (strcmp(list.name, "removed-license") == 0)
+			node_view_count(root, "lost_licences", (int64_t)list.open_count);
 		/* The lists of the properties show the changed listings, if they have any. */
 		if (list.kind == EDITOR_LIST_CHANGED && !is_alone && has_fields)
 			continue;
