@@ -59,13 +59,8 @@ static size_t join_accents(const char *text, size_t len, uint32_t *character)
 static size_t take(const char *text, size_t len, size_t *at, char ret_bytes[4])
 {
 	uint32_t character;
-	int taken;
+	int taken = catalog_utf8_next(text + *at, len - *at, &character);
 
-	if (*at + 1 < len && (signed char)text[*at] > 0 && (signed char)text[*at + 1] > 0) {
-		ret_bytes[0] = (char)lower_of((uint32_t)text[(*at)++]); /* no accent follows */
-		return 1;
-	}
-	taken = catalog_utf8_next(text + *at, len - *at, &character);
 	*at += taken < 0 ? 1 : (size_t)taken;
 	if (taken > 0 && *at < len)
 		*at += join_accents(text + *at, len - *at, &character);

@@ -217,14 +217,6 @@ static bool keeps_while_held(struct merge *merge, struct node_field *field)
 	return !is_taken;
 }
 
-/* Whether a person has chosen to keep the licences that the record lacks.  They become edits. */
-static bool keeps_licence(const struct merge *merge, const struct node_field *field)
-{
-	return field->key != NULL && strcmp(field->key, "license") == 0 &&
-	       field->value[RECORD] == NULL && !merge->drops_edits &&
-	       catalog_values_contain_text(merge->input->keep, "/license");
-}
-
 /* Returns true if the listing's value must replace the record's. */
 static bool keeps(struct merge *merge, struct node_field *field, const char *url)
 {
@@ -239,8 +231,10 @@ static bool keeps(struct merge *merge, struct node_field *field, const char *url
 	if (!is_kept && is_stopped(merge, field, url)) {
 		field->next = field->hash[BASE];
 		is_kept = true;
-	} else if (!is_kept && keeps_licence(merge, field)) {
-		is_kept = merge->result->has_edits = true;
+	} else if (!is_kept && catalog_values_contain_text(merge->input->keep, "/license") &&
+		   field->value[RECORD] == NULL && !merge->drops_edits && field->key != NULL &&
+		   strcmp(field->key, "license") == 0) {
+		is_kept = merge->result->has_edits = true; /* also a file's; it becomes an edit */
 	}
 	merge->has_kept |= is_kept;
 	merge->has_taken |= !is_kept;

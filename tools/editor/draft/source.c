@@ -275,20 +275,17 @@ void editor_draft_source_note_key(const struct editor_plan_summary *summary,
 				  const struct catalog_value *note,
 				  char ret_key[CATALOG_HASH_HEX_BYTES])
 {
-	const char *text = catalog_value_get_text(note, "text"), *example = strstr(text, "example");
+	const char *text = catalog_value_get_text(note, "text");
 	char words[NODE_ERROR_BYTES];
 	struct catalog_hash hash;
-	size_t len;
 
-	(void)snprintf(words, sizeof words, "%s %s %.200s ",
+	text += strspn(text, "0123456789");
+	(void)snprintf(words, sizeof words, "%s %.200s %.*s", /* a cut changes nothing */
 		       catalog_value_get_text(summary->source, "salt"),
-		       catalog_value_get_text(note, "kind"), catalog_value_get_text(note, "name"));
-	if (example == NULL)
-		example = strstr(text, " such as ");
-	for (len = strlen(words); *text != '\0' && text != example && len < sizeof words; text++)
-		if (*text < '0' || *text > '9')
-			words[len++] = *text;
-	catalog_hash_of(words, len, &hash);
+		       catalog_value_get_text(note, "name"), (int)strcspn(text, "0123456789\""),
+		       text);
+	text = strstr(words, " such as ");
+	catalog_hash_of(words, text != NULL ? (size_t)(text - words) : strlen(words), &hash);
 	catalog_hash_to_hex(&hash, ret_key);
 	ret_key[NOTE_KEY_DIGITS] = '\0';
 }
@@ -313,8 +310,7 @@ int editor_draft_source_report(struct editor_listings *listings,
 	for (size_t i = 0; i < catalog_value_count(summary->notes) && i < NOTE_KEYS_MAX; i++) {
 		editor_draft_source_note_key(summary, catalog_value_at(summary->notes, i, NULL),
 					     key);
-		/* After a failure, the note counts as new next time. */
-		catalog_map_push(&(int){0}, notes, catalog_value_new_string(key));
+		catalog_map_push(&(int){0}, notes, catalog_value_new_string(key)); /* a hint */
 	}
 	result = catalog_map_of("counts", counts);
 	catalog_map_value(&result, "notes", notes);

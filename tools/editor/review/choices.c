@@ -15,6 +15,7 @@
 
 #define ROWS_MAX  100 /* in one form */
 #define TRIES_MAX 5
+#define LICENCES  SIZE_MAX /* in place of a conflict: the licences that the source lacks */
 
 struct chooser {
 	struct editor_review *review;
@@ -55,17 +56,28 @@ static void choose_row(struct chooser *chooser, const struct editor_item *item, 
 }
 
 /* Move the path of a conflict to the list "take" or "keep"; the other paths stay. */
-static void choose_path(struct chooser *chooser, const struct editor_item *item,
-			const struct catalog_value *conflict, const char *side)
+static void choose_value(struct chooser *chooser, const struct editor_item *item, size_t part,
+			 const char *side)
 {
 	static const char *const keys[] = {"take", "keep", "reset"};
 	const struct catalog_value *paths =
 		catalog_value_get(catalog_value_get(chooser->choices, item->id), "paths");
-	const struct catalog_value *path = catalog_value_get(conflict, "path");
-	struct catalog_value *saved = NULL, *result;
+	struct catalog_value *conflicts = NULL, *saved = NULL, *result;
+	const struct catalog_value *conflict, *path;
 
+	if (part == LICENCES) {
+		conflicts = catalog_map_of("path", catalog_value_new_string("/license"));
+		conflicts = catalog_map_check(&chooser->error, conflicts);
+	} else if (item->conflicts.len == 0 ||
+		   catalog_value_decode(item->conflicts, &conflicts) != 0 ||
+		   part >= catalog_value_count(conflicts)) {
+		catalog_value_free(conflicts);
+		return;
+	}
 	if (paths == NULL && item->paths.len > 0 && catalog_value_decode(item->paths, &saved) == 0)
 		paths = saved;
+	conflict = part == LICENCES ? conflicts : catalog_value_at(conflicts, part, NULL);
+	path = catalog_value_get(conflict, "path");
 	result = catalog_map_new();
 	for (size_t k = 0; k < sizeof keys / sizeof *keys; k++) {
 		const struct catalog_value *old = catalog_value_get(paths, keys[k]);
@@ -92,29 +104,8 @@ static void choose_path(struct chooser *chooser, const struct editor_item *item,
 	} else {
 		catalog_value_free(result);
 	}
-	catalog_value_free(saved);
-}
-
-static void choose_value(struct chooser *chooser, const struct editor_item *item, size_t part,
-			 const char *side)
-{
-	struct catalog_value *conflicts = NULL;
-
-	if (item->conflicts.len > 0 && catalog_value_decode(item->conflicts, &conflicts) == 0 &&
-	    part < catalog_value_count(conflicts))
-		choose_path(chooser, item, catalog_value_at(conflicts, part, NULL), side);
 	catalog_value_free(conflicts);
-}
-
-/* The node then treats the published licences of the dataset and its files as edits. */
-static void keep_licences(struct chooser *chooser, const struct editor_item *item)
-{
-	struct catalog_value *conflict = catalog_map_check(
-		&chooser->error, catalog_map_of("path", catalog_value_new_string("/license")));
-
-	if (conflict != NULL && item->outcome == EDITOR_OUTCOME_CHANGED)
-		choose_path(chooser, item, conflict, "keep");
-	catalog_value_free(conflict);
+	catalog_value_free(saved);
 }
 
 /* former is a missing listing that no other row continues, or NULL for a separate dataset. */
@@ -155,13 +146,13 @@ static void choose(struct chooser *chooser, const struct editor_choice *choice,
 	} else if (!takes && strcmp(choice->verb, "keep") != 0) {
 		chooser->error = -EINVAL;
 	} else if (!takes && strcmp(choice->list, "removed-license") == 0) {
-		keep_licences(chooser, item);
+		choose_value(chooser, item, LICENCES, "keep");
 	} else if (strcmp(choice->list, "renamed") == 0) {
 		choose_former(chooser, item, takes ? item->former_id : NULL);
 	} else if (editor_item_is_missing(item)) {
 		set(chooser, item->id, "withdraw", catalog_value_new_bool(takes));
 		chooser->is_author |= takes;
-	} else {
+	} else if (part != LICENCES) {
 		choose_value(chooser, item, part, choice->verb);
 	}
 }

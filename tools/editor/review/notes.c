@@ -147,21 +147,6 @@ static int add_repair(struct editor_review *review, struct node_view *view,
 	return r;
 }
 
-/* The stored source, for the notes of its last result; NULL if that is not needed or not known. */
-static struct catalog_value *load_source(const struct editor_review *review)
-{
-	const char *name = catalog_value_get_text(review->summary->old_source, "name");
-	struct editor_listings *listings = NULL;
-	struct catalog_value *source = NULL;
-	struct node_error error;
-
-	if (name[0] != '\0' && catalog_value_count(review->summary->notes) > 0 &&
-	    editor_listings_open(review->request->editor->drafts, &listings, &error) == 0)
-		(void)editor_listings_source(listings, name, &source, &error); /* no marks then */
-	editor_listings_close(listings);
-	return source;
-}
-
 static int add_notes(struct editor_review *review, const struct catalog_buffer *rows, bool is_paged)
 {
 	const struct editor_plan_summary *summary = review->summary;
@@ -172,13 +157,19 @@ static int add_notes(struct editor_review *review, const struct catalog_buffer *
 	struct node_view *notes = node_view_list(review->request->view, "notes");
 	struct node_view *repairs = node_view_list(review->request->view, "repairs");
 	size_t index = catalog_value_count(summary->notes);
-	struct catalog_value *source = load_source(review);
-	const struct catalog_value *known =
-		catalog_value_get(catalog_value_get(source, "result"), "notes");
+	struct editor_listings *listings = NULL;
+	struct catalog_value *source = NULL;
+	const struct catalog_value *known;
 	struct editor_index_list examples;
 	bool has_new = false;
 	int r = 0;
 
+	if (summary->old_source != NULL && index > 0 && /* after a failure, no note is marked */
+	    editor_listings_open(review->request->editor->drafts, &listings, NULL) == 0)
+		(void)editor_listings_source(
+			listings, catalog_value_get_text(summary->source, "name"), &source, NULL);
+	editor_listings_close(listings);
+	known = catalog_value_get(catalog_value_get(source, "result"), "notes");
 	(void)editor_index_find(rows, "repairs", &examples); /* there may be none */
 	node_view_count(review->request->view, "note_count", (int64_t)count);
 	node_view_flag(review->request->view, "more_notes", count > NOTES_PER_PAGE);

@@ -64,23 +64,6 @@ static const char *find_obstacle(const struct editor_review *review)
 	return "none";
 }
 
-/* A move to another source signs nothing, so the plan counts its listing as unchanged. */
-static uint64_t count_moves(const struct editor_review *review)
-{
-	struct editor_item item;
-	uint64_t count = 0;
-
-	for (uint64_t i = 0; review->summary->source == NULL &&
-			     editor_plan_at(review->plan, EDITOR_OUTCOME_UNCHANGED, i, &item) == 0;
-	     i++) {
-		struct catalog_value *target = editor_item_paths(&item, "move");
-
-		count += target != NULL;
-		catalog_value_free(target);
-	}
-	return count;
-}
-
 /* Missing listings are decided by row, and erasing is a task of its own.  A proposal for all of
  * them comes from that task, or from the form of 0.4.0. */
 static void add_choices(const struct editor_review *review, struct node_view *view,
@@ -99,9 +82,6 @@ static void add_choices(const struct editor_review *review, struct node_view *vi
 	node_view_flag(view, "withdraws_missing", withdraws);
 	node_view_flag(view, "erases_older", choices.erases_older);
 	node_view_count(view, "older", (int64_t)summary->older);
-	node_view_count(view, "change_count",
-			(int64_t)(editor_plan_signed(summary, withdraws, choices.erases_older) +
-				  count_moves(review)));
 	node_view_flag(view, "saves_source", editor_draft_source_saves(summary));
 	node_view_flag(view, "may_rename",
 		       summary->source != NULL && summary->counts[EDITOR_OUTCOME_NEW] > 0);
@@ -162,6 +142,7 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 {
 	const struct editor_plan_summary *summary = review->summary;
 	struct node_view *view = review->request->view, *counts = node_view_map(view, "counts");
+	const struct editor_proposal choices = get_choices(&review->draft);
 	int r;
 
 	for (enum editor_outcome outcome = 0; outcome < EDITOR_OUTCOME_COUNT; outcome++)
@@ -177,7 +158,8 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 	editor_review_add_account(review);
 	editor_limit_add(review);
 	editor_response_warn_rotation(review->request);
-	r = editor_sections_add(review);
+	r = editor_sections_add(review, editor_plan_signed(summary, choices.withdraws_missing,
+							   choices.erases_older));
 	return r != 0 ? r
 		      : editor_response_page(review->request, "review",
 					     NODE_WORDS("Review changes"));

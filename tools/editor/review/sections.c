@@ -134,7 +134,7 @@ static int add_lists(struct editor_review *review, const struct catalog_buffer *
 	return r;
 }
 
-int editor_sections_add(struct editor_review *review)
+int editor_sections_add(struct editor_review *review, uint64_t signed_count)
 {
 	struct editor_request *request = review->request;
 	const char *show = editor_request_query(request, "show");
@@ -155,6 +155,9 @@ int editor_sections_add(struct editor_review *review)
 	if (editor_plan_find(review->plan, editor_request_query(request, "former"), &item) == 0 &&
 	    editor_item_is_missing(&item))
 		editor_review_add_item(review, node_view_map(view, "predecessor"), &item);
+	if (r == 0 && editor_index_find(&index, "moved", &list)) /* a move signs nothing */
+		signed_count += list.count;
+	node_view_count(view, "change_count", (int64_t)signed_count);
 	if (r == 0)
 		r = add_lists(review, &index, show);
 	if (r == 0)
