@@ -1,4 +1,5 @@
 libbase_a_SOURCES += \
+	%D%/columns.c %D%/columns.h \
 	%D%/edition.c %D%/edition.h \
 	%D%/entry.c %D%/entry.h \
 	%D%/exact.c %D%/exact.h \
