@@ -24,6 +24,8 @@ libvocab_a_SOURCES += \
 	%D%/sign_in.c %D%/sign_in.h \
 	%D%/storage.c %D%/storage.h \
 	%D%/tables.h \
+	%D%/terms.c %D%/terms.h \
+	%D%/terms_policy.c %D%/terms_policy.h \
 	%D%/theme.c %D%/theme.h \
 	%D%/placeholder.c %D%/placeholder.h \
 	%D%/use.c %D%/use.h \
@@ -68,6 +70,7 @@ nodist_libvocab_a_SOURCES += $(VOCABULARY_LISTS)
 
 VOCABULARY_TABLES = \
 	catalog/list/table_countries.c \
+	catalog/list/table_country_groups.c \
 	catalog/list/table_industries.c \
 	catalog/list/table_licences.c \
 	catalog/list/table_region_aliases.c \

@@ -1,6 +1,8 @@
 /* catalog/vocabulary/odrl.c - ODRL is written in many ways: keys by themselves, with "odrl:" or as
  * whole IRIs, one rule or a list of them, values as text, {"@id": ...} or {"@value": ...}.  What is
  * not understood makes a rule depend on something that is not known here: then nobody is told yes.
+ *
+ * "@~" begins a list of places outside which a rule applies.
  */
 #include "catalog/vocabulary/odrl.h"
 
@@ -156,11 +158,13 @@ static bool put_constraint(struct line *line, const struct catalog_value *constr
 {
 	const char *left = name_of(get(constraint, "leftOperand"));
 	const struct catalog_value *right = get(constraint, "rightOperand");
+	const char *comparison = name_of(get(constraint, "operator"));
+	bool is_outside = !purpose && ends_with(comparison, "isNoneOf");
 
 	if (!(purpose ? ends_with(left, "purpose")
 		      : ends_with(left, "spatial") || ends_with(left, "jurisdiction") ||
 				ends_with(left, "spatialCoverage")) ||
-	    list_count(right) == 0 || !is_alternative(name_of(get(constraint, "operator"))))
+	    list_count(right) == 0 || !(is_outside || is_alternative(comparison)))
 		return false;
 	for (size_t i = 0; i < list_count(right); i++)
 		if (name_of(list_at(right, i)) == NULL)
@@ -169,6 +173,7 @@ static bool put_constraint(struct line *line, const struct catalog_value *constr
 		const char *name = name_of(list_at(right, i));
 
 		put(line, i > 0 ? "," : purpose ? "?" : "@", 1);
+		put(line, "~", i == 0 && is_outside);
 		if (purpose)
 			put_name(line, name);
 		else

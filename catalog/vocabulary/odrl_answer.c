@@ -13,7 +13,7 @@
 
 struct rule {
 	struct catalog_span text; /* all of it */
-	bool permits, other;
+	bool permits, other, is_outside;
 	struct catalog_span action, purposes, places, duties;
 };
 
@@ -29,8 +29,8 @@ static struct rule read_rule(struct catalog_span text)
 			part = c == '?' ? &rule.purposes : c == '@' ? &rule.places : &rule.duties;
 			continue;
 		}
-		if (c == '!') {
-			rule.other = true;
+		if (c == '!' || c == '~') {
+			*(c == '!' ? &rule.other : &rule.is_outside) = true;
 			continue;
 		}
 		if (part->len == 0)
@@ -207,6 +207,8 @@ static enum fit holds(const struct rule *rule, const struct catalog_odrl_questio
 	if (rule->places.len > 0)
 		place = question->country != NULL ? fit_place(rule->places, question->country)
 						  : FITS_PERHAPS;
+	if (rule->is_outside && place != FITS_PERHAPS)
+		place = place == FITS ? FITS_NOT : FITS;
 	least = purpose < place ? purpose : place;
 	return least == FITS && rule->other ? FITS_PERHAPS : least;
 }
@@ -263,7 +265,7 @@ static void say_rule(struct said *said, const char *why, const struct rule *rule
 	say(said, why, strlen(why));
 	say_list(said, ": ", rule->action, tolower);
 	say_list(said, " for ", rule->purposes, tolower);
-	say_list(said, " in ", rule->places, toupper);
+	say_list(said, rule->is_outside ? " outside " : " in ", rule->places, toupper);
 	say_list(said, ", with the duty to ", rule->duties, tolower);
 }
 

@@ -11,6 +11,10 @@ struct catalog_tables_country {
 	const char *alpha2, *alpha3, *name;
 };
 
+struct catalog_tables_country_group {
+	const char *id, *countries;
+};
+
 struct catalog_tables_region {
 	const char *region, *part, *countries;
 };
@@ -25,6 +29,8 @@ struct catalog_tables_theme {
 };
 
 extern const struct catalog_tables_country catalog_countries_table[];
+extern const struct catalog_tables_country_group catalog_country_groups_table[];
+extern const size_t catalog_country_groups_count;
 extern const struct catalog_tables_region catalog_regions_table[];
 extern const struct catalog_tables_region_alias catalog_region_aliases_table[];
 extern const struct catalog_tables_theme catalog_themes_table[CATALOG_THEME_CODES];
