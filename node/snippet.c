@@ -10,8 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
+#include "catalog/model/columns.h"
 #include "catalog/search/query/index.h"
 #include "catalog/search/index/lender.h"
+#include "catalog/search/text/detect.h"
 #include "catalog/search/text/text.h"
 #include "catalog/model/listing.h"
 #include "catalog/search/index/query.h"
@@ -25,6 +28,7 @@
 struct form {
 	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX];
 	size_t len;
+	uint64_t word; /* the bit of its word in the query; 0 for a stop word */
 };
 
 struct node_snippet {
@@ -35,6 +39,7 @@ struct node_snippet {
 	struct form forms[FORMS_MAX]; /* of the query, in the language at hand */
 	size_t form_count;
 	uint32_t letters;     /* with which they begin (catalog/search/text/text) */
+	uint64_t words, seen; /* the bits of all forms; those that see_word() has found */
 	const uint8_t *found; /* where the first of them is in a text */
 };
 
@@ -93,6 +98,13 @@ static int keep_form(void *arg, enum catalog_index_text_form kind, struct catalo
 		return 0;
 	memcpy(form->bytes, word.bytes, word.len);
 	form->len = word.len;
+	if (kind == CATALOG_INDEX_TEXT_STEM && snippet->form_count > 0)
+		form->word = form[-1].word;
+	else
+		form->word = catalog_index_detect_is_small(word, snippet->language)
+				     ? 0
+				     : (snippet->words + 1) & ~snippet->words;
+	snippet->words |= form->word;
 	if (word.bytes[0] >= 'a' && word.bytes[0] <= 'z')
 		snippet->letters |= UINT32_C(1) << (word.bytes[0] - 'a');
 	snippet->form_count++;
@@ -125,6 +137,26 @@ static bool is_space(uint8_t byte)
 	return byte == ' ' || byte == '\n' || byte == '\t' || byte == '\r';
 }
 
+/* Make the forms of the query for a set of languages.  Returns 0, -ENOMEM. */
+static int use_language(struct node_snippet *snippet, uint32_t language)
+{
+	int r;
+
+	if (snippet->language == language)
+		return 0;
+	snippet->form_count = 0;
+	snippet->letters = 0;
+	snippet->words = 0;
+	snippet->language = language;
+	r = catalog_index_text_words(
+		snippet->text,
+		(struct catalog_span){(const uint8_t *)snippet->query, strlen(snippet->query)},
+		language, keep_form, snippet);
+	if (r != 0)
+		snippet->language = NO_LANGUAGE;
+	return r;
+}
+
 /* Find the first word of the query in text.  Returns 1 and where, 0 if there is none, -ENOMEM. */
 static int find(struct node_snippet *snippet, struct catalog_span text, const char *tag,
 		size_t *ret_at)
@@ -135,17 +167,9 @@ static int find(struct node_snippet *snippet, struct catalog_span text, const ch
 
 	if (snippet->query[0] == '\0')
 		return 0;
-	if (snippet->language != language) {
-		snippet->form_count = 0;
-		snippet->letters = 0;
-		r = catalog_index_text_words(snippet->text,
-					     (struct catalog_span){(const uint8_t *)snippet->query,
-								   strlen(snippet->query)},
-					     language, keep_form, snippet);
-		if (r != 0)
-			return r;
-		snippet->language = language;
-	}
+	r = use_language(snippet, language);
+	if (r != 0)
+		return r;
 	if (searched.len > NODE_SNIPPET_SEARCHED_MAX)
 		searched.len = NODE_SNIPPET_SEARCHED_MAX;
 	r = catalog_index_text_some_words(snippet->text, searched, language, snippet->letters,
@@ -279,4 +303,103 @@ int node_snippet_of(struct node_snippet *snippet, const struct catalog_value *de
 	if (r == 0)
 		*ret_tag = tag;
 	return r;
+}
+
+/* --- columns ------------------------------------------------------------------------------ */
+
+struct match {
+	struct node_snippet *snippet;
+	uint64_t wanted; /* the words of the query that a column should explain */
+	size_t count;
+	int score;
+	const char *table, *name, *description;
+};
+
+static int see_word(void *arg, enum catalog_index_text_form kind, struct catalog_span word)
+{
+	struct node_snippet *snippet = arg;
+
+	(void)kind;
+	for (size_t i = 0; i < snippet->form_count; i++)
+		if (snippet->forms[i].len == word.len &&
+		    memcmp(snippet->forms[i].bytes, word.bytes, word.len) == 0)
+			snippet->seen |= snippet->forms[i].word;
+	return 0;
+}
+
+/* The words of the query that are in text (may be NULL).  A failure only loses a hint. */
+static uint64_t words_in(struct node_snippet *snippet, const char *text)
+{
+	snippet->seen = 0;
+	if (text != NULL && text[0] != '\0')
+		(void)catalog_index_text_some_words(
+			snippet->text,
+			(struct catalog_span){(const uint8_t *)text,
+					      strnlen(text, NODE_SNIPPET_SEARCHED_MAX)},
+			snippet->language, snippet->letters, see_word, snippet);
+	return snippet->seen;
+}
+
+/* A catalog_columns_fn.  The column with most words wins, and then that with most in its name. */
+static int match_column(void *arg, const struct catalog_columns_table *table,
+			const struct catalog_column *column)
+{
+	struct match *match = arg;
+	char divided[CATALOG_COLUMNS_WORDS_BYTES];
+	uint64_t name = words_in(match->snippet, column->name);
+	uint64_t title = words_in(match->snippet, column->title) & match->wanted;
+	uint64_t description = words_in(match->snippet, column->description) & match->wanted;
+	int score;
+
+	if (catalog_columns_divide(column->name, divided))
+		name |= words_in(match->snippet, divided);
+	name &= match->wanted;
+	score = 64 * __builtin_popcountll(name | title | description) + __builtin_popcountll(name);
+	if (score > match->score) {
+		match->score = score;
+		match->table = table->file == NULL ? table->name : "";
+		match->name = column->name;
+		match->description = (description & ~title) != 0 || column->title[0] == '\0'
+					     ? column->description
+					     : column->title;
+	}
+	return name == match->wanted || ++match->count == CATALOG_COLUMNS_SEARCHED_MAX;
+}
+
+static void add_line(struct catalog_value **map, const char *key, const char *text)
+{
+	struct catalog_buffer line = {0};
+
+	if (write_line(span_of(text), 0, end_of(span_of(text), 0), &line) != 0)
+		catalog_map_drop(map);
+	else if (line.len > 0)
+		catalog_map_text_n(map, key, (const char *)line.bytes, line.len);
+	catalog_buffer_close(&line);
+}
+
+int node_snippet_column(struct node_snippet *snippet, const struct catalog_value *listing,
+			const char *lang, struct catalog_value **ret_column)
+{
+	const char *tag = "und";
+	const char *title = catalog_listing_text(catalog_value_get(listing, "title"), lang, &tag);
+	uint32_t language = catalog_index_text_language(tag);
+	struct match match = {.snippet = snippet};
+	struct catalog_value *column;
+	int r = use_language(snippet, language != 0 ? language : catalog_index_text_language("en"));
+
+	if (r != 0)
+		return r;
+	match.wanted = snippet->words;
+	if (strstr(snippet->query, "column:") == NULL)
+		match.wanted &= ~words_in(snippet, title);
+	if (match.wanted != 0)
+		(void)catalog_columns_walk(listing, match_column, &match); /* it only ends early */
+	if (match.name == NULL)
+		return -ENOENT;
+	column = catalog_map_new();
+	catalog_map_text(&column, "name", "");
+	add_line(&column, "name", match.name);
+	add_line(&column, "table", match.table);
+	add_line(&column, "description", match.description);
+	return catalog_map_close(&column, ret_column);
 }

@@ -28,4 +28,9 @@ struct catalog_licence_memory *node_snippet_licences(struct node_snippet *snippe
 int node_snippet_of(struct node_snippet *snippet, const struct catalog_value *description,
 		    const char *lang, struct catalog_buffer *ret_text, const char **ret_tag);
 
+/* Find the column that best matches the words of the query which the title lacks.  The caller owns
+ * *ret_column, {name, [table], [description]}.  Returns 0, -ENOENT if none matches, -ENOMEM. */
+int node_snippet_column(struct node_snippet *snippet, const struct catalog_value *listing,
+			const char *lang, struct catalog_value **ret_column);
+
 #endif

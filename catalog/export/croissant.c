@@ -22,6 +22,7 @@
 #include "catalog/export/measured.h"
 #include "catalog/export/schema_org.h"
 #include "catalog/export/table.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/listing.h"
 #include "catalog/format/build/build.h"
 #include "catalog/model/scanned.h"
@@ -318,27 +319,25 @@ static struct catalog_value *make_field(struct catalog_export_make *maker, const
 
 /* A map from the names in a table schema to their descriptions. */
 static struct catalog_value *make_notes(struct catalog_export_make *maker,
-					const struct catalog_value *columns)
+					const struct catalog_columns_table *stated)
 {
 	struct catalog_value *notes = catalog_map_check(&maker->error, catalog_value_new_map());
 
-	for (size_t i = 0; i < catalog_value_count(columns); i++) {
-		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
-		const char *about = text_at(column, "description");
+	for (size_t i = 0; i < stated->count; i++) {
+		struct catalog_column column = catalog_columns_at(stated, i);
+		const char *about =
+			column.description[0] != '\0' ? column.description : column.title;
 
-		set_text(maker, notes, catalog_value_get_text(column, "name"),
-			 about != NULL ? about : text_at(column, "title"));
+		if (about[0] != '\0')
+			set_text(maker, notes, column.name, about);
 	}
 	return notes;
 }
 
-/* A column as the schema in the listing states it. */
-static struct catalog_export_table_column stated_column(const struct catalog_value *column)
+/* A column as the listing states it. */
+static struct catalog_export_table_column stated_column(struct catalog_column column)
 {
-	const char *name = catalog_value_get_text(column, "name");
-
-	return (struct catalog_export_table_column){name, name,
-						    catalog_value_get_text(column, "type")};
+	return (struct catalog_export_table_column){column.name, column.name, column.type};
 }
 
 /* The fields for the columns of a file.  mlcroissant has no options for reading, so those that it
@@ -346,23 +345,26 @@ static struct catalog_export_table_column stated_column(const struct catalog_val
 static struct catalog_value *make_fields(struct catalog_export_make *maker,
 					 const struct catalog_value *part, const char *file)
 {
-	const struct catalog_value *stated = catalog_value_get(
-		catalog_value_get(catalog_value_get(part, "extra"), "schema"), "fields");
+	struct catalog_columns_table stated = {0};
+	bool is_stated = catalog_columns_of_file(part, &stated);
 	struct catalog_value *fields = catalog_map_check(&maker->error, catalog_value_new_list());
 	struct catalog_value *ids = catalog_map_check(&maker->error, catalog_value_new_map());
 	struct catalog_value *seen = catalog_map_check(&maker->error, catalog_value_new_map());
-	struct catalog_value *notes = make_notes(maker, stated);
+	struct catalog_value *notes =
+		make_notes(maker, is_stated ? &stated : &(struct catalog_columns_table){0});
 	struct catalog_export_table table;
 	bool has_format = catalog_export_table_read(part, &table) && table.format != NULL;
 	bool is_scanned = has_format && table.columns != NULL;
-	size_t count = catalog_value_count(is_scanned ? table.columns : stated);
+	size_t count = is_scanned  ? catalog_value_count(table.columns)
+		       : is_stated ? stated.count
+				   : 0;
 
 	if (has_format && !catalog_export_table_is_plain(&table))
 		count = 0;
 	for (size_t i = 0; i < count && maker->error == 0; i++) {
 		struct catalog_export_table_column column =
 			is_scanned ? catalog_export_table_plain_column(&table, i)
-				   : stated_column(catalog_value_at(stated, i, NULL));
+				   : stated_column(catalog_columns_at(&stated, i));
 		bool is_repeated = is_scanned && catalog_value_get(seen, column.heading) != NULL;
 		struct catalog_value *field;
 

@@ -7,6 +7,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/scanned.h"
 
 #define CSVW "http://www.w3.org/ns/csvw#"
@@ -125,37 +126,45 @@ void catalog_export_measured_download(struct catalog_export_make *maker,
 	catalog_map_put(&maker->error, node, "size", size);
 }
 
-static void add_names(struct catalog_export_make *maker, const struct catalog_value *columns,
-		      struct catalog_value *seen, struct catalog_value *names)
-{
-	for (size_t i = 0; i < catalog_value_count(columns) && maker->error == 0 &&
-			   catalog_value_count(names) < CATALOG_EXPORT_MEASURED_VARIABLES_MAX;
-	     i++) {
-		const char *name =
-			catalog_value_get_text(catalog_value_at(columns, i, NULL), "name");
+struct variables {
+	struct catalog_export_make *maker;
+	struct catalog_value *seen, *list;
+};
 
-		if (name[0] == '\0' || catalog_value_get(seen, name) != NULL)
-			continue;
-		catalog_map_put(&maker->error, seen, name, catalog_value_new_null());
-		catalog_map_push(&maker->error, names, catalog_value_new_string(name));
+/* A catalog_columns_fn. */
+static int add_variable(void *arg, const struct catalog_columns_table *table,
+			const struct catalog_column *column)
+{
+	const char *about = column->description[0] != '\0' ? column->description : column->title;
+	struct variables *variables = arg;
+	int *error = &variables->maker->error;
+	struct catalog_value *one;
+
+	(void)table;
+	if (catalog_value_get(variables->seen, column->name) != NULL)
+		return 0;
+	catalog_map_put(error, variables->seen, column->name, catalog_value_new_null());
+	one = catalog_value_new_string(column->name);
+	if (about[0] != '\0') {
+		one = catalog_map_of("name", one);
+		catalog_map_text(&one, "@type", "PropertyValue");
+		catalog_map_text(&one, "description", about);
 	}
+	catalog_map_push(error, variables->list, one);
+	return *error != 0 ||
+	       catalog_value_count(variables->list) == CATALOG_EXPORT_MEASURED_VARIABLES_MAX;
 }
 
 void catalog_export_measured_variables(struct catalog_export_make *maker,
 				       const struct catalog_value *listing,
 				       struct catalog_value *node)
 {
-	const struct catalog_value *files = catalog_value_get(listing, "distribution");
-	struct catalog_value *seen, *names;
-	struct catalog_scanned scan;
+	struct catalog_value *seen = catalog_map_check(&maker->error, catalog_value_new_map());
+	struct catalog_value *names = catalog_map_check(&maker->error, catalog_value_new_list());
 
-	if (!catalog_scanned_any(listing))
-		return;
-	seen = catalog_map_check(&maker->error, catalog_value_new_map());
-	names = catalog_map_check(&maker->error, catalog_value_new_list());
-	for (size_t i = 0; i < catalog_value_count(files); i++)
-		if (catalog_scanned_read(catalog_value_at(files, i, NULL), &scan))
-			add_names(maker, scan.columns, seen, names);
+	(void)catalog_columns_walk(
+		listing, add_variable,
+		&(struct variables){maker, seen, names}); /* errors are in maker */
 	catalog_value_free(seen);
 	if (catalog_value_count(names) > 0)
 		catalog_map_put(&maker->error, node, "variableMeasured", names);

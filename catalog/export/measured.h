@@ -34,7 +34,8 @@ void catalog_export_measured_download(struct catalog_export_make *maker,
 				      const struct catalog_value *distribution,
 				      struct catalog_value *node);
 
-/* Add the first distinct column names of all files to a Dataset, as "variableMeasured". */
+/* Add the first distinct columns of a listing, from any source, to a Dataset, as
+ * "variableMeasured". */
 void catalog_export_measured_variables(struct catalog_export_make *maker,
 				       const struct catalog_value *listing,
 				       struct catalog_value *node);

@@ -222,6 +222,30 @@ int catalog_columns_walk(const struct catalog_value *listing, catalog_columns_fn
 	return r;
 }
 
+bool catalog_columns_may_be_in(struct catalog_span encoded)
+{
+	for (size_t i = 0; i < COUNT(shapes); i++)
+		if (memmem(encoded.bytes, encoded.len, shapes[i].key, strlen(shapes[i].key)) !=
+		    NULL)
+			return true;
+	return false;
+}
+
+bool catalog_columns_divide(const char *name, char ret_words[CATALOG_COLUMNS_WORDS_BYTES])
+{
+	size_t len = strlen(name), at = 0;
+
+	if (len >= CATALOG_COLUMNS_WORDS_BYTES / 2)
+		return false;
+	for (size_t i = 0; i < len; i++) {
+		ret_words[at++] = name[i];
+		if (name[i] >= 'a' && name[i] <= 'z' && name[i + 1] >= 'A' && name[i + 1] <= 'Z')
+			ret_words[at++] = ' ';
+	}
+	ret_words[at] = '\0';
+	return at > len;
+}
+
 struct catalog_value *catalog_columns_new(const char *name, const char *type,
 					  const char *description)
 {

@@ -12,7 +12,9 @@
 
 #include "catalog/base/value.h"
 
-#define CATALOG_COLUMNS_KEY "tables" /* in a listing's "extra" */
+#define CATALOG_COLUMNS_KEY          "tables" /* in a listing's "extra" */
+#define CATALOG_COLUMNS_SEARCHED_MAX 2000     /* columns of one listing */
+#define CATALOG_COLUMNS_WORDS_BYTES  258
 
 struct catalog_column {
 	const char *name;
@@ -50,6 +52,12 @@ typedef int catalog_columns_fn(void *arg, const struct catalog_columns_table *ta
 /* Call each for every named column of a listing.  Consecutive files with the same columns count
  * once.  Returns 0, or the result that ended the walk. */
 int catalog_columns_walk(const struct catalog_value *listing, catalog_columns_fn *each, void *arg);
+
+/* Whether an encoded listing may have columns; false saves decoding it. */
+bool catalog_columns_may_be_in(struct catalog_span encoded);
+
+/* Write a name such as "waterLevel" as "water Level".  Returns false if that is no change. */
+bool catalog_columns_divide(const char *name, char ret_words[CATALOG_COLUMNS_WORDS_BYTES]);
 
 /* A column in the stored shape; type and description may be NULL or "".  NULL if out of memory. */
 struct catalog_value *catalog_columns_new(const char *name, const char *type,

@@ -5,6 +5,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/translations.h"
 #include "catalog/search/query/index.h"
 #include "catalog/search/query/left_out.h"
@@ -138,6 +139,23 @@ static void add_translations(struct search *search, struct catalog_span body,
 	catalog_value_free(texts);
 }
 
+/* Name the column that matched.  This overwrites the decoded listing. */
+static void add_column(struct search *search, struct catalog_span body,
+		       struct catalog_value **fields)
+{
+	static const struct catalog_value_unread unread[] = {
+		{"original", NULL}, {"spatial", NULL}, {NULL, NULL}};
+	const struct catalog_value *listing;
+	struct catalog_value *column = NULL;
+
+	if (search->snippet != NULL && !search->skip_details && search->query->text[0] != '\0' &&
+	    catalog_columns_may_be_in(body) &&
+	    catalog_value_read_part(body, CATALOG_LISTING_DEPTH_MAX, unread, &search->room.body,
+				    &listing) == 0 &&
+	    node_snippet_column(search->snippet, listing, search->lang, &column) != -ENOENT)
+		catalog_map_value(fields, "column", column);
+}
+
 static int add_hit(struct search *search, const struct catalog_hit *hit, struct catalog_value *hits)
 {
 	const struct catalog_member *member =
@@ -183,6 +201,7 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 		       search->snippet != NULL ? node_snippet_licences(search->snippet) : NULL);
 	add_usage(search, listing, &fields);
 	add_translations(search, entry.body, &fields);
+	add_column(search, entry.body, &fields);
 	if (hit->like > 0)
 		catalog_map_value(&fields, "like", like_of(hit));
 	catalog_map_bool(&fields, "translated", hit->translated);

@@ -8,10 +8,13 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/export/cite.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/name.h"
 #include "catalog/base/value_get.h"
 #include "node/mcp/response.h"
+
+#define COLUMNS_MAX 300
 
 /* Texts in several languages, of which one is told. */
 static const char *const worded[] = {"title",  "description",  "name",
@@ -80,6 +83,49 @@ static struct catalog_value *tell(const struct catalog_value *value, const char 
 		return tell_list(value, lang);
 	return type == CATALOG_VALUE_MAP ? tell_map(value, lang, characters_max)
 					 : catalog_value_clone(value);
+}
+
+struct columns {
+	struct catalog_value *list;
+	size_t count;
+};
+
+/* A catalog_columns_fn. */
+static int add_column(void *arg, const struct catalog_columns_table *table,
+		      const struct catalog_column *column)
+{
+	const char *const texts[][2] = {{"table", table->name},
+					{"name", column->name},
+					{"title", column->title},
+					{"type", column->type},
+					{"description", column->description}};
+	struct columns *columns = arg;
+	struct catalog_value *fields;
+
+	if (columns->count++ >= COLUMNS_MAX)
+		return 0;
+	fields = catalog_map_new();
+	for (size_t i = 0; i < COUNT(texts); i++)
+		if (texts[i][1][0] != '\0')
+			catalog_map_value(&fields, texts[i][0],
+					  node_mcp_response_cut(texts[i][1],
+								NODE_MCP_DATASET_PART_CHARACTERS));
+	return catalog_map_append(&fields, columns->list);
+}
+
+static int add_columns(const struct catalog_value *listing, struct catalog_value **fields)
+{
+	struct columns columns = {.list = catalog_value_new_list()};
+	int r = columns.list == NULL ? -ENOMEM
+				     : catalog_columns_walk(listing, add_column, &columns);
+
+	if (columns.count > COLUMNS_MAX)
+		catalog_map_count(fields, "columns_in_all", columns.count);
+	if (columns.count > 0)
+		catalog_map_value(fields, "columns", columns.list);
+	else
+		catalog_value_free(columns.list);
+	return r;
 }
 
 /* How to cite it, in a line; the links of the fields that are there already are its own. */
@@ -166,6 +212,8 @@ int node_mcp_dataset_answer(const struct node_mcp *mcp, struct catalog_value *gi
 				  tell(listing, lang, NODE_MCP_DATASET_CHARACTERS));
 		r = add_citation(mcp, show, &fields);
 	}
+	if (r == 0)
+		r = add_columns(listing, &fields);
 	if (files > NODE_MCP_DATASET_ITEMS)
 		catalog_map_count(&fields, "files_in_all", files);
 	catalog_value_free(show);

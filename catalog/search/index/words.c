@@ -10,6 +10,7 @@
 
 #include "catalog/base/number.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/entry.h"
 #include "catalog/model/translations.h"
 #include "catalog/search/index/derive.h"
@@ -29,9 +30,6 @@
 
 #define GAP 1 /* position between two texts, so that no phrase spans them */
 
-#define COLUMNS_MAX      2000 /* of one listing that are indexed */
-#define COLUMN_BYTES_MAX 128  /* of a name that is also divided at its capitals */
-
 _Static_assert(CATALOG_INDEX_WORDS_SLOTS_MAX <= UINT16_MAX, "a slot is 16 bits");
 
 struct catalog_index_words {
@@ -47,7 +45,7 @@ struct catalog_index_words {
 	char member_sector[CATALOG_CHARTER_SECTOR_BYTES_MAX + 1];
 	/* The slot at hand. */
 	uint16_t counts[CATALOG_INDEX_FIELD_COUNT];
-	uint32_t position;
+	uint32_t position, columns;
 	enum catalog_index_field field; /* while a text is added */
 	bool is_translation;            /* likewise */
 	uint32_t language;              /* likewise; 0: not known */
@@ -440,56 +438,21 @@ static int add_creators(struct catalog_index_words *words, const struct catalog_
 	return r;
 }
 
-/* "waterLevel" is also added as "water Level". */
-static int add_column(struct catalog_index_words *words, const char *name)
+/* A catalog_columns_fn; returns 1 at the limit. */
+static int add_column(void *arg, const struct catalog_columns_table *table,
+		      const struct catalog_column *column)
 {
-	char divided[2 * COLUMN_BYTES_MAX];
-	size_t len = strlen(name), at = 0;
-	int r = add_name(words, CATALOG_INDEX_FIELD_COLUMN, name);
-
-	if (r != 0 || len > COLUMN_BYTES_MAX)
-		return r;
-	for (size_t i = 0; i < len; i++) {
-		divided[at++] = name[i];
-		if (name[i] >= 'a' && name[i] <= 'z' && name[i + 1] >= 'A' && name[i + 1] <= 'Z')
-			divided[at++] = ' ';
-	}
-	divided[at] = '\0';
-	return at > len ? add_name(words, CATALOG_INDEX_FIELD_COLUMN, divided) : 0;
-}
-
-/* The names, titles and descriptions of columns in Frictionless table schemas.  A series of files
- * with one schema counts once. */
-static int add_columns(struct catalog_index_words *words, const struct catalog_value *distributions)
-{
-	const struct catalog_value *before = NULL;
-	size_t count = 0;
+	struct catalog_index_words *words = arg;
+	char divided[CATALOG_COLUMNS_WORDS_BYTES];
+	const char *const texts[] = {column->name,
+				     catalog_columns_divide(column->name, divided) ? divided : "",
+				     column->title, column->description};
 	int r = 0;
 
-	for (size_t i = 0; r == 0 && i < catalog_value_count(distributions); i++) {
-		const struct catalog_value *extra =
-			catalog_value_get(catalog_value_at(distributions, i, NULL), "extra");
-		const struct catalog_value *columns =
-			catalog_value_get(catalog_value_get(extra, "schema"), "fields");
-
-		if (catalog_value_type(columns) != CATALOG_VALUE_LIST ||
-		    (before != NULL && catalog_value_equal(columns, before)))
-			continue;
-		before = columns;
-		for (size_t k = 0; r == 0 && k < catalog_value_count(columns) && count < COLUMNS_MAX;
-		     k++, count++) {
-			const struct catalog_value *column = catalog_value_at(columns, k, NULL);
-
-			r = add_column(words, catalog_value_get_text(column, "name"));
-			if (r == 0)
-				r = add_name(words, CATALOG_INDEX_FIELD_COLUMN,
-					     catalog_value_get_text(column, "title"));
-			if (r == 0)
-				r = add_name(words, CATALOG_INDEX_FIELD_COLUMN,
-					     catalog_value_get_text(column, "description"));
-		}
-	}
-	return r;
+	(void)table;
+	for (size_t i = 0; r == 0 && i < sizeof texts / sizeof *texts; i++)
+		r = add_name(words, CATALOG_INDEX_FIELD_COLUMN, texts[i]);
+	return r != 0 ? r : ++words->columns == CATALOG_COLUMNS_SEARCHED_MAX;
 }
 
 static int add_names(struct catalog_index_words *words, const struct catalog_member *member,
@@ -504,7 +467,9 @@ static int add_names(struct catalog_index_words *words, const struct catalog_mem
 	    (r = add_name(words, CATALOG_INDEX_FIELD_MEMBER, member->name)) != 0 ||
 	    (r = add_creators(words, catalog_value_get(listing, "creator"))) != 0)
 		return r;
-	return add_columns(words, catalog_value_get(listing, "distribution"));
+	words->columns = 0;
+	r = catalog_columns_walk(listing, add_column, words);
+	return r < 0 ? r : 0;
 }
 
 bool catalog_index_words_are_stale(const struct catalog_index_words *words,

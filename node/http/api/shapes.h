@@ -72,6 +72,7 @@
 	"score:number,modified:text|null," BRIEF                                                   \
 	",usage?:text,usage_reason?:text,usage_because?:" BECAUSE                                  \
 	",title_translation?:" TRANSLATION ",snippet_translation?:" TRANSLATION                    \
+	",column?:{name:text,table?:text,description?:text}"                                       \
 	",like?:{count:int,key:text},translated?:bool,copies?:[{member:text,id:text,"              \
 	"member_title?:text,title?:text,title_lang?:text|null}],explanation?:text," PROOF "}]"
 #define UNDERSTOOD                                                                                 \

@@ -182,6 +182,19 @@ static void show_copies(const struct tools_terminal *t, const struct catalog_val
 	}
 }
 
+static void show_column(const struct tools_terminal *t, const struct catalog_value *column)
+{
+	const char *table = catalog_value_get_text(column, "table"),
+		   *about = catalog_value_get_text(column, "description");
+	char line[2500];
+
+	(void)snprintf(line, sizeof line, "Column: %s%s%s%s%s", table, table[0] != '\0' ? "." : "",
+		       catalog_value_get_text(column, "name"), about[0] != '\0' ? " - " : "",
+		       about); /* the node has shortened each */
+	if (column != NULL)
+		show_remark(t, line);
+}
+
 static void show_hit(const struct tools_terminal *t, const struct catalog_value *hit,
 		     uint64_t number)
 {
@@ -206,6 +219,7 @@ static void show_hit(const struct tools_terminal *t, const struct catalog_value 
 		tools_terminal_print(t, "     ");
 		tools_terminal_wrap(t, TOOLS_TERMINAL_PLAIN, snippet, 5);
 	}
+	show_column(t, catalog_value_get(hit, "column"));
 	show_facts(t, hit);
 	if (catalog_value_get_bool(hit, "translated"))
 		show_remark(t, "Found by translation or synonym");

@@ -12,6 +12,7 @@
 #include "catalog/base/map.h"
 #include "catalog/export/cite.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/property.h"
 #include "catalog/model/scanned.h"
 #include "catalog/model/translations.h"
@@ -115,17 +116,27 @@ static int show_property(const struct page *page, const struct catalog_property 
 	return r;
 }
 
-static int show_columns(const struct page *page, const struct catalog_value *columns)
+/* Columns with descriptions get a line each. */
+static int show_columns(const struct page *page, const struct catalog_columns_table *table)
 {
+	const char *separator = "";
 	struct catalog_buffer words = {0};
 	int r = 0;
 
-	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
-		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+	if (table->file == NULL && table->name[0] != '\0')
+		show_words(page, "Table", table->name);
+	if (table->description[0] != '\0')
+		show_words(page, "", table->description);
+	for (size_t i = 0; r == 0 && i < table->count; i++) {
+		struct catalog_column column = catalog_columns_at(table, i);
+		const char *about = column.description[0] != '\0' ? column.description : column.title;
+		bool has_type = column.type[0] != '\0', has_about = about[0] != '\0';
 
-		r = catalog_buffer_print(&words, "%s%s (%s)", i > 0 ? ", " : "",
-					 catalog_value_get_text(column, "name"),
-					 catalog_value_get_text(column, "type"));
+		r = catalog_buffer_print(&words, "%s%s%s%s%s%s%s",
+					 i > 0 && has_about ? "\n" : separator, column.name,
+					 has_type ? " (" : "", column.type, has_type ? ")" : "",
+					 has_about ? ": " : "", about);
+		separator = has_about ? "\n" : ", ";
 	}
 	if (r == 0 && (r = catalog_buffer_append(&words, "", 1)) == 0)
 		show_words(page, "Columns", (const char *)words.bytes);
@@ -133,8 +144,25 @@ static int show_columns(const struct page *page, const struct catalog_value *col
 	return r;
 }
 
+/* Show the columns of a dataset or a file.  Other shapes than ours may say more, and stay in extra. */
+static int show_tables(const struct page *page, enum catalog_property_type class,
+		       const struct catalog_value *map, struct catalog_value *extra)
+{
+	struct catalog_columns_table table = {0};
+	int r = 0;
+
+	if (class != CATALOG_PROPERTY_DATASET)
+		return catalog_columns_of_file(map, &table) ? show_columns(page, &table) : 0;
+	while (r == 0 && catalog_columns_next(map, &table) && table.file == NULL) {
+		if (table.shape == 0)
+			catalog_value_free(catalog_value_take(extra, CATALOG_COLUMNS_KEY));
+		r = show_columns(page, &table);
+	}
+	return r;
+}
+
 /* Show what a scan adds to the other rows of a file, and remove that from extra. */
-static int show_scan(const struct page *page, const struct catalog_value *file,
+static void show_scan(const struct page *page, const struct catalog_value *file,
 		     struct catalog_value *extra)
 {
 	const struct catalog_value *checksum = catalog_value_get(file, "checksum");
@@ -142,7 +170,7 @@ static int show_scan(const struct page *page, const struct catalog_value *file,
 	char words[40];
 
 	if (!catalog_scanned_read(file, &scan))
-		return 0;
+		return;
 	catalog_value_free(catalog_value_take(extra, CATALOG_SCANNED_KEY));
 	show_words(page, "Scanned", scan.date);
 	(void)snprintf(words, sizeof words, "%" PRId64 " bytes", scan.size); /* it fits */
@@ -153,10 +181,8 @@ static int show_scan(const struct page *page, const struct catalog_value *file,
 	(void)snprintf(words, sizeof words, "%" PRId64, scan.rows); /* it fits */
 	if (scan.rows >= 0)
 		show_words(page, "Rows", words);
-	if (scan.columns == NULL)
-		return 0;
-	catalog_value_free(catalog_value_take(extra, "schema"));
-	return show_columns(page, scan.columns);
+	if (scan.columns != NULL)
+		catalog_value_free(catalog_value_take(extra, "schema"));
 }
 
 /* Show machine translations of the title, and remove all translations from extra. */
@@ -189,7 +215,9 @@ static int show_rows(const struct page *page, enum catalog_property_type class,
 		if (is_row(class, property))
 			r = show_property(page, property, map, extra);
 	if (r == 0 && class == CATALOG_PROPERTY_DISTRIBUTION)
-		r = show_scan(page, map, extra);
+		show_scan(page, map, extra);
+	if (r == 0)
+		r = show_tables(page, class, map, extra);
 	if (r == 0 && class == CATALOG_PROPERTY_DATASET && catalog_translations_any(map))
 		show_translations(page, map, extra);
 	for (size_t i = 0; i < catalog_value_count(map) && r == 0; i++) {

@@ -6,6 +6,7 @@
 
 #include "catalog/base/utf8.h"
 #include "catalog/format/contact.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/file.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/property.h"
@@ -23,7 +24,8 @@
 #define LONG_TITLE 120  /* bytes: a longer one is a sentence, and stands as text */
 #define NAME_BYTES 512  /* limit for the name of an untitled file */
 
-#define COLUMNS_SHOWN 20 /* a longer table is folded */
+#define COLUMNS_FOLDED 30 /* a longer table is folded */
+#define COLUMNS_SHOWN  20 /* above the fold */
 
 #define PLAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 #define SPDX  "checksumAlgorithm_" /* precedes the name in an algorithm's IRI */
@@ -35,8 +37,8 @@ struct files {
 	struct node_page *page;
 	const struct catalog_value *listing;
 	bool all_need_sign_in;
-	bool has_columns;                 /* the section "Columns" is taken */
-	const struct catalog_value *main; /* the first distribution with the best reach */
+	const struct catalog_value *featured; /* the distribution in the section "Columns" */
+	const struct catalog_value *main;     /* the first distribution with the best reach */
 	enum reach reach;
 };
 
@@ -75,41 +77,70 @@ static struct node_view *add_button(struct node_view *parent, const char *url)
 
 /* --- files -------------------------------------------------------------------------------- */
 
-/* The columns that the source describes in a table schema of Frictionless Data, or in "field" of
- * Argentina's data.json, where the title is the name.  Returns whether there are any. */
-static bool add_columns(struct node_view *view, const struct catalog_value *one)
+/* Add "columns": those of a table from one position up to another. */
+static void add_columns(struct node_view *view, const struct catalog_columns_table *table,
+			size_t from, size_t to)
 {
-	const struct catalog_value *extra = catalog_value_get(one, "extra");
-	const struct catalog_value *fields =
-		catalog_value_get(catalog_value_get(extra, "schema"), "fields");
-	struct node_view *list;
-	bool is_described = false;
-	size_t count;
+	struct node_view *list = node_view_list(view, "columns");
+	bool is_typed = false, is_described = false;
 
-	if (fields == NULL)
-		fields = catalog_value_get(extra, "field");
-	count = catalog_value_count(fields);
-	if (catalog_value_type(fields) != CATALOG_VALUE_LIST || count == 0)
-		return false;
-	view = node_view_map(view, "table");
-	node_view_number(view, "count", (int64_t)count);
-	list = node_view_list(view, "columns");
-	for (size_t i = 0; i < count; i++) {
-		const struct catalog_value *field = catalog_value_at(fields, i, NULL);
-		const char *about = catalog_value_get_text(field, "description");
-		const char *name = catalog_value_get_text(field, "name");
-		const char *title = catalog_value_get_text(field, "title");
-		struct node_view *column = node_view_map(list, NULL);
+	for (size_t i = from; i < to; i++) {
+		struct catalog_column column = catalog_columns_at(table, i);
+		const char *about =
+			column.description[0] != '\0' ? column.description : column.title;
+		struct node_view *row = node_view_map(list, NULL);
 
-		node_view_text(column, "name", name[0] != '\0' ? name : title);
-		node_view_text(column, "type", catalog_value_get_text(field, "type"));
-		node_view_text(column, "about",
-			       about[0] != '\0' || name[0] == '\0' ? about : title);
-		is_described |= about[0] != '\0' || (name[0] != '\0' && title[0] != '\0');
+		node_view_text(row, "name", column.name);
+		node_view_text(row, "type", column.type);
+		node_view_text(row, "about", about);
+		is_typed |= column.type[0] != '\0';
+		is_described |= about[0] != '\0';
 	}
+	node_view_number(view, "count", (int64_t)(to - from));
+	node_view_flag(view, "typed", is_typed);
 	node_view_flag(view, "described", is_described);
-	node_view_flag(view, "wide", count > COLUMNS_SHOWN);
-	return true;
+}
+
+/* Add a table to the section "Columns".  Only the first is open. */
+static void add_table(const struct files *files, struct node_view *list,
+		      const struct catalog_columns_table *table, bool is_first)
+{
+	const struct catalog_value *all = catalog_value_get(files->listing, "distribution");
+	const char *title = catalog_listing_text(catalog_value_get(table->file, "title"),
+						 files->page->texts, NULL);
+	size_t shown = is_first && table->count > COLUMNS_FOLDED ? COLUMNS_SHOWN : table->count;
+	struct node_view *view = node_view_map(list, NULL);
+
+	if (table->file != NULL &&
+	    (catalog_value_count(all) == 1 || title == NULL || strlen(title) > LONG_TITLE))
+		title = "";
+	node_view_text(view, "label", title != NULL ? title : table->name);
+	node_view_text(view, "remark", table->description);
+	node_view_flag(view, "closed", !is_first);
+	add_columns(view, table, 0, shown);
+	if (shown < table->count)
+		add_columns(node_view_map(view, "rest"), table, shown, table->count);
+}
+
+/* Add "column_section", with the tables of the dataset or else that of the first file that has one.
+ */
+static void add_tables(struct files *files)
+{
+	struct catalog_columns_table table = {0};
+	struct node_view *view = NULL, *list = NULL;
+	size_t count = 0;
+
+	while (catalog_columns_next(files->listing, &table) && (count == 0 || table.file == NULL)) {
+		if (count == 0) {
+			view = node_view_map(files->page->view, "column_section");
+			list = node_view_list(view, "tables");
+		}
+		add_table(files, list, &table, count == 0);
+		files->featured = table.file;
+		count += table.count;
+	}
+	if (count > 0)
+		node_view_number(view, "count", (int64_t)count);
 }
 
 /* The digest, and the usual name of its algorithm: "SHA-256". */
@@ -287,6 +318,7 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 		const struct catalog_value *one = catalog_value_at(all, i, NULL);
 		const char *licence = catalog_value_get_text(one, "license");
 		struct node_view *view = node_view_map(list, NULL);
+		struct catalog_columns_table table;
 		enum reach reach;
 
 		add_title(page, view, listing, one);
@@ -303,8 +335,8 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 		if (strcmp(licence, catalog_value_get_text(listing, "license")) != 0)
 			node_names_add(page, view, "licence", "licence", licence);
 		add_properties(page, node_view_list(view, "properties"), one);
-		if (add_columns(view, one) && !files->has_columns && i < SHOWN)
-			node_view_flag(view, "featured", files->has_columns = true);
+		if (one != files->featured && catalog_columns_of_file(one, &table))
+			add_columns(node_view_map(view, "table"), &table, 0, table.count);
 	}
 }
 
@@ -383,6 +415,7 @@ void node_files_add(struct node_page *page, const struct catalog_value *listing)
 	const char *service = add_services(page, listing), *kind;
 	bool is_lone;
 
+	add_tables(&files);
 	add_files(&files, page->view, 0, SHOWN);
 	if (count > SHOWN) {
 		struct node_view *view = node_view_map(page->view, "folded");

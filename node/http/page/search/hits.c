@@ -123,6 +123,9 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 	if (strcmp(publisher, catalog_value_get_text(hit, "member_title")) != 0)
 		node_view_text(view, "published_by", publisher); /* only a member's page has it */
 	add_snippet(view, hit);
+	if (catalog_value_get(hit, "column") != NULL)
+		node_view_copy(node_view_map(view, "column"), catalog_value_get(hit, "column"),
+			       "name table description");
 	add_usage(view, hit);
 	(void)snprintf(year, sizeof year, "%.4s",
 		       catalog_value_get_text(hit, "modified")); /* fits */
