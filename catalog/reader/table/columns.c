@@ -12,6 +12,7 @@
 #include "catalog/format/build/hidden.h"
 #include "catalog/reader/core/dates.h"
 #include "catalog/reader/table/annotation.h"
+#include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/layout.h"
 #include "catalog/reader/table/listopad.h"
@@ -35,6 +36,7 @@ extern const struct catalog_wordlist catalog_list_headings_preferred,
 	catalog_list_headings_form_columns, catalog_list_headings_form_times;
 
 #define SPACE       " \t\r\n"
+#define LETTERS     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define COUNTED_MIN 3  /* rows that show that a column counts them */
 #define FALLS_SHARE 4  /* one of so many rows may have been moved */
 #define GAP_MAX     10 /* how far the last number of a short table may be from the rows' */
@@ -152,9 +154,13 @@ static bool precedes(const struct catalog_reader_columns *columns, size_t a, siz
 /* Find the next better column of each, which knows the one that is better still. */
 static void rank(struct catalog_reader_columns *columns)
 {
+	const struct catalog_reader_property *field = catalog_reader_property_named("column.name");
+
+	columns->has_fields = false;
 	for (size_t i = 0; i < columns->count; i++) {
 		size_t better = CATALOG_READER_COLUMNS_NONE;
 
+		columns->has_fields |= columns->columns[i].header.property == field;
 		for (size_t k = 0; k < columns->count; k++)
 			if (collide(&columns->columns[i].header, &columns->columns[k].header) &&
 			    precedes(columns, k, i) &&
@@ -263,6 +269,7 @@ int catalog_reader_columns_new(const struct catalog_value *cells, const struct c
 	if (above != NULL)
 		read_groups(columns, above);
 	catalog_reader_resources_find(columns);
+	catalog_reader_fields_find(columns);
 	for (size_t i = 0; i < count; i++) {
 		struct catalog_reader_column *column = &columns->columns[i];
 
@@ -405,8 +412,9 @@ const char *catalog_reader_columns_value(const struct catalog_reader_columns *co
 	if (text != NULL && property != NULL && strcmp(property->name, "temporal.end") == 0 &&
 	    catalog_reader_placeholder_is_to_come(text))
 		return NULL;
-	/* In a column of places NA is Namibia. */
+	/* In a column of places NA is Namibia, and a field may be called "na" or "unknown". */
 	if (text != NULL && property != NULL && strcmp(property->name, "spatial") != 0 &&
+	    (strcmp(property->name, "column.name") != 0 || text[strspn(text, LETTERS)] != '\0') &&
 	    (catalog_reader_placeholder_is(text) || (strcmp(property->name, "identifier") == 0 &&
 						     (catalog_reader_placeholder_is_awaited(text) ||
 						      catalog_reader_placeholder_is_cut(text)))))

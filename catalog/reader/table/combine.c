@@ -133,7 +133,8 @@ static void take_different(struct combining *c, const char *key, const struct ca
 static void take(struct combining *c, const struct catalog_value *record, enum level level)
 {
 	const struct catalog_value *map = map_of(record, level);
-	bool has_files = catalog_value_get(record, "distribution") != NULL;
+	bool has_files =
+		!c->columns->has_fields && catalog_value_get(record, "distribution") != NULL;
 
 	for (size_t i = 0; i < catalog_value_count(map); i++) {
 		const char *key;
@@ -157,7 +158,7 @@ static struct catalog_value *make_file(struct combining *c, const struct catalog
 {
 	struct catalog_value *file = catalog_map_check(&c->error, catalog_value_clone(given));
 
-	for (enum level level = RECORD; level < LEVELS; level++)
+	for (enum level level = RECORD; level < LEVELS && !c->columns->has_fields; level++)
 		for (size_t i = 0; c->error == 0 && i < catalog_value_count(map_of(record, level));
 		     i++) {
 			const char *key;
@@ -226,7 +227,8 @@ int catalog_reader_combine(const struct catalog_reader_columns *columns,
 		for (size_t i = 0; i < catalog_value_count(records); i++)
 			look(&c, map_of(catalog_value_at(records, i, NULL), level), level);
 	}
-	look_for_no_licence(&c, records);
+	if (!columns->has_fields)
+		look_for_no_licence(&c, records);
 	*ret_combined = (struct catalog_reader_combined){.record = c.maps[RECORD]};
 	for (size_t i = 0; c.error == 0 && i < catalog_value_count(records); i++) {
 		const struct catalog_value *record = catalog_value_at(records, i, NULL);

@@ -9,7 +9,7 @@
  *   landingPage                 the further pages become references
  *   any other                   the dataset has all
  *
- * The dataset also keeps the values of a row without files.
+ * The dataset also keeps the values of a row without files, and of the row of a field (fields.h).
  */
 #ifndef CATALOG_READER_TABLE_COMBINE_H
 #define CATALOG_READER_TABLE_COMBINE_H

@@ -13,6 +13,7 @@
 #include "catalog/base/iri.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/reader/table/cell/box.h"
+#include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/cell/links.h"
 #include "catalog/reader/table/order.h"
@@ -29,6 +30,7 @@ static const char *const part_keys[CATALOG_READER_PROPERTY_PARTS] = {
 	[CATALOG_READER_PROPERTY_PUBLISHER] = "publisher",
 	[CATALOG_READER_PROPERTY_TEMPORAL] = "temporal",
 	[CATALOG_READER_PROPERTY_SPATIAL] = "spatial",
+	[CATALOG_READER_PROPERTY_COLUMN] = CATALOG_READER_FIELDS_KEY,
 };
 
 /* --- rows -------------------------------------------------------------------------------- */
@@ -274,7 +276,9 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 			catalog_reader_put_linked(dataset, column, text,
 						  catalog_reader_columns_linked(cells, i));
 		else if (is_answer || !counts(columns, cells, i, text) ||
-			 is_misplaced(dataset, column, text))
+			 is_misplaced(dataset, column, text) ||
+			 (catalog_reader_fields_is_column(column) &&
+			  !catalog_reader_fields_is_row(columns, cells)))
 			catalog_reader_put_unknown(dataset, column, text);
 		else
 			put_cell(dataset, cells, i, text, is_first);

@@ -13,10 +13,12 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/trim.h"
+#include "catalog/base/value_get.h"
 #include "catalog/format/spool/spool.h"
 #include "catalog/reader/core/sink.h"
 #include "catalog/reader/table/cell/placeholder.h"
 #include "catalog/reader/table/combine.h"
+#include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/put.h"
 
 #define SPACE           " \t\r\n"
@@ -28,6 +30,10 @@ struct catalog_reader_groups {
 	struct catalog_buffer order; /* the keys, by their first row */
 	struct catalog_reader_duplicates seen;
 	struct catalog_buffer scratch;
+	/* In a table of fields: the key of the last row, or "", and the latest key of each title.
+	 */
+	char last[CATALOG_HASH_HEX_BYTES];
+	struct catalog_value *titled;
 };
 
 /* In the spool, a row is followed by its name with a NUL, and its encoded record. */
@@ -86,6 +92,7 @@ void catalog_reader_group_close(struct table *table)
 	catalog_buffer_close(&table->groups->order);
 	catalog_buffer_close(&table->groups->scratch);
 	catalog_reader_duplicates_close(&table->groups->seen);
+	catalog_value_free(table->groups->titled);
 	free(table->groups);
 	table->groups = NULL;
 }
@@ -111,6 +118,8 @@ int catalog_reader_group_repeats(struct table *table, const struct catalog_value
 	char room[32];
 	const char *value = catalog_reader_group_value(table, cells, room);
 
+	if (value == NULL && table->columns->has_fields)
+		value = catalog_reader_columns_text(table->columns, cells, table->title, room);
 	return value == NULL ? 0 : remember(&table->shared, (const char *[3]){value, link});
 }
 
@@ -158,7 +167,7 @@ int catalog_reader_group_look(struct table *table, const struct catalog_value *c
 	int r;
 
 	if (options->described == NULL || !options->is_source || options->is_closed ||
-	    options->group_column != NULL)
+	    options->group_column != NULL || columns->has_fields)
 		return 0;
 	r = open_groups(table);
 	if (r == 0)
@@ -202,6 +211,44 @@ static const char *name_of(const struct table *table, const struct catalog_value
 	return table->name.len > 0 ? (const char *)table->name.bytes : "";
 }
 
+void catalog_reader_group_interrupt(struct table *table)
+{
+	if (table->groups != NULL)
+		table->groups->last[0] = '\0';
+}
+
+/* Find the dataset of a field's row by the grouping value, the identifier or the title, or else
+ * take that of the row above.  key stays if there is none.  Returns 0, -ENOMEM. */
+static int find_dataset(struct table *table, const struct catalog_value *cells, const char *value,
+			char key[CATALOG_HASH_HEX_BYTES])
+{
+	struct catalog_reader_groups *groups = table->groups;
+	char rooms[3][32], title_key[CATALOG_HASH_HEX_BYTES];
+	const char *id =
+		catalog_reader_columns_text(table->columns, cells, table->identifier, rooms[0]);
+	const char *title =
+		catalog_reader_columns_text(table->columns, cells, table->title, rooms[1]);
+	const char *page =
+		catalog_reader_columns_text(table->columns, cells, table->links[0], rooms[2]);
+	const char *known;
+	int r = 0;
+
+	if (groups->titled == NULL)
+		groups->titled = catalog_map_check(&r, catalog_value_new_map());
+	make_key((const char *[3]){NULL, title}, title_key);
+	known = title != NULL ? catalog_value_get_text(groups->titled, title_key) : groups->last;
+	if (value != NULL || id != NULL)
+		make_key((const char *[3]){value != NULL ? value : id}, key);
+	else if (title != NULL && (page != NULL || known[0] == '\0'))
+		make_key((const char *[3]){NULL, title, page}, key);
+	else if (known[0] != '\0')
+		memcpy(key, known, CATALOG_HASH_HEX_BYTES);
+	if (title != NULL && strcmp(key, known) != 0 && strcmp(key, title_key) != 0)
+		catalog_map_put(&r, groups->titled, title_key, catalog_value_new_string(key));
+	memcpy(groups->last, key, sizeof groups->last);
+	return r;
+}
+
 int catalog_reader_group_add(struct table *table, const struct catalog_value *cells,
 			     const struct catalog_value *record)
 {
@@ -220,7 +267,9 @@ int catalog_reader_group_add(struct table *table, const struct catalog_value *ce
 		row.withheld.flags = catalog_reader_hidden_of(record);
 	(void)snprintf(line, sizeof line, "%" PRIu64, row.line); /* it fits */
 	make_key((const char *[3]){value, value == NULL ? line : NULL}, key);
-	if (groups->spool == NULL)
+	if (table->columns->has_fields)
+		r = find_dataset(table, cells, value, key);
+	if (r == 0 && groups->spool == NULL)
 		r = catalog_reader_spool_new(table->options->temporary_dir, &groups->spool);
 	if (r == 0 && (r = remember(&groups->seen, (const char *[3]){key})) == 0)
 		r = catalog_buffer_append(&groups->order, key, KEY_BYTES);
@@ -276,7 +325,7 @@ static bool is_public(const struct table *table, const struct group *group, cons
 
 	return why(table, row) == CATALOG_READER_SHOWN &&
 	       (first == CATALOG_READER_SHOWN || first == CATALOG_READER_ROW_HIDDEN ||
-		row->withheld.is_answered);
+		row->withheld.is_answered || group->rows[0].withheld.is_of_field);
 }
 
 /* The row whose status the dataset gets.  An undecided row holds it, so that its published files
@@ -326,9 +375,11 @@ static void omit(struct table *table, const struct row *row)
 	table->sink->rest.counts[CATALOG_ACCOUNT_ROWS][CATALOG_ACCOUNT_HELD]++;
 	catalog_account_add(&table->sink->rest, CATALOG_ACCOUNT_FILES, CATALOG_ACCOUNT_HELD, count);
 	if (why(table, row) != CATALOG_READER_ROW_HIDDEN)
-		catalog_reader_rules_record(table, CATALOG_READER_RULE_PRIVATE_FILE,
-					    &(struct catalog_reader_row){.line = row->line},
-					    row->withheld.value);
+		catalog_reader_rules_record(
+			table,
+			table->columns->has_fields ? CATALOG_READER_RULE_PRIVATE_FIELD
+						   : CATALOG_READER_RULE_PRIVATE_FILE,
+			&(struct catalog_reader_row){.line = row->line}, row->withheld.value);
 }
 
 /* Move the records of the rows that make the dataset to a list, and count the rows. */
@@ -358,6 +409,8 @@ static int select_rows(struct table *table, struct group *group, struct catalog_
 		catalog_map_push(&r, records, row->record);
 		row->record = NULL;
 	}
+	if (r == 0 && table->columns->has_fields && group->rows[0].record != NULL)
+		r = catalog_reader_fields_inherit(group->rows[0].record, records);
 	return r != 0 ? r : catalog_buffer_append(&group->titles, "", 1);
 }
 
@@ -379,6 +432,8 @@ static int put_group(struct table *table, struct group *group, catalog_reader_gr
 	(void)snprintf(name, sizeof name, "line %" PRIu64, table->open_line); /* it fits */
 	if (combined.excess > 0)
 		catalog_reader_sink_omit_files(table->sink, name, combined.excess);
+	if (r == 0)
+		r = catalog_reader_fields_store(combined.record);
 	if (r == 0)
 		r = put(table, combined.record,
 			is_several ? (const char *)group->titles.bytes : NULL);

@@ -1,5 +1,6 @@
 /* catalog/reader/table/group.h - private to table.c: makes one dataset of the rows that have the
- * same value in options->group_column, wherever they are in the table.
+ * same value in options->group_column, wherever they are in the table.  It also
+ * combines the rows of a dataset's fields (fields.h).
  *
  * Each row, with any continuation rows below it, first becomes a record of its own.  The records
  * wait in a spool until the table ends.
@@ -27,6 +28,9 @@ int catalog_reader_group_look(struct table *table, const struct catalog_value *c
  * catalog_reader_spool_add(). */
 int catalog_reader_group_add(struct table *table, const struct catalog_value *cells,
 			     const struct catalog_value *record);
+
+/* Note a row that was not read, so that the fields below it do not join the dataset above it. */
+void catalog_reader_group_interrupt(struct table *table);
 
 /* Pass the combined records to put in the order of their first rows, with open_line, open_withheld
  * and name set in table.  titles is as in catalog_reader_record.  Returns 0, the result of put, or

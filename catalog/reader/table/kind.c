@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "catalog/reader/table/annotation.h"
+#include "catalog/reader/table/fields.h"
 
 #define HEADERS_MAX 3 /* below one another */
 
@@ -15,7 +16,11 @@ bool catalog_reader_kind_is_alone(const struct table *table, const struct catalo
 	    catalog_reader_annotation_count(cells, &at) != 1 || at >= table->columns->count)
 		return false;
 	property = table->columns->columns[at].header.property;
-	return property == NULL || property->part != CATALOG_READER_PROPERTY_DISTRIBUTION;
+	/* A title alone begins the fields of its dataset, unless it marks a private section. */
+	if (table->columns->has_fields && property == table->title)
+		return catalog_reader_section_is(cells);
+	return !catalog_reader_fields_is_row(table->columns, cells) &&
+	       (property == NULL || property->part != CATALOG_READER_PROPERTY_DISTRIBUTION);
 }
 
 bool catalog_reader_kind_is_header(const struct table *table, const struct catalog_reader_row *row)
@@ -79,6 +84,8 @@ bool catalog_reader_kind_is_hint(const struct table *table, const struct catalog
 		return false;
 	if (catalog_reader_annotation_is_hint(row->cells))
 		return true;
+	if (catalog_reader_fields_is_row(table->columns, row->cells))
+		return false;
 	for (size_t i = 0; i < table->columns->count; i++) {
 		const struct catalog_reader_property *property =
 			table->columns->columns[i].header.property;

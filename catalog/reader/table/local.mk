@@ -10,6 +10,7 @@ libreader_a_SOURCES += \
 	%D%/describe.c %D%/describe.h \
 	%D%/evidence.c %D%/evidence.h \
 	%D%/fault.c %D%/fault.h \
+	%D%/fields.c %D%/fields.h \
 	%D%/footer.c %D%/footer.h \
 	%D%/group.c %D%/group.h \
 	%D%/guess.c %D%/guess.h \

@@ -5,6 +5,7 @@
 
 #include "catalog/reader/table/annotation.h"
 #include "catalog/reader/table/evidence.h"
+#include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/kind.h"
 #include "catalog/reader/table/layout.h"
@@ -157,6 +158,8 @@ static bool is_total(const struct table *table, const struct catalog_reader_row 
 {
 	char room[32];
 
+	if (catalog_reader_fields_is_row(table->columns, row->cells))
+		return false;
 	return catalog_reader_annotation_is_total(row->cells) ||
 	       (catalog_reader_columns_text(table->columns, row->cells, table->title, room) ==
 			NULL &&
@@ -249,6 +252,8 @@ static const struct rule rules[CATALOG_READER_RULE_COUNT] = {
 	     .summary = "not published because of the section heading (override with --include)"),
 	RULE(PRIVATE_FILE, "private-file", "a private file is omitted from a public dataset",
 	     .summary = "with a private file omitted from a public dataset"),
+	RULE(PRIVATE_FIELD, "private-column", "a private column is omitted from a public dataset",
+	     .summary = "with a private column omitted from a public dataset"),
 };
 /* clang-format on */
 

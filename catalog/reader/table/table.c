@@ -236,7 +236,7 @@ static int put_open(struct table *table)
 	if (r == 0)
 		r = join_files(table, record);
 	if (r == 0)
-		r = table->columns->group > 0
+		r = table->columns->group > 0 || table->columns->has_fields
 			    ? catalog_reader_group_add(table, table->open->first, record)
 			    : put_record(table, record, NULL);
 	catalog_reader_dataset_free(table->open);
@@ -296,7 +296,8 @@ static bool goes_on(const struct table *table, const struct catalog_reader_row *
 			(table->open_withheld.flags.reasons & 1u << CATALOG_READER_ROW_HIDDEN) != 0;
 	char room[32];
 
-	return table->open != NULL && catalog_reader_group_value(table, row->cells, room) == NULL &&
+	return table->open != NULL && !table->columns->has_fields &&
+	       catalog_reader_group_value(table, row->cells, room) == NULL &&
 	       (!is_withheld(table, &table->open_withheld.flags) ||
 		is_withheld(table, &withheld->flags) || !is_apart) &&
 	       catalog_reader_dataset_goes_on(table->open, row->cells, table->name.len == 0);
@@ -340,6 +341,7 @@ static int take_row(struct table *table, const struct catalog_reader_row *row)
 	table->hidden_rows += row->is_hidden && leaves_out_hidden(table);
 	if (fault != NULL) {
 		r = put_open(table);
+		catalog_reader_group_interrupt(table);
 		return r != 0 ? r
 			      : catalog_reader_sink_reject(table->sink, &place, fault, expected);
 	}
@@ -356,6 +358,8 @@ static int take_row(struct table *table, const struct catalog_reader_row *row)
 		if (table->has_merged)
 			r = catalog_reader_merged_fill(table->columns, row->cells, &table->above);
 	}
+	if (rule != CATALOG_READER_RULE_NONE && rule != CATALOG_READER_RULE_REPEATED_HEADER)
+		catalog_reader_group_interrupt(table);
 	if (rule != CATALOG_READER_RULE_NONE)
 		return r;
 	catalog_reader_describe_row(table->samples, row->cells);

@@ -6,6 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/reader/core/excerpt.h"
+#include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/layout.h"
 #include "catalog/reader/table/withhold_marker.h"
@@ -459,6 +460,30 @@ static bool denies_restriction(const struct catalog_reader_column *column,
 		 hidden == CATALOG_READER_SHOWN));
 }
 
+/* Apply a remark in the cells of a field.  A single word such as "secret" is just its name. */
+static void read_field(const struct catalog_reader_columns *columns,
+		       const struct catalog_value *cells, struct catalog_reader_withheld *withheld)
+{
+	for (size_t i = 0; i < columns->count; i++) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+		struct cause cause = {.column = column->name};
+		enum catalog_reader_hidden hidden;
+		char room[32];
+
+		if (catalog_reader_fields_is_column(column))
+			cause.text = catalog_reader_columns_value(columns, cells, i, room);
+		if (cause.text == NULL || cause.text == room ||
+		    (strcmp(column->header.property->key, "name") == 0 &&
+		     strchr(cause.text, ' ') == NULL) ||
+		    !is_marked(NULL, cause.text, &hidden))
+			continue;
+		withheld->is_of_field |= withheld->flags.reasons == 0;
+		withheld->mark = cause.text;
+		catalog_reader_hidden_add(&cause.flags, hidden, !columns->options->is_closed);
+		add_cause(withheld, &cause, columns->options);
+	}
+}
+
 struct catalog_reader_withheld
 catalog_reader_withheld_row(const struct catalog_reader_columns *columns,
 			    const struct catalog_value *cells)
@@ -476,6 +501,9 @@ catalog_reader_withheld_row(const struct catalog_reader_columns *columns,
 		struct cause cause = {.column = column != NULL ? column->name : NULL, .text = text};
 		enum catalog_reader_hidden hidden;
 
+		if (catalog_reader_fields_is_column(column) &&
+		    column->gate != CATALOG_READER_GATE_VALUES)
+			continue;
 		if (column != NULL && column->header.property != NULL &&
 		    strcmp(column->header.property->name, "accessRights") == 0)
 			withheld.is_open |= denies_restriction(column, cells, i);
@@ -486,7 +514,9 @@ catalog_reader_withheld_row(const struct catalog_reader_columns *columns,
 			withheld.is_struck = true;
 		}
 		if (column != NULL && read_answer(columns, cells, i, text, &withheld)) {
-			withheld.is_answered = true;
+			/* In the row of a field, an empty cell leaves the answer to the first row.
+			 */
+			withheld.is_answered |= text != NULL || !columns->has_fields;
 		} else if (text != NULL && text != room && is_marked(column, text, &hidden)) {
 			catalog_reader_hidden_add(&cause.flags, hidden, !options->is_closed);
 			withheld.mark = text;
@@ -502,5 +532,6 @@ catalog_reader_withheld_row(const struct catalog_reader_columns *columns,
 		catalog_reader_hidden_add(&cause.flags, CATALOG_READER_PRIVATE, false);
 		add_cause(&withheld, &cause, options);
 	}
+	read_field(columns, cells, &withheld);
 	return withheld;
 }

@@ -11,6 +11,7 @@
 struct catalog_reader_withheld {
 	struct catalog_reader_hidden_flags flags;
 	bool is_answered; /* a release column has a recognised value */
+	bool is_of_field; /* only a remark on its field withholds the row; see fields.h */
 	bool is_open;     /* an access column denies any restriction */
 	bool is_struck;   /* struck through */
 	/* A marker found outside the release columns; borrowed from the cells, or NULL. */

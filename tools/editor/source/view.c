@@ -191,8 +191,7 @@ static void add_columns(struct editor_request *request, const struct catalog_val
 		view = node_view_map(list, NULL);
 		node_view_text(view, "heading", node_layout_heading(layout, heading));
 		node_view_text(view, "use", use);
-		node_view_text(view, "label",
-			       editor_request_words(request, editor_menus_label(property)));
+		editor_menus_add_label(&request->page, view, property);
 		node_view_text(view, "tag", strchr(use, '@') != NULL ? strchr(use, '@') + 1 : "");
 	}
 	if (visibility == NULL)

@@ -2,79 +2,77 @@
 
 #include <string.h>
 
-/* A row without a name begins a group.  The names are those of `fedcat publish --map`. */
-static const struct property {
-	const char *name, *label;
-	bool is_text;
-} properties[] = {
-	{NULL, NODE_WORDS("Basic information"), false},
-	{"title", NODE_WORDS("Title"), true},
-	{"description", NODE_WORDS("Description"), true},
-	{"identifier", NODE_WORDS("Identifier"), false},
-	{"keyword", NODE_WORDS("Keywords"), true},
-	{"theme", NODE_WORDS("Themes"), false},
-	/* The reader turns a landing page that is a data file into a download link. */
-	{"landingPage", NODE_WORDS("Landing page or file link"), false},
-	{"page", NODE_WORDS("Documentation"), false},
-	{"language", NODE_WORDS("Languages"), false},
-	{"type", NODE_WORDS("Type"), false},
+#include "catalog/base/count.h"
+#include "catalog/model/target.h"
 
-	{NULL, NODE_WORDS("Files"), false},
-	{"distribution.downloadURL", NODE_WORDS("File: download link"), false},
-	{"distribution.accessURL", NODE_WORDS("File: link to a page or service"), false},
-	{"distribution.title", NODE_WORDS("File: title"), true},
-	{"distribution.description", NODE_WORDS("File: description"), true},
-	{"distribution.format", NODE_WORDS("File: format"), false},
-	{"distribution.mediaType", NODE_WORDS("File: media type"), false},
-	{"distribution.byteSize", NODE_WORDS("File: size"), false},
+enum group { BASIC, FILES, COLUMNS, TERMS, DATES, PEOPLE, LOCATION, SOURCES, GROUPS };
 
-	{NULL, NODE_WORDS("Terms of use"), false},
-	{"license", NODE_WORDS("Licence"), false},
-	{"accessRights", NODE_WORDS("Access rights"), false},
-	{"rights", NODE_WORDS("Rights"), true},
+static const char *const group_labels[GROUPS] = {
+	[BASIC] = NODE_WORDS("Basic information"),
+	[FILES] = NODE_WORDS("Files"),
+	[COLUMNS] = NODE_WORDS("One row for each column of a dataset"),
+	[TERMS] = NODE_WORDS("Terms of use"),
+	[DATES] = NODE_WORDS("Dates"),
+	[PEOPLE] = NODE_WORDS("People and organisations"),
+	[LOCATION] = NODE_WORDS("Location"),
+	[SOURCES] = NODE_WORDS("Versions and sources"),
+};
 
-	{NULL, NODE_WORDS("Dates"), false},
-	{"issued", NODE_WORDS("Issued"), false},
-	{"modified", NODE_WORDS("Modified"), false},
-	{"frequency", NODE_WORDS("Update frequency"), false},
-	{"temporal", NODE_WORDS("Time period"), false},
-	{"temporal.start", NODE_WORDS("Time period: start"), false},
-	{"temporal.end", NODE_WORDS("Time period: end"), false},
+/* The group of a dataset's property, by its type. */
+static const enum group type_groups[CATALOG_PROPERTY_TYPES] = {
+	[CATALOG_PROPERTY_LICENCE] = TERMS,    [CATALOG_PROPERTY_ACCESS] = TERMS,
+	[CATALOG_PROPERTY_RIGHTS] = TERMS,     [CATALOG_PROPERTY_DATE] = DATES,
+	[CATALOG_PROPERTY_FREQUENCY] = DATES,  [CATALOG_PROPERTY_PERIOD] = DATES,
+	[CATALOG_PROPERTY_DURATION] = DATES,   [CATALOG_PROPERTY_AGENT] = PEOPLE,
+	[CATALOG_PROPERTY_CONTACT] = PEOPLE,   [CATALOG_PROPERTY_PLACE] = LOCATION,
+	[CATALOG_PROPERTY_DECIMAL] = LOCATION, [CATALOG_PROPERTY_TERM] = SOURCES,
+	[CATALOG_PROPERTY_PHRASE] = SOURCES,   [CATALOG_PROPERTY_TEXT] = SOURCES,
+};
 
-	{NULL, NODE_WORDS("People and organisations"), false},
-	{"creator", NODE_WORDS("Creator"), false},
-	{"contact", NODE_WORDS("Contact"), false},
-	{"contact.name", NODE_WORDS("Contact: name"), false},
-	{"contact.email", NODE_WORDS("Contact: email address"), false},
-	{"contact.phone", NODE_WORDS("Contact: telephone number"), false},
-	{"contact.url", NODE_WORDS("Contact: website"), false},
-	{"publisher.name", NODE_WORDS("Publisher"), true},
-	{"publisher.email", NODE_WORDS("Publisher: email address"), false},
-	{"publisher.url", NODE_WORDS("Publisher: website"), false},
-	{"publisher.id", NODE_WORDS("Publisher: identifier"), false},
-	{"publisher.type", NODE_WORDS("Publisher: type"), false},
+static const enum group part_groups[CATALOG_READER_PROPERTY_PARTS] = {
+	[CATALOG_READER_PROPERTY_CONTACT] = PEOPLE,
+	[CATALOG_READER_PROPERTY_PUBLISHER] = PEOPLE,
+	[CATALOG_READER_PROPERTY_TEMPORAL] = DATES,
+	[CATALOG_READER_PROPERTY_SPATIAL] = LOCATION,
+	[CATALOG_READER_PROPERTY_DISTRIBUTION] = FILES,
+	[CATALOG_READER_PROPERTY_COLUMN] = COLUMNS,
+};
 
-	{NULL, NODE_WORDS("Location"), false},
-	{"spatial", NODE_WORDS("Location"), false},
-	{"spatial.bbox", NODE_WORDS("Bounding box"), false},
-	{"spatial.geometry", NODE_WORDS("Geometry"), false},
-	{"spatial.west", NODE_WORDS("West"), false},
-	{"spatial.south", NODE_WORDS("South"), false},
-	{"spatial.east", NODE_WORDS("East"), false},
-	{"spatial.north", NODE_WORDS("North"), false},
-	{"spatial.longitude", NODE_WORDS("Longitude"), false},
-	{"spatial.latitude", NODE_WORDS("Latitude"), false},
-
-	{NULL, NODE_WORDS("Versions and sources"), false},
-	{"version", NODE_WORDS("Version"), false},
-	{"versionNotes", NODE_WORDS("Version notes"), true},
-	{"provenance", NODE_WORDS("Provenance"), true},
-	{"source", NODE_WORDS("Derived from"), false},
-	{"conformsTo", NODE_WORDS("Conforms to"), false},
-	{"relation", NODE_WORDS("Related to"), false},
-	{"isVersionOf", NODE_WORDS("Version of"), false},
-	{"hasVersion", NODE_WORDS("Has version"), false},
-	{"isReferencedBy", NODE_WORDS("Referenced by"), false},
+/* Where properties.txt has no label, or one that is unclear in a menu.  The reader turns a landing
+ * page that is a data file into a download link. */
+static const char *const labels[][2] = {
+	{"landingPage", NODE_WORDS("Landing page or file link")},
+	{"distribution.downloadURL", NODE_WORDS("File: download link")},
+	{"distribution.accessURL", NODE_WORDS("File: link to a page or service")},
+	{"distribution.title", NODE_WORDS("File: title")},
+	{"distribution.description", NODE_WORDS("File: description")},
+	{"distribution.format", NODE_WORDS("File: format")},
+	{"distribution.mediaType", NODE_WORDS("File: media type")},
+	{"distribution.byteSize", NODE_WORDS("File: size")},
+	{"frequency", NODE_WORDS("Update frequency")},
+	{"temporal.start", NODE_WORDS("Time period: start")},
+	{"temporal.end", NODE_WORDS("Time period: end")},
+	{"contact.name", NODE_WORDS("Contact: name")},
+	{"contact.email", NODE_WORDS("Contact: email address")},
+	{"contact.phone", NODE_WORDS("Contact: telephone number")},
+	{"contact.url", NODE_WORDS("Contact: website")},
+	{"publisher.name", NODE_WORDS("Publisher")},
+	{"publisher.email", NODE_WORDS("Publisher: email address")},
+	{"publisher.url", NODE_WORDS("Publisher: website")},
+	{"publisher.id", NODE_WORDS("Publisher: identifier")},
+	{"publisher.type", NODE_WORDS("Publisher: type")},
+	{"spatial.bbox", NODE_WORDS("Bounding box")},
+	{"spatial.geometry", NODE_WORDS("Geometry")},
+	{"spatial.west", NODE_WORDS("West")},
+	{"spatial.south", NODE_WORDS("South")},
+	{"spatial.east", NODE_WORDS("East")},
+	{"spatial.north", NODE_WORDS("North")},
+	{"spatial.longitude", NODE_WORDS("Longitude")},
+	{"spatial.latitude", NODE_WORDS("Latitude")},
+	{"column.name", NODE_WORDS("Column: name")},
+	{"column.type", NODE_WORDS("Column: type")},
+	{"column.description", NODE_WORDS("Column: description")},
+	{"column.table", NODE_WORDS("Column: table")},
 };
 
 /* Those of catalog/data/tables/letters.txt, and Unicode. */
@@ -108,31 +106,71 @@ static const struct {
 	{"macintosh", NODE_WORDS("Western European")},
 };
 
-static void add_option(const struct node_page *page, struct node_view *list, const char *value,
-		       const char *label, const char *current)
+static struct node_view *add_option(struct node_view *list, const char *value, const char *current)
 {
 	struct node_view *option = node_view_map(list, NULL);
 
 	node_view_text(option, "value", value);
-	node_page_label(page, option, "label", label);
 	node_view_flag(option, "selected", strcmp(value, current) == 0);
+	return option;
+}
+
+static const char *own_label(const char *name)
+{
+	for (size_t i = 0; i < COUNT(labels); i++)
+		if (strcmp(labels[i][0], name) == 0)
+			return labels[i][1];
+	return NULL;
+}
+
+static const struct catalog_reader_property *find(const char *name)
+{
+	const struct catalog_reader_property *property = catalog_reader_property_named(name);
+
+	return property != NULL && strcmp(property->name, name) == 0 ? property : NULL;
+}
+
+void editor_menus_add_label(const struct node_page *page, struct node_view *view, const char *name)
+{
+	const struct catalog_reader_property *property = find(name);
+	const char *label = own_label(name);
+
+	if (label != NULL || property == NULL || property->origin == NULL ||
+	    property->origin->label == NULL)
+		node_page_label(page, view, "label", label != NULL ? label : name);
+	else if (property->part == CATALOG_READER_PROPERTY_DISTRIBUTION)
+		node_view_print(view, "label", "%s: %s",
+				node_words_text(page->words, NODE_WORDS("File")),
+				node_words_text(page->words, strcmp(name, "distribution.id") == 0
+								     ? "Identifier"
+								     : property->origin->label));
+	else
+		node_page_label(page, view, "label", property->origin->label);
+}
+
+static enum group group_of(const struct catalog_reader_property *property)
+{
+	if (property->part != CATALOG_READER_PROPERTY_DATASET)
+		return part_groups[property->part];
+	return strcmp(property->name, "type") == 0 ? BASIC : type_groups[property->origin->type];
 }
 
 void editor_menus_add_properties(const struct node_page *page, struct node_view *view,
 				 const char *current)
 {
-	struct node_view *groups = node_view_list(view, "groups"), *options = NULL;
+	struct node_view *groups = node_view_list(view, "groups");
 
-	for (size_t i = 0; i < sizeof properties / sizeof *properties; i++) {
-		struct node_view *group;
+	for (enum group i = BASIC; i < GROUPS; i++) {
+		struct node_view *group = node_view_map(groups, NULL), *options;
 
-		if (properties[i].name != NULL) {
-			add_option(page, options, properties[i].name, properties[i].label, current);
-			continue;
-		}
-		group = node_view_map(groups, NULL);
-		node_page_label(page, group, "label", properties[i].label);
+		node_page_label(page, group, "label", group_labels[i]);
 		options = node_view_list(group, "options");
+		for (const struct catalog_reader_property *property = catalog_reader_property_all();
+		     property->name != NULL; property++)
+			if (group_of(property) == i)
+				editor_menus_add_label(page,
+						       add_option(options, property->name, current),
+						       property->name);
 	}
 }
 
@@ -142,22 +180,8 @@ void editor_menus_add_encodings(const struct node_page *page, struct node_view *
 	struct node_view *list = node_view_list(view, "encodings");
 
 	for (size_t i = 0; i < sizeof encodings / sizeof *encodings; i++)
-		add_option(page, list, encodings[i].name, encodings[i].label, current);
-}
-
-static const struct property *find(const char *name)
-{
-	for (size_t i = 0; i < sizeof properties / sizeof *properties; i++)
-		if (properties[i].name != NULL && strcmp(properties[i].name, name) == 0)
-			return &properties[i];
-	return NULL;
-}
-
-const char *editor_menus_label(const char *name)
-{
-	const struct property *property = find(name);
-
-	return property != NULL ? property->label : name;
+		node_page_label(page, add_option(list, encodings[i].name, current), "label",
+				encodings[i].label);
 }
 
 bool editor_menus_is_property(const char *name)
@@ -167,9 +191,9 @@ bool editor_menus_is_property(const char *name)
 
 bool editor_menus_is_text(const char *name)
 {
-	const struct property *property = find(name);
+	const struct catalog_reader_property *property = find(name);
 
-	return property != NULL && property->is_text;
+	return property != NULL && property->kind == CATALOG_READER_PROPERTY_TEXT;
 }
 
 bool editor_menus_is_encoding(const char *name)

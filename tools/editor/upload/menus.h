@@ -13,8 +13,8 @@ void editor_menus_add_properties(const struct node_page *page, struct node_view 
 void editor_menus_add_encodings(const struct node_page *page, struct node_view *view,
 				const char *current);
 
-/* The English label of a property; name itself if it is unknown. */
-const char *editor_menus_label(const char *name);
+/* Add "label", the translated label of a property; name itself if it is unknown. */
+void editor_menus_add_label(const struct node_page *page, struct node_view *view, const char *name);
 
 /* Whether a menu offers a value, and whether a property is text in some language. */
 bool editor_menus_is_property(const char *name);

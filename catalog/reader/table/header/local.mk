@@ -8,6 +8,7 @@ libreader_a_SOURCES += \
 READER_WORD_LISTS = \
 	catalog/list/cells.c \
 	catalog/list/columns.c \
+	catalog/list/field_columns.c \
 	catalog/list/headings.c \
 	catalog/list/patterns.c \
 	catalog/list/release.c \

@@ -22,84 +22,8 @@ extern const struct catalog_wordlist catalog_list_headings_file_prefixes,
 
 #define SPACE " \t\r\n"
 
-#define ONE        CATALOG_READER_PROPERTY_ONE
-#define LIST       CATALOG_READER_PROPERTY_LIST
-#define URLS       CATALOG_READER_PROPERTY_URLS
-#define BARS       CATALOG_READER_PROPERTY_BARS
-#define PLAIN      CATALOG_READER_PROPERTY_PLAIN
 #define TEXT       CATALOG_READER_PROPERTY_TEXT
-#define DATE       CATALOG_READER_PROPERTY_DATE
-#define LINK       CATALOG_READER_PROPERTY_LINK
-#define SIZE       CATALOG_READER_PROPERTY_SIZE
-#define BOX        CATALOG_READER_PROPERTY_BOX
 #define PART(part) CATALOG_READER_PROPERTY_##part
-
-static const struct catalog_reader_property properties[] = {
-	{"identifier", PART(DATASET), "identifier", ONE, PLAIN},
-	{"title", PART(DATASET), "title", ONE, TEXT},
-	{"description", PART(DATASET), "description", ONE, TEXT},
-	{"keyword", PART(DATASET), "keyword", LIST, TEXT},
-	{"theme", PART(DATASET), "theme", LIST, PLAIN},
-	{"landingPage", PART(DATASET), "landingPage", ONE, LINK},
-	{"page", PART(DATASET), "references", URLS, LINK},
-	{"license", PART(DATASET), "license", ONE, PLAIN},
-	{"accessRights", PART(DATASET), "accessLevel", ONE, PLAIN},
-	{"rights", PART(DATASET), "rights", ONE, TEXT},
-	{"issued", PART(DATASET), "issued", ONE, DATE},
-	{"modified", PART(DATASET), "modified", ONE, DATE},
-	{"frequency", PART(DATASET), "accrualPeriodicity", ONE, PLAIN},
-	{"language", PART(DATASET), "language", LIST, PLAIN},
-	{"version", PART(DATASET), "version", ONE, PLAIN},
-	{"versionNotes", PART(DATASET), "versionNotes", ONE, TEXT},
-	{"type", PART(DATASET), "type", ONE, PLAIN},
-	{"provenance", PART(DATASET), "provenance", ONE, TEXT},
-	{"conformsTo", PART(DATASET), "conformsTo", LIST, PLAIN},
-	{"source", PART(DATASET), "source", LIST, PLAIN},
-	{"relation", PART(DATASET), "relation", LIST, PLAIN},
-	{"isVersionOf", PART(DATASET), "isVersionOf", LIST, PLAIN},
-	{"hasVersion", PART(DATASET), "hasVersion", LIST, PLAIN},
-	{"isReferencedBy", PART(DATASET), "isReferencedBy", LIST, PLAIN},
-	{"creator", PART(DATASET), "creator", LIST, PLAIN},
-	{"contact", PART(DATASET), "contactPoint", LIST, PLAIN},
-	{"contact.name", PART(CONTACT), "fn", ONE, PLAIN},
-	{"contact.email", PART(CONTACT), "hasEmail", ONE, PLAIN},
-	{"contact.url", PART(CONTACT), "url", ONE, LINK},
-	{"contact.phone", PART(CONTACT), "phone", ONE, PLAIN},
-	{"publisher.name", PART(PUBLISHER), "name", ONE, TEXT},
-	{"publisher.email", PART(PUBLISHER), "email", ONE, PLAIN},
-	{"publisher.url", PART(PUBLISHER), "url", ONE, LINK},
-	{"publisher.id", PART(PUBLISHER), "id", ONE, PLAIN},
-	{"publisher.type", PART(PUBLISHER), "type", ONE, PLAIN},
-	{"temporal", PART(DATASET), "temporal", LIST, PLAIN},
-	{"temporal.start", PART(TEMPORAL), "start", ONE, DATE},
-	{"temporal.end", PART(TEMPORAL), "end", ONE, DATE},
-	{"spatial", PART(DATASET), "spatial", LIST, PLAIN},
-	{"spatial.bbox", PART(SPATIAL), "bbox", ONE, BOX},
-	{"spatial.geometry", PART(SPATIAL), "geometry", ONE, PLAIN},
-	{"spatial.west", PART(SPATIAL), "west", ONE, PLAIN},
-	{"spatial.south", PART(SPATIAL), "south", ONE, PLAIN},
-	{"spatial.east", PART(SPATIAL), "east", ONE, PLAIN},
-	{"spatial.north", PART(SPATIAL), "north", ONE, PLAIN},
-	{"spatial.longitude", PART(SPATIAL), "longitude", ONE, PLAIN},
-	{"spatial.latitude", PART(SPATIAL), "latitude", ONE, PLAIN},
-	{"distribution.accessURL", PART(DISTRIBUTION), "accessURL", URLS, LINK},
-	{"distribution.downloadURL", PART(DISTRIBUTION), "downloadURL", URLS, LINK},
-	{"distribution.format", PART(DISTRIBUTION), "format", LIST, PLAIN},
-	{"distribution.mediaType", PART(DISTRIBUTION), "mediaType", LIST, PLAIN},
-	{"distribution.title", PART(DISTRIBUTION), "title", BARS, TEXT},
-	{"distribution.description", PART(DISTRIBUTION), "description", BARS, TEXT},
-	{"distribution.byteSize", PART(DISTRIBUTION), "byteSize", LIST, SIZE},
-};
-
-const struct catalog_reader_property *catalog_reader_property_named(const char *name)
-{
-	for (size_t i = 0; i < sizeof properties / sizeof *properties; i++)
-		if (strcasecmp(properties[i].name, name) == 0)
-			return &properties[i];
-	/* What has a name of its own is meant by the name of the whole. */
-	return strcasecmp(name, "publisher") == 0 ? catalog_reader_property_named("publisher.name")
-						  : NULL;
-}
 
 void catalog_reader_property_read_mapped(const char *text, struct catalog_reader_header *ret_header)
 {
@@ -297,7 +221,8 @@ void catalog_reader_property_read_below(const char *above, struct catalog_reader
 			continue;
 		snprintf(name, sizeof name, "%.*s.%s", len, group.property->name, in_parts[i][1]);
 		property = catalog_reader_property_named(name);
-		if (property != NULL) {
+		/* "ID" beside the links of a row identifies the dataset. */
+		if (property != NULL && strcmp(name, "distribution.id") != 0) {
 			header->property = property;
 			return;
 		}

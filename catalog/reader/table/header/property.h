@@ -1,48 +1,11 @@
-/* catalog/reader/table/header/property.h - the properties that a column can have, and the mapping
- * from a heading to one of them.
- */
+/* catalog/reader/table/header/property.h - maps a heading to a property. */
 #ifndef CATALOG_READER_TABLE_HEADER_PROPERTY_H
 #define CATALOG_READER_TABLE_HEADER_PROPERTY_H
 
 #include <stdbool.h>
 
 #include "catalog/format/build/build.h"
-
-/* How a cell is split into values. */
-enum catalog_reader_property_split {
-	CATALOG_READER_PROPERTY_ONE,
-	CATALOG_READER_PROPERTY_LIST, /* at "|" or a line end, else at ";" */
-	CATALOG_READER_PROPERTY_URLS, /* at these and white space, before another URL */
-	CATALOG_READER_PROPERTY_BARS, /* at "|" only: text may hold anything else */
-};
-
-/* The owner of a property: the dataset or one of its parts. */
-enum catalog_reader_property_part {
-	CATALOG_READER_PROPERTY_DATASET,
-	CATALOG_READER_PROPERTY_CONTACT,
-	CATALOG_READER_PROPERTY_PUBLISHER,
-	CATALOG_READER_PROPERTY_TEMPORAL,
-	CATALOG_READER_PROPERTY_SPATIAL,
-	CATALOG_READER_PROPERTY_DISTRIBUTION,
-	CATALOG_READER_PROPERTY_PARTS,
-};
-
-enum catalog_reader_property_kind {
-	CATALOG_READER_PROPERTY_PLAIN,
-	CATALOG_READER_PROPERTY_TEXT, /* the header may give its language */
-	CATALOG_READER_PROPERTY_DATE,
-	CATALOG_READER_PROPERTY_LINK,
-	CATALOG_READER_PROPERTY_SIZE, /* in bytes, or the unit in the header */
-	CATALOG_READER_PROPERTY_BOX,  /* four numbers, perhaps with decimal commas */
-};
-
-struct catalog_reader_property {
-	const char *name; /* for --map and the table of synonyms: "title", "publisher.name" */
-	enum catalog_reader_property_part part;
-	const char *key; /* the key in data.json */
-	enum catalog_reader_property_split split;
-	enum catalog_reader_property_kind kind;
-};
+#include "catalog/model/target.h"
 
 /* A parsed column heading. */
 struct catalog_reader_header {
@@ -52,9 +15,6 @@ struct catalog_reader_header {
 	bool is_phrase;  /* "Name of the dataset"; ordinary text can match too */
 	bool is_likely;  /* inferred from its words: catalog/reader/table/words.h */
 };
-
-/* Return the property of this name; NULL if there is none. */
-const struct catalog_reader_property *catalog_reader_property_named(const char *name);
 
 /* Parse a heading: a name in one or two ("Title/Titre") of twelve languages, optionally with hints
  * in brackets, a number, or the language of the column's text: "title@fr", "title (fr)",

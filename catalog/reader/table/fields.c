@@ -1,0 +1,167 @@
+#include "catalog/reader/table/fields.h"
+
+#include <string.h>
+
+#include "catalog/base/heading.h"
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/wordlist.h"
+#include "catalog/model/columns.h"
+
+extern const struct catalog_wordlist catalog_list_field_columns;
+
+/* A child of a tree that the caller owns. */
+static struct catalog_value *own(const struct catalog_value *value)
+{
+	return (struct catalog_value *)(uintptr_t)value;
+}
+
+static bool is(const struct catalog_reader_property *property, const char *name)
+{
+	return property != NULL && strcmp(property->name, name) == 0;
+}
+
+/* The property that a column has if the table is of this kind. */
+static const struct catalog_reader_property *meaning_of(const struct catalog_reader_column *column)
+{
+	const struct catalog_reader_property *named = catalog_reader_property_named(column->name);
+	const char *name = catalog_wordlist_concept(&catalog_list_field_columns, column->key);
+
+	if (column->is_mapped)
+		return column->header.property;
+	if (named != NULL && named->part == CATALOG_READER_PROPERTY_COLUMN)
+		return named;
+	return name != NULL ? catalog_reader_property_named(name) : column->header.property;
+}
+
+void catalog_reader_fields_find(struct catalog_reader_columns *columns)
+{
+	bool has_name = false, has_type = false, has_title = false, has_table = false;
+
+	for (size_t i = 0; i < columns->count; i++) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+		const struct catalog_reader_property *property = meaning_of(column);
+
+		has_name |= is(property, "column.name");
+		/* A name that is mapped, or spelt as its target, needs no further evidence. */
+		has_type |= is(property, "column.type") ||
+			    (is(property, "column.name") &&
+			     (column->is_mapped || strcmp(column->name, property->name) == 0));
+		has_title |= is(property, "title");
+		has_table |= is(property, "column.table") && !column->is_mapped;
+	}
+	/* Without a title, this is the data dictionary of one dataset. */
+	if (!has_name || !has_type || (!has_title && !has_table))
+		return;
+	for (size_t i = 0; i < columns->count; i++) {
+		struct catalog_reader_column *column = &columns->columns[i];
+		const struct catalog_reader_property *property = meaning_of(column);
+
+		if (column->is_mapped || property == NULL ||
+		    property->part != CATALOG_READER_PROPERTY_COLUMN)
+			continue;
+		if (!has_title && is(property, "column.table"))
+			property = catalog_reader_property_named("title");
+		column->header = (struct catalog_reader_header){.property = property};
+	}
+}
+
+bool catalog_reader_fields_is_column(const struct catalog_reader_column *column)
+{
+	return column != NULL && column->header.property != NULL &&
+	       column->header.property->part == CATALOG_READER_PROPERTY_COLUMN;
+}
+
+bool catalog_reader_fields_is_row(const struct catalog_reader_columns *columns,
+				  const struct catalog_value *cells)
+{
+	char room[32];
+
+	for (size_t i = 0; columns->has_fields && i < columns->count; i++)
+		if (is(columns->columns[i].header.property, "column.name") &&
+		    catalog_reader_columns_cell(cells, i, room) != NULL)
+			return true;
+	return false;
+}
+
+static bool any_has(const struct catalog_value *records, const char *key)
+{
+	for (size_t i = 0; i < catalog_value_count(records); i++)
+		if (catalog_value_get(catalog_value_at(records, i, NULL), key) != NULL)
+			return true;
+	return false;
+}
+
+int catalog_reader_fields_inherit(const struct catalog_value *first, struct catalog_value *records)
+{
+	bool has_title = any_has(records, "title");
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(first); i++) {
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(first, i, &key);
+		bool is_wanted =
+			has_title
+				? catalog_one_of_words(key, "identifier accessLevel rights license")
+				: !catalog_one_of_words(key, "extra " CATALOG_READER_FIELDS_KEY);
+
+		if (is_wanted && !any_has(records, key))
+			catalog_map_put(&r, own(catalog_value_first(records)), key,
+					catalog_value_clone(value));
+	}
+	return r;
+}
+
+/* The list of columns of the table with this name, which is added if it is new. */
+static struct catalog_value *columns_of(struct catalog_value *tables, const char *name, int *error)
+{
+	const struct catalog_value *found = NULL;
+	struct catalog_value *table;
+
+	for (size_t i = catalog_value_count(tables); found == NULL && i-- > 0;)
+		if (strcmp(catalog_value_get_text(catalog_value_at(tables, i, NULL), "name"),
+			   name) == 0)
+			found = catalog_value_get(catalog_value_at(tables, i, NULL), "columns");
+	if (found != NULL)
+		return own(found);
+	table = catalog_map_of("columns", catalog_value_new_list());
+	if (name[0] != '\0')
+		catalog_map_text(&table, "name", name);
+	catalog_map_push(error, tables, table);
+	return *error == 0 ? own(catalog_value_get(table, "columns")) : NULL;
+}
+
+int catalog_reader_fields_store(struct catalog_value *record)
+{
+	struct catalog_value *fields = catalog_value_take(record, CATALOG_READER_FIELDS_KEY);
+	struct catalog_value *tables, *extra;
+	int r = 0;
+
+	if (fields == NULL)
+		return 0;
+	if (catalog_value_get(record, "extra") == NULL)
+		catalog_map_put(&r, record, "extra", catalog_value_new_map());
+	extra = own(catalog_value_get(record, "extra"));
+	tables = catalog_map_check(&r, catalog_value_new_list());
+	for (size_t i = 0; r == 0 && i < catalog_reader_build_count(fields); i++) {
+		const struct catalog_value *field = catalog_reader_build_at(fields, i);
+		const char *name = catalog_value_get_text(field, "name");
+
+		if (name[0] != '\0')
+			catalog_map_push(
+				&r, columns_of(tables, catalog_value_get_text(field, "table"), &r),
+				catalog_columns_new(name, catalog_value_get_text(field, "type"),
+						    catalog_value_get_text(field, "description")));
+	}
+	/* An unknown column with the same heading. */
+	if (catalog_value_get(extra, CATALOG_COLUMNS_KEY) != NULL)
+		catalog_map_put(&r, extra, CATALOG_COLUMNS_KEY " (2)",
+				catalog_value_take(extra, CATALOG_COLUMNS_KEY));
+	if (catalog_value_count(tables) > 0)
+		catalog_map_put(&r, extra, CATALOG_COLUMNS_KEY, tables);
+	else
+		catalog_value_free(tables);
+	catalog_value_free(fields);
+	return r;
+}
