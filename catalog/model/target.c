@@ -129,7 +129,7 @@ static void derive(void)
 	}
 }
 
-const struct catalog_reader_property *catalog_reader_property_all(void)
+const struct catalog_reader_property *catalog_target_all(void)
 {
 	static pthread_once_t once = PTHREAD_ONCE_INIT;
 
@@ -137,8 +137,8 @@ const struct catalog_reader_property *catalog_reader_property_all(void)
 	return targets;
 }
 
-const struct catalog_reader_property *catalog_reader_property_named(const char *name)
+const struct catalog_reader_property *catalog_target_named(const char *name)
 {
-	(void)catalog_reader_property_all();
-	return find(strcasecmp(name, "publisher") == 0 ? "publisher.name" : name);
+	(void)catalog_target_all();
+	return find(name);
 }

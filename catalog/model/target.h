@@ -48,9 +48,9 @@ struct catalog_reader_property {
 };
 
 /* All properties, ending with a NULL name. */
-const struct catalog_reader_property *catalog_reader_property_all(void);
+const struct catalog_reader_property *catalog_target_all(void);
 
 /* Return the property of this name, in any case; NULL if there is none. */
-const struct catalog_reader_property *catalog_reader_property_named(const char *name);
+const struct catalog_reader_property *catalog_target_named(const char *name);
 
 #endif

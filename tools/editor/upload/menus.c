@@ -125,7 +125,7 @@ static const char *own_label(const char *name)
 
 static const struct catalog_reader_property *find(const char *name)
 {
-	const struct catalog_reader_property *property = catalog_reader_property_named(name);
+	const struct catalog_reader_property *property = catalog_target_named(name);
 
 	return property != NULL && strcmp(property->name, name) == 0 ? property : NULL;
 }
@@ -165,7 +165,7 @@ void editor_menus_add_properties(const struct node_page *page, struct node_view 
 
 		node_page_label(page, group, "label", group_labels[i]);
 		options = node_view_list(group, "options");
-		for (const struct catalog_reader_property *property = catalog_reader_property_all();
+		for (const struct catalog_reader_property *property = catalog_target_all();
 		     property->name != NULL; property++)
 			if (group_of(property) == i)
 				editor_menus_add_label(page,

@@ -25,6 +25,11 @@ extern const struct catalog_wordlist catalog_list_headings_file_prefixes,
 #define TEXT       CATALOG_READER_PROPERTY_TEXT
 #define PART(part) CATALOG_READER_PROPERTY_##part
 
+const struct catalog_reader_property *catalog_reader_property_named(const char *name)
+{
+	return catalog_target_named(strcasecmp(name, "publisher") == 0 ? "publisher.name" : name);
+}
+
 void catalog_reader_property_read_mapped(const char *text, struct catalog_reader_header *ret_header)
 {
 	struct catalog_reader_header header;

@@ -16,6 +16,9 @@ struct catalog_reader_header {
 	bool is_likely;  /* inferred from its words: catalog/reader/table/words.h */
 };
 
+/* Return the property of this name; NULL if there is none. */
+const struct catalog_reader_property *catalog_reader_property_named(const char *name);
+
 /* Parse a heading: a name in one or two ("Title/Titre") of twelve languages, optionally with hints
  * in brackets, a number, or the language of the column's text: "title@fr", "title (fr)",
  * "title_fr". */
