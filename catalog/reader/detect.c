@@ -18,7 +18,6 @@
 #include "catalog/reader/readme.h"
 #include "catalog/reader/table/csv.h"
 #include "catalog/reader/xml/envelope.h"
-#include "catalog/reader/yaml.h"
 
 #define FOUND 1 /* what stops the scan once the format is clear */
 
@@ -359,6 +358,35 @@ static const char *explain_untitled(const char *text)
 			 "column with --map 'COLUMN=title'";
 }
 
+/* Whether a line begins with a key of YAML: the cells of a table end with a delimiter. */
+static bool has_yaml_key(const char *line)
+{
+	const char *end = line + strcspn(line, ":,;|\t\n");
+
+	return *end == ':' && strchr(" \r\n", end[1]) != NULL &&
+	       strspn(end + 1 + strspn(end + 1, " "), ",;|\t") == 0;
+}
+
+/* Test whether text, whose last line may be truncated, is YAML: unindented lines are keys or list
+ * items. */
+static bool is_yaml(const char *text)
+{
+	size_t keys = 0, lines = 0;
+
+	for (size_t len; *text != '\0'; text += len + (text[len] == '\n')) {
+		bool is_member = *text == '-' && strchr(" \r\n", text[1]) != NULL;
+		bool is_key = has_yaml_key(is_member ? text + 1 : text);
+
+		len = strcspn(text, "\n");
+		lines += text[strspn(text, " \t\r")] != '\n';
+		keys += is_key;
+		if (!is_key && !is_member && strchr(" \t\r\n#%", *text) == NULL &&
+		    strncmp(text, "---", 3) != 0 && text[len] == '\n')
+			return false;
+	}
+	return keys > 0 && lines > 1;
+}
+
 static int look_at_text(struct catalog_reader_source *source,
 			const struct catalog_reader_options *options, const char *text,
 			enum catalog_reader_format *ret_format,
@@ -396,7 +424,7 @@ static int look_at_text(struct catalog_reader_source *source,
 		return catalog_reader_envelope_detect(
 			source, strstr(text, "22-rdf-syntax-ns#") != NULL, ret_format, ret_error);
 	}
-	if (catalog_reader_yaml_is(plain)) {
+	if (is_yaml(plain)) {
 		*ret_format = CATALOG_READER_YAML;
 		return 0;
 	}

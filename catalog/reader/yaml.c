@@ -1,7 +1,7 @@
 /* libyaml tells the file piece by piece, and each piece is written as JSON has it, so memory does
  * not grow with the file.  A number stays one only if JSON would give it back as it was typed: of
- * "1.10" as a version the zero counts.  Aliases are refused: a few lines of them stand for
- * gigabytes.
+ * "1.10" as a version the zero counts.  An alias repeats the JSON of its anchor.  A few lines
+ * of aliases can stand for gigabytes, so the expansion is limited.
  */
 #include "catalog/reader/yaml.h"
 
@@ -14,6 +14,7 @@
 #include <yaml.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 
 #define DIGITS     "0123456789"
 #define NUMBER_MAX 15 /* digits, which a double holds */
@@ -23,6 +24,13 @@
  */
 #define DEPTH_MAX       200
 #define VALUE_BYTES_MAX ((size_t)64 << 20)
+
+/* Aliases and merges may copy EXPANSION_MAX times the file, and two records.  Anchors beyond their
+ * limits are an error only if they are used. */
+#define EXPANSION_MAX     200
+#define ANCHORS_MAX       20000 /* in a document */
+#define ANCHORS_BYTES_MAX ((size_t)64 << 20)
+#define MERGE_KEY         "<<"
 
 #define REPORTED_MAX 100 /* keys of a file that are named in the report */
 
@@ -41,6 +49,14 @@ struct writing {
 	enum around around[DEPTH_MAX + 1];
 	bool has_before[DEPTH_MAX + 1]; /* another value in the same list or map */
 	char first_keys[DEPTH_MAX + 1][KEY_BYTES];
+	struct {
+		off_t start;  /* in the JSON */
+		char *anchor; /* NULL if it has none */
+		bool has_merge;
+	} open[DEPTH_MAX + 1];         /* the lists and maps */
+	struct catalog_value *anchors; /* {name: its JSON}, of the document */
+	size_t anchor_bytes;
+	uint64_t copied_bytes;
 	size_t last_line; /* on which a value ended */
 	size_t depth;
 	size_t line; /* of the JSON, from 0 */
@@ -133,6 +149,154 @@ static int end_value(struct writing *writing)
 	return 0;
 }
 
+/* --- aliases ----------------------------------------------------------------------------- */
+
+static int fail_expansion(struct writing *writing)
+{
+	return fail(writing, writing->line,
+		    "the YAML aliases expand to too much (limit 8 MiB for a value, and 200 times "
+		    "the size of the file); use fewer aliases");
+}
+
+static int count_copy(struct writing *writing, size_t len)
+{
+	writing->copied_bytes += len;
+	return writing->copied_bytes > EXPANSION_MAX * writing->source->total_bytes +
+					       2 * (uint64_t)CATALOG_READER_RECORD_BYTES_MAX
+		       ? fail_expansion(writing)
+		       : 0;
+}
+
+/* Read the JSON from start to its end, as one line.  Returns 0, -E2BIG, or another error. */
+static int read_back(struct writing *writing, off_t start, struct catalog_buffer *text)
+{
+	off_t end = ftello(writing->json);
+	size_t len = (size_t)(end - start);
+
+	if (len > CATALOG_READER_RECORD_BYTES_MAX)
+		return -E2BIG;
+	if (catalog_buffer_reserve(text, len) != 0)
+		return -ENOMEM;
+	if (fseeko(writing->json, start, SEEK_SET) != 0 ||
+	    fread(text->bytes, 1, len, writing->json) != len ||
+	    fseeko(writing->json, end, SEEK_SET) != 0)
+		return -EIO;
+	for (size_t i = 0; i < len; i++)
+		if (text->bytes[i] != '\n')
+			text->bytes[text->len++] = text->bytes[i];
+	return 0;
+}
+
+/* Store the value that was written from start on. */
+static int keep_anchor(struct writing *writing, const char *name, off_t start)
+{
+	struct catalog_buffer text = {0};
+	int r;
+
+	if (name == NULL)
+		return 0;
+	catalog_value_free(catalog_value_take(writing->anchors, name));
+	if (catalog_value_count(writing->anchors) == ANCHORS_MAX ||
+	    writing->anchor_bytes > ANCHORS_BYTES_MAX)
+		return 0;
+	r = read_back(writing, start, &text);
+	writing->anchor_bytes += text.len + strlen(name);
+	if (r == 0)
+		catalog_map_put(&r, writing->anchors, name,
+				catalog_value_new_string_n((const char *)text.bytes, text.len));
+	catalog_buffer_close(&text);
+	return r == -E2BIG ? 0 : r;
+}
+
+static int put_alias(struct writing *writing, const yaml_event_t *event)
+{
+	const struct catalog_value *json =
+		catalog_value_get(writing->anchors, (const char *)event->data.alias.anchor);
+	size_t line = event->start_mark.line;
+	int r;
+
+	if (json == NULL)
+		return fail(writing, line,
+			    "the YAML alias has no earlier anchor, is within its anchor, or expands "
+			    "to too much (limit 8 MiB, and 20,000 anchors); replace it with its "
+			    "value");
+	if (writing->around[writing->depth] == KEY && catalog_value_text(json)[0] != '"')
+		return fail(writing, line, "a key must be a string");
+	writing->last_line = line;
+	r = count_copy(writing, catalog_value_text_len(json));
+	if (r == 0)
+		r = begin_value(writing, line);
+	if (r == 0)
+		r = put(writing, catalog_value_text(json), catalog_value_text_len(json));
+	return r != 0 ? r : end_value(writing);
+}
+
+/* Replace the merge key of a map.  Its own keys have priority, and then the earlier maps. */
+static int merge(struct catalog_value *map)
+{
+	struct catalog_value *merged = catalog_value_take(map, MERGE_KEY);
+	bool is_list = catalog_value_type(merged) == CATALOG_VALUE_LIST;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < (is_list ? catalog_value_count(merged) : 1); i++) {
+		const struct catalog_value *from =
+			is_list ? catalog_value_at(merged, i, NULL) : merged;
+		const char *key;
+
+		if (catalog_value_type(from) != CATALOG_VALUE_MAP)
+			r = -EBADMSG;
+		for (size_t k = 0; r == 0 && k < catalog_value_count(from); k++) {
+			const struct catalog_value *value = catalog_value_at(from, k, &key);
+
+			if (catalog_value_get(map, key) == NULL)
+				catalog_map_put(&r, map, key, catalog_value_clone(value));
+		}
+	}
+	catalog_value_free(merged);
+	return r;
+}
+
+/* Rewrite the map that has just ended, if it has a merge key.  It keeps its number of lines. */
+static int apply_merge(struct writing *writing)
+{
+	off_t start = writing->open[writing->depth].start;
+	struct catalog_buffer text = {0};
+	struct catalog_value *map = NULL;
+	size_t lines;
+	int r;
+
+	if (!writing->open[writing->depth].has_merge)
+		return 0;
+	writing->open[writing->depth].has_merge = false;
+	r = read_back(writing, start, &text);
+	lines = (size_t)(ftello(writing->json) - start) - text.len;
+	if (r == 0)
+		r = catalog_json_read(catalog_buffer_span(&text), &map, NULL);
+	if (r == 0)
+		r = merge(map);
+	if (r == -EBADMSG || r == -E2BIG)
+		r = fail(writing, writing->line,
+			 "the YAML merge key (<<) needs a map or a list of maps (limit 8 MiB and 24 "
+			 "levels); write the keys instead");
+	if (r == 0)
+		r = count_copy(writing, text.len);
+	text.len = 0;
+	if (r == 0)
+		r = catalog_json_write(map, CATALOG_JSON_COMPACT, &text);
+	while (r == 0 && lines-- > 0)
+		r = catalog_buffer_append(&text, "\n", 1);
+	if (r == 0 && (fseeko(writing->json, start, SEEK_SET) != 0 ||
+		       ftruncate(fileno(writing->json), start) != 0))
+		r = -errno;
+	if (r == 0)
+		r = put(writing, (const char *)text.bytes, text.len);
+	catalog_buffer_close(&text);
+	catalog_value_free(map);
+	return r;
+}
+
+/* --- events ------------------------------------------------------------------------------ */
+
 /* Whether JSON gives a number back as it was typed. */
 static bool is_number(const char *text)
 {
@@ -172,6 +336,7 @@ static int take_key(struct writing *writing, const yaml_event_t *event)
 {
 	const char *key = (const char *)event->data.scalar.value;
 	char *first = writing->first_keys[writing->depth];
+	int r;
 
 	if (!writing->has_before[writing->depth]) {
 		snprintf(first, KEY_BYTES, "%s", key);
@@ -188,7 +353,19 @@ static int take_key(struct writing *writing, const yaml_event_t *event)
 		return fail(writing, event->start_mark.line, what);
 	}
 	writing->has_before[writing->depth] = false;
-	return put(writing, "}{", 2);
+	r = put(writing, "}", 1);
+	if (r == 0)
+		r = apply_merge(writing);
+	writing->open[writing->depth].start = ftello(writing->json);
+	return r != 0 ? r : put(writing, "{", 1);
+}
+
+static int take_merge_key(struct writing *writing, size_t line)
+{
+	if (writing->open[writing->depth].has_merge)
+		return fail(writing, line, "duplicate merge key; write <<: [*first, *second]");
+	writing->open[writing->depth].has_merge = true;
+	return 0;
 }
 
 static int put_scalar(struct writing *writing, const yaml_event_t *event)
@@ -200,19 +377,28 @@ static int put_scalar(struct writing *writing, const yaml_event_t *event)
 		is_plain && writing->around[writing->depth] != KEY ? literal_of(text) : NULL;
 	struct catalog_buffer json = {0};
 	struct catalog_value *value;
-	int r = writing->around[writing->depth] == KEY ? take_key(writing, event) : 0;
+	const char *anchor = (const char *)event->data.scalar.anchor;
+	bool is_key = writing->around[writing->depth] == KEY;
+	int r = is_key ? take_key(writing, event) : 0;
+	off_t start;
 
+	if (r == 0 && is_key && is_plain && strcmp(text, MERGE_KEY) == 0)
+		r = take_merge_key(writing, event->start_mark.line);
 	writing->last_line = event->end_mark.line;
 	if (r == 0)
 		r = begin_value(writing, event->start_mark.line);
+	start = anchor != NULL ? ftello(writing->json) : 0;
 	if (r != 0 || literal != NULL) {
 		r = r != 0 ? r : put(writing, literal, strlen(literal));
+		r = r != 0 ? r : keep_anchor(writing, anchor, start);
 		return r != 0 ? r : end_value(writing);
 	}
 	value = catalog_value_new_string_n(text, event->data.scalar.length);
 	r = value == NULL ? -ENOMEM : catalog_json_write(value, CATALOG_JSON_COMPACT, &json);
 	if (r == 0)
 		r = put(writing, (const char *)json.bytes, json.len);
+	if (r == 0)
+		r = keep_anchor(writing, anchor, start);
 	catalog_buffer_close(&json);
 	catalog_value_free(value);
 	return r != 0 ? r : end_value(writing);
@@ -220,6 +406,8 @@ static int put_scalar(struct writing *writing, const yaml_event_t *event)
 
 static int open_bracket(struct writing *writing, const yaml_event_t *event, enum around inside)
 {
+	const char *anchor = (const char *)(inside == LIST ? event->data.sequence_start.anchor
+							   : event->data.mapping_start.anchor);
 	int r;
 
 	if (writing->around[writing->depth] == KEY)
@@ -233,14 +421,27 @@ static int open_bracket(struct writing *writing, const yaml_event_t *event, enum
 	writing->depth++;
 	writing->around[writing->depth] = inside;
 	writing->has_before[writing->depth] = false;
+	writing->open[writing->depth].start = ftello(writing->json);
+	if (anchor != NULL) {
+		catalog_value_free(catalog_value_take(writing->anchors, anchor));
+		writing->open[writing->depth].anchor = strdup(anchor);
+		if (writing->open[writing->depth].anchor == NULL)
+			return -ENOMEM;
+	}
 	return put(writing, inside == LIST ? "[" : "{", 1);
 }
 
 static int close_bracket(struct writing *writing, const char *bracket)
 {
+	char *anchor = writing->open[writing->depth].anchor;
 	int r = put(writing, bracket, 1);
 
-	writing->depth--;
+	if (r == 0)
+		r = apply_merge(writing);
+	if (r == 0)
+		r = keep_anchor(writing, anchor, writing->open[writing->depth].start);
+	free(anchor);
+	writing->open[writing->depth--].anchor = NULL;
 	return r != 0 ? r : end_value(writing);
 }
 
@@ -252,10 +453,12 @@ static int put_event(struct writing *writing, const yaml_event_t *event)
 	case YAML_MAPPING_START_EVENT: return open_bracket(writing, event, KEY);
 	case YAML_SEQUENCE_END_EVENT: return close_bracket(writing, "]");
 	case YAML_MAPPING_END_EVENT: return close_bracket(writing, "}");
-	case YAML_ALIAS_EVENT:
-		return fail(writing, event->start_mark.line,
-			    "YAML aliases (*name) are not supported; replace the alias with its "
-			    "value, or save the file as JSON");
+	case YAML_ALIAS_EVENT: return put_alias(writing, event);
+	case YAML_DOCUMENT_START_EVENT:
+		catalog_value_free(writing->anchors);
+		writing->anchors = catalog_value_new_map();
+		writing->anchor_bytes = 0;
+		return writing->anchors != NULL ? 0 : -ENOMEM;
 	case YAML_DOCUMENT_END_EVENT:
 		writing->documents++;
 		writing->end = ftello(writing->json);
@@ -263,8 +466,7 @@ static int put_event(struct writing *writing, const yaml_event_t *event)
 		return put(writing, "\n", 1);
 	case YAML_NO_EVENT:
 	case YAML_STREAM_START_EVENT:
-	case YAML_STREAM_END_EVENT:
-	case YAML_DOCUMENT_START_EVENT: break;
+	case YAML_STREAM_END_EVENT: break;
 	}
 	return 0;
 }
@@ -339,6 +541,9 @@ int catalog_reader_yaml_open(struct catalog_reader_source *source,
 	yaml_parser_set_input(&writing->parser, read_more, writing);
 	r = convert(writing, options);
 	yaml_parser_delete(&writing->parser);
+	catalog_value_free(writing->anchors);
+	for (size_t i = 0; i <= writing->depth; i++)
+		free(writing->open[i].anchor);
 	if (r == 0 && fflush(writing->json) != 0)
 		r = -errno;
 	if (r != 0)
@@ -377,33 +582,4 @@ int catalog_reader_yaml_report(void *arg, const struct catalog_reader_record *re
 		keys->options->noted(keys->options->noted_arg, &note);
 	}
 	return keys->each(keys->arg, record);
-}
-
-/* --- signs ------------------------------------------------------------------------------- */
-
-/* Whether a line begins with a key of YAML: the cells of a table end with a delimiter. */
-static bool has_key(const char *line)
-{
-	const char *end = line + strcspn(line, ":,;|\t\n");
-
-	return *end == ':' && strchr(" \r\n", end[1]) != NULL &&
-	       strspn(end + 1 + strspn(end + 1, " "), ",;|\t") == 0;
-}
-
-bool catalog_reader_yaml_is(const char *text)
-{
-	size_t keys = 0, lines = 0;
-
-	for (size_t len; *text != '\0'; text += len + (text[len] == '\n')) {
-		bool is_member = *text == '-' && strchr(" \r\n", text[1]) != NULL;
-		bool is_key = has_key(is_member ? text + 1 : text);
-
-		len = strcspn(text, "\n");
-		lines += text[strspn(text, " \t\r")] != '\n';
-		keys += is_key;
-		if (!is_key && !is_member && strchr(" \t\r\n#%", *text) == NULL &&
-		    strncmp(text, "---", 3) != 0 && text[len] == '\n')
-			return false;
-	}
-	return keys > 0 && lines > 1;
 }

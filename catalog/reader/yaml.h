@@ -9,12 +9,8 @@
 #include "catalog/reader/reader.h"
 #include "catalog/reader/core/source.h"
 
-/* Test whether text, whose last line may be truncated, is YAML: unindented lines are keys or list
- * items. */
-bool catalog_reader_yaml_is(const char *text);
-
 /* Replace the YAML in source, from its start, with JSON, one value per document.  Returns 0;
- * -EBADMSG and a message in *ret_error if it is invalid, uses aliases or exceeds a limit; a file
+ * -EBADMSG and a message in *ret_error if it is invalid or exceeds a limit; a file
  * system error; -ENOMEM. */
 int catalog_reader_yaml_open(struct catalog_reader_source *source,
 			     const struct catalog_reader_options *options,

@@ -5,15 +5,20 @@
 
 #include "catalog/base/utf8.h"
 
-static void put_text(struct node_reader_out *out, const char *text)
+static void put_cut(struct node_reader_out *out, const char *text, size_t most)
 {
-	size_t len = text == NULL ? 0 : strnlen(text, NODE_READER_FACTS_TEXT_BYTES_MAX), valid = 0;
+	size_t len = text == NULL ? 0 : strnlen(text, most), valid = 0;
 	uint32_t character;
 	int size;
 
 	while (valid < len && (size = catalog_utf8_next(text + valid, len - valid, &character)) > 0)
 		valid += (size_t)size;
 	node_reader_wire_put_bytes(out, (struct catalog_span){(const uint8_t *)text, valid});
+}
+
+static void put_text(struct node_reader_out *out, const char *text)
+{
+	put_cut(out, text, NODE_READER_FACTS_TEXT_BYTES_MAX);
 }
 
 int node_reader_facts_put(struct node_reader_out *out, const struct catalog_reader_fact *fact)
@@ -33,6 +38,9 @@ int node_reader_facts_put(struct node_reader_out *out, const struct catalog_read
 	for (size_t i = 0; i < CATALOG_READER_FACT_SAMPLES; i++)
 		put_text(out, fact->samples[i]);
 	put_text(out, fact->key);
+	put_text(out, fact->contract);
+	put_cut(out, fact->about, CATALOG_READER_FACT_ABOUT_BYTES);
+	node_reader_wire_put_number(out, fact->is_table);
 	node_reader_wire_put_number(out, fact->line);
 	node_reader_wire_put_number(out, fact->groups_files);
 	node_reader_wire_put_number(out, fact->groups_datasets);
@@ -77,6 +85,10 @@ int node_reader_facts_take(struct node_reader_in *in, struct catalog_reader_fact
 	for (size_t i = 0; i < CATALOG_READER_FACT_SAMPLES; i++)
 		fact.samples[i] = take_text(in);
 	fact.key = take_text(in);
+	fact.contract = take_text(in);
+	fact.about = node_reader_wire_text(in, CATALOG_READER_FACT_ABOUT_BYTES);
+	in->is_bad |= catalog_utf8_check(fact.about, strlen(fact.about)) != 0;
+	fact.is_table = node_reader_wire_flag(in);
 	fact.line = node_reader_wire_number(in, INT64_MAX);
 	fact.groups_files = node_reader_wire_flag(in);
 	fact.groups_datasets = node_reader_wire_flag(in);

@@ -63,6 +63,12 @@ static struct catalog_value *make_column(const struct catalog_reader_fact *fact,
 	catalog_map_bool(&column, "more_values", fact->has_more_values);
 	catalog_map_optional(&column, "order", orders[fact->order]);
 	catalog_map_count(&column, "unclear", fact->unclear);
+	if (fact->contract != NULL && fact->contract[0] != '\0') {
+		catalog_map_text(&column, "sheet", fact->contract);
+		catalog_map_text(&column, "grant", fact->property);
+		catalog_map_text(&column, "about", fact->about);
+		catalog_map_bool(&column, "table", fact->is_table);
+	}
 	if (r != 0)
 		catalog_map_drop(&column);
 	return column;
@@ -130,12 +136,14 @@ static void merge_column(struct catalog_value *column, const struct catalog_valu
 
 static void add_column(struct node_source_description *to, struct catalog_value *column)
 {
-	struct catalog_value *same = catalog_value_get_text(column, "key")[0] != '\0'
+	bool is_schema = catalog_value_get(column, "grant") != NULL;
+	struct catalog_value *same = catalog_value_get_text(column, "key")[0] != '\0' && !is_schema
 					     ? find_same(to->columns, column, "key", "sheet")
 					     : NULL;
 
 	if (same == NULL &&
-	    catalog_value_count(to->columns) < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX) {
+	    catalog_value_count(to->columns) < (is_schema ? NODE_SOURCE_DESCRIPTION_SCHEMA_MAX
+							  : NODE_SOURCE_DESCRIPTION_COLUMNS_MAX)) {
 		catalog_map_push(&to->error, to->columns, column);
 		return;
 	}

@@ -13,6 +13,9 @@
  *   more               the number of columns beyond NODE_SOURCE_DESCRIPTION_COLUMNS_MAX
  *   unclear            the number of dates that were omitted because their order is unknown
  *
+ * The tables and columns of data contracts are columns too.  They have `grant`, the target that
+ * publishes them, `about` and `table`, and their sheet is the contract's title.
+ *
  * Only columns of the first table have a position, from 1.
  * A column's key is its name in a layout.  Its target is a property, "extra" or "omit"; its order
  * is "day", "month", "year" or "unclear", or absent.  Its values are [{value, rows, verdict}],
@@ -27,6 +30,7 @@
 #include "catalog/reader/core/fact.h"
 
 #define NODE_SOURCE_DESCRIPTION_COLUMNS_MAX 500
+#define NODE_SOURCE_DESCRIPTION_SCHEMA_MAX  1000 /* instead, for data contracts */
 #define NODE_SOURCE_DESCRIPTION_SHEETS_MAX  1000
 #define NODE_SOURCE_DESCRIPTION_ROWS_MAX    30
 

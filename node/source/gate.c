@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/columns.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/placeholder.h"
 #include "catalog/vocabulary/use.h"
@@ -329,7 +330,8 @@ bool node_gate_resets(const struct node_gate *gate, const struct node_field *fie
 
 	return gate != NULL && property != NULL &&
 	       field->hash[RECORD] != field->hash[NODE_FIELDS_BASE] &&
-	       (!is(field, "extra") || field->value[RECORD] == NULL) &&
+	       (!is(field, "extra") || field->value[RECORD] == NULL ||
+		(field->subkey != NULL && strcmp(field->subkey, CATALOG_COLUMNS_KEY) == 0)) &&
 	       (catalog_value_get_bool(catalog_value_get(gate->changes, "omitted"), property) ||
 		catalog_value_get_bool(catalog_value_get(gate->missed, "omitted"), property));
 }

@@ -9,6 +9,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/model/columns.h"
 #include "node/source/erased.h"
 #include "node/source/gate.h"
 #include "node/source/layout.h"
@@ -85,6 +86,31 @@ static bool predates_omission(struct limits *limits, const char *key,
 	return is_found;
 }
 
+/* Whether a version has a column of a data contract that the last one lacks.  The contract may have
+ * classified it since, which the layout does not record. */
+static bool has_lost_column(const struct limits *limits, const struct catalog_value *extra)
+{
+	const struct catalog_value *then = catalog_value_get(extra, CATALOG_COLUMNS_KEY);
+	const struct catalog_value *now =
+		catalog_value_get(catalog_value_get(limits->last, "extra"), CATALOG_COLUMNS_KEY);
+
+	for (size_t i = 0; i < catalog_value_count(then); i++) {
+		const struct catalog_value *table = catalog_value_at(then, i, NULL);
+		const struct catalog_value *columns = catalog_value_get(table, "columns");
+		const struct catalog_value *kept = catalog_value_get(
+			catalog_values_find(now, "name", catalog_value_get_text(table, "name")),
+			"columns");
+
+		for (size_t k = 0; k < catalog_value_count(columns); k++)
+			if (catalog_values_find(kept, "name",
+						catalog_value_get_text(
+							catalog_value_at(columns, k, NULL),
+							"name")) == NULL)
+				return true;
+	}
+	return false;
+}
+
 /* Whether the source omits a column, and nothing that it publishes can have given the value.  This
  * needs no record, so it also covers adopted listings and columns that earlier releases omitted. */
 static bool lacks_column(const struct limits *limits, const char *key,
@@ -95,6 +121,9 @@ static bool lacks_column(const struct limits *limits, const char *key,
 	const struct catalog_value *current = catalog_value_get(limits->current, key);
 	const char *heading, *target;
 
+	if (strcmp(key, "extra") == 0 && columns != NULL && !node_layout_gives(layout, "title") &&
+	    has_lost_column(limits, value))
+		return true;
 	for (size_t i = 0; strcmp(key, "extra") == 0 && i < catalog_value_count(value); i++) {
 		(void)catalog_value_at(value, i, &heading); /* only the key */
 		target = node_layout_target(layout, heading);

@@ -11,3 +11,4 @@ SERVICES_TESTS += %D%/test_translations.py
 SERVICES_TESTS += %D%/test_source_requests.py
 DEFAULT_TESTS += %D%/test_upload_sources.py
 SLOW_TESTS += %D%/test_upload_shared.py
+DEFAULT_TESTS += %D%/test_contracts.py

@@ -15,6 +15,7 @@
 #define CATALOG_READER_FACT_SAMPLES      3
 #define CATALOG_READER_FACT_SAMPLE_BYTES 120 /* including the NUL; a longer value ends in "…" */
 #define CATALOG_READER_FACT_VALUES       40
+#define CATALOG_READER_FACT_ABOUT_BYTES  2000
 
 enum catalog_reader_fact_kind {
 	CATALOG_READER_FACT_FORMAT,   /* name: as for --format */
@@ -78,6 +79,11 @@ struct catalog_reader_fact {
 	bool is_internal;  /* its heading marks it as not for publication */
 	bool withholds;    /* its heading and some of its cells suggest that rows are not public */
 	bool may_withdraw; /* it is known to state whether a row is published */
+	/* For a table or column of a data contract (catalog/reader/json/schema.h): the contract's
+	 * title, and the description.  `property` is the target that publishes it, the samples are
+	 * its type and classification, and is_hidden means that it is within an omitted one. */
+	const char *contract, *about;
+	bool is_table;
 	bool has_more_values;
 	size_t value_count; /* 0 if there are too many, unless the column withholds rows */
 	struct catalog_reader_fact_value values[CATALOG_READER_FACT_VALUES];

@@ -22,6 +22,11 @@ int catalog_reader_datajson_put(struct catalog_reader_sink *sink,
 	catalog_reader_datajson_build(language, record, &own, &build);
 	if (catalog_value_get_bool(marks, "@copy"))
 		catalog_reader_hidden_add(&build.hidden, CATALOG_READER_COPY, false);
+	/* The draft of a new version does not withdraw the published one. */
+	if (catalog_value_get_bool(marks, "@draft"))
+		catalog_reader_hidden_add(&build.hidden, CATALOG_READER_DRAFT, false);
+	if (catalog_value_get_bool(marks, "@deleted"))
+		catalog_reader_hidden_add(&build.hidden, CATALOG_READER_DELETED, true);
 	if (omitted > 0) {
 		const char *title =
 			catalog_listing_text(catalog_value_get(build.listing, "title"), NULL, NULL);

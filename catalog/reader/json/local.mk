@@ -11,6 +11,7 @@ libreader_a_SOURCES += \
 	%D%/native.c \
 	%D%/records.c %D%/records.h \
 	%D%/recognise.c %D%/recognise.h \
+	%D%/schema.c %D%/schema.h \
 	%D%/terms.c %D%/terms.h \
 	%D%/unfold.c %D%/unfold.h
 

@@ -20,6 +20,7 @@
 #include "catalog/reader/json/formats.h"
 #include "catalog/reader/json/repair.h"
 #include "catalog/reader/json/records.h"
+#include "catalog/reader/json/schema.h"
 #include "catalog/reader/json/terms.h"
 
 struct catalog_reader_mapping {
@@ -206,7 +207,8 @@ void catalog_reader_mapping_free(struct catalog_reader_mapping *mapping)
  */
 static int take_marks(struct catalog_value *record, struct catalog_value *marks)
 {
-	static const char *const names[] = {"@open", "@copy", "@language", "@versions", "@omitted"};
+	static const char *const names[] = {"@open",  "@copy",    "@language", "@versions", "@omitted",
+					    "@draft", "@deleted", "@reject",   "@untitled", "@schema"};
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < COUNT(names); i++)
@@ -241,12 +243,38 @@ static int map_record(struct catalog_reader_mapping *mapping, struct catalog_val
 	return r;
 }
 
+/* Deliver a data contract.  The layout applies to its tables and columns. */
+static int put_contract(struct catalog_reader_mapping *mapping, struct catalog_value *node,
+			const struct catalog_reader_place *place, const struct catalog_value *marks)
+{
+	const struct catalog_reader_options *options = mapping->options;
+	struct catalog_reader_note note = {.kind = "contract",
+					   .name = catalog_value_get_text(node, "identifier")};
+	int r = catalog_reader_schema_select(catalog_value_get(marks, "@schema"), options, node);
+
+	if (catalog_value_get_bool(marks, "@draft") &&
+	    (options->leave_out & 1U << CATALOG_READER_DRAFT) != 0)
+		note.text = "the contract is held as a draft; check that no other contract has its "
+			    "id, and set its status to \"active\"";
+	else if (catalog_value_get_bool(marks, "@untitled"))
+		note.text = "the contract has no name, so its id is the title; add a name";
+	if (note.text != NULL && options->noted != NULL)
+		options->noted(options->noted_arg, &note);
+	mapping->sink->is_in_table = catalog_reader_schema_fits(options);
+	if (r == 0)
+		r = catalog_reader_datajson_put(mapping->sink, place, options->default_language,
+						marks, node);
+	mapping->sink->is_in_table = false;
+	return r;
+}
+
 static int put_record(struct catalog_reader_mapping *mapping, struct catalog_value *record,
 		      const struct catalog_reader_place *place, struct catalog_value *marks)
 {
 	struct catalog_value *node = NULL;
 	struct catalog_reader_place marked = *place;
 	int r = map_record(mapping, record, &node, marks);
+	const struct catalog_value *rejection = catalog_value_get(marks, "@reject");
 
 	marked.is_open = catalog_value_get_bool(marks, "@open");
 	mapping->has_untitled_outer |=
@@ -266,8 +294,15 @@ static int put_record(struct catalog_reader_mapping *mapping, struct catalog_val
 		return r;
 	if (node == NULL)
 		return catalog_reader_sink_pass_over(mapping->sink);
-	r = catalog_reader_datajson_put(mapping->sink, &marked, mapping->options->default_language,
-					marks, node);
+	if (rejection != NULL)
+		r = catalog_reader_sink_reject(mapping->sink, place,
+					       catalog_value_get_text(rejection, "found"),
+					       catalog_value_get_text(rejection, "expected"));
+	else if (catalog_value_get(marks, "@schema") != NULL)
+		r = put_contract(mapping, node, &marked, marks);
+	else
+		r = catalog_reader_datajson_put(mapping->sink, &marked,
+						mapping->options->default_language, marks, node);
 	catalog_value_free(node);
 	return r;
 }

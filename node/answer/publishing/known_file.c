@@ -93,7 +93,7 @@ static bool has_columns(const struct catalog_value *source, const struct catalog
 static bool may_be_table(const struct catalog_value *description)
 {
 	return catalog_one_of_words(catalog_value_get_text(description, "format"),
-				    "csv workbook objects yaml html readme");
+				    "csv workbook objects yaml html readme odcs");
 }
 
 /* A node_reader_read_each. */

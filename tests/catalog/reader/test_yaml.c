@@ -52,4 +52,80 @@ static void test_json_says_the_same_as_yaml(void **state)
 	}
 }
 
-TEST_MAIN("catalog/reader_yaml", cmocka_unit_test(test_json_says_the_same_as_yaml))
+static void assert_same(const char *yaml, const char *json)
+{
+	struct reading as_json, as_yaml;
+
+	reading_of_bytes(json, strlen(json), CATALOG_READER_DATAJSON, &as_json);
+	reading_of_bytes(yaml, strlen(yaml), CATALOG_READER_YAML, &as_yaml);
+	assert_int_equal(as_json.accepted, 1);
+	if (!catalog_value_equal(as_json.listings, as_yaml.listings))
+		fail_msg("%s: %s", yaml, as_yaml.error.text);
+	reading_close(&as_json);
+	reading_close(&as_yaml);
+}
+
+/* A map's own keys win wherever its merge key is, and then the earlier merged map. */
+static void test_aliases_say_the_same_as_their_values(void **state)
+{
+	unsigned seed = 20261229;
+
+	(void)state;
+	printf("seed %u\n", seed);
+	for (int round = 0; round < 200; round++) {
+		char one[24], two[24], yaml[700], json[700];
+		bool is_first, is_swapped;
+
+		write_word(one, &seed);
+		write_word(two, &seed);
+		is_first = (seed >> 20 & 1) != 0;
+		is_swapped = (seed >> 21 & 1) != 0;
+		snprintf(yaml, sizeof yaml,
+			 "dataset:\n- identifier: d\n  title: &t \"T%s\"\n"
+			 "  a: &a\n    &k x: *t\n    y: &n %d\n"
+			 "  b: &b {x: \"b%s\", y: 0, z: &l [*n, *t]}\n"
+			 "  c: &c\n%s    <<: [%s]\n%s  d: {<<: *c, *k : *l}\n",
+			 one, round, two, is_first ? "    y: own\n" : "",
+			 is_swapped ? "*b, *a" : "*a, *b", is_first ? "" : "    y: own\n");
+		snprintf(json, sizeof json,
+			 "{\"dataset\": [{\"identifier\": \"d\", \"title\": \"T%s\","
+			 "\"a\": {\"x\": \"T%s\", \"y\": %d},"
+			 "\"b\": {\"x\": \"b%s\", \"y\": 0, \"z\": [%d, \"T%s\"]},"
+			 "\"c\": {\"x\": \"%s%s\", \"y\": \"own\", \"z\": [%d, \"T%s\"]},"
+			 "\"d\": {\"x\": [%d, \"T%s\"], \"y\": \"own\", \"z\": [%d, \"T%s\"]}}]}",
+			 one, one, round, two, round, one, is_swapped ? "b" : "T",
+			 is_swapped ? two : one, round, one, round, one, round, one);
+		assert_same(yaml, json);
+	}
+}
+
+static void assert_refused(const char *yaml, const char *reason)
+{
+	struct reading reading;
+
+	reading_of_bytes(yaml, strlen(yaml), CATALOG_READER_YAML, &reading);
+	assert_int_equal(reading.accepted, 0);
+	if (strstr(reading.error.text, reason) == NULL)
+		fail_msg("%s: %s", yaml, reading.error.text);
+	reading_close(&reading);
+}
+
+static void test_bad_aliases_are_refused(void **state)
+{
+	char text[2000] = "title: Lakes\na0: &a0 [lake, lake]\n";
+
+	(void)state;
+	for (int i = 1; i < 40; i++)
+		snprintf(text + strlen(text), sizeof text - strlen(text),
+			 "a%d: &a%d [*a%d, *a%d, *a%d]\n", i, i, i - 1, i - 1, i - 1);
+	assert_refused(text, "too much");
+	assert_refused("title: &a x\nloop: &a [*a]\n", "line 2: the YAML alias");
+	assert_refused("title: &a x\n---\ntitle: *a\nb: c\n", "line 3: the YAML alias");
+	assert_refused("title: &a x\nb: {<<: *a}\n", "needs a map");
+	assert_refused("title: x\na: &a {b: c}\nd: {e: f, <<: *a, <<: *a}\n", "duplicate merge");
+	assert_refused("title: x\na: &a [b]\n*a : c\n", "must be a string");
+}
+
+TEST_MAIN("catalog/reader_yaml", cmocka_unit_test(test_json_says_the_same_as_yaml),
+	  cmocka_unit_test(test_aliases_say_the_same_as_their_values),
+	  cmocka_unit_test(test_bad_aliases_are_refused))

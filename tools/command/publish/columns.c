@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "catalog/base/one_of.h"
+#include "catalog/reader/core/target.h"
 #include "node/reader/read.h"
 
 /* Whether text is COLUMN=property; "" for the property forgets what was kept. */
@@ -24,7 +25,8 @@ static int check(const struct tools_call *call, struct node_reader *reader, cons
 				       "\"Bezugsraum=spatial\"",
 				       text);
 	property++;
-	if (*property == '\0' || catalog_one_of_words(property, "none omit extra visibility"))
+	if (*property == '\0' || catalog_one_of_words(property, "none omit extra visibility") ||
+	    catalog_reader_target_is_classified(property))
 		return 0;
 	r = node_reader_read_knows(reader, property, &is_known, &error);
 	if (r != 0)

@@ -72,7 +72,7 @@ static bool has_no_table(const struct survey *survey)
 	const char *format = catalog_value_get_text(survey->facts.map, "format");
 
 	return survey->run->call->word_count == 1 && format[0] != '\0' &&
-	       !catalog_one_of_words(format, "csv workbook objects yaml html readme");
+	       !catalog_one_of_words(format, "csv workbook objects yaml html readme odcs");
 }
 
 /* Add the properties and extra keys of a listing to a set, or remove them.  Returns 0, -ENOMEM. */

@@ -42,6 +42,36 @@ static const char *name_target(const struct catalog_value *layout, const char *k
 	return room;
 }
 
+/* The tables and columns of data contracts, with their whole descriptions. */
+static void print_schema(const struct tools_terminal *t, const struct catalog_value *columns)
+{
+	const char *contract = "";
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+		const struct catalog_value *samples = catalog_value_get(column, "samples");
+		const char *title = catalog_value_get_text(column, "sheet");
+		bool is_omitted = catalog_value_get_bool(column, "hidden") ||
+				  strcmp(catalog_value_get_text(column, "target"), "omit") == 0;
+
+		if (catalog_value_get(column, "grant") == NULL)
+			continue;
+		if (strcmp(title, contract) != 0)
+			print_text(t, "\nContract      ", title, "\n");
+		contract = title;
+		tools_terminal_print(t, "%-14s", is_omitted ? "  omitted" : "  published");
+		print_text(t, "", catalog_value_get_text(column, "name"), " (");
+		for (size_t k = 0; k < catalog_value_count(samples); k++)
+			print_text(t, k > 0 ? ", classification " : "",
+				   catalog_value_text(catalog_value_at(samples, k, NULL)), "");
+		tools_terminal_print(t, ")\n");
+		tools_source_print_field(t, "", catalog_value_get_text(column, "about"));
+	}
+	if (contract[0] != '\0')
+		tools_terminal_print(t, "\nUse --map NAME=omit to omit a table or column, and --map "
+					"NAME=extra@CLASSIFICATION\nto publish a classified one.\n");
+}
+
 static int print_columns(const struct tools_terminal *t, const struct catalog_value *layout,
 			 const struct catalog_value *description)
 {
@@ -51,6 +81,7 @@ static int print_columns(const struct tools_terminal *t, const struct catalog_va
 	const struct catalog_value *columns =
 		catalog_value_get(description != NULL ? description : layout, "columns");
 	struct tools_table *table = NULL;
+	bool has_rows = false;
 	int r = tools_table_new(titles, description != NULL ? 3 : 2, &table);
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
@@ -65,6 +96,9 @@ static int print_columns(const struct tools_terminal *t, const struct catalog_va
 			key = catalog_value_get_text(column, "key");
 		if (description != NULL && catalog_values_find(columns, "key", key) != column)
 			continue; /* the same column in another sheet */
+		if (catalog_value_get(column, "grant") != NULL)
+			continue;
+		has_rows = true;
 		/* Only its key identifies an empty or repeated heading in --map. */
 		r = tools_table_add(table, TOOLS_TERMINAL_PLAIN,
 				    name[0] != '\0' && strchr(key, '#') == NULL
@@ -77,11 +111,12 @@ static int print_columns(const struct tools_terminal *t, const struct catalog_va
 			r = tools_table_add(table, TOOLS_TERMINAL_DIM,
 					    sample != NULL ? sample : "");
 	}
-	if (r == 0 && catalog_value_count(columns) > 0) {
+	if (r == 0 && has_rows) {
 		tools_terminal_print(t, "\n");
 		tools_table_print(table, t);
 	}
 	tools_table_free(table);
+	print_schema(t, columns);
 	return r;
 }
 

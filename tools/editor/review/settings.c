@@ -4,6 +4,7 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/reader/core/target.h"
 #include "node/http/page/names.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/review/changes.h"
@@ -89,7 +90,8 @@ static void add_target(struct editor_review *review, struct node_view *list, con
 
 	if (view == NULL)
 		return;
-	if (strcmp(target, "omit") == 0 || strcmp(target, "extra") == 0)
+	if (strcmp(target, "omit") == 0 || strcmp(target, "extra") == 0 ||
+	    catalog_reader_target_is_classified(target))
 		node_page_label(&review->request->page, view, "text",
 				target[0] == 'o' ? NODE_WORDS("Do not publish")
 						 : NODE_WORDS("Keep as other metadata"));

@@ -9,6 +9,7 @@
 #include "catalog/base/values.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/model/id.h"
+#include "catalog/reader/core/target.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "node/source/description.h"
 #include "node/source/shape.h"
@@ -150,7 +151,8 @@ static int read_column(const struct editor_fields *form, size_t i, struct catalo
 	if (strcmp(use, was) == 0 && strcmp(language, field(form, "was-language", i, "")) == 0)
 		return 0;
 	if (!editor_menus_is_property(use) && strcmp(use, "auto") != 0 &&
-	    strcmp(use, "extra") != 0 && strcmp(use, "omit") != 0 && strcmp(use, "none") != 0)
+	    strcmp(use, "extra") != 0 && strcmp(use, "omit") != 0 && strcmp(use, "none") != 0 &&
+	    !(catalog_reader_target_is_classified(use) && strlen(use) < sizeof target))
 		return refuse("use", error);
 	if (!editor_menus_is_text(use))
 		language = "";
@@ -188,7 +190,7 @@ int editor_answers_read(const struct editor_fields *form, struct catalog_value *
 	if (r == 0)
 		r = read_sheets(form, &changes, ret_error);
 	editor_visibility_read(form, &changes);
-	for (size_t i = 0; r == 0 && i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++)
+	for (size_t i = 0; r == 0 && i < NODE_SOURCE_DESCRIPTION_SCHEMA_MAX; i++)
 		if (field(form, "key", i, NULL) != NULL)
 			r = read_column(form, i, &columns, ret_error);
 	for (size_t i = 0; i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++) {

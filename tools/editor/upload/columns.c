@@ -15,6 +15,7 @@
 #include "node/source/layout.h"
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/menus.h"
+#include "tools/editor/upload/schema.h"
 #include "tools/editor/upload/visibility.h"
 
 #define KEY_BYTES    (CATALOG_HEADING_BYTES_MAX + 1)
@@ -488,5 +489,8 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 	editor_menus_add_encodings(page, settings, catalog_value_get_text(layout, "encoding"));
 	add_sheets(settings, description, layout);
 	add_groups(settings, description, layout);
-	add_columns(page, description, choices);
+	if (editor_schema_add(page->view, description))
+		node_view_flag(page->view, "opens_settings", false);
+	else
+		add_columns(page, description, choices);
 }

@@ -123,11 +123,17 @@ static bool was_empty(const struct catalog_value *stored, const char *key)
 static const char *mark_of(const struct catalog_value *column, const struct catalog_value *stored)
 {
 	const char *key = catalog_value_get_text(column, "key");
+	const char *target = node_layout_target(stored, key);
 
+	/* A published column of a data contract has a new classification. */
+	if (catalog_value_get(column, "grant") != NULL && target != NULL &&
+	    strcmp(target, "omit") != 0 &&
+	    strcmp(catalog_value_get_text(column, "target"), "omit") == 0)
+		return "new";
 	if (was_empty(stored, key))
 		return "filled";
 	if (node_layout_is_closed(stored))
-		return node_layout_target(stored, key) != NULL ? "" : "new";
+		return target != NULL ? "" : "new";
 	if (catalog_value_get_bool(column, "mapped"))
 		return "saved";
 	if (catalog_value_count(catalog_value_get(column, "samples")) == 0 ||

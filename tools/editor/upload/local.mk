@@ -12,5 +12,6 @@ libeditor_a_SOURCES += \
 	%D%/pass.c %D%/pass.h \
 	%D%/queue.c %D%/queue.h \
 	%D%/reading.c %D%/reading.h \
+	%D%/schema.c %D%/schema.h \
 	%D%/source.c %D%/source.h \
 	%D%/visibility.c %D%/visibility.h

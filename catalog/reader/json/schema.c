@@ -1,0 +1,194 @@
+#include "catalog/reader/json/schema.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/heading.h"
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/value_get.h"
+#include "catalog/model/columns.h"
+#include "catalog/reader/core/excerpt.h"
+#include "catalog/reader/core/fact.h"
+#include "catalog/reader/core/target.h"
+
+#define KEY_BYTES   (CATALOG_HEADING_BYTES_MAX + 1)
+#define CLASS_BYTES 48 /* of a classification, including the NUL */
+
+struct element {
+	const struct catalog_value *value;
+	char name[KEY_BYTES], key[KEY_BYTES]; /* as in options->maps */
+	char class[CLASS_BYTES], grant[sizeof CATALOG_READER_TARGET_CLASSIFIED + KEY_BYTES];
+	char about[CATALOG_READER_FACT_ABOUT_BYTES];
+	const char *target; /* NULL if nobody has decided */
+	bool is_selected, is_in_omitted;
+};
+
+bool catalog_reader_schema_fits(const struct catalog_reader_options *options)
+{
+	for (size_t i = 0; i < options->map_count; i++) {
+		const char *equals = strrchr(options->maps[i], '=');
+
+		if (equals != NULL && strncmp(equals, "=title", strlen("=title")) == 0)
+			return false;
+	}
+	return options->visibility_column == NULL;
+}
+
+/* A map from key to target.  The caller owns it; NULL when out of memory. */
+static struct catalog_value *index_targets(const struct catalog_reader_options *options)
+{
+	struct catalog_value *targets = catalog_value_new_map();
+	char key[KEY_BYTES];
+
+	for (size_t i = 0; i < options->map_count; i++) {
+		const char *map = options->maps[i], *equals = strrchr(map, '=');
+
+		if (equals == NULL)
+			continue;
+		catalog_heading_normalise(map, (size_t)(equals - map), key);
+		catalog_map_named(&targets, key,
+				  equals[1] != '\0' ? catalog_value_new_string(equals + 1)
+						    : catalog_value_new_null());
+	}
+	return targets;
+}
+
+/* Returns 0, -ENOMEM. */
+static int element_init(struct element *element, const char *table,
+			const struct catalog_value *targets, bool is_closed)
+{
+	const char *class = catalog_value_get_text(element->value, "classification");
+	const char *name = catalog_value_get_text(element->value, "name"), *target;
+	struct catalog_buffer path = {0};
+	char wanted[KEY_BYTES], given[KEY_BYTES] = "";
+
+	if (catalog_buffer_print(&path, "%s%s%s%c", table, table[0] != '\0' ? "." : "", name,
+				 '\0') != 0)
+		return -ENOMEM;
+	catalog_reader_excerpt((const char *)path.bytes, element->name, sizeof element->name);
+	catalog_buffer_close(&path);
+	catalog_heading_normalise(element->name, strlen(element->name), element->key);
+	if (element->key[0] == '\0') /* a layout calls such a column "#1" */
+		memcpy(element->key, "1", sizeof "1");
+	catalog_reader_excerpt(catalog_value_get_text(element->value, "description"),
+			       element->about, sizeof element->about);
+	catalog_reader_excerpt(class, element->class, sizeof element->class);
+	catalog_heading_normalise(element->class, strlen(element->class), wanted);
+	(void)snprintf(element->grant, sizeof element->grant, "%s%s", /* it fits */
+		       class[0] != '\0' ? CATALOG_READER_TARGET_CLASSIFIED : "extra", wanted);
+	target = element->target = catalog_value_text(catalog_value_get(targets, element->key));
+	if (target != NULL && catalog_reader_target_is_classified(target)) {
+		target += strlen(CATALOG_READER_TARGET_CLASSIFIED);
+		catalog_heading_normalise(target, strlen(target), given);
+		element->is_selected = class[0] == '\0' || strcmp(given, wanted) == 0;
+	} else {
+		element->is_selected =
+			class[0] == '\0' &&
+			(target != NULL ? !catalog_one_of_words(target, "omit none") : !is_closed);
+	}
+	return 0;
+}
+
+static void describe(const struct element *element, const char *title,
+		     const struct catalog_reader_options *options)
+{
+	const char *type = catalog_value_get_text(element->value, "type");
+	bool is_table = catalog_value_get_count(element->value, "depth") == 0;
+	const struct catalog_reader_fact fact = {
+		.kind = CATALOG_READER_FACT_COLUMN,
+		.name = element->name,
+		.key = element->key,
+		.use = element->is_selected ? CATALOG_READER_FACT_PROPERTY
+					    : CATALOG_READER_FACT_IGNORED,
+		.property = element->grant,
+		.is_mapped = true,
+		.is_hidden = element->is_in_omitted,
+		.is_internal = element->class[0] != '\0',
+		.order = CATALOG_DATE_ORDER_NONE,
+		.samples = {is_table          ? "table"
+			    : type[0] != '\0' ? type
+					      : "column",
+			    element->class},
+		.contract = title,
+		.about = element->about,
+		.is_table = is_table};
+
+	if (options->described != NULL)
+		options->described(options->described_arg, &fact);
+}
+
+/* Report an element that is omitted for its classification, and not by a decision. */
+static void note_classified(const struct element *element,
+			    const struct catalog_reader_options *options)
+{
+	char text[3 * KEY_BYTES];
+	const struct catalog_reader_note note = {
+		.kind = "column", .name = element->name, .text = text};
+
+	if (options->noted == NULL || element->class[0] == '\0' ||
+	    (element->target != NULL && catalog_one_of_words(element->target, "omit none")))
+		return;
+	(void)snprintf(text, sizeof text, /* it fits */
+		       "omitted because of its classification; to publish it, use --map '%s=%s'",
+		       element->name, element->grant);
+	options->noted(options->noted_arg, &note);
+}
+
+/* Move a table and its columns to the list, unless it has none. */
+static void end_table(int *error, struct catalog_value *tables, struct catalog_value **table,
+		      struct catalog_value **columns)
+{
+	if (catalog_value_count(*columns) > 0) {
+		catalog_map_value(table, "columns", *columns);
+		catalog_map_push(error, tables, *table);
+		*table = *columns = NULL;
+	}
+	catalog_map_drop(table);
+	catalog_map_drop(columns);
+}
+
+int catalog_reader_schema_select(const struct catalog_value *elements,
+				 const struct catalog_reader_options *options,
+				 struct catalog_value *dataset)
+{
+	struct catalog_value *targets = index_targets(options), *tables = catalog_value_new_list();
+	struct catalog_value *table = NULL, *columns = NULL;
+	const char *table_name = "";
+	uint64_t omitted_depth = UINT64_MAX;
+	int r = targets == NULL ? -ENOMEM : 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(elements); i++) {
+		struct element element = {.value = catalog_value_at(elements, i, NULL)};
+		uint64_t depth = catalog_value_get_count(element.value, "depth");
+		const char *name = catalog_value_get_text(element.value, "name");
+		const char *type = catalog_value_get_text(element.value, "type");
+
+		r = element_init(&element, depth > 0 ? table_name : "", targets,
+				 options->is_closed);
+		table_name = depth > 0 ? table_name : name;
+		element.is_in_omitted = depth > omitted_depth;
+		describe(&element, catalog_value_get_text(dataset, "title"), options);
+		if (element.is_in_omitted)
+			continue;
+		omitted_depth = element.is_selected ? UINT64_MAX : depth;
+		if (!element.is_selected) {
+			note_classified(&element, options);
+		} else if (depth > 0) {
+			catalog_map_push(&r, columns,
+					 catalog_columns_new(name, type, element.about));
+		} else {
+			end_table(&r, tables, &table, &columns);
+			table = catalog_columns_new(name, NULL, element.about);
+			columns = catalog_value_new_list();
+		}
+	}
+	end_table(&r, tables, &table, &columns);
+	if (catalog_value_count(tables) > 0)
+		catalog_map_put(&r, dataset, CATALOG_COLUMNS_KEY, tables);
+	else
+		catalog_value_free(tables);
+	catalog_value_free(targets);
+	return r;
+}

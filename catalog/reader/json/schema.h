@@ -1,0 +1,22 @@
+/* catalog/reader/json/schema.h - selects the tables and columns of a data contract to publish.
+ *
+ * A mapping lists them as [{name, depth, type, description, classification}].  A table has depth 0,
+ * and each element is followed by those that it contains.  In options->maps they are called "TABLE"
+ * and "TABLE.COLUMN".  The target "extra" publishes an element without a classification, and
+ * "extra@CLASSIFICATION" also one with that classification.  Without a target, an unclassified
+ * element is published unless the layout is closed.  Omitting an element omits its contents.
+ */
+#ifndef CATALOG_READER_JSON_SCHEMA_H
+#define CATALOG_READER_JSON_SCHEMA_H
+
+#include "catalog/reader/core/types.h"
+
+/* Describe all elements, and add the selected ones to a data.json dataset.  Returns 0, -ENOMEM. */
+int catalog_reader_schema_select(const struct catalog_value *elements,
+				 const struct catalog_reader_options *options,
+				 struct catalog_value *dataset);
+
+/* Whether a layout that withholds something was made for contracts, and not for a table. */
+bool catalog_reader_schema_fits(const struct catalog_reader_options *options);
+
+#endif
