@@ -58,6 +58,7 @@ const struct node_state node_state_table[] = {
 	ROW("editor/account-changes.json", DECISION, GRANTS, 0, ""),
 	ROW("editor/inbox", WORK, INBOX, TREE, "access requests and applications"),
 	ROW("editor/drafts", WORK, DRAFTS, TREE, "drafts"),
+	ROW("editor/terms.json", WORK, PLAIN, 0, "saved terms"),
 	ROW("editor/mail", RUNTIME, PLAIN, TREE, "mail queue"),
 	ROW("editor/hosted/*/config", DECISION, CONFIG, HOSTED, ""),
 	ROW("editor/hosted/*/accounts", DECISION, ACCOUNTS, TREE | HOSTED,
@@ -65,6 +66,7 @@ const struct node_state node_state_table[] = {
 	ROW("editor/hosted/*/account-changes.json", DECISION, GRANTS, HOSTED, ""),
 	ROW("editor/hosted/*/inbox", WORK, INBOX, TREE | HOSTED, ""),
 	ROW("editor/hosted/*/drafts", WORK, DRAFTS, TREE | HOSTED, ""),
+	ROW("editor/hosted/*/terms.json", WORK, PLAIN, HOSTED, ""),
 
 	ROW("scan", RUNTIME, PLAIN, TREE | REQUIRED | WRITABLE | EDITOR | SCANNER,
 	    "requests for scans"),

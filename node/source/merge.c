@@ -38,35 +38,6 @@ struct merge {
 	int error;
 };
 
-static bool has_terms(const struct catalog_value *part)
-{
-	return catalog_value_get(part, "license") != NULL ||
-	       catalog_value_get(part, "rights") != NULL ||
-	       catalog_value_get(part, "policy") != NULL;
-}
-
-int node_merge_defaults(struct catalog_value *record, const struct catalog_value *defaults)
-{
-	const struct catalog_value *files = catalog_value_get(record, "distribution");
-	bool states_terms = has_terms(record);
-	int r = 0;
-
-	if (catalog_value_type(record) != CATALOG_VALUE_MAP ||
-	    catalog_value_type(defaults) != CATALOG_VALUE_MAP)
-		return 0;
-	for (size_t i = 0; i < catalog_value_count(files); i++)
-		states_terms |= has_terms(catalog_value_at(files, i, NULL));
-	for (size_t i = 0; i < catalog_value_count(defaults); i++) {
-		const char *key;
-		const struct catalog_value *value = catalog_value_at(defaults, i, &key);
-
-		if (catalog_value_get(record, key) == NULL &&
-		    !(states_terms && catalog_one_of_words(key, NODE_GATE_TERMS)))
-			catalog_map_put(&r, record, key, catalog_value_clone(value));
-	}
-	return r;
-}
-
 static bool selects(const struct catalog_value *paths, const char *path)
 {
 	for (size_t i = 0; i < catalog_value_count(paths); i++) {

@@ -62,7 +62,8 @@ int node_merge_reset(const struct node_base_source *source, struct catalog_span 
 		     struct catalog_buffer *out);
 
 /* Fill the empty properties of record. Default licences and terms apply only if neither the record
- * nor its files state any. Returns 0, -ENOMEM. */
+ * nor its files state any.  Terms with a policy or with parts in "extra" apply as a whole, and not
+ * to a record with another access level.  Returns 0, -ENOMEM. */
 int node_merge_defaults(struct catalog_value *record, const struct catalog_value *defaults);
 
 #endif

@@ -80,9 +80,9 @@ def test_selected_listings(site: Site, user: Browser) -> None:
     assert page.status == 422 and "Enter one email address" in page.text, page
     publish(page.submit("Add a contact", {"/contact/0/email": ""}).submit(REVIEW, {"/contact/1/name": "Help"}))
     assert values("contact")[1] == [{"name": "Desk"}, {"name": "Help"}]
-    page = start("policy").submit("show:/policy/permitted", {"/policy/permitted/add": "KE"})
-    publish(page.submit(REVIEW, {"/policy/permitted/add": "UG"}))
-    assert {"/policy/permitted/KE", "/policy/permitted/UG"} <= set(edit(user, "s-a").form(SAVE).fields)
+    page = start("terms").submit("show:/policy/countries", {"/policy/countries/add": "KE"})
+    publish(page.submit(REVIEW, {"/policy/countries/add": "UG"}))
+    assert {"/policy/countries/KE", "/policy/countries/UG"} <= set(edit(user, "s-a").form(SAVE).fields)
 
 
 def test_all_that_match(site: Site, user: Browser) -> None:

@@ -216,7 +216,8 @@ def test_the_form_starts_with_the_essentials(site: Site, user: Browser) -> None:
     page = user.get("/listing/new")
     folded = {id(e) for fold in page.all("details") for e in fold.walk()}
     assert [e.attrs["name"] for e in page.root.walk() if e.attrs.get("name", "")[:1] == "/" and id(e) not in folded] == [
-        "/title/en", "/description/en", "/license", "/accessRights", "/rights/en"]
+        "/title/en", "/description/en", *["/terms/access"] * 3, "/license", "/terms/fee", "/terms/sample",
+        "/terms/contract", "/terms/personal_data"]
     page = page.submit(SAVE, {"/title/en": "Folds", "/issued": "soon"})
     assert ["open" in fold.attrs for fold in page.all("details") if fold.all("#field-issued")] == [True]
 
@@ -237,25 +238,28 @@ def test_purposes_and_countries(site: Site, user: Browser) -> None:
         return "Sales" in site.fedcat("search", "sales", "--usage", usage, status=None).stdout
 
     site.publish([dataset("sales")])
-    page = edit(user, "sales").submit("Update the answer", {
-        "/policy/purposes/research": "research", "/policy/permitted/add": "KE", "/policy/excluded/add": "FR"})
+    page = edit(user, "sales").submit("Update preview", {
+        "/policy/purposes/research": "research", "/policy/countries/add": "KE"})
     answer = page.all("#field-answer")[0].text
-    assert "Research · Kenya — Permitted" in answer and "France — Not permitted" in answer, answer
-    publish(page.submit(REVIEW, {"/policy/permitted/add": "UG"}))
+    assert "Permitted Research" in answer and "Kenya" in answer, answer
+    publish(page.submit(REVIEW, {"/policy/countries/add": "UG"}))
     assert all(map(found, ["research in KE", "research in UG", "no:research in FR"]))
     assert not any(map(found, ["commercial in KE", "research in TZ"]))
     page = edit(user, "sales")
     assert "no changes to save" in page.submit(REVIEW).text
-    assert "also permits" in page.submit(SAVE, {"/license": "https://creativecommons.org/licenses/by/4.0/"}).text
+    assert "contradict the licence" in page.submit(SAVE, {
+        "/terms/access": "open", "/license": "https://creativecommons.org/licenses/by/4.0/"}).text
 
     custom = [{**stored(site, "sales")["policy"][0], "obligation": {"action": "compensate"}}]
-    ticked = ["purposes/research", "permitted/KE", "permitted/UG", "excluded/FR"]
+    ticked = ["purposes/research", "countries/KE", "countries/UG"]
     publish(page.submit(REVIEW, {f"/policy/{name}": [] for name in ticked}))
     assert "policy" not in stored(site, "sales")
-    page = edit(user, "sales").submit(SAVE, {"/policy": json.dumps(custom), "/policy/permitted/add": "TZ"})
-    assert "custom policy" in page.text and "/policy/shown" not in page.form(SAVE).fields, page
+    page = edit(user, "sales").submit(SAVE, {"/policy": json.dumps(custom)})
+    assert "custom policy" in page.text, page
     publish(page.submit(REVIEW, {"/version": "2"}))
     assert stored(site, "sales")["policy"] == custom
+    publish(edit(user, "sales").submit(REVIEW, {"/policy/countries/add": "TZ"}))
+    assert stored(site, "sales")["policy"][:-1] == custom
 
 
 def main() -> None:

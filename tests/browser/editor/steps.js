@@ -392,15 +392,16 @@ const displaySteps = {
 		await menu(approver, "/listings");
 		await approver.press("[name=id][value=maize]");
 		await approver.follow(".dataset-actions button:not([name])");
-		await approver.follow("button[name=property][value=policy]");
-		await see(approver, "bulk", "[name='/policy/purposes/research']");
-		await approver.press("[name='/policy/purposes/research']");
-		await approver.select("[name='/policy/permitted/add']", "KE");
+		await approver.follow("button[name=property][value=terms]");
+		await approver.press("[name='/terms/access'][value=request]");
+		await see(approver, "bulk", "[name='/policy/purposes/research'][value=research]");
+		await approver.press("[name='/policy/purposes/research'][value=research]");
+		await approver.select("[name='/policy/countries/add']", "KE");
 		await approver.follow(".actions button[value=review]");
 		await publish(approver);
 		assert.equal(site.listings().maize.policy.length, 1);
 		await openListing(approver, "maize");
-		await see(approver, "form-terms", "#field-answer li .good");
+		await see(approver, "form-terms", "#field-answer .if-request li .good");
 	},
 
 	async "the sources are listed, and their forms are checked"({ approver, see }) {

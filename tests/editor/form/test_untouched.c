@@ -64,7 +64,8 @@ static char *value_of(const char *tag, const char *end)
 						: close + 1,
 				 " value=\"");
 	}
-	if (strncmp(tag, "<input", 6) != 0 || (find(tag, close, "type=\"checkbox\"") != NULL &&
+	if (strncmp(tag, "<input", 6) != 0 || ((find(tag, close, "type=\"checkbox\"") != NULL ||
+						find(tag, close, "type=\"radio\"") != NULL) &&
 					       find(tag, close, "\" checked") == NULL))
 		return NULL;
 	return attribute(tag, " value=\"");

@@ -16,6 +16,7 @@
 #include "tools/editor/form/list.h"
 #include "tools/editor/form/recover.h"
 #include "tools/editor/form/rows.h"
+#include "tools/editor/form/saved.h"
 #include "tools/editor/form/selection.h"
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/response.h"
@@ -24,6 +25,10 @@
 static const char *const names[] = {"license",   "accessRights", "rights",  "policy",
 				    "publisher", "contact",      "keyword", "theme",
 				    "frequency", "language",     "spatial"};
+
+/* All the terms at once. */
+static const struct catalog_property all_terms = {.name = "terms",
+						  .label = NODE_WORDS("Terms of use")};
 
 struct bulk {
 	struct editor_request *request;
@@ -90,10 +95,22 @@ static bool has_value(const struct catalog_property *property, const struct cata
 	return value != NULL;
 }
 
+static int change_terms(const struct bulk *bulk, struct catalog_value *listing)
+{
+	struct catalog_value *own = editor_form_saved_extract(listing);
+	bool keeps = strcmp(bulk->mode, "fill") == 0 && catalog_value_count(own) > 0;
+	int r = own == NULL ? -ENOMEM : keeps ? 0 : editor_form_saved_apply(listing, bulk->value);
+
+	catalog_value_free(own);
+	return r;
+}
+
 static int change(const struct bulk *bulk, struct catalog_value *listing)
 {
 	const char *name = bulk->property->name;
 
+	if (catalog_value_type(listing) == CATALOG_VALUE_MAP && bulk->property == &all_terms)
+		return change_terms(bulk, listing);
 	if (catalog_value_type(listing) != CATALOG_VALUE_MAP ||
 	    (strcmp(bulk->mode, "fill") == 0 && has_value(bulk->property, listing)))
 		return 0;
@@ -178,6 +195,8 @@ static int read_form(const struct bulk *bulk, const char *action, struct catalog
 	size_t count = catalog_value_count(catalog_value_get(work, bulk->property->name));
 
 	catalog_value_free(fields);
+	if (r == 0 && strncmp(action, "terms:", 6) == 0)
+		return editor_form_saved_use(bulk->request, action + 6, work);
 	if (r == 0 && strncmp(action, "remove:", 7) == 0)
 		r = editor_form_model_remove(work, action + 7);
 	else if (r == 0 && (count == 0 || (strncmp(action, "add:", 4) == 0 &&
@@ -245,6 +264,8 @@ static int set_property(struct bulk *bulk, const char *name, bool is_final)
 	for (size_t i = 0; i < COUNT(names); i++)
 		if (strcmp(names[i], name) == 0)
 			bulk->property = catalog_property_find(CATALOG_PROPERTY_DATASET, name);
+	if (strcmp(name, all_terms.name) == 0 && !removes)
+		bulk->property = &all_terms;
 	if (bulk->property == NULL)
 		return node_error_set(&request->error, -EINVAL,
 				      "this property cannot be set on many listings");
@@ -256,6 +277,8 @@ static int set_property(struct bulk *bulk, const char *name, bool is_final)
 	if (r == 0 && (listing = editor_form_model_finish(work)) == NULL)
 		r = -ENOMEM;
 	bulk->value = removes ? NULL : catalog_value_get(listing, name);
+	if (bulk->property == &all_terms && catalog_value_count(listing) > 0)
+		bulk->value = listing;
 	if (r == 0 && is_final &&
 	    (removes || (bulk->value != NULL &&
 			 !editor_form_model_has_errors(CATALOG_PROPERTY_DATASET, work)))) {
@@ -264,6 +287,7 @@ static int set_property(struct bulk *bulk, const char *name, bool is_final)
 		node_view_flag(request->view, "addable", can_add(bulk->property));
 		node_view_text(request->view, "property", name);
 		node_view_text(request->view, "method", bulk->mode);
+		editor_form_saved_add(request);
 		editor_form_rows_add_one(&request->page, request->view, work, bulk->path);
 		r = render(bulk, is_final);
 	}

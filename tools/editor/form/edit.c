@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/reader_language.h"
@@ -16,6 +17,7 @@
 #include "tools/editor/form/origin.h"
 #include "tools/editor/form/recover.h"
 #include "tools/editor/form/rows.h"
+#include "tools/editor/form/saved.h"
 #include "tools/editor/form/state.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
@@ -30,7 +32,7 @@ struct edit {
 	struct editor_form_state state;
 	char draft[EDITOR_DRAFT_ID_BYTES]; /* "": none yet */
 	char at[EDITOR_FORM_PATH_BYTES];   /* the place that the next page shows */
-	const char *refusal;               /* "language" or "full": why the button had no effect */
+	const char *refusal;               /* "language", "full" or "terms" */
 	bool is_recovered; /* the form's draft was discarded, so a new one is made */
 	bool is_planned;   /* the draft has a plan for its newest revision */
 };
@@ -252,7 +254,9 @@ static int render(struct edit *edit)
 	node_view_text(view, "refused", refusal);
 	node_view_flag(view, "invalid",
 		       (state->revision > 0 && !verdict.is_valid) ||
-			       strcmp(refusal, "language") == 0 || strcmp(refusal, "full") == 0);
+			       (refusal[0] != '\0' &&
+				catalog_one_of_words(refusal, "language full terms")));
+	editor_form_saved_add(request);
 	if (state->conflict != NULL)
 		add_conflict(request, state->conflict);
 	editor_form_choices_add(&request->page, node_view_map(view, "more_languages"),
@@ -319,8 +323,8 @@ static int add_language(struct edit *edit)
 	return r == -ENOMEM ? r : 0;
 }
 
-/* The button: "save", "review", "add:PATH", "remove:PATH", "delete:PATH PLACE", "source:PATH" or
- * "show:PATH". */
+/* The button: "save", "review", "add:PATH", "remove:PATH", "delete:PATH PLACE", "source:PATH",
+ * "show:PATH" or "terms:NAME". */
 static int apply_button(struct edit *edit, const char *action)
 {
 	const char *colon = strchr(action, ':');
@@ -329,6 +333,10 @@ static int apply_button(struct edit *edit, const char *action)
 
 	if (colon == NULL)
 		return 0;
+	if (strncmp(action, "terms:", 6) == 0) {
+		snprintf(edit->at, sizeof edit->at, "/terms");
+		return editor_form_saved_use(edit->request, colon + 1, edit->state.work);
+	}
 	snprintf(path, sizeof path, "%s", colon + 1);
 	place = strchr(path, ' ');
 	if (place != NULL)
@@ -465,6 +473,11 @@ static int take_form(struct edit *edit)
 	r = shown == NULL ? -ENOMEM : apply_fields(edit);
 	if (r == 0 && !edit->state.is_automatic)
 		r = add_language(edit);
+	if (r == 0 && !edit->state.is_automatic &&
+	    (r = editor_form_saved_keep(edit->request, edit->state.work)) == 1) {
+		edit->refusal = "terms";
+		r = 0;
+	}
 	if (r == 0 && !edit->is_recovered) /* its path may name another part now */
 		r = apply_button(edit, field(edit, "action"));
 	is_changed = r == 0 && !catalog_value_equal(shown, edit->state.work);

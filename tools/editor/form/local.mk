@@ -1,5 +1,6 @@
 libeditor_a_SOURCES += \
 	%D%/bulk.c %D%/bulk.h \
+	%D%/columns.c %D%/columns.h \
 	%D%/copy.c %D%/copy.h \
 	%D%/corrections.c %D%/corrections.h \
 	%D%/edit.c %D%/edit.h \
@@ -12,9 +13,9 @@ libeditor_a_SOURCES += \
 	%D%/naming.c %D%/naming.h \
 	%D%/origin.c %D%/origin.h \
 	%D%/personal.c %D%/personal.h \
-	%D%/policy.c %D%/policy.h \
 	%D%/publications.c %D%/publications.h \
 	%D%/rows.c %D%/rows.h \
+	%D%/saved.c %D%/saved.h \
 	%D%/selection.c %D%/selection.h \
 	%D%/state.c %D%/state.h \
 	%D%/terms.c %D%/terms.h \

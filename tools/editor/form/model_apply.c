@@ -8,8 +8,9 @@
 #include "catalog/base/count.h"
 #include "catalog/base/values.h"
 #include "catalog/model/scanned.h"
+#include "tools/editor/form/columns.h"
 #include "tools/editor/form/corrections.h"
-#include "tools/editor/form/policy.h"
+#include "tools/editor/form/terms.h"
 #include "tools/editor/form/text.h"
 #include "tools/editor/form/tree.h"
 
@@ -296,8 +297,10 @@ int editor_form_model_apply(struct catalog_value *work, const struct catalog_val
 
 	if (r == 0)
 		r = editor_form_corrections_apply(work, shown, fields);
+	if (r == 0)
+		r = editor_form_terms_apply(work, shown, fields);
 	catalog_value_free(shown);
 	catalog_buffer_close(&apply.shown);
 	catalog_buffer_close(&apply.joined);
-	return r != 0 ? r : editor_form_policy_apply(work, fields);
+	return r != 0 ? r : editor_form_columns_apply(work, fields);
 }

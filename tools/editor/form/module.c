@@ -7,6 +7,7 @@
 #include "tools/editor/form/list.h"
 #include "tools/editor/form/personal.h"
 #include "tools/editor/form/publications.h"
+#include "tools/editor/form/saved.h"
 
 #define EDITOR EDITOR_ROLE_EDITOR
 
@@ -23,6 +24,8 @@ static const struct editor_route routes[] = {
 	{"POST", "/listing/new", EDITOR, EDITOR_BODY_LONG_FORM, editor_form_edit_submit},
 	{"GET", "/drafts/{draft}/form", EDITOR, 0, editor_form_edit_show},
 	{"POST", "/drafts/{draft}/form", EDITOR, EDITOR_BODY_LONG_FORM, editor_form_edit_submit},
+	{"GET", "/terms", EDITOR, 0, editor_form_saved_handle},
+	{"POST", "/terms", EDITOR, EDITOR_BODY_FORM, editor_form_saved_handle},
 	{"GET", "/history", EDITOR, 0, editor_publications_list},
 	{"GET", "/history/publication", EDITOR, 0, editor_publications_show},
 	{"POST", "/history/undo", EDITOR, EDITOR_BODY_FORM, editor_publications_undo},

@@ -12,7 +12,9 @@
 #include "catalog/format/text/text.h"
 #include "catalog/model/scanned.h"
 #include "catalog/model/translations.h"
+#include "catalog/vocabulary/terms.h"
 #include "tools/editor/http/form_choices.h"
+#include "tools/editor/form/columns.h"
 #include "tools/editor/form/corrections.h"
 #include "tools/editor/form/terms.h"
 #include "tools/editor/form/wording.h"
@@ -104,19 +106,28 @@ static void end_fold(struct rows *rows, struct fold fold)
 
 /* --- values ----------------------------------------------------------------------------- */
 
+struct node_view *editor_form_rows_add_error(struct node_page *page, struct node_view *row,
+					     struct node_view *errors, const char *path,
+					     const char *label, const char *message)
+{
+	struct node_view *error = node_view_map(errors, NULL);
+	char anchor[EDITOR_FORM_PATH_BYTES];
+
+	editor_form_rows_anchor(path, anchor);
+	node_page_label(page, row, "error", message);
+	node_view_text(error, "anchor", anchor);
+	node_page_label(page, error, "label", label);
+	node_page_label(page, error, "message", message);
+	return error;
+}
+
 static void add_error(struct rows *rows, struct node_view *row, const struct field *field,
 		      const char *path, const char *message)
 {
-	struct node_view *error = node_view_map(rows->errors, NULL);
-	char anchor[EDITOR_FORM_PATH_BYTES];
-
 	rows->attention++;
-	editor_form_rows_anchor(path, anchor);
-	node_view_text(row, "error", translate(rows, message));
-	node_view_text(error, "anchor", anchor);
-	node_view_text(error, "context", field->context);
-	node_view_text(error, "label", translate(rows, field->wording.label));
-	node_view_text(error, "message", translate(rows, message));
+	node_view_text(editor_form_rows_add_error(rows->page, row, rows->errors, path,
+						  field->wording.label, message),
+		       "context", field->context);
 }
 
 /* Report the invalid input of a field, and return its text; NULL if there is none. */
@@ -276,23 +287,6 @@ static void add_value(struct rows *rows, const struct field *field)
 	node_view_text(add_text(rows, field, field->path, found.value), "hint",
 		       translate(rows, field->wording.hint));
 	catalog_value_free(found.owned);
-}
-
-static void add_policy(struct rows *rows, const struct field *field)
-{
-	struct fold choices = add_fold(rows, NULL, NODE_WORDS("Permitted purposes and countries")),
-		    json;
-	const char *at = rows->at;
-
-	rows->attention += catalog_value_get(rows->work, "policy") != NULL ||
-			   editor_form_model_is_within(at, field->path);
-	editor_form_terms_add_choices(rows->page, add_row(rows, "policy", NULL, ""), rows->work);
-	json = add_fold(rows, NULL, NODE_WORDS("Edit the policy as JSON"));
-	rows->at = ""; /* only an error opens this fold */
-	add_value(rows, field);
-	rows->at = at;
-	end_fold(rows, json);
-	end_fold(rows, choices);
 }
 
 /* --- long lists ------------------------------------------------------------------------- */
@@ -464,16 +458,13 @@ static void add_field(struct rows *rows, const struct field *field)
 		add_multilingual(rows, field);
 	} else if (editor_form_model_has_picker(property)) {
 		add_picker(rows, field);
-	} else if (property->type == CATALOG_PROPERTY_POLICY && field->part == rows->work) {
-		add_policy(rows, field);
 	} else {
 		add_value(rows, field);
 	}
 }
 
 /* The form starts with these properties of the listing, and folds the others. */
-static const char *const leading[] = {"title",        "description", "distribution", "license",
-				      "accessRights", "rights",      "policy"};
+static const char *const leading[] = {"title", "description", "distribution", "license", "rights"};
 
 enum section { SECTION_LEADING, SECTION_COMMON, SECTION_RARE, SECTION_SOURCE, SECTION_COUNT };
 
@@ -526,6 +517,22 @@ static void add_part(struct rows *rows, enum catalog_property_type class,
 	}
 }
 
+static void add_terms(struct rows *rows)
+{
+	struct node_view *terms = add_row(rows, "terms", NULL, ""), *list = rows->list;
+	struct fold conditions;
+
+	editor_form_terms_add(rows->page, terms, rows->errors, rows->work);
+	rows->list = node_view_list(terms, "licence_rows");
+	add_property(rows, "license");
+	rows->list = node_view_list(terms, "condition_rows");
+	conditions = add_fold(rows, NULL, NODE_WORDS("Other conditions"));
+	rows->attention += catalog_value_get(rows->work, "rights") != NULL;
+	add_property(rows, "rights");
+	end_fold(rows, conditions);
+	rows->list = list;
+}
+
 void editor_form_rows_add(struct node_page *page, struct node_view *view, struct node_view *errors,
 			  const struct catalog_value *work, const char *at, bool needs_title)
 {
@@ -537,14 +544,10 @@ void editor_form_rows_add(struct node_page *page, struct node_view *view, struct
 			    .at = at,
 			    .lacks_title = needs_title && catalog_value_get(work, "title") == NULL};
 
-	for (size_t i = 0; i < COUNT(leading); i++) {
-		if (strcmp(leading[i], "license") == 0)
-			add_row(&rows, "group", "/terms",
-				translate(&rows, NODE_WORDS("Terms of use")));
+	for (size_t i = 0; strcmp(leading[i], "license") != 0; i++)
 		add_property(&rows, leading[i]);
-	}
-	editor_form_terms_add_answer(page, add_row(&rows, "answer", "/answer", ""), work);
-	end_group(&rows);
+	editor_form_columns_add(page, add_row(&rows, "columns", NULL, ""), errors, work);
+	add_terms(&rows);
 	add_part(&rows, CATALOG_PROPERTY_DATASET, work, "", "");
 	catalog_buffer_close(&rows.text);
 }
@@ -558,6 +561,15 @@ void editor_form_rows_add_one(struct node_page *page, struct node_view *view,
 			    .work = work,
 			    .at = path};
 
-	add_property(&rows, path + 1);
+	if (strcmp(path, "/terms") != 0) {
+		add_property(&rows, path + 1);
+	} else {
+		struct catalog_value *terms = catalog_terms_read(work);
+
+		add_terms(&rows);
+		if (terms == NULL || catalog_value_get_bool(terms, "custom"))
+			add_property(&rows, "policy");
+		catalog_value_free(terms);
+	}
 	catalog_buffer_close(&rows.text);
 }

@@ -19,9 +19,15 @@
 void editor_form_rows_add(struct node_page *page, struct node_view *view, struct node_view *errors,
 			  const struct catalog_value *work, const char *at, bool needs_title);
 
-/* Add "rows" and "errors" for one existing property of the listing, such as "/license". */
+/* Add "rows" and "errors" for one existing property of the listing, such as "/license", or for
+ * "/terms". */
 void editor_form_rows_add_one(struct node_page *page, struct node_view *view,
 			      const struct catalog_value *work, const char *path);
+
+/* Set a row's "error", and append and return its item of errors.  The texts are English. */
+struct node_view *editor_form_rows_add_error(struct node_page *page, struct node_view *row,
+					     struct node_view *errors, const char *path,
+					     const char *label, const char *message);
 
 /* "field-distribution-3" for "/distribution/3". */
 void editor_form_rows_anchor(const char *path, char ret_anchor[EDITOR_FORM_PATH_BYTES]);

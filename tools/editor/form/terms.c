@@ -1,108 +1,339 @@
 #include "tools/editor/form/terms.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/casefold.h"
+#include "catalog/base/count.h"
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/trim.h"
+#include "catalog/base/url.h"
+#include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "catalog/vocabulary/tables.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/answer/brief.h"
 #include "node/http/page/terms.h"
+#include "tools/editor/form/rows.h"
+#include "tools/editor/form/text.h"
+#include "tools/editor/form/tree.h"
 #include "tools/editor/http/form_choices.h"
-#include "tools/editor/form/policy.h"
 
-void editor_form_terms_add_choices(struct node_page *page, struct node_view *view,
-				   const struct catalog_value *work)
+#define FEE_BYTES_MAX 1000
+
+static const char *const flags[] = {"contract", "personal_data"};
+static const struct {
+	const char *key, *path, *label, *message;
+} texts[] = {
+	{"fee", "/terms/fee", NODE_WORDS("Fee"), NODE_WORDS("Enter one short line.")},
+	{"sample", "/terms/sample", NODE_WORDS("Link to a sample"),
+	 NODE_WORDS("Enter a web address, such as https://example.org/data.")},
+};
+
+static bool is(const struct catalog_value *map, const char *key, const char *text)
 {
-	struct node_view *purposes = node_view_list(view, "purposes"),
-			 *places = node_view_list(view, "places");
-	struct editor_form_policy choices;
-	char key[EDITOR_FORM_KEY_BYTES];
-	const char *value;
-	int r = editor_form_policy_read(catalog_value_get(work, "policy"), &choices);
-
-	node_view_flag(view, "custom", r != 0);
-	editor_form_policy_key(&choices, key);
-	node_view_text(view, "shown", key);
-	for (size_t i = 0; (value = editor_form_policy_value(EDITOR_FORM_PURPOSES, i)) != NULL;
-	     i++) {
-		struct node_view *item = node_view_map(purposes, NULL);
-
-		node_view_text(item, "purpose", value);
-		node_view_flag(item, "selected", choices.has[EDITOR_FORM_PURPOSES][i]);
-	}
-	for (enum editor_form_policy_set set = EDITOR_FORM_PERMITTED;
-	     r == 0 && set <= EDITOR_FORM_EXCLUDED; set++) {
-		struct catalog_value *chosen = catalog_value_new_list();
-		struct node_view *item = node_view_map(places, NULL);
-
-		for (size_t i = 0; (value = editor_form_policy_value(set, i)) != NULL; i++)
-			if (choices.has[set][i])
-				catalog_map_push(&r, chosen, catalog_value_new_string(value));
-		node_view_text(item, "set", editor_form_policy_name(set));
-		editor_form_choices_add(page, item, CATALOG_PROPERTY_COUNTRY, chosen);
-		catalog_value_free(chosen);
-	}
-	if (r == -ENOMEM)
-		node_view_fail(view);
+	return strcmp(catalog_value_get_text(map, key), text) == 0;
 }
 
-static const char *first_of(const struct editor_form_policy *choices,
-			    enum editor_form_policy_set set)
+static bool differ(const struct catalog_value *a, const struct catalog_value *b, const char *key)
 {
-	const bool *found = memchr(choices->has[set], true, sizeof choices->has[set]);
-
-	return found != NULL ? editor_form_policy_value(set, (size_t)(found - choices->has[set]))
-			     : NULL;
+	return !catalog_values_match(catalog_value_get(a, key), catalog_value_get(b, key));
 }
 
-/* The purpose may be "", and the country NULL. */
-static void add_example(struct node_page *page, struct node_view *list,
-			const struct catalog_value *work, const char *purpose, const char *country)
+/* A source's "non-public" is no answer to the form's question, because readers can still ask. */
+static struct catalog_value *read_answers(const struct catalog_value *work)
 {
-	struct node_view *item = node_view_map(list, NULL);
-	char room[NODE_LOCALE_NAME_BYTES], lower[8] = "";
-	struct catalog_use_wording wording;
+	struct catalog_value *terms = catalog_terms_read(work);
 
-	if (country != NULL) {
-		catalog_casefold_write(country, lower, sizeof lower);
-		node_view_text(
-			item, "country",
-			editor_form_choices_name(page, CATALOG_PROPERTY_COUNTRY, country, room));
+	if (is(terms, "access", "none") && catalog_value_get_bool(terms, "requestable"))
+		editor_form_tree_unset(terms, "access");
+	return terms;
+}
+
+int editor_form_terms_write(struct catalog_value *work, const struct catalog_value *terms)
+{
+	static const char *const names[] = {"accessRights", "license", "rights", "policy"};
+	struct catalog_value *copy = catalog_value_clone(work);
+	int r = copy != NULL ? catalog_terms_write(copy, terms) : -ENOMEM;
+
+	for (size_t i = 0; r == 0 && i < COUNT(names); i++)
+		r = editor_form_model_replace(work, names[i], catalog_value_get(copy, names[i]));
+	if (r == 0 && catalog_value_get(copy, "extra") == NULL)
+		editor_form_tree_unset(work, "extra");
+	else if (r == 0)
+		r = catalog_value_set(work, "extra", catalog_value_take(copy, "extra"));
+	catalog_value_free(copy);
+	return r;
+}
+
+/* --- submitted fields ------------------------------------------------------------------- */
+
+static const char *submitted(const struct catalog_value *fields, const char *prefix,
+			     const char *key)
+{
+	char name[EDITOR_FORM_PATH_BYTES];
+
+	snprintf(name, sizeof name, "%s%s", prefix, key);
+	return catalog_value_text(catalog_value_get(fields, name));
+}
+
+/* Takes value, and removes the key instead if is_set is false. */
+static void set(int *error, struct catalog_value *map, const char *key, bool is_set,
+		struct catalog_value *value)
+{
+	editor_form_tree_unset(map, key);
+	if (is_set)
+		catalog_map_put(error, map, key, value);
+	else
+		catalog_value_free(value);
+}
+
+static void read_purposes(int *error, struct catalog_value *terms,
+			  const struct catalog_value *fields)
+{
+	struct catalog_value *purposes = catalog_map_check(error, catalog_value_new_map());
+	const char *key;
+
+	for (size_t i = 0; *error == 0 && (key = catalog_terms_purpose(i)) != NULL; i++) {
+		const char *text = submitted(fields, "/policy/purposes/", key);
+
+		text = text == NULL ? "" : strcmp(text, key) == 0 ? "permitted" : text;
+		set(error, purposes, key,
+		    text[0] != '\0' && catalog_one_of_words(text, "permitted prohibited"),
+		    catalog_value_new_string(text));
 	}
-	catalog_use_wording_read(
-		work, NULL,
-		&(struct catalog_odrl_question){purpose[0] != '\0' ? purpose : NULL,
-						country != NULL ? lower : NULL},
-		&wording);
-	node_view_text(item, "purpose", purpose);
-	node_view_text(item, "answer", catalog_use_word(wording.use.answer));
+	set(error, terms, "purposes", catalog_value_count(purposes) > 0, purposes);
 }
 
-void editor_form_terms_add_answer(struct node_page *page, struct node_view *view,
-				  const struct catalog_value *work)
+/* Add a country, or the members of a group, to a set. */
+static void add_place(int *error, struct catalog_value *places, const char *code)
 {
-	const struct catalog_value *policies = catalog_value_get(work, "policy");
-	struct node_view *examples = node_view_list(view, "examples");
-	struct catalog_value *use = node_brief_use(work);
-	const char *purpose, *permitted, *excluded;
-	struct editor_form_policy choices;
-	struct catalog_use_licences licences;
-	struct catalog_use general;
+	const char *members = code;
+
+	for (size_t i = 0; i < catalog_country_groups_count; i++)
+		if (strcmp(code, catalog_country_groups_table[i].id) == 0)
+			members = catalog_country_groups_table[i].countries;
+	for (size_t i = 0; i < catalog_countries_count; i++)
+		if (catalog_one_of_words(catalog_countries_table[i].alpha2, members))
+			catalog_map_put(error, places, catalog_countries_table[i].alpha2,
+					catalog_value_new_null());
+}
+
+static void read_countries(int *error, struct catalog_value *terms,
+			   const struct catalog_value *fields)
+{
+	struct catalog_value *sets[] = {catalog_value_new_map(), catalog_value_new_map()};
+	struct catalog_value *codes = catalog_value_new_list(), *countries;
+	const char *name;
+	bool excludes;
+
+	for (size_t i = 0; i < catalog_value_count(fields); i++) {
+		const char *code = catalog_value_text(catalog_value_at(fields, i, &name));
+
+		if (editor_form_model_is_within(name, "/policy/countries"))
+			add_place(error, sets[is(fields, "/policy/rule", "except")], code);
+		else if (editor_form_model_is_within(name, "/policy/permitted"))
+			add_place(error, sets[0], code);
+		else if (editor_form_model_is_within(name, "/policy/excluded"))
+			add_place(error, sets[1], code);
+	}
+	for (size_t i = 0; i < catalog_value_count(sets[1]); i++) {
+		(void)catalog_value_at(sets[1], i, &name); /* the key */
+		editor_form_tree_unset(sets[0], name);
+	}
+	excludes = catalog_value_count(sets[0]) == 0;
+	for (size_t i = 0; i < catalog_value_count(sets[excludes]); i++) {
+		(void)catalog_value_at(sets[excludes], i, &name); /* the key */
+		catalog_map_push(error, codes, catalog_value_new_string(name));
+	}
+	countries = catalog_map_of("codes", codes);
+	catalog_map_text(&countries, "rule", excludes ? "except" : "only");
+	set(error, terms, "countries", catalog_value_count(sets[excludes]) > 0, countries);
+	catalog_value_free(sets[0]);
+	catalog_value_free(sets[1]);
+}
+
+static void read_values(int *error, struct catalog_value *terms, struct catalog_value *work,
+			const struct catalog_value *fields)
+{
+	const char *text = submitted(fields, "/terms/", "access");
+
+	if (text != NULL && text[0] != '\0' && catalog_one_of_words(text, "open request none"))
+		set(error, terms, "access", true, catalog_value_new_string(text));
+	for (size_t i = 0; i < COUNT(flags); i++)
+		if ((text = submitted(fields, "/terms/", flags[i])) != NULL)
+			set(error, terms, flags[i], text[0] != '\0',
+			    catalog_value_new_bool(strcmp(text, "no") != 0));
+	for (size_t i = 0; *error == 0 && i < COUNT(texts); i++) {
+		const char *key = texts[i].key;
+		struct catalog_value *value;
+		size_t len;
+
+		if ((text = submitted(fields, "/terms/", key)) == NULL)
+			continue;
+		editor_form_tree_remove(work, "@typed", texts[i].path + 1);
+		if (editor_form_text_is_same(catalog_value_get_text(terms, key), text))
+			continue;
+		text += strspn(text, " ");
+		len = catalog_trim_end(text, strlen(text), " ");
+		value = catalog_map_check(error, catalog_value_new_string_n(text, len));
+		if (value == NULL || len == 0 ||
+		    (strcmp(key, "fee") == 0
+			     ? len <= FEE_BYTES_MAX && catalog_utf8_is_text(text, len, false)
+			     : catalog_url_check(catalog_value_text(value)) == 0)) {
+			set(error, terms, key, len > 0, value);
+			continue;
+		}
+		catalog_value_free(value);
+		*error = editor_form_tree_keep_invalid(work, texts[i].path + 1, text,
+						       EDITOR_FORM_INVALID);
+	}
+}
+
+int editor_form_terms_apply(struct catalog_value *work, const struct catalog_value *shown,
+			    const struct catalog_value *fields)
+{
+	static const char *const keys[] = {"access",   "fee",       "sample",       "contract",
+					   "purposes", "countries", "personal_data"};
+	struct catalog_value *old = read_answers(shown), *chosen = catalog_value_clone(old),
+			     *terms = read_answers(work);
+	int r = chosen == NULL || terms == NULL ? -ENOMEM : 0;
+	bool is_changed = false;
+
+	if (r == 0)
+		read_values(&r, chosen, work, fields);
+	if (r == 0 && catalog_value_get(fields, "/policy/shown") != NULL) {
+		read_purposes(&r, chosen, fields);
+		read_countries(&r, chosen, fields);
+	}
+	/* A new licence or condition must not open data whose answer is still "on request". */
+	if (r == 0 && is(old, "access", "request") && differ(old, terms, "access") &&
+	    is(fields, "/terms/access", "request") && !differ(shown, work, "accessRights") &&
+	    !differ(shown, work, "policy"))
+		editor_form_tree_unset(old, "access");
+	for (size_t i = 0; r == 0 && i < COUNT(keys); i++) {
+		if (!differ(old, chosen, keys[i]))
+			continue;
+		is_changed = true;
+		editor_form_tree_unset(terms, keys[i]);
+		if (catalog_value_get(chosen, keys[i]) != NULL)
+			r = catalog_value_set(terms, keys[i], catalog_value_take(chosen, keys[i]));
+	}
+	editor_form_tree_unset(terms, "requestable");
+	if (r == 0 && is_changed)
+		r = editor_form_terms_write(work, terms);
+	catalog_value_free(old);
+	catalog_value_free(chosen);
+	catalog_value_free(terms);
+	return r;
+}
+
+/* --- the view --------------------------------------------------------------------------- */
+
+void editor_form_terms_add_statement(struct node_page *page, struct node_view *view,
+				     const struct catalog_value *listing)
+{
+	struct catalog_value *use = node_brief_use(listing);
 
 	if (use == NULL)
 		node_view_fail(view);
-	node_terms_add_statement(page, view, use, work);
+	node_terms_add_statement(page, view, use, listing);
 	catalog_value_free(use);
-	if (policies == NULL || editor_form_policy_read(policies, &choices) != 0)
-		return;
-	permitted = first_of(&choices, EDITOR_FORM_PERMITTED);
-	excluded = first_of(&choices, EDITOR_FORM_EXCLUDED);
-	for (size_t i = 0; (purpose = editor_form_policy_value(EDITOR_FORM_PURPOSES, i)) != NULL;
-	     i++)
-		add_example(page, examples, work, purpose, permitted);
-	if (excluded != NULL)
-		add_example(page, examples, work, "", excluded);
-	catalog_use_judge(work, NULL, &(struct catalog_odrl_question){0}, &general, &licences);
-	node_view_flag(view, "wider",
-		       licences.yes && (permitted != NULL ||
-					first_of(&choices, EDITOR_FORM_PURPOSES) != NULL));
+}
+
+static const char *label_of(const char *value)
+{
+	return node_terms_english(value) != NULL ? node_terms_english(value) : value;
+}
+
+static void add_countries(struct node_page *page, struct node_view *view,
+			  const struct catalog_value *countries)
+{
+	struct catalog_value *folded = catalog_terms_fold(catalog_value_get(countries, "codes"));
+	struct node_view *groups = node_view_list(view, "groups");
+	struct catalog_value *codes = catalog_value_new_list();
+	int r = folded != NULL && codes != NULL ? 0 : -ENOMEM;
+
+	for (size_t i = 0; i < catalog_country_groups_count; i++) {
+		const char *id = catalog_country_groups_table[i].id;
+		struct node_view *item = node_view_map(groups, NULL);
+
+		node_view_text(item, "value", id);
+		node_page_label(page, item, "label", label_of(id));
+		node_view_flag(item, "selected", catalog_values_contain_text(folded, id));
+	}
+	for (size_t i = 0; i < catalog_value_count(folded); i++) {
+		const struct catalog_value *code = catalog_value_at(folded, i, NULL);
+
+		if (catalog_values_contain(catalog_value_get(countries, "codes"), code))
+			catalog_map_push(&r, codes, catalog_value_clone(code));
+	}
+	node_view_text(view, "rule", catalog_value_get_text(countries, "rule"));
+	editor_form_choices_add(page, view, CATALOG_PROPERTY_COUNTRY, codes);
+	if (r != 0)
+		node_view_fail(view);
+	catalog_value_free(folded);
+	catalog_value_free(codes);
+}
+
+static void add_texts(struct node_page *page, struct node_view *view, struct node_view *errors,
+		      const struct catalog_value *work, const struct catalog_value *terms)
+{
+	struct node_view *list = node_view_list(view, "texts");
+	bool is_used = catalog_value_get(work, "@typed") != NULL;
+
+	for (size_t i = 0; i < COUNT(texts); i++) {
+		const struct catalog_value *typed =
+			catalog_value_get(catalog_value_get(work, "@typed"), texts[i].path + 1);
+		struct node_view *item = node_view_map(list, NULL);
+
+		is_used |= !is(terms, texts[i].key, "");
+		node_view_text(item, "key", texts[i].key);
+		node_page_label(page, item, "label", texts[i].label);
+		node_view_text(item, "value",
+			       typed != NULL ? catalog_value_get_text(typed, "text")
+					     : catalog_value_get_text(terms, texts[i].key));
+		if (typed != NULL)
+			editor_form_rows_add_error(page, item, errors, texts[i].path,
+						   texts[i].label, texts[i].message);
+	}
+	for (size_t i = 0; i < COUNT(flags); i++) {
+		is_used |= catalog_value_get(terms, flags[i]) != NULL;
+		node_view_text(view, flags[i],
+			       catalog_value_get(terms, flags[i]) == NULL ? ""
+			       : catalog_value_get_bool(terms, flags[i])  ? "yes"
+									  : "no");
+	}
+	node_view_flag(view, "has_values", is_used);
+}
+
+void editor_form_terms_add(struct node_page *page, struct node_view *view, struct node_view *errors,
+			   const struct catalog_value *work)
+{
+	struct catalog_value *terms = read_answers(work);
+	struct node_view *purposes = node_view_list(view, "purposes");
+	int contradictions = terms != NULL ? catalog_terms_contradictions(terms) : -ENOMEM;
+	const char *key;
+
+	if (contradictions < 0)
+		node_view_fail(view);
+	node_view_copy(view, terms, "access licence custom");
+	node_view_flag(view, "contradicts", contradictions > 0);
+	node_view_flag(view, "has_rules",
+		       differ(terms, NULL, "purposes") || differ(terms, NULL, "countries"));
+	for (size_t i = 0; (key = catalog_terms_purpose(i)) != NULL; i++) {
+		struct node_view *item = node_view_map(purposes, NULL);
+
+		node_view_text(item, "purpose", key);
+		node_page_label(page, item, "label", label_of(key));
+		node_view_text(item, "choice",
+			       catalog_value_get_text(catalog_value_get(terms, "purposes"), key));
+	}
+	add_countries(page, node_view_map(view, "countries"),
+		      catalog_value_get(terms, "countries"));
+	add_texts(page, view, errors, work, terms);
+	editor_form_terms_add_statement(page, node_view_map(view, "outcome"), work);
+	catalog_value_free(terms);
 }

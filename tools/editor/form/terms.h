@@ -1,16 +1,31 @@
-/* tools/editor/form/terms.h - the terms of use of a working copy, as data for the form. */
+/* tools/editor/form/terms.h - the fields for the terms (catalog/vocabulary/terms.h) of a working
+ * copy (model.h).  The licence and the conditions are ordinary fields of rows.h.
+ *
+ *   /terms/KEY                 access, fee, sample; contract and personal_data are "yes" or "no"
+ *   /policy/purposes/PURPOSE   PURPOSE if it is permitted, or "prohibited"
+ *   /policy/countries/ANY      a country or group, to which /policy/rule applies
+ *   /policy/permitted/ANY and /policy/excluded/ANY   the same with a fixed rule
+ *   /policy/shown              present if the form has the purposes and countries
+ */
 #ifndef TOOLS_EDITOR_FORM_TERMS_H
 #define TOOLS_EDITOR_FORM_TERMS_H
 
 #include "node/http/page/page.h"
 
-/* Add the data of form-policy.html: the choices of policy.h, or "custom". */
-void editor_form_terms_add_choices(struct node_page *page, struct node_view *view,
-				   const struct catalog_value *work);
+/* Apply the fields that differ from shown, which is work before its other fields were applied.
+ * Returns 0, -ENOMEM. */
+int editor_form_terms_apply(struct catalog_value *work, const struct catalog_value *shown,
+			    const struct catalog_value *fields);
 
-/* Add the data of form-answer.html: the answer to "May I use it?" on the public page, and for some
- * purposes and countries. */
-void editor_form_terms_add_answer(struct node_page *page, struct node_view *view,
-				  const struct catalog_value *work);
+/* As catalog_terms_write(), but also drop the originals of changed properties. */
+int editor_form_terms_write(struct catalog_value *work, const struct catalog_value *terms);
+
+/* Add the data of form-terms.html, and append to errors as rows.h does. */
+void editor_form_terms_add(struct node_page *page, struct node_view *view, struct node_view *errors,
+			   const struct catalog_value *work);
+
+/* Add the data of statement.html. */
+void editor_form_terms_add_statement(struct node_page *page, struct node_view *view,
+				     const struct catalog_value *listing);
 
 #endif

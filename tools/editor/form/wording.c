@@ -34,7 +34,7 @@ static const struct {
 	 NODE_WORDS("The languages of the data itself.")},
 	{CATALOG_PROPERTY_DATASET, COMMON, "license", NULL,
 	 NODE_WORDS("The terms under which others may reuse the data.")},
-	{CATALOG_PROPERTY_DATASET, COMMON, "accessRights", NULL, NULL},
+	{CATALOG_PROPERTY_DATASET, RARE, "accessRights", NULL, NULL},
 	{CATALOG_PROPERTY_DATASET, COMMON, "landingPage", NULL,
 	 NODE_WORDS("The page about this dataset on your website.")},
 	{CATALOG_PROPERTY_DATASET, COMMON, "distribution", NULL,

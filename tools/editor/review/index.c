@@ -10,12 +10,13 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/source/gate.h"
 #include "tools/command/publish/publish_findings.h"
 #include "tools/editor/review/diff.h"
 
 #define FILE_NAME    "review-index"
-#define HEADER       "3 %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER       "4 %-12.12s %.64s " /* layout, program version, digest */
 #define HEADER_BYTES 80
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
@@ -24,13 +25,13 @@ static const char *const names[] = {"loosened", "absent",     "erased",    "edit
 				    "no-terms", "superseded", "waiting",   "renamed", "missing",
 				    "erase",    "withdraw",   "moved",     "removed", "terms",
 				    "new",      "field",      "added",     "changed", "rejected",
-				    "conflict", "left-out",   "unchanged", "repairs"};
+				    "conflict", "left-out",   "unchanged", "repairs", "on-request"};
 
 struct indexer {
 	struct catalog_buffer *out;
 	uint32_t cursor;
 	size_t item_at; /* in out: the first row of the current item */
-	bool is_included;
+	bool is_included, has_request;
 	struct catalog_value *old, *new; /* of a changed item */
 	struct catalog_value *examples;  /* the repaired values of each property */
 	int error;
@@ -170,6 +171,21 @@ static void add_repairs(struct indexer *indexer, const struct editor_item *item)
 	catalog_value_free(repairs);
 }
 
+static void add_request(struct indexer *indexer, const struct editor_item *item)
+{
+	struct catalog_value *listing = decode(indexer, item->listing);
+	struct catalog_value *terms = listing != NULL ? catalog_terms_read(listing) : NULL;
+	const char *access = catalog_value_get_text(terms, "access");
+
+	indexer->has_request = strcmp(access, "request") == 0 ||
+			       (access[0] == '\0' && catalog_value_get(listing, "policy") != NULL &&
+				catalog_value_get_bool(terms, "requestable"));
+	if (indexer->has_request)
+		add(indexer, EDITOR_LIST_ON_REQUEST, NULL, 0, true);
+	catalog_value_free(terms);
+	catalog_value_free(listing);
+}
+
 /* A row that a person has left out also stays in the lists that it would be in. */
 static void add_item(struct indexer *indexer, const struct editor_item *item)
 {
@@ -185,6 +201,8 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 		item->outcome == EDITOR_OUTCOME_UNCHANGED ? editor_item_paths(item, "move") : NULL;
 
 	indexer->is_included = item->outcome != EDITOR_OUTCOME_LEFT_OUT;
+	if (item->outcome <= EDITOR_OUTCOME_CHANGED && !indexer->has_request)
+		add_request(indexer, item);
 	if (is_held)
 		add(indexer,
 		    is_superseded                         ? EDITOR_LIST_SUPERSEDED
@@ -270,7 +288,7 @@ bool editor_index_next(const struct catalog_buffer *index, struct editor_index_l
 				   : (const void *)(index->bytes + HEADER_BYTES);
 
 	*list = (struct editor_index_list){0};
-	if (first == end || first->list > EDITOR_LIST_REPAIRS)
+	if (first == end || first->list > EDITOR_LIST_ON_REQUEST)
 		return false;
 	list->rows = first;
 	list->kind = first->list;

@@ -38,7 +38,8 @@ enum editor_list {
 	EDITOR_LIST_CONFLICT,
 	EDITOR_LIST_LEFT_OUT,
 	EDITOR_LIST_UNCHANGED,
-	EDITOR_LIST_REPAIRS, /* examples for the notes */
+	EDITOR_LIST_REPAIRS,    /* examples for the notes */
+	EDITOR_LIST_ON_REQUEST, /* the first new or changed listing that is on request */
 };
 
 struct editor_index_row {

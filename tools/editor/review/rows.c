@@ -5,11 +5,13 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "node/answer/brief.h"
-#include "node/http/page/terms.h"
+#include "catalog/model/columns.h"
+#include "catalog/vocabulary/terms.h"
 #include "tools/editor/draft/proposal.h"
+#include "tools/editor/form/terms.h"
 #include "tools/editor/review/changes.h"
 
 #define FIELD_BYTES (CATALOG_ID_BYTES_MAX + 32)
@@ -20,13 +22,58 @@ static int decode(struct catalog_span bytes, struct catalog_value **ret_value)
 	return bytes.len > 0 ? catalog_value_decode(bytes, ret_value) : 0;
 }
 
-static void add_use(struct editor_review *review, struct node_view *view,
-		    const struct catalog_value *listing)
+static int add_name(void *names, const struct catalog_columns_table *table,
+		    const struct catalog_column *column)
 {
-	struct catalog_value *use = node_brief_use(listing);
+	(void)table;
+	return catalog_value_append(names, catalog_value_new_string(column->name));
+}
 
-	(void)node_terms_add_use(&review->request->page, view, use); /* nothing is added to it */
-	catalog_value_free(use);
+/* Column names can be confidential, so all are shown unless they are public already. */
+static int add_columns(struct node_view *view, const struct catalog_value *old,
+		       const struct catalog_value *new)
+{
+	struct catalog_value *before = catalog_value_new_list(), *after = catalog_value_new_list();
+	struct node_view *list = node_view_list(view, "column_names");
+	int r = before != NULL && after != NULL ? catalog_columns_walk(new, add_name, after)
+						: -ENOMEM;
+	bool is_same;
+
+	if (r == 0 && old != NULL)
+		r = catalog_columns_walk(old, add_name, before);
+	is_same = catalog_values_match(before, after);
+	for (size_t i = 0; r == 0 && !is_same && i < catalog_value_count(after); i++)
+		node_view_text(list, NULL, catalog_value_text(catalog_value_at(after, i, NULL)));
+	catalog_value_free(before);
+	catalog_value_free(after);
+	return r;
+}
+
+static bool is_list_of(const struct editor_index_list *list, const char *names)
+{
+	return list->kind == EDITOR_LIST_CHANGED ||
+	       (list->property != NULL && catalog_one_of_words(list->property->name, names));
+}
+
+/* Whether a list shows the terms before and after.  The sample, fee and others are in "extra". */
+static bool shows_terms(const struct editor_index_list *list, const struct catalog_value *old,
+			const struct catalog_value *new)
+{
+	struct catalog_value *before, *after;
+	bool differ;
+
+	if (!is_list_of(list, "accessRights license rights policy extra"))
+		return false;
+	before = catalog_terms_read(old);
+	after = catalog_terms_read(new);
+	differ = !catalog_values_match(before, after);
+	/* Once is enough: the list of policies shows them if it has this dataset. */
+	if (list->kind != EDITOR_LIST_CHANGED)
+		differ &= catalog_values_match(catalog_value_get(old, "policy"),
+					       catalog_value_get(new, "policy"));
+	catalog_value_free(before);
+	catalog_value_free(after);
+	return differ;
 }
 
 static int add_conflict(struct editor_review *review, struct node_view *view,
@@ -78,7 +125,7 @@ static void add_summary(struct editor_review *review, struct node_view *view,
 				  link != NULL ? link : catalog_value_get_text(file, "accessURL"));
 	editor_review_add_excerpt(view, "contact",
 				  email != NULL ? email : catalog_value_get_text(contact, "name"));
-	add_use(review, view, listing);
+	editor_form_terms_add_statement(&review->request->page, view, listing);
 }
 
 /* Add the changes to one property.  "extra" has translations, which need their originals. */
@@ -89,6 +136,8 @@ static void add_property(struct editor_review *review, struct node_view *view, c
 
 	if (catalog_values_match(catalog_value_get(old, key), catalog_value_get(new, key)))
 		key = "distribution";
+	for (size_t i = 0; i < 2 && strcmp(key, "extra") == 0; i++)
+		catalog_value_free(catalog_value_take(sides[i], "policy"));
 	for (size_t i = 0; i < 2; i++)
 		parts[i] = strcmp(key, "extra") == 0 ? catalog_value_clone(sides[i])
 			   : catalog_value_get(sides[i], key) == NULL
@@ -112,10 +161,16 @@ static int add_versions(struct editor_review *review, struct node_view *view,
 
 	if (r == 0)
 		r = decode(is_offer ? item->record : item->listing, &new);
-	if (r == 0 && new != NULL && (is_policy || list->kind <= EDITOR_LIST_EDITED)) {
-		add_use(review, node_view_map(view, "old_terms"), old);
-		add_use(review, node_view_map(view, "new_terms"), new);
+	if (r == 0 && new != NULL &&
+	    (is_policy || list->kind <= EDITOR_LIST_EDITED || shows_terms(list, old, new))) {
+		editor_form_terms_add_statement(&review->request->page,
+						node_view_map(view, "old_terms"), old);
+		editor_form_terms_add_statement(&review->request->page,
+						node_view_map(view, "new_terms"), new);
 	}
+	if (r == 0 && new != NULL &&
+	    (list->kind == EDITOR_LIST_NEW || is_list_of(list, "extra distribution")))
+		r = add_columns(view, item->old.len > 0 ? old : NULL, new);
 	node_view_flag(view, "is_policy", is_policy);
 	if (r == 0 && list->property != NULL)
 		add_property(review, view, list->property->name, old, new);

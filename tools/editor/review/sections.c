@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/review/changes.h"
@@ -102,7 +104,7 @@ static int add_lists(struct editor_review *review, const struct catalog_buffer *
 
 	for (size_t i = 0; i < 3; i++)
 		groups[i] = node_view_list(root, keys[i]);
-	while (r == 0 && editor_index_next(index, &list) && list.kind != EDITOR_LIST_REPAIRS) {
+	while (r == 0 && editor_index_next(index, &list) && list.kind < EDITOR_LIST_REPAIRS) {
 		size_t group = (size_t)(list.kind > EDITOR_LIST_MISSING) +
 			       (list.kind > EDITOR_LIST_CHANGED);
 		bool is_alone = strcmp(list.name, show) == 0;
@@ -134,6 +136,19 @@ static int add_lists(struct editor_review *review, const struct catalog_buffer *
 	return r;
 }
 
+static bool lacks_inbox(struct editor_request *request)
+{
+	struct catalog_value *answer = NULL;
+	int r = editor_request_ask(
+		request, catalog_map_of("op", catalog_value_new_string("member")), &answer);
+	bool lacks = r == 0 && catalog_value_get_text(catalog_value_get(answer, "details"),
+						      "inbox")[0] == '\0';
+
+	request->error = (struct node_error){0}; /* an applicant has no details yet */
+	catalog_value_free(answer);
+	return lacks;
+}
+
 int editor_sections_add(struct editor_review *review, uint64_t signed_count)
 {
 	struct editor_request *request = review->request;
@@ -147,7 +162,7 @@ int editor_sections_add(struct editor_review *review, uint64_t signed_count)
 	if (show[0] == '\0')
 		show = editor_request_query(request, "tab"); /* a link of 0.4.0 */
 	if (r == 0 && strcmp(show, "contacts") != 0 && strcmp(show, "notes") != 0 &&
-	    (!editor_index_find(&index, show, &list) || list.kind == EDITOR_LIST_REPAIRS))
+	    (!editor_index_find(&index, show, &list) || list.kind >= EDITOR_LIST_REPAIRS))
 		show = "";
 	node_view_text(view, "show", show);
 	node_view_text(view, "query", editor_request_query(request, "q"));
@@ -157,6 +172,8 @@ int editor_sections_add(struct editor_review *review, uint64_t signed_count)
 		editor_review_add_item(review, node_view_map(view, "predecessor"), &item);
 	if (r == 0 && editor_index_find(&index, "moved", &list)) /* a move signs nothing */
 		signed_count += list.count;
+	if (r == 0 && editor_index_find(&index, "on-request", &list))
+		node_view_flag(view, "lacks_inbox", lacks_inbox(request));
 	node_view_count(view, "change_count", (int64_t)signed_count);
 	if (r == 0)
 		r = add_lists(review, &index, show);

@@ -13,6 +13,8 @@
 #include "tools/command/call.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/draft/builder.h"
+#include "tools/editor/form/saved.h"
+#include "tools/editor/form/terms.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/upload/defaults.h"
 #include "tools/editor/source/fetch.h"
@@ -217,6 +219,12 @@ static int show_source(struct editor_request *request, const struct catalog_valu
 	node_view_flag(request->view, "offers_drafts",
 		       makes_drafts || request->editor->settings.needs_two_people);
 	editor_defaults_add(request, catalog_value_get(typed, "defaults"));
+	editor_form_saved_add(request);
+	if (catalog_value_get(catalog_value_get(typed, "defaults"), "policy") != NULL ||
+	    catalog_value_get(catalog_value_get(typed, "defaults"), "extra") != NULL)
+		editor_form_terms_add_statement(&request->page,
+						node_view_map(request->view, "default_terms"),
+						catalog_value_get(typed, "defaults"));
 	node_view_text(request->view, "typed_title", catalog_value_get_text(typed, "title"));
 	if (url_of(typed)[0] != '\0')
 		editor_source_view_portal(
@@ -267,7 +275,9 @@ static int change(struct editor_request *request, const struct catalog_value *so
 		catalog_map_text(&source, "title", title[0] != '\0' ? title : NULL);
 	if (!is_defaults && url_of(stored)[0] != '\0')
 		catalog_map_value(&source, "portal", read_portal(request));
-	r = check(request, source);
+	r = is_defaults ? editor_form_saved_set_default(request, &source) : 0;
+	if (r == 0)
+		r = check(request, source);
 	if (r == 0 && request->status == 422)
 		r = show_source(request, sources, source);
 	else if (r == 0 && strcmp(url_of(source), url_of(stored)) != 0)

@@ -1,0 +1,81 @@
+/* Fills the empty properties of a record with its source's defaults; see merge.h. */
+#include "node/source/merge.h"
+
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/terms.h"
+#include "node/source/gate.h"
+
+#define MARKS                                                                                      \
+	CATALOG_TERMS_FEE " " CATALOG_TERMS_CONTRACT " " CATALOG_TERMS_PERSONAL                    \
+			  " " CATALOG_TERMS_CLOSED
+
+static bool has_terms(const struct catalog_value *part)
+{
+	return catalog_value_get(part, "license") != NULL ||
+	       catalog_value_get(part, "rights") != NULL ||
+	       catalog_value_get(part, "policy") != NULL;
+}
+
+static unsigned strictness(const struct catalog_value *part)
+{
+	return catalog_access_strictness(
+		catalog_value_text(catalog_value_get(part, "accessRights")));
+}
+
+/* Whether the defaults have terms whose parts are valid only together.  A fee or a required
+ * contract always comes with a policy. */
+static bool has_set_of_terms(const struct catalog_value *defaults)
+{
+	const struct catalog_value *extra = catalog_value_get(defaults, "extra");
+
+	return catalog_value_get(defaults, "policy") != NULL ||
+	       catalog_value_get(extra, CATALOG_TERMS_CLOSED) != NULL;
+}
+
+/* Copy the members of from that map lacks, except those in a list of words. */
+static void fill(int *error, struct catalog_value *map, const struct catalog_value *from,
+		 const char *skipped)
+{
+	for (size_t i = 0; i < catalog_value_count(from); i++) {
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(from, i, &key);
+
+		if (catalog_value_get(map, key) == NULL && !catalog_one_of_words(key, skipped))
+			catalog_map_put(error, map, key, catalog_value_clone(value));
+	}
+}
+
+int node_merge_defaults(struct catalog_value *record, const struct catalog_value *defaults)
+{
+	const struct catalog_value *files = catalog_value_get(record, "distribution");
+	bool states_terms = has_terms(record), skips_set;
+	struct catalog_value *extra;
+	int r = 0;
+
+	if (catalog_value_type(record) != CATALOG_VALUE_MAP ||
+	    catalog_value_type(defaults) != CATALOG_VALUE_MAP)
+		return 0;
+	for (size_t i = 0; i < catalog_value_count(files); i++)
+		states_terms |= has_terms(catalog_value_at(files, i, NULL));
+	skips_set = has_set_of_terms(defaults) &&
+		    (states_terms || (catalog_value_get(record, "accessRights") != NULL &&
+				      strictness(record) != strictness(defaults)));
+	fill(&r, record, defaults,
+	     skips_set      ? "extra accessRights " NODE_GATE_TERMS
+	     : states_terms ? "extra " NODE_GATE_TERMS
+			    : "extra");
+	if (catalog_value_type(catalog_value_get(defaults, "extra")) != CATALOG_VALUE_MAP)
+		return r;
+	extra = catalog_value_take(record, "extra");
+	if (extra == NULL)
+		extra = catalog_map_check(&r, catalog_value_new_map());
+	if (catalog_value_type(extra) == CATALOG_VALUE_MAP)
+		fill(&r, extra, catalog_value_get(defaults, "extra"), skips_set ? MARKS : "");
+	if (catalog_value_count(extra) > 0)
+		catalog_map_put(&r, record, "extra", extra);
+	else
+		catalog_value_free(extra);
+	return r;
+}
