@@ -1,5 +1,5 @@
 #!/bin/bash
-# tools/demo on the programs that are built: three nodes with one catalogue, both searches find something, and
+# tools/demo on the programs that are built: four nodes with one catalogue, both searches find something, and
 # nothing is left when it stops or is interrupted.
 set -euo pipefail
 : "${top_builddir:?}" "${srcdir:?}"
@@ -29,8 +29,8 @@ cp "$srcdir/tools/install-packages" "$srcdir/tools/packages" "$work/a clone/tool
 says 'contains a space.*a clone$'
 
 "$demo" >"$work/out" 2>&1 || fail "it ended with $?"
-[ "$(grep -cE '^ +(statistics|university|health) +70 +[0-9a-f]{16}\.\. +yes$' "$work/out")" -eq 3 ] ||
-	fail "not three nodes with 70 listings each"
+[ "$(grep -cE '^ +(statistics|university|health|ferries) +71 +[0-9a-f]{16}\.\. +yes$' "$work/out")" -eq 4 ] ||
+	fail "not four nodes with 71 listings each"
 [ "$(awk '$4 == "yes" {print $3}' "$work/out" | sort -u | wc -l)" -eq 1 ] || fail "the vectors differ"
 says 'health/bed-net-use'
 says 'university/shuidao-shiyan'
@@ -63,6 +63,10 @@ for file in "$srcdir"/tools/demo-data/files/*.csv; do
 done
 curl -fsS --max-time 30 -o "$work/page" "$(sed -n 's/^   a restricted dataset: //p' "$work/out")"
 [ "$(curl -fsS --max-time 30 "$(link /request)" | grep -c 'name="purpose"')" -eq 1 ] || fail "there is no request form"
+curl -fsS --max-time 30 -o "$work/page" "$(sed -n "s/^   a company's data on request: //p" "$work/out")"
+grep -q freight_tonnes "$work/page" || fail "the company's page lacks its columns"
+! grep -E 'captain|warehouse' "$work/page" || fail "the company's page shows a private field"
+[ "$(curl -fsS --max-time 30 "$(link /request)" | grep -c 'name="purpose"')" -eq 1 ] || fail "the company has no request form"
 
 # An application waits with the printed fingerprint, and two members have an officer.
 curl -fsS --max-time 30 -o "$work/page" "$(sed -n "s/^.*the applicant's page: //p" "$work/out")"
@@ -73,7 +77,7 @@ node=$(sed -n 's/^Publish your own file: .* --dir //p' "$work/out")
 "$top_builddir/fedcat" editor users --dir "$node" | grep 'steward.*admin' || fail "the steward is not an admin"
 
 started=$(pids)
-[ "$(wc -w <<<"$started")" -eq 7 ] || fail "not three nodes, two editors, a harvester and a website: $started"
+[ "$(wc -w <<<"$started")" -eq 9 ] || fail "not four nodes, three editors, a harvester and a website: $started"
 kill -0 $started || fail "not all nodes run on"
 
 code=0
