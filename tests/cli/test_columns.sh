@@ -122,6 +122,7 @@ Mines,,,
 ,pits,tonnes,
 Quarries,,blaster,Do not publish
 Quarries,,stone,
+Note: the list is incomplete.,,,
 X
 maps=(--map Sheet=column.table --map Field=column.name --map Meaning=column.description)
 publish mapped.csv --source mines --accept-layout "${maps[@]}"
@@ -131,6 +132,11 @@ holds '.Mines == [{name: "pits", columns: [{name: "ore"}, {name: "tonnes"}]}, {n
 holds '.Quarries == [{columns: [{name: "stone"}]}]'
 publish mapped.csv --source mines --json
 holds '.unchanged == 2'
+
+# Where each row has its title, a title alone is a section heading.
+printf '%s\n' 'Dataset,column.name,column.type' 'Transport,,' 'Trams,line,text' 'Trams,stop,text' >sections.csv
+publish sections.csv --json
+holds '.new == 1'
 
 # Headings: both a name and a type are needed, and a source keeps its layout.
 printf '%s\n' 'ID,信息资源名称,信息项名称,数据类型' 'bus,公交线路,线路号,字符型C' 'bus,公交线路,票价,数值型N' >guide.csv

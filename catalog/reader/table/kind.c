@@ -16,9 +16,6 @@ bool catalog_reader_kind_is_alone(const struct table *table, const struct catalo
 	    catalog_reader_annotation_count(cells, &at) != 1 || at >= table->columns->count)
 		return false;
 	property = table->columns->columns[at].header.property;
-	/* A title alone begins the fields of its dataset, unless it marks a private section. */
-	if (table->columns->has_fields && property == table->title)
-		return catalog_reader_section_is(cells);
 	return !catalog_reader_fields_is_row(table->columns, cells) &&
 	       (property == NULL || property->part != CATALOG_READER_PROPERTY_DISTRIBUTION);
 }
@@ -132,7 +129,7 @@ bool catalog_reader_kind_is_text(const struct table *table, const struct catalog
 	if (property == NULL || (property != table->title && property != table->identifier &&
 				 property->kind != CATALOG_READER_PROPERTY_LINK))
 		return true;
-	return (table->has_sections && table->full_rows > 1 &&
+	return (table->has_sections && !table->has_bare_fields && table->full_rows > 1 &&
 		table->lone_rows <= 2 * table->full_rows) ||
 	       catalog_reader_annotation_is_note(catalog_reader_columns_cell(cells, at, room));
 }

@@ -39,7 +39,8 @@ struct table {
 	struct catalog_value *above;       /* if so, the last row with those cells filled in */
 	uint64_t next_line;                /* of the next table's header; 0 if there is none */
 	bool has_sections;                 /* the first row is a section heading */
-	bool is_beside;                    /* the sheet has other tables next to it */
+	bool has_bare_fields; /* fields without a title, so a title alone is their dataset's */
+	bool is_beside;       /* the sheet has other tables next to it */
 	struct catalog_reader_left_out fired[CATALOG_READER_RULE_COUNT]; /* the rows of each rule */
 	struct catalog_reader_describe *samples; /* NULL unless a description is wanted */
 	struct catalog_reader_section section;

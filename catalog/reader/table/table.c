@@ -34,6 +34,7 @@
 #include "catalog/reader/table/describe.h"
 #include "catalog/reader/table/evidence.h"
 #include "catalog/reader/table/fault.h"
+#include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/footer.h"
 #include "catalog/reader/table/group.h"
 #include "catalog/reader/table/heading.h"
@@ -391,8 +392,10 @@ static void look_for_numbers(struct table *table, const struct catalog_value *ce
 	const char *title = catalog_reader_columns_text(table->columns, cells, table->title, room);
 	size_t last;
 
-	if (title == NULL)
+	if (title == NULL) {
+		table->has_bare_fields |= catalog_reader_fields_is_row(table->columns, cells);
 		return;
+	}
 	if (catalog_reader_annotation_count(cells, &last) > 1) {
 		table->pairs++;
 		table->numbered_pairs += catalog_reader_annotation_is_numbered(title);
@@ -582,6 +585,7 @@ static int read_table(struct table *table)
 	table->pairs = table->numbered_pairs = 0;
 	memset(table->fired, 0, sizeof table->fired);
 	table->has_sections = table->is_apart = table->has_rows = table->has_chapters = false;
+	table->has_bare_fields = false;
 	table->foot = (struct catalog_reader_footer){0};
 	catalog_value_free(table->above);
 	table->above = NULL;
