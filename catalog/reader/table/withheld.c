@@ -501,7 +501,7 @@ catalog_reader_withheld_row(const struct catalog_reader_columns *columns,
 		struct cause cause = {.column = column != NULL ? column->name : NULL, .text = text};
 		enum catalog_reader_hidden hidden;
 
-		if (catalog_reader_fields_is_column(column) &&
+		if (column != NULL && catalog_reader_fields_is_column(column) &&
 		    column->gate != CATALOG_READER_GATE_VALUES)
 			continue;
 		if (column != NULL && column->header.property != NULL &&
