@@ -2,7 +2,10 @@
 """The terms form, saved terms, pasted columns, and how the review shows them."""
 from __future__ import annotations
 
+import csv
+import io
 import json
+import random
 import sys
 
 sys.dont_write_bytecode = True
@@ -35,6 +38,7 @@ def test_terms_on_request(site: Site, user: Browser) -> None:
     assert "no changes to save" in edit(user, "trucks").submit(REVIEW).text
     publish(edit(user, "trucks").submit(REVIEW, {"/terms/access": "none"}))
     assert answers(user, "trucks") == {**expected, "/terms/access": "none"}
+    assert edit(user, "trucks").submit("Copy").form(SAVE).fields["/terms/fee"] == "EUR 90"
 
 
 def test_released_fields(site: Site, user: Browser) -> None:
@@ -98,6 +102,20 @@ def test_pasted_columns(site: Site, user: Browser) -> None:
         assert message in page.all(".error-summary")[0].text, page
     publish(page.submit(REVIEW, {"/columns/0": ""}))
     assert "extra" not in stored(site, "orders")
+
+
+def test_columns_survive_any_quoting(site: Site, user: Browser) -> None:
+    seed = 74
+    print("seed", seed)
+    rng = random.Random(seed)
+    site.publish([dataset("quoted")])
+    for delimiter in ",;\t":
+        rows = [[f"{n}{''.join(rng.choices(['a', 'é', ',', ';', chr(34), ' ', chr(10)], k=5))}z" for _ in range(3)]
+                for n in range(40)]
+        text = io.StringIO()
+        csv.writer(text, delimiter=delimiter).writerows([["name", "type", "description"], *rows])
+        shown = edit(user, "quoted").submit(SAVE, {"/columns/0": text.getvalue()}).form(SAVE).fields["/columns/0"]
+        assert list(csv.reader(io.StringIO(shown)))[1:] == rows
 
 
 def main() -> None:

@@ -2,10 +2,12 @@
 
 #include <errno.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/listing.h"
 #include "node/source/derived.h"
 #include "tools/editor/form/history.h"
 #include "tools/editor/form/model.h"
+#include "tools/editor/form/saved.h"
 #include "tools/editor/form/state.h"
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/response.h"
@@ -39,9 +41,16 @@ int editor_form_copy_submit(struct editor_request *request)
 		r = catalog_listing_check(listing, NULL) == 0 ? node_derived_strip(listing)
 							      : -ENOENT;
 	if (r == 0) {
+		struct catalog_value *terms = editor_form_saved_extract(listing);
+
 		remove_origin(listing);
+		if (terms == NULL || catalog_value_get(terms, "extra") != NULL)
+			catalog_map_value(&listing, "extra",
+					  terms != NULL ? catalog_value_take(terms, "extra")
+							: NULL);
+		catalog_value_free(terms);
 		state.work = editor_form_model_new(listing, request->page.words->tag);
-		r = state.id == NULL || state.work == NULL
+		r = listing == NULL || state.id == NULL || state.work == NULL
 			    ? -ENOMEM
 			    : editor_form_state_save(request->editor->drafts, draft,
 						     request->user.name, &state, &request->error);

@@ -136,8 +136,10 @@ static void add_property(struct editor_review *review, struct node_view *view, c
 
 	if (catalog_values_match(catalog_value_get(old, key), catalog_value_get(new, key)))
 		key = "distribution";
-	for (size_t i = 0; i < 2 && strcmp(key, "extra") == 0; i++)
+	for (size_t i = 0; i < 2 && strcmp(key, "extra") == 0; i++) {
 		catalog_value_free(catalog_value_take(sides[i], "policy"));
+		catalog_value_free(catalog_value_take(sides[i], "accessRights"));
+	}
 	for (size_t i = 0; i < 2; i++)
 		parts[i] = strcmp(key, "extra") == 0 ? catalog_value_clone(sides[i])
 			   : catalog_value_get(sides[i], key) == NULL
