@@ -8,6 +8,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
 #include "catalog/export/measured.h"
@@ -15,6 +16,8 @@
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/storage.h"
+#include "catalog/vocabulary/terms.h"
+#include "catalog/vocabulary/terms_wording.h"
 
 #define DESCRIPTION_CHARACTERS     50 /* of schema.org: search engines want as many */
 #define DESCRIPTION_CHARACTERS_MAX 5000
@@ -249,6 +252,35 @@ static void set_description(struct catalog_export_make *maker, struct catalog_va
 	catalog_buffer_close(&whole);
 }
 
+/* Importers take conditionsOfAccess for the access level, so it has no words of the publisher. */
+static void set_terms(struct catalog_export_make *maker, struct catalog_value *node)
+{
+	struct catalog_value *terms = catalog_terms_statement(maker->item->listing), *part;
+	const struct catalog_value *countries = catalog_value_get(terms, "countries");
+	const char *fee = catalog_value_text(catalog_value_get(terms, "fee"));
+
+	if (catalog_map_check(&maker->error, terms) == NULL)
+		return;
+	catalog_map_put(&maker->error, node, "conditionsOfAccess",
+			catalog_terms_wording(terms, false));
+	part = catalog_export_make_pair(maker, "@type", "CreativeWork", "name", "Terms of use");
+	catalog_map_put(&maker->error, part, "text", catalog_terms_wording(terms, true));
+	catalog_map_put(&maker->error, node, "usageInfo", part);
+	if (fee != NULL) {
+		part = catalog_export_make_pair(maker, "@type", "Offer", "description", fee);
+		if (countries != NULL)
+			catalog_map_put(&maker->error, part,
+					strcmp(catalog_value_get_text(countries, "rule"), "only") == 0
+						? "eligibleRegion"
+						: "ineligibleRegion",
+					catalog_value_clone(catalog_value_get(countries, "codes")));
+		catalog_map_put(&maker->error, node, "offers", part);
+		catalog_map_put(&maker->error, node, "isAccessibleForFree",
+				catalog_value_new_bool(false));
+	}
+	catalog_value_free(terms);
+}
+
 static void fill(struct catalog_export_make *maker, struct catalog_value *node)
 {
 	const struct catalog_value *listing = maker->item->listing;
@@ -288,6 +320,10 @@ int catalog_export_schema_org_make(const struct catalog_export_catalogue *catalo
 	if (access != CATALOG_EXPORT_FACTS_UNSAID)
 		catalog_map_put(&maker.error, node, "isAccessibleForFree",
 				catalog_value_new_bool(access == CATALOG_EXPORT_FACTS_OPEN));
+	if ((access != CATALOG_EXPORT_FACTS_UNSAID && access != CATALOG_EXPORT_FACTS_OPEN) ||
+	    catalog_value_get(item->listing, "policy") != NULL ||
+	    catalog_terms_is_marked(catalog_value_get(item->listing, "extra")))
+		set_terms(&maker, node);
 	catalog_map_put(
 		&maker.error, node, "includedInDataCatalog",
 		catalog_export_make_pair(&maker, "@type", "DataCatalog", "name", catalogue->title));

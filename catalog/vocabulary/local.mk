@@ -26,6 +26,7 @@ libvocab_a_SOURCES += \
 	%D%/tables.h \
 	%D%/terms.c %D%/terms.h \
 	%D%/terms_policy.c %D%/terms_policy.h \
+	%D%/terms_wording.c %D%/terms_wording.h \
 	%D%/theme.c %D%/theme.h \
 	%D%/placeholder.c %D%/placeholder.h \
 	%D%/use.c %D%/use.h \

@@ -160,11 +160,12 @@ static bool put_constraint(struct line *line, const struct catalog_value *constr
 	const struct catalog_value *right = get(constraint, "rightOperand");
 	const char *comparison = name_of(get(constraint, "operator"));
 	bool is_outside = !purpose && ends_with(comparison, "isNoneOf");
+	bool is_part = purpose && list_count(right) == 1 && ends_with(comparison, "hasPart");
 
 	if (!(purpose ? ends_with(left, "purpose")
 		      : ends_with(left, "spatial") || ends_with(left, "jurisdiction") ||
 				ends_with(left, "spatialCoverage")) ||
-	    list_count(right) == 0 || !(is_outside || is_alternative(comparison)))
+	    list_count(right) == 0 || !(is_outside || is_part || is_alternative(comparison)))
 		return false;
 	for (size_t i = 0; i < list_count(right); i++)
 		if (name_of(list_at(right, i)) == NULL)

@@ -56,6 +56,13 @@ static int flag_of(const struct catalog_value *map, const char *key)
 	return text[0] != '\0' && catalog_one_of_words(text, "false False FALSE no No") ? 0 : -1;
 }
 
+bool catalog_terms_is_marked(const struct catalog_value *extra)
+{
+	return !is(extra, CATALOG_TERMS_FEE, "") || flag_of(extra, CATALOG_TERMS_CONTRACT) == 1 ||
+	       flag_of(extra, CATALOG_TERMS_PERSONAL) == 1 ||
+	       flag_of(extra, CATALOG_TERMS_CLOSED) == 1;
+}
+
 /* Copy the marks of "extra" or of other terms. */
 static void copy_marks(int *error, struct catalog_value *terms, const struct catalog_value *from,
 		       bool is_extra)

@@ -27,6 +27,9 @@
  * after the last. */
 const char *catalog_terms_purpose(size_t n);
 
+/* Whether "extra" has a fee, or marks a contract, personal data or the end of requests. */
+bool catalog_terms_is_marked(const struct catalog_value *extra);
+
 /* The terms that a listing stores.  The caller owns them; NULL when out of memory. */
 struct catalog_value *catalog_terms_read(const struct catalog_value *listing);
 

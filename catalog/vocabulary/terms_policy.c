@@ -121,6 +121,8 @@ static bool read_rule(struct reading *reading, const struct catalog_value *rule,
 		if (catalog_value_count(item) != 3 ||
 		    !read_operand(reading, values, kind, is_purpose))
 			return false;
+		is_any |= is_purpose && kind == 1 && catalog_value_count(values) == 1 &&
+			  refers(item, ODRL "operator", ODRL "hasPart");
 		if (is_purpose && is_any && of_purpose++ == 0)
 			continue;
 		if (*places != NULL || !refers(item, ODRL "leftOperand", ODRL "spatial") ||
@@ -195,6 +197,17 @@ static void add_use(int *error, struct catalog_value *rules, const char *left,
 	catalog_map_push(error, rules, rule);
 }
 
+/* Version 0.4.0 lets a licence permit a prohibited purpose under another name, such as "machine
+ * learning".  It cannot evaluate this redundant rule, and so answers "ask" instead. */
+static void add_guard(int *error, struct catalog_value *rules, const struct catalog_value *name)
+{
+	struct catalog_value *names = catalog_value_new_list();
+
+	catalog_map_push(error, names, catalog_value_clone(name));
+	add_use(error, rules, ODRL "purpose", ODRL "hasPart", names);
+	catalog_value_free(names);
+}
+
 /* Add rules to a policy, which is created for the first.  A single rule is stored without its
  * list, as it is when read from RDF. */
 static void add_rules(int *error, struct catalog_value **policy, const char *kind,
@@ -235,6 +248,8 @@ struct catalog_value *catalog_terms_policy_rules(int *error, const struct catalo
 						 catalog_value_new_string(purposes[i].name));
 		}
 		add_use(error, rules, ODRL "purpose", ODRL "isAnyOf", names);
+		if (kind == 1 && catalog_value_count(names) > 0)
+			add_guard(error, rules, catalog_value_first(names));
 		if (kind == 1)
 			add_use(error, rules, ODRL "spatial",
 				is_only ? ODRL "isNoneOf" : ODRL "isAnyOf",

@@ -58,7 +58,8 @@
  *          changed.  The fields are those of catalog_details_update()
  * show     {member, id, [lang]} -> {member: {name, title, country, sector, key, fingerprint, state,
  *          current: time|null, old (all three as in status)}, id, state: "current"|"withdrawn",
- *          use|null (as in search), listing|null, reason|null, entry: {index, time, prev|null}, checkpoint: {size, root,
+ *          use|null (as in search), terms|null (catalog/vocabulary/terms.h),
+ *          listing|null, reason|null, entry: {index, time, prev|null}, checkpoint: {size, root,
  *          note}|null, verified, verification, [receipt], [log]}.
  *          receipt and log are URLs of the proof (node/evidence.h), in hits and items, too: not
  *          there when the node's public-url is not set, but over HTTP always.  verified is the

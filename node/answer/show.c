@@ -6,6 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/vocabulary/terms_wording.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
 #include "node/answer/copies.h"
@@ -140,9 +141,11 @@ static int make_show(const struct catalog_member *member, struct catalog_value *
 			 current ? NULL : catalog_value_text(catalog_value_get(body, "reason")));
 	if (current && body != NULL) {
 		catalog_map_value(&fields, "use", node_brief_use(body));
+		catalog_map_value(&fields, "terms", catalog_terms_wording_statement(body));
 		catalog_map_value(&fields, "listing", body);
 	} else {
 		catalog_map_null(&fields, "use");
+		catalog_map_null(&fields, "terms");
 		catalog_map_null(&fields, "listing");
 		catalog_value_free(body);
 	}

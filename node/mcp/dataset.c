@@ -128,6 +128,23 @@ static int add_columns(const struct catalog_value *listing, struct catalog_value
 	return r;
 }
 
+/* Long texts are cut, but a list of countries is not. */
+static struct catalog_value *tell_terms(const struct catalog_value *terms)
+{
+	struct catalog_value *map = catalog_value_new_map();
+
+	for (size_t i = 0; i < catalog_value_count(terms); i++) {
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(terms, i, &key);
+
+		catalog_map_named(&map, key,
+				  catalog_value_text(value) != NULL
+					  ? tell(value, NULL, NODE_MCP_DATASET_CHARACTERS)
+					  : catalog_value_clone(value));
+	}
+	return map;
+}
+
 /* How to cite it, in a line; the links of the fields that are there already are its own. */
 static int add_citation(const struct node_mcp *mcp, const struct catalog_value *show,
 			struct catalog_value **fields)
@@ -205,6 +222,8 @@ int node_mcp_dataset_answer(const struct node_mcp *mcp, struct catalog_value *gi
 	catalog_map_text(&fields, "member_title", catalog_value_get_text(member, "title"));
 	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++)
 		node_mcp_response_copy(&fields, show, kept[i]);
+	if (catalog_value_count(catalog_value_get(show, "terms")) > 0)
+		catalog_map_value(&fields, "terms", tell_terms(catalog_value_get(show, "terms")));
 	node_mcp_response_links(&fields, mcp, show, catalog_value_get_text(member, "name"),
 				catalog_value_get_text(show, "id"));
 	if (catalog_value_type(listing) == CATALOG_VALUE_MAP) {

@@ -86,7 +86,7 @@ static const struct node_mcp_tool tools[] = {
 	   "Language of q, and preferred language of results, such as fr, pt-BR or zh."}}},
 	{"get_dataset",
 	 "Get a dataset",
-	 "Get the details of a dataset: description, files, columns, licence, contact, "
+	 "Get the details of a dataset: description, files, columns, terms of use, contact, "
 	 "citation and signature verification status.",
 	 node_mcp_dataset_answer,
 	 {{"member", TEXT, NEEDED, NULL, "Short name of the member, from a search result."},

@@ -64,7 +64,10 @@ run(Scene, "requests", async (scene) => {
 			assert(![editor, gamma.url, alpha.url].includes(new URL(reader.page.url()).origin), "the form has its own listener");
 			await scene.see(reader, "form", "[name=purpose]");
 			assert((await reader.text()).includes(LISTING.listing.title.en));
-			for (const [name, text] of Object.entries(FORM)) await reader.type(`[name=${name}]`, text);
+			for (const [name, text] of Object.entries(FORM)) if (name !== "country") await reader.type(`[name=${name}]`, text);
+			await reader.find("#country").selectOption({ label: FORM.country });
+			await reader.find("#category").selectOption("research");
+			if (await reader.count("#accept")) await reader.find("#accept").check();
 			await reader.submit("[name=purpose]");
 			assert.match(reader.page.url(), /\/status\//);
 			await scene.see(reader, "status-new", "main");

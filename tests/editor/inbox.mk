@@ -1,6 +1,6 @@
 # Tests of the public side of the inbox, and of its storage.
 EXTRA_DIST += %D%/inboxing.py
-DEFAULT_TESTS += %D%/test_inbox.py %D%/test_apply.py %D%/test_usage.py
+DEFAULT_TESTS += %D%/test_inbox.py %D%/test_apply.py %D%/test_usage.py %D%/test_accepted_terms.py
 
 UNIT_TESTS += %D%/test_inbox_store
 %C%_test_inbox_store_LDADD = $(EDITOR) $(CMOCKA_LIBS)

@@ -39,7 +39,9 @@ class InboxSite(Site):
 
 def send_request(browser: Browser, listing: str, **changes: str) -> Page:
     """Fill in the form; the result is the status page, or the form with an error."""
-    return browser.get("/request", {"id": listing}).submit("Send the request", {**FIELDS, **changes})
+    form = browser.get("/request", {"id": listing})
+    terms = {"category": "research", "accept": "yes"} if form.all("#accept") else {}
+    return form.submit("Send the request", {**FIELDS, **terms, **changes})
 
 
 def send_application(browser: Browser, **changes: str) -> Page:

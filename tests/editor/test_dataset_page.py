@@ -198,7 +198,8 @@ def check_actions(site: Site, base: str) -> None:
         "source": ({"landingPage": page_url}, [("Visit the source page", page_url)]),
         "service": ({"service": [{"endpointURL": [f"{base}/wms"]}]}, [("Open the data service", f"{base}/wms")]),
         "address": ({"distribution": [{"accessURL": "s3://ice-protected/x"}]}, [("Show the data's address", "#files")]),
-        "nothing": ({}, [("Contact the publisher", "/members/nbs")]),
+        "nothing": ({"license": "CC0-1.0"}, [("Contact the publisher", "/members/nbs")]),
+        "unsaid": ({}, [("Request access", "https://example.org/inbox/request?id=unsaid&lang=en")]),
         "closed": ({"accessRights": "non-public", "distribution": [table]}, []),
     }
     site.publish([record(name, **listing) for name, (listing, _) in cases.items()])

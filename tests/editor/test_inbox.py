@@ -109,7 +109,8 @@ def test_validation(site: InboxSite) -> None:
     wrong += [("email", one) for one in ("a@ex\u0430mple.org", "a@exam\u200bple.org")]
     for name, value in wrong:
         page = send_request(browser, "rice", **{name: value})
-        assert page.status == 422 and typed(page) == {**FIELDS, name: value.replace("\r\n", "")}, page
+        kept = "" if name == "country" else value.replace("\r\n", "")  # a menu has no blank text
+        assert page.status == 422 and typed(page) == {**FIELDS, name: kept}, page
         assert [a.attrs["href"] for a in page.all(".error-summary")[0].all("a")] == [f"#{name}"], page
     assert browser.post("/request?id=rice", {"purpose": "x" * 300_000}).status == 413
     assert browser.post("/request?id=rice", FIELDS, files={"file": ("a.txt", b"text")}).status == 400

@@ -48,6 +48,23 @@ def test_separation(site: Host) -> None:
     assert "Rice of ngo" not in events.read_text()
 
 
+def test_terms(site: Host) -> None:
+    def publish(fee: str) -> None:
+        listing = {"title": {"en": "Wells"}, "accessRights": "restricted", "extra": {"accessFee": fee}}
+        (site.work / "wells.jsonl").write_text(json.dumps({"id": "wells", "listing": listing}) + "\n")
+        site.sign("ngo", "publish", site.work / "wells.jsonl")
+
+    publish("MWK 500")
+    before = set(site.stored("ngo"))
+    status = site.requester().get("/hosted/ngo/request?id=wells").submit(
+        "Send the request", {**FIELDS, "category": "other", "accept": "yes"})
+    [file] = set(site.stored("ngo")) - before
+    publish("MWK 700")
+    for page in site.requester().get(status.path), site.sign_in("bakari").get(f"/hosted/ngo/inbox/{file.stem}"):
+        assert "MWK 500" in page.text and "now has different terms" in page.text, page
+    file.unlink()
+
+
 def test_limits(site: Host) -> None:
     assert [site.send("lab", "192.0.2.1").status for _ in range(11)] == 10 * [200] + [429]
     original = site.stored("lab")[0]
@@ -99,6 +116,6 @@ with Host() as host:
     hook.chmod(0o700)
     host.stop_editor()
     host.start_editor("--inbox-hook", str(hook))
-    for test in test_separation, test_limits, test_restore_and_expiry, test_erasure_and_removal:
+    for test in test_separation, test_terms, test_limits, test_restore_and_expiry, test_erasure_and_removal:
         print(test.__name__, flush=True)
         test(host)

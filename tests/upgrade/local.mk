@@ -18,4 +18,5 @@ RELEASES_TESTS += %D%/test_rotation_release.sh
 RELEASES_TESTS += %D%/test_scanned_release.sh
 RELEASES_TESTS += %D%/test_translated_release.sh
 RELEASES_TESTS += %D%/test_sources_release.sh
+RELEASES_TESTS += %D%/test_terms_release.py
 RELEASES_TESTS += %D%/test_via_release.sh

@@ -14,6 +14,10 @@
 #define BECAUSE "{why:text,by:text|null,terms:[text]}"
 #define USE                                                                                        \
 	"{value:text,availability:text,answer:text,reason:text,url:text|null,because:" BECAUSE "}"
+#define TERMS                                                                                      \
+	"{access?:text,licence?:text,fee?:text,purposes:map,countries?:{rule:text,codes:[text]},"  \
+	"contract?:bool,personal_data?:bool,sample?:text,conditions?:text,custom?:bool,"           \
+	"policy?:text,requestable:bool,summary:text}"
 #define BRIEF                                                                                      \
 	"publisher:text|null,licence:text|null,use:" USE ",formats:[text],issued:text|null,"       \
 	"temporal:text|null,countries:[text]"
@@ -88,7 +92,7 @@
 #define LISTING_SHAPE                                                                              \
 	"{member:{name:text,title:text,country:text,sector:text,key:text,fingerprint:text,"        \
 	"state:text,current:text|null,old:bool," HOSTING "},id:text,state:text,use:" USE           \
-	"|null,listing:map|null,"                                                                  \
+	"|null,terms:" TERMS "|null,listing:map|null,"                                                                  \
 	"reason:text|null,entry:{index:int,time:text,prev:int|null},checkpoint:{size:int,"         \
 	"root:text,note:text}|null,verified:bool,verification:text,"                               \
 	"shares_landing_page?:bool," PROOF "}"

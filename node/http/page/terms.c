@@ -1,12 +1,16 @@
 #include "node/http/page/terms.h"
 
+#include <errno.h>
 #include <string.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/value_get.h"
+#include "catalog/vocabulary/terms.h"
 #include "catalog/vocabulary/use.h"
+#include "node/http/page/names.h"
+#include "node/http/page/order.h"
 
-/* The values of the facets "use", "availability" and "permits". */
+/* The values of the facets "use", "availability" and "permits"; purposes; groups of countries. */
 static const struct {
 	const char *value, *english;
 } labels[] = {
@@ -26,6 +30,14 @@ static const struct {
 	{"education", NODE_WORDS("Education")},
 	{"commercial", NODE_WORDS("Commercial use")},
 	{"ai-training", NODE_WORDS("AI training")},
+	{"redistribution", NODE_WORDS("Redistribution")},
+	{"other", NODE_WORDS("Another purpose")},
+	{"african-union", NODE_WORDS("African Union")},
+	{"eea", NODE_WORDS("European Economic Area")},
+	{"european-union", NODE_WORDS("European Union")},
+	{"asean", NODE_WORDS("ASEAN")},
+	{"eac", NODE_WORDS("East African Community")},
+	{"gcc", NODE_WORDS("Gulf Cooperation Council")},
 };
 
 const char *node_terms_english(const char *value)
@@ -95,57 +107,101 @@ void node_terms_add_reason(struct node_view *view, const struct catalog_value *b
 	node_view_copy(view, because, "why by");
 }
 
-static enum catalog_use_answer ask(const char *line, const char *purpose)
-{
-	struct catalog_use use;
-
-	catalog_use_ask((struct catalog_span){(const uint8_t *)line, strlen(line)},
-			&(struct catalog_odrl_question){.purpose = purpose}, &use);
-	return use.answer;
-}
-
-/* Sort the common purposes by their answers, unless they add nothing to the general answer. */
+/* Sort the purposes by their answers, unless none has one. */
 static void add_purposes(const struct node_page *page, struct node_view *view,
-			 const struct catalog_value *listing)
+			 const struct catalog_value *terms, const struct catalog_value *listing)
 {
-	static const char *const purposes[][2] = {
-		{"research", NODE_WORDS("Research")},
-		{"education", NODE_WORDS("Education")},
-		{"commercial", NODE_WORDS("Commercial use")},
-		{"ai training", NODE_WORDS("AI training")},
-		{"redistribution", NODE_WORDS("Redistribution")},
-	};
-	struct node_view *lists[CATALOG_USE_ANSWERS];
-	enum catalog_use_answer answers[COUNT(purposes)], general;
-	char line[CATALOG_USE_LINE_BYTES];
-	size_t same = 0;
+	const struct catalog_value *answers = catalog_value_get(terms, "purposes");
+	struct node_view *permitted, *prohibited, *undecided;
+	struct catalog_use_licences licences;
+	struct catalog_use other;
+	const char *purpose;
+	bool is_any;
 
-	catalog_use_write(listing, NULL, line);
-	general = ask(line, NULL);
-	for (size_t i = 0; i < COUNT(purposes); i++)
-		same += (answers[i] = ask(line, purposes[i][0])) == general;
-	if (same == COUNT(purposes) && general != CATALOG_USE_YES)
-		return;
 	/* A purpose that is not recognised is permitted only if the terms ban nothing. */
-	if (same == COUNT(purposes) && ask(line, "unrecognised") == CATALOG_USE_YES) {
-		node_view_flag(view, "any_purpose", true);
+	catalog_use_judge(listing, NULL, &(struct catalog_odrl_question){.purpose = "unrecognised"},
+			  &other, &licences);
+	is_any = other.answer == CATALOG_USE_YES;
+	for (size_t i = 0; (purpose = catalog_terms_purpose(i)) != NULL; i++)
+		is_any &= is(answers, purpose, "permitted");
+	node_view_flag(view, "any_purpose", is_any);
+	permitted = node_view_list(view, "permitted");
+	prohibited = node_view_list(view, "prohibited");
+	undecided = node_view_list(view, "undecided");
+	if (is_any || catalog_value_count(answers) == 0)
 		return;
-	}
-	lists[CATALOG_USE_YES] = node_view_list(view, "permitted");
-	lists[CATALOG_USE_NO] = node_view_list(view, "prohibited");
-	lists[CATALOG_USE_ASK] = lists[CATALOG_USE_UNSAID] = node_view_list(view, "undecided");
-	for (size_t i = 0; i < COUNT(purposes); i++)
-		node_page_label(page, lists[answers[i]], NULL, purposes[i][1]);
+	for (size_t i = 0; (purpose = catalog_terms_purpose(i)) != NULL; i++)
+		node_page_label(page,
+				is(answers, purpose, "permitted")    ? permitted
+				: is(answers, purpose, "prohibited") ? prohibited
+								     : undecided,
+				NULL, node_terms_english(purpose));
 }
 
-void node_terms_add_statement(const struct node_page *page, struct node_view *view,
+static void add_countries(struct node_page *page, struct node_view *view,
+			  const struct catalog_value *countries)
+{
+	struct catalog_value *places = catalog_terms_fold(catalog_value_get(countries, "codes"));
+	struct node_view *list = node_view_list(view, "places");
+
+	if (places == NULL)
+		node_view_fail(view);
+	node_view_copy(view, countries, "rule");
+	for (size_t i = 0; i < catalog_value_count(places); i++) {
+		const char *code = catalog_value_text(catalog_value_at(places, i, NULL));
+
+		node_names_add(page, list, NULL, strlen(code) == 2 ? "country" : "permits", code);
+	}
+	node_order_by_name(page, list, "");
+	catalog_value_free(places);
+}
+
+/* The licence, rights and custom policy, unless the reason already has all of their text. */
+static void add_texts(const struct node_page *page, struct node_view *view,
+		      const struct catalog_value *terms, const struct catalog_value *because,
+		      const struct catalog_value *listing)
+{
+	const char *name = catalog_value_get_text(terms, "licence"),
+		   *rights = catalog_value_get_text(terms, "conditions");
+	bool is_by_policy = strncmp(catalog_value_get_text(because, "why"), "policy-", 7) == 0;
+	struct catalog_licence licence;
+	bool has_rights;
+	int r = catalog_licence_read(name, strlen(name), &licence);
+
+	if (r != -ENODATA && name[0] != '\0' && !is(because, "why", "licence-permits") &&
+	    !is(because, "by", name))
+		node_page_link(view, "licence", r == 0 ? licence.url : name,
+			       r == 0 ? licence.name : name);
+	r = catalog_licence_read(rights, strlen(rights), &licence);
+	has_rights = r != -ENODATA && rights[0] != '\0' && !is(because, "by", rights) &&
+		     (r != 0 || !is(because, "by", licence.name));
+	node_view_flag(view, "conditional",
+		       has_rights || catalog_value_get_bool(terms, "contract") ||
+			       catalog_value_count(catalog_value_get(because, "terms")) > 0);
+	if (has_rights)
+		node_page_text(page, view, "conditions", catalog_value_get(listing, "rights"),
+			       SIZE_MAX);
+	node_view_flag(view, "custom",
+		       catalog_value_get_bool(terms, "custom") &&
+			       (!is_by_policy ||
+				strchr(catalog_value_get_text(terms, "policy"), ';') != NULL));
+	/* Then the statement has all that the policy says, and says it better. */
+	node_view_flag(view, "complete",
+		       is_by_policy && catalog_value_get(listing, "policy") != NULL &&
+			       !catalog_value_get_bool(terms, "custom"));
+}
+
+void node_terms_add_statement(struct node_page *page, struct node_view *view,
 			      const struct catalog_value *use, const struct catalog_value *listing)
 {
 	const struct catalog_value *because = catalog_value_get(use, "because");
 	const struct catalog_value *duties = catalog_value_get(because, "terms");
 	const char *url = catalog_value_get_text(use, "url");
+	struct catalog_value *terms = catalog_terms_statement(listing);
 	struct node_view *list;
 
+	if (terms == NULL)
+		node_view_fail(view);
 	view = node_terms_add_use(page, view, use);
 	node_terms_add_reason(view, because);
 	node_view_text(view, "terms_url", node_html_is_safe(url) ? url : "");
@@ -153,6 +209,21 @@ void node_terms_add_statement(const struct node_page *page, struct node_view *vi
 	for (size_t i = 0; i < catalog_value_count(duties); i++)
 		node_view_text(node_view_map(list, NULL), "duty",
 			       catalog_value_text(catalog_value_at(duties, i, NULL)));
-	if (!is(use, "value", "unsaid"))
-		add_purposes(page, view, listing);
+	add_purposes(page, view, terms, listing);
+	view = node_view_map(view, "stated");
+	node_view_copy(view, terms, "fee policy");
+	node_view_flag(view, "requestable", catalog_value_get_bool(terms, "requestable"));
+	node_view_flag(view, "contract", catalog_value_get_bool(terms, "contract"));
+	if (catalog_value_get(terms, "personal_data") != NULL)
+		node_view_text(view, "personal",
+			       catalog_value_get_bool(terms, "personal_data") ? "yes" : "no");
+	url = catalog_value_get_text(terms, "sample");
+	node_view_text(view, "sample", node_html_is_safe(url) ? url : "");
+	node_view_flag(view, "any",
+		       !is(use, "value", "unsaid") || node_html_is_safe(url) ||
+			       catalog_terms_is_marked(catalog_value_get(listing, "extra")) ||
+			       catalog_value_get(terms, "personal_data") != NULL);
+	add_countries(page, view, catalog_value_get(terms, "countries"));
+	add_texts(page, view, terms, because, listing);
+	catalog_value_free(terms);
 }

@@ -11,7 +11,7 @@ struct node_view *node_terms_add_use(const struct node_page *page, struct node_v
 
 /* Add the same with the reason, purposes and conditions, for terms-summary.html and terms.html.
  * use must be the answer for listing. */
-void node_terms_add_statement(const struct node_page *page, struct node_view *view,
+void node_terms_add_statement(struct node_page *page, struct node_view *view,
 			      const struct catalog_value *use, const struct catalog_value *listing);
 
 /* Add the data of use-reason.html from `because`, which may be NULL. */

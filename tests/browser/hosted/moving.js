@@ -40,7 +40,10 @@ run(Scene, "moving", async (scene) => {
 			await reader.follow("main a.title:has-text('Survey of wells')");
 			await reader.follow("main a:text-is('Request access')");
 			form = reader.page.url();
-			for (const [name, text] of Object.entries(FORM)) await reader.type(`[name=${name}]`, text);
+			for (const [name, text] of Object.entries(FORM)) if (name !== "country") await reader.type(`[name=${name}]`, text);
+			await reader.find("#country").selectOption({ label: FORM.country });
+			await reader.find("#category").selectOption("research");
+			if (await reader.count("#accept")) await reader.find("#accept").check();
 			await reader.submit("[name=purpose]");
 			status = reader.page.url();
 			assert(status.startsWith(`${firstInbox}/status/`), status);

@@ -170,6 +170,8 @@ static void check_seen(const struct catalog_value *schema, const char *where)
 		(void)snprintf(inner, sizeof inner, "%s/%s", where, key);
 		for (size_t k = 0; k < sizeof rare / sizeof *rare; k++)
 			is_rare = is_rare || strcmp(inner, rare[k]) == 0;
+		/* A listing has only the terms that it states; test_accepted_terms.py has all. */
+		is_rare = is_rare || strcmp(where, "/api/v1/listings/{member}/{id}/terms") == 0;
 		if (was_seen(inner))
 			check_seen(child, inner);
 		else if (!is_rare)

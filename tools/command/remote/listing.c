@@ -13,6 +13,7 @@
 #include "catalog/model/address.h"
 #include "catalog/model/name.h"
 #include "catalog/model/listing.h"
+#include "catalog/vocabulary/terms_wording.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
 #include "node/answer/trust.h"
@@ -363,6 +364,9 @@ static int describe(const struct source *source, struct tools_remote_listing *li
 			 is_current ? NULL : catalog_value_text(catalog_value_get(body, "reason")));
 	catalog_map_value(&fields, "use",
 			  is_current ? node_brief_use(body) : catalog_value_new_null());
+	catalog_map_value(&fields, "terms",
+			  is_current ? catalog_terms_wording_statement(body)
+				     : catalog_value_new_null());
 	catalog_map_value(&fields, "listing", is_current ? body : catalog_value_new_null());
 	if (!is_current)
 		catalog_value_free(body);

@@ -312,14 +312,18 @@ static int show_original(const struct page *page, const struct catalog_value *or
 }
 
 /* Whether one may use it, and why. */
-static void show_use(const struct page *page, const struct catalog_value *use)
+static void show_use(const struct page *page, const struct catalog_value *answer)
 {
+	const struct catalog_value *use = catalog_value_get(answer, "use"),
+				   *terms = catalog_value_get(answer, "terms");
 	char words[1200];
 
 	(void)snprintf(words, sizeof words, "%s. %s", catalog_value_get_text(use, "answer"),
 		       catalog_value_get_text(use, "reason")); /* both are short */
 	if (catalog_value_get_text(use, "answer")[0] != '\0')
 		show_words(page, "Reuse", words);
+	if (catalog_value_count(terms) > 0)
+		show_words(page, "Terms", catalog_value_get_text(terms, "summary"));
 }
 
 /* Make a reference of the listing in answer, in the style of the option --cite.  The caller closes
@@ -352,7 +356,7 @@ static int refer(const struct tools_call *call, const struct catalog_value *abou
 }
 
 static int show_listing(const struct page *page, const struct catalog_value *listing,
-			const struct catalog_value *use, const char *reference, const char *name)
+			const struct catalog_value *answer, const char *reference, const char *name)
 {
 	const struct catalog_value *title = catalog_value_get(listing, "title");
 	const char *text = catalog_listing_text(title, page->lang, NULL);
@@ -366,7 +370,7 @@ static int show_listing(const struct page *page, const struct catalog_value *lis
 		tools_terminal_wrap(page->terminal, TOOLS_TERMINAL_PLAIN, text, 0);
 		tools_terminal_print(page->terminal, "\n");
 	}
-	show_use(page, use);
+	show_use(page, answer);
 	show_words(page, "Citation", reference);
 	r = show_rows(page, CATALOG_PROPERTY_DATASET, listing);
 	show_languages(page, title);
@@ -459,8 +463,7 @@ static int show_answer(const struct tools_call *call, const struct catalog_value
 			return status;
 		r = catalog_buffer_append(&reference, "", 1);
 		if (r == 0)
-			r = show_listing(&page, catalog_value_get(answer, "listing"),
-					 catalog_value_get(answer, "use"),
+			r = show_listing(&page, catalog_value_get(answer, "listing"), answer,
 					 (const char *)reference.bytes, name);
 		catalog_buffer_close(&reference);
 	}

@@ -241,6 +241,12 @@ static int describe(const struct editor_hook *hook, const struct editor_inbox_re
 	catalog_map_text(&map, "country", request->country);
 	catalog_map_text(&map, "period", request->period);
 	catalog_map_text(&map, "purpose", request->purpose);
+	if (request->kind == EDITOR_INBOX_ACCESS) {
+		catalog_map_text(&map, "category", request->terms.category);
+		catalog_map_text(&map, "country_code", request->terms.country);
+		catalog_map_count(&map, "accepted_entry", request->terms.entry);
+		catalog_map_bool(&map, "breaks_terms", request->terms.broken != 0);
+	}
 	if (request->kind == EDITOR_INBOX_APPLICATION) {
 		catalog_map_text(&map, "sector", request->application.sector);
 		catalog_map_bool(&map, "needs_host", request->application.needs_host);

@@ -19,6 +19,7 @@
 #include "tools/editor/inbox/application.h"
 #include "tools/editor/inbox/offer.h"
 #include "tools/editor/inbox/status.h"
+#include "tools/editor/inbox/terms.h"
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/mail/notify.h"
 
@@ -141,6 +142,7 @@ static int show_request(struct editor_request *request)
 
 	if (r == 0) {
 		editor_desk_describe(request, &item);
+		editor_inbox_terms_add_accepted(request, &item);
 		r = editor_response_page(request, "desk-request",
 					 item.kind == EDITOR_INBOX_ACCESS
 						 ? NODE_WORDS("Access request")

@@ -10,22 +10,26 @@
 #include <sodium.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/vocabulary/sector.h"
+#include "catalog/vocabulary/terms.h"
 #include "catalog/vocabulary/theme.h"
+#include "node/http/page/names.h"
 #include "tools/command/call.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/inbox/applicant.h"
+#include "tools/editor/inbox/terms.h"
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/inbox/visit.h"
 
 #define TITLE_MAX 1000 /* bytes of the title that a request keeps */
 
-enum { NAME, EMAIL, INSTITUTION, SHORT_NAME, COUNTRY, SECTOR, HOST, PURPOSE, PERIOD, FIELD_COUNT };
+enum { NAME, EMAIL, INSTITUTION, SHORT_NAME, COUNTRY, SECTOR, HOST, CATEGORY, PURPOSE, PERIOD, ACCEPT, FIELD_COUNT };
 
 /* Sets of kinds. */
 enum {
@@ -49,15 +53,20 @@ static const struct field {
 	[COUNTRY] = {"country", ACCESS | APPLICATION, 0, NODE_WORDS("Enter the country or area.")},
 	[SECTOR] = {"sector", APPLICATION, 0, NODE_WORDS("Choose a sector.")},
 	[HOST] = {"needs_host", APPLICATION, 0, NODE_WORDS("Choose whether you need a host.")},
+	[CATEGORY] = {"category", 0, ACCESS, NODE_WORDS("Choose a purpose.")},
 	[PURPOSE] = {"purpose", ACCESS | PROBLEM, APPLICATION,
 		     NODE_WORDS("Describe how you will use the data.")},
 	[PERIOD] = {"period", ACCESS, 0, NODE_WORDS("Enter how long you need the data.")},
+	[ACCEPT] = {"accept", 0, ACCESS, NODE_WORDS("Accept the terms to send the request.")},
 };
 
 struct form {
 	enum editor_inbox_kind kind;
 	const char *id;
 	struct catalog_value *listing; /* NULL unless the node has confirmed the id */
+	struct catalog_value *terms;   /* the same, and only for an access request */
+	uint64_t entry;                /* of the listing, counted from 1 */
+	char digest[CATALOG_HASH_HEX_BYTES], country[3];
 	char *values[FIELD_COUNT];
 	const char *errors[FIELD_COUNT]; /* NODE_WORDS() texts */
 };
@@ -72,6 +81,31 @@ static bool is_name_taken(const struct editor_request *request)
 	       editor_enrolment_read(editor->dir, editor->hosted, request->charter, &enrolment,
 				     NULL) == 0 &&
 	       enrolment.step == EDITOR_ENROLMENT_TAKEN;
+}
+
+/* Returns 0, EDITOR_INBOX_NO_REQUESTS, -ENOMEM. */
+static int read_terms(struct form *form, const struct catalog_value *answer)
+{
+	form->entry = catalog_value_get_count(catalog_value_get(answer, "entry"), "index") + 1;
+	form->terms = catalog_terms_statement(form->listing);
+	if (form->terms == NULL)
+		return -ENOMEM;
+	if (strcmp(catalog_value_get_text(form->terms, "access"), "none") == 0 &&
+	    !catalog_value_get_bool(form->terms, "requestable"))
+		return EDITOR_INBOX_NO_REQUESTS;
+	return editor_inbox_terms_digest(form->listing, form->digest);
+}
+
+/* Whether the terms say more than how the data is obtained. */
+static bool has_terms(const struct form *form)
+{
+	static const char *const keys[] = {"licence", "fee", "conditions", "countries", "custom"};
+	bool found = catalog_value_count(catalog_value_get(form->terms, "purposes")) > 0 ||
+		     catalog_terms_is_marked(catalog_value_get(form->listing, "extra"));
+
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+		found |= catalog_value_get(form->terms, keys[i]) != NULL;
+	return found;
 }
 
 /* Ask as a reader does, so that hiding rules apply.  Returns 0, -ENOENT, -EREMOTE, or as the node.
@@ -98,6 +132,8 @@ static int find_listing(struct editor_request *request, struct form *form)
 		r = -ENOENT; /* withdrawn */
 	if (r == 0 && (form->listing = catalog_value_take(answer, "listing")) == NULL)
 		r = -ENOMEM;
+	if (r == 0 && form->kind == EDITOR_INBOX_ACCESS)
+		r = read_terms(form, answer);
 	catalog_value_free(answer);
 	return r == CATALOG_HIDDEN_ERROR ? -ENOENT : r;
 }
@@ -126,7 +162,23 @@ static void add_sectors(struct editor_request *request, struct node_view *field)
 	}
 }
 
-static int show_application(struct editor_request *request, const struct form *form)
+static void add_categories(struct editor_request *request, struct node_view *field)
+{
+	struct node_view *options = node_view_list(field, "options");
+	const char *purpose = "";
+
+	for (size_t i = 0; purpose != NULL; i++) {
+		struct node_view *option = node_view_map(options, NULL);
+		const char *value = (purpose = catalog_terms_purpose(i)) != NULL ? purpose : "other";
+
+		node_view_text(option, "value", value);
+		node_names_add(&request->page, option, "label", "permits", value);
+		node_view_flag(option, "selected",
+			       strcmp(editor_request_field(request, "category"), value) == 0);
+	}
+}
+
+static void add_countries(struct editor_request *request, const struct form *form)
 {
 	struct catalog_value *country =
 		form->values[COUNTRY] != NULL && form->errors[COUNTRY] == NULL
@@ -135,8 +187,20 @@ static int show_application(struct editor_request *request, const struct form *f
 
 	editor_form_choices_add(&request->page, request->view, CATALOG_PROPERTY_COUNTRY, country);
 	catalog_value_free(country);
-	node_view_flag(request->view, "application", true);
-	return editor_response_page(request, "inbox-form", NODE_WORDS("Apply for membership"));
+}
+
+static void add_terms(struct editor_request *request, const struct form *form)
+{
+	const char *shown = editor_request_field(request, "terms");
+
+	/* Without the listing, the form keeps the digest of the terms that it showed before. */
+	node_view_text(request->view, "digest", form->terms != NULL ? form->digest : shown);
+	node_view_flag(request->view, "has_terms", has_terms(form));
+	node_view_flag(request->view, "is_accepted",
+		       editor_request_field(request, "accept")[0] != '\0' &&
+			       strcmp(shown, form->digest) == 0);
+	if (form->terms != NULL)
+		editor_inbox_terms_add(request, request->view, form->listing);
 }
 
 /* The key is always new, so that nobody can hand a form with a known key to another person. */
@@ -160,6 +224,8 @@ static int show(struct editor_request *request, const struct form *form)
 		node_view_text(field, "value", editor_request_field(request, fields[i].name));
 		if (i == SECTOR)
 			add_sectors(request, field);
+		if (i == CATEGORY)
+			add_categories(request, field);
 		if (form->errors[i] == NULL)
 			continue;
 		node_page_label(&request->page, field, "error", form->errors[i]);
@@ -167,8 +233,14 @@ static int show(struct editor_request *request, const struct form *form)
 		node_view_text(error, "anchor", fields[i].name);
 		node_page_label(&request->page, error, "message", form->errors[i]);
 	}
+	if (form->kind != EDITOR_INBOX_PROBLEM)
+		add_countries(request, form);
+	if (is_access)
+		add_terms(request, form);
+	node_view_flag(view, "application", form->kind == EDITOR_INBOX_APPLICATION);
 	if (form->kind == EDITOR_INBOX_APPLICATION)
-		return show_application(request, form);
+		return editor_response_page(request, "inbox-form",
+					    NODE_WORDS("Apply for membership"));
 	return editor_response_page(request, "inbox-form",
 				    is_access ? NODE_WORDS("Request access")
 					      : NODE_WORDS("Report a problem"));
@@ -200,6 +272,34 @@ static const char *check_field(const struct editor_request *request, enum editor
 	return strlen(text) > len_max ? NODE_WORDS("This text is too long. Shorten it.") : NULL;
 }
 
+/* The country of an access request is stored as a name, which hooks and emails show. */
+static const char *country_of(const struct form *form)
+{
+	return form->country[0] != '\0' && strcmp(form->values[COUNTRY], form->country) == 0
+		       ? catalog_reader_country_name(form->country)
+		       : form->values[COUNTRY];
+}
+
+/* A form from version 0.4.0 has no digest, category or acceptance, and any text as its country. */
+static void check_choices(const struct editor_request *request, struct form *form)
+{
+	bool is_needed = editor_request_field(request, "terms")[0] != '\0' && has_terms(form);
+	const char *category = form->values[CATEGORY];
+	bool is_known = strcmp(category, "other") == 0 || (category[0] == '\0' && !is_needed);
+
+	for (size_t i = 0; catalog_terms_purpose(i) != NULL; i++)
+		is_known |= strcmp(category, catalog_terms_purpose(i)) == 0;
+	if (!is_known)
+		form->errors[CATEGORY] = fields[CATEGORY].missing;
+	if (is_needed && form->values[ACCEPT][0] == '\0')
+		form->errors[ACCEPT] = fields[ACCEPT].missing;
+	if (catalog_reader_country_find(form->values[COUNTRY], form->country) == 0)
+		return;
+	form->country[0] = '\0';
+	if (is_needed && catalog_value_get(form->terms, "countries") != NULL)
+		form->errors[COUNTRY] = fields[COUNTRY].missing;
+}
+
 /* Returns 0, -EINVAL with form->errors, -ENOMEM. */
 static int read_fields(const struct editor_request *request, struct form *form)
 {
@@ -217,11 +317,14 @@ static int read_fields(const struct editor_request *request, struct form *form)
 		for (char *c = form->values[i]; i == SHORT_NAME && *c != '\0'; c++)
 			*c = (char)tolower((unsigned char)*c);
 		form->errors[i] = check_field(request, form->kind, i, form->values[i]);
+	}
+	if (form->kind == EDITOR_INBOX_ACCESS)
+		check_choices(request, form);
+	for (size_t i = 0; i < FIELD_COUNT; i++)
 		if (form->errors[i] != NULL)
 			r = -EINVAL;
-		else
-			total_len += strlen(form->values[i]);
-	}
+		else if (i != CATEGORY && i != ACCEPT)
+			total_len += strlen(i == COUNTRY ? country_of(form) : form->values[i]);
 	if (total_len <= EDITOR_INBOX_TEXT_MAX)
 		return r;
 	form->errors[PURPOSE] = NODE_WORDS("This text is too long. Shorten it.");
@@ -261,6 +364,14 @@ static int create(struct editor_request *request, const struct form *form, const
 		.sector = form->values[SECTOR],
 		.needs_host = strcmp(form->values[HOST], "yes") == 0,
 		.short_name = form->values[SHORT_NAME]};
+	const struct editor_inbox_terms terms = {
+		.entry = has_terms(form) && editor_request_field(request, "terms")[0] != '\0'
+				 ? form->entry
+				 : 0,
+		.digest = form->digest,
+		.category = form->values[CATEGORY],
+		.country = form->country,
+		.broken = catalog_terms_check(form->terms, form->values[CATEGORY], form->country)};
 	struct editor_inbox_request stored, typed = {.kind = form->kind,
 						     .listing = form->id,
 						     .title = clean,
@@ -269,8 +380,9 @@ static int create(struct editor_request *request, const struct form *form, const
 						     .email = form->values[EMAIL],
 						     .purpose = form->values[PURPOSE],
 						     .institution = form->values[INSTITUTION],
-						     .country = form->values[COUNTRY],
+						     .country = country_of(form),
 						     .period = form->values[PERIOD],
+						     .terms = terms,
 						     .application = application};
 	int r = clean != NULL ? editor_inbox_create(request->editor->dir, token, &typed, &stored)
 			      : -ENOMEM;
@@ -289,8 +401,11 @@ static int receive(struct editor_request *request, struct form *form, int r)
 {
 	struct editor_inbox_request earlier;
 	char token[CATALOG_HASH_HEX_BYTES];
+	const char *shown = editor_request_field(request, "terms");
 	int checked = read_fields(request, form);
 
+	if (r == 0 && form->terms != NULL && shown[0] != '\0' && strcmp(shown, form->digest) != 0)
+		r = EDITOR_INBOX_TERMS_CHANGED;
 	if (checked == -ENOMEM)
 		return checked;
 	if (checked == 0) {
@@ -316,7 +431,8 @@ static int receive(struct editor_request *request, struct form *form, int r)
 static int show_failure(struct editor_request *request, int code)
 {
 	request->error.text[0] = '\0'; /* it could give the reason for hiding a listing */
-	if (code == -ENOENT || code == EDITOR_INBOX_NO_APPLICATIONS)
+	if (code == -ENOENT || code == EDITOR_INBOX_NO_APPLICATIONS ||
+	    code == EDITOR_INBOX_NO_REQUESTS)
 		return editor_response_error(request, 404, NODE_WORDS("Page not found"),
 					     editor_inbox_visit_fail(request, code));
 	if (code == -EREMOTE)
@@ -343,6 +459,7 @@ static int handle(struct editor_request *request, enum editor_inbox_kind kind)
 		r = r == 0 ? show(request, &form) : show_failure(request, r);
 	for (size_t i = 0; i < FIELD_COUNT; i++)
 		free(form.values[i]);
+	catalog_value_free(form.terms);
 	catalog_value_free(form.listing);
 	return r;
 }

@@ -7,5 +7,6 @@ libeditor_a_SOURCES += \
 	%D%/record.c %D%/record.h \
 	%D%/status.c %D%/status.h \
 	%D%/store.c %D%/store.h \
+	%D%/terms.c %D%/terms.h \
 	%D%/text.c %D%/text.h \
 	%D%/visit.c %D%/visit.h

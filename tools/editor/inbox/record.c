@@ -80,6 +80,13 @@ int editor_inbox_record_write(const struct editor_inbox_request *request, const 
 	catalog_map_optional(&map, "institution", request->institution);
 	catalog_map_optional(&map, "country", request->country);
 	catalog_map_optional(&map, "period", request->period);
+	if (request->kind == EDITOR_INBOX_ACCESS) {
+		catalog_map_count(&map, "entry", request->terms.entry);
+		catalog_map_optional(&map, "terms", request->terms.digest);
+		catalog_map_optional(&map, "category", request->terms.category);
+		catalog_map_optional(&map, "country_code", request->terms.country);
+		catalog_map_count(&map, "broken", request->terms.broken);
+	}
 	if (request->kind == EDITOR_INBOX_APPLICATION)
 		write_application(&map, &request->application);
 	catalog_map_value(&map, "messages", messages);
@@ -159,6 +166,12 @@ static bool read_request(const struct catalog_value *map, struct editor_inbox_re
 	request->institution = catalog_value_get_text(map, "institution");
 	request->country = catalog_value_get_text(map, "country");
 	request->period = catalog_value_get_text(map, "period");
+	request->terms =
+		(struct editor_inbox_terms){.entry = catalog_value_get_count(map, "entry"),
+					    .digest = catalog_value_get_text(map, "terms"),
+					    .category = catalog_value_get_text(map, "category"),
+					    .country = catalog_value_get_text(map, "country_code"),
+					    .broken = (unsigned)catalog_value_get_count(map, "broken")};
 	read_application(map, &request->application);
 	for (size_t i = 0; i < catalog_value_count(messages); i++)
 		if (!read_message(catalog_value_at(messages, i, NULL), request))

@@ -7,6 +7,7 @@
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/applicant.h"
 #include "tools/editor/inbox/offer.h"
+#include "tools/editor/inbox/terms.h"
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/inbox/visit.h"
 
@@ -73,6 +74,7 @@ static int show(struct editor_request *request, const char *template)
 	if (r != 0)
 		return show_failure(request, r);
 	add_request(request, &stored);
+	editor_inbox_terms_add_accepted(request, &stored);
 	if (stored.kind == EDITOR_INBOX_APPLICATION)
 		r = editor_applicant_add(request, &stored);
 	if (r == 0)

@@ -56,6 +56,15 @@ struct editor_inbox_application {
 	bool is_notified; /* of its admission */
 };
 
+/* What the sender of an access request chose and accepted; terms.h interprets it. */
+struct editor_inbox_terms {
+	uint64_t entry;       /* counted from 1; 0: no terms were accepted */
+	const char *digest;   /* of the terms in that entry */
+	const char *category; /* of catalog_terms_purpose(), "other" or "" */
+	const char *country;  /* an ISO 3166 code, or "" */
+	unsigned broken;      /* of catalog_terms_check(), when the request was made */
+};
+
 /* All texts are UTF-8 and never NULL.  Only purpose, the messages and a join request can have line
  * breaks.  An application has no listing, title or period, and its country is an ISO 3166 code. */
 struct editor_inbox_request {
@@ -69,6 +78,7 @@ struct editor_inbox_request {
 	const char *name, *email;    /* not verified; a problem report may have neither */
 	const char *purpose; /* or the description of the problem, or the applicant's message */
 	const char *institution, *country, *period; /* as typed; "" in a problem report */
+	struct editor_inbox_terms terms;
 	struct editor_inbox_application application;
 	struct editor_inbox_message messages[EDITOR_INBOX_MESSAGES_MAX]; /* the oldest first */
 	size_t message_count;                                            /* also the revision */

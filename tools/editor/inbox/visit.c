@@ -104,6 +104,12 @@ const char *editor_inbox_visit_fail(struct editor_request *request, int code)
 	} else if (code == EDITOR_INBOX_NO_APPLICATIONS) {
 		request->status = 404;
 		text = NODE_WORDS("This member does not accept applications.");
+	} else if (code == EDITOR_INBOX_NO_REQUESTS) {
+		request->status = 404;
+		text = NODE_WORDS("The publisher does not accept requests for this dataset.");
+	} else if (code == EDITOR_INBOX_TERMS_CHANGED) {
+		request->status = 409;
+		text = NODE_WORDS("The terms have changed. Read them before you send the form again.");
 	} else if (code == -EMLINK) {
 		text = NODE_WORDS("The recipient's inbox is full. Try again later, or contact the "
 				  "recipient.");

@@ -8,6 +8,8 @@
 
 #define EDITOR_INBOX_TOKEN_LEN       40        /* hexadecimal digits: 160 bits */
 #define EDITOR_INBOX_NO_APPLICATIONS (-ENOMSG) /* the member accepts none */
+#define EDITOR_INBOX_NO_REQUESTS     (-ENOKEY) /* the dataset is not available */
+#define EDITOR_INBOX_TERMS_CHANGED   (-EKEYEXPIRED)
 
 #define EDITOR_INBOX_LINK_BYTES (NODE_CONFIG_URL_BYTES + sizeof "/status/" + EDITOR_SEGMENT_BYTES)
 

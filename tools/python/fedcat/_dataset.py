@@ -63,12 +63,19 @@ class Dataset:
     def citation(self) -> str:
         return cite(self.listing, self.id, self._signer, self.url)
 
+    @property
+    def terms(self) -> dict[str, Any]:
+        """The node's summary of the current terms. It is not signed, and is empty if the node is too old."""
+        return lookup(self._node.json(f"/api/v1/listings/{self._path}"), dict[str, Any](), "terms")
+
     def _terms(self) -> list[str]:
         lines = []
         for suffix, part in [("", self.listing), *((f" of {file.name}", file.distribution) for file in self.files)]:
             for key, label in (("license", "Licence"), ("rights", "Rights"), ("accessRights", "Access rights")):
                 if text := lookup(part, "", key) or best_text(part.get(key)):
                     lines.append(plain(f"{label}{suffix}: {text}"))
+            if fee := lookup(part, "", "extra", "accessFee"):
+                lines.append(plain(f"Fee{suffix}: {fee}"))
             if "policy" in part:
                 lines.append(f"A usage policy{suffix} applies; see {self.url}")
         return lines or ["No terms of use are stated; ask the publisher before reusing the data."]

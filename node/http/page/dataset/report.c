@@ -183,6 +183,6 @@ void node_report_add(struct node_page *page, const struct node_listing_answers *
 void node_report_add_request(struct node_page *page, const struct node_listing_answers *answers,
 			     const char *title)
 {
-	if (catalog_contact_needs_request(catalog_value_get(answers->show, "listing")))
+	if (catalog_value_get_bool(catalog_value_get(answers->show, "terms"), "requestable"))
 		add_contacts(page, answers, title, CATALOG_CONTACT_REQUEST);
 }
