@@ -270,7 +270,8 @@ static void set_terms(struct catalog_export_make *maker, struct catalog_value *n
 		part = catalog_export_make_pair(maker, "@type", "Offer", "description", fee);
 		if (countries != NULL)
 			catalog_map_put(&maker->error, part,
-					strcmp(catalog_value_get_text(countries, "rule"), "only") == 0
+					strcmp(catalog_value_get_text(countries, "rule"), "only") ==
+							0
 						? "eligibleRegion"
 						: "ineligibleRegion",
 					catalog_value_clone(catalog_value_get(countries, "codes")));

@@ -303,8 +303,8 @@ static void replace_in(int *error, struct catalog_value *listing, const char *ou
 		       const char *key, const struct catalog_value *value)
 {
 	const struct catalog_value *old = catalog_value_get(listing, outer);
-	struct catalog_value *map = catalog_map_check(
-		error, old != NULL ? catalog_value_clone(old) : catalog_value_new_map());
+	struct catalog_value *map = catalog_map_check(error, old != NULL ? catalog_value_clone(old)
+									 : catalog_value_new_map());
 
 	if (*error == 0)
 		replace(error, map, key, value);

@@ -16,9 +16,9 @@ struct text {
 static void say(struct text *text, const char *start, const char *end)
 {
 	if (text->error == 0 && end[0] != '\0')
-		text->error =
-			catalog_buffer_print(&text->bytes, "%s%s%s%s", text->bytes.len > 0 ? " " : "",
-					     start, end, end[strlen(end) - 1] == '.' ? "" : ".");
+		text->error = catalog_buffer_print(&text->bytes, "%s%s%s%s",
+						   text->bytes.len > 0 ? " " : "", start, end,
+						   end[strlen(end) - 1] == '.' ? "" : ".");
 }
 
 /* Append the texts of a list, or the keys of a map that have this value. */
@@ -28,9 +28,8 @@ static void say_all(struct text *text, const char *start, const struct catalog_v
 	struct catalog_buffer list = {0};
 
 	for (size_t i = 0; text->error == 0 && i < catalog_value_count(items); i++) {
-		const char *key = NULL,
-			   *item = catalog_value_text(
-				   catalog_value_at(items, i, value != NULL ? &key : NULL));
+		const char *key = NULL, *item = catalog_value_text(catalog_value_at(
+						items, i, value != NULL ? &key : NULL));
 
 		if (value == NULL || strcmp(item, value) == 0)
 			text->error = catalog_buffer_print(&list, "%s%s", list.len > 0 ? ", " : "",

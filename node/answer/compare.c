@@ -7,6 +7,7 @@
 #include "catalog/ledger/charter/profile.h"
 #include "catalog/ledger/publish/equivalent.h"
 #include "catalog/ledger/publish/newest.h"
+#include "node/answer/display.h"
 #include "node/answer/publishing/alias.h"
 #include "node/answer/answer.h"
 #include "node/answer/scan_results.h"
@@ -454,8 +455,11 @@ int node_compare_version(const struct node_control_options *options,
 	int64_t entry = catalog_value_get_int(request, "entry", -1);
 	uint64_t index = entry < 0 ? UINT64_MAX : (uint64_t)entry;
 	struct catalog_value *listing = NULL, *fields;
+	const char *name = catalog_value_text(catalog_value_get(request, "member"));
+	const struct catalog_member *member = options->member;
 	struct catalog_txn *txn;
-	int r = check_member(options, ret_error);
+	int r = name != NULL ? node_answer_member(options, name, &member, ret_error)
+			     : check_member(options, ret_error);
 
 	if (r == 0 && entry < 0 && catalog_value_get(request, "entry") != NULL)
 		r = node_error_set(ret_error, -EINVAL, "version: entry must not be negative");
@@ -463,15 +467,17 @@ int node_compare_version(const struct node_control_options *options,
 		r = node_answer_begin(options, &txn, "version", ret_error);
 	if (r != 0)
 		return r;
-	r = catalog_id_check(id) == 0
-		    ? read_version(txn, options->member->index, id, &index, &listing)
-		    : -ENOENT;
+	r = catalog_id_check(id) == 0 ? 0 : -ENOENT;
+	if (r == 0 && name != NULL) /* a reader's request, so hiding rules apply */
+		r = node_display_check(txn, member->index, id, ret_error);
+	if (r == 0)
+		r = read_version(txn, member->index, id, &index, &listing);
 	catalog_store_end(txn);
 	if (r == -ENOENT)
 		return node_error_set(ret_error, r,
 				      "%s has no such version of listing \"%s\"; it may have been "
 				      "withdrawn, erased or pruned",
-				      options->member->name, id);
+				      member->name, id);
 	if (r == 0) {
 		fields = catalog_map_new();
 		catalog_map_value(&fields, "listing", listing);

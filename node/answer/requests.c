@@ -381,6 +381,7 @@ static const struct node_requests_row rows[] = {
 	 .parameters = {{"digest", CATALOG_VALUE_STRING, NEEDED, AFTER_MAX}}},
 	{"version", READ, NODE(node_compare_version), .allow = READER | TENANT | APPLICANT,
 	 .parameters = {{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
+			{"member", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES},
 			{"entry", CATALOG_VALUE_INT, OPTIONAL, 0}}},
 	{"source-list", READ, NODE(node_source_answer_list), .allow = READER | TENANT | APPLICANT,
 	 .parameters = {{"name", CATALOG_VALUE_STRING, OPTIONAL, ID_MAX},

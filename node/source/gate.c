@@ -11,6 +11,7 @@
 #include "catalog/model/columns.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/placeholder.h"
+#include "catalog/vocabulary/terms.h"
 #include "catalog/vocabulary/use.h"
 #include "node/source/derived.h"
 #include "node/source/erased.h"
@@ -28,16 +29,39 @@
 static const struct {
 	const char *key, *subkey;
 } terms[] = {
-	{"accessRights", NULL},     {"license", NULL},
-	{"rights", NULL},           {"policy", NULL},
-	{"extra", "accessLevel"},   {"extra", "accessRights"},
-	{"extra", "access_rights"}, {"extra", "http://purl.org/dc/terms/accessRights"},
+	{"accessRights", NULL},
+	{"license", NULL},
+	{"rights", NULL},
+	{"policy", NULL},
+	{"extra", "accessLevel"},
+	{"extra", "accessRights"},
+	{"extra", "access_rights"},
+	{"extra", "http://purl.org/dc/terms/accessRights"},
 	{"extra", "restricted"},
+	{"extra", CATALOG_TERMS_FEE},
+	{"extra", CATALOG_TERMS_CONTRACT},
+	{"extra", CATALOG_TERMS_PERSONAL},
+	{"extra", CATALOG_TERMS_CLOSED},
 };
 
 static bool is(const struct node_field *field, const char *key)
 {
 	return field->key != NULL && strcmp(field->key, key) == 0;
+}
+
+/* Whether a field is one of the marks that catalog/vocabulary/terms.h keeps in "extra". */
+static bool is_mark(const struct node_field *field)
+{
+	return is(field, "extra") && field->subkey != NULL &&
+	       catalog_one_of_words(field->subkey, CATALOG_TERMS_FEE " " CATALOG_TERMS_CONTRACT
+								     " " CATALOG_TERMS_PERSONAL
+								     " " CATALOG_TERMS_CLOSED);
+}
+
+/* The name under which a source's choices and changes have a term. */
+static const char *name_of(const struct node_field *field)
+{
+	return is_mark(field) ? field->subkey : field->key;
 }
 
 static bool is_term(const struct node_field *field)
@@ -122,7 +146,8 @@ static unsigned denials(int *error, const struct node_gate *gate, const struct n
 				error, part, owners[i],
 				catalog_value_clone(catalog_value_get(gate->listing, owners[i])));
 	node_fields_put(error, part, field, side);
-	if (*error == 0 && !node_derived_is_public_file(part))
+	if (*error == 0 && (!node_derived_is_public_file(part) ||
+			    catalog_terms_is_marked(catalog_value_get(part, "extra"))))
 		use.answer = CATALOG_USE_NO;
 	else if (*error == 0)
 		catalog_use_judge(part, gate != NULL ? gate->memory : NULL,
@@ -211,7 +236,7 @@ static bool is_from_flags(const struct node_field *field)
 				   : NULL;
 
 	if (!is(field, "rights") || (field->path & NODE_FIELDS_IN_FILE) == 0 || text == NULL)
-		return !catalog_one_of_words(field->key, NODE_GATE_TERMS);
+		return !is_mark(field) && !catalog_one_of_words(field->key, NODE_GATE_TERMS);
 	return strcmp(text, "Restricted access") == 0 ||
 	       (strncmp(text, embargo, strlen(embargo)) == 0 &&
 		strchr(text + strlen(embargo), ' ') == NULL);
@@ -241,7 +266,8 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 	if (verdict.reason != NULL || gate->only_reports)
 		return verdict;
 	if (is_blank(gate, value_in(parts->raw, &whole))) {
-		if (catalog_value_get_bool(catalog_value_get(gate->changes, "stated"), whole.key) ||
+		if (catalog_value_get_bool(catalog_value_get(gate->changes, "stated"),
+					   name_of(&whole)) ||
 		    (is(field, "accessRights") && now > old))
 			return verdict;
 		if (!gate->is_stated && !(gate->is_open && is_from_flags(&whole)))
@@ -269,8 +295,8 @@ struct catalog_value *node_gate_choices(const struct catalog_value *settings)
 	if (columns_of(settings) != NULL)
 		catalog_map_value(&choices, "columns", catalog_value_clone(columns_of(settings)));
 	for (size_t i = 0; node_gate_term(catalog_value_get(settings, "defaults"), i, &field); i++)
-		if (field.subkey == NULL && field.value[LISTING] != NULL)
-			catalog_map_value(&choices, field.key,
+		if ((field.subkey == NULL || is_mark(&field)) && field.value[LISTING] != NULL)
+			catalog_map_value(&choices, name_of(&field),
 					  catalog_value_clone(field.value[LISTING]));
 	return choices;
 }
@@ -298,9 +324,9 @@ struct catalog_value *node_gate_changes(const struct catalog_value *choices,
 	struct node_field field;
 
 	for (size_t i = 0; node_gate_term(catalog_value_get(settings, "defaults"), i, &field); i++)
-		if (field.subkey == NULL &&
-		    differ(field.value[LISTING], catalog_value_get(choices, field.key)))
-			catalog_map_bool(&stated, field.key, true);
+		if ((field.subkey == NULL || is_mark(&field)) &&
+		    differ(field.value[LISTING], catalog_value_get(choices, name_of(&field))))
+			catalog_map_bool(&stated, name_of(&field), true);
 	for (size_t i = 0; i < catalog_value_count(old); i++) {
 		const char *heading;
 		const struct catalog_value *target = catalog_value_at(old, i, &heading);

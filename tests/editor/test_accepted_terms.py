@@ -105,6 +105,20 @@ def test_requests(site: InboxSite) -> None:
         assert "erased or pruned" in side.text and "KES" not in side.text, side
 
 
+def test_source(site: InboxSite) -> None:
+    def run(extra: dict[str, Any]) -> dict[str, Any]:
+        dataset = {"identifier": "fed", "title": "Cargo fed", "description": "Weekly", "accessLevel": "public", **extra}
+        (site.work / "data.json").write_text(json.dumps({"dataset": [dataset]}))
+        site.fedcat("publish", site.work / "data.json", "--source", "feed", status=None)
+        [hit] = site.json("search", "fed")["hits"]
+        terms = site.json("show", f"nbs/{hit['id']}")["terms"]
+        return {key: terms.get(key) for key in ("fee", "contract", "personal_data")}
+
+    marked = run({"accessFee": "KES 5", "contractRequired": True, "personalData": True})
+    assert marked == run({}) == {"fee": "KES 5", "contract": True, "personal_data": True}, marked
+    assert run({"contractRequired": False}) == {**marked, "contract": False}
+
+
 def main() -> None:
     files = [{"downloadURL": "https://example.org/a.csv"}]
     with InboxSite() as site:
@@ -115,6 +129,7 @@ def main() -> None:
         site.fedcat("member", "set", "--inbox", site.ready["inbox"])
         test_readers(site)
         test_requests(site)
+        test_source(site)
 
 
 main()

@@ -53,7 +53,8 @@ static struct catalog_value *combination(size_t n)
 	static const char *const access[] = {"open", "request", "none"};
 	static const char *const purposes[] = {
 		NULL, "{'research':'permitted','commercial':'prohibited'}",
-		"{'commercial':'permitted','ai-training':'prohibited','redistribution':'prohibited'}",
+		"{'commercial':'permitted','ai-training':'prohibited','redistribution':'prohibited'"
+		"}",
 		"{'research':'prohibited','education':'prohibited','ai-training':'permitted',"
 		"'redistribution':'permitted'}"};
 	struct catalog_value *terms = catalog_map_new();
@@ -111,12 +112,14 @@ static void test_round_trips(void **state)
 
 static void test_released_form(void **state)
 {
-	struct catalog_value *listing = parse(
-		"{'accessRights':'non-public','policy':[{'@type':'" ODRL "Set','" ODRL
-		"conflict':{'@id':'" ODRL "prohibit'}," RULE(
-			"permission", CONSTRAINT("purpose", "'research'") "," CONSTRAINT(
-					      "spatial", "'KE','UG'")) ","
-		RULE("prohibition", CONSTRAINT("spatial", "'UG'")) "}]}");
+	struct catalog_value *listing =
+		parse("{'accessRights':'non-public','policy':[{'@type':'" ODRL "Set','" ODRL
+		      "conflict':{'@id':'" ODRL "prohibit'}," RULE(
+			      "permission",
+			      CONSTRAINT("purpose", "'research'") "," CONSTRAINT(
+				      "spatial", "'KE','UG'")) "," RULE("prohibition",
+									CONSTRAINT("spatial",
+										   "'UG'")) "}]}");
 	struct catalog_value *terms = catalog_terms_read(listing),
 			     *copy = catalog_value_clone(listing);
 
@@ -170,7 +173,8 @@ static void test_contradictions(void **state)
 		 CATALOG_TERMS_PURPOSE},
 		{"{'access':'open','licence':'CC0-1.0','countries':{'rule':'only','codes':['KE']}}",
 		 CATALOG_TERMS_COUNTRY},
-		{"{'access':'request','licence':'CC0-1.0','purposes':{'research':'prohibited'}}", 0},
+		{"{'access':'request','licence':'CC0-1.0','purposes':{'research':'prohibited'}}",
+		 0},
 	};
 
 	(void)state;

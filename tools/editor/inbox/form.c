@@ -29,7 +29,20 @@
 
 #define TITLE_MAX 1000 /* bytes of the title that a request keeps */
 
-enum { NAME, EMAIL, INSTITUTION, SHORT_NAME, COUNTRY, SECTOR, HOST, CATEGORY, PURPOSE, PERIOD, ACCEPT, FIELD_COUNT };
+enum {
+	NAME,
+	EMAIL,
+	INSTITUTION,
+	SHORT_NAME,
+	COUNTRY,
+	SECTOR,
+	HOST,
+	CATEGORY,
+	PURPOSE,
+	PERIOD,
+	ACCEPT,
+	FIELD_COUNT
+};
 
 /* Sets of kinds. */
 enum {
@@ -169,7 +182,8 @@ static void add_categories(struct editor_request *request, struct node_view *fie
 
 	for (size_t i = 0; purpose != NULL; i++) {
 		struct node_view *option = node_view_map(options, NULL);
-		const char *value = (purpose = catalog_terms_purpose(i)) != NULL ? purpose : "other";
+		const char *value =
+			(purpose = catalog_terms_purpose(i)) != NULL ? purpose : "other";
 
 		node_view_text(option, "value", value);
 		node_names_add(&request->page, option, "label", "permits", value);

@@ -166,12 +166,12 @@ static bool read_request(const struct catalog_value *map, struct editor_inbox_re
 	request->institution = catalog_value_get_text(map, "institution");
 	request->country = catalog_value_get_text(map, "country");
 	request->period = catalog_value_get_text(map, "period");
-	request->terms =
-		(struct editor_inbox_terms){.entry = catalog_value_get_count(map, "entry"),
-					    .digest = catalog_value_get_text(map, "terms"),
-					    .category = catalog_value_get_text(map, "category"),
-					    .country = catalog_value_get_text(map, "country_code"),
-					    .broken = (unsigned)catalog_value_get_count(map, "broken")};
+	request->terms = (struct editor_inbox_terms){
+		.entry = catalog_value_get_count(map, "entry"),
+		.digest = catalog_value_get_text(map, "terms"),
+		.category = catalog_value_get_text(map, "category"),
+		.country = catalog_value_get_text(map, "country_code"),
+		.broken = (unsigned)catalog_value_get_count(map, "broken")};
 	read_application(map, &request->application);
 	for (size_t i = 0; i < catalog_value_count(messages); i++)
 		if (!read_message(catalog_value_at(messages, i, NULL), request))

@@ -61,10 +61,9 @@ static int fetch(struct editor_request *request, const struct editor_inbox_reque
 	int r;
 
 	catalog_map_text(&message, "id", stored->listing);
+	catalog_map_text(&message, "member", request->member);
 	if (entry != NULL)
 		catalog_map_count(&message, "entry", *entry - 1);
-	else
-		catalog_map_text(&message, "member", request->member);
 	r = editor_request_ask(request, message, &answer);
 	request->error.text[0] = '\0'; /* the page is shown without the terms */
 	*ret_listing = r == 0 ? catalog_value_take(answer, "listing") : NULL;
@@ -114,6 +113,8 @@ void editor_inbox_terms_add_accepted(struct editor_request *request,
 	if (r == 0)
 		editor_inbox_terms_add(request, view, listing);
 	node_view_text(view, "version",
-		       r == 0 ? "shown" : r == -ENOENT || r == -ESTALE ? "gone" : "unavailable");
+		       r == 0                         ? "shown"
+		       : r == -ENOENT || r == -ESTALE ? "gone"
+						      : "unavailable");
 	catalog_value_free(listing);
 }

@@ -109,7 +109,8 @@ const char *editor_inbox_visit_fail(struct editor_request *request, int code)
 		text = NODE_WORDS("The publisher does not accept requests for this dataset.");
 	} else if (code == EDITOR_INBOX_TERMS_CHANGED) {
 		request->status = 409;
-		text = NODE_WORDS("The terms have changed. Read them before you send the form again.");
+		text = NODE_WORDS(
+			"The terms have changed. Read them before you send the form again.");
 	} else if (code == -EMLINK) {
 		text = NODE_WORDS("The recipient's inbox is full. Try again later, or contact the "
 				  "recipient.");
