@@ -217,9 +217,9 @@ static int put_alias(struct writing *writing, const yaml_event_t *event)
 
 	if (json == NULL)
 		return fail(writing, line,
-			    "the YAML alias has no earlier anchor, is within its anchor, or expands "
-			    "to too much (limit 8 MiB, and 20,000 anchors); replace it with its "
-			    "value");
+			    "the YAML alias has no earlier anchor, is within its anchor, or "
+			    "expands to too much (limit 8 MiB, and 20,000 anchors); replace it "
+			    "with its value");
 	if (writing->around[writing->depth] == KEY && catalog_value_text(json)[0] != '"')
 		return fail(writing, line, "a key must be a string");
 	writing->last_line = line;
@@ -275,9 +275,10 @@ static int apply_merge(struct writing *writing)
 	if (r == 0)
 		r = merge(map);
 	if (r == -EBADMSG || r == -E2BIG)
-		r = fail(writing, writing->line,
-			 "the YAML merge key (<<) needs a map or a list of maps (limit 8 MiB and 24 "
-			 "levels); write the keys instead");
+		r = fail(
+			writing, writing->line,
+			"the YAML merge key (<<) needs a map or a list of maps (limit 8 MiB and 24 "
+			"levels); write the keys instead");
 	if (r == 0)
 		r = count_copy(writing, text.len);
 	text.len = 0;

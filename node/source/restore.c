@@ -102,10 +102,10 @@ static bool has_lost_column(const struct limits *limits, const struct catalog_va
 			"columns");
 
 		for (size_t k = 0; k < catalog_value_count(columns); k++)
-			if (catalog_values_find(kept, "name",
-						catalog_value_get_text(
-							catalog_value_at(columns, k, NULL),
-							"name")) == NULL)
+			if (catalog_values_find(
+				    kept, "name",
+				    catalog_value_get_text(catalog_value_at(columns, k, NULL),
+							   "name")) == NULL)
 				return true;
 	}
 	return false;

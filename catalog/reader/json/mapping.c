@@ -207,8 +207,9 @@ void catalog_reader_mapping_free(struct catalog_reader_mapping *mapping)
  */
 static int take_marks(struct catalog_value *record, struct catalog_value *marks)
 {
-	static const char *const names[] = {"@open",  "@copy",    "@language", "@versions", "@omitted",
-					    "@draft", "@deleted", "@reject",   "@untitled", "@schema"};
+	static const char *const names[] = {"@open",     "@copy",  "@language", "@versions",
+					    "@omitted",  "@draft", "@deleted",  "@reject",
+					    "@untitled", "@schema"};
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < COUNT(names); i++)

@@ -14,12 +14,12 @@
 #include "catalog/reader/core/target.h"
 
 #define KEY_BYTES   (CATALOG_HEADING_BYTES_MAX + 1)
-#define CLASS_BYTES 48 /* of a classification, including the NUL */
+#define LEVEL_BYTES 48 /* of a classification, including the NUL */
 
 struct element {
 	const struct catalog_value *value;
 	char name[KEY_BYTES], key[KEY_BYTES]; /* as in options->maps */
-	char class[CLASS_BYTES], grant[sizeof CATALOG_READER_TARGET_CLASSIFIED + KEY_BYTES];
+	char level[LEVEL_BYTES], grant[sizeof CATALOG_READER_TARGET_CLASSIFIED + KEY_BYTES];
 	char about[CATALOG_READER_FACT_ABOUT_BYTES];
 	const char *target; /* NULL if nobody has decided */
 	bool is_selected, is_in_omitted;
@@ -59,7 +59,7 @@ static struct catalog_value *index_targets(const struct catalog_reader_options *
 static int element_init(struct element *element, const char *table,
 			const struct catalog_value *targets, bool is_closed)
 {
-	const char *class = catalog_value_get_text(element->value, "classification");
+	const char *level = catalog_value_get_text(element->value, "classification");
 	const char *name = catalog_value_get_text(element->value, "name"), *target;
 	struct catalog_buffer path = {0};
 	char wanted[KEY_BYTES], given[KEY_BYTES] = "";
@@ -74,18 +74,18 @@ static int element_init(struct element *element, const char *table,
 		memcpy(element->key, "1", sizeof "1");
 	catalog_reader_excerpt(catalog_value_get_text(element->value, "description"),
 			       element->about, sizeof element->about);
-	catalog_reader_excerpt(class, element->class, sizeof element->class);
-	catalog_heading_normalise(element->class, strlen(element->class), wanted);
+	catalog_reader_excerpt(level, element->level, sizeof element->level);
+	catalog_heading_normalise(element->level, strlen(element->level), wanted);
 	(void)snprintf(element->grant, sizeof element->grant, "%s%s", /* it fits */
-		       class[0] != '\0' ? CATALOG_READER_TARGET_CLASSIFIED : "extra", wanted);
+		       level[0] != '\0' ? CATALOG_READER_TARGET_CLASSIFIED : "extra", wanted);
 	target = element->target = catalog_value_text(catalog_value_get(targets, element->key));
 	if (target != NULL && catalog_reader_target_is_classified(target)) {
 		target += strlen(CATALOG_READER_TARGET_CLASSIFIED);
 		catalog_heading_normalise(target, strlen(target), given);
-		element->is_selected = class[0] == '\0' || strcmp(given, wanted) == 0;
+		element->is_selected = level[0] == '\0' || strcmp(given, wanted) == 0;
 	} else {
 		element->is_selected =
-			class[0] == '\0' &&
+			level[0] == '\0' &&
 			(target != NULL ? !catalog_one_of_words(target, "omit none") : !is_closed);
 	}
 	return 0;
@@ -96,24 +96,24 @@ static void describe(const struct element *element, const char *title,
 {
 	const char *type = catalog_value_get_text(element->value, "type");
 	bool is_table = catalog_value_get_count(element->value, "depth") == 0;
-	const struct catalog_reader_fact fact = {
-		.kind = CATALOG_READER_FACT_COLUMN,
-		.name = element->name,
-		.key = element->key,
-		.use = element->is_selected ? CATALOG_READER_FACT_PROPERTY
-					    : CATALOG_READER_FACT_IGNORED,
-		.property = element->grant,
-		.is_mapped = true,
-		.is_hidden = element->is_in_omitted,
-		.is_internal = element->class[0] != '\0',
-		.order = CATALOG_DATE_ORDER_NONE,
-		.samples = {is_table          ? "table"
-			    : type[0] != '\0' ? type
-					      : "column",
-			    element->class},
-		.contract = title,
-		.about = element->about,
-		.is_table = is_table};
+	const struct catalog_reader_fact fact = {.kind = CATALOG_READER_FACT_COLUMN,
+						 .name = element->name,
+						 .key = element->key,
+						 .use = element->is_selected
+								? CATALOG_READER_FACT_PROPERTY
+								: CATALOG_READER_FACT_IGNORED,
+						 .property = element->grant,
+						 .is_mapped = true,
+						 .is_hidden = element->is_in_omitted,
+						 .is_internal = element->level[0] != '\0',
+						 .order = CATALOG_DATE_ORDER_NONE,
+						 .samples = {is_table          ? "table"
+							     : type[0] != '\0' ? type
+									       : "column",
+							     element->level},
+						 .contract = title,
+						 .about = element->about,
+						 .is_table = is_table};
 
 	if (options->described != NULL)
 		options->described(options->described_arg, &fact);
@@ -127,7 +127,7 @@ static void note_classified(const struct element *element,
 	const struct catalog_reader_note note = {
 		.kind = "column", .name = element->name, .text = text};
 
-	if (options->noted == NULL || element->class[0] == '\0' ||
+	if (options->noted == NULL || element->level[0] == '\0' ||
 	    (element->target != NULL && catalog_one_of_words(element->target, "omit none")))
 		return;
 	(void)snprintf(text, sizeof text, /* it fits */

@@ -68,8 +68,9 @@ static void print_schema(const struct tools_terminal *t, const struct catalog_va
 		tools_source_print_field(t, "", catalog_value_get_text(column, "about"));
 	}
 	if (contract[0] != '\0')
-		tools_terminal_print(t, "\nUse --map NAME=omit to omit a table or column, and --map "
-					"NAME=extra@CLASSIFICATION\nto publish a classified one.\n");
+		tools_terminal_print(t,
+				     "\nUse --map NAME=omit to omit a table or column, and --map "
+				     "NAME=extra@CLASSIFICATION\nto publish a classified one.\n");
 }
 
 static int print_columns(const struct tools_terminal *t, const struct catalog_value *layout,

@@ -458,6 +458,7 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 	const char *problem = catalog_value_get_text(description, "problem");
 	struct node_view *file = node_view_map(page->view, "file");
 	struct node_view *settings = node_view_map(page->view, "settings");
+	bool is_contract = editor_schema_add(page->view, description);
 
 	if (catalog_value_type(layout) != CATALOG_VALUE_MAP)
 		layout = choices;
@@ -480,7 +481,8 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 		       strcmp(catalog_value_get_text(layout, "heading_row"), "none") != 0 ||
 			       catalog_value_count(catalog_value_get(description, "columns")) == 0);
 	node_view_flag(page->view, "opens_settings",
-		       !is_update(description) || has_changes(description, "new_sheets") ||
+		       (!is_update(description) && !is_contract) ||
+			       has_changes(description, "new_sheets") ||
 			       catalog_value_count(catalog_value_get(description, "columns")) == 0);
 	node_view_flag(page->view, "retries",
 		       problem[0] != '\0' &&
@@ -488,9 +490,8 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 	add_languages(page, settings, catalog_value_get(layout, "language"));
 	editor_menus_add_encodings(page, settings, catalog_value_get_text(layout, "encoding"));
 	add_sheets(settings, description, layout);
+	if (is_contract)
+		return;
 	add_groups(settings, description, layout);
-	if (editor_schema_add(page->view, description))
-		node_view_flag(page->view, "opens_settings", false);
-	else
-		add_columns(page, description, choices);
+	add_columns(page, description, choices);
 }
