@@ -51,7 +51,7 @@ IMAGES
 cat "$srcdir"/docs/guides/{publisher,secretariat}.md | tr '\n' ' ' |
 	grep -oE '\*\*[^*]+\*\*' | tr -d '*' | grep -v '\.$' >labels
 while read -r label; do
-	grep -qE "^msgid(_plural)? \"$label(\"| \(|( of)? \{count)" "$srcdir"/{node/http/page,tools/editor}/words/fr.po ||
+	grep -qE "^msgid(_plural)? \"${label//\?/[?]}(\"| \(|( of)? \{count)" "$srcdir"/{node/http/page,tools/editor}/words/fr.po ||
 		fail "the editor has no label '$label'"
 done <labels
 
