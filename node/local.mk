@@ -63,7 +63,7 @@ libnode_a_SOURCES = \
 	%D%/source/restore.c %D%/source/restore.h \
 	%D%/source/index.c %D%/source/index.h \
 	%D%/source/migrate.c %D%/source/migrate.h \
-	%D%/source/defaults.c %D%/source/merge.c %D%/source/merge.h \
+	%D%/source/merge.c %D%/source/merge.h %D%/source/merge_defaults.c \
 	%D%/source/derived.c %D%/source/derived.h \
 	%D%/error.c %D%/error.h \
 	%D%/file.c %D%/file.h \

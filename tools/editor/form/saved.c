@@ -17,6 +17,7 @@
 #include "tools/editor/form/terms.h"
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/review/changes.h"
 
 #define FILE_NAME      "terms.json"
 #define FILE_BYTES_MAX ((size_t)1024 * 1024)
@@ -208,7 +209,7 @@ static int add_list(struct editor_request *request, bool has_statements, struct 
 
 		node_view_text(item, "title", name);
 		if (has_statements)
-			editor_form_terms_add_statement(&request->page, item, part);
+			editor_changes_add_terms(&request->page, item, part);
 	}
 	catalog_value_free(saved);
 	return r;

@@ -14,12 +14,12 @@
 #include "catalog/base/values.h"
 #include "catalog/vocabulary/tables.h"
 #include "catalog/vocabulary/terms.h"
-#include "node/answer/brief.h"
 #include "node/http/page/terms.h"
 #include "tools/editor/form/rows.h"
 #include "tools/editor/form/text.h"
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/form_choices.h"
+#include "tools/editor/review/changes.h"
 
 #define FEE_BYTES_MAX 1000
 
@@ -232,22 +232,6 @@ int editor_form_terms_apply(struct catalog_value *work, const struct catalog_val
 
 /* --- the view --------------------------------------------------------------------------- */
 
-void editor_form_terms_add_statement(struct node_page *page, struct node_view *view,
-				     const struct catalog_value *listing)
-{
-	struct catalog_value *use = node_brief_use(listing);
-
-	if (use == NULL)
-		node_view_fail(view);
-	node_terms_add_statement(page, view, use, listing);
-	catalog_value_free(use);
-}
-
-static const char *label_of(const char *value)
-{
-	return node_terms_english(value) != NULL ? node_terms_english(value) : value;
-}
-
 static void add_countries(struct node_page *page, struct node_view *view,
 			  const struct catalog_value *countries)
 {
@@ -261,7 +245,7 @@ static void add_countries(struct node_page *page, struct node_view *view,
 		struct node_view *item = node_view_map(groups, NULL);
 
 		node_view_text(item, "value", id);
-		node_page_label(page, item, "label", label_of(id));
+		node_page_label(page, item, "label", node_terms_english(id));
 		node_view_flag(item, "selected", catalog_values_contain_text(folded, id));
 	}
 	for (size_t i = 0; i < catalog_value_count(folded); i++) {
@@ -327,13 +311,13 @@ void editor_form_terms_add(struct node_page *page, struct node_view *view, struc
 		struct node_view *item = node_view_map(purposes, NULL);
 
 		node_view_text(item, "purpose", key);
-		node_page_label(page, item, "label", label_of(key));
+		node_page_label(page, item, "label", node_terms_english(key));
 		node_view_text(item, "choice",
 			       catalog_value_get_text(catalog_value_get(terms, "purposes"), key));
 	}
 	add_countries(page, node_view_map(view, "countries"),
 		      catalog_value_get(terms, "countries"));
 	add_texts(page, view, errors, work, terms);
-	editor_form_terms_add_statement(page, node_view_map(view, "outcome"), work);
+	editor_changes_add_terms(page, node_view_map(view, "outcome"), work);
 	catalog_value_free(terms);
 }

@@ -24,8 +24,4 @@ int editor_form_terms_write(struct catalog_value *work, const struct catalog_val
 void editor_form_terms_add(struct node_page *page, struct node_view *view, struct node_view *errors,
 			   const struct catalog_value *work);
 
-/* Add the data of statement.html. */
-void editor_form_terms_add_statement(struct node_page *page, struct node_view *view,
-				     const struct catalog_value *listing);
-
 #endif

@@ -13,7 +13,9 @@
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/model/scanned.h"
+#include "node/answer/brief.h"
 #include "node/http/page/names.h"
+#include "node/http/page/terms.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/review/marks.h"
 
@@ -457,4 +459,15 @@ void editor_changes_add(struct node_page *page, struct node_view *view,
 	if (r != 0 && r != -ECANCELED)
 		node_view_fail(view);
 	node_view_flag(view, "abridged", writer.is_abridged);
+}
+
+void editor_changes_add_terms(struct node_page *page, struct node_view *view,
+			      const struct catalog_value *listing)
+{
+	struct catalog_value *use = node_brief_use(listing);
+
+	if (use == NULL)
+		node_view_fail(view);
+	node_terms_add_statement(page, view, use, listing);
+	catalog_value_free(use);
 }

@@ -26,6 +26,10 @@ void editor_changes_add_value(struct node_page *page, struct node_view *view,
 			      const struct catalog_property *property,
 			      const struct catalog_value *value);
 
+/* Add the data of statement.html. */
+void editor_changes_add_terms(struct node_page *page, struct node_view *view,
+			      const struct catalog_value *listing);
+
 /* The name of a property in the reader's language, borrowed. */
 const char *editor_changes_label(const struct node_page *page,
 				 const struct catalog_property *property);

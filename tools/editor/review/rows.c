@@ -11,7 +11,6 @@
 #include "catalog/model/columns.h"
 #include "catalog/vocabulary/terms.h"
 #include "tools/editor/draft/proposal.h"
-#include "tools/editor/form/terms.h"
 #include "tools/editor/review/changes.h"
 
 #define FIELD_BYTES (CATALOG_ID_BYTES_MAX + 32)
@@ -125,7 +124,7 @@ static void add_summary(struct editor_review *review, struct node_view *view,
 				  link != NULL ? link : catalog_value_get_text(file, "accessURL"));
 	editor_review_add_excerpt(view, "contact",
 				  email != NULL ? email : catalog_value_get_text(contact, "name"));
-	editor_form_terms_add_statement(&review->request->page, view, listing);
+	editor_changes_add_terms(&review->request->page, view, listing);
 }
 
 /* Add the changes to one property.  "extra" has translations, which need their originals. */
@@ -165,10 +164,10 @@ static int add_versions(struct editor_review *review, struct node_view *view,
 		r = decode(is_offer ? item->record : item->listing, &new);
 	if (r == 0 && new != NULL &&
 	    (is_policy || list->kind <= EDITOR_LIST_EDITED || shows_terms(list, old, new))) {
-		editor_form_terms_add_statement(&review->request->page,
-						node_view_map(view, "old_terms"), old);
-		editor_form_terms_add_statement(&review->request->page,
-						node_view_map(view, "new_terms"), new);
+		editor_changes_add_terms(&review->request->page, node_view_map(view, "old_terms"),
+					 old);
+		editor_changes_add_terms(&review->request->page, node_view_map(view, "new_terms"),
+					 new);
 	}
 	if (r == 0 && new != NULL &&
 	    (list->kind == EDITOR_LIST_NEW || is_list_of(list, "extra distribution")))

@@ -14,8 +14,8 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/form/saved.h"
-#include "tools/editor/form/terms.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/review/changes.h"
 #include "tools/editor/upload/defaults.h"
 #include "tools/editor/source/fetch.h"
 #include "tools/editor/source/view.h"
@@ -222,9 +222,9 @@ static int show_source(struct editor_request *request, const struct catalog_valu
 	editor_form_saved_add(request);
 	if (catalog_value_get(catalog_value_get(typed, "defaults"), "policy") != NULL ||
 	    catalog_value_get(catalog_value_get(typed, "defaults"), "extra") != NULL)
-		editor_form_terms_add_statement(&request->page,
-						node_view_map(request->view, "default_terms"),
-						catalog_value_get(typed, "defaults"));
+		editor_changes_add_terms(&request->page,
+					 node_view_map(request->view, "default_terms"),
+					 catalog_value_get(typed, "defaults"));
 	node_view_text(request->view, "typed_title", catalog_value_get_text(typed, "title"));
 	if (url_of(typed)[0] != '\0')
 		editor_source_view_portal(

@@ -24,16 +24,6 @@ static unsigned strictness(const struct catalog_value *part)
 		catalog_value_text(catalog_value_get(part, "accessRights")));
 }
 
-/* Whether the defaults have terms whose parts are valid only together.  A fee or a required
- * contract always comes with a policy. */
-static bool has_set_of_terms(const struct catalog_value *defaults)
-{
-	const struct catalog_value *extra = catalog_value_get(defaults, "extra");
-
-	return catalog_value_get(defaults, "policy") != NULL ||
-	       catalog_value_get(extra, CATALOG_TERMS_CLOSED) != NULL;
-}
-
 /* Copy the members of from that map lacks, except those in a list of words. */
 static void fill(int *error, struct catalog_value *map, const struct catalog_value *from,
 		 const char *skipped)
@@ -59,7 +49,9 @@ int node_merge_defaults(struct catalog_value *record, const struct catalog_value
 		return 0;
 	for (size_t i = 0; i < catalog_value_count(files); i++)
 		states_terms |= has_terms(catalog_value_at(files, i, NULL));
-	skips_set = has_set_of_terms(defaults) &&
+	/* Terms with a policy or marks are valid only as a whole. */
+	skips_set = (catalog_value_get(defaults, "policy") != NULL ||
+		     catalog_terms_is_marked(catalog_value_get(defaults, "extra"))) &&
 		    (states_terms || (catalog_value_get(record, "accessRights") != NULL &&
 				      strictness(record) != strictness(defaults)));
 	fill(&r, record, defaults,
