@@ -19,7 +19,8 @@
  *          make it differ from the item's (node/answer/scan_results.h); it is omitted like old.
  *          An item with "restores": true is an earlier version (node/source/restore.h).
  *
- * version  {id, [entry]} -> {listing, entry}.  The member's listing at that entry, or the current
+ * version  {id, [entry], [member]} -> {listing, entry}.  With member, hiding rules apply.
+ *          The member's listing at that entry, or the current
  *          one; not-found if it is no version of that id, or has been erased or pruned.
  *
  * Threads  any, several at once.

@@ -6,7 +6,7 @@ import json
 import pathlib
 import subprocess
 
-from client import BUILD, Page, wait_for
+from client import BUILD, SECRET_HEADER, USER_HEADER, Browser, Page, wait_for
 from inboxing import FIELDS, InboxSite, send_request
 
 
@@ -60,7 +60,8 @@ def test_terms(site: Host) -> None:
         "Send the request", {**FIELDS, "category": "other", "accept": "yes"})
     [file] = set(site.stored("ngo")) - before
     publish("MWK 700")
-    for page in site.requester().get(status.path), site.sign_in("bakari").get(f"/hosted/ngo/inbox/{file.stem}"):
+    amina = Browser(site, {USER_HEADER: "amina", SECRET_HEADER: site.secret})
+    for page in site.requester().get(status.path), amina.get(f"/hosted/ngo/inbox/{file.stem}"):
         assert "MWK 500" in page.text and "now has different terms" in page.text, page
     file.unlink()
 
