@@ -26,6 +26,11 @@ static const struct {
 	{"personal_data", CATALOG_TERMS_PERSONAL, true},
 };
 
+const char *catalog_terms_purpose(size_t n)
+{
+	return catalog_terms_policy_key(n);
+}
+
 static bool is(const struct catalog_value *map, const char *key, const char *text)
 {
 	return strcmp(catalog_value_get_text(map, key), text) == 0;

@@ -7,7 +7,6 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/vocabulary/tables.h"
-#include "catalog/vocabulary/terms.h"
 
 /* Policies have full IRIs, like those that are read from RDF. */
 #define ODRL "http://www.w3.org/ns/odrl/2/"
@@ -26,7 +25,7 @@ static const struct {
 	{"redistribution", "redistribution", {ODRL "distribute", ODRL "distribute"}},
 };
 
-const char *catalog_terms_purpose(size_t n)
+const char *catalog_terms_policy_key(size_t n)
 {
 	return n < COUNT(purposes) ? purposes[n].key : NULL;
 }

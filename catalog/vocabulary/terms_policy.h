@@ -9,7 +9,8 @@
 
 #include "catalog/base/value.h"
 
-/* The name of the nth purpose in policies and queries. */
+/* The nth purpose as a key of terms, and as it is named in policies and queries. */
+const char *catalog_terms_policy_key(size_t n);
 const char *catalog_terms_policy_purpose(size_t n);
 
 /* Add the purposes and countries of a policy to terms.  Returns false, and adds nothing, unless
