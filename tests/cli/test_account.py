@@ -126,6 +126,8 @@ WRITERS: dict[str, tuple[Callable[[list[Record]], str], bool]] = {
                                  "detail_url": f"https://example.org/{r.id}"}), False),
     "huggingface": (array(lambda r: {"id": f"lab/{r.id}" if r.title else "", "sha": r.id, "likes": 1}), False),
     "nada": (array(lambda r: {"idno": r.id, "title": r.title}), False),
+    "odcs": (array(lambda r: {"apiVersion": "v3.0.2", "kind": "DataContract", "id": r.id if r.title else "",
+                              "name": r.title, "status": "active"}), False),
     "ogc": (array(lambda r: {"id": r.id, "type": "Feature", "properties": {"type": "dataset", "title": r.title},
                              "links": [{"rel": "self", "href": "https://example.org/"}, *links(r, "enclosure")]}),
             True),

@@ -48,6 +48,20 @@ says out 'rows-above-header'
 gzip -k schools.json
 typed hd/nbs 'fedcat publish schools.json.gz --dry-run'
 grep -qE '^ +new +2$' out || fail "$(cat out)"
+cat >contract.yaml <<'END'
+apiVersion: v3.0.2
+kind: DataContract
+id: trips
+name: Ferry trips
+status: active
+schema:
+  - {name: stg_trips, properties: [{name: raw_line}]}
+  - {name: trips, properties: [{name: port}, {name: captain, classification: restricted}]}
+END
+typed hd/uni 'fedcat publish contract.yaml --source trips --map stg_trips=omit --map trips.captain=extra@restricted' \
+	'--source trips' '--source trips --accept-layout'
+fedcat export --format native --dir hd/uni >out
+grep -q captain out && ! grep -q raw_line out || fail "$(cat out)"
 block mappings.md 1 >page.json
 block mappings.md 2 >museum.jq
 typed '' "jq -L . 'include \"museum\"; records | record' page.json"
