@@ -199,6 +199,11 @@ class RealNode(Case):
 
     def test_restricted(self) -> None:
         self.assertRaises(fedcat.AccessError, self.publish(self.file("a.csv"), accessRights="restricted").download)
+        closed = self.publish(self.file("a.csv"), accessRights="non-public", extra={"requestsClosed": True})
+        self.assertRaisesRegex(fedcat.AccessError, "takes no requests", closed.download)
+        refusal = subprocess.run(["fedcat", "get", "nbs/rice", "--dir", os.environ["NODE_DIR"]], capture_output=True,
+                                 text=True, check=False)
+        self.assertEqual((refusal.returncode, "takes no requests" in refusal.stderr), (4, True), refusal)
         self.assertEqual(self.web.requests, [])
 
 

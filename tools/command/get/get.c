@@ -15,6 +15,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/export/cite.h"
 #include "catalog/format/contact.h"
+#include "catalog/vocabulary/terms.h"
 #include "tools/command/get/documents.h"
 #include "tools/command/get/folder.h"
 #include "tools/command/get/report.h"
@@ -42,6 +43,7 @@ struct run {
 	char default_path[TOOLS_NAME_BYTES];
 	const char *path; /* NULL until the folder is opened */
 	struct tools_transfer transfer;
+	bool is_closed;    /* the publisher takes no requests */
 	bool has_conflict; /* an existing file was in the way */
 };
 
@@ -106,11 +108,18 @@ static int find_access(struct run *run)
 {
 	bool is_remote = tools_remote_node_is_wanted(run->call);
 	const char *page = is_remote ? run->item.item.page : NULL;
-	struct catalog_value *member;
+	struct catalog_value *member, *terms;
 	int r;
 
 	if (!catalog_contact_needs_request(run->remote.listing))
 		return 0;
+	terms = catalog_terms_read(run->remote.listing);
+	if (terms == NULL)
+		return -ENOMEM;
+	run->is_closed = !catalog_value_get_bool(terms, "requestable");
+	catalog_value_free(terms);
+	if (run->is_closed)
+		return catalog_buffer_append(&run->access, "", 1);
 	member = is_remote ? NULL : ask_member(run);
 	r = page != NULL ? catalog_buffer_print(&run->access, "%s", page)
 			 : catalog_contact_for_request(run->remote.listing,
@@ -470,6 +479,10 @@ static int list_only(const struct run *run)
 	if (run->access.len == 0)
 		return tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
 				       "%s has no files to download over HTTP", run->name);
+	if (run->is_closed)
+		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
+				       "%s is not available, and its publisher takes no requests",
+				       run->name);
 	return tools_call_fail(
 		call, TOOLS_EXIT_REFUSED, "access to %s is restricted; to request it, %s %s%s",
 		run->name,

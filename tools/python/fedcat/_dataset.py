@@ -85,7 +85,10 @@ class Dataset:
             pattern = glob.escape(pattern.name)
         if pattern is None and lookup(self.listing, "public", "accessRights") != "public":
             # Access rights are free text in any language, so the node classifies them.
-            why = lookup(self._node.json(f"/api/v1/listings/{self._path}"), "", "use", "because", "why")
+            answer = self._node.json(f"/api/v1/listings/{self._path}")
+            why = lookup(answer, "", "use", "because", "why")
+            if why == "not-public" and not lookup(answer, True, "terms", "requestable"):
+                raise AccessError("the dataset is not available, and its publisher takes no requests")
             if why in ("not-public", "restricted", "embargo"):
                 raise AccessError(f"the dataset is restricted; request access at {self.url}, or try a file with file=")
         if not self.files:
