@@ -501,6 +501,8 @@ int tools_command_publish_run(const struct tools_call *call)
 		status = tools_publish_layout_decide(&run, &options);
 		if (status == 0)
 			status = tools_publish_named_use_mapping(&run, &options);
+	} else if (status == 0) {
+		status = tools_publish_layout_check_contracts(&run, &options);
 	}
 	if (status == 0)
 		status = tools_publish_read_check(&run, &options);

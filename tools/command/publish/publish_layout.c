@@ -562,6 +562,25 @@ static int check_readable(struct tools_publish_run *run,
 	return status;
 }
 
+int tools_publish_layout_check_contracts(struct tools_publish_run *run,
+					 const struct catalog_reader_options *options)
+{
+	struct survey survey = {.run = run, .options = options};
+	const struct catalog_value *columns;
+	int status = 0;
+
+	if (tools_source_options_unmatched(run->call, NULL, NULL) == NULL)
+		return 0;
+	survey.layout = catalog_value_new_map();
+	(void)describe(&survey, true); /* the run reports an input that cannot be read */
+	columns = catalog_value_get(survey.description, "columns");
+	if (catalog_value_get(catalog_value_first(columns), "grant") != NULL)
+		status = check_omissions(&survey, NULL);
+	catalog_value_free(survey.layout);
+	catalog_value_free(survey.description);
+	return status;
+}
+
 int tools_publish_layout_decide(struct tools_publish_run *run,
 				struct catalog_reader_options *options)
 {
