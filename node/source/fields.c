@@ -1,5 +1,6 @@
 #include "node/source/fields.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -9,8 +10,12 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/value_get.h"
 #include "catalog/ledger/publish/equivalent.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/property.h"
+
+#define COLUMNS "/columns" /* no property has this name */
 
 struct file {
 	uint32_t key;
@@ -186,13 +191,44 @@ static int add_files(struct node_fields *fields, enum node_fields_side side,
 	return r;
 }
 
+static uint64_t column_path(const struct node_fields *fields, const struct catalog_value *table,
+			    const struct catalog_value *column)
+{
+	return property_path(fields, COLUMNS) |
+	       (uint32_t)(3 * hash_text(fields, catalog_value_get_text(table, "name")) +
+			  hash_text(fields, catalog_value_get_text(column, "name")));
+}
+
+static int add_columns(struct node_fields *fields, enum node_fields_side side,
+		       const struct catalog_value *table)
+{
+	const struct catalog_value *columns = catalog_value_get(table, "columns");
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+		struct node_field field = {.path = column_path(fields, table, column)};
+
+		field.value[side] = column;
+		r = mix_member(fields, "/extra", CATALOG_COLUMNS_KEY, column, &field.hash[side]);
+		field.hash[side] += field.hash[side] == 0;
+		if (r == 0)
+			r = push(fields, &field);
+	}
+	return r;
+}
+
 static int add_listing(struct node_fields *fields, enum node_fields_side side,
 		       const struct catalog_value *listing)
 {
+	const struct catalog_value *tables =
+		catalog_value_get(catalog_value_get(listing, "extra"), CATALOG_COLUMNS_KEY);
 	int r = 0;
 
 	if (catalog_value_type(listing) != CATALOG_VALUE_MAP)
 		return 0;
+	for (size_t i = 0; r == 0 && i < catalog_value_count(tables); i++)
+		r = add_columns(fields, side, catalog_value_at(tables, i, NULL));
 	for (size_t i = 0; r == 0 && i < catalog_value_count(listing); i++) {
 		const char *key;
 		const struct catalog_value *value = catalog_value_at(listing, i, &key);
@@ -249,6 +285,35 @@ int node_fields_align(struct node_fields *fields, const struct catalog_value *re
 			fields->items[++last] = fields->items[i];
 	fields->count = last + 1;
 	return 0;
+}
+
+const struct node_field *node_fields_column(const struct node_fields *fields,
+					    const struct catalog_value *table,
+					    const struct catalog_value *column)
+{
+	const struct node_field *found =
+		bsearch(&(struct node_field){.path = column_path(fields, table, column)},
+			fields->items, fields->count, sizeof *fields->items, compare_fields);
+
+	assert(found != NULL);
+	return found;
+}
+
+bool node_fields_is_column(const struct node_fields *fields, const struct node_field *field)
+{
+	return field->key == NULL && field->path >> 32 == property_path(fields, COLUMNS) >> 32;
+}
+
+bool node_fields_is_tables(const struct node_field *field)
+{
+	if ((field->path & NODE_FIELDS_IN_FILE) != 0 || field->subkey == NULL ||
+	    strcmp(field->key, "extra") != 0 || strcmp(field->subkey, CATALOG_COLUMNS_KEY) != 0)
+		return false;
+	for (size_t side = 0; side < COUNT(field->value); side++)
+		if (field->value[side] != NULL &&
+		    catalog_value_get(catalog_value_first(field->value[side]), "columns") == NULL)
+			return false;
+	return true;
 }
 
 /* Whether a text that is new in the record is the one that it had in another language. Unless the
@@ -358,6 +423,8 @@ const char *node_fields_path(struct node_fields *fields, const struct node_field
 	struct catalog_buffer *out = &fields->scratch;
 	const char *key = field->key;
 
+	if (node_fields_is_column(fields, field))
+		return "/extra/" CATALOG_COLUMNS_KEY;
 	for (; key == NULL && property->name != NULL; property++)
 		if (in_file ? hash_text(fields, property->name) == (uint32_t)field->path
 			    : property_path(fields, property->name) >> 32 == field->path >> 32)

@@ -46,6 +46,16 @@ uint32_t node_fields_first_file_of_base(const struct node_base *base);
  * Otherwise the replaced text would be published again as a translation. */
 void node_fields_follow_languages(struct node_fields *fields);
 
+/* Each column of the dataset's tables also has a field, which only node/source/merge_columns.h
+ * uses. The first function finds that of a column of the aligned record or listing. */
+const struct node_field *node_fields_column(const struct node_fields *fields,
+					    const struct catalog_value *table,
+					    const struct catalog_value *column);
+bool node_fields_is_column(const struct node_fields *fields, const struct node_field *field);
+
+/* Whether a field is the list of the dataset's tables, and has only such lists as values. */
+bool node_fields_is_tables(const struct node_field *field);
+
 /* The position after the last field of the property or file that begins at first. */
 size_t node_fields_end(const struct node_fields *fields, size_t first);
 

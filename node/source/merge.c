@@ -17,6 +17,7 @@
 #include "node/source/erased.h"
 #include "node/source/fields.h"
 #include "node/source/gate.h"
+#include "node/source/merge_columns.h"
 
 #define RECORD  NODE_FIELDS_RECORD
 #define LISTING NODE_FIELDS_LISTING
@@ -405,6 +406,31 @@ static void merge_originals(struct merge *merge)
 		catalog_value_free(originals);
 }
 
+/* Returns false if the tables are not edited, or a decision or a hold concerns them as a whole. */
+static bool merge_tables(struct merge *merge, const struct node_field *field)
+{
+	const char *path = node_fields_path(&merge->fields, field);
+	struct node_field merged = *field;
+	struct catalog_value *tables;
+
+	if (path == NULL || merge->input->is_held || merge->drops_edits ||
+	    field->hash[LISTING] == field->hash[BASE] || field->hash[RECORD] == field->hash[BASE] ||
+	    field->hash[RECORD] == field->hash[LISTING] ||
+	    (selects(merge->input->take, path) && !selects(merge->input->take, "")))
+		return false;
+	/* After an erasure, any new text of the source could be the erased one. */
+	merge->error =
+		node_merge_columns(&merge->fields, field,
+				   merge->input->gate != NULL &&
+					   node_erased_was_in(merge->input->gate->erased, "extra"),
+				   &tables);
+	merged.value[LISTING] = tables;
+	node_fields_put(&merge->error, merge->result->listing, &merged, LISTING);
+	catalog_value_free(tables);
+	merge->has_kept = merge->has_taken = merge->result->has_edits = true;
+	return true;
+}
+
 static void merge_fields(struct merge *merge)
 {
 	for (size_t i = 0, end; merge->error == 0 && i < merge->fields.count; i = end) {
@@ -423,7 +449,9 @@ static void merge_fields(struct merge *merge)
 					    field->hash[RECORD] != field->hash[LISTING];
 			merge->has_kept |= field->hash[LISTING] != field->hash[BASE] ||
 					   is_erased_original(merge, field->value[RECORD]);
-		} else if (keeps(merge, field, NULL)) {
+		} else if (!node_fields_is_column(&merge->fields, field) &&
+			   !(node_fields_is_tables(field) && merge_tables(merge, field)) &&
+			   keeps(merge, field, NULL)) {
 			node_fields_put(&merge->error, merge->result->listing, field, LISTING);
 		}
 	}

@@ -183,6 +183,25 @@ def test_undo(site: Site, amina: Browser) -> None:
         assert column not in names(site, "rafts")
 
 
+def test_edited_columns(site: Site, amina: Browser) -> None:
+    """An edit must neither keep an omitted column public, nor be undone by the omission."""
+    text, source = contract("yachts").replace("trips\n", "legs\n"), ("--source", "yachts")
+    assert run(site, text, "--map", "stg_leg=omit").returncode == 4
+    run(site, text, *source, "--accept-layout", "--map", "stg_legs=omit")
+    key = next(key for key in listings(site) if key.endswith("yachts"))
+    edited = "name,type,description\nharbour,string,By hand\nstops,array,\nstops.pier,string,\nflag,string,"
+    publish(amina.get("/listing", {"id": key}).submit("Review changes", {"/columns/0": edited}))
+
+    text = text.replace("name: pier,", "name: pier, classification: secret,").replace("Port of", "Place of")
+    for _ in range(2):
+        assert json.loads(run(site, text, *source, "--json").stdout.splitlines()[0])["conflict_ids"] == []
+        assert names(site, "yachts") == ["legs.harbour", "legs.stops", "legs.flag"]
+    assert "By hand" in str(listings(site)[key])
+    text = text.replace("- name: deck", "- name: cargo\n      - name: deck")
+    run(site, text, *source, "--map", "legs.harbour=omit", "--map", "legs.cargo=extra")
+    assert names(site, "yachts") == ["legs.stops", "legs.flag", "legs.cargo"]
+
+
 def main() -> None:
     with Site() as site:
         amina = site.sign_in("amina")
@@ -190,6 +209,7 @@ def main() -> None:
             test(site)
         test_editor(site, amina)
         test_undo(site, amina)
+        test_edited_columns(site, amina)
 
 
 if __name__ == "__main__":
