@@ -167,3 +167,9 @@ listing rain
 holds '.extra.temporalResolution == "P1D" and .distribution[0].rights.und == "No resale"'
 ! fedcat publish rain.csv --map Step=policy 2>err || fail "a policy is no simple property"
 says err 'unknown property'
+
+# --- example values are data
+printf 'ID,Title,column.name,column.type,Example\npay,Payroll,salary,int,91234\n' >examples.csv
+publish examples.csv
+listing pay
+holds '.extra == {tables: [{columns: [{name: "salary", type: "int"}]}]}'

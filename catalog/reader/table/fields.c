@@ -32,7 +32,16 @@ static const struct catalog_reader_property *meaning_of(const struct catalog_rea
 		return column->header.property;
 	if (named != NULL && named->part == CATALOG_READER_PROPERTY_COLUMN)
 		return named;
-	return name != NULL ? catalog_reader_property_named(name) : column->header.property;
+	return name != NULL && strcmp(name, "omit") != 0 ? catalog_reader_property_named(name)
+							 : column->header.property;
+}
+
+bool catalog_reader_fields_has_values(const struct catalog_reader_columns *columns,
+				      const struct catalog_reader_column *column)
+{
+	const char *name = catalog_wordlist_concept(&catalog_list_field_columns, column->key);
+
+	return columns->has_fields && name != NULL && strcmp(name, "omit") == 0;
 }
 
 void catalog_reader_fields_find(struct catalog_reader_columns *columns)

@@ -117,8 +117,9 @@ void catalog_reader_withheld_omit_internal(struct catalog_reader_columns *column
 		bool is_title = column->header.property == title;
 
 		column->is_internal = !(is_title && titles == 1) && is_internal(column);
-		/* These hold the number of a log entry, and remarks of the editor. */
-		if (is_workbook && has_key(column, "[version] [note]"))
+		/* A workbook's hold the number of a log entry, and remarks of the editor. */
+		if ((is_workbook && has_key(column, "[version] [note]")) ||
+		    catalog_reader_fields_has_values(columns, column))
 			column->is_internal = true;
 		if (!column->is_internal || (column->is_mapped && !column->is_visibility))
 			continue;
