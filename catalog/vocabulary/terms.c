@@ -234,6 +234,14 @@ struct catalog_value *catalog_terms_statement(const struct catalog_value *listin
 	}
 	if (r == 0)
 		add_answers(&r, terms, listing, catalog_value_count(custom) > 0);
+	/* The stored terms are no offer while the publisher takes no requests. */
+	if (r == 0 && is(terms, "access", "none") &&
+	    !catalog_value_get_bool(terms, "requestable")) {
+		catalog_value_free(catalog_value_take(terms, "fee"));
+		catalog_value_free(catalog_value_take(terms, "contract"));
+		catalog_value_free(catalog_value_take(terms, "countries"));
+		catalog_map_put(&r, terms, "purposes", catalog_value_new_map());
+	}
 	catalog_buffer_close(&words);
 	catalog_value_free(custom);
 	return finish(r, terms);

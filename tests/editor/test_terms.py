@@ -38,6 +38,7 @@ def test_terms_on_request(site: Site, user: Browser) -> None:
     assert "no changes to save" in edit(user, "trucks").submit(REVIEW).text
     publish(edit(user, "trucks").submit(REVIEW, {"/terms/access": "none"}))
     assert answers(user, "trucks") == {**expected, "/terms/access": "none"}
+    assert "EUR 90" not in site.fedcat("show", f"{site.member}/trucks").stdout.split("accessFee")[0]
     assert edit(user, "trucks").submit("Copy").form(SAVE).fields["/terms/fee"] == "EUR 90"
 
 
@@ -66,6 +67,12 @@ def test_saved_terms(site: Site, user: Browser) -> None:
     marks = {"accessFee": "EUR 90", "contractRequired": True}
     assert stored(site, "one")["extra"] == {**marks, "colour": "red", "sampleURL": "https://example.org/1"}
     assert stored(site, "one")["policy"] == stored(site, "two")["policy"]
+    page = user.get("/listings").submit("Change", {"id": ["one"]}).submit("terms")
+    publish(page.submit(REVIEW, {"/terms/access": "none"}))
+    assert {**marks, "requestsClosed": True}.items() <= stored(site, "one")["extra"].items()
+    assert stored(site, "one")["policy"] == stored(site, "two")["policy"]
+    search = user.get("/personal-data").form("/personal-data")
+    assert ["saved terms" in search.submit({"text": text}).text for text in ("eur 90", "eur 91")] == [True, False]
 
     rows = {"plain": {"extra": {"colour": "blue"}}, "free": {"license": BY}, "shut": {"accessRights": "non-public"}}
     file = site.work / "rows.jsonl"
@@ -97,6 +104,7 @@ def test_pasted_columns(site: Site, user: Browser) -> None:
         assert stored(site, "orders")["extra"]["tables"] == [{"columns": columns}]
     assert "no changes to save" in edit(user, "orders").submit(REVIEW).text
     for text, message in [("a\na", "name of its own"), ('a,"b\nc', "quotation marks"), ("a,b,c,d\n1,2,3,4", "at most"),
+                          ("patient,diagnosis,born\n1001,asthma,1970-01-01", "contain data"),
                           ("".join(f"c{n},text,{'long ' * 20}\n" for n in range(2200)), "255 KiB")]:
         page = edit(user, "orders").submit(REVIEW, {"/columns/0": text})
         assert message in page.all(".error-summary")[0].text, page

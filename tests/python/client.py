@@ -201,9 +201,7 @@ class RealNode(Case):
         self.assertRaises(fedcat.AccessError, self.publish(self.file("a.csv"), accessRights="restricted").download)
         closed = self.publish(self.file("a.csv"), accessRights="non-public", extra={"requestsClosed": True})
         self.assertRaisesRegex(fedcat.AccessError, "takes no requests", closed.download)
-        refusal = subprocess.run(["fedcat", "get", "nbs/rice", "--dir", os.environ["NODE_DIR"]], capture_output=True,
-                                 text=True, check=False)
-        self.assertEqual((refusal.returncode, "takes no requests" in refusal.stderr), (4, True), refusal)
+        self.assertIn("takes no requests", self.command("get", "nbs/rice", "--dir", os.environ["NODE_DIR"], status=4))
         self.assertEqual(self.web.requests, [])
 
 

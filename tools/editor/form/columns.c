@@ -20,7 +20,7 @@
 #define KEY_BYTES 32
 
 enum { NAME, TYPE, DESCRIPTION, PARTS };
-enum { VALID, UNCLEAR, UNNAMED, TOO_LARGE }; /* stored in drafts */
+enum { VALID, UNCLEAR, UNNAMED, TOO_LARGE, VALUES }; /* stored in drafts */
 
 static const char *const keys[PARTS] = {"name", "type", "description"};
 static const char *const headings[PARTS] = {
@@ -32,6 +32,7 @@ static const char *const messages[] = {
 	[UNNAMED] = NODE_WORDS("Give each column a name of its own."),
 	[TOO_LARGE] = NODE_WORDS(
 		"A dataset's description, including its columns, is limited to 255 KiB."),
+	[VALUES] = NODE_WORDS("These lines seem to contain data. Paste only the heading row."),
 };
 
 static const struct catalog_value *tables_of(const struct catalog_value *work)
@@ -164,6 +165,18 @@ static bool read_headings(const struct catalog_value *row, size_t places[PARTS])
 	return true;
 }
 
+/* No type or description is a number or a date. */
+static bool has_values(const struct catalog_value *row)
+{
+	for (size_t part = TYPE, len; part < PARTS; part++) {
+		const char *text = cell_at(row, part, &len);
+
+		if (strpbrk(text, "0123456789") != NULL && strspn(text, "0123456789+-.,:/ ") >= len)
+			return true;
+	}
+	return false;
+}
+
 /* names is the set of the names so far.  Returns VALID, UNCLEAR, UNNAMED, -ENOMEM. */
 static int add_column(struct catalog_value *columns, struct catalog_value *names,
 		      const struct catalog_value *row, const size_t places[PARTS])
@@ -211,7 +224,9 @@ static int parse(const char *text, struct catalog_value *columns)
 		     r == 0 && k < catalog_value_count(row); k++)
 			r = cell_at(row, k, &len)[0] != '\0' ? UNCLEAR : VALID;
 		if (r == 0)
-			r = add_column(columns, names, row, places);
+			r = !has_headings && has_values(row)
+				    ? VALUES
+				    : add_column(columns, names, row, places);
 	}
 	catalog_value_free(rows);
 	catalog_value_free(names);

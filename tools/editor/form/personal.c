@@ -12,6 +12,7 @@
 #include "node/answer/overview.h"
 #include "node/source/derived.h"
 #include "tools/editor/form/list.h"
+#include "tools/editor/form/saved.h"
 #include "tools/editor/form/selection.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
@@ -122,6 +123,8 @@ static int add_results(const struct removal *removal)
 	node_view_count(request->view, "more",
 			catalog_value_get_int(answer, "total", 0) -
 				(int64_t)catalog_value_count(items));
+	if (r == 0)
+		r = editor_form_saved_search(request, removal->lower);
 	if (r == 0)
 		r = editor_form_list_sources(request, &sources);
 	for (size_t i = 0; i < catalog_value_count(sources); i++) {

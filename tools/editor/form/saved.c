@@ -11,6 +11,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/model/mention.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
 #include "tools/editor/form/model.h"
@@ -52,6 +53,15 @@ int editor_form_saved_apply(struct catalog_value *work, const struct catalog_val
 	struct catalog_value *terms = catalog_terms_read(part), *old = catalog_terms_read(work);
 	int r;
 
+	/* The form hides all other fields after this answer, so they keep their values. */
+	if (strcmp(catalog_value_get_text(terms, "access"), "none") == 0) {
+		catalog_map_text(&old, "access", "none");
+		catalog_map_bool(&old, "requestable", catalog_value_get_bool(terms, "requestable"));
+		r = old != NULL ? editor_form_terms_write(work, old) : -ENOMEM;
+		catalog_value_free(terms);
+		catalog_value_free(old);
+		return r;
+	}
 	if (catalog_value_get(old, "sample") != NULL)
 		catalog_map_value(&terms, "sample", catalog_value_take(old, "sample"));
 	if (catalog_value_get(old, "personal_data") != NULL &&
@@ -218,6 +228,19 @@ static int add_list(struct editor_request *request, bool has_statements, struct 
 void editor_form_saved_add(struct editor_request *request)
 {
 	(void)add_list(request, false, &(struct node_error){0}); /* their own page reports it */
+}
+
+int editor_form_saved_search(struct editor_request *request, const char *lower)
+{
+	struct catalog_value *saved;
+	size_t count = 0;
+	int r = load(request->editor, &saved, &request->error);
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(saved); i++)
+		count += catalog_mention_each(catalog_value_at(saved, i, NULL), lower, NULL, NULL);
+	node_view_flag(request->view, "in_saved_terms", count > 0);
+	catalog_value_free(saved);
+	return r;
 }
 
 int editor_form_saved_handle(struct editor_request *request)

@@ -12,7 +12,8 @@
 struct catalog_value *editor_form_saved_extract(const struct catalog_value *listing);
 
 /* Give such terms to a working copy.  It keeps its sample, its custom policies and, unless the
- * terms say otherwise, its statement on personal data.  Returns 0, -ENOMEM. */
+ * terms say otherwise, its statement on personal data.  "Not available" changes only the access.
+ * Returns 0, -ENOMEM. */
 int editor_form_saved_apply(struct catalog_value *work, const struct catalog_value *part);
 
 /* Apply the terms that have a name; -ESTALE if they were deleted. */
@@ -29,6 +30,9 @@ int editor_form_saved_set_default(struct editor_request *request, struct catalog
 
 /* Add "saved_terms", a list of {title}, to the view. */
 void editor_form_saved_add(struct editor_request *request);
+
+/* Add "in_saved_terms" to the view: whether any contain a text, which is in lower case. */
+int editor_form_saved_search(struct editor_request *request, const char *lower);
 
 /* The page that lists and deletes them. */
 int editor_form_saved_handle(struct editor_request *request);
