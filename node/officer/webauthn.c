@@ -1,7 +1,6 @@
 #include "node/officer/webauthn.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <string.h>
 
 #include <nettle/ecc-curve.h>
@@ -9,7 +8,9 @@
 #include <nettle/rsa.h>
 #include <sodium.h>
 
+#include "catalog/base/json.h"
 #include "catalog/base/number.h"
+#include "catalog/base/value_get.h"
 
 #define BASE64 sodium_base64_VARIANT_URLSAFE_NO_PADDING
 
@@ -77,26 +78,45 @@ int node_webauthn_credential(const struct node_webauthn_response *response,
 	return 0;
 }
 
+/* Compares lengths too, because a JSON string can contain NUL. */
+static bool has_text(const struct catalog_value *map, const char *key, const char *text)
+{
+	const struct catalog_value *value = catalog_value_get(map, key);
+
+	return catalog_value_text(value) != NULL && catalog_value_text_len(value) == strlen(text) &&
+	       strcmp(catalog_value_text(value), text) == 0;
+}
+
+int node_webauthn_read_client(const struct node_webauthn_response *response, const char *type,
+			      const char *origin, char *ret_challenge, size_t room)
+{
+	const struct catalog_span json = {response->client.bytes, response->client.len};
+	struct catalog_value *data = NULL;
+	int r = catalog_json_read(json, &data, NULL);
+	const char *challenge = catalog_value_get_text(data, "challenge");
+
+	if (r != 0)
+		return r == -ENOMEM ? r : -EBADMSG;
+	if (!has_text(data, "type", type) || !has_text(data, "origin", origin) ||
+	    catalog_value_get_bool(data, "crossOrigin") ||
+	    catalog_value_get(data, "topOrigin") != NULL ||
+	    !has_text(data, "challenge", challenge) || strlen(challenge) >= room)
+		r = -EPROTO;
+	else
+		memcpy(ret_challenge, challenge, strlen(challenge) + 1);
+	catalog_value_free(data);
+	return r;
+}
+
 int node_webauthn_check_client(const struct node_webauthn_response *response, const char *type,
 			       const struct catalog_hash *challenge, const char *origin)
 {
-	/* The last is for clients of Level 1, which has no crossOrigin. */
-	static const char *const ends[] = {",\"crossOrigin\":false}", ",\"crossOrigin\":false,",
-					   "}"};
-	char text[2 * sizeof *challenge], expected[NODE_WEBAUTHN_FIELD_BYTES_MAX + 1];
+	char expected[2 * sizeof *challenge], given[sizeof expected];
+	int r = node_webauthn_read_client(response, type, origin, given, sizeof given);
 
-	sodium_bin2base64(text, sizeof text, challenge->bytes, sizeof challenge->bytes, BASE64);
-	for (size_t i = 0; i < sizeof ends / sizeof *ends; i++) {
-		size_t len = (size_t)snprintf(
-			expected, sizeof expected,
-			"{\"type\":\"%s\",\"challenge\":\"%s\",\"origin\":\"%s\"%s", type, text,
-			origin, ends[i]);
-
-		if (len <= response->client.len &&
-		    memcmp(response->client.bytes, expected, len) == 0)
-			return 0;
-	}
-	return -EPROTO;
+	sodium_bin2base64(expected, sizeof expected, challenge->bytes, sizeof challenge->bytes,
+			  BASE64);
+	return r == 0 && strcmp(given, expected) != 0 ? -EPROTO : r;
 }
 
 /* Read two numbers, of which the first has first_len bytes. */

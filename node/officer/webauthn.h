@@ -1,4 +1,4 @@
-/* node/officer/webauthn.h - the checks of W3C Web Authentication, Level 3, that need no parser.
+/* node/officer/webauthn.h - the checks of W3C Web Authentication, Level 3, without CBOR or DER.
  *
  * Keys and signatures are raw, with big-endian numbers:
  *
@@ -51,8 +51,11 @@ int node_webauthn_read(const char *client_data, const char *authenticator_data, 
 int node_webauthn_credential(const struct node_webauthn_response *response,
 			     struct catalog_span *ret_id);
 
-/* Check the client data with the limited verification algorithm (section 5.8.1.2).  type and origin
- * must need no escaping in JSON. */
+/* Check the type and origin of the client data, and get its challenge as text.  Also -ENOMEM. */
+int node_webauthn_read_client(const struct node_webauthn_response *response, const char *type,
+			      const char *origin, char *ret_challenge, size_t room);
+
+/* The same for a known challenge. */
 int node_webauthn_check_client(const struct node_webauthn_response *response, const char *type,
 			       const struct catalog_hash *challenge, const char *origin);
 

@@ -4,6 +4,8 @@ UNIT_TESTS += %D%/account/test_audit %D%/account/test_password %D%/account/test_
 %C%_account_test_password_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 %C%_account_test_webauthn_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 DEFAULT_TESTS += %D%/account/test_accounts.py
+EXTRA_DIST += %D%/account/passkey.mjs
+SERVICES_TESTS += %D%/account/test_passkey.sh
 SLOW_TESTS += %D%/test_officers.py
 RELEASES_TESTS += %D%/test_officers_release.py
 

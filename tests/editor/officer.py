@@ -73,9 +73,12 @@ class Passkey:
                                      check=True, capture_output=True).stdout
 
     def respond(self, kind: str, challenge: str, origin: str, credential: bytes = b"") -> tuple[bytes, bytes]:
-        client = {"type": f"webauthn.{kind}", "challenge": challenge, "origin": origin, "crossOrigin": False}
+        client: dict[str, object] = {"type": f"webauthn.{kind}", "challenge": challenge, "origin": origin}
+        text = json.dumps(client | {"crossOrigin": False}, separators=(",", ":"))
+        if self.algorithm != ES256:  # some devices sort the keys, or escape slashes
+            text = json.dumps(client, sort_keys=True).replace("/", "\\/")
         party = hashlib.sha256(str(urllib.parse.urlsplit(origin).hostname).encode()).digest()
-        return (json.dumps(client, separators=(",", ":")).encode(),
+        return (text.encode(),
                 party + struct.pack(">BI", self.flags | (0x40 if credential else 0), self.counter) + credential)
 
     def create(self, challenge: str, origin: str, raw: bool = False) -> dict[str, str]:

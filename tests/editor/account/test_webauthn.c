@@ -147,22 +147,30 @@ static void mutate_raw_assertions(void)
 	}
 }
 
-static void limited_verification(void **state)
+static void reads_client_data(void **state)
 {
-	static const char *const ends[] = {"}",
-					   ",\"crossOrigin\":false}",
-					   "",
-					   ",\"crossOrigin\":false",
-					   ",\"crossOrigin\":falsey}",
-					   ",\"crossOrigin\":true}",
-					   ",\"a\":1,\"crossOrigin\":true}"};
+	static const struct {
+		const char *end;
+		int result;
+	} cases[] = {{"}", 0},
+		     {",\"crossOrigin\":false}", 0},
+		     {",\"androidPackageName\":\"org.example.browser\"}", 0},
+		     {", \"extra\": {\"crossOrigin\": true}, \"crossOrigin\": false }", 0},
+		     {"", -EBADMSG},
+		     {",\"crossOrigin\":false", -EBADMSG},
+		     {",\"crossOrigin\":falsey}", -EBADMSG},
+		     {",\"crossOrigin\":true}", -EPROTO},
+		     {",\"a\":1,\"crossOrigin\":true}", -EPROTO},
+		     {",\"topOrigin\":\"https://example.com\"}", -EPROTO},
+		     {",\"origin\":\"https://example.com\"}", -EPROTO},
+		     {",\"challenge\":\"AAAA\"}", -EPROTO}};
 
 	(void)state;
 	enrol_es256();
-	for (size_t i = 0; i < COUNT(ends); i++) {
-		struct catalog_value *raw = exported(ends[i]);
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct catalog_value *raw = exported(cases[i].end);
 
-		assert_int_equal(verify_raw(raw), i < 2 ? 0 : -EPROTO);
+		assert_int_equal(verify_raw(raw), cases[i].result);
 		catalog_value_free(raw);
 	}
 }
@@ -290,4 +298,4 @@ static void uses_a_challenge_once(void **state)
 TEST_MAIN("webauthn", cmocka_unit_test(accepts_three_algorithms),
 	  cmocka_unit_test(refuses_bad_registrations), cmocka_unit_test(refuses_bad_assertions),
 	  cmocka_unit_test(requires_an_increasing_counter), cmocka_unit_test(refuses_any_change),
-	  cmocka_unit_test(limited_verification), cmocka_unit_test(uses_a_challenge_once))
+	  cmocka_unit_test(reads_client_data), cmocka_unit_test(uses_a_challenge_once))

@@ -7,42 +7,10 @@
 #include <gnutls/crypto.h>
 #include <sodium.h>
 
-#include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 
 #define BASE64 sodium_base64_VARIANT_URLSAFE_NO_PADDING
-
-/* Compares lengths too, because a JSON string can contain NUL. */
-static bool has_text(const struct catalog_value *map, const char *key, const char *text)
-{
-	const struct catalog_value *value = catalog_value_get(map, key);
-
-	return catalog_value_text(value) != NULL && catalog_value_text_len(value) == strlen(text) &&
-	       strcmp(catalog_value_text(value), text) == 0;
-}
-
-static int check_client_data(const struct node_webauthn_field *json, const char *type,
-			     const char *origin,
-			     char ret_challenge[EDITOR_WEBAUTHN_CHALLENGE_BYTES])
-{
-	struct catalog_value *data = NULL;
-	int r = catalog_json_read((struct catalog_span){json->bytes, json->len}, &data, NULL);
-	const char *challenge = catalog_value_get_text(data, "challenge");
-
-	if (r != 0)
-		return r == -ENOMEM ? r : -EBADMSG;
-	if (!has_text(data, "type", type) || !has_text(data, "origin", origin) ||
-	    catalog_value_get_bool(data, "crossOrigin") ||
-	    catalog_value_get(data, "topOrigin") != NULL ||
-	    !has_text(data, "challenge", challenge) ||
-	    strlen(challenge) >= EDITOR_WEBAUTHN_CHALLENGE_BYTES)
-		r = -EPROTO;
-	else
-		memcpy(ret_challenge, challenge, strlen(challenge) + 1);
-	catalog_value_free(data);
-	return r;
-}
 
 /* The steps that both ceremonies share. */
 static int check(const struct editor_webauthn_party *party,
@@ -54,7 +22,8 @@ static int check(const struct editor_webauthn_party *party,
 				   ret_data);
 
 	return r != 0 ? r
-		      : check_client_data(&ret_data->client, type, party->origin, ret_challenge);
+		      : node_webauthn_read_client(ret_data, type, party->origin, ret_challenge,
+						  EDITOR_WEBAUTHN_CHALLENGE_BYTES);
 }
 
 /* Append a big-endian number in exactly len bytes.  Returns whether it fits. */

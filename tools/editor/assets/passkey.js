@@ -3,6 +3,8 @@
 (function () {
 	"use strict";
 
+	const ID_AT = 55; /* in the authenticator data: the credential's id, after its length and before its key */
+
 	/**
 	 * @param {ArrayBuffer | null} bytes
 	 * @returns {string} base64url
@@ -18,6 +20,51 @@
 	 */
 	function decode(text) {
 		return Uint8Array.from(atob(text.replace(/-/g, "+").replace(/_/g, "/")), (c) => c.charCodeAt(0));
+	}
+
+	/**
+	 * Decode the first CBOR item (RFC 8949), with the types and definite lengths that authenticators use.
+	 * @param {Uint8Array} bytes
+	 * @returns {any} a number, string, Uint8Array, array or Map
+	 */
+	function readCbor(bytes) {
+		let at = 0;
+		const take = (/** @type {number} */ len) => {
+			if (len > bytes.length - at) throw new Error("truncated CBOR");
+			return bytes.subarray(at, at += len);
+		};
+		/** @returns {any} */
+		function item() {
+			const [head] = take(1), type = head >> 5, extra = head & 31;
+			if (type > 5 || extra > 26) throw new Error("unsupported CBOR");
+			const number = extra < 24 ? extra : take(1 << (extra - 24)).reduce((sum, byte) => sum * 256 + byte, 0);
+			if (type < 2) return type === 0 ? number : -1 - number;
+			if (type < 4) return type === 2 ? take(number) : String.fromCharCode(...take(number));
+			const items = [];
+			while (items.length < number) items.push(type === 4 ? item() : [item(), item()]);
+			return type === 4 ? items : new Map(items);
+		}
+		return item();
+	}
+
+	/**
+	 * @param {Map<number, any>} key a COSE key (RFC 9053) with one of the three requested algorithms
+	 * @returns {Promise<ArrayBuffer>} its SubjectPublicKeyInfo
+	 */
+	async function exportKey(key) {
+		const algorithm = key.get(3);
+		if (algorithm === -257) {
+			const jwk = { kty: "RSA", n: encode(key.get(-1)), e: encode(key.get(-2)) };
+			const rsa = await crypto.subtle.importKey("jwk", jwk, { name: "RSASSA-PKCS1-v1_5", hash: "SHA-256" }, true, []);
+			return crypto.subtle.exportKey("spki", rsa);
+		}
+		/* Not every browser can import Ed25519, and a curve's DER has a fixed start. */
+		const start = decode(algorithm === -7 ? "MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE" : "MCowBQYDK2VwAyEA");
+		const numbers = algorithm === -7 ? [key.get(-2), key.get(-3)] : [key.get(-2)];
+		const der = new Uint8Array(start.length + 32 * numbers.length);
+		der.set(start);
+		numbers.forEach((number, i) => der.set(number, start.length + 32 * (i + 1) - number.length));
+		return der.buffer;
 	}
 
 	/**
@@ -43,11 +90,10 @@
 			},
 		}));
 		const response = /** @type {AuthenticatorAttestationResponse} */ (credential.response);
-		return {
-			client_data: response.clientDataJSON,
-			authenticator_data: response.getAuthenticatorData(),
-			key: response.getPublicKey(),
-		};
+		/* KeePassXC's getAuthenticatorData() lacks the credential, and other extensions lack getPublicKey(). */
+		const attested = readCbor(new Uint8Array(response.attestationObject)).get("authData");
+		const key = readCbor(attested.subarray(ID_AT + attested[ID_AT - 2] * 256 + attested[ID_AT - 1]));
+		return { client_data: response.clientDataJSON, authenticator_data: attested, key: await exportKey(key) };
 	}
 
 	/**
@@ -72,7 +118,7 @@
 	}
 
 	const controls = document.getElementById("passkey-controls");
-	if (!controls || !window.PublicKeyCredential || !AuthenticatorAttestationResponse.prototype.getPublicKey) return;
+	if (!controls || !window.PublicKeyCredential) return;
 	const form = /** @type {HTMLFormElement} */ (controls.closest("form"));
 	const status = document.getElementById("passkey-status");
 	let busy = false;
