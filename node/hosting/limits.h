@@ -4,7 +4,7 @@
 
 #include "catalog/ledger/chunk/submission.h"
 
-#define NODE_HOSTING_MEMBERS_MAX 200
+#define NODE_HOSTING_MEMBERS_MAX 1000
 #define NODE_HOSTING_BATCHES_MAX 60 /* of one member in a UTC day */
 
 /* A batch that does not raise these counts is accepted whatever they are.  Records are current and

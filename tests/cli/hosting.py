@@ -426,7 +426,7 @@ def main() -> None:
         host.start()
         fedcat("host", "host", "remove", "ngo")
         host.refuse(ngo.put("x").batch(), 403, "not-hosted")
-        fill = ({"op": "host-add", "member": f"member-{number}"} for number in range(4, 201))
+        fill = ({"op": "host-add", "member": f"member-{number}"} for number in range(4, 1001))
         assert host.ask(*fill, path="control.sock")["changed"]
         host.stop()
     finally:

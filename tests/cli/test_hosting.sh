@@ -41,7 +41,7 @@ says host.log "security event=hosted-batch user=.* account=amina member=ngo entr
 says host.log "event=auth-failed method=member-key client=127.0.0.1 reason=not-hosted member=ngo"
 says peer.log "event=auth-failed method=member-key client=127.0.0.1 reason=signature member=ngo"
 
-refuses "already hosts 200" add ngo
+refuses "already hosts 1000" add ngo
 fedcat backup backup --dir "$host" >out 2>&1 || fail "$(cat out)"
 fedcat restore backup --dir restored >out 2>&1 || fail "$(cat out)"
 fedcat host --json --dir restored >out

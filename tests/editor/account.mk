@@ -6,6 +6,7 @@ UNIT_TESTS += %D%/account/test_audit %D%/account/test_password %D%/account/test_
 DEFAULT_TESTS += %D%/account/test_accounts.py
 EXTRA_DIST += %D%/account/passkey.mjs
 SERVICES_TESTS += %D%/account/test_passkey.sh
+SLOW_TESTS += %D%/test_many_tenants.py
 SLOW_TESTS += %D%/test_officers.py
 RELEASES_TESTS += %D%/test_officers_release.py
 

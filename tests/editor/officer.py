@@ -53,10 +53,10 @@ def unpack(stream: io.BufferedIOBase) -> Any:
     return size if kind == "int" else stream.read(size) if kind == "bin" else stream.read(size).decode()
 
 
-def ask(node: pathlib.Path, *requests: dict[str, Any]) -> Any:
-    """Send requests to the restricted socket. Return the last answer, or the text of its error."""
+def ask(node: pathlib.Path, *requests: dict[str, Any], path: str = "publish/sock") -> Any:
+    """Send requests to the restricted socket, or to another. Return the last answer, or the text of its error."""
     with socket.socket(socket.AF_UNIX) as connection, connection.makefile("rb") as replies:
-        connection.connect(str(node / "publish/sock"))
+        connection.connect(str(node / path))
         for request in map(pack, requests):
             connection.sendall(struct.pack(">I", len(request)) + request)
             replies.read(4)

@@ -144,8 +144,10 @@ def check_accounts(site: Host) -> None:
     for elsewhere in ("", "/hosted/lab"):
         assert not browser.get(link.replace("/hosted/ngo", elsewhere)).all("#passkey-controls")
     assert passkey.create(browser.get(link)).status == 303
-    for member in MEMBERS:
-        assert (passkey.sign_in(browser, base(member)).status == 303) == (member == "ngo"), member
+    assert passkey.sign_in(browser, "/hosted/lab").status == 422
+    for prefix in ("", "/hosted/ngo"):  # the host's page serves everyone
+        assert passkey.sign_in(browser, prefix).headers["Location"] == "/hosted/ngo/", prefix
+    assert browser.get("/upload").path == "/sign-in"
 
 
 def check_throttle(site: Host) -> None:

@@ -91,10 +91,10 @@ struct editor_webauthn_response editor_passkey_posted(const struct editor_reques
 	};
 }
 
-static int use_challenge(const struct editor_request *request, const char *challenge)
+static int use_challenge(const struct editor_request *request, struct editor_challenges *issuer,
+			 const char *challenge)
 {
-	return editor_challenge_use(&editor_session_state(request)->challenges, request->user.token,
-				    node_clock_ms(), challenge);
+	return editor_challenge_use(issuer, request->user.token, node_clock_ms(), challenge);
 }
 
 struct search {
@@ -137,7 +137,7 @@ int editor_passkey_read_new(struct editor_request *request, struct editor_passke
 	r = editor_webauthn_register(&(struct editor_webauthn_party){site.origin, site.host},
 				     &response, ret_passkey, challenge);
 	if (r == 0)
-		r = use_challenge(request, challenge);
+		r = use_challenge(request, &editor_session_state(request)->challenges, challenge);
 	*ret_problem = r != 0 ? FAILED : NULL;
 	if (r != 0)
 		return 0;
@@ -151,6 +151,7 @@ int editor_passkey_read_new(struct editor_request *request, struct editor_passke
 
 struct assertion {
 	struct editor_request *request;
+	struct editor_challenges *issuer;
 	int refusal;
 };
 
@@ -174,16 +175,30 @@ static int admit(struct editor_account *account, void *context)
 					   &response, passkey, challenge);
 	if (r == 0) {
 		passkey->used_s = (int64_t)time(NULL);
-		r = use_challenge(request, challenge);
+		r = use_challenge(request, assertion->issuer, challenge);
 	}
 	assertion->refusal = r;
 	return r;
 }
 
-int editor_passkey_sign_in(struct editor_request *request, const char **ret_problem)
+/* The editor chooses handles, so no account can claim that of another. */
+static int has_handle(const struct editor_account *account, void *handle)
+{
+	return account->passkey_count > 0 && strcmp(account->handle, *(const char **)handle) == 0;
+}
+
+bool editor_passkey_is_in(const struct editor_request *request, const char *dir)
+{
+	const char *handle = editor_request_field(request, "handle");
+
+	return editor_store_each(dir, has_handle, (void *)&handle, NULL) > 0;
+}
+
+int editor_passkey_sign_in(struct editor_request *request, struct editor_challenges *issuer,
+			   const char **ret_problem)
 {
 	struct search search = {.id = editor_request_field(request, "id")};
-	struct assertion assertion = {.request = request};
+	struct assertion assertion = {.request = request, .issuer = issuer};
 	int r = editor_store_each(request->editor->dir, find_owner, &search, NULL);
 
 	*ret_problem = NULL;

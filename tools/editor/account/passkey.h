@@ -3,6 +3,7 @@
 #ifndef TOOLS_EDITOR_ACCOUNT_PASSKEY_H
 #define TOOLS_EDITOR_ACCOUNT_PASSKEY_H
 
+#include "tools/editor/account/challenge.h"
 #include "tools/editor/account/webauthn.h"
 #include "tools/editor/http/request.h"
 
@@ -20,6 +21,10 @@ struct editor_webauthn_response editor_passkey_posted(const struct editor_reques
  * they return 0 and *ret_problem is a NODE_WORDS() text; otherwise it is NULL. */
 int editor_passkey_read_new(struct editor_request *request, struct editor_passkey *ret_passkey,
 			    const char **ret_problem);
-int editor_passkey_sign_in(struct editor_request *request, const char **ret_problem);
+int editor_passkey_sign_in(struct editor_request *request, struct editor_challenges *issuer,
+			   const char **ret_problem);
+
+/* Whether the posted passkey claims to be of an account in an editor's directory. */
+bool editor_passkey_is_in(const struct editor_request *request, const char *dir);
 
 #endif

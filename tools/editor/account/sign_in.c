@@ -6,11 +6,13 @@
 #include <unistd.h>
 
 #include "node/http/page/order.h"
+#include "tools/command/operate/tree.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/pages.h"
 #include "tools/editor/account/passkey.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/http/tenants.h"
 
 #define WRONG NODE_WORDS("The user name or password is incorrect.")
 
@@ -109,18 +111,60 @@ static int use_password(struct editor_request *request, const char **ret_problem
 	return r == -ENOENT ? 0 : r;
 }
 
+/* Whether an editor's directory has the account that the form names. */
+static bool has_account(const struct editor_request *request, const char *dir)
+{
+	char name[EDITOR_STORE_NAME_BYTES_MAX + 1];
+	struct editor_account account;
+
+	if (editor_passkey_is_posted(request))
+		return editor_passkey_is_in(request, dir);
+	copy_trimmed(editor_request_field(request, "name"), name);
+	return editor_store_read(dir, name, &account) == 0 && account.password[0] != '\0';
+}
+
+/* The only tenant with that account, or else the request's editor.  All are searched in any case,
+ * so that the time does not tell whether an account exists. */
+static struct editor *find_editor(const struct editor_request *request)
+{
+	struct editor *editor = request->editor;
+	const char *member = NULL;
+	glob_t dirs = {0};
+	size_t count = 0;
+
+	if (editor->tenants == NULL || request->user.name[0] != '\0')
+		return editor;
+	(void)tools_tree_find(editor->dir, "/" EDITOR_HOSTED_DIR "/*", &dirs); /* or none */
+	for (size_t i = 0; i < dirs.gl_pathc; i++) {
+		if (!has_account(request, dirs.gl_pathv[i]))
+			continue;
+		member = strrchr(dirs.gl_pathv[i], '/') + 1;
+		count++;
+	}
+	if (!has_account(request, editor->dir) && count == 1 && editor_settings_is_member(member))
+		(void)editor_tenants_find(editor->tenants, member, &editor); /* or it stays */
+	globfree(&dirs);
+	return editor;
+}
+
 int editor_sign_in_post(struct editor_request *request)
 {
+	struct editor_challenges *issuer = &editor_session_state(request)->challenges;
+	struct editor *addressed = request->editor;
 	bool is_passkey = editor_passkey_is_posted(request);
 	const char *problem = NULL;
-	int r = is_passkey ? editor_passkey_sign_in(request, &problem)
-			   : use_password(request, &problem);
+	int r;
 
-	if (r != 0)
+	request->editor = find_editor(request);
+	r = is_passkey ? editor_passkey_sign_in(request, issuer, &problem)
+		       : use_password(request, &problem);
+	if (r == 0 && problem == NULL)
+		r = editor_response_return(request, NULL,
+					   request->editor == addressed ? next_page(request) : "/");
+	request->editor = addressed;
+	if (r != 0 || problem == NULL)
 		return r;
-	if (problem != NULL)
-		return render(request, is_passkey ? "passkey" : "password", problem);
-	return editor_response_return(request, NULL, next_page(request));
+	return render(request, is_passkey ? "passkey" : "password", problem);
 }
 
 int editor_sign_in_leave(struct editor_request *request)

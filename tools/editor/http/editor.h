@@ -34,6 +34,7 @@ struct editor {
 	/* A tenant is the editor of a hosted member (tenants.h). */
 	char hosted[EDITOR_MEMBER_BYTES]; /* that member; "": the node's own */
 	struct editor *host;              /* the editor of the node's own member */
+	struct editor_tenants *tenants;   /* of a host */
 	/* The inbox's listener has no accounts, sessions or cookies. */
 	bool is_public;
 	struct editor

@@ -30,7 +30,7 @@ int editor_tenants_new(struct editor *host, const struct editor_module *const *m
 					   .list_mutex = PTHREAD_MUTEX_INITIALIZER,
 					   .slot_mutex = PTHREAD_MUTEX_INITIALIZER,
 					   .has_slot = PTHREAD_COND_INITIALIZER};
-	*ret_tenants = tenants;
+	*ret_tenants = host->tenants = tenants;
 	return 0;
 }
 
