@@ -64,7 +64,8 @@ libnode_a_SOURCES = \
 	%D%/source/index.c %D%/source/index.h \
 	%D%/source/migrate.c %D%/source/migrate.h \
 	%D%/source/merge.c %D%/source/merge.h %D%/source/merge_defaults.c \
-	%D%/source/merge_columns.c %D%/source/merge_columns.h \
+	%D%/source/merge_columns.c %D%/source/merge_columns.h %D%/source/merge_edits.c \
+	%D%/source/gate_holds.c %D%/source/gate_holds.h \
 	%D%/source/derived.c %D%/source/derived.h \
 	%D%/error.c %D%/error.h \
 	%D%/file.c %D%/file.h \

@@ -20,6 +20,7 @@
 #include "node/source/derived.h"
 #include "node/source/fields.h"
 #include "node/source/gate.h"
+#include "node/source/gate_holds.h"
 #include "node/source/gate_record.h"
 #include "node/source/layout.h"
 
@@ -345,7 +346,7 @@ static int add_row(struct call *call, const char *id, const struct node_source_r
 		catalog_map_bool(&fields, "moved", true);
 	node_source_row_add_hold(&state, &fields);
 	if (only_held || only_waiting)
-		node_gate_record_add_hold(&waiting, &fields);
+		node_gate_holds_add(&waiting, &fields);
 	catalog_map_optional(&fields, "waiting", waiting.reason);
 	if (node_source_row_is_held(&waiting))
 		catalog_map_text(&fields, "like", waiting.like);

@@ -437,3 +437,28 @@ const char *node_fields_path(struct node_fields *fields, const struct node_field
 		return NULL;
 	return (const char *)out->bytes;
 }
+
+bool node_fields_selects(const struct catalog_value *paths, const char *path)
+{
+	for (size_t i = 0; i < catalog_value_count(paths); i++) {
+		const char *prefix = catalog_value_text(catalog_value_at(paths, i, NULL));
+		size_t len = prefix != NULL ? strlen(prefix) : 0;
+
+		if (prefix != NULL && strncmp(path, prefix, len) == 0 &&
+		    (path[len] == '\0' || path[len] == '/'))
+			return true;
+	}
+	return false;
+}
+
+int node_fields_write_base(const struct node_fields *fields, uint64_t stamp,
+			   const struct node_base_keys *keys, struct catalog_buffer *out)
+{
+	int r = node_base_begin(stamp, keys, out);
+
+	for (size_t i = 0; r == 0 && i < fields->count; i++)
+		r = node_base_add(
+			(struct node_base_field){fields->items[i].path, fields->items[i].next},
+			out);
+	return r;
+}

@@ -63,6 +63,13 @@ size_t node_fields_end(const struct node_fields *fields, size_t first);
  * has the field, this is the nearest path above it that is known. */
 const char *node_fields_path(struct node_fields *fields, const struct node_field *field);
 
+/* Whether a list has this path, or one above it. */
+bool node_fields_selects(const struct catalog_value *paths, const char *path);
+
+/* Append a base with the `next` hashes.  Returns 0, -ENOMEM. */
+int node_fields_write_base(const struct node_fields *fields, uint64_t stamp,
+			   const struct node_base_keys *keys, struct catalog_buffer *out);
+
 /* Set a field of a listing or file to its value on one side, or remove it. */
 void node_fields_put(int *error, struct catalog_value *part, const struct node_field *field,
 		     enum node_fields_side side);

@@ -21,6 +21,9 @@ struct node_source_step {
 	bool is_held; /* as in node/source/merge.h */
 };
 
+/* The record that the item gives. */
+const struct catalog_value *node_gate_record_of(const struct node_source_step *step);
+
 /* Read the gate's options from publish-begin or compare. */
 void node_gate_record_configure(struct node_source *source, const struct catalog_value *request);
 
@@ -43,12 +46,5 @@ int node_gate_record_mark_edits(struct node_source *source, struct catalog_txn *
 
 /* Confirm paths of the record that waits, for the next run of its source. */
 int node_gate_record_confirm(struct node_source_step *step, const struct catalog_value *paths);
-
-/* Let a question about terms stay open while the source lacks a column of terms. */
-void node_gate_record_keep_question(struct node_source_step *step);
-
-/* Add "hold" to a map of catalog/base/map.h if the whole record waits. */
-void node_gate_record_add_hold(const struct node_source_waiting *waiting,
-			       struct catalog_value **fields);
 
 #endif

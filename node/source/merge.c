@@ -39,19 +39,6 @@ struct merge {
 	int error;
 };
 
-static bool selects(const struct catalog_value *paths, const char *path)
-{
-	for (size_t i = 0; i < catalog_value_count(paths); i++) {
-		const char *prefix = catalog_value_text(catalog_value_at(paths, i, NULL));
-		size_t len = prefix != NULL ? strlen(prefix) : 0;
-
-		if (prefix != NULL && strncmp(path, prefix, len) == 0 &&
-		    (path[len] == '\0' || path[len] == '/'))
-			return true;
-	}
-	return false;
-}
-
 static void report(struct merge *merge, const struct node_field *field, const char *path,
 		   const char *url, bool is_applied, const char *reason)
 {
@@ -97,7 +84,7 @@ static bool is_stopped(struct merge *merge, struct node_field *field, const char
 		merge->error = -ENOMEM;
 		return false;
 	}
-	if (verdict.reason == NULL || selects(gate->take, path)) {
+	if (verdict.reason == NULL || node_fields_selects(gate->take, path)) {
 		if (verdict.loosens)
 			add_path(merge, &merge->result->loosened, path);
 		return false;
@@ -120,8 +107,8 @@ static bool may_restore(struct merge *merge, const struct node_field *field, con
 		(field->path & NODE_FIELDS_IN_FILE) != 0 ? "distribution" : field->key;
 
 	return gate != NULL && path != NULL && field->value[RECORD] != NULL &&
-	       !merge->drops_edits && !selects(gate->take, path) &&
-	       !selects(merge->input->keep, path) && !node_gate_resets(gate, field) &&
+	       !merge->drops_edits && !node_fields_selects(gate->take, path) &&
+	       !node_fields_selects(merge->input->keep, path) && !node_gate_resets(gate, field) &&
 	       (node_erased_was_in(gate->erased, property) ||
 		node_erased_is_in(&merge->error, gate->erased, field->key, field->value[RECORD]));
 }
@@ -146,14 +133,14 @@ static bool keeps_edit(struct merge *merge, struct node_field *field, const char
 		return true;
 	}
 	/* The empty path selects only conflicts; any other edit must be named. */
-	if (path == NULL || (selects(merge->input->take, path) &&
-			     (is_conflict || !selects(merge->input->take, ""))))
+	if (path == NULL || (node_fields_selects(merge->input->take, path) &&
+			     (is_conflict || !node_fields_selects(merge->input->take, ""))))
 		return false;
 	if (node_gate_resets(merge->input->gate, field)) {
 		add_path(merge, &merge->result->reset, path);
 		return false;
 	}
-	if (!merge->drops_edits && (!is_conflict || selects(merge->input->keep, path)))
+	if (!merge->drops_edits && (!is_conflict || node_fields_selects(merge->input->keep, path)))
 		return true;
 	if (merge->drops_edits || node_gate_is_stricter(&merge->error, field)) {
 		report(merge, field, path, url, true, NULL);
@@ -416,7 +403,8 @@ static bool merge_tables(struct merge *merge, const struct node_field *field)
 	if (path == NULL || merge->input->is_held || merge->drops_edits ||
 	    field->hash[LISTING] == field->hash[BASE] || field->hash[RECORD] == field->hash[BASE] ||
 	    field->hash[RECORD] == field->hash[LISTING] ||
-	    (selects(merge->input->take, path) && !selects(merge->input->take, "")))
+	    (node_fields_selects(merge->input->take, path) &&
+	     !node_fields_selects(merge->input->take, "")))
 		return false;
 	/* After an erasure, any new text of the source could be the erased one. */
 	merge->error =
@@ -525,18 +513,6 @@ static int build(struct merge *merge, size_t bytes_max)
 	return check(result->listing, bytes_max, &result->problem);
 }
 
-static int write_base(const struct node_fields *fields, uint64_t stamp,
-		      const struct node_base_keys *keys, struct catalog_buffer *out)
-{
-	int r = node_base_begin(stamp, keys, out);
-
-	for (size_t i = 0; r == 0 && i < fields->count; i++)
-		r = node_base_add(
-			(struct node_base_field){fields->items[i].path, fields->items[i].next},
-			out);
-	return r;
-}
-
 /* Inherited terms are not edits, so a later statement replaces them. */
 static int add_inherited(struct merge *merge)
 {
@@ -581,11 +557,12 @@ static int run(struct merge *merge, size_t bytes_max)
 	if (r == 0)
 		r = follow_chosen(merge);
 	if (r == 0)
-		r = write_base(&merge->fields,
-			       merge->has_open_conflict ? 0
-							: keys.exact[NODE_BASE_CONTENT] +
-								  input->source->defaults_hash,
-			       &keys, &result->base);
+		r = node_fields_write_base(&merge->fields,
+					   merge->has_open_conflict
+						   ? 0
+						   : keys.exact[NODE_BASE_CONTENT] +
+							     input->source->defaults_hash,
+					   &keys, &result->base);
 	if (r == 0 && merge->inherited != NULL)
 		r = add_inherited(merge);
 	if (r != 0)
@@ -598,19 +575,6 @@ static int run(struct merge *merge, size_t bytes_max)
 	return result->listing == NULL ? -ENOMEM : 0;
 }
 
-/* Remove derived values from *listing and fill in defaults, in a copy if that changes anything. */
-static int prepare(const struct catalog_value **listing, const struct catalog_value *defaults,
-		   struct catalog_value **ret_copy)
-{
-	int r;
-
-	if (*listing == NULL || (defaults == NULL && !node_derived_any(*listing)))
-		return 0;
-	*listing = *ret_copy = catalog_value_clone(*listing);
-	r = *ret_copy == NULL ? -ENOMEM : node_derived_strip(*ret_copy);
-	return r != 0 ? r : node_merge_defaults(*ret_copy, defaults);
-}
-
 int node_merge_record(const struct node_merge_input *input, struct node_merge_result *ret_result)
 {
 	struct merge merge = {.input = input,
@@ -620,13 +584,13 @@ int node_merge_record(const struct node_merge_input *input, struct node_merge_re
 			      .fields.source = input->source};
 	bool has_limit = input->bytes_max > 0 && input->bytes_max < CATALOG_LISTING_BYTES_MAX;
 	struct catalog_value *record = NULL, *listing = NULL;
-	int r = prepare(&merge.record, input->source->defaults, &record);
+	int r = node_merge_prepare(&merge.record, input->source->defaults, &record);
 
 	*ret_result = (struct node_merge_result){0};
 	if (r == 0)
 		r = catalog_listing_check(merge.record, &ret_result->problem);
 	if (r == 0)
-		r = prepare(&merge.listing, NULL, &listing);
+		r = node_merge_prepare(&merge.listing, NULL, &listing);
 	if (r == 0)
 		r = run(&merge, has_limit ? input->bytes_max : CATALOG_LISTING_BYTES_MAX);
 	node_fields_close(&merge.fields);
@@ -646,89 +610,4 @@ void node_merge_close(struct node_merge_result *result)
 	result->listing = result->conflicts = result->loosened = result->reset = NULL;
 	result->reason = NULL;
 	result->has_edits = false;
-}
-
-/* Add the paths of the edited fields of one property or file to the keys of a map. */
-static int add_edited(struct node_fields *fields, size_t first, struct catalog_value *paths)
-{
-	const struct node_field *whole = &fields->items[first];
-	size_t end = node_fields_end(fields, first);
-	int r = 0;
-
-	if ((whole->path & NODE_FIELDS_IN_FILE) != 0) {
-		if (whole->hash[LISTING] != 0 && whole->hash[BASE] != 0)
-			first++;
-		else
-			end = first + 1;
-	}
-	for (size_t i = first; r == 0 && i < end; i++) {
-		const char *path;
-
-		if (fields->items[i].hash[LISTING] == fields->items[i].hash[BASE])
-			continue;
-		path = node_fields_path(fields, &fields->items[i]);
-		if (path == NULL)
-			return -ENOMEM;
-		if (strcmp(path, "/original") != 0)
-			catalog_map_put(&r, paths, path, catalog_value_new_null());
-	}
-	return r;
-}
-
-int node_merge_edited(const struct node_base_source *source, struct catalog_span base,
-		      const struct catalog_value *listing, struct catalog_value **ret_paths)
-{
-	struct catalog_value *copy = NULL, *set = catalog_value_new_map(),
-			     *paths = catalog_value_new_list();
-	struct node_fields fields = {.source = source};
-	struct node_base decoded;
-	int r = paths == NULL ? -ENOMEM : prepare(&listing, NULL, &copy);
-
-	if (r == 0 && node_base_decode(base, &decoded) == 0 && decoded.count > 0)
-		r = node_fields_align(&fields, NULL, listing, &decoded);
-	for (size_t i = 0; r == 0 && i < fields.count; i = node_fields_end(&fields, i))
-		r = add_edited(&fields, i, set);
-	for (size_t i = 0; r == 0 && i < catalog_value_count(set); i++) {
-		const char *path;
-
-		(void)catalog_value_at(set, i, &path);
-		catalog_map_push(&r, paths, catalog_value_new_string(path));
-	}
-	if (r == 0)
-		*ret_paths = paths;
-	else
-		catalog_value_free(paths);
-	node_fields_close(&fields);
-	catalog_value_free(set);
-	catalog_value_free(copy);
-	return r;
-}
-
-int node_merge_reset(const struct node_base_source *source, struct catalog_span base,
-		     const struct catalog_value *listing, const struct catalog_value *paths,
-		     struct catalog_buffer *out)
-{
-	struct node_fields fields = {.source = source};
-	struct catalog_value *copy = NULL;
-	struct node_base decoded;
-	int r = node_base_decode(base, &decoded);
-
-	if (r == 0)
-		r = prepare(&listing, NULL, &copy);
-	if (r == 0 && decoded.count > 0)
-		r = node_fields_align(&fields, NULL, listing, &decoded);
-	for (size_t i = 0; r == 0 && i < fields.count; i++) {
-		const char *path = node_fields_path(&fields, &fields.items[i]);
-
-		if (path == NULL)
-			r = -ENOMEM;
-		else
-			fields.items[i].next =
-				fields.items[i].hash[selects(paths, path) ? LISTING : BASE];
-	}
-	if (r == 0)
-		r = write_base(&fields, 0, &decoded.keys, out);
-	node_fields_close(&fields);
-	catalog_value_free(copy);
-	return r;
 }

@@ -66,4 +66,9 @@ int node_merge_reset(const struct node_base_source *source, struct catalog_span 
  * to a record with another access level.  Returns 0, -ENOMEM. */
 int node_merge_defaults(struct catalog_value *record, const struct catalog_value *defaults);
 
+/* Remove derived values from *listing and fill in defaults.  If that changes anything, it is done
+ * in *ret_copy, which the caller frees.  Returns 0, -ENOMEM. */
+int node_merge_prepare(const struct catalog_value **listing, const struct catalog_value *defaults,
+		       struct catalog_value **ret_copy);
+
 #endif

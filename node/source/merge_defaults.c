@@ -1,10 +1,13 @@
 /* Fills the empty properties of a record with its source's defaults; see merge.h. */
 #include "node/source/merge.h"
 
+#include <errno.h>
+
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
+#include "node/source/derived.h"
 #include "node/source/gate.h"
 
 #define MARKS                                                                                      \
@@ -70,4 +73,16 @@ int node_merge_defaults(struct catalog_value *record, const struct catalog_value
 	else
 		catalog_value_free(extra);
 	return r;
+}
+
+int node_merge_prepare(const struct catalog_value **listing, const struct catalog_value *defaults,
+		       struct catalog_value **ret_copy)
+{
+	int r;
+
+	if (*listing == NULL || (defaults == NULL && !node_derived_any(*listing)))
+		return 0;
+	*listing = *ret_copy = catalog_value_clone(*listing);
+	r = *ret_copy == NULL ? -ENOMEM : node_derived_strip(*ret_copy);
+	return r != 0 ? r : node_merge_defaults(*ret_copy, defaults);
 }

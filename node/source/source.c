@@ -11,6 +11,7 @@
 #include "catalog/ledger/charter/profile.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "node/source/gate.h"
+#include "node/source/gate_holds.h"
 #include "node/source/restore.h"
 
 #define NONE          CATALOG_ENTRY_PREV_NONE
@@ -605,7 +606,7 @@ int node_source_decide(struct node_source *source, struct catalog_txn *txn, cons
 		r = decide_record(&step, listing, needs_listing);
 	else
 		r = decide_row(&step);
-	node_gate_record_keep_question(&step);
+	node_gate_holds_keep_question(&step);
 	if (r == 0)
 		r = check_limit(&step);
 	if (r == 0 && paths == NULL)

@@ -1,0 +1,295 @@
+#include "node/source/gate_holds.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
+#include "node/source/erased.h"
+#include "node/source/gate.h"
+#include "node/source/index.h"
+#include "node/source/layout.h"
+
+/* In ascending order of importance. */
+enum match { NO_MATCH, DUPLICATE, WITHHELD, ERASED };
+
+static const struct {
+	const char *reason, *noun;
+} matches[] = {
+	[DUPLICATE] = {"duplicate", "a source's listing"},
+	[WITHHELD] = {"like_withheld", "the withheld row"},
+	[ERASED] = {"like_erased", "the erased listing"},
+};
+
+struct search {
+	struct node_source_step *step;
+	struct node_base_keys keys;
+	enum match match;
+	const char *like;
+};
+
+/* --- lost columns ----------------------------------------------------------------------------- */
+
+/* The next property of the layout's `lost` that no column or default gives to the record; NULL
+ * after the last.  *cursor starts at 0. */
+static const char *next_lost(const struct node_source_step *step, size_t *cursor)
+{
+	const struct catalog_value *layout = catalog_value_get(step->source->settings, "layout");
+	const struct catalog_value *lost = catalog_value_get(layout, "lost");
+	const struct catalog_value *defaults =
+		catalog_value_get(step->source->settings, "defaults");
+
+	while (*cursor < catalog_value_count(lost)) {
+		const char *key = catalog_value_text(catalog_value_at(lost, (*cursor)++, NULL));
+		/* Default rights do not apply to a record that has a licence. */
+		bool has_default =
+			catalog_value_get(defaults, key) != NULL &&
+			(strcmp(key, "rights") != 0 ||
+			 catalog_value_get(node_gate_record_of(step), "license") == NULL);
+
+		if (!has_default && !node_layout_gives(layout, key) &&
+		    catalog_value_get(node_gate_record_of(step), key) == NULL)
+			return key;
+	}
+	return NULL;
+}
+
+struct catalog_value *node_gate_holds_keep_lost(int *error, const struct node_source_step *step,
+						const struct catalog_value *listing)
+{
+	struct catalog_value *record = NULL;
+	const char *key;
+
+	if (catalog_value_get_bool(step->item, "release")) /* it may be another dataset */
+		return NULL;
+	for (size_t cursor = 0; *error == 0 && (key = next_lost(step, &cursor)) != NULL;) {
+		const struct catalog_value *value = catalog_value_get(listing, key);
+
+		if (value != NULL && record == NULL)
+			record = catalog_map_check(error,
+						   catalog_value_clone(node_gate_record_of(step)));
+		if (value != NULL)
+			catalog_map_put(error, record, key, catalog_value_clone(value));
+	}
+	return record;
+}
+
+void node_gate_holds_keep_question(struct node_source_step *step)
+{
+	/* A reviewed item has the kept values, so only the settings count. */
+	const struct node_source_step bare = {.source = step->source};
+
+	if (step->waits.reason == NULL && step->waited.reason != NULL &&
+	    catalog_one_of_words(step->waited.reason, "absent loosened") &&
+	    catalog_value_get(step->item, "take") == NULL && next_lost(&bare, &(size_t){0}) != NULL)
+		step->waits = step->waited;
+}
+
+/* --- matching records ------------------------------------------------------------------------- */
+
+static bool matches_row(const struct node_base_keys *keys, const struct node_source_row *row)
+{
+	struct node_base base;
+
+	if (node_base_decode(row->versions[0].base, &base) != 0)
+		return false;
+	for (size_t i = 0; i < base.former_count; i++) {
+		struct node_base_keys former = node_base_former(&base, i);
+
+		if (node_index_matches(keys, &former))
+			return true;
+	}
+	return node_index_matches(keys, &base.keys);
+}
+
+/* Whether the record has a text that was erased from another id. */
+static bool restores_text(int *error, const struct node_source_step *step, const char *id)
+{
+	struct node_erased erased = {.hashings = catalog_buffer_span(&step->source->hashings)};
+	bool restores;
+
+	*error = node_erased_load(step->txn, step->source->log, id, NULL, &erased);
+	restores = node_erased_is_in(error, &erased, NULL, node_gate_record_of(step));
+	catalog_buffer_close(&erased.hashes);
+	return restores;
+}
+
+/* What it means that the record matches an id. */
+static enum match classify(const struct node_source_step *step, const char *id,
+			   const struct node_source_state *state)
+{
+	const struct node_source *source = step->source;
+	enum node_source_claim claim = node_source_claim(source, id, &state->row);
+
+	if (state->hold == NODE_SOURCE_ERASED)
+		return ERASED;
+	/* In the editor, a person may undo the withdrawal of this very listing. */
+	if (state->row.source[0] == '\0' ||
+	    (source->is_review && state->hold == NODE_SOURCE_WITHDRAWN &&
+	     strcmp(id, step->id) == 0))
+		return NO_MATCH;
+	if (state->hold == NODE_SOURCE_VISIBILITY ? claim == NODE_SOURCE_TAKEN
+						  : state->hold != NODE_SOURCE_NOT_HELD)
+		return WITHHELD;
+	return state->is_listed && (claim == NODE_SOURCE_TAKEN || state->row.is_moved) &&
+			       !source->permits_duplicates
+		       ? DUPLICATE
+		       : NO_MATCH;
+}
+
+static int consider(void *arg, const char *id)
+{
+	struct search *search = arg;
+	struct node_source_step *step = search->step;
+	struct node_source *source = step->source;
+	struct node_source_state state;
+	bool was_erased = false;
+	enum match match;
+	int r = node_source_row_get(step->txn, source->log, id, &state.row);
+
+	if (r == 0 || (r == -ENOENT && source->settings != NULL))
+		r = node_erased_match(step->txn, source->log, id, &search->keys, &was_erased);
+	if (r != 0 || !(was_erased || matches_row(&search->keys, &state.row)))
+		return r == -ENOENT ? 0 : r;
+	r = node_source_row_state(step->txn, source->log, id, &source->bytes, &state);
+	if (r != 0)
+		return r;
+	match = classify(step, id, &state);
+	/* After a restore, the log may lack the erased listing. */
+	if ((was_erased && state.index == CATALOG_ENTRY_PREV_NONE) ||
+	    (strcmp(id, step->id) != 0 && restores_text(&r, step, id)))
+		match = ERASED;
+	if (match > search->match) {
+		search->match = match;
+		search->like = id;
+	}
+	return r;
+}
+
+/* own has the record's keys with the source's salt, or is NULL. */
+static int find_match(struct search *search, const struct node_base_keys *own)
+{
+	const struct node_source_step *step = search->step;
+	const struct node_source *source = step->source;
+	const struct node_base_source *hashings = (const void *)source->hashings.bytes;
+	const struct node_index rows = {step->txn, source->log, NODE_SOURCE_ROW_INDEX},
+				erased = {step->txn, source->log, NODE_SOURCE_ERASED_INDEX};
+	int r = 0;
+
+	if (own == NULL && step->state.row.source[0] != '\0' && step->base.len == 0) {
+		search->match = classify(step, step->id, &step->state); /* only the id is known */
+		search->like = step->id;
+	}
+	for (size_t i = 0; r == 0 && i < source->hashings.len / sizeof *hashings; i++) {
+		if (own != NULL &&
+		    memcmp(hashings[i].key, source->hashing.key, sizeof hashings->key) == 0)
+			search->keys = *own;
+		else
+			r = node_base_keys_of(&hashings[i], node_gate_record_of(step),
+					      &search->keys);
+		if (r == 0)
+			r = node_index_each(&rows, &search->keys, consider, search);
+		if (r == 0)
+			r = node_index_each(&erased, &search->keys, consider, search);
+		if (r == 0 && node_erased_dataset_keys(&hashings[i], node_gate_record_of(step),
+						       &search->keys))
+			r = node_index_each(&erased, &search->keys, consider, search);
+	}
+	return r == -E2BIG ? 0 : r; /* the caller rejects it */
+}
+
+/* Whether a different dataset would inherit the edits or lost terms of this id. */
+static bool is_replaced(const struct node_source_step *step, const struct node_base_keys *keys)
+{
+	struct node_index_likeness likeness;
+	struct node_base old;
+
+	if (node_base_decode(step->base, &old) != 0)
+		return false;
+	likeness = node_index_compare(keys, &old.keys);
+	return likeness.same == 0 && likeness.different >= 2;
+}
+
+void node_gate_holds_add(const struct node_source_waiting *waiting, struct catalog_value **fields)
+{
+	struct catalog_value *hold;
+
+	if (!node_source_row_is_held(waiting))
+		return;
+	hold = catalog_map_of("reason", catalog_value_new_string(waiting->reason));
+	catalog_map_optional(&hold, "like", waiting->like[0] != '\0' ? waiting->like : NULL);
+	catalog_map_value(fields, "hold", hold);
+}
+
+/* A source forgets a private row that leaves its file, but that does not release a held copy. */
+static int match_forgotten(struct search *search)
+{
+	const struct node_source_step *step = search->step;
+	const struct node_source_waiting *waited = &step->waited;
+	struct node_source_row row;
+	int r;
+
+	if (waited->reason == NULL || strcmp(waited->reason, matches[WITHHELD].reason) != 0 ||
+	    waited->like[0] == '\0')
+		return 0;
+	r = node_source_row_get(step->txn, step->source->log, waited->like, &row);
+	if (r != -ENOENT)
+		return r;
+	search->match = WITHHELD;
+	search->like = waited->like;
+	return 0;
+}
+
+int node_gate_holds_check(struct node_source_step *step)
+{
+	struct node_source_decision *decision = step->decision;
+	struct catalog_problem *problem = &decision->merged.problem;
+	bool has_source = step->source->settings != NULL;
+	struct search search = {.step = step, .like = step->id};
+	struct node_base base = {0};
+	bool lacks_terms = next_lost(step, &(size_t){0}) != NULL;
+	int r = 0;
+
+	if (step->state.is_listed && !decision->merged.has_edits && !lacks_terms)
+		return 0;
+	if (has_source)
+		r = node_base_decode(catalog_buffer_span(&decision->merged.base), &base);
+	else if (catalog_value_count(step->source->all) == 0 ||
+		 catalog_listing_check(node_gate_record_of(step), NULL) != 0)
+		return 0;
+	if (r == 0 && !step->state.is_listed)
+		r = find_match(&search, has_source ? &base.keys : NULL);
+	if (r == 0 && !step->state.is_listed && search.match == NO_MATCH && has_source &&
+	    matches_row(&base.keys, &step->state.row))
+		r = match_forgotten(&search);
+	if (r != 0)
+		return r;
+	if (search.match != NO_MATCH)
+		step->waits.reason = matches[search.match].reason;
+	else if (decision->merged.has_edits && is_replaced(step, &base.keys))
+		step->waits.reason = "replaced";
+	else if (lacks_terms && (!step->state.is_listed || is_replaced(step, &base.keys)))
+		step->waits.reason = "no_terms";
+	else
+		return 0;
+	step->waits.like = strcmp(step->waits.reason, "no_terms") != 0 ? search.like : "";
+	node_merge_close(&decision->merged);
+	decision->verdict =
+		has_source || step->source->is_review ? NODE_SOURCE_HELD : NODE_SOURCE_INVALID;
+	decision->held = catalog_map_of("id", catalog_value_new_string(step->id));
+	node_gate_holds_add(&step->waits, &decision->held);
+	if (!has_source) {
+		*problem = (struct catalog_problem){
+			.path = "id",
+			.expected = "a different dataset, or confirmation with --release"};
+		(void)snprintf(problem->found, sizeof problem->found, "a copy of %s %s",
+			       matches[search.match].noun, search.like);
+		for (size_t len = strlen(problem->found);
+		     catalog_utf8_check(problem->found, len) != 0;)
+			problem->found[--len] = '\0'; /* it was cut inside a character */
+	}
+	return decision->held != NULL ? 0 : -ENOMEM;
+}

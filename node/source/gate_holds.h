@@ -1,0 +1,24 @@
+/* node/source/gate_holds.h - holds a record that lacks the terms of a lost column, or that matches
+ * an erased or withheld row or another source's listing.
+ *
+ * Threads  as node/source/gate_record.h.  Functions return 0, -ENOMEM, -EIO.
+ */
+#ifndef NODE_SOURCE_GATE_HOLDS_H
+#define NODE_SOURCE_GATE_HOLDS_H
+
+#include "node/source/gate_record.h"
+
+/* Change the decision and `waits` of a merged record if it must be held. */
+int node_gate_holds_check(struct node_source_step *step);
+
+/* A copy of the record with the listing's values of lost columns; NULL if there are none. */
+struct catalog_value *node_gate_holds_keep_lost(int *error, const struct node_source_step *step,
+						const struct catalog_value *listing);
+
+/* Let a question about terms stay open while the source lacks a column of terms. */
+void node_gate_holds_keep_question(struct node_source_step *step);
+
+/* Add "hold" to a map of catalog/base/map.h if the whole record waits. */
+void node_gate_holds_add(const struct node_source_waiting *waiting, struct catalog_value **fields);
+
+#endif

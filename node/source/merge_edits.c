@@ -1,0 +1,97 @@
+/* Finds the edits of a listing by comparing it with its base, and resets them. */
+#include "node/source/merge.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "node/source/fields.h"
+
+#define LISTING NODE_FIELDS_LISTING
+#define BASE    NODE_FIELDS_BASE
+
+/* Add the paths of the edited fields of one property or file to the keys of a map. */
+static int add_edited(struct node_fields *fields, size_t first, struct catalog_value *paths)
+{
+	const struct node_field *whole = &fields->items[first];
+	size_t end = node_fields_end(fields, first);
+	int r = 0;
+
+	if ((whole->path & NODE_FIELDS_IN_FILE) != 0) {
+		if (whole->hash[LISTING] != 0 && whole->hash[BASE] != 0)
+			first++;
+		else
+			end = first + 1;
+	}
+	for (size_t i = first; r == 0 && i < end; i++) {
+		const char *path;
+
+		if (fields->items[i].hash[LISTING] == fields->items[i].hash[BASE])
+			continue;
+		path = node_fields_path(fields, &fields->items[i]);
+		if (path == NULL)
+			return -ENOMEM;
+		if (strcmp(path, "/original") != 0)
+			catalog_map_put(&r, paths, path, catalog_value_new_null());
+	}
+	return r;
+}
+
+int node_merge_edited(const struct node_base_source *source, struct catalog_span base,
+		      const struct catalog_value *listing, struct catalog_value **ret_paths)
+{
+	struct catalog_value *copy = NULL, *set = catalog_value_new_map(),
+			     *paths = catalog_value_new_list();
+	struct node_fields fields = {.source = source};
+	struct node_base decoded;
+	int r = paths == NULL ? -ENOMEM : node_merge_prepare(&listing, NULL, &copy);
+
+	if (r == 0 && node_base_decode(base, &decoded) == 0 && decoded.count > 0)
+		r = node_fields_align(&fields, NULL, listing, &decoded);
+	for (size_t i = 0; r == 0 && i < fields.count; i = node_fields_end(&fields, i))
+		r = add_edited(&fields, i, set);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(set); i++) {
+		const char *path;
+
+		(void)catalog_value_at(set, i, &path);
+		catalog_map_push(&r, paths, catalog_value_new_string(path));
+	}
+	if (r == 0)
+		*ret_paths = paths;
+	else
+		catalog_value_free(paths);
+	node_fields_close(&fields);
+	catalog_value_free(set);
+	catalog_value_free(copy);
+	return r;
+}
+
+int node_merge_reset(const struct node_base_source *source, struct catalog_span base,
+		     const struct catalog_value *listing, const struct catalog_value *paths,
+		     struct catalog_buffer *out)
+{
+	struct node_fields fields = {.source = source};
+	struct catalog_value *copy = NULL;
+	struct node_base decoded;
+	int r = node_base_decode(base, &decoded);
+
+	if (r == 0)
+		r = node_merge_prepare(&listing, NULL, &copy);
+	if (r == 0 && decoded.count > 0)
+		r = node_fields_align(&fields, NULL, listing, &decoded);
+	for (size_t i = 0; r == 0 && i < fields.count; i++) {
+		const char *path = node_fields_path(&fields, &fields.items[i]);
+
+		if (path == NULL)
+			r = -ENOMEM;
+		else
+			fields.items[i].next =
+				fields.items[i]
+					.hash[node_fields_selects(paths, path) ? LISTING : BASE];
+	}
+	if (r == 0)
+		r = node_fields_write_base(&fields, 0, &decoded.keys, out);
+	node_fields_close(&fields);
+	catalog_value_free(copy);
+	return r;
+}
