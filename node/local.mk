@@ -99,6 +99,7 @@ libnode_a_SOURCES = \
 	%D%/hosting/list.c %D%/hosting/list.h \
 	%D%/officer/draft.c %D%/officer/draft.h \
 	%D%/officer/policy.c %D%/officer/policy.h \
+	%D%/officer/powers.c %D%/officer/powers.h \
 	%D%/officer/roster.c %D%/officer/roster.h \
 	%D%/officer/webauthn.c %D%/officer/webauthn.h \
 	%D%/answer/harvests.c %D%/answer/harvests.h \

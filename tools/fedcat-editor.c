@@ -18,11 +18,11 @@
 #include "node/notify.h"
 #include "tools/command/call.h"
 #include "tools/command/manual.h"
-#include "tools/editor/account/gate.h"
 #include "tools/editor/erasure/follower.h"
 #include "tools/editor/home/scan.h"
 #include "tools/editor/desk/module.h"
 #include "tools/editor/hosted/module.h"
+#include "tools/editor/hosted/succession.h"
 #include "tools/editor/http/server.h"
 #include "tools/editor/inbox/listener.h"
 #include "tools/editor/inbox/store.h"
@@ -130,7 +130,7 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 {
 	struct editor_site site = {.editor = editor,
 				   .modules = editor_modules,
-				   .identify = editor_gate_identify,
+				   .identify = editor_succession_identify,
 				   .permits_tenant = editor_hosted_permits,
 				   .add_menu = editor_desk_add_menu};
 	struct editor_server *server = NULL;
@@ -157,6 +157,7 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 		struct editor_follower follower = {.host = editor, .tenants = site.tenants};
 		struct editor_collector collector = {.host = editor, .tenants = site.tenants};
 		struct editor_sender sender = {.host = editor, .tenants = site.tenants};
+		struct catalog_hash head = {{0}};
 
 		editor_follower_tick(&follower);
 		announce(call, editor);
@@ -164,6 +165,7 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 			if (node_age_is_due(age, (int64_t)time(NULL), node_clock_ms()))
 				node_age_update(age, (int64_t)time(NULL), node_clock_ms());
 			editor_follower_tick(&follower);
+			editor_succession_tick(editor, &head);
 			editor_collector_tick(&collector);
 			editor_sender_tick(&sender);
 			editor_scan_tick(editor, site.tenants);

@@ -30,6 +30,7 @@ static int append_parameter(struct catalog_buffer *url, const char *start, const
 int catalog_contact_form_url(const struct catalog_value *details, enum catalog_contact_form form,
 			     const char *id, const char *lang, struct catalog_buffer *url)
 {
+	static const char *const paths[] = {"/request?id=", "/report?id=", "/complain?id="};
 	const char *inbox = catalog_value_get_text(details, "inbox");
 	size_t len = strlen(inbox);
 	int r;
@@ -40,8 +41,7 @@ int catalog_contact_form_url(const struct catalog_value *details, enum catalog_c
 		return -ENOENT;
 	r = catalog_buffer_append(url, inbox, len);
 	if (r == 0)
-		r = append_parameter(
-			url, form == CATALOG_CONTACT_REQUEST ? "/request?id=" : "/report?id=", id);
+		r = append_parameter(url, paths[form], id);
 	return r == 0 && lang != NULL ? append_parameter(url, "&lang=", lang) : r;
 }
 

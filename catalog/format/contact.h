@@ -13,8 +13,9 @@
 #include "catalog/format/text/email.h"
 
 enum catalog_contact_form {
-	CATALOG_CONTACT_REQUEST, /* for access */
-	CATALOG_CONTACT_REPORT,  /* of a problem */
+	CATALOG_CONTACT_REQUEST,   /* for access */
+	CATALOG_CONTACT_REPORT,    /* of a problem */
+	CATALOG_CONTACT_COMPLAINT, /* to the officers; the id is MEMBER/ID */
 };
 
 /* Whether the access rights say that the data is restricted, under embargo or not public. */

@@ -11,6 +11,7 @@
 #include "node/base64.h"
 #include "node/motion/description.h"
 #include "node/officer/draft.h"
+#include "node/officer/powers.h"
 #include "node/officer/roster.h"
 
 /* A vote or proposal whose assertion has been verified. */
@@ -148,6 +149,12 @@ int node_officers_act(const struct node_control_options *options,
 	struct catalog_value *officer = NULL, *inner;
 	int r;
 
+	if (node_officer_powers_has(action)) {
+		r = node_officers_roster(options, request, &officer, ret_error);
+		catalog_value_free(officer);
+		return r != 0 ? r
+			      : node_officer_powers_act(options, request, ret_answer, ret_error);
+	}
 	if (!is_vote && !is_host && strcmp(action, "propose") != 0)
 		return node_error_set(ret_error, -EINVAL, "action must be vote, propose or host");
 	if (is_host && strlen(subject) > CATALOG_MEMBER_NAME_BYTES_MAX)

@@ -45,6 +45,7 @@
 #include "node/answer/trust.h"
 #include "node/answer/usage.h"
 #include "node/answer/withdrawing.h"
+#include "node/officer/powers.h"
 
 #define READ  NODE_CONTROL_READ
 #define WRITE NODE_CONTROL_WRITE
@@ -215,15 +216,18 @@ static const struct node_requests_row rows[] = {
 			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
 	{"officer-draft", READ, NODE(node_officers_draft), .allow = READER,
 	 .parameters = {{"changes", CATALOG_VALUE_LIST, NEEDED, 0}}},
+	{"officer-hiding", READ, NODE(node_officer_powers_hiding), .allow = READER,
+	 .parameters = {{"officer", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX},
+			{"subject", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX}}},
 	{"officer-challenge", WRITE, NODE(node_officers_roster), .allow = PUBLISHER,
 	 .parameters = {{"officer", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX},
 			{"action", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
-			{"subject", CATALOG_VALUE_STRING, NEEDED, AFTER_MAX}}},
+			{"subject", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX}}},
 	{"officer-act", WRITE, ALONE(node_officers_act), .allow = PUBLISHER,
 	 .effects = DECIDES | AMENDS, .report = node_trail_officer,
 	 .parameters = {{"officer", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX},
 			{"action", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
-			{"subject", CATALOG_VALUE_STRING, NEEDED, AFTER_MAX},
+			{"subject", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX},
 			{"amendment", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
 			{"nonce", CATALOG_VALUE_STRING, NEEDED, AFTER_MAX},
 			{"signature", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},

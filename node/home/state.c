@@ -64,6 +64,7 @@ const struct node_state node_state_table[] = {
 	ROW("editor/hosted/*/accounts", DECISION, ACCOUNTS, TREE | HOSTED,
 	    "accounts of hosted members"),
 	ROW("editor/hosted/*/account-changes.json", DECISION, GRANTS, HOSTED, ""),
+	ROW("editor/hosted/*/successor.json", DECISION, GRANTS, HOSTED, ""),
 	ROW("editor/hosted/*/inbox", WORK, INBOX, TREE | HOSTED, ""),
 	ROW("editor/hosted/*/drafts", WORK, DRAFTS, TREE | HOSTED, ""),
 	ROW("editor/hosted/*/terms.json", WORK, PLAIN, HOSTED, ""),

@@ -125,6 +125,7 @@ async function wholePath(scene) {
 	const newFile = await createKey(user, federation);
 	await see(user, "key-replacing", "[data-copy=current]");
 	assert.notEqual(path.basename(newFile), path.basename(file));
+	await user.press("#waiting summary");
 	const command = await user.text("#command");
 	assert((await beta.fedcat("host", "request", name)).includes(command));
 	await user.page.goto(`${editor}/key/open`);

@@ -436,6 +436,7 @@ const steps = {
 
 		await user.page.goto(`${editor}/key/new`);
 		scene.file = await createKey(user, federation);
+		await user.press("#waiting summary");
 		await scene.see(user, "replacing", "#last-entry");
 		const command = `${await user.text("#command")} ${await user.text("#last-entry code")}`;
 		await federation.amend(...command.split(" ").slice(3));

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <time.h>
 
 #include "catalog/base/map.h"
@@ -117,6 +118,19 @@ static void print_list(const struct tools_call *call, const struct catalog_value
 	}
 	if (catalog_value_count(officers) == 0)
 		tools_terminal_say(&call->out, "This node has no officers.");
+}
+
+bool editor_appointment_exists(struct catalog_value *answer, const char *name)
+{
+	const struct catalog_value *officers = catalog_value_get(answer, "officers");
+	bool exists = false;
+
+	for (size_t i = 0; i < catalog_value_count(officers); i++)
+		exists |= strcasecmp(catalog_value_get_text(catalog_value_at(officers, i, NULL),
+							    "name"),
+				     name) == 0;
+	catalog_value_free(answer);
+	return exists;
 }
 
 int tools_command_charter_officer(const struct tools_call *call)

@@ -11,8 +11,10 @@
 #include "catalog/base/value_get.h"
 #include "node/ask/client.h"
 #include "node/http/page/words.h"
+#include "node/quote.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
+#include "tools/editor/account/appointment.h"
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/outbox.h"
@@ -370,6 +372,29 @@ int tools_command_editor_role(const struct tools_call *call)
 	return 0;
 }
 
+/* Without access to the node, there is no warning. */
+static void warn_officer(const struct tools_call *call, const char *name)
+{
+	struct catalog_value *answer = NULL;
+	struct node_client *client = NULL;
+	char node[NODE_DATADIR_PATH_BYTES];
+	struct catalog_buffer word = {0};
+	struct node_error ignored;
+
+	if (tools_call_dir(call, node) == 0 &&
+	    (node_client_open_socket(node, &client, &ignored) == 0 ||
+	     node_client_open_to_read(node, &client, &ignored) == 0))
+		(void)node_client_call(client, tools_call_request("officer-list"), &answer,
+				       &ignored); /* or answer stays NULL */
+	node_client_close(client);
+	if (editor_appointment_exists(answer, name) && node_quote_shell(name, &word) == 0)
+		tools_terminal_print(&call->err,
+				     "Warning: %s is still an officer. To end that, run: fedcat "
+				     "charter officer remove -- %.*s\n",
+				     name, (int)word.len, (char *)word.bytes);
+	catalog_buffer_close(&word);
+}
+
 int tools_command_editor_remove(const struct tools_call *call)
 {
 	const char *name = call->words[0];
@@ -382,6 +407,8 @@ int tools_command_editor_remove(const struct tools_call *call)
 	if (r != 0)
 		return fail_account(call, dir, r);
 	audit(call, dir, "remove-account", name);
+	if (tools_call_option(call, "member") == NULL)
+		warn_officer(call, name);
 	if (call->json)
 		return print_json(call, catalog_map_of("removed", catalog_value_new_string(name)));
 	tools_terminal_print(&call->out, "Removed %s with immediate effect.\n", name);

@@ -4,6 +4,9 @@
 #include <string.h>
 
 #include "node/answer/scan_results.h"
+#include "node/quote.h"
+#include "tools/command/call.h"
+#include "tools/editor/account/appointment.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/record.h"
 #include "tools/editor/account/session.h"
@@ -35,6 +38,15 @@ static int begin(struct editor_request *request, bool needs_admin)
 	return 0;
 }
 
+static bool is_officer(struct editor_request *request, const char *name)
+{
+	struct catalog_value *answer = NULL;
+
+	if (request->editor->hosted[0] == '\0') /* accounts can be removed without the node */
+		(void)editor_request_ask(request, tools_call_request("officer-list"), &answer);
+	return editor_appointment_exists(answer, name);
+}
+
 static int render_list(struct editor_request *request)
 {
 	struct node_view *list = node_view_list(request->view, "accounts");
@@ -60,6 +72,7 @@ static int render_list(struct editor_request *request)
 static int render_account(struct editor_request *request, const char *name)
 {
 	struct node_view *view = node_view_map(request->view, "account");
+	struct catalog_buffer quoted = {0};
 	struct editor_account account;
 	int r = editor_store_read(request->editor->dir, name, &account);
 	const char *typed = editor_fields_at(&request->form, "email", 0);
@@ -67,10 +80,12 @@ static int render_account(struct editor_request *request, const char *name)
 	if (r != 0)
 		return r;
 	node_view_text(view, "name", account.name);
+	node_page_take(view, "quoted_name", &quoted, node_quote_shell(account.name, &quoted));
 	node_view_text(view, "role", editor_store_role(&account));
 	/* Whoever has taken over the account could have changed its other address. */
 	node_view_text(view, "email", typed != NULL ? typed : account.invited_email);
 	node_view_flag(view, "proxy", account.is_proxy);
+	node_view_flag(view, "officer", is_officer(request, account.name));
 	return editor_response_page(request, "colleague", NODE_WORDS("Colleagues"));
 }
 

@@ -224,6 +224,7 @@ static int describe(const struct editor_hook *hook, const struct editor_inbox_re
 
 	(void)snprintf(url, sizeof url, "%s/%s/%s", hook->editor->url,
 		       request->kind == EDITOR_INBOX_APPLICATION ? EDITOR_APPLICATION_PATH
+		       : request->kind == EDITOR_INBOX_COMPLAINT ? EDITOR_INBOX_COMPLAINTS_PATH
 								 : "inbox",
 		       request->id); /* it fits */
 	catalog_map_text(&map, "event", event->name);

@@ -130,14 +130,18 @@ int editor_desk_list_fill(struct editor_request *request, const struct editor_de
 
 /* --- the stewards' lists ---------------------------------------------------------------------- */
 
-static enum editor_desk_tab classify(void *arg, const struct editor_inbox_request *item)
+enum editor_desk_tab editor_desk_list_tab(const struct editor_inbox_request *item)
 {
-	(void)arg;
-	if (item->kind == EDITOR_INBOX_APPLICATION)
-		return EDITOR_DESK_NONE;
 	if (item->state == EDITOR_INBOX_NEW || item->state == EDITOR_INBOX_ANSWERED)
 		return EDITOR_DESK_OPEN;
 	return item->state == EDITOR_INBOX_ASKED ? EDITOR_DESK_ASKED : EDITOR_DESK_DONE;
+}
+
+static enum editor_desk_tab classify(void *arg, const struct editor_inbox_request *item)
+{
+	(void)arg;
+	return item->kind < EDITOR_INBOX_APPLICATION ? editor_desk_list_tab(item)
+						     : EDITOR_DESK_NONE;
 }
 
 static const struct editor_desk_filter for_stewards = {.classify = classify};

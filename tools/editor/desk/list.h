@@ -7,6 +7,8 @@
 
 enum editor_desk_tab { EDITOR_DESK_OPEN, EDITOR_DESK_ASKED, EDITOR_DESK_DONE, EDITOR_DESK_NONE };
 
+enum editor_desk_tab editor_desk_list_tab(const struct editor_inbox_request *item);
+
 /* Sorts requests into tabs, and optionally adds further values to those that are shown. */
 struct editor_desk_filter {
 	enum editor_desk_tab (*classify)(void *arg, const struct editor_inbox_request *item);

@@ -13,6 +13,7 @@
 #include "node/http/page/dataset/report.h"
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/directory.h"
+#include "tools/editor/desk/complaints.h"
 #include "tools/editor/desk/hook.h"
 #include "tools/editor/desk/list.h"
 #include "tools/editor/http/response.h"
@@ -47,6 +48,11 @@ static const struct reply {
 	 NODE_WORDS("The report is closed."), NULL},
 };
 
+static bool is_complaints(const struct editor_request *request)
+{
+	return strstr(request->route->path, EDITOR_INBOX_COMPLAINTS_PATH) != NULL;
+}
+
 static bool is_queue(const struct editor_request *request)
 {
 	return strstr(request->route->path, EDITOR_APPLICATION_PATH) != NULL;
@@ -57,7 +63,8 @@ int editor_desk_read(struct editor_request *request, const char *id,
 {
 	int r = editor_inbox_get(request->editor->dir, id, ret_item);
 
-	if (r == 0 && (ret_item->kind == EDITOR_INBOX_APPLICATION) != is_queue(request)) {
+	if (r == 0 && ((ret_item->kind == EDITOR_INBOX_APPLICATION) != is_queue(request) ||
+		       (ret_item->kind == EDITOR_INBOX_COMPLAINT) != is_complaints(request))) {
 		editor_inbox_close(ret_item);
 		return -ENOENT;
 	}
@@ -84,7 +91,7 @@ static int audit(struct editor_request *request, const char *action,
 						 .client = request->peer,
 						 .detail = item->id,
 						 .ids = &item->listing,
-						 .id_count = is_queue(request) ? 0 : 1};
+						 .id_count = item->kind < EDITOR_INBOX_APPLICATION};
 	int r = editor_audit_write(request->editor->dir, &event);
 
 	return r == 0 ? 0
@@ -179,11 +186,11 @@ static const struct reply *chosen_reply(const struct editor_request *request,
 					const struct editor_inbox_request *item)
 {
 	for (const struct reply *reply = replies; reply < replies + COUNT(replies); reply++)
-		if ((reply->state != EDITOR_INBOX_GRANTED || !is_queue(request)) &&
+		if ((reply->state != EDITOR_INBOX_GRANTED || item->kind == EDITOR_INBOX_ACCESS) &&
 		    strcmp(editor_inbox_state_name(reply->state),
 			   editor_request_field(request, "reply")) == 0 &&
 		    (reply->state == EDITOR_INBOX_ASKED ||
-		     (reply->state == EDITOR_INBOX_CLOSED) == (item->kind == EDITOR_INBOX_PROBLEM)))
+		     (reply->state == EDITOR_INBOX_CLOSED) == editor_inbox_is_report(item->kind)))
 			return reply;
 	return NULL;
 }
@@ -325,7 +332,9 @@ int editor_desk_delete(struct editor_request *request)
 	}
 	return editor_response_redirect(request, notice,
 					is_queue(request) ? "/" EDITOR_APPLICATION_PATH "?show=%s"
-							  : "/inbox?show=%s",
+					: is_complaints(request) ? "/" EDITOR_INBOX_COMPLAINTS_PATH
+								   "?show=%s"
+								 : "/inbox?show=%s",
 					editor_request_field(request, "show"));
 }
 
@@ -408,6 +417,13 @@ static const struct editor_route routes[] = {
 	{"POST", "/inbox", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_desk_delete},
 	{"GET", "/inbox/{name}", EDITOR_ROLE_EDITOR, 0, show_request},
 	{"POST", "/inbox/{name}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, take_reply},
+	{"GET", "/" EDITOR_INBOX_COMPLAINTS_PATH, EDITOR_ROLE_EDITOR, 0, editor_complaints_handle},
+	{"POST", "/" EDITOR_INBOX_COMPLAINTS_PATH, EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
+	 editor_complaints_handle},
+	{"GET", "/" EDITOR_INBOX_COMPLAINTS_PATH "/{id}", EDITOR_ROLE_EDITOR, 0,
+	 editor_complaints_handle},
+	{"POST", "/" EDITOR_INBOX_COMPLAINTS_PATH "/{id}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
+	 editor_complaints_handle},
 	{0},
 };
 

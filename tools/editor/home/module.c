@@ -6,6 +6,7 @@
 #include "tools/command/call.h"
 #include "tools/editor/colleague/pending.h"
 #include "tools/editor/council/module.h"
+#include "tools/editor/desk/complaints.h"
 #include "tools/editor/desk/list.h"
 #include "tools/editor/home/advice.h"
 #include "tools/editor/home/cache.h"
@@ -121,6 +122,7 @@ static int show_home(struct editor_request *request)
 	if (add_overview(request) != 0 || add_catalogue(request) != 0)
 		node_view_text(request->view, "node_problem", request->error.text);
 	editor_desk_list_add(request, ITEMS_SHOWN);
+	editor_complaints_add(request, ITEMS_SHOWN);
 	editor_member_add_update(request);
 	editor_council_add_home(request);
 	(void)editor_pending_show(request); /* /colleagues reports a failure */

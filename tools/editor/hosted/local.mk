@@ -1,4 +1,7 @@
 libeditor_a_SOURCES += \
 	%D%/commands.c %D%/commands.h \
 	%D%/enrolment.c %D%/enrolment.h \
-	%D%/module.c %D%/module.h
+	%D%/keys.c %D%/keys.h \
+	%D%/module.c %D%/module.h \
+	%D%/succession.c %D%/succession.h \
+	%D%/successor.c %D%/successor.h

@@ -5,8 +5,10 @@
 
 #include "catalog/base/one_of.h"
 #include "tools/editor/account/gate.h"
-#include "tools/editor/hosted/enrolment.h"
+#include "tools/editor/hosted/keys.h"
+#include "tools/editor/hosted/successor.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/mail/notify.h"
 #include "tools/editor/signing/module.h"
 #include "tools/editor/signing/policy.h"
 
@@ -96,8 +98,8 @@ static void add_key(struct node_view *parent, const char *name, const struct cat
 	node_view_text(view, "fingerprint", text.fingerprint);
 }
 
-static int render(struct editor_request *request, const struct editor_enrolment *enrolment,
-		  const char *template, const char *title)
+int editor_hosted_render(struct editor_request *request, const struct editor_enrolment *enrolment,
+			 const char *template, const char *title)
 {
 	const struct catalog_member *member =
 		enrolment->member != NULL ? enrolment->member : &enrolment->applicant;
@@ -137,23 +139,23 @@ static int show_key(struct editor_request *request)
 	case EDITOR_ENROLMENT_WAITING:
 		r = editor_response_header(request, "Refresh", REFRESH_S);
 		return r != 0 ? r
-			      : render(request, &enrolment, "key-waiting",
-				       NODE_WORDS("Waiting for admission"));
+			      : editor_hosted_render(request, &enrolment, "key-waiting",
+						     NODE_WORDS("Waiting for admission"));
 	case EDITOR_ENROLMENT_TAKEN:
 		if (enrolment.has_request)
 			add_key(request->view, "requested", &enrolment.applicant.key);
-		return render(request, &enrolment, "key-taken",
-			      NODE_WORDS("The council admitted another key"));
+		return editor_hosted_render(request, &enrolment, "key-taken",
+					    NODE_WORDS("The council admitted another key"));
 	case EDITOR_ENROLMENT_ADMITTED:
 		if (request->user.role == EDITOR_ROLE_APPROVER && !is_barred(&enrolment))
-			return render(request, &enrolment, "key-admitted",
-				      NODE_WORDS("You are now a member"));
+			return editor_hosted_render(request, &enrolment, "key-admitted",
+						    NODE_WORDS("You are now a member"));
 		break;
 	case EDITOR_ENROLMENT_MEMBER: break;
 	}
 	editor_signing_hash(hash);
 	node_view_text(request->view, "signer_hash", hash);
-	return render(request, &enrolment, "key", NODE_WORDS("Key"));
+	return editor_hosted_render(request, &enrolment, "key", NODE_WORDS("Key"));
 }
 
 static int show_new(struct editor_request *request)
@@ -165,9 +167,9 @@ static int show_new(struct editor_request *request)
 		return r;
 	if (enrolment.step == EDITOR_ENROLMENT_UNINVITED)
 		return editor_response_redirect(request, NULL, "/key");
-	return render(request, &enrolment, "key-new",
-		      enrolment.member == NULL ? NODE_WORDS("Create your key")
-					       : NODE_WORDS("Replace the key"));
+	return editor_hosted_render(request, &enrolment, "key-new",
+				    enrolment.member == NULL ? NODE_WORDS("Create your key")
+							     : NODE_WORDS("Replace the key"));
 }
 
 static int show_open(struct editor_request *request)
@@ -180,7 +182,8 @@ static int show_open(struct editor_request *request)
 	if (enrolment.step < EDITOR_ENROLMENT_WAITING)
 		return editor_response_redirect(request, NULL, "/key/new");
 	node_view_text(request->view, "next", editor_request_query(request, "next"));
-	return render(request, &enrolment, "key-open", NODE_WORDS("Open your recovery file"));
+	return editor_hosted_render(request, &enrolment, "key-open",
+				    NODE_WORDS("Open your recovery file"));
 }
 
 /* --- forms ------------------------------------------------------------------------------------ */
@@ -255,6 +258,10 @@ static int take_next_key(struct editor_request *request)
 		audit(request, "request-key", &key);
 	else if (enrolment.has_next_key)
 		audit(request, "cancel-key", &enrolment.next_key);
+	if (hex[0] != '\0' && enrolment.step != EDITOR_ENROLMENT_TAKEN &&
+	    memcmp(&key, &enrolment.next_key, sizeof key) != 0)
+		editor_notify_officers(request->editor->host, "key", EDITOR_KEYS_PATH,
+				       request->editor->hosted, NULL);
 	return editor_response_redirect(request, NULL, "/key");
 }
 
@@ -301,6 +308,11 @@ static const struct editor_route routes[] = {
 	{"POST", "/key/join", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, take_request},
 	{"POST", "/key/next", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, take_next_key},
 	{"POST", "/key/ready", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, finish},
+	{"GET", "/successor/{token}", EDITOR_ROLE_NONE, 0, editor_successor_handle},
+	{"POST", "/successor/{token}", EDITOR_ROLE_NONE, EDITOR_BODY_FORM, editor_successor_handle},
+	{"GET", "/" EDITOR_KEYS_PATH "/{member}", EDITOR_ROLE_EDITOR, 0, editor_keys_handle},
+	{"POST", "/" EDITOR_KEYS_PATH "/{member}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
+	 editor_keys_handle},
 	{0},
 };
 

@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 
+#include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/http/routes.h"
 
 extern const struct editor_module editor_hosted_module;
@@ -14,6 +15,10 @@ extern const struct editor_module editor_hosted_module;
  * prepare drafts; one whose name the council gave to another key may not.  Also adds the data of
  * the page header: "applicant" (its title), "awaits_admission" and "no_menu". */
 bool editor_hosted_permits(struct editor_request *request);
+
+/* Respond with one of the pages that handle the key. */
+int editor_hosted_render(struct editor_request *request, const struct editor_enrolment *enrolment,
+			 const char *template, const char *title);
 
 /* Whether the editor is that of a tenant whose name is not in the charter. */
 bool editor_hosted_is_applicant(const struct editor_request *request);

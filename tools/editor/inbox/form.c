@@ -47,7 +47,7 @@ enum {
 /* Sets of kinds. */
 enum {
 	ACCESS = 1 << EDITOR_INBOX_ACCESS,
-	PROBLEM = 1 << EDITOR_INBOX_PROBLEM,
+	PROBLEM = 1 << EDITOR_INBOX_PROBLEM | 1 << EDITOR_INBOX_COMPLAINT,
 	APPLICATION = 1 << EDITOR_INBOX_APPLICATION,
 };
 
@@ -151,6 +151,31 @@ static int find_listing(struct editor_request *request, struct form *form)
 	return r == CATALOG_HIDDEN_ERROR ? -ENOENT : r;
 }
 
+/* A complaint can be about any member's listing, also a withdrawn one, whose history is public. */
+static int find_target(struct editor_request *request, struct form *form)
+{
+	struct catalog_value *message, *answer = NULL;
+	char member[EDITOR_MEMBER_BYTES];
+	const char *id = editor_inbox_split_target(form->id, member);
+	int r = request->editor->hosted[0] == '\0' && catalog_id_check(id) == 0 &&
+				catalog_charter_member_named(request->charter, member) != NULL
+			? editor_request_ask(request, tools_call_request("officer-list"), &answer)
+			: -ENOENT;
+
+	if (r == 0 && catalog_value_count(catalog_value_get(answer, "officers")) == 0)
+		r = -ENOENT;
+	catalog_map_drop(&answer);
+	if (r != 0)
+		return r;
+	message = tools_call_request("show");
+	catalog_map_text(&message, "member", member);
+	catalog_map_text(&message, "id", id);
+	r = editor_request_ask(request, message, &answer);
+	form->listing = r == 0 ? catalog_value_take(answer, "listing") : NULL;
+	catalog_value_free(answer);
+	return r == CATALOG_HIDDEN_ERROR ? -ENOENT : r;
+}
+
 static void make_key(char ret_key[CATALOG_HASH_HEX_BYTES])
 {
 	struct catalog_hash random;
@@ -247,11 +272,14 @@ static int show(struct editor_request *request, const struct form *form)
 		node_view_text(error, "anchor", fields[i].name);
 		node_page_label(&request->page, error, "message", form->errors[i]);
 	}
-	if (form->kind != EDITOR_INBOX_PROBLEM)
+	if (!editor_inbox_is_report(form->kind))
 		add_countries(request, form);
 	if (is_access)
 		add_terms(request, form);
 	node_view_flag(view, "application", form->kind == EDITOR_INBOX_APPLICATION);
+	node_view_flag(view, "complaint", form->kind == EDITOR_INBOX_COMPLAINT);
+	if (form->kind == EDITOR_INBOX_COMPLAINT)
+		return editor_response_page(request, "inbox-form", NODE_WORDS("Legal complaint"));
 	if (form->kind == EDITOR_INBOX_APPLICATION)
 		return editor_response_page(request, "inbox-form",
 					    NODE_WORDS("Apply for membership"));
@@ -271,7 +299,7 @@ static const char *check_field(const struct editor_request *request, enum editor
 							      : EDITOR_INBOX_LINE_MAX;
 	char code[3];
 
-	if (text[0] == '\0' && i == PURPOSE && kind == EDITOR_INBOX_PROBLEM)
+	if (text[0] == '\0' && i == PURPOSE && editor_inbox_is_report(kind))
 		return NODE_WORDS("Describe the problem.");
 	if (text[0] == '\0')
 		return (fields[i].required_in & 1U << kind) != 0 ? fields[i].missing : NULL;
@@ -372,7 +400,10 @@ static int create(struct editor_request *request, const struct form *form, const
 {
 	const char *title = catalog_listing_text(catalog_value_get(form->listing, "title"),
 						 request->page.texts, NULL);
-	char *cut = strndup(title != NULL ? title : form->id, TITLE_MAX);
+	/* The editor does not follow other members' erasures, so a complaint keeps no title. */
+	char *cut =
+		strndup(title != NULL && form->kind != EDITOR_INBOX_COMPLAINT ? title : form->id,
+			TITLE_MAX);
 	char *clean = cut != NULL ? editor_inbox_text_clean(cut, false) : NULL;
 	const struct editor_inbox_application application = {
 		.sector = form->values[SECTOR],
@@ -464,8 +495,9 @@ static int handle(struct editor_request *request, enum editor_inbox_kind kind)
 	bool is_application = kind == EDITOR_INBOX_APPLICATION;
 	struct form form = {.kind = kind,
 			    .id = is_application ? "" : editor_request_query(request, "id")};
-	int r = is_application ? editor_applicant_check_accepted(request)
-			       : find_listing(request, &form);
+	int r = is_application                   ? editor_applicant_check_accepted(request)
+		: kind == EDITOR_INBOX_COMPLAINT ? find_target(request, &form)
+						 : find_listing(request, &form);
 
 	if (request->is_post)
 		r = receive(request, &form, r);
@@ -486,6 +518,11 @@ int editor_inbox_form_access(struct editor_request *request)
 int editor_inbox_form_problem(struct editor_request *request)
 {
 	return handle(request, EDITOR_INBOX_PROBLEM);
+}
+
+int editor_inbox_form_complaint(struct editor_request *request)
+{
+	return handle(request, EDITOR_INBOX_COMPLAINT);
 }
 
 int editor_inbox_form_application(struct editor_request *request)

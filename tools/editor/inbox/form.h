@@ -8,6 +8,7 @@
 
 int editor_inbox_form_access(struct editor_request *request);
 int editor_inbox_form_problem(struct editor_request *request);
+int editor_inbox_form_complaint(struct editor_request *request);
 int editor_inbox_form_application(struct editor_request *request);
 
 #endif

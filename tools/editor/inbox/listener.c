@@ -37,6 +37,8 @@ static const struct editor_route routes[] = {
 	{"POST", "/request", EDITOR_ROLE_NONE, BODY_MAX, editor_inbox_form_access},
 	{"GET", "/report", EDITOR_ROLE_NONE, 0, editor_inbox_form_problem},
 	{"POST", "/report", EDITOR_ROLE_NONE, BODY_MAX, editor_inbox_form_problem},
+	{"GET", "/complain", EDITOR_ROLE_NONE, 0, editor_inbox_form_complaint},
+	{"POST", "/complain", EDITOR_ROLE_NONE, BODY_MAX, editor_inbox_form_complaint},
 	{"GET", "/apply", EDITOR_ROLE_NONE, 0, editor_inbox_form_application},
 	{"POST", "/apply", EDITOR_ROLE_NONE, BODY_MAX, editor_inbox_form_application},
 	{"POST", "/status/{token}/join", EDITOR_ROLE_NONE, BODY_MAX, editor_inbox_status_join},

@@ -1,6 +1,7 @@
 #include "tools/editor/inbox/record.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/count.h"
@@ -10,7 +11,7 @@
 
 #define TIME_MAX_S ((int64_t)1 << 37) /* its year has four digits */
 
-static const char *const kinds[] = {"access", "problem", "application"};
+static const char *const kinds[] = {"access", "problem", "application", "complaint"};
 static const char *const states[] = {"new", "asked", "answered", "granted", "refused", "closed"};
 
 const char *editor_inbox_kind_name(enum editor_inbox_kind kind)
@@ -21,6 +22,20 @@ const char *editor_inbox_kind_name(enum editor_inbox_kind kind)
 const char *editor_inbox_state_name(enum editor_inbox_state state)
 {
 	return states[state];
+}
+
+bool editor_inbox_is_report(enum editor_inbox_kind kind)
+{
+	return kind == EDITOR_INBOX_PROBLEM || kind == EDITOR_INBOX_COMPLAINT;
+}
+
+const char *editor_inbox_split_target(const char *target,
+				      char ret_member[CATALOG_MEMBER_NAME_BYTES_MAX + 1])
+{
+	size_t len = strcspn(target, "/");
+
+	snprintf(ret_member, CATALOG_MEMBER_NAME_BYTES_MAX + 1, "%.*s", (int)len, target);
+	return target[len] == '/' && len <= CATALOG_MEMBER_NAME_BYTES_MAX ? target + len + 1 : "";
 }
 
 void editor_inbox_close(struct editor_inbox_request *request)

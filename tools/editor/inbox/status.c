@@ -24,6 +24,7 @@ static void add_request(struct editor_request *request, const struct editor_inbo
 	node_view_text(view, "link", editor_inbox_visit_link(request, request->segment, link));
 	node_view_text(view, "action", request->target);
 	node_view_flag(view, "access", stored->kind == EDITOR_INBOX_ACCESS);
+	node_view_flag(view, "complaint", stored->kind == EDITOR_INBOX_COMPLAINT);
 	node_view_text(view, "state", editor_inbox_state_name(stored->state));
 	node_view_print(view, "revision", "%zu", count);
 	node_view_text(node_view_map(view, "dataset"), "text", stored->title);
@@ -67,6 +68,7 @@ static int show(struct editor_request *request, const char *template)
 		[EDITOR_INBOX_ACCESS] = NODE_WORDS("Your access request"),
 		[EDITOR_INBOX_PROBLEM] = NODE_WORDS("Your problem report"),
 		[EDITOR_INBOX_APPLICATION] = NODE_WORDS("Your application"),
+		[EDITOR_INBOX_COMPLAINT] = NODE_WORDS("Legal complaint"),
 	};
 	struct editor_inbox_request stored;
 	int r = editor_inbox_find(request->editor->dir, request->segment, &stored);

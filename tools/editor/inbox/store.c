@@ -240,9 +240,9 @@ static int count_file(void *arg, int fd, const char *name)
 	return 0;
 }
 
-/* The use of the limits for applications, or of those for the other kinds. */
+/* The use of the limits for one kind.  Access requests and problem reports share theirs. */
 struct usage {
-	bool is_application;
+	enum editor_inbox_kind kind;
 	size_t file_count, waiting_count;
 };
 
@@ -250,7 +250,8 @@ static int count_request(void *arg, const struct editor_inbox_request *request)
 {
 	struct usage *usage = arg;
 
-	if ((request->kind == EDITOR_INBOX_APPLICATION) != usage->is_application)
+	if (request->kind != usage->kind &&
+	    (request->kind >= EDITOR_INBOX_APPLICATION || usage->kind >= EDITOR_INBOX_APPLICATION))
 		usage->file_count--;
 	else if (!request->application.is_notified) /* an admission needs no reply */
 		usage->waiting_count += request->state == EDITOR_INBOX_NEW;
@@ -259,7 +260,7 @@ static int count_request(void *arg, const struct editor_inbox_request *request)
 
 static int check_room(int fd, enum editor_inbox_kind kind, int64_t now_s)
 {
-	struct usage usage = {.is_application = kind == EDITOR_INBOX_APPLICATION};
+	struct usage usage = {.kind = kind};
 	int r = walk(fd, count_file, &usage.file_count);
 
 	if (r == 0 && usage.file_count >= EDITOR_INBOX_WAITING_MAX)
@@ -310,8 +311,8 @@ static int check_message(const struct editor_inbox_request *request, enum editor
 		fits = text[0] != '\0' && request->state == EDITOR_INBOX_ASKED;
 		break;
 	case EDITOR_INBOX_GRANTED: fits = request->kind == EDITOR_INBOX_ACCESS; break;
-	case EDITOR_INBOX_REFUSED: fits = request->kind != EDITOR_INBOX_PROBLEM; break;
-	case EDITOR_INBOX_CLOSED: fits = request->kind == EDITOR_INBOX_PROBLEM; break;
+	case EDITOR_INBOX_REFUSED: fits = !editor_inbox_is_report(request->kind); break;
+	case EDITOR_INBOX_CLOSED: fits = editor_inbox_is_report(request->kind); break;
 	}
 	if (!fits)
 		return -EINVAL;

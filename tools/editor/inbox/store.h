@@ -12,6 +12,7 @@
 #define TOOLS_EDITOR_INBOX_STORE_H
 
 #include "catalog/base/value.h"
+#include "catalog/model/listing.h"
 #include "node/log.h"
 
 #define EDITOR_INBOX_DIR          "inbox"
@@ -20,11 +21,18 @@
 #define EDITOR_INBOX_TEXT_MAX     8000 /* bytes that the requester types into one form */
 #define EDITOR_INBOX_MESSAGE_MAX  4000 /* bytes of one later message */
 #define EDITOR_INBOX_MESSAGES_MAX 20
-/* Applications are counted separately, so that they cannot crowd out other requests. */
+/* Applications and complaints are each counted separately from the other requests. */
 #define EDITOR_INBOX_WAITING_MAX  1000 /* requests in the state EDITOR_INBOX_NEW */
 #define EDITOR_INBOX_REQUESTS_MAX 5000
 
-enum editor_inbox_kind { EDITOR_INBOX_ACCESS, EDITOR_INBOX_PROBLEM, EDITOR_INBOX_APPLICATION };
+#define EDITOR_INBOX_COMPLAINTS_PATH "council/complaints" /* of the officers' pages */
+
+enum editor_inbox_kind {
+	EDITOR_INBOX_ACCESS,
+	EDITOR_INBOX_PROBLEM,
+	EDITOR_INBOX_APPLICATION, /* from here on, only officers read them */
+	EDITOR_INBOX_COMPLAINT,   /* a problem report whose listing and title are MEMBER/ID */
+};
 
 enum editor_inbox_state {
 	EDITOR_INBOX_NEW,      /* waits for a steward */
@@ -88,6 +96,13 @@ struct editor_inbox_request {
 /* The names in files: "access", "problem", "application"; "new", "asked" and so on. */
 const char *editor_inbox_kind_name(enum editor_inbox_kind kind);
 const char *editor_inbox_state_name(enum editor_inbox_state state);
+
+/* Whether requests of this kind are closed, instead of granted or refused. */
+bool editor_inbox_is_report(enum editor_inbox_kind kind);
+
+/* Copy the member of a complaint's listing, and return the id, which is "" if there is none. */
+const char *editor_inbox_split_target(const char *target,
+				      char ret_member[CATALOG_MEMBER_NAME_BYTES_MAX + 1]);
 
 /* Read a request.  id may be any text.  Close *ret_request after a success. */
 int editor_inbox_get(const char *dir, const char *id, struct editor_inbox_request *ret_request);

@@ -51,8 +51,11 @@ static int count_stored(void *arg, const struct editor_inbox_request *stored)
 
 int editor_inbox_visit_count(struct editor_request *request, enum editor_inbox_kind kind)
 {
-	/* No member can have the name of the applications' bucket. */
-	int r = take(request, kind == EDITOR_INBOX_APPLICATION ? "/apply" : request->editor->hosted,
+	/* No member can have the names of the officers' buckets. */
+	int r = take(request,
+		     kind == EDITOR_INBOX_APPLICATION ? "/apply"
+		     : kind == EDITOR_INBOX_COMPLAINT ? "/complain"
+						      : request->editor->hosted,
 		     request_limits);
 
 	if (r == 0 && request->editor->hosted[0] != '\0')

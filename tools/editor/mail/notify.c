@@ -223,6 +223,9 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 	if (is_application && (is_new || is_answer))
 		editor_notify_officers(editor, "application", EDITOR_APPLICATION_PATH, request->id,
 				       request->id);
+	else if (request->kind == EDITOR_INBOX_COMPLAINT && (is_new || is_answer))
+		editor_notify_officers(editor, "complaint", EDITOR_INBOX_COMPLAINTS_PATH,
+				       request->id, request->id);
 	else if (is_new || is_answer)
 		notify_approvers(notice, is_new ? editor_inbox_kind_name(request->kind) : "answer",
 				 "inbox", request->id);

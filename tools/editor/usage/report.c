@@ -42,7 +42,7 @@ static int count_request(void *arg, const struct editor_inbox_request *request)
 	char key[MONTH_LEN + CATALOG_ID_BYTES_MAX + 1];
 
 	join->unanswered +=
-		request->kind != EDITOR_INBOX_APPLICATION && request->expires_s > time(NULL) &&
+		request->kind < EDITOR_INBOX_APPLICATION && request->expires_s > time(NULL) &&
 		(request->state == EDITOR_INBOX_NEW || request->state == EDITOR_INBOX_ANSWERED);
 	catalog_date_from_seconds(request->created_s, key);
 	key[MONTH_LEN] = '\0';

@@ -1,12 +1,16 @@
 #include "node/http/page/dataset/report.h"
 
+#include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/contact.h"
+#include "catalog/ledger/log/details.h"
 #include "catalog/model/address.h"
+#include "node/officer/roster.h"
 
 /* Mail programs cut long URLs, and each byte can take three characters. */
 #define TITLE_BYTES_MAX 150
@@ -129,6 +133,40 @@ static void add_inbox(const struct node_page *page, struct node_view *view,
 						page->words->tag, &url));
 }
 
+/* Add "complaint", the link to the form of this node's own inbox, if it has officers to read it. */
+static void add_complaint(const struct node_page *page, struct node_view *view,
+			  const struct catalog_value *show)
+{
+	const struct node_page_reader *reader = &page->reader;
+	const struct catalog_member *own =
+		reader->store != NULL && reader->member != NULL
+			? catalog_charter_member_named(reader->charter, reader->member)
+			: NULL;
+	struct catalog_value *details = NULL, *request, *roster = NULL;
+	char target[CATALOG_MEMBER_NAME_BYTES_MAX + CATALOG_ID_BYTES_MAX + 2];
+	struct catalog_buffer url = {0};
+	struct catalog_txn *txn;
+
+	if (own == NULL || catalog_store_begin(reader->store, &txn) != 0)
+		return;
+	(void)catalog_details_read(txn, own->index, &details); /* or there is no link */
+	catalog_store_end(txn);
+	request = catalog_map_of("op", catalog_value_new_string("officer-list"));
+	snprintf(target, sizeof target, "%s/%s",
+		 catalog_value_get_text(catalog_value_get(show, "member"), "name"),
+		 catalog_value_get_text(show, "id"));
+	if (catalog_value_get_text(details, "inbox")[0] != '\0' &&
+	    node_officer_roster_answer(reader->store, catalog_charter_federation(reader->charter),
+				       own->name, request, &roster, NULL) == 0 &&
+	    catalog_value_count(catalog_value_get(roster, "officers")) > 0)
+		node_page_take(view, "complaint", &url,
+			       catalog_contact_form_url(details, CATALOG_CONTACT_COMPLAINT, target,
+							page->words->tag, &url));
+	catalog_value_free(details);
+	catalog_value_free(request);
+	catalog_value_free(roster);
+}
+
 /* Continue the NUL-terminated body with a line for each thing that a publisher needs to know. */
 static int add_questions(const struct node_page *page, struct catalog_buffer *body)
 {
@@ -170,6 +208,8 @@ static void add_contacts(struct node_page *page, const struct node_listing_answe
 		node_view_fail(view);
 	}
 	add_inbox(page, view, answers, form);
+	if (!is_request)
+		add_complaint(page, view, answers->show);
 	node_view_text(view, "website", catalog_contact_website(listing, details));
 	catalog_buffer_close(&body);
 }

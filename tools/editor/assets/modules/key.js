@@ -195,7 +195,7 @@ function startNewKey(page) {
 		if (unchecked.text ? key.publicKey !== unchecked.publicKey : !data.joining && key.publicKey === data.key)
 			throw problem("other-key");
 		await keep(page, key);
-		if (data.joining) elements.request.value = await signRequest(page, key);
+		if (elements.request) elements.request.value = await signRequest(page, key);
 		else elements.key.value = key.publicKey;
 		byId("result").submit();
 	});

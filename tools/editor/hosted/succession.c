@@ -1,0 +1,315 @@
+/* The file is {named: {email, link, expires}, ready: {key, account}, done}.  A restore keeps only
+ * the entries on which both states agree.  The file therefore outlasts the succession: a restore
+ * revives no cancelled link, but repeats a succession that the backup had not completed. */
+#include "tools/editor/hosted/succession.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/file.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <sodium.h>
+
+#include "catalog/base/json.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "tools/command/operate/tree.h"
+#include "tools/editor/account/directory.h"
+#include "tools/editor/account/gate.h"
+#include "tools/editor/account/outbox.h"
+#include "tools/editor/account/record.h"
+#include "tools/editor/hosted/enrolment.h"
+
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+
+/* A member's file, from open_file() to close_file(), which hold the mutex. */
+struct file {
+	struct editor *host;
+	const char *member;
+	struct editor_succession *state;
+	struct catalog_value *record;
+	int fd;
+};
+
+static int save(const struct file *file)
+{
+	struct catalog_buffer text = {0};
+	int r = file->record != NULL ? catalog_json_write(file->record, CATALOG_JSON_COMPACT, &text)
+				     : -ENOMEM;
+
+	if (r == 0)
+		r = flock(file->fd, LOCK_EX) == 0 ? 0 : -errno;
+	if (r == 0)
+		r = editor_directory_replace(file->fd, EDITOR_SUCCESSION_FILE,
+					     catalog_buffer_span(&text));
+	(void)flock(file->fd, LOCK_UN); /* at the latest, closing releases it */
+	catalog_buffer_close(&text);
+	return r;
+}
+
+static int audit(const struct file *file, const char *action, const char *user)
+{
+	return editor_audit_write(file->state->dir,
+				  &(struct editor_audit_event){.action = action,
+							       .user = user,
+							       .detail = file->state->email});
+}
+
+/* Queue a message whose link is a path in the member's editor.  Returns whether it was queued. */
+static bool send_mail(const struct file *file, struct editor_message message,
+		      char ret_link[EDITOR_SUCCESSION_LINK_BYTES])
+{
+	struct node_error error;
+
+	snprintf(ret_link, EDITOR_SUCCESSION_LINK_BYTES, "%s/" EDITOR_HOSTED_DIR "/%s/%s",
+		 file->host->url, file->member, message.link);
+	message.link = ret_link;
+	message.hosted = file->member;
+	if (file->host->settings.mail.server[0] == '\0' || message.to[0] == '\0')
+		return false;
+	if (editor_outbox_add(file->host->dir, &message, &error) == 0)
+		return true;
+	node_log_line(file->host->log, NODE_LOG_WARNING, "mail \"%s\" about %s was not queued: %s",
+		      message.kind, file->member, error.text);
+	return false;
+}
+
+static void tell(const struct file *file, const char *kind, const struct editor_account *account)
+{
+	char link[EDITOR_SUCCESSION_LINK_BYTES];
+
+	(void)send_mail(file, /* it logs a failure */
+			(struct editor_message){.kind = kind,
+						.to = account->email[0] != '\0'
+							      ? account->email
+							      : account->invited_email,
+						.language = account->language,
+						.link = ""},
+			link);
+}
+
+static int warn_account(const struct editor_account *account, void *file)
+{
+	tell(file, "successor_named", account);
+	return 0;
+}
+
+static int copy_account(struct editor_account *account, void *successor)
+{
+	*account = *(const struct editor_account *)successor;
+	return 0;
+}
+
+/* Each step can be repeated, and nobody can sign in before the last.  Sessions, invitations and
+ * email addresses are part of the accounts. */
+static int complete(struct file *file, const char *text)
+{
+	const char *dir = file->state->dir;
+	struct editor_account account;
+	struct node_error ignored;
+	int r = tools_tree_remove(dir, EDITOR_STORE_DIR, &ignored);
+
+	if (r == 0)
+		r = tools_tree_remove(dir, "account-changes.json", &ignored);
+	if (r == 0)
+		r = editor_enrolment_set_next_key(dir, NULL);
+	if (r == 0)
+		r = editor_record_read((struct catalog_span){(const uint8_t *)text, strlen(text)},
+				       &account);
+	if (r == 0)
+		r = editor_store_change(dir, account.name, true, copy_account, &account);
+	if (r == 0)
+		r = audit(file, "replace-accounts", "");
+	catalog_map_bool(&file->record, "done", true);
+	if (r == 0 && (r = save(file)) == 0)
+		tell(file, "successor_admin", &account);
+	file->state->step = EDITOR_SUCCESSION_DONE;
+	return r;
+}
+
+static int interpret(struct file *file, const struct catalog_charter *charter)
+{
+	const struct catalog_value *named = catalog_value_get(file->record, "named"),
+				   *ready = catalog_value_get(file->record, "ready");
+	const struct catalog_member *member = catalog_charter_member_named(charter, file->member);
+	struct editor_succession *state = file->state;
+	struct catalog_hash key;
+
+	if (named == NULL || member == NULL)
+		return 0;
+	snprintf(state->email, sizeof state->email, "%s", catalog_value_get_text(named, "email"));
+	snprintf(state->link.hash, sizeof state->link.hash, "%s",
+		 catalog_value_get_text(named, "link"));
+	state->link.expires_s = catalog_value_get_int(named, "expires", 0);
+	state->step = state->link.expires_s > time(NULL) ? EDITOR_SUCCESSION_NAMED
+							 : EDITOR_SUCCESSION_EXPIRED;
+	if (catalog_hash_from_hex(catalog_value_get_text(ready, "key"), &key) != 0)
+		return 0;
+	memcpy(state->key.bytes, key.bytes, sizeof key.bytes);
+	state->step = catalog_value_get_bool(file->record, "done") ? EDITOR_SUCCESSION_DONE
+								   : EDITOR_SUCCESSION_READY;
+	return state->step == EDITOR_SUCCESSION_READY &&
+			       editor_enrolment_had_key(charter, member, &state->key)
+		       ? complete(file, catalog_value_get_text(ready, "account"))
+		       : 0;
+}
+
+/* A damaged file is an error, because the accounts may be due to be closed. */
+static int open_file(struct editor *host, const struct catalog_charter *charter, const char *member,
+		     struct editor_succession *state, struct file *ret_file)
+{
+	struct catalog_buffer text = {0};
+	int fd, r;
+
+	*state = (struct editor_succession){0};
+	snprintf(state->dir, sizeof state->dir, "%s/" EDITOR_HOSTED_DIR "/%s", host->dir, member);
+	fd = editor_directory_open(state->dir, NULL, false);
+	*ret_file = (struct file){.host = host, .member = member, .state = state, .fd = fd};
+	pthread_mutex_lock(&mutex);
+	r = fd < 0 ? fd
+		   : editor_directory_read(fd, EDITOR_SUCCESSION_FILE, EDITOR_RECORD_BYTES_MAX,
+					   &text);
+	if (r == 0)
+		r = catalog_json_read(catalog_buffer_span(&text), &ret_file->record, NULL);
+	catalog_buffer_close(&text);
+	return r == 0 ? interpret(ret_file, charter) : r == -ENOENT ? 0 : r;
+}
+
+static int close_file(struct file *file, int r, struct node_error *error)
+{
+	pthread_mutex_unlock(&mutex);
+	catalog_value_free(file->record);
+	if (file->fd >= 0)
+		close(file->fd);
+	return r >= 0 || r == -ESTALE
+		       ? r
+		       : node_error_set(error, r == -ENOSPC ? r : -EIO,
+					"cannot use %s/" EDITOR_SUCCESSION_FILE ": %s",
+					file->state->dir, node_error_words(r));
+}
+
+int editor_succession_read(struct editor_request *request, const char *member,
+			   struct editor_succession *ret_succession)
+{
+	struct file file;
+	int r = open_file(request->editor->host, request->charter, member, ret_succession, &file);
+
+	return close_file(&file, r, &request->error);
+}
+
+static int invite(struct file *file, const char *language,
+		  char ret_link[EDITOR_SUCCESSION_LINK_BYTES])
+{
+	char token[CATALOG_HASH_HEX_BYTES], path[sizeof "successor/" + sizeof token];
+	struct catalog_value *named = catalog_map_new();
+	struct catalog_hash hash;
+	int r;
+
+	randombytes_buf(&hash, sizeof hash);
+	catalog_hash_to_hex(&hash, token);
+	catalog_hash_of(token, strlen(token), &hash);
+	catalog_map_text(&named, "email", file->state->email);
+	catalog_map_hash(&named, "link", &hash);
+	catalog_map_count(&named, "expires", (uint64_t)time(NULL) + EDITOR_SUCCESSION_LINK_S);
+	catalog_map_value(&file->record, "named", named);
+	r = save(file);
+	if (r == 0)
+		r = editor_store_each(file->state->dir, warn_account, file, NULL);
+	snprintf(path, sizeof path, "successor/%s", token);
+	return r != 0 ? r
+		      : send_mail(file,
+				  (struct editor_message){.kind = "successor",
+							  .to = file->state->email,
+							  .language = language,
+							  .link = path},
+				  ret_link);
+}
+
+int editor_succession_name(struct editor_request *request, const char *member, const char *email,
+			   char ret_link[EDITOR_SUCCESSION_LINK_BYTES])
+{
+	struct editor_succession state;
+	struct file file;
+	int r = open_file(request->editor, request->charter, member, &state, &file);
+
+	if (r == 0 && email == NULL && state.step < EDITOR_SUCCESSION_NAMED)
+		r = -ESTALE;
+	if (email != NULL)
+		snprintf(state.email, sizeof state.email, "%s", email);
+	if (r == 0)
+		r = audit(&file, email != NULL ? "name-successor" : "cancel-successor",
+			  request->user.name);
+	catalog_value_free(file.record);
+	file.record = catalog_map_new();
+	if (r == 0)
+		r = email != NULL ? invite(&file, request->page.words->tag, ret_link) : save(&file);
+	return close_file(&file, r, &request->error);
+}
+
+int editor_succession_accept(struct editor_request *request, const struct catalog_key *key,
+			     const struct editor_account *account)
+{
+	struct editor *editor = request->editor;
+	struct catalog_buffer text = {0};
+	struct editor_succession state;
+	struct file file;
+	int r = open_file(editor->host, request->charter, editor->hosted, &state, &file);
+
+	if (r == 0 && (state.step != EDITOR_SUCCESSION_NAMED ||
+		       !editor_store_matches(&state.link, request->segment, time(NULL))))
+		r = -ESTALE;
+	if (r == 0)
+		r = editor_record_write(account, &text);
+	if (r == 0)
+		r = audit(&file, "request-key", account->name);
+	if (r == 0) {
+		struct catalog_value *ready = catalog_map_new();
+
+		catalog_map_text(&ready, "key", editor_enrolment_key_text(key).hex);
+		catalog_map_text_n(&ready, "account", (const char *)text.bytes, text.len);
+		catalog_map_value(&file.record, "ready", ready);
+		r = save(&file);
+	}
+	catalog_buffer_close(&text);
+	return close_file(&file, r, &request->error);
+}
+
+int editor_succession_identify(struct editor_request *request)
+{
+	const char *member = request->editor->hosted;
+	struct editor_succession state = {0};
+	int r = member[0] != '\0' ? editor_succession_read(request, member, &state) : 0;
+
+	if (r == 0)
+		r = editor_gate_identify(request);
+	if (state.step >= EDITOR_SUCCESSION_NAMED && request->user.role != EDITOR_ROLE_NONE)
+		node_view_text(node_view_map(request->view, "succession"), "email", state.email);
+	return r;
+}
+
+void editor_succession_tick(struct editor *host, struct catalog_hash *head)
+{
+	struct editor_charter *held = editor_take_charter(host);
+	glob_t found = {0};
+
+	if (!catalog_hash_equal(head, catalog_charter_head(held->charter)))
+		(void)tools_tree_find(host->dir, "/" EDITOR_HOSTED_DIR "/*/" EDITOR_SUCCESSION_FILE,
+				      &found); /* or none */
+	*head = *catalog_charter_head(held->charter);
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		struct editor_succession state;
+		struct node_error error;
+		struct file file;
+		int r;
+
+		*strrchr(found.gl_pathv[i], '/') = '\0';
+		r = open_file(host, held->charter, strrchr(found.gl_pathv[i], '/') + 1, &state,
+			      &file);
+		if (close_file(&file, r, &error) != 0) /* the next request tries again */
+			node_log_line(host->log, NODE_LOG_WARNING, "%s", error.text);
+	}
+	globfree(&found);
+	editor_return_charter(host, held);
+}
