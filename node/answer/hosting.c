@@ -1,6 +1,7 @@
 #include "node/answer/hosting.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
@@ -188,16 +189,13 @@ static int cannot_change(int r, struct node_error *error)
 	return node_error_set(error, r, "cannot change the host list: %s", node_error_words(r));
 }
 
-int node_hosting_add(const struct node_control_options *options,
-		     const struct catalog_value *request, struct catalog_value **ret_answer,
-		     struct node_error *ret_error)
+static int check_name(const struct node_control_options *options, const char *name,
+		      struct node_error *ret_error)
 {
-	const char *name = catalog_value_get_text(request, "member");
 	const struct catalog_member *member = catalog_charter_member_named(options->charter, name);
-	struct catalog_value *answer;
-	int r;
 
-	if (name[0] == '\0' || name[0] == '-' || name[strspn(name, NAME_CHARACTERS)] != '\0')
+	if (name[0] == '\0' || name[0] == '-' || strlen(name) > CATALOG_MEMBER_NAME_BYTES_MAX ||
+	    name[strspn(name, NAME_CHARACTERS)] != '\0')
 		return node_error_set(ret_error, -EINVAL,
 				      "\"%s\" is not a member name; use lower-case letters, digits "
 				      "and hyphens, and do not start with a hyphen",
@@ -213,14 +211,70 @@ int node_hosting_add(const struct node_control_options *options,
 	if (member != NULL && member->standing == CATALOG_STANDING_EXPELLED)
 		return node_error_set(ret_error, -EPERM,
 				      "cannot host %s: the council has expelled it", name);
+	return 0;
+}
+
+static int cannot_add(const char *name, int r, struct node_error *error)
+{
+	return r != -E2BIG ? cannot_change(r, error)
+			   : node_error_set(error, -EPERM,
+					    "cannot host %s: this node already hosts %d members, "
+					    "or would exceed that; remove "
+					    "one with 'fedcat host remove'",
+					    name, NODE_HOSTING_MEMBERS_MAX);
+}
+
+/* Copy the first name of a list, and return the rest; NULL at the end.  A long name stays long. */
+static const char *next_name(const char *list, char ret_name[CATALOG_MEMBER_NAME_BYTES_MAX + 2])
+{
+	size_t len = strcspn(list, " ");
+
+	snprintf(ret_name, CATALOG_MEMBER_NAME_BYTES_MAX + 2, "%.*s", (int)strcspn(list, "= "),
+		 list);
+	return list[0] == '\0' ? NULL : list + len + (list[len] == ' ');
+}
+
+static int add_names(struct catalog_txn *txn, void *arg)
+{
+	const char *list = ((const struct change *)arg)->name;
+	char name[CATALOG_MEMBER_NAME_BYTES_MAX + 2];
+	int r = 0;
+
+	while ((r == 0 || r == -EEXIST) && (list = next_name(list, name)) != NULL)
+		r = add_name(txn, &(struct change){name});
+	return r == -EEXIST ? 0 : r;
+}
+
+int node_hosting_add_list(const struct node_control_options *options, const char *list,
+			  struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	char name[CATALOG_MEMBER_NAME_BYTES_MAX + 2];
+	int r = 0;
+
+	for (const char *rest = list; r == 0 && (rest = next_name(rest, name)) != NULL;)
+		r = check_name(options, name, ret_error);
+	if (r != 0)
+		return r;
+	r = catalog_store_write(options->store, add_names, &(struct change){list});
+	if (r == 0 && (*ret_answer = catalog_value_new_map()) == NULL)
+		r = -ENOMEM;
+	return r == 0 ? 0 : cannot_add("this list", r, ret_error);
+}
+
+int node_hosting_add(const struct node_control_options *options,
+		     const struct catalog_value *request, struct catalog_value **ret_answer,
+		     struct node_error *ret_error)
+{
+	const char *name = catalog_value_get_text(request, "member");
+	const struct catalog_member *member = catalog_charter_member_named(options->charter, name);
+	struct catalog_value *answer;
+	int r = check_name(options, name, ret_error);
+
+	if (r != 0)
+		return r;
 	r = catalog_store_write(options->store, add_name, &(struct change){name});
-	if (r == -E2BIG)
-		return node_error_set(ret_error, -EPERM,
-				      "cannot host %s: this node already hosts %d members; remove "
-				      "one with 'fedcat host remove'",
-				      name, NODE_HOSTING_MEMBERS_MAX);
 	if (r != 0 && r != -EEXIST)
-		return cannot_change(r, ret_error);
+		return cannot_add(name, r, ret_error);
 	answer = catalog_map_new();
 	catalog_map_text(&answer, "member", name);
 	catalog_map_bool(&answer, "changed", r == 0);

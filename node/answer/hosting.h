@@ -37,6 +37,10 @@ int node_hosting_add(const struct node_control_options *options,
 		     const struct catalog_value *request, struct catalog_value **ret_answer,
 		     struct node_error *ret_error);
 
+/* Add all names of "NAME=ADDRESS NAME=ADDRESS ...", or none, and answer {}.  Returns likewise. */
+int node_hosting_add_list(const struct node_control_options *options, const char *list,
+			  struct catalog_value **ret_answer, struct node_error *ret_error);
+
 /* Answer "host-remove".  Returns 0, -ENOENT, -ENOSPC, -ENOMEM, -EIO. */
 int node_hosting_remove(const struct node_control_options *options,
 			const struct catalog_value *request, struct catalog_value **ret_answer,

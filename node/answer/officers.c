@@ -138,6 +138,26 @@ static int check_act(const struct node_control_options *options,
 	return r == -EPERM ? r : node_answer_failed(error, r, "officer-act");
 }
 
+/* The subject of the assertion is the hash of the list. */
+static int host_list(const struct node_control_options *options,
+		     const struct catalog_value *request, struct catalog_value **ret_answer,
+		     struct node_error *error)
+{
+	const char *list = catalog_value_get_text(request, "list");
+	struct catalog_value *officer = NULL;
+	char hex[CATALOG_HASH_HEX_BYTES];
+	struct catalog_hash hash;
+	int r = node_officers_roster(options, request, &officer, error);
+
+	catalog_value_free(officer);
+	catalog_hash_of(list, strlen(list), &hash);
+	catalog_hash_to_hex(&hash, hex);
+	if (r == 0 && strcmp(hex, catalog_value_get_text(request, "subject")) != 0)
+		r = node_error_set(error, -EPERM,
+				   "assertion-invalid: the passkey signed another list");
+	return r != 0 ? r : node_hosting_add_list(options, list, ret_answer, error);
+}
+
 /* Only the writer amends the charter, so it cannot change between the check and the signature. */
 int node_officers_act(const struct node_control_options *options,
 		      const struct catalog_value *request, struct catalog_value **ret_answer,
@@ -157,6 +177,8 @@ int node_officers_act(const struct node_control_options *options,
 	}
 	if (!is_vote && !is_host && strcmp(action, "propose") != 0)
 		return node_error_set(ret_error, -EINVAL, "action must be vote, propose or host");
+	if (is_host && catalog_value_get(request, "list") != NULL)
+		return host_list(options, request, ret_answer, ret_error);
 	if (is_host && strlen(subject) > CATALOG_MEMBER_NAME_BYTES_MAX)
 		return node_error_set(ret_error, -EINVAL, "the member name is too long");
 	r = node_officers_roster(options, request, &officer, ret_error);

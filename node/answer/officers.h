@@ -13,6 +13,9 @@
  *                     authenticator_data, signature} -> as charter-vote, charter-propose or
  * host-add
  *
+ * The action "host" also takes list: "NAME=ADDRESS NAME=ADDRESS ...".  Its subject is then the
+ * SHA-256 of that text in hexadecimal, all names or none are added, and the answer is {}.
+ *
  * Passkey data is as in node/officer/webauthn.h.  A refusal is -EPERM, and its message starts with
  * a stable code and a colon: one of node/officer/policy.h, or not-officer, not-registered,
  * link-invalid, nonce-invalid, assertion-invalid, stale-draft, unknown-member, invalid-request,

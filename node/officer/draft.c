@@ -13,8 +13,7 @@
 #include "catalog/ledger/log/log.h"
 #include "node/officer/policy.h"
 
-#define CHANGES_MAX 200
-#define DRAFT_S     (24 * 3600)
+#define DRAFT_S (24 * 3600)
 
 static int refuse(const struct node_officer_draft *draft, const char *code, const char *text)
 {
@@ -115,7 +114,7 @@ int node_officer_draft_write(const struct node_officer_draft *draft,
 	struct catalog_change change;
 	int r = 0;
 
-	if (count == 0 || count > CHANGES_MAX)
+	if (count == 0 || count > NODE_OFFICER_CHANGES_MAX)
 		return refuse(draft, "invalid-change", "a motion must have 1 to 200 changes");
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		memset(&change, 0, sizeof change);

@@ -11,6 +11,8 @@
 #include "catalog/ledger/council/motion.h"
 #include "node/error.h"
 
+#define NODE_OFFICER_CHANGES_MAX 200 /* of one motion */
+
 struct node_officer_draft {
 	struct catalog_txn *txn;
 	const struct catalog_charter *charter;

@@ -29,7 +29,8 @@ struct node_reader_cells_handler {
 };
 
 /* Read the sheet named `marker`, and then the other visible sheets.  file is borrowed.  Returns 0,
- * -ENOENT if the file is not a workbook with that sheet, or as node_reader_call(). */
+ * -ENOENT if the file is not a workbook with that sheet, or as node_reader_call().  With the marker
+ * "", any workbook is read, and any text file as one sheet of CSV. */
 int node_reader_cells_read(struct node_reader *reader, int file, const char *marker,
 			   const struct node_reader_cells_handler *handler,
 			   struct node_error *ret_error);

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The officers' page of members that need help, with a real log for each state."""
+"""The officers' register shows the members that need help, with a real log for each state."""
 from __future__ import annotations
 
 import pathlib
@@ -48,12 +48,12 @@ def take(site: Site, bundle: bytes, status: int | None = 0) -> None:
     site.fedcat("bundle", "import", site.work / "bundle", status=status)
 
 
-def needs(browser: Browser, query: str = "") -> dict[str, dict[str, str]]:
+def needs(browser: Browser, query: str = "?show=help") -> dict[str, dict[str, str]]:
     page = browser.get("/council/members" + query)
     assert page.status == 200, page
     return {section.attrs["id"].removeprefix("member-"):
             {one.attrs["data-need"]: one.text for one in section.walk() if "data-need" in one.attrs}
-            for section in page.all("section.member-help")}
+            for section in page.all("tr") if "id" in section.attrs}
 
 
 def test_logs(site: Federation, officer: Browser) -> None:
@@ -82,8 +82,8 @@ def test_logs(site: Federation, officer: Browser) -> None:
     assert list(needs(officer, "?show=outdated")) == ["old", "quiet"]
     page = officer.get("/council/members")
     assert b'href="mailto:late@example.org"' in page.body and "<b>late</b> Institute" in page.text, page
-    assert "Silent (3)" in page.all("#filters")[0].text
-    assert page.all("#member-absent")[0].all("a")[0].attrs["href"] == "/council/applications?show=done"
+    assert "11 Need help" in page.all("#filters")[0].text and len(needs(officer, "?show=silent")) == 3
+    assert "/council/members/absent#contact" in [link.attrs["href"] for link in page.all("#member-absent")[0].all("a")]
 
 
 def test_old_nodes(site: Federation, officer: Browser) -> None:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The officers' queue of applications: questions, offers of hosting, fingerprints and motions."""
+"""Applications in the officers' register: questions, offers of hosting, fingerprints and motions."""
 from __future__ import annotations
 
 import hashlib
@@ -14,6 +14,7 @@ from officer import Passkey, appoint
 from test_enrolment import Key, accept
 
 QUEUE = "/council/applications"
+REGISTER = "/council/members"
 ORIGIN = "https://editor.example"
 
 
@@ -68,9 +69,15 @@ class Applicant:
     def reply(self, stage: str, reply: str) -> Page:
         return self.page(stage).submit("Send the reply", {"reply": reply, "message": "Which ministry?"})
 
-    def mail(self) -> list[str]:
+    def messages(self) -> list[dict[str, str]]:
         messages = (json.loads(path.read_text()) for path in (site.dir / "editor/mail").glob("[0-9]*"))
-        return [message["kind"] for message in messages if message["to"] == self.email]
+        return [message for message in messages if message["to"] == self.email]
+
+    def mail(self) -> list[str]:
+        return [message["kind"] for message in self.messages()]
+
+    def mailed_link(self, kind: str) -> str:
+        return next(message["link"] for message in self.messages() if message["kind"] == kind)
 
 
 def test_conversation() -> None:
@@ -82,11 +89,11 @@ def test_conversation() -> None:
     ben.post("/inbox", {"_token": token, "request": f"{one.id}.0"})
     stale = one.page("received")
     assert one.reply("received", "granted").status == 422 and one.reply("received", "asked").path == path
-    assert not amina.get("/").all("#applications") and one.title in amina.get(QUEUE).click("for others").text
-    one.status().submit("Send the answer", {"answer": "Fisheries"})
+    assert not amina.get("/").all("#applications") and one.title in amina.get(QUEUE).click("1 Applications").text
+    site.requester().get(one.mailed_link("application_reply")).submit("Send the answer", {"answer": "Fisheries"})
     page = stale.submit("Send the reply", {"reply": "refused", "message": "Typed"})
     assert page.status == 409 and "Fisheries" in page.text and "Typed" in page.html, page
-    assert amina.get(QUEUE).submit("Delete all on this page").path == QUEUE
+    assert amina.get(QUEUE).submit("Delete all on this page").path == REGISTER
     assert one.status().status == amina.get(path).status == 404
 
 
@@ -102,7 +109,8 @@ def test_offer() -> Applicant:
     assert page.submit("Offer hosting").status == press(page, Passkey()).status == 422
     assert not (site.dir / "editor/hosted/wn").exists()
     assert "Hosting offered" in press(page).text and press(page).status == press(stale).status == 409
-    assert one.mail().count("offered") == 1
+    assert one.mail().count("offered") == 1 and site.requester().get(one.mailed_link("offered")).all("#open-editor")
+    assert site.requester().get(one.mailed_link("offered")[:-8] + "0" * 8).status == 404
     one.name, first, second, browser = "wn", one.editor_link(), one.editor_link(), site.visitor()
     assert browser.get(first).status == 404 and accept(browser, second).path == "/hosted/wn/key/new"
     assert [user["role"] for user in site.json("editor", "users", "--member", "wn")["users"]] == ["admin"]
@@ -222,11 +230,11 @@ def test_fingerprint() -> Applicant:
 def test_invited() -> None:
     key = Key(site, "ngo")
     page = accept(site.visitor(), site.fedcat("host", "invite", "ngo=Water Network,country=MW").stdout)
-    assert "Water Network" not in amina.get(QUEUE).text
+    assert amina.get(QUEUE).all("#candidate-ngo")[0].attrs["data-stage"] == "invited"
     page.form("/key/join").submit({"request": key.request(federation())})
     assert "Water Network" in amina.get("/").text
     site.fedcat("host", "invite", "ngo=Water Network,country=MW", "--user", "grace")
-    assert amina.get(QUEUE).text.count("Water Network") == 1
+    assert [row.attrs["data-stage"] for row in amina.get(QUEUE).all("tr") if "Water Network" in row.text] == ["check"]
     assert amina.get(QUEUE).click("Water Network").submit("Confirm", {"fingerprint": key.fingerprint}).status == 200
 
 
@@ -248,7 +256,7 @@ def test_motion(hosted: Applicant, lab: Applicant) -> None:
     assert hosted.id not in [value for _, value in queue.form("Propose").pairs]  # a question is open
     hosted.status().submit("Send the answer", {"answer": "Water"})
     queue = amina.get(QUEUE)
-    assert queue.submit("Propose", {"application": []}).status == 422
+    assert queue.submit("Propose", {"application": [], "invitee": []}).status == 422
     page = queue.submit("Propose")
     assert all(text in page.text for text in (hosted.title, lab.title, "Water Network")), page
     assert press(page).path == hosted.page("proposed").link("is voting").partition("?")[0].removeprefix(site.url)
@@ -267,6 +275,7 @@ def test_motion(hosted: Applicant, lab: Applicant) -> None:
     site.start_editor()
     assert hosted.mail().count("admitted") == 1 and "admitted" not in lab.mail() + twin.mail()
     hosted.page("admitted").submit("Delete")
+    assert hosted.email in amina.get(REGISTER).all("#member-wn")[0].text
     assert len(site.json("editor", "users", "--member", "wn")["users"]) == 1
     audit = site.sign_in("ben").get("/audit", {"q": "amina"}).text
     for action in ("Hosting offered", "Fingerprint confirmed", "Declined an application", "Deleted a request"):

@@ -3,10 +3,14 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/reader/magic.h"
 #include "catalog/reader/table/columns.h"
+#include "catalog/reader/table/csv.h"
 #include "catalog/reader/workbook/workbook.h"
 #include "node/reader/cells.h"
 #include "tools/reader/channel.h"
+
+#define SAMPLE_ROWS 100 /* that decide the delimiter */
 
 _Static_assert(CATALOG_READER_ROWS_CELLS_MAX <= NODE_READER_CELLS_COLUMNS_MAX, "a row must fit");
 
@@ -48,6 +52,59 @@ static int send_sheet(void *arg, const struct catalog_reader_rows *rows,
 	return r == -ENODATA ? tools_channel_numbers(&errors, 1) : r;
 }
 
+/* Count the rows with three or more cells; twice if the row before has as many. */
+static int count_even_rows(void *count, const struct catalog_reader_rows *rows,
+			   const struct catalog_reader_workbook_gaps *gaps)
+{
+	struct catalog_reader_row row;
+	size_t last = 0;
+	int r = 0;
+
+	(void)gaps;
+	for (size_t i = 0; i < SAMPLE_ROWS && (r = rows->next(rows->arg, &row)) == 0; i++) {
+		size_t width = catalog_value_count(row.cells);
+
+		*(size_t *)count += width < 3 ? 0 : width == last ? 2 : 1;
+		last = width;
+	}
+	return r == -ENODATA ? 0 : r;
+}
+
+static int pass_csv(struct catalog_reader_source *source, char delimiter,
+		    catalog_reader_workbook_sheet each, void *arg)
+{
+	struct catalog_reader_csv *csv = NULL;
+	int r = catalog_reader_csv_open(source, delimiter, &csv);
+	const struct catalog_reader_rows *rows = r == 0 ? catalog_reader_csv_rows(csv) : NULL;
+
+	if (r == 0)
+		r = rows->rewind(rows->arg);
+	if (r == 0)
+		r = each(arg, rows, &(struct catalog_reader_workbook_gaps){0});
+	catalog_reader_csv_close(csv);
+	return r;
+}
+
+static int send_csv(struct catalog_reader_source *source, struct catalog_reader_error *error)
+{
+	int r = catalog_reader_magic_is(source->file, error)
+			? -EBADMSG
+			: catalog_reader_source_decode(source, NULL, NULL);
+	char delimiter = ',';
+	size_t best = 0;
+
+	for (const char *candidate = "\t;|,"; r == 0 && *candidate != '\0'; candidate++) {
+		size_t count = 0;
+
+		r = pass_csv(source, *candidate, count_even_rows, &count);
+		if (count > best) {
+			best = count;
+			delimiter = *candidate;
+		}
+	}
+	return r != 0 ? r : pass_csv(source, delimiter, send_sheet, NULL);
+}
+
 int tools_cells_read(struct tools_request *request)
 {
 	const char *marker =
@@ -60,7 +117,10 @@ int tools_cells_read(struct tools_request *request)
 	r = catalog_reader_source_open("-", NULL, &source);
 	if (r != 0)
 		return r;
-	r = catalog_reader_workbook_each_sheet(&source, marker, send_sheet, NULL, &request->error);
+	r = marker[0] != '\0' || catalog_reader_workbook_is(source.file)
+		    ? catalog_reader_workbook_each_sheet(&source, marker[0] != '\0' ? marker : NULL,
+							 send_sheet, NULL, &request->error)
+		    : send_csv(&source, &request->error);
 	catalog_reader_source_close(&source);
 	return r;
 }

@@ -290,7 +290,7 @@ void node_names_add(struct node_page *page, struct node_view *parent, const char
 }
 
 /* The first character of a title, after any quotation marks or brackets. */
-static void add_monogram(struct node_view *view, const char *name, const char *title)
+void node_names_add_monogram(struct node_view *view, const char *name, const char *title)
 {
 	uint32_t character = 0;
 	unsigned hash = 0;
@@ -316,6 +316,6 @@ struct node_view *node_names_add_member(struct node_page *page, struct node_view
 	node_view_text(view, "name", name);
 	node_view_text(view, "title", title);
 	node_names_add(page, view, "based_in", "country", member != NULL ? member->country : "");
-	add_monogram(view, name, title);
+	node_names_add_monogram(view, name, title);
 	return view;
 }

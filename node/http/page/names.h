@@ -12,6 +12,9 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 void node_names_add(struct node_page *page, struct node_view *parent, const char *key,
 		    const char *facet, const char *value);
 
+/* Add the data of monogram.html. */
+void node_names_add_monogram(struct node_view *view, const char *name, const char *title);
+
 /* Add and return the data of by.html and monogram.html for the member with this short name. */
 struct node_view *node_names_add_member(struct node_page *page, struct node_view *parent,
 					const char *key, const char *name);

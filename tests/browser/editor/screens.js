@@ -51,7 +51,7 @@ async function publish(user) {
 async function admit(user) {
 	await user.addAuthenticator();
 	await user.page.goto(passkey);
-	await select(user, "Create a passkey", "Applications", "Coral Strait Marine Institute");
+	await select(user, "Create a passkey", "Members", "Coral Strait Marine Institute");
 	await user.type("#fingerprint", printed.match(/the fingerprint (.{19})/)[1]);
 	await take(user, "application", 920);
 	await select(user, "Confirm the fingerprint", "Propose admission", "Propose and vote");

@@ -202,7 +202,7 @@ const steps = {
 		await scene.openApplication("requested");
 		await secretary.type("#fingerprint", fingerprint);
 		await secretary.submit("#fingerprint");
-		await secretary.follow("#step [href='/council/applications']");
+		await secretary.follow("#step [href='/council/members']");
 		await scene.see(secretary, "queue", "#ready #propose");
 		await secretary.follow("#propose");
 		await scene.see(secretary, "preview", PASSKEY);

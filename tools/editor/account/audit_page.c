@@ -36,6 +36,7 @@ static const char *label_of(const char *action)
 		{"download", NODE_WORDS("Downloaded a workbook")},
 		{"batch", NODE_WORDS("Sent signed log entries")},
 		{"member-details", NODE_WORDS("Changed the member details")},
+		{"register-change", NODE_WORDS("Changed the register of members")},
 		{"application-offer", NODE_WORDS("Hosting offered")},
 		{"application-confirm", NODE_WORDS("Fingerprint confirmed")},
 		{"application-decline", NODE_WORDS("Declined an application")},

@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <time.h>
@@ -53,6 +54,7 @@ static int store(int fd, const struct editor_message *message)
 	catalog_map_text(&map, "link", message->link);
 	catalog_map_text(&map, "hosted", message->hosted);
 	catalog_map_text(&map, "request", message->request);
+	catalog_map_optional(&map, "invitee", message->invitee);
 	if (message->figures != NULL)
 		catalog_map_value(&map, "figures", catalog_value_clone(message->figures));
 	(void)clock_gettime(CLOCK_REALTIME, &now); /* cannot fail with this clock */
@@ -62,6 +64,24 @@ static int store(int fd, const struct editor_message *message)
 		r = editor_directory_replace(fd, name, catalog_buffer_span(&text));
 	catalog_buffer_close(&text);
 	catalog_value_free(map);
+	return r;
+}
+
+static int store_bulk(const char *dir, const struct editor_message *message)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct dirent **entries = NULL;
+	int count, fd, r = node_datadir_path(dir, NODE_MAIL_DIR, path, NULL);
+
+	fd = r != 0 ? r : editor_directory_open(path, EDITOR_OUTBOX_BULK_DIR, true);
+	if (fd < 0)
+		return fd;
+	count = scandirat(fd, ".", &entries, NULL, NULL);
+	r = count < EDITOR_OUTBOX_BULK_MAX ? store(fd, message) : -EMLINK;
+	while (count > 0)
+		free(entries[--count]);
+	free(entries);
+	close(fd);
 	return r;
 }
 
@@ -77,7 +97,9 @@ int editor_outbox_add(const char *dir, const struct editor_message *message,
 		return node_error_set(ret_error, -EINVAL, "the address is not supported");
 	fd = editor_directory_open(dir, NODE_MAIL_DIR, true);
 	r = fd < 0 ? fd : flock(fd, LOCK_EX) == 0 ? node_mail_state(dir, &state) : -errno;
-	if (r == 0)
+	if (r == 0 && message->invitee != NULL)
+		r = store_bulk(dir, message);
+	else if (r == 0)
 		r = state.count < EDITOR_OUTBOX_MESSAGES_MAX / (is_own ? 1U : 2U)
 			    ? store(fd, message)
 			    : -EMLINK;

@@ -15,11 +15,16 @@
 /* The public forms and hosted members stop at half of this, so that they cannot fill the queue. */
 #define EDITOR_OUTBOX_MESSAGES_MAX 2000
 
+/* The register's messages have a queue of their own, which is sent at the setting mail-rate. */
+#define EDITOR_OUTBOX_BULK_DIR "bulk" /* in NODE_MAIL_DIR */
+#define EDITOR_OUTBOX_BULK_MAX 5000
+
 /* Stored as a JSON object.  The text is in templates/mail.html, which selects it by kind. */
 struct editor_message {
 	const char *kind, *to, *language, *link;
-	const char *hosted;                  /* the hosted member; NULL or "": the node's own */
-	const char *request;                 /* the id of a request in the inbox; NULL: none */
+	const char *hosted;  /* the hosted member; NULL or "": the node's own */
+	const char *request; /* the id of a request in the inbox; NULL: none */
+	const char *invitee; /* the title in the register; NULL: not a bulk message */
 	const struct catalog_value *figures; /* of the monthly email; NULL: none */
 };
 

@@ -7,7 +7,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/amendment.h"
-#include "tools/editor/council/members.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/council/propose.h"
 #include "tools/editor/http/response.h"
@@ -182,7 +181,6 @@ static int show_motion(struct editor_request *request)
 
 static const struct editor_route routes[] = {
 	{"GET", "/council", EDITOR_ROLE_EDITOR, 0, show_motions},
-	{"GET", "/council/members", EDITOR_ROLE_EDITOR, 0, editor_members_show},
 	{"GET", "/council/motions/{id}", EDITOR_ROLE_EDITOR, 0, show_motion},
 	{"POST", "/council/motions/{id}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, show_motion},
 	{"GET", "/council/propose", EDITOR_ROLE_EDITOR, 0, editor_propose_show},

@@ -144,6 +144,7 @@ int editor_officer_act(struct editor_request *request, const char *action, const
 	catalog_map_text(&message, "nonce", editor_request_field(request, "nonce"));
 	catalog_map_optional(&message, "amendment",
 			     editor_fields_at(&request->form, "amendment", 0));
+	catalog_map_optional(&message, "list", editor_fields_at(&request->form, "list", 0));
 	return relay(request, message, action, subject, ret_answer);
 }
 

@@ -9,7 +9,7 @@
 #include "tools/editor/http/request.h"
 
 /* Start a page below /council, by adding "is_officer", "has_passkey" and the data of the partial
- * "council-menu" to request->view.  tab is "motions", "propose", "applications" or "members".
+ * "council-menu" to request->view.  tab is "motions", "propose", or "members".
  * Returns -EPERM if the user is not an officer, and -ENOENT in a hosted member's editor. */
 int editor_officer_require(struct editor_request *request, const char *tab);
 

@@ -7,6 +7,7 @@
 #include <sodium.h>
 
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/charter/join.h"
 #include "node/http/page/names.h"
@@ -70,20 +71,17 @@ static int read_tenant(const struct editor_request *request, const char *name,
 	return 0;
 }
 
-static const struct catalog_value *find_motion(const struct catalog_value *motions, const char *key)
+const struct catalog_value *editor_application_find_motion(const struct catalog_value *council,
+							   const char *key)
 {
+	const struct catalog_value *motions = catalog_value_get(council, "motions");
+
 	for (size_t i = 0; i < catalog_value_count(motions); i++) {
 		const struct catalog_value *motion = catalog_value_at(motions, i, NULL);
-		const struct catalog_value *changes = catalog_value_get(motion, "changes");
 
-		for (size_t k = 0; k < catalog_value_count(changes); k++) {
-			const struct catalog_value *change = catalog_value_at(changes, k, NULL);
-
-			if (strcmp(catalog_value_get_text(motion, "state"), "open") == 0 &&
-			    strcmp(catalog_value_get_text(change, "verb"), "admit") == 0 &&
-			    strcmp(catalog_value_get_text(change, "key"), key) == 0)
-				return motion;
-		}
+		if (strcmp(catalog_value_get_text(motion, "state"), "open") == 0 &&
+		    catalog_values_find(catalog_value_get(motion, "changes"), "key", key) != NULL)
+			return motion;
 	}
 	return NULL;
 }
@@ -105,8 +103,7 @@ static void find_stage(const struct catalog_charter *charter,
 		application->is_confirmed =
 			(!application->is_from_tenant || stored->application.join[0] == '\0') &&
 			strcmp(application->key.hex, stored->application.confirmed_key) == 0;
-		application->motion =
-			find_motion(catalog_value_get(council, "motions"), application->key.hex);
+		application->motion = editor_application_find_motion(council, application->key.hex);
 		/* The council may have chosen another short name. */
 		is_admitted =
 			(owner != NULL && strcmp(owner->title, application->member.title) == 0) ||
@@ -114,6 +111,7 @@ static void find_stage(const struct catalog_charter *charter,
 		/* The charter may have forgotten a key that was replaced after the admission. */
 		is_admitted = is_admitted || (named != NULL && stored->application.is_notified);
 		application->key_owner = is_admitted ? NULL : owner;
+		application->admitted = !is_admitted ? NULL : owner != NULL ? owner : named;
 	}
 	application->is_name_taken = named != NULL && !is_admitted;
 	if (is_admitted)
@@ -180,6 +178,25 @@ void editor_application_describe(struct editor_request *request, struct node_vie
 	node_view_copy(view, application->motion, "id signed needed");
 	node_view_time(view, "expires", NODE_VIEW_DATE,
 		       catalog_value_get_text(application->motion, "expires"));
+}
+
+bool editor_application_is_taken(const struct editor_application *application)
+{
+	return application->stage < EDITOR_APPLICATION_DECLINED &&
+	       (application->is_name_taken || application->key_owner != NULL);
+}
+
+void editor_application_add_progress(struct editor_request *request, struct node_view *view,
+				     const struct editor_inbox_request *stored,
+				     const struct editor_application *application)
+{
+	const struct catalog_member *owner = application->key_owner;
+
+	editor_application_describe(request, view, stored, application);
+	node_view_text(view, "id", stored->id);
+	node_view_text(view, "state", editor_inbox_state_name(stored->state));
+	node_view_flag(view, "taken", editor_application_is_taken(application));
+	node_view_text(view, "key_owner", owner != NULL ? owner->title : "");
 }
 
 static int set_notified(void *arg, struct editor_inbox_request *stored)

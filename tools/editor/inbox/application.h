@@ -29,6 +29,7 @@ struct editor_application {
 	bool is_confirmed;                      /* for that key */
 	bool is_name_taken;                     /* by another member */
 	const struct catalog_member *key_owner; /* another member with that key; NULL: none */
+	const struct catalog_member *admitted;  /* the member that it became; NULL: none */
 	const struct catalog_value *motion;     /* the open motion that admits it; NULL: none */
 };
 
@@ -57,6 +58,18 @@ int editor_application_read(const struct editor_request *request,
 void editor_application_describe(struct editor_request *request, struct node_view *view,
 				 const struct editor_inbox_request *stored,
 				 const struct editor_application *application);
+
+/* For officers: also add id, state, taken and key_owner. */
+void editor_application_add_progress(struct editor_request *request, struct node_view *view,
+				     const struct editor_inbox_request *stored,
+				     const struct editor_application *application);
+
+/* Whether a member has the name or key of an undecided application. */
+bool editor_application_is_taken(const struct editor_application *application);
+
+/* The open motion that admits a key in hexadecimal or gives it to a member; NULL: none. */
+const struct catalog_value *editor_application_find_motion(const struct catalog_value *council,
+							   const char *key);
 
 /* If the number of members differs from *member_count, update that and report each newly admitted
  * application to host->on_inbox, once.  Failures are logged. */

@@ -6,10 +6,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <sodium.h>
-
 #include "catalog/base/values.h"
 #include "node/file.h"
+#include "node/hosting/limits.h"
 #include "tools/command/call.h"
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
@@ -21,26 +20,18 @@
 #include "tools/editor/inbox/application.h"
 #include "tools/editor/inbox/visit.h"
 
-/* Keeps invitations and imports apart from each other and from revocations. */
+/* Keeps invitations apart from each other and from revocations. */
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 
-struct tenant {
-	char dir[NODE_DATADIR_PATH_BYTES + sizeof "//" EDITOR_HOSTED_DIR + EDITOR_MEMBER_BYTES];
-	struct editor_enrolment enrolment;
-	char owner[EDITOR_INBOX_ID_BYTES];
-	bool exists, has_accounts, was_used;
-	bool is_offered; /* the owner's offer is still open */
-};
-
-static int read_tenant(const struct editor_request *request, const char *name,
-		       struct tenant *tenant)
+int editor_offer_read(const struct editor_request *request, const char *name,
+		      struct editor_offer_tenant *tenant, struct catalog_buffer *ret_join)
 {
 	const char *dir = request->editor->host->dir;
 	struct editor_inbox_request stored;
 	struct catalog_buffer id = {0};
 	int fd, r;
 
-	*tenant = (struct tenant){0};
+	*tenant = (struct editor_offer_tenant){0};
 	if (!editor_settings_is_member(name))
 		return -EINVAL;
 	snprintf(tenant->dir, sizeof tenant->dir, "%s/" EDITOR_HOSTED_DIR "/%s", dir, name);
@@ -63,10 +54,11 @@ static int read_tenant(const struct editor_request *request, const char *name,
 	}
 	if (r != 0 && r != -ENOENT && r != -EBADMSG)
 		return r;
-	return editor_enrolment_read(tenant->dir, name, request->charter, &tenant->enrolment, NULL);
+	return editor_enrolment_read(tenant->dir, name, request->charter, &tenant->enrolment,
+				     ret_join);
 }
 
-static int write_owner(const struct tenant *tenant, const char *id)
+static int write_owner(const struct editor_offer_tenant *tenant, const char *id)
 {
 	char path[sizeof tenant->dir + sizeof "/" EDITOR_ENROLMENT_OWNER_FILE];
 
@@ -76,24 +68,34 @@ static int write_owner(const struct tenant *tenant, const char *id)
 }
 
 /* Nobody inherits the accounts, drafts or audit log of another institution. */
-static bool is_free(const struct tenant *tenant, const char *id)
+bool editor_offer_is_free(const struct editor_offer_tenant *tenant, const char *id)
 {
 	return tenant->enrolment.member == NULL && !tenant->is_offered && !tenant->has_accounts &&
-	       (!tenant->was_used || strcmp(tenant->owner, id) == 0);
+	       (!tenant->was_used || (id != NULL && strcmp(tenant->owner, id) == 0));
+}
+
+bool editor_offer_is_for(const struct editor_offer_tenant *tenant, const char *title)
+{
+	return tenant->has_accounts && !tenant->is_offered && title[0] != '\0' &&
+	       strcmp(tenant->enrolment.applicant.title, title) == 0;
 }
 
 int editor_offer_check(struct editor_request *request, const char *id, const char *name)
 {
 	struct catalog_value *answer = NULL;
-	struct tenant tenant;
-	int r = read_tenant(request, name, &tenant);
+	const struct catalog_value *members;
+	struct editor_offer_tenant tenant;
+	int r = editor_offer_read(request, name, &tenant, NULL);
 
-	if (r == 0 && !is_free(&tenant, id))
+	if (r == 0 && !editor_offer_is_free(&tenant, id))
 		return -EEXIST;
-	if (r == 0 && !tenant.exists) /* `fedcat host add` creates no tenant */
+	if (r == 0)
 		r = editor_request_ask(request, tools_call_request("hosted"), &answer);
-	if (catalog_values_find(catalog_value_get(answer, "members"), "name", name) != NULL)
-		r = -EEXIST;
+	members = catalog_value_get(answer, "members");
+	if (catalog_values_find(members, "name", name) != NULL)
+		r = tenant.exists ? 0 : -EEXIST; /* `fedcat host add` creates no tenant */
+	else if (catalog_value_count(members) >= NODE_HOSTING_MEMBERS_MAX)
+		r = -EMLINK;
 	catalog_value_free(answer);
 	return r;
 }
@@ -108,12 +110,12 @@ struct offer {
 static int make_offer(void *arg, struct editor_inbox_request *stored)
 {
 	const struct offer *offer = arg;
-	struct tenant tenant;
-	int r = read_tenant(offer->request, offer->member->name, &tenant);
+	struct editor_offer_tenant tenant;
+	int r = editor_offer_read(offer->request, offer->member->name, &tenant, NULL);
 
 	if (r != 0)
 		return r;
-	if (!is_free(&tenant, stored->id) ||
+	if (!editor_offer_is_free(&tenant, stored->id) ||
 	    editor_application_is_offered(offer->request->editor, stored) ||
 	    stored->state == EDITOR_INBOX_REFUSED)
 		return -ESTALE;
@@ -137,23 +139,29 @@ int editor_offer_make(struct editor_request *request, const char *id,
 	return r;
 }
 
+static int clear(struct editor_request *request, const struct editor_offer_tenant *tenant)
+{
+	int r = tools_tree_remove(tenant->dir, EDITOR_STORE_DIR, &request->error);
+
+	return r != 0 ? r
+		      : tools_tree_remove(tenant->dir, EDITOR_ENROLMENT_REQUEST_FILE,
+					  &request->error);
+}
+
 /* Returns 1 if there is nothing to revoke. */
 static int revoke_offer(void *arg, struct editor_inbox_request *stored)
 {
 	const char *name = stored->application.hosted;
 	struct editor_request *request = arg;
-	struct tenant tenant;
+	struct editor_offer_tenant tenant;
 	int r = editor_application_is_offered(request->editor, stored)
-			? read_tenant(request, name, &tenant)
+			? editor_offer_read(request, name, &tenant, NULL)
 			: 1;
 
 	if (r != 0 || tenant.enrolment.step >= EDITOR_ENROLMENT_ADMITTED)
 		return r != 0 ? r : 1;
 	stored->application.hosted = "";
-	r = tools_tree_remove(tenant.dir, EDITOR_STORE_DIR, &request->error);
-	return r != 0 ? r
-		      : tools_tree_remove(tenant.dir, EDITOR_ENROLMENT_REQUEST_FILE,
-					  &request->error);
+	return clear(request, &tenant);
 }
 
 int editor_offer_revoke(struct editor_request *request, const char *id)
@@ -166,53 +174,66 @@ int editor_offer_revoke(struct editor_request *request, const char *id)
 	return r < 0 ? r : 0;
 }
 
-/* The application has no contact, and nobody gets its status link. */
-static int import_tenant(const char *dir, const struct tenant *tenant)
+int editor_offer_end(struct editor_request *request, const char *name)
 {
-	const struct catalog_member *member = &tenant->enrolment.applicant;
-	struct editor_inbox_request stored, fields = {.kind = EDITOR_INBOX_APPLICATION,
-						      .institution = member->title,
-						      .country = member->country,
-						      .application = {.sector = member->sector,
-								      .needs_host = true,
-								      .short_name = member->name,
-								      .hosted = member->name}};
-	char token[CATALOG_HASH_HEX_BYTES];
-	struct catalog_hash random;
+	struct editor_offer_tenant tenant;
 	int r;
 
-	randombytes_buf(&random, sizeof random);
-	catalog_hash_to_hex(&random, token);
-	r = editor_inbox_create(dir, token, &fields, &stored);
-	if (r != 0)
-		return r;
-	r = write_owner(tenant, stored.id);
-	if (r != 0)
-		(void)editor_inbox_remove(dir, stored.id); /* or it is listed twice */
-	editor_inbox_close(&stored);
+	pthread_mutex_lock(&mutex);
+	r = editor_offer_read(request, name, &tenant, NULL);
+	if (r == 0)
+		r = tenant.enrolment.member == NULL ? clear(request, &tenant) : -ESTALE;
+	pthread_mutex_unlock(&mutex);
 	return r;
 }
 
-int editor_offer_import(struct editor_request *request)
+static int refuse_used(const struct editor_account *account, void *arg)
 {
-	glob_t found = {0};
-	int r = 0;
+	(void)arg;
+	return account->signed_in_s != 0 || account->is_proxy ? -EEXIST : 0;
+}
 
-	(void)tools_tree_find(request->editor->dir, "/" EDITOR_HOSTED_DIR "/*",
-			      &found); /* or none */
-	pthread_mutex_lock(&mutex);
-	for (size_t i = 0; r == 0 && i < found.gl_pathc; i++) {
-		const char *name = strrchr(found.gl_pathv[i], '/') + 1;
-		struct tenant tenant;
+static int invite_unused(struct editor_account *account, void *invitation)
+{
+	return refuse_used(account, NULL) != 0 ? -EEXIST : editor_store_reset(account, invitation);
+}
 
-		if (catalog_charter_member_named(request->charter, name) == NULL &&
-		    read_tenant(request, name, &tenant) == 0 && !tenant.is_offered &&
-		    tenant.enrolment.step == EDITOR_ENROLMENT_WAITING)
-			r = import_tenant(request->editor->dir, &tenant);
-	}
-	pthread_mutex_unlock(&mutex);
-	globfree(&found);
+static int invite_for_long(struct editor_account *account, void *invitation)
+{
+	int r = invite_unused(account, invitation);
+
+	account->invitation.expires_s = account->invitation.created_s + EDITOR_OFFER_INVITATION_S;
 	return r;
+}
+
+/* The new invitation is never sent.  It ends the old one under the lock that accepting it takes. */
+static int remove_unused(const struct editor_account *account, void *dir)
+{
+	int r = editor_store_change(dir, account->name, false, invite_unused,
+				    &(struct editor_invitation){0});
+
+	return r != 0 ? r : editor_store_remove(dir, account->name);
+}
+
+int editor_offer_invite(struct editor_request *request, const struct catalog_member *member,
+			struct editor_invitation *invitation)
+{
+	const char *name = editor_store_is_name(invitation->email) ? invitation->email : "admin";
+	struct editor_offer_tenant tenant;
+	int r;
+
+	pthread_mutex_lock(&mutex);
+	r = editor_offer_read(request, member->name, &tenant, NULL);
+	if (r == 0 && editor_offer_is_free(&tenant, NULL))
+		r = editor_enrolment_invite(request->editor->node_dir, member);
+	else if (r == 0 && !editor_offer_is_for(&tenant, member->title))
+		r = -ESTALE;
+	else if (r == 0 && (r = editor_store_each(tenant.dir, refuse_used, NULL, NULL)) == 0)
+		r = editor_store_each(tenant.dir, remove_unused, tenant.dir, NULL);
+	if (r == 0)
+		r = editor_store_change(tenant.dir, name, true, invite_for_long, invitation);
+	pthread_mutex_unlock(&mutex);
+	return r == -EEXIST ? 0 : r;
 }
 
 /* --- the applicant's side --------------------------------------------------------------------- */
@@ -222,19 +243,12 @@ static int refuse_other(const struct editor_account *account, void *name)
 	return strcmp(account->name, name) != 0 ? -EEXIST : 0;
 }
 
-static int invite_unused(struct editor_account *account, void *invitation)
-{
-	return account->signed_in_s != 0 || account->is_proxy
-		       ? -EEXIST
-		       : editor_store_reset(account, invitation);
-}
-
 /* Returns -EEXIST if the tenant is already set up. */
 static int invite_contact(struct editor_request *request, const struct editor_inbox_request *stored,
 			  struct editor_invitation *invitation)
 {
 	char name[EDITOR_USER_BYTES];
-	struct tenant tenant;
+	struct editor_offer_tenant tenant;
 	int r;
 
 	if (!editor_application_is_offered(request->editor, stored) ||
@@ -243,7 +257,7 @@ static int invite_contact(struct editor_request *request, const struct editor_in
 	snprintf(name, sizeof name, "%s",
 		 editor_store_is_name(stored->email) ? stored->email : "admin");
 	invitation->email = editor_outbox_is_address(stored->email) ? stored->email : NULL;
-	r = read_tenant(request, stored->application.hosted, &tenant);
+	r = editor_offer_read(request, stored->application.hosted, &tenant, NULL);
 	if (r == 0)
 		r = tenant.enrolment.step == EDITOR_ENROLMENT_INVITED
 			    ? editor_store_each(tenant.dir, refuse_other, name, NULL)

@@ -71,6 +71,7 @@ static void write_application(struct catalog_value **map,
 	catalog_map_optional(map, "confirmed_key", application->confirmed_key);
 	catalog_map_optional(map, "confirmed_by", application->confirmed_by);
 	catalog_map_count(map, "confirmed", (uint64_t)application->confirmed_s);
+	catalog_map_optional(map, "links", application->links);
 	catalog_map_bool(map, "notified", application->is_notified);
 }
 
@@ -152,6 +153,7 @@ static void read_application(const struct catalog_value *map,
 	application->hosted = catalog_value_get_text(map, "hosted");
 	application->confirmed_key = catalog_value_get_text(map, "confirmed_key");
 	application->confirmed_by = catalog_value_get_text(map, "confirmed_by");
+	application->links = catalog_value_get_text(map, "links");
 	application->is_notified = catalog_value_get_bool(map, "notified");
 	if (!read_time(map, "confirmed", &application->confirmed_s))
 		application->confirmed_s = 0;

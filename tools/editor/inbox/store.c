@@ -24,10 +24,11 @@
 #include "tools/editor/inbox/record.h"
 #include "tools/editor/inbox/text.h"
 
-#define ID_LEN     (EDITOR_INBOX_ID_BYTES - 1)
-#define SUFFIX     ".json"
-#define COUNTED    ".count"
-#define NAME_BYTES (ID_LEN + sizeof COUNTED)
+#define LINKS_BYTES (8 * (CATALOG_HASH_HEX_BYTES - 1) + 1)
+#define ID_LEN      (EDITOR_INBOX_ID_BYTES - 1)
+#define SUFFIX      ".json"
+#define COUNTED     ".count"
+#define NAME_BYTES  (ID_LEN + sizeof COUNTED)
 
 #define COUNTED_AGE_S    ((int64_t)762 * 24 * 3600) /* at least 25 months */
 #define ERASURE_MARGIN_S 3600 /* an entry is dated before its batch is committed */
@@ -180,12 +181,37 @@ int editor_inbox_find(const char *dir, const char *token, struct editor_inbox_re
 	int r;
 
 	hash_token(token, hash);
-	memcpy(id, hash, ID_LEN);
+	memcpy(id, strlen(token) == EDITOR_INBOX_TOKEN_BYTES - 1 ? token : hash, ID_LEN);
 	r = editor_inbox_get(dir, id, ret_request);
-	if (r != 0 || sodium_memcmp(hash, editor_inbox_record_hash(ret_request), sizeof hash) == 0)
+	if (r != 0 ||
+	    sodium_memcmp(hash, editor_inbox_record_hash(ret_request), sizeof hash) == 0 ||
+	    strstr(ret_request->application.links, hash) != NULL)
 		return r;
 	editor_inbox_close(ret_request);
 	return -ENOENT;
+}
+
+/* links starts with the new hash. */
+static int add_link(void *links, struct editor_inbox_request *request)
+{
+	snprintf((char *)links + strlen(links), LINKS_BYTES - strlen(links), "%s",
+		 request->application.links);
+	request->application.links = links;
+	return 0;
+}
+
+int editor_inbox_add_token(const char *dir, const char *id,
+			   char ret_token[EDITOR_INBOX_TOKEN_BYTES])
+{
+	uint8_t secret[(EDITOR_INBOX_TOKEN_BYTES - EDITOR_INBOX_ID_BYTES) / 2];
+	char links[LINKS_BYTES];
+
+	randombytes_buf(secret, sizeof secret);
+	memcpy(ret_token, id, ID_LEN);
+	sodium_bin2hex(ret_token + ID_LEN, EDITOR_INBOX_TOKEN_BYTES - ID_LEN, secret,
+		       sizeof secret);
+	hash_token(ret_token, links);
+	return editor_inbox_update(dir, id, add_link, links, NULL);
 }
 
 struct visitor {

@@ -61,7 +61,8 @@ struct editor_inbox_application {
 	const char *confirmed_key; /* in hexadecimal; "": no fingerprint was confirmed */
 	const char *confirmed_by;  /* the officer */
 	int64_t confirmed_s;
-	bool is_notified; /* of its admission */
+	const char *links; /* the hashes of the tokens of editor_inbox_add_token() */
+	bool is_notified;  /* of its admission */
 };
 
 /* What the sender of an access request chose and accepted; terms.h interprets it. */
@@ -146,6 +147,11 @@ int editor_inbox_remove(const char *dir, const char *id);
 int editor_inbox_create(const char *dir, const char *token,
 			const struct editor_inbox_request *fields,
 			struct editor_inbox_request *ret_request);
+
+/* Make another secret for the status link of an application.  Only the newest few are kept. */
+#define EDITOR_INBOX_TOKEN_BYTES (EDITOR_INBOX_ID_BYTES + 40)
+int editor_inbox_add_token(const char *dir, const char *id,
+			   char ret_token[EDITOR_INBOX_TOKEN_BYTES]);
 
 /* As editor_inbox_get(), for the secret of a status link. */
 int editor_inbox_find(const char *dir, const char *token, struct editor_inbox_request *ret_request);

@@ -49,7 +49,9 @@ static int render(struct editor *host, const struct catalog_value *message,
 							catalog_value_get_text(message, "language"),
 						.locales = host->locales};
 	const struct catalog_value *figures = catalog_value_get(message, "figures");
-	char own[EDITOR_MEMBER_BYTES];
+	const struct catalog_member *sender,
+		*member = catalog_charter_member_named(charter->charter, hosted);
+	char own[EDITOR_MEMBER_BYTES] = "";
 	struct node_page page;
 
 	(void)editor_member(host, own, NULL); /* or the message has no signature */
@@ -62,7 +64,12 @@ static int render(struct editor *host, const struct catalog_value *message,
 		       "has_usage enabled views clicks requests overdue unanswered");
 	node_view_time(page.view, "month", NODE_VIEW_DATE,
 		       catalog_value_get_text(figures, "month"));
-	node_page_member(&page, page.view, "member", hosted[0] != '\0' ? hosted : own);
+	sender = catalog_charter_member_named(charter->charter, own);
+	node_view_copy(page.view, message, "invitee");
+	node_view_text(page.view, "sender", sender != NULL ? sender->title : "");
+	node_view_text(page.view, "federation", catalog_charter_profile(charter->charter)->name);
+	if (member != NULL && catalog_value_get(message, "invitee") == NULL)
+		node_page_member(&page, page.view, "member", hosted);
 	node_template_render(&page, editor_template_table, "mail", page.view);
 	node_html_raw_n(&page.html, "", 1);
 	editor_return_charter(host, charter);

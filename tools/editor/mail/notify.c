@@ -203,7 +203,13 @@ void editor_notify_applicant(struct editor *editor, const char *kind,
 {
 	struct notice notice = {.editor = editor,
 				.message = {.kind = kind, .request = request->id}};
+	char token[EDITOR_INBOX_TOKEN_BYTES], link[2 * NODE_CONFIG_URL_BYTES];
 
+	if (editor->settings.mail.server[0] != '\0' && editor->public_side != NULL &&
+	    editor_inbox_add_token(editor->dir, request->id, token) == 0) {
+		snprintf(link, sizeof link, "%s/status/%s", editor->public_side->url, token);
+		notice.message.link = link;
+	}
 	queue(&notice, request->email, request->language);
 }
 
@@ -229,7 +235,9 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 	else if (is_new || is_answer)
 		notify_approvers(notice, is_new ? editor_inbox_kind_name(request->kind) : "answer",
 				 "inbox", request->id);
-	if (!is_answer)
+	if (is_application && !is_new && !is_answer)
+		editor_notify_applicant(editor, notice.message.kind, request);
+	else if (!is_answer)
 		queue(&notice, request->email, request->language);
 }
 

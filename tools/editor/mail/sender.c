@@ -1,6 +1,7 @@
 #include "tools/editor/mail/sender.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,21 +18,26 @@
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/account/store.h"
+#include "tools/editor/inbox/offer.h"
 #include "tools/editor/mail/compose.h"
 #include "tools/editor/mail/notify.h"
 #include "tools/editor/mail/smtp.h"
+#include "tools/editor/secretariat/register.h"
 
 #define FILE_BYTES_MAX 4096
 #define KEEP_S         ((int64_t)3 * 24 * 3600)
 #define DELAY_MS_MIN   2000
 #define DELAY_MS_MAX   900000
 #define SOURCES_MS     30000
+#define BULK_PAUSE_MS  30000 /* after a failure, which may be the server's own rate limit */
+#define TICK_MS        1000
 
 struct pass {
 	struct editor_sender *sender;
 	int fd;
 	int64_t now_s; /* of node_age_now() */
-	bool is_down, has_sent, has_kept;
+	bool is_bulk, is_down, has_sent, has_kept;
+	unsigned tried_count;
 	struct node_error error; /* the last failure */
 };
 
@@ -40,6 +46,8 @@ static bool is_obsolete(const struct pass *pass, const struct catalog_value *mes
 {
 	const char *id = catalog_value_get_text(message, "request");
 	const char *hosted = catalog_value_get_text(message, "hosted");
+	const char *kind = catalog_value_get_text(message, "kind");
+	char token[EDITOR_STORE_TOKEN_BYTES]; /* without any query */
 	const char *slash = strrchr(catalog_value_get_text(message, "link"), '/');
 	struct editor *editor = pass->sender->host;
 	struct editor_inbox_request request = {0};
@@ -48,9 +56,10 @@ static bool is_obsolete(const struct pass *pass, const struct catalog_value *mes
 
 	if (r == 0 && id[0] != '\0')
 		r = editor_inbox_get(editor->dir, id, &request);
+	snprintf(token, sizeof token, "%s", slash != NULL ? slash + 1 : "");
 	if (r == 0 && slash != NULL &&
-	    strcmp(catalog_value_get_text(message, "kind"), "invitation") == 0)
-		r = editor_store_find_invitation(editor->dir, slash + 1, pass->now_s, &account);
+	    (strcmp(kind, "invitation") == 0 || strcmp(kind, "joining") == 0))
+		r = editor_store_find_invitation(editor->dir, token, pass->now_s, &account);
 	editor_inbox_close(&request);
 	return r == -ENOENT;
 }
@@ -74,6 +83,7 @@ static int deliver(struct pass *pass, const struct catalog_value *message, const
 		pass->error = error;
 	pass->is_down = r == -ENOTCONN;
 	pass->has_sent |= r == 0;
+	pass->tried_count++;
 	return r;
 }
 
@@ -115,12 +125,28 @@ static void process(struct pass *pass, const char *name)
 		r = pass->is_down ? -ENOTCONN : deliver(pass, message, name, file.st_mtime);
 	if (r == -ESTALE)
 		finish(pass, message, name, "its link is no longer valid");
-	else if (r == 0 || r == -EPERM || r == -EBADMSG || pass->now_s - file.st_mtime > KEEP_S)
+	else if (r == 0 || r == -EPERM || r == -EBADMSG ||
+		 pass->now_s - file.st_mtime > (pass->is_bulk ? EDITOR_OFFER_INVITATION_S : KEEP_S))
 		finish(pass, message, name, r == 0 ? NULL : pass->error.text);
 	else
 		pass->has_kept = true;
 	catalog_value_free(message);
 	catalog_buffer_close(&text);
+}
+
+static void report(const struct pass *pass, int fd)
+{
+	const char *error = pass->error.text;
+
+	if (error[0] != '\0') /* the log has it too */
+		(void)node_file_write(fd, NODE_MAIL_ERROR, 0600, NODE_FILE_REPLACE,
+				      (struct catalog_span){(const uint8_t *)error, strlen(error)},
+				      NULL);
+	else if (pass->has_sent)
+		(void)unlinkat(fd, NODE_MAIL_ERROR, 0); /* it may be missing */
+	if (pass->has_kept)
+		node_log_line(pass->sender->host->log, NODE_LOG_WARNING, "mail will be retried: %s",
+			      error);
 }
 
 static void send_queue(struct editor_sender *sender, int fd)
@@ -150,16 +176,40 @@ static void send_queue(struct editor_sender *sender, int fd)
 			pass.has_kept ? MIN(2 * sender->delay_ms + DELAY_MS_MIN, DELAY_MS_MAX) : 0;
 		sender->retry_ms = node_clock_ms() + sender->delay_ms;
 	}
-	if (pass.error.text[0] != '\0') /* the log has it too */
-		(void)node_file_write(
-			fd, NODE_MAIL_ERROR, 0600, NODE_FILE_REPLACE,
-			(struct catalog_span){(uint8_t *)pass.error.text, strlen(pass.error.text)},
-			NULL);
-	else if (pass.has_sent)
-		(void)unlinkat(fd, NODE_MAIL_ERROR, 0); /* it may be missing */
-	if (pass.has_kept)
-		node_log_line(sender->host->log, NODE_LOG_WARNING, "mail will be retried: %s",
-			      pass.error.text);
+	report(&pass, fd);
+}
+
+static void send_bulk(struct editor_sender *sender, int mail_fd)
+{
+	uint64_t now_ms = node_clock_ms(), step_ms = 3600000 / sender->host->settings.mail.rate;
+	struct pass pass = {
+		.sender = sender,
+		.fd = openat(mail_fd, EDITOR_OUTBOX_BULK_DIR, O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC),
+		.now_s = node_age_now(sender->host->dir, (int64_t)time(NULL)),
+		.is_bulk = true};
+	struct dirent **entries = NULL;
+	int count = scandirat(pass.fd, ".", &entries, node_mail_is_message, alphasort);
+
+	if (count > 0 && strcmp(entries[count - 1]->d_name, sender->bulk_tried) <= 0)
+		sender->bulk_tried[0] = '\0';
+	sender->bulk_ms = MAX(sender->bulk_ms + TICK_MS, now_ms) - TICK_MS;
+	for (int i = 0; i < count; i++) {
+		const char *name = entries[i]->d_name;
+
+		if (!atomic_load(&sender->is_stopped) && sender->bulk_ms <= now_ms &&
+		    strcmp(name, sender->bulk_tried) > 0) {
+			pass.tried_count = 0;
+			process(&pass, name);
+			memcpy(sender->bulk_tried, name, strlen(name) + 1);
+			sender->bulk_ms +=
+				pass.tried_count * step_ms + (pass.has_kept ? BULK_PAUSE_MS : 0);
+		}
+		free(entries[i]);
+	}
+	free(entries);
+	report(&pass, mail_fd);
+	if (pass.fd >= 0)
+		close(pass.fd);
 }
 
 static void *run(void *arg)
@@ -171,11 +221,14 @@ static void *run(void *arg)
 	if (is_on && node_clock_ms() >= sender->sources_ms) {
 		editor_notify_members(sender->host, sender->tenants);
 		editor_notify_motions(sender->host, (int64_t)time(NULL));
+		editor_register_announce_keys(sender->host);
 		sender->sources_ms = node_clock_ms() + SOURCES_MS;
 	}
 	fd = editor_directory_open(sender->host->dir, NODE_MAIL_DIR, is_on);
 	if (fd >= 0) {
 		send_queue(sender, fd);
+		if (node_clock_ms() >= sender->bulk_ms)
+			send_bulk(sender, fd);
 		close(fd);
 	}
 	return NULL;

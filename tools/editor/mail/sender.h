@@ -18,7 +18,9 @@ struct editor_sender {
 	bool has_thread;
 	atomic_bool is_stopped;
 	uint64_t sources_ms, retry_ms, delay_ms;
-	char tried[NAME_MAX + 1]; /* messages up to this name wait for retry_ms */
+	uint64_t bulk_ms;              /* when the next bulk message may be sent */
+	char bulk_tried[NAME_MAX + 1]; /* the last one, so that a deferred one blocks no others */
+	char tried[NAME_MAX + 1];      /* messages up to this name wait for retry_ms */
 };
 
 /* Call this every second.  It does not block. */

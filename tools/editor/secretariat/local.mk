@@ -1,1 +1,15 @@
-libeditor_a_SOURCES += %D%/module.c %D%/module.h
+libeditor_a_SOURCES += \
+	%D%/contact.c \
+	%D%/import.c \
+	%D%/invite.c \
+	%D%/lines.c %D%/lines.h \
+	%D%/list.c \
+	%D%/module.c %D%/module.h \
+	%D%/needs.c %D%/needs.h \
+	%D%/pages.h \
+	%D%/register.c %D%/register.h \
+	%D%/rows.c %D%/rows.h \
+	%D%/sheet.c %D%/sheet.h
+
+WORD_LISTS += catalog/list/register_columns.c
+nodist_libeditor_a_SOURCES += catalog/list/register_columns.c

@@ -5,215 +5,43 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/base/map.h"
-#include "catalog/vocabulary/fold.h"
 #include "tools/command/call.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/council/officer.h"
-#include "tools/editor/desk/list.h"
 #include "tools/editor/desk/module.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/application.h"
 #include "tools/editor/inbox/offer.h"
 #include "tools/editor/inbox/status.h"
+#include "tools/editor/secretariat/pages.h"
 
-#define PATH               "/" EDITOR_APPLICATION_PATH
-#define FINGERPRINT_DIGITS 16
+#define PATH "/" EDITOR_APPLICATION_PATH
 
+/* The application in the path. */
 struct queue {
 	struct editor_request *request;
 	struct catalog_value *council;
-	struct node_view *ready;             /* the list of those that can be proposed */
-	struct editor_inbox_request stored;  /* the application in the path or the form */
-	struct editor_application progress;  /* of the application that was read last */
-	char digest[CATALOG_HASH_HEX_BYTES]; /* of the join request of the application in the path
-					      */
+	struct editor_inbox_request stored;
+	struct editor_application progress;
+	char digest[CATALOG_HASH_HEX_BYTES]; /* of its join request */
 };
-
-static int read_progress(struct queue *queue, const struct editor_inbox_request *stored,
-			 struct catalog_buffer *ret_join)
-{
-	return editor_application_read(queue->request, stored, queue->council, &queue->progress,
-				       ret_join);
-}
-
-static int load(struct queue *queue, const char *id, struct catalog_buffer *ret_join)
-{
-	int r;
-
-	editor_inbox_close(&queue->stored);
-	r = editor_desk_read(queue->request, id, &queue->stored);
-	return r != 0 ? r : read_progress(queue, &queue->stored, ret_join);
-}
 
 static int load_path(struct queue *queue)
 {
 	struct catalog_buffer join = {0};
 	struct catalog_hash hash;
-	int r = load(queue, queue->request->segment, &join);
+	int r;
 
+	editor_inbox_close(&queue->stored);
+	r = editor_desk_read(queue->request, queue->request->segment, &queue->stored);
+	if (r == 0)
+		r = editor_application_read(queue->request, &queue->stored, queue->council,
+					    &queue->progress, &join);
 	catalog_hash_of(join.bytes, join.len, &hash);
 	catalog_hash_to_hex(&hash, queue->digest);
 	catalog_buffer_close(&join);
 	return r;
 }
-
-static int open_queue(struct editor_request *request, struct queue *ret_queue)
-{
-	int r = editor_officer_require(request, "applications");
-
-	*ret_queue = (struct queue){.request = request};
-	return r != 0 ? r
-		      : editor_request_ask(request, tools_call_request("council"),
-					   &ret_queue->council);
-}
-
-static bool is_taken(const struct editor_application *progress)
-{
-	return progress->stage < EDITOR_APPLICATION_DECLINED &&
-	       (progress->is_name_taken || progress->key_owner != NULL);
-}
-
-static bool is_ready(const struct editor_application *progress)
-{
-	return progress->stage == EDITOR_APPLICATION_CONFIRMED && !is_taken(progress);
-}
-
-static void add_progress(const struct queue *queue, struct node_view *view,
-			 const struct editor_inbox_request *stored)
-{
-	const struct catalog_member *owner = queue->progress.key_owner;
-
-	editor_application_describe(queue->request, view, stored, &queue->progress);
-	node_view_text(view, "id", stored->id);
-	node_view_text(view, "state", editor_inbox_state_name(stored->state));
-	node_view_flag(view, "taken", is_taken(&queue->progress));
-	node_view_text(view, "key_owner", owner != NULL ? owner->title : "");
-}
-
-static int reject_stale(struct editor_request *request)
-{
-	return editor_desk_reject(request, 409, request->segment[0] != '\0' ? "step" : "ready",
-				  NODE_WORDS("The status has changed since you opened this page."));
-}
-
-/* --- the list --------------------------------------------------------------------------------- */
-
-static void describe(void *queue, struct node_view *view, const struct editor_inbox_request *stored)
-{
-	if (read_progress(queue, stored, NULL) == 0)
-		add_progress(queue, view, stored);
-}
-
-static enum editor_desk_tab classify(void *arg, const struct editor_inbox_request *stored)
-{
-	struct queue *queue = arg;
-	enum editor_application_stage stage;
-
-	if (stored->kind != EDITOR_INBOX_APPLICATION)
-		return EDITOR_DESK_NONE;
-	if (read_progress(queue, stored, NULL) != 0)
-		return EDITOR_DESK_OPEN; /* its page shows the error */
-	stage = queue->progress.stage;
-	if (stage == EDITOR_APPLICATION_DECLINED || stage == EDITOR_APPLICATION_ADMITTED)
-		return EDITOR_DESK_DONE;
-	if (is_ready(&queue->progress) && queue->ready != NULL) {
-		add_progress(queue, node_view_map(queue->ready, NULL), stored);
-		return EDITOR_DESK_NONE;
-	}
-	return stored->state == EDITOR_INBOX_ASKED || stage == EDITOR_APPLICATION_PROPOSED ||
-			       (stage == EDITOR_APPLICATION_OFFERED && !is_taken(&queue->progress))
-		       ? EDITOR_DESK_ASKED
-		       : EDITOR_DESK_OPEN;
-}
-
-static int add_list(struct queue *queue, struct node_view *view, size_t count_max)
-{
-	node_view_flag(view, "incomplete", editor_offer_import(queue->request) != 0);
-	return editor_desk_list_fill(queue->request,
-				     &(struct editor_desk_filter){classify, describe, queue}, view,
-				     count_max);
-}
-
-static int show_list(struct queue *queue)
-{
-	struct editor_request *request = queue->request;
-	int r;
-
-	queue->ready = node_view_list(request->view, "ready");
-	r = add_list(queue, request->view, 0);
-	return r != 0 ? r
-		      : editor_response_page(request, "secretariat-list",
-					     NODE_WORDS("Applications"));
-}
-
-void editor_secretariat_add(struct editor_request *request, size_t count_max)
-{
-	struct queue queue;
-
-	if (open_queue(request, &queue) == 0) /* the inbox's section reports a failure */
-		(void)add_list(&queue, node_view_map(request->view, "applications"), count_max);
-	catalog_value_free(queue.council);
-}
-
-/* Preview one motion for the selected applications, or download their join requests. */
-static int propose(struct queue *queue, bool is_download)
-{
-	struct catalog_value *changes = catalog_value_new_list();
-	struct editor_request *request = queue->request;
-	struct catalog_buffer joins = {0};
-	const char *id;
-	int r = 0;
-
-	for (size_t i = 0;
-	     r == 0 && (id = editor_fields_at(&request->form, "application", i)) != NULL; i++) {
-		struct catalog_value *change =
-			catalog_map_of("verb", catalog_value_new_string("admit"));
-		size_t start = joins.len;
-
-		r = load(queue, id, &joins);
-		if (r == -ENOENT || (r == 0 && !is_ready(&queue->progress)))
-			r = reject_stale(request);
-		if (r == 0)
-			catalog_map_text_n(&change, "request", (char *)joins.bytes + start,
-					   joins.len - start);
-		if (r == 0 && is_download)
-			r = editor_gate_record_first(request, "application-download", id);
-		catalog_map_push(&r, changes, change);
-	}
-	if (r == 0 && joins.len == 0)
-		r = editor_desk_reject(request, 422, "ready", NODE_WORDS("Nothing was selected."));
-	if (r == 0)
-		r = is_download
-			    ? editor_response_bytes(request, "text/plain; charset=utf-8",
-						    "join-requests.txt",
-						    catalog_buffer_span(&joins))
-			    : editor_officer_preview(request, catalog_value_clone(changes), PATH);
-	catalog_value_free(changes);
-	catalog_buffer_close(&joins);
-	return r;
-}
-
-/* The list may be older than an offer or a motion, which do not change the revision. */
-static int delete_spam(struct queue *queue)
-{
-	struct editor_request *request = queue->request;
-	const char *field = editor_request_field(request, "all")[0] != '\0' ? "shown" : "request",
-		   *key;
-
-	for (size_t i = 0; (key = editor_fields_at(&request->form, field, i)) != NULL; i++) {
-		char id[EDITOR_INBOX_ID_BYTES];
-
-		snprintf(id, sizeof id, "%s", key); /* without the revision */
-		if (load(queue, id, NULL) == 0 &&
-		    (queue->progress.is_offered ||
-		     queue->progress.stage == EDITOR_APPLICATION_PROPOSED))
-			return reject_stale(request);
-	}
-	return editor_desk_delete(request);
-}
-
-/* --- one application -------------------------------------------------------------------------- */
 
 /* Add the short name to offer: the officer's choice, or else the application's. */
 static int add_offer(struct queue *queue)
@@ -227,9 +55,10 @@ static int add_offer(struct queue *queue)
 	node_view_text(view, "member", name);
 	node_view_flag(view, "chosen_name", chosen[0] != '\0');
 	node_view_text(view, "refusal", r == -EINVAL ? "invalid" : r == -EEXIST ? "taken" : "");
+	node_view_flag(view, "host_full", r == -EMLINK);
 	if (r == 0 && queue->progress.stage == EDITOR_APPLICATION_RECEIVED)
 		editor_officer_add_passkey(request, "host", name, NODE_WORDS("Offer hosting"));
-	return r == -EINVAL || r == -EEXIST ? 0 : r;
+	return r == -EINVAL || r == -EEXIST || r == -EMLINK ? 0 : r;
 }
 
 static int show_application(struct queue *queue)
@@ -241,7 +70,7 @@ static int show_application(struct queue *queue)
 
 	if (r != 0)
 		return r;
-	add_progress(queue, view, &queue->stored);
+	editor_application_add_progress(request, view, &queue->stored, &queue->progress);
 	editor_desk_describe(request, &queue->stored);
 	node_view_text(view, "applied_as",
 		       strcmp(queue->stored.institution, queue->progress.member.title) != 0
@@ -267,15 +96,15 @@ static int offer_hosting(struct queue *queue)
 	struct catalog_member *member = &queue->progress.member;
 	int r = editor_offer_check(request, id, name);
 
-	if (queue->progress.stage != EDITOR_APPLICATION_RECEIVED || r == -EEXIST)
-		return reject_stale(request);
+	if (queue->progress.stage != EDITOR_APPLICATION_RECEIVED || r == -EEXIST || r == -EMLINK)
+		return editor_pages_reject_stale(request);
 	snprintf(member->name, sizeof member->name, "%s", name);
 	if (r == 0)
 		r = editor_officer_act(request, "host", name, NULL);
 	if (r == 0)
 		r = editor_offer_make(request, id, member);
 	if (r != 0)
-		return r == -ESTALE ? reject_stale(request) : r;
+		return r == -ESTALE ? editor_pages_reject_stale(request) : r;
 	editor_gate_note(request, "application-offer", NULL, id);
 	return editor_response_redirect(request, NULL, PATH "/%s", id);
 }
@@ -299,25 +128,15 @@ static int set_confirmed(void *arg, struct editor_inbox_request *stored)
 static int confirm(struct queue *queue)
 {
 	struct editor_request *request = queue->request;
-	const char *told = editor_request_field(request, "fingerprint"),
-		   *key = queue->progress.key.hex;
-	char digits[CATALOG_HASH_HEX_BYTES];
-	bool fits;
 	int r;
 
 	if (queue->progress.stage != EDITOR_APPLICATION_REQUESTED ||
 	    strcmp(editor_request_field(request, "digest"), queue->digest) != 0)
-		return reject_stale(request);
-	fits = catalog_fold_compact(told, strlen(told), digits, sizeof digits);
-	if (fits && strlen(digits) < FINGERPRINT_DIGITS)
-		return editor_desk_reject(request, 422, "fingerprint",
-					  NODE_WORDS("Type all 16 characters of the fingerprint."));
-	if (!fits || strncmp(digits, key, strlen(digits)) != 0)
-		return editor_desk_reject(
-			request, 422, "fingerprint",
-			NODE_WORDS("This fingerprint does not match the request. Ask for it again. "
-				   "If it still differs, do not admit this key."));
-	r = editor_inbox_update(request->editor->dir, queue->stored.id, set_confirmed, queue, NULL);
+		return editor_pages_reject_stale(request);
+	r = editor_pages_check_fingerprint(request, queue->progress.key.hex);
+	if (r == 0)
+		r = editor_inbox_update(request->editor->dir, queue->stored.id, set_confirmed,
+					queue, NULL);
 	return r != 0 ? r : editor_response_redirect(request, NULL, PATH "/%s", queue->stored.id);
 }
 
@@ -327,12 +146,8 @@ static int take_form(struct queue *queue)
 	struct editor_request *request = queue->request;
 	const char *action = editor_request_field(request, "do");
 	bool is_deletion = strcmp(action, "delete") == 0;
-	int r;
+	int r = load_path(queue);
 
-	if (request->segment[0] == '\0')
-		return is_deletion ? delete_spam(queue)
-				   : propose(queue, strcmp(action, "download") == 0);
-	r = load_path(queue);
 	if (r != 0)
 		return r;
 	if (strcmp(action, "host") == 0)
@@ -342,35 +157,84 @@ static int take_form(struct queue *queue)
 	/* Once there is a motion, the decision is the council's. */
 	if (is_deletion)
 		return queue->progress.stage == EDITOR_APPLICATION_PROPOSED
-			       ? reject_stale(request)
+			       ? editor_pages_reject_stale(request)
 			       : editor_desk_delete(request);
 	return queue->progress.stage >= EDITOR_APPLICATION_PROPOSED &&
 			       strcmp(editor_request_field(request, "reply"), "refused") == 0
-		       ? reject_stale(request)
+		       ? editor_pages_reject_stale(request)
 		       : editor_desk_reply(request);
 }
 
-static int handle(struct editor_request *request)
+static int handle_application(struct editor_request *request)
 {
-	struct queue queue;
-	int r = open_queue(request, &queue);
+	struct queue queue = {.request = request};
+	int r = editor_officer_require(request, "members");
 
+	if (r == 0)
+		r = editor_request_ask(request, tools_call_request("council"), &queue.council);
 	if (r != 0)
 		return r;
 	node_view_copy(request->view, queue.council, "is_voter");
 	r = request->is_post ? take_form(&queue) : 1;
 	if (r == 1)
-		r = request->segment[0] == '\0' ? show_list(&queue) : show_application(&queue);
+		r = show_application(&queue);
 	editor_inbox_close(&queue.stored);
 	catalog_value_free(queue.council);
 	return r == -ENOENT ? editor_inbox_status_missing(request) : r;
 }
 
+/* --- the register ----------------------------------------------------------------------------- */
+
+void editor_secretariat_add(struct editor_request *request, size_t count_max)
+{
+	struct node_view *list = node_view_list(request->view, "applications");
+	struct editor_rows rows;
+
+	if (editor_rows_open(request, &rows) == 0) /* the register's page reports a failure */
+		for (size_t i = 0; i < count_max && i < rows.count && rows.items[i].is_waiting; i++)
+			editor_rows_describe(&rows, &rows.items[i], node_view_map(list, NULL));
+	editor_rows_close(&rows);
+}
+
+static int handle_register(struct editor_request *request)
+{
+	const char *path = request->route->path;
+	struct editor_rows rows;
+	int r = editor_rows_open(request, &rows);
+
+	if (r == 0)
+		r = request->segment[0] != '\0'            ? editor_pages_contact(&rows)
+		    : strstr(path, "/import") != NULL      ? editor_pages_import(&rows)
+		    : strstr(path, "/invitations") != NULL ? editor_pages_invite(&rows)
+							   : editor_pages_list(&rows);
+	editor_rows_close(&rows);
+	return r;
+}
+
+/* The former queue of applications. */
+static int redirect(struct editor_request *request)
+{
+	int r = editor_officer_require(request, "members");
+
+	return r != 0 ? r : editor_response_redirect(request, NULL, EDITOR_REGISTER_PATH);
+}
+
 static const struct editor_route routes[] = {
-	{"GET", PATH, EDITOR_ROLE_EDITOR, 0, handle},
-	{"POST", PATH, EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, handle},
-	{"GET", PATH "/{id}", EDITOR_ROLE_EDITOR, 0, handle},
-	{"POST", PATH "/{id}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, handle},
+	{"GET", PATH, EDITOR_ROLE_EDITOR, 0, redirect},
+	{"POST", PATH, EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, handle_register},
+	{"GET", PATH "/{id}", EDITOR_ROLE_EDITOR, 0, handle_application},
+	{"POST", PATH "/{id}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, handle_application},
+	{"GET", EDITOR_REGISTER_PATH, EDITOR_ROLE_EDITOR, 0, handle_register},
+	{"GET", EDITOR_REGISTER_PATH "/{name}", EDITOR_ROLE_EDITOR, 0, handle_register},
+	{"POST", EDITOR_REGISTER_PATH "/{name}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
+	 handle_register},
+	{"GET", "/council/import", EDITOR_ROLE_EDITOR, 0, handle_register},
+	{"POST", "/council/import", EDITOR_ROLE_EDITOR, EDITOR_BODY_UPLOAD, handle_register},
+	{"POST", "/council/import/check", EDITOR_ROLE_EDITOR, EDITOR_BODY_LONG_FORM,
+	 handle_register},
+	{"GET", "/council/invitations", EDITOR_ROLE_EDITOR, 0, handle_register},
+	{"POST", "/council/invitations", EDITOR_ROLE_EDITOR, EDITOR_BODY_LONG_FORM,
+	 handle_register},
 	{0},
 };
 

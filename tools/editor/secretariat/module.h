@@ -1,4 +1,4 @@
-/* tools/editor/secretariat/module.h - the officers' queue of applications for membership. */
+/* tools/editor/secretariat/module.h - the officers' register of members, and the applications. */
 #ifndef TOOLS_EDITOR_SECRETARIAT_MODULE_H
 #define TOOLS_EDITOR_SECRETARIAT_MODULE_H
 
@@ -6,7 +6,7 @@
 
 extern const struct editor_module editor_secretariat_module;
 
-/* Add "applications" to an officer's home page, with at most count_max that wait for an officer. */
+/* Add "applications" to an officer's home page: at most count_max rows that wait for an officer. */
 void editor_secretariat_add(struct editor_request *request, size_t count_max);
 
 #endif

@@ -1,0 +1,140 @@
+/* The page of one row: its contact, an invitee's fingerprint, and its removal. */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/vocabulary/fold.h"
+#include "tools/editor/account/gate.h"
+#include "tools/editor/account/outbox.h"
+#include "tools/editor/desk/module.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/inbox/offer.h"
+#include "tools/editor/inbox/text.h"
+#include "tools/editor/secretariat/pages.h"
+
+#define FINGERPRINT_DIGITS 16
+
+int editor_pages_reject_stale(struct editor_request *request)
+{
+	return editor_desk_reject(request, 409, "main",
+				  NODE_WORDS("The status has changed since you opened this page."));
+}
+
+int editor_pages_check_fingerprint(struct editor_request *request, const char *key)
+{
+	const char *told = editor_request_field(request, "fingerprint");
+	char digits[CATALOG_HASH_HEX_BYTES];
+	bool fits = catalog_fold_compact(told, strlen(told), digits, sizeof digits);
+
+	if (fits && strlen(digits) < FINGERPRINT_DIGITS)
+		return editor_desk_reject(request, 422, "fingerprint",
+					  NODE_WORDS("Type all 16 characters of the fingerprint."));
+	if (!fits || strncmp(digits, key, strlen(digits)) != 0)
+		return editor_desk_reject(
+			request, 422, "fingerprint",
+			NODE_WORDS("This fingerprint does not match the request. Ask for it again. "
+				   "If it still differs, do not admit this key."));
+	return 0;
+}
+
+void editor_pages_add_languages(struct editor_request *request, const char *chosen)
+{
+	struct node_view *list = node_view_list(request->view, "mail_languages");
+	char name[NODE_LOCALE_NAME_BYTES];
+	const char *tag;
+
+	for (size_t i = 0; (tag = editor_register_language(i)) != NULL; i++) {
+		struct node_view *option = node_view_map(list, NULL);
+
+		node_view_text(option, "value", tag);
+		node_view_text(option, "label",
+			       node_locale_language(&request->page.locale, tag, name) ? name : tag);
+		node_view_flag(option, "selected",
+			       strcmp(tag, chosen[0] != '\0' ? chosen : request->page.words->tag) ==
+				       0);
+	}
+}
+
+static int set_contact(struct editor_rows *rows, const struct editor_row *row)
+{
+	struct editor_request *request = rows->request;
+	char *email = editor_inbox_text_clean(editor_request_field(request, "email"), false);
+	struct catalog_value *fields = catalog_map_new();
+	bool is_valid = email != NULL && (email[0] == '\0' || editor_outbox_is_address(email));
+
+	catalog_map_text(&fields, "email", email);
+	free(email);
+	for (size_t i = 0; editor_register_language(i) != NULL; i++)
+		if (strcmp(editor_register_language(i),
+			   editor_request_field(request, "language")) == 0)
+			catalog_map_text(&fields, "language", editor_register_language(i));
+	if (is_valid)
+		return editor_rows_put(rows, row, fields);
+	catalog_value_free(fields);
+	return editor_desk_reject(request, 422, "email",
+				  NODE_WORDS("Enter one email address, such as data@example.org."));
+}
+
+static int confirm(struct editor_rows *rows, const struct editor_row *row)
+{
+	int r = row->stage == EDITOR_ROW_CHECK || row->stage == EDITOR_ROW_READY
+			? editor_pages_check_fingerprint(rows->request, row->key.hex)
+			: editor_pages_reject_stale(rows->request);
+
+	return r != 0 ? r
+		      : editor_rows_put(rows, row,
+					catalog_map_of("confirmed_key",
+						       catalog_value_new_string(row->key.hex)));
+}
+
+/* Once there is a motion, the decision is the council's. */
+static int remove_row(struct editor_rows *rows, const struct editor_row *row)
+{
+	if (row->member != NULL || row->stage == EDITOR_ROW_PROPOSED)
+		return editor_pages_reject_stale(rows->request);
+	catalog_value_free(catalog_value_take(rows->stored.entries, row->name));
+	return row->has_editor ? editor_offer_end(rows->request, row->name) : 0;
+}
+
+static int take_form(struct editor_rows *rows, const struct editor_row *row)
+{
+	struct editor_request *request = rows->request;
+	const char *action = editor_request_field(request, "do");
+	bool is_removal = strcmp(action, "remove") == 0, is_check = strcmp(action, "confirm") == 0;
+	int r = is_removal ? remove_row(rows, row)
+		: is_check ? confirm(rows, row)
+			   : set_contact(rows, row);
+
+	if (r == 0)
+		r = editor_gate_record_first(
+			request, is_check ? "application-confirm" : "register-change", row->name);
+	if (r == 0)
+		r = editor_register_save(&rows->stored, &request->error);
+	return r != 0 ? r
+		      : editor_response_redirect(request, NODE_WORDS("The register is updated."),
+						 EDITOR_REGISTER_PATH "?q=%s",
+						 is_removal ? "" : row->name);
+}
+
+int editor_pages_contact(struct editor_rows *rows)
+{
+	struct editor_request *request = rows->request;
+	const struct editor_row *row = editor_rows_find(rows, request->segment);
+	const char *typed = editor_fields_at(&request->form, "email", 0);
+	int r = row == NULL ? -ENOENT : request->is_post ? take_form(rows, row) : 1;
+
+	if (r != 1)
+		return r;
+	editor_rows_describe(rows, row, request->view);
+	node_view_flag(request->view, "has_key_to_check",
+		       row->stage == EDITOR_ROW_CHECK ||
+			       (row->stage == EDITOR_ROW_READY && !row->is_confirmed));
+	node_view_text(request->view, "email", typed != NULL ? typed : row->email);
+	node_view_text(request->view, "told", editor_request_field(request, "fingerprint"));
+	editor_pages_add_languages(
+		request, catalog_value_get_text(catalog_value_get(rows->stored.entries, row->name),
+						"language"));
+	return editor_response_page(request, "register-contact", row->title);
+}

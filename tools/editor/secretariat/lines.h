@@ -1,0 +1,34 @@
+/* tools/editor/secretariat/lines.h - compares an uploaded list with the register, and chooses short
+ * names for its new institutions. */
+#ifndef TOOLS_EDITOR_SECRETARIAT_LINES_H
+#define TOOLS_EDITOR_SECRETARIAT_LINES_H
+
+#include "catalog/base/heading.h"
+#include "tools/editor/secretariat/rows.h"
+#include "tools/editor/secretariat/sheet.h"
+
+/* The forms in which institutions are compared. */
+struct editor_line_keys {
+	char title[CATALOG_HEADING_BYTES_MAX + 1], mailbox[EDITOR_STORE_EMAIL_BYTES];
+};
+
+struct editor_line {
+	struct editor_row row; /* only name, title, country and email */
+	const struct catalog_value *cells;
+	char sector[CATALOG_CHARTER_SECTOR_BYTES_MAX + 1];
+	const char *language; /* one of the editor's; NULL: not given or not available */
+	struct editor_line_keys keys;
+	const struct editor_row *same; /* has the same title and country, so it gets the contact */
+	const struct editor_row *similar; /* otherwise, one that may be the same institution */
+	bool is_new;
+	const char *problem; /* why it is left out: "title", "country", "email", "repeated"; NULL */
+	const char *refusal; /* of a typed short name: "invalid", "taken"; NULL */
+};
+
+/* Interpret the rows of a sheet.  Line i is new despite a similar row if form has the field
+ * "other-i", and takes its short name from "name-i".  form may be NULL.  The caller frees
+ * *ret_lines, which borrow from rows and sheet, in every case.  Returns 0, -ENOMEM. */
+int editor_lines_read(const struct editor_rows *rows, const struct editor_sheet *sheet,
+		      const struct editor_fields *form, struct editor_line **ret_lines);
+
+#endif

@@ -1,0 +1,246 @@
+#include "tools/editor/secretariat/register.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "catalog/base/json.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "node/home/age.h"
+#include "tools/command/operate/tree.h"
+#include "tools/editor/account/directory.h"
+#include "tools/editor/account/outbox.h"
+#include "tools/editor/http/embedded.h"
+#include "tools/editor/inbox/application.h"
+#include "tools/editor/mail/notify.h"
+
+#define FILE_NAME      "register.json"
+#define FILE_BYTES_MAX ((size_t)EDITOR_REGISTER_ENTRIES_MAX * 2048)
+#define KEEP_S         ((int64_t)EDITOR_INBOX_DAYS * 24 * 3600)
+#define DIGEST_FILE    "mailed-keys" /* modified with each digest */
+#define DIGEST_S       ((int64_t)6 * 3600)
+
+static pthread_mutex_t mutex = PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP;
+
+static int finish_file(int fd, struct catalog_buffer *text, int r, struct node_error *error)
+{
+	catalog_buffer_close(text);
+	if (fd >= 0)
+		close(fd);
+	return r == 0 ? 0
+		      : node_error_set(error, r == -ENOSPC ? r : -EIO,
+				       "cannot use editor/" FILE_NAME ": %s", node_error_words(r));
+}
+
+int editor_register_open(struct editor *host, struct editor_register *ret_register,
+			 struct node_error *ret_error)
+{
+	struct catalog_buffer text = {0};
+	int r, fd = editor_directory_open(host->dir, NULL, false);
+
+	pthread_mutex_lock(&mutex);
+	*ret_register = (struct editor_register){.host = host};
+	r = fd < 0 ? fd : editor_directory_read(fd, FILE_NAME, FILE_BYTES_MAX, &text);
+	if (r == -ENOENT)
+		r = catalog_buffer_print(&text, "{}");
+	if (r == 0)
+		r = catalog_json_read(catalog_buffer_span(&text), &ret_register->entries, NULL);
+	if (r == 0 && catalog_value_type(ret_register->entries) != CATALOG_VALUE_MAP)
+		r = -EBADMSG;
+	return finish_file(fd, &text, r, ret_error);
+}
+
+int editor_register_save(const struct editor_register *stored, struct node_error *ret_error)
+{
+	struct catalog_buffer text = {0};
+	int fd = editor_directory_open(stored->host->dir, NULL, false);
+	int r = fd < 0 ? fd : catalog_json_write(stored->entries, CATALOG_JSON_INDENTED, &text);
+
+	if (r == 0)
+		r = editor_directory_replace(fd, FILE_NAME, catalog_buffer_span(&text));
+	return finish_file(fd, &text, r, ret_error);
+}
+
+void editor_register_close(struct editor_register *stored)
+{
+	catalog_value_free(stored->entries);
+	if (stored->host != NULL)
+		pthread_mutex_unlock(&mutex);
+	*stored = (struct editor_register){0};
+}
+
+int editor_register_put(struct editor_register *stored, const char *name,
+			struct catalog_value *fields)
+{
+	const struct catalog_value *old = catalog_value_get(stored->entries, name);
+
+	if (old == NULL && catalog_value_count(stored->entries) >= EDITOR_REGISTER_ENTRIES_MAX) {
+		catalog_value_free(fields);
+		return -E2BIG;
+	}
+	catalog_map_count(&fields, "changed", (uint64_t)time(NULL));
+	for (size_t i = 0; i < catalog_value_count(old); i++) {
+		const char *key = "";
+		const struct catalog_value *value = catalog_value_at(old, i, &key);
+
+		if (catalog_value_get(fields, key) == NULL)
+			catalog_map_named(&fields, key, catalog_value_clone(value));
+	}
+	return catalog_value_set(stored->entries, name, fields);
+}
+
+bool editor_register_is_of(const struct catalog_value *entry, const struct catalog_member *member)
+{
+	return member != NULL &&
+	       (catalog_value_get_bool(entry, "member") ||
+		strcmp(catalog_value_get_text(entry, "title"), member->title) == 0);
+}
+
+const char *editor_register_language(size_t i)
+{
+	return i == 0 ? "en" : i <= editor_words_count ? editor_words_table[i - 1].tag : NULL;
+}
+
+int editor_register_mail(const struct editor *host, const char *name,
+			 const struct catalog_value *entry, const char *kind, const char *token,
+			 char ret_link[EDITOR_REGISTER_LINK_BYTES], struct node_error *ret_error)
+{
+	const struct editor_message message = {.kind = kind,
+					       .to = catalog_value_get_text(entry, "email"),
+					       .language =
+						       catalog_value_get_text(entry, "language"),
+					       .link = ret_link,
+					       .hosted = name,
+					       .invitee = catalog_value_get_text(entry, "title")};
+
+	snprintf(ret_link, EDITOR_REGISTER_LINK_BYTES, "%s/" EDITOR_HOSTED_DIR "/%s/%s%s%s%s",
+		 host->url, name, token[0] != '\0' ? "invitation/" : "", token,
+		 message.language[0] != '\0' ? "?lang=" : "", message.language);
+	return host->settings.mail.server[0] != '\0'
+		       ? editor_outbox_add(host->dir, &message, ret_error)
+		       : 0;
+}
+
+/* --- following the charter -------------------------------------------------------------------- */
+
+struct follower {
+	struct editor_request context;
+	struct editor_register stored;
+};
+
+static int keep_contact(void *arg, const struct editor_inbox_request *item)
+{
+	struct follower *follower = arg;
+	struct editor_application application;
+	struct catalog_value *fields;
+
+	if (item->kind != EDITOR_INBOX_APPLICATION ||
+	    editor_application_read(&follower->context, item, NULL, &application, NULL) != 0 ||
+	    application.admitted == NULL ||
+	    catalog_value_get(follower->stored.entries, application.admitted->name) != NULL)
+		return 0;
+	fields = catalog_map_of("member", catalog_value_new_bool(true));
+	catalog_map_text(&fields, "title", application.admitted->title);
+	catalog_map_text(&fields, "email", item->email);
+	catalog_map_text(&fields, "language", item->language);
+	return editor_register_put(&follower->stored, application.admitted->name, fields);
+}
+
+static int follow_entry(struct follower *follower, size_t i, int64_t now_s)
+{
+	struct editor_register *stored = &follower->stored;
+	const char *name = "";
+	const struct catalog_value *entry = catalog_value_at(stored->entries, i, &name);
+	const struct catalog_member *member =
+		catalog_charter_member_named(follower->context.charter, name);
+	char link[EDITOR_REGISTER_LINK_BYTES];
+	int r = 0;
+
+	if (!editor_register_is_of(entry, member) ||
+	    member->standing == CATALOG_STANDING_EXPELLED) {
+		if (catalog_value_get_int(entry, "changed", now_s) < now_s - KEEP_S)
+			catalog_value_free(catalog_value_take(stored->entries, name));
+		return 0;
+	}
+	if (catalog_value_get_bool(entry, "member"))
+		return 0;
+	if (catalog_value_get_count(entry, "invited") != 0 &&
+	    editor_outbox_is_address(catalog_value_get_text(entry, "email")))
+		r = editor_register_mail(stored->host, name, entry, "welcome", "", link, NULL);
+	return r != 0 ? r
+		      : editor_register_put(stored, member->name,
+					    catalog_map_of("member", catalog_value_new_bool(true)));
+}
+
+bool editor_register_follow(struct editor *host)
+{
+	int64_t now_s = node_age_now(host->dir, (int64_t)time(NULL));
+	struct follower follower = {.context.editor = host};
+	struct editor_charter *held;
+	struct catalog_value *old;
+	int r;
+
+	if (pthread_mutex_trylock(&mutex) != 0)
+		return false;
+	held = editor_take_charter(host);
+	follower.context.charter = held->charter;
+	r = editor_register_open(host, &follower.stored, NULL);
+	old = r == 0 ? catalog_value_clone(follower.stored.entries) : NULL;
+	if (r == 0)
+		r = editor_inbox_each(host->dir, keep_contact, &follower);
+	for (size_t i = catalog_value_count(follower.stored.entries); r == 0 && i > 0; i--)
+		r = follow_entry(&follower, i - 1, now_s);
+	if (old != NULL && !catalog_value_equal(old, follower.stored.entries) &&
+	    editor_register_save(&follower.stored, NULL) != 0)
+		r = -EIO;
+	if (r != 0)
+		node_log_line(host->log, NODE_LOG_WARNING, "cannot update editor/" FILE_NAME ": %s",
+			      node_error_words(r));
+	catalog_value_free(old);
+	editor_register_close(&follower.stored);
+	editor_return_charter(host, held);
+	pthread_mutex_unlock(&mutex);
+	return true;
+}
+
+/* path is cut to the tenant's directory. */
+static bool is_new_key(const struct catalog_charter *charter, char *path, time_t time_s)
+{
+	struct editor_enrolment enrolment;
+	struct stat file;
+
+	if (stat(path, &file) != 0 || file.st_mtime < time_s)
+		return false;
+	*strrchr(path, '/') = '\0';
+	return editor_enrolment_read(path, strrchr(path, '/') + 1, charter, &enrolment, NULL) ==
+		       0 &&
+	       enrolment.step == EDITOR_ENROLMENT_WAITING;
+}
+
+void editor_register_announce_keys(struct editor *host)
+{
+	struct editor_charter *held = editor_take_charter(host);
+	int fd = editor_directory_open(host->dir, NULL, false);
+	struct stat digest = {0};
+	bool has_news = false;
+	glob_t found = {0};
+
+	(void)fstatat(fd, DIGEST_FILE, &digest, 0); /* or there was none */
+	if (fd >= 0 && time(NULL) >= digest.st_mtime + DIGEST_S)
+		(void)tools_tree_find(host->dir,
+				      "/" EDITOR_HOSTED_DIR "/*/" EDITOR_ENROLMENT_REQUEST_FILE,
+				      &found); /* or none */
+	for (size_t i = 0; !has_news && i < found.gl_pathc; i++)
+		has_news = is_new_key(held->charter, found.gl_pathv[i], digest.st_mtime);
+	if (has_news && editor_notify_officers(host, "keys", "council", "members", NULL))
+		(void)editor_directory_replace(fd, DIGEST_FILE, /* or the email is repeated */
+					       (struct catalog_span){(const uint8_t *)"\n", 1});
+	globfree(&found);
+	editor_return_charter(host, held);
+	if (fd >= 0)
+		close(fd);
+}

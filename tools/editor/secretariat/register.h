@@ -1,0 +1,57 @@
+/* tools/editor/secretariat/register.h - the stored part of the register of members.
+ *
+ * The file register.json in the host's editor maps each short name to {title, country, sector,
+ * email, language, changed, batch, invited, confirmed_key, member}.  "invited" is the time of the
+ * last invitation link, and "member" ties the entry to the charter's member of that name.  rows.h
+ * derives everything else.  Functions return 0 or a negative errno.
+ *
+ * Threads  any: an open register is locked.
+ */
+#ifndef TOOLS_EDITOR_SECRETARIAT_REGISTER_H
+#define TOOLS_EDITOR_SECRETARIAT_REGISTER_H
+
+#include "catalog/base/value.h"
+#include "tools/editor/http/editor.h"
+
+#define EDITOR_REGISTER_PATH        "/council/members"
+#define EDITOR_REGISTER_ENTRIES_MAX 5000
+
+struct editor_register {
+	struct editor *host;
+	struct catalog_value *entries;
+};
+
+/* Lock and read the register.  Close it in every case. */
+int editor_register_open(struct editor *host, struct editor_register *ret_register,
+			 struct node_error *ret_error);
+int editor_register_save(const struct editor_register *stored, struct node_error *ret_error);
+void editor_register_close(struct editor_register *stored);
+
+/* Set some fields of an entry, which is created if necessary.  fields is taken.  Also returns
+ * -E2BIG if the register is full. */
+int editor_register_put(struct editor_register *stored, const char *name,
+			struct catalog_value *fields);
+
+/* Whether an entry, which may be NULL, describes this member and not an unrelated candidate. */
+bool editor_register_is_of(const struct catalog_value *entry, const struct catalog_member *member);
+
+/* The tag of language number i of the emails; NULL after the last. */
+const char *editor_register_language(size_t i);
+
+/* Queue an email to an entry's contact.  An empty token links to the institution's editor, and any
+ * other to that invitation.  The link is also written to ret_link, even without a mail server. */
+#define EDITOR_REGISTER_LINK_BYTES (2 * NODE_CONFIG_URL_BYTES)
+int editor_register_mail(const struct editor *host, const char *name,
+			 const struct catalog_value *entry, const char *kind, const char *token,
+			 char ret_link[EDITOR_REGISTER_LINK_BYTES], struct node_error *ret_error);
+
+/* Keep the contacts of admitted applicants, notify admitted invitees, and delete the entries of
+ * others a year after their last change.  Returns false, without waiting, if the register is open.
+ * Failures are logged. */
+bool editor_register_follow(struct editor *host);
+
+/* Tell the officers that keys have arrived, unless they were told recently.  One thread at a time.
+ */
+void editor_register_announce_keys(struct editor *host);
+
+#endif

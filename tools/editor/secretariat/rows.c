@@ -1,0 +1,326 @@
+#include "tools/editor/secretariat/rows.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "node/http/page/dataset/report.h"
+#include "node/http/page/names.h"
+#include "tools/command/call.h"
+#include "tools/editor/account/outbox.h"
+#include "tools/editor/council/officer.h"
+#include "tools/editor/hosted/succession.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/inbox/offer.h"
+#include "tools/editor/secretariat/needs.h"
+
+#define COPY(field, text) snprintf(field, sizeof(field), "%s", text)
+
+const char *const editor_row_stage_names[EDITOR_ROW_STAGES] = {
+	"check",   "new_key",  "applied", "taken",      "ready", "uninvited",
+	"invited", "proposed", "member",  "publishing", "closed"};
+
+static int append(struct editor_rows *rows, const struct editor_row *row)
+{
+	int r = catalog_buffer_append(&rows->room, row, sizeof *row);
+
+	rows->items = (void *)rows->room.bytes;
+	rows->count = rows->room.len / sizeof *row;
+	return r;
+}
+
+static struct editor_row begin(const struct editor_rows *rows, const char *name, const char *title,
+			       const char *country, const struct catalog_value *entry)
+{
+	struct editor_row row = {.invited_s = catalog_value_get_int(entry, "invited", 0),
+				 .hosted = catalog_values_find(
+					 catalog_value_get(rows->hosted, "members"), "name", name)};
+
+	COPY(row.name, name);
+	COPY(row.title, title);
+	COPY(row.country, country);
+	COPY(row.email, catalog_value_get_text(entry, "email"));
+	return row;
+}
+
+/* A successor's key takes priority over one from the member's own accounts. */
+static void examine_request(const struct editor_rows *rows,
+			    const struct editor_enrolment *enrolment, struct editor_row *row)
+{
+	struct editor_succession next;
+	bool has_successor = editor_succession_read(rows->request, row->name, &next) == 0 &&
+			     next.step == EDITOR_SUCCESSION_READY;
+
+	if (!has_successor &&
+	    (!enrolment->has_next_key || enrolment->step == EDITOR_ENROLMENT_TAKEN))
+		return;
+	row->key = editor_enrolment_key_text(has_successor ? &next.key : &enrolment->next_key);
+	row->motion = editor_application_find_motion(rows->council, row->key.hex);
+	row->stage = row->motion != NULL ? EDITOR_ROW_PROPOSED : EDITOR_ROW_NEW_KEY;
+}
+
+static int add_member(struct editor_rows *rows, const struct catalog_value *item)
+{
+	const char *name = catalog_value_get_text(item, "name");
+	const struct catalog_member *member =
+		catalog_charter_member_named(rows->request->charter, name);
+	const struct catalog_value *entry = catalog_value_get(rows->stored.entries, name);
+	struct editor_offer_tenant tenant;
+	struct editor_row row;
+
+	if (member == NULL) /* it has just been admitted */
+		return 0;
+	row = begin(rows, name, member->title, member->country,
+		    editor_register_is_of(entry, member) ? entry : NULL);
+	row.member = item;
+	row.stage = member->standing != CATALOG_STANDING_MEMBER ? EDITOR_ROW_CLOSED
+		    : catalog_value_get_count(item, "live") > 0 ? EDITOR_ROW_PUBLISHING
+								: EDITOR_ROW_MEMBER;
+	if (row.hosted != NULL && member->standing != CATALOG_STANDING_EXPELLED &&
+	    editor_offer_read(rows->request, name, &tenant, NULL) == 0) {
+		row.has_editor =
+			tenant.has_accounts && tenant.enrolment.step != EDITOR_ENROLMENT_TAKEN;
+		examine_request(rows, &tenant.enrolment, &row);
+	}
+	row.is_waiting = row.stage == EDITOR_ROW_NEW_KEY;
+	row.needs = editor_needs_find(rows, &row);
+	return append(rows, &row);
+}
+
+/* Only a key that has arrived through the register's own invitation is ready without a check.  One
+ * that differs from a confirmed key is not. */
+static void examine_key(const struct editor_rows *rows, const struct catalog_value *entry,
+			const struct catalog_key *key, struct editor_row *row)
+{
+	const char *confirmed = catalog_value_get_text(entry, "confirmed_key");
+
+	row->key = editor_enrolment_key_text(key);
+	row->is_confirmed = strcmp(confirmed, row->key.hex) == 0;
+	row->motion = editor_application_find_motion(rows->council, row->key.hex);
+	if (row->motion != NULL)
+		row->stage = EDITOR_ROW_PROPOSED;
+	else if (catalog_charter_member_with_key(rows->request->charter, key) != NULL)
+		row->stage = EDITOR_ROW_TAKEN;
+	else if (row->is_confirmed || (row->invited_s != 0 && confirmed[0] == '\0'))
+		row->stage = EDITOR_ROW_READY;
+	else
+		row->stage = EDITOR_ROW_CHECK;
+}
+
+/* entry is NULL for an institution that `fedcat host invite` may have invited. */
+static int add_invitee(struct editor_rows *rows, const char *name,
+		       const struct catalog_value *entry)
+{
+	struct editor_offer_tenant tenant;
+	const struct catalog_member *invited = &tenant.enrolment.applicant;
+	struct editor_row row;
+
+	if (editor_register_is_of(entry,
+				  catalog_charter_member_named(rows->request->charter, name)) ||
+	    editor_offer_read(rows->request, name, &tenant, NULL) != 0)
+		return 0;
+	row = begin(
+		rows, name, entry != NULL ? catalog_value_get_text(entry, "title") : invited->title,
+		entry != NULL ? catalog_value_get_text(entry, "country") : invited->country, entry);
+	row.has_editor = tenant.enrolment.member == NULL && editor_offer_is_for(&tenant, row.title);
+	if (!row.has_editor && entry == NULL)
+		return 0;
+	if (!row.has_editor)
+		row.stage = editor_offer_is_free(&tenant, NULL) ? EDITOR_ROW_UNINVITED
+								: EDITOR_ROW_TAKEN;
+	else if (tenant.enrolment.step == EDITOR_ENROLMENT_WAITING)
+		examine_key(rows, entry, &invited->key, &row);
+	else
+		row.stage = EDITOR_ROW_INVITED;
+	row.is_waiting = row.stage <= EDITOR_ROW_READY;
+	return append(rows, &row);
+}
+
+static int add_application(void *arg, const struct editor_inbox_request *item)
+{
+	static const enum editor_row_stage stages[] = {
+		EDITOR_ROW_APPLIED, EDITOR_ROW_INVITED,  EDITOR_ROW_CHECK, EDITOR_ROW_READY,
+		EDITOR_ROW_CLOSED,  EDITOR_ROW_PROPOSED, EDITOR_ROW_MEMBER};
+	struct editor_application application;
+	struct editor_rows *rows = arg;
+	struct editor_row row, *member = NULL;
+
+	if (item->kind != EDITOR_INBOX_APPLICATION)
+		return 0;
+	/* After a failure, the application's page shows the error. */
+	(void)editor_application_read(rows->request, item, rows->council, &application, NULL);
+	for (size_t i = 0; application.admitted != NULL && i < rows->count; i++)
+		if (rows->items[i].member != NULL &&
+		    strcmp(rows->items[i].name, application.admitted->name) == 0)
+			member = &rows->items[i];
+	if (member != NULL) {
+		COPY(member->application, item->id);
+		return 0;
+	}
+	row = begin(rows, application.member.name, application.member.title,
+		    application.member.country, NULL);
+	COPY(row.application, item->id);
+	COPY(row.email, item->email);
+	row.stage = editor_application_is_taken(&application) ? EDITOR_ROW_TAKEN
+							      : stages[application.stage];
+	row.key = application.key;
+	row.motion = application.motion;
+	row.is_confirmed = application.is_confirmed;
+	row.has_editor = application.is_offered;
+	row.is_asked = item->state == EDITOR_INBOX_ASKED;
+	row.is_waiting = (row.stage <= EDITOR_ROW_READY && !row.is_asked) ||
+			 (row.stage == EDITOR_ROW_INVITED && item->state == EDITOR_INBOX_ANSWERED);
+	return append(rows, &row);
+}
+
+static int compare(const void *left, const void *right, void *locale)
+{
+	const struct editor_row *a = left, *b = right;
+	int order;
+
+	if (a->is_waiting != b->is_waiting)
+		return b->is_waiting - a->is_waiting;
+	if (a->needs != b->needs)
+		return a->needs > b->needs ? -1 : 1;
+	order = a->stage != b->stage ? (int)a->stage - (int)b->stage
+				     : node_locale_compare(locale, a->title, b->title);
+	return order != 0 ? order : strcmp(a->name, b->name);
+}
+
+static int add_all(struct editor_rows *rows)
+{
+	const struct catalog_value *members = catalog_value_get(rows->members, "members"),
+				   *hosted = catalog_value_get(rows->hosted, "members"),
+				   *entries = rows->stored.entries;
+	const char *name = "";
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(members); i++)
+		r = add_member(rows, catalog_value_at(members, i, NULL));
+	if (r == 0)
+		r = editor_inbox_each(rows->request->editor->dir, add_application, rows);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(entries); i++) {
+		const struct catalog_value *entry = catalog_value_at(entries, i, &name);
+
+		r = add_invitee(rows, name, entry);
+	}
+	for (size_t i = 0; r == 0 && i < catalog_value_count(hosted); i++) {
+		name = catalog_value_get_text(catalog_value_at(hosted, i, NULL), "name");
+		if (catalog_value_get(entries, name) == NULL &&
+		    catalog_charter_member_named(rows->request->charter, name) == NULL)
+			r = add_invitee(rows, name, NULL);
+	}
+	if (r == 0 && rows->count > 0)
+		qsort_r(rows->items, rows->count, sizeof *rows->items, compare,
+			&rows->request->page.locale);
+	return r;
+}
+
+int editor_rows_open(struct editor_request *request, struct editor_rows *ret_rows)
+{
+	int r = editor_officer_require(request, "members");
+
+	*ret_rows = (struct editor_rows){.request = request};
+	if (r == 0)
+		r = editor_register_open(request->editor, &ret_rows->stored, &request->error);
+	if (r == 0) {
+		struct catalog_value *message = tools_call_request("members");
+
+		catalog_map_bool(&message, "brief", true);
+		r = editor_request_ask(request, message, &ret_rows->members);
+	}
+	if (r == 0)
+		r = editor_request_ask(request, tools_call_request("status"), &ret_rows->status);
+	if (r == 0)
+		r = editor_request_ask(request, tools_call_request("hosted"), &ret_rows->hosted);
+	if (r == 0)
+		r = editor_request_ask(request, tools_call_request("council"), &ret_rows->council);
+	return r != 0 ? r : add_all(ret_rows);
+}
+
+void editor_rows_close(struct editor_rows *rows)
+{
+	editor_register_close(&rows->stored);
+	catalog_value_free(rows->members);
+	catalog_value_free(rows->status);
+	catalog_value_free(rows->hosted);
+	catalog_value_free(rows->council);
+	catalog_buffer_close(&rows->room);
+}
+
+static bool is_applicant(const struct editor_row *row)
+{
+	return row->member == NULL && row->application[0] != '\0';
+}
+
+const struct editor_row *editor_rows_find(const struct editor_rows *rows, const char *name)
+{
+	const struct editor_row *found = NULL;
+
+	/* A candidate whose name was given to a member still has the entry. */
+	for (const struct editor_row *row = rows->items; row < rows->items + rows->count; row++)
+		if (!is_applicant(row) && strcmp(row->name, name) == 0 &&
+		    (found == NULL || row->member == NULL))
+			found = row;
+	return found;
+}
+
+int editor_rows_put(struct editor_rows *rows, const struct editor_row *row,
+		    struct catalog_value *fields)
+{
+	catalog_map_text(&fields, "title", row->title);
+	catalog_map_text(&fields, "country", row->country);
+	catalog_map_bool(&fields, "member", row->member != NULL);
+	return editor_register_put(&rows->stored, row->name, fields);
+}
+
+bool editor_rows_may_invite(const struct editor_row *row)
+{
+	return !is_applicant(row) && editor_outbox_is_address(row->email) &&
+	       (row->stage == EDITOR_ROW_UNINVITED || row->stage == EDITOR_ROW_INVITED ||
+		(row->stage == EDITOR_ROW_MEMBER && row->has_editor));
+}
+
+void editor_rows_describe(const struct editor_rows *rows, const struct editor_row *row,
+			  struct node_view *view)
+{
+	const struct catalog_value *details = catalog_value_get(row->member, "details");
+	const char *contact =
+		row->email[0] != '\0' ? row->email : catalog_value_get_text(details, "contact");
+	struct editor_request *request = rows->request;
+	struct editor_application application;
+	struct editor_inbox_request item;
+
+	node_view_text(view, "name", row->name);
+	node_view_text(view, "title", row->title);
+	node_names_add_monogram(view, row->name, row->title);
+	node_names_add(&request->page, view, "country", "country", row->country);
+	node_view_text(view, "contact", contact);
+	node_report_add_mailto(view, contact);
+	node_view_text(view, "filter", editor_row_stage_names[row->stage]);
+	node_view_text(view, "application", row->application);
+	node_view_copy(view, row->member, "standing");
+	node_view_count(view, "datasets", (int64_t)catalog_value_get_count(row->member, "live"));
+	node_view_flag(view, "is_member", row->member != NULL);
+	node_view_flag(view, "has_editor", row->has_editor);
+	node_view_flag(view, "is_confirmed", row->is_confirmed);
+	node_view_flag(view, "is_asked", row->is_asked);
+	node_view_flag(view, "may_invite", editor_rows_may_invite(row));
+	editor_response_add_time(view, "sent", NODE_VIEW_DATE, row->invited_s);
+	if (row->motion != NULL)
+		node_view_copy(node_view_map(view, "vote"), row->motion, "id signed needed");
+	editor_needs_add(rows, row, view);
+	if (!is_applicant(row) ||
+	    editor_inbox_get(request->editor->dir, row->application, &item) != 0)
+		return;
+	view = node_view_map(view, "applied");
+	/* As above. */
+	(void)editor_application_read(request, &item, rows->council, &application, NULL);
+	editor_application_add_progress(request, view, &item, &application);
+	node_view_print(view, "revision", "%zu", item.message_count);
+	editor_inbox_close(&item);
+}
