@@ -82,7 +82,8 @@ def test_invitations() -> Browser:
     assert not site.json("editor", "invite", "fr")["mailed"], "a stored address must not receive a link"
     site.fedcat("host", "add", "ngo")
     link = site.invite(NGO, "--member", "ngo", "--role", "approver")
-    assert server.take(NGO)[1].splitlines()[1:] == ["", link, "", "Water & People's Network"]
+    assert server.take(NGO)[1].splitlines()[1:] == ["", link, "", "Water & People's Network",
+                                                    "National Bureau of Statistics", "Test"]
     link = site.invite("editor", "--member", "ngo", "--email", "editor@ngo.example")
     server.take("editor@ngo.example")
     return site.visitor().get(link).submit("Save the password", NEW_PASSWORD).browser

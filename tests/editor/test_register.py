@@ -140,6 +140,9 @@ def test_second_upload() -> None:
     page = page.submit("Continue", {"other-2": "on"})
     assert names(page) == ["harbor-authority"] and "Recipients: 1" in page.submit("Continue").text
     amina.get(f"{REGISTER}/harbor-authority").submit("Remove")
+    page = amina.get(REGISTER).click("Add an institution").submit("Continue", {"title": "Café", "country": "PE", "email": "c@example.org"})
+    assert "Peru" in page.text and "Recipients: 1" in page.submit("Continue").text and stages()["cafe"] == "uninvited"
+    amina.get(f"{REGISTER}/cafe").submit("Remove")
     assert len(stages()) == 6
 
 

@@ -22,6 +22,7 @@ class Inspector {
 		/** @type {Set<string>} */
 		this.screens = new Set();
 		this.largest = 0;
+		this.transferMax = TRANSFER_MAX;
 	}
 
 	/** Check the requests, responses and console messages of a tab. @param {Page} page @param {string} origin */
@@ -45,7 +46,7 @@ class Inspector {
 					report(`${response.url()} has no strict Content-Security-Policy`);
 			}
 			transferred += Number(headers["content-length"]);
-			if (!(transferred <= TRANSFER_MAX)) report(`${transferred} bytes after loading ${response.url()}`);
+			if (!(transferred <= this.transferMax)) report(`${transferred} bytes after loading ${response.url()}`);
 			this.largest = Math.max(this.largest, transferred);
 		});
 	}

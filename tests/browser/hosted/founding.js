@@ -111,6 +111,7 @@ const steps = {
 		await officer.page.goto(`${editor}/council/members`);
 		await scene.see(officer, "register", "#ready");
 		assert.equal(await officer.count("tbody tr"), 50);
+		scene.inspector.transferMax += COUNT * 150; // the preview has every signed request, and these do not compress
 		await officer.follow("#propose");
 		await officer.follow(PASSKEY);
 		await officer.find("#motion[data-state=adopted]").waitFor();

@@ -132,6 +132,9 @@ static void add_lines(struct editor_request *request, const struct editor_sheet 
 		node_view_text(view, "name",
 			       line->refusal != NULL ? editor_fields_text(form, field)
 						     : line->row.name);
+		if (line->problem == NULL) /* as it was understood; the first value counts */
+			node_names_add(&request->page, view, "country", "country",
+				       line->row.country);
 		for (size_t i = 0; i <= EDITOR_SHEET_EMAIL; i++)
 			node_view_text(view, fields[i],
 				       editor_sheet_cell(line->cells, sheet->columns[i]));
@@ -226,7 +229,9 @@ static int check(struct editor_rows *rows, const struct editor_sheet *sheet)
 	if (r == 0 && is_accepted) {
 		r = save(rows, lines, count, shown);
 	} else if (r == 0) {
-		add_columns(request->view, sheet);
+		if (request->upload.fd >= 0 ||
+		    editor_fields_at(&request->form, "column", 0) != NULL)
+			add_columns(request->view, sheet);
 		add_lines(request, sheet, lines, form);
 		node_view_text(request->view, "shown", shown);
 		node_view_flag(request->view, "has_other_sheets", sheet->has_other_sheets);
