@@ -221,6 +221,7 @@ libnode_a_SOURCES = \
 	%D%/mcp/response.c %D%/mcp/response.h \
 	%D%/mcp/tool.c %D%/mcp/tool.h \
 	%D%/answer/council.c %D%/answer/council.h \
+	%D%/answer/remarks.c %D%/answer/remarks.h \
 	%D%/answer/motions.c %D%/answer/motions.h \
 	%D%/answer/officers.c %D%/answer/officers.h \
 	%D%/home/nodekey.c %D%/home/nodekey.h \

@@ -38,7 +38,8 @@
 	X(STATE,    6,     6,     1,      false, false) /* ends each batch; has no id */ \
 	X(MEMBER,   7,     7,     3,      true,  true)  /* the member's profile */ \
 	X(APPROVAL, 8,     8,     4,      true,  true)  /* a seat's vote */ \
-	X(BALLOT,   9,     9,     4,      true,  true)
+	X(BALLOT,   9,     9,     4,      true,  true)                  \
+	X(REMARK,   10,    10,    4,      true,  false) /* a reason or an objection */
 
 #define CATALOG_ENTRY_ENUMERATOR(name, number, ...) CATALOG_ENTRY_##name = (number),
 enum catalog_entry_kind {

@@ -109,7 +109,7 @@
  *          council's, by member, and others' for another key; id is the amendment's hash as it was
  *          proposed, number the one that it has now.  What is in brackets is there of those
  *          that are open; the body as long as all of them are at most 2 MiB
- * charter-propose {amendment: base64 of a body, [days 1..365, default 14], [new_vote: base64 of a
+ * charter-propose {amendment: base64 of a body, [note], [days 1..365, default 14], [new_vote: base64 of a
  *          vote's body, by the key that the amendment gives us], [force_new_log]} -> as one that is
  *          open, and taken: whether the motion is adopted now.  Puts a motion and our vote into
  *          our log

@@ -9,15 +9,20 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/poll.h"
 #include "catalog/ledger/council/votes.h"
+#include "catalog/ledger/log/details.h"
+#include "catalog/ledger/log/hidden.h"
 #include "node/answer/answer.h"
+#include "node/answer/remarks.h"
 #include "node/base64.h"
 #include "node/home/keyfile.h"
 #include "node/motion/agenda.h"
 #include "node/motion/description.h"
 #include "node/officer/policy.h"
 
-#define BODIES_BYTES_MAX (2u * 1024 * 1024) /* of one list */
-#define DESCRIBED_MAX    4096               /* changes and old nodes in one list */
+#define BODIES_BYTES_MAX  (2u * 1024 * 1024) /* of one list */
+#define AGE_MAX           32U                /* earlier motions in one place */
+#define REMARKS_BYTES_MAX (1024u * 1024)     /* of one list */
+#define DESCRIBED_MAX     4096               /* changes and old nodes in one list */
 
 static struct catalog_value *voters_of(const struct catalog_charter *charter,
 				       const struct catalog_amendment *amendment)
@@ -60,9 +65,10 @@ struct listing {
 	int64_t now_s;
 	struct catalog_value *motions;
 	struct catalog_amendment *amendment;
-	size_t bodies_len;
+	size_t bodies_len, remarks_len;
 	const struct catalog_value *council; /* that request; NULL for charter-motions */
 	size_t described_count;
+	unsigned age;
 	struct catalog_poll poll; /* read only for the request council */
 };
 
@@ -149,7 +155,8 @@ static int list_one(void *arg, const struct catalog_motion *motion)
 	int r = 0;
 
 	catalog_hash_to_hex(&motion->id, id);
-	if (wanted != NULL && strcmp(wanted, id) != 0)
+	if ((wanted != NULL && strcmp(wanted, id) != 0) ||
+	    (listing->age > 0 && state != CATALOG_MOTION_ADOPTED))
 		return 0;
 	fields = catalog_map_new();
 	catalog_map_hash(&fields, "id", &motion->id);
@@ -160,6 +167,8 @@ static int list_one(void *arg, const struct catalog_motion *motion)
 	catalog_map_time(&fields, "expires", motion->expires_s);
 	if (state == CATALOG_MOTION_OPEN)
 		r = open_fields(listing, motion, &fields);
+	if (r == 0 && listing->remarks_len < REMARKS_BYTES_MAX)
+		r = node_remarks_add(&fields, listing->txn, charter, motion, &listing->remarks_len);
 	if (r == 0 && listing->council != NULL)
 		r = council_fields(listing, motion, state == CATALOG_MOTION_OPEN, &fields);
 	if (r != 0) {
@@ -169,7 +178,8 @@ static int list_one(void *arg, const struct catalog_motion *motion)
 	return catalog_map_append(&fields, listing->motions);
 }
 
-static void seat_fields(struct catalog_value **fields, const struct node_control_options *options)
+static void seat_fields(struct catalog_value **fields, struct catalog_txn *txn,
+			const struct node_control_options *options)
 {
 	const struct catalog_council *council = catalog_charter_council(options->charter);
 	struct catalog_value *seats = catalog_value_new_list();
@@ -178,10 +188,15 @@ static void seat_fields(struct catalog_value **fields, const struct node_control
 	for (size_t i = 0; i < council->count; i++) {
 		const struct catalog_member *member =
 			catalog_charter_member_with_key(options->charter, &council->keys[i]);
-		struct catalog_value *seat = catalog_map_new();
+		struct catalog_value *seat = catalog_map_new(), *details = NULL;
 
 		if (member != NULL)
 			node_answer_member_fields(&seat, member);
+		if (member != NULL && catalog_hidden_check(txn, member->index, NULL, NULL) == 0 &&
+		    catalog_details_read(txn, member->index, &details) == 0)
+			catalog_map_text(&seat, "contact",
+					 catalog_value_get_text(details, "contact"));
+		catalog_value_free(details);
 		catalog_map_push(&r, seats, seat);
 	}
 	catalog_map_value(fields, "seats", seats);
@@ -198,6 +213,7 @@ int node_council_list(const struct node_control_options *options,
 		      struct node_error *ret_error)
 {
 	struct listing listing = {.options = options, .now_s = (int64_t)time(NULL)};
+	bool is_earlier = catalog_value_get_bool(request, "earlier");
 	struct catalog_value *fields;
 	int r = node_answer_begin(options, &listing.txn, "charter-motions", ret_error);
 
@@ -210,20 +226,19 @@ int node_council_list(const struct node_control_options *options,
 	r = listing.motions == NULL || listing.amendment == NULL ? -ENOMEM : 0;
 	if (r == 0 && listing.council != NULL)
 		r = catalog_poll_read(listing.txn, options->charter, &listing.poll);
-	if (r == 0)
-		r = catalog_motion_walk(listing.txn, options->charter, listing.now_s, list_one,
-					&listing);
+	/* At time 0, a motion is renumbered even if it has expired since its adoption. */
+	for (; r == 0 && listing.age <= (is_earlier ? AGE_MAX : 0); listing.age++)
+		r = catalog_motion_walk_earlier(listing.txn, options->charter,
+						is_earlier ? 0 : listing.now_s, listing.age,
+						list_one, &listing);
+	fields = catalog_map_of("motions", listing.motions);
+	if (listing.council != NULL)
+		seat_fields(&fields, listing.txn, options);
 	catalog_poll_close(&listing.poll);
 	catalog_store_end(listing.txn);
 	free(listing.amendment);
-	if (r != 0) {
-		catalog_value_free(listing.motions);
-		return node_answer_failed(ret_error, r, "charter-motions");
-	}
-	fields = catalog_map_new();
-	catalog_map_value(&fields, "motions", listing.motions);
-	if (listing.council != NULL)
-		seat_fields(&fields, options);
-	r = catalog_map_close(&fields, ret_answer);
+	if (r == 0)
+		r = catalog_map_close(&fields, ret_answer);
+	catalog_value_free(fields);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "charter-motions");
 }

@@ -7,6 +7,9 @@
  *          selects one motion with all its changes.  Otherwise, changes are left out of closed
  *          motions, of very long lists and with brief.  [reserved] is as in node/officer/policy.h.
  *
+ * With earlier, council also lists adopted motions whose places were reused.  A seat has [contact].
+ * Both have the fields of node/answer/remarks.h, until those of one list exceed 1 MiB.
+ *
  * Threads  any.
  */
 #ifndef NODE_ANSWER_COUNCIL_H

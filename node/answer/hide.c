@@ -65,6 +65,9 @@ static int count_covered(struct catalog_txn *txn, const struct catalog_member *m
 	r = catalog_log_find(txn, member->index, CATALOG_ENTRY_PUT, id, &index, &kind);
 	*ret_count = r == 0 && kind == CATALOG_ENTRY_PUT;
 	*ret_state = r != 0 ? "absent" : *ret_count > 0 ? "current" : "withdrawn";
+	if (r == -ENOENT &&
+	    catalog_log_find(txn, member->index, CATALOG_ENTRY_REMARK, id, &index, NULL) == 0)
+		*ret_state = "remark";
 	return r == -ENOENT ? 0 : r;
 }
 

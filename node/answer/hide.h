@@ -7,10 +7,9 @@
  *          covers)}
  * hide     {targets: ["MEMBER[/ID]"], reason, [note], [until: seconds since 1970]} -> {rules: [as
  *          rule, and {replaced (whether the rule existed), state: "current"|"withdrawn"|"absent"|
- *          null (of the id)}], changed (listings that were shown before)}.  All rules are added,
- *          or none
- * unhide   {targets} -> {rules: [{member, id|null, shown (its listings that are shown again),
- *          still_hidden (those that are not), hidden_by: {by, whole_member}|null}], changed
+ *          "remark"|null (of the id)}], changed (listings that were shown before)}.  All rules are
+ * added, or none unhide   {targets} -> {rules: [{member, id|null, shown (its listings that are
+ * shown again), still_hidden (those that are not), hidden_by: {by, whole_member}|null}], changed
  *          (listings that are shown again)}.  hidden_by is what still covers the id or the whole
  *          member.  If a target has no rule, nothing changes and the code is not-found, or refused
  *          if something else covers it

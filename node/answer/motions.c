@@ -7,12 +7,14 @@
 #include <time.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/ledger/council/ballot.h"
 #include "catalog/ledger/council/cut_off.h"
 #include "catalog/ledger/council/votes.h"
 #include "node/answer/answer.h"
 #include "node/answer/council.h"
 #include "node/answer/own_log.h"
+#include "node/answer/remarks.h"
 #include "node/answer/seat.h"
 #include "node/base64.h"
 #include "node/motion/agenda.h"
@@ -37,6 +39,7 @@ struct ballot {
 	char id[CATALOG_MOTION_ID_BYTES], place[12];
 	char new_id[CATALOG_MOTION_ID_BYTES + sizeof CATALOG_MOTION_NEW];
 	struct catalog_seat_batch batch;
+	enum catalog_motion_vote vote; /* ours, before this request */
 };
 
 static void close_ballot(struct ballot *ballot)
@@ -249,6 +252,9 @@ int node_motions_propose(const struct node_control_options *options,
 	if (r == 0)
 		r = find_place(&ballot, ret_error);
 	if (r == 0)
+		r = node_remarks_write(options, request, CATALOG_REMARK_REASON, &ballot.motion_id,
+				       catalog_buffer_span(&ballot.body), &ballot.batch, ret_error);
+	if (r == 0)
 		r = cast(&ballot, request, ret_answer, ret_error);
 	close_ballot(&ballot);
 	return r;
@@ -259,6 +265,7 @@ struct search {
 	const char *digits;
 	int64_t now_s;
 	struct ballot *ballot;
+	struct catalog_txn *txn;
 	enum catalog_motion_state state;
 	unsigned count;
 };
@@ -267,6 +274,7 @@ static int compare(void *arg, const struct catalog_motion *motion)
 {
 	struct search *search = arg;
 	char id[CATALOG_MOTION_ID_BYTES];
+	int r;
 
 	catalog_hash_to_hex(&motion->id, id);
 	if (strncmp(id, search->digits, strlen(search->digits)) != 0)
@@ -278,7 +286,9 @@ static int compare(void *arg, const struct catalog_motion *motion)
 	search->state = catalog_motion_state(search->charter, motion, search->now_s);
 	search->ballot->body.len = 0;
 	search->ballot->expires_s = motion->expires_s;
-	return catalog_buffer_append(&search->ballot->body, motion->body.bytes, motion->body.len);
+	r = catalog_motion_find_vote(search->txn, search->charter, motion,
+				     search->ballot->options->member->index, &search->ballot->vote, &(int64_t){0});
+	return r != 0 ? r : catalog_buffer_append(&search->ballot->body, motion->body.bytes, motion->body.len);
 }
 
 /* Whether the charter has an amendment whose hash begins so.  Its motion may be gone: the member
@@ -302,7 +312,6 @@ static int find(struct ballot *ballot, const char *digits, struct node_error *er
 				.digits = digits,
 				.now_s = (int64_t)time(NULL),
 				.ballot = ballot};
-	struct catalog_txn *txn;
 	int r;
 
 	if (strlen(digits) < DIGITS_MIN || strspn(digits, "0123456789abcdef") != strlen(digits))
@@ -310,11 +319,11 @@ static int find(struct ballot *ballot, const char *digits, struct node_error *er
 				      "\"%.70s\" is not a valid motion id; expected at least %d "
 				      "hexadecimal digits, as shown by 'fedcat charter list'",
 				      digits, DIGITS_MIN);
-	r = node_answer_begin(ballot->options, &txn, ballot->verb, error);
+	r = node_answer_begin(ballot->options, &search.txn, ballot->verb, error);
 	if (r != 0)
 		return r;
-	r = catalog_motion_walk(txn, search.charter, search.now_s, compare, &search);
-	catalog_store_end(txn);
+	r = catalog_motion_walk(search.txn, search.charter, search.now_s, compare, &search);
+	catalog_store_end(search.txn);
 	if (r != 0)
 		return node_answer_failed(error, r, ballot->verb);
 	if (search.count == 0 && is_in_force(search.charter, digits))
@@ -325,8 +334,8 @@ static int find(struct ballot *ballot, const char *digits, struct node_error *er
 	if (search.count > 1)
 		return node_error_set(error, -EINVAL, "motion id %s is ambiguous; give more digits",
 				      digits);
-	if (search.state != CATALOG_MOTION_OPEN)
-		return node_error_set(error, -EPERM, "cannot vote: motion %s is %s", digits,
+	if (search.state != CATALOG_MOTION_OPEN && strcmp(ballot->verb, "clear") != 0)
+		return node_error_set(error, -EPERM, "cannot %s: motion %s is %s", ballot->verb, digits,
 				      catalog_motion_state_word(search.state));
 	return 0;
 }
@@ -346,6 +355,46 @@ int node_motions_vote(const struct node_control_options *options,
 		r = node_seat_check_connection(options, request, ret_error);
 	if (r == 0)
 		r = cast(&ballot, request, ret_answer, ret_error);
+	close_ballot(&ballot);
+	return r;
+}
+
+static int check_clearable(const struct ballot *ballot, struct node_error *error)
+{
+	struct catalog_remark remark;
+	struct catalog_txn *txn;
+	int r = node_answer_begin(ballot->options, &txn, ballot->verb, error);
+
+	if (r != 0)
+		return r;
+	r = catalog_remark_read(txn, ballot->options->member->index, &ballot->motion_id, &remark);
+	catalog_store_end(txn);
+	if (r == -ENOENT)
+		return node_error_set(error, -EPERM, "no-effect: nothing to clear; an earlier motion needs its full id");
+	return r == 0 ? 0 : node_answer_failed(error, r, ballot->verb);
+}
+
+int node_motions_remark(const struct node_control_options *options,
+			const struct catalog_value *request, struct catalog_value **ret_answer,
+			struct node_error *ret_error)
+{
+	const char *id = catalog_value_get_text(request, "id");
+	bool is_objection = catalog_value_get(request, "note") != NULL;
+	struct ballot ballot = {.options = options, .verb = is_objection ? "object" : "clear"};
+	int r = node_own_log_check_key(options, ret_error);
+
+	if (r == 0 && (is_objection || catalog_hash_from_hex(id, &ballot.motion_id) != 0))
+		r = find(&ballot, id, ret_error);
+	if (r == 0 && !is_objection)
+		r = check_clearable(&ballot, ret_error);
+	else if (r == 0 && ballot.vote != CATALOG_MOTION_NOT_VOTED)
+		r = node_error_set(ret_error, -EPERM, "already-voted: cannot object after voting");
+	if (r == 0)
+		r = node_remarks_write(options, request, is_objection ? CATALOG_REMARK_OBJECTION : CATALOG_REMARK_CLEARED,
+				       &ballot.motion_id, (struct catalog_span){0}, &ballot.batch, ret_error);
+	if (r == 0 && (r = node_seat_append(options, request, ballot.verb, &ballot.batch, ret_error)) == 0 &&
+	    (*ret_answer = catalog_map_of("id", catalog_value_new_string(ballot.batch.entries[0].id))) == NULL)
+		r = node_answer_failed(ret_error, -ENOMEM, ballot.verb);
 	close_ballot(&ballot);
 	return r;
 }

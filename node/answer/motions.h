@@ -20,6 +20,11 @@ int node_motions_vote(const struct node_control_options *options,
 		      const struct catalog_value *request, struct catalog_value **ret_answer,
 		      struct node_error *ret_error);
 
+/* charter-object {id, note} and charter-clear {id} -> {id}.  Returns likewise. */
+int node_motions_remark(const struct node_control_options *options,
+			const struct catalog_value *request, struct catalog_value **ret_answer,
+			struct node_error *ret_error);
+
 /* Adopt decided amendments, and append the entries that are due (catalog/ledger/council/seat.h).
  * Returns likewise; -EAGAIN if a vote must wait for another motion. */
 int node_motions_carry(const struct node_control_options *options,

@@ -8,6 +8,7 @@
 #include "node/answer/answer.h"
 #include "node/answer/hosting.h"
 #include "node/answer/motions.h"
+#include "node/answer/remarks.h"
 #include "node/base64.h"
 #include "node/motion/description.h"
 #include "node/officer/draft.h"
@@ -51,6 +52,8 @@ int node_officers_draft(const struct node_control_options *options,
 		catalog_map_hash(&answer, "id", &amendment.hash);
 		catalog_map_value(&answer, "amendment",
 				  node_base64_value(catalog_buffer_span(&body)));
+		node_remarks_add_marks(&answer, draft.charter,
+				       catalog_value_get(request, "changes"), amendment.body);
 		r = node_description_add(&answer, draft.txn, draft.charter, &amendment, SIZE_MAX);
 		if (r == 0)
 			r = catalog_map_close(&answer, ret_answer);
@@ -165,6 +168,8 @@ int node_officers_act(const struct node_control_options *options,
 {
 	const char *action = catalog_value_get_text(request, "action");
 	bool is_vote = strcmp(action, "vote") == 0, is_host = strcmp(action, "host") == 0;
+	bool is_clear = strcmp(action, "clear") == 0,
+	     is_remark = is_clear || strcmp(action, "object") == 0;
 	const char *subject = catalog_value_get_text(request, "subject");
 	struct catalog_value *officer = NULL, *inner;
 	int r;
@@ -175,24 +180,30 @@ int node_officers_act(const struct node_control_options *options,
 		return r != 0 ? r
 			      : node_officer_powers_act(options, request, ret_answer, ret_error);
 	}
-	if (!is_vote && !is_host && strcmp(action, "propose") != 0)
-		return node_error_set(ret_error, -EINVAL, "action must be vote, propose or host");
+	if (!is_vote && !is_host && !is_remark && strcmp(action, "propose") != 0)
+		return node_error_set(ret_error, -EINVAL, "unknown action \"%s\"", action);
 	if (is_host && catalog_value_get(request, "list") != NULL)
 		return host_list(options, request, ret_answer, ret_error);
 	if (is_host && strlen(subject) > CATALOG_MEMBER_NAME_BYTES_MAX)
 		return node_error_set(ret_error, -EINVAL, "the member name is too long");
 	r = node_officers_roster(options, request, &officer, ret_error);
 	catalog_value_free(officer);
-	if (r != 0 || (!is_host && (r = check_act(options, request, is_vote, ret_error)) != 0))
+	if (r != 0 ||
+	    (!is_host && !is_remark && (r = check_act(options, request, is_vote, ret_error)) != 0))
 		return r;
 	inner = catalog_map_new();
 	catalog_map_text(&inner, "officer", catalog_value_get_text(request, "officer"));
 	catalog_map_text(&inner, "amendment", catalog_value_get_text(request, "amendment"));
+	catalog_map_optional(&inner, "note",
+			     is_clear ? NULL : catalog_value_get_text(request, "note"));
+	catalog_map_text(&inner, "marks", catalog_value_get_text(request, "marks"));
 	catalog_map_text(&inner, is_host ? "member" : "id", subject);
 	if (inner == NULL)
 		r = node_error_set(ret_error, -ENOMEM, "out of memory");
 	else if (is_host)
 		r = node_hosting_add(options, inner, ret_answer, ret_error);
+	else if (is_remark)
+		r = node_motions_remark(options, inner, ret_answer, ret_error);
 	else if (is_vote)
 		r = node_motions_vote(options, inner, ret_answer, ret_error);
 	else

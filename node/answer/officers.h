@@ -16,6 +16,9 @@
  * The action "host" also takes list: "NAME=ADDRESS NAME=ADDRESS ...".  Its subject is then the
  * SHA-256 of that text in hexadecimal, all names or none are added, and the answer is {}.
  *
+ * The actions "object" and "clear" are as in node/answer/motions.h, and a draft's marks as in
+ * node/answer/remarks.h.  The challenge and the act must have the same [note] and [marks].
+ *
  * Passkey data is as in node/officer/webauthn.h.  A refusal is -EPERM, and its message starts with
  * a stable code and a colon: one of node/officer/policy.h, or not-officer, not-registered,
  * link-invalid, nonce-invalid, assertion-invalid, stale-draft, unknown-member, invalid-request,

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "catalog/ledger/council/remark.h"
 #include "catalog/ledger/hiding/rule.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/model/id.h"
@@ -36,6 +37,7 @@
 #include "node/answer/prove.h"
 #include "node/answer/publication.h"
 #include "node/answer/publish.h"
+#include "node/answer/remarks.h"
 #include "node/answer/revoked.h"
 #include "node/answer/search.h"
 #include "node/answer/show.h"
@@ -178,15 +180,24 @@ static const struct node_requests_row rows[] = {
 	{"charter-motions", READ, NODE(node_council_list), .allow = TENANT},
 	{"council", READ, NODE(node_council_list), .allow = READER | TENANT,
 	 .parameters = {{"id", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_HASH_HEX_BYTES - 1},
+			{"earlier", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"brief", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"charter-propose", WRITE, ALONE(node_motions_propose), .effects = AMENDS,
 	 .report = node_trail_charter,
 	 .parameters = {{"amendment", CATALOG_VALUE_STRING, NEEDED, NODE_CONTROL_REQUEST_MAX},
+			{"note", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_REMARK_TEXT_BYTES_MAX},
 			{"new_vote", CATALOG_VALUE_STRING, OPTIONAL, REASON_MAX},
 			{"days", CATALOG_VALUE_INT, OPTIONAL, 0},
 			{"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"charter-vote", WRITE, ALONE(node_motions_vote), .effects = AMENDS,
 	 .report = node_trail_charter,
+	 .parameters = {{"id", CATALOG_VALUE_STRING, NEEDED, CATALOG_HASH_HEX_BYTES - 1},
+			{"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"charter-object", WRITE, ALONE(node_motions_remark), .report = node_trail_charter,
+	 .parameters = {{"id", CATALOG_VALUE_STRING, NEEDED, CATALOG_HASH_HEX_BYTES - 1},
+			{"note", CATALOG_VALUE_STRING, NEEDED, CATALOG_REMARK_TEXT_BYTES_MAX},
+			{"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"charter-clear", WRITE, ALONE(node_motions_remark), .report = node_trail_charter,
 	 .parameters = {{"id", CATALOG_VALUE_STRING, NEEDED, CATALOG_HASH_HEX_BYTES - 1},
 			{"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"charter-carry", WRITE, ALONE(node_motions_carry), .effects = AMENDS},
@@ -222,11 +233,15 @@ static const struct node_requests_row rows[] = {
 	{"officer-challenge", WRITE, NODE(node_officers_roster), .allow = PUBLISHER,
 	 .parameters = {{"officer", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX},
 			{"action", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"note", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_REMARK_TEXT_BYTES_MAX},
+			{"marks", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_REMARK_MARKS_MAX},
 			{"subject", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX}}},
 	{"officer-act", WRITE, ALONE(node_officers_act), .allow = PUBLISHER,
 	 .effects = DECIDES | AMENDS, .report = node_trail_officer,
 	 .parameters = {{"officer", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX},
 			{"action", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"note", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_REMARK_TEXT_BYTES_MAX},
+			{"marks", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_REMARK_MARKS_MAX},
 			{"subject", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX},
 			{"amendment", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
 			{"list", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},

@@ -63,7 +63,7 @@ static bool has_only_votes(struct catalog_txn *txn, uint32_t log, uint64_t index
 		      catalog_entry_decode(catalog_buffer_span(&bytes), &entry) == 0 &&
 		      (entry.kind == CATALOG_ENTRY_MOTION || entry.kind == CATALOG_ENTRY_VOTE ||
 		       entry.kind == CATALOG_ENTRY_APPROVAL || entry.kind == CATALOG_ENTRY_BALLOT ||
-		       entry.kind == CATALOG_ENTRY_STATE);
+		       entry.kind == CATALOG_ENTRY_REMARK || entry.kind == CATALOG_ENTRY_STATE);
 	}
 	catalog_buffer_close(&bytes);
 	return has;
@@ -360,4 +360,37 @@ int node_description_add(struct catalog_value **fields, struct catalog_txn *txn,
 	if (txn != NULL && d.edition > 0)
 		catalog_map_value(fields, "old_nodes", list_old_nodes(&d));
 	return *fields == NULL ? -ENOMEM : d.error;
+}
+
+const char *node_description_subject(const struct catalog_value *change)
+{
+	bool is_new = strcmp(catalog_value_get_text(change, "verb"), "admit") == 0;
+
+	return is_new ? "" : catalog_value_get_text(change, "member");
+}
+
+struct catalog_value *node_description_summarise(const struct catalog_value *description,
+						 const char *member)
+{
+	const struct catalog_value *all = catalog_value_get(description, "changes");
+	struct catalog_value *changes = catalog_value_new_list(), *fields;
+	uint64_t more = catalog_value_get_count(description, "more");
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(all); i++) {
+		const struct catalog_value *change = catalog_value_at(all, i, NULL);
+
+		if (member != NULL && strcmp(node_description_subject(change), member) != 0)
+			continue;
+		if (catalog_value_count(changes) == NODE_DESCRIPTION_BRIEF) {
+			more++;
+			continue;
+		}
+		fields = catalog_value_clone(change);
+		catalog_map_null(&fields, "listing_title");
+		catalog_map_push(&r, changes, fields);
+	}
+	fields = catalog_map_of("changes", changes);
+	catalog_map_count(&fields, "more", more);
+	return fields;
 }

@@ -36,6 +36,14 @@ int node_description_add(struct catalog_value **fields, struct catalog_txn *txn,
 			 const struct catalog_charter *charter,
 			 const struct catalog_amendment *amendment, size_t limit);
 
+/* The name of the existing member that a described change affects, or "". */
+const char *node_description_subject(const struct catalog_value *change);
+
+/* {changes, more} with the first changes that affect a member (NULL: any), and no text that can be
+ * cleared or erased.  The caller owns it; NULL when out of memory. */
+struct catalog_value *node_description_summarise(const struct catalog_value *description,
+						 const char *member);
+
 /* Whether a member's nodes may ignore a change that needs an edition.  edition is 0 if unknown. */
 bool node_description_may_ignore(bool is_expelled, uint64_t edition, unsigned needed);
 

@@ -62,8 +62,11 @@ static void make_secret(char ret_text[CATALOG_HASH_HEX_BYTES])
 static struct catalog_hash derive(const struct roster *roster, const char *action,
 				  const char *secret)
 {
-	const char *texts[] = {"fedcat-officer-v1", action, given(roster, "subject"),
-			       given(roster, "officer"), secret};
+	const char *texts[] = {"fedcat-officer-v1",      action, given(roster, "subject"),
+			       given(roster, "officer"), secret, given(roster, "note"),
+			       given(roster, "marks")};
+	/* Stored links were derived without the last two. */
+	size_t count = COUNT(texts) - (texts[5][0] == '\0' && texts[6][0] == '\0' ? 2 : 0);
 	struct catalog_span parts[1 + COUNT(texts)] = {
 		{roster->federation->bytes, sizeof *roster->federation}};
 	struct catalog_hash hash;
@@ -71,7 +74,7 @@ static struct catalog_hash derive(const struct roster *roster, const char *actio
 	for (size_t i = 0; i < COUNT(texts); i++)
 		parts[1 + i] =
 			(struct catalog_span){(const uint8_t *)texts[i], strlen(texts[i]) + 1};
-	catalog_hash_of_parts(parts, COUNT(parts), &hash);
+	catalog_hash_of_parts(parts, 1 + count, &hash);
 	return hash;
 }
 

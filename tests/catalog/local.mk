@@ -212,6 +212,9 @@ UNIT_TESTS += %D%/ledger/council/test_rounds
 UNIT_TESTS += %D%/ledger/council/test_seat
 %C%_ledger_council_test_seat_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/ledger/council/test_remark
+%C%_ledger_council_test_remark_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/ledger/council/test_motion
 %C%_ledger_council_test_motion_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

@@ -106,6 +106,20 @@ def test_released_seat() -> None:
         old.fedcat("audit")
 
 
+def test_relayed_remarks() -> None:
+    """0.4.0 stores and forwards a reason, an objection and their clearing."""
+    with Federation("abr", council="ab") as federation:
+        a, b, relay = start_relayed(federation, "0.4.0")
+        motion = a.move("--name", "Relayed", "--note", "It is shorter.", PATIENT)
+        assert b.motion(motion)["note"]["text"] == "It is shorter."
+        b.fedcat("charter", "object", motion["id"], "--note", "It is unclear.", PATIENT)
+        a.fedcat("charter", "clear", motion["id"])
+        wait_for(lambda: a.motion(motion)["objections"] and "note" not in b.motion(motion), "the remarks")
+        federation.adopt(motion, [b])
+        await_charter(a.charter(), b, relay)
+        relay.fedcat("audit")
+
+
 def test_routine_rotation() -> None:
     """0.4.0 rolls the log back to the cut-off, and accepts the same entries again under the new key."""
     with Federation("abr", council="ab") as federation:
@@ -128,4 +142,5 @@ def test_routine_rotation() -> None:
         old.fedcat("audit")
 
 
-run(test_released_seat, test_routine_rotation, test_relay_0_4, test_relay_0_3, test_relay_0_2, test_relay_0_1)
+run(test_released_seat, test_relayed_remarks, test_routine_rotation, test_relay_0_4, test_relay_0_3, test_relay_0_2,
+    test_relay_0_1)

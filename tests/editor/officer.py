@@ -26,6 +26,8 @@ def encode(data: bytes) -> str:
 
 
 def pack(value: Any) -> bytes:
+    if isinstance(value, bool):
+        return b"\xc3" if value else b"\xc2"
     if isinstance(value, int):
         return struct.pack(">Bq", 0xd3 if value < 0 else 0xcf, value)
     if isinstance(value, str):

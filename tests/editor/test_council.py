@@ -39,18 +39,18 @@ def problem(page: Page) -> str:
     return page.all("#officer-problem")[0].attrs["data-code"]
 
 
-def press(page: Page, passkey: Passkey) -> Page:
+def press(page: Page, passkey: Passkey, **typed: str) -> Page:
     """Press the passkey button, as passkey.js does."""
     assert page.all("#passkey-controls"), page
     data, [form] = page.all("#passkey-controls")[0].attrs, page.forms
     if data["data-handle"]:
         return form.submit(passkey.create(data["data-challenge"], ORIGIN))
     reply = page.browser.post(data["data-url"], {"_token": form.fields["_token"], "action": data["data-council"],
-                                                 "subject": data["data-subject"]})
+                                                 "subject": data["data-subject"], **typed})
     if reply.status != 200:
-        return form.submit()
+        return form.submit(typed)
     issued = json.loads(reply.body)
-    return form.submit({"nonce": issued["nonce"], **passkey.get(issued["challenge"], ORIGIN)})
+    return form.submit({"nonce": issued["nonce"], **typed, **passkey.get(issued["challenge"], ORIGIN)})
 
 
 def adopt(page: Page, passkey: Passkey, text: str) -> None:
@@ -180,11 +180,11 @@ def test_votes(site: Site, ordinary: str, reserved: str) -> None:
     assert f"fedcat charter vote {reserved}" in page.text and "expulsions" in page.text and not page.forms, page
     assert "New council: 1 of 2 required" in amina.get(COUNCIL).text
     ballot = amina.get(PREFIX + "/").click(ordinary[:16])
-    for text in ("Suspension of Health", "1 of 3", "University Voted in favour", "Statistics Not voted", "Open until",
+    for text in ("Suspension of Health", "1 of 3", "In favour: 1 University", "Not voted: 2 Statistics", "Open until",
                  "cannot be withdrawn", "To oppose", "JavaScript"):
         assert text in ballot.text and "Your vote decides" not in ballot.text, (text, ballot)
     page = press(ballot, passkey)
-    assert "2 of 3" in page.text and "Statistics Voted in favour" in page.text and not page.forms, page
+    assert "2 of 3" in page.text and "In favour: 2 Statistics" in page.text and not page.forms, page
     assert problem(press(ballot, passkey)) == "already-voted"
     draft = start(amina, "Suspend").click("Health")
     assert draft.link("already open") == ballot.url

@@ -83,10 +83,14 @@ def check_mail(days: int, to: str, subject: str, *motions: str) -> None:
     wait_for(lambda: not list(site.dir.glob("editor/mail/*.json")), "an empty queue")
     site.stop_editor()
     site.environment = environment
+    # test_remarks.py checks the messages to the member concerned.
+    server.received[:] = [one for one in server.received if f"{site.url}/decisions".encode() not in one[1]]
     assert len(server.received) == len(motions), server.received
     mail = [server.take(to) for _ in motions]
     assert all(subject in one[0] for one in mail), mail
     assert all(f"{site.url}/council/motions/{motion}" in str(mail) for motion in motions), mail
+    assert many not in motions or days or "Admission of Institute <7>\nand 12 more changes" in str(
+        [text for _, text in mail if many in text][0]).replace("\r", ""), mail
 
 
 def test_admissions() -> str:

@@ -65,7 +65,8 @@ def names(page: Page) -> list[str]:
 def press(page: Page, key: Passkey | None = None) -> Page:
     assert page.all("#passkey-controls"), page
     data, [form] = page.all("#passkey-controls")[0].attrs, [form for form in page.forms if "nonce" in form.fields]
-    issued = site.ask("challenge", officer="amina", action=data["data-council"], subject=data["data-subject"])
+    fields = {"_token": form.fields["_token"], "action": data["data-council"], "subject": data["data-subject"]}
+    issued = json.loads(page.browser.post(data["data-url"], fields).body)
     return form.submit({"nonce": issued["nonce"], **(key or site.passkey).get(issued["challenge"], URL)})
 
 
@@ -188,6 +189,8 @@ def test_motion(links: dict[str, list[str]]) -> None:
     assert stages()["tema"] == "check" and ready.submit("Propose").status == 409
     preview = page.submit("Confirm", {"fingerprint": key.fingerprint}).submit("Propose")
     assert [change["confirmed"] for change in json.loads(preview.form("/council/motions").fields["changes"])] == [False, True]
+    assert [one.text for one in preview.all(".mark")] == ["Only received through the invited address",
+                                                          "Fingerprint confirmed"]
     press(preview)
     assert stages(show="member") == dict.fromkeys(("nbs", "port", "tema"), "member")
     port.get("/hosted/port/key/new").form("/key/next").submit({"key": Key(site, "next").public.hex()})

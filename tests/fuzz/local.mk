@@ -123,6 +123,10 @@ FUZZ_TARGETS += %D%/fuzz_ballot
 %C%_fuzz_ballot_SOURCES = %D%/fuzz_ballot.c $(FUZZ_MAIN)
 %C%_fuzz_ballot_LDADD = $(CATALOG) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_remark
+%C%_fuzz_remark_SOURCES = %D%/fuzz_remark.c $(FUZZ_MAIN)
+%C%_fuzz_remark_LDADD = $(CATALOG) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_motion
 %C%_fuzz_motion_SOURCES = %D%/fuzz_motion.c $(FUZZ_MAIN)
 %C%_fuzz_motion_LDADD = $(CATALOG) $(FUZZ_ENGINE)

@@ -2,6 +2,7 @@ libledger_a_SOURCES += \
 	%D%/ballot.c %D%/ballot.h \
 	%D%/latest.c %D%/latest.h \
 	%D%/poll.c %D%/poll.h \
+	%D%/remark.c %D%/remark.h \
 	%D%/rounds.c %D%/rounds.h \
 	%D%/seat.c %D%/seat.h \
 	%D%/votes.c %D%/votes.h \

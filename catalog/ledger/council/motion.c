@@ -128,7 +128,7 @@ static int carry(const struct catalog_charter *charter, int64_t now_s, struct ca
 /* Returns 0, -ENOENT if the place is free, -EBADMSG if what is there is no motion, -ENOMEM, -EIO.
  */
 static int read_motion(struct catalog_txn *txn, const struct catalog_charter *charter, uint32_t log,
-		       unsigned place, int64_t now_s, struct catalog_buffer *bytes,
+		       unsigned place, unsigned age, int64_t now_s, struct catalog_buffer *bytes,
 		       struct catalog_motion *ret_motion)
 {
 	struct catalog_entry entry;
@@ -137,6 +137,13 @@ static int read_motion(struct catalog_txn *txn, const struct catalog_charter *ch
 
 	(void)snprintf(id, sizeof id, "%u", place); /* it fits */
 	r = catalog_log_newest(txn, log, CATALOG_ENTRY_MOTION, id, bytes, &entry);
+	for (; r == 0 && age > 0; age--) {
+		bytes->len = 0;
+		r = entry.prev == CATALOG_ENTRY_PREV_NONE ? -ENOENT
+							  : catalog_log_read(txn, log, entry.prev, bytes);
+		if (r == 0)
+			r = catalog_entry_decode(catalog_buffer_span(bytes), &entry);
+	}
 	if (r == 0)
 		r = catalog_motion_decode(entry.body, ret_motion);
 	if (r == 0) {
@@ -188,6 +195,7 @@ struct walk {
 	struct catalog_buffer bytes;
 	catalog_motion_each each;
 	void *arg;
+	unsigned age;
 };
 
 static int walk_log(struct walk *walk, const struct catalog_member *member)
@@ -197,11 +205,11 @@ static int walk_log(struct walk *walk, const struct catalog_member *member)
 	int r = 0;
 
 	for (unsigned place = 0; place < places && r == 0; place++) {
-		r = read_motion(walk->txn, walk->charter, member->index, place, walk->now_s,
-				&walk->bytes, &motion);
-		if (r == -ENOENT)
+		r = read_motion(walk->txn, walk->charter, member->index, place, walk->age,
+				walk->now_s, &walk->bytes, &motion);
+		if (r == -ENOENT && walk->age == 0)
 			return 0; /* places are taken in their order */
-		if (r == -EBADMSG)
+		if (r == -EBADMSG || r == -ENOENT)
 			r = 0; /* of no use to anybody */
 		else if (r == 0 &&
 			 (places > 1 || catalog_motion_is_rotation(motion.body, member->index)))
@@ -213,9 +221,15 @@ static int walk_log(struct walk *walk, const struct catalog_member *member)
 int catalog_motion_walk(struct catalog_txn *txn, const struct catalog_charter *charter,
 			int64_t now_s, catalog_motion_each each, void *arg)
 {
+	return catalog_motion_walk_earlier(txn, charter, now_s, 0, each, arg);
+}
+
+int catalog_motion_walk_earlier(struct catalog_txn *txn, const struct catalog_charter *charter,
+				int64_t now_s, unsigned age, catalog_motion_each each, void *arg)
+{
 	const struct catalog_council *council = catalog_charter_council(charter);
 	struct walk walk = {
-		.txn = txn, .charter = charter, .now_s = now_s, .each = each, .arg = arg};
+		.txn = txn, .charter = charter, .now_s = now_s, .each = each, .arg = arg, .age = age};
 	int r = 0;
 
 	for (size_t i = 0; i < council->count && r == 0; i++) {
@@ -282,7 +296,7 @@ int catalog_motion_place(struct catalog_txn *txn, const struct catalog_charter *
 	int r = 0;
 
 	for (; place < places; place++) {
-		r = read_motion(txn, charter, member, place, now_s, &bytes, &motion);
+		r = read_motion(txn, charter, member, place, 0, now_s, &bytes, &motion);
 		if (r == -ENOENT || r == -EBADMSG) {
 			r = 0;
 			break;

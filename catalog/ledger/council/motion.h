@@ -75,6 +75,10 @@ typedef int (*catalog_motion_each)(void *arg, const struct catalog_motion *motio
 int catalog_motion_walk(struct catalog_txn *txn, const struct catalog_charter *charter,
 			int64_t now_s, catalog_motion_each each, void *arg);
 
+/* The same for the motions that have since been replaced age times in their places. */
+int catalog_motion_walk_earlier(struct catalog_txn *txn, const struct catalog_charter *charter,
+				int64_t now_s, unsigned age, catalog_motion_each each, void *arg);
+
 /* Whether an amendment gives a member another key and does nothing else. */
 bool catalog_motion_is_rotation(struct catalog_span body, uint32_t member);
 

@@ -7,6 +7,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/council/remark.h"
 #include "catalog/vocabulary/concept.h"
 #include "node/http/page/names.h"
 #include "node/motion/description.h"
@@ -85,24 +86,75 @@ static void add_change(struct node_page *page, struct node_view *view,
 	node_amendment_add_rules(view, change);
 }
 
+static void add_remark(struct node_page *page, struct node_view *parent, const char *key,
+		       const struct catalog_value *remark, bool has_text)
+{
+	struct node_view *view = node_view_map(parent, key);
+
+	node_view_copy(view, remark, "hidden voted");
+	node_view_copy(view, has_text ? remark : NULL, "text");
+	node_view_time(view, "time", NODE_VIEW_DATE, catalog_value_get_text(remark, "time"));
+	node_names_add_member(page, view, "author", catalog_value_get_text(remark, "member"));
+}
+
 void node_amendment_add(struct node_page *page, struct node_view *view,
 			const struct catalog_value *description, enum node_amendment_detail detail)
 {
+	node_amendment_add_about(page, view, description, detail, NULL);
+}
+
+void node_amendment_add_about(struct node_page *page, struct node_view *view,
+			      const struct catalog_value *description,
+			      enum node_amendment_detail detail, const char *member)
+{
 	const struct catalog_value *changes = catalog_value_get(description, "changes");
+	const struct catalog_value *objections = catalog_value_get(description, "objections");
+	const char *marks = catalog_value_get_text(description, "marks");
 	struct node_view *map = node_view_map(view, "amendment");
 	struct node_view *list = node_view_list(map, "changes");
-	int64_t more = catalog_value_get_int(description, "more", 0);
+	int64_t count = 0, admitted = 0, confirmed = 0, invited = 0;
+	int64_t total = catalog_value_get_int(description, "more", 0);
+	bool may_delist = total > 0;
 
-	for (size_t i = 0; i < catalog_value_count(changes); i++)
-		if (detail == NODE_AMENDMENT_BRIEF && i >= NODE_DESCRIPTION_BRIEF)
-			more++;
-		else
-			add_change(page, node_view_map(list, NULL),
-				   catalog_value_at(changes, i, NULL), detail);
-	node_view_count(map, "more", more);
+	for (size_t i = 0; i < catalog_value_count(changes); i++) {
+		const struct catalog_value *change = catalog_value_at(changes, i, NULL);
+		bool is_admission = strcmp(catalog_value_get_text(change, "verb"), "admit") == 0;
+		int mark = *marks != '\0' ? *marks++ : CATALOG_REMARK_UNMARKED;
+		struct node_view *one;
+
+		may_delist |= strcmp(catalog_value_get_text(change, "verb"), "delist") == 0;
+		if (member != NULL && strcmp(node_description_subject(change), member) != 0)
+			continue;
+		total++;
+		if (detail == NODE_AMENDMENT_BRIEF && count == NODE_DESCRIPTION_BRIEF)
+			continue;
+		one = node_view_map(list, NULL);
+		add_change(page, one, change, detail);
+		node_view_print(one, "mark", "%c", mark);
+		count++;
+		admitted += is_admission;
+		confirmed += is_admission && mark == CATALOG_REMARK_CONFIRMED;
+		invited += is_admission && mark == CATALOG_REMARK_INVITED;
+	}
+	node_view_count(map, "more", total - count);
+	node_view_count(map, "further", total - 1);
+	node_view_count(map, "admitted", admitted);
+	node_view_number(map, "confirmed", confirmed);
+	node_view_number(map, "invited", invited);
+	node_view_number(map, "unmarked", admitted - confirmed - invited);
+	node_view_flag(map, "only_admissions", total > 1 && admitted == total);
+	node_view_flag(map, "large", count > NODE_DESCRIPTION_BRIEF);
 	node_view_flag(map, "detailed", detail >= NODE_AMENDMENT_PUBLIC);
 	node_view_copy(map, description, "pending invalid ineffective approved");
 	add_list(map, description, "old_nodes");
+	if (catalog_value_get(description, "note") != NULL)
+		add_remark(page, view, "note", catalog_value_get(description, "note"), true);
+	node_view_number(view, "objection_count", (int64_t)catalog_value_count(objections));
+	list = node_view_list(view, "objections");
+	/* An objection could name the listing that is to be taken down. */
+	for (size_t i = 0; i < catalog_value_count(objections); i++)
+		add_remark(page, list, NULL, catalog_value_at(objections, i, NULL),
+			   detail == NODE_AMENDMENT_FULL || !may_delist);
 }
 
 void node_amendment_add_history(struct node_page *page)

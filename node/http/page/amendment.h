@@ -11,9 +11,15 @@ enum node_amendment_detail {
 	NODE_AMENDMENT_FULL,
 };
 
-/* Add "amendment" to view, from a map with the fields of node/motion/description.h. */
+/* Add "amendment", "note" and "objections" to view, from a map with the fields of
+ * node/motion/description.h and node/answer/remarks.h. */
 void node_amendment_add(struct node_page *page, struct node_view *view,
 			const struct catalog_value *description, enum node_amendment_detail detail);
+
+/* The same, with only the changes that affect a member. */
+void node_amendment_add_about(struct node_page *page, struct node_view *view,
+			      const struct catalog_value *description,
+			      enum node_amendment_detail detail, const char *member);
 
 /* Add "amendments" to the page: the most recent ones, newest first.  Only the one that the
  * parameter "amendment" names lists all its changes. */

@@ -215,7 +215,7 @@ const steps = {
 		await scene.openMotion(second, scene.motion);
 		await expectText(second, FORM.institution, scene.sector, fingerprint);
 		await second.follow(PASSKEY);
-		await awaitChange(secretary, ":nth-match(#seats .good, 2)");
+		await awaitChange(secretary, ":nth-match(#in-favour li, 2)");
 		assert.equal(await secretary.count("#seats li"), 5);
 		await scene.seeStatus("proposed");
 		await reader.page.goto(`${scene.delta.url}/federation`);

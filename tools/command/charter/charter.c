@@ -392,6 +392,8 @@ static int propose(const struct tools_call *call, const struct catalog_secret *n
 		return tools_call_fail(
 			call, TOOLS_EXIT_USAGE,
 			"--key cannot be combined with --online; --key signs amendment files only");
+	if (!is_online && tools_call_option(call, "note") != NULL)
+		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--note needs --online");
 	status =
 		is_online ? tools_call_open_to_sign(call, &client) : tools_call_open(call, &client);
 	if (status == 0)

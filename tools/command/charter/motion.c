@@ -9,6 +9,7 @@
 #include "catalog/base/map.h"
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/council/remark.h"
 #include "catalog/base/value_get.h"
 #include "node/base64.h"
 #include "node/home/datadir.h"
@@ -33,6 +34,7 @@ static void print_changes(const struct tools_terminal *t, const struct catalog_c
 	struct catalog_change *change = malloc(sizeof *change);
 	struct catalog_buffer body = {0};
 	struct catalog_charter_tally tally;
+	const char *mark = catalog_value_get_text(motion, "marks");
 	struct catalog_span changes;
 
 	if (amendment == NULL || change == NULL ||
@@ -42,8 +44,15 @@ static void print_changes(const struct tools_terminal *t, const struct catalog_c
 		goto out;
 	}
 	changes = amendment->changes;
-	while (catalog_amendment_next(&changes, change, NULL) == 0)
+	while (catalog_amendment_next(&changes, change, NULL) == 0) {
 		tools_charter_change_print(t, charter, change);
+		if (*mark == '\0' || change->verb == CATALOG_CHANGE_LATEST)
+			continue;
+		if (*mark == CATALOG_REMARK_CONFIRMED)
+			tools_terminal_print(t, "    fingerprint confirmed by the proposer\n");
+		if (*mark++ == CATALOG_REMARK_INVITED)
+			tools_terminal_print(t, "    key only received through the invited address\n");
+	}
 	if (catalog_charter_judge(charter, amendment, &tally, NULL) == 0)
 		tools_charter_display_print_ignored(t, &tally);
 out:
@@ -91,11 +100,28 @@ static void print_awaited(const struct tools_terminal *t, const struct catalog_v
 	tools_terminal_print(t, "\n");
 }
 
+static void print_remark(const struct tools_terminal *t, const char *label,
+			 const struct catalog_value *remark)
+{
+	if (remark == NULL)
+		return;
+	tools_terminal_print(t, "%s by %s%s:\n    ", label, catalog_value_get_text(remark, "member"),
+			     catalog_value_get_bool(remark, "voted") ? " (later voted in favour)"
+								     : "");
+	tools_terminal_wrap(t, TOOLS_TERMINAL_PLAIN,
+			    catalog_value_get_bool(remark, "hidden")
+				    ? "(hidden on this node)"
+				    : catalog_value_get_text(remark, "text"),
+			    4);
+}
+
 static void print_motion(const struct tools_terminal *t, const struct catalog_charter *charter,
 			 const struct catalog_value *motion)
 {
 	const char *state = catalog_value_get_text(motion, "state"),
 		   *member = catalog_value_get_text(motion, "member");
+	const struct catalog_value *objections = catalog_value_get(motion, "objections");
+	bool is_open = state[0] == '\0' || strcmp(state, "open") == 0;
 
 	tools_terminal_print(t, "%.16s  amendment %" PRId64, catalog_value_get_text(motion, "id"),
 			     catalog_value_get_int(motion, "number", 0));
@@ -106,9 +132,13 @@ static void print_motion(const struct tools_terminal *t, const struct catalog_ch
 		tools_terminal_text(t, TOOLS_TERMINAL_BOLD, member);
 	}
 	tools_terminal_print(t, ", expires %.10s\n", catalog_value_get_text(motion, "expires"));
-	if (state[0] != '\0' && strcmp(state, "open") != 0)
+	if (is_open)
+		print_changes(t, charter, motion);
+	print_remark(t, "Reason given", catalog_value_get(motion, "note"));
+	for (size_t i = 0; i < catalog_value_count(objections); i++)
+		print_remark(t, "Objection", catalog_value_at(objections, i, NULL));
+	if (!is_open)
 		return;
-	print_changes(t, charter, motion);
 	print_votes(t, motion);
 	print_awaited(t, motion);
 }
@@ -209,6 +239,7 @@ int tools_command_motion_propose(const struct tools_call *call, struct node_clie
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	catalog_map_value(&request, "amendment", node_base64_value(body));
 	catalog_map_value(&request, "days", catalog_value_new_int((int64_t)days));
+	catalog_map_optional(&request, "note", tools_call_option(call, "note"));
 	if (vote.len > 0)
 		catalog_map_value(&request, "new_vote",
 				  node_base64_value(catalog_buffer_span(&vote)));
@@ -281,4 +312,44 @@ out:
 	node_client_close(client);
 	catalog_charter_free(charter);
 	return status;
+}
+
+static int send_remark(const struct tools_call *call, const char *op, const char *note,
+		       const char *result)
+{
+	struct catalog_value *answer = NULL, *request;
+	struct node_client *client = NULL;
+	int status = tools_call_open_to_sign(call, &client);
+
+	if (status == 0) {
+		request = tools_call_request(op);
+		catalog_map_text(&request, "id", call->words[0]);
+		catalog_map_optional(&request, "note", note);
+		status = tools_signing_ask(call, client, request, &answer);
+	}
+	if (status == 0 && call->json)
+		status = tools_call_print_json(call, answer);
+	else if (status == 0)
+		tools_terminal_print(&call->out, "%s\n", result);
+	catalog_value_free(answer);
+	node_client_close(client);
+	return status;
+}
+
+int tools_command_motion_object(const struct tools_call *call)
+{
+	const char *note = tools_call_option(call, "note");
+
+	if (note == NULL)
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "an objection needs a reason; give it with --note");
+	return send_remark(call, "charter-object", note,
+			   "The objection is recorded. It is public, and is not a veto.");
+}
+
+int tools_command_motion_clear(const struct tools_call *call)
+{
+	return send_remark(call, "charter-clear", NULL,
+			   "Cleared. Nodes stop showing the text, and delete it after their "
+			   "retention period.");
 }

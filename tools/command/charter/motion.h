@@ -17,5 +17,7 @@ int tools_command_motion_propose(const struct tools_call *call, struct node_clie
 
 int tools_command_motion_vote(const struct tools_call *call);
 int tools_command_motion_list(const struct tools_call *call);
+int tools_command_motion_object(const struct tools_call *call);
+int tools_command_motion_clear(const struct tools_call *call);
 
 #endif

@@ -184,6 +184,9 @@ static void print_hidden(const struct tools_terminal *out, const struct catalog_
 	if (strcmp(state, "absent") == 0)
 		tools_terminal_say(out, "This node has no listing with that id, so check the "
 					"spelling. If it arrives later, it will be hidden.");
+	else if (strcmp(state, "remark") == 0)
+		tools_terminal_say(out,
+				   "The member's text on that motion is now hidden on this node.");
 	else if (strcmp(state, "withdrawn") == 0)
 		tools_terminal_say(out, "The listing has been withdrawn. Its history is now hidden "
 					"on this node, as any new version will be.");

@@ -50,6 +50,8 @@ static const char *label_of(const char *action)
 		{"council-register", NODE_WORDS("Created a council passkey")},
 		{"council-propose", NODE_WORDS("Proposed a motion")},
 		{"council-vote", NODE_WORDS("Voted for a motion")},
+		{"council-object", NODE_WORDS("Objected to a motion")},
+		{"council-clear", NODE_WORDS("Cleared a statement on a motion")},
 		{"council-host", NODE_WORDS("Approved hosting")},
 		{"council-hide", NODE_WORDS("Hid a dataset")},
 		{"council-unhide", NODE_WORDS("Showed a dataset again")},

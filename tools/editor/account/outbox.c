@@ -1,3 +1,4 @@
+#include "node/motion/description.h"
 #include "tools/editor/account/outbox.h"
 
 #include <ctype.h>
@@ -57,6 +58,9 @@ static int store(int fd, const struct editor_message *message)
 	catalog_map_optional(&map, "invitee", message->invitee);
 	if (message->figures != NULL)
 		catalog_map_value(&map, "figures", catalog_value_clone(message->figures));
+	if (message->motion != NULL)
+		catalog_map_value(&map, "motion",
+				  node_description_summarise(message->motion, message->about));
 	(void)clock_gettime(CLOCK_REALTIME, &now); /* cannot fail with this clock */
 	snprintf(name, sizeof name, "%011lld%09ld.json", (long long)now.tv_sec, now.tv_nsec);
 	r = map != NULL ? catalog_json_write(map, CATALOG_JSON_INDENTED, &text) : -ENOMEM;

@@ -26,6 +26,8 @@ struct editor_message {
 	const char *request; /* the id of a request in the inbox; NULL: none */
 	const char *invitee; /* the title in the register; NULL: not a bulk message */
 	const struct catalog_value *figures; /* of the monthly email; NULL: none */
+	const struct catalog_value *motion;  /* node/motion/description.h; NULL: none */
+	const char *about;                   /* only this member's changes; NULL: all */
 };
 
 /* Whether text is one address that needs no quoting in a header or an SMTP command, and that fits

@@ -6,10 +6,12 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/entry.h"
 #include "node/http/page/amendment.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/council/propose.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/mail/concerns.h"
 
 #define CLOSED_SHOWN 20
 
@@ -104,8 +106,18 @@ static int add_lists(struct editor_request *request, size_t closed_max)
 	return r;
 }
 
+static int show_concerns(struct editor_request *request)
+{
+	int r = editor_concerns_add(request, false);
+
+	return r != 0 ? r
+		      : editor_response_page(request, "concerns",
+					     NODE_WORDS("Motions about your institution"));
+}
+
 void editor_council_add_home(struct editor_request *request)
 {
+	(void)editor_concerns_add(request, true);
 	if (editor_officer_identify(request, "") >= 0)
 		(void)add_lists(request, 0); /* the home page reports that the node is down */
 }
@@ -121,35 +133,78 @@ static int show_motions(struct editor_request *request)
 	return r != 0 ? r : editor_response_page(request, "council", NODE_WORDS("Motions"));
 }
 
-static void add_seats(struct node_view *list, const struct catalog_value *seats,
-		      const struct catalog_value *voters)
+/* Sort the seats into the lists "in_favour", "objected" and "silent", and fill the vote meter. */
+static void add_seats(const struct editor_request *request, struct node_view *view,
+		      const struct catalog_value *seats, const struct catalog_value *motion)
 {
+	const struct catalog_value *voters = catalog_value_get(motion, "voters");
+	const struct catalog_value *objections = catalog_value_get(motion, "objections");
+	struct node_view *in_favour = node_view_list(view, "in_favour");
+	struct node_view *objected = node_view_list(view, "objected");
+	struct node_view *silent = node_view_list(view, "silent"),
+			 *meter = node_view_list(view, "meter");
+	int64_t needed = catalog_value_get_int(motion, "needed", 0);
+	int64_t missing = needed - catalog_value_get_int(motion, "signed", 0);
+	bool is_proposer = strcmp(catalog_value_get_text(motion, "member"), request->member) == 0;
+	bool may_clear = is_proposer && (catalog_value_get(motion, "note") != NULL ||
+					 catalog_value_get(motion, "marks") != NULL);
+
 	for (size_t i = 0; i < catalog_value_count(seats); i++) {
 		const struct catalog_value *seat = catalog_value_at(seats, i, NULL);
-		struct node_view *view = node_view_map(list, NULL);
+		const struct catalog_value *name = catalog_value_get(seat, "name");
+		struct node_view *list = silent;
 
-		node_view_copy(view, seat, "title");
+		for (size_t j = 0; j < catalog_value_count(objections); j++)
+			if (catalog_value_equal(
+				    catalog_value_get(catalog_value_at(objections, j, NULL),
+						      "member"),
+				    name))
+				list = objected;
+		may_clear |= list == objected &&
+			     strcmp(catalog_value_get_text(seat, "name"), request->member) == 0;
 		for (size_t j = 0; j < catalog_value_count(voters); j++)
-			if (catalog_value_equal(catalog_value_at(voters, j, NULL),
-						catalog_value_get(seat, "name")))
-				node_view_flag(view, "voted", true);
+			if (catalog_value_equal(catalog_value_at(voters, j, NULL), name))
+				list = in_favour;
+		node_view_copy(node_view_map(list, NULL), seat, "title");
 	}
+	if (view == NULL || view->arena->failed != 0)
+		return;
+	node_view_number(view, "in_favour_count", in_favour->number);
+	node_view_number(view, "objected_count", objected->number);
+	node_view_number(view, "silent_count", silent->number);
+	for (int64_t i = needed; i > 0; i--)
+		node_view_flag(node_view_map(meter, NULL), "given", i > missing);
+	node_view_count(view, "missing", missing);
+	node_view_flag(view, "may_clear", may_clear);
+	node_view_flag(view, "decisive",
+		       missing == 1 && !catalog_value_get_bool(motion, "council_changes"));
 }
+
+static const struct action {
+	const char *name, *label, *notice;
+} actions[] = {
+	{"object", NODE_WORDS("Record objection"), NODE_WORDS("Your objection is recorded.")},
+	{"clear", NODE_WORDS("Clear your statement"), NODE_WORDS("Your statement is cleared.")},
+	{"vote", NODE_WORDS("Vote for this motion"), NODE_WORDS("Your vote is recorded.")},
+};
 
 static int show_motion(struct editor_request *request)
 {
+	const struct action *action = actions;
 	struct node_view *view = node_view_map(request->view, "motion");
 	struct catalog_value *council = NULL;
 	const struct catalog_value *motion;
 	int r = editor_officer_identify(request, "motions");
 	bool is_officer = r == 1;
 
+	while (strcmp(action->name, "vote") != 0 &&
+	       strcmp(action->name, editor_request_query(request, "action")) != 0)
+		action++;
 	if (r >= 0 && request->is_post) {
-		r = is_officer ? editor_officer_act(request, "vote", request->segment, NULL)
+		r = is_officer ? editor_officer_act(request, action->name, request->segment, NULL)
 			       : -EPERM;
 		if (r == 0)
-			return editor_response_redirect(request,
-							NODE_WORDS("Your vote is recorded."),
+			return editor_response_redirect(request, action->notice,
 							"/council/motions/%s", request->segment);
 	}
 	if (r >= 0)
@@ -166,21 +221,21 @@ static int show_motion(struct editor_request *request)
 	}
 	add_motion(&request->page, view, motion,
 		   is_officer ? NODE_AMENDMENT_FULL : NODE_AMENDMENT_PUBLIC);
-	add_seats(node_view_list(view, "council_seats"), catalog_value_get(council, "seats"),
-		  catalog_value_get(motion, "voters"));
-	node_view_flag(view, "decisive",
-		       !catalog_value_get_bool(motion, "council_changes") &&
-			       catalog_value_get_count(motion, "signed") + 1 ==
-				       catalog_value_get_count(motion, "needed"));
+	add_seats(request, view, catalog_value_get(council, "seats"), motion);
+	node_view_text(view, "action", action->name);
+	node_view_text(view, "typed_note", editor_request_field(request, "note"));
+	node_view_flag(view, "may_object",
+		       catalog_charter_edition(request->charter) >=
+			       catalog_entry_edition(CATALOG_ENTRY_REMARK));
 	if (catalog_value_get_count(motion, "more") == 0)
-		editor_officer_add_passkey(request, "vote", request->segment,
-					   NODE_WORDS("Vote for this motion"));
+		editor_officer_add_passkey(request, action->name, request->segment, action->label);
 	catalog_value_free(council);
 	return editor_response_page(request, "council-motion", NODE_WORDS("Motion"));
 }
 
 static const struct editor_route routes[] = {
 	{"GET", "/council", EDITOR_ROLE_EDITOR, 0, show_motions},
+	{"GET", "/decisions", EDITOR_ROLE_EDITOR, 0, show_concerns},
 	{"GET", "/council/motions/{id}", EDITOR_ROLE_EDITOR, 0, show_motion},
 	{"POST", "/council/motions/{id}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, show_motion},
 	{"GET", "/council/propose", EDITOR_ROLE_EDITOR, 0, editor_propose_show},

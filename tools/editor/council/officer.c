@@ -7,7 +7,9 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "catalog/base/trim.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/council/remark.h"
 #include "node/http/page/amendment.h"
 #include "tools/command/call.h"
 #include "tools/editor/account/gate.h"
@@ -64,6 +66,8 @@ int editor_officer_explain(struct editor_request *request, int r)
 	/* The general error page would offer to send the used assertion again. */
 	if (r == -EBUSY || r == -EINPROGRESS)
 		return editor_officer_refuse(request, "busy");
+	if (r == -EPERM && strncmp(request->error.text, "cannot object: motion", 21) == 0)
+		return editor_officer_refuse(request, "motion-closed");
 	return r == -EPERM ? editor_officer_refuse(request, request->error.text) : r;
 }
 
@@ -79,14 +83,35 @@ void editor_officer_add_passkey(struct editor_request *request, const char *acti
 	node_page_label(&request->page, view, "label", label);
 }
 
+/* Browsers submit line breaks as CR LF, but give scripts LF.  Returns whether the note fits. */
+static bool read_note(const struct editor_request *request,
+		      char ret_note[CATALOG_REMARK_TEXT_BYTES_MAX + 1])
+{
+	const char *text = editor_request_field(request, "note");
+	size_t len = 0;
+
+	for (text += strspn(text, " \t\r\n"); *text != '\0' && len < CATALOG_REMARK_TEXT_BYTES_MAX;
+	     text++)
+		if (*text != '\r')
+			ret_note[len++] = *text;
+	ret_note[catalog_trim_end(ret_note, len, " \t\n")] = '\0';
+	return text[strspn(text, " \t\r\n")] == '\0';
+}
+
+/* The subject of a proposal may be followed by ":" and its fingerprint marks. */
 static struct catalog_value *new_action(const struct editor_request *request, const char *op,
 					const char *action, const char *subject)
 {
 	struct catalog_value *message = tools_call_request(op);
+	size_t len = strcspn(subject, strcmp(action, "propose") == 0 ? ":" : "");
+	char note[CATALOG_REMARK_TEXT_BYTES_MAX + 1];
 
 	catalog_map_text(&message, "officer", request->user.name);
 	catalog_map_text(&message, "action", action);
-	catalog_map_text(&message, "subject", subject);
+	catalog_map_text_n(&message, "subject", subject, len);
+	catalog_map_optional(&message, "marks", subject[len] == ':' ? subject + len + 1 : NULL);
+	if (read_note(request, note) && note[0] != '\0')
+		catalog_map_text(&message, "note", note);
 	return message;
 }
 
@@ -130,8 +155,11 @@ static int relay(struct editor_request *request, struct catalog_value *message, 
 int editor_officer_act(struct editor_request *request, const char *action, const char *subject,
 		       struct catalog_value **ret_answer)
 {
+	char note[CATALOG_REMARK_TEXT_BYTES_MAX + 1];
 	struct catalog_value *message;
 
+	if (!read_note(request, note))
+		return editor_officer_refuse(request, "invalid-note");
 	if (editor_request_field(request, "signature")[0] == '\0') {
 		/* The browser got no challenge; repeat its request to find the reason. */
 		int r = editor_request_ask(
@@ -142,6 +170,7 @@ int editor_officer_act(struct editor_request *request, const char *action, const
 	}
 	message = new_action(request, "officer-act", action, subject);
 	catalog_map_text(&message, "nonce", editor_request_field(request, "nonce"));
+	catalog_map_optional(&message, "marks", editor_fields_at(&request->form, "marks", 0));
 	catalog_map_optional(&message, "amendment",
 			     editor_fields_at(&request->form, "amendment", 0));
 	catalog_map_optional(&message, "list", editor_fields_at(&request->form, "list", 0));
@@ -185,7 +214,8 @@ int editor_officer_preview(struct editor_request *request, struct catalog_value 
 	r = editor_request_ask(request, message, &draft);
 	if (r != 0)
 		return editor_officer_explain(request, r);
-	node_view_copy(view, draft, "id amendment");
+	node_view_copy(view, draft, "id amendment marks takes_note");
+	node_view_text(view, "typed_note", editor_request_field(request, "note"));
 	node_view_text(view, "back", back);
 	node_view_flag(view, "decisive", catalog_charter_council(request->charter)->threshold == 1);
 	node_amendment_add(&request->page, request->view, draft, NODE_AMENDMENT_FULL);

@@ -65,7 +65,6 @@ bool editor_hosted_permits(struct editor_request *request)
 
 	if (load(request, &enrolment) != 0)
 		return false; /* /key reports the error */
-	node_view_flag(request->view, "barred", is_barred(&enrolment));
 	if (enrolment.step >= EDITOR_ENROLMENT_ADMITTED)
 		return true;
 	is_waiting = enrolment.step == EDITOR_ENROLMENT_WAITING;

@@ -123,11 +123,9 @@ void editor_response_warn_rotation(struct editor_request *request)
 	catalog_value_free(answer);
 }
 
-static bool has_council_seat(const struct editor_request *request)
+static bool has_council_seat(const struct editor_request *request,
+			     const struct catalog_member *member)
 {
-	const struct catalog_member *member =
-		catalog_charter_member_named(request->charter, request->member);
-
 	return request->editor->hosted[0] == '\0' && member != NULL &&
 	       catalog_motion_is_voter(request->charter, member);
 }
@@ -148,6 +146,8 @@ static void add_operator(struct editor_request *request, struct node_view *frame
 int editor_response_page(struct editor_request *request, const char *template, const char *title)
 {
 	struct node_view *frame = node_view_map(request->view, "editor");
+	const struct catalog_member *member =
+		catalog_charter_member_named(request->charter, request->member);
 	struct node_page *page = &request->page;
 	int r = request->editor->is_public ? 0 : add_notice(request, frame);
 
@@ -159,7 +159,11 @@ int editor_response_page(struct editor_request *request, const char *template, c
 	node_view_flag(frame, "inbox", request->editor->public_side != NULL);
 	node_view_flag(frame, "moved", request->has_moved);
 	node_page_member(page, frame, "new_host", request->new_host);
-	node_view_flag(frame, "council", has_council_seat(request));
+	node_view_flag(frame, "council", has_council_seat(request, member));
+	node_view_flag(frame, "suspended",
+		       member != NULL && member->standing == CATALOG_STANDING_SUSPENDED);
+	node_view_flag(frame, "expelled",
+		       member != NULL && member->standing == CATALOG_STANDING_EXPELLED);
 	node_view_flag(frame, "posted", request->is_post);
 	node_view_flag(frame, "invalid", request->status == 422);
 	node_page_member(page, frame, "member", request->member);

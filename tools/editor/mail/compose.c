@@ -7,7 +7,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/value_get.h"
 #include "node/http/date.h"
-#include "node/http/page/page.h"
+#include "node/http/page/amendment.h"
 #include "tools/editor/http/embedded.h"
 
 #define WORD_BYTES                                                                                 \
@@ -70,6 +70,8 @@ static int render(struct editor *host, const struct catalog_value *message,
 	node_view_text(page.view, "federation", catalog_charter_profile(charter->charter)->name);
 	if (member != NULL && catalog_value_get(message, "invitee") == NULL)
 		node_page_member(&page, page.view, "member", hosted);
+	node_amendment_add(&page, page.view, catalog_value_get(message, "motion"),
+			   NODE_AMENDMENT_BRIEF);
 	node_template_render(&page, editor_template_table, "mail", page.view);
 	node_html_raw_n(&page.html, "", 1);
 	editor_return_charter(host, charter);

@@ -62,8 +62,7 @@ static bool is_within_limits(const struct editor_message *message)
 	return editor_throttle_take_with(&throttle, limits, action, mailbox, node_clock_ms()) == 0;
 }
 
-/* Takes the request.  The caller owns the response, which is NULL after any failure. */
-static struct catalog_value *ask(struct editor *editor, struct catalog_value *request)
+struct catalog_value *editor_notify_ask(struct editor *editor, struct catalog_value *request)
 {
 	struct catalog_value *answer = NULL;
 	struct node_client *client = NULL;
@@ -136,12 +135,11 @@ static bool notify_approvers(struct notice notice, const char *kind, const char 
 	return notice.is_queued;
 }
 
-bool editor_notify_officers(struct editor *editor, const char *kind, const char *path,
-			    const char *id, const char *request)
+static bool notify_officers(struct notice notice, const char *kind, const char *path,
+			    const char *id)
 {
 	char link[2 * NODE_CONFIG_URL_BYTES];
-	struct notice notice = {.editor = editor,
-				.message = {.kind = kind, .link = link, .request = request}};
+	struct editor *editor = notice.editor;
 	const struct catalog_value *officers;
 	struct catalog_value *answer;
 	bool has_officer = false;
@@ -149,7 +147,9 @@ bool editor_notify_officers(struct editor *editor, const char *kind, const char 
 	if (editor->settings.mail.server[0] == '\0')
 		return false;
 	snprintf(link, sizeof link, "%s/%s/%s", editor->url, path, id);
-	answer = ask(editor, tools_call_request("officer-list"));
+	notice.message.kind = kind;
+	notice.message.link = link;
+	answer = editor_notify_ask(editor, tools_call_request("officer-list"));
 	officers = catalog_value_get(answer, "officers");
 	for (size_t i = 0; i < catalog_value_count(officers); i++) {
 		const char *name =
@@ -163,6 +163,13 @@ bool editor_notify_officers(struct editor *editor, const char *kind, const char 
 	}
 	catalog_value_free(answer);
 	return has_officer ? notice.is_queued : notify_approvers(notice, kind, path, id);
+}
+
+bool editor_notify_officers(struct editor *editor, const char *kind, const char *path,
+			    const char *id, const char *request)
+{
+	return notify_officers((struct notice){.editor = editor, .message.request = request}, kind,
+			       path, id);
 }
 
 void editor_notify_draft(struct editor *editor, const char *id, const char *user)
@@ -196,6 +203,14 @@ bool editor_notify_invitation(struct editor *editor, const char *to, const char 
 bool editor_notify_source(struct editor *editor, const char *kind, const char *name)
 {
 	return notify_approvers((struct notice){.editor = editor}, kind, "sources", name);
+}
+
+void editor_notify_concerned(struct editor *editor, const char *kind,
+			     const struct catalog_value *motion, const char *member)
+{
+	notify_approvers(
+		(struct notice){.editor = editor, .message = {.motion = motion, .about = member}},
+		kind, "decisions", "");
 }
 
 void editor_notify_applicant(struct editor *editor, const char *kind,
@@ -375,7 +390,7 @@ static void check_member(struct editor *editor)
 	struct catalog_value *request = tools_call_request("source-list"), *answer;
 
 	catalog_map_bool(&request, "counts", false);
-	answer = ask(editor, request);
+	answer = editor_notify_ask(editor, request);
 	if (answer != NULL)
 		report_sources(editor, catalog_value_get(answer, "sources"));
 	catalog_value_free(answer);
@@ -421,7 +436,8 @@ static int report_motion(struct editor *host, const struct catalog_value *motion
 	snprintf(record, sizeof record, "%s %s", id, is_due ? kind : "");
 	if ((mailed->len > 0 &&
 	     memmem(mailed->bytes, mailed->len, record, strlen(record)) != NULL) ||
-	    !editor_notify_officers(host, kind, "council/motions", id, NULL))
+	    !notify_officers((struct notice){.editor = host, .message.motion = motion}, kind,
+			     "council/motions", id))
 		return 0;
 	return catalog_buffer_print(mailed, "%s %s\n", id, kind);
 }
@@ -436,7 +452,7 @@ void editor_notify_motions(struct editor *host, int64_t now_s)
 	size_t old_len = mailed.len;
 
 	catalog_map_bool(&request, "brief", true);
-	answer = ask(host, request);
+	answer = editor_notify_ask(host, request);
 	if (catalog_value_get_bool(answer, "is_voter"))
 		motions = catalog_value_get(answer, "motions");
 	if (r == -ENOENT)

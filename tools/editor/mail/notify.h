@@ -38,6 +38,13 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 void editor_notify_applicant(struct editor *editor, const char *kind,
 			     const struct editor_inbox_request *request);
 
+/* Tell the approvers about changes that affect their member; kind selects the text. */
+void editor_notify_concerned(struct editor *editor, const char *kind,
+			     const struct catalog_value *motion, const char *member);
+
+/* Takes the request.  The caller owns the response, which is NULL after any failure. */
+struct catalog_value *editor_notify_ask(struct editor *editor, struct catalog_value *request);
+
 /* Report all members' sources that have started to fail or have waiting rows, and send the
  * monthly emails that are due.  One thread at a time. */
 void editor_notify_members(struct editor *host, struct editor_tenants *tenants);

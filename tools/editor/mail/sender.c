@@ -20,6 +20,7 @@
 #include "tools/editor/account/store.h"
 #include "tools/editor/inbox/offer.h"
 #include "tools/editor/mail/compose.h"
+#include "tools/editor/mail/concerns.h"
 #include "tools/editor/mail/notify.h"
 #include "tools/editor/mail/smtp.h"
 #include "tools/editor/secretariat/register.h"
@@ -220,6 +221,7 @@ static void *run(void *arg)
 
 	if (is_on && node_clock_ms() >= sender->sources_ms) {
 		editor_notify_members(sender->host, sender->tenants);
+		editor_concerns_notify(sender->host, sender->tenants);
 		editor_notify_motions(sender->host, (int64_t)time(NULL));
 		editor_register_announce_keys(sender->host);
 		sender->sources_ms = node_clock_ms() + SOURCES_MS;

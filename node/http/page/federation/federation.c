@@ -44,7 +44,8 @@ static void add_motion(struct node_page *page, struct node_view *view,
 	int64_t changes = (int64_t)catalog_value_count(catalog_value_get(motion, "changes")) +
 			  catalog_value_get_int(motion, "more", 0);
 
-	node_view_count(view, "folded", changes > UNFOLDED_MAX ? changes : 0);
+	node_view_count(view, "folded",
+			changes > UNFOLDED_MAX && changes <= NODE_DESCRIPTION_BRIEF ? changes : 0);
 	node_view_print(view, "id", "%.16s", catalog_value_get_text(motion, "id"));
 	node_view_text(view, "member", catalog_value_get_text(motion, "title"));
 	node_view_time(view, "date", NODE_VIEW_DATE, catalog_value_get_text(motion, "expires"));
