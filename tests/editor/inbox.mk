@@ -8,3 +8,7 @@ UNIT_TESTS += %D%/test_inbox_store
 FUZZ_TARGETS += tests/fuzz/fuzz_editor_inbox
 tests_fuzz_fuzz_editor_inbox_SOURCES = tests/fuzz/fuzz_editor_inbox.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_editor_inbox_LDADD = $(EDITOR) $(FUZZ_ENGINE)
+
+# Successors and legal complaints.
+DEFAULT_TESTS += %D%/test_leaving.py
+BROWSER_TESTS += tests/browser/test_succession.sh

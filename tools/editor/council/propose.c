@@ -9,14 +9,16 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/trim.h"
+#include "catalog/base/value_get.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/council/motion.h"
 #include "catalog/model/address.h"
 #include "node/http/percent.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/http/form_choices.h"
-#include "tools/editor/hosted/enrolment.h"
+#include "tools/editor/hosted/keys.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/secretariat/pages.h"
 
 #define CANDIDATES_SHOWN 30
 #define SPACES           " \t\r\n"
@@ -56,27 +58,6 @@ static bool is_eligible(const struct catalog_charter *charter, const struct cata
 								    : CATALOG_CHANGE_SUSPEND);
 }
 
-/* Add a member to a list if it is hosted here and waits for a new key. */
-static void add_waiting_key(struct editor_request *request, struct node_view *list,
-			    const struct catalog_member *member)
-{
-	char dir[NODE_DATADIR_PATH_BYTES + sizeof EDITOR_HOSTED_DIR + EDITOR_MEMBER_BYTES];
-	struct editor_enrolment_key_text key;
-	struct editor_enrolment enrolment;
-	struct node_view *view;
-
-	snprintf(dir, sizeof dir, "%s/" EDITOR_HOSTED_DIR "/%s", request->editor->dir,
-		 member->name);
-	if (editor_enrolment_read(dir, member->name, request->charter, &enrolment, NULL) != 0 ||
-	    !enrolment.has_next_key || enrolment.step == EDITOR_ENROLMENT_TAKEN)
-		return;
-	key = editor_enrolment_key_text(&enrolment.next_key);
-	view = node_view_map(list, NULL);
-	node_page_member(&request->page, view, "member", member->name);
-	node_view_text(view, "key", key.hex);
-	node_view_text(view, "fingerprint", key.fingerprint);
-}
-
 /* List the members, or for relisting the delistings, that match the search. */
 static void add_candidates(struct editor_request *request, enum catalog_change_verb verb,
 			   struct node_view *waiting)
@@ -104,7 +85,7 @@ static void add_candidates(struct editor_request *request, enum catalog_change_v
 		     strcasestr(id, q) == NULL))
 			continue;
 		if (verb == CATALOG_CHANGE_ROTATE)
-			add_waiting_key(request, waiting, member);
+			editor_keys_add_waiting(request, waiting, member);
 		/* An exact match is always shown, because no search could narrow the list to it. */
 		if (strcmp(id[0] != '\0' ? id : member->name, q) != 0 && ++found > CANDIDATES_SHOWN)
 			continue;
@@ -178,6 +159,21 @@ static bool names_cut_off(const char *text)
 	return false;
 }
 
+/* Returns 1 unless the officer has typed the fingerprint of the new key. */
+static int confirm_key(struct editor_request *request, struct catalog_value **change)
+{
+	char key[CATALOG_HASH_HEX_BYTES];
+	struct catalog_hash bytes;
+
+	if (catalog_hash_from_hex(catalog_value_get_text(*change, "key"), &bytes) != 0)
+		return editor_officer_refuse(request, "invalid-change");
+	catalog_hash_to_hex(&bytes, key);
+	if (editor_pages_check_fingerprint(request, key) != 0)
+		return 1;
+	catalog_map_bool(change, "confirmed", true);
+	return 0;
+}
+
 static int read_change(struct editor_request *request, enum catalog_change_verb verb,
 		       const struct catalog_member *member, struct catalog_value *changes)
 {
@@ -209,6 +205,10 @@ static int read_change(struct editor_request *request, enum catalog_change_verb 
 	} else {
 		set_trimmed(&change, "key", key);
 	}
+	if (verb == CATALOG_CHANGE_ROTATE && confirm_key(request, &change) != 0) {
+		catalog_value_free(change);
+		return 1;
+	}
 	return catalog_map_append(&change, changes);
 }
 
@@ -235,7 +235,7 @@ static int show_form(struct editor_request *request, const struct form *form,
 {
 	static const char *const names[] = {"verb", "q",     "requests", "key",
 					    "id",   "scope", "reason"};
-	struct node_view *typed = node_view_map(request->view, "typed");
+	struct node_view *typed = node_view_map(request->view, "entered");
 	struct node_view *waiting = node_view_list(request->view, "waiting_keys");
 
 	for (size_t i = 0; i < COUNT(names); i++)
@@ -244,12 +244,12 @@ static int show_form(struct editor_request *request, const struct form *form,
 		struct catalog_value *country = catalog_value_new_string(
 			request->is_post ? field(request, "country") : member->country);
 
-		node_page_member(&request->page, request->view, "chosen", member->name);
+		node_page_member(&request->page, request->view, "concerned", member->name);
 		node_view_text(typed, "title",
 			       request->is_post ? field(request, "title") : member->title);
 		editor_form_choices_add(&request->page, typed, CATALOG_PROPERTY_COUNTRY, country);
 		catalog_value_free(country);
-		add_waiting_key(request, waiting, member);
+		editor_keys_add_waiting(request, waiting, member);
 	} else if (form->verb != CATALOG_CHANGE_ADMIT) {
 		add_candidates(request, form->verb, waiting);
 	}
