@@ -99,7 +99,6 @@ libnode_a_SOURCES = \
 	%D%/hosting/list.c %D%/hosting/list.h \
 	%D%/officer/draft.c %D%/officer/draft.h \
 	%D%/officer/policy.c %D%/officer/policy.h \
-	%D%/officer/powers.c %D%/officer/powers.h \
 	%D%/officer/roster.c %D%/officer/roster.h \
 	%D%/officer/webauthn.c %D%/officer/webauthn.h \
 	%D%/answer/harvests.c %D%/answer/harvests.h \
@@ -239,6 +238,7 @@ libnode_a_SOURCES = \
 	%D%/home/security_queue.c %D%/home/security_queue.h \
 	%D%/security.c %D%/security.h \
 	%D%/slots.c %D%/slots.h \
+	%D%/answer/powers.c %D%/answer/powers.h \
 	%D%/answer/prove.c %D%/answer/prove.h \
 	%D%/answer/publish.c %D%/answer/publish.h \
 	%D%/answer/publishing/published.c %D%/answer/publishing/published.h \

@@ -12,7 +12,7 @@
 #include "node/base64.h"
 #include "node/motion/description.h"
 #include "node/officer/draft.h"
-#include "node/officer/powers.h"
+#include "node/answer/powers.h"
 #include "node/officer/roster.h"
 
 /* A vote or proposal whose assertion has been verified. */
@@ -174,11 +174,10 @@ int node_officers_act(const struct node_control_options *options,
 	struct catalog_value *officer = NULL, *inner;
 	int r;
 
-	if (node_officer_powers_has(action)) {
+	if (node_powers_has(action)) {
 		r = node_officers_roster(options, request, &officer, ret_error);
 		catalog_value_free(officer);
-		return r != 0 ? r
-			      : node_officer_powers_act(options, request, ret_answer, ret_error);
+		return r != 0 ? r : node_powers_act(options, request, ret_answer, ret_error);
 	}
 	if (!is_vote && !is_host && !is_remark && strcmp(action, "propose") != 0)
 		return node_error_set(ret_error, -EINVAL, "unknown action \"%s\"", action);

@@ -134,6 +134,8 @@ void node_remarks_add_marks(struct catalog_value **fields, const struct catalog_
 			continue;
 		marks[i] = catalog_value_get_bool(change, "confirmed") ? CATALOG_REMARK_CONFIRMED
 								       : CATALOG_REMARK_INVITED;
+		if (catalog_value_get_bool(change, "successor"))
+			marks[i] = CATALOG_REMARK_SUCCESSOR;
 		len = i + 1;
 	}
 	if (len > 0 && is_enabled(charter))

@@ -47,7 +47,7 @@
 #include "node/answer/trust.h"
 #include "node/answer/usage.h"
 #include "node/answer/withdrawing.h"
-#include "node/officer/powers.h"
+#include "node/answer/powers.h"
 
 #define READ  NODE_CONTROL_READ
 #define WRITE NODE_CONTROL_WRITE
@@ -227,7 +227,7 @@ static const struct node_requests_row rows[] = {
 			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
 	{"officer-draft", READ, NODE(node_officers_draft), .allow = READER,
 	 .parameters = {{"changes", CATALOG_VALUE_LIST, NEEDED, 0}}},
-	{"officer-hiding", READ, NODE(node_officer_powers_hiding), .allow = READER,
+	{"officer-hiding", READ, NODE(node_powers_hiding), .allow = READER,
 	 .parameters = {{"officer", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX},
 			{"subject", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX}}},
 	{"officer-challenge", WRITE, NODE(node_officers_roster), .allow = PUBLISHER,

@@ -145,10 +145,12 @@ def test_keys(site: Site, amina: Browser, passkey: Passkey) -> None:
     assert problem(page.submit(CHECK, {"key": f"{command} uni={pasted.hex()}"})) == "invalid-change"
     assert problem(page.submit(CHECK, {"key": f"{command} moh={pasted.hex()} --after 5"})) == "reserved-cut-off"
     message = f"Hello,\n{command} moh={pasted.hex()}\nThank you"
-    adopt(page.submit(CHECK, {"key": message}), passkey, pasted[:8].hex(" ", 2))
+    assert "Type all 16" in page.submit(CHECK, {"key": message}).text
+    adopt(page.submit(CHECK, {"key": message, "fingerprint": pasted[:8].hex()}), passkey, pasted[:8].hex(" ", 2))
     link = site.fedcat("host", "invite", "moh", "--url", URL).stdout.strip()
     (site.dir / "editor/hosted/moh/next-key").write_bytes(waiting)
-    adopt(start(amina, "Replace").submit(CHECK), passkey, waiting[:8].hex(" ", 2))
+    told = waiting[:8].hex(" ", 2)
+    adopt(start(amina, "Replace").submit(CHECK, {"fingerprint": told}), passkey, told)
     assert not start(amina, "Replace").all("#waiting-moh")
     tenant, password = Proxied(site, PREFIX + "/hosted/moh", False), "a password that is long enough"
     tenant.get(link).submit("Save the password", {"password": password, "repeat": password})

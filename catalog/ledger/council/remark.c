@@ -11,7 +11,7 @@
 static bool is_valid(enum catalog_remark_role role, const char *text, const char *marks)
 {
 	static const char letters[] = {CATALOG_REMARK_CONFIRMED, CATALOG_REMARK_INVITED,
-				       CATALOG_REMARK_UNMARKED, '\0'};
+				       CATALOG_REMARK_SUCCESSOR, CATALOG_REMARK_UNMARKED, '\0'};
 	size_t len = strlen(text), count = strlen(marks);
 
 	if (len > CATALOG_REMARK_TEXT_BYTES_MAX || !catalog_utf8_is_text(text, len, true) ||

@@ -48,7 +48,9 @@ static void print_changes(const struct tools_terminal *t, const struct catalog_c
 		tools_charter_change_print(t, charter, change);
 		if (*mark == '\0' || change->verb == CATALOG_CHANGE_LATEST)
 			continue;
-		if (*mark == CATALOG_REMARK_CONFIRMED)
+		if (*mark == CATALOG_REMARK_SUCCESSOR)
+			tools_terminal_print(t, "    a successor replaces the member's accounts at its host\n");
+		if (*mark == CATALOG_REMARK_CONFIRMED || *mark == CATALOG_REMARK_SUCCESSOR)
 			tools_terminal_print(t, "    fingerprint confirmed by the proposer\n");
 		if (*mark++ == CATALOG_REMARK_INVITED)
 			tools_terminal_print(t, "    key only received through the invited address\n");

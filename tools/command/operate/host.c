@@ -23,6 +23,22 @@ int tools_host_send(const struct tools_call *call, struct catalog_value *request
 	return status;
 }
 
+struct catalog_value *tools_host_try(const struct tools_call *call, const char *op)
+{
+	struct catalog_value *answer = NULL;
+	struct node_client *client = NULL;
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct node_error ignored;
+
+	if (tools_call_dir(call, dir) == 0 &&
+	    (node_client_open_socket(dir, &client, &ignored) == 0 ||
+	     node_client_open_to_read(dir, &client, &ignored) == 0))
+		(void)node_client_call(client, tools_call_request(op), &answer,
+				       &ignored); /* or none */
+	node_client_close(client);
+	return answer;
+}
+
 int tools_host_ask(const struct tools_call *call, const char *op, const char *member,
 		   struct catalog_value **ret_answer)
 {

@@ -13,6 +13,9 @@ int tools_host_ask(const struct tools_call *call, const char *op, const char *me
 int tools_host_send(const struct tools_call *call, struct catalog_value *request,
 		    struct catalog_value **ret_answer);
 
+/* The answer to a request that only reads, which the caller owns; NULL after any failure. */
+struct catalog_value *tools_host_try(const struct tools_call *call, const char *op);
+
 /* Print the answer to the request `hosted` as a table.  Returns 0 or an exit status. */
 int tools_host_print_list(const struct tools_call *call, const struct catalog_value *answer);
 

@@ -12,6 +12,7 @@
 #include "node/ask/client.h"
 #include "node/http/page/words.h"
 #include "node/quote.h"
+#include "tools/command/operate/host.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
 #include "tools/editor/account/appointment.h"
@@ -375,18 +376,9 @@ int tools_command_editor_role(const struct tools_call *call)
 /* Without access to the node, there is no warning. */
 static void warn_officer(const struct tools_call *call, const char *name)
 {
-	struct catalog_value *answer = NULL;
-	struct node_client *client = NULL;
-	char node[NODE_DATADIR_PATH_BYTES];
+	struct catalog_value *answer = tools_host_try(call, "officer-list");
 	struct catalog_buffer word = {0};
-	struct node_error ignored;
 
-	if (tools_call_dir(call, node) == 0 &&
-	    (node_client_open_socket(node, &client, &ignored) == 0 ||
-	     node_client_open_to_read(node, &client, &ignored) == 0))
-		(void)node_client_call(client, tools_call_request("officer-list"), &answer,
-				       &ignored); /* or answer stays NULL */
-	node_client_close(client);
 	if (editor_appointment_exists(answer, name) && node_quote_shell(name, &word) == 0)
 		tools_terminal_print(&call->err,
 				     "Warning: %s is still an officer. To end that, run: fedcat "

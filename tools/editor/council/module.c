@@ -10,6 +10,7 @@
 #include "node/http/page/amendment.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/council/propose.h"
+#include "tools/editor/hosted/keys.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/mail/concerns.h"
 
@@ -221,6 +222,7 @@ static int show_motion(struct editor_request *request)
 	}
 	add_motion(&request->page, view, motion,
 		   is_officer ? NODE_AMENDMENT_FULL : NODE_AMENDMENT_PUBLIC);
+	editor_keys_add_motion(request, motion);
 	add_seats(request, view, catalog_value_get(council, "seats"), motion);
 	node_view_text(view, "action", action->name);
 	node_view_text(view, "typed_note", editor_request_field(request, "note"));

@@ -14,6 +14,7 @@
 #include "tools/command/call.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/passkey.h"
+#include "tools/editor/hosted/keys.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/signing/json.h"
 
@@ -219,6 +220,7 @@ int editor_officer_preview(struct editor_request *request, struct catalog_value 
 	node_view_text(view, "back", back);
 	node_view_flag(view, "decisive", catalog_charter_council(request->charter)->threshold == 1);
 	node_amendment_add(&request->page, request->view, draft, NODE_AMENDMENT_FULL);
+	editor_keys_add_motion(request, draft);
 	editor_officer_add_passkey(request, "propose", catalog_value_get_text(draft, "id"),
 				   NODE_WORDS("Propose and vote"));
 	r = add_duplicate(request, draft);

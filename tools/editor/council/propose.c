@@ -15,10 +15,10 @@
 #include "catalog/model/address.h"
 #include "node/http/percent.h"
 #include "tools/editor/council/officer.h"
+#include "tools/editor/desk/module.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/hosted/keys.h"
 #include "tools/editor/http/response.h"
-#include "tools/editor/secretariat/pages.h"
 
 #define CANDIDATES_SHOWN 30
 #define SPACES           " \t\r\n"
@@ -168,9 +168,11 @@ static int confirm_key(struct editor_request *request, struct catalog_value **ch
 	if (catalog_hash_from_hex(catalog_value_get_text(*change, "key"), &bytes) != 0)
 		return editor_officer_refuse(request, "invalid-change");
 	catalog_hash_to_hex(&bytes, key);
-	if (editor_pages_check_fingerprint(request, key) != 0)
+	if (editor_desk_check_fingerprint(request, key) != 0)
 		return 1;
+	catalog_map_text(change, "key", key);
 	catalog_map_bool(change, "confirmed", true);
+	catalog_map_bool(change, "successor", editor_keys_replaces_accounts(request, *change));
 	return 0;
 }
 

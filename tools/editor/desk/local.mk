@@ -1,5 +1,4 @@
 libeditor_a_SOURCES += \
-	%D%/complaints.c %D%/complaints.h \
 	%D%/hook.c %D%/hook.h \
 	%D%/list.c %D%/list.h \
 	%D%/module.c %D%/module.h

@@ -10,10 +10,10 @@
 #include <unistd.h>
 
 #include "catalog/base/count.h"
+#include "catalog/vocabulary/fold.h"
 #include "node/http/page/dataset/report.h"
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/directory.h"
-#include "tools/editor/desk/complaints.h"
 #include "tools/editor/desk/hook.h"
 #include "tools/editor/desk/list.h"
 #include "tools/editor/http/response.h"
@@ -23,6 +23,8 @@
 #include "tools/editor/inbox/terms.h"
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/mail/notify.h"
+
+#define FINGERPRINT_DIGITS 16
 
 struct desk {
 	pthread_mutex_t mutex; /* held from the check of a revision until the change is stored */
@@ -172,6 +174,23 @@ int editor_desk_reject(struct editor_request *request, unsigned status, const ch
 	node_view_text(request->view, "chosen",
 		       status == 409 ? "" : editor_request_field(request, "reply"));
 	return 1;
+}
+
+int editor_desk_check_fingerprint(struct editor_request *request, const char *key)
+{
+	const char *told = editor_request_field(request, "fingerprint");
+	char digits[CATALOG_HASH_HEX_BYTES];
+	bool fits = catalog_fold_compact(told, strlen(told), digits, sizeof digits);
+
+	if (fits && strlen(digits) < FINGERPRINT_DIGITS)
+		return editor_desk_reject(request, 422, "fingerprint",
+					  NODE_WORDS("Type all 16 characters of the fingerprint."));
+	if (!fits || strncmp(digits, key, strlen(digits)) != 0)
+		return editor_desk_reject(
+			request, 422, "fingerprint",
+			NODE_WORDS("This fingerprint does not match the request. Ask for it again. "
+				   "If it still differs, do not admit this key."));
+	return 0;
 }
 
 static int reject_stale(struct editor_request *request)
@@ -417,13 +436,6 @@ static const struct editor_route routes[] = {
 	{"POST", "/inbox", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_desk_delete},
 	{"GET", "/inbox/{name}", EDITOR_ROLE_EDITOR, 0, show_request},
 	{"POST", "/inbox/{name}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, take_reply},
-	{"GET", "/" EDITOR_INBOX_COMPLAINTS_PATH, EDITOR_ROLE_EDITOR, 0, editor_complaints_handle},
-	{"POST", "/" EDITOR_INBOX_COMPLAINTS_PATH, EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
-	 editor_complaints_handle},
-	{"GET", "/" EDITOR_INBOX_COMPLAINTS_PATH "/{id}", EDITOR_ROLE_EDITOR, 0,
-	 editor_complaints_handle},
-	{"POST", "/" EDITOR_INBOX_COMPLAINTS_PATH "/{id}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
-	 editor_complaints_handle},
 	{0},
 };
 

@@ -25,6 +25,10 @@ void editor_desk_describe(struct editor_request *request, const struct editor_in
 int editor_desk_reject(struct editor_request *request, unsigned status, const char *field,
 		       const char *message);
 
+/* Compare the posted field "fingerprint" with a key in hexadecimal.  Returns 0, or as
+ * editor_desk_reject(). */
+int editor_desk_check_fingerprint(struct editor_request *request, const char *key);
+
 /* Handle the form of the partial "desk-reply", which can also return 1, or one that deletes
  * requests. */
 int editor_desk_reply(struct editor_request *request);

@@ -6,7 +6,7 @@
 #include "tools/command/call.h"
 #include "tools/editor/colleague/pending.h"
 #include "tools/editor/council/module.h"
-#include "tools/editor/desk/complaints.h"
+#include "tools/editor/secretariat/complaints.h"
 #include "tools/editor/desk/list.h"
 #include "tools/editor/home/advice.h"
 #include "tools/editor/home/cache.h"

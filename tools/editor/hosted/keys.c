@@ -1,17 +1,11 @@
 #include "tools/editor/hosted/keys.h"
 
-#include <errno.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/value_get.h"
-#include "tools/editor/account/directory.h"
-#include "tools/editor/account/gate.h"
-#include "tools/editor/account/outbox.h"
-#include "tools/editor/council/officer.h"
+#include "catalog/ledger/council/remark.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/hosted/succession.h"
-#include "tools/editor/http/response.h"
 
 /* The fingerprint is left out, because the officer must learn it from the member. */
 static size_t add_key(struct editor_request *request, struct node_view *list, const char *member,
@@ -65,75 +59,10 @@ void editor_keys_add_motion(struct editor_request *request, const struct catalog
 	const struct catalog_value *changes = catalog_value_get(motion, "changes");
 	struct node_view *list = node_view_list(request->view, "successions");
 
+	if (strchr(catalog_value_get_text(motion, "marks"), CATALOG_REMARK_SUCCESSOR) != NULL)
+		return; /* the motion says so itself */
 	for (size_t i = 0; i < catalog_value_count(changes); i++)
 		if (editor_keys_replaces_accounts(request, catalog_value_at(changes, i, NULL)))
 			node_view_copy(node_view_map(list, NULL),
 				       catalog_value_at(changes, i, NULL), "title");
-}
-
-/* Returns 1 to show the page again. */
-static int name_successor(struct editor_request *request, const char *email, const char *subject)
-{
-	char link[EDITOR_SUCCESSION_LINK_BYTES], dir[NODE_DATADIR_PATH_BYTES];
-	const char *member = request->segment;
-	int r = editor_officer_act(request, "successor", subject, NULL);
-
-	if (r == 0) /* a member that has used only commands has no directory */
-		r = editor_directory_make(request->editor->node_dir, member, dir);
-	if (r != 0)
-		return r;
-	r = editor_succession_name(request, member, email, link);
-	if (r == 1)
-		return editor_response_redirect(request, NULL, "/" EDITOR_KEYS_PATH "/%s", member);
-	node_view_text(request->view, "link", r == 0 ? link : "");
-	return r == 0 ? 1 : r;
-}
-
-static int cancel(struct editor_request *request)
-{
-	int r = editor_gate_record_first(request, "cancel-successor", request->segment);
-
-	if (r == 0)
-		r = editor_succession_name(request, request->segment, NULL, NULL);
-	return r != 0 ? r
-		      : editor_response_redirect(request, NODE_WORDS("The change has been made."),
-						 "/" EDITOR_KEYS_PATH "/%s", request->segment);
-}
-
-int editor_keys_handle(struct editor_request *request)
-{
-	static const char *const steps[] = {"none", "expired", "done", "named", "ready"};
-	const struct catalog_member *member =
-		catalog_charter_member_named(request->charter, request->segment);
-	const char *email = editor_request_query(request, "email");
-	char subject[EDITOR_SEGMENT_BYTES + EDITOR_STORE_EMAIL_BYTES];
-	struct node_view *view = request->view;
-	struct editor_enrolment enrolment;
-	struct editor_succession next;
-	int r = editor_officer_require(request, "members");
-
-	if (r == 0)
-		r = member != NULL ? editor_succession_read(request, member->name, &next) : -ENOENT;
-	if (r == 0)
-		r = editor_enrolment_read(next.dir, member->name, request->charter, &enrolment,
-					  NULL);
-	if (r != 0 || enrolment.step == EDITOR_ENROLMENT_TAKEN) /* another institution's editor */
-		return r != 0 ? r : -ENOENT;
-	if (editor_request_field(request, "cancel")[0] != '\0')
-		return cancel(request);
-	snprintf(subject, sizeof subject, "%s %s", member->name, email);
-	if (editor_outbox_is_address(email)) {
-		if (request->is_post && (r = name_successor(request, email, subject)) != 1)
-			return r;
-		editor_officer_add_passkey(request, "successor", subject,
-					   NODE_WORDS("Name this successor"));
-	}
-	r = editor_succession_read(request, member->name, &next);
-	node_page_member(&request->page, view, "chosen", member->name);
-	node_view_text(view, "typed", email);
-	node_view_text(view, "step", steps[next.step]);
-	node_view_text(view, "email", next.email);
-	editor_response_add_time(view, "date", NODE_VIEW_DATE, next.link.expires_s);
-	editor_keys_add_waiting(request, node_view_list(view, "waiting_keys"), member);
-	return r != 0 ? r : editor_response_page(request, "keys", NODE_WORDS("Key and admin"));
 }

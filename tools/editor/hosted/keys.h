@@ -1,13 +1,8 @@
-/* tools/editor/hosted/keys.h - the officers' page for a hosted member's new key and successor. */
+/* tools/editor/hosted/keys.h - the new keys that hosted members ask for, as officers see them. */
 #ifndef TOOLS_EDITOR_HOSTED_KEYS_H
 #define TOOLS_EDITOR_HOSTED_KEYS_H
 
 #include "tools/editor/http/request.h"
-
-#define EDITOR_KEYS_PATH "council/keys"
-
-/* GET and POST /council/keys/{member} */
-int editor_keys_handle(struct editor_request *request);
 
 /* Add the keys that a member asks for in this host's editor to a list, for the partial
  * "keys-waiting".  list may be NULL.  Returns their number. */

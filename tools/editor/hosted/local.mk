@@ -3,5 +3,4 @@ libeditor_a_SOURCES += \
 	%D%/enrolment.c %D%/enrolment.h \
 	%D%/keys.c %D%/keys.h \
 	%D%/module.c %D%/module.h \
-	%D%/succession.c %D%/succession.h \
-	%D%/successor.c %D%/successor.h
+	%D%/succession.c %D%/succession.h

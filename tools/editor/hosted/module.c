@@ -5,10 +5,7 @@
 
 #include "catalog/base/one_of.h"
 #include "tools/editor/account/gate.h"
-#include "tools/editor/hosted/keys.h"
-#include "tools/editor/hosted/successor.h"
 #include "tools/editor/http/response.h"
-#include "tools/editor/mail/notify.h"
 #include "tools/editor/signing/module.h"
 #include "tools/editor/signing/policy.h"
 
@@ -225,8 +222,7 @@ static int take_request(struct editor_request *request)
 	return editor_response_redirect(request, NULL, "/key");
 }
 
-/* Ask the council for another key or, if the field is empty, stop asking. */
-static int take_next_key(struct editor_request *request)
+int editor_hosted_take_next_key(struct editor_request *request, bool *ret_is_new)
 {
 	const char *hex = editor_request_field(request, "key");
 	struct editor_enrolment enrolment;
@@ -257,10 +253,8 @@ static int take_next_key(struct editor_request *request)
 		audit(request, "request-key", &key);
 	else if (enrolment.has_next_key)
 		audit(request, "cancel-key", &enrolment.next_key);
-	if (hex[0] != '\0' && enrolment.step != EDITOR_ENROLMENT_TAKEN &&
-	    memcmp(&key, &enrolment.next_key, sizeof key) != 0)
-		editor_notify_officers(request->editor->host, "key", EDITOR_KEYS_PATH,
-				       request->editor->hosted, NULL);
+	*ret_is_new = hex[0] != '\0' && enrolment.step != EDITOR_ENROLMENT_TAKEN &&
+		      memcmp(&key, &enrolment.next_key, sizeof key) != 0;
 	return editor_response_redirect(request, NULL, "/key");
 }
 
@@ -305,13 +299,7 @@ static const struct editor_route routes[] = {
 	{"GET", "/key/new", EDITOR_ROLE_APPROVER, 0, show_new},
 	{"GET", "/key/open", EDITOR_ROLE_APPROVER, 0, show_open},
 	{"POST", "/key/join", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, take_request},
-	{"POST", "/key/next", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, take_next_key},
 	{"POST", "/key/ready", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, finish},
-	{"GET", "/successor/{token}", EDITOR_ROLE_NONE, 0, editor_successor_handle},
-	{"POST", "/successor/{token}", EDITOR_ROLE_NONE, EDITOR_BODY_FORM, editor_successor_handle},
-	{"GET", "/" EDITOR_KEYS_PATH "/{member}", EDITOR_ROLE_EDITOR, 0, editor_keys_handle},
-	{"POST", "/" EDITOR_KEYS_PATH "/{member}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
-	 editor_keys_handle},
 	{0},
 };
 

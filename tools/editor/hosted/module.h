@@ -16,6 +16,10 @@ extern const struct editor_module editor_hosted_module;
  * the page header: "applicant" (its title), "awaits_admission" and "no_menu". */
 bool editor_hosted_permits(struct editor_request *request);
 
+/* Ask the council for the posted key or, if the field is empty, stop asking.  Returns as a handler.
+ * *ret_is_new is set if a new request was stored. */
+int editor_hosted_take_next_key(struct editor_request *request, bool *ret_is_new);
+
 /* Respond with one of the pages that handle the key. */
 int editor_hosted_render(struct editor_request *request, const struct editor_enrolment *enrolment,
 			 const char *template, const char *title);

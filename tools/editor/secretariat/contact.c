@@ -5,7 +5,6 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "catalog/vocabulary/fold.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/desk/module.h"
@@ -14,29 +13,10 @@
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/secretariat/pages.h"
 
-#define FINGERPRINT_DIGITS 16
-
 int editor_pages_reject_stale(struct editor_request *request)
 {
 	return editor_desk_reject(request, 409, "main",
 				  NODE_WORDS("The status has changed since you opened this page."));
-}
-
-int editor_pages_check_fingerprint(struct editor_request *request, const char *key)
-{
-	const char *told = editor_request_field(request, "fingerprint");
-	char digits[CATALOG_HASH_HEX_BYTES];
-	bool fits = catalog_fold_compact(told, strlen(told), digits, sizeof digits);
-
-	if (fits && strlen(digits) < FINGERPRINT_DIGITS)
-		return editor_desk_reject(request, 422, "fingerprint",
-					  NODE_WORDS("Type all 16 characters of the fingerprint."));
-	if (!fits || strncmp(digits, key, strlen(digits)) != 0)
-		return editor_desk_reject(
-			request, 422, "fingerprint",
-			NODE_WORDS("This fingerprint does not match the request. Ask for it again. "
-				   "If it still differs, do not admit this key."));
-	return 0;
 }
 
 void editor_pages_add_languages(struct editor_request *request, const char *chosen)
@@ -80,7 +60,7 @@ static int set_contact(struct editor_rows *rows, const struct editor_row *row)
 static int confirm(struct editor_rows *rows, const struct editor_row *row)
 {
 	int r = row->stage == EDITOR_ROW_CHECK || row->stage == EDITOR_ROW_READY
-			? editor_pages_check_fingerprint(rows->request, row->key.hex)
+			? editor_desk_check_fingerprint(rows->request, row->key.hex)
 			: editor_pages_reject_stale(rows->request);
 
 	return r != 0 ? r

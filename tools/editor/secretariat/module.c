@@ -13,7 +13,10 @@
 #include "tools/editor/inbox/application.h"
 #include "tools/editor/inbox/offer.h"
 #include "tools/editor/inbox/status.h"
+#include "tools/editor/secretariat/complaints.h"
+#include "tools/editor/secretariat/keys.h"
 #include "tools/editor/secretariat/pages.h"
+#include "tools/editor/secretariat/successor.h"
 
 #define PATH "/" EDITOR_APPLICATION_PATH
 
@@ -133,7 +136,7 @@ static int confirm(struct queue *queue)
 	if (queue->progress.stage != EDITOR_APPLICATION_REQUESTED ||
 	    strcmp(editor_request_field(request, "digest"), queue->digest) != 0)
 		return editor_pages_reject_stale(request);
-	r = editor_pages_check_fingerprint(request, queue->progress.key.hex);
+	r = editor_desk_check_fingerprint(request, queue->progress.key.hex);
 	if (r == 0)
 		r = editor_inbox_update(request->editor->dir, queue->stored.id, set_confirmed,
 					queue, NULL);
@@ -235,6 +238,19 @@ static const struct editor_route routes[] = {
 	{"GET", "/council/invitations", EDITOR_ROLE_EDITOR, 0, handle_register},
 	{"POST", "/council/invitations", EDITOR_ROLE_EDITOR, EDITOR_BODY_LONG_FORM,
 	 handle_register},
+	{"GET", "/" EDITOR_INBOX_COMPLAINTS_PATH, EDITOR_ROLE_EDITOR, 0, editor_complaints_handle},
+	{"POST", "/" EDITOR_INBOX_COMPLAINTS_PATH, EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
+	 editor_complaints_handle},
+	{"GET", "/" EDITOR_INBOX_COMPLAINTS_PATH "/{id}", EDITOR_ROLE_EDITOR, 0,
+	 editor_complaints_handle},
+	{"POST", "/" EDITOR_INBOX_COMPLAINTS_PATH "/{id}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
+	 editor_complaints_handle},
+	{"GET", "/successor/{token}", EDITOR_ROLE_NONE, 0, editor_successor_handle},
+	{"POST", "/successor/{token}", EDITOR_ROLE_NONE, EDITOR_BODY_FORM, editor_successor_handle},
+	{"GET", "/" EDITOR_KEYS_PATH "/{member}", EDITOR_ROLE_EDITOR, 0, editor_keys_handle},
+	{"POST", "/" EDITOR_KEYS_PATH "/{member}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
+	 editor_keys_handle},
+	{"POST", "/key/next", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_keys_take_request},
 	{0},
 };
 

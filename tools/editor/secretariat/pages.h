@@ -16,10 +16,6 @@ int editor_pages_import(struct editor_rows *rows);
 /* Sending invitations and reminders (invite.c). */
 int editor_pages_invite(struct editor_rows *rows);
 
-/* Compare the posted field "fingerprint" with a key in hexadecimal.  Returns 0, or as
- * editor_desk_reject(). */
-int editor_pages_check_fingerprint(struct editor_request *request, const char *key);
-
 /* Add the error that the page was out of date.  Returns 1. */
 int editor_pages_reject_stale(struct editor_request *request);
 

@@ -3,14 +3,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/map.h"
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/contact.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/model/address.h"
-#include "node/officer/roster.h"
+#include "node/answer/powers.h"
 
 /* Mail programs cut long URLs, and each byte can take three characters. */
 #define TITLE_BYTES_MAX 150
@@ -142,7 +141,7 @@ static void add_complaint(const struct node_page *page, struct node_view *view,
 		reader->store != NULL && reader->member != NULL
 			? catalog_charter_member_named(reader->charter, reader->member)
 			: NULL;
-	struct catalog_value *details = NULL, *request, *roster = NULL;
+	struct catalog_value *details = NULL;
 	char target[CATALOG_MEMBER_NAME_BYTES_MAX + CATALOG_ID_BYTES_MAX + 2];
 	struct catalog_buffer url = {0};
 	struct catalog_txn *txn;
@@ -151,20 +150,15 @@ static void add_complaint(const struct node_page *page, struct node_view *view,
 		return;
 	(void)catalog_details_read(txn, own->index, &details); /* or there is no link */
 	catalog_store_end(txn);
-	request = catalog_map_of("op", catalog_value_new_string("officer-list"));
 	snprintf(target, sizeof target, "%s/%s",
 		 catalog_value_get_text(catalog_value_get(show, "member"), "name"),
 		 catalog_value_get_text(show, "id"));
 	if (catalog_value_get_text(details, "inbox")[0] != '\0' &&
-	    node_officer_roster_answer(reader->store, catalog_charter_federation(reader->charter),
-				       own->name, request, &roster, NULL) == 0 &&
-	    catalog_value_count(catalog_value_get(roster, "officers")) > 0)
+	    node_powers_has_officers(reader->store, reader->charter, own->name))
 		node_page_take(view, "complaint", &url,
 			       catalog_contact_form_url(details, CATALOG_CONTACT_COMPLAINT, target,
 							page->words->tag, &url));
 	catalog_value_free(details);
-	catalog_value_free(request);
-	catalog_value_free(roster);
 }
 
 /* Continue the NUL-terminated body with a line for each thing that a publisher needs to know. */

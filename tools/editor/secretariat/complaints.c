@@ -1,4 +1,4 @@
-#include "tools/editor/desk/complaints.h"
+#include "tools/editor/secretariat/complaints.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -1,6 +1,7 @@
-/* tools/editor/desk/complaints.h - the officers' pages for legal complaints about any listing. */
-#ifndef TOOLS_EDITOR_DESK_COMPLAINTS_H
-#define TOOLS_EDITOR_DESK_COMPLAINTS_H
+/* tools/editor/secretariat/complaints.h - the officers' pages for legal complaints about any
+ * listing. */
+#ifndef TOOLS_EDITOR_SECRETARIAT_COMPLAINTS_H
+#define TOOLS_EDITOR_SECRETARIAT_COMPLAINTS_H
 
 #include "tools/editor/http/request.h"
 

@@ -1,7 +1,7 @@
 /* The key and the credential arrive in one form, so the account belongs to the person whose
  * fingerprint the council confirms.  The key comes as a join request, which proves its possession.
  */
-#include "tools/editor/hosted/successor.h"
+#include "tools/editor/secretariat/successor.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -10,12 +10,12 @@
 
 #include "tools/editor/account/passkey.h"
 #include "tools/editor/account/session.h"
-#include "tools/editor/hosted/keys.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/hosted/succession.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/application.h"
 #include "tools/editor/mail/notify.h"
+#include "tools/editor/secretariat/keys.h"
 
 static void start_account(const struct editor_request *request,
 			  const struct editor_succession *succession,

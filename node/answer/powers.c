@@ -1,4 +1,4 @@
-#include "node/officer/powers.h"
+#include "node/answer/powers.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -11,6 +11,7 @@
 #include "node/answer/hide.h"
 #include "node/answer/hosting.h"
 #include "node/hosting/list.h"
+#include "node/officer/roster.h"
 
 /* A rule with this note, followed by a name, belongs to that officer.  An operator who repeats the
  * rule replaces its note, and so takes it over. */
@@ -21,10 +22,25 @@ struct hiding {
 	bool is_hidden, has_rule, is_own;
 };
 
-bool node_officer_powers_has(const char *action)
+bool node_powers_has(const char *action)
 {
 	return strcmp(action, "successor") == 0 || strcmp(action, "hide") == 0 ||
 	       strcmp(action, "unhide") == 0;
+}
+
+bool node_powers_has_officers(struct catalog_store *store, const struct catalog_charter *charter,
+			      const char *member)
+{
+	struct catalog_value *request =
+				     catalog_map_of("op", catalog_value_new_string("officer-list")),
+			     *answer = NULL;
+	bool has_any = node_officer_roster_answer(store, catalog_charter_federation(charter),
+						  member, request, &answer, NULL) == 0 &&
+		       catalog_value_count(catalog_value_get(answer, "officers")) > 0;
+
+	catalog_value_free(request);
+	catalog_value_free(answer);
+	return has_any;
 }
 
 static int read_hiding(const struct node_control_options *options, const char *officer,
@@ -56,9 +72,9 @@ static int read_hiding(const struct node_control_options *options, const char *o
 	return r == 0 || ret_hiding->is_hidden ? 0 : node_answer_failed(error, r, "officer-hiding");
 }
 
-int node_officer_powers_hiding(const struct node_control_options *options,
-			       const struct catalog_value *request,
-			       struct catalog_value **ret_answer, struct node_error *ret_error)
+int node_powers_hiding(const struct node_control_options *options,
+		       const struct catalog_value *request, struct catalog_value **ret_answer,
+		       struct node_error *ret_error)
 {
 	struct catalog_value *answer;
 	struct hiding hiding;
@@ -136,9 +152,8 @@ static int check_successor(const struct node_control_options *options, const cha
 	return r == 0 ? 0 : node_answer_failed(error, r, "officer-act");
 }
 
-int node_officer_powers_act(const struct node_control_options *options,
-			    const struct catalog_value *request, struct catalog_value **ret_answer,
-			    struct node_error *ret_error)
+int node_powers_act(const struct node_control_options *options, const struct catalog_value *request,
+		    struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	const char *action = catalog_value_get_text(request, "action"),
 		   *subject = catalog_value_get_text(request, "subject");

@@ -1,0 +1,92 @@
+#include "tools/editor/secretariat/keys.h"
+
+#include <errno.h>
+#include <stdio.h>
+
+#include "tools/editor/account/directory.h"
+#include "tools/editor/account/gate.h"
+#include "tools/editor/account/outbox.h"
+#include "tools/editor/council/officer.h"
+#include "tools/editor/hosted/keys.h"
+#include "tools/editor/hosted/module.h"
+#include "tools/editor/hosted/succession.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/mail/notify.h"
+
+int editor_keys_take_request(struct editor_request *request)
+{
+	bool is_new = false;
+	int r = editor_hosted_take_next_key(request, &is_new);
+
+	if (is_new)
+		editor_notify_officers(request->editor->host, "key", EDITOR_KEYS_PATH,
+				       request->editor->hosted, NULL);
+	return r;
+}
+
+/* Returns 1 to show the page again. */
+static int name_successor(struct editor_request *request, const char *email, const char *subject)
+{
+	char link[EDITOR_SUCCESSION_LINK_BYTES], dir[NODE_DATADIR_PATH_BYTES];
+	const char *member = request->segment;
+	int r = editor_officer_act(request, "successor", subject, NULL);
+
+	if (r == 0) /* a member that has used only commands has no directory */
+		r = editor_directory_make(request->editor->node_dir, member, dir);
+	if (r != 0)
+		return r;
+	r = editor_succession_name(request, member, email, link);
+	if (r == 1)
+		return editor_response_redirect(request, NULL, "/" EDITOR_KEYS_PATH "/%s", member);
+	node_view_text(request->view, "link", r == 0 ? link : "");
+	return r == 0 ? 1 : r;
+}
+
+static int cancel(struct editor_request *request)
+{
+	int r = editor_gate_record_first(request, "cancel-successor", request->segment);
+
+	if (r == 0)
+		r = editor_succession_name(request, request->segment, NULL, NULL);
+	return r != 0 ? r
+		      : editor_response_redirect(request, NODE_WORDS("The change has been made."),
+						 "/" EDITOR_KEYS_PATH "/%s", request->segment);
+}
+
+int editor_keys_handle(struct editor_request *request)
+{
+	static const char *const steps[] = {"none", "expired", "done", "named", "ready"};
+	const struct catalog_member *member =
+		catalog_charter_member_named(request->charter, request->segment);
+	const char *email = editor_request_query(request, "email");
+	char subject[EDITOR_SEGMENT_BYTES + EDITOR_STORE_EMAIL_BYTES];
+	struct node_view *view = request->view;
+	struct editor_enrolment enrolment;
+	struct editor_succession next;
+	int r = editor_officer_require(request, "members");
+
+	if (r == 0)
+		r = member != NULL ? editor_succession_read(request, member->name, &next) : -ENOENT;
+	if (r == 0)
+		r = editor_enrolment_read(next.dir, member->name, request->charter, &enrolment,
+					  NULL);
+	if (r != 0 || enrolment.step == EDITOR_ENROLMENT_TAKEN) /* another institution's editor */
+		return r != 0 ? r : -ENOENT;
+	if (editor_request_field(request, "cancel")[0] != '\0')
+		return cancel(request);
+	snprintf(subject, sizeof subject, "%s %s", member->name, email);
+	if (editor_outbox_is_address(email)) {
+		if (request->is_post && (r = name_successor(request, email, subject)) != 1)
+			return r;
+		editor_officer_add_passkey(request, "successor", subject,
+					   NODE_WORDS("Name this successor"));
+	}
+	r = editor_succession_read(request, member->name, &next);
+	node_page_member(&request->page, view, "chosen", member->name);
+	node_view_text(view, "typed", email);
+	node_view_text(view, "step", steps[next.step]);
+	node_view_text(view, "email", next.email);
+	editor_response_add_time(view, "date", NODE_VIEW_DATE, next.link.expires_s);
+	editor_keys_add_waiting(request, node_view_list(view, "waiting_keys"), member);
+	return r != 0 ? r : editor_response_page(request, "keys", NODE_WORDS("Key and admin"));
+}

@@ -1,0 +1,16 @@
+/* tools/editor/secretariat/keys.h - the officers' page for a hosted member's new key and successor.
+ */
+#ifndef TOOLS_EDITOR_SECRETARIAT_KEYS_H
+#define TOOLS_EDITOR_SECRETARIAT_KEYS_H
+
+#include "tools/editor/http/request.h"
+
+#define EDITOR_KEYS_PATH "council/keys"
+
+/* GET and POST /council/keys/{member} */
+int editor_keys_handle(struct editor_request *request);
+
+/* POST /key/next in a hosted member's editor, which also tells the officers. */
+int editor_keys_take_request(struct editor_request *request);
+
+#endif
