@@ -28,6 +28,7 @@
 #include "tools/editor/inbox/store.h"
 #include "tools/editor/mail/sender.h"
 #include "tools/editor/modules.h"
+#include "tools/editor/secretariat/register.h"
 #include "tools/editor/source/collector.h"
 
 #define BACKLOG 128
@@ -156,16 +157,21 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 	if (r == 0) {
 		struct editor_follower follower = {.host = editor, .tenants = site.tenants};
 		struct editor_collector collector = {.host = editor, .tenants = site.tenants};
-		struct editor_sender sender = {.host = editor, .tenants = site.tenants};
+		struct editor_sender sender = {.host = editor,
+					       .tenants = site.tenants,
+					       .check = editor_register_announce_keys};
+		struct editor_register_follower contacts = {.host = editor};
 		struct catalog_hash head = {{0}};
 
 		editor_follower_tick(&follower);
+		editor_register_tick(&contacts, node_clock_ms());
 		announce(call, editor);
 		while (sigtimedwait(stop, NULL, &(struct timespec){.tv_sec = 1}) < 0) {
 			if (node_age_is_due(age, (int64_t)time(NULL), node_clock_ms()))
 				node_age_update(age, (int64_t)time(NULL), node_clock_ms());
 			editor_follower_tick(&follower);
 			editor_succession_tick(editor, &head);
+			editor_register_tick(&contacts, node_clock_ms());
 			editor_collector_tick(&collector);
 			editor_sender_tick(&sender);
 			editor_scan_tick(editor, site.tenants);

@@ -44,7 +44,8 @@ def as_workbook(*sheets: list[list[str]]) -> bytes:
     content = "".join("<table:table>" + "".join("<table:table-row>" + "".join(
         f"<table:table-cell><text:p>{cell.replace('&', '&amp;').replace('<', '&lt;')}</text:p></table:table-cell>"
         for cell in row) + "</table:table-row>" for row in rows) + "</table:table>" for rows in sheets)
-    spaces = " ".join(f'xmlns:{name}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"' for name in ("office", "table", "text"))
+    spaces = " ".join(f'xmlns:{name}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"' for name in ("office",
+                                                                                                      "table", "text"))
     data = io.BytesIO()
     with zipfile.ZipFile(data, "w") as archive:
         archive.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
@@ -87,13 +88,15 @@ def stages(**query: str) -> dict[str, str]:
 
 def join(browser: Browser, name: str, title: str, country: str) -> Key:
     key = Key(site, name)
-    request = key.request(bytes.fromhex(site.json("status")["federation"]["id"]), name=name, title=title, country=country)
+    request = key.request(bytes.fromhex(site.json("status")["federation"]["id"]), name=name, title=title,
+                          country=country)
     assert browser.get(f"/hosted/{name}/key/new").form("/key/join").submit({"request": request}).status == 200
     return key
 
 
 def test_formats() -> None:
-    expected = ["harbour-authority", "lake-river-sea-b-id-injected", "jiu-chao-neng-yuan", "mwany-alkhlyj", "harbour-authority-2"]
+    expected = ["harbour-authority", "lake-river-sea-b-id-injected", "jiu-chao-neng-yuan", "mwany-alkhlyj",
+                "harbour-authority-2"]
     titled = [["Members, 2nd edition"], ["Write to office@example.org"], [], *ROWS]
     for data in (as_csv(ROWS), as_csv(titled, ";", "utf-8-sig"), as_csv(ROWS, "\t", "utf-16"),
                  as_csv([[row[3], row[2], row[0]] for row in ROWS[1:]]), as_workbook([["Read me"]], titled)):
@@ -117,15 +120,18 @@ def test_formats() -> None:
 def test_invitations() -> dict[str, list[str]]:
     page = upload(as_csv(ROWS))
     refused = page.submit("Continue", {"name-0": "nbs", "name-1": "Lake!", "name-2": "same", "name-3": "same"})
-    assert refused.status == 422 and [row.attrs["data-problem"] for row in refused.all("tr")[1:4]] == ["taken", "invalid", "taken"]
+    assert refused.status == 422 and [row.attrs["data-problem"] for row in refused.all("tr")[1:4]] \
+        == ["taken", "invalid", "taken"]
     assert names(page.submit("Continue", {"column": ["1", "2", "3", "4", "-1", "-1"]})) == ["a-b"]
-    page = page.submit("Continue", {"name-0": "port", "name-1": "lake", "name-2": "energy", "name-3": "gulf", "name-4": "tema"})
+    page = page.submit("Continue", {"name-0": "port", "name-1": "lake", "name-2": "energy", "name-3": "gulf",
+                                    "name-4": "tema"})
     assert "Recipients: 5" in page.text and "The limit is 1,000" in page.text and stages()["port"] == "uninvited", page
     assert press(page, Passkey()).status == 422 and site.json("host")["members"] == []
     amina.get(f"{REGISTER}/gulf").submit("Save", {"email": "ports@example.org"})
     assert press(page).status == 409 and site.json("host")["members"] == []
     links = download(amina.get(REGISTER).click("Invite all (5)"))
-    assert links["lake"][:3] == ["'" + ROWS[2][0], "lake", "lake@example.org"] and links["port"][3].endswith("?lang=fr"), links
+    assert links["lake"][:3] == ["'" + ROWS[2][0], "lake", "lake@example.org"] \
+        and links["port"][3].endswith("?lang=fr"), links
     [account] = (json.loads(path.read_text()) for path in site.dir.glob("editor/hosted/port/accounts/*"))
     assert account["invitation"]["expires"] - account["invitation"]["created"] == 30 * 86400, account
     assert stages(show="invited", q=" GHANA ") == {"tema": "invited"} and "nbs@example.org" in amina.get(REGISTER).text
@@ -141,7 +147,8 @@ def test_second_upload() -> None:
     page = page.submit("Continue", {"other-2": "on"})
     assert names(page) == ["harbor-authority"] and "Recipients: 1" in page.submit("Continue").text
     amina.get(f"{REGISTER}/harbor-authority").submit("Remove")
-    page = amina.get(REGISTER).click("Add an institution").submit("Continue", {"title": "Café", "country": "PE", "email": "c@example.org"})
+    page = amina.get(REGISTER).click("Add an institution").submit("Continue", {"title": "Café", "country": "PE",
+                                                                               "email": "c@example.org"})
     assert "Peru" in page.text and "Recipients: 1" in page.submit("Continue").text and stages()["cafe"] == "uninvited"
     amina.get(f"{REGISTER}/cafe").submit("Remove")
     assert len(stages()) == 6
@@ -150,7 +157,8 @@ def test_second_upload() -> None:
 def test_reminders(links: dict[str, list[str]]) -> None:
     new = download(remind("energy"))["energy"]
     assert new[2] == "moved@example.org" and site.visitor().get(links["energy"][3]).status == 404
-    assert [user["name"] for user in site.json("editor", "users", "--member", "energy")["users"]] == ["moved@example.org"]
+    assert [user["name"] for user in site.json("editor", "users", "--member", "energy")["users"]] \
+        == ["moved@example.org"]
     accept(site.visitor(), links["lake"][3])
     for address in ("lake@example.org", "second@example.org"):
         amina.get(f"{REGISTER}/lake").submit("Save", {"email": address})
@@ -169,10 +177,12 @@ def test_daemon() -> None:
                    {**site.signed("host", "one"), "subject": subject}):
         assert site.ask("act", list=listed, **signed).partition(":")[0] in ("assertion-invalid", "nonce-invalid")
     for refused in ("one=a@example.org nbs=b@example.org", " ".join(f"m{i}=a@example.org" for i in range(1000))):
-        assert "cannot host" in site.ask("act", list=refused, **site.signed("host", hashlib.sha256(refused.encode()).hexdigest()))
+        assert "cannot host" in site.ask("act", list=refused,
+                                         **site.signed("host", hashlib.sha256(refused.encode()).hexdigest()))
     assert not {"one", "m0"} & {member["name"] for member in site.json("host")["members"]}
     signed = site.signed("host", subject)
-    assert site.ask("act", list=listed, **signed) == {} and site.ask("act", list=listed, **signed).startswith("nonce-invalid")
+    assert site.ask("act", list=listed, **signed) == {} and site.ask("act", list=listed,
+                                                                     **signed).startswith("nonce-invalid")
 
 
 def test_motion(links: dict[str, list[str]]) -> None:
@@ -188,7 +198,8 @@ def test_motion(links: dict[str, list[str]]) -> None:
     key = join(tema, "tema", "Harbour Authority", "GH")
     assert stages()["tema"] == "check" and ready.submit("Propose").status == 409
     preview = page.submit("Confirm", {"fingerprint": key.fingerprint}).submit("Propose")
-    assert [change["confirmed"] for change in json.loads(preview.form("/council/motions").fields["changes"])] == [False, True]
+    assert [change["confirmed"] for change in json.loads(preview.form("/council/motions").fields["changes"])] \
+        == [False, True]
     assert [one.text for one in preview.all(".mark")] == ["Only received through the invited address",
                                                           "Fingerprint confirmed"]
     press(preview)
@@ -206,7 +217,8 @@ def test_mail() -> None:
                             FEDCAT_EDITOR_MAIL_RATE="7200")
     site.start_editor()
     assert set(json.loads(file.read_text())) == {"nbs", "port", "tema"}  # the others have expired
-    rows = [ROWS[0]] + [[name, "", "PE", f"{name}@example.org", "Español" * (name == "uno")] for name in ("uno", "b", "c", "d", "e")]
+    rows = [ROWS[0]] + [[name, "", "PE", f"{name}@example.org", "Español" * (name == "uno")]
+                        for name in ("uno", "b", "c", "d", "e")]
     page, start = upload(as_csv(rows)).submit("Continue"), time.monotonic()
     assert press(page).path == REGISTER
     mail = {row[0]: server.take(row[3]) for row in rows[1:]}
@@ -230,7 +242,8 @@ if __name__ == "__main__":
     with Node() as site:
         amina, ben = site.sign_in("amina", "editor"), site.sign_in("ben")
         site.passkey = appoint(site.dir, "amina", URL)
-        assert {ben.get(path).status for path in (REGISTER, f"{REGISTER}/nbs", "/council/import", "/council/invitations")} == {403}
+        assert {ben.get(path).status for path in (REGISTER, f"{REGISTER}/nbs", "/council/import",
+                                                  "/council/invitations")} == {403}
         test_formats()
         invited = test_invitations()
         test_second_upload()

@@ -17,7 +17,6 @@
 #include "tools/editor/inbox/offer.h"
 #include "tools/editor/inbox/status.h"
 #include "tools/editor/inbox/visit.h"
-#include "tools/editor/secretariat/register.h"
 
 #define BACKLOG   128
 #define EXPIRY_MS ((uint64_t)3600 * 1000)
@@ -29,7 +28,6 @@ struct editor_inbox_listener {
 	struct editor_site site;
 	struct editor_server *server; /* NULL: the inbox is off */
 	uint64_t expiry_ms;           /* of the next check */
-	size_t followed_count;        /* the member_count that the register has seen */
 	size_t member_count;          /* at the last check for admissions */
 	struct editor_throttle throttle;
 };
@@ -153,9 +151,6 @@ void editor_inbox_listener_tick(struct editor_inbox_listener *listener, uint64_t
 	if (listener->server != NULL)
 		editor_server_tick(listener->server, now_ms);
 	editor_application_notify_admitted(listener->host, &listener->member_count);
-	if ((listener->followed_count != listener->member_count || now_ms >= listener->expiry_ms) &&
-	    editor_register_follow(listener->host))
-		listener->followed_count = listener->member_count;
 	if (now_ms < listener->expiry_ms)
 		return;
 	listener->expiry_ms = now_ms + EXPIRY_MS;

@@ -23,7 +23,6 @@
 #include "tools/editor/mail/concerns.h"
 #include "tools/editor/mail/notify.h"
 #include "tools/editor/mail/smtp.h"
-#include "tools/editor/secretariat/register.h"
 
 #define FILE_BYTES_MAX 4096
 #define KEEP_S         ((int64_t)3 * 24 * 3600)
@@ -223,7 +222,7 @@ static void *run(void *arg)
 		editor_notify_members(sender->host, sender->tenants);
 		editor_concerns_notify(sender->host, sender->tenants);
 		editor_notify_motions(sender->host, (int64_t)time(NULL));
-		editor_register_announce_keys(sender->host);
+		sender->check(sender->host);
 		sender->sources_ms = node_clock_ms() + SOURCES_MS;
 	}
 	fd = editor_directory_open(sender->host->dir, NODE_MAIL_DIR, is_on);

@@ -10,10 +10,12 @@
 
 #include "tools/editor/http/tenants.h"
 
-/* The caller sets the first two fields and zeroes the others. */
+/* The caller sets the first three fields and zeroes the others. */
 struct editor_sender {
 	struct editor *host;
 	struct editor_tenants *tenants;
+	void (*check)(
+		struct editor *host); /* queues further notifications, with the other checks */
 	pthread_t thread;
 	bool has_thread;
 	atomic_bool is_stopped;

@@ -21,6 +21,7 @@
 #define FILE_NAME      "register.json"
 #define FILE_BYTES_MAX ((size_t)EDITOR_REGISTER_ENTRIES_MAX * 2048)
 #define KEEP_S         ((int64_t)EDITOR_INBOX_DAYS * 24 * 3600)
+#define FOLLOW_MS      3600000
 #define DIGEST_FILE    "mailed-keys" /* modified with each digest */
 #define DIGEST_S       ((int64_t)6 * 3600)
 
@@ -176,18 +177,13 @@ static int follow_entry(struct follower *follower, size_t i, int64_t now_s)
 					    catalog_map_of("member", catalog_value_new_bool(true)));
 }
 
-bool editor_register_follow(struct editor *host)
+static void follow(struct editor *host, const struct catalog_charter *charter)
 {
 	int64_t now_s = node_age_now(host->dir, (int64_t)time(NULL));
-	struct follower follower = {.context.editor = host};
-	struct editor_charter *held;
+	struct follower follower = {.context = {.editor = host, .charter = charter}};
 	struct catalog_value *old;
 	int r;
 
-	if (pthread_mutex_trylock(&mutex) != 0)
-		return false;
-	held = editor_take_charter(host);
-	follower.context.charter = held->charter;
 	r = editor_register_open(host, &follower.stored, NULL);
 	old = r == 0 ? catalog_value_clone(follower.stored.entries) : NULL;
 	if (r == 0)
@@ -202,9 +198,21 @@ bool editor_register_follow(struct editor *host)
 			      node_error_words(r));
 	catalog_value_free(old);
 	editor_register_close(&follower.stored);
-	editor_return_charter(host, held);
-	pthread_mutex_unlock(&mutex);
-	return true;
+}
+
+void editor_register_tick(struct editor_register_follower *state, uint64_t now_ms)
+{
+	struct editor_charter *held = editor_take_charter(state->host);
+	size_t count = catalog_charter_member_count(held->charter);
+
+	if ((count != state->member_count || now_ms >= state->due_ms) &&
+	    pthread_mutex_trylock(&mutex) == 0) {
+		follow(state->host, held->charter);
+		pthread_mutex_unlock(&mutex);
+		state->member_count = count;
+		state->due_ms = now_ms + FOLLOW_MS;
+	}
+	editor_return_charter(state->host, held);
 }
 
 /* path is cut to the tenant's directory. */

@@ -45,10 +45,17 @@ int editor_register_mail(const struct editor *host, const char *name,
 			 const struct catalog_value *entry, const char *kind, const char *token,
 			 char ret_link[EDITOR_REGISTER_LINK_BYTES], struct node_error *ret_error);
 
-/* Keep the contacts of admitted applicants, notify admitted invitees, and delete the entries of
- * others a year after their last change.  Returns false, without waiting, if the register is open.
+/* The caller sets host and zeroes the rest. */
+struct editor_register_follower {
+	struct editor *host;
+	size_t member_count;
+	uint64_t due_ms;
+};
+
+/* Call this every second; it does not wait for an open register.  It keeps the contacts of admitted
+ * applicants, notifies admitted invitees, and deletes other entries a year after their last change.
  * Failures are logged. */
-bool editor_register_follow(struct editor *host);
+void editor_register_tick(struct editor_register_follower *state, uint64_t now_ms);
 
 /* Tell the officers that keys have arrived, unless they were told recently.  One thread at a time.
  */

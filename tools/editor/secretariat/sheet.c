@@ -136,13 +136,15 @@ static void guess_column(struct editor_sheet *sheet, enum editor_sheet_field fie
 
 	for (int column = 0; column < COLUMNS_MAX; column++) {
 		size_t sum = 0;
+		bool is_used = false;
 
+		for (size_t i = 0; i < EDITOR_SHEET_FIELDS; i++)
+			is_used |= sheet->columns[i] == column;
 		for (size_t i = 1; i < catalog_value_count(sheet->table); i++)
 			sum += score(
 				field,
 				editor_sheet_cell(catalog_value_at(sheet->table, i, NULL), column));
-		if (sum > best && (field != EDITOR_SHEET_TITLE ||
-				   column != sheet->columns[EDITOR_SHEET_COUNTRY])) {
+		if (sum > best && !is_used) {
 			best = sum;
 			sheet->columns[field] = column;
 		}
