@@ -19,6 +19,8 @@
  * The actions "object" and "clear" are as in node/answer/motions.h, and a draft's marks as in
  * node/answer/remarks.h.  The challenge and the act must have the same [note] and [marks].
  *
+ * node/answer/powers.h has the actions that concern only this node.
+ *
  * Passkey data is as in node/officer/webauthn.h.  A refusal is -EPERM, and its message starts with
  * a stable code and a colon: one of node/officer/policy.h, or not-officer, not-registered,
  * link-invalid, nonce-invalid, assertion-invalid, stale-draft, unknown-member, invalid-request,

@@ -4,4 +4,4 @@ set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
 # shellcheck source=tests/browser/modules.sh
 . "$srcdir/tests/browser/modules.sh"
-node "$srcdir/tests/browser/hosted/succession.js" "$top_builddir"
+node "$srcdir/tests/browser/hosted/succession.js" "$top_builddir" "$@"

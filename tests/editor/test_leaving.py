@@ -137,7 +137,7 @@ def test_links(leaver: Browser) -> None:
 
 
 def test_succession(leaver: Browser) -> None:
-    invitation = site.fedcat("editor", "invite", "friend", "--member", "ngo").stdout.strip()
+    invitation = site.fedcat("editor", "invite", "friend@example.org", "--member", "ngo").stdout.strip()
     (site.dir / "editor/hosted/ngo/config").write_text("two-people = yes\n")
     link, key, rival = name("new@example.org"), Key(site, "successor"), Key(site, "rival")
     stale = find(site.visitor().get(link), "#result").submit(signed(rival))
@@ -170,11 +170,13 @@ def test_succession(leaver: Browser) -> None:
         if is_restored:
             restore("ready")
         else:  # the editor is down when the council decides
+            assert mail("friend@example.org", "invitation")
             site.stop_editor(kill=True)
             site.fedcat("charter", "propose", "--rotate", f"ngo={key.public.hex()}", "--yes")
             site.start_editor()
         assert not reads_inbox(leaver) and not reads_inbox(sign_in("old@example.org"))
         assert users() == [("new@example.org", "admin")] and site.visitor().get(invitation).status == 404
+        assert not mail("new@example.org", "successor") and not mail("friend@example.org", "invitation")
         successor = sign_in("new@example.org")
         assert reads_inbox(successor) and "replaced all accounts" in successor.get(f"{BASE}/audit").text
     assert site.visitor().get(link).path == f"{BASE}/sign-in" and mail("new@example.org", "successor_admin")

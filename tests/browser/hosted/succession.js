@@ -1,6 +1,6 @@
 /*
  * A hosted member's only steward has left, and an officer replaces her.  Only the first step runs commands.
- * Usage: succession.js BUILD-DIR
+ * Usage: succession.js BUILD-DIR [LANGUAGE]
  */
 "use strict";
 const assert = require("assert/strict");
@@ -11,6 +11,7 @@ const { prepare, publish } = require("./drafts");
 const { Scene, run } = require("./scene");
 const { HOME, PASSWORD, acceptInvitation, chooseFile, choosePassphrase, join, signIn } = require("./steps");
 
+const LANGUAGE = process.argv[3] ?? "en";
 const ADDRESS = "thoko@example.org";
 const PASSKEY = "#passkey-button";
 
@@ -22,7 +23,7 @@ const steps = {
 		await federation.start();
 		gamma.editorOptions = ["--inbox-listen=127.0.0.1:0"];
 		await gamma.startEditor();
-		const phone = () => scene.open({ locale: "en", viewport: { width: 360, height: 700 } });
+		const phone = () => scene.open({ locale: LANGUAGE, viewport: { width: 360, height: 700 } });
 		[scene.officer, scene.leaver, scene.successor] = [await phone(), await phone(), await phone()];
 		const approver = await gamma.fedcat("editor", "invite", "amina", "--role", "approver");
 		const { link } = await gamma.json("charter", "officer", "add", "amina");
@@ -109,7 +110,7 @@ const steps = {
 };
 
 run(Scene, "succession", async (scene) => {
-	scene.inspector.language = "en";
+	scene.inspector.language = LANGUAGE;
 	for (const [name, action] of Object.entries(steps))
 		if (!await scene.step(name, () => action(scene))) break;
 });

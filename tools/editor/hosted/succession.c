@@ -15,6 +15,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/home/mail.h"
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/gate.h"
@@ -102,6 +103,30 @@ static int copy_account(struct editor_account *account, void *successor)
 	return 0;
 }
 
+/* Delete the queued messages that link into the member's editor, except the warning. */
+static void drop_mail(const struct file *file)
+{
+	char prefix[EDITOR_SUCCESSION_LINK_BYTES];
+	glob_t found = {0};
+
+	snprintf(prefix, sizeof prefix, "\"%s/" EDITOR_HOSTED_DIR "/%s/", file->host->url,
+		 file->member);
+	(void)tools_tree_find(file->host->dir, "/" NODE_MAIL_DIR "/*.json", &found); /* or none */
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		const char *name = found.gl_pathv[i] + strlen(file->host->dir) + 1;
+		struct catalog_buffer text = {0};
+
+		if (tools_tree_read(file->host->dir, name, &text) == 0 &&
+		    catalog_buffer_append(&text, "", 1) == 0 &&
+		    strstr((char *)text.bytes, prefix) != NULL &&
+		    strstr((char *)text.bytes, "\"successor_named\"") == NULL)
+			(void)tools_tree_unlink(file->host->dir,
+						name); /* its link needs an account */
+		catalog_buffer_close(&text);
+	}
+	globfree(&found);
+}
+
 /* Each step can be repeated, and nobody can sign in before the last.  Sessions, invitations and
  * email addresses are part of the accounts. */
 static int complete(struct file *file, const char *text)
@@ -111,6 +136,7 @@ static int complete(struct file *file, const char *text)
 	struct node_error ignored;
 	int r = tools_tree_remove(dir, EDITOR_STORE_DIR, &ignored);
 
+	drop_mail(file);
 	if (r == 0)
 		r = tools_tree_remove(dir, "account-changes.json", &ignored);
 	if (r == 0)
