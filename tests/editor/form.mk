@@ -1,7 +1,7 @@
 # Tests of the listing form.
 UNIT_TESTS += %D%/form/test_model %D%/form/test_untouched
 %C%_form_test_model_LDADD = $(EDITOR) $(CMOCKA_LIBS)
-%C%_form_test_untouched_LDADD = $(EDITOR) $(CMOCKA_LIBS)
+%C%_form_test_untouched_LDADD = libeditor.a libnode.a libgossip.a $(CATALOG) $(UV_LIBS) $(MHD_LIBS) $(CMOCKA_LIBS)
 DEFAULT_TESTS += %D%/test_form.py %D%/test_datasets.py %D%/test_tasks.py %D%/test_history.py
 DEFAULT_TESTS += %D%/test_terms.py
 SLOW_TESTS += %D%/test_form_shared.py
