@@ -40,7 +40,7 @@ bool node_origin_names(const struct catalog_value *paths, const char *property)
 static int try_version(struct origin *origin, struct catalog_value *listing)
 {
 	struct catalog_value *paths = NULL, *unedited, *value;
-	int r = node_merge_edited(&origin->source, origin->state.valid.base, listing, &paths);
+	int r = node_merge_edits_find(&origin->source, origin->state.valid.base, listing, &paths);
 	bool is_edited = node_origin_names(paths, origin->property);
 
 	catalog_value_free(paths);
@@ -100,7 +100,8 @@ static int add_edits(struct origin *origin, const struct catalog_value *listing)
 					  &origin->source);
 	catalog_map_text(&origin->answer, "title", catalog_value_get_text(settings, "title"));
 	if (r == 0 && has_base && listing != NULL && catalog_listing_check(listing, NULL) == 0) {
-		r = node_merge_edited(&origin->source, origin->state.valid.base, listing, &paths);
+		r = node_merge_edits_find(&origin->source, origin->state.valid.base, listing,
+					  &paths);
 		catalog_map_value(&origin->answer, "edited", paths);
 	}
 	if (r == 0 && has_base && origin->property[0] != '\0')

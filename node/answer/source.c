@@ -291,7 +291,7 @@ static int add_edited_terms(struct call *call, const struct node_source_state *s
 		return 0;
 	r = node_source_row_listing(call->txn, call->source.log, state, &listing);
 	if (r == 0 && listing != NULL)
-		r = node_merge_edited(&call->source.hashing, base, listing, &paths);
+		r = node_merge_edits_find(&call->source.hashing, base, listing, &paths);
 	for (size_t i = 0; i < catalog_value_count(paths); i++) {
 		const char *path = catalog_value_text(catalog_value_at(paths, i, NULL));
 		char key[32] = "";

@@ -71,7 +71,7 @@ static int mark_row(struct node_source_step *step, const struct catalog_value *o
 	if (r == 0 && kept == NULL && strcmp(step->state.row.source, source->name) == 0)
 		r = node_source_row_listing(step->txn, source->log, &step->state, &listing);
 	if (listing != NULL && catalog_listing_check(listing, NULL) == 0)
-		r = node_merge_edited(&source->hashing, step->base, listing, &paths);
+		r = node_merge_edits_find(&source->hashing, step->base, listing, &paths);
 	for (size_t i = 0; i < catalog_value_count(paths); i++) {
 		char property[32];
 

@@ -521,8 +521,8 @@ static int add_inherited(struct merge *merge)
 	int r;
 
 	result->base = (struct catalog_buffer){0};
-	r = node_merge_reset(merge->input->source, catalog_buffer_span(&base), result->listing,
-			     merge->inherited, &result->base);
+	r = node_merge_edits_reset(merge->input->source, catalog_buffer_span(&base),
+				   result->listing, merge->inherited, &result->base);
 	catalog_buffer_close(&base);
 	return r;
 }
@@ -584,13 +584,13 @@ int node_merge_record(const struct node_merge_input *input, struct node_merge_re
 			      .fields.source = input->source};
 	bool has_limit = input->bytes_max > 0 && input->bytes_max < CATALOG_LISTING_BYTES_MAX;
 	struct catalog_value *record = NULL, *listing = NULL;
-	int r = node_merge_prepare(&merge.record, input->source->defaults, &record);
+	int r = node_merge_defaults_prepare(&merge.record, input->source->defaults, &record);
 
 	*ret_result = (struct node_merge_result){0};
 	if (r == 0)
 		r = catalog_listing_check(merge.record, &ret_result->problem);
 	if (r == 0)
-		r = node_merge_prepare(&merge.listing, NULL, &listing);
+		r = node_merge_defaults_prepare(&merge.listing, NULL, &listing);
 	if (r == 0)
 		r = run(&merge, has_limit ? input->bytes_max : CATALOG_LISTING_BYTES_MAX);
 	node_fields_close(&merge.fields);

@@ -52,14 +52,14 @@ void node_merge_close(struct node_merge_result *result);
 
 /* Make the list of paths at which listing differs from base. A removed language or key is
  * reported as its property or file. Returns 0, -ENOMEM. */
-int node_merge_edited(const struct node_base_source *source, struct catalog_span base,
-		      const struct catalog_value *listing, struct catalog_value **ret_paths);
+int node_merge_edits_find(const struct node_base_source *source, struct catalog_span base,
+			  const struct catalog_value *listing, struct catalog_value **ret_paths);
 
 /* Append to out a base in which the listing's values at paths count as unedited, so that the next
  * run takes the source's. Returns 0, -EBADMSG if base is invalid, -ENOMEM. */
-int node_merge_reset(const struct node_base_source *source, struct catalog_span base,
-		     const struct catalog_value *listing, const struct catalog_value *paths,
-		     struct catalog_buffer *out);
+int node_merge_edits_reset(const struct node_base_source *source, struct catalog_span base,
+			   const struct catalog_value *listing, const struct catalog_value *paths,
+			   struct catalog_buffer *out);
 
 /* Fill the empty properties of record. Default licences and terms apply only if neither the record
  * nor its files state any.  Terms with a policy or with parts in "extra" apply as a whole, and not
@@ -68,7 +68,8 @@ int node_merge_defaults(struct catalog_value *record, const struct catalog_value
 
 /* Remove derived values from *listing and fill in defaults.  If that changes anything, it is done
  * in *ret_copy, which the caller frees.  Returns 0, -ENOMEM. */
-int node_merge_prepare(const struct catalog_value **listing, const struct catalog_value *defaults,
-		       struct catalog_value **ret_copy);
+int node_merge_defaults_prepare(const struct catalog_value **listing,
+				const struct catalog_value *defaults,
+				struct catalog_value **ret_copy);
 
 #endif

@@ -75,8 +75,9 @@ int node_merge_defaults(struct catalog_value *record, const struct catalog_value
 	return r;
 }
 
-int node_merge_prepare(const struct catalog_value **listing, const struct catalog_value *defaults,
-		       struct catalog_value **ret_copy)
+int node_merge_defaults_prepare(const struct catalog_value **listing,
+				const struct catalog_value *defaults,
+				struct catalog_value **ret_copy)
 {
 	int r;
 

@@ -37,14 +37,14 @@ static int add_edited(struct node_fields *fields, size_t first, struct catalog_v
 	return r;
 }
 
-int node_merge_edited(const struct node_base_source *source, struct catalog_span base,
-		      const struct catalog_value *listing, struct catalog_value **ret_paths)
+int node_merge_edits_find(const struct node_base_source *source, struct catalog_span base,
+			  const struct catalog_value *listing, struct catalog_value **ret_paths)
 {
 	struct catalog_value *copy = NULL, *set = catalog_value_new_map(),
 			     *paths = catalog_value_new_list();
 	struct node_fields fields = {.source = source};
 	struct node_base decoded;
-	int r = paths == NULL ? -ENOMEM : node_merge_prepare(&listing, NULL, &copy);
+	int r = paths == NULL ? -ENOMEM : node_merge_defaults_prepare(&listing, NULL, &copy);
 
 	if (r == 0 && node_base_decode(base, &decoded) == 0 && decoded.count > 0)
 		r = node_fields_align(&fields, NULL, listing, &decoded);
@@ -66,9 +66,9 @@ int node_merge_edited(const struct node_base_source *source, struct catalog_span
 	return r;
 }
 
-int node_merge_reset(const struct node_base_source *source, struct catalog_span base,
-		     const struct catalog_value *listing, const struct catalog_value *paths,
-		     struct catalog_buffer *out)
+int node_merge_edits_reset(const struct node_base_source *source, struct catalog_span base,
+			   const struct catalog_value *listing, const struct catalog_value *paths,
+			   struct catalog_buffer *out)
 {
 	struct node_fields fields = {.source = source};
 	struct catalog_value *copy = NULL;
@@ -76,7 +76,7 @@ int node_merge_reset(const struct node_base_source *source, struct catalog_span 
 	int r = node_base_decode(base, &decoded);
 
 	if (r == 0)
-		r = node_merge_prepare(&listing, NULL, &copy);
+		r = node_merge_defaults_prepare(&listing, NULL, &copy);
 	if (r == 0 && decoded.count > 0)
 		r = node_fields_align(&fields, NULL, listing, &decoded);
 	for (size_t i = 0; r == 0 && i < fields.count; i++) {

@@ -294,8 +294,8 @@ static int report_replaced(struct node_source_step *step, const struct catalog_v
 {
 	struct node_merge_result *merged = &step->decision->merged;
 	struct catalog_value *paths = NULL;
-	int r = node_merge_edited(&step->source->hashing, catalog_buffer_span(&merged->base),
-				  listing, &paths);
+	int r = node_merge_edits_find(&step->source->hashing, catalog_buffer_span(&merged->base),
+				      listing, &paths);
 
 	if (merged->conflicts == NULL && catalog_value_count(paths) > 0)
 		merged->conflicts = catalog_value_new_list();
@@ -448,8 +448,8 @@ static int reset(struct node_source_step *step, const struct catalog_value *path
 	}
 	if (r == 0 && listing != NULL && step->base.len > 0 &&
 	    catalog_listing_check(listing, NULL) == 0)
-		r = node_merge_reset(&hashing, step->base, listing, paths,
-				     &step->decision->merged.base);
+		r = node_merge_edits_reset(&hashing, step->base, listing, paths,
+					   &step->decision->merged.base);
 	catalog_value_free(published);
 	return r == 0 || r == -EBADMSG ? node_gate_record_confirm(step, paths) : r;
 }
@@ -683,7 +683,7 @@ int node_source_describe(struct node_source *source, struct catalog_txn *txn, co
 	}
 	if (listing != NULL && catalog_listing_check(listing, NULL) == 0 &&
 	    (r = hashing_of(owner, &hashing)) == 0 &&
-	    (r = node_merge_edited(&hashing, step.state.valid.base, listing, &paths)) == 0)
+	    (r = node_merge_edits_find(&hashing, step.state.valid.base, listing, &paths)) == 0)
 		catalog_map_value(fields, "edited", paths);
 	catalog_value_free(published);
 	return r;

@@ -51,7 +51,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (node_base_from_value(text, &bytes) == 0)
 		input.base = catalog_buffer_span(&bytes);
 	(void)node_base_keys_from_value(text, &base.keys);
-	require(node_merge_edited(&source, input.base, listing, &paths) == 0);
+	require(node_merge_edits_find(&source, input.base, listing, &paths) == 0);
 	require(node_merge_record(&input, &result) == 0);
 	require(node_base_decode(catalog_buffer_span(&result.base), &base) == 0);
 	node_merge_close(&result);

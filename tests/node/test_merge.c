@@ -248,13 +248,14 @@ static void random_histories_follow_the_rule(void **state)
 		field = rand_r(&seed) % FIELDS;
 		listing[field] = rand_r(&seed) % 4;
 		input.listing = model(listing, rand_r(&seed) % 2);
-		assert_int_equal(node_merge_edited(&source, input.base, input.listing, &paths), 0);
+		assert_int_equal(node_merge_edits_find(&source, input.base, input.listing, &paths),
+				 0);
 		input.take = decision == TAKE ? paths : NULL;
 		input.keep = decision == KEEP ? paths : NULL;
 		if (decision == RESET) {
-			assert_int_equal(
-				node_merge_reset(&source, input.base, input.listing, paths, &bytes),
-				0);
+			assert_int_equal(node_merge_edits_reset(&source, input.base, input.listing,
+								paths, &bytes),
+					 0);
 			store_base(&input, &bytes);
 		}
 		for (size_t i = 0; i < FIELDS; i++) {
