@@ -20,9 +20,8 @@
 /* A reason has a mark for each of the motion's first changes, not counting "latest". */
 #define CATALOG_REMARK_CONFIRMED 'c' /* the key's fingerprint was confirmed with its holder */
 #define CATALOG_REMARK_INVITED   'i' /* the key was only received through the invited address */
-#define CATALOG_REMARK_SUCCESSOR 's' /* confirmed, and its holder replaces the member's accounts   \
-				      */
-#define CATALOG_REMARK_UNMARKED '-'
+#define CATALOG_REMARK_SUCCESSOR 's' /* confirmed, and its holder replaces the accounts */
+#define CATALOG_REMARK_UNMARKED  '-'
 
 enum catalog_remark_role {
 	CATALOG_REMARK_CLEARED,

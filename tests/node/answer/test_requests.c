@@ -32,7 +32,8 @@ static const struct {
 		     "source-commit "},
 	{"-yyymmkm", "source-set "},
 	{"-yyyy-yy", "hosted-submit "},
-	{"yyyy----", "usage-plan act-as officer-list officer-invitation officer-draft "},
+	{"yyyy----",
+	 "usage-plan act-as officer-list officer-invitation officer-draft officer-hiding "},
 	{"yyyymmkk", "status members member show harvests dead-links prove council export "
 		     "follow erasures rotation revoked usage "},
 	{"yyyymmmm", "compare origin overview version source-list source-rows source-addresses "},
