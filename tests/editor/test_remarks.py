@@ -44,6 +44,11 @@ def public(path: str) -> str:
         return error.read().decode()
 
 
+def entries(member: str) -> str:
+    size = public(f"/log/{member}/checkpoint").splitlines()[1]
+    return public(f"/log/{member}/tile/entries/000.p/{size}")
+
+
 def refusal(*arguments: str) -> str:
     result = site.fedcat("charter", *arguments, status=None)
     assert result.returncode != 0, result
@@ -97,8 +102,9 @@ def test_objection_and_hiding(motion: str) -> None:
     page = amina.get(f"{COUNCIL}/motions/{motion}")
     assert OBJECTION in page.all("#objections")[0].text and "University" in page.all("#objected")[0].text, page
     assert listed(motion)["signed"] == 1 and OBJECTION in site.fedcat("charter", "list").stdout
+    assert OBJECTION in entries("uni")
     assert "text on that motion" in site.fedcat("hide", f"uni/{motion}", "--reason", "legal").stdout
-    assert listed(motion)["objections"][0]["hidden"]
+    assert listed(motion)["objections"][0]["hidden"] and "contains a hidden entry" in entries("uni")
     for text in (public("/federation"), amina.get(page.url).text, tenant.get(HOSTED + "/decisions").text):
         assert OBJECTION not in text and "hidden on this node" in text, text
     for entry in range(3):
@@ -122,7 +128,9 @@ def test_member_concerned(motion: str) -> None:
     page = tenant.get(HOSTED + "/")
     assert "has suspended your institution" in page.all("#barred")[0].text, page
     assert "went unanswered" in page.click("See the decision").text
+    assert "went unanswered" in entries(site.member)
     site.fedcat("charter", "clear", motion)
+    assert "has withdrawn a text" in entries(site.member)
     assert "went unanswered" not in page.click("See the decision").text
     assert "nothing to clear" in refusal("clear", motion)
 

@@ -14,7 +14,7 @@ static int check_entry(struct catalog_txn *txn, uint32_t log, struct catalog_spa
 		return -EIO; /* it was validated when it was stored */
 	if (entry.kind == CATALOG_ENTRY_MEMBER)
 		return catalog_hidden_check(txn, log, NULL, ret_hidden);
-	if (!catalog_entry_is_listing(entry.kind))
+	if (!catalog_entry_is_listing(entry.kind) && entry.kind != CATALOG_ENTRY_REMARK)
 		return 0;
 	return catalog_hidden_check(txn, log, entry.id, ret_hidden);
 }

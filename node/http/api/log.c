@@ -189,6 +189,28 @@ static int check_shown(struct catalog_txn *txn, struct bundle *bundle, unsigned 
 	return r;
 }
 
+/* A remark that its author has cleared or replaced stays in the store until it is pruned. */
+static int check_remarks(struct catalog_txn *txn, struct bundle *bundle, unsigned first)
+{
+	uint64_t index = bundle->tile.index * CATALOG_TILE_WIDTH + first, newest;
+	struct catalog_entry entry;
+	int r = 0;
+
+	for (size_t at = 0, len; r == 0 && at < bundle->piece.len; at += 2 + len, index++) {
+		const uint8_t *bytes = bundle->piece.bytes + at;
+
+		len = (size_t)bytes[0] << 8 | bytes[1];
+		if (catalog_entry_decode((struct catalog_span){bytes + 2, len}, &entry) != 0 ||
+		    entry.kind != CATALOG_ENTRY_REMARK)
+			continue;
+		r = catalog_log_find(txn, bundle->log, entry.kind, entry.id, &newest, NULL);
+		if (r == 0 && newest != index)
+			r = node_error_set(&bundle->refusal, CATALOG_HIDDEN_ERROR,
+					   "its author has withdrawn a text on a motion");
+	}
+	return r == -ENOENT ? 0 : r;
+}
+
 /* Read the next entries in place of the last.  Returns 0, -ENOENT, -E2BIG, CATALOG_HIDDEN_ERROR,
  * -ENOMEM, -EIO. */
 static int step(struct bundle *bundle)
@@ -204,6 +226,8 @@ static int step(struct bundle *bundle)
 				 NODE_HTTP_LOG_STEP_BYTES, &bundle->at, &bundle->piece);
 	if (r == 0)
 		r = check_shown(txn, bundle, first);
+	if (r == 0)
+		r = check_remarks(txn, bundle, first);
 	if (r != 0)
 		bundle->piece.len = 0;
 	catalog_store_end(txn);
