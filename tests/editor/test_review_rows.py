@@ -192,7 +192,7 @@ def test_removed_licences(site: Site, ann: Browser) -> None:
     before, page = licences(), prepare(ann, content("", 2021), "sales.csv")
     assert page.all(".alert")[0].text.startswith("Datasets that will lose a licence: 3") and all(before), page
     assert page.text.index("will lose a licence") < page.text.index("3 Licence removed"), page
-    assert len(re.findall("CC.BY", page.all(".row-removed-license")[0].text)) == 1, page
+    assert len(re.findall("CC.BY", page.all(".row-removed-license")[0].all(".changes")[0].text)) == 1, page
     page = page.submit("Keep the published licences")
     assert not page.all("#lost-licences") and counts(page)["changed"] == 2, page
     publish(page)

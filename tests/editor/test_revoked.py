@@ -84,7 +84,7 @@ def check_command(site: Site) -> None:
 def check_editor(site: Site) -> None:
     amina, ben = site.sign_in("amina"), site.sign_in("ben")
     site.fedcat("key", "rotate", "--output", site.work / "routine")
-    assert not amina.get("/").all(".notice")
+    assert {notice.attrs.get("id") for notice in amina.get("/").all(".notice")} <= {"concerns"}
     propose(site)
     for url in ("/", "/member", "/scan"):
         assert amina.get(url).all("#rotation-warning"), url

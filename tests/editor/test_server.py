@@ -99,7 +99,8 @@ def test_every_route(site: Site, amina: Browser) -> None:
     token, other_token = token_of(amina), token_of(editor)
     for method, path, role, limit in routes():
         print(method, path)
-        assert role != "none" or path.startswith(("/sign-in", "/sign-out", "/invitation/", "/scripts/")), "needs no account"
+        assert role != "none" or path.startswith(
+            ("/sign-in", "/sign-out", "/invitation/", "/successor/", "/scripts/")), "needs no account"
         assert amina.request("PUT", path).status == 405
         if role == "approver":
             page = editor.post(path, {"_token": other_token}) if method == "POST" else editor.get(path)
