@@ -130,7 +130,12 @@ def test_links(leaver: Browser) -> None:
     file.write_text(json.dumps({"named": {**record["named"], "expires": 1}}))
     assert visitor.get(second).status == 404 and "has expired" in amina.get(KEYS).text
     third = name("third@example.org")
+    assert not (site.dir / "editor/hosted/ngo/invitation").exists()
+    key = Key(site, "third")
+    create_key(third, key)
+    preview = waiting("#successor-ngo", key.fingerprint)
     amina.get(KEYS).submit("Cancel the replacement")
+    assert not preview.all("#cancelled-succession") and find(preview, "#propose").submit().all("#cancelled-succession")
     assert visitor.get(third).status == 404 and not leaver.get(BASE).all("#succession")
     restore("named")
     assert visitor.get(first).status == 404 and reads_inbox(leaver)

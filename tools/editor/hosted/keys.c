@@ -54,15 +54,32 @@ bool editor_keys_replaces_accounts(struct editor_request *request,
 		      catalog_value_get_text(change, "key")) == 0;
 }
 
+/* Whether this host has named a successor for the member, but no longer has the change's key. */
+static bool was_cancelled(struct editor_request *request, const struct catalog_value *change)
+{
+	const char *member = catalog_value_get_text(change, "member");
+	struct editor_succession next;
+
+	return editor_settings_is_member(member) &&
+	       editor_succession_read(request, member, &next) == 0 && next.was_named &&
+	       next.step != EDITOR_SUCCESSION_DONE &&
+	       !editor_keys_replaces_accounts(request, change);
+}
+
 void editor_keys_add_motion(struct editor_request *request, const struct catalog_value *motion)
 {
 	const struct catalog_value *changes = catalog_value_get(motion, "changes");
 	struct node_view *list = node_view_list(request->view, "successions");
+	struct node_view *cancelled = node_view_list(request->view, "cancelled_successions");
+	const char *marks = catalog_value_get_text(motion, "marks");
 
-	if (strchr(catalog_value_get_text(motion, "marks"), CATALOG_REMARK_SUCCESSOR) != NULL)
-		return; /* the motion says so itself */
-	for (size_t i = 0; i < catalog_value_count(changes); i++)
-		if (editor_keys_replaces_accounts(request, catalog_value_at(changes, i, NULL)))
-			node_view_copy(node_view_map(list, NULL),
-				       catalog_value_at(changes, i, NULL), "title");
+	for (size_t i = 0; i < catalog_value_count(changes); i++) {
+		const struct catalog_value *change = catalog_value_at(changes, i, NULL);
+		bool is_marked = i < strlen(marks) && marks[i] == CATALOG_REMARK_SUCCESSOR;
+
+		if (is_marked ? was_cancelled(request, change)
+			      : editor_keys_replaces_accounts(request, change))
+			node_view_copy(node_view_map(is_marked ? cancelled : list, NULL), change,
+				       "title");
+	}
 }

@@ -141,6 +141,8 @@ static int complete(struct file *file, const char *text)
 		r = tools_tree_remove(dir, "account-changes.json", &ignored);
 	if (r == 0)
 		r = editor_enrolment_set_next_key(dir, NULL);
+	if (r == 0) /* a restore may have brought it back */
+		r = editor_enrolment_finish(dir);
 	if (r == 0)
 		r = editor_record_read((struct catalog_span){(const uint8_t *)text, strlen(text)},
 				       &account);
@@ -163,6 +165,7 @@ static int interpret(struct file *file, const struct catalog_charter *charter)
 	struct editor_succession *state = file->state;
 	struct catalog_hash key;
 
+	state->was_named = true;
 	if (named == NULL || member == NULL)
 		return 0;
 	snprintf(state->email, sizeof state->email, "%s", catalog_value_get_text(named, "email"));
@@ -269,6 +272,9 @@ int editor_succession_name(struct editor_request *request, const char *member, c
 			  request->user.name);
 	catalog_value_free(file.record);
 	file.record = catalog_map_new();
+	/* The charter forgets a key that has signed nothing, so its request would seem refused. */
+	if (r == 0 && email != NULL)
+		r = editor_enrolment_finish(state.dir);
 	if (r == 0)
 		r = email != NULL ? invite(&file, request->page.words->tag, ret_link) : save(&file);
 	return close_file(&file, r, &request->error);

@@ -33,6 +33,7 @@ struct editor_succession {
 	char email[EDITOR_STORE_EMAIL_BYTES];
 	struct editor_token link;
 	struct catalog_key key; /* once it is ready */
+	bool was_named;         /* also if that has been cancelled */
 };
 
 /* member is a valid name. */
