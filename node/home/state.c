@@ -58,7 +58,7 @@ const struct node_state node_state_table[] = {
 	ROW("editor/account-changes.json", DECISION, GRANTS, 0, ""),
 	ROW("editor/inbox", WORK, INBOX, TREE, "access requests and applications"),
 	ROW("editor/drafts", WORK, DRAFTS, TREE, "drafts"),
-	ROW("editor/register.json", WORK, PLAIN, 0, "register of members"),
+	ROW("editor/register.json", DECISION, REGISTER, 0, "register of members"),
 	ROW("editor/terms.json", WORK, PLAIN, 0, "saved terms"),
 	ROW("editor/mail", RUNTIME, PLAIN, TREE, "mail queue"),
 	ROW("editor/hosted/*/config", DECISION, CONFIG, HOSTED, ""),

@@ -164,8 +164,21 @@ def test_reminders(links: dict[str, list[str]]) -> None:
         amina.get(f"{REGISTER}/lake").submit("Save", {"email": address})
         assert "invitation" not in download(remind("lake"))["lake"][3]
         assert len(site.json("editor", "users", "--member", "lake")["users"]) == 1
+    assert "went to lake@example.org" in amina.get(REGISTER).all("#candidate-lake")[0].text
+    join(accept(site.visitor(), links["gulf"][3].partition("?")[0]).browser, "gulf", ROWS[4][0], "OM")
+    assert stages()["gulf"] == "ready"
+
+    site.fedcat("backup", site.work / "earlier")
     amina.get(f"{REGISTER}/energy").submit("Remove")
-    assert site.visitor().get(new[3]).status == 404 and "energy" not in stages()
+    amina.get(f"{REGISTER}/gulf").submit("Save", {"email": "later@example.org"})
+    for _ in range(2):
+        assert site.visitor().get(new[3]).status == 404 and "energy" not in stages()
+        assert stages(q="later@") == {"gulf": "check"}
+        site.stop_editor()
+        site.stop_node()
+        assert "lost or damaged" not in site.fedcat("restore", site.work / "earlier", "--yes").stderr
+        site.start_node()
+        site.start_editor()
 
 
 def test_daemon() -> None:
@@ -205,7 +218,7 @@ def test_motion(links: dict[str, list[str]]) -> None:
     press(preview)
     assert stages(show="member") == dict.fromkeys(("nbs", "port", "tema"), "member")
     port.get("/hosted/port/key/new").form("/key/next").submit({"key": Key(site, "next").public.hex()})
-    assert next(iter(stages().items())) == ("port", "new_key")
+    assert list(stages().items())[:2] == [("gulf", "check"), ("port", "new_key")]
 
 
 def test_mail() -> None:

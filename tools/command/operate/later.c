@@ -147,6 +147,18 @@ out:
 	return r;
 }
 
+/* Ending an offer of hosting deletes the folder of accounts, but not the directory that has it. */
+static bool has_ended_offer(const struct tools_later *later, const struct node_state *state,
+			    const char *name)
+{
+	char parent[NODE_DATADIR_PATH_BYTES];
+
+	if (state->format != NODE_STATE_ACCOUNTS || (state->flags & NODE_STATE_HOSTED) == 0)
+		return false;
+	(void)snprintf(parent, sizeof parent, "%.*s", (int)(strrchr(name, '/') - name), name);
+	return tools_tree_check_absent(later->replaced, NULL, parent, NULL) != 0;
+}
+
 static int keep_files(struct tools_later *later, const struct node_state *state)
 {
 	glob_t restored = {0}, replaced = {0};
@@ -158,8 +170,13 @@ static int keep_files(struct tools_later *later, const struct node_state *state)
 	     i++) {
 		const char *name = restored.gl_pathv[i] + strlen(later->dir) + 1;
 
-		if (tools_tree_check_absent(later->replaced, NULL, name, NULL) == 0)
+		if (tools_tree_check_absent(later->replaced, NULL, name, NULL) != 0)
+			continue;
+		if (!has_ended_offer(later, state, name))
 			r = catalog_buffer_print(&later->unknown, "%s\n", name);
+		else if ((r = tools_tree_remove(later->dir, name, &(struct node_error){0})) == 0)
+			r = catalog_buffer_print(&later->kept, "The accounts in %s stay removed.\n",
+						 name);
 	}
 	for (size_t i = 0; r == 0 && i < replaced.gl_pathc; i++) {
 		const char *name = replaced.gl_pathv[i] + strlen(later->replaced) + 1;

@@ -100,6 +100,31 @@ static int merge_grants(struct tools_later *later, const char *name)
 	return r;
 }
 
+/* Removed entries stay removed, and the others have their later version. */
+static int merge_register(struct tools_later *later, const char *name)
+{
+	struct catalog_value *own = read_object(later->dir, name);
+	struct catalog_value *other = read_object(later->replaced, name);
+	int r = other != NULL ? 0 : -EBADMSG;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(own); i++) {
+		const char *key;
+		const struct catalog_value *entry = catalog_value_at(own, i, &key),
+					   *same = catalog_value_get(other, key);
+
+		if (same != NULL && catalog_value_get_count(entry, "changed") >
+					    catalog_value_get_count(same, "changed"))
+			catalog_map_put(&r, other, key, catalog_value_clone(entry));
+	}
+	if (r == 0 && (own == NULL || !catalog_value_equal(own, other)) &&
+	    (r = write_object(later->dir, name, other)) == 0)
+		r = catalog_buffer_print(&later->kept,
+					 "The register of members keeps its later changes.\n");
+	catalog_value_free(own);
+	catalog_value_free(other);
+	return r;
+}
+
 static int rank(const struct catalog_value *account)
 {
 	const char *role = catalog_value_get_text(account, "role");
@@ -443,6 +468,7 @@ int tools_later_files_merge(struct tools_later *later, enum node_state_format fo
 	case NODE_STATE_COLUMNS: return merge_columns(later, name);
 	case NODE_STATE_TOKENS: return merge_tokens(later);
 	case NODE_STATE_ACCOUNTS: return merge_accounts(later, name);
+	case NODE_STATE_REGISTER: return merge_register(later, name);
 	case NODE_STATE_MARKER: return tools_tree_write(later->dir, name, (struct catalog_span){0});
 	default:
 		assert(format == NODE_STATE_GRANTS || format == NODE_STATE_HEADERS);

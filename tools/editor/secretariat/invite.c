@@ -67,6 +67,7 @@ static int invite(struct editor_rows *rows, const struct editor_row *row,
 					       .language =
 						       catalog_value_get_text(entry, "language")};
 	struct catalog_member member = {0};
+	struct catalog_value *sent;
 	char link[EDITOR_REGISTER_LINK_BYTES];
 	int r = 0;
 
@@ -85,10 +86,11 @@ static int invite(struct editor_rows *rows, const struct editor_row *row,
 	if (r == 0)
 		r = catalog_csv_row((const char *[]){row->title, row->name, row->email, link}, 4,
 				    CATALOG_CSV_QUOTE_ALL, table);
-	if (r == 0 && invitation.token[0] != '\0')
-		r = editor_rows_put(rows, row,
-				    catalog_map_of("invited", catalog_value_new_int(time(NULL))));
-	return r;
+	if (r != 0 || invitation.token[0] == '\0')
+		return r;
+	sent = catalog_map_of("invited", catalog_value_new_int(time(NULL)));
+	catalog_map_text(&sent, "invited_email", row->email);
+	return editor_rows_put(rows, row, sent);
 }
 
 /* After a failure, the rows that were invited are still saved. */

@@ -1,9 +1,10 @@
 /* tools/editor/secretariat/register.h - the stored part of the register of members.
  *
  * The file register.json in the host's editor maps each short name to {title, country, sector,
- * email, language, changed, batch, invited, confirmed_key, member}.  "invited" is the time of the
- * last invitation link, and "member" ties the entry to the charter's member of that name.  rows.h
- * derives everything else.  Functions return 0 or a negative errno.
+ * email, language, changed, batch, invited, invited_email, confirmed_key, member}.  "invited" and
+ * "invited_email" are the time and recipient of the last invitation link, and "member" ties the
+ * entry to the charter's member of that name.  rows.h derives everything else.  Functions return 0
+ * or a negative errno.
  *
  * Threads  any: an open register is locked.
  */

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
@@ -91,8 +92,8 @@ static int add_member(struct editor_rows *rows, const struct catalog_value *item
 	return append(rows, &row);
 }
 
-/* Only a key that has arrived through the register's own invitation is ready without a check.  One
- * that differs from a confirmed key is not. */
+/* Only a key that has arrived through an invitation to the row's address is ready without a check.
+ * One that differs from a confirmed key is not. */
 static void examine_key(const struct editor_rows *rows, const struct catalog_value *entry,
 			const struct catalog_key *key, struct editor_row *row)
 {
@@ -105,7 +106,9 @@ static void examine_key(const struct editor_rows *rows, const struct catalog_val
 		row->stage = EDITOR_ROW_PROPOSED;
 	else if (catalog_charter_member_with_key(rows->request->charter, key) != NULL)
 		row->stage = EDITOR_ROW_TAKEN;
-	else if (row->is_confirmed || (row->invited_s != 0 && confirmed[0] == '\0'))
+	else if (row->is_confirmed ||
+		 (row->invited_s != 0 && confirmed[0] == '\0' &&
+		  strcasecmp(catalog_value_get_text(entry, "invited_email"), row->email) == 0))
 		row->stage = EDITOR_ROW_READY;
 	else
 		row->stage = EDITOR_ROW_CHECK;
@@ -291,6 +294,8 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 	const struct catalog_value *details = catalog_value_get(row->member, "details");
 	const char *contact =
 		row->email[0] != '\0' ? row->email : catalog_value_get_text(details, "contact");
+	const char *invited = catalog_value_get_text(
+		catalog_value_get(rows->stored.entries, row->name), "invited_email");
 	struct editor_request *request = rows->request;
 	struct editor_application application;
 	struct editor_inbox_request item;
@@ -310,6 +315,11 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 	node_view_flag(view, "is_confirmed", row->is_confirmed);
 	node_view_flag(view, "is_asked", row->is_asked);
 	node_view_flag(view, "may_invite", editor_rows_may_invite(row));
+	node_view_text(view, "other_recipient",
+		       row->member == NULL && row->invited_s != 0 &&
+				       strcasecmp(invited, row->email) != 0
+			       ? invited
+			       : "");
 	editor_response_add_time(view, "sent", NODE_VIEW_DATE, row->invited_s);
 	if (row->motion != NULL)
 		node_view_copy(node_view_map(view, "vote"), row->motion, "id signed needed");
