@@ -92,7 +92,7 @@
 #define LISTING_SHAPE                                                                              \
 	"{member:{name:text,title:text,country:text,sector:text,key:text,fingerprint:text,"        \
 	"state:text,current:text|null,old:bool," HOSTING "},id:text,state:text,use:" USE           \
-	"|null,terms:" TERMS "|null,listing:map|null,"                                                                  \
+	"|null,terms:" TERMS "|null,listing:map|null,"                                             \
 	"reason:text|null,entry:{index:int,time:text,prev:int|null},checkpoint:{size:int,"         \
 	"root:text,note:text}|null,verified:bool,verification:text,"                               \
 	"shares_landing_page?:bool," PROOF "}"

@@ -27,8 +27,8 @@ static const char *const headings[PARTS] = {
 	"name column column_name column.name field field_name variable",
 	"type data_type column_type column.type", "description comment column.description"};
 static const char *const messages[] = {
-	[UNCLEAR] = NODE_WORDS("Close all quotation marks, and give at most a name, a type and a "
-			       "description on each line."),
+	[UNCLEAR] = (NODE_WORDS("Close all quotation marks, and give at most a name, a type and a "
+				"description on each line.")),
 	[UNNAMED] = NODE_WORDS("Give each column a name of its own."),
 	[TOO_LARGE] = NODE_WORDS(
 		"A dataset's description, including its columns, is limited to 255 KiB."),
