@@ -92,8 +92,12 @@ def test_admission(site: Site, amina: Browser, passkey: Passkey) -> None:
         page = page.submit(CHECK, {"requests": text})
         assert problem(page) == "invalid-request" and page.forms[0].fields["requests"].split() == text.split()
     mail = f"Dear Amina,\n{one}\nand\n" + "".join(f"> {line}\n" for line in two.splitlines())
-    adopt(page.submit(CHECK, {"requests": mail}), passkey, "Admission of New two")
-    assert problem(page.submit(CHECK, {"requests": one})) == "name-taken"
+    told = [json.loads(run("key", "show", "--json", "--dir", site.work / name))["member"]["fingerprint"]
+            for name in ("two", "one")]
+    page = page.submit(CHECK, {"requests": mail, "fingerprint": told[0]})
+    assert page.status == 422 and "does not match" in page.text and not page.all("#passkey-controls"), page
+    adopt(page.submit(CHECK, {"fingerprint": "\n".join(told).upper()}), passkey, "Admission of New two")
+    assert problem(page.submit(CHECK, {"requests": one, "fingerprint": told[1]})) == "name-taken"
     page = start(amina, "Rename")
     assert len(candidates(page)) == 30 and "Only the first" in page.text, page
     assert candidates(page.submit("Search", {"q": "new "})) == ["New one", "New two"]

@@ -13,15 +13,19 @@
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/council/motion.h"
 #include "catalog/model/address.h"
+#include "catalog/vocabulary/fold.h"
 #include "node/http/percent.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/desk/module.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/hosted/keys.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/inbox/application.h"
 
-#define CANDIDATES_SHOWN 30
-#define SPACES           " \t\r\n"
+#define CANDIDATES_SHOWN   30
+#define FINGERPRINT_DIGITS 16
+#define FINGERPRINTS_BYTES 16384 /* of a motion's 200 keys in full */
+#define SPACES             " \t\r\n"
 
 static const struct form {
 	enum catalog_change_verb verb;
@@ -122,9 +126,27 @@ static void set_id(struct catalog_value **change, const char *member, const char
 	set_trimmed(change, "id", text);
 }
 
+/* Whether the officer has typed a request's fingerprint, among others.  The node explains an
+ * invalid request. */
+static bool is_confirmed(const struct editor_request *request, const struct catalog_value *change)
+{
+	const char *told = field(request, "fingerprint");
+	char digits[FINGERPRINTS_BYTES], wanted[FINGERPRINT_DIGITS + 1];
+	struct catalog_member member;
+
+	if (editor_application_verify(request->charter, catalog_value_get_text(change, "request"),
+				      &member, NULL) != 0)
+		return true;
+	snprintf(wanted, sizeof wanted, "%.*s", FINGERPRINT_DIGITS,
+		 editor_enrolment_key_text(&member.key).hex);
+	return catalog_fold_compact(told, strlen(told), digits, sizeof digits) &&
+	       strstr(digits, wanted) != NULL;
+}
+
 static int read_admissions(struct editor_request *request, struct catalog_value *changes)
 {
 	const char *text = field(request, "requests"), *end = text + strlen(text);
+	bool are_confirmed = true;
 	size_t len;
 	int r = 0;
 
@@ -141,10 +163,17 @@ static int read_admissions(struct editor_request *request, struct catalog_value 
 			begin = text + len;
 		text += len;
 		catalog_map_text_n(&change, "request", begin, (size_t)(text - begin));
+		catalog_map_bool(&change, "confirmed", true);
+		are_confirmed &= is_confirmed(request, change);
 		r = catalog_map_append(&change, changes);
 	}
 	if (r == 0 && (catalog_value_count(changes) == 0 || strstr(text, "FEDCAT JOIN") != NULL))
 		return editor_officer_refuse(request, "invalid-request");
+	if (r == 0 && !are_confirmed)
+		return editor_desk_reject(
+			request, 422, "fingerprint",
+			NODE_WORDS("This fingerprint does not match the request. Ask for it again. "
+				   "If it still differs, do not admit this key."));
 	return r;
 }
 
@@ -236,7 +265,7 @@ static int show_form(struct editor_request *request, const struct form *form,
 		     const struct catalog_member *member)
 {
 	static const char *const names[] = {"verb", "q",     "requests", "key",
-					    "id",   "scope", "reason"};
+					    "id",   "scope", "reason",   "fingerprint"};
 	struct node_view *typed = node_view_map(request->view, "entered");
 	struct node_view *waiting = node_view_list(request->view, "waiting_keys");
 
