@@ -64,12 +64,16 @@ class Inspector {
 			[...document.querySelectorAll("main details:not([open])")].filter((details) => (details.open = true)));
 		defects.push(...await page.evaluate(layoutDefects, this.language));
 		if (await page.locator(INJECTED).count() > 0) defects.push("text became markup");
+		// An open menu covers what is under it.  In the flow of the page, both can be audited.
+		const menus = await page.evaluateHandle(() => [...document.querySelectorAll("main .menu > ul")]);
+		await menus.evaluate((all) => all.forEach((menu) => { menu.style.position = "static"; }));
 		if (this.audits.length > 0 && !await page.evaluate(() => "axe" in window)) await page.evaluate(AXE);
 		for (const audit of this.audits) {
 			if (audit === "dark") await page.emulateMedia({ colorScheme: "dark" });
 			for (const defect of await page.evaluate(axeDefects, audit)) defects.push(`${audit}: ${defect}`);
 			if (audit === "dark") await page.emulateMedia({ colorScheme: "light" });
 		}
+		await menus.evaluate((all) => all.forEach((menu) => menu.removeAttribute("style")));
 		await folded.evaluate((all) => all.forEach((details) => { details.open = false; }));
 		for (const defect of defects) this.defects.add(`${screen}: ${defect}`);
 	}
