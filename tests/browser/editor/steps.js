@@ -401,7 +401,7 @@ const displaySteps = {
 		await publish(approver);
 		assert.equal(site.listings().maize.policy.length, 1);
 		await openListing(approver, "maize");
-		await see(approver, "form-terms", "#field-answer .if-request li .good");
+		await see(approver, "form-terms", "#field-answer .if-request li:has(.good)");
 	},
 
 	async "the sources are listed, and their forms are checked"({ approver, see }) {
