@@ -321,6 +321,9 @@ integration/test_service.sh systemctl start fedcatd
 integration/test_editor_unit.sh sudo systemctl enable --now fedcat-editor
 integration/test_scan_unit.sh systemctl enable --now fedcat-scan.timer
 integration/test_package.sh sudo apt install ./build-package/fedcat_*.deb
+system/test_apt.py sudo install -D -m 644 /srv/fedcat-release/fedcat.gpg /etc/apt/keyrings/fedcat.gpg
+system/test_apt.py echo "deb [signed-by=/etc/apt/keyrings/fedcat.gpg] file:/srv/fedcat-release/apt $VERSION_CODENAME main" |
+system/test_apt.py sudo apt-get update --error-on=any && sudo apt-get install fedcat
 integration/test_container.sh buildah bud --format docker -t fedcat -f tools/container/Containerfile .
 integration/test_container.sh docker compose exec -T bureau fedcat publish - <data.json
 system/test_compose.py docker compose up -d

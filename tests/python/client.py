@@ -7,7 +7,6 @@ import os
 import re
 import socket
 import ssl
-import subprocess
 import tempfile
 import threading
 import time
@@ -20,6 +19,7 @@ from unittest.mock import patch
 import fedcat
 import make_vectors as make
 import pandas
+import programs
 
 NODE = os.environ["NODE_URL"]
 CSV = b"county,yield\nKisumu,4.5\nBusia,3.25\n"
@@ -75,9 +75,10 @@ class Case(unittest.TestCase):
 
 class RealNode(Case):
     def command(self, *arguments: str, status: int = 0) -> str:
-        done = subprocess.run(["fedcat", *arguments], capture_output=True, text=True)
-        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
-        return done.stdout + done.stderr
+        done = programs.run(["fedcat", *arguments])
+        output = (done.stdout + done.stderr).decode()
+        self.assertEqual(done.returncode, status, output)
+        return output
 
     def publish_all(self, listings: dict[str, Any]) -> None:
         Path("new.jsonl").write_text("".join(json.dumps({"id": name, "listing": listing}) + "\n"
@@ -283,8 +284,8 @@ class SimulatedNode(Case):
         self.assertEqual(inner.requests, [])
 
     def test_https_and_proxy(self) -> None:
-        subprocess.run("openssl req -x509 -newkey ed25519 -nodes -subj /CN=localhost -keyout key -out cert".split(),
-                       check=True, capture_output=True)
+        command = "openssl req -x509 -newkey ed25519 -nodes -subj /CN=localhost -keyout key -out cert"
+        programs.run(command.split()).check_returncode()
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain("cert", "key")
         secure, proxy = self.server("127.0.0.1", tls), self.server("127.0.0.1")

@@ -4,7 +4,6 @@ import json
 import os
 import random
 import re
-import subprocess
 import unittest
 from contextlib import suppress
 from pathlib import Path
@@ -12,9 +11,10 @@ from typing import Any
 
 import fedcat
 import make_vectors as make
+import programs
 from fedcat import _encoding, _files, _frame, _http, _merkle
 
-VECTORS = json.loads(Path(__file__).with_name("vectors.json").read_text())
+VECTORS = json.loads(Path(__file__).with_name("vectors.json").read_bytes())
 SEED = int(os.environ.get("SEED", "1"))
 VALUES = [None, True, -1, 0, 1, 2**64 - 1, 0.5, "", "x", "\0", b"", bytes(32), [], [[]], {}, {"a": 1}, {b"a": 1}]
 
@@ -33,8 +33,7 @@ class Formats(unittest.TestCase):
                 with suppress(fedcat.VerificationError):
                     claim = fedcat.verify_receipt(receipt, charter).claim
                 Path("charter").write_bytes(charter)
-                done = subprocess.run(["fedcat", "verify", "-", "--charter", "charter", "--json"], input=receipt,
-                                      capture_output=True)
+                done = programs.run(["fedcat", "verify", "-", "--charter", "charter", "--json"], receipt)
                 self.assertIn(done.returncode, (0, 6), done.stderr + done.stdout)
                 other = None if done.returncode else json.loads(done.stdout)["claim"]
                 self.assertEqual((claim, other), (vector["claim"],) * 2, done.stderr)
@@ -124,7 +123,7 @@ class Formats(unittest.TestCase):
             self.assertFalse(_http.is_public_name(name), name)
         for name in ("example.org", "files.example.org.", "local.example.org", "172.32.0.1."):
             self.assertTrue(_http.is_public_name(name), name)
-        source = (Path(__file__).parents[2] / "node/transport/url.c").read_text()
+        source = (Path(__file__).parents[2] / "node/transport/url.c").read_text(encoding="utf-8")
         domains = re.findall(r'"(.*?)"', source.split("domains[] = {")[1].split("}")[0])
         self.assertEqual(list(_http.LOCAL_DOMAINS), domains)
 

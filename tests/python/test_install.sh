@@ -12,18 +12,24 @@ chmod -R u+w clone
 git init -q clone
 git -C clone add .
 git -C clone -c user.name=Test -c user.email=test@example.org commit -qm Test
-pip install --no-deps --target from-git "git+file://$work/clone#subdirectory=tools/python"
+targets=from-wheel
+if [ -n "${WINDOWS_PYTHON:-}" ]; then
+	echo "not run: installing from a git URL, because Wine has no git"
+else
+	pip install --no-deps --target from-git "git+file://$work/clone#subdirectory=tools/python"
+	targets="from-git $targets"
+fi
 pip wheel --no-deps --wheel-dir wheels clone/tools/python
 pip install --no-deps --target from-wheel wheels/fedcat-*-py3-none-any.whl
 rm -rf clone
 
-for target in from-git from-wheel; do
+for target in $targets; do
 	[ -f "$target/fedcat/py.typed" ] || fail "$target is not marked as typed"
 	PYTHONPATH=$work/$target "$python" - "$srcdir/tests/python/vectors.json" "$(fedcat --version)" <<'END'
 import base64, importlib.metadata, json, os, sys
 sys.modules.update(pandas=None, tqdm=None)
 import fedcat
-assert fedcat.__file__.startswith(os.environ["PYTHONPATH"])
+assert fedcat.__file__.startswith(os.path.abspath(os.environ["PYTHONPATH"]))
 assert importlib.metadata.version("fedcat") in sys.argv[2], "update the version in pyproject.toml"
 vector = json.load(open(sys.argv[1]))[0]
 assert fedcat.verify_receipt(vector["receipt"].encode(), base64.b64decode(vector["charter"])).claim == "current"

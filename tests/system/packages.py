@@ -1,13 +1,21 @@
-"""Build fedcat's Debian packages, unless FEDCAT_PACKAGE and OLD_FEDCAT_PACKAGE name existing ones."""
+"""Build fedcat's Debian packages, and a release directory, unless FEDCAT_PACKAGE and FEDCAT_RELEASE name existing ones.
+
+The packages of earlier releases are built from the git history, and kept as build-releases/COMMIT.deb.
+"""
+import contextlib
+import fcntl
 import functools
 import os
 import shutil
 import subprocess
+import tempfile
+from collections.abc import Iterator
 from pathlib import Path
 
 from guest import TOP, skip
 
-RELEASE = "1272892"  # 0.3.0
+RELEASES = {"0.3.0": "1272892", "0.4.0": "5c93956"}
+WORK = TOP / "build-release"
 
 
 def build(source: Path) -> Path:
@@ -23,22 +31,73 @@ def current() -> Path:
     return Path(os.environ.get("FEDCAT_PACKAGE") or build(TOP))
 
 
-def released() -> Path:
-    """The release's package is built from the git history, and cached in build-releases."""
-    if given := os.environ.get("OLD_FEDCAT_PACKAGE"):
-        return Path(given)
-    package = TOP / "build-releases" / f"{RELEASE}.deb"
+def released(version: str) -> Path:
+    commit = RELEASES[version]
+    package = TOP / "build-releases" / f"{commit}.deb"
     if not package.exists():
-        if subprocess.run(["git", "-C", TOP, "cat-file", "-e", f"{RELEASE}^{{commit}}"]).returncode:
-            skip(f"the git history lacks {RELEASE}; run git fetch --unshallow, or set OLD_FEDCAT_PACKAGE")
+        if subprocess.run(["git", "-C", TOP, "cat-file", "-e", f"{commit}^{{commit}}"]).returncode:
+            skip(f"the git history lacks {commit}; run git fetch --unshallow, or supply {package}")
         source = package.with_suffix(".package")
         shutil.rmtree(source, ignore_errors=True)
         source.mkdir(parents=True)
-        archive = subprocess.check_output(["git", "-C", TOP, "archive", RELEASE])
+        archive = subprocess.check_output(["git", "-C", TOP, "archive", commit])
         subprocess.run(["tar", "-x", "-C", source], input=archive, check=True)
         build(source).rename(package)
         shutil.rmtree(source)
     return package
+
+
+def git(directory: Path, *arguments: str | Path) -> str:
+    return subprocess.check_output(["git", "-C", directory, "-c", "user.name=Test", "-c", "user.email=test@example.org",
+                                    "-c", "commit.gpgSign=false", "-c", "tag.gpgSign=false", *arguments],
+                                   text=True).strip()
+
+
+def clone(directory: Path) -> Path:
+    """Clone the source tree, with its uncommitted changes as a last commit."""
+    if not (TOP / ".git").exists():
+        skip("the source tree is not a git clone")
+    git(TOP, "clone", "--quiet", "--shared", "--no-checkout", TOP, directory)
+    git(directory, "read-tree", "HEAD")
+    git(directory, "--work-tree", TOP, "add", "--all")
+    if git(directory, "diff", "--cached", "--name-only"):
+        git(directory, "commit", "--message", "Uncommitted changes")
+    git(directory, "reset", "--hard")
+    return directory
+
+
+@contextlib.contextmanager
+def keyring(*names: str) -> Iterator[dict[str, str]]:
+    """Yield an environment whose GnuPG has temporary keys for these names."""
+    with tempfile.TemporaryDirectory() as home:
+        environment = os.environ | {"GNUPGHOME": home}
+        try:
+            for name in names:
+                subprocess.run(["gpg", "--batch", "--passphrase=", "--quick-generate-key", name, "ed25519", "sign"],
+                               env=environment, check=True, capture_output=True)
+            yield environment
+        finally:
+            subprocess.run(["gpgconf", "--kill", "gpg-agent"], env=environment)
+
+
+@functools.cache
+def release() -> tuple[Path, Path]:
+    """Return a release of the source tree, and the clone that it was built from.  Both are kept for other tests."""
+    if given := os.environ.get("FEDCAT_RELEASE"):
+        return Path(given).resolve(), TOP
+    WORK.mkdir(exist_ok=True)
+    directory, source = WORK / "test-release", WORK / "test-source"
+    with (WORK / "test.lock").open("w") as lock, tempfile.TemporaryDirectory(dir=WORK) as temporary:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        new = clone(Path(temporary, "source"))
+        if not directory.exists() or git(source, "write-tree") != git(new, "write-tree"):
+            for old in (directory, source):
+                shutil.rmtree(old, ignore_errors=True)
+            new.rename(source)
+            with keyring("Test") as environment:
+                subprocess.run([source / "tools/release", "--key", "Test", "--work", WORK, directory],
+                               env=environment, check=True)
+    return directory, source
 
 
 def dependencies(package: Path) -> list[str]:

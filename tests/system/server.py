@@ -17,6 +17,7 @@ sys.path.append(str(TOP / "tests/editor"))
 from client import Browser, Page  # noqa: E402
 from uploading import review, settle, upload  # noqa: E402
 
+PACKAGES = ("caddy", "pebble", "python3-aiosmtpd", "sudo")
 NODE = "/var/lib/fedcat"
 SERVICES = "/root/services"  # outside the sandboxes of the units
 AUTHORITY = "/var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt"
@@ -36,7 +37,7 @@ WantedBy=multi-user.target
 
 
 class TlsBrowser(Browser):
-    """Connects to Caddy, and trusts only its internal authority."""
+    """Connects to Caddy, and trusts only the server's authority."""
 
     def __init__(self, server: "Server", host: str) -> None:
         super().__init__(types.SimpleNamespace(url=f"https://{host}"))  # type: ignore[arg-type]

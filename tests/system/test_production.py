@@ -11,11 +11,10 @@ import re
 import sys
 import time
 from collections.abc import Callable
-from pathlib import Path
 
 import packages
 from guest import check_host, image, wait_for
-from server import ADMIN, AUTHORITY, DATA, EDITOR, FILES, NODE, SERVICES, Server
+from server import ADMIN, AUTHORITY, DATA, EDITOR, FILES, NODE, PACKAGES, SERVICES, Server
 
 from inboxing import FIELDS  # server.py adds its directory to the path
 
@@ -208,7 +207,7 @@ def join(server: Server) -> None:
 def install_release(server: Server) -> None:
     """Configure 0.3.0 manually."""
     server.start_services()
-    server.install(packages.released())
+    server.install(packages.released("0.3.0"))
     sites = (f"{DATA} {{\ntls internal\nrespond /metrics 404\nreverse_proxy 127.0.0.1:7480\n}}\n"
              f"{EDITOR} {{\ntls internal\nreverse_proxy 127.0.0.1:7490\n}}\n")
     server.put("/etc/caddy/Caddyfile", sites.encode())
@@ -260,9 +259,9 @@ SCENARIOS: dict[str, list[Step]] = {
 }
 
 
-def play(name: str, source: Path) -> None:
-    with Server(source) as server:
-        for step in SCENARIOS[name]:
+def play(name: str, guest: Server, steps: list[Step]) -> None:
+    with guest as server:
+        for step in steps:
             start = time.monotonic()
             try:
                 step(server)
@@ -278,10 +277,10 @@ def main() -> None:
     if not SCENARIOS.keys() >= set(names):
         sys.exit(__doc__)
     check_host()
-    needed = packages.dependencies(packages.released()) if "upgrade" in names else []
-    source = image([*needed, *packages.dependencies(packages.current()), "caddy", "python3-aiosmtpd", "sudo"])
+    needed = packages.dependencies(packages.released("0.3.0")) if "upgrade" in names else []
+    source = image([*needed, *packages.dependencies(packages.current()), *PACKAGES])
     for name in names:
-        play(name, source)
+        play(name, Server(source), SCENARIOS[name])
 
 
 if __name__ == "__main__":

@@ -1,0 +1,58 @@
+# shellcheck shell=bash
+# Minimal Debian systems in directories, for tools/release, tools/check-debian and tests.  They need root.
+#
+# The caller defines `fail MESSAGE`, and sets these variables:
+#   root         the directory of the system
+#   environment  an array of NAME=VALUE for scripts that run in it
+
+# Print the address of the machine's apt mirror with this label, or nothing.
+apt_mirror() { # Debian|Debian-Security
+	# shellcheck disable=SC2016
+	apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' "Label: $1" | sed -n 1p
+}
+
+# Run a script in the system's /src.  Its mounts and processes end with its namespaces.
+inside() { # SCRIPT [ARGUMENT]...
+	# shellcheck disable=SC2016,SC2154
+	unshare --mount --propagation private --pid --fork --kill-child \
+		sh -ec 'mount -t proc proc "$0/proc"; mount --rbind /dev "$0/dev"; exec chroot "$0" "$@"' \
+		"$root" env -i PATH=/usr/lib/ccache:/usr/sbin:/usr/bin HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive \
+		${http_proxy:+"http_proxy=$http_proxy"} CCACHE_DIR=/root/.cache/ccache "${environment[@]}" \
+		bash -o pipefail -ec "cd /src; $1"$'\nexit' bash "${@:2}"
+}
+
+# Run a command with its output in $root/NAME.log.  A function stops at its first error.
+step() { # NAME COMMAND...
+	local status
+	echo "== ${root##*/}: $1"
+	set +e
+	(set -e && "${@:2}") </dev/null >"$root/$1.log" 2>&1
+	status=$?
+	set -e
+	[ "$status" -ne 0 ] || return 0
+	tail -n 40 "$root/$1.log" >&2
+	fail "failed; see $root/$1.log"
+}
+
+bootstrap() { # SUITE MIRROR
+	unshare --mount --propagation private debootstrap --variant=minbase "$1" "$root" "$2"
+	cp /etc/hosts "$root/etc/hosts"
+	echo "$1" >"$root/suite"
+}
+
+# Create the system, unless an earlier run has, and empty its /src.
+open_system() { # SUITE
+	local mirror
+	if [ ! -e "$root/suite" ]; then
+		mkdir -p "$root"
+		[ -z "$(ls -A "$root")" ] || fail "$root is not a complete system from an earlier run; remove it"
+		mirror=$(apt_mirror Debian)
+		[ -n "$mirror" ] || fail "apt knows no Debian mirror; run apt-get update"
+		step system bootstrap "$1" "$mirror"
+	fi
+	[ "$(cat "$root/suite")" = "$1" ] || fail "$root contains another release"
+	printf '#!/bin/sh\nexit 101\n' >"$root/usr/sbin/policy-rc.d" # start no services
+	chmod +x "$root/usr/sbin/policy-rc.d"
+	rm -rf "$root/src" "$root"/fedcat[_-]*
+	mkdir "$root/src"
+}
