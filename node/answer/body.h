@@ -9,7 +9,7 @@
 #include "node/answer/control.h"
 #include "node/reader/read.h"
 
-/* Half of MemoryMax in fedcatd.service, so that the kernel does not have to end the service. */
+/* Half of the smallest recommended memory, so that the kernel does not have to end the service. */
 #define NODE_BODY_MEMORY_BYTES    ((uint64_t)512 * 1024 * 1024)
 #define NODE_BODY_TEMPORARY_BYTES ((uint64_t)512 * 1024 * 1024) /* /tmp may be memory */
 #define NODE_BODY_TOTAL_MS        300000                        /* other writes wait meanwhile */

@@ -376,6 +376,7 @@ static int open_http(struct node_daemon *daemon, unsigned connections, struct no
 		.routes = &node_routes,
 		.listen = &daemon->config->http,
 		.public_url = daemon->config->public_url,
+		.old_urls = config->old_urls,
 		.contact = daemon->config->contact,
 		.operator_contact = daemon->config->operator_contact,
 		.threads = daemon->config->http_threads,
@@ -390,7 +391,7 @@ static int open_http(struct node_daemon *daemon, unsigned connections, struct no
 		.arrivals = daemon->arrivals,
 		.usage = config->counts_usage ? daemon->usage : NULL,
 		.hides_referrer = !config->sends_referrer,
-		.behind_tls = config->behind_tls,
+		.trust = {.is_private = config->behind_tls, .proxies = config->trusted_proxies},
 		.is_leaf = config->is_leaf,
 	};
 

@@ -29,6 +29,7 @@
 #define NODE_CONFIG_TABLE_MAX  64
 #define NODE_CONFIG_PATH_BYTES 1024 /* with the NUL */
 #define NODE_CONFIG_URL_BYTES  256  /* likewise */
+#define NODE_CONFIG_LIST_BYTES 1024 /* likewise */
 #define NODE_CONFIG_EMAIL_BYTES 200
 #define NODE_CONFIG_TEXTS_BYTES (16 * 1024) /* of all values together */
 
@@ -74,6 +75,7 @@ struct node_config {
 	bool behind_tls; /* and nobody reaches it but through TLS */
 	char public_url[NODE_CONFIG_URL_BYTES]; /* no slash at its end; "": none */
 	char public_inbox[NODE_CONFIG_URL_BYTES]; /* likewise */
+	char old_urls[NODE_CONFIG_LIST_BYTES], trusted_proxies[NODE_CONFIG_LIST_BYTES];
 	char contact[NODE_CONFIG_EMAIL_BYTES];  /* "": nobody */
 	char operator_contact[NODE_CONFIG_EMAIL_BYTES]; /* for legal complaints; "": nobody */
 	struct node_config_site site;

@@ -189,6 +189,9 @@ int node_config_table_set(struct node_config *config, size_t row, const char *te
 	case SETTING_PUBLIC_URL: return node_config_value_url(text, config->public_url, ret_error);
 	case SETTING_PUBLIC_INBOX:
 		return node_config_value_url(text, config->public_inbox, ret_error);
+	case SETTING_OLD_URLS: return node_config_value_urls(text, config->old_urls, ret_error);
+	case SETTING_TRUSTED_PROXIES:
+		return node_config_value_networks(text, config->trusted_proxies, ret_error);
 	case SETTING_CONTACT: return node_config_value_email(text, config->contact, ret_error);
 	case SETTING_OPERATOR_CONTACT:
 		return node_config_value_email(text, config->operator_contact, ret_error);

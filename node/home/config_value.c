@@ -1,6 +1,7 @@
 #include "node/home/config_value.h"
 
 #include <ctype.h>
+#include <arpa/inet.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -80,6 +81,59 @@ int node_config_value_url(const char *text, char ret_url[NODE_CONFIG_URL_BYTES],
 	memcpy(ret_url, text, len);
 	ret_url[len] = '\0';
 	return 0;
+}
+
+static int read_network(const char *text, char ret_network[NODE_CONFIG_URL_BYTES],
+			struct node_error *ret_error)
+{
+	int family = strchr(text, ':') != NULL ? AF_INET6 : AF_INET;
+	const char *slash = strchrnul(text, '/');
+	struct in6_addr ip;
+	unsigned bits;
+
+	(void)snprintf(ret_network, NODE_CONFIG_URL_BYTES, "%.*s", (int)(slash - text), text);
+	if (inet_pton(family, ret_network, &ip) != 1 ||
+	    (*slash == '/' &&
+	     node_config_value_digits(slash + 1, 1, family == AF_INET ? 32 : 128, &bits) != 0))
+		return node_error_set(ret_error, -EINVAL,
+				      "\"%.100s\" is not valid; expected an IP address, or a range "
+				      "such as 192.0.2.0/24 (but not /0)",
+				      text);
+	(void)snprintf(ret_network, NODE_CONFIG_URL_BYTES, "%s", text);
+	return 0;
+}
+
+static int read_list(const char *text,
+		     int (*read_item)(const char *, char[NODE_CONFIG_URL_BYTES], struct node_error *),
+		     char ret_list[NODE_CONFIG_LIST_BYTES], struct node_error *ret_error)
+{
+	char copy[NODE_CONFIG_LIST_BYTES], item[NODE_CONFIG_URL_BYTES], *rest;
+	int len = 0;
+
+	if ((size_t)snprintf(copy, sizeof copy, "%s", text) >= sizeof copy)
+		return node_error_set(ret_error, -EINVAL, "the list is too long (limit %d bytes)",
+				      NODE_CONFIG_LIST_BYTES - 1);
+	memset(ret_list, 0, NODE_CONFIG_LIST_BYTES);
+	for (const char *at = strtok_r(copy, ", ", &rest); at != NULL;
+	     at = strtok_r(NULL, ", ", &rest)) {
+		if (read_item(at, item, ret_error) != 0)
+			return -EINVAL;
+		len += snprintf(ret_list + len, (size_t)(NODE_CONFIG_LIST_BYTES - len), "%s%s",
+				len > 0 ? "," : "", item); /* no item grows */
+	}
+	return 0;
+}
+
+int node_config_value_urls(const char *text, char ret_list[NODE_CONFIG_LIST_BYTES],
+			   struct node_error *ret_error)
+{
+	return read_list(text, node_config_value_url, ret_list, ret_error);
+}
+
+int node_config_value_networks(const char *text, char ret_list[NODE_CONFIG_LIST_BYTES],
+			       struct node_error *ret_error)
+{
+	return read_list(text, read_network, ret_list, ret_error);
 }
 
 int node_config_value_languages(const char *text, int most,

@@ -27,6 +27,14 @@ int node_config_value_path(const char *text, char ret_path[NODE_CONFIG_PATH_BYTE
 int node_config_value_url(const char *text, char ret_url[NODE_CONFIG_URL_BYTES],
 			  struct node_error *ret_error);
 
+/* Such URLs, separated by commas or spaces.  The result has only commas.  Returns 0, -EINVAL. */
+int node_config_value_urls(const char *text, char ret_list[NODE_CONFIG_LIST_BYTES],
+			   struct node_error *ret_error);
+
+/* The same for IP addresses and CIDR ranges, except those that contain every address. */
+int node_config_value_networks(const char *text, char ret_list[NODE_CONFIG_LIST_BYTES],
+			       struct node_error *ret_error);
+
 /* An e-mail address; "" if text is empty.  Returns 0, -EINVAL. */
 int node_config_value_email(const char *text, char ret_email[NODE_CONFIG_EMAIL_BYTES],
 			    struct node_error *ret_error);

@@ -36,6 +36,8 @@ static const struct {
 	FIELD("retention-days", retention_days, NODE_RELOAD_ANEW),
 	FIELD("public-url", public_url, NODE_RELOAD_ANEW),
 	FIELD("public-inbox", public_inbox, NODE_RELOAD_ANEW),
+	FIELD("old-urls", old_urls, NODE_RELOAD_ANEW),
+	FIELD("trusted-proxies", trusted_proxies, NODE_RELOAD_ANEW),
 	FIELD("contact", contact, NODE_RELOAD_ANEW),
 	FIELD("operator-contact", operator_contact, NODE_RELOAD_ANEW),
 	FIELD("site-title", site.title, NODE_RELOAD_ANEW),

@@ -36,6 +36,7 @@ const struct node_state node_state_table[] = {
 	    "key for the translation service"),
 	ROW("charter", SETTING, IDENTITY, EDITOR, "charter"),
 	ROW("joining", SETTING, IDENTITY, 0, "pending request to join"),
+	ROW("proxy-options", SETTING, PLAIN, 0, "reverse proxy and certificate of `fedcat setup`"),
 	ROW("ca.pem", SETTING, PLAIN, PUBLIC | HARVESTER | SCANNER | LINKS,
 	    "authorities from `fedcat join --ca`"),
 	ROW("host", SETTING, PLAIN, PUBLIC, "a hosted member's host"),

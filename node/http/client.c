@@ -7,8 +7,15 @@
 #include <microhttpd.h>
 
 #include "node/socket.h"
+#include "node/transport/proxy.h"
 
 #define V4_OFFSET 12 /* in an IPv4-mapped address */
+
+/* The last entries of X-Forwarded-For, in a ring.  Each ends at a comma or NUL. */
+struct hops {
+	const char *entries[NODE_HTTP_CLIENT_HOPS_MAX];
+	size_t count;
+};
 
 static void map_v4(const struct in_addr *v4, struct in6_addr *ret_ip)
 {
@@ -40,18 +47,31 @@ static bool parse_ip(const char *text, size_t len, struct in6_addr *ret_ip)
 }
 
 /* IIS and Azure add the client's port: "192.0.2.1:5000" or "[2001:db8::1]:5000". */
-static bool parse_last(const char *list, struct in6_addr *ret_ip)
+static bool parse_entry(const char *entry, struct in6_addr *ret_ip)
 {
-	const char *comma = strrchr(list, ','), *last = comma != NULL ? comma + 1 : list;
-
-	last += strspn(last, " \t");
-	if (last[0] == '[')
-		return parse_ip(last + 1, strcspn(last + 1, "]"), ret_ip);
-	return parse_ip(last, strcspn(last, " \t"), ret_ip) ||
-	       parse_ip(last, strcspn(last, ":"), ret_ip);
+	entry += strspn(entry, " \t");
+	if (entry[0] == '[')
+		return parse_ip(entry + 1, strcspn(entry + 1, "],"), ret_ip);
+	return parse_ip(entry, strcspn(entry, " \t,"), ret_ip) ||
+	       parse_ip(entry, strcspn(entry, ":,"), ret_ip);
 }
 
-static bool is_proxy(const struct in6_addr *ip, bool is_declared)
+static void add_hops(struct hops *hops, const char *list)
+{
+	while (list != NULL) {
+		const char *comma = strchr(list, ',');
+
+		hops->entries[hops->count++ % NODE_HTTP_CLIENT_HOPS_MAX] = list;
+		list = comma != NULL ? comma + 1 : NULL;
+	}
+}
+
+static bool is_listed(const struct node_http_client_trust *trust, const char *address)
+{
+	return trust->proxies != NULL && node_proxy_is_bypassed(trust->proxies, address);
+}
+
+static bool is_proxy(const struct in6_addr *ip, const struct node_http_client_trust *trust)
 {
 	struct node_socket_address address = {.port = 0};
 	struct sockaddr_storage socket;
@@ -60,12 +80,13 @@ static bool is_proxy(const struct in6_addr *ip, bool is_declared)
 	if (IN6_IS_ADDR_V4MAPPED(ip) ? ip->s6_addr[V4_OFFSET] == 127 : IN6_IS_ADDR_LOOPBACK(ip))
 		return true;
 	print_ip(ip, address.host);
-	return is_declared && node_socket_address(&address, &socket, &len) == 0 &&
-	       node_socket_is_private(&socket);
+	return trust->is_proven || is_listed(trust, address.host) ||
+	       (trust->is_private && node_socket_address(&address, &socket, &len) == 0 &&
+		node_socket_is_private(&socket));
 }
 
-void node_http_client_choose(const struct sockaddr *peer, const char *forwarded,
-			     bool is_proxy_declared, struct node_http_client *ret_client)
+static void choose(const struct sockaddr *peer, const struct hops *hops,
+		   const struct node_http_client_trust *trust, struct node_http_client *ret_client)
 {
 	struct in6_addr ip, client;
 
@@ -76,37 +97,50 @@ void node_http_client_choose(const struct sockaddr *peer, const char *forwarded,
 		ip = ((const struct sockaddr_in6 *)(const void *)peer)->sin6_addr;
 	else
 		return;
-	ret_client->may_be_proxy = is_proxy(&ip, is_proxy_declared);
-	if (forwarded != NULL && ret_client->may_be_proxy && parse_last(forwarded, &client)) {
-		print_ip(&ip, ret_client->proxy);
-		ip = client;
-	}
+	ret_client->may_be_proxy = is_proxy(&ip, trust);
 	print_ip(&ip, ret_client->address);
+	for (size_t i = 1; i <= hops->count && i <= NODE_HTTP_CLIENT_HOPS_MAX; i++) {
+		if (!(i == 1 ? ret_client->may_be_proxy : is_listed(trust, ret_client->address)) ||
+		    !parse_entry(hops->entries[(hops->count - i) % NODE_HTTP_CLIENT_HOPS_MAX],
+				 &client))
+			break;
+		ip = client;
+		memcpy(ret_client->proxy, ret_client->address, sizeof ret_client->proxy);
+		print_ip(&ip, ret_client->address);
+	}
 	for (size_t i = 0; i < 8 && strcmp(ret_client->address, "127.0.0.1") != 0; i++)
 		ret_client->key =
 			ret_client->key << 8 | ip.s6_addr[IN6_IS_ADDR_V4MAPPED(&ip) ? 8 + i : i];
 }
 
-static enum MHD_Result keep_last(void *arg, enum MHD_ValueKind kind, const char *name,
-				 const char *value)
+void node_http_client_choose(const struct sockaddr *peer, const char *forwarded,
+			     const struct node_http_client_trust *trust,
+			     struct node_http_client *ret_client)
 {
-	const char **last = arg;
+	struct hops hops = {0};
 
+	add_hops(&hops, forwarded);
+	choose(peer, &hops, trust, ret_client);
+}
+
+static enum MHD_Result add_header(void *arg, enum MHD_ValueKind kind, const char *name,
+				  const char *value)
+{
 	(void)kind; /* only headers are visited */
 	if (strcasecmp(name, "X-Forwarded-For") == 0)
-		*last = value;
+		add_hops(arg, value != NULL ? value : "");
 	return MHD_YES;
 }
 
-void node_http_client_find(struct MHD_Connection *connection, bool is_proxy_declared,
+void node_http_client_find(struct MHD_Connection *connection,
+			   const struct node_http_client_trust *trust,
 			   struct node_http_client *ret_client)
 {
 	const union MHD_ConnectionInfo *info =
 		MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CLIENT_ADDRESS);
-	const char *forwarded = NULL;
+	struct hops hops = {0};
 
-	(void)MHD_get_connection_values(connection, MHD_HEADER_KIND, keep_last,
-					(void *)&forwarded); /* the count is not needed */
-	node_http_client_choose(info != NULL ? info->client_addr : NULL, forwarded,
-				is_proxy_declared, ret_client);
+	(void)MHD_get_connection_values(connection, MHD_HEADER_KIND, add_header,
+					&hops); /* the count is not needed */
+	choose(info != NULL ? info->client_addr : NULL, &hops, trust, ret_client);
 }

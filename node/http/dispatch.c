@@ -140,6 +140,7 @@ static int call_handler(struct node_http_exchange *exchange, struct node_error *
 		.event = node_http_send_header(exchange->connection, "Last-Event-ID"),
 		.member = http->options.member,
 		.usage = http->options.usage,
+		.sender = &exchange->client,
 		.address = exchange->client.key,
 		.client = client_of(exchange->connection),
 		.connection = exchange->connection};
@@ -257,6 +258,28 @@ enum MHD_Result node_http_dispatch_refuse(struct node_http_exchange *exchange,
 				    "too many connections from this address; use fewer at a time");
 }
 
+/* Make the reply a redirect if the request is for a page at an old URL.  Programs are served there,
+ * because many follow no redirects.  So is a page whose new URL is too long for a reply. */
+static bool redirect_page(struct node_http_exchange *exchange)
+{
+	const struct node_http_routes *routes = exchange->send->routes;
+	const char *accept = node_http_send_header(exchange->connection, MHD_HTTP_HEADER_ACCEPT);
+	const struct node_http_route *route = node_http_request_route(routes, exchange->target);
+	/* It is not cached, so that the operator can return to the old URL. */
+	struct node_http_reply reply = {.status = 301, .type = "text/plain", .fresh = true};
+
+	if (exchange->is_post || exchange->target[0] != '/' ||
+	    (route != NULL ? node_http_route_choose(route, accept)
+			   : node_http_request_guess(routes, exchange->target)) !=
+		    NODE_HTTP_REQUEST_HTML ||
+	    (size_t)snprintf(reply.location, sizeof reply.location, "%s%s",
+			     exchange->http->options.public_url,
+			     exchange->target) >= sizeof reply.location)
+		return false;
+	exchange->reply = reply;
+	return true;
+}
+
 enum MHD_Result node_http_dispatch(struct node_http_exchange *exchange)
 {
 	struct node_http_request *request = &exchange->request;
@@ -265,7 +288,7 @@ enum MHD_Result node_http_dispatch(struct node_http_exchange *exchange)
 	enum MHD_Result sent;
 	int r;
 
-	if (exchange->job.run != NULL)
+	if (exchange->job.run != NULL || (exchange->has_moved && redirect_page(exchange)))
 		return send_result(exchange);
 	r = node_http_request_read(exchange->send->routes, exchange->target, request, &form,
 				   &error);

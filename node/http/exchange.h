@@ -37,6 +37,7 @@ struct node_http_exchange {
 	const struct node_http_send *send;
 	bool seen;      /* the headers have been checked */
 	bool has_place; /* holds a slot; otherwise it gets a busy response */
+	bool has_moved; /* the request is for one of old_urls */
 	bool is_head;
 	bool is_post;
 	bool is_options;

@@ -44,7 +44,7 @@ static void on_connection(void *arg, struct MHD_Connection *connection, void **c
 		struct node_http_client client;
 
 		*context = node_http_watch_add(http->watch, info->connect_fd);
-		node_http_client_find(connection, http->options.behind_tls, &client);
+		node_http_client_find(connection, &http->options.trust, &client);
 		if (*context != NULL && !client.may_be_proxy)
 			node_http_watch_identify(*context, client.key);
 	} else if (code == MHD_CONNECTION_NOTIFY_CLOSED) {
@@ -86,7 +86,8 @@ static size_t on_unescape(void *arg, struct MHD_Connection *connection, char *te
 
 /* Look at a request's headers.  Returns 0, or the status that refuses it and why. */
 static unsigned begin(struct node_http *http, struct node_http_exchange *exchange,
-		      const char *method, const char *version, const char **ret_why)
+		      const char *method, const char *version, const char *url,
+		      const char **ret_why)
 {
 	const struct node_http_route *route = node_http_request_route(exchange->send->routes,
 								      exchange->target),
@@ -94,7 +95,7 @@ static unsigned begin(struct node_http *http, struct node_http_exchange *exchang
 								       method, exchange->target);
 	const struct node_http_check check = {.method = method,
 					      .listen = &http->address,
-					      .public_url = http->options.public_url,
+					      .public_url = url,
 					      .takes_post = route != NULL && route->takes_post,
 					      .is_old = strcmp(version, MHD_HTTP_VERSION_1_0) == 0,
 					      .writes = writes,
@@ -109,11 +110,11 @@ static unsigned begin(struct node_http *http, struct node_http_exchange *exchang
 	exchange->is_options = strcmp(method, MHD_HTTP_METHOD_OPTIONS) == 0;
 	status = node_http_check_headers(exchange->connection, &check, &exchange->framing, ret_why);
 	if (writes != NULL && !check.may_write)
-		node_http_writes_log_disabled(http->writes, exchange->connection,
+		node_http_writes_log_disabled(http->writes, exchange->connection, &exchange->client,
 					      http->options.log);
 	if (status == 0 && check.may_write)
-		status = node_http_writes_begin(http->writes, exchange->connection, writes,
-						&exchange->write, ret_why);
+		status = node_http_writes_begin(http->writes, exchange->connection, &exchange->client,
+						writes, &exchange->write, ret_why);
 	return status;
 }
 
@@ -234,13 +235,38 @@ static enum MHD_Result go_on(struct node_http *http, struct node_http_exchange *
 				      list_methods(http, exchange, allow));
 }
 
+/* Remove the path of the request's public URL from its target.  Returns that URL, which is in room
+ * if it is an old one. */
+static const char *remove_prefix(const struct node_http *http, struct node_http_exchange *exchange,
+				 const char *version, char room[NODE_CONFIG_URL_BYTES])
+{
+	struct MHD_Connection *connection = exchange->connection;
+	const char *host = node_http_send_header(connection, MHD_HTTP_HEADER_HOST);
+	const char *url = http->options.public_url;
+	bool is_old = node_http_prefix_find_old(url, http->options.old_urls, host, exchange->target,
+						room);
+	size_t len = strlen(exchange->target);
+
+	node_http_prefix_remove_for(
+		node_http_prefix_of(is_old ? room : url),
+		node_http_send_header(connection, "X-Forwarded-Prefix") != NULL,
+		strcmp(version, MHD_HTTP_VERSION_1_0) != 0 && node_http_check_is_near(connection),
+		http->send.routes, node_http_send_header(connection, MHD_HTTP_HEADER_ACCEPT),
+		exchange->target);
+	/* A redirect with the same host and target would be a loop. */
+	exchange->has_moved = is_old && (!node_http_request_is_public(host, url) ||
+					 strlen(exchange->target) != len);
+	return is_old ? room : url;
+}
+
 static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, const char *url,
 				  const char *method, const char *version, const char *upload,
 				  size_t *upload_len, void **context)
 {
 	struct node_http *http = arg;
 	struct node_http_exchange *exchange = *context;
-	const char *why;
+	char old_url[NODE_CONFIG_URL_BYTES];
+	const char *why, *public_url;
 	unsigned status;
 
 	(void)url;
@@ -249,14 +275,10 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
 	if (exchange->seen)
 		return *upload_len > 0 ? take_body(exchange, method, upload, upload_len)
 				       : go_on(http, exchange);
-	node_http_prefix_remove_for(
-		http->send.prefix, node_http_send_header(connection, "X-Forwarded-Prefix") != NULL,
-		strcmp(version, MHD_HTTP_VERSION_1_0) != 0 && node_http_check_is_near(connection),
-		http->send.routes, node_http_send_header(connection, MHD_HTTP_HEADER_ACCEPT),
-		exchange->target);
-	node_http_client_find(connection, http->options.behind_tls, &exchange->client);
+	public_url = remove_prefix(http, exchange, version, old_url);
+	node_http_client_find(connection, &http->options.trust, &exchange->client);
 	node_http_watch_identify(exchange->watched, exchange->client.key);
-	status = begin(http, exchange, method, version, &why);
+	status = begin(http, exchange, method, version, public_url, &why);
 	if (status != 0 && is_late(exchange, method, status)) {
 		exchange->refusal = status;
 		exchange->why = why;
@@ -350,7 +372,6 @@ static int open_writes(struct node_http *http)
 						   .member = options->member,
 						   .control = options->control,
 						   .store = options->store,
-						   .behind_tls = options->behind_tls,
 						   .is_leaf = options->is_leaf,
 						   .charter = options->charter,
 						   .log = options->log,

@@ -18,6 +18,7 @@
 #include "node/home/config.h"
 #include "node/answer/control.h"
 #include "node/handover.h"
+#include "node/http/client.h"
 #include "node/log.h"
 #include "node/slots.h"
 
@@ -42,6 +43,7 @@ struct node_http_options {
 	const struct node_http_routes *routes;
 	const struct node_socket_address *listen;
 	const char *public_url; /* whose host is ours, too; NULL or "": none */
+	const char *old_urls;   /* its predecessors (node/http/prefix.h); NULL or "": none */
 	const char *contact;    /* e-mail address for questions; NULL or "": none */
 	const char *operator_contact;         /* for legal complaints; NULL or "": none */
 	const struct node_branding *branding; /* NULL: none */
@@ -59,7 +61,7 @@ struct node_http_options {
 	const char *tokens_dir;         /* of the node, if it may be written to; NULL: it may not */
 	struct node_handover *handover; /* to the writer; NULL without tokens_dir */
 	struct node_arrivals *arrivals; /* takes peers at /link; NULL: they are refused */
-	bool behind_tls;                /* a reverse proxy is declared (node/http/client.h) */
+	struct node_http_client_trust trust;
 	struct node_usage_counter *usage; /* NULL: usage is not counted */
 	bool hides_referrer;
 	bool is_leaf;    /* the setting leaf */

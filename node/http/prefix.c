@@ -1,5 +1,6 @@
 #include "node/http/prefix.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
@@ -45,6 +46,32 @@ static size_t match(const char *prefix, const char *path)
 static size_t path_offset(const char *target)
 {
 	return strncasecmp(target, "http://", 7) == 0 ? 7 + strcspn(target + 7, "/") : 0;
+}
+
+/* How well a request fits a URL; 0: it has another host. */
+static size_t rank(const char *url, const char *host, const char *target)
+{
+	return node_http_request_is_public(host, url)
+		       ? 1 + match(node_http_prefix_of(url), target + path_offset(target))
+		       : 0;
+}
+
+bool node_http_prefix_find_old(const char *url, const char *old_urls, const char *host,
+			       const char *target, char ret_url[NODE_CONFIG_URL_BYTES])
+{
+	ret_url[0] = '\0';
+	if (url == NULL || url[0] == '\0' || old_urls == NULL || host == NULL)
+		return false;
+	while (*old_urls != '\0') {
+		size_t len = strcspn(old_urls, ",");
+		char old[NODE_CONFIG_URL_BYTES];
+
+		(void)snprintf(old, sizeof old, "%.*s", (int)len, old_urls); /* it fits */
+		if (rank(old, host, target) > rank(ret_url[0] != '\0' ? ret_url : url, host, target))
+			memcpy(ret_url, old, strlen(old) + 1);
+		old_urls += len + (old_urls[len] == ',');
+	}
+	return ret_url[0] != '\0';
 }
 
 void node_http_prefix_remove(const char *prefix, bool is_removed,

@@ -33,6 +33,7 @@
 
 struct MHD_Connection;
 struct node_branding;
+struct node_http_client;
 struct node_http_events;
 struct node_http_writer;
 
@@ -65,6 +66,7 @@ struct node_http_context {
 	const char *member;                     /* this node's member; NULL: a mirror */
 	const struct node_http_writer *writer;  /* for a write route (node/http/writes.h) */
 	struct node_usage_counter *usage;       /* NULL: usage is not counted */
+	const struct node_http_client *sender;  /* for a read route */
 	uint64_t address;                       /* the key of node/http/client.h */
 	uint64_t client;                   /* identifies the client by address and user agent */
 	struct MHD_Connection *connection; /* for headers (node/http/send.h) */

@@ -69,7 +69,7 @@ static void on_upgraded(void *arg, struct MHD_Connection *connection, void *exch
 
 	(void)exchange;
 	node_http_watch_release(info != NULL ? info->socket_context : NULL);
-	node_http_client_find(connection, options->behind_tls, &client);
+	node_http_client_find(connection, &options->trust, &client);
 	node_arrivals_add(options->arrivals, fd, client.address,
 			  (struct catalog_span){(const uint8_t *)early, early_len});
 	/* Without TLS, libmicrohttpd closes its descriptor but does not shut the socket down. */
@@ -102,16 +102,15 @@ enum MHD_Result node_http_upgrade_accept(struct node_http_options *options,
 {
 	const char *key = node_http_send_header(exchange->connection, "Sec-WebSocket-Key");
 	char accept[NODE_UPGRADE_ACCEPT_BYTES];
-	struct node_http_client client;
 	int r;
 
 	if (is_cross_origin(exchange->connection, options->public_url))
 		return refuse(exchange, 403, "cross-origin requests are not allowed");
 	if (key == NULL || node_upgrade_accept(key, accept) != 0)
 		return refuse(exchange, 400, "Sec-WebSocket-Key must be 16 bytes in base64");
-	node_http_client_find(exchange->connection, options->behind_tls, &client);
-	r = options->arrivals != NULL ? node_arrivals_admit(options->arrivals, client.address)
-				      : -ENOSPC;
+	r = options->arrivals != NULL
+		    ? node_arrivals_admit(options->arrivals, exchange->client.address)
+		    : -ENOSPC;
 	if (r == -EAGAIN)
 		return refuse(exchange, 429,
 			      "too many connections from this address; try again shortly");

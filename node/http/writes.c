@@ -136,15 +136,14 @@ static void log_failure(struct node_log *log, const struct node_http_client *cli
 }
 
 void node_http_writes_log_disabled(const struct node_http_writes *writes,
-				   struct MHD_Connection *connection, struct node_log *log)
+				   struct MHD_Connection *connection,
+				   const struct node_http_client *client, struct node_log *log)
 {
 	bool takes_tokens = writes != NULL && writes->options.dir != NULL;
-	struct node_http_client client;
 
 	if (log == NULL || node_http_send_header(connection, MHD_HTTP_HEADER_AUTHORIZATION) == NULL)
 		return;
-	node_http_client_find(connection, takes_tokens, &client);
-	log_failure(log, &client, takes_tokens ? "unknown" : "disabled", NULL);
+	log_failure(log, client, takes_tokens ? "unknown" : "disabled", NULL);
 }
 
 /* Returns 0, or the status that refuses it and why. */
@@ -226,6 +225,7 @@ static bool announce(struct node_http_write *write)
 }
 
 unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Connection *connection,
+				const struct node_http_client *client,
 				const struct node_http_route *route,
 				struct node_http_write **ret_write, const char **ret_why)
 {
@@ -233,12 +233,9 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
 	bool is_signed = route->screen != NULL;
 	struct node_http_write *write;
 	struct node_token token = {0};
-	struct node_http_client client;
 	unsigned status;
 
-	/* Tokens are accepted only on loopback or behind a declared proxy. */
-	node_http_client_find(connection, !is_signed || writes->options.behind_tls, &client);
-	status = is_signed ? 0 : admit(writes, connection, route, &client, &token, ret_why);
+	status = is_signed ? 0 : admit(writes, connection, route, client, &token, ret_why);
 	if (status != 0)
 		return status;
 	write = calloc(1, sizeof *write);
@@ -248,7 +245,7 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
 	write->writes = writes;
 	write->connection = connection;
 	write->route = route;
-	write->client = client;
+	write->client = *client;
 	write->length = length != NULL ? strtoul(length, NULL, 10) : 0; /* it was looked at */
 	write->screen = is_signed ? SCREEN_WAITING : SCREEN_PASSED;
 	write->writer = (struct node_http_writer){

@@ -42,7 +42,7 @@ struct node_http_writes_options {
 	struct node_handover *handover;
 	const char *dir;          /* node directory; NULL: no tokens are accepted */
 	const char *member;       /* this node's member; NULL: a mirror */
-	bool behind_tls, is_leaf; /* the settings */
+	bool is_leaf; /* the setting */
 	struct catalog_store *store;
 	struct node_control *control;
 	const struct catalog_charter *charter;
@@ -57,7 +57,8 @@ int node_http_writes_new(const struct node_http_writes_options *options,
 /* Log a write with credentials that is refused because node_http_writes_allow() is false, as it is
  * after the last token was revoked.  writes and log may be NULL. */
 void node_http_writes_log_disabled(const struct node_http_writes *writes,
-				   struct MHD_Connection *connection, struct node_log *log);
+				   struct MHD_Connection *connection,
+				   const struct node_http_client *client, struct node_log *log);
 
 /* Refuse new requests, wait for the writer to finish those pending, then wait up to a second for
  * the responses to be sent. */
@@ -72,6 +73,7 @@ bool node_http_writes_allow(const struct node_http_writes *writes,
 /* Start a write request whose headers have been checked.  The caller owns *ret_write.
  * Returns 0, or an HTTP error status with the reason in *ret_why. */
 unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Connection *connection,
+				const struct node_http_client *client,
 				const struct node_http_route *route,
 				struct node_http_write **ret_write, const char **ret_why);
 

@@ -24,7 +24,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		node_security_text(&fields, "k", text);
 	require(fields.len == strlen(fields.text) && fields.len < sizeof fields.text);
 	require(catalog_utf8_check(fields.text, fields.len) == 0);
-	node_http_client_choose((const struct sockaddr *)&peer, text, false, &client);
+	node_http_client_choose((const struct sockaddr *)&peer, text,
+				&(struct node_http_client_trust){.proxies = "10.0.0.0/8,fd00::/8"},
+				&client);
 	require(inet_pton(AF_INET, client.address, &ip) == 1 ||
 		inet_pton(AF_INET6, client.address, &ip) == 1);
 	free(text);

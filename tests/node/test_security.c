@@ -130,17 +130,30 @@ static void test_only_a_local_or_declared_proxy_is_believed(void **state)
 		{{"10.1.2.3", 1}, false, "192.0.2.1", "10.1.2.3"},
 		{{"10.1.2.3", 1}, true, "192.0.2.1", "192.0.2.1"},
 		{{"41.0.0.1", 1}, true, "192.0.2.1", "41.0.0.1"},
+		{{"::1", 1}, false, "10.0.0.1, 192.0.2.1, 203.0.113.9", "192.0.2.1"},
+		{{"::1", 1}, false, "192.0.2.1:80,[2001:db8:f::1]:80,203.0.113.9", "192.0.2.1"},
+		{{"::1", 1}, false, "10.0.0.1, 203.0.113.9, 192.0.2.1", "192.0.2.1"},
+		{{"::1", 1}, false, "192.0.2.1, 203.0.113.128", "203.0.113.128"},
+		{{"::1", 1}, true, "192.0.2.1, 10.0.0.1, 203.0.113.9", "10.0.0.1"},
+		{{"::1", 1}, false, "192.0.2.1, 127.0.0.1, 203.0.113.9", "127.0.0.1"},
+		{{"::1", 1}, false, "192.0.2.1, unknown, 203.0.113.9", "203.0.113.9"},
+		{{"::1", 1}, false, "203.0.113.8, 203.0.113.9", "203.0.113.8"},
+		{{"203.0.113.9", 1}, false, "10.0.0.1, 192.0.2.1", "192.0.2.1"},
+		{{"41.0.0.1", 1}, false, "192.0.2.1, 203.0.113.9", "41.0.0.1"},
 	};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+		const struct node_http_client_trust trust = {
+			.is_private = cases[i].is_declared,
+			.proxies = "203.0.113.0/25,2001:db8:f::1"};
 		struct node_http_client client;
 		struct sockaddr_storage peer;
 		socklen_t len;
 
 		assert_int_equal(node_socket_address(&cases[i].peer, &peer, &len), 0);
 		node_http_client_choose((struct sockaddr *)&peer, cases[i].header,
-					cases[i].is_declared, &client);
+					&trust, &client);
 		assert_string_equal(client.address, cases[i].client);
 	}
 }

@@ -200,14 +200,11 @@ static int refuse(struct node_http_reply *reply, unsigned status, const char *co
 static int refuse_client(const struct node_http_context *context, int why,
 			 struct node_http_reply *reply)
 {
-	struct node_http_client client;
-
 	if (why == -ESTALE)
 		return refuse(reply, 401, "clock",
 			      "the signed time is more than 10 minutes from this node's clock; "
 			      "check your clock and sign the request again");
-	node_http_client_find(context->connection, false, &client);
-	log_failure(context, &client, context->request->member,
+	log_failure(context, context->sender, context->request->member,
 		    why == -EBADMSG ? "missing" : "signature");
 	return refuse(reply, 401, "unauthorized",
 		      "the request is not signed with the member's current key; anyone can read "

@@ -123,6 +123,16 @@ static int post(const char *link, const char *ca_file, const char *email,
 	return r;
 }
 
+bool tools_apply_is_offered(const struct tools_charter_source *source)
+{
+	struct catalog_buffer link = {0};
+	struct node_error ignored;
+	int r = make_link(source, &link, &ignored);
+
+	catalog_buffer_close(&link);
+	return r == 0;
+}
+
 int tools_apply_send(const struct tools_call *call, const char *dir,
 		     const struct tools_charter_source *source, struct catalog_span request,
 		     char ret_link[TOOLS_APPLY_LINK_BYTES])

@@ -6,6 +6,9 @@
 
 #define TOOLS_APPLY_LINK_BYTES 512
 
+/* Ask the node at the source's URL whether a member accepts applications. */
+bool tools_apply_is_offered(const struct tools_charter_source *source);
+
 /* If --apply is given, send the request, and write the status link to dir and to ret_link.  Returns
  * 0 or an exit status. */
 int tools_apply_send(const struct tools_call *call, const char *dir,

@@ -320,6 +320,28 @@ static int read_wait(const struct tools_call *call, const char *dir, bool *ret_w
 			       text);
 }
 
+/* Refuse a name that belongs to a member with another key than the one in dir. */
+static int check_name(const char *dir, const struct catalog_charter *charter, const char *name,
+		      struct node_error *error)
+{
+	const struct catalog_member *owner = catalog_charter_member_named(charter, name);
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_key key;
+	bool is_encrypted;
+
+	if (owner == NULL || node_datadir_path(dir, NODE_DATADIR_KEY, path, error) != 0)
+		return 0;
+	(void)node_mounted_path(dir, NODE_DATADIR_KEY, path); /* or the path stays */
+	if (node_keyfile_look(path, &is_encrypted, &key, error) == 0 &&
+	    catalog_charter_member_with_key(charter, &key) == owner)
+		return 0;
+	return node_error_set(error, -EPERM,
+			      "the short name \"%s\" already belongs to %.200s (%s); choose another, "
+			      "or, if this server replaces that member's, restore its backup with "
+			      "'fedcat restore BACKUP' first",
+			      name, owner->title, owner->country);
+}
+
 /* Make the keys and the request; what is there already stays. */
 static int make_request(const char *dir, struct tools_charter_source *source, struct catalog_member *member,
 			struct catalog_key *ret_key, struct node_error *error)
@@ -331,6 +353,8 @@ static int make_request(const char *dir, struct tools_charter_source *source, st
 	struct catalog_buffer text = {0};
 	int r;
 
+	if (source->is_check)
+		return check_name(dir, source->charter, member->name, error);
 	r = node_keyfile_new(&secret);
 	if (r != 0)
 		return node_error_set(error, r, "out of memory");
@@ -407,6 +431,12 @@ static int join(const struct tools_call *call, const char *dir, struct tools_cha
 		tools_charter_source_seeds(dir, source);
 		return 0;
 	}
+	if (r == 0 && catalog_charter_member_named(source->charter, member->name) != NULL)
+		tools_terminal_say(&call->err,
+				   "Warning: a member already has the short name %s, so the council "
+				   "cannot admit another. To replace that member's server, use "
+				   "'fedcat restore'.",
+				   member->name);
 	if (r == 0)
 		r = node_datadir_path(dir, NODE_DATADIR_JOINING, path, &error);
 	if (r == 0)
@@ -423,23 +453,46 @@ static int join(const struct tools_call *call, const char *dir, struct tools_cha
 	return status;
 }
 
+static int check(const struct tools_call *call, const char *dir, struct tools_charter_source *source,
+		 struct catalog_member *member)
+{
+	struct catalog_value *answer;
+	struct catalog_key unused;
+	struct node_error error;
+	int status, r = make_request_in_child(dir, source, member, &unused, &error);
+
+	if (r != 0)
+		return tools_call_fail_code(call, r, &error);
+	if (!call->json) {
+		show_trust(call, source);
+		return 0;
+	}
+	answer = catalog_value_new_map();
+	catalog_map_optional(&answer, "name", catalog_charter_name(source->charter));
+	catalog_map_bool(&answer, "applications", tools_apply_is_offered(source));
+	status = tools_call_print_json(call, answer);
+	catalog_value_free(answer);
+	return status;
+}
+
 int tools_command_join_run(const struct tools_call *call)
 {
 	const char *spec = tools_call_option(call, "as");
 	struct tools_charter_source source = {.name = call->words[0], .ca_file = tools_call_option(call, "ca")};
 	char dir[NODE_DATADIR_PATH_BYTES];
-	struct catalog_member member;
+	struct catalog_member member = {0};
 	struct node_error error;
 	bool waits = false;
 	int r, status = tools_call_dir(call, dir);
 
 	source.is_hosted = tools_call_option(call, "hosted") != NULL;
-	if (status == 0 && !source.is_hosted)
+	source.is_check = tools_call_option(call, "check") != NULL;
+	if (status == 0 && !source.is_hosted && !source.is_check)
 		status = read_wait(call, dir, &waits);
-	if (status == 0 && spec == NULL)
+	if (status == 0 && spec == NULL && !source.is_check)
 		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
 					 "--as is required; add --as \"NAME=TITLE,country=CC\"");
-	if (status == 0)
+	if (status == 0 && spec != NULL)
 		status = tools_charter_change_member(call, "as", spec, TOOLS_CHARTER_CHANGE_NO_KEY,
 						     &member);
 	if (status != 0)
@@ -448,7 +501,8 @@ int tools_command_join_run(const struct tools_call *call)
 	r = tools_charter_source_read(&source, &error);
 	status = r == 0 ? tools_charter_source_check(call, &source) : tools_call_fail_code(call, r, &error);
 	if (status == 0)
-		status = join(call, dir, &source, &member, waits);
+		status = source.is_check ? check(call, dir, &source, &member)
+					 : join(call, dir, &source, &member, waits);
 	catalog_charter_free(source.charter);
 	catalog_buffer_close(&source.bytes);
 	return status == 0 && waits ? wait_as_node(call, dir) : status;

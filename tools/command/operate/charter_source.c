@@ -16,13 +16,15 @@
 
 #define NODES_BYTES_MAX ((size_t)8 << 20) /* of a list of nodes */
 #define ID_DIGITS_MIN   16
+#define PATH_DEPTH_MAX  8 /* of a node's URL, with its host */
 
 /* A node's URL stands for its /charter. */
 static int complete_url(const char *given, char ret_url[TOOLS_CHARTER_SOURCE_URL_BYTES],
 			struct node_error *error)
 {
 	const char *host = strstr(given, "://") + 3;
-	const char *add = strchr(host, '/') == NULL         ? "/charter"
+	const char *add = strpbrk(host, "?#") != NULL       ? ""
+			  : strchr(host, '/') == NULL       ? "/charter"
 			  : given[strlen(given) - 1] == '/' ? "charter"
 							    : "";
 
@@ -33,15 +35,15 @@ static int complete_url(const char *given, char ret_url[TOOLS_CHARTER_SOURCE_URL
 	return 0;
 }
 
-/* A URL with a path is either a charter file or a node under that path.  If it did not yield a
- * charter, try the latter, and leave source unchanged if that fails too. */
-static bool get_below_path(struct tools_charter_source *source)
+/* Try the node whose URL is the first len bytes of the given one.  A failure changes nothing. */
+static bool get_below(struct tools_charter_source *source, size_t len)
 {
 	struct catalog_buffer bytes = {0};
 	char url[TOOLS_CHARTER_SOURCE_URL_BYTES];
 
-	if (strcmp(source->url, source->name) != 0 || strpbrk(source->name, "?#") != NULL ||
-	    (size_t)snprintf(url, sizeof url, "%s/charter", source->name) >= sizeof url)
+	if ((size_t)snprintf(url, sizeof url, "%.*s/charter", (int)len, source->name) >=
+		    sizeof url ||
+	    strcmp(url, source->url) == 0)
 		return false;
 	if (tools_fetch_get(url, source->ca_file, NODE_DATADIR_CHARTER_MAX, &bytes, NULL) != 0 ||
 	    catalog_charter_new(catalog_buffer_span(&bytes), &source->charter) != 0) {
@@ -52,6 +54,26 @@ static bool get_below_path(struct tools_charter_source *source)
 	source->bytes = bytes;
 	memcpy(source->url, url, sizeof url);
 	return true;
+}
+
+/* A URL that is no charter file can be that of a node under a path, or of one of its pages.  The
+ * longest path comes first, because another node may be at the root of the same host. */
+static bool find_node(struct tools_charter_source *source)
+{
+	const char *name = source->name;
+	size_t ends[PATH_DEPTH_MAX], count = 0;
+
+	if (source->url[0] == '\0')
+		return false;
+	for (const char *at = strstr(name, "://") + 2; *at == '/' && count < PATH_DEPTH_MAX;) {
+		at += 1 + strcspn(at + 1, "/?#");
+		if (at[-1] != '/')
+			ends[count++] = (size_t)(at - name);
+	}
+	while (count > 0)
+		if (get_below(source, ends[--count]))
+			return true;
+	return false;
 }
 
 int tools_charter_source_read(struct tools_charter_source *source, struct node_error *error)
@@ -68,9 +90,9 @@ int tools_charter_source_read(struct tools_charter_source *source, struct node_e
 				      error);
 	}
 	if (r != 0)
-		return (r == -ENOENT || r == -EIO) && get_below_path(source) ? 0 : r;
+		return (r == -ENOENT || r == -EIO) && find_node(source) ? 0 : r;
 	r = catalog_charter_new(catalog_buffer_span(&source->bytes), &source->charter);
-	if (r == 0 || get_below_path(source))
+	if (r == 0 || (r != -EKEYREJECTED && find_node(source)))
 		return 0;
 	return node_error_set(error, r, "%s: %s",
 			      source->url[0] != '\0' ? source->url : source->name,

@@ -17,6 +17,7 @@ struct tools_charter_source {
 	struct catalog_charter *charter;
 	bool is_known;                       /* --federation names it */
 	bool is_hosted;                      /* join --hosted */
+	bool is_check;                       /* join --check */
 	bool is_there;                       /* the directory already has this charter */
 	size_t seeds;                        /* peer addresses that were recorded */
 	const struct catalog_member *server; /* whose node is a peer at the given URL; or NULL */

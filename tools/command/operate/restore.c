@@ -380,6 +380,20 @@ static void print_services(const struct tools_terminal *t, const char *dir)
 	tools_terminal_print(t, "\nThen run 'fedcat doctor'.\n");
 }
 
+/* A backup has no reverse proxy, certificates or enabled units. */
+static void print_setup(const struct tools_terminal *t, const char *dir)
+{
+	tools_terminal_say(t, "On a new server, run this instead. It keeps the restored keys and "
+			      "settings, and sets up the rest:");
+	if (tools_running_has_systemd(dir)) {
+		tools_terminal_print(t, "  sudo fedcat setup\n");
+		return;
+	}
+	tools_terminal_print(t, "  fedcat setup --no-services --dir ");
+	tools_terminal_argument(t, dir);
+	tools_terminal_print(t, "\n");
+}
+
 static void warn_of_other_key(const struct restore *restore)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
@@ -487,8 +501,10 @@ static int report_restored(const struct restore *restore)
 	tools_terminal_print(t, "Backup restored. Start the node with: ");
 	tools_running_print_start(t, restore->dir);
 	print_services(t, restore->dir);
-	if (restore->keys.has_member)
+	if (restore->keys.has_member) {
+		print_setup(t, restore->dir);
 		tell_what_is_missing(restore);
+	}
 	return 0;
 }
 

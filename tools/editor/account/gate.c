@@ -1,6 +1,5 @@
 #include "tools/editor/account/gate.h"
 
-#include <arpa/inet.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,6 +11,7 @@
 #include <sodium.h>
 
 #include "node/home/secretfile.h"
+#include "node/http/client.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/http/response.h"
 
@@ -159,60 +159,18 @@ const char *editor_gate_proxy_user(const struct editor_request *request)
 	return name != NULL && editor_store_is_name(name) ? name : NULL;
 }
 
-/* Parse an address, with IPv4 mapped into IPv6. */
-static bool parse_address(const char *text, struct in6_addr *ret_ip)
-{
-	*ret_ip = (struct in6_addr){.s6_addr = {[10] = 0xff, [11] = 0xff}};
-	return inet_pton(AF_INET, text, &ret_ip->s6_addr[12]) == 1 ||
-	       inet_pton(AF_INET6, text, ret_ip) == 1;
-}
-
 /* The editor has no TLS.  If its URL does, a peer on a private network is its reverse proxy. */
-static bool is_from_proxy(const struct editor_request *request)
-{
-	struct in6_addr ip;
-	const uint8_t *v4 = &ip.s6_addr[12];
-	bool is_v4, is_private;
-
-	if (!parse_address(request->peer, &ip))
-		return false;
-	is_v4 = IN6_IS_ADDR_V4MAPPED(&ip);
-	is_private = is_v4 ? v4[0] == 10 || (v4[0] == 172 && v4[1] >> 4 == 1) ||
-				     (v4[0] == 192 && v4[1] == 168) ||
-				     (v4[0] == 100 && v4[1] >> 6 == 1)
-			   : ip.s6_addr[0] >> 1 == 0x7e;
-	return (is_v4 ? v4[0] == 127 : IN6_IS_ADDR_LOOPBACK(&ip)) ||
-	       (is_private && request->editor->is_secure) || has_proxy_secret(request);
-}
-
-/* IIS and Azure add the client's port: "192.0.2.1:5000" or "[2001:db8::1]:5000". */
-static bool parse_forwarded(const char *text, struct in6_addr *ret_ip)
-{
-	bool has_brackets = text[0] == '[';
-	char host[INET6_ADDRSTRLEN + 1];
-
-	if (parse_address(text, ret_ip))
-		return true;
-	text += has_brackets;
-	snprintf(host, sizeof host, "%.*s", (int)strcspn(text, has_brackets ? "]" : ":"), text);
-	return parse_address(host, ret_ip);
-}
-
-/* Only the last address is the proxy's own observation; the client can send any others. */
 void editor_gate_find_client(struct editor_request *request)
 {
-	const char *list = last_header(request, "X-Forwarded-For"), *last;
-	struct in6_addr ip;
+	const struct editor *editor = request->editor;
+	const struct node_http_client_trust trust = {.is_private = editor->is_secure,
+						     .is_proven = has_proxy_secret(request),
+						     .proxies = editor->host->settings.trusted_proxies};
+	struct node_http_client client;
 
-	if (list == NULL || !is_from_proxy(request))
-		return;
-	last = strrchr(list, ',') != NULL ? strrchr(list, ',') + 1 : list;
-	if (!parse_forwarded(last + strspn(last, " \t"), &ip))
-		return;
-	if (IN6_IS_ADDR_V4MAPPED(&ip))
-		inet_ntop(AF_INET, &ip.s6_addr[12], request->peer, sizeof request->peer);
-	else
-		inet_ntop(AF_INET6, &ip, request->peer, sizeof request->peer);
+	node_http_client_find(request->connection, &trust, &client);
+	if (client.proxy[0] != '\0')
+		memcpy(request->peer, client.address, sizeof request->peer);
 }
 
 /* --- users ---------------------------------------------------------------------------------- */

@@ -76,7 +76,7 @@ static bool is_own_url(const struct editor_request *request, const char *url, bo
 		is_at(url + 7, host, strlen(host), has_path));
 }
 
-static bool has_own_origin(const struct editor_request *request)
+static bool has_own_origin(const struct editor_request *request, const char *old_url)
 {
 	const char *origin = editor_request_header(request, "Origin");
 	const char *site = editor_request_header(request, "Sec-Fetch-Site");
@@ -87,7 +87,9 @@ static bool has_own_origin(const struct editor_request *request)
 	if (request->editor->is_public && (origin == NULL || strcmp(origin, "null") == 0))
 		return site == NULL || strcmp(site, "same-origin") == 0;
 	if (origin != NULL)
-		return is_own_url(request, origin, false);
+		return is_own_url(request, origin, false) ||
+		       (strncmp(origin, "https://", 8) == 0 &&
+			node_http_request_is_public(origin + 8, old_url));
 	if (site != NULL)
 		return strcmp(site, "same-origin") == 0;
 	return referrer != NULL && is_own_url(request, referrer, true);
@@ -140,6 +142,17 @@ static bool needs_admission(const struct editor_site *site, struct editor_reques
 	       !site->permits_tenant(request) && strncmp(path, "/key", 4) != 0 &&
 	       strcmp(path, "/account") != 0 && strcmp(path, "/audit") != 0 &&
 	       strcmp(path, "/settings") != 0 && strcmp(path, "/help") != 0;
+}
+
+static int redirect_to_current_url(struct editor_exchange *exchange)
+{
+	struct editor_request *request = &exchange->request;
+	char url[NODE_CONFIG_URL_BYTES + sizeof exchange->target];
+	int r;
+
+	(void)snprintf(url, sizeof url, "%s%s", request->editor->url, exchange->target); /* it fits */
+	r = exchange->target[0] == '/' ? editor_response_header(request, "Location", url) : -EBADMSG;
+	return r != 0 ? r : answer_text(request, 307, "the inbox has moved\n");
 }
 
 static int refuse_removed_tenant(struct editor_request *request)
@@ -289,7 +302,7 @@ static int admit(struct editor_exchange *exchange, const struct editor_site *sit
 	/* Container probes send an address as Host. */
 	if (strcmp(path, HEALTH_PATH) == 0 && strcmp(method, "GET") == 0)
 		return answer_text(request, 200, "ok\n");
-	if (!has_own_host(request))
+	if (exchange->old_url[0] == '\0' && !has_own_host(request))
 		return answer_text(request, 421,
 				   request->editor->is_public
 					   ? "unknown host name; start the editor with --inbox-url "
@@ -300,6 +313,10 @@ static int admit(struct editor_exchange *exchange, const struct editor_site *sit
 		return answer_text(request, 414, "the address is too long\n");
 	if (framing_error != NULL)
 		return answer_text(request, 400, framing_error);
+	/* The links of a page start with the current prefix, which the old URL does not serve. */
+	if (exchange->old_url[0] != '\0' && strcmp(method, "GET") == 0 &&
+	    strcmp(node_http_prefix_of(exchange->old_url), site->editor->prefix) != 0)
+		return redirect_to_current_url(exchange);
 	r = request->chosen_language == NULL
 		    ? 0
 		    : editor_response_cookie(request, "lang", request->chosen_language,
@@ -317,7 +334,7 @@ static int admit(struct editor_exchange *exchange, const struct editor_site *sit
 	r = editor_routes_find(site->modules, method, path, &request->route, request->segment);
 	if (r != 0)
 		return r == -ENOTSUP ? refuse_method(request, site, path) : r;
-	if (request->is_post && !has_own_origin(request))
+	if (request->is_post && !has_own_origin(request, exchange->old_url))
 		return refuse_origin(request);
 	if (request->user.role < request->route->role) {
 		if (request->user.role != EDITOR_ROLE_NONE)
@@ -366,11 +383,17 @@ static int init_request(struct editor_exchange *exchange, const struct editor_si
 {
 	const char *removed =
 		MHD_lookup_connection_value(connection, MHD_HEADER_KIND, "X-Forwarded-Prefix");
+	const char *host = MHD_lookup_connection_value(connection, MHD_HEADER_KIND, "Host");
 	struct editor *editor = site->editor;
+	const char *prefix = editor->prefix;
 	int found = 0, r;
 
+	if (editor->is_public &&
+	    node_http_prefix_find_old(editor->url, editor->host->settings.old_inbox_urls, host,
+				      exchange->target, exchange->old_url))
+		prefix = node_http_prefix_of(exchange->old_url);
 	if (strlen(exchange->target) <= EDITOR_EXCHANGE_TARGET_MAX) {
-		node_http_prefix_remove(editor->prefix, removed != NULL, is_route, site,
+		node_http_prefix_remove(prefix, removed != NULL, is_route, site,
 					exchange->target);
 		found = find_tenant(site, exchange->target, &editor);
 	}

@@ -33,6 +33,7 @@ struct editor_exchange {
 	char target[EDITOR_EXCHANGE_TARGET_MAX + 2]; /* a byte more shows that it is cut */
 	const struct editor_site *site;
 	struct editor_request request;
+	char old_url[NODE_CONFIG_URL_BYTES]; /* of the inbox, if the request is for it; or "" */
 	bool is_begun, has_body, is_multipart, has_upload_slot;
 	bool is_answered; /* the response is ready */
 	int body_error;

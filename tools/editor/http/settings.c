@@ -79,6 +79,17 @@ static int set_inbox_url(struct editor_settings *settings, const char *text,
 	return read_url(text, settings->inbox_url, error);
 }
 
+static int set_old_urls(struct editor_settings *settings, const char *text,
+			struct node_error *error)
+{
+	return node_config_value_urls(text, settings->old_inbox_urls, error);
+}
+
+static int set_proxies(struct editor_settings *settings, const char *text, struct node_error *error)
+{
+	return node_config_value_networks(text, settings->trusted_proxies, error);
+}
+
 static int set_two_people(struct editor_settings *settings, const char *text,
 			  struct node_error *error)
 {
@@ -188,6 +199,8 @@ static const struct {
 	{"url", set_url},
 	{"inbox-listen", set_inbox_listen},
 	{"inbox-url", set_inbox_url},
+	{"old-inbox-urls", set_old_urls},
+	{"trusted-proxies", set_proxies},
 	{"two-people", set_two_people},
 	{"inbox-hook", set_hook},
 	{"inbox-hook-timeout", set_hook_timeout},

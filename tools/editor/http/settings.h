@@ -33,6 +33,7 @@ struct editor_settings {
 	char url[NODE_CONFIG_URL_BYTES]; /* an origin as browsers send it, and any path; "": none */
 	struct node_socket_address inbox_listen; /* host is "": there is no inbox */
 	char inbox_url[NODE_CONFIG_URL_BYTES];   /* as url */
+	char old_inbox_urls[NODE_CONFIG_LIST_BYTES], trusted_proxies[NODE_CONFIG_LIST_BYTES];
 	char inbox_hook[NODE_CONFIG_PATH_BYTES]; /* an absolute path; "": none */
 	unsigned inbox_hook_timeout_s;
 	struct editor_mail_settings mail;
