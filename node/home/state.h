@@ -32,6 +32,7 @@ enum node_state_format {
 	NODE_STATE_TOKENS,
 	NODE_STATE_ACCOUNTS,
 	NODE_STATE_MARKER,   /* its presence is a restriction */
+	NODE_STATE_LATEST,   /* a restore keeps the replaced directory's copy */
 	NODE_STATE_GRANTS,   /* a JSON object of permissions */
 	NODE_STATE_REGISTER, /* a JSON object of entries with the time of their last change */
 	NODE_STATE_HEADERS,

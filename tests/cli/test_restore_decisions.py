@@ -76,7 +76,9 @@ def prepare() -> None:
                     "host add guest", "charter officer add deputy", "charter officer add chief", "key backup keys"):
         fedcat(command)
     copy("node/editor/accounts", "node/editor/hosted/guest/accounts")
+    (NODE / "editor/mailed-concerns").write_text("adopted 1\n")
     fedcat("backup old")
+    (NODE / "editor/mailed-concerns").write_text("adopted 1\nadopted 2\n")
     assert not restrictions()
     for command in ("hide a/health-cases --reason personal-data", "source set health --map Desk=omit",
                     "editor remove leaver",
@@ -101,6 +103,7 @@ def test_restore_over_the_node() -> None:
         for word in "a/health-cases", "deputy", "tenant", "desk", "leaver", "boss", "library", "city", "two-people":
             assert word in " ".join(result["kept"]).lower(), (word, result)
         check_kept()
+    assert "adopted 2" in (NODE / "editor/mailed-concerns").read_text(), "an email would be repeated"
     assert accounts() == before and "Counts" not in fedcat("export --format native")
     fedcat("audit")
 

@@ -161,13 +161,13 @@ static bool has_ended_offer(const struct tools_later *later, const struct node_s
 
 static int keep_files(struct tools_later *later, const struct node_state *state)
 {
+	bool is_optional = state->format == NODE_STATE_MARKER || state->format == NODE_STATE_LATEST;
 	glob_t restored = {0}, replaced = {0};
 	int r = tools_copy_find(later->dir, state, &restored);
 
 	if (r == 0)
 		r = tools_copy_find(later->replaced, state, &replaced);
-	for (size_t i = 0; r == 0 && state->format != NODE_STATE_MARKER && i < restored.gl_pathc;
-	     i++) {
+	for (size_t i = 0; r == 0 && !is_optional && i < restored.gl_pathc; i++) {
 		const char *name = restored.gl_pathv[i] + strlen(later->dir) + 1;
 
 		if (tools_tree_check_absent(later->replaced, NULL, name, NULL) != 0)

@@ -460,6 +460,17 @@ static int merge_config(struct tools_later *later, const char *name)
 	return r;
 }
 
+/* The file only prevents repeated emails, so the backup's copy will do after a failure. */
+static int keep_latest(const struct tools_later *later, const char *name)
+{
+	struct catalog_buffer text = {0};
+
+	if (tools_tree_read(later->replaced, name, &text) == 0)
+		(void)tools_tree_write(later->dir, name, catalog_buffer_span(&text));
+	catalog_buffer_close(&text);
+	return 0;
+}
+
 int tools_later_files_merge(struct tools_later *later, enum node_state_format format,
 			    const char *name)
 {
@@ -470,6 +481,7 @@ int tools_later_files_merge(struct tools_later *later, enum node_state_format fo
 	case NODE_STATE_ACCOUNTS: return merge_accounts(later, name);
 	case NODE_STATE_REGISTER: return merge_register(later, name);
 	case NODE_STATE_MARKER: return tools_tree_write(later->dir, name, (struct catalog_span){0});
+	case NODE_STATE_LATEST: return keep_latest(later, name);
 	default:
 		assert(format == NODE_STATE_GRANTS || format == NODE_STATE_HEADERS);
 		return merge_grants(later, name);
