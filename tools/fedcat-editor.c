@@ -26,6 +26,7 @@
 #include "tools/editor/http/server.h"
 #include "tools/editor/inbox/listener.h"
 #include "tools/editor/inbox/store.h"
+#include "tools/editor/mail/alerts.h"
 #include "tools/editor/mail/sender.h"
 #include "tools/editor/modules.h"
 #include "tools/editor/secretariat/register.h"
@@ -160,6 +161,7 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 		struct editor_sender sender = {.host = editor,
 					       .tenants = site.tenants,
 					       .check = editor_register_announce_keys};
+		struct editor_alerts alerts = {.host = editor};
 		struct editor_register_follower contacts = {.host = editor};
 		struct catalog_hash head = {{0}};
 
@@ -174,11 +176,13 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 			editor_register_tick(&contacts, node_clock_ms());
 			editor_collector_tick(&collector);
 			editor_sender_tick(&sender);
+			editor_alerts_tick(&alerts);
 			editor_scan_tick(editor, site.tenants);
 			editor_server_tick(server, node_clock_ms());
 			editor_inbox_listener_tick(inbox, node_clock_ms());
 		}
 		notify(editor, "STOPPING=1");
+		editor_alerts_close(&alerts);
 		editor_sender_close(&sender);
 		editor_collector_close(&collector);
 		editor_follower_close(&follower);

@@ -574,7 +574,7 @@ int node_client_reject(struct node_client *client, const char *id, struct node_e
  * busy. */
 static bool is_quick(const struct catalog_value *request)
 {
-	static const char *const ops[] = {"status", "config", "stop"};
+	static const char *const ops[] = {"status", "config", "stop", "problems"};
 	const char *op = catalog_value_get_text(request, "op");
 
 	return catalog_one_of_texts(op, ops, COUNT(ops));

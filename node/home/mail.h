@@ -6,18 +6,26 @@
 #define NODE_HOME_MAIL_H
 
 #include <dirent.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #include "node/error.h"
 
-#define NODE_MAIL_DIR   "mail"  /* in the editor's directory */
-#define NODE_MAIL_ERROR "error" /* in NODE_MAIL_DIR */
+#define NODE_MAIL_DIR "mail" /* in the editor's directory */
+
+/* Each of these files in NODE_MAIL_DIR has one sentence.  The state quotes the first that exists.
+ */
+#define NODE_MAIL_FAILING "failing" /* a failure that needs the operator */
+#define NODE_MAIL_ERROR   "error"   /* the last failure of a message that will be retried */
+#define NODE_MAIL_LOST    "lost"    /* the last invitation or alert that was not delivered */
 
 struct node_mail_state {
 	size_t count;
 	int64_t oldest_s;             /* when the oldest message was queued; 0: none */
-	char error[NODE_ERROR_BYTES]; /* the last failure; "" after a delivery */
+	char error[NODE_ERROR_BYTES]; /* "": none */
+	bool is_failing;              /* regardless of the age of the queue */
+	bool has_lost;                /* in the last three days */
 };
 
 /* A filter for scandir(). */

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <grp.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
@@ -91,4 +92,15 @@ void node_owner_give_store(const char *path)
 		give(fd, &directory);
 		(void)close(fd); /* nothing was written */
 	}
+}
+
+int node_owner_become(const char *dir, struct node_error *ret_error)
+{
+	struct stat owner;
+
+	if (geteuid() != 0 || stat(dir, &owner) != 0 || owner.st_uid == 0 ||
+	    (setgroups(0, NULL) == 0 && setgid(owner.st_gid) == 0 && setuid(owner.st_uid) == 0))
+		return 0;
+	return node_error_set(ret_error, -errno, "cannot become the owner of %s: %s", dir,
+			      strerror(errno));
 }

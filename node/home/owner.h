@@ -23,4 +23,7 @@ void node_owner_give_store(const char *path);
 int node_owner_create(const char *dir, const char *name, bool is_directory,
 		      struct node_error *ret_error);
 
+/* If root runs this process, continue as the owner of dir.  Returns 0 or a negative errno. */
+int node_owner_become(const char *dir, struct node_error *ret_error);
+
 #endif

@@ -4,6 +4,7 @@ from __future__ import annotations
 import asyncio
 import email
 import email.policy
+import hmac
 import logging
 import pathlib
 import ssl
@@ -34,6 +35,7 @@ class MailServer:
         self.received: list[tuple[list[str], bytes]] = []
         self.replies: dict[tuple[str, str], str] = {}  # (command, address): a refusal
         self.logins, self.is_down = 0, False
+        self.mechanisms = "LOGIN PLAIN"  # the ones that it offers
         self.loop = asyncio.new_event_loop()
         server = self.loop.run_until_complete(self.loop.create_server(
             self.connect, "127.0.0.1", 0, ssl=self.tls if mode == "smtps" else None))
@@ -50,6 +52,15 @@ class MailServer:
     def log_in(self, *arguments: Any) -> Any:
         self.logins += 1
         return AuthResult(success=tuple(arguments[-1]) == (USER.encode(), PASSWORD.encode()), handled=False)
+
+    async def handle_EHLO(self, _server: Any, session: Any, _envelope: Any, name: str, lines: list[str]) -> list[str]:
+        session.host_name = name
+        return ["250-AUTH " + self.mechanisms if line.startswith("250-AUTH") else line for line in lines]
+
+    async def auth_CRAM__MD5(self, server: Any, _arguments: Any) -> Any:
+        answer = await server.challenge_auth("<1@mail>")
+        digest = hmac.new(PASSWORD.encode(), b"<1@mail>", "md5").hexdigest()
+        return AuthResult(success=answer == f"{USER} {digest}".encode(), handled=False)
 
     async def handle_MAIL(self, _server: Any, _session: Any, envelope: Any, address: str, _options: Any) -> str:
         envelope.mail_from = address

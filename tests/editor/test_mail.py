@@ -27,6 +27,29 @@ ANN, CAI, NGO = "ann@example.org", "o'cai@example.org", "steward@ngo.example"
 NEW_PASSWORD = dict.fromkeys(("password", "repeat"), "a password that is long enough")
 ALLOW = ("--private-addresses", "yes")
 TABLE = b"id,title,description\nwells,Wells,Depths\n"
+# Replies to RCPT, and whether they blame the recipient's address.
+REFUSALS = {
+    # Postfix
+    "550 5.1.1 <ops@example.org>: Recipient address rejected: User unknown in relay recipient table": True,
+    "501 5.1.3 Bad recipient address syntax": True,
+    "450 4.1.2 <ops@example.org>: Recipient address rejected: Domain not found": False,
+    "554 5.7.1 <ops@example.org>: Recipient address rejected: Access denied": False,
+    "554 5.7.1 <ops@example.org>: Relay access denied": False,
+    "550 5.1.0 <data@example.org>: Sender address rejected: User unknown in virtual mailbox table": False,
+    "554 5.7.1 <unknown[192.0.2.1]>: Client host rejected: Access denied": False,
+    # Exim
+    "550 Unrouteable address": True,
+    "550 relay not permitted": False,
+    "550 Administrative prohibition": False,
+    "550-Verification failed for <data@example.org>\r\n550-Unrouteable address\r\n550 Sender verify failed": False,
+    # Exchange and Gmail
+    "550 5.1.10 RESOLVER.ADR.RecipientNotFound": True,
+    "550 5.4.1 Recipient address rejected: Access denied": True,
+    "550 5.7.54 SMTP; Unable to relay recipient in non-accepted domain": False,
+    "550 5.1.8 Access denied": False,
+    "550-5.2.1 The email account\r\n550 5.2.1 is disabled": True,
+    "550 5.4.5 Daily SMTP relay limit exceeded": False,
+}
 
 
 class MailSite(InboxSite):
@@ -236,7 +259,7 @@ def test_outage() -> None:
     password.write_text("wrong\n")
     server.is_down = False
     site.restart(kill=True)
-    site.logs("(SMTP 535)")
+    site.logs("(SMTP 535 5.7.8 Authentication credentials invalid)")
     assert "mail-password-file" in (site.dir / "editor/mail/error").read_text()
     server.replies["MAIL", USER] = "553 Not your address"
     password.write_text(PASSWORD + "\r\n")
@@ -247,16 +270,86 @@ def test_outage() -> None:
     wait_for(lambda: not (site.dir / "editor/mail/error").exists(), "the error to be cleared")
 
 
+def mail_check(command: str) -> tuple[str, str]:
+    report = json.loads(site.fedcat(command, "--json", status=None).stdout)
+    [check] = [one for one in report["checks"] if one["check"] == "mail"]
+    return check["state"], check["text"]
+
+
+def test_doctor() -> None:
+    def fails(words: str, to: str = "ops@example.org", status: int = 1) -> None:
+        result = site.fedcat("doctor", "--mail", to, status=status)
+        assert words in result.stderr and not result.stdout, result
+
+    fails("expected one address", "ops", 2)
+    for server.mechanisms in "GSSAPI NTLM LOGIN", "NTLM PLAIN", "GSSAPI CRAM-MD5":
+        assert site.json("doctor", "--mail", "ops@example.org") == {"accepted": True, "to": "ops@example.org"}
+        assert server.take("ops@example.org")[0] == "Test message from fedcat"
+    server.mechanisms = "XOAUTH2"
+    fails("offers no login with a password")
+    server.mechanisms = "LOGIN PLAIN"
+    for reply, is_address in REFUSALS.items():
+        server.replies = {("RCPT", "ops@example.org"): reply}
+        fails("refused the recipient" if is_address else "a message (SMTP " + reply[:3])
+    server.replies = {("RCPT", "ops@example.org"):
+                      f"550-5.7.1 <OPS@example.org> (ops, jo@b.example.)\r\n550 5.7.1 not from {USER} \x1b[2J"}
+    fails(f"(SMTP 550 5.7.1 <[address]> ([address], [address].) 5.7.1 not from {USER} ?[2J)")
+    server.replies = {("DATA", "ops@example.org"): "554 " + 900 * "x"}
+    fails("(SMTP 554 " + 294 * "x" + ")")
+    server.replies = {}
+
+
+def test_refused_request() -> None:
+    server.replies = {("RCPT", "jo.doe@example.org"): "550 5.1.1 <jo.doe@example.org>: <b>jo.doe</b> is unknown"}
+    earlier = set(site.requests())
+    send_request(site.requester(), "rice", email="jo.doe@example.org")
+    server.take(ANN)
+    site.logs("<[address]>: <b>[address]</b> is unknown")
+    [file] = set(site.requests()) - earlier
+    [notice] = ann.get(f"/inbox/{file.stem}").all(".undelivered")
+    assert "jo.doe@example.org could not be delivered" in notice.text and "</b> is unknown" in notice.text, notice
+    assert mail_check("health")[0] == "ok" and "jo.doe" not in (site.work / "editor.log").read_text()
+    assert not any(b"jo.doe" in file.read_bytes() for file in site.dir.glob("editor/mail/failed/*"))
+
+
 def test_refusals() -> None:
-    server.replies = {("RCPT", "grey@example.org"): "450 Later", ("RCPT", "gone@example.org"): "550 Unknown",
-                      ("DATA", "spam@example.org"): "554 Refused"}
+    def notices() -> list[str]:
+        return sorted(one.text for one in ann.get("/colleagues").all(".undelivered"))
+
+    server.replies = {("RCPT", "gone@example.org"): "550 Unknown",
+                      ("RCPT", "far@example.org"): "554 5.7.1 Relay access denied",
+                      ("DATA", "spam@example.org"): "554 5.2.252 SendAsDenied"}
     (site.dir / "editor/mail/0.json").write_text("{")
-    for name in "grey", "gone", "spam", "good":
+    for name in "gone", "far", "spam", "good":
         site.invite(f"{name}@example.org")
     server.take("good@example.org")
-    site.logs("gone@example.org was given up: the mail server refused a message (SMTP 550)")
-    site.logs("spam@example.org was given up")
-    wait_for(lambda: len(site.queued()) == 1, "only the deferred message")
+    site.logs("gone@example.org was given up: the mail server refused the recipient (SMTP 550 Unknown)")
+    site.invite("good@example.org")
+    server.take("good@example.org")
+    wait_for(lambda: len(site.queued()) == 2, "only the refused messages")
+    state, text = mail_check("health")
+    assert state == "degraded" and "554 5.2.252 SendAsDenied" in text, text
+    far, gone, spam = notices()
+    assert "tried again" in far and "Relay access denied" in far and "SendAsDenied" in spam, (far, spam)
+    assert "could not be delivered" in gone and "550 Unknown" in gone, gone
+    site.fedcat("editor", "remove", "far@example.org")
+    server.replies = {}
+    site.restart()
+    server.take("spam@example.org")
+    wait_for(lambda: mail_check("health")[0] == "ok", "the recovery")
+    assert notices() == [gone] and not site.queued()
+    state, text = mail_check("doctor")
+    assert state == "warning" and "the invitation to gone@example.org was given up" in text, text
+    site.invite("gone@example.org")
+    server.take("gone@example.org")
+    wait_for(lambda: not notices(), "the notice to disappear")
+
+
+def test_expiry() -> None:
+    server.replies = {("RCPT", "grey@example.org"): "450 Later"}
+    site.invite("grey@example.org")
+    site.logs("deferred a message (SMTP 450 Later)")
+    assert mail_check("health")[0] == "ok"
     for hours, wait_s, is_kept in (71, 0, True), (73, 3600, True), (73, 0, False):
         site.stop_editor()
         now = int(time.time())
@@ -358,7 +451,10 @@ with MailSite("--two-people", "yes") as site:
     test_requests()
     test_application()
     test_outage()
+    test_doctor()
+    test_refused_request()
     test_refusals()
+    test_expiry()
     test_hosted_source(test_sources())
     test_waiting_rows()
     test_undecided_rows()

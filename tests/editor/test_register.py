@@ -250,6 +250,21 @@ def test_mail() -> None:
     site.fedcat("backup", site.work / "backup")
     assert "b@example.org" in (site.work / "backup/editor/register.json").read_text()
 
+    server.replies = {("RCPT", "gone@example.org"): "550 5.1.1 No mailbox",
+                      ("RCPT", "cli@example.org"): "550 5.1.1 No mailbox",
+                      ("DATA", "held@example.org"): "554 5.7.1 <b id=injected>"}
+    press(upload(as_csv([ROWS[0]] + [[name, "", "PE", f"{name}@example.org"]
+                                     for name in ("gone", "held", "next")])).submit("Continue"))
+    site.fedcat("host", "invite", "cli=Cli,country=PE", "--user", "cli@example.org")
+    server.take("next@example.org")
+    wait_for(lambda: stages(show="undelivered") == dict.fromkeys(("gone", "held", "cli"), "invited"), "the refusals")
+    page = amina.get(REGISTER)
+    assert "gone@example.org could not be delivered" in page.all("#candidate-gone")[0].text, page
+    assert "tried again" in page.all("#candidate-held")[0].text and "554 5.7.1 <b id=injected>" in page.text, page
+    assert "Email not delivered" in amina.get("/").text and "554 5.7.1" in site.fedcat("health").stdout
+    amina.get(f"{REGISTER}/gone").submit("Save", {"email": "here@example.org"})
+    assert "gone" not in stages(show="help")
+
 
 if __name__ == "__main__":
     with Node() as site:

@@ -1,16 +1,15 @@
 #include "tools/command/search/install.h"
 
 #include <errno.h>
-#include <grp.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "catalog/base/map.h"
 #include "catalog/search/translate/language.h"
 #include "catalog/vocabulary/concept.h"
+#include "node/home/owner.h"
 #include "node/home/system_data.h"
 #include "tools/command/search/dictionary.h"
 #include "tools/command/search/packages.h"
@@ -189,15 +188,12 @@ static void install_packages(struct install *install)
 static int become_owner(const struct tools_call *call)
 {
 	char dir[NODE_DATADIR_PATH_BYTES];
-	struct stat owner;
+	struct node_error error;
 	int status = tools_call_dir(call, dir);
 
-	if (status != 0 || geteuid() != 0 || stat(dir, &owner) != 0 || owner.st_uid == 0)
-		return status;
-	if (setgroups(0, NULL) != 0 || setgid(owner.st_gid) != 0 || setuid(owner.st_uid) != 0)
-		return tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot become the owner of %s: %s",
-				       dir, strerror(errno));
-	return 0;
+	if (status == 0 && node_owner_become(dir, &error) != 0)
+		return tools_call_fail(call, TOOLS_EXIT_FAILED, "%s", error.text);
+	return status;
 }
 
 /* Convert a transducer to text in memory, which item->path then names. */

@@ -12,7 +12,9 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "node/home/mail.h"
+#include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
 
 #define DOMAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-"
@@ -112,4 +114,41 @@ int editor_outbox_add(const char *dir, const struct editor_message *message,
 	return r == 0 ? 0
 		      : node_error_set(ret_error, r, "%s/" NODE_MAIL_DIR ": %s", dir,
 				       r == -EMLINK ? "the queue is full" : node_error_words(r));
+}
+
+void editor_outbox_failure_name(const struct editor_message *message,
+				char ret_name[CATALOG_HASH_HEX_BYTES])
+{
+	char key[2 * EDITOR_STORE_EMAIL_BYTES];
+	struct catalog_hash hash;
+
+	snprintf(key, sizeof key, "%s %s %s", message->hosted != NULL ? message->hosted : "",
+		 message->request != NULL ? message->request : "", message->to);
+	catalog_hash_of(key, strlen(key), &hash);
+	catalog_hash_to_hex(&hash, ret_name);
+}
+
+bool editor_outbox_add_failure(const char *dir, const struct editor_message *message,
+			       struct node_view *view)
+{
+	char name[CATALOG_HASH_HEX_BYTES], path[2 * NODE_DATADIR_PATH_BYTES];
+	struct catalog_value *failure = NULL;
+	struct catalog_buffer text = {0};
+	bool has_failed;
+
+	editor_outbox_failure_name(message, name);
+	snprintf(path, sizeof path, NODE_MAIL_DIR "/" EDITOR_OUTBOX_FAILED_DIR "/%s", name);
+	has_failed = tools_tree_read(dir, path, &text) == 0 &&
+		     catalog_json_read(catalog_buffer_span(&text), &failure, NULL) == 0;
+	if (has_failed && view != NULL) {
+		view = node_view_map(view, "undelivered");
+		snprintf(path, sizeof path, "%s/" NODE_MAIL_DIR "/%s", dir,
+			 catalog_value_get_text(failure, "file"));
+		node_view_flag(view, "is_kept", access(path, F_OK) == 0);
+		node_view_text(view, "to", message->to);
+		node_view_copy(view, failure, "reply");
+	}
+	catalog_value_free(failure);
+	catalog_buffer_close(&text);
+	return has_failed;
 }

@@ -10,6 +10,7 @@
 
 #include "catalog/base/value.h"
 #include "node/error.h"
+#include "node/http/page/view.h"
 #include "tools/editor/account/store.h"
 
 /* The public forms and hosted members stop at half of this, so that they cannot fill the queue. */
@@ -41,5 +42,18 @@ void editor_outbox_mailbox(const char *address, char ret_mailbox[EDITOR_STORE_EM
  * address, -EMLINK if the queue is full, or an error of the file system. */
 int editor_outbox_add(const char *dir, const struct editor_message *message,
 		      struct node_error *ret_error);
+
+/* The last failure for each recipient is a JSON object with the server's "reply" and the message's
+ * "file", relative to NODE_MAIL_DIR.  A delivery to the same recipient removes it. */
+#define EDITOR_OUTBOX_FAILED_DIR "failed" /* in NODE_MAIL_DIR */
+
+/* The name of that object's file.  It depends on the message's to, hosted and request. */
+void editor_outbox_failure_name(const struct editor_message *message,
+				char ret_name[CATALOG_HASH_HEX_BYTES]);
+
+/* Whether the last such message has failed.  If so, "undelivered" is added to view, which may be
+ * NULL, for mail-undelivered.html.  dir is the directory of the host's editor. */
+bool editor_outbox_add_failure(const char *dir, const struct editor_message *message,
+			       struct node_view *view);
 
 #endif

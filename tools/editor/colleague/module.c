@@ -3,11 +3,13 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/value_get.h"
 #include "node/answer/scan_results.h"
 #include "node/quote.h"
 #include "tools/command/call.h"
 #include "tools/editor/account/appointment.h"
 #include "tools/editor/account/gate.h"
+#include "tools/editor/account/outbox.h"
 #include "tools/editor/account/record.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/colleague/pending.h"
@@ -58,8 +60,12 @@ static int render_list(struct editor_request *request)
 	for (size_t i = 0; r == 0 && i < catalog_value_count(all); i++) {
 		const char *name;
 		const struct catalog_value *account = catalog_value_at(all, i, &name);
+		const struct editor_message mail = {.to = catalog_value_get_text(account, "email"),
+						    .hosted = request->editor->hosted};
 		struct node_view *view = node_view_map(list, NULL);
 
+		(void)editor_outbox_add_failure(request->editor->host->dir, &mail,
+						view); /* or none */
 		node_view_copy(view, account, "name role email state proxy");
 		node_view_flag(view, "is_own", strcmp(name, request->user.name) == 0);
 	}

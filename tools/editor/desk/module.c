@@ -14,6 +14,7 @@
 #include "node/http/page/dataset/report.h"
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/directory.h"
+#include "tools/editor/account/outbox.h"
 #include "tools/editor/desk/hook.h"
 #include "tools/editor/desk/list.h"
 #include "tools/editor/http/response.h"
@@ -113,10 +114,13 @@ static bool may_reply(const struct editor_request *request, const struct editor_
 void editor_desk_describe(struct editor_request *request, const struct editor_inbox_request *item)
 {
 	struct node_view *view = request->view, *list = node_view_list(view, "messages");
+	const struct editor_message mail = {
+		.to = item->email, .hosted = request->editor->hosted, .request = item->id};
 
 	editor_desk_list_describe(view, item);
 	node_view_text(view, "email", item->email);
 	node_report_add_mailto(view, item->email);
+	(void)editor_outbox_add_failure(request->editor->host->dir, &mail, view); /* for the view */
 	node_view_text(view, "listing", item->listing);
 	node_view_text(view, "country", item->country);
 	node_view_text(view, "period", item->period);

@@ -19,6 +19,8 @@
 
 #define HOOK_TIMEOUT_S     30
 #define HOOK_TIMEOUT_S_MAX 600
+#define ALERT_DELAY_S      120
+#define ALERT_DELAY_S_MAX  86400
 #define MAIL_RATE          1200
 #define MAIL_RATE_MAX      360000
 
@@ -167,6 +169,18 @@ static int set_mail_rate(struct editor_settings *settings, const char *text,
 	return node_config_value_count(text, 1, MAIL_RATE_MAX, &settings->mail.rate, error);
 }
 
+static int set_operator(struct editor_settings *settings, const char *text,
+			struct node_error *error)
+{
+	return node_config_value_email(text, settings->mail.operator_email, error);
+}
+
+static int set_delay(struct editor_settings *settings, const char *text, struct node_error *error)
+{
+	return node_config_value_count(text, 1, ALERT_DELAY_S_MAX, &settings->mail.operator_delay_s,
+				       error);
+}
+
 static int set_mail_user(struct editor_settings *settings, const char *text,
 			 struct node_error *error)
 {
@@ -210,6 +224,8 @@ static const struct {
 	{"mail-password-file", set_password},
 	{"mail-ca-file", set_mail_ca},
 	{"mail-rate", set_mail_rate},
+	{"operator-email", set_operator},
+	{"operator-email-delay", set_delay},
 	{"proxy-header", set_header},
 	{"proxy-secret-file", set_secret_file},
 };
@@ -283,6 +299,7 @@ int editor_settings_load(const struct tools_call *call, struct editor_settings *
 	*settings = (struct editor_settings){.listen = {"127.0.0.1", DEFAULT_PORT}};
 	settings->inbox_hook_timeout_s = HOOK_TIMEOUT_S;
 	settings->mail.rate = MAIL_RATE;
+	settings->mail.operator_delay_s = ALERT_DELAY_S;
 	if (dir == NULL)
 		r = node_datadir_default(settings->node_dir, ret_error);
 	else /* If this cuts the path, the next step fails. */

@@ -22,6 +22,8 @@ struct editor_mail_settings {
 	char server[NODE_CONFIG_URL_BYTES]; /* a URL; "": no mail is sent */
 	struct node_socket_place place;     /* of server */
 	char from[NODE_CONFIG_EMAIL_BYTES], user[NODE_CONFIG_PATH_BYTES];
+	char operator_email[NODE_CONFIG_EMAIL_BYTES]; /* "": no alerts are sent */
+	unsigned operator_delay_s;
 	unsigned rate; /* of the register's messages, per hour */
 	char password_file[NODE_DATADIR_PATH_BYTES], ca_file[NODE_DATADIR_PATH_BYTES];
 };

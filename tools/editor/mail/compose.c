@@ -2,18 +2,10 @@
 
 #include <string.h>
 
-#include <sodium.h>
-
 #include "catalog/base/count.h"
 #include "catalog/base/value_get.h"
-#include "node/http/date.h"
 #include "node/http/page/amendment.h"
 #include "tools/editor/http/embedded.h"
-
-#define WORD_BYTES                                                                                 \
-	39            /* in an encoded word (RFC 2047), so that a line has at most 76 characters   \
-		       */
-#define LINE_BYTES 57 /* in a line of base64 */
 
 /* Convert the template's output in place. */
 static void remove_markup(char *text)
@@ -78,64 +70,18 @@ static int render(struct editor *host, const struct catalog_value *message,
 	return node_page_close(&page);
 }
 
-static bool is_ascii(const char *text)
-{
-	while (*text != '\0' && (unsigned char)*text < 0x7f)
-		text++;
-	return *text == '\0';
-}
-
-/* Append text, in base64 unless it is ASCII.  An encoded word must not split a character. */
-static int encode(struct catalog_buffer *out, const char *text, bool is_header)
-{
-	int r = 0;
-
-	if (is_ascii(text))
-		return catalog_buffer_print(out, is_header ? " %s\r\n" : "%s", text);
-	while (r == 0 && *text != '\0') {
-		size_t len = strnlen(text, is_header ? WORD_BYTES : LINE_BYTES);
-		char line[2 * LINE_BYTES];
-
-		while (is_header && len > 1 && (text[len] & 0xc0) == 0x80)
-			len--;
-		sodium_bin2base64(line, sizeof line, (const uint8_t *)text, len,
-				  sodium_base64_VARIANT_ORIGINAL);
-		r = catalog_buffer_print(out, is_header ? " =?UTF-8?B?%s?=\r\n" : "%s\r\n", line);
-		text += len;
-	}
-	return r;
-}
-
 int editor_compose_message(struct editor *host, const struct catalog_value *message,
-			   const char *name, int64_t queued_s, struct catalog_buffer *ret_text)
+			   struct catalog_buffer *ret_text, const char **ret_body)
 {
-	const char *from = host->settings.mail.from;
-	struct catalog_buffer text = {0};
-	int r = render(host, message, &text);
-	char date[NODE_HTTP_DATE_BYTES], *subject = (char *)text.bytes, *body;
+	int r = render(host, message, ret_text);
+	char *body;
 
 	if (r != 0)
-		goto out;
-	remove_markup(subject);
-	body = strchrnul(subject, '\r');
-	node_http_date_write(queued_s, date);
-	r = catalog_buffer_print(
-		ret_text,
-		"Date: %.25s +0000\r\nFrom: %s\r\nTo: %s\r\nMessage-ID: <%.20s.fedcat%s>\r\n"
-		"Auto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n"
-		"Content-Type: text/plain; charset=UTF-8\r\n"
-		"Content-Transfer-Encoding: %s\r\nSubject:",
-		date, from, catalog_value_get_text(message, "to"), name, strchr(from, '@'),
-		is_ascii(body) ? "7bit" : "base64");
+		return r;
+	remove_markup((char *)ret_text->bytes);
+	body = strchrnul((char *)ret_text->bytes, '\r');
 	while (*body == '\r' || *body == '\n')
 		*body++ = '\0';
-	if (r == 0)
-		r = encode(ret_text, subject, true);
-	if (r == 0)
-		r = catalog_buffer_append(ret_text, "\r\n", 2);
-	if (r == 0)
-		r = encode(ret_text, body, false);
-out:
-	catalog_buffer_close(&text);
-	return r;
+	*ret_body = body;
+	return 0;
 }

@@ -1,12 +1,12 @@
-/* tools/editor/mail/compose.h - renders a queued message as plain text with its headers. */
+/* tools/editor/mail/compose.h - renders a queued message as plain text. */
 #ifndef TOOLS_EDITOR_MAIL_COMPOSE_H
 #define TOOLS_EDITOR_MAIL_COMPOSE_H
 
 #include "tools/editor/http/editor.h"
 
-/* Append the message that was queued under name.  Its address must be valid.  Returns 0, -ENOMEM.
- */
+/* Write the subject, as a string, to the empty buffer ret_text.  *ret_body points into the same
+ * buffer.  Returns 0, -ENOMEM. */
 int editor_compose_message(struct editor *host, const struct catalog_value *message,
-			   const char *name, int64_t queued_s, struct catalog_buffer *ret_text);
+			   struct catalog_buffer *ret_text, const char **ret_body);
 
 #endif

@@ -1,6 +1,8 @@
 libeditor_a_SOURCES += \
+	%D%/alerts.c %D%/alerts.h \
 	%D%/compose.c %D%/compose.h \
 	%D%/concerns.c %D%/concerns.h \
+	%D%/doctor.c %D%/doctor.h \
 	%D%/notify.c %D%/notify.h \
 	%D%/sender.c %D%/sender.h \
 	%D%/smtp.c %D%/smtp.h

@@ -10,11 +10,12 @@
 #include <unistd.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/clock.h"
-#include "node/file.h"
 #include "node/home/age.h"
 #include "node/home/mail.h"
+#include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/account/store.h"
@@ -31,22 +32,31 @@
 #define SOURCES_MS     30000
 #define BULK_PAUSE_MS  30000 /* after a failure, which may be the server's own rate limit */
 #define TICK_MS        1000
+#define FAILURE_KEEP_S ((int64_t)90 * 24 * 3600)
+#define PRUNE_MS       3600000
 
 struct pass {
 	struct editor_sender *sender;
-	int fd;
-	int64_t now_s; /* of node_age_now() */
+	int fd, mail_fd; /* of this queue, and of NODE_MAIL_DIR */
+	int64_t now_s;   /* of node_age_now() */
 	bool is_bulk, is_down, has_sent, has_kept;
 	unsigned tried_count;
-	struct node_error error; /* the last failure */
+	struct editor_smtp_failure failure;     /* the last one */
+	struct node_error error, failing, lost; /* for the files of these names */
 };
+
+static bool is_invitation(const struct catalog_value *message)
+{
+	const char *kind = catalog_value_get_text(message, "kind");
+
+	return strcmp(kind, "invitation") == 0 || strcmp(kind, "joining") == 0;
+}
 
 /* Whether the message's request is deleted, or its invitation no longer works. */
 static bool is_obsolete(const struct pass *pass, const struct catalog_value *message)
 {
 	const char *id = catalog_value_get_text(message, "request");
 	const char *hosted = catalog_value_get_text(message, "hosted");
-	const char *kind = catalog_value_get_text(message, "kind");
 	char token[EDITOR_STORE_TOKEN_BYTES]; /* without any query */
 	const char *slash = strrchr(catalog_value_get_text(message, "link"), '/');
 	struct editor *editor = pass->sender->host;
@@ -57,8 +67,7 @@ static bool is_obsolete(const struct pass *pass, const struct catalog_value *mes
 	if (r == 0 && id[0] != '\0')
 		r = editor_inbox_get(editor->dir, id, &request);
 	snprintf(token, sizeof token, "%s", slash != NULL ? slash + 1 : "");
-	if (r == 0 && slash != NULL &&
-	    (strcmp(kind, "invitation") == 0 || strcmp(kind, "joining") == 0))
+	if (r == 0 && slash != NULL && is_invitation(message))
 		r = editor_store_find_invitation(editor->dir, token, pass->now_s, &account);
 	editor_inbox_close(&request);
 	return r == -ENOENT;
@@ -67,24 +76,79 @@ static bool is_obsolete(const struct pass *pass, const struct catalog_value *mes
 static int deliver(struct pass *pass, const struct catalog_value *message, const char *name,
 		   int64_t queued_s)
 {
+	struct editor_smtp_message letter = {
+		.to = catalog_value_get_text(message, "to"), .id = name, .time_s = queued_s};
 	struct editor *host = pass->sender->host;
 	struct catalog_buffer text = {0};
-	struct node_error error = {"out of memory"};
 	int r;
 
 	if (host->settings.mail.server[0] == '\0')
-		return node_error_set(&pass->error, -ENOTCONN, "mail-server is not set");
-	r = editor_compose_message(host, message, name, queued_s, &text);
+		return node_error_set(&pass->failure.error, -ENOTCONN, "mail-server is not set");
+	r = editor_compose_message(host, message, &text, &letter.body);
+	letter.subject = (const char *)text.bytes;
 	if (r == 0)
-		r = editor_smtp_send(&host->settings.mail, catalog_value_get_text(message, "to"),
-				     &text, &pass->sender->is_stopped, &error);
+		r = editor_smtp_send(&host->settings.mail, &letter, &pass->sender->is_stopped,
+				     &pass->failure);
+	else
+		pass->failure = (struct editor_smtp_failure){.error = {"out of memory"}};
 	catalog_buffer_close(&text);
-	if (r != 0)
-		pass->error = error;
 	pass->is_down = r == -ENOTCONN;
 	pass->has_sent |= r == 0;
 	pass->tried_count++;
 	return r;
+}
+
+/* Record the result for the pages of those who wait for the message.  path is NULL after a
+ * delivery.  If the record cannot be written, only the log has the failure. */
+static void record(const struct pass *pass, const struct catalog_value *message, const char *path)
+{
+	char dir[NODE_DATADIR_PATH_BYTES], name[CATALOG_HASH_HEX_BYTES];
+	struct catalog_value *failure = catalog_map_new();
+	struct catalog_buffer old = {0}, now = {0};
+	int fd = node_datadir_path(pass->sender->host->dir, NODE_MAIL_DIR, dir, NULL);
+
+	if (fd == 0)
+		fd = editor_directory_open(dir, EDITOR_OUTBOX_FAILED_DIR, path != NULL);
+	editor_outbox_failure_name(
+		&(struct editor_message){.to = catalog_value_get_text(message, "to"),
+					 .hosted = catalog_value_get_text(message, "hosted"),
+					 .request = catalog_value_get_text(message, "request")},
+		name);
+	catalog_map_text(&failure, "file", path);
+	catalog_map_text(&failure, "reply", pass->failure.reply);
+	(void)editor_directory_read(fd, name, FILE_BYTES_MAX, &old);
+	if (path == NULL)
+		(void)unlinkat(fd, name, 0);
+	else if (failure != NULL && catalog_json_write(failure, CATALOG_JSON_INDENTED, &now) == 0 &&
+		 (now.len != old.len || memcmp(now.bytes, old.bytes, now.len) != 0))
+		(void)editor_directory_replace(fd, name, catalog_buffer_span(&now));
+	catalog_value_free(failure);
+	catalog_buffer_close(&old);
+	catalog_buffer_close(&now);
+	if (fd >= 0)
+		close(fd);
+}
+
+static void prune_records(const struct editor *host)
+{
+	int64_t limit_s = node_age_now(host->dir, (int64_t)time(NULL)) - FAILURE_KEEP_S;
+	glob_t found = {0};
+	struct stat file;
+
+	(void)tools_tree_find(host->dir, "/" NODE_MAIL_DIR "/" EDITOR_OUTBOX_FAILED_DIR "/*",
+			      &found); /* or none */
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		if (stat(found.gl_pathv[i], &file) == 0 && file.st_mtime < limit_s)
+			(void)unlink(found.gl_pathv[i]); /* or at the next attempt */
+	globfree(&found);
+}
+
+void editor_sender_note(int mail_fd, const char *name, const struct node_error *error)
+{
+	if (error->text[0] != '\0') /* the log has it too */
+		(void)editor_directory_replace(
+			mail_fd, name,
+			(struct catalog_span){(const uint8_t *)error->text, strlen(error->text)});
 }
 
 /* The log outlives a request, so it gets the id instead of the requester's address. */
@@ -102,11 +166,24 @@ static void finish(const struct pass *pass, const struct catalog_value *message,
 		(void)fsync(pass->fd); /* or a power cut repeats the message */
 }
 
+/* The age of the bulk queue says nothing, so an outage that delays it is reported as failing. */
+static void keep(struct pass *pass, const char *path, int64_t age_s)
+{
+	pass->has_kept = true;
+	pass->error = pass->failure.error;
+	if (pass->failure.reply[0] == '5' ||
+	    (pass->is_bulk && pass->is_down && age_s > DELAY_MS_MAX / 1000))
+		pass->failing = pass->error;
+	if (!pass->is_down)
+		snprintf(pass->sender->kept, sizeof pass->sender->kept, "%s", path);
+}
+
 static void process(struct pass *pass, const char *name)
 {
 	struct catalog_value *message = NULL;
 	struct catalog_buffer text = {0};
 	struct stat file = {.st_mtime = pass->now_s};
+	char path[sizeof pass->sender->kept];
 	/* On a read-only disk, the message would be sent again and again. */
 	int r = faccessat(pass->fd, ".", W_OK, 0) == 0 && fstatat(pass->fd, name, &file, 0) == 0
 			? editor_directory_read(pass->fd, name, FILE_BYTES_MAX, &text)
@@ -116,43 +193,52 @@ static void process(struct pass *pass, const char *name)
 		r = catalog_json_read(catalog_buffer_span(&text), &message, NULL);
 	if (r == 0 && !editor_outbox_is_address(catalog_value_get_text(message, "to")))
 		r = -EBADMSG;
-	if (r != 0)
-		node_error_set(&pass->error, r, "cannot use mail/%s: %s", name,
+	snprintf(path, sizeof path, "%s%s", pass->is_bulk ? EDITOR_OUTBOX_BULK_DIR "/" : "", name);
+	if (r != 0) {
+		pass->failure.reply[0] = '\0';
+		node_error_set(&pass->failure.error, r, "cannot use mail/%s: %s", path,
 			       node_error_words(r));
-	else if (is_obsolete(pass, message))
+	} else if (is_obsolete(pass, message)) {
 		r = -ESTALE;
-	else
+	} else {
 		r = pass->is_down ? -ENOTCONN : deliver(pass, message, name, file.st_mtime);
+		if (r == 0 || !atomic_load(&pass->sender->is_stopped))
+			record(pass, message, r == 0 ? NULL : path);
+	}
+	if (r == -EPERM && is_invitation(message))
+		node_error_set(&pass->lost, r, "the invitation to %s was given up: %s",
+			       catalog_value_get_text(message, "to"), pass->failure.error.text);
 	if (r == -ESTALE)
 		finish(pass, message, name, "its link is no longer valid");
 	else if (r == 0 || r == -EPERM || r == -EBADMSG ||
 		 pass->now_s - file.st_mtime > (pass->is_bulk ? EDITOR_OFFER_INVITATION_S : KEEP_S))
-		finish(pass, message, name, r == 0 ? NULL : pass->error.text);
+		finish(pass, message, name, r == 0 ? NULL : pass->failure.error.text);
 	else
-		pass->has_kept = true;
+		keep(pass, path, pass->now_s - file.st_mtime);
 	catalog_value_free(message);
 	catalog_buffer_close(&text);
 }
 
-static void report(const struct pass *pass, int fd)
+/* A delivery does not clear the failure of another message that is still queued. */
+static void report(const struct pass *pass)
 {
-	const char *error = pass->error.text;
-
-	if (error[0] != '\0') /* the log has it too */
-		(void)node_file_write(fd, NODE_MAIL_ERROR, 0600, NODE_FILE_REPLACE,
-				      (struct catalog_span){(const uint8_t *)error, strlen(error)},
-				      NULL);
-	else if (pass->has_sent)
-		(void)unlinkat(fd, NODE_MAIL_ERROR, 0); /* it may be missing */
-	if (pass->has_kept)
+	if (pass->has_sent && faccessat(pass->mail_fd, pass->sender->kept, F_OK, 0) != 0) {
+		(void)unlinkat(pass->mail_fd, NODE_MAIL_FAILING, 0); /* they may be missing */
+		(void)unlinkat(pass->mail_fd, NODE_MAIL_ERROR, 0);
+	}
+	editor_sender_note(pass->mail_fd, NODE_MAIL_FAILING, &pass->failing);
+	editor_sender_note(pass->mail_fd, NODE_MAIL_LOST, &pass->lost);
+	editor_sender_note(pass->mail_fd, NODE_MAIL_ERROR, &pass->error);
+	if (pass->error.text[0] != '\0')
 		node_log_line(pass->sender->host->log, NODE_LOG_WARNING, "mail will be retried: %s",
-			      error);
+			      pass->error.text);
 }
 
 static void send_queue(struct editor_sender *sender, int fd)
 {
 	struct pass pass = {.sender = sender,
 			    .fd = fd,
+			    .mail_fd = fd,
 			    .now_s = node_age_now(sender->host->dir, (int64_t)time(NULL))};
 	bool is_retry = node_clock_ms() >= sender->retry_ms;
 	struct dirent **entries = NULL;
@@ -176,7 +262,7 @@ static void send_queue(struct editor_sender *sender, int fd)
 			pass.has_kept ? MIN(2 * sender->delay_ms + DELAY_MS_MIN, DELAY_MS_MAX) : 0;
 		sender->retry_ms = node_clock_ms() + sender->delay_ms;
 	}
-	report(&pass, fd);
+	report(&pass);
 }
 
 static void send_bulk(struct editor_sender *sender, int mail_fd)
@@ -186,11 +272,13 @@ static void send_bulk(struct editor_sender *sender, int mail_fd)
 		.sender = sender,
 		.fd = openat(mail_fd, EDITOR_OUTBOX_BULK_DIR, O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC),
 		.now_s = node_age_now(sender->host->dir, (int64_t)time(NULL)),
+		.mail_fd = mail_fd,
 		.is_bulk = true};
 	struct dirent **entries = NULL;
 	int count = scandirat(pass.fd, ".", &entries, node_mail_is_message, alphasort);
 
-	if (count > 0 && strcmp(entries[count - 1]->d_name, sender->bulk_tried) <= 0)
+	if (count > 0 && strcmp(entries[count - 1]->d_name, sender->bulk_tried) <= 0 &&
+	    now_ms >= sender->bulk_retry_ms)
 		sender->bulk_tried[0] = '\0';
 	sender->bulk_ms = MAX(sender->bulk_ms + TICK_MS, now_ms) - TICK_MS;
 	for (int i = 0; i < count; i++) {
@@ -199,15 +287,20 @@ static void send_bulk(struct editor_sender *sender, int mail_fd)
 		if (!atomic_load(&sender->is_stopped) && sender->bulk_ms <= now_ms &&
 		    strcmp(name, sender->bulk_tried) > 0) {
 			pass.tried_count = 0;
+			pass.has_kept = false;
 			process(&pass, name);
 			memcpy(sender->bulk_tried, name, strlen(name) + 1);
-			sender->bulk_ms +=
-				pass.tried_count * step_ms + (pass.has_kept ? BULK_PAUSE_MS : 0);
+			sender->bulk_ms += pass.tried_count * step_ms;
+			if (pass.has_kept && !pass.is_down && pass.failure.reply[0] == '5')
+				sender->bulk_retry_ms = now_ms + DELAY_MS_MAX;
+			else if (pass.has_kept)
+				sender->bulk_ms += BULK_PAUSE_MS;
 		}
 		free(entries[i]);
 	}
 	free(entries);
-	report(&pass, mail_fd);
+	if (!atomic_load(&sender->is_stopped))
+		report(&pass);
 	if (pass.fd >= 0)
 		close(pass.fd);
 }
@@ -225,8 +318,14 @@ static void *run(void *arg)
 		sender->check(sender->host);
 		sender->sources_ms = node_clock_ms() + SOURCES_MS;
 	}
+	if (node_clock_ms() >= sender->prune_ms) {
+		prune_records(sender->host);
+		sender->prune_ms = node_clock_ms() + PRUNE_MS;
+	}
 	fd = editor_directory_open(sender->host->dir, NODE_MAIL_DIR, is_on);
 	if (fd >= 0) {
+		if (!is_on)
+			(void)unlinkat(fd, NODE_MAIL_FAILING, 0); /* it may be missing */
 		send_queue(sender, fd);
 		if (node_clock_ms() >= sender->bulk_ms)
 			send_bulk(sender, fd);

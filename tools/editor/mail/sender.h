@@ -19,7 +19,9 @@ struct editor_sender {
 	pthread_t thread;
 	bool has_thread;
 	atomic_bool is_stopped;
-	uint64_t sources_ms, retry_ms, delay_ms;
+	uint64_t sources_ms, retry_ms, delay_ms, prune_ms;
+	uint64_t bulk_retry_ms;        /* when refused bulk messages are tried again */
+	char kept[NAME_MAX + 16];      /* the path of the last message that failed on its own */
 	uint64_t bulk_ms;              /* when the next bulk message may be sent */
 	char bulk_tried[NAME_MAX + 1]; /* the last one, so that a deferred one blocks no others */
 	char tried[NAME_MAX + 1];      /* messages up to this name wait for retry_ms */
@@ -28,5 +30,8 @@ struct editor_sender {
 /* Call this every second.  It does not block. */
 void editor_sender_tick(struct editor_sender *sender);
 void editor_sender_close(struct editor_sender *sender);
+
+/* Write one of the files of node/home/mail.h, unless the error is empty.  Any thread. */
+void editor_sender_note(int mail_fd, const char *name, const struct node_error *error);
 
 #endif

@@ -1,25 +1,112 @@
 #include "tools/editor/mail/smtp.h"
 
+#include <ctype.h>
 #include <errno.h>
+#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 
 #include <curl/curl.h>
 #include <sodium.h>
 
+#include "catalog/base/count.h"
 #include "node/home/secretfile.h"
+#include "node/http/date.h"
 
 #define PASSWORD_BYTES_MAX 1024
 #define CONNECT_TIMEOUT_S  30L
 #define TIMEOUT_S          300L
-#define LOGIN_REQUIRED     530 /* RFC 4954 */
+#define WORD_BYTES         39 /* in an encoded word (RFC 2047), for lines of 76 characters */
+#define LINE_BYTES         57 /* in a line of base64 */
 
-/* libcurl has one error code for a refused sender and a refused recipient. */
-static int trace(CURL *curl, curl_infotype type, char *data, size_t len, void *is_addressed)
+/* libcurl prefers GSSAPI and NTLM, and tries no other mechanism if they fail.  A login always uses
+ * TLS, so the second group is only for servers that offer none of the first. */
+#define PLAIN_LOGINS "AUTH=PLAIN;AUTH=LOGIN"
+#define OTHER_LOGINS "AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM"
+
+/* Whether a reply to RCPT blames the recipient's address; the first match decides.  Postfix, Exim
+ * and Exchange also refuse the sender, the client and relaying at that step. */
+static const struct {
+	const char *pattern;
+	bool is_address;
+} verdicts[] = {
+	{"*sender*", false},             /* Exim quotes the reply to its check of the sender */
+	{"5?? 5.1.[12346] *", true},     /* RFC 3463 */
+	{"5?? 5.1.10 *", true},          /* Exchange: not found; RFC 7505: no mail server */
+	{"5?? 5.2.1 *", true},           /* a disabled mailbox */
+	{"550 5.4.1 recipient *", true}, /* Exchange Online: not in the directory */
+	{"5?? 5.[0-9].*", false},
+	/* Exim sends no enhanced status codes. */
+	{"*relay*", false},
+	{"*auth*", false},
+	{"*host*", false},
+	{"55[013] *unrouteable*", true},
+	{"55[013] *unknown*", true},
+	{"55[013] *no such*", true},
+};
+
+struct dialogue {
+	const char *from, *to;
+	char command[5]; /* the last one before QUIT */
+	bool has_login, is_addressed, has_quit;
+	char reply[EDITOR_SMTP_REPLY_BYTES]; /* a refusal of that command; lines end in a space */
+};
+
+static bool equals(const char *word, size_t len, const char *text, size_t text_len)
 {
+	return len == text_len && strncasecmp(word, text, len) == 0;
+}
+
+/* Append a line of a refusal.  Servers quote the recipient, its local part or its aliases. */
+static void quote(struct dialogue *dialogue, const char *line, size_t len)
+{
+	char *reply = dialogue->reply;
+
+	for (size_t i = 0, n = 0; i < len; i += n, n = 0) {
+		size_t used = strlen(reply), room = sizeof dialogue->reply - used;
+		const char *word = line + i;
+
+		while (i + n < len && (isalnum((unsigned char)word[n]) ||
+				       (word[n] != '\0' && strchr("@.-_+'=&", word[n]) != NULL)))
+			n++;
+		while (n > 0 && word[n - 1] == '.')
+			n--;
+		if (n == 0) {
+			snprintf(reply + used, room, "%c",
+				 *word >= ' ' && *word <= '~' ? *word : '?');
+			n = 1;
+		} else if (memchr(word, '@', n) != NULL
+				   ? !equals(word, n, dialogue->from, strlen(dialogue->from))
+				   : equals(word, n, dialogue->to, strcspn(dialogue->to, "@"))) {
+			snprintf(reply + used, room, "[address]");
+		} else {
+			snprintf(reply + used, room, "%.*s", (int)n, word);
+		}
+	}
+	snprintf(reply + strlen(reply), sizeof dialogue->reply - strlen(reply), " ");
+}
+
+/* libcurl reports neither the text of a reply nor the command that was refused. */
+static int trace(CURL *curl, curl_infotype type, char *data, size_t len, void *arg)
+{
+	struct dialogue *dialogue = arg;
+
 	(void)curl;
-	if (type == CURLINFO_HEADER_OUT && len > 5 && memcmp(data, "RCPT ", 5) == 0)
-		*(bool *)is_addressed = true;
+	while (len > 0 && (data[len - 1] == '\n' || data[len - 1] == '\r'))
+		len--;
+	dialogue->has_quit |= type == CURLINFO_HEADER_OUT && equals(data, len, "QUIT", 4);
+	if (type == CURLINFO_HEADER_OUT && len >= 4 && !dialogue->has_quit) {
+		memcpy(dialogue->command, data, 4);
+		dialogue->has_login |= strcmp(dialogue->command, "AUTH") == 0;
+		dialogue->is_addressed |= len > 4 && memcmp(data, "RCPT ", 5) == 0;
+		dialogue->reply[0] = '\0';
+	} else if (type == CURLINFO_HEADER_IN && len >= 3 && !dialogue->has_quit &&
+		   (data[0] == '4' || data[0] == '5')) {
+		if (dialogue->reply[0] == '\0') /* the code, which every line repeats */
+			quote(dialogue, data, 3);
+		if (len > 4)
+			quote(dialogue, data + 4, len - 4);
+	}
 	return 0;
 }
 
@@ -76,60 +163,147 @@ static int set_server(CURL *curl, const struct editor_mail_settings *settings,
 	return r;
 }
 
-static int explain(CURL *curl, CURLcode code, bool is_addressed, struct node_error *error)
+static bool blames_address(const struct dialogue *dialogue)
 {
-	long reply = 0;
-
-	(void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &reply); /* or it stays 0 */
-	if (code == CURLE_LOGIN_DENIED || reply == LOGIN_REQUIRED)
-		return node_error_set(error, -ENOTCONN,
-				      "the login to the mail server failed (SMTP %ld); check "
-				      "mail-user and mail-password-file",
-				      reply);
-	if (reply >= 400 && is_addressed)
-		return node_error_set(error, reply >= 500 ? -EPERM : -EAGAIN,
-				      "the mail server %s a message (SMTP %ld)",
-				      reply >= 500 ? "refused" : "deferred", reply);
-	if (reply >= 400)
-		return node_error_set(error, -ENOTCONN,
-				      "the mail server refused the sender (SMTP %ld); check "
-				      "mail-server and mail-from",
-				      reply);
-	return node_error_set(error, is_addressed ? -EAGAIN : -ENOTCONN,
-			      "%s; check mail-server and mail-ca-file", curl_easy_strerror(code));
+	for (size_t i = 0; strcmp(dialogue->command, "RCPT") == 0 && i < COUNT(verdicts); i++)
+		if (fnmatch(verdicts[i].pattern, dialogue->reply, FNM_CASEFOLD) == 0)
+			return verdicts[i].is_address;
+	return false;
 }
 
-int editor_smtp_send(const struct editor_mail_settings *settings, const char *to,
-		     struct catalog_buffer *text, atomic_bool *is_stopped,
-		     struct node_error *ret_error)
+static int explain(CURLcode code, const struct dialogue *dialogue,
+		   struct editor_smtp_failure *failure)
 {
-	CURL *curl = curl_easy_init();
-	struct curl_slist *recipients = curl_slist_append(NULL, to);
-	FILE *stream = fmemopen(text->bytes, text->len, "r");
-	bool is_addressed = false;
-	int r = node_error_set(ret_error, -ENOTCONN, "out of memory");
+	const char *reply = failure->reply,
+		   *verb = dialogue->reply[0] == '5' ? "refused" : "deferred";
+	int r = dialogue->is_addressed ? -EAGAIN : -ENOTCONN, len = (int)strlen(dialogue->reply);
 
+	snprintf(failure->reply, sizeof failure->reply, "%.*s", len > 0 ? len - 1 : 0,
+		 dialogue->reply);
+	if (code == CURLE_LOGIN_DENIED && !dialogue->has_login)
+		return node_error_set(
+			&failure->error, r,
+			"the mail server offers no login with a password; use a relay");
+	if (code == CURLE_LOGIN_DENIED || strncmp(reply, "530", 3) == 0)
+		return node_error_set(&failure->error, -ENOTCONN,
+				      "the login to the mail server failed (SMTP %s); check "
+				      "mail-user and mail-password-file",
+				      len > 0 ? reply : "gave no reason");
+	if (len == 0)
+		return node_error_set(&failure->error, r, "%s; check mail-server and mail-ca-file",
+				      curl_easy_strerror(code));
+	if (blames_address(dialogue))
+		return node_error_set(&failure->error, -EPERM,
+				      "the mail server refused the recipient (SMTP %s)", reply);
+	if (dialogue->is_addressed)
+		return node_error_set(&failure->error, r, "the mail server %s a message (SMTP %s)",
+				      verb, reply);
+	return node_error_set(
+		&failure->error, r,
+		"the mail server %s the %s (SMTP %s); check mail-server and mail-from", verb,
+		strcmp(dialogue->command, "MAIL") == 0 ? "sender" : "connection", reply);
+}
+
+static bool is_ascii(const char *text)
+{
+	while (*text != '\0' && (unsigned char)*text < 0x7f)
+		text++;
+	return *text == '\0';
+}
+
+/* Append text, in base64 unless it is ASCII.  An encoded word must not split a character. */
+static int encode(struct catalog_buffer *out, const char *text, bool is_header)
+{
+	int r = 0;
+
+	if (is_ascii(text))
+		return catalog_buffer_print(out, is_header ? " %s\r\n" : "%s", text);
+	while (r == 0 && *text != '\0') {
+		size_t len = strnlen(text, is_header ? WORD_BYTES : LINE_BYTES);
+		char line[2 * LINE_BYTES];
+
+		while (is_header && len > 1 && (text[len] & 0xc0) == 0x80)
+			len--;
+		sodium_bin2base64(line, sizeof line, (const uint8_t *)text, len,
+				  sodium_base64_VARIANT_ORIGINAL);
+		r = catalog_buffer_print(out, is_header ? " =?UTF-8?B?%s?=\r\n" : "%s\r\n", line);
+		text += len;
+	}
+	return r;
+}
+
+static int format(const char *from, const struct editor_smtp_message *message,
+		  struct catalog_buffer *text)
+{
+	char date[NODE_HTTP_DATE_BYTES], id[21];
+	int r;
+
+	node_http_date_write(message->time_s, date);
+	snprintf(id, sizeof id, "%010u%010u", randombytes_random(), randombytes_random());
+	r = catalog_buffer_print(
+		text,
+		"Date: %.25s +0000\r\nFrom: %s\r\nTo: %s\r\nMessage-ID: <%.20s.fedcat%s>\r\n"
+		"Auto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n"
+		"Content-Type: text/plain; charset=UTF-8\r\n"
+		"Content-Transfer-Encoding: %s\r\nSubject:",
+		date, from, message->to, message->id != NULL ? message->id : id, strchr(from, '@'),
+		is_ascii(message->body) ? "7bit" : "base64");
+	if (r == 0)
+		r = encode(text, message->subject, true);
+	if (r == 0)
+		r = catalog_buffer_append(text, "\r\n", 2);
+	return r != 0 ? r : encode(text, message->body, false);
+}
+
+static CURLcode transfer(CURL *curl, struct dialogue *dialogue)
+{
+	CURLcode code;
+
+	(void)curl_easy_setopt(curl, CURLOPT_DEBUGFUNCTION, trace);
+	(void)curl_easy_setopt(curl, CURLOPT_DEBUGDATA, dialogue);
+	(void)curl_easy_setopt(curl, CURLOPT_VERBOSE, 1L);
+	/* Otherwise the cleanup sends QUIT, and its wait cannot be interrupted. */
+	(void)curl_easy_setopt(curl, CURLOPT_FORBID_REUSE, 1L);
+	(void)curl_easy_setopt(curl, CURLOPT_LOGIN_OPTIONS, PLAIN_LOGINS);
+	code = curl_easy_perform(curl);
+	if (code != CURLE_LOGIN_DENIED || dialogue->has_login)
+		return code;
+	dialogue->has_quit = false;
+	(void)curl_easy_setopt(curl, CURLOPT_LOGIN_OPTIONS, OTHER_LOGINS);
+	return curl_easy_perform(curl);
+}
+
+int editor_smtp_send(const struct editor_mail_settings *settings,
+		     const struct editor_smtp_message *message, atomic_bool *is_stopped,
+		     struct editor_smtp_failure *ret_failure)
+{
+	struct dialogue dialogue = {.from = settings->from, .to = message->to};
+	struct curl_slist *recipients = curl_slist_append(NULL, message->to);
+	struct catalog_buffer text = {0};
+	CURL *curl = curl_easy_init();
+	FILE *stream = format(settings->from, message, &text) == 0
+			       ? fmemopen(text.bytes, text.len, "r")
+			       : NULL;
+	int r = node_error_set(&ret_failure->error, -ENOTCONN, "out of memory");
+
+	ret_failure->reply[0] = '\0';
 	if (curl != NULL && recipients != NULL && stream != NULL &&
-	    set_server(curl, settings, ret_error) == 0) {
+	    set_server(curl, settings, &ret_failure->error) == 0) {
 		CURLcode code;
 
 		(void)curl_easy_setopt(curl, CURLOPT_MAIL_RCPT, recipients);
 		(void)curl_easy_setopt(curl, CURLOPT_UPLOAD, 1L);
 		(void)curl_easy_setopt(curl, CURLOPT_READDATA, stream);
-		(void)curl_easy_setopt(curl, CURLOPT_DEBUGFUNCTION, trace);
-		(void)curl_easy_setopt(curl, CURLOPT_DEBUGDATA, &is_addressed);
-		(void)curl_easy_setopt(curl, CURLOPT_VERBOSE, 1L);
 		(void)curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, progress);
 		(void)curl_easy_setopt(curl, CURLOPT_XFERINFODATA, is_stopped);
 		(void)curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);
-		/* Otherwise the cleanup sends QUIT, and its wait cannot be interrupted. */
-		(void)curl_easy_setopt(curl, CURLOPT_FORBID_REUSE, 1L);
-		code = curl_easy_perform(curl);
-		r = code == CURLE_OK ? 0 : explain(curl, code, is_addressed, ret_error);
+		code = transfer(curl, &dialogue);
+		r = code == CURLE_OK ? 0 : explain(code, &dialogue, ret_failure);
 	}
 	curl_easy_cleanup(curl);
 	curl_slist_free_all(recipients);
 	if (stream != NULL)
 		(void)fclose(stream); /* only read */
+	catalog_buffer_close(&text);
 	return r;
 }

@@ -6,11 +6,26 @@
 
 #include "tools/editor/http/settings.h"
 
-/* Setting *is_stopped interrupts the transfer.  Returns 0, -EPERM if the server refuses this
- * message permanently, -EAGAIN if it defers it, or -ENOTCONN for a failure that affects all
- * messages.  The error does not quote the server, whose replies may contain the address. */
-int editor_smtp_send(const struct editor_mail_settings *settings, const char *to,
-		     struct catalog_buffer *text, atomic_bool *is_stopped,
-		     struct node_error *ret_error);
+#define EDITOR_SMTP_REPLY_BYTES 300
+
+struct editor_smtp_message {
+	const char *to;             /* a valid address */
+	const char *subject, *body; /* UTF-8; the body's lines end in CRLF */
+	const char *id;             /* 20 digits for the Message-ID; NULL: random */
+	int64_t time_s;
+};
+
+struct editor_smtp_failure {
+	struct node_error error;             /* includes the reply */
+	char reply[EDITOR_SMTP_REPLY_BYTES]; /* the server's refusal; "": there was none */
+};
+
+/* Setting *is_stopped interrupts the transfer.  Returns 0, -EPERM if the server permanently refuses
+ * the recipient's address, -EAGAIN for another failure that may affect only this message, or
+ * -ENOTCONN for one that affects all.  The reply is one line of printable ASCII, in which every
+ * address except the sender's is replaced, so that it can be logged. */
+int editor_smtp_send(const struct editor_mail_settings *settings,
+		     const struct editor_smtp_message *message, atomic_bool *is_stopped,
+		     struct editor_smtp_failure *ret_failure);
 
 #endif

@@ -86,6 +86,11 @@ int editor_keys_handle(struct editor_request *request)
 	node_view_text(view, "typed", email);
 	node_view_text(view, "step", steps[next.step]);
 	node_view_text(view, "email", next.email);
+	(void)editor_outbox_add_failure(/* the view has the result */
+					request->editor->dir,
+					&(struct editor_message){.to = next.email,
+								 .hosted = member->name},
+					view);
 	editor_response_add_time(view, "date", NODE_VIEW_DATE, next.link.expires_s);
 	editor_keys_add_waiting(request, node_view_list(view, "waiting_keys"), member);
 	return r != 0 ? r : editor_response_page(request, "keys", NODE_WORDS("Key and admin"));

@@ -11,10 +11,20 @@
 
 #define NEAR_PERCENT 90
 
-enum need { OUTDATED, QUOTA, OVERDUE, SILENT, UNCONNECTED, BROKEN, FORKED, NEED_COUNT };
+enum need {
+	OUTDATED,
+	QUOTA,
+	OVERDUE,
+	SILENT,
+	UNCONNECTED,
+	BROKEN,
+	FORKED,
+	UNDELIVERED,
+	NEED_COUNT
+};
 
 static const char *const names[NEED_COUNT] = {"outdated",    "quota",  "overdue", "silent",
-					      "unconnected", "broken", "forked"};
+					      "unconnected", "broken", "forked",  "undelivered"};
 
 /* Whether the member is near any limit.  Those limits are added to list, which may be NULL. */
 static bool check_quotas(const struct editor_rows *rows, const struct editor_row *row,

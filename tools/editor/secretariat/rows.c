@@ -25,10 +25,35 @@ const char *const editor_row_stage_names[EDITOR_ROW_STAGES] = {
 	"check",   "new_key",  "applied", "taken",      "ready", "uninvited",
 	"invited", "proposed", "member",  "publishing", "closed"};
 
-static int append(struct editor_rows *rows, const struct editor_row *row)
+static bool is_applicant(const struct editor_row *row)
 {
-	int r = catalog_buffer_append(&rows->room, row, sizeof *row);
+	return row->member == NULL && row->application[0] != '\0';
+}
 
+/* Whether the last email about the row to this address has failed.  view may be NULL. */
+static bool has_failed(const struct editor_rows *rows, const struct editor_row *row, const char *to,
+		       struct node_view *view)
+{
+	const struct editor_message message = {.to = to,
+					       .hosted = is_applicant(row) ? NULL : row->name,
+					       .request =
+						       is_applicant(row) ? row->application : NULL};
+
+	return to[0] != '\0' &&
+	       editor_outbox_add_failure(rows->request->editor->dir, &message, view);
+}
+
+static int append(struct editor_rows *rows, struct editor_row *row)
+{
+	int r;
+
+	if (row->stage != EDITOR_ROW_CLOSED && has_failed(rows, row, row->email, NULL))
+		memcpy(row->undelivered, row->email, sizeof row->email);
+	if (row->undelivered[0] != '\0') {
+		row->needs |= editor_needs_named("undelivered");
+		row->is_waiting |= row->stage == EDITOR_ROW_INVITED;
+	}
+	r = catalog_buffer_append(&rows->room, row, sizeof *row);
 	rows->items = (void *)rows->room.bytes;
 	rows->count = rows->room.len / sizeof *row;
 	return r;
@@ -53,9 +78,12 @@ static void examine_request(const struct editor_rows *rows,
 			    const struct editor_enrolment *enrolment, struct editor_row *row)
 {
 	struct editor_succession next;
-	bool has_successor = editor_succession_read(rows->request, row->name, &next) == 0 &&
-			     next.step == EDITOR_SUCCESSION_READY;
+	bool is_read = editor_succession_read(rows->request, row->name, &next) == 0;
+	bool has_successor = is_read && next.step == EDITOR_SUCCESSION_READY;
 
+	if (is_read && next.step == EDITOR_SUCCESSION_NAMED &&
+	    has_failed(rows, row, next.email, NULL))
+		COPY(row->undelivered, next.email);
 	if (!has_successor &&
 	    (!enrolment->has_next_key || enrolment->step == EDITOR_ENROLMENT_TAKEN))
 		return;
@@ -114,6 +142,12 @@ static void examine_key(const struct editor_rows *rows, const struct catalog_val
 		row->stage = EDITOR_ROW_CHECK;
 }
 
+static int copy_address(const struct editor_account *account, void *address)
+{
+	memcpy(address, account->invited_email, sizeof account->invited_email);
+	return account->invited_email[0] != '\0';
+}
+
 /* entry is NULL for an institution that `fedcat host invite` may have invited. */
 static int add_invitee(struct editor_rows *rows, const char *name,
 		       const struct catalog_value *entry)
@@ -132,6 +166,10 @@ static int add_invitee(struct editor_rows *rows, const char *name,
 	row.has_editor = tenant.enrolment.member == NULL && editor_offer_is_for(&tenant, row.title);
 	if (!row.has_editor && entry == NULL)
 		return 0;
+	if (entry == NULL &&
+	    (editor_store_each(tenant.dir, copy_address, row.undelivered, NULL) < 0 ||
+	     !has_failed(rows, &row, row.undelivered, NULL)))
+		row.undelivered[0] = '\0';
 	if (!row.has_editor)
 		row.stage = editor_offer_is_free(&tenant, NULL) ? EDITOR_ROW_UNINVITED
 								: EDITOR_ROW_TAKEN;
@@ -255,11 +293,6 @@ void editor_rows_close(struct editor_rows *rows)
 	catalog_buffer_close(&rows->room);
 }
 
-static bool is_applicant(const struct editor_row *row)
-{
-	return row->member == NULL && row->application[0] != '\0';
-}
-
 const struct editor_row *editor_rows_find(const struct editor_rows *rows, const char *name)
 {
 	const struct editor_row *found = NULL;
@@ -324,6 +357,7 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 	if (row->motion != NULL)
 		node_view_copy(node_view_map(view, "vote"), row->motion, "id signed needed");
 	editor_needs_add(rows, row, view);
+	(void)has_failed(rows, row, row->undelivered, view); /* known from needs */
 	if (!is_applicant(row) ||
 	    editor_inbox_get(request->editor->dir, row->application, &item) != 0)
 		return;

@@ -31,8 +31,9 @@ extern const char *const editor_row_stage_names[EDITOR_ROW_STAGES];
 struct editor_row {
 	char name[EDITOR_MEMBER_BYTES], title[CATALOG_CHARTER_TITLE_BYTES_MAX + 1], country[3];
 	char email[EDITOR_STORE_EMAIL_BYTES];
-	char application[EDITOR_INBOX_ID_BYTES]; /* "": none */
-	struct editor_enrolment_key_text key;    /* of a candidate or a request; or empty texts */
+	char undelivered[EDITOR_STORE_EMAIL_BYTES]; /* the recipient of a failed email; "": none */
+	char application[EDITOR_INBOX_ID_BYTES];    /* "": none */
+	struct editor_enrolment_key_text key; /* of a candidate or a request; or empty texts */
 	enum editor_row_stage stage;
 	unsigned needs;    /* as in needs.h */
 	bool is_waiting;   /* for an officer */

@@ -1,0 +1,144 @@
+#!/usr/bin/python3
+"""The operator's emails: one when a problem begins and one when it ends, also with a full disk."""
+from __future__ import annotations
+
+import errno
+import os
+import shutil
+import subprocess
+import sys
+import time
+
+from client import Site, wait_for
+
+try:
+    from smtp import MailServer
+except ImportError:
+    print("skipped: install python3-aiosmtpd")
+    sys.exit(77)
+
+OPERATOR = "ops@example.org"
+NAMESPACE = ["unshare", "--map-root-user", "--mount"]
+
+
+def expect(subject: str, words: str = "") -> None:
+    """The next message has this subject, so no other was sent since the last one."""
+    found, text = server.take(OPERATOR)
+    assert found == f"{subject} (fedcat at {site.address})" and words in text, (found, text)
+
+
+def restart_editor(told: set[str]) -> None:
+    wait_for(lambda: {file.name[6:] for file in site.dir.glob("editor/mail/alert-*")} == told, f"the record of {told}")
+    site.stop_editor(kill=True)
+    site.start_editor()
+
+
+def set_backup_age(days: int) -> None:
+    (site.dir / "last-backup").touch()
+    os.utime(site.dir / "last-backup", (0, time.time() - days * 86400))
+
+
+def test_restarts() -> None:
+    set_backup_age(5)
+    expect("Problem: backup", "5 days ago")
+    site.stop_node(kill=True)
+    expect("Problem: down", "fedcatd does not respond")
+    restart_editor({"backup", "down"})
+    site.start_node()
+    expect("Recovered: down")
+    set_backup_age(0)
+    expect("Recovered: backup")
+
+
+def test_outage() -> None:
+    """The problem ends before the mail server returns."""
+    restart_editor(set())
+    server.is_down = True
+    set_backup_age(5)
+    wait_for(lambda: "mail to the operator was delayed" in (site.work / "editor.log").read_text(), "the failure")
+    set_backup_age(0)
+    server.is_down = False
+    expect("Problem: backup", "5 days ago")
+    expect("Recovered: backup")
+
+
+def test_flapping() -> None:
+    """After a relapse, a recovery must last six seconds, while another problem is reported within three."""
+    set_backup_age(5)
+    expect("Problem: backup")
+    set_backup_age(0)
+    site.fedcat("doctor", "--watch", "harvester")
+    expect("Problem: harvester")
+    set_backup_age(5)
+    site.fedcat("doctor", "--watch", "harvester=off")
+    expect("Recovered: harvester")
+    restart_editor({"backup"})
+    set_backup_age(0)
+    expect("Recovered: backup")
+
+
+def test_short_restart() -> None:
+    site.stop_editor()
+    site.stop_node()
+    site.start_editor("--operator-email-delay", "5")
+    set_backup_age(5)
+    site.start_node()
+    expect("Problem: backup")
+    set_backup_age(0)
+    restart_editor({"backup"})
+    expect("Recovered: backup")
+
+
+def test_full_disk() -> None:
+    """Shrinking a tmpfs fills it without using gigabytes of memory."""
+    def mount(options: str) -> None:
+        subprocess.run(["mount", "-t", "tmpfs", "-o", options, "none", site.dir], check=True)
+
+    site.stop_editor()
+    site.stop_node()
+    shutil.move(site.dir, site.work / "saved")
+    site.dir.mkdir()
+    mount("size=4g,mode=700")
+    try:
+        shutil.copytree(site.work / "saved", site.dir, dirs_exist_ok=True)
+        site.start_node()
+        site.start_editor()
+        mount(f"remount,size={shutil.disk_usage(site.dir).used + 2 ** 20}")
+        try:
+            (site.dir / "filler").write_bytes(bytes(2 ** 22))
+        except OSError as error:
+            assert error.errno == errno.ENOSPC
+        assert shutil.disk_usage(site.dir).free == 0
+        expect("Problem: disk", "the disk is full")
+        restart_editor({"disk"})
+        site.stop_node(kill=True)
+        expect("Problem: down")
+        mount("remount,size=4g")
+        site.start_node()
+        assert "down" in (subject := server.take(OPERATOR)[0]) and subject.startswith("Recovered"), subject
+        if "disk" not in subject:
+            expect("Recovered: disk")
+        site.stop_editor()
+        site.stop_node()
+    finally:
+        subprocess.run(["umount", "--lazy", site.dir], check=True)
+
+
+if len(sys.argv) == 1 and subprocess.run([*NAMESPACE, "true"], check=False).returncode == 0:
+    os.execvp("unshare", [*NAMESPACE, sys.executable, sys.argv[0], "--in-namespace"])
+with Site(start=False) as site:
+    server = MailServer(site.work, "plain")
+    (site.dir / "editor").mkdir(0o700)
+    (site.dir / "editor/config").write_text(f"mail-server = {server.url}\nmail-from = data@example.org\n"
+                                            f"operator-email = {OPERATOR}\noperator-email-delay = 1\n")
+    site.start_node()
+    site.start_editor()
+    test_restarts()
+    test_outage()
+    test_flapping()
+    test_short_restart()
+    if len(sys.argv) > 1:
+        test_full_disk()
+    else:
+        print("skipped the full disk: mount namespaces are not available")
+    assert not server.received, server.received

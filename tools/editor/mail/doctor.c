@@ -1,0 +1,72 @@
+#include "tools/editor/mail/doctor.h"
+
+#include <time.h>
+
+#include "catalog/base/map.h"
+#include "node/home/mail.h"
+#include "node/home/owner.h"
+#include "tools/command/operate/doctor.h"
+#include "tools/command/operate/tree.h"
+#include "tools/editor/account/outbox.h"
+#include "tools/editor/mail/smtp.h"
+
+static int send_test(const struct tools_call *call, const char *dir, const char *to)
+{
+	const struct editor_smtp_message message = {
+		.to = to,
+		.subject = "Test message from fedcat",
+		.body = "The mail settings of your fedcat node work.\r\n",
+		.time_s = (int64_t)time(NULL)};
+	struct editor_smtp_failure failure;
+	struct editor_settings settings;
+	atomic_bool is_stopped = false;
+	/* The editor can write its settings, which must not make root send a file as the password.
+	 */
+	int r = node_owner_become(dir, &failure.error);
+
+	if (r == 0)
+		r = editor_settings_load(call, &settings, &failure.error);
+	if (r != 0)
+		return tools_call_fail_code(call, r, &failure.error);
+	if (settings.mail.server[0] == '\0')
+		return tools_call_fail(call, TOOLS_EXIT_FAILED,
+				       "no mail server is set; add mail-server and mail-from to "
+				       "%s/config, or run 'fedcat setup'",
+				       settings.dir);
+	if (editor_smtp_send(&settings.mail, &message, &is_stopped, &failure) != 0)
+		return tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot send mail through %s: %s",
+				       settings.mail.server, failure.error.text);
+	/* The editor writes it again if a queued message is still refused. */
+	(void)tools_tree_unlink(settings.dir, NODE_MAIL_DIR "/" NODE_MAIL_FAILING);
+	return 0;
+}
+
+int editor_doctor_run(const struct tools_call *call)
+{
+	const char *to = tools_call_option(call, "mail");
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct catalog_value *result;
+	int status;
+
+	if (to == NULL)
+		return tools_command_doctor_run(call);
+	if (tools_call_option(call, "watch") != NULL || tools_call_option(call, "firewall") != NULL)
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "--mail cannot be combined with --watch or --firewall");
+	if (!editor_outbox_is_address(to))
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "--mail: expected one address, such as data@example.org");
+	status = tools_call_dir(call, dir);
+	if (status == 0)
+		status = send_test(call, dir, to);
+	if (status == 0 && !call->json)
+		tools_terminal_print(&call->out, "The mail server accepted a test message to %s.\n",
+				     to);
+	if (status != 0 || !call->json)
+		return status;
+	result = catalog_map_of("accepted", catalog_value_new_bool(true));
+	catalog_map_text(&result, "to", to);
+	status = tools_call_print_json(call, result);
+	catalog_value_free(result);
+	return status;
+}
