@@ -318,12 +318,13 @@ const steps = {
 		await editor.find("#field-license:target").waitFor();
 	},
 
-	async "the last publication is undone"({ site, approver, see }) {
+	async "the last publication is undone"({ site, approver, see, hasScripts }) {
 		const { maize } = site.listings();
 		await menu(approver, "/");
 		await see(approver, "home", "#sources");
 		await approver.follow("main a[href='/history']");
-		assert.match(await approver.find(".day .event time").first().innerText(), /^\P{L}+$/u);
+		// The script shows the local time of day; without it, the time must name its zone.
+		assert.match(await approver.find(".day .event time").first().innerText(), hasScripts ? /^\P{L}+$/u : /\d:\d\d UTC$/);
 		await approver.press(".event summary");
 		await see(approver, "publications", UNDO);
 		await shows(approver, "amina", ".event");
