@@ -142,6 +142,7 @@ libtools_a_SOURCES = \
 	%D%/command/publish/source.c %D%/command/publish/source.h \
 	%D%/command/publish/source_options.c %D%/command/publish/source_options.h \
 	%D%/command/publish/source_print.c %D%/command/publish/source_print.h \
+	%D%/command/publish/survey.c %D%/command/publish/survey.h \
 	%D%/command/publish/withdraw.c %D%/command/publish/withdraw.h \
 	%D%/command/draft.c %D%/command/draft.h \
 	%D%/command/interrupt.c %D%/command/interrupt.h \

@@ -20,8 +20,13 @@ echo '<!DOCTYPE html><html><script type="application/ld+json">{"@context": "http
 exits 4 publish t.json --source s --accept-layout --map contactPoint=omit
 says 'not a table'
 exits 4 publish t.csv --source s --accept-layout --map Contakt=omit
-exits 0 publish t.json --dry-run --map contactPoint=omit
+exits 4 publish t.json --map contactPoint=omit
 says 'matches no column'
+exits 4 publish t.csv --map Contakt=none
+says 'matches no column'
+echo 'Contakt=none' >"$FEDCAT_DIR/columns" # as saved by a run with another file
+exits 0 publish t.csv --dry-run --map Contakt=none
+rm "$FEDCAT_DIR/columns"
 gives '.new == 3' publish t.csv --source s --accept-layout --map Contact=omit \
 	--map Status=visibility --public 'Classification=Tier 5'
 exits 0 source set s --map Descripton=omit

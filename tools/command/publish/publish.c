@@ -35,6 +35,7 @@
 #include "tools/command/publish/publish_sources.h"
 #include "tools/command/publish/publish_tally.h"
 #include "tools/command/publish/publish_witness.h"
+#include "tools/command/publish/survey.h"
 #include "tools/command/publish/via.h"
 #include "tools/command/signing.h"
 
@@ -502,7 +503,7 @@ int tools_command_publish_run(const struct tools_call *call)
 		if (status == 0)
 			status = tools_publish_named_use_mapping(&run, &options);
 	} else if (status == 0) {
-		status = tools_publish_layout_check_contracts(&run, &options);
+		status = tools_survey_check_plain(&run, &options, columns.kept_count);
 	}
 	if (status == 0)
 		status = tools_publish_read_check(&run, &options);

@@ -1,7 +1,6 @@
 #include "tools/command/publish/publish_layout.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -14,34 +13,13 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/reader/core/target.h"
 #include "node/answer/compare.h"
-#include "node/source/base.h"
 #include "node/source/shape.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"
+#include "tools/command/publish/survey.h"
 #include "tools/command/question.h"
 #include "tools/source/accepted.h"
-
-/* Listings to adopt are sought for the first records, and then for every hundredth. */
-#define SAMPLES_FIRST 200
-#define SAMPLES_STEP  100
-#define SAMPLES_MAX   NODE_COMPARE_ITEMS_MAX
-
-#define OPAQUE_LEN 16 /* of the ids that node/source/match.h makes */
-
-/* A pass over the input that publishes nothing. */
-struct survey {
-	struct tools_publish_run *run;
-	const struct catalog_reader_options *options; /* as for plain `publish` */
-	struct catalog_value *layout, *description;
-	struct catalog_value *samples; /* {id: title}; NULL if they are not needed */
-	uint64_t records;
-	struct node_source_description facts;
-	/* The set of properties and extra keys that the samples have, but their listings lack. */
-	struct catalog_value *unpublished;
-	size_t adopts;   /* the number of samples that are listed */
-	bool had_source; /* the listings come from a removed source, not from plain `publish` */
-};
 
 static int fail_memory(const struct tools_publish_run *run)
 {
@@ -66,106 +44,10 @@ static int complete(struct tools_publish_run *run)
 	return status;
 }
 
-/* Whether the input is known to have no columns, so that the rest need not be described. */
-static bool has_no_table(const struct survey *survey)
-{
-	const char *format = catalog_value_get_text(survey->facts.map, "format");
-
-	return survey->run->call->word_count == 1 && format[0] != '\0' &&
-	       !catalog_one_of_words(format, "csv workbook objects yaml html readme odcs");
-}
-
-/* Add the properties and extra keys of a listing to a set, or remove them.  Returns 0, -ENOMEM. */
-static int mark_keys(struct catalog_value *set, const struct catalog_value *listing, bool adds)
-{
-	const struct catalog_value *maps[] = {listing, catalog_value_get(listing, "extra")};
-	const char *key;
-	int r = 0;
-
-	for (size_t i = 0; i < 2; i++)
-		for (size_t k = 0; k < catalog_value_count(maps[i]); k++) {
-			(void)catalog_value_at(maps[i], k, &key); /* only for the key */
-			if (adds)
-				catalog_map_put(&r, set, key, catalog_value_new_bool(true));
-			else
-				catalog_value_free(catalog_value_take(set, key));
-		}
-	return r;
-}
-
-/* Add the id that a source would have given the record before the store was lost. */
-static int sample_opaque(struct survey *survey, struct catalog_span record, const char *title)
-{
-	struct node_base_source source;
-	char id[OPAQUE_LEN + 1];
-	int r = node_base_source_init(catalog_value_get_text(survey->run->named->settings, "salt"),
-				      NULL, &source);
-
-	(void)snprintf(id, sizeof id, "%016" PRIx64,
-		       node_base_hash(&source, record.bytes, record.len));
-	return r != 0 ? r : catalog_value_set(survey->samples, id, catalog_value_new_string(title));
-}
-
-/* A node_reader_read_each. */
-static int sample(void *arg, const struct catalog_reader_record *record,
-		  const struct catalog_value *repairs)
-{
-	struct survey *survey = arg;
-	char title[CATALOG_ID_BYTES_MAX + 1];
-	struct catalog_value *listing;
-	int r;
-
-	(void)repairs;
-	if (tools_interrupt_came())
-		return -EINTR;
-	if (survey->samples == NULL && has_no_table(survey))
-		return -ECANCELED;
-	if (survey->samples == NULL || record->id == NULL || record->encoded.len == 0 ||
-	    (survey->records++ >= SAMPLES_FIRST && survey->records % SAMPLES_STEP != 0) ||
-	    catalog_value_count(survey->samples) + 2 > SAMPLES_MAX)
-		return 0;
-	r = catalog_value_decode(record->encoded, &listing);
-	if (r != 0)
-		return r;
-	catalog_reader_naming_title(listing, title);
-	r = mark_keys(survey->unpublished, listing, true);
-	catalog_value_free(listing);
-	if (r == 0 && !record->has_identifier)
-		r = sample_opaque(survey, record->encoded, title);
-	return r != 0 ? r
-		      : catalog_value_set(survey->samples, record->id,
-					  catalog_value_new_string(title));
-}
-
-/* Describe the input.  Returns 0, or an error with run->error. */
-static int describe(struct survey *survey, bool uses_saved_maps)
-{
-	struct catalog_reader_options options = *survey->options;
-	struct node_layout_options storage = {0};
-	int r;
-
-	options.map_count = 0;
-	r = node_layout_apply(survey->layout, &storage, &options);
-	if (uses_saved_maps) {
-		options.maps = survey->options->maps;
-		options.map_count = survey->options->map_count;
-	}
-	options.described = node_source_description_add;
-	options.described_arg = &survey->facts;
-	if (r == 0)
-		r = tools_publish_read_survey(survey->run, &options, sample, survey);
-	node_layout_options_close(&storage);
-	catalog_value_free(survey->description);
-	survey->description = node_source_description_take(&survey->facts);
-	if (r == -ENOMEM || survey->description == NULL)
-		return node_error_set(&survey->run->error, -ENOMEM, "out of memory");
-	return r == -ECANCELED ? 0 : r;
-}
-
 /* Count the samples that are listed under prefix with the same title and no source.  The count is 0
  * if more have another title or a source, because unrelated tables often number their rows alike.
  */
-static int count_listed(struct survey *survey, const char *prefix, size_t *ret_count)
+static int count_listed(struct tools_survey *survey, const char *prefix, size_t *ret_count)
 {
 	struct catalog_value *request = tools_call_request("compare"), *answer = NULL;
 	struct catalog_value *items = catalog_value_new_list();
@@ -205,19 +87,20 @@ static int count_listed(struct survey *survey, const char *prefix, size_t *ret_c
 		const char *id;
 
 		(void)catalog_value_at(survey->samples, i, &id); /* only for the key */
-		survey->had_source |=
-			catalog_value_get_bool(result, "had_source") ||
-			(catalog_value_get(result, "old") != NULL &&
-			 strspn(id, "0123456789abcdef") == OPAQUE_LEN && id[OPAQUE_LEN] == '\0');
+		survey->had_source |= catalog_value_get_bool(result, "had_source") ||
+				      (catalog_value_get(result, "old") != NULL &&
+				       strspn(id, "0123456789abcdef") == TOOLS_SURVEY_OPAQUE_LEN &&
+				       id[TOOLS_SURVEY_OPAQUE_LEN] == '\0');
 		/* Removing cannot fail. */
-		(void)mark_keys(survey->unpublished, catalog_value_get(result, "old"), false);
+		(void)tools_survey_mark_keys(survey->unpublished, catalog_value_get(result, "old"),
+					     false);
 	}
 	catalog_value_free(answer);
 	return status;
 }
 
 /* Choose the prefix under which plain `publish` has published this input, if there is one. */
-static int find_adoption(struct survey *survey)
+static int find_adoption(struct tools_survey *survey)
 {
 	struct tools_publish_run *run = survey->run;
 	const char *given = tools_call_option(run->call, "prefix");
@@ -247,20 +130,9 @@ static int find_adoption(struct survey *survey)
 	return status;
 }
 
-static int fail_reading(const struct survey *survey, int r)
-{
-	struct node_error error;
-
-	if (r == -EINTR)
-		return tools_call_fail(survey->run->call, TOOLS_EXIT_INTERRUPTED,
-				       "interrupted: nothing was changed");
-	(void)node_error_set(&error, r, "%.400s; nothing was changed", survey->run->error.text);
-	return tools_call_fail_code(survey->run->call, r, &error);
-}
-
 /* Adoption must not begin to publish a column that is unrecognised, has only a saved mapping,
  * or was omitted by a removed source. */
-static int omit_unpublished(const struct survey *survey)
+static int omit_unpublished(const struct tools_survey *survey)
 {
 	const struct catalog_value *columns = catalog_value_get(survey->description, "columns");
 	int r = 0;
@@ -287,7 +159,7 @@ static int omit_unpublished(const struct survey *survey)
 
 /* Add the suggested sheets and grouping to the layout, unless as many listings are adopted without
  * them: a source that was removed must keep its ids.  Returns 0 or an exit status. */
-static int suggest(struct survey *survey, bool is_new)
+static int suggest(struct tools_survey *survey, bool is_new)
 {
 	struct catalog_value *before = catalog_value_clone(survey->layout);
 	size_t adopts = survey->adopts;
@@ -297,7 +169,8 @@ static int suggest(struct survey *survey, bool is_new)
 		catalog_map_drop(&survey->samples);
 		survey->samples = is_new ? catalog_value_new_map() : NULL;
 		survey->records = 0;
-		r = is_new && survey->samples == NULL ? -ENOMEM : describe(survey, false);
+		r = is_new && survey->samples == NULL ? -ENOMEM
+						      : tools_survey_describe(survey, false);
 	}
 	if (r == 0 && survey->samples != NULL)
 		status = find_adoption(survey);
@@ -305,16 +178,18 @@ static int suggest(struct survey *survey, bool is_new)
 		catalog_value_free(survey->layout);
 		survey->layout = before;
 		before = NULL;
-		r = describe(survey, false);
+		r = tools_survey_describe(survey, false);
 	}
 	catalog_map_drop(&survey->samples);
 	catalog_value_free(before);
-	return r == -ENOMEM ? fail_memory(survey->run) : r != 0 ? fail_reading(survey, r) : status;
+	return r == -ENOMEM ? fail_memory(survey->run)
+	       : r != 0     ? tools_survey_fail(survey, r)
+			    : status;
 }
 
 /* Read a source that has no confirmed layout.  The saved mappings of plain `publish` apply only if
  * it adopts the listings that were made with them. */
-static int propose(struct survey *survey, bool is_new, bool is_migrated)
+static int propose(struct tools_survey *survey, bool is_new, bool is_migrated)
 {
 	struct catalog_value *proposal;
 	int r, status = 0;
@@ -322,7 +197,7 @@ static int propose(struct survey *survey, bool is_new, bool is_migrated)
 	if (is_new && ((survey->samples = catalog_value_new_map()) == NULL ||
 		       (survey->unpublished = catalog_value_new_map()) == NULL))
 		return fail_memory(survey->run);
-	r = describe(survey, is_new);
+	r = tools_survey_describe(survey, is_new);
 	if (r == 0 && is_new)
 		status = find_adoption(survey);
 	catalog_map_drop(&survey->samples);
@@ -330,9 +205,9 @@ static int propose(struct survey *survey, bool is_new, bool is_migrated)
 		return status;
 	is_migrated |= survey->adopts && !survey->had_source;
 	if (is_new && !is_migrated && survey->options->map_count > 0 && r != -EINTR)
-		r = describe(survey, false);
+		r = tools_survey_describe(survey, false);
 	if (r != 0)
-		return fail_reading(survey, r);
+		return tools_survey_fail(survey, r);
 	if (!is_migrated && (status = suggest(survey, is_new)) != 0)
 		return status;
 	if (survey->adopts && omit_unpublished(survey) != 0)
@@ -344,7 +219,7 @@ static int propose(struct survey *survey, bool is_new, bool is_migrated)
 	return 0;
 }
 
-static int print_proposal(const struct survey *survey)
+static int print_proposal(const struct tools_survey *survey)
 {
 	const struct tools_terminal *t = &survey->run->call->out;
 	const struct catalog_value *settings = survey->run->named->settings;
@@ -360,7 +235,7 @@ static int print_proposal(const struct survey *survey)
 	return r == 0 ? 0 : fail_memory(survey->run);
 }
 
-static int confirm(const struct survey *survey)
+static int confirm(const struct tools_survey *survey)
 {
 	const struct tools_call *call = survey->run->call;
 	bool asks = tools_question_can_ask(call);
@@ -370,7 +245,7 @@ static int confirm(const struct survey *survey)
 	    tools_question_ask(call, "Publish with this layout?"))
 		return status;
 	if (tools_interrupt_came())
-		return fail_reading(survey, -EINTR);
+		return tools_survey_fail(survey, -EINTR);
 	if (call->json) {
 		struct catalog_value *proposal = catalog_map_new();
 
@@ -389,7 +264,7 @@ static int confirm(const struct survey *survey)
 
 static int ask_node(void *arg, struct catalog_value *request, struct catalog_value **ret_answer)
 {
-	const struct survey *survey = arg;
+	const struct tools_survey *survey = arg;
 
 	return node_client_call(survey->run->client, request, ret_answer, &survey->run->error);
 }
@@ -397,7 +272,7 @@ static int ask_node(void *arg, struct catalog_value *request, struct catalog_val
 static int read_input(void *arg, const struct catalog_value *layout, node_reader_read_each each,
 		      void *each_arg)
 {
-	const struct survey *survey = arg;
+	const struct tools_survey *survey = arg;
 	struct catalog_reader_options options = *survey->options;
 	struct node_layout_options storage = {0};
 	int r = node_layout_apply(layout, &storage, &options);
@@ -411,7 +286,7 @@ static int read_input(void *arg, const struct catalog_value *layout, node_reader
 }
 
 /* Complete a layout that was stored without accepted values, and report those that it gains. */
-static int accept_published(struct survey *survey)
+static int accept_published(struct tools_survey *survey)
 {
 	const struct tools_accepted_input input = {survey->run->named->settings, ask_node,
 						   read_input, survey};
@@ -422,7 +297,7 @@ static int accept_published(struct survey *survey)
 	int r = tools_accepted_complete(&input, survey->layout);
 
 	if (r != 0)
-		return fail_reading(survey, r);
+		return tools_survey_fail(survey, r);
 	cells = catalog_value_get(catalog_value_get(survey->layout, "accepted"), "public");
 	survey->run->named->accepted = catalog_value_count(cells) - count;
 	if (survey->run->named->accepted == 0 || survey->run->call->json)
@@ -436,37 +311,19 @@ static int accept_published(struct survey *survey)
 }
 
 /* Options with which the input cannot be read must not be saved. */
-static int check_options(struct survey *survey, const struct catalog_value *stored)
+static int check_options(struct tools_survey *survey, const struct catalog_value *stored)
 {
-	int r = describe(survey, false);
+	int r = tools_survey_describe(survey, false);
 
 	if (r != -EINTR && node_layout_replace(survey->layout, stored, survey->description) != 0)
 		return fail_memory(survey->run);
 	if (r == -EBADMSG)
-		r = describe(survey, false);
-	return r == 0 ? 0 : fail_reading(survey, r);
-}
-
-/* A mistyped omission would publish the column. */
-static int check_omissions(const struct survey *survey, const struct catalog_value *stored)
-{
-	const struct tools_call *call = survey->run->call;
-	const char *map = tools_source_options_unmatched(call, stored, survey->description);
-
-	return map == NULL
-		       ? 0
-		       : tools_call_fail(
-				 call, TOOLS_EXIT_REFUSED,
-				 "--map \"%.100s\" matches no column, so nothing was published; %s",
-				 map,
-				 catalog_value_count(
-					 catalog_value_get(survey->description, "columns")) > 0
-					 ? "correct or remove it"
-					 : "the input is not a table; for JSON, use --mapping");
+		r = tools_survey_describe(survey, false);
+	return r == 0 ? 0 : tools_survey_fail(survey, r);
 }
 
 /* Retired columns are forgotten once an input has no new heading that could replace them. */
-static int check_retired(struct survey *survey, const struct catalog_value *stored)
+static int check_retired(struct tools_survey *survey, const struct catalog_value *stored)
 {
 	int r;
 
@@ -474,9 +331,9 @@ static int check_retired(struct survey *survey, const struct catalog_value *stor
 		return fail_memory(survey->run);
 	if (catalog_value_get(survey->layout, "retired") == NULL)
 		return 0;
-	r = describe(survey, false);
+	r = tools_survey_describe(survey, false);
 	catalog_value_free(catalog_value_take(survey->layout, "retired"));
-	return r == 0 ? 0 : fail_reading(survey, r);
+	return r == 0 ? 0 : tools_survey_fail(survey, r);
 }
 
 static int decide_layout(struct tools_publish_run *run,
@@ -484,9 +341,10 @@ static int decide_layout(struct tools_publish_run *run,
 {
 	struct tools_publish_named *named = run->named;
 	const struct catalog_value *stored = catalog_value_get(named->settings, "layout");
-	struct survey survey = {.run = run,
-				.options = options,
-				.layout = tools_source_options_copy(named->settings, "layout")};
+	struct tools_survey survey = {.run = run,
+				      .options = options,
+				      .layout =
+					      tools_source_options_copy(named->settings, "layout")};
 	bool is_open = catalog_value_get_bool(stored, "open");
 	bool is_closed = node_layout_is_closed(stored);
 	int status;
@@ -502,7 +360,7 @@ static int decide_layout(struct tools_publish_run *run,
 	if (status == 0)
 		status = tools_source_options_values(run->call, survey.layout);
 	if (status == 0 && survey.description != NULL)
-		status = check_omissions(&survey, stored);
+		status = tools_survey_check_omissions(&survey, stored);
 	if (status == 0 && is_closed)
 		status = check_retired(&survey, stored);
 	if (status == 0 && is_closed)
@@ -547,40 +405,6 @@ static int check_saved(const struct tools_publish_run *run)
 	return status;
 }
 
-/* A run saves its source before it reads the input, which would end the hold of check_saved().
- * The first manual run of a [harvest] section therefore checks that the input is readable.  Every
- * run checks the omissions, because a section publishes all other columns. */
-static int check_readable(struct tools_publish_run *run,
-			  const struct catalog_reader_options *options)
-{
-	struct survey survey = {.run = run, .options = options, .layout = catalog_value_new_map()};
-	int r = describe(&survey, true);
-	int status = r == 0 ? check_omissions(&survey, NULL) : fail_reading(&survey, r);
-
-	catalog_value_free(survey.layout);
-	catalog_value_free(survey.description);
-	return status;
-}
-
-int tools_publish_layout_check_contracts(struct tools_publish_run *run,
-					 const struct catalog_reader_options *options)
-{
-	struct survey survey = {.run = run, .options = options};
-	const struct catalog_value *columns;
-	int status = 0;
-
-	if (tools_source_options_unmatched(run->call, NULL, NULL) == NULL)
-		return 0;
-	survey.layout = catalog_value_new_map();
-	(void)describe(&survey, true); /* the run reports an input that cannot be read */
-	columns = catalog_value_get(survey.description, "columns");
-	if (catalog_value_get(catalog_value_first(columns), "grant") != NULL)
-		status = check_omissions(&survey, NULL);
-	catalog_value_free(survey.layout);
-	catalog_value_free(survey.description);
-	return status;
-}
-
 int tools_publish_layout_decide(struct tools_publish_run *run,
 				struct catalog_reader_options *options)
 {
@@ -614,7 +438,7 @@ int tools_publish_layout_decide(struct tools_publish_run *run,
 	else if (status == 0 &&
 		 ((is_saved == NULL && !catalog_value_get_bool(named->settings, "has_run")) ||
 		  tools_source_options_unmatched(run->call, NULL, NULL) != NULL))
-		status = check_readable(run, options);
+		status = tools_survey_check_readable(run, options);
 	if (status != 0)
 		return status;
 	run->options.prefix = catalog_value_get_text(named->settings, "prefix");

@@ -15,8 +15,4 @@
 int tools_publish_layout_decide(struct tools_publish_run *run,
 				struct catalog_reader_options *options);
 
-/* In a run without a source, refuse an omission that matches nothing in a data contract. */
-int tools_publish_layout_check_contracts(struct tools_publish_run *run,
-					 const struct catalog_reader_options *options);
-
 #endif

@@ -18,7 +18,6 @@
 #include "tools/command/missing_file.h"
 #include "tools/command/output.h"
 #include "tools/command/publish/publish_named.h"
-#include "tools/command/publish/source_options.h"
 #include "tools/harvest/skipped.h"
 #include "tools/command/publish/via_state.h"
 
@@ -477,28 +476,10 @@ static void finish_match(struct tools_publish_run *run)
 	run->match = NULL;
 }
 
-/* Without a source, --map is also saved for other files, so it need not match this one. */
-static void warn_of_unmatched(const struct tools_publish_run *run,
-			      struct node_source_description *facts)
-{
-	struct catalog_value *description = node_source_description_take(facts);
-	const char *map = tools_source_options_unmatched(run->call, NULL, description);
-
-	if (map != NULL && run->ending == ENDING_WHOLE)
-		tools_terminal_say(&run->call->err,
-				   "fedcat: warning: --map \"%.100s\" matches no column, so it "
-				   "withheld nothing",
-				   map);
-	catalog_value_free(description);
-}
-
 void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader_options *options)
 {
 	const struct tools_publish_sources *sources = run->sources;
-	struct node_source_description facts = {0};
 	struct catalog_buffer addresses = {0};
-	bool omits =
-		run->named == NULL && tools_source_options_unmatched(run->call, NULL, NULL) != NULL;
 	struct stat status;
 
 	node_client_on_rejected(run->client, on_rejected, run);
@@ -517,9 +498,6 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 	if (has_layout(run)) {
 		options->described = node_source_description_add;
 		options->described_arg = &run->named->facts;
-	} else if (omits) {
-		options->described = node_source_description_add;
-		options->described_arg = &facts;
 	}
 	find_addresses(run, &addresses, options);
 	check_match(run, tools_publish_named_match(run, each));
@@ -540,7 +518,5 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 	options->described = NULL;
 	options->described_arg = NULL;
 	options->counted = NULL;
-	if (omits)
-		warn_of_unmatched(run, &facts);
 	tools_idset_close(&run->seen);
 }
