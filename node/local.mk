@@ -22,6 +22,13 @@ libnode_a_SOURCES = \
 	%D%/ask/channel.c %D%/ask/channel.h \
 	%D%/ask/client.c %D%/ask/client.h \
 	%D%/home/age.c %D%/home/age.h \
+	%D%/answer/problems.c %D%/answer/problems.h \
+	%D%/health/federation.c %D%/health/federation.h \
+	%D%/health/finding.c %D%/health/finding.h \
+	%D%/health/health.c %D%/health/health.h \
+	%D%/health/turns.c %D%/health/turns.h \
+	%D%/home/results.c %D%/home/results.h \
+	%D%/size.c %D%/size.h \
 	%D%/home/services.c %D%/home/services.h \
 	%D%/home/state.c %D%/home/state.h \
 	%D%/home/config.c %D%/home/config.h \

@@ -78,6 +78,7 @@ libtools_a_SOURCES = \
 	%D%/command/publish/harvest_portals.c %D%/command/publish/harvest_portals.h \
 	%D%/command/publish/harvest_run.c %D%/command/publish/harvest_run.h \
 	%D%/command/publish/harvest_usage.c %D%/command/publish/harvest_usage.h \
+	%D%/command/publish/harvest_probe.c %D%/command/publish/harvest_probe.h \
 	%D%/command/publish/harvest.c %D%/command/publish/harvest.h \
 	%D%/command/operate/generations.c %D%/command/operate/generations.h \
 	%D%/command/operate/health.c %D%/command/operate/health.h \
@@ -146,6 +147,7 @@ libtools_a_SOURCES = \
 	%D%/command/publish/withdraw.c %D%/command/publish/withdraw.h \
 	%D%/command/draft.c %D%/command/draft.h \
 	%D%/command/interrupt.c %D%/command/interrupt.h \
+	%D%/command/job.c %D%/command/job.h \
 	%D%/command/manual.c %D%/command/manual.h \
 	%D%/command/publish/notes.c %D%/command/publish/notes.h \
 	%D%/command/output.c %D%/command/output.h \
@@ -164,7 +166,6 @@ libtools_a_SOURCES = \
 	%D%/command/publish/publish_account.c %D%/command/publish/publish_account.h \
 	%D%/command/publish/publish_tally.c %D%/command/publish/publish_tally.h \
 	%D%/command/publish/publish_witness.c %D%/command/publish/publish_witness.h \
-	%D%/command/operate/rotation.c %D%/command/operate/rotation.h \
 	%D%/command/operate/running.c %D%/command/operate/running.h \
 	%D%/command/operate/screen.c %D%/command/operate/screen.h \
 	%D%/command/seats.c %D%/command/seats.h \

@@ -11,6 +11,7 @@
 
 #include <lmdb.h>
 
+#include "catalog/store/integrity.h"
 #include "catalog/store/revision.h"
 #include "catalog/store/store_env.h"
 #include "catalog/store/store_label.h"
@@ -296,6 +297,11 @@ int catalog_store_copy(struct catalog_store *store, const char *dir)
 	return catalog_store_env_copy(store->env, dir);
 }
 
+int catalog_store_check_pages(struct catalog_store *store)
+{
+	return catalog_store_env_check(store->env);
+}
+
 int catalog_store_begin(struct catalog_store *store, struct catalog_txn **ret_txn)
 {
 	struct catalog_txn *txn = malloc(sizeof *txn);
@@ -533,7 +539,9 @@ static int put(struct catalog_txn *txn, enum catalog_table table, struct catalog
 int catalog_store_put(struct catalog_txn *txn, enum catalog_table table, struct catalog_span key,
 		      struct catalog_span value)
 {
-	return put(txn, table, key, value, 0);
+	int r = catalog_integrity_put(txn, table, key, value);
+
+	return r != 0 ? r : put(txn, table, key, value, 0);
 }
 
 int catalog_store_append(struct catalog_txn *txn, enum catalog_table table, struct catalog_span key,
@@ -546,9 +554,11 @@ int catalog_store_append_or_put(struct catalog_txn *txn, enum catalog_table tabl
 				struct catalog_span key, struct catalog_span value)
 {
 	MDB_val k = to_val(key), v = to_val(value);
-	int rc;
+	int rc = catalog_integrity_put(txn, table, key, value);
 
 	assert(txn->writes);
+	if (rc != 0)
+		return rc;
 	rc = mdb_put(txn->mdb, catalog_store_env_table(txn->store->env, table), &k, &v, MDB_APPEND);
 	return rc == MDB_KEYEXIST ? put(txn, table, key, value, 0) : changed(txn, rc);
 }
@@ -556,10 +566,13 @@ int catalog_store_append_or_put(struct catalog_txn *txn, enum catalog_table tabl
 int catalog_store_del(struct catalog_txn *txn, enum catalog_table table, struct catalog_span key)
 {
 	MDB_val k = to_val(key);
+	int r = catalog_integrity_del(txn, table, key);
 
 	assert(txn->writes);
 	assert(key.len > 0);
 	assert(key.len <= CATALOG_STORE_KEY_BYTES_MAX);
+	if (r != 0)
+		return r;
 	return changed(
 		txn, mdb_del(txn->mdb, catalog_store_env_table(txn->store->env, table), &k, NULL));
 }
@@ -584,7 +597,9 @@ int catalog_store_del_range(struct catalog_txn *txn, enum catalog_table table,
 		return r;
 	r = catalog_store_cursor_seek(cursor, from, &key, &value);
 	while (r == 0 && key.len >= prefix_len && memcmp(key.bytes, from.bytes, prefix_len) == 0) {
-		r = changed(txn, mdb_cursor_del(cursor->mdb, 0));
+		r = catalog_integrity_del(txn, table, key);
+		if (r == 0)
+			r = changed(txn, mdb_cursor_del(cursor->mdb, 0));
 		if (r == 0)
 			r = catalog_store_cursor_seek(cursor, from, &key, &value);
 	}

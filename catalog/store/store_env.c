@@ -10,6 +10,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <pthread.h>
 #include <stdio.h>
@@ -20,6 +21,8 @@
 #include <unistd.h>
 
 #include <lmdb.h>
+
+#include "catalog/store/integrity.h"
 
 #define MAP_BYTES_START ((size_t)64 << 20)
 #define MAP_BYTES_STEP  ((size_t)1 << 30)   /* the most that the map grows at once */
@@ -65,6 +68,8 @@ int catalog_store_env_code(int rc)
 	case MDB_INVALID: return -EBADMSG;
 	case MDB_VERSION_MISMATCH: return -EPROTONOSUPPORT;
 	case MDB_READERS_FULL: return -EAGAIN;
+	case MDB_CORRUPTED:
+	case MDB_PAGE_NOTFOUND: return catalog_integrity_report(-EIO);
 	default: return rc > 0 ? -rc : -EIO;
 	}
 }
@@ -95,12 +100,21 @@ static unsigned flags_of(const struct catalog_store_env *env)
 	return 0;
 }
 
+/* LMDB aborts the process after this. */
+static void on_assertion(MDB_env *mdb, const char *message)
+{
+	(void)mdb;
+	(void)message; /* LMDB prints it */
+	(void)catalog_integrity_report(-EIO);
+}
+
 static int open_mdb(struct catalog_store_env *env, unsigned flags)
 {
 	int rc, dead;
 
 	if ((rc = mdb_env_create(&env->mdb)) == 0 &&
 	    (rc = mdb_env_set_mapsize(env->mdb, env->map_bytes)) == 0 &&
+	    (rc = mdb_env_set_assert(env->mdb, on_assertion)) == 0 &&
 	    (rc = mdb_env_set_maxdbs(env->mdb, CATALOG_TABLE_COUNT)) == 0 &&
 	    (rc = mdb_env_set_maxreaders(env->mdb, CATALOG_STORE_READERS_MAX)) == 0 &&
 	    (rc = mdb_env_open(env->mdb, env->path, MDB_NOTLS | flags, 0600)) == 0 &&
@@ -383,7 +397,8 @@ int catalog_store_env_grow(struct catalog_store_env *env)
 	return may_map(more) ? remap(env, info.me_mapsize + more) : -ENOMEM;
 }
 
-int catalog_store_env_copy(struct catalog_store_env *env, const char *dir)
+/* Copy into dir or, if that is NULL, to fd. */
+static int copy(struct catalog_store_env *env, const char *dir, int fd)
 {
 	int rc, r;
 
@@ -391,11 +406,60 @@ int catalog_store_env_copy(struct catalog_store_env *env, const char *dir)
 		rc = pthread_rwlock_rdlock(&env->map);
 		if (rc != 0)
 			return -rc; /* more readers than the lock can count */
-		rc = env->mdb != NULL ? mdb_env_copy2(env->mdb, dir, MDB_CP_COMPACT) : EIO;
+		rc = env->mdb == NULL ? EIO
+		     : dir != NULL    ? mdb_env_copy2(env->mdb, dir, MDB_CP_COMPACT)
+				      : mdb_env_copyfd2(env->mdb, fd, MDB_CP_COMPACT);
 		pthread_rwlock_unlock(&env->map);
 		r = rc == MDB_MAP_RESIZED ? remap(env, 0) : catalog_store_env_code(rc);
 	} while (rc == MDB_MAP_RESIZED && r == 0);
 	return r == -EDQUOT || r == -EFBIG ? -ENOSPC : r;
+}
+
+int catalog_store_env_copy(struct catalog_store_env *env, const char *dir)
+{
+	return copy(env, dir, -1);
+}
+
+/* Table 0 has lists of free pages, each after its length.  Pages 0 and 1 are never free: a writer
+ * that found their numbers would overwrite the meta pages. */
+static int check_free_pages(MDB_txn *txn)
+{
+	MDB_cursor *cursor;
+	MDB_val key, list;
+	int rc = mdb_cursor_open(txn, 0, &cursor);
+
+	if (rc != 0)
+		return catalog_store_env_code(rc);
+	while (rc == 0 && (rc = mdb_cursor_get(cursor, &key, &list, MDB_NEXT)) == 0) {
+		const uint8_t *numbers = list.mv_data;
+		size_t count, page;
+
+		memcpy(&count, numbers, sizeof count);
+		rc = count < list.mv_size / sizeof page ? 0 : MDB_CORRUPTED;
+		for (size_t i = 1; rc == 0 && i <= count; i++) {
+			memcpy(&page, numbers + i * sizeof page, sizeof page);
+			rc = page > 1 ? 0 : MDB_CORRUPTED;
+		}
+	}
+	mdb_cursor_close(cursor);
+	return rc == MDB_NOTFOUND ? 0 : catalog_store_env_code(rc);
+}
+
+int catalog_store_env_check(struct catalog_store_env *env)
+{
+	MDB_txn *txn;
+	int fd = open("/dev/null", O_WRONLY | O_CLOEXEC);
+	int r = fd >= 0 ? copy(env, NULL, fd) : -errno;
+
+	if (fd >= 0)
+		(void)close(fd); /* nothing is kept */
+	if (r == 0)
+		r = catalog_store_env_begin(env, CATALOG_STORE_ENV_READS, &txn);
+	if (r != 0)
+		return r;
+	r = check_free_pages(txn);
+	catalog_store_env_abort(env, txn);
+	return r;
 }
 
 int catalog_store_env_free_bytes(const struct catalog_store_env *env, uint64_t *ret_bytes)

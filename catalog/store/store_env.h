@@ -54,6 +54,9 @@ int catalog_store_env_free_bytes(const struct catalog_store_env *env, uint64_t *
  * Returns 0, -ENOSPC, -EACCES, -EIO, ... */
 int catalog_store_env_copy(struct catalog_store_env *env, const char *dir);
 
+/* See catalog_store_check_pages(). */
+int catalog_store_env_check(struct catalog_store_env *env);
+
 /* Open a table in a transaction that is committed afterwards.  Returns 0, -ENOENT, -ENOSPC,
  * -EIO. */
 int catalog_store_env_make_table(struct catalog_store_env *env, struct MDB_txn *txn,

@@ -20,12 +20,15 @@
 #include "catalog/ledger/hiding/integrity.h"
 #include "catalog/search/query/index.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/store/integrity.h"
 #include "node/home/datadir.h"
+#include "node/home/results.h"
 
 #define SWEEP_ROWS 10000 /* between two words of progress */
 
 enum message_kind {
 	MESSAGE_PROGRESS, /* done of total entries of the member's log; or rows */
+	MESSAGE_COPYING,  /* a step of bounded length starts, which reports no progress */
 	MESSAGE_LOG,      /* the member's log is begun with; total entries */
 	MESSAGE_FINDING,  /* of a log: damage, or class _NOTHING */
 	MESSAGE_PARTIAL,  /* nothing is damaged, but the search index is to be made anew */
@@ -53,6 +56,7 @@ struct child {
 	enum node_audit_lock lock;
 	const struct catalog_charter *charter;
 	uint32_t member; /* that is being audited */
+	bool has_bad_index; /* a checksum of the search index is wrong */
 	/* To mend: */
 	const struct node_audit_report *report;
 	const struct catalog_member *own;
@@ -113,7 +117,13 @@ static int sweep_table(struct child *child, struct catalog_txn *txn, enum catalo
 			break;
 		}
 		before.len = 0;
-		r = catalog_buffer_append(&before, key.bytes, key.len);
+		r = catalog_integrity_check(txn, table, key, value);
+		if (r == -EUCLEAN) { /* only the index can be rebuilt */
+			child->has_bad_index = true;
+			r = table >= CATALOG_TABLE_DOCS ? 0 : -EIO;
+		}
+		if (r == 0)
+			r = catalog_buffer_append(&before, key.bytes, key.len);
 		if (r != 0)
 			break;
 		if (++*rows % SWEEP_ROWS == 0)
@@ -188,6 +198,7 @@ static int audit_all(struct child *child, struct catalog_txn *txn)
 	int r = 0;
 
 	child->member = UINT32_MAX;
+	say_progress(child, 0, 0);
 	for (unsigned i = 0; i < CATALOG_TABLE_COUNT && r == 0; i++)
 		r = sweep_table(child, txn, (enum catalog_table)i, &rows);
 	if (r == 0)
@@ -197,7 +208,13 @@ static int audit_all(struct child *child, struct catalog_txn *txn)
 	for (size_t i = 0; i < catalog_charter_member_count(child->charter) && r == 0 && !found;
 	     i++)
 		r = audit_log(child, txn, catalog_charter_member_at(child->charter, i), &found);
-	return r != 0 || found ? r : audit_search(child, txn);
+	if (r == 0 && !found && child->has_bad_index)
+		say(child, &(struct message){.kind = MESSAGE_FINDING,
+					     .member = UINT32_MAX,
+					     .finding = {.class = CATALOG_AUDIT_INDEX,
+							 .text = "the search index does not match "
+								 "its checksums"}});
+	return r != 0 || found || child->has_bad_index ? r : audit_search(child, txn);
 }
 
 static int run_audit(struct child *child)
@@ -209,6 +226,9 @@ static int run_audit(struct child *child)
 	r = child->lock == NODE_AUDIT_LOCKED
 		    ? node_datadir_store_shared(child->dir, &store, NULL)
 		    : node_datadir_store_beside(child->dir, &fd, &store, NULL);
+	say(child, &(struct message){.kind = MESSAGE_COPYING, .member = UINT32_MAX});
+	if (r == 0)
+		r = catalog_store_check_pages(store);
 	if (r == 0)
 		r = catalog_store_begin(store, &txn);
 	if (r == 0) {
@@ -232,6 +252,8 @@ static int mend_body(struct catalog_txn *txn, void *arg)
 		r = catalog_hiding_integrity_repair(txn, child->charter);
 		return r == 0 ? catalog_audit_repair_index(txn, child->charter) : r;
 	}
+	if (member == NULL)
+		return catalog_audit_repair_index(txn, child->charter);
 	if (catalog_log_status(txn, member->index, &status) == 0) /* else nothing is known of it */
 		mended->done = status.size;
 	if (child->report->finding.class == CATALOG_AUDIT_INDEX)
@@ -308,14 +330,14 @@ static int start(struct child *child, int (*run)(struct child *), pid_t *ret_pid
 }
 
 /* Returns 1, 0 at the end, -ETIMEDOUT after too long a silence. */
-static int receive(int pipe, struct message *ret_message)
+static int receive(int pipe, int timeout_ms, struct message *ret_message)
 {
 	struct pollfd poll_fd = {.fd = pipe, .events = POLLIN};
 	struct message message;
 	size_t got = 0;
 
 	while (got < sizeof message) {
-		int r = poll(&poll_fd, 1, NODE_AUDIT_SILENCE_S * 1000);
+		int r = poll(&poll_fd, 1, timeout_ms);
 		ssize_t n;
 
 		if (r == 0)
@@ -360,7 +382,8 @@ static int run_child(struct child *child, int (*run)(struct child *), take_messa
 	r = start(child, run, &pid, &pipe, error);
 	if (r != 0)
 		return r;
-	while ((r = receive(pipe, &message)) == 1) {
+	while ((r = receive(pipe, last.kind == MESSAGE_COPYING ? -1 : NODE_AUDIT_SILENCE_S * 1000,
+			    &message)) == 1) {
 		take(arg, &message);
 		last = message;
 	}
@@ -445,6 +468,7 @@ static void take_audit(void *arg, const struct message *message)
 		report->finding = message->finding;
 		break;
 	case MESSAGE_PARTIAL: report->is_search_partial = true; break;
+	case MESSAGE_COPYING:
 	case MESSAGE_PAGES:
 	case MESSAGE_MENDED:
 	case MESSAGE_END: break;
@@ -481,6 +505,16 @@ int node_audit_run(const char *dir, enum node_audit_lock lock,
 	return 0;
 }
 
+int node_audit_record(const char *dir, const struct node_audit_report *report,
+		      struct node_error *ret_problem)
+{
+	(void)node_error_set(ret_problem, -EIO, "%s; %s", report->finding.text,
+			     report->has_bad_pages
+				     ? "check the disk, then restore a backup ('fedcat restore')"
+				     : "stop fedcatd and run 'fedcat audit --repair'");
+	return node_results_audited(dir, report->is_damaged ? ret_problem->text : NULL);
+}
+
 static void take_mended(void *arg, const struct message *message)
 {
 	if (message->kind == MESSAGE_MENDED)
@@ -498,7 +532,8 @@ int node_audit_mend(const char *dir, const struct catalog_charter *charter,
 
 	assert(report->is_damaged);
 	assert(!report->has_bad_pages);
-	assert(report->member != NULL || report->finding.class == CATALOG_AUDIT_HIDING);
+	assert(report->member != NULL || report->finding.class == CATALOG_AUDIT_HIDING ||
+	       report->finding.class == CATALOG_AUDIT_INDEX);
 	if (r != 0)
 		return r;
 	child.report = report;

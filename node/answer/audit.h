@@ -47,6 +47,11 @@ int node_audit_run(const char *dir, enum node_audit_lock lock,
 		   const struct catalog_charter *charter, node_audit_progress progress, void *arg,
 		   struct node_audit_report *ret_report, struct node_error *ret_error);
 
+/* Mark the store as damaged, or remove the marks (node/home/results.h).  If it is damaged,
+ * *ret_problem has the finding and its remedy.  Returns 0, or an error of the file system. */
+int node_audit_record(const char *dir, const struct node_audit_report *report,
+		      struct node_error *ret_problem);
+
 struct node_audit_repair {
 	uint64_t entries_before, entries_after; /* of the log that was damaged */
 };

@@ -16,6 +16,7 @@
 #include "node/answer/acting.h"
 #include "node/answer/hosting.h"
 #include "node/answer/own_log.h"
+#include "node/answer/problems.h"
 #include "node/answer/requests.h"
 #include "node/answer/publish.h"
 #include "node/answer/revoked.h"
@@ -194,16 +195,26 @@ static const struct node_control_options *options_of(const struct node_session *
 						       : &session->control->options;
 }
 
+static uint64_t uptime_of(const struct node_control *control)
+{
+	return control->options.peers != NULL ? (uint64_t)(monotonic_s() - control->started_s)
+					      : UINT64_MAX;
+}
+
 static int handle_status(struct node_session *session, const struct catalog_value *request,
 			 struct catalog_value **ret_answer, struct node_error *ret_error)
 {
-	const struct node_control *control = session->control;
-	uint64_t uptime_s = UINT64_MAX;
-
 	(void)request; /* takes nothing */
-	if (control->options.peers != NULL)
-		uptime_s = (uint64_t)(monotonic_s() - control->started_s);
-	return node_status_answer(options_of(session), uptime_s, ret_answer, ret_error);
+	return node_status_answer(options_of(session), uptime_of(session->control), ret_answer,
+				  ret_error);
+}
+
+static int handle_problems(struct node_session *session, const struct catalog_value *request,
+			   struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	(void)request; /* takes nothing */
+	return node_problems_answer(options_of(session), uptime_of(session->control), ret_answer,
+				    ret_error);
 }
 
 static int handle_act_as(struct node_session *session, const struct catalog_value *request,
@@ -360,6 +371,7 @@ static int handle_loop(struct node_session *session, const struct catalog_value 
 
 static const handler handlers[] = {
 	[NODE_REQUESTS_ON_STATUS] = handle_status,
+	[NODE_REQUESTS_ON_PROBLEMS] = handle_problems,
 	[NODE_REQUESTS_ON_ACT_AS] = handle_act_as,
 	[NODE_REQUESTS_ON_SUBMIT] = handle_submit,
 	[NODE_REQUESTS_ON_LOOP] = handle_loop,

@@ -111,6 +111,7 @@
 
 static const struct node_requests_row rows[] = {
 	{"status", READ, SESSION(STATUS), .allow = READER | TENANT},
+	{"problems", READ, SESSION(PROBLEMS), .allow = READER},
 	{"summary", READ, NODE(node_summary_answer), .allow = TENANT,
 	 .parameters = {{"skip_hidden", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"volatile", READ, NODE(node_summary_volatile), .allow = TENANT,

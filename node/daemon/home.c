@@ -15,6 +15,7 @@
 #include "node/home/mounted.h"
 #include "node/home/nodekey.h"
 #include "node/home/passphrase.h"
+#include "node/home/results.h"
 #include "node/home/rotation.h"
 #include "node/peer/recovery.h"
 
@@ -264,6 +265,7 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 		r = node_datadir_charter(dir, &home->charter, ret_error);
 	if (r != 0)
 		return r;
+	node_results_watch_store(dir);
 	r = node_datadir_store(dir, &home->store, ret_error);
 	if (r == 0)
 		catalog_store_search_later(home->store, later_of(config));

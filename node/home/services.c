@@ -9,33 +9,53 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "catalog/base/date.h"
 #include "node/home/config_value.h"
 #include "node/home/mail.h"
 #include "node/home/owner.h"
+#include "node/home/results.h"
 
-#define LOCKS    "publish"
-#define HOUR_S   INT64_C(3600)
-#define DAYS_MAX 3650
+#define LOCKS        "publish"
+#define HOUR_S       INT64_C(3600)
+#define DAYS_MAX     3650
+#define CHOICE_BYTES 16
 
 static const struct service {
-	const char *name;
-	const char *sign;    /* if this file exists, the service needs no declaration */
-	const char *success; /* a periodic service writes this file after each successful run */
-	unsigned days;       /* the default limit on the age of that file */
+	const char *name, *title;
+	const char *sign;   /* if this file exists, the service needs no declaration */
+	const char *result; /* of a job, in a directory that its sandbox can write */
+	unsigned days;      /* the default limit on the age of its last success */
 	const char *advice;
+	const char *legacy; /* up to version 0.4.0, each successful run wrote this file */
 } services[NODE_SERVICES] = {
-	{"backup", "last-backup", "last-backup", 2,
-	 "Check its schedule and log ('journalctl -u fedcat-backup'), and run 'fedcat backup'."},
-	{"editor", NODE_SERVICES_EDITOR_URL, NULL, 0,
-	 "Start it ('systemctl restart fedcat-editor') and check its log."},
-	{"inbox", NULL, NULL, 0,
-	 "This member announces an inbox. Start the editor with inbox-listen and inbox-url."},
-	{"mail", NODE_SERVICES_MAIL, NULL, 0,
-	 "Check that the editor is running, and its mail settings in editor/config."},
-	{"harvester", NULL, NULL, 0,
-	 "Start it ('systemctl restart fedcat-harvest') and check its log."},
-	{"scanner", NULL, "scan/last-success", 9,
-	 "Check its schedule and log ('journalctl -u fedcat-scan'), and run 'fedcat scan'."},
+	{"backup", "backup", NULL, "backup.result", 2,
+	 "Check its schedule and log ('journalctl -u fedcat-backup'), and run 'fedcat backup'.",
+	 "last-backup"},
+	{"editor", "editor", NODE_SERVICES_EDITOR_URL, NULL, 0,
+	 "Start it ('systemctl restart fedcat-editor') and check its log.", NULL},
+	{"inbox", "inbox", NULL, NULL, 0,
+	 "This member announces an inbox. Start the editor with inbox-listen and inbox-url.", NULL},
+	{"mail", "mail", NODE_SERVICES_MAIL, NULL, 0,
+	 "Check that the editor is running, and its mail settings in editor/config.", NULL},
+	{"harvester", "harvester", NULL, NULL, 0,
+	 "Start it ('systemctl restart fedcat-harvest') and check its log.", NULL},
+	{"scanner", "scanner", NULL, "scan/scanner.result", 9,
+	 "Check its schedule and log ('journalctl -u fedcat-scan'), and run 'fedcat scan'.",
+	 "scan/last-success"},
+	{"audit", "audit", NULL, "store/audit.result", 9,
+	 "Check its schedule and log ('journalctl -u fedcat-audit'), and run 'fedcat audit'.",
+	 NULL},
+	{"links", "link check", NULL, "link-check/links.result", 9,
+	 "Check its schedule and log ('journalctl -u fedcat-links'), and run 'fedcat links'.",
+	 NULL},
+	{"translation", "translation", NULL, "harvest/translation.result", 0,
+	 "Check the translation service and the log ('journalctl -u fedcat-harvest').", NULL},
+	{"usage", "usage collection", NULL, "harvest/usage.result", 0,
+	 "Check the log ('journalctl -u fedcat-harvest'), and run 'fedcat harvest --usage'.", NULL},
+	{"url", "probe of the public URL", NULL, "harvest/url.result", 0,
+	 "Check the DNS name, the certificate and the reverse proxy, and run 'fedcat harvest "
+	 "--probe'.",
+	 NULL},
 };
 
 static int open_in(const char *dir, const char *name)
@@ -97,12 +117,43 @@ int node_services_enter(const char *dir, enum node_service service, struct node_
 					     names + 2);
 }
 
-int node_services_succeed(const char *dir, enum node_service service, struct node_error *ret_error)
+int node_services_begin(const char *dir, enum node_service service)
+{
+	const char *name = services[service].result;
+	char parent[32];
+
+	if (modified_s(dir, NODE_DATADIR_CHARTER) == 0 && modified_s(dir, LOCKS) == 0)
+		return -ENOENT;
+	(void)snprintf(parent, sizeof parent, "%.*s", (int)strcspn(name, "/"), name); /* it fits */
+	/* An empty store/ would look like a lost store. */
+	if (strchr(name, '/') != NULL && service != NODE_SERVICE_AUDIT)
+		(void)node_owner_create(dir, parent, true, NULL); /* the next call reports it */
+	return node_results_begin(dir, name);
+}
+
+void node_services_forget(const char *dir, enum node_service service)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
-	int r = node_datadir_path(dir, services[service].success, path, ret_error);
 
-	return r != 0 ? r : node_datadir_write(path, (struct catalog_span){0}, 0644, ret_error);
+	if (node_datadir_path(dir, services[service].result, path, NULL) == 0)
+		(void)unlink(path); /* usually there is none */
+}
+
+/* Returns the time of the declaration, or 0. */
+static int64_t read_choice(const char *dir, enum node_service service,
+			   char ret_choice[CHOICE_BYTES])
+{
+	char name[32];
+
+	(void)snprintf(name, sizeof name, NODE_SERVICES_DIR "/%s", services[service].name);
+	return node_services_read(dir, name, ret_choice, CHOICE_BYTES);
+}
+
+bool node_services_is_off(const char *dir, enum node_service service)
+{
+	char choice[CHOICE_BYTES];
+
+	return read_choice(dir, service, choice) != 0 && strcmp(choice, "off") == 0;
 }
 
 int node_services_watch(const char *dir, const char *choice, struct node_error *ret_error)
@@ -136,7 +187,19 @@ int node_services_watch(const char *dir, const char *choice, struct node_error *
 
 /* --- checks; their texts are for people, and may be truncated -------------------------------- */
 
-static void check_age(int64_t declared_s, unsigned days, struct node_service_state *state)
+static void report_failure(const char *title, const struct node_result *result,
+			   struct node_service_state *state)
+{
+	char when[CATALOG_DATE_BYTES_MAX + 1];
+
+	catalog_date_from_seconds(result->time_s, when);
+	state->is_failing = true;
+	(void)snprintf(state->text, sizeof state->text, "the %.30s failed at %.24s: %.500s", title,
+		       when, result->failure.text);
+}
+
+static void check_age(const char *title, int64_t declared_s, unsigned days,
+		      struct node_service_state *state)
 {
 	int64_t hours =
 		(time(NULL) - (state->success_s != 0 ? state->success_s : declared_s)) / HOUR_S;
@@ -150,10 +213,10 @@ static void check_age(int64_t declared_s, unsigned days, struct node_service_sta
 	}
 	if (hours == 0) {
 		(void)snprintf(state->text, sizeof state->text,
-			       "the %s last succeeded less than an hour ago", state->name);
+			       "the %s last succeeded less than an hour ago", title);
 		return;
 	}
-	(void)snprintf(state->text, sizeof state->text, "the %s %s %jd %s %s", state->name,
+	(void)snprintf(state->text, sizeof state->text, "the %s %s %jd %s %s", title,
 		       state->success_s != 0 ? "last succeeded"
 					     : "has not succeeded since it was set up",
 		       imaxabs(hours < 48 ? hours : hours / 24), hours < 48 ? "h" : "days",
@@ -192,30 +255,37 @@ void node_services_check(const char *dir, const char *inbox,
 	for (enum node_service i = 0; i < NODE_SERVICES; i++) {
 		const struct service *service = &services[i];
 		struct node_service_state *state = &ret_states[i];
-		char name[32], choice[16];
-		int64_t declared_s;
+		char choice[CHOICE_BYTES];
+		int64_t declared_s = read_choice(dir, i, choice);
+		struct node_result result = {0};
 		unsigned days;
 
-		(void)snprintf(name, sizeof name, NODE_SERVICES_DIR "/%s", service->name);
-		declared_s = node_services_read(dir, name, choice, sizeof choice);
 		if (node_config_value_digits(choice, 0, DAYS_MAX, &days) != 0)
 			days = service->days;
+		if (service->result != NULL)
+			node_results_read(dir, service->result, &result);
+		if (result.success_s == 0)
+			result.success_s = modified_s(dir, service->legacy);
 		*state = (struct node_service_state){
 			.name = service->name,
 			.advice = service->advice,
-			.is_periodic = service->success != NULL,
-			.success_s = modified_s(dir, service->success),
+			.is_periodic = service->result != NULL,
+			.success_s = result.success_s,
 			.is_watched = strcmp(choice, "off") != 0 &&
 				      (declared_s != 0 || modified_s(dir, service->sign) != 0 ||
+				       result.failure.text[0] != '\0' ||
+				       (i == NODE_SERVICE_BACKUP && result.success_s != 0) ||
 				       (i == NODE_SERVICE_INBOX && inbox[0] != '\0'))};
 		if (!state->is_watched)
 			continue;
-		if (i == NODE_SERVICE_SCANNER && has_unserved_scan(dir)) {
+		if (result.failure.text[0] != '\0') {
+			report_failure(service->title, &result, state);
+		} else if (i == NODE_SERVICE_SCANNER && has_unserved_scan(dir)) {
 			state->is_failing = true;
 			(void)snprintf(state->text, sizeof state->text,
 				       "a requested scan has not started for over an hour");
 		} else if (state->is_periodic) {
-			check_age(declared_s, days, state);
+			check_age(service->title, declared_s, days, state);
 		} else if (i == NODE_SERVICE_MAIL) {
 			check_mail(dir, state);
 		} else {

@@ -7,6 +7,9 @@
  *   watch/NAME  Declares a service, as of the file's modification time.  It is empty or has "on",
  *               "off" or the number of days allowed between successful runs (0: no limit).
  *
+ * Periodic services (jobs) record their runs with node/home/results.h.  A failed job is watched
+ * without a declaration.
+ *
  * In all functions, dir is the node directory.  None of them uses the network.
  */
 #ifndef NODE_HOME_SERVICES_H
@@ -26,6 +29,11 @@ enum node_service {
 	NODE_SERVICE_MAIL,
 	NODE_SERVICE_HARVESTER,
 	NODE_SERVICE_SCANNER,
+	NODE_SERVICE_AUDIT,
+	NODE_SERVICE_LINKS,
+	NODE_SERVICE_TRANSLATION,
+	NODE_SERVICE_USAGE,
+	NODE_SERVICE_URL,
 	NODE_SERVICES,
 	NODE_SERVICE_RESTORE = 100 /* only for node_services_enter() */
 };
@@ -47,8 +55,14 @@ void node_services_check(const char *dir, const char *inbox,
  * Returns 0, also if locks are unavailable, or -EBUSY. */
 int node_services_enter(const char *dir, enum node_service service, struct node_error *ret_error);
 
-/* Record a successful run of the backup or the scanner.  Returns as node_datadir_write(). */
-int node_services_succeed(const char *dir, enum node_service service, struct node_error *ret_error);
+/* Start a job's run.  Returns as node_results_begin(); -ENOENT if dir is not a node's. */
+int node_services_begin(const char *dir, enum node_service service);
+
+/* Remove the result of a job that is no longer configured. */
+void node_services_forget(const char *dir, enum node_service service);
+
+/* Whether the operator has switched the service's check off. */
+bool node_services_is_off(const char *dir, enum node_service service);
 
 /* Apply "NAME", which keeps an earlier choice, "NAME=on", "NAME=off" or "NAME=DAYS".
  * Returns 0, -EINVAL, or an error of the file system. */

@@ -5,6 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/store/integrity.h"
+
 /* Only what a signal handler may call. */
 static void tell(int number)
 {
@@ -14,6 +16,7 @@ static void tell(int number)
 		"nodes; see docs/reference/troubleshooting.md#damaged-store\n";
 
 	(void)number;
+	(void)catalog_integrity_report(-EIO);
 	if (write(STDERR_FILENO, program_invocation_short_name,
 		  strlen(program_invocation_short_name)) >= 0)
 		(void)!write(STDERR_FILENO, text, sizeof text - 1); /* nobody is left to tell */

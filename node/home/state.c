@@ -95,6 +95,7 @@ const struct node_state node_state_table[] = {
 	    "files of the link check"),
 	ROW("link-check/links", WORK, PLAIN, 0, "dates of broken links"),
 	ROW("link-check/link-report", CACHE, PLAIN, 0, "last link report"),
+	ROW("link-check/links.result", RUNTIME, PLAIN, 0, ""),
 	/* The link check used these two until version 0.4.0. */
 	ROW("links", WORK, PLAIN, PUBLIC | LINKS, ""),
 	ROW("link-report", CACHE, PLAIN, 0, ""),
@@ -120,6 +121,7 @@ const struct node_state node_state_table[] = {
 	ROW("announced-*", RUNTIME, PLAIN, 0, ""),
 	ROW("joining-options", RUNTIME, PLAIN, 0, ""),
 	ROW("security-queue", RUNTIME, PLAIN, 0, ""),
+	ROW("backup.result", RUNTIME, PLAIN, 0, "result of the last backup"),
 	ROW("last-backup", RUNTIME, PLAIN, 0, ""),
 	ROW(".fedcat~*", RUNTIME, PLAIN, 0, ""),
 	{0},

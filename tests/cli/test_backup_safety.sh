@@ -76,14 +76,15 @@ keeps "a key"
 # A damaged store replaces no backup and does not count as a success, until it is repaired.
 for row in 'entries 1' 'checkpoints 0' 'view 0'; do
 	reset
-	rm node/last-backup
+	rm node/backup.result
 	cp "$newest/store/data.mdb" sound.mdb
 	"$top_builddir/tests/cli/flip" node/store "${row% *}" "${row#* }"
 	refuses 8 fedcat backup "$newest" --dir node
-	grep -q "the store is damaged: .*'fedcat audit'" err.log || fail "the damage is not reported"
+	grep -q "the store is damaged: .*'fedcat audit --repair'" err.log || fail "the damage is not reported"
 	cmp sound.mdb "$newest/store/data.mdb"
 	holds 1
-	[ ! -e node/last-backup ] || fail "the failed backup counts as a success"
+	jq -e '.success_s == 0 and .failure != ""' node/backup.result >/dev/null ||
+		fail "the failed backup counts as a success"
 done
 run fedcat audit --repair --dir node
 back_up

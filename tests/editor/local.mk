@@ -1,7 +1,7 @@
 # Tests of the web editor.  Scripts use client.py; unit tests link $(EDITOR).
 EXTRA_DIST += %D%/client.py %D%/officer.py
 DEFAULT_TESTS += %D%/test_backup.py
-DEFAULT_TESTS += %D%/test_services.py
+DEFAULT_TESTS += %D%/test_services.py %D%/test_failures.py
 DEFAULT_TESTS += %D%/test_clock.py
 DEFAULT_TESTS += %D%/test_erasure.py
 DEFAULT_TESTS += %D%/test_portal_faults.py

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import fcntl
+import json
 import os
 import re
 import shutil
@@ -47,6 +48,12 @@ def age(name: str, hours: int) -> None:
     os.utime(site.dir / name, (time.time() - hours * 3600 - 60,) * 2)
 
 
+def age_success(name: str, hours: int) -> int:
+    success_s = int(time.time()) - hours * 3600 - 60
+    (site.dir / name).write_text(json.dumps({"time_s": success_s, "success_s": success_s}))
+    return success_s
+
+
 def watch(*choices: str, status: int = 0) -> None:
     site.fedcat("doctor", *(f"--watch={choice}" for choice in choices), status=status)
 
@@ -56,16 +63,17 @@ def check_backup() -> None:
     expect("backup", 0, "waiting for the first successful run")
     age("watch/backup", 72)
     watch("backup")
-    site.fedcat("backup", site.dir.parent, status=4)
     expect("backup", 1, "has not succeeded since it was set up 3 days ago")
+    site.fedcat("backup", site.dir.parent, status=4)
+    expect("backup", 1, "the backup failed")
     assert metric("last_success_timestamp_seconds") == {"backup": 0}
     site.fedcat("health", "--strict", status=1)
     site.fedcat("backup", backup)
     expect("backup", 0, "last succeeded less than an hour ago")
     for hours, failing in (47, 0), (-5, 1), (48, 1):
-        age("last-backup", hours)
+        success_s = age_success("backup.result", hours)
         expect("backup", failing)
-    assert metric("last_success_timestamp_seconds") == {"backup": int((site.dir / "last-backup").stat().st_mtime)}
+    assert metric("last_success_timestamp_seconds") == {"backup": success_s}
     watch("backup=8")
     expect("backup", 0)
     watch("backup=off", "backup")
@@ -74,7 +82,8 @@ def check_backup() -> None:
 
 def check_scanner() -> None:
     watch("scanner")
-    age("scan/last-success", 240)
+    (site.dir / "scan/scanner.result").unlink()
+    age("scan/last-success", 240)  # as version 0.4.0 left it
     site.fedcat("scan", "--dry-run")
     expect("scanner", 1, "10 days ago")
     watch("scanner=0")

@@ -13,6 +13,7 @@
 #include "catalog/base/utf8.h"
 #include "node/base64.h"
 #include "node/spelling.h"
+#include "tools/command/job.h"
 #include "tools/command/output.h"
 
 #define NAME_BYTES  64 /* of a command or an option, with the NUL */
@@ -380,6 +381,7 @@ static void print_error(const struct tools_call *call, const char *word, const c
 {
 	struct catalog_value *value = NULL;
 
+	tools_job_note(text);
 	(void)fflush(stdout); /* so that the two streams are in order; main looks for errors */
 	if (call->json) {
 		value = catalog_value_new_map();

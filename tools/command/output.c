@@ -7,6 +7,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "node/size.h"
 
 /* Whether a character is written as an escape: DEL, C1 controls, line separators, direction. */
 static int is_escaped(uint32_t c)
@@ -70,18 +71,7 @@ void tools_output_count(uint64_t count, char ret_text[TOOLS_OUTPUT_TEXT_BYTES])
 
 void tools_output_bytes(uint64_t bytes, char ret_text[TOOLS_OUTPUT_TEXT_BYTES])
 {
-	static const char *const units[] = {"kB", "MB", "GB", "TB", "PB", "EB"};
-	double part = (double)bytes / 1000;
-	size_t unit = 0;
-
-	if (bytes < 1000) {
-		(void)snprintf(ret_text, TOOLS_OUTPUT_TEXT_BYTES, "%" PRIu64 " bytes", bytes);
-		return;
-	}
-	for (; part >= 999.5 && unit + 1 < sizeof units / sizeof units[0]; unit++)
-		part /= 1000;
-	(void)snprintf(ret_text, TOOLS_OUTPUT_TEXT_BYTES, part < 9.95 ? "%.1f %s" : "%.0f %s", part,
-		       units[unit]);
+	node_size_text(bytes, ret_text);
 }
 
 void tools_output_duration(uint64_t seconds, char ret_text[TOOLS_OUTPUT_TEXT_BYTES])
@@ -121,15 +111,6 @@ void tools_output_day(const char *time, char ret_text[TOOLS_OUTPUT_TEXT_BYTES])
 	tools_output_time(time, ret_text);
 	if (strlen(ret_text) > 10 && ret_text[10] == ' ')
 		ret_text[10] = '\0';
-}
-
-const char *tools_output_clock(const struct catalog_value *member)
-{
-	/* What would be current as of a day that is far off is not believed, nor kept. */
-	const char *current = catalog_value_get_text(member, "current"),
-		   *newest = catalog_value_get_text(member, "newest");
-
-	return strcmp(newest, current) > 0 ? newest : current;
 }
 
 void tools_output_version(const struct catalog_value *status,

@@ -42,9 +42,4 @@ void tools_output_version(const struct catalog_value *status,
 void tools_output_edition(const struct catalog_value *member,
 			  char ret_text[TOOLS_OUTPUT_TEXT_BYTES]);
 
-/* The latest time that the clock of a status's member is known to have shown, "" if none.  It is
- * text like now's, and sorts as such: a later one than now's is of a clock that is wrong, there or
- * here. */
-const char *tools_output_clock(const struct catalog_value *member);
-
 #endif

@@ -266,8 +266,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a, service: backup}
             exp_annotations:
-              summary: The backup of a is overdue
-              description: No backup has succeeded within the limit. See `fedcat doctor` and the log of the backup job.
+              summary: The backup of a failed or is overdue
+              description: See `fedcat doctor` and the log of the backup job.
       - {eval_time: 410m, alertname: FedcatBackupOverdue}
       - {eval_time: 9m, alertname: FedcatServiceDown}
       - eval_time: 11m
@@ -301,9 +301,59 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a, service: scanner}
             exp_annotations:
-              summary: The scan on a is overdue
+              summary: The scan on a failed or is overdue
               description: See `fedcat doctor` and the log of the scanner.
       - {eval_time: 410m, alertname: FedcatScanOverdue}
+
+  - name: failed jobs and a damaged store
+    interval: 1m
+    input_series:
+      - {series: 'fedcat_service_failing{instance="a", service="audit"}', values: '1x100 0x20'}
+      - {series: 'fedcat_service_failing{instance="a", service="links"}', values: '1x100 0x20'}
+      - {series: 'fedcat_service_failing{instance="a", service="translation"}', values: '1x100 0x20'}
+      - {series: 'fedcat_service_failing{instance="a", service="usage"}', values: '1x100 0x20'}
+      - {series: 'fedcat_service_failing{instance="a", service="url"}', values: '1x100 0x20'}
+      - {series: 'fedcat_store_damaged{instance="a"}', values: '0x10 1x89 0x20'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: FedcatStoreDamaged}
+      - eval_time: 11m
+        alertname: FedcatStoreDamaged
+        exp_alerts:
+          - exp_labels: {severity: page, instance: a}
+            exp_annotations:
+              summary: The store of a is damaged
+              description: "The node is not ready. Run `fedcat audit`, which says whether to repair or restore the store."
+      - {eval_time: 110m, alertname: FedcatStoreDamaged}
+      - {eval_time: 59m, alertname: FedcatJobFailed}
+      - eval_time: 61m
+        alertname: FedcatJobFailed
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: a, service: audit}
+            exp_annotations:
+              summary: The job audit on a failed or is overdue
+              description: "`fedcat doctor` shows the reason."
+          - exp_labels: {severity: ticket, instance: a, service: links}
+            exp_annotations:
+              summary: The job links on a failed or is overdue
+              description: "`fedcat doctor` shows the reason."
+          - exp_labels: {severity: ticket, instance: a, service: translation}
+            exp_annotations:
+              summary: The job translation on a failed or is overdue
+              description: "`fedcat doctor` shows the reason."
+          - exp_labels: {severity: ticket, instance: a, service: usage}
+            exp_annotations:
+              summary: The job usage on a failed or is overdue
+              description: "`fedcat doctor` shows the reason."
+      - {eval_time: 110m, alertname: FedcatJobFailed}
+      - {eval_time: 14m, alertname: FedcatUrlUnreachable}
+      - eval_time: 16m
+        alertname: FedcatUrlUnreachable
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: a, service: url}
+            exp_annotations:
+              summary: The public URL of a does not work
+              description: "Check the DNS name, the certificate and the reverse proxy with `fedcat doctor`."
+      - {eval_time: 110m, alertname: FedcatUrlUnreachable}
 
   - name: a motion expires after three days, and the member votes after 30 hours
     interval: 5m

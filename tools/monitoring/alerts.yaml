@@ -17,6 +17,12 @@ groups:
         annotations:
           summary: "Node {{ $labels.instance }} cannot write to its disk"
           description: "The disk is full, read-only or failing; see `fedcat health`. The node still serves requests and resumes automatically once the disk is writable."
+      - alert: FedcatStoreDamaged
+        expr: fedcat_store_damaged == 1
+        labels: {severity: page}
+        annotations:
+          summary: "The store of {{ $labels.instance }} is damaged"
+          description: "The node is not ready. Run `fedcat audit`, which says whether to repair or restore the store."
       - alert: FedcatDiskFillsUp
         expr: predict_linear(fedcat_disk_free_bytes[6h], 4 * 86400) < 0
         for: 1h
@@ -123,8 +129,8 @@ groups:
         for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: "The backup of {{ $labels.instance }} is overdue"
-          description: "No backup has succeeded within the limit. See `fedcat doctor` and the log of the backup job."
+          summary: "The backup of {{ $labels.instance }} failed or is overdue"
+          description: "See `fedcat doctor` and the log of the backup job."
       - alert: FedcatServiceDown
         expr: fedcat_service_failing{service=~"editor|inbox|harvester"} == 1
         for: 10m
@@ -132,6 +138,20 @@ groups:
         annotations:
           summary: "The {{ $labels.service }} on {{ $labels.instance }} is not running"
           description: "Run `fedcat doctor` on that machine."
+      - alert: FedcatJobFailed
+        expr: fedcat_service_failing{service=~"audit|links|translation|usage"} == 1
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "The job {{ $labels.service }} on {{ $labels.instance }} failed or is overdue"
+          description: "`fedcat doctor` shows the reason."
+      - alert: FedcatUrlUnreachable
+        expr: fedcat_service_failing{service="url"} == 1
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The public URL of {{ $labels.instance }} does not work"
+          description: "Check the DNS name, the certificate and the reverse proxy with `fedcat doctor`."
       - alert: FedcatMailDelayed
         expr: fedcat_service_failing{service="mail"} == 1
         for: 1h
@@ -144,5 +164,5 @@ groups:
         for: 6h
         labels: {severity: ticket}
         annotations:
-          summary: "The scan on {{ $labels.instance }} is overdue"
+          summary: "The scan on {{ $labels.instance }} failed or is overdue"
           description: "See `fedcat doctor` and the log of the scanner."

@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "catalog/base/value_get.h"
-#include "node/home/services.h"
 #include "tools/command/interrupt.h"
+#include "tools/command/job.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"
 #include "tools/scan/directory.h"
@@ -30,7 +30,7 @@ struct run {
 	struct node_reader *reader;
 	struct tools_progress progress;
 	uint64_t published_ms, status_ms;
-	bool has_warned;
+	bool has_warned, has_succeeded;
 	struct node_error error; /* of a negative result */
 };
 
@@ -48,16 +48,12 @@ static void warn_once(struct run *run, const struct node_error *error)
 
 static void save_status(struct run *run, const char *outcome)
 {
-	/* Only the scans of the node's own member are watched. */
-	bool has_succeeded = run->options->hosted == NULL &&
-			     (strcmp(outcome, "complete") == 0 || strcmp(outcome, "stopped") == 0);
-	const char *dir = run->options->dir;
 	struct node_error error;
 
+	run->has_succeeded = strcmp(outcome, "complete") == 0 || strcmp(outcome, "stopped") == 0;
 	run->status_ms = tools_progress_now_ms();
 	if (!run->options->is_dry && run->call->word_count == 0 &&
-	    (tools_scan_report_save(&run->report, dir, outcome, &error) != 0 ||
-	     (has_succeeded && node_services_succeed(dir, NODE_SERVICE_SCANNER, &error) != 0)))
+	    tools_scan_report_save(&run->report, run->options->dir, outcome, &error) != 0)
 		warn_once(run, &error);
 }
 
@@ -321,7 +317,7 @@ int tools_scan_run(const struct tools_call *call, const struct tools_scan_option
 	struct run run = {.call = call,
 			  .options = options,
 			  .batch = {.call = call, .is_dry = options->is_dry}};
-	int lock_fd = -1, r = 0, status;
+	int lock_fd = -1, job = TOOLS_JOB_NONE, r = 0, status;
 
 	run.batch.hosted = options->hosted;
 	run.report = (struct tools_scan_report){.files = &run.files, .batch = &run.batch};
@@ -333,8 +329,14 @@ int tools_scan_run(const struct tools_call *call, const struct tools_scan_option
 		(void)tools_scan_directory_take_request(options->dir);
 	if (r != 0)
 		return tools_call_fail_code(call, r, &run.error);
+	/* Only the full scans of the node's own member are watched. */
+	if (!options->is_dry && call->word_count == 0 && options->hosted == NULL)
+		job = tools_job_begin(options->dir, NODE_SERVICE_SCANNER);
 	save_status(&run, "running");
 	status = scan(&run);
+	/* A node without a member has nothing to scan. */
+	tools_job_end(job, run.has_succeeded || status == TOOLS_EXIT_REFUSED ? 0 : status,
+		      &call->err);
 	node_reader_free(run.reader);
 	tools_web_free(run.web);
 	tools_scan_report_close(&run.report);

@@ -15,6 +15,7 @@
 #include "catalog/base/value_get.h"
 #include "node/home/config_value.h"
 #include "tools/command/interrupt.h"
+#include "tools/command/job.h"
 #include "tools/command/progress.h"
 #include "tools/harvest/spool.h"
 #include "tools/translate/run.h"
@@ -141,7 +142,7 @@ static bool is_hosted_here(const struct catalog_value *members, const char *name
 static int run_members(struct tools_translate *shared, struct catalog_value **done)
 {
 	struct catalog_value *node = NULL, *hosted = NULL;
-	int worst = read_node(shared, &node, &hosted);
+	int worst = read_node(shared, &node, &hosted), job = TOOLS_JOB_NONE;
 	const struct catalog_value *members =
 		worst == 0 ? catalog_value_get(node, "members") : NULL;
 	const char *own = tools_call_option(shared->call, "hosted") != NULL
@@ -161,6 +162,8 @@ static int run_members(struct tools_translate *shared, struct catalog_value **do
 		     (size == first ||
 		      strcmp(catalog_value_get_text(member, "standing"), "member") != 0)))
 			continue;
+		if (shared->is_scheduled && job < 0)
+			job = tools_job_begin(shared->dir, NODE_SERVICE_TRANSLATION);
 		status =
 			tools_web_new(&shared->limits, &shared->service.web) == 0
 				? tools_translate_run(shared, member, !is_own,
@@ -172,6 +175,8 @@ static int run_members(struct tools_translate *shared, struct catalog_value **do
 		if (status != 0 && (worst == 0 || worst == TOOLS_EXIT_REJECTED))
 			worst = status;
 	}
+	/* Single texts that the service rejects are retried later. */
+	tools_job_end(job, worst == TOOLS_EXIT_REJECTED ? 0 : worst, &shared->call->err);
 	catalog_value_free(node);
 	catalog_value_free(hosted);
 	return worst;
@@ -233,8 +238,15 @@ int tools_translate_command_run(const struct tools_call *call)
 		status = tools_call_dir(call, shared.dir);
 	if (status != 0)
 		return status;
-	if (read_settings(&shared, &error) != 0)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE, "%s", error.text);
+	if (read_settings(&shared, &error) != 0) {
+		int job = shared.is_scheduled && value_of(call, "", "translator")[0] != '\0'
+				  ? tools_job_begin(shared.dir, NODE_SERVICE_TRANSLATION)
+				  : TOOLS_JOB_NONE;
+
+		tools_job_end(job, tools_call_fail(call, TOOLS_EXIT_USAGE, "%s", error.text),
+			      &call->err);
+		return TOOLS_EXIT_USAGE;
+	}
 	shared.limits.may_private = true; /* only the operator's URL is requested */
 	if (tools_call_option(call, "rate") == NULL)
 		shared.limits.a_minute = RATE_DEFAULT;
@@ -255,8 +267,10 @@ pid_t tools_translate_command_start(const struct tools_call *call, const char *d
 	pid_t parent = getpid(), pid;
 
 	tools_outgoing_load(call);
-	if (value_of(call, "", "translator")[0] == '\0')
+	if (value_of(call, "", "translator")[0] == '\0') {
+		node_services_forget(dir, NODE_SERVICE_TRANSLATION);
 		return 0;
+	}
 	if ((pid = fork()) != 0)
 		return pid;
 	if (prctl(PR_SET_PDEATHSIG, SIGTERM) == 0 && getppid() == parent &&

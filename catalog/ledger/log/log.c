@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "catalog/store/codec.h"
+#include "catalog/store/integrity.h"
 #include "catalog/ledger/log/batch.h"
 #include "catalog/ledger/log/row.h"
 #include "catalog/ledger/proof/merkle.h"
@@ -168,7 +169,7 @@ int catalog_log_read(struct catalog_txn *txn, uint32_t log, uint64_t index,
 	if (r == 0)
 		r = unpack(txn, packed, buffer);
 	catalog_buffer_close(&gathered);
-	return r;
+	return catalog_integrity_report(r);
 }
 
 int catalog_log_read_packed(struct catalog_txn *txn, uint32_t log, uint64_t index,
@@ -198,7 +199,7 @@ int catalog_log_read_packed(struct catalog_txn *txn, uint32_t log, uint64_t inde
 out:
 	catalog_buffer_close(&gathered);
 	catalog_buffer_close(&bytes);
-	return r;
+	return catalog_integrity_report(r);
 }
 
 int catalog_log_next(struct catalog_txn *txn, uint32_t log, uint64_t from, uint64_t *ret_index)

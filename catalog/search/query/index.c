@@ -13,6 +13,7 @@
 #include "catalog/search/query/shorten.h"
 #include "catalog/search/query/spell.h"
 #include "catalog/search/text/text.h"
+#include "catalog/store/integrity.h"
 
 /* Where a query has the filter of a facet. */
 static const char **filter_of(struct catalog_query *query, enum catalog_index_facet facet)
@@ -74,7 +75,7 @@ int catalog_index_find(struct catalog_txn *txn, const struct catalog_query *quer
 	}
 	if (r != 0) {
 		free(shortened);
-		return r;
+		return catalog_integrity_report(r);
 	}
 	found.shortened = shortened;
 	left = catalog_index_facet_filter_of(query) & ~free_facets;

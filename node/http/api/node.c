@@ -6,11 +6,19 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
+#include "node/home/results.h"
 #include "node/home/services.h"
 #include "node/http/api/api.h"
 #include "node/http/api/harvest_metrics.h"
 #include "node/http/api/metrics.h"
 #include "node/disk_health.h"
+
+static enum node_results_store store_state(const struct node_http_context *context)
+{
+	const char *dir = node_control_session_dir(context->session);
+
+	return dir != NULL ? node_results_store(dir, NULL) : NODE_RESULTS_INTACT;
+}
 
 int node_http_node_health(struct node_http_context *context, struct node_http_reply *reply,
 			  struct node_error *ret_error)
@@ -24,7 +32,7 @@ int node_http_node_health(struct node_http_context *context, struct node_http_re
 		r = catalog_log_vector_hash(txn, &vector);
 		catalog_store_end(txn);
 	}
-	if (r != 0)
+	if (r != 0 || store_state(context) == NODE_RESULTS_UNREADABLE)
 		return node_error_set(ret_error, -EAGAIN, "cannot read the store");
 	if (trouble != NULL)
 		return node_error_set(ret_error, -EAGAIN, "%s", trouble);
@@ -41,6 +49,12 @@ int node_http_node_ready(struct node_http_context *context, struct node_http_rep
 	struct catalog_value *summary = NULL;
 	int r = node_http_api_ask_op(context->session, "summary", &summary, ret_error);
 
+	/* The finding may name hidden members, so only the operator sees it. */
+	if (store_state(context) != NODE_RESULTS_INTACT)
+		r = node_error_set(
+			ret_error, -EAGAIN,
+			"the store is damaged; run 'fedcat audit', and repair or restore "
+			"the store");
 	if (r == 0 && !catalog_value_get_bool(summary, "ready"))
 		r = node_error_set(ret_error, -EAGAIN,
 				   "the search index is being built: %lld listings so far",
@@ -67,7 +81,7 @@ void node_http_node_services(struct node_session *session,
 static int print_services(struct node_session *session, struct catalog_buffer *buffer)
 {
 	static const char *const families[][2] = {
-		{"failing", "Whether a service that was set up is stopped, overdue or delayed."},
+		{"failing", "Whether a service has failed, or is stopped, overdue or delayed."},
 		{"last_success_timestamp_seconds", "End of the last successful run, or 0."},
 		{"queued_messages", "Number of messages in the mail queue."},
 	};
@@ -101,10 +115,12 @@ int node_http_node_metrics(struct node_http_context *context, struct node_http_r
 	struct catalog_value *status = NULL, *harvests = NULL;
 	struct catalog_buffer metrics = {0};
 	int r = node_http_api_ask_op(context->session, "status", &status, ret_error);
+	bool is_damaged;
 
 	if (r == 0)
 		r = node_http_api_ask_op(context->session, "harvests", &harvests, ret_error);
-	if (r != 0) {
+	is_damaged = store_state(context) != NODE_RESULTS_INTACT;
+	if (r != 0 && !is_damaged) { /* otherwise, report what is known */
 		catalog_value_free(status);
 		return r;
 	}
@@ -114,7 +130,17 @@ int node_http_node_metrics(struct node_http_context *context, struct node_http_r
 	if (r == 0)
 		r = print_services(context->session, &metrics);
 	if (r == 0)
-		r = node_metrics_print(status, context->log, (int64_t)time(NULL), &metrics);
+		r = catalog_buffer_print(
+			&metrics,
+			"# TYPE fedcat_store_damaged gauge\n"
+			"# HELP fedcat_store_damaged Whether a read or an audit has "
+			"failed since the last audit that passed.\n"
+			"fedcat_store_damaged %d\n",
+			is_damaged);
+	if (r == 0)
+		r = status != NULL ? node_metrics_print(status, context->log, (int64_t)time(NULL),
+							&metrics)
+				   : catalog_buffer_print(&metrics, "# EOF\n");
 	if (r == 0 && context->form == NODE_HTTP_REQUEST_OPENMETRICS) {
 		reply->type = NODE_METRICS_TYPE;
 		reply->body = metrics; /* the reply's now */

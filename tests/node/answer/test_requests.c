@@ -34,6 +34,7 @@ static const struct {
 	{"-yyyy-yy", "hosted-submit "},
 	{"yyyy----",
 	 "usage-plan act-as officer-list officer-invitation officer-draft officer-hiding "},
+	{"yyyy----", "problems "},
 	{"yyyymmkk", "status members member show harvests dead-links prove council export "
 		     "follow erasures rotation revoked usage "},
 	{"yyyymmmm", "compare origin overview version source-list source-rows source-addresses "},

@@ -13,6 +13,7 @@
 #include "catalog/base/json.h"
 #include "node/answer/control.h"
 #include "node/ask/reply.h"
+#include "node/health/health.h"
 #include "tools/command/operate/health.h"
 
 #define OUT_BYTES 4096
@@ -35,7 +36,7 @@ static bool has_room(void)
 	struct statvfs disk;
 
 	return statvfs("/tmp", &disk) == 0 &&
-	       (uint64_t)disk.f_bavail * disk.f_frsize >= TOOLS_COMMAND_HEALTH_DISK_WORSE;
+	       (uint64_t)disk.f_bavail * disk.f_frsize >= NODE_HEALTH_DISK_WORSE;
 }
 
 static int set_up(void **state)

@@ -8,6 +8,8 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/audit.h"
+#include "tools/command/job.h"
+#include "tools/command/operate/copy.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"
 #include "tools/command/operate/running.h"
@@ -119,7 +121,8 @@ static void print_advice(const struct audit *audit)
 	tools_terminal_say(
 		t,
 		"The store file was corrupted by the disk or file system. Fix that problem first. "
-		"Then stop fedcatd, move %s/" NODE_DATADIR_STORE
+		"Then stop all services and restore a backup ('fedcat restore'). Without one, move "
+		"%s/" NODE_DATADIR_STORE
 		" to another location, and start fedcatd to fetch all data from other nodes. "
 		"Only a backup restores hiding rules, named sources and the host list.%s",
 		audit->dir,
@@ -268,6 +271,33 @@ static int repair_all(struct audit *audit)
 	return status;
 }
 
+/* Run the audit, and record its result unless the directory is a backup. */
+static int run_recorded(struct audit *audit, bool repairs)
+{
+	const struct tools_terminal *t = &audit->call->err;
+	bool records = !tools_copy_is_one(audit->dir);
+	int job = records ? tools_job_begin(audit->dir, NODE_SERVICE_AUDIT) : TOOLS_JOB_NONE;
+	int status = repairs ? repair_all(audit) : look(audit, NODE_AUDIT_BESIDE), r = 0;
+	bool is_damaged = audit->report.is_damaged;
+	struct node_error problem;
+
+	if (records && (status == 0 || is_damaged))
+		r = node_audit_record(audit->dir, &audit->report, &problem);
+	if (r != 0 && status == 0)
+		tools_terminal_say(t, "Warning: cannot update the store's mark of damage: %s",
+				   node_error_words(r));
+	if (is_damaged)
+		tools_job_note("it found damage");
+	/* A repair that was refused, or an audit without write access, is not a scheduled run. */
+	tools_job_end(job >= 0 ? job : TOOLS_JOB_NONE,
+		      is_damaged                             ? TOOLS_EXIT_DAMAGED
+		      : repairs && status == TOOLS_EXIT_BUSY ? TOOLS_EXIT_INTERRUPTED
+		      : status != 0                          ? TOOLS_EXIT_FAILED
+							     : 0,
+		      t);
+	return status;
+}
+
 int tools_command_audit_run(const struct tools_call *call)
 {
 	bool repairs = tools_call_option(call, "repair") != NULL;
@@ -290,7 +320,7 @@ int tools_command_audit_run(const struct tools_call *call)
 		catalog_charter_free(audit.charter);
 		return tools_call_fail_code(call, r, &error);
 	}
-	status = repairs ? repair_all(&audit) : look(&audit, NODE_AUDIT_BESIDE);
+	status = run_recorded(&audit, repairs);
 	if (status == 0) {
 		(void)tools_running_ask(audit.dir, "status", &audit.running, &error); /* NULL: none */
 		status = report(&audit);

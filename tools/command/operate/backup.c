@@ -13,6 +13,7 @@
 #include "node/answer/audit.h"
 #include "node/home/security_queue.h"
 #include "node/home/services.h"
+#include "tools/command/job.h"
 #include "tools/command/operate/copy.h"
 #include "tools/command/operate/generations.h"
 #include "tools/command/operate/inventory.h"
@@ -106,6 +107,26 @@ struct backup {
 	tools_erased_cleaner clean;
 };
 
+/* After a bad copy, audit the original, so that the right disk is blamed.  Returns an exit status.
+ */
+static int find_cause(const struct tools_call *call, const struct backup *backup, int status,
+		      const char *symptom)
+{
+	struct node_audit_report report;
+	struct node_error problem;
+
+	if (node_audit_run(backup->dir, NODE_AUDIT_BESIDE, backup->keys.charter, NULL, NULL,
+			   &report, &problem) != 0 ||
+	    !report.is_damaged)
+		return tools_call_fail(call, status,
+				       "%s; no backup was made or deleted; check the backup disk",
+				       symptom);
+	(void)node_audit_record(backup->dir, &report, &problem); /* the failure is recorded too */
+	return tools_call_fail(call, TOOLS_EXIT_DAMAGED,
+			       "no backup was made or deleted, because the store is damaged: %s",
+			       problem.text);
+}
+
 /* A damaged copy must not replace a sound backup.  Returns 0 or an exit status. */
 static int audit_copy(const struct tools_call *call, const struct backup *backup)
 {
@@ -118,11 +139,9 @@ static int audit_copy(const struct tools_call *call, const struct backup *backup
 		return tools_call_fail_code(call, r, &error);
 	if (!report.is_damaged)
 		return 0;
-	return tools_call_fail(
-		call, TOOLS_EXIT_DAMAGED,
-		"the copy of the store is damaged: %s; no backup was made or deleted; "
-		"run 'fedcat audit', and check the backup disk if it finds no damage",
-		report.finding.text);
+	(void)node_error_set(&error, -EIO, "the copy of the store is damaged: %s",
+			     report.finding.text);
+	return find_cause(call, backup, TOOLS_EXIT_DAMAGED, error.text);
 }
 
 /* Write and verify the new backup.  Returns 0 or an exit status. */
@@ -134,6 +153,8 @@ static int copy(const struct tools_call *call, struct backup *backup)
 	bool has_store = false;
 	int status, r = tools_copy_make(dir, part, keys, &has_store, &error);
 
+	if (r == -EIO || r == -EBADMSG)
+		return find_cause(call, backup, TOOLS_EXIT_FAILED, error.text);
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
 	status = compare(call, part, keys);
@@ -292,9 +313,6 @@ static int back_up(const struct tools_call *call, struct backup *backup, size_t 
 	if (set->removed > 1)
 		tools_terminal_say(&call->err, "Warning: %zu earlier backups were deleted.",
 				   set->removed);
-	if (node_services_succeed(backup->dir, NODE_SERVICE_BACKUP, &error) != 0)
-		tools_terminal_say(&call->err, "Warning: monitoring will not see this backup: %s",
-				   error.text);
 	return call->json ? report_json(call, backup) : report(call, backup);
 }
 
@@ -305,18 +323,23 @@ int tools_command_backup_run(const struct tools_call *call, tools_erased_cleaner
 				.files = catalog_value_new_list(),
 				.omitted = catalog_value_new_list(),
 				.kept = catalog_value_new_list()};
-	unsigned long keep;
-	int status = tools_call_number(call, "keep", 1, TOOLS_GENERATIONS_KEEP_MAX, 1, &keep);
+	unsigned long keep = 1;
+	int status = tools_call_dir(call, backup.dir);
+	int job = status == 0 && !tools_copy_is_one(backup.dir)
+			  ? tools_job_begin(backup.dir, NODE_SERVICE_BACKUP)
+			  : TOOLS_JOB_NONE;
 
 	catalog_date_from_seconds((int64_t)time(NULL), backup.time);
 	if (backup.files == NULL || backup.omitted == NULL || backup.kept == NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	if (status == 0)
-		status = tools_call_dir(call, backup.dir);
+		status = tools_call_number(call, "keep", 1, TOOLS_GENERATIONS_KEEP_MAX, 1, &keep);
 	if (status == 0)
 		status = tools_keys_look(call, backup.dir, false, &backup.keys);
 	if (status == 0)
 		status = back_up(call, &backup, keep);
+	tools_job_end(job, status == TOOLS_EXIT_INTERRUPTED ? TOOLS_EXIT_FAILED : status,
+		      &call->err);
 	tools_generations_close(&backup.set);
 	catalog_charter_free(backup.keys.charter);
 	catalog_charter_free(backup.saved.charter);

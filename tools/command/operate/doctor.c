@@ -17,15 +17,18 @@
 #include "catalog/base/values.h"
 #include "catalog/model/edition.h"
 #include "node/answer/confirm.h"
+#include "node/answer/trust.h"
 #include "node/answer/via.h"
+#include "node/health/federation.h"
+#include "node/health/health.h"
 #include "node/home/config.h"
 #include "node/home/datadir.h"
+#include "node/home/results.h"
 #include "node/home/services.h"
 #include "tools/web/outgoing.h"
 #include "tools/command/seats.h"
 #include "tools/command/operate/doctor_network.h"
 #include "tools/command/operate/firewall.h"
-#include "tools/command/operate/health.h"
 #include "tools/command/output.h"
 #include "tools/command/publish/harvest_check.h"
 #include "tools/command/operate/running.h"
@@ -72,11 +75,10 @@ static void check_disk(struct tools_doctor *doctor)
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "disk",
 					"The node continues to serve its existing data.", "%s",
 					trouble);
-	else if (free_bytes < TOOLS_COMMAND_HEALTH_DISK_WORSE)
+	else if (free_bytes < NODE_HEALTH_DISK_WORSE)
 		tools_doctor_report_add(
 			doctor,
-			free_bytes < TOOLS_COMMAND_HEALTH_DISK_BAD ? TOOLS_DOCTOR_BAD
-								   : TOOLS_DOCTOR_WARNING,
+			free_bytes < NODE_HEALTH_DISK_BAD ? TOOLS_DOCTOR_BAD : TOOLS_DOCTOR_WARNING,
 			"disk",
 			"Free some disk space, or move the node directory to a larger disk.",
 			"%s free", text);
@@ -151,6 +153,32 @@ static void check_fedcatd(struct tools_doctor *doctor, enum tools_running runnin
 					"Restart fedcatd after an upgrade.",
 					"fedcat is version " PACKAGE_VERSION ", but fedcatd is %s",
 					version);
+}
+
+static void check_store(struct tools_doctor *doctor)
+{
+	struct node_error problem;
+
+	if (node_results_store(doctor->dir, &problem) != NODE_RESULTS_INTACT)
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "store",
+					"The node is not ready until an audit passes or the store "
+					"is replaced.",
+					"%s", problem.text);
+}
+
+/* Report the first problem of the logs, the council or the clock. */
+static void check_federation(struct tools_doctor *doctor)
+{
+	struct node_finding findings[NODE_FINDINGS] = {0};
+	size_t i = 0;
+
+	node_federation_check(doctor->dir, doctor->status,
+			      node_trust_count_with_node(doctor->status), findings);
+	while (i < NODE_FINDINGS && findings[i].state == NODE_FINDING_OK)
+		i++;
+	if (i < NODE_FINDINGS)
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "health",
+					"See 'fedcat health'.", "%s", findings[i].message.text);
 }
 
 /* A reload does not change the ports that fedcatd has open. */
@@ -261,7 +289,7 @@ static void report_unconfirmed(struct tools_doctor *doctor, const char *member,
 /* A node without a member key has lost it, is waiting for admission, or is a mirror. */
 static void report_no_member(struct tools_doctor *doctor)
 {
-	if (tools_command_health_lacks_key(doctor->dir, doctor->status))
+	if (node_federation_lacks_key(doctor->dir, doctor->status))
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_BAD, "keys",
 			"Restore member.key from a backup, or from member.key.old after a "
@@ -500,6 +528,7 @@ int tools_command_doctor_run(const struct tools_call *call)
 	check_config(&doctor);
 	check_clock(&doctor);
 	check_disk(&doctor);
+	check_store(&doctor);
 	check_limits(&doctor);
 	if (doctor.status != NULL) {
 		check_reader(&doctor);
@@ -507,9 +536,7 @@ int tools_command_doctor_run(const struct tools_call *call)
 		check_revoked(&doctor);
 		tools_doctor_network_check(&doctor);
 		check_dictionaries(&doctor);
-		if (tools_command_health_problem(doctor.dir, doctor.status, &why) != 0)
-			tools_doctor_report_add(&doctor, TOOLS_DOCTOR_WARNING, "health",
-						"See 'fedcat health'.", "%s", why.text);
+		check_federation(&doctor);
 	}
 	check_council(&doctor);
 	check_site(&doctor);

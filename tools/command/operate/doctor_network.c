@@ -7,10 +7,10 @@
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/trust.h"
+#include "node/health/turns.h"
 #include "node/home/config.h"
 #include "node/home/services.h"
 #include "tools/command/dial.h"
-#include "tools/command/operate/rotation.h"
 #include "tools/command/operate/route_check.h"
 #include "tools/harvest/fetch.h"
 #include "tools/web/web.h"
@@ -99,7 +99,7 @@ static void check_peers(struct tools_doctor *doctor)
 {
 	const struct catalog_value *peers = catalog_value_get(doctor->status, "peers");
 	bool is_member = catalog_value_get_text(doctor->status, "member")[0] != '\0';
-	char full[TOOLS_ROTATION_TEXT_BYTES];
+	char full[NODE_TURNS_TEXT_BYTES];
 	size_t in = 0, linked = 0;
 
 	if (is_member && catalog_value_count(catalog_value_get(doctor->status, "members")) == 1) {
@@ -118,12 +118,12 @@ static void check_peers(struct tools_doctor *doctor)
 	if (linked == 0 && is_member && node_trust_count_with_node(doctor->status) == 1)
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
 					"no peers needed; no other member has a node");
-	else if (tools_rotation_is_full(doctor->status, full))
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "peers",
-					TOOLS_ROTATION_ADVICE, "%s", full);
-	else if (linked == 0 && tools_rotation_is_turned_away(doctor->status))
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "peers",
-					TOOLS_ROTATION_ADVICE, TOOLS_ROTATION_WAITING);
+	else if (node_turns_is_full(doctor->status, full))
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "peers", NODE_TURNS_ADVICE,
+					"%s", full);
+	else if (linked == 0 && node_turns_is_turned_away(doctor->status))
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "peers", NODE_TURNS_ADVICE,
+					NODE_TURNS_WAITING);
 	else if (linked == 0)
 		check_dialling(doctor);
 	else

@@ -17,6 +17,7 @@
 #include "catalog/base/value_get.h"
 #include "node/home/link_report.h"
 #include "tools/command/interrupt.h"
+#include "tools/command/job.h"
 #include "tools/command/operate/links_since.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"
@@ -500,7 +501,7 @@ static void close_links(struct links *links)
 	free(links->addresses);
 }
 
-int tools_command_links_run(const struct tools_call *call)
+static int check_links(const struct tools_call *call)
 {
 	struct links links = {.call = call};
 	struct tools_web_limits limits;
@@ -525,5 +526,19 @@ int tools_command_links_run(const struct tools_call *call)
 	if (status == 0)
 		status = tell(&links, r);
 	close_links(&links);
+	return status;
+}
+
+int tools_command_links_run(const struct tools_call *call)
+{
+	char dir[NODE_DATADIR_PATH_BYTES];
+	int job, status = tools_call_dir(call, dir);
+
+	if (status != 0)
+		return status;
+	job = tools_job_begin(dir, NODE_SERVICE_LINKS);
+	status = check_links(call);
+	/* A node without a member has nothing to check. */
+	tools_job_end(job, status == TOOLS_EXIT_REFUSED ? 0 : status, &call->err);
 	return status;
 }

@@ -1,3 +1,5 @@
+#include "node/health/federation.h"
+#include "node/health/turns.h"
 #include "tools/command/operate/status.h"
 
 #include <errno.h>
@@ -16,9 +18,7 @@
 #include "node/answer/confirm.h"
 #include "node/answer/trust.h"
 #include "tools/command/operate/charter_source.h"
-#include "tools/command/operate/health.h"
 #include "tools/command/operate/pull.h"
-#include "tools/command/operate/rotation.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/output.h"
 #include "tools/command/publish/revoked.h"
@@ -149,7 +149,7 @@ static void show_fetching(const struct tools_call *call, const struct catalog_va
 			     catalog_value_get_bool(fetching, "waiting")
 				     ? "; run 'fedcat pull' to fetch them"
 				     : "");
-	if (still_s >= TOOLS_COMMAND_HEALTH_STILL_S)
+	if (still_s >= NODE_FEDERATION_STILL_S)
 		tools_terminal_print(&call->out, "; no progress for %" PRIu64 " minutes",
 				     still_s / 60);
 	tools_terminal_print(&call->out, "\n");
@@ -411,8 +411,8 @@ static void show_warnings(const struct tools_call *call, const struct catalog_va
 		tools_terminal_text(t, TOOLS_TERMINAL_WORSE,
 				    node_trust_is_hosted(member) ? "Overdue:" : "Stale:");
 		catalog_date_from_seconds((int64_t)time(NULL), now);
-		if (strcmp(tools_output_clock(member), now) > 0) {
-			tools_output_time(tools_output_clock(member), text);
+		if (strcmp(node_federation_clock(member), now) > 0) {
+			tools_output_time(node_federation_clock(member), text);
 			tools_terminal_print(t,
 					     " %s has signed a timestamp in the future (%s). Check "
 					     "the clocks of both machines.\n",
@@ -475,7 +475,7 @@ static int show_peers(const struct tools_call *call, const struct catalog_value 
 
 static int show_status(const struct tools_call *call, struct catalog_value *answer, bool is_running)
 {
-	char full[TOOLS_ROTATION_TEXT_BYTES];
+	char full[NODE_TURNS_TEXT_BYTES];
 	char dir[NODE_DATADIR_PATH_BYTES];
 	int r, status;
 
@@ -498,9 +498,9 @@ static int show_status(const struct tools_call *call, struct catalog_value *answ
 	if (r == 0 && catalog_value_count(catalog_value_get(answer, "peers")) > 0) {
 		tools_terminal_print(&call->out, "\n");
 		r = show_peers(call, answer);
-	} else if (r == 0 && tools_rotation_is_turned_away(answer)) {
+	} else if (r == 0 && node_turns_is_turned_away(answer)) {
 		tools_terminal_print(&call->out, "\nNo peers connected; %s.\n",
-				     TOOLS_ROTATION_WAITING);
+				     NODE_TURNS_WAITING);
 	} else if (r == 0 && is_running) {
 		tools_terminal_print(&call->out, "\nNo peers connected.\n");
 		if (node_trust_count_with_node(answer) > 1 &&
@@ -509,7 +509,7 @@ static int show_status(const struct tools_call *call, struct catalog_value *answ
 			tools_terminal_print(&call->out, "To give the address of another node: "
 							 "fedcatd --peers MEMBER@HOST:PORT\n");
 	}
-	if (r == 0 && tools_rotation_is_full(answer, full))
+	if (r == 0 && node_turns_is_full(answer, full))
 		tools_terminal_print(&call->out, "\nThis node is full: %s.\n", full);
 	return r == 0 ? 0 : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 }

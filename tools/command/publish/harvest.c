@@ -17,6 +17,7 @@
 #include "tools/command/interrupt.h"
 #include "tools/command/output.h"
 #include "tools/command/publish/harvest_portals.h"
+#include "tools/command/publish/harvest_probe.h"
 #include "tools/command/table.h"
 #include "tools/command/publish/harvest_run.h"
 #include "tools/command/publish/harvest_usage.h"
@@ -192,23 +193,40 @@ static void keep_translator(const struct tools_call *call, const char *dir,
 	child->pid = tools_translate_command_start(call, dir, false);
 }
 
-/* So has the collection of usage.  The child checks whether it is due. */
-static void keep_collector(const struct tools_call *call, const char *dir, pid_t *pid,
-			   int64_t *next_s)
+struct worker {
+	int (*run)(const struct tools_call *call, const char *dir, bool is_scheduled);
+	pid_t pid;
+	int64_t next_s;
+};
+
+/* So have the collection of usage and the probe.  One that has ended is started again hourly. */
+static void keep_worker(const struct tools_call *call, const char *dir, struct worker *worker)
 {
 	int status;
 
-	if (*pid > 0 && waitpid(*pid, NULL, WNOHANG) != 0)
-		*pid = -1;
-	if (*pid > 0 || (int64_t)time(NULL) < *next_s)
+	if (worker->pid > 0 && waitpid(worker->pid, NULL, WNOHANG) != 0)
+		worker->pid = -1;
+	if (worker->pid > 0 || (int64_t)time(NULL) < worker->next_s)
 		return;
-	*next_s = (int64_t)time(NULL) + RETRY_S;
-	if (fflush(NULL) != 0 || (*pid = fork()) != 0)
+	worker->next_s = (int64_t)time(NULL) + RETRY_S;
+	if (fflush(NULL) != 0 || (worker->pid = fork()) != 0)
 		return;
-	status = prctl(PR_SET_PDEATHSIG, SIGTERM) == 0
-			 ? tools_harvest_usage_collect(call, dir, true)
-			 : 1;
+	status = prctl(PR_SET_PDEATHSIG, SIGTERM) == 0 ? worker->run(call, dir, true) : 1;
 	_exit(fflush(NULL) == 0 ? status : 1);
+}
+
+/* Handle --usage or --probe.  Returns an exit status. */
+static int run_worker_now(const struct tools_call *call, const char *dir)
+{
+	bool probes = tools_call_option(call, "probe") != NULL;
+	int status = 0;
+
+	if (call->word_count > 0)
+		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--%s takes no names",
+				       probes ? "probe" : "usage");
+	if (tools_call_option(call, "usage") != NULL)
+		status = tools_harvest_usage_collect(call, dir, false);
+	return status == 0 && probes ? tools_harvest_probe_run(call, dir, false) : status;
 }
 
 int tools_command_harvest_run(const struct tools_call *call)
@@ -221,18 +239,18 @@ int tools_command_harvest_run(const struct tools_call *call)
 				       call, TOOLS_EXIT_USAGE,
 				       "--yes requires --once, because it confirms a single run");
 	struct tools_plan plan = {0};
-	int64_t next_s = 0, collect_s = (int64_t)time(NULL) + LOOK_S; /* let the node catch up */
-	pid_t collector = -1;
+	int64_t next_s = 0, start_s = (int64_t)time(NULL) + LOOK_S; /* let the node catch up */
+	struct worker collector = {tools_harvest_usage_collect, -1, start_s};
+	struct worker prober = {tools_harvest_probe_run, -1, start_s};
 	struct translator translator = {.pid = -1};
 	int mark;
 	struct node_error error;
 
 	if (status == 0 && node_services_enter(dir, NODE_SERVICE_HARVESTER, &error) != 0)
 		status = tools_call_fail(call, TOOLS_EXIT_BUSY, "%s", error.text);
-	if (status == 0 && tools_call_option(call, "usage") != NULL)
-		return call->word_count == 0
-			       ? tools_harvest_usage_collect(call, dir, false)
-			       : tools_call_fail(call, TOOLS_EXIT_USAGE, "--usage takes no names");
+	if (status == 0 &&
+	    (tools_call_option(call, "usage") != NULL || tools_call_option(call, "probe") != NULL))
+		return run_worker_now(call, dir);
 	mark = status == 0 && !is_once && call->word_count == 0 ? tools_spool_attend(dir) : -1;
 	tools_interrupt_catch();
 	while (status == 0 && !tools_interrupt_came()) {
@@ -242,7 +260,8 @@ int tools_command_harvest_run(const struct tools_call *call)
 			break;
 		if (!is_once && call->word_count == 0) {
 			keep_translator(call, dir, &translator);
-			keep_collector(call, dir, &collector, &collect_s);
+			keep_worker(call, dir, &collector);
+			keep_worker(call, dir, &prober);
 		}
 		if (tools_harvest_portals_serve(call, dir) == 0 && plan.count == 0 && is_once)
 			status = tools_call_fail(
@@ -266,7 +285,8 @@ int tools_command_harvest_run(const struct tools_call *call)
 		wait_until(call, dir, next_s);
 	}
 	end_child(translator.pid, is_once);
-	end_child(collector, false);
+	end_child(collector.pid, false);
+	end_child(prober.pid, false);
 	if (mark >= 0)
 		(void)close(mark); /* only read */
 	return status;

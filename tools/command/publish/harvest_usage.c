@@ -11,6 +11,7 @@
 #include "catalog/base/value_get.h"
 #include "node/answer/usage.h"
 #include "tools/command/interrupt.h"
+#include "tools/command/job.h"
 #include "tools/web/outgoing.h"
 #include "tools/web/web.h"
 
@@ -172,19 +173,25 @@ int tools_harvest_usage_collect(const struct tools_call *call, const char *dir, 
 	uint64_t age_s = (uint64_t)time(NULL) - catalog_value_get_count(old, "time_s");
 	struct node_client *client = NULL;
 	struct node_error error;
-	int r = 0;
+	int job = TOOLS_JOB_NONE, r = 0, status;
 
 	tools_outgoing_load(call);
+	if (if_due && !tools_outgoing_config()->collects_usage)
+		node_services_forget(dir, NODE_SERVICE_USAGE);
 	if (!if_due || (tools_outgoing_config()->collects_usage && age_s >= DAY_S)) {
 		r = node_client_open_socket(dir, &client, &error);
-		if (r == 0)
+		if (r == 0) { /* a stopped fedcatd is not this job's failure */
+			job = tools_job_begin(dir, NODE_SERVICE_USAGE);
 			r = node_client_call(client, tools_call_request("usage-plan"), &plan,
 					     &error);
+		}
 		if (r == 0 && catalog_value_get_text(plan, "members")[0] != '\0')
 			r = collect_all(call, dir, plan, old, &error);
 	}
 	node_client_close(client);
 	catalog_value_free(plan);
 	catalog_value_free(old);
-	return r == 0 ? 0 : tools_call_fail_code(call, r, &error);
+	status = r == 0 ? 0 : tools_call_fail_code(call, r, &error);
+	tools_job_end(job, r == -EINTR ? TOOLS_EXIT_INTERRUPTED : status, &call->err);
+	return status;
 }

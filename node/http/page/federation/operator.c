@@ -5,6 +5,7 @@
 
 #include "catalog/base/value_get.h"
 #include "node/answer/trust.h"
+#include "node/home/results.h"
 #include "node/http/api/node.h"
 #include "node/http/page/order.h"
 
@@ -98,7 +99,11 @@ static void add_needs(struct node_view *needs, const struct catalog_value *statu
 static void add_services(struct node_view *needs, struct node_session *session)
 {
 	struct node_service_state states[NODE_SERVICES] = {0};
+	const char *dir = node_control_session_dir(session);
+	struct node_error problem;
 
+	if (dir != NULL && node_results_store(dir, &problem) != NODE_RESULTS_INTACT)
+		node_view_text(add_need(needs, "service", 1), "why", problem.text);
 	node_http_node_services(session, states);
 	for (size_t i = 0; i < NODE_SERVICES; i++)
 		node_view_text(add_need(needs, "service", states[i].is_failing), "why",

@@ -1,4 +1,4 @@
-#include "tools/command/operate/rotation.h"
+#include "node/health/turns.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -11,15 +11,14 @@ static bool is_set(const struct catalog_value *work, const char *key)
 	       catalog_value_get_bool(work, key);
 }
 
-bool tools_rotation_is_full(const struct catalog_value *status,
-			    char ret_text[TOOLS_ROTATION_TEXT_BYTES])
+bool node_turns_is_full(const struct catalog_value *status, char ret_text[NODE_TURNS_TEXT_BYTES])
 {
 	const struct catalog_value *work = catalog_value_get(status, "work");
 
 	if (!is_set(work, "full"))
 		return false;
 	(void)snprintf(
-		ret_text, TOOLS_ROTATION_TEXT_BYTES,
+		ret_text, NODE_TURNS_TEXT_BYTES,
 		"members were turned away in the last ten minutes (incoming-links is %" PRIu64
 		"); %" PRIu64 " waiting for a turn, the longest for %" PRIu64
 		" s (since start-up: %" PRIu64 " connections refused, %" PRIu64 " rotated)",
@@ -31,7 +30,7 @@ bool tools_rotation_is_full(const struct catalog_value *status,
 	return true;
 }
 
-bool tools_rotation_is_turned_away(const struct catalog_value *status)
+bool node_turns_is_turned_away(const struct catalog_value *status)
 {
 	return is_set(catalog_value_get(status, "work"), "turned_away");
 }

@@ -1,0 +1,68 @@
+#include "node/answer/problems.h"
+
+#include <errno.h>
+
+#include "catalog/base/map.h"
+#include "node/answer/details.h"
+#include "node/answer/harvests.h"
+#include "node/answer/revoked.h"
+#include "node/answer/status.h"
+#include "node/answer/trust.h"
+#include "node/health/federation.h"
+#include "node/health/health.h"
+
+/* Returns whether the status was available. */
+static bool check(const struct node_control_options *options, uint64_t uptime_s,
+		  struct node_finding *findings)
+{
+	struct catalog_value *request = catalog_map_of("limit", catalog_value_new_int(1));
+	struct node_health_responses responses = {0};
+	struct node_error error;
+	int r = node_status_answer(options, uptime_s, &responses.status, &error);
+
+	node_health_check_files(options->dir, findings);
+	if (r != 0)
+		node_finding_add(findings, NODE_CHECK_STORE, NODE_FINDING_UNHEALTHY, "%s",
+				 error.text);
+	/* A mirror refuses the first two. */
+	(void)node_details_answer(options, request, &responses.member, &error);
+	(void)node_revoked_list(options, request, &responses.revoked, &error);
+	(void)node_harvests_answer(options, request, &responses.harvests, &error);
+	responses.with_node = node_trust_count_with_node(responses.status);
+	node_health_check(options->dir, &responses, findings);
+	catalog_value_free(request);
+	return r == 0;
+}
+
+int node_problems_answer(const struct node_control_options *options, uint64_t uptime_s,
+			 struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	struct node_finding findings[NODE_FINDINGS] = {0};
+	struct catalog_value *list, *fields;
+	bool is_complete;
+	int r = 0;
+
+	if (options->dir == NULL)
+		return node_error_set(ret_error, -ENOENT, "problems: there is no node directory");
+	is_complete = check(options, uptime_s, findings) && uptime_s >= NODE_FEDERATION_START_S;
+	list = catalog_value_new_list();
+	for (size_t i = 0; i < NODE_FINDINGS; i++) {
+		if (findings[i].state == NODE_FINDING_OK)
+			continue;
+		fields = catalog_map_new();
+		catalog_map_text(&fields, "id", findings[i].id);
+		catalog_map_text(&fields, "state", node_finding_word(findings[i].state));
+		catalog_map_text(&fields, "text", findings[i].message.text);
+		catalog_map_text(&fields, "advice", findings[i].advice);
+		catalog_map_push(&r, list, fields);
+	}
+	fields = catalog_map_of("problems", list);
+	catalog_map_bool(&fields, "complete", is_complete);
+	catalog_map_text(
+		&fields, "public_url",
+		node_services_is_off(options->dir, NODE_SERVICE_URL) ? NULL : options->public_url);
+	if (r != 0)
+		catalog_map_drop(&fields);
+	r = catalog_map_close(&fields, ret_answer);
+	return r == 0 ? 0 : node_error_set(ret_error, r, "problems: out of memory");
+}

@@ -1,0 +1,19 @@
+/* node/answer/problems.h - the request "problems": the health checks that are not ok.
+ *
+ *   {} -> {problems: [{id, state: "degraded"|"unhealthy", text, advice|null}], complete,
+ *          public_url|null}
+ *
+ * An id is stable and unique, while its text may change.  Unless complete is true, some checks are
+ * missing: fedcatd has just started, or cannot read its status.  public_url is null if it is not to
+ * be probed.  The request also succeeds with a full disk or a damaged store.
+ */
+#ifndef NODE_ANSWER_PROBLEMS_H
+#define NODE_ANSWER_PROBLEMS_H
+
+#include "node/answer/control.h"
+
+/* uptime_s is as for node_status_answer().  Returns 0, -ENOENT without a directory, -ENOMEM. */
+int node_problems_answer(const struct node_control_options *options, uint64_t uptime_s,
+			 struct catalog_value **ret_answer, struct node_error *ret_error);
+
+#endif

@@ -1,0 +1,374 @@
+#include "node/health/federation.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+
+#include "catalog/base/date.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "node/health/turns.h"
+#include "node/home/age.h"
+#include "node/peer/seen.h"
+
+#define NAMES_SHOWN 3
+#define APPROVED_S  3600 /* in which an approved motion should be adopted */
+
+/* Names in a sentence: the first few, and how many more. */
+struct list {
+	size_t count;
+	char text[NAMES_SHOWN * (CATALOG_HASH_HEX_BYTES + 2) + 32]; /* member names or keys */
+};
+
+static void add_name(struct list *list, const char *name)
+{
+	size_t len = strlen(list->text);
+
+	list->count++;
+	if (list->count <= NAMES_SHOWN)
+		(void)snprintf(list->text + len, sizeof list->text - len, "%s%s",
+			       len > 0 ? ", " : "", name); /* it fits */
+}
+
+static void end_list(struct list *list)
+{
+	size_t len = strlen(list->text);
+
+	if (list->count > NAMES_SHOWN)
+		(void)snprintf(list->text + len, sizeof list->text - len, " and %zu more",
+			       list->count - NAMES_SHOWN); /* it fits */
+}
+
+static void check_logs(const struct catalog_value *status, struct node_finding *findings)
+{
+	const struct catalog_value *members = catalog_value_get(status, "members");
+	struct list marked = {0}, old = {0}, overdue = {0};
+	const char *own = catalog_value_get_text(status, "member");
+	size_t complete = 0, partial = 0;
+
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+		const char *state = catalog_value_get_text(member, "state"),
+			   *name = catalog_value_get_text(member, "name");
+		bool bad = strcmp(state, "forked") == 0 || strcmp(state, "broken") == 0;
+
+		if (bad && strcmp(name, own) == 0)
+			node_finding_add(
+				findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+				"this member's log (%s) is marked as %s, so publishing is blocked; "
+				"see 'fedcat fork show %s' and contact the council",
+				name, state, name);
+		else if (!bad && catalog_value_get_bool(member, "old") &&
+			 catalog_value_count(catalog_value_get(member, "hosting")) > 0)
+			add_name(&overdue, name);
+		else if (catalog_value_get_bool(member, "old") && strcmp(name, own) == 0)
+			node_finding_add(
+				findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+				"this node has not signed an attestation for %s in two days, so "
+				"other nodes report the log as stale; the member key is missing or "
+				"new, or the log state is not confirmed yet",
+				name);
+		else if (bad)
+			add_name(&marked, name);
+		else if (catalog_value_get_bool(member, "old"))
+			add_name(&old, name);
+		complete += strcmp(state, "complete") == 0;
+		partial += strcmp(state, "partial") == 0;
+	}
+	end_list(&marked);
+	end_list(&old);
+	end_list(&overdue);
+	if (marked.count > 0)
+		node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+				 "marked as forked or broken: %s", marked.text);
+	if (old.count > 0)
+		node_finding_add(
+			findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+			"no attestation for two days from %s; the node may be down or unreachable, "
+			"or its clock may be behind",
+			old.text);
+	if (overdue.count > 0)
+		node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+				 "hosted members whose update is overdue: %s", overdue.text);
+	node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_OK, "%zu %s complete, %zu partial",
+			 complete, complete == 1 ? "log" : "logs", partial);
+}
+
+/* Whether the council lets our member publish. */
+static void check_standing(const struct catalog_value *status, struct node_finding *findings)
+{
+	const char *standing = catalog_value_get_text(status, "standing"),
+		   *own = catalog_value_get_text(status, "member");
+
+	if (strcmp(standing, "expelled") == 0)
+		node_finding_add(
+			findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+			"%s has been expelled from the federation; other nodes reject this node's "
+			"entries and connections",
+			own);
+	else if (strcmp(standing, "suspended") == 0)
+		node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+				 "%s is suspended and cannot publish until the council readmits it",
+				 own);
+	else if (catalog_value_get_bool(catalog_value_get(status, "signing"), "key_replaced"))
+		node_finding_add(
+			findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+			"%s cannot publish: the charter names another member key; see 'fedcat "
+			"doctor'",
+			own);
+	else if (catalog_value_get_bool(catalog_value_get(status, "signing"), "key_spent"))
+		node_finding_add(
+			findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+			"%s cannot publish until the council replaces its member key; run 'fedcat "
+			"key rotate', and then 'fedcat revoked'",
+			own);
+}
+
+bool node_federation_lacks_key(const char *dir, const struct catalog_value *status)
+{
+	struct node_seen *seen = NULL;
+	bool lacks = catalog_value_get_text(status, "member")[0] == '\0' &&
+		     node_seen_open(dir, (int64_t)time(NULL), &seen, NULL) == 0 &&
+		     node_seen_has_own(seen);
+
+	node_seen_free(seen);
+	return lacks;
+}
+
+/* Other members' nodes may still supply the entries that a store has lost. */
+static void check_lost(const struct catalog_value *status, size_t with_node,
+		       struct node_finding *findings)
+{
+	const struct catalog_value *signing = catalog_value_get(status, "signing");
+	uint64_t lost = catalog_value_type(signing) == CATALOG_VALUE_MAP
+				? catalog_value_get_count(signing, "lost")
+				: 0;
+
+	if (lost > 0 && (with_node == 1 ||
+			 catalog_value_get_count(status, "uptime_s") >= NODE_FEDERATION_START_S))
+		node_finding_add(
+			findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+			"%" PRIu64
+			" %s of this member's log %s missing from the store, so signing is "
+			"blocked; see 'fedcat doctor'",
+			lost, lost == 1 ? "entry" : "entries", lost == 1 ? "is" : "are");
+}
+
+/* Entries are known to be missing, and none arrives. */
+static void check_fetching(const struct catalog_value *status, struct node_finding *findings)
+{
+	const struct catalog_value *fetching = catalog_value_get(status, "fetching");
+	uint64_t still_s = catalog_value_type(fetching) == CATALOG_VALUE_MAP
+				   ? catalog_value_get_count(fetching, "still")
+				   : 0;
+
+	if (still_s >= NODE_FEDERATION_STILL_S)
+		node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+				 "%" PRIu64 " %s pending, and none has arrived for %" PRIu64
+				 " minutes; the connected peers do not have them or are not "
+				 "sending them; see "
+				 "'fedcat status'",
+				 catalog_value_get_count(fetching, "entries"),
+				 catalog_value_get_count(fetching, "entries") == 1 ? "entry is"
+										   : "entries are",
+				 still_s / 60);
+}
+
+/* The condition can be permanent, so hiding the member's listings ends the report. */
+static void check_unserved(const struct catalog_value *status, struct node_finding *findings)
+{
+	const struct catalog_value *members = catalog_value_get(status, "members");
+	struct list missing = {0}, held = {0};
+
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+		const char *name = catalog_value_get_text(member, "name");
+		bool is_partial = strcmp(catalog_value_get_text(member, "state"), "partial") == 0;
+
+		if (catalog_values_contain_text(catalog_value_get(status, "unserved"), name) &&
+		    catalog_value_get_text(member, "hidden_by")[0] == '\0')
+			add_name(is_partial ? &missing : &held, name);
+	}
+	end_list(&missing);
+	end_list(&held);
+	if (missing.count > 0)
+		node_finding_add(
+			findings, NODE_CHECK_REPLICATION, NODE_FINDING_DEGRADED,
+			"no connected peer can serve the log of %s; a listing may have been erased "
+			"after a cut-off; see 'man fedcat-health'",
+			missing.text);
+	if (held.count > 0)
+		node_finding_add(
+			findings, NODE_CHECK_REPLICATION, NODE_FINDING_DEGRADED,
+			"new nodes cannot get the log of %s from this node, because a listing was "
+			"erased after the cut-off; see 'man fedcat-health'",
+			held.text);
+}
+
+static void check_rivals(const struct catalog_value *status, struct node_finding *findings)
+{
+	const struct catalog_value *peers = catalog_value_get(status, "peers");
+
+	for (size_t i = 0; i < catalog_value_count(peers); i++) {
+		const struct catalog_value *peer = catalog_value_at(peers, i, NULL);
+		const char *name = catalog_value_get_text(peer, "member");
+		uint64_t number = catalog_value_get_count(peer, "rival");
+
+		if (number > 0)
+			node_finding_add(findings, NODE_CHECK_CHARTER, NODE_FINDING_DEGRADED,
+					 "a node of %s follows a rival of amendment %" PRIu64
+					 "; unless the next amendment resolves this, run 'fedcat "
+					 "charter submit "
+					 "CHARTER --replace' on the nodes of the wrong branch",
+					 name[0] != '\0' ? name : "an unknown member", number);
+	}
+}
+
+static void check_motions(const struct catalog_value *status, struct node_finding *findings)
+{
+	const struct catalog_value *motions = catalog_value_get(status, "motions");
+	const struct catalog_value *seats = catalog_value_get(motions, "waiting_for");
+	const char *since = catalog_value_get_text(motions, "approved_since");
+	char limit[CATALOG_DATE_BYTES_MAX + 1];
+	struct list waiting = {0};
+
+	catalog_date_from_seconds((int64_t)time(NULL) - APPROVED_S, limit);
+	if (since[0] == '\0' || strcmp(since, limit) > 0) /* dates of this form sort as text */
+		return;
+	for (size_t i = 0; i < catalog_value_count(seats); i++)
+		add_name(&waiting, catalog_value_text(catalog_value_at(seats, i, NULL)));
+	end_list(&waiting);
+	node_finding_add(findings, NODE_CHECK_MOTIONS, NODE_FINDING_DEGRADED,
+			 "a motion was approved over an hour ago but is not adopted%s%s; see "
+			 "'fedcat charter "
+			 "list', or use an amendment file",
+			 waiting.count > 0 ? ", waiting for the nodes of " : "", waiting.text);
+}
+
+void node_federation_check_keys(const struct catalog_value *revoked, struct node_finding *findings)
+{
+	const struct catalog_value *list = catalog_value_get(revoked, "node_withdrawals");
+	struct list keys = {0};
+
+	for (size_t i = 0; i < catalog_value_count(list); i++)
+		add_name(&keys, catalog_value_get_text(catalog_value_at(list, i, NULL), "key"));
+	end_list(&keys);
+	if (keys.count > 0)
+		node_finding_add(
+			findings, NODE_CHECK_KEYS, NODE_FINDING_DEGRADED,
+			"an amendment revoked the withdrawal of these node keys: %s; run 'fedcat "
+			"revoked'",
+			keys.text);
+}
+
+void node_federation_check_peers(const struct catalog_value *status, size_t with_node,
+				 struct node_finding *findings)
+{
+	const struct catalog_value *peers = catalog_value_get(status, "peers");
+	const struct catalog_value *signing = catalog_value_get(status, "signing");
+	size_t linked = 0;
+	bool starting = catalog_value_get_count(status, "uptime_s") < NODE_FEDERATION_START_S;
+	char full[NODE_TURNS_TEXT_BYTES];
+	const char *waiting = catalog_value_get_bool(status, "joining")
+				      ? "waiting for the council to admit this member; "
+				      : "";
+
+	for (size_t i = 0; i < catalog_value_count(peers); i++)
+		linked += catalog_value_get_bool(catalog_value_at(peers, i, NULL), "greeted");
+	if (linked == 0 && node_turns_is_turned_away(status))
+		node_finding_add(findings, NODE_CHECK_PEERS, NODE_FINDING_DEGRADED,
+				 NODE_TURNS_WAITING);
+	else if (linked == 0 && with_node > 1 && !starting)
+		node_finding_add(findings, NODE_CHECK_PEERS, NODE_FINDING_DEGRADED,
+				 "%sno peers connected; the catalogue is served but not updated",
+				 waiting);
+	else if (!starting && catalog_value_type(signing) == CATALOG_VALUE_MAP &&
+		 !catalog_value_get_bool(signing, "confirmed") &&
+		 catalog_value_get_count(signing, "lost") == 0)
+		node_finding_add(findings, NODE_CHECK_PEERS, NODE_FINDING_DEGRADED,
+				 "this member cannot publish yet: %" PRIu64 " of %" PRIu64
+				 " %s confirmed the state of its log",
+				 catalog_value_get_count(signing, "answered"),
+				 catalog_value_get_count(signing, "needed"),
+				 catalog_value_get_count(signing, "needed") == 1 ? "member has"
+										 : "members have");
+	if (node_turns_is_full(status, full))
+		node_finding_add(findings, NODE_CHECK_PEERS, NODE_FINDING_DEGRADED, "%s", full);
+	node_finding_add(findings, NODE_CHECK_PEERS, NODE_FINDING_OK, "%s%zu %s connected", waiting,
+			 linked, linked == 1 ? "node" : "nodes");
+}
+
+const char *node_federation_clock(const struct catalog_value *member)
+{
+	/* An attestation that is far in the future is not stored. */
+	const char *current = catalog_value_get_text(member, "current"),
+		   *newest = catalog_value_get_text(member, "newest");
+
+	return strcmp(newest, current) > 0 ? newest : current;
+}
+
+/* A signed time in the future shows that one of the two clocks is wrong. */
+static void check_clock(const struct catalog_value *status, struct node_finding *findings)
+{
+	const struct catalog_value *members = catalog_value_get(status, "members");
+	char limit[CATALOG_DATE_BYTES_MAX + 1];
+	struct list ahead = {0};
+
+	catalog_date_from_seconds((int64_t)time(NULL) + NODE_FEDERATION_AHEAD_S, limit);
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+		const char *name = catalog_value_get_text(member, "name");
+
+		/* Dates of this form sort as text. */
+		if (strcmp(node_federation_clock(member), limit) <= 0)
+			continue;
+		add_name(&ahead, name);
+		if (strcmp(name, catalog_value_get_text(status, "member")) == 0)
+			node_finding_add(findings, NODE_CHECK_CLOCK, NODE_FINDING_DEGRADED,
+					 "the clock is behind this node's own log: timestamps from "
+					 "%s are in "
+					 "the future (%s); check this machine's clock",
+					 name, node_federation_clock(member));
+	}
+	end_list(&ahead);
+	if (ahead.count > 0)
+		node_finding_add(
+			findings, NODE_CHECK_CLOCK, NODE_FINDING_DEGRADED,
+			"timestamps from %s are in the future; check the clocks of both machines",
+			ahead.text);
+	node_finding_add(findings, NODE_CHECK_CLOCK, NODE_FINDING_OK,
+			 "no timestamps in the future");
+}
+
+/* An old record is ignored: it belongs to an editor that is no longer in use. */
+static void check_jump(const char *dir, const char *service, struct node_finding *findings)
+{
+	struct node_age_record record;
+
+	if (node_age_read(dir, &record) == 0 && record.wait_s > 0 &&
+	    record.last_s > (int64_t)time(NULL) - NODE_AGE_WAIT_S)
+		node_finding_add(
+			findings, NODE_CHECK_CLOCK, NODE_FINDING_DEGRADED,
+			"clock jump or downtime of more than seven days: %s has suspended deletion "
+			"by age for %" PRId64 " h of running time; check the clock",
+			service, (record.wait_s + 3599) / 3600);
+}
+
+void node_federation_check(const char *dir, const struct catalog_value *status, size_t with_node,
+			   struct node_finding *findings)
+{
+	char editor[NODE_DATADIR_PATH_BYTES];
+
+	check_standing(status, findings);
+	check_lost(status, with_node, findings);
+	check_logs(status, findings);
+	check_fetching(status, findings);
+	check_unserved(status, findings);
+	check_rivals(status, findings);
+	check_motions(status, findings);
+	check_clock(status, findings);
+	check_jump(dir, "fedcatd", findings);
+	if (node_datadir_path(dir, "editor", editor, NULL) == 0)
+		check_jump(editor, "the editor", findings);
+}

@@ -1,0 +1,31 @@
+/* node/health/federation.h - the health checks of the logs, the council, the peers and the clock.
+ *
+ * They examine the responses of node/answer/control.h.  dir is the node directory.
+ */
+#ifndef NODE_HEALTH_FEDERATION_H
+#define NODE_HEALTH_FEDERATION_H
+
+#include "node/health/finding.h"
+
+#define NODE_FEDERATION_START_S 120 /* in which a node finds its peers after a start */
+#define NODE_FEDERATION_AHEAD_S 600 /* that an attestation may be ahead of our clock */
+#define NODE_FEDERATION_STILL_S 300 /* in which some of the missing entries should arrive */
+
+/* Check the logs, the council and the clock.  with_node is node_trust_count_with_node(). */
+void node_federation_check(const char *dir, const struct catalog_value *status, size_t with_node,
+			   struct node_finding *findings);
+
+/* Check the connections to peers. */
+void node_federation_check_peers(const struct catalog_value *status, size_t with_node,
+				 struct node_finding *findings);
+
+/* Check the response to "revoked", which may be NULL. */
+void node_federation_check_keys(const struct catalog_value *revoked, struct node_finding *findings);
+
+/* Whether the node has published before, but now runs without a member key. */
+bool node_federation_lacks_key(const char *dir, const struct catalog_value *status);
+
+/* The latest time that a member of the status has signed, borrowed; "" if there is none. */
+const char *node_federation_clock(const struct catalog_value *member);
+
+#endif

@@ -1,0 +1,139 @@
+#include "node/health/health.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/statvfs.h>
+
+#include "catalog/base/value_get.h"
+#include "node/health/federation.h"
+#include "node/home/results.h"
+#include "node/size.h"
+
+#define NOTHING_FITS (1u << 20) /* bytes free */
+
+static void check_disk(const char *dir, struct node_finding *findings)
+{
+	char text[NODE_SIZE_TEXT_BYTES];
+	struct statvfs disk;
+	uint64_t free_bytes;
+
+	if (statvfs(dir, &disk) != 0) {
+		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY, "%s: %s", dir,
+				 strerror(errno));
+		return;
+	}
+	free_bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
+	node_size_text(free_bytes, text);
+	if ((disk.f_flag & ST_RDONLY) != 0)
+		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY,
+				 "the file system of %s is read-only", dir);
+	else if (free_bytes < NODE_HEALTH_DISK_BAD)
+		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY,
+				 free_bytes < NOTHING_FITS
+					 ? "%s free on the disk of %s: the disk is full"
+					 : "only %s free on the disk of %s; free some space",
+				 text, dir);
+	else if (free_bytes < NODE_HEALTH_DISK_WORSE)
+		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_DEGRADED,
+				 "%s free on the disk of %s", text, dir);
+	else
+		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_OK, "%s free", text);
+}
+
+void node_health_check_files(const char *dir, struct node_finding *findings)
+{
+	struct node_error problem;
+	enum node_results_store store = node_results_store(dir, &problem);
+
+	check_disk(dir, findings);
+	if (store != NODE_RESULTS_INTACT)
+		node_finding_add(findings, NODE_CHECK_STORE,
+				 store == NODE_RESULTS_UNREADABLE ? NODE_FINDING_UNHEALTHY
+								  : NODE_FINDING_DEGRADED,
+				 "%s", problem.text);
+}
+
+static void check_http(const struct catalog_value *answer, struct node_finding *findings)
+{
+	const struct catalog_value *http = catalog_value_get(answer, "http");
+
+	if (catalog_value_get_bool(http, "full"))
+		node_finding_add(findings, NODE_CHECK_FEDCATD, NODE_FINDING_DEGRADED,
+				 "the limit of %" PRIu64
+				 " HTTP connections was reached in the last ten "
+				 "minutes (since start-up: %" PRIu64 " requests refused, %" PRIu64
+				 " slow clients disconnected); limit the "
+				 "connections per client in the reverse proxy",
+				 catalog_value_get_count(http, "connections_max"),
+				 catalog_value_get_count(http, "refused"),
+				 catalog_value_get_count(http, "slow"));
+}
+
+/* Never unhealthy: restarting fedcatd does not repair another service. */
+static void check_services(const char *dir, const struct catalog_value *own,
+			   struct node_finding *findings)
+{
+	struct node_service_state states[NODE_SERVICES];
+
+	node_services_check(dir, catalog_value_get_text(catalog_value_get(own, "details"), "inbox"),
+			    states);
+	for (unsigned i = 0; i < NODE_SERVICES; i++) {
+		struct node_finding *finding = &findings[NODE_CHECK_SERVICES + i];
+
+		if (!states[i].is_watched)
+			continue;
+		node_finding_add(findings, NODE_CHECK_SERVICES + i,
+				 states[i].is_failing ? NODE_FINDING_DEGRADED : NODE_FINDING_OK,
+				 "%s", states[i].text);
+		(void)snprintf(finding->id, sizeof finding->id, "%s", states[i].name); /* it fits */
+		finding->advice = states[i].advice;
+	}
+}
+
+static void check_harvests(const struct catalog_value *list, struct node_finding *findings)
+{
+	unsigned at = NODE_CHECK_HARVESTS;
+
+	for (size_t i = 0; i < catalog_value_count(list) && at < NODE_FINDINGS; i++) {
+		const struct catalog_value *one = catalog_value_at(list, i, NULL);
+		const char *name = catalog_value_get_text(one, "name");
+		bool failed = catalog_value_get_bool(one, "failed");
+
+		if (!failed && !catalog_value_get_bool(one, "late"))
+			continue;
+		node_finding_add(findings, at, NODE_FINDING_DEGRADED, "the harvest %s %s%s", name,
+				 failed ? "failed: " : "is overdue",
+				 catalog_value_get_text(one, "trouble"));
+		(void)snprintf(findings[at].id, sizeof findings[at].id, "harvest:%s", name);
+		findings[at++].advice = "See 'fedcat harvests'.";
+	}
+}
+
+void node_health_check(const char *dir, struct node_health_responses *responses,
+		       struct node_finding *findings)
+{
+	const struct catalog_value *status = responses->status;
+	const char *trouble = catalog_value_get_text(status, "trouble");
+
+	/* fedcatd has just tried to write, which also reveals quotas and failing disks. */
+	if (trouble[0] != '\0')
+		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY, "%s", trouble);
+	if (status != NULL) {
+		if (node_federation_lacks_key(dir, status))
+			node_finding_add(
+				findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+				"the member key is missing or retired; see 'fedcat doctor'");
+		node_federation_check(dir, status, responses->with_node, findings);
+		node_federation_check_peers(status, responses->with_node, findings);
+		check_http(status, findings);
+	}
+	node_federation_check_keys(responses->revoked, findings);
+	check_services(dir, responses->member, findings);
+	check_harvests(catalog_value_get(responses->harvests, "harvests"), findings);
+	catalog_value_free(responses->status);
+	catalog_value_free(responses->member);
+	catalog_value_free(responses->revoked);
+	catalog_value_free(responses->harvests);
+}
