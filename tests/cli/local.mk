@@ -42,6 +42,7 @@ SERVICES_TESTS += %D%/test_columns_postgres.sh
 DEFAULT_TESTS += %D%/test_completion.sh
 DEFAULT_TESTS += %D%/test_config.sh
 DEFAULT_TESTS += %D%/test_confirm.sh
+DEFAULT_TESTS += %D%/test_container_scripts.sh
 DEFAULT_TESTS += %D%/test_copies.sh
 DEFAULT_TESTS += %D%/test_council.sh
 DEFAULT_TESTS += %D%/test_rivals.sh

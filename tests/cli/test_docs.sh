@@ -326,6 +326,8 @@ system/test_apt.py echo "deb [signed-by=/etc/apt/keyrings/fedcat.gpg] file:/srv/
 system/test_apt.py sudo apt-get update --error-on=any && sudo apt-get install fedcat
 integration/test_container.sh buildah bud --format docker -t fedcat -f tools/container/Containerfile .
 integration/test_container.sh docker compose exec -T bureau fedcat publish - <data.json
+integration/test_container.sh docker build -t fedcat -f tools/container/Containerfile .
+integration/test_container.sh docker run --rm -it --no-healthcheck -p 127.0.0.1:7500-7509:7500-7509 --entrypoint fedcat-demo fedcat
 system/test_compose.py docker compose up -d
 system/test_compose.py docker compose logs setup
 cli/test_first_start.sh docker run -v fedcat:/var/lib/fedcat -e FEDCAT_JOIN=https://example.org -e FEDCAT_JOIN_AS=moh=MoH,country=UG fedcat

@@ -49,4 +49,4 @@ for pair in SERVICES.items():
     check_unit(*pair)
 check_containers("member/compose.yaml", r"(?m)^  ([\w-]+):$", 4)
 check_containers("compose.yaml", r"(?m)^  ([\w-]+):$", 3)
-check_containers("kubernetes.yaml", r"(?m)^ {8}- name: ([\w-]+)", 3)
+check_containers("kubernetes.yaml", r"(?m)^ {8}- name: ([\w-]+)", 4)

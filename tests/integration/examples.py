@@ -1,9 +1,10 @@
 """usage: examples.py tools/container ROOT
 
-Run the services of compose.yaml and kubernetes.yaml without a container engine.  Each gets the command, environment
-and mounts from the file, and runs as process 1 and user 10001 on a read-only ROOT.  All networks are private to the
-test.  Needs root and a private mount namespace; creates its files in the current directory.
+Run the services of compose.yaml and kubernetes.yaml, and the demo, without a container engine.  Each gets the command,
+environment and mounts from the file, and runs as process 1 and user 10001 on a read-only ROOT.  All networks are private
+to the test.  Needs root and a private mount namespace; creates its files in the current directory.
 """
+import html
 import json
 import os
 import re
@@ -166,11 +167,13 @@ def compose_service(compose: dict[str, Any], name: str, prefix: str = "") -> Con
     mounts: list[Mount] = [(volume(f"own/{name}{path}"), path, False) for path in service.get("tmpfs", [])]
     for item in service["volumes"]:
         if isinstance(item, str):
-            item = dict(zip(("source", "target"), item.split(":")))
+            item = dict(zip(("source", "target", "read_only"), item.split(":")))
         assert item["source"] in compose["volumes"] or item["source"].startswith("./")
         source = volume(prefix + item["source"]) / item.get("volume", {}).get("subpath", "")
         mounts.append((source, item["target"], item.get("read_only", False)))
     for secret in service.get("secrets", []):
+        if isinstance(secret, str):
+            secret = {"source": secret, "target": secret}
         mounts.append((WORK / compose["secrets"][secret["source"]]["file"],
                        os.path.join("/run/secrets", secret["target"]), True))
     return Container(name, service.get("entrypoint", ["fedcatd"]), service.get("environment", {}), mounts,
@@ -181,16 +184,25 @@ def check_joining(council: list[Container]) -> None:
     """Join the running federation with member/compose.yaml.  tests/system/test_compose.py covers Caddy."""
     env = dict(word.split("=", 1) for word in shlex.split((EXAMPLES / "member/env.example").read_text(), comments=True))
     env |= {"JOIN": "http://bureau:7480", "MAIL_SERVER": "smtp://127.0.0.1", "MAIL_FROM": "catalogue@moh.example",
-            "MAIL_USER": "catalogue", "MAIL_PASSWORD": "a $ecret"}
+            "MAIL_USER": "catalogue", "MAIL_PASSWORD_FILE": "./mail-password", "OPERATOR_EMAIL": "it@moh.example",
+            "TRUSTED_PROXIES": "192.0.2.1 198.51.100.0/24"}
     compose = yaml.safe_load(re.sub(r"\$\{(\w+):.*\}", lambda match: json.dumps(env.get(match[1], "")),
                                     (EXAMPLES / "member/compose.yaml").read_text()))
+    (WORK / "mail-password").write_text("a $ecret\n")
+    (WORK / "mail-password").chmod(0o600)
     setup = compose_service(compose, "setup", "m-")
+    assert "chown 10001 ./mail-password" in setup.execute("sh", "-c", "! setup-member 2>&1")
+    os.chown(WORK / "mail-password", USER, -1)
     output = setup.execute(*setup.command)
     assert "https://edit.moh.example/invitation/" in output and "END" in output, output
     assert "reverse proxy" not in output, output
     assert setup.execute("cat", "editor/mail-password") == "a $ecret\n"
-    assert "mail-server = smtp://127.0.0.1" in setup.execute("cat", "editor/config")
-    setup.env = {name: value for name, value in setup.env.items() if not name.startswith("MAIL_")}
+    for line in "mail-server = smtp://127.0.0.1", "operator-email = it@moh.example", "192.0.2.1,198.51.100.0/24":
+        assert line in setup.execute("cat", "editor/config")
+    setup.env |= {"MAIL_PASSWORD_FILE": "", "MAIL_PASSWORD": "another $ecret"}
+    setup.execute(*setup.command)
+    assert setup.execute("cat", "editor/mail-password") == "another $ecret\n"
+    setup.env = {name: value for name, value in setup.env.items() if not name.startswith(("MAIL_", "OPERATOR_"))}
     assert "/invitation/" not in setup.execute(*setup.command)
     assert "mail-server =" not in setup.execute("cat", "editor/config")
 
@@ -212,6 +224,38 @@ def check_joining(council: list[Container]) -> None:
     wait_for("the link report", (volume("m-node") / "link-check/link-report").exists)
     for service in services.values():
         service.stop()
+    shutil.rmtree(volume("m-node") / "store")
+    (volume("m-node") / "seen").unlink()
+    (volume("m-node") / "recovering").unlink(missing_ok=True)
+    for service in setup, node:
+        assert " restore /backup/" in service.execute("sh", "-c", f"! {shlex.join(service.command)} 2>&1")
+
+
+def check_demo() -> None:
+    """Start the demo, open its links from another machine, and apply to it with member/compose.yaml's program."""
+    demo = Container("demo", ["fedcat-demo"], {}, [(volume("own/demo/tmp"), "/tmp", False)], network("demo", True))
+    demo.start()
+    wait_for("the demo", lambda: "Ctrl-C" in demo.log())
+    host = Container("host", [], {}, [(volume("own/host/tmp"), "/tmp", False)], network("host", True))
+    address = re.findall(r"(\S+) demo", (WORK / "hosts").read_text())[0]
+    urls = set(re.findall(r"http://(?:localhost|127\.0\.0\.1):\S+", demo.log()))
+    for label in "a scanned file", "a company's data on request":
+        page = demo.curl(re.findall(f"{label}: (.*)", demo.log())[0])
+        urls |= {html.unescape(url) for url in re.findall(r'href="(http://(?:localhost|127\.0\.0\.1):[^"]*)', page)}
+    assert {urllib.parse.urlsplit(url).port for url in urls} == set(range(7500, 7510)), urls
+    for url in urls:  # an engine forwards each port to the container's address
+        host.curl("-o", "/dev/null", "--connect-to", f"::{address}:", url)
+    assert "niebla" in demo.execute(*re.findall(r"Search: docker exec \S+ (.*)", demo.log())[0].split()).lower()
+
+    # The inbox has a loopback URL, so the applicant shares the demo's network.
+    env = {"JOIN": re.findall(r"health: (http\S+)", demo.log())[0], "APPLY": "amina@moh.example", "ADMIN": "amina",
+           "MEMBER": "moh=Ministry of Health,country=UG", "PORTAL_HOST": "data.moh.example",
+           "EDITOR_HOST": "edit.moh.example"}
+    applicant = Container("applicant", [], env, [(volume("own/applicant/tmp"), "/tmp", False)], demo.network)
+    links = {re.findall(r"http\S+/status/\S+", applicant.execute("setup-member"))[-1] for _ in range(2)}
+    assert len(links) == 1 and 'data-stage="requested"' in demo.curl(*links), links
+    demo.stop()
+    assert not list(volume("own/demo/tmp").iterdir())
 
 
 def check_compose() -> None:
@@ -290,6 +334,7 @@ def main() -> None:
     try:
         check_compose()
         check_kubernetes()
+        check_demo()
     except BaseException:
         for log in WORK.glob("*.log"):
             print(f"== {log.name}", *log.read_text().splitlines()[-8:], sep="\n")

@@ -90,6 +90,8 @@ build inspect --type image localhost/fedcat >image.json
 jq -e '.Docker.config | .User == "10001:10001" and (.Volumes | keys) == ["/var/lib/fedcat"] and
 	.Entrypoint == ["/usr/bin/fedcatd"] and .StopSignal == "SIGTERM" and
 	.Healthcheck.Test == ["CMD", "/usr/bin/fedcat", "health"]' image.json >/dev/null || fail "$(jq .Docker.config image.json)"
+jq -e '.Docker.config.Labels | .["org.opencontainers.image.title"] == "fedcat" and
+	.["org.opencontainers.image.base.name"] == "localhost/base"' image.json >/dev/null || fail "the labels"
 mapfile -t environment < <(jq -r '.Docker.config.Env[]' image.json)
 container=$(build from --pull-never localhost/fedcat)
 root=$(build mount "$container")

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Run the services of the compose files and kubernetes.yaml (examples.py) on this machine's /usr with the built programs.
-# test_container.sh runs them on the real image.
+# Run the services of the compose files and kubernetes.yaml, and the demo (examples.py), on this machine's /usr with the
+# built programs.  test_container.sh runs them on the real image.
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
 
@@ -17,9 +17,10 @@ if [ -z "${IN_NAMESPACE:-}" ]; then
 	exit
 fi
 cd "$IN_NAMESPACE"
-mkdir -p programs/bin root/{usr,etc,dev,proc,run,tmp,backup,var/lib/fedcat}
-cp "$top_builddir"/{fedcat,fedcatd,fedcat-editor,fedcat-reader,fedcat-setup} \
-	"$srcdir"/tools/container/{backup-nightly,harvest-when-ready,links-weekly,relay-files,setup-member} programs/bin/
+mkdir -p programs/bin programs/share/fedcat/tools root/{usr,etc,dev,proc,run,tmp,backup,var/lib/fedcat}
+cp "$top_builddir"/{fedcat,fedcatd,fedcat-editor,fedcat-reader,fedcat-setup} programs/bin/
+find "$srcdir/tools/container" -maxdepth 1 -type f -executable -exec cp -t programs/bin {} +
+cp -R "$srcdir"/tools/{demo,demo-serve,demo-data} programs/share/fedcat/tools/
 chmod -R a+rX programs root
 mount -t overlay -o "lowerdir=$PWD/programs:/usr" none root/usr || skip "cannot mount an overlay"
 for name in bin lib lib64 sbin; do

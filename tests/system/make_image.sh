@@ -10,13 +10,14 @@ umask 022
 chmod 755 .
 mkdir -p etc tmp usr/{bin,lib,lib64,local/bin} var/lib
 ln -s usr/{bin,lib,lib64} .
-install -d -m 700 -o 10001 -g 10001 backup var/lib/fedcat
+install -d -m 775 -o 10001 -g 0 var/lib/fedcat
+install -d -m 770 -o 10001 -g 0 backup
 echo 'fedcat:x:10001:10001::/var/lib/fedcat:/usr/sbin/nologin' >etc/passwd
 echo 'fedcat:x:10001:' >etc/group
 install -s "$top_builddir"/{fedcat,fedcatd,fedcat-editor,fedcat-reader} usr/bin
 install "$top_builddir/fedcat-setup" usr/bin
 find "$srcdir/tools/container" -maxdepth 1 -type f -executable -exec install -t usr/local/bin {} +
-dpkg -L bash coreutils dash diffutils findutils grep mawk sed | grep -E '^(/usr)?/bin/.' | xargs cp -t usr/bin /usr/bin/flock
+dpkg -L bash coreutils dash diffutils findutils grep mawk sed tar | grep -E '^(/usr)?/bin/.' | xargs cp -t usr/bin /usr/bin/flock
 ln -s mawk usr/bin/awk
 curl=/lib/x86_64-linux-gnu/$(sed -n 's/.*CURL "\(.*\)"/\1/p' "$top_builddir/tools/load/sonames.h")
 # ldd fails for scripts.

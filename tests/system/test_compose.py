@@ -81,7 +81,7 @@ def test_lost_volume(server: DockerServer) -> None:
         docker volume rm fedcat-member_node""")
     refused = server.execute("docker compose run --rm setup")
     assert refused.returncode == 2 and b"restore /backup/Mon" in refused.stderr, refused
-    server.run("docker compose run --rm --entrypoint fedcat setup restore /backup/Mon --yes")
+    server.run(re.findall(r"docker compose run .*", refused.stderr.decode())[0])
     server.up()
     server.sign_in()
     server.publish("wells")

@@ -49,6 +49,7 @@ services:
 
   bureau:
     <<: *node
+    entrypoint: [check-volume, fedcatd] # refuses an empty volume beside a backup
     environment:
       <<: *environment
       FEDCAT_HTTP: 0.0.0.0:7480
@@ -56,7 +57,7 @@ services:
       FEDCAT_BEHIND_TLS: "yes" # accept tokens; publish this port only through the proxy
       FEDCAT_SITE_EDITOR: http://localhost:7490
       # FEDCAT_PUBLIC_URL: https://data.example.org
-    volumes: ["bureau:/var/lib/fedcat"]
+    volumes: ["bureau:/var/lib/fedcat", "backup:/backup:ro"]
     secrets:
       - {source: charter, target: charter}
       - {source: bureau_member, target: member.key}
@@ -119,6 +120,9 @@ services:
   backup:
     <<: *node
     entrypoint: [backup-nightly, /backup]
+    environment:
+      <<: *environment
+      RESTORE_NEXT_STEP: "Start the node with: docker compose up -d"
     network_mode: none
     depends_on: *after-bureau
     healthcheck: {disable: true}

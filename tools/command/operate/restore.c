@@ -471,6 +471,7 @@ static void tell_decisions(const struct restore *restore)
 static int report_restored(const struct restore *restore)
 {
 	const struct tools_terminal *t = &restore->call->out;
+	const char *next_step = getenv("RESTORE_NEXT_STEP"); /* from the files in tools/container */
 	struct catalog_value *answer;
 	int status;
 
@@ -498,13 +499,17 @@ static int report_restored(const struct restore *restore)
 				      "needs no fedcatd.");
 		return 0;
 	}
-	tools_terminal_print(t, "Backup restored. Start the node with: ");
-	tools_running_print_start(t, restore->dir);
-	print_services(t, restore->dir);
-	if (restore->keys.has_member) {
-		print_setup(t, restore->dir);
-		tell_what_is_missing(restore);
+	if (next_step != NULL) {
+		tools_terminal_say(t, "Backup restored. %s", next_step);
+	} else {
+		tools_terminal_print(t, "Backup restored. Start the node with: ");
+		tools_running_print_start(t, restore->dir);
+		print_services(t, restore->dir);
+		if (restore->keys.has_member)
+			print_setup(t, restore->dir);
 	}
+	if (restore->keys.has_member)
+		tell_what_is_missing(restore);
 	return 0;
 }
 

@@ -30,6 +30,9 @@ x-hosts: &hosts
   PORTAL_HOST: ${PORTAL_HOST:?set it in .env}
   EDITOR_HOST: ${EDITOR_HOST:?set it in .env}
 
+x-restore: &restore
+  RESTORE_NEXT_STEP: "Start the node with: docker compose up -d"
+
 services:
   # Runs at every `docker compose up`, and exits.
   setup:
@@ -39,30 +42,37 @@ services:
     restart: "no"
     healthcheck: {disable: true}
     environment:
-      <<: *hosts
+      <<: [*hosts, *restore]
       MEMBER: ${MEMBER:?set it in .env}
       ADMIN: ${ADMIN:?set it in .env}
       CONTACT: ${CONTACT:-}
       JOIN: ${JOIN:-}
+      APPLY: ${APPLY:-}
       FEDERATION: ${FEDERATION:-}
       CREATE: ${CREATE:-}
       MAIL_SERVER: ${MAIL_SERVER:-}
       MAIL_FROM: ${MAIL_FROM:-}
       MAIL_USER: ${MAIL_USER:-}
-      MAIL_PASSWORD: ${MAIL_PASSWORD:-}
+      MAIL_PASSWORD_FILE: ${MAIL_PASSWORD_FILE:-}
+      MAIL_PASSWORD: ${MAIL_PASSWORD:-} # instead of the file; `docker inspect` shows it
+      OPERATOR_EMAIL: ${OPERATOR_EMAIL:-}
+      TRUSTED_PROXIES: ${TRUSTED_PROXIES:-}
+    secrets: [mail-password]
     volumes: ["node:/var/lib/fedcat", "backup:/backup"]
 
   # Other nodes connect to port 7420, or to /link through Caddy.
   node:
     <<: [*confined, *image]
+    entrypoint: [check-volume, fedcatd] # Docker restarts this service without setup
     depends_on: {setup: {condition: service_completed_successfully}}
+    mem_limit: ${NODE_MEMORY:-6g} # includes the page cache, which holds the database
     environment:
       FEDCAT_HTTP: 0.0.0.0:7480
       FEDCAT_HTTP_OPEN: "yes"
       FEDCAT_BEHIND_TLS: "yes"
     networks: [web]
     ports: ["7420:7420"]
-    volumes: ["node:/var/lib/fedcat"]
+    volumes: ["node:/var/lib/fedcat", "backup:/backup:ro"]
 
   # Also serves the inbox and sends mail.
   editor:
@@ -104,10 +114,12 @@ services:
       - *socket
       - *config
 
-  # Seven nightly backups, which contain the keys.  Also passes the charter to the editor.
+  # Seven nightly backups, which contain the keys, and a weekly audit.  Also passes the charter to the editor.
   backup:
     <<: *service
-    entrypoint: [sh, -c, "relay-files & exec backup-nightly /backup"]
+    entrypoint: [sh, -c, "relay-files & audit-weekly & exec backup-nightly /backup"]
+    mem_limit: ${NODE_MEMORY:-6g}
+    environment: *restore
     network_mode: none
     volumes: ["node:/var/lib/fedcat", "backup:/backup"]
 
@@ -117,6 +129,8 @@ services:
     cap_add: [NET_BIND_SERVICE]
     environment:
       <<: *hosts
+      OLD_PORTAL_HOSTS: ${OLD_PORTAL_HOSTS:-}
+      PROXIES_DIRECTIVE: ${TRUSTED_PROXIES:+trusted_proxies} ${TRUSTED_PROXIES:-}
       TLS: ${TLS:-}
       TLS_DIRECTIVE: ${TLS:+tls} ${TLS:-}
     networks: [web]
@@ -132,3 +146,7 @@ volumes:
   node:
   backup:
   caddy:
+
+secrets:
+  mail-password:
+    file: ${MAIL_PASSWORD_FILE:-/dev/null}

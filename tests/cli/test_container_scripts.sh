@@ -1,0 +1,59 @@
+#!/bin/bash
+# The scripts of tools/container protect the backups of a node that has lost its volume, and the demo names the image on
+# a system without apt.
+set -euo pipefail
+. "${srcdir:?}/tests/cli/lib.sh"
+PATH=$srcdir/tools/container:$PATH
+
+found
+mkdir empty backups
+export FEDCAT_DIR=$work/empty BACKUP_DIR=$work/backups
+expect 0 check-volume echo started
+says out started
+
+catalogue 1 2 >data.json
+expect 0 fedcat publish data.json --dir hd/nbs
+expect 0 fedcat backup backups/Mon --dir hd/nbs
+cp -R backups/Mon backups/Tue
+echo 2020-01-07T02:00:00Z >backups/Tue/backup # an older backup, but copied later
+
+# The charter alone is no node: fedcatd copies it from a secret.
+cp hd/charter empty
+expect 2 check-volume echo started
+[ ! -s out ] || fail "the command ran"
+says err "docker compose run --rm --no-deps --entrypoint fedcat backup restore $BACKUP_DIR/Mon --yes"
+expect 2 env POD=fedcat-0 prepare-volume
+says err "kubectl exec fedcat-0 -c prepare -- fedcat restore $BACKUP_DIR/Mon --yes"
+[ "$(ls empty)" = charter ] || fail "the empty volume was changed"
+
+# The nightly job fails, and waits for its next attempt.
+cp hd/nbs/*.key empty
+python3 -c 'import socket; socket.socket(socket.AF_UNIX).bind("empty/control.sock")'
+mkdir clock
+printf '#!/bin/sh\n[ "$1" != 600 ] && mkdir %s/slept || kill "$PPID"\n' "$work" >clock/sleep
+chmod +x clock/sleep
+before=$(find backups -type f -exec cksum {} + | sort)
+expect 0 env -u BACKUP_DIR PATH="$work/clock:$PATH" backup-nightly "$work/backups"
+says err "refusing to start a new node"
+[ "$(find backups -type f -exec cksum {} + | sort)" = "$before" ] || fail "an empty node changed the backups"
+
+expect 0 env RESTORE_NEXT_STEP="End the maintenance." fedcat restore backups/Mon --yes
+says out "Backup restored. End the maintenance."
+! grep 'fedcat setup\|fedcatd --dir' out || fail "the restore gives commands for a server"
+expect 0 prepare-volume
+cmp empty/charter empty/editor-view/charter
+# A node that has lost only its store recovers from its peers, and signs nothing before.
+rm -r hd/nbs/store
+expect 0 env FEDCAT_DIR="$work/hd/nbs" check-volume
+mkdir other backups/aside
+mv backups/{Mon,Tue} backups/aside
+expect 0 env FEDCAT_DIR="$work/other" check-volume
+
+expect 1 env -u FEDCAT_DEMO_BUILD PATH=/nonexistent "$srcdir/tools/demo"
+says err "no apt"
+grep '^    docker' err >commands
+[ "$(grep -cxFf commands "$srcdir/docs/reference/containers.md")" = 2 ] || fail "the manual has other commands for the demo"
+
+version=$(sed -n 's/^AC_INIT(\[fedcat\], \[\([^]]*\)\].*/\1/p' "$srcdir/configure.ac")
+says "$srcdir/tools/container/Containerfile" "org.opencontainers.image.version=\"$version\""
+says "$srcdir/tools/container/chart/Chart.yaml" "appVersion: $version"

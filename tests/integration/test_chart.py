@@ -1,0 +1,104 @@
+#!/usr/bin/python3
+"""kubernetes.yaml is the rendered chart, and the chart's values have their documented effects.
+
+tests/system/test_kubernetes.py installs the chart.
+"""
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+TOP = Path(__file__).resolve().parents[2]
+SOURCE = TOP / "tools/container"
+SHIPPED = list(yaml.safe_load_all((SOURCE / "kubernetes.yaml").read_text()))
+MAIL = {"server": "smtps://mail.example.org", "from": "data@example.org", "user": "data", "passwordSecret": "mail"}
+
+
+def helm(values: dict[str, Any]) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(["helm", "template", SOURCE / "chart", "-f", "-"], input=json.dumps(values),
+                          capture_output=True, text=True)
+
+
+def render(**values: Any) -> list[Any]:
+    result = helm(values)
+    assert result.returncode == 0, result.stderr
+    return [item for item in yaml.safe_load_all(result.stdout) if item]
+
+
+def pod_of(objects: list[Any]) -> Any:
+    return next(item for item in objects if item["kind"] == "StatefulSet")["spec"]["template"]["spec"]
+
+
+def containers_of(objects: list[Any]) -> dict[str, Any]:
+    return {one["name"]: one for key in ("initContainers", "containers") for one in pod_of(objects)[key]}
+
+
+def variables(container: Any) -> dict[str, str]:
+    return {item["name"]: item["value"] for item in container.get("env", [])}
+
+
+def check_pod(objects: list[Any]) -> None:
+    """The pod meets the level "restricted", and has the volumes that it mounts."""
+    pod = pod_of(objects)
+    assert pod["securityContext"]["runAsNonRoot"] and pod["securityContext"]["seccompProfile"]["type"] == "RuntimeDefault"
+    mounted = set()
+    for container in containers_of(objects).values():
+        assert container["securityContext"] == {"allowPrivilegeEscalation": False, "readOnlyRootFilesystem": True,
+                                                "capabilities": {"drop": ["ALL"]}}, container
+        mounted |= {mount["name"] for mount in container["volumeMounts"]}
+    assert mounted == {"data", "backup", *(volume["name"] for volume in pod["volumes"])}
+
+
+def test_memory() -> None:
+    sizes = [int(size) for size in re.findall(r"(?m)^\| [\d,]+ \|.* (\d+) GB \|$", (TOP / "docs/overview.md").read_text())]
+    containers = containers_of(SHIPPED)
+    assert containers["fedcatd"]["resources"]["requests"]["memory"] == f"{min(sizes)}Gi"
+    for name in "prepare", "fedcatd", "backup":
+        assert containers[name]["resources"]["limits"]["memory"] == f"{max(sizes)}Gi"
+    services = yaml.safe_load((SOURCE / "member/compose.yaml").read_text())["services"]
+    assert services["node"]["mem_limit"] == services["backup"]["mem_limit"] == f"${{NODE_MEMORY:-{max(sizes)}g}}"
+
+
+def test_values() -> None:
+    objects = render(name="moh", join={"url": "https://hub.example.org", "as": 'moh=The "Ministry": Health,country=UG'},
+                     mail=MAIL, podSecurityContext=None, inbox=False, oldHosts=["a.example", "b.example"],
+                     trustedProxies=["10.0.0.0/8", "::1"], settings={"limit-rate": 2000000, "log-format": "text"})
+    check_pod(objects)
+    assert {item["metadata"]["name"] for item in objects} == {"moh", "moh-peers", "moh-editor"}
+    assert not {"runAsUser", "runAsGroup", "fsGroup"} & set(pod_of(objects)["securityContext"])
+    assert "/run/secrets/fedcat" not in json.dumps(objects) and "/requests" not in json.dumps(objects)
+    containers = containers_of(objects)
+    assert [name for name, one in containers.items() if "/run/secrets/mail" in json.dumps(one)] == ["editor"]
+    node = variables(containers["fedcatd"])
+    assert node.items() >= {"FEDCAT_JOIN_AS": 'moh=The "Ministry": Health,country=UG', "FEDCAT_LOG_FORMAT": "text",
+                            "FEDCAT_OLD_URLS": "https://a.example,https://b.example", "FEDCAT_LIMIT_RATE": "2000000",
+                            "FEDCAT_TRUSTED_PROXIES": "10.0.0.0/8,::1", "POD": "moh-0"}.items(), node
+    subprocess.run([Path(os.environ["top_builddir"], "fedcatd"), "--check", "--dir=/nonexistent"], env=node, check=True)
+    assert {item["kind"] for item in render(gateway={"enabled": False}, networkPolicy=False)} == {"StatefulSet", "Service"}
+
+
+def test_invalid_values() -> None:
+    cases: list[tuple[dict[str, Any], str]] = [
+        ({"hosts": "data.example.org"}, "hosts"), ({"host": "https://data.example.org"}, "host"),
+        ({"editorHost": "data.example.org"}, "must differ"), ({"join": {"url": "https://hub.example.org"}}, "join.as"),
+        ({"keysSecret": ""}, "keysSecret"), ({"mail": MAIL | {"passwordSecret": ""}}, "mail.passwordSecret"),
+        ({"mail": {"operator": "it@example.org"}}, "mail.server"), ({"maintenance": "no"}, "maintenance")]
+    for values, message in cases:
+        result = helm(values)
+        assert result.returncode and message in result.stderr, (values, result.stderr)
+
+
+check_pod(SHIPPED)
+test_memory()
+if not shutil.which("helm"):
+    print("SKIPPED: kubernetes.yaml is valid, but comparing it with the chart requires helm")
+    sys.exit(77)
+assert render() == SHIPPED, "run: helm template tools/container/chart >tools/container/kubernetes.yaml"
+test_values()
+test_invalid_values()

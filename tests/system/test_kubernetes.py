@@ -1,0 +1,291 @@
+#!/usr/bin/python3
+"""Run the Helm chart under a real kubelet, in namespaces with the Pod Security level "restricted".
+
+The image is the output of make_image.sh with the settings of the Containerfile.  The cluster has no gateway, so the
+browsers connect to the pod.
+"""
+import functools
+import http.client
+import io
+import json
+import os
+import re
+import subprocess
+import sys
+import tarfile
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from cluster import GUEST_ADDRESS, PACKAGES, Cluster, free_port, image_archive, install_programs
+from guest import TIMEOUT_S, TOP, check_host, image, wait_for
+from server import ADMIN, DATA, EDITOR, NODE, Server, TlsBrowser
+
+sys.path.append(str(TOP / "tests/editor"))
+import smtp  # noqa: E402
+
+RELEASE = "5c93956"  # 0.4.0, the last release without a chart
+BUILD = Path(os.environ["top_builddir"]).resolve()
+CHART = TOP / "tools/container/chart"
+POD = "fedcat-0"
+PATH = "PATH=/usr/local/bin:/usr/bin"
+KEYLESS = ["editor", "harvester", "scanner", "links"]
+
+
+class PodBrowser(TlsBrowser):
+    """Connects as the gateway would, after it has removed TLS."""
+    port = 0
+
+    def connect(self) -> http.client.HTTPConnection:
+        return http.client.HTTPConnection("127.0.0.1", self.port, timeout=TIMEOUT_S)
+
+
+def assigned(user: int) -> dict[str, int]:
+    """OpenShift assigns a user id that has no entry in /etc/passwd, and group 0."""
+    return {"runAsUser": user, "runAsGroup": 0, "fsGroup": user}
+
+
+class Member:
+    """A namespace with the volumes and the keys of a federation's only member."""
+
+    def __init__(self, server: Server, cluster: Cluster, namespace: str) -> None:
+        self.server, self.cluster, self.namespace = server, cluster, namespace
+        self.values: dict[str, Any] = {"host": DATA, "editorHost": EDITOR, "gateway": {"enabled": False},
+                                       "image": {"tag": "new", "pullPolicy": "Never"},
+                                       "podSecurityContext": assigned(1000680000)}
+        self.pod_id = ""
+        cluster.run("kubectl", "create", "namespace", namespace)
+        cluster.run(BUILD / "fedcat", "federation", "create", "One", "--out", namespace,
+                    "--member", "moh=Ministry of Health,country=UG")
+        self.kubectl("create", "secret", "generic", "fedcat",
+                     *(f"--from-file={namespace}/moh/{name}" for name in ("charter", "member.key", "node.key")))
+        self.data, self.backups = (cluster.add_volume(namespace, f"{name}-{POD}") for name in ("data", "backup"))
+
+    def kubectl(self, *arguments: str, data: str = "") -> str:
+        return self.cluster.run("kubectl", "-n", self.namespace, *arguments, data=data)
+
+    def exec(self, container: str, *command: str, data: str = "") -> str:
+        return self.kubectl("exec", "-i", POD, "-c", container, "--", *command, data=data)
+
+    def restrict(self) -> None:
+        self.kubectl("label", "namespace", self.namespace, "pod-security.kubernetes.io/enforce=restricted")
+
+    def deploy(self, *options: str, **values: Any) -> None:
+        """Install or upgrade the chart, and wait for a new pod."""
+        self.values |= values
+        self.cluster.run("helm", "upgrade", "--install", "catalogue", CHART, "-n", self.namespace, "-f", "-", *options,
+                         data=json.dumps(self.values))
+        self.wait_for_new_pod()
+
+    def pod(self) -> Any:
+        return json.loads(self.kubectl("get", "pod", POD, "--ignore-not-found", "-o", "json") or "{}")
+
+    def wait_for_new_pod(self) -> None:
+        old = self.pod_id
+        self.pod_id = wait_for("a new pod", lambda: (new := self.pod().get("metadata", {}).get("uid")) != old and new)
+
+    def status(self, container: str) -> Any:
+        status = self.pod()["status"]
+        statuses = status.get("initContainerStatuses", []) + status.get("containerStatuses", [])
+        return next((one for one in statuses if one["name"] == container), {"state": {}, "lastState": {}})
+
+    def wait_until_ready(self) -> None:
+        self.kubectl("wait", "--for=condition=Ready", f"pod/{POD}", f"--timeout={TIMEOUT_S - 10}s")
+        status = self.pod()["status"]
+        assert not any(one["restartCount"] for one in status["containerStatuses"]), status
+        for name, host, port in ("visitor", DATA, 7480), ("admin", EDITOR, 7490):
+            browser = PodBrowser(self.server, host)
+            browser.port = free_port()
+            self.cluster.forward("-L", f"127.0.0.1:{browser.port}:{status['podIP']}:{port}")
+            setattr(self.server, name, browser)
+
+    def refusal(self, container: str) -> str:
+        """Wait until check-volume has ended a container, and return its message."""
+        def find() -> str:
+            status = self.status(container)
+            ends = [status[key].get("terminated", {}) for key in ("state", "lastState")]
+            return next((end.get("message", "") for end in ends if end.get("exitCode") == 2), "")
+        return wait_for(f"the refusal of {container}", find)
+
+    def publish(self, name: str) -> None:
+        listing = {"id": name, "listing": {"title": {"en": name}, "description": {"en": "A survey"}}}
+        self.exec("fedcatd", "fedcat", "publish", "-", data=json.dumps(listing))
+
+    def back_up(self, name: str) -> None:
+        wait_for("the first backup", functools.partial(self.server.succeeds, f"ls {self.backups}/???/backup"))
+        self.exec("backup", "fedcat", "backup", f"/backup/{name}")
+
+    def remove(self) -> None:
+        self.kubectl("delete", "statefulset", "fedcat", "--cascade=foreground")
+
+
+def make_image(source: Path, build: Path) -> tuple[bytes, dict[str, Any]]:
+    last_stage = (source / "tools/container/Containerfile").read_text().rpartition("\nFROM ")[2]
+    lines = dict(re.findall(r"^([A-Z]+) (.*)", last_stage, re.M))
+    config = {"User": lines["USER"], "Env": [PATH, *lines["ENV"].split()], "WorkingDir": lines["WORKDIR"],
+              "Volumes": {lines["VOLUME"]: {}}, "Entrypoint": json.loads(lines["ENTRYPOINT"])}
+    return subprocess.check_output(source / "tests/system/make_image.sh",
+                                   env=os.environ | {"srcdir": str(source), "top_builddir": str(build)}), config
+
+
+def own_files(layer: bytes) -> bytes:
+    """Return a layer with only fedcat's programs and directories, because the guest unpacks slowly."""
+    output = io.BytesIO()
+    with tarfile.open(fileobj=io.BytesIO(layer)) as old, tarfile.open(fileobj=output, mode="w") as new:
+        for member in old:
+            if member.isdir() or re.match(r"\./usr/(bin/fedcat|local/)", member.name):
+                new.addfile(member, old.extractfile(member))
+    return output.getvalue()
+
+
+def build_release() -> Path:
+    result = subprocess.run([TOP / "tests/upgrade/build_release.sh", RELEASE], stdout=subprocess.PIPE, text=True)
+    if result.returncode:
+        sys.exit(result.returncode)
+    return Path(result.stdout.strip())
+
+
+def load_images(cluster: Cluster, release: Path) -> None:
+    source = cluster.directory / "release"
+    (source / "build").mkdir(parents=True)
+    archive = subprocess.check_output(["git", "-C", TOP, "archive", RELEASE, "tools/container", "tests/system"])
+    subprocess.run(["tar", "-x", "-C", source], input=archive, check=True)
+    for path in *release.iterdir(), BUILD / "tools":
+        (source / "build" / path.name).symlink_to(path)
+    (source / "build/fedcat-setup").touch()  # not built, and not used in Kubernetes
+    (new, new_config), (old, old_config) = make_image(TOP, BUILD), make_image(source, source / "build")
+    cluster.load_images(image_archive({
+        "localhost/fedcat:new": ([new], new_config), "localhost/fedcat:old": ([new, own_files(old)], old_config),
+        "localhost/pause:1": ([new], {"User": "65535", "Env": [PATH], "Entrypoint": ["sleep", "infinity"]})}))
+
+
+def test_install(member: Member) -> None:
+    member.restrict()
+    member.deploy()
+    member.wait_until_ready()
+    assert member.exec("fedcatd", "sh", "-c", "id -u; id -g").split() == ["1000680000", "0"]
+    member.server.accept(member.exec("editor", "fedcat", "editor", "invite", ADMIN, "--role", "admin").strip())
+    member.server.sign_in()
+    member.server.publish("clinics")
+    member.server.expect("clinics")
+
+
+def test_jobs(member: Member) -> None:
+    member.exec("harvester", "sh", "-c", "cat >/tmp/data.json",
+                data='{"dataset": [{"identifier": "perch", "title": "perch", "description": "By month."}]}')
+    member.exec("fedcatd", "tee", "-a", "config", data="[harvest lake]\nurl = /tmp/data.json\nprefix = lake-\n")
+    member.server.expect("clinics", "perch")
+    for path in f"{member.backups}/???/member.key", f"{member.data}/link-check/link-report", f"{member.data}/scan/status":
+        wait_for(path, functools.partial(member.server.succeeds, f"ls {path}"))
+    member.exec("backup", "fedcat", "audit")
+    for container in KEYLESS:
+        assert member.exec(container, "find", NODE, "/run", "/backup", "-path", "/backup", "-prune", "-o",
+                           "(", "-name", "*.key", "-o", "-name", "control.sock", ")", "-print") == "", container
+
+
+def test_upgrade_with_mail(member: Member) -> None:
+    cluster = member.cluster
+    mail = smtp.MailServer(cluster.directory)
+    mail.tls.load_cert_chain(cluster.certificate, cluster.key)  # for the guest's address
+    cluster.forward("-R", f"{GUEST_ADDRESS}:587:{mail.url.removeprefix('smtp://')}")
+    member.kubectl("create", "secret", "generic", "mail", f"--from-literal=password={smtp.PASSWORD}")
+    member.kubectl("create", "configmap", "authority", f"--from-file=ca.pem={cluster.certificate}")
+    member.deploy(mail={"server": f"smtp://{GUEST_ADDRESS}:587", "from": smtp.USER, "user": smtp.USER,
+                        "passwordSecret": "mail", "operator": "operator@moh.example"},
+                  editorSettings={"mail-ca-file": "/authority/ca.pem"}, oldHosts=["old.moh.example"],
+                  extraVolumes=[{"name": "authority", "configMap": {"name": "authority"}}],
+                  extraVolumeMounts=[{"name": "authority", "mountPath": "/authority"}])
+    member.wait_until_ready()
+    member.server.expect("clinics", "perch")
+    moved = member.server.visitor.get("/listing/moh/clinics", headers={"Host": "old.moh.example"}, follow=False)
+    assert (moved.status, moved.headers["Location"]) == (301, f"https://{DATA}/listing/moh/clinics"), moved
+    member.exec("editor", "fedcat", "doctor", "--mail", "test@moh.example")
+    mail.take("test@moh.example")
+    member.exec("editor", "fedcat", "editor", "invite", "grace@moh.example", "--role", "editor")
+    assert f"https://{EDITOR}/invitation/" in mail.take("grace@moh.example")[1]
+
+
+def test_lost_volume(member: Member) -> None:
+    member.back_up("newest")
+    listing = f"cd {member.backups}; find . -type f -exec cksum {{}} + | sort"
+    backups = member.server.run(listing)
+    # Only the node's container restarts, and then the whole pod.
+    container = member.status("fedcatd")["containerID"].removeprefix("containerd://")
+    member.server.run(f"""ctr -n k8s.io tasks kill -s STOP {container}
+        find {member.data} -mindepth 1 ! -type d -delete
+        ctr -n k8s.io tasks kill -s KILL {container}""")
+    assert "fedcat restore /backup/newest" in member.refusal("fedcatd")
+    member.kubectl("delete", "pod", POD)
+    member.wait_for_new_pod()
+    assert "fedcat restore /backup/newest" in member.refusal("prepare")
+    assert not member.server.succeeds(f"test -e {member.data}/store/data.mdb")
+    assert member.server.run(listing) == backups
+
+
+def test_restore(member: Member) -> None:
+    """The pod is not ready, and must still be replaced.  Another namespace would have another user id."""
+    [command] = re.findall(r"kubectl (exec .*)", member.refusal("prepare"))
+    member.deploy(maintenance=True, podSecurityContext=assigned(1000690000))
+    wait_for("maintenance", lambda: "running" in member.status("prepare")["state"]
+             and "maintenance" in member.kubectl("logs", POD, "-c", "prepare"))
+    print(member.kubectl(*command.split()))
+    member.deploy(maintenance=False)
+    member.wait_until_ready()
+    member.server.sign_in()
+    member.server.publish("wells")
+    member.server.expect("clinics", "perch", "wells")
+    member.back_up("newest")
+    member.remove()
+
+
+def test_earlier_volumes(member: Member) -> None:
+    """The chart takes over from the release's kubernetes.yaml, with another user id."""
+    text = member.cluster.run("git", "-C", TOP, "show", f"{RELEASE}:tools/container/kubernetes.yaml")
+    text = text.replace("image: fedcat", "image: localhost/fedcat:old")
+    objects = [item for item in yaml.safe_load_all(text) if not item["apiVersion"].startswith("gateway.")]
+    member.cluster.apply(*(item | {"metadata": item["metadata"] | {"namespace": member.namespace}} for item in objects))
+    member.wait_for_new_pod()
+    member.wait_until_ready()
+    member.publish("clinics")
+    member.exec("editor", "fedcat", "editor", "invite", "steward", "--role", "admin")
+    member.back_up("earlier")
+    address = member.kubectl("get", "service", "fedcat-peers", "-o", "jsonpath={.spec.clusterIP}")
+
+    member.remove()
+    member.restrict()
+    member.deploy("--take-ownership")
+    member.wait_until_ready()
+    member.publish("wells")
+    member.server.expect("clinics", "wells")
+    assert "steward" in member.exec("editor", "fedcat", "editor", "users")
+    member.back_up("earlier")
+    assert member.kubectl("get", "service", "fedcat-peers", "-o", "jsonpath={.spec.clusterIP}") == address
+
+
+def run(member: Member, *steps: Any) -> None:
+    try:
+        for step in steps:
+            step(member)
+            print("ok:", step.__name__, flush=True)
+    except Exception:
+        for words in f"describe pod {POD}", "get events", f"logs {POD} --all-containers --prefix --ignore-errors --tail 20":
+            print(member.cluster.execute("kubectl", "-n", member.namespace, *words.split()).stdout)
+        raise
+
+
+def main() -> None:
+    check_host()
+    programs, release = install_programs(), build_release()
+    server = Server(image(PACKAGES))
+    server.memory_mb = 3072
+    with server, Cluster(server, programs) as cluster:
+        load_images(cluster, release)
+        cluster.start_kubelet()
+        run(Member(server, cluster, "new"), test_install, test_jobs, test_upgrade_with_mail, test_lost_volume,
+            test_restore)
+        run(Member(server, cluster, "earlier"), test_earlier_volumes)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,48 @@
+{{/* Reject the combinations of values that the schema cannot explain. */}}
+{{- define "fedcat.check" }}
+{{- if has .editorHost (append (.oldHosts | default list) .host) }}{{ fail "editorHost must differ from host and oldHosts" }}{{ end }}
+{{- if has .host .oldHosts }}{{ fail "oldHosts must not contain host" }}{{ end }}
+{{- if ne (empty .join.url) (empty .join.as) }}{{ fail "set both join.url and join.as, or neither" }}{{ end }}
+{{- if not (or .join.url .keysSecret) }}{{ fail "set keysSecret or join.url" }}{{ end }}
+{{- with .mail }}
+{{- if ne (empty .server) (empty .from) }}{{ fail "set both mail.server and mail.from, or neither" }}{{ end }}
+{{- if ne (empty .user) (empty .passwordSecret) }}{{ fail "set both mail.user and mail.passwordSecret, or neither" }}{{ end }}
+{{- if and (or .user .operator) (not .server) }}{{ fail "mail.user and mail.operator require mail.server" }}{{ end }}
+{{- end }}
+{{- end }}
+
+{{/* The fields that all containers have, and the start of their mounts.
+     Arguments: the chart's context, the container's key in .Values.resources, and a map of variables. */}}
+{{- define "fedcat.container" }}
+{{- $root := index . 0 }}{{ $role := index . 1 }}{{ $env := index . 2 }}{{ $values := $root.Values -}}
+image: {{ printf "%s:%s" $values.image.repository ($values.image.tag | default $root.Chart.AppVersion) | quote }}
+imagePullPolicy: {{ $values.image.pullPolicy }}
+securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+terminationMessagePolicy: FallbackToLogsOnError
+resources: {{ get $values.resources $role | default dict | toJson }}
+{{- if or $env $values.extraEnv }}
+env:
+{{- range $name, $value := $env }}
+{{- if $value }}
+  - {name: {{ $name }}, value: {{ toJson $value }}}
+{{- end }}
+{{- end }}
+{{- range $values.extraEnv }}
+  - {{ toJson . }}
+{{- end }}
+{{- end }}
+volumeMounts:
+  - {name: {{ $role }}-tmp, mountPath: /tmp}
+{{- range $values.extraVolumeMounts }}
+  - {{ toJson . }}
+{{- end }}
+{{- end }}
+
+{{/* Add settings to a map of variables.  Arguments: the map, the prefix and the settings. */}}
+{{- define "fedcat.set" }}
+{{- $env := index . 0 }}{{ $prefix := index . 1 }}
+{{- range $name, $value := index . 2 }}
+{{- $text := kindIs "string" $value | ternary $value (toJson $value) }}
+{{- $_ := set $env (print $prefix ($name | upper | replace "-" "_")) $text }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,173 @@
+{{- $v := .Values }}
+{{- include "fedcat.check" $v }}
+{{- $oldUrls := list }}{{ $oldInboxes := list }}
+{{- range $v.oldHosts }}
+{{- $oldUrls = append $oldUrls (print "https://" .) }}
+{{- $oldInboxes = append $oldInboxes (print "https://" . "/requests") }}
+{{- end }}
+
+{{- /* The variables of the containers that have the keys. */}}
+{{- $trusted := dict "POD" (print $v.name "-0") }}
+{{- if not $v.join.url }}
+{{- include "fedcat.set" (list $trusted "FEDCAT_" (dict "charter-file" "/run/secrets/fedcat/charter"
+  "member-key-file" "/run/secrets/fedcat/member.key" "node-key-file" "/run/secrets/fedcat/node.key")) }}
+{{- end }}
+{{- $prepare := merge (dict "MAINTENANCE" ($v.maintenance | ternary "yes" "no")
+  "RESTORE_NEXT_STEP" "To start the node, end the maintenance.") $trusted }}
+
+{{- $node := deepCopy $trusted }}
+{{- include "fedcat.set" (list $node "FEDCAT_" (dict "http" "0.0.0.0:7480" "http-open" "yes" "behind-tls" "yes"
+  "log-format" "json" "address" $v.peers.address "public-url" (print "https://" $v.host) "old-urls" (join "," $oldUrls)
+  "site-editor" (print "https://" $v.editorHost) "trusted-proxies" (join "," $v.trustedProxies)
+  "join" $v.join.url "join-as" $v.join.as "join-federation" $v.join.federation)) }}
+
+{{- $editor := dict }}
+{{- include "fedcat.set" (list $editor "FEDCAT_EDITOR_" (dict "listen" "0.0.0.0:7490" "url" (print "https://" $v.editorHost)
+  "trusted-proxies" (join "," $v.trustedProxies) "mail-server" $v.mail.server "mail-from" $v.mail.from
+  "mail-user" $v.mail.user "mail-password-file" (and $v.mail.user "/run/secrets/mail/password")
+  "operator-email" $v.mail.operator)) }}
+{{- if $v.inbox }}
+{{- $url := print "https://" $v.host "/requests" }}
+{{- $_ := set $node "FEDCAT_PUBLIC_INBOX" $url }}
+{{- include "fedcat.set" (list $editor "FEDCAT_EDITOR_"
+  (dict "inbox-listen" "0.0.0.0:7491" "inbox-url" $url "old-inbox-urls" (join "," $oldInboxes))) }}
+{{- end }}
+{{- include "fedcat.set" (list $node "FEDCAT_" $v.settings) }}
+{{- include "fedcat.set" (list $editor "FEDCAT_EDITOR_" $v.editorSettings) }}
+# Never run two nodes with the same member key.
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: {{ quote $v.name }}}
+spec:
+  serviceName: {{ quote $v.name }}
+  replicas: 1
+  # Under the default policy, a pod that is not ready is never replaced, so no change could repair it.
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: {{ quote $v.name }}}}
+  template:
+    metadata:
+      labels: {app: {{ quote $v.name }}, app.kubernetes.io/name: fedcat}
+      annotations: {{ merge (dict "kubectl.kubernetes.io/default-container" "fedcatd") ($v.podAnnotations | default dict) | toJson }}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        {{- mergeOverwrite (dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch"
+          "seccompProfile" (dict "type" "RuntimeDefault")) ($v.podSecurityContext | default dict) | toYaml | nindent 8 }}
+      {{- with $v.image.pullSecrets }}
+      imagePullSecrets:
+        {{- range . }}
+        - {name: {{ quote . }}}
+        {{- end }}
+      {{- end }}
+      {{- with $v.nodeSelector }}
+      nodeSelector: {{ toJson . }}
+      {{- end }}
+      {{- with $v.tolerations }}
+      tolerations: {{ toJson . }}
+      {{- end }}
+      initContainers:
+        # Refuses an empty volume beside a backup, and creates the paths that the other containers mount.  With
+        # MAINTENANCE=yes it waits instead, so that you can restore or repair the node in it.
+        - name: prepare
+          command: [prepare-volume, --watch, scanner={{ $v.weeklyScan | ternary 9 0 }}]
+          {{- include "fedcat.container" (list . "backup" $prepare) | nindent 10 }}
+            - {name: data, mountPath: /var/lib/fedcat}
+            - {name: backup, mountPath: /backup}
+            {{- if not $v.join.url }}
+            - {name: secrets, mountPath: /run/secrets/fedcat, readOnly: true}
+            {{- end }}
+      containers:
+        # This container checks the volume too, because it can restart without the init container.
+        - name: fedcatd
+          command: [check-volume, fedcatd]
+          ports:
+            - {name: peers, containerPort: 7420}
+            - {name: http, containerPort: 7480}
+          # No probe uses /healthz, which is meant for monitoring: it fails on a full disk, but a restart does not
+          # fix that and the node can still serve requests.  /metrics responds under any load.
+          livenessProbe: {httpGet: {path: /metrics, port: http}, timeoutSeconds: 10}
+          # The port is closed while the node downloads the charter.  It is open while the node waits for admission.
+          startupProbe: {httpGet: {path: /metrics, port: http}, timeoutSeconds: 10, periodSeconds: 5, failureThreshold: 180}
+          # Fails while the search index is rebuilt, and while the store is damaged.
+          readinessProbe: {httpGet: {path: /readyz, port: http}, timeoutSeconds: 5}
+          {{- include "fedcat.container" (list . "node" $node) | nindent 10 }}
+            - {name: data, mountPath: /var/lib/fedcat}
+            - {name: backup, mountPath: /backup, readOnly: true}
+            {{- if not $v.join.url }}
+            - {name: secrets, mountPath: /run/secrets/fedcat, readOnly: true}
+            {{- end }}
+        # Also serves the inbox and sends mail.  Like the next three containers, it gets no key: it mounts only parts
+        # of the node directory, and uses the node's restricted socket.
+        - name: editor
+          command: [sh, -c, "trap exit TERM; until [ -e charter ]; do sleep 2; done; exec fedcat editor serve"]
+          ports:
+            - {name: editor, containerPort: 7490}
+            - {name: inbox, containerPort: 7491}
+          livenessProbe: {httpGet: {path: /healthz, port: editor}, timeoutSeconds: 10}
+          startupProbe: {httpGet: {path: /healthz, port: editor}, timeoutSeconds: 10, periodSeconds: 5, failureThreshold: 180}
+          {{- include "fedcat.container" (list . "editor" $editor) | nindent 10 }}
+            - {name: data, mountPath: /var/lib/fedcat, subPath: editor-view, readOnly: true}
+            - {name: data, mountPath: /var/lib/fedcat/editor, subPath: editor}
+            - {name: data, mountPath: /var/lib/fedcat/spool, subPath: spool}
+            - {name: data, mountPath: /var/lib/fedcat/scan, subPath: scan}
+            - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
+            - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
+            - {name: data, mountPath: /var/lib/fedcat/site, subPath: site, readOnly: true}
+            {{- if $v.mail.user }}
+            - {name: mail, mountPath: /run/secrets/mail, readOnly: true}
+            {{- end }}
+        - name: harvester
+          command: [harvest-when-ready]
+          {{- include "fedcat.container" (list . "harvester" dict) | nindent 10 }}
+            - {name: data, mountPath: /var/lib/fedcat/harvest, subPath: harvest}
+            - {name: data, mountPath: /var/lib/fedcat/spool, subPath: spool}
+            - {name: data, mountPath: /var/lib/fedcat/columns, subPath: columns}
+            - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
+            - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
+        - name: scanner
+          command: [sh, -c, "trap exit TERM; until [ -S publish/sock ]; do sleep 2; done; exec fedcat scan --watch {{ $v.weeklyScan | ternary 7 0 }}"]
+          {{- include "fedcat.container" (list . "scanner" dict) | nindent 10 }}
+            - {name: data, mountPath: /var/lib/fedcat/scan, subPath: scan}
+            - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
+            - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
+        - name: links
+          command: [links-weekly]
+          {{- include "fedcat.container" (list . "links" dict) | nindent 10 }}
+            - {name: data, mountPath: /var/lib/fedcat/link-check, subPath: link-check}
+            - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
+            - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
+        # Seven nightly backups, which contain the keys, and a weekly audit.  Also passes the charter to the editor.
+        # A CronJob on another machine could not mount the node's volume.
+        - name: backup
+          command: [sh, -c, "relay-files & audit-weekly & exec backup-nightly /backup"]
+          {{- include "fedcat.container" (list . "backup" $trusted) | nindent 10 }}
+            - {name: data, mountPath: /var/lib/fedcat}
+            - {name: backup, mountPath: /backup}
+            {{- if not $v.join.url }}
+            - {name: secrets, mountPath: /run/secrets/fedcat, readOnly: true}
+            {{- end }}
+      volumes:
+        {{- range list "node" "editor" "harvester" "scanner" "links" "backup" }}
+        - {name: {{ . }}-tmp, emptyDir: {}}
+        {{- end }}
+        {{- if not $v.join.url }}
+        - {name: secrets, secret: {secretName: {{ quote $v.keysSecret }}, defaultMode: 0440}}
+        {{- end }}
+        {{- with $v.mail.passwordSecret }}
+        - {name: mail, secret: {secretName: {{ quote . }}, defaultMode: 0440, items: [{key: password, path: password}]}}
+        {{- end }}
+        {{- range $v.extraVolumes }}
+        - {{ toJson . }}
+        {{- end }}
+  volumeClaimTemplates:
+    {{- range $name := list "data" "backup" }}
+    {{- $claim := get $v.storage $name }}
+    - metadata: {name: {{ $name }}}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: {requests: {storage: {{ $claim.size }}}}
+        {{- with $claim.className }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+    {{- end }}

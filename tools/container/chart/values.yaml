@@ -1,0 +1,83 @@
+# See docs/reference/containers.md.
+
+# The name of the objects, whatever the release is called.  Another name gets new, empty volumes.
+name: fedcat
+
+image:
+  repository: localhost/fedcat # the name in the image archive
+  tag: "" # by default, the chart's appVersion
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+host: data.example.org
+# Earlier values of host.  Their pages are redirected, and their API and inbox keep working.
+oldHosts: []
+# Passkeys stop working if this name changes, and hosted members must first send their stored batches.
+editorHost: edit.example.org
+
+# A secret with the files charter, member.key and node.key.  It is not used if join.url is set.
+keysSecret: fedcat
+# Join a federation with new keys, which stay in the volume.  Keep these values after the admission.
+join:
+  url: "" # any node of the federation
+  as: "" # such as "moh=Ministry of Health,country=UG"
+  federation: "" # optional: the id that you expect
+
+mail:
+  server: "" # such as smtps://mail.example.org
+  from: ""
+  user: ""
+  passwordSecret: "" # a secret with the key "password"
+  operator: "" # this address is told when something breaks and when it recovers
+
+# Serve and announce the public forms for access requests.
+inbox: true
+# Scan the member's files weekly, and publish the results.  Otherwise they are scanned only on request.
+weeklyScan: true
+
+# Stop all services, and keep the container "prepare" running, for a restore or a repair.
+maintenance: false
+
+# Other settings of fedcatd and of the editor, such as {contact: data@example.org} and {two-people: "yes"}.
+settings: {}
+editorSettings: {}
+# Added to every container, for example for a web proxy or a private certificate authority.
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+
+gateway:
+  enabled: true # otherwise, route to the service yourself
+  className: example # see: kubectl get gatewayclass
+  tlsSecret: data-example-org-tls # a certificate for all host names
+# The addresses of any proxies in front of the gateway, such as [10.0.0.0/8].
+trustedProxies: []
+# Only namespaces with the label fedcat-gateway=true may connect to the unencrypted HTTP ports.
+networkPolicy: true
+
+# Other nodes connect to this service, or to /link through the gateway.
+peers:
+  serviceType: LoadBalancer
+  address: "" # its public address, such as node.example.org:7420
+
+# Kubernetes does not allow changes to these values after the installation.  An empty class is the cluster's default.
+storage:
+  data: {size: 10Gi, className: ""}
+  backup: {size: 80Gi, className: ""}
+
+# Any ids work, but change runAsUser only together with fsGroup.  On OpenShift, which assigns them, set this to null.
+podSecurityContext: {runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001}
+
+# A memory limit includes the page cache, which holds the database.  6Gi is enough for two million listings.  Request
+# 1Gi for 30,000 listings, 2Gi for 300,000 and 6Gi for two million.  A restore uses the values of backup.
+resources:
+  node: {requests: {cpu: 50m, memory: 1Gi}, limits: {memory: 6Gi}}
+  backup: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 6Gi}}
+  editor: {requests: {cpu: 50m, memory: 128Mi}, limits: {memory: 2Gi}}
+  harvester: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 2Gi}}
+  scanner: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 2Gi}}
+  links: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 1Gi}}
+
+podAnnotations: {}
+nodeSelector: {}
+tolerations: []
