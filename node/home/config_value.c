@@ -103,31 +103,42 @@ static int read_network(const char *text, char ret_network[NODE_CONFIG_URL_BYTES
 	return 0;
 }
 
+static int read_short_url(const char *text, char ret_url[NODE_CONFIG_URL_BYTES],
+			  struct node_error *ret_error)
+{
+	const char *scheme = strstr(text, "://") == NULL ? "https://" : "";
+	char url[sizeof "https://" + NODE_CONFIG_LIST_BYTES];
+
+	(void)snprintf(url, sizeof url, "%s%s", scheme, text);
+	return node_config_value_url(url, ret_url, ret_error);
+}
+
 static int read_list(const char *text,
 		     int (*read_item)(const char *, char[NODE_CONFIG_URL_BYTES], struct node_error *),
 		     char ret_list[NODE_CONFIG_LIST_BYTES], struct node_error *ret_error)
 {
 	char copy[NODE_CONFIG_LIST_BYTES], item[NODE_CONFIG_URL_BYTES], *rest;
 	int len = 0;
+	bool fits = (size_t)snprintf(copy, sizeof copy, "%s", text) < sizeof copy;
 
-	if ((size_t)snprintf(copy, sizeof copy, "%s", text) >= sizeof copy)
-		return node_error_set(ret_error, -EINVAL, "the list is too long (limit %d bytes)",
-				      NODE_CONFIG_LIST_BYTES - 1);
 	memset(ret_list, 0, NODE_CONFIG_LIST_BYTES);
-	for (const char *at = strtok_r(copy, ", ", &rest); at != NULL;
+	for (const char *at = strtok_r(copy, ", ", &rest); fits && at != NULL;
 	     at = strtok_r(NULL, ", ", &rest)) {
 		if (read_item(at, item, ret_error) != 0)
 			return -EINVAL;
 		len += snprintf(ret_list + len, (size_t)(NODE_CONFIG_LIST_BYTES - len), "%s%s",
-				len > 0 ? "," : "", item); /* no item grows */
+				len > 0 ? "," : "", item);
+		fits = len < NODE_CONFIG_LIST_BYTES;
 	}
-	return 0;
+	return fits ? 0
+		    : node_error_set(ret_error, -EINVAL, "the list is too long (limit %d bytes)",
+				     NODE_CONFIG_LIST_BYTES - 1);
 }
 
 int node_config_value_urls(const char *text, char ret_list[NODE_CONFIG_LIST_BYTES],
 			   struct node_error *ret_error)
 {
-	return read_list(text, node_config_value_url, ret_list, ret_error);
+	return read_list(text, read_short_url, ret_list, ret_error);
 }
 
 int node_config_value_networks(const char *text, char ret_list[NODE_CONFIG_LIST_BYTES],

@@ -27,7 +27,8 @@ int node_config_value_path(const char *text, char ret_path[NODE_CONFIG_PATH_BYTE
 int node_config_value_url(const char *text, char ret_url[NODE_CONFIG_URL_BYTES],
 			  struct node_error *ret_error);
 
-/* Such URLs, separated by commas or spaces.  The result has only commas.  Returns 0, -EINVAL. */
+/* Such URLs, separated by commas or spaces; "https://" is optional.  The result has complete URLs
+ * and only commas.  Returns 0, -EINVAL. */
 int node_config_value_urls(const char *text, char ret_list[NODE_CONFIG_LIST_BYTES],
 			   struct node_error *ret_error);
 

@@ -22,7 +22,9 @@ expect 2 setup node "${urls[@]}" --json
 for option in --url=$'https://a.example\nhttp = off' '--url=https://a.example/{x}' '--editor-url=https://a.example;' \
 	--url=https://a.example:70000 --url= --inbox-url=https://data.localhost:443/ --inbox-url=https://a.example/../b \
 	--as=moh '--certificate=/a;b' '--mail-user=a#b' --mail-from=a@b.example --mail-server=smtps://localhost \
-	--mail-password-file=missing --contact=nobody --admin=-x --join=charter; do
+	--mail-password-file=missing --contact=nobody --admin=-x --join=charter \
+	--trusted-proxies={0.0.0.0/0,10.0.0.0/33,10.0.0,a.example} --old-urls={'a.example;',https://a.example/../b} \
+	--operator-email=nobody; do
 	expect 2 setup node "${new[@]}" "$option"
 done
 [ ! -e node ] || fail "a dry run or an invalid option created the directory"
@@ -44,10 +46,17 @@ snapshot node | diff before - || fail "a repeated run changed files"
 
 # Changed options take effect, and the others keep their values.
 echo 'pass # word' >password
-expect 0 setup node --mail-server smtps://localhost --mail-from a@b.example --mail-user 'a&{{url}}\1' \
+closed_port=$(python3 -c 'import socket; print(socket.create_server(("127.0.0.1", 0)).getsockname()[1])')
+expect 0 setup node --mail-server smtps://127.0.0.1:"$closed_port" --mail-from a@b.example --mail-user 'a&{{url}}\1' \
 	--mail-password-file password
-expect 0 setup node --url https://new.localhost
-says node/config "public-inbox = https://new.localhost/requests"
+says node/editor/config "operator-email = amina@moh.example"
+says out "The test message was not sent"
+expect 0 setup node --operator-email ops@moh.example --trusted-proxies 192.0.2.0/24,::1
+says node/editor/config "operator-email = ops@moh.example"
+for file in node/config node/editor/config; do says $file "trusted-proxies = 192.0.2.0/24,::1"; done
+expect 0 setup node --operator-email "" --trusted-proxies ""
+says node/editor/config "operator-email = amina@moh.example"
+! grep trusted node/config node/editor/config || fail "the proxies remain"
 says node/config "site-editor = $(sed -n 's/^url = //p' node/editor/config)"
 says node/editor/config 'mail-user = a&{{url}}\1'
 cmp password node/editor/mail-password
@@ -59,12 +68,14 @@ expect 0 setup node --mail-server ""
 found
 printf 'public-url=https://data.localhost/ # ours\r\n[harvest a]\r\nurl = a.csv\r\n' >hd/nbs/config
 echo "log-level = debug" >>node/config
-for dir in node hd/nbs; do
-	cp $dir/config edited
-	expect 0 setup $dir "${urls[@]}"
-	cmp edited $dir/config
-	says out "    public-inbox = https://data.localhost/requests"
-done
+cp node/config edited
+expect 0 setup node --contact data@moh.example
+cmp edited node/config
+says out "    contact = data@moh.example"
+cp hd/nbs/config edited
+expect 0 setup hd/nbs "${urls[@]}"
+cmp edited hd/nbs/config
+says out "    public-inbox = https://data.localhost/requests"
 ! grep -E 'public-url|listen' out || fail "setup asks for an unnecessary change"
 says out "    site-editor = https://"
 sed -i -e '1i public-inbox = https://data.localhost/requests' -e "1i $(sed -n 's/^    \(site-editor = \)/\1/p' out)" hd/nbs/config

@@ -6,3 +6,4 @@ EXTRA_DIST += %D%/smtp.py
 SERVICES_TESTS += %D%/test_alerts.py %D%/test_mail.py %D%/test_colleagues.py %D%/test_motions.py
 EXTRA_DIST += tests/browser/contract.js
 BROWSER_TESTS += tests/browser/test_contract.sh
+SERVICES_TESTS += %D%/test_setup_questions.py

@@ -18,11 +18,15 @@ mkdir -p bin etc/{caddy,nginx/conf.d} var/{lib/{fedcat,caddy,nginx},log/nginx} r
 cp -rP /etc/alternatives /etc/ld.so.cache etc
 echo "root:x:0:0::/:/bin/sh" >etc/passwd
 echo "root:x:0:" >etc/group
-echo "127.0.0.1 localhost data.localhost edit.localhost" >etc/hosts
+echo 127.0.0.1 {,data.,edit.,second.,third.}localhost >etc/hosts
 echo "user root; master_process off; daemon off; events {} http { include conf.d/*.conf; }" >etc/nginx/nginx.conf
 cp "$top_builddir"/fedcat{,d,-editor,-reader,-setup} bin # the build directory may be below /var
 for dir in etc var run; do mount -n --bind $dir /$dir; done
-printf '#!/bin/sh\necho "$*" >>"%s/calls"\n' "$work" >bin/systemctl
+cat >bin/systemctl <<END
+#!/bin/sh
+echo "\$*" >>"$work/calls"
+! rm "$work/fail-\$1" 2>/dev/null
+END
 chmod +x bin/systemctl
 export PATH=$work/bin:$PATH HOME=/var/lib/caddy
 
@@ -62,9 +66,59 @@ check_proxy() {
 	eventually has_inbox "$1/requests"
 	expect 0 fedcat setup
 	says out "Publish your datasets"
+	if [ "$2" = caddy ]; then
+		expect 0 fedcat member set --applications yes
+		eventually fedcat join "$1" --as late=Late,country=UG --dir late --ca "$ca" --apply late@example.org
+		status=status/$(sed 's|.*/||' late/application)
+	fi
 	kill $proxy $editor $node
 	wait $proxy $editor $node
 	! grep -rF -e "${link##*/}" ./*.log /var/log || fail "a secret link was logged behind $2"
+}
+
+redirects() {
+	[ "$(curl -s --cacert "$ca" -o page -w '%{http_code} %{redirect_url}' "$1")" = "301 $2" ] ||
+		fail "$1 does not redirect to $2"
+}
+settings() { cat /var/lib/fedcat/{config,editor/config,proxy-options} /etc/caddy/* /etc/nginx/conf.d/*; }
+
+# check_old_urls CURRENT "OLD..." COMMAND...
+check_old_urls() {
+	"${@:3}" >proxy.log 2>&1 &
+	proxy=$!
+	fedcatd 2>node.log &
+	node=$!
+	eventually answers 200 "$1/"
+	fedcat editor serve >editor.log 2>&1 &
+	editor=$!
+	eventually answers 200 "$1/requests/healthz"
+	eventually has_inbox "$1/requests"
+	for old in $2; do
+		eventually answers 200 "$old/charter"
+		for path in / '/listing/moh/a%2Fb?lang=fr&x=%20' '/?q=rice' /members /mistyped; do redirects "$old$path" "$1$path"; done
+		for path in api/v1/status log/moh/checkpoint data.json; do answers 200 "$old/$path" || fail "$3 lost $old/$path"; done
+		answers 404 "$old/metrics" || fail "$3 serves $old/metrics"
+		curl -si --http1.1 --cacert "$ca" -m 0.5 -H 'Connection: Upgrade' -H 'Upgrade: websocket' -o page \
+			-H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==' "$old/link" -D headers || :
+		says headers "HTTP/1.1 101"
+		expect 0 curl -fsL --cacert "$ca" "$old/requests/apply"
+		says out "<form"
+		# A status link at the old URL still takes a join request.
+		expect 0 fedcat join fed/nbs/charter --as late=Late,country=UG --dir late --ca "$ca" --apply "$old/requests/$status"
+	done
+	# Only the listed proxy can name another client.
+	for sender in 127.0.0.9:192.0.2.7 127.0.0.8:127.0.0.8; do
+		send=(curl -s --cacert "$ca" --interface "${sender%:*}" -H 'X-Forwarded-For: 192.0.2.6, 192.0.2.7' -o page)
+		"${send[@]}" -X DELETE -H 'Authorization: Bearer wrong' "$1/api/v1/listings/moh/a"
+		eventually grep "client=${sender#*:} " node.log
+		"${send[@]}" -c jar https://edit.localhost/sign-in
+		"${send[@]}" -b jar -H 'Origin: https://edit.localhost' -d name=nobody -d password=wrong \
+			-d "_token=$(sed -n 's/.*name="_token" value="\([^"]*\)".*/\1/p' page | head -n 1)" https://edit.localhost/sign-in
+		[ "$(tail -n 1 /var/lib/fedcat/editor/audit.jsonl | jq -r .client)" = "${sender#*:}" ] ||
+			fail "the editor has the wrong address for a request from ${sender%:*}"
+	done
+	kill $proxy $editor $node
+	wait $proxy $editor $node
 }
 
 expect 0 fedcat federation create Fed --member nbs=Statistics,country=KE,address=127.0.0.1:7421
@@ -91,7 +145,36 @@ cmp edited /etc/caddy/Caddyfile
 grep '^ *import ' out >>/etc/caddy/Caddyfile
 check_proxy https://data.localhost caddy run --config /etc/caddy/Caddyfile
 
+# A change of domain that fails at any step is undone, and the services load the old settings again.
+settings >before 2>/dev/null || :
+for step in reload-or-restart restart start; do
+	: >calls
+	touch fail-$step
+	expect 1 fedcat setup --url https://second.localhost
+	says err "was undone"
+	settings 2>/dev/null | diff before - || fail "a failure of 'systemctl $step' changed the settings"
+	[ "$(grep -c '^reload-or-restart caddy' calls)" = 2 ] || fail "Caddy did not load the old settings"
+done
+[ "$(grep -c '^restart fedcatd' calls)" = 2 ] || fail "the node did not load the old settings"
+expect 0 fedcat setup --url https://second.localhost --trusted-proxies 127.0.0.9
+expect 0 fedcat setup --url https://third.localhost/data
+check_old_urls https://third.localhost/data "https://data.localhost https://second.localhost" \
+	caddy run --config /etc/caddy/Caddyfile
+expect 0 fedcat setup --url https://data.localhost
+
+# On a new server, a restored node gets the same proxy.
 cp /etc/caddy/fedcat.caddy good
+expect 0 fedcat backup backup
+mv /var/lib/fedcat original
+rm /etc/caddy/fedcat.caddy
+expect 0 fedcat restore backup --dir /var/lib/fedcat
+says out "  sudo fedcat setup"
+expect 0 fedcat setup
+cmp good /etc/caddy/fedcat.caddy
+cmp original/config /var/lib/fedcat/config
+rm -r /var/lib/fedcat
+mv original /var/lib/fedcat
+
 for server in caddy nginx; do
 	expect 1 fedcat setup --proxy-server $server --certificate /etc/hosts --certificate-key /etc/hosts
 	says err "was undone"
@@ -101,14 +184,21 @@ cmp good /etc/caddy/fedcat.caddy
 
 ca=/etc/certificate.pem
 expect 0 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -keyout /etc/key.pem \
-	-out $ca -addext subjectAltName=DNS:data.localhost,DNS:edit.localhost
+	-out $ca -addext subjectAltName=DNS:data.localhost,DNS:edit.localhost,DNS:second.localhost,DNS:third.localhost
 expect 0 fedcat setup --certificate $ca --certificate-key /etc/key.pem
 expect 0 fedcat setup --proxy-server nginx --certificate $ca --certificate-key /etc/key.pem
+expect 4 fedcat setup --url https://other.localhost
+says err "is not valid for other.localhost"
 expect 0 fedcat setup --url https://data.localhost:8443/catalogue
 check_proxy https://data.localhost:8443/catalogue nginx
+check_old_urls https://data.localhost:8443/catalogue "https://data.localhost https://third.localhost/data" nginx
 
 echo "# ours" >>/etc/nginx/conf.d/fedcat.conf
-cp /etc/nginx/conf.d/fedcat.conf edited
-expect 0 fedcat setup --editor-url https://data.localhost/edit
-says out "location /edit/"
+settings >before
+expect 4 fedcat setup --editor-url https://data.localhost/edit --change-editor-host
+says err "location /edit/"
+settings | diff before - || fail "the URLs changed without the edited site file"
+sed -n '/^# Written by/,$p' err | cat - <(echo "# ours") | tee edited >/etc/nginx/conf.d/fedcat.conf
+expect 0 fedcat setup --editor-url https://data.localhost/edit --change-editor-host
+says /var/lib/fedcat/editor/config "url = https://data.localhost/edit"
 cmp edited /etc/nginx/conf.d/fedcat.conf

@@ -16,15 +16,28 @@ json_string() {
 	if [[ $text ]]; then printf '"%s"' "${text//[[:cntrl:]]/ }"; else printf null; fi
 }
 
+# json_field NAME JSON: print the first string with this name.
+json_field() {
+	local text pattern="\"$1\":"'"(([^"\]|\\.)*)"'
+	if [[ $2 =~ $pattern ]]; then text=${BASH_REMATCH[1]}; else text=$2; fi
+	text=${text//\\\"/\"}
+	printf '%s\n' "${text//\\\\/\\}"
+}
+
+# fail_with STATUS CODE MESSAGE...
+fail_with() {
+	if is_given json; then
+		printf '{"error":{"code":%s,"text":%s}}\n' "$(json_string "$2")" "$(json_string "${*:3}")" >&2
+	else
+		printf 'fedcat: %s\n' "${*:3}" >&2
+	fi
+	exit "$1"
+}
+
 # fail failed|bad-request|refused MESSAGE...
 fail() {
 	local -A statuses=([failed]=1 [bad-request]=2 [refused]=4)
-	if is_given json; then
-		printf '{"error":{"code":"%s","text":%s}}\n' "$1" "$(json_string "${*:2}")" >&2
-	else
-		printf 'fedcat: %s\n' "${*:2}" >&2
-	fi
-	exit "${statuses[$1]}"
+	fail_with "${statuses[$1]}" "$@"
 }
 
 # Print a command line that a shell can read.
@@ -53,7 +66,7 @@ run() {
 }
 
 must() {
-	run "$@" || fail failed "'$(quote "$@")' failed; correct the problem and repeat 'fedcat setup'"
+	run "$@" || fail failed "'$(quote "$@")' failed; correct the problem and repeat the command"
 }
 
 # render TEMPLATE: replace each {{NAME}} with its value.  A line with an empty value is omitted.
@@ -70,13 +83,16 @@ render() {
 	done < <(template "$1")
 }
 
-# write_file FILE MODE: replace FILE atomically with standard input.  In the node directory, its owner does the
-# writing, so that a symbolic link cannot redirect root.
+# on_file FILE COMMAND...: in the node directory, its owner runs the command, so that a symbolic link cannot redirect root.
+on_file() {
+	if [[ $1 == "$dir"/* ]]; then as_owner "${@:2}"; else "${@:2}"; fi
+}
+
+# write_file FILE MODE: replace FILE atomically with standard input.
 write_file() {
-	local user=()
 	if is_given dry-run; then return; fi
-	if [[ $1 == "$dir"/* ]]; then user=(as_owner); fi
-	"${user[@]}" sh -c 'umask 077 && cat >"$1" && chmod "$3" "$1" && sync "$1" && mv -fT "$1" "$2"' \
+	# shellcheck disable=SC2016 # for the inner shell
+	on_file "$1" sh -c 'umask 077 && cat >"$1" && chmod "$3" "$1" && sync "$1" && mv -fT "$1" "$2"' \
 		sh "${1%/*}/.fedcat-setup" "$1" "$2" || fail failed "cannot write $1"
 }
 
@@ -110,19 +126,47 @@ setting() {
 	[[ ! -r $1 ]] || sed -nE 's/^\xef\xbb\xbf//; /^\s*\[/q; s/\s*(#.*)?$//; s/^\s*'"$2"'\s*=\s*//p' "$1" | tail -n 1
 }
 
-# write_settings FILE TEMPLATE: write a configuration file, or list the changes that an edited one needs.
+# with_setting NAME TEXT: copy a configuration file from standard input, with one setting changed, added or removed.
+with_setting() {
+	local lines i end=0 is_found='' pattern=$'^(\xef\xbb\xbf)?[[:space:]]*(\\[|([a-z0-9-]+)[[:space:]]*=[^#]*(#.*)?)'
+	mapfile -t lines
+	for i in "${!lines[@]}"; do
+		[[ ${lines[i]} =~ $pattern ]] || continue
+		[[ ${BASH_REMATCH[2]} != '[' ]] || break
+		end=$((i + 1))
+		[[ ${BASH_REMATCH[3]} == "$1" ]] || continue
+		is_found=yes
+		if [[ $2 ]]; then lines[i]="$1 = $2${BASH_REMATCH[4]:+ ${BASH_REMATCH[4]}}"; else unset "lines[i]"; fi
+	done
+	if [[ -z $is_found && $2 ]]; then lines=("${lines[@]:0:end}" "$1 = $2" "${lines[@]:end}"); fi
+	printf '%s\n' "${lines[@]#$'\xef\xbb\xbf'}"
+}
+
+# write_settings FILE TEMPLATE: write a configuration file.  In an edited one, change only the URLs, and only if they
+# move; list the other changes that it needs.
 write_settings() {
-	local name wanted current lines=
+	local name wanted current missing='' text changed=''
 	if ! is_edited "$1"; then
 		write_stamped "$1" "$(render "$2")"
 		return
 	fi
-	echo "Keep $1 (edited)"
 	while read -r name wanted; do
 		wanted=${value[$wanted]-} current=$(setting "$1" "$name")
-		[[ ${current%/} == "$wanted" ]] || lines+=$'\n'"$name = $wanted"
+		if [[ ${current%/} == "$wanted" ]]; then
+			continue
+		elif [[ $is_moving && $URL_SETTINGS == *" $name "* ]]; then
+			[[ $changed ]] || text=$(on_file "$1" cat "$1")
+			text=$(with_setting "$name" "$wanted" <<<"$text") changed+=", $name"
+		else
+			missing+=$'\n'"$name = $wanted"
+		fi
 	done < <(template "$2" | sed -n 's/ = {{\(.*\)}}$/ \1/p')
-	[[ -z $lines ]] || add_step \
-		"$1 was edited, so it is unchanged. Set these lines in it, above any section, and repeat 'fedcat setup':" \
-		"${lines:1}"
+	if [[ $changed ]]; then
+		echo "Write $1 (edited, so only ${changed:2})"
+		write_file "$1" "$(stat -c %a "$1")" <<<"$text"
+	else
+		echo "Keep $1 (edited)"
+	fi
+	[[ -z $missing ]] || add_step \
+		"$1 was edited, so it lacks these lines. Set them above any section, and repeat 'fedcat setup':" "${missing:1}"
 }

@@ -3,8 +3,9 @@ bin_SCRIPTS = fedcat-setup
 EXTRA_fedcat_DEPENDENCIES += fedcat-setup
 CLEANFILES += fedcat-setup
 SETUP_TEMPLATES = %D%/templates/node %D%/templates/editor %D%/templates/caddy-site %D%/templates/caddy-route \
-	%D%/templates/nginx-site %D%/templates/nginx-route %D%/templates/nginx-redirect
-SETUP_FILES = tools/generate/setup.awk %D%/main.sh %D%/actions.sh %D%/options.sh %D%/proxy.sh $(SETUP_TEMPLATES)
+	%D%/templates/nginx-site %D%/templates/nginx-route %D%/templates/nginx-redirect catalog/data/tables/countries.txt
+SETUP_FILES = tools/generate/setup.awk %D%/main.sh %D%/actions.sh %D%/options.sh %D%/proxy.sh \
+	%D%/questions.sh %D%/move.sh $(SETUP_TEMPLATES)
 EXTRA_DIST += $(SETUP_FILES)
 
 fedcat-setup: $(SETUP_FILES)

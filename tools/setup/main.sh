@@ -15,11 +15,13 @@ declare -A value=() # options, existing settings and answers, for the templates
 steps=()            # the operator's next steps
 dir_option=()       # --dir, unless it is the default
 state=new           # new, waiting (for admission) or member
-dir='' site='' password='' has_asked='' link='' request='' is_unsent=''
+dir='' site='' password='' has_asked='' link='' request='' is_unsent='' takes_applications=''
 
 . tools/setup/actions.sh
 . tools/setup/options.sh
+. tools/setup/questions.sh
 . tools/setup/proxy.sh
+. tools/setup/move.sh
 
 read_arguments() {
 	local argument
@@ -32,7 +34,9 @@ read_arguments() {
 	if is_given join && is_given create; then fail bad-request "give either --join or --create, not both"; fi
 	default dir "${FEDCAT_DIR:-$SERVICE_DIR}"
 	[[ ${value[dir]} ]] || fail bad-request "--dir: the path is empty"
+	[[ -z ${value[join]-} ]] || value[join]=$(complete_answer join "${value[join]}")
 	check_values
+	check_files
 	dir=$(realpath -ms -- "${value[dir]}")
 	value[dir]=$dir
 	export FEDCAT_DIR=$dir
@@ -83,17 +87,6 @@ read_state() {
 		add_step "The inbox is announced once the council enables edition 3 with 'fedcat charter propose --edition 3'."
 }
 
-confirm() {
-	local name answer
-	echo
-	for name in join create as apply url editor-url inbox-url admin contact mail-server proxy-server dir; do
-		[[ -z ${value[$name]-} ]] || printf '  %-14s%s\n' "$name" "${value[$name]}"
-	done
-	read -rp $'\nSet up this node? [Y/n] ' answer || answer=no
-	[[ ${answer:-y} == [Yy]* ]] || fail refused "cancelled; nothing was changed"
-	echo
-}
-
 # The charter is moved last: until then, the next run continues with the same keys.
 create_federation() {
 	local draft=$dir/founding member=${value[as]%%=*} file
@@ -115,16 +108,46 @@ create_federation() {
 # With this variable, `fedcat join` does not explain how to start the node.
 run_join() { FEDCAT_JOIN_AS=${value[as]} run fedcat join "$@" --wait no "${dir_option[@]}"; }
 
-join_federation() {
-	local name output options=("${value[join]}") record=$dir/joining-options
+# Set the caller's array `options` to the arguments of `fedcat join`.
+join_options() {
+	local name
+	options=("${value[join]}")
 	for name in as federation ca; do
 		[[ -z ${value[$name]-} ]] || options+=("--$name" "${value[$name]}")
 	done
-	# Only a changed or interrupted request needs the network again.
-	if [[ $state == waiting && -z ${value[apply]-} && -r $record && $(<"$record") == "${options[*]}" ]]; then return; fi
+}
+
+# The record has those arguments, and then a checksum of the --apply that sent the request.  Only a changed or
+# interrupted request needs the network again.
+is_request_current() {
+	local options lines
+	[[ $state == waiting && -r $dir/joining-options ]] || return 1
+	join_options
+	mapfile -t lines <"$dir/joining-options"
+	[[ ${lines[0]-} == "${options[*]}" ]] || return 1
+	[[ -z ${value[apply]-} ]] || [[ -e $dir/application && ${lines[1]-} == "$(stamp <<<"${value[apply]}")" ]]
+}
+
+# A waiting member can apply with --apply alone.
+recall_request() {
+	local line name
+	[[ $state == waiting && ${value[apply]-} && -z ${value[join]-}${value[as]-} && -r $dir/joining-options ]] || return 0
+	IFS= read -r line <"$dir/joining-options"
+	for name in ca federation as; do
+		[[ $line == *" --$name "* ]] || continue
+		default "$name" "${line##*" --$name "}"
+		line=${line%" --$name "*}
+	done
+	value[join]=$line
+}
+
+join_federation() {
+	local output options record=$dir/joining-options
+	if is_request_current; then return; fi
+	join_options
 	request=$(run_join "${options[@]}")
 	state=waiting
-	if [[ -r $dir/application ]]; then default apply "$(<"$dir/application")"; fi
+	if [[ -r $dir/application ]]; then value[apply]=${value[apply]:-$(<"$dir/application")}; fi
 	# Sending is a separate step, so that the setup continues if it fails.
 	if [[ ${value[apply]-} ]] && ! output=$(run_join "${options[@]}" --apply "${value[apply]}"); then
 		is_unsent=yes
@@ -133,7 +156,7 @@ join_federation() {
 	# Only the first run warns, in its first paragraph, that the charter is trusted on first use.
 	[[ -z ${output-} ]] || request=${request%%$'\n\n'*}$'\n\n'${output#*$'\n\n'}
 	echo "Write $record"
-	write_file "$record" 644 <<<"${options[*]}"
+	write_file "$record" 644 <<<"${options[*]}"$'\n'"$(stamp <<<"${value[apply]-}")"
 }
 
 set_up_node() {
@@ -154,8 +177,6 @@ set_up_node() {
 	fi
 	write_settings "$dir/editor/config" editor
 	write_settings "$dir/config" node
-	[[ -z $old_editor_url || ${old_editor_url%/} == "${value[editor-url]}" ]] ||
-		add_step "Passkeys do not work under a new host name. Invite their users again with 'fedcat editor invite'."
 	[[ ! -e $dir/council-spare.key ]] ||
 		add_step "Move the spare council key to offline storage. Anyone with it can amend the charter:" \
 			"$dir/council-spare.key"
@@ -167,9 +188,10 @@ start_services() {
 			"$(quote fedcatd --dir "$dir" && quote fedcat editor serve --dir "$dir" && quote fedcat harvest --dir "$dir")"
 		return
 	fi
-	must fedcat doctor --watch={backup,scanner,editor,harvester} "${dir_option[@]}" >/dev/null
+	must fedcat doctor --watch={backup,scanner,editor,harvester,audit,links} "${dir_option[@]}" >/dev/null
 	must systemctl enable --quiet "${SERVICES[@]}" "${TIMERS[@]}"
 	# Also with unchanged files, because an interrupted run may have written them.
+	undo+=("restart ${SERVICES[*]}")
 	must systemctl restart "${SERVICES[@]}"
 	must systemctl start "${TIMERS[@]}"
 	[[ -e /var/backups/fedcat ]] || run systemctl start fedcat-backup.service ||
@@ -178,6 +200,31 @@ start_services() {
 	run fedcat doctor "${dir_option[@]}" ||
 		add_step "Some checks above failed. The host names must point to this server, ports 80, 443 and 7420 must be \
 open, and a new certificate can take a minute. Check again with:" "sudo fedcat doctor"
+}
+
+test_recipient() {
+	local name
+	for name in operator-email admin contact mail-from; do
+		if is_email "${value[$name]-}"; then break; fi
+	done
+	echo "${value[$name]-}"
+}
+
+mail_settings() { cat "$dir"/editor/{config,mail-password,mail-ca.pem} 2>/dev/null | stamp || :; }
+
+# test_mail SETTINGS: Compose runs this program at every start, so it tests only if the settings have changed.
+test_mail() {
+	local command output
+	[[ ${value[mail-server]} && -z $tested_mail ]] || return 0
+	is_given dry-run || [[ $(setting "$dir/editor/config" mail-server) == "${value[mail-server]}" ]] || return 0
+	[[ ! -v SETUP_IN_COMPOSE || $1 != "$(mail_settings)" ]] || return 0
+	command=(fedcat doctor --mail "$(test_recipient)" "${dir_option[@]}")
+	if output=$(run "${command[@]}" 2>&1); then
+		add_step "Check that the test message has reached $(test_recipient)."
+	else
+		add_step "The test message was not sent: ${output#fedcat: }"$'\n'"Correct the mail settings, and test them with:" \
+			"$(quote "${command[@]}")"
+	fi
 }
 
 # An invitation resets an account and cancels the previous link, so neither is replaced while it works.
@@ -209,7 +256,8 @@ to a council member."
 		elif [[ -r $dir/application ]]; then
 			add_step "Follow your application at this private link:" "$(<"$dir/application")"
 		elif [[ -z ${value[apply]-} ]]; then
-			add_step "Send the join request in $dir/joining to a council member."
+			add_step "Send the join request in $dir/joining to a council member.${takes_applications:+ Or apply through \
+the form of the federation, by repeating the command with --apply EMAIL.}"
 		fi
 		add_step "After admission, the node synchronises and announces its inbox automatically, and you can publish \
 at ${value[editor-url]}."
@@ -223,13 +271,27 @@ at ${value[editor-url]}."
 			"${list:1}" "$(json_string "$request")" >&3
 		return
 	fi
-	[[ -z $request ]] || printf '\n%s\n' "$request"
+	[[ -z $request ]] || while IFS= read -r step; do
+		if [[ $step == ' '* ]]; then printf '%s\n' "$step"; else say "$step"; fi
+	done <<<$'\n'"$request"
 	printf '\nNext steps\n----------'
 	printf '\n%s\n' "${steps[@]}"
 	if is_given dry-run; then printf '\nDry run: nothing was changed.\n'; fi
 }
 
+finish() {
+	local status=$?
+	trap '' INT TERM HUP PIPE
+	set +e
+	[[ -z $scratch ]] || rm -rf "$scratch"
+	[[ ${#saved_files[@]} == 0 ]] || undo_move >&2
+	if [[ $status != 0 && $has_asked && -s $answers_file ]]; then
+		say "Your answers are saved${password:+, except for the password}. Repeat the command to continue." >&2
+	fi
+}
+
 main() {
+	local mail_before
 	PATH=$(dirname "$(realpath "$0")"):$PATH:/usr/sbin:/sbin
 	read_arguments "$@"
 	# Descriptor 3 is for the JSON result, and 4 for progress.
@@ -240,17 +302,25 @@ main() {
 	read_proxy_settings
 	check_system
 	read_state
-	ask_questions
-	check_values
-	complete_values
+	recall_request
+	trap finish EXIT
+	trap 'echo; exit 130' INT
+	trap 'exit 143' TERM HUP PIPE
+	load_answers
+	collect_values
+	plan_move
 	check_node_settings
-	if [[ $has_asked ]] && ! is_given dry-run; then confirm; fi
+	mail_before=$(mail_settings)
+	begin_move
 	set_up_node
 	if [[ ! -v SETUP_IN_COMPOSE ]]; then # the compose file has its own proxy and services
 		set_up_proxy
 		start_services
 	fi
 	invite_admin
+	commit_move
+	test_mail "$mail_before"
+	[[ $is_unsent ]] || is_given dry-run || rm -f "$answers_file" 2>/dev/null || :
 	report
 }
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # tools/setup/main.sh defines the shared variables
-# Collects each value from the command line, the existing files or the terminal, and validates it.
+# Collects each value from the command line or the existing files, and validates it.
 
 MAIL_SETTINGS=(mail-server mail-from mail-user mail-password-file mail-ca-file)
 HOST='[A-Za-z0-9][A-Za-z0-9.-]*'
@@ -9,15 +9,16 @@ URL="^(https?)://($HOST)(:([1-9][0-9]{0,4}))?((/[A-Za-z0-9_~-][A-Za-z0-9._~-]*)*
 # problem NAME TEXT: print the expected form if TEXT is invalid.  No accepted value has a special meaning in a file
 # that contains it.
 problem() {
-	local pattern=. expected="a value" limit=1000
-	if [[ $1 =~ (url|contact|mail-server|mail-from)$ ]]; then limit=199; fi
+	local url urls pattern=. expected="a value" limit=1000
+	if [[ $1 =~ (url|contact|email|mail-server|mail-from)$ ]]; then limit=199; fi
 	case $1 in
 	url | *-url) pattern=$URL expected="a URL such as https://data.example.org" ;;
+	trusted-proxies) pattern='^[0-9a-fA-F.:/, ]+$' expected="IP addresses or CIDR ranges, separated by commas" ;;
 	as) pattern='^[a-z0-9-]{1,40}=.+, *country=[A-Za-z]{2} *(,|$)' expected="NAME=TITLE,country=CC" ;;
 	name) pattern='^[a-z0-9-]{1,40}$' expected="1 to 40 characters from a-z, 0-9 and the hyphen" ;;
 	country) pattern='^[A-Za-z]{2}$' expected="a two-letter country code" ;;
 	admin) pattern='^[^ "\-][^"\]{0,127}$' expected="an email address or a user name" ;;
-	*contact | mail-from) pattern="^[A-Za-z0-9._+-]+@$HOST\.$HOST\$" expected="an email address" ;;
+	*contact | *-email | mail-from) pattern="^[A-Za-z0-9._+-]+@$HOST\.$HOST\$" expected="an email address" ;;
 	apply) pattern="^(https?:/.+/status/.+|[^ @/]+@$HOST)\$" expected="a status link or an email address" ;;
 	join | create) pattern='^[^-]' expected="a value that does not start with a hyphen" ;;
 	certificate*) pattern='^/[A-Za-z0-9_./@+-]+$' expected="an absolute path of letters, digits and _./@+-" ;;
@@ -25,7 +26,10 @@ problem() {
 	mail-server) pattern=$MAIL_URL expected="smtps://HOST[:PORT] or smtp://HOST[:PORT]" ;;
 	mail-* | dir) pattern='^[^# ]([^#]*[^# ])?$' expected="text without # or surrounding spaces" ;;
 	esac
-	if [[ $2 == *[[:cntrl:]]* || ${#2} -gt $limit ]]; then
+	if [[ $1 == old-urls && $2 != *[[:cntrl:]]* && ${#2} -le $limit ]]; then
+		split_urls "$2"
+		for url in "${urls[@]}"; do problem url "$url"; done | sed -n 1p
+	elif [[ $2 == *[[:cntrl:]]* || ${#2} -gt $limit ]]; then
 		echo "one line of at most $limit bytes"
 	elif ! [[ $2 =~ $pattern ]] || [[ $pattern == *://* && (${BASH_REMATCH[4]:-0} -gt 65535 || $2 == *..*) ]]; then
 		echo "$expected"
@@ -44,28 +48,60 @@ check_values() {
 
 # split_url URL: set scheme, host, port and prefix.
 split_url() {
-	[[ $1 =~ $URL ]]
+	[[ $1 =~ $URL ]] || return
 	scheme=${BASH_REMATCH[1]} host=${BASH_REMATCH[2],,} port=${BASH_REMATCH[4]:-443} prefix=${BASH_REMATCH[5]}
+}
+
+# split_urls LIST: set the array `urls`.  In a list, https:// is optional.
+split_urls() {
+	local i
+	read -ra urls <<<"${1//,/ }"
+	for i in "${!urls[@]}"; do [[ ${urls[i]} == *://* ]] || urls[i]=https://${urls[i]}; done
+}
+
+# Equal for URLs that a reverse proxy cannot tell apart.
+url_key() {
+	local scheme host port prefix
+	split_url "$1" && echo "$host:$port$prefix"
+}
+
+is_email() { [[ -z $(problem contact "$1") ]]; }
+
+# complete_answer NAME TEXT: add the scheme to a bare host name.  A node on this machine has no TLS.
+complete_answer() {
+	local first=${2%%[/?#]*}
+	if [[ $1 == *url && $2 != *://* && $first == *@(.|localhost)* ]]; then
+		echo "https://$2"
+	elif [[ $1 != join || $2 == *://* || -e $2 ]]; then
+		printf '%s\n' "$2"
+	elif [[ $first =~ ^(localhost|127\.[0-9.]+|\[::1\])(:[0-9]+)?$ ]]; then
+		echo "http://$2"
+	elif [[ $first =~ ^${HOST}[.:][A-Za-z0-9:-]+$ ]]; then
+		echo "https://$2"
+	else
+		printf '%s\n' "$2"
+	fi
 }
 
 # default NAME TEXT.  An option with an empty value removes a setting, so it gets no default.
 default() { is_given "$1" || value[$1]=${value[$1]:-$2}; }
 
 read_settings() {
-	local name inbox
+	local name
 	if [[ $dir == "$SERVICE_DIR" ]]; then default http "$(setting /etc/default/fedcatd FEDCAT_HTTP | tr -d "\"'")"; fi
-	for name in listen address http contact operator-contact; do
+	for name in listen address http contact operator-contact old-urls trusted-proxies; do
 		default "$name" "$(setting "$dir/config" "$name")"
 	done
-	for name in inbox-listen "${MAIL_SETTINGS[@]}"; do
+	for name in inbox-listen operator-email trusted-proxies "${MAIL_SETTINGS[@]}"; do
 		default "$name" "$(setting "$dir/editor/config" "$name")"
 	done
 	old_url=$(setting "$dir/config" public-url)
 	old_editor_url=$(setting "$dir/editor/config" url)
-	inbox=$(setting "$dir/editor/config" inbox-url)
+	old_inbox_url=$(setting "$dir/editor/config" inbox-url)
+	old_url=${old_url%/} old_editor_url=${old_editor_url%/} old_inbox_url=${old_inbox_url%/}
 	default url "$old_url"
 	default editor-url "$old_editor_url"
-	[[ $inbox == "$old_url/requests" ]] || default inbox-url "$inbox"
+	[[ $old_inbox_url == "$old_url/requests" ]] || default inbox-url "$old_inbox_url"
 	default editor-listen "$(setting "$dir/editor/config" listen)"
 	default http 127.0.0.1:7480
 	default editor-listen 127.0.0.1:7490
@@ -73,8 +109,10 @@ read_settings() {
 }
 
 read_proxy_settings() {
-	local first second
+	local first='' second recorded
+	recorded=$(setting "$dir/proxy-options" proxy-server)
 	if is_given no-services; then value[proxy-server]=none; fi
+	if [[ $recorded =~ ^(caddy|nginx|none)$ ]]; then default proxy-server "$recorded"; fi
 	if [[ ${SITES[nginx]} -nt ${SITES[caddy]} ]]; then default proxy-server nginx; fi
 	if [[ -e ${SITES[caddy]} ]]; then default proxy-server caddy; fi
 	# A public node without a site file already has a proxy of its own, unless Caddy is installed.
@@ -84,8 +122,15 @@ read_proxy_settings() {
 	fi
 	default proxy-server caddy
 	site=${SITES[${value[proxy-server]}]-}
-	if [[ -r $site ]] && ! is_given tls && ! is_given certificate; then
-		read -r first second _ <<<"$(sed -nE 's/^\s*(tls|ssl_certificate(_key)?)\s+([^;]*).*/\3/p' "$site" | tr '\n' ' ')"
+	if [[ $site ]] && ! is_given tls && ! is_given certificate; then
+		if [[ -r $site ]]; then
+			read -r first second _ <<<"$(sed -nE 's/^\s*(tls|ssl_certificate(_key)?)\s+([^;]*).*/\3/p' "$site" | tr '\n' ' ')"
+		elif [[ $recorded == "${value[proxy-server]}" ]]; then # a restored directory on a new server
+			read -r first second _ <<<"$(setting "$dir/proxy-options" tls)"
+			[[ $first != /* || (-e $first && -e $second) ]] ||
+				unmet "this node used the certificate $first with the key $second; copy both to this server, or give \
+--certificate and --certificate-key"
+		fi
 		if [[ $first == internal ]]; then
 			value[tls]=internal
 		elif [[ $first == /* ]]; then
@@ -94,68 +139,6 @@ read_proxy_settings() {
 		fi
 	fi
 	if [[ ${value[tls]-} == automatic ]]; then value[tls]=; fi
-}
-
-is_interactive() { [[ -t 0 && -t 2 ]] && ! is_given yes && ! is_given json; }
-
-# ask NAME QUESTION [optional]: ask for a missing value until the answer is valid.
-ask() {
-	local answer expected
-	if [[ ${3-} ]] && is_given "$1"; then return; fi
-	while [[ -z ${value[$1]-} ]]; do
-		is_interactive || fail bad-request "--$1 is required; see 'fedcat setup --help'"
-		has_asked=yes
-		printf '\n%s\n' "$2" >&2
-		LC_ALL=C.UTF-8 read -erp "> " answer || fail refused "cancelled; nothing was changed"
-		if [[ -z $answer && ${3-} ]]; then return; fi
-		if [[ $1 == *url && $answer != *://* ]]; then answer=https://$answer; fi
-		expected=$(problem "$1" "$answer")
-		if [[ $expected ]]; then echo "Enter $expected." >&2; else value[$1]=$answer; fi
-	done
-}
-
-ask_membership() {
-	if [[ -z ${value[join]-}${value[create]-} ]]; then
-		is_interactive || fail bad-request "--join URL or --create NAME is required; see 'fedcat setup --help'"
-		ask join "URL of a node of the federation to join (empty: create a new federation)" optional
-		[[ ${value[join]-} ]] || ask create "Name of the new federation"
-	fi
-	if [[ -z ${value[as]-} ]] && is_interactive; then
-		ask title "Full name of your institution, such as Ministry of Health"
-		ask name "Its permanent short name, such as moh"
-		ask country "Its country code, such as UG"
-		value[as]="${value[name]}=${value[title]},country=${value[country]}"
-	fi
-	ask as "Member"
-}
-
-ask_mail() {
-	ask mail-server "Mail server, such as smtps://mail.example.org (empty: send no mail)" optional
-	[[ ${value[mail-server]-} ]] || return 0
-	ask mail-from "Sender address"
-	ask mail-user "User name at the mail server (empty: no login)" optional
-	while [[ ${value[mail-user]-} && -z ${value[mail-password-file]-}$password ]]; do
-		IFS= read -rsp $'\nPassword (not shown)\n> ' password || fail refused "cancelled; nothing was changed"
-		echo >&2
-	done
-}
-
-ask_questions() {
-	if [[ $state == new ]]; then ask_membership; fi
-	if [[ ${value[apply]-} && $state != member ]]; then
-		[[ ${value[join]-} && ${value[as]-} ]] || fail bad-request "--apply requires --join and --as"
-	fi
-	ask url "Public URL of your catalogue, such as https://data.example.org"
-	ask editor-url "URL of your editor, such as https://edit.example.org"
-	if [[ ${value[proxy-server]} == nginx || ${value[certificate]-}${value[certificate-key]-} ]]; then
-		[[ -z ${value[tls]-} ]] || fail bad-request "--tls internal requires Caddy, and no --certificate"
-		ask certificate "Certificate file for both host names, for ${value[proxy-server]}"
-		ask certificate-key "Private key file of the certificate"
-	fi
-	[[ $has_asked ]] || return 0
-	ask admin "Email address of the editor's first user (empty: invite users later)" optional
-	ask contact "Public email address for questions and complaints (empty: none)" optional
-	ask_mail
 }
 
 complete_urls() {
@@ -172,15 +155,36 @@ complete_urls() {
 	is_edited "$dir/config" || value+=([listen]=0.0.0.0:7420 [address]=$host:7420)
 }
 
+# Alerts go to an admin unless another address is set.  An edited file is not asked for a setting that it cannot use.
+complete_operator_email() {
+	local name names
+	[[ -z ${value[operator-email]} ]] || return 0
+	[[ ${value[mail-server]} ]] || ! is_edited "$dir/editor/config" || return 0
+	names=$(fedcat editor users --json 2>/dev/null | sed 's/},{"/\n"/g' |
+		sed -nE '/"role":"admin"/s/.*"name":"([^"]*)".*/\1/p') || :
+	while IFS= read -r name; do
+		if is_email "$name"; then
+			value[operator-email]=$name
+			return
+		fi
+	done < <(grep -xF -e "$(setting "$dir/editor/config" operator-email)" <<<"$names" || :
+		printf '%s\n' "${value[admin]-}" "$names")
+}
+
+check_files() {
+	local name
+	for name in ca certificate certificate-key mail-password-file mail-ca-file; do
+		[[ -z ${given[$name]-} || (-r ${given[$name]} && ! -d ${given[$name]}) ]] || is_given dry-run ||
+			fail bad-request "--$name: cannot read ${given[$name]}"
+	done
+}
+
 complete_values() {
 	local name
 	complete_urls
 	if is_given contact; then value[operator-contact]=${value[contact]}; fi
 	is_edited "$dir/config" || default operator-contact "${value[contact]}"
-	for name in ca certificate certificate-key mail-password-file mail-ca-file; do
-		[[ -z ${given[$name]-} || (-r ${given[$name]} && ! -d ${given[$name]}) ]] || is_given dry-run ||
-			fail bad-request "--$name: cannot read ${given[$name]}"
-	done
+	complete_operator_email
 	# The services cannot read files in /root or /home, so they get copies.
 	if [[ ${given[mail-password-file]-}$password ]]; then value[mail-password-file]=mail-password; fi
 	if [[ ${given[mail-ca-file]-} ]]; then value[mail-ca-file]=mail-ca.pem; fi
@@ -192,7 +196,7 @@ complete_values() {
 	fi
 	for name in "${MAIL_SETTINGS[@]}"; do
 		[[ -z ${given[$name]-} ]] || fail bad-request "--$name requires --mail-server"
-		if is_given mail-server; then value[$name]=; fi
+		if is_given mail-server || [[ -v answers[mail-server] ]]; then value[$name]=; fi
 	done
 }
 

@@ -1,0 +1,105 @@
+#!/usr/bin/python3
+"""fedcat setup at a terminal: wrong answers, an interrupted run, the test message and the application."""
+from __future__ import annotations
+
+import os
+import pty
+import re
+import select
+import subprocess
+
+from client import BUILD
+from inboxing import InboxSite
+from smtp import MailServer, PASSWORD, USER
+
+CANCEL = "\x04"
+
+
+def converse(dialogue: list[tuple[str, str]], *options: str, status: int = 0) -> str:
+    """Wait for each text and the prompt after it, and type the answer.  Return the whole output."""
+    terminal, device = pty.openpty()
+    child = subprocess.Popen([f"{BUILD}/fedcat", "setup", "--no-services", "--dir", site.work / "new",
+                              "--mail-ca-file", mail.certificate, *options],
+                             stdin=device, stdout=device, stderr=device, env=environment)
+    os.close(device)
+    output, seen = "", 0
+
+    def read() -> bool:
+        nonlocal output
+        assert select.select([terminal], [], [], 60)[0], output
+        try:
+            output += os.read(terminal, 65536).decode()
+        except OSError:
+            return False
+        return True
+
+    try:
+        for text, answer in dialogue:
+            while not re.search(r"\n(\x1b\S+)?> ", output[seen:]):
+                assert read(), (text, output)
+            assert text in " ".join(output[seen:].split()), (text, output[seen:])
+            seen = len(output)
+            os.write(terminal, answer.encode() + (b"" if answer == CANCEL else b"\n"))
+        while read():
+            pass
+        assert child.wait() == status, output
+    finally:
+        child.kill()
+        os.close(terminal)
+    return output
+
+
+def applications() -> int:
+    return len(list((site.dir / "editor/inbox").glob("*.json")))
+
+
+def test_first_run() -> None:
+    output = converse([
+        ("federation to join", site.url),
+        ("No federation was found", f"{node.removeprefix('http://')}/members/nbs?lang=fr"),
+        ("Full name", "Ministry of Health"),
+        ("short name", "Health"), ("a-z", "nbs"), ("fedcat restore", "moh"),
+        ("country code", "Uganda"), ("two-letter", "QQ"), ("not an ISO", "UG"),
+        ("URL of your catalogue", "typo.localhost"),
+        ("URL of your editor", "typo.localhost"), ("different URLs", "edit.localhost"),
+        ("first user", "amina@example.org"), ("complaints", ""),
+        ("Mail server", mail.url), ("Sender", USER), ("User name", USER), ("Password", "wrong"),
+        ("Change the mail settings", ""), ("Mail server", ""), ("Sender", ""), ("User name", ""), ("Password", PASSWORD),
+        ("accepts applications", CANCEL)], status=4)
+    assert "answers are saved" in output and not (site.work / "new").exists(), output
+    assert [recipients for recipients, _ in mail.received] == [["amina@example.org"]]
+    [saved] = (site.work / "state/fedcat").iterdir()
+    assert saved.stat().st_mode & 0o777 == 0o600 and PASSWORD not in saved.read_text()
+
+
+def test_second_run() -> None:
+    output = converse([("Password", PASSWORD), ("accepts applications", "amina@example.org"),
+                       ("5 url https://typo.localhost", "5"), ("URL of your catalogue", "\x15data.localhost"),
+                       ("5 url https://data.localhost", "")])
+    assert "Follow your application" in output and applications() == 1 and len(mail.received) == 2, output
+    assert "public-url = https://data.localhost\n" in (site.work / "new/config").read_text()
+    assert (site.work / "new/editor/mail-password").read_text() == PASSWORD + "\n"
+    assert not list((site.work / "state/fedcat").iterdir())
+
+
+def test_later_runs() -> None:
+    site.stop_editor()  # a second attempt to apply would fail
+    output = converse([], "--apply", "amina@example.org")
+    assert "Follow your application" in output and applications() == 1 and len(mail.received) == 3, output
+    config = site.work / "new/editor/config"
+    converse([("first send their stored batches", "y")], "--editor-url", "https://work.localhost", status=4)
+    assert "url = https://edit.localhost\n" in config.read_text()
+    converse([("Passkeys stop working", "work.localhost")], "--editor-url", "https://work.localhost")
+    assert "url = https://work.localhost\n" in config.read_text()
+
+
+with InboxSite(start=False) as site:
+    site.start_node()
+    site.start_editor()
+    node = "http://" + re.findall(r"http\W+(127[\d.:]+)", (site.dir / "addresses").read_text())[0]
+    site.fedcat("member", "set", "--inbox", site.ready["inbox"], "--applications", "yes")
+    mail = MailServer(site.work)
+    environment = {**site.environment, "XDG_STATE_HOME": str(site.work / "state"), "TERM": "xterm", "COLUMNS": "200"}
+    test_first_run()
+    test_second_run()
+    test_later_runs()

@@ -1,0 +1,163 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # tools/setup/main.sh defines the shared variables
+# A change of the node's URLs.  It is complete or changes nothing: a failure restores every file.
+
+URL_SETTINGS=' public-url public-inbox site-editor old-urls address url inbox-url old-inbox-urls '
+saved_files=() # to restore after a failure
+undo=()        # then, the arguments of systemctl that load them
+is_moving=''
+
+# The origin is what a browser ties passkeys and stored data to.
+origin_of() {
+	local scheme host port prefix
+	if split_url "$1"; then echo "$scheme://$host:$port"; else echo "$1"; fi
+}
+
+# keep_old_urls NAME URL...: set value[NAME] to the URLs that the caller's array `used` does not have yet.
+keep_old_urls() {
+	local url list=
+	for url in "${@:2}"; do
+		[[ $url =~ $URL && ! -v used[$(url_key "$url")] ]] || continue
+		used[$(url_key "$url")]=$1
+		list+=,${url%/}
+	done
+	list=${list:1}
+	value+=([$1]=$list [$1-short]=${list//https:\/\//})
+}
+
+plan_old_urls() {
+	local name url urls inboxes earlier
+	local -A used=() origins=()
+	for name in url editor-url inbox-url; do used[$(url_key "${value[$name]}")]=$name; done
+	split_urls "$(setting "$dir/editor/config" old-inbox-urls),$old_inbox_url"
+	earlier=("${urls[@]}")
+	split_urls "${value[old-urls]}"
+	if is_given old-urls; then
+		inboxes=()
+		for url in "${urls[@]}"; do
+			origins[$(origin_of "$url")]=yes
+			inboxes+=("${url%/}/requests")
+		done
+		for url in "${earlier[@]}"; do [[ ! -v origins[$(origin_of "$url")] ]] || inboxes+=("$url"); done
+	else
+		urls+=("$old_url") inboxes=("${earlier[@]}")
+	fi
+	keep_old_urls old-urls "${urls[@]}"
+	keep_old_urls old-inbox-urls "${inboxes[@]}"
+}
+
+# The peer address follows the catalogue's host name, also in an edited file.
+plan_address() {
+	local scheme host port prefix old address addresses list=
+	split_url "$old_url" || return 0
+	old=$host
+	split_url "${value[url]}"
+	IFS=', ' read -ra addresses <<<"${value[address]}"
+	[[ $old != "$host" && " ${addresses[*]}" == *" $old:"* ]] || return 0
+	for address in "${addresses[@]}"; do list+=,${address/#"$old:"/$host:}; done
+	value[address]=${list:1}
+}
+
+confirm_editor_host() {
+	local scheme host port prefix answer warning
+	warning="passkeys stop working under a new host name, and their users need new invitations. Hosted members must \
+first send their stored batches, by finishing every interrupted publication at $old_editor_url, and then need their \
+recovery files to sign again"
+	add_step "Passkeys do not work under a new host name. Invite their users again with 'fedcat editor invite'. Hosted \
+members must open their recovery files."
+	if is_given change-editor-host; then return; fi
+	if ! is_interactive || is_given dry-run; then
+		unmet "the editor would move to ${value[editor-url]}: $warning. To confirm this, add --change-editor-host"
+		return
+	fi
+	split_url "${value[editor-url]}"
+	say "The editor will move to ${value[editor-url]}. ${warning^}."
+	printf '\nTo confirm this, type %s\n' "$host"
+	read_line answer -e
+	[[ ${answer,,} == "$host" ]] || fail refused "cancelled; nothing was changed"
+}
+
+# Refuse a change that would need the operator to edit a file afterwards.
+check_move() {
+	local file text urls prefix="cannot change the URLs, so nothing was changed:"
+	for file in "$dir/config" "$dir/editor/config"; do
+		[[ ! -L $file ]] || unmet "$prefix $file is a symbolic link; replace it with a copy"
+	done
+	[[ $dir != "$SERVICE_DIR" ]] ||
+		! grep -Eqs '^\s*FEDCAT_(PUBLIC_URL|PUBLIC_INBOX|SITE_EDITOR|OLD_URLS)=' /etc/default/fedcatd ||
+		unmet "$prefix /etc/default/fedcatd overrides them; move those settings to $dir/config"
+	[[ $site ]] || return 0
+	text=$(render_site)
+	! is_edited "$site" || grep -qxF "$(stamp <<<"$text")" "$site" ||
+		unmet "$prefix $site was edited. Remove it, or merge this into it, and repeat the command:"$'\n\n'"$(
+			stamp <<<"$text"
+		)"$'\n'"$text"$'\n'
+	[[ ${value[proxy-server]} != caddy ]] || is_imported || ! is_edited "$CADDYFILE" || is_packaged_caddyfile ||
+		unmet "$prefix $CADDYFILE lacks the line 'import $site'; add it in place of the node's own blocks, or use \
+--proxy-server none"
+	[[ ${value[certificate]-} ]] || return 0
+	check_certificate "${value[certificate]}" "${value[url]}" "${value[editor-url]}" "${value[inbox-url]}" ||
+		unmet "$prefix $error; give another with --certificate"
+	split_urls "${value[old-urls]},${value[old-inbox-urls]}"
+	check_certificate "${value[certificate]}" "${urls[@]}" ||
+		add_step "Links to an old URL fail, because $error. Get a certificate for all host names."
+}
+
+plan_move() {
+	[[ ${old_url:-${value[url]}} == "${value[url]}" && ${old_editor_url:-${value[editor-url]}} == "${value[editor-url]}" &&
+		${old_inbox_url:-${value[inbox-url]}} == "${value[inbox-url]}" ]] || is_moving=yes
+	plan_old_urls
+	if is_given old-urls && [[ $old_url && ${value[old-urls-short]} != "$(setting "$dir/config" old-urls)" ]]; then
+		is_moving=yes
+	fi
+	[[ $is_moving ]] || return 0
+	plan_address
+	check_values
+	check_move
+	if [[ $old_editor_url && $(origin_of "$old_editor_url") != "$(origin_of "${value[editor-url]}")" ]]; then
+		confirm_editor_host
+	fi
+	[[ -z ${value[old-urls]} ]] ||
+		add_step "Keep the old host names pointing to this server. Pages redirect, and the API and the inbox still work, \
+at these URLs. To drop one, give the others with --old-urls:" "${value[old-urls]//,/$'\n'}"
+}
+
+# Each copy is beside its file, so that restoring it needs no disk space.
+copy_of() { echo "${1%/*}/.${1##*/}.before-setup"; }
+
+begin_move() {
+	local file
+	if [[ -z $is_moving ]] || is_given dry-run; then return; fi
+	for file in "$dir"/{config,proxy-options,editor/{config,mail-password,mail-ca.pem}} ${site:+"$site"} \
+		${site:+"$CADDYFILE"}; do
+		[[ ! -L $file && -d ${file%/*} ]] || continue
+		on_file "$file" rm -f "$(copy_of "$file")" && { [[ ! -e $file ]] || on_file "$file" cp -p "$file" "$(copy_of "$file")"; } ||
+			fail failed "cannot make a copy of $file"
+		saved_files+=("$file")
+	done
+}
+
+commit_move() {
+	local file files=("${saved_files[@]}")
+	saved_files=()
+	for file in "${files[@]}"; do on_file "$file" rm -f "$(copy_of "$file")"; done
+}
+
+undo_move() {
+	local file arguments failed=
+	for file in "${saved_files[@]}"; do
+		if [[ -e $(copy_of "$file") ]]; then
+			on_file "$file" mv -fT "$(copy_of "$file")" "$file"
+		else
+			on_file "$file" rm -f "$file"
+		fi || failed+=", $file"
+	done
+	for arguments in "${undo[@]}"; do
+		# shellcheck disable=SC2086 # a command and its units
+		systemctl $arguments || failed+=", 'systemctl $arguments'"
+	done
+	if [[ $failed ]]; then
+		say "The change of URLs was undone, except for ${failed:2}; see 'fedcat doctor'."
+	elif ! is_given json; then
+		say "The change of URLs was undone."
+	fi
+}
