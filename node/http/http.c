@@ -113,8 +113,9 @@ static unsigned begin(struct node_http *http, struct node_http_exchange *exchang
 		node_http_writes_log_disabled(http->writes, exchange->connection, &exchange->client,
 					      http->options.log);
 	if (status == 0 && check.may_write)
-		status = node_http_writes_begin(http->writes, exchange->connection, &exchange->client,
-						writes, &exchange->write, ret_why);
+		status = node_http_writes_begin(http->writes, exchange->connection,
+						&exchange->client, writes, &exchange->write,
+						ret_why);
 	return status;
 }
 

@@ -67,7 +67,8 @@ bool node_http_prefix_find_old(const char *url, const char *old_urls, const char
 		char old[NODE_CONFIG_URL_BYTES];
 
 		(void)snprintf(old, sizeof old, "%.*s", (int)len, old_urls); /* it fits */
-		if (rank(old, host, target) > rank(ret_url[0] != '\0' ? ret_url : url, host, target))
+		if (rank(old, host, target) >
+		    rank(ret_url[0] != '\0' ? ret_url : url, host, target))
 			memcpy(ret_url, old, strlen(old) + 1);
 		old_urls += len + (old_urls[len] == ',');
 	}

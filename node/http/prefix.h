@@ -16,9 +16,9 @@ struct node_http_routes;
 /* The path of a URL that has no trailing slash, borrowed from it; "" if it has none or is NULL. */
 const char *node_http_prefix_of(const char *url);
 
-/* Whether a request is for one of the comma-separated old_urls, the predecessors of url.  Of the URLs
- * with its host, it is for the one whose path matches most of the target; url wins a tie.  All but
- * target and ret_url may be NULL. */
+/* Whether a request is for one of the comma-separated old_urls, the predecessors of url.  Of the
+ * URLs with its host, it is for the one whose path matches most of the target; url wins a tie.  All
+ * but target and ret_url may be NULL. */
 bool node_http_prefix_find_old(const char *url, const char *old_urls, const char *host,
 			       const char *target, char ret_url[NODE_CONFIG_URL_BYTES]);
 

@@ -40,9 +40,9 @@ struct node_http_write; /* one request */
 /* All fields are borrowed. */
 struct node_http_writes_options {
 	struct node_handover *handover;
-	const char *dir;          /* node directory; NULL: no tokens are accepted */
-	const char *member;       /* this node's member; NULL: a mirror */
-	bool is_leaf; /* the setting */
+	const char *dir;    /* node directory; NULL: no tokens are accepted */
+	const char *member; /* this node's member; NULL: a mirror */
+	bool is_leaf;       /* the setting */
 	struct catalog_store *store;
 	struct node_control *control;
 	const struct catalog_charter *charter;

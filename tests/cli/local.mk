@@ -71,6 +71,7 @@ DEFAULT_TESTS += %D%/test_institutions.sh
 DEFAULT_TESTS += %D%/test_interfaces.sh
 DEFAULT_TESTS += %D%/test_join.sh
 DEFAULT_TESTS += %D%/test_setup.sh
+DEFAULT_TESTS += %D%/test_setup_domain.sh
 DEFAULT_TESTS += %D%/test_key.sh
 DEFAULT_TESTS += %D%/test_known_words.sh
 DEFAULT_TESTS += %D%/test_vocabulary.sh

@@ -6,6 +6,7 @@ import os
 import pty
 import re
 import select
+import shutil
 import subprocess
 
 from client import BUILD
@@ -56,7 +57,7 @@ def applications() -> int:
 def test_first_run() -> None:
     output = converse([
         ("federation to join", site.url),
-        ("No federation was found", f"{node.removeprefix('http://')}/members/nbs?lang=fr"),
+        ("No federation was found", node.removeprefix("http://") + "/members/nbs?lang=fr"),
         ("Full name", "Ministry of Health"),
         ("short name", "Health"), ("a-z", "nbs"), ("fedcat restore", "moh"),
         ("country code", "Uganda"), ("two-letter", "QQ"), ("not an ISO", "UG"),
@@ -64,8 +65,8 @@ def test_first_run() -> None:
         ("URL of your editor", "typo.localhost"), ("different URLs", "edit.localhost"),
         ("first user", "amina@example.org"), ("complaints", ""),
         ("Mail server", mail.url), ("Sender", USER), ("User name", USER), ("Password", "wrong"),
-        ("Change the mail settings", ""), ("Mail server", ""), ("Sender", ""), ("User name", ""), ("Password", PASSWORD),
-        ("accepts applications", CANCEL)], status=4)
+        ("Change the mail settings", ""), ("Mail server", ""), ("Sender", ""), ("User name", ""),
+        ("Password", PASSWORD), ("accepts applications", CANCEL)], status=4)
     assert "answers are saved" in output and not (site.work / "new").exists(), output
     assert [recipients for recipients, _ in mail.received] == [["amina@example.org"]]
     [saved] = (site.work / "state/fedcat").iterdir()
@@ -93,6 +94,18 @@ def test_later_runs() -> None:
     assert "url = https://work.localhost\n" in config.read_text()
 
 
+def test_restore() -> None:
+    """Answers from before a restore do not override the restored settings."""
+    site.fedcat("setup", "--no-services", "--url", "https://kept.localhost", "--editor-url", "https://edit.localhost")
+    site.fedcat("backup", str(site.work / "backup"))
+    shutil.rmtree(site.work / "new")
+    converse([("catalogue", "other.localhost"), ("editor", CANCEL)],
+             "--create", "F", "--as", "a=A,country=KE", status=4)
+    subprocess.run([f"{BUILD}/fedcat", "restore", site.work / "backup", "--dir", site.work / "new"], check=True)
+    converse([], "--mail-server", mail.url, "--mail-from", USER)
+    assert "public-url = https://kept.localhost\n" in (site.work / "new/config").read_text()
+
+
 with InboxSite(start=False) as site:
     site.start_node()
     site.start_editor()
@@ -103,3 +116,4 @@ with InboxSite(start=False) as site:
     test_first_run()
     test_second_run()
     test_later_runs()
+    test_restore()

@@ -152,8 +152,7 @@ static void test_only_a_local_or_declared_proxy_is_believed(void **state)
 		socklen_t len;
 
 		assert_int_equal(node_socket_address(&cases[i].peer, &peer, &len), 0);
-		node_http_client_choose((struct sockaddr *)&peer, cases[i].header,
-					&trust, &client);
+		node_http_client_choose((struct sockaddr *)&peer, cases[i].header, &trust, &client);
 		assert_string_equal(client.address, cases[i].client);
 	}
 }

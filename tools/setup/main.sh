@@ -285,8 +285,10 @@ finish() {
 	set +e
 	[[ -z $scratch ]] || rm -rf "$scratch"
 	[[ ${#saved_files[@]} == 0 ]] || undo_move >&2
-	if [[ $status != 0 && $has_asked && -s $answers_file ]]; then
-		say "Your answers are saved${password:+, except for the password}. Repeat the command to continue." >&2
+	if [[ $has_asked && -s $answers_file ]] && ! is_given dry-run; then
+		save_answers >&2
+		[[ $status == 0 ]] ||
+			say "Your answers are saved${password:+, except for the password}. Repeat the command to continue." >&2
 	fi
 }
 

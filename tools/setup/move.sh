@@ -129,7 +129,7 @@ begin_move() {
 	if [[ -z $is_moving ]] || is_given dry-run; then return; fi
 	for file in "$dir"/{config,proxy-options,editor/{config,mail-password,mail-ca.pem}} ${site:+"$site"} \
 		${site:+"$CADDYFILE"}; do
-		[[ ! -L $file && -d ${file%/*} ]] || continue
+		[[ ! -L $file ]] || continue
 		on_file "$file" rm -f "$(copy_of "$file")" && { [[ ! -e $file ]] || on_file "$file" cp -p "$file" "$(copy_of "$file")"; } ||
 			fail failed "cannot make a copy of $file"
 		saved_files+=("$file")

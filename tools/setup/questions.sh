@@ -18,6 +18,11 @@ load_answers() {
 	while IFS= read -r line; do
 		if [[ $line =~ ^([a-z-]+)=(.*)$ ]]; then answers[${BASH_REMATCH[1]}]=${BASH_REMATCH[2]}; fi
 	done <"$answers_file"
+	# A node has appeared in another way, such as a restore, and its own settings count.
+	if [[ -e $dir/charter && -z ${answers[has-node]-} ]]; then
+		answers=()
+		return
+	fi
 	has_asked=yes
 	say "Continuing with the answers of the last run. You can change them at the end."
 }
@@ -25,6 +30,7 @@ load_answers() {
 save_answers() {
 	local name
 	if is_given dry-run; then return; fi
+	if [[ -e $dir/charter ]]; then answers[has-node]=yes; fi
 	(
 		umask 077
 		mkdir -p "${answers_file%/*}" &&

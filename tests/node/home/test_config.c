@@ -110,6 +110,26 @@ static void test_a_public_url_has_no_slash_at_its_end(void **state)
 	assert_string_equal(config.public_url, "");
 }
 
+static void test_lists_are_normalised_and_limited(void **state)
+{
+	char flag[4000] = "--old-urls=";
+	struct node_config config;
+	struct node_error error;
+
+	(void)state;
+	assert_int_equal(load("--old-urls=a.example/, http://b.example:81/c,", no_environment,
+			      &config, &error),
+			 0);
+	assert_string_equal(config.old_urls, "https://a.example,http://b.example:81/c");
+	assert_int_equal(load("--trusted-proxies=10.0.0.0/8 ::1", no_environment, &config, &error),
+			 0);
+	assert_string_equal(config.trusted_proxies, "10.0.0.0/8,::1");
+	for (size_t i = 0; i < 100; i++) /* too long only with the schemes */
+		(void)strncat(flag, "a.example,", sizeof flag - strlen(flag) - 1);
+	assert_int_equal(load(flag, no_environment, &config, &error), -EINVAL);
+	assert_non_null(strstr(error.text, "the list is too long"));
+}
+
 static void test_addresses_for_others_are_at_most_four(void **state)
 {
 	struct node_config config;
@@ -289,6 +309,7 @@ static void test_the_file_cannot_move_the_directory(void **state)
 TEST_MAIN("node/config", TEST(test_without_any_source_there_are_defaults),
 	  TEST(test_flags_beat_the_environment_which_beats_the_file),
 	  TEST(test_a_public_url_has_no_slash_at_its_end),
+	  TEST(test_lists_are_normalised_and_limited),
 	  TEST(test_addresses_for_others_are_at_most_four),
 	  TEST(test_a_flag_takes_its_value_either_way),
 	  TEST(test_an_unknown_setting_is_refused_with_the_nearest_name),

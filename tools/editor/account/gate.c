@@ -163,9 +163,10 @@ const char *editor_gate_proxy_user(const struct editor_request *request)
 void editor_gate_find_client(struct editor_request *request)
 {
 	const struct editor *editor = request->editor;
-	const struct node_http_client_trust trust = {.is_private = editor->is_secure,
-						     .is_proven = has_proxy_secret(request),
-						     .proxies = editor->host->settings.trusted_proxies};
+	const struct node_http_client_trust trust = {
+		.is_private = editor->is_secure,
+		.is_proven = has_proxy_secret(request),
+		.proxies = editor->host->settings.trusted_proxies};
 	struct node_http_client client;
 
 	node_http_client_find(request->connection, &trust, &client);

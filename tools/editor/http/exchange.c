@@ -150,8 +150,10 @@ static int redirect_to_current_url(struct editor_exchange *exchange)
 	char url[NODE_CONFIG_URL_BYTES + sizeof exchange->target];
 	int r;
 
-	(void)snprintf(url, sizeof url, "%s%s", request->editor->url, exchange->target); /* it fits */
-	r = exchange->target[0] == '/' ? editor_response_header(request, "Location", url) : -EBADMSG;
+	(void)snprintf(url, sizeof url, "%s%s", request->editor->url,
+		       exchange->target); /* it fits */
+	r = exchange->target[0] == '/' ? editor_response_header(request, "Location", url)
+				       : -EBADMSG;
 	return r != 0 ? r : answer_text(request, 307, "the inbox has moved\n");
 }
 
@@ -393,8 +395,7 @@ static int init_request(struct editor_exchange *exchange, const struct editor_si
 				      exchange->target, exchange->old_url))
 		prefix = node_http_prefix_of(exchange->old_url);
 	if (strlen(exchange->target) <= EDITOR_EXCHANGE_TARGET_MAX) {
-		node_http_prefix_remove(prefix, removed != NULL, is_route, site,
-					exchange->target);
+		node_http_prefix_remove(prefix, removed != NULL, is_route, site, exchange->target);
 		found = find_tenant(site, exchange->target, &editor);
 	}
 	r = editor_request_init(&exchange->request, editor, connection, exchange->target);
