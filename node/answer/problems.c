@@ -44,7 +44,7 @@ int node_problems_answer(const struct node_control_options *options, uint64_t up
 
 	if (options->dir == NULL)
 		return node_error_set(ret_error, -ENOENT, "problems: there is no node directory");
-	is_complete = check(options, uptime_s, findings) && uptime_s >= NODE_FEDERATION_START_S;
+	is_complete = check(options, uptime_s, findings);
 	list = catalog_value_new_list();
 	for (size_t i = 0; i < NODE_FINDINGS; i++) {
 		if (findings[i].state == NODE_FINDING_OK)
@@ -58,6 +58,12 @@ int node_problems_answer(const struct node_control_options *options, uint64_t up
 	}
 	fields = catalog_map_of("problems", list);
 	catalog_map_bool(&fields, "complete", is_complete);
+	list = catalog_value_new_list();
+	if (uptime_s < NODE_FEDERATION_START_S) {
+		catalog_map_push(&r, list, catalog_value_new_string(findings[NODE_CHECK_LOGS].id));
+		catalog_map_push(&r, list, catalog_value_new_string(findings[NODE_CHECK_PEERS].id));
+	}
+	catalog_map_value(&fields, "starting", list);
 	catalog_map_text(
 		&fields, "public_url",
 		node_services_is_off(options->dir, NODE_SERVICE_URL) ? NULL : options->public_url);

@@ -1,11 +1,12 @@
 /* node/answer/problems.h - the request "problems": the health checks that are not ok.
  *
  *   {} -> {problems: [{id, state: "degraded"|"unhealthy", text, advice|null}], complete,
- *          public_url|null}
+ *          starting: [id], public_url|null}
  *
  * An id is stable and unique, while its text may change.  Unless complete is true, some checks are
- * missing: fedcatd has just started, or cannot read its status.  public_url is null if it is not to
- * be probed.  The request also succeeds with a full disk or a damaged store.
+ * missing, because fedcatd cannot read its status.  Those in starting may pass only because it has
+ * just started.  public_url is null if it is not to be probed.  The request also succeeds with a
+ * full disk or a damaged store.
  */
 #ifndef NODE_ANSWER_PROBLEMS_H
 #define NODE_ANSWER_PROBLEMS_H

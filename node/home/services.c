@@ -36,7 +36,9 @@ static const struct service {
 	{"inbox", "inbox", NULL, NULL, 0,
 	 "This member announces an inbox. Start the editor with inbox-listen and inbox-url.", NULL},
 	{"mail", "mail", NODE_SERVICES_MAIL, NULL, 0,
-	 "Check that the editor is running, and its mail settings in editor/config.", NULL},
+	 "Check that the editor is running, and test its mail settings with 'fedcat doctor --mail "
+	 "ADDRESS'.",
+	 NULL},
 	{"harvester", "harvester", NULL, NULL, 0,
 	 "Start it ('systemctl restart fedcat-harvest') and check its log.", NULL},
 	{"scanner", "scanner", NULL, "scan/scanner.result", 9,
@@ -241,12 +243,16 @@ static void check_mail(const char *dir, struct node_service_state *state)
 	if (r == 0)
 		r = node_mail_state(path, &mail);
 	state->queued = (int64_t)mail.count;
-	state->is_retrying = mail.count > 0 && mail.error[0] != '\0';
-	state->is_failing = r != 0 || (mail.count > 0 && mail.oldest_s < time(NULL) - HOUR_S / 4);
-	(void)snprintf(state->text, sizeof state->text, "%s%zu in the queue%s%.300s",
+	state->is_retrying = mail.has_lost || (mail.count > 0 && mail.error[0] != '\0');
+	state->is_failing = r != 0 || mail.is_failing ||
+			    (mail.count > 0 && mail.oldest_s < time(NULL) - HOUR_S / 4);
+	(void)snprintf(state->text, sizeof state->text, "%s%zu in the queue%s%.500s",
 		       state->is_failing ? "mail is delayed: " : "", mail.count,
 		       r != 0 || mail.error[0] != '\0' ? "; last error: " : "",
 		       r != 0 ? node_error_words(r) : mail.error);
+	if (mail.is_failing) /* the count lacks the register's messages */
+		(void)snprintf(state->text, sizeof state->text, "mail is failing: %.500s",
+			       mail.error);
 }
 
 void node_services_check(const char *dir, const char *inbox,

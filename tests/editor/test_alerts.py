@@ -63,9 +63,10 @@ def test_outage() -> None:
 
 
 def test_flapping() -> None:
-    """After a relapse, a recovery must last six seconds, while another problem is reported within three."""
-    set_backup_age(5)
-    expect("Problem: backup")
+    """After two relapses, a recovery must last 16 seconds, so another problem is reported first."""
+    for days, news in (5, "Problem"), (0, "Recovered"), (5, "Problem"):
+        set_backup_age(days)
+        expect(f"{news}: backup")
     set_backup_age(0)
     site.fedcat("doctor", "--watch", "harvester")
     expect("Problem: harvester")
@@ -78,15 +79,18 @@ def test_flapping() -> None:
 
 
 def test_short_restart() -> None:
+    """The editor finds fedcatd down at first. The peers are not judged so soon after the start."""
     site.stop_editor()
     site.stop_node()
+    (site.dir / "editor/mail/alert-peers").touch()
     site.start_editor("--operator-email-delay", "5")
     set_backup_age(5)
     site.start_node()
     expect("Problem: backup")
     set_backup_age(0)
-    restart_editor({"backup"})
+    restart_editor({"backup", "peers"})
     expect("Recovered: backup")
+    (site.dir / "editor/mail/alert-peers").unlink()
 
 
 def test_full_disk() -> None:

@@ -294,8 +294,8 @@ def test_doctor() -> None:
     server.replies = {("RCPT", "ops@example.org"):
                       f"550-5.7.1 <OPS@example.org> (ops, jo@b.example.)\r\n550 5.7.1 not from {USER} \x1b[2J"}
     fails(f"(SMTP 550 5.7.1 <[address]> ([address], [address].) 5.7.1 not from {USER} ?[2J)")
-    server.replies = {("DATA", "ops@example.org"): "554 " + 900 * "x"}
-    fails("(SMTP 554 " + 294 * "x" + ")")
+    server.replies = {("DATA", "ops@example.org"): f"554 /invitation/{16 * 'a-Z_'} " + 450 * "x "}
+    fails("(SMTP 554 /invitation/[...] " + 137 * "x " + "x)")
     server.replies = {}
 
 

@@ -253,7 +253,7 @@ def test_mail() -> None:
     server.replies = {("RCPT", "gone@example.org"): "550 5.1.1 No mailbox",
                       ("RCPT", "cli@example.org"): "550 5.1.1 No mailbox",
                       ("DATA", "held@example.org"): "554 5.7.1 <b id=injected>"}
-    press(upload(as_csv([ROWS[0]] + [[name, "", "PE", f"{name}@example.org"]
+    press(upload(as_csv([ROWS[0]] + [[name, "", "CL", f"{name}@example.org"]
                                      for name in ("gone", "held", "next")])).submit("Continue"))
     site.fedcat("host", "invite", "cli=Cli,country=PE", "--user", "cli@example.org")
     server.take("next@example.org")

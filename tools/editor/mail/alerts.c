@@ -8,7 +8,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "catalog/base/date.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/clock.h"
@@ -21,6 +20,7 @@
 
 #define PREFIX         "alert-"
 #define DOWN           "down" /* the one problem that fedcatd cannot report */
+#define TEXT_BYTES     800    /* SMTP allows lines of 998 */
 #define PROBLEMS_MAX   4096
 #define RELAPSE_MS     ((uint64_t)24 * 3600 * 1000)
 #define RELAPSES_MAX   4
@@ -30,7 +30,7 @@
 enum level { OK, DEGRADED, UNHEALTHY };
 
 struct problem {
-	char id[96], text[NODE_ERROR_BYTES], advice[NODE_ERROR_BYTES];
+	char id[96], text[TEXT_BYTES];
 	enum level seen, due, told; /* at the last poll; to be reported; reported */
 	uint64_t since_ms;          /* when seen began to differ from told in this direction */
 	uint64_t calm_ms;           /* before this time, a new failure is a relapse */
@@ -41,18 +41,18 @@ struct problem {
 #define TOTAL(alerts) ((alerts)->problems.len / sizeof(struct problem))
 
 /* A text can quote another server, so it is kept on one line. */
-static void copy(char *to, size_t size, const char *text)
+static void set_text(struct problem *problem, const char *text, const char *advice)
 {
-	snprintf(to, size, "%s", text);
-	for (; *to != '\0'; to++)
-		*to = (char)((unsigned char)*to < ' ' ? ' ' : *to);
+	snprintf(problem->text, sizeof problem->text, "%s. %s", text, advice);
+	for (char *c = problem->text; *c != '\0'; c++)
+		*c = (char)((unsigned char)*c < ' ' ? ' ' : *c);
 }
 
 static void add(struct editor_alerts *alerts, const char *id, enum level told)
 {
 	struct problem problem = {.seen = told, .due = told, .told = told};
 
-	copy(problem.id, sizeof problem.id, id);
+	snprintf(problem.id, sizeof problem.id, "%.*s", (int)strcspn(id, "/\r\n"), id);
 	for (size_t i = 0; i < TOTAL(alerts); i++)
 		if (strcmp(FIRST(alerts)[i].id, problem.id) == 0)
 			return;
@@ -90,9 +90,8 @@ static void save(int mail_fd, const struct problem *problem)
 	}
 }
 
-/* A failure is due once it has lasted for the delay, and stays due until it is sent.  A recovery
- * takes longer: some checks pass for two minutes after a start of fedcatd, and each relapse
- * quadruples the time, so that a flapping check falls silent. */
+/* A change is due once it has lasted for the delay, and a failure stays due until it is sent.  Each
+ * relapse quadruples the delay of the recovery, so that a flapping check falls silent. */
 static void observe(struct problem *problem, enum level level, uint64_t delay_ms)
 {
 	uint64_t now_ms = node_clock_ms();
@@ -102,7 +101,7 @@ static void observe(struct problem *problem, enum level level, uint64_t delay_ms
 		problem->since_ms = now_ms;
 	problem->seen = level;
 	if (level < problem->told)
-		delay_ms = delay_ms * 3 / 2 << 2 * problem->relapses;
+		delay_ms <<= 2 * problem->relapses;
 	if (now_ms - problem->since_ms < delay_ms)
 		level = problem->told;
 	problem->due = problem->due > problem->told ? MAX(problem->due, level) : level;
@@ -127,17 +126,18 @@ static void poll_node(struct editor_alerts *alerts, uint64_t delay_ms)
 		const char *state = catalog_value_get_text(found, "state");
 
 		if (strcmp(problem->id, DOWN) == 0 && r != 0 && r != -EINVAL) { /* or it is older */
-			copy(problem->text, sizeof problem->text, "fedcatd does not respond");
-			copy(problem->advice, sizeof problem->advice, error.text);
+			set_text(problem, "fedcatd does not respond",
+				 "Start it, and check its log.");
 			observe(problem, UNHEALTHY, delay_ms);
 		} else if (found != NULL) {
-			copy(problem->text, sizeof problem->text,
-			     catalog_value_get_text(found, "text"));
-			copy(problem->advice, sizeof problem->advice,
-			     catalog_value_get_text(found, "advice"));
+			set_text(problem, catalog_value_get_text(found, "text"),
+				 catalog_value_get_text(found, "advice"));
 			observe(problem, strcmp(state, "unhealthy") == 0 ? UNHEALTHY : DEGRADED,
 				delay_ms);
-		} else if (r == 0 || strcmp(problem->id, DOWN) == 0) {
+		} else if (strcmp(problem->id, DOWN) == 0 ||
+			   (catalog_value_get_bool(answer, "complete") &&
+			    !catalog_values_contain_text(catalog_value_get(answer, "starting"),
+							 problem->id))) {
 			observe(problem, OK, delay_ms);
 		} else {
 			problem->since_ms = node_clock_ms(); /* its state is unknown */
@@ -150,19 +150,6 @@ static void poll_node(struct editor_alerts *alerts, uint64_t delay_ms)
 static bool is_due(const struct problem *problem, bool is_better)
 {
 	return is_better ? problem->due < problem->told : problem->due > problem->told;
-}
-
-static int describe(const struct problem *problem, struct catalog_buffer *body)
-{
-	char since[CATALOG_DATE_BYTES_MAX + 1];
-
-	catalog_date_from_seconds(
-		time(NULL) - (int64_t)((node_clock_ms() - problem->since_ms) / 1000), since);
-	if (problem->due == OK)
-		return catalog_buffer_print(body, "%s: resolved since %s\r\n\r\n", problem->id,
-					    since);
-	return catalog_buffer_print(body, "%s: %s\r\n%s%s\r\n", problem->id, problem->text,
-				    problem->advice, problem->advice[0] != '\0' ? "\r\n" : "");
 }
 
 /* Send all failures or all recoveries that are due, in one message. */
@@ -182,7 +169,8 @@ static int send_due(struct editor_alerts *alerts, int mail_fd, bool is_better,
 			continue;
 		snprintf(ids + strlen(ids), sizeof ids - strlen(ids), ", %.80s", problem->id);
 		news = problem->due == OK ? news : is_better ? "Improved" : "Problem";
-		r = describe(problem, &body);
+		r = catalog_buffer_print(&body, "%s: %s\r\n\r\n", problem->id,
+					 problem->due == OK ? "resolved" : problem->text);
 	}
 	if (ids[0] == '\0')
 		return 0;
@@ -239,7 +227,7 @@ static void *run(void *arg)
 	} else if (!atomic_load(&alerts->is_stopped)) {
 		alerts->backoff_ms = MIN(2 * alerts->backoff_ms + BACKOFF_MS_MIN, BACKOFF_MS_MAX);
 		alerts->retry_ms = node_clock_ms() + alerts->backoff_ms;
-		node_error_set(&lost, 0, "mail to the operator was delayed: %s",
+		node_error_set(&lost, -EAGAIN, "mail to the operator was delayed: %s",
 			       failure.error.text);
 		node_log_line(alerts->host->log, NODE_LOG_WARNING, "%s", lost.text);
 		editor_sender_note(fd, NODE_MAIL_LOST, &lost);

@@ -16,6 +16,7 @@
 #define PASSWORD_BYTES_MAX 1024
 #define CONNECT_TIMEOUT_S  30L
 #define TIMEOUT_S          300L
+#define SECRET_BYTES_MIN   32 /* in the link of an invitation or a request */
 #define WORD_BYTES         39 /* in an encoded word (RFC 2047), for lines of 76 characters */
 #define LINE_BYTES         57 /* in a line of base64 */
 
@@ -57,7 +58,8 @@ static bool equals(const char *word, size_t len, const char *text, size_t text_l
 	return len == text_len && strncasecmp(word, text, len) == 0;
 }
 
-/* Append a line of a refusal.  Servers quote the recipient, its local part or its aliases. */
+/* Append a line of a refusal.  Servers can quote the recipient, its local part or its aliases, and
+ * content filters a link. */
 static void quote(struct dialogue *dialogue, const char *line, size_t len)
 {
 	char *reply = dialogue->reply;
@@ -79,6 +81,8 @@ static void quote(struct dialogue *dialogue, const char *line, size_t len)
 				   ? !equals(word, n, dialogue->from, strlen(dialogue->from))
 				   : equals(word, n, dialogue->to, strcspn(dialogue->to, "@"))) {
 			snprintf(reply + used, room, "[address]");
+		} else if (n >= SECRET_BYTES_MIN && memchr(word, '.', n) == NULL) {
+			snprintf(reply + used, room, "[...]");
 		} else {
 			snprintf(reply + used, room, "%.*s", (int)n, word);
 		}

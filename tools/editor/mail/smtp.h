@@ -23,7 +23,7 @@ struct editor_smtp_failure {
 /* Setting *is_stopped interrupts the transfer.  Returns 0, -EPERM if the server permanently refuses
  * the recipient's address, -EAGAIN for another failure that may affect only this message, or
  * -ENOTCONN for one that affects all.  The reply is one line of printable ASCII, in which every
- * address except the sender's is replaced, so that it can be logged. */
+ * address except the sender's and any secret of a link is replaced, so that it can be logged. */
 int editor_smtp_send(const struct editor_mail_settings *settings,
 		     const struct editor_smtp_message *message, atomic_bool *is_stopped,
 		     struct editor_smtp_failure *ret_failure);

@@ -11,17 +11,7 @@
 
 #define NEAR_PERCENT 90
 
-enum need {
-	OUTDATED,
-	QUOTA,
-	OVERDUE,
-	SILENT,
-	UNCONNECTED,
-	BROKEN,
-	FORKED,
-	UNDELIVERED,
-	NEED_COUNT
-};
+enum need { OUTDATED, QUOTA, OVERDUE, SILENT, UNCONNECTED, BROKEN, FORKED, EMAIL, NEED_COUNT };
 
 static const char *const names[NEED_COUNT] = {"outdated",    "quota",  "overdue", "silent",
 					      "unconnected", "broken", "forked",  "undelivered"};
