@@ -205,6 +205,9 @@ def check_joining(council: list[Container]) -> None:
     setup.env = {name: value for name, value in setup.env.items() if not name.startswith(("MAIL_", "OPERATOR_"))}
     assert "/invitation/" not in setup.execute(*setup.command)
     assert "mail-server =" not in setup.execute("cat", "editor/config")
+    setup.env["OPERATOR_EMAIL"] = ""
+    setup.execute(*setup.command)
+    assert "operator-email = amina@moh.example" in setup.execute("cat", "editor/config")
 
     services = {name: compose_service(compose, name, "m-") for name in compose["services"].keys() - {"setup", "caddy"}}
     for name in services.keys() - {"links"}:
@@ -224,9 +227,7 @@ def check_joining(council: list[Container]) -> None:
     wait_for("the link report", (volume("m-node") / "link-check/link-report").exists)
     for service in services.values():
         service.stop()
-    shutil.rmtree(volume("m-node") / "store")
-    (volume("m-node") / "seen").unlink()
-    (volume("m-node") / "recovering").unlink(missing_ok=True)
+    run("find", volume("m-node"), "-type", "f", "!", "-path", "*/editor-view/*", "-delete")
     for service in setup, node:
         assert " restore /backup/" in service.execute("sh", "-c", f"! {shlex.join(service.command)} 2>&1")
 

@@ -230,6 +230,11 @@ def test_restore(member: Member) -> None:
     wait_for("maintenance", lambda: "running" in member.status("prepare")["state"]
              and "maintenance" in member.kubectl("logs", POD, "-c", "prepare"))
     print(member.kubectl(*command.split()))
+    prepare = f"kubectl -n {member.namespace} exec -i {POD} -c prepare --"
+    member.cluster.run("sh", "-ec", f"""{prepare} tar -C /backup -c --exclude lost+found . >backups.tar
+        {prepare} rm -r /backup/newest
+        {prepare} tar -C /backup -xp --no-overwrite-dir <backups.tar""")
+    member.kubectl(*command.split())
     member.deploy(maintenance=False)
     member.wait_until_ready()
     member.server.sign_in()
