@@ -15,6 +15,9 @@
 #define NAMES_SHOWN 3
 #define APPROVED_S  3600 /* in which an approved motion should be adopted */
 
+#define DEGRADE(findings, check, ...)                                                              \
+	node_finding_add(findings, NODE_CHECK_##check, NODE_FINDING_DEGRADED, __VA_ARGS__)
+
 /* Names in a sentence: the first few, and how many more. */
 struct list {
 	size_t count;
@@ -54,8 +57,7 @@ static void check_logs(const struct catalog_value *status, struct node_finding *
 		bool bad = strcmp(state, "forked") == 0 || strcmp(state, "broken") == 0;
 
 		if (bad && strcmp(name, own) == 0)
-			node_finding_add(
-				findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+			DEGRADE(findings, LOGS,
 				"this member's log (%s) is marked as %s, so publishing is blocked; "
 				"see 'fedcat fork show %s' and contact the council",
 				name, state, name);
@@ -63,8 +65,7 @@ static void check_logs(const struct catalog_value *status, struct node_finding *
 			 catalog_value_count(catalog_value_get(member, "hosting")) > 0)
 			add_name(&overdue, name);
 		else if (catalog_value_get_bool(member, "old") && strcmp(name, own) == 0)
-			node_finding_add(
-				findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+			DEGRADE(findings, LOGS,
 				"this node has not signed an attestation for %s in two days, so "
 				"other nodes report the log as stale; the member key is missing or "
 				"new, or the log state is not confirmed yet",
@@ -80,17 +81,14 @@ static void check_logs(const struct catalog_value *status, struct node_finding *
 	end_list(&old);
 	end_list(&overdue);
 	if (marked.count > 0)
-		node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
-				 "marked as forked or broken: %s", marked.text);
+		DEGRADE(findings, LOGS, "marked as forked or broken: %s", marked.text);
 	if (old.count > 0)
-		node_finding_add(
-			findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+		DEGRADE(findings, LOGS,
 			"no attestation for two days from %s; the node may be down or unreachable, "
 			"or its clock may be behind",
 			old.text);
 	if (overdue.count > 0)
-		node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
-				 "hosted members whose update is overdue: %s", overdue.text);
+		DEGRADE(findings, LOGS, "hosted members whose update is overdue: %s", overdue.text);
 	node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_OK, "%zu %s complete, %zu partial",
 			 complete, complete == 1 ? "log" : "logs", partial);
 }
@@ -102,24 +100,20 @@ static void check_standing(const struct catalog_value *status, struct node_findi
 		   *own = catalog_value_get_text(status, "member");
 
 	if (strcmp(standing, "expelled") == 0)
-		node_finding_add(
-			findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+		DEGRADE(findings, LOGS,
 			"%s has been expelled from the federation; other nodes reject this node's "
 			"entries and connections",
 			own);
 	else if (strcmp(standing, "suspended") == 0)
-		node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
-				 "%s is suspended and cannot publish until the council readmits it",
-				 own);
+		DEGRADE(findings, LOGS,
+			"%s is suspended and cannot publish until the council readmits it", own);
 	else if (catalog_value_get_bool(catalog_value_get(status, "signing"), "key_replaced"))
-		node_finding_add(
-			findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+		DEGRADE(findings, LOGS,
 			"%s cannot publish: the charter names another member key; see 'fedcat "
 			"doctor'",
 			own);
 	else if (catalog_value_get_bool(catalog_value_get(status, "signing"), "key_spent"))
-		node_finding_add(
-			findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+		DEGRADE(findings, LOGS,
 			"%s cannot publish until the council replaces its member key; run 'fedcat "
 			"key rotate', and then 'fedcat revoked'",
 			own);
@@ -147,8 +141,7 @@ static void check_lost(const struct catalog_value *status, size_t with_node,
 
 	if (lost > 0 && (with_node == 1 ||
 			 catalog_value_get_count(status, "uptime_s") >= NODE_FEDERATION_START_S))
-		node_finding_add(
-			findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+		DEGRADE(findings, LOGS,
 			"%" PRIu64
 			" %s of this member's log %s missing from the store, so signing is "
 			"blocked; see 'fedcat doctor'",
@@ -164,15 +157,15 @@ static void check_fetching(const struct catalog_value *status, struct node_findi
 				   : 0;
 
 	if (still_s >= NODE_FEDERATION_STILL_S)
-		node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
-				 "%" PRIu64 " %s pending, and none has arrived for %" PRIu64
-				 " minutes; the connected peers do not have them or are not "
-				 "sending them; see "
-				 "'fedcat status'",
-				 catalog_value_get_count(fetching, "entries"),
-				 catalog_value_get_count(fetching, "entries") == 1 ? "entry is"
-										   : "entries are",
-				 still_s / 60);
+		DEGRADE(findings, LOGS,
+			"%" PRIu64 " %s pending, and none has arrived for %" PRIu64
+			" minutes; the connected peers do not have them or are not "
+			"sending them; see "
+			"'fedcat status'",
+			catalog_value_get_count(fetching, "entries"),
+			catalog_value_get_count(fetching, "entries") == 1 ? "entry is"
+									  : "entries are",
+			still_s / 60);
 }
 
 /* The condition can be permanent, so hiding the member's listings ends the report. */
@@ -193,14 +186,12 @@ static void check_unserved(const struct catalog_value *status, struct node_findi
 	end_list(&missing);
 	end_list(&held);
 	if (missing.count > 0)
-		node_finding_add(
-			findings, NODE_CHECK_REPLICATION, NODE_FINDING_DEGRADED,
+		DEGRADE(findings, REPLICATION,
 			"no connected peer can serve the log of %s; a listing may have been erased "
 			"after a cut-off; see 'man fedcat-health'",
 			missing.text);
 	if (held.count > 0)
-		node_finding_add(
-			findings, NODE_CHECK_REPLICATION, NODE_FINDING_DEGRADED,
+		DEGRADE(findings, REPLICATION,
 			"new nodes cannot get the log of %s from this node, because a listing was "
 			"erased after the cut-off; see 'man fedcat-health'",
 			held.text);
@@ -216,12 +207,12 @@ static void check_rivals(const struct catalog_value *status, struct node_finding
 		uint64_t number = catalog_value_get_count(peer, "rival");
 
 		if (number > 0)
-			node_finding_add(findings, NODE_CHECK_CHARTER, NODE_FINDING_DEGRADED,
-					 "a node of %s follows a rival of amendment %" PRIu64
-					 "; unless the next amendment resolves this, run 'fedcat "
-					 "charter submit "
-					 "CHARTER --replace' on the nodes of the wrong branch",
-					 name[0] != '\0' ? name : "an unknown member", number);
+			DEGRADE(findings, CHARTER,
+				"a node of %s follows a rival of amendment %" PRIu64
+				"; unless the next amendment resolves this, run 'fedcat "
+				"charter submit "
+				"CHARTER --replace' on the nodes of the wrong branch",
+				name[0] != '\0' ? name : "an unknown member", number);
 	}
 }
 
@@ -239,14 +230,14 @@ static void check_motions(const struct catalog_value *status, struct node_findin
 	for (size_t i = 0; i < catalog_value_count(seats); i++)
 		add_name(&waiting, catalog_value_text(catalog_value_at(seats, i, NULL)));
 	end_list(&waiting);
-	node_finding_add(findings, NODE_CHECK_MOTIONS, NODE_FINDING_DEGRADED,
-			 "a motion was approved over an hour ago but is not adopted%s%s; see "
-			 "'fedcat charter "
-			 "list', or use an amendment file",
-			 waiting.count > 0 ? ", waiting for the nodes of " : "", waiting.text);
+	DEGRADE(findings, MOTIONS,
+		"a motion was approved over an hour ago but is not adopted%s%s; see "
+		"'fedcat charter "
+		"list', or use an amendment file",
+		waiting.count > 0 ? ", waiting for the nodes of " : "", waiting.text);
 }
 
-void node_federation_check_keys(const struct catalog_value *revoked, struct node_finding *findings)
+static void check_node_keys(const struct catalog_value *revoked, struct node_finding *findings)
 {
 	const struct catalog_value *list = catalog_value_get(revoked, "node_withdrawals");
 	struct list keys = {0};
@@ -255,15 +246,14 @@ void node_federation_check_keys(const struct catalog_value *revoked, struct node
 		add_name(&keys, catalog_value_get_text(catalog_value_at(list, i, NULL), "key"));
 	end_list(&keys);
 	if (keys.count > 0)
-		node_finding_add(
-			findings, NODE_CHECK_KEYS, NODE_FINDING_DEGRADED,
+		DEGRADE(findings, KEYS,
 			"an amendment revoked the withdrawal of these node keys: %s; run 'fedcat "
 			"revoked'",
 			keys.text);
 }
 
-void node_federation_check_peers(const struct catalog_value *status, size_t with_node,
-				 struct node_finding *findings)
+static void check_peers(const struct catalog_value *status, size_t with_node,
+			struct node_finding *findings)
 {
 	const struct catalog_value *peers = catalog_value_get(status, "peers");
 	const struct catalog_value *signing = catalog_value_get(status, "signing");
@@ -277,24 +267,22 @@ void node_federation_check_peers(const struct catalog_value *status, size_t with
 	for (size_t i = 0; i < catalog_value_count(peers); i++)
 		linked += catalog_value_get_bool(catalog_value_at(peers, i, NULL), "greeted");
 	if (linked == 0 && node_turns_is_turned_away(status))
-		node_finding_add(findings, NODE_CHECK_PEERS, NODE_FINDING_DEGRADED,
-				 NODE_TURNS_WAITING);
+		DEGRADE(findings, PEERS, NODE_TURNS_WAITING);
 	else if (linked == 0 && with_node > 1 && !starting)
-		node_finding_add(findings, NODE_CHECK_PEERS, NODE_FINDING_DEGRADED,
-				 "%sno peers connected; the catalogue is served but not updated",
-				 waiting);
+		DEGRADE(findings, PEERS,
+			"%sno peers connected; the catalogue is served but not updated", waiting);
 	else if (!starting && catalog_value_type(signing) == CATALOG_VALUE_MAP &&
 		 !catalog_value_get_bool(signing, "confirmed") &&
 		 catalog_value_get_count(signing, "lost") == 0)
-		node_finding_add(findings, NODE_CHECK_PEERS, NODE_FINDING_DEGRADED,
-				 "this member cannot publish yet: %" PRIu64 " of %" PRIu64
-				 " %s confirmed the state of its log",
-				 catalog_value_get_count(signing, "answered"),
-				 catalog_value_get_count(signing, "needed"),
-				 catalog_value_get_count(signing, "needed") == 1 ? "member has"
-										 : "members have");
+		DEGRADE(findings, PEERS,
+			"this member cannot publish yet: %" PRIu64 " of %" PRIu64
+			" %s confirmed the state of its log",
+			catalog_value_get_count(signing, "answered"),
+			catalog_value_get_count(signing, "needed"),
+			catalog_value_get_count(signing, "needed") == 1 ? "member has"
+									: "members have");
 	if (node_turns_is_full(status, full))
-		node_finding_add(findings, NODE_CHECK_PEERS, NODE_FINDING_DEGRADED, "%s", full);
+		DEGRADE(findings, PEERS, "%s", full);
 	node_finding_add(findings, NODE_CHECK_PEERS, NODE_FINDING_OK, "%s%zu %s connected", waiting,
 			 linked, linked == 1 ? "node" : "nodes");
 }
@@ -325,16 +313,15 @@ static void check_clock(const struct catalog_value *status, struct node_finding 
 			continue;
 		add_name(&ahead, name);
 		if (strcmp(name, catalog_value_get_text(status, "member")) == 0)
-			node_finding_add(findings, NODE_CHECK_CLOCK, NODE_FINDING_DEGRADED,
-					 "the clock is behind this node's own log: timestamps from "
-					 "%s are in "
-					 "the future (%s); check this machine's clock",
-					 name, node_federation_clock(member));
+			DEGRADE(findings, CLOCK,
+				"the clock is behind this node's own log: timestamps from "
+				"%s are in "
+				"the future (%s); check this machine's clock",
+				name, node_federation_clock(member));
 	}
 	end_list(&ahead);
 	if (ahead.count > 0)
-		node_finding_add(
-			findings, NODE_CHECK_CLOCK, NODE_FINDING_DEGRADED,
+		DEGRADE(findings, CLOCK,
 			"timestamps from %s are in the future; check the clocks of both machines",
 			ahead.text);
 	node_finding_add(findings, NODE_CHECK_CLOCK, NODE_FINDING_OK,
@@ -348,18 +335,21 @@ static void check_jump(const char *dir, const char *service, struct node_finding
 
 	if (node_age_read(dir, &record) == 0 && record.wait_s > 0 &&
 	    record.last_s > (int64_t)time(NULL) - NODE_AGE_WAIT_S)
-		node_finding_add(
-			findings, NODE_CHECK_CLOCK, NODE_FINDING_DEGRADED,
+		DEGRADE(findings, CLOCK,
 			"clock jump or downtime of more than seven days: %s has suspended deletion "
 			"by age for %" PRId64 " h of running time; check the clock",
 			service, (record.wait_s + 3599) / 3600);
 }
 
-void node_federation_check(const char *dir, const struct catalog_value *status, size_t with_node,
+void node_federation_check(const char *dir, const struct catalog_value *status,
+			   const struct catalog_value *revoked, size_t with_node,
 			   struct node_finding *findings)
 {
 	char editor[NODE_DATADIR_PATH_BYTES];
 
+	if (node_federation_lacks_key(dir, status))
+		DEGRADE(findings, LOGS,
+			"the member key is missing or retired; see 'fedcat doctor'");
 	check_standing(status, findings);
 	check_lost(status, with_node, findings);
 	check_logs(status, findings);
@@ -367,6 +357,8 @@ void node_federation_check(const char *dir, const struct catalog_value *status, 
 	check_unserved(status, findings);
 	check_rivals(status, findings);
 	check_motions(status, findings);
+	check_node_keys(revoked, findings);
+	check_peers(status, with_node, findings);
 	check_clock(status, findings);
 	check_jump(dir, "fedcatd", findings);
 	if (node_datadir_path(dir, "editor", editor, NULL) == 0)

@@ -11,16 +11,10 @@
 #define NODE_FEDERATION_AHEAD_S 600 /* that an attestation may be ahead of our clock */
 #define NODE_FEDERATION_STILL_S 300 /* in which some of the missing entries should arrive */
 
-/* Check the logs, the council and the clock.  with_node is node_trust_count_with_node(). */
-void node_federation_check(const char *dir, const struct catalog_value *status, size_t with_node,
+/* Run the checks.  revoked may be NULL; with_node is node_trust_count_with_node(). */
+void node_federation_check(const char *dir, const struct catalog_value *status,
+			   const struct catalog_value *revoked, size_t with_node,
 			   struct node_finding *findings);
-
-/* Check the connections to peers. */
-void node_federation_check_peers(const struct catalog_value *status, size_t with_node,
-				 struct node_finding *findings);
-
-/* Check the response to "revoked", which may be NULL. */
-void node_federation_check_keys(const struct catalog_value *revoked, struct node_finding *findings);
 
 /* Whether the node has published before, but now runs without a member key. */
 bool node_federation_lacks_key(const char *dir, const struct catalog_value *status);

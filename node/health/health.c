@@ -121,15 +121,10 @@ void node_health_check(const char *dir, struct node_health_responses *responses,
 	if (trouble[0] != '\0')
 		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY, "%s", trouble);
 	if (status != NULL) {
-		if (node_federation_lacks_key(dir, status))
-			node_finding_add(
-				findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
-				"the member key is missing or retired; see 'fedcat doctor'");
-		node_federation_check(dir, status, responses->with_node, findings);
-		node_federation_check_peers(status, responses->with_node, findings);
+		node_federation_check(dir, status, responses->revoked, responses->with_node,
+				      findings);
 		check_http(status, findings);
 	}
-	node_federation_check_keys(responses->revoked, findings);
 	check_services(dir, responses->member, findings);
 	check_harvests(catalog_value_get(responses->harvests, "harvests"), findings);
 	catalog_value_free(responses->status);

@@ -33,7 +33,7 @@ metric() { get nbs /metrics | sed -n "s/^fedcat_harvest_$1{harvest=\"$2\"} //p";
 curl -fsS -H 'Accept: text/plain; version=0.0.4' "http://$(address http nbs)/metrics" | promtool check metrics ||
 	fail "promtool rejects the metrics"
 
-fedcat doctor --dir "$dir" | grep -q "^warning *harvest *nowhere failed" || fail "doctor omits the failed harvest"
+fedcat doctor --dir "$dir" | grep -q "^warning *harvest *the harvest nowhere failed: " || fail "doctor omits the failed harvest"
 get nbs /operator | sed 's/<[^>]*>/ /g' >page
 grep -q "portal .*30 new" page && grep -q "nowhere .*nothing#here" page && grep -q "1 harvest has failed" page ||
 	fail "the operator does not see it: $(grep -A3 Harvests page)"

@@ -37,10 +37,11 @@ static int ask(const struct tools_web_request *request, const char *ca_file, siz
 	return r;
 }
 
-int tools_fetch_get(const char *url, const char *ca_file, size_t bytes_max,
-		    struct catalog_buffer *ret_bytes, struct node_error *ret_error)
+static int get(const char *url, bool is_api, const char *ca_file, size_t bytes_max,
+	       struct catalog_buffer *ret_bytes, struct node_error *ret_error)
 {
-	const struct tools_web_request request = {.url = url, .take = take, .arg = ret_bytes};
+	const struct tools_web_request request = {
+		.url = url, .is_api = is_api, .take = take, .arg = ret_bytes};
 	struct tools_web_answer answer;
 	size_t before = ret_bytes->len;
 	int r = ask(&request, ca_file, bytes_max, &answer, ret_error);
@@ -52,6 +53,18 @@ int tools_fetch_get(const char *url, const char *ca_file, size_t bytes_max,
 	if (r != 0)
 		ret_bytes->len = before;
 	return r;
+}
+
+int tools_fetch_get(const char *url, const char *ca_file, size_t bytes_max,
+		    struct catalog_buffer *ret_bytes, struct node_error *ret_error)
+{
+	return get(url, false, ca_file, bytes_max, ret_bytes, ret_error);
+}
+
+int tools_fetch_get_exact(const char *url, size_t bytes_max, struct catalog_buffer *ret_bytes,
+			  struct node_error *ret_error)
+{
+	return get(url, true, NULL, bytes_max, ret_bytes, ret_error);
 }
 
 int tools_fetch_post(const char *url, const char *ca_file, struct catalog_span form,

@@ -24,6 +24,10 @@ bool tools_fetch_is_url(const char *text);
 int tools_fetch_get(const char *url, const char *ca_file, size_t bytes_max,
 		    struct catalog_buffer *ret_bytes, struct node_error *ret_error);
 
+/* Likewise, but follow no redirect. */
+int tools_fetch_get_exact(const char *url, size_t bytes_max, struct catalog_buffer *ret_bytes,
+			  struct node_error *ret_error);
+
 /* Likewise, post an encoded form, and append a response of any status.  No redirect is followed.
  * Returns as tools_web_ask(). */
 struct tools_web_answer;

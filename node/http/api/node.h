@@ -9,7 +9,7 @@
 /* One for each path (node/daemon/routes.c). */
 node_http_route_answer node_http_node_health, node_http_node_metrics, node_http_node_charter;
 
-/* /readyz: 503 while another node would give much more complete search results. */
+/* /readyz: 503 while the store is damaged, or the search index is far from complete. */
 node_http_route_answer node_http_node_ready;
 
 /* Examine the services beside this node.  Without a node directory, states is unchanged. */

@@ -17,7 +17,6 @@
 #include "catalog/base/values.h"
 #include "catalog/model/edition.h"
 #include "node/answer/confirm.h"
-#include "node/answer/trust.h"
 #include "node/answer/via.h"
 #include "node/health/federation.h"
 #include "node/health/health.h"
@@ -164,21 +163,6 @@ static void check_store(struct tools_doctor *doctor)
 					"The node is not ready until an audit passes or the store "
 					"is replaced.",
 					"%s", problem.text);
-}
-
-/* Report the first problem of the logs, the council or the clock. */
-static void check_federation(struct tools_doctor *doctor)
-{
-	struct node_finding findings[NODE_FINDINGS] = {0};
-	size_t i = 0;
-
-	node_federation_check(doctor->dir, doctor->status,
-			      node_trust_count_with_node(doctor->status), findings);
-	while (i < NODE_FINDINGS && findings[i].state == NODE_FINDING_OK)
-		i++;
-	if (i < NODE_FINDINGS)
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "health",
-					"See 'fedcat health'.", "%s", findings[i].message.text);
 }
 
 /* A reload does not change the ports that fedcatd has open. */
@@ -465,24 +449,28 @@ static void check_dictionaries(struct tools_doctor *doctor)
 
 /* --- the other services --------------------------------------------------------------------- */
 
-static void check_harvests(struct tools_doctor *doctor)
+/* Report the problems of `fedcat health` that no other check here covers. */
+static void check_problems(struct tools_doctor *doctor)
 {
+	static const char *const ids[] = {"logs", "clock", "replication", "charter", "motions"};
 	struct catalog_value *answer = NULL;
 	struct node_error ignored;
 	const struct catalog_value *list;
 
-	(void)tools_running_ask(doctor->dir, "harvests", &answer,
-				&ignored); /* else none is known */
-	list = catalog_value_get(answer, "harvests");
+	(void)tools_running_ask(doctor->dir, "problems", &answer, &ignored); /* or none is known */
+	list = catalog_value_get(answer, "problems");
 	for (size_t i = 0; i < catalog_value_count(list); i++) {
 		const struct catalog_value *one = catalog_value_at(list, i, NULL);
-		bool failed = catalog_value_get_bool(one, "failed");
+		const char *id = catalog_value_get_text(one, "id"),
+			   *text = catalog_value_get_text(one, "text");
 
-		if (failed || catalog_value_get_bool(one, "late"))
+		if (strncmp(id, "harvest:", strlen("harvest:")) == 0)
 			tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "harvest",
-						"See 'fedcat harvests'.", "%s %s",
-						catalog_value_get_text(one, "name"),
-						failed ? "failed" : "is overdue");
+						catalog_value_get_text(one, "advice"), "%s", text);
+		for (size_t k = 0; k < sizeof ids / sizeof *ids; k++)
+			if (strcmp(id, ids[k]) == 0)
+				tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "health",
+							"See 'fedcat health'.", "%s", text);
 	}
 	catalog_value_free(answer);
 }
@@ -536,13 +524,12 @@ int tools_command_doctor_run(const struct tools_call *call)
 		check_revoked(&doctor);
 		tools_doctor_network_check(&doctor);
 		check_dictionaries(&doctor);
-		check_federation(&doctor);
 	}
 	check_council(&doctor);
 	check_site(&doctor);
 	tools_doctor_network_check_services(&doctor);
 	if (doctor.status != NULL)
-		check_harvests(&doctor);
+		check_problems(&doctor);
 	status = tools_doctor_report_print(&doctor);
 	catalog_value_free(status_answer);
 	catalog_value_free(settings);

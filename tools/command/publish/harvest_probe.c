@@ -7,43 +7,12 @@
 #include "catalog/base/value_get.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/job.h"
+#include "tools/harvest/fetch.h"
 #include "tools/web/outgoing.h"
 #include "tools/web/web.h"
 
 #define PERIOD_MS UINT64_C(300000)
-
-static int take(void *body, const void *bytes, size_t len)
-{
-	return catalog_buffer_append(body, bytes, len);
-}
-
-/* Get the status at a URL.  *ret_status stays NULL if the response is not JSON. */
-static int fetch(const char *base, struct catalog_value **ret_status, struct node_error *error)
-{
-	const struct tools_web_limits limits = {.may_private = true,
-						.tries = 1,
-						.a_minute = 60,
-						.bytes_max = 16000000,
-						.seconds_max = 60};
-	struct catalog_buffer body = {0};
-	char url[TOOLS_WEB_URL_BYTES];
-	const struct tools_web_request request = {
-		.url = url, .is_api = true, .take = take, .arg = &body};
-	struct tools_web_answer answer;
-	struct tools_web *web = NULL;
-	int r = tools_web_new(&limits, &web);
-
-	(void)snprintf(url, sizeof url, "%s/api/v1/status", base); /* it fits */
-	r = r == 0 ? tools_web_ask(web, &request, &answer, error)
-		   : node_error_set(error, r, "out of memory");
-	if (r == 0 && answer.status != 200)
-		r = node_error_set(error, -EIO, "%s returned HTTP %d", url, answer.status);
-	if (r == 0)
-		(void)catalog_json_read(catalog_buffer_span(&body), ret_status, NULL);
-	catalog_buffer_close(&body);
-	tools_web_free(web);
-	return r;
-}
+#define BYTES_MAX 16000000
 
 static const char *federation_of(const struct catalog_value *status)
 {
@@ -55,10 +24,17 @@ static int probe(const struct tools_call *call, const char *dir, struct node_cli
 		 const char *url)
 {
 	struct catalog_value *public = NULL, *local = NULL;
+	struct catalog_buffer body = {0};
+	char full[TOOLS_WEB_URL_BYTES];
 	struct node_error error;
-	int r = fetch(url, &public, &error);
-	int status = tools_call_ask(call, client, tools_call_request("status"), &local);
+	int r, status;
 
+	(void)snprintf(full, sizeof full, "%s/api/v1/status", url); /* it fits */
+	r = tools_fetch_get_exact(full, BYTES_MAX, &body, &error);
+	if (r == 0)
+		(void)catalog_json_read(catalog_buffer_span(&body), &public, NULL); /* or NULL */
+	catalog_buffer_close(&body);
+	status = tools_call_ask(call, client, tools_call_request("status"), &local);
 	if (status == 0 && !tools_interrupt_came()) {
 		int job = tools_job_begin(dir, NODE_SERVICE_URL);
 
