@@ -447,7 +447,7 @@ static int check_free_pages(MDB_txn *txn)
 
 int catalog_store_env_check(struct catalog_store_env *env)
 {
-	MDB_txn *txn;
+	MDB_txn *txn = NULL;
 	int fd = open("/dev/null", O_WRONLY | O_CLOEXEC);
 	int r = fd >= 0 ? copy(env, NULL, fd) : -errno;
 

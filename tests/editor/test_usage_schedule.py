@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A harvester without any harvest collects usage a minute after it starts."""
+"""A harvester without any harvest collects usage and probes the public URL a minute after it starts."""
 import subprocess
 import sys
 
@@ -8,16 +8,17 @@ from client import BUILD, Site, wait_for  # noqa: E402
 from test_scan_results import ask  # noqa: E402
 from test_usage_counts import Peer, row, totals  # noqa: E402
 
-peer, site = Peer(), Site(start=False)
+peer, own, site = Peer(), Peer(), Site(start=False)
 peer.page = {"node": "a" * 16, "usage": [row("rice", 7, 2)]}
 site.others = (f"uni=University,country=TZ,address={peer.url}",)
 with site:
     site.publish([{"id": "rice", "listing": {"title": {"en": "Rice"}}}], "--force-new-log")
-    site.start_node()
+    site.start_node(f"--public-url={own.url}")
     harvester = subprocess.Popen([BUILD / "fedcat", "harvest", "--dir", site.dir],
                                  env={**site.environment, "FEDCAT_PRIVATE_ADDRESSES": "yes"})
     try:
         wait_for(lambda: ask(site, {"op": "usage"})["collected"], "the collection")
         assert totals(site) == {"rice": (7, 2)}
+        wait_for(lambda: "url" in [one["id"] for one in ask(site, {"op": "problems"})["problems"]], "the probe")
     finally:
         assert site.stop(harvester) == 0
