@@ -15,7 +15,7 @@ declare -A value=() # options, existing settings and answers, for the templates
 steps=()            # the operator's next steps
 dir_option=()       # --dir, unless it is the default
 state=new           # new, waiting (for admission) or member
-dir='' site='' password='' has_asked='' link='' request='' is_unsent='' takes_applications=''
+dir='' site='' password='' has_asked='' link='' request='' is_unsent='' takes_applications='' charter_url=''
 
 . tools/setup/actions.sh
 . tools/setup/options.sh
@@ -142,9 +142,11 @@ recall_request() {
 }
 
 join_federation() {
-	local output options record=$dir/joining-options
+	local output options arguments record=$dir/joining-options
 	if is_request_current; then return; fi
 	join_options
+	arguments=${options[*]}
+	[[ ${charter_url%/charter} == "${value[join]%/}" ]] || options[0]=${charter_url:-${value[join]}} # a page's URL
 	request=$(run_join "${options[@]}")
 	state=waiting
 	if [[ -r $dir/application ]]; then value[apply]=${value[apply]:-$(<"$dir/application")}; fi
@@ -156,7 +158,7 @@ join_federation() {
 	# Only the first run warns, in its first paragraph, that the charter is trusted on first use.
 	[[ -z ${output-} ]] || request=${request%%$'\n\n'*}$'\n\n'${output#*$'\n\n'}
 	echo "Write $record"
-	write_file "$record" 644 <<<"${options[*]}"$'\n'"$(stamp <<<"${value[apply]-}")"
+	write_file "$record" 644 <<<"$arguments"$'\n'"$(stamp <<<"${value[apply]-}")"
 }
 
 set_up_node() {

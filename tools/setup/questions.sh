@@ -54,6 +54,8 @@ check_join() {
 		[[ -z ${value[$name]-} ]] || options+=("--$name" "${value[$name]}")
 	done
 	try_fedcat join "$1" ${2:+--as "$2"} "${options[@]}" --check || return
+	charter_url=
+	if [[ $reply == *'"charter":"'* ]]; then charter_url=$(json_field charter "$reply"); fi
 	if [[ $reply == *'"applications":true'* ]]; then takes_applications=yes; else takes_applications=; fi
 }
 

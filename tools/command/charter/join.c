@@ -465,10 +465,13 @@ static int check(const struct tools_call *call, const char *dir, struct tools_ch
 		return tools_call_fail_code(call, r, &error);
 	if (!call->json) {
 		show_trust(call, source);
+		if (source->url[0] != '\0')
+			tools_terminal_say(&call->out, "The charter is at %s", source->url);
 		return 0;
 	}
 	answer = catalog_value_new_map();
 	catalog_map_optional(&answer, "name", catalog_charter_name(source->charter));
+	catalog_map_optional(&answer, "charter", source->url[0] != '\0' ? source->url : NULL);
 	catalog_map_bool(&answer, "applications", tools_apply_is_offered(source));
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);

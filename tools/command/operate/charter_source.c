@@ -56,8 +56,8 @@ static bool get_below(struct tools_charter_source *source, size_t len)
 	return true;
 }
 
-/* A URL that is no charter file can be that of a node under a path, or of one of its pages.  The
- * longest path comes first, because another node may be at the root of the same host. */
+/* A URL that is no charter file can be that of a node under a path.  A check also accepts one of
+ * its pages; the longest path comes first, because another node may be at the root of the host. */
 static bool find_node(struct tools_charter_source *source)
 {
 	const char *name = source->name;
@@ -65,6 +65,9 @@ static bool find_node(struct tools_charter_source *source)
 
 	if (source->url[0] == '\0')
 		return false;
+	if (!source->is_check || strcmp(strrchr(name, '/'), "/charter") == 0)
+		return strcmp(source->url, name) == 0 && strpbrk(name, "?#") == NULL &&
+		       get_below(source, strlen(name));
 	for (const char *at = strstr(name, "://") + 2; *at == '/' && count < PATH_DEPTH_MAX;) {
 		at += 1 + strcspn(at + 1, "/?#");
 		if (at[-1] != '/')
