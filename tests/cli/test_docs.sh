@@ -314,6 +314,7 @@ integration/test_container.sh sudo make install && sudo systemd-sysusers && sudo
 cli/test_via.sh fedcat join https://data.example.org --as "ngo=Water Network,country=MW" --hosted
 cli/test_via.sh fedcat publish wells.csv --via https://data.example.org
 editor/signer/test_nodes.sh curl -fsS https://edit.example.org/hosted/ngo/scripts/signer.js | sha256sum
+editor/test_mail.py fedcat doctor --mail you@example.org
 editor/test_apply.py fedcat member set --applications yes
 editor/test_dataset_page.py fedcat member set --inbox https://example.org/requests
 cli/test_reload.sh systemctl reload fedcatd

@@ -295,7 +295,7 @@ def test_doctor() -> None:
                       f"550-5.7.1 <OPS@example.org> (ops, jo@b.example.)\r\n550 5.7.1 not from {USER} \x1b[2J"}
     fails(f"(SMTP 550 5.7.1 <[address]> ([address], [address].) 5.7.1 not from {USER} ?[2J)")
     server.replies = {("DATA", "ops@example.org"): f"554 /invitation/{16 * 'a-Z_'} " + 450 * "x "}
-    fails("(SMTP 554 /invitation/[...] " + 137 * "x " + "x)")
+    fails("(SMTP 554 /invitation/[...] " + 138 * "x " + ")")
     server.replies = {}
 
 
