@@ -105,7 +105,8 @@ class Server(Guest):
     def approve(self, page: Page) -> None:
         """Publish a draft, and return when the editor reports the end."""
         draft = review(settle(page))
-        assert (preview := draft.click("Preview")).status == 200, preview
+        link = next(href for a in draft.all("a") if "/preview?" in (href := a.attrs.get("href", "")))
+        assert (preview := self.admin.get(link)).status == 200, preview
         done = draft.form("/publish").submit()
         assert done.status == 200, done
         done = self.admin.wait(draft.url, lambda now: not now.all("progress"))
