@@ -3,12 +3,15 @@
 The kubelet runs in a guest, because it changes kernel settings and control groups.  The control plane runs on the
 host's loopback address, where it is fast.  SSH connects the two.
 """
+import contextlib
 import hashlib
+import http.client
 import io
 import json
 import os
 import secrets
 import socket
+import ssl
 import subprocess
 import sys
 import tarfile
@@ -76,7 +79,7 @@ class Cluster:
         self.environment = {"PATH": f"{programs}:{os.environ['PATH']}", "HOME": str(self.directory),
                             "KUBECONFIG": str(self.directory / "kubeconfig")}
         self.processes: list[subprocess.Popen[bytes]] = []
-        self.api_port = 0
+        self.api_port, self.token = free_port(), secrets.token_hex(16)
 
     def __enter__(self) -> "Cluster":
         try:
@@ -101,6 +104,15 @@ class Cluster:
         assert result.returncode == 0, f"exit status {result.returncode}: {command}\n{result.stdout}{result.stderr}"
         return result.stdout
 
+    def get(self, path: str) -> Any:
+        """Return an object of the core API, or {} if there is none.  Polling with kubectl would slow the guest."""
+        tls = ssl.create_default_context(cafile=self.certificate)
+        with contextlib.closing(http.client.HTTPSConnection("127.0.0.1", self.api_port, context=tls)) as connection:
+            connection.request("GET", f"/api/v1/{path}", headers={"Authorization": f"Bearer {self.token}"})
+            response = connection.getresponse()
+            assert response.status in (200, 404), response.read()
+            return json.load(response) if response.status == 200 else {}
+
     def apply(self, *objects: dict[str, Any]) -> None:
         self.run("kubectl", "apply", "--validate=strict", "-f", "-",
                  data=json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
@@ -116,14 +128,13 @@ class Cluster:
         self.run("ssh", "-F", "ssh_config", "-O", "forward", direction, ports, "guest")
 
     def start_control_plane(self) -> None:
-        self.api_port, token = free_port(), secrets.token_hex(16)
         api, etcd = f"https://127.0.0.1:{self.api_port}", f"http://127.0.0.1:{free_port()}"
         self.run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
                  "-keyout", self.key, "-out", self.certificate, "-subj", "/CN=cluster",
                  "-addext", f"subjectAltName=IP:127.0.0.1,IP:{GUEST_ADDRESS}")
-        (self.directory / "tokens").write_text(f"{token},admin,1,system:masters\n")
+        (self.directory / "tokens").write_text(f"{self.token},admin,1,system:masters\n")
         for words in (f"set-cluster test --server {api} --certificate-authority certificate.pem --embed-certs",
-                      f"set-credentials admin --token {token}", "set-context test --cluster test --user admin",
+                      f"set-credentials admin --token {self.token}", "set-context test --cluster test --user admin",
                       "use-context test"):
             self.run("kubectl", "config", *words.split())
         self.spawn(*f"""etcd --data-dir etcd --unsafe-no-fsync --listen-peer-urls http://127.0.0.1:{free_port()}
@@ -161,8 +172,9 @@ class Cluster:
         wait_for("a new SSH connection", lambda: self.guest.succeeds("true"))
         self.forward("-R", f"127.0.0.1:{self.api_port}:127.0.0.1:{self.api_port}")
         self.forward("-L", f"127.0.0.1:{port}:127.0.0.1:{port}")
+        # Under emulation, the kubelet's polling would take half of the processor.
         self.guest.run(f"""systemctl restart containerd
-            systemd-run --unit kubelet kubelet --config /root/kubelet.yaml --kubeconfig /root/kubeconfig \
+            systemd-run --unit kubelet -p CPUWeight=10 kubelet --config /root/kubelet.yaml --kubeconfig /root/kubeconfig \
                 --hostname-override {NODE_NAME} --node-ip {GUEST_ADDRESS} --housekeeping-interval 60s""")
 
     def load_images(self, archive: bytes) -> None:
