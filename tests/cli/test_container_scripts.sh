@@ -13,6 +13,7 @@ says out started
 
 catalogue 1 2 >data.json
 expect 0 fedcat publish data.json --dir hd/nbs
+expect 0 fedcat editor invite amina --role admin --dir hd/nbs
 expect 0 fedcat backup backups/Mon --dir hd/nbs
 cp -R backups/Mon backups/Tue
 echo 2020-01-07T02:00:00Z >backups/Tue/backup # an older backup, but copied later
@@ -23,7 +24,7 @@ expect 2 check-volume echo started
 [ ! -s out ] || fail "the command ran"
 says err "docker compose run --rm --no-deps --entrypoint fedcat backup restore $BACKUP_DIR/Mon --yes"
 expect 2 env POD=fedcat-0 prepare-volume
-says err "kubectl exec fedcat-0 -c prepare -- fedcat restore $BACKUP_DIR/Mon --yes"
+says err "kubectl exec fedcat-0 -c prepare -- fedcat restore $BACKUP_DIR/Mon --yes --exact"
 [ "$(ls empty)" = charter ] || fail "the empty volume was changed"
 
 # The nightly job fails, and waits for its next attempt.
@@ -37,9 +38,15 @@ expect 0 env -u BACKUP_DIR PATH="$work/clock:$PATH" backup-nightly "$work/backup
 says err "refusing to start a new node"
 [ "$(find backups -type f -exec cksum {} + | sort)" = "$before" ] || fail "an empty node changed the backups"
 
-expect 0 env RESTORE_NEXT_STEP="End the maintenance." fedcat restore backups/Mon --yes
+# The printed command restores the accounts, even if the editor has run in the empty volume.
+mkdir -p empty/editor/accounts
+expect 2 env POD=fedcat-0 check-volume
+read -ra restore < <(sed -n 's/.* prepare -- //p' err)
+expect 0 env RESTORE_NEXT_STEP="End the maintenance." "${restore[@]}"
 says out "Backup restored. End the maintenance."
 ! grep 'fedcat setup\|fedcatd --dir' out || fail "the restore gives commands for a server"
+expect 0 fedcat editor users
+says out amina
 expect 0 prepare-volume
 cmp empty/charter empty/editor-view/charter
 # A node that has lost only its store recovers from its peers, and signs nothing before.

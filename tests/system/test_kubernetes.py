@@ -214,8 +214,8 @@ def test_restore(member: Member) -> None:
     print(member.kubectl(*command.split()))
     prepare = f"kubectl -n {member.namespace} exec -i {POD} -c prepare --"
     member.cluster.run("sh", "-ec", f"""{prepare} tar -C /backup -c --exclude lost+found . >backups.tar
-        {prepare} rm -r /backup/newest
-        {prepare} tar -C /backup -xp --no-overwrite-dir <backups.tar""")
+        {prepare} sh -c 'rm -r /backup/newest /backup/???'
+        {prepare} tar -C /backup -xp --strip-components 1 <backups.tar""")
     member.kubectl(*command.split())
 
 
