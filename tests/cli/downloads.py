@@ -86,6 +86,8 @@ def prepare() -> None:
             {**served("/raw.csv", packed, Content_Encoding="gzip"),
              "checksum": {"algorithm": "MD5", "value": hashlib.md5(packed).hexdigest()}},
             {**served("/about", b"<html>"), "format": "HTML"}]},
+        ruled={"policy": [{"@type": "Set", "prohibition": [{"action": "distribute"}]}],
+               "extra": {"accessFee": "40 shillings"}, "distribution": [served("/ruled.csv", TABLE)]},
         gone={})
     run(0, "fedcat", "withdraw", "gone", "--dir", PUBLISHER)
     until(is_replicated)
@@ -324,6 +326,8 @@ def test_refusals() -> None:
     assert "withdrawn" in run(3, *GET, "nbs/gone").stderr
     run(3, *GET, "nbs/plain", "--file", "absent.csv")
     assert "stated.csv" in run(0, *GET, "nbs/plain", "--list").stdout
+    text = " ".join(run(0, *GET, "nbs/ruled", "--list").stdout.split())
+    assert "Prohibited: redistribution." in text and "Fee: 40 shillings." in text and "{" not in text, text
     assert not server.files["/closed.csv"].requests
     assert not any(Path("nbs-" + name).exists() for name in ("closed", "pages", "gone", "plain"))
 

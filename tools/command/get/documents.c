@@ -13,6 +13,8 @@
 #include "catalog/export/facts.h"
 #include "catalog/export/table.h"
 #include "catalog/model/listing.h"
+#include "catalog/vocabulary/terms.h"
+#include "catalog/vocabulary/terms_wording.h"
 #include "catalog/vocabulary/use_wording.h"
 #include "tools/command/search/phrase.h"
 
@@ -44,6 +46,24 @@ static int append_indented(const struct catalog_buffer *words, struct catalog_bu
 	return r == 0 ? catalog_buffer_append(text, "\n", 1) : r;
 }
 
+/* Append the statement of terms, without the licence and rights, which have their own lines. */
+static int say_statement(struct catalog_buffer *words, const struct catalog_value *part)
+{
+	struct catalog_value *terms = catalog_terms_statement(part), *summary;
+	int r;
+
+	if (terms == NULL)
+		return -ENOMEM;
+	catalog_value_free(catalog_value_take(terms, "licence"));
+	catalog_value_free(catalog_value_take(terms, "conditions"));
+	summary = catalog_terms_wording(terms, true);
+	r = summary != NULL ? catalog_buffer_print(words, "%s", catalog_value_text(summary))
+			    : -ENOMEM;
+	catalog_value_free(summary);
+	catalog_value_free(terms);
+	return r;
+}
+
 /* Append the terms of a listing or, if name is not NULL, those in which a file differs from it. */
 static int add_terms(const struct catalog_value *listing, const struct catalog_value *part,
 		     const char *name, const char *lang, struct catalog_buffer *text)
@@ -54,19 +74,24 @@ static int add_terms(const struct catalog_value *listing, const struct catalog_v
 	} rows[] = {{"license", "Licence", TOOLS_PHRASE_LICENCE},
 		    {"accessRights", "Access rights", TOOLS_PHRASE_CONCEPTS},
 		    {"rights", "Rights", TOOLS_PHRASE_LANG},
-		    {"policy", "Policy", TOOLS_PHRASE_POLICY}};
+		    {"policy", "Terms", TOOLS_PHRASE_POLICY}};
+	const struct catalog_value *extra = catalog_value_get(listing, "extra");
+	bool is_marked = catalog_terms_is_marked(extra) ||
+			 catalog_value_get(extra, CATALOG_TERMS_SAMPLE) != NULL;
 	struct catalog_buffer words = {0};
 	int r = 0;
 
 	for (size_t i = 0; i < COUNT(rows) && r == 0; i++) {
 		const struct catalog_value *value = catalog_value_get(part, rows[i].key);
 		const struct catalog_value *general = catalog_value_get(listing, rows[i].key);
+		bool is_statement = rows[i].shape == TOOLS_PHRASE_POLICY;
 
-		if (value == NULL ||
+		if ((value == NULL && !(is_statement && name == NULL && is_marked)) ||
 		    (name != NULL && general != NULL && catalog_value_equal(value, general)))
 			continue;
 		words.len = 0;
-		r = tools_phrase_say(&words, lang, rows[i].shape, value);
+		r = is_statement ? say_statement(&words, part)
+				 : tools_phrase_say(&words, lang, rows[i].shape, value);
 		if (r != 0 || words.len == 0)
 			continue;
 		r = catalog_buffer_print(text, "%s%s%s: ", rows[i].label,
