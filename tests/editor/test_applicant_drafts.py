@@ -106,6 +106,7 @@ def test_suspended(site: Site) -> None:
     site.fedcat("charter", "propose", "--suspend", "paused", "--yes")
     for page in (one.get("/"), one.get("/key")):
         assert page.all("#barred") and "You can now publish" not in page.text, page
+    assert [heading.text for heading in one.get("/").all("h1")] == ["Home"]
     site.fedcat("charter", "propose", "--readmit", "paused", "--yes")
     page = one.get("/")
     assert "You can now publish" in page.text and not page.all("#barred"), page

@@ -160,6 +160,8 @@ int editor_response_page(struct editor_request *request, const char *template, c
 	node_view_flag(frame, "moved", request->has_moved);
 	node_page_member(page, frame, "new_host", request->new_host);
 	node_view_flag(frame, "council", has_council_seat(request, member));
+	node_view_flag(frame, "barred",
+		       member != NULL && member->standing != CATALOG_STANDING_MEMBER);
 	node_view_flag(frame, "suspended",
 		       member != NULL && member->standing == CATALOG_STANDING_SUSPENDED);
 	node_view_flag(frame, "expelled",
