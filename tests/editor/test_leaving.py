@@ -13,7 +13,7 @@ from inboxing import InboxSite
 from officer import URL, Node, Passkey, appoint
 from test_enrolment import PASSWORD, SPEC, Key, accept
 
-BASE, KEYS = "/hosted/ngo", "/council/keys/ngo"
+BASE, KEYS, CONTACT = "/hosted/ngo", "/council/keys/ngo", "/council/members/ngo"
 CHECK, REPLACED = "Check the motion", "a successor replaces all accounts of Water Network"
 
 
@@ -84,6 +84,14 @@ def restore(backup: str) -> None:
     site.start_editor()
 
 
+def contact(address: str = "") -> str:
+    """The member's contact in the register, after changing it to address."""
+    if address:
+        [form] = [form for form in amina.get(CONTACT).forms if "email" in form.fields]
+        form.submit({"email": address})
+    return amina.get(CONTACT).all("#email")[0].attrs["value"]
+
+
 def test_daemon() -> None:
     def act(action: str, subject: str, **changed: str) -> Any:
         return site.ask("act", **{**site.signed(action, subject), **changed})
@@ -144,6 +152,7 @@ def test_links(leaver: Browser) -> None:
 def test_succession(leaver: Browser) -> None:
     invitation = site.fedcat("editor", "invite", "friend@example.org", "--member", "ngo").stdout.strip()
     (site.dir / "editor/hosted/ngo/config").write_text("two-people = yes\n")
+    contact("old@example.org")
     link, key, rival = name("new@example.org"), Key(site, "successor"), Key(site, "rival")
     stale = find(site.visitor().get(link), "#result").submit(signed(rival))
     page = create_key(link, key)
@@ -163,7 +172,7 @@ def test_succession(leaver: Browser) -> None:
     assert REPLACED not in preview.text
     press(preview)
     leaver.wait(f"{BASE}/key", lambda page: page.all("#fingerprint")[0].text == rival.fingerprint)
-    assert reads_inbox(leaver) and len(users()) == 2
+    assert reads_inbox(leaver) and len(users()) == 2 and contact() == "old@example.org"
 
     site.fedcat("backup", site.work / "ready")
     preview = waiting("#successor-ngo", key.fingerprint.upper())
@@ -182,11 +191,14 @@ def test_succession(leaver: Browser) -> None:
         assert not reads_inbox(leaver) and not reads_inbox(sign_in("old@example.org"))
         assert users() == [("new@example.org", "admin")] and site.visitor().get(invitation).status == 404
         assert not mail("new@example.org", "successor") and not mail("friend@example.org", "invitation")
+        if not is_restored:
+            wait_for(lambda: contact() == "new@example.org", "the successor as contact")
+            contact("desk@example.org")
         successor = sign_in("new@example.org")
         assert reads_inbox(successor) and "replaced all accounts" in successor.get(f"{BASE}/audit").text
     assert site.visitor().get(link).path == f"{BASE}/sign-in" and mail("new@example.org", "successor_admin")
     site.fedcat("editor", "invite", "later", "--member", "ngo")
-    assert reads_inbox(successor) and len(users()) == 2
+    assert reads_inbox(successor) and len(users()) == 2 and contact() == "desk@example.org"
 
 
 def public(path: str) -> tuple[int, str]:

@@ -14,6 +14,7 @@
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/outbox.h"
+#include "tools/editor/hosted/succession.h"
 #include "tools/editor/http/embedded.h"
 #include "tools/editor/inbox/application.h"
 #include "tools/editor/mail/notify.h"
@@ -151,6 +152,23 @@ static int keep_contact(void *arg, const struct editor_inbox_request *item)
 	return editor_register_put(&follower->stored, application.admitted->name, fields);
 }
 
+/* A successor becomes the contact only once, so that an officer can change that afterwards. */
+static int follow_successor(struct follower *follower, const struct catalog_member *member,
+			    const struct catalog_value *entry)
+{
+	struct editor_succession next;
+	struct catalog_value *fields;
+
+	if (editor_succession_read(&follower->context, member->name, &next) != 0 ||
+	    next.step != EDITOR_SUCCESSION_DONE ||
+	    strcmp(catalog_value_get_text(entry, "successor_key"),
+		   editor_enrolment_key_text(&next.key).hex) == 0)
+		return 0; /* the member's page reports a failure */
+	fields = catalog_map_of("email", catalog_value_new_string(next.email));
+	catalog_map_text(&fields, "successor_key", editor_enrolment_key_text(&next.key).hex);
+	return editor_register_put(&follower->stored, member->name, fields);
+}
+
 static int follow_entry(struct follower *follower, size_t i, int64_t now_s)
 {
 	struct editor_register *stored = &follower->stored;
@@ -168,7 +186,7 @@ static int follow_entry(struct follower *follower, size_t i, int64_t now_s)
 		return 0;
 	}
 	if (catalog_value_get_bool(entry, "member"))
-		return 0;
+		return follow_successor(follower, member, entry);
 	if (catalog_value_get_count(entry, "invited") != 0 &&
 	    editor_outbox_is_address(catalog_value_get_text(entry, "email")))
 		r = editor_register_mail(stored->host, name, entry, "welcome", "", link, NULL);
@@ -203,13 +221,13 @@ static void follow(struct editor *host, const struct catalog_charter *charter)
 void editor_register_tick(struct editor_register_follower *state, uint64_t now_ms)
 {
 	struct editor_charter *held = editor_take_charter(state->host);
-	size_t count = catalog_charter_member_count(held->charter);
+	const struct catalog_hash *head = catalog_charter_head(held->charter);
 
-	if ((count != state->member_count || now_ms >= state->due_ms) &&
+	if ((!catalog_hash_equal(head, &state->head) || now_ms >= state->due_ms) &&
 	    pthread_mutex_trylock(&mutex) == 0) {
 		follow(state->host, held->charter);
 		pthread_mutex_unlock(&mutex);
-		state->member_count = count;
+		state->head = *head;
 		state->due_ms = now_ms + FOLLOW_MS;
 	}
 	editor_return_charter(state->host, held);

@@ -1,10 +1,10 @@
 /* tools/editor/secretariat/register.h - the stored part of the register of members.
  *
  * The file register.json in the host's editor maps each short name to {title, country, sector,
- * email, language, changed, batch, invited, invited_email, confirmed_key, member}.  "invited" and
- * "invited_email" are the time and recipient of the last invitation link, and "member" ties the
- * entry to the charter's member of that name.  rows.h derives everything else.  Functions return 0
- * or a negative errno.
+ * email, language, changed, batch, invited, invited_email, confirmed_key, successor_key, member}.
+ * "invited" and "invited_email" are the time and recipient of the last invitation link, and
+ * "member" ties the entry to the charter's member of that name.  rows.h derives everything else.
+ * Functions return 0 or a negative errno.
  *
  * Threads  any: an open register is locked.
  */
@@ -49,13 +49,13 @@ int editor_register_mail(const struct editor *host, const char *name,
 /* The caller sets host and zeroes the rest. */
 struct editor_register_follower {
 	struct editor *host;
-	size_t member_count;
+	struct catalog_hash head; /* of the charter that was last followed */
 	uint64_t due_ms;
 };
 
 /* Call this every second; it does not wait for an open register.  It keeps the contacts of admitted
- * applicants, notifies admitted invitees, and deletes other entries a year after their last change.
- * Failures are logged. */
+ * applicants and of successors, notifies admitted invitees, and deletes other entries a year after
+ * their last change.  Failures are logged. */
 void editor_register_tick(struct editor_register_follower *state, uint64_t now_ms);
 
 /* Tell the officers that keys have arrived, unless they were told recently.  One thread at a time.
