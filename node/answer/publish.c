@@ -372,6 +372,15 @@ static int carry_out(struct node_publish *run, const char *id, const struct cata
 		return catalog_value_get(item, "listing") != NULL ? -EBADMSG : 0;
 	if (decision->verdict == NODE_SOURCE_PUT && catalog_value_get(item, "listing") != NULL)
 		return put_decided(run, id, item, decision, counts);
+	if (decision->verdict == NODE_SOURCE_PUT && decision->merged.listing != NULL) {
+		/* A held row restricts its listing.  If the charter refuses that, the hold stays. */
+		int r = put_decided(run, id, item, decision, counts);
+
+		if (r != -EBADMSG)
+			return r;
+		r = node_source_run_record(&run->sourced, id, decision, NULL);
+		return r != 0 ? r : -EBADMSG;
+	}
 	node_withdrawing_seen(run->withdrawing, decision->index);
 	counts->unchanged += decision->verdict == NODE_SOURCE_SAME;
 	run->skipped += decision->verdict == NODE_SOURCE_SAME;

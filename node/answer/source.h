@@ -68,7 +68,8 @@
  * publish-begin saves the settings, unless dry, and answers with them in "source".
  * publish-put   {id, listing, [take], [keep], [release]} is a record to merge.  With base,
  *               even "", the listing is signed as it is, and its row may keep a hold.  An item
- *               without listing is a row, and its id is not missing.
+ *               without listing is a row, and its id is not missing.  If its hold has
+ *               [restricts: true], its record restricts the listing as in compare.
  *               In any run, an item with a listing may have reset.
  * publish-end   adds {held, held_ids: [{id, hold}], conflicts, conflict_ids: [{id, paths: [path]}]}
  *               with the first NODE_SOURCE_NAMED_MAX ids each.  Rows are not counted.

@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/source.h"
+#include "node/source/gate_record.h"
 #include "node/source/migrate.h"
 
 #define QUEUE_BYTES ((size_t)1024 * 1024)
@@ -36,9 +37,30 @@ void node_source_run_close(struct node_source_run *run)
 	node_source_close(&run->source);
 	catalog_buffer_close(&run->rows);
 	catalog_buffer_close(&run->unpublished);
+	catalog_buffer_close(&run->seen);
 	catalog_value_free(run->held_ids);
 	catalog_value_free(run->conflict_ids);
 	catalog_value_free(run->loosened_ids);
+}
+
+/* Only the first item about a listing may restrict it.  A later one would be merged with the stored
+ * version, and undo a change that this run has not committed yet. */
+static int restrict_listing(struct node_source_run *run, struct catalog_txn *txn, const char *id,
+			    const struct catalog_value *item, struct node_source_decision *decision)
+{
+	size_t byte = (size_t)(decision->index / 8);
+	uint8_t bit = (uint8_t)(1U << decision->index % 8);
+	bool is_first;
+
+	while (run->seen.len <= byte)
+		if (catalog_buffer_append(&run->seen, "", 1) != 0)
+			return -ENOMEM;
+	is_first = (run->seen.bytes[byte] & bit) == 0;
+	run->seen.bytes[byte] |= bit;
+	if (!is_first || !catalog_value_get_bool(catalog_value_get(item, "hold"), "restricts") ||
+	    catalog_value_get(item, "record") == NULL)
+		return 0;
+	return node_gate_record_restrict(&run->source, txn, id, item, &decision->merged.listing);
 }
 
 int node_source_run_decide(struct node_source_run *run, const char *id,
@@ -52,6 +74,8 @@ int node_source_run_decide(struct node_source_run *run, const char *id,
 	if (r != 0)
 		return r;
 	r = node_source_decide(&run->source, txn, id, item, needs_listing, ret_decision);
+	if (r == 0 && run->source.settings != NULL && ret_decision->current.len > 0)
+		r = restrict_listing(run, txn, id, item, ret_decision);
 	catalog_store_end(txn);
 	return r;
 }

@@ -15,6 +15,7 @@ struct node_source_run {
 	bool dry;
 	struct catalog_buffer rows;        /* for which nothing was signed */
 	struct catalog_buffer unpublished; /* hashes of the input's ids that are not in the log */
+	struct catalog_buffer seen;        /* a bit for each entry whose listing had an item */
 	uint64_t held, conflicts, loosened, waiting, newly_waiting;
 	struct catalog_value *held_ids, *conflict_ids, *loosened_ids;
 };
@@ -23,7 +24,8 @@ struct node_source_run {
 int node_source_run_begin(struct node_source_run *run);
 void node_source_run_close(struct node_source_run *run);
 
-/* As node_source_decide(), in its own transaction. */
+/* As node_source_decide(), in its own transaction.  A held row gets a merged listing if it
+ * restricts the published one. */
 int node_source_run_decide(struct node_source_run *run, const char *id,
 			   const struct catalog_value *item, bool needs_listing,
 			   struct node_source_decision *ret_decision);

@@ -123,7 +123,9 @@ edit_contacts
 staff "$1" "$2"
 list staff '.withdrawn == 1' --withdraw-missing --yes
 staff 2,Mills,Desk,jane@example.org,maybe
-list staff '.changed == 0' --map 'Contact email=omit'
+list staff '.changed == 1' --map 'Contact email=omit'
+exits 0 show staff-2 --json
+! grep -F jane@ out || fail "the held row keeps the omitted column"
 staff "$@"
 list staff '.conflicts == 0 and .new + .changed == 3'
 is_absent jane@
@@ -137,3 +139,46 @@ list trees '.new == 3' --include private,draft,deleted,embargoed,hidden
 printf '%s\n' 4,Yews,no,Open 5,Yewberries,yes,Official >>list.csv
 list trees '.new == 0 and .withdrawn == 1' --yes
 is_absent Yew
+
+# A published row that is held takes stricter terms and omissions, and nothing else.
+mines() { printf '%s\n' 'ID,Title,Description,Licence,Surveyor,Confidential?' "1,Quarries,$1,$2,Okello,$3" >list.csv; }
+mines Granite CC0-1.0 no
+list mines '.new == 1' --map Surveyor=extra
+mines Uranium CC-BY-NC-SA-4.0 maybe
+list mines '.changed == 1' --map Surveyor=omit --dry-run
+is_public Okello
+list mines '.changed == 1 and .waiting == 1' --map Surveyor=omit
+is_absent Okello
+for licence in CC-BY-NC-SA-4.0 CC0-1.0; do
+	mines Uranium "$licence" maybe
+	list mines '.changed == 0 and .waiting == 1'
+done
+is_absent Uranium
+exits 0 show mines-1 --json
+says BY-NC-SA
+says Granite
+
+# A held row does not undo the change of an earlier row with its id.
+mines Slate CC-BY-NC-SA-4.0 no
+echo 1,Pits,Uranium,CC-BY-NC-ND-4.0,Okello,maybe >>list.csv
+list mines '.changed == 1'
+is_public Slate
+
+# A new column of restrictions holds its rows when it is omitted, but not after "none".
+ponds() { printf '%s\n' "ID,Title$1" "1,Carp $3$2" "2,Trout $3${2:+,On request}" >list.csv; }
+ponds ,Sharing ,Public a
+list ponds-a '.new == 1 and .waiting == 1' --map Sharing=omit
+list ponds-a '.new == 1 and .waiting == 0' --public 'Sharing=On request'
+ponds ,Sharing ,Public b
+list ponds-b '.new == 2' --map Sharing=none
+for way in run set; do
+	ponds '' '' "$way"
+	list "ponds-$way" '.new == 2'
+	ponds ,Sharing ,Public "$way again"
+	[ "$way" = run ] || exits 0 source set ponds-set --map Sharing=omit
+	[ "$way" = set ] || list ponds-run '.changed == 1 and .waiting == 1' --map Sharing=omit
+	list "ponds-$way" '.waiting == 1'
+	is_absent "Trout $way again"
+done
+exits 0 source set ponds-set --map Sharing=none
+list ponds-set '.changed == 1 and .waiting == 0'

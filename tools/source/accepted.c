@@ -3,17 +3,21 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/ledger/publish/prefix.h"
+#include "catalog/vocabulary/access.h"
 #include "node/source/base.h"
 #include "tools/harvest/idset.h"
 #include "node/source/layout.h"
 #include "node/source/match.h"
 
-#define VALUES_MAX 200 /* of a column; settings have a size limit */
+#define VALUES_MAX  200 /* of a column; settings have a size limit */
+#define CLAUSE_ENDS ",;("
 
 struct search {
 	const struct tools_accepted_input *input;
@@ -163,4 +167,52 @@ int tools_accepted_complete(const struct tools_accepted_input *input, struct cat
 		r = complete_column(input, catalog_value_text(catalog_value_at(holds, i, NULL)),
 				    layout);
 	return r == 0 ? node_layout_set_complete(layout) : r;
+}
+
+/* Whether a clause of a cell restricts access: "Confidential, ask the director". */
+static bool restricts(const char *cell)
+{
+	for (const char *at = cell; *at != '\0'; at += strspn(at, CLAUSE_ENDS " ")) {
+		char clause[CATALOG_READER_FACT_SAMPLE_BYTES], level;
+		size_t len = strcspn(at, CLAUSE_ENDS);
+
+		(void)snprintf(clause, sizeof clause, "%.*s", (int)len, at); /* it fits */
+		if ((level = catalog_access_read(clause)) != 0 && level != 'u')
+			return true;
+		at += len;
+	}
+	return false;
+}
+
+int tools_accepted_hold(struct catalog_value *layout, const struct catalog_value *description,
+			const char *key, bool is_suspect)
+{
+	const struct catalog_value *visibility = catalog_value_get(layout, "visibility"), *values;
+	struct catalog_value *column;
+	bool holds = false;
+	int r = 0;
+
+	if (strcmp(catalog_value_get_text(visibility, "column"), key) == 0 ||
+	    catalog_values_contain_text(catalog_value_get(layout, "holds"), key))
+		return 0;
+	column = catalog_map_check(&r, node_source_description_column(description, key));
+	values = catalog_value_get(column, "values");
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const char *cell =
+			catalog_value_get_text(catalog_value_at(values, i, NULL), "value");
+
+		holds |= (is_suspect || strpbrk(cell, CLAUSE_ENDS) != NULL) && restricts(cell);
+	}
+	if (holds)
+		r = node_layout_set_hold(layout, key, true);
+	for (size_t i = 0; holds && r == 0 && i < catalog_value_count(values); i++) {
+		const struct catalog_value *value = catalog_value_at(values, i, NULL);
+		const char *cell = catalog_value_get_text(value, "value");
+
+		if (!restricts(cell) &&
+		    strcmp(node_layout_verdict(layout, key, value), "undecided") == 0)
+			r = node_layout_accept(layout, key, cell, true);
+	}
+	catalog_value_free(column);
+	return r;
 }

@@ -1,4 +1,4 @@
-/* tools/source/accepted.h - finds the accepted values for a layout that was stored without them. */
+/* tools/source/accepted.h - finds the accepted values of the columns that hold rows. */
 #ifndef TOOLS_SOURCE_ACCEPTED_H
 #define TOOLS_SOURCE_ACCEPTED_H
 
@@ -19,5 +19,11 @@ struct tools_accepted_input {
  * the input twice for each column that holds rows.  Returns 0, a callback's error, or as
  * node_match_finish(). */
 int tools_accepted_complete(const struct tools_accepted_input *input, struct catalog_value *layout);
+
+/* If a described column restricts rows, let it hold them, and accept its other values.  A single
+ * word such as "Closed" may mean something else, and counts only if is_suspect.  Returns 0,
+ * -ENOMEM. */
+int tools_accepted_hold(struct catalog_value *layout, const struct catalog_value *description,
+			const char *key, bool is_suspect);
 
 #endif

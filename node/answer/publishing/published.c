@@ -105,8 +105,9 @@ int node_published_addresses(const struct catalog_value *answer, const struct ca
 	return 0;
 }
 
-static struct catalog_value *make_hold(const struct catalog_reader_hold *cause)
+static struct catalog_value *make_hold(const struct catalog_reader_record *record)
 {
+	const struct catalog_reader_hold *cause = &record->hold;
 	struct catalog_value *hold =
 		catalog_map_of("reason", catalog_value_new_string("visibility"));
 
@@ -116,6 +117,8 @@ static struct catalog_value *make_hold(const struct catalog_reader_hold *cause)
 	}
 	if (cause->is_undecided)
 		catalog_map_bool(&hold, "undecided", true);
+	if (record->is_doubtful && record->hidden != CATALOG_READER_COPY && record->encoded.len > 0)
+		catalog_map_bool(&hold, "restricts", true);
 	return hold;
 }
 
@@ -134,7 +137,7 @@ int node_published_item(const char *id, const struct catalog_reader_record *reco
 	if (listing != NULL)
 		catalog_map_value(&item, is_public ? "listing" : "record", listing);
 	if (!is_public)
-		catalog_map_value(&item, "hold", make_hold(&record->hold));
+		catalog_map_value(&item, "hold", make_hold(record));
 	if (is_public && record->is_stated)
 		catalog_map_bool(&item, "stated", true);
 	if (is_public && record->is_open)

@@ -9,6 +9,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/format/naming.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/reader/core/target.h"
@@ -336,6 +337,37 @@ static int check_retired(struct tools_survey *survey, const struct catalog_value
 	return r == 0 ? 0 : tools_survey_fail(survey, r);
 }
 
+/* As in the editor, a new column of restrictions holds rows once it is omitted.  given has the
+ * columns from before the proposal.  `source set` sees no input, so it stores no heading. */
+static int hold_omitted(struct tools_survey *survey, const struct catalog_value *stored,
+			const struct catalog_value *given)
+{
+	struct catalog_value *layout = survey->layout;
+	const struct catalog_value *column;
+	const char *key;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(given); i++) {
+		const char *target = catalog_value_text(catalog_value_at(given, i, &key));
+		bool is_new = node_layout_is_closed(stored)
+				      ? catalog_values_contain_text(
+						catalog_value_get(layout, "added"), key) &&
+						node_layout_heading(stored, key) == key
+				      : node_layout_target(stored, key) == NULL;
+
+		if (!is_new || strcmp(target, "omit") != 0)
+			continue;
+		if (survey->description == NULL && (r = tools_survey_describe(survey, false)) != 0)
+			return tools_survey_fail(survey, r);
+		column = catalog_values_find(catalog_value_get(survey->description, "columns"),
+					     "key", key);
+		/* Accepting the values of a column that withholds rows would release them. */
+		if (column != NULL && !catalog_value_get_bool(column, "withholds"))
+			r = tools_accepted_hold(layout, survey->description, key, true);
+	}
+	return r == 0 ? 0 : fail_memory(survey->run);
+}
+
 static int decide_layout(struct tools_publish_run *run,
 			 const struct catalog_reader_options *options)
 {
@@ -347,11 +379,15 @@ static int decide_layout(struct tools_publish_run *run,
 					      tools_source_options_copy(named->settings, "layout")};
 	bool is_open = catalog_value_get_bool(stored, "open");
 	bool is_closed = node_layout_is_closed(stored);
+	struct catalog_value *given;
 	int status;
 
 	if (!is_closed)
 		catalog_map_bool(&survey.layout, "open", true);
 	status = tools_source_options_layout(run->call, &survey.layout);
+	given = tools_source_options_copy(survey.layout, "columns");
+	if (status == 0 && given == NULL)
+		status = fail_memory(run);
 	if (status == 0 && !is_closed)
 		status = propose(&survey, !catalog_value_get_bool(named->settings, "has_run"),
 				 is_open);
@@ -359,6 +395,8 @@ static int decide_layout(struct tools_publish_run *run,
 		status = check_options(&survey, stored);
 	if (status == 0)
 		status = tools_source_options_values(run->call, survey.layout);
+	if (status == 0)
+		status = hold_omitted(&survey, stored, given);
 	if (status == 0 && survey.description != NULL)
 		status = tools_survey_check_omissions(&survey, stored);
 	if (status == 0 && is_closed)
@@ -374,6 +412,7 @@ static int decide_layout(struct tools_publish_run *run,
 	if (status == 0 && !is_closed && !is_open &&
 	    catalog_value_count(catalog_value_get(survey.description, "columns")) > 0)
 		status = confirm(&survey);
+	catalog_value_free(given);
 	catalog_value_free(survey.layout);
 	catalog_value_free(survey.unpublished);
 	catalog_value_free(survey.description);

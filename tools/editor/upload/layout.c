@@ -8,15 +8,12 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/reader/core/target.h"
-#include "catalog/vocabulary/access.h"
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/migration.h"
 #include "tools/source/accepted.h"
 #include "node/source/layout.h"
 #include "node/source/shape.h"
-
-#define CLAUSE_ENDS ",;("
 
 static const struct catalog_value *choices_of(const struct editor_pass *pass)
 {
@@ -402,50 +399,6 @@ static int mark_columns(const struct editor_pass *pass, const struct catalog_val
 	return r;
 }
 
-/* Whether a clause of a cell restricts access: "Confidential, ask the director". */
-static bool restricts(const char *cell)
-{
-	for (const char *at = cell; *at != '\0'; at += strspn(at, CLAUSE_ENDS " ")) {
-		char clause[CATALOG_READER_FACT_SAMPLE_BYTES], level;
-		size_t len = strcspn(at, CLAUSE_ENDS);
-
-		(void)snprintf(clause, sizeof clause, "%.*s", (int)len, at); /* it fits */
-		if ((level = catalog_access_read(clause)) != 0 && level != 'u')
-			return true;
-		at += len;
-	}
-	return false;
-}
-
-/* If a column restricts rows, let it hold them, and accept its other values.  A single word such as
- * "Closed" may mean something else, and counts only if is_suspect. */
-static int hold_restricted(struct catalog_value *layout, const struct catalog_value *column,
-			   bool is_suspect)
-{
-	const struct catalog_value *values = catalog_value_get(column, "values");
-	const char *key = catalog_value_get_text(column, "key");
-	bool holds = false;
-	int r = 0;
-
-	for (size_t i = 0; i < catalog_value_count(values); i++) {
-		const char *cell =
-			catalog_value_get_text(catalog_value_at(values, i, NULL), "value");
-
-		holds |= (is_suspect || strpbrk(cell, CLAUSE_ENDS) != NULL) && restricts(cell);
-	}
-	if (holds)
-		r = node_layout_set_hold(layout, key, true);
-	for (size_t i = 0; holds && r == 0 && i < catalog_value_count(values); i++) {
-		const struct catalog_value *value = catalog_value_at(values, i, NULL);
-		const char *cell = catalog_value_get_text(value, "value");
-
-		if (!restricts(cell) &&
-		    strcmp(node_layout_verdict(layout, key, value), "undecided") == 0)
-			r = node_layout_accept(layout, key, cell, true);
-	}
-	return r;
-}
-
 /* A row must not be published without its restriction just because the column is not.  So an
  * undecided column of restrictions holds rows once it is omitted, until the user turns that off. */
 static int hold_omitted(const struct editor_pass *pass, const struct editor_upload_layout *origin,
@@ -453,8 +406,6 @@ static int hold_omitted(const struct editor_pass *pass, const struct editor_uplo
 {
 	const struct catalog_value *columns = catalog_value_get(pass->description, "columns");
 	const struct catalog_value *chosen = catalog_value_get(choices_of(pass), "columns");
-	const char *visibility =
-		catalog_value_get_text(catalog_value_get(layout, "visibility"), "column");
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
@@ -466,20 +417,13 @@ static int hold_omitted(const struct editor_pass *pass, const struct editor_uplo
 						      "target"),
 			       "accessRights") == 0;
 		bool is_chosen = strcmp(choice, "omit") == 0;
-		struct catalog_value *column;
 
 		if ((target != NULL && strcmp(target, "omit") != 0) ||
 		    (!is_chosen && (migrates || choice[0] != '\0')) ||
-		    strcmp(key, visibility) == 0 ||
-		    catalog_values_contain_text(catalog_value_get(layout, "holds"), key) ||
 		    (node_layout_target(origin->stored, key) != NULL &&
 		     !was_empty(origin->stored, key)))
 			continue;
-		column = catalog_map_check(&r,
-					   node_source_description_column(pass->description, key));
-		if (r == 0)
-			r = hold_restricted(layout, column, is_chosen || is_access);
-		catalog_value_free(column);
+		r = tools_accepted_hold(layout, pass->description, key, is_chosen || is_access);
 	}
 	return r;
 }
