@@ -61,6 +61,16 @@ says node/config "site-editor = $(sed -n 's/^url = //p' node/editor/config)"
 says node/editor/config 'mail-user = a&{{url}}\1'
 cmp password node/editor/mail-password
 [ "$(stat -c %a node/editor/mail-password)" = 600 ] || fail "others can read the mail password"
+cp -a node login
+echo "two-people = yes" >>login/editor/config
+echo other >password2
+expect 0 setup login --mail-user new --mail-password-file password2
+for text in "mail-user = new" "two-people = yes"; do says login/editor/config "$text"; done
+cmp password2 login/editor/mail-password
+mv login/editor/config linked
+ln -s "$PWD/linked" login/editor/config
+expect 4 setup login --mail-user third --mail-password-file password
+cmp password2 login/editor/mail-password
 expect 0 setup node --mail-server ""
 ! grep mail- node/editor/config || fail "the mail settings remain"
 
@@ -110,3 +120,11 @@ says out "Send the join request"
 expect 0 setup joiner --join cut/charter --as uni=University,country=VN
 cmp member.key joiner/member.key
 ! cmp -s joining joiner/joining || fail "the request was not corrected"
+expect 0 setup joiner --as uni2=University,country=VN
+says out "The join request was replaced"
+sed '/^-----/d' joiner/joining | base64 -d | grep -qa uni2 || fail "the request keeps the old name"
+mv cut/charter charter
+expect 0 setup joiner --as uni2=University,country=VN
+rm joiner/joining-options
+expect 4 setup joiner --as uni3=University,country=VN
+says err "add --join"

@@ -35,7 +35,15 @@ has hd/nbs/editor/config "old-inbox-urls = second.localhost/requests"
 # The editor's host name needs its own confirmation, and a refusal or failure changes nothing.
 snapshot hd/nbs >before
 expect 4 setup hd/nbs --yes --url https://fourth.localhost --editor-url https://work.localhost
-for text in "passkeys stop working" "first send their stored batches" --change-editor-host; do says err "$text"; done
+for text in "passkeys stop working" "invitations already sent" "first send their stored batches" --change-editor-host; do
+	says err "$text"
+done
+for option in --{editor,inbox}-url=https://second.localhost --editor-url=https://second.localhost/requests; do
+	expect 4 setup hd/nbs "$option" --change-editor-host
+	says err "links to ${option#*=} would stop working"
+	says err --old-urls
+done
+expect 4 setup hd/nbs --url https://fourth.localhost --editor-url https://data.localhost --change-editor-host
 mkdir hd/nbs/.fedcat-setup # blocks the second file
 expect 1 setup hd/nbs --url https://fourth.localhost
 says out "Write $work/hd/nbs/editor/config"
@@ -45,6 +53,27 @@ snapshot hd/nbs | diff before - || fail "a refused or failed change of domain ch
 expect 0 setup hd/nbs --editor-url https://work.localhost --change-editor-host
 has hd/nbs/config "site-editor = https://work.localhost"
 expect 0 setup hd/nbs --editor-url https://work.localhost/edit
+
+# After an edit of public-url, the operator must say whether the inbox's host name was the catalogue's.
+expect 0 setup edit --create F --as a=A,country=KE "${urls[@]}"
+sed -i 's,^public-url.*,public-url = https://hand.localhost,' edit/config
+cp -a edit own
+snapshot edit >before
+expect 4 setup edit --url https://new.localhost
+says err "--old-urls https://data.localhost,https://hand.localhost "
+snapshot edit | diff before - || fail "a refused change of domain changed files"
+expect 0 setup edit --url https://new.localhost --old-urls https://data.localhost,https://hand.localhost
+has edit/config "address = new.localhost:7420"
+has edit/config "public-inbox = https://new.localhost/requests"
+has edit/config "old-urls = data.localhost,hand.localhost"
+has edit/editor/config "inbox-url = https://new.localhost/requests"
+expect 0 setup edit --editor-url https://data.localhost --change-editor-host --old-urls hand.localhost
+has edit/config "old-urls = hand.localhost"
+expect 0 setup own --inbox-url https://inbox.localhost
+expect 0 setup own --url https://new.localhost
+has own/config "public-inbox = https://inbox.localhost"
+says out "https://inbox.localhost (--inbox-url)"
+says out "data.localhost:7420 (address in"
 
 # A taken name is refused, and a restore leads on to a setup that keeps the settings.
 expect 4 setup replacement --join hd/nbs/charter --as nbs=Other,country=UG "${urls[@]}"

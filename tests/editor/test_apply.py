@@ -129,7 +129,15 @@ def test_without_form() -> None:
 def test_first_setup() -> None:
     output = shell(f"fedcat setup --join {node} --as new=New,country=UG --apply a@example.org {SETUP} --dir new")
     assert "trusted on first use" in output and "BEGIN FEDCAT" not in output, output
-    expect(re.findall(r"http\S+/status/\w+", output)[0], "requested")
+    link = re.findall(r"http\S+/status/\w+", output)[0]
+    expect(link, "requested")
+    output = " ".join(shell("fedcat setup --no-services --dir new --apply b@example.org").split())
+    assert "contact address b@example.org" in output and "No confirmation is sent" in output, output
+    assert "b@example.org" in expect(link, "requested").text
+    shell("fedcat setup --no-services --dir new --as renamed=New,country=UG")
+    request = (site.work / "new/joining").read_text().splitlines()[1:-1]
+    assert b"renamed" in base64.b64decode("".join(request))
+    assert all(line in file_of(link).read_text().replace("\\/", "/") for line in request)
 
 
 def test_pasting() -> None:

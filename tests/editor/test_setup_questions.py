@@ -16,11 +16,11 @@ from smtp import MailServer, PASSWORD, USER
 CANCEL = "\x04"
 
 
-def converse(dialogue: list[tuple[str, str]], *options: str, status: int = 0) -> str:
+def converse(dialogue: list[tuple[str, str]], *options: str, status: int = 0, has_ca: bool = True) -> str:
     """Wait for each text and the prompt after it, and type the answer.  Return the whole output."""
     terminal, device = pty.openpty()
     child = subprocess.Popen([f"{BUILD}/fedcat", "setup", "--no-services", "--dir", site.work / "new",
-                              "--mail-ca-file", mail.certificate, *options],
+                              *(["--mail-ca-file", mail.certificate] if has_ca else []), *options],
                              stdin=device, stdout=device, stderr=device, env=environment)
     os.close(device)
     output, seen = "", 0
@@ -63,7 +63,7 @@ def test_first_run() -> None:
         ("country code", "Uganda"), ("two-letter", "QQ"), ("not an ISO", "UG"),
         ("URL of your catalogue", "typo.localhost"),
         ("URL of your editor", "typo.localhost"), ("different URLs", "edit.localhost"),
-        ("first user", "amina@example.org"), ("complaints", ""),
+        ("first user, or a user name", "amina@example.org"), ("complaints", ""),
         ("Mail server", mail.url), ("Sender", USER), ("User name", USER), ("Password", "wrong"),
         ("Change the mail settings", ""), ("Mail server", ""), ("Sender", ""), ("User name", ""),
         ("Password", PASSWORD), ("accepts applications", CANCEL)], status=4)
@@ -94,6 +94,14 @@ def test_later_runs() -> None:
     assert "url = https://work.localhost\n" in config.read_text()
 
 
+def test_private_authority() -> None:
+    shutil.rmtree(site.work / "new")
+    converse([("editor", "edit.localhost"), ("first user", "amina@example.org"), ("complaints", ""),
+              ("Mail server", mail.url), ("Sender", USER), ("User name", USER), ("Password", PASSWORD),
+              ("--mail-ca-file FILE", CANCEL)],
+             "--create", "F", "--as", "a=A,country=KE", "--url", "https://data.localhost", status=4, has_ca=False)
+
+
 def test_restore() -> None:
     """Answers from before a restore do not override the restored settings."""
     site.fedcat("setup", "--no-services", "--url", "https://kept.localhost", "--editor-url", "https://edit.localhost")
@@ -117,3 +125,4 @@ with InboxSite(start=False) as site:
     test_second_run()
     test_later_runs()
     test_restore()
+    test_private_authority()

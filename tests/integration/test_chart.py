@@ -46,7 +46,8 @@ def variables(container: Any) -> dict[str, str]:
 def check_pod(objects: list[Any]) -> None:
     """The pod meets the level "restricted", and has the volumes that it mounts."""
     pod = pod_of(objects)
-    assert pod["securityContext"]["runAsNonRoot"] and pod["securityContext"]["seccompProfile"]["type"] == "RuntimeDefault"
+    assert pod["securityContext"]["runAsNonRoot"]
+    assert pod["securityContext"]["seccompProfile"]["type"] == "RuntimeDefault"
     mounted = set()
     for container in containers_of(objects).values():
         assert container["securityContext"] == {"allowPrivilegeEscalation": False, "readOnlyRootFilesystem": True,
@@ -56,7 +57,8 @@ def check_pod(objects: list[Any]) -> None:
 
 
 def test_memory() -> None:
-    sizes = [int(size) for size in re.findall(r"(?m)^\| [\d,]+ \|.* (\d+) GB \|$", (TOP / "docs/overview.md").read_text())]
+    overview = (TOP / "docs/overview.md").read_text()
+    sizes = [int(size) for size in re.findall(r"(?m)^\| [\d,]+ \|.* (\d+) GB \|$", overview)]
     containers = containers_of(SHIPPED)
     assert containers["fedcatd"]["resources"]["requests"]["memory"] == f"{min(sizes)}Gi"
     for name in "prepare", "fedcatd", "backup":
@@ -80,7 +82,8 @@ def test_values() -> None:
                             "FEDCAT_OLD_URLS": "https://a.example,https://b.example", "FEDCAT_LIMIT_RATE": "2000000",
                             "FEDCAT_TRUSTED_PROXIES": "10.0.0.0/8,::1", "POD": "moh-0"}.items(), node
     subprocess.run([Path(os.environ["top_builddir"], "fedcatd"), "--check", "--dir=/nonexistent"], env=node, check=True)
-    assert {item["kind"] for item in render(gateway={"enabled": False}, networkPolicy=False)} == {"StatefulSet", "Service"}
+    objects = render(gateway={"enabled": False}, networkPolicy=False)
+    assert {item["kind"] for item in objects} == {"StatefulSet", "Service"}
 
 
 def test_invalid_values() -> None:
@@ -92,6 +95,12 @@ def test_invalid_values() -> None:
     for values, message in cases:
         result = helm(values)
         assert result.returncode and message in result.stderr, (values, result.stderr)
+    # helm lint ignores the checks in the templates, so these depend on the schema.
+    for option, is_valid in (("mail.server=smtps://a.example,mail.from=a@a.example", True),
+                             ("mail.server=smtps://a.example,mail.from=", False),
+                             ("podSecurityContext.runAsUser=1", True), ("podSecurityContext.runAsUser=0", False)):
+        result = subprocess.run(["helm", "lint", SOURCE / "chart", "--set", option], capture_output=True, text=True)
+        assert (result.returncode == 0) == is_valid, (option, result.stdout)
 
 
 check_pod(SHIPPED)

@@ -142,8 +142,8 @@ with_setting() {
 	printf '%s\n' "${lines[@]#$'\xef\xbb\xbf'}"
 }
 
-# write_settings FILE TEMPLATE: write a configuration file.  In an edited one, change only the URLs, and only if they
-# move; list the other changes that it needs.
+# write_settings FILE TEMPLATE: write a configuration file.  In an edited one, change only URLs that move, and the
+# mail settings that belong to a new password or CA file; list the other changes that it needs.
 write_settings() {
 	local name wanted current missing='' text changed=''
 	if ! is_edited "$1"; then
@@ -154,7 +154,7 @@ write_settings() {
 		wanted=${value[$wanted]-} current=$(setting "$1" "$name")
 		if [[ ${current%/} == "$wanted" ]]; then
 			continue
-		elif [[ $is_moving && $URL_SETTINGS == *" $name "* ]]; then
+		elif [[ $is_moving && $URL_SETTINGS == *" $name "* ]] || { [[ $name == mail-* ]] && has_mail_files; }; then
 			[[ $changed ]] || text=$(on_file "$1" cat "$1")
 			text=$(with_setting "$name" "$wanted" <<<"$text") changed+=", $name"
 		else

@@ -117,44 +117,58 @@ join_options() {
 	done
 }
 
-# The record has those arguments, and then a checksum of the --apply that sent the request.  Only a changed or
-# interrupted request needs the network again.
+# The record has those arguments, and then a checksum of the --apply that sent the request, or "unsent".  Only a
+# changed or interrupted request needs the network again.
 is_request_current() {
 	local options lines
 	[[ $state == waiting && -r $dir/joining-options ]] || return 1
 	join_options
 	mapfile -t lines <"$dir/joining-options"
-	[[ ${lines[0]-} == "${options[*]}" ]] || return 1
+	[[ ${lines[0]-} == "${options[*]}" && ${lines[1]-} != unsent ]] || return 1
 	[[ -z ${value[apply]-} ]] || [[ -e $dir/application && ${lines[1]-} == "$(stamp <<<"${value[apply]}")" ]]
 }
 
-# A waiting member can apply with --apply alone.
+# A waiting member can give --apply, --as or --join alone.  The rest comes from the record.
 recall_request() {
 	local line name
-	[[ $state == waiting && ${value[apply]-} && -z ${value[join]-}${value[as]-} && -r $dir/joining-options ]] || return 0
+	[[ $state == waiting && ${value[apply]-}${value[as]-}${value[join]-} ]] || return 0
+	[[ -z ${value[join]-} || -z ${value[as]-} ]] || return 0
+	if [[ ! -r $dir/joining-options ]]; then
+		[[ -z ${value[as]-} ]] ||
+			fail refused "$dir already has a join request; to replace it, add --join URL, and to keep it, omit --as"
+		return
+	fi
 	IFS= read -r line <"$dir/joining-options"
 	for name in ca federation as; do
 		[[ $line == *" --$name "* ]] || continue
-		default "$name" "${line##*" --$name "}"
+		value[$name]=${value[$name]:-${line##*" --$name "}}
 		line=${line%" --$name "*}
 	done
-	value[join]=$line
+	value[join]=${value[join]:-$line}
 }
 
 join_federation() {
-	local output options arguments record=$dir/joining-options
+	local output options arguments record=$dir/joining-options old_request='' has_applied=''
 	if is_request_current; then return; fi
+	if [[ -r $dir/joining ]]; then old_request=$(<"$dir/joining"); fi
 	join_options
 	arguments=${options[*]}
 	[[ ${charter_url%/charter} == "${value[join]%/}" ]] || options[0]=${charter_url:-${value[join]}} # a page's URL
 	request=$(run_join "${options[@]}")
 	state=waiting
-	if [[ -r $dir/application ]]; then value[apply]=${value[apply]:-$(<"$dir/application")}; fi
+	if [[ $old_request && $old_request != "$(<"$dir/joining")" ]]; then
+		add_step "The join request was replaced, and is now for ${value[as]}. The council must use the new one."
+	fi
+	if [[ -r $dir/application ]]; then value[apply]=${value[apply]:-$(<"$dir/application")} has_applied=yes; fi
 	# Sending is a separate step, so that the setup continues if it fails.
 	if [[ ${value[apply]-} ]] && ! output=$(run_join "${options[@]}" --apply "${value[apply]}"); then
 		is_unsent=yes
+		write_file "$record" 644 <<<"$arguments"$'\n'unsent
 		return
 	fi
+	[[ -z $has_applied || ${value[apply]} == */status/* ]] ||
+		add_step "Your application now has the contact address ${value[apply]}, and the approvers are notified if that \
+is a change. No confirmation is sent to this address, but later messages go there."
 	# Only the first run warns, in its first paragraph, that the charter is trusted on first use.
 	[[ -z ${output-} ]] || request=${request%%$'\n\n'*}$'\n\n'${output#*$'\n\n'}
 	echo "Write $record"
@@ -224,8 +238,8 @@ test_mail() {
 	if output=$(run "${command[@]}" 2>&1); then
 		add_step "Check that the test message has reached $(test_recipient)."
 	else
-		add_step "The test message was not sent: ${output#fedcat: }"$'\n'"Correct the mail settings, and test them with:" \
-			"$(quote "${command[@]}")"
+		add_step "The test message was not sent: ${output#fedcat: }$(certificate_hint "$output")
+Correct the mail settings, and test them with:" "$(quote "${command[@]}")"
 	fi
 }
 
@@ -314,6 +328,7 @@ main() {
 	collect_values
 	plan_move
 	check_node_settings
+	check_mail_settings
 	mail_before=$(mail_settings)
 	begin_move
 	set_up_node

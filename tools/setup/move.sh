@@ -5,6 +5,7 @@ URL_SETTINGS=' public-url public-inbox site-editor old-urls address url inbox-ur
 saved_files=() # to restore after a failure
 undo=()        # then, the arguments of systemctl that load them
 is_moving=''
+earlier_url='' # the catalogue's URL before public-url was edited
 
 # The origin is what a browser ties passkeys and stored data to.
 origin_of() {
@@ -24,6 +25,44 @@ keep_old_urls() {
 	value+=([$1]=$list [$1-short]=${list//https:\/\//})
 }
 
+# check_old_urls OWNER URL...: refuse to give a URL of the setting OWNER to another service.
+check_old_urls() {
+	local url name
+	for url in "${@:2}"; do
+		[[ $url =~ $URL ]] || continue
+		name=${used[$(url_key "$url")]-$1}
+		[[ $name == "$1" ]] || unmet "links to $url would stop working, because --$name would take its place. Choose \
+another URL, or give it up by listing only the other old URLs with --old-urls (--old-urls '' for none)"
+	done
+}
+
+# After an edit of public-url, an inbox at OTHER/requests is either left over or has its own host name.
+plan_inbox() {
+	local url urls text base=${old_inbox_url%/requests}
+	[[ $old_url && $base != "$old_inbox_url" && $base != "$old_url" && $base != "${value[url]}" ]] || return 0
+	is_edited "$dir/config" || return 0
+	split_urls "${value[old-urls]}"
+	for url in "${urls[@]}"; do [[ $(url_key "$url") != "$(url_key "$base")" ]] || earlier_url=$base; done
+	if is_given inbox-url; then return; fi
+	if [[ $earlier_url ]]; then
+		if [[ $old_url != "${value[url]}" ]] || is_given old-urls; then
+			value[inbox-url]=
+			complete_urls
+		fi
+		return
+	fi
+	urls+=("$base")
+	[[ $old_url == "${value[url]}" ]] || is_given old-urls || urls+=("$old_url")
+	text="$dir/config was edited: the catalogue is at $old_url, but the inbox is at $old_inbox_url. If the catalogue \
+was at $base before, add --old-urls $(IFS=, && echo "${urls[*]}") to move the inbox and the peer address too. To keep \
+the inbox there, add --inbox-url $old_inbox_url"
+	if [[ $old_url != "${value[url]}" ]]; then
+		unmet "cannot change the URLs, so nothing was changed: $text"
+	elif is_given url; then
+		add_step "$text"
+	fi
+}
+
 plan_old_urls() {
 	local name url urls inboxes earlier
 	local -A used=() origins=()
@@ -41,14 +80,16 @@ plan_old_urls() {
 	else
 		urls+=("$old_url") inboxes=("${earlier[@]}")
 	fi
+	check_old_urls url "${urls[@]}"
+	is_given old-urls || check_old_urls inbox-url "${inboxes[@]}"
 	keep_old_urls old-urls "${urls[@]}"
 	keep_old_urls old-inbox-urls "${inboxes[@]}"
 }
 
-# The peer address follows the catalogue's host name, also in an edited file.
+# plan_address OLD_URL: the peer address follows the catalogue's host name, also in an edited file.
 plan_address() {
 	local scheme host port prefix old address addresses list=
-	split_url "$old_url" || return 0
+	split_url "$1" || return 0
 	old=$host
 	split_url "${value[url]}"
 	IFS=', ' read -ra addresses <<<"${value[address]}"
@@ -57,13 +98,33 @@ plan_address() {
 	value[address]=${list:1}
 }
 
+# List the settings that do not follow the catalogue to its new host name.
+report_other_hosts() {
+	local scheme host port prefix old new address addresses list=
+	split_url "$old_url" || return 0
+	old=$host
+	split_url "${value[url]}"
+	new=$host
+	[[ $old != "$new" ]] || return 0
+	split_url "${value[inbox-url]}"
+	[[ $host == "$new" ]] || is_given inbox-url || list+=$'\n'"${value[inbox-url]} (--inbox-url)"
+	split_url "${value[editor-url]}"
+	[[ $host != "$old" ]] || list+=$'\n'"${value[editor-url]} (--editor-url)"
+	IFS=', ' read -ra addresses <<<"${value[address]}"
+	for address in "${addresses[@]}"; do
+		[[ ${address%:*} == "$new" ]] || list+=$'\n'"$address (address in $dir/config)"
+	done
+	[[ -z $list ]] || add_step "These stay on another host name than the catalogue. Keep that name pointing to this \
+server, or change them:" "${list:1}"
+}
+
 confirm_editor_host() {
 	local scheme host port prefix answer warning
-	warning="passkeys stop working under a new host name, and their users need new invitations. Hosted members must \
-first send their stored batches, by finishing every interrupted publication at $old_editor_url, and then need their \
-recovery files to sign again"
-	add_step "Passkeys do not work under a new host name. Invite their users again with 'fedcat editor invite'. Hosted \
-members must open their recovery files."
+	warning="passkeys stop working under a new host name, and their users need new invitations. The links in \
+invitations already sent stop working too. Hosted members must first send their stored batches, by finishing every \
+interrupted publication at $old_editor_url, and then need their recovery files to sign again"
+	add_step "Passkeys and earlier invitation links do not work under a new host name. Invite their users again with \
+'fedcat editor invite'. Hosted members must open their recovery files."
 	if is_given change-editor-host; then return; fi
 	if ! is_interactive || is_given dry-run; then
 		unmet "the editor would move to ${value[editor-url]}: $warning. To confirm this, add --change-editor-host"
@@ -103,6 +164,7 @@ check_move() {
 }
 
 plan_move() {
+	plan_inbox
 	[[ ${old_url:-${value[url]}} == "${value[url]}" && ${old_editor_url:-${value[editor-url]}} == "${value[editor-url]}" &&
 		${old_inbox_url:-${value[inbox-url]}} == "${value[inbox-url]}" ]] || is_moving=yes
 	plan_old_urls
@@ -110,9 +172,11 @@ plan_move() {
 		is_moving=yes
 	fi
 	[[ $is_moving ]] || return 0
-	plan_address
+	plan_address "$old_url"
+	plan_address "$earlier_url"
 	check_values
 	check_move
+	report_other_hosts
 	if [[ $old_editor_url && $(origin_of "$old_editor_url") != "$(origin_of "${value[editor-url]}")" ]]; then
 		confirm_editor_host
 	fi

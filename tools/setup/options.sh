@@ -179,6 +179,19 @@ check_files() {
 	done
 }
 
+has_mail_files() { [[ ${given[mail-password-file]-}${given[mail-ca-file]-}$password ]]; }
+
+# A new password or CA file is stored only together with its settings, and a symbolic link is never replaced.
+check_mail_settings() {
+	local name
+	[[ -L $dir/editor/config ]] && has_mail_files || return 0
+	for name in "${MAIL_SETTINGS[@]}"; do
+		[[ $(setting "$dir/editor/config" "$name") == "${value[$name]-}" ]] ||
+			unmet "$dir/editor/config is a symbolic link, so nothing was changed; set '$name = ${value[$name]-}' in it, \
+and repeat the command"
+	done
+}
+
 complete_values() {
 	local name
 	complete_urls

@@ -182,6 +182,12 @@ ask_membership() {
 	ask as "Member"
 }
 
+# certificate_hint ERROR
+certificate_hint() {
+	[[ $1 != *certificate* ]] || printf '\n%s' "If the mail server has a private certificate authority, repeat \
+'fedcat setup' with --mail-ca-file FILE."
+}
+
 # Send the test message before anything is written, if the answers have all that it needs.
 try_mail() {
 	local name settings address
@@ -207,7 +213,8 @@ try_mail() {
 		return
 	fi
 	reply=${reply#fedcat: }
-	say "${reply^}"
+	say "${reply^}$(certificate_hint "$reply")"
+	[[ $reply != *certificate* ]] || say "Press Ctrl-D to stop now; your answers are saved."
 	echo "Change the mail settings? [Y/n]"
 	read_line reply -e
 	[[ ${reply:-y} != [Yy]* ]]
@@ -252,7 +259,8 @@ ask_questions() {
 	fi
 	if [[ $needs_details$has_asked == yes* ]]; then
 		needs_details=yes
-		ask admin "Email address of the editor's first user (empty: invite users later)" optional
+		ask admin "Email address of the editor's first user, or a user name if that person has no address
+(empty: invite users later)" optional
 		ask contact "Public email address for questions and complaints (empty: none)" optional
 		ask_mail
 	fi
