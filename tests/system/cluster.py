@@ -149,17 +149,18 @@ class Cluster:
             --service-account-key-file certificate.pem --service-account-signing-key-file key.pem""".split())
         wait_for("the API server", lambda: self.execute("kubectl", "get", "--raw", "/readyz").returncode == 0)
         common = "--kubeconfig kubeconfig --secure-port 0 --leader-elect=false".split()
-        self.spawn("kube-controller-manager", *common, "--controllers", CONTROLLERS, "--root-ca-file", "certificate.pem",
-                   "--flex-volume-plugin-dir", str(self.directory / "flex"))
+        self.spawn("kube-controller-manager", *common, "--controllers", CONTROLLERS,
+                   "--root-ca-file", "certificate.pem", "--flex-volume-plugin-dir", str(self.directory / "flex"))
         self.spawn("kube-scheduler", *common)
 
     def start_kubelet(self) -> None:
         port = free_port()
         settings = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration",
-                    "containerRuntimeEndpoint": "unix:///run/containerd/containerd.sock", "runtimeRequestTimeout": "15m",
-                    "address": "127.0.0.1", "port": port, "makeIPTablesUtilChains": False,
-                    "authentication": {"webhook": {"enabled": False}, "x509": {"clientCAFile": "/root/certificate.pem"}},
-                    "authorization": {"mode": "AlwaysAllow"}}
+                    "containerRuntimeEndpoint": "unix:///run/containerd/containerd.sock",
+                    "runtimeRequestTimeout": "15m", "address": "127.0.0.1", "port": port,
+                    "makeIPTablesUtilChains": False, "authorization": {"mode": "AlwaysAllow"},
+                    "authentication": {"webhook": {"enabled": False},
+                                       "x509": {"clientCAFile": "/root/certificate.pem"}}}
         self.guest.put("/usr/local/bin/kubelet", (self.programs / "kubelet").read_bytes(), 0o755)
         for name in "certificate.pem", "kubeconfig":
             self.guest.put(f"/root/{name}", (self.directory / name).read_bytes())
@@ -174,8 +175,9 @@ class Cluster:
         self.forward("-L", f"127.0.0.1:{port}:127.0.0.1:{port}")
         # Under emulation, the kubelet's polling would take half of the processor.
         self.guest.run(f"""systemctl restart containerd
-            systemd-run --unit kubelet -p CPUWeight=10 kubelet --config /root/kubelet.yaml --kubeconfig /root/kubeconfig \
-                --hostname-override {NODE_NAME} --node-ip {GUEST_ADDRESS} --housekeeping-interval 60s""")
+            systemd-run --unit kubelet -p CPUWeight=10 kubelet --config /root/kubelet.yaml \
+                --kubeconfig /root/kubeconfig --hostname-override {NODE_NAME} --node-ip {GUEST_ADDRESS} \
+                --housekeeping-interval 60s""")
 
     def load_images(self, archive: bytes) -> None:
         self.guest.run("ctr -n k8s.io images import -", archive, 3 * TIMEOUT_S)
@@ -186,7 +188,7 @@ class Cluster:
         self.guest.run(f"mkdir -p {path}; mkdir -m 700 {path}/lost+found")
         node = {"key": "kubernetes.io/hostname", "operator": "In", "values": [NODE_NAME]}
         self.apply({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": f"{namespace}-{claim}"},
-                    "spec": {"capacity": {"storage": "100Gi"}, "accessModes": ["ReadWriteOnce"], "local": {"path": path},
-                             "claimRef": {"namespace": namespace, "name": claim},
+                    "spec": {"capacity": {"storage": "100Gi"}, "accessModes": ["ReadWriteOnce"],
+                             "local": {"path": path}, "claimRef": {"namespace": namespace, "name": claim},
                              "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [node]}]}}}})
         return path

@@ -180,7 +180,8 @@ def test_jobs(member: Member) -> None:
                 data='{"dataset": [{"identifier": "perch", "title": "perch", "description": "By month."}]}')
     member.exec("fedcatd", "tee", "-a", "config", data="[harvest lake]\nurl = /tmp/data.json\nprefix = lake-\n")
     member.server.expect("clinics", "perch")
-    for path in f"{member.backups}/???/member.key", f"{member.data}/link-check/link-report", f"{member.data}/scan/status":
+    for path in (f"{member.backups}/???/member.key", f"{member.data}/link-check/link-report",
+                 f"{member.data}/scan/status"):
         wait_for(path, functools.partial(member.server.succeeds, f"ls {path}"))
     member.exec("backup", "fedcat", "audit")
     for container in KEYLESS:
@@ -277,7 +278,7 @@ def run(member: Member, *steps: Any) -> None:
             step(member)
             print("ok:", step.__name__, flush=True)
     except Exception:
-        for words in f"describe pod {POD}", "get events", f"logs {POD} --all-containers --prefix --ignore-errors --tail 20":
+        for words in f"describe pod {POD}", f"logs {POD} --all-containers --prefix --ignore-errors --tail 20":
             print(member.cluster.execute("kubectl", "-n", member.namespace, *words.split()).stdout)
         raise
 
