@@ -21,7 +21,7 @@ from typing import Any
 from guest import TIMEOUT_S, TOP, Guest, wait_for
 
 PACKAGES = ["containerd", "containernetworking-plugins", "iptables", "runc"]
-PROGRAMS = ["etcd", "kubernetes-helm", *(f"kubernetes-{part}=1.34" for part in ("client", "node", "server"))]
+PROGRAMS = ["etcd", "kubernetes-helm=4", *(f"kubernetes-{part}=1.34" for part in ("client", "node", "server"))]
 GUEST_ADDRESS = "10.0.2.15"
 NODE_NAME = "localhost"  # the API server connects to the kubelet under this name
 CONTROLLERS = ("statefulset,serviceaccount,root-ca-cert-publisher,persistentvolume-binder,pvc-protection,pv-protection,"

@@ -263,7 +263,7 @@ def test_earlier_volumes(member: Member) -> None:
 
     member.remove()
     member.restrict()
-    member.deploy("--take-ownership")
+    member.deploy("--take-ownership", "--force-conflicts")
     member.wait_until_ready()
     member.publish("wells")
     member.server.expect("clinics", "wells")
