@@ -36,8 +36,10 @@ int node_mail_state(const char *editor_dir, struct node_mail_state *ret_state)
 	ret_state->has_lost = fstatat(dirfd(dir), NODE_MAIL_LOST, &file, 0) == 0 &&
 			      file.st_mtime > time(NULL) - LOST_S;
 	fd = openat(dirfd(dir), ret_state->is_failing ? NODE_MAIL_FAILING : NODE_MAIL_ERROR, flags);
-	if (fd < 0 && ret_state->has_lost)
-		fd = openat(dirfd(dir), NODE_MAIL_LOST, flags);
+	if (fd < 0)
+		fd = openat(dirfd(dir), ret_state->has_lost ? NODE_MAIL_LOST : NODE_MAIL_DELAYED,
+			    flags);
+	ret_state->has_lost |= faccessat(dirfd(dir), NODE_MAIL_DELAYED, F_OK, 0) == 0;
 	if (fd >= 0) {
 		r = read(fd, ret_state->error, sizeof ret_state->error - 1) < 0 ? -errno : 0;
 		(void)close(fd); /* only read */

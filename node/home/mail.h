@@ -18,14 +18,15 @@
  */
 #define NODE_MAIL_FAILING "failing" /* a failure that needs the operator */
 #define NODE_MAIL_ERROR   "error"   /* the last failure of a message that will be retried */
-#define NODE_MAIL_LOST    "lost"    /* the last invitation or alert that was not delivered */
+#define NODE_MAIL_LOST    "lost"    /* the last invitation that was not delivered */
+#define NODE_MAIL_DELAYED "delayed" /* an alert has failed, and no message was accepted since */
 
 struct node_mail_state {
 	size_t count;
 	int64_t oldest_s;             /* when the oldest message was queued; 0: none */
 	char error[NODE_ERROR_BYTES]; /* "": none */
 	bool is_failing;              /* regardless of the age of the queue */
-	bool has_lost;                /* in the last three days */
+	bool has_lost;                /* in the last three days, or an alert is delayed */
 };
 
 /* A filter for scandir(). */

@@ -19,6 +19,9 @@
 #define UNREADABLE  NODE_DATADIR_STORE "/unreadable"
 #define OPEN_FLAGS  (O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
 
+/* If the block cannot be written, the size of the file has the result. */
+enum { SIZE_UNKNOWN, SIZE_SUCCEEDED, SIZE_FAILED };
+
 /* Returns a descriptor or a negative errno.  Root gives a new file to the node's owner. */
 static int open_file(const char *dir, const char *name, int flags)
 {
@@ -48,6 +51,7 @@ static bool load(int fd, struct node_result *ret_result)
 	uint8_t block[BLOCK_BYTES];
 	ssize_t len = pread(fd, block, sizeof block, 0);
 	struct catalog_value *fields = NULL;
+	struct stat file;
 	bool is_marked =
 		len <= 0 ||
 		catalog_json_read((struct catalog_span){block, (size_t)len}, &fields, NULL) != 0 ||
@@ -59,7 +63,15 @@ static bool load(int fd, struct node_result *ret_result)
 	(void)node_error_set(&ret_result->failure, -EIO, "%s",
 			     catalog_value_get_text(fields, "failure"));
 	catalog_value_free(fields);
-	return is_marked;
+	if ((len != SIZE_SUCCEEDED && len != SIZE_FAILED) || fstat(fd, &file) != 0)
+		return is_marked;
+	ret_result->time_s = (uint32_t)file.st_mtime;
+	if (len == SIZE_SUCCEEDED)
+		ret_result->success_s = ret_result->time_s;
+	else
+		(void)node_error_set(&ret_result->failure, -EIO,
+				     "there was no space to save the reason; see its log");
+	return false;
 }
 
 /* The lock is tested twice, because a run may start or end while the file is read. */
@@ -76,8 +88,11 @@ static void examine(int fd, struct node_result *ret_result)
 			     "it left no result: it was killed or crashed, or the disk was full");
 }
 
-static int save(int fd, const struct node_result *result, bool is_running)
+static int save(int fd, const struct node_result *result, bool is_running, bool is_success)
 {
+	off_t size = result->failure.text[0] != '\0' ? SIZE_FAILED
+		     : is_success && !is_running     ? SIZE_SUCCEEDED
+						     : SIZE_UNKNOWN;
 	struct catalog_value *fields = catalog_map_new();
 	struct catalog_buffer json = {0};
 	char block[BLOCK_BYTES];
@@ -97,8 +112,9 @@ static int save(int fd, const struct node_result *result, bool is_running)
 			    ? 0
 			    : -errno;
 	}
-	if (r != 0)
-		(void)!ftruncate(fd, 0); /* an earlier success must not remain */
+	/* An earlier success must not remain, even if the file cannot grow again. */
+	if (r != 0 && ftruncate(fd, 0) == 0 && size != SIZE_UNKNOWN && ftruncate(fd, size) == 0)
+		r = 0;
 	catalog_buffer_close(&json);
 	catalog_value_free(fields);
 	return r;
@@ -125,7 +141,7 @@ int node_results_begin(const char *dir, const char *name)
 	fd = open_file(dir, name, O_RDWR | O_CREAT);
 	/* Without a lock, the mark would make every running job look killed. */
 	if (fd >= 0 && fcntl(fd, F_OFD_SETLK, &lock) == 0)
-		(void)save(fd, &result, true); /* the end reports an error */
+		(void)save(fd, &result, true, false); /* the end reports an error */
 	return fd;
 }
 
@@ -140,7 +156,7 @@ int node_results_end(int fd, const char *failure)
 		result.success_s = failure[0] == '\0' ? result.time_s : result.success_s;
 		(void)node_error_set(&result.failure, -EIO, "%s", failure);
 	}
-	r = save(fd, &result, has_other_run(fd));
+	r = save(fd, &result, has_other_run(fd), failure != NULL && failure[0] == '\0');
 	(void)close(fd); /* it is synchronised */
 	return r;
 }

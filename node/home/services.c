@@ -270,6 +270,9 @@ void node_services_check(const char *dir, const char *inbox,
 			days = service->days;
 		if (service->result != NULL)
 			node_results_read(dir, service->result, &result);
+		if (strstr(result.failure.text, NODE_SERVICES_DAMAGE) != NULL &&
+		    node_results_store(dir, NULL) == NODE_RESULTS_INTACT)
+			result.failure.text[0] = '\0';
 		if (result.success_s == 0)
 			result.success_s = modified_s(dir, service->legacy);
 		*state = (struct node_service_state){

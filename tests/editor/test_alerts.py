@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import errno
+import json
 import os
 import shutil
 import subprocess
@@ -60,6 +61,32 @@ def test_outage() -> None:
     server.is_down = False
     expect("Problem: backup", "5 days ago")
     expect("Recovered: backup")
+    assert "was delayed" not in site.fedcat("doctor", status=None).stdout
+
+
+def test_restore() -> None:
+    site.fedcat("backup", site.work / "backup")
+    (site.dir / "store/damaged").touch()
+    expect("Problem: store")
+    restart_editor({"store"})
+    site.stop_editor()
+    site.stop_node()
+    assert "The mail queue was kept" in site.fedcat("restore", site.work / "backup", "--yes").stdout
+    site.start_node()
+    site.start_editor()
+    expect("Recovered: store")
+
+
+def check_results_without_space() -> None:
+    def failures() -> list[str]:
+        report = json.loads(site.fedcat("health", "--json", status=1).stdout)
+        return [one["check"] for one in report["checks"] if "failed at" in one["text"]]
+
+    site.stop_editor()
+    for arguments, status, expected in ([], 0, []), (["--keep=0"], 2, ["backup"]), ([], 0, []):
+        site.fedcat("backup", site.work / "full", *arguments, status=status)
+        assert failures() == expected and (site.dir / "backup.result").stat().st_blocks == 0
+    site.start_editor()
 
 
 def test_flapping() -> None:
@@ -101,6 +128,7 @@ def test_full_disk() -> None:
     site.stop_editor()
     site.stop_node()
     shutil.move(site.dir, site.work / "saved")
+    (site.work / "saved/backup.result").unlink()
     site.dir.mkdir()
     mount("size=4g,mode=700")
     try:
@@ -115,6 +143,7 @@ def test_full_disk() -> None:
         assert shutil.disk_usage(site.dir).free == 0
         expect("Problem: disk", "the disk is full")
         restart_editor({"disk"})
+        check_results_without_space()
         site.stop_node(kill=True)
         expect("Problem: down")
         mount("remount,size=4g")
@@ -141,6 +170,7 @@ with Site(start=False) as site:
     test_outage()
     test_flapping()
     test_short_restart()
+    test_restore()
     if len(sys.argv) > 1:
         test_full_disk()
     else:

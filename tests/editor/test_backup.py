@@ -29,7 +29,9 @@ with Site() as site:
     assert ": editor; first stop" in site.fedcat("restore", backup, "--yes", status=7).stderr
     site.stop_editor()
     site.fedcat("editor", "invite", "later", "--role", "editor")
-    site.fedcat("restore", backup, "--yes")
+    output = " ".join(site.fedcat("restore", backup, "--yes").stdout.split())
+    [aside] = site.dir.glob("replaced-*")
+    assert f"after the backup no longer work; invite them again. Their files are in {aside}/editor." in output, output
     assert "later" not in site.fedcat("editor", "users").stdout
     assert len(list(site.dir.glob("replaced-*/editor/accounts/*"))) == 2, "the replaced accounts were not kept"
 

@@ -118,6 +118,8 @@ def check_probe() -> None:
         site.fedcat("harvest", "--probe")
         assert not problems() and len(Proxy.paths) == 5
         server.shutdown()
+    advice = " ".join(site.fedcat("doctor", status=None).stdout.split())
+    assert "Start the reverse proxy" in advice and "nginx" not in advice, advice
 
 
 def lose_entries() -> None:
@@ -161,13 +163,29 @@ def check_store() -> None:
     expect_intact()
     site.stop_node()
     lose_entries()
-    site.fedcat("audit", status=8)
+    assert "from the file 'decisions'" in " ".join(site.fedcat("audit", status=8).stdout.split())
+    site.fedcat("backup", backup, status=8)
     site.start_node()
     expect_damage(0, "restore a backup")
+    assert "the store is damaged" in problems()["backup"]
     site.stop_node()
     site.fedcat("restore", backup, "--yes")
     site.start_node()
     expect_intact()
+
+
+def check_unreadable_status() -> None:
+    """Zero the state of the search index, so that fedcatd cannot even report its status."""
+    site.stop_node()
+    data = (site.dir / "store/data.mdb").read_bytes()
+    pages = [data[start:start + PAGE] for start in range(0, len(data), PAGE)]
+    pages = [bytes(PAGE) if b"originfedcat" in one else one for one in pages]
+    (site.dir / "store/data.mdb").write_bytes(b"".join(pages))
+    site.start_node()
+    status, page = get("/operator")
+    assert status == 200 and "could not read the store" in page and "No HTTP requests refused" not in page, page
+    advice = " ".join(site.fedcat("doctor", status=1).stdout.split())
+    assert "A restart does not repair" in advice and "kill" not in advice, advice
 
 
 with Site(start=False) as site:
@@ -179,3 +197,4 @@ with Site(start=False) as site:
     check_other_jobs()
     check_store()
     check_probe()
+    check_unreadable_status()

@@ -270,6 +270,20 @@ def test_outage() -> None:
     wait_for(lambda: not (site.dir / "editor/mail/error").exists(), "the error to be cleared")
 
 
+def test_new_urls() -> None:
+    server.is_down = True
+    token = site.invite("moved@example.org").rpartition("/")[2]
+    link = send_request(site.requester(), "rice", email="asker@example.org").all("#link")[0].text
+    site.stop_editor()
+    server.is_down = False
+    site.start_editor("--url", "https://staff.example/edit", "--inbox-url", "https://ask.example")
+    assert f"https://staff.example/edit/invitation/{token}" in server.take("moved@example.org")[1].splitlines()
+    assert "https://ask.example/status/" + link.rpartition("/")[2] in server.take("asker@example.org")[1].splitlines()
+    assert "https://staff.example/edit/inbox/" in server.take(ANN)[1]
+    wait_for(lambda: not site.queued(), "an empty queue")
+    site.restart()
+
+
 def mail_check(command: str) -> tuple[str, str]:
     report = json.loads(site.fedcat(command, "--json", status=None).stdout)
     [check] = [one for one in report["checks"] if one["check"] == "mail"]
@@ -285,6 +299,11 @@ def test_doctor() -> None:
     for server.mechanisms in "GSSAPI NTLM LOGIN", "NTLM PLAIN", "GSSAPI CRAM-MD5":
         assert site.json("doctor", "--mail", "ops@example.org") == {"accepted": True, "to": "ops@example.org"}
         assert server.take("ops@example.org")[0] == "Test message from fedcat"
+    (site.dir / "editor/mail/delayed").write_text("an alert failed")
+    assert mail_check("doctor") == ("warning", "0 in the queue; last error: an alert failed")
+    site.fedcat("doctor", "--mail", "ops@example.org")
+    server.take("ops@example.org")
+    assert mail_check("doctor")[1] == "0 in the queue"
     server.mechanisms = "XOAUTH2"
     fails("offers no login with a password")
     server.mechanisms = "LOGIN PLAIN"
@@ -367,7 +386,7 @@ def test_tls() -> None:
     for url, authority in ((server.url, None), (secure.url, server.certificate), (plain.url, None),
                            (secure.url.replace("127.0.0.1", "localhost"), secure.certificate)):
         site.configure(url, authority)
-        site.logs("will be retried")
+        site.logs("will be retried" + ("" if url == plain.url else ": the mail server's certificate is not trusted"))
     assert server.logins == secure.logins == plain.logins == 0
     site.configure(secure.url, secure.certificate)
     secure.take("tls@example.org")
@@ -451,6 +470,7 @@ with MailSite("--two-people", "yes") as site:
     test_requests()
     test_application()
     test_outage()
+    test_new_urls()
     test_doctor()
     test_refused_request()
     test_refusals()

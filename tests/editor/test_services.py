@@ -142,9 +142,9 @@ def check_exclusion() -> None:
 
 
 def check_restore() -> None:
-    assert "or scheduled: editor, scanner\n" in site.fedcat("restore", backup, "--yes").stdout
-    assert not (site.dir / "editor/mail").exists() and not (backup / "editor/mail").exists()
-    assert list(site.dir.glob("replaced-*/editor/mail/one.json"))
+    assert "or scheduled: editor, mail, scanner\n" in site.fedcat("restore", backup, "--yes").stdout
+    assert (site.dir / "editor/mail/one.json").exists() and not (backup / "editor/mail").exists()
+    assert not list(site.dir.glob("replaced-*/editor/mail"))
     shutil.rmtree(site.dir)
     site.dir.mkdir()
     owner = os.getuid() or 10001

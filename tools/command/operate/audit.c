@@ -124,7 +124,8 @@ static void print_advice(const struct audit *audit)
 		"Then stop all services and restore a backup ('fedcat restore'). Without one, move "
 		"%s/" NODE_DATADIR_STORE
 		" to another location, and start fedcatd to fetch all data from other nodes. "
-		"Only a backup restores hiding rules, named sources and the host list.%s",
+		"It rebuilds hiding rules, sources and the host list from the file 'decisions'; "
+		"each source then waits for a reviewed run.%s",
 		audit->dir,
 		audit->own != NULL
 			? " This member's log is recovered only as far as other nodes have it. "

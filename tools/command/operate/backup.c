@@ -114,6 +114,7 @@ static int find_cause(const struct tools_call *call, const struct backup *backup
 {
 	struct node_audit_report report;
 	struct node_error problem;
+	const char *cause;
 
 	if (node_audit_run(backup->dir, NODE_AUDIT_BESIDE, backup->keys.charter, NULL, NULL,
 			   &report, &problem) != 0 ||
@@ -121,10 +122,10 @@ static int find_cause(const struct tools_call *call, const struct backup *backup
 		return tools_call_fail(call, status,
 				       "%s; no backup was made or deleted; check the backup disk",
 				       symptom);
-	(void)node_audit_record(backup->dir, &report, &problem); /* the failure is recorded too */
-	return tools_call_fail(call, TOOLS_EXIT_DAMAGED,
-			       "no backup was made or deleted, because the store is damaged: %s",
-			       problem.text);
+	cause = node_audit_record(backup->dir, &report, &problem) == 0 ? NODE_SERVICES_DAMAGE
+								       : "; the store is damaged";
+	return tools_call_fail(call, TOOLS_EXIT_DAMAGED, "no backup was made or deleted%s: %s",
+			       cause, problem.text);
 }
 
 /* A damaged copy must not replace a sound backup.  Returns 0 or an exit status. */

@@ -137,6 +137,8 @@ static void check_fedcatd(struct tools_doctor *doctor, enum tools_running runnin
 			running == TOOLS_RUNNING_NOT
 				? "Start fedcatd ('systemctl start fedcatd' or 'fedcatd --dir "
 				  "DIR'). If it does not start, run 'fedcatd --check'."
+			: node_results_store(doctor->dir, NULL) != NODE_RESULTS_INTACT
+				? "Run 'fedcat audit'. A restart does not repair the store."
 				: "Check the fedcatd log. If the problem persists, kill the "
 				  "process and start fedcatd again. The process id is in the file "
 				  "\"lock\" in the node directory.",

@@ -206,7 +206,7 @@ static const char *proxy_advice(int code, const char *text)
 		       "needs no proxy for it, add its host to no-proxy.";
 	switch (code) {
 	case -EKEYREJECTED:
-		return "Renew the certificate and reload the proxy ('systemctl reload nginx'). If "
+		return "Renew the certificate and reload the reverse proxy. If "
 		       "you use a private certificate authority, set ca-file, or install its "
 		       "certificate on this machine ('update-ca-certificates').";
 	case -ENXIO:
@@ -214,8 +214,7 @@ static const char *proxy_advice(int code, const char *text)
 		       "configuration file.";
 	case -ECONNREFUSED:
 	case -ETIMEDOUT:
-		return "Start the proxy (check 'systemctl status nginx'), and open its port in the "
-		       "firewall.";
+		return "Start the reverse proxy, check its log, and open its port in the firewall.";
 	default:
 		return "The proxy must forward requests, with their Host header, to the address in "
 		       "the http setting. See docs/reference/reverse-proxy.md.";

@@ -38,7 +38,7 @@ struct restore {
 	char previous[NODE_DATADIR_PATH_BYTES]; /* the replaced node: aside, or that of an
 						   interrupted restore */
 	struct tools_later later;
-	bool is_merged;
+	bool is_merged, has_kept_mail;
 	char time[TOOLS_COPY_TIME_BYTES];
 	struct tools_keys keys;
 	bool has_store;
@@ -296,6 +296,7 @@ static void create_mounts(const struct restore *restore)
 
 static int carry_out(struct restore *restore)
 {
+	char from[NODE_DATADIR_PATH_BYTES], to[NODE_DATADIR_PATH_BYTES];
 	struct node_error error;
 	bool has_store;
 	int r;
@@ -320,6 +321,12 @@ static int carry_out(struct restore *restore)
 		r = renew_store(restore->dir, restore->keys.charter, &error);
 	if (r == 0)
 		create_mounts(restore);
+	/* A rename keeps the messages' ages and the record of alerts. */
+	if (r == 0 && restore->previous[0] != '\0' &&
+	    tools_later_is_same(restore->previous, &restore->keys) &&
+	    node_datadir_path(restore->previous, NODE_SERVICES_MAIL, from, NULL) == 0 &&
+	    node_datadir_path(restore->dir, NODE_SERVICES_MAIL, to, NULL) == 0)
+		restore->has_kept_mail = rename(from, to) == 0;
 	if (r == 0 && (r = tools_tree_unlink(restore->dir, NODE_STATE_RESTORING)) != 0)
 		r = node_error_set(&error, r, "cannot remove %s/" NODE_STATE_RESTORING ": %s",
 				   restore->dir, node_error_words(r));
@@ -452,6 +459,17 @@ static void tell_decisions(const struct restore *restore)
 	if (restore->later.kept.len > 0)
 		tools_terminal_say(t, "Later restrictions were kept (--exact discards them):");
 	print_lines(t, &restore->later.kept);
+	if (restore->previous[0] != '\0' &&
+	    tools_tree_check_absent(restore->previous, NULL, "editor", NULL) != 0)
+		tools_terminal_say(
+			t,
+			"Accounts that were invited after the backup no longer work; invite them "
+			"again. "
+			"Their files are in %s/editor. %s",
+			restore->previous,
+			restore->has_kept_mail
+				? "The mail queue was kept, except for their invitations."
+				: "Any queued mail is there too, and will not be sent.");
 	if (!restore->later.has_entries && !node_via_is_hosted(restore->dir))
 		tools_terminal_say(t,
 				   "Later withdrawals, erasures and other changes to listings are "

@@ -125,16 +125,19 @@ static bool mail_invitation(const struct tools_call *call, const struct editor_s
 			    const char *member, const struct editor_invitation *invitation,
 			    const char *link)
 {
+	char base[NODE_CONFIG_URL_BYTES];
 	const struct editor_message message = {.kind = "invitation",
 					       .to = invitation->email,
 					       .language = invitation->result.language,
 					       .link = link,
+					       .base = base,
 					       .hosted = member};
 	struct node_error error;
 
 	if (settings->mail.server[0] == '\0' || invitation->is_proxy || message.to == NULL ||
 	    message.to[0] == '\0')
 		return false;
+	editor_settings_url(settings, base);
 	if (editor_outbox_add(settings->dir, &message, &error) == 0)
 		return true;
 	tools_terminal_print(&call->err, "Warning: no email is sent: %s.\n", error.text);

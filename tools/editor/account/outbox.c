@@ -55,6 +55,7 @@ static int store(int fd, const struct editor_message *message)
 	catalog_map_text(&map, "to", message->to);
 	catalog_map_text(&map, "language", message->language);
 	catalog_map_text(&map, "link", message->link);
+	catalog_map_optional(&map, message->is_for_inbox ? "inbox_url" : "url", message->base);
 	catalog_map_text(&map, "hosted", message->hosted);
 	catalog_map_text(&map, "request", message->request);
 	catalog_map_optional(&map, "invitee", message->invitee);

@@ -23,6 +23,8 @@
 /* Stored as a JSON object.  The text is in templates/mail.html, which selects it by kind. */
 struct editor_message {
 	const char *kind, *to, *language, *link;
+	const char *base;  /* the host's URL that starts link; the sender puts in the current one */
+	bool is_for_inbox; /* base is inbox-url */
 	const char *hosted;  /* the hosted member; NULL or "": the node's own */
 	const char *request; /* the id of a request in the inbox; NULL: none */
 	const char *invitee; /* the title in the register; NULL: not a bulk message */

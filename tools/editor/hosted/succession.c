@@ -67,6 +67,7 @@ static bool send_mail(const struct file *file, struct editor_message message,
 	snprintf(ret_link, EDITOR_SUCCESSION_LINK_BYTES, "%s/" EDITOR_HOSTED_DIR "/%s/%s",
 		 file->host->url, file->member, message.link);
 	message.link = ret_link;
+	message.base = file->host->url;
 	message.hosted = file->member;
 	if (file->host->settings.mail.server[0] == '\0' || message.to[0] == '\0')
 		return false;

@@ -200,9 +200,11 @@ static int send_due(struct editor_alerts *alerts, int mail_fd, bool is_better,
 		problem->since_ms = node_clock_ms();
 		save(mail_fd, problem);
 	}
-	if (r == 0)
+	if (r == 0) {
+		(void)unlinkat(mail_fd, NODE_MAIL_DELAYED, 0); /* it may be missing */
 		node_log_line(alerts->host->log, NODE_LOG_INFO, "mail to the operator was sent: %s",
 			      subject);
+	}
 	catalog_buffer_close(&body);
 	return r;
 }
@@ -230,7 +232,7 @@ static void *run(void *arg)
 		node_error_set(&lost, -EAGAIN, "mail to the operator was delayed: %s",
 			       failure.error.text);
 		node_log_line(alerts->host->log, NODE_LOG_WARNING, "%s", lost.text);
-		editor_sender_note(fd, NODE_MAIL_LOST, &lost);
+		editor_sender_note(fd, NODE_MAIL_DELAYED, &lost);
 	}
 	if (fd >= 0)
 		close(fd);

@@ -1,5 +1,6 @@
 #include "tools/editor/mail/compose.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/count.h"
@@ -31,6 +32,21 @@ static void remove_markup(char *text)
 	*text = '\0';
 }
 
+/* The URL may have changed since the message was queued. */
+static void add_link(struct node_view *view, const struct editor *host,
+		     const struct catalog_value *message)
+{
+	bool is_for_inbox = catalog_value_get(message, "inbox_url") != NULL;
+	const char *old = catalog_value_get_text(message, is_for_inbox ? "inbox_url" : "url");
+	const char *now = is_for_inbox ? host->settings.inbox_url : host->url;
+	const char *link = catalog_value_get_text(message, "link");
+	size_t len = now[0] != '\0' && strncmp(link, old, strlen(old)) == 0 ? strlen(old) : 0;
+	char text[3 * NODE_CONFIG_URL_BYTES];
+
+	snprintf(text, sizeof text, "%s%s", len > 0 ? now : "", link + len);
+	node_view_text(view, "link", text);
+}
+
 static int render(struct editor *host, const struct catalog_value *message,
 		  struct catalog_buffer *text)
 {
@@ -51,7 +67,8 @@ static int render(struct editor *host, const struct catalog_value *message,
 	for (size_t i = 0; i < editor_words_count; i++)
 		if (strcmp(editor_words_table[i].tag, page.words->tag) == 0)
 			page.words = &editor_words_table[i];
-	node_view_copy(page.view, message, "kind link request");
+	node_view_copy(page.view, message, "kind request");
+	add_link(page.view, host, message);
 	node_view_copy(page.view, figures,
 		       "has_usage enabled views clicks requests overdue unanswered");
 	node_view_time(page.view, "month", NODE_VIEW_DATE,

@@ -96,6 +96,7 @@ static void queue(struct notice *notice, const char *to, const char *language)
 	if (host->settings.mail.server[0] == '\0' || to[0] == '\0')
 		return;
 	message.to = to;
+	message.base = message.is_for_inbox ? host->settings.inbox_url : host->url;
 	message.language = language;
 	message.hosted = notice->editor->hosted;
 	if (is_within_limits(&message) && editor_outbox_add(host->dir, &message, &error) == 0)
@@ -216,8 +217,9 @@ void editor_notify_concerned(struct editor *editor, const char *kind,
 void editor_notify_applicant(struct editor *editor, const char *kind,
 			     const struct editor_inbox_request *request)
 {
-	struct notice notice = {.editor = editor,
-				.message = {.kind = kind, .request = request->id}};
+	struct notice notice = {
+		.editor = editor,
+		.message = {.kind = kind, .request = request->id, .is_for_inbox = true}};
 	char token[EDITOR_INBOX_TOKEN_BYTES], link[2 * NODE_CONFIG_URL_BYTES];
 
 	if (editor->settings.mail.server[0] != '\0' && editor->public_side != NULL &&
@@ -250,6 +252,7 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 	else if (is_new || is_answer)
 		notify_approvers(notice, is_new ? editor_inbox_kind_name(request->kind) : "answer",
 				 "inbox", request->id);
+	notice.message.is_for_inbox = true;
 	if (is_application && !is_new && !is_answer)
 		editor_notify_applicant(editor, notice.message.kind, request);
 	else if (!is_answer)

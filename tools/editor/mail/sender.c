@@ -222,6 +222,8 @@ static void process(struct pass *pass, const char *name)
 /* A delivery does not clear the failure of another message that is still queued. */
 static void report(const struct pass *pass)
 {
+	if (pass->has_sent || pass->sender->host->settings.mail.server[0] == '\0')
+		(void)unlinkat(pass->mail_fd, NODE_MAIL_DELAYED, 0); /* it may be missing */
 	if (pass->has_sent && faccessat(pass->mail_fd, pass->sender->kept, F_OK, 0) != 0) {
 		(void)unlinkat(pass->mail_fd, NODE_MAIL_FAILING, 0); /* they may be missing */
 		(void)unlinkat(pass->mail_fd, NODE_MAIL_ERROR, 0);

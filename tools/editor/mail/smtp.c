@@ -193,6 +193,11 @@ static int explain(CURLcode code, const struct dialogue *dialogue,
 				      "the login to the mail server failed (SMTP %s); check "
 				      "mail-user and mail-password-file",
 				      len > 0 ? reply : "gave no reason");
+	if (code == CURLE_PEER_FAILED_VERIFICATION)
+		return node_error_set(
+			&failure->error, r,
+			"the mail server's certificate is not trusted; check its name and "
+			"expiry, and set mail-ca-file for a private authority");
 	if (len == 0)
 		return node_error_set(&failure->error, r, "%s; check mail-server and mail-ca-file",
 				      curl_easy_strerror(code));

@@ -194,6 +194,7 @@ void node_operator_write(struct node_page *page, struct node_session *session,
 	add_links(page, catalog_value_get(status, "peers"));
 	add_harvests(page, harvests);
 	add_refused(page, status);
+	node_view_flag(view, "has_status", status != NULL);
 	node_view_bytes(view, "store", catalog_value_get_int(status, "store_bytes", 0));
 	node_view_bytes(view, "index", catalog_value_get_int(status, "index_bytes", 0));
 	node_view_bytes(view, "left", catalog_value_get_int(status, "disk_free_bytes", 0));

@@ -13,6 +13,7 @@
 #include "catalog/model/name.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/copies.h"
+#include "node/home/results.h"
 #include "node/http/api/api.h"
 #include "node/http/api/coverage.h"
 #include "node/http/export/item.h"
@@ -361,6 +362,7 @@ int node_pages_hidden(struct node_http_context *context, struct node_http_reply 
 int node_pages_operator(struct node_http_context *context, struct node_http_reply *reply,
 			struct node_error *ret_error)
 {
+	const char *dir = node_control_session_dir(context->session);
 	struct catalog_value *status = NULL, *harvests = NULL;
 	struct node_page page;
 	int r = 0;
@@ -377,6 +379,8 @@ int node_pages_operator(struct node_http_context *context, struct node_http_repl
 	reply->fresh = reply->is_private = true;
 	if (r == 0)
 		r = add_summary(&page, context->session, NULL, ret_error);
+	if (context->is_near && dir != NULL && node_results_store(dir, NULL) != NODE_RESULTS_INTACT)
+		r = 0; /* the alert matters more than the figures that could not be read */
 	if (r == 0)
 		node_operator_write(&page, context->session, status,
 				    catalog_value_get(harvests, "harvests"), context->log);
