@@ -15,6 +15,7 @@
 #include "catalog/base/map.h"
 #include "node/answer/via.h"
 #include "node/decision/file.h"
+#include "node/file.h"
 #include "node/home/keyfile.h"
 #include "node/home/owner.h"
 #include "node/home/rotation.h"
@@ -321,12 +322,11 @@ static int carry_out(struct restore *restore)
 		r = renew_store(restore->dir, restore->keys.charter, &error);
 	if (r == 0)
 		create_mounts(restore);
-	/* A rename keeps the messages' ages and the record of alerts. */
-	if (r == 0 && restore->previous[0] != '\0' &&
+	if (r == 0 && restore->previous[0] != '\0' && /* a copy would lose the messages' ages */
 	    tools_later_is_same(restore->previous, &restore->keys) &&
 	    node_datadir_path(restore->previous, NODE_SERVICES_MAIL, from, NULL) == 0 &&
 	    node_datadir_path(restore->dir, NODE_SERVICES_MAIL, to, NULL) == 0)
-		restore->has_kept_mail = rename(from, to) == 0;
+		restore->has_kept_mail = node_file_move(AT_FDCWD, from, to, NODE_FILE_CREATE) == 0;
 	if (r == 0 && (r = tools_tree_unlink(restore->dir, NODE_STATE_RESTORING)) != 0)
 		r = node_error_set(&error, r, "cannot remove %s/" NODE_STATE_RESTORING ": %s",
 				   restore->dir, node_error_words(r));

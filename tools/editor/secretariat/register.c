@@ -116,6 +116,7 @@ int editor_register_mail(const struct editor *host, const char *name,
 					       .language =
 						       catalog_value_get_text(entry, "language"),
 					       .link = ret_link,
+					       .base = host->url,
 					       .hosted = name,
 					       .invitee = catalog_value_get_text(entry, "title")};
 
