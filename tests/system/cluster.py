@@ -31,8 +31,9 @@ CONTAINERD = """version = 2
 sandbox_image = "localhost/pause:1"
 cni.bin_dir = "/usr/lib/cni"
 """
-NETWORK = {"cniVersion": "0.4.0", "name": "pods",
-           "plugins": [{"type": "ptp", "ipam": {"type": "host-local", "subnet": "10.88.0.0/24"}}]}
+NETWORK = {"cniVersion": "0.4.0", "name": "pods", "plugins": [
+    {"type": "ptp", "ipam": {"type": "host-local", "subnet": "10.88.0.0/24",
+                             "routes": [{"dst": f"{GUEST_ADDRESS}/32"}]}}]}
 
 
 def install_programs() -> Path:
