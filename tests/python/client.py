@@ -112,7 +112,9 @@ class RealNode(Case):
         with self.refused("belongs to federation"):
             fedcat.verify("c", federation="0" * 64)
         for name in ("weak.csv", "plain.csv"):
-            for damage in (lambda path: path.write_text("x"), lambda path: path.symlink_to(f"../c/{name}"), str):
+            # Windows needs a privilege to create a symbolic link, and Wine only pretends to create one.
+            link = [] if os.name == "nt" else [lambda path: path.symlink_to(f"../c/{name}")]
+            for damage in (lambda path: path.write_text("x"), *link, str):
                 (ours / name).unlink()
                 damage(ours / name)
                 self.command("verify", "python", status=6)

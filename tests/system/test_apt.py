@@ -127,15 +127,14 @@ def refuse_forgeries(server: Server) -> None:
 
 
 def upgrade(server: Server) -> None:
-    state = f"{KEYS}; {SETTINGS} /etc/caddy/fedcat.caddy; systemctl list-unit-files --state=enabled --no-legend 'fedcat*'"
+    state = f"{KEYS}; {SETTINGS} /etc/caddy/fedcat.caddy; ls /etc/systemd/system/*.wants/fedcat*"
     before, listing = set(server.run(state).splitlines()), server.get_json("/api/v1/listings/moh/malaria")["listing"]
     pids = {name: server.unit(name)["MainPID"] for name in DAEMONS}
     print(server.run(f"exec 2>&1; {documented('apt-get install')}"))
     assert server.run(VERSION) == package().name.split("_")[1] != "0.4.0"
     for name, pid in pids.items():
         assert server.unit(name)["MainPID"] not in (pid, "0"), f"{name} was not restarted"
-    after = {" ".join(line.split()) for line in server.run(state).splitlines()}
-    assert {" ".join(line.split()) for line in before} <= after, (before, after)
+    assert before <= (after := set(server.run(state).splitlines())), (before, after)
     check_units(server)
     server.expect("malaria")
     assert server.get_json("/api/v1/listings/moh/malaria")["listing"] == listing

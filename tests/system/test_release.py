@@ -126,8 +126,8 @@ class Contents(Case):
 
     def test_chart_and_wheel(self) -> None:
         with tarfile.open(self.one("*-chart.tgz")) as chart:
-            self.assertLess({"fedcat/Chart.yaml", "fedcat/values.yaml", "fedcat/values.schema.json", "fedcat/templates"},
-                            set(chart.getnames()))
+            for name in ("Chart.yaml", "values.yaml", "values.schema.json", "templates/statefulset.yaml"):
+                self.assertIn(f"fedcat/{name}", chart.getnames())
         run("/usr/bin/python3", "-m", "pip", "--isolated", "install", "--no-index", "--no-deps", "--target", self.work,
             self.one("*.whl"))
         names = [{path.name for path in (parent / "fedcat").iterdir() if path.is_file()}

@@ -30,7 +30,7 @@ windows=$("$srcdir/tools/install-engine" windows-python conda --platform win-64 
 	cryptography msgpack pandas openpyxl tqdm tzdata pip setuptools wheel
 touch "$windows/libraries"
 open_system trixie
-[ -e "$root/usr/bin/wine" ] || step wine inside 'apt-get update; apt-get install -y --no-install-recommends wine wine64'
+[ -L "$root/usr/bin/wine" ] || step wine inside 'apt-get update; apt-get install -y --no-install-recommends wine wine64'
 
 export srcdir top_builddir WINE_DIR=$root WINDOWS_PYTHON=$windows TEST_PYTHON=$srcdir/tests/system/windows-python
 [ $# -gt 0 ] || set -- "$srcdir"/tests/python/test_*.sh
