@@ -62,7 +62,7 @@ def clone(directory: Path) -> Path:
     git(directory, "--work-tree", TOP, "add", "--all")
     if git(directory, "diff", "--cached", "--name-only"):
         git(directory, "commit", "--message", "Uncommitted changes")
-    git(directory, "reset", "--hard")
+    git(directory, "reset", "--quiet", "--hard")
     return directory
 
 
