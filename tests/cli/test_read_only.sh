@@ -15,7 +15,11 @@ found
 dir=$work/hd/nbs
 
 # Everything in a directory, with the time of its last change; LMDB notes in lock.mdb who reads.
-listing() { (cd "$1" && find . -name lock.mdb -printf '%p %u %m\n' -o -printf '%p %u %m %s %C@\n' | sort); }
+# An audit records its result in store/, if it may write there.
+listing() {
+	(cd "$1" && find . -path ./store/audit.result -o \( -name lock.mdb -o -path ./store \) -printf '%p %u %m\n' \
+		-o -printf '%p %u %m %s %C@\n' | sort)
+}
 
 # reads DIRECTORY [COMMAND...]: what reads succeeds, run by COMMAND, and changes nothing.
 reads() {

@@ -153,6 +153,7 @@ def test_succession(leaver: Browser) -> None:
     invitation = site.fedcat("editor", "invite", "friend@example.org", "--member", "ngo").stdout.strip()
     (site.dir / "editor/hosted/ngo/config").write_text("two-people = yes\n")
     contact("old@example.org")
+    assert len(mail("amina@example.org", "key")) == 1  # about the cancelled successor; the restore kept the queue
     link, key, rival = name("new@example.org"), Key(site, "successor"), Key(site, "rival")
     stale = find(site.visitor().get(link), "#result").submit(signed(rival))
     page = create_key(link, key)
@@ -162,7 +163,7 @@ def test_succession(leaver: Browser) -> None:
 
     # An existing account's request stands beside the successor's.  Its adoption replaces no account.
     leaver.get(f"{BASE}/key/new").form("/key/next").submit({"key": rival.public.hex()})
-    assert len(mail("amina@example.org", "key")) == 2 and rival.fingerprint not in amina.get(KEYS).text
+    assert len(mail("amina@example.org", "key")) == 3 and rival.fingerprint not in amina.get(KEYS).text
     assert amina.get("/council/members").click("Check key").path == KEYS
     for form, typed, text in (("#waiting-ngo", key.fingerprint, "does not match"),
                               ("#successor-ngo", key.fingerprint[:9], "Type all 16")):
