@@ -29,6 +29,7 @@ PROGRAM = libnode.a libgossip.a $(CORE) $(UV_LIBS) $(MHD_LIBS) $(WSLAY_LIBS) -lh
 include $(srcdir)/catalog/local.mk
 include $(srcdir)/gossip/local.mk
 include $(srcdir)/node/local.mk
+include $(srcdir)/node/semantic/local.mk
 include $(srcdir)/node/usage/local.mk
 include $(srcdir)/tools/local.mk
 include $(srcdir)/tools/quality/local.mk

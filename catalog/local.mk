@@ -42,6 +42,7 @@ include $(srcdir)/catalog/search/index/local.mk
 include $(srcdir)/catalog/search/lists/local.mk
 include $(srcdir)/catalog/search/mention/local.mk
 include $(srcdir)/catalog/search/query/local.mk
+include $(srcdir)/catalog/search/semantic/local.mk
 include $(srcdir)/catalog/search/text/local.mk
 include $(srcdir)/catalog/search/translate/local.mk
 include $(srcdir)/catalog/store/local.mk

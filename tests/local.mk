@@ -74,6 +74,7 @@ include $(srcdir)/tests/fuzz/local.mk
 include $(srcdir)/tests/editor/local.mk
 include $(srcdir)/tests/python/local.mk
 include $(srcdir)/tests/scan/local.mk
+include $(srcdir)/tests/semantic/local.mk
 include $(srcdir)/tests/translate/local.mk
 include $(srcdir)/tests/real/local.mk
 include $(srcdir)/tests/system/local.mk

@@ -271,6 +271,8 @@ struct node_log;
 struct node_peers;
 struct node_control;
 struct node_seen;
+struct node_embedder;
+struct node_cache;
 struct catalog_words_shared_table;
 struct node_session; /* what one client has under way: its publishing run */
 
@@ -293,6 +295,8 @@ struct node_control_options {
 	struct node_log *log;                /* NULL: no fedcatd */
 	const struct node_slots *places;     /* of HTTP; NULL: no fedcatd */
 	struct catalog_seat_timer *ballot_timer; /* the writer's; NULL: no fedcatd */
+	struct node_embedder *embedder; /* NULL: no semantic search */
+	struct node_cache *vectors;     /* likewise */
 	const char *public_url; /* of our HTTP, for others (node/evidence.h); NULL: none */
 	struct node_seen *seen; /* knows how long our log was; NULL: nobody does */
 	size_t others; /* without fedcatd: how many members must be asked before anything is signed

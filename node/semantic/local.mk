@@ -1,0 +1,3 @@
+libnode_a_SOURCES += \
+	%D%/cache.h \
+	%D%/embedder.h
