@@ -159,6 +159,11 @@ const char *node_control_session_dir(const struct node_session *session)
 	return session->control->options.dir;
 }
 
+bool node_control_has_embedder(const struct node_session *session)
+{
+	return session->control->options.embedder != NULL;
+}
+
 uint64_t node_control_words_stamp(const struct node_session *session)
 {
 	const struct catalog_words_shared_table *shared_table =

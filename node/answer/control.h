@@ -137,6 +137,7 @@
  *          [values: of each facet, 1..1000, default 50], [cursor], [explain: "1"],
  *          [like: "all"|the key of a hit's], [offset], [limit 1..100, default 20], [lang],
  *          [translate: "no"|"only"], [others 0..100, default 5], [literal: "yes"], [copies: "yes"],
+ *          [semantic: "yes"; adds semantic: {used, pending}, and semantic: true to similar hits],
  *          [skip_labels], [skip_common], [skip_details: no snippet, countries or publisher],
  *          [for_page: fields of node_brief_add_match()]} ->
  *          {total, [more: those with some of the words, which follow], offset, hits: [{member,
@@ -330,6 +331,9 @@ void node_control_session_set_origin(struct node_session *session,
 
 /* Whether the session acts as a hosted member (node/answer/acting.h). */
 bool node_control_session_is_acting(const struct node_session *session);
+
+/* Whether the node has semantic search. */
+bool node_control_has_embedder(const struct node_session *session);
 
 /* A number that changes when the dictionaries do, by which a session's searches are translated. */
 uint64_t node_control_words_stamp(const struct node_session *session);

@@ -24,6 +24,8 @@
 #define CATALOG_INDEX_QUESTION_BYTES_MAX 4096 /* before it is shortened */
 
 struct catalog_index_prepared;
+struct catalog_vector;
+struct catalog_vectors;
 
 enum catalog_query_sort {
 	CATALOG_QUERY_RELEVANCE,   /* the best first, and of equals the newest entry */
@@ -106,6 +108,10 @@ struct catalog_query {
 	/* What scores less than this part of the best is left out.  Then total counts what is left,
 	 * CATALOG_INDEX_HITS_MAX at most.  0: nothing is. */
 	double least;
+	/* If not NULL, the query's vector and the listings' vectors, with which the first hits are
+	 * chosen (catalog/search/query/semantic.h).  Later pages need neither. */
+	const struct catalog_vector *vector;
+	const struct catalog_vectors *vectors;
 };
 
 struct catalog_hit {
@@ -117,6 +123,8 @@ struct catalog_hit {
 	uint64_t like;     /* how many others with this title match, if they are gathered */
 	char *explanation; /* NULL if it was not asked for */
 	bool translated;   /* a word matched only through a translation or synonym */
+	bool is_chosen;    /* one of the first hits of a semantic search */
+	bool is_similar;   /* chosen for its vector alone; its score is 0 */
 	/* The rest is set only with for_page.  For a hit of a series, title is the series. */
 	bool is_series;
 	bool has_other_members; /* among the others with this title */
@@ -158,6 +166,7 @@ struct catalog_found {
 	uint64_t more;      /* that have some of them, and come after those; 0 if not asked for */
 	bool partial;       /* the budget was spent, or the index is made anew: some of what matches
 			       was not looked at */
+	bool is_semantic;   /* vectors have chosen the hits that start the first page */
 	uint32_t filters;   /* of the query, a bit for each (catalog/search/query/left_out.h) */
 	char *shortened;    /* the text that replaced a long one, also for understood; or NULL */
 	char *did_you_mean; /* the query with words that are known; or NULL */

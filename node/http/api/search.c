@@ -21,13 +21,13 @@ static const char *const names[NODE_HTTP_SEARCH_FIELDS] = {
 	"lang",    "explain",
 	"like",    "translate",
 	"literal", "partial",
-	"others",  "offset",
-	"cursor"};
+	"others",  "semantic",
+	"offset",  "cursor"};
 
 /* Those that narrow down nothing. */
 static const char *const shaping[] = {"box",  "sort",    "facets",    "values", "limit",
 				      "lang", "explain", "translate", "others", "offset",
-				      "cursor", "literal", "partial"};
+				      "cursor", "literal", "partial", "semantic"};
 
 static size_t field_of(const char *name)
 {
@@ -295,7 +295,7 @@ int node_http_search_fill(const struct node_http_search *search, const char *op,
 		const char *name = names[i], *value = search->values[i];
 
 		if (value == NULL || (changes && catalog_one_of_texts(name, not_of_changes, 7)) ||
-		    (!changes && strcmp(name, "partial") == 0))
+		    (!changes && strcmp(name, "partial") == 0) || strcmp(name, "semantic") == 0)
 			continue;
 		if (strcmp(name, "offset") == 0 || strcmp(name, "limit") == 0 ||
 		    strcmp(name, "values") == 0 || strcmp(name, "others") == 0)
@@ -413,6 +413,7 @@ int node_http_search_feed(const struct node_http_search *search, const char *pat
 		{"since", NULL},
 		{"limit", NULL},
 		{"like", NULL},
+		{"semantic", NULL},
 		{"others", NULL}};
 	int r = 0;
 

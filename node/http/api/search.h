@@ -26,7 +26,7 @@
 #define NODE_HTTP_SEARCH_PARAMETERS                                                                \
 	NODE_HTTP_SEARCH_SHARED " sort facets values explain like offset others"
 
-#define NODE_HTTP_SEARCH_FIELDS     (19 + CATALOG_INDEX_FACETS_COUNT)
+#define NODE_HTTP_SEARCH_FIELDS     (20 + CATALOG_INDEX_FACETS_COUNT)
 #define NODE_HTTP_SEARCH_PART_BYTES 128 /* of what is put together, with the NUL */
 
 struct node_http_search {
@@ -53,7 +53,8 @@ void node_http_search_reword(struct node_http_search *search, const char *text);
 bool node_http_search_asks(const struct node_http_search *search);
 
 /* Set in request, a map, what node/answer/control.h has for each parameter that is given and that
- * `op`, "search" or "changes", takes.  Returns 0, -EINVAL if one is no number, -ENOMEM. */
+ * `op`, "search" or "changes", takes, except semantic.
+ * Returns 0, -EINVAL if one is no number, -ENOMEM. */
 int node_http_search_fill(const struct node_http_search *search, const char *op,
 			  struct catalog_value *request, struct node_error *ret_error);
 
