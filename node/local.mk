@@ -32,6 +32,7 @@ libnode_a_SOURCES = \
 	%D%/home/services.c %D%/home/services.h \
 	%D%/home/state.c %D%/home/state.h \
 	%D%/home/config.c %D%/home/config.h \
+	%D%/home/config_embedder.c %D%/home/config_embedder.h \
 	%D%/home/config_file.c %D%/home/config_file.h \
 	%D%/home/config_list.c %D%/home/config_list.h \
 	%D%/home/config_proxy.c %D%/home/config_proxy.h \

@@ -124,6 +124,23 @@ static int check_translator(enum setting setting, const char *text, struct node_
 	return node_config_value_languages(text, most, tags, ret_error) < 0 ? -EINVAL : 0;
 }
 
+/* These settings have no field: node/home/config_embedder.c reads their text. */
+static int check_embedder(enum setting setting, const char *text, struct node_error *ret_error)
+{
+	char line[NODE_CONFIG_PATH_BYTES];
+	struct node_url url;
+
+	if (setting == SETTING_EMBEDDER_KEY_FILE)
+		return node_config_value_path(text, line, ret_error);
+	if (setting != SETTING_EMBEDDER)
+		return set_line(text, line, ret_error);
+	if (text[0] == '\0' || node_url_parse(text, &url, NULL) == 0)
+		return 0;
+	return node_error_set(ret_error, -EINVAL,
+			      "expected a URL such as http://127.0.0.1:8080/v1, without a user name "
+			      "or query; http:// is only for loopback and private networks");
+}
+
 int node_config_table_set(struct node_config *config, size_t row, const char *text,
 			  struct node_error *ret_error)
 {
@@ -218,6 +235,11 @@ int node_config_table_set(struct node_config *config, size_t row, const char *te
 	case SETTING_TRANSLATE_FROM: return check_translator(setting, text, ret_error);
 	case SETTING_TRANSLATOR_MODEL:
 	case SETTING_TRANSLATOR_KEY_FILE: return 0;
+	case SETTING_EMBEDDER:
+	case SETTING_EMBEDDER_MODEL:
+	case SETTING_EMBEDDER_KEY_FILE:
+	case SETTING_EMBEDDER_QUERY_PREFIX:
+	case SETTING_EMBEDDER_LISTING_PREFIX: return check_embedder(setting, text, ret_error);
 	case SETTING_COUNT: break;
 	}
 	assert(false); /* not a row of the table */

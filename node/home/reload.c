@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/home/config_embedder.h"
+
 #define FIELD(name, field, way)                                                                    \
 	{                                                                                          \
 		name, offsetof(struct node_config, field),                                         \
@@ -93,6 +95,18 @@ static void take_texts(struct node_config *config, const struct node_config *nex
 	}
 }
 
+static bool is_same_embedder(const struct node_config *a, const struct node_config *b)
+{
+	struct node_config_embedder of_a, of_b;
+
+	(void)node_config_embedder_get(a, &of_a); /* all zero without one */
+	(void)node_config_embedder_get(b, &of_b);
+	return strcmp(of_a.url.text, of_b.url.text) == 0 && strcmp(of_a.model, of_b.model) == 0 &&
+	       strcmp(of_a.key_file, of_b.key_file) == 0 &&
+	       strcmp(of_a.query_prefix, of_b.query_prefix) == 0 &&
+	       strcmp(of_a.listing_prefix, of_b.listing_prefix) == 0;
+}
+
 void node_reload_take(struct node_reload_settings *settings, const struct node_config *next,
 		      struct node_reload *ret_reload)
 {
@@ -112,6 +126,8 @@ void node_reload_take(struct node_reload_settings *settings, const struct node_c
 		if (fields[i].way == NODE_RELOAD_AT_ONCE)
 			memcpy((char *)&settings->now + fields[i].at, from, fields[i].len);
 	}
+	if (!is_same_embedder(&settings->loaded, next))
+		add_name(ret_reload->names[NODE_RELOAD_ANEW], "embedder");
 	take_texts(&settings->loaded, next);
 	take_texts(&settings->now, next);
 	take_texts(&settings->anew, next);

@@ -34,6 +34,7 @@ const struct node_state node_state_table[] = {
 	    "password for the proxy"),
 	ROW("translator-key", SECRET, PLAIN, OMITTED | HARVESTER,
 	    "key for the translation service"),
+	ROW("embedder-key", SECRET, PLAIN, OMITTED, "key for the embedding service"),
 	ROW("charter", SETTING, IDENTITY, EDITOR, "charter"),
 	ROW("joining", SETTING, IDENTITY, 0, "pending request to join"),
 	ROW("proxy-options", SETTING, PLAIN, 0, "reverse proxy and certificate of `fedcat setup`"),

@@ -1,1 +1,2 @@
 # Tests of semantic search.
+EXTRA_DIST += %D%/service.py

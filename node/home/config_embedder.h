@@ -1,0 +1,19 @@
+/* node/home/config_embedder.h - the settings of the embedding service. */
+#ifndef NODE_HOME_CONFIG_EMBEDDER_H
+#define NODE_HOME_CONFIG_EMBEDDER_H
+
+#include "node/home/config.h"
+
+/* "": not set. */
+struct node_config_embedder {
+	struct node_url url;
+	char model[NODE_CONFIG_URL_BYTES];
+	char key_file[NODE_DATADIR_PATH_BYTES + NODE_CONFIG_PATH_BYTES];
+	char query_prefix[NODE_CONFIG_URL_BYTES], listing_prefix[NODE_CONFIG_URL_BYTES];
+};
+
+/* Read them from loaded settings.  Returns whether embedder is set. */
+bool node_config_embedder_get(const struct node_config *config,
+			      struct node_config_embedder *ret_embedder);
+
+#endif
