@@ -3,6 +3,7 @@ libnode_a_SOURCES = \
 	%D%/answer/compare.c %D%/answer/compare.h \
 	%D%/answer/origin.c %D%/answer/origin.h \
 	%D%/answer/overview.c %D%/answer/overview.h %D%/answer/titles.c %D%/answer/titles.h \
+	%D%/answer/embedding.c %D%/answer/embedding.h \
 	%D%/answer/erasures.c %D%/answer/erasures.h \
 	%D%/answer/cut_off.c %D%/answer/cut_off.h \
 	%D%/answer/revoked.c %D%/answer/revoked.h \
@@ -210,6 +211,7 @@ libnode_a_SOURCES = \
 	%D%/transport/layer.h \
 	%D%/transport/frames.c %D%/transport/frames.h \
 	%D%/transport/step.c %D%/transport/step.h \
+	%D%/transport/response.c %D%/transport/response.h \
 	%D%/transport/stack.c %D%/transport/stack.h \
 	%D%/transport/tls.c %D%/transport/tls.h \
 	%D%/transport/tunnel.c %D%/transport/tunnel.h \

@@ -20,6 +20,7 @@
 #include "node/answer/delegation.h"
 #include "node/answer/details.h"
 #include "node/answer/display.h"
+#include "node/answer/embedding.h"
 #include "node/answer/erasures.h"
 #include "node/answer/export.h"
 #include "node/answer/follow.h"
@@ -344,6 +345,7 @@ static const struct node_requests_row rows[] = {
 	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
 			{"size", CATALOG_VALUE_INT, NEEDED, 0}}},
 	{"reader", READ, NODE(node_body_check_reader), .allow = TENANT},
+	{"embedder", READ, NODE(node_embedding_check)},
 	{"config", LOOP, SESSION(LOOP), .allow = READER | GUEST},
 	{"stop", LOOP, SESSION(LOOP)},
 	{"bundle-take", WRITE, NODE(node_bundle_take), .allow = SIGNER, .effects = IMPORTS,

@@ -16,11 +16,12 @@
 #include "node/ask/request.h"
 #include "node/ask/restricted.h"
 #include "node/ask/waiting.h"
+#include "node/budget.h"
 
 enum request_state {
 	REQUEST_DECODING,
 	REQUEST_READY,    /* waits for its turn */
-	REQUEST_HANDLING, /* on a worker */
+	REQUEST_HANDLING, /* on a worker, or between two runs (node_budget_wait()) */
 	REQUEST_WAITING,  /* for what it wants to come true, or for its time to be over */
 };
 
@@ -33,6 +34,8 @@ struct request {
 	struct node_waiting waiting;
 	size_t witnesses;  /* that it waits for; 0: it waits for something else */
 	uint64_t own_size; /* of our own log, afterwards; UINT64_MAX: not looked at */
+	struct node_budget budget;
+	bool has_waited;
 };
 
 struct node_connection {
@@ -228,11 +231,27 @@ static void decode_done(void *arg)
 		advance(connection);
 }
 
-static void run_handle(void *arg)
+/* On the loop. */
+static void resume(void *arg)
 {
 	struct request *request = arg;
 
+	request->has_waited = true;
+	request->it.reply.len = 0;
+	node_jobs_add(request->connection->shared->jobs, NODE_JOBS_READ, &request->job);
+}
+
+static void run_handle(void *arg)
+{
+	struct request *request = arg;
+	bool may_wait = request->job.kind == NODE_JOBS_READ && !request->has_waited;
+
+	request->budget = (struct node_budget){.resume = may_wait ? resume : NULL,
+					       .arg = request,
+					       .client = (uintptr_t)request->connection};
+	node_budget_set(&request->budget);
 	node_request_handle(&request->it, request->connection->session);
+	node_budget_set(NULL);
 	if (request->job.kind == NODE_JOBS_WRITE)
 		request->own_size = node_connection_own_size(request->connection->shared);
 }
@@ -246,6 +265,10 @@ static void handle_done(void *arg)
 	unsigned effects = node_requests_find(request->it.value)->effects;
 	bool goes_on = (effects & NODE_REQUESTS_CONTINUES_RUN) != 0;
 
+	if (request->budget.is_waiting) {
+		node_budget_release(&request->budget);
+		return;
+	}
 	request->state = REQUEST_READY;
 	if ((effects & NODE_REQUESTS_IMPORTS) != 0)
 		shared->moved(shared->arg);

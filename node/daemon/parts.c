@@ -177,6 +177,7 @@ static int open_control(struct node_daemon *daemon, struct node_error *ret_error
 		options.secret = daemon->home.member != NULL ? daemon->home.secret : NULL;
 		options.peers = daemon->peers;
 		options.log = daemon->log;
+		options.embedder = daemon->embedder;
 		options.words = daemon->words;
 		options.dir = daemon->config->dir;
 		options.places = &daemon->places;
@@ -201,6 +202,9 @@ static int open_loop(struct node_daemon *daemon, struct node_error *ret_error)
 	daemon->loop_made = r == 0;
 	if (r == 0)
 		r = node_jobs_new(&daemon->loop, &daemon->jobs);
+	if (r == 0)
+		r = node_embedder_new(&daemon->loop, daemon->config, daemon->log,
+				      &daemon->embedder);
 	if (r != 0)
 		return node_error_set(ret_error, r, "cannot start the event loop: %s",
 				      node_error_words(r));
@@ -581,9 +585,9 @@ int node_daemon_parts_open(struct node_daemon *daemon, struct node_error *ret_er
 								   : "addresses that were",
 			      NODE_SEEN_DAYS);
 	if (r == 0)
-		r = open_control(daemon, ret_error);
-	if (r == 0)
 		r = open_loop(daemon, ret_error);
+	if (r == 0)
+		r = open_control(daemon, ret_error);
 	if (r == 0)
 		r = open_links(daemon, ret_error);
 	for (size_t i = 0; i < sizeof parts / sizeof *parts && r == 0; i++)

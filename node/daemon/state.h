@@ -27,6 +27,7 @@
 #include "node/peer/peers.h"
 #include "node/peer/seen.h"
 #include "node/disk_health.h"
+#include "node/semantic/embedder.h"
 #include "node/usage/counter.h"
 
 struct node_daemon {
@@ -40,6 +41,7 @@ struct node_daemon {
 	uv_loop_t loop;
 	bool loop_made;
 	struct node_jobs *jobs;
+	struct node_embedder *embedder; /* NULL: no semantic search */
 	struct node_purge *purge; /* NULL: the node has no member */
 	struct node_indexer *indexer;
 	struct node_disk_health *storing;

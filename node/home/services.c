@@ -58,6 +58,10 @@ static const struct service {
 	 "Check the DNS name, the certificate and the reverse proxy, and run 'fedcat harvest "
 	 "--probe'.",
 	 NULL},
+	{"embedder", "embedding service", NULL, "embedder.result", 0,
+	 "Check the service, its log and the settings that start with embedder. Until it works, "
+	 "searches match words alone.",
+	 NULL},
 };
 
 static int open_in(const char *dir, const char *name)
@@ -278,12 +282,13 @@ void node_services_check(const char *dir, const char *inbox,
 		*state = (struct node_service_state){
 			.name = service->name,
 			.advice = service->advice,
-			.is_periodic = service->result != NULL,
+			.is_periodic = service->result != NULL && i != NODE_SERVICE_EMBEDDER,
 			.success_s = result.success_s,
 			.is_watched = strcmp(choice, "off") != 0 &&
 				      (declared_s != 0 || modified_s(dir, service->sign) != 0 ||
 				       result.failure.text[0] != '\0' ||
-				       (i == NODE_SERVICE_BACKUP && result.success_s != 0) ||
+				       ((i == NODE_SERVICE_BACKUP || i == NODE_SERVICE_EMBEDDER) &&
+					result.success_s != 0) ||
 				       (i == NODE_SERVICE_INBOX && inbox[0] != '\0'))};
 		if (!state->is_watched)
 			continue;
@@ -297,6 +302,10 @@ void node_services_check(const char *dir, const char *inbox,
 			check_age(service->title, declared_s, days, state);
 		} else if (i == NODE_SERVICE_MAIL) {
 			check_mail(dir, state);
+		} else if (i == NODE_SERVICE_EMBEDDER) {
+			(void)snprintf(state->text, sizeof state->text, "the embedding service %s",
+				       result.success_s != 0 ? "answered its last check"
+							     : "is not in use");
 		} else {
 			state->is_failing = !is_running(dir, i);
 			(void)snprintf(state->text, sizeof state->text, "the %s is %srunning",

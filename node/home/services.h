@@ -37,6 +37,7 @@ enum node_service {
 	NODE_SERVICE_TRANSLATION,
 	NODE_SERVICE_USAGE,
 	NODE_SERVICE_URL,
+	NODE_SERVICE_EMBEDDER, /* fedcatd records each change of its state */
 	NODE_SERVICES,
 	NODE_SERVICE_RESTORE = 100 /* only for node_services_enter() */
 };

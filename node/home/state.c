@@ -123,6 +123,7 @@ const struct node_state node_state_table[] = {
 	ROW("joining-options", RUNTIME, PLAIN, 0, ""),
 	ROW("security-queue", RUNTIME, PLAIN, 0, ""),
 	ROW("backup.result", RUNTIME, PLAIN, 0, "result of the last backup"),
+	ROW("embedder.result", RUNTIME, PLAIN, 0, ""),
 	ROW("last-backup", RUNTIME, PLAIN, 0, ""),
 	ROW(".fedcat~*", RUNTIME, PLAIN, 0, ""),
 	{0},

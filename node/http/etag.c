@@ -6,6 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/store/revision.h"
+#include "node/budget.h"
 #include "node/http/send.h"
 #include "node/http/state.h"
 #include "node/memo.h"
@@ -34,9 +35,11 @@ static bool hash_state(const struct node_http_context *context, struct catalog_h
 		   node_control_handle(context->session, request, &live, NULL) == 0 &&
 		   catalog_buffer_print(
 			   &text,
-			   "%" PRIu64 " %" PRIu64 " %" PRIu64 " %s %zu %lld %d %d\n%s\n%s\n%s\n%s",
+			   "%" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRId64
+			   " %s %zu %lld %d %d\n%s\n%s\n%s\n%s",
 			   state->instance, catalog_store_revision(context->store),
-			   node_control_words_stamp(context->session), head, conflicts,
+			   node_control_words_stamp(context->session),
+			   catalog_value_get_int(live, "vectors", 0), head, conflicts,
 			   (long long)time(NULL) / HOUR_S, catalog_value_get_bool(live, "cut_off"),
 			   catalog_value_get_bool(live, "old"), context->base,
 			   context->accept_language != NULL ? context->accept_language : "",
@@ -64,7 +67,8 @@ int node_http_etag_answer(struct node_http_context *context, struct node_http_re
 		return 0;
 	reply->etag[0] = '\0';
 	r = route->answer(context, reply, ret_error);
-	if (r != 0 || reply->status != 200 || reply->fresh || reply->stream.arg != NULL)
+	if (r != 0 || reply->status != 200 || reply->fresh || reply->stream.arg != NULL ||
+	    !node_budget_is_complete())
 		return r;
 	node_http_reply_tag(reply, reply->body.bytes, reply->body.len);
 	node_memo_put(&recent_tags, &state, reply->etag);

@@ -176,11 +176,28 @@ static bool must_stop(void *arg)
 	       (is_long && job->kind == NODE_HTTP_JOB_REQUEST && !make_long(job));
 }
 
+static void resume(void *arg)
+{
+	struct node_http_job *job = arg;
+	struct node_http_workers *workers = job->workers;
+
+	(void)pthread_mutex_lock(&workers->mutex);
+	job->has_waited = true;
+	move(job, NULL, &workers->queued);
+	(void)pthread_cond_signal(&workers->wake);
+	(void)pthread_mutex_unlock(&workers->mutex);
+}
+
 /* Returns the CPU time used. */
 static uint64_t run(struct node_http_job *job)
 {
+	bool may_wait = job->kind != NODE_HTTP_JOB_SLICE && !job->has_waited;
+
 	job->start_cpu_us = cpu_us();
-	job->budget = (struct node_budget){.must_stop = must_stop, .arg = job};
+	job->budget = (struct node_budget){.must_stop = must_stop,
+					   .resume = may_wait ? resume : NULL,
+					   .arg = job,
+					   .client = job->client};
 	node_budget_set(&job->budget);
 	if (job->failure == NULL && !node_budget_is_spent())
 		job->run(job->arg);
@@ -205,7 +222,7 @@ static void *work(void *arg)
 	while (!workers->is_stopped || workers->queued != NULL) {
 		struct node_http_job *job = choose(workers);
 		uint64_t used_us;
-		bool is_deferred;
+		bool is_waiting, is_deferred;
 
 		if (job == NULL) {
 			if (workers->queued == NULL)
@@ -219,12 +236,15 @@ static void *work(void *arg)
 			(void)pthread_cond_signal(&workers->wake);
 		(void)pthread_mutex_unlock(&workers->mutex);
 		used_us = run(job);
-		is_deferred = job->budget.is_spent && job->failure == NULL;
+		is_waiting = job->budget.is_waiting;
+		is_deferred = job->budget.is_spent && job->failure == NULL && !is_waiting;
 		(void)pthread_mutex_lock(&workers->mutex);
 		(void)charge(job, used_us, node_clock_ms());
 		move(job, &workers->running, is_deferred ? &workers->queued : NULL);
 		(void)pthread_mutex_unlock(&workers->mutex);
-		if (!is_deferred)
+		if (is_waiting)
+			node_budget_release(&job->budget);
+		else if (!is_deferred)
 			MHD_resume_connection(job->connection); /* the job may now be freed */
 		(void)pthread_mutex_lock(&workers->mutex);
 	}

@@ -7,6 +7,7 @@
  * Normally `threads` jobs run at once.  There are 2 * threads + 1 workers, so that another client
  * can start immediately.  Long requests and slices occupy at most `threads` workers each.  A
  * request that becomes long when that limit is reached is abandoned, and runs again later.
+ * So does one that calls node_budget_wait(); it must be released before the workers are stopped.
  *
  * Threads  node_http_workers_new(), _stop(), _free(): one.  The others: the socket threads.
  * Limits   struct node_http_workers_limits; one job for each connection.
@@ -37,7 +38,7 @@ struct node_http_usage {
 enum node_http_job_kind { NODE_HTTP_JOB_REQUEST, NODE_HTTP_JOB_LONG, NODE_HTTP_JOB_SLICE };
 
 struct node_http_job {
-	void (*run)(void *arg); /* on a worker; for a request, possibly twice */
+	void (*run)(void *arg); /* on a worker; for a request, possibly up to three times */
 	void *arg;
 	enum node_http_job_kind kind;
 	struct MHD_Connection *connection;
@@ -52,6 +53,7 @@ struct node_http_job {
 	struct node_http_workers *workers;
 	struct node_http_job *next;
 	uint64_t since_ms, start_cpu_us;
+	bool has_waited;
 };
 
 /* Start the workers.  limits (NULL: the defaults) and counters are borrowed.  The caller owns

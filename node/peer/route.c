@@ -54,7 +54,7 @@ static int push_tunnel(struct node_stack *stack, const struct node_proxy *proxy,
 	return r;
 }
 
-static int push_url(struct node_stack *stack, struct node_tls_trust *trust,
+static int push_url(struct node_stack *stack, const struct node_route_attempt *attempt,
 		    const struct node_url *url)
 {
 	char path[NODE_URL_BYTES + sizeof NODE_URL_LINK_PATH];
@@ -62,11 +62,13 @@ static int push_url(struct node_stack *stack, struct node_tls_trust *trust,
 	int r;
 
 	if (url->is_tls) {
-		r = node_tls_new(trust, url->place.host, &layer);
+		r = node_tls_new(attempt->trust, url->place.host, &layer);
 		if (r != 0)
 			return r;
 		node_stack_push(stack, layer);
 	}
+	if (attempt->is_http)
+		return 0;
 	(void)snprintf(path, sizeof path, "%s" NODE_URL_LINK_PATH, url->path); /* it fits */
 	r = node_websocket_client_new(url->authority, path, &layer);
 	if (r == 0)
@@ -90,7 +92,7 @@ int node_route_dial(const struct node_route_attempt *attempt,
 	if (r == 0 && proxy != NULL)
 		r = push_tunnel(&stack, proxy, &url.place, ret_failure);
 	if (r == 0 && node_url_is_url(attempt->address))
-		r = push_url(&stack, attempt->trust, &url);
+		r = push_url(&stack, attempt, &url);
 	if (r == 0)
 		r = node_link_dial_layers(options, &url.place, proxy != NULL ? &proxy->place : NULL,
 					  &stack, ret_link);

@@ -24,6 +24,7 @@ struct node_route_attempt {
 	struct node_tls_trust *trust;     /* must outlive the link */
 	const char *address;
 	enum node_route route;
+	bool is_http; /* a URL gets no WebSocket layer: the caller sends its own request */
 };
 
 /* Dial as node_link_dial_layers() does.  Sets *ret_failure if it fails at once: with -EINVAL for an

@@ -10,14 +10,32 @@
 
 #include "catalog/search/semantic/passage.h"
 #include "catalog/search/semantic/vector.h"
+#include "node/error.h"
 
 #define NODE_EMBEDDER_BATCH_MAX 8
 
+struct node_config;
 struct node_embedder;
+struct node_log;
+struct uv_loop_s;
+
+/* Start to use the service in the settings.  The arguments are borrowed.  The caller owns
+ * *ret_embedder, which is NULL without the setting embedder.  Returns 0, -ENOMEM. */
+int node_embedder_new(struct uv_loop_s *loop, const struct node_config *config,
+		      struct node_log *log, struct node_embedder **ret_embedder);
+
+/* Resume all waiting requests and cancel the batch.  Call this before the servers of those requests
+ * are closed, and free the embedder when the loop has ended.  Both accept NULL. */
+void node_embedder_stop(struct node_embedder *embedder);
+void node_embedder_free(struct node_embedder *embedder);
 
 /* Return the vector of a fixed sentence with the listing prefix, which identifies the model.  It is
- * borrowed, and is requested at the start and after each outage.  NULL: the service is down. */
+ * borrowed, and is requested at the start, every minute and after each failure.  NULL: the service
+ * is down. */
 const struct catalog_vector *node_embedder_fingerprint(const struct node_embedder *embedder);
+
+/* Return whether the first request for the fixed sentence has yet to succeed or fail. */
+bool node_embedder_is_starting(const struct node_embedder *embedder);
 
 /* Return whether a batch may start: the service is up, and no query or batch is waiting for it. */
 bool node_embedder_is_idle(const struct node_embedder *embedder);
@@ -34,8 +52,13 @@ int node_embedder_batch(struct node_embedder *embedder, const struct catalog_pas
 
 /* Get the vector of a query, on the thread that serves a request.  This never blocks.  Returns 0;
  * -EAGAIN if the handler must return -EAGAIN at once, because the request runs again when the
- * service has answered; or -EBUSY if the search must use words alone. */
+ * service has answered; or -EBUSY if the search must use words alone, which keeps the response out
+ * of caches.  A request waits only once. */
 int node_embedder_query(struct node_embedder *embedder, const char *query,
 			struct catalog_vector *ret_vector);
+
+/* Test the service now, on the thread that serves a request.  Returns 0, -EAGAIN as above, or -EIO
+ * with the problem. */
+int node_embedder_check(struct node_embedder *embedder, struct node_error *ret_error);
 
 #endif

@@ -12,6 +12,7 @@
 #include "node/home/services.h"
 #include "tools/command/dial.h"
 #include "tools/command/operate/route_check.h"
+#include "tools/command/operate/running.h"
 #include "tools/harvest/fetch.h"
 #include "tools/web/web.h"
 
@@ -314,6 +315,27 @@ static bool is_unreachable(const char *base, struct node_error *error)
 	return r != 0;
 }
 
+/* fedcatd sends the request, because only it may have the key and a route to the service. */
+static void test_embedder(const struct tools_doctor *doctor, struct node_service_state *state)
+{
+	struct catalog_value *answer = NULL;
+	struct node_error ignored;
+	const char *problem;
+
+	if (doctor->status == NULL || node_services_is_off(doctor->dir, NODE_SERVICE_EMBEDDER))
+		return;
+	(void)tools_running_ask(doctor->dir, "embedder", &answer,
+				&ignored); /* an older one refuses */
+	problem = catalog_value_text(catalog_value_get(answer, "problem"));
+	if (problem != NULL) {
+		state->is_watched = true;
+		state->is_failing = problem[0] != '\0';
+		(void)snprintf(state->text, sizeof state->text, "the embedding service %s%.500s",
+			       state->is_failing ? "failed: " : "works", problem); /* it fits */
+	}
+	catalog_value_free(answer);
+}
+
 void tools_doctor_network_check_services(struct tools_doctor *doctor)
 {
 	const char *inbox = doctor->network != NULL ? doctor->network->inbox : "";
@@ -325,6 +347,7 @@ void tools_doctor_network_check_services(struct tools_doctor *doctor)
 
 	(void)node_services_read(doctor->dir, NODE_SERVICES_EDITOR_URL, editor, sizeof editor);
 	node_services_check(doctor->dir, inbox, states);
+	test_embedder(doctor, &states[NODE_SERVICE_EMBEDDER]);
 	for (size_t i = 0; i < NODE_SERVICES; i++) {
 		const struct node_service_state *one = &states[i];
 

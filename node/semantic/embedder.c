@@ -1,0 +1,561 @@
+/* node/semantic/embedder.c - the fixed sentence, called the probe here, decides the state of the
+ * service.  It follows every failure, and tells an outage from a refused text and one model from
+ * another.  It is also repeated every minute, because a service can restart between two requests.
+ */
+#include "node/semantic/embedder.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "node/budget.h"
+#include "node/home/config_embedder.h"
+#include "node/home/results.h"
+#include "node/home/services.h"
+#include "node/memo.h"
+#include "node/semantic/embeddings.h"
+#include "node/semantic/post.h"
+
+#define SENTENCE   "Annual statistics on population, water and schools"
+#define SAME_MODEL 0.98 /* the least cosine of the sentence's vectors */
+
+#define QUERIES_MAX   2
+#define QUERY_WAIT_MS 1000
+#define CHECK_WAIT_MS 3000
+/* A query continues after its search has stopped waiting.  Otherwise, a slow service would get ever
+ * more of them, and Ollama would never finish loading its model. */
+#define TIMEOUT_S       20
+#define BATCH_TIMEOUT_S 60
+#define PROBE_PERIOD_MS 60000
+#define RETRY_MS        500 /* doubled after each failure */
+#define RETRY_DOUBLINGS 5
+#define FAILURES_MAX    2 /* in a row, before the node is degraded */
+
+/* A request to the service, for which one of the node's requests may wait. */
+struct call {
+	struct node_embedder *embedder;
+	struct node_post *post;
+	uv_timer_t deadline; /* of the waiter */
+	uint64_t model;      /* at the start */
+	/* Under the mutex: */
+	struct node_budget *waiter;
+	bool is_new; /* the loop has yet to see the waiter */
+	atomic_bool is_taken;
+	uint64_t client;
+	struct catalog_passage passage;
+};
+
+struct batch {
+	node_embedder_done *done; /* NULL: there is none */
+	void *arg;
+	struct node_post *post;
+	struct catalog_passage passages[NODE_EMBEDDER_BATCH_MAX];
+	size_t count;
+	uint64_t model;
+	int held; /* its error, while the probe looks for the cause */
+	bool is_repeated;
+	struct node_error error;
+	unsigned failures;  /* in a row, although the probe succeeded */
+	uint64_t resume_ms; /* when the next may start */
+};
+
+struct node_embedder {
+	struct node_config_embedder settings;
+	struct node_post_target target;
+	struct node_log *log;
+	uv_async_t wake;
+	uv_timer_t probe_due;
+	struct call calls[QUERIES_MAX + 1], *probe; /* the probe is the last */
+	struct batch batch;
+	struct catalog_vector fingerprint;
+	unsigned failures;      /* in a row */
+	bool is_probe_outdated; /* it started before the last failure */
+	bool has_reported;
+	struct node_error reported;
+	atomic_bool is_up;
+	atomic_uint_least64_t model; /* changes with the model; unique in this process */
+	pthread_mutex_t mutex;       /* locking cannot fail; only the loop writes the following */
+	bool is_stopped;
+	struct node_error problem; /* for node_embedder_check() */
+};
+
+static struct node_memo recent_queries = NODE_MEMO_OF(struct catalog_vector, 1024);
+static atomic_uint_least64_t last_model;
+
+static void key_of(uint64_t model, const struct catalog_passage *passage,
+		   struct catalog_hash *ret_key)
+{
+	const struct catalog_span parts[] = {{(const uint8_t *)&model, sizeof model},
+					     {(const uint8_t *)passage->text, passage->len}};
+
+	catalog_hash_of_parts(parts, 2, ret_key);
+}
+
+static int send_texts(struct node_embedder *embedder, const char *prefix,
+		      const struct catalog_passage *passages, size_t count, unsigned timeout_s,
+		      node_post_done *done, void *arg, struct node_post **ret_post)
+{
+	struct catalog_buffer json = {0};
+	int r = node_embeddings_write(embedder->settings.model, prefix, passages, count, &json);
+
+	if (r == 0)
+		r = node_post_start(&embedder->target, catalog_buffer_span(&json), timeout_s, done,
+				    arg, ret_post);
+	catalog_buffer_close(&json);
+	return r;
+}
+
+/* Only the probe's errors quote the service, which may repeat a query or a listing. */
+static int read_vectors(const struct node_embedder *embedder, const struct node_post_result *result,
+			size_t count, bool is_probe, struct catalog_vector *ret_vectors,
+			struct node_error *ret_error)
+{
+	int r = result->status == 0 ? node_error_set(ret_error, -EIO, "%s", result->error.text)
+				    : node_embeddings_read(result->status, result->body, count,
+							   is_probe, ret_vectors, ret_error);
+
+	if (r == 0 && !is_probe && ret_vectors->dimensions != embedder->fingerprint.dimensions)
+		return node_error_set(ret_error, -EIO, "the embeddings differ in length");
+	return r;
+}
+
+static uint64_t retry_ms(unsigned failures)
+{
+	return (uint64_t)RETRY_MS << MIN(failures - 1, RETRY_DOUBLINGS);
+}
+
+/* --- waiting requests ------------------------------------------------------------------------- */
+
+/* Let the waiter run again.  With is_over, the call is also free for the next one. */
+static void release(struct call *call, bool is_over)
+{
+	struct node_budget *waiter;
+
+	(void)uv_timer_stop(&call->deadline); /* never fails */
+	(void)pthread_mutex_lock(&call->embedder->mutex);
+	waiter = call->waiter;
+	call->waiter = NULL;
+	call->is_new = false;
+	call->is_taken = call->is_taken && !is_over;
+	(void)pthread_mutex_unlock(&call->embedder->mutex);
+	if (waiter != NULL)
+		node_budget_release(waiter);
+}
+
+static void set_problem(struct node_embedder *embedder, const char *problem)
+{
+	(void)pthread_mutex_lock(&embedder->mutex);
+	(void)node_error_set(&embedder->problem, -EIO, "%s", problem);
+	(void)pthread_mutex_unlock(&embedder->mutex);
+}
+
+static void on_deadline(uv_timer_t *timer)
+{
+	struct call *call = timer->data;
+
+	if (call == call->embedder->probe)
+		set_problem(call->embedder, "no response within 3 seconds; the service may be "
+					    "overloaded, or loading its model");
+	release(call, false);
+}
+
+/* With the mutex, on the request's thread.  Returns whether the request waits. */
+static bool enter(struct call *call)
+{
+	if (call->embedder->is_stopped || call->waiter != NULL)
+		return false;
+	call->waiter = node_budget_wait();
+	if (call->waiter == NULL)
+		return false;
+	call->is_new = true;
+	(void)uv_async_send(&call->embedder->wake); /* never fails */
+	return true;
+}
+
+/* --- the state of the service ----------------------------------------------------------------- */
+
+/* Log and record a change of state.  problem is "" if the service works. */
+static void report(struct node_embedder *embedder, const char *problem)
+{
+	const char *url = embedder->settings.url.text;
+	struct node_error text;
+	int job;
+
+	if (embedder->has_reported && strcmp(embedder->reported.text, problem) == 0)
+		return;
+	embedder->has_reported = true;
+	(void)node_error_set(&embedder->reported, -EIO, "%s", problem);
+	(void)node_error_set(&text, -EIO, "%s: %s", url, problem);
+	if (problem[0] != '\0')
+		node_log_line(embedder->log, NODE_LOG_WARNING, "the embedding service failed: %s",
+			      text.text);
+	else
+		node_log_line(embedder->log, NODE_LOG_INFO,
+			      "the embedding service at %s works, with %zu dimensions", url,
+			      embedder->fingerprint.dimensions);
+	job = node_services_begin(embedder->target.config->dir, NODE_SERVICE_EMBEDDER);
+	if (job < 0 || node_results_end(job, problem[0] != '\0' ? text.text : "") != 0)
+		embedder->has_reported = false; /* try again after the next probe */
+}
+
+static void on_probe_due(uv_timer_t *timer);
+
+static void schedule_probe(struct node_embedder *embedder, uint64_t delay_ms)
+{
+	(void)uv_timer_start(&embedder->probe_due, on_probe_due, delay_ms, 0); /* unless stopped */
+}
+
+/* A query or a batch has failed.  Unless its text may be the cause, the service may have been
+ * restarted with another model, so nothing is sent until the probe has succeeded. */
+static void note_failure(struct node_embedder *embedder, int error, bool is_batch)
+{
+	embedder->failures = MAX(embedder->failures, 1);
+	if (error != -EINVAL)
+		embedder->is_up = false;
+	if (embedder->probe->post == NULL)
+		schedule_probe(embedder, 0);
+	else if (error != -EINVAL || is_batch)
+		embedder->is_probe_outdated = true;
+}
+
+/* --- batches ---------------------------------------------------------------------------------- */
+
+static void end_batch(struct batch *batch, int result, const struct catalog_vector *vectors)
+{
+	node_embedder_done *done = batch->done;
+
+	batch->done = NULL;
+	batch->held = 0;
+	done(batch->arg, result, vectors);
+}
+
+static void on_batch(void *arg, const struct node_post_result *result)
+{
+	struct catalog_vector vectors[NODE_EMBEDDER_BATCH_MAX];
+	struct node_embedder *embedder = arg;
+	struct batch *batch = &embedder->batch;
+	int r = read_vectors(embedder, result, batch->count, false, vectors, &batch->error);
+
+	batch->post = NULL;
+	if (embedder->is_stopped || batch->model != embedder->model) {
+		end_batch(batch, embedder->is_stopped ? -ECANCELED : -ESTALE, NULL);
+	} else if (r != 0) {
+		batch->held = r;
+		note_failure(embedder, r, true);
+	} else {
+		batch->failures = 0;
+		if (embedder->is_up)
+			report(embedder, "");
+		end_batch(batch, 0, vectors);
+	}
+}
+
+static int send_batch(struct node_embedder *embedder)
+{
+	struct batch *batch = &embedder->batch;
+
+	batch->model = embedder->model;
+	batch->held = 0;
+	return send_texts(embedder, embedder->settings.listing_prefix, batch->passages,
+			  batch->count, BATCH_TIMEOUT_S, on_batch, embedder, &batch->post);
+}
+
+/* The probe has ended: decide why the batch failed. */
+static void settle_batch(struct node_embedder *embedder)
+{
+	struct batch *batch = &embedder->batch;
+	int r = batch->held;
+
+	if (!embedder->is_up || batch->model != embedder->model) {
+		r = -EIO;
+	} else if (r != -EINVAL) {
+		batch->resume_ms = uv_now(embedder->target.loop) + retry_ms(++batch->failures);
+	} else if (batch->count == 1 && !batch->is_repeated) {
+		/* A refusal is final, and an outage may have ended just before the probe. */
+		batch->is_repeated = true;
+		r = send_batch(embedder);
+	} else {
+		batch->failures = 0;
+	}
+	if (r != 0)
+		end_batch(batch, r, NULL);
+}
+
+int node_embedder_batch(struct node_embedder *embedder, const struct catalog_passage *passages,
+			size_t count, node_embedder_done *done, void *arg)
+{
+	struct batch *batch = &embedder->batch;
+	int r;
+
+	assert(batch->done == NULL && !embedder->is_stopped);
+	assert(count > 0 && count <= NODE_EMBEDDER_BATCH_MAX);
+	memcpy(batch->passages, passages, count * sizeof *passages);
+	batch->count = count;
+	batch->is_repeated = false;
+	batch->arg = arg;
+	r = send_batch(embedder);
+	batch->done = r == 0 ? done : NULL;
+	return r;
+}
+
+bool node_embedder_is_idle(const struct node_embedder *embedder)
+{
+	for (size_t i = 0; i < QUERIES_MAX; i++)
+		if (embedder->calls[i].is_taken)
+			return false;
+	return embedder->is_up && embedder->batch.done == NULL &&
+	       uv_now(embedder->target.loop) >= embedder->batch.resume_ms;
+}
+
+/* --- the probe -------------------------------------------------------------------------------- */
+
+static void take_fingerprint(struct node_embedder *embedder, const struct catalog_vector *vector)
+{
+	if (vector->dimensions == embedder->fingerprint.dimensions &&
+	    catalog_vector_cosine(vector, embedder->fingerprint.values) >= SAME_MODEL)
+		return;
+	embedder->fingerprint = *vector;
+	embedder->model = ++last_model;
+	embedder->has_reported = false;
+}
+
+static void on_probe(void *arg, const struct node_post_result *result)
+{
+	struct node_embedder *embedder = arg;
+	struct catalog_vector vector;
+	struct node_error error = {""};
+	int r = read_vectors(embedder, result, 1, true, &vector, &error);
+
+	embedder->probe->post = NULL;
+	if (embedder->is_stopped)
+		return;
+	if (r == 0 && embedder->is_probe_outdated) {
+		schedule_probe(embedder, 0);
+		return;
+	}
+	if (r == 0)
+		take_fingerprint(embedder, &vector);
+	embedder->is_up = r == 0;
+	embedder->failures = r == 0 ? 0 : embedder->failures + 1;
+	schedule_probe(embedder, r == 0 ? PROBE_PERIOD_MS : retry_ms(embedder->failures));
+	if (r != 0)
+		embedder->batch.failures = 0;
+	if (embedder->batch.held != 0)
+		settle_batch(embedder);
+	if (embedder->batch.failures >= FAILURES_MAX)
+		(void)node_error_set(&error, -EIO, "cannot embed listings: %s",
+				     embedder->batch.error.text);
+	if (r == 0 || embedder->failures >= FAILURES_MAX)
+		report(embedder, error.text);
+	set_problem(embedder, error.text);
+	release(embedder->probe, true);
+}
+
+static void on_probe_due(uv_timer_t *timer)
+{
+	static const struct catalog_passage sentence = {sizeof SENTENCE - 1, SENTENCE};
+	struct node_embedder *embedder = timer->data;
+
+	assert(embedder->probe->post == NULL);
+	embedder->is_probe_outdated = false;
+	if (send_texts(embedder, embedder->settings.listing_prefix, &sentence, 1, TIMEOUT_S,
+		       on_probe, embedder, &embedder->probe->post) != 0)
+		schedule_probe(embedder, RETRY_MS);
+}
+
+const struct catalog_vector *node_embedder_fingerprint(const struct node_embedder *embedder)
+{
+	return embedder->is_up ? &embedder->fingerprint : NULL;
+}
+
+bool node_embedder_is_starting(const struct node_embedder *embedder)
+{
+	return embedder->model == 0 && embedder->failures == 0;
+}
+
+int node_embedder_check(struct node_embedder *embedder, struct node_error *ret_error)
+{
+	int r = 0;
+
+	(void)pthread_mutex_lock(&embedder->mutex);
+	if (enter(embedder->probe))
+		r = -EAGAIN;
+	else if (embedder->problem.text[0] != '\0')
+		r = node_error_set(ret_error, -EIO, "%s: %s", embedder->settings.url.text,
+				   embedder->problem.text);
+	(void)pthread_mutex_unlock(&embedder->mutex);
+	return r;
+}
+
+/* --- queries ---------------------------------------------------------------------------------- */
+
+static void on_query(void *arg, const struct node_post_result *result)
+{
+	struct call *call = arg;
+	struct catalog_vector vector;
+	struct catalog_hash key;
+	int r = read_vectors(call->embedder, result, 1, false, &vector, NULL);
+
+	call->post = NULL;
+	if (r == 0) {
+		key_of(call->model, &call->passage, &key);
+		node_memo_put(&recent_queries, &key, &vector);
+	} else if (!call->embedder->is_stopped) {
+		note_failure(call->embedder, r, false);
+	}
+	release(call, true);
+}
+
+static void start_call(struct node_embedder *embedder, struct call *call)
+{
+	bool is_probe = call == embedder->probe;
+
+	(void)uv_timer_start(&call->deadline, on_deadline, is_probe ? CHECK_WAIT_MS : QUERY_WAIT_MS,
+			     0); /* it is open */
+	call->model = embedder->model;
+	if (is_probe && call->post == NULL)
+		schedule_probe(embedder, 0);
+	if (!is_probe && (!embedder->is_up ||
+			  send_texts(embedder, embedder->settings.query_prefix, &call->passage, 1,
+				     TIMEOUT_S, on_query, call, &call->post) != 0))
+		release(call, true);
+}
+
+static void on_wake(uv_async_t *wake)
+{
+	struct node_embedder *embedder = wake->data;
+
+	for (struct call *call = embedder->calls; call <= embedder->probe; call++) {
+		bool is_new;
+
+		(void)pthread_mutex_lock(&embedder->mutex);
+		is_new = call->is_new;
+		call->is_new = false;
+		(void)pthread_mutex_unlock(&embedder->mutex);
+		if (is_new)
+			start_call(embedder, call);
+	}
+}
+
+/* With the mutex.  Returns NULL if all calls are taken, or the client has one. */
+static struct call *find_free_call(struct node_embedder *embedder, uint64_t client)
+{
+	struct call *found = NULL;
+
+	for (struct call *call = embedder->calls; call < embedder->probe; call++)
+		if (!call->is_taken)
+			found = call;
+		else if (call->client == client)
+			return NULL;
+	return found;
+}
+
+int node_embedder_query(struct node_embedder *embedder, const char *query,
+			struct catalog_vector *ret_vector)
+{
+	struct catalog_passage passage;
+	struct catalog_hash key;
+	struct call *call;
+	bool waits;
+
+	catalog_passage_of_query(query, &passage);
+	key_of(embedder->model, &passage, &key);
+	if (node_memo_get(&recent_queries, &key, ret_vector))
+		return 0;
+	(void)pthread_mutex_lock(&embedder->mutex);
+	call = embedder->is_up ? find_free_call(embedder, node_budget_client()) : NULL;
+	waits = call != NULL && enter(call);
+	if (waits) {
+		call->is_taken = true;
+		call->client = node_budget_client();
+		call->passage = passage;
+	}
+	(void)pthread_mutex_unlock(&embedder->mutex);
+	if (waits)
+		return -EAGAIN;
+	node_budget_mark_partial();
+	return -EBUSY;
+}
+
+/* --- starting and stopping -------------------------------------------------------------------- */
+
+int node_embedder_new(uv_loop_t *loop, const struct node_config *config, struct node_log *log,
+		      struct node_embedder **ret_embedder)
+{
+	struct node_embedder *embedder = calloc(1, sizeof *embedder);
+	int r;
+
+	*ret_embedder = NULL;
+	if (embedder == NULL)
+		return -ENOMEM;
+	if (!node_config_embedder_get(config, &embedder->settings)) {
+		node_services_forget(config->dir, NODE_SERVICE_EMBEDDER);
+		free(embedder);
+		return 0;
+	}
+	embedder->log = log;
+	embedder->target = (struct node_post_target){.loop = loop,
+						     .config = config,
+						     .url = &embedder->settings.url,
+						     .path = "/embeddings",
+						     .key_file = embedder->settings.key_file};
+	(void)pthread_mutex_init(&embedder->mutex, NULL); /* it cannot fail in glibc */
+	r = node_tls_trust_new(config->ca_file, &embedder->target.trust);
+	if (r == 0)
+		r = uv_async_init(loop, &embedder->wake, on_wake);
+	if (r != 0) {
+		node_embedder_free(embedder);
+		return r;
+	}
+	embedder->probe = &embedder->calls[QUERIES_MAX];
+	for (struct call *call = embedder->calls; call <= embedder->probe; call++) {
+		(void)uv_timer_init(loop, &call->deadline); /* never fails */
+		call->deadline.data = call;
+		call->embedder = embedder;
+	}
+	(void)uv_timer_init(loop, &embedder->probe_due);
+	embedder->wake.data = embedder->probe_due.data = embedder;
+	schedule_probe(embedder, 0);
+	*ret_embedder = embedder;
+	return 0;
+}
+
+static void on_closed(uv_handle_t *handle)
+{
+	struct node_embedder *embedder = handle->data;
+
+	if (embedder->batch.held != 0)
+		end_batch(&embedder->batch, -ECANCELED, NULL);
+}
+
+void node_embedder_stop(struct node_embedder *embedder)
+{
+	if (embedder == NULL || embedder->is_stopped)
+		return;
+	(void)pthread_mutex_lock(&embedder->mutex);
+	embedder->is_stopped = true;
+	embedder->is_up = false;
+	(void)node_error_set(&embedder->problem, -ESHUTDOWN, "fedcatd is shutting down");
+	(void)pthread_mutex_unlock(&embedder->mutex);
+	for (struct call *call = embedder->calls; call <= embedder->probe; call++) {
+		node_post_cancel(call->post);
+		release(call, false);
+		uv_close((uv_handle_t *)&call->deadline, NULL);
+	}
+	node_post_cancel(embedder->batch.post);
+	uv_close((uv_handle_t *)&embedder->probe_due, NULL);
+	uv_close((uv_handle_t *)&embedder->wake, on_closed);
+}
+
+void node_embedder_free(struct node_embedder *embedder)
+{
+	if (embedder == NULL)
+		return;
+	node_tls_trust_free(embedder->target.trust);
+	(void)pthread_mutex_destroy(&embedder->mutex);
+	free(embedder);
+}

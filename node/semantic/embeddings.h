@@ -1,0 +1,24 @@
+/* node/semantic/embeddings.h - the JSON of OpenAI's /v1/embeddings.  This module does no I/O. */
+#ifndef NODE_SEMANTIC_EMBEDDINGS_H
+#define NODE_SEMANTIC_EMBEDDINGS_H
+
+#include <stdbool.h>
+
+#include "catalog/base/buffer.h"
+#include "catalog/search/semantic/passage.h"
+#include "catalog/search/semantic/vector.h"
+#include "node/error.h"
+
+/* Append a request for count texts, each after prefix.  model may be "".  Returns 0, -ENOMEM. */
+int node_embeddings_write(const char *model, const char *prefix,
+			  const struct catalog_passage *passages, size_t count,
+			  struct catalog_buffer *json);
+
+/* Read the response to a request for count texts.  All vectors have the same dimensions.
+ *
+ * Returns 0; -EINVAL if one of the texts may be the cause of the failure; or -EIO.  With is_quoted,
+ * the error includes the service's message, which may repeat a text. */
+int node_embeddings_read(unsigned status, struct catalog_span body, size_t count, bool is_quoted,
+			 struct catalog_vector *ret_vectors, struct node_error *ret_error);
+
+#endif
