@@ -17,6 +17,7 @@ import yaml
 TOP = Path(__file__).resolve().parents[2]
 SOURCE = TOP / "tools/container"
 SHIPPED = list(yaml.safe_load_all((SOURCE / "kubernetes.yaml").read_text()))
+EXAMPLE = yaml.safe_load((SOURCE / "compose.yaml").read_text())
 MAIL = {"server": "smtps://mail.example.org", "from": "data@example.org", "user": "data", "passwordSecret": "mail"}
 
 
@@ -86,28 +87,100 @@ def test_values() -> None:
     assert {item["kind"] for item in objects} == {"StatefulSet", "Service"}
 
 
+def check_llama(arguments: list[str], image: str, memory: str) -> None:
+    """Every deployment runs the same llama.cpp, with the manual's arguments, which a test in real/ runs."""
+    example = EXAMPLE["services"]["embedder"]
+    assert (arguments, image) == (example["command"], example["image"])
+    manual = " ".join((TOP / "docs/reference/semantic-search.md").read_text().replace("\\", "").split())
+    command = " ".join(arguments).replace("/models", "models").replace("0.0.0.0", "127.0.0.1")
+    assert "--cache-ram 0" in command and f"llama-server {command} " in manual, command
+    limit = re.findall(r"limit it to (\d+) GB", manual)[0]
+    assert memory in (f"{limit}g", f"{limit}Gi")
+
+
+def test_llama() -> None:
+    for ids in {}, {"runAsUser": 7, "runAsGroup": 7, "fsGroup": 7}, None:
+        objects = render(name="moh", embedder={"llama": {"modelClaim": "models"}}, mail=MAIL, podSecurityContext=ids,
+                         extraVolumes=[{"name": "ca", "secret": {"secretName": "ca"}}],
+                         extraVolumeMounts=[{"name": "ca", "mountPath": "/ca"}], extraEnv=[{"name": "A", "value": "b"}])
+        check_pod(objects)
+        own = {item["kind"]: item["spec"] for item in objects if item["metadata"]["name"] == "moh-embedder"}
+        template = own["Deployment"]["template"]
+        pod, (container,) = template["spec"], template["spec"]["containers"]
+        node = containers_of(objects)["fedcatd"]
+        assert pod["securityContext"] == pod_of(objects)["securityContext"]
+        assert container["securityContext"] == node["securityContext"]
+        assert pod["automountServiceAccountToken"] is False and "env" not in container
+        assert pod["volumes"] == [{"name": "models",
+                                   "persistentVolumeClaim": {"claimName": "models", "readOnly": True}}]
+        assert container["volumeMounts"] == [{"name": "models", "mountPath": "/models", "readOnly": True}]
+        check_llama(container["args"], container["image"], container["resources"]["limits"]["memory"])
+        assert own["Service"] == {"selector": {"app": template["metadata"]["labels"]["app"]},
+                                  "ports": [{"name": "http", "port": 8080}]}
+        assert own["NetworkPolicy"] == {
+            "podSelector": {"matchLabels": {"app": "moh-embedder"}}, "policyTypes": ["Ingress", "Egress"],
+            "ingress": [{"from": [{"podSelector": {"matchLabels": {"app": "moh"}}}], "ports": [{"port": 8080}]}]}
+        assert variables(node)["FEDCAT_EMBEDDER"] == "http://moh-embedder:8080/v1"
+
+
+def test_external_embedder() -> None:
+    assert render(embedder=None) == SHIPPED and "embedder" not in json.dumps(SHIPPED).lower()
+    objects = render(embedder={"url": "https://embed.example.org/v1", "model": "minilm", "keySecret": "embed"})
+    check_pod(objects)
+    assert len(objects) == len(SHIPPED)
+    containers = containers_of(objects)
+    assert [name for name, one in containers.items() if "embedder" in json.dumps(one).lower()] == ["fedcatd"]
+    node = variables(containers["fedcatd"])
+    assert node.items() >= {"FEDCAT_EMBEDDER": "https://embed.example.org/v1", "FEDCAT_EMBEDDER_MODEL": "minilm",
+                            "FEDCAT_EMBEDDER_KEY_FILE": "/run/secrets/embedder/key"}.items(), node
+
+
+def test_compose_embedder() -> None:
+    overlay = yaml.safe_load(re.sub(r"\$\{\w+:-(.*?)\}", r"\1", (SOURCE / "member/semantic.yaml").read_text()))
+    for compose, node in (EXAMPLE, "bureau"), (overlay, "node"):
+        service = compose["services"]["embedder"]
+        check_llama(service["command"], service["image"], service["mem_limit"])
+        assert not {"ports", "secrets", "environment", "volumes_from", "network_mode"} & set(service)
+        assert service["volumes"] == ["./models:/models:ro,z"] and service["user"] == "65534:65534"
+        assert service["read_only"] and service["cap_drop"] == ["ALL"]
+        assert service["networks"] == ["embedder"] and compose["networks"]["embedder"] == {"internal": True}
+        assert {name for name, one in compose["services"].items()
+                if "embedder" in one.get("networks", [])} == {node, "embedder"}
+    assert EXAMPLE["services"]["embedder"]["profiles"] == ["semantic"]
+    assert "FEDCAT_EMBEDDER" not in EXAMPLE["services"]["bureau"]["environment"]
+    assert overlay["services"]["node"]["environment"] == {"FEDCAT_EMBEDDER": "http://embedder:8080/v1"}
+
+
 def test_invalid_values() -> None:
     cases: list[tuple[dict[str, Any], str]] = [
         ({"hosts": "data.example.org"}, "hosts"), ({"host": "https://data.example.org"}, "host"),
         ({"editorHost": "data.example.org"}, "must differ"), ({"join": {"url": "https://hub.example.org"}}, "join.as"),
         ({"keysSecret": ""}, "keysSecret"), ({"mail": MAIL | {"passwordSecret": ""}}, "mail.passwordSecret"),
-        ({"mail": {"operator": "it@example.org"}}, "mail.server"), ({"maintenance": "no"}, "maintenance")]
+        ({"mail": {"operator": "it@example.org"}}, "mail.server"), ({"maintenance": "no"}, "maintenance"),
+        ({"embedder": {"url": "embed.example.org"}}, "url"), ({"embedder": {"keySecret": "key"}}, "embedder.url"),
+        ({"embedder": {"url": "http://embed/v1", "llama": {"modelClaim": "models"}}}, "either"),
+        ({"embedder": {"llama": {"modelClaim": "data-fedcat-0"}}}, "node's volumes"),
+        ({"embedder": {"llama": {"modelClaim": "backup-fedcat-0"}}}, "node's volumes")]
     for values, message in cases:
         result = helm(values)
         assert result.returncode and message in result.stderr, (values, result.stderr)
     # helm lint ignores the checks in the templates, so these depend on the schema.
     for option, is_valid in (("mail.server=smtps://a.example,mail.from=a@a.example", True),
                              ("mail.server=smtps://a.example,mail.from=", False),
-                             ("podSecurityContext.runAsUser=1", True), ("podSecurityContext.runAsUser=0", False)):
+                             ("podSecurityContext.runAsUser=1", True), ("podSecurityContext.runAsUser=0", False),
+                             ("embedder.llama.modelClaim=models", True), ("embedder.llama.threads=0", False)):
         result = subprocess.run(["helm", "lint", SOURCE / "chart", "--set", option], capture_output=True, text=True)
         assert (result.returncode == 0) == is_valid, (option, result.stdout)
 
 
 check_pod(SHIPPED)
 test_memory()
+test_compose_embedder()
 if not shutil.which("helm"):
     print("SKIPPED: kubernetes.yaml is valid, but comparing it with the chart requires helm")
     sys.exit(77)
 assert render() == SHIPPED, "run: helm template tools/container/chart >tools/container/kubernetes.yaml"
 test_values()
+test_llama()
+test_external_embedder()
 test_invalid_values()

@@ -57,6 +57,8 @@ services:
       FEDCAT_BEHIND_TLS: "yes" # accept tokens; publish this port only through the proxy
       FEDCAT_SITE_EDITOR: http://localhost:7490
       # FEDCAT_PUBLIC_URL: https://data.example.org
+      # FEDCAT_EMBEDDER: http://embedder:8080/v1
+    networks: [default, embedder]
     volumes: ["bureau:/var/lib/fedcat", "backup:/backup:ro"]
     secrets:
       - {source: charter, target: charter}
@@ -147,6 +149,22 @@ services:
     ports: ["443:443"]
     volumes: ["./nginx.conf:/etc/nginx/conf.d/default.conf:ro", "./tls:/etc/nginx/tls:ro"]
 
+  # Optional semantic search on the bureau's node.  Save the model as ./models/model.gguf, readable by all users (see
+  # docs/reference/semantic-search.md), set FEDCAT_EMBEDDER above, and run: docker compose --profile semantic up -d
+  embedder:
+    image: ghcr.io/ggml-org/llama.cpp:server-b9282
+    profiles: [semantic]
+    command: [--model, /models/model.gguf, --embeddings, --cache-ram, "0", --threads, "1",
+              --host, 0.0.0.0, --port, "8080", --offline, --no-ui, --no-slots]
+    user: "65534:65534" # the image's default is root
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    restart: unless-stopped
+    mem_limit: 1g
+    networks: [embedder]
+    volumes: ["./models:/models:ro,z"]
+
   lakes:
     <<: *node
     volumes: ["lakes:/var/lib/fedcat"]
@@ -173,6 +191,9 @@ services:
       FEDCAT_JOIN_AS: library=National Library,country=RW
       # FEDCAT_JOIN_FEDERATION: the federation's id
     volumes: ["newcomer:/var/lib/fedcat"]
+
+networks:
+  embedder: {internal: true} # no route to other machines
 
 volumes:
   backup:

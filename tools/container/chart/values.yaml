@@ -30,6 +30,17 @@ mail:
   passwordSecret: "" # a secret with the key "password"
   operator: "" # this address is told when something breaks and when it recovers
 
+# Optional semantic search; see docs/reference/semantic-search.md.  Set either url or llama.modelClaim.
+embedder:
+  url: "" # an existing service, such as https://embed.example.org/v1
+  model: "" # the model's name at that service
+  keySecret: "" # a secret with the key "key"
+  llama:
+    modelClaim: "" # starts llama.cpp in its own pod, with this persistent volume claim mounted read-only
+    modelFile: model.gguf # it must be readable by all users
+    image: ghcr.io/ggml-org/llama.cpp:server-b9282
+    threads: 1
+
 # Serve and announce the public forms for access requests.
 inbox: true
 # Scan the member's files weekly, and publish the results.  Otherwise they are scanned only on request.
@@ -41,7 +52,7 @@ maintenance: false
 # Other settings of fedcatd and of the editor, such as {contact: data@example.org} and {two-people: "yes"}.
 settings: {}
 editorSettings: {}
-# Added to every container, for example for a web proxy or a private certificate authority.
+# Added to every container of the node's pod, for example for a web proxy or a private certificate authority.
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
@@ -77,6 +88,7 @@ resources:
   harvester: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 2Gi}}
   scanner: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 2Gi}}
   links: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 1Gi}}
+  embedder: {requests: {cpu: 500m, memory: 768Mi}, limits: {memory: 1Gi}} # for the tested model
 
 podAnnotations: {}
 nodeSelector: {}

@@ -9,6 +9,35 @@
 {{- if ne (empty .user) (empty .passwordSecret) }}{{ fail "set both mail.user and mail.passwordSecret, or neither" }}{{ end }}
 {{- if and (or .user .operator) (not .server) }}{{ fail "mail.user and mail.operator require mail.server" }}{{ end }}
 {{- end }}
+{{- with .embedder }}
+{{- $claim := dig "llama" "modelClaim" "" . }}
+{{- if and .url $claim }}{{ fail "set either embedder.url or embedder.llama.modelClaim" }}{{ end }}
+{{- if and (or .model .keySecret) (not .url) }}{{ fail "embedder.model and embedder.keySecret require embedder.url" }}{{ end }}
+{{- if has $claim (list (print "data-" $.name "-0") (print "backup-" $.name "-0")) }}
+{{- fail "embedder.llama.modelClaim must not be one of the node's volumes, which contain its keys" }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The fields that all pods have.  Argument: the values. */}}
+{{- define "fedcat.pod" -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+securityContext:
+  {{- mergeOverwrite (dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch"
+    "seccompProfile" (dict "type" "RuntimeDefault")) (.podSecurityContext | default dict) | toYaml | nindent 2 }}
+{{- with .image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - {name: {{ quote . }}}
+  {{- end }}
+{{- end }}
+{{- with .nodeSelector }}
+nodeSelector: {{ toJson . }}
+{{- end }}
+{{- with .tolerations }}
+tolerations: {{ toJson . }}
+{{- end }}
 {{- end }}
 
 {{/* The fields that all containers have, and the start of their mounts.

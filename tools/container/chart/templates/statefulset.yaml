@@ -20,6 +20,10 @@
   "log-format" "json" "address" $v.peers.address "public-url" (print "https://" $v.host) "old-urls" (join "," $oldUrls)
   "site-editor" (print "https://" $v.editorHost) "trusted-proxies" (join "," $v.trustedProxies)
   "join" $v.join.url "join-as" $v.join.as "join-federation" $v.join.federation)) }}
+{{- $embedder := $v.embedder | default dict }}
+{{- include "fedcat.set" (list $node "FEDCAT_" (dict "embedder-model" ($embedder.model | default "")
+  "embedder" (or $embedder.url (and (dig "llama" "modelClaim" "" $embedder) (print "http://" $v.name "-embedder:8080/v1")))
+  "embedder-key-file" (empty $embedder.keySecret | ternary "" "/run/secrets/embedder/key"))) }}
 
 {{- $editor := dict }}
 {{- include "fedcat.set" (list $editor "FEDCAT_EDITOR_" (dict "listen" "0.0.0.0:7490" "url" (print "https://" $v.editorHost)
@@ -49,23 +53,7 @@ spec:
       labels: {app: {{ quote $v.name }}, app.kubernetes.io/name: fedcat}
       annotations: {{ merge (dict "kubectl.kubernetes.io/default-container" "fedcatd") ($v.podAnnotations | default dict) | toJson }}
     spec:
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        {{- mergeOverwrite (dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch"
-          "seccompProfile" (dict "type" "RuntimeDefault")) ($v.podSecurityContext | default dict) | toYaml | nindent 8 }}
-      {{- with $v.image.pullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - {name: {{ quote . }}}
-        {{- end }}
-      {{- end }}
-      {{- with $v.nodeSelector }}
-      nodeSelector: {{ toJson . }}
-      {{- end }}
-      {{- with $v.tolerations }}
-      tolerations: {{ toJson . }}
-      {{- end }}
+      {{- include "fedcat.pod" $v | nindent 6 }}
       initContainers:
         # Refuses an empty volume beside a backup, and creates the paths that the other containers mount.  With
         # MAINTENANCE=yes it waits instead, so that you can restore or repair the node in it.
@@ -96,6 +84,9 @@ spec:
             - {name: backup, mountPath: /backup, readOnly: true}
             {{- if not $v.join.url }}
             - {name: secrets, mountPath: /run/secrets/fedcat, readOnly: true}
+            {{- end }}
+            {{- if $embedder.keySecret }}
+            - {name: embedder-key, mountPath: /run/secrets/embedder, readOnly: true}
             {{- end }}
         # Also serves the inbox and sends mail.  Like the next three containers, it gets no key: it mounts only parts
         # of the node directory, and uses the node's restricted socket.
@@ -156,6 +147,9 @@ spec:
         {{- end }}
         {{- with $v.mail.passwordSecret }}
         - {name: mail, secret: {secretName: {{ quote . }}, defaultMode: 0440, items: [{key: password, path: password}]}}
+        {{- end }}
+        {{- with $embedder.keySecret }}
+        - {name: embedder-key, secret: {secretName: {{ quote . }}, defaultMode: 0440, items: [{key: key, path: key}]}}
         {{- end }}
         {{- range $v.extraVolumes }}
         - {{ toJson . }}
