@@ -22,6 +22,15 @@ static struct catalog_span key_of(uint32_t log, uint64_t index, uint8_t key[KEY_
 }
 
 static const struct catalog_span status_key = {(const uint8_t *)"purge", 5};
+static const struct catalog_span generation_key = {(const uint8_t *)"erasures", 8};
+
+uint64_t catalog_erased_generation(struct catalog_txn *txn)
+{
+	struct catalog_span row;
+	int r = catalog_store_get(txn, CATALOG_TABLE_META, generation_key, &row);
+
+	return r == 0 && row.len == sizeof(uint64_t) ? catalog_number_get(row.bytes, row.len) : 0;
+}
 
 enum catalog_erased_status catalog_erased_status(struct catalog_txn *txn)
 {
@@ -35,9 +44,15 @@ enum catalog_erased_status catalog_erased_status(struct catalog_txn *txn)
 
 int catalog_erased_set_status(struct catalog_txn *txn, enum catalog_erased_status status)
 {
-	uint8_t row = (uint8_t)status;
+	uint8_t row = (uint8_t)status, generation[sizeof(uint64_t)];
+	int r = catalog_store_put(txn, CATALOG_TABLE_META, status_key,
+				  (struct catalog_span){&row, 1});
 
-	return catalog_store_put(txn, CATALOG_TABLE_META, status_key, (struct catalog_span){&row, 1});
+	if (r != 0 || status != CATALOG_ERASED_NEW)
+		return r;
+	catalog_number_put(generation, catalog_erased_generation(txn) + 1, sizeof generation);
+	return catalog_store_put(txn, CATALOG_TABLE_META, generation_key,
+				 (struct catalog_span){generation, sizeof generation});
 }
 
 int catalog_erased_keep(struct catalog_txn *txn, uint32_t log, uint64_t index,

@@ -28,6 +28,9 @@ enum catalog_erased_status { CATALOG_ERASED_NONE, CATALOG_ERASED_NEW, CATALOG_ER
 enum catalog_erased_status catalog_erased_status(struct catalog_txn *txn);
 int catalog_erased_set_status(struct catalog_txn *txn, enum catalog_erased_status status);
 
+/* A number that grows whenever the status is set to CATALOG_ERASED_NEW. */
+uint64_t catalog_erased_generation(struct catalog_txn *txn);
+
 /* Inside catalog_store_write(): a put is erased.  Returns 0, -ENOSPC, -EIO. */
 int catalog_erased_keep(struct catalog_txn *txn, uint32_t log, uint64_t index,
 			const struct catalog_entry *put);

@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "catalog/search/index/entry.h"
+#include "catalog/search/index/epoch.h"
 #include "catalog/search/index/mask.h"
 #include "catalog/search/index/merge.h"
 #include "catalog/search/index/segment.h"
@@ -41,6 +42,8 @@ int catalog_index_clear(struct catalog_txn *txn)
 	for (enum catalog_table table = CATALOG_TABLE_DOCS; r == 0 && table < CATALOG_TABLE_COUNT;
 	     table++)
 		r = catalog_store_clear(txn, table);
+	if (r == 0)
+		r = catalog_index_epoch_begin(txn);
 	return r == 0 && generation > 0 ? catalog_index_mask_set_generation(txn, generation) : r;
 }
 

@@ -9,6 +9,7 @@ libsearch_a_SOURCES += \
 	%D%/due.c %D%/due.h \
 	%D%/ending.c %D%/ending.h \
 	%D%/entry.c %D%/entry.h \
+	%D%/epoch.c %D%/epoch.h \
 	%D%/facet.c %D%/facet.h \
 	%D%/facets.h \
 	%D%/garbage.c %D%/garbage.h \
