@@ -21,6 +21,7 @@
 #include "node/decision/file.h"
 #include "node/home/age.h"
 #include "node/home/config.h"
+#include "node/home/config_embedder.h"
 #include "node/answer/control.h"
 #include "node/answer/cut_off.h"
 #include "node/answer/hide.h"
@@ -32,6 +33,7 @@
 #include "node/home/mounted.h"
 #include "node/home/rotation.h"
 #include "node/peer/seen.h"
+#include "node/semantic/cache.h"
 
 struct node_standalone {
 	char dir[NODE_DATADIR_PATH_BYTES], words[NODE_DATADIR_PATH_BYTES];
@@ -348,6 +350,22 @@ int node_standalone_begin(struct node_standalone *alone, struct node_error *ret_
 	return r == 0 ? open_control(alone, ret_error) : r;
 }
 
+/* The command may have hidden or erased a listing.  If this fails, the next writer tries again. */
+static void purge_vectors(const struct node_standalone *alone)
+{
+	char flag[NODE_DATADIR_PATH_BYTES + 8];
+	const char *flags[] = {flag}, *environment[] = {NULL}, *url = getenv("FEDCAT_EMBEDDER");
+	struct node_config_embedder embedder;
+	struct node_config config;
+	bool has_embedder = url != NULL && url[0] != '\0';
+
+	(void)snprintf(flag, sizeof flag, "--dir=%s", alone->dir); /* it fits */
+	/* Invalid settings are no reason to discard hours of work. */
+	has_embedder = has_embedder || node_config_load(1, flags, environment, &config, NULL) != 0 ||
+		       node_config_embedder_get(&config, &embedder);
+	(void)node_cache_purge(alone->dir, alone->store, has_embedder);
+}
+
 void node_standalone_free(struct node_standalone *alone)
 {
 	if (alone == NULL)
@@ -362,6 +380,8 @@ void node_standalone_free(struct node_standalone *alone)
 		(void)node_datadir_keep_charter(alone->dir, alone->charter, NULL);
 	if (alone->use != NODE_STANDALONE_READ && alone->session != NULL)
 		(void)renew_index(alone, NULL); /* likewise */
+	if (alone->use != NODE_STANDALONE_READ && alone->store != NULL)
+		purge_vectors(alone);
 	catalog_store_close(alone->store);
 	catalog_charter_free(alone->charter);
 	node_keyfile_free(alone->secret);

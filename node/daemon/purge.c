@@ -85,7 +85,7 @@ static void run(void *arg)
 		size_t count = catalog_value_count(list);
 
 		if (count > 0 && state->class == NODE_STATE_CACHE &&
-		    (state->flags & NODE_STATE_HOSTED) == 0)
+		    (state->flags & (NODE_STATE_HOSTED | NODE_STATE_SWEPT)) == 0)
 			*until_s = catalog_value_get_int(catalog_value_at(list, count - 1, NULL),
 							 "time_s", 0);
 		if (*until_s == 0 || purge->has_more)

@@ -16,6 +16,7 @@
 #define OMITTED   NODE_STATE_OMITTED
 #define MACHINE   NODE_STATE_MACHINE
 #define HOSTED    NODE_STATE_HOSTED
+#define SWEPT     NODE_STATE_SWEPT
 
 #define ROW(pattern, class, format, flags, description)                                            \
 	{                                                                                          \
@@ -102,6 +103,8 @@ const struct node_state node_state_table[] = {
 	ROW("link-report", CACHE, PLAIN, 0, ""),
 
 	ROW("usage", WORK, PLAIN, TREE, "numbers of views and clicks"),
+	ROW("vectors", RUNTIME, PLAIN, DIRECTORY, ""),
+	ROW("vectors/*", CACHE, PLAIN, SWEPT, "vectors for semantic search"),
 
 	/* After the editor: every draft that a backup shows as published is then in its log. */
 	ROW("store", DECISION, STORE, TREE,

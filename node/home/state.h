@@ -55,6 +55,7 @@ enum node_state_flag {
 	NODE_STATE_OMITTED = 1 << 9,   /* from backups, unless a setting names it */
 	NODE_STATE_MACHINE = 1 << 10,  /* a restore does not replace it */
 	NODE_STATE_HOSTED = 1 << 11,   /* it belongs to a hosted member */
+	NODE_STATE_SWEPT = 1 << 12,    /* a cache that removes erased data itself */
 };
 
 struct node_state {

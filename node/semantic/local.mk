@@ -1,5 +1,8 @@
 libnode_a_SOURCES += \
-	%D%/cache.h \
+	%D%/cache.c %D%/cache.h \
 	%D%/embedder.c %D%/embedder.h \
 	%D%/embeddings.c %D%/embeddings.h \
-	%D%/post.c %D%/post.h
+	%D%/mapping.c %D%/mapping.h \
+	%D%/post.c %D%/post.h \
+	%D%/rows.c %D%/rows.h \
+	%D%/texts.c %D%/texts.h

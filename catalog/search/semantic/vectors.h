@@ -9,6 +9,7 @@
 #ifndef CATALOG_SEARCH_SEMANTIC_VECTORS_H
 #define CATALOG_SEARCH_SEMANTIC_VECTORS_H
 
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -20,7 +21,23 @@
 #define CATALOG_VECTORS_SAMPLE_MAX  256
 
 /* A view of mapped files (node/semantic/cache.h).  Queries must have its dimensions. */
-struct catalog_vectors;
+struct catalog_vectors {
+	size_t dimensions;
+	_Atomic uint32_t count;        /* of rows; it grows while the view is read */
+	_Atomic uint32_t ready_count;  /* of rows that have a vector */
+	const uint32_t *docs;          /* of each row, ascending */
+	const uint64_t *bits;          /* CATALOG_VECTOR_WORDS(dimensions) for each row */
+	const _Atomic uint64_t *ready; /* a bit for each row, set if it has a vector */
+	/* Copy the values of a row that was ready.  Returns false if they are gone or damaged. */
+	bool (*read)(void *arg, uint32_t row, int8_t ret_values[CATALOG_VECTOR_DIMENSIONS_MAX]);
+	void *arg;
+};
+
+/* Return the first row whose document is at least doc, or the number of rows. */
+uint32_t catalog_vectors_seek(const struct catalog_vectors *vectors, uint32_t doc);
+
+/* Return whether a row has a vector. */
+bool catalog_vectors_is_ready(const struct catalog_vectors *vectors, uint32_t row);
 
 /* Return whether a document has a vector, and its cosine with the query. */
 bool catalog_vectors_cosine(const struct catalog_vectors *vectors, uint32_t doc,
