@@ -271,7 +271,7 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 			continue;
 		if (search->query->least > 0 && is_poor(search, &hit))
 			continue;
-		if (search->query->for_page)
+		if (search->query->for_page || search->places != NULL)
 			catalog_index_missing_note(search, &hit);
 		if (catalog_index_best_keep(&search->best, &hit))
 			floor = floor_of(search, lone);

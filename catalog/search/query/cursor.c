@@ -7,6 +7,7 @@
 
 #define FORMAT_VERSION 2
 #define FIXED          29 /* bytes before the weights */
+#define CHOSEN_BYTES   (2 + 4 * CATALOG_INDEX_CURSOR_CHOSEN_MAX) /* after them, if semantic */
 
 static uint64_t hash_bytes(uint64_t hash, const void *bytes, size_t len)
 {
@@ -54,7 +55,8 @@ static void put(char **to, uint64_t n, size_t len)
 
 int catalog_index_cursor_write(const struct catalog_index_cursor *cursor, char **ret_text)
 {
-	char *text = malloc(2 * (FIXED + 4 * (size_t)cursor->idf_count) + 1), *to = text;
+	char *text = malloc(2 * (FIXED + 4 * (size_t)cursor->idf_count + CHOSEN_BYTES) + 1);
+	char *to = text;
 	uint64_t key;
 	uint32_t idf;
 
@@ -75,6 +77,12 @@ int catalog_index_cursor_write(const struct catalog_index_cursor *cursor, char *
 		memcpy(&idf, &cursor->idfs[i], sizeof idf);
 		put(&to, idf, 4);
 	}
+	if (cursor->chosen.count > 0) {
+		put(&to, cursor->chosen.count, 1);
+		put(&to, cursor->chosen.returned, 1);
+	}
+	for (size_t i = 0; i < cursor->chosen.count; i++)
+		put(&to, cursor->chosen.docs[i], 4);
 	*to = '\0';
 	*ret_text = text;
 	return 0;
@@ -95,6 +103,23 @@ static uint64_t take(const char **from, size_t len, bool *good)
 			*good = false;
 	}
 	return n;
+}
+
+static bool take_chosen(const char **from, struct catalog_index_chosen *chosen)
+{
+	bool good = true;
+
+	chosen->count = (uint8_t)take(from, 1, &good);
+	chosen->returned = (uint8_t)take(from, 1, &good);
+	if (chosen->count == 0 || chosen->count > CATALOG_INDEX_CURSOR_CHOSEN_MAX ||
+	    chosen->returned > chosen->count)
+		return false;
+	for (size_t i = 0; i < chosen->count; i++) {
+		chosen->docs[i] = (uint32_t)take(from, 4, &good);
+		for (size_t k = 0; k < i; k++)
+			good = good && chosen->docs[k] != chosen->docs[i];
+	}
+	return good;
 }
 
 int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret_cursor)
@@ -124,6 +149,8 @@ int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret
 		memcpy(&cursor.idfs[i], &idf, sizeof idf);
 		good = good && isfinite(cursor.idfs[i]);
 	}
+	if (good && *text != '\0')
+		good = take_chosen(&text, &cursor.chosen);
 	if (!good || *text != '\0' || !isfinite(cursor.key))
 		return -ESTALE;
 	*ret_cursor = cursor;

@@ -12,6 +12,14 @@
 
 #include "catalog/search/query/plan.h"
 
+#define CATALOG_INDEX_CURSOR_CHOSEN_MAX 10
+
+/* The first hits of a semantic search, which are distinct.  A word search has none. */
+struct catalog_index_chosen {
+	uint8_t count, returned;
+	uint32_t docs[CATALOG_INDEX_CURSOR_CHOSEN_MAX];
+};
+
 struct catalog_index_cursor {
 	uint64_t query; /* a hash of it, and of the store */
 	double key;     /* of the last hit */
@@ -22,6 +30,7 @@ struct catalog_index_cursor {
 	bool whole;     /* the last hit had all of them */
 	bool titled;    /* the question is a title */
 	bool promotes;  /* see struct catalog_index_concepts */
+	struct catalog_index_chosen chosen;
 	uint16_t idf_count;
 	float idfs[CATALOG_INDEX_PLAN_LEAVES_MAX];
 };

@@ -41,6 +41,7 @@ static int count_freely(struct catalog_txn *txn, const struct catalog_query *que
 	*filter_of(&free_query, facet) = NULL;
 	free_query.facets = UINT32_C(1) << facet;
 	free_query.cursor = NULL;
+	free_query.vectors = NULL;
 	free_query.explain = free_query.gather = free_query.continues = false;
 	free_query.for_page = false;
 	free_query.offset = 0;

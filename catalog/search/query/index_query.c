@@ -12,6 +12,7 @@
 
 #include "catalog/search/index/bits.h"
 #include "catalog/search/index/columns.h"
+#include "catalog/search/query/admission.h"
 #include "catalog/search/query/collect.h"
 #include "catalog/search/query/cursor.h"
 #include "catalog/search/query/leaf.h"
@@ -20,6 +21,7 @@
 #include "catalog/search/query/relax.h"
 #include "catalog/search/query/results.h"
 #include "catalog/search/query/search.h"
+#include "catalog/search/query/semantic.h"
 
 #define WINDOW       CATALOG_INDEX_LIST_WINDOW
 #define WINDOW_WORDS CATALOG_INDEX_LIST_WINDOW_WORDS
@@ -58,35 +60,6 @@ static int prepare(struct catalog_index_search *search, const char **ret_why)
 		return r;
 	return catalog_index_tally_open(search->txn, search->query->facets, &search->state,
 					&search->tally);
-}
-
-/* How many of a segment's documents have a number below bound: its first slots. */
-static int slots_below(struct catalog_index_search *search,
-		       const struct catalog_index_segment *segment, uint32_t bound,
-		       uint32_t *ret_slots)
-{
-	uint32_t low = 0, high = segment->slots;
-
-	if (segment->doc_last < bound) {
-		*ret_slots = segment->slots;
-		return 0;
-	}
-	while (low < high) {
-		uint32_t middle = low + (high - low) / 2, w = middle / WINDOW;
-		struct catalog_index_column column;
-		int r = catalog_index_columns_get(
-			search->txn, segment->id, w, CATALOG_INDEX_COLUMNS_DOC,
-			catalog_index_segment_window_slots(segment->slots, w), &column);
-
-		if (r != 0)
-			return r;
-		if (catalog_index_columns_u32(&column, middle % WINDOW) < bound)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	*ret_slots = low;
-	return 0;
 }
 
 /* --- all segments ------------------------------------------------------------------------ */
@@ -239,10 +212,10 @@ static int search_segment(struct catalog_index_search *search, uint32_t at)
 
 	if (segment->doc_first >= search->bound)
 		return 0;
-	if ((r = slots_below(search, segment, search->bound, &own.slots)) != 0 ||
-	    (search->from != NULL &&
-	     (r = slots_below(search, segment, search->from->doc, &own.after)) != 0) ||
-	    (r = catalog_index_match_begin(search->match, segment, lists)) != 0)
+	r = catalog_index_admission_slots(search, segment, search->bound, &own.slots);
+	if (r == 0 && search->from != NULL)
+		r = catalog_index_admission_slots(search, segment, search->from->doc, &own.after);
+	if (r != 0 || (r = catalog_index_match_begin(search->match, segment, lists)) != 0)
 		return r;
 	few = catalog_index_match_has_few(search->match) && !search->flat && !search->relaxed &&
 	      search->query->wants == NULL && search->query->sieve == NULL;
@@ -334,7 +307,8 @@ static int run(struct catalog_index_search *search)
 	search->top = 0;
 	search->best.count = 0;
 	search->best.is_full = false;
-	search->met.len = search->deferred.len = 0;
+	search->met.len = search->met_head_len;
+	search->deferred.len = 0;
 	search->skip = search->in_tail ? 0 : query->offset + query->skip - search->first;
 	search->found->total = search->all = 0;
 	search->aside.now = search->doing == CATALOG_INDEX_SEARCH_RANK
@@ -449,6 +423,7 @@ static int add_tail(struct catalog_index_search *search)
 	    !catalog_index_relax_words(search->plan))
 		return 0;
 	search->relaxed = search->in_tail = true;
+	search->met_head_len = search->met.len;
 	search->aside.settled = UINT32_MAX;
 	search->first -= search->best.count - found->count;
 	search->best.room -= search->best.count;
@@ -484,6 +459,8 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 		r = run_aside(search);
 	}
 	search->found->more = search->all - search->found->total;
+	if (r == 0 && search->places != NULL)
+		catalog_index_results_start(search, &search->start);
 	if (r == 0)
 		r = catalog_index_results_fill(search);
 	return r == 0 && search->query->continues ? add_tail(search) : r;
@@ -507,18 +484,75 @@ static struct catalog_index_prepared *new_question(void)
 	return question;
 }
 
+static int read_cursor(struct catalog_txn *txn, const struct catalog_query *query,
+		       struct catalog_index_cursor *ret_cursor, const char **ret_why)
+{
+	if (catalog_index_cursor_read(query->cursor, ret_cursor) == 0 && query->offset == 0 &&
+	    ret_cursor->query == catalog_index_results_hash(txn, query) &&
+	    (ret_cursor->chosen.count == 0 || catalog_index_semantic_applies(query)))
+		return 0;
+	*ret_why = "invalid cursor: it belongs to another query or node; repeat the search";
+	return -ESTALE;
+}
+
+/* Allocate for the hits of search->query.  Call close_search() afterwards, even on failure. */
+static int open_search(struct catalog_index_search *search, bool is_semantic)
+{
+	const struct catalog_query *query = search->query;
+	struct catalog_index_best *best = &search->best;
+
+	if (search->from == NULL) /* what came since the first answer counts, too, unfiltered */
+		search->aside.facets = catalog_index_facet_filter_of(query) &
+				       ~(UINT32_C(1) << CATALOG_INDEX_FACET_POLICY);
+	search->first = query->offset;
+	if (query->skip > 0 && (query->text[0] != '\0' || query->sort == CATALOG_QUERY_BY_MODIFIED))
+		search->first += query->skip;
+	assert(search->first - query->offset <= CATALOG_INDEX_SKIP_MAX);
+	best->room = query->least > 0 ? CATALOG_INDEX_HITS_MAX : search->first + query->limit + 1;
+	if (query->least <= 0 && best->room > HEAP_MAX)
+		best->spare = best->room / 2;
+	best->hits = malloc((best->room + best->spare) * sizeof *best->hits);
+	if (is_semantic && (search->places = malloc(query->limit * sizeof *search->places)) == NULL)
+		return -ENOMEM;
+	if (best->hits == NULL || (search->question = new_question()) == NULL)
+		return -ENOMEM;
+	search->plan = &search->question->plan;
+	return 0;
+}
+
+static void close_search(struct catalog_index_search *search)
+{
+	catalog_index_match_free(search->match);
+	if (search->question != NULL)
+		catalog_index_prepared_close(search->question);
+	catalog_index_lender_give_back(search->lender, search->text);
+	catalog_index_segment_state_close(&search->state);
+	catalog_index_tally_close(&search->tally);
+	catalog_store_cursor_close(search->columns);
+	free(search->question);
+	free(search->best.hits);
+	free(search->best.titles);
+	free(search->places);
+	catalog_buffer_close(&search->met);
+	catalog_buffer_close(&search->deferred);
+	catalog_index_same_title_close(&search->given);
+}
+
 int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query *query,
 			    struct catalog_found *ret_found, uint32_t *ret_free,
 			    const char **ret_why)
 {
 	struct catalog_found found = {0};
-	struct catalog_index_cursor cursor;
+	struct catalog_index_cursor cursor, *from = query->cursor != NULL ? &cursor : NULL;
+	struct catalog_query words = *query;
 	struct catalog_index_search search = {
 		.txn = txn,
-		.query = query,
+		.query = &words,
 		.lender = catalog_index_lender_of(catalog_store_of(txn)),
+		.from = from,
 		.found = &found};
-	int r = 0;
+	bool is_semantic;
+	int r;
 
 	*ret_why = "";
 	if (query->limit < 1 || query->limit > CATALOG_INDEX_HITS_MAX ||
@@ -527,48 +561,18 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 			   "for later results";
 		return -EINVAL;
 	}
-	if (query->cursor != NULL) {
-		r = catalog_index_cursor_read(query->cursor, &cursor);
-		if (r == 0 &&
-		    (cursor.query != catalog_index_results_hash(txn, query) || query->offset != 0))
-			r = -ESTALE;
-		if (r != 0) {
-			*ret_why = "invalid cursor: it belongs to another query or node; repeat "
-				   "the search";
-			return r;
-		}
-		search.from = &cursor;
-	} else { /* what came since the first answer counts, too, where no filter is */
-		search.aside.facets = catalog_index_facet_filter_of(query) &
-				      ~(UINT32_C(1) << CATALOG_INDEX_FACET_POLICY);
-	}
-	search.first = query->offset;
-	if (query->skip > 0 && (query->text[0] != '\0' || query->sort == CATALOG_QUERY_BY_MODIFIED))
-		search.first += query->skip;
-	assert(search.first - query->offset <= CATALOG_INDEX_SKIP_MAX);
-	search.best.room =
-		query->least > 0 ? CATALOG_INDEX_HITS_MAX : search.first + query->limit + 1;
-	if (query->least <= 0 && search.best.room > HEAP_MAX)
-		search.best.spare = search.best.room / 2;
-	search.best.hits =
-		malloc((search.best.room + search.best.spare) * sizeof *search.best.hits);
-	search.question = new_question();
-	if (search.question != NULL)
-		search.plan = &search.question->plan;
-	r = search.best.hits == NULL || search.question == NULL ? -ENOMEM : find(&search, ret_why);
-	catalog_index_match_free(search.match);
-	if (search.question != NULL)
-		catalog_index_prepared_close(search.question);
-	catalog_index_lender_give_back(search.lender, search.text);
-	catalog_index_segment_state_close(&search.state);
-	catalog_index_tally_close(&search.tally);
-	catalog_store_cursor_close(search.columns);
-	free(search.question);
-	free(search.best.hits);
-	free(search.best.titles);
-	catalog_buffer_close(&search.met);
-	catalog_buffer_close(&search.deferred);
-	catalog_index_same_title_close(&search.given);
+	if (from != NULL && (r = read_cursor(txn, query, from, ret_why)) != 0)
+		return r;
+	is_semantic = from != NULL ? from->chosen.count > 0
+				   : query->vectors != NULL && catalog_index_semantic_applies(query);
+	if (is_semantic)
+		words.limit = catalog_index_semantic_depth(from, query->limit);
+	r = open_search(&search, is_semantic);
+	if (r == 0)
+		r = find(&search, ret_why);
+	if (r == 0 && is_semantic)
+		r = catalog_index_semantic_finish(&search, from, query->limit);
+	close_search(&search);
 	if (r != 0) {
 		catalog_index_found_close(&found);
 		return r;

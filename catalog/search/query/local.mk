@@ -1,10 +1,12 @@
 libsearch_a_SOURCES += \
+	%D%/admission.c %D%/admission.h \
 	%D%/answer.c %D%/answer.h \
 	%D%/facet_filter.c %D%/facet_filter.h \
 	%D%/guess_language.c %D%/guess_language.h \
 	%D%/best.c %D%/best.h \
 	%D%/choice.c %D%/choice.h \
 	%D%/collect.c %D%/collect.h \
+	%D%/combine.c %D%/combine.h \
 	%D%/concept.c %D%/concept.h \
 	%D%/mentions.c %D%/mentions.h \
 	%D%/place_ways.c %D%/place_ways.h \
@@ -30,6 +32,7 @@ libsearch_a_SOURCES += \
 	%D%/relax.c %D%/relax.h \
 	%D%/results.c %D%/results.h \
 	%D%/search.h \
+	%D%/semantic.c %D%/semantic.h \
 	%D%/shorten.c %D%/shorten.h \
 	%D%/spell.c %D%/spell.h \
 	%D%/substitute.c %D%/substitute.h \

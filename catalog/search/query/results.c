@@ -42,10 +42,9 @@ static int explain(struct catalog_index_search *search, const struct catalog_ind
 		      : catalog_index_answer_explain(plan, gives, hit, search->query->sort, buffer);
 }
 
-/* Seek the column of a kind where a hit is. */
-static int seek_column(const struct catalog_index_search *search,
-		       const struct catalog_index_hit *hit, uint8_t kind,
-		       struct catalog_index_column *ret_column)
+int catalog_index_results_seek(const struct catalog_index_search *search,
+			       const struct catalog_index_hit *hit, uint8_t kind,
+			       struct catalog_index_column *ret_column)
 {
 	const struct catalog_index_segment *segment = &search->state.segments[hit->segment];
 	uint32_t w = hit->slot / WINDOW;
@@ -60,11 +59,12 @@ static int describe(struct catalog_index_search *search, const struct catalog_in
 		    struct catalog_hit *ret_hit)
 {
 	struct catalog_index_column column;
-	int r = seek_column(search, hit, CATALOG_INDEX_COLUMNS_YEARS, &column);
+	int r = catalog_index_results_seek(search, hit, CATALOG_INDEX_COLUMNS_YEARS, &column);
 
 	ret_hit->is_series = r == 0 && catalog_index_columns_u32(&column, hit->slot % WINDOW) != 0;
-	if (ret_hit->is_series &&
-	    (r = seek_column(search, hit, CATALOG_INDEX_COLUMNS_GROUP, &column)) == 0)
+	if (ret_hit->is_series)
+		r = catalog_index_results_seek(search, hit, CATALOG_INDEX_COLUMNS_GROUP, &column);
+	if (ret_hit->is_series && r == 0)
 		ret_hit->title = catalog_index_columns_u32(&column, hit->slot % WINDOW);
 	return r == 0 ? catalog_index_missing_describe(search, hit, ret_hit) : r;
 }
@@ -74,7 +74,7 @@ static int give_hit(struct catalog_index_search *search, const struct catalog_in
 {
 	struct catalog_index_column entry;
 	struct catalog_buffer buffer = {0};
-	int r = seek_column(search, hit, CATALOG_INDEX_COLUMNS_ENTRY, &entry);
+	int r = catalog_index_results_seek(search, hit, CATALOG_INDEX_COLUMNS_ENTRY, &entry);
 
 	if (r != 0)
 		return r;
@@ -86,7 +86,10 @@ static int give_hit(struct catalog_index_search *search, const struct catalog_in
 	ret_hit->translated = hit->translated;
 	if (search->query->for_page)
 		r = describe(search, hit, ret_hit);
-	if (r == 0 && search->query->explain) {
+	if (r == 0 && search->query->explain && ret_hit->is_similar) {
+		ret_hit->explanation = strdup("0.000 = no score for words: similar in meaning");
+		r = ret_hit->explanation == NULL ? -ENOMEM : 0;
+	} else if (r == 0 && search->query->explain) {
 		r = search->plan->concepts.count > 0 ? explain_concepts(search, hit, &buffer)
 						     : explain(search, hit, &buffer);
 		if (r == 0)
@@ -102,27 +105,55 @@ uint64_t catalog_index_results_hash(struct catalog_txn *txn, const struct catalo
 	return catalog_index_cursor_hash(query, catalog_store_incarnation(catalog_store_of(txn)));
 }
 
-static int give_cursor(struct catalog_index_search *search, const struct catalog_index_hit *last)
+void catalog_index_results_start(const struct catalog_index_search *search,
+				 struct catalog_index_cursor *ret_cursor)
 {
-	struct catalog_index_cursor cursor = {
+	*ret_cursor = (struct catalog_index_cursor){
 		.query = catalog_index_results_hash(search->txn, search->query),
-		.key = last->key,
+		.key = FLT_MAX,
 		.bound = search->bound,
 		.relaxed = search->relaxed && !search->in_tail,
 		.in_tail = search->in_tail,
-		.whole = last->whole,
+		.whole = true,
 		.promotes = search->plan->concepts.promotes,
 		.titled = search->question->titled,
 		.idf_count = search->plan->leaf_count};
+	for (size_t i = 0; i < search->plan->leaf_count; i++)
+		ret_cursor->idfs[i] = search->plan->leaves[i].idf;
+}
+
+static int cursor_after(const struct catalog_index_search *search,
+			const struct catalog_index_hit *last, struct catalog_index_cursor *ret_cursor)
+{
 	struct catalog_index_column doc;
-	int r = seek_column(search, last, CATALOG_INDEX_COLUMNS_DOC, &doc);
+	int r = catalog_index_results_seek(search, last, CATALOG_INDEX_COLUMNS_DOC, &doc);
 
 	if (r != 0)
 		return r;
-	cursor.doc = catalog_index_columns_u32(&doc, last->slot % WINDOW);
-	for (size_t i = 0; i < search->plan->leaf_count; i++)
-		cursor.idfs[i] = search->plan->leaves[i].idf;
-	return catalog_index_cursor_write(&cursor, &search->found->cursor);
+	catalog_index_results_start(search, ret_cursor);
+	ret_cursor->key = last->key;
+	ret_cursor->whole = last->whole;
+	ret_cursor->doc = catalog_index_columns_u32(&doc, last->slot % WINDOW);
+	return 0;
+}
+
+static int give_cursor(struct catalog_index_search *search, const struct catalog_index_hit *last)
+{
+	struct catalog_index_cursor cursor;
+	int r = cursor_after(search, last, &cursor);
+
+	return r == 0 ? catalog_index_cursor_write(&cursor, &search->found->cursor) : r;
+}
+
+static int append_hit(struct catalog_index_search *search, const struct catalog_index_hit *hit)
+{
+	size_t at = search->found->count++;
+	int r = give_hit(search, hit, &search->found->hits[at]);
+
+	if (r != 0 || search->places == NULL)
+		return r;
+	search->places[at].is_full = !search->in_tail && hit->missing == 0;
+	return cursor_after(search, hit, &search->places[at].cursor);
 }
 
 /* Leave out what is far from the best, before the rest is put in order. */
@@ -156,9 +187,12 @@ bool catalog_index_results_prefers_latest(const struct catalog_index_search *sea
 	       search->plan->concepts.mention_count == 0;
 }
 
-/* Count the groups of some hits.  The years that the query or a filter names come first. */
-static int count_groups(const struct catalog_index_search *search, struct catalog_found *added)
+/* Count the groups of some hits, among the matches from a byte of search->met on.  The years that
+ * the query or a filter names come first. */
+static int count_groups(const struct catalog_index_search *search, size_t start,
+			struct catalog_found *added)
 {
+	struct catalog_span met = catalog_buffer_span(&search->met);
 	const struct catalog_query *query = search->query;
 	const char *year = query->values[CATALOG_INDEX_FACET_YEAR];
 	int from = year != NULL ? (int)strtol(year, NULL, 10) : 0, to = from;
@@ -175,7 +209,29 @@ static int count_groups(const struct catalog_index_search *search, struct catalo
 		from = to == 0 || period->from < from ? period->from : from;
 		to = period->to > to ? period->to : to;
 	}
-	return catalog_index_same_title_count(catalog_buffer_span(&search->met), from, to, added);
+	if (start > 0)
+		met = (struct catalog_span){met.bytes + start, met.len - start};
+	return catalog_index_same_title_count(met, from, to, added);
+}
+
+int catalog_index_results_add_similar(struct catalog_index_search *search,
+				      const struct catalog_index_hit *hits, size_t count)
+{
+	struct catalog_found *found = search->found, added = {.count = count};
+	int r = 0;
+
+	if (count == 0)
+		return 0;
+	added.hits = realloc(found->hits, (found->count + count) * sizeof *found->hits);
+	if (added.hits == NULL)
+		return -ENOMEM;
+	found->hits = added.hits;
+	added.hits += found->count;
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		found->hits[found->count++] = (struct catalog_hit){.is_similar = true};
+		r = give_hit(search, &hits[i], &added.hits[i]);
+	}
+	return r == 0 && search->best.titles != NULL ? count_groups(search, 0, &added) : r;
 }
 
 int catalog_index_results_add_hits(struct catalog_index_search *search)
@@ -189,11 +245,11 @@ int catalog_index_results_add_hits(struct catalog_index_search *search)
 		drop_poor(search);
 	catalog_index_best_sort(&search->best, search->first);
 	while (r == 0 && next < search->best.count && found->count < search->query->limit)
-		r = give_hit(search, &search->best.hits[next++], &found->hits[found->count++]);
+		r = append_hit(search, &search->best.hits[next++]);
 	added.count = next - search->first;
 	/* Searches for the rarest words find similar datasets, which show no such count. */
 	if (r == 0 && search->best.titles != NULL && !search->query->rarest)
-		r = count_groups(search, &added);
+		r = count_groups(search, search->met_head_len, &added);
 	/* One more than was asked for was kept, to know whether there is a next page. */
 	if (r != 0 || search->query->least > 0 || next >= search->best.count)
 		return r;

@@ -16,6 +16,19 @@ uint64_t catalog_index_results_hash(struct catalog_txn *txn, const struct catalo
  */
 int catalog_index_results_add_hits(struct catalog_index_search *search);
 
+/* Append hits that vectors have found, without regard to the limit.  Returns 0, -ENOMEM, -EIO. */
+int catalog_index_results_add_similar(struct catalog_index_search *search,
+				      const struct catalog_index_hit *hits, size_t count);
+
+/* Make the cursor that continues at the first hit of the current pass. */
+void catalog_index_results_start(const struct catalog_index_search *search,
+				 struct catalog_index_cursor *ret_cursor);
+
+/* Seek a column of the window that contains a hit.  Returns 0, -EIO. */
+int catalog_index_results_seek(const struct catalog_index_search *search,
+			       const struct catalog_index_hit *hit, uint8_t kind,
+			       struct catalog_index_column *ret_column);
+
 /* Whether a series is shown as its latest full match.  It is not if the order, a number in the
  * query or a place makes its listings differ. */
 bool catalog_index_results_prefers_latest(const struct catalog_index_search *search);

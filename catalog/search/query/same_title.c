@@ -23,7 +23,7 @@ struct member {
 /* The matches that a hit represents. */
 struct group {
 	struct catalog_hit *hit;
-	uint64_t count;
+	uint64_t count;                                  /* without the hit */
 	bool may_change;                                 /* the hit is a leader */
 	struct member own, leader, years[YEARS_MAX + 1]; /* distinct, by falling rank */
 };
@@ -138,7 +138,7 @@ static void finish(struct group *group)
 {
 	struct catalog_hit *hit = group->hit;
 
-	hit->like = group->count - 1;
+	hit->like = group->count;
 	if (group->may_change && group->leader.rank > group->own.rank) {
 		group->own = group->leader;
 		hit->index = group->own.index;
@@ -181,8 +181,11 @@ int catalog_index_same_title_count(struct catalog_span met, int from, int to,
 				uint32_t title = catalog_index_columns_u32(titles, slot);
 				struct group *group = &groups[numbers[place_of(&hits, title)]];
 
-				group->count++;
-				if (group->hit != NULL && matches->window.entries.count > 0)
+				if (group->hit == NULL)
+					continue;
+				group->count += group->hit->segment != matches->window.segment ||
+						group->hit->slot != matches->window.start + slot;
+				if (matches->window.entries.count > 0)
 					add_member(group, matches, slot, from, to);
 			}
 		at += matches_len(titles);

@@ -24,6 +24,12 @@ struct catalog_index_part {
 	uint32_t after; /* at the cursor's key, slots from here on were already returned */
 };
 
+/* Where a hit is in the order of the word search. */
+struct catalog_index_place {
+	struct catalog_index_cursor cursor; /* continues after it */
+	bool is_full;                       /* it meets all words, places and periods */
+};
+
 struct catalog_index_search {
 	struct catalog_txn *txn;
 	const struct catalog_query *query;
@@ -58,7 +64,10 @@ struct catalog_index_search {
 	} doing;
 	struct catalog_index_same_title given; /* titles on earlier pages, when grouping */
 	struct catalog_buffer met;             /* when grouping, the matches (same_title.h) */
+	size_t met_head_len;                   /* the bytes of met that precede the tail's */
 	struct catalog_found *found;
+	struct catalog_index_place *places; /* of each hit; NULL unless the search is semantic */
+	struct catalog_index_cursor start;  /* with places: continues at the first hit */
 };
 
 #endif
