@@ -265,6 +265,7 @@ libnode_a_SOURCES = \
 	%D%/answer/seat.c %D%/answer/seat.h \
 	%D%/answer/search.c %D%/answer/search.h \
 	%D%/answer/translations.c %D%/answer/translations.h \
+	%D%/answer/search_semantic.c %D%/answer/search_semantic.h \
 	%D%/answer/search_query.c %D%/answer/search_query.h \
 	%D%/home/secretfile.c %D%/home/secretfile.h \
 	%D%/daemon/parts.c \

@@ -286,6 +286,7 @@ static const struct node_requests_row rows[] = {
 			{"skip_common", CATALOG_VALUE_BOOL, OPTIONAL,
 			 0}, /* no second list if it is costly */
 			{"copies", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+			{"semantic", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
 			{"others", CATALOG_VALUE_INT, OPTIONAL, 0}}},
 	{"changes", READ, NODE(node_changes_answer), .allow = TENANT,
 	 .parameters = {SEARCH_FIELDS, {"partial", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX}}},

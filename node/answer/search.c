@@ -21,6 +21,7 @@
 #include "node/evidence.h"
 #include "node/answer/translations.h"
 #include "node/answer/search_query.h"
+#include "node/answer/search_semantic.h"
 #include "node/answer/display_case.h"
 #include "node/snippet.h"
 
@@ -205,6 +206,10 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	if (hit->like > 0)
 		catalog_map_value(&fields, "like", like_of(hit));
 	catalog_map_bool(&fields, "translated", hit->translated);
+	if (hit->is_similar)
+		catalog_map_bool(&fields, "semantic", true);
+	if (hit->is_chosen && for_page)
+		catalog_map_bool(&fields, "chosen", true);
 	if (hit->explanation != NULL)
 		catalog_map_text(&fields, "explanation", hit->explanation);
 	if (!for_page)
@@ -474,6 +479,7 @@ static int answer(const struct node_control_options *options, const struct catal
 	struct catalog_found found = {0};
 	struct node_translations *others = NULL;
 	struct node_search_query asked;
+	struct node_search_semantic semantic;
 	struct catalog_value *fields;
 	const char *why = "";
 	uint64_t unindexed = 0;
@@ -482,6 +488,9 @@ static int answer(const struct node_control_options *options, const struct catal
 	r = node_search_query_read(options, request, &asked, ret_error);
 	if (r == 0)
 		r = node_translations_new(options, request, &asked.query, &others, ret_error);
+	asked.query.continues = !catalog_value_get_bool(request, "skip_tail");
+	if (r == 0)
+		r = node_search_semantic_init(options, request, &asked.query, &semantic, ret_error);
 	if (r == 0)
 		r = node_answer_begin(options, &search.txn, "search", ret_error);
 	if (r != 0) {
@@ -490,9 +499,8 @@ static int answer(const struct node_control_options *options, const struct catal
 	}
 	search.query = &asked.query;
 	search.query_lang = others->widen.question.language;
-	asked.query.continues = !catalog_value_get_bool(request, "skip_tail");
 	list = catalog_value_new_list();
-	r = list == NULL ? -ENOMEM : catalog_index_find(search.txn, &asked.query, &found, &why);
+	r = list == NULL ? -ENOMEM : node_search_semantic_find(&semantic, search.txn, &found, &why);
 	r = r == -ENODATA ? 0 : r; /* nothing to translate, and nothing else was asked for */
 	if (found.shortened != NULL)
 		asked.query.text = found.shortened;
@@ -516,6 +524,7 @@ static int answer(const struct node_control_options *options, const struct catal
 		r = add_left_out(&search, &found, &fields);
 		catalog_map_value(&fields, "understood", understood_list(asked.query.text, &found));
 		add_remarks(&found, unindexed, &fields);
+		node_search_semantic_report(&semantic, &found, &fields);
 		add_suggestion(&found, asked.query.widen != NULL ? others : NULL, &fields);
 		if (asked.query.facets != 0)
 			add_facets(&search, &found, &fields);

@@ -13,7 +13,8 @@
 #define NODE_SEARCH_VALUES_MAX   32 /* of a facet, to search by */
 
 /* The caller owns *ret_answer.  Returns 0, -ENOENT (no such member), -EINVAL, -E2BIG (the query,
- * or too far down the hits), -EPROTONOSUPPORT (the index is of another version), -ENOMEM, -EIO. */
+ * or too far down the hits), -EPROTONOSUPPORT (the index is of another version), -ENOMEM, -EIO;
+ * -EAGAIN if the request waits for the embedding service (node/semantic/embedder.h). */
 int node_search_answer(const struct node_control_options *options,
 		       const struct catalog_value *request, struct catalog_value **ret_answer,
 		       struct node_error *ret_error);

@@ -344,6 +344,10 @@ int node_search_query_read(const struct node_control_options *options,
 	if ((r = read_like(text_of(request, "like"), query, ret_error)) != 0 ||
 	    (r = read_literal(text_of(request, "literal"), query, ret_error)) != 0)
 		return r;
+	text = text_of(request, "semantic");
+	if (text != NULL && strcmp(text, "yes") != 0 && strcmp(text, "no") != 0)
+		return node_error_set(ret_error, -EINVAL, "semantic: \"%.40s\" is not one of yes, no",
+				      text);
 	text = text_of(request, "facets");
 	if (text != NULL && (r = read_facets(text, &query->facets, ret_error)) != 0)
 		return r;

@@ -43,7 +43,7 @@ static const struct node_http_route reads[] = {
 	/* Pages */
 	{.path = "/",
 	 .forms = {NODE_HTTP_REQUEST_HTML},
-	 .parameters = NODE_HTTP_SEARCH_PARAMETERS,
+	 .parameters = NODE_HTTP_SEARCH_PARAMETERS " semantic",
 	 .repeated = CATALOG_INDEX_FACETS_WORDS,
 	 .has_state_tag = true,
 	 .answer = node_pages_search},
@@ -421,7 +421,7 @@ static const struct node_http_route reads[] = {
 	 .summary = "Report a view or a click, as the script of a dataset's page does"},
 	{.path = "/api/v1/search",
 	 .forms = {NODE_HTTP_REQUEST_JSON},
-	 .parameters = NODE_HTTP_SEARCH_PARAMETERS " copies",
+	 .parameters = NODE_HTTP_SEARCH_PARAMETERS " copies semantic",
 	 .repeated = CATALOG_INDEX_FACETS_WORDS,
 	 .has_state_tag = true,
 	 .answer = node_http_api_search,

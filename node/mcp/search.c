@@ -21,6 +21,8 @@ static int make_request(struct catalog_value *given, struct catalog_value **ret_
 
 		r = catalog_value_set(request, key, catalog_value_clone(value));
 	}
+	if (words != NULL && r == 0 && catalog_value_get(given, "semantic") == NULL)
+		r = catalog_value_set(request, "semantic", catalog_value_new_string("yes"));
 	if (words != NULL && r == 0) {
 		r = catalog_value_set(request, "text", words);
 		words = NULL; /* taken */
@@ -68,6 +70,10 @@ static struct catalog_value *tell_hits(const struct node_mcp *mcp, const struct 
 			node_mcp_response_copy(&fields, hit, kept[k]);
 		if (catalog_value_get_bool(hit, "translated"))
 			catalog_map_bool(&fields, "translated", true);
+		if (catalog_value_get_bool(hit, "semantic")) {
+			catalog_map_bool(&fields, "semantic", true);
+			catalog_map_text(&fields, "match", "Similar in meaning");
+		}
 		if (snippet[0] != '\0')
 			catalog_map_value(
 				&fields, "description",
@@ -105,6 +111,8 @@ int node_mcp_search_answer(const struct node_mcp *mcp, struct catalog_value *giv
 	catalog_map_value(&fields, "hits", tell_hits(mcp, catalog_value_get(found, "hits")));
 	if (catalog_value_count(others) > 0)
 		catalog_map_value(&fields, "in_other_languages", tell_hits(mcp, others));
+	if (catalog_value_get_bool(catalog_value_get(found, "semantic"), "used"))
+		node_mcp_response_copy(&fields, found, "semantic");
 	node_mcp_response_copy(&fields, found, "understood");
 	node_mcp_response_copy(&fields, found, "left_out");
 	node_mcp_response_copy(&fields, found, "shortened");

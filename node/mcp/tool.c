@@ -14,7 +14,7 @@
 #include "node/mcp/receipt.h"
 #include "node/mcp/search.h"
 
-#define PARAMETERS_MAX (CATALOG_INDEX_FACETS_COUNT + 14)
+#define PARAMETERS_MAX (CATALOG_INDEX_FACETS_COUNT + 15)
 #define DIGITS_MAX     9
 
 enum kind { TEXT, NUMBER };
@@ -51,7 +51,8 @@ static const struct node_mcp_tool tools[] = {
 	 "relevance and include the publisher and reuse terms. Places and periods in q raise "
 	 "matching datasets but do not filter; understood lists them. total counts full matches, "
 	 "and more the partial matches that follow. A result with translated matched through a "
-	 "translation or synonym. left_out counts the matches that each filter excluded because "
+	 "translation or synonym. A result with semantic is only similar in meaning, and may be "
+	 "unrelated. left_out counts the matches that each filter excluded because "
 	 "they state no value. Pass the member and id of a result to get_dataset for full details.",
 	 node_mcp_search_answer,
 	 {{"q", TEXT, OPTIONAL, NULL,
@@ -77,6 +78,8 @@ static const struct node_mcp_tool tools[] = {
 	  {"literal", TEXT, OPTIONAL, "yes no",
 	   "yes searches for the words only, without recognising places and periods."},
 	  {"translate", TEXT, OPTIONAL, "yes no", "no turns off translations and synonyms."},
+	  {"semantic", TEXT, OPTIONAL, "yes no",
+	   "no turns off results that are similar in meaning, on nodes that offer them."},
 	  {"copies", TEXT, OPTIONAL, "yes no",
 	   "yes lists the same dataset at other members with each result."},
 	  {"like", TEXT, OPTIONAL, NULL,

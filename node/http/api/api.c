@@ -119,6 +119,9 @@ static int shape_page(const struct node_http_search *search, struct catalog_valu
 					      ? "skip_details"
 					      : "for_page",
 				      catalog_value_new_bool(true));
+	if (r == 0 && node_http_search_get(search, "q") != NULL &&
+	    node_http_search_get(search, "semantic") == NULL)
+		r = put_text(request, "semantic", "yes");
 	if (r == 0 && node_http_search_asks(search))
 		r = put_text(request, "copies", "yes");
 	if (r == 0 && is_home && node_http_search_get(search, "facets") == NULL &&
@@ -162,6 +165,9 @@ int node_http_api_ask_search(struct node_session *session, const struct node_htt
 		r = node_error_set(ret_error, -ENOMEM, "out of memory");
 	if (r == 0 && question == NODE_HTTP_API_SEARCH &&
 	    put_text(request, "copies", node_http_request_parameter(from, "copies")) != 0)
+		r = node_error_set(ret_error, -ENOMEM, "out of memory");
+	if (r == 0 && (question == NODE_HTTP_API_SEARCH || question == NODE_HTTP_API_PAGE) &&
+	    put_text(request, "semantic", node_http_search_get(&search, "semantic")) != 0)
 		r = node_error_set(ret_error, -ENOMEM, "out of memory");
 	if (r == 0 && question == NODE_HTTP_API_EACH &&
 	    node_http_search_get(&search, "like") == NULL && put_text(request, "like", "all") != 0)

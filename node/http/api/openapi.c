@@ -75,6 +75,10 @@ static const struct parameter {
 	 "translated results and is not supported in feeds.",
 	 "yes no only"},
 	{"literal", "Search for the words only, without recognising places and periods.", "yes no"},
+	{"semantic",
+	 "Whether to also find listings that are similar in meaning, if the node supports it "
+	 "(default no). The total does not count them.",
+	 "yes no"},
 	{"partial", "Whether a feed includes listings with only some of the words (default no).",
 	 "yes no"},
 	{"others", "Maximum number of results in other languages (default 5).", "0..100"},

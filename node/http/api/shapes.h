@@ -77,7 +77,8 @@
 	",usage?:text,usage_reason?:text,usage_because?:" BECAUSE                                  \
 	",title_translation?:" TRANSLATION ",snippet_translation?:" TRANSLATION                    \
 	",column?:{name:text,table?:text,description?:text}"                                       \
-	",like?:{count:int,key:text},translated?:bool,copies?:[{member:text,id:text,"              \
+	",like?:{count:int,key:text},translated?:bool,semantic?:bool,"                             \
+	"copies?:[{member:text,id:text,"                                                           \
 	"member_title?:text,title?:text,title_lang?:text|null}],explanation?:text," PROOF "}]"
 #define UNDERSTOOD                                                                                 \
 	"[{kind:text,text:text,code?:text,countries?:[text],name?:text,from?:int,to?:int}]"
@@ -85,6 +86,7 @@
 #define SEARCH_SHAPE                                                                               \
 	"{total:int,more?:int,offset:int,hits:" HITS ",understood?:" UNDERSTOOD ",left_out?:map"   \
 	",cursor?:text,shortened?:text,did_you_mean?:text,partial?:bool,index_missing?:int,"       \
+	"semantic?:{used:bool,pending:int},"                                                       \
 	"facets?:map,facet_totals?:map,untranslated?:bool,searched?:" SEARCHED                     \
 	",others?:{total:int,hits:" HITS ",searched:" SEARCHED                                     \
 	",untranslated?:bool,did_you_mean?:text,left_out?:text}}"

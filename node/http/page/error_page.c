@@ -48,6 +48,7 @@ static const struct parameter {
 	{.name = "others", .cause = "number", .most = NODE_TRANSLATIONS_HITS_MAX},
 	{.name = "translate", .cause = "search"},
 	{.name = "literal", .cause = "value", .example = "yes"},
+	{.name = "semantic", .cause = "value", .example = "no"},
 };
 #define PARAMETERS (sizeof parameters / sizeof *parameters)
 #define FIELDS     (sizeof parameters[0].fields / sizeof parameters[0].fields[0])

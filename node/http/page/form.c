@@ -19,6 +19,7 @@ static const char *const unseen[] = {CATALOG_INDEX_FACETS_NAMES "usage",
 				     "box",
 				     "sort",
 				     "limit",
+				     "semantic",
 				     "lang"};
 #define UNSEEN (sizeof unseen / sizeof unseen[0])
 

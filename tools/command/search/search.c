@@ -110,7 +110,10 @@ static int make_request(const struct tools_call *call, const char *query,
 	if (tools_call_option(call, "values") != NULL)
 		catalog_map_value(&request, "values", catalog_value_new_int((int64_t)values));
 	catalog_map_value(&request, "limit", catalog_value_new_int((int64_t)limit));
-	catalog_map_value(&request, "offset", catalog_value_new_int((int64_t)offset));
+	if (tools_call_option(call, "semantic") != NULL)
+		catalog_map_text(&request, "semantic", "yes");
+	if (tools_call_option(call, "semantic") == NULL || tools_call_option(call, "offset") != NULL)
+		catalog_map_value(&request, "offset", catalog_value_new_int((int64_t)offset));
 	if (tools_call_option(call, "no-translate") != NULL)
 		catalog_map_text(&request, "translate", "no");
 	else if (others != OTHERS_STANDARD)
@@ -223,10 +226,32 @@ static void show_hit(const struct tools_terminal *t, const struct catalog_value 
 	show_facts(t, hit);
 	if (catalog_value_get_bool(hit, "translated"))
 		show_remark(t, "Found by translation or synonym");
+	if (catalog_value_get_bool(hit, "semantic"))
+		show_remark(t, "Similar in meaning");
 	show_copies(t, catalog_value_get(hit, "copies"));
 	show_like(t, catalog_value_get(hit, "like"));
 	show_remark(t, catalog_value_get_text(hit, "explanation"));
 	show_remark(t, catalog_value_get_text(hit, "usage_reason"));
+}
+
+static bool is_semantic(const struct catalog_value *answer)
+{
+	return catalog_value_get_bool(catalog_value_get(answer, "semantic"), "used");
+}
+
+/* Say where --semantic had no effect, or not its full effect. */
+static void show_semantic(const struct tools_terminal *t, const struct catalog_value *answer)
+{
+	const struct catalog_value *semantic = catalog_value_get(answer, "semantic");
+	uint64_t pending = catalog_value_get_count(semantic, "pending");
+	char count[TOOLS_OUTPUT_TEXT_BYTES];
+
+	tools_output_count(pending, count);
+	if (semantic != NULL && !is_semantic(answer))
+		tools_terminal_say(t, "Searched by words only: semantic search is unavailable, or "
+				      "does not apply to this query.");
+	if (pending > 0)
+		tools_terminal_say(t, "Listings that cannot be found by meaning yet: %s.", count);
 }
 
 /* What is meant, and what was given instead. */
@@ -346,6 +371,8 @@ static void show_summary(const struct tools_terminal *t, const struct catalog_va
 		r = catalog_buffer_print(&line, "%s%s match%s some of the words",
 					 total > 0 ? ", and " : "; ", count,
 					 more == 1 ? "es" : "");
+	if (is_semantic(answer)) /* its hits are not all among those counted */
+		hits = 0;
 	if (r == 0 && hits == 1 && hits < total + more)
 		r = catalog_buffer_print(&line, "; showing result %" PRIu64, offset + 1);
 	else if (r == 0 && hits > 0 && hits < total + more)
@@ -395,7 +422,8 @@ static void show_hits(const struct tools_call *call, struct node_client *client,
 	if (shortened[0] != '\0')
 		tools_terminal_say(t, "The query was shortened to its most informative words.");
 	tools_understood_print(t, answer);
-	if (all == 0) {
+	show_semantic(t, answer);
+	if (all == 0 && catalog_value_count(hits) == 0) {
 		show_help(t, answer);
 		show_way_on(call, client);
 		return;
@@ -420,11 +448,11 @@ static void show_hits(const struct tools_call *call, struct node_client *client,
 			tools_terminal_argument(t, tools_call_option(call, "url"));
 		}
 		tools_terminal_print(t, "\n");
-		if (has_next && tools_call_option(call, "cursor") != NULL) {
+		if (has_next && (tools_call_option(call, "cursor") != NULL || is_semantic(answer))) {
 			tools_terminal_print(t, "More:    --cursor ");
 			tools_terminal_argument(t, catalog_value_get_text(answer, "cursor"));
 			tools_terminal_print(t, "\n");
-		} else if (last < all) {
+		} else if (last < all && !is_semantic(answer)) {
 			tools_terminal_print(t, "More:    add --offset %" PRIu64 "\n", last);
 		}
 		if (catalog_value_get(answer, "facets") != NULL)

@@ -33,6 +33,11 @@ class Hit:
     modified: str = field(repr=False)
     data: dict[str, Any] = field(repr=False, compare=False)
 
+    @property
+    def semantic(self) -> bool:
+        """Whether the hit was added because it is similar in meaning."""
+        return self.data.get("semantic") is True
+
 
 class Results(list[Hit]):
     """Search results. `total` counts all full matches in the catalogue."""
@@ -45,7 +50,8 @@ class Results(list[Hit]):
     def _repr_html_(self) -> str:
         return table("Search results", [f"Shown: {len(self):,}. Full matches: {self.total:,}."],
                      ["", "Dataset", "Title", "Licence", "Modified"],
-                     ([i, f"{hit.member}/{hit.id}", hit.title, hit.licence, hit.modified[:10]]
+                     ([i, f"{hit.member}/{hit.id}", hit.title + (" (similar in meaning)" if hit.semantic else ""),
+                       hit.licence, hit.modified[:10]]
                       for i, hit in enumerate(self)))
 
 
@@ -69,7 +75,10 @@ class Catalogue:
                   file=sys.stderr)
 
     def search(self, query: str = "", *, limit: int = 20, **filters: Any) -> Results:
-        """Return up to `limit` hits. Filters are those of the HTTP API: country="KE", format=["csv", "xlsx"]."""
+        """Return up to `limit` hits. Filters are those of the HTTP API: country="KE", format=["csv", "xlsx"].
+
+        With semantic=True, a node may add hits that are only similar in meaning; see Hit.semantic.
+        """
         parameters = {"q": query, "limit": min(limit, PAGE_HITS_MAX), "lang": self._lang or "",
                       **{name: _parameter(name, value) for name, value in filters.items()}}
         results = Results()

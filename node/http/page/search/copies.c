@@ -33,8 +33,11 @@ static bool has_copy(const struct catalog_value *hits, size_t hit, size_t copy)
 static bool can_join(const struct catalog_value *hits, const size_t *leaders, size_t leader,
 		     size_t hit)
 {
-	if (!is_equal(catalog_value_at(hits, leader, NULL), catalog_value_at(hits, hit, NULL),
-		      "missing"))
+	const struct catalog_value *first = catalog_value_at(hits, leader, NULL);
+	const struct catalog_value *later = catalog_value_at(hits, hit, NULL);
+
+	if (!is_equal(first, later, "missing") ||
+	    catalog_value_get_bool(first, "semantic") != catalog_value_get_bool(later, "semantic"))
 		return false;
 	for (size_t i = leader; i < hit; i++)
 		if (leaders[i] == leader && !has_copy(hits, i, hit))

@@ -134,7 +134,7 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 	for (size_t i = 0; i < catalog_value_count(formats) && i < FORMATS_MAX; i++)
 		node_names_add(page, names, NULL, "format",
 			       catalog_value_text(catalog_value_at(formats, i, NULL)));
-	node_view_copy(view, hit, "explanation translated missing by_translation by_member");
+	node_view_copy(view, hit, "explanation translated semantic missing by_translation by_member");
 	(void)snprintf(tag, sizeof tag, "%.*s", (int)strcspn(language, "-"), language); /* fits */
 	node_names_add(page, view, "language", "language", tag);
 	node_view_flag(view, "nested", is_nested);
@@ -152,7 +152,9 @@ void node_hits_add(struct node_page *page, struct node_view *view, const struct 
 	node_page_copies_fold(page, hits, folded);
 	for (size_t i = 0; i < catalog_value_count(hits); i++) {
 		const struct catalog_value *hit = catalog_value_at(hits, i, NULL);
-		bool is_partial = !is_nested && catalog_value_get(hit, "missing") != NULL;
+		/* The first hits of a semantic search keep their order. */
+		bool is_partial = !is_nested && catalog_value_get(hit, "missing") != NULL &&
+				  !catalog_value_get_bool(hit, "chosen");
 
 		node_view_flag(all, NULL, true);
 		if (!folded[i])

@@ -52,12 +52,15 @@ static void add_meant(const struct node_page *page, const char *meant)
 /* The same words without filters, if there are any. */
 static void add_unfiltered(const struct node_page *page, const char *query)
 {
-	const struct node_http_search_change only[] = {{"q", query}, {"lang", page->lang}};
+	const struct node_http_search_change only[] = {
+		{"q", query},
+		{"lang", page->lang},
+		{"semantic", node_http_search_get(page->search, "semantic")}};
 	const struct node_http_search_change shape[] = {
 		{"sort", NULL}, {"limit", NULL}, {"facets", NULL}, {"values", NULL}, only[1]};
 	struct catalog_buffer alone = {0}, now = {0};
 	struct node_http_search words = {0};
-	int r = node_http_search_target(&words, "/", only, 2, &alone);
+	int r = node_http_search_target(&words, "/", only, 3, &alone);
 
 	if (r == 0)
 		r = node_http_search_target(page->search, "/", shape, 5, &now);
@@ -76,6 +79,21 @@ static void add_unfiltered(const struct node_page *page, const char *query)
 }
 
 /* --- below the list ----------------------------------------------------------------------- */
+
+/* Link from a semantic search to one by words alone, and back. */
+static void add_semantic(const struct node_page *page, const struct node_session *session,
+			 const struct catalog_value *found)
+{
+	struct node_http_search_change other = {"semantic", "no"};
+
+	if (catalog_value_get_bool(catalog_value_get(found, "semantic"), "used")) {
+		node_page_target(page, page->view, "words_url", "/", &other, 1);
+	} else if (strcmp(node_page_parameter(page, "semantic"), "no") == 0 &&
+		   node_page_is_given(page, "q") && node_control_has_embedder(session)) {
+		other.value = NULL;
+		node_page_target(page, page->view, "semantic_url", "/", &other, 1);
+	}
+}
 
 static void add_paging(const struct node_page *page, const struct catalog_value *found)
 {
@@ -107,13 +125,15 @@ static void add_paging(const struct node_page *page, const struct catalog_value 
 static void add_downloads(const struct node_page *page)
 {
 	const struct node_http_search_change all[] = {
-		{"limit", NULL}, {"lang", page->texts[0] != '\0' ? page->texts : NULL}};
+		{"limit", NULL},
+		{"semantic", NULL},
+		{"lang", page->texts[0] != '\0' ? page->texts : NULL}};
 	struct node_view *view = node_view_map(page->view, "downloads");
 
-	node_page_target(page, view, "csv", "/search.csv?bom=true", all, 2);
-	node_page_target(page, view, "bibtex", "/search.bib", all, 2);
-	node_page_target(page, view, "dcat", "/catalog.jsonld", all, 2);
-	node_page_target(page, view, "json", "/api/v1/search", all, 2);
+	node_page_target(page, view, "csv", "/search.csv?bom=true", all, 3);
+	node_page_target(page, view, "bibtex", "/search.bib", all, 3);
+	node_page_target(page, view, "dcat", "/catalog.jsonld", all, 3);
+	node_page_target(page, view, "json", "/api/v1/search", all, 3);
 }
 
 /* --- the page ----------------------------------------------------------------------------- */
@@ -137,12 +157,13 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	node_highlight_read(&page->highlight, query);
 	node_highlight_skip(&page->highlight, query, page->texts);
 	node_hits_add(page, view, hits);
-	if (catalog_value_count(hits) > 0)
+	if (catalog_value_count(hits) > 0 && total + more > 0)
 		add_downloads(page);
 	else if (query[0] != '\0')
 		add_unfiltered(page, query);
 	has_others = node_translated_add(page, found);
-	node_view_flag(view, "inexact", total == 0 && (more > 0 || has_others));
+	node_view_flag(view, "inexact",
+		       total == 0 && (more > 0 || has_others || catalog_value_count(hits) > 0));
 	node_view_flag(view, "nothing", catalog_value_count(hits) == 0 && !has_others);
 	node_member_search_add(page, total > 0);
 	add_paging(page, found);
@@ -159,6 +180,7 @@ void node_results_write(struct node_page *page, struct node_session *session,
 		    (catalog_value_get_count(found, "total") == 0 ||
 		     catalog_value_get(found, "did_you_mean") == NULL))
 			node_translated_suggest(page, session);
+		add_semantic(page, session, found);
 		write_found(page, found);
 	} else {
 		node_examples_add(page, session, found);
