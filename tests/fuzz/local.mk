@@ -77,6 +77,14 @@ FUZZ_TARGETS += %D%/fuzz_json
 %C%_fuzz_json_SOURCES = %D%/fuzz_json.c $(FUZZ_MAIN)
 %C%_fuzz_json_LDADD = $(CATALOG) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_embeddings
+%C%_fuzz_embeddings_SOURCES = %D%/fuzz_embeddings.c $(FUZZ_MAIN)
+%C%_fuzz_embeddings_LDADD = $(NODE) $(FUZZ_ENGINE)
+
+FUZZ_TARGETS += %D%/fuzz_response
+%C%_fuzz_response_SOURCES = %D%/fuzz_response.c $(FUZZ_MAIN)
+%C%_fuzz_response_LDADD = $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_head
 %C%_fuzz_head_SOURCES = %D%/fuzz_head.c $(FUZZ_MAIN)
 %C%_fuzz_head_LDADD = $(NODE) $(FUZZ_ENGINE)

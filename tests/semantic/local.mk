@@ -1,2 +1,4 @@
 # Tests of semantic search.
 EXTRA_DIST += %D%/service.py
+UNIT_TESTS += %D%/test_embeddings
+%C%_test_embeddings_LDADD = $(NODE) $(CMOCKA_LIBS)

@@ -90,8 +90,12 @@ class Handler(http.server.BaseHTTPRequestHandler):
             service.changed.wait_for(lambda: service.stall is None or not any(service.stall in t for t in texts))
             service.held -= 1
             service.changed.notify_all()
-        if service.drop:
+            is_glitch = service.glitches > 0 and not texts[0].endswith(FIXED)
+            service.glitches -= is_glitch
+        if service.drop or (is_glitch and service.glitch_status == 0):
             self.close_connection = True
+        elif is_glitch:
+            self.send(service.glitch_status, {})
         elif self.path != "/v1/embeddings":
             self.send(404, {"error": {"message": "File Not Found"}})
         elif service.key and self.headers["Authorization"] != "Bearer " + service.key:
@@ -115,6 +119,7 @@ class Service(http.server.ThreadingHTTPServer):
     refuse = ""  # fail requests with a text that contains this, as llama.cpp does for long ones
     status, message = 200, "Loading model"  # any other status fails all requests
     drop = False  # close connections without a response
+    glitches, glitch_status = 0, 500  # fail this many requests, except the fixed sentence; status 0 drops them
     wrong = ""  # a key of WRONG
     framing = "length"  # or "chunked" or "close"
     key = ""

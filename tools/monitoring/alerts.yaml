@@ -152,6 +152,13 @@ groups:
         annotations:
           summary: "The public URL of {{ $labels.instance }} does not work"
           description: "Check the DNS name, the certificate and the reverse proxy with `fedcat doctor`."
+      - alert: FedcatEmbedderFailing
+        expr: fedcat_service_failing{service="embedder"} == 1
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The embedding service of {{ $labels.instance }} does not work"
+          description: "Searches match words alone. `fedcat doctor` shows the reason."
       - alert: FedcatMailDelayed
         expr: fedcat_service_failing{service="mail"} == 1
         for: 1h

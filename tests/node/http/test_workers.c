@@ -23,6 +23,8 @@ static struct node_http_workers_limits limits;
 static sem_t gate;
 static atomic_uint entered, turns, streams;
 static atomic_bool may_finish;
+static struct node_budget *_Atomic waiters[2 * WORKERS];
+static atomic_uint waiter_count;
 
 static void publish(void)
 {
@@ -60,6 +62,17 @@ static void end_stream(void *arg)
 	streams--;
 }
 
+/* The reply of the first run must be discarded. */
+static void wait_once(bool is_brief)
+{
+	struct node_budget *budget = node_budget_wait();
+
+	if (budget != NULL && is_brief)
+		node_budget_release(budget);
+	else if (budget != NULL)
+		waiters[waiter_count++] = budget;
+}
+
 static int answer(struct node_http_context *context, struct node_http_reply *reply,
 		  struct node_error *ret_error)
 {
@@ -73,6 +86,8 @@ static int answer(struct node_http_context *context, struct node_http_reply *rep
 		use_cpu(500);
 	if (strcmp(name, "partial") == 0)
 		(void)node_budget_is_past(0);
+	if (strncmp(name, "wait", 4) == 0)
+		wait_once(strcmp(name, "wait-briefly") == 0);
 	while (strcmp(name, "spin") == 0 && !may_finish && !node_budget_is_spent())
 		continue;
 	if (strstr(name, "stream") == NULL)
@@ -179,6 +194,27 @@ static void test_the_health_probe_needs_no_worker(void **state)
 	get("/healthz");
 	expect(200, NULL);
 	release(WORKERS);
+}
+
+static void test_waiting_requests_hold_no_worker(void **state)
+{
+	int fds[2 * WORKERS];
+
+	(void)state;
+	serve(NEVER, NEVER, NEVER, NEVER);
+	for (unsigned i = 0; i < 2 * WORKERS; i++) {
+		fds[i] = request(A, "/wait");
+		AWAIT(waiters[i] != NULL && turns == i + 1);
+	}
+	finish(request(A, "/quick"), "turn 7");
+	finish(request(A, "/wait-briefly"), "turn 9");
+	node_budget_release(waiters[0]);
+	finish(fds[0], "turn 10");
+	for (unsigned i = 1; i < 2 * WORKERS; i++)
+		node_budget_release(waiters[i]);
+	serve(NEVER, NEVER, NEVER, NEVER); /* the stop answers them */
+	for (unsigned i = 1; i < 2 * WORKERS; i++)
+		finish(fds[i], "HTTP/1.1 ");
 }
 
 static void test_one_client_cannot_occupy_all_workers(void **state)
@@ -376,6 +412,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_the_health_probe_needs_no_worker),
+		cmocka_unit_test(test_waiting_requests_hold_no_worker),
 		cmocka_unit_test(test_one_client_cannot_occupy_all_workers),
 		cmocka_unit_test(test_less_cpu_time_goes_first),
 		cmocka_unit_test(test_long_requests_take_turns),
