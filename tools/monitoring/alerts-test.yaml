@@ -313,6 +313,7 @@ tests:
       - {series: 'fedcat_service_failing{instance="a", service="translation"}', values: '1x100 0x20'}
       - {series: 'fedcat_service_failing{instance="a", service="usage"}', values: '1x100 0x20'}
       - {series: 'fedcat_service_failing{instance="a", service="url"}', values: '1x100 0x20'}
+      - {series: 'fedcat_service_failing{instance="a", service="embedder"}', values: '1x100 0x20'}
       - {series: 'fedcat_store_damaged{instance="a"}', values: '0x10 1x89 0x20'}
     alert_rule_test:
       - {eval_time: 10m, alertname: FedcatStoreDamaged}
@@ -354,6 +355,15 @@ tests:
               summary: The public URL of a does not work
               description: "Check the DNS name, the certificate and the reverse proxy with `fedcat doctor`."
       - {eval_time: 110m, alertname: FedcatUrlUnreachable}
+      - {eval_time: 14m, alertname: FedcatEmbedderFailing}
+      - eval_time: 16m
+        alertname: FedcatEmbedderFailing
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: a, service: embedder}
+            exp_annotations:
+              summary: The embedding service of a does not work
+              description: "Searches match words alone. `fedcat doctor` shows the reason."
+      - {eval_time: 110m, alertname: FedcatEmbedderFailing}
 
   - name: a motion expires after three days, and the member votes after 30 hours
     interval: 5m
