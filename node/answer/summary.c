@@ -12,6 +12,7 @@
 #include "node/answer/trust.h"
 #include "node/memo.h"
 #include "node/peer/peers.h"
+#include "node/semantic/cache.h"
 
 /* The number of listings, if no log is forked.  Every search page needs it. */
 static struct node_memo last_total = NODE_MEMO_OF(uint64_t, 1);
@@ -141,6 +142,12 @@ int node_summary_volatile(const struct node_control_options *options,
 		return r;
 	fields = catalog_map_of("cut_off", catalog_value_new_bool(is_cut_off(options, txn)));
 	catalog_map_bool(&fields, "old", member != NULL && has_flag(options, txn, member, "old"));
+	if (options->vectors != NULL) {
+		struct node_cache_status vectors;
+
+		node_cache_status(options->vectors, txn, &vectors);
+		catalog_map_count(&fields, "vectors", vectors.revision & INT64_MAX);
+	}
 	catalog_store_end(txn);
 	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "volatile");

@@ -137,6 +137,8 @@ static void stop(void *arg)
 	daemon->assembly = NULL; /* likewise */
 	node_announce_stop(daemon->announce);
 	daemon->announce = NULL; /* likewise */
+	node_updater_stop(daemon->updater);
+	daemon->updater = NULL; /* likewise */
 	node_embedder_stop(daemon->embedder);
 	node_server_stop(daemon->server);
 	node_links_stop(daemon->links);
@@ -333,6 +335,7 @@ static int write_addresses(struct node_daemon *daemon, struct node_error *ret_er
 /* End what there is, in whatever state starting or running left it. */
 static void finish(struct node_daemon *daemon)
 {
+	node_updater_stop(daemon->updater);
 	node_embedder_stop(daemon->embedder);
 	node_handover_stop(daemon->handover);
 	node_http_close(daemon->http);
@@ -362,6 +365,7 @@ static void finish(struct node_daemon *daemon)
 	}
 	node_usage_counter_free(daemon->usage);
 	node_control_free(daemon->control);
+	node_cache_free(daemon->vectors);
 	node_embedder_free(daemon->embedder);
 	node_peers_free(daemon->peers);
 	node_seen_free(daemon->seen);

@@ -172,12 +172,15 @@ static int open_control(struct node_daemon *daemon, struct node_error *ret_error
 	int r;
 
 	r = node_peers_new(&daemon->peers);
+	if (r == 0 && daemon->embedder != NULL)
+		r = node_cache_new(daemon->config->dir, options.store, daemon->log, &daemon->vectors);
 	if (r == 0) {
 		options.seen = daemon->seen;
 		options.secret = daemon->home.member != NULL ? daemon->home.secret : NULL;
 		options.peers = daemon->peers;
 		options.log = daemon->log;
 		options.embedder = daemon->embedder;
+		options.vectors = daemon->vectors;
 		options.words = daemon->words;
 		options.dir = daemon->config->dir;
 		options.places = &daemon->places;
@@ -495,6 +498,22 @@ static int open_indexer(struct node_daemon *daemon, struct node_error *ret_error
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 
+static int open_updater(struct node_daemon *daemon, struct node_error *ret_error)
+{
+	struct node_updater_options options = {
+		.loop = &daemon->loop,
+		.jobs = daemon->jobs,
+		.log = daemon->log,
+		.dir = daemon->config->dir,
+		.store = daemon->home.store,
+		.embedder = daemon->embedder,
+		.cache = daemon->vectors,
+	};
+	int r = node_updater_new(&options, &daemon->updater);
+
+	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
+}
+
 static int open_assembly(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	struct node_assembly_options options = {
@@ -559,7 +578,7 @@ static int open_announce(struct node_daemon *daemon, struct node_error *ret_erro
 int node_daemon_parts_open(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	static int (*const parts[])(struct node_daemon *, struct node_error *) = {
-		open_security,
+		open_security, open_updater,
 		open_expiry,   open_storing,  open_pruner, open_indexer, open_purge,
 		open_assembly, open_announce, open_server, open_handover, open_arrivals};
 	unsigned http_connections = NODE_HTTP_CONNECTIONS_MAX;

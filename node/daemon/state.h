@@ -28,6 +28,7 @@
 #include "node/peer/seen.h"
 #include "node/disk_health.h"
 #include "node/semantic/embedder.h"
+#include "node/semantic/updater.h"
 #include "node/usage/counter.h"
 
 struct node_daemon {
@@ -42,6 +43,8 @@ struct node_daemon {
 	bool loop_made;
 	struct node_jobs *jobs;
 	struct node_embedder *embedder; /* NULL: no semantic search */
+	struct node_cache *vectors;     /* likewise */
+	struct node_updater *updater;
 	struct node_purge *purge; /* NULL: the node has no member */
 	struct node_indexer *indexer;
 	struct node_disk_health *storing;

@@ -5,4 +5,5 @@ libnode_a_SOURCES += \
 	%D%/mapping.c %D%/mapping.h \
 	%D%/post.c %D%/post.h \
 	%D%/rows.c %D%/rows.h \
-	%D%/texts.c %D%/texts.h
+	%D%/texts.c %D%/texts.h \
+	%D%/updater.c %D%/updater.h

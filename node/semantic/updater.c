@@ -1,0 +1,235 @@
+#include "node/semantic/updater.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/error.h"
+#include "node/home/datadir.h"
+
+#define PERIOD_MS 200
+#define RETRY_MS  2000
+
+enum phase { IDLE, SENT, ANSWERED };
+
+struct node_updater {
+	struct node_updater_options options;
+	uv_timer_t timer;
+	struct node_jobs_job job;
+	bool is_running, is_stopping, is_closed;
+	bool has_waiting;                 /* the last step found texts to send */
+	uint64_t step_from_ms, send_from_ms; /* later than now after a failure */
+	int failure;                      /* the last that was logged */
+	uint64_t stamp;                   /* without an embedder: at the last purge */
+
+	/* The worker uses the batch only if it was not SENT when the step began. */
+	enum phase phase;
+	int result;
+	size_t count;
+	struct catalog_passage passages[NODE_EMBEDDER_BATCH_MAX];
+	struct catalog_vector vectors[NODE_EMBEDDER_BATCH_MAX];
+
+	/* The current step. */
+	enum phase step_phase;
+	struct catalog_vector model; /* the last fingerprint; no dimensions before the first */
+	int outcome;
+};
+
+static void start_step(struct node_updater *updater);
+
+static const struct catalog_vector *model_of(const struct node_updater *updater)
+{
+	return updater->model.dimensions > 0 ? &updater->model : NULL;
+}
+
+/* Return whether the service is up with another fingerprint than the last step had. */
+static bool has_new_model(const struct node_updater *updater)
+{
+	const struct catalog_vector *now = node_embedder_fingerprint(updater->options.embedder);
+
+	return now != NULL && (now->dimensions != updater->model.dimensions ||
+			       memcmp(now->values, updater->model.values, now->dimensions) != 0);
+}
+
+/* --- on a worker ------------------------------------------------------------------------------ */
+
+/* After an error the batch is kept, so that a full disk costs no further requests. */
+static int store_batch(struct node_updater *updater)
+{
+	struct node_cache *cache = updater->options.cache;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < updater->count; i++) {
+		if (updater->result == 0)
+			r = node_cache_put(cache, &updater->passages[i], &updater->vectors[i]);
+		else if (updater->result == -EINVAL && updater->count == 1)
+			r = node_cache_put(cache, &updater->passages[i], NULL);
+		else
+			node_cache_isolate(cache, &updater->passages[i]);
+	}
+	if (r == 0)
+		updater->step_phase = IDLE;
+	return r;
+}
+
+static void run_step(void *arg)
+{
+	struct node_updater *updater = arg;
+	struct node_cache *cache = updater->options.cache;
+	int stored = updater->step_phase == ANSWERED ? store_batch(updater) : 0;
+	int r = node_cache_update(cache, model_of(updater));
+
+	if (updater->step_phase == IDLE)
+		updater->count = 0;
+	if (updater->step_phase == IDLE && r == 0)
+		r = node_cache_take(cache, NODE_EMBEDDER_BATCH_MAX, updater->passages,
+				    &updater->count);
+	updater->outcome = r != 0 ? r : stored;
+}
+
+static void run_purge(void *arg)
+{
+	struct node_updater *updater = arg;
+
+	updater->outcome = node_cache_purge(updater->options.dir, updater->options.store, false);
+}
+
+/* --- on the loop ------------------------------------------------------------------------------ */
+
+static void continue_or_free(struct node_updater *updater)
+{
+	if (!updater->is_stopping)
+		start_step(updater);
+	else if (updater->is_closed && !updater->is_running && updater->phase != SENT)
+		free(updater);
+}
+
+static void on_answer(void *arg, int result, const struct catalog_vector *vectors)
+{
+	struct node_updater *updater = arg;
+
+	updater->phase = ANSWERED;
+	updater->result = result;
+	if (result == 0)
+		memcpy(updater->vectors, vectors, updater->count * sizeof *vectors);
+	else if (result != -EINVAL)
+		updater->send_from_ms = uv_now(updater->options.loop) + RETRY_MS;
+	continue_or_free(updater);
+}
+
+static bool may_send(const struct node_updater *updater)
+{
+	return updater->phase == IDLE && updater->has_waiting &&
+	       uv_now(updater->options.loop) >= updater->send_from_ms &&
+	       node_embedder_is_idle(updater->options.embedder) && !has_new_model(updater);
+}
+
+/* Texts that cannot be sent at once are chosen again, because a listing may be hidden meanwhile. */
+static void on_step_done(void *arg)
+{
+	struct node_updater *updater = arg;
+	int r = updater->outcome == -EAGAIN ? 0 : updater->outcome;
+
+	updater->is_running = false;
+	if (updater->step_phase == IDLE) {
+		updater->phase = IDLE;
+		updater->has_waiting = updater->count > 0;
+		if (!updater->is_stopping && may_send(updater) &&
+		    (r = node_embedder_batch(updater->options.embedder, updater->passages,
+					     updater->count, on_answer, updater)) == 0)
+			updater->phase = SENT;
+	}
+	if (r != 0)
+		updater->step_from_ms = uv_now(updater->options.loop) + RETRY_MS;
+	/* An index of another version is about to be rebuilt. */
+	if (r != 0 && r != updater->failure && r != -EPROTONOSUPPORT)
+		node_log_line(updater->options.log, NODE_LOG_WARNING,
+			      "cannot update %s/" NODE_CACHE_DIR ": %s; retrying",
+			      updater->options.dir, node_error_words(r));
+	if (updater->outcome != -EAGAIN)
+		updater->failure = r;
+	if (updater->is_stopping || updater->outcome == -EAGAIN || updater->phase == ANSWERED)
+		continue_or_free(updater);
+}
+
+static bool is_purge_due(struct node_updater *updater)
+{
+	uint64_t before = updater->stamp;
+	struct catalog_txn *txn;
+
+	if (catalog_store_begin(updater->options.store, &txn) != 0)
+		return false;
+	updater->stamp = node_cache_stamp(txn);
+	catalog_store_end(txn);
+	return updater->outcome != 0 || updater->stamp != before;
+}
+
+static bool is_step_due(struct node_updater *updater)
+{
+	/* Until the model is known, the stored vectors may be useless and must count as pending. */
+	if (node_embedder_is_starting(updater->options.embedder))
+		return false;
+	if (!has_new_model(updater))
+		return updater->outcome != 0 || updater->phase == ANSWERED || may_send(updater) ||
+		       node_cache_is_due(updater->options.cache, model_of(updater));
+	updater->model = *node_embedder_fingerprint(updater->options.embedder);
+	if (updater->phase == ANSWERED && updater->result == 0) /* it may be from either model */
+		updater->phase = IDLE;
+	return true;
+}
+
+static void start_step(struct node_updater *updater)
+{
+	if (updater->is_running || uv_now(updater->options.loop) < updater->step_from_ms ||
+	    !(updater->options.embedder != NULL ? is_step_due(updater) : is_purge_due(updater)))
+		return;
+	updater->is_running = true;
+	updater->step_phase = updater->phase;
+	node_jobs_add(updater->options.jobs, NODE_JOBS_READ, &updater->job);
+}
+
+static void on_timer(uv_timer_t *timer)
+{
+	start_step(timer->data);
+}
+
+int node_updater_new(const struct node_updater_options *options, struct node_updater **ret_updater)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct node_updater *updater;
+
+	*ret_updater = NULL;
+	if (options->embedder == NULL &&
+	    (node_datadir_path(options->dir, NODE_CACHE_DIR, path, NULL) != 0 ||
+	     access(path, F_OK) != 0))
+		return 0;
+	if ((updater = calloc(1, sizeof *updater)) == NULL)
+		return -ENOMEM;
+	updater->options = *options;
+	updater->outcome = -EAGAIN;
+	updater->job = (struct node_jobs_job){.run = options->embedder != NULL ? run_step : run_purge,
+					      .done = on_step_done,
+					      .arg = updater};
+	(void)uv_timer_init(options->loop, &updater->timer); /* never fails */
+	updater->timer.data = updater;
+	(void)uv_timer_start(&updater->timer, on_timer, 0, PERIOD_MS); /* it is not closing */
+	*ret_updater = updater;
+	return 0;
+}
+
+static void on_closed(uv_handle_t *handle)
+{
+	struct node_updater *updater = handle->data;
+
+	updater->is_closed = true;
+	continue_or_free(updater);
+}
+
+void node_updater_stop(struct node_updater *updater)
+{
+	if (updater == NULL)
+		return;
+	updater->is_stopping = true;
+	uv_close((uv_handle_t *)&updater->timer, on_closed);
+}
