@@ -23,6 +23,7 @@
 #include "node/answer/own_log.h"
 #include "node/build.h"
 #include "node/motion/agenda.h"
+#include "node/semantic/cache.h"
 #include "node/peer/peers.h"
 #include "node/disk_health.h"
 #include "node/answer/trust.h"
@@ -423,13 +424,30 @@ static const char *standing_of(const struct node_control_options *options)
 	return member == NULL ? NULL : catalog_change_standing_word(member->standing);
 }
 
+static struct catalog_value *vectors_of(struct node_cache *cache, struct catalog_txn *txn)
+{
+	struct catalog_value *map = NULL, *fields;
+	struct node_cache_status status;
+
+	if (cache == NULL)
+		return catalog_value_new_null();
+	node_cache_status(cache, txn, &status);
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "embedded", status.embedded);
+	catalog_map_count(&fields, "pending", status.pending);
+	catalog_map_count(&fields, "skipped", status.skipped);
+	catalog_map_count(&fields, "bytes", status.bytes);
+	(void)catalog_map_close(&fields, &map); /* the caller's map reports NULL */
+	return map;
+}
+
 int node_status_answer(const struct node_control_options *options, uint64_t uptime_s,
 		       struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	uint64_t disk_free_bytes = 0, store_bytes = 0, index_bytes = 0, missing = 0, hidden = 0;
 	bool is_hiding = false;
 	const char *trouble = NULL;
-	struct catalog_value *members = NULL, *unserved = NULL;
+	struct catalog_value *members = NULL, *unserved = NULL, *vectors = NULL;
 	struct catalog_log_status sum;
 	struct catalog_hash vector;
 	struct catalog_value *fields;
@@ -454,6 +472,8 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 		r = list_unserved(options, txn, &unserved);
 	if (r == 0)
 		r = list_members(options, txn, WITHOUT_KEYS, NULL, &sum, &hidden, &members);
+	if (r == 0)
+		vectors = vectors_of(options->vectors, txn);
 	catalog_store_end(txn);
 	if (r != 0) {
 		catalog_value_free(unserved);
@@ -480,6 +500,7 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	catalog_map_count(&fields, "store_bytes", store_bytes);
 	catalog_map_count(&fields, "index_bytes", index_bytes);
 	catalog_map_count(&fields, "index_missing", missing);
+	catalog_map_value(&fields, "semantic", vectors);
 	catalog_map_text(&fields, "trouble", trouble);
 	if (uptime_s != UINT64_MAX)
 		catalog_map_count(&fields, "uptime_s", uptime_s);

@@ -320,6 +320,27 @@ static int print_fetching(struct catalog_buffer *buffer, const struct catalog_va
 }
 
 /* HTTP connections, and what became of those that were too many. */
+static int print_semantic(struct catalog_buffer *buffer, const struct catalog_value *semantic)
+{
+	static const struct {
+		const char *name, *unit, *help, *key;
+	} all[] = {
+		{"semantic_embedded", "", "Number of listings that have a vector.", "embedded"},
+		{"semantic_pending", "", "Number of listings that await a vector.", "pending"},
+		{"semantic_skipped", "", "Number of listings that the embedding service refused.",
+		 "skipped"},
+		{"semantic_cache_bytes", "bytes", "Size of the vector cache on disk.", "bytes"},
+	};
+	int r = 0;
+
+	if (catalog_value_count(semantic) == 0)
+		return 0;
+	for (size_t i = 0; i < sizeof all / sizeof all[0] && r == 0; i++)
+		r = print_gauge(buffer, all[i].name, all[i].unit, all[i].help,
+				catalog_value_get_int(semantic, all[i].key, 0));
+	return r;
+}
+
 static int print_http(struct catalog_buffer *buffer, const struct catalog_value *http)
 {
 	static const struct {
@@ -423,6 +444,8 @@ int node_metrics_print(const struct catalog_value *status, struct node_log *log,
 		r = print_work(buffer, catalog_value_get(status, "work"));
 	if (r == 0)
 		r = print_http(buffer, catalog_value_get(status, "http"));
+	if (r == 0)
+		r = print_semantic(buffer, catalog_value_get(status, "semantic"));
 	if (r == 0)
 		r = print_log(buffer, log);
 	if (r == 0)

@@ -40,6 +40,7 @@
 	"vector:text,listings:int,hiding:bool,hidden:int,withdrawn:int,"                           \
 	"joining:bool,unserved:[text],"                                                            \
 	"entries:int,disk_free_bytes:int,store_bytes:int,index_bytes:int,index_missing:int,"       \
+	"semantic:{embedded:int,pending:int,skipped:int,bytes:int}|null,"                          \
 	"trouble:text|null,uptime_s:int|null,"                                                     \
 	"members:[{" MEMBER "}],peers:[{member:text|null,address:text|null,direction:text,"        \
 	"greeted:bool,equal:bool,bytes_in:int,bytes_out:int,entries_in:int,entries_out:"           \

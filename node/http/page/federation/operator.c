@@ -172,6 +172,21 @@ static void add_harvests(struct node_page *page, const struct catalog_value *har
 	node_order_by_name(page, list, "name");
 }
 
+static void add_semantic(struct node_page *page, const struct catalog_value *semantic)
+{
+	static const char *const counts[] = {"embedded", "pending", "skipped"};
+	struct node_view *view;
+
+	if (catalog_value_count(semantic) == 0) {
+		node_view_flag(page->view, "vectors", false);
+		return;
+	}
+	view = node_view_map(page->view, "vectors");
+	for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++)
+		node_view_number(view, counts[i], catalog_value_get_int(semantic, counts[i], 0));
+	node_view_bytes(view, "size", catalog_value_get_int(semantic, "bytes", 0));
+}
+
 static void add_log(struct node_view *list, struct node_log *log)
 {
 	char(*lines)[NODE_LOG_LINE_BYTES] = calloc(LINES, sizeof *lines);
@@ -194,6 +209,7 @@ void node_operator_write(struct node_page *page, struct node_session *session,
 	add_links(page, catalog_value_get(status, "peers"));
 	add_harvests(page, harvests);
 	add_refused(page, status);
+	add_semantic(page, catalog_value_get(status, "semantic"));
 	node_view_flag(view, "has_status", status != NULL);
 	node_view_bytes(view, "store", catalog_value_get_int(status, "store_bytes", 0));
 	node_view_bytes(view, "index", catalog_value_get_int(status, "index_bytes", 0));
