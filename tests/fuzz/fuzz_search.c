@@ -2,7 +2,8 @@
  * what is asked ("page", "atom", "json", "suggest", else the API), each other line is a parameter
  * as it is before it is encoded: "q=rice (a OR", "cursor=...".  Whatever it is: no crash, an answer
  * or a sentence; an answer is within its limits, and what others wrote is markup on no page and in
- * no feed. */
+ * no feed.  If the first line is "forged TEXT", the text is appended to the first page's cursor,
+ * where a semantic search has its chosen documents. */
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
 #include "node/daemon/routes.h"
@@ -223,6 +224,63 @@ static void look_at_answer(const struct node_http_request *request)
 	catalog_value_free(answer);
 }
 
+/* Search again with other parameters.  The caller owns the answer, which may be NULL. */
+static struct catalog_value *ask_changed(const struct node_http_request *request,
+					 const struct node_http_search_change *changes, size_t count)
+{
+	static struct node_http_request next;
+	struct catalog_value *answer = NULL;
+	struct catalog_buffer target = {0};
+	enum node_http_request_form form;
+	struct node_http_search search;
+	struct node_error error;
+
+	if (node_http_search_read(request, &search, &error) != 0)
+		return NULL;
+	require(node_http_search_target(&search, "/api/v1/search", changes, count, &target) == 0);
+	require(catalog_buffer_append(&target, "", 1) == 0);
+	if (node_http_request_read(&node_routes, (const char *)target.bytes, &next, &form, &error) ==
+	    0)
+		(void)node_http_api_ask_search(session, &next, NODE_HTTP_API_SEARCH, "", &answer,
+					       &error); /* a forged cursor may be refused */
+	catalog_buffer_close(&target);
+	return answer;
+}
+
+static size_t count_id(const struct catalog_value *answer, const char *id)
+{
+	const struct catalog_value *hits = catalog_value_get(answer, "hits");
+	size_t count = 0;
+
+	for (size_t i = 0; i < catalog_value_count(hits); i++)
+		count += strcmp(catalog_value_get_text(catalog_value_at(hits, i, NULL), "id"), id) == 0;
+	return count;
+}
+
+/* A forged cursor gives only listings that pass the filters, each once. */
+static void look_at_forged(const struct node_http_request *request, const char *text, size_t len)
+{
+	static const struct node_http_search_change unworded[] = {
+		{"q", NULL}, {"like", "all"}, {"limit", "100"}};
+	char cursor[NODE_HTTP_REQUEST_TARGET_MAX];
+	const struct node_http_search_change forged[] = {{"cursor", cursor}, {"limit", "20"}};
+	struct catalog_value *first = ask(request), *all = ask_changed(request, unworded, 3), *next;
+	const struct catalog_value *hits;
+
+	snprintf(cursor, sizeof cursor, "%s%.*s", catalog_value_get_text(first, "cursor"), (int)len,
+		 text);
+	next = ask_changed(request, forged, 2);
+	hits = catalog_value_get(next, "hits");
+	for (size_t i = 0; all != NULL && i < catalog_value_count(hits); i++) {
+		const char *id = catalog_value_get_text(catalog_value_at(hits, i, NULL), "id");
+
+		require(count_id(all, id) == 1 && count_id(next, id) == 1);
+	}
+	catalog_value_free(first);
+	catalog_value_free(all);
+	catalog_value_free(next);
+}
+
 /* A page, a feed or suggestions. */
 static void look_at_reply(const struct node_http_request *request)
 {
@@ -254,13 +312,16 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	static char target[NODE_HTTP_REQUEST_TARGET_MAX + 100];
 	enum node_http_request_form form;
 	struct node_error error;
+	const uint8_t *end;
 
 	if (node.control == NULL)
 		open_node();
 	if (!make_target((const char *)data, size, target, sizeof target) ||
 	    node_http_request_read(&node_routes, target, &request, &form, &error) != 0)
 		return 0;
-	if (strcmp(request.route->path, "/api/v1/search") == 0)
+	if (size > 7 && memcmp(data, "forged ", 7) == 0 && (end = memchr(data, '\n', size)) != NULL)
+		look_at_forged(&request, (const char *)data + 7, (size_t)(end - data) - 7);
+	else if (strcmp(request.route->path, "/api/v1/search") == 0)
 		look_at_answer(&request);
 	else
 		look_at_reply(&request);

@@ -177,6 +177,8 @@ class RealNode(Case):
         self.assertEqual(list(dataset.to_pandas(f"{self.web.url}/b.csv")), ["b", "c"])
         catalogue, local = self.connect(f"{NODE}/?lang=fr#main"), ("--dir", os.environ["NODE_DIR"])
         self.assertEqual([hit.id for hit in catalogue.search("rice", translate=False, bbox=(0, 0, 3, 3))], ["rice"])
+        self.assertFalse(catalogue.search("rice", semantic=True)[0].semantic)
+        self.assertTrue(fedcat.Hit("nbs", "rice", "Rice", "", "", {"semantic": True}).semantic)
         self.assertRaisesRegex(ValueError, "MEMBER/ID", catalogue.dataset, dataset.url)
         for name in (dataset.url, f"urn:fedcat:{catalogue.federation}:nbs:rice"):
             self.assertIn("with: nbs/rice", self.command("show", name, *local, status=3))

@@ -2,3 +2,6 @@
 EXTRA_DIST += %D%/service.py
 UNIT_TESTS += %D%/test_embeddings
 %C%_test_embeddings_LDADD = $(NODE) $(CMOCKA_LIBS)
+EXTRA_DIST += %D%/searcher.py
+DEFAULT_TESTS += %D%/test_paging.py
+DEFAULT_TESTS += %D%/test_ranking.py

@@ -147,8 +147,10 @@ static void check(const struct catalog_value *schema, const struct catalog_value
 /* Whether each field that is told of an object that was there was there, too. */
 static void check_seen(const struct catalog_value *schema, const char *where)
 {
-	/* Only while a node is busy, once a later version has published, or with dictionaries. */
+	/* Only while a node is busy, once a later version has published, or with dictionaries or an
+	 * embedding service. */
 	static const char *const rare[] = {
+		"/api/v1/search/hits/*/semantic",
 		"/api/v1/search/partial", "/api/v1/search/index_missing",
 		"/feed.json/_fedcat/not_understood", "/api/v1/search/others",
 		"/api/v1/search/searched", "/api/v1/search/untranslated", "/api/v1/search/hits/*/copies",
@@ -206,6 +208,7 @@ static void test_answers_hold_the_fields_that_are_told(void **state)
 		{"/api/v1/search", "/api/v1/search?limit=1"},
 		{"/api/v1/search", "/api/v1/search?q=maize"},
 		{"/api/v1/search", "/api/v1/search?q=lapwings"},
+		{"/api/v1/search", "/api/v1/search?q=rice&semantic=yes"},
 		{"/api/v1/search", "/api/v1/search?q=rice+a+b+c+d+e+f+g+h+i+j+k+l+m+n+o+p+q+r+s+t+u+v+w"
 				   "+x+y+z+1+2+3+4+5+6+7+8+9"},
 		{"/api/v1/search", "/api/v1/search?q=rice&time=1990..2000"},

@@ -1,0 +1,162 @@
+#!/usr/bin/env python3
+"""The order of a semantic search, the cases that use words alone, and each interface."""
+import json
+import math
+import statistics
+from collections.abc import Iterator
+from typing import Any
+
+from searcher import Json, Node, eventually, ids, page_hits, page_link
+from service import embed
+
+NOISE = " ".join(f"noise{i}" for i in range(30))
+LISTINGS: dict[str, Json] = {}
+
+
+def listings() -> Iterator[tuple[str, Json]]:
+    def one(name: str, title: str, description: str = "", **more: Any) -> tuple[str, Json]:
+        LISTINGS[name] = {"title": {"en": title}, **({"description": {"en": description}} if description else {}), **more}
+        return name, LISTINGS[name]
+
+    for i in range(180):
+        yield one(f"other{i}", f"Topic{i} about{i % 7} thing{i % 11}")
+    for i in reversed(range(6)):
+        yield one(f"forest{i}", f"Forest f{i}", " ".join(f"tree{k}" for k in range(4 * i)))
+    for i in range(4):
+        yield one(f"wald{i}", "Wald" + " w" * i, spatial=[{"country": "DE"}])
+        yield one(f"bike{i}", "Bicycle strasse" + " bike" * i + " highway", "Fahrrad carretera")
+        yield one(f"budget{i}", "Haushalt clinic" + " haushalt" * i)
+        yield one(f"code{i}", "Lluvia" + " lluvia" * i)
+    # The words of these match best, but their vectors are far from the query's.
+    yield one("title", "Budget hospital", NOISE)
+    yield one("full", "Unrelated", NOISE + " " + "x" * 300 + " cycling route")
+    yield one("named", "Nameless", NOISE, identifier=["rain-pluie"])
+
+
+def cosine(a: list[float], b: list[float]) -> float:
+    return sum(x * y for x, y in zip(a, b)) / math.hypot(*a) / math.hypot(*b)
+
+
+def check_formula(node: Node) -> None:
+    """Stored vectors are rounded, so close candidates may swap."""
+    query = {"q": "forest", "translate": "no", "like": "all"}
+    words = {hit["id"]: hit["score"] for hit in node.search(**query, limit=50)["hits"]}
+    cosines = {name: cosine(embed("forest"), embed(f"{one['title']['en']} {one.get('description', {}).get('en', '')[:300]}"))
+               for name, one in LISTINGS.items()}
+    mean, deviation = statistics.mean(cosines.values()), statistics.pstdev(cosines.values())
+    ranks = {name: words.get(name, 0) / max(words.values()) + 0.2 * (value - mean) / deviation
+             for name, value in cosines.items()}
+    chosen = ids(node.semantic(**query, limit=10))
+    assert set(chosen) - set(words) and set(chosen) & set(words), chosen
+    for name, expected in zip(chosen, sorted(ranks.values(), reverse=True)):
+        assert abs(ranks[name] - expected) < 0.02, (chosen, name)
+
+
+def check_exceptions(node: Node) -> None:
+    for query, name, place in ("Budget hospital", "title", 0), ("rain-pluie", "named", 0), ("cycling route", "full", 2):
+        hits = node.semantic(q=query, translate="no")["hits"]
+        assert hits[place]["id"] == name and all(hit.get("semantic") for hit in hits[:4] if hit["id"] != name), hits
+    question = "wald " + " ".join(f"topic{i}" for i in range(140))
+    assert "shortened" in node.semantic(q=question)
+    hits = node.semantic(q="bosque", translate="no", explain=1, copies="yes")["hits"]
+    assert len(hits) == 10 and all("similar in meaning" in hit["explanation"] for hit in hits)
+
+
+def check_words_alone(node: Node) -> None:
+    cases: list[Json] = [{"q": text} for text in (
+        "", '"forest f1"', "“forest f1”", "forest -f1", "forest NOT f1", "forest OR wald", "forest AND f1", "title:forest",
+        "fores*", "forest country:FJ", "forest issued:2020..", "10.5281/zenodo.1")]
+    cases += [{"q": "woodland forest", **more} for more in (
+        {"offset": 0}, {"offset": 3}, {"literal": "yes"}, {"translate": "only"}, {"like": "BAAAAA"}, {"sort": "modified"},
+        {"sort": "entry"})]
+    asked = len(node.service.texts)
+    for case in cases:
+        answer = node.search(**case, semantic="yes")
+        assert answer.pop("semantic") == {"used": False, "pending": 0} and answer == node.search(**case), case
+    for path in "/search.csv", "/search.bib", "/catalog.jsonld", "/feed.json", "/feed.atom", "/api/3/action/package_search", \
+            "/ogc/collections/_all/items":
+        assert "wald0" not in node.get(path, q="zzwoodland"), path
+    node.get("/listing/nbs/forest1")
+    assert "semantic" not in node.search(q="woodland forest") and "semantic" not in node.search(q="forest", semantic="no")
+    assert len(node.service.texts) == asked, node.service.texts[asked:]
+    assert node.status("/api/v1/search", q="forest", semantic="maybe") == node.status("/", q="forest", semantic="maybe") == 400
+
+
+def check_missing_vectors(node: Node) -> None:
+    """A hit without a vector gets the median; if no hit has one, only words count."""
+    node.service.set(refuse="refused")
+    node.publish([(f"late{i}", {"title": {"en": f"Forest quagga refused{i}"}}) for i in range(3)])
+    node.settle()
+    node.semantic(q="quagga", country="DE")  # the node now has the query's vector
+    answer = node.search(q="quagga", semantic="yes", limit=2)
+    assert not answer.pop("semantic")["used"] and answer == node.search(q="quagga", limit=2)
+    assert "late0" in ids(node.semantic(q="forest quagga", translate="no", limit=3))
+
+
+def check_pages(node: Node) -> None:
+    api = node.semantic(q="bosque", translate="no")
+    page = node.get("/", q="bosque", translate="no")
+    assert api["total"] == 0 and page_hits(page) == [{"id": name, "semantic": True} for name in ids(api)]
+    assert "No exact matches" in page and "No datasets match" not in page
+    words = node.get(str(page_link(page, "Search by words only")))
+    assert "No datasets match" in words and page_link(words, "Search by words only") is None
+    assert page_hits(node.get(str(page_link(words, "Include results that are similar in meaning")))) == page_hits(page)
+
+    api = node.semantic(q="forest tree10", translate="no")  # full and partial matches keep their order
+    assert [hit["id"] for hit in page_hits(node.get("/", q="forest tree10", translate="no"))] == ids(api)
+
+    words = node.get("/", q="forest", semantic="no", limit=3, country="FJ", facets="all")
+    assert words.count('name="semantic" value="no"') == words.count("<form") == 2
+    for text in "Next page", "Last updated":
+        assert "semantic=no" in str(page_link(words, text)), text
+    for text in "CSV", "BibTeX", "JSON-LD", "JSON", "Atom", "JSON Feed":
+        assert node.status(str(page_link(words, text))) == 200, text
+    assert "IP address" in node.get("/help")
+
+
+def call_mcp(node: Node, **arguments: str) -> Json:
+    call = {"name": "search_datasets", "arguments": {"translate": "no", **arguments}}
+    message = json.dumps({"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": call})
+    return dict(json.loads(node.fedcat("mcp", stdin=message))["result"]["structuredContent"])
+
+
+def check_commands(node: Node) -> None:
+    """Each query is new to the node, so the request waits for the service."""
+    answer = eventually(lambda: (found := call_mcp(node, q="bosque bosque"))["hits"] and found)
+    assert answer["total"] == 0 and all(hit["match"] == "Similar in meaning" for hit in answer["hits"])
+    assert not call_mcp(node, q="bosque bosque", semantic="no")["hits"]
+    for more in [], ["--url", node.url]:
+        query = "bosque " * (3 + len(more))
+        text = eventually(lambda: "Similar" in (out := node.fedcat("search", query, "--no-translate", "--semantic", *more))
+                          and out)
+        assert "No dataset matches" in text and text.count("Similar in meaning") == 10, text
+    assert "Similar" not in node.fedcat("search", "bosque", "--no-translate")
+    assert "words only" in node.fedcat("search", "bosque", "--semantic", "--offset", "0")
+
+
+def check_without_service(node: Node) -> None:
+    assert "words only" in node.fedcat("search", "forest", "--semantic")
+    node.start(has_embedder=False)
+    assert node.search(q="forest", semantic="yes")["semantic"] == {"used": False, "pending": 0}
+    assert "semantic" not in call_mcp(node, q="forest")
+    for page in node.get("/", q="forest"), node.get("/", q="forest", semantic="no"), node.get("/help"):
+        assert "in meaning" not in page and "words only</a>" not in page
+    node.stop()
+
+
+def main(node: Node) -> None:
+    everything = list(listings())
+    node.publish(everything[:19])
+    node.start()
+    node.settle()
+    assert not node.search(q="topic1", semantic="yes")["semantic"]["used"] and "topic1" not in node.service.texts
+    node.publish(everything[19:])
+    node.settle()
+    for check in check_formula, check_exceptions, check_words_alone, check_pages, check_commands, check_missing_vectors:
+        check(node)
+    node.stop()
+    check_without_service(node)
+
+
+with Node() as started:
+    main(started)
