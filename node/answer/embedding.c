@@ -13,7 +13,8 @@ int node_embedding_check(const struct node_control_options *options,
 	struct catalog_value *fields;
 
 	(void)request;
-	if (options->embedder != NULL && node_embedder_check(options->embedder, &problem) == -EAGAIN)
+	if (options->embedder != NULL &&
+	    node_embedder_check(options->embedder, &problem) == -EAGAIN)
 		return node_error_set(ret_error, -EAGAIN, "waiting for the embedding service");
 	fields = catalog_map_new();
 	catalog_map_optional(&fields, "problem", options->embedder != NULL ? problem.text : NULL);

@@ -136,9 +136,10 @@ static int check_embedder(enum setting setting, const char *text, struct node_er
 		return set_line(text, line, ret_error);
 	if (text[0] == '\0' || node_url_parse(text, &url, NULL) == 0)
 		return 0;
-	return node_error_set(ret_error, -EINVAL,
-			      "expected a URL such as http://127.0.0.1:8080/v1, without a user name "
-			      "or query; http:// is only for loopback and private networks");
+	return node_error_set(
+		ret_error, -EINVAL,
+		"expected a URL such as http://127.0.0.1:8080/v1, without a user name "
+		"or query; http:// is only for loopback and private networks");
 }
 
 int node_config_table_set(struct node_config *config, size_t row, const char *text,

@@ -114,10 +114,14 @@ static int read_vectors(const struct node_embedder *embedder, const struct node_
 			size_t count, bool is_probe, struct catalog_vector *ret_vectors,
 			struct node_error *ret_error)
 {
-	int r = result->status == 0 ? node_error_set(ret_error, -EIO, "%s", result->error.text)
-				    : node_embeddings_read(result->status, result->body, count,
-							   is_probe, ret_vectors, ret_error);
+	int r;
 
+	if (result->status == 0) {
+		(void)node_error_set(ret_error, -EIO, "%s", result->error.text);
+		return -EIO;
+	}
+	r = node_embeddings_read(result->status, result->body, count, is_probe, ret_vectors,
+				 ret_error);
 	if (r == 0 && !is_probe && ret_vectors->dimensions != embedder->fingerprint.dimensions)
 		return node_error_set(ret_error, -EIO, "the embeddings differ in length");
 	return r;

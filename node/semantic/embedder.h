@@ -40,13 +40,13 @@ bool node_embedder_is_starting(const struct node_embedder *embedder);
 /* Return whether a batch may start: the service is up, and no query or batch is waiting for it. */
 bool node_embedder_is_idle(const struct node_embedder *embedder);
 
-/* result is 0, -EINVAL if the service is working but refused these texts, -ECANCELED if the embedder
- * is closing, or another error if the service failed.  With 0, vectors has one for each text, with
- * the fingerprint's dimensions, and is borrowed. */
+/* result is 0, -EINVAL if the service is working but refused these texts, -ECANCELED if the
+ * embedder is closing, or another error if the service failed.  With 0, vectors has one for each
+ * text, with the fingerprint's dimensions, and is borrowed. */
 typedef void node_embedder_done(void *arg, int result, const struct catalog_vector *vectors);
 
-/* Embed the texts of listings, which are copied.  The embedder must be idle.  Unless this fails, done
- * is called later, once.  Returns 0, -ENOMEM. */
+/* Embed the texts of listings, which are copied.  The embedder must be idle.  Unless this fails,
+ * done is called later, once.  Returns 0, -ENOMEM. */
 int node_embedder_batch(struct node_embedder *embedder, const struct catalog_passage *passages,
 			size_t count, node_embedder_done *done, void *arg);
 

@@ -48,7 +48,7 @@ static void quote(const struct catalog_value *response, char ret_text[MESSAGE_BY
 	for (size_t i = 0; i < sizeof places / sizeof *places && text[0] == '\0'; i++)
 		text = places[i];
 	for (; len < MESSAGE_BYTES - 1 && text[len] != '\0'; len++)
-		ret_text[len] = (uint8_t)text[len] < ' ' ? ' ' : text[len];
+		ret_text[len] = (char)((uint8_t)text[len] < ' ' ? ' ' : text[len]);
 	while (len > 0 && !catalog_utf8_is_text(ret_text, len, false))
 		len--;
 	ret_text[len] = '\0';
@@ -60,7 +60,8 @@ static int read_failure(unsigned status, const struct catalog_value *response,
 	/* llama.cpp refuses a long text with 500, and other services with 400, 413 or 422. */
 	bool may_be_text = status == 400 || status == 413 || status == 422 || status == 500;
 	const char *advice = status == 401 || status == 403 ? "; check embedder-key-file"
-			     : status == 404 ? "; check embedder-model, and that the URL ends in /v1"
+			     : status == 404
+				     ? "; check embedder-model, and that the URL ends in /v1"
 			     : status / 100 == 3 ? "; redirects are not followed"
 						 : "";
 	char message[MESSAGE_BYTES];

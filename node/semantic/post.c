@@ -163,13 +163,14 @@ static int begin(struct node_post *post, const struct node_post_target *target,
 
 	if (r != 0)
 		return r;
-	if (catalog_buffer_print(&post->request,
-				 "POST %s%s HTTP/1.1\r\nHost: %s\r\nUser-Agent: fedcatd\r\n"
-				 "Accept-Encoding: identity\r\nConnection: close\r\n"
-				 "Content-Type: application/json\r\nContent-Length: %zu%s%s\r\n\r\n",
-				 url->path, target->path, url->authority, json.len,
-				 post->key != NULL ? "\r\nAuthorization: Bearer " : "",
-				 post->key != NULL ? post->key : "") != 0 ||
+	if (catalog_buffer_print(
+		    &post->request,
+		    "POST %s%s HTTP/1.1\r\nHost: %s\r\nUser-Agent: fedcatd\r\n"
+		    "Accept-Encoding: identity\r\nConnection: close\r\n"
+		    "Content-Type: application/json\r\nContent-Length: %zu%s%s\r\n\r\n",
+		    url->path, target->path, url->authority, json.len,
+		    post->key != NULL ? "\r\nAuthorization: Bearer " : "",
+		    post->key != NULL ? post->key : "") != 0 ||
 	    catalog_buffer_append(&post->request, json.bytes, json.len) != 0)
 		return node_error_set(&ret_failure->error, -ENOMEM, "out of memory");
 	return node_route_dial(&attempt, &options, &post->link, ret_failure);

@@ -25,7 +25,7 @@ struct node_post_target {
 };
 
 struct node_post_result {
-	unsigned status; /* 0 if no complete response arrived */
+	unsigned status;          /* 0 if no complete response arrived */
 	struct catalog_span body; /* any copy of the key in it is overwritten */
 	struct node_error error;  /* the reason for status 0 */
 };

@@ -15,8 +15,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 	for (size_t count = 0; count <= TEXTS_MAX; count++) {
 		int r = node_embeddings_read(count == 0 ? 500 : 200,
-					     (struct catalog_span){data, size}, count, true, vectors,
-					     &error);
+					     (struct catalog_span){data, size}, count, true,
+					     vectors, &error);
 
 		require(r == -EIO || r == -EINVAL || (r == 0 && count > 0));
 		require(r == 0 || catalog_utf8_is_text(error.text, strlen(error.text), false));

@@ -36,9 +36,10 @@ static void requests_have_the_prefix_and_an_optional_model(void **state)
 	assert_int_equal(node_embeddings_write("", "", passages, 1, &json), 0);
 	assert_int_equal(node_embeddings_write("e5", "query: ", passages, 2, &json), 0);
 	assert_int_equal(catalog_buffer_append(&json, "", 1), 0);
-	assert_string_equal((char *)json.bytes,
-			    "{\"input\":[\"a\\\"\\nb\"]}"
-			    "{\"input\":[\"query: a\\\"\\nb\",\"query: \xc3\xa9\"],\"model\":\"e5\"}");
+	assert_string_equal(
+		(char *)json.bytes,
+		"{\"input\":[\"a\\\"\\nb\"]}"
+		"{\"input\":[\"query: a\\\"\\nb\",\"query: \xc3\xa9\"],\"model\":\"e5\"}");
 	catalog_buffer_close(&json);
 }
 
