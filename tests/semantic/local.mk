@@ -5,3 +5,5 @@ UNIT_TESTS += %D%/test_embeddings
 EXTRA_DIST += %D%/searcher.py
 DEFAULT_TESTS += %D%/test_paging.py
 DEFAULT_TESTS += %D%/test_ranking.py
+DEFAULT_TESTS += %D%/test_service.py
+SANITIZE_TESTS += %D%/test_service.py
