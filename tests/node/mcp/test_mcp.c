@@ -224,8 +224,8 @@ static void test_arguments_are_taken_as_models_write_them(void **state)
 	(void)state;
 	assert_null(scratch_at(reply, "result/isError"));
 	assert_string_equal(asked, "{\"doi\":\"yes\",\"limit\":3,\"member\":[\"nbs\",\"uni\"],"
-				   "\"op\":\"search\",\"others\":3,\"text\":\"rice\",\"year\":"
-				   "\"2020\"}");
+				   "\"op\":\"search\",\"others\":3,\"semantic\":\"yes\","
+				   "\"text\":\"rice\",\"year\":\"2020\"}");
 	catalog_value_free(reply);
 	catalog_value_free(call("search_datasets", "{'limit':1000}"));
 	assert_non_null(strstr(asked, "\"limit\":20,"));
