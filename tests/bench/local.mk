@@ -46,6 +46,11 @@ EXTRA_DIST += %D%/bench_signer %D%/hypercore.js %D%/signer.mjs
 	%D%/view.c %D%/view.h
 %C%_bench_store_LDADD = $(GOSSIP)
 
+EXTRA_DIST += %D%/bench_semantic
+noinst_PROGRAMS += %D%/bench_vectors
+%C%_bench_vectors_SOURCES = %D%/vectors.c
+%C%_bench_vectors_LDADD = $(NODE)
+
 # Search engines, ours and those that are there to compare it with: each behind tests/bench/engine.h.
 BENCH_CPPFLAGS = $(AM_CPPFLAGS) -DBENCH_SRCDIR='"$(srcdir)"'
 BENCH =

@@ -16,6 +16,7 @@ BENCH_TESTS += %D%/test_bench_pull.sh
 BENCH_TESTS += %D%/test_bench_relevance.sh
 BENCH_TESTS += %D%/test_bench_replicate.sh
 BENCH_TESTS += %D%/test_bench_requests.sh
+BENCH_TESTS += %D%/test_bench_semantic.sh
 BENCH_TESTS += %D%/test_bench_search.sh
 DEFAULT_TESTS += %D%/test_account.py
 SANITIZE_TESTS += %D%/test_account.py
