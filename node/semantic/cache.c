@@ -169,18 +169,18 @@ static void publish_progress(struct node_cache *cache)
 {
 	const struct node_texts *texts = &cache->texts;
 	const struct node_rows *rows = &cache->rows;
-	struct progress progress = {
-		.status = {.dimensions = texts->model.dimensions,
-			   .embedded = rows->counts[NODE_ROW_READY],
-			   .pending = rows->counts[NODE_ROW_WAITING],
-			   .skipped = rows->counts[NODE_ROW_SKIPPED],
-			   .bytes = texts->file_bytes + texts->table.len + texts->buckets.len +
-				    rows->table.len + rows->docs.len + rows->bits.len +
-				    rows->ready.len,
-			   .revision = cache->progress.status.revision +
-				       (rows->changes != cache->changes)},
-		.epoch = cache->epoch,
-		.next_doc = rows->next_doc};
+	struct progress progress = {.status = {.dimensions = texts->model.dimensions,
+					       .embedded = rows->counts[NODE_ROW_READY],
+					       .pending = rows->counts[NODE_ROW_WAITING],
+					       .skipped = rows->counts[NODE_ROW_SKIPPED],
+					       .bytes = texts->file_bytes + texts->table.len +
+							texts->buckets.len + rows->table.len +
+							rows->docs.len + rows->bits.len +
+							rows->ready.len,
+					       .revision = cache->progress.status.revision +
+							   (rows->changes != cache->changes)},
+				    .epoch = cache->epoch,
+				    .next_doc = rows->next_doc};
 
 	cache->changes = rows->changes;
 	pthread_mutex_lock(&cache->progress_lock);
@@ -257,7 +257,8 @@ static int load(struct node_cache *cache)
 
 	if (r == 0 && cache->texts.unread == 0 && cache->texts.damaged > 0 && cache->log != NULL)
 		node_log_line(cache->log, NODE_LOG_WARNING,
-			      "%s: dropped %" PRIu32 " damaged vectors; they will be requested again",
+			      "%s: dropped %" PRIu32
+			      " damaged vectors; they will be requested again",
 			      cache->path, cache->texts.damaged);
 	return r == 0 && cache->texts.unread > 0 ? -EAGAIN : r;
 }
@@ -341,7 +342,8 @@ static int sweep(struct node_cache *cache, struct catalog_txn *txn, bool is_comp
 	if (!walk->is_active && stamp == texts->stamp)
 		return 0;
 	if (!walk->is_active)
-		*walk = (struct walk){.is_active = true, .number = walk->number + 1, .stamp = stamp};
+		*walk = (struct walk){
+			.is_active = true, .number = walk->number + 1, .stamp = stamp};
 	r = continue_walk(cache, txn);
 	if (r == 0)
 		r = node_texts_sweep(texts, walk->number, walk->stamp, STEP_LISTINGS);
@@ -528,7 +530,8 @@ int node_cache_take(struct node_cache *cache, size_t count_max,
 		return 0;
 	if ((r = catalog_store_begin(cache->store, &batch.txn)) != 0)
 		return r;
-	for (uint32_t empty = 0; empty < cache->rows.queue_count && batch.count < batch.count_max;) {
+	for (uint32_t empty = 0;
+	     empty < cache->rows.queue_count && batch.count < batch.count_max;) {
 		cache->turn %= cache->rows.queue_count;
 		r = take_from(cache, &batch);
 		if (r != 0 && r != -EEXIST)

@@ -7,3 +7,4 @@ libnode_a_SOURCES += \
 	%D%/rows.c %D%/rows.h \
 	%D%/texts.c %D%/texts.h \
 	%D%/updater.c %D%/updater.h
+EXTRA_DIST += %D%/README.md

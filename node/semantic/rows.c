@@ -44,7 +44,8 @@ static uint64_t *bits_of(const struct node_rows *rows, uint32_t row)
 static bool read_values(void *arg, uint32_t row, int8_t ret_values[CATALOG_VECTOR_DIMENSIONS_MAX])
 {
 	struct node_rows *rows = arg;
-	bool is_valid = node_texts_read(rows->texts, node_rows_at(rows, row)->text, NULL, ret_values);
+	bool is_valid =
+		node_texts_read(rows->texts, node_rows_at(rows, row)->text, NULL, ret_values);
 
 	if (!catalog_vectors_is_ready(&rows->view, row))
 		return false;
@@ -242,8 +243,8 @@ static int open_window(struct catalog_txn *txn, const struct catalog_index_segme
 		       uint32_t number, struct window *window)
 {
 	uint32_t slots = catalog_index_segment_window_slots(segment->slots, number);
-	int r = catalog_index_columns_get(txn, segment->id, number, CATALOG_INDEX_COLUMNS_DOC, slots,
-					  &window->docs);
+	int r = catalog_index_columns_get(txn, segment->id, number, CATALOG_INDEX_COLUMNS_DOC,
+					  slots, &window->docs);
 
 	memset(window->dead, 0, sizeof window->dead);
 	if (r == 0)

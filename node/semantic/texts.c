@@ -69,7 +69,8 @@ static uint32_t record_check(const struct node_texts *texts, uint32_t number,
 static int write_at(int fd, const void *bytes, size_t len, uint64_t offset)
 {
 	for (size_t done = 0; done < len;) {
-		ssize_t n = pwrite(fd, (const char *)bytes + done, len - done, (off_t)(offset + done));
+		ssize_t n =
+			pwrite(fd, (const char *)bytes + done, len - done, (off_t)(offset + done));
 
 		if (n <= 0)
 			return n < 0 ? -errno : -EIO;
@@ -106,7 +107,8 @@ int node_texts_create(int dir, const struct catalog_vector *model, uint64_t stam
 	randombytes_buf(&header.salt, sizeof header.salt);
 	header.check = header_check(&header);
 	return node_file_write(dir, NODE_TEXTS_FILE, 0600, NODE_FILE_REPLACE,
-			       (struct catalog_span){(const uint8_t *)&header, sizeof header}, NULL);
+			       (struct catalog_span){(const uint8_t *)&header, sizeof header},
+			       NULL);
 }
 
 int node_texts_open(int dir, struct node_texts *ret_texts)

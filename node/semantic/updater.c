@@ -18,10 +18,10 @@ struct node_updater {
 	uv_timer_t timer;
 	struct node_jobs_job job;
 	bool is_running, is_stopping, is_closed;
-	bool has_waiting;                 /* the last step found texts to send */
+	bool has_waiting;                    /* the last step found texts to send */
 	uint64_t step_from_ms, send_from_ms; /* later than now after a failure */
-	int failure;                      /* the last that was logged */
-	uint64_t stamp;                   /* without an embedder: at the last purge */
+	int failure;                         /* the last that was logged */
+	uint64_t stamp;                      /* without an embedder: at the last purge */
 
 	/* The worker uses the batch only if it was not SENT when the step began. */
 	enum phase phase;
@@ -208,9 +208,10 @@ int node_updater_new(const struct node_updater_options *options, struct node_upd
 		return -ENOMEM;
 	updater->options = *options;
 	updater->outcome = -EAGAIN;
-	updater->job = (struct node_jobs_job){.run = options->embedder != NULL ? run_step : run_purge,
-					      .done = on_step_done,
-					      .arg = updater};
+	updater->job =
+		(struct node_jobs_job){.run = options->embedder != NULL ? run_step : run_purge,
+				       .done = on_step_done,
+				       .arg = updater};
 	(void)uv_timer_init(options->loop, &updater->timer); /* never fails */
 	updater->timer.data = updater;
 	(void)uv_timer_start(&updater->timer, on_timer, 0, PERIOD_MS); /* it is not closing */

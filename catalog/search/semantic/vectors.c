@@ -70,8 +70,9 @@ bool catalog_vectors_spread(const struct catalog_vectors *vectors,
 		for (; tried < wanted && tried * total < end * wanted; tried++) {
 			for (; passed < tried * total / wanted; passed++)
 				word &= word - 1;
-			if (!cosine_of_row(vectors, (uint32_t)first + (uint32_t)__builtin_ctzll(word),
-					   query, &cosine))
+			if (!cosine_of_row(vectors,
+					   (uint32_t)first + (uint32_t)__builtin_ctzll(word), query,
+					   &cosine))
 				continue;
 			sum += cosine;
 			squares += cosine * cosine;
