@@ -19,7 +19,8 @@ static bool needs_vector(const struct catalog_value *request, const struct catal
 }
 
 int node_search_semantic_init(const struct node_control_options *options,
-			      const struct catalog_value *request, const struct catalog_query *query,
+			      const struct catalog_value *request,
+			      const struct catalog_query *query,
 			      struct node_search_semantic *ret_semantic,
 			      struct node_error *ret_error)
 {

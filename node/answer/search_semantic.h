@@ -23,7 +23,8 @@ struct node_search_semantic {
 /* Get the query's vector, if the request has semantic=yes and a vector can be used.  The caller
  * must have no transaction.  Returns 0, -ENOMEM, -EIO, or -EAGAIN as node_embedder_query(). */
 int node_search_semantic_init(const struct node_control_options *options,
-			      const struct catalog_value *request, const struct catalog_query *query,
+			      const struct catalog_value *request,
+			      const struct catalog_query *query,
 			      struct node_search_semantic *ret_semantic,
 			      struct node_error *ret_error);
 

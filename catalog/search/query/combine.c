@@ -93,7 +93,7 @@ static bool add_hits(struct combination *all)
 {
 	const struct catalog_index_search *search = all->search;
 	const struct catalog_hit *hits = search->found->hits;
-	double z[HITS_MAX], known[HITS_MAX], best = 0, median;
+	double z[HITS_MAX] = {0}, known[HITS_MAX], best = 0, median;
 	size_t count = 0;
 
 	for (size_t i = 0; i < all->hit_count; i++) {
@@ -114,7 +114,8 @@ static bool add_hits(struct combination *all)
 
 		if (!claim_title(all, hits[i].title))
 			continue;
-		if (is_exact_title(search, i) || (i == 0 && place->is_full && is_identifier(search)))
+		if (is_exact_title(search, i) ||
+		    (i == 0 && place->is_full && is_identifier(search)))
 			rank = INFINITY;
 		if (all->full == NULL && place->is_full)
 			all->full = place;

@@ -123,7 +123,8 @@ void catalog_index_results_start(const struct catalog_index_search *search,
 }
 
 static int cursor_after(const struct catalog_index_search *search,
-			const struct catalog_index_hit *last, struct catalog_index_cursor *ret_cursor)
+			const struct catalog_index_hit *last,
+			struct catalog_index_cursor *ret_cursor)
 {
 	struct catalog_index_column doc;
 	int r = catalog_index_results_seek(search, last, CATALOG_INDEX_COLUMNS_DOC, &doc);

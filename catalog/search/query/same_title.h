@@ -34,9 +34,9 @@ int catalog_index_same_title_note(const struct catalog_index_same_title_window *
 				  const uint16_t *slots, size_t count, const uint64_t *leaders,
 				  struct catalog_buffer *met);
 
-/* Tell each hit how many others have its title; met has all matches, which a hit need not be.  A hit of
- * a series gets its other years, those from `from` to `to` first.  If it is a leader, the first of
- * the leaders in that order replaces it.  Returns 0, -ENOMEM. */
+/* Tell each hit how many others have its title; met has all matches, which a hit need not be.  A
+ * hit of a series gets its other years, those from `from` to `to` first.  If it is a leader, the
+ * first of the leaders in that order replaces it.  Returns 0, -ENOMEM. */
 int catalog_index_same_title_count(struct catalog_span met, int from, int to,
 				   struct catalog_found *found);
 

@@ -134,7 +134,8 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 	for (size_t i = 0; i < catalog_value_count(formats) && i < FORMATS_MAX; i++)
 		node_names_add(page, names, NULL, "format",
 			       catalog_value_text(catalog_value_at(formats, i, NULL)));
-	node_view_copy(view, hit, "explanation translated semantic missing by_translation by_member");
+	node_view_copy(view, hit,
+		       "explanation translated semantic missing by_translation by_member");
 	(void)snprintf(tag, sizeof tag, "%.*s", (int)strcspn(language, "-"), language); /* fits */
 	node_names_add(page, view, "language", "language", tag);
 	node_view_flag(view, "nested", is_nested);
