@@ -16,7 +16,7 @@
 static const struct {
 	const char *results, *names;
 } matrix[] = {
-	{"--------", "charter-object charter-clear "},
+	{"--------", "charter-object charter-clear embedder "},
 	{"--------", "charter-propose charter-vote charter-carry charter-submit officer-add "
 		     "officer-remove node-name node-withdraw reindex hide unhide host-add "
 		     "host-remove wait keys pull confirm stop bundle-back rotation-begin "
