@@ -475,6 +475,7 @@ static struct catalog_index_prepared *new_question(void)
 	if (question == NULL)
 		return NULL;
 	question->lists = NULL;
+	question->looked_up = NULL;
 	question->cursor = NULL;
 	question->meant = NULL;
 	question->understood = NULL;

@@ -144,32 +144,6 @@ const uint64_t *catalog_index_match_met(const struct catalog_index_match *match,
 	return match->scorer.grades.met[nth];
 }
 
-int catalog_index_match_look_up(struct catalog_cursor *cursor,
-				const struct catalog_index_plan *plan, uint32_t segment,
-				struct catalog_index_list *ret_lists)
-{
-	int r = 0;
-
-	for (size_t l = 0; r == 0 && l < plan->leaf_count; l++) {
-		const struct catalog_index_leaf *leaf = &plan->leaves[l];
-
-		if (leaf->kind != CATALOG_INDEX_LEAF_WORD &&
-		    leaf->kind != CATALOG_INDEX_LEAF_PHRASE)
-			continue;
-		for (size_t i = leaf->first; r == 0 && i < leaf->first + leaf->count; i++) {
-			const struct catalog_index_term *term = &plan->terms[i];
-
-			r = catalog_index_terms_find_forms(
-				cursor, segment, (struct catalog_span){term->bytes, term->len},
-				ret_lists + FORMS * i);
-			for (size_t f = 0; f < FORMS; f++)
-				if (term->weights[f] <= 0)
-					ret_lists[FORMS * i + f].count = 0;
-		}
-	}
-	return r;
-}
-
 int catalog_index_match_begin(struct catalog_index_match *match,
 			      const struct catalog_index_segment *segment,
 			      const struct catalog_index_list *lists)

@@ -14,16 +14,11 @@
 struct catalog_index_match;
 
 /* A match is made for a plan, whose leaves' idf is set before the first run.  lists are those of
- * the plan's terms in the segment, CATALOG_INDEX_TERMS_FORMS for each: see _look_up. Returns 0,
+ * the plan's terms in the segment, CATALOG_INDEX_TERMS_FORMS for each (prepared.h). Returns 0,
  * -ENOMEM. */
 int catalog_index_match_new(struct catalog_txn *txn, const struct catalog_index_plan *plan,
 			    uint64_t postings_max, struct catalog_index_match **ret_match);
 void catalog_index_match_free(struct catalog_index_match *match);
-
-/* Find the lists of all terms in a segment.  Returns 0, -EIO. */
-int catalog_index_match_look_up(struct catalog_cursor *cursor,
-				const struct catalog_index_plan *plan, uint32_t segment,
-				struct catalog_index_list *ret_lists);
 
 /* Begin a segment.  Returns 0, -EIO, -ENOMEM. */
 int catalog_index_match_begin(struct catalog_index_match *match,

@@ -6,29 +6,86 @@
 #include <string.h>
 
 #include "catalog/search/index/ending.h"
+#include "catalog/search/lists/terms.h"
 #include "catalog/search/query/compound.h"
 #include "catalog/search/query/guess_language.h"
 #include "catalog/search/query/joined.h"
-#include "catalog/search/query/match.h"
 #include "catalog/search/query/mentions.h"
 #include "catalog/search/query/typo.h"
 #include "catalog/search/index/verbatim.h"
 
 #define FORMS CATALOG_INDEX_TERMS_FORMS
 
-int catalog_index_prepared_look_up(struct catalog_index_prepared *question)
+/* The lists of a term in all segments.  A query looks its terms up several times as it grows. */
+struct catalog_index_looked_up {
+	struct catalog_index_looked_up *next;
+	size_t len;
+	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX];
+	struct catalog_index_list lists[][FORMS];
+};
+
+static int find_term(struct catalog_index_prepared *question, const struct catalog_index_term *term,
+		     const struct catalog_index_looked_up **ret_found)
 {
 	const struct catalog_index_state *state = question->state;
+	struct catalog_index_looked_up *found = question->looked_up;
+	int r = 0;
+
+	while (found != NULL &&
+	       (found->len != term->len || memcmp(found->bytes, term->bytes, term->len) != 0))
+		found = found->next;
+	*ret_found = found;
+	if (found != NULL)
+		return 0;
+	found = malloc(sizeof *found + state->count * sizeof *found->lists);
+	if (found == NULL)
+		return -ENOMEM;
+	found->next = question->looked_up;
+	found->len = term->len;
+	memcpy(found->bytes, term->bytes, term->len);
+	for (size_t s = 0; r == 0 && s < state->count; s++)
+		r = catalog_index_terms_find_forms(question->cursor, state->segments[s].id,
+						   (struct catalog_span){term->bytes, term->len},
+						   found->lists[s]);
+	if (r == 0)
+		*ret_found = question->looked_up = found;
+	else
+		free(found);
+	return r;
+}
+
+/* Set the lists of those forms of a term that count. */
+static int look_up_term(struct catalog_index_prepared *question, size_t nth)
+{
+	const struct catalog_index_term *term = &question->plan.terms[nth];
+	const struct catalog_index_looked_up *found;
 	size_t each = question->plan.term_count * FORMS;
+	int r = find_term(question, term, &found);
+
+	for (size_t s = 0; r == 0 && s < question->state->count; s++)
+		for (size_t f = 0; f < FORMS; f++)
+			if (term->weights[f] > 0 && found->lists[s][f].count > 0)
+				question->lists[s * each + nth * FORMS + f] = found->lists[s][f];
+	return r;
+}
+
+int catalog_index_prepared_look_up(struct catalog_index_prepared *question)
+{
+	const struct catalog_index_plan *plan = &question->plan;
 	int r = 0;
 
 	free(question->lists);
-	question->lists = calloc(state->count * each + 1, sizeof *question->lists);
+	question->lists = calloc(question->state->count * plan->term_count * FORMS + 1,
+				 sizeof *question->lists);
 	if (question->lists == NULL)
 		return -ENOMEM;
-	for (size_t s = 0; r == 0 && each > 0 && s < state->count; s++)
-		r = catalog_index_match_look_up(question->cursor, &question->plan,
-						state->segments[s].id, question->lists + s * each);
+	for (size_t l = 0; l < plan->leaf_count; l++) {
+		const struct catalog_index_leaf *leaf = &plan->leaves[l];
+
+		if (leaf->kind == CATALOG_INDEX_LEAF_WORD || leaf->kind == CATALOG_INDEX_LEAF_PHRASE)
+			for (size_t i = 0; r == 0 && i < leaf->count; i++)
+				r = look_up_term(question, leaf->first + i);
+	}
 	return r;
 }
 
@@ -308,6 +365,12 @@ void catalog_index_prepared_close(struct catalog_index_prepared *question)
 	if (question->cursor != NULL)
 		catalog_store_cursor_close(question->cursor);
 	question->cursor = NULL;
+	while (question->looked_up != NULL) {
+		struct catalog_index_looked_up *next = question->looked_up->next;
+
+		free(question->looked_up);
+		question->looked_up = next;
+	}
 	catalog_index_plan_close(&question->plan);
 	free(question->lists);
 	free(question->meant);

@@ -17,6 +17,7 @@ struct catalog_index_prepared {
 	const struct catalog_index_state *state;
 	struct catalog_index_plan plan;
 	struct catalog_index_list *lists;      /* [segment][term][form] */
+	struct catalog_index_looked_up *looked_up; /* all terms so far; initially NULL */
 	struct catalog_cursor *cursor;         /* over the postings */
 	char *meant;                           /* the spelling-corrected text, or NULL */
 	struct catalog_understood *understood; /* plan.concepts.mention_count elements */
