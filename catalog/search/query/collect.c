@@ -101,6 +101,17 @@ static float floor_of(const struct catalog_index_search *search,
 	return lone != NULL ? catalog_index_leaf_least_sum(lone, least->key) : (float)least->key;
 }
 
+/* The score below which a partial match is not among the best. */
+static float partial_floor_of(const struct catalog_index_search *search)
+{
+	const struct catalog_index_hit *least = catalog_index_best_least(&search->best);
+
+	if (search->doing != CATALOG_INDEX_SEARCH_RANK || least == NULL || search->flat ||
+	    !search->relaxed || search->query->sort != CATALOG_QUERY_RELEVANCE)
+		return 0;
+	return (float)least->key;
+}
+
 /* Whether a hit is so far below an earlier one that query->least will drop it. Where there may be
  * partial matches, a full match is kept anyway, because it takes the place of one of them. */
 static bool is_poor(struct catalog_index_search *search, const struct catalog_index_hit *hit)
@@ -198,7 +209,7 @@ uint64_t catalog_index_collect_good(const struct catalog_index_search *search,
 	if (catalog_index_match_lone(search->match) != NULL ||
 	    (grades == NULL && search->thin <= 0))
 		return count;
-	for (size_t i = 0; i < count; i++)
+	for (size_t i = 0; i < count && search->good + good < CATALOG_INDEX_ENOUGH; i++)
 		good += grades != NULL ? has(grades->strong, slots[i])
 				       : scores[slots[i]] >= search->thin;
 	return good;
@@ -217,7 +228,7 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 	const struct catalog_index_grades *grades = catalog_index_match_grades(search->match);
 	uint32_t own =
 		by_time || search->flat || grades != NULL ? 0 : search->plan->own; /* scorer.c */
-	float floor = floor_of(search, lone);
+	float floor = floor_of(search, lone), partial_floor = partial_floor_of(search);
 	int r = 0;
 
 	if (by_time)
@@ -231,7 +242,7 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 		struct catalog_index_hit hit;
 		bool given;
 
-		if (!search->flat && scores[at] < floor)
+		if (!search->flat && (scores[at] < floor || (scores[at] < partial_floor && !has(whole, at))))
 			continue;
 		hit = (struct catalog_index_hit){
 			.key = by_time        ? catalog_index_columns_u32(&modified, at)
@@ -276,5 +287,6 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 		if (catalog_index_best_keep(&search->best, &hit))
 			floor = floor_of(search, lone);
 	}
+	catalog_index_match_set_floor(search->match, partial_floor_of(search));
 	return r;
 }

@@ -100,6 +100,8 @@ int catalog_index_match_new(struct catalog_txn *txn, const struct catalog_index_
 	match->scorer.scores = match->scores;
 	match->scorer.scored = match->scored;
 	match->scorer.trace = NULL;
+	match->scorer.floor = 0;
+	match->scorer.is_pruned = false;
 	r = catalog_index_leaf_open(&match->hands, txn, plan, postings_max);
 	if (r != 0) {
 		catalog_index_match_free(match);
@@ -186,6 +188,11 @@ void catalog_index_match_set_aside(struct catalog_index_match *match, uint32_t f
 	match->aside = facets;
 }
 
+void catalog_index_match_set_floor(struct catalog_index_match *match, float floor)
+{
+	match->scorer.floor = floor;
+}
+
 static bool is_aside(const struct catalog_index_match *match, const struct catalog_index_node *node)
 {
 	return node->filter > 0 && (match->aside >> (node->filter - 1) & 1) != 0;
@@ -229,6 +236,7 @@ static void add_scores(struct catalog_index_match *match, const struct catalog_i
 		       const float *sums, const uint64_t *bits)
 {
 	float *scores = match->scores;
+	uint64_t room[WINDOW_WORDS];
 	size_t count;
 
 	if (leaf == match->lone) {
@@ -237,6 +245,7 @@ static void add_scores(struct catalog_index_match *match, const struct catalog_i
 	}
 	if (!leaf->scored)
 		return;
+	bits = catalog_index_scorer_candidates(&match->scorer, bits, room);
 	(void)catalog_index_bits_list(bits, WINDOW, match->slots, &count); /* room for all */
 	for (size_t i = 0; i < count; i++) {
 		uint16_t at = match->slots[i];
@@ -347,7 +356,7 @@ static int and_window(struct catalog_index_match *match, uint16_t first, uint32_
 	const struct catalog_index_leaf *last = NULL; /* whose sums are still to be scores */
 	uint16_t order[CATALOG_INDEX_PLAN_NODES_MAX];
 	size_t count = sort_children(match, first, order), own = 0; /* which sums */
-	uint64_t met[WINDOW_WORDS];
+	uint64_t met[WINDOW_WORDS], room[WINDOW_WORDS];
 	int r = 0;
 
 	memcpy(bits, need, sizeof met);
@@ -378,7 +387,8 @@ static int and_window(struct catalog_index_match *match, uint16_t first, uint32_
 		add_scores(match, last, match->sums[1 - own], bits);
 	for (uint16_t at = first; r == 0 && at != CATALOG_INDEX_PLAN_NONE; at = nodes[at].next)
 		if (nodes[at].optional && !catalog_index_bits_are_none(bits))
-			r = node_window(match, at, window, bits, met);
+			r = node_window(match, at, window,
+					catalog_index_scorer_candidates(&match->scorer, bits, room), met);
 	return r;
 }
 
@@ -450,7 +460,8 @@ int catalog_index_match_window(struct catalog_index_match *match, uint32_t windo
 	}
 	memset(match->scored, 0, sizeof match->scored);
 	r = node_window(match, match->hands.plan->root, window, need, ret_bits);
-	/* What matches without a word. */
+	match->scorer.is_pruned = false;
+	/* Matches without a word, and those below the floor, score 0. */
 	for (uint32_t i = 0; r == 0 && match->has_words && match->lone == NULL && i < WINDOW_WORDS; i++)
 		for (uint64_t left = ret_bits[i] & ~match->scored[i]; left != 0; left &= left - 1)
 			match->scores[i * 64 + (uint32_t)__builtin_ctzll(left)] = 0;

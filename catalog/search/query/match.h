@@ -33,6 +33,9 @@ int catalog_index_match_filter(struct catalog_index_match *match, int facet, uin
 			       const uint64_t need[CATALOG_INDEX_LIST_WINDOW_WORDS],
 			       uint64_t ret_bits[CATALOG_INDEX_LIST_WINDOW_WORDS]);
 
+/* From the next window on, a partial match that scores less than floor may be given the score 0. */
+void catalog_index_match_set_floor(struct catalog_index_match *match, float floor);
+
 /* Go to the next window at or after `from` that may have a match; UINT32_MAX at the end. */
 uint32_t catalog_index_match_next(struct catalog_index_match *match, uint32_t from);
 

@@ -11,6 +11,7 @@
 #define PLACE_MISSED  0.65f
 #define IN_ENGLISH    0.8f /* factors of translations that are not in the reader's language */
 #define IN_ANOTHER    0.5f
+#define ROUNDING      0.99f /* lowers the floor by more than rounding can raise a score */
 #define WORTH_MAX     (CATALOG_INDEX_IMPACT_K1 + 1)
 
 static const struct rule {
@@ -71,12 +72,24 @@ static float larger(float a, float b)
 	return a > b ? a : b;
 }
 
-/* List the slots of bits in scorer->listed. Returns their number. */
+const uint64_t *catalog_index_scorer_candidates(const struct catalog_index_scorer *scorer,
+						const uint64_t *bits, uint64_t *room)
+{
+	if (!scorer->is_pruned)
+		return bits;
+	memcpy(room, bits, sizeof scorer->candidates);
+	catalog_index_bits_and(room, scorer->candidates);
+	return room;
+}
+
+/* List the candidates among bits in scorer->listed. Returns their number. */
 static size_t list_slots(struct catalog_index_scorer *scorer, const uint64_t *bits)
 {
+	uint64_t room[WORDS];
 	size_t count;
 
-	(void)catalog_index_bits_list(bits, CATALOG_INDEX_LIST_WINDOW, scorer->listed,
+	(void)catalog_index_bits_list(catalog_index_scorer_candidates(scorer, bits, room),
+				      CATALOG_INDEX_LIST_WINDOW, scorer->listed,
 				      &count); /* room for all */
 	return count;
 }
@@ -291,6 +304,46 @@ static size_t sort_topics(const struct catalog_index_plan *plan,
 	return count;
 }
 
+/* The highest score that the topics order[0..count), the places and periods, and the optional words
+ * can add to a listing. */
+static float bound_of(const struct catalog_index_plan *plan, const uint8_t *order, size_t count)
+{
+	float weights = 0;
+
+	for (size_t i = 0; i < count; i++)
+		weights += weight_of(plan, &plan->concepts.items[order[i]]);
+	for (size_t i = 0; i < plan->concepts.mention_count; i++)
+		weights += weight_of(plan, &plan->concepts.items[i]);
+	for (uint16_t at = plan->nodes[plan->root].child; at != CATALOG_INDEX_PLAN_NONE;
+	     at = plan->nodes[at].next) {
+		const struct catalog_index_node *node = &plan->nodes[at];
+
+		if (node->optional && node->kind != CATALOG_INDEX_NODE_LEAF)
+			return INFINITY;
+		if (node->optional)
+			weights += plan->leaves[node->leaf].idf;
+	}
+	return weights * WORTH_MAX;
+}
+
+/* Keep as candidates the slots that may be full matches, or may reach the floor by gaining rest. */
+static void prune(struct catalog_index_scorer *scorer, float rest)
+{
+	float least = (scorer->floor - 0.01f) * ROUNDING - rest;
+	size_t count;
+
+	if (least <= 0 || scorer->trace != NULL)
+		return;
+	count = list_slots(scorer, scorer->seen);
+	memcpy(scorer->candidates, scorer->grades.full, sizeof scorer->candidates);
+	scorer->is_pruned = true;
+	for (size_t i = 0; i < count; i++) {
+		uint32_t at = scorer->listed[i];
+
+		scorer->candidates[at / 64] |= (uint64_t)(scorer->slots[at].sum >= least) << at % 64;
+	}
+}
+
 /* Narrow bits to the slots that meet enough topic words. */
 static int score_topics(struct catalog_index_scorer *scorer, struct pass *pass, uint64_t *bits)
 {
@@ -310,10 +363,12 @@ static int score_topics(struct catalog_index_scorer *scorer, struct pass *pass, 
 			scorer->grades.translated[w] |= pass->met[w] & ~pass->own[w];
 			pass->indirect[w] &= ~pass->own[w];
 		}
-		if (any)
+		if (any) {
 			catalog_index_bits_or(some, pass->some);
-		else
+			prune(scorer, bound_of(plan, order + i + 1, count - i - 1));
+		} else {
 			catalog_index_bits_and(bits, pass->met);
+		}
 	}
 	memcpy(scorer->grades.on_topic, scorer->grades.full, sizeof some);
 	if (any && count > 0)
@@ -399,7 +454,7 @@ static int finish(struct catalog_index_scorer *scorer, const uint64_t *bits, con
 		grades->strong[w] &= grades->full[w];
 		if (!concepts->promotes)
 			grades->strong[w] &= ~grades->translated[w];
-		scorer->scored[w] = bits[w];
+		scorer->scored[w] = scorer->is_pruned ? bits[w] & scorer->candidates[w] : bits[w];
 	}
 	if (scorer->trace == NULL)
 		return 0;

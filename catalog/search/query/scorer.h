@@ -3,6 +3,8 @@
  *	score = sum(weight * worth) * sqrt(coverage) * (0.65 if places are named and none is met)
  *
  * The worth of a place or period is scaled by the share of the topic that the listing covers.
+ *
+ * Partial matches that cannot reach a given score are found but not scored (MaxScore).
  */
 #ifndef CATALOG_SEARCH_QUERY_SCORER_H
 #define CATALOG_SEARCH_QUERY_SCORER_H
@@ -34,7 +36,10 @@ struct catalog_index_scorer {
 	float *scores;                /* that evaluate adds to */
 	uint64_t *scored;             /* the slots whose scores are valid */
 	struct catalog_buffer *trace; /* explains the score of a single needed slot; or NULL */
+	float floor;                  /* partial matches below this need no score; 0: all do */
+	bool is_pruned;               /* only the candidates get a score; clear it after a window */
 
+	uint64_t candidates[CATALOG_INDEX_LIST_WINDOW_WORDS];
 	float last_score; /* of the traced slot */
 	struct catalog_index_grades grades;
 	uint64_t seen[CATALOG_INDEX_LIST_WINDOW_WORDS]; /* the valid slots below */
@@ -51,5 +56,9 @@ struct catalog_index_scorer {
  * Returns 0, -EIO, -ENOMEM. */
 int catalog_index_scorer_window(struct catalog_index_scorer *scorer, uint32_t window,
 				const uint64_t *need, uint64_t *bits);
+
+/* Return the slots of bits that need a score: bits itself, or room, which is then filled. */
+const uint64_t *catalog_index_scorer_candidates(const struct catalog_index_scorer *scorer,
+						const uint64_t *bits, uint64_t *room);
 
 #endif
