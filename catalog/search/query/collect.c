@@ -1,5 +1,6 @@
 #include "catalog/search/query/collect.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "catalog/search/index/bits.h"
@@ -101,15 +102,28 @@ static float floor_of(const struct catalog_index_search *search,
 	return lone != NULL ? catalog_index_leaf_least_sum(lone, least->key) : (float)least->key;
 }
 
-/* The score below which a partial match is not among the best. */
-static float partial_floor_of(const struct catalog_index_search *search)
+/* The scores that later matches need.  Until enough good matches are counted, all scores matter. */
+static struct catalog_index_floors floors_of(const struct catalog_index_search *search)
 {
 	const struct catalog_index_hit *least = catalog_index_best_least(&search->best);
+	const struct catalog_query *query = search->query;
+	const struct catalog_index_plan *plan = search->plan;
+	struct catalog_index_floors floors = {0};
+	float key = least != NULL ? (float)least->key : 0;
 
-	if (search->doing != CATALOG_INDEX_SEARCH_RANK || least == NULL || search->flat ||
-	    !search->relaxed || search->query->sort != CATALOG_QUERY_RELEVANCE)
-		return 0;
-	return (float)least->key;
+	if (search->doing != CATALOG_INDEX_SEARCH_RANK || search->flat ||
+	    query->sort != CATALOG_QUERY_RELEVANCE || catalog_index_match_lone(search->match) != NULL)
+		return floors;
+	/* With query->least, only the best are counted; with plan->guessed, no match is good. */
+	floors.drops = query->least > 0 && plan->guessed && plan->concepts.count == 0 &&
+		       !search->relaxed && query->facets == 0 && search->best.titles == NULL;
+	if (search->relaxed)
+		floors.partial = key;
+	else if (floors.drops)
+		floors.all = fmaxf(key, (float)(query->least * search->top));
+	else if (search->good >= CATALOG_INDEX_ENOUGH && plan->concepts.mention_count == 0)
+		floors.all = key;
+	return floors;
 }
 
 /* Whether a hit is so far below an earlier one that query->least will drop it. Where there may be
@@ -228,7 +242,7 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 	const struct catalog_index_grades *grades = catalog_index_match_grades(search->match);
 	uint32_t own =
 		by_time || search->flat || grades != NULL ? 0 : search->plan->own; /* scorer.c */
-	float floor = floor_of(search, lone), partial_floor = partial_floor_of(search);
+	float floor = floor_of(search, lone), partial_floor = floors_of(search).partial;
 	int r = 0;
 
 	if (by_time)
@@ -287,6 +301,6 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 		if (catalog_index_best_keep(&search->best, &hit))
 			floor = floor_of(search, lone);
 	}
-	catalog_index_match_set_floor(search->match, partial_floor_of(search));
+	catalog_index_match_set_floors(search->match, floors_of(search));
 	return r;
 }

@@ -38,5 +38,6 @@ libsearch_a_SOURCES += \
 	%D%/substitute.c %D%/substitute.h \
 	%D%/sums.c %D%/sums.h \
 	%D%/tally.c %D%/tally.h \
+	%D%/threshold.c %D%/threshold.h \
 	%D%/user_terms.c %D%/user_terms.h \
 	%D%/typo.c %D%/typo.h

@@ -9,6 +9,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <math.h>
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
@@ -41,6 +42,7 @@ struct catalog_index_match {
 	const float *lone_sums;                /* in this window */
 	uint32_t aside;                        /* facets whose filters are, as bits */
 	bool has_words;                        /* otherwise all scores stay 0 */
+	bool drops;                            /* as in struct catalog_index_floors */
 	struct catalog_index_scorer scorer;
 };
 
@@ -100,13 +102,13 @@ int catalog_index_match_new(struct catalog_txn *txn, const struct catalog_index_
 	match->scorer.scores = match->scores;
 	match->scorer.scored = match->scored;
 	match->scorer.trace = NULL;
-	match->scorer.floor = 0;
 	match->scorer.is_pruned = false;
 	r = catalog_index_leaf_open(&match->hands, txn, plan, postings_max);
 	if (r != 0) {
 		catalog_index_match_free(match);
 		return r;
 	}
+	catalog_index_match_set_floors(match, (struct catalog_index_floors){0});
 	*ret_match = match;
 	return 0;
 }
@@ -188,9 +190,12 @@ void catalog_index_match_set_aside(struct catalog_index_match *match, uint32_t f
 	match->aside = facets;
 }
 
-void catalog_index_match_set_floor(struct catalog_index_match *match, float floor)
+void catalog_index_match_set_floors(struct catalog_index_match *match,
+				    struct catalog_index_floors floors)
 {
-	match->scorer.floor = floor;
+	match->scorer.floor = floors.partial;
+	match->drops = floors.drops;
+	catalog_index_threshold_find(match->hands.plan, floors.all, &match->scorer.thresholds);
 }
 
 static bool is_aside(const struct catalog_index_match *match, const struct catalog_index_node *node)
@@ -231,6 +236,26 @@ static void set(uint64_t *bits, uint32_t at)
 	bits[at / 64] |= UINT64_C(1) << at % 64;
 }
 
+static float threshold_of(const struct catalog_index_match *match,
+			  const struct catalog_index_leaf *leaf)
+{
+	return match->scorer.thresholds.sums[leaf - match->hands.plan->leaves];
+}
+
+/* Set ret_bits, which may be bits, to the slots of bits whose sums are at least `least`. */
+static void keep_above(struct catalog_index_match *match, float least, const float *sums,
+		       const uint64_t *bits, uint64_t *ret_bits)
+{
+	size_t count = 0;
+
+	if (!isinf(least))
+		(void)catalog_index_bits_list(bits, WINDOW, match->slots, &count); /* room for all */
+	memset(ret_bits, 0, WINDOW_WORDS * sizeof *ret_bits);
+	for (size_t i = 0; i < count; i++)
+		if (sums[match->slots[i]] >= least)
+			set(ret_bits, match->slots[i]);
+}
+
 /* Turn the sums of the documents in bits into scores. */
 static void add_scores(struct catalog_index_match *match, const struct catalog_index_leaf *leaf,
 		       const float *sums, const uint64_t *bits)
@@ -246,6 +271,10 @@ static void add_scores(struct catalog_index_match *match, const struct catalog_i
 	if (!leaf->scored)
 		return;
 	bits = catalog_index_scorer_candidates(&match->scorer, bits, room);
+	if (threshold_of(match, leaf) > 0 && !match->drops) {
+		keep_above(match, threshold_of(match, leaf), sums, bits, room);
+		bits = room;
+	}
 	(void)catalog_index_bits_list(bits, WINDOW, match->slots, &count); /* room for all */
 	for (size_t i = 0; i < count; i++) {
 		uint16_t at = match->slots[i];
@@ -262,9 +291,12 @@ static int leaf_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 {
 	const struct catalog_index_leaf *leaf = &match->hands.plan->leaves[nth];
 	struct catalog_index_state_of *state = &match->hands.states[nth];
+	float least = match->drops && has_sums(leaf) ? threshold_of(match, leaf) : 0;
 	int r = 0;
 
 	memset(bits, 0, WINDOW_WORDS * sizeof *bits);
+	if (isinf(least))
+		return 0;
 	switch (leaf->kind) {
 	case CATALOG_INDEX_LEAF_WORD:
 		r = catalog_index_sums_word_window(&match->hands, leaf, state, window, need, bits,
@@ -292,6 +324,8 @@ static int leaf_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 		break;
 	}
 	catalog_index_bits_and(bits, need);
+	if (least > 0)
+		keep_above(match, least, sums, bits, bits);
 	return r;
 }
 
@@ -490,6 +524,7 @@ int catalog_index_match_trace(struct catalog_index_match *match,
 	uint64_t bits[WINDOW_WORDS], need[WINDOW_WORDS] = {0};
 	int r = catalog_index_leaf_begin(&match->hands, segment, lists);
 
+	catalog_index_match_set_floors(match, (struct catalog_index_floors){0});
 	set(need, slot % WINDOW);
 	memset(match->scored, 0, sizeof match->scored);
 	match->scorer.trace = trace;
@@ -510,6 +545,7 @@ int catalog_index_match_explain(struct catalog_index_match *match,
 	uint64_t bits[WINDOW_WORDS], need[WINDOW_WORDS] = {0};
 	int r = catalog_index_leaf_begin(&match->hands, segment, lists);
 
+	catalog_index_match_set_floors(match, (struct catalog_index_floors){0});
 	match->lone = NULL; /* each has scores of its own here */
 	memset(gives, 0, CATALOG_INDEX_PLAN_LEAVES_MAX * sizeof *gives);
 	set(need, slot % WINDOW);

@@ -33,8 +33,16 @@ int catalog_index_match_filter(struct catalog_index_match *match, int facet, uin
 			       const uint64_t need[CATALOG_INDEX_LIST_WINDOW_WORDS],
 			       uint64_t ret_bits[CATALOG_INDEX_LIST_WINDOW_WORDS]);
 
-/* From the next window on, a partial match that scores less than floor may be given the score 0. */
-void catalog_index_match_set_floor(struct catalog_index_match *match, float floor);
+/* The scores that matches need in order to be among the best; 0: any will do. */
+struct catalog_index_floors {
+	float partial; /* for partial matches of concepts */
+	float all;     /* for all matches, whose grade `strong` is then unreliable; see threshold.h */
+	bool drops;    /* matches below `all` need not even be found */
+};
+
+/* From the next window on, a match below its floor may be given a lower score. */
+void catalog_index_match_set_floors(struct catalog_index_match *match,
+				    struct catalog_index_floors floors);
 
 /* Go to the next window at or after `from` that may have a match; UINT32_MAX at the end. */
 uint32_t catalog_index_match_next(struct catalog_index_match *match, uint32_t from);

@@ -11,7 +11,6 @@
 #define PLACE_MISSED  0.65f
 #define IN_ENGLISH    0.8f /* factors of translations that are not in the reader's language */
 #define IN_ANOTHER    0.5f
-#define ROUNDING      0.99f /* lowers the floor by more than rounding can raise a score */
 #define WORTH_MAX     (CATALOG_INDEX_IMPACT_K1 + 1)
 
 static const struct rule {
@@ -42,7 +41,8 @@ struct pass {
 	float weight;
 	float topic_weight; /* of all topic words */
 	uint32_t window;
-	uint64_t some[WORDS]; /* slots that have any way */
+	bool has_threshold;   /* a way without a score is of no use */
+	uint64_t some[WORDS]; /* slots that have any way; with a threshold, any way with a score */
 	uint64_t *met;        /* a way that makes a full match */
 	uint64_t *indirect;   /* as in struct catalog_index_grades */
 	uint64_t own[WORDS];  /* such a way that needs no translation */
@@ -161,8 +161,14 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 	bool is_translation = rule->is_translated && way->kind != CATALOG_INDEX_WAY_SYNONYM;
 	bool by_reader = is_translation && scorer->hands->plan->concepts.has_reader;
 	uint32_t english = by_reader ? catalog_index_text_language("en") : 0;
-	size_t count = list_slots(scorer, bits);
+	const uint64_t *valued = bits;
+	size_t count;
 
+	if (pass->has_threshold && !rule->is_fixed) {
+		catalog_index_bits_and(scorer->scored, bits);
+		valued = scorer->scored;
+	}
+	count = list_slots(scorer, valued);
 	for (size_t i = 0; i < count; i++) {
 		uint32_t at = scorer->listed[i];
 		struct catalog_index_scorer_slot *slot = &scorer->slots[at];
@@ -184,7 +190,7 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 	}
 	if (is_best)
 		pass->best = rule->name;
-	catalog_index_bits_or(pass->some, bits);
+	catalog_index_bits_or(pass->some, valued);
 	if (!rule->is_partial)
 		catalog_index_bits_or(pass->met, bits);
 	if (!rule->is_partial && !rule->is_translated)
@@ -258,6 +264,7 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 
 	pass->concept = &concepts->items[nth];
 	pass->weight = weight_of(plan, pass->concept);
+	pass->has_threshold = scorer->thresholds.concepts[nth] > 0;
 	memset(pass->some, 0, sizeof pass->some);
 	pass->met = memset(scorer->grades.met[nth], 0, sizeof bits);
 	pass->indirect = memset(scorer->grades.indirect[nth], 0, sizeof bits);
@@ -282,6 +289,12 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 			take_way(scorer, pass, way, bits);
 	}
 	catalog_index_bits_and(scorer->grades.full, pass->met);
+	if (pass->has_threshold) {
+		if (!scorer->is_pruned)
+			memcpy(scorer->candidates, need, sizeof bits);
+		catalog_index_bits_and(scorer->candidates, pass->some);
+		scorer->is_pruned = true;
+	}
 	return add_concept(scorer, pass);
 }
 
@@ -308,31 +321,26 @@ static size_t sort_topics(const struct catalog_index_plan *plan,
  * can add to a listing. */
 static float bound_of(const struct catalog_index_plan *plan, const uint8_t *order, size_t count)
 {
-	float weights = 0;
+	float weights = 0, optional = 0;
 
 	for (size_t i = 0; i < count; i++)
 		weights += weight_of(plan, &plan->concepts.items[order[i]]);
 	for (size_t i = 0; i < plan->concepts.mention_count; i++)
 		weights += weight_of(plan, &plan->concepts.items[i]);
 	for (uint16_t at = plan->nodes[plan->root].child; at != CATALOG_INDEX_PLAN_NONE;
-	     at = plan->nodes[at].next) {
-		const struct catalog_index_node *node = &plan->nodes[at];
-
-		if (node->optional && node->kind != CATALOG_INDEX_NODE_LEAF)
-			return INFINITY;
-		if (node->optional)
-			weights += plan->leaves[node->leaf].idf;
-	}
-	return weights * WORTH_MAX;
+	     at = plan->nodes[at].next)
+		if (plan->nodes[at].optional)
+			optional += catalog_index_threshold_bound(plan, at);
+	return weights * WORTH_MAX + optional;
 }
 
 /* Keep as candidates the slots that may be full matches, or may reach the floor by gaining rest. */
 static void prune(struct catalog_index_scorer *scorer, float rest)
 {
-	float least = (scorer->floor - 0.01f) * ROUNDING - rest;
+	float least = catalog_index_threshold_margin(scorer->floor) - rest;
 	size_t count;
 
-	if (least <= 0 || scorer->trace != NULL)
+	if (least <= 0)
 		return;
 	count = list_slots(scorer, scorer->seen);
 	memcpy(scorer->candidates, scorer->grades.full, sizeof scorer->candidates);
