@@ -12,30 +12,34 @@
 _Static_assert(WINDOW_WORDS % TOGETHER == 0, "a window is whole groups of words");
 _Static_assert(TOGETHER * 8 <= UINT8_MAX, "so many bits are counted in a byte");
 
+/* Two words, which need one instruction on most processors. */
+typedef uint64_t pair __attribute__((vector_size(16), aligned(8), may_alias));
+
 bool catalog_index_bits_are_none(const uint64_t bits[CATALOG_INDEX_LIST_WINDOW_WORDS])
 {
-	uint64_t any = 0;
+	pair any = {0};
 
-	for (size_t i = 0; any == 0 && i < WINDOW_WORDS; i += TOGETHER)
-		for (size_t k = 0; k < TOGETHER; k++)
-			any |= bits[i + k];
-	return any == 0;
+	for (size_t i = 0; (any[0] | any[1]) == 0 && i < WINDOW_WORDS; i += TOGETHER)
+#pragma GCC unroll 8
+		for (size_t k = 0; k < TOGETHER; k += 2)
+			any |= *(const pair *)(bits + i + k);
+	return (any[0] | any[1]) == 0;
 }
 
 void catalog_index_bits_and(uint64_t bits[restrict CATALOG_INDEX_LIST_WINDOW_WORDS],
 			    const uint64_t others[restrict CATALOG_INDEX_LIST_WINDOW_WORDS])
 {
 #pragma GCC unroll 8
-	for (size_t i = 0; i < WINDOW_WORDS; i++)
-		bits[i] &= others[i];
+	for (size_t i = 0; i < WINDOW_WORDS / 2; i++)
+		((pair *)bits)[i] &= ((const pair *)others)[i];
 }
 
 void catalog_index_bits_or(uint64_t bits[restrict CATALOG_INDEX_LIST_WINDOW_WORDS],
 			   const uint64_t others[restrict CATALOG_INDEX_LIST_WINDOW_WORDS])
 {
 #pragma GCC unroll 8
-	for (size_t i = 0; i < WINDOW_WORDS; i++)
-		bits[i] |= others[i];
+	for (size_t i = 0; i < WINDOW_WORDS / 2; i++)
+		((pair *)bits)[i] |= ((const pair *)others)[i];
 }
 
 void catalog_index_bits_keep_first(uint64_t bits[CATALOG_INDEX_LIST_WINDOW_WORDS], uint32_t slots)
@@ -44,13 +48,29 @@ void catalog_index_bits_keep_first(uint64_t bits[CATALOG_INDEX_LIST_WINDOW_WORDS
 		bits[i] = i * 64 >= slots ? 0 : bits[i] & ((UINT64_C(1) << slots % 64) - 1);
 }
 
-/* Bits set in a window, without asking what the processor can: counted within the bytes of some
- * words, whose sums are then added up once. */
+#ifdef __x86_64__
+__attribute__((target("popcnt"))) static uint64_t count_natively(const uint64_t bits[WINDOW_WORDS])
+{
+	uint64_t count = 0;
+
+#pragma GCC unroll 8
+	for (size_t i = 0; i < WINDOW_WORDS; i++)
+		count += (uint64_t)__builtin_popcountll(bits[i]);
+	return count;
+}
+#endif
+
+/* Without an instruction for it, the bits are counted within the bytes of several words, whose sums
+ * are then added up once. */
 uint64_t catalog_index_bits_count(const uint64_t bits[CATALOG_INDEX_LIST_WINDOW_WORDS])
 {
 	static const uint64_t evens = UINT64_C(0x00ff00ff00ff00ff);
 	uint64_t count = 0;
 
+#ifdef __x86_64__
+	if (__builtin_cpu_supports("popcnt"))
+		return count_natively(bits);
+#endif
 	for (size_t i = 0; i < WINDOW_WORDS; i += TOGETHER) {
 		uint64_t bytes = 0;
 
