@@ -42,6 +42,14 @@ void catalog_index_bits_or(uint64_t bits[restrict CATALOG_INDEX_LIST_WINDOW_WORD
 		((pair *)bits)[i] |= ((const pair *)others)[i];
 }
 
+void catalog_index_bits_remove(uint64_t bits[restrict CATALOG_INDEX_LIST_WINDOW_WORDS],
+			       const uint64_t others[restrict CATALOG_INDEX_LIST_WINDOW_WORDS])
+{
+#pragma GCC unroll 8
+	for (size_t i = 0; i < WINDOW_WORDS / 2; i++)
+		((pair *)bits)[i] &= ~((const pair *)others)[i];
+}
+
 void catalog_index_bits_keep_first(uint64_t bits[CATALOG_INDEX_LIST_WINDOW_WORDS], uint32_t slots)
 {
 	for (uint32_t i = slots / 64; i < WINDOW_WORDS; i++)
@@ -168,6 +176,10 @@ bool catalog_index_bits_list(const uint64_t bits[CATALOG_INDEX_LIST_WINDOW_WORDS
 		return true;
 	}
 #endif
+	if (catalog_index_bits_are_none(bits)) {
+		*ret_count = 0;
+		return true;
+	}
 	/* Most windows are sparse, so first find the words with bits, without a branch. */
 #pragma GCC unroll 8
 	for (size_t i = 0; i < WINDOW_WORDS; i++) {

@@ -16,12 +16,13 @@ uint64_t catalog_index_bits_count(const uint64_t bits[CATALOG_INDEX_LIST_WINDOW_
 bool catalog_index_bits_list(const uint64_t bits[CATALOG_INDEX_LIST_WINDOW_WORDS], size_t most,
 			     uint16_t *ret_set, size_t *ret_count);
 
-/* Keep the bits that others have too, or add theirs.  The two lie apart, so that a compiler takes
- * several words at once. */
+/* Keep the bits that others have too, add theirs, or remove theirs.  The two must not overlap. */
 void catalog_index_bits_and(uint64_t bits[restrict CATALOG_INDEX_LIST_WINDOW_WORDS],
 			    const uint64_t others[restrict CATALOG_INDEX_LIST_WINDOW_WORDS]);
 void catalog_index_bits_or(uint64_t bits[restrict CATALOG_INDEX_LIST_WINDOW_WORDS],
 			   const uint64_t others[restrict CATALOG_INDEX_LIST_WINDOW_WORDS]);
+void catalog_index_bits_remove(uint64_t bits[restrict CATALOG_INDEX_LIST_WINDOW_WORDS],
+			       const uint64_t others[restrict CATALOG_INDEX_LIST_WINDOW_WORDS]);
 
 /* Clear the bits of all but the first slots. */
 void catalog_index_bits_keep_first(uint64_t bits[CATALOG_INDEX_LIST_WINDOW_WORDS], uint32_t slots);

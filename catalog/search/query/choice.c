@@ -2,17 +2,24 @@
 
 #include <string.h>
 
-#define WORDS CATALOG_INDEX_LIST_WINDOW_WORDS
+#include "catalog/search/index/bits.h"
+
+#define WINDOW CATALOG_INDEX_LIST_WINDOW
+
+static bool has(const uint64_t *bits, uint32_t at)
+{
+	return (bits[at / 64] >> at % 64 & 1) != 0;
+}
 
 void catalog_index_choice_begin(struct catalog_index_choice *choice, const float *scores,
 				uint64_t *scored)
 {
-	for (uint32_t w = 0; w < WORDS; w++)
-		for (uint64_t left = scored[w]; left != 0; left &= left - 1) {
-			uint32_t at = w * 64 + (uint32_t)__builtin_ctzll(left);
+	uint16_t slots[WINDOW];
+	size_t count;
 
-			choice->before[at] = scores[at];
-		}
+	(void)catalog_index_bits_list(scored, WINDOW, slots, &count); /* room for all */
+	for (size_t i = 0; i < count; i++)
+		choice->before[slots[i]] = scores[slots[i]];
 	memcpy(choice->scored_before, scored, sizeof choice->scored_before);
 	memset(choice->has, 0, sizeof choice->has);
 	memset(scored, 0, sizeof choice->has);
@@ -21,30 +28,33 @@ void catalog_index_choice_begin(struct catalog_index_choice *choice, const float
 void catalog_index_choice_take(struct catalog_index_choice *choice, const uint64_t *met,
 			       const float *scores, uint64_t *scored)
 {
-	for (uint32_t w = 0; w < WORDS; w++) {
-		for (uint64_t left = scored[w] & met[w]; left != 0; left &= left - 1) {
-			uint32_t bit = (uint32_t)__builtin_ctzll(left), at = w * 64 + bit;
+	uint16_t slots[WINDOW];
+	size_t count;
 
-			if ((choice->has[w] >> bit & 1) == 0 || choice->best[at] < scores[at])
-				choice->best[at] = scores[at];
-		}
-		choice->has[w] |= scored[w] & met[w];
-	}
+	if (catalog_index_bits_are_none(scored))
+		return;
+	catalog_index_bits_and(scored, met);
+	(void)catalog_index_bits_list(scored, WINDOW, slots, &count); /* room for all */
+	for (size_t i = 0; i < count; i++)
+		if (!has(choice->has, slots[i]) || choice->best[slots[i]] < scores[slots[i]])
+			choice->best[slots[i]] = scores[slots[i]];
+	catalog_index_bits_or(choice->has, scored);
 	memset(scored, 0, sizeof choice->has);
 }
 
 void catalog_index_choice_end(const struct catalog_index_choice *choice, float *scores,
 			      uint64_t *scored)
 {
-	for (uint32_t w = 0; w < WORDS; w++) {
-		scored[w] = choice->scored_before[w] | choice->has[w];
-		for (uint64_t left = scored[w]; left != 0; left &= left - 1) {
-			uint32_t bit = (uint32_t)__builtin_ctzll(left), at = w * 64 + bit;
+	uint16_t slots[WINDOW];
+	size_t count;
 
-			scores[at] =
-				((choice->scored_before[w] >> bit & 1) != 0 ? choice->before[at]
-									    : 0) +
-				((choice->has[w] >> bit & 1) != 0 ? choice->best[at] : 0);
-		}
+	memcpy(scored, choice->scored_before, sizeof choice->has);
+	catalog_index_bits_or(scored, choice->has);
+	(void)catalog_index_bits_list(scored, WINDOW, slots, &count); /* room for all */
+	for (size_t i = 0; i < count; i++) {
+		uint32_t at = slots[i];
+
+		scores[at] = (has(choice->scored_before, at) ? choice->before[at] : 0) +
+			     (has(choice->has, at) ? choice->best[at] : 0);
 	}
 }

@@ -220,7 +220,7 @@ uint64_t catalog_index_collect_good(const struct catalog_index_search *search,
 	const float *scores = catalog_index_match_scores(search->match);
 	uint64_t good = 0;
 
-	if (catalog_index_match_lone(search->match) != NULL ||
+	if (search->relaxed || catalog_index_match_lone(search->match) != NULL ||
 	    (grades == NULL && search->thin <= 0))
 		return count;
 	for (size_t i = 0; i < count && search->good + good < CATALOG_INDEX_ENOUGH; i++)

@@ -26,7 +26,7 @@ void catalog_index_collect_deferred(struct catalog_index_search *search,
 				    const struct catalog_index_part *segment);
 
 /* Count the slots of the current window that are full matches, and not only incidentally.  Counting
- * may stop when the search has CATALOG_INDEX_ENOUGH of them. */
+ * may stop when the search has CATALOG_INDEX_ENOUGH of them; a relaxed search counts all slots. */
 uint64_t catalog_index_collect_good(const struct catalog_index_search *search,
 				    const uint16_t *slots, size_t count);
 

@@ -103,6 +103,7 @@ int catalog_index_match_new(struct catalog_txn *txn, const struct catalog_index_
 	match->scorer.scored = match->scored;
 	match->scorer.trace = NULL;
 	match->scorer.is_pruned = false;
+	match->scorer.slot_count = 0;
 	r = catalog_index_leaf_open(&match->hands, txn, plan, postings_max);
 	if (r != 0) {
 		catalog_index_match_free(match);
@@ -246,10 +247,9 @@ static float threshold_of(const struct catalog_index_match *match,
 static void keep_above(struct catalog_index_match *match, float least, const float *sums,
 		       const uint64_t *bits, uint64_t *ret_bits)
 {
-	size_t count = 0;
+	size_t count;
 
-	if (!isinf(least))
-		(void)catalog_index_bits_list(bits, WINDOW, match->slots, &count); /* room for all */
+	(void)catalog_index_bits_list(bits, WINDOW, match->slots, &count); /* room for all */
 	memset(ret_bits, 0, WINDOW_WORDS * sizeof *ret_bits);
 	for (size_t i = 0; i < count; i++)
 		if (sums[match->slots[i]] >= least)
@@ -268,7 +268,7 @@ static void add_scores(struct catalog_index_match *match, const struct catalog_i
 		match->lone_sums = sums;
 		return;
 	}
-	if (!leaf->scored)
+	if (!leaf->scored || isinf(threshold_of(match, leaf)) || catalog_index_bits_are_none(bits))
 		return;
 	bits = catalog_index_scorer_candidates(&match->scorer, bits, room);
 	if (threshold_of(match, leaf) > 0 && !match->drops) {
@@ -464,8 +464,8 @@ static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 		return catalog_index_scorer_window(&match->scorer, window, need, bits);
 	case CATALOG_INDEX_NODE_NOT:
 		r = node_window(match, node->child, window, need, own);
-		for (size_t i = 0; i < WINDOW_WORDS; i++)
-			bits[i] = need[i] & ~own[i];
+		memcpy(bits, need, sizeof own);
+		catalog_index_bits_remove(bits, own);
 		return r;
 	}
 	return r;
@@ -474,14 +474,14 @@ static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 int catalog_index_match_window(struct catalog_index_match *match, uint32_t window,
 			       uint64_t ret_bits[CATALOG_INDEX_LIST_WINDOW_WORDS])
 {
-	uint64_t need[WINDOW_WORDS] = {0};
+	uint64_t dead[WINDOW_WORDS] = {0}, need[WINDOW_WORDS];
 	uint32_t slots = catalog_index_segment_window_slots(match->hands.segment->slots, window);
-	int r = catalog_index_segment_dead(match->hands.txn, match->hands.segment, window, need);
+	int r = catalog_index_segment_dead(match->hands.txn, match->hands.segment, window, dead);
 
 	if (r != 0)
 		return r;
-	for (size_t i = 0; i < WINDOW_WORDS; i++)
-		need[i] = ~need[i];
+	memset(need, 0xff, sizeof need);
+	catalog_index_bits_remove(need, dead);
 	catalog_index_bits_keep_first(need, slots);
 	memset(match->whole, 0xff, sizeof match->whole);
 	if (match->few.is_there) {

@@ -54,8 +54,8 @@ static bool has(const uint64_t *bits, uint32_t at)
 	return (bits[at / 64] >> at % 64 & 1) != 0;
 }
 
-/* A slot's value if it is valid, else 0. Which slots are valid is as good as random, so the loops
- * below use masks instead of branches. */
+/* A slot's value if it is valid, else 0. Which slots are valid is as good as random, so this uses
+ * a mask instead of a branch. */
 static float if_valid(const float *value, bool is_valid)
 {
 	uint32_t bits;
@@ -65,6 +65,28 @@ static float if_valid(const float *value, bool is_valid)
 	bits &= -(uint32_t)is_valid;
 	memcpy(&kept, &bits, sizeof kept);
 	return kept;
+}
+
+/* Return the sums of a slot, which start at 0. */
+static struct catalog_index_scorer_slot *slot_of(struct catalog_index_scorer *scorer, uint32_t at)
+{
+	uint32_t next = scorer->slot_count, is_new = scorer->places[at] == 0;
+	uint32_t place = scorer->places[at] | (next & -is_new);
+
+	scorer->slots[next] = (struct catalog_index_scorer_slot){.at = at};
+	scorer->slot_count = next + is_new;
+	scorer->places[at] = (uint16_t)place;
+	return &scorer->slots[place];
+}
+
+static void clear_slots(struct catalog_index_scorer *scorer)
+{
+	if (scorer->slot_count == 0)
+		memset(scorer->places, 0, sizeof scorer->places);
+	for (uint32_t i = 1; i < scorer->slot_count; i++)
+		scorer->places[scorer->slots[i].at] = 0;
+	scorer->slots[0] = (struct catalog_index_scorer_slot){0};
+	scorer->slot_count = 1;
 }
 
 static float larger(float a, float b)
@@ -171,9 +193,8 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 	count = list_slots(scorer, valued);
 	for (size_t i = 0; i < count; i++) {
 		uint32_t at = scorer->listed[i];
-		struct catalog_index_scorer_slot *slot = &scorer->slots[at];
-		bool is_valid = has(pass->some, at);
-		float evidence = most, value, best = if_valid(&slot->best, is_valid);
+		struct catalog_index_scorer_slot *slot = slot_of(scorer, at);
+		float evidence = most, value, best = slot->best;
 
 		if (!rule->is_fixed)
 			evidence = if_valid(&scorer->scores[at], has(scorer->scored, at)) * scale;
@@ -185,8 +206,8 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 			value *= reader_factor(scorer->hands, at, english);
 		is_best |= value >= best;
 		slot->best = larger(value, best);
-		slot->best_coverage = larger(coverage, if_valid(&slot->best_coverage, is_valid));
-		slot->best_evidence = larger(evidence, if_valid(&slot->best_evidence, is_valid));
+		slot->best_coverage = larger(coverage, slot->best_coverage);
+		slot->best_evidence = larger(evidence, slot->best_evidence);
 	}
 	if (is_best)
 		pass->best = rule->name;
@@ -231,28 +252,24 @@ static int add_concept(struct catalog_index_scorer *scorer, const struct pass *p
 {
 	bool is_topic = pass->concept->kind == CATALOG_INDEX_CONCEPT_TOPIC;
 	size_t count = list_slots(scorer, pass->some);
-	float weight = pass->weight;
+	float weight = pass->weight, best = 0;
 
 	for (size_t i = 0; i < count; i++) {
-		struct catalog_index_scorer_slot *slot = &scorer->slots[scorer->listed[i]];
-		bool is_valid = has(scorer->seen, scorer->listed[i]);
+		struct catalog_index_scorer_slot *slot =
+			&scorer->slots[scorer->places[scorer->listed[i]]];
 
-		slot->topic = if_valid(&slot->topic, is_valid);
+		best = slot->best;
 		if (is_topic)
 			slot->topic += slot->best_coverage * weight + 1024 - 1024;
 		else if (pass->topic_weight > 0)
-			slot->best *= slot->topic / pass->topic_weight;
+			best *= slot->topic / pass->topic_weight;
 		/* Rounded, so that the sums do not depend on the order of the concepts. */
-		slot->sum = if_valid(&slot->sum, is_valid) + (slot->best + 1024 - 1024);
-		slot->coverage = if_valid(&slot->coverage, is_valid) +
-				 (slot->best_coverage * weight + 1024 - 1024);
-		slot->evidence = if_valid(&slot->evidence, is_valid) +
-				 (is_topic ? slot->best_evidence + 1024 - 1024 : 0);
+		slot->sum += best + 1024 - 1024;
+		slot->coverage += slot->best_coverage * weight + 1024 - 1024;
+		slot->evidence += is_topic ? slot->best_evidence + 1024 - 1024 : 0;
+		slot->best = slot->best_coverage = slot->best_evidence = 0;
 	}
-	catalog_index_bits_or(scorer->seen, pass->some);
-	if (scorer->trace == NULL || count == 0)
-		return 0;
-	return trace_concept(scorer, pass, scorer->slots[scorer->listed[0]].best);
+	return scorer->trace == NULL || count == 0 ? 0 : trace_concept(scorer, pass, best);
 }
 
 static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const uint64_t *need,
@@ -283,8 +300,7 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 		if (r != 0)
 			return r;
 		if (way->kind == CATALOG_INDEX_WAY_STATED)
-			for (size_t w = 0; w < WORDS; w++)
-				pass->indirect[w] &= ~bits[w];
+			catalog_index_bits_remove(pass->indirect, bits);
 		else if (!catalog_index_bits_are_none(bits))
 			take_way(scorer, pass, way, bits);
 	}
@@ -338,17 +354,15 @@ static float bound_of(const struct catalog_index_plan *plan, const uint8_t *orde
 static void prune(struct catalog_index_scorer *scorer, float rest)
 {
 	float least = catalog_index_threshold_margin(scorer->floor) - rest;
-	size_t count;
 
 	if (least <= 0)
 		return;
-	count = list_slots(scorer, scorer->seen);
 	memcpy(scorer->candidates, scorer->grades.full, sizeof scorer->candidates);
 	scorer->is_pruned = true;
-	for (size_t i = 0; i < count; i++) {
-		uint32_t at = scorer->listed[i];
+	for (uint32_t i = 1; i < scorer->slot_count; i++) {
+		uint32_t at = scorer->slots[i].at;
 
-		scorer->candidates[at / 64] |= (uint64_t)(scorer->slots[at].sum >= least) << at % 64;
+		scorer->candidates[at / 64] |= (uint64_t)(scorer->slots[i].sum >= least) << at % 64;
 	}
 }
 
@@ -359,7 +373,7 @@ static int score_topics(struct catalog_index_scorer *scorer, struct pass *pass, 
 	bool any = plan->concepts.demand == CATALOG_INDEX_DEMAND_ANY;
 	uint8_t order[CATALOG_INDEX_CONCEPTS_MAX];
 	size_t count = sort_topics(plan, order);
-	uint64_t some[WORDS] = {0};
+	uint64_t some[WORDS] = {0}, translated[WORDS];
 
 	for (size_t i = 0; i < count && !catalog_index_bits_are_none(bits); i++) {
 		int r = score_concept(scorer, order[i], bits, pass);
@@ -367,10 +381,10 @@ static int score_topics(struct catalog_index_scorer *scorer, struct pass *pass, 
 		if (r != 0)
 			return r;
 		pass->topic_weight += pass->weight;
-		for (size_t w = 0; w < WORDS; w++) {
-			scorer->grades.translated[w] |= pass->met[w] & ~pass->own[w];
-			pass->indirect[w] &= ~pass->own[w];
-		}
+		catalog_index_bits_remove(pass->indirect, pass->own);
+		memcpy(translated, pass->met, sizeof translated);
+		catalog_index_bits_remove(translated, pass->own);
+		catalog_index_bits_or(scorer->grades.translated, translated);
 		if (any) {
 			catalog_index_bits_or(some, pass->some);
 			prune(scorer, bound_of(plan, order + i + 1, count - i - 1));
@@ -410,19 +424,21 @@ static int score_mentions(struct catalog_index_scorer *scorer, struct pass *pass
 /* Start the sums with the scores of phrases and groups, which were matched before. */
 static int take_literal(struct catalog_index_scorer *scorer, const uint64_t *need)
 {
+	size_t count;
 	int r = 0;
 
-	for (uint32_t w = 0; w < WORDS; w++) {
-		scorer->seen[w] = scorer->scored[w] & need[w];
-		for (uint64_t left = scorer->seen[w]; left != 0; left &= left - 1) {
-			uint32_t at = w * 64 + (uint32_t)__builtin_ctzll(left);
-			float sum = scorer->scores[at] * language_factor(scorer->hands, at);
+	if (catalog_index_bits_are_none(scorer->scored))
+		return 0;
+	catalog_index_bits_and(scorer->scored, need);
+	count = list_slots(scorer, scorer->scored);
+	for (size_t i = 0; i < count; i++) {
+		uint32_t at = scorer->listed[i];
+		float sum = scorer->scores[at] * language_factor(scorer->hands, at);
 
-			scorer->slots[at] = (struct catalog_index_scorer_slot){.sum = sum};
-			if (scorer->trace != NULL)
-				r = catalog_buffer_print(scorer->trace, "%.3f (phrases and groups)",
-							 (double)sum);
-		}
+		slot_of(scorer, at)->sum = sum;
+		if (scorer->trace != NULL)
+			r = catalog_buffer_print(scorer->trace, "%.3f (phrases and groups)",
+						 (double)sum);
 	}
 	return r;
 }
@@ -446,24 +462,21 @@ static int finish(struct catalog_index_scorer *scorer, const uint64_t *bits, con
 	memset(grades->strong, 0, sizeof grades->strong);
 	for (size_t i = 0; i < count; i++) {
 		uint32_t at = scorer->listed[i];
-		const struct catalog_index_scorer_slot *slot = &scorer->slots[at];
-		bool is_valid = has(scorer->seen, at);
+		const struct catalog_index_scorer_slot *slot = &scorer->slots[scorer->places[at]];
 
 		/* Translations alone must not change the scores of typed words. */
 		if (concepts->mention_count > 0)
-			coverage = sqrtf((if_valid(&slot->coverage, is_valid) + literal) / weights);
+			coverage = sqrtf((slot->coverage + literal) / weights);
 		place = by_place[has(placed, at)];
-		scorer->scores[at] = scorer->last_score =
-			if_valid(&slot->sum, is_valid) * coverage * place;
-		grades->strong[at / 64] |= (uint64_t)(if_valid(&slot->evidence, is_valid) >= thin)
-					   << at % 64;
+		scorer->scores[at] = scorer->last_score = slot->sum * coverage * place;
+		grades->strong[at / 64] |= (uint64_t)(slot->evidence >= thin) << at % 64;
 	}
-	for (uint32_t w = 0; w < WORDS; w++) {
-		grades->strong[w] &= grades->full[w];
-		if (!concepts->promotes)
-			grades->strong[w] &= ~grades->translated[w];
-		scorer->scored[w] = scorer->is_pruned ? bits[w] & scorer->candidates[w] : bits[w];
-	}
+	catalog_index_bits_and(grades->strong, grades->full);
+	if (!concepts->promotes)
+		catalog_index_bits_remove(grades->strong, grades->translated);
+	memcpy(scorer->scored, bits, sizeof grades->strong);
+	if (scorer->is_pruned)
+		catalog_index_bits_and(scorer->scored, scorer->candidates);
 	if (scorer->trace == NULL)
 		return 0;
 	return catalog_buffer_print(scorer->trace, "] * %.3f (coverage)%s", (double)coverage,
@@ -479,6 +492,7 @@ int catalog_index_scorer_window(struct catalog_index_scorer *scorer, uint32_t wi
 
 	if (scorer->hands->plan->own != 0 || scorer->hands->plan->concepts.has_reader)
 		r = catalog_index_leaf_open_spoken(scorer->hands, window);
+	clear_slots(scorer);
 	memcpy(bits, need, sizeof placed);
 	memset(scorer->grades.full, 0xff, sizeof scorer->grades.full);
 	memset(scorer->grades.translated, 0, sizeof scorer->grades.translated);

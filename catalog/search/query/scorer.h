@@ -44,14 +44,17 @@ struct catalog_index_scorer {
 	uint64_t candidates[CATALOG_INDEX_LIST_WINDOW_WORDS];
 	float last_score; /* of the traced slot */
 	struct catalog_index_grades grades;
-	uint64_t seen[CATALOG_INDEX_LIST_WINDOW_WORDS]; /* the valid slots below */
-	uint16_t listed[CATALOG_INDEX_LIST_WINDOW];     /* the slots of the loop in progress */
+	uint16_t listed[CATALOG_INDEX_LIST_WINDOW]; /* the slots of the loop in progress */
+	/* The sums of the slots that have any are stored together, to fit in the processor's cache. */
+	uint16_t places[CATALOG_INDEX_LIST_WINDOW]; /* in slots, whose first element stays 0 */
+	uint32_t slot_count;                        /* set it to 0 before the first window */
 	struct catalog_index_scorer_slot {
+		uint32_t at;
 		float sum, coverage;
 		float topic;    /* the topic words' part of coverage */
 		float evidence; /* the topics' sum without the factors of translations */
 		float best, best_coverage, best_evidence; /* of the concept in progress */
-	} slots[CATALOG_INDEX_LIST_WINDOW];
+	} slots[CATALOG_INDEX_LIST_WINDOW + 2];
 };
 
 /* Find which of the needed slots match, grade them, and replace their scores with the final ones.

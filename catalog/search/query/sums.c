@@ -81,6 +81,8 @@ static void add_spoken(const struct catalog_index_block *block, uint32_t from, u
 		       uint32_t start, const struct choice *choice, const uint64_t *bits,
 		       uint64_t *odd, uint64_t *even, float *sums)
 {
+	for (uint32_t i = from; i < to; i++)
+		__builtin_prefetch(&choice->spoken[block->slots[i] - start]);
 	for (uint32_t i = from; i < to; i++) {
 		uint32_t at = block->slots[i] - start, before;
 		uint64_t *own = i % 2 != 0 ? odd : even;
