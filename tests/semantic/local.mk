@@ -14,3 +14,4 @@ UNIT_TESTS += %D%/test_cache
 %C%_test_cache_LDADD = $(NODE) $(CMOCKA_LIBS)
 DEFAULT_TESTS += %D%/test_embedding_job.py
 SANITIZE_TESTS += %D%/test_embedding_job.py
+DEFAULT_TESTS += %D%/test_thresholds.py
