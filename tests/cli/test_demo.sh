@@ -7,7 +7,8 @@ work=$(mktemp -d /tmp/fedcat.XXXXXX) # short: the path of a socket has 107 bytes
 export FEDCAT_DEMO_BUILD=$top_builddir FEDCAT_DEMO_DIR=$work/demo
 unset NO_COLOR LC_ALL LANG || :
 demo=$srcdir/tools/demo
-trap '"$demo" --stop >/dev/null 2>&1 || :; rm -rf "$work"' EXIT
+service=
+trap '"$demo" --stop >/dev/null 2>&1 || :; [ -z "$service" ] || kill "$service"; rm -rf "$work"' EXIT
 
 fail() {
 	cat "$work/out" >&2
@@ -33,6 +34,7 @@ says 'contains a space.*a clone$'
 	fail "not four nodes with 71 listings each"
 [ "$(awk '$4 == "yes" {print $3}' "$work/out" | sort -u | wc -l)" -eq 1 ] || fail "the vectors differ"
 says 'health/bed-net-use'
+! grep -i semantic "$work/out" || fail "semantic search is shown without --embedder"
 says 'university/shuidao-shiyan'
 says '^Signed by +Universidad de los Tres Vientos'
 says '^Verified +yes'
@@ -89,6 +91,20 @@ says 'tools/demo --stop'
 none_run $started
 [ ! -e "$FEDCAT_DEMO_DIR" ] || fail "its directory is there still"
 "$demo" --stop >"$work/out" 2>&1 || fail "a second --stop ended with $?"
+
+for options in --embedder '--embedder localhost:8080' '--embedder-model minilm' '--embeder http://127.0.0.1/v1'; do
+	! "$demo" $options >"$work/out" 2>&1 || fail "it accepted $options"
+	says '--embedder'
+done
+mkfifo "$work/service"
+python3 "$srcdir/tests/semantic/service.py" >"$work/service" &
+service=$!
+read -r url <"$work/service"
+"$demo" --embedder "$url" --embedder-model=first >"$work/out" 2>&1 || fail "with --embedder, it ended with $?"
+says '[Ss]imilar in meaning'
+curl -fsS --max-time 30 -o "$work/page" "$(sed -n 's/^   a semantic search: //p' "$work/out")&lang=en"
+grep -q 'Similar in meaning' "$work/page" || fail "the link does not show semantic search"
+"$demo" --stop >"$work/out" 2>&1 || fail "--stop ended with $?"
 
 # Interrupted when the nodes are there.
 started=
