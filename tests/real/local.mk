@@ -9,3 +9,4 @@ REAL_TESTS += %D%/test_geopython.py
 EXTRA_DIST += %D%/invenio-requirements.txt %D%/invenio_server.py
 REAL_TESTS += %D%/test_invenio.py
 REAL_TESTS += %D%/test_datacontract.py
+REAL_TESTS += %D%/test_embedders.py
