@@ -244,6 +244,8 @@ shown 'fedcat search --country KE --country TZ --facets year' nbs/rice-yield-202
 typed one/nbs 'fedcat harvest --usage'
 shown 'fedcat usage' counted
 shown 'fedcat search rice --explain' nbs/rice-yield-2024
+shown 'fedcat search "where can children learn to read" --semantic' 'words only'
+shown "curl -s 'localhost:7480/api/v1/search?q=where+children+learn&semantic=yes'" '"semantic":'
 shown "curl -s 'localhost:7480/api/v1/search?q=rice&country=KE&country=TZ&facets=year'" 'Rice yield 2024'
 shown "curl -s 'localhost:7480/search.csv?q=rice&bom=true'" 'Rice yield 2024'
 shown 'fedcat search rice --use yes' nbs/rice-yield-2024
