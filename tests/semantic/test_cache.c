@@ -53,6 +53,8 @@ static int begin(void **state)
 {
 	int r = set_up(state);
 
+	/* After a failure, a lock or the other thread would keep the test from ending. */
+	setenv("CMOCKA_TEST_ABORT", "1", 1);
 	rng = getenv("SEED") != NULL ? strtoull(getenv("SEED"), NULL, 10) : SEED;
 	print_message("seed %llu\n", (unsigned long long)rng);
 	snprintf(path, sizeof path, "%s/vectors/data", f.scratch.dir);
