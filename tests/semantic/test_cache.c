@@ -51,11 +51,12 @@ static void reopen(void)
 
 static int begin(void **state)
 {
+	const char *seed = getenv("SEED");
 	int r = set_up(state);
 
 	/* After a failure, a lock or the other thread would keep the test from ending. */
 	setenv("CMOCKA_TEST_ABORT", "1", 1);
-	rng = getenv("SEED") != NULL ? strtoull(getenv("SEED"), NULL, 10) : SEED;
+	rng = seed != NULL ? strtoull(seed, NULL, 10) : SEED;
 	print_message("seed %llu\n", (unsigned long long)rng);
 	snprintf(path, sizeof path, "%s/vectors/data", f.scratch.dir);
 	generate_vector(UINT64_MAX, DIMENSIONS, &model);

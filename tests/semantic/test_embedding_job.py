@@ -149,6 +149,11 @@ def check_rebuilt(node: Node) -> None:
     node.start(False)
     assert len(settle(node, 25)) == 25
     assert on_disk(node, title(12), "second") and not on_disk(node, title(12))
+    assert on_disk(node, title(14), "second")
+    amendment = str(Path(node.work.name, "amendment"))
+    node.fedcat("charter", "propose", "--delist", "nbs/t14", "--reason", "legal", "--output", amendment)
+    node.fedcat("charter", "submit", amendment)
+    eventually(lambda: not on_disk(node, title(14), "second"))
     node.service.set(model="first")
 
 
