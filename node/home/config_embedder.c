@@ -43,3 +43,9 @@ bool node_config_embedder_get(const struct node_config *config,
 	unquote(text_of(config, "embedder-listing-prefix"), ret_embedder->listing_prefix);
 	return true;
 }
+
+bool node_config_embedder_is_proxied(const struct node_config *config, const struct node_url *url)
+{
+	return !node_url_is_private_host(url->place.host) &&
+	       node_proxy_applies(&config->proxy, url->place.host);
+}

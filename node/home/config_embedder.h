@@ -16,4 +16,7 @@ struct node_config_embedder {
 bool node_config_embedder_get(const struct node_config *config,
 			      struct node_config_embedder *ret_embedder);
 
+/* Return whether the service at this URL is reached through the web proxy. */
+bool node_config_embedder_is_proxied(const struct node_config *config, const struct node_url *url);
+
 #endif

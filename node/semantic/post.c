@@ -6,6 +6,7 @@
 
 #include "catalog/base/trim.h"
 #include "catalog/base/utf8.h"
+#include "node/home/config_embedder.h"
 #include "node/home/datadir.h"
 #include "node/transport/response.h"
 
@@ -146,8 +147,7 @@ static int begin(struct node_post *post, const struct node_post_target *target,
 	static const struct node_link_events events = {on_connected, on_received, on_sent,
 						       on_closed};
 	const struct node_url *url = target->url;
-	bool is_proxied = !node_url_is_private_host(url->place.host) &&
-			  node_proxy_applies(&target->config->proxy, url->place.host);
+	bool is_proxied = node_config_embedder_is_proxied(target->config, url);
 	const struct node_route_attempt attempt = {.config = target->config,
 						   .trust = target->trust,
 						   .address = url->text,

@@ -6,6 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/home/config_embedder.h"
 #include "node/peer/reach.h"
 #include "tools/command/operate/network.h"
 #include "tools/command/table.h"
@@ -81,6 +82,16 @@ static void add_outbound(struct catalog_value **rules, const struct tools_networ
 	}
 }
 
+static void add_embedder(struct catalog_value **rules, const struct node_config *config)
+{
+	struct node_config_embedder embedder;
+	const struct node_socket_place *place = &embedder.url.place;
+
+	if (node_config_embedder_get(config, &embedder))
+		add(rules, node_config_embedder_is_proxied(config, &embedder.url) ? "proxy" : "out",
+		    place->host, place->port, "embedding service");
+}
+
 static int print_table(const struct tools_terminal *t, const struct catalog_value *rules)
 {
 	static const struct tools_table_column columns[] = {{"Direction", TOOLS_TABLE_LEFT, 0},
@@ -137,6 +148,7 @@ int tools_firewall_run(const struct tools_call *call, const char *dir)
 	add_inbound(&rules, &network->config);
 	add_site(&rules, network->inbox, "inbox (access requests and problem reports)");
 	add_outbound(&rules, network);
+	add_embedder(&rules, &network->config);
 	if (call->json) {
 		report = catalog_value_new_map();
 		catalog_map_value(&report, "rules", rules);
