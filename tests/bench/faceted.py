@@ -65,12 +65,15 @@ class Meilisearch:
     def __init__(self, server: Node, documents: list[Document], snippets: bool) -> None:
         self.server, self.snippets = server, snippets
         self.index = "snippets" if snippets else "plain"
-        self.run("PATCH", "settings", {
-            "searchableAttributes": list(WEIGHTS), "filterableAttributes": FACETS, "typoTolerance": {"enabled": False},
-            "rankingRules": ["words", "attribute"], "pagination": {"maxTotalHits": len(documents)},
-            "faceting": {"maxValuesPerFacet": VALUES, "sortFacetValuesBy": {"*": "count"}}})
+        self.run("PATCH", "settings", self.settings(len(documents)))
         for start in range(0, len(documents), BATCH):
             self.run("POST", "documents?primaryKey=number", documents[start:start + BATCH])
+
+    def settings(self, count: int) -> Document:
+        return {"searchableAttributes": list(WEIGHTS), "filterableAttributes": FACETS,
+                "typoTolerance": {"enabled": False}, "rankingRules": ["words", "attribute"],
+                "pagination": {"maxTotalHits": count},
+                "faceting": {"maxValuesPerFacet": VALUES, "sortFacetValuesBy": {"*": "count"}}}
 
     def run(self, method: str, path: str, body: Any) -> None:
         """Submit a task, and wait for it."""
@@ -91,6 +94,21 @@ class Meilisearch:
         return Result(body["estimatedTotalHits"], len(body["hits"]), Counter(
             {(facet, value): count for facet, counts in body["facetDistribution"].items()
              for value, count in counts.items()}))
+
+
+class MeilisearchDefaults(Meilisearch):
+    """An index with default settings, apart from the fields that are counted."""
+
+    name = "Meilisearch, defaults"
+
+    def settings(self, count: int) -> Document:
+        return {"filterableAttributes": FACETS}
+
+    def request(self, text: str) -> Target:
+        path, body = super().request(text)
+        request = {**json.loads(body), "q": text}
+        del request["matchingStrategy"]
+        return path, json.dumps(request).encode()
 
 
 class OpenSearch:
@@ -204,7 +222,7 @@ def compare(node: Node, peers: list[Engine], queries: list[str], warm_up: int, r
     results = {engine: [engine.read(json.loads(body)) for body in bodies[engine]] for engine in engines}
     similarity = {engine: statistics.mean(map(agreement, results[engines[0]], results[engine])) for engine in engines}
     for peer in peers:
-        if similarity[peer] < AGREEMENT_MIN:
+        if similarity[peer] < AGREEMENT_MIN and not isinstance(peer, MeilisearchDefaults):
             sys.exit(f"the responses of {peer.name} are not comparable: the agreement is {similarity[peer]:.1%}")
         for _ in range(warm_up // len(queries) if isinstance(peer, OpenSearch) else 0):  # for the JIT compiler
             peer.server.fetch(targets[peer])
@@ -220,5 +238,8 @@ def compare(node: Node, peers: list[Engine], queries: list[str], warm_up: int, r
               f"{statistics.mean(result.total for result in results[engine]):9.0f}",
               f"{statistics.mean(map(len, bodies[engine])) / 1000:9.1f} {similarity[engine]:9.1%}")
     faster = min(peers, key=lambda peer: statistics.median(costs[peer]))
+    if isinstance(faster, MeilisearchDefaults):
+        print(f"ratio of defaults: {statistics.median(costs[engines[1]]) / statistics.median(costs[faster]):.3f}")
+        return
     ratio = statistics.median(costs[engines[0]]) / statistics.median(costs[faster])
     print(f"ratio to {faster.name}: {ratio:.3f} (target {GOAL}, {'met' if ratio <= GOAL else 'missed'})")
