@@ -6,7 +6,7 @@
 
 #define WINDOW CATALOG_INDEX_LIST_WINDOW
 
-static bool has(const uint64_t *bits, uint32_t at)
+static inline bool has(const uint64_t *bits, uint32_t at)
 {
 	return (bits[at / 64] >> at % 64 & 1) != 0;
 }

@@ -102,7 +102,7 @@ static float floor_of(const struct catalog_index_search *search,
 	return lone != NULL ? catalog_index_leaf_least_sum(lone, least->key) : (float)least->key;
 }
 
-/* The scores that later matches need.  Until enough good matches are counted, all scores matter. */
+/* The scores that later matches need. */
 static struct catalog_index_floors floors_of(const struct catalog_index_search *search)
 {
 	const struct catalog_index_hit *least = catalog_index_best_least(&search->best);
@@ -115,14 +115,11 @@ static struct catalog_index_floors floors_of(const struct catalog_index_search *
 	    query->sort != CATALOG_QUERY_RELEVANCE || catalog_index_match_lone(search->match) != NULL)
 		return floors;
 	/* With query->least, only the best are counted; with plan->guessed, no match is good. */
-	floors.drops = query->least > 0 && plan->guessed && plan->concepts.count == 0 &&
-		       !search->relaxed && query->facets == 0 && search->best.titles == NULL;
 	if (search->relaxed)
 		floors.partial = key;
-	else if (floors.drops)
+	else if (query->least > 0 && plan->guessed && plan->concepts.count == 0 &&
+		 query->facets == 0 && search->best.titles == NULL)
 		floors.all = fmaxf(key, (float)(query->least * search->top));
-	else if (search->good >= CATALOG_INDEX_ENOUGH && plan->concepts.mention_count == 0)
-		floors.all = key;
 	return floors;
 }
 

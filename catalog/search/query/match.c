@@ -22,6 +22,7 @@
 #include "catalog/search/index/lender.h"
 #include "catalog/search/query/number.h"
 #include "catalog/search/query/sums.h"
+#include "catalog/search/query/threshold.h"
 
 #define WINDOW       CATALOG_INDEX_LIST_WINDOW
 #define WINDOW_WORDS CATALOG_INDEX_LIST_WINDOW_WORDS
@@ -42,7 +43,7 @@ struct catalog_index_match {
 	const float *lone_sums;                /* in this window */
 	uint32_t aside;                        /* facets whose filters are, as bits */
 	bool has_words;                        /* otherwise all scores stay 0 */
-	bool drops;                            /* as in struct catalog_index_floors */
+	struct catalog_index_thresholds thresholds;
 	struct catalog_index_scorer scorer;
 };
 
@@ -104,12 +105,13 @@ int catalog_index_match_new(struct catalog_txn *txn, const struct catalog_index_
 	match->scorer.trace = NULL;
 	match->scorer.is_pruned = false;
 	match->scorer.slot_count = 0;
+	match->scorer.floor = 0;
+	match->thresholds = (struct catalog_index_thresholds){0};
 	r = catalog_index_leaf_open(&match->hands, txn, plan, postings_max);
 	if (r != 0) {
 		catalog_index_match_free(match);
 		return r;
 	}
-	catalog_index_match_set_floors(match, (struct catalog_index_floors){0});
 	*ret_match = match;
 	return 0;
 }
@@ -195,8 +197,8 @@ void catalog_index_match_set_floors(struct catalog_index_match *match,
 				    struct catalog_index_floors floors)
 {
 	match->scorer.floor = floors.partial;
-	match->drops = floors.drops;
-	catalog_index_threshold_find(match->hands.plan, floors.all, &match->scorer.thresholds);
+	if (floors.all > match->thresholds.score || floors.all < match->thresholds.score)
+		catalog_index_threshold_find(match->hands.plan, floors.all, &match->thresholds);
 }
 
 static bool is_aside(const struct catalog_index_match *match, const struct catalog_index_node *node)
@@ -237,23 +239,17 @@ static void set(uint64_t *bits, uint32_t at)
 	bits[at / 64] |= UINT64_C(1) << at % 64;
 }
 
-static float threshold_of(const struct catalog_index_match *match,
-			  const struct catalog_index_leaf *leaf)
-{
-	return match->scorer.thresholds.sums[leaf - match->hands.plan->leaves];
-}
-
-/* Set ret_bits, which may be bits, to the slots of bits whose sums are at least `least`. */
+/* Clear the bits of the slots whose sums are below least. */
 static void keep_above(struct catalog_index_match *match, float least, const float *sums,
-		       const uint64_t *bits, uint64_t *ret_bits)
+		       uint64_t *bits)
 {
 	size_t count;
 
 	(void)catalog_index_bits_list(bits, WINDOW, match->slots, &count); /* room for all */
-	memset(ret_bits, 0, WINDOW_WORDS * sizeof *ret_bits);
+	memset(bits, 0, WINDOW_WORDS * sizeof *bits);
 	for (size_t i = 0; i < count; i++)
 		if (sums[match->slots[i]] >= least)
-			set(ret_bits, match->slots[i]);
+			set(bits, match->slots[i]);
 }
 
 /* Turn the sums of the documents in bits into scores. */
@@ -268,13 +264,9 @@ static void add_scores(struct catalog_index_match *match, const struct catalog_i
 		match->lone_sums = sums;
 		return;
 	}
-	if (!leaf->scored || isinf(threshold_of(match, leaf)) || catalog_index_bits_are_none(bits))
+	if (!leaf->scored || catalog_index_bits_are_none(bits))
 		return;
 	bits = catalog_index_scorer_candidates(&match->scorer, bits, room);
-	if (threshold_of(match, leaf) > 0 && !match->drops) {
-		keep_above(match, threshold_of(match, leaf), sums, bits, room);
-		bits = room;
-	}
 	(void)catalog_index_bits_list(bits, WINDOW, match->slots, &count); /* room for all */
 	for (size_t i = 0; i < count; i++) {
 		uint16_t at = match->slots[i];
@@ -291,7 +283,7 @@ static int leaf_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 {
 	const struct catalog_index_leaf *leaf = &match->hands.plan->leaves[nth];
 	struct catalog_index_state_of *state = &match->hands.states[nth];
-	float least = match->drops && has_sums(leaf) ? threshold_of(match, leaf) : 0;
+	float least = has_sums(leaf) ? match->thresholds.sums[nth] : 0;
 	int r = 0;
 
 	memset(bits, 0, WINDOW_WORDS * sizeof *bits);
@@ -325,7 +317,7 @@ static int leaf_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 	}
 	catalog_index_bits_and(bits, need);
 	if (least > 0)
-		keep_above(match, least, sums, bits, bits);
+		keep_above(match, least, sums, bits);
 	return r;
 }
 
@@ -446,6 +438,8 @@ static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 			catalog_index_choice_begin(choice, match->scores, match->scored);
 		for (uint16_t at = node->child; r == 0 && at != CATALOG_INDEX_PLAN_NONE;
 		     at = nodes[at].next) {
+			if (match->thresholds.is_minor[at])
+				continue;
 			r = node_window(match, at, window, need, own);
 			if (choice != NULL)
 				catalog_index_choice_take(choice, own, match->scores,
@@ -457,6 +451,10 @@ static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 			if (words < CATALOG_INDEX_CONCEPTS_MAX)
 				memcpy(match->scorer.grades.met[words++], own, sizeof own);
 		}
+		for (uint16_t at = node->child; r == 0 && at != CATALOG_INDEX_PLAN_NONE;
+		     at = nodes[at].next)
+			if (match->thresholds.is_minor[at] && !catalog_index_bits_are_none(bits))
+				r = node_window(match, at, window, bits, own);
 		if (choice != NULL)
 			catalog_index_choice_end(choice, match->scores, match->scored);
 		return r;

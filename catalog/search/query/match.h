@@ -33,14 +33,11 @@ int catalog_index_match_filter(struct catalog_index_match *match, int facet, uin
 			       const uint64_t need[CATALOG_INDEX_LIST_WINDOW_WORDS],
 			       uint64_t ret_bits[CATALOG_INDEX_LIST_WINDOW_WORDS]);
 
-/* The scores that matches need in order to be among the best; 0: any will do. */
+/* The scores that matches need from the next window on; 0: any will do. */
 struct catalog_index_floors {
-	float partial; /* for partial matches of concepts */
-	float all;     /* for all matches, whose grade `strong` is then unreliable; see threshold.h */
-	bool drops;    /* matches below `all` need not even be found */
+	float partial; /* a partial match of concepts below this may be given a lower score */
+	float all;     /* a match below this may not be found; only for plans without concepts */
 };
-
-/* From the next window on, a match below its floor may be given a lower score. */
 void catalog_index_match_set_floors(struct catalog_index_match *match,
 				    struct catalog_index_floors floors);
 

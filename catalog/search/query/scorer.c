@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/search/index/bits.h"
+#include "catalog/search/query/threshold.h"
 
 #define WORDS         CATALOG_INDEX_LIST_WINDOW_WORDS
 #define PLACE_WEIGHT  4.0f
@@ -41,8 +42,7 @@ struct pass {
 	float weight;
 	float topic_weight; /* of all topic words */
 	uint32_t window;
-	bool has_threshold;   /* a way without a score is of no use */
-	uint64_t some[WORDS]; /* slots that have any way; with a threshold, any way with a score */
+	uint64_t some[WORDS]; /* slots that have any way */
 	uint64_t *met;        /* a way that makes a full match */
 	uint64_t *indirect;   /* as in struct catalog_index_grades */
 	uint64_t own[WORDS];  /* such a way that needs no translation */
@@ -183,14 +183,8 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 	bool is_translation = rule->is_translated && way->kind != CATALOG_INDEX_WAY_SYNONYM;
 	bool by_reader = is_translation && scorer->hands->plan->concepts.has_reader;
 	uint32_t english = by_reader ? catalog_index_text_language("en") : 0;
-	const uint64_t *valued = bits;
-	size_t count;
+	size_t count = list_slots(scorer, bits);
 
-	if (pass->has_threshold && !rule->is_fixed) {
-		catalog_index_bits_and(scorer->scored, bits);
-		valued = scorer->scored;
-	}
-	count = list_slots(scorer, valued);
 	for (size_t i = 0; i < count; i++) {
 		uint32_t at = scorer->listed[i];
 		struct catalog_index_scorer_slot *slot = slot_of(scorer, at);
@@ -211,7 +205,7 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 	}
 	if (is_best)
 		pass->best = rule->name;
-	catalog_index_bits_or(pass->some, valued);
+	catalog_index_bits_or(pass->some, bits);
 	if (!rule->is_partial)
 		catalog_index_bits_or(pass->met, bits);
 	if (!rule->is_partial && !rule->is_translated)
@@ -281,7 +275,6 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 
 	pass->concept = &concepts->items[nth];
 	pass->weight = weight_of(plan, pass->concept);
-	pass->has_threshold = scorer->thresholds.concepts[nth] > 0;
 	memset(pass->some, 0, sizeof pass->some);
 	pass->met = memset(scorer->grades.met[nth], 0, sizeof bits);
 	pass->indirect = memset(scorer->grades.indirect[nth], 0, sizeof bits);
@@ -305,12 +298,6 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 			take_way(scorer, pass, way, bits);
 	}
 	catalog_index_bits_and(scorer->grades.full, pass->met);
-	if (pass->has_threshold) {
-		if (!scorer->is_pruned)
-			memcpy(scorer->candidates, need, sizeof bits);
-		catalog_index_bits_and(scorer->candidates, pass->some);
-		scorer->is_pruned = true;
-	}
 	return add_concept(scorer, pass);
 }
 

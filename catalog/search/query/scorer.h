@@ -13,7 +13,6 @@
 
 #include "catalog/base/buffer.h"
 #include "catalog/search/query/leaf.h"
-#include "catalog/search/query/threshold.h"
 
 /* Sets of a window's slots. They are valid only for the slots that match. */
 struct catalog_index_grades {
@@ -39,7 +38,6 @@ struct catalog_index_scorer {
 	struct catalog_buffer *trace; /* explains the score of a single needed slot; or NULL */
 	float floor;                  /* partial matches below this need no score; 0: all do */
 	bool is_pruned;               /* only the candidates get a score; clear it after a window */
-	struct catalog_index_thresholds thresholds; /* only if all topic words are required */
 
 	uint64_t candidates[CATALOG_INDEX_LIST_WINDOW_WORDS];
 	float last_score; /* of the traced slot */

@@ -15,12 +15,6 @@ float catalog_index_threshold_bound(const struct catalog_index_plan *plan, uint1
 
 	if (node->kind == CATALOG_INDEX_NODE_LEAF)
 		return plan->leaves[node->leaf].scored ? plan->leaves[node->leaf].idf * WORTH_MAX : 0;
-	if (node->kind == CATALOG_INDEX_NODE_CONCEPTS) {
-		assert(plan->concepts.mention_count == 0);
-		for (size_t i = 0; i < plan->concepts.count; i++)
-			bound += plan->leaves[plan->concepts.items[i].leaf].idf * WORTH_MAX;
-		return bound;
-	}
 	for (uint16_t at = node->child; at != NONE; at = plan->nodes[at].next) {
 		float child = catalog_index_threshold_bound(plan, at);
 
@@ -34,46 +28,34 @@ static void require(const struct catalog_index_plan *plan, uint16_t nth, float l
 		    struct catalog_index_thresholds *thresholds)
 {
 	const struct catalog_index_node *node = &plan->nodes[nth];
-	float spare = catalog_index_threshold_bound(plan, nth) - least;
+	float spare;
 
 	if (least <= 0 || node->kind == CATALOG_INDEX_NODE_NOT)
 		return;
+	spare = catalog_index_threshold_bound(plan, nth) - least;
 	if (node->kind == CATALOG_INDEX_NODE_LEAF) {
 		thresholds->sums[node->leaf] =
 			spare < 0 ? INFINITY
 				  : catalog_index_leaf_least_sum(&plan->leaves[node->leaf], least);
 		return;
 	}
-	if (node->kind != CATALOG_INDEX_NODE_CONCEPTS) {
-		for (uint16_t at = node->child; at != NONE; at = plan->nodes[at].next)
-			require(plan, at,
-				node->by_best ? least : catalog_index_threshold_bound(plan, at) - spare,
-				thresholds);
-		return;
-	}
-	for (size_t i = 0; i < plan->concepts.count; i++) {
-		const struct catalog_index_concept *topic = &plan->concepts.items[i];
-		float weight = plan->leaves[topic->leaf].idf, own = weight * WORTH_MAX - spare;
+	for (uint16_t at = node->child; at != NONE; at = plan->nodes[at].next) {
+		float own = catalog_index_threshold_bound(plan, at), lesser = 0;
 
-		thresholds->concepts[i] = fmaxf(own, 0);
-		for (size_t k = 0; own > 0 && k < plan->concepts.way_count; k++) {
-			const struct catalog_index_way *way = &plan->concepts.ways[k];
+		require(plan, at, node->by_best ? least : own - spare, thresholds);
+		for (uint16_t k = node->child; k != NONE; k = plan->nodes[k].next) {
+			float other = catalog_index_threshold_bound(plan, k);
 
-			if (way->owner != topic->owner)
-				continue;
-			if (way->kind == CATALOG_INDEX_WAY_TYPED)
-				require(plan, way->node, own / way->factor, thresholds);
-			else if (way->kind == CATALOG_INDEX_WAY_TRANSLATION ||
-				 way->kind == CATALOG_INDEX_WAY_SYNONYM)
-				require(plan, way->node, own / way->factor / weight, thresholds);
+			lesser += other <= own ? other : 0;
 		}
+		thresholds->is_minor[at] = !node->by_best && lesser < least;
 	}
 }
 
 void catalog_index_threshold_find(const struct catalog_index_plan *plan, float score,
 				  struct catalog_index_thresholds *ret_thresholds)
 {
-	*ret_thresholds = (struct catalog_index_thresholds){0};
-	if (score > 0)
-		require(plan, plan->root, catalog_index_threshold_margin(score), ret_thresholds);
+	assert(score <= 0 || plan->concepts.count == 0);
+	*ret_thresholds = (struct catalog_index_thresholds){.score = score};
+	require(plan, plan->root, catalog_index_threshold_margin(score), ret_thresholds);
 }
