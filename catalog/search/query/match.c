@@ -451,12 +451,14 @@ static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 			if (words < CATALOG_INDEX_CONCEPTS_MAX)
 				memcpy(match->scorer.grades.met[words++], own, sizeof own);
 		}
+		if (choice != NULL) { /* a minor child is never the best of a hit */
+			catalog_index_choice_end(choice, match->scores, match->scored);
+			return r;
+		}
 		for (uint16_t at = node->child; r == 0 && at != CATALOG_INDEX_PLAN_NONE;
 		     at = nodes[at].next)
 			if (match->thresholds.is_minor[at] && !catalog_index_bits_are_none(bits))
 				r = node_window(match, at, window, bits, own);
-		if (choice != NULL)
-			catalog_index_choice_end(choice, match->scores, match->scored);
 		return r;
 	case CATALOG_INDEX_NODE_CONCEPTS:
 		return catalog_index_scorer_window(&match->scorer, window, need, bits);

@@ -13,8 +13,11 @@ float catalog_index_threshold_bound(const struct catalog_index_plan *plan, uint1
 	const struct catalog_index_node *node = &plan->nodes[nth];
 	float bound = 0;
 
-	if (node->kind == CATALOG_INDEX_NODE_LEAF)
-		return plan->leaves[node->leaf].scored ? plan->leaves[node->leaf].idf * WORTH_MAX : 0;
+	if (node->kind == CATALOG_INDEX_NODE_LEAF) {
+		const struct catalog_index_leaf *leaf = &plan->leaves[node->leaf];
+
+		return leaf->scored && leaf->count > 0 ? leaf->idf * WORTH_MAX : 0;
+	}
 	for (uint16_t at = node->child; at != NONE; at = plan->nodes[at].next) {
 		float child = catalog_index_threshold_bound(plan, at);
 
@@ -48,7 +51,7 @@ static void require(const struct catalog_index_plan *plan, uint16_t nth, float l
 
 			lesser += other <= own ? other : 0;
 		}
-		thresholds->is_minor[at] = !node->by_best && lesser < least;
+		thresholds->is_minor[at] = (node->by_best ? own : lesser) < least;
 	}
 }
 
