@@ -195,7 +195,8 @@ uint64_t node_cache_stamp(struct catalog_txn *txn)
 	uint64_t hidings = 0;
 
 	(void)catalog_index_mask_generation(txn, &hidings); /* 0 if it is damaged */
-	return hidings + catalog_erased_generation(txn);
+	return catalog_store_incarnation(catalog_store_of(txn)) + hidings +
+	       catalog_erased_generation(txn);
 }
 
 static int delete_files(struct node_cache *cache, const char *reason)

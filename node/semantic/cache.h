@@ -66,7 +66,7 @@ int node_cache_put(struct node_cache *cache, const struct catalog_passage *passa
 /* Make node_cache_take() return a text only on its own. */
 void node_cache_isolate(struct node_cache *cache, const struct catalog_passage *passage);
 
-/* Return a number that changes with each hiding or erasure. */
+/* Return a number that changes with each hiding, erasure or restore. */
 uint64_t node_cache_stamp(struct catalog_txn *txn);
 
 /* For a process that has no cache open: act on hidings and erasures since the last update.  With an

@@ -6,6 +6,7 @@ import json
 import math
 import os
 import re
+import shutil
 import signal
 import sys
 from pathlib import Path
@@ -177,13 +178,23 @@ def check_deleted(node: Node) -> None:
     node.fedcat("withdraw", "t12", "--erase")
     eventually(lambda: not (node.dir / "vectors").exists())
     node.stop()
-    for command in "hide nbs/t13 --reason legal", f"restore {backup} --yes":
-        node.start()
-        eventually(lambda: counts(node)[1] == 0)
-        node.stop()
-        assert list(node.dir.rglob("vectors/data"))
-        node.fedcat(*command.split())
-        assert not list(node.dir.rglob("vectors/data"))
+    node.start()
+    settle(node, 23)
+    node.stop()
+    node.fedcat("hide", "nbs/t13", "--reason", "legal")
+    assert not (node.dir / "vectors").exists()
+
+    # A restore keeps the vectors, except those of listings that the restored store lacks.
+    put(node, {"lost": title(60)})
+    node.start()
+    settle(node, 23)
+    node.stop()
+    shutil.rmtree(node.dir / "store")
+    node.fedcat("restore", str(backup), "--yes")
+    node.start()
+    assert settle(node, 23) == [title(12)]  # the backup is older than its erasure
+    assert not on_disk(node, title(60))
+    node.stop()
 
 
 def check_turns() -> None:

@@ -347,8 +347,8 @@ static int replace(const struct walk *walk, const char *name)
 
 static int move_path(struct walk *walk, const struct node_state *state, const char *name)
 {
-	if (state->class ==
-	    NODE_STATE_CACHE) /* links and directories are not the services' caches */
+	/* Links and directories are not the services' caches. */
+	if (state->class == NODE_STATE_CACHE && (state->flags & NODE_STATE_SWEPT) == 0)
 		(void)tools_tree_unlink(walk->from, name);
 	if (!is_replaced(state))
 		return 0;
