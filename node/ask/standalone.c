@@ -361,7 +361,8 @@ static void purge_vectors(const struct node_standalone *alone)
 
 	(void)snprintf(flag, sizeof flag, "--dir=%s", alone->dir); /* it fits */
 	/* Invalid settings are no reason to discard hours of work. */
-	has_embedder = has_embedder || node_config_load(1, flags, environment, &config, NULL) != 0 ||
+	has_embedder = has_embedder ||
+		       node_config_load(1, flags, environment, &config, NULL) != 0 ||
 		       node_config_embedder_get(&config, &embedder);
 	(void)node_cache_purge(alone->dir, alone->store, has_embedder);
 }

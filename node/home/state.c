@@ -104,8 +104,7 @@ const struct node_state node_state_table[] = {
 
 	ROW("usage", WORK, PLAIN, TREE, "numbers of views and clicks"),
 	ROW("vectors", RUNTIME, PLAIN, DIRECTORY, ""),
-	ROW("vectors/*", CACHE, PLAIN, SWEPT,
-	    "vectors for semantic search, which a restore keeps"),
+	ROW("vectors/*", CACHE, PLAIN, SWEPT, "vectors for semantic search, which a restore keeps"),
 
 	/* After the editor: every draft that a backup shows as published is then in its log. */
 	ROW("store", DECISION, STORE, TREE,
