@@ -66,7 +66,7 @@ class Node:
 
     def fedcat(self, *words: str, stdin: str = "") -> str:
         return subprocess.run([BUILD / "fedcat", *words], input=stdin, text=True, check=True, stdout=subprocess.PIPE,
-                              env={**os.environ, "FEDCAT_DIR": str(self.dir)}).stdout
+                              env={**os.environ, "FEDCAT_DIR": str(self.dir), "XDG_STATE_HOME": self.work.name}).stdout
 
     def publish(self, listings: Iterable[tuple[str, Json]]) -> None:
         file = Path(self.work.name, "data.jsonl")
