@@ -31,6 +31,7 @@ int node_search_semantic_init(const struct node_control_options *options,
 	ret_semantic->query = query;
 	ret_semantic->cache = NULL;
 	ret_semantic->pending = 0;
+	ret_semantic->is_unavailable = false;
 	ret_semantic->is_wanted = strcmp(catalog_value_get_text(request, "semantic"), "yes") == 0;
 	if (!ret_semantic->is_wanted || options->embedder == NULL || options->vectors == NULL)
 		return 0;
@@ -46,6 +47,7 @@ int node_search_semantic_init(const struct node_control_options *options,
 		return node_error_set(ret_error, r, "search: waiting for the embedding service");
 	if (r == 0)
 		ret_semantic->cache = options->vectors;
+	ret_semantic->is_unavailable = r != 0;
 	return 0;
 }
 
@@ -75,5 +77,7 @@ void node_search_semantic_report(const struct node_search_semantic *semantic,
 	report = catalog_map_new();
 	catalog_map_bool(&report, "used", found->is_semantic);
 	catalog_map_count(&report, "pending", semantic->pending);
+	if (semantic->is_unavailable && semantic->query->for_page)
+		catalog_map_bool(&report, "unavailable", true);
 	catalog_map_value(fields, "semantic", report);
 }

@@ -17,6 +17,7 @@ struct node_search_semantic {
 	struct node_cache *cache;          /* NULL unless the query has a vector */
 	struct catalog_vector vector;
 	bool is_wanted;
+	bool is_unavailable; /* the service is busy or down */
 	uint64_t pending;
 };
 
@@ -32,7 +33,8 @@ int node_search_semantic_init(const struct node_control_options *options,
 int node_search_semantic_find(const struct node_search_semantic *semantic, struct catalog_txn *txn,
 			      struct catalog_found *ret_found, const char **ret_why);
 
-/* Add "semantic" to a response, if it was requested or the cursor is that of a semantic search. */
+/* Add "semantic" to a response, if it was requested or the cursor is that of a semantic search.
+ * For a page, it has "unavailable" if the service gave no vector. */
 void node_search_semantic_report(const struct node_search_semantic *semantic,
 				 const struct catalog_found *found, struct catalog_value **fields);
 

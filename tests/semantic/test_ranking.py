@@ -98,12 +98,18 @@ def check_pages(node: Node) -> None:
     page = node.get("/", q="bosque", translate="no")
     assert api["total"] == 0 and page_hits(page) == [{"id": name, "semantic": True} for name in ids(api)]
     assert "No exact matches" in page and "No datasets match" not in page
+    assert "may be unrelated: 10." in page and "temporarily" not in page
+    assert page_link(page, "Last updated") is None and page_link(page, "CSV") is None
     words = node.get(str(page_link(page, "Search by words only")))
     assert "No datasets match" in words and page_link(words, "Search by words only") is None
     assert page_hits(node.get(str(page_link(words, "Include results that are similar in meaning")))) == page_hits(page)
 
     api = node.semantic(q="forest tree10", translate="no")  # full and partial matches keep their order
-    assert [hit["id"] for hit in page_hits(node.get("/", q="forest tree10", translate="no"))] == ids(api)
+    page = node.get("/", q="forest tree10", translate="no")
+    assert [hit["id"] for hit in page_hits(page)] == ids(api)
+    assert f"may be unrelated: {sum('semantic' in hit for hit in api['hits'])}." in page and page_link(page, "Last updated")
+    assert json.loads(node.get(str(page_link(page, "JSON"))))["hits"] == api["hits"]
+    assert "semantic" not in str(page_link(page, "CSV"))
 
     words = node.get("/", q="forest", semantic="no", limit=3, country="FJ", facets="all")
     assert words.count('name="semantic" value="no"') == words.count("<form") == 2
@@ -111,6 +117,7 @@ def check_pages(node: Node) -> None:
         assert "semantic=no" in str(page_link(words, text)), text
     for text in "CSV", "BibTeX", "JSON-LD", "JSON", "Atom", "JSON Feed":
         assert node.status(str(page_link(words, text))) == 200, text
+    assert "unrelated" not in words and "semantic" not in str(page_link(words, "JSON"))
     assert "IP address" in node.get("/help")
 
 
@@ -134,6 +141,13 @@ def check_commands(node: Node) -> None:
     assert "words only" in node.fedcat("search", "bosque", "--semantic", "--offset", "0")
 
 
+def check_outage(node: Node) -> None:
+    node.service.set(status=503)
+    assert "temporarily unavailable" in node.get("/", q="forest during an outage")
+    assert "temporarily unavailable" not in node.get("/", q='"forest f1"')
+    assert node.search(q="forest during an outage", semantic="yes")["semantic"] == {"used": False, "pending": 0}
+
+
 def check_without_service(node: Node) -> None:
     assert "words only" in node.fedcat("search", "forest", "--semantic")
     node.start(has_embedder=False)
@@ -154,6 +168,7 @@ def main(node: Node) -> None:
     node.settle()
     for check in check_formula, check_exceptions, check_words_alone, check_pages, check_commands, check_missing_vectors:
         check(node)
+    check_outage(node)
     node.stop()
     check_without_service(node)
 

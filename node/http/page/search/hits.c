@@ -149,6 +149,7 @@ void node_hits_add(struct node_page *page, struct node_view *view, const struct 
 	struct node_view *full = node_view_list(view, "full_hits");
 	struct node_view *partial = node_view_list(view, "partial_hits");
 	bool folded[NODE_SEARCH_HITS_MAX], is_nested = view != page->view || page->search == NULL;
+	int64_t similar = 0;
 
 	node_page_copies_fold(page, hits, folded);
 	for (size_t i = 0; i < catalog_value_count(hits); i++) {
@@ -161,7 +162,10 @@ void node_hits_add(struct node_page *page, struct node_view *view, const struct 
 		if (!folded[i])
 			add_hit(page, is_partial ? partial : full, hit, hits,
 				is_nested || is_partial);
+		similar += !folded[i] && catalog_value_get_bool(hit, "semantic");
 	}
+	if (similar > 0)
+		node_view_number(node_view_map(view, "similar"), "count", similar);
 }
 
 void node_hits_add_titles(struct node_page *page, struct node_view *view,

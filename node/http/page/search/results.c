@@ -84,9 +84,11 @@ static void add_unfiltered(const struct node_page *page, const char *query)
 static void add_semantic(const struct node_page *page, const struct node_session *session,
 			 const struct catalog_value *found)
 {
+	const struct catalog_value *semantic = catalog_value_get(found, "semantic");
 	struct node_http_search_change other = {"semantic", "no"};
 
-	if (catalog_value_get_bool(catalog_value_get(found, "semantic"), "used")) {
+	node_view_flag(page->view, "only_words", catalog_value_get_bool(semantic, "unavailable"));
+	if (catalog_value_get_bool(semantic, "used")) {
 		node_page_target(page, page->view, "words_url", "/", &other, 1);
 	} else if (strcmp(node_page_parameter(page, "semantic"), "no") == 0 &&
 		   node_page_is_given(page, "q") && node_control_has_embedder(session)) {
@@ -122,9 +124,9 @@ static void add_paging(const struct node_page *page, const struct catalog_value 
 }
 
 /* Exports ignore Accept-Language, and the language affects the results, so the links name it. */
-static void add_downloads(const struct node_page *page)
+static void add_downloads(const struct node_page *page, const struct catalog_value *found)
 {
-	const struct node_http_search_change all[] = {
+	struct node_http_search_change all[] = {
 		{"limit", NULL},
 		{"semantic", NULL},
 		{"lang", page->texts[0] != '\0' ? page->texts : NULL}};
@@ -133,6 +135,8 @@ static void add_downloads(const struct node_page *page)
 	node_page_target(page, view, "csv", "/search.csv?bom=true", all, 3);
 	node_page_target(page, view, "bibtex", "/search.bib", all, 3);
 	node_page_target(page, view, "dcat", "/catalog.jsonld", all, 3);
+	if (catalog_value_get_bool(catalog_value_get(found, "semantic"), "used"))
+		all[1].value = "yes";
 	node_page_target(page, view, "json", "/api/v1/search", all, 3);
 }
 
@@ -149,7 +153,8 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 
 	node_view_number(view, "count", total);
 	node_view_copy(view, found, "total shortened partial");
-	add_orders(page);
+	if (total + more > 0) /* other orders have only matches of the words */
+		add_orders(page);
 	add_meant(page, catalog_value_get_text(found, "did_you_mean"));
 	node_understood_add(page, found);
 	node_facets_add_filters(page, found);
@@ -158,7 +163,7 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	node_highlight_skip(&page->highlight, query, page->texts);
 	node_hits_add(page, view, hits);
 	if (catalog_value_count(hits) > 0 && total + more > 0)
-		add_downloads(page);
+		add_downloads(page, found);
 	else if (query[0] != '\0')
 		add_unfiltered(page, query);
 	has_others = node_translated_add(page, found);
