@@ -79,7 +79,8 @@ class Node:
         self.process = subprocess.Popen([BUILD / "fedcatd", f"--dir={self.dir}", "--listen=127.0.0.1:0",
                                          "--http=127.0.0.1:0", "--log-level=warning",
                                          *[f"--embedder={self.service.url}"] * has_embedder])
-        self.url = "http://" + eventually(lambda: addresses.exists() and re.findall(r"http (\S+)", addresses.read_text()))[0]
+        found = eventually(lambda: addresses.exists() and re.findall(r"http (\S+)", addresses.read_text()))
+        self.url = "http://" + found[0]
 
     def stop(self) -> None:
         assert self.process
@@ -104,7 +105,8 @@ class Node:
 
     def semantic(self, **parameters: Any) -> Json:
         """Search until the vector is used: on a loaded machine, the service may take more than a second."""
-        return dict(eventually(lambda: (answer := self.search(semantic="yes", **parameters))["semantic"]["used"] and answer))
+        parameters["semantic"] = "yes"
+        return dict(eventually(lambda: (answer := self.search(**parameters))["semantic"]["used"] and answer))
 
     def settle(self) -> None:
         eventually(lambda: self.search(semantic="yes", limit=1)["semantic"]["pending"] == 0)

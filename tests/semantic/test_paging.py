@@ -141,13 +141,16 @@ def check_forged(node: Node) -> None:
         query = {"q": "water", "like": "all", **filters}
         cursor, seen = first_cursor(node, **query), set()
         for first in [*range(0, len(LISTINGS) + 20, 10), 2 ** 32 - 10]:
-            seen.update(ids(node.search(**query, limit=10, cursor=cursor + chosen_part(list(range(first, first + 10))))))
+            forged = cursor + chosen_part(list(range(first, first + 10)))
+            seen.update(ids(node.search(**query, limit=10, cursor=forged)))
         assert seen == {name for name, one in LISTINGS.items() if name not in GONE and passes(one)}, filters
     cursor = first_cursor(node, q="water")
-    for wrong in "0000", "01", chosen_part([1], 2), chosen_part([1, 1]), chosen_part(list(range(11))), chosen_part([1]) + "0":
+    for wrong in ("0000", "01", chosen_part([1], 2), chosen_part([1, 1]), chosen_part(list(range(11))),
+                  chosen_part([1]) + "0"):
         assert node.status("/api/v1/search", q="water", cursor=cursor + wrong) == 400, wrong
     for query in {"q": "water country:KE"}, {"q": "water -school"}, {"q": "water", "sort": "entry"}, {"q": ""}:
-        assert node.status("/api/v1/search", **query, cursor=first_cursor(node, **query) + chosen_part([1])) == 400, query
+        forged = first_cursor(node, **query) + chosen_part([1])
+        assert node.status("/api/v1/search", **query, cursor=forged) == 400, query
     cursor = first_cursor(node, q="water", like="all")
     assert node.status("/catalog.jsonld", q="water", cursor=cursor) == 200
     assert node.status("/catalog.jsonld", q="water", cursor=cursor + chosen_part([1])) == 400
