@@ -112,7 +112,8 @@ static struct catalog_index_floors floors_of(const struct catalog_index_search *
 	float key = least != NULL ? (float)least->key : 0;
 
 	if (search->doing != CATALOG_INDEX_SEARCH_RANK || search->flat ||
-	    query->sort != CATALOG_QUERY_RELEVANCE || catalog_index_match_lone(search->match) != NULL)
+	    query->sort != CATALOG_QUERY_RELEVANCE ||
+	    catalog_index_match_lone(search->match) != NULL)
 		return floors;
 	/* With query->least, only the best are counted; with plan->guessed, no match is good. */
 	if (search->relaxed)
@@ -253,7 +254,8 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 		struct catalog_index_hit hit;
 		bool given;
 
-		if (!search->flat && (scores[at] < floor || (scores[at] < partial_floor && !has(whole, at))))
+		if (!search->flat &&
+		    (scores[at] < floor || (scores[at] < partial_floor && !has(whole, at))))
 			continue;
 		hit = (struct catalog_index_hit){
 			.key = by_time        ? catalog_index_columns_u32(&modified, at)

@@ -82,7 +82,8 @@ int catalog_index_prepared_look_up(struct catalog_index_prepared *question)
 	for (size_t l = 0; l < plan->leaf_count; l++) {
 		const struct catalog_index_leaf *leaf = &plan->leaves[l];
 
-		if (leaf->kind == CATALOG_INDEX_LEAF_WORD || leaf->kind == CATALOG_INDEX_LEAF_PHRASE)
+		if (leaf->kind == CATALOG_INDEX_LEAF_WORD ||
+		    leaf->kind == CATALOG_INDEX_LEAF_PHRASE)
 			for (size_t i = 0; r == 0 && i < leaf->count; i++)
 				r = look_up_term(question, leaf->first + i);
 	}

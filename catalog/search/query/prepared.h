@@ -16,12 +16,12 @@ struct catalog_index_prepared {
 	struct catalog_index_text *text;
 	const struct catalog_index_state *state;
 	struct catalog_index_plan plan;
-	struct catalog_index_list *lists;      /* [segment][term][form] */
+	struct catalog_index_list *lists;          /* [segment][term][form] */
 	struct catalog_index_looked_up *looked_up; /* all terms so far; initially NULL */
-	struct catalog_cursor *cursor;         /* over the postings */
-	char *meant;                           /* the spelling-corrected text, or NULL */
-	struct catalog_understood *understood; /* plan.concepts.mention_count elements */
-	bool titled;                           /* the query is a title; its leaf is the last */
+	struct catalog_cursor *cursor;             /* over the postings */
+	char *meant;                               /* the spelling-corrected text, or NULL */
+	struct catalog_understood *understood;     /* plan.concepts.mention_count elements */
+	bool titled;                               /* the query is a title; its leaf is the last */
 };
 
 /* Prepare a query whose borrowed fields are set.  from is the cursor at which the results start, or

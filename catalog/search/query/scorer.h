@@ -43,7 +43,7 @@ struct catalog_index_scorer {
 	float last_score; /* of the traced slot */
 	struct catalog_index_grades grades;
 	uint16_t listed[CATALOG_INDEX_LIST_WINDOW]; /* the slots of the loop in progress */
-	/* The sums of the slots that have any are stored together, to fit in the processor's cache. */
+	/* The sums of the slots in use are stored together, to fit in the processor's cache. */
 	uint16_t places[CATALOG_INDEX_LIST_WINDOW]; /* in slots, whose first element stays 0 */
 	uint32_t slot_count;                        /* set it to 0 before the first window */
 	struct catalog_index_scorer_slot {
