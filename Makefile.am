@@ -37,7 +37,7 @@ include $(srcdir)/tests/local.mk
 include $(srcdir)/docs/local.mk
 
 lint: $(BUILT_SOURCES)
-	@$(srcdir)/tools/lint $(FILES) -- -std=gnu17 $(DEFS) $(DEFAULT_INCLUDES) -I$(abs_top_builddir) -I$(abs_top_srcdir) $(BENCH_CPPFLAGS) $(CMOCKA_CFLAGS)
+	@$(srcdir)/tools/dev/lint $(FILES) -- -std=gnu17 $(DEFS) $(DEFAULT_INCLUDES) -I$(abs_top_builddir) -I$(abs_top_srcdir) $(BENCH_CPPFLAGS) $(CMOCKA_CFLAGS)
 
 # What npm brought for tests.
 distclean-local:

@@ -1,21 +1,21 @@
 #!/bin/sh
-# The generated tables in docs/reference match the data files, and tools/docs-tables detects and fixes a stale table.
+# The generated tables in docs/reference match the data files, and tools/dev/docs-tables detects and fixes a stale table.
 set -eu
 : "${srcdir:?}"
-"$srcdir/tools/docs-tables" --check
+"$srcdir/tools/dev/docs-tables" --check
 
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
-(cd "$srcdir" && tar cf - tools/docs-tables tools/state_table.py node/home docs/reference \
+(cd "$srcdir" && tar cf - tools/dev/docs-tables tools/dev/state_table.py node/home docs/reference \
 	catalog/data/properties.txt catalog/data/tables catalog/reader/formats) |
 	(cd "$copy" && tar xf -)
 chmod -R u+w "$copy"
 echo '# A museum API.  Only datasets are read.' >"$copy/catalog/reader/formats/museum.jq"
-if "$copy/tools/docs-tables" --check 2>"$copy/errors"; then
+if "$copy/tools/dev/docs-tables" --check 2>"$copy/errors"; then
 	echo "a stale table was not detected"
 	exit 1
 fi
 grep -F 'input-formats.md is out of date' "$copy/errors"
-"$copy/tools/docs-tables"
+"$copy/tools/dev/docs-tables"
 grep -x '| .museum. | A museum API |' "$copy/docs/reference/input-formats.md"
-"$copy/tools/docs-tables" --check
+"$copy/tools/dev/docs-tables" --check

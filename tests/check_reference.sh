@@ -1,7 +1,7 @@
 #!/bin/sh
 # The generated pages in docs/commands match the help files, and have every option and setting.
 set -eu
-"${srcdir:?}/tools/reference" --check "${top_builddir:?}/fedcat"
+"${srcdir:?}/tools/dev/reference" --check "${top_builddir:?}/fedcat"
 
 require() { # PAGE PATTERN
 	grep -q -e "$2" "$srcdir/docs/commands/$1" || { echo "$1 lacks $2" && exit 1; }

@@ -58,7 +58,6 @@ DEFAULT_TESTS += %D%/check_word_scripts.py
 DEFAULT_TESTS += %D%/check_words.sh
 LINT_TESTS += %D%/check_dist.sh
 LINT_TESTS += %D%/tools/test_lint.sh
-EXTRA_DIST += tools/docs-tables tools/state_table.py
 
 include $(srcdir)/tests/integration/local.mk
 include $(srcdir)/tests/browser/local.mk

@@ -13,10 +13,11 @@ EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.ya
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
 	debian/postrm debian/rules debian/source/format
 EXTRA_DIST += %D%/release %D%/packaging
-EXTRA_DIST += %D%/check %D%/check-debian %D%/draw-world %D%/words %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
+EXTRA_DIST += %D%/check %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
 	%D%/demo-data/ferries.odcs.yaml %D%/demo-data/inventory.csv %D%/demo-data/files %D%/demo-serve \
-	%D%/demo-data/university.ttl %D%/install-packages %D%/lint %D%/lint-paths %D%/linting %D%/packages \
-	%D%/screenshots
+	%D%/demo-data/university.ttl %D%/install-packages %D%/lint %D%/packages
+EXTRA_DIST += %D%/dev/check-debian %D%/dev/docs-tables %D%/dev/draw-world %D%/dev/install-engine %D%/dev/lint \
+	%D%/dev/lint-paths %D%/dev/linting %D%/dev/reference %D%/dev/screenshots %D%/dev/state_table.py %D%/dev/words
 
 # What fedcat is made of, but its main(), so that tests can link it.
 noinst_LIBRARIES += libtools.a
@@ -215,8 +216,6 @@ include $(srcdir)/tools/translate/local.mk
 include $(srcdir)/tools/reader/local.mk
 include $(srcdir)/tools/editor/local.mk
 include $(srcdir)/tools/setup/local.mk
-
-EXTRA_DIST += %D%/reference
 
 # The table of commands and the list of their handlers.  The headers are rewritten only if they change, so no
 # makefile names the commands.

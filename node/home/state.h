@@ -1,7 +1,7 @@
 /* node/home/state.h - declares every path of a node directory.
  *
- * Backup, restore and erasure read this table.  tools/state_table.py reads it for the manual, and
- * for the tests of the units and containers.
+ * Backup, restore and erasure read this table.  tools/dev/state_table.py reads it for the manual,
+ * and for the tests of the units and containers.
  */
 #ifndef NODE_HOME_STATE_H
 #define NODE_HOME_STATE_H

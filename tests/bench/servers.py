@@ -46,7 +46,7 @@ def create_node(work: Path, listings: Path) -> Path:
 
 def install(name: str) -> Path:
     """Return the directory of an engine, or exit with the installer's status."""
-    result = subprocess.run([TOP / "tools/install-engine", name], stdout=subprocess.PIPE, text=True, check=False)
+    result = subprocess.run([TOP / "tools/dev/install-engine", name], stdout=subprocess.PIPE, text=True, check=False)
     if result.returncode != 0:
         sys.exit(result.returncode)
     return Path(result.stdout.strip())

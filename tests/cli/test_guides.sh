@@ -1,7 +1,7 @@
 #!/bin/bash
 # Follow each guide of docs/guides with guide.py: run its commands as printed, compare their output, and check the web
 # pages that its images show.  The guides use fixed ports, so the test runs in its own network namespace.
-# tools/screenshots passes a command that guide.py runs for each image.
+# tools/dev/screenshots passes a command that guide.py runs for each image.
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
 if [ -z "${OWN_NETWORK:-}" ]; then

@@ -10,7 +10,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-TABLE = runpy.run_path(str(Path(__file__).resolve().parents[2] / "tools/state_table.py"))
+TABLE = runpy.run_path(str(Path(__file__).resolve().parents[2] / "tools/dev/state_table.py"))
 FEDCAT = Path(os.environ["top_builddir"]).resolve() / "fedcat"
 NODE = Path("node")
 ROWS = "ID,Title,Description,Desk\nwells,Wells,Depths,North\ncases,Cases,Counts,South\n"

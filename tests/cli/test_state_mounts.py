@@ -5,7 +5,7 @@ import runpy
 from pathlib import Path
 
 TOOLS = Path(__file__).resolve().parents[2] / "tools"
-TABLE = {row.pattern: row.flags for row in runpy.run_path(str(TOOLS / "state_table.py"))["rows"]()}
+TABLE = {row.pattern: row.flags for row in runpy.run_path(str(TOOLS / "dev/state_table.py"))["rows"]()}
 SERVICES = {"editor": "EDITOR", "harvest": "HARVESTER", "scan": "SCANNER", "links": "LINKS"}
 
 

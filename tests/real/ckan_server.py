@@ -38,7 +38,7 @@ SOLR_CONFIG = """<config><luceneMatchVersion>9.12</luceneMatchVersion>
 
 
 def install(*words: str) -> pathlib.Path:
-    done = subprocess.run([TOP / "tools/install-engine", *words], stdout=subprocess.PIPE, text=True)
+    done = subprocess.run([TOP / "tools/dev/install-engine", *words], stdout=subprocess.PIPE, text=True)
     if done.returncode != 0:
         sys.exit(done.returncode)
     return pathlib.Path(done.stdout.strip())

@@ -1,4 +1,4 @@
-# Tests with the real programs of other projects, on loopback.  tools/install-engine installs them.
+# Tests with the real programs of other projects, on loopback.  tools/dev/install-engine installs them.
 REAL_TESTS += %D%/test_clients.py
 EXTRA_DIST += %D%/fixed_model.py %D%/running.py
 REAL_TESTS += %D%/test_chat_servers.py %D%/test_libretranslate.py

@@ -18,7 +18,7 @@ DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 def install(name: str, installer: str, *packages: str) -> pathlib.Path:
     """Return the directory of the programs."""
-    result = subprocess.run([TOP / "tools/install-engine", name, installer, *packages], stdout=subprocess.PIPE,
+    result = subprocess.run([TOP / "tools/dev/install-engine", name, installer, *packages], stdout=subprocess.PIPE,
                             text=True, check=False)
     if result.returncode != 0:
         sys.exit(result.returncode)

@@ -18,7 +18,7 @@ PACKAGES = ("frictionless[excel,ods,ckan,parquet]==5.21.0 mlcroissant==1.1.1 pan
 SEED = int(os.environ.get("SEED", "1"))
 
 if "CLIENTS_PREFIX" not in os.environ:
-    prefix = subprocess.check_output([TOP / "tools/install-engine", "clients", "pip", *PACKAGES], text=True).strip()
+    prefix = subprocess.check_output([TOP / "tools/dev/install-engine", "clients", "pip", *PACKAGES], text=True).strip()
     os.execve(f"{prefix}/bin/python", [f"{prefix}/bin/python", "-B", *sys.argv],
               os.environ | {"CLIENTS_PREFIX": prefix, "no_proxy": "127.0.0.1"})
 sys.path[:0] = [str(TOP / "tests/scan"), str(TOP / "tools/python")]

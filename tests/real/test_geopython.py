@@ -33,7 +33,7 @@ server.serve_forever()
 
 
 def install(name: str, *packages: str) -> pathlib.Path:
-    result = subprocess.run([TOP / "tools/install-engine", name, "pip", *packages], check=True,
+    result = subprocess.run([TOP / "tools/dev/install-engine", name, "pip", *packages], check=True,
                             stdout=subprocess.PIPE, text=True)
     return pathlib.Path(result.stdout.strip()) / "bin"
 

@@ -35,7 +35,7 @@ def directory_from(*command: str | pathlib.Path) -> pathlib.Path:
 
 @contextlib.contextmanager
 def invenio() -> Iterator[str]:
-    install = TOP / "tools/install-engine"
+    install = TOP / "tools/dev/install-engine"
     python = directory_from(install, "invenio", "pip", "--no-deps", "--no-compile", "invenio-app-rdm==13.1.2",
                             "-r", TOP / "tests/real/invenio-requirements.txt") / "bin/python"
     redis = directory_from(install, "redis", "conda", "redis-server") / "bin/redis-server"

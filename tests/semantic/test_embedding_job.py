@@ -14,7 +14,7 @@ from pathlib import Path
 from searcher import Node, eventually
 from service import embed
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tools"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tools/dev"))
 import state_table  # noqa: E402
 
 

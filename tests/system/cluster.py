@@ -37,7 +37,8 @@ NETWORK = {"cniVersion": "0.4.0", "name": "pods", "plugins": [
 
 
 def install_programs() -> Path:
-    result = subprocess.run([TOP / "tools/install-engine", "kubernetes", "conda", *PROGRAMS], stdout=subprocess.PIPE)
+    result = subprocess.run([TOP / "tools/dev/install-engine", "kubernetes", "conda", *PROGRAMS],
+                            stdout=subprocess.PIPE)
     if result.returncode:
         sys.exit(result.returncode)
     return Path(result.stdout.decode().strip(), "bin")

@@ -23,7 +23,7 @@ fail() {
 [ "$(uname -m)" = x86_64 ] || skip "needs amd64"
 [ "$(id -u)" -eq 0 ] && unshare --mount --net --pid --fork true || skip "needs root and namespaces"
 [ -n "$(apt_mirror Debian)" ] || skip "apt knows no Debian mirror; run apt-get update"
-windows=$("$srcdir/tools/install-engine" windows-python conda --platform win-64 --no-pyc python=3.14)
+windows=$("$srcdir/tools/dev/install-engine" windows-python conda --platform win-64 --no-pyc python=3.14)
 # The libraries are the wheels that pip would choose on Windows.
 [ -e "$windows/libraries" ] || /usr/bin/python3 -m pip install --quiet --upgrade --no-compile --only-binary :all: \
 	--platform win_amd64 --python-version 3.14 --target "$windows/Lib/site-packages" \

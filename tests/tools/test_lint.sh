@@ -1,12 +1,12 @@
 #!/bin/bash
-# tools/lint finds a fault of each kind in a tree without git, and its cache hides none.
+# tools/dev/lint finds a fault of each kind in a tree without git, and its cache hides none.
 set -eu
 : "${srcdir:?}" "${top_builddir:?}"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 mkdir -p "$work/first/tools" "$work/first/tests" "$work/cache"
 cd "$srcdir"
-cp -R --parents .clang-format .clang-tidy .gitignore tools/lint tools/lint-paths tools/linting "$work/first"
+cp -R --parents .clang-format .clang-tidy .gitignore tools/dev/lint tools/dev/lint-paths tools/dev/linting "$work/first"
 chmod -R u+w "$work"
 cd "$work/first"
 for installed in "${LINT_CACHE:-$top_builddir/lint-cache}"/npm-*/installed; do
@@ -21,15 +21,15 @@ fail() {
 }
 lint() { # STATUS [FILE...]
 	local status=0
-	tools/lint "${@:2}" -- "-I$PWD" "-DSRCDIR=$PWD" >"$work/out" 2>&1 || status=$?
+	tools/dev/lint "${@:2}" -- "-I$PWD" "-DSRCDIR=$PWD" >"$work/out" 2>&1 || status=$?
 	[ "$status" -eq "$1" ] || fail "status $status for ${*:2}"
 }
 says() { for pattern; do grep -q -e "$pattern" "$work/out" || fail "no $pattern"; done; }
 
 echo 'int  old ;' >old.c
 echo 'export const old = (untyped) => untyped;' >old.js
-echo old.c >tools/linting/exempt-0.1.0
-printf '%s\n' old.js tools/lint tools/lint-paths >tools/linting/exempt-0.3.0
+echo old.c >tools/dev/linting/exempt-0.1.0
+printf '%s\n' old.js tools/dev/lint tools/dev/lint-paths >tools/dev/linting/exempt-0.3.0
 lint 1 old.c old.js
 says "no files were checked"
 

@@ -11,7 +11,7 @@ import sys
 
 sys.dont_write_bytecode = True
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(ROOT / name) for name in ("tests/editor", "tests/cli", "tools")]
+sys.path += [str(ROOT / name) for name in ("tests/editor", "tests/cli", "tools/dev")]
 import model  # noqa: E402
 import state_table  # noqa: E402
 from institution import Host, Institution  # noqa: E402

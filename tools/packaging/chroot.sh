@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Minimal Debian systems in directories, for tools/release, tools/check-debian and tests.  They need root.
+# Minimal Debian systems in directories, for tools/release, tools/dev/check-debian and tests.  They need root.
 #
 # The caller defines `fail MESSAGE`, and sets these variables:
 #   root         the directory of the system

@@ -1,4 +1,4 @@
-/* Made by tools/draw-world: where countries lie, as longitude and latitude. */
+/* Made by tools/dev/draw-world: where countries lie, as longitude and latitude. */
 {"AD", 2, 43},
 {"AE", 54, 24},
 {"AF", 66, 34},

@@ -1,7 +1,7 @@
 /* node/http/page/words.h - translates the strings of the pages.
  *
  * The English text is the key. The build compiles the gettext .po files in words/ into a table; a
- * missing translation falls back to English. tools/words extracts the strings and checks the
+ * missing translation falls back to English. tools/dev/words extracts the strings and checks the
  * translations.
  *
  * Threads  any: the table is constant.
@@ -15,7 +15,7 @@
 #define NODE_WORDS_PLURALS   6
 #define NODE_WORDS_TAG_BYTES 36 /* a language tag and the NUL */
 
-/* Mark a string in a table for tools/words.  The code that outputs it must translate it. */
+/* Mark a string in a table for tools/dev/words.  The code that outputs it must translate it. */
 #define NODE_WORDS(text) text
 
 struct node_words_row {

@@ -1,6 +1,6 @@
 /*
  * Follow the publisher's and secretariat's guides in the demo, by the labels that they name, and take their images.
- * tools/screenshots runs this script.
+ * tools/dev/screenshots runs this script.
  * Usage: screens.js DEMO-OUTPUT FILE OUTPUT-DIR
  */
 "use strict";

@@ -1,4 +1,4 @@
-// tools/lint installs these modules in its cache and sets NODE_PATH.
+// tools/dev/lint installs these modules in its cache and sets NODE_PATH.
 const js = require("@eslint/js");
 const globals = require("globals");
 

@@ -18,7 +18,7 @@ class Row(NamedTuple):
 
 
 def rows() -> list[Row]:
-    text = (Path(__file__).resolve().parent.parent / "node/home/state.c").read_text(encoding="utf-8")
+    text = (Path(__file__).resolve().parents[2] / "node/home/state.c").read_text(encoding="utf-8")
     found = re.findall(r'ROW\("(.*?)",\s+(\w+),\s+\w+,([^,]+),\s+"(.*)"\)', text)
     assert len(found) == text.count('ROW("'), "cannot parse a row of state.c"
     return [Row(name, kind.lower(), set(re.findall("[A-Z]+", flags)), about) for name, kind, flags, about in found]
