@@ -29,7 +29,14 @@ cp "$srcdir/tools/install-packages" "$srcdir/tools/packages" "$work/a clone/tool
 ! "$work/a clone/tools/install-packages" build >"$work/out" 2>&1 || fail "a clone that configure refuses is taken"
 says 'contains a space.*a clone$'
 
+! "$demo" --more >"$work/out" 2>&1 || fail "--more succeeded without a demo"
+says 'not running'
+
 "$demo" >"$work/out" 2>&1 || fail "it ended with $?"
+sed -n '/Three things to try/,$p' "$work/out" >"$work/end"
+[ "$(grep -c '^[0-9]\. ' "$work/end")" -eq 3 ] && [ "$(wc -l <"$work/end")" -le 18 ] || # six lines may wrap
+	fail "it does not end with three things to try on one screen"
+"$demo" --more >>"$work/out" 2>&1 || fail "--more ended with $?"
 [ "$(grep -cE '^ +(statistics|university|health|ferries) +71 +[0-9a-f]{16}\.\. +yes$' "$work/out")" -eq 4 ] ||
 	fail "not four nodes with 71 listings each"
 [ "$(awk '$4 == "yes" {print $3}' "$work/out" | sort -u | wc -l)" -eq 1 ] || fail "the vectors differ"

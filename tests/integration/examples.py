@@ -237,19 +237,20 @@ def check_demo() -> None:
     demo = Container("demo", ["fedcat-demo"], {}, [(volume("own/demo/tmp"), "/tmp", False)], network("demo", True))
     demo.start()
     wait_for("the demo", lambda: "Ctrl-C" in demo.log())
+    printed = demo.log() + demo.execute(*re.findall(r"more: docker exec \S+ (.*)", demo.log())[0].split())
     host = Container("host", [], {}, [(volume("own/host/tmp"), "/tmp", False)], network("host", True))
     address = re.findall(r"(\S+) demo", (WORK / "hosts").read_text())[0]
-    urls = set(re.findall(r"http://(?:localhost|127\.0\.0\.1):\S+", demo.log()))
+    urls = set(re.findall(r"http://(?:localhost|127\.0\.0\.1):\S+", printed))
     for label in "a scanned file", "a company's data on request":
-        page = demo.curl(re.findall(f"{label}: (.*)", demo.log())[0])
+        page = demo.curl(re.findall(f"{label}: (.*)", printed)[0])
         urls |= {html.unescape(url) for url in re.findall(r'href="(http://(?:localhost|127\.0\.0\.1):[^"]*)', page)}
     assert {urllib.parse.urlsplit(url).port for url in urls} == set(range(7500, 7510)), urls
     for url in urls:  # an engine forwards each port to the container's address
         host.curl("-o", "/dev/null", "--connect-to", f"::{address}:", url)
-    assert "niebla" in demo.execute(*re.findall(r"Search: docker exec \S+ (.*)", demo.log())[0].split()).lower()
+    assert "niebla" in demo.execute(*re.findall(r"Search: docker exec \S+ (.*)", printed)[0].split()).lower()
 
     # The inbox has a loopback URL, so the applicant shares the demo's network.
-    env = {"JOIN": re.findall(r"health: (http\S+)", demo.log())[0], "APPLY": "amina@moh.example", "ADMIN": "amina",
+    env = {"JOIN": re.findall(r"health: (http\S+)", printed)[0], "APPLY": "amina@moh.example", "ADMIN": "amina",
            "MEMBER": "moh=Ministry of Health,country=UG", "PORTAL_HOST": "data.moh.example",
            "EDITOR_HOST": "edit.moh.example"}
     applicant = Container("applicant", [], env, [(volume("own/applicant/tmp"), "/tmp", False)], demo.network)

@@ -14,7 +14,7 @@ const BAR = 70; // the height of the buttons at the bottom of the window
 const PASSWORD = "maize lantern river 42";
 const [, , demo, file, output] = process.argv;
 const printed = fs.readFileSync(demo, "utf8");
-const [invitation, , passkey, secondInvitation, secondPasskey] = printed.match(/http:\/\/localhost\S+/g);
+const [invitation, passkey, secondInvitation, secondPasskey] = printed.match(/http:\/\/localhost\S+/g);
 
 /**
  * Save the top of the page.
