@@ -1,8 +1,8 @@
-/* catalog/base/json_read.c - text becomes values at once.  Most of what members publish is JSON,
- * and a library's own tree between the two cost more than all else that reading does.
+/* catalog/base/json_read.c - parses JSON directly into values.  Most published input is JSON, and a
+ * library's intermediate tree cost more than the rest of reading.
  *
- * The members of objects and lists that are still open stand in one array, the innermost last, so
- * that each object and list gets the room that it needs when it ends. */
+ * The members of unfinished objects and lists share one stack, innermost last, so that each
+ * container is allocated at its exact size when it ends. */
 #include "catalog/base/json.h"
 
 #include <errno.h>
@@ -23,14 +23,14 @@ _Static_assert(offsetof(struct catalog_value, text) == sizeof(struct catalog_val
 
 struct open_member {
 	struct catalog_value_member own;
-	size_t place; /* among all that are open: later ones overrule those of the same name */
+	size_t place; /* stack position: the last duplicate key wins */
 };
 
 struct reading {
 	const uint8_t *at, *end;
 	struct open_member *open;
 	size_t count, room;
-	const char *why; /* of what is at `at`, after -EBADMSG */
+	const char *why; /* describes the error at `at`, after -EBADMSG */
 };
 
 static int fail(struct reading *reading, const uint8_t *at, const char *why)
@@ -40,7 +40,7 @@ static int fail(struct reading *reading, const uint8_t *at, const char *why)
 	return -EBADMSG;
 }
 
-/* The next byte that is no space; a NUL at the end, which stands nowhere in JSON. */
+/* Skip white space and return the next byte, or NUL (never valid in JSON) at the end. */
 static uint8_t look(struct reading *reading)
 {
 	while (reading->at < reading->end && (*reading->at == ' ' || *reading->at == '\n' ||
@@ -51,7 +51,7 @@ static uint8_t look(struct reading *reading)
 
 /* --- texts ---------------------------------------------------------------------------------- */
 
-/* Find the quote that ends the text which begins at `at`, behind its first quote. */
+/* Find the closing quote of a string.  `at` is just after the opening quote. */
 static int find_quote(struct reading *reading, const uint8_t **ret_quote, bool *ret_has_escapes)
 {
 	static const struct catalog_scan plain = {.stops = {'"', '\\', '"', '"'}, .below = ' '};
@@ -73,7 +73,7 @@ static int find_quote(struct reading *reading, const uint8_t **ret_quote, bool *
 	return 0;
 }
 
-/* Read the four digits behind \u, before end. */
+/* Read the four hexadecimal digits after \u, without passing end. */
 static bool take_hex(const uint8_t *at, const uint8_t *end, uint32_t *ret_unit)
 {
 	static const char digits[] = "0123456789abcdef";
@@ -82,7 +82,7 @@ static bool take_hex(const uint8_t *at, const uint8_t *end, uint32_t *ret_unit)
 	if (end - at < 4)
 		return false;
 	for (int i = 0; i < 4; i++) {
-		const char *digit = strchr(digits, at[i] | 0x20); /* as a small letter */
+		const char *digit = strchr(digits, at[i] | 0x20); /* lower case */
 
 		if (digit == NULL)
 			return false;
@@ -91,7 +91,7 @@ static bool take_hex(const uint8_t *at, const uint8_t *end, uint32_t *ret_unit)
 	return true;
 }
 
-/* Read the character of an escape, which begins at *at with a backslash, and go behind it. */
+/* Decode the escape sequence whose backslash is at *at, and advance past it. */
 static int take_escape(struct reading *reading, const uint8_t **at, const uint8_t *end,
 		       uint32_t *ret_character)
 {
@@ -110,7 +110,7 @@ static int take_escape(struct reading *reading, const uint8_t **at, const uint8_
 	*at = begin + 6;
 	if (unit == 0)
 		return fail(reading, begin, "\\u0000 is not allowed in a string");
-	if (unit >= 0xd800 && unit < 0xe000) { /* characters beyond U+FFFF are two of these */
+	if (unit >= 0xd800 && unit < 0xe000) { /* a surrogate pair encodes U+10000 and above */
 		if (unit >= 0xdc00 || end - begin < 12 || begin[6] != '\\' || begin[7] != 'u' ||
 		    !take_hex(begin + 8, end, &low) || low < 0xdc00 || low >= 0xe000)
 			return fail(reading, begin, "unpaired UTF-16 surrogate in a string");
@@ -121,7 +121,7 @@ static int take_escape(struct reading *reading, const uint8_t **at, const uint8_
 	return 0;
 }
 
-/* Write what stands before end without its escapes.  It never gets longer. */
+/* Unescape the input up to end.  The output is never longer than the input. */
 static int write_plain(struct reading *reading, const uint8_t *end, char *to, size_t *ret_len)
 {
 	const uint8_t *at = reading->at;
@@ -147,7 +147,7 @@ static int write_plain(struct reading *reading, const uint8_t *end, char *to, si
 	return 0;
 }
 
-/* Name the first bytes before end that are no UTF-8. */
+/* Report the first invalid UTF-8 sequence before end. */
 static int refuse_bytes(struct reading *reading, const uint8_t *end)
 {
 	const uint8_t *at = reading->at;
@@ -161,7 +161,7 @@ static int refuse_bytes(struct reading *reading, const uint8_t *end)
 	return fail(reading, at, "invalid UTF-8");
 }
 
-/* Read the text whose first quote is at `at` into memory of its own, behind `before` bytes. */
+/* Read the string whose opening quote is at `at` into a new allocation, at offset `before`. */
 static int read_text(struct reading *reading, size_t before, char **ret_memory, size_t *ret_len)
 {
 	const uint8_t *begin = ++reading->at, *quote;
@@ -206,7 +206,7 @@ static int read_double(struct reading *reading, const uint8_t *end,
 		       struct catalog_value **ret_value)
 {
 	const char *begin = (const char *)reading->at;
-	/* What follows ends the number, but for what is at the very end. */
+	/* strtod() needs a terminator, so copy a number that ends the input. */
 	char *copy = end == reading->end ? strndup(begin, (size_t)(end - reading->at)) : NULL;
 	double number;
 
@@ -221,7 +221,7 @@ static int read_double(struct reading *reading, const uint8_t *end,
 	return 0;
 }
 
-/* An integer that 64 bits do not hold becomes a double. */
+/* An integer that does not fit in 64 bits becomes a double. */
 static int read_number(struct reading *reading, struct catalog_value **ret_value)
 {
 	bool is_negative = *reading->at == '-', is_integer = true;
@@ -254,7 +254,7 @@ static int read_number(struct reading *reading, struct catalog_value **ret_value
 	}
 	if (!is_integer || number > (uint64_t)INT64_MAX + is_negative)
 		return read_double(reading, at, ret_value);
-	/* The least one has no positive that 64 bits hold. */
+	/* Avoid negating INT64_MIN, which would overflow. */
 	*ret_value =
 		catalog_value_new_int(is_negative ? -(int64_t)(number - 1) - 1 : (int64_t)number);
 	reading->at = at;
@@ -306,7 +306,7 @@ static int push(struct reading *reading, char *name)
 	return 0;
 }
 
-/* Free those from first on. */
+/* Pop and free the members from index first on. */
 static void drop(struct reading *reading, size_t first)
 {
 	while (reading->count > first) {
@@ -322,7 +322,7 @@ static int order_of(const struct open_member *a, const struct open_member *b)
 	return catalog_value_parts_order(&a->own, b->own.head, b->own.key);
 }
 
-/* For the few that most objects have; equal ones keep their order. */
+/* Stable insertion sort, for the typical object with few members. */
 static void sort_few(struct open_member *members, size_t count)
 {
 	for (size_t i = 1; i < count; i++) {
@@ -343,8 +343,8 @@ static int compare_members(const void *a, const void *b)
 	return order != 0 ? order : of_a->place < of_b->place ? -1 : 1;
 }
 
-/* Bring the members of an object, those from first on, into the order of their names; of equal ones
- * the last stays. */
+/* Sort the members of an object (from index first on) by key, and keep only the last of duplicate
+ * keys. */
 static void sort_members(struct reading *reading, size_t first)
 {
 	struct open_member *members = reading->open + first;
@@ -370,7 +370,7 @@ static void sort_members(struct reading *reading, size_t first)
 	reading->count = first + kept;
 }
 
-/* Make an object or a list of those from first on. */
+/* Pop the members from index first on into a new object or list. */
 static int close_members(struct reading *reading, size_t first, bool is_map,
 			 struct catalog_value **ret_value)
 {
@@ -486,7 +486,7 @@ static struct catalog_json_error describe(const struct reading *reading, const u
 	struct catalog_json_error error = {.line = 1, .column = 1};
 	const uint8_t *at = reading->at;
 
-	if (at == reading->end && at > begin) /* the last that is there */
+	if (at == reading->end && at > begin) /* point at the last byte */
 		at--;
 	for (const uint8_t *c = begin; c < at; c++) {
 		error.column += (c[1] & 0xc0) != 0x80; /* characters, not bytes */
@@ -495,7 +495,7 @@ static struct catalog_json_error describe(const struct reading *reading, const u
 			error.column = 1;
 		}
 	}
-	(void)snprintf(error.text, sizeof error.text, "%s", reading->why); /* they are short */
+	(void)snprintf(error.text, sizeof error.text, "%s", reading->why); /* always fits */
 	return error;
 }
 
@@ -508,7 +508,7 @@ int catalog_json_read(struct catalog_span text, struct catalog_value **ret_value
 	int r = read_value(&reading, CATALOG_VALUE_DEPTH_MAX, &value);
 
 	if (r == 0) {
-		(void)look(&reading); /* only to go on */
+		(void)look(&reading); /* skip trailing white space */
 		if (reading.at < reading.end)
 			r = fail(&reading, reading.at, "unexpected text after the JSON value");
 	}

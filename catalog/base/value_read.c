@@ -96,8 +96,8 @@ static int take_key(struct reading *reading, struct catalog_value_member *member
 	return r;
 }
 
-/* What is said of a key, if anything.  *next goes on from one key of a map to the next; of keys
- * that are out of order some are missed, and then read. */
+/* Look up a key in the table of keys to skip.  *next advances through the sorted table, so keys
+ * that are out of order may be missed; their values are then read normally. */
 static const struct catalog_value_unread *find_unread(const struct catalog_value_unread **next,
 						      const char *key)
 {
@@ -217,7 +217,7 @@ int catalog_value_read_part(struct catalog_span bytes, unsigned depth_max,
 	assert(depth_max <= CATALOG_VALUE_DEPTH_MAX);
 	if (r != 0)
 		return r;
-	/* A text takes its bytes, a NUL, and what aligns what follows. */
+	/* A string needs its bytes, a NUL and alignment padding. */
 	len = bytes.len + values * (sizeof *value + sizeof *value->c.members + ALIGNED);
 	room->len = 0;
 	r = catalog_buffer_reserve(room, len);

@@ -1,5 +1,5 @@
-/* catalog/export/ckan.c - what CKAN has a member for goes there; the rest are extras
- * (catalog/export/ckan_extra.h). */
+/* catalog/export/ckan.c - exports a listing as a CKAN package.  Properties without a CKAN field
+ * become extras (catalog/export/ckan_extra.h). */
 #include "catalog/export/ckan.h"
 
 #include <errno.h>
@@ -20,7 +20,7 @@
 #include "catalog/vocabulary/use.h"
 #include "catalog/vocabulary/storage.h"
 
-#define TAGS_MAX               1000 /* of a dataset; an extra has all keywords */
+#define TAGS_MAX               1000 /* per dataset; an extra holds all keywords */
 #define VERSION_CHARACTERS_MAX 100
 
 struct making {
@@ -32,7 +32,7 @@ struct making {
 	char id[CATALOG_NAME_UUID_BYTES];
 	char created_text[CATALOG_EXPORT_CKAN_PART_TIME_BYTES],
 		modified_text[CATALOG_EXPORT_CKAN_PART_TIME_BYTES];
-	const char *created, *modified; /* as CKAN writes them; NULL: not known */
+	const char *created, *modified; /* in CKAN's format; NULL if unknown */
 };
 
 static void text(struct making *making, const char *key, const char *value)
@@ -98,8 +98,8 @@ static void make_people(struct making *making)
 	text(making, "maintainer_email", catalog_export_ckan_part_email(text_at(contact, "email")));
 }
 
-/* Whether anybody may use it for anything: as the pages answer it, by all of its files' licences,
- * its policies and access rights. */
+/* Whether anyone may use the dataset for any purpose.  As on the portal, this depends on the
+ * licences of all its files, its policies and its access rights. */
 static bool is_open(const struct catalog_value *listing)
 {
 	static const struct catalog_odrl_question any = {NULL, NULL};
@@ -111,7 +111,7 @@ static bool is_open(const struct catalog_value *listing)
 	return use.answer == CATALOG_USE_YES && catalog_licence_is_open(use.terms);
 }
 
-/* That of the dataset, else of its first file. */
+/* Use the licence of the dataset, or else that of its first file. */
 static void make_licence(struct making *making)
 {
 	const struct catalog_value *files = catalog_value_get(making->listing, "distribution");
@@ -149,7 +149,8 @@ static bool has_name(const struct catalog_value *list, const char *name)
 	return false;
 }
 
-/* Keywords of all languages.  Those that a tag cannot say are all in an extra. */
+/* Make tags from the keywords of all languages.  If any keyword is changed or dropped, an extra
+ * holds the complete list. */
 static void make_tags(struct making *making)
 {
 	const struct catalog_value *map = catalog_value_get(making->listing, "keyword");
@@ -239,7 +240,7 @@ static void make_resources(struct making *making)
 	set(making, "resources", resources);
 }
 
-/* What CKAN says of each of its own, and what makes a package a whole one to those who check. */
+/* Set CKAN's bookkeeping fields, which validators require in a complete package. */
 static void make_frame(struct making *making)
 {
 	struct catalog_value *organization = NULL;
@@ -283,7 +284,7 @@ static void make_all(struct making *making)
 	make_resources(making);
 }
 
-/* A moment as CKAN writes it; NULL if it is not known. */
+/* Format a timestamp for CKAN.  Returns NULL if it is unknown. */
 static const char *write_time(const char *time, char ret_text[CATALOG_EXPORT_CKAN_PART_TIME_BYTES])
 {
 	return time != NULL ? catalog_export_ckan_part_time(time, ret_text) : NULL;
@@ -340,7 +341,7 @@ int catalog_export_ckan_organization(const struct catalog_export_item *item,
 	if (map == NULL)
 		return -ENOMEM;
 	(void)snprintf(urn, sizeof urn, "%.*s", last != NULL ? (int)(last - item->urn) : 0,
-		       item->urn); /* the listing's without its id */
+		       item->urn); /* the listing's URN without its id */
 	catalog_name_uuid_of(urn, &uuid);
 	catalog_name_uuid_write(&uuid, id);
 	catalog_export_ckan_part_text(&make, map, "id", id);

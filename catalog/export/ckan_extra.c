@@ -23,7 +23,7 @@ static const char *text_at(const struct catalog_value *map, const char *key)
 	return catalog_value_text(catalog_value_get(map, key));
 }
 
-/* {key, value}; nothing where there is no text. */
+/* Append {key, value}, unless the value is NULL or empty. */
 static void add(struct extras *extras, const char *key, const char *value)
 {
 	struct catalog_value *pair;
@@ -78,16 +78,17 @@ void catalog_export_ckan_extra_add_list(struct catalog_export_make *maker,
 
 /* --- places and people -------------------------------------------------------------------- */
 
-/* Whether a GeoJSON geometry is an area.  udata drops the whole dataset for another under
- * "spatial". */
+/* Whether a GeoJSON geometry is an area.  udata drops the whole dataset if "spatial" holds any
+ * other geometry. */
 static bool is_area(const char *geometry)
 {
 	return strstr(geometry, "Polygon") != NULL &&
 	       strstr(geometry, "GeometryCollection") == NULL;
 }
 
-/* The place of the listing that is on a map, else the first.  Its area, or else its box, is
- * GeoJSON, as ckanext-spatial checks it; a point is what ckanext-dcat calls a centroid. */
+/* Export the first place with a bounding box, or else the first place.  Its area, or else its box,
+ * is written as GeoJSON, which ckanext-spatial validates.  A point becomes ckanext-dcat's
+ * centroid. */
 static void add_places(struct extras *extras, const struct catalog_value *list)
 {
 	const struct catalog_value *place = catalog_value_first(list);
@@ -143,7 +144,7 @@ static void add_contact(struct extras *extras, const struct catalog_value *conta
 	add(extras, "contact_url", text_at(contact, "url"));
 }
 
-/* --- what is text or a list of texts ------------------------------------------------------ */
+/* --- texts and lists of texts ------------------------------------------------------------- */
 
 /* The tables of the European Union whose codes harvesters recognise, by type. */
 static const enum catalog_export_authority authorities[CATALOG_PROPERTY_TYPES] = {
@@ -158,7 +159,7 @@ static const struct catalog_property_mapping *first_row(void)
 	return catalog_property_table[CATALOG_PROPERTY_DATASET].exports[CATALOG_PROPERTY_CKAN];
 }
 
-/* The code for words, or the text itself; what is an IRI says what it means already. */
+/* The authority code for a label, or else the text itself.  An IRI is returned unchanged. */
 static const char *code_of(const struct catalog_property_mapping *row, const char *text,
 			   char room[CATALOG_EXPORT_AUTHORITY_IRI_BYTES])
 {
@@ -169,7 +170,7 @@ static const char *code_of(const struct catalog_property_mapping *row, const cha
 		       : text;
 }
 
-/* Themes that are words stand apart, since ckanext-dcat makes IRIs of the others. */
+/* Free-text themes go in a separate extra, because ckanext-dcat treats themes as IRIs. */
 static void add_texts(struct extras *extras, const struct catalog_property_mapping *row,
 		      const struct catalog_value *texts)
 {

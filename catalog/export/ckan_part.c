@@ -37,7 +37,7 @@ const char *catalog_export_ckan_part_time(const char *date,
 
 	if (date == NULL || len < 4)
 		return NULL;
-	/* A zone is left out, with the hours that it stands for: who reads this wants the day. */
+	/* Drop the time zone without applying its offset: consumers need only the day. */
 	if (len > 19)
 		len = 19;
 	(void)snprintf(ret_text, CATALOG_EXPORT_CKAN_PART_TIME_BYTES, "%.*s%s", (int)len, date,
@@ -171,7 +171,7 @@ struct catalog_value *catalog_export_ckan_part_make_group(struct catalog_export_
 
 /* --- resources ---------------------------------------------------------------------------- */
 
-/* In capitals, as CKAN has them; "" if nothing says it. */
+/* Write the format in upper case, as CKAN does, or "" if it is unknown. */
 static void write_format(const struct catalog_value *distribution, char ret_format[64])
 {
 	const char *text = catalog_value_text(catalog_value_get(distribution, "format"));
@@ -201,7 +201,7 @@ static const char *text_at(const struct catalog_value *map, const char *key)
 	return catalog_value_text(catalog_value_get(map, key));
 }
 
-/* What CKAN has for itself, which nobody outside can know. */
+/* Set placeholders for CKAN's internal fields. */
 static void set_unused(struct catalog_export_make *maker, struct catalog_value *resource)
 {
 	static const char *const nothing[] = {"url_type", "mimetype_inner", "cache_url",
@@ -233,7 +233,7 @@ static void set_property(struct catalog_export_make *maker, struct catalog_value
 	catalog_buffer_close(&json);
 }
 
-/* What CKAN has no member for, under the names of ckanext-dcat: text all of it. */
+/* Set the properties that have no CKAN field, as text under the names of ckanext-dcat. */
 static void set_said(struct catalog_export_make *maker, const struct catalog_value *distribution,
 		     struct catalog_value *resource)
 {

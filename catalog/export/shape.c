@@ -1,7 +1,6 @@
-/* A node is built anew, property by property.  What others say of a thing that has an address does
- * not belong here: of such a thing a node says its class, and where the class must have a name, the
- * one that its address makes.  So each listing that points to it says the same.
- */
+/* Each node is rebuilt property by property.  A reference to a resource with an IRI carries no
+ * third-party statements: only its class and, if the class requires one, a name derived from the
+ * IRI.  All listings that refer to the resource therefore describe it identically. */
 #include "catalog/export/shape.h"
 
 #include <errno.h>
@@ -22,19 +21,18 @@
 #include "catalog/base/utf8.h"
 
 #define LIST_COUNT_MAX                                                                             \
-	50 /* of an ordered one: RDF/XML has each element two deeper than the last                 \
-	    */
+	50 /* of an ordered list: RDF/XML nests each element two levels below the last */
 
 enum kind {
-	TEXT, /* text, of the type if there is one */
-	NODE, /* something of the class */
-	LINK, /* an address */
+	TEXT, /* a literal, typed if the rule has a type */
+	NODE, /* a node of the rule's class */
+	LINK, /* an IRI */
 };
 
 enum often {
 	MANY,
 	ONCE,
-	ONE_NODE, /* one that has all texts: the same statement in several languages */
+	ONE_NODE, /* one node with all texts: the same statement in several languages */
 };
 
 struct rule {
@@ -42,7 +40,7 @@ struct rule {
 	enum kind kind;
 	const char *what; /* class or type; NULL: any */
 	enum often often;
-	enum catalog_export_authority table; /* that has codes for words */
+	enum catalog_export_authority table; /* maps labels to codes */
 };
 
 /* Sorted by property, for a binary search. */
@@ -116,15 +114,15 @@ static const struct rule rules[] = {
 	{"spdx:checksumValue", TEXT, "xsd:hexBinary", ONCE, 0},
 };
 
-/* What would be a dataset of its own, or needs one of its own to point to; and locn:geometry, which
- * must be a node by DCAT-AP, and text for ckanext-dcat, whose whole harvest ends at a node. */
+/* Omitted properties: those whose value is or needs a separate dataset, and locn:geometry.  DCAT-AP
+ * requires a node there, but ckanext-dcat expects text and aborts the whole harvest on a node. */
 static const char *const left_out[] = {
 	"dcat:dataset", "dcat:hasVersion", "dcat:inSeries", "dcat:servesDataset",
 	"dct:source",   "fedcat:service",  "locn:geometry",
 };
 
-/* What a class must have.  A name is made of what the node says; without the rest it is no node of
- * the class. */
+/* Required properties by class.  A missing name is derived from other properties; a node that lacks
+ * any other required property is dropped. */
 static const struct {
 	const char *class, *property;
 	bool is_name;
@@ -147,7 +145,7 @@ static const struct {
 	{"spdx:Checksum", "spdx:checksumValue", false},
 };
 
-/* Where a node has its name, the best first. */
+/* Properties that can supply a node's name, in order of preference. */
 static const char *const names[] = {
 	"foaf:name",      "skos:prefLabel", "rdfs:label",     "vcard:fn",         "dct:title",
 	"schema:name",    "skos:notation",  "dct:identifier", "foaf:mbox",        "foaf:homepage",
@@ -161,7 +159,7 @@ static int compare_rule(const void *property, const void *rule)
 
 /* --- text ------------------------------------------------------------------------------- */
 
-/* Whether text can be of an XML Schema type that the shapes ask for. */
+/* Whether text is valid for an XML Schema type that the shapes require. */
 static bool is_of_type(const char *text, const char *type)
 {
 	size_t len = strlen(text), digits = strspn(text, "0123456789");
@@ -181,7 +179,8 @@ static bool is_literal(const struct catalog_value *value)
 	       catalog_value_get(value, "@value") != NULL;
 }
 
-/* A literal as it is, but for what no format can write; of type, if that is not NULL. */
+/* Copy a literal without the characters that cannot be serialised.  If type is not NULL, the copy
+ * has that type. */
 static struct catalog_value *make_literal(struct catalog_export_make *maker,
 					  const struct catalog_value *value, const char *type)
 {
@@ -249,7 +248,7 @@ static struct catalog_value *new_of_class(struct catalog_export_make *maker, con
 	return node;
 }
 
-/* Whether a class asks for more than a name. */
+/* Whether a class requires properties other than a name. */
 static bool wants_more(const char *class)
 {
 	for (size_t i = 0; class != NULL && i < COUNT(musts); i++)
@@ -258,7 +257,8 @@ static bool wants_more(const char *class)
 	return false;
 }
 
-/* What has an address: its class, and a name if it must have one.  NULL if it must have more. */
+/* Make a reference to an IRI, with its class and a name if required.  Returns NULL if the class
+ * requires other properties. */
 static struct catalog_value *make_pointer(struct catalog_export_make *maker, const char *iri,
 					  const char *class)
 {
@@ -274,7 +274,7 @@ static struct catalog_value *make_pointer(struct catalog_export_make *maker, con
 		catalog_map_put(&maker->error, node, property,
 				catalog_value_new_string(
 					catalog_concept_name(iri, name) == 0 ? name : iri));
-	/* By which ckanext-dcat finds the licence that CKAN shows. */
+	/* ckanext-dcat uses the title to find the licence that CKAN displays. */
 	if (class != NULL && strcmp(class, "dct:LicenseDocument") == 0)
 		title = catalog_export_ckan_part_licence_title(iri);
 	if (title != NULL)
@@ -282,7 +282,7 @@ static struct catalog_value *make_pointer(struct catalog_export_make *maker, con
 	return node;
 }
 
-/* What has words for a name, or the address of the code that they mean. */
+/* Make a reference to the authority code for a label, or else a node with that label. */
 static struct catalog_value *make_of_words(struct catalog_export_make *maker,
 					   const struct rule *rule,
 					   const struct catalog_value *value)
@@ -309,7 +309,7 @@ static struct catalog_value *make_of_words(struct catalog_export_make *maker,
 static struct catalog_value *make_one(struct catalog_export_make *maker, const struct rule *rule,
 				      const struct catalog_value *value);
 
-/* {"@list": ...}, unless it is long. */
+/* Make {"@list": ...}.  Returns NULL above LIST_COUNT_MAX elements. */
 static struct catalog_value *make_list(struct catalog_export_make *maker,
 				       const struct catalog_value *list)
 {
@@ -329,7 +329,7 @@ static struct catalog_value *make_list(struct catalog_export_make *maker,
 	return made;
 }
 
-/* One value as a rule wants it; NULL if it cannot be. */
+/* Convert one value to satisfy a rule.  Returns NULL if that is impossible. */
 static struct catalog_value *make_one(struct catalog_export_make *maker, const struct rule *rule,
 				      const struct catalog_value *value)
 {
@@ -349,7 +349,7 @@ static struct catalog_value *make_one(struct catalog_export_make *maker, const s
 	return make_node(maker, value, rule != NULL ? rule->what : NULL);
 }
 
-/* One node that has all texts of values, and what else there is beside it. */
+/* Append to made one node whose labels are all the literals in values. */
 static void join_texts(struct catalog_export_make *maker, const struct rule *rule,
 		       const struct catalog_value *values, struct catalog_value *made)
 {
@@ -395,7 +395,7 @@ static struct catalog_value *make_property(struct catalog_export_make *maker, co
 		if (one != NULL)
 			catalog_map_push(&maker->error, all, one);
 	}
-	/* The list is ours. */
+	/* We own the list, so the cast is safe. */
 	for (size_t i = 0; i < catalog_value_count(all) && maker->error == 0; i++)
 		maker->error = catalog_export_label_name(
 			maker->label, name,
@@ -409,8 +409,8 @@ static struct catalog_value *make_property(struct catalog_export_make *maker, co
 	return one;
 }
 
-/* The types that node says, but those that others would take for what they are not: another
- * dataset, or a node that lacks what such a one must have. */
+/* The node's declared types, except misleading ones: those that would make it a second dataset, or
+ * an instance of a class whose required properties it may lack. */
 static struct catalog_value *make_types(struct catalog_export_make *maker,
 					const struct catalog_value *said, const char *class)
 {
@@ -419,7 +419,7 @@ static struct catalog_value *make_types(struct catalog_export_make *maker,
 
 	if (class != NULL)
 		add_type(maker, types, class);
-	if (is_dataset) /* what a record is about */
+	if (is_dataset) /* the class of a record's primary topic */
 		add_type(maker, types, "dcat:Resource");
 	for (size_t i = 0; i < catalog_reader_build_count(said); i++) {
 		const char *type = catalog_value_text(catalog_reader_build_at(said, i));
@@ -435,7 +435,7 @@ static struct catalog_value *make_types(struct catalog_export_make *maker,
 	return types;
 }
 
-/* Give node the name that its class must have, if it says one anywhere. */
+/* Set the name that the node's class requires from the first property that supplies one. */
 static bool add_name(struct catalog_export_make *maker, const char *property,
 		     struct catalog_value *node)
 {

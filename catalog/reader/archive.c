@@ -20,11 +20,11 @@
 
 #define DAMAGED "the compressed file is damaged or truncated; copy or download it again"
 
-/* What an archive holds. */
+/* A summary of an archive's contents. */
 struct contents {
-	size_t count; /* of files, but for those that programs leave behind */
+	size_t count; /* files, excluding system and temporary files */
 	char first[NAME_BYTES], second[NAME_BYTES];
-	char about[NAME_BYTES]; /* the one that describes the others */
+	char about[NAME_BYTES]; /* the metadata file that describes the others */
 	bool is_workbook;
 };
 
@@ -77,18 +77,18 @@ static const char *last_part(const char *name)
 	return slash == NULL ? name : slash + 1;
 }
 
-/* What systems put beside the files of people. */
+/* Whether a name is a directory, or a system or temporary file. */
 static bool is_left_behind(const char *name)
 {
 	const char *last = last_part(name);
 
 	return strncmp(name, "__MACOSX/", 9) == 0 || last[0] == '.' || last[0] == '\0' ||
-	       strncmp(last, "~$", 2) == 0 || /* a document that was open in Office */
+	       strncmp(last, "~$", 2) == 0 || /* an Office lock file */
 	       strcasecmp(last, "Thumbs.db") == 0 || strcasecmp(last, "desktop.ini") == 0;
 }
 
-/* Data packages, crates and archives of Darwin Core are sent as a whole, and one file in them says
- * what they hold. */
+/* Data packages, RO-Crates and Darwin Core archives are published whole, with one metadata file
+ * that describes their contents. */
 static bool is_about(const char *name)
 {
 	static const char *const names[] = {"datapackage.json", "ro-crate-metadata.json",
@@ -112,7 +112,7 @@ static int list(FILE *file, struct contents *ret_contents)
 			break;
 		if (next != ARCHIVE_OK && next != ARCHIVE_WARN)
 			r = -EBADMSG;
-		name = name == NULL ? "?" : name; /* letters that this locale has not */
+		name = name == NULL ? "?" : name; /* not representable in this locale */
 		contents.is_workbook =
 			contents.is_workbook || catalog_reader_parser_knows_part(name);
 		if (r != 0 || is_left_behind(name))
@@ -132,7 +132,7 @@ static int list(FILE *file, struct contents *ret_contents)
 
 /* --- unpacking --------------------------------------------------------------------------- */
 
-/* Returns 0, -EBADMSG, -E2BIG, or what the file system says. */
+/* Returns 0, -EBADMSG, -E2BIG, or a file system error. */
 static int copy(struct archive *archive, uint64_t bytes_max, FILE *to)
 {
 	char block[BLOCK_BYTES];
@@ -150,7 +150,7 @@ static int copy(struct archive *archive, uint64_t bytes_max, FILE *to)
 	return fflush(to) == 0 ? 0 : -errno;
 }
 
-/* Copy the file of this name.  Returns likewise, or -ENOKEY if it is encrypted. */
+/* Extract the named file.  Returns the same as copy(), or -ENOKEY if it is encrypted. */
 static int extract(FILE *file, const char *name, uint64_t bytes_max, FILE *to)
 {
 	struct archive_entry *entry;
@@ -182,8 +182,8 @@ static int stop_at_first(void *arg, const char *name)
 	return 1;
 }
 
-/* Choose the file to read from an archive.  Returns 1, 0 if source is no archive or is left to the
- * reader of workbooks, -EBADMSG and *ret_error, -ENOMEM. */
+/* Choose the file to read from an archive.  Returns 1, 0 if source is not an archive or is left to
+ * the workbook reader, -EBADMSG with *ret_error, -ENOMEM. */
 static int choose(struct catalog_reader_source *source, char ret_name[NAME_BYTES],
 		  struct catalog_reader_error *ret_error)
 {
@@ -200,7 +200,7 @@ static int choose(struct catalog_reader_source *source, char ret_name[NAME_BYTES
 		return r;
 	r = list(source->file, &contents);
 	rewind(source->file);
-	/* The reader of workbooks says what is wrong with a ZIP file. */
+	/* The workbook reader reports errors in ZIP files. */
 	if (is_zip && (r != 0 || contents.is_workbook || contents.count == 0))
 		return r == -ENOMEM ? r : 0;
 	if (r != 0)
@@ -249,10 +249,10 @@ static int open_once(struct catalog_reader_source *source, const char *temporary
 	r = is_compressed ? catalog_decompress_file(format, source->file, bytes_max, file)
 			  : extract(source->file, name, bytes_max, file);
 	if (r != 0) {
-		(void)fclose(file); /* it goes away */
+		(void)fclose(file); /* the file is discarded */
 		return explain(r, ret_error);
 	}
-	(void)fclose(source->file); /* only read */
+	(void)fclose(source->file); /* read-only */
 	source->file = file;
 	source->total_bytes = (uint64_t)ftello(file);
 	rewind(file);

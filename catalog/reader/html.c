@@ -1,8 +1,7 @@
-/* A page is made for people, but says what it describes to search engines, too: in schema.org's
- * words, as JSON-LD in a script.  And what many a system calls "export to Excel" is a page with one
- * table.  So a page is read once for its scripts and, if these describe no dataset, once more for
- * its tables, the first of which that names a title counts.  Tables around other tables are layout.
- */
+/* A page may describe datasets for search engines as schema.org JSON-LD in a script, and many
+ * "export to Excel" functions produce a page with one table.  So the page is parsed for scripts
+ * and, if they describe no dataset, again for tables.  The first table with a title column is read.
+ * Tables that contain other tables are treated as page layout. */
 #include "catalog/reader/core/format.h"
 
 #include <errno.h>
@@ -23,7 +22,7 @@
 #define SCRIPTS_BYTES_MAX ((size_t)CATALOG_READER_RECORD_BYTES_MAX)
 #define SHEET_BYTES_MAX   ((uint64_t)1024 * 1024 * 1024)
 #define CELLS_MAX         CATALOG_READER_ROWS_CELLS_MAX
-#define SPAN_MAX          10000 /* rows that a cell may cover */
+#define SPAN_MAX          10000 /* maximum rowspan */
 
 struct reading {
 	const struct catalog_reader_options *options;
@@ -33,22 +32,22 @@ struct reading {
 	bool wants_tables;
 	bool is_refused; /* no table has a title column, so the first is only described */
 	struct catalog_reader_error refusal; /* of the first table that lacks evidence */
-	int result;                          /* 0, or what stopped the reading */
+	int result;                          /* 0, or the error that stopped parsing */
 
 	struct catalog_buffer text; /* of the open script or cell */
-	bool is_open;               /* there is one */
+	bool is_open;               /* a script or cell is open */
 	bool is_too_long;
 
 	struct catalog_reader_sheet *sheet; /* of the innermost table; NULL outside */
 	uint64_t row;                       /* from 1 */
 	size_t column;
-	uint32_t covered[CELLS_MAX]; /* by cells above: how many rows more */
-	size_t columns;              /* that the open cell has */
+	uint32_t covered[CELLS_MAX]; /* remaining rowspan in each column */
+	size_t columns;              /* span of the open cell */
 	uint64_t rows;
 	bool has_link;  /* of the open cell */
-	bool was_read;  /* a table */
+	bool was_read;  /* a table has been read */
 	size_t tables;  /* so far */
-	bool is_unseen; /* within what nobody sees on the page */
+	bool is_unseen; /* inside an element that is not displayed */
 };
 
 static void stop(struct reading *reading, int r)
@@ -86,7 +85,7 @@ static void open_text(struct reading *reading)
 
 /* --- scripts ----------------------------------------------------------------------------- */
 
-/* A script may speak of menus and firms: that is no mistake, and the next one counts. */
+/* A script that describes no dataset (a menu, a company) is skipped without an error. */
 static void read_script(struct reading *reading)
 {
 	struct catalog_reader_source source;
@@ -143,7 +142,7 @@ static void skip_table(struct reading *reading, const struct catalog_reader_head
 		reading->options->noted(reading->options->noted_arg, &note);
 }
 
-/* Read the table if its header names a title. */
+/* Read the table if it has a title column. */
 static void end_table(struct reading *reading)
 {
 	struct catalog_reader_heading header = {0};
@@ -183,7 +182,7 @@ static void end_table(struct reading *reading)
 	stop(reading, r);
 }
 
-/* Whether an element is not shown: so Excel writes hidden rows into a page. */
+/* Whether an element has "display: none", which Excel uses for hidden rows. */
 static bool is_hidden(const xmlChar **attributes)
 {
 	const char *style = attribute(attributes, "style");
@@ -208,7 +207,7 @@ static void end_row(struct reading *reading)
 	stop(reading, catalog_reader_sheet_end_row(reading->sheet, reading->row, 1));
 }
 
-/* The number of an attribute, from 1 to most. */
+/* Parse a span attribute, clamped to the range from 1 to most. */
 static uint32_t span_of(const xmlChar **attributes, const char *name, uint32_t most)
 {
 	const char *text = attribute(attributes, name);
@@ -227,7 +226,7 @@ static void begin_cell(struct reading *reading, const xmlChar **attributes)
 	open_text(reading);
 }
 
-/* What people see: runs of white space are one, and lines are those of the page's elements. */
+/* Collapse runs of white space, as a browser does, but keep line breaks. */
 static void squeeze(struct catalog_buffer *text)
 {
 	size_t used = 0;
@@ -278,7 +277,7 @@ static void take_link(struct reading *reading, const char *url)
 
 /* --- elements ---------------------------------------------------------------------------- */
 
-/* Whether what follows stands on a line of its own. */
+/* Whether an element starts a new line. */
 static bool is_line(const char *name)
 {
 	static const char *const names[] = {"br", "p",  "div", "li", "tr",
@@ -287,8 +286,8 @@ static bool is_line(const char *name)
 	return catalog_one_of_texts(name, names, COUNT(names));
 }
 
-/* Whether an element holds what is no text of the page: LibreOffice writes the comments of cells,
- * which colleagues leave for each other, as elements of their own. */
+/* Whether an element's content is not part of the page's text.  LibreOffice writes cell comments,
+ * which are internal notes, as <comment> elements. */
 static bool is_unseen(const char *name)
 {
 	return strcmp(name, "comment") == 0 || strcmp(name, "style") == 0 ||
@@ -357,7 +356,7 @@ static void on_text(void *arg, const xmlChar *text, int len)
 		append(arg, (const char *)text, len > 0 ? (size_t)len : 0);
 }
 
-/* Tell the elements of source to reading. */
+/* Parse source from the start, passing SAX events to reading. */
 static int parse(struct reading *reading, struct catalog_reader_source *source)
 {
 	char block[CATALOG_READER_SOURCE_BLOCK_BYTES];
@@ -376,10 +375,10 @@ static int parse(struct reading *reading, struct catalog_reader_source *source)
 	(void)htmlCtxtUseOptions(reading->parser,
 				 HTML_PARSE_RECOVER | HTML_PARSE_NOERROR | HTML_PARSE_NOWARNING |
 					 HTML_PARSE_NONET |
-					 HTML_PARSE_IGNORE_ENC); /* it is UTF-8 by now */
+					 HTML_PARSE_IGNORE_ENC); /* already UTF-8 */
 	while (r == 0 && len > 0 && reading->result == 0) {
 		r = catalog_reader_source_read(source, block, &len);
-		if (r == 0) /* what is no HTML is passed over */
+		if (r == 0) /* invalid HTML is ignored */
 			(void)htmlParseChunk(reading->parser, block, (int)len, len == 0);
 	}
 	htmlFreeParserCtxt(reading->parser);

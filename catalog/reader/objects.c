@@ -1,6 +1,5 @@
-/* The names of the members are those that people give columns.  So the objects become rows of a
- * sheet, whose header has the names of all of them: the file is read twice.
- */
+/* Member names are treated as column headings, and each object becomes a row of a sheet.  The
+ * header needs the names from all objects, so the file is read twice. */
 #include "catalog/reader/objects.h"
 
 #include <errno.h>
@@ -20,13 +19,13 @@
 #include "catalog/reader/workbook/sheet.h"
 
 #define SHEET_BYTES_MAX ((uint64_t)1024 * 1024 * 1024)
-#define LEVELS_MAX      4 /* of objects within a row that have columns of their own */
+#define LEVELS_MAX      4 /* depth of nested objects that are flattened into columns */
 #define NAME_BYTES      256
-#define TOLD_MIN        2 /* columns of datasets beside a name, which goods and people have, too */
-#define ID              "id" /* of rows that have names */
+#define TOLD_MIN        2    /* dataset-specific columns needed if the title is just "name" */
+#define ID              "id" /* column for the keys of keyed rows */
 
 struct reading {
-	struct catalog_value *names; /* a map of the column's number by its name */
+	struct catalog_value *names; /* maps each column name to its index */
 	struct catalog_reader_sheet *sheet;
 };
 
@@ -59,14 +58,14 @@ static bool has_columns(const struct catalog_value *record)
 
 /* --- cells ------------------------------------------------------------------------------- */
 
-/* What is done with each cell of a row, by the name of its column. */
+/* A callback for each cell of a row, with the name of its column. */
 struct cells {
 	int (*each)(void *arg, const char *name, const struct catalog_value *value);
 	void *arg;
 };
 
-/* What MongoDB puts around a value to tell its type goes, {"$date": "2024-05-01T00:00:00Z"}, and
- * what Drupal says of a text: {"value": "<p>Wells</p>", "format": "basic_html"}. */
+/* Remove MongoDB's type wrappers, {"$date": "2024-05-01T00:00:00Z"}, and Drupal's text wrappers,
+ * {"value": "<p>Wells</p>", "format": "basic_html"}. */
 static const struct catalog_value *unwrap(const struct catalog_value *value)
 {
 	if (catalog_value_text(catalog_value_get(value, "value")) != NULL &&
@@ -83,18 +82,18 @@ static const struct catalog_value *unwrap(const struct catalog_value *value)
 	return value;
 }
 
-/* Tell the cells of a record.  Objects within it have a column for each member, "owner.name", but
- * for those that are the row: of Elasticsearch, GraphQL and Airtable. */
+/* Visit the cells of a record.  Nested objects are flattened into columns such as "owner.name"; the
+ * row wrappers of Elasticsearch, GraphQL and Airtable add no prefix. */
 static int walk(const struct catalog_value *record, const char *front, int levels,
 		const struct cells *cells)
 {
 	static const char *const wrappers[] = {"_source", "node", "fields"};
-	/* What a database notes for itself, and changes by itself. */
+	/* Internal database fields, which change automatically. */
 	static const char *const own[] = {"_index", "_type", "_score", "_version", "__v"};
 	int r = 0;
 
 	if (catalog_value_type(record) != CATALOG_VALUE_MAP)
-		return 0; /* nothing in it has a name */
+		return 0; /* it has no named members */
 	for (size_t i = 0; r == 0 && i < catalog_value_count(record); i++) {
 		char room[NAME_BYTES];
 		const char *name;
@@ -114,15 +113,15 @@ static int walk(const struct catalog_value *record, const char *front, int level
 	return r;
 }
 
-/* What the names of a record's cells say. */
+/* Evidence from the names of a record's cells. */
 struct signs {
-	bool has_title, has_others; /* that only tables know */
-	bool has_name;              /* the title is a name, as much else has one */
+	bool has_title, has_others; /* names that only the table reader knows */
+	bool has_name;              /* the title column is the generic "name" */
 	bool has_objects;
-	size_t told; /* of what hardly anything but datasets has */
+	size_t told; /* number of dataset-specific columns */
 };
 
-/* Whether a property is of datasets, and not of goods and people, too. */
+/* Whether a property is specific to datasets, as opposed to products or people. */
 static bool is_telling(const struct catalog_reader_property *property)
 {
 	static const char *const names[] = {"keyword",      "license",   "rights",
@@ -157,7 +156,7 @@ static int look_at_name(void *arg, const char *name, const struct catalog_value 
 	return 0;
 }
 
-/* Whether a record has what data.json writes as objects: its reader knows these better. */
+/* Whether a record has nested objects of data.json, which that format's reader handles better. */
 static bool has_parts(const struct catalog_value *record)
 {
 	static const char *const names[] = {"title",        "description",  "publisher",
@@ -182,7 +181,7 @@ static struct signs look_at_row(const struct catalog_value *record)
 	struct signs signs = {.has_title = false};
 	const struct cells cells = {look_at_name, &signs};
 
-	(void)walk(record, "", LEVELS_MAX, &cells); /* nothing in it fails */
+	(void)walk(record, "", LEVELS_MAX, &cells); /* never fails */
 	return signs;
 }
 
@@ -204,14 +203,14 @@ bool catalog_reader_objects_tells(const struct catalog_value *record)
 	       (type != NULL && strcasestr(type, "dataset") != NULL && signs.has_title);
 }
 
-/* Whether one of several members is a row: there a title is enough. */
+/* Whether a member of a keyed collection is a row.  A title is sufficient here. */
 static bool is_named_row(const struct catalog_value *value)
 {
 	return catalog_value_text(catalog_value_get(value, "title")) != NULL || is_row(value);
 }
 
-/* Whether the members of a record are rows under their names, as Firebase exports them, and pandas
- * with orient="index". */
+/* Whether the members of a record are keyed rows, as exported by Firebase and by pandas with
+ * orient="index". */
 static bool has_rows(const struct catalog_value *record)
 {
 	for (size_t i = 0; i < catalog_value_count(record); i++)
@@ -221,7 +220,7 @@ static bool has_rows(const struct catalog_value *record)
 	       is_named_row(catalog_value_at(record, 1, NULL));
 }
 
-/* Whether a file holds rows that are wrapped up, and these are of datasets. */
+/* Whether a record wraps rows that describe datasets. */
 static bool is_wrapped(const struct catalog_value *record)
 {
 	struct catalog_value *rows = NULL;
@@ -265,7 +264,7 @@ static int take_name(void *arg, const char *name, const struct catalog_value *va
 		       : 0;
 }
 
-/* How the rows lie in a record. */
+/* The arrangement of rows in a record. */
 enum layout { ROW, ROWS, COLUMNS };
 
 static enum layout layout_of(const struct catalog_value *record)
@@ -294,7 +293,7 @@ static int take_names_of(struct reading *reading, const struct catalog_value *re
 	return r;
 }
 
-/* A catalog_reader_records.record of the first reading. */
+/* The catalog_reader_records.record callback of the first pass. */
 static int take_names(void *arg, struct catalog_value *record,
 		      const struct catalog_reader_place *place)
 {
@@ -315,7 +314,7 @@ static int put(struct reading *reading, int64_t column, const char *text)
 					(struct catalog_span){(const uint8_t *)text, strlen(text)});
 }
 
-/* Put a list into a cell: with what separates values in one, or as JSON, if it holds objects. */
+/* Put a list into a cell, separated by "|", or as JSON if it has nested values. */
 static int put_list(struct reading *reading, int64_t column, const struct catalog_value *list)
 {
 	struct catalog_buffer text = {0};
@@ -355,8 +354,7 @@ static int put_value(void *arg, const char *name, const struct catalog_value *va
 	return text == NULL ? 0 : put(reading, catalog_value_int(column), text);
 }
 
-/* Put the row of a member.  Its name is the identifier, unless it is a number or the row has one.
- */
+/* Put a keyed row.  The key is its identifier, unless it is a number or the row has one. */
 static int put_named(struct reading *reading, const char *name, const struct catalog_value *row)
 {
 	const struct cells cells = {put_value, reading};
@@ -365,7 +363,7 @@ static int put_named(struct reading *reading, const char *name, const struct cat
 	return r != 0 ? r : walk(row, "", LEVELS_MAX, &cells);
 }
 
-/* Put row number at of a record that has columns. */
+/* Put row `at` of a column-oriented record. */
 static int put_across(struct reading *reading, const struct catalog_value *record, size_t at)
 {
 	int r = 0;
@@ -402,7 +400,7 @@ static int take_rows_of(struct reading *reading, const struct catalog_value *rec
 	return r;
 }
 
-/* A catalog_reader_records.record of the second one. */
+/* The catalog_reader_records.record callback of the second pass. */
 static int take_rows(void *arg, struct catalog_value *record,
 		     const struct catalog_reader_place *place)
 {
@@ -418,7 +416,7 @@ static int take_rows(void *arg, struct catalog_value *record,
 
 /* --- the file ---------------------------------------------------------------------------- */
 
-/* A catalog_reader_each for what the second reading tells. */
+/* A catalog_reader_each that ignores records; the second pass reports them. */
 static int pass_over(void *arg, const struct catalog_reader_record *record)
 {
 	(void)arg;

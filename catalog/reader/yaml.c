@@ -1,8 +1,7 @@
-/* libyaml tells the file piece by piece, and each piece is written as JSON has it, so memory does
- * not grow with the file.  A number stays one only if JSON would give it back as it was typed: of
- * "1.10" as a version the zero counts.  An alias repeats the JSON of its anchor.  A few lines
- * of aliases can stand for gigabytes, so the expansion is limited.
- */
+/* libyaml reports the file as events, and each is written out as JSON, so memory use does not grow
+ * with the file.  A scalar becomes a number only if it would round-trip: the zero in version "1.10"
+ * matters.  An alias repeats the JSON of its anchor.  A few lines of aliases can expand to
+ * gigabytes, so the expansion is limited. */
 #include "catalog/reader/yaml.h"
 
 #include <errno.h>
@@ -17,11 +16,11 @@
 #include "catalog/base/map.h"
 
 #define DIGITS     "0123456789"
-#define NUMBER_MAX 15 /* digits, which a double holds */
-#define KEY_BYTES  80 /* by which a key is known again */
+#define NUMBER_MAX 15 /* digits that a double holds exactly */
+#define KEY_BYTES  80 /* prefix compared to detect a repeated key */
 
-/* These end the file.  The lower limits of a record apply to the JSON, and cost only that record.
- */
+/* Exceeding these aborts the file.  The lower record limits apply to the JSON, and reject only that
+ * record. */
 #define DEPTH_MAX       200
 #define VALUE_BYTES_MAX ((size_t)64 << 20)
 
@@ -34,7 +33,7 @@
 
 #define REPORTED_MAX 100 /* keys of a file that are named in the report */
 
-/* What stands around the next value. */
+/* The context of the next value. */
 enum around { DOCUMENT, LIST, KEY, VALUE };
 
 struct writing {
@@ -44,7 +43,7 @@ struct writing {
 	struct catalog_reader_error *error;
 	uint8_t block[CATALOG_READER_SOURCE_BLOCK_BYTES];
 	size_t block_len, block_done;
-	size_t unread; /* bytes since the last piece */
+	size_t unread; /* bytes since the last event */
 	int source_error;
 	enum around around[DEPTH_MAX + 1];
 	bool has_before[DEPTH_MAX + 1]; /* another value in the same list or map */
@@ -61,7 +60,7 @@ struct writing {
 	size_t depth;
 	size_t line; /* of the JSON, from 0 */
 	size_t documents;
-	off_t end; /* of the last whole document in the JSON */
+	off_t end; /* of the last complete document in the JSON */
 };
 
 /* --- the file ---------------------------------------------------------------------------- */
@@ -96,7 +95,7 @@ static int fail(struct writing *writing, size_t line, const char *what)
 	return -EBADMSG;
 }
 
-/* Why the parser stopped. */
+/* Report the error that stopped the parser. */
 static int fail_parser(struct writing *writing)
 {
 	const yaml_parser_t *parser = &writing->parser;
@@ -121,7 +120,7 @@ static int put(struct writing *writing, const char *text, size_t len)
 	return fwrite(text, 1, len, writing->json) == len ? 0 : -errno;
 }
 
-/* Write what stands before a value that begins on a line. */
+/* Write the comma and newlines that precede a value on the given line. */
 static int begin_value(struct writing *writing, size_t line)
 {
 	enum around around = writing->around[writing->depth];
@@ -135,7 +134,7 @@ static int begin_value(struct writing *writing, size_t line)
 	return r;
 }
 
-/* Write what stands behind a value, and turn from a key to its value and back. */
+/* Finish a key or a value: write the colon after a key, and switch between the two. */
 static int end_value(struct writing *writing)
 {
 	enum around *around = &writing->around[writing->depth];
@@ -298,7 +297,7 @@ static int apply_merge(struct writing *writing)
 
 /* --- events ------------------------------------------------------------------------------ */
 
-/* Whether JSON gives a number back as it was typed. */
+/* Whether text is a number that round-trips through JSON unchanged. */
 static bool is_number(const char *text)
 {
 	size_t whole, decimals = 0;
@@ -316,7 +315,7 @@ static bool is_number(const char *text)
 	       text[whole + decimals + (decimals > 0 ? 1 : 0)] == '\0';
 }
 
-/* What a plain scalar is in JSON, if it is no text; else NULL. */
+/* The JSON literal for a plain scalar, or NULL if it is a string. */
 static const char *literal_of(const char *text)
 {
 	static const char *const words[][2] = {
@@ -330,9 +329,9 @@ static const char *literal_of(const char *text)
 	return is_number(text) ? text : NULL;
 }
 
-/* Look at a key: where the first one of a map comes again, another record begins.  People write
- * records below one another with an empty line between them; anywhere else it is a mistake that
- * would hide the first value. */
+/* Handle a key.  If the first key of a top-level map recurs after an empty line, a new record
+ * begins, because records are often written that way.  Any other repetition of the first key is an
+ * error, since it would hide the first value. */
 static int take_key(struct writing *writing, const yaml_event_t *event)
 {
 	const char *key = (const char *)event->data.scalar.value;
@@ -474,14 +473,14 @@ static int put_event(struct writing *writing, const yaml_event_t *event)
 
 /* --- documents --------------------------------------------------------------------------- */
 
-/* Behind the first document a page may go on with its text, which is no YAML, or a text alone. */
+/* Whether the first document was front matter, followed by invalid YAML or a bare scalar. */
 static bool is_page(const struct writing *writing, const yaml_event_t *event)
 {
 	return writing->documents == 1 &&
 	       (event == NULL || (event->type == YAML_SCALAR_EVENT && writing->depth == 0));
 }
 
-/* Drop what was written of a page's text, and say so. */
+/* Discard the output after the front matter, and report that. */
 static int end_page(struct writing *writing, const struct catalog_reader_options *options)
 {
 	const struct catalog_reader_note note = {
@@ -549,14 +548,14 @@ int catalog_reader_yaml_open(struct catalog_reader_source *source,
 		r = -errno;
 	if (r != 0)
 		goto out;
-	(void)fclose(source->file); /* only read */
+	(void)fclose(source->file); /* read-only */
 	source->file = writing->json;
 	source->total_bytes = (uint64_t)ftello(writing->json);
 	writing->json = NULL;
 	r = catalog_reader_source_decode(source, "UTF-8", NULL);
 out:
 	if (writing != NULL && writing->json != NULL)
-		(void)fclose(writing->json); /* it goes away */
+		(void)fclose(writing->json); /* the file is discarded */
 	free(writing);
 	return r;
 }

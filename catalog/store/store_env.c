@@ -1,11 +1,11 @@
-/* catalog/store/store_env.c - LMDB maps the file at a size that is fixed while any transaction is
- * open in the process, and an environment may be closed only when none is.  So every transaction
- * holds the read side of `map`, and whoever must remap or reopen takes the write side.  Whoever
- * waits for that goes before new readers: readers that overlap for ever cannot starve it.
+/* catalog/store/store_env.c - LMDB's map size is fixed while any transaction is open in the
+ * process, and an environment may be closed only when none is open.  So every transaction holds
+ * `map` for reading, and remapping or reopening takes it for writing.  A waiting writer has
+ * priority over new readers, so overlapping readers cannot starve it.
  *
- * When LMDB cannot write its meta page it refuses every later transaction, also those that read
- * (MDB_PANIC), until the environment is closed.  The next transaction of anybody then reopens it.
- * Where the disk lets nobody write any more, it is reopened to read, and each write tries again. */
+ * When LMDB cannot write its meta page, it refuses all later transactions, including reads
+ * (MDB_PANIC), until the environment is closed.  The next transaction then reopens it.  If the disk
+ * is no longer writable, it is reopened read-only, and each write tries again. */
 #include "catalog/store/store_env.h"
 
 #include <assert.h>
@@ -26,9 +26,9 @@
 
 #define MAP_BYTES_START ((size_t)64 << 20)
 #define MAP_BYTES_STEP  ((size_t)1 << 30)   /* the most that the map grows at once */
-#define FULL_DISK_BYTES ((uint64_t)1 << 20) /* less than this is free on a disk that is full */
-#define REOPEN_TRIES    3    /* of one that writes, while others' writes go on failing */
-#define READ_TRIES      1000 /* of one that reads: each time another write has failed */
+#define FULL_DISK_BYTES ((uint64_t)1 << 20) /* a disk with less free space counts as full */
+#define REOPEN_TRIES    3                   /* for a writer, while other writes keep failing */
+#define READ_TRIES      1000 /* for a reader; each retry follows another failed write */
 
 static const char *const table_names[CATALOG_TABLE_COUNT] = {
 	[CATALOG_TABLE_META] = "meta",         [CATALOG_TABLE_LOGS] = "logs",
@@ -44,15 +44,15 @@ static const char *const table_names[CATALOG_TABLE_COUNT] = {
 };
 
 struct catalog_store_env {
-	MDB_env *mdb; /* NULL: it was closed, and could not be opened again */
+	MDB_env *mdb; /* NULL: closed, and reopening failed */
 	MDB_dbi tables[CATALOG_TABLE_COUNT];
 	char *path;
 	enum catalog_store_env_mode mode;
-	size_t map_bytes;  /* to open it with */
-	unsigned opened;   /* how often */
-	int why_read_only; /* why it was not reopened to write; 0: it was */
-	bool is_unsettled; /* what a failed write left may yet reach the disk; the writer's */
-	int memory;        /* the descriptor of one in memory, or -1 */
+	size_t map_bytes;  /* map size for opening */
+	unsigned opened;   /* incremented on each reopening */
+	int why_read_only; /* the error from reopening for writing, or 0 */
+	bool is_unsettled; /* a failed write may still reach the disk; used only by the writer */
+	int memory;        /* descriptor of an in-memory store, or -1 */
 	pthread_rwlock_t
 		map; /* read side: held by each transaction; write side: to remap, reopen */
 };
@@ -74,8 +74,8 @@ int catalog_store_env_code(int rc)
 	}
 }
 
-/* LMDB says EIO when a write came out short, as it does on a disk that has just filled up; some
- * file systems then give back a part of what they had no use for. */
+/* LMDB returns EIO for a short write, which happens when the disk fills up.  Some file systems then
+ * release unused space, so a nearly full disk also counts as -ENOSPC. */
 static int disk_code(const struct catalog_store_env *env, int rc)
 {
 	int r = catalog_store_env_code(rc);
@@ -118,10 +118,10 @@ static int open_mdb(struct catalog_store_env *env, unsigned flags)
 	    (rc = mdb_env_set_maxdbs(env->mdb, CATALOG_TABLE_COUNT)) == 0 &&
 	    (rc = mdb_env_set_maxreaders(env->mdb, CATALOG_STORE_READERS_MAX)) == 0 &&
 	    (rc = mdb_env_open(env->mdb, env->path, MDB_NOTLS | flags, 0600)) == 0 &&
-	    /* Readers of processes that were killed would keep old pages for ever. */
+	    /* Stale readers from killed processes would pin old pages indefinitely. */
 	    (rc = mdb_reader_check(env->mdb, &dead)) == 0)
 		return 0;
-	mdb_env_close(env->mdb); /* must be, also when it did not open */
+	mdb_env_close(env->mdb); /* required even if opening failed */
 	env->mdb = NULL;
 	return catalog_store_env_code(rc);
 }
@@ -142,7 +142,7 @@ static int find_again(struct catalog_store_env *env)
 	return r;
 }
 
-/* Whether the file may be written, as far as can be told without opening it. */
+/* Check that the file is writable, without opening it. */
 static int may_write(const struct catalog_store_env *env)
 {
 	char path[PATH_MAX];
@@ -153,14 +153,14 @@ static int may_write(const struct catalog_store_env *env)
 	return access(path, W_OK) == 0 ? 0 : -errno;
 }
 
-/* Close it and open it again, with nobody in a transaction. */
+/* Close and reopen the environment.  No transaction may be open. */
 static int open_again(struct catalog_store_env *env)
 {
 	MDB_envinfo info;
 	int r;
 
 	if (env->mdb != NULL && env->why_read_only != 0 && (r = may_write(env)) != 0)
-		return r; /* what can be read stays open */
+		return r; /* stay open read-only */
 	if (env->mdb != NULL && mdb_env_info(env->mdb, &info) == 0)
 		env->map_bytes = info.me_mapsize;
 	if (env->mdb != NULL)
@@ -179,7 +179,7 @@ static int open_again(struct catalog_store_env *env)
 	return r;
 }
 
-/* The same, unless somebody has done it since it was opened for the `opened`th time. */
+/* Call open_again(), unless another thread has reopened it since env->opened was `opened`. */
 static int reopen(struct catalog_store_env *env, unsigned opened)
 {
 	int r = pthread_rwlock_wrlock(&env->map);
@@ -216,7 +216,7 @@ int catalog_store_env_new(const char *dir, enum catalog_store_env_mode mode,
 	env->mode = mode;
 	env->memory = -1;
 	env->map_bytes = MAP_BYTES_START;
-	/* Neither fails on Linux for an attribute of the process's own memory. */
+	/* These cannot fail on Linux for a process-private attribute. */
 	r = pthread_rwlockattr_init(&attr);
 	assert(r == 0);
 	r = pthread_rwlockattr_setkind_np(&attr, PTHREAD_RWLOCK_PREFER_WRITER_NONRECURSIVE_NP);
@@ -245,7 +245,7 @@ void catalog_store_env_free(struct catalog_store_env *env)
 	if (env->mdb != NULL)
 		mdb_env_close(env->mdb);
 	if (env->memory >= 0)
-		(void)close(env->memory); /* it is gone with it */
+		(void)close(env->memory); /* discards the store */
 	pthread_rwlock_destroy(&env->map);
 	free(env->path);
 	free(env);
@@ -275,7 +275,7 @@ int catalog_store_env_find_tables(struct catalog_store_env *env, struct MDB_txn 
 		r = catalog_store_env_find_table(env, txn, (enum catalog_table)i);
 		if (r == -ENOENT && (i == CATALOG_TABLE_BEYOND || i == CATALOG_TABLE_ARRIVALS ||
 				     i == CATALOG_TABLE_HIDDEN || i == CATALOG_TABLE_SOURCES)) {
-			/* Its writer makes it, when it starts anew. */
+			/* The writer creates it on its next start. */
 			env->tables[i] = CATALOG_STORE_ENV_NO_TABLE;
 			r = 0;
 		}
@@ -290,8 +290,8 @@ unsigned catalog_store_env_table(const struct catalog_store_env *env, enum catal
 
 /* --- transactions --------------------------------------------------------------------------- */
 
-/* Begin with the environment as it is.  Returns a code of LMDB's: MDB_PANIC if it must be opened
- * again first. */
+/* Begin a transaction without remapping or reopening.  Returns an LMDB code: MDB_PANIC if the
+ * environment must be reopened first. */
 static int begin(struct catalog_store_env *env, enum catalog_store_env_use use, MDB_txn **ret_txn)
 {
 	int rc = 0;
@@ -302,16 +302,16 @@ static int begin(struct catalog_store_env *env, enum catalog_store_env_use use, 
 		return mdb_txn_begin(env->mdb, NULL, MDB_RDONLY, ret_txn);
 	if (env->why_read_only != 0)
 		return MDB_PANIC;
-	/* The meta page that could not be written may be on the disk all the same, and the pages
-	 * that it leads to are free now.  LMDB has put the one before back, which must be there
-	 * before they are written to. */
+	/* The meta page whose write failed may be on disk anyway, and the pages it refers to are
+	 * now free.  LMDB has restored the previous meta page, which must reach the disk before
+	 * those pages are overwritten. */
 	if (env->is_unsettled)
 		rc = mdb_env_sync(env->mdb, 1);
 	env->is_unsettled = env->is_unsettled && rc != 0;
 	return rc != 0 ? rc : mdb_txn_begin(env->mdb, NULL, 0, ret_txn);
 }
 
-/* Map the file anew: map_bytes, or 0 for the size that another process has grown it to. */
+/* Remap the file with map_bytes, or with 0 to adopt the size that another process has set. */
 static int remap(struct catalog_store_env *env, size_t map_bytes)
 {
 	int rc = pthread_rwlock_wrlock(&env->map);
@@ -364,8 +364,8 @@ int catalog_store_env_commit(struct catalog_store_env *env, struct MDB_txn *txn,
 	return disk_code(env, rc);
 }
 
-/* LMDB lets go of its map before it has the next, and is of no use without one: see first whether
- * the process may have so much more (RLIMIT_AS). */
+/* LMDB unmaps the file before remapping it, and is unusable if that fails.  So first check that the
+ * process can map this much more (RLIMIT_AS). */
 static bool may_map(size_t more)
 {
 	void *map = mmap(NULL, more, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
@@ -373,8 +373,8 @@ static bool may_map(size_t more)
 	return map != MAP_FAILED && munmap(map, more) == 0;
 }
 
-/* A process that was killed while it read keeps old pages from being used again: where there was
- * one, what is there may do. */
+/* A reader that was killed prevents the reuse of old pages.  If one is cleared, the current map may
+ * be large enough, so it is not grown. */
 int catalog_store_env_grow(struct catalog_store_env *env)
 {
 	MDB_envinfo info = {0};
@@ -452,7 +452,7 @@ int catalog_store_env_check(struct catalog_store_env *env)
 	int r = fd >= 0 ? copy(env, NULL, fd) : -errno;
 
 	if (fd >= 0)
-		(void)close(fd); /* nothing is kept */
+		(void)close(fd); /* only /dev/null */
 	if (r == 0)
 		r = catalog_store_env_begin(env, CATALOG_STORE_ENV_READS, &txn);
 	if (r != 0)

@@ -1,5 +1,6 @@
-/* catalog/vocabulary/commons.c - a text is read word by word, and means such a licence only if each
- * word is known: those of the titles of versions 2.0 to 4.0, in the languages that have them. */
+/* catalog/vocabulary/commons.c - recognises the names of Creative Commons licences.  A text matches
+ * only if every word is known: the words of the titles of versions 2.0 to 4.0, in all their
+ * languages. */
 #include "catalog/vocabulary/commons.h"
 
 #include <ctype.h>
@@ -23,18 +24,18 @@ extern const struct catalog_wordlist catalog_list_creative_commons_cc,
 	catalog_list_creative_commons_filler, catalog_list_creative_commons_not,
 	catalog_list_creative_commons_bare, catalog_list_creative_commons_ports;
 
-/* What a word says of a licence. */
+/* The meaning of a word in a licence name. */
 enum part {
 	BY = 1,
 	NC = 2,
 	ND = 4,
 	SA = 8,
 	ZERO = 16,
-	OWN = 32,   /* that it is Creative Commons' */
-	WORLD = 64, /* "International", which only theirs say after a version */
-	REST = 128, /* nothing by itself, but it may stand there */
-	NOT = 256,  /* likewise, before "commercial" or "derivatives" */
-	BARE = 512, /* it says the opposite without such a word */
+	OWN = 32,   /* names Creative Commons */
+	WORLD = 64, /* "International", which only their names have after a version */
+	REST = 128, /* a filler word */
+	NOT = 256,  /* a negation, before "commercial" or "derivatives" */
+	BARE = 512, /* means the opposite without a negation */
 };
 
 static const struct {
@@ -53,7 +54,7 @@ static const struct {
 	{BARE, &catalog_list_creative_commons_bare},
 };
 
-/* What a word in small letters says; 0 if it may not stand in such a name. */
+/* The meanings of a lower-case word; 0 if it cannot occur in a licence name. */
 static unsigned parts_of(const char *word)
 {
 	unsigned parts = 0;
@@ -64,8 +65,8 @@ static unsigned parts_of(const char *word)
 	return parts;
 }
 
-/* The code of a country for whose law versions 1.0 to 3.0 were written anew ("österreich": "at");
- * word itself if it is none. */
+/* The code of a jurisdiction to which versions 1.0 to 3.0 were ported ("österreich": "at"), or word
+ * itself if it names none. */
 static const char *port_of(const char *word)
 {
 	const char *port = catalog_wordlist_concept(&catalog_list_creative_commons_ports, word);
@@ -86,7 +87,7 @@ struct commons {
 	char version[4]; /* "4.0", or "" */
 	char port[4];    /* of a country: "at" */
 	bool has_not;    /* also "no" after the version, which may be Norway */
-	bool after_deed; /* a language may follow, which says nothing of the licence */
+	bool after_deed; /* a language code may follow, and is ignored */
 };
 
 static bool take_port(struct commons *commons, const char *word)
@@ -95,14 +96,14 @@ static bool take_port(struct commons *commons, const char *word)
 
 	word = port_of(country);
 	if (word != country)
-		commons->parts |= WORLD; /* its name is as good as "International" */
+		commons->parts |= WORLD; /* a country name counts like "International" */
 	if (strcmp(word, "igo") == 0 && commons->version[0] == '\0')
 		return true; /* "CC BY-IGO" */
 	if (strlen(word) != 2 && strcmp(word, "igo") != 0)
 		return false;
 	if (commons->version[0] == '\0' || commons->port[0] != '\0')
 		return strcmp(commons->port, word) == 0;
-	if (commons->version[0] != '4') /* which is of no country, whatever a title says */
+	if (commons->version[0] != '4') /* version 4 has no ports, whatever a title says */
 		(void)snprintf(commons->port, sizeof commons->port, "%.3s", word);
 	return true;
 }
@@ -122,7 +123,7 @@ static bool take_digits(struct commons *commons, const char *word)
 	return true;
 }
 
-/* Take a word.  Returns whether it may stand in the name of such a licence. */
+/* Consume a word.  Returns whether it can occur in the name of a Creative Commons licence. */
 static bool take(struct commons *commons, const char *word)
 {
 	size_t len = strlen(word);
@@ -141,7 +142,8 @@ static bool take(struct commons *commons, const char *word)
 	return commons->after_deed ? len == 2 : take_port(commons, word);
 }
 
-/* Whether the words are of such a licence: "Attribution 4.0 International" is no other's name. */
+/* Whether the words name a Creative Commons licence.  "Attribution 4.0 International" is
+ * sufficient. */
 static bool is_commons(const struct commons *commons)
 {
 	return (commons->parts & OWN) != 0 ||
@@ -149,7 +151,7 @@ static bool is_commons(const struct commons *commons)
 		strlen(commons->version) == 3);
 }
 
-/* "4.0 International (CC BY 4.0)" says all twice: the same is taken once. */
+/* Parse a name.  Repetitions count once, as in "4.0 International (CC BY 4.0)". */
 static bool read_commons(const char *name, size_t name_len, struct commons *ret_commons)
 {
 	char plain[TEXT_MAX + 1], text[2 * TEXT_MAX + 1], word[WORD_BYTES];
@@ -166,7 +168,7 @@ static bool read_commons(const char *name, size_t name_len, struct commons *ret_
 				: 0;
 		bool digit = isdigit(c) != 0, parts = sign > 0 || (c < 0x80 && !isalnum(c));
 
-		/* "by4": a digit begins a word, but that of CC0 */
+		/* A digit starts a new word ("by4"), except in "CC0". */
 		if (count > 0 &&
 		    (parts || isdigit((unsigned char)word[count - 1]) ||
 		     (digit && !(count == 2 && c == '0' && memcmp(word, "cc", 2) == 0)))) {

@@ -1,11 +1,10 @@
-/* The names are those of the portals' own interfaces: "private" and "state" of CKAN, "deleted" of
- * data.gouv.fr's udata, which gives the day, "hideFromCatalog" and "publicationStage" of Socrata,
- * "is_published" of OpenDataSoft, "isPublishedToAll" of GeoNetwork,
- * "eprint_status" of EPrints, "visibility" and "workflow" of Pure.  They are asked for in tables
- * and data.json, too: who has such a member means this by it.
+/* The field names come from the portals' APIs: "private" and "state" (CKAN), "deleted" (udata of
+ * data.gouv.fr, a date), "hideFromCatalog" and "publicationStage" (Socrata), "is_published"
+ * (OpenDataSoft), "isPublishedToAll" (GeoNetwork), "eprint_status" (EPrints), "visibility" and
+ * "workflow" (Pure).  They are also checked in tables and data.json, where they have the same
+ * meaning.
  *
- * DKAN writes "state": "Active", with a capital, and "private": true of open datasets.
- */
+ * DKAN writes "state": "Active", capitalised, and "private": true for open datasets. */
 #include "catalog/format/build/hidden.h"
 
 #include <assert.h>
@@ -50,7 +49,7 @@ static bool is_date(const char *text)
 
 enum answer { NOTHING, NO, YES };
 
-/* What a member answers: true, 1, a word for it, or the day since when. */
+/* Interpret a field as a boolean.  true, 1, "true", "yes" and a date all mean yes. */
 static enum answer answer_of(const struct catalog_value *value)
 {
 	static const char *const words[][2] = {{"false", "true"}, {"no", "yes"}, {"0", "1"}};
@@ -77,7 +76,7 @@ static enum catalog_reader_hidden reason_of_state(const char *state)
 	} states[] = {
 		{"deleted", CATALOG_READER_DELETED},
 		{"deaccessioned", CATALOG_READER_DELETED},
-		{"draft", CATALOG_READER_DRAFT}, /* "draft-complete" was CKAN's, too */
+		{"draft", CATALOG_READER_DRAFT}, /* also matches CKAN's "draft-complete" */
 		{"pending", CATALOG_READER_DRAFT},
 		{"unpublished", CATALOG_READER_DRAFT},
 		{"private", CATALOG_READER_PRIVATE},
@@ -125,7 +124,7 @@ void catalog_reader_hidden_embargo(struct catalog_reader_hidden_flags *flags, co
 	catalog_reader_hidden_add(flags, CATALOG_READER_EMBARGOED, false);
 }
 
-/* What members mean, by their names without capitals, "_" and "-". */
+/* The meaning of each field, by its name in lower case without "_", "-" and spaces. */
 #define NAME_BYTES 24
 
 enum meaning { HIDDEN_IF_YES, HIDDEN_IF_NO, STATE, EMBARGO };
@@ -134,7 +133,7 @@ static const struct row {
 	char name[NAME_BYTES];
 	enum meaning meaning;
 	enum catalog_reader_hidden reason;
-	bool is_plain; /* and not said of the data alone */
+	bool is_plain; /* cannot refer to the data alone */
 } rows[] = {
 	{"private", HIDDEN_IF_YES, CATALOG_READER_PRIVATE, true},
 	{"isprivate", HIDDEN_IF_YES, CATALOG_READER_PRIVATE, true},
@@ -173,7 +172,7 @@ static const struct row {
 	{"embargoenddate", EMBARGO, CATALOG_READER_EMBARGOED, false},
 };
 
-/* The row of a member; NULL if it says nothing of this. */
+/* Find the row for a field.  Returns NULL if the field does not affect visibility. */
 static const struct row *find_row(const char *key)
 {
 	char name[NAME_BYTES];
@@ -189,7 +188,7 @@ static const struct row *find_row(const char *key)
 	return NULL;
 }
 
-/* The word for a state: the text itself, that of the first of a list, or {"key": "BACKEND"}. */
+/* Extract a state from a string, the first element of a list, or {"key": "BACKEND"}. */
 static const char *state_of(const struct catalog_value *value)
 {
 	static const char *const keys[] = {"key", "step", "value", "id"};
@@ -228,7 +227,7 @@ static void heed(const struct row *row, const struct catalog_value *value,
 	}
 }
 
-/* Gather what a record says, or what it keeps under "extra": columns that nobody knows. */
+/* Collect the flags of a record, or of its "extra" map of unrecognised columns. */
 static void gather(const struct catalog_value *record, struct catalog_reader_hidden_flags *flags,
 		   bool *is_dkan)
 {
@@ -245,8 +244,8 @@ static void gather(const struct catalog_value *record, struct catalog_reader_hid
 	}
 }
 
-/* Heed the "extras" of CKAN, which are the institution's own words: what they hide may be the data
- * alone, and their "state" may be Texas. */
+/* Collect the flags in CKAN's "extras".  Institutions define these keys themselves, so a flag may
+ * hide only the data, and "state" may be Texas. */
 static void gather_extras(const struct catalog_value *extras,
 			  struct catalog_reader_hidden_flags *flags)
 {
@@ -285,7 +284,7 @@ struct catalog_reader_hidden_flags catalog_reader_hidden_of(const struct catalog
 	return flags;
 }
 
-/* "Until 2027-03-01" is over on that day, "until 2027" after the year. */
+/* "Until 2027-03-01" expires on that day; "until 2027" expires after that year. */
 static bool is_over(const char *until, const char *today)
 {
 	size_t len = strlen(until) < strlen("2027-03-01") ? strlen(until) : strlen("2027-03-01");

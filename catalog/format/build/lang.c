@@ -1,6 +1,5 @@
-/* A text goes through the same steps whatever it is for: UTF-8 taken for Latin-1 is put right,
- * Markdown and HTML become plain text, and what is over the limit is cut between two words.
- */
+/* Every text goes through the same steps: UTF-8 misread as Latin-1 is repaired, Markdown and HTML
+ * become plain text, and text over the limit is truncated at a word boundary. */
 #include "catalog/format/build/lang.h"
 
 #include <errno.h>
@@ -37,7 +36,7 @@ static void check(struct catalog_reader_build *build, int r)
 		build->error = r;
 }
 
-/* The language of a single value: what it says, or what is assumed. */
+/* The language of a single value: the declared one, or else the default. */
 static void tag_of(const struct catalog_reader_build *build, const struct catalog_value *value,
 		   char ret_tag[CATALOG_READER_LANGUAGE_BYTES])
 {
@@ -47,7 +46,7 @@ static void tag_of(const struct catalog_reader_build *build, const struct catalo
 		memcpy(ret_tag, build->language, CATALOG_READER_LANGUAGE_BYTES);
 }
 
-/* Whether a map is {language: text or texts}, and no node. */
+/* Whether a map is {language: text or texts} rather than a node. */
 static bool is_lang_map(const struct catalog_value *value)
 {
 	char tag[CATALOG_READER_LANGUAGE_BYTES];
@@ -89,13 +88,13 @@ static int make_plain(struct lang *lang, const char *text, size_t len, struct ca
 					      plain, &changed);
 	if (r == 0)
 		r = catalog_buffer_append(plain, "", 1);
-	/* Markdown is the form of the source, and no mistake in it. */
+	/* Removing Markdown is a conversion and does not count as a repair. */
 	lang->changed = lang->changed || (changed && has_html);
 	catalog_buffer_close(&unmarked);
 	return r;
 }
 
-/* Cut the text in the build's line to what the property holds. */
+/* Truncate the text in the build's line to the property's limit. */
 static void cut(struct lang *lang)
 {
 	char *text = (char *)lang->build->line.bytes;
@@ -138,7 +137,7 @@ static bool clean(struct lang *lang, const char *text, size_t len)
 	return lang->build->line.bytes[0] != '\0';
 }
 
-/* --- where it goes ---------------------------------------------------------------------- */
+/* --- storing ---------------------------------------------------------------------------- */
 
 /* The map of the property, made when needed. */
 static struct catalog_value *lang_map(struct lang *lang)
@@ -151,7 +150,7 @@ static struct catalog_value *lang_map(struct lang *lang)
 		catalog_reader_build_set(lang->build, lang->target, made);
 		map = made;
 	}
-	/* It is ours. */
+	/* We own the map, so the cast is safe. */
 	return lang->build->error < 0 ? NULL : (struct catalog_value *)(uintptr_t)map;
 }
 
@@ -177,7 +176,7 @@ static void put_text(struct lang *lang, const char *tag, const char *text, size_
 	if (old == NULL)
 		catalog_reader_build_set(lang->build, &target, catalog_value_new_string(text));
 	else if (strcmp(old, text) != 0)
-		lang->changed = true; /* two texts in one language: the first stays */
+		lang->changed = true; /* two texts in one language: keep the first */
 }
 
 static void put_value(struct lang *lang, const char *tag, const struct catalog_value *value)
@@ -202,7 +201,7 @@ static void put_lang_map(struct lang *lang, const struct catalog_value *map)
 		const struct catalog_value *value = catalog_value_at(map, i, &key);
 
 		if (catalog_reader_language_find(key, tag) != 0)
-			continue; /* it was one when is_lang_map() looked */
+			continue; /* already checked by is_lang_map() */
 		for (size_t k = 0; k < catalog_reader_build_count(value); k++)
 			put_value(lang, tag, catalog_reader_build_at(value, k));
 	}

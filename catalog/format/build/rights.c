@@ -16,18 +16,18 @@
 #include "catalog/vocabulary/permission.h"
 #include "catalog/vocabulary/restriction.h"
 
-#define WORDS_BYTES_MAX 200  /* a longer text speaks about rights and names none */
+#define WORDS_BYTES_MAX 200  /* longer text describes rights rather than naming them */
 #define LINE_BYTES_MAX  4096 /* of license and accessRights, see docs/reference/listing.md */
 #define URL_BYTES_MAX   1000
 #define LANGUAGES_MAX   100 /* texts whose languages are compared */
 
-/* What is in the URLs of licences, and of concepts of who has access. */
+/* Substrings of the URLs of licences and of access-rights concepts. */
 static const char *const license_urls[] = {
 	"creativecommons.org/", "opendatacommons.org/", "licen", "lizenz", "/dl-de/",
 	"opendefinition.org/",  "rightsstatements.org/"};
 static const char *const access_urls[] = {"LimitationsOnPublicAccess", "info:eu-repo/semantics/",
 					  "coar/access_right/", "authority/access-right/"};
-/* What is in the names of licences; the second are in other words, too: "Licensed use". */
+/* Substrings of licence names.  The second list also matches other text: "Licensed use". */
 static const char *const license_names[] = {"cc by", "cc-by", "cc0",   "cc 0",
 					    "ODC-",  "odbl",  "dl-de", "creative commons"};
 static const char *const license_words[] = {"licen", "lizenz", "public domain", "лиценз",
@@ -41,7 +41,7 @@ static bool has_any(const char *text, const char *const *parts, size_t count)
 	return false;
 }
 
-/* Copy the first URL in text that a licence has.  Returns whether there is one. */
+/* Copy the first licence URL in text.  Returns whether there is one. */
 static bool find_license_url(const char *text, char ret_url[URL_BYTES_MAX + 1])
 {
 	while ((text = strcasestr(text, "http")) != NULL) {
@@ -60,14 +60,14 @@ static bool find_license_url(const char *text, char ret_url[URL_BYTES_MAX + 1])
 	return false;
 }
 
-/* What a text is, and how surely: the name of a licence or a concept of access more than INSPIRE's
- * concept of conditions, and that more than other words. */
+/* The classification of a text.  Certainty is 2 for a licence name or an access concept, 1 for
+ * INSPIRE's concept of conditions, and 0 for other text. */
 struct judgement {
 	enum catalog_reader_rights kind;
 	unsigned certainty;
 };
 
-/* Judge a text that the source meant for something. */
+/* Classify a text.  `meant` is the kind that the source intended. */
 static struct judgement judge(const char *text, enum catalog_reader_rights meant)
 {
 	char url[URL_BYTES_MAX + 1], address[CATALOG_LICENCE_BYTES];
@@ -87,7 +87,7 @@ static struct judgement judge(const char *text, enum catalog_reader_rights meant
 	return (struct judgement){is_short ? meant : CATALOG_READER_RIGHTS_WORDS, 0};
 }
 
-/* What one value says, as a URL and in words; either may be NULL. */
+/* The URL and the text of one value; either may be NULL. */
 struct said {
 	const char *url;
 	const char *text;
@@ -109,8 +109,8 @@ static void read_said(const struct catalog_value *value, struct said *ret_said)
 		ret_said->text = NULL;
 }
 
-/* Make a value the license or accessRights unless there is one that is as sure; one that is not
- * goes to words.  Returns whether it is now. */
+/* Store a value as license or accessRights, unless the current value is at least as certain.  A
+ * replaced value moves to words.  Returns whether the value was stored. */
 static bool set_line(struct catalog_reader_build *build, const struct judgement *judgement,
 		     const char *text, struct catalog_value *words)
 {
@@ -135,7 +135,7 @@ static bool set_line(struct catalog_reader_build *build, const struct judgement 
 	return true;
 }
 
-/* Append what is said to words; a URL stands behind its text. */
+/* Append a value to words.  With with_url, its URL follows its text. */
 static int append_words(struct catalog_value *words, const struct catalog_value *value,
 			const struct said *said, bool with_url)
 {
@@ -157,8 +157,9 @@ static int append_words(struct catalog_value *words, const struct catalog_value 
 	return r;
 }
 
-/* Germany's geoportals write {"id": ..., "name": ..., "url": ..., "quelle": ...}: a copy of value
- * in words, with the URL.  NULL if it is no such text, or when out of memory. */
+/* German geoportals embed {"id": ..., "name": ..., "url": ..., "quelle": ...} in a string.  Returns
+ * a copy of value with readable text and the URL, or NULL for any other text or when out of
+ * memory. */
 static struct catalog_value *unpack(struct catalog_reader_build *build,
 				    const struct catalog_value *value)
 {
@@ -263,7 +264,7 @@ static bool is_translation(const struct catalog_value *one, const struct catalog
 	return a != NULL && b != NULL && strcmp(a, b) != 0;
 }
 
-/* Words that are not known take the place of others only if they restrict: "Staff only" does,
+/* Unrecognised text replaces another value only if it states a restriction: "Staff only" does,
  * "Access via the portal" does not. */
 static unsigned strictness_of(const char *text)
 {
@@ -330,7 +331,7 @@ static const char *language_of(const struct catalog_reader_build *build,
 	return said != NULL ? said : build->language;
 }
 
-/* Whether an earlier one of several texts may be in the same language, and so take its place. */
+/* Whether an earlier text may be in the same language as text i, and so displace it. */
 static bool is_displaced(const struct catalog_reader_build *build,
 			 const struct catalog_value *texts, size_t i)
 {

@@ -8,9 +8,9 @@
 #include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/council/votes.h"
 
-/* --- writing a motion anew ------------------------------------------------------------------- */
+/* --- renumbering a motion -------------------------------------------------------------------- */
 
-/* What is read while a motion is compared with the amendments that took its place: too much for the
+/* State for comparing a motion with the amendments adopted in its place.  Too large for the
  * stack. */
 struct reading {
 	const struct catalog_charter *charter;
@@ -21,8 +21,8 @@ struct reading {
 
 /* --- keys on the council --------------------------------------------------------------------- */
 
-/* The council as it was before the amendment of a number, with the new keys of those whom the
- * changes rotate, in reading->council.  Returns 0, -EBADMSG, -ENOMEM. */
+/* Set reading->council to the council before amendment `number`, with the key rotations in changes
+ * applied.  Returns 0, -EBADMSG, -ENOMEM. */
 static int rotate_council(struct reading *reading, uint64_t number, struct catalog_span changes)
 {
 	struct catalog_council *council = &reading->council;
@@ -48,9 +48,9 @@ static int rotate_council(struct reading *reading, uint64_t number, struct catal
 	return r == -ENOENT ? 0 : r;
 }
 
-/* Whether a council that the amendment of a number names is the one before, but for the keys that
- * the same amendment rotates: then it decides nothing about who is on it.  Returns 1 if so, 0,
- * -EBADMSG, -ENOMEM. */
+/* Whether the council named by amendment `number` equals the previous one except for keys that the
+ * same amendment rotates, so that its membership is unchanged.  Returns 1 if so, 0, -EBADMSG,
+ * -ENOMEM. */
 static int is_only_rotated(struct reading *reading, uint64_t number, struct catalog_span changes,
 			   const struct catalog_council *council)
 {
@@ -92,8 +92,8 @@ uint32_t catalog_rebase_next_index(const struct catalog_charter *charter)
 	return index_after(charter, 0);
 }
 
-/* The index for who is admitted by the amendment of a number, as `fedcat charter propose` gives
- * it: one more than the largest that there was. */
+/* The index for a member admitted by amendment `number`, as `fedcat charter propose` assigns it:
+ * one more than the largest index before that amendment. */
 static int next_index(struct reading *reading, uint64_t number, uint32_t *ret_index)
 {
 	const struct catalog_charter *charter = reading->charter;
@@ -112,8 +112,8 @@ static int next_index(struct reading *reading, uint64_t number, uint32_t *ret_in
 	return r;
 }
 
-/* Append an amendment's changes as they are for a number: with another index for who is admitted,
- * and with the council as it is by then, if they only rotate keys of it. */
+/* Append an amendment's changes, adapted to position `number`.  Admitted members get new indexes,
+ * and a council change that only rotates keys is applied to the council at that position. */
 static int rewrite(struct reading *reading, const struct catalog_amendment *amendment,
 		   uint64_t number, uint32_t index, struct catalog_buffer *buffer)
 {
@@ -185,7 +185,7 @@ int catalog_rebase_write(const struct catalog_charter *charter,
 
 /* --- contradictions -------------------------------------------------------------------------- */
 
-/* What amendments have changed. */
+/* The parts of the charter that amendments have changed. */
 struct touched {
 	bool profile, council, edition, base, other, has_rotated;
 	struct catalog_buffer members;                            /* their indexes */
@@ -242,8 +242,8 @@ static bool has_touched(const struct touched *touched, uint32_t member)
 	return false;
 }
 
-/* Whether a council would have a key that was a member's before the amendment of a number, and is
- * no longer.  Returns 1 if so, 0, -ENOMEM. */
+/* Whether council contains a key that belonged to a member before amendment `number` and has since
+ * been replaced.  Returns 1 if so, 0, -ENOMEM. */
 static int has_replaced_key(const struct catalog_charter *charter, uint64_t number,
 			    const struct catalog_council *council)
 {
@@ -289,7 +289,7 @@ static int contradicts(struct reading *reading, const struct touched *touched,
 			return touched->council;
 		r = is_only_rotated(reading, reading->motion.number, reading->motion.changes,
 				    &change->as.council);
-		if (r != 0) /* it is written with the keys that others have by now */
+		if (r != 0) /* a pure rotation is rewritten with the current keys */
 			return r == 1 ? 0 : r;
 		return has_replaced_key(charter, reading->motion.number, &change->as.council);
 	case CATALOG_CHANGE_EDITION: return touched->edition;
@@ -310,7 +310,7 @@ static int contradicts(struct reading *reading, const struct touched *touched,
 		member = catalog_charter_member(charter, change->as.move.member);
 		if (touched->council && !is_council_named && member != NULL &&
 		    catalog_votes_has_seat(catalog_charter_council(charter), &member->key))
-			return 1; /* the key that it replaces would stay on the council */
+			return 1; /* the replaced key would stay on the council */
 		return has_touched(touched, change->as.move.member);
 	case CATALOG_CHANGE_SUSPEND:
 	case CATALOG_CHANGE_READMIT:
@@ -350,8 +350,8 @@ bool catalog_rebase_is_in_force(const struct catalog_charter *charter, struct ca
 		catalog_latest_matches(&motion, &adopted));
 }
 
-/* Whether the amendment of a number, which is in reading->other, is the motion.  Then its body is
- * appended.  Returns 1 if so, 0, -EBADMSG, -ENOMEM. */
+/* Whether the amendment in reading->other is the motion.  If so, append its body.  Returns 1 if so,
+ * 0, -EBADMSG, -ENOMEM. */
 static int is_in_force(struct reading *reading, struct catalog_buffer *ret_body)
 {
 	uint64_t number = reading->other.number;
@@ -375,8 +375,8 @@ static int is_in_force(struct reading *reading, struct catalog_buffer *ret_body)
 	return r;
 }
 
-/* Read the amendments that took the motion's place.  Returns 1 if it is one of them, whose body is
- * appended then, 0, -EBADMSG, -ENOMEM. */
+/* Read the amendments adopted in the motion's place.  Returns 1 if the motion is one of them (its
+ * body is then appended), 0, -EBADMSG, -ENOMEM. */
 static int read_others(struct reading *reading, uint64_t newest, struct touched *touched,
 		       struct catalog_buffer *ret_body)
 {

@@ -14,8 +14,8 @@ struct reading {
 	struct catalog_entry entry; /* the last one that was read */
 };
 
-/* Read the first entry that is held from an index on, and say which it is.  Returns 0, -ENOENT,
- * -ENOMEM, -EIO. */
+/* Read the first stored entry at or after *index, and set *index to its position.  Returns 0,
+ * -ENOENT, -ENOMEM, -EIO. */
 static int read_from(struct reading *reading, uint64_t *index)
 {
 	int r = catalog_log_next(reading->txn, reading->log, *index, index);
@@ -25,12 +25,12 @@ static int read_from(struct reading *reading, uint64_t *index)
 		r = catalog_log_read(reading->txn, reading->log, *index, &reading->bytes);
 	if (r == 0 &&
 	    catalog_entry_decode(catalog_buffer_span(&reading->bytes), &reading->entry) != 0)
-		r = -EIO; /* it was judged */
+		r = -EIO; /* stored entries were validated */
 	return r;
 }
 
-/* Where, from an index on and before `end`, whose entry is of a later day, the days after `day`
- * begin. */
+/* Binary search from `from` for the first entry later than `day`.  The entry at `end` must be
+ * later. */
 static int find_later(struct reading *reading, int64_t day, uint64_t from, uint64_t end,
 		      uint64_t *ret_index)
 {
@@ -49,7 +49,7 @@ static int find_later(struct reading *reading, int64_t day, uint64_t from, uint6
 	return 0;
 }
 
-/* What the first state entry from an index on says: a batch has one at its end. */
+/* Read the first state entry at or after index.  Every batch ends with one. */
 static int read_state(struct reading *reading, uint64_t index, struct catalog_log_growth *ret_point)
 {
 	struct catalog_state state;
@@ -68,8 +68,8 @@ static int read_state(struct reading *reading, uint64_t index, struct catalog_lo
 	return r;
 }
 
-/* Add what there was at the end of each day that one of the entries looked at is the first after.
- */
+/* Sample the log at even intervals.  When a sample is on a later day than the previous one, add a
+ * point for the end of the earlier day. */
 static int read_days(struct reading *reading, uint64_t size, size_t most,
 		     struct catalog_log_growth *points, size_t *count)
 {
@@ -110,7 +110,7 @@ int catalog_log_growth_read(struct catalog_txn *txn, uint32_t log, size_t most,
 	if (r == 0 && status.state_end > 0)
 		r = read_days(&reading, status.state_end, most, ret_points, &count);
 	catalog_buffer_close(&reading.bytes);
-	if (r != 0 && r != -ENOENT) /* what was pruned at the end is no loss */
+	if (r != 0 && r != -ENOENT) /* pruned entries at the end are not an error */
 		return r;
 	if (status.size > 0)
 		ret_points[count++] = (struct catalog_log_growth){status.time_s, status.live};

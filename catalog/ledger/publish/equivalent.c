@@ -1,19 +1,19 @@
-/* Each listing is written once more with its sets sorted, and the bytes are compared.  What is
- * written is read by nobody, so a list is just its elements between marks.
+/* Each listing is serialised with its sets sorted, and the bytes are compared.  The output is never
+ * parsed, so a list is just its elements between markers.
  *
- * "original" names by path what was repaired, and a path holds the place of an element in its list
- * ("/distribution/2/issued").  There places are left out, and the whole is a set of paths with
+ * "original" maps paths to the source values that were repaired.  Paths contain list indexes
+ * ("/distribution/2/issued"); these are removed, and the map is treated as a set of paths with
  * values.
  *
- * Texts are written in one spelling (catalog/ledger/publish/canonical.h).  What "original" keeps as
- * the source had it, and what says no more than the listing itself, is left out.  Its notations of
- * dates and numbers are written last, so that they can be compared separately.
+ * Texts are written in canonical form (catalog/ledger/publish/canonical.h).  Entries of "original"
+ * that add nothing to the listing are omitted.  Its notations of dates and numbers are written
+ * last, so that they can be compared separately.
  *
- * Portals put into "extra" what changes by itself, as how many datasets the publisher has.
+ * Volatile portal fields in "extra", such as the publisher's dataset count, are ignored.
  *
- * Where a source gives several values for what a listing has one of, the first was taken and all of
- * them are under "original".  Then those are compared and not which came first.
- */
+ * If a source gives several values for a single-valued property, the listing has the first and
+ * "original" has them all.  Only the complete set is then compared, so their order does not
+ * matter. */
 #include "catalog/ledger/publish/equivalent.h"
 
 #include <ctype.h>
@@ -30,7 +30,7 @@
 #include "catalog/base/value.h"
 #include "catalog/model/translations.h"
 
-#define PATH_BYTES 256 /* longer than any that "original" has */
+#define PATH_BYTES 256 /* longer than any path in "original" */
 
 struct writing {
 	const struct catalog_value *original; /* by path; NULL: nothing was repaired */
@@ -45,7 +45,7 @@ static void step_into(struct writing *w, const char *name, size_t *ret_len)
 {
 	*ret_len = strlen(w->path);
 	(void)snprintf(w->path + *ret_len, sizeof w->path - *ret_len, "/%s",
-		       name); /* cut: in no map */
+		       name); /* a truncated path matches no key */
 }
 
 static void step_out(struct writing *w, size_t len)
@@ -61,7 +61,7 @@ static int compare_spans(const void *a, const void *b)
 	return r != 0 ? r : (x->len > y->len) - (x->len < y->len);
 }
 
-/* Sort what out holds from begin on: count pieces, the last byte of which stands at ends[i]. */
+/* Sort the count pieces in out from offset begin on.  Piece i ends at offset ends[i]. */
 static int sort_pieces(struct catalog_buffer *out, size_t begin, const size_t *ends, size_t count)
 {
 	struct catalog_span *pieces = calloc(count, sizeof *pieces);
@@ -84,7 +84,7 @@ static int sort_pieces(struct catalog_buffer *out, size_t begin, const size_t *e
 	return r;
 }
 
-/* Coordinates, and lists of them. */
+/* Whether order is significant: true for coordinates and lists of them. */
 static bool is_in_order(const struct catalog_value *list)
 {
 	enum catalog_value_type type = catalog_value_type(catalog_value_first(list));
@@ -117,7 +117,7 @@ static int write_list(struct writing *w, const struct catalog_value *list, bool 
 	return r;
 }
 
-/* A path without the places in lists. */
+/* Write a path without its list indexes. */
 static int write_path(const char *path, struct catalog_buffer *out)
 {
 	int r = 0;
@@ -135,7 +135,7 @@ static int write_path(const char *path, struct catalog_buffer *out)
 	return r == 0 ? catalog_buffer_append(out, "", 1) : r;
 }
 
-/* Text that was taken apart, as "rice, maize" is for keywords, is a set of its parts. */
+/* Write a delimited text, such as the keywords "rice, maize", as the set of its parts. */
 static int write_parts(struct writing *w, const char *text)
 {
 	struct catalog_value *parts = catalog_value_new_list();
@@ -168,15 +168,15 @@ static bool is_taken_apart(const char *path)
 	return false;
 }
 
-/* What is empty may have no bytes. */
+/* An empty buffer may have a NULL pointer. */
 static bool are_equal(const struct catalog_buffer *a, const struct catalog_buffer *b)
 {
 	return a->len == b->len &&
 	       (a->bytes == NULL || b->bytes == NULL || memcmp(a->bytes, b->bytes, a->len) == 0);
 }
 
-/* Find out whether what was repaired says no more than listing does: it is another spelling of the
- * same, or was empty. */
+/* Determine whether an original value is redundant: empty, or another spelling of the listing's
+ * value. */
 static int is_idle(const struct catalog_value *listing, const char *path,
 		   const struct catalog_value *was, bool *ret_idle)
 {
@@ -271,7 +271,7 @@ static int write_original(struct writing *w, const struct catalog_value *origina
 	return r;
 }
 
-/* Whether a property is one of several values that the source gave. */
+/* Whether a property was chosen from several values in the source. */
 static bool is_chosen(const struct writing *w, const struct catalog_value *value)
 {
 	const struct catalog_value *all = catalog_value_get(w->original, w->path);
@@ -283,15 +283,14 @@ static bool is_chosen(const struct writing *w, const struct catalog_value *value
 		catalog_value_type(catalog_value_first(value)) != CATALOG_VALUE_LIST);
 }
 
-/* Whether a member of "extra" says nothing of the dataset: it is empty, or tells of the portal, as
- * CKAN's counters and revisions do, those of its extensions (harvest, archiver, qa), and those of
- * udata. */
+/* Whether a member of "extra" is irrelevant to the dataset: it is empty or describes the portal,
+ * like the counters and revisions of CKAN, its extensions (harvest, archiver, qa) and udata. */
 static bool says_nothing(const struct writing *w, const char *key,
 			 const struct catalog_value *value)
 {
 	static const char *const names[] = {"revision_id", "revision_timestamp",
 					    "cache_last_updated", "harvest_object_id"};
-	/* As text somebody wrote them: the position of a contact, the quality of the data. */
+	/* Significant if they are strings: the position of a contact, the quality of the data. */
 	static const char *const counters[] = {
 		"position", "package_count", "num_followers", "tracking_summary", "metrics",
 		"quality",  "internal",      "harvest",       "archiver",         "qa"};
@@ -339,7 +338,7 @@ static int write_value(struct writing *w, const struct catalog_value *value, boo
 	int r;
 
 	if (catalog_value_type(value) == CATALOG_VALUE_STRING) {
-		/* Bytes that begin no msgpack of ours, and end no text. */
+		/* 0xc1 occurs in neither MessagePack headers nor UTF-8. */
 		r = catalog_buffer_append(&w->out, "\xc1\"", 2);
 		if (r == 0)
 			r = catalog_canonical_write(catalog_value_text(value), &w->out);
@@ -367,8 +366,8 @@ int catalog_equivalent_member(const char *path, const char *key, const struct ca
 	return r;
 }
 
-/* Write a listing with its sets sorted; the caller ends ret_out.  Its notations begin at
- * *ret_len.  Returns 0, -EBADMSG if it is none, -ENOMEM. */
+/* Serialise a listing with its sets sorted; the caller closes ret_out.  The notations begin at
+ * *ret_len.  Returns 0, -EBADMSG if it is not a listing, -ENOMEM. */
 static int write_sorted(struct catalog_span bytes, struct catalog_buffer *ret_out, size_t *ret_len)
 {
 	struct catalog_value *listing = NULL, *original = NULL;

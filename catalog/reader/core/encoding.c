@@ -1,8 +1,7 @@
-/* What a file marks or declares comes first.  Else each encoding in which its bytes can be text is
- * tried: one in which words are names that catalogues give columns is right; if none is, the one
- * whose letters fit best (catalog/reader/core/letters.h).  ICU's detector is asked where no
- * language of the table fits.
- */
+/* A byte order mark or a declaration takes precedence.  Otherwise every encoding in which the bytes
+ * are valid is tried.  One that yields known column names wins; failing that, the one whose letters
+ * fit a language best (catalog/reader/core/letters.h).  ICU's detector is the fallback when no
+ * language in the table fits. */
 #include "catalog/reader/core/encoding.h"
 
 #include <errno.h>
@@ -19,10 +18,10 @@
 #include "catalog/base/utf8.h"
 
 #define BLOCK_BYTES  ((size_t)64 * 1024)
-#define SAMPLE_BYTES ((size_t)16 * 1024) /* of words with other bytes than ASCII */
+#define SAMPLE_BYTES ((size_t)16 * 1024) /* of words with non-ASCII bytes */
 
-/* Words without such letters by which a file shows where it is from, where the same bytes are
- * letters in several encodings: common ones, codes, and what the addresses of a country end in. */
+/* ASCII words that indicate a file's origin when its bytes are letters in several encodings: common
+ * words, language codes and country domains. */
 static const struct {
 	const char *encoding, *words;
 } hints[] = {
@@ -42,23 +41,23 @@ static const struct {
 	{"windows-1254", " ve ile bir olan tr tur turkey turkiye istanbul ankara "},
 };
 
-/* Languages of the first row, whose codes are words of others. */
+/* Language codes for the first row, kept apart because they are words in other languages. */
 #define WESTERN " fr es pt it de ca sv da nb no nl fi is gl eu "
 
 #define HINTED     (sizeof hints / sizeof *hints)
-#define HINT_BYTES ((size_t)64 * 1024) /* of the file, in which words are looked for */
+#define HINT_BYTES ((size_t)64 * 1024) /* prefix of the file searched for hints */
 #define PAIRS_MAX  64
-#define FIT_MIN    0.0 /* below, the letters are those of no language here */
+#define FIT_MIN    0.0 /* a lower score matches no known language */
 
-#define NAMES_BYTES    1000 /* of the sample, in which names are looked for: a header is there */
-#define NAME_BYTES_MIN 6    /* two characters of Chinese, three letters of Arabic */
-#define NAMED          4.0  /* what a name counts for: more than any letters */
-#define NAMED_MORE     0.5  /* and each further one */
+#define NAMES_BYTES    1000 /* prefix of the sample searched for column names */
+#define NAME_BYTES_MIN 6    /* two Chinese characters or three Arabic letters */
+#define NAMED          4.0  /* score of a column name: outweighs any letter score */
+#define NAMED_MORE     0.5  /* score of each further name */
 
-#define WIDE_BYTES_MIN 8 /* of a file whose NULs tell anything */
+#define WIDE_BYTES_MIN 8 /* minimum file size for detection by NULs */
 
-#define DETECTED_BYTES_MIN 500 /* of a sample that ICU's detector can judge */
-#define STRAYS_SHARE       100 /* one byte beyond ASCII of so many may be no character */
+#define DETECTED_BYTES_MIN 500 /* minimum sample size for ICU's detector */
+#define STRAYS_SHARE       100 /* one non-ASCII byte in this many may be invalid */
 
 /* --- reading --------------------------------------------------------------------------- */
 
@@ -67,20 +66,20 @@ static int begin_at(FILE *file, unsigned skipped_bytes)
 	return fseeko(file, (off_t)skipped_bytes, SEEK_SET) == 0 ? 0 : -EIO;
 }
 
-/* What one reading of the file shows. */
+/* Statistics from one pass over the file. */
 struct look {
-	unsigned mark_bytes; /* before the text */
-	uint64_t characters; /* of UTF-8 beyond ASCII */
-	uint64_t strays;     /* bytes that are no UTF-8 */
+	unsigned mark_bytes; /* length of the byte order mark */
+	uint64_t characters; /* non-ASCII UTF-8 characters */
+	uint64_t strays;     /* bytes that are invalid in UTF-8 */
 	uint64_t bytes;
-	uint64_t nuls[4];           /* by place in a group of four bytes */
-	uint64_t controls;          /* that no text has, but for NULs */
-	char sample[SAMPLE_BYTES];  /* words with bytes beyond ASCII, between spaces */
-	size_t sample_len, word_at; /* where the open word begins */
-	bool is_word_foreign;       /* it has such bytes */
+	uint64_t nuls[4];           /* by offset modulo 4 */
+	uint64_t controls;          /* bytes 1 to 8, which do not occur in text */
+	char sample[SAMPLE_BYTES];  /* space-separated words with non-ASCII bytes */
+	size_t sample_len, word_at; /* word_at: start of the current word */
+	bool is_word_foreign;       /* the current word has non-ASCII bytes */
 };
 
-/* Bytes below "0" are part of no longer character in any encoding of the table. */
+/* Bytes below "0" are never part of a multibyte character in the table's encodings. */
 static void sample_byte(struct look *look, uint8_t byte)
 {
 	if (byte >= '0') {
@@ -97,8 +96,7 @@ static void sample_byte(struct look *look, uint8_t byte)
 	look->is_word_foreign = false;
 }
 
-/* How many bytes can be passed over between two words: plain ones of ASCII, up to the end of a
- * word. Nothing is sampled of them. */
+/* The number of plain ASCII bytes that can be skipped without sampling, up to a word boundary. */
 static size_t skip_plain(const char *bytes, size_t len)
 {
 	size_t i = 0, first = CATALOG_SCAN_BYTES;
@@ -113,8 +111,8 @@ static size_t skip_plain(const char *bytes, size_t len)
 	return i;
 }
 
-/* Look at len bytes.  Returns how many were used: a character that is cut short at the end waits
- * for the next block unless nothing comes. */
+/* Scan len bytes and return the number consumed.  Unless is_end, a possibly incomplete character at
+ * the end is left for the next block. */
 static size_t look_at(struct look *look, const char *bytes, size_t len, bool is_end)
 {
 	size_t i = 0;
@@ -170,7 +168,7 @@ static int look_through(FILE *file, struct look *look)
 
 /* --- converters ------------------------------------------------------------------------ */
 
-/* A converter that stops at what is no character.  Returns 0, -EINVAL, -ENOMEM. */
+/* Open a converter that stops at invalid input.  Returns 0, -EINVAL, -ENOMEM. */
 static int open_strict(const char *name, UConverter **ret_converter)
 {
 	UErrorCode error = U_ZERO_ERROR;
@@ -186,8 +184,8 @@ static int open_strict(const char *name, UConverter **ret_converter)
 	return error == U_MEMORY_ALLOCATION_ERROR ? -ENOMEM : -EINVAL;
 }
 
-/* Whether the bytes of the file are characters of an encoding, but for a few among many.  Returns
- * 0, -EBADMSG, or an error. */
+/* Check that the file is valid in an encoding, tolerating a small share of invalid bytes.  Returns
+ * 0, -EBADMSG, or another error. */
 static int check_all(FILE *file, const char *name, const struct look *look, bool *ret_has_strays)
 {
 	char block[BLOCK_BYTES];
@@ -235,7 +233,7 @@ int catalog_reader_encoding_named(const char *name, struct catalog_reader_encodi
 		return r;
 	if (ucnv_getType(converter) != UCNV_UTF8)
 		memcpy(encoding.name, name, strlen(name) + 1);
-	/* What the web and spreadsheets call Latin-1 is Windows-1252, which has more. */
+	/* On the web and in spreadsheets, Latin-1 means its superset Windows-1252. */
 	if (strcmp(ucnv_getName(converter, &error), "ISO-8859-1") == 0)
 		memcpy(encoding.name, "windows-1252", sizeof "windows-1252");
 	ucnv_close(converter);
@@ -245,8 +243,8 @@ int catalog_reader_encoding_named(const char *name, struct catalog_reader_encodi
 
 /* --- guesses --------------------------------------------------------------------------- */
 
-/* Count the hints for each encoding in the first words of the file.  tag is what the caller says
- * that the text is in, or NULL.  Returns 0, -EIO, -ENOMEM. */
+/* Count the hints for each encoding at the start of the file.  tag is the language given by the
+ * caller, or NULL.  Returns 0, -EIO, -ENOMEM. */
 static int count_hints(FILE *file, const char *tag, unsigned ret_counts[HINTED])
 {
 	char *text = malloc(HINT_BYTES), word[16] = " ";
@@ -270,7 +268,7 @@ static int count_hints(FILE *file, const char *tag, unsigned ret_counts[HINTED])
 		used = 1;
 	}
 	free(text);
-	/* What the caller says counts more than all words. */
+	/* The caller's language outweighs all other hints. */
 	if (tag != NULL && (strncmp(tag, "zh-Hant", 7) == 0 || strncmp(tag, "zh-TW", 5) == 0 ||
 			    strncmp(tag, "zh-HK", 5) == 0))
 		tag = "tw";
@@ -283,7 +281,7 @@ static int count_hints(FILE *file, const char *tag, unsigned ret_counts[HINTED])
 	return r == 0 && ferror(file) != 0 ? -EIO : r;
 }
 
-/* The share that an encoding has of all hints; NULL has none. */
+/* An encoding's share of all hints; 0 for NULL. */
 static double share_of(const unsigned counts[HINTED], const char *encoding)
 {
 	unsigned mine = 0, all = 0;
@@ -296,7 +294,8 @@ static double share_of(const unsigned counts[HINTED], const char *encoding)
 	return all == 0 ? 0 : (double)mine / all;
 }
 
-/* Whether len bytes are a word, by their characters: letters alone, which are not all accented. */
+/* Whether len bytes look like a word: only letters, with no more accented Latin letters than ASCII
+ * ones. */
 static bool is_word(const char *text, size_t len)
 {
 	size_t plain = 0, accented = 0;
@@ -315,7 +314,7 @@ static bool is_word(const char *text, size_t len)
 	return accented <= plain;
 }
 
-/* How many of the sample's first words are names, if they are in an encoding. */
+/* Count the known column names at the start of the sample, decoded with an encoding. */
 static unsigned count_names(const struct catalog_reader_letters_sample *sample,
 			    const char *encoding, catalog_reader_encoding_knows knows)
 {
@@ -337,7 +336,7 @@ static unsigned count_names(const struct catalog_reader_letters_sample *sample,
 	return count;
 }
 
-/* Add to the scores of the encodings in which a word is a name. */
+/* Raise the scores of the encodings that yield known column names. */
 static void add_names(const struct catalog_reader_letters_sample *sample,
 		      catalog_reader_encoding_knows knows,
 		      const struct catalog_reader_letters_pair *pairs, double *scores, size_t count)
@@ -355,7 +354,7 @@ static void add_names(const struct catalog_reader_letters_sample *sample,
 	}
 }
 
-/* What ICU's detector says of a long sample.  Returns 0, -ENOENT. */
+/* Run ICU's detector if the sample is long enough.  Returns 0, -ENOENT. */
 static int ask_icu(FILE *file, const struct look *look, struct catalog_reader_encoding *encoding)
 {
 	UErrorCode error = U_ZERO_ERROR;
@@ -380,8 +379,8 @@ static int ask_icu(FILE *file, const struct look *look, struct catalog_reader_en
 	return r;
 }
 
-/* Find the encoding whose letters fit best and in which the whole file can be.  Returns 0, -ENOENT,
- * -EIO, -ENOMEM. */
+/* Find the best-scoring encoding in which the whole file is valid.  Returns 0, -ENOENT, -EIO,
+ * -ENOMEM. */
 static int guess(FILE *file, const struct look *look, const char *tag,
 		 catalog_reader_encoding_knows knows, struct catalog_reader_encoding *encoding)
 {
@@ -419,7 +418,7 @@ static int guess(FILE *file, const struct look *look, const char *tag,
 	return r;
 }
 
-/* --- what a file says ------------------------------------------------------------------- */
+/* --- marks and declarations ------------------------------------------------------------- */
 
 static const struct {
 	const char *bytes;
@@ -451,7 +450,7 @@ static bool find_declared(const char *text, char ret_name[])
 	return true;
 }
 
-/* ASCII in units of two or four bytes has NULs, always at the same places of the unit. */
+/* Detect UTF-16 and UTF-32: their ASCII characters have NULs at fixed offsets. */
 static const char *find_wide(const struct look *look)
 {
 	const uint64_t *nuls = look->nuls, few = look->bytes / 100;
@@ -467,13 +466,13 @@ static const char *find_wide(const struct look *look)
 	return is_odd ? "UTF-16LE" : "UTF-16BE";
 }
 
-/* A few strays in a text that is UTF-8 otherwise do not change its encoding. */
+/* A file with only a few invalid bytes still counts as UTF-8. */
 static bool is_utf8(const struct look *look)
 {
 	return look->strays * 4 <= look->characters;
 }
 
-/* Name the encoding that strays among UTF-8 are in: that of the language of the other letters.
+/* Choose an encoding for the invalid bytes in a UTF-8 file, from the language of its other letters.
  * Returns 0, -ENOMEM. */
 static int name_strays(const struct look *look, struct catalog_reader_encoding *encoding)
 {
@@ -510,7 +509,7 @@ static int find_unmarked(FILE *file, const char *head, const char *tag,
 		goto out;
 	}
 	if (look->controls > look->bytes / 100)
-		goto out; /* no text at all */
+		goto out; /* binary data */
 	if (is_utf8(look)) {
 		r = look->strays == 0 ? 0 : name_strays(look, encoding);
 		goto out;
@@ -523,7 +522,7 @@ static int find_unmarked(FILE *file, const char *head, const char *tag,
 	}
 	*encoding = (struct catalog_reader_encoding){.mark_bytes = look->mark_bytes};
 	r = guess(file, look, tag, knows, encoding);
-	/* What fits nothing is left as it is, for its records to be rejected. */
+	/* If no encoding fits, leave the bytes unchanged; their records are rejected later. */
 	if (r == -ENOENT)
 		r = 0;
 	encoding->is_guessed = encoding->name[0] != '\0';
@@ -549,7 +548,7 @@ int catalog_reader_encoding_find(FILE *file, const char *tag, catalog_reader_enc
 			memcpy(encoding.name, marks[i].name, strlen(marks[i].name) + 1);
 			break;
 		}
-	/* Some programs write the mark of UTF-8 before whatever they write. */
+	/* Some programs write a UTF-8 byte order mark regardless of the encoding. */
 	r = encoding.name[0] != '\0' ? 0 : find_unmarked(file, head, tag, knows, &encoding);
 	if (r == 0)
 		*ret_encoding = encoding;
@@ -565,7 +564,7 @@ int catalog_reader_encoding_look(FILE *file, struct catalog_reader_encoding *enc
 		r = look->strays == 0 || !is_utf8(look) ? 0 : name_strays(look, encoding);
 	else if (r == 0)
 		r = check_all(file, encoding->name, look, &encoding->has_strays);
-	if (r == -EBADMSG) /* so many that another encoding was meant */
+	if (r == -EBADMSG) /* too many invalid bytes: the encoding is wrong */
 		encoding->has_strays = false;
 	free(look);
 	return r == -EBADMSG ? 0 : r;

@@ -10,9 +10,9 @@
 #include <unicode/uscript.h>
 #include <unicode/utf8.h>
 
-#define HINTS        3.0 /* letters that all hints together count for */
-#define RANK_MAX     50  /* from which on letters are equally common */
-#define STRAYS_SHARE 50  /* one character of so many may be none: somebody pasted it */
+#define HINTS        3.0 /* weight of all hints together, in letters */
+#define RANK_MAX     50  /* letters from this rank on count as equally common */
+#define STRAYS_SHARE 50  /* one character in this many may be invalid (pasted text) */
 
 bool catalog_reader_letters_at(size_t i, struct catalog_reader_letters_pair *ret_pair)
 {
@@ -33,8 +33,8 @@ bool catalog_reader_letters_at(size_t i, struct catalog_reader_letters_pair *ret
 
 /* --- letters --------------------------------------------------------------------------- */
 
-/* How common the letters of a language are in it, by their place in Unicode: from 1, the most
- * common; 0 for what is none of them.  All are below U+10000. */
+/* The frequency ranks of a language's letters, by code point: 1 is the most common, 0 is not a
+ * letter of the language.  All are below U+10000. */
 struct ranks {
 	uint8_t ranks[0x10000];
 	bool is_hangul;
@@ -64,13 +64,13 @@ static void rank(const struct catalog_reader_letters_language *language, struct 
 		}
 }
 
-/* How well a character beyond ASCII that is no common letter fits a language of thousands. */
+/* Score an uncommon non-ASCII character for a language with thousands of characters. */
 static double fit_of_rare(const struct ranks *ranks, UChar32 character)
 {
-	/* Of Korean nearly all is Hangul, which Chinese has not. */
+	/* Korean is almost all Hangul, which Chinese does not use. */
 	if (ranks->is_hangul && u_isalpha(character))
 		return script_of(character) == USCRIPT_HANGUL ? 0.2 : -0.25;
-	/* Others of its script, and foreign names: "café" is in GB18030, too. */
+	/* Rarer characters of the script, and foreign names: GB18030 can encode "café". */
 	if (u_getIntPropertyValue(character, UCHAR_EAST_ASIAN_WIDTH) == U_EA_WIDE)
 		return script_of(character) == USCRIPT_HANGUL ? -2 : 0;
 	if (script_of(character) == USCRIPT_LATIN)
@@ -78,7 +78,7 @@ static double fit_of_rare(const struct ranks *ranks, UChar32 character)
 	return u_isalnum(character) ? -2 : -1;
 }
 
-/* How well a character beyond ASCII fits a language, from -4 to 2. */
+/* Score a non-ASCII character for a language, from -4 to 2. */
 static double fit_of(const struct catalog_reader_letters_language *language,
 		     const struct ranks *ranks, UChar32 character, UChar32 before)
 {
@@ -91,7 +91,7 @@ static double fit_of(const struct catalog_reader_letters_language *language,
 		return (u_isupper(character) ? 1.6 : 2) -
 		       (found < RANK_MAX ? 0.02 * (found - 1) : 1);
 	if (character == 0xa0)
-		return 0.5; /* at the same place in nearly all */
+		return 0.5; /* no-break space in nearly all encodings */
 	if (!u_isdefined(character) || u_iscntrl(character))
 		return -4;
 	if (language->kind == CATALOG_READER_LETTERS_CHARACTERS)
@@ -99,8 +99,8 @@ static double fit_of(const struct catalog_reader_letters_language *language,
 	return u_isalnum(character) ? -2 : -1;
 }
 
-/* Whether two characters never stand side by side: letters of scripts that share no word, or a
- * letter behind a raised number ("Po³ska"). */
+/* Whether two characters are never adjacent: a Latin and a non-Latin letter, or a letter after a
+ * superscript digit ("Po³ska"). */
 static bool is_mixed(UChar32 a, UChar32 b)
 {
 	if (u_charType(a) == U_OTHER_NUMBER)
@@ -109,9 +109,9 @@ static bool is_mixed(UChar32 a, UChar32 b)
 	       (script_of(a) == USCRIPT_LATIN) != (script_of(b) == USCRIPT_LATIN);
 }
 
-/* Whether two characters of Thai cannot stand side by side: a vowel or tone above or below has its
- * consonant before it, and one that is written in front has it behind.  The bytes of Chinese and
- * Korean are Thai letters, too, but in any order. */
+/* Whether two characters are an invalid Thai sequence.  A vowel or tone mark above or below must
+ * follow its consonant, and a leading vowel must precede it.  Chinese and Korean bytes also decode
+ * as Thai letters, but in arbitrary order. */
 static bool is_misspelt(UChar32 a, UChar32 b)
 {
 	bool is_mark = b == 0xe31 || (b >= 0xe34 && b <= 0xe3a) || (b >= 0xe47 && b <= 0xe4e);
@@ -124,18 +124,18 @@ static bool is_misspelt(UChar32 a, UChar32 b)
 	return a >= 0xe40 && a <= 0xe44 && !(b >= 0xe01 && b <= 0xe2e);
 }
 
-/* Whether a character of Chinese stands in the middle of a word in small letters: "Szko瘸". */
+/* Whether a Chinese character is adjacent to a lower-case ASCII letter: "Szko瘸". */
 static bool is_joined(UChar32 a, UChar32 b)
 {
 	return (u_islower(a) && a < 0x80 && b >= 0x2e80) ||
 	       (a >= 0x2e80 && b < 0x80 && u_islower(b));
 }
 
-/* What tells that a word is none: signs between its letters, small letters behind several capitals,
- * more than two accents side by side ("éûçèï"). */
+/* State for detecting implausible words: symbols between letters, lower case after several
+ * capitals, or more than two consecutive accented letters ("éûçèï"). */
 struct word {
-	unsigned letters, signs;     /* so far; since the last letter */
-	unsigned capitals, accented; /* one after the other */
+	unsigned letters, signs;     /* letters so far; symbols since the last letter */
+	unsigned capitals, accented; /* consecutive */
 };
 
 static double strangeness(struct word *word, UChar32 character)
@@ -163,10 +163,10 @@ static double strangeness(struct word *word, UChar32 character)
 	return strange;
 }
 
-/* What the sample's characters say together. */
+/* Totals over the sample's characters. */
 struct sums {
 	double fit, count, words, strays;
-	bool is_foreign; /* it has letters of another script than ours */
+	bool is_foreign; /* has non-Latin letters */
 };
 
 static void add_up(const struct catalog_reader_letters_sample *sample,
@@ -208,7 +208,7 @@ static void add_up(const struct catalog_reader_letters_sample *sample,
 	}
 }
 
-/* Sum up the sample as text of a language in an encoding.  Returns 0, -ENOMEM. */
+/* Compute the totals for the sample in a language and encoding.  Returns 0, -ENOMEM. */
 static int sum_up(const struct catalog_reader_letters_sample *sample,
 		  const struct catalog_reader_letters_language *language, const char *encoding,
 		  struct sums *ret_sums)
@@ -241,11 +241,12 @@ int catalog_reader_letters_score(const struct catalog_reader_letters_sample *sam
 	*ret_score = CATALOG_READER_LETTERS_IMPOSSIBLE;
 	if (r != 0 || sums.count == 0 || sums.strays * STRAYS_SHARE > sums.count)
 		return r;
-	/* Half of the words in single bytes would break off within a longer character. */
+	/* Bonus for valid multibyte words: half of all single-byte words would end
+	 * mid-character. */
 	if (language->kind == CATALOG_READER_LETTERS_CHARACTERS)
 		sums.fit += sums.count * (sums.words < 8 ? sums.words : 8) / 8;
-	/* Where little speaks for any, the most common encoding is the most likely, and a single
-	 * letter of another script no word. */
+	/* With little evidence, prefer the most common encoding.  A single non-Latin letter is
+	 * unlikely to be a word. */
 	else if (strcmp(pair->encoding, CATALOG_READER_LETTERS_COMMONEST) != 0)
 		sums.fit -= sums.is_foreign ? 2 : 1;
 	*ret_score = (sums.fit + HINTS * hinted) / sums.count - pair->doubt -

@@ -13,7 +13,7 @@
 #include "catalog/base/value.h"
 
 enum catalog_reader_format {
-	CATALOG_READER_AUTO, /* by content */
+	CATALOG_READER_AUTO, /* detect from the content */
 	CATALOG_READER_DATAJSON,
 	CATALOG_READER_CKAN,
 	CATALOG_READER_JSONLD,
@@ -23,10 +23,10 @@ enum catalog_reader_format {
 	CATALOG_READER_XML, /* ISO 19139 and 19115-3, DDI, DataCite, Dublin Core; CSW, OAI-PMH */
 	CATALOG_READER_CSV,
 	CATALOG_READER_WORKBOOK, /* .xlsx and .ods */
-	CATALOG_READER_HTML,     /* pages that describe datasets to search engines, or list them */
+	CATALOG_READER_HTML,     /* pages with JSON-LD or a table of datasets */
 	CATALOG_READER_OBJECTS,  /* tables in JSON: objects whose members are cells */
-	CATALOG_READER_YAML,     /* any format in JSON, written so */
-	CATALOG_READER_README,   /* of one dataset or several, with a label in each line */
+	CATALOG_READER_YAML,     /* any JSON format, written as YAML */
+	CATALOG_READER_README,   /* one or more datasets, as labelled lines */
 	CATALOG_READER_NATIVE,   /* our own JSON lines: {"id": ..., "listing": {...}}, as `fedcat
 				    export --format native` writes */
 	CATALOG_READER_PORTAL,   /* this and the values after it: catalog/reader/json/formats.h */
@@ -34,19 +34,19 @@ enum catalog_reader_format {
 
 #define CATALOG_READER_HOLD_BYTES 200 /* of each text, including the NUL */
 
-/* What withheld a record.  Each text is one line of UTF-8; NULL means the same as "". */
+/* The reason for withholding a record.  Each text is one line of UTF-8; NULL is the same as "". */
 struct catalog_reader_hold {
-	const char *column, *value; /* the heading, if a column did, and the cell or remark */
-	const char *title;          /* of the record, for people */
+	const char *column, *value; /* the column's heading, if any, and the cell or remark */
+	const char *title;          /* of the record, for messages */
 	bool is_undecided;          /* nobody has confirmed what the column or value means */
 };
 
-/* One record of the source: good, rejected, or left out. */
+/* One record of the source: accepted, rejected, or left out. */
 struct catalog_reader_record {
-	const char *place; /* "record 17 (line 120)": where in the source, for people */
+	const char *place; /* position for messages: "record 17 (line 120)" */
 	const char *id;    /* local id; NULL if it could not be made */
-	/* The id that earlier releases made of a placeholder, or NULL; and with it the title, as
-	 * catalog_reader_naming_title() writes it. */
+	/* The id that earlier releases derived from a placeholder, or NULL.  If it is set, so is
+	 * the title, as catalog_reader_naming_title() writes it. */
 	const char *former_id, *title;
 	/* If a grouping column combined several rows: their titles, each ended by a newline. */
 	const char *titles;
@@ -59,31 +59,32 @@ struct catalog_reader_record {
 	unsigned repairs;                      /* how many properties were repaired */
 	unsigned files;                        /* as catalog_account_files() counts them */
 	bool is_row;                           /* it begins at a row of a table */
-	bool is_repeat;                        /* an earlier record said exactly the same */
-	bool has_identifier;               /* id is of its identifier, not of its page or title */
+	bool is_repeat;                        /* identical to an earlier record */
+	bool has_identifier;               /* id comes from its identifier, not its page or title */
 	bool is_taken;                     /* rejected: another file of the run has the id */
 	bool is_open;                      /* the source's flags say that access is open */
-	bool is_stated;                    /* native format: an absent property is a statement */
+	bool is_stated;                    /* native format: absent properties are deliberate */
 	bool is_export;                    /* written by fedcat, in any format */
 	enum catalog_reader_hidden hidden; /* why it is left out */
-	bool is_doubtful; /* it is left out, but some sources say the same of what is public */
-	/* Of a record that is left out.  With options->is_source, it also has `encoded` if its
-	 * listing is valid, but only for matching. */
+	bool is_doubtful; /* left out, but some sources use the same flag for public records */
+	/* Set for a record that is left out.  With options->is_source, the record also has
+	 * `encoded` if its listing is valid, but only for matching. */
 	struct catalog_reader_hold hold;
 };
 
-/* Called for each record, good or rejected.  Non-zero stops reading and is returned. */
+/* Called for each record, accepted or rejected.  A non-zero result stops reading and is
+ * returned. */
 typedef int (*catalog_reader_each)(void *arg, const struct catalog_reader_record *record);
 
 /* Progress: bytes of the source read so far, of total. */
 typedef void (*catalog_reader_progress)(void *arg, uint64_t done_bytes, uint64_t total_bytes);
 
-/* What is to be said of a source as a whole, once. */
+/* A note about the source as a whole, reported once. */
 struct catalog_reader_note {
 	const char *kind; /* "encoding", "column", "dates", "links", "rows", "sheet",
 			     "cells" */
 	const char *name; /* of the encoding, of the column; "" if it has none */
-	const char *text; /* what became of it and what to do, for people */
+	const char *text; /* message: the outcome and the next step */
 };
 typedef void (*catalog_reader_noted)(void *arg, const struct catalog_reader_note *note);
 
@@ -107,22 +108,21 @@ struct catalog_reader_options {
 	const char *format_name;      /* as --format has it; if not NULL, it overrides format */
 	const char *mapping;          /* the text of a user's mapping; NULL: none */
 	const char *mapping_name;     /* its file, for messages */
-	const char *name;             /* of the file, where another is told of it; NULL: its path */
+	const char *name;             /* of the file, in messages on other files; NULL: its path */
 	const char *temporary_dir;    /* for RDF; NULL: $TMPDIR or /tmp */
-	const char *encoding;         /* "windows-1252", ...; NULL: by content */
-	const char *default_language; /* BCP 47 for text whose language nobody says; NULL: und */
-	const char *base_url;         /* of relative links, and of a portal whose answers do not say
-					 where it is; NULL: such links are left out, but in RDF */
+	const char *encoding;         /* "windows-1252", ...; NULL: detect */
+	const char *default_language; /* BCP 47 tag for untagged text; NULL: und */
+	const char *base_url; /* for relative links, and for a portal whose responses omit its
+				 address; NULL: such links are omitted, except in RDF */
 	/* Sheets of a workbook, separated by newlines; "all"; NULL: the first with a title. */
 	const char *sheet;
 	const char *known_sheets; /* likewise; if not NULL, others are read only if named */
-	unsigned heading_row;     /* of each table, from 1; 0: by content */
+	unsigned heading_row;     /* of each table, from 1; 0: detect */
 	/* The heading or key of a column: rows with the same value in it are one dataset.  "none":
 	 * rows with the same title are distinct, as in a source. */
 	const char *group_column;
-	const char *const
-		*maps; /* "COLUMN=property": what columns of tables hold, by the names
-			  of catalog/reader/table/header/property.h; "none" leaves one out */
+	const char *const *maps; /* "COLUMN=property" for tables, with the property names of
+				    catalog/reader/table/header/property.h; "none" omits a column */
 	size_t map_count;
 	/* The records are for a named source.  A table need not look like a catalogue.  Records
 	 * without an identifier are distinct unless they are equal, and their ids may repeat. */
@@ -151,22 +151,21 @@ struct catalog_reader_options {
 	 * error, which stops reading.  NULL: such a table is refused. */
 	catalog_reader_each is_published;
 	void *is_published_arg;
-	unsigned leave_out; /* a bit, 1 << CATALOG_READER_PRIVATE, ..., for each reason to leave
-			       records out; 0: all are read */
+	unsigned leave_out; /* bit mask of reasons to leave records out, such as 1 <<
+			       CATALOG_READER_PRIVATE; 0: read all */
 	/* The publishing member, and its federation as in catalog_origin_find_copy(); or NULL.  The
 	 * caller must then match the records (node/source/match.h). */
 	const char *member, *addresses;
-	const char *today; /* as ISO 8601 has it, by which an embargo may be over; NULL: none is */
-	struct catalog_reader_files
-		*files; /* of the run that this file belongs to
-			   (catalog/reader/core/files.h); NULL: it stands alone */
-	/* Keeps the last compiled mapping for the next file.  The caller sets it to NULL at first,
-	 * and ends it with catalog_reader_mapping_free().  NULL: each file compiles its own. */
+	const char *today; /* ISO 8601 date for embargo expiry; NULL: embargoes never expire */
+	struct catalog_reader_files *files; /* the run that this file belongs to
+					       (catalog/reader/core/files.h); NULL: a single file */
+	/* Caches the last compiled mapping for the next file.  The caller initialises it to NULL
+	 * and frees it with catalog_reader_mapping_free().  NULL: each file compiles its own. */
 	struct catalog_reader_mapping **compiled;
 };
 
 struct catalog_reader_error {
-	char text[300]; /* a sentence: what is wrong with the file as a whole, and what to do */
+	char text[300]; /* message: the problem with the whole file, and the next step */
 };
 
 #endif

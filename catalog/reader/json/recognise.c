@@ -1,7 +1,6 @@
-/* Each format has members that the others have not.  They are asked for in this order: our own
- * exports, RDF, the portal formats, CKAN, what is no catalogue, and data.json at the
- * end, since many an answer has a title.
- */
+/* Each format has distinctive members.  They are tested in this order: our own exports, RDF, the
+ * portal formats, CKAN, unsupported formats, and finally data.json, because many API responses have
+ * a title. */
 #include "catalog/reader/json/recognise.h"
 
 #include <fnmatch.h>
@@ -12,10 +11,10 @@
 #include "catalog/reader/json/formats.h"
 #include "catalog/reader/json/terms.h"
 
-/* In a @context: schema.org has a title under "name", and data.json has not. */
+/* Looked for in @context: schema.org has the title in "name", unlike data.json. */
 #define SCHEMA_ORG "schema.org"
 
-/* Paths as catalog_reader_terms_get() has them; all must be there. */
+/* Paths for catalog_reader_terms_get(); all must be present. */
 struct signs {
 	const char *first, *second;
 };
@@ -27,7 +26,7 @@ struct strange {
 
 #define DATACITE "export DataCite JSON, or list the datasets in a table"
 
-/* What stands where CKAN has its packages, or has a title as a dataset has. */
+/* Unsupported responses that resemble a CKAN package list or a dataset with a title. */
 static const struct strange answers[] = {
 	{{"package_count", "display_name"},
 	 {"a CKAN list of organisations or groups", "request package_search?rows=1000 instead"}},
@@ -54,7 +53,7 @@ static const struct strange answers[] = {
 	 {"a World Bank API response", "save the second array of the response as a separate file"}},
 };
 
-/* What the Hugging Face Hub lists beside datasets. */
+/* Hugging Face Hub lists of items other than datasets. */
 static const struct strange hub[] = {
 	{{"modelId", "tags"}, {"a list of Hugging Face models", "request /api/datasets instead"}},
 	{{"sdk", "tags"}, {"a list of Hugging Face Spaces", "request /api/datasets instead"}},
@@ -146,8 +145,8 @@ static bool shows(const struct catalog_value *record, const struct signs *signs)
 	return has(record, signs->first) && has(record, signs->second);
 }
 
-/* "dct:title", "http://purl.org/dc/terms/title", "@id": no other format has such keys.  "@type" and
- * "@context" stand in data.json, too. */
+/* Whether a record has keys specific to RDF: "dct:title", "http://purl.org/dc/terms/title", "@id".
+ * "@type" and "@context" also occur in data.json. */
 static bool has_rdf_keys(const struct catalog_value *record)
 {
 	const struct catalog_value *context = catalog_value_get(record, "@context");
@@ -191,7 +190,7 @@ enum catalog_reader_format catalog_reader_recognise_of_path(const char *path)
 
 	if (portal != CATALOG_READER_AUTO)
 		return portal;
-	/* Where lists of anything are kept, a path tells nothing. */
+	/* Generic list names do not identify a format. */
 	if (catalog_one_of_texts(path, of_anything, COUNT(of_anything)))
 		return CATALOG_READER_AUTO;
 	return is_ckan_path(path)     ? CATALOG_READER_CKAN
@@ -251,7 +250,7 @@ catalog_reader_recognise_find(const struct catalog_value *record, const char *pa
 	if (has(record, "id") &&
 	    catalog_value_type(catalog_value_get(record, "listing")) == CATALOG_VALUE_MAP)
 		return CATALOG_READER_NATIVE;
-	/* Our own data.json keeps what its source said, whatever the names. */
+	/* Our own data.json keeps its source's keys, which may resemble any format. */
 	if (strcmp(path, "dataset") == 0 && has(record, "fedcat:id"))
 		return CATALOG_READER_DATAJSON;
 	if (rank < CATALOG_READER_FORMATS_RANK_USUAL)

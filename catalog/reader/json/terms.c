@@ -1,6 +1,5 @@
-/* Values move from where a format has them to where data.json does; what is left of the record
- * moves to "extra", so that nothing is lost and nothing is said twice.
- */
+/* Values are moved from their location in a format to their location in data.json.  The rest of the
+ * record moves to "extra", so nothing is lost or duplicated. */
 #include "catalog/reader/json/terms.h"
 
 #include <errno.h>
@@ -10,9 +9,9 @@
 #include "catalog/base/count.h"
 #include "catalog/format/build/tree.h"
 
-#define NAME_BYTES 64 /* one name of a path */
+#define NAME_BYTES 64 /* one component of a path */
 
-/* What data.json has several of. */
+/* Properties of data.json that may have several values. */
 static const char *const lists[] = {
 	"keyword",  "theme",  "references",   "contactPoint", "creator",        "spatial",
 	"temporal", "source", "distribution", "conformsTo",   "isReferencedBy",
@@ -20,7 +19,7 @@ static const char *const lists[] = {
 
 /* --- paths ------------------------------------------------------------------------------ */
 
-/* The first name of a path in ret_name; what follows it, NULL if nothing does. */
+/* Copy the first component of a path to ret_name.  Returns the rest, or NULL if there is none. */
 static const char *split_path(const char *path, char ret_name[NAME_BYTES])
 {
 	size_t len = strcspn(path, ".");
@@ -43,7 +42,7 @@ const struct catalog_value *catalog_reader_terms_get(const struct catalog_value 
 	return record;
 }
 
-/* A value that was lent of a tree that is ours. */
+/* Cast away const from a value in a tree that we own. */
 static struct catalog_value *own(const struct catalog_value *value)
 {
 	return (struct catalog_value *)(uintptr_t)value;
@@ -95,7 +94,8 @@ static struct row row_of(const struct catalog_value *list)
 			    catalog_value_text(element(list, 1)), element(list, 2)};
 }
 
-/* What a row makes of one value; the caller owns it.  Returns as catalog_reader_terms_map(). */
+/* Convert one value by a row; the caller owns the result.  Returns as
+ * catalog_reader_terms_map(). */
 static int make_one(const struct catalog_reader_terms *terms, const struct row *row,
 		    const struct catalog_value *value, struct catalog_value **ret_value)
 {
@@ -117,8 +117,8 @@ static int make_one(const struct catalog_reader_terms *terms, const struct row *
 	return r;
 }
 
-/* The map that the last name of a row's target belongs to; NULL if it has the property already.
- * *ret_name is that name. */
+/* Find the map that receives a row's target, and set *ret_name to the key in it.  Returns NULL if
+ * the property is already set. */
 static struct catalog_value *find_target(struct catalog_value *node, const struct row *row,
 					 const char **ret_name, int *ret_error)
 {
@@ -145,7 +145,7 @@ static struct catalog_value *find_target(struct catalog_value *node, const struc
 		       : NULL;
 }
 
-/* Put values (a list, taken) under name: one alone as it is. */
+/* Add a list of values under name, taking ownership.  A single value is stored without a list. */
 static int put(struct catalog_value *map, const char *name, struct catalog_value *values)
 {
 	const struct catalog_value *old = catalog_value_get(map, name);
@@ -171,7 +171,7 @@ static int put(struct catalog_value *map, const char *name, struct catalog_value
 	return catalog_value_set(map, name, all);
 }
 
-/* Several texts of what a listing has one text for, as its paragraphs: list is replaced. */
+/* Join several texts as paragraphs, for a single-valued property.  Replaces *list. */
 static int join_texts(struct catalog_value **list)
 {
 	struct catalog_value *joined = catalog_value_new_list();
@@ -182,7 +182,7 @@ static int join_texts(struct catalog_value **list)
 		const char *one = catalog_value_text(catalog_value_at(*list, i, NULL));
 
 		if (one == NULL)
-			goto out; /* it says more than its text */
+			goto out; /* not a plain string */
 		r = catalog_buffer_print(&text, "%s%s", i > 0 ? "\n\n" : "", one);
 	}
 	if (r == 0)
@@ -199,7 +199,7 @@ out:
 	return r;
 }
 
-/* Move what a row names from source to node. */
+/* Move the values that a row selects from source to node. */
 static int apply(const struct catalog_reader_terms *terms, const struct row *row,
 		 struct catalog_value *source, struct catalog_value *node)
 {
@@ -239,7 +239,7 @@ static int apply(const struct catalog_reader_terms *terms, const struct row *row
 	return r;
 }
 
-/* What source still says, without what says nothing, to node's "extra". */
+/* Copy the remaining non-empty members of source to node's "extra". */
 static int keep_rest(const struct catalog_value *source, struct catalog_value *node)
 {
 	struct catalog_value *extra = catalog_value_new_map();
@@ -286,7 +286,7 @@ static int apply_entry(const struct catalog_reader_terms *terms, const struct ca
 	return r != 0 ? r : catalog_value_set(node, row.to, one);
 }
 
-/* Recursion ends with the depth of the table. */
+/* Recursion is bounded by the depth of the table. */
 int catalog_reader_terms_map(const struct catalog_reader_terms *terms,
 			     const struct catalog_value *table, struct catalog_value *source,
 			     struct catalog_value **ret_node)
@@ -320,7 +320,7 @@ static bool is_path(const char *path)
 	return true;
 }
 
-/* What is wrong with an element of a table, its nested table aside; NULL if nothing. */
+/* Validate a table entry, excluding its nested table.  Returns an error message, or NULL. */
 static const char *check_entry(const struct catalog_reader_terms *terms,
 			       const struct catalog_value *entry)
 {

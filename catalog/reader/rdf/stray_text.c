@@ -1,6 +1,5 @@
-/* An element of RDF/XML holds either text or elements, but for those whose rdf:parseType is
- * "Literal".  So what stands behind the end of an element, up to the next tag, says nothing.
- */
+/* An RDF/XML element holds either text or elements, unless its rdf:parseType is "Literal".  Text
+ * between an end tag and the next tag therefore has no meaning. */
 #include "catalog/reader/rdf/stray_text.h"
 
 #include <string.h>
@@ -14,7 +13,7 @@ static bool is_space(char c)
 	return c == ' ' || c == '\t' || c == '\r' || c == '\n';
 }
 
-/* The tag that ends with this ">" was whole. */
+/* Handle the end of a tag. */
 static void end_tag(struct catalog_reader_stray_text *loose)
 {
 	bool is_end = loose->tag[0] == '/', is_empty = loose->last[1] == '/' && !is_end;
@@ -59,12 +58,12 @@ static void take_tag(struct catalog_reader_stray_text *loose, char c)
 		loose->quote = c;
 		loose->same = 0;
 	} else if (c == '>' || (c == '[' && loose->tag[0] == '!' && loose->tag[1] != '[')) {
-		end_tag(loose); /* what a DOCTYPE declares are tags by themselves */
+		end_tag(loose); /* declarations in a DOCTYPE count as separate tags */
 	}
 }
 
-/* Whether the next byte is in the part of a text that is cut off.  Line ends stay, for the numbers
- * in messages, and so does the end of a CDATA section. */
+/* Whether the next byte is in the truncated part of a text.  Newlines are kept for the line numbers
+ * in messages, and so is the end of a CDATA section. */
 static bool is_cut_off(struct catalog_reader_stray_text *loose, char c)
 {
 	bool is_cdata = loose->state == CATALOG_READER_STRAY_TEXT_CDATA;
@@ -94,7 +93,7 @@ size_t catalog_reader_stray_text_blank(struct catalog_reader_stray_text *loose, 
 		bool is_kept = !is_cut_off(loose, c);
 
 		if ((unsigned char)c < ' ' && !is_space(c))
-			text[i] = ' '; /* XML has no such characters */
+			text[i] = ' '; /* not allowed in XML */
 		switch (loose->state) {
 		case CATALOG_READER_STRAY_TEXT_TEXT:
 			if (c == '<') {

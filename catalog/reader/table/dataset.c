@@ -1,7 +1,5 @@
-/* Rows become datasets in the terms of data.json, whose table then does for tables what it does
- * there: types, repairs, what is unknown.  So this file only knows which rows are of one
- * dataset, and which of their cells count.
- */
+/* Rows are converted to data.json records, whose reader then handles types, repairs and unknown
+ * fields.  This file only decides which rows form a dataset and which of their cells are used. */
 #include "catalog/reader/table/dataset.h"
 
 #include <errno.h>
@@ -35,8 +33,8 @@ static const char *const part_keys[CATALOG_READER_PROPERTY_PARTS] = {
 
 /* --- rows -------------------------------------------------------------------------------- */
 
-/* Whether a column may say something else of each file: a day, a period, what nobody knows; of a
- * dataset with an identifier (is_named) whatever it may have several of. */
+/* Whether a column may differ between the rows of one dataset: a date, a period or an unknown
+ * column.  If the dataset has an identifier (is_named), any multi-valued property may differ. */
 static bool may_differ(const struct catalog_reader_column *column, bool is_named)
 {
 	const struct catalog_reader_property *property = column->header.property;
@@ -74,7 +72,8 @@ static bool is_level(const struct catalog_reader_column *column, const char *tex
 		column->release == CATALOG_READER_RELEASE_EMBARGO);
 }
 
-/* How much a cell keeps from the public: 0 if nothing; least if it is the "no" to "Open data?". */
+/* How strongly a cell restricts access: 0 for not at all, 1 for a "no" under "Open data?", and more
+ * for an access level. */
 static size_t strictness(const struct catalog_reader_column *column, const char *text)
 {
 	enum catalog_reader_hidden hidden;
@@ -91,8 +90,8 @@ static size_t strictness(const struct catalog_reader_column *column, const char 
 	return own > 0 ? own + 1 : 0;
 }
 
-/* The column whose cell restricts access most, of equal ones that which counts anyway;
- * CATALOG_READER_COLUMNS_NONE if none restricts it. */
+/* The column whose cell restricts access most; ties go to the column that would be used anyway.
+ * Returns CATALOG_READER_COLUMNS_NONE if no cell restricts access. */
 static size_t find_strictest(const struct catalog_reader_columns *columns,
 			     const struct catalog_value *cells)
 {
@@ -113,8 +112,8 @@ static size_t find_strictest(const struct catalog_reader_columns *columns,
 	return found;
 }
 
-/* Whether a cell is the value of its property, of which other columns may speak, too.  None hides
- * what limits access or use. */
+/* Whether a cell supplies the value of its property when several columns compete for it.  A
+ * restriction on access or use is never overridden. */
 static bool counts(const struct catalog_reader_columns *columns, const struct catalog_value *cells,
 		   size_t i, const char *text)
 {
@@ -129,7 +128,7 @@ static bool counts(const struct catalog_reader_columns *columns, const struct ca
 		catalog_reader_rights_may_limit(text));
 }
 
-/* Whether a cell answers if the row, or its data, are for the public; then it says no more. */
+/* Whether a cell only states if the row or its data are public, and so is not a property value. */
 static bool take_answer(struct catalog_reader_dataset *dataset,
 			const struct catalog_reader_column *column, const char *text)
 {
@@ -150,7 +149,7 @@ static bool take_answer(struct catalog_reader_dataset *dataset,
 	}
 	if (text == NULL || !catalog_reader_withheld_answers(column, text, &hidden))
 		return false;
-	/* Who is told "no" may still ask. */
+	/* Data that are not open may still be available on request. */
 	if (hidden != CATALOG_READER_SHOWN)
 		dataset->access = "restricted";
 	else if (dataset->access == NULL)
@@ -158,9 +157,7 @@ static bool take_answer(struct catalog_reader_dataset *dataset,
 	return true;
 }
 
-/* Of several columns with a file each, what a column is called tells the files apart: "CSV",
- * "2021".
- */
+/* With one file per column, the heading supplies the file's format or title: "CSV", "2021". */
 static void name_file(struct catalog_reader_dataset *dataset,
 		      const struct catalog_reader_column *column)
 {
@@ -179,7 +176,7 @@ static void name_file(struct catalog_reader_dataset *dataset,
 	}
 }
 
-/* Whether a cell cannot be what its column holds: a file of which nobody says where it lies, "12
+/* Whether a cell is invalid for its column, such as a relative link without a base URL, or "12
  * boxes" as the extent. */
 static bool is_misplaced(const struct catalog_reader_dataset *dataset,
 			 const struct catalog_reader_column *column, const char *text)
@@ -194,8 +191,8 @@ static bool is_misplaced(const struct catalog_reader_dataset *dataset,
 	       catalog_reader_relative_is(text);
 }
 
-/* A further file has a day of its own: the first counts as that of issue, the last as that of
- * change.  Returns whether a cell is none of both. */
+/* Each further file may have its own date: keep the earliest as issued and the latest as modified.
+ * Returns whether to skip the cell. */
 static bool skips_day(struct catalog_reader_dataset *dataset,
 		      const struct catalog_reader_column *column, const char *text)
 {
@@ -220,7 +217,8 @@ static bool is_description(const struct catalog_reader_column *column)
 	       strcmp(column->header.property->name, "description") == 0;
 }
 
-/* Put a cell with the unit that its row gives.  In a further row, a description is of its file. */
+/* Put a cell with the unit that its row gives.  In later rows, a description belongs to the
+ * file. */
 static void put_cell(struct catalog_reader_dataset *dataset, const struct catalog_value *cells,
 		     size_t i, const char *text, bool is_first)
 {
@@ -285,7 +283,7 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 		if (column->is_guessed && catalog_reader_put_is_of_file(column) &&
 		    column->header.number > 0)
 			name_file(dataset, column);
-		/* Of a column whose links told what it is the words count, too. */
+		/* If a column was recognised by its hyperlinks, keep the cell's text too. */
 		if (column->is_guessed && text != catalog_reader_columns_cell(cells, i, room) &&
 		    dataset->error == 0)
 			catalog_reader_put_unknown(dataset, column,
@@ -371,7 +369,7 @@ static bool has_other_file(const struct catalog_reader_dataset *dataset,
 	return false;
 }
 
-/* Whether both rows have the same title and no identifier, and each a link to a file of its own. */
+/* Whether both rows have the same title and no identifier, and link to different files. */
 static bool is_titled_again(const struct catalog_reader_dataset *dataset,
 			    const struct catalog_value *cells)
 {
@@ -461,7 +459,7 @@ bool catalog_reader_dataset_goes_on(const struct catalog_reader_dataset *dataset
 	return has_file;
 }
 
-/* Give files the title that tells them apart from those of other rows, if they have none. */
+/* Set a distinguishing title on the files from first to end that have none. */
 static void name_files(struct catalog_reader_dataset *dataset, size_t first, size_t end,
 		       const char *title)
 {
@@ -472,8 +470,8 @@ static void name_files(struct catalog_reader_dataset *dataset, size_t first, siz
 					       catalog_value_new_string(title));
 }
 
-/* Name the files of a row, and those of the first, by a column in which the rows differ: a period
- * before what nobody knows, and that before a day. */
+/* Name the files of this row and of the first row by a column in which they differ.  Prefer a
+ * period, then an unknown column, then a date. */
 static void tell_files_apart(struct catalog_reader_dataset *dataset,
 			     const struct catalog_value *cells)
 {
@@ -518,7 +516,7 @@ int catalog_reader_dataset_add(struct catalog_reader_dataset *dataset,
 	if (dataset->first_files == 0)
 		dataset->first_files = dataset->file_count;
 	put_row(dataset, cells, false, file_link);
-	/* The same file once more is no other one. */
+	/* Drop duplicate files. */
 	for (size_t i = dataset->row_files; i < dataset->file_count; i++)
 		for (size_t k = 0; k < dataset->row_files; k++)
 			if (dataset->files[i] != NULL && dataset->files[k] != NULL &&
@@ -546,7 +544,7 @@ catalog_reader_dataset_files(const struct catalog_reader_dataset *dataset)
 	return files;
 }
 
-/* "Contact" beside "E-mail": whose address it is. */
+/* "Contact" next to "E-mail" is the name that belongs to the address. */
 static void join_contact(struct catalog_reader_dataset *dataset)
 {
 	struct catalog_value *part = dataset->parts[CATALOG_READER_PROPERTY_CONTACT];

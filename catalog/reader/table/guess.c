@@ -19,13 +19,13 @@ extern const struct catalog_wordlist catalog_list_headings_listed_items,
 	catalog_list_titles_fallback;
 
 #define TOLD_MIN                                                                                   \
-	2 /* columns that only datasets have, beside which one is the title by what it lists */
-#define NAMED_MIN 3 /* likewise, beside which one is the title that is any name */
-#define SURE_MIN  2 /* of these, what hardly anything else has, beside which the first is it */
+	2 /* dataset-specific columns needed before a column such as "Survey" is the title */
+#define NAMED_MIN 3 /* likewise, for a column such as "Asset name" */
+#define SURE_MIN  2 /* highly specific columns needed to use the first column as title */
 
 bool catalog_reader_guess_title(struct catalog_reader_columns *columns)
 {
-	/* A table of data has such a column, too. */
+	/* A data table may also have such a column. */
 	if (catalog_reader_evidence_count(columns).named < TOLD_MIN)
 		return false;
 	for (size_t i = 0; i < columns->count; i++) {
@@ -133,7 +133,7 @@ bool catalog_reader_guess_fallback(struct catalog_reader_columns *columns)
 	return false;
 }
 
-/* What CKAN notes of a package stands in for its days, as in its JSON; so with other portals. */
+/* Use a portal's record timestamp if no column has the date, as the CKAN JSON reader does. */
 static void guess_noted_day(struct catalog_reader_columns *columns, const char *name,
 			    const char *property)
 {
@@ -152,7 +152,7 @@ static void guess_noted_day(struct catalog_reader_columns *columns, const char *
 		found->header.property = catalog_reader_property_named(property);
 }
 
-/* "Date" is the day of issue where no column has another. */
+/* "Date" is the issue date if no column has an issue or modification date. */
 static bool guess_plain_day(struct catalog_reader_columns *columns)
 {
 	struct catalog_reader_column *found = NULL;
@@ -218,7 +218,7 @@ enum catalog_reader_columns_content catalog_reader_guess_content(const char *tex
 		       : CATALOG_READER_COLUMNS_OTHER;
 }
 
-/* Leave out what a portal counts and notes by itself: each run would change all listings. */
+/* Omit a portal's automatic counters, which would change every listing on each run. */
 static void drop_tallies(struct catalog_reader_columns *columns)
 {
 	for (size_t i = 0; i < columns->count; i++) {
@@ -233,8 +233,7 @@ static void drop_tallies(struct catalog_reader_columns *columns)
 	}
 }
 
-/* "Location" may say where the file lies, and not what it covers: so it does if it holds nothing
- * but links and paths. */
+/* A "Location" column with only links and paths locates files; it is not spatial coverage. */
 static void free_locations(struct catalog_reader_columns *columns)
 {
 	const unsigned other = 1u << CATALOG_READER_COLUMNS_OTHER;
@@ -273,7 +272,7 @@ static void find_frequency(struct catalog_reader_columns *columns)
 	}
 }
 
-/* Whether a column holds a link, or an address for mail, as the other does. */
+/* Whether a column already has the wanted property.  Any link property matches a link. */
 static bool has_like(const struct catalog_reader_columns *columns,
 		     const struct catalog_reader_property *wanted)
 {
@@ -289,13 +288,13 @@ static bool has_like(const struct catalog_reader_columns *columns,
 	return false;
 }
 
-/* Whether nothing but its cells tells what a column holds, and they tell this. */
+/* Whether a column is unrecognised and its cells have only this kind of content. */
 static bool holds_alone(const struct catalog_reader_column *column,
 			enum catalog_reader_columns_content content)
 {
 	const unsigned links = 1u << CATALOG_READER_COLUMNS_LINKS,
 		       all = links | 1u << CATALOG_READER_COLUMNS_TOLD_LINKS;
-	/* Some files may lie within the house: "S:\\wells.csv". */
+	/* Some files may be on internal drives: "S:\\wells.csv". */
 	unsigned contents = column->contents & ~(1u << CATALOG_READER_COLUMNS_PATHS);
 
 	/* "https://x.example/a.zip" and "WFS: https://x.example/wfs" */
@@ -304,7 +303,7 @@ static bool holds_alone(const struct catalog_reader_column *column,
 						      (contents == links || contents == all)));
 }
 
-/* Give the columns whose cells look alike to property: several of links are several files. */
+/* Assign property to the columns with this content.  Several link columns become several files. */
 static size_t give(struct catalog_reader_columns *columns,
 		   enum catalog_reader_columns_content content,
 		   const struct catalog_reader_property *property)
@@ -325,12 +324,12 @@ static size_t give(struct catalog_reader_columns *columns,
 		column->header.number = count > 1 ? ++number : 0;
 		column->is_guessed = true;
 		if (content == CATALOG_READER_COLUMNS_EMAILS)
-			break; /* whose the others are nobody knows */
+			break; /* the owners of further addresses are unknown */
 	}
 	return count;
 }
 
-/* Whether a column is called by a format or a year, as those are that hold a file each. */
+/* Whether a column's heading is a format or a year, as in tables with one file per column. */
 static bool is_called_by_file(const struct catalog_reader_column *column)
 {
 	struct catalog_span format = catalog_format_find(column->name, strlen(column->name));
@@ -339,7 +338,7 @@ static bool is_called_by_file(const struct catalog_reader_column *column)
 	       (format.len > 0 && format.bytes != (const uint8_t *)column->name);
 }
 
-/* "CSV", "XLSX" or "2021", "2022" over links, beside a column for the page. */
+/* Treat link columns headed "CSV", "XLSX" or "2021" as files, even if there is a page column. */
 static bool find_files(struct catalog_reader_columns *columns)
 {
 	const struct catalog_reader_property *file =
@@ -398,7 +397,7 @@ void catalog_reader_guess_file_numbers(struct catalog_reader_columns *columns)
 	}
 }
 
-/* Whether titles lead to the pages of their datasets. */
+/* Whether the title cells have hyperlinks to their datasets' pages. */
 static bool is_title_linked(const struct catalog_reader_columns *columns)
 {
 	for (size_t i = 0; i < columns->count; i++)
@@ -409,8 +408,8 @@ static bool is_title_linked(const struct catalog_reader_columns *columns)
 	return false;
 }
 
-/* Where no column has links, or e-mail addresses, let one that holds nothing else have them.
- * Returns whether one with links was found. */
+/* If no column is known to hold links, or e-mail addresses, use one that contains only those.
+ * Returns whether a link column was found. */
 static bool find_addresses(struct catalog_reader_columns *columns)
 {
 	const struct catalog_reader_property *page = catalog_reader_property_named("landingPage");
@@ -425,11 +424,11 @@ static bool find_addresses(struct catalog_reader_columns *columns)
 
 	/* "Jane Doe, jane@example.org" */
 	if (!has_like(columns, email) && !has_like(columns, contact))
-		(void)give(columns, CATALOG_READER_COLUMNS_EMAILS, contact); /* no link */
+		(void)give(columns, CATALOG_READER_COLUMNS_EMAILS, contact); /* not a link */
 	return find_files(columns) || has_link;
 }
 
-/* Where the first column that nobody knows has codes and no titles, the next one has them. */
+/* If the column guessed as the title turned out to hold codes, use the next unknown text column. */
 static void move_title(struct catalog_reader_columns *columns)
 {
 	bool is_lost = false;

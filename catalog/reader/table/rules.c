@@ -28,7 +28,7 @@ struct rule {
 	bool quotes_title;   /* in the summary, instead of the first cell */
 };
 
-/* --- where the table is ---------------------------------------------------------------------- */
+/* --- table position -------------------------------------------------------------------------- */
 
 static bool is_side_by_side(const struct table *table)
 {
@@ -56,7 +56,7 @@ static bool is_below(const struct table *table)
 	return table->is_below;
 }
 
-/* --- what the column names mean -------------------------------------------------------------- */
+/* --- column names ---------------------------------------------------------------------------- */
 
 static bool find_title(struct catalog_reader_columns *columns,
 		       bool (*guess)(struct catalog_reader_columns *columns))
@@ -118,7 +118,7 @@ static bool title_by_fallback(struct catalog_reader_columns *columns)
 	return find_title(columns, catalog_reader_guess_fallback);
 }
 
-/* --- what whole columns show ----------------------------------------------------------------- */
+/* --- column contents ------------------------------------------------------------------------- */
 
 static bool is_document_text(struct table *table)
 {
@@ -130,7 +130,7 @@ static bool links_by_content(struct table *table)
 	return !table->options->is_closed && catalog_reader_guess_by_cells(table->columns);
 }
 
-/* The cells may have shown that the supposed title is none. */
+/* The cells may have shown that the guessed title column holds no titles. */
 static bool is_data_table(struct table *table)
 {
 	bool has_title = false;
@@ -152,7 +152,7 @@ static bool has_merged_cells(struct table *table)
 	return table->has_merged;
 }
 
-/* --- what a row is --------------------------------------------------------------------------- */
+/* --- row types ------------------------------------------------------------------------------- */
 
 static bool is_total(const struct table *table, const struct catalog_reader_row *row)
 {

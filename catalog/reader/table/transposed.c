@@ -1,4 +1,4 @@
-/* The table is held and turned by a quarter, so that all that is known of tables holds for it. */
+/* The table is held in memory and transposed, so that all rules for ordinary tables apply. */
 #include "catalog/reader/table/transposed.h"
 
 #include <errno.h>
@@ -14,19 +14,19 @@ extern const struct catalog_wordlist catalog_list_cells_dictionary_types,
 	catalog_list_cells_dictionary_names, catalog_list_cells_form_names,
 	catalog_list_cells_form_help;
 
-#define NAME_BYTES_MAX 100 /* of a property; longer text is some other */
+#define NAME_BYTES_MAX 100 /* longer text is not a property name */
 
 struct catalog_reader_transposed {
 	struct catalog_reader_rows rows;
 	struct catalog_value *held[CATALOG_READER_ROWS_CELLS_MAX]; /* the cells of the rows */
 	size_t count, width;
 	size_t column;                                 /* of the names */
-	bool is_help[CATALOG_READER_ROWS_CELLS_MAX];   /* a column that explains them */
-	bool is_hidden[CATALOG_READER_ROWS_CELLS_MAX]; /* row */
-	const struct catalog_reader_rows *source;      /* which knows of hidden columns */
-	uint64_t end_line;                             /* of a data dictionary; 0: none */
+	bool is_help[CATALOG_READER_ROWS_CELLS_MAX];   /* columns of help text */
+	bool is_hidden[CATALOG_READER_ROWS_CELLS_MAX]; /* by row */
+	const struct catalog_reader_rows *source;      /* reports hidden columns */
+	uint64_t end_line;                             /* where a data dictionary begins; 0: none */
 	size_t next;                                   /* column to be read */
-	struct catalog_value *line;                    /* the one that was read */
+	struct catalog_value *line;                    /* the row returned last */
 };
 
 /* --- signs ------------------------------------------------------------------------------- */
@@ -130,7 +130,7 @@ static bool heads_help(const char *text)
 	return catalog_reader_names_is_among(text, strlen(text), &catalog_list_cells_form_help);
 }
 
-/* Heed a row above the names that says what the columns hold.  Returns whether it does. */
+/* Apply a heading row above the names, which marks help columns.  Returns whether it is one. */
 static bool take_head(struct catalog_reader_transposed *turned, const struct catalog_value *cells)
 {
 	char room[32];
@@ -149,7 +149,7 @@ static bool take_head(struct catalog_reader_transposed *turned, const struct cat
 	return true;
 }
 
-/* --- turning ----------------------------------------------------------------------------- */
+/* --- transposing ------------------------------------------------------------------------- */
 
 static int read_all(struct catalog_reader_transposed *turned,
 		    const struct catalog_reader_rows *rows)
@@ -188,9 +188,9 @@ static int read_all(struct catalog_reader_transposed *turned,
 	return r == -ENODATA ? 0 : r;
 }
 
-/* --- forms below one another ----------------------------------------------------------------- */
+/* --- stacked forms --------------------------------------------------------------------------- */
 
-#define FORM_ROWS_MIN 3 /* fewer are a name that is there twice */
+#define FORM_ROWS_MIN 3 /* with fewer rows, a repeated name is just a duplicate */
 
 /* The name in row i; "" if it has none. */
 static const char *name_of(const struct catalog_reader_transposed *turned, size_t i, char room[32])
@@ -200,7 +200,7 @@ static const char *name_of(const struct catalog_reader_transposed *turned, size_
 	return text == NULL ? "" : text;
 }
 
-/* Whether another form begins with row i, as the first does. */
+/* Whether row i begins another form, by repeating the first row's name. */
 static bool begins_form(const struct catalog_reader_transposed *turned, size_t i)
 {
 	char room[32], first[32];
@@ -223,7 +223,7 @@ static size_t count_forms(const struct catalog_reader_transposed *turned)
 	return forms;
 }
 
-/* Append the cells of row i behind those of the forms before, which have so many cells. */
+/* Append the cells of row i to line, after the `before` cells of the earlier forms. */
 static int append_form(const struct catalog_reader_transposed *turned, size_t i, size_t before,
 		       struct catalog_value *line)
 {
@@ -239,7 +239,7 @@ static int append_form(const struct catalog_reader_transposed *turned, size_t i,
 	return r;
 }
 
-/* Begin a row that has row i's name, and nothing else. */
+/* Create a row that contains only the name of row i. */
 static struct catalog_value *begin_line(const struct catalog_reader_transposed *turned, size_t i)
 {
 	struct catalog_value *line = catalog_value_new_list();
@@ -256,7 +256,7 @@ static struct catalog_value *begin_line(const struct catalog_reader_transposed *
 	return NULL;
 }
 
-/* Put forms that stand below one another beside each other: each dataset has a column then. */
+/* Place vertically stacked forms side by side, so that each dataset has its own column. */
 static int unstack(struct catalog_reader_transposed *turned)
 {
 	size_t step = turned->width - turned->column - 1, forms = count_forms(turned);
@@ -273,7 +273,7 @@ static int unstack(struct catalog_reader_transposed *turned)
 		size_t k = 0;
 
 		before += begins_form(turned, i) ? step : 0;
-		/* A name that a form has twice has two rows. */
+		/* A name that occurs twice in a form gets two rows. */
 		while (k < count &&
 		       (strcmp(name_of(turned, i, room),
 			       catalog_reader_columns_cell(lines[k], turned->column, other) == NULL
@@ -296,7 +296,7 @@ static int unstack(struct catalog_reader_transposed *turned)
 	return r;
 }
 
-/* What row i has in a column; a name holds for the rows below it, too, up to the next. */
+/* The cell of row i in a column.  An empty name cell inherits the name above it. */
 static const struct catalog_value *cell_of(const struct catalog_reader_transposed *turned, size_t i,
 					   size_t column)
 {

@@ -21,8 +21,8 @@
 #define DIGITS "0123456789"
 #define NOTION " (https://www.notion.so/"
 
-/* Signs that people put between keywords, with a space on either side: "wells / pumps"; and
- * "#wells #pumps". */
+/* The length of a keyword separator at i, or 0: a symbol between spaces ("wells / pumps"), or the
+ * space between hashtags ("#wells #pumps"). */
 static size_t ends_keyword_at(const char *text, size_t i)
 {
 	static const char *const between[] = {" / ", " • ", " · ", " ‣ "};
@@ -58,7 +58,7 @@ size_t catalog_reader_values_end(const char *text, size_t i,
 	case CATALOG_READER_PROPERTY_LIST: return catalog_reader_separator_at(text + i, signs);
 	case CATALOG_READER_PROPERTY_URLS: break;
 	}
-	/* Links may hold what stands between them, so that the next one has to follow. */
+	/* URLs may contain separators, so split only where another URL follows. */
 	if (text[i] == ';' || text[i] == ',')
 		return catalog_reader_links_is(text + i + 1 + strspn(text + i + 1, SPACE));
 	return text[i] == '|' || text[i] == '\n' ||
@@ -86,8 +86,8 @@ size_t catalog_reader_values_len(const struct catalog_reader_column *column, con
 	return len;
 }
 
-/* Whether a text has a link by which Notion refers to a row.  In prose, and behind terms that only
- * the link tells, it is what somebody wants to say. */
+/* Whether a text has a Notion row reference to remove.  The link is content, and stays, in prose
+ * and after a licence name that is not recognised without it. */
 static bool is_of_notion(const struct catalog_reader_property *property, const char *text)
 {
 	static const char prose[] =
@@ -170,9 +170,9 @@ bool catalog_reader_values_are_one_contact(const char *text)
 	return at != NULL || catalog_reader_phone_find(text, &begin, &len, phone) == 0;
 }
 
-/* --- comparing them ---------------------------------------------------------------------- */
+/* --- comparing values -------------------------------------------------------------------- */
 
-/* How long the white space is with which text begins, a space that does not break among it. */
+/* The length of the leading white space, including no-break spaces. */
 static size_t space_at(const char *text)
 {
 	size_t len = 0, plain;
@@ -201,7 +201,7 @@ bool catalog_reader_values_are_same(const char *a, const char *b)
 	return *a == *b;
 }
 
-/* A day as ISO 8601 has it, in room or as it is; NULL if it is none. */
+/* Returns the date in ISO 8601 (text itself, or room), or NULL if it is not a date. */
 static const char *day_of(const char *text, enum catalog_date_order order,
 			  char room[CATALOG_DATE_BYTES_MAX + 1])
 {
@@ -220,7 +220,7 @@ int catalog_reader_values_compare_days(const struct catalog_reader_column *colum
 	return first == NULL || second == NULL ? 0 : strcmp(first, second);
 }
 
-/* --- making them ------------------------------------------------------------------------ */
+/* --- building values -------------------------------------------------------------------- */
 
 /* {"@value": text, key: what}, which the fields of catalog/format/build/field.h read. */
 static struct catalog_value *make_told(const char *text, size_t len, const char *key,
@@ -237,7 +237,7 @@ static struct catalog_value *make_told(const char *text, size_t len, const char 
 	return map;
 }
 
-/* A link that lies below the table's address, whole.  SharePoint writes "URL, words for it". */
+/* Make a link, resolved against base_url if relative.  SharePoint writes "URL, label". */
 static struct catalog_value *make_link(const char *base_url, const char *text, size_t len)
 {
 	const char *words = catalog_reader_links_is(text) ? memmem(text, len, ", ", 2) : NULL;
@@ -256,7 +256,7 @@ static struct catalog_value *make_link(const char *base_url, const char *text, s
 	return whole;
 }
 
-/* A spreadsheet takes the version 1.5 for a number, and may save it with a decimal comma. */
+/* A spreadsheet treats the version 1.5 as a number, and may save it with a decimal comma. */
 static struct catalog_value *make_version(const char *text, size_t len)
 {
 	size_t whole = strspn(text, "0123456789");

@@ -1,7 +1,6 @@
-/* All sheets are in one part, content.xml, or in the one file that flat OpenDocument is.  It is
- * read for their names, and again for each sheet, as far as that one's end.  Cells hold both their
- * value and how it is shown.
- */
+/* All sheets are in content.xml, or in the single file of a flat OpenDocument.  It is parsed once
+ * for the sheet names, and again for each sheet up to that sheet's end.  Cells hold both a value
+ * and its displayed text. */
 #include "catalog/reader/workbook/ods.h"
 
 #include <errno.h>
@@ -14,8 +13,8 @@
 #include "catalog/reader/workbook/cell.h"
 
 #define CONTENT       "content.xml"
-#define HIDDEN_BYTES  ((size_t)64 * 1024) /* of the names of styles */
-#define FOUND         1                   /* what stops reading once all is known */
+#define HIDDEN_BYTES  ((size_t)64 * 1024) /* limit for a list of style names */
+#define FOUND         1                   /* callback result that stops parsing early */
 #define URL_BYTES_MAX 4000
 
 static int read_content(struct catalog_reader_workbook *workbook,
@@ -31,9 +30,9 @@ static int read_content(struct catalog_reader_workbook *workbook,
 
 struct listing {
 	struct catalog_reader_workbook *workbook;
-	unsigned depth;               /* of tables in each other */
-	bool is_spreadsheet;          /* and no text */
-	char style[100];              /* that is open */
+	unsigned depth;               /* of nested tables */
+	bool is_spreadsheet;          /* as opposed to a text document */
+	char style[100];              /* the current style */
 	struct catalog_buffer hidden; /* names of styles that hide a sheet, each with a NUL */
 };
 
@@ -59,7 +58,7 @@ static int on_listed(void *arg, const struct catalog_reader_zip_element *element
 		listing->is_spreadsheet = true;
 	} else if (strcmp(element->name, "style") == 0) {
 		(void)catalog_reader_zip_attribute(element, "name", listing->style,
-						   sizeof listing->style); /* "" is none */
+						   sizeof listing->style); /* "" if absent */
 	} else if (strcmp(element->name, "table-properties") == 0 &&
 		   catalog_reader_zip_attribute(element, "display", text, sizeof text) &&
 		   strcmp(text, "false") == 0 && listing->hidden.len < HIDDEN_BYTES) {
@@ -87,7 +86,7 @@ static int on_listed_end(void *arg, const char *name)
 
 static int on_manifest(void *arg, const struct catalog_reader_zip_element *element)
 {
-	(void)arg; /* the code says it */
+	(void)arg; /* unused */
 	return strcmp(element->name, "encryption-data") == 0 ? FOUND : 0;
 }
 
@@ -124,20 +123,20 @@ int catalog_reader_ods_open(struct catalog_reader_workbook *workbook,
 struct reading {
 	struct catalog_reader_sheet *sheet;
 	struct catalog_reader_workbook_gaps *gaps;
-	size_t wanted, seen; /* which table; how many began */
-	unsigned depth;      /* of tables in each other */
-	unsigned paragraph;  /* depth of those that are open */
-	unsigned aside;      /* depth of notes and drawings, which are no part of the cell */
+	size_t wanted, seen; /* the table to read; tables so far */
+	unsigned depth;      /* of nested tables */
+	unsigned paragraph;  /* depth of open paragraphs */
+	unsigned aside;      /* depth of notes and drawings, which are not cell content */
 
-	uint64_t head_columns;     /* that were told of before the rows */
+	uint64_t head_columns;     /* columns declared so far */
 	uint64_t row, row_repeats; /* from 1 */
 	uint64_t column, column_repeats;
 	bool is_cell, is_covered, has_formula;
-	char style[100];              /* that is open, before the tables */
-	struct catalog_buffer struck; /* names of styles that strike text out, each with a NUL */
+	char style[100];              /* the current style, before the tables */
+	struct catalog_buffer struck; /* names of strikethrough styles, each with a NUL */
 	bool is_struck;
 	char type[20], value[CATALOG_READER_CELL_BYTES], link[URL_BYTES_MAX];
-	struct catalog_buffer text; /* as shown */
+	struct catalog_buffer text; /* as displayed */
 };
 
 static bool is_aside(const char *name)
@@ -165,14 +164,14 @@ static bool is_hidden_part(const struct catalog_reader_zip_element *element)
 	       strcmp(text, "visible") != 0;
 }
 
-/* Take notice of a style that strikes text out. */
+/* Record the names of strikethrough styles. */
 static int look_at_style(struct reading *reading, const struct catalog_reader_zip_element *element)
 {
 	char line[20];
 
 	if (strcmp(element->name, "style") == 0)
 		(void)catalog_reader_zip_attribute(element, "name", reading->style,
-						   sizeof reading->style); /* "" is none */
+						   sizeof reading->style); /* "" if absent */
 	else if (strcmp(element->name, "text-properties") == 0 &&
 		 catalog_reader_zip_attribute(element, "text-line-through-style", line,
 					      sizeof line) &&
@@ -199,7 +198,7 @@ static int begin_cell(struct reading *reading, const struct catalog_reader_zip_e
 	reading->text.len = 0;
 	reading->link[0] = reading->value[0] = '\0';
 	(void)catalog_reader_zip_attribute(element, "value-type", reading->type,
-					   sizeof reading->type); /* "" is none */
+					   sizeof reading->type); /* "" if absent */
 	for (size_t i = 0; values[i] != NULL && reading->value[0] == '\0'; i++)
 		(void)catalog_reader_zip_attribute(element, values[i], reading->value,
 						   sizeof reading->value); /* likewise */
@@ -217,7 +216,7 @@ static int begin_cell(struct reading *reading, const struct catalog_reader_zip_e
 static int add_text(struct reading *reading, const char *text, size_t len)
 {
 	if (reading->text.len > CATALOG_READER_RECORD_BYTES_MAX)
-		return 0; /* over the limit of a row already, which then says so */
+		return 0; /* already over the row limit, which is reported later */
 	return catalog_buffer_append(&reading->text, text, len);
 }
 
@@ -244,7 +243,7 @@ static int begin_text(struct reading *reading, const struct catalog_reader_zip_e
 		r = add_text(reading, "\n", 1);
 	else if (strcmp(name, "a") == 0 && reading->link[0] == '\0')
 		(void)catalog_reader_zip_attribute(element, "href", reading->link,
-						   sizeof reading->link); /* "" is none */
+						   sizeof reading->link); /* "" if absent */
 	return r;
 }
 
@@ -289,7 +288,7 @@ static int on_text(void *arg, const char *text, size_t len)
 	return add_text(reading, text, len);
 }
 
-/* Whether a number is shown as what it is, with more zeros: "00042", "1.0", "1,0". */
+/* Whether the displayed text is the same number with extra zeros: "00042", "1.0", "1,0". */
 static bool is_padded(char *shown, const char *value)
 {
 	char *comma = strchr(shown, ','), *end;
@@ -302,7 +301,7 @@ static bool is_padded(char *shown, const char *value)
 	       strlen(shown) > strlen(value);
 }
 
-/* Cut a date to what is shown of it: 2019-03-01 to "2019", or to "March 2019". */
+/* Truncate a date to its displayed precision: 2019-03-01 may be shown as "2019" or "March 2019". */
 static void cut_date(char *date, const char *shown)
 {
 	char *midnight = strstr(date, "T00:00:00"), precise[CATALOG_DATE_BYTES_MAX + 1];
@@ -317,7 +316,7 @@ static void cut_date(char *date, const char *shown)
 		date[strlen(precise)] = '\0';
 }
 
-/* What the cell says: its value where that is more exact than how it is shown. */
+/* The text of the cell.  Its stored value is used if that is more exact than the displayed text. */
 static const char *say(struct reading *reading)
 {
 	const struct catalog_reader_cell_format format = {

@@ -14,7 +14,7 @@
 
 #define DAMAGED "the workbook (.xls) is damaged; open it and save it as .xlsx"
 
-/* The records that matter. */
+/* The record types that are read. */
 enum {
 	BEGIN = 0x809,
 	END = 0x0a,
@@ -62,7 +62,7 @@ static int fail(struct catalog_reader_error *ret_error, const char *what)
 	return -EBADMSG;
 }
 
-/* --- what all sheets share --------------------------------------------------------------- */
+/* --- workbook globals -------------------------------------------------------------------- */
 
 static int take_sheet(struct catalog_reader_xls *xls)
 {
@@ -72,7 +72,7 @@ static int take_sheet(struct catalog_reader_xls *xls)
 	unsigned type = (unsigned)catalog_reader_biff_number(&xls->biff, 1);
 	int r = catalog_reader_biff_text(&xls->biff, 1, &xls->text);
 
-	if (r != 0 || type != 0) /* a chart, or a program */
+	if (r != 0 || type != 0) /* a chart or a macro sheet */
 		return r;
 	tab = catalog_reader_workbook_add(xls->workbook);
 	if (tab == NULL)
@@ -114,7 +114,7 @@ static int take_strings(struct catalog_reader_xls *xls)
 	uint64_t count;
 	int r = 0;
 
-	catalog_reader_biff_skip(&xls->biff, 4); /* how often they are used */
+	catalog_reader_biff_skip(&xls->biff, 4); /* the number of references */
 	count = catalog_reader_biff_number(&xls->biff, 4);
 	for (uint64_t i = 0; r == 0 && i < count && !xls->biff.is_cut; i++) {
 		r = catalog_reader_biff_text(&xls->biff, 2, &xls->text);
@@ -138,7 +138,7 @@ static void take_code_page(struct catalog_reader_xls *xls)
 		xls->biff.converter = NULL;
 }
 
-/* Read up to the end of what stands before the sheets. */
+/* Read the workbook globals, which precede the sheets. */
 static int read_globals(struct catalog_reader_xls *xls, struct catalog_reader_error *ret_error)
 {
 	struct catalog_reader_biff *biff = &xls->biff;
@@ -174,7 +174,7 @@ int catalog_reader_xls_open(struct catalog_reader_workbook *workbook,
 			    struct catalog_reader_error *ret_error)
 {
 	struct catalog_reader_xls *xls = calloc(1, sizeof *xls);
-	static const char *const names[] = {"Workbook", "Book"}; /* since 97; 5 and 95 */
+	static const char *const names[] = {"Workbook", "Book"}; /* Excel 97+; Excel 5 and 95 */
 	int r = -ENOENT;
 
 	if (xls == NULL)
@@ -185,7 +185,7 @@ int catalog_reader_xls_open(struct catalog_reader_workbook *workbook,
 						 names[i], workbook->temporary_dir,
 						 &xls->biff.file);
 	if (r == -EBADMSG)
-		(void)fail(ret_error, DAMAGED); /* it is the same code */
+		(void)fail(ret_error, DAMAGED); /* returns the same code */
 	if (r == 0)
 		r = catalog_reader_strings_new(workbook->temporary_dir, &xls->strings);
 	if (r == 0)
@@ -203,7 +203,7 @@ void catalog_reader_xls_close(struct catalog_reader_xls *xls)
 	if (xls == NULL)
 		return;
 	if (xls->biff.file != NULL)
-		(void)fclose(xls->biff.file); /* it goes away */
+		(void)fclose(xls->biff.file); /* the file is discarded */
 	ucnv_close(xls->biff.converter);
 	catalog_reader_strings_free(xls->strings);
 	catalog_buffer_close(&xls->offsets);
@@ -219,14 +219,13 @@ struct reading {
 	struct catalog_reader_xls *xls;
 	struct catalog_reader_sheet *sheet;
 	struct catalog_reader_workbook_gaps *gaps;
-	uint64_t row; /* that is open, from 0 */
-	uint8_t hidden[(UINT16_MAX + 1) /
-		       8]; /* a bit for each row, which is told of before its cells */
+	uint64_t row;                         /* the current row, from 0 */
+	uint8_t hidden[(UINT16_MAX + 1) / 8]; /* bitmap; rows are declared before their cells */
 	uint64_t text_column;
-	bool has_text; /* a formula's, which comes in a record of its own */
+	bool has_text; /* a formula's string result follows in its own record */
 };
 
-/* [MS-XLS] 2.4.221: a row that is told of is hidden if it has no height. */
+/* [MS-XLS] 2.4.221: a row is hidden if its zero-height flag is set. */
 static void take_row(struct reading *reading)
 {
 	struct catalog_reader_biff *biff = &reading->xls->biff;
@@ -256,7 +255,7 @@ static int end_row(struct reading *reading)
 	return catalog_reader_sheet_end_row(reading->sheet, reading->row + 1, 1);
 }
 
-/* Take the place of a cell and its format. */
+/* Read the position and format of a cell. */
 static int take_place(struct reading *reading, uint64_t *ret_column, uint64_t *ret_format)
 {
 	struct catalog_reader_biff *biff = &reading->xls->biff;
@@ -295,7 +294,7 @@ static double to_double(uint64_t bits)
 	return number;
 }
 
-/* 30 bits: of a whole number, or the first of a double; perhaps a hundred times what it is. */
+/* Decode an RK number: a 30-bit integer or the top 30 bits of a double, possibly times 100. */
 static double short_number(uint32_t bits)
 {
 	double number = (bits & 2) != 0 ? (double)((int32_t)bits >> 2)
@@ -318,7 +317,7 @@ static int put_text(struct reading *reading, uint64_t column)
 					catalog_buffer_span(&reading->xls->text));
 }
 
-/* A formula's result: a number, or a sign for what else it is. */
+/* Read a formula's result: a number, or a tag for another type. */
 static int take_formula(struct reading *reading, uint64_t column, uint64_t format)
 {
 	uint64_t result = catalog_reader_biff_number(&reading->xls->biff, 8);
@@ -348,7 +347,7 @@ static int take_merged(struct reading *reading)
 	return r;
 }
 
-/* [MS-OSHARED] 2.3.7.1: of what a link may say, the address on the web. */
+/* [MS-OSHARED] 2.3.7.1: read the URL of a hyperlink. */
 static int take_link(struct reading *reading)
 {
 	static const uint8_t url_moniker[] = {0xe0, 0xc9, 0xea, 0x79, 0xf9, 0xba, 0xce, 0x11,
@@ -362,9 +361,9 @@ static int take_link(struct reading *reading)
 	column = catalog_reader_biff_number(biff, 2);
 	catalog_reader_biff_skip(biff, 2 + 16 + 4);
 	flags = catalog_reader_biff_number(biff, 4);
-	if ((flags & 0x10) != 0) /* what it is called */
+	if ((flags & 0x10) != 0) /* display name */
 		catalog_reader_biff_skip(biff, 2 * catalog_reader_biff_number(biff, 4));
-	if ((flags & 0x80) != 0) /* in which window it opens */
+	if ((flags & 0x80) != 0) /* target frame */
 		catalog_reader_biff_skip(biff, 2 * catalog_reader_biff_number(biff, 4));
 	if ((flags & 0x01) == 0)
 		return 0; /* to a place in the workbook */
@@ -375,14 +374,14 @@ static int take_link(struct reading *reading)
 		return 0; /* to a file */
 	r = catalog_reader_biff_units(biff, (flags & 0x100) != 0 ? len : len / 2,
 				      &reading->xls->text);
-	/* Behind the address there may be numbers that say how it was typed. */
+	/* Optional binary fields may follow the NUL that ends the URL. */
 	reading->xls->text.len = r == 0 ? strlen((const char *)reading->xls->text.bytes) : 0;
 	return r != 0 ? r
 		      : catalog_reader_sheet_link(reading->sheet, column, row + 1,
 						  catalog_buffer_span(&reading->xls->text));
 }
 
-/* A record of one cell, or of several numbers side by side. */
+/* Read a record with one cell, or with several adjacent numbers. */
 static int take_cell(struct reading *reading)
 {
 	struct catalog_reader_xls *xls = reading->xls;
@@ -463,7 +462,7 @@ int catalog_reader_xls_read(struct catalog_reader_xls *xls, size_t i,
 			    struct catalog_reader_error *ret_error)
 {
 	struct reading reading = {.xls = xls, .sheet = sheet, .gaps = gaps};
-	unsigned depth = 0; /* charts lie within sheets */
+	unsigned depth = 0; /* charts are nested in sheets */
 	uint32_t offset;
 	int r;
 

@@ -7,10 +7,10 @@
 #include "catalog/base/date.h"
 #include "catalog/reader/workbook/cell.h"
 
-#define STYLES_MAX    4096 /* Excel has no more */
+#define STYLES_MAX    4096 /* Excel's own limit */
 #define STYLE_BYTES   40
 #define URL_BYTES_MAX 4000
-#define FOUND         1 /* what stops reading once all is known */
+#define FOUND         1 /* callback result that stops parsing early */
 
 struct style {
 	char id[STYLE_BYTES];
@@ -27,9 +27,9 @@ struct catalog_reader_xml2003 {
 	bool is_visible_open;
 };
 
-/* --- what all sheets share --------------------------------------------------------------- */
+/* --- workbook globals -------------------------------------------------------------------- */
 
-/* The format that a code or one of its usual names means. */
+/* Parse a format code, or the name of a predefined format. */
 static struct catalog_reader_cell_format format_of(const char *code)
 {
 	static const char *const names[][2] = {
@@ -70,7 +70,7 @@ static int on_listed(void *arg, const struct catalog_reader_zip_element *element
 
 	if (strcmp(element->name, "Style") == 0) {
 		(void)catalog_reader_zip_attribute(element, "ID", xml2003->id,
-						   sizeof xml2003->id); /* "" is none */
+						   sizeof xml2003->id); /* "" if absent */
 	} else if (strcmp(element->name, "NumberFormat") == 0) {
 		return add_style(xml2003, element);
 	} else if (strcmp(element->name, "Worksheet") == 0) {
@@ -141,10 +141,10 @@ struct reading {
 	const struct catalog_reader_xml2003 *xml2003;
 	struct catalog_reader_sheet *sheet;
 	struct catalog_reader_workbook_gaps *gaps;
-	size_t wanted, seen;            /* which sheet; how many began */
+	size_t wanted, seen;            /* the sheet to read; sheets so far */
 	uint64_t row, row_span;         /* rows count from 1; empty ones that follow */
 	uint64_t column, columns, rows; /* of the cell, from 0; how many it covers */
-	uint64_t head_column;           /* the next that is told of before the rows */
+	uint64_t head_column;           /* the next column to be declared */
 	bool is_in_table, is_in_comment, is_in_data, has_formula;
 	char type[12], style[STYLE_BYTES], link[URL_BYTES_MAX];
 	struct catalog_buffer text;
@@ -186,7 +186,7 @@ static void begin_cell(struct reading *reading, const struct catalog_reader_zip_
 	reading->columns = 1 + catalog_reader_zip_number(element, "MergeAcross", 0);
 	reading->rows = 1 + catalog_reader_zip_number(element, "MergeDown", 0);
 	(void)catalog_reader_zip_attribute(element, "StyleID", reading->style,
-					   sizeof reading->style); /* "" is none */
+					   sizeof reading->style); /* "" if absent */
 	(void)catalog_reader_zip_attribute(element, "HRef", reading->link,
 					   sizeof reading->link); /* likewise */
 	reading->has_formula =
@@ -222,7 +222,7 @@ static int on_begin(void *arg, const struct catalog_reader_zip_element *element)
 	} else if (strcmp(name, "Data") == 0) {
 		reading->is_in_data = true;
 		(void)catalog_reader_zip_attribute(element, "Type", reading->type,
-						   sizeof reading->type); /* "" is text */
+						   sizeof reading->type); /* "" means text */
 	}
 	return 0;
 }
@@ -232,7 +232,7 @@ static int on_text(void *arg, const char *text, size_t len)
 	struct reading *reading = arg;
 
 	if (!reading->is_in_data || reading->text.len > CATALOG_READER_RECORD_BYTES_MAX)
-		return 0; /* over the limit of a row already, which then says so */
+		return 0; /* already over the row limit, which is reported later */
 	return catalog_buffer_append(&reading->text, text, len);
 }
 
@@ -250,7 +250,7 @@ static struct catalog_reader_cell_format format_at(const struct reading *reading
 	return (struct catalog_reader_cell_format){0};
 }
 
-/* Cut "2019-03-01T00:00:00.000" to what the format shows of it. */
+/* Truncate "2019-03-01T00:00:00.000" to the precision that the format displays. */
 static void cut_date(const struct reading *reading, char *date)
 {
 	const struct catalog_reader_cell_format format = format_at(reading);
@@ -258,20 +258,20 @@ static void cut_date(const struct reading *reading, char *date)
 
 	if (clock == NULL || catalog_date_check(date) != 0)
 		return;
-	if (strncmp(date, "1899-12-31T", 11) == 0) { /* the time of no day */
+	if (strncmp(date, "1899-12-31T", 11) == 0) { /* a time without a date */
 		memmove(date, clock + 1, strlen(clock + 1) + 1);
 		date[strcspn(date, ".")] = '\0';
 		return;
 	}
 	if (strlen(date) > strlen("2019-03-01T00:00:00"))
-		date[strlen("2019-03-01T00:00:00")] = '\0'; /* nobody counts fractions */
+		date[strlen("2019-03-01T00:00:00")] = '\0'; /* drop fractions of a second */
 	if (strcmp(clock, "T00:00:00") == 0 || (format.has_day && !format.has_clock))
 		*clock = '\0';
 	if (format.has_year && !format.has_day && !format.has_clock)
 		date[format.has_month ? strlen("2019-03") : strlen("2019")] = '\0';
 }
 
-/* What the cell shows; text ends with a NUL. */
+/* The displayed text of the cell.  reading->text must be NUL-terminated. */
 static const char *show(struct reading *reading, char room[CATALOG_READER_CELL_BYTES])
 {
 	char *text = (char *)reading->text.bytes;

@@ -1,6 +1,5 @@
-/* DataCite says with an attribute what a value is: a date that is "Issued", a title that is an
- * "AlternativeTitle".  Each such property has a small table from the attribute to the listing.
- */
+/* DataCite qualifies values with attributes: a date is "Issued", a title is an "AlternativeTitle".
+ * Each such property has a small table that maps the attribute to a listing property. */
 #include "catalog/reader/xml/datacite.h"
 
 #include <errno.h>
@@ -15,7 +14,7 @@
 #include "catalog/format/build/shape.h"
 #include "catalog/format/build/tree.h"
 
-/* What a value's attribute makes of it. */
+/* Maps an attribute value to a key. */
 struct kind {
 	const char *said;
 	const char *key;
@@ -32,7 +31,7 @@ static const char *key_of(const struct kind *kinds, size_t count, const struct c
 	return NULL;
 }
 
-/* Keep a value under what its attribute says of it. */
+/* Keep a value in "extra", with the value of its attribute as the key. */
 static void keep_as(struct catalog_reader_build *build,
 		    const struct catalog_reader_build_target *target,
 		    const struct catalog_value *value, const char *attribute)
@@ -54,8 +53,8 @@ static void keep(struct catalog_reader_build *build,
 
 /* --- names ----------------------------------------------------------------------------------- */
 
-/* "10.5072/a" as DOI is "https://doi.org/10.5072/a"; what is no address stays what it is.  NULL if
- * there is nothing. */
+/* Convert an identifier to a URL: the DOI "10.5072/a" becomes "https://doi.org/10.5072/a".  Other
+ * identifiers are unchanged.  Returns NULL if there is no text. */
 static struct catalog_value *address_of(struct catalog_reader_build *build,
 					const struct catalog_value *value, const char *attribute)
 {
@@ -84,7 +83,7 @@ static struct catalog_value *address_of(struct catalog_reader_build *build,
 	return made;
 }
 
-/* A DOI is the name, and where the dataset is shown. */
+/* A DOI is both the identifier and the landing page. */
 static void identifier(struct catalog_reader_build *build,
 		       const struct catalog_reader_build_target *target,
 		       const struct catalog_value *value)
@@ -199,7 +198,7 @@ static void dates(struct catalog_reader_build *build,
 	}
 }
 
-/* The year says when it was published if no date does. */
+/* The publication year is the fallback for the issue date. */
 static void year(struct catalog_reader_build *build,
 		 const struct catalog_reader_build_target *target,
 		 const struct catalog_value *value)
@@ -335,7 +334,7 @@ static void type(struct catalog_reader_build *build,
 
 /* --- places ---------------------------------------------------------------------------------- */
 
-/* "south west north east", as kernel 3 has boxes, or the four members of kernel 4. */
+/* Read a box: "south west north east" in kernel 3, or four members in kernel 4. */
 static struct catalog_value *box_of(struct catalog_reader_build *build,
 				    const struct catalog_value *box)
 {
@@ -364,7 +363,7 @@ static struct catalog_value *box_of(struct catalog_reader_build *build,
 	return value;
 }
 
-/* "latitude longitude" or two members, as WKT has it. */
+/* Convert "latitude longitude", or two members, to a WKT point. */
 static struct catalog_value *point_of(struct catalog_reader_build *build,
 				      const struct catalog_value *point)
 {

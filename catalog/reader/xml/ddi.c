@@ -27,7 +27,7 @@ static const char *const names[] = {"AuthEnty", "producer", "distrbtr",
 const struct catalog_reader_elements_mixed catalog_reader_ddi_mixed = {.apart = apart,
 								       .names = names};
 
-/* The text of a value, or the better one that an attribute has: <distDate date="2020-03-01"/>. */
+/* The text of a value, or preferably that of an attribute: <distDate date="2020-03-01"/>. */
 static struct catalog_value *text_of(struct catalog_reader_build *build,
 				     const struct catalog_value *value, const char *attribute)
 {
@@ -59,7 +59,7 @@ static void date(struct catalog_reader_build *build,
 	catalog_value_free(text);
 }
 
-/* A version has a date, which is that of the last change. */
+/* The date of a version is the modification date. */
 static void version(struct catalog_reader_build *build,
 		    const struct catalog_reader_build_target *target,
 		    const struct catalog_value *value)
@@ -75,7 +75,7 @@ static void version(struct catalog_reader_build *build,
 	catalog_value_free(text);
 }
 
-/* A title in another language; without one it is only another title. */
+/* A translated title.  Without a language tag, it is kept in "extra". */
 static void parallel_title(struct catalog_reader_build *build,
 			   const struct catalog_reader_build_target *target,
 			   const struct catalog_value *value)
@@ -141,7 +141,7 @@ static void put_page(struct catalog_reader_build *build,
 		catalog_reader_field_urls(build, page, value);
 }
 
-/* Where the study is shown or kept: the URL, and what is said beside it. */
+/* Read the location of a study: its URL and any accompanying text or links. */
 static void place_of_study(struct catalog_reader_build *build,
 			   const struct catalog_reader_build_target *target,
 			   const struct catalog_value *value)
@@ -192,7 +192,7 @@ static bool take_conditions(struct catalog_reader_build *build, struct catalog_v
 	return has_required;
 }
 
-/* Who may use the data, and how: dataAccs.  Dataverse has the licence in its notes. */
+/* Read the conditions of access and use (dataAccs).  Dataverse puts the licence in its notes. */
 static void access(struct catalog_reader_build *build,
 		   const struct catalog_reader_build_target *target,
 		   const struct catalog_value *value)
@@ -238,7 +238,7 @@ static void access(struct catalog_reader_build *build,
 	catalog_value_free(words);
 }
 
-/* A publication by its address, if it has one, else as it is cited. */
+/* Identify a publication by its URL, or else by its citation. */
 static void publications(struct catalog_reader_build *build,
 			 const struct catalog_reader_build_target *target,
 			 const struct catalog_value *value)
@@ -263,7 +263,7 @@ static void publications(struct catalog_reader_build *build,
 	}
 }
 
-/* --- when and where -------------------------------------------------------------------------- */
+/* --- temporal and spatial coverage ----------------------------------------------------------- */
 
 /* <timePrd event="start" date="2010"/> and its end, which follows, are one period. */
 static void periods(struct catalog_reader_build *build,
@@ -273,7 +273,7 @@ static void periods(struct catalog_reader_build *build,
 	struct catalog_value *period = NULL;
 	size_t count = catalog_reader_parallel_count(value);
 
-	/* When the data were collected says when they are of, if nothing else does. */
+	/* Collection dates are used as temporal coverage only if there is no other. */
 	if (catalog_value_get(target->into, target->key) != NULL) {
 		catalog_reader_tree_keep(build, target->into, target->from, value);
 		return;
@@ -294,7 +294,7 @@ static void periods(struct catalog_reader_build *build,
 			period = NULL;
 		}
 		if (event == NULL || (!is_end && strcmp(event, "start") != 0)) {
-			/* "2010", "2010-2012", "single": by its text. */
+			/* No start or end event: parse the text, such as "2010" or "2010-2012". */
 			if (text != NULL)
 				catalog_reader_part_periods(build, target, text);
 			catalog_value_free(text);
@@ -348,7 +348,7 @@ static struct catalog_value *nation_of(struct catalog_reader_build *build,
 	return node;
 }
 
-/* What a study covers: places, and what has no property. */
+/* Read a study's spatial coverage, and keep the rest of the summary in "extra". */
 static void coverage(struct catalog_reader_build *build,
 		     const struct catalog_reader_build_target *target,
 		     const struct catalog_value *value)
@@ -412,7 +412,7 @@ static const struct catalog_reader_build_row file_rows[] = {
 	{"extra", "extra", catalog_reader_field_extra},
 };
 
-/* Put a file, of which moves say what is where; it is taken. */
+/* Add a file, with its members mapped by moves.  Takes ownership of file. */
 static void put_file(struct catalog_reader_build *build,
 		     const struct catalog_reader_build_target *target, struct catalog_value *file,
 		     const struct catalog_reader_tree_move *moves, size_t count)
@@ -422,7 +422,7 @@ static void put_file(struct catalog_reader_build *build,
 	char room[32];
 	const char *format = catalog_reader_build_text(catalog_value_get(node, "format"), room);
 
-	/* Many write the file's name where its address should be. */
+	/* Many codebooks have the file name in place of its URL. */
 	if (url != NULL && (strstr(url, "://") == NULL || catalog_url_check(url) != 0)) {
 		struct catalog_value *name = catalog_value_take(node, "URI");
 
@@ -462,7 +462,7 @@ static void files(struct catalog_reader_build *build,
 			 moves, COUNT(moves));
 }
 
-/* Dataverse lists the files that are no tables here; others, documents. */
+/* Dataverse lists non-tabular files here; other sources list documents. */
 static void materials(struct catalog_reader_build *build,
 		      const struct catalog_reader_build_target *target,
 		      const struct catalog_value *value)
@@ -486,7 +486,7 @@ static void materials(struct catalog_reader_build *build,
 	}
 }
 
-/* The names and labels of variables; of many, as many as have room. */
+/* Keep the names and labels of variables, up to VARIABLES_BYTES_MAX. */
 static void variables(struct catalog_reader_build *build,
 		      const struct catalog_reader_build_target *target,
 		      const struct catalog_value *value)
@@ -602,12 +602,12 @@ void catalog_reader_ddi_build(const char *language, struct catalog_value *record
 		language = tag;
 	catalog_reader_build_init(build, language);
 	catalog_value_free(said);
-	/* Dataverse says so of a version that it does not show. */
+	/* Dataverse marks unpublished versions as DRAFT. */
 	if (state != NULL && strcmp(state, "DRAFT") == 0)
 		build->hidden.reasons = 1u << CATALOG_READER_DRAFT;
 	catalog_reader_tree_build(build, rows, COUNT(rows), record);
 	default_publisher(build);
-	/* The codebook's own number names the study if nothing else does. */
+	/* Fall back to the codebook's own identifier. */
 	if (catalog_value_get(build->listing, "identifier") == NULL) {
 		target.into = build->listing;
 		id = catalog_reader_tree_take(build, record, "docDscr/citation/titlStmt/IDNo");

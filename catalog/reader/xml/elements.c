@@ -1,10 +1,9 @@
-/* libxml2's push parser tells where elements begin and end; of what lies between, only the element
- * that is asked for whole is kept.  Its text goes into one buffer in the order of the file, so that
- * text with markup inside it is a piece of that buffer, whatever the markup.
+/* libxml2's push parser reports the start and end of each element; only elements requested whole
+ * are kept.  Their text goes into one buffer in document order, so mixed content is a slice of that
+ * buffer regardless of its markup.
  *
- * A byte that is no character would end the parsing.  It is replaced by a character that nobody
- * uses before the parser sees it, and the element in which that comes out is refused, alone.
- */
+ * An invalid byte would stop the parser.  It is therefore replaced beforehand by a private-use
+ * character, and only the element that contains it is rejected. */
 #include "catalog/reader/xml/elements.h"
 
 #include <assert.h>
@@ -33,27 +32,27 @@ struct reading {
 	const struct catalog_reader_elements *elements;
 	xmlParserCtxt *parser;
 	struct catalog_reader_xml_gate gate;
-	struct catalog_buffer clean; /* what the parser is fed with */
-	char cut[4];                 /* a character that goes on in the next block */
+	struct catalog_buffer clean; /* sanitised input for the parser */
+	char cut[4];                 /* a character that continues in the next block */
 	size_t cut_len;
 
-	unsigned outer;                      /* elements that are being looked into */
-	struct catalog_reader_element whole; /* the one that comes whole */
+	unsigned outer;                      /* open elements that are not collected whole */
+	struct catalog_reader_element whole; /* the element being collected */
 	const char *const *without;
 	const struct catalog_reader_elements_mixed *mixed;
 	struct catalog_reader_prose prose; /* its elements have no frames */
 	struct catalog_reader_frame frames[CATALOG_READER_ELEMENTS_DEPTH_MAX];
-	unsigned depth;   /* 0: none comes whole */
-	unsigned skipped; /* elements being passed over, inside one another */
+	unsigned depth;   /* 0: no element is being collected */
+	unsigned skipped; /* nesting depth of skipped elements */
 	bool has_skipped_text;
 	bool has_outer_text[CATALOG_READER_ELEMENTS_DEPTH_MAX + 2]; /* by `outer` */
 	struct catalog_reader_frame_text text;
 	size_t bytes;
 	enum fault fault;
 
-	char message[200]; /* the parser's, of the first mistake */
+	char message[200]; /* the parser's first error */
 	int line;
-	int result; /* 0, or what ends the reading */
+	int result; /* 0, or the result that stopped parsing */
 };
 
 static void stop(struct reading *reading, int result)
@@ -63,7 +62,7 @@ static void stop(struct reading *reading, int result)
 	xmlStopParser(reading->parser);
 }
 
-/* libxml2's functions for entities want the parser itself as their argument. */
+/* libxml2's entity handlers require the parser itself as the callback argument. */
 static struct reading *reading_of(void *parser)
 {
 	return ((xmlParserCtxt *)parser)->_private;
@@ -77,7 +76,7 @@ static bool is_listed(const char *const *names, const char *name)
 	return false;
 }
 
-/* --- elements that come whole ---------------------------------------------------------------- */
+/* --- elements collected whole ---------------------------------------------------------------- */
 
 static void close_frames(struct reading *reading)
 {
@@ -87,7 +86,7 @@ static void close_frames(struct reading *reading)
 	catalog_reader_prose_close(&reading->prose);
 }
 
-/* What is too much or broken is told at the end; until then nothing more of it is kept. */
+/* Discard an oversized or invalid element.  The fault is reported when the element ends. */
 static void refuse(struct reading *reading, enum fault fault)
 {
 	if (reading->fault == FAULT_NONE)
@@ -129,7 +128,7 @@ static void begin_inner(struct reading *reading, const char *name, int attribute
 	count(reading, bytes);
 }
 
-/* Elements that lay text out: they are none of their own, and some begin a line. */
+/* Whether an element is text markup, which has no value of its own.  Some start a new line. */
 static bool is_markup(const char *name, bool *ret_is_line)
 {
 	static const char *const lines[] = {"p", "br", "div", "li", "itm", NULL};
@@ -207,7 +206,7 @@ static void end_prose(struct reading *reading, const char *name)
 		stop(reading, r);
 }
 
-/* Whether an open element is markup, which keeps only the text of what it contains. */
+/* Whether any open element is markup, which keeps only the text of its content. */
 static bool is_in_markup(const struct reading *reading)
 {
 	bool is_line;
@@ -287,7 +286,7 @@ static void end_inner(struct reading *reading, const char *name)
 	catalog_value_free(value);
 }
 
-/* --- what the parser tells ------------------------------------------------------------------- */
+/* --- parser callbacks ------------------------------------------------------------------------ */
 
 static void on_begin(void *parser, const xmlChar *name, const xmlChar *prefix, const xmlChar *space,
 		     int space_count, const xmlChar **spaces, int attribute_count,
@@ -305,7 +304,7 @@ static void on_begin(void *parser, const xmlChar *name, const xmlChar *prefix, c
 	(void)prefix;
 	(void)space_count;
 	(void)spaces;
-	(void)defaulted_count; /* they stand behind the others, and only a DTD has them */
+	(void)defaulted_count; /* defaults come last, and only from a DTD */
 	if (reading->result != 0)
 		return;
 	if (reading->depth > 0) {
@@ -389,8 +388,8 @@ static void on_text(void *parser, const xmlChar *bytes, int len)
 		count(reading, (size_t)len);
 }
 
-/* "&eacute;" and its like are HTML's and declared nowhere: they stay as they are, for who reads the
- * text.  In an attribute they are lost. */
+/* Undeclared HTML entities such as "&eacute;" are kept verbatim, to be decoded with the text.  In
+ * an attribute they are lost. */
 static void on_reference(void *parser, const xmlChar *name)
 {
 	static const char *const parts[] = {"&", NULL, ";"};
@@ -409,7 +408,7 @@ static void on_error(void *parser, xmlError *error)
 	struct reading *reading = reading_of(parser);
 	const char *text = error->message == NULL ? "not valid XML" : error->message;
 
-	/* A prefix that nobody declared is no reason to stop. */
+	/* Ignore non-fatal errors, such as an undeclared prefix. */
 	if (error->level != XML_ERR_FATAL || reading->message[0] != '\0')
 		return;
 	if (error->code == XML_ERR_DOCUMENT_END && reading->depth + reading->outer > 0)
@@ -423,13 +422,13 @@ static void on_error(void *parser, xmlError *error)
 
 /* --- feeding --------------------------------------------------------------------------------- */
 
-/* How many bytes the character has that begins with this one; 1 if none does. */
+/* The length of the UTF-8 sequence that starts with this byte; 1 if it starts none. */
 static size_t length_of(unsigned char first)
 {
 	return first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc0 ? 2 : 1;
 }
 
-/* Append text to what the parser is fed with, as characters that XML allows. */
+/* Append text to the parser's input, replacing characters that XML does not allow. */
 static int clean(struct reading *reading, const char *text, size_t len, bool is_last)
 {
 	int r = 0;
@@ -465,7 +464,7 @@ static int clean(struct reading *reading, const char *text, size_t len, bool is_
 	return r;
 }
 
-/* Give the parser a block of the file; none at its end. */
+/* Pass a block of the file to the parser.  An empty block marks the end. */
 static int feed(struct reading *reading, const char *block, size_t len)
 {
 	char joined[8];
@@ -530,7 +529,7 @@ static xmlParserCtxt *new_parser(struct reading *reading)
 	if (parser == NULL)
 		return NULL;
 	parser->_private = reading;
-	parser->hasExternalSubset = 1; /* what is declared nowhere is no mistake then */
+	parser->hasExternalSubset = 1; /* makes undeclared entities non-fatal */
 	return parser;
 }
 

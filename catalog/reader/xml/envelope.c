@@ -1,7 +1,6 @@
-/* Metadata records stand alone, in the answers of CSW and OAI-PMH, or in whatever somebody has put
- * around them.  So every element is looked into until one is a record of a format that is read;
- * what the answers say besides (how many there are, which were deleted) is taken where it is met.
- */
+/* Metadata records may stand alone, or be wrapped in a CSW or OAI-PMH response or any other
+ * envelope.  So the reader descends into every element until it finds a record in a supported
+ * format.  Other information in a response (totals, deletions) is handled where it occurs. */
 #include "catalog/reader/xml/envelope.h"
 
 #include <errno.h>
@@ -32,7 +31,7 @@
 #define NAME_BYTES   80
 #define SPACE_BYTES  200
 #define DISTINFO_MAX 16 /* in one FGDC record; further ones are only reported */
-#define FOUND        1  /* what stops the reading once the root element is known */
+#define FOUND        1  /* callback result that stops parsing at the root element */
 
 /* A copy of an element's names. */
 struct named {
@@ -45,19 +44,19 @@ struct reading {
 	struct catalog_reader_sink *sink;
 	struct catalog_reader_error *error;
 	struct named root;
-	unsigned depth; /* elements that are being looked into */
+	unsigned depth; /* open elements that are not collected whole */
 	const struct catalog_reader_schema
-		*format; /* of the record that comes whole; NULL: something else does */
-	bool has_rdf;    /* within an answer: read at the end, as a whole */
-	bool is_answer;  /* it says how many records it holds: it may hold none */
-	struct catalog_reader_layers layers; /* what a map server says of itself */
+		*format; /* of the record being collected; NULL for other elements */
+	bool has_rdf;    /* embedded RDF, read in a separate pass at the end */
+	bool is_answer;  /* a search response, which may be empty */
+	struct catalog_reader_layers layers; /* a map server's own metadata */
 	struct catalog_value *layer_texts;   /* of its outermost layer, without attributes */
 	struct catalog_reader_unmapped unmapped;
 
-	struct {                      /* an answer of CSW */
+	struct {                      /* a CSW response */
 		unsigned depth;       /* of its records; 0: outside */
-		struct named item;    /* one that is looked into, since it is of no format */
-		uint64_t line, count; /* where it is, and how many records were before it */
+		struct named item;    /* the current record, if its format is unknown */
+		uint64_t line, count; /* its line, and the number of records before it */
 	} csw;
 
 	struct { /* an FGDC record, whose sections are siblings */
@@ -69,12 +68,12 @@ struct reading {
 		uint64_t line;
 	} fgdc;
 
-	struct { /* a record of OAI-PMH */
+	struct { /* an OAI-PMH record */
 		bool is_open;
 		bool has_metadata;
 		uint64_t line;
 		struct catalog_value *header;
-		struct named unknown; /* the first element in it of no format that is read */
+		struct named unknown; /* its first element in an unsupported format */
 	} oai;
 };
 
@@ -114,7 +113,8 @@ static int put_record(struct reading *reading, uint64_t line, struct catalog_val
 	bool has_data = reading->format->build == catalog_reader_sdmx_build &&
 			catalog_reader_portal_link_sdmx(reading->options->base_url, record, data);
 
-	/* A repository gives all that it has; who gives one record by itself means it. */
+	/* A repository lists all its items, so skip literature.  A standalone record is
+	 * deliberate. */
 	if (reading->oai.is_open &&
 	    catalog_reader_literature_describes(catalog_value_get(
 		    record, reading->format->build == catalog_reader_datacite_build ? "resourceType"
@@ -139,11 +139,11 @@ static int put_record(struct reading *reading, uint64_t line, struct catalog_val
 							   &build); /* it cannot show openness */
 	if (id == NULL && reading->format->build == catalog_reader_sdmx_build)
 		return catalog_reader_versions_put(reading->sink, &place, &build);
-	/* A deletion tells the header's identifier alone, so that is the name. */
+	/* A deletion has only the header's identifier, so use that as the id. */
 	return catalog_reader_sink_put(reading->sink, &place, id != NULL ? id : name, &build);
 }
 
-/* Put the layers that stand in another. */
+/* Put a layer, or the layers nested in it. */
 static int put_layers(struct reading *reading, uint64_t line, const struct catalog_value *layer)
 {
 	struct catalog_value *list = catalog_value_new_list();
@@ -170,7 +170,7 @@ static int put_deleted(struct reading *reading)
 	return catalog_reader_sink_put(reading->sink, &place, header_id(reading), &build);
 }
 
-/* Tell of a record of a format that is not read. */
+/* Reject a record in an unsupported format. */
 static int reject_unknown(struct reading *reading, uint64_t line, const struct named *unknown,
 			  const char *expected)
 {
@@ -241,7 +241,7 @@ static int end_fgdc(struct reading *reading, bool is_wanted)
 
 /* --- CSW ------------------------------------------------------------------------------------- */
 
-/* Note where the records of an answer are, and the beginning of one that nobody knows. */
+/* Track the depth of a response's records, and the start of a record in an unknown format. */
 static void begin_csw(struct reading *reading, const struct catalog_reader_element *element)
 {
 	if (strcmp(element->name, "SearchResults") == 0 ||
@@ -254,9 +254,8 @@ static void begin_csw(struct reading *reading, const struct catalog_reader_eleme
 	}
 }
 
-/* An element ended that was looked into.  If it was a record, something in it should have been
- * told.
- */
+/* Handle the end of an element that was not collected.  If it was a CSW record and produced
+ * nothing, reject it. */
 static int end_csw(struct reading *reading)
 {
 	if (reading->depth < reading->csw.depth)
@@ -275,7 +274,7 @@ static bool is_oai(const struct reading *reading)
 	return strcmp(reading->root.name, "OAI-PMH") == 0;
 }
 
-/* What to do with an element of OAI-PMH itself.  Returns whether it is one. */
+/* Handle an element of OAI-PMH itself.  Returns whether it is one. */
 static bool begin_oai(struct reading *reading, const struct catalog_reader_element *element,
 		      struct catalog_reader_elements_wish *ret_wish)
 {
@@ -304,7 +303,7 @@ static bool is_bare_datacite(const struct reading *reading,
 	       (element->space[0] == '\0' || strcmp(element->space, reading->root.space) == 0);
 }
 
-/* A page says with which record of how many it begins, and whether another follows. */
+/* Derive the total from a resumption token: its cursor, list size, and whether a page follows. */
 static int take_token(struct reading *reading, const struct catalog_value *token)
 {
 	char room[32];
@@ -317,7 +316,7 @@ static int take_token(struct reading *reading, const struct catalog_value *token
 	return catalog_reader_sink_total(reading->sink, total > here ? total : here);
 }
 
-/* The end of a record of OAI-PMH, of which the metadata were told, if they could be. */
+/* End an OAI-PMH record.  If it had no readable metadata, report it as deleted or reject it. */
 static int end_oai_record(struct reading *reading)
 {
 	const char *status = catalog_value_text(catalog_value_get(reading->oai.header, "status"));
@@ -383,7 +382,8 @@ static int add_to_layer(struct reading *reading, const struct catalog_reader_ele
 							"at most 8 MiB of elements in one layer");
 }
 
-/* The outermost layer is a dataset if it contains no other.  Otherwise report what is not used. */
+/* The outermost layer is a dataset if it contains no other.  Otherwise report its unused
+ * elements. */
 static int end_layer(struct reading *reading)
 {
 	struct catalog_value *root = reading->layers.root;
@@ -476,13 +476,13 @@ static int whole(void *arg, const struct catalog_reader_element *element,
 	int r = 0;
 
 	if (reading->format != NULL) {
-		/* What stands behind the first is the same in other words. */
+		/* Further metadata in one OAI-PMH record repeat the first in another format. */
 		bool is_more = reading->oai.is_open && reading->oai.has_metadata;
 
 		reading->oai.has_metadata = reading->oai.is_open;
 		if (problem == NULL && reading->format->build == catalog_reader_atom_build &&
 		    !catalog_reader_atom_is(value))
-			r = 0; /* news, perhaps */
+			r = 0; /* perhaps a news entry */
 		else if (value != NULL && reading->format->build == catalog_reader_layers_build)
 			r = put_layers(reading, element->line, value);
 		else if (problem != NULL && !is_more)
@@ -507,7 +507,7 @@ static int whole(void *arg, const struct catalog_reader_element *element,
 	} else if (strcmp(element->name, "RDF") == 0) {
 		reading->has_rdf = true;
 		reading->oai.has_metadata = reading->oai.is_open;
-		reading->csw.count--; /* what is told later counts, too */
+		reading->csw.count--; /* not unknown: the RDF is read later */
 	} else if (strcmp(element->name, "header") == 0) {
 		catalog_value_free(reading->oai.header);
 		reading->oai.header = value;
@@ -553,7 +553,7 @@ int catalog_reader_envelope_read(struct catalog_reader_source *source,
 	const struct catalog_reader_elements elements = {begin, whole, end, &reading};
 	int r, closed;
 
-	/* Of a deleted record nothing is left that could be read. */
+	/* A deleted record has no content, so it is always left out. */
 	sink->leave_out |= 1u << CATALOG_READER_DELETED;
 	r = catalog_reader_elements_read(source, &elements, ret_error);
 	/* A record before an XML error counts, as in the other formats. */
@@ -582,9 +582,9 @@ int catalog_reader_envelope_read(struct catalog_reader_source *source,
 	return r != 0 ? r : closed;
 }
 
-/* --- what kind of XML ------------------------------------------------------------------------ */
+/* --- format detection ------------------------------------------------------------------------ */
 
-/* What is asked of the root element, and the answer. */
+/* The input and result of inspecting the root element. */
 struct look {
 	bool has_rdf;
 	enum catalog_reader_format format;
@@ -607,7 +607,7 @@ int catalog_reader_envelope_detect(struct catalog_reader_source *source, bool ha
 				   struct catalog_reader_error *ret_error)
 {
 	struct look look = {.has_rdf = has_rdf};
-	/* Nothing comes whole or ends before the first element stops it. */
+	/* Parsing stops at the first element, so the other callbacks are never called. */
 	const struct catalog_reader_elements elements = {begin_root, NULL, NULL, &look};
 	int r = catalog_reader_elements_read(source, &elements, ret_error);
 

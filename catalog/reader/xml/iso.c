@@ -1,7 +1,6 @@
-/* Both formats lose their types first (catalog/reader/xml/iso_plain.h); then one table of paths
- * does for them.  What ISO says in several places at once (who, where, which licence) has fields of
- * its own.
- */
+/* Both formats are first stripped of their type elements (catalog/reader/xml/iso_plain.h), so that
+ * one table of paths serves both.  Information that ISO spreads over several elements (parties,
+ * extents, licences) has its own field handlers. */
 #include "catalog/reader/xml/iso.h"
 
 #include <errno.h>
@@ -22,7 +21,7 @@
 
 /* --- keywords and themes --------------------------------------------------------------------- */
 
-/* Keywords that are concepts, or that a list of themes has, are themes, too. */
+/* Keywords that have an IRI or come from the INSPIRE themes are also themes. */
 static void put_themes(struct catalog_reader_build *build, const struct catalog_value *keywords,
 		       const struct catalog_value *thesaurus)
 {
@@ -56,7 +55,7 @@ static void keywords(struct catalog_reader_build *build,
 			catalog_reader_field_keywords(build, target, words);
 			put_themes(build, words, catalog_value_get(group, "thesaurusName"));
 		}
-		/* Of the thesaurus only its name is kept, once. */
+		/* Keep only the thesaurus name, once. */
 		title = catalog_reader_tree_take(build, group, "thesaurusName/title");
 		if (title != NULL)
 			catalog_reader_tree_keep(build, build->listing, "thesaurusName",
@@ -77,7 +76,7 @@ static const struct {
 	{"lastUpdate", "modified"}, {"lastRevision", "modified"},
 };
 
-/* Set a date; of several revisions the last, of several publications the first counts. */
+/* Set a date, keeping the latest revision and the earliest publication. */
 static void put_date(struct catalog_reader_build *build, const char *key,
 		     const struct catalog_value *date)
 {
@@ -122,7 +121,7 @@ static void dates(struct catalog_reader_build *build,
 	}
 	if (creation == NULL)
 		return;
-	/* As in CKAN, the day when it was made stands in for the day when it was published. */
+	/* As in CKAN, the creation date is the fallback for the publication date. */
 	if (catalog_value_get(build->listing, "issued") == NULL)
 		put_date(build, "issued", creation);
 	else
@@ -131,7 +130,8 @@ static void dates(struct catalog_reader_build *build,
 
 /* --- constraints ----------------------------------------------------------------------------- */
 
-/* Heed that a resource is secret.  "restricted" is said of much that geoportals describe to all. */
+/* Flag a classified resource as private.  Many public geoportal records are "restricted", so that
+ * value is ignored. */
 static void heed_class(struct catalog_reader_build *build, const struct catalog_value *class)
 {
 	static const char *const secrets[] = {"secret", "topSecret", "confidential"};
@@ -144,7 +144,7 @@ static void heed_class(struct catalog_reader_build *build, const struct catalog_
 	}
 }
 
-/* One MD_LegalConstraints or MD_SecurityConstraints, which is taken. */
+/* Read one MD_LegalConstraints or MD_SecurityConstraints, removing the texts that are used. */
 static void put_constraints(struct catalog_reader_build *build, struct catalog_value *constraints,
 			    struct catalog_value *words)
 {
@@ -161,7 +161,7 @@ static void put_constraints(struct catalog_reader_build *build, struct catalog_v
 		catalog_reader_tree_take(build, constraints, "classification");
 
 	heed_class(build, class);
-	/* The texts are for the codes beside them; if there are both kinds, for either. */
+	/* The codes determine whether the texts concern access or use; with both kinds, either. */
 	catalog_reader_rights_put(build, other,
 				  access != NULL && use == NULL   ? CATALOG_READER_RIGHTS_ACCESS
 				  : use != NULL && access == NULL ? CATALOG_READER_RIGHTS_LICENSE
@@ -170,7 +170,7 @@ static void put_constraints(struct catalog_reader_build *build, struct catalog_v
 	catalog_reader_rights_put(build, reference, CATALOG_READER_RIGHTS_LICENSE, words);
 	catalog_reader_rights_put(build, limits, CATALOG_READER_RIGHTS_WORDS, words);
 	catalog_reader_rights_put(build, class, CATALOG_READER_RIGHTS_ACCESS, words);
-	/* A code alone ("copyright", "license") names nothing: it is told as it is. */
+	/* A bare code ("copyright", "license") names no terms, so put it back for keep_codes(). */
 	catalog_reader_tree_set(build, constraints, "accessConstraints", access);
 	catalog_reader_tree_set(build, constraints, "useConstraints", use);
 	catalog_value_free(other);
@@ -179,7 +179,7 @@ static void put_constraints(struct catalog_reader_build *build, struct catalog_v
 	catalog_value_free(class);
 }
 
-/* Keep codes but for the one that only points to the text beside it. */
+/* Keep the codes, except "otherRestrictions", which only refers to the accompanying text. */
 static void keep_codes(struct catalog_reader_build *build, struct catalog_value *constraints,
 		       const char *key)
 {
@@ -212,8 +212,8 @@ static void constraints(struct catalog_reader_build *build,
 	for (size_t i = 0; i < catalog_value_count(all) && build->error == 0; i++)
 		put_constraints(build,
 				(struct catalog_value *)(uintptr_t)catalog_value_at(all, i, NULL),
-				words); /* all is ours */
-	/* A text says more than a code, wherever it stands. */
+				words); /* we own the list */
+	/* Handle codes last, because a text in any of the constraints takes precedence. */
 	for (size_t i = 0; i < catalog_value_count(all) && build->error == 0; i++) {
 		struct catalog_value *one =
 			(struct catalog_value *)(uintptr_t)catalog_value_at(all, i, NULL);
@@ -230,7 +230,7 @@ static void constraints(struct catalog_reader_build *build,
 
 /* --- the rest -------------------------------------------------------------------------------- */
 
-/* What the dataset conforms to; what it does not, or was not tested for, is kept as it is. */
+/* Passed conformance reports become conformsTo; failed and untested ones are kept in "extra". */
 static void reports(struct catalog_reader_build *build,
 		    const struct catalog_reader_build_target *target,
 		    const struct catalog_value *value)
@@ -251,7 +251,7 @@ static void reports(struct catalog_reader_build *build,
 	}
 }
 
-/* What the record describes: every listing is a dataset. */
+/* Set the resource type, unless it is "dataset", which is the default. */
 static void type(struct catalog_reader_build *build,
 		 const struct catalog_reader_build_target *target,
 		 const struct catalog_value *value)
@@ -289,7 +289,7 @@ static const struct catalog_reader_build_row rows[] = {
 	{"hierarchyLevel", "type", type},
 	{"metadataScope/resourceScope", "type", type},
 	{"parentIdentifier", "relation", catalog_reader_field_lines},
-	/* What the record says of itself, and of no dataset. */
+	/* Properties of the record itself, not of the dataset. */
 	{"characterSet", NULL, NULL},
 	{"locale", NULL, NULL},
 	{"otherLocale", NULL, NULL},
@@ -300,11 +300,11 @@ static const struct catalog_reader_build_row rows[] = {
 	{"identificationInfo/characterSet", NULL, NULL},
 	{"identificationInfo/defaultLocale", NULL, NULL},
 	{"identificationInfo/otherLocale", NULL, NULL},
-	/* All else of the dataset: scale, purpose, status, ... */
+	/* The dataset's remaining properties: scale, purpose, status, ... */
 	{"identificationInfo", "extra", catalog_reader_tree_rest},
 };
 
-/* The language of the record's text, where none is said. */
+/* Find the default language of the record's text. */
 static void find_language(struct catalog_value *record, const char *language,
 			  char ret_tag[CATALOG_READER_LANGUAGE_BYTES])
 {

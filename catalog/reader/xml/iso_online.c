@@ -11,7 +11,7 @@
 #include "catalog/base/size.h"
 #include "catalog/vocabulary/placeholder.h"
 
-/* Of CI_OnlineResource; what has no row goes to "extra": protocol, function, applicationProfile. */
+/* Fields of CI_OnlineResource.  Others go to "extra": protocol, function, applicationProfile. */
 static const struct catalog_reader_build_row online_rows[] = {
 	{"linkage", "accessURL", catalog_reader_field_url},
 	{"downloadURL", "downloadURL", catalog_reader_field_url},
@@ -22,10 +22,10 @@ static const struct catalog_reader_build_row online_rows[] = {
 	{"byteSize", "byteSize", catalog_reader_field_bytes},
 };
 
-/* What the links of a record share. */
+/* State shared by the links of a distribution. */
 struct shared {
-	const struct catalog_value *format; /* NULL: none, or several, of which nobody can tell */
-	struct catalog_value *size;         /* of the link that stands alone in its options */
+	const struct catalog_value *format; /* NULL if there is none, or several */
+	struct catalog_value *size;         /* set only if the transfer options have one link */
 	bool is_alone;                      /* the distribution has one link */
 	bool is_format_used;
 };
@@ -63,7 +63,7 @@ const char *catalog_reader_iso_online_service(const char *protocol)
 	return NULL;
 }
 
-/* The kind of service that a link leads to, by its protocol or by what it asks for. */
+/* The type of service behind a link, from its protocol or its "service" parameter. */
 static const char *find_service(const char *protocol, const char *url)
 {
 	const char *asked = strcasestr(url, "service=");
@@ -77,7 +77,7 @@ static const char *find_service(const char *protocol, const char *url)
 	return catalog_reader_iso_online_service(asked);
 }
 
-/* Whether a link leads to what is said about the data, not to them. */
+/* Whether a link leads to information about the data rather than to the data. */
 static bool is_information(const char *function, const char *url)
 {
 	return strcasestr(url, "request=GetRecordById") != NULL ||
@@ -95,7 +95,7 @@ static void put_page(struct catalog_reader_build *build, struct catalog_value *l
 
 	if (url != NULL)
 		catalog_reader_field_urls(build, &page, url);
-	/* Its name says what the page is. */
+	/* Keep a named page's URL with its name. */
 	pages = catalog_value_get(build->listing, "page");
 	if (url != NULL && catalog_value_get(link, "name") != NULL &&
 	    catalog_value_count(pages) > 0)
@@ -124,7 +124,7 @@ static bool has_format(const struct shared *shared, const char *url, bool is_dow
 	return is_download || shared->is_alone;
 }
 
-/* Put one link, which is changed. */
+/* Put one link.  Modifies link. */
 static void put_link(struct catalog_reader_build *build,
 		     const struct catalog_reader_build_target *target, struct catalog_value *link,
 		     struct shared *shared)
@@ -160,7 +160,7 @@ static void put_link(struct catalog_reader_build *build,
 		catalog_reader_part_each(build, target, link, online_rows, COUNT(online_rows));
 }
 
-/* transferSize is in megabytes unless the options say otherwise; NULL if it is no number. */
+/* The size in bytes, or NULL if invalid.  transferSize is in megabytes unless a unit is given. */
 static struct catalog_value *size_of(struct catalog_reader_build *build,
 				     struct catalog_value *options)
 {
@@ -182,7 +182,7 @@ static struct catalog_value *size_of(struct catalog_reader_build *build,
 	return value;
 }
 
-/* Put the links of one MD_DigitalTransferOptions, which is taken. */
+/* Put the links of one MD_DigitalTransferOptions.  Takes ownership of options. */
 static void put_options(struct catalog_reader_build *build,
 			const struct catalog_reader_build_target *target,
 			struct catalog_value *options, struct shared *shared)
@@ -209,7 +209,7 @@ static void put_options(struct catalog_reader_build *build,
 	catalog_value_free(options);
 }
 
-/* The only format that a distribution names, taken out of it; NULL if there are several. */
+/* Remove and return a distribution's only format.  Returns NULL if there are none or several. */
 static struct catalog_value *take_format(struct catalog_reader_build *build,
 					 struct catalog_value *distribution)
 {
@@ -220,7 +220,7 @@ static struct catalog_value *take_format(struct catalog_reader_build *build,
 	for (size_t i = 0; i < COUNT(paths) && format == NULL && build->error == 0; i++) {
 		format = catalog_reader_tree_take(build, distribution, paths[i]);
 		if (catalog_reader_build_count(format) > 1) {
-			/* Nobody can tell which link has which. */
+			/* The formats cannot be matched to links. */
 			catalog_reader_tree_keep(build, build->listing, "distributionFormat",
 						 format);
 			catalog_value_free(format);
@@ -230,7 +230,7 @@ static struct catalog_value *take_format(struct catalog_reader_build *build,
 	return format;
 }
 
-/* Put the links of one MD_Distribution, which is changed. */
+/* Put the links of one MD_Distribution.  Modifies distribution. */
 static void put_distribution(struct catalog_reader_build *build,
 			     const struct catalog_reader_build_target *target,
 			     struct catalog_value *distribution)

@@ -10,7 +10,7 @@
 #include "catalog/format/build/build.h"
 #include "catalog/vocabulary/reader_language.h"
 
-/* What a record calls its languages: "FR" -> "fr". */
+/* Maps a record's locale ids to language tags: "FR" -> "fr". */
 struct naming {
 	struct catalog_value *locales;
 	int error; /* 0, -ENOMEM */
@@ -22,13 +22,13 @@ static void check(struct naming *naming, int r)
 		naming->error = r;
 }
 
-/* "CI_Citation", "CharacterString": what no property is called. */
+/* Type names, unlike property names, are capitalised: "CI_Citation", "CharacterString". */
 static bool is_type(const char *name)
 {
 	return isupper((unsigned char)name[0]);
 }
 
-/* Attributes that say nothing of the content. */
+/* Attributes that carry no content. */
 static bool is_noise(const char *name)
 {
 	static const char *const names[] = {"id", "uuid", "codeList", "frame", "isoType"};
@@ -38,7 +38,7 @@ static bool is_noise(const char *name)
 
 /* --- languages ------------------------------------------------------------------------------- */
 
-/* The code in PT_Locale/languageCode/LanguageCode, or whatever the levels are called. */
+/* Find the code in PT_Locale/languageCode/LanguageCode; the element names may vary. */
 static const char *find_code(const struct catalog_value *value, unsigned depth)
 {
 	const char *code = catalog_value_text(catalog_value_get(value, "codeListValue"));
@@ -54,7 +54,7 @@ static const char *find_code(const struct catalog_value *value, unsigned depth)
 	return code;
 }
 
-/* Learn from each PT_Locale with an id, in whatever property it stands. */
+/* Record the language of each PT_Locale with an id in a property. */
 static void learn(struct naming *naming, const struct catalog_value *property)
 {
 	for (size_t i = 0; i < catalog_reader_build_count(property); i++) {
@@ -70,7 +70,7 @@ static void learn(struct naming *naming, const struct catalog_value *property)
 	}
 }
 
-/* The language of locale="#FR": as declared, or what the name says by itself.  NULL if none. */
+/* The language of locale="#FR": as declared, or else the id read as a language.  NULL if none. */
 static const char *language_of(const struct naming *naming, const struct catalog_value *text,
 			       char room[CATALOG_READER_LANGUAGE_BYTES])
 {
@@ -87,7 +87,7 @@ static const char *language_of(const struct naming *naming, const struct catalog
 
 /* --- text ------------------------------------------------------------------------------------ */
 
-/* The first text in list if it says the same and no language; NULL if not. */
+/* The first element of list if it has this text and no language; otherwise NULL. */
 static struct catalog_value *same_text(struct catalog_value *list, const char *text)
 {
 	const struct catalog_value *first = catalog_value_first(list);
@@ -96,10 +96,10 @@ static struct catalog_value *same_text(struct catalog_value *list, const char *t
 	if (said == NULL || strcmp(said, text) != 0 ||
 	    catalog_value_get(first, "@language") != NULL)
 		return NULL;
-	return (struct catalog_value *)(uintptr_t)first; /* it is ours */
+	return (struct catalog_value *)(uintptr_t)first; /* we own the list */
 }
 
-/* Append a text in a language that it says; the main text, if it is the same, gets the language. */
+/* Append a text with its language.  If it equals the main text, tag that one instead. */
 static void append_text(struct naming *naming, const struct catalog_value *value,
 			struct catalog_value *list)
 {
@@ -129,7 +129,7 @@ static void append_text(struct naming *naming, const struct catalog_value *value
 		check(naming, catalog_value_append(list, made));
 }
 
-/* Append the texts in value, whatever groups them. */
+/* Append the texts in value, at any depth. */
 static void gather_texts(struct naming *naming, const struct catalog_value *value,
 			 struct catalog_value *list)
 {
@@ -174,7 +174,7 @@ static struct catalog_value *texts_of(struct naming *naming, const struct catalo
 
 static struct catalog_value *plain_of(struct naming *naming, const struct catalog_value *value);
 
-/* Put a copy of child without types under key of map, beside what is there. */
+/* Add a copy of child without types under key, keeping the existing values. */
 static void put(struct naming *naming, struct catalog_value *map, const char *key,
 		const struct catalog_value *child)
 {

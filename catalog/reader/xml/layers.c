@@ -1,6 +1,5 @@
-/* The names are those of OGC's WMS 1.1 and 1.3 and of its WFS 1.0 to 2.0, which say the same in
- * other words.  A group of layers is none itself.
- */
+/* The element names are those of OGC WMS 1.1 and 1.3 and WFS 1.0 to 2.0, which name the same
+ * properties differently.  A group of layers is not itself a dataset. */
 #include "catalog/reader/xml/layers.h"
 
 #include <errno.h>
@@ -26,7 +25,7 @@ const char *const catalog_reader_layers_without[] = {
 
 /* --- the server -------------------------------------------------------------------------- */
 
-/* What is taken of it: an element, and its name in each layer. */
+/* Server metadata to keep: each element, and the key under which it is copied to every layer. */
 static const char *const said[][2] = {{"ContactOrganization", "server-publisher"},
 				      {"ProviderName", "server-publisher"},
 				      {"ContactPerson", "server-person"},
@@ -35,7 +34,7 @@ static const char *const said[][2] = {{"ContactOrganization", "server-publisher"
 				      {"AccessConstraints", "server-rights"},
 				      {"Fees", "server-fees"}};
 
-/* Keep a copy of value under a name, unless there is one. */
+/* Keep a copy of value under a name, unless the name is already set. */
 static int keep(struct catalog_reader_layers *layers, const char *name,
 		const struct catalog_value *value)
 {
@@ -61,7 +60,7 @@ int catalog_reader_layers_look(struct catalog_reader_layers *layers,
 		link = catalog_value_get(attributes, "onlineResource"); /* WFS 1.0 */
 	for (size_t i = 0; i < COUNT(said); i++)
 		*ret_is_whole = *ret_is_whole || strcmp(element->name, said[i][0]) == 0;
-	/* WFS has the address there, WMS in an element below. */
+	/* WFS has the URL in Get itself, WMS in a child element. */
 	if (!is_get && !(layers->is_address && strcmp(element->name, "OnlineResource") == 0))
 		return 0;
 	layers->is_address = link == NULL;
@@ -82,7 +81,7 @@ bool catalog_reader_layers_take(struct catalog_reader_layers *layers,
 	for (size_t i = 0; i < COUNT(said); i++) {
 		if (strcmp(element->name, said[i][0]) != 0)
 			continue;
-		/* "NONE" is what OGC has for nothing. */
+		/* OGC uses "NONE" for an empty value. */
 		*ret_error = text == NULL || strcasecmp(text, "none") == 0
 				     ? 0
 				     : keep(layers, said[i][1], value);
@@ -133,7 +132,7 @@ int catalog_reader_layers_add(struct catalog_reader_layers *layers, const char *
 		      : catalog_reader_build_add(layers->root, name, catalog_value_clone(value));
 }
 
-/* Copy what a layer lacks from the nearest group that has it. */
+/* Copy missing properties from the nearest enclosing group that has them. */
 static int inherit(const struct lineage *group, struct catalog_value *layer)
 {
 	int r = 0;
@@ -193,7 +192,7 @@ static const char *text_at(const struct catalog_value *map, const char *key, con
 	return text == NULL ? "" : text;
 }
 
-/* The box in degrees, longitude first, in each of the forms that the versions have. */
+/* Read a bounding box in degrees, longitude first, in the syntax of any version. */
 static void box(struct catalog_reader_build *build,
 		const struct catalog_reader_build_target *target, const struct catalog_value *value)
 {
@@ -218,7 +217,7 @@ static void box(struct catalog_reader_build *build,
 	catalog_value_free(place);
 }
 
-/* Write "first/last" of a list of times and of "start/end/step". */
+/* Write "first/last" for a list of times or "start/end/step" intervals. */
 static void write_period(const char *text, char ret_period[PERIOD_BYTES])
 {
 	char first[TIME_BYTES] = "", last[TIME_BYTES] = "";
@@ -283,7 +282,7 @@ static void dimensions(struct catalog_reader_build *build,
 	}
 }
 
-/* The page or record that a link leads to. */
+/* Add the URLs of linked pages or records. */
 static void links(struct catalog_reader_build *build,
 		  const struct catalog_reader_build_target *target,
 		  const struct catalog_value *value)

@@ -1,7 +1,8 @@
-/* catalog/search/index/value.c - a value stands in a group of neighbours, by number, that fills a
- * page: how many (u16), where each ends (u16), then the values.  Its number is in a bucket, with
- * the value's hash (u32 each).  There is a bucket for every BUCKET values: one is divided whenever
- * so many have come, so that none grows and nothing is ever done at once (linear hashing). */
+/* catalog/search/index/value.c - maps facet values to numbers and back.  Values with consecutive
+ * numbers are stored in page-sized groups: a count (u16), the end offsets (u16 each), then the
+ * values.  Hash buckets hold pairs of a hash and a number (u32 each).  One bucket is split for
+ * every BUCKET new values, so buckets stay small and the table is never rehashed at once (linear
+ * hashing). */
 #include "catalog/search/index/value.h"
 
 #include <assert.h>
@@ -15,7 +16,7 @@
 #include "catalog/search/lists/little_endian.h"
 #include "catalog/search/lists/terms.h"
 
-#define GROUP_BYTES 4080 /* a page of LMDB, without what it begins with */
+#define GROUP_BYTES 4080 /* an LMDB page without its header */
 #define BUCKET      32u
 #define ENTRY_BYTES 8
 #define KEY_BYTES   6
@@ -36,8 +37,8 @@ static struct catalog_span key_of(uint8_t bytes[KEY_BYTES], enum kind kind,
 
 /* --- by number -------------------------------------------------------------------------- */
 
-/* Find the group that a number belongs to, or would.  Returns 0, -ENOENT if there is none yet,
- * -EIO, -ENOMEM. */
+/* Find the last group that starts at or before id.  Returns 0, -ENOENT if there is none yet, -EIO,
+ * -ENOMEM. */
 static int find_group(struct catalog_txn *txn, enum catalog_index_facet facet, uint32_t id,
 		      struct catalog_index_value_group *ret_group)
 {
@@ -157,7 +158,7 @@ int catalog_index_value_licence(struct catalog_cursor *cursor, uint32_t *id,
 
 /* --- by hash ---------------------------------------------------------------------------- */
 
-/* Of a key that nobody else knows: who chose values for one bucket would slow all down. */
+/* The hash has a secret key, so that an attacker cannot slow lookups by filling one bucket. */
 static uint32_t hash_of(const struct catalog_index_state *state, struct catalog_span value)
 {
 	uint8_t key[crypto_shorthash_KEYBYTES] = {0};
@@ -169,8 +170,8 @@ static uint32_t hash_of(const struct catalog_index_state *state, struct catalog_
 	return (uint32_t)hash;
 }
 
-/* The bucket of a hash among count of them: its lowest bits, one less where that is not there yet.
- */
+/* The bucket for a hash among count buckets: its low bits, or one bit fewer if that bucket does not
+ * exist yet. */
 static uint32_t bucket_of(uint32_t hash, uint32_t count)
 {
 	uint32_t mask = count > 1 ? UINT32_MAX >> __builtin_clz(count - 1) : 0;
@@ -201,7 +202,7 @@ static int put_bucket(struct catalog_txn *txn, enum catalog_index_facet facet, u
 				 catalog_buffer_span(entries));
 }
 
-/* A last bucket has come, of count: give it what is now its own. */
+/* Split a bucket: move the entries that belong to the new last bucket, count - 1. */
 static int divide(struct catalog_txn *txn, enum catalog_index_facet facet, uint32_t count)
 {
 	uint32_t from = bucket_of(count - 1, count - 1);
@@ -240,7 +241,7 @@ static int put_hash(struct catalog_txn *txn, enum catalog_index_facet facet, uin
 	return r;
 }
 
-/* Look for a value in the bucket that its hash tells. */
+/* Look up a value in the bucket for its hash. */
 static int find(struct catalog_txn *txn, enum catalog_index_facet facet, uint32_t bucket,
 		uint32_t hash, struct catalog_span value, uint32_t *ret_id)
 {

@@ -11,21 +11,21 @@
 
 #define FNV_BASIS      CATALOG_INDEX_VERBATIM_BEGIN
 #define FNV_PRIME      UINT64_C(1099511628211)
-#define NAME_BYTES_MAX 2048 /* a longer name is none that anybody pastes */
-#define PLAIN_MAX      24   /* letters of a name that stands as a word */
+#define NAME_BYTES_MAX 2048 /* longer names are unlikely in a query */
+#define PLAIN_MAX      24   /* maximum length of a name indexed as a plain word */
 #define NAME_DIGITS    5
 
-/* First bytes of terms, which no word has. */
+/* Term prefixes that no word starts with. */
 #define TITLE '='
 #define NAME  '~'
 
-/* Digits of terms are bytes, but for those that stand for forms of words. */
+/* A digit of a term is any byte except those that mark word forms. */
 #define DIGIT_LEAST 6
 #define DIGIT_COUNT (256 - DIGIT_LEAST)
 
 static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-/* The last digits of a number. */
+/* Write the last count digits of a number. */
 static void put_digits(uint64_t number, uint8_t *to, size_t count)
 {
 	for (; count > 0; count--, number /= DIGIT_COUNT)
@@ -39,7 +39,7 @@ bool catalog_index_verbatim_is(struct catalog_span term)
 
 /* --- titles ------------------------------------------------------------------------------- */
 
-/* Chinese is the same in either script, however its words are told apart. */
+/* Chinese is hashed by simplified character, so that script and word segmentation do not matter. */
 static bool is_chinese(const uint8_t *bytes, size_t len)
 {
 	return len >= 3 && bytes[0] >= 0xe4 && bytes[0] <= 0xe9;
@@ -136,7 +136,7 @@ static int digit_of(char c)
 	return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
 }
 
-/* Copy a name, with what is percent-encoded decoded; returns its length. */
+/* Copy a name with percent-encoding decoded, and return its length. */
 static size_t decode(struct catalog_span name, char to[NAME_BYTES_MAX])
 {
 	const char *from = (const char *)name.bytes;
@@ -158,7 +158,7 @@ static size_t decode(struct catalog_span name, char to[NAME_BYTES_MAX])
 	return len;
 }
 
-/* Without what stands before a name and says only what kind of name it is. */
+/* Strip a prefix that only gives the kind of name, such as a URL scheme or "uuid:". */
 static struct catalog_span without_kind(const char *name, size_t len)
 {
 	static const char *const kinds[] = {"urn:uuid:", "uuid:", "hdl:", "www."};
@@ -209,10 +209,10 @@ static int each_of_name(void *arg, enum catalog_index_text_form form, struct cat
 	return 0;
 }
 
-/* The same without the detour, for a name in ASCII, as nearly all are; false of any other. */
+/* Fast path without the tokenizer for ASCII names, the usual case.  Returns false for others. */
 static bool take_ascii(struct catalog_span name, struct name *made)
 {
-	struct name own = *made; /* which then stays in registers */
+	struct name own = *made; /* a local copy stays in registers */
 
 	if (catalog_scan_ascii(name.bytes, name.len) < name.len)
 		return false;
@@ -221,8 +221,8 @@ static bool take_ascii(struct catalog_span name, struct name *made)
 
 		if ((uint8_t)((c | 0x20) - 'a') >= 26 && (uint8_t)(c - '0') >= 10)
 			len = 0;
-		else if (len++ < CATALOG_INDEX_TEXT_WORD_BYTES_MAX) /* the rest of a word is cut */
-			take_letter(&own, c | 0x20);                /* which digits have set, too */
+		else if (len++ < CATALOG_INDEX_TEXT_WORD_BYTES_MAX) /* long words are truncated */
+			take_letter(&own, c | 0x20);                /* convert to lower case */
 	}
 	*made = own;
 	return true;

@@ -1,5 +1,6 @@
-/* catalog/search/lists/page.c - most of the time of a look-up is spent in going past entries, so
- * what is usual is told by a few bytes at once, and checked as the rest is. */
+/* catalog/search/lists/page.c - reads a page of terms.  Lookups spend most of their time skipping
+ * entries, so common entries are measured from a few bytes at once, with the same bounds checks as
+ * the others. */
 #include "catalog/search/lists/page.h"
 
 #include <endian.h>
@@ -9,7 +10,7 @@
 
 #define SHORT CATALOG_INDEX_TERMS_SHORT
 
-/* Mostly one byte, or two. */
+/* Read a varint, with a fast path for one or two bytes. */
 static inline bool get_short(struct catalog_span *bytes, uint32_t *ret_n)
 {
 	const uint8_t *at = bytes->bytes;
@@ -24,7 +25,7 @@ static inline bool get_short(struct catalog_span *bytes, uint32_t *ret_n)
 	return true;
 }
 
-/* The bytes that a length in front of the page tells. */
+/* Take len bytes from the front of the page. */
 static bool take(struct catalog_span *page, uint32_t len, struct catalog_span *ret_bytes)
 {
 	if (len > page->len)
@@ -35,7 +36,7 @@ static bool take(struct catalog_span *page, uint32_t len, struct catalog_span *r
 	return true;
 }
 
-/* Go past the positions of a single posting. */
+/* Take the positions of a single posting. */
 static bool take_placed(struct catalog_span *page, struct catalog_span *ret_positions)
 {
 	struct catalog_span left = *page;
@@ -57,7 +58,7 @@ static bool one_decode(struct catalog_span *page, bool placed, struct catalog_in
 	       (!placed || take_placed(page, &list->positions));
 }
 
-/* Read what an entry says of its term. */
+/* Decode the posting list description in an entry. */
 static bool list_decode(struct catalog_span *page, struct catalog_index_list *list)
 {
 	uint32_t tag, body, positions = 0;
@@ -106,7 +107,7 @@ static bool skip(struct catalog_span *page, uint32_t len)
 	return take(page, len, &skipped);
 }
 
-/* Go past what an entry says of its term: the same checks, and nothing is kept. */
+/* Skip the posting list description in an entry, with the same checks as list_decode(). */
 static bool list_skip(struct catalog_span *page)
 {
 	uint32_t tag, number, positions = 0;
@@ -119,14 +120,14 @@ static bool list_skip(struct catalog_span *page)
 		return get_short(page, &number);
 	form = tag & ((1u << CATALOG_INDEX_TERMS_FORM_BITS) - 1);
 	if (form != CATALOG_INDEX_TERMS_PLAIN && form != CATALOG_INDEX_TERMS_CHUNKS &&
-	    tag >> CATALOG_INDEX_TERMS_FORM_BITS == 1) /* every other */
+	    tag >> CATALOG_INDEX_TERMS_FORM_BITS == 1) /* the common case: a single posting */
 		return get_short(page, &number) && skip(page, 2) &&
 		       (form != CATALOG_INDEX_TERMS_PLACED || take_placed(page, &placed));
 	if ((form != CATALOG_INDEX_TERMS_PLAIN && !skip(page, 1)) || !get_short(page, &number))
 		return false;
 	if (form == CATALOG_INDEX_TERMS_CHUNKS ||
 	    (form == CATALOG_INDEX_TERMS_PLAIN && tag >> CATALOG_INDEX_TERMS_FORM_BITS == 1))
-		return true; /* the list's number, or the slot's */
+		return true; /* that was the list's id or the slot */
 	if (form == CATALOG_INDEX_TERMS_PLAIN && number == 0)
 		return get_short(page, &number);
 	if (form == CATALOG_INDEX_TERMS_PLACED && !get_short(page, &positions))
@@ -134,8 +135,8 @@ static bool list_skip(struct catalog_span *page)
 	return skip(page, number) && skip(page, positions);
 }
 
-/* How long what an entry says of its term is, by its first eight bytes; 0 if they do not tell: of a
- * list that is here and has short numbers, as nearly all have, they do. */
+/* The length of an entry's list description from its first eight bytes, or 0 if they are not
+ * enough.  They suffice for an inline list with short varints, which is nearly always the case. */
 static inline size_t list_len(uint64_t eight)
 {
 	enum catalog_index_terms_form form = eight & ((1u << CATALOG_INDEX_TERMS_FORM_BITS) - 1);
@@ -146,17 +147,17 @@ static inline size_t list_len(uint64_t eight)
 
 	if ((eight & 0x80) != 0 || form == CATALOG_INDEX_TERMS_CHUNKS)
 		return 0;
-	if ((eight & 0xff) == 0) /* how many there are */
+	if ((eight & 0xff) == 0) /* only a count */
 		return (eight & 0x8000) != 0 ? 0 : 2;
 	if (form == CATALOG_INDEX_TERMS_PLAIN && !is_one)
-		/* A length, the list; no length: it is elsewhere. */
+		/* A length and the list; length 0 means that it is stored elsewhere. */
 		return (eight & 0x8000) != 0 || (eight & 0xff00) == 0 ? 0 : 2 + (eight >> 8 & 0xff);
 	if (!is_one) { /* fields, lengths, the list */
 		if ((eight & (placed ? 0x80800000 : 0x800000)) != 0)
 			return 0;
 		return 3 + (eight >> 16 & 0xff) + (placed ? 1 + (eight >> 24 & 0xff) : 0);
 	}
-	ends = ~eight & 0x80808000; /* of the slot's number */
+	ends = ~eight & 0x80808000; /* last byte of the slot's varint */
 	if (ends == 0)
 		return 0;
 	len = (form == CATALOG_INDEX_TERMS_PLAIN ? 1 : 3) + (size_t)__builtin_ctzll(ends) / 8;
@@ -172,13 +173,13 @@ static inline size_t list_len(uint64_t eight)
 	return len;
 }
 
-/* An entry of a page: its term is what it shares with the term before, and a suffix. */
+/* An entry of a page.  Its term is a prefix shared with the previous term, plus a suffix. */
 struct entry {
 	uint32_t shared, suffix_len;
 	const uint8_t *suffix, *list;
 };
 
-/* How many bytes a term shares with the one before, and how many follow. */
+/* Read the lengths of the shared prefix and of the suffix. */
 static bool take_front(struct catalog_span *page, uint32_t *ret_shared, uint32_t *ret_len)
 {
 	uint32_t more = 0;
@@ -202,8 +203,8 @@ static bool take_front(struct catalog_span *page, uint32_t *ret_shared, uint32_t
 	return true;
 }
 
-/* Read the entry at `at`, but for its list.  Returns where the next begins, or NULL if this one is
- * damaged. */
+/* Read the entry at `at` without decoding its list.  Returns the start of the next entry, or NULL
+ * if this one is corrupt. */
 static __attribute__((noinline)) const uint8_t *pass_any(const uint8_t *at, const uint8_t *end,
 							 struct entry *ret_entry)
 {
@@ -217,7 +218,8 @@ static __attribute__((noinline)) const uint8_t *pass_any(const uint8_t *at, cons
 	return list_skip(&left) ? left.bytes : NULL;
 }
 
-/* The same.  Most of the time of a look-up is spent here, so the usual entry calls nothing. */
+/* Fast path of pass_any().  Lookups spend most of their time here, so common entries need no
+ * call. */
 static inline const uint8_t *pass(const uint8_t *at, const uint8_t *end, struct entry *ret_entry)
 {
 	uint32_t shared = at[0] >> 4, suffix_len = at[0] & 15;
@@ -295,8 +297,8 @@ bool catalog_index_page_next(struct catalog_span *page, uint8_t *term, size_t *l
 	return list_decode(page, list);
 }
 
-/* The bytes that the term before has in common with target, and those that it shares with the next,
- * say how the next compares; only where they are equal is anything looked at. */
+/* Comparing an entry's shared prefix length with `common`, the prefix that the previous term shares
+ * with target, orders the entry.  Bytes are compared only if the two are equal. */
 enum catalog_index_page_found catalog_index_page_find(struct catalog_span *page,
 						      struct catalog_span target, size_t common,
 						      struct catalog_span *ret_rest,
@@ -312,7 +314,7 @@ enum catalog_index_page_found catalog_index_page_find(struct catalog_span *page,
 		at = pass(at, end, &entry);
 		if (at == NULL || entry.suffix_len > CATALOG_INDEX_TERMS_BYTES_MAX)
 			return CATALOG_INDEX_PAGE_BAD;
-		if (entry.shared == 0) /* perhaps only as written */
+		if (entry.shared == 0) /* may be a restart point */
 			common = 0;
 		if (entry.shared > common)
 			continue;

@@ -8,33 +8,32 @@
 #include "catalog/search/index/ending.h"
 #include "catalog/search/query/spell.h"
 
-#define WORD_LEAST 4 /* of a word that is asked for */
-#define SURE       6 /* characters that are hardly by chance the beginning or end of another word */
-#define REST_LEAST 4 /* of what follows; what stands before may be one shorter */
-#define WORDS_MAX  12      /* compounds on either side, the most frequent */
-#define FEW        10      /* listings that have a compound, where its parts are not looked for */
+#define WORD_LEAST 4       /* minimum length of a query word */
+#define SURE       6       /* a prefix or suffix of this many characters is unlikely to be chance */
+#define REST_LEAST 4       /* minimum length after the word; before it, one fewer suffices */
+#define WORDS_MAX  12      /* most frequent compounds kept for each side */
+#define FEW        10      /* a compound in this many listings is not split */
 #define PARTS_MAX  4       /* a word and its stems */
-#define CUT_MAX    48      /* stems that are tried for a word of which compounds keep less */
-#define LONG       "tatat" /* makes a word long enough for a stemmer to take any ending off */
-#define TERMS_MAX  500     /* that are looked at in a segment */
+#define CUT_MAX    48      /* stems tried for a word that loses more of its ending in compounds */
+#define LONG       "tatat" /* padding that lets a stemmer remove any ending */
+#define TERMS_MAX  500     /* examined per segment */
 
 struct search {
 	struct catalog_cursor *cursor;
-	struct catalog_index_reader reader; /* of one scan after the other, with its memory */
+	struct catalog_index_reader reader; /* reused, with its memory, by successive scans */
 	struct catalog_index_text *text;
 	const struct catalog_index_state *state;
 	struct catalog_index_plan *plan;
 	uint32_t languages;
-	size_t rest;          /* letters of what follows, at least */
-	size_t joints;        /* that may stand before the rest of a compound */
-	bool typed;           /* somebody has typed the words, and they are no translations */
-	uint8_t asked, forms; /* joints: of which it is known whether they make a form of the part
-				 at hand; which do */
+	size_t rest;          /* minimum length of the rest of a compound */
+	size_t joints;        /* how many joints may precede the rest of a compound */
+	bool typed;           /* the words are the user's, not translations */
+	uint8_t asked, forms; /* bit masks of joints: tested for this part; found to inflect it */
 	struct catalog_index_spelled words[CUT_MAX]; /* the most frequent first */
 	size_t count, most;
 };
 
-/* --- what the index has ------------------------------------------------------------------- */
+/* --- index lookups ------------------------------------------------------------------------ */
 
 static int each_form(void *arg, enum catalog_index_text_form form, struct catalog_span word)
 {
@@ -60,16 +59,17 @@ static int is_word(struct search *search, struct catalog_span word, bool *ret_is
 	return r < 0 ? r : 0;
 }
 
-/* What joins the parts of a compound: the "s" of "Belastungsgrenze".  At the end of the first part
- * each is looked for; at the beginning of the rest no "er", which is "Schüler" as a rule. */
+/* Linking elements in compounds, like the "s" of "Belastungsgrenze".  All are tried at the end of
+ * the first part.  "er" is not tried at the start of the rest, where it usually makes another word
+ * ("Schüler"). */
 static const char *const joints[] = {"", "s", "es", "n", "en", "e", "er"};
 #define JOINTS       (sizeof joints / sizeof *joints)
 #define JOINTS_REST  (JOINTS - 1)
-#define JOINTS_SURE  2 /* of a word that was typed */
-#define JOINED_LEAST 3 /* bytes of what is joined */
+#define JOINTS_SURE  2 /* joints accepted without a test for a typed word */
+#define JOINED_LEAST 3 /* minimum bytes in a joined part */
 
-/* Whether the first part of a compound is a word, which is then *part, also without what joins it
- * to the next. */
+/* Whether the first part of a compound is a word, with or without a joint.  If so, *part is set to
+ * that word. */
 static int is_first(struct search *search, struct catalog_span *part, bool *ret_is)
 {
 	int r = 0;
@@ -103,7 +103,8 @@ static int each_form_of(void *arg, enum catalog_index_text_form form, struct cat
 	return 0;
 }
 
-/* Whether a part with the nth joint is a form of it, as "Hunde" is of "Hund".  It is asked once. */
+/* Whether a part plus the nth joint is an inflection of it, as "Hunde" is of "Hund".  The result is
+ * cached. */
 static int is_form(struct search *search, struct catalog_span part, size_t nth, bool *ret_is)
 {
 	uint8_t bit = (uint8_t)(1u << nth);
@@ -124,8 +125,8 @@ static int is_form(struct search *search, struct catalog_span part, size_t nth, 
 	return 0;
 }
 
-/* Whether what follows the first part is a word, after what joins them: "steuer" of "Hundesteuer".
- * Of a word that was typed, both must be a form of it. */
+/* Whether the rest of a compound, after a joint, is a word: "steuer" in "Hundesteuer".  For a typed
+ * word, the part plus the joint must be an inflection of it, unless the joint is "" or "s". */
 static int is_rest(struct search *search, struct catalog_span part, struct catalog_span rest,
 		   bool *ret_is)
 {
@@ -171,7 +172,7 @@ static void keep(struct search *search, const struct catalog_index_spelled *word
 	}
 }
 
-/* Keep the compounds of a segment that begin with part or, if it is a term by its end, end so. */
+/* Keep a segment's compounds that begin with part, or that end with it if it is a reversed term. */
 static int scan(struct search *search, uint32_t segment, struct catalog_span part)
 {
 	bool ending = part.bytes[0] == CATALOG_INDEX_TERMS_ENDING;
@@ -181,7 +182,7 @@ static int scan(struct search *search, uint32_t segment, struct catalog_span par
 	for (unsigned n = 0; r == 0 && n < TERMS_MAX;
 	     n++, r = catalog_index_terms_next(search->cursor, reader)) {
 		struct catalog_index_spelled word = {.count = reader->list.count};
-		size_t more = ending ? 0 : 1; /* the form */
+		size_t more = ending ? 0 : 1; /* the form byte */
 
 		if (reader->term_len < part.len || memcmp(reader->term, part.bytes, part.len) != 0)
 			break;
@@ -204,8 +205,7 @@ static int scan(struct search *search, uint32_t segment, struct catalog_span par
 
 /* --- words within compounds --------------------------------------------------------------- */
 
-/* Whether a compound that was kept is one: whatever stands beside a short word is a word as well.
- */
+/* Whether a candidate is a real compound.  If part is short, the remainder must also be a word. */
 static int is_compound(struct search *search, const struct catalog_index_spelled *word,
 		       struct catalog_span part, bool ending, bool *ret_is)
 {
@@ -220,7 +220,7 @@ static int is_compound(struct search *search, const struct catalog_index_spelled
 	return is_rest(search, (struct catalog_span){word->bytes, part.len}, rest, ret_is);
 }
 
-/* Keep the most frequent compounds that begin or end with a part, and no others. */
+/* Replace the candidates with the most frequent compounds that begin or end with a part. */
 static int gather(struct search *search, struct catalog_span part, bool ending, size_t most)
 {
 	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1];
@@ -251,8 +251,7 @@ static int add_kept(struct search *search, struct catalog_index_leaf *leaf,
 		size_t before = leaf->count;
 		bool is = false;
 
-		/* Where a word is nowhere by itself, anything that has it is better than nothing.
-		 */
+		/* If the word never occurs alone, accept any word that contains it. */
 		is = leaf->found == 0;
 		if (!is)
 			r = is_compound(search, word, part, ending, &is);
@@ -261,16 +260,16 @@ static int add_kept(struct search *search, struct catalog_index_leaf *leaf,
 				search->plan, leaf, (struct catalog_span){word->bytes, word->len},
 				CATALOG_INDEX_PLAN_COMPOUND,
 				search->plan->asked == 0 && leaf->found == 0
-					? CATALOG_INDEX_PLAN_ANYWHERE /* nothing tells which */
+					? CATALOG_INDEX_PLAN_ANYWHERE /* language unknown */
 					: search->languages);
-			/* Of a word that is nowhere else they tell all that there is to know. */
+			/* If the word never occurs alone, its compounds determine its rarity. */
 			if (r == 0 && leaf->count > before)
 				search->plan->terms[leaf->first + before].is_compound =
 					leaf->found > 0;
 			*ret_changed = true;
 		}
 	}
-	return r == -E2BIG ? 0 : r; /* then without the rest */
+	return r == -E2BIG ? 0 : r; /* the plan is full: omit the rest */
 }
 
 /* Add the compounds that begin or end with a word, or with its stem. */
@@ -292,9 +291,9 @@ static int each_shortest(void *arg, enum catalog_index_text_form form, struct ca
 	return 0;
 }
 
-/* Stemmers take more off a long word than off a short one: "Messung" is a stem, but that of
- * "Verkehrsmessung" ends in "mess", as does that of "Buchmesse".  So add the words of such stems
- * that go on as the short stem does. */
+/* Stemmers remove more from long words than from short ones: "Messung" is its own stem, but the
+ * stem of "Verkehrsmessung" ends in "mess", as does that of "Buchmesse".  So find such stems, and
+ * add only their words that continue like the short stem. */
 static int add_cut(struct search *search, struct catalog_index_leaf *leaf, struct catalog_span stem,
 		   bool *ret_changed)
 {
@@ -345,8 +344,8 @@ static int find_compounds(struct search *search, uint16_t nth, bool *ret_changed
 
 		if (catalog_index_ending_characters(part.bytes, part.len) < WORD_LEAST)
 			continue;
-		/* "Kinder" is of "Kind"; of "Schule" no "Schüler" is, though the stem is the same.
-		 */
+		/* "Kinder" is a form of "Kind", but "Schüler" is not one of "Schule", despite the
+		 * stem. */
 		search->joints = i == 0 ? JOINTS : JOINTS_REST;
 		r = add_compounds(search, leaf, part, false, ret_changed);
 		if (r == 0)
@@ -359,8 +358,8 @@ static int find_compounds(struct search *search, uint16_t nth, bool *ret_changed
 
 /* --- parts of a compound ------------------------------------------------------------------ */
 
-/* Divide a compound that is nowhere where the longest word ends that it begins with, though what
- * follows is nowhere either: "Krankenhausbett" is about a Krankenhaus. */
+/* Split an unknown compound after the longest known word that it begins with, even though the rest
+ * is unknown too: "Krankenhausbett" is about a Krankenhaus. */
 static int divide_unknown(struct search *search, uint16_t node, struct catalog_span word,
 			  bool *ret_changed)
 {
@@ -382,7 +381,7 @@ static int divide_unknown(struct search *search, uint16_t node, struct catalog_s
 	return 0;
 }
 
-/* Let what a compound is a kind of, its last part, be met in other compounds, too: "Straßenbaum" by
+/* Also match the head of a compound, its last part, within other compounds: "Straßenbaum" finds
  * "Baumstandorte". */
 static int widen_last(struct search *search, bool *ret_changed)
 {
@@ -391,7 +390,7 @@ static int widen_last(struct search *search, bool *ret_changed)
 	size_t own = last->count;
 	int r = 0;
 
-	last->found = 1; /* somewhere, so that only compounds count */
+	last->found = 1; /* non-zero, so that only real compounds count */
 	search->joints = JOINTS_REST;
 	for (int side = 0; r == 0 && side < 2; side++)
 		r = add_compounds(search, last, (struct catalog_span){part.bytes, part.len},
@@ -402,9 +401,8 @@ static int widen_last(struct search *search, bool *ret_changed)
 	return r;
 }
 
-/* Find where a compound is to be divided so that both parts are words: of all ways that whose parts
- * are nearest to one length.  *ret_first is without what joins it to the rest; its length is 0 if
- * there is no way. */
+/* Split a compound into two words, as near to the middle as possible.  *ret_first excludes the
+ * joint; its length is 0 if there is no such split. */
 static int find_parts(struct search *search, struct catalog_span word,
 		      struct catalog_span *ret_first, struct catalog_span *ret_second)
 {
@@ -436,7 +434,8 @@ static int find_parts(struct search *search, struct catalog_span word,
 	return 0;
 }
 
-/* The same of three parts: the first and the last of "Solardachkataster", which tell the most. */
+/* Split a compound into three words, as in "Solardachkataster", and return the first and the last,
+ * which carry the most meaning. */
 static int find_three(struct search *search, struct catalog_span word,
 		      struct catalog_span *ret_first, struct catalog_span *ret_last)
 {
@@ -459,7 +458,7 @@ static int find_three(struct search *search, struct catalog_span word,
 	return 0;
 }
 
-/* Let a compound that few listings have be met by those that have its parts. */
+/* Let a rare compound also match listings that have its parts. */
 static int divide(struct search *search, uint16_t node, bool *ret_changed)
 {
 	const struct catalog_index_leaf *leaf =

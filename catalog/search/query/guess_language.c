@@ -1,7 +1,6 @@
-/* catalog/search/query/guess_language.c - a word that may be a small one of another language says
- * nothing
- * ("dem" of "DEM Kenya"), unless there is no other.  A block of the longest list is enough to see
- * in which language most listings are that have a word. */
+/* catalog/search/query/guess_language.c - guesses the language of a query from the listings that
+ * contain its words.  A possible stop word of another language ("dem" in "DEM Kenya") is ignored,
+ * unless there is no other word.  One block of a word's longest list is a sufficient sample. */
 #include "catalog/search/query/guess_language.h"
 
 #include <string.h>
@@ -13,11 +12,11 @@
 #define FORMS     CATALOG_INDEX_TERMS_FORMS
 #define WINDOW    CATALOG_INDEX_LIST_WINDOW
 #define LANGUAGES 32
-#define BLOCKS    8    /* of a list, where a language is looked for */
-#define FOREIGN   32   /* times as many listings have the words of another language */
-#define SHARE     0.5f /* of the votes that the first language has, for another that is asked in */
+#define BLOCKS    8    /* sampled per list when checking a language */
+#define FOREIGN   32   /* reject a language with under 1 in this many listings */
+#define SHARE     0.5f /* of the leading language's votes, for another to be included */
 
-/* Count the listings of a block by language; what is in several counts in each. */
+/* Count the listings of a block by language.  A multilingual listing counts for each. */
 static int count_languages(struct catalog_index_prepared *question,
 			   const struct catalog_index_segment *segment,
 			   const struct catalog_index_block *block, uint32_t counts[LANGUAGES])
@@ -88,7 +87,7 @@ static size_t next_word(const struct catalog_index_plan *plan, size_t from)
 	return from;
 }
 
-/* Let those words vote that may be small, or the others. */
+/* Collect the votes of the possible stop words, or of the other words. */
 static int ask_words(struct catalog_index_prepared *question, bool small, float votes[LANGUAGES])
 {
 	const struct catalog_index_plan *plan = &question->plan;
@@ -106,8 +105,8 @@ static int ask_words(struct catalog_index_prepared *question, bool small, float 
 	return r;
 }
 
-/* Count the listings that have a word as it was typed, of blocks all over each list: all, and those
- * in some languages. */
+/* Count the listings that have a word as typed, in blocks sampled across each list: in total, and
+ * in the given languages. */
 static int count_spoken(struct catalog_index_prepared *question, size_t term, uint32_t languages,
 			uint64_t *all, uint64_t *own)
 {
@@ -128,7 +127,7 @@ static int count_spoken(struct catalog_index_prepared *question, size_t term, ui
 
 			if (r != 0)
 				return r;
-			*all += walk.block.count; /* read has those between, too */
+			*all += walk.block.count; /* `read` includes skipped blocks */
 		}
 		if (walk.error != 0)
 			return walk.error;
@@ -138,8 +137,8 @@ static int count_spoken(struct catalog_index_prepared *question, size_t term, ui
 	return 0;
 }
 
-/* A question is in none of the asker's languages if next to no listing in these has any of its
- * words, and others have: who asks for "malaria cases" on a French page means no "cas". */
+/* Drop the user's languages if the query's words occur almost only in listings in other languages:
+ * "malaria cases" on a French page should not match "cas". */
 static int doubt_asker(struct catalog_index_prepared *question)
 {
 	struct catalog_index_plan *plan = &question->plan;
@@ -169,7 +168,7 @@ int catalog_index_guess_language_guess(struct catalog_index_prepared *question)
 	for (size_t i = 0; r == 0 && most > 0 && i < LANGUAGES; i++)
 		if (votes[i] >= most * SHARE)
 			question->plan.asked |= UINT32_C(1) << i;
-	/* Small words are sure. */
+	/* Stop words identify the language reliably, so check only without them. */
 	if (r == 0 && own != 0 && told == own && (question->plan.asked & ~own) != 0 &&
 	    catalog_index_detect_language((struct catalog_span){
 		    (const uint8_t *)question->query->text, strlen(question->query->text)}) == 0)

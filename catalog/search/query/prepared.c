@@ -54,7 +54,7 @@ static int find_term(struct catalog_index_prepared *question, const struct catal
 	return r;
 }
 
-/* Set the lists of those forms of a term that count. */
+/* Set the lists for the forms of a term that have a weight. */
 static int look_up_term(struct catalog_index_prepared *question, size_t nth)
 {
 	const struct catalog_index_term *term = &question->plan.terms[nth];
@@ -112,7 +112,7 @@ catalog_index_prepared_lists(const struct catalog_index_prepared *question, size
 	return question->lists + segment * question->plan.term_count * FORMS;
 }
 
-/* --- how rare words are ------------------------------------------------------------------- */
+/* --- word rarity -------------------------------------------------------------------------- */
 
 /* How many documents have a form of a term. */
 static uint64_t form_of(const struct catalog_index_prepared *question, size_t term, size_t form)
@@ -124,7 +124,7 @@ static uint64_t form_of(const struct catalog_index_prepared *question, size_t te
 	return found;
 }
 
-/* The same of all forms that count. */
+/* The same, summed over all weighted forms. */
 static uint64_t found_of(const struct catalog_index_prepared *question, size_t term)
 {
 	uint64_t found = 0;
@@ -134,8 +134,8 @@ static uint64_t found_of(const struct catalog_index_prepared *question, size_t t
 	return found;
 }
 
-/* About how many documents have a word.  Those that have it as it is typed also have what others
- * write for it, where that is another word. */
+/* Estimate how many documents have a word.  Documents with the typed form are also indexed under
+ * its normalised form, if that differs, so the overlap is subtracted. */
 static uint64_t found_of_word(const struct catalog_index_prepared *question,
 			      const struct catalog_index_leaf *leaf)
 {
@@ -191,7 +191,7 @@ static void weigh(struct catalog_index_prepared *question)
 				leaf->kind == CATALOG_INDEX_LEAF_PHRASE ? idf_of(docs, found) : 0;
 
 			leaf->found += found;
-			/* What one word was taken apart into is worth one. */
+			/* The parts of a split word together count as one word. */
 			leaf->idf = leaf->divided ? fmaxf(leaf->idf, idf) : leaf->idf + idf;
 		}
 		if (leaf->rarity > 0)
@@ -210,7 +210,7 @@ static void weigh(struct catalog_index_prepared *question)
 	}
 }
 
-/* --- what else is meant ------------------------------------------------------------------- */
+/* --- query expansion ---------------------------------------------------------------------- */
 
 static int look_again(struct catalog_index_prepared *question)
 {
@@ -221,8 +221,8 @@ static int look_again(struct catalog_index_prepared *question)
 	return r;
 }
 
-/* What some listing has as it was typed is a word of the languages that are asked in: stems of
- * others are other words ("silver" is no Silvester). */
+/* If a word occurs as typed, keep only its stems in the query's languages.  Stems in other
+ * languages are different words: "silver" must not match "Silvester". */
 static void take_asked(struct catalog_index_prepared *question)
 {
 	struct catalog_index_plan *plan = &question->plan;
@@ -246,7 +246,7 @@ static void take_asked(struct catalog_index_prepared *question)
 	}
 }
 
-/* Words that are nowhere are taken for others, and compounds are found by their parts. */
+/* Correct words that match nothing, and match compounds by their parts. */
 static int help(struct catalog_index_prepared *question)
 {
 	uint32_t compounding =
@@ -271,7 +271,8 @@ static int help(struct catalog_index_prepared *question)
 		r = catalog_index_typo_correct(question, &changed);
 	if (r == 0 && changed)
 		r = look_again(question);
-	/* What is still nowhere may be a compound of another language than the asker's. */
+	/* A word that still matches nothing may be a compound in another language than the
+	 * user's. */
 	if (r != 0 || compounding != 0 || others == 0)
 		return r;
 	r = catalog_index_compound_add(question->txn, question->text, question->state,
@@ -279,7 +280,7 @@ static int help(struct catalog_index_prepared *question)
 	return r == 0 && changed ? look_again(question) : r;
 }
 
-/* Few questions are a title, so only those pay for it. */
+/* Few queries equal a title, so only those pay for the title term. */
 static int look_for_title(struct catalog_index_prepared *question,
 			  const struct catalog_index_cursor *from)
 {
@@ -295,7 +296,7 @@ static int look_for_title(struct catalog_index_prepared *question,
 	if (r != 0)
 		return r == -ENOENT ? 0 : r;
 	catalog_index_verbatim_title_term(title, term);
-	if (from != NULL) /* as it was for the first answer, whatever came since */
+	if (from != NULL) /* keep the first page's decision, even if the index has changed */
 		question->titled = from->titled;
 	else
 		r = has_title(question, (struct catalog_span){term, sizeof term},
@@ -304,7 +305,7 @@ static int look_for_title(struct catalog_index_prepared *question,
 		return r;
 	r = catalog_index_plan_add_title(&question->plan, (struct catalog_span){term, sizeof term},
 					 question->query->text);
-	if (r == -E2BIG) { /* so long a question does without */
+	if (r == -E2BIG) { /* too long a query omits the title term */
 		question->titled = false;
 		return 0;
 	}
@@ -328,7 +329,7 @@ static int understand(struct catalog_index_prepared *question)
 int catalog_index_prepared_open(struct catalog_index_prepared *question,
 				const struct catalog_index_cursor *from, const char **ret_why)
 {
-	/* Texts that do not say their language have English stems. */
+	/* Texts without a declared language have English stems. */
 	uint32_t languages = question->state->languages | catalog_index_text_language("en");
 	int r = catalog_index_plan_make(question->txn, question->state, question->text, languages,
 					question->query, &question->plan, ret_why);

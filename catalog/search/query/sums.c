@@ -1,5 +1,5 @@
-/* catalog/search/query/sums.c - the inner loops of a search, over unpacked blocks.  Where few slots
- * are needed, lists are sought in instead of read. */
+/* catalog/search/query/sums.c - the inner scoring loops of a search, over unpacked blocks.  If few
+ * slots are needed, they seek in the lists instead of scanning them. */
 #include "catalog/search/query/sums.h"
 
 #include <string.h>
@@ -8,21 +8,20 @@
 
 #define WINDOW       CATALOG_INDEX_LIST_WINDOW
 #define WINDOW_WORDS CATALOG_INDEX_LIST_WINDOW_WORDS
-#define SEEK_COST    8 /* to seek one document, in postings that are read */
+#define SEEK_COST    8 /* cost of one seek, in scanned postings */
 #define SEEKS_MAX    1024
-#define FEW_NEEDED   (WINDOW / 4) /* slots: so few that it pays to ask whether one is needed */
-#define MANY         512 /* postings of a list in a window: so many that their bits take turns */
+#define FEW_NEEDED   (WINDOW / 4) /* below this many needed slots, filter postings first */
+#define MANY         512 /* postings per window from which two bitmaps are used alternately */
 
-/* What postings are worth in a window. */
+/* How to score postings in a window. */
 struct choice {
-	uint8_t fields;    /* that are asked for, as bits; 0: any */
-	const float *sums; /* by impact */
-	const uint8_t
-		*spoken; /* the kind of each listing's languages; NULL: weights[0] is that of all */
-	float weights[UINT8_MAX + 1]; /* by kind; 0: they do not count */
+	uint8_t fields;        /* bit mask of the requested fields; 0: any */
+	const float *sums;     /* by impact */
+	const uint8_t *spoken; /* each listing's language set; NULL: weights[0] applies to all */
+	float weights[UINT8_MAX + 1]; /* by language set; 0: no match */
 };
 
-/* Add what a word is worth in a slot: the first hand that has the slot sets it. */
+/* Add a word's score to a slot.  The first list that has the slot initialises it. */
 static inline void add(uint64_t *bits, float *sums, uint32_t at, float sum)
 {
 	uint64_t bit = UINT64_C(1) << at % 64;
@@ -31,8 +30,8 @@ static inline void add(uint64_t *bits, float *sums, uint32_t at, float sum)
 	bits[at / 64] |= bit;
 }
 
-/* Add the postings of a part of a block that count, of slots that are needed.  Those are picked
- * first, without a branch that no processor can foresee. */
+/* Add the matching postings in a range of a block, for needed slots only.  These are selected
+ * first, without an unpredictable branch. */
 static void add_needed(const struct catalog_index_block *block, uint32_t from, uint32_t to,
 		       uint32_t start, const struct choice *choice, const uint64_t *need,
 		       uint64_t *bits, float *sums)
@@ -55,8 +54,8 @@ static void add_needed(const struct catalog_index_block *block, uint32_t from, u
 	}
 }
 
-/* Add all postings of a part of a block, without a branch that no processor can foresee.  bits has
- * what other hands have set; what this one has goes to odd and even in turns, which may be bits. */
+/* Add all postings in a range of a block, without unpredictable branches.  bits has the slots set
+ * by other lists.  This list's slots go alternately to odd and even, which may both be bits. */
 static void add_all(const struct catalog_index_block *block, uint32_t from, uint32_t to,
 		    uint32_t start, const struct choice *choice, const uint64_t *bits,
 		    uint64_t *odd, uint64_t *even, float *sums)
@@ -69,14 +68,14 @@ static void add_all(const struct catalog_index_block *block, uint32_t from, uint
 		float sum;
 
 		memcpy(&before, &sums[at], sizeof before);
-		before &= -(uint32_t)(bits[at / 64] >> at % 64 & 1); /* 0 if no hand had the slot */
+		before &= -(uint32_t)(bits[at / 64] >> at % 64 & 1); /* 0 if no list had the slot */
 		memcpy(&sum, &before, sizeof sum);
 		sums[at] = sum + worth[block->impacts[i]] * weight;
 		own[at / 64] |= UINT64_C(1) << at % 64;
 	}
 }
 
-/* The same of what is not worth the same in all listings: where it is nothing, no bit is set. */
+/* Like add_all(), with weights that depend on the language.  A zero weight sets no bit. */
 static void add_spoken(const struct catalog_index_block *block, uint32_t from, uint32_t to,
 		       uint32_t start, const struct choice *choice, const uint64_t *bits,
 		       uint64_t *odd, uint64_t *even, float *sums)
@@ -89,14 +88,14 @@ static void add_spoken(const struct catalog_index_block *block, uint32_t from, u
 		float sum, weight = choice->weights[choice->spoken[at]];
 
 		memcpy(&before, &sums[at], sizeof before);
-		before &= -(uint32_t)(bits[at / 64] >> at % 64 & 1); /* 0 if no hand had the slot */
+		before &= -(uint32_t)(bits[at / 64] >> at % 64 & 1); /* 0 if no list had the slot */
 		memcpy(&sum, &before, sizeof sum);
 		sums[at] = sum + choice->sums[block->impacts[i]] * weight;
 		own[at / 64] |= (uint64_t)(weight > 0) << at % 64;
 	}
 }
 
-/* The same of the first hand, so that there is nothing to add to. */
+/* Like add_all(), for the first list, which has no earlier scores to add to. */
 static void add_first(const struct catalog_index_block *block, uint32_t from, uint32_t to,
 		      uint32_t start, const struct choice *choice, uint64_t *odd, uint64_t *even,
 		      float *sums)
@@ -154,7 +153,7 @@ static int choose(struct catalog_index_hands *hands, const struct catalog_index_
 	return 0;
 }
 
-/* Take the postings of a hand in a window: all, or if few slots are needed those that are. */
+/* Scan a list's postings in a window: all of them, or with few_needed only the needed ones. */
 static int take_all(struct catalog_index_hands *hands, struct catalog_index_hand *hand,
 		    uint8_t fields, uint32_t start, const uint64_t *need, bool few_needed,
 		    bool first, uint64_t *bits, float *sums)
@@ -171,7 +170,7 @@ static int take_all(struct catalog_index_hands *hands, struct catalog_index_hand
 	choice.fields = fields;
 	r = choose(hands, hand, start / WINDOW, &choice);
 	if (r != 0 || (choice.spoken == NULL && choice.weights[0] <= 0))
-		return r; /* or in no listing of the window does it count */
+		return r; /* an error, or no weight in this window */
 	while (catalog_index_leaf_seek(hands, hand, from, &place)) {
 		const struct catalog_index_block *block = &walk->block;
 		uint32_t stop = block->slots[block->count - 1] < end
@@ -195,7 +194,7 @@ static int take_all(struct catalog_index_hands *hands, struct catalog_index_hand
 	return walk->error;
 }
 
-/* The same, of few documents. */
+/* Like take_all(), but seek to each of a few documents. */
 static int take_few(struct catalog_index_hands *hands, struct catalog_index_hand *hand,
 		    uint8_t fields, uint32_t start, const uint16_t *few, size_t count,
 		    uint64_t *bits, float *to)
@@ -221,7 +220,7 @@ static int take_few(struct catalog_index_hands *hands, struct catalog_index_hand
 	return 0;
 }
 
-/* Whether a hand has come to a posting at or after end, as most have in most windows. */
+/* Whether a list is already at or after end, as most are in most windows. */
 static bool is_beyond(const struct catalog_index_hand *hand, uint32_t end)
 {
 	const struct catalog_index_block *block = &hand->walk->block;
@@ -245,7 +244,7 @@ int catalog_index_sums_word_window(struct catalog_index_hands *hands,
 	int r = 0;
 
 	if (needed <= SEEKS_MAX && needed * SEEK_COST < state->postings / windows)
-		(void)catalog_index_bits_list(need, SEEKS_MAX, few, &count); /* room for all */
+		(void)catalog_index_bits_list(need, SEEKS_MAX, few, &count); /* they all fit */
 	for (size_t i = 0; r == 0 && i < state->count; i++) {
 		struct catalog_index_hand *hand = &hands->hands[state->first + i];
 

@@ -1,7 +1,7 @@
-/* catalog/search/text/arabic.c - all letters are two bytes of UTF-8.  What is taken away at either
- * end is what "light" stemmers take; Snowball's leaves the article on some words and knows no
- * plural that is made inside of a word.  Such plurals have a few patterns, of which those are
- * undone that hardly any other word has; the most frequent others are a list. */
+/* catalog/search/text/arabic.c - a light stemmer for Arabic, whose letters are all two bytes in
+ * UTF-8.  It strips the usual prefixes and suffixes.  Snowball's stemmer leaves the article on some
+ * words and ignores broken plurals.  Here, plural patterns that few other words have are reversed,
+ * and the most frequent other plurals are listed. */
 #include "catalog/search/text/arabic.h"
 
 #include <string.h>
@@ -13,7 +13,7 @@ struct word {
 	size_t count; /* letters */
 };
 
-/* Plural, ">", singular; each after a space. */
+/* Entries of the form "plural>singular", each preceded by a space. */
 static const char plurals[] =
 	" مدن>مدينه طرق>طريق دول>دوله كتب>كتاب جزر>جزيره سفن>سفينه صحف>صحيفه نساء>امراه بيوت>بيت "
 	"بنوك>بنك سدود>سد قروض>قرض حقول>حقل حقوق>حق خطوط>خط طيور>طير بحوث>بحث ديون>دين فصول>فصل "
@@ -22,7 +22,7 @@ static const char plurals[] =
 	"قري>قريه مستشفي>مستشفي موانء>ميناء مواني>ميناء مباني>مبني مباني>مبني ايام>يوم "
 	"بلدان>بلد جسور>جسر قطاعات>قطاع صحيه>صحه صحي>صحه عمال>عامل طلاب>طالب تجار>تاجر "
 	"سكك>سكه اسر>اسره غابات>غابه خضروات>خضار فواكه>فاكهه جداول>جدول تقارير>تقرير "
-	/* whose pattern is that of adjectives, too: "امنيه" is of security */
+	/* plurals whose pattern adjectives share: "امنيه" means "of security" */
 	"ادويه>دواء اغذيه>غذاء اوبيه>وباء ابنيه>بناء احذيه>حذاء اجهزه>جهاز انشطه>نشاط "
 	"انظمه>نظام اسلحه>سلاح اسمده>سماد اطعمه>طعام ارصفه>رصيف امكنه>مكان اسيله>سوال "
 	"اوديه>وادي انديه>نادي ";
@@ -46,7 +46,7 @@ static void without_article(struct word *word)
 {
 	static const struct {
 		const char *letters;
-		size_t least; /* letters that stay */
+		size_t least; /* letters that must remain */
 	} articles[] = {{"وال", 3}, {"فال", 3}, {"بال", 4}, {"كال", 3},
 			{"ولل", 3}, {"ال", 2},  {"لل", 2}};
 
@@ -58,12 +58,12 @@ static void without_article(struct word *word)
 		cut(word, 0, count);
 		return;
 	}
-	/* "And" alone: short words may begin so by themselves, but hardly before a mim. */
+	/* The prefix "and".  Short words may start with this letter, but rarely before a mim. */
 	if (has(word, 0, "و") && word->count >= (has(word, 1, "م") ? 5 : 7))
 		cut(word, 0, 1);
 }
 
-/* Put the singular of a plural of the list in its place, which has room for it. */
+/* Replace a listed plural with its singular, if that fits in room bytes. */
 static void look_up(struct word *word, size_t room)
 {
 	char sought[64 + 2];
@@ -90,7 +90,7 @@ static void without_ending(struct word *word)
 {
 	static const struct {
 		const char *letters;
-		size_t least; /* letters that stay */
+		size_t least; /* letters that must remain */
 	} endings[] = {{"ات", 3}, {"ون", 4}, {"ين", 4}, {"ان", 4}, {"يه", 3}, {"ه", 3}, {"ي", 3}};
 
 	for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
@@ -102,7 +102,7 @@ static void without_ending(struct word *word)
 	}
 }
 
-/* Undo what makes a plural of a word of five letters. */
+/* Reverse the broken plural patterns of five-letter words. */
 static void without_pattern(struct word *word, bool below)
 {
 	bool is_place = has(word, 0, "م") && has(word, 2, "ا"); /* schools, centres */

@@ -1,13 +1,13 @@
-/* catalog/search/text/stemmed.c - no byte behind the stem is as small as one that stands for a
- * form, so that the last byte of a term tells what it is. */
+/* catalog/search/text/stemmed.c - encodes a stem with the word that it came from.  The bytes after
+ * the stem's marker are larger than any form marker, so the last byte identifies a term's kind. */
 #include "catalog/search/text/stemmed.h"
 
 #include <assert.h>
 #include <string.h>
 
-#define FIRST 0x20 /* what is added to small numbers */
-#define ALL   32   /* languages */
-#define PART  0x1f /* in front of how much of the stem the word begins with, if that is not all */
+#define FIRST 0x20 /* offset added to small numbers */
+#define ALL   32   /* stands for all languages */
+#define PART  0x1f /* precedes the shared prefix length, if it is less than the whole stem */
 
 struct catalog_span catalog_index_stemmed_write(struct catalog_span stem, struct catalog_span word,
 						uint32_t languages,

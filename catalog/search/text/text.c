@@ -1,6 +1,6 @@
-/* catalog/search/text/text.c - most words of a text are short, in ASCII, and known from before:
- * those are found without a call, many at a time, and passed on together to whoever has marked
- * them. */
+/* catalog/search/text/text.c - the tokenizer.  Most words are short, ASCII and already cached.
+ * These are found in batches without a function call, and passed together to the caller that has
+ * marked them. */
 #include "catalog/search/text/text.h"
 
 #include <assert.h>
@@ -12,8 +12,8 @@
 #include "catalog/search/text/forms.h"
 #include "catalog/vocabulary/reader_language.h"
 
-#define AHEAD      32 /* runs that are found before the first of them is given */
-#define SOME_AHEAD 6  /* for who wants some, and stops at the first that fits */
+#define AHEAD      32 /* runs found before the first is delivered */
+#define SOME_AHEAD 6  /* for callers that filter words and stop at the first match */
 
 int catalog_index_text_new(struct catalog_index_text **ret_text)
 {
@@ -54,7 +54,7 @@ uint32_t catalog_index_text_language(const char *tag)
 	char code[3] = {0}, found[CATALOG_READER_LANGUAGE_BYTES];
 	size_t place;
 
-	/* Most are short, or unknown; others may be "spa" or "Spanish". */
+	/* Most tags have two letters or are "und"; others may be "spa" or "Spanish". */
 	if (strcspn(tag, "-_") != 2) {
 		if (strcmp(tag, "und") == 0 || catalog_reader_language_find(tag, found) != 0 ||
 		    strcspn(found, "-") != 2)
@@ -107,14 +107,14 @@ int catalog_index_text_fold(struct catalog_index_text *text, struct catalog_span
 
 /* --- words -------------------------------------------------------------------------------- */
 
-/* A run whose words are given soon. */
+/* A run whose words are about to be delivered. */
 struct coming {
 	struct catalog_index_run run;
-	const struct catalog_index_word_cache_word *likely; /* its place; NULL: it has no key */
+	const struct catalog_index_word_cache_word *likely; /* cache slot; NULL: it has no key */
 	struct catalog_index_word_cache_key key;
 };
 
-/* The number under which words are known with their stems in a set of languages. */
+/* The cache's id for a set of stemming languages. */
 static uint8_t known_language(uint32_t set)
 {
 	if ((set & (set - 1)) != 0)
@@ -122,15 +122,15 @@ static uint8_t known_language(uint32_t set)
 	return (uint8_t)(1 + (set == 0 ? LANGUAGES : __builtin_ctz(set)));
 }
 
-/* Make eight letters and digits of ASCII small: the bit 0x40 tells letters from digits, and 0x20 is
- * set in small ones. */
+/* Convert eight ASCII letters or digits to lower case.  Bit 0x40 distinguishes letters from digits,
+ * and 0x20 is set in lower case. */
 static uint64_t lower_eight(uint64_t eight)
 {
 	return eight | (eight & UINT64_C(0x4040404040404040)) >> 1;
 }
 
-/* Write a short word of ASCII, in small letters, as a key.  So many bytes may be read from its
- * start on; where they are enough, all are copied and those behind the word are masked. */
+/* Write a short ASCII word in lower case as a cache key.  If enough bytes are readable from its
+ * start, copy a whole key and mask the bytes after the word. */
 static void write_key(struct catalog_span word, size_t readable,
 		      struct catalog_index_word_cache_key *ret_key)
 {
@@ -153,8 +153,8 @@ static void write_key(struct catalog_span word, size_t readable,
 	}
 }
 
-/* Find the next runs, from *at on, and have what is known of them fetched: to wait for each in turn
- * took longer than anything else.  Returns how many there are. */
+/* Find the next runs from *at on, and prefetch their cache entries: waiting for each in turn was
+ * the largest cost.  Returns the number of runs. */
 static size_t look_ahead(struct catalog_index_text *text, struct catalog_span bytes, size_t *at,
 			 uint32_t letters, struct coming ret_comings[AHEAD])
 {

@@ -17,15 +17,14 @@ static bool begins(const char *text, size_t len, const char *with)
 	return strlen(with) <= len && memcmp(text, with, strlen(with)) == 0;
 }
 
-/* Copy text without spaces at its ends or twice; false if it is too long or nothing is left. */
+/* Copy text with spaces trimmed and collapsed.  Returns false if it is too long or empty. */
 static bool copy_trimmed(const char *text, size_t len, char to[TEXT_BYTES])
 {
 	size_t used = 0;
 
 	for (size_t i = 0; i < len; i++) {
 		bool space = text[i] == ' ' || text[i] == '\t' || text[i] == '~' ||
-			     text[i] == '"' ||
-			     text[i] == '#'; /* Apertium's mark of what is inflected */
+			     text[i] == '"' || text[i] == '#'; /* Apertium's inflection mark */
 
 		if (space && (used == 0 || to[used - 1] == ' '))
 			continue;
@@ -38,7 +37,7 @@ static bool copy_trimmed(const char *text, size_t len, char to[TEXT_BYTES])
 	if (used >= 3 && memcmp(to + used - 3, "\u2026", 3) == 0) /* Abfall... */
 		used -= 3;
 	if (used >= 3 && to[used - 1] == '.' && isdigit((unsigned char)to[used - 2]) &&
-	    to[used - 3] == ' ') /* "salaire 2.": which of its meanings */
+	    to[used - 3] == ' ') /* "salaire 2.": a sense number */
 		used -= 3;
 	to[used] = '\0';
 	return used > 0;
@@ -54,7 +53,7 @@ static size_t number_len(const char *text, size_t len)
 	return i > 0 && i + 1 < len && text[i] == '.' && text[i + 1] == ' ' ? i + 2 : 0;
 }
 
-/* Whether a line is but the number of the next: "1.".  Longer ones may be a translation. */
+/* Whether a line is only a sense number such as "1.".  Longer numbers may be translations. */
 static bool is_number(const char *text, size_t len)
 {
 	return len == 2 && isdigit((unsigned char)text[0]) && text[1] == '.';
@@ -76,18 +75,18 @@ static int give(struct entry *entry, const char *text, size_t len)
 	if (entry->rank < CATALOG_WORDS_TABLE_RANK_MAX)
 		entry->rank++;
 	else
-		return 0; /* rare senses: they would find what nobody meant */
+		return 0; /* rare senses would give irrelevant matches */
 	return entry->each(entry->arg, entry->word, translation, entry->rank);
 }
 
-/* Whether a number stands between meanings: "1. food 2. meal". */
+/* Whether a sense number starts at `at`: "1. food 2. meal". */
 static bool is_between(const char *text, size_t at, size_t len)
 {
 	return (at == 0 || text[at - 1] == ' ') && at + 2 < len &&
 	       isdigit((unsigned char)text[at]) && text[at + 1] == '.' && text[at + 2] == ' ';
 }
 
-/* Give what stands between commas, semicolons or numbers, without what is in brackets. */
+/* Report each translation between commas, semicolons or sense numbers, without bracketed text. */
 static int give_all(struct entry *entry, const char *text, size_t len)
 {
 	char plain[4 * TEXT_BYTES];
@@ -108,7 +107,7 @@ static int give_all(struct entry *entry, const char *text, size_t len)
 		} else if (depth == 0 && is_between(text, i, len)) {
 			r = give(entry, plain, used);
 			used = 0;
-			i++; /* its point */
+			i++; /* skip the full stop */
 		} else if (depth == 0 && used < sizeof plain) {
 			plain[used++] = c;
 		}
@@ -122,8 +121,8 @@ static bool is_remark(const char *text, size_t len)
 	       begins(text, len, "Note:") || begins(text, len, "Antonym");
 }
 
-/* Write what an entry's first line is about: "shoal /sound/ <n>".  What a word is short for says
- * more than the word: "pop <Abbr:population>" is no music. */
+/* Extract the headword from an entry's first line: "shoal /sound/ <n>".  For an abbreviation, use
+ * the full form: "pop <Abbr:population>" is not about music. */
 static bool read_head(const char *line, size_t len, char ret_word[TEXT_BYTES])
 {
 	static const char shorts[] = "<Abbr:";
@@ -189,7 +188,7 @@ int catalog_words_entry_dictd(struct catalog_span text, catalog_words_entry_each
 	return r;
 }
 
-/* Whether Chinese is quoted in a meaning, but for its brackets: "cat (CL:隻|只[zhi1])". */
+/* Whether a sense quotes Chinese outside parentheses.  "cat (CL:隻|只[zhi1])" does not. */
 static bool has_quote(const char *text, size_t len)
 {
 	unsigned depth = 0;
@@ -205,7 +204,7 @@ static bool has_quote(const char *text, size_t len)
 	return false;
 }
 
-/* What is no translation but tells of one, or of the word. */
+/* Whether a sense is a note or a cross-reference rather than a translation. */
 static bool is_told(const char *text, size_t len)
 {
 	static const char *const beginnings[] = {
@@ -219,8 +218,8 @@ static bool is_told(const char *text, size_t len)
 	return has_quote(text, len);
 }
 
-/* The length of a meaning without what tells where or what a name is: "Palermo, Italy" is no Italy,
- * and "Taoyuan city in north Taiwan" is called Taoyuan. */
+/* The length of a sense without the qualifier of a proper name: "Palermo, Italy" does not mean
+ * Italy, and "Taoyuan city in north Taiwan" is just Taoyuan. */
 static size_t name_len(const char *text, size_t len)
 {
 	static const char *const kinds[] = {

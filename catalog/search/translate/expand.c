@@ -14,9 +14,9 @@
 #include "catalog/search/translate/synonyms.h"
 
 #define NONE CATALOG_INDEX_PLAN_NONE
-#define STEM 0.8f /* another form of a translation */
+#define STEM 0.8f /* weight of another form of a translation */
 
-/* Factors of the worth of a match in the main list. */
+/* Score factors for matches in the main list. */
 #define TRANSLATED 0.15f
 #define TRANSLATED_ABROAD                                                                          \
 	0.6f /* with a place or language filter, or if no listing has the word                     \
@@ -32,7 +32,7 @@ leaf_of(const struct catalog_index_plan *plan, const struct catalog_words_topics
 	return &plan->leaves[plan->nodes[words->nodes[nth]].leaf];
 }
 
-/* --- what the plan becomes ---------------------------------------------------------------- */
+/* --- rewriting the plan ------------------------------------------------------------------- */
 
 static uint16_t new_node(struct catalog_index_plan *plan, enum catalog_index_node_kind kind,
 			 uint16_t child)
@@ -58,7 +58,7 @@ static uint16_t new_leaf(struct catalog_index_plan *plan, const struct catalog_i
 	return node;
 }
 
-/* Leave out what meets a node, and its neighbours if it has any. */
+/* Exclude listings that match a node and all of its following siblings. */
 static bool leave_out(struct catalog_index_plan *plan, uint16_t node)
 {
 	uint16_t last = plan->nodes[plan->root].child;
@@ -76,7 +76,7 @@ static bool leave_out(struct catalog_index_plan *plan, uint16_t node)
 	return true;
 }
 
-/* Leave out what has all the words as they were typed: the first list has it. */
+/* Exclude listings that have all the words as typed: they are in the main list. */
 static bool leave_out_whole(struct catalog_index_plan *plan,
 			    const struct catalog_words_topics *words)
 {
@@ -115,14 +115,14 @@ static int leave_out_language(struct catalog_index_prepared *question,
 					 &plan->leaves[plan->nodes[node].leaf].values);
 }
 
-/* Whether a translation is of the nth word of the question. */
+/* Whether a translation covers the nth word of the query. */
 static bool is_of(const struct catalog_words_meant *meant, size_t nth)
 {
 	return nth >= meant->first && nth < meant->first + meant->count;
 }
 
-/* The listings in which a word of a language counts: those in that language, if it is one that the
- * index tells apart. */
+/* The listing languages in which a word counts: its own language, or any if the index does not
+ * distinguish that language. */
 static uint32_t spoken_in(const char *language)
 {
 	uint32_t languages = catalog_index_text_language(language);
@@ -130,8 +130,8 @@ static uint32_t spoken_in(const char *language)
 	return languages != 0 ? languages : CATALOG_INDEX_PLAN_ANYWHERE;
 }
 
-/* The same of a translation of the nth word: English may also stand in languages into which there
- * is none, as malaria does in Swahili. */
+/* Like spoken_in(), for a translation of the nth word.  English also counts in languages that have
+ * no translation, as "malaria" does in Swahili. */
 static uint32_t heard_in(const struct catalog_words_topics *widen, size_t nth, const char *language)
 {
 	uint32_t languages = spoken_in(language), others = 0;
@@ -157,8 +157,8 @@ static int add_word(struct catalog_index_plan *plan, struct catalog_index_leaf *
 			plan, leaf,
 			(struct catalog_span){(const uint8_t *)word->stem, strlen(word->stem)},
 			STEM * weight, languages);
-	/* What is only a part of a longer word is a little less likely it: land prices, and the tax
-	 * on them. */
+	/* A match inside a longer word is slightly less relevant: "land price" in "land price
+	 * tax". */
 	for (size_t i = leaf->first + own;
 	     word->is_dense && strlen(word->form) > U8_MAX_LENGTH && i < leaf->first + leaf->count;
 	     i++)
@@ -166,7 +166,7 @@ static int add_word(struct catalog_index_plan *plan, struct catalog_index_leaf *
 	return r;
 }
 
-/* The compounds that a translation is in: what is sought in Unfall is also in Verkehrsunfall. */
+/* Add the compounds that contain a translation: "Unfall" also finds "Verkehrsunfall". */
 static int add_compounds(struct catalog_index_prepared *question, struct catalog_index_leaf *leaf,
 			 const struct catalog_words_meant *meant)
 {
@@ -177,17 +177,17 @@ static int add_compounds(struct catalog_index_prepared *question, struct catalog
 
 	if (languages == 0 || !meant->is_word)
 		return 0;
-	leaf->found = 1; /* somewhere, so that compounds count in their language alone */
+	leaf->found = 1; /* non-zero, so that compounds count only in their language */
 	r = catalog_index_compound_add_of(
 		question->txn, question->text, question->state, &question->plan, leaf,
 		(struct catalog_span){(const uint8_t *)word, strlen(word)}, languages);
-	/* Those of a short word are many, and then tell little. */
+	/* A short word has many compounds, so let them lower its rarity. */
 	for (size_t i = leaf->first; i < leaf->first + leaf->count; i++)
 		question->plan.terms[i].is_compound = false;
 	return r;
 }
 
-/* Add a leaf that is met by one word, or by all of them one after the other; its node, or NONE. */
+/* Add an empty word or phrase leaf, based on `like`.  Returns its node, or NONE. */
 static uint16_t add_leaf(struct catalog_index_plan *plan, const struct catalog_index_leaf *like,
 			 enum catalog_index_leaf_kind kind)
 {
@@ -201,7 +201,7 @@ static uint16_t add_leaf(struct catalog_index_plan *plan, const struct catalog_i
 	return new_leaf(plan, &leaf);
 }
 
-/* The words of a translation one after the other, as they stand. */
+/* Add a translation as an exact phrase. */
 static int add_phrase(struct catalog_index_plan *plan, const struct catalog_index_leaf *like,
 		      const struct catalog_words_meant *meant, uint16_t *ret_node)
 {
@@ -225,8 +225,8 @@ static int add_phrase(struct catalog_index_plan *plan, const struct catalog_inde
 	return r;
 }
 
-/* Put a way to meet a word before the others: the node of the word becomes a choice, of which the
- * best counts. */
+/* Prepend an alternative match for a word.  The word's node becomes an OR that scores its best
+ * child. */
 static int add_way(struct catalog_index_plan *plan, uint16_t word, uint16_t way)
 {
 	uint16_t own;
@@ -246,7 +246,7 @@ static int add_way(struct catalog_index_plan *plan, uint16_t word, uint16_t way)
 	return 0;
 }
 
-/* Let a word be met by what it is called in a language in one word. */
+/* Let a word match its one-word translations into a language. */
 static int add_words(const struct catalog_words_topics *widen, size_t nth, const char *language,
 		     struct catalog_index_prepared *question, uint16_t word, float rarity)
 {
@@ -275,7 +275,7 @@ static int add_words(const struct catalog_words_topics *widen, size_t nth, const
 	return r;
 }
 
-/* Make a node for a translation of several words, which must all be there. */
+/* Make a node for a multi-word translation, all of whose words are required. */
 static int make_group(struct catalog_index_plan *plan, const struct catalog_words_meant *meant,
 		      uint16_t word, float rarity, uint16_t *ret_group)
 {
@@ -306,7 +306,7 @@ static int make_group(struct catalog_index_plan *plan, const struct catalog_word
 	return r == 0 && *ret_group == NONE ? -E2BIG : r;
 }
 
-/* Whether an earlier translation of a word into the same language is one word, too. */
+/* Whether an earlier one-word translation into the same language has added this one already. */
 static bool is_added(const struct catalog_words_topics *widen, size_t nth, size_t place)
 {
 	const struct catalog_words_meant *meant = widen->meant;
@@ -349,8 +349,8 @@ static int replace_word(const struct catalog_words_topics *widen, size_t nth,
 	leaf->first = plan->term_count;
 	leaf->count = 0;
 	leaf->scored = !leaf->small;
-	leaf->quoted = true; /* nobody mistyped it */
-	if (!any)            /* a name, most likely */
+	leaf->quoted = true; /* disables spelling correction */
+	if (!any)            /* probably a name */
 		return catalog_index_plan_add_term(
 			plan, leaf, (struct catalog_span){(const uint8_t *)form, strlen(form)},
 			CATALOG_INDEX_PLAN_WORD);
@@ -370,7 +370,8 @@ static int replace_word(const struct catalog_words_topics *widen, size_t nth,
 	return r;
 }
 
-/* Let what has some of the words do: a translation is only likely, and the scores tell. */
+/* Require any of the words instead of all: translations are uncertain, and scores rank the
+ * results. */
 static void need_any(struct catalog_index_plan *plan, const struct catalog_words_topics *words)
 {
 	uint16_t first = NONE, last = NONE, rest = NONE, end = NONE, next, either;
@@ -391,7 +392,7 @@ static void need_any(struct catalog_index_plan *plan, const struct catalog_words
 	either = first != NONE && plan->nodes[first].next != NONE
 			 ? new_node(plan, CATALOG_INDEX_NODE_OR, first)
 			 : first;
-	if (either == NONE) { /* no room, or no word: as it was */
+	if (either == NONE) { /* no room, or no word: keep all required */
 		either = first != NONE ? first : rest;
 		if (first != NONE)
 			plan->nodes[last].next = rest;
@@ -401,7 +402,7 @@ static void need_any(struct catalog_index_plan *plan, const struct catalog_words
 	plan->nodes[plan->root].child = either;
 }
 
-/* Whether a word has others for the same in the question's own language. */
+/* Whether any word has synonyms in the query's own language. */
 static bool has_own(const struct catalog_words_topics *widen)
 {
 	for (size_t i = 0; i < widen->count; i++)
@@ -420,7 +421,7 @@ int catalog_words_expand_others(void *arg, struct catalog_index_prepared *questi
 	if (r != 0 || widen->count == 0)
 		return r != 0 ? r : -ENODATA;
 	plan->own = 0;
-	/* Listings in other languages lack the question's small words, however strict it is. */
+	/* Listings in other languages lack the query's stop words, even in a strict query. */
 	if (!question->query->lenient)
 		catalog_index_relax_small(plan, plan->root);
 	if (!leave_out_whole(plan, widen))
@@ -435,7 +436,7 @@ int catalog_words_expand_others(void *arg, struct catalog_index_prepared *questi
 	plan->guessed = true;
 	if (r == 0 || r == -E2BIG)
 		need_any(plan, widen);
-	return r == -E2BIG ? 0 : r; /* so long a question does with fewer */
+	return r == -E2BIG ? 0 : r; /* too long a query uses fewer translations */
 }
 
 /* --- the main list ------------------------------------------------------------------------ */
@@ -458,7 +459,7 @@ static int add_concept_way(const struct catalog_words_topics *widen, size_t nth,
 			       ? TRANSLATED_ABROAD
 			       : TRANSLATED;
 
-	/* The vocabulary's synonym takes the place of a word that no listing has. */
+	/* The vocabulary's synonym replaces a word that no listing has. */
 	if (tier == TIER_EQUIVALENT && leaf_of(plan, widen, nth)->found == 0)
 		return catalog_index_concept_add_way(plan, widen->nodes[nth],
 						     CATALOG_INDEX_WAY_TRANSLATION, node, 1);
@@ -532,7 +533,7 @@ static int add_groups(const struct catalog_words_topics *widen, size_t nth,
 	return r == -E2BIG ? 0 : r;
 }
 
-/* Whether the question is only places, periods and stop words. Stop words alone do not identify a
+/* Whether the query is only places, periods and stop words.  Stop words alone do not identify a
  * language: "the" in "the Netherlands" would be read as French for tea. */
 static bool lacks_topic(const struct catalog_index_plan *plan,
 			const struct catalog_words_topics *widen)
@@ -572,5 +573,5 @@ int catalog_words_expand_plan(void *arg, struct catalog_index_prepared *question
 	for (size_t i = 0; r == 0 && i < widen->question.count; i++)
 		if (is_translated(widen, i, plan))
 			r = add_groups(widen, i, plan);
-	return r == -E2BIG ? 0 : r; /* so long a question does with fewer */
+	return r == -E2BIG ? 0 : r; /* too long a query uses fewer translations */
 }

@@ -6,16 +6,16 @@
 
 #include "catalog/base/one_of.h"
 
-#define ROWS_MAX 4000 /* of one phrase */
+#define ROWS_MAX 4000 /* examined for one phrase */
 
-#define LONGER 0.6f /* a form that is longer than what is asked for: hardly what that is one of */
-#define PHRASE 0.3f /* one with small words: "to waste", "by birth" */
-#define LIKE   0.1f /* at least */
+#define LONGER 0.6f /* factor for a form longer than the query word: an unlikely lemma */
+#define PHRASE 0.3f /* factor for a form with stop words: "to waste", "by birth" */
+#define LIKE   0.1f /* minimum likeness */
 
-#define GENDER 0.2f /* an Arabic word without the feminine ending that was asked with */
+#define GENDER 0.2f /* factor for an Arabic word without the query's feminine ending */
 
 #define ARTICLE   "ال"
-#define FEMININE  "ه" /* as it is folded */
+#define FEMININE  "ه" /* after folding */
 #define FEMININES "ات"
 
 static uint32_t hash_of(const char *language, const char *text)
@@ -67,7 +67,7 @@ void catalog_words_pool_sort(struct catalog_words_pool *pool)
 	qsort(pool->items, pool->count, sizeof *pool->items, compare);
 }
 
-/* Neighbouring rows of the same words: what both directions of dictionaries say. */
+/* Adjacent rows for the same pair of words, with a weight for each dictionary direction. */
 struct group {
 	char form[CATALOG_WORDS_TABLE_TEXT_BYTES], to[CATALOG_WORDS_TABLE_TAG_BYTES],
 		text[CATALOG_WORDS_TABLE_TEXT_BYTES];
@@ -82,7 +82,7 @@ static const char *without_article(const char *form)
 	return strncmp(form, ARTICLE, len) == 0 && strlen(form) >= 2 * len ? form + len : form;
 }
 
-/* The length of a word without an ending; 0 if it ends otherwise. */
+/* The length of a word without an ending; 0 if it does not have that ending. */
 static size_t len_before(const char *word, const char *ending)
 {
 	size_t len = strlen(word), own = strlen(ending);
@@ -90,7 +90,7 @@ static size_t len_before(const char *word, const char *ending)
 	return len > own && strcmp(word + len - own, ending) == 0 ? len - own : 0;
 }
 
-/* How likely a form is meant by another with the same stems. */
+/* The likelihood that `asked` means a dictionary form with the same stems. */
 static float likeness(const char *form, const char *asked)
 {
 	size_t len, asked_len, bare, same = 0;
@@ -105,8 +105,8 @@ static float likeness(const char *form, const char *asked)
 		return 1;
 	if (strchr(form, ' ') != NULL && strchr(asked, ' ') == NULL)
 		return PHRASE;
-	/* An Arabic plural in "ات" is first that of the feminine, and what lacks both endings is
-	 * mostly another word: libraries are no office. */
+	/* An Arabic plural in "ات" usually belongs to the feminine.  A form with neither ending is
+	 * usually another word: "libraries" does not mean "office". */
 	bare = len_before(asked, FEMININES);
 	if (bare > 0 && strncmp(form, asked, bare) == 0 && strcmp(form + bare, FEMININE) == 0)
 		return 1;

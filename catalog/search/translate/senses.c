@@ -1,5 +1,6 @@
-/* catalog/search/translate/senses.c - English is a step on the way: most dictionaries have it on
- * one side.  Of several meanings those are likelier that other languages share. */
+/* catalog/search/translate/senses.c - finds candidate translations.  English is the pivot language,
+ * because most dictionaries have it on one side.  Senses that more languages share are more
+ * likely. */
 #include "catalog/search/translate/senses.h"
 
 #include <ctype.h>
@@ -17,20 +18,20 @@
 #define ENGLISH     CATALOG_WORDS_SENSES_ENGLISH
 #define FRENCH      "fr" /* whose plurals keep the accents */
 #define GERMAN      "de" /* whose nouns have capitals */
-#define OTHER       0.2f /* what is another word with its accents */
-#define OWN         2.0f /* English of the question's language, beside that of others */
-#define DIRECT      2.0f /* what needs no English in between */
-#define AROUND      0.7f /* what needs another language than English in between */
-#define SURE        0.3f /* of a direct translation, of 1 */
-#define ASTRAY      0.5f /* what only its English means, where others are direct */
-#define LEAST       0.3f /* of the best English */
-#define SYNONYM     0.7f /* another English phrase for the same */
-#define TRIED       4    /* of what either of two words is, to put a phrase together */
-#define LOOKED_AT   8    /* translations of such a word, in each language */
-#define GREAT_MAX   3    /* words of an English phrase that are taken one by one */
+#define OTHER       0.2f /* weight of a word whose accents differ from those typed */
+#define OWN         2.0f /* weight of direct English, relative to English via others */
+#define DIRECT      2.0f /* weight of a translation without a pivot */
+#define AROUND      0.7f /* weight of a translation through a pivot other than English */
+#define SURE        0.3f /* minimum weight (of 1) of a reliable direct translation */
+#define ASTRAY      0.5f /* factor for a pivot translation that no direct one confirms */
+#define LEAST       0.3f /* minimum weight, relative to the best English sense */
+#define SYNONYM     0.7f /* weight of an English synonym */
+#define TRIED       4    /* senses of each of two words tried when composing a phrase */
+#define LOOKED_AT   8    /* translations examined per word and language */
+#define GREAT_MAX   3    /* maximum content words in a phrase translated word by word */
 #define SPOKEN_MAX  16   /* languages */
-#define DENSE       0xe2 /* first byte of scripts without spaces, or nearly */
-#define DENSE_BYTES 6    /* of a word of those: one character means too much */
+#define DENSE       0xe2 /* lowest UTF-8 lead byte of scripts without spaces, approximately */
+#define DENSE_BYTES 6    /* minimum word length in those scripts: one character is ambiguous */
 
 int catalog_words_senses_read(struct catalog_words_senses *senses, const char *language,
 			      const char *text, struct catalog_words_phrase *ret_phrase)
@@ -40,7 +41,7 @@ int catalog_words_senses_read(struct catalog_words_senses *senses, const char *l
 					 ret_phrase);
 }
 
-/* Take the weightiest English of a pool that is in order. */
+/* Take the best English candidates from a sorted pool. */
 static size_t take_steps(const struct catalog_words_pool *pool,
 			 struct catalog_words_step steps[CATALOG_WORDS_SENSES_STEPS])
 {
@@ -59,8 +60,8 @@ static size_t take_steps(const struct catalog_words_pool *pool,
 	return count;
 }
 
-/* Add the English of the first translation into each other language: of several meanings those
- * that more languages share are likelier. */
+/* Add the English for the best translation into each other language.  Senses that more languages
+ * share are more likely. */
 static int step_aside(struct catalog_words_senses *senses)
 {
 	struct catalog_words_phrase phrase;
@@ -71,7 +72,7 @@ static int step_aside(struct catalog_words_senses *senses)
 		const struct catalog_words_candidate *item = &senses->from.items[i];
 
 		if (strcmp(item->language, before) == 0)
-			continue; /* the weightiest of each */
+			continue; /* only the best of each language */
 		before = item->language;
 		if (strcmp(before, ENGLISH) == 0)
 			continue;
@@ -84,7 +85,7 @@ static int step_aside(struct catalog_words_senses *senses)
 	return r;
 }
 
-/* Whether a word and what was typed are one, but for their endings. */
+/* Whether a word equals the typed text except for the ending. */
 static bool are_alike(struct catalog_span typed, const char *word)
 {
 	size_t len = strlen(word), least = len < typed.len ? len : typed.len, same = 0;
@@ -95,9 +96,9 @@ static bool are_alike(struct catalog_span typed, const char *word)
 	       (same + 2 >= least && typed.bytes[same] < 0x80 && (uint8_t)word[same] < 0x80);
 }
 
-/* A table has words without accents, so that who leaves them out finds them.  Who types them means
- * no other word: "marchés" are markets, and no walks.  What other dictionaries translate back tells
- * them apart. */
+/* The table stores words without accents, so that unaccented queries find them.  Typed accents are
+ * significant, though: "marchés" means markets, not walks.  Back-translation distinguishes the
+ * two. */
 static int heed_accents(struct catalog_words_senses *senses, struct catalog_span typed)
 {
 	bool has = false;
@@ -154,7 +155,7 @@ int catalog_words_senses_step(struct catalog_words_senses *senses,
 
 		if (strcmp(item->language, ENGLISH) != 0)
 			continue;
-		best = best > 0 ? best : item->weight; /* the first */
+		best = best > 0 ? best : item->weight; /* the first is the best */
 		catalog_words_pool_add(&senses->to, ENGLISH, item->text, OWN * item->weight / best);
 	}
 	if (r == 0)
@@ -209,12 +210,12 @@ bool catalog_words_senses_is_whole(const struct catalog_words_senses *senses)
 		if (strcmp(item->language, before) != 0 && (uint8_t)item->text[0] < DENSE &&
 		    strchr(item->text, ' ') == NULL)
 			return true;
-		before = item->language; /* the weightiest of each */
+		before = item->language; /* only the best of each language */
 	}
 	return false;
 }
 
-/* Look up what the first translations of an English word are in English. */
+/* Translate the best translations of an English word back into English. */
 static int come_back(struct catalog_words_senses *senses, const char *word)
 {
 	struct catalog_words_phrase phrase;
@@ -229,7 +230,7 @@ static int come_back(struct catalog_words_senses *senses, const char *word)
 		const struct catalog_words_candidate *item = &senses->to.items[i];
 
 		if (strcmp(item->language, before) == 0)
-			continue; /* the weightiest of each */
+			continue; /* only the best of each language */
 		before = item->language;
 		r = catalog_words_senses_read(senses, item->language, item->text, &phrase);
 		if (r == 0)
@@ -241,8 +242,8 @@ static int come_back(struct catalog_words_senses *senses, const char *word)
 	return r == -ENOENT || r == -E2BIG ? 0 : r;
 }
 
-/* Whether one text is a phrase and the other a word, which means more: a pool may be of swimmers,
- * cars or money, and a car registration is no licence. */
+/* Whether a single word would replace a phrase, and so be more ambiguous: a "pool" may be of water,
+ * cars or money, and "car registration" is not any "licence". */
 static bool is_vaguer(const char *phrase, const char *word)
 {
 	return strchr(phrase, ' ') != NULL && strchr(word, ' ') == NULL;
@@ -269,15 +270,15 @@ int catalog_words_senses_add_synonyms(struct catalog_words_senses *senses,
 	return r;
 }
 
-/* What a language calls the words of an English phrase. */
+/* A word-by-word translation of an English phrase into one language. */
 struct spoken {
 	char language[CATALOG_WORDS_TABLE_TAG_BYTES];
 	char text[2 * CATALOG_WORDS_TABLE_TEXT_BYTES];
 	size_t words;
 };
 
-/* Find which translation of a word into one language, items[0..count), is the likeliest: the first
- * ones, if many listings have them.  NULL if none has any. */
+/* Choose the most likely of a word's translations into one language, items[0..count), by weight and
+ * frequency in listings.  *ret_item is NULL if no listing has any. */
 static int likeliest(struct catalog_words_senses *senses,
 		     const struct catalog_words_candidate *items, size_t count,
 		     const struct catalog_words_candidate **ret_item)
@@ -307,8 +308,7 @@ static int likeliest(struct catalog_words_senses *senses,
 	return 0;
 }
 
-/* Add the likeliest translation of a word, in each language, to what the words before it are
- * called. */
+/* In each language, append the most likely translation of a word to those of the previous words. */
 static int join_words(struct catalog_words_senses *senses, size_t nth,
 		      struct spoken spoken[SPOKEN_MAX], size_t *count)
 {
@@ -378,8 +378,8 @@ int catalog_words_senses_by_words(struct catalog_words_senses *senses,
 	return r;
 }
 
-/* Whether dictionaries translate what was asked into a language without English in between, but not
- * so. */
+/* Whether the dictionaries have a reliable direct translation into item's language, but item is not
+ * among the direct ones. */
 static bool is_astray(const struct catalog_words_senses *senses,
 		      const struct catalog_words_candidate *item)
 {
@@ -397,7 +397,7 @@ static bool is_astray(const struct catalog_words_senses *senses,
 	return others;
 }
 
-/* Of what English words also mean, little is meant: "piscines" are pools, and no Einsatz. */
+/* Penalise unrelated senses of the English pivot: "piscines" are pools, but not "Einsatz". */
 static void doubt_others(struct catalog_words_senses *senses)
 {
 	for (size_t i = 0; i < senses->to.count; i++) {
@@ -408,7 +408,7 @@ static void doubt_others(struct catalog_words_senses *senses)
 	}
 }
 
-/* Whether any of the first `count` of a pool is of a language. */
+/* Whether any of the first `count` candidates of a pool is in a language. */
 static bool has_language(const struct catalog_words_pool *pool, size_t count, const char *language)
 {
 	for (size_t i = 0; i < count; i++)
@@ -417,9 +417,9 @@ static bool has_language(const struct catalog_words_pool *pool, size_t count, co
 	return false;
 }
 
-/* What has no English may have other languages in common: "escola primária" is an école primaire,
- * and that a Grundschule.  So may what a dictionary of English lacks: biodiversité, Biodiversität.
- * Look up the first translation into each, for the languages that have none. */
+/* Pivot through languages other than English, for phrases or words that the English dictionaries
+ * lack: "escola primária", "école primaire", "Grundschule"; "biodiversité", "Biodiversität".  The
+ * best translation into each language is looked up, for the languages that have none yet. */
 static int go_around(struct catalog_words_senses *senses)
 {
 	size_t own = senses->to.count;
@@ -450,7 +450,7 @@ static int go_around(struct catalog_words_senses *senses)
 	return r;
 }
 
-/* The same of an English phrase, which was not looked up in all languages. */
+/* Like go_around(), for an English phrase, which must first be looked up in all languages. */
 static int go_around_english(struct catalog_words_senses *senses, const char *text)
 {
 	struct catalog_words_phrase phrase;
@@ -479,7 +479,7 @@ int catalog_words_senses_go_on(struct catalog_words_senses *senses,
 		const struct catalog_words_candidate *item = &senses->from.items[i];
 
 		if (strcmp(item->language, senses->from.items[first].language) != 0)
-			first = i; /* the weightiest of its language */
+			first = i; /* the best of its language */
 		if (only[0] == '\0' || strcmp(only, item->language) == 0)
 			catalog_words_pool_add(&senses->to, item->language, item->text,
 					       DIRECT * item->weight /

@@ -6,14 +6,14 @@
 
 #include "catalog/search/index/ending.h"
 
-#define BEGIN_LEAST 7    /* letters of a stem with which words of another language may begin */
-#define WITHIN      0.4f /* what listings have only in compounds */
-#define LONGER      0.6f /* a translation, for each word that it has more */
-#define RARER       4    /* times, so that a word of a phrase says it all */
-#define DENSE_LEAST 2    /* characters of a word without spaces: one means too much */
+#define BEGIN_LEAST 7    /* minimum stem length for a prefix match in another language */
+#define WITHIN      0.4f /* weight of a word that listings have only in compounds */
+#define LONGER      0.6f /* factor for each extra word in a translation */
+#define RARER       4    /* a word this many times rarer than the others stands for its phrase */
+#define DENSE_LEAST 2    /* minimum characters in scripts without spaces: one is ambiguous */
 
-/* Put a word among the terms of a translation, the rarest first.  A long term keeps its rarest
- * words, and a long phrase its start. */
+/* Insert a word into the terms of a translation, rarest first.  A long term keeps its rarest words,
+ * and a long phrase its start. */
 static void put_term(struct catalog_words_meant *meant, uint64_t *founds,
 		     const struct catalog_words_word *word, uint64_t found)
 {
@@ -31,8 +31,8 @@ static void put_term(struct catalog_words_meant *meant, uint64_t *founds,
 	meant->terms[at] = *word;
 }
 
-/* Whether a word of a translation only describes another: in German, nouns are the words that begin
- * with a capital. */
+/* Whether a word of a translation is only a modifier: in German, a lower-case word next to a
+ * noun. */
 static bool is_remark(const char *language, const struct catalog_words_phrase *phrase, size_t nth)
 {
 	bool has_noun = false;
@@ -57,8 +57,8 @@ static bool has_character(const struct catalog_words_phrase *phrase)
 	return false;
 }
 
-/* Of what one word is called, one that is far rarer than the others says it all ("large cemetery"),
- * but not of a phrase ("cambio climático"). */
+/* If one word translates to several, a much rarer one of them is enough ("large cemetery").  This
+ * does not apply to the translation of a phrase ("cambio climático"). */
 int catalog_words_terms_find(struct catalog_words_senses *senses,
 			     const struct catalog_words_candidate *item, const char *unheard,
 			     bool alike, struct catalog_words_meant *meant, uint64_t *ret_found)
@@ -73,7 +73,7 @@ int catalog_words_terms_find(struct catalog_words_senses *senses,
 		r = -E2BIG;
 	if (r == 0 && strcmp(item->language, senses->language) == 0 &&
 	    strstr(unheard, phrase.stems) != NULL)
-		return 0; /* the first list has what has a part */
+		return 0; /* the main list already has these matches */
 	meant->is_phrase = r == 0 && phrase.count > 1 && phrase.words[0].is_dense &&
 			   strchr(item->text, ' ') == NULL &&
 			   (!senses->is_vocabulary || has_character(&phrase));

@@ -1,5 +1,5 @@
-/* catalog/search/translate/translate.c - of all that the words and phrases of a question may be in
- * other languages (catalog/search/translate/senses) the likeliest that listings have. */
+/* catalog/search/translate/translate.c - selects the most likely translations of a query's words
+ * and phrases (catalog/search/translate/senses) that occur in listings. */
 #include "catalog/search/translate/translate.h"
 
 #include <errno.h>
@@ -19,49 +19,49 @@
 #define CHINESE     "zh"
 #define WORDS_MAX   CATALOG_WORDS_TRANSLATE_WORDS_MAX
 #define EACH        CATALOG_WORDS_TRANSLATE_EACH
-#define LOOKED_AT   64    /* translations into a language that are looked for in listings */
-#define HAD_MAX     32    /* of them that listings have */
-#define LEAST       0.3f  /* of the best into that language */
-#define LEAST_KEPT  0.25f /* of the best that listings have */
-#define COVERED     0.2f  /* a word of a phrase that has a translation */
-#define ALIKE       0.1f  /* what is only called as in English */
-#define ALIKE_LEAST 6     /* letters: shorter ones are others' words */
-#define VERB        0.5f  /* what is no noun, beside nouns */
-#define FIRST_PART  0.7f  /* of a compound */
+#define LOOKED_AT   64    /* candidates per language that are looked up in listings */
+#define HAD_MAX     32    /* of those, the most that are kept */
+#define LEAST       0.3f  /* minimum weight, relative to the language's best */
+#define LEAST_KEPT  0.25f /* minimum weight, relative to the best found in listings */
+#define COVERED     0.2f  /* weight of a word within a phrase that has a translation */
+#define ALIKE       0.1f  /* weight of the English word where a translation exists */
+#define ALIKE_LEAST 6     /* its minimum length: shorter words collide with others */
+#define VERB        0.5f  /* weight of a non-noun, relative to nouns */
+#define FIRST_PART  0.7f  /* weight of a compound's part */
 #define LAST_PART   0.4f
-#define SECOND      0.5f /* beside the vocabulary's translation, or that of a whole phrase */
-#define SYNONYM     0.5f /* of another word for the same */
-#define CHARACTER   0.3f /* that all translations have; of those that fewer have, less */
-#define RARE        200  /* of so many listings one may have such a character */
-#define FEW         10   /* any may that so many have */
-#define ENOUGH      3    /* listings that have several words, so that no parts are looked for */
-#define MANY        100. /* listings: so many are as good as more */
-#define SPAN_MAX    5    /* words in dictionaries, small ones included */
+#define SECOND      0.5f /* weight next to a translation from the vocabulary or of a whole phrase */
+#define SYNONYM     0.5f /* weight of a synonym */
+#define CHARACTER   0.3f /* weight of a character in all translations; less if in fewer */
+#define RARE        200  /* such a character may occur in at most one listing in this many */
+#define FEW         10   /* or always in up to this many */
+#define ENOUGH      3    /* listings with a multi-word translation that make parts unnecessary */
+#define MANY        100. /* listings above which frequency adds no weight */
+#define SPAN_MAX    5    /* words in a dictionary phrase, including stop words */
 #define GREAT_MAX   3
-#define KNOWN_MAX   512 /* before the best are chosen */
-#define SPAN_KNOWN  384 /* of one span */
-#define KEY_BYTES   768 /* of what is remembered; a longer span is not */
+#define KNOWN_MAX   512 /* candidates before the best are chosen */
+#define SPAN_KNOWN  384 /* candidates for one span */
+#define KEY_BYTES   768 /* of a cache key; longer spans are not cached */
 
 struct translating {
 	const struct catalog_words_question *question;
 	struct catalog_words_frequency found;
 	struct catalog_words_senses senses;
-	/* What words are in English, for who puts phrases together: of those that were asked. */
+	/* The English senses of each word, computed on demand for composing phrases. */
 	struct catalog_words_step steps[WORDS_MAX][CATALOG_WORDS_SENSES_STEPS];
 	size_t step_counts[WORDS_MAX];
 	bool stepped[WORDS_MAX];
 	uint32_t languages;  /* of the listings */
-	uint64_t rare;       /* listings: what more have tells little */
-	bool alike;          /* what is looked for is no translation, but called the same */
-	float part;          /* what a part of a compound tells of it; 1: all */
-	const char *unheard; /* stems that no listing has: others for the same may do; or NULL */
+	uint64_t rare;       /* a character in more listings is too common */
+	bool alike;          /* candidates are cognates, not translations */
+	float part;          /* weight factor for the current candidates; 1: full */
+	const char *unheard; /* stems that no listing has, so synonyms are tried; or NULL */
 	struct catalog_words_meant known[KNOWN_MAX + CATALOG_WORDS_TRANSLATE_MAX + SPAN_KNOWN];
-	size_t known_count, span_first; /* those of the span at hand begin there */
-	size_t span_parts;              /* where those of a compound's parts begin; or SIZE_MAX */
+	size_t known_count, span_first; /* span_first: start of the current span's entries */
+	size_t span_parts;              /* first entry of a compound's parts; or SIZE_MAX */
 };
 
-/* Whether a translation of several words is of no use: one of its words is a translation already,
- * or any is, where spaces tell words apart. */
+/* Whether a multi-word translation is redundant: one of its words is already a translation or, in
+ * scripts with spaces, there is any good one-word translation. */
 static bool is_idle(const struct catalog_words_meant *several,
 		    const struct catalog_words_meant *meant, size_t count)
 {
@@ -77,7 +77,7 @@ static bool is_idle(const struct catalog_words_meant *several,
 	return false;
 }
 
-/* Datasets are about things: "to waste" is seldom meant. */
+/* Datasets are usually described by nouns: "to waste" is seldom meant. */
 static bool is_no_noun(const struct catalog_words_candidate *item)
 {
 	return strcmp(item->language, CATALOG_WORDS_SENSES_ENGLISH) == 0
@@ -87,12 +87,13 @@ static bool is_no_noun(const struct catalog_words_candidate *item)
 		       : false;
 }
 
-/* Keep the best translations of a span of the question into one language: items[0..count). */
+/* Keep the best translations of a span of the query into one language, from
+ * items[0..item_count). */
 static int keep_best(struct translating *t, size_t first, size_t count,
 		     const struct catalog_words_candidate *items, size_t item_count)
 {
 	struct catalog_words_meant best[HAD_MAX];
-	/* The question's own language needs no words for a word: that would be what it means. */
+	/* In the query's own language, several words would be a definition, not a synonym. */
 	bool own = item_count > 0 && strcmp(items[0].language, t->question->language) == 0;
 	size_t kept = 0;
 	float sure;
@@ -118,7 +119,7 @@ static int keep_best(struct translating *t, size_t first, size_t count,
 		memcpy(meant.text, items[i].text, sizeof meant.text);
 		for (at = 0; at < kept && !catalog_words_terms_are_same(&best[at], &meant);)
 			at++;
-		if (at < kept) { /* another form of it: the plainest is shown */
+		if (at < kept) { /* another form of the same: show the simplest */
 			if (strchr(best[at].text, ' ') != NULL &&
 			    strchr(items[i].text, ' ') == NULL)
 				memcpy(best[at].text, items[i].text, sizeof best[at].text);
@@ -135,8 +136,8 @@ static int keep_best(struct translating *t, size_t first, size_t count,
 		if (best[i].weight < LEAST_KEPT * best[0].weight ||
 		    t->known_count == t->span_first + SPAN_KNOWN)
 			break;
-		/* What needs several words is there only for want of one word, but where no
-		 * spaces tell words apart. */
+		/* Use several words only if there is no single word, except in scripts without
+		 * spaces. */
 		if (best[i].term_count > 1 && !best[i].is_phrase &&
 		    (place > 0 || is_idle(&best[i], best, kept)))
 			continue;
@@ -154,7 +155,7 @@ static int keep_best(struct translating *t, size_t first, size_t count,
 	return r;
 }
 
-/* Whether the span at hand has a translation that finds the same. */
+/* Whether the current span has a translation with the same search terms. */
 static bool is_known(const struct translating *t, const struct catalog_words_meant *meant)
 {
 	for (size_t i = t->span_first; i < t->known_count; i++)
@@ -193,8 +194,8 @@ static int add_characters(struct translating *t, size_t first, size_t count,
 	return r;
 }
 
-/* Whether the span at hand has a translation into a language already.  Beside parts of a compound
- * others may stand, and what needs several words is rather found by them. */
+/* Whether the current span already has a translation into a language.  While a compound is split,
+ * ignore the translations of its parts, and multi-word ones that few listings have. */
 static bool is_there(const struct translating *t, const char *language)
 {
 	bool parts = t->span_parts < SIZE_MAX;
@@ -206,7 +207,7 @@ static bool is_there(const struct translating *t, const char *language)
 	return false;
 }
 
-/* Choose among all that a span of the question may be. */
+/* Choose among the candidate translations of a span, for each language. */
 static int choose(struct translating *t, size_t first, size_t count)
 {
 	int r = 0;
@@ -221,7 +222,7 @@ static int choose(struct translating *t, size_t first, size_t count)
 		    is_there(t, language))
 			continue;
 		r = keep_best(t, first, count, &t->senses.to.items[i], next - i);
-		/* Who wants one language wants all that may be meant. */
+		/* With a single target language, favour recall. */
 		if (r == 0 && t->question->only[0] != '\0' && strcmp(language, CHINESE) == 0)
 			r = add_characters(t, first, count, &t->senses.to.items[i], next - i);
 	}
@@ -234,10 +235,10 @@ static bool is_number(const struct catalog_words_phrase *phrase)
 	return strspn(phrase->form, "0123456789 ") == strlen(phrase->form);
 }
 
-/* A compound that no dictionary has, or for which listings of a language need several words, is
- * told by its parts, most by the first: "Polizeiwache".  An adjective there tells nothing by
- * itself: "Feinstaub" is not about what is fine.  If it means something of its own, whole is its
- * English, and only parts count that are in there.  Returns -ENOENT if it is none. */
+/* Translate a compound by its parts, if no dictionary has it or its translation needs several
+ * words.  The first part weighs most ("Polizeiwache"), unless it is an adjective, which is skipped:
+ * "Feinstaub" is not about "fine".  If the compound has a meaning of its own, whole is its English,
+ * and only parts that occur there count.  Returns -ENOENT if the word is not a compound. */
 static int translate_parts(struct translating *t, size_t nth,
 			   const struct catalog_words_step *whole, size_t whole_count)
 {
@@ -247,7 +248,7 @@ static int translate_parts(struct translating *t, size_t nth,
 					  t->question->words[nth].form, parts);
 
 	t->span_parts = t->known_count;
-	t->unheard = NULL; /* of a part, others would tell nothing */
+	t->unheard = NULL; /* synonyms of a part would be irrelevant */
 	for (size_t i = 0; r == 0 && i < 2; i++) {
 		struct catalog_words_step steps[CATALOG_WORDS_SENSES_STEPS];
 		struct catalog_words_phrase phrase;
@@ -284,7 +285,7 @@ static int translate_unknown(struct translating *t, size_t nth)
 
 	if (r != -ENOENT || t->question->only[0] == '\0')
 		return r == -ENOENT ? 0 : r;
-	/* What nobody has heard of may be called the same: radares. */
+	/* An unknown word may be the same in the target language: "radares". */
 	t->senses.to.count = t->senses.from.count = 0;
 	catalog_words_pool_add(&t->senses.to, t->question->only, t->question->words[nth].stem, 1);
 	t->alike = true;
@@ -293,7 +294,7 @@ static int translate_unknown(struct translating *t, size_t nth)
 	return r;
 }
 
-/* What a word is in English, for who puts phrases together. */
+/* Find the English senses of a word, once, for composing phrases. */
 static int step_word(struct translating *t, size_t nth)
 {
 	struct catalog_words_phrase phrase;
@@ -305,9 +306,9 @@ static int step_word(struct translating *t, size_t nth)
 					 t->steps[nth], &t->step_counts[nth]);
 }
 
-/* Whether listings may have others for the same in the question's own language: of words that no
- * listing has, as bankruptcies are insolvencies there, and of Chinese ones, which differ by region.
- * Where no spaces tell words apart, it may be there, but not as one. */
+/* Whether to try synonyms in the query's own language: for words that no listing has
+ * ("bankruptcies" may be "insolvencies" there), and for Chinese words, which vary by region.  In
+ * scripts without spaces, a word may also be present but segmented differently. */
 static int is_unheard(struct translating *t, size_t first, size_t count, bool *ret_is)
 {
 	const struct catalog_words_word *word = t->question->words + first;
@@ -320,8 +321,9 @@ static int is_unheard(struct translating *t, size_t first, size_t count, bool *r
 	return r;
 }
 
-/* What no dictionary has in the only language is most likely called as in English: malaria.  What
- * has a translation may be, too: an election is more often an élection than a choix. */
+/* Try the English word in the single target language.  Without a dictionary entry, that is the most
+ * likely term ("malaria").  It may also be used besides a translation: "election" is more often
+ * "élection" than "choix". */
 static int add_alike(struct translating *t, size_t nth, const struct catalog_words_step *steps,
 		     size_t step_count)
 {
@@ -346,7 +348,7 @@ static int add_alike(struct translating *t, size_t nth, const struct catalog_wor
 	return r;
 }
 
-/* Whether next to no listing has any translation of the span at hand. */
+/* Whether almost no listing has any translation of the current span. */
 static bool is_scarce(const struct translating *t)
 {
 	uint64_t most = 0;
@@ -356,8 +358,8 @@ static bool is_scarce(const struct translating *t)
 	return most < ENOUGH;
 }
 
-/* Listings that have no translation of a word may have one of another for the same: who asks for
- * taxation finds taxes. */
+/* If listings have no translation of a word, try those of its synonyms: "taxation" finds
+ * "taxes". */
 static int try_synonyms(struct translating *t, size_t nth, const struct catalog_words_step *step)
 {
 	struct catalog_words_step others[CATALOG_WORDS_SENSES_STEPS] = {*step};
@@ -373,7 +375,7 @@ static int try_synonyms(struct translating *t, size_t nth, const struct catalog_
 	return r;
 }
 
-/* Look up all that a span of the question may be called. */
+/* Look up all translations of a span of the query. */
 static int look_up_span(struct translating *t, size_t first, size_t count,
 			const struct catalog_words_phrase *phrase)
 {
@@ -456,8 +458,8 @@ static int look_up_both(struct translating *t, size_t first, size_t count,
 	return r;
 }
 
-/* All that what a span may be called depends on: the languages and its words, and how they were
- * typed if that may have accents.  The length of the key, or 0 if it is too long. */
+/* Build the cache key of a span: the languages, the words, and their typed form if it may have
+ * accents.  Returns the length of the key, or 0 if it is too long. */
 static size_t make_key(const struct catalog_words_question *question, size_t first, size_t count,
 		       char ret_key[KEY_BYTES])
 {
@@ -479,7 +481,8 @@ static size_t make_key(const struct catalog_words_question *question, size_t fir
 	return len < KEY_BYTES ? (size_t)len : 0;
 }
 
-/* Whether words of the question have a translation into a language as part of a longer phrase. */
+/* Whether a longer phrase that contains these query words has a translation into the same
+ * language. */
 static bool is_covered(const struct translating *t, const struct catalog_words_meant *own)
 {
 	for (size_t i = 0; i < t->span_first; i++) {
@@ -493,8 +496,8 @@ static bool is_covered(const struct translating *t, const struct catalog_words_m
 	return false;
 }
 
-/* Let translations of the span at hand count little, or not at all, where a longer phrase has one.
- * Who wants one language wants all that may be meant. */
+/* Drop or down-weight the current span's translations where a longer phrase has one.  With a single
+ * target language they are kept, to favour recall. */
 static void cover(struct translating *t)
 {
 	float rest = t->question->only[0] != '\0' ? COVERED : 0;
@@ -558,7 +561,8 @@ static int translate_span(struct translating *t, size_t first, size_t count)
 	return 0;
 }
 
-/* The first of each word and language before the second of any, so that none is starved. */
+/* Order the first translation of each word and language before any second, so that none is
+ * starved. */
 static int compare_meant(const void *a, const void *b)
 {
 	const struct catalog_words_meant *x = a, *y = b;
@@ -594,7 +598,7 @@ int catalog_words_translate_find(const struct catalog_words_table *table,
 				 struct catalog_words_meant ret_meant[CATALOG_WORDS_TRANSLATE_MAX],
 				 size_t *ret_count)
 {
-	struct translating *t = malloc(sizeof *t); /* what is used is set as it is made */
+	struct translating *t = malloc(sizeof *t); /* fields are initialised before use */
 	int r;
 
 	if (t == NULL)

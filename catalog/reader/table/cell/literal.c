@@ -13,7 +13,7 @@
 #define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define LETTERS  "abcdefghijklmnopqrstuvwxyz" CAPITALS
 
-/* Write a text in quotes of either kind as JSON has it, and step over it. */
+/* Convert a single- or double-quoted string to JSON, and advance past it. */
 static int put_quoted(const char **text, struct catalog_buffer *json)
 {
 	char quote = *(*text)++;
@@ -38,7 +38,7 @@ static int put_quoted(const char **text, struct catalog_buffer *json)
 	return r != 0 ? r : catalog_buffer_append(json, "\"", 1);
 }
 
-/* Write what Python prints as JSON. */
+/* Convert a Python literal to JSON. */
 static int to_json(const char *text, struct catalog_buffer *json)
 {
 	static const char *const words[][2] = {
@@ -53,7 +53,7 @@ static int to_json(const char *text, struct catalog_buffer *json)
 			continue;
 		}
 		if (len == 1 && *text == 'u' && strchr("'\"", text[1]) != NULL) {
-			text++; /* u'bus', as Python 2 has it */
+			text++; /* Python 2's u'bus' */
 			continue;
 		}
 		while (len > 0 && i < sizeof words / sizeof *words &&
@@ -68,8 +68,8 @@ static int to_json(const char *text, struct catalog_buffer *json)
 	return r;
 }
 
-/* Write an array as PostgreSQL prints it, '{bus,"night bus",NULL}', as JSON.  What holds a space or
- * a sign stands in quotes there. */
+/* Convert a PostgreSQL array, '{bus,"night bus",NULL}', to JSON.  Elements with spaces or special
+ * characters are quoted in that syntax. */
 static int array_to_json(const char *text, struct catalog_buffer *json)
 {
 	int r = *text == '{' ? 0 : -ENOENT;
@@ -101,8 +101,8 @@ static int array_to_json(const char *text, struct catalog_buffer *json)
 	return r;
 }
 
-/* Write "[wave, night bus]", as Java and the pages of pandas have it, as JSON.  "[unclear]" may be
- * a remark. */
+/* Convert "[wave, night bus]", as printed by Java and in pandas' HTML, to JSON.  A comma is
+ * required, because "[unclear]" may be a remark. */
 static int plain_to_json(const char *text, struct catalog_buffer *json)
 {
 	int r = *text == '[' && strchr(text, ',') != NULL && strpbrk(text, "\"'{}\\:\r\n\t") == NULL
@@ -133,7 +133,7 @@ static int read_form(const char *text, int (*form)(const char *, struct catalog_
 	return r;
 }
 
-/* Read a text as JSON, or in a form that quotes what holds a comma. */
+/* Parse text as JSON, a Python literal or a PostgreSQL array, all of which quote commas. */
 static int read_quoted(const char *text, struct catalog_value **ret_value)
 {
 	int r = catalog_json_read((struct catalog_span){(const uint8_t *)text, strlen(text)},
@@ -162,7 +162,7 @@ int catalog_reader_literal_read(const char *text, struct catalog_value **ret_lis
 		list = catalog_value_new_list();
 		if (list == NULL || catalog_value_append(list, value) != 0) {
 			if (list == NULL)
-				catalog_value_free(value); /* else it was taken */
+				catalog_value_free(value); /* otherwise the append took it */
 			catalog_value_free(list);
 			return -ENOMEM;
 		}
@@ -182,7 +182,7 @@ static bool are_initials(const char *text, size_t len)
 	return len > 0 && at >= len;
 }
 
-/* Whether text[0..len) is one word as a name is written: a capital, and small letters too. */
+/* Whether text[0..len) is one word with an initial capital and some lower-case letters. */
 static bool is_one_name(const char *text, size_t len)
 {
 	bool has_small = false;
@@ -200,7 +200,7 @@ static bool is_one_name(const char *text, size_t len)
 	return has_small;
 }
 
-/* Whether a text has a ";" that ends no reference of HTML, as in "&amp;". */
+/* Whether a text has a ";" that does not end an HTML entity such as "&amp;". */
 static bool has_semicolon(const char *text)
 {
 	for (const char *at = text; (at = strchr(at, ';')) != NULL; at++) {
@@ -216,7 +216,7 @@ static bool has_semicolon(const char *text)
 
 bool catalog_reader_literal_has_inverted_names(const char *text)
 {
-	size_t count = 0, names = 0, initials = 0; /* parts; of these kinds */
+	size_t count = 0, names = 0, initials = 0; /* all parts, and those of each kind */
 	struct catalog_value *list = NULL;
 	int r;
 
@@ -225,7 +225,7 @@ bool catalog_reader_literal_has_inverted_names(const char *text)
 		return false;
 	r = read_quoted(text, &list);
 	catalog_value_free(list);
-	if (r == 0 || r == -ENOMEM) /* who reads the list meets the latter again */
+	if (r == 0 || r == -ENOMEM) /* -ENOMEM recurs when the list is read */
 		return false;
 	if (has_semicolon(text))
 		return true;
@@ -282,7 +282,7 @@ int catalog_reader_literal_take_file(const struct catalog_value *map, struct cat
 			continue;
 		r = catalog_value_set(file, keys[i][1], catalog_value_clone(value));
 	}
-	/* "titel", "lien" */
+	/* Other keys are read like column headings: "titel", "lien". */
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		struct catalog_reader_header header;
 		const char *name;

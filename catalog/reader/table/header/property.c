@@ -1,6 +1,5 @@
-/* A header is read as it stands first; only what is not known then loses its hints, its number and
- * its other half, one after the other.  So no name of the table is ever hidden by a rule.
- */
+/* A heading is first looked up unchanged.  Only if it is unknown are its hints, its second half and
+ * its number removed, one after another.  A rule therefore never hides a name in the table. */
 #include "catalog/reader/table/header/property.h"
 
 #include <ctype.h>
@@ -36,7 +35,7 @@ void catalog_reader_property_read_mapped(const char *text, struct catalog_reader
 	size_t len = strcspn(text, "@");
 	char name[40];
 
-	(void)snprintf(name, sizeof name, "%.*s", (int)len, text); /* a cut name is unknown */
+	(void)snprintf(name, sizeof name, "%.*s", (int)len, text); /* a truncated name is unknown */
 	header = (struct catalog_reader_header){.property = catalog_reader_property_named(name)};
 	if (text[len] == '@' &&
 	    (header.property == NULL || header.property->kind != TEXT ||
@@ -71,7 +70,7 @@ catalog_reader_property_of_file(const struct catalog_reader_property *property)
 	return NULL;
 }
 
-/* "resource_url", "ファイル_説明": what is said of a file. */
+/* The file property for a prefixed heading: "resource_url", "ファイル_説明". */
 static const struct catalog_reader_property *find_of_file(const char *normal)
 {
 	const struct catalog_wordlist_entry *prefix = catalog_wordlist_prefix(
@@ -138,7 +137,7 @@ static bool read_tagged(const char *text, struct catalog_reader_header *header)
 	return false;
 }
 
-/* Copy text without what stands in brackets, stars, and "1." or "2)" at its beginning. */
+/* Copy text without bracketed parts and without a leading "1." or "2)". */
 static void drop_hints(const char *text, char ret_text[CATALOG_HEADING_BYTES_MAX + 1])
 {
 	static const char *const brackets[][2] = {{"(", ")"},   {"[", "]"},   {"{", "}"},
@@ -164,7 +163,7 @@ static void drop_hints(const char *text, char ret_text[CATALOG_HEADING_BYTES_MAX
 	ret_text[used] = '\0';
 }
 
-/* "Link 2", "Link_2", "Link2", "File 2 URL": the number, which is taken out of text. */
+/* Remove and return the number in "Link 2", "Link_2", "Link2" or "File 2 URL"; 0 if none. */
 static unsigned take_number(char *text)
 {
 	char *digits = strpbrk(text, "0123456789");
@@ -179,8 +178,8 @@ static unsigned take_number(char *text)
 	return number;
 }
 
-/* "Title/Titre", "Title | Titre", "Title - Titre", one below the other: the first half that is
- * known. */
+/* The property of the first known part of "Title/Titre", "Title
+ * Titre", "Title - Titre" or a heading with several lines. */
 static const struct catalog_reader_property *find_half(const char *text)
 {
 	while (*text != '\0') {
@@ -201,8 +200,8 @@ static const struct catalog_reader_property *find_half(const char *text)
 	return NULL;
 }
 
-/* What a property is called in a part of a dataset that the header above names: of a contact, a
- * title is the name. */
+/* The name of a property within the group that the heading above names: a contact's title is its
+ * name. */
 static const char *const in_parts[][2] = {
 	{"title", "name"},          {"title", "title"},           {"description", "description"},
 	{"landingPage", "url"},     {"landingPage", "accessURL"}, {"identifier", "id"},
@@ -232,14 +231,14 @@ void catalog_reader_property_read_below(const char *above, struct catalog_reader
 			return;
 		}
 	}
-	/* Of a place and an author there is the name alone. */
+	/* A place or an author has only a name. */
 	if (strcmp(header->property->name, "title") == 0 &&
 	    (strcmp(group.property->name, "spatial") == 0 ||
 	     strcmp(group.property->name, "creator") == 0))
 		header->property = group.property;
 }
 
-/* Whether a property is said of much else, too: of an owner, a category, a project. */
+/* Whether a property is generic: it could also describe an owner, a category or a project. */
 static bool is_of_anything(const struct catalog_reader_property *property)
 {
 	static const char *const names[] = {"title", "description", "identifier", "type",
@@ -249,8 +248,8 @@ static bool is_of_anything(const struct catalog_reader_property *property)
 	       property->part == PART(DISTRIBUTION);
 }
 
-/* "owner.name", "license.title", "coverage.start", as scripts write what lay in an object within
- * another: what the last name means of what the one before it says. */
+/* The property for a flattened path such as "owner.name", "license.title" or "coverage.start".  The
+ * last component is interpreted in the context of the one before. */
 static const struct catalog_reader_property *find_within(const char *text)
 {
 	const char *dot = strrchr(text, '.'), *begin = dot;
@@ -258,7 +257,7 @@ static const struct catalog_reader_property *find_within(const char *text)
 	const struct catalog_reader_property *property, *whole;
 	struct catalog_reader_header header;
 
-	/* Names of Dublin Core have points of their own. */
+	/* Dublin Core names contain dots but are not paths. */
 	if (dot == NULL || dot == text || strchr(text, ' ') != NULL ||
 	    strncasecmp(text, "dc", 2) == 0 || dot - text >= (int)sizeof group)
 		return NULL;
