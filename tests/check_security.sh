@@ -1,60 +1,70 @@
 #!/bin/sh
-# Each test that docs/security.md names is there: `folder/file: name` is a function test_name of
-# tests/folder/test_file.c, `a_name_alone` one of the file that was named before it or of any,
-# `cli/test_x.sh`, `fuzz/fuzz_x` and `fuzz_x` are files.  `editor/test_x.py: name` is a function in that file.
+# Each test in tests/threats.md exists, and docs/security.md has the headings and threats that the tables refer to.
+# shellcheck disable=SC2016 # the backquotes are Markdown
 set -eu
 : "${srcdir:?}"
+page=$srcdir/docs/security.md
+table=$srcdir/tests/threats.md
 
-# names PAGE: what stands in backquotes and looks like a test, one a line.
-names() {
-	tr '\n' ' ' <"$1" | sed 's/  */ /g' | grep -oE '`[^`]+`' | tr -d '`' |
-	grep -E '^(catalog|gossip|node|tools)/([a-z]+/)*test_[a-z_]+(: [a-z0-9_A-Z]+)?$|^editor/([a-z]+/)*test_[a-z_]+\.py: [a-z0-9_]+$|^(cli|integration)/test_[a-z_]+\.sh$|^(fuzz/)?fuzz_[a-z_]+$|^[a-z0-9A-Z]+(_[a-z0-9A-Z]+){3,}$' || :
+# tests_of TABLE: print the last cell of each row that names a test.
+tests_of() {
+	sed -n 's/^|.*| `\([^`]*\)` |$/\1/p' "$1" | sort -u
 }
 
-# is_there NAME
-is_there() {
+# exists NAME: NAME is "FILE" or "FILE: FUNCTION".
+exists() {
 	case $1 in
-	*'.py: '*) grep -q "^def test_${1#*: }(" "$srcdir/tests/${1%%: *}" 2>/dev/null ;;
-	*': '*) grep -q "^static void test_${1#*: }(" "$srcdir/tests/${1%%: *}.c" 2>/dev/null ;;
-	*.sh) test -f "$srcdir/tests/$1" ;;
-	fuzz/*) test -f "$srcdir/tests/$1.c" ;;
-	fuzz_*) test -f "$srcdir/tests/fuzz/$1.c" ;;
-	*/*) test -f "$srcdir/tests/$1.c" ;;
-	*) grep -qr --include='*.c' "^static void test_$1(" "$srcdir/tests" ;;
+	*'.py: '*) grep -qs "^def test_${1#*: }(" "$srcdir/tests/${1%%: *}" ;;
+	*': '*) grep -qs "^static void test_${1#*: }(" "$srcdir/tests/${1%%: *}.c" ;;
+	*) test -f "$srcdir/tests/$1" || test -f "$srcdir/tests/$1.c" ;;
 	esac
 }
 
-# missing PAGE: the names that are of no test.
-missing() {
-	names "$1" | sort -u | while IFS= read -r name; do
-		is_there "$name" || echo "$name"
+# mistakes TABLE: print the unknown tests, headings and threats, and the malformed rows.
+mistakes() {
+	tests_of "$1" | while IFS= read -r name; do
+		exists "$name" || echo "unknown test: $name"
 	done
+	sed -n 's/^## //p' "$1" | while IFS= read -r heading; do
+		sed -n 's/^##* //p' "$page" | grep -qxF "$heading" || echo "unknown heading: $heading"
+	done
+	sed -n 's/^| \*\*\([^*]*\)\*\* |.*/\1/p' "$1" | while IFS= read -r threat; do
+		grep -qF "**$threat.**" "$page" || echo "unknown threat: $threat"
+	done
+	grep '^|' "$1" | grep -vE '\| (`[^`]+`|Test|---) \|$' | sed 's/^/malformed row: /'
 }
 
-# The check itself: a page that names what is not there is found out.
+# The check detects each kind of mistake.
 dir=$(mktemp -d)
 trap 'rm -rf "$dir"' EXIT
-cat >"$dir/page" <<'END'
-`gossip/test_flood: no_such_test_is_here`, `cli/test_nothing.sh`, `fuzz_nothing`,
-`nobody_wrote_this_test`, `gossip/test_nothing`, `node/http/test_nothing`, `gossip/test_flood:
-a_flood_of_trails_ends_the_link`, `editor/test_server.py: nothing`, `editor/test_server.py: host`
+cat >"$dir/table" <<'END'
+## Network attacker
+| **Tampering** | `gossip/test_flood: a_flood_of_trails_ends_the_link` |
+| | `editor/test_server.py: host` |
+## No such heading
+| **No such threat** | `gossip/test_flood: no_such_test` |
+| | `editor/test_server.py: nothing` |
+| | `cli/test_nothing.sh` |
+| | `fuzz/fuzz_nothing` |
+| | gossip/test_flood |
 END
-if [ "$(missing "$dir/page" | wc -l)" != 7 ]; then
-	echo "names that are of no test are not found out:"
-	missing "$dir/page"
+if [ "$(mistakes "$dir/table" | wc -l)" -ne 7 ]; then
+	echo "expected 7 mistakes in the example, but found:"
+	mistakes "$dir/table"
 	exit 1
 fi
 
-page=$srcdir/docs/security.md
-count=$(names "$page" | sort -u | wc -l)
-stray=$(missing "$page")
-if [ -n "$stray" ]; then
-	echo "docs/security.md names what is no test:"
-	echo "$stray"
+if mistakes "$table" | grep .; then
+	echo "tests/threats.md is out of date"
 	exit 1
 fi
+if grep -nE '/(test|fuzz)_[a-z]' "$page"; then
+	echo "docs/security.md names tests; list them in tests/threats.md"
+	exit 1
+fi
+count=$(tests_of "$table" | wc -l)
 if [ "$count" -lt 50 ]; then
-	echo "docs/security.md: only $count names of tests were read"
+	echo "tests/threats.md: only $count names of tests were read"
 	exit 1
 fi
-echo "docs/security.md: $count tests are there"
+echo "tests/threats.md: $count tests exist"
