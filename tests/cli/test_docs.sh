@@ -239,6 +239,24 @@ as_printed() {
 
 as_printed api.md "curl -s 'localhost:7480/api/v1/search?q=rice&limit=1'"
 as_printed monitoring.md 'fedcat health'
+
+# in_table PAGE: each line of the file "described" has a name and a text, which are the ends of a row on the page.
+# The tables are generated from the sources, so this detects a definition that the generator does not recognise.
+in_table() {
+	local name text
+	[ "$(wc -l <described)" -gt 20 ] || fail "the node describes too little for $1: $(cat described)"
+	while read -r name text; do
+		grep -F "| \`$name\` |" "$reference/$1" | grep -F "| $text |" >/dev/null || fail "$1 lacks $name: $text"
+	done <described
+}
+
+curl -fsS -H 'Accept: text/plain' "$http/metrics" | sed -n 's/^# HELP //p' >described
+in_table monitoring.md
+curl -fsS "$http/api/openapi.json" | jq -r '.components.parameters as $all |
+	.paths["/api/v1/search"].get.parameters[] | $all[.["$ref"] | split("/") | last] |
+	select(.description | startswith("Filter by ") | not) | "\(.name) \(.description)"' >described
+in_table api.md
+
 shown 'fedcat search "rice yield" --country KE' nbs/rice-yield-2024
 shown 'fedcat search --country KE --country TZ --facets year' nbs/rice-yield-2024
 typed one/nbs 'fedcat harvest --usage'
