@@ -1,5 +1,6 @@
-/* catalog/vocabulary/licence.c - Creative Commons' licences are put together of few words, which
- * commons.c reads.  The others are in a table, by their letters and digits alone. */
+/* catalog/vocabulary/licence.c - licence recognition.  Creative Commons names consist of a few
+ * known words, which commons.c parses.  Other licences are looked up in a table, comparing only
+ * letters and digits. */
 #include "catalog/vocabulary/licence.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/licence_text.h"
@@ -17,15 +18,14 @@
 #include "catalog/vocabulary/permission.h"
 #include "catalog/vocabulary/placeholder.h"
 
-#define TEXT_MAX    200 /* a longer text is more than a name */
+#define TEXT_MAX    200 /* a longer text is not just a name */
 #define NAMES_MAX   2048
 #define ITALY       "w3id.org/italia/controlled-vocabulary/licences/"
 #define COMMONS_LEN (sizeof "creativecommons.org/" - 1)
 
 extern const struct catalog_wordlist catalog_list_licence_placeholders;
 
-/* The length of a word at a place that tells no licence from another: "version" and "v" before a
- * number. */
+/* Return the length of an insignificant "version", "ver" or "v" before a number, or 0. */
 static size_t idle_len(const unsigned char *text, size_t len, size_t at)
 {
 	static const char *const idle[] = {"version", "ver", "v"};
@@ -45,7 +45,7 @@ static size_t idle_len(const unsigned char *text, size_t len, size_t at)
 	return 0;
 }
 
-/* The length of what follows a whole number and says nothing: ".0" of "version 2.0". */
+/* Return the length of an insignificant ".0" after an integer, as in "version 2.0", or 0. */
 static size_t idle_fraction(const unsigned char *text, size_t len, size_t at)
 {
 	return at > 0 && isdigit(text[at - 1]) && at + 1 < len && strchr("._-", text[at]) != NULL &&
@@ -55,8 +55,8 @@ static size_t idle_fraction(const unsigned char *text, size_t len, size_t at)
 		       : 0;
 }
 
-/* The next letter or digit of text, in small letters, from *at on; 0 at the end.  Letters of
- * Western Europe are two bytes, of which the second tells the case.  "License" is "licence". */
+/* Return the next letter or digit from *at on, in lower case, or 0 at the end.  Western European
+ * letters take two bytes, and the second determines the case.  "License" is read as "licence". */
 static unsigned char next_letter(const unsigned char *text, size_t len, size_t *at)
 {
 	while (*at < len) {
@@ -99,7 +99,7 @@ static bool is_same(const char *a, size_t a_len, const char *b, size_t b_len)
 
 /* --- the table ---------------------------------------------------------------------------- */
 
-/* All names of all rows, in their order: ids, what people write, the address. */
+/* The names of all rows, in table order: ids, common spellings and the URL. */
 static struct name {
 	uint32_t hash;
 	uint16_t row, len;
@@ -107,7 +107,7 @@ static struct name {
 } names[NAMES_MAX];
 static size_t name_count;
 
-/* The same for texts that are the same. */
+/* Texts that is_same() considers equal have the same hash. */
 static uint32_t hash_of(const char *text, size_t len)
 {
 	uint32_t hash = 0;
@@ -151,7 +151,7 @@ static void copy_id(char ret_id[CATALOG_LICENCE_ID_BYTES], const char *id)
 	(void)snprintf(ret_id, CATALOG_LICENCE_ID_BYTES, "%s", id != NULL ? id : "");
 }
 
-/* CKAN's name for a kind of licence. */
+/* Return CKAN's generic licence id for these terms. */
 static const char *ckan_kind(unsigned terms)
 {
 	if ((terms & (CATALOG_LICENCES_ASK | CATALOG_LICENCES_NOTHING)) != 0)
@@ -182,7 +182,7 @@ static void give_row(const struct catalog_licences_row *row, struct catalog_lice
 
 /* --- Creative Commons ------------------------------------------------------------------------- */
 
-/* Those versions for a country that SPDX has. */
+/* Whether SPDX has an id for this country-specific version. */
 static bool spdx_has_port(const char *letters, const char *version, const char *port)
 {
 	static const char *const known[] = {
@@ -215,7 +215,8 @@ static void give_zero(struct catalog_licence *licence)
 	give_row(&zero, licence);
 }
 
-/* Its ids: only a version has one.  port is in capitals. */
+/* Set the ids of a Creative Commons licence.  SPDX and EU ids need a version.  port is in upper
+ * case. */
 static void give_commons_ids(const char *letters, const char *version, const char *port,
 			     struct catalog_licence *licence)
 {
@@ -274,7 +275,7 @@ static bool is_at(const char *text, size_t len, const char *word)
 	return len >= strlen(word) && strncasecmp(text, word, strlen(word)) == 0;
 }
 
-/* Without what a URL has that says nothing of which licence it is. */
+/* Strip the parts of a URL that do not identify the licence. */
 static struct catalog_span strip(const char *text, size_t len)
 {
 	static const char *const fronts[] = {"https://", "http://", "www.", "spdx.org/licenses/",
@@ -290,7 +291,7 @@ static struct catalog_span strip(const char *text, size_t len)
 		if (i == 3 && len > 5 && memcmp(text + len - 5, ".html", 5) == 0)
 			len -= 5;
 	}
-	/* Italy's vocabulary has a place before each name: "A21_CCBY40". */
+	/* Italy's vocabulary prefixes each name with a code: "A21_CCBY40". */
 	if (len > strlen(ITALY) && memcmp(text, ITALY, strlen(ITALY)) == 0 &&
 	    memchr(text + strlen(ITALY), '_', len - strlen(ITALY)) != NULL) {
 		const char *name =
@@ -303,7 +304,7 @@ static struct catalog_span strip(const char *text, size_t len)
 		for (size_t i = COMMONS_LEN; i < len; i++)
 			if (text[i] == '?' || text[i] == '#' || is_at(text + i, len - i, "/deed") ||
 			    is_at(text + i, len - i, "/legalcode"))
-				len = i; /* how it is shown, and in which language */
+				len = i; /* drop the presentation form and the language */
 	return (struct catalog_span){(const uint8_t *)text, len};
 }
 
@@ -314,7 +315,7 @@ static const struct catalog_licences_row *find_row(const char *text, size_t len)
 	static pthread_once_t once = PTHREAD_ONCE_INIT;
 	uint32_t hash;
 
-	(void)pthread_once(&once, list_names); /* 0 with what is right */
+	(void)pthread_once(&once, list_names); /* cannot fail with valid arguments */
 	if (len > 4 && strncasecmp(text, "the ", 4) == 0) {
 		text += 4;
 		len -= 4;
@@ -326,8 +327,7 @@ static const struct catalog_licences_row *find_row(const char *text, size_t len)
 	return NULL;
 }
 
-/* Whether each of some letters begins a word of a name, in the same order: "LO", Licence Ouverte.
- */
+/* Whether the letters are initials of words of the name, in order: "LO" for Licence Ouverte. */
 static bool are_initials(const char *letters, size_t count, const char *name, size_t len)
 {
 	size_t found = 0;
@@ -338,7 +338,7 @@ static bool are_initials(const char *letters, size_t count, const char *name, si
 	return count > 1 && found == count;
 }
 
-/* A name with another of the same licence in parentheses, or with its initials. */
+/* Find a name that has a synonym or its initials in parentheses. */
 static const struct catalog_licences_row *find_named_twice(const char *text, size_t len)
 {
 	const char *open = memchr(text, '(', len);
@@ -394,7 +394,7 @@ static void read_name_or_terms(const char *text, size_t len,
 	ret_known->found = catalog_licence_text_read(text, len, &ret_known->licence);
 	if (ret_known->found != 0)
 		ret_known->licence = (struct catalog_licence){.terms = CATALOG_LICENCES_ASK};
-	if (ret_known->found == -ENOENT) /* else it stays "ask" */
+	if (ret_known->found == -ENOENT) /* on failure the terms stay "ask" */
 		(void)catalog_permission_read(text, len, &ret_known->licence.terms);
 }
 

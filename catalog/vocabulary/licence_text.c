@@ -1,6 +1,6 @@
-/* catalog/vocabulary/licence_text.c - a sentence around a licence: a word in small letters must be
- * known to change nothing.  Others are names, of which nobody has a list, so that those which limit
- * a use are looked for. */
+/* catalog/vocabulary/licence_text.c - recognises a licence inside a sentence.  Each lower-case word
+ * must be known to be neutral.  Other words are taken as names, which cannot be listed, so they are
+ * only checked against the words that restrict use. */
 #include "catalog/vocabulary/licence_text.h"
 
 #include <ctype.h>
@@ -17,8 +17,8 @@
 #include "catalog/vocabulary/restriction.h"
 
 #define WORD_BYTES   40
-#define TEXT_MAX     200  /* a longer text around a name has more to say */
-#define SENTENCE_MAX 1000 /* around an address */
+#define TEXT_MAX     200  /* a longer text around a name has further terms */
+#define SENTENCE_MAX 1000 /* the same limit around a URL */
 
 extern const struct catalog_wordlist catalog_list_licence_name_parts_no_commerce,
 	catalog_list_licence_name_parts_no_changes, catalog_list_licence_name_parts_source,
@@ -29,7 +29,7 @@ extern const struct catalog_wordlist catalog_list_licence_name_parts_no_commerce
 	catalog_list_licence_sentences_neutral_phrase, catalog_list_licence_sentences_whole,
 	catalog_list_licence_sentences_part;
 
-/* Words that are parts of a licence's name: it must have such terms. */
+/* Words that occur in licence names.  The licence must have the corresponding term. */
 static const struct {
 	const struct catalog_wordlist *words;
 	unsigned term;
@@ -45,7 +45,7 @@ static bool is_letter(unsigned char c)
 	return c >= 0x80 || isalnum(c) != 0;
 }
 
-/* Whether a word begins as a name does: with a capital letter or a digit, or as "v2". */
+/* Whether a word starts like a name: with a capital letter, with a digit, or like "v2". */
 static bool is_name(const char *word)
 {
 	const unsigned char *c = (const unsigned char *)word;
@@ -76,7 +76,7 @@ static bool is_plain(const char *word, unsigned terms)
 			     : catalog_wordlist_has(&catalog_list_licence_sentences_neutral, lower);
 }
 
-/* The length of a sign beyond ASCII that is no letter: dashes, quotes, (c), TM. */
+/* Return the length of a non-ASCII symbol (dash, quote, (c), TM), or 0. */
 static size_t sign_len(const char *text)
 {
 	const unsigned char *c = (const unsigned char *)text;
@@ -86,7 +86,7 @@ static size_t sign_len(const char *text)
 							    : 0;
 }
 
-/* Whether the words around a licence of such terms cannot limit it. */
+/* Whether the words around a licence with these terms add no restriction. */
 static bool is_plain_sentence(const char *text, unsigned terms)
 {
 	while (*text != '\0') {
@@ -114,7 +114,7 @@ static bool starts(const char *text, size_t len, const char *word)
 	return len >= strlen(word) && strncasecmp(text, word, strlen(word)) == 0;
 }
 
-/* The length of the words that may stand between "under" and a licence's name. */
+/* Return the length of the articles between "under" and a licence name. */
 static size_t skip_articles(const char *text, size_t len)
 {
 	static const char *const articles[] = {
@@ -125,12 +125,13 @@ static size_t skip_articles(const char *text, size_t len)
 	for (size_t i = 0; i < sizeof articles / sizeof *articles; i++)
 		if (starts(text + at, len - at, articles[i])) {
 			at += strlen(articles[i]);
-			i = (size_t)-1; /* from the first again */
+			i = (size_t)-1; /* restart the loop */
 		}
 	return at;
 }
 
-/* The name of a licence, also after the word for one: "Licencia ODbL", "授權方式：CC BY 4.0". */
+/* Read a licence name, optionally after a word for "licence": "Licencia ODbL", "授權方式：CC
+ * BY 4.0". */
 static int read_named(const char *text, size_t len, struct catalog_licence *ret_licence)
 {
 	const struct catalog_wordlist *kinds = &catalog_list_licence_sentences_licence;
@@ -179,7 +180,7 @@ static int read_under(const char *text, size_t len, struct catalog_licence *ret_
 	return -ENOENT;
 }
 
-/* "Yes - CC BY 4.0", as an inventory answers whether others may use it. */
+/* Read "Yes - CC BY 4.0", an inventory's answer to whether reuse is permitted. */
 static int read_answer(const char *text, size_t len, struct catalog_licence *ret_licence)
 {
 	char first[WORD_BYTES], lower[WORD_BYTES];
@@ -199,7 +200,7 @@ static int read_answer(const char *text, size_t len, struct catalog_licence *ret
 	return at < len ? catalog_licence_read(text + at, len - at, ret_licence) : -ENOENT;
 }
 
-/* The length of a word in front that says what follows: "Terms of use: https://...". */
+/* Return the length of a leading label, as in "Terms of use: https://...", or 0. */
 static size_t label_len(const char *text, size_t len)
 {
 	static const char *const labels[] = {"terms: ", "terms of use: ",  "conditions of use: ",
@@ -211,8 +212,7 @@ static size_t label_len(const char *text, size_t len)
 	return 0;
 }
 
-/* Whether a sentence is, from its first word on, about something else than the data as they are
- * today. */
+/* Whether the start of a sentence shows that it is not about the current data. */
 static bool is_of_other(const char *text, size_t len)
 {
 	static const char *const others[] = {"metada",       "métadonn",  "code is ",
@@ -226,7 +226,7 @@ static bool is_of_other(const char *text, size_t len)
 
 /* --- copyright notices -------------------------------------------------------------------- */
 
-/* The length of what a notice begins with; 0 if the text does not. */
+/* Return the length of a leading copyright mark, or 0. */
 static size_t mark_len(const char *text, size_t len)
 {
 	static const char *const marks[] = {"©", "(c)", "copyright ", "copyright:"};
@@ -237,8 +237,8 @@ static size_t mark_len(const char *text, size_t len)
 	return 0;
 }
 
-/* Find the word that begins at *at or follows, and go behind it; false if there is none.  It is ""
- * in small letters if it is too long for a word. */
+/* Read the next word from *at on and advance past it.  Returns false if there is none.  An overlong
+ * word is returned as "". */
 static bool next_word(const char **at, char ret_word[WORD_BYTES], char ret_lower[WORD_BYTES])
 {
 	size_t len = 0;
@@ -248,12 +248,13 @@ static bool next_word(const char **at, char ret_word[WORD_BYTES], char ret_lower
 	while (is_letter((unsigned char)(*at)[len]) && sign_len(*at + len) == 0)
 		len++;
 	(void)snprintf(ret_word, WORD_BYTES, "%.*s", len < WORD_BYTES ? (int)len : 0, *at);
-	(void)catalog_casefold_write(ret_word, ret_lower, WORD_BYTES); /* "" then, too */
+	(void)catalog_casefold_write(ret_word, ret_lower, WORD_BYTES); /* "" on failure */
 	*at += len;
 	return len > 0;
 }
 
-/* Whether a word of a notice names nobody: a year, a legal form, "city", what joins names. */
+/* Whether a word of a notice is not part of a name: a year, a legal form, "city" or a
+ * connective. */
 static bool is_filler(const char *lower)
 {
 	return (strlen(lower) == 4 && strspn(lower, "0123456789") == 4 &&
@@ -261,8 +262,8 @@ static bool is_filler(const char *lower)
 	       catalog_wordlist_has(&catalog_list_licence_sentences_holder_filler, lower);
 }
 
-/* Go behind the next word that names somebody; false if there is none.  *ret_is_apart: whether a
- * sentence ended before it. */
+/* Advance past the next word of a name.  Returns false if there is none.  *ret_is_apart is set if a
+ * sentence ended before the word. */
 static bool next_name(const char **at, char ret_lower[WORD_BYTES], bool *ret_is_apart)
 {
 	const char *from = *at;
@@ -294,7 +295,7 @@ bool catalog_licence_text_is_notice_of(const char *text, const char *holder)
 	return count > 0;
 }
 
-/* Whether a text is a notice that grants nothing, whoever it names. */
+/* Whether a text is a copyright notice, of any holder, that grants nothing. */
 static bool is_notice(const char *text, size_t len)
 {
 	char copy[TEXT_MAX + 1], word[WORD_BYTES], lower[WORD_BYTES];
@@ -302,9 +303,9 @@ static bool is_notice(const char *text, size_t len)
 
 	if (mark == 0)
 		return false;
-	(void)snprintf(copy, sizeof copy, "%.*s", (int)len, text); /* the caller's limit */
+	(void)snprintf(copy, sizeof copy, "%.*s", (int)len, text); /* the caller limits len */
 	for (const char *at = copy + mark; next_word(&at, word, lower);) {
-		bool is_caseless = (unsigned char)word[0] > 0xc3; /* or of another alphabet */
+		bool is_caseless = (unsigned char)word[0] > 0xc3; /* or in another alphabet */
 		struct catalog_licence licence;
 
 		if (catalog_wordlist_has(&catalog_list_licence_sentences_grant, lower) ||
@@ -322,10 +323,10 @@ static bool is_reservation(const char *text, size_t len, struct catalog_licence 
 	       (ret_licence->terms & CATALOG_LICENCES_NOTHING) != 0;
 }
 
-/* "© 2020 Acme. All rights reserved.", in either order. */
+/* Read "© 2020 Acme. All rights reserved.", in either order. */
 static int read_reserved(const char *text, size_t len, struct catalog_licence *ret_licence)
 {
-	bool is_first = mark_len(text, len) > 0; /* the notice */
+	bool is_first = mark_len(text, len) > 0; /* the notice comes first */
 	struct catalog_licence licence;
 
 	for (size_t at = 1; len <= TEXT_MAX && at < len; at++) {
@@ -342,12 +343,12 @@ static int read_reserved(const char *text, size_t len, struct catalog_licence *r
 	return -ENOENT;
 }
 
-/* --- words that say nothing about the licence --------------------------------------------- */
+/* --- neutral words ------------------------------------------------------------------------ */
 
 #define SUBJECT_WORDS_MAX 8
 
-/* The length of a subject that only names the dataset, "The river gauge archive"; 0 if the text
- * begins otherwise. */
+/* Return the length of a leading subject that only names the dataset, such as "The river gauge
+ * archive", or 0. */
 static size_t subject_len(const char *text)
 {
 	const char *at = text + strcspn(text, " ");
@@ -370,7 +371,7 @@ static size_t subject_len(const char *text)
 }
 
 /* Replace such a subject and the neutral phrases with spaces.  A phrase counts only before the
- * licence's address. */
+ * licence URL. */
 static void blank_neutral(char *text)
 {
 	const struct catalog_wordlist *phrases = &catalog_list_licence_sentences_neutral_phrase;
@@ -430,7 +431,7 @@ int catalog_licence_text_read(const char *text, size_t len, struct catalog_licen
 			url--;
 		if (url == 0 || catalog_licence_read(text + i, url, &other) != 0 ||
 		    (found++ > 0 && strcmp(other.address, licence.address) != 0))
-			return -ENOENT; /* it speaks of something else, too */
+			return -ENOENT; /* an unknown URL or a second licence */
 		licence = other;
 		i += url;
 	}

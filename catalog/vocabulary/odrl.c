@@ -1,9 +1,9 @@
-/* catalog/vocabulary/odrl.c - ODRL is written in many ways: keys by themselves, with "odrl:" or as
- * whole IRIs, one rule or a list of them, values as text, {"@id": ...} or {"@value": ...}.  What is
- * not understood makes a rule depend on something that is not known here: then nobody is told yes.
+/* catalog/vocabulary/odrl.c - converts ODRL policies to a compact line.  ODRL has many spellings:
+ * keys are bare, prefixed with "odrl:" or full IRIs; rules are single or in a list; values are
+ * text, {"@id": ...} or {"@value": ...}.  Anything unsupported becomes an unknown condition of the
+ * rule, so it never results in a yes.
  *
- * "@~" begins a list of places outside which a rule applies.
- */
+ * "@~" starts a list of places outside which a rule applies. */
 #include "catalog/vocabulary/odrl.h"
 
 #include <assert.h>
@@ -17,7 +17,7 @@
 #include "catalog/base/url.h"
 
 #define RULES_MAX   32
-#define PARENTS_MAX 4 /* policies that inherit from one another */
+#define PARENTS_MAX 4 /* maximum number of inherited policies */
 #define SEPARATORS  "+-;?@,&!:^=~"
 
 struct line {
@@ -41,8 +41,8 @@ static const struct catalog_value *get(const struct catalog_value *map, const ch
 	return found;
 }
 
-/* The name that a value is: text, {"@id"}, {"@value"}, or the type of an action with refinements.
- */
+/* Return the name in a value: text, {"@id"}, {"@value"}, or the type of an action with
+ * refinements. */
 static const char *name_of(const struct catalog_value *value)
 {
 	static const char *const keys[] = {
@@ -93,7 +93,8 @@ static void put(struct line *line, const char *bytes, size_t len)
 	line->len += len;
 }
 
-/* A name's last part in small letters, without what parts lines. */
+/* Append the last part of a name in lower case, with separators and control characters replaced by
+ * "_". */
 static void put_name(struct line *line, const char *name)
 {
 	struct catalog_span tail = catalog_url_tail(name, strlen(name));
@@ -111,14 +112,15 @@ static void put_name(struct line *line, const char *name)
 	}
 }
 
-/* Actions have had other names, and Creative Commons has its own: one for each. */
+/* Append the canonical name of an action.  Older ODRL versions and Creative Commons use
+ * synonyms. */
 static void put_action(struct line *line, const char *name)
 {
 	static const char *const synonyms[][2] = {
 		{"copy", "reproduce"},
 		{"Reproduction", "reproduce"},
 		{"CommercialUse", "commercialize"},
-		{"CommericalUse", "commercialize"}, /* as the vocabulary once had it */
+		{"CommericalUse", "commercialize"}, /* a former misspelling in the vocabulary */
 		{"DerivativeWorks", "derive"},
 		{"Distribution", "distribute"},
 		{"Sharing", "distribute"},
@@ -135,7 +137,7 @@ static void put_action(struct line *line, const char *name)
 	put_name(line, name != NULL ? name : "use");
 }
 
-/* A country by its code of two letters, however it is named; any other place as a name is. */
+/* Append a country as its two-letter code, and any other place as a name. */
 static void put_place(struct line *line, const char *name)
 {
 	char country[3];
@@ -153,7 +155,8 @@ static bool is_alternative(const char *comparison)
 	return comparison == NULL;
 }
 
-/* Tell a constraint on purpose or place.  Returns whether it is one, and all of it was told. */
+/* Append a purpose or place constraint.  Returns whether it is of that kind and was written in
+ * full. */
 static bool put_constraint(struct line *line, const struct catalog_value *constraint, bool purpose)
 {
 	const char *left = name_of(get(constraint, "leftOperand"));
@@ -183,8 +186,8 @@ static bool put_constraint(struct line *line, const struct catalog_value *constr
 	return true;
 }
 
-/* What a rule depends on.  Returns whether all of it was told: one purpose and one place can be,
- * for those of several constraints all must hold. */
+/* Append the constraints of a rule.  Returns whether all were written.  A line can express only one
+ * purpose constraint and one place constraint, because several constraints must all hold. */
 static bool put_constraints(struct line *line, const struct catalog_value *rule,
 			    const struct catalog_value *action)
 {
@@ -221,16 +224,16 @@ static void put_duties(struct line *line, const struct catalog_value *duties, bo
 	}
 }
 
-/* What a policy says for all of its rules, and what it inherits from. */
+/* A policy and the policies that it inherits from. */
 struct policy {
-	const struct catalog_value *all; /* policies that are here */
+	const struct catalog_value *all; /* all available policies */
 	const struct catalog_value *own, *parents[PARENTS_MAX];
 	size_t parent_count;
 	bool inherits_unknown;
-	bool is_personal; /* by its kind, whoever it names */
+	bool is_personal; /* by its type, regardless of the assignee */
 };
 
-/* What all rules share stands at the policy, of which a parent's counts as well. */
+/* Return a property shared by all rules, from the policy or else from a parent. */
 static const struct catalog_value *shared(const struct policy *policy, const char *key)
 {
 	const struct catalog_value *found = get(policy->own, key);
@@ -246,8 +249,8 @@ static bool is_everybody(const struct catalog_value *assignee)
 	       ends_with(name_of(assignee), "odrl:All");
 }
 
-/* Whether a rule is for somebody or for a part of the data alone, or the whole policy has a
- * constraint. */
+/* Whether a rule applies only to a specific assignee or to part of the data, or the whole policy
+ * has a constraint. */
 static bool is_narrowed(const struct policy *policy, const struct catalog_value *rule)
 {
 	return !is_everybody(get(rule, "assignee")) || !is_everybody(shared(policy, "assignee")) ||
@@ -296,7 +299,7 @@ static void put_rules(struct line *line, const struct policy *policy,
 	}
 }
 
-/* Take the policies that one inherits from, if they are here. */
+/* Collect the parent policies that are available. */
 static void find_parents(struct policy *policy, const struct catalog_value *child)
 {
 	static const char *const ids[] = {"uid", "@id", "id"};
@@ -318,11 +321,12 @@ static void find_parents(struct policy *policy, const struct catalog_value *chil
 			continue;
 		}
 		policy->parents[policy->parent_count++] = found;
-		find_parents(policy, found); /* a circle ends when there is no more room */
+		find_parents(policy, found); /* PARENTS_MAX ends a cycle */
 	}
 }
 
-/* Which rules count where they conflict: "p", "n" or "i", which is also what several mean. */
+/* Return the conflict strategy: "p" (permit), "n" (prohibit) or "i" (invalid).  "i" is the default,
+ * and also the result of contradictory strategies. */
 static const char *strategy_of(const struct policy *policy)
 {
 	const char *strategy = NULL;
@@ -345,7 +349,7 @@ static const char *strategy_of(const struct policy *policy)
 	return strategy != NULL ? strategy : "i";
 }
 
-/* A policy of a profile that is not known must not be judged, nor one that another replaces. */
+/* A policy cannot be evaluated if it has an unknown profile or has been replaced. */
 static bool can_be_judged(const struct catalog_value *policy)
 {
 	static const char core[] = "http://www.w3.org/ns/odrl/2";
@@ -378,7 +382,7 @@ static bool is_a(const struct catalog_value *policy, const char *kind)
 	return false;
 }
 
-/* Whether a policy that permits nothing obliges to more than a licence may. */
+/* Whether a policy without permissions has obligations other than attribution and share-alike. */
 static bool has_burden(const struct catalog_value *policy)
 {
 	struct line duties = {.len = 0};
@@ -393,7 +397,7 @@ static bool has_burden(const struct catalog_value *policy)
 	return duties.full;
 }
 
-/* Whether a policy without rules is the address of one that stands elsewhere, and no licence's. */
+/* Whether a policy without rules refers to an external policy that is not a known licence. */
 static bool is_elsewhere(const struct catalog_value *policy)
 {
 	const char *name =
@@ -410,9 +414,9 @@ static void put_policy(struct line *to, const struct catalog_value *all,
 	bool first = true, obliges = get(own, "obligation") != NULL, says;
 	struct line line = {.len = 0};
 
-	if (is_a(own, "Request")) /* somebody's wish permits nothing */
+	if (is_a(own, "Request")) /* a request permits nothing */
 		return;
-	/* Between two parties, for its holder, or what somebody believes to have been granted. */
+	/* These types apply to two parties or to a holder, or only state a party's claim. */
 	policy.is_personal = is_a(own, "Agreement") || is_a(own, "Privacy") ||
 			     is_a(own, "Ticket") || is_a(own, "Assertion");
 	find_parents(&policy, own);
@@ -424,7 +428,7 @@ static void put_policy(struct line *to, const struct catalog_value *all,
 		for (size_t i = 0; i < policy.parent_count; i++)
 			put_rules(&line, &policy, policy.parents[i], permits != 0, &first);
 	}
-	says = !first || policy.inherits_unknown || obliges; /* who only obliges does, too */
+	says = !first || policy.inherits_unknown || obliges; /* obligations count too */
 	if (line.full || !can_be_judged(own) || (!says && is_elsewhere(own)))
 		put(to, ":x", 2);
 	else if (says)

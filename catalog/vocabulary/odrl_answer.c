@@ -12,7 +12,7 @@
 #include "catalog/vocabulary/region.h"
 
 struct rule {
-	struct catalog_span text; /* all of it */
+	struct catalog_span text; /* the whole rule */
 	bool permits, other, is_outside;
 	struct catalog_span action, purposes, places, duties;
 };
@@ -40,7 +40,7 @@ static struct rule read_rule(struct catalog_span text)
 	return rule;
 }
 
-/* The next part of a list up to a separator; false at the end. */
+/* Get the next item of a separated list.  Returns false at the end. */
 static bool next_part(struct catalog_span list, char separator, size_t *at,
 		      struct catalog_span *ret_part)
 {
@@ -73,7 +73,7 @@ static bool has(struct catalog_span name, const char *part)
 	return name.len > 0 && memmem(name.bytes, name.len, part, strlen(part)) != NULL;
 }
 
-/* Whether every name of a list is such. */
+/* Whether a list is not empty and every name satisfies the predicate. */
 static bool are_all(struct catalog_span list, bool (*is_such)(struct catalog_span name))
 {
 	struct catalog_span name;
@@ -90,8 +90,8 @@ static bool are_all(struct catalog_span list, bool (*is_such)(struct catalog_spa
 
 /* --- actions ------------------------------------------------------------------------------ */
 
-/* Whether an action encompasses another, by the ODRL vocabulary: "use" all but the transfer of
- * ownership. */
+/* Whether an action includes another in the ODRL vocabulary.  "use" includes everything except the
+ * transfer of ownership. */
 static bool covers(struct catalog_span general, struct catalog_span special)
 {
 	static const char *const transfer[] = {"transfer", "sell", "give"};
@@ -106,7 +106,7 @@ static bool covers(struct catalog_span general, struct catalog_span special)
 	       (is(general, "reproduce") && is(special, "extract"));
 }
 
-/* What a prohibited action takes from a permission to use; 0: something else. */
+/* Return the licence restriction that corresponds to a prohibited action, or 0. */
 static unsigned limit_of(struct catalog_span action)
 {
 	static const char *const changes[] = {"derive", "modify", "transform", "translate"};
@@ -119,7 +119,7 @@ static unsigned limit_of(struct catalog_span action)
 	return is_among(action, sharing, COUNT(sharing)) ? CATALOG_LICENCES_NO_SHARING : 0;
 }
 
-/* What duties ask; false if one of them is more than that. */
+/* Add duties to *terms.  Returns false for a duty other than attribution or share-alike. */
 static bool read_duties(struct catalog_span duties, unsigned *terms)
 {
 	struct catalog_span duty;
@@ -136,12 +136,12 @@ static bool read_duties(struct catalog_span duties, unsigned *terms)
 	return true;
 }
 
-/* --- whether a rule is about what is asked -------------------------------------------------- */
+/* --- matching a rule against a query -------------------------------------------------------- */
 
 enum fit { FITS_NOT, FITS_PERHAPS, FITS };
 
-/* Whether one of the purposes that a rule names is the one that is asked for.  Where one is in the
- * other ("academic_research", "research") it may be. */
+/* Match the requested purpose against those of a rule.  If one contains the other
+ * ("academic_research", "research"), the match is uncertain. */
 static enum fit fit_purpose(struct catalog_span purposes, const char *asked)
 {
 	bool is_commerce = strcmp(catalog_purpose_action(asked), "commercialize") == 0;
@@ -160,7 +160,7 @@ static enum fit fit_purpose(struct catalog_span purposes, const char *asked)
 	return best;
 }
 
-/* Whether a region's name is that of a line, in which dashes are others. */
+/* Whether a name from a line, where dashes are written as "_", is this region. */
 static bool is_region(struct catalog_span name, const char *region)
 {
 	size_t i = 0;
@@ -171,8 +171,8 @@ static bool is_region(struct catalog_span name, const char *region)
 	return i == name.len && region[i] == '\0';
 }
 
-/* Whether a country lies in one of the places that a rule names: countries, regions of the United
- * Nations, the world.  Of others ("eu", a town) nobody here knows. */
+/* Match a country against the places of a rule: countries, United Nations regions or the world.
+ * For other places ("eu", a town) the match is uncertain. */
 static enum fit fit_place(struct catalog_span places, const char *country)
 {
 	const char *regions[CATALOG_REGION_OF_COUNTRY_MAX];
@@ -196,7 +196,7 @@ static enum fit fit_place(struct catalog_span places, const char *country)
 	return best;
 }
 
-/* Whether what a rule depends on is so. */
+/* Evaluate the constraints of a rule. */
 static enum fit holds(const struct rule *rule, const struct catalog_odrl_question *question)
 {
 	enum fit purpose = FITS, place = FITS, least;
@@ -213,7 +213,8 @@ static enum fit holds(const struct rule *rule, const struct catalog_odrl_questio
 	return least == FITS && rule->other ? FITS_PERHAPS : least;
 }
 
-/* Whether a rule is about the action that is asked for.  Who may copy data may use it. */
+/* Whether a rule covers the requested action.  Permission to reproduce implies permission to
+ * use. */
 static bool is_about(const struct rule *rule, const struct catalog_odrl_question *question)
 {
 	const char *action = catalog_purpose_action(question->purpose);
@@ -224,7 +225,7 @@ static bool is_about(const struct rule *rule, const struct catalog_odrl_question
 	       (rule->permits && is(rule->action, "reproduce") && strcmp(action, "use") == 0);
 }
 
-/* --- telling ------------------------------------------------------------------------------ */
+/* --- wording ------------------------------------------------------------------------------ */
 
 #define CHARACTER_BYTES_MAX 4
 
@@ -239,14 +240,14 @@ static void say(struct said *said, const char *bytes, size_t len)
 		unsigned char byte = (unsigned char)bytes[i];
 
 		if (byte >= 0xc0 && said->len + CHARACTER_BYTES_MAX >= said->room)
-			said->room = said->len + 1; /* no half character, and nothing after it */
+			said->room = said->len + 1; /* truncate at a character boundary */
 		else
 			said->bytes[said->len++] = bytes[i];
 	}
 	said->bytes[said->len] = '\0';
 }
 
-/* Append a list of names after a word, "in", with spaces after its commas. */
+/* Append a word such as "in" and a list of names, with a space after each comma. */
 static void say_list(struct said *said, const char *word, struct catalog_span list,
 		     int (*letter)(int))
 {
@@ -259,7 +260,7 @@ static void say_list(struct said *said, const char *word, struct catalog_span li
 	}
 }
 
-/* Say a rule as people do: "use for research in KE". */
+/* Append a rule in plain English: "use for research in KE". */
 static void say_rule(struct said *said, const char *why, const struct rule *rule)
 {
 	say(said, why, strlen(why));
@@ -271,17 +272,17 @@ static void say_rule(struct said *said, const char *why, const struct rule *rule
 
 /* --- a policy ----------------------------------------------------------------------------- */
 
-/* The rules of a policy that tell. */
+/* The rules of a policy that decide the result. */
 struct judged {
-	struct rule permission, prohibition, limit, less; /* less: than what is asked for */
-	struct rule near; /* a prohibition that may be of what is asked for */
+	struct rule permission, prohibition, limit, less; /* less: permits another action */
+	struct rule near; /* a prohibition that may cover the request */
 	enum fit permitted, prohibited;
-	unsigned terms; /* that prohibitions of narrower actions leave */
+	unsigned terms; /* restrictions from prohibitions of narrower actions */
 	bool conflict, doubt, names_purpose, bans_others;
 };
 
-/* Whether a prohibition of another action may well be one of what is asked for: of selling, where
- * one asks for commerce; of reading, whatever one asks for. */
+/* Whether the prohibition of another action may cover the request: selling affects commercial use,
+ * and reading affects every use. */
 static bool may_prohibit(const struct rule *rule, const struct catalog_odrl_question *question)
 {
 	static const char *const needed[] = {"read", "reproduce"};
@@ -292,7 +293,7 @@ static bool may_prohibit(const struct rule *rule, const struct catalog_odrl_ques
 	       (limit != 0 && limit == limit_of(rule->action));
 }
 
-/* A prohibition of less than what is asked for: of print, where one asks for use. */
+/* Apply the prohibition of a narrower action, such as "print" when the request is for "use". */
 static void judge_narrower(struct judged *judged, const struct rule *rule, enum fit fit)
 {
 	unsigned limit = limit_of(rule->action);
@@ -347,7 +348,7 @@ static void judge(struct catalog_span rules, const struct catalog_odrl_question 
 		}
 }
 
-/* Say why, in a word and as the reason begins. */
+/* Set the answer and the reason code, and start the reason text. */
 static struct said begin_reason(struct catalog_odrl_told *told, enum catalog_odrl_answer answer,
 				const char *why)
 {
@@ -393,14 +394,15 @@ static void tell_conflict(struct catalog_odrl_told *told, const struct rule *per
 	say_rule(&said, "; prohibited", prohibition);
 }
 
-/* What is permitted, once no prohibition stands against it. */
+/* Report a permission that no prohibition overrides. */
 static void tell_permission(const struct judged *judged, struct catalog_odrl_told *told)
 {
 	const struct rule *rule = &judged->permission;
 
 	if (!read_duties(rule->duties, &told->terms)) {
 		tell(told, CATALOG_ODRL_DEPENDS, "policy-permits", rule);
-		/* What is to be paid for one purpose alone leaves the others to a licence. */
+		/* A duty, such as a fee, for one purpose only leaves other purposes to the
+		 * licence. */
 		told->is_disputed = judged->permitted == FITS ||
 				    (rule->purposes.len == 0 && rule->places.len == 0);
 	} else if (judged->permitted == FITS) {
@@ -475,7 +477,7 @@ static void answer_policy(struct catalog_span rules, char strategy,
 void catalog_odrl_answer_ask(struct catalog_span line, const struct catalog_odrl_question *question,
 			     struct catalog_odrl_told *ret_told)
 {
-	unsigned limits = 0; /* what any of the policies prohibits */
+	unsigned limits = 0; /* restrictions of all policies */
 	bool names_purpose = false, bans_others = false;
 	struct catalog_span text;
 
@@ -484,7 +486,7 @@ void catalog_odrl_answer_ask(struct catalog_span line, const struct catalog_odrl
 			   line.len == 0 ? "unsaid" : "policy-silent");
 	for (size_t at = 0; next_part(line, ':', &at, &text);) {
 		struct catalog_odrl_told told = {.answer = CATALOG_ODRL_SILENT};
-		bool is_old = at == text.len + 1; /* the first: without a strategy */
+		bool is_old = at == text.len + 1; /* the first has no strategy */
 		size_t front = is_old ? 0 : 1;
 		char strategy = 'n';
 		bool inherits = text.len > front && text.bytes[front] == '^';
@@ -531,7 +533,7 @@ int catalog_odrl_answer_words(const struct catalog_value *policies, struct catal
 			struct rule rule;
 
 			while (text.len > 0 && text.bytes[0] != '+' && text.bytes[0] != '-') {
-				text.bytes++; /* the strategy */
+				text.bytes++; /* skip the strategy */
 				text.len--;
 			}
 			if (text.len < 2)

@@ -1,6 +1,6 @@
-/* catalog/vocabulary/permission.c - the words of a text, without articles and the like, must be
- * phrases of catalog/data/permissions.txt, one after the other, and one of them must permit use.
- * What asks for the source may say whose it is: names follow it. */
+/* catalog/vocabulary/permission.c - recognises permissions in free text.  Without its stop words,
+ * the text must be a sequence of phrases from catalog/data/permissions.txt, and one of them must
+ * permit use.  An attribution phrase may be followed by names. */
 #include "catalog/vocabulary/permission.h"
 
 #include <ctype.h>
@@ -16,7 +16,7 @@
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/licences.h"
 
-#define TEXT_MAX   240 /* bytes; a longer text has more to say */
+#define TEXT_MAX   240 /* bytes; a longer text has further terms */
 #define WORDS_MAX  40
 #define WORD_BYTES 40
 
@@ -27,10 +27,10 @@ extern const struct catalog_wordlist catalog_list_permissions_may, catalog_list_
 
 enum role {
 	MAY = 1,    /* permits use */
-	SOURCE = 2, /* asks for the source */
-	ABOUT = 4,  /* says how, beside such: "must", "required" */
+	SOURCE = 2, /* requires attribution */
+	ABOUT = 4,  /* qualifies attribution: "must", "required" */
 	NC = 8,     /* no commercial use */
-	LINK = 16,  /* nothing by itself */
+	LINK = 16,  /* a connective with no meaning of its own */
 	FIRST = 32, /* only at the start: "sharing and commercial use prohibited" says more */
 	ND = 64,    /* no changes */
 	NOUN = 128, /* ends the phrase before it: "for commercial" "purposes" */
@@ -47,9 +47,9 @@ static const struct {
 };
 
 struct word {
-	char text[WORD_BYTES]; /* in small letters */
+	char text[WORD_BYTES]; /* in lower case */
 	bool is_name;          /* begins with a capital letter */
-	bool after_sign;       /* after what ends a sentence or a part of it */
+	bool after_sign;       /* follows the end of a sentence or clause */
 };
 
 struct words {
@@ -63,7 +63,7 @@ static bool is_ideograph(uint32_t character)
 	return character >= 0x3400 && character <= 0x9fff;
 }
 
-/* Signs beyond ASCII: Latin-1's, general punctuation, those of East Asia, Arabic's. */
+/* Whether a character is punctuation: ASCII, Latin-1, general, East Asian or Arabic. */
 static bool is_sign(uint32_t c)
 {
 	return c < 0x80 ? isalnum((int)c) == 0
@@ -89,11 +89,11 @@ static int add_word(struct words *words, const char *text, size_t len, bool afte
 	return 0;
 }
 
-/* Split a text into its words, without the small ones. */
+/* Split a text into words, omitting stop words. */
 static int split(const char *text, size_t len, struct words *ret_words)
 {
 	bool after_sign = false;
-	size_t start = 0, used = 0; /* the word before: [start, used) */
+	size_t start = 0, used = 0; /* the pending word is [start, used) */
 	int r = 0;
 
 	ret_words->count = 0;
@@ -123,12 +123,12 @@ static int split(const char *text, size_t len, struct words *ret_words)
 				      : r;
 }
 
-/* How many of the words from at on are the phrase; 0 if they are not. */
+/* Return the number of words from at on that match the phrase, or 0. */
 static size_t match(const struct words *words, size_t at, const char *phrase, size_t len)
 {
 	size_t used = 0, first = at;
 
-	if (phrase[0] != words->each[at].text[0]) /* most */
+	if (phrase[0] != words->each[at].text[0]) /* fast path */
 		return 0;
 	for (; at < words->count; at++) {
 		const char *word = words->each[at].text;
@@ -141,13 +141,13 @@ static size_t match(const struct words *words, size_t at, const char *phrase, si
 			return at + 1 - first;
 		if (phrase[used] == ' ')
 			used++;
-		else if ((unsigned char)word[0] < 0xe3) /* within a word, but for Chinese */
+		else if ((unsigned char)word[0] < 0xe3) /* inside a word, unless Chinese */
 			return 0;
 	}
 	return 0;
 }
 
-/* The longest phrase at a place: its number of words, and its roles. */
+/* Find the longest phrase at a position.  Returns its number of words and sets its roles. */
 static size_t find(const struct words *words, size_t at, unsigned *ret_roles)
 {
 	size_t longest = 0;
@@ -168,8 +168,8 @@ static size_t find(const struct words *words, size_t at, unsigned *ret_roles)
 	return longest;
 }
 
-/* Whether a word with a capital letter may be a name, and no limit: "(Academic Only)", "CC BY-SA".
- */
+/* Whether a capitalised word may be a name rather than a restriction such as "(Academic Only)" or
+ * "CC BY-SA". */
 static bool may_be_name(const struct word *word)
 {
 	static const char limits[] = "no non not noncommercial only except unless cc nc nd "
@@ -178,8 +178,8 @@ static bool may_be_name(const struct word *word)
 	return word->is_name && !word->after_sign && !catalog_one_of_words(word->text, limits);
 }
 
-/* Past the names of whose source it is.  Where a word that asks for it is in capitals too, as in a
- * title or in German, names cannot be told. */
+/* Skip the names after an attribution phrase.  If the phrase is capitalised too, as in a title or
+ * in German, names cannot be recognised. */
 static size_t skip_names(const struct words *words, size_t at)
 {
 	if (!words->each[at - 1].is_name)
@@ -188,11 +188,10 @@ static size_t skip_names(const struct words *words, size_t at)
 	return at;
 }
 
-/* The terms of a text of which each word is known, and which has one of the roles that are needed.
- */
+/* Read the terms of a text.  Every word must be known, and one of the needed roles must occur. */
 static int read_terms(const char *text, size_t len, unsigned needed, unsigned *ret_terms)
 {
-	bool about = false, source = false; /* since what is neither */
+	bool about = false, source = false; /* seen since the last phrase of another role */
 	struct words words;
 	unsigned all = 0, last = 0;
 
@@ -202,7 +201,7 @@ static int read_terms(const char *text, size_t len, unsigned needed, unsigned *r
 		unsigned roles, next = NC | ND | SOURCE | ((last & NC) != 0 ? NOUN : 0);
 		size_t count = find(&words, at, &roles);
 
-		/* A denial may reach further: "do not modify, copy and distribute". */
+		/* A negation may extend further: "do not modify, copy and distribute". */
 		if (count == 0 || ((last & (ND | FIRST)) != 0 && (roles & next) == 0))
 			return -ENOENT;
 		at += count;

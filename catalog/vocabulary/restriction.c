@@ -1,6 +1,6 @@
-/* catalog/vocabulary/restriction.c - a text restricts if it has a word of a list, unless what
- * stands close by plainly lifts it.  A wrong yes is worse than none, so what is not known lifts
- * nothing. */
+/* catalog/vocabulary/restriction.c - detects restrictions in free text.  A text is restrictive if
+ * it contains a listed word, unless the context clearly cancels it.  A wrong yes is worse than no
+ * answer, so unknown context cancels nothing. */
 #include "catalog/vocabulary/restriction.h"
 
 #include <ctype.h>
@@ -15,10 +15,10 @@
 #include "catalog/vocabulary/permission.h"
 #include "catalog/vocabulary/fold.h"
 
-#define SENTENCE_BYTES 300 /* on either side of a word, at most */
-#define NEAR_BYTES     56  /* likewise, of what makes it a disclaimer */
-#define PAIR_BYTES     20  /* of "commercial, and non-" */
-#define DENIAL_WORDS   3   /* how far before a word its denial may stand */
+#define SENTENCE_BYTES 300 /* maximum context on either side of a word */
+#define NEAR_BYTES     56  /* the same for disclaimers */
+#define PAIR_BYTES     20  /* enough for "commercial, and non-" */
+#define DENIAL_WORDS   3   /* maximum distance from a negation to its word */
 #define SIGNS          " \n-.,;:!?()[]\"/"
 #define LIST(name)     (&catalog_list_restrictions_##name)
 
@@ -41,14 +41,15 @@ struct part {
 
 /* --- words -------------------------------------------------------------------------------- */
 
-/* Whether a word begins at a place: "unrestricted" has no "restricted", "accessRestricted" has. */
+/* Whether a word starts here: "restricted" matches in "accessRestricted" but not in
+ * "unrestricted". */
 static bool begins_word(const char *text, const char *at)
 {
 	return at == text || isalpha((unsigned char)at[-1]) == 0 ||
 	       (islower((unsigned char)at[-1]) != 0 && isupper((unsigned char)*at) != 0);
 }
 
-/* Whether a phrase stands at a place; a line may end within it. */
+/* Whether a phrase occurs at this position.  A line feed matches a space. */
 static bool stands(const char *at, const char *phrase, size_t len)
 {
 	for (size_t i = 0; i < len; i++)
@@ -62,7 +63,7 @@ static size_t len_without_star(const struct catalog_wordlist_entry *entry)
 	return entry->word[entry->len - 1] == '*' ? entry->len - 1u : entry->len;
 }
 
-/* The first place in a part of a text at which a word of a list stands; or NULL. */
+/* Return the first occurrence of a list entry in part of a text, or NULL. */
 static const char *find(const char *text, struct part in,
 			const struct catalog_wordlist_entry *entry)
 {
@@ -91,7 +92,7 @@ static bool has_any(const char *text, struct part in, const struct catalog_wordl
 	return false;
 }
 
-/* Where the first word of a list stands in a part; else its end. */
+/* Return the first occurrence of any word of a list in a part, or the end of the part. */
 static const char *first_of(const char *text, struct part in, const struct catalog_wordlist *list)
 {
 	for (size_t i = 0; i < list->count; i++) {
@@ -103,7 +104,7 @@ static const char *first_of(const char *text, struct part in, const struct catal
 	return in.end;
 }
 
-/* Whether a part is a word of a list, as a whole. */
+/* Whether the whole part is a word of a list. */
 static bool is_any(struct part part, const struct catalog_wordlist *list)
 {
 	return catalog_fold_concept(list, part.start, (size_t)(part.end - part.start)) != NULL;
@@ -128,7 +129,7 @@ static bool ends_clause(const char *at)
 	return ends_sentence(at);
 }
 
-/* What lies around a place up to an end, and at most so many bytes away. */
+/* Return the context of a position: up to a boundary, and at most `most` bytes on each side. */
 static struct part around(const char *text, const char *at, bool (*ends)(const char *),
 			  ptrdiff_t most)
 {
@@ -141,7 +142,7 @@ static struct part around(const char *text, const char *at, bool (*ends)(const c
 	return own;
 }
 
-/* --- denials ------------------------------------------------------------------------------ */
+/* --- negations ---------------------------------------------------------------------------- */
 
 static bool is_before_or(struct part word)
 {
@@ -149,8 +150,9 @@ static bool is_before_or(struct part word)
 	       stands(word.end, " oder ", strlen(" oder "));
 }
 
-/* The denial among so many words before a place.  Only words of a list may stand between, and any
- * before "or"; if the list is NULL, all but those that end a denial's reach. */
+/* Find a negation among the `most` words before a position.  Only words of the list, or a word
+ * followed by "or", may come between.  If the list is NULL, any word may, except one that ends the
+ * scope of a negation. */
 static enum catalog_denial denial_before(const char *text, const char *at, int most,
 					 const struct catalog_wordlist *list)
 {
@@ -162,7 +164,7 @@ static enum catalog_denial denial_before(const char *text, const char *at, int m
 			at--;
 		word.start = at;
 		denial = catalog_denial_of(at, (size_t)(word.end - at));
-		if (denial != CATALOG_DENIAL_NONE) /* but "non-public internal" */
+		if (denial != CATALOG_DENIAL_NONE) /* not in "non-public internal" */
 			return count == 0 || *word.end == ' ' ? denial : CATALOG_DENIAL_NONE;
 		if (at == word.end || is_any(word, LIST(negation_end)) ||
 		    (list != NULL && !is_any(word, list) && !is_before_or(word)))
@@ -183,8 +185,8 @@ static size_t count_denials(struct part in)
 	return count;
 }
 
-/* Whether another denial undoes the one before a place: "no use without permission", "use without
- * a login is not possible", but not "no fee, no login". */
+/* Whether a second negation cancels the one before a position, as in "no use without permission"
+ * and "use without a login is not possible", but not in "no fee, no login". */
 static bool denies_twice(const char *text, const char *at, enum catalog_denial denial)
 {
 	struct part own = around(text, at, ends_clause, SENTENCE_BYTES);
@@ -195,7 +197,7 @@ static bool denies_twice(const char *text, const char *at, enum catalog_denial d
 	return count_denials(own) > 1 || has_any(text, own, LIST(refuses));
 }
 
-/* --- whether a word counts at its place --------------------------------------------------- */
+/* --- whether a word counts in its context ------------------------------------------------- */
 
 static bool forbids(const char *text, struct part word)
 {
@@ -207,7 +209,7 @@ static bool is_affirmed(const char *text, struct part word)
 	return denial_before(text, word.start, DENIAL_WORDS, LIST(between)) == CATALOG_DENIAL_NONE;
 }
 
-/* Whether ": no" stands at a place, and nothing more. */
+/* Whether ": no" occurs here and ends the clause. */
 static bool is_answered_no(const char *at)
 {
 	size_t len;
@@ -286,7 +288,8 @@ static bool ends_phrase(const char *at)
 	return *at == ',' || *at == '(' || ends_sentence(at);
 }
 
-/* Whether commerce is not named right beside a word, as in "commercial and non-commercial use". */
+/* Whether commercial use is not also named next to a word, as it is in "commercial and
+ * non-commercial use". */
 static bool is_unpaired(const char *text, struct part word)
 {
 	struct part in = around(text, word.start, ends_phrase, SENTENCE_BYTES);
@@ -311,7 +314,7 @@ static bool denies_commerce(const char *text, struct part word)
 
 typedef bool (*judge)(const char *text, struct part word);
 
-/* Whether a text has a word of a list at a place where it counts. */
+/* Whether a text contains a word of a list in a context where it counts. */
 static bool has(const char *text, const struct catalog_wordlist *list, judge counts)
 {
 	struct part all = {text, text + strlen(text)};
@@ -328,7 +331,7 @@ static bool has(const char *text, const struct catalog_wordlist *list, judge cou
 	return false;
 }
 
-/* Write spaces over the phrases of a list where they count. */
+/* Replace the phrases of a list with spaces where they count. */
 static void blank(char *text, const struct catalog_wordlist *list, judge counts)
 {
 	struct part all = {text, text + strlen(text)};
@@ -344,8 +347,8 @@ static void blank(char *text, const struct catalog_wordlist *list, judge counts)
 	}
 }
 
-/* Write a text in small letters, with ASCII's apostrophe, and one space or line feed between words.
- * False if it is too long, or none of it is valid UTF-8. */
+/* Normalise a text: lower case, ASCII apostrophes, and one space or line feed between words.
+ * Returns false if it is too long or contains no valid UTF-8. */
 static bool write_plain(const char *text, char ret_plain[CATALOG_RESTRICTION_TEXT_BYTES])
 {
 	char *to = ret_plain;

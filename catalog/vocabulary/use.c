@@ -1,10 +1,10 @@
-/* catalog/vocabulary/use.c - a line begins with "=" and what the licences say ("y": yes, "n": no,
- * "k": ask, "l": ask whatever a policy permits; then a letter for each term), "~" and who has
- * access (catalog/vocabulary/access.h), if that is told; the rest is that of
- * catalog/vocabulary/odrl.h.
+/* catalog/vocabulary/use.c - decides whether a dataset may be used.  A line starts with "=" and the
+ * result of the licences ("y": yes, "n": no, "k": ask, "l": ask even if a policy permits), followed
+ * by a letter for each term.  Next come "~" and the access level (catalog/vocabulary/access.h), if
+ * stated.  The rest has the format of catalog/vocabulary/odrl.h.
  *
- * A "no" counts more than anything, then what may be one; a permission more than what is unclear.
- */
+ * The order of precedence is: a prohibition, a possible prohibition, a permission, unclear
+ * terms. */
 #include "catalog/vocabulary/use.h"
 
 #include <ctype.h>
@@ -26,7 +26,7 @@
 	(CATALOG_LICENCES_NO_COMMERCE | CATALOG_LICENCES_NO_CHANGES |                              \
 	 CATALOG_LICENCES_NO_SHARING | CATALOG_LICENCES_ASK_COMMERCE)
 
-/* Terms: their letters in a line, and their words for programs. */
+/* The letter of each term in a line, and its name in the API. */
 static const struct {
 	char letter;
 	unsigned term;
@@ -48,7 +48,7 @@ static const char *text_of(const struct catalog_value *map, const char *key)
 
 /* --- licences ----------------------------------------------------------------------------- */
 
-/* Take a text as what tells the licence.  Returns whether it says anything. */
+/* Read a text as a licence statement.  Returns false if it is missing or a placeholder. */
 static bool state(struct catalog_licence_memory *memory, const char *text,
 		  struct catalog_use_stated *stated)
 {
@@ -61,7 +61,7 @@ static bool state(struct catalog_licence_memory *memory, const char *text,
 	return stated->text != NULL;
 }
 
-/* The licence, else a text of the rights: one that names a licence before others. */
+/* Return the licence, or else a rights statement, preferably one that names a licence. */
 static struct catalog_use_stated licence_of(struct catalog_licence_memory *memory,
 					    const struct catalog_value *map)
 {
@@ -110,8 +110,8 @@ static void add_licence(struct catalog_use_licences *all, const struct catalog_u
 	all->count++;
 }
 
-/* The length of the first of several names, and of what stands behind it: ";", "|", SPDX's "AND".
- */
+/* Return the length of the first name in a list.  *ret_gap is the length of the separator after it:
+ * ";", "|" or SPDX's "AND". */
 static size_t name_len(const char *text, size_t *ret_gap)
 {
 	static const char and[] = " AND ";
@@ -122,8 +122,8 @@ static size_t name_len(const char *text, size_t *ret_gap)
 	return at != NULL ? (size_t)(at - text) : len;
 }
 
-/* Add what a text says; of several names, "MIT; CC BY 4.0", each, if all are known.  Nobody says
- * whether one may choose: all hold. */
+/* Add a statement.  A list of names, such as "MIT; CC BY 4.0", is split if all are known.  It does
+ * not say whether the user may choose, so all of them apply. */
 static void add_stated(struct catalog_use_licences *all, struct catalog_licence_memory *memory,
 		       const struct catalog_use_stated *stated)
 {
@@ -179,7 +179,7 @@ static bool is_neutral(const struct catalog_value *listing, const struct catalog
 									     : stated->text);
 }
 
-/* Whether a text has been taken as a licence. */
+/* Whether a text has already been added as a licence. */
 static bool is_added(const struct catalog_use_licences *all, const char *text)
 {
 	for (size_t i = 0; i < all->count && i < NAMES_MAX; i++)
@@ -211,8 +211,8 @@ static void add_access_terms(struct catalog_use_licences *all, const struct cata
 		all->restriction = text;
 }
 
-/* Add the rights that stand beside a licence, if they limit it: "Non-commercial use only".  The
- * licence may be a file's, or another text of the rights. */
+/* Add the rights statements that restrict a licence, such as "Non-commercial use only".  The
+ * licence may come from a file or from another rights statement. */
 static void add_limits(struct catalog_use_licences *all, struct catalog_licence_memory *memory,
 		       const struct catalog_value *listing, const struct catalog_value *map)
 {
@@ -228,7 +228,7 @@ static void add_limits(struct catalog_use_licences *all, struct catalog_licence_
 			   &stated) ||
 		    (text_of(map, "license") == NULL && is_added(all, stated.text)))
 			continue;
-		if ((*terms & CATALOG_LICENCES_ASK) != 0) /* else they stay */
+		if ((*terms & CATALOG_LICENCES_ASK) != 0) /* on failure the terms are unchanged */
 			(void)catalog_permission_read_limits(stated.text, strlen(stated.text),
 							     terms);
 		if ((*terms & CATALOG_LICENCES_NOTHING) != 0 ||
@@ -241,8 +241,7 @@ static void add_limits(struct catalog_use_licences *all, struct catalog_licence_
 	}
 }
 
-/* Whether all that a file states is that the copyright is of those who have licensed the dataset.
- */
+/* Whether a file states only copyright notices of the dataset's own publisher or creator. */
 static bool has_only_notices(const struct catalog_value *listing, const struct catalog_value *file,
 			     const struct catalog_use_stated *own)
 {
@@ -260,7 +259,8 @@ static bool has_only_notices(const struct catalog_value *listing, const struct c
 	return true;
 }
 
-/* Whether all that a file states is a limit, "No derivatives", to a licence that permits use. */
+/* Whether a file states only a restriction, such as "No derivatives", on a licence that permits
+ * use. */
 static bool has_only_limit(const struct catalog_value *file, const struct catalog_use_stated *own,
 			   const struct catalog_use_stated *general)
 {
@@ -273,7 +273,8 @@ static bool has_only_limit(const struct catalog_value *file, const struct catalo
 	       catalog_permission_read_limits(own->text, strlen(own->text), &terms) == 0;
 }
 
-/* A file has its own licence, else that of the dataset, which its rights do not lift. */
+/* A file without its own licence inherits the dataset's.  The file's rights statements do not
+ * override that licence. */
 static void read_licences(const struct catalog_value *listing,
 			  struct catalog_licence_memory *memory,
 			  struct catalog_use_licences *ret_all)
@@ -307,7 +308,7 @@ static void read_licences(const struct catalog_value *listing,
 
 /* --- policies ----------------------------------------------------------------------------- */
 
-/* Whether policies prohibit something, or are such that no licence beside them is a yes. */
+/* Whether policies prohibit something, or prevent any accompanying licence from giving a yes. */
 static bool take_away(const char *line)
 {
 	static const struct catalog_odrl_question any = {NULL, NULL};
@@ -319,8 +320,8 @@ static bool take_away(const char *line)
 	       told.is_disputed;
 }
 
-/* The policies of a dataset; else those of its files, if all have the same.  A file that takes
- * something away besides makes the dataset's unclear. */
+/* Write the policies of a dataset, or else those of its files if they are all the same.  A file
+ * with further restrictions makes the dataset's policy unclear. */
 static void write_policies(const struct catalog_value *listing, char line[CATALOG_ODRL_LINE_BYTES])
 {
 	const struct catalog_value *own = catalog_value_get(listing, "policy");
@@ -343,8 +344,8 @@ static void write_policies(const struct catalog_value *listing, char line[CATALO
 	}
 }
 
-/* Whether licences that cannot be judged may restrict what a policy permits.  A plain URL counts
- * as the address of the terms that the policy expresses. */
+/* Whether licences that cannot be evaluated may restrict a policy's permissions.  A plain URL
+ * counts as the address of the terms that the policy expresses. */
 static bool keep_back(const struct catalog_value *listing, const struct catalog_use_licences *all)
 {
 	bool any = all->no || all->is_closed || all->limit != NULL || all->count > NAMES_MAX;
@@ -393,11 +394,11 @@ void catalog_use_write(const struct catalog_value *listing, struct catalog_licen
 	write_line(listing, &all, ret_line);
 }
 
-/* --- asking a line ------------------------------------------------------------------------ */
+/* --- evaluating a line -------------------------------------------------------------------- */
 
-/* What a line begins with. */
+/* The licence and access prefix of a line. */
 struct front {
-	char licence, access; /* as there; 0: not told */
+	char licence, access; /* as in the line; 0 if not stated */
 	unsigned terms;
 };
 
@@ -422,7 +423,7 @@ static struct front take_front(struct catalog_span *line)
 	return front;
 }
 
-/* What licences answer to a purpose. */
+/* Return the licences' answer for a purpose. */
 static enum catalog_use_answer ask_licence(const struct front *front, const char *purpose)
 {
 	static const struct {
@@ -471,7 +472,7 @@ void catalog_use_ask(struct catalog_span line, const struct catalog_odrl_questio
 		use.answer = licence;
 		use.source = CATALOG_USE_BY_LICENCE;
 	} else if (said == CATALOG_ODRL_DOUBTFUL || policy.is_disputed) {
-		use.answer = CATALOG_USE_ASK; /* perhaps prohibited, whatever a licence says */
+		use.answer = CATALOG_USE_ASK; /* possibly prohibited, despite any licence */
 	} else if (licence == CATALOG_USE_YES) {
 		use = (struct catalog_use){.answer = licence,
 					   .source = CATALOG_USE_BY_LICENCE,
@@ -508,7 +509,7 @@ void catalog_use_judge(const struct catalog_value *listing, struct catalog_licen
 			ret_use);
 }
 
-/* --- words for programs ------------------------------------------------------------------- */
+/* --- API values --------------------------------------------------------------------------- */
 
 const char *catalog_use_value(const struct catalog_use *use)
 {

@@ -9,10 +9,10 @@
 #include "catalog/base/url.h"
 #include "catalog/vocabulary/access.h"
 
-#define QUOTED_MAX 160 /* bytes of a licence's own words in a sentence */
-#define NAMED_MAX  76  /* likewise, beside others */
+#define QUOTED_MAX 160 /* maximum bytes of quoted licence text */
+#define NAMED_MAX  76  /* the same in a list of licences */
 
-/* How a sentence says a term. */
+/* The English wording of a term. */
 struct wording {
 	unsigned term;
 	const char *text;
@@ -42,8 +42,8 @@ static const char *text_of(const struct catalog_value *map, const char *key)
 	return catalog_value_text(catalog_value_get(map, key));
 }
 
-/* Append a text, cut where there is no more room.  Each hit of a search is told in a dozen of them,
- * for which snprintf() takes ten times as long. */
+/* Append a text, truncating it to fit.  This runs a dozen times per search hit, and snprintf()
+ * would take ten times as long. */
 static void add(char *to, size_t room, const char *text)
 {
 	size_t len = strlen(to), own;
@@ -51,19 +51,20 @@ static void add(char *to, size_t room, const char *text)
 	assert(len < room);
 	own = strnlen(text, room - len - 1);
 	while (own > 0 && ((unsigned char)text[own] & 0xc0) == 0x80)
-		own--; /* within a character */
+		own--; /* do not split a character */
 	memcpy(to + len, text, own);
 	to[len + own] = '\0';
 }
 
-/* The same in place of what was there. */
+/* Like add(), but replace the contents. */
 static void put(char *to, size_t room, const char *text)
 {
 	to[0] = '\0';
 	add(to, room, text);
 }
 
-/* Append words that are of a term, after a comma, "and" or whatever stands before the first. */
+/* Append the wording of each term that is set: the first after `first`, the others after a comma or
+ * "and". */
 static void say_terms(char *to, size_t room, unsigned terms, const char *first,
 		      const struct wording *words, size_t count)
 {
@@ -108,7 +109,7 @@ static void say_answer(const struct catalog_use *use,
 		  COUNT(limits));
 }
 
-/* Copy a text in one line, cut between two characters. */
+/* Copy a text as a single line, truncated at a character boundary. */
 static void quote(const char *text, size_t most, char ret_quoted[QUOTED_MAX + 4])
 {
 	size_t len = 0;
@@ -148,14 +149,14 @@ static void name_licences(const struct catalog_use_licences *all, char *to, size
 		add(to, room, ", ...");
 }
 
-/* Say why, in a word, and what decided. */
+/* Set the reason code and the deciding licence or rule. */
 static void say_why(struct catalog_use_wording *wording, const char *why, const char *by)
 {
 	wording->why = why;
-	put(wording->by, sizeof wording->by, by); /* cut as the reason is */
+	put(wording->by, sizeof wording->by, by); /* truncated like the reason */
 }
 
-/* What one licence with a name says. */
+/* Describe a single named licence. */
 static void say_named(const struct catalog_licence *licence, const struct catalog_use *use,
 		      struct catalog_use_wording *wording)
 {
@@ -189,7 +190,7 @@ static void say_named(const struct catalog_licence *licence, const struct catalo
 		       licence->name);
 }
 
-/* Terms in the publisher's own words, or their address. */
+/* Describe custom terms, given as text or as a URL. */
 static void say_own(const char *text, struct catalog_use_wording *wording)
 {
 	char quoted[QUOTED_MAX + 4];
@@ -202,7 +203,7 @@ static void say_own(const char *text, struct catalog_use_wording *wording)
 		put(wording->url, sizeof wording->url, text);
 }
 
-/* Several licences, or one that not all files have. */
+/* Describe several licences, or one that only some files have. */
 static void say_several(const struct catalog_use_licences *all, struct catalog_use_wording *wording)
 {
 	const char *why = "licences-several", *words = "Several licences apply: ";

@@ -13,28 +13,29 @@
 #define CATALOG_USE_WORDING_URL_BYTES     400
 #define CATALOG_USE_WORDING_LICENCE_BYTES 300
 
-/* What people are told of a listing. */
+/* The decision for a listing, with its wording. */
 struct catalog_use_wording {
 	struct catalog_use use;
-	const char *value;                             /* of catalog_use_value() */
+	const char *value;                             /* from catalog_use_value() */
 	char answer[CATALOG_USE_WORDING_ANSWER_BYTES]; /* "Yes, with attribution" */
 	char reason[CATALOG_USE_WORDING_REASON_BYTES]; /* a sentence */
 	char url[CATALOG_USE_WORDING_URL_BYTES]; /* of the deciding licence or policy, or "" */
-	char licence[CATALOG_USE_WORDING_LICENCE_BYTES]; /* names between commas, or "" */
-	/* The reason again, for whoever says it in another language or acts by it: a word
-	 * (docs/reference/api.md lists them), and what decided: licences, terms of its own, a rule;
-	 * "": nothing more. */
+	char licence[CATALOG_USE_WORDING_LICENCE_BYTES]; /* comma-separated names, or "" */
+	/* The reason in machine-readable form, for translations and programs: a code (listed in
+	 * docs/reference/api.md) and the deciding licences, custom terms or rule, or "" if there
+	 * are none. */
 	const char *why;
 	char by[CATALOG_USE_WORDING_REASON_BYTES];
 };
 
-/* Judge a listing and word the answer.  The memory goes from one listing to the next. */
+/* Evaluate a listing and word the answer.  memory is a cache that is reused across listings. */
 void catalog_use_wording_read(const struct catalog_value *listing,
 			      struct catalog_licence_memory *memory,
 			      const struct catalog_odrl_question *question,
 			      struct catalog_use_wording *ret_told);
 
-/* How people say a kind of answer: "Yes, with attribution"; NULL if it is none. */
+/* Return the label of an answer value, such as "Yes, with attribution", or NULL if it is
+ * unknown. */
 const char *catalog_use_wording_label(const char *value);
 
 #endif
