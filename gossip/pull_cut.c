@@ -1,12 +1,12 @@
-/* gossip/pull_cut.c - answers of which only the beginning came, as their link broke.  It is kept as
- * it came, and the rest asked for, of whoever is next: what both make is judged as if it had come
- * at once. */
+/* gossip/pull_cut.c - resumes responses that a broken connection truncated.  The received part is
+ * kept unchanged and the rest is requested from the next peer.  The joined response is verified as
+ * if it had arrived in one piece. */
 #include <errno.h>
 
 #include "catalog/ledger/chunk/resume.h"
 #include "gossip/pull_state.h"
 
-/* Keep what came, behind what had come before.  Returns whether more is there than was. */
+/* Append the received bytes to the saved part.  Returns whether that part grew. */
 static bool keep(struct gossip_pull_slot *slot, struct catalog_span came)
 {
 	int r;
@@ -17,7 +17,7 @@ static bool keep(struct gossip_pull_slot *slot, struct catalog_span came)
 	if (came.len == 0)
 		return false;
 	r = catalog_chunk_resume_join(&slot->begun, came);
-	if (r != 0 && r != -EBADMSG && r != -ENOMEM) /* it sends no rests, or of something else */
+	if (r != 0 && r != -EBADMSG && r != -ENOMEM) /* not a continuation of this part */
 		catalog_buffer_close(&slot->begun);
 	return r == 0;
 }

@@ -1,14 +1,14 @@
-/* gossip/serve.c - what peers have asked for: for each of them one chunk is made at a time, and
- * only when the last is nearly sent. */
+/* gossip/serve.c - serves the requests of peers.  Each peer normally gets one chunk at a time, and
+ * the next is built only when the previous one is nearly sent. */
 #include "gossip/state.h"
 
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
 
-#define BULK_WAITING_MAX   (256u * 1024) /* with more than that queued no further chunk is made */
+#define BULK_WAITING_MAX   (256u * 1024) /* no chunk is built while more is queued */
 #define BULK_WAITING_LEAST (4u * 1024)
-#define WANT_MS_MAX        60000 /* a peer waits so long for an answer */
+#define WANT_MS_MAX        60000 /* how long a peer waits for a response */
 
 static void lower(uint64_t *due_ms, uint64_t ms)
 {
@@ -16,7 +16,7 @@ static void lower(uint64_t *due_ms, uint64_t ms)
 		*due_ms = ms;
 }
 
-/* Refuse what has waited for too long. */
+/* Refuse requests that have waited too long. */
 static void refuse_old(struct gossip_link *link, uint64_t now_ms, uint64_t *due_ms)
 {
 	for (size_t i = 0; i < link->want_count;) {
@@ -34,8 +34,8 @@ static void refuse_old(struct gossip_link *link, uint64_t now_ms, uint64_t *due_
 	}
 }
 
-/* Of two logs the one of which fewer leaves are wanted, so that a small change does not wait behind
- * a large load; of one log what comes first. */
+/* Across logs, prefer the request for fewer leaves, so that a small change does not wait behind a
+ * bulk transfer.  Within a log, prefer the earlier range. */
 static bool is_sooner(const struct gossip_link_want *want, const struct gossip_link_want *other)
 {
 	if (want->log == other->log)
@@ -43,7 +43,7 @@ static bool is_sooner(const struct gossip_link_want *want, const struct gossip_l
 	return want->to - want->from < other->to - other->from;
 }
 
-/* Of the wants that can be answered the one to answer first; want_count if there is none. */
+/* Return the index of the request to serve next, or want_count if none can be served. */
 static size_t next_want(struct gossip_node *node, const struct gossip_link *link, uint64_t now_ms,
 			uint64_t *due_ms)
 {
@@ -60,9 +60,9 @@ static size_t next_want(struct gossip_node *node, const struct gossip_link *link
 	return best;
 }
 
-/* With more than this queued no further chunk is made: a peer that asks for little at once is slow,
- * and what it asks for next may be small.  It asks for what comes in a few seconds, as it is before
- * it is packed: a part of that is enough to have the next one ready. */
+/* Return the queue size at which no further chunk is built.  A peer that requests little at a time
+ * is slow, and its next request may be small.  It requests a few seconds' worth of uncompressed
+ * data, so a fraction of that leaves enough time to build the next chunk. */
 static size_t waiting_max(const struct gossip_link_want *want)
 {
 	size_t part = want->bytes / 8;
@@ -72,7 +72,7 @@ static size_t waiting_max(const struct gossip_link_want *want)
 	return part < BULK_WAITING_MAX ? part : BULK_WAITING_MAX;
 }
 
-/* Where all that was made is on its way, making is what takes time: then two are made at once. */
+/* An empty send queue means that building is the bottleneck, so two chunks are built at once. */
 static bool may_read(const struct gossip_link *link)
 {
 	return link->reading == 0 || (link->reading < GOSSIP_LINK_READS_MAX &&

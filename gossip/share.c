@@ -1,29 +1,29 @@
-/* gossip/share.c - a large load is passed on while it arrives, so that its source sends it about
- * once, however many ask.
+/* gossip/share.c - relays a bulk transfer while it is still arriving, so that its source sends it
+ * about once, however many peers request it.
  *
- * A node that lacks much of a log tells its peers how far it has come, now and then, in a part of a
- * vector that is not the last.  What it holds it can prove under the checkpoint that it is on its
- * way to, by the proof that the last chunk came with (catalog/ledger/chunk/edge), and so it answers
- * requests for that.  Whoever is asked by several such nodes for the same part gives it to one of
- * them and lets the others wait: they soon hear that it is to be had there.  If they do not, they
- * get it after all.
+ * A node that lacks much of a log periodically reports its progress to its peers, in a non-final
+ * part of a vector.  The proof in the last chunk (catalog/ledger/chunk/edge) lets it prove its
+ * entries against the target checkpoint, so it can serve requests for them.  If several such nodes
+ * request the same range, a node sends it to one and delays the others, which soon learn that they
+ * can fetch it from that peer.  Otherwise they are served after the delay.
  *
- * Peers that say nothing of the kind are served as they ask. */
+ * Peers that do not report progress are served without delay. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "gossip/state.h"
 
-#define LOAD      CATALOG_CHUNK_LEAVES_MAX /* who lacks more entries than that tells of its way */
+#define LOAD      CATALOG_CHUNK_LEAVES_MAX /* report progress if more entries are missing */
 #define REPORT_MS 500
 
-/* Nothing else is given while a part moves on its way, or rests for TURN_MS; others wait HOLD_MS
- * for what somebody was given, or has come closer to since. */
+/* No other range is sent while one is in transit, unless it has stalled for TURN_MS.  Other peers
+ * wait HOLD_MS for a range after it was sent to a peer or that peer last reported progress. */
 #define TURN_MS 5000
 #define HOLD_MS 15000
 
-/* A part that is SLOW_MS longer on its way than a busy machine explains shows that our line is what
- * takes time, for NARROW_MS; one that is sent sooner than it was made shows that making it is. */
+/* If sending a range takes SLOW_MS longer than CPU load explains, our connection counts as the
+ * bottleneck for NARROW_MS.  If sending is faster than building, then building is the
+ * bottleneck. */
 #define SLOW_MS   500
 #define NARROW_MS 60000
 
@@ -33,7 +33,7 @@ static void lower(uint64_t *due_ms, uint64_t ms)
 		*due_ms = ms;
 }
 
-/* --- telling ---------------------------------------------------------------------------------- */
+/* --- reporting progress ----------------------------------------------------------------------- */
 
 static bool is_loading(const struct gossip_standing *log)
 {
@@ -41,9 +41,8 @@ static bool is_loading(const struct gossip_standing *log)
 	       log->status.target_size - log->status.size > LOAD;
 }
 
-/* Take the logs of which there is something to tell: that a load begins at once, the rest in its
- * turn.
- */
+/* Collect the logs to report: the start of a bulk transfer immediately, later progress at most
+ * every REPORT_MS. */
 static size_t gather(struct gossip_node *node, struct gossip_place *places, uint64_t now_ms)
 {
 	size_t count = 0;
@@ -73,7 +72,7 @@ void gossip_share_tell(struct gossip_node *node, uint64_t now_ms, uint64_t *due_
 	struct gossip_place places[GOSSIP_SHARE_PLACES_MAX];
 	struct gossip_message message = {.kind = GOSSIP_MESSAGE_VECTOR};
 
-	/* Who serves nobody, or pays for bytes, does not offer to pass anything on. */
+	/* A leaf node or a node on a metered connection does not offer to relay. */
 	if (node->options.is_leaf || node->limits.is_metered)
 		return;
 	message.as.vector = (struct gossip_vector){
@@ -89,9 +88,9 @@ void gossip_share_tell(struct gossip_node *node, uint64_t now_ms, uint64_t *due_
 			gossip_link_say(node->links[i], &message);
 }
 
-/* --- hearing ---------------------------------------------------------------------------------- */
+/* --- receiving reports ------------------------------------------------------------------------ */
 
-/* What the peer has it need not be sent. */
+/* Drop the requests for entries that the peer already has. */
 static void drop_wants(struct gossip_link *link, size_t log, uint64_t held)
 {
 	for (size_t i = 0; i < link->want_count;) {
@@ -119,7 +118,7 @@ void gossip_share_heard(struct gossip_node *node, struct gossip_link *link,
 	for (size_t i = 0; i < GOSSIP_SHARE_GIVEN_MAX; i++) {
 		struct gossip_given *given = &node->given[i];
 
-		/* Once it holds it the others have so long to fetch it. */
+		/* Once the peer has the range, the others get HOLD_MS to fetch it there. */
 		if (given->link == link->id && given->log == log && !given->is_held) {
 			given->until_ms = now_ms + HOLD_MS;
 			given->is_held = place->held >= given->to;
@@ -127,15 +126,15 @@ void gossip_share_heard(struct gossip_node *node, struct gossip_link *link,
 	}
 }
 
-/* --- giving ----------------------------------------------------------------------------------- */
+/* --- serving ---------------------------------------------------------------------------------- */
 
-/* Whoever makes chunks slowly sends them slowly, too: its processors have much else to do. */
+/* Allow for the build time: a node that builds chunks slowly is busy and also sends them slowly. */
 static bool is_slow(const struct gossip_given *given, uint64_t now_ms)
 {
 	return now_ms > given->at_ms + SLOW_MS + 2 * given->made_ms;
 }
 
-/* Whether the peer tells of its way to the checkpoint that it asks under. */
+/* Whether the peer reports its progress towards the checkpoint of its request. */
 static bool does_share(struct gossip_node *node, uint64_t link, size_t log, uint64_t size)
 {
 	const struct gossip_pull_known *known = gossip_pull_known(node->pull, link, log);
@@ -143,7 +142,7 @@ static bool does_share(struct gossip_node *node, uint64_t link, size_t log, uint
 	return known != NULL && known->loading >= size;
 }
 
-/* See whether what was given takes long, and who is gone and will not pass it on. */
+/* Detect slow transfers, and forget disconnected peers, which cannot relay. */
 static void look(struct gossip_node *node, uint64_t now_ms)
 {
 	for (size_t i = 0; i < GOSSIP_SHARE_GIVEN_MAX; i++) {
@@ -176,13 +175,14 @@ void gossip_share_sent(struct gossip_node *node, const struct gossip_link *link,
 			node->quick_ms = now_ms + NARROW_MS;
 		given->moved_ms = now_ms;
 		given->is_sent = is_sent;
-		if (is_sent) /* so long the peer has to say that it holds it */
+		if (is_sent) /* time for the peer to confirm that it has the range */
 			given->until_ms = now_ms + HOLD_MS;
 	}
 }
 
-/* Whether a part is on its way to another, or was given to it and will be passed on: one after the
- * other arrives sooner than all at the same time, unless it is the making that takes time. */
+/* Whether to delay a request because a range is in transit to another peer, or was sent to a peer
+ * that will relay it.  Sequential transfers arrive sooner than parallel ones, unless building is
+ * the bottleneck. */
 static bool is_held_back(struct gossip_node *node, const struct gossip_link *link,
 			 const struct gossip_link_want *want, uint64_t now_ms, uint64_t *due_ms)
 {
@@ -240,7 +240,7 @@ void gossip_share_made(struct gossip_node *node, const struct gossip_given *made
 		    given->from != made->from)
 			continue;
 		if (made->to == made->from)
-			given->link = 0; /* it could not be */
+			given->link = 0; /* the chunk could not be built */
 		given->to = made->to;
 		given->made_ms = made->at_ms - given->at_ms;
 		given->is_made = true;
@@ -249,7 +249,7 @@ void gossip_share_made(struct gossip_node *node, const struct gossip_given *made
 	}
 }
 
-/* --- what is held can be proven --------------------------------------------------------------- */
+/* --- proofs for a partial log ----------------------------------------------------------------- */
 
 void gossip_share_committed(struct gossip_node *node, const struct catalog_chunk *chunk)
 {
@@ -262,7 +262,7 @@ void gossip_share_committed(struct gossip_node *node, const struct catalog_chunk
 	}
 	if (log->edge == NULL)
 		log->edge = malloc(sizeof *log->edge);
-	if (log->edge != NULL) /* else nobody is served before all is there */
+	if (log->edge != NULL) /* otherwise serve only once the log is complete */
 		catalog_chunk_edge_of(chunk, log->edge);
 }
 
