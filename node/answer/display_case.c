@@ -20,7 +20,7 @@ struct known {
 
 struct node_display_case {
 	pthread_mutex_t mutex;
-	struct known known[NODE_DISPLAY_CASE_MAX]; /* at the place that its hash names */
+	struct known known[NODE_DISPLAY_CASE_MAX]; /* indexed by hash */
 };
 
 int node_display_case_new(struct node_display_case **ret_written)
@@ -42,11 +42,11 @@ void node_display_case_free(struct node_display_case *cache)
 		free(cache->known[i].value);
 		free(cache->known[i].text);
 	}
-	(void)pthread_mutex_destroy(&cache->mutex); /* nobody holds it */
+	(void)pthread_mutex_destroy(&cache->mutex); /* not locked */
 	free(cache);
 }
 
-/* --- what is kept ------------------------------------------------------------------------- */
+/* --- cache -------------------------------------------------------------------------------- */
 
 static struct known *place_of(struct node_display_case *cache, const char *value)
 {
@@ -72,7 +72,7 @@ static bool recall(struct node_display_case *cache, enum catalog_index_facet fac
 	return is_known;
 }
 
-/* Keep it in the place of another; out of memory, it is looked for again. */
+/* Cache a spelling, replacing the entry in its slot.  Nothing is cached if memory runs out. */
 static void keep(struct node_display_case *cache, enum catalog_index_facet facet, const char *value,
 		 uint64_t generation, const char *text)
 {
@@ -89,16 +89,16 @@ static void keep(struct node_display_case *cache, enum catalog_index_facet facet
 	free(before.text);
 }
 
-/* --- looking ------------------------------------------------------------------------------ */
+/* --- lookup ------------------------------------------------------------------------------- */
 
-/* What is looked for: the index's value, and in small letters. */
+/* The value to find, in its indexed form and in lower case. */
 struct wanted {
 	struct catalog_index_text *folder;
 	const char *value;
 	char lower[NODE_DISPLAY_CASE_BYTES];
 };
 
-/* Whether the index has text as the value: without accents, too. */
+/* Whether text equals the value after the index's folding, which also removes accents. */
 static bool is_folded(const struct wanted *wanted, const char *text)
 {
 	struct catalog_buffer folded = {0};
@@ -113,7 +113,7 @@ static bool is_folded(const struct wanted *wanted, const char *text)
 	return is_it;
 }
 
-/* Take the text that is wanted: from itself, or from what a map or list has. */
+/* Copy the matching text from a value, searching maps and lists recursively. */
 static bool take_text(const struct catalog_value *value, const struct wanted *wanted,
 		      char text[NODE_DISPLAY_CASE_BYTES])
 {
@@ -136,7 +136,7 @@ static bool take_text(const struct catalog_value *value, const struct wanted *wa
 	return true;
 }
 
-/* Where a listing says what a facet has; NULL: of this one nothing is told. */
+/* Return the listing property that a facet comes from, or NULL if the facet is not supported. */
 static const char *property_of(enum catalog_index_facet facet)
 {
 	switch ((int)facet) {

@@ -12,7 +12,8 @@
 #include "node/answer/answer.h"
 #include "node/answer/export.h"
 
-/* A log has fewer entries; what it gives back at a line of the charter's counts as so many more. */
+/* Each cut-off in the charter adds this to later versions.  It exceeds the size of any log, so
+ * versions keep increasing after a rollback. */
 #define VERSIONS_OF_A_LINE ((uint64_t)1 << 40)
 
 struct follow {
@@ -20,7 +21,7 @@ struct follow {
 	struct catalog_arrival_walk *walk;
 	struct catalog_value *items;
 	size_t limit, bytes_len;
-	bool is_level; /* there is nothing more at the moment */
+	bool is_level; /* no more changes at present */
 };
 
 void node_follow_write_place(const struct catalog_store *store, uint64_t place,
@@ -68,7 +69,7 @@ uint64_t node_follow_version(const struct catalog_charter *charter, uint32_t log
 	return lines * VERSIONS_OF_A_LINE + index;
 }
 
-/* Add what the arrival says.  What is signed and no listing is nothing for others. */
+/* Add the item for an arrival.  Signed entries that are not valid listings are skipped. */
 static int add(struct follow *follow, const struct catalog_arrival *arrival)
 {
 	const struct catalog_charter *charter = follow->options->charter;
@@ -124,7 +125,7 @@ static int walk(struct follow *follow)
 		if (r == 0)
 			r = add(follow, &arrival);
 		else if (r == -EAGAIN)
-			r = 0; /* superseded, or about something else */
+			r = 0; /* superseded, or not about a listing */
 	}
 	follow->is_level = r == -ENOENT;
 	return r == -ENOENT ? 0 : r;

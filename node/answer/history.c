@@ -11,15 +11,15 @@
 #include "node/answer/answer.h"
 #include "node/answer/display.h"
 
-#define COMPARISONS_MAX 250000 /* of two lists; of longer ones only the name is told */
+#define COMPARISONS_MAX 250000 /* for longer lists only the field name is reported */
 
-/* What the readers keep beside the listing: not what its publisher changed. */
+/* Whether a key holds source data that readers preserve.  Its changes are not reported. */
 static bool is_kept(const char *key)
 {
 	return strcmp(key, "extra") == 0 || strcmp(key, "original") == 0;
 }
 
-/* How many children of a list have no equal in another. */
+/* Count the elements of one list that have no equal in another. */
 static uint64_t count_missing(const struct catalog_value *of, const struct catalog_value *in)
 {
 	uint64_t count = 0;
@@ -36,8 +36,8 @@ static uint64_t count_missing(const struct catalog_value *of, const struct catal
 	return count;
 }
 
-/* One change: from and to where both sides are, or were not, a text, added and removed of a list,
- * and the field alone of anything else. */
+/* Add one change: "from" and "to" if each side is text or absent, "added" and "removed" for lists,
+ * and otherwise only the field name. */
 static int add_change(const char *key, const struct catalog_value *before,
 		      const struct catalog_value *after, const char *lang,
 		      struct catalog_value *changes)
@@ -47,7 +47,7 @@ static int add_change(const char *key, const struct catalog_value *before,
 
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "field", key);
-	if (strcmp(key, "title") == 0) { /* short enough to be told in the reader's language */
+	if (strcmp(key, "title") == 0) { /* short enough to report in the user's language */
 		catalog_map_text(&fields, "from", catalog_listing_text(before, lang, NULL));
 		catalog_map_text(&fields, "to", catalog_listing_text(after, lang, NULL));
 	} else if ((was == CATALOG_VALUE_STRING || before == NULL) &&
@@ -91,7 +91,7 @@ static int add_scan_change(struct catalog_value *changes)
 	return catalog_map_append(&fields, changes);
 }
 
-/* What is another in `after` than in `before`, both listings.  NULL when out of memory. */
+/* Return the changes between two listings, or NULL when out of memory. */
 static struct catalog_value *compare(const struct catalog_value *before,
 				     const struct catalog_value *after, const char *lang)
 {
@@ -132,7 +132,7 @@ struct history {
 	struct catalog_value *versions;
 };
 
-/* Read the entry at index.  Returns 0, -ENOENT if it is not held any more, -ENOMEM, -EIO. */
+/* Read the entry at index.  Returns 0, -ENOENT if it is no longer stored, -ENOMEM, -EIO. */
 static int read_version(struct history *history, uint64_t index, struct catalog_entry *ret_entry,
 			struct catalog_value **ret_body)
 {
@@ -145,13 +145,11 @@ static int read_version(struct history *history, uint64_t index, struct catalog_
 	if (catalog_entry_decode(catalog_buffer_span(&history->bytes), ret_entry) != 0)
 		return -EIO;
 	r = catalog_value_decode(ret_entry->body, ret_body);
-	return r == -ENOMEM ? r
-	       : r != 0     ? -ENOENT
-			    : 0; /* signed, and no listing that we can tell */
+	return r == -ENOMEM ? r : r != 0 ? -ENOENT : 0; /* signed, but its body cannot be decoded */
 }
 
-/* Add a version; body is its listing, or why it was withdrawn, and before that of the one before it
- * (NULL: there is none, or it is not held). */
+/* Add a version.  body is its listing or its withdrawal reason.  before is the previous listing, or
+ * NULL if there is none or it is not stored. */
 static int add_version(struct history *history, uint64_t index, int64_t time_s,
 		       enum catalog_entry_kind kind, const struct catalog_value *body,
 		       const struct catalog_value *before)
@@ -174,8 +172,8 @@ static int add_version(struct history *history, uint64_t index, int64_t time_s,
 	return catalog_map_append(&fields, history->versions);
 }
 
-/* Add the versions from index back.  *ret_older: there were more, which are not held or too many.
- */
+/* Add the versions from index backwards.  *ret_older is set if older versions were omitted because
+ * they are not stored or exceed the limit. */
 static int walk(struct history *history, uint64_t index, bool *ret_older)
 {
 	struct catalog_value *body = NULL;
@@ -250,7 +248,7 @@ int node_history_answer(const struct node_control_options *options,
 		catalog_map_value(&fields, "versions", history.versions);
 		catalog_map_bool(&fields, "older", is_older);
 		r = catalog_map_close(&fields, ret_answer);
-		history.versions = NULL; /* taken */
+		history.versions = NULL; /* now owned by the response */
 	}
 	catalog_value_free(history.versions);
 	if (r == -ENOENT)

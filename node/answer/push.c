@@ -21,9 +21,9 @@
 
 #define ITEMS_AT_ONCE 500
 
-/* --- asking --------------------------------------------------------------------------------- */
+/* --- requests ------------------------------------------------------------------------------- */
 
-/* Have a request handled, which is taken; NULL is out of memory. */
+/* Handle a request and free it.  A NULL request means out of memory. */
 static int ask(const struct node_push *push, struct catalog_value *request,
 	       struct catalog_value **ret_answer, struct node_error *error)
 {
@@ -34,7 +34,7 @@ static int ask(const struct node_push *push, struct catalog_value *request,
 	return r;
 }
 
-/* The same where only the outcome matters. */
+/* Like ask(), but discard the response. */
 static int tell(const struct node_push *push, struct catalog_value *request,
 		struct node_error *error)
 {
@@ -45,7 +45,7 @@ static int tell(const struct node_push *push, struct catalog_value *request,
 	return r;
 }
 
-/* A request with one text, or none if that is NULL. */
+/* Build a request with one text field, which is omitted if text is NULL. */
 static struct catalog_value *request_with(const char *op, const char *key, const char *text)
 {
 	struct catalog_value *fields = catalog_map_new();
@@ -69,7 +69,7 @@ static int begin(const struct node_push *push, struct node_error *error)
 	return tell(push, request, error);
 }
 
-/* Put items, which are taken. */
+/* Send a publish-put request.  Takes ownership of items. */
 static int put(const struct node_push *push, struct catalog_value *items,
 	       struct catalog_value **ret_answer, struct node_error *error)
 {
@@ -79,11 +79,11 @@ static int put(const struct node_push *push, struct catalog_value *items,
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "op", "publish-put");
 	catalog_map_value(&fields, "items", items);
-	(void)catalog_map_close(&fields, &request); /* NULL says it */
+	(void)catalog_map_close(&fields, &request); /* request stays NULL on failure */
 	return ask(push, request, ret_answer, error);
 }
 
-/* Append an item, which is taken, with the client's confirmation.  NULL is out of memory. */
+/* Append an item with the client's confirmation, taking ownership.  NULL means out of memory. */
 static int add_item(const struct node_push *push, struct catalog_value *items,
 		    struct catalog_value *item)
 {
@@ -123,7 +123,7 @@ int node_push_look(const struct node_push *push, const char *id, struct catalog_
 
 /* --- one listing ---------------------------------------------------------------------------- */
 
-/* Say what the node made of the one item of a request. */
+/* Build the response for a request with a single item. */
 static int make_answer(const struct catalog_value *put_answer, const char *id,
 		       const struct catalog_value *end, struct catalog_value **ret_answer)
 {
@@ -163,7 +163,7 @@ int node_push_put(const struct node_push *push, const char *id, const struct cat
 	catalog_map_bool(&item, "stated", true);
 	if (item == NULL || add_item(push, items, item) != 0) {
 		catalog_value_free(items);
-		items = NULL; /* there is no request, then; the run ends with the session */
+		items = NULL; /* put() then fails; the run ends with the session */
 	}
 	r = put(push, items, &answer, ret_error);
 	if (r == 0)
@@ -196,10 +196,10 @@ struct lines {
 	struct catalog_reader_options options;
 	char today[CATALOG_DATE_BYTES_MAX + 1];
 	struct node_columns columns;
-	struct catalog_value *source_list;  /* the response to that request */
-	const struct catalog_value *source; /* in it; NULL: plain publishing */
-	struct catalog_value *items;        /* to be put; NULL: none */
-	struct catalog_value *rejections;   /* the first of them */
+	struct catalog_value *source_list;  /* the source-list response */
+	const struct catalog_value *source; /* points into it; NULL without a source */
+	struct catalog_value *items;        /* the pending batch, or NULL */
+	struct catalog_value *rejections;   /* only the first ones */
 	uint64_t created, changed, unchanged, rejected, read;
 	struct node_account account;
 	struct node_error *error;
@@ -228,7 +228,7 @@ static int reject(struct lines *lines, const char *place, const char *id, const 
 	return catalog_map_append(&fields, lines->rejections) == 0 ? 0 : out_of_memory(lines);
 }
 
-/* Put what was gathered. */
+/* Send the pending batch. */
 static int put_items(struct lines *lines)
 {
 	struct catalog_value *answer = NULL;
@@ -238,7 +238,7 @@ static int put_items(struct lines *lines)
 	if (lines->items == NULL)
 		return 0;
 	r = put(lines->push, lines->items, &answer, lines->error);
-	lines->items = NULL; /* taken */
+	lines->items = NULL; /* consumed by put() */
 	lines->has_ended = r != 0;
 	if (r != 0)
 		return r;
@@ -370,7 +370,7 @@ static int read_as_source(struct lines *lines, struct node_error *error)
 	int r = node_layout_apply(layout, &storage, &options);
 
 	options.is_closed =
-		!catalog_value_get_bool(layout, "open"); /* nobody confirms columns here */
+		!catalog_value_get_bool(layout, "open"); /* columns cannot be confirmed here */
 	if (r == 0)
 		r = node_match_new(&matching, &match);
 	if (r == 0)
@@ -415,7 +415,7 @@ static int select_source(struct lines *lines, const struct catalog_value *source
 	return 0;
 }
 
-/* The error of the request for one of the reader. */
+/* Map a reader error to the error of the request. */
 static int translate_error(int r, struct node_error *error)
 {
 	if (r == -EINTR)
@@ -469,9 +469,9 @@ static int prepare(struct lines *lines)
 					   : prepare_plain(lines, sources);
 }
 
-/* --- a run ---------------------------------------------------------------------------------- */
+/* --- publishing run ------------------------------------------------------------------------- */
 
-/* Takes what was rejected. */
+/* Build the report.  Takes ownership of lines->rejections. */
 static int make_report(struct lines *lines, struct catalog_value *end,
 		       struct catalog_value **ret_answer)
 {
@@ -483,7 +483,7 @@ static int make_report(struct lines *lines, struct catalog_value *end,
 	catalog_map_count(&fields, "unchanged", lines->unchanged);
 	catalog_map_count(&fields, "rejected", lines->rejected);
 	catalog_map_value(&fields, "rejections", lines->rejections);
-	lines->rejections = NULL; /* taken */
+	lines->rejections = NULL; /* now owned by fields */
 	catalog_map_value(&fields, "input", node_account_value(&lines->account));
 	node_push_add_findings(end, &fields);
 	catalog_map_value(&fields, "checkpoint", catalog_value_take(end, "checkpoint"));
@@ -491,7 +491,7 @@ static int make_report(struct lines *lines, struct catalog_value *end,
 	return catalog_map_close(&fields, ret_answer) == 0 ? 0 : out_of_memory(lines);
 }
 
-/* Read them all into the run.  Returns 0, -EBADMSG, or as node_control_handle(). */
+/* Read all records into the run.  Returns 0, -EBADMSG, or as node_control_handle(). */
 static int read_lines(struct lines *lines)
 {
 	struct node_error why = {""};
@@ -505,7 +505,7 @@ static int read_lines(struct lines *lines)
 	if (r == 0)
 		return put_items(lines);
 	if (lines->error->text[0] != '\0')
-		return r; /* the node's, or memory */
+		return r; /* a node error, or out of memory */
 	r = translate_error(r, &why);
 	put_error = put_items(lines);
 	if (put_error != 0)
@@ -529,7 +529,7 @@ int node_push_lines(const struct node_push *push, struct catalog_span text,
 		goto out;
 	lines.rejections = catalog_value_new_list();
 	r = lines.rejections != NULL ? read_lines(&lines) : out_of_memory(&lines);
-	/* What was read is kept, whatever came then. */
+	/* Keep the records already read, even after an error. */
 	ended = lines.has_ended ? 0
 				: ask(push, request_with("publish-end", NULL, NULL), &end, &why);
 	if (r == 0 && ended != 0)

@@ -1,5 +1,5 @@
-/* node/ask/standalone.c - what fedcatd opens when it starts, for as long as one command needs it.
- */
+/* node/ask/standalone.c - opens the same state as fedcatd does at startup, for the duration of one
+ * command. */
 #include "node/ask/standalone.h"
 
 #include <assert.h>
@@ -51,7 +51,7 @@ struct node_standalone {
 	struct node_session *session;
 };
 
-/* How many entries our own log has here; 0 if there is none. */
+/* Return the number of locally stored entries of our own log, or 0 if there is no log. */
 static uint64_t own_entries(const struct node_standalone *alone,
 			    const struct catalog_member *member)
 {
@@ -66,10 +66,10 @@ static uint64_t own_entries(const struct node_standalone *alone,
 	return status.size;
 }
 
-/* How many members must be asked before anything is signed, which we cannot do: as many as fedcatd
- * would, which knows where others answered though the store may be lost; and what our HTTP is for
- * others.  Settings that do not read are no reason not to show what is in the store: then it is all
- * the other members. */
+/* Return the number of members that must be consulted before signing, which a command cannot do.
+ * The count is the same as in fedcatd, which remembers the peers that responded even if the store
+ * is lost.  Also get the public URL and the leaf setting.  Invalid settings must not prevent
+ * reading the store, so in that case all other members count. */
 static size_t count_others(const struct node_standalone *alone, const struct catalog_member *member,
 			   char ret_public_url[NODE_CONFIG_URL_BYTES], bool *ret_is_leaf)
 {
@@ -105,8 +105,8 @@ static size_t count_others(const struct node_standalone *alone, const struct cat
 	return count;
 }
 
-/* Whether the directory is that of a member that asked to be admitted, and is not yet: what does
- * not open its key says the same. */
+/* Whether the directory belongs to a member that is awaiting admission.  The check does not need to
+ * decrypt the key. */
 static bool is_waiting(const struct node_standalone *alone)
 {
 	const struct catalog_member *member;
@@ -128,9 +128,9 @@ static int renew_some(struct catalog_txn *txn, void *arg)
 	return catalog_index_rebuild_step(txn, renewal->charter, &done, &renewal->more);
 }
 
-/* Make a search index anew that an earlier fedcat wrote in a form of its own, as fedcatd does:
- * nobody could search or publish before.  One of our form is rebuilt only if a member has been
- * renamed. */
+/* Rebuild a search index that an earlier release wrote in another format, as fedcatd does.
+ * Searching and publishing are impossible until then.  An index in the current format is rebuilt
+ * only if a member has been renamed. */
 static int renew_index(struct node_standalone *alone, struct node_error *error)
 {
 	struct renewal renewal = {.charter = alone->charter, .more = true};
@@ -159,7 +159,7 @@ static void expire_rules(struct node_standalone *alone)
 	struct node_age age = {.dir = alone->dir};
 
 	if (node_hide_is_due(alone->store, now_s))
-		(void)node_log_new(STDERR_FILENO, NODE_LOG_INFO, &age.log); /* it is optional */
+		(void)node_log_new(STDERR_FILENO, NODE_LOG_INFO, &age.log); /* optional */
 	age.last_s = node_age_of_store(alone->store, alone->charter, now_s);
 	node_age_update(&age, now_s, 0);
 	(void)node_hide_expire(alone->store, alone->charter, age.log,
@@ -167,7 +167,7 @@ static void expire_rules(struct node_standalone *alone)
 	node_log_free(age.log);
 }
 
-/* The store to write to, and the charter as it is there: it may know more than the file does. */
+/* Open the store for writing and load its charter, which may be newer than the charter file. */
 static int open_store(struct node_standalone *alone, struct node_error *error)
 {
 	char mounted[NODE_DATADIR_PATH_BYTES];
@@ -188,7 +188,7 @@ static int open_store(struct node_standalone *alone, struct node_error *error)
 	return node_rotation_settle(alone->dir, alone->charter, NULL, error);
 }
 
-/* The same to read.  Where there is no store yet an empty one answers. */
+/* Open the store for reading.  If there is none yet, use an empty one. */
 static int open_store_to_read(struct node_standalone *alone, struct node_error *error)
 {
 	char why[CATALOG_CHANGE_WHY_BYTES] = "";
@@ -214,8 +214,9 @@ static int open_store_to_read(struct node_standalone *alone, struct node_error *
 				       why[0] != '\0' ? why : node_error_words(r));
 }
 
-/* Whose node it is, also while the charter names a new key that fedcatd has not taken yet.  Who
- * only reads needs no key, and may not be allowed to read it: then it is a mirror that answers. */
+/* Find the member that owns this node, even if the charter names a new key that fedcatd has not
+ * adopted yet.  A reader needs no key and may lack permission to read it; the node then acts as a
+ * mirror. */
 static int find_whose(const struct node_standalone *alone, const struct catalog_member **ret_member,
 		      struct node_error *error)
 {
@@ -243,7 +244,7 @@ static int open_control(struct node_standalone *alone, struct node_error *error)
 				      "%s: the council has not admitted this member yet; "
 				      "publish again once the member is admitted",
 				      alone->dir);
-	} else if (r != 0 && r != -ENOENT && /* without a key we can read */
+	} else if (r != 0 && r != -ENOENT && /* reading needs no key */
 		   !(r == -EKEYREJECTED && is_waiting(alone)))
 		return r;
 	r = node_seen_open(alone->dir, (int64_t)time(NULL), &alone->seen, error);
@@ -376,7 +377,7 @@ void node_standalone_free(struct node_standalone *alone)
 		node_cut_off_finish_standalone(&alone->options);
 	node_control_free(alone->control);
 	node_seen_free(alone->seen);
-	/* It may have been amended just now.  If that fails the next one to open it sees to it. */
+	/* The charter may just have been amended.  If saving fails, the next writer retries. */
 	if (alone->use != NODE_STANDALONE_READ && alone->store != NULL)
 		(void)node_datadir_keep_charter(alone->dir, alone->charter, NULL);
 	if (alone->use != NODE_STANDALONE_READ && alone->session != NULL)

@@ -1,11 +1,9 @@
-/* node/daemon/daemon.c - one function that opens things in order, and one that has them end in
- * order.
+/* node/daemon/daemon.c - starts and stops the parts of the daemon in order.
  *
- * Stopping is not a second loop: every part is told to stop, finishes what it has begun and closes
- * its handles, and uv_run() returns when no handle is left.  Two deadlines bound it: after the
- * first, connections that take nothing are cut; after the second the process ends with a job still
- * running, which loses nothing that was acknowledged (a transaction is there whole or not at all).
- */
+ * Shutdown uses the same event loop: every part is told to stop, finishes its current work and
+ * closes its handles, and uv_run() returns when no handle is left.  There are two deadlines.  After
+ * the first, stalled connections are aborted.  After the second, the process exits even if a job is
+ * still running; this loses no acknowledged change, because transactions are atomic. */
 #include "node/daemon/daemon.h"
 
 #include <assert.h>
@@ -28,13 +26,13 @@
 #include "node/peer/reach.h"
 #include "node/peer/recovery.h"
 
-#define CUT_MS         5000 /* then connections that take nothing are cut */
+#define CUT_MS         5000 /* delay before stalled connections are aborted */
 #define SEEN_FIRST_MS  5000
 #define SEEN_PERIOD_MS 60000
 
 #define RESOLVER "timeout:2 attempts:2"
 
-/* Where the log goes. */
+/* Return the file descriptor for log output. */
 static int output_of(const struct node_config *config)
 {
 	return config->logs_to_stdout ? STDOUT_FILENO : STDERR_FILENO;
@@ -59,12 +57,12 @@ static void on_cut(uv_timer_t *timer)
 
 	node_server_abort(daemon->server);
 	(void)uv_timer_start(timer, on_too_late, NODE_DAEMON_STOP_MS_MAX - CUT_MS,
-			     0); /* fails for a closing one, only */
+			     0); /* fails only for a closing timer */
 	uv_unref((uv_handle_t *)timer);
 }
 
-/* Asked to end while the loop's handles are not there: between two runs, or, as the first process
- * of a container, which the kernel spares what it does not handle, before the first. */
+/* Set by a termination signal while the loop has no signal handles: between two runs, or before the
+ * first run as PID 1 of a container, for which the kernel discards unhandled signals. */
 static volatile sig_atomic_t is_asked_to_end;
 
 static void note_signal(int number)
@@ -73,7 +71,7 @@ static void note_signal(int number)
 	is_asked_to_end = 1;
 }
 
-/* Likewise to read the settings again: at any time, or it would end us. */
+/* The same for SIGHUP, which always needs a handler because it would otherwise end the process. */
 static volatile sig_atomic_t is_hung_up;
 
 static void note_hangup(int number)
@@ -84,7 +82,7 @@ static void note_hangup(int number)
 
 static void note_signals(void)
 {
-	(void)signal(SIGTERM, note_signal); /* these are known */
+	(void)signal(SIGTERM, note_signal); /* valid signals: cannot fail */
 	(void)signal(SIGINT, note_signal);
 }
 
@@ -99,7 +97,7 @@ static void save_progress(struct node_daemon *daemon)
 		node_recovery_end(daemon->config->dir, &daemon->home.member->key, confirm.held);
 }
 
-/* Have everything end.  Runs on the loop. */
+/* Stop all parts.  Runs on the loop. */
 static void stop(void *arg)
 {
 	struct node_daemon *daemon = arg;
@@ -108,16 +106,16 @@ static void stop(void *arg)
 		return;
 	daemon->stopping = true;
 	node_log_line(daemon->log, NODE_LOG_INFO, "stopping");
-	/* Where that fails it sees us end anyway; READY=1 follows the other one. */
+	/* If this fails, the service manager still sees us exit.  READY=1 follows RELOADING=1. */
 	(void)node_notify_send(getenv("NOTIFY_SOCKET"),
 			       daemon->is_restarting ? "RELOADING=1" : "STOPPING=1");
-	(void)unlink(daemon->addresses); /* it may be gone: somebody tidied up */
+	(void)unlink(daemon->addresses); /* it may already have been removed */
 	(void)uv_timer_start(&daemon->deadline, on_cut, CUT_MS, 0); /* as above */
 	uv_unref((uv_handle_t *)&daemon->deadline);
 	uv_close((uv_handle_t *)&daemon->terminate, NULL);
 	uv_close((uv_handle_t *)&daemon->interrupt, NULL);
 	uv_close((uv_handle_t *)&daemon->hangup, NULL);
-	(void)signal(SIGHUP, note_hangup); /* it is known */
+	(void)signal(SIGHUP, note_hangup); /* valid signal: cannot fail */
 	if (daemon->is_restarting)
 		note_signals();
 	uv_close((uv_handle_t *)&daemon->seen_due, NULL);
@@ -142,7 +140,7 @@ static void stop(void *arg)
 	node_embedder_stop(daemon->embedder);
 	node_server_stop(daemon->server);
 	node_links_stop(daemon->links);
-	/* Answers take milliseconds; a listing is on its way for as long as it takes a snapshot. */
+	/* Responses take milliseconds; a listing transfer lasts as long as taking a snapshot. */
 	node_handover_stop(daemon->handover);
 	node_http_close(daemon->http);
 	daemon->http = NULL;
@@ -184,7 +182,7 @@ static void on_signal(uv_signal_t *handle, int number)
 	node_daemon_stop(daemon);
 }
 
-/* --- settings, read again ---------------------------------------------------------------- */
+/* --- reloading the settings -------------------------------------------------------------- */
 
 static int read_again(struct node_daemon *daemon, struct node_config *ret_config,
 		      struct node_error *error)
@@ -193,13 +191,14 @@ static int read_again(struct node_daemon *daemon, struct node_config *ret_config
 	int r = node_config_load(daemon->source->arg_count, daemon->source->args,
 				 daemon->source->environment, ret_config, error);
 
-	/* Else we could not begin anew: the charter may not have the members. */
+	/* Check that a restart can succeed: the settings may name members that are not in the
+	 * charter. */
 	return r != 0 ? r
 		      : node_reach_gather(ret_config, daemon->home.charter, daemon->seen, &places,
 					  error);
 }
 
-/* Keep a branding that was loaded again, which is taken, for the restart that it needs. */
+/* Take ownership of reloaded branding and keep it for the restart that applies it. */
 static void take_branding(struct node_reload_settings *settings, struct node_branding *branding,
 			  struct node_reload *changed)
 {
@@ -247,8 +246,8 @@ static void reload(struct node_daemon *daemon)
 	}
 }
 
-/* Whoever started us at a terminal sees no more of us when that is gone, and might not know that we
- * run. */
+/* Reload on SIGHUP, but stop if our terminal was closed: the user would see no more output and
+ * might not know that the daemon is still running. */
 static void on_hangup(uv_signal_t *handle, int number)
 {
 	struct node_daemon *daemon = handle->data;
@@ -264,7 +263,7 @@ static void on_hangup(uv_signal_t *handle, int number)
 	reload(daemon);
 }
 
-/* --- the whole -------------------------------------------------------------------------- */
+/* --- running ---------------------------------------------------------------------------- */
 
 static void on_seen_due(uv_timer_t *timer)
 {
@@ -275,7 +274,7 @@ static void on_seen_due(uv_timer_t *timer)
 
 static void open_signals(struct node_daemon *daemon)
 {
-	/* None of these fails: the handles are new, and the signals are known. */
+	/* These calls cannot fail: the handles are new and the signals are valid. */
 	(void)uv_timer_init(&daemon->loop, &daemon->seen_due);
 	daemon->seen_due.data = daemon;
 	(void)uv_timer_start(&daemon->seen_due, on_seen_due, SEEN_FIRST_MS, SEEN_PERIOD_MS);
@@ -290,7 +289,7 @@ static void open_signals(struct node_daemon *daemon)
 	(void)uv_signal_start(&daemon->hangup, on_hangup, SIGHUP);
 }
 
-/* Tell where we listen: in the file, in the log. */
+/* Write the listening addresses to the address file and to the log. */
 static int write_addresses(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	char gossip[NODE_CONFIG_ADDRESS_BYTES], http[NODE_CONFIG_ADDRESS_BYTES] = "";
@@ -308,9 +307,9 @@ static int write_addresses(struct node_daemon *daemon, struct node_error *ret_er
 				       ret_error);
 	else
 		(void)node_error_set(ret_error, r, "out of memory");
-	if (r == -ENOSPC) { /* what is here can be read all the same */
+	if (r == -ENOSPC) { /* a full disk must not prevent serving reads */
 		node_log_line(daemon->log, NODE_LOG_WARNING, "%s", ret_error->text);
-		(void)unlink(daemon->addresses); /* it may be of another run, or not there */
+		(void)unlink(daemon->addresses); /* it may be stale or missing */
 		r = 0;
 	}
 	catalog_buffer_close(&text);
@@ -332,7 +331,7 @@ static int write_addresses(struct node_daemon *daemon, struct node_error *ret_er
 	return 0;
 }
 
-/* End what there is, in whatever state starting or running left it. */
+/* Stop and free all parts, in whatever state startup or the run left them. */
 static void finish(struct node_daemon *daemon)
 {
 	node_updater_stop(daemon->updater);
@@ -378,8 +377,9 @@ static void free_secrets(struct node_home_secrets *secrets)
 	node_nodekey_free(secrets->node);
 }
 
-/* Ports that were free at the beginning are in config afterwards, so that a node that begins anew
- * is where it was; and its secrets are in *secrets, so that it needs no passphrase again. */
+/* Run the daemon until it stops or restarts.  Automatically assigned ports are saved in the
+ * settings, so that a restart keeps them.  The keys are kept in *secrets, so that a restart needs
+ * no passphrase. */
 static int run_once(struct node_reload_settings *settings, const struct node_reload_source *source,
 		    struct node_home_secrets *secrets, bool *ret_restart,
 		    struct node_error *ret_error)
@@ -392,9 +392,9 @@ static int run_once(struct node_reload_settings *settings, const struct node_rel
 				     .home = {.lock = -1}};
 	int r;
 
-	/* Looking up a name cannot be stopped, and stopping waits for it. */
-	(void)setenv("RES_OPTIONS", RESOLVER, 0); /* else it may take the system's own time */
-	(void)setenv("UV_THREADPOOL_SIZE", NODE_JOBS_WORKERS, 0); /* else libuv's four */
+	/* Name lookups cannot be cancelled, and shutdown waits for them. */
+	(void)setenv("RES_OPTIONS", RESOLVER, 0); /* on failure the system's timeouts apply */
+	(void)setenv("UV_THREADPOOL_SIZE", NODE_JOBS_WORKERS, 0); /* libuv's default is 4 */
 	r = node_log_new(output_of(config), config->log_level, &daemon.log);
 	if (r != 0)
 		return node_error_set(ret_error, r, "out of memory");
@@ -406,7 +406,7 @@ static int run_once(struct node_reload_settings *settings, const struct node_rel
 		if (daemon.http != NULL)
 			config->http = *node_http_address(daemon.http);
 		settings->anew = *config;
-		open_signals(&daemon); /* first: who reads the addresses may have us stop */
+		open_signals(&daemon); /* first: a reader of the addresses may signal us */
 		r = write_addresses(&daemon, ret_error);
 		if (r != 0 || is_asked_to_end)
 			node_daemon_stop(&daemon);
@@ -417,7 +417,7 @@ static int run_once(struct node_reload_settings *settings, const struct node_rel
 			is_hung_up = 0;
 			on_hangup(&daemon.hangup, SIGHUP);
 		}
-		(void)uv_run(&daemon.loop, UV_RUN_DEFAULT); /* until stop(), and all is closed */
+		(void)uv_run(&daemon.loop, UV_RUN_DEFAULT); /* until stop() closes all handles */
 		uv_close((uv_handle_t *)&daemon.deadline, NULL);
 	}
 	free_secrets(secrets);
@@ -432,14 +432,14 @@ static int run_once(struct node_reload_settings *settings, const struct node_rel
 	return r;
 }
 
-/* Signals that would end us and are no reason to: SIGPIPE, a peer that goes away, and SIGXFSZ, a
- * file that may not grow, are errors where they come up; the others nobody has given a meaning. */
+/* Ignore signals that should not end the process.  SIGPIPE (a peer disconnected) and SIGXFSZ (file
+ * size limit) are handled as errors of the failing call.  SIGUSR1 and SIGUSR2 are unused. */
 static void ignore_signals(void)
 {
 	static const int ignored[] = {SIGPIPE, SIGXFSZ, SIGUSR1, SIGUSR2};
 
 	for (size_t i = 0; i < sizeof ignored / sizeof ignored[0]; i++)
-		(void)signal(ignored[i], SIG_IGN); /* these are known */
+		(void)signal(ignored[i], SIG_IGN); /* valid signals: cannot fail */
 }
 
 int node_daemon_run(const struct node_config *config, const struct node_reload_source *source,

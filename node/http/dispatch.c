@@ -13,7 +13,8 @@
 
 #define BASE_BYTES 512 /* of a URL, with the NUL */
 
-/* Where the client reaches this server; "" if it does not say, as HTTP/1.0 need not. */
+/* Write the base URL by which the client reaches this server, or "" if it is unknown, because
+ * HTTP/1.0 needs no Host header. */
 static void print_base(const struct node_http *http, struct MHD_Connection *connection,
 		       char base[BASE_BYTES])
 {
@@ -24,10 +25,10 @@ static void print_base(const struct node_http *http, struct MHD_Connection *conn
 						  : -1;
 
 	if (n < 0 || n >= BASE_BYTES)
-		base[0] = '\0'; /* then targets are relative */
+		base[0] = '\0'; /* links are then relative */
 }
 
-/* The address in names: the federation's own, else ours for others. */
+/* Return the base URL for identifiers: the federation's, or else this node's public URL. */
 static const char *site_of(const struct node_http *http)
 {
 	const char *base = catalog_charter_base(http->options.charter);
@@ -37,7 +38,8 @@ static const char *site_of(const struct node_http *http)
 	return http->options.public_url != NULL ? http->options.public_url : "";
 }
 
-/* Who asks, as far as can be told: behind a reverse proxy by what that says. */
+/* Derive a best-effort client id from the address, User-Agent and a reverse proxy's
+ * X-Forwarded-For. */
 static uint64_t client_of(struct MHD_Connection *connection)
 {
 	const union MHD_ConnectionInfo *info =
@@ -64,8 +66,8 @@ static uint64_t client_of(struct MHD_Connection *connection)
 	return client;
 }
 
-/* Make a reply smaller if the client can read it then.  One that does not fit into memory so is
- * sent as it is. */
+/* Compress a reply if the client supports it.  If memory runs out, the reply is sent
+ * uncompressed. */
 static void encode(struct node_http_exchange *exchange, struct node_http_reply *reply)
 {
 	enum node_http_encode_coding coding = node_http_encode_choose(
@@ -89,7 +91,7 @@ static void finish(struct node_http_exchange *exchange, struct node_http_reply *
 		reply->fresh = true;
 		reply->etag[0] = reply->modified[0] = '\0';
 	} else if (!reply->fresh && reply->etag[0] == '\0' && reply->stream.arg == NULL) {
-		/* It is of all that the answer says, so whatever changes that changes the tag. */
+		/* The ETag covers the whole body, so any change to the body changes it. */
 		node_http_reply_tag(reply, reply->body.bytes, reply->body.len);
 	}
 	if (reply->status == 200)
@@ -101,7 +103,7 @@ static bool is_full(const struct node_http_exchange *exchange)
 	return !exchange->has_place && !node_http_watch_exceeds_share(exchange->watched);
 }
 
-/* Run the route's handler.  Returns as it does. */
+/* Run the route's handler and return its result. */
 static int call_handler(struct node_http_exchange *exchange, struct node_error *error)
 {
 	const struct node_http *http = exchange->http;
@@ -212,8 +214,7 @@ static enum MHD_Result start(struct node_http_exchange *exchange)
 						  exchange->form, status, exchange->job.failure);
 }
 
-/* Take what was posted, in any of the ways in which forms come.  Returns as
- * node_http_request_read_body(). */
+/* Read a POST body in any supported form encoding.  Returns as node_http_request_read_body(). */
 static int read_body(struct node_http_exchange *exchange, struct node_http_request *request,
 		     struct node_error *error)
 {
@@ -228,7 +229,7 @@ static int read_body(struct node_http_exchange *exchange, struct node_http_reque
 	return node_http_request_read_body(request, &exchange->body, NULL, error);
 }
 
-/* Where listings or batches are only taken there is nothing to read. */
+/* Respond with 405 at a path that only accepts listings or batches by POST. */
 static enum MHD_Result ask_for_post(const struct node_http_exchange *exchange)
 {
 	struct node_http_reply reply = {.allow = "POST"};

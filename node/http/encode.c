@@ -10,11 +10,11 @@
 
 #include "node/http/request.h"
 
-#define STEP_BYTES  ((size_t)64 * 1024) /* that are read at a time */
-#define GZIP_WINDOW (15 + 16)           /* the largest, and gzip's frame around it */
+#define STEP_BYTES  ((size_t)64 * 1024) /* bytes processed at a time */
+#define GZIP_WINDOW (15 + 16)           /* largest window, with a gzip wrapper */
 #define GZIP_LEVEL  6
 #define ZSTD_LEVEL  3
-#define ZSTD_BITS   17 /* of the window, so that many may be encoded at once */
+#define ZSTD_BITS   17 /* a small window allows many concurrent encoders */
 
 enum node_http_encode_coding node_http_encode_choose(const char *accept_encoding)
 {
@@ -38,8 +38,8 @@ const char *node_http_encode_name(enum node_http_encode_coding coding)
 
 bool node_http_encode_is_worth(const char *type)
 {
-	/* Hashes, and what is compressed; and events, which would wait for others to fill a block.
-	 */
+	/* Skip binary data (hashes or already compressed) and events, which would be delayed until
+	 * a block is full. */
 	return strncmp(type, "application/octet-stream", 24) != 0 &&
 	       strcmp(type, "text/event-stream") != 0;
 }
@@ -64,7 +64,7 @@ static int encoder_open(enum node_http_encode_coding coding, struct encoder *enc
 	encoder->zstd = ZSTD_createCCtx();
 	if (encoder->zstd == NULL)
 		return -ENOMEM;
-	/* None of these is out of its range. */
+	/* All values are in range, so these calls cannot fail. */
 	(void)ZSTD_CCtx_setParameter(encoder->zstd, ZSTD_c_compressionLevel, ZSTD_LEVEL);
 	(void)ZSTD_CCtx_setParameter(encoder->zstd, ZSTD_c_windowLog, ZSTD_BITS);
 	(void)ZSTD_CCtx_setParameter(encoder->zstd, ZSTD_c_hashLog, ZSTD_BITS - 1);
@@ -75,12 +75,13 @@ static int encoder_open(enum node_http_encode_coding coding, struct encoder *enc
 static void encoder_close(struct encoder *encoder)
 {
 	if (encoder->coding == NODE_HTTP_ENCODE_GZIP)
-		(void)deflateEnd(&encoder->gzip); /* whatever was not taken is dropped */
+		(void)deflateEnd(&encoder->gzip); /* discards pending output */
 	(void)ZSTD_freeCCtx(encoder->zstd);       /* always 0; NULL is allowed */
 }
 
-/* Encode what fits of *from, which moves on; is_last: nothing comes after it.  *ret_len bytes are
- * written; *ret_is_done tells that all is out.  Returns 0, -EIO. */
+/* Encode as much of *from as fits, and advance it.  is_last means that no more input follows.
+ * *ret_len is the number of bytes written, and *ret_is_done is set when the output is complete.
+ * Returns 0, -EIO. */
 static int encode(struct encoder *encoder, struct catalog_span *from, bool is_last, char *ret_bytes,
 		  size_t room, size_t *ret_len, bool *ret_is_done)
 {
@@ -153,7 +154,7 @@ int node_http_encode_body(enum node_http_encode_coding coding, struct catalog_bu
 struct encoding {
 	struct node_http_reply_stream of;
 	struct encoder encoder;
-	struct catalog_span left; /* of what was read last */
+	struct catalog_span left; /* input not yet encoded */
 	bool has_ended, is_done;
 	char bytes[STEP_BYTES];
 };

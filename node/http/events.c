@@ -14,8 +14,8 @@ struct waiting {
 
 struct node_http_events {
 	pthread_t thread;
-	pthread_mutex_t mutex; /* of all below */
-	pthread_cond_t wake;   /* somebody waits, or it is over */
+	pthread_mutex_t mutex; /* protects all fields below */
+	pthread_cond_t wake;   /* signals a new waiter or shutdown */
 	bool is_over;
 	size_t entered, count;
 	struct waiting waiting[NODE_HTTP_EVENTS_MAX];
@@ -37,8 +37,8 @@ static void unlock(struct node_http_events *events)
 	(void)r;
 }
 
-/* Wake all who wait.  The mutex is held: whoever is woken may wait again at once, on another
- * thread. */
+/* Wake all waiters.  The caller holds the mutex, because a woken client may immediately wait again
+ * on another thread. */
 static void wake_all(struct node_http_events *events)
 {
 	for (size_t i = 0; i < events->count; i++)
@@ -46,13 +46,13 @@ static void wake_all(struct node_http_events *events)
 	events->count = 0;
 }
 
-/* Sleep until the next look, or until it is over.  The mutex is held. */
+/* Sleep until the next poll or until shutdown.  The caller holds the mutex. */
 static void sleep_a_while(struct node_http_events *events)
 {
 	struct timespec due;
 	int r = 0;
 
-	(void)clock_gettime(CLOCK_MONOTONIC, &due); /* this clock is always there */
+	(void)clock_gettime(CLOCK_MONOTONIC, &due); /* this clock is always available */
 	due.tv_sec += NODE_HTTP_EVENTS_LOOK_MS / 1000;
 	due.tv_nsec += (long)(NODE_HTTP_EVENTS_LOOK_MS % 1000) * 1000000;
 	if (due.tv_nsec >= 1000000000) {
@@ -89,7 +89,7 @@ int node_http_events_new(struct node_http_events **ret_events)
 
 	if (events == NULL)
 		return -ENOMEM;
-	/* None of these fails with what glibc has. */
+	/* None of these calls can fail with glibc. */
 	(void)pthread_mutex_init(&events->mutex, NULL);
 	(void)pthread_condattr_init(&monotonic);
 	(void)pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
@@ -110,7 +110,7 @@ void node_http_events_stop(struct node_http_events *events)
 	events->is_over = true;
 	(void)pthread_cond_signal(&events->wake); /* never fails */
 	unlock(events);
-	(void)pthread_join(events->thread, NULL); /* it is ours, and ends */
+	(void)pthread_join(events->thread, NULL); /* our own thread, which exits */
 }
 
 void node_http_events_free(struct node_http_events *events)
@@ -161,7 +161,7 @@ int node_http_events_wait(struct node_http_events *events, void (*go_on)(void *a
 	if (events->is_over) {
 		r = -ESHUTDOWN;
 	} else {
-		assert(events->count < NODE_HTTP_EVENTS_MAX); /* each has entered */
+		assert(events->count < NODE_HTTP_EVENTS_MAX); /* every waiter has entered */
 		events->waiting[events->count++] = (struct waiting){go_on, arg};
 		(void)pthread_cond_signal(&events->wake); /* never fails */
 	}

@@ -1,9 +1,9 @@
-/* node/http/http.c - libmicrohttpd's side: sockets, threads, headers; what is answered is decided
- * by the functions of the route table (node/http/route.h).
+/* node/http/http.c - the libmicrohttpd layer: sockets, threads and headers.  The handlers in the
+ * route table (node/http/route.h) produce the responses.
  *
- * libmicrohttpd hands out the target with its percent-encoding undone and cut at a NUL, with which
- * an id that holds a slash or a question mark cannot be told from a path.  So we take the target as
- * it came, in the callback that is meant for logging, and read it ourselves. */
+ * libmicrohttpd percent-decodes the target and truncates it at a NUL, so a slash or question mark
+ * in an id could not be distinguished from URL syntax.  We therefore take the raw target in the URI
+ * logging callback and parse it ourselves. */
 #include "node/http/http.h"
 
 #include <assert.h>
@@ -29,7 +29,7 @@
 #define READ_METHODS "GET, HEAD"
 #define ALLOW_BYTES  (sizeof READ_METHODS ", POST, PUT, DELETE")
 #define UNREAD_MAX                                                                                 \
-	(UINT64_C(128) << 20) /* of a body that is refused: twice the most there may be */
+	(UINT64_C(128) << 20) /* bytes of a refused body to discard: twice the largest limit */
 
 /* --- libmicrohttpd's callbacks ---------------------------------------------------------- */
 
@@ -73,7 +73,7 @@ static void *on_target(void *arg, const char *target, struct MHD_Connection *con
 	exchange->http = http;
 	exchange->watched = watched(connection);
 	(void)snprintf(exchange->target, sizeof exchange->target, "%s",
-		       target); /* cut one byte beyond what is allowed */
+		       target); /* truncated one byte beyond the limit */
 	return exchange;
 }
 
@@ -81,10 +81,10 @@ static size_t on_unescape(void *arg, struct MHD_Connection *connection, char *te
 {
 	(void)arg;
 	(void)connection;
-	return strlen(text); /* left as it is: see the top of this file */
+	return strlen(text); /* not decoded: see the top of this file */
 }
 
-/* Look at a request's headers.  Returns 0, or the status that refuses it and why. */
+/* Check a request's headers.  Returns 0, or an HTTP error status with the reason in *ret_why. */
 static unsigned begin(struct node_http *http, struct node_http_exchange *exchange,
 		      const char *method, const char *version, const char *url,
 		      const char **ret_why)
@@ -119,8 +119,9 @@ static unsigned begin(struct node_http *http, struct node_http_exchange *exchang
 	return status;
 }
 
-/* Whether a refusal waits until the body has come.  Who is refused in the middle of sending one
- * sees a broken connection, and not the reason; who asks before sending one hears it at once. */
+/* Whether to delay a refusal until the body has arrived.  A client that is refused while sending
+ * sees a broken connection instead of the reason.  A client that sent Expect is refused
+ * immediately. */
 static bool is_late(struct node_http_exchange *exchange, const char *method, unsigned status)
 {
 	const char *len =
@@ -145,7 +146,7 @@ static enum MHD_Result take_body(struct node_http_exchange *exchange, const char
 			node_http_request_write(exchange->send->routes, method, exchange->target));
 	}
 	if (exchange->refusal != 0) {
-		*upload_len = 0; /* nobody looks at it */
+		*upload_len = 0; /* discarded */
 		return exchange->framing.received <= UNREAD_MAX ? MHD_YES : MHD_NO;
 	}
 	if (exchange->write != NULL) {
@@ -154,7 +155,7 @@ static enum MHD_Result take_body(struct node_http_exchange *exchange, const char
 		if (node_http_writes_take(exchange->write, upload, *upload_len) != 0)
 			return MHD_NO;
 		if (!was_authenticated && node_http_writes_is_authenticated(exchange->write))
-			(void)node_http_watch_answering(exchange->watched); /* it has a place */
+			(void)node_http_watch_answering(exchange->watched); /* it has a slot */
 		*upload_len = 0;
 		return MHD_YES;
 	}
@@ -213,22 +214,22 @@ static enum MHD_Result refuse(const struct node_http *http, struct node_http_exc
 	return sent;
 }
 
-/* The request is whole. */
+/* Handle a request that has arrived completely. */
 static enum MHD_Result go_on(struct node_http *http, struct node_http_exchange *exchange)
 {
 	char allow[ALLOW_BYTES];
 
 	if (exchange->refusal != 0) {
-		(void)node_http_watch_answering(exchange->watched); /* it has few bytes */
+		(void)node_http_watch_answering(exchange->watched); /* the response is small */
 		return refuse(http, exchange, exchange->refusal, exchange->why);
 	}
 	if (exchange->write != NULL) {
 		if (!node_http_writes_is_authenticated(exchange->write))
-			(void)node_http_watch_answering(exchange->watched); /* it has a place */
+			(void)node_http_watch_answering(exchange->watched); /* it has a slot */
 		return node_http_writes_go_on(exchange->write, exchange->target);
 	}
 	if (exchange->is_post &&
-	    exchange->job.run == NULL) /* until now it had the time of a request */
+	    exchange->job.run == NULL) /* the request timeout applied until now */
 		exchange->has_place = node_http_watch_answering(exchange->watched);
 	if (!exchange->is_options)
 		return node_http_dispatch(exchange);
@@ -294,7 +295,7 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
 		node_log_line(http->options.log, NODE_LOG_DEBUG, "http: %s %.200s%s%s", method,
 			      exchange->target, status != 0 ? ": " : "", status != 0 ? why : "");
 	if (status == 0 || exchange->refusal != 0)
-		return MHD_YES; /* called again when the request is whole */
+		return MHD_YES; /* called again when the request is complete */
 	return refuse(http, exchange, status, why);
 }
 
@@ -325,12 +326,12 @@ static void on_log(void *arg, const char *format, va_list args)
 	struct node_http *http = arg;
 	char line[400];
 
-	(void)vsnprintf(line, sizeof line, format, args); /* cut: it informs people */
+	(void)vsnprintf(line, sizeof line, format, args); /* a log message may be truncated */
 	line[strcspn(line, "\r\n")] = '\0';
 	node_log_line(http->options.log, NODE_LOG_DEBUG, "http: %s", line);
 }
 
-/* --- start and end ---------------------------------------------------------------------- */
+/* --- startup and shutdown --------------------------------------------------------------- */
 
 /* Start libmicrohttpd on a socket, which it then owns. */
 static int start(struct node_http *http, int fd)
@@ -343,7 +344,7 @@ static int start(struct node_http *http, int fd)
 		 NULL},
 		{MHD_OPTION_CONNECTION_TIMEOUT, NODE_HTTP_IDLE_SECONDS, NULL},
 		{MHD_OPTION_CONNECTION_MEMORY_LIMIT, NODE_HTTP_MEMORY_BYTES, NULL},
-		/* One thread is what there is without this option, which does not take a 1. */
+		/* The default is one thread, and this option does not accept 1. */
 		{threads > 1 ? MHD_OPTION_THREAD_POOL_SIZE : MHD_OPTION_END, threads, NULL},
 		{MHD_OPTION_END, 0, NULL},
 	};
@@ -439,7 +440,7 @@ void node_http_close(struct node_http *http)
 {
 	if (http == NULL)
 		return;
-	/* First: connections that wait for these cannot be ended. */
+	/* Stop these first: connections that are waiting for them cannot be closed. */
 	if (http->events != NULL)
 		node_http_events_stop(http->events);
 	if (http->writes != NULL)

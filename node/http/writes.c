@@ -1,6 +1,6 @@
-/* node/http/writes.c - a request goes through: admitted by its token -> its body is taken -> the
- * connection is suspended while the writer answers, as it would on a thread of the server ->
- * resumed, and the answer sent. */
+/* node/http/writes.c - handles write requests.  The token is checked and the body is received.  The
+ * connection is then suspended while the writer runs the handler, as a server thread would, and
+ * resumed to send the response. */
 #include "node/http/writes.h"
 
 #include <assert.h>
@@ -21,11 +21,11 @@
 
 struct node_http_writes {
 	struct node_http_writes_options options;
-	pthread_mutex_t mutex; /* of all below */
+	pthread_mutex_t mutex; /* protects all fields below */
 	pthread_cond_t idle;
-	size_t running; /* that are with the writer */
-	size_t unsent;  /* that were handed over, and whose response is not sent yet */
-	size_t bytes;   /* of bodies, as announced */
+	size_t running; /* requests handed to the writer */
+	size_t unsent;  /* handed over, but the response is not sent yet */
+	size_t bytes;   /* reserved for bodies */
 	atomic_bool is_stopped;
 };
 
@@ -36,8 +36,8 @@ struct node_http_write {
 	struct node_http_writer writer;
 	struct node_http_client client;
 	struct catalog_buffer body;
-	size_t length;    /* of the body, from Content-Length; of a chunked one, so far */
-	size_t announced; /* bytes that are reserved for it */
+	size_t length;    /* Content-Length, or the chunked bytes so far */
+	size_t announced; /* bytes reserved for the body */
 	enum { SCREEN_PASSED, SCREEN_WAITING, SCREEN_ANSWERED } screen;
 	struct node_http_request request;
 	bool is_begun;
@@ -70,7 +70,7 @@ int node_http_writes_new(const struct node_http_writes_options *options,
 	if (writes == NULL)
 		return -ENOMEM;
 	writes->options = *options;
-	(void)pthread_mutex_init(&writes->mutex, NULL); /* neither fails with what glibc has */
+	(void)pthread_mutex_init(&writes->mutex, NULL); /* neither call can fail with glibc */
 	(void)pthread_cond_init(&writes->idle, NULL);
 	*ret_writes = writes;
 	return 0;
@@ -89,7 +89,7 @@ void node_http_writes_stop(struct node_http_writes *writes)
 	while (writes->unsent > 0 && pthread_cond_clockwait(&writes->idle, &writes->mutex,
 							    CLOCK_MONOTONIC, &deadline) == 0)
 		continue;
-	while (writes->running > 0) /* one that was refused meanwhile */
+	while (writes->running > 0) /* a request refused in the meantime */
 		(void)pthread_cond_wait(&writes->idle, &writes->mutex);
 	unlock(writes);
 }
@@ -105,7 +105,7 @@ void node_http_writes_free(struct node_http_writes *writes)
 	free(writes);
 }
 
-/* --- who may ---------------------------------------------------------------------------------- */
+/* --- authorisation ---------------------------------------------------------------------------- */
 
 bool node_http_writes_allow(const struct node_http_writes *writes,
 			    const struct node_http_route *route)
@@ -121,7 +121,7 @@ bool node_http_writes_allow(const struct node_http_writes *writes,
 		return route->screen != NULL;
 	r = node_tokens_read(writes->options.dir, &list, &count, &ignored);
 	free(list);
-	return r != 0 || count > 0; /* that a file does not read is told to who writes */
+	return r != 0 || count > 0; /* an unreadable file is reported to the client */
 }
 
 /* token is NULL if there is none with that secret. */
@@ -146,7 +146,8 @@ void node_http_writes_log_disabled(const struct node_http_writes *writes,
 	log_failure(log, client, takes_tokens ? "unknown" : "disabled", NULL);
 }
 
-/* Returns 0, or the status that refuses it and why. */
+/* Check a token against a route.  Returns 0, or an HTTP error status with the reason in
+ * *ret_why. */
 static unsigned judge(const struct node_token *token, const struct node_http_route *route,
 		      const char **ret_why)
 {
@@ -208,7 +209,7 @@ static unsigned admit(const struct node_http_writes *writes, struct MHD_Connecti
 
 /* --- the body --------------------------------------------------------------------------------- */
 
-/* Keep room for what is announced.  Returns whether there is some. */
+/* Reserve memory for the announced body length.  Returns whether it fits the shared limit. */
 static bool announce(struct node_http_write *write)
 {
 	size_t len = write->length - write->announced;
@@ -246,7 +247,7 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
 	write->connection = connection;
 	write->route = route;
 	write->client = *client;
-	write->length = length != NULL ? strtoul(length, NULL, 10) : 0; /* it was looked at */
+	write->length = length != NULL ? strtoul(length, NULL, 10) : 0; /* already validated */
 	write->screen = is_signed ? SCREEN_WAITING : SCREEN_PASSED;
 	write->writer = (struct node_http_writer){
 		.is_stopped = &writes->is_stopped,
@@ -279,7 +280,8 @@ static struct node_http_context context_of(const struct node_http_write *write)
 					  .writer = &write->writer};
 }
 
-/* Show the route's screen what has arrived, and reserve memory for the body if it passes. */
+/* Run the route's screen on the bytes received so far, and reserve memory for the body if it
+ * passes. */
 static void screen(struct node_http_write *write)
 {
 	struct node_http_context context = context_of(write);
@@ -340,9 +342,9 @@ void node_http_writes_drop(struct node_http_write *write)
 	free(write);
 }
 
-/* --- its turn --------------------------------------------------------------------------------- */
+/* --- running on the writer -------------------------------------------------------------------- */
 
-/* The connection goes on, and with it perhaps the request goes away. */
+/* Resume the connection.  After that, the request may be freed at any time. */
 static void resume(struct node_http_write *write)
 {
 	struct node_http_writes *writes = write->writes;
@@ -355,7 +357,7 @@ static void resume(struct node_http_write *write)
 	unlock(writes);
 }
 
-/* On the writer. */
+/* Runs on the writer. */
 static void run(void *arg)
 {
 	struct node_http_write *write = arg;
@@ -388,7 +390,7 @@ static void refuse(void *arg)
 	resume(write);
 }
 
-/* Hand it over to the writer.  It is answered when it is back. */
+/* Hand the request to the writer.  The response is sent when the connection resumes. */
 static void hand_over(struct node_http_write *write)
 {
 	struct node_http_writes *writes = write->writes;
@@ -424,18 +426,18 @@ static enum MHD_Result answer(struct node_http_write *write)
 
 	if (write->outcome != 0)
 		return send_error(write, node_http_reply_status(write->outcome));
-	reply->fresh = reply->is_private = true; /* no page of others reads it */
+	reply->fresh = reply->is_private = true; /* no cross-origin access */
 	response = MHD_create_response_from_buffer(reply->body.len, reply->body.bytes,
 						   MHD_RESPMEM_MUST_FREE);
 	if (response != NULL)
-		reply->body = (struct catalog_buffer){0}; /* the response's now */
+		reply->body = (struct catalog_buffer){0}; /* now owned by the response */
 	return node_http_send_response(write->writes->options.send, write->connection, reply,
 				       response);
 }
 
-/* The reader recognises compressed bodies by their signature, and verifies them.  It would take any
- * other encoded body for text, and publish the lines that happen to be intact.  Returns 0, or the
- * HTTP status with write->error. */
+/* The reader recognises compressed bodies by their signature, and verifies them.  It would treat
+ * any other encoded body as text, and publish the lines that happen to be intact.  Returns 0, or
+ * the HTTP status with write->error. */
 static unsigned check_coding(struct node_http_write *write)
 {
 	const char *name =
@@ -482,5 +484,5 @@ enum MHD_Result node_http_writes_go_on(struct node_http_write *write, const char
 		return send_error(write, status);
 	write->request.json = catalog_buffer_span(&write->body);
 	hand_over(write);
-	return MHD_YES; /* called again when it is back */
+	return MHD_YES; /* called again when the connection resumes */
 }

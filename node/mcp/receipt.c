@@ -10,7 +10,7 @@
 #include "node/answer/prove.h"
 #include "node/mcp/response.h"
 
-/* What each claim means, for a model that has to explain it. */
+/* Explain a claim in words that a language model can pass on. */
 static const char *meaning_of(const struct catalog_receipt_outcome *outcome)
 {
 	switch (outcome->claim) {
@@ -53,7 +53,7 @@ static int tell_outcome(const struct node_mcp *mcp, const struct catalog_receipt
 	return catalog_map_close(&fields, ret_answer);
 }
 
-/* Verify a receipt as a stranger would who has the charter. */
+/* Verify a receipt as a third party would, using only the charter. */
 static int check(const struct node_mcp *mcp, const struct catalog_value *text,
 		 struct catalog_value **ret_answer, struct node_error *error)
 {
@@ -75,7 +75,7 @@ static int check(const struct node_mcp *mcp, const struct catalog_value *text,
 	return r;
 }
 
-/* Have the node prove what there is, or that there is nothing. */
+/* Request a proof of a listing, or of its absence. */
 static int prove(const struct node_mcp *mcp, const char *member, const char *id, bool is_absent,
 		 struct catalog_value **ret_proved, struct node_error *error)
 {

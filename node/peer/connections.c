@@ -1,5 +1,5 @@
-/* node/peer/connections.c - the life of each connection of node/peer/links: accept, adopt or dial
- * it, report its events to gossip/node, and close it. */
+/* node/peer/connections.c - the life cycle of each connection of node/peer/links: accept, adopt or
+ * dial it, report its events to gossip/node, and close it. */
 #include "node/peer/links_state.h"
 
 #include <errno.h>
@@ -12,17 +12,18 @@
 #include "gossip/introduction.h"
 #include "node/security.h"
 
-/* Whom the log counts what is said of hangers-on for: one may have any number of addresses. */
+/* The log's shared rate-limit key for unauthenticated peers, which may have any number of
+ * addresses. */
 #define STRANGERS "unauthenticated peers"
 
-/* A link as gossip/node knows it. */
+/* A connection, with the id that gossip/node uses for it. */
 struct peer {
 	struct node_links *links;
 	struct node_link *link;
 	struct peer *next, *previous;
 	uint64_t id;
-	bool told;                            /* gossip/node knows of it */
-	char address[GOSSIP_NODE_TEXT_BYTES]; /* dialled; "" for one that came in */
+	bool told;                            /* reported to gossip/node */
+	char address[GOSSIP_NODE_TEXT_BYTES]; /* dialled address; "" if incoming */
 	struct node_dial dial;                /* if it was dialled */
 	bool has_failed;                      /* the current route did not connect */
 	bool has_received;
@@ -76,7 +77,7 @@ static struct peer *find_peer(struct node_links *links, uint64_t id)
 	return NULL;
 }
 
-/* Tell gossip/node of a link.  Returns 0, or why it does not want it. */
+/* Report a new connection to gossip/node.  Returns 0, or the error with which it was refused. */
 static int tell(struct peer *peer)
 {
 	struct node_links *links = peer->links;
@@ -104,7 +105,7 @@ static const char *words_for(int code)
 	}
 }
 
-/* A dial came to nothing, for the reason given. */
+/* Log a failed dial and report it to gossip/node. */
 static void fail_dial(struct node_links *links, const char *address, const char *why)
 {
 	if (!links->stopped)
@@ -113,7 +114,7 @@ static void fail_dial(struct node_links *links, const char *address, const char 
 	gossip_node_dial_failed(links->node, address, now_ms(links));
 }
 
-/* --- what happens on a link ------------------------------------------------------------- */
+/* --- connection events ------------------------------------------------------------------ */
 
 static void on_connected(void *arg, int status)
 {
@@ -216,13 +217,14 @@ void node_connections_accept(struct node_links *links)
 	struct peer *peer;
 	int r;
 
-	/* libuv accepts no more until this one is taken: when there is no room, when there is. */
+	/* libuv accepts no further connections until this one is taken.  If there is no free slot,
+	 * retry when there is one. */
 	links->waiting = true;
 	r = add_peer(links, &peer);
 	if (r == 0) {
 		set_options(peer, &options);
 		r = node_link_accept(&options, (uv_stream_t *)&links->listener, &peer->link);
-		links->waiting = r == -ENOMEM; /* it may be there still: on_due() looks */
+		links->waiting = r == -ENOMEM; /* may still be pending: on_due() retries */
 		if (r != 0) {
 			remove_peer(peer);
 		} else if (node_gate_pass(links->gate, node_link_name(peer->link), now_ms(links)) !=

@@ -11,12 +11,12 @@
 #include "catalog/format/naming.h"
 #include "catalog/base/value_get.h"
 
-#define NAMES_MAX 16 /* identifiers that are tried */
+#define NAMES_MAX 16 /* maximum number of identifiers to try */
 #define URL_BYTES 1000
 #define DOI_URL   "https://doi.org/"
-#define WORD_MAX  64 /* bytes of one that stands in a column that nobody took for it */
+#define WORD_MAX  64 /* maximum bytes of an identifier in an unmapped column */
 
-/* The IRI of a dataset that came as RDF, NULL of any other. */
+/* Return the IRI of a dataset imported from RDF, otherwise NULL. */
 static const char *iri_of(const struct catalog_value *listing)
 {
 	return catalog_value_text(catalog_value_get(catalog_value_get(listing, "extra"), "@id"));
@@ -27,7 +27,7 @@ static const char *title_of(const struct catalog_value *listing)
 	return catalog_listing_text(catalog_value_get(listing, "title"), NULL, NULL);
 }
 
-/* Whether both are there, and the same. */
+/* Whether both texts are present and equal. */
 static bool are_same(const char *a, const char *b)
 {
 	return a != NULL && b != NULL && strcmp(a, b) == 0;
@@ -38,7 +38,8 @@ static bool has_same_iri(const struct catalog_value *listed, const struct catalo
 	return are_same(iri_of(listed), iri_of(listing));
 }
 
-/* Whether both say the same of what tells datasets of one title apart. */
+/* Whether both listings agree on the title and on the properties that distinguish datasets with the
+ * same title. */
 static bool are_alike(const struct catalog_value *listed, const struct catalog_value *listing)
 {
 	static const char *const keys[] = {"title", "description", "spatial", "temporal"};
@@ -50,7 +51,7 @@ static bool are_alike(const struct catalog_value *listed, const struct catalog_v
 	return true;
 }
 
-/* Whether a column that is no property of a listing says text. */
+/* Whether an unmapped column has this text. */
 static bool has_beside(const struct catalog_value *listing, const char *text)
 {
 	const struct catalog_value *extra = catalog_value_get(listing, "extra");
@@ -70,7 +71,7 @@ static bool says_same(const struct catalog_value *listed, const struct catalog_v
 	catalog_reader_naming_list(listing, others);
 	if (names[0] != NULL)
 		return are_same(names[0], others[0]);
-	/* Earlier releases made no distribution of this. */
+	/* Earlier releases did not turn contentUrl into a distribution. */
 	if (others[3] != NULL && catalog_value_get(catalog_value_get(listed, "extra"),
 						   "http://schema.org/contentUrl") != NULL)
 		return are_same(title_of(listed), title_of(listing));
@@ -82,7 +83,7 @@ static bool says_same(const struct catalog_value *listed, const struct catalog_v
 					      NULL)));
 }
 
-/* Whether a dataset without identifier, which the same link named, is this one. */
+/* Whether a dataset without an identifier, whose id came from the same link, is this one. */
 static bool has_same_title(const struct catalog_value *listed, const struct catalog_value *listing)
 {
 	const char *names[CATALOG_READER_NAMING_MAX];
@@ -91,8 +92,8 @@ static bool has_same_title(const struct catalog_value *listed, const struct cata
 	return names[0] == NULL && are_same(title_of(listed), title_of(listing));
 }
 
-/* The address with "http" for "https", and the other way round: a server that changed it serves the
- * same.  Returns whether url is such an address that fits. */
+/* Swap "http" and "https" in a URL, because a server that changed its scheme still serves the same
+ * data.  Returns false if url has neither scheme or the result does not fit. */
 static bool swap_scheme(const char *url, char ret_url[URL_BYTES])
 {
 	int len = -1;
@@ -104,8 +105,8 @@ static bool swap_scheme(const char *url, char ret_url[URL_BYTES])
 	return len > 0 && len < URL_BYTES;
 }
 
-/* Whether each has the other's identifier in a further column: "ID" and "Code", of which the left
- * one counts, were swapped. */
+/* Whether each listing has the other's identifier in an unmapped column.  This happens when columns
+ * such as "ID" and "Code" are swapped, because the leftmost one is used. */
 static bool has_both_names(const struct catalog_value *listed, const struct catalog_value *listing)
 {
 	const char *names[CATALOG_READER_NAMING_MAX], *others[CATALOG_READER_NAMING_MAX];
@@ -116,14 +117,14 @@ static bool has_both_names(const struct catalog_value *listed, const struct cata
 	       has_beside(listing, names[0]);
 }
 
-/* The addresses of all files, which may stand in another order now.  Returns how many. */
+/* List the URLs of all files, whose order may have changed.  Returns their number. */
 static size_t list_files(const struct catalog_value *listing, const char *names[NAMES_MAX])
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	static const char *const keys[] = {"accessURL", "downloadURL"};
 	size_t count = 0;
 
-	if (catalog_value_count(files) < 2) /* it names the listing anyhow */
+	if (catalog_value_count(files) < 2) /* a single file's URL is tried anyway */
 		return 0;
 	for (size_t i = 0; i < catalog_value_count(files); i++)
 		for (size_t k = 0; k < sizeof keys / sizeof *keys && count < NAMES_MAX; k++) {
@@ -134,7 +135,7 @@ static size_t list_files(const struct catalog_value *listing, const char *names[
 	return count;
 }
 
-/* Whether a dataset without identifier, which the address of one of its files named, is this one.
+/* Whether a dataset without an identifier, whose id came from one of its file URLs, is this one.
  * Two datasets may share a file, such as a codebook. */
 static bool has_same_files(const struct catalog_value *listed, const struct catalog_value *listing)
 {
@@ -143,7 +144,8 @@ static bool has_same_files(const struct catalog_value *listed, const struct cata
 		       catalog_value_count(catalog_value_get(listing, "distribution"));
 }
 
-/* What other columns say that may be an identifier: one word.  Returns how many. */
+/* List the single-word values of unmapped columns, which may be identifiers.  Returns their
+ * number. */
 static size_t list_beside(const struct catalog_value *listing, const char *names[NAMES_MAX])
 {
 	const struct catalog_value *extra = catalog_value_get(listing, "extra");
@@ -158,8 +160,8 @@ static size_t list_beside(const struct catalog_value *listing, const char *names
 	return count;
 }
 
-/* Whether the log lists under id what is_it() says is the dataset of listing.  Returns 0, -ENOENT,
- * -EIO, -ENOMEM. */
+/* Check that the log has a listing under id and that is_it() matches it with this listing.  Returns
+ * 0, -ENOENT, -EIO, -ENOMEM. */
 static int
 check(struct catalog_txn *txn, uint32_t log, const char *id, const struct catalog_value *listing,
       bool (*is_it)(const struct catalog_value *listed, const struct catalog_value *listing))
@@ -179,7 +181,7 @@ check(struct catalog_txn *txn, uint32_t log, const char *id, const struct catalo
 	return r == -EBADMSG || r == -E2BIG ? -EIO : r;
 }
 
-/* Make the id that a name leads to.  Returns 0, -EINVAL if it is none. */
+/* Derive an id from a prefix and a name.  Returns 0, or -EINVAL if there is no valid id. */
 static int make_id(const char *prefix, const char *name, char ret_id[CATALOG_ID_BYTES_MAX + 1])
 {
 	char text[CATALOG_PREFIX_BYTES_MAX + CATALOG_ID_BYTES_MAX + 1];
@@ -190,7 +192,7 @@ static int make_id(const char *prefix, const char *name, char ret_id[CATALOG_ID_
 	return catalog_id_make(text, ret_id) == 0 ? 0 : -EINVAL;
 }
 
-/* Look for a dataset under what names it, if it is not listed under id. */
+/* Look for a dataset under each of the names, unless it is already listed under id. */
 static int find(struct catalog_store *store, uint32_t log, const char *prefix, const char *id,
 		const struct catalog_value *listing, const char *const *names, size_t count,
 		bool (*is_it)(const struct catalog_value *listed,
@@ -221,7 +223,7 @@ static int find(struct catalog_store *store, uint32_t log, const char *prefix, c
 	return r;
 }
 
-/* Whether id was made of what names a listing; else whoever publishes it chose it. */
+/* Whether id was derived from one of the listing's names rather than chosen by the publisher. */
 static bool is_made(const char *prefix, const char *const *names, const char *id)
 {
 	char made[CATALOG_ID_BYTES_MAX + 1];
@@ -255,13 +257,14 @@ static int note(struct catalog_value **known_as, const char *id, const char *as)
 	return catalog_map_append(&fields, *known_as);
 }
 
-/* The first address among what names a listing; NULL if there is none. */
+/* Return the first URL among a listing's names, or NULL. */
 static const char *link_of(const char *const *names)
 {
 	return names[1] != NULL ? names[1] : names[2] != NULL ? names[2] : names[3];
 }
 
-/* Whether a listing's page is the listed one, or was before the text after it was removed. */
+/* Whether a listing's landing page equals the listed one, or did before trailing text was
+ * removed. */
 static bool has_page(const struct catalog_value *listing, const char *page, const char *listed_page)
 {
 	return strcmp(listed_page, page) == 0 ||
@@ -355,8 +358,8 @@ static int find_by_title(struct catalog_store *store, uint32_t log, const char *
 	return r;
 }
 
-/* Find a repository's record that came through another protocol.  It has two identifiers, of which
- * the second is that of OAI-PMH or its bare DOI. */
+/* Find a repository record that was harvested through another protocol.  It has two identifiers;
+ * the second is its OAI-PMH identifier or its bare DOI. */
 static int find_harvested(struct catalog_store *store, uint32_t log, const char *prefix,
 			  const char *id, const struct catalog_value *listing,
 			  char ret_id[CATALOG_ID_BYTES_MAX + 1])
@@ -377,11 +380,11 @@ static int find_harvested(struct catalog_store *store, uint32_t log, const char 
 	if (without("oai:", second) == second && strcmp(bare, second) != 0)
 		return -ENOENT;
 	if (without("10.", bare) != bare) {
-		(void)snprintf(url, sizeof url, DOI_URL "%s", bare); /* a longer one is no DOI */
+		(void)snprintf(url, sizeof url, DOI_URL "%s", bare); /* a DOI always fits */
 		return find_known(store, log, prefix, (const char *[]){names[0], url, bare, second},
 				  4, ret_id);
 	}
-	/* Without a DOI, DCAT named it by its first file or its title. */
+	/* Without a DOI, a DCAT harvest derived the id from the first file or the title. */
 	if (names[1] == NULL || strstr(names[1], "/records/") == NULL)
 		return -ENOENT;
 	r = find_known(store, log, prefix, (const char *[]){names[0], second, names[3]}, 3, ret_id);
@@ -419,7 +422,7 @@ static int find_version(struct catalog_store *store, uint32_t log, const char *p
 	r = make_id(prefix, names[0], ret_id) == 0 ? catalog_store_begin(store, &txn) : -ENOENT;
 	if (r != 0)
 		return r;
-	/* If both ids have this version, the one that names it stays. */
+	/* If both ids have this version, keep the id that includes the version. */
 	r = names[0] == versioned ? -ENOENT : check(txn, log, id, listing, has_same_version);
 	if (r == -ENOENT)
 		r = check(txn, log, ret_id, listing, has_same_version);

@@ -1,5 +1,5 @@
-/* node/http/api/follow.c - both forms say the same: a JSON object for each change, and one with the
- * place that they lead to, which is the id of its event. */
+/* node/http/api/follow.c - the change feed, as JSON lines or server-sent events.  Both forms have
+ * one JSON object per change, followed by one with the new position, which is also the event id. */
 #include "node/http/api/follow.h"
 
 #include <errno.h>
@@ -14,9 +14,9 @@
 
 #define EVENTS_AT_ONCE 100
 
-/* --- asking --------------------------------------------------------------------------------- */
+/* --- requests ------------------------------------------------------------------------------- */
 
-/* "limit" as a number: 0 is none, which the answer refuses. */
+/* Parse "limit".  Returns 0 if it is invalid, which the request handler rejects. */
 static int64_t number_of(const char *text)
 {
 	int64_t number = 0;
@@ -28,7 +28,7 @@ static int64_t number_of(const char *text)
 	return *text == '\0' ? number : 0;
 }
 
-/* What has changed since a place (NULL: all); limit is 0 if nobody says. */
+/* Request the changes since a position (NULL for all).  A negative limit selects the default. */
 static int ask(struct node_session *session, const char *after, int64_t limit,
 	       struct catalog_value **ret_answer, struct node_error *ret_error)
 {
@@ -62,7 +62,8 @@ static int put(const char *before, const struct catalog_value *value, const char
 	return r == 0 ? catalog_buffer_append(text, behind, strlen(behind)) : r;
 }
 
-/* The last line tells where to go on.  The caller owns it; NULL when out of memory. */
+/* Build the last line, which has the position to resume from.  The caller owns it.  Returns NULL
+ * when out of memory. */
 static struct catalog_value *place_of(const struct catalog_value *answer)
 {
 	struct catalog_value *last = catalog_value_new_map();
@@ -77,7 +78,7 @@ static struct catalog_value *place_of(const struct catalog_value *answer)
 	return NULL;
 }
 
-/* Write all that an answer says.  Returns 0, -ENOMEM. */
+/* Write all items of a response and its position.  Returns 0, -ENOMEM. */
 static int put_all(const struct catalog_value *answer, enum node_http_request_form form,
 		   struct catalog_buffer *text)
 {
@@ -117,22 +118,23 @@ static int answer_lines(struct node_http_context *context, struct node_http_repl
 struct follower {
 	struct node_http_events *events;
 	struct node_session *session;
-	struct catalog_value *after; /* a text; NULL: all is new */
+	struct catalog_value *after; /* a string; NULL to start at the beginning */
 	bool is_level;
 	struct catalog_buffer text;
-	size_t read;             /* of text */
-	int64_t begun_s, said_s; /* when something was sent last */
+	size_t read;             /* bytes of text already sent */
+	int64_t begun_s, said_s; /* said_s: time of the last output */
 };
 
 static int64_t now_s(void)
 {
 	struct timespec now;
 
-	(void)clock_gettime(CLOCK_MONOTONIC, &now); /* this clock is always there */
+	(void)clock_gettime(CLOCK_MONOTONIC, &now); /* this clock is always available */
 	return (int64_t)now.tv_sec;
 }
 
-/* Get what is new; with nothing new there is no event, but for the first, which tells the place. */
+/* Fetch new changes.  Without changes no event is written, except on the first call, which reports
+ * the position. */
 static int fetch(struct follower *follower, struct node_error *error)
 {
 	const char *before = catalog_value_text(follower->after);
@@ -155,11 +157,11 @@ static int fetch(struct follower *follower, struct node_error *error)
 	return r;
 }
 
-/* Have the next events in follower->text.  Returns 0, 1 at the end, -EAGAIN if there are none yet,
- * or as node_control_handle(). */
+/* Fill follower->text with the next events.  Returns 0, 1 at the end, -EAGAIN if there are none
+ * yet, or as node_control_handle(). */
 static int go_on(struct follower *follower)
 {
-	static const char beat[] = ":\n\n"; /* a remark, which clients pass over */
+	static const char beat[] = ":\n\n"; /* a comment, which clients ignore */
 	int r;
 
 	if (node_http_events_are_over(follower->events) ||
@@ -213,7 +215,8 @@ static void end_events(void *arg)
 	free(follower);
 }
 
-/* Where a client goes on: it says so itself when it comes again, whatever stands in the address. */
+/* Return the position to resume from.  The event id that a client sends when it reconnects
+ * overrides the URL parameter. */
 static const char *place_in(const struct node_http_context *context)
 {
 	return context->event != NULL && context->event[0] != '\0'
@@ -250,7 +253,7 @@ static int answer_events(struct node_http_context *context, struct node_http_rep
 		if (follower->after == NULL)
 			return node_error_set(error, -ENOMEM, "out of memory");
 	}
-	return fetch(follower, error); /* so that an error is told before anything is sent */
+	return fetch(follower, error); /* report errors before the stream starts */
 }
 
 int node_http_follow_changes(struct node_http_context *context, struct node_http_reply *reply,

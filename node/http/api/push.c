@@ -37,8 +37,8 @@ static struct node_push push_of(const struct node_http_context *context)
 	return push;
 }
 
-/* The id that a path names: "rice", and as in other places "nbs/rice" of our member nbs.  Returns
- * 0, -ENOENT if this node is of no member, -EACCES. */
+/* Get the id from the path: "rice", or "nbs/rice" if our member is nbs, as in other routes.
+ * Returns 0, -ENOENT if this node is a mirror, -EACCES. */
 static int read_id(const struct node_http_context *context, const char **ret_id,
 		   struct node_error *error)
 {
@@ -81,8 +81,8 @@ static bool is_listed(const struct catalog_value *show)
 	return strcmp(catalog_value_get_text(show, "state"), "current") == 0;
 }
 
-/* Find what is under id, and whether it is what the request wants to be there; *ret_show is NULL if
- * there was never anything.  Returns 0, -ECANCELED, or as node_control_handle(). */
+/* Look up id and check the request's If-Match and If-None-Match conditions.  *ret_show is NULL if
+ * the id was never published.  Returns 0, -ECANCELED, or as node_control_handle(). */
 static int look(const struct node_http_context *context, const char *id,
 		struct catalog_value **ret_show, struct node_error *error)
 {
@@ -119,7 +119,7 @@ static int look(const struct node_http_context *context, const char *id,
 	return r;
 }
 
-/* --- answers -------------------------------------------------------------------------------- */
+/* --- responses ------------------------------------------------------------------------------ */
 
 static struct catalog_value *checkpoint_of(const struct catalog_value *show)
 {
@@ -132,11 +132,11 @@ static struct catalog_value *checkpoint_of(const struct catalog_value *show)
 	fields = catalog_map_new();
 	catalog_map_count(&fields, "size", catalog_value_get_count(from, "size"));
 	catalog_map_text(&fields, "root", catalog_value_get_text(from, "root"));
-	(void)catalog_map_close(&fields, &map); /* NULL says it */
+	(void)catalog_map_close(&fields, &map); /* map stays NULL on failure */
 	return map;
 }
 
-/* Say what was done, and what proves it: show is how it is now. */
+/* Respond with the outcome and its evidence.  show is the listing's current state. */
 static int answer(const struct node_http_context *context, const char *id, const char *outcome,
 		  const struct catalog_value *done, const struct catalog_value *show,
 		  struct node_http_reply *reply, struct node_error *error)
@@ -160,7 +160,7 @@ static int answer(const struct node_http_context *context, const char *id, const
 			  catalog_value_get_count(catalog_value_get(show, "entry"), "index"));
 	catalog_map_value(&fields, "checkpoint", checkpoint_of(show));
 	node_evidence_fields(&fields, context->prefix, context->member, id);
-	(void)catalog_map_close(&fields, &value); /* NULL says it */
+	(void)catalog_map_close(&fields, &value); /* value stays NULL on failure */
 	if (node_http_reply_json(reply, value) != 0)
 		return node_error_set(error, -ENOMEM, "out of memory");
 	if (is_listed(show))
@@ -172,7 +172,7 @@ static int answer(const struct node_http_context *context, const char *id, const
 	return 0;
 }
 
-/* A listing that is not valid: takes what is wrong with it. */
+/* Respond with 422 for an invalid listing.  Takes ownership of rejected. */
 static int answer_rejected(struct catalog_value *rejected, struct node_http_reply *reply,
 			   struct node_error *error)
 {
@@ -215,7 +215,7 @@ int node_http_push_get(struct node_http_context *context, struct node_http_reply
 
 /* --- writing -------------------------------------------------------------------------------- */
 
-/* The listing that was sent.  Returns 0, -EINVAL, -ENOMEM. */
+/* Parse the listing in the request body.  Returns 0, -EINVAL, -ENOMEM. */
 static int read_listing(const struct node_http_context *context, struct catalog_value **ret_listing,
 			struct node_error *error)
 {
@@ -232,7 +232,7 @@ static int read_listing(const struct node_http_context *context, struct catalog_
 	return 0;
 }
 
-/* Whether the token is good for an id.  Returns 0, -EACCES. */
+/* Check that the token permits this id.  Returns 0, -EACCES. */
 static int check_scope(const struct node_http_context *context, const char *id,
 		       struct node_error *error)
 {
@@ -246,7 +246,7 @@ static int check_scope(const struct node_http_context *context, const char *id,
 			      prefix);
 }
 
-/* Put it, and show how it is then. */
+/* Publish a listing and respond with its new state. */
 static int put(const struct node_http_context *context, const char *id,
 	       const struct catalog_value *listing, struct node_http_reply *reply,
 	       struct node_error *error)
@@ -308,7 +308,7 @@ int node_http_push_withdraw(struct node_http_context *context, struct node_http_
 		r = node_error_set(ret_error, -ENOENT,
 				   "%s has never published a listing with id \"%s\"",
 				   context->member, id);
-	if (r == 0 && is_listed(show)) { /* who asks again gets the same */
+	if (r == 0 && is_listed(show)) { /* repeating the request changes nothing */
 		outcome = "withdrawn";
 		catalog_value_free(show);
 		show = NULL;

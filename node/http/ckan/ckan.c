@@ -1,4 +1,4 @@
-/* node/http/ckan/ckan.c - the table of actions, and the envelope around what they give. */
+/* node/http/ckan/ckan.c - the table of CKAN actions and the response envelope. */
 #include "node/http/ckan/ckan.h"
 
 #include <errno.h>
@@ -56,7 +56,7 @@ void node_ckan_free(struct node_ckan *ckan)
 	if (ckan == NULL)
 		return;
 	if (ckan->orders != NULL)
-		(void)pthread_mutex_destroy(&ckan->orders->mutex); /* nobody holds it */
+		(void)pthread_mutex_destroy(&ckan->orders->mutex); /* not locked */
 	free(ckan->orders);
 	if (ckan->rosters != NULL) {
 		node_ckan_roster_forget(ckan);
@@ -86,7 +86,7 @@ static int answer_zero(struct node_ckan_call *ask)
 	return ask->result != NULL ? 0 : -ENOMEM;
 }
 
-/* Nobody has an account here, nobody follows, nothing is told of activities. */
+/* Return an empty list: this catalogue has no accounts, followers or activity streams. */
 static int answer_nothing(struct node_ckan_call *ask)
 {
 	ask->result = catalog_value_new_list();
@@ -202,7 +202,7 @@ static int answer_help(struct node_ckan_call *ask)
 	return ask->result != NULL ? 0 : -ENOMEM;
 }
 
-/* Whether CKAN has such an action, which changes something. */
+/* Whether the name is that of a CKAN write action. */
 static bool is_writing(const char *name)
 {
 	static const char *const ends[] = {"_create", "_update", "_patch",   "_delete",
@@ -220,7 +220,7 @@ static bool is_writing(const char *name)
 
 /* --- the envelope ------------------------------------------------------------------------- */
 
-/* The function that a script wants the answer to be given to; NULL: none. */
+/* Return the name of the JSONP callback, or NULL. */
 static const char *callback_of(const struct node_ckan_call *ask)
 {
 	const char *name = node_ckan_call_text(ask, "callback");
@@ -261,7 +261,7 @@ static int begin(const struct node_ckan_call *ask, bool has_succeeded,
 	return r;
 }
 
-/* Write what goes around the result. */
+/* Write the envelope text before and after the result. */
 static int frame(struct node_ckan_call *ask)
 {
 	const char *callback = callback_of(ask);
@@ -289,7 +289,7 @@ static int send_result(struct node_ckan_call *ask)
 	return r == 0 ? catalog_buffer_append(body, ask->after.bytes, ask->after.len) : r;
 }
 
-/* What a code of an action's is in CKAN. */
+/* Map an action's error code to CKAN's status, error type and message. */
 static void explain(struct node_ckan_call *ask, int r)
 {
 	static const struct {
@@ -327,7 +327,7 @@ static int send_error(struct node_ckan_call *ask, int code)
 	explain(ask, code);
 	if (ask->error.text[0] == '\0')
 		(void)node_error_set(&ask->error, code, "%s", ask->type);
-	node_http_reply_close(ask->reply); /* with the stream that may have failed */
+	node_http_reply_close(ask->reply); /* also closes a failed stream */
 	ask->reply->status = ask->status;
 	ask->reply->type = JSON_TYPE;
 	r = begin(ask, false, body);
@@ -342,7 +342,7 @@ static int send_error(struct node_ckan_call *ask, int code)
 	return r == 0 ? catalog_buffer_print(body, has_key ? "]}}\n" : "}}\n") : r;
 }
 
-/* CKAN's answer to what is no question: a text alone. */
+/* Respond to a malformed request as CKAN does, with a bare JSON string. */
 static int send_bad_request(struct node_http_reply *reply, const char *what, const char *more)
 {
 	struct catalog_buffer text = {0};
@@ -394,7 +394,7 @@ int node_ckan_version(struct node_http_context *context, struct node_http_reply 
 		       : node_error_set(ret_error, -ENOMEM, "out of memory");
 }
 
-/* What status_show gives, without anything around it. */
+/* Return the result of status_show without the envelope. */
 int node_ckan_status(struct node_http_context *context, struct node_http_reply *reply,
 		     struct node_error *ret_error)
 {

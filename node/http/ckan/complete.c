@@ -10,10 +10,10 @@
 #include "node/http/ckan/search.h"
 #include "node/http/ckan/site.h"
 
-#define NAMES   20 /* unless more are asked for */
+#define NAMES   20 /* default limit */
 #define FORMATS 5
 
-/* What was typed, and how many are wanted.  Returns 0, -EINVAL. */
+/* Read the "q" and "limit" parameters.  Returns 0, -EINVAL. */
 static int read_typed(struct node_ckan_call *ask, int64_t standard, const char **ret_typed,
 		      int64_t *ret_limit)
 {
@@ -24,7 +24,7 @@ static int read_typed(struct node_ckan_call *ask, int64_t standard, const char *
 				     ret_limit);
 }
 
-/* {id, name, title} of each that a list finds with the same q. */
+/* Run a list action with the same q and return {id, name, title} for each result. */
 static int complete(struct node_ckan_call *ask, node_ckan_call_action *list)
 {
 	struct catalog_value *found, *names = catalog_value_new_list();
@@ -68,7 +68,7 @@ int node_ckan_complete_group(struct node_ckan_call *ask)
 	return complete(ask, node_ckan_site_groups);
 }
 
-/* The most frequent formats that have it in them, in small letters as CKAN has them. */
+/* List the most frequent formats that contain q, in lower case as in CKAN. */
 int node_ckan_complete_format(struct node_ckan_call *ask)
 {
 	struct catalog_value *items = NULL;
@@ -113,8 +113,8 @@ static int append_match(struct catalog_value *list, const struct catalog_value *
 	return catalog_map_append(&fields, list);
 }
 
-/* What finds datasets whose title has the words typed, the last of them half written perhaps, or
- * whose name has it all. */
+/* Write a filter for datasets whose title has the words of q, the last one as a prefix, or whose
+ * name contains all of q. */
 static int write_typed(const char *q, struct catalog_buffer *filter_text)
 {
 	static const char signs[] = "\":()*?\\[]{}+-!^~";

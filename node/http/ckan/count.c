@@ -43,12 +43,12 @@ static void copy(char to[CATALOG_EXPORT_CKAN_PART_TAG_BYTES], const char *text)
 	size_t len = strnlen(text, CATALOG_EXPORT_CKAN_PART_TAG_BYTES - 1);
 
 	while (len > 0 && text[len] != '\0' && ((uint8_t)text[len] & 0xc0) == 0x80)
-		len--; /* not within a character */
+		len--; /* do not split a character */
 	memcpy(to, text, len);
 	to[len] = '\0';
 }
 
-/* What a value of the index is called in CKAN.  False if CKAN has no such value. */
+/* Get the CKAN name and title of an index value.  Returns false if CKAN has no such value. */
 static bool name_item(const struct node_ckan_match *match, enum catalog_index_facet facet,
 		      const char *value, struct item *ret_item)
 {
@@ -84,13 +84,13 @@ static bool name_item(const struct node_ckan_match *match, enum catalog_index_fa
 	}
 }
 
-/* Add to the item of that name, or append one. */
+/* Add count to the item with the same name, or append a new item. */
 static int add_item(struct catalog_value *items, const struct item *item, uint64_t count)
 {
 	struct catalog_value *fields;
 
 	for (size_t i = 0; i < catalog_value_count(items); i++) {
-		/* The list is ours to change. */
+		/* We own the list, so it is safe to cast away const. */
 		struct catalog_value *one =
 			(struct catalog_value *)(uintptr_t)catalog_value_at(items, i, NULL);
 
@@ -107,7 +107,7 @@ static int add_item(struct catalog_value *items, const struct item *item, uint64
 	return catalog_map_append(&fields, items);
 }
 
-/* At most so many of what was found of a facet, at least so frequent. */
+/* List at most `most` values of a facet, each with a count of at least `least`. */
 static int make_items(const struct node_ckan_match *match, const struct facet *facet,
 		      const struct catalog_found *found, size_t most, uint64_t least,
 		      struct catalog_value **ret_items)
@@ -132,7 +132,7 @@ static int make_items(const struct node_ckan_match *match, const struct facet *f
 	return r;
 }
 
-/* --- of a search -------------------------------------------------------------------------- */
+/* --- search facets ------------------------------------------------------------------------ */
 
 static int by_title_down(const void *a, const void *b)
 {
@@ -142,7 +142,7 @@ static int by_title_down(const void *a, const void *b)
 		       catalog_value_get_text(*y, "display_name"));
 }
 
-/* {title, items}, which are sorted backwards, as CKAN does. */
+/* Build {title, items}, with the items in descending order as in CKAN. */
 static struct catalog_value *make_search_facet(const char *field, const struct catalog_value *items)
 {
 	size_t count = catalog_value_count(items);
@@ -164,7 +164,7 @@ static struct catalog_value *make_search_facet(const char *field, const struct c
 		if (catalog_value_append(list, catalog_value_clone(sorted[i])) != 0)
 			catalog_map_drop(&fields);
 	catalog_map_value(&fields, "items", list);
-	(void)catalog_map_close(&fields, &facet); /* NULL says it */
+	(void)catalog_map_close(&fields, &facet); /* facet stays NULL on failure */
 	free(sorted);
 	return facet;
 }
@@ -205,7 +205,7 @@ static int refuse(struct node_ckan_call *ask, const char *field, const char *pro
 					   "Search Query is invalid: ");
 }
 
-/* Count the asked fields of what a match has left. */
+/* Count the requested facet fields over the matching rows. */
 static int count(struct node_ckan_call *ask, struct node_ckan_match *match,
 		 const struct catalog_value *fields, struct catalog_value *plain,
 		 struct catalog_value *search)
@@ -240,7 +240,7 @@ static int count(struct node_ckan_call *ask, struct node_ckan_match *match,
 		struct catalog_value *items = NULL;
 
 		if (field != NULL && catalog_value_get(plain, field) != NULL)
-			continue; /* asked for twice */
+			continue; /* duplicate field */
 		if (most > CATALOG_INDEX_VALUES_MAX && facet->facet != CATALOG_INDEX_FACET_THEME &&
 		    found.facets[facet->facet].distinct > CATALOG_INDEX_VALUES_MAX)
 			r = refuse(ask, field,

@@ -30,7 +30,7 @@ static uint64_t *new_rows(const struct node_ckan_match *match)
 
 struct gathering {
 	const struct node_ckan_match *match;
-	uint64_t *found; /* NULL: only look whether it is left */
+	uint64_t *found; /* NULL: filter without collecting rows */
 };
 
 static void gather(void *arg, size_t segment, uint32_t window, uint64_t *bits)
@@ -49,7 +49,8 @@ static bool is_over(void *arg)
 	return node_budget_is_spent();
 }
 
-/* Search within the set.  A partial result is an error, because clients would take it for all. */
+/* Search within the set.  A partial result is an error, because clients would treat it as
+ * complete. */
 static int ask(const struct node_ckan_match *match, const struct catalog_query *query,
 	       uint64_t *found, struct catalog_found *ret_found, struct node_error *error)
 {
@@ -112,7 +113,7 @@ int node_ckan_filter_count(struct node_ckan_match *match, uint32_t facets, size_
 	return ask(match, &query, NULL, ret_found, ret_error);
 }
 
-/* Add what the index finds to found. */
+/* Add the rows that match an index query to found. */
 static int find(const struct node_ckan_match *match, struct catalog_query *query, uint64_t *found,
 		struct node_error *error)
 {
@@ -127,7 +128,7 @@ static int find(const struct node_ckan_match *match, struct catalog_query *query
 	return r;
 }
 
-/* A word or phrase as the index's own language has it, of which no sign is left. */
+/* Search for a word or phrase, quoted so that none of its characters acts as an index operator. */
 static int find_words(const struct node_ckan_match *match, const struct node_ckan_query_node *node,
 		      const char *field, uint64_t *found, struct node_error *error)
 {
@@ -155,7 +156,7 @@ static int find_words(const struct node_ckan_match *match, const struct node_cka
 	return r;
 }
 
-/* --- what only the listings know ---------------------------------------------------------- */
+/* --- fields that are not indexed ---------------------------------------------------------- */
 
 /* Read the listings of the set, and set found to those that match. */
 static int scan(const struct node_ckan_match *match, const struct node_ckan_query_node *node,
@@ -198,9 +199,9 @@ static int scan(const struct node_ckan_match *match, const struct node_ckan_quer
 	return r < 0 ? r : 0;
 }
 
-/* --- values of facets --------------------------------------------------------------------- */
+/* --- facet values ------------------------------------------------------------------------- */
 
-/* Whether a value is what a node says. */
+/* Whether a value matches a query node. */
 static bool is_value(const struct node_ckan_query_node *node, const char *value)
 {
 	if (node->kind == NODE_CKAN_QUERY_ANY)
@@ -209,7 +210,7 @@ static bool is_value(const struct node_ckan_query_node *node, const char *value)
 						    : strcasecmp(node->text, value) == 0;
 }
 
-/* Rows that have any value of a facet that a node stands for. */
+/* Find the rows with any facet value that matches a query node. */
 static int find_values(const struct node_ckan_match *match, enum catalog_index_facet facet,
 		       const struct node_ckan_query_node *node, uint64_t *found,
 		       struct node_error *error)
@@ -245,7 +246,7 @@ static int find_values(const struct node_ckan_match *match, enum catalog_index_f
 	return r;
 }
 
-/* "notspecified" is what no listing says. */
+/* Find rows by licence.  "notspecified" matches the listings without one. */
 static int find_licence(const struct node_ckan_match *match,
 			const struct node_ckan_query_node *node, uint64_t *found,
 			struct node_error *error)
@@ -299,7 +300,7 @@ static int find_value(const struct node_ckan_match *match, enum catalog_index_fa
 	else if (catalog_theme_label(node->text) != NULL)
 		query.theme = node->text;
 	else
-		return 0; /* no group of ours */
+		return 0; /* unknown group */
 	return find(match, &query, found, error);
 }
 
@@ -309,7 +310,7 @@ struct range {
 	int64_t from_s, to_s;
 };
 
-/* What a range or a time is in seconds, both ends included. */
+/* Convert a range or a single time to an inclusive range of seconds. */
 static int read_times(const struct node_ckan_match *match, const struct node_ckan_query_node *node,
 		      struct range *ret_range, struct node_error *error)
 {
@@ -445,7 +446,8 @@ static int find_member(const struct node_ckan_match *match, bool is_by_id,
 
 /* --- fields ------------------------------------------------------------------------------- */
 
-/* A field that has one value for all there is. */
+/* Whether the field has the same value for all datasets.  If so, *ret_is_true is whether it
+ * matches. */
 static bool is_constant(const struct node_ckan_query_node *node, bool *ret_is_true)
 {
 	static const char *const values[][2] = {
@@ -544,7 +546,7 @@ static int find_leaf(const struct node_ckan_match *match, const struct node_ckan
 
 /* --- the tree ----------------------------------------------------------------------------- */
 
-/* Set found, which is empty, to those rows of match that the tree below a node finds. */
+/* Set found, which must be empty, to the rows of match that satisfy the subtree at node. */
 static int find_node(const struct node_ckan_match *match, const struct node_ckan_query *query,
 		     uint16_t node, uint64_t *found, struct node_error *error);
 
@@ -565,7 +567,8 @@ static int find_each(const struct node_ckan_match *match, const struct node_ckan
 
 		r = one == NULL ? -ENOMEM : find_node(&left, query, child, one, error);
 		for (size_t i = 0; r == 0 && i < match->words; i++) {
-			/* What is asked next: of AND what is left, of OR what is missing. */
+			/* The next operand tests the remaining matches for AND, and the unmatched
+			 * rows for OR. */
 			left.rows[i] &= is_and ? one[i] : ~one[i];
 			found[i] = is_and ? left.rows[i] : found[i] | one[i];
 		}

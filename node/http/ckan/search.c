@@ -19,12 +19,12 @@
 #include "node/http/ckan/sort.h"
 #include "node/http/ckan/stream.h"
 
-#define RANKED_MAX  CATALOG_INDEX_HITS_MAX /* those after them are in the order of their coming */
-#define WORDS_LEAST 3 /* of a question of which some may be missing, if nothing has all */
+#define RANKED_MAX  CATALOG_INDEX_HITS_MAX /* further matches are in arrival order */
+#define WORDS_LEAST 3                      /* minimum query length for partial matching */
 
-/* --- what is found ------------------------------------------------------------------------ */
+/* --- matching ----------------------------------------------------------------------------- */
 
-/* Leave what a filter lets through. */
+/* Keep the rows that match a filter query. */
 static int filter(struct node_ckan_call *ask, struct node_ckan_match *match, const char *text)
 {
 	struct node_ckan_query *query = malloc(sizeof *query);
@@ -65,7 +65,8 @@ static int filter_all(struct node_ckan_call *ask, struct node_ckan_match *match)
 	return r;
 }
 
-/* Whether all below a node is words, which the search index ranks; appended in its language. */
+/* Append a subtree in the index's query syntax.  Returns whether it consists only of words, which
+ * the index can rank. */
 static bool write_words(const struct node_ckan_query *query, uint16_t node,
 			struct catalog_buffer *text)
 {
@@ -102,7 +103,7 @@ static bool write_words(const struct node_ckan_query *query, uint16_t node,
 	return catalog_buffer_print(text, ") ") == 0;
 }
 
-/* Split q: what is words goes to *words, the rest lets through at once. */
+/* Split q: append its words to *words, and apply the other clauses as filters immediately. */
 static int split(struct node_ckan_call *ask, struct node_ckan_match *match, const char *q,
 		 struct catalog_buffer *words)
 {
@@ -133,7 +134,7 @@ static size_t count_words(const char *text)
 	return count;
 }
 
-/* Leave what has the words, and rank it. */
+/* Keep the rows that contain the words, and rank them. */
 static int rank(struct node_ckan_call *ask, struct node_ckan_match *match, const char *words,
 		bool is_plain, size_t most, struct catalog_found *ret_ranked)
 {
@@ -146,7 +147,7 @@ static int rank(struct node_ckan_call *ask, struct node_ckan_match *match, const
 	r = node_ckan_filter_any(match, &query, &ask->error);
 	if (r < 0)
 		return r;
-	query.lenient = r == 0; /* nothing has all words: then what has some of them */
+	query.lenient = r == 0; /* if no row has all words, accept some of them */
 	return node_ckan_filter_index(match, &query, ret_ranked, &ask->error);
 }
 
@@ -173,7 +174,7 @@ static int find(struct node_ckan_call *ask, struct node_ckan_match *match, size_
 
 /* --- pages -------------------------------------------------------------------------------- */
 
-/* What decides what is found, and its order. */
+/* Hash the parameters that determine the results and their order. */
 static int make_key(const struct node_ckan_call *ask, struct catalog_hash *ret_key)
 {
 	static const char *const names[] = {"q", "fq", "fq_list", "sort", "ext_bbox", "extras"};
@@ -371,7 +372,7 @@ int node_ckan_search_packages(struct node_ckan_call *ask)
 
 /* --- lists -------------------------------------------------------------------------------- */
 
-/* Set what the search takes from what a list does. */
+/* Set a search parameter on behalf of a list action. */
 static int set_text(struct node_ckan_call *ask, const char *name, const char *text)
 {
 	return catalog_value_set(ask->given, name, catalog_value_new_string(text));

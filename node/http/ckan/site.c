@@ -23,7 +23,7 @@
 
 /* --- organizations and groups ------------------------------------------------------------- */
 
-/* What an organization or a group has beyond what a dataset says of it. */
+/* Add the fields that an organization or group has only when it is not embedded in a dataset. */
 static int complete(struct catalog_value *object, uint64_t datasets)
 {
 	static const char *const lists[] = {"users", "groups", "tags", "extras"};
@@ -42,7 +42,7 @@ static int complete(struct catalog_value *object, uint64_t datasets)
 	return r;
 }
 
-/* Append to a list what is complete then; taken. */
+/* Complete an object and append it to a list, taking ownership. */
 static int append(struct catalog_value *list, struct catalog_value *object, uint64_t datasets)
 {
 	int r = object == NULL ? -ENOMEM : complete(object, datasets);
@@ -53,7 +53,7 @@ static int append(struct catalog_value *list, struct catalog_value *object, uint
 	return r;
 }
 
-/* Members that list something, or still may. */
+/* List the members, except expelled ones without visible listings. */
 static int list_organizations(struct node_ckan_call *ask, struct catalog_value *list)
 {
 	struct node_ckan *ckan = node_ckan_of(ask->http);
@@ -72,14 +72,14 @@ static int list_organizations(struct node_ckan_call *ask, struct catalog_value *
 		    (r = catalog_hidden_count(txn, member->index, &hidden)) != 0 ||
 		    (member->standing == CATALOG_STANDING_EXPELLED && status.live == hidden.total))
 			continue;
-		(void)node_ckan_dataset_organization(ckan, member, &one); /* NULL says it */
+		(void)node_ckan_dataset_organization(ckan, member, &one); /* NULL on failure */
 		r = append(list, one, status.live - hidden.total);
 	}
 	catalog_store_end(txn);
 	return r;
 }
 
-/* The themes of the European Union's, with or without datasets. */
+/* List the EU data themes, including those without datasets. */
 static int list_groups(struct node_ckan_call *ask, struct catalog_value *list)
 {
 	struct catalog_export_make make = {.error = 0};
@@ -129,7 +129,7 @@ static int make_list(struct node_ckan_call *ask, list_function *fill,
 	return r;
 }
 
-/* --- lists of them ------------------------------------------------------------------------ */
+/* --- list and show actions ---------------------------------------------------------------- */
 
 static bool is_in(const struct catalog_value *names, const char *name)
 {
@@ -147,7 +147,8 @@ static bool is_wanted(const struct catalog_value *one, const struct catalog_valu
 		strcasestr(catalog_value_get_text(one, "title"), q) != NULL);
 }
 
-/* "name asc", "title desc", "package_count", "packages": of these the most first. */
+/* Compare for sorts such as "name asc", "title desc", "package_count" and "packages".  The last two
+ * are descending by default. */
 static int compare(const void *a, const void *b, void *arg)
 {
 	const struct catalog_value *const *x = a, *const *y = b;
@@ -182,7 +183,7 @@ static int check_sort(struct node_ckan_call *ask, const char *sort)
 				     "Cannot sort by this field; use name, title or package_count");
 }
 
-/* Give a part of a list, in order: objects, or their names. */
+/* Set the result to one page of the filtered and sorted list, as objects or as names. */
 static int give_list(struct node_ckan_call *ask, const struct catalog_value *all,
 		     const char *filter)
 {
@@ -246,7 +247,7 @@ int node_ckan_site_groups(struct node_ckan_call *ask)
 	return answer_list(ask, list_groups, "groups");
 }
 
-/* Take the one with this name or id. */
+/* Return the organization or group with the requested name or id. */
 static int show(struct node_ckan_call *ask, list_function *fill, const char *field, size_t datasets)
 {
 	const char *id = node_ckan_call_id(ask, "id");
@@ -324,7 +325,7 @@ int node_ckan_site_resource(struct node_ckan_call *ask)
 struct looking {
 	const struct catalog_value *terms; /* "field:part" */
 	struct catalog_value *found;
-	size_t count, from, to; /* which of them are kept */
+	size_t count, from, to; /* from, to: the range of matches to keep */
 	bool is_partial;        /* count is a lower bound */
 };
 
@@ -340,7 +341,7 @@ static const char *field_text(const struct catalog_value *resource, const char *
 	return ret_digits;
 }
 
-/* Whether a resource has each part in the field before it. */
+/* Whether a resource matches every "field:part" term. */
 static bool has_terms(const struct looking *looking, const struct catalog_value *resource)
 {
 	for (size_t i = 0; i < catalog_value_count(looking->terms); i++) {
@@ -476,7 +477,7 @@ static int by_field(const void *a, const void *b, void *arg)
 	return strcasecmp(catalog_value_get_text(*x, arg), catalog_value_get_text(*y, arg));
 }
 
-/* Put what was found in order, and leave the part that was asked for. */
+/* Sort the results and keep the requested range. */
 static int order(struct looking *looking, const char *field, size_t from, size_t to)
 {
 	size_t count = catalog_value_count(looking->found);
@@ -530,7 +531,7 @@ int node_ckan_site_search_resources(struct node_ckan_call *ask)
 		if (looking.is_partial)
 			catalog_map_bool(&fields, "partial", true);
 		catalog_map_value(&fields, "results", looking.found);
-		looking.found = NULL; /* taken */
+		looking.found = NULL; /* now owned by fields */
 		r = catalog_map_close(&fields, &ask->result);
 	}
 out:
@@ -541,7 +542,7 @@ out:
 
 /* --- licences, the site ------------------------------------------------------------------- */
 
-/* Add a licence by any of its names, unless one with its id is there. */
+/* Add a licence by any of its names, unless its id is already in the list. */
 static int add_licence(struct catalog_value *list, const char *name)
 {
 	struct catalog_licence licence;
@@ -549,7 +550,7 @@ static int add_licence(struct catalog_value *list, const char *name)
 	bool is_open;
 
 	if (catalog_licence_read(name, strlen(name), &licence) != 0 ||
-	    strcmp(licence.ckan, "notspecified") == 0) /* which comes last, in CKAN's words */
+	    strcmp(licence.ckan, "notspecified") == 0) /* added last, with CKAN's title */
 		return 0;
 	for (size_t i = 0; i < catalog_value_count(list); i++)
 		if (strcmp(catalog_value_get_text(catalog_value_at(list, i, NULL), "id"),
@@ -611,7 +612,7 @@ int node_ckan_site_status(struct node_ckan_call *ask)
 		return -ENOMEM;
 	}
 	fields = catalog_map_new();
-	catalog_map_text(&fields, "ckan_version", "2.11.4"); /* whose answers these are like */
+	catalog_map_text(&fields, "ckan_version", "2.11.4"); /* the emulated version */
 	catalog_map_text(&fields, "site_url", ask->http->base);
 	catalog_map_text(&fields, "site_title", catalog_charter_name(ask->http->charter));
 	catalog_map_text(&fields, "site_description", "");

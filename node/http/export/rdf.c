@@ -1,5 +1,5 @@
-/* Pages go on from a place in the order of arrival, which changes do not disturb: what changes
- * meanwhile moves to the end, and is on a later page.  Those of a search go on by its cursor. */
+/* A page continues from a position in arrival order, which is stable: a listing that changes
+ * meanwhile moves to the end and appears on a later page.  Search pages use the search cursor. */
 #include "node/http/export/rdf.h"
 
 #include <errno.h>
@@ -29,7 +29,7 @@ struct page {
 	uint64_t skipped; /* listings before the page that "page" names */
 	struct catalog_export export;
 	struct catalog_export_page view;
-	struct catalog_buffer uri, self, first, next; /* the catalogue's name, and view's URLs */
+	struct catalog_buffer uri, self, first, next; /* the catalogue's URI and the URLs of view */
 	struct node_error *error;
 };
 
@@ -41,7 +41,7 @@ static enum catalog_export_format format_of(enum node_http_request_form form)
 						  : CATALOG_EXPORT_NTRIPLES;
 }
 
-/* What the catalogue is called: at its address, else by the federation's id. */
+/* Build the catalogue's URI from its base URL, or else from the federation id. */
 static int name_catalogue(struct page *page)
 {
 	char hex[CATALOG_HASH_HEX_BYTES];
@@ -87,7 +87,7 @@ int node_http_rdf_dataset(struct node_http_context *context, struct node_http_re
 
 	if (r != 0)
 		return r;
-	if (context->form == NODE_HTTP_REQUEST_HTML) { /* for people there is a page */
+	if (context->form == NODE_HTTP_REQUEST_HTML) { /* redirect browsers to the listing page */
 		struct catalog_buffer there = {0};
 
 		r = catalog_buffer_print(&there, "%s/listing/%s%c", context->base, item.path.bytes,
@@ -108,14 +108,14 @@ int node_http_rdf_dataset(struct node_http_context *context, struct node_http_re
 	return r >= 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 
-/* --- pages in the order of arrival ---------------------------------------------------------- */
+/* --- pages in arrival order ----------------------------------------------------------------- */
 
 static const char *parameter(const struct page *page, const char *name)
 {
 	return node_http_request_parameter(page->context->request, name);
 }
 
-/* Whether a member's listings are asked for: all members' are, or those of who is named. */
+/* Whether a member's listings are requested.  Without a "member" parameter, all are. */
 static bool is_asked_for(const struct page *page, const struct catalog_member *member)
 {
 	const struct node_http_request *request = page->context->request;
@@ -142,7 +142,7 @@ static uint64_t skip_other_members(void *arg, uint32_t log, uint64_t index)
 	return member != NULL && is_asked_for(page, member) ? 0 : UINT64_MAX;
 }
 
-/* Append the URL of the page that begins after a place, or has a number; both may be NULL. */
+/* Append the URL of the page that starts after a position or has a number.  Both may be NULL. */
 static int print_target(const struct page *page, const char *after, const char *number,
 			struct catalog_buffer *url)
 {
@@ -167,7 +167,7 @@ static int print_target(const struct page *page, const char *after, const char *
 	return r < 0 ? r : catalog_buffer_append(url, "", 1);
 }
 
-/* How many listings there are on all pages. */
+/* Count the listings on all pages. */
 static int count_all(const struct page *page, struct catalog_txn *txn, uint64_t *ret_total)
 {
 	const struct catalog_charter *charter = page->context->charter;
@@ -189,7 +189,7 @@ static int count_all(const struct page *page, struct catalog_txn *txn, uint64_t 
 	return r;
 }
 
-/* Where to begin: at the place that the page before named, and not before the time asked for. */
+/* Find the start position: the later of "after" and "modified_since". */
 static int find_start(const struct page *page, struct catalog_txn *txn, uint64_t *ret_place)
 {
 	const char *after = parameter(page, "after"), *since = parameter(page, "modified_since");
@@ -213,8 +213,8 @@ static int find_start(const struct page *page, struct catalog_txn *txn, uint64_t
 	return r;
 }
 
-/* Read the next listing that is asked for; the item points into the arrival.  Returns 0, -ENOENT
- * after the last, -EAGAIN if too many entries were looked at, -ENOMEM, -EIO. */
+/* Read the next requested listing.  The item points into the arrival.  Returns 0, -ENOENT after the
+ * last, -EAGAIN if too many entries were scanned, -ENOMEM, -EIO. */
 static int next_item(const struct page *page, struct catalog_arrival_walk *walk, size_t *looked_at,
 		     struct catalog_arrival *ret_arrival, struct node_http_item *ret_item)
 {
@@ -263,8 +263,8 @@ static int open_walk(struct page *page, struct catalog_txn *txn,
 	return r == -ENOENT ? 0 : r;
 }
 
-/* Write listings until the page is full.  Returns 0 at the end of all, 1 if there may be more, or a
- * negative errno. */
+/* Write listings until the page is full.  Returns 0 after the last listing, 1 if there may be more,
+ * or a negative errno. */
 static int write_arrivals(struct page *page, struct catalog_arrival_walk *walk)
 {
 	size_t looked_at = 0, i = 0;
@@ -290,7 +290,7 @@ static int write_arrivals(struct page *page, struct catalog_arrival_walk *walk)
 	return 1;
 }
 
-/* Link to the next page if it has any listing, or if that takes long to find out. */
+/* Link to the next page if it has a listing, or if finding that out would take too long. */
 static int link_next(struct page *page, struct catalog_arrival_walk *walk)
 {
 	char after[NODE_FOLLOW_PLACE_BYTES];
@@ -342,7 +342,8 @@ static int print_search(const struct page *page, const struct node_http_search *
 	return r < 0 ? r : catalog_buffer_append(url, "", 1);
 }
 
-/* The address of the next page, if there is one.  The list of translated matches has no cursor. */
+/* Write the URL of the next page, if there is one.  The list of translated matches has no
+ * cursor. */
 static int print_next(struct page *page, const struct node_http_search *search,
 		      const struct catalog_value *answer)
 {
@@ -405,7 +406,7 @@ static int write_search(struct page *page)
 					     NODE_HTTP_API_EACH, "", &answer, page->error);
 	if (r != 0)
 		return r;
-	/* Harvesters delete what they are not shown. */
+	/* Harvesters would delete the datasets that a partial result omits. */
 	if (catalog_value_get_bool(answer, "partial")) {
 		catalog_value_free(answer);
 		return node_error_set(page->error, -EAGAIN,
@@ -435,7 +436,7 @@ static int write_search(struct page *page)
 
 /* --- pages ---------------------------------------------------------------------------------- */
 
-/* Whether more is asked for than the order of arrival and a member can give. */
+/* Whether the request has parameters that need a search rather than a walk in arrival order. */
 static bool is_search(const struct node_http_request *request)
 {
 	static const char *const others[] = {"member", "modified_since", "after",

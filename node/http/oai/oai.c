@@ -1,7 +1,7 @@
-/* A page is the newest state of each listing whose last arrival is in the range.  What changes
- * while somebody harvests moves behind the harvest's end, and comes with the next one, which asks
- * from the time at which this one began.  No page is empty, since some clients take one for the
- * end: so a token is given only when the next record has been seen. */
+/* A page has the latest state of each listing whose last arrival is in the range.  A listing that
+ * changes during a harvest moves past its end and is returned by the next harvest, which starts
+ * from the time at which this one began.  Some clients treat an empty page as the end, so a token
+ * is issued only when the next record has been found. */
 #include "node/http/oai/oai.h"
 
 #include <errno.h>
@@ -23,7 +23,7 @@
 #include "node/http/oai/token.h"
 
 #define DAY_SECONDS     86400
-#define TOKEN_DAYS      7 /* told; it is good for as long as the store */
+#define TOKEN_DAYS      7 /* as advertised; a token is valid for the life of the store */
 #define ENTRIES_AT_ONCE 10000
 
 /* The protocol's arguments. */
@@ -46,7 +46,7 @@ static const struct {
 } prefixes[NODE_HTTP_TOKEN_PREFIXES] = {
 	[NODE_HTTP_TOKEN_OAI_DC] = {"oai_dc", "http://www.openarchives.org/OAI/2.0/oai_dc.xsd",
 				    "http://www.openarchives.org/OAI/2.0/oai_dc/"},
-	[NODE_HTTP_TOKEN_DCAT_AP] = {"dcat_ap", NULL, /* ours */
+	[NODE_HTTP_TOKEN_DCAT_AP] = {"dcat_ap", NULL, /* served by this node */
 				     "http://www.w3.org/1999/02/22-rdf-syntax-ns#"},
 	[NODE_HTTP_TOKEN_OAI_DATACITE] = {"oai_datacite",
 					  "http://schema.datacite.org/meta/kernel-4/metadata.xsd",
@@ -58,10 +58,10 @@ struct question {
 	struct node_http_item_place place;
 	struct catalog_txn *txn;
 	const char *arguments[ARGUMENTS]; /* NULL: not given */
-	const char *wrong;                /* code of the protocol's error; NULL: none */
+	const char *wrong;                /* OAI-PMH error code, or NULL */
 	char why[200];
-	struct catalog_buffer answer;  /* what the verb says */
-	struct catalog_export_xml xml; /* that writes it */
+	struct catalog_buffer answer;  /* the verb's response */
+	struct catalog_export_xml xml; /* writes to answer */
 };
 
 static void fail(struct question *question, const char *code, const char *why)
@@ -82,12 +82,12 @@ static void element(struct question *question, const char *name, const char *tex
 	catalog_export_xml_element(&question->xml, name, NULL, NULL, text);
 }
 
-/* The address of this service. */
+/* Write the URL of a path of this service. */
 static void print_url(const struct question *question, const char *path, char ret_url[700])
 {
 	const char *base = question->context->base;
 
-	/* This node's own, letter for letter as it was registered. */
+	/* Prefer this node's own URL, which must exactly match the registered one. */
 	(void)snprintf(ret_url, 700, "%.650s%s", base[0] != '\0' ? base : question->context->site,
 		       path);
 }
@@ -103,11 +103,11 @@ static void identify(struct question *question)
 		catalog_charter_member_at(question->context->charter, 0);
 
 	if (catalog_arrival_walk_open(question->txn, 0, &walk) == 0)
-		(void)catalog_arrival_walk_next(walk, ENTRIES_AT_ONCE, &first); /* else 1970 */
+		(void)catalog_arrival_walk_next(walk, ENTRIES_AT_ONCE, &first); /* default: 1970 */
 	catalog_arrival_walk_close(walk);
 	catalog_date_from_seconds(first.time_s, date);
 	print_url(question, "/oai", url);
-	/* The schema wants an address: without the setting, one that says that nobody told it. */
+	/* The schema requires an address.  Without a configured one, use an obvious placeholder. */
 	if (question->context->contact != NULL && question->context->contact[0] != '\0')
 		(void)snprintf(email, sizeof email, "%s", question->context->contact);
 	else
@@ -124,7 +124,7 @@ static void identify(struct question *question)
 	put(question, "</Identify>\n");
 }
 
-/* Find the record of the identifier that is asked for; bytes hold its entry. */
+/* Find the record with the requested identifier.  bytes holds its entry. */
 static bool find_record(struct question *question, struct catalog_buffer *bytes,
 			struct catalog_arrival *ret_arrival)
 {
@@ -213,7 +213,7 @@ static void list_sets(struct question *question)
 	put(question, "</ListSets>\n");
 }
 
-/* --- what is asked for ----------------------------------------------------------------------- */
+/* --- request arguments ----------------------------------------------------------------------- */
 
 static bool read_prefix(struct question *question, const char *text,
 			enum node_http_token_prefix *ret_prefix)
@@ -256,7 +256,7 @@ static void read_set(struct question *question, const char *text, struct node_ht
 	fail(question, "noRecordsMatch", "unknown set; see ListSets");
 }
 
-/* The range as moments, both included: a day without a time is all of it. */
+/* Read the inclusive time range.  A date without a time covers the whole day. */
 static void read_range(struct question *question, int64_t *ret_from_s, int64_t *ret_until_s)
 {
 	const char *from = question->arguments[ARGUMENT_FROM];
@@ -279,8 +279,8 @@ static void read_range(struct question *question, int64_t *ret_from_s, int64_t *
 		fail(question, "badArgument", "from must not be later than until");
 }
 
-/* How many records the harvest will have at most; exactly, if all of a log or of all is asked for.
- */
+/* Compute an upper bound on the number of records in the harvest.  It is exact without a time range
+ * or a theme set. */
 static int count_records(struct question *question, struct node_http_token *token, bool has_range)
 {
 	const struct catalog_charter *charter = question->context->charter;
@@ -302,7 +302,7 @@ static int count_records(struct question *question, struct node_http_token *toke
 	return r;
 }
 
-/* Begin a harvest with the arguments that are given. */
+/* Start a harvest from the request's arguments. */
 static int begin(struct question *question, struct node_http_token *token)
 {
 	const char *set = question->arguments[ARGUMENT_SET];
@@ -326,7 +326,7 @@ static int begin(struct question *question, struct node_http_token *token)
 				      from_s > 0 || question->arguments[ARGUMENT_UNTIL] != NULL);
 }
 
-/* Go on where a token says. */
+/* Resume a harvest from a resumption token. */
 static void resume(struct question *question, struct node_http_token *token)
 {
 	const char *prefix = question->arguments[ARGUMENT_PREFIX];
@@ -352,7 +352,7 @@ static int next_record(struct question *question, const struct node_http_token *
 		int r = catalog_arrival_walk_next(walk, ENTRIES_AT_ONCE, ret_arrival);
 
 		if (r == -EAGAIN)
-			continue; /* history; it goes on from there */
+			continue; /* only old versions so far; keep walking */
 		if (r != 0)
 			return r;
 		if (ret_arrival->place >= token->end || ret_arrival->time_s > token->until_s)
@@ -450,7 +450,8 @@ static int get_record(struct question *question)
 
 enum verb { IDENTIFY, LIST_FORMATS, LIST_SETS, GET_RECORD, LIST_IDENTIFIERS, LIST_RECORDS, VERBS };
 
-/* With a token others are not wanted, but some clients repeat the prefix. */
+/* The arguments of each verb.  A resumption token excludes all others, except that some clients
+ * repeat the prefix. */
 static const struct {
 	const char *name;
 	unsigned must, may; /* arguments besides the verb */
@@ -463,7 +464,7 @@ static const struct {
 	[LIST_RECORDS] = {"ListRecords", BIT(ARGUMENT_PREFIX), RANGE},
 };
 
-/* Read the arguments.  Returns the verb, or VERBS and an error. */
+/* Read the arguments.  Returns the verb, or VERBS after setting an error. */
 static enum verb read_arguments(struct question *question)
 {
 	const struct node_http_request *request = question->context->request;
@@ -535,8 +536,8 @@ static int ask(struct question *question)
 	return r != 0 ? r : question->xml.error;
 }
 
-/* Whether the answer can repeat an argument: the schema restricts what prefixes and sets are made
- * of, whatever was asked for. */
+/* Whether the response may echo an argument.  The schema restricts the characters of prefixes and
+ * sets, regardless of the request. */
 static bool can_repeat(enum argument argument, const char *value)
 {
 	return value != NULL &&
@@ -546,7 +547,7 @@ static bool can_repeat(enum argument argument, const char *value)
 							 "0123456789-_.!~*'():")] == '\0'));
 }
 
-/* The document around what the verb said. */
+/* Write the OAI-PMH document around the verb's response. */
 static int write_document(const struct question *question, struct catalog_buffer *body)
 {
 	struct catalog_export_xml xml = {.buffer = body};
@@ -592,7 +593,7 @@ int node_http_oai_answer(struct node_http_context *context, struct node_http_rep
 	struct question question = {.context = context, .place = {context->charter, context->site}};
 	int r = catalog_store_begin(context->store, &question.txn);
 
-	reply->fresh = true; /* it says when it was made */
+	reply->fresh = true; /* it contains responseDate */
 	question.xml.buffer = &question.answer;
 	if (r == 0) {
 		r = ask(&question);

@@ -18,7 +18,7 @@
 #include <unicode/ureldatefmt.h>
 #include <unicode/ustring.h>
 
-#define TEXT_MAX  160 /* UTF-16 units of what is formatted */
+#define TEXT_MAX  160 /* maximum UTF-16 units of formatted text */
 #define DAY_S     86400
 #define NAMES     512 /* in the cache; a key has two slots, by its hash */
 #define KEY_BYTES 120
@@ -37,8 +37,8 @@ void node_locale_init(struct node_locale *locale, const char *tag)
 	UErrorCode status = U_ZERO_ERROR;
 
 	memset(locale, 0, sizeof *locale);
-	(void)snprintf(locale->tag, sizeof locale->tag, "%s", tag); /* cut: a region less */
-	/* The English of most of the world: the day before the month. */
+	(void)snprintf(locale->tag, sizeof locale->tag, "%s", tag); /* may drop a subtag */
+	/* Use international English, which puts the day before the month. */
 	(void)uloc_forLanguageTag(strcasecmp(tag, "en") == 0 ? "en-001" : tag, locale->id,
 				  sizeof locale->id, NULL, &status);
 	if (U_SUCCESS(status))
@@ -99,7 +99,7 @@ static int append(const UChar *text, int32_t len, struct catalog_buffer *buffer)
 
 /* --- numbers ------------------------------------------------------------------------------ */
 
-/* Format a number by a skeleton; *formatter is made unless it is there.  Returns 0, -ENOMEM,
+/* Format a number with a skeleton, creating *formatter on first use.  Returns 0, -ENOMEM,
  * -EINVAL. */
 static int format_number(struct node_locale *locale, void **formatter, const UChar *skeleton,
 			 double number, struct catalog_buffer *text)
@@ -162,8 +162,8 @@ static int64_t days_of(int year, int month, int day)
 	return era * 146097 + in_era * 365 + in_era / 4 - in_era / 100 + of_year - 719468;
 }
 
-/* Take a number of digits off *text, and the sign after it if it is `after`.  Returns whether there
- * is one. */
+/* Consume a number from *text, and the next character if it is `after`.  Returns whether there was
+ * a number. */
 static bool take_number(const char **text, char after, int *ret_number)
 {
 	int number = 0, digits = 0;
@@ -177,7 +177,7 @@ static bool take_number(const char **text, char after, int *ret_number)
 	return true;
 }
 
-/* Read what there is of a date.  Returns its kind, -EBADMSG. */
+/* Parse a possibly partial date.  Returns its precision (enum date), or -EBADMSG. */
 static int read_date(const char *date, int64_t *ret_s)
 {
 	int year, month = 1, day = 1, hour = 0, minute = 0, kind;
@@ -195,8 +195,8 @@ static int read_date(const char *date, int64_t *ret_s)
 	return kind;
 }
 
-/* Dates of listings are Gregorian, as ISO 8601 has them: also those before 1582, and for readers
- * who have another calendar. */
+/* Listings use the proleptic Gregorian calendar of ISO 8601, even before 1582 and for users whose
+ * locale has another calendar. */
 static void use_iso_calendar(const struct node_locale *locale, UDateFormat *format)
 {
 	static const UChar utc[] = u"UTC";
@@ -265,7 +265,7 @@ int node_locale_ago(struct node_locale *locale, const char *date, int64_t now_s,
 		    struct catalog_buffer *text)
 {
 	static const struct {
-		double days_max, days; /* up to which it is said in units of so many days */
+		double days_max, days; /* up to days_max, use a unit of this many days */
 		URelativeDateTimeUnit unit;
 	} units[] = {{14, 1, UDAT_REL_UNIT_DAY},
 		     {60, 7, UDAT_REL_UNIT_WEEK},
@@ -290,7 +290,7 @@ int node_locale_ago(struct node_locale *locale, const char *date, int64_t now_s,
 	while ((days < 0 ? -days : days) > units[i].days_max)
 		i++;
 	days /= units[i].days;
-	days = (double)(int64_t)days; /* whole ones that are over */
+	days = (double)(int64_t)days; /* count only complete units */
 	unit = units[i].unit;
 	if (kind == YEAR || kind == MONTH) { /* be no more precise than the date */
 		unit = kind == YEAR || unit == UDAT_REL_UNIT_YEAR ? UDAT_REL_UNIT_YEAR
@@ -307,8 +307,8 @@ int node_locale_ago(struct node_locale *locale, const char *date, int64_t now_s,
 typedef int32_t display(const char *id, const char *locale, UChar *name, int32_t room,
 			UErrorCode *status);
 
-/* The name that ICU has for the country or the language of the locale id; none if it only repeats
- * the code. */
+/* Get ICU's name for the country or language of a locale id.  Returns false if ICU only repeats the
+ * code. */
 static bool find_name(const struct node_locale *locale, const char *id, display *find,
 		      char ret_name[NODE_LOCALE_NAME_BYTES])
 {
@@ -340,7 +340,7 @@ bool node_locale_country(const struct node_locale *locale, const char *code,
 bool node_locale_language(const struct node_locale *locale, const char *tag,
 			  char ret_name[NODE_LOCALE_NAME_BYTES])
 {
-	/* With the script or country that tells it from its kin. */
+	/* Include the script or country that distinguishes a variant. */
 	display *find = strchr(tag, '-') != NULL ? uloc_getDisplayName : uloc_getDisplayLanguage;
 
 	return strlen(tag) < 12 && find_name(locale, tag, find, ret_name) &&
@@ -350,7 +350,7 @@ bool node_locale_language(const struct node_locale *locale, const char *tag,
 bool node_locale_region(const struct node_locale *locale, const char *english,
 			char ret_name[NODE_LOCALE_NAME_BYTES])
 {
-	/* M49's numbers, by which ICU knows them. */
+	/* ICU identifies regions by their UN M49 codes. */
 	static const struct {
 		const char *english, *number;
 	} regions[] = {

@@ -31,7 +31,7 @@ static const char *theme_of(const char *value)
 	return label;
 }
 
-/* The one of the 14 sectors that a member's own word belongs to, or NULL. */
+/* Return the name of the one of the 14 sectors that a member's own term maps to, or NULL. */
 static const char *sector_of(const char *value)
 {
 	const char *industry = catalog_sector_of_member(value);
@@ -78,7 +78,7 @@ const char *node_names_update_phrase(const struct node_page *page, const char *t
 	return frequency_of(page, term, true);
 }
 
-/* Formats are known by their endings, which people write in capitals. */
+/* Formats are file extensions, which are conventionally shown in upper case. */
 static const char *format_of(const char *value, char room[NODE_LOCALE_NAME_BYTES])
 {
 	size_t len = strlen(value);
@@ -90,7 +90,8 @@ static const char *format_of(const char *value, char room[NODE_LOCALE_NAME_BYTES
 	return room;
 }
 
-/* As its newest listing writes it, cut if it is longer than a name.  False if that is not known. */
+/* Get a value's spelling from its newest listing, truncated to fit a name.  Returns false if it is
+ * unknown. */
 static bool is_written(const struct node_page *page, enum catalog_index_facet facet,
 		       const char *value, char room[NODE_LOCALE_NAME_BYTES])
 {
@@ -109,7 +110,7 @@ static bool is_written(const struct node_page *page, enum catalog_index_facet fa
 	len = strlen(text);
 	if (len >= NODE_LOCALE_NAME_BYTES) {
 		len = NODE_LOCALE_NAME_BYTES - sizeof ellipsis;
-		while (len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80) /* half a character */
+		while (len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80) /* mid-character */
 			len--;
 		memcpy(text + len, ellipsis, sizeof ellipsis);
 		len += sizeof ellipsis - 1;
@@ -132,9 +133,9 @@ static bool is_shouted(const char *text)
 	return longest > ACRONYM_MAX;
 }
 
-/* A publisher, of whom the index has small letters alone: as the charter writes a member, or its
- * newest listing; else with capitals as in a name.  Words of up to three letters, such as "of" and
- * "des", keep theirs. */
+/* Restore the case of a publisher, which the index stores in lower case.  Use a member's title from
+ * the charter, or the spelling in the newest listing, or else title case.  Words of up to three
+ * letters, such as "of" and "des", are not capitalised. */
 static const char *publisher_of(const struct node_page *page, const char *value,
 				char room[NODE_LOCALE_NAME_BYTES])
 {
@@ -162,7 +163,7 @@ static const char *publisher_of(const struct node_page *page, const char *value,
 	return room;
 }
 
-/* A year in the reader's digits. */
+/* Format a year in the digits of the user's locale. */
 static bool year_of(struct node_page *page, const char *value, char room[NODE_LOCALE_NAME_BYTES])
 {
 	struct catalog_buffer text = {0};
@@ -191,7 +192,7 @@ static bool find_concept(const struct node_locale *locale, const char *value,
 	return true;
 }
 
-/* Words of a source's own, which stand beside names that begin with a capital. */
+/* Capitalise a source's own term to match the names that are shown next to it. */
 static const char *own_of(const struct node_page *page, const char *facet, const char *value,
 			  char room[NODE_LOCALE_NAME_BYTES])
 {
@@ -213,7 +214,7 @@ static const char *own_of(const struct node_page *page, const char *facet, const
 		return value;
 	if (value != room)
 		memcpy(room, value, len + 1);
-	if (strchr(room, '/') == NULL) /* "image/fits" and addresses have none */
+	if (strchr(room, '/') == NULL) /* but not "image/fits" or URLs */
 		room[0] = (char)toupper((unsigned char)room[0]);
 	return room;
 }
@@ -274,7 +275,7 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 	else if (strcmp(facet, "member") == 0 &&
 		 (member = catalog_charter_member_named(page->reader.charter, value)) != NULL)
 		return member->title;
-	/* What nobody translated comes back as it is. */
+	/* A text without a translation is returned unchanged. */
 	if (name == NULL && strcmp(facet, "keyword") != 0)
 		name = own_of(page, facet, value, room);
 	return node_words_text(page->words, name != NULL ? name : value);

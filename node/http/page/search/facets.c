@@ -13,9 +13,9 @@
 #include "node/http/page/names.h"
 #include "node/http/page/order.h"
 
-#define SHOWN 5 /* values of a facet */
-#define MORE  8 /* and behind a click; more are on a page of their own */
-#define OPEN  4 /* facets whose values are visible at first */
+#define SHOWN 5 /* visible values of a facet */
+#define MORE  8 /* maximum with folded values; more get their own page */
+#define OPEN  4 /* facets that are initially expanded */
 
 static const struct facet {
 	const char *name, *title;
@@ -31,10 +31,10 @@ static const struct facet {
 #define MORE_FACETS                                                                                \
 	"member,publisher,language,licence,use,access,frequency,keyword,country,region,doi"
 
-/* --- what is chosen ----------------------------------------------------------------------- */
+/* --- active filters ----------------------------------------------------------------------- */
 
-/* What a use was asked for, without the answer before it, in the reader's words: of "no:research in
- * KE", "research, Kenya". */
+/* Localise the purpose and country of a usage filter, omitting the answer: "no:research in KE"
+ * becomes "research · Kenya". */
 static const char *question_of(struct node_page *page, const char *usage,
 			       char room[NODE_LOCALE_NAME_BYTES])
 {
@@ -54,7 +54,7 @@ static const char *question_of(struct node_page *page, const char *usage,
 	return len < NODE_LOCALE_NAME_BYTES ? room : usage;
 }
 
-/* "1990..2000" as people write it. */
+/* Format a period such as "1990..2000" with a dash. */
 static const char *period_of(const char *time, char room[NODE_LOCALE_NAME_BYTES])
 {
 	const char *dots = strstr(time, "..");
@@ -66,7 +66,8 @@ static const char *period_of(const char *time, char room[NODE_LOCALE_NAME_BYTES]
 	return room;
 }
 
-/* One value that is searched by, and the search with the rest of them, one a line; NULL: none. */
+/* Add one active filter value, with a link that removes it.  rest has the filter's other values,
+ * one per line, or is NULL. */
 static void add_filter(struct node_page *page, struct node_view *list, const char *name,
 		       const char *title, const char *value, const char *rest)
 {
@@ -80,7 +81,7 @@ static void add_filter(struct node_page *page, struct node_view *list, const cha
 	if (value[0] == '\0')
 		return;
 	if (strcmp(name, "like") == 0)
-		value = ""; /* its key tells nobody anything */
+		value = ""; /* its key is meaningless to users */
 	else if (strcmp(name, "usage") == 0)
 		value = question_of(page, value, room);
 	else if (strcmp(name, "time") == 0)
@@ -96,7 +97,7 @@ static void add_filter(struct node_page *page, struct node_view *list, const cha
 	node_view_flag(view, "numeric", is_number);
 }
 
-/* Each value of a facet. */
+/* Add each selected value of a facet. */
 static void add_facet_filters(struct node_page *page, struct node_view *list,
 			      const struct facet *facet)
 {
@@ -271,7 +272,7 @@ static void add_facet(struct node_page *page, struct node_view *list, const stru
 	node_order_by_count(page, folded, "name");
 }
 
-/* Add the facets that have values, of a list of names between commas. */
+/* Add the facets in a comma-separated list that have values. */
 static void add_named(struct node_page *page, struct node_view *list,
 		      const struct catalog_value *found, const char *names, size_t open_count)
 {

@@ -49,7 +49,7 @@ static void add_meant(const struct node_page *page, const char *meant)
 	node_view_text(view, "words", meant);
 }
 
-/* The same words without filters, if there are any. */
+/* Link to the same query without filters, if any are set. */
 static void add_unfiltered(const struct node_page *page, const char *query)
 {
 	const struct node_http_search_change only[] = {
@@ -108,7 +108,7 @@ static void add_paging(const struct node_page *page, const struct catalog_value 
 	bool is_first = !node_page_is_given(page, "cursor") &&
 			catalog_value_get_int(found, "offset", 0) == 0;
 
-	/* What translations alone find is paged by number: it is short. */
+	/* Matches found only by translation are few, so they are paged by offset. */
 	if (strcmp(node_page_parameter(page, "translate"), "only") == 0 &&
 	    next < catalog_value_get_int(found, "total", 0)) {
 		(void)snprintf(offset, sizeof offset, "%lld", (long long)next); /* it fits */

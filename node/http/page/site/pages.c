@@ -55,7 +55,7 @@ void node_pages_open(const struct node_http_context *context, struct node_http_r
 	node_page_open(ret_page, &reader, &reply->body);
 }
 
-/* End a page that was written if r is 0; else write why there is none. */
+/* Close a page.  If r is not 0, write an error page instead. */
 static int close_page(struct node_page *page, int r, const struct node_error *error,
 		      struct node_http_reply *reply)
 {
@@ -66,9 +66,9 @@ static int close_page(struct node_page *page, int r, const struct node_error *er
 	return node_page_close(page);
 }
 
-/* --- asking ------------------------------------------------------------------------------- */
+/* --- requests ----------------------------------------------------------------------------- */
 
-/* Ask with the fields of a request, which are taken. */
+/* Send a request, taking ownership of its fields. */
 static int ask(struct node_session *session, struct catalog_value **fields,
 	       struct catalog_value **ret_answer, struct node_error *ret_error)
 {
@@ -82,7 +82,7 @@ static int ask(struct node_session *session, struct catalog_value **fields,
 	return r;
 }
 
-/* What is not there does not keep a page from being shown. */
+/* Request optional data.  Returns NULL on failure, so that the page is still shown. */
 static struct catalog_value *ask_anyway(struct node_session *session, struct catalog_value **fields)
 {
 	struct catalog_value *answer = NULL;
@@ -164,9 +164,9 @@ int node_pages_search(struct node_http_context *context, struct node_http_reply 
 	if (r == 0)
 		r = node_http_api_ask_search(context->session, &request, NODE_HTTP_API_PAGE,
 					     page.texts, &found, ret_error);
-	if (r == -EPROTONOSUPPORT) /* the rebuild has yet to start, as the page says */
+	if (r == -EPROTONOSUPPORT) /* the page reports the pending index rebuild */
 		r = 0;
-	if (r == 0 && catalog_value_get(found, "shortened") != NULL) /* links lead on from there */
+	if (r == 0 && catalog_value_get(found, "shortened") != NULL) /* use it in links */
 		node_http_search_reword(&search, catalog_value_get_text(found, "shortened"));
 	search.has_partial = catalog_value_get_int(found, "more", 0) > 0;
 	if (r == 0)
@@ -217,7 +217,7 @@ static const struct catalog_value *find_member(const struct catalog_value *answe
 	return NULL;
 }
 
-/* Its newest datasets, with what all of its are. */
+/* Request a member's newest datasets, with facet counts over all its datasets. */
 static int ask_newest(struct node_session *session, const char *member, const char *lang,
 		      struct catalog_value **ret_found, struct node_error *ret_error)
 {
@@ -233,7 +233,7 @@ static int ask_newest(struct node_session *session, const char *member, const ch
 	return ask(session, &fields, ret_found, ret_error);
 }
 
-/* The first of a list of hits, whole; NULL if there is none. */
+/* Return the full record of the first hit, or NULL. */
 static struct catalog_value *show_first(struct node_session *session,
 					const struct catalog_value *found)
 {
@@ -418,8 +418,8 @@ static struct catalog_value *find_copies(const struct node_page *page, const cha
 	return copies;
 }
 
-/* What a dataset that was withdrawn was called; NULL if that is not held any more.  Whoever comes
- * by an old link looks for what is in its place. */
+/* Return the last title of a withdrawn dataset, or NULL if it is no longer stored.  It is used to
+ * suggest replacements to visitors who follow an old link. */
 static const char *last_title(const struct catalog_value *history)
 {
 	const struct catalog_value *versions = catalog_value_get(history, "versions");
@@ -431,7 +431,7 @@ static const char *last_title(const struct catalog_value *history)
 	return title;
 }
 
-/* Write the page of a dataset that is listed, with how it is cited. */
+/* Write the page of a current dataset, including its citation. */
 static void write_current(struct node_http_context *context, struct node_page *page,
 			  struct node_listing_answers *answers)
 {
@@ -515,6 +515,6 @@ int node_pages_world(struct node_http_context *context, struct node_http_reply *
 				      strlen(node_embedded_world));
 
 	(void)context;
-	reply->lasting = true; /* its address has the version in it */
+	reply->lasting = true; /* its URL includes the version */
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
