@@ -27,8 +27,8 @@ struct tools_cache {
 	struct tools_cache_page *pages;
 	size_t count, room;
 	void *index;    /* of struct slot, for tsearch(3) */
-	uint64_t last;  /* the highest number of a file */
-	bool is_begun;  /* the list says that a run is under way */
+	uint64_t last;  /* the highest file number */
+	bool is_begun;  /* the list marks a run as unfinished */
 	char *entrance; /* NULL: not known */
 };
 
@@ -109,8 +109,8 @@ static bool is_stamped(const struct tools_cache_page *page)
 	return strncmp(page->url, TOOLS_CACHE_STAMPED, strlen(TOOLS_CACHE_STAMPED)) == 0;
 }
 
-/* Put a copy of page where the one with its URL is, or behind the others; the file of that one
- * goes, unless it is this one's.  Returns 0, -ENOMEM, -ENAMETOOLONG. */
+/* Store a copy of page, replacing any page with the same URL.  The replaced page's file is deleted
+ * unless both use it.  Returns 0, -ENOMEM, -ENAMETOOLONG. */
 static int take(struct tools_cache *kept, const struct tools_cache_page *page)
 {
 	struct tools_cache_page *place = tools_cache_find(kept, page->url), copy = *page;
@@ -138,7 +138,7 @@ static int take(struct tools_cache *kept, const struct tools_cache_page *page)
 		place = &kept->pages[kept->count++];
 	} else {
 		if (place->file != page->file)
-			(void)unlink(place->path); /* a rest that is in nobody's way */
+			(void)unlink(place->path); /* a leftover file is harmless */
 		free_page(place);
 	}
 	*place = copy;
@@ -158,16 +158,16 @@ void tools_cache_forget(struct tools_cache *kept, const char *url)
 
 	if (page == NULL)
 		return;
-	(void)unlink(page->path); /* without its file its line in the list counts for nothing */
+	(void)unlink(page->path); /* its line in the list is then ignored */
 	free_page(page);
 	*page = kept->pages[--kept->count];
 	if (page->url != NULL)
-		(void)set_slot(kept, page->url, (size_t)(page - kept->pages)); /* it has one */
+		(void)set_slot(kept, page->url, (size_t)(page - kept->pages)); /* the slot exists */
 }
 
 void tools_cache_forget_run(struct tools_cache *kept)
 {
-	for (size_t i = kept->count; i > 0; i--) /* the last one takes the place of what goes */
+	for (size_t i = kept->count; i > 0; i--) /* the last page replaces a removed one */
 		if (kept->pages[i - 1].is_current)
 			tools_cache_forget(kept, kept->pages[i - 1].url);
 }
@@ -236,7 +236,7 @@ static int set_entrance(struct tools_cache *kept, const char *url)
 	return 0;
 }
 
-/* Take a line of the list, if its file is there as it was.  Returns 0, -ENOMEM. */
+/* Load a line of the list, if its file exists with the recorded size.  Returns 0, -ENOMEM. */
 static int take_line(struct tools_cache *kept, const struct catalog_value *line)
 {
 	struct tools_cache_page page = {
@@ -285,14 +285,14 @@ static int read_list(struct tools_cache *kept, struct node_error *error)
 		struct catalog_value *value = NULL;
 
 		if (end == NULL)
-			break; /* it was cut off as it was written */
+			break; /* truncated by an interrupted write */
 		at += (size_t)(end - line) + 1;
 		r = catalog_json_read((struct catalog_span){line, (size_t)(end - line)}, &value,
 				      NULL);
 		if (r == 0)
 			r = take_line(kept, value);
 		else if (r != -ENOMEM)
-			r = 0; /* a damaged line: its page is fetched anew */
+			r = 0; /* a damaged line: its page is fetched again */
 		catalog_value_free(value);
 	}
 	catalog_buffer_close(&text);
@@ -349,7 +349,7 @@ static void free_kept(struct tools_cache *kept)
 	tdestroy(kept->index, free);
 	free(kept->entrance);
 	if (kept->lock >= 0)
-		(void)close(kept->lock); /* only read */
+		(void)close(kept->lock); /* read-only */
 	free(kept);
 }
 
@@ -483,11 +483,11 @@ void tools_cache_close(struct tools_cache *kept, bool is_whole)
 		    (is_stamped(page) || page->etag[0] != '\0' || page->modified[0] != '\0'))
 			r = r == 0 ? append_page(page, &lines) : r;
 		else
-			(void)unlink(page->path); /* a rest that is in nobody's way */
+			(void)unlink(page->path); /* a leftover file is harmless */
 	}
 	if (tools_cache_next(kept, path, NULL) == 0)
-		(void)unlink(path); /* begun, and never put; mostly there is none */
-	/* If that fails, the next run fetches what it need not. */
+		(void)unlink(path); /* an unfinished page, if any */
+	/* If this fails, the next run only fetches more than necessary. */
 	if (is_whole && r == 0 && path_of(kept, LIST, path, NULL) == 0)
 		(void)node_datadir_write(path, catalog_buffer_span(&lines), 0600, NULL);
 	catalog_buffer_close(&lines);

@@ -11,7 +11,7 @@
 /* Called after each page with the pages so far, their records, and the total (0 if unknown). */
 typedef void (*tools_response_progress)(void *arg, size_t pages, uint64_t records, uint64_t total);
 
-/* Whom to ask; its owner opens and closes what it has. */
+/* The state for requests to a portal.  The owner opens and closes its resources. */
 struct tools_response {
 	const char *url; /* as the user gave it; borrowed */
 	struct tools_web *web;
@@ -19,22 +19,22 @@ struct tools_response {
 	struct node_reader *reader; /* parses the responses; borrowed */
 	const char *mapping;        /* as in struct tools_harvest_options */
 	const char *mapping_name;
-	uint64_t bytes_max;               /* of an answer that is unpacked */
+	uint64_t bytes_max;               /* of a decompressed response */
 	tools_response_progress progress; /* may be NULL */
 	void *progress_arg;
 	bool is_recheck;   /* bypass the cache, and store responses beside the earlier ones */
 	unsigned rechecks; /* so far; each has its own responses */
 	bool is_once;      /* do not retry */
-	/* Of the last response, if it came from the server: its status, and the total that its
-	 * headers announce.  Else 0. */
+	/* The status of the last response and the total in its headers, or 0 if it did not come
+	 * from the server. */
 	int status;
 	uint64_t total;
-	bool is_resumed; /* an answer of an earlier run was taken for one of this */
+	bool is_resumed; /* a response from an earlier run was reused */
 };
 
-/* Have the answer to url in a file.  *ret_page is borrowed until the next call.  Returns 0, or as
- * tools_web_ask(); -ENOENT if the server has no such page; -EACCES if it is not public; -EAGAIN
- * for a temporary error; -EBADMSG if the server rejects the request in another way. */
+/* Get the response for url as a file.  *ret_page is borrowed until the next call.  Returns 0, or as
+ * tools_web_ask(); -ENOENT if the server has no such page; -EACCES if it is not public; -EAGAIN for
+ * a temporary error; -EBADMSG if the server rejects the request in another way. */
 int tools_response_page(struct tools_response *ask, const char *url,
 			const struct tools_cache_page **ret_page, struct node_error *error);
 
@@ -56,8 +56,8 @@ int tools_response_map(const char *path, struct catalog_span *ret_text,
 		       struct node_error *ret_error);
 void tools_response_unmap(struct catalog_span text);
 
-/* Append at most len_max bytes of a page; *ret_is_all is whether that is all.  Returns 0, -ENOMEM,
- * or what the file system says. */
+/* Append at most len_max bytes of a page.  *ret_is_all is whether that was the whole page.  Returns
+ * 0, -ENOMEM, or the file system's error. */
 int tools_response_read(const struct tools_cache_page *page, size_t len_max,
 			struct catalog_buffer *ret_bytes, bool *ret_is_all,
 			struct node_error *error);

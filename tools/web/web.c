@@ -26,16 +26,16 @@
 #define LOOPBACK_URL    "http?(s)://@(localhost|127.+([0-9.])|?::1?)[:/]*"
 #define CONNECT_SECONDS 15
 #define SLOW_SECONDS    120
-#define SLOW_BYTES      10 /* a second */
+#define SLOW_BYTES      10 /* per second */
 #define WAIT_MS         1000
 #define WAIT_MS_MAX     60000
-#define LOOK_MS         200 /* between two looks whether Ctrl-C came */
+#define LOOK_MS         200 /* interval for checking Ctrl-C */
 #define ROUNDING_MS     5   /* so that libcurl does not stop just before the total time limit */
-#define HOSTS           64  /* whose last request is remembered */
+#define HOSTS           64  /* hosts tracked for rate limiting */
 
 struct host {
 	uint64_t name;    /* hash; 0: free */
-	uint64_t next_ms; /* when it may be asked again */
+	uint64_t next_ms; /* earliest time of the next request */
 };
 
 struct tools_web {
@@ -44,10 +44,10 @@ struct tools_web {
 	struct tools_guard guard;
 	uint64_t begun_ms, bytes;
 	struct host hosts[HOSTS];
-	bool has_answered; /* some server, so that the network is there */
-	/* Of the request under way: */
+	bool has_answered; /* some server responded, so the network works */
+	/* State of the current request: */
 	const struct tools_web_request *request;
-	int outcome; /* why its body was not taken */
+	int outcome; /* why its body was not accepted */
 	bool has_byte;
 	struct tools_coding coding;
 	int coding_error; /* why its body could not be decoded */
@@ -75,7 +75,7 @@ uint64_t tools_web_wait_ms(unsigned tries, uint64_t retry_after_s, uint32_t rand
 	return wait_ms > retry_after_s * 1000 ? wait_ms : retry_after_s * 1000;
 }
 
-/* --- what libcurl calls ---------------------------------------------------------------------- */
+/* --- libcurl callbacks ----------------------------------------------------------------------- */
 
 /* A catalog_decompress_output. */
 static int on_decoded(void *arg, const void *bytes, size_t len)
@@ -122,7 +122,7 @@ static size_t on_bytes(char *bytes, size_t one, size_t len, void *arg)
 	struct tools_web *web = arg;
 	int r;
 
-	(void)one; /* is 1 */
+	(void)one; /* always 1 */
 	if (len == 0)
 		return 0;
 	if (!web->has_byte && web->request->inspect != NULL && (web->outcome = inspect(web)) != 0)
@@ -130,14 +130,14 @@ static size_t on_bytes(char *bytes, size_t one, size_t len, void *arg)
 	r = web->has_byte || web->request->want != TOOLS_WEB_ALL ? 0 : begin_body(web);
 	web->has_byte = true;
 	if (web->request->want == TOOLS_WEB_FIRST_BYTE)
-		return 0; /* that is enough */
+		return 0; /* one byte is enough */
 	if (r == 0)
 		r = tools_coding_feed(&web->coding, bytes, len);
 	if (r == -E2BIG)
 		web->outcome = r;
 	if (web->outcome == 0)
 		web->coding_error = r;
-	return r == 0 ? len : 0; /* anything but len ends it */
+	return r == 0 ? len : 0; /* any value but len aborts the transfer */
 }
 
 /* Verify the end of a body that HTTP delivered completely.  Responses such as 204 and 304 may name
@@ -156,7 +156,7 @@ static int on_progress(void *arg, curl_off_t total, curl_off_t done, curl_off_t 
 	return tools_interrupt_came() ? 1 : 0;
 }
 
-/* --- one try --------------------------------------------------------------------------------- */
+/* --- one attempt ----------------------------------------------------------------------------- */
 
 static uint64_t left_ms(const struct tools_web *web)
 {
@@ -207,15 +207,15 @@ static int make_headers(const struct tools_web_request *request, struct curl_sli
 	return 0;
 }
 
-/* All of these are known to the libcurl that we ask for, so none fails but for memory, which the
- * transfer would then say. */
+/* The required libcurl version supports all of these options, so setting them can fail only for
+ * lack of memory, which the transfer then reports. */
 static void set_up(struct tools_web *web, const struct curl_slist *headers)
 {
 	const struct tools_web_request *request = web->request;
 	const char *schemes = strncasecmp(request->url, "https:", 6) == 0 ? "https" : "http,https";
 	CURL *curl = web->curl;
 
-	curl_easy_reset(curl); /* connections stay */
+	curl_easy_reset(curl); /* keeps the connections */
 	(void)curl_easy_setopt(curl, CURLOPT_URL, request->url);
 	(void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
 	(void)curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http,https");
@@ -344,7 +344,7 @@ static void copy_header(CURL *curl, const char *name, char *ret_value, size_t ro
 {
 	struct curl_header *header;
 
-	/* Of the last answer, which is the one after redirects. */
+	/* Use the final response, after any redirects. */
 	if (curl_easy_header(curl, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK &&
 	    strlen(header->value) < room)
 		(void)snprintf(ret_value, room, "%s", header->value);
@@ -409,8 +409,8 @@ static void read_framing(CURL *curl, struct tools_web_answer *answer)
 	char coding[64] = "";
 	long version = 0;
 
-	(void)curl_easy_getinfo(curl, CURLINFO_CONTENT_LENGTH_DOWNLOAD_T, &length); /* or stays */
-	(void)curl_easy_getinfo(curl, CURLINFO_HTTP_VERSION, &version);             /* likewise */
+	(void)curl_easy_getinfo(curl, CURLINFO_CONTENT_LENGTH_DOWNLOAD_T, &length); /* else -1 */
+	(void)curl_easy_getinfo(curl, CURLINFO_HTTP_VERSION, &version);             /* else 0 */
 	copy_header(curl, "Transfer-Encoding", coding, sizeof coding);
 	answer->length = length;
 	answer->is_framed = length >= 0 || version >= CURL_HTTP_VERSION_2_0 ||
@@ -484,16 +484,17 @@ static int ask_once(struct tools_web *web, const struct tools_web_request *reque
 	return r;
 }
 
-/* --- again and again ------------------------------------------------------------------------- */
+/* --- retries and rate limits ----------------------------------------------------------------- */
 
-/* Returns 0, -EINTR.  A signal ends the sleep of one thread only, so that all wake to look. */
+/* Returns 0, -EINTR.  A signal wakes only one thread, so each sleeps in short steps and checks for
+ * it. */
 int tools_web_sleep_ms(uint64_t ms)
 {
 	while (ms > 0 && !tools_interrupt_came()) {
 		uint64_t part_ms = ms < LOOK_MS ? ms : LOOK_MS;
 		const struct timespec time = {0, (long)part_ms * 1000000};
 
-		(void)nanosleep(&time, NULL); /* what a signal cuts off is no matter */
+		(void)nanosleep(&time, NULL); /* ending early on a signal is harmless */
 		ms -= part_ms;
 	}
 	return tools_interrupt_came() ? -EINTR : 0;
@@ -504,7 +505,7 @@ int tools_web_pause(unsigned tries, uint32_t random)
 	return tools_web_sleep_ms(tools_web_wait_ms(tries, 0, random));
 }
 
-/* The slot of the URL's host, or the one whose turn is over the longest. */
+/* Return the slot of the URL's host, or reuse the slot whose delay expired first. */
 static struct host *host_of(struct tools_web *web, const char *url)
 {
 	const char *begin = strstr(url, "://") + 3;
@@ -524,7 +525,7 @@ static struct host *host_of(struct tools_web *web, const char *url)
 	return oldest;
 }
 
-/* Wait until the host may be asked again.  Returns 0, -EINTR. */
+/* Wait until the rate limit allows another request to the host.  Returns 0, -EINTR. */
 static int wait_for_turn(struct tools_web *web, const char *url)
 {
 	uint64_t now_ms = tools_progress_now_ms(), next_ms = host_of(web, url)->next_ms;
@@ -532,7 +533,7 @@ static int wait_for_turn(struct tools_web *web, const char *url)
 	return next_ms > now_ms ? tools_web_sleep_ms(next_ms - now_ms) : 0;
 }
 
-/* Leave the host alone for a while: as long as the rate says, or as long as it asked for. */
+/* Delay the next request to the host by the rate limit, or by its Retry-After if that is longer. */
 static void end_turn(struct tools_web *web, const char *url, const struct tools_web_answer *answer)
 {
 	uint64_t wait_ms = 60000 / web->limits.a_minute;
@@ -543,8 +544,8 @@ static void end_turn(struct tools_web *web, const char *url, const struct tools_
 	host_of(web, url)->next_ms = tools_progress_now_ms() + wait_ms;
 }
 
-/* Whether what happened may be over soon.  A server that nobody has reached yet is more likely
- * misspelt than away. */
+/* Whether a failure may be temporary.  If no server has responded yet, the URL is more likely wrong
+ * than the server down. */
 static bool is_passing(const struct tools_web *web, int r, const struct tools_web_answer *answer)
 {
 	if (r == 0)

@@ -16,10 +16,10 @@
 
 /* --- marks ----------------------------------------------------------------------------------- */
 
-/* What is worth knowing of a member, as --only takes it. */
+/* Member flags, by the names that --only accepts. */
 static const struct {
 	const char *word;
-	const char *key, *value; /* of its fields; value NULL: it is true */
+	const char *key, *value; /* field to test; value NULL: a boolean */
 	enum tools_terminal_style style;
 } marks[] = {
 	{"expelled", "standing", "expelled", TOOLS_TERMINAL_DIM},
@@ -48,7 +48,7 @@ static bool has_mark(const struct catalog_value *member, size_t i)
 		       : strcmp(catalog_value_get_text(member, marks[i].key), marks[i].value) == 0;
 }
 
-/* All of them in a cell, in the style of the first. */
+/* Write all flags of a member for one cell.  Returns the style of the first. */
 static enum tools_terminal_style print_marks(const struct catalog_value *member, char *ret_text,
 					     size_t room)
 {
@@ -67,7 +67,7 @@ static enum tools_terminal_style print_marks(const struct catalog_value *member,
 	return style;
 }
 
-/* --- which, and in what order ---------------------------------------------------------------- */
+/* --- filtering and sorting ------------------------------------------------------------------- */
 
 static bool is_wanted(const struct tools_call *call, const struct catalog_value *member)
 {
@@ -92,11 +92,12 @@ static bool is_wanted(const struct tools_call *call, const struct catalog_value 
 
 struct place {
 	const struct catalog_value *member;
-	const char *key; /* of the field that they are sorted by; NULL: as they were admitted */
+	const char *key; /* sort field; NULL for order of admission */
 	size_t at;
 };
 
-/* Numbers from the largest on, all else from the least: so who was not heard of comes first. */
+/* Sort numbers in descending order and everything else in ascending order, so that the members with
+ * the oldest updates come first. */
 static int compare(const void *a, const void *b)
 {
 	const struct place *one = a, *other = b;
@@ -116,7 +117,7 @@ static int compare(const void *a, const void *b)
 	return one->at < other->at ? -1 : one->at > other->at;
 }
 
-/* The members that are asked for, in a list of their own.  Returns 0, -ENOMEM. */
+/* Copy the selected members to a new, sorted list.  Returns 0, -ENOMEM. */
 static int choose(const struct tools_call *call, const struct catalog_value *members,
 		  struct catalog_value **ret_chosen)
 {
@@ -146,7 +147,7 @@ static int choose(const struct tools_call *call, const struct catalog_value *mem
 	return r;
 }
 
-/* --- showing --------------------------------------------------------------------------------- */
+/* --- output ---------------------------------------------------------------------------------- */
 
 static int add_member(struct tools_table *table, const struct catalog_value *member)
 {

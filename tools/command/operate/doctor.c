@@ -1,5 +1,5 @@
-/* tools/command/operate/doctor.c - each check is a function that says what it found, and what to do
- * about it; what needs a running fedcatd is left out without one. */
+/* tools/command/operate/doctor.c - each check is a function that reports a finding and advice.
+ * Checks that need a running fedcatd are skipped without one. */
 #include "tools/command/operate/doctor.h"
 
 #include <errno.h>
@@ -34,7 +34,7 @@
 #include "tools/command/operate/site.h"
 #include "tools/command/operate/suggestion.h"
 
-#define FILES_WANTED   512 /* for all links and HTTP connections */
+#define FILES_WANTED   512 /* for all peer and HTTP connections */
 #define LOCK_BYTES_MAX 32
 
 /* --- this machine --------------------------------------------------------------------------- */
@@ -44,7 +44,7 @@ static void check_clock(struct tools_doctor *doctor)
 	struct timex clock = {0};
 
 	if (adjtimex(&clock) == -1)
-		return; /* nothing can be said */
+		return; /* the state is unknown */
 	if ((clock.status & STA_UNSYNC) != 0)
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "clock",
 					"Enable time synchronisation (timedatectl set-ntp true), "
@@ -85,7 +85,8 @@ static void check_disk(struct tools_doctor *doctor)
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "disk", "", "%s free", text);
 }
 
-/* The process of the running fedcatd, which its lock names; 0: ours, whose limits it would have. */
+/* Return the pid of the running fedcatd from its lock file.  Otherwise return 0, meaning this
+ * process, whose limits fedcatd would inherit. */
 static pid_t process_of(const struct tools_doctor *doctor)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
@@ -106,7 +107,7 @@ static void check_limits(struct tools_doctor *doctor)
 	struct rlimit files;
 
 	if (prlimit(process_of(doctor), RLIMIT_NOFILE, NULL, &files) != 0)
-		return; /* nothing can be said */
+		return; /* the limit is unknown */
 	if (files.rlim_max < FILES_WANTED)
 		tools_doctor_report_add(
 			doctor, TOOLS_DOCTOR_WARNING, "limits",
@@ -223,7 +224,7 @@ static void check_reader(struct tools_doctor *doctor)
 	const char *state, *problem;
 
 	(void)tools_running_ask(doctor->dir, "reader", &answer,
-				&ignored); /* an older one refuses */
+				&ignored); /* older versions refuse */
 	state = catalog_value_get_text(answer, "state");
 	problem = catalog_value_get_text(answer, "problem");
 	if (strcmp(state, "confined") == 0)
@@ -459,7 +460,7 @@ static void check_problems(struct tools_doctor *doctor)
 	struct node_error ignored;
 	const struct catalog_value *list;
 
-	(void)tools_running_ask(doctor->dir, "problems", &answer, &ignored); /* or none is known */
+	(void)tools_running_ask(doctor->dir, "problems", &answer, &ignored); /* ignore failure */
 	list = catalog_value_get(answer, "problems");
 	for (size_t i = 0; i < catalog_value_count(list); i++) {
 		const struct catalog_value *one = catalog_value_at(list, i, NULL);
@@ -504,7 +505,7 @@ int tools_command_doctor_run(const struct tools_call *call)
 		return tools_firewall_run(call, doctor.dir);
 	running = tools_running_ask(doctor.dir, "status", &status_answer, &why);
 	if (status_answer != NULL) {
-		(void)tools_running_ask(doctor.dir, "config", &settings, &ignored); /* NULL, else */
+		(void)tools_running_ask(doctor.dir, "config", &settings, &ignored); /* or NULL */
 		if (tools_network_new(doctor.dir, &doctor.network, &ignored) == 0)
 			tools_outgoing_set(&doctor.network->config);
 		else

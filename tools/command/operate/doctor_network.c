@@ -18,7 +18,7 @@
 
 #define DIALLED_MAX    5
 #define PAGE_BYTES_MAX (16u * 1024 * 1024)
-#define LINKED_S       60 /* after the start there is a link, if there can be one */
+#define LINKED_S       60 /* uptime by which a connection is expected */
 
 /* --- the network ---------------------------------------------------------------------------- */
 
@@ -36,7 +36,7 @@ static void report_failures(struct tools_doctor *doctor, enum tools_doctor_state
 	}
 }
 
-/* Try other members' addresses, of which one is enough. */
+/* Try other members' addresses until one responds. */
 static void check_dialling(struct tools_doctor *doctor)
 {
 	const char *own = catalog_value_get_text(doctor->status, "member");
@@ -79,7 +79,7 @@ static void check_dialling(struct tools_doctor *doctor)
 		report_failures(doctor, TOOLS_DOCTOR_BAD, "route", &checks[i]);
 }
 
-/* The problems that fedcatd itself does not meet until it dials. */
+/* Report problems that fedcatd only encounters when it dials. */
 static void check_outgoing(struct tools_doctor *doctor)
 {
 	const struct node_config *config = &doctor->network->config;
@@ -132,7 +132,7 @@ static void check_peers(struct tools_doctor *doctor)
 					"%zu connected (%zu incoming)", linked, in);
 }
 
-/* Whether others can call this node, as far as can be told from here. */
+/* Check whether peers can connect to this node, as far as a local test can show. */
 static void check_address(struct tools_doctor *doctor)
 {
 	const char *listen = tools_doctor_report_setting(doctor, "listen"),
@@ -185,7 +185,7 @@ static int fetch(const struct tools_doctor *doctor, const char *path, struct cat
 	return tools_fetch_get(url, NULL, PAGE_BYTES_MAX, text, error);
 }
 
-/* Whether the answer is one of our federation's nodes. */
+/* Whether the response comes from a node of our federation. */
 static bool is_ours(const struct tools_doctor *doctor, const struct catalog_buffer *text)
 {
 	const struct catalog_value *ours = catalog_value_get(doctor->status, "federation");
@@ -199,7 +199,7 @@ static bool is_ours(const struct tools_doctor *doctor, const struct catalog_buff
 	return is;
 }
 
-/* What to do when the node's public address does not give its status. */
+/* Return advice for a failure to fetch the status from the node's public URL. */
 static const char *proxy_advice(int code, const char *text)
 {
 	if (strstr(text, TOOLS_WEB_PROXY_REFUSAL) != NULL)
@@ -222,7 +222,7 @@ static const char *proxy_advice(int code, const char *text)
 	}
 }
 
-/* The sentence without what it advises whoever fetches a file. */
+/* Remove the advice that only applies to downloading a file from an error message. */
 static void leave_out_advice(struct node_error *error)
 {
 	static const char *const advice[] = {"; check the URL",
@@ -299,7 +299,8 @@ void tools_doctor_network_check(struct tools_doctor *doctor)
 
 /* --- the other services --------------------------------------------------------------------- */
 
-/* In a container, localhost is not the machine that the browser means, so it is not tried. */
+/* Whether a service fails its health check.  localhost is not tried, because in a container it is
+ * not the machine that the browser means. */
 static bool is_unreachable(const char *base, struct node_error *error)
 {
 	char url[NODE_CONFIG_URL_BYTES + CATALOG_DETAILS_URL_BYTES_MAX];
@@ -325,7 +326,7 @@ static void test_embedder(const struct tools_doctor *doctor, struct node_service
 	if (doctor->status == NULL || node_services_is_off(doctor->dir, NODE_SERVICE_EMBEDDER))
 		return;
 	(void)tools_running_ask(doctor->dir, "embedder", &answer,
-				&ignored); /* an older one refuses */
+				&ignored); /* older versions refuse */
 	problem = catalog_value_text(catalog_value_get(answer, "problem"));
 	if (problem != NULL) {
 		state->is_watched = true;

@@ -1,7 +1,6 @@
-/* tools/command/operate/links.c - each address is asked once, however many listings have it; hosts
- * are asked side by side, and take turns: so a host has time between two requests, and the whole
- * does not wait for that.
- */
+/* tools/command/operate/links.c - checks each URL once, however many listings have it.  Hosts are
+ * checked concurrently and in round-robin order, so that each host gets a pause between requests
+ * without delaying the whole run. */
 #include "tools/command/operate/links.h"
 
 #include <assert.h>
@@ -26,13 +25,13 @@
 #include "tools/web/web_options.h"
 #include "tools/harvest/survey.h"
 
-#define SHOWN_MAX 50 /* links, to people */
+#define SHOWN_MAX 50 /* links in the table */
 #define DAY_BYTES 11
 
 struct address {
 	struct tools_survey_link link; /* its URL is borrowed from a link */
-	size_t turn;                   /* how many of its host are before it */
-	char since[DAY_BYTES];         /* when it was first found not to be good; "" if it is */
+	size_t turn;                   /* position among the URLs of its host */
+	char since[DAY_BYTES];         /* date of the first failure; "" if good */
 };
 
 /* A file of a listing. */
@@ -47,7 +46,7 @@ struct links {
 	const struct tools_call *call;
 	struct link *list;
 	size_t count, room;
-	struct address *addresses; /* by URL */
+	struct address *addresses; /* sorted by URL */
 	size_t address_count;
 	size_t counts[TOOLS_LINK_UNASKED + 1]; /* of addresses, by state */
 	bool is_cut_short;
@@ -58,7 +57,7 @@ static int out_of_memory(const struct links *links)
 	return tools_call_fail(links->call, TOOLS_EXIT_FAILED, "out of memory");
 }
 
-/* --- what there is --------------------------------------------------------------------------- */
+/* --- collecting links ------------------------------------------------------------------------ */
 
 static void free_link(struct link *link)
 {
@@ -114,7 +113,7 @@ static int add_listing(struct links *links, const char *id, const struct catalog
 	return r;
 }
 
-/* The links of all listings of the node's own member.  Returns 0 or an exit status. */
+/* Collect the links of all listings of the node's own member.  Returns 0 or an exit status. */
 static int gather(struct links *links, struct node_client *client)
 {
 	struct catalog_value *status_answer = NULL, *answer = NULL;
@@ -163,7 +162,7 @@ static int gather(struct links *links, struct node_client *client)
 	return status;
 }
 
-/* --- whom to ask when ------------------------------------------------------------------------ */
+/* --- scheduling ------------------------------------------------------------------------------ */
 
 static int by_url(const void *a, const void *b)
 {
@@ -189,7 +188,7 @@ static bool has_same_host(const char *a, const char *b)
 	return len > 0 && strncmp(a, b, len) == 0 && strchr("/?#", b[len]) != NULL;
 }
 
-/* Make an address of all links with one URL, and find its turn.  Returns 0, -ENOMEM. */
+/* Create one address for each distinct URL, and number it within its host.  Returns 0, -ENOMEM. */
 static int find_addresses(struct links *links)
 {
 	struct link **sorted = calloc(links->count + 1, sizeof(void *));
@@ -244,7 +243,7 @@ static void show_progress(void *arg, size_t done)
 			      tools_progress_now_ms());
 }
 
-/* Ask for each address.  Returns 0, -EINTR, -ETIMEDOUT, -ENOMEM. */
+/* Check each address.  Returns 0, -EINTR, -ETIMEDOUT, -ENOMEM. */
 static int ask_all(struct links *links, const struct tools_web_limits *limits)
 {
 	struct address **order = calloc(links->address_count + 1, sizeof(void *));
@@ -270,7 +269,7 @@ static int ask_all(struct links *links, const struct tools_web_limits *limits)
 	return r;
 }
 
-/* Find out since when what is not good is so, and keep it.  Returns 0, -ENOMEM. */
+/* Determine and save the date since which each bad address has failed.  Returns 0, -ENOMEM. */
 static int find_since(struct links *links)
 {
 	struct catalog_value *before = tools_links_since_load(links->call);
@@ -342,11 +341,11 @@ static int save_report(const struct links *links)
 	return r;
 }
 
-/* --- what is said ---------------------------------------------------------------------------- */
+/* --- reporting ------------------------------------------------------------------------------- */
 
 static bool is_told(const struct link *link)
 {
-	assert(link->address != NULL); /* find_addresses() was there */
+	assert(link->address != NULL); /* set by find_addresses() */
 	return link->address->link.is_asked && link->address->link.outcome.state != TOOLS_LINK_GOOD;
 }
 
@@ -423,7 +422,7 @@ static int print_json(const struct links *links)
 	return status;
 }
 
-/* Fill the table with the first links that are told, and count them all. */
+/* Fill the table with the first SHOWN_MAX reported links, and count all of them. */
 static int fill(const struct links *links, struct tools_table *table, size_t *ret_told)
 {
 	size_t told = 0;
@@ -491,7 +490,7 @@ static int tell(const struct links *links, int r)
 					     "checked; increase --max-seconds");
 }
 
-/* --- in all ---------------------------------------------------------------------------------- */
+/* --- the command ----------------------------------------------------------------------------- */
 
 static void close_links(struct links *links)
 {
@@ -514,7 +513,7 @@ static int check_links(const struct tools_call *call)
 		return status;
 	tools_interrupt_catch();
 	status = gather(&links, client);
-	node_client_close(client); /* nobody waits for the store while servers are asked */
+	node_client_close(client); /* release the store before contacting servers */
 	if (status == 0) {
 		r = find_addresses(&links);
 		if (r == 0)

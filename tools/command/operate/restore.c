@@ -35,7 +35,7 @@ struct restore {
 	const struct tools_call *call;
 	const char *from;
 	char dir[NODE_DATADIR_PATH_BYTES];
-	char aside[NODE_DATADIR_PATH_BYTES];    /* where what is in dir goes; "": nothing is */
+	char aside[NODE_DATADIR_PATH_BYTES];    /* destination of existing files, or "" */
 	char previous[NODE_DATADIR_PATH_BYTES]; /* the replaced node: aside, or that of an
 						   interrupted restore */
 	struct tools_later later;
@@ -44,11 +44,10 @@ struct restore {
 	struct tools_keys keys;
 	bool has_store;
 	uint64_t entries;
-	uint64_t known; /* how many entries this member's log had here, if the backup knew of fewer
-			 */
+	uint64_t known; /* previous size of our log, if the backup has fewer entries */
 };
 
-/* What the backup holds.  Returns 0 or an exit status. */
+/* Inspect the backup.  Returns 0 or an exit status. */
 static int look_at_backup(struct restore *restore)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
@@ -72,7 +71,7 @@ static int look_at_backup(struct restore *restore)
 	return r == 0 || r == -ENOENT ? 0 : tools_call_fail_code(restore->call, r, &error);
 }
 
-/* Say what will be done, before anything is. */
+/* Describe the restore before changing anything. */
 static void tell(const struct restore *restore)
 {
 	const struct tools_terminal *t = &restore->call->out;
@@ -169,7 +168,7 @@ static int move_aside(const struct restore *restore, struct node_error *error)
 					       restore->aside, error);
 }
 
-/* Whoever follows this node had places in the store that was lost. */
+/* Give the store a new incarnation, because followers hold positions in the lost store. */
 static int renew_store(const char *dir, const struct catalog_charter *charter,
 		       struct node_error *error)
 {
@@ -189,8 +188,8 @@ static int renew_store(const char *dir, const struct catalog_charter *charter,
 				       node_error_words(r));
 }
 
-/* What was there knows how long this member's log was, and a backup may be older: nothing is signed
- * then before the rest is back. */
+/* Carry over the size of this member's log from the replaced node.  The backup may be older, and
+ * nothing may be signed until the missing entries are recovered. */
 static int keep_newer(struct restore *restore, struct node_error *error)
 {
 	const struct catalog_key *key = &restore->keys.member_key;
@@ -266,7 +265,7 @@ static void resume_rotation(const struct restore *restore)
 				   "adoption, check your listings and run 'fedcat revoked'.");
 }
 
-/* The mark was written before the charter, when nothing showed whose directory it is. */
+/* The mark was written before the charter, when the directory's owner was still unknown. */
 static void give_mark_to_owner(const char *dir)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
@@ -333,7 +332,7 @@ static int carry_out(struct restore *restore)
 	return r == 0 ? 0 : tools_call_fail_code(restore->call, r, &error);
 }
 
-/* Say where what was published since the backup comes from. */
+/* Explain how entries published since the backup are recovered. */
 static void tell_what_is_missing(const struct restore *restore)
 {
 	const struct tools_terminal *t = &restore->call->out;
@@ -531,7 +530,8 @@ static int report_restored(const struct restore *restore)
 	return 0;
 }
 
-/* With the directory's lock, so that no fedcatd runs there.  Returns 0 or an exit status. */
+/* Restore while holding the directory lock, so that no fedcatd runs there.  Returns 0 or an exit
+ * status. */
 static int replace(struct restore *restore)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
@@ -540,7 +540,7 @@ static int replace(struct restore *restore)
 
 	if (mkdir(restore->dir, 0700) != 0 && errno == ENOENT) {
 		node_datadir_make_parents(restore->dir);
-		(void)mkdir(restore->dir, 0700); /* the lock says why not */
+		(void)mkdir(restore->dir, 0700); /* locking reports any failure */
 	}
 	r = node_services_enter(restore->dir, NODE_SERVICE_RESTORE, &error);
 	if (r == 0 && tools_copy_has_running_editor(restore->dir)) /* of version 0.3.0 */
@@ -568,7 +568,7 @@ static int replace(struct restore *restore)
 		status = carry_out(restore);
 	if (status == 0)
 		tools_backup_log(restore->dir, "restore", restore->from, &restore->keys);
-	/* The lock was made when nothing told yet whose directory it is. */
+	/* The lock file was created before the directory's owner was known. */
 	if (status == 0 && node_datadir_path(restore->dir, NODE_DATADIR_LOCK, path, NULL) == 0)
 		node_owner_give(lock, path);
 	if (status == 0)

@@ -12,7 +12,7 @@
 #include "tools/command/interrupt.h"
 
 #define ESCAPE      "\033"
-#define TAKE        ESCAPE "[?1049h" ESCAPE "[?25l" /* the other page, no cursor */
+#define TAKE        ESCAPE "[?1049h" ESCAPE "[?25l" /* alternate screen, hidden cursor */
 #define GIVE        ESCAPE "[?25h" ESCAPE "[?1049l"
 #define HOME        ESCAPE "[H"
 #define END_OF_LINE ESCAPE "[K"
@@ -45,8 +45,8 @@ int tools_screen_open(const struct tools_terminal *terminal, struct tools_screen
 	tools_interrupt_catch();
 	quiet = screen->before;
 	quiet.c_lflag &= ~(tcflag_t)(ICANON | ECHO);
-	(void)tcsetattr(STDIN_FILENO, TCSANOW, &quiet); /* keys show, else */
-	(void)fputs(TAKE, terminal->file);              /* what fails shows */
+	(void)tcsetattr(STDIN_FILENO, TCSANOW, &quiet); /* on failure, keys are echoed */
+	(void)fputs(TAKE, terminal->file);              /* a failure is visible */
 	*ret_screen = screen;
 	return 0;
 }
@@ -86,11 +86,11 @@ void tools_screen_show(struct tools_screen *screen)
 	const char *line;
 
 	if (fclose(screen->page) != 0)
-		screen->len = 0; /* no memory: an empty page says so */
+		screen->len = 0; /* out of memory: show an empty page */
 	screen->page = NULL;
 	if (ioctl(fileno(out), TIOCGWINSZ, &size) == 0 && size.ws_row > 0)
 		rows = size.ws_row;
-	(void)fputs(HOME, out); /* whoever looks sees what fails */
+	(void)fputs(HOME, out); /* a failure is visible to the user */
 	line = screen->text;
 	for (unsigned row = 1; row < rows && line < screen->text + screen->len; row++) {
 		const char *end = memchr(line, '\n', (size_t)(screen->text + screen->len - line));
@@ -115,7 +115,7 @@ bool tools_screen_wait(struct tools_screen *screen, int timeout_ms)
 	int n;
 
 	(void)screen;
-	n = poll(&keys, 1, timeout_ms); /* a signal ends it, too */
+	n = poll(&keys, 1, timeout_ms); /* a signal also ends the wait */
 	if (tools_interrupt_came())
 		return true;
 	if (n <= 0)

@@ -20,15 +20,15 @@
 #define EVERY_MAX      3600
 #define BEHIND_SHOWN   8
 
-/* One answer, and when it came. */
+/* A status response and the time it was received. */
 struct sample {
 	struct catalog_value *status; /* NULL: none */
 	uint64_t at_ms;
 };
 
-/* --- what changes --------------------------------------------------------------------------- */
+/* --- rates ---------------------------------------------------------------------------------- */
 
-/* How much more a count is than a moment ago, a second. */
+/* Return the increase of a counter per second since the previous sample. */
 static uint64_t rate_of(const struct catalog_value *now, const struct catalog_value *before,
 			const char *key, uint64_t ms)
 {
@@ -37,7 +37,7 @@ static uint64_t rate_of(const struct catalog_value *now, const struct catalog_va
 	return before == NULL || ms == 0 || is < was ? 0 : (is - was) * 1000 / ms;
 }
 
-/* The same link a moment ago; NULL: there was none. */
+/* Find the same connection in the previous sample, or return NULL. */
 static const struct catalog_value *same_peer(const struct catalog_value *peers,
 					     const struct catalog_value *peer)
 {
@@ -104,7 +104,7 @@ static void show_totals(const struct tools_terminal *t, const struct sample *now
 			     catalog_value_get_count(http, "connections_max"));
 }
 
-/* What somebody should look at. */
+/* Show problems and pending transfers. */
 static void show_trouble(const struct tools_terminal *t, const struct catalog_value *status)
 {
 	const struct catalog_value *fetching = catalog_value_get(status, "fetching");
@@ -122,7 +122,7 @@ static void show_trouble(const struct tools_terminal *t, const struct catalog_va
 	tools_terminal_print(t, "pending: %s\n", text);
 }
 
-/* Members that are not complete, or not heard of. */
+/* Show the members whose logs are incomplete or stale. */
 static void show_behind(const struct tools_terminal *t, const struct catalog_value *status)
 {
 	const struct catalog_value *members = catalog_value_get(status, "members");
@@ -212,16 +212,16 @@ static int draw(const struct tools_terminal *t, const struct sample *now,
 	return show_peers(t, now, before);
 }
 
-/* --- again and again ------------------------------------------------------------------------ */
+/* --- refresh loop --------------------------------------------------------------------------- */
 
 static int take(const char *dir, struct sample *sample, struct node_error *error)
 {
-	(void)tools_running_ask(dir, "status", &sample->status, error); /* NULL tells */
+	(void)tools_running_ask(dir, "status", &sample->status, error); /* NULL on failure */
 	sample->at_ms = tools_progress_now_ms();
 	return sample->status != NULL ? 0 : -ENOTCONN;
 }
 
-/* One picture.  Returns 0, -ENOMEM. */
+/* Draw one frame.  Returns 0, -ENOMEM. */
 static int show_once(struct tools_screen *screen, const struct sample *now,
 		     const struct sample *before, const struct node_error *error)
 {
@@ -248,7 +248,7 @@ static int watch(const char *dir, struct tools_screen *screen, unsigned long eve
 	int r;
 
 	do {
-		(void)take(dir, &now, &error); /* a fedcatd that starts again is seen again */
+		(void)take(dir, &now, &error); /* keep polling while fedcatd restarts */
 		r = show_once(screen, &now, &before, &error);
 		catalog_value_free(before.status);
 		before = now;

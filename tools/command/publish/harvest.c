@@ -23,14 +23,14 @@
 #include "tools/command/publish/harvest_usage.h"
 #include "tools/translate/command.h"
 
-#define LOOK_S    60   /* at most, between two looks at the file config */
-#define RETRY_S   3600 /* at most, after a run that a portal or the node broke off */
+#define LOOK_S    60   /* maximum interval between reads of the configuration */
+#define RETRY_S   3600 /* maximum delay after a portal or node failure */
 #define STOP_NAPS 200  /* between two signals to the translator */
 
-/* --- again and again ------------------------------------------------------------------------ */
+/* --- scheduling ----------------------------------------------------------------------------- */
 
-/* When a source is due.  What was interrupted is so at once, and what may have been only a server
- * that was down, sooner than the next time. */
+/* Return the time at which a source is due.  An interrupted run is due immediately.  A failure that
+ * may be temporary is retried before the next scheduled run. */
 static int64_t due_s(const char *dir, const struct tools_plan_source *source)
 {
 	struct catalog_value *kept = node_harvests_report(dir, source->name);
@@ -53,7 +53,7 @@ static int64_t due_s(const char *dir, const struct tools_plan_source *source)
 	if (is_changed)
 		return 0;
 	if (status == TOOLS_EXIT_INTERRUPTED ||
-	    began_s > (int64_t)time(NULL)) /* a clock that was wrong */
+	    began_s > (int64_t)time(NULL)) /* the clock was wrong */
 		return 0;
 	if ((status == TOOLS_EXIT_FAILED || status == TOOLS_EXIT_BUSY || status < 0) &&
 	    wait_s > RETRY_S)
@@ -98,7 +98,7 @@ static void wait_until(const struct tools_call *call, const char *dir, int64_t t
 	}
 }
 
-/* The sections and the connected portals.  Returns 0 or an exit status. */
+/* Load the [harvest] sections and the connected portals.  Returns 0 or an exit status. */
 static int open_plan(const struct tools_call *call, const char *dir, bool may_open,
 		     const char *private, struct tools_plan *ret_plan)
 {
@@ -115,7 +115,7 @@ static int open_plan(const struct tools_call *call, const char *dir, bool may_op
 	return 0;
 }
 
-/* Whether each word names a source.  Returns 0 or an exit status. */
+/* Check that each argument names a source.  Returns 0 or an exit status. */
 static int check_names(const struct tools_call *call, const struct tools_plan *plan)
 {
 	for (size_t i = 0; i < call->word_count; i++) {
@@ -132,8 +132,8 @@ static int check_names(const struct tools_call *call, const struct tools_plan *p
 	return 0;
 }
 
-/* Run what is due.  Returns the exit status of the last that failed; *ret_next_s is when to look
- * again. */
+/* Run the harvests that are due.  Returns the exit status of the last failure.  *ret_next_s is the
+ * time of the next check. */
 static int run_due(const struct tools_call *call, const char *dir, const struct tools_plan *plan,
 		   bool is_now, int64_t *ret_next_s)
 {
@@ -155,7 +155,7 @@ static int run_due(const struct tools_call *call, const char *dir, const struct 
 			int64_t next = due_s(dir, source);
 
 			worst = status != 0 ? status : worst;
-			if (next == due) /* nothing could be kept: not again at once */
+			if (next == due) /* result not saved: avoid an immediate retry */
 				continue;
 			due = next;
 		}
@@ -174,14 +174,15 @@ struct translator {
 static void end_child(pid_t pid, bool may_finish)
 {
 	for (unsigned naps = 0; pid > 0 && waitpid(pid, NULL, WNOHANG) == 0; naps++) {
-		/* A second signal stops it without saving, and it may have got ours too. */
+		/* A second signal stops the child without saving, and it may also have received
+		 * ours. */
 		if ((!may_finish || tools_interrupt_came()) && naps % STOP_NAPS == STOP_NAPS / 20)
 			(void)kill(pid, SIGTERM); /* it may have ended */
 		uv_sleep(TOOLS_HARVEST_NAP_MS);
 	}
 }
 
-/* Start it again if it has ended, or if the settings have changed. */
+/* Restart the translator if it has exited or the settings have changed. */
 static void keep_translator(const struct tools_call *call, const char *dir,
 			    struct translator *child)
 {
@@ -199,7 +200,8 @@ struct worker {
 	int64_t next_s;
 };
 
-/* So have the collection of usage and the probe.  One that has ended is started again hourly. */
+/* The usage collector and the probe also have their own processes.  After one exits, it is
+ * restarted at most hourly. */
 static void keep_worker(const struct tools_call *call, const char *dir, struct worker *worker)
 {
 	int status;
@@ -288,11 +290,11 @@ int tools_command_harvest_run(const struct tools_call *call)
 	end_child(collector.pid, false);
 	end_child(prober.pid, false);
 	if (mark >= 0)
-		(void)close(mark); /* only read */
+		(void)close(mark); /* read-only */
 	return status;
 }
 
-/* --- how it went ---------------------------------------------------------------------------- */
+/* --- listing results ------------------------------------------------------------------------ */
 
 static int add_row(struct tools_table *table, const struct tools_plan_source *source,
 		   const struct catalog_value *kept)

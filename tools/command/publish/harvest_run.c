@@ -24,24 +24,24 @@
 #include "tools/command/publish/publish_sources.h"
 
 #define ANSWER_BYTES_MAX (4u * 1024 * 1024)
-#define WITHDRAW_MOST    "10" /* percent, unless the section says more */
+#define WITHDRAW_MOST    "10" /* percent, unless the section sets it */
 #define ARGUMENTS_MAX    (12 + 2 * TOOLS_PLAN_OPTIONS_MAX)
 #define ARGUMENT_BYTES   64
-#define TELL_S           86400 /* before somebody is told of the same problem again */
+#define TELL_S           86400 /* interval before the same problem is notified again */
 
-/* One run that ended. */
+/* The result of a finished run. */
 struct outcome {
-	int status;                             /* of the command; -1: it was killed */
-	struct catalog_value *answer, *problem; /* what it said, as JSON; NULL: nothing */
+	int status;                             /* exit status; -1 if killed */
+	struct catalog_value *answer, *problem; /* its JSON output, or NULL */
 };
 
-/* What somebody was told last about a source. */
+/* The last notification about a source. */
 struct told {
 	int64_t time_s; /* 0: never */
 	char text[NODE_ERROR_BYTES];
 };
 
-/* --- what is kept --------------------------------------------------------------------------- */
+/* --- saved results -------------------------------------------------------------------------- */
 
 /* When the last successful run before the current one began; 0 if none is known. */
 static int64_t read_succeeded_s(const char *dir, const char *name)
@@ -102,7 +102,7 @@ static int keep(const char *dir, const struct tools_plan_source *source, int64_t
 		catalog_map_value(&kept, "answer", outcome->answer);
 	if (outcome->problem != NULL)
 		catalog_map_value(&kept, "problem", outcome->problem);
-	outcome->answer = outcome->problem = NULL; /* taken */
+	outcome->answer = outcome->problem = NULL; /* now owned by kept */
 	r = kept != NULL ? catalog_json_write(kept, CATALOG_JSON_INDENTED, &json) : -ENOMEM;
 	catalog_value_free(kept);
 	if (r != 0)
@@ -110,7 +110,7 @@ static int keep(const char *dir, const struct tools_plan_source *source, int64_t
 	if (r == 0)
 		r = node_datadir_path(dir, NODE_DATADIR_HARVEST, path, error);
 	if (r == 0)
-		(void)mkdir(path, 0700); /* writing says why it is not there */
+		(void)mkdir(path, 0700); /* the write reports any failure */
 	if (r == 0)
 		r = node_harvests_path(dir, source->name, path, error);
 	if (r == 0)
@@ -121,8 +121,8 @@ static int keep(const char *dir, const struct tools_plan_source *source, int64_t
 
 /* --- one run -------------------------------------------------------------------------------- */
 
-/* What the section says, as a command line: names and values are arguments of their own, so nothing
- * in them is read as anything else. */
+/* The command line for a section.  Names and values are separate arguments, so their contents are
+ * never interpreted. */
 struct command {
 	bool is_portal, expects_source;
 	const char *arguments[ARGUMENTS_MAX + 1];
@@ -176,14 +176,14 @@ static int make_command(const struct tools_plan_source *source, const char *dir,
 	command->arguments[command->count++] = source->name;
 	if (withdraws)
 		command->arguments[command->count++] = "--withdraw-missing";
-	if (!says_most) { /* nobody looks on */
+	if (!says_most) { /* the run is unattended */
 		command->arguments[command->count++] = "--withdraw-most";
 		command->arguments[command->count++] = WITHDRAW_MOST;
 	}
 	return 0;
 }
 
-/* The last line of what the command wrote, as JSON; NULL: it is none. */
+/* Parse the last line of the command's output as JSON.  Returns NULL on failure. */
 static struct catalog_value *read_said(FILE *file)
 {
 	struct catalog_buffer text = {0};
@@ -222,7 +222,7 @@ static void become(const struct command *command, int out, int err)
 	_exit(TOOLS_EXIT_FAILED);
 }
 
-/* Publish, and wait for it: Ctrl-C, and systemd's signal, go to the command, too. */
+/* Run `fedcat publish` and wait for it.  It also receives Ctrl-C and systemd's signal. */
 static int publish(const struct tools_call *call, const char *dir, const struct command *command,
 		   struct outcome *ret_outcome, struct node_error *error)
 {
@@ -244,7 +244,7 @@ static int publish(const struct tools_call *call, const char *dir, const struct 
 		*ret_outcome = (struct outcome){WIFEXITED(status) ? WEXITSTATUS(status) : -1,
 						read_said(out), read_said(err)};
 	if (out != NULL)
-		(void)fclose(out); /* read */
+		(void)fclose(out); /* already read */
 	if (err != NULL)
 		(void)fclose(err); /* likewise */
 	return r == 0 ? 0
@@ -252,7 +252,7 @@ static int publish(const struct tools_call *call, const char *dir, const struct 
 				       node_error_words(r));
 }
 
-/* What the run said, in a line. */
+/* Summarise a run in one line. */
 static void sum_up(const struct outcome *outcome, char ret_text[NODE_ERROR_BYTES])
 {
 	const struct catalog_value *error = catalog_value_get(outcome->problem, "error");
@@ -318,8 +318,8 @@ static struct told read_told(const char *dir, const char *name)
 	return told;
 }
 
-/* Whether two texts say the same but for their numbers: 50 listings that are missing are no other
- * problem than 51. */
+/* Whether two messages are equal apart from their numbers: 50 missing listings are the same problem
+ * as 51. */
 static bool is_same_problem(const char *one, const char *other)
 {
 	static const char number[] = "0123456789,.";
@@ -332,21 +332,22 @@ static bool is_same_problem(const char *one, const char *other)
 	}
 }
 
-/* Whether somebody is to be told.  A portal that fails every other time is one problem, too. */
+/* Whether to send a notification.  A portal that fails intermittently counts as one problem. */
 static bool is_news(const struct told *told, const char *text, int64_t now_s)
 {
 	return told->time_s > now_s || now_s - told->time_s >= TELL_S ||
 	       !is_same_problem(told->text, text);
 }
 
-/* Tell whoever the section names; what is wrong is a variable, not a part of the command. */
+/* Run the section's notification command.  The problem is passed in the environment, never as part
+ * of the command. */
 static void tell(const struct tools_plan_source *source, const char *text)
 {
 	pid_t pid;
 
 	pid = fork();
 	if (pid == 0) {
-		(void)setenv("FEDCAT_HARVEST", source->name, 1); /* what fails leaves it out */
+		(void)setenv("FEDCAT_HARVEST", source->name, 1); /* unset on failure */
 		(void)setenv("FEDCAT_PROBLEM", text, 1);
 		(void)execl("/bin/sh", "sh", "-c", source->trouble, (char *)NULL);
 		_exit(TOOLS_EXIT_FAILED);
@@ -355,7 +356,7 @@ static void tell(const struct tools_plan_source *source, const char *text)
 		;
 }
 
-/* Make an outcome of a run that could not begin, and say why. */
+/* Report a run that could not start, and record the error as its outcome. */
 static void note_failure(const struct tools_call *call, int r, const struct node_error *error,
 			 struct outcome *outcome)
 {
@@ -367,12 +368,12 @@ static void note_failure(const struct tools_call *call, int r, const struct node
 	catalog_map_value(&outcome->problem, "error", text);
 }
 
-/* `fedcat publish` says which option to add; whoever harvests has a section instead.  What fails
- * leaves the words as they are. */
+/* Reword advice from `fedcat publish` that names an option, because a harvest is configured in a
+ * section.  On failure the message is unchanged. */
 static void advise(const struct tools_plan_source *source, struct outcome *outcome)
 {
 	static const struct {
-		const char *option, *before, *after; /* the source's name */
+		const char *option, *before, *after; /* around the source's name */
 	} words[] = {{"add --yes", "run 'fedcat harvest --once --yes ", "'"},
 		     {"add --private-addresses yes",
 		      "add private-addresses = yes to the section [harvest ",
@@ -389,7 +390,7 @@ static void advise(const struct tools_plan_source *source, struct outcome *outco
 			continue;
 		(void)snprintf(advice, sizeof advice, "%.*s%s%s%s%s", (int)(at - text), text,
 			       words[i].before, source->name, words[i].after,
-			       at + strlen(words[i].option)); /* cut: for people */
+			       at + strlen(words[i].option)); /* may be truncated */
 		other = catalog_value_clone(error);
 		catalog_map_optional(&other, "text", advice);
 		if (other != NULL)
@@ -466,7 +467,7 @@ int tools_harvest_run_source(const struct tools_call *call, const char *dir,
 	tools_terminal_print(&call->out, "%s: ", source->name);
 	tools_terminal_text(&call->out, TOOLS_TERMINAL_PLAIN, text);
 	tools_terminal_print(&call->out, "\n");
-	(void)fflush(call->out.file); /* for a journal; what fails shows in the end */
+	(void)fflush(call->out.file); /* for the journal; errors are reported at exit */
 	if (tells)
 		tell(source, text);
 	if (r != 0)

@@ -14,7 +14,7 @@
 #include "tools/command/output.h"
 
 #define KIND_BYTES  TOOLS_PUBLISH_FINDINGS_KIND_BYTES
-#define SHOWN_MAX   20 /* kinds, to people */
+#define SHOWN_MAX   20 /* kinds shown in the summary */
 #define FOUND_BYTES 60
 
 struct kind {
@@ -59,7 +59,7 @@ int tools_publish_findings_sheet(const char *path, struct tools_sheet **ret_shee
 	return tools_sheet_open(path, titles, sizeof titles / sizeof *titles, ret_sheet, ret_error);
 }
 
-/* The kind of that name, made if need be; past the limit the last one, "other". */
+/* Find or create the kind with this name.  Beyond the limit, return the last one, "other". */
 static struct kind *kind_of(struct tools_publish_findings *finds, const char *what,
 			    const char *name)
 {
@@ -76,7 +76,7 @@ static struct kind *kind_of(struct tools_publish_findings *finds, const char *wh
 	if (finds->count > TOOLS_PUBLISH_FINDINGS_KINDS_MAX)
 		what = name = "other";
 	kind->what = what;
-	(void)snprintf(kind->name, KIND_BYTES, "%s", name); /* a longer one is cut */
+	(void)snprintf(kind->name, KIND_BYTES, "%s", name); /* may be truncated */
 	return kind;
 }
 
@@ -97,7 +97,7 @@ static void note_place(struct kind *kind, const struct tools_publish_find *find)
 	if (strcmp(find->what, "left out") == 0 && find->path != NULL && find->path[0] != '\0')
 		catalog_map_text(&one, "column", find->path);
 	if (one != NULL)
-		(void)catalog_value_append(kind->first, one); /* else it is only counted */
+		(void)catalog_value_append(kind->first, one); /* on failure it is only counted */
 }
 
 void tools_publish_findings_add(struct tools_publish_findings *finds,
@@ -131,7 +131,7 @@ void tools_publish_findings_property(const char *path, char ret_name[KIND_BYTES]
 		(void)snprintf(ret_name, KIND_BYTES, "record");
 }
 
-/* Whether a source left a property empty, as many portals write what they do not know. */
+/* Whether a source value is empty, which is how many portals write unknown values. */
 static bool is_blank(const struct catalog_value *was)
 {
 	const char *text = catalog_value_text(was);
@@ -198,7 +198,7 @@ void tools_publish_findings_rejected(struct tools_publish_findings *finds,
 
 	tools_publish_findings_property(find->path != NULL ? find->path : "", name);
 	(void)snprintf(kind, sizeof kind, "%s, expected %s", name,
-		       find->expected != NULL ? find->expected : "another"); /* cut, if need be */
+		       find->expected != NULL ? find->expected : "another"); /* may be truncated */
 	whole.what = "rejected";
 	whole.kind = kind;
 	tools_publish_findings_add(finds, &whole);
@@ -227,7 +227,7 @@ struct catalog_value *tools_publish_findings_list(const struct tools_publish_fin
 	return list;
 }
 
-/* The beginning of a text on one line, in quotation marks. */
+/* Append the start of a text as a single quoted line. */
 static int add_quoted(struct catalog_buffer *line, const char *text)
 {
 	char words[FOUND_BYTES + 1];
@@ -239,13 +239,13 @@ static int add_quoted(struct catalog_buffer *line, const char *text)
 		else if (len > 0 && words[len - 1] != ' ')
 			words[len++] = ' ';
 	}
-	while (len > 0 && ((unsigned char)*text & 0xc0) == 0x80) /* half a character */
+	while (len > 0 && ((unsigned char)*text & 0xc0) == 0x80) /* do not split a character */
 		text--, len--;
 	return catalog_buffer_print(line, " (\"%.*s%s\")", (int)len, words,
 				    *text != '\0' ? "..." : "");
 }
 
-/* Whether places are in several files, so that "line 2" alone is none. */
+/* Whether the locations span several files, so that "line 2" alone would be ambiguous. */
 static bool has_files(const struct catalog_value *list)
 {
 	const char *file = NULL;
@@ -259,7 +259,7 @@ static bool has_files(const struct catalog_value *list)
 				catalog_value_get_text(catalog_value_at(first, k, NULL), "file");
 
 			if (other[0] == '\0')
-				continue; /* what is missing is in none */
+				continue; /* missing listings have no file */
 			if (file != NULL && strcmp(file, other) != 0)
 				return true;
 			file = other;
@@ -310,7 +310,8 @@ static void show_one(const struct tools_terminal *t, const struct catalog_value 
 	catalog_buffer_close(&line);
 }
 
-/* Rejections, notes and what became private are named one by one. */
+/* Whether to show a kind in the summary.  Rejections, notes and listings that became private are
+ * reported individually instead. */
 static bool is_shown(const struct catalog_value *one)
 {
 	const char *what = catalog_value_get_text(one, "what");

@@ -1,5 +1,5 @@
-/* tools/command/search/dictionary.c - the table of words is made anew with every change, of the
- * rows that it had and those that come; fedcatd takes the new one with the next search. */
+/* tools/command/search/dictionary.c - every change rebuilds the word table from its existing rows
+ * and the new ones.  fedcatd loads the new table at the next search. */
 #include "tools/command/search/dictionary.h"
 
 #include <errno.h>
@@ -25,12 +25,12 @@ struct making {
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_words_table old; /* empty if there is none */
 	struct catalog_words_builder *maker;
-	struct node_client *client; /* whose listings it is for; NULL: nobody's */
+	struct node_client *client; /* source of the listings' titles, or NULL */
 	const struct tools_dictionary_change *change;
 	bool has_skipped; /* a file turned out to be unusable */
 };
 
-/* --- the table that is there -------------------------------------------------------------- */
+/* --- the existing table ------------------------------------------------------------------- */
 
 int tools_dictionary_find(const struct tools_call *call, char ret_path[NODE_DATADIR_PATH_BYTES])
 {
@@ -78,7 +78,7 @@ static int damaged(const struct tools_call *call, const char *path)
 			       path);
 }
 
-/* Read all rows, so that what is damaged is known. */
+/* Read all rows to detect damage. */
 static int check_rows(const struct tools_call *call, const struct catalog_words_table *table,
 		      const char *path)
 {
@@ -190,7 +190,7 @@ int tools_command_dictionary_list(const struct tools_call *call)
 	return status == 0 ? show(call, path) : status;
 }
 
-/* --- making it anew ----------------------------------------------------------------------- */
+/* --- rebuilding the table ----------------------------------------------------------------- */
 
 static int fail_to_write(const struct making *making, int r)
 {
@@ -207,7 +207,7 @@ static int fail_to_write(const struct making *making, int r)
 			       strerror(-r));
 }
 
-/* Whether a dictionary is none that somebody added: it is made anew with every change. */
+/* Whether a dictionary is generated on every change, rather than added by the user. */
 static bool is_ours(const char *name)
 {
 	return strcmp(name, CATALOG_WORDS_NAMES_SOURCE) == 0 ||
@@ -227,7 +227,7 @@ tools_dictionary_languages(const struct catalog_words_table *table,
 	return count;
 }
 
-/* Whether a dictionary of the old table is to go: one of its name comes, or is to be removed. */
+/* Whether to drop a dictionary of the old table, because it is being replaced or removed. */
 static bool is_to_go(const struct making *making, const char *name)
 {
 	if (is_ours(name))
@@ -274,7 +274,8 @@ static int copy_old(struct making *making)
 	return r == 0 || r == -ENOENT ? 0 : fail_to_write(making, r);
 }
 
-/* Add a page of the node's listings.  *after is where the next begins; NULL after the last. */
+/* Add a page of the node's listings.  *after is the start of the next page, or NULL after the
+ * last. */
 static int add_page(struct making *making, struct catalog_words_titles *titles, char **after)
 {
 	struct catalog_value *answer = NULL, *request = tools_call_request("export");
@@ -299,7 +300,7 @@ static int add_page(struct making *making, struct catalog_words_titles *titles, 
 	return r == 0 ? status : fail_to_write(making, r);
 }
 
-/* Add what the node's listings are called in several languages. */
+/* Add the multilingual titles of the node's listings. */
 static int add_titles(struct making *making, struct catalog_index_text *text)
 {
 	struct catalog_words_titles titles = {.maker = making->maker, .text = text};

@@ -1,5 +1,5 @@
-/* tools/command/search/feed.c - asks the node for what has changed, and gives it to an engine, on
- * and on. */
+/* tools/command/search/feed.c - continuously fetches changes from the node and writes them to a
+ * search engine or database. */
 #include "tools/command/search/feed.h"
 
 #include <errno.h>
@@ -14,17 +14,17 @@
 #include "tools/command/output.h"
 
 #define LOOK_MS          1000
-#define NAP_MS           50   /* in which Ctrl-C is seen */
-#define AGAIN_MS         1000 /* before the first new try, twice as long before each later one */
+#define NAP_MS           50   /* interval for checking Ctrl-C */
+#define AGAIN_MS         1000 /* first retry delay; it doubles each time */
 #define AGAIN_MAX        60000
 #define ONCE_RETRIES_MAX 3 /* of a whole run with --once */
 
 struct feed {
 	const struct tools_call *call;
 	char dir[NODE_DATADIR_PATH_BYTES];
-	struct node_client *client; /* NULL: its fedcatd is gone */
+	struct node_client *client; /* NULL after fedcatd has disconnected */
 	struct tools_feed_engine engine;
-	struct catalog_value *after; /* a text; NULL: from the beginning */
+	struct catalog_value *after; /* a string; NULL to start at the beginning */
 	uint64_t changes;
 	unsigned again_ms; /* before the next attempt */
 	unsigned retries;
@@ -36,8 +36,8 @@ static bool is_once(const struct feed *feed)
 	return tools_call_option(feed->call, "once") != NULL;
 }
 
-/* Whoever goes on needs a fedcatd: without one nothing changes, and none could start while we have
- * the store open. */
+/* Open the node.  A continuous feed needs fedcatd: nothing changes without it, and it could not
+ * start while we have the store open. */
 static int open_node(struct feed *feed, struct node_error *error)
 {
 	if (!is_once(feed) && !node_client_is_there(feed->dir))
@@ -46,7 +46,7 @@ static int open_node(struct feed *feed, struct node_error *error)
 	return node_client_open_restricted(feed->dir, NODE_RESTRICTED_READ, &feed->client, error);
 }
 
-/* Connect, and go on at the place that the engine has. */
+/* Connect to the engine and resume from its saved position. */
 static int open_engine(struct feed *feed, struct node_error *error)
 {
 	catalog_value_free(feed->after);
@@ -54,8 +54,8 @@ static int open_engine(struct feed *feed, struct node_error *error)
 	return feed->engine.open(feed->engine.arg, &feed->after, error);
 }
 
-/* Ask for the next changes.  A place of a store that this node has no more begins anew: the
- * versions tell what is new. */
+/* Request the next changes.  If the position belongs to an earlier store, restart from the
+ * beginning; the versions identify the new changes. */
 static int ask(struct feed *feed, struct catalog_value **ret_answer, struct node_error *error)
 {
 	struct catalog_value *request = tools_call_request("follow");
@@ -74,7 +74,7 @@ static int ask(struct feed *feed, struct catalog_value **ret_answer, struct node
 	return ask(feed, ret_answer, error);
 }
 
-/* Carry the next changes over. */
+/* Transfer the next changes to the engine. */
 static int step(struct feed *feed, struct node_error *error)
 {
 	struct catalog_value *answer = NULL;
@@ -102,9 +102,9 @@ static int step(struct feed *feed, struct node_error *error)
 	return r;
 }
 
-/* --- on and on ------------------------------------------------------------------------------ */
+/* --- main loop ------------------------------------------------------------------------------ */
 
-/* Returns whether to go on. */
+/* Sleep.  Returns false if interrupted. */
 static bool wait_ms(unsigned ms)
 {
 	for (unsigned waited = 0; waited < ms && !tools_interrupt_came(); waited += NAP_MS)

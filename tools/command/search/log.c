@@ -13,7 +13,7 @@
 #define LIMIT_MAX      100
 #define LIMIT_STANDARD 20
 #define WHAT_BYTES     120
-#define VALUE_COLUMNS  13 /* before a value: "  landingPage  " and the like */
+#define VALUE_COLUMNS  13 /* indentation of a value, as after "  landingPage  " */
 
 static const struct tools_table_column columns[] = {{"Time", TOOLS_TABLE_LEFT, 0},
 						    {"Change", TOOLS_TABLE_LEFT, 12},
@@ -64,8 +64,8 @@ static void show_change(const struct tools_call *call, const struct catalog_valu
 	show_value(call, "now", to);
 }
 
-/* How the version at position i of a history came about, if nothing of it was withdrawn; what was
- * before it may have been pruned. */
+/* Return the label of version i of a history, unless it is a withdrawal.  Earlier versions may have
+ * been pruned. */
 static const char *name_version(const struct catalog_value *history, size_t i)
 {
 	const struct catalog_value *versions = catalog_value_get(history, "versions");
@@ -119,9 +119,9 @@ static int show_listing(const struct tools_call *call, struct node_client *clien
 	return status;
 }
 
-/* --- all of a member's --------------------------------------------------------------------- */
+/* --- all listings of a member -------------------------------------------------------------- */
 
-/* What happened with a listing last, in a few words: "changed: title, distribution". */
+/* Summarise the last change to a listing: "changed: title, distribution". */
 static void name_change(const struct catalog_value *history, const struct catalog_value *newest,
 			char ret_what[WHAT_BYTES])
 {
@@ -153,7 +153,7 @@ static int add_row(const struct catalog_value *history, struct tools_table *tabl
 	int r;
 
 	catalog_map_optional(&row, "time", time);
-	/* What is withdrawn is called as it was before. */
+	/* A withdrawn listing keeps its last title. */
 	for (size_t i = 0; i < catalog_value_count(versions) && title[0] == '\0'; i++)
 		title = catalog_value_get_text(catalog_value_at(versions, i, NULL), "title");
 	name_change(history, newest, what);
@@ -171,8 +171,7 @@ static int add_row(const struct catalog_value *history, struct tools_table *tabl
 	return r == 0 ? tools_table_add(table, TOOLS_TERMINAL_PLAIN, title) : r;
 }
 
-/* Add what is newer of the next that was listed and the next that was withdrawn.  Returns 0 or an
- * exit status. */
+/* Add the next listed or withdrawn entry, whichever is newer.  Returns 0 or an exit status. */
 static int add_next(const struct tools_call *call, struct node_client *client, const char *member,
 		    const struct catalog_value *changes, size_t *listed, size_t *withdrawn,
 		    struct tools_table *table, struct catalog_value *rows)
@@ -230,7 +229,7 @@ static int show_member(const struct tools_call *call, struct node_client *client
 		answer = catalog_value_new_map();
 		catalog_map_optional(&answer, "member", member);
 		catalog_map_value(&answer, "changes", rows);
-		rows = NULL; /* taken */
+		rows = NULL; /* now owned by answer */
 		status = tools_call_print_json(call, answer);
 	} else if (status == 0) {
 		tools_table_print(table, &call->out);

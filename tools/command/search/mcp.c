@@ -1,5 +1,5 @@
-/* tools/command/search/mcp.c - a line in, a line out.  The node is opened for each message anew:
- * fedcatd may be started and stopped while an assistant's program runs for days. */
+/* tools/command/search/mcp.c - reads and writes one message per line.  The node is reopened for
+ * each message, because fedcatd may start and stop while an MCP client runs for days. */
 #include "tools/command/search/mcp.h"
 
 #include <errno.h>
@@ -10,10 +10,10 @@
 #include "catalog/base/json.h"
 #include "node/mcp/mcp.h"
 
-/* What is open while a message is answered. */
+/* The resources that are open while a message is handled. */
 struct talk {
 	const char *dir;
-	struct node_client *client; /* opened by the first question */
+	struct node_client *client; /* opened by the first request */
 };
 
 static int ask(void *arg, struct catalog_value *request, struct catalog_value **ret_answer,
@@ -27,11 +27,11 @@ static int ask(void *arg, struct catalog_value *request, struct catalog_value **
 	if (r == 0)
 		return node_client_call(talk->client, request, ret_answer, ret_error);
 	catalog_value_free(request);
-	return r == -ENOENT ? -EIO : r; /* the node is not there, rather than a dataset */
+	return r == -ENOENT ? -EIO : r; /* the node is missing, not a dataset */
 }
 
-/* Read a line without its end; what is beyond one byte more than a message may have is passed over.
- * Returns 0, -ENODATA at the end, -ENOMEM. */
+/* Read a line without its line feed.  An overlong line is truncated to one byte more than the
+ * message limit.  Returns 0, -ENODATA at the end, -ENOMEM. */
 static int read_line(struct catalog_buffer *line)
 {
 	char byte;
@@ -47,13 +47,13 @@ static int read_line(struct catalog_buffer *line)
 	return c == EOF && line->len == 0 ? -ENODATA : 0;
 }
 
-/* An empty line is no message, whichever way lines end. */
+/* An empty line, ending in LF or CRLF, is not a message. */
 static bool is_empty(const struct catalog_buffer *line)
 {
 	return line->len == 0 || (line->len == 1 && line->bytes[0] == '\r');
 }
 
-/* Answer a message.  Returns 0, -ENOMEM, -EIO, or what the charter says. */
+/* Handle a message.  Returns 0, -ENOMEM, -EIO, or the error from reading the charter. */
 static int answer(const char *dir, struct catalog_span text, struct node_error *error)
 {
 	struct catalog_charter *charter = NULL;
@@ -93,7 +93,7 @@ int tools_command_mcp_run(const struct tools_call *call)
 	struct node_error error;
 	int r, status = tools_call_dir(call, dir);
 
-	if (status == 0) /* so that a wrong --dir shows at once */
+	if (status == 0) /* report a wrong --dir immediately */
 		status = tools_call_charter(call, &charter);
 	catalog_charter_free(charter);
 	if (status != 0)
