@@ -63,6 +63,8 @@ libnode_a_SOURCES = \
 	%D%/source/description.c %D%/source/description.h \
 	%D%/source/layout.c %D%/source/layout.h \
 	%D%/source/match.c %D%/source/match.h \
+	%D%/source/match_finish.c %D%/source/match_state.h \
+	%D%/source/match_group.c %D%/source/match_group.h \
 	%D%/source/pairing.c %D%/source/pairing.h \
 	%D%/source/fields.c %D%/source/fields.h \
 	%D%/source/erased.c %D%/source/erased.h \
