@@ -1,4 +1,4 @@
-/* catalog/reader/table/account.h - private to table.c: counts the rows and files of a table that no
+/* catalog/reader/table/account.h - internal: counts the rows and files of a table that no
  * record accounts for (catalog/format/account.h), and reports those that are lost.
  */
 #ifndef CATALOG_READER_TABLE_ACCOUNT_H

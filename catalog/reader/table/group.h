@@ -1,4 +1,4 @@
-/* catalog/reader/table/group.h - private to table.c: makes one dataset of the rows that have the
+/* catalog/reader/table/group.h - internal: makes one dataset of the rows that have the
  * same value in options->group_column, wherever they are in the table.  It also
  * combines the rows of a dataset's fields (fields.h).
  *

@@ -2,6 +2,7 @@ libreader_a_SOURCES += \
 	%D%/account.c %D%/account.h \
 	%D%/annotation.c %D%/annotation.h \
 	%D%/adjacent.c %D%/adjacent.h \
+	%D%/assemble.c %D%/assemble.h \
 	%D%/cells.c %D%/cells.h \
 	%D%/columns.c %D%/columns.h \
 	%D%/combine.c %D%/combine.h \
@@ -31,6 +32,7 @@ libreader_a_SOURCES += \
 	%D%/rows.h \
 	%D%/rules.c %D%/rules.h \
 	%D%/section.c %D%/section.h \
+	%D%/shared_link.c %D%/shared_link.h \
 	%D%/sizes.c %D%/sizes.h \
 	%D%/table.c %D%/table.h \
 	%D%/transposed.c %D%/transposed.h \

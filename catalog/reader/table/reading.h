@@ -1,6 +1,4 @@
-/* catalog/reader/table/reading.h - private to table.c, kind.c and rules.c: the state of a table
- * being read.
- */
+/* catalog/reader/table/reading.h - private to this folder: the state of a table being read. */
 #ifndef CATALOG_READER_TABLE_READING_H
 #define CATALOG_READER_TABLE_READING_H
 

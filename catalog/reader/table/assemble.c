@@ -1,0 +1,218 @@
+#include "catalog/reader/table/assemble.h"
+
+#include "catalog/format/datajson.h"
+#include "catalog/reader/core/excerpt.h"
+#include "catalog/reader/core/sink.h"
+#include "catalog/reader/table/account.h"
+#include "catalog/reader/table/describe.h"
+#include "catalog/reader/table/fault.h"
+#include "catalog/reader/table/group.h"
+#include "catalog/reader/table/join.h"
+#include "catalog/reader/table/merged.h"
+#include "catalog/reader/table/put.h"
+#include "catalog/reader/table/shared_link.h"
+
+/* Add the files that another sheet has for the open dataset to its record. */
+static int join_files(const struct table *table, struct catalog_value *record)
+{
+	const struct catalog_value *cells = table->open->first;
+	char room[32], title_room[32];
+
+	if (table->rows->join == NULL)
+		return 0;
+	return catalog_reader_join_apply(
+		table->rows->join,
+		catalog_reader_columns_text(table->columns, cells, table->identifier, room),
+		catalog_reader_columns_text(table->columns, cells, table->title, title_room),
+		record);
+}
+
+/* Put a record into the sink; a catalog_reader_group_put. */
+static int put_record(struct table *table, struct catalog_value *record, const char *titles)
+{
+	const struct catalog_reader_place place = {
+		.line = table->open_line,
+		.is_row = true,
+		.titles = titles,
+		.is_open = table->open_withheld.is_open,
+		.hold = {.column = table->open_withheld.column,
+			 .value = table->open_withheld.value,
+			 .is_undecided = table->open_withheld.is_undecided},
+		.is_name_derived = table->name.len > 0};
+	struct catalog_reader_build build;
+	struct catalog_reader_own own;
+	const char *name = table->name.len > 0 ? (const char *)table->name.bytes : NULL;
+	int r;
+
+	catalog_reader_own_take(record, &own);
+	catalog_reader_datajson_build(table->options->default_language, record, &own, &build);
+	if (table->open_withheld.flags.reasons != 0 || table->options->is_closed)
+		build.hidden = table->open_withheld.flags;
+	r = catalog_reader_sink_put(table->sink, &place, own.is_ours ? own.id : name, &build);
+	catalog_reader_own_close(&own);
+	return r;
+}
+
+/* Close the open dataset. */
+static int put_open(struct table *table)
+{
+	struct catalog_value *record = NULL;
+	int r;
+
+	if (table->open == NULL)
+		return 0;
+	catalog_reader_account_files(table);
+	r = catalog_reader_dataset_take(table->open, &record);
+	if (r == 0)
+		r = join_files(table, record);
+	if (r == 0)
+		r = table->columns->group > 0 || table->columns->has_fields
+			    ? catalog_reader_group_add(table, table->open->first, record)
+			    : put_record(table, record, NULL);
+	catalog_reader_dataset_free(table->open);
+	table->open = NULL;
+	catalog_value_free(record);
+	return r;
+}
+
+/* Whether a row for which these speak is left out. */
+static bool is_withheld(const struct table *table, const struct catalog_reader_hidden_flags *flags)
+{
+	return catalog_reader_hidden_why(flags, table->options->leave_out, table->options->today) !=
+	       CATALOG_READER_SHOWN;
+}
+
+/* What says that a row is not for the public, itself or above it. */
+static struct catalog_reader_withheld withhold(const struct table *table,
+					       const struct catalog_reader_row *row)
+{
+	struct catalog_reader_withheld withheld = {.mark = NULL};
+
+	if (row->cells != NULL)
+		withheld = catalog_reader_withheld_row(table->columns, row->cells);
+	catalog_reader_hidden_add(&withheld.flags, table->section.why, !table->options->is_closed);
+	if (withheld.weight == 0 && table->section.why != CATALOG_READER_SHOWN)
+		catalog_reader_excerpt(table->section.text, withheld.value, sizeof withheld.value);
+	/* Somebody may have filtered the sheet to look at it: what is listed stays. */
+	if (row->is_hidden)
+		catalog_reader_hidden_add(&withheld.flags, CATALOG_READER_ROW_HIDDEN, false);
+	return withheld;
+}
+
+/* Take notice of a row that is left out for what people wrote, which the report shows. */
+static void count_withheld(struct table *table, const struct catalog_reader_row *row,
+			   const struct catalog_reader_withheld *withheld)
+{
+	const struct catalog_reader_section *section = &table->section;
+
+	if (!is_withheld(table, &withheld->flags))
+		return;
+	if (withheld->is_struck)
+		catalog_reader_rules_record(table, CATALOG_READER_RULE_STRUCK_OUT, row, NULL);
+	else if (withheld->mark != NULL)
+		catalog_reader_rules_record(table, CATALOG_READER_RULE_MARKED_PRIVATE, row,
+					    withheld->mark);
+	else if (section->why != CATALOG_READER_SHOWN)
+		catalog_reader_rules_record(table, CATALOG_READER_RULE_PRIVATE_SECTION, row,
+					    section->text);
+}
+
+/* Whether a row is about another file of the open dataset.  What is for the public is not left out
+ * with what is not. */
+static bool goes_on(const struct table *table, const struct catalog_reader_row *row,
+		    const struct catalog_reader_withheld *withheld)
+{
+	bool is_apart = withheld->is_answered ||
+			(table->open_withheld.flags.reasons & 1u << CATALOG_READER_ROW_HIDDEN) != 0;
+	char room[32];
+
+	return table->open != NULL && !table->columns->has_fields &&
+	       catalog_reader_group_value(table, row->cells, room) == NULL &&
+	       (!is_withheld(table, &table->open_withheld.flags) ||
+		is_withheld(table, &withheld->flags) || !is_apart) &&
+	       catalog_reader_dataset_goes_on(table->open, row->cells, table->name.len == 0);
+}
+
+/* Add a row to the open dataset, unless one of them is not for the public. */
+static int go_on(struct table *table, const struct catalog_reader_row *row,
+		 const struct catalog_reader_withheld *withheld)
+{
+	catalog_reader_rules_record(table, CATALOG_READER_RULE_CONTINUATION, row, NULL);
+	catalog_reader_describe_row(table->samples, row->cells);
+	catalog_reader_describe_values(table->samples, row->cells, withheld->is_undecided);
+	if (is_withheld(table, &table->open_withheld.flags))
+		return catalog_reader_account_held(table, row);
+	if (withheld->is_undecided && table->options->is_closed) {
+		table->open_withheld = *withheld; /* the published files stay until a decision */
+		return catalog_reader_account_held(table, row);
+	}
+	if (!is_withheld(table, &withheld->flags)) {
+		table->sink->rest.counts[CATALOG_ACCOUNT_ROWS][CATALOG_ACCOUNT_MERGED]++;
+		return catalog_reader_dataset_add(table->open, row->cells);
+	}
+	if (!row->is_hidden)
+		catalog_reader_rules_record(table, CATALOG_READER_RULE_PRIVATE_FILE, row, NULL);
+	return catalog_reader_account_held(table, row);
+}
+
+int catalog_reader_assemble_row(struct table *table, const struct catalog_reader_row *row)
+{
+	const struct catalog_reader_place place = {.line = row->line, .is_row = true};
+	size_t columns = table->columns->count;
+	const char *expected, *fault = catalog_reader_fault_find(
+				      row, table->rows->has_places ? SIZE_MAX : columns, &expected);
+	const struct catalog_reader_withheld withheld = withhold(table, row);
+	char room[32];
+	const char *beside = catalog_reader_fault_beside(row, columns, room);
+	enum catalog_reader_rule rule;
+	int r;
+
+	if (fault != NULL) {
+		r = put_open(table);
+		catalog_reader_group_interrupt(table);
+		return r != 0 ? r
+			      : catalog_reader_sink_reject(table->sink, &place, fault, expected);
+	}
+	if (beside != NULL)
+		catalog_reader_rules_record(table, CATALOG_READER_RULE_NOTE_BESIDE, row, beside);
+	if (goes_on(table, row, &withheld))
+		return go_on(table, row, &withheld);
+	r = put_open(table);
+	if (r != 0)
+		return r;
+	rule = catalog_reader_rules_skip(table, row);
+	if (rule == CATALOG_READER_RULE_HEADING_OR_NOTE) {
+		catalog_reader_section_apply(&table->section, row->cells);
+		if (table->has_merged)
+			r = catalog_reader_merged_fill(table->columns, row->cells, &table->above);
+	}
+	if (rule != CATALOG_READER_RULE_NONE && rule != CATALOG_READER_RULE_REPEATED_HEADER)
+		catalog_reader_group_interrupt(table);
+	if (rule != CATALOG_READER_RULE_NONE)
+		return r;
+	catalog_reader_describe_row(table->samples, row->cells);
+	catalog_reader_describe_values(table->samples, row->cells, true);
+	r = catalog_reader_shared_link_name(table, row->cells);
+	if (table->name.len > 0)
+		catalog_reader_rules_record(table, CATALOG_READER_RULE_SHARED_LINK, row, NULL);
+	if (r == 0)
+		r = catalog_reader_group_look(table, row->cells);
+	if (r == 0 && table->has_merged)
+		r = catalog_reader_merged_fill(table->columns, row->cells, &table->above);
+	if (r == 0)
+		r = catalog_reader_dataset_new(table->columns,
+					       table->has_merged ? table->above : row->cells,
+					       &table->open);
+	table->open_line = row->line;
+	table->open_withheld = withheld;
+	table->section.has_rows = true;
+	count_withheld(table, row, &withheld);
+	return r;
+}
+
+int catalog_reader_assemble_finish(struct table *table)
+{
+	int r = put_open(table);
+
+	return r == 0 ? catalog_reader_group_finish(table, put_record) : r;
+}
