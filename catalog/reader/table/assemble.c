@@ -75,14 +75,14 @@ static int put_open(struct table *table)
 	return r;
 }
 
-/* Whether a row for which these speak is left out. */
+/* Whether a row with these flags is withheld. */
 static bool is_withheld(const struct table *table, const struct catalog_reader_hidden_flags *flags)
 {
 	return catalog_reader_hidden_why(flags, table->options->leave_out, table->options->today) !=
 	       CATALOG_READER_SHOWN;
 }
 
-/* What says that a row is not for the public, itself or above it. */
+/* The reasons to withhold a row, from its own cells or from its section. */
 static struct catalog_reader_withheld withhold(const struct table *table,
 					       const struct catalog_reader_row *row)
 {
@@ -93,13 +93,13 @@ static struct catalog_reader_withheld withhold(const struct table *table,
 	catalog_reader_hidden_add(&withheld.flags, table->section.why, !table->options->is_closed);
 	if (withheld.weight == 0 && table->section.why != CATALOG_READER_SHOWN)
 		catalog_reader_excerpt(table->section.text, withheld.value, sizeof withheld.value);
-	/* Somebody may have filtered the sheet to look at it: what is listed stays. */
+	/* The filter may be temporary, so a published listing is not withdrawn. */
 	if (row->is_hidden)
 		catalog_reader_hidden_add(&withheld.flags, CATALOG_READER_ROW_HIDDEN, false);
 	return withheld;
 }
 
-/* Take notice of a row that is left out for what people wrote, which the report shows. */
+/* Record for the report a row that is withheld by a marker, strikethrough or section heading. */
 static void count_withheld(struct table *table, const struct catalog_reader_row *row,
 			   const struct catalog_reader_withheld *withheld)
 {
@@ -117,8 +117,8 @@ static void count_withheld(struct table *table, const struct catalog_reader_row 
 					    section->text);
 }
 
-/* Whether a row is about another file of the open dataset.  What is for the public is not left out
- * with what is not. */
+/* Whether a row describes another file of the open dataset.  A row that is known to be public does
+ * not continue a withheld dataset. */
 static bool goes_on(const struct table *table, const struct catalog_reader_row *row,
 		    const struct catalog_reader_withheld *withheld)
 {
@@ -133,7 +133,7 @@ static bool goes_on(const struct table *table, const struct catalog_reader_row *
 	       catalog_reader_dataset_goes_on(table->open, row->cells, table->name.len == 0);
 }
 
-/* Add a row to the open dataset, unless one of them is not for the public. */
+/* Add a row to the open dataset, unless either is withheld. */
 static int go_on(struct table *table, const struct catalog_reader_row *row,
 		 const struct catalog_reader_withheld *withheld)
 {

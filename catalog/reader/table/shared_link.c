@@ -45,9 +45,9 @@ int catalog_reader_shared_link_look(struct table *table, const struct catalog_va
 	return r;
 }
 
-/* Name a dataset by a cell's link.  The text after the link stays if only it tells rows apart, or
- * if it has further links: the listing does not keep such a cell, from which to find a former id.
- */
+/* Name a dataset by a cell's link.  The text after the link is included if the link alone is not
+ * unique, or if the text has further links: the listing does not keep such a cell, so a former id
+ * could not be derived from it. */
 static int name_by_link(struct table *table, const char *text)
 {
 	char room[CATALOG_URL_BYTES_MAX + 1];

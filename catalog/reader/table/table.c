@@ -1,16 +1,17 @@
-/* A table is read twice: first for what only whole columns show, then for its datasets.  What is
- * asked on the way, and in which file of this folder:
+/* catalog/reader/table/table.c - reads a table in two passes.  The first collects the properties of
+ * whole columns, and the second builds the datasets.  The steps are in these files:
  *
- *   what are its rows?            csv, cells, fault; a workbook hands them over (rows.h)
- *   where does it begin?          heading; turned (on its side), beside (side by side)
- *   what does a column hold?      columns; by its name: property, names, phrase, resources, words;
- *                                 by the other columns and its cells: guess, order, merged
- *   which rows are datasets?      kind; aside, foot, left_out; evidence (it is no catalogue)
- *   which are for the public?     withheld; release (columns that ask), marked, section
- *   which rows are one dataset?   dataset (adjacent rows); group and combine (by a column)
- *   what does a row say of one?   dataset; what stands in a cell: values, and cell/
+ *   reading rows                csv, cells, fault; a workbook supplies its own (rows.h)
+ *   finding the header          heading, transposed, adjacent (tables side by side)
+ *   mapping columns             columns; by heading: header/, resources, words;
+ *                               by other columns and by content: guess, order, merged
+ *   selecting dataset rows      kind, annotation, footer, left_out; evidence (of a catalogue)
+ *   withholding rows            withheld, release, withhold_marker, section
+ *   combining rows              assemble, dataset (adjacent rows); group, combine (by a column)
+ *   converting cells            dataset, values, cell/
+ *   naming datasets             shared_link
  *
- * rules.c names the heuristics among these, and gives their order.
+ * rules.c names the heuristics among these and defines their order.
  */
 #include "catalog/reader/table/table.h"
 
@@ -49,7 +50,7 @@
 
 /* --- the header -------------------------------------------------------------------------- */
 
-/* Whether what a workbook hides is left out. */
+/* Whether the rows and columns that a workbook hides are left out. */
 static bool leaves_out_hidden(const struct table *table)
 {
 	return (table->options->leave_out & 1u << CATALOG_READER_ROW_HIDDEN) != 0;
@@ -81,7 +82,7 @@ static int begin(struct table *table)
 		if (r == 0 && !table->rows->is_of_records && !table->header.is_turned)
 			table->columns->line = table->header.line;
 		catalog_value_free(above);
-		return r == 0 ? begin(table) : r; /* once more, behind the row that was read */
+		return r == 0 ? begin(table) : r; /* rewind, since a further row was read */
 	}
 	catalog_value_free(above);
 	if (r == 0 && table->rows->hides != NULL && leaves_out_hidden(table))
@@ -91,9 +92,9 @@ static int begin(struct table *table)
 	return r;
 }
 
-/* --- readings ---------------------------------------------------------------------------- */
+/* --- passes ------------------------------------------------------------------------------ */
 
-/* Take notice of whether titles have numbers, as the headings of a document do. */
+/* Record whether titles are numbered, as the headings of a document are. */
 static void look_for_numbers(struct table *table, const struct catalog_value *cells)
 {
 	char room[32];
@@ -161,7 +162,7 @@ static int look(struct table *table)
 	return r == -ENODATA ? 0 : r;
 }
 
-/* Look at the links again, after a column was found to hold them. */
+/* Repeat the first pass for links, after a column has been found to contain them. */
 static int look_for_links(struct table *table)
 {
 	struct catalog_reader_row row;
@@ -196,7 +197,7 @@ static int make(struct table *table)
 			r = catalog_reader_assemble_row(table, &row);
 		}
 	}
-	/* Without rows the header may be none; read_tables() decides that. */
+	/* Without rows, this may not be a header; read_tables() decides. */
 	if (table->has_rows || table->header.known > 1 || table->header.line == 1)
 		catalog_reader_describe_table(table->samples, table->columns, table->sink->sheet,
 					      table->options);
@@ -225,8 +226,8 @@ static int ask(void *arg, const struct catalog_reader_record *record)
 		       : asking->options->is_published(asking->options->is_published_arg, record);
 }
 
-/* Make the first datasets of a table without reporting anything, and ask whether the member has
- * published one of them.  Returns 0 if so, -ENOMSG if not, or as the rows do. */
+/* Build the first datasets of a table without reporting anything, and check whether the member has
+ * published one of them.  Returns 0 if so, -ENOMSG if not, or an error from reading the rows. */
 static int find_published(const struct table *table)
 {
 	struct asking asking = {.options = table->options};
@@ -264,8 +265,8 @@ static int find_published(const struct table *table)
 	return r > 0 ? 0 : r == 0 ? -ENOMSG : r;
 }
 
-/* Apply the rules for whole columns.  Returns 0, -EBADMSG if one refuses the table, -ENOMSG if it
- * lacks evidence, or as the rows do. */
+/* Apply the rules for whole columns.  Returns 0, -EBADMSG if a rule rejects the table, -ENOMSG if
+ * there is no evidence that it is a catalogue, or an error from reading the rows. */
 static int judge_columns(struct table *table)
 {
 	enum catalog_reader_rule rule = CATALOG_READER_RULE_NONE;
@@ -283,8 +284,8 @@ static int judge_columns(struct table *table)
 	return r == 0 && lacks_evidence ? find_published(table) : r;
 }
 
-/* Read the table whose header is known, and find the next one below it.  -EBADMSG: it is the text
- * of a document, or no catalogue, and table->header has nothing that is known. */
+/* Read the table whose header has been found, and find the next one below it.  Returns -EBADMSG if
+ * it is the text of a document, or if table->header has no recognised heading. */
 static int read_table(struct table *table)
 {
 	int r;
@@ -311,7 +312,7 @@ static int read_table(struct table *table)
 		r = judge_columns(table);
 	if (r == 0) {
 		catalog_reader_columns_settle(table->columns, table->options);
-		/* A file of which nothing was read must not look like an empty catalogue. */
+		/* A file from which no row was read must not look like an empty catalogue. */
 		if (!table->has_rows)
 			catalog_reader_left_out_all(table->options, table->header.line);
 		table->sink->is_in_table = true;
@@ -325,7 +326,7 @@ static int read_table(struct table *table)
 	return r;
 }
 
-/* Read a table on its side. */
+/* Read a transposed table, which has one dataset in each column. */
 static int read_turned(struct table *table, struct catalog_reader_error *ret_error)
 {
 	struct catalog_reader_transposed *turned;
@@ -365,7 +366,7 @@ static int read_tables(const struct catalog_reader_rows *rows,
 			      .error = ret_error,
 			      .is_beside = beside != NULL,
 			      .identifier = catalog_reader_property_named("identifier"),
-			      /* The best first, as in catalog/reader/core/sink.c. */
+			      /* In order of preference, as in catalog/reader/core/sink.c. */
 			      .links = {catalog_reader_property_named("landingPage"),
 					catalog_reader_property_named("distribution.accessURL"),
 					catalog_reader_property_named("distribution.downloadURL")},
@@ -378,8 +379,7 @@ static int read_tables(const struct catalog_reader_rows *rows,
 	} else if (r == 0) {
 		r = table.header.is_turned ? read_turned(&table, ret_error) : read_table(&table);
 	}
-	/* A word for the title in the last row is no header: "Name" among the data that are kept.
-	 */
+	/* A last row whose only recognised heading is a title, such as "Name", is data. */
 	if (r == 0 && !table.has_rows && table.header.known == 1 && table.header.line > 1)
 		r = catalog_reader_heading_refuse(&(struct catalog_reader_heading){0}, ret_error);
 	for (int i = 1; r == 0 && table.next_line > 0 && i < TABLES_MAX; i++) {
