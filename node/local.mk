@@ -62,6 +62,8 @@ libnode_a_SOURCES = \
 	%D%/source/evidence.c %D%/source/evidence.h \
 	%D%/source/description.c %D%/source/description.h \
 	%D%/source/layout.c %D%/source/layout.h \
+	%D%/source/layout_apply.c \
+	%D%/source/layout_propose.c %D%/source/layout_propose.h \
 	%D%/source/match.c %D%/source/match.h \
 	%D%/source/match_finish.c %D%/source/match_state.h \
 	%D%/source/match_group.c %D%/source/match_group.h \

@@ -99,12 +99,6 @@ static bool is_undecided(const struct catalog_value *layout, const char *key,
 		       : strcmp(node_layout_verdict(layout, key, value), "undecided") == 0;
 }
 
-/* Whether the reader suggests that a value is public or private. */
-static bool is_clear(const struct catalog_value *value)
-{
-	return text_is(value, "verdict", "public") || text_is(value, "verdict", "private");
-}
-
 /* --- decisions ------------------------------------------------------------------------------- */
 
 /* Add an item to the list under name, or remove it. */
@@ -261,6 +255,13 @@ int node_layout_set_value(struct catalog_value *layout, const char *value, bool 
 	return holds != NULL ? r : -ENOENT;
 }
 
+int node_layout_default_value(struct catalog_value *layout, const char *value, bool is_public)
+{
+	return is_decided(catalog_value_get(layout, "visibility"), value)
+		       ? 0
+		       : decide(part_of(layout, "visibility"), value, is_public);
+}
+
 int node_layout_set_column(struct catalog_value *layout, const char *heading, const char *target)
 {
 	struct catalog_value *columns = catalog_value_take(layout, "columns");
@@ -388,252 +389,6 @@ int node_layout_add_headings(struct catalog_value *layout, const struct catalog_
 					catalog_value_new_int((int64_t)i));
 	}
 	return r;
-}
-
-/* --- proposals ------------------------------------------------------------------------------- */
-
-static int propose_column(struct catalog_value *layout, const struct catalog_value *column,
-			  enum node_layout_proposal proposal)
-{
-	const char *key = catalog_value_get_text(column, "key");
-	const char *target = catalog_value_get_text(column, "target");
-	const char *language = catalog_value_get_text(column, "language");
-	const char *decided = node_layout_target(layout, key);
-	char text[120];
-
-	if (decided != NULL)
-		return strcmp(decided, "none") == 0 ? node_layout_set_column(layout, key, "omit")
-						    : 0;
-	if (strcmp(target, "extra") == 0 && proposal == NODE_LAYOUT_NEW &&
-	    !catalog_value_get_bool(column, "mapped"))
-		target = "omit";
-	if (catalog_one_of_words(target, "extra omit"))
-		language = "";
-	(void)snprintf(text, sizeof text, "%s%s%s", target, language[0] != '\0' ? "@" : "",
-		       language);
-	return node_layout_set_column(layout, key, text);
-}
-
-/* How well a column would serve as the visibility column; 0 if it should not be proposed. */
-static uint64_t visibility_score(const struct catalog_value *column,
-				 enum node_layout_proposal proposal)
-{
-	const struct catalog_value *values = catalog_value_get(column, "values");
-	bool may_withdraw = catalog_value_get_bool(column, "may_withdraw");
-	uint64_t decided = 0, undecided = 0;
-	bool has_public = false;
-
-	if (!catalog_value_get_bool(column, "withholds") ||
-	    catalog_value_get_bool(column, "more_values") ||
-	    (!may_withdraw &&
-	     (proposal != NODE_LAYOUT_NEW || catalog_value_get_bool(column, "guessed") ||
-	      !catalog_one_of_words(catalog_value_get_text(column, "target"), "extra omit"))))
-		return 0;
-	for (size_t i = 0; i < catalog_value_count(values); i++) {
-		const struct catalog_value *value = catalog_value_at(values, i, NULL);
-
-		has_public = has_public || text_is(value, "verdict", "public");
-		if (!is_clear(value))
-			undecided += catalog_value_get_count(value, "rows");
-		else
-			decided += catalog_value_get_count(value, "rows");
-	}
-	if (!has_public && (decided == 0 || undecided > 0))
-		return 0;
-	/* A heading such as "Publish on portal?" outranks any number of clear answers. */
-	return (uint64_t)may_withdraw << 63 | decided;
-}
-
-static int propose_values(struct catalog_value *layout, const struct catalog_value *column,
-			  enum node_layout_proposal proposal)
-{
-	const struct catalog_value *values = catalog_value_get(column, "values");
-	int r = 0;
-
-	for (size_t i = 0; r == 0 && i < catalog_value_count(values); i++) {
-		const struct catalog_value *value = catalog_value_at(values, i, NULL);
-		const char *text = catalog_value_get_text(value, "value");
-
-		if (!is_decided(catalog_value_get(layout, "visibility"), text) &&
-		    (proposal == NODE_LAYOUT_MIGRATED || is_clear(value)))
-			r = decide(part_of(layout, "visibility"), text,
-				   !text_is(value, "verdict", "private"));
-	}
-	return r;
-}
-
-int node_layout_propose_accepted(struct catalog_value *layout, const struct catalog_value *column,
-				 enum node_layout_proposal proposal)
-{
-	const struct catalog_value *values = catalog_value_get(column, "values");
-	const char *key = catalog_value_get_text(column, "key");
-	int r = 0;
-
-	for (size_t i = 0; r == 0 && i < catalog_value_count(values); i++) {
-		const struct catalog_value *value = catalog_value_at(values, i, NULL);
-
-		if (strcmp(node_layout_verdict(layout, key, value), "undecided") == 0 &&
-		    (proposal == NODE_LAYOUT_MIGRATED || !text_is(value, "verdict", "undecided")))
-			r = node_layout_accept(layout, key, catalog_value_get_text(value, "value"),
-					       true);
-	}
-	return r;
-}
-
-struct catalog_value *node_layout_propose(const struct catalog_value *description,
-					  const struct catalog_value *given,
-					  enum node_layout_proposal proposal)
-{
-	const struct catalog_value *columns = catalog_value_get(description, "columns");
-	struct catalog_value *layout =
-		given != NULL ? catalog_value_clone(given) : catalog_value_new_map();
-	const char *sheet = catalog_value_get_text(description, "sheet"), *best = NULL;
-	bool has_visibility = catalog_value_get(given, "visibility") != NULL;
-	uint64_t best_score = 0;
-	int r = 0;
-
-	if (layout == NULL)
-		return NULL;
-	catalog_value_free(catalog_value_take(layout, "open"));
-	for (size_t i = 0; i < catalog_value_count(columns); i++) {
-		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
-		uint64_t score =
-			text_is(column, "sheet", sheet) ? visibility_score(column, proposal) : 0;
-
-		if (score > best_score) {
-			best = catalog_value_get_text(column, "key");
-			best_score = score;
-		}
-	}
-	if (best != NULL && !has_visibility && !node_layout_is_closed(given))
-		r = node_layout_set_visibility(layout, best);
-	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
-		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
-		const char *key = catalog_value_get_text(column, "key");
-
-		if (text_is(catalog_value_get(layout, "visibility"), "column", key))
-			r = propose_values(layout, column,
-					   has_visibility ? NODE_LAYOUT_NEW : proposal);
-		else if (catalog_value_get_bool(column, "withholds") &&
-			 (!node_layout_is_closed(given) || node_layout_target(given, key) == NULL))
-			r = node_layout_set_hold(layout, key, true);
-		if (r == 0 && !node_layout_is_closed(given))
-			r = node_layout_propose_accepted(layout, column, proposal);
-		if (r == 0)
-			r = propose_column(layout, column, proposal);
-	}
-	if (catalog_value_get_bool(description, "several"))
-		catalog_map_put(&r, layout, "several", catalog_value_new_bool(true));
-	if (proposal == NODE_LAYOUT_MIGRATED && catalog_value_count(columns) > 0)
-		catalog_map_put(&r, layout, "grouped", catalog_value_new_bool(true));
-	if (r == 0)
-		r = node_shape_confirm(layout, description);
-	if (r != 0)
-		catalog_map_drop(&layout);
-	return layout;
-}
-
-/* --- the reader's options -------------------------------------------------------------------- */
-
-static int append_list(struct catalog_buffer *texts, const struct catalog_value *list)
-{
-	int r = 0;
-
-	for (size_t i = 0; r == 0 && i < catalog_value_count(list); i++)
-		if (strchr(text_at(list, i, NULL), '\n') == NULL) /* it could match no cell */
-			r = catalog_buffer_print(texts, "%s\n", text_at(list, i, NULL));
-	return r == 0 ? catalog_buffer_append(texts, "", 1) : r;
-}
-
-static const char *next_text(const char **cursor)
-{
-	const char *text = *cursor;
-
-	*cursor += strlen(text) + 1;
-	return text;
-}
-
-static void set_option(const struct catalog_value *map, const char *key, const char **option)
-{
-	if (!text_is(map, key, ""))
-		*option = catalog_value_get_text(map, key);
-}
-
-int node_layout_apply(const struct catalog_value *layout, struct node_layout_options *storage,
-		      struct catalog_reader_options *options)
-{
-	const struct catalog_value *columns = catalog_value_get(layout, "columns");
-	const struct catalog_value *visibility = catalog_value_get(layout, "visibility");
-	const struct catalog_value *accepted = catalog_value_get(layout, "accepted");
-	const struct catalog_value *added = catalog_value_get(layout, "added");
-	const struct catalog_value *retired = catalog_value_get(layout, "retired");
-	const struct catalog_value *empty = catalog_value_get(layout, "empty");
-	struct catalog_buffer *texts = &storage->texts;
-	size_t count = catalog_value_count(columns);
-	const char *cursor, *sheets, *known_sheets;
-
-	node_layout_options_close(storage);
-	storage->maps = calloc(count + 1, sizeof *storage->maps);
-	if (storage->maps == NULL ||
-	    node_shape_join(catalog_value_get(layout, "sheets"), texts) != 0 ||
-	    node_shape_join(catalog_value_get(layout, "known_sheets"), texts) != 0 ||
-	    append_list(texts, catalog_value_get(visibility, "public")) != 0 ||
-	    append_list(texts, catalog_value_get(visibility, "private")) != 0 ||
-	    append_list(texts, catalog_value_get(accepted, "public")) != 0 ||
-	    append_list(texts, catalog_value_get(accepted, "private")) != 0)
-		return -ENOMEM;
-	for (size_t i = 0; i < catalog_value_count(added); i++)
-		if (catalog_buffer_print(texts, "?%s\n", text_at(added, i, NULL)) != 0)
-			return -ENOMEM;
-	for (size_t i = 0; i < catalog_value_count(empty); i++)
-		if (text_is(columns, text_at(empty, i, NULL), "omit") &&
-		    catalog_buffer_print(texts, "?%s\n", text_at(empty, i, NULL)) != 0)
-			return -ENOMEM;
-	for (size_t i = 0; i < catalog_value_count(retired); i++)
-		if (catalog_buffer_print(texts, "!%s\n", text_at(retired, i, NULL)) != 0)
-			return -ENOMEM;
-	if (append_list(texts, catalog_value_get(layout, "holds")) != 0)
-		return -ENOMEM;
-	for (size_t i = 0; i < count; i++) {
-		const char *heading, *target = text_at(columns, i, &heading);
-		char key[KEY_BYTES];
-
-		if (catalog_buffer_print(texts, "%s=%s%c", node_layout_key(heading, key), target,
-					 '\0') != 0)
-			return -ENOMEM;
-	}
-	cursor = (const char *)texts->bytes;
-	sheets = next_text(&cursor);
-	known_sheets = next_text(&cursor);
-	options->public_values = next_text(&cursor);
-	options->private_values = next_text(&cursor);
-	options->accepted_cells = next_text(&cursor);
-	options->refused_cells = next_text(&cursor);
-	options->hold_columns = next_text(&cursor);
-	for (size_t i = 0; i < count; i++)
-		storage->maps[i] = next_text(&cursor);
-	if (columns != NULL) {
-		options->maps = storage->maps;
-		options->map_count = count;
-	}
-	options->is_source = true;
-	options->has_several_tables |= catalog_value_get_bool(layout, "several");
-	options->is_grouped = catalog_value_get_bool(layout, "grouped");
-	options->is_closed = node_layout_is_closed(layout);
-	options->visibility_column = catalog_value_text(catalog_value_get(visibility, "column"));
-	set_option(layout, "mapping", &options->mapping);
-	set_option(layout, "sheet", &options->sheet);
-	if (sheets[0] != '\0')
-		options->sheet = sheets;
-	options->known_sheets = known_sheets[0] != '\0' ? known_sheets : NULL;
-	/* An invalid row is never stored; without one, the option stays. */
-	(void)node_shape_heading_row(catalog_value_get_text(layout, "heading_row"),
-				     &options->heading_row);
-	set_option(layout, "group", &options->group_column);
-	set_option(layout, "encoding", &options->encoding);
-	set_option(layout, "date_order", &options->date_order);
-	set_option(layout, "language", &options->default_language);
-	return 0;
 }
 
 void node_layout_options_close(struct node_layout_options *storage)

@@ -37,17 +37,6 @@
 #define NODE_LAYOUT_KEY_BYTES (CATALOG_HEADING_BYTES_MAX + 12)
 #define NODE_LAYOUT_MATCH_MIN 60 /* the score from which a source is worth suggesting */
 
-enum node_layout_proposal {
-	NODE_LAYOUT_NEW,      /* unrecognised columns are not published unless they were mapped */
-	NODE_LAYOUT_MIGRATED, /* whatever plain `publish` publishes stays published */
-};
-
-/* Propose a closed layout.  given (may be NULL) is the layout with which the file was read; its
- * decisions are kept.  The caller owns the result; NULL when out of memory. */
-struct catalog_value *node_layout_propose(const struct catalog_value *description,
-					  const struct catalog_value *given,
-					  enum node_layout_proposal proposal);
-
 /* Whether a layout lists its columns and publishes no others. */
 bool node_layout_is_closed(const struct catalog_value *layout);
 
@@ -90,15 +79,15 @@ int node_layout_set_visibility(struct catalog_value *layout, const char *heading
  * a column, which then holds rows.  Also returns -ENOENT if no column withholds rows. */
 int node_layout_set_value(struct catalog_value *layout, const char *value, bool is_public);
 
+/* Decide a value of the visibility column, unless it is decided already. */
+int node_layout_default_value(struct catalog_value *layout, const char *value, bool is_public);
+
 /* Add a column to `holds`, or remove it. */
 int node_layout_set_hold(struct catalog_value *layout, const char *heading, bool holds);
 
-/* Decide one value of a column in `holds`; propose the values of a described column; or set
- * `complete`. */
+/* Decide one value of a column in `holds`, or set `complete`. */
 int node_layout_accept(struct catalog_value *layout, const char *key, const char *value,
 		       bool is_public);
-int node_layout_propose_accepted(struct catalog_value *layout, const struct catalog_value *column,
-				 enum node_layout_proposal proposal);
 int node_layout_set_complete(struct catalog_value *layout);
 
 /* The decision on a described value of a column in `holds`: "public", "private" or "undecided".  It

@@ -10,6 +10,7 @@
 #include "catalog/base/json.h"
 #include "catalog/reader/reader.h"
 #include "node/source/layout.h"
+#include "node/source/layout_propose.h"
 
 struct result {
 	int r;

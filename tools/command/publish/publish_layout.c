@@ -14,6 +14,7 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/reader/core/target.h"
 #include "node/answer/compare.h"
+#include "node/source/layout_propose.h"
 #include "node/source/shape.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/source_options.h"

@@ -13,6 +13,7 @@
 #include "tools/editor/upload/migration.h"
 #include "tools/source/accepted.h"
 #include "node/source/layout.h"
+#include "node/source/layout_propose.h"
 #include "node/source/shape.h"
 
 static const struct catalog_value *choices_of(const struct editor_pass *pass)
