@@ -52,11 +52,11 @@ libtools_a_SOURCES = \
 	%D%/command/command.c %D%/command/command.h \
 	%D%/command/missing_file.c %D%/command/missing_file.h \
 	%D%/command/operate/audit.c %D%/command/operate/audit.h \
-	%D%/command/operate/backup.c %D%/command/operate/backup.h \
-	%D%/command/operate/later.c %D%/command/operate/later.h \
-	%D%/command/operate/later_files.c %D%/command/operate/later_files.h \
-	%D%/command/operate/later_logs.c %D%/command/operate/later_logs.h \
-	%D%/command/operate/restore.c %D%/command/operate/restore.h \
+	%D%/command/backup/backup.c %D%/command/backup/backup.h \
+	%D%/command/backup/later.c %D%/command/backup/later.h \
+	%D%/command/backup/later_files.c %D%/command/backup/later_files.h \
+	%D%/command/backup/later_logs.c %D%/command/backup/later_logs.h \
+	%D%/command/backup/restore.c %D%/command/backup/restore.h \
 	%D%/command/operate/copy.c %D%/command/operate/copy.h \
 	%D%/command/prove/bundle.c %D%/command/prove/bundle.h \
 	%D%/command/charter/charter.c %D%/command/charter/charter.h \
@@ -64,7 +64,7 @@ libtools_a_SOURCES = \
 	%D%/command/operate/doctor.c %D%/command/operate/doctor.h \
 	%D%/command/operate/doctor_network.c %D%/command/operate/doctor_network.h \
 	%D%/command/operate/doctor_report.c %D%/command/operate/doctor_report.h \
-	%D%/command/operate/erased.c %D%/command/operate/erased.h \
+	%D%/command/backup/erased.c %D%/command/backup/erased.h \
 	%D%/command/operate/scrub.c %D%/command/operate/scrub.h \
 	%D%/command/operate/firewall.c %D%/command/operate/firewall.h \
 	%D%/command/operate/named_files.c %D%/command/operate/named_files.h \
@@ -83,7 +83,7 @@ libtools_a_SOURCES = \
 	%D%/command/publish/harvest_usage.c %D%/command/publish/harvest_usage.h \
 	%D%/command/publish/harvest_probe.c %D%/command/publish/harvest_probe.h \
 	%D%/command/publish/harvest.c %D%/command/publish/harvest.h \
-	%D%/command/operate/generations.c %D%/command/operate/generations.h \
+	%D%/command/backup/generations.c %D%/command/backup/generations.h \
 	%D%/command/operate/health.c %D%/command/operate/health.h \
 	%D%/command/prove/import.c %D%/command/prove/import.h \
 	%D%/command/operate/init.c %D%/command/operate/init.h \
@@ -92,7 +92,7 @@ libtools_a_SOURCES = \
 	%D%/command/operate/seeds.c %D%/command/operate/seeds.h \
 	%D%/command/charter/apply.c %D%/command/charter/apply.h \
 	%D%/command/charter/join.c %D%/command/charter/join.h \
-	%D%/command/operate/inventory.c %D%/command/operate/inventory.h \
+	%D%/command/backup/inventory.c %D%/command/backup/inventory.h \
 	%D%/command/operate/key.c %D%/command/operate/key.h \
 	%D%/command/operate/keys.c %D%/command/operate/keys.h \
 	%D%/command/operate/links.c %D%/command/operate/links.h \

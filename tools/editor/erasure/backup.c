@@ -3,7 +3,7 @@
 #include <errno.h>
 
 #include "node/home/state.h"
-#include "tools/command/operate/backup.h"
+#include "tools/command/backup/backup.h"
 #include "tools/editor/draft/erased.h"
 #include "tools/editor/inbox/store.h"
 

@@ -1,4 +1,4 @@
-#include "tools/command/operate/later.h"
+#include "tools/command/backup/later.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -10,9 +10,9 @@
 #include "node/decision/file.h"
 #include "node/decision/merge.h"
 #include "node/home/datadir.h"
+#include "tools/command/backup/later_files.h"
+#include "tools/command/backup/later_logs.h"
 #include "tools/command/operate/copy.h"
-#include "tools/command/operate/later_files.h"
-#include "tools/command/operate/later_logs.h"
 #include "tools/command/operate/tree.h"
 
 bool tools_later_is_same(const char *replaced, const struct tools_keys *keys)

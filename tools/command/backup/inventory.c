@@ -1,4 +1,4 @@
-#include "tools/command/operate/inventory.h"
+#include "tools/command/backup/inventory.h"
 
 #include <errno.h>
 #include <limits.h>

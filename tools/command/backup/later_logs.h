@@ -1,11 +1,11 @@
-/* tools/command/operate/later_logs.h - imports a replaced node's later amendments and entries. */
-#ifndef TOOLS_COMMAND_OPERATE_LATER_LOGS_H
-#define TOOLS_COMMAND_OPERATE_LATER_LOGS_H
+/* tools/command/backup/later_logs.h - imports a replaced node's later amendments and entries. */
+#ifndef TOOLS_COMMAND_BACKUP_LATER_LOGS_H
+#define TOOLS_COMMAND_BACKUP_LATER_LOGS_H
 
 #include <stdio.h>
 
 #include "node/decision/snapshot.h"
-#include "tools/command/operate/later.h"
+#include "tools/command/backup/later.h"
 
 #define TOOLS_LATER_LOGS_SECONDS_MAX 600 /* without progress, since damage can cause a loop */
 

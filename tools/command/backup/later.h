@@ -1,6 +1,6 @@
-/* tools/command/operate/later.h - keeps a replaced node's later restrictions after a restore. */
-#ifndef TOOLS_COMMAND_OPERATE_LATER_H
-#define TOOLS_COMMAND_OPERATE_LATER_H
+/* tools/command/backup/later.h - keeps a replaced node's later restrictions after a restore. */
+#ifndef TOOLS_COMMAND_BACKUP_LATER_H
+#define TOOLS_COMMAND_BACKUP_LATER_H
 
 #include "tools/command/operate/keys.h"
 

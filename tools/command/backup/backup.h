@@ -1,13 +1,13 @@
-/* tools/command/operate/backup.h - `fedcat backup`: copy a node's keys,
+/* tools/command/backup/backup.h - `fedcat backup`: copy a node's keys,
  * charter, settings and store.
  *
  * Each command reports its own errors and returns an exit status (enum tools_exit).
  */
-#ifndef TOOLS_COMMAND_OPERATE_BACKUP_H
-#define TOOLS_COMMAND_OPERATE_BACKUP_H
+#ifndef TOOLS_COMMAND_BACKUP_BACKUP_H
+#define TOOLS_COMMAND_BACKUP_BACKUP_H
 
+#include "tools/command/backup/erased.h"
 #include "tools/command/call.h"
-#include "tools/command/operate/erased.h"
 
 /* Run `fedcat key backup`, which copies only the keys and charter. */
 int tools_command_backup_keys(const struct tools_call *call);

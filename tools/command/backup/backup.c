@@ -1,4 +1,4 @@
-#include "tools/command/operate/backup.h"
+#include "tools/command/backup/backup.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -13,10 +13,10 @@
 #include "node/answer/audit.h"
 #include "node/home/security_queue.h"
 #include "node/home/services.h"
+#include "tools/command/backup/generations.h"
+#include "tools/command/backup/inventory.h"
 #include "tools/command/job.h"
 #include "tools/command/operate/copy.h"
-#include "tools/command/operate/generations.h"
-#include "tools/command/operate/inventory.h"
 #include "tools/command/operate/named_files.h"
 #include "tools/command/output.h"
 

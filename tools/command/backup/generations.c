@@ -1,4 +1,4 @@
-#include "tools/command/operate/generations.h"
+#include "tools/command/backup/generations.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -9,8 +9,8 @@
 
 #include "catalog/base/map.h"
 #include "node/file.h"
+#include "tools/command/backup/inventory.h"
 #include "tools/command/operate/copy.h"
-#include "tools/command/operate/inventory.h"
 #include "tools/command/operate/tree.h"
 
 #define OLD              ".old-"

@@ -1,6 +1,6 @@
-/* tools/command/operate/restore.h - `fedcat restore`: install a backup in the node directory. */
-#ifndef TOOLS_COMMAND_OPERATE_RESTORE_H
-#define TOOLS_COMMAND_OPERATE_RESTORE_H
+/* tools/command/backup/restore.h - `fedcat restore`: install a backup in the node directory. */
+#ifndef TOOLS_COMMAND_BACKUP_RESTORE_H
+#define TOOLS_COMMAND_BACKUP_RESTORE_H
 
 #include "tools/command/call.h"
 

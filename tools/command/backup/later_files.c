@@ -1,5 +1,5 @@
 /* Sandboxed services write some of these files, so they are accessed through tree.h. */
-#include "tools/command/operate/later_files.h"
+#include "tools/command/backup/later_files.h"
 
 #include <assert.h>
 #include <errno.h>

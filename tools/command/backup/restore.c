@@ -1,4 +1,4 @@
-#include "tools/command/operate/restore.h"
+#include "tools/command/backup/restore.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -22,10 +22,10 @@
 #include "node/home/services.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
-#include "tools/command/operate/backup.h"
+#include "tools/command/backup/backup.h"
+#include "tools/command/backup/generations.h"
+#include "tools/command/backup/later.h"
 #include "tools/command/operate/copy.h"
-#include "tools/command/operate/generations.h"
-#include "tools/command/operate/later.h"
 #include "tools/command/operate/named_files.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/operate/tree.h"

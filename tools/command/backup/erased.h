@@ -1,7 +1,7 @@
-/* tools/command/operate/erased.h - applies the erasures in a new backup's store to its other files.
+/* tools/command/backup/erased.h - applies the erasures in a new backup's store to its other files.
  */
-#ifndef TOOLS_COMMAND_OPERATE_ERASED_H
-#define TOOLS_COMMAND_OPERATE_ERASED_H
+#ifndef TOOLS_COMMAND_BACKUP_ERASED_H
+#define TOOLS_COMMAND_BACKUP_ERASED_H
 
 #include "node/answer/erasures.h"
 #include "tools/command/operate/keys.h"

@@ -1,4 +1,4 @@
-#include "tools/command/operate/erased.h"
+#include "tools/command/backup/erased.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
-/* tools/command/operate/inventory.h - compares the keys and signed entries of two backups. */
-#ifndef TOOLS_COMMAND_OPERATE_INVENTORY_H
-#define TOOLS_COMMAND_OPERATE_INVENTORY_H
+/* tools/command/backup/inventory.h - compares the keys and signed entries of two backups. */
+#ifndef TOOLS_COMMAND_BACKUP_INVENTORY_H
+#define TOOLS_COMMAND_BACKUP_INVENTORY_H
 
 #include <stdbool.h>
 

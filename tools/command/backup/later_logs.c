@@ -1,4 +1,4 @@
-#include "tools/command/operate/later_logs.h"
+#include "tools/command/backup/later_logs.h"
 
 #include <errno.h>
 #include <inttypes.h>

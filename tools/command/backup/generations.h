@@ -1,4 +1,4 @@
-/* tools/command/operate/generations.h - replaces a backup and removes its earlier generations.
+/* tools/command/backup/generations.h - replaces a backup and removes its earlier generations.
  *
  *   DIR        the newest backup
  *   DIR.old-N  earlier ones; N rises, so the order does not depend on the clock
@@ -7,8 +7,8 @@
  * DIR.part.lock is locked while the command runs.
  * Functions that return int return 0, or an error with a message.
  */
-#ifndef TOOLS_COMMAND_OPERATE_GENERATIONS_H
-#define TOOLS_COMMAND_OPERATE_GENERATIONS_H
+#ifndef TOOLS_COMMAND_BACKUP_GENERATIONS_H
+#define TOOLS_COMMAND_BACKUP_GENERATIONS_H
 
 #include <limits.h>
 

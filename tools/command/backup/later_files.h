@@ -1,9 +1,9 @@
-/* tools/command/operate/later_files.h - merges the decisions that are files. */
-#ifndef TOOLS_COMMAND_OPERATE_LATER_FILES_H
-#define TOOLS_COMMAND_OPERATE_LATER_FILES_H
+/* tools/command/backup/later_files.h - merges the decisions that are files. */
+#ifndef TOOLS_COMMAND_BACKUP_LATER_FILES_H
+#define TOOLS_COMMAND_BACKUP_LATER_FILES_H
 
 #include "node/home/state.h"
-#include "tools/command/operate/later.h"
+#include "tools/command/backup/later.h"
 
 /* Merge the replaced node's path `name` into the restored node.  Returns 0, -EBADMSG if it is
  * damaged or unreadable, -ENOMEM, or an error of writing. */
