@@ -12,7 +12,7 @@ EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.ya
 	%D%/container/member/semantic.yaml %D%/make-model
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
 	debian/postrm debian/rules debian/source/format
-EXTRA_DIST += %D%/release %D%/packaging
+EXTRA_DIST += %D%/README.md %D%/release %D%/packaging
 EXTRA_DIST += %D%/check %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
 	%D%/demo-data/ferries.odcs.yaml %D%/demo-data/inventory.csv %D%/demo-data/files %D%/demo-serve \
 	%D%/demo-data/university.ttl %D%/install-packages %D%/lint %D%/packages

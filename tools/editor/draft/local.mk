@@ -19,3 +19,4 @@ libeditor_a_SOURCES += \
 	%D%/revision.c %D%/revision.h \
 	%D%/source.c %D%/source.h \
 	%D%/storage.c %D%/storage.h
+EXTRA_DIST += %D%/README.md
