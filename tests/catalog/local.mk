@@ -300,6 +300,7 @@ UNIT_TESTS += %D%/ledger/log/test_view_proof
 	-Wl,--wrap=catalog_store_cursor_seek -Wl,--wrap=catalog_store_cursor_next \
 	-Wl,--wrap=catalog_store_cursor_prev
 
+EXTRA_DIST += %D%/ledger/proof/merkle_vectors.json
 UNIT_TESTS += %D%/ledger/proof/test_merkle_vectors
 %C%_ledger_proof_test_merkle_vectors_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

@@ -148,6 +148,74 @@ static void test_the_published_consistency_proofs_hold_and_the_bad_do_not(void *
 	try_kind("consistency", consistency_holds);
 }
 
+/* The project's own vectors are for a tree with the leaves "entry 0" to "entry 999".  Version 0.0.2
+ * of transparency-dev/merkle computed their hashes, proofs and verdicts. */
+#define OWN_LEAVES 1000
+
+static struct catalog_value *read_own_vectors(void)
+{
+	const char *srcdir = getenv("srcdir");
+	char path[4096];
+
+	snprintf(path, sizeof path, "%s/tests/catalog/ledger/proof/merkle_vectors.json",
+		 srcdir != NULL ? srcdir : ".");
+	return json_file_read(path);
+}
+
+static void test_roots_match_the_own_vectors(void **state)
+{
+	static struct catalog_hash leaves[OWN_LEAVES];
+	struct catalog_value *vectors = read_own_vectors();
+	const struct catalog_value *roots = catalog_value_get(vectors, "roots");
+
+	(void)state;
+	for (int i = 0; i < OWN_LEAVES; i++) {
+		char text[32];
+		size_t len = (size_t)snprintf(text, sizeof text, "entry %d", i);
+
+		catalog_merkle_leaf((struct catalog_span){(uint8_t *)text, len}, &leaves[i]);
+	}
+	assert_true(catalog_value_count(roots) > 0);
+	for (size_t i = 0; i < catalog_value_count(roots); i++) {
+		const struct catalog_value *vector = catalog_value_at(roots, i, NULL);
+		struct catalog_hash expected, root;
+
+		assert_true(hash_from(catalog_value_get(vector, "root"), &expected));
+		assert_true(number(vector, "treeSize") <= OWN_LEAVES);
+		catalog_merkle_root(leaves, (size_t)number(vector, "treeSize"), &root);
+		assert_memory_equal(&root, &expected, sizeof root);
+	}
+	catalog_value_free(vectors);
+}
+
+static void try_own(const char *kind, bool (*holds)(const struct catalog_value *))
+{
+	struct catalog_value *vectors = read_own_vectors();
+	const struct catalog_value *list = catalog_value_get(vectors, kind);
+	size_t bad = 0;
+
+	for (size_t i = 0; i < catalog_value_count(list); i++) {
+		const struct catalog_value *vector = catalog_value_at(list, i, NULL);
+		bool want_error = catalog_value_get_bool(vector, "wantErr");
+
+		if (holds(vector) == want_error)
+			fail_msg("%s vector %zu is %s", kind, i, want_error ? "accepted" : "refused");
+		if (want_error)
+			bad++;
+	}
+	assert_true(bad > 0 && bad < catalog_value_count(list));
+	catalog_value_free(vectors);
+}
+
+static void test_proofs_get_the_verdicts_of_the_own_vectors(void **state)
+{
+	(void)state;
+	try_own("inclusion", inclusion_holds);
+	try_own("consistency", consistency_holds);
+}
+
 SHARED_DATA_TEST_MAIN("catalog/ledger/proof/merkle, vectors",
+	  cmocka_unit_test(test_roots_match_the_own_vectors),
+	  cmocka_unit_test(test_proofs_get_the_verdicts_of_the_own_vectors),
 	  cmocka_unit_test(test_the_published_inclusion_proofs_hold_and_the_bad_do_not),
 	  cmocka_unit_test(test_the_published_consistency_proofs_hold_and_the_bad_do_not))
