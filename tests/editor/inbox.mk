@@ -5,6 +5,10 @@ DEFAULT_TESTS += %D%/test_inbox.py %D%/test_apply.py %D%/test_usage.py %D%/test_
 UNIT_TESTS += %D%/test_inbox_store
 %C%_test_inbox_store_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 
+FUZZ_TARGETS += tests/fuzz/fuzz_mail_address
+tests_fuzz_fuzz_mail_address_SOURCES = tests/fuzz/fuzz_mail_address.c $(FUZZ_MAIN)
+tests_fuzz_fuzz_mail_address_LDADD = $(EDITOR) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += tests/fuzz/fuzz_editor_inbox
 tests_fuzz_fuzz_editor_inbox_SOURCES = tests/fuzz/fuzz_editor_inbox.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_editor_inbox_LDADD = $(EDITOR) $(FUZZ_ENGINE)
