@@ -46,6 +46,6 @@ catalogue() {
 # A federation of two in $work/hd.
 found() {
 	expect 0 fedcat federation create "Health and Data" --out hd \
-		--member "nbs=National Bureau of Statistics, Kenya,country=KE,sector=statistics,address=127.0.0.1:7420" \
+		--member "nbs=National Bureau of Statistics, Kenya,country=KE,sector=statistics" \
 		--member "uni=University,country=vn"
 }
