@@ -2,7 +2,7 @@
 # More members are behind NAT than the only reachable node has slots.  All of them get the catalogue, their
 # listings get out, and the hub reports the refusals.  The members share one address.
 #
-# Usage: test_rotation.sh [RELEASE], the commit whose programs the members run.  NAT_MEMBERS=60 runs the full size, and
+# Usage: test_rotation.sh [RELEASE], the version whose programs the members run.  NAT_MEMBERS=60 runs the full size, and
 # also waits for the second round of turns, which brings every listing to every member.
 members=${NAT_MEMBERS:-3}
 programs=

@@ -1,8 +1,8 @@
 #!/bin/sh
-# Release 5c93956 leaves an expelled member its seat, and cannot write ballots.
+# Release 0.4.0 leaves an expelled member its seat, and cannot write ballots.
 # shellcheck source=tests/cli/remote.sh
 . "${srcdir:?}/tests/cli/remote.sh"
-old=$("$srcdir/tests/upgrade/build_release.sh" 5c93956) || exit
+old=$("$srcdir/tests/upgrade/build_release.sh" 0.4.0) || exit
 
 expect 0 "$old/fedcat" federation create Test --out federation --threshold 1 --member a=A,country=KE --member b=B,country=KE
 lines 1 1 >listings.jsonl

@@ -1,8 +1,8 @@
 #!/bin/sh
 # This build and a released one in one federation.
-# Usage: test_versions.sh [COMMIT]        The default is the latest release.
+# Usage: test_versions.sh [VERSION]       The default is 0.2.0.
 # The released programs are built from the git history, unless OLD_FEDCAT names a directory that has them.
-release=${1:-76a1fb0}
+release=${1:-0.2.0}
 . "${srcdir:?}/tests/cli/nodes.sh"
 
 programs=${OLD_FEDCAT:-}

@@ -9,12 +9,10 @@ import sys
 sys.dont_write_bytecode = True
 from federation import PATIENT, Federation, Peer, await_charter, run, submit_rival, wait_for  # noqa: E402
 
-COMMITS = {"0.1.0": "7998aae", "0.2.0": "76a1fb0", "0.3.0": "1272892", "0.4.0": "5c93956"}
-
 
 def release(version: str) -> pathlib.Path:
     script = pathlib.Path(__file__).resolve().parents[1] / "upgrade/build_release.sh"
-    built = subprocess.run([script, COMMITS[version]], stdout=subprocess.PIPE, text=True, check=False)
+    built = subprocess.run([script, version], stdout=subprocess.PIPE, text=True, check=False)
     if built.returncode != 0:
         sys.exit(built.returncode)
     return pathlib.Path(built.stdout.strip())

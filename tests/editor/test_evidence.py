@@ -82,7 +82,7 @@ def check_editor(site: Site) -> None:
 
 def main() -> None:
     script = pathlib.Path(os.environ["srcdir"]) / "tests/upgrade/build_release.sh"
-    built = subprocess.run([script, "76a1fb0"], stdout=subprocess.PIPE, text=True, check=False)
+    built = subprocess.run([script, "0.2.0"], stdout=subprocess.PIPE, text=True, check=False)
     if built.returncode != 0:
         sys.exit(built.returncode)
     with Site(start=False) as site:

@@ -55,7 +55,7 @@ def test_renumbering() -> None:
     assert all(node.motion(second)["state"] == "adopted" for node in nodes)
 
 
-built = subprocess.run([pathlib.Path(os.environ["srcdir"]) / "tests/upgrade/build_release.sh", "1272892"],
+built = subprocess.run([pathlib.Path(os.environ["srcdir"]) / "tests/upgrade/build_release.sh", "0.3.0"],
                        stdout=subprocess.PIPE, text=True, check=False)
 if built.returncode != 0:
     sys.exit(built.returncode)

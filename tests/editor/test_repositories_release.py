@@ -73,7 +73,7 @@ def check(site: Site, old: pathlib.Path, way: str, old_path: str, has_dcat: bool
 
 def main() -> None:
     script = pathlib.Path(os.environ["srcdir"]) / "tests/upgrade/build_release.sh"
-    built = subprocess.run([script, "5c93956"], stdout=subprocess.PIPE, text=True, check=False)
+    built = subprocess.run([script, "0.4.0"], stdout=subprocess.PIPE, text=True, check=False)
     if built.returncode != 0:
         sys.exit(built.returncode)
     cases = [(way, "", has_dcat) for way in ("plain", "source", "section") for has_dcat in (True, False)]

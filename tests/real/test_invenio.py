@@ -98,7 +98,7 @@ def check_upgrade(url: str, old: pathlib.Path) -> None:
 
 
 def main() -> None:
-    old = directory_from(TOP / "tests/upgrade/build_release.sh", "5c93956")
+    old = directory_from(TOP / "tests/upgrade/build_release.sh", "0.4.0")
     with invenio() as url:
         check_rest(url)
         check_oai(url)

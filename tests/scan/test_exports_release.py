@@ -30,7 +30,7 @@ def described(site: Site, build: pathlib.Path, step: str) -> dict[str, Any]:
 
 def main() -> None:
     script = pathlib.Path(os.environ["srcdir"]) / "tests/upgrade/build_release.sh"
-    built = subprocess.run([script, "5c93956"], stdout=subprocess.PIPE, text=True, check=False)
+    built = subprocess.run([script, "0.4.0"], stdout=subprocess.PIPE, text=True, check=False)
     if built.returncode != 0:
         sys.exit(built.returncode)
     old, server = pathlib.Path(built.stdout.strip()), Server()

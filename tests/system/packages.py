@@ -14,7 +14,7 @@ from pathlib import Path
 
 from guest import TOP, skip
 
-RELEASES = {"0.3.0": "1272892", "0.4.0": "5c93956"}
+RELEASES = dict(line.split() for line in (TOP / "tests/upgrade/releases").read_text().splitlines())
 WORK = TOP / "build-release"
 
 

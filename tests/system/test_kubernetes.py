@@ -20,12 +20,13 @@ import yaml
 
 from cluster import GUEST_ADDRESS, PACKAGES, Cluster, free_port, image_archive, install_programs
 from guest import TIMEOUT_S, TOP, check_host, image, wait_for
+from packages import RELEASES
 from server import ADMIN, DATA, EDITOR, NODE, Server, TlsBrowser
 
 sys.path.append(str(TOP / "tests/editor"))
 import smtp  # noqa: E402
 
-RELEASE = "5c93956"  # 0.4.0, the last release without a chart
+RELEASE = "0.4.0"  # the last release without a chart
 BUILD = Path(os.environ["top_builddir"]).resolve()
 CHART = TOP / "tools/container/chart"
 POD = "fedcat-0"
@@ -153,7 +154,8 @@ def build_release() -> Path:
 def load_images(cluster: Cluster, release: Path) -> None:
     source = cluster.directory / "release"
     (source / "build").mkdir(parents=True)
-    archive = subprocess.check_output(["git", "-C", TOP, "archive", RELEASE, "tools/container", "tests/system"])
+    archive = subprocess.check_output(["git", "-C", TOP, "archive", RELEASES[RELEASE], "tools/container",
+                                       "tests/system"])
     subprocess.run(["tar", "-x", "-C", source], input=archive, check=True)
     for path in *release.iterdir(), BUILD / "tools":
         (source / "build" / path.name).symlink_to(path)
@@ -250,7 +252,7 @@ def test_upgrade(member: Member) -> None:
 
 def test_earlier_volumes(member: Member) -> None:
     """The chart takes over from the release's kubernetes.yaml, with another user id."""
-    text = member.cluster.run("git", "-C", TOP, "show", f"{RELEASE}:tools/container/kubernetes.yaml")
+    text = member.cluster.run("git", "-C", TOP, "show", f"{RELEASES[RELEASE]}:tools/container/kubernetes.yaml")
     text = text.replace("image: fedcat", "image: localhost/fedcat:old")
     objects = [item for item in yaml.safe_load_all(text) if not item["apiVersion"].startswith("gateway.")]
     member.cluster.apply(*(item | {"metadata": item["metadata"] | {"namespace": member.namespace}} for item in objects))

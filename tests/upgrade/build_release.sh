@@ -1,14 +1,20 @@
 #!/bin/bash
-# Build the programs of a released commit from the git history, and print the directory that contains them.
-# Usage: build_release.sh COMMIT
+# Build the programs of a release from the git history, and print the directory that contains them.
+# Usage: build_release.sh VERSION
+# The file tests/upgrade/releases gives the commit of each version.
 # The programs are cached in build-releases/COMMIT.  Exits with 77 (skip) if the history is absent.
 set -euo pipefail
-commit=${1:?usage: build_release.sh COMMIT}
+version=${1:?usage: build_release.sh VERSION}
 top=$(cd "$(dirname "$0")/../.." && pwd)
+commit=$(awk -v version="$version" '$1 == version {print $2}' "$top/tests/upgrade/releases")
+[ -n "$commit" ] || {
+	echo "FAILED: tests/upgrade/releases does not list the version $version" >&2
+	exit 1
+}
 programs=$top/build-releases/$commit
 
 skip() {
-	echo "SKIPPED: cannot build release $commit: $*" >&2
+	echo "SKIPPED: cannot build release $version: $*" >&2
 	exit 77
 }
 [ -e "$top/.git" ] || skip "$top has no git history"
@@ -20,8 +26,8 @@ exec 9>"$programs.lock"
 flock 9 # tools/check starts this build ahead of the test that needs it
 
 names=(fedcat fedcatd)
-case $commit in
-7998aae | 76a1fb0) ;;
+case $version in
+0.1.0 | 0.2.0) ;;
 *) names+=(fedcat-editor fedcat-reader) ;;
 esac
 
@@ -38,7 +44,7 @@ if ! libraries=$(LC_ALL=C ldd "${names[@]/#/$programs/}" 2>&1) || [[ $libraries 
 		shift
 		make -j"$(nproc)" "$@"' sh "$commit" "${names[@]}") >"$programs.log" 2>&1 || {
 		tail -n 30 "$programs.log" >&2
-		echo "FAILED: cannot build release $commit; the full output is in $programs.log" >&2
+		echo "FAILED: cannot build release $version; the full output is in $programs.log" >&2
 		exit 1
 	}
 	mkdir "$programs"

@@ -1,5 +1,5 @@
 # What releases stored and offered goes on working: a store and a list of each.
-EXTRA_DIST += %D%/build_release.sh %D%/make_store.sh %D%/offers.sh \
+EXTRA_DIST += %D%/build_release.sh %D%/make_store.sh %D%/offers.sh %D%/releases \
 	%D%/listings-harbour.jsonl %D%/listings-museum.jsonl \
 	%D%/offers-7998aae.txt %D%/store-7998aae.tar.xz
 DEFAULT_TESTS += %D%/test_offers.sh

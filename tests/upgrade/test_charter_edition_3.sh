@@ -1,10 +1,10 @@
 #!/bin/sh
-# Nodes of release 76a1fb0 join, mirror and follow a federation that starts at edition 3.  After an upgrade they apply
+# Nodes of release 0.2.0 join, mirror and follow a federation that starts at edition 3.  After an upgrade they apply
 # the changes that they stored.
 # shellcheck source=tests/cli/nodes.sh
 . "${srcdir:?}/tests/cli/nodes.sh"
 
-programs=$("$srcdir/tests/upgrade/build_release.sh" 76a1fb0) || exit
+programs=$("$srcdir/tests/upgrade/build_release.sh" 0.2.0) || exit
 new=$PATH old=$programs:$PATH
 start_old() {
 	PATH=$old

@@ -26,7 +26,7 @@ def check_copies(ckan: ckan_mock.Ckan, release: pathlib.Path) -> None:
 
 
 def main() -> None:
-    built = subprocess.run([HERE / "build_release.sh", "5c93956"], stdout=subprocess.PIPE, text=True)
+    built = subprocess.run([HERE / "build_release.sh", "0.4.0"], stdout=subprocess.PIPE, text=True)
     if built.returncode != 0:
         sys.exit(built.returncode)
     release, ckan = pathlib.Path(built.stdout.strip()), ckan_mock.Ckan()

@@ -22,7 +22,7 @@ def prepare(user: client.Browser, rows: str) -> client.Page:
 
 
 def main() -> None:
-    built = subprocess.run([HERE / "build_release.sh", "5c93956"], stdout=subprocess.PIPE, text=True)
+    built = subprocess.run([HERE / "build_release.sh", "0.4.0"], stdout=subprocess.PIPE, text=True)
     if built.returncode != 0:
         sys.exit(built.returncode)
     current = client.BUILD

@@ -1,3 +1,3 @@
 #!/bin/sh
 # A peer of the latest release erases older versions, too.
-exec "${srcdir:?}/tests/cli/test_erase_older.sh" 76a1fb0
+exec "${srcdir:?}/tests/cli/test_erase_older.sh" 0.2.0

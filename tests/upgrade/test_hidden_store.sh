@@ -1,9 +1,9 @@
 #!/bin/sh
-# Hidden listings stay hidden after a restore, a reindex, a repair, and the use of the store by release 76a1fb0.
+# Hidden listings stay hidden after a restore, a reindex, a repair, and the use of the store by release 0.2.0.
 # shellcheck source=tests/cli/nodes.sh
 . "${srcdir:?}/tests/cli/nodes.sh"
 
-programs=$("$srcdir/tests/upgrade/build_release.sh" 76a1fb0) || exit
+programs=$("$srcdir/tests/upgrade/build_release.sh" 0.2.0) || exit
 new() { fedcat "$@" --dir "$home" >out 2>err || fail "fedcat $*: $(cat out err)"; }
 old() { PATH=$programs:$PATH "$programs/fedcat" "$@" --dir "$home" >out 2>err || fail "old fedcat $*: $(cat out err)"; }
 

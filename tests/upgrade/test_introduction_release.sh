@@ -1,9 +1,9 @@
 #!/bin/sh
-# A node of release 76a1fb0 rejects a node that is only introduced.  Once the log authorises that node, the release
+# A node of release 0.2.0 rejects a node that is only introduced.  Once the log authorises that node, the release
 # accepts it and ignores its introduction.
 . "${srcdir:?}/tests/cli/nodes.sh"
 new=$PATH
-old=$("$srcdir/tests/upgrade/build_release.sh" 76a1fb0):$PATH || exit
+old=$("$srcdir/tests/upgrade/build_release.sh" 0.2.0):$PATH || exit
 fedcat federation create Test --out federation --council a --threshold 1 --member "a=A,country=KE" \
 	--member "old=Old,country=KE" >/dev/null || fail "no federation"
 key=$(fedcat key make ngo.key --member --json | jq -r .public)

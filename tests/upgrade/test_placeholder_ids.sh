@@ -1,8 +1,8 @@
 #!/bin/sh
-# Listings that release 76a1fb0 published under placeholders keep their ids; no other record takes them.
+# Listings that release 0.2.0 published under placeholders keep their ids; no other record takes them.
 # shellcheck source=tests/cli/nodes.sh
 . "${srcdir:?}/tests/cli/nodes.sh"
-old=$("$srcdir/tests/upgrade/build_release.sh" 76a1fb0) || exit
+old=$("$srcdir/tests/upgrade/build_release.sh" 0.2.0) || exit
 found nbs
 dir=$(dir nbs)
 

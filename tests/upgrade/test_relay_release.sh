@@ -1,9 +1,9 @@
 #!/bin/sh
-# Nodes of release 76a1fb0 relay the entries and amendments of edition 3 between newer nodes, and show their effects
+# Nodes of release 0.2.0 relay the entries and amendments of edition 3 between newer nodes, and show their effects
 # once they are upgraded.
 . "${srcdir:?}/tests/cli/nodes.sh"
 new=$PATH
-old=$("$srcdir/tests/upgrade/build_release.sh" 76a1fb0):$PATH || exit
+old=$("$srcdir/tests/upgrade/build_release.sh" 0.2.0):$PATH || exit
 for one in a b c d; do set -- "$@" --member "$one=Institute $one,country=KE"; done
 fedcat federation create Test --out federation --council a,b --threshold 1 "$@" >/dev/null || fail "no federation"
 amendments=0

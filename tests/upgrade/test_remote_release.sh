@@ -1,8 +1,8 @@
 #!/bin/sh
-# search and show work with --url against a node of release 76a1fb0.
+# search and show work with --url against a node of release 0.2.0.
 . "${srcdir:?}/tests/cli/remote.sh"
 new=$PATH
-PATH=$("$srcdir/tests/upgrade/build_release.sh" 76a1fb0):$PATH || exit
+PATH=$("$srcdir/tests/upgrade/build_release.sh" 0.2.0):$PATH || exit
 found nbs
 lines 1 3 >listings.jsonl
 PATH=$new on nbs publish listings.jsonl

@@ -3,7 +3,7 @@
 # shellcheck disable=SC2034 # via.sh reads it
 others="c d"
 . "${srcdir:?}/tests/cli/via.sh"
-old=$("$srcdir/tests/upgrade/build_release.sh" 76a1fb0):$PATH || exit
+old=$("$srcdir/tests/upgrade/build_release.sh" 0.2.0):$PATH || exit
 
 mkdir files
 printf 'county,grainMoisture\nKisumu,12.5\nMwea,13.25\nBusia,11\n' >files/rice.csv

@@ -1,7 +1,7 @@
 #!/bin/sh
 # After an upgrade from 0.3.0, unchanged files and harvests sign nothing, even when they become named sources.
 . "${srcdir:?}/tests/cli/source.sh"
-old=$("$srcdir/tests/upgrade/build_release.sh" 1272892) || exit
+old=$("$srcdir/tests/upgrade/build_release.sh" 0.3.0) || exit
 found nbs
 export FEDCAT_DIR="$work/federation/nbs"
 
@@ -46,7 +46,7 @@ exits 4 source set weather --map Room=omit
 stop nbs
 
 # A layout of 0.4.0 accepts the categories of unchanged records, and clearly public ones.
-old=$("$srcdir/tests/upgrade/build_release.sh" 5c93956) || exit
+old=$("$srcdir/tests/upgrade/build_release.sh" 0.4.0) || exit
 mv federation earlier
 found uni
 FEDCAT_DIR=$(dir uni)

@@ -33,7 +33,7 @@ def permitted(site: Site, purpose: str, country: str) -> set[int]:
 
 
 def main() -> None:
-    built = subprocess.run([HERE / "build_release.sh", "5c93956"], stdout=subprocess.PIPE, text=True)
+    built = subprocess.run([HERE / "build_release.sh", "0.4.0"], stdout=subprocess.PIPE, text=True)
     if built.returncode != 0:
         sys.exit(built.returncode)
     printed = subprocess.check_output([BUILD / "tests/catalog/vocabulary/test_terms", "--print"], text=True)

@@ -3,7 +3,7 @@
 # shellcheck disable=SC2034 # via.sh reads it
 others="c d"
 . "${srcdir:?}/tests/cli/via.sh"
-old=$("$srcdir/tests/upgrade/build_release.sh" 1272892):$PATH || exit
+old=$("$srcdir/tests/upgrade/build_release.sh" 0.3.0):$PATH || exit
 new=$PATH
 
 echo '{"id": "birds", "listing": {"title": {"de": "Kiebitze"}}}' >plain.jsonl

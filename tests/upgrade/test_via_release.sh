@@ -1,8 +1,8 @@
 #!/bin/sh
-# A node of release 76a1fb0 receives, by gossip, the log that a member published through a host.
+# A node of release 0.2.0 receives, by gossip, the log that a member published through a host.
 . "${srcdir:?}/tests/cli/via.sh"
 new=$PATH
-old=$("$srcdir/tests/upgrade/build_release.sh" 76a1fb0):$PATH || exit
+old=$("$srcdir/tests/upgrade/build_release.sh" 0.2.0):$PATH || exit
 mv out request.txt
 PATH=$old
 start c --peers="a@$(address gossip a)"

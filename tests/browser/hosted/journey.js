@@ -125,7 +125,7 @@ const stages = {
 
 	async "the release audits the log, and proves what the browser signed"(journey) {
 		const { federation, federation: { delta } } = journey;
-		assert.match(await delta.fedcat("--version"), /76a1fb0/);
+		assert.match(await delta.fedcat("--version"), / 0\.2\.0\b/);
 		await delta.fedcat("audit");
 		const receipt = federation.file("zomba.tlog-proof", await delta.fedcat("prove", "ngo/zomba"));
 		assert.equal((await federation.gamma.json("verify", receipt)).claim, "current");
