@@ -1,10 +1,14 @@
 """Listings and checks for test_result_rows.sh.  Usage: result_rows.py listings MEMBER | check BASE-URL"""
 import html
 import json
+import pathlib
 import re
 import sys
 import urllib.parse
 import urllib.request
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "editor"))
+from runner import run_tests  # noqa: E402
 
 OPEN = "https://creativecommons.org/licenses/by/4.0/"
 YEARS = range(1980, 2020)
@@ -137,5 +141,4 @@ def test_translations() -> None:
 if sys.argv[1] == "listings":
     listings(sys.argv[2])
 else:
-    for test in [value for key, value in list(globals().items()) if key.startswith("test_")]:
-        test()
+    run_tests()

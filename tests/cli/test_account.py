@@ -9,6 +9,7 @@ import json
 import os
 import random
 import subprocess
+import sys
 import tempfile
 from collections import Counter
 from collections.abc import Callable
@@ -16,6 +17,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 from xml.sax.saxutils import escape
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "editor"))
+from runner import run_tests  # noqa: E402
 
 FEDCAT = Path(os.environ["top_builddir"]).resolve() / "fedcat"
 OUTCOMES = ("published", "merged", "held", "rejected", "not_read")
@@ -348,12 +352,7 @@ def main() -> None:
         os.chdir(folder)
         subprocess.run([FEDCAT, "federation", "create", "Test", "--out", "fed", "--member", "a=A,country=KE"],
                        check=True, stdout=subprocess.DEVNULL)
-        test_readers(random.Random(seed))
-        test_losses()
-        test_decisions_of_the_node()
-        test_repeats()
-        test_limit_of_extra()
-        test_extra()
+        run_tests(chance=random.Random(seed), in_order=True)
 
 
 if __name__ == "__main__":

@@ -4,10 +4,14 @@ from __future__ import annotations
 
 import json
 import pathlib
+import sys
 import tempfile
 
 from faulty_portal import Portal
 from harvester import Member
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "editor"))
+from runner import run_tests  # noqa: E402
 
 CSW = "/csw?request=GetCapabilities"
 CKAN = "/ckan/api/3/action/package_search"
@@ -19,7 +23,7 @@ def dataset(n: int) -> dict[str, object]:
     return {"identifier": f"r{n}", "title": f"Wells {n}", "description": "Water levels."}
 
 
-def check_bad_records(member: Member, portal: Portal) -> None:
+def test_bad_records(member: Member, portal: Portal) -> None:
     """The first, two adjacent ones and the last; their listings stay, and a deleted record's goes."""
     bad = {0, 61, 62, 119}
     for path, fault, name in ((CSW, "fail", "r61"), (CSW, "omit", "r61"), (CSW, "malformed", "r61"),
@@ -59,7 +63,7 @@ def check_bad_records(member: Member, portal: Portal) -> None:
         member.harvest(new=65, rejected=55)
 
 
-def check_short_lists(member: Member, portal: Portal) -> None:
+def test_short_lists(member: Member, portal: Portal) -> None:
     """An omitted record that cannot be named leaves the harvest partial, but a lookup still confirms a removal."""
     portal.reset()
     member.use(portal.url + CKAN)
@@ -71,7 +75,7 @@ def check_short_lists(member: Member, portal: Portal) -> None:
     assert set(member.listings()) == {f"r{n}" for n in portal.records}
 
 
-def check_outages(member: Member, portal: Portal) -> None:
+def test_outages(member: Member, portal: Portal) -> None:
     for path, requests in ((CSW, 2), (CKAN, 2), (OGC, 1), (OAI, 1), (CSW, 1), (OGC, 0)):
         portal.reset()
         portal.down_after = requests
@@ -87,7 +91,7 @@ def check_outages(member: Member, portal: Portal) -> None:
     assert len(portal.requests) < 40 and "also for single records" in member.error, (portal.requests, member.error)
 
 
-def check_filters(member: Member, portal: Portal) -> None:
+def test_filters(member: Member, portal: Portal) -> None:
     def serve(first: str, link: str, total: int) -> None:
         portal.files = {first: {"count": 3, "next": link, "dataset": [dataset(0), dataset(1)]},
                         link: {"count": total, "dataset": [dataset(n) for n in range(2, total)]}}
@@ -106,7 +110,7 @@ def check_filters(member: Member, portal: Portal) -> None:
     member.harvest(new=4)
 
 
-def check_one_format(member: Member, portal: Portal) -> None:
+def test_one_format(member: Member, portal: Portal) -> None:
     odd = dataset(1) | {"notes": "Checked in May.", "resources": [], "accessLevel": "restricted public"}
     portal.files = {"/one": {"next": "/two", "datasets": [dataset(0)]}, "/two": {"datasets": [odd]}}
     member.use(portal.url + "/one")
@@ -119,7 +123,21 @@ def check_one_format(member: Member, portal: Portal) -> None:
     assert "not a list like the first page" in member.error
 
 
-def check_indexes(member: Member, portal: Portal, work: pathlib.Path) -> None:
+def test_pycsw(member: Member, portal: Portal) -> None:
+    """Version 2.6 ends a list with the token 0, and version 3 omits DataCite's namespace."""
+    path = "/pycsw?verb=ListRecords&metadataPrefix=datacite"
+    portal.reset()
+    portal.files = {path: (
+        '<o:OAI-PMH xmlns:o="http://www.openarchives.org/OAI/2.0/"><o:ListRecords><o:record><o:header>'
+        "<o:identifier>r1</o:identifier></o:header><o:metadata><resource><titles><title>Wells</title>"
+        '</titles></resource></o:metadata></o:record><o:resumptionToken completeListSize="1" cursor="0">0'
+        "</o:resumptionToken></o:ListRecords></o:OAI-PMH>")}
+    member.use(portal.url + path)
+    member.harvest(new=1, read=1, complete=True)
+    assert portal.requests == [path]
+
+
+def test_indexes(member: Member, portal: Portal, work: pathlib.Path) -> None:
     table = ("<table><tr><th>Name</th><th>Last modified</th><th>Description</th></tr>"
              '<tr><td><a href="a.xml">a.xml</a></td><td>2024-05-01</td><td>Wells</td></tr></table>')
     for index in (f"<html><title>Index of /maps</title>{table}</html>",
@@ -135,7 +153,7 @@ def check_indexes(member: Member, portal: Portal, work: pathlib.Path) -> None:
             assert result.returncode != 0 and "index of a folder" in result.stderr, (index, result)
 
 
-def check_home_pages(member: Member, portal: Portal, work: pathlib.Path) -> None:
+def test_home_pages(member: Member, portal: Portal, work: pathlib.Path) -> None:
     home = {"title": "Maps", "description": "Our server.", "links": [{"rel": "conformance", "href": "conformance"}]}
     records, roads = {"id": "main", "title": "Records", "itemType": "record"}, {"id": "roads", "title": "Roads"}
     portal.reset(12)
@@ -163,7 +181,7 @@ def check_home_pages(member: Member, portal: Portal, work: pathlib.Path) -> None
     member.harvest(new=1)
 
 
-def check_saved_pages(member: Member, work: pathlib.Path) -> None:
+def test_saved_pages(member: Member, work: pathlib.Path) -> None:
     saved, link = work / "saved.json", "https://example.org/list?page=2"
     saved.write_text(json.dumps({"dataset": [dataset(0), dataset(1)]}))
     member.use(saved)
@@ -180,30 +198,11 @@ def check_saved_pages(member: Member, work: pathlib.Path) -> None:
     member.harvest(withdrawn=1, complete=True)
 
 
-def check_pycsw(member: Member, portal: Portal) -> None:
-    """Version 2.6 ends a list with the token 0, and version 3 omits DataCite's namespace."""
-    path = "/pycsw?verb=ListRecords&metadataPrefix=datacite"
-    portal.reset()
-    portal.files = {path: (
-        '<o:OAI-PMH xmlns:o="http://www.openarchives.org/OAI/2.0/"><o:ListRecords><o:record><o:header>'
-        "<o:identifier>r1</o:identifier></o:header><o:metadata><resource><titles><title>Wells</title>"
-        '</titles></resource></o:metadata></o:record><o:resumptionToken completeListSize="1" cursor="0">0'
-        "</o:resumptionToken></o:ListRecords></o:OAI-PMH>")}
-    member.use(portal.url + path)
-    member.harvest(new=1, read=1, complete=True)
-    assert portal.requests == [path]
-
-
 def main() -> None:
     with tempfile.TemporaryDirectory() as name:
         work = pathlib.Path(name)
         member, portal = Member(work), Portal()
-        for check in (check_bad_records, check_short_lists, check_outages, check_filters, check_one_format,
-                      check_pycsw):
-            check(member, portal)
-        check_indexes(member, portal, work)
-        check_home_pages(member, portal, work)
-        check_saved_pages(member, work)
+        run_tests(member=member, portal=portal, work=work)
 
 
 if __name__ == "__main__":

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """An old backup, a lost store or a missing file lifts no restriction."""
+import contextlib
 import json
 import os
 import random
@@ -7,8 +8,13 @@ import re
 import runpy
 import shutil
 import subprocess
+import sys
 import tempfile
+from collections.abc import Iterator
 from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "editor"))
+from runner import run_tests  # noqa: E402
 
 TABLE = runpy.run_path(str(Path(__file__).resolve().parents[2] / "tools/dev/state_table.py"))
 FEDCAT = Path(os.environ["top_builddir"]).resolve() / "fedcat"
@@ -90,6 +96,12 @@ def prepare() -> None:
     (NODE / "config").write_text(SECTION + "map = Phone=omit\n")
     fedcat("backup new")
     copy("node", "prepared")
+
+
+@contextlib.contextmanager
+def prepared_node() -> Iterator[None]:
+    copy("prepared", "node")
+    yield
 
 
 def test_restore_over_the_node() -> None:
@@ -292,7 +304,4 @@ def test_plain_run_of_a_rebuilt_source() -> None:
 with tempfile.TemporaryDirectory() as work:
     os.chdir(work)
     prepare()
-    for test in [value for key, value in globals().items() if key.startswith("test_")]:
-        print(test.__name__, flush=True)
-        copy("prepared", "node")
-        test()
+    run_tests(prepared_node, fresh=True)

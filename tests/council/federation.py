@@ -14,7 +14,6 @@ import http.client
 import io
 import itertools
 import json
-import os
 import pathlib
 import re
 import subprocess
@@ -278,11 +277,3 @@ def submit_rival(node: Peer, path: pathlib.Path, number: int) -> None:
 def await_charter(charter: list[Amendment], *nodes: Peer) -> None:
     for node in nodes:
         wait_for(lambda: node.charter() == charter, f"the same charter on {node}")
-
-
-def run(*tests: Callable[[], None]) -> None:
-    """Run the tests, or those whose names contain $COUNCIL_TEST."""
-    for test in tests:
-        if os.environ.get("COUNCIL_TEST", "") in test.__name__:
-            print(test.__name__, flush=True)
-            test()

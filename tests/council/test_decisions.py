@@ -6,7 +6,8 @@ import sys
 import time
 
 sys.dont_write_bytecode = True
-from federation import PATIENT, Federation, await_charter, run, submit_rival, wait_for  # noqa: E402
+from federation import PATIENT, Federation, await_charter, submit_rival, wait_for  # noqa: E402
+from runner import run_tests  # noqa: E402
 
 
 def test_abandoned_drafts() -> None:
@@ -133,5 +134,4 @@ def test_ten_decisions() -> None:
         assert not any(node.conflicts() for node in (a, b, c))
 
 
-run(test_abandoned_drafts, test_rotation_with_absent_seat, test_rotation_with_thief, test_restore_after_rotation,
-    test_erasure_and_suspension, test_late_rival_of_edition, test_ten_decisions)
+run_tests()

@@ -5,7 +5,8 @@ from __future__ import annotations
 import sys
 
 sys.dont_write_bytecode = True
-from federation import PATIENT, Federation, Peer, run, wait_for  # noqa: E402
+from federation import PATIENT, Federation, Peer, wait_for  # noqa: E402
+from runner import run_tests  # noqa: E402
 
 
 def send_bundle(sender: Peer, receiver: Peer) -> str:
@@ -77,5 +78,4 @@ def test_rate_limit_hides_nothing_from_a_suspension() -> None:
         assert b.catalogue() == {"c/kept": "Kept"}
 
 
-run(test_rate_limit_hides_nothing_from_a_suspension, test_bundles,
-    test_vote_waits_for_nodes, test_edition_3_waits_for_connection)
+run_tests()

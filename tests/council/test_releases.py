@@ -7,7 +7,8 @@ import subprocess
 import sys
 
 sys.dont_write_bytecode = True
-from federation import PATIENT, Federation, Peer, await_charter, run, submit_rival, wait_for  # noqa: E402
+from federation import PATIENT, Federation, Peer, await_charter, submit_rival, wait_for  # noqa: E402
+from runner import run_tests  # noqa: E402
 
 
 def release(version: str) -> pathlib.Path:
@@ -140,5 +141,4 @@ def test_routine_rotation() -> None:
         old.fedcat("audit")
 
 
-run(test_released_seat, test_relayed_remarks, test_routine_rotation, test_relay_0_4, test_relay_0_3, test_relay_0_2,
-    test_relay_0_1)
+run_tests()

@@ -1,5 +1,5 @@
 # Tests of the web editor.  Scripts use client.py; unit tests link $(EDITOR).
-EXTRA_DIST += %D%/client.py %D%/officer.py
+EXTRA_DIST += %D%/client.py %D%/officer.py %D%/runner.py
 DEFAULT_TESTS += %D%/test_backup.py
 DEFAULT_TESTS += %D%/test_services.py %D%/test_failures.py
 DEFAULT_TESTS += %D%/test_clock.py

@@ -9,6 +9,7 @@ from typing import Any
 
 from client import Browser, Page
 from inboxing import FIELDS, InboxSite, send_request
+from runner import run_tests
 
 ODRL = "http://www.w3.org/ns/odrl/2/"
 EAC = ["BI", "CD", "KE", "RW", "SO", "SS", "TZ", "UG"]
@@ -127,9 +128,7 @@ def main() -> None:
                       record("closed", accessRights="non-public", extra={"requestsClosed": True}),
                       record("open", license="CC0-1.0", distribution=files)])
         site.fedcat("member", "set", "--inbox", site.ready["inbox"])
-        test_readers(site)
-        test_requests(site)
-        test_source(site)
+        run_tests(site=site, in_order=True)
 
 
 main()

@@ -11,6 +11,7 @@ import sys
 import time
 
 from client import Site, wait_for
+from runner import run_tests
 
 try:
     from smtp import MailServer
@@ -64,19 +65,6 @@ def test_outage() -> None:
     assert "was delayed" not in site.fedcat("doctor", status=None).stdout
 
 
-def test_restore() -> None:
-    site.fedcat("backup", site.work / "backup")
-    (site.dir / "store/damaged").touch()
-    expect("Problem: store")
-    restart_editor({"store"})
-    site.stop_editor()
-    site.stop_node()
-    assert "The mail queue was kept" in site.fedcat("restore", site.work / "backup", "--yes").stdout
-    site.start_node()
-    site.start_editor()
-    expect("Recovered: store")
-
-
 def check_results_without_space() -> None:
     def failures() -> list[str]:
         report = json.loads(site.fedcat("health", "--json", status=1).stdout)
@@ -120,11 +108,27 @@ def test_short_restart() -> None:
     (site.dir / "editor/mail/alert-peers").unlink()
 
 
+def test_restore() -> None:
+    site.fedcat("backup", site.work / "backup")
+    (site.dir / "store/damaged").touch()
+    expect("Problem: store")
+    restart_editor({"store"})
+    site.stop_editor()
+    site.stop_node()
+    assert "The mail queue was kept" in site.fedcat("restore", site.work / "backup", "--yes").stdout
+    site.start_node()
+    site.start_editor()
+    expect("Recovered: store")
+
+
 def test_full_disk() -> None:
     """Shrinking a tmpfs fills it without using gigabytes of memory."""
     def mount(options: str) -> None:
         subprocess.run(["mount", "-t", "tmpfs", "-o", options, "none", site.dir], check=True)
 
+    if len(sys.argv) == 1:
+        print("skipped the full disk: mount namespaces are not available")
+        return
     site.stop_editor()
     site.stop_node()
     shutil.move(site.dir, site.work / "saved")
@@ -166,13 +170,5 @@ with Site(start=False) as site:
                                             f"operator-email = {OPERATOR}\noperator-email-delay = 1\n")
     site.start_node()
     site.start_editor()
-    test_restarts()
-    test_outage()
-    test_flapping()
-    test_short_restart()
-    test_restore()
-    if len(sys.argv) > 1:
-        test_full_disk()
-    else:
-        print("skipped the full disk: mount namespaces are not available")
+    run_tests(in_order=True)
     assert not server.received, server.received

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 from client import SECRET_HEADER, USER_HEADER, Browser, Page, Site
+from runner import run_tests
 from test_enrolment import Key
 from test_tenants import review, routes, upload
 
@@ -127,10 +128,7 @@ def main() -> None:
         site.publish([{"id": name, "listing": {"title": {"en": "Rice only-nbs"}}}
                       for name in ("rice", "wells")])
         site.fedcat("hide", "nbs/wells", "--reason", "legal")
-        test_waiting(site)
-        test_name_taken(site)
-        test_suspended(site)
-        test_mirror(site)
+        run_tests(site=site, in_order=True)
 
 
 if __name__ == "__main__":

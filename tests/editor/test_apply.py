@@ -14,6 +14,7 @@ from typing import Any
 
 from client import BUILD, Page, wait_for
 from inboxing import APPLICATION, InboxSite, send_application, send_request
+from runner import needs, run_tests
 
 TITLE = "L'eau, \"$(id)\" <b id=\"injected\"> & Santé"
 SETUP = "--no-services --url https://data.localhost --editor-url https://edit.localhost"
@@ -89,6 +90,7 @@ def test_form() -> str:
     return link
 
 
+@needs(link=test_form)
 def test_commands(link: str) -> None:
     page = expect(link, "received")
     setup = page.all("#setup-command")[0].text.removeprefix("sudo ") + f" {SETUP} --dir moh"
@@ -156,6 +158,7 @@ def test_pasting() -> None:
     assert "404" in join("early", send_request(site.requester(), "rice").all("#link")[0].text, 1)
 
 
+@needs(link=test_form)
 def test_admission(link: str) -> None:
     site.fedcat("member", "set", "--applications", "no")
     motion = site.json("charter", "propose", "--admit-request", site.work / "moh/joining", "--online")
@@ -174,6 +177,18 @@ def test_admission(link: str) -> None:
     site.fedcat("member", "set", "--applications", "yes")
 
 
+@needs(link=test_form)
+def test_erasure(link: str) -> None:
+    before = file_of(link).read_bytes()
+    request = file_of(send_request(site.requester(), "maize").all("#link")[0].text)
+    site.fedcat("withdraw", "--erase", "maize")
+    site.stop_editor()
+    site.start_editor()
+    wait_for(lambda: "Maize" not in request.read_text(), "the erasure")
+    assert file_of(link).read_bytes() == before
+
+
+@needs(link=test_form)
 def test_limits(link: str) -> None:
     browser = site.requester()
     assert [send_application(browser, short_name="x").status for _ in range(11)] == [200] * 10 + [429]
@@ -183,16 +198,6 @@ def test_limits(link: str) -> None:
             file_of(link).with_stem(f"{number:016x}").write_text(json.dumps({**record, "hash": f"{number:016x}" * 4}))
         assert ("is full" in send_application(site.requester(), short_name="x").text) != record["notified"]
     assert send_request(browser, "rice").status == 200
-
-
-def test_erasure(link: str) -> None:
-    before = file_of(link).read_bytes()
-    request = file_of(send_request(site.requester(), "maize").all("#link")[0].text)
-    site.fedcat("withdraw", "--erase", "maize")
-    site.stop_editor()
-    site.start_editor()
-    wait_for(lambda: "Maize" not in request.read_text(), "the erasure")
-    assert file_of(link).read_bytes() == before
 
 
 with CouncilSite(start=False) as site:
@@ -207,12 +212,4 @@ with CouncilSite(start=False) as site:
     site.publish([{"id": name, "listing": {"title": {"en": name.title()}}} for name in ("rice", "maize")])
     site.fedcat("member", "set", "--inbox", site.ready["inbox"] + "/", "--url", node)
     amina = site.sign_in("amina")
-    test_choice()
-    status_link = test_form()
-    test_commands(status_link)
-    test_without_form()
-    test_first_setup()
-    test_pasting()
-    test_admission(status_link)
-    test_erasure(status_link)
-    test_limits(status_link)
+    run_tests(in_order=True)

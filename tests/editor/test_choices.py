@@ -2,9 +2,12 @@
 """The posted fields that withdraw missing listings and erase older versions, with and without the two-people rule."""
 from __future__ import annotations
 
+import contextlib
 import json
+from collections.abc import Iterator
 
 from client import Browser, Page, Site
+from runner import run_tests, using
 from test_review import HEADER, finish, has_button, post, upload
 
 BOTH = {"withdraw_missing": "yes", "erase_older": "yes"}
@@ -29,6 +32,19 @@ def assert_refused(site: Site, page: Page, choices: dict[str, str]) -> None:
 def publish_both(page: Page) -> None:
     result = finish(page.submit("Publish", {"number": "2"}))
     assert "2 withdrawals" in result.text and "Older versions of 1 dataset erased" in result.text, result
+
+
+@contextlib.contextmanager
+def two_people() -> Iterator[dict[str, object]]:
+    with Site("--two-people", "yes") as site:
+        yield {"site": site, "eve": site.sign_in("eve", "editor"), "ann": site.sign_in("ann", "approver"),
+               "bob": site.sign_in("bob", "approver")}
+
+
+@contextlib.contextmanager
+def one_person() -> Iterator[dict[str, object]]:
+    with Site() as site:
+        yield {"site": site, "eve": site.sign_in("eve", "editor"), "ann": site.sign_in("ann", "approver")}
 
 
 def test_a_change_needs_another_approver(site: Site, eve: Browser, ann: Browser, bob: Browser) -> None:
@@ -68,6 +84,7 @@ def test_an_erasure_that_one_approver_began(site: Site, eve: Browser, ann: Brows
     publish_both(ann.get(draft))
 
 
+@using(one_person)
 def test_without_the_rule(site: Site, eve: Browser, ann: Browser) -> None:
     publish_both(ann.get(post(prepare(site, eve), "/submit", BOTH).path))
     page = ann.get(post(prepare(site, eve), "/submit", {"erase_older": "yes"}).path)
@@ -77,15 +94,5 @@ def test_without_the_rule(site: Site, eve: Browser, ann: Browser) -> None:
     publish_both(post(prepare(site, ann), "/submit", BOTH))
 
 
-def main() -> None:
-    with Site("--two-people", "yes") as site:
-        eve, ann = site.sign_in("eve", "editor"), site.sign_in("ann", "approver")
-        test_a_change_needs_another_approver(site, eve, ann, site.sign_in("bob", "approver"))
-        test_a_failed_draft_keeps_its_choices(site, eve, ann)
-        test_an_erasure_that_one_approver_began(site, eve, ann)
-    with Site() as site:
-        test_without_the_rule(site, site.sign_in("eve", "editor"), site.sign_in("ann", "approver"))
-
-
 if __name__ == "__main__":
-    main()
+    run_tests(two_people)

@@ -10,6 +10,7 @@ import sys
 
 from client import BUILD, SECRET_HEADER, USER_HEADER, Browser, Page, Site, wait_for
 from officer import appoint
+from runner import run_tests
 from uploading import review, upload
 
 try:
@@ -267,12 +268,4 @@ def test_hosted() -> None:
 with Host() as site:
     server, pending = MailServer(site.work, "plain"), site.dir / "editor/account-changes.json"
     ann, bob, cai = site.sign_in("ann", "admin"), by_proxy("bob"), by_proxy("cai")
-    test_alone()
-    test_role_command()
-    test_last_admin()
-    test_operator()
-    test_approval()
-    test_own_address()
-    test_changed_accounts()
-    test_limits()
-    test_hosted()
+    run_tests(in_order=True)

@@ -5,6 +5,7 @@ import json
 import subprocess
 
 from client import Browser, Page, Site
+from runner import run_tests
 from test_history import undo
 from uploading import columns, listings, publish, review, settle, upload
 
@@ -205,11 +206,7 @@ def test_edited_columns(site: Site, amina: Browser) -> None:
 def main() -> None:
     with Site() as site:
         amina = site.sign_in("amina")
-        for test in (test_fields, test_not_ready, test_command_line):
-            test(site)
-        test_editor(site, amina)
-        test_undo(site, amina)
-        test_edited_columns(site, amina)
+        run_tests(site=site, amina=amina)
 
 
 if __name__ == "__main__":

@@ -2,13 +2,16 @@
 """The officers' pages, below a path prefix: the council passkey, each kind of proposal, and votes."""
 from __future__ import annotations
 
+import contextlib
 import json
 import pathlib
 import shutil
 import subprocess
+from collections.abc import Iterator
 
 from client import BUILD, Browser, Page, Site
 from officer import Passkey, appoint, encode
+from runner import needs, no_setup, run_tests, using
 from test_prefix import ORIGIN, Proxied
 
 PREFIX = "/staff"
@@ -67,6 +70,15 @@ def candidates(page: Page) -> list[str]:
     return [link.text for link in page.all("#candidates")[0].all("a")]
 
 
+@contextlib.contextmanager
+def sole_seat() -> Iterator[dict[str, object]]:
+    with Site("--url", URL, start=False) as site:
+        found(site, "--council=nbs", "--threshold=1", *(f"--member=m{i}=Agency {i},country=KE" for i in range(30)))
+        site.start_node()
+        site.start_editor()
+        yield {"site": site, "amina": sign_in(site, "amina"), "passkey": Passkey()}
+
+
 def test_registration(site: Site, amina: Browser, passkey: Passkey) -> None:
     ben = sign_in(site, "ben")
     link = site.json("charter", "officer", "add", "amina", "--url", URL)["link"]
@@ -83,26 +95,7 @@ def test_registration(site: Site, amina: Browser, passkey: Passkey) -> None:
     assert link.rpartition("/")[2].encode() not in stored and encode(passkey.id).encode() not in stored
 
 
-def test_admission(site: Site, amina: Browser, passkey: Passkey) -> None:
-    one, two = (run("join", site.dir / "charter", "--as", f"{name}=New {name},country=MW", "--dir", site.work / name)
-                for name in ("one", "two"))
-    page = start(amina, "Admit")
-    headless, endless = one.replace("BEGIN", ""), one[:one.index("-----END")]
-    for text in ("Please admit us.", endless + two, two + endless, headless + two, two + headless):
-        page = page.submit(CHECK, {"requests": text})
-        assert problem(page) == "invalid-request" and page.forms[0].fields["requests"].split() == text.split()
-    mail = f"Dear Amina,\n{one}\nand\n" + "".join(f"> {line}\n" for line in two.splitlines())
-    told = [json.loads(run("key", "show", "--json", "--dir", site.work / name))["member"]["fingerprint"]
-            for name in ("two", "one")]
-    page = page.submit(CHECK, {"requests": mail, "fingerprint": told[0]})
-    assert page.status == 422 and "does not match" in page.text and not page.all("#passkey-controls"), page
-    adopt(page.submit(CHECK, {"fingerprint": "\n".join(told).upper()}), passkey, "Admission of New two")
-    assert problem(page.submit(CHECK, {"requests": one, "fingerprint": told[1]})) == "name-taken"
-    page = start(amina, "Rename")
-    assert len(candidates(page)) == 30 and "Only the first" in page.text, page
-    assert candidates(page.submit("Search", {"q": "new "})) == ["New one", "New two"]
-
-
+@needs(test_registration)
 def test_standing(amina: Browser, passkey: Passkey) -> None:
     page = start(amina, "Suspend").submit("Search", {"q": "t"})
     assert "Statistics" not in candidates(page) and candidates(start(amina, "Readmit")) == []
@@ -125,6 +118,7 @@ def test_standing(amina: Browser, passkey: Passkey) -> None:
         assert text in page.all("#decisions")[0].text, page
 
 
+@needs(test_standing)
 def test_delisting(site: Site, amina: Browser, passkey: Passkey) -> None:
     site.publish([{"id": "a/b&c", "listing": {"title": {"en": "Patients"}}}])
     page = start(amina, "Delist").click("Statistics").submit(CHECK, {"reason": "legal", "id": " "})
@@ -142,6 +136,7 @@ def test_delisting(site: Site, amina: Browser, passkey: Passkey) -> None:
     assert candidates(start(amina, "Relist")) == []
 
 
+@needs(test_delisting)
 def test_keys(site: Site, amina: Browser, passkey: Passkey) -> None:
     pasted, waiting = (subprocess.check_output("openssl genpkey -algorithm ED25519 | openssl pkey -pubout -outform DER",
                                                shell=True)[-32:] for _ in range(2))
@@ -162,22 +157,57 @@ def test_keys(site: Site, amina: Browser, passkey: Passkey) -> None:
         assert tenant.get(f"{PREFIX}/hosted/moh/council{path}").status == 404
 
 
-def test_proposals() -> None:
+@needs(test_keys)
+def test_admission(site: Site, amina: Browser, passkey: Passkey) -> None:
+    one, two = (run("join", site.dir / "charter", "--as", f"{name}=New {name},country=MW", "--dir", site.work / name)
+                for name in ("one", "two"))
+    page = start(amina, "Admit")
+    headless, endless = one.replace("BEGIN", ""), one[:one.index("-----END")]
+    for text in ("Please admit us.", endless + two, two + endless, headless + two, two + headless):
+        page = page.submit(CHECK, {"requests": text})
+        assert problem(page) == "invalid-request" and page.forms[0].fields["requests"].split() == text.split()
+    mail = f"Dear Amina,\n{one}\nand\n" + "".join(f"> {line}\n" for line in two.splitlines())
+    told = [json.loads(run("key", "show", "--json", "--dir", site.work / name))["member"]["fingerprint"]
+            for name in ("two", "one")]
+    page = page.submit(CHECK, {"requests": mail, "fingerprint": told[0]})
+    assert page.status == 422 and "does not match" in page.text and not page.all("#passkey-controls"), page
+    adopt(page.submit(CHECK, {"fingerprint": "\n".join(told).upper()}), passkey, "Admission of New two")
+    assert problem(page.submit(CHECK, {"requests": one, "fingerprint": told[1]})) == "name-taken"
+    page = start(amina, "Rename")
+    assert len(candidates(page)) == 30 and "Only the first" in page.text, page
+    assert candidates(page.submit("Search", {"q": "new "})) == ["New one", "New two"]
+
+
+@needs(test_admission)
+def test_audit_log(site: Site) -> None:
+    audit = site.sign_in("auditor").get(PREFIX + "/audit?q=amina").text
+    assert all(text in audit for text in ("Created a council passkey", "Proposed a motion", "stale-draft")), audit
+
+
+@contextlib.contextmanager
+def open_motions() -> Iterator[dict[str, object]]:
     with Site("--url", URL, start=False) as site:
-        found(site, "--council=nbs", "--threshold=1", *(f"--member=m{i}=Agency {i},country=KE" for i in range(30)))
-        site.start_node()
-        site.start_editor()
-        amina, passkey = sign_in(site, "amina"), Passkey()
-        test_registration(site, amina, passkey)
-        test_standing(amina, passkey)
-        test_delisting(site, amina, passkey)
-        test_keys(site, amina, passkey)
-        test_admission(site, amina, passkey)
-        audit = site.sign_in("auditor").get(PREFIX + "/audit?q=amina").text
-        assert all(text in audit for text in ("Created a council passkey", "Proposed a motion", "stale-draft")), audit
+        found(site, "--council=nbs,uni,met", "--threshold=3", "--edition=2")
+        site.dir = site.dir.with_name("uni")
+        changes = (("--suspend", "moh"), ("--name", "Other"), ("--council", "nbs,uni", "--threshold", "2"))
+        ordinary, reserved, _ = (site.json("charter", "propose", "--online", *change)["id"] for change in changes)
+        site.fedcat("bundle", "export", site.work / "motions")
+        yield {"site": site, "ordinary": ordinary, "reserved": reserved}
 
 
+def switch_to(site: Site, member: str) -> None:
+    """Run this member's node, with the motions of open_motions()."""
+    site.stop_editor()
+    site.stop_node()
+    site.dir = site.dir.with_name(member)
+    site.fedcat("bundle", "import", site.work / "motions")
+    site.start_node()
+    site.start_editor()
+
+
+@using(open_motions)
 def test_votes(site: Site, ordinary: str, reserved: str) -> None:
+    switch_to(site, "nbs")
     amina, ben = sign_in(site, "amina"), sign_in(site, "ben")
     passkey = appoint(site.dir, "amina", URL)
     page = ben.get(PREFIX + "/").click("Open motions").click(ordinary[:16])
@@ -201,7 +231,9 @@ def test_votes(site: Site, ordinary: str, reserved: str) -> None:
     assert problem(press(draft, passkey)) == "not-registered"
 
 
+@using(open_motions)
 def test_outsider(site: Site, ordinary: str) -> None:
+    switch_to(site, "moh")
     carol = sign_in(site, "carol")
     appoint(site.dir, "carol", URL)
     for path in ("", f"/motions/{ordinary}", "/propose", "/propose?verb=suspend&member=moh"):
@@ -209,23 +241,7 @@ def test_outsider(site: Site, ordinary: str) -> None:
         assert "has no vote" in page.text and not page.all("#passkey-controls"), page
 
 
-def test_motions() -> None:
-    with Site("--url", URL, start=False) as site:
-        found(site, "--council=nbs,uni,met", "--threshold=3", "--edition=2")
-        site.dir = site.dir.with_name("uni")
-        changes = (("--suspend", "moh"), ("--name", "Other"), ("--council", "nbs,uni", "--threshold", "2"))
-        ordinary, reserved, _ = (site.json("charter", "propose", "--online", *change)["id"] for change in changes)
-        site.fedcat("bundle", "export", site.work / "motions")
-        for name in ("nbs", "moh"):
-            site.dir = site.dir.with_name(name)
-            site.fedcat("bundle", "import", site.work / "motions")
-            site.start_node()
-            site.start_editor()
-            test_votes(site, ordinary, reserved) if name == "nbs" else test_outsider(site, ordinary)
-            site.stop_editor()
-            site.stop_node()
-
-
+@using(no_setup)
 def test_waiting() -> None:
     """The deciding vote on an isolated node leaves the motion approved."""
     with Site("--url", URL, start=False) as site:
@@ -248,6 +264,4 @@ def test_waiting() -> None:
 
 
 if __name__ == "__main__":
-    test_proposals()
-    test_motions()
-    test_waiting()
+    run_tests(sole_seat)

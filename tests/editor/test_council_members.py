@@ -9,6 +9,7 @@ import urllib.request
 from typing import Any
 
 from client import BUILD, Browser, Site
+from runner import run_tests
 from test_enrolment import Key
 
 sys.path.append(str(pathlib.Path(__file__).parents[1] / "cli"))
@@ -130,10 +131,7 @@ def main() -> None:
         officer = site.sign_in("amina", "editor")
         assert officer.get("/council/members").status == 403
         site.fedcat("charter", "officer", "add", "amina", "--url", "https://editor.example")
-        test_logs(site, officer)
-        test_old_nodes(site, officer)
-        test_host_limits(site, officer)
-        test_attestation(site, officer)
+        run_tests(site=site, officer=officer, in_order=True)
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@ import sys
 
 sys.dont_write_bytecode = True
 from client import Browser, Page, Site, wait_for  # noqa: E402
+from runner import run_tests  # noqa: E402
 from test_form import REVIEW, SAVE, dataset, edit, publish, stored  # noqa: E402
 
 BY = "https://creativecommons.org/licenses/by/4.0/"
@@ -146,10 +147,7 @@ def test_a_truncated_log(site: Site, user: Browser) -> None:
 def main() -> None:
     with Site() as site:
         user = site.sign_in("amina")
-        for name, test in list(globals().items()):
-            if name.startswith("test_"):
-                print(name, flush=True)
-                test(site, user)
+        run_tests(site=site, user=user, in_order=True)
 
 
 if __name__ == "__main__":

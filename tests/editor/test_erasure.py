@@ -22,6 +22,7 @@ from collections.abc import Callable, Iterator
 
 from client import BUILD, Browser, Page, wait_for
 from inboxing import InboxSite, send_request
+from runner import run_tests
 from translator import Translator
 from uploading import listings, publish, review, settle, upload
 
@@ -292,10 +293,7 @@ def main() -> None:
         site.environment["no_proxy"] = "127.0.0.1"
         site.publish([{"id": "wells", "title": "Wells"}], "--force-new-log")
         user = site.sign_in("ann")
-        test_running_editor(site, user)
-        test_stopped_editor_and_restore(site, user)
-        test_hosted_member(site)
-        test_cleaned_backup_works(site)
+        run_tests(site=site, user=user, in_order=True)
 
 
 main()

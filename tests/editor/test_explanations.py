@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Rejection reasons and notes are translated, and say what to change."""
 from client import Browser, Page, Site
+from runner import run_tests
 from uploading import listings, publish, review, upload
 
 TABLE = (b"Identifier,Title,Description,Download URL\n"
@@ -12,6 +13,23 @@ TABLE = (b"Identifier,Title,Description,Download URL\n"
 LINES = b'{"id": "a", "listing": {"title": {"en": "A"}}}\n' \
         b'{"id": "b", "listing": {"title": {"en": "B"}, "issued": "soon"}}\n' \
         b'{"id": "c", "listing": {"title": {"en": "C"}, "colour": "red"}}\n'
+
+
+def test_rejections_and_notes(user: Browser) -> None:
+    path = review(upload(user, "water.csv", TABLE)).path
+    for name, part, texts in (
+            ("rejected", "#list-rejected", ["Give each dataset its own ID", "Line 2", "Enter a title"]),
+            ("notes", "ol.items", ["Write each address in full", "Occurrences: 1", "Example: Source: Water <b>"])):
+        english = user.get(path, {"show": name}).all(part)[0]
+        assert all(text in english.text for text in texts), english.text
+        assert "--" not in english.text and not english.all("details"), english.text
+        chinese = user.get(path, {"show": name}, headers={"Accept-Language": "zh"}).all(part)[0]
+        assert not any(text in chinese.text for text in texts), chinese.text
+
+    path = review(upload(user, "native.jsonl", LINES)).path
+    known, unknown = user.get(path, {"show": "rejected"}).all(".row-rejected")
+    assert "year-month-day" in known.text and "Found: soon" in known.text, known.text
+    assert "expected a known listing property" in unknown.all("details")[0].text, unknown.text
 
 
 def test_renumbered_row(site: Site, user: Browser) -> None:
@@ -46,22 +64,7 @@ def test_new_notes(user: Browser) -> None:
 def main() -> None:
     with Site() as site:
         amina = site.sign_in("amina")
-        path = review(upload(amina, "water.csv", TABLE)).path
-        for name, part, texts in (
-                ("rejected", "#list-rejected", ["Give each dataset its own ID", "Line 2", "Enter a title"]),
-                ("notes", "ol.items", ["Write each address in full", "Occurrences: 1", "Example: Source: Water <b>"])):
-            english = amina.get(path, {"show": name}).all(part)[0]
-            assert all(text in english.text for text in texts), english.text
-            assert "--" not in english.text and not english.all("details"), english.text
-            chinese = amina.get(path, {"show": name}, headers={"Accept-Language": "zh"}).all(part)[0]
-            assert not any(text in chinese.text for text in texts), chinese.text
-
-        path = review(upload(amina, "native.jsonl", LINES)).path
-        known, unknown = amina.get(path, {"show": "rejected"}).all(".row-rejected")
-        assert "year-month-day" in known.text and "Found: soon" in known.text, known.text
-        assert "expected a known listing property" in unknown.all("details")[0].text, unknown.text
-        test_renumbered_row(site, amina)
-        test_new_notes(amina)
+        run_tests(site=site, user=amina)
 
 
 if __name__ == "__main__":

@@ -14,6 +14,7 @@ import threading
 
 sys.dont_write_bytecode = True
 from client import BUILD, Site  # noqa: E402
+from runner import run_tests  # noqa: E402
 from test_scan_results import ask  # noqa: E402
 
 PAGE = resource.getpagesize()
@@ -65,7 +66,7 @@ def back_up_within(size: int, on_excess: signal.Handlers) -> int:
                           preexec_fn=limit, capture_output=True, check=False).returncode
 
 
-def check_backup() -> None:
+def test_backup() -> None:
     site.stop_node()
     site.fedcat("backup", backup, "--keep=0", status=2)
     site.start_node()
@@ -85,7 +86,7 @@ def check_backup() -> None:
     assert not problems() and not list(backup.rglob("*.result"))
 
 
-def check_other_jobs() -> None:
+def test_other_jobs() -> None:
     site.fedcat("links", "--output", site.work / "missing/links.csv", status=None)
     expect("links", "links.csv")
     site.fedcat("links")
@@ -101,7 +102,33 @@ def check_other_jobs() -> None:
     assert not problems()
 
 
-def check_probe() -> None:
+def test_store() -> None:
+    site.stop_node()
+    intact = (site.dir / "store/data.mdb").read_bytes()
+    lose_entries()
+    site.start_node()
+    assert 500 in {get(f"/api/v1/listings/nbs/n{i}")[0] for i in range(LISTINGS)}
+    expect_damage(1, "could not read")
+    site.stop_node()
+    (site.dir / "store/data.mdb").write_bytes(intact)
+    site.start_node()
+    expect_damage(1, "could not read")
+    site.fedcat("audit")
+    expect_intact()
+    site.stop_node()
+    lose_entries()
+    assert "from the file 'decisions'" in " ".join(site.fedcat("audit", status=8).stdout.split())
+    site.fedcat("backup", backup, status=8)
+    site.start_node()
+    expect_damage(0, "restore a backup")
+    assert "the store is damaged" in problems()["backup"]
+    site.stop_node()
+    site.fedcat("restore", backup, "--yes")
+    site.start_node()
+    expect_intact()
+
+
+def test_probe() -> None:
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Proxy) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         site.stop_node()
@@ -148,33 +175,7 @@ def expect_intact() -> None:
     assert not problems(), problems()
 
 
-def check_store() -> None:
-    site.stop_node()
-    intact = (site.dir / "store/data.mdb").read_bytes()
-    lose_entries()
-    site.start_node()
-    assert 500 in {get(f"/api/v1/listings/nbs/n{i}")[0] for i in range(LISTINGS)}
-    expect_damage(1, "could not read")
-    site.stop_node()
-    (site.dir / "store/data.mdb").write_bytes(intact)
-    site.start_node()
-    expect_damage(1, "could not read")
-    site.fedcat("audit")
-    expect_intact()
-    site.stop_node()
-    lose_entries()
-    assert "from the file 'decisions'" in " ".join(site.fedcat("audit", status=8).stdout.split())
-    site.fedcat("backup", backup, status=8)
-    site.start_node()
-    expect_damage(0, "restore a backup")
-    assert "the store is damaged" in problems()["backup"]
-    site.stop_node()
-    site.fedcat("restore", backup, "--yes")
-    site.start_node()
-    expect_intact()
-
-
-def check_unreadable_status() -> None:
+def test_unreadable_status() -> None:
     """Zero the state of the search index, so that fedcatd cannot even report its status."""
     site.stop_node()
     data = (site.dir / "store/data.mdb").read_bytes()
@@ -193,8 +194,4 @@ with Site(start=False) as site:
     site.publish([{"id": f"n{i}", "listing": {"title": {"en": f"Survey {i}"}}} for i in range(LISTINGS)])
     site.start_node()
     expect_intact()
-    check_backup()
-    check_other_jobs()
-    check_store()
-    check_probe()
-    check_unreadable_status()
+    run_tests(in_order=True)

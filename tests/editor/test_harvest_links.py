@@ -2,11 +2,14 @@
 """Harvested listings lead to their data and state its restrictions, from the command and from the editor."""
 from __future__ import annotations
 
+import contextlib
 import json
 import shutil
+from collections.abc import Iterator
 
 from client import Site
 from repositories import TABLE, Dataverse, Deposit, Json, Query, Response
+from runner import needs, run_tests, using
 from test_portals import ALLOW, connect, fetched
 from uploading import listings, publish, review
 
@@ -40,7 +43,7 @@ def harvest(site: Site, portal: Portal, path: str, *options: str) -> Json:
                                   *options, status=None).stdout)
 
 
-def check_dataverse(site: Site, portal: Portal) -> None:
+def test_dataverse(site: Site, portal: Portal) -> None:
     def run() -> Json:
         return harvest(site, portal, "/api/search?q=*", "--withdraw-missing", "--yes")
 
@@ -65,7 +68,14 @@ def check_dataverse(site: Site, portal: Portal) -> None:
     assert run()["withdrawn"] == 1 and not portal.requested
 
 
-def check_editor(site: Site, portal: Portal) -> None:
+@contextlib.contextmanager
+def new_site() -> Iterator[dict[str, object]]:
+    with Site() as site:
+        yield {"site": site, "portal": Portal()}
+
+
+@using(new_site)
+def test_editor(site: Site, portal: Portal) -> None:
     browser = site.sign_in("steward")
     for _ in range(2):
         page = connect(browser, portal.url + "/api/search?q=*")
@@ -79,7 +89,7 @@ def check_editor(site: Site, portal: Portal) -> None:
     assert listings(site) == first
 
 
-def check_links(site: Site, portal: Portal) -> None:
+def test_links(site: Site, portal: Portal) -> None:
     assert harvest(site, portal, "/ckan/dump")["without_link"] == 1
     assert harvest(site, portal, "/ckan/api/3/action/package_search")["without_link"] == 0
     found = listings(site)
@@ -90,7 +100,8 @@ def check_links(site: Site, portal: Portal) -> None:
         assert listings(site)["NBS:CPI"]["distribution"] == [{"accessURL": f"{portal.url}/sdmx/data/{data}"}]
 
 
-def check_files(site: Site, portal: Portal) -> None:
+@needs(test_dataverse)
+def test_files(site: Site, portal: Portal) -> None:
     def load(record: Json) -> str:
         (site.work / "in.json").write_text(json.dumps(record))
         return site.fedcat("publish", site.work / "in.json", status=None).stdout
@@ -120,13 +131,11 @@ def check_files(site: Site, portal: Portal) -> None:
     assert list(levels.values()) == ["restricted public"] * 8, levels
 
 
-def main() -> None:
-    with Site() as site:
-        for check in (check_dataverse, check_links, check_files):
-            check(site, Portal())
-    with Site() as site:
-        check_editor(site, Portal())
+@contextlib.contextmanager
+def new_portal() -> Iterator[dict[str, object]]:
+    yield {"portal": Portal()}
 
 
 if __name__ == "__main__":
-    main()
+    with Site() as shared:
+        run_tests(new_portal, fresh=True, site=shared)

@@ -12,6 +12,7 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from client import Browser, Element, Page, Site  # noqa: E402
+from runner import run_tests  # noqa: E402
 from test_review import press  # noqa: E402
 from uploading import listings, publish, review as go_on, upload  # noqa: E402
 
@@ -91,31 +92,6 @@ def test_decisions(site: Site, browser: Browser) -> None:
     assert text(site, "2") == "Counts of Boreholes."
 
 
-def test_changed_since(site: Site, browser: Browser) -> None:
-    """A new dataset that has changed since is withdrawn only on request."""
-    site.publish([listing("f"), listing("g")])
-    site.publish([listing("g", version="2")])
-    review = press(press(undo(browser, 1), "in", "superseded", "g"), "out", "superseded", "g")
-    publish(review)
-    assert "f" not in listings(site) and "g" in listings(site)
-    review = press(undo(browser, 2), "in", "superseded", "g")
-    publish(review, {"number": "1"} if "number" in review.form("/publish").fields else None)
-    assert "g" not in listings(site)
-
-
-def test_two_people(site: Site, browser: Browser) -> None:
-    site.publish([listing("d", version="8")])
-    site.stop_editor()
-    site.start_editor("--two-people", "yes")
-    review = undo(site.sign_in("first"))
-    assert not any(form.action.endswith("/publish") for form in review.forms)
-    review.form("/submit").submit()
-    publish(site.sign_in("second").get(review.path))
-    newest = events(site.sign_in("third"))[0].text
-    assert "undo by first" in newest and "approved by second" in newest, newest
-    assert "version" not in listings(site)["d"]
-
-
 def restore(browser: Browser, key: str) -> Page:
     return browser.get("/listing/history", {"id": key}).forms[-1].submit(button="Restore this version")
 
@@ -189,24 +165,6 @@ def test_erasure(site: Site, browser: Browser) -> None:
     assert listings(site)["b"]["version"] == "1" and "contact" not in listings(site)["b"] and "c" not in listings(site)
 
 
-def test_pages(site: Site, browser: Browser) -> None:
-    site.publish([listing(f"many-{number}") for number in range(2100)])
-    addresses = dict(line.split()[:2] for line in (site.dir / "addresses").read_text().splitlines())
-    request = urllib.request.Request(
-        f"http://{addresses['http']}/api/v1/listings/d", json.dumps(listing("d")["listing"]).encode(), method="PUT",
-        headers={"Authorization": "Bearer " + site.json("token", "make", "nightly")["token"]})
-    urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request).close()
-    page = browser.get("/history")
-    put, many, before, *rest = page.all("li.event")
-    assert "Report d" in put.text and "by nightly · API" in put.text, put.text
-    assert "and further changes" in many.text and "undo by" in before.text and len(rest) == 7
-    assert "Report many-50" in page.click("All changes").click("Next").text
-    assert "2,100 To withdraw" in undo(browser, 1).text
-    while "Older publications" in page.text:
-        page = page.click("Older publications")
-    assert "3 new datasets" in page.all("li.event")[-1].text
-
-
 def test_automatic(site: Site, browser: Browser) -> None:
     handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=site.work)
     with http.server.HTTPServer(("127.0.0.1", 0), handler) as server:
@@ -229,6 +187,36 @@ def test_automatic(site: Site, browser: Browser) -> None:
     assert listings(site) == harvested
 
 
+def test_changed_since(site: Site, browser: Browser) -> None:
+    """A new dataset that has changed since is withdrawn only on request."""
+    site.publish([listing("f"), listing("g")])
+    site.publish([listing("g", version="2")])
+    review = press(press(undo(browser, 1), "in", "superseded", "g"), "out", "superseded", "g")
+    publish(review)
+    assert "f" not in listings(site) and "g" in listings(site)
+    review = press(undo(browser, 2), "in", "superseded", "g")
+    publish(review, {"number": "1"} if "number" in review.form("/publish").fields else None)
+    assert "g" not in listings(site)
+
+
+def test_pages(site: Site, browser: Browser) -> None:
+    site.publish([listing(f"many-{number}") for number in range(2100)])
+    addresses = dict(line.split()[:2] for line in (site.dir / "addresses").read_text().splitlines())
+    request = urllib.request.Request(
+        f"http://{addresses['http']}/api/v1/listings/d", json.dumps(listing("d")["listing"]).encode(), method="PUT",
+        headers={"Authorization": "Bearer " + site.json("token", "make", "nightly")["token"]})
+    urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request).close()
+    page = browser.get("/history")
+    put, many, before, *rest = page.all("li.event")
+    assert "Report d" in put.text and "by nightly · API" in put.text, put.text
+    assert "and further changes" in many.text and "undo by" in before.text and len(rest) == 7
+    assert "Report many-50" in page.click("All changes").click("Next").text
+    assert "2,100 To withdraw" in undo(browser, 1).text
+    while "Older publications" in page.text:
+        page = page.click("Older publications")
+    assert "3 new datasets" in page.all("li.event")[-1].text
+
+
 def test_restore(site: Site, browser: Browser) -> None:
     """The backup has the authors, and a later publication returns from the log without one."""
     site.fedcat("backup", site.work / "backup")
@@ -247,11 +235,21 @@ def test_restore(site: Site, browser: Browser) -> None:
     assert "version" not in listings(site)["d"]
 
 
+def test_two_people(site: Site, browser: Browser) -> None:
+    site.publish([listing("d", version="8")])
+    site.stop_editor()
+    site.start_editor("--two-people", "yes")
+    review = undo(site.sign_in("first"))
+    assert not any(form.action.endswith("/publish") for form in review.forms)
+    review.form("/submit").submit()
+    publish(site.sign_in("second").get(review.path))
+    newest = events(site.sign_in("third"))[0].text
+    assert "undo by first" in newest and "approved by second" in newest, newest
+    assert "version" not in listings(site)["d"]
+
+
 if __name__ == "__main__":
     with Site() as shared:
         steward = shared.sign_in("steward")
         assert not events(steward)
-        for test in (test_undo, test_decisions, test_limits, test_withheld, test_erasure, test_automatic,
-                     test_changed_since, test_pages, test_restore, test_two_people):
-            print(test.__name__, flush=True)
-            test(shared, steward)
+        run_tests(site=shared, browser=steward, in_order=True)

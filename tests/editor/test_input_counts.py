@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """The review accounts for a file, also for the rows that the node holds."""
 from client import Browser, Page, Site
+from runner import run_tests
 from uploading import publish, review, upload
 
 TABLE = ("Water inventory,,,,\n"
@@ -31,7 +32,7 @@ def test_review(amina: Browser) -> None:
 
 def main() -> None:
     with Site() as site:
-        test_review(site.sign_in("amina"))
+        run_tests(amina=site.sign_in("amina"))
 
 
 if __name__ == "__main__":

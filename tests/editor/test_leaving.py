@@ -11,6 +11,7 @@ from typing import Any
 from client import Browser, Form, Page, wait_for
 from inboxing import InboxSite
 from officer import URL, Node, Passkey, appoint
+from runner import run_tests
 from test_enrolment import PASSWORD, SPEC, Key, accept
 
 BASE, KEYS, CONTACT = "/hosted/ngo", "/council/keys/ngo", "/council/members/ngo"
@@ -269,8 +270,4 @@ with Host(start=False) as site, socket.socket() as closed:
     site.fedcat("charter", "propose", "--admit-request", site.work / "join", "--yes",
                 "--admit", f"moh=Health,country=UG,key={Key(site, 'moh').public.hex()}")
     wait_for(lambda: reads_inbox(steward), "the admission")
-    test_daemon()
-    test_links(steward)
-    test_succession(steward)
-    test_complaint()
-    test_removal()
+    run_tests(leaver=steward, in_order=True)

@@ -2,6 +2,7 @@
 """The editor's email: its recipients and text, and delivery to a real SMTP server that sometimes fails."""
 from __future__ import annotations
 
+import contextlib
 import datetime
 import functools
 import http.server
@@ -12,9 +13,11 @@ import subprocess
 import sys
 import threading
 import time
+from collections.abc import Iterator
 
 from client import BUILD, Browser, wait_for
 from inboxing import InboxSite, send_application, send_request
+from runner import needs, no_setup, run_tests, using
 from uploading import publish, review, settle, upload
 
 try:
@@ -87,6 +90,19 @@ def check_nothing_else() -> None:
     assert not server.received, server.received
 
 
+@contextlib.contextmanager
+def configured() -> Iterator[None]:
+    global ann
+    ann = site.sign_in(ANN)
+    for file in site.dir.glob("editor/accounts/*"):  # as release 0.3.0 wrote them
+        record = json.loads(file.read_text())
+        del record["email"], record["language"]
+        file.write_text(json.dumps(record))
+    site.configure(server.url, server.certificate)
+    yield
+
+
+@using(no_setup)
 def test_input() -> None:
     assert not site.json("editor", "invite", ANN)["mailed"] and not site.queued()
     for bad in "ann", "a@b.example\r\nBcc: c@d.example", "a@b.example,c@d.example", "=?x?q?a?=@b.example":
@@ -112,6 +128,7 @@ def test_invitations() -> Browser:
     return site.visitor().get(link).submit("Save the password", NEW_PASSWORD).browser
 
 
+@needs(hosted=test_invitations)
 def test_drafts(hosted: Browser) -> None:
     cai = site.sign_in("cai")
     assert "Enter one email" in cai.get("/account").submit("email settings", {"email": "a@b.example\nBcc: c"}).text
@@ -160,84 +177,6 @@ def test_requests() -> None:
         assert send_request(site.requester(), "rice", email=address).path.startswith("/status/")
     for address in spellings[:2] + 4 * [ANN]:
         server.take(address)
-    check_nothing_else()
-
-
-def test_sources() -> str:
-    portal = http.server.HTTPServer(
-        ("127.0.0.1", 0), functools.partial(http.server.SimpleHTTPRequestHandler, directory=str(site.work)))
-    threading.Thread(target=portal.serve_forever, daemon=True).start()
-    url = f"http://127.0.0.1:{portal.server_port}/wells.csv"
-    with open(site.dir / "config", "a") as config:
-        config.write(f"[harvest wells]\nurl = {url}\nprivate-addresses = yes\nprefix = w-\n")
-    for works, is_reported in (False, True), (False, False), (True, False), (False, True):
-        (site.work / "wells.csv").write_bytes(TABLE) if works else (site.work / "wells.csv").unlink(missing_ok=True)
-        result = site.fedcat("harvest", "--once", status=None)
-        assert (result.returncode == 0) == works, result
-        site.restart()
-        if is_reported:
-            assert site.url + "/sources/wells" in server.take(ANN)[1] and ann.get("/sources/wells").status == 200
-        check_nothing_else()
-    (site.dir / "config").write_text("")
-    return url
-
-
-def test_waiting_rows() -> None:
-    table = site.work / "farms.csv"
-    for first, second, is_reported in (("restricted", "restricted", False), ("", "restricted", True),
-                                       ("", "restricted", False), ("", "", True), ("", "", False)):
-        table.write_text(f"id,title,access rights\n1,Farms,{first}\n2,Herds,{second}\n")
-        site.fedcat("publish", table, "--source", "farms", "--accept-layout")
-        site.restart()
-        if is_reported:
-            subject, text = server.take(ANN)
-            assert subject == "Some rows need a decision" and site.url + "/sources/farms" in text, text
-        check_nothing_else()
-
-
-def test_undecided_rows() -> None:
-    """Each step has two runs between two mail checks."""
-    table, rows = site.work / "parks.csv", "id,title,Publish on portal?\n"
-    for added, is_reported in (("1,Parks,yes\n2,Pay,no\n", False), ("3,Keys,ask Jo\n", True), ("4,Loans,no\n", False),
-                               ("5,Moles,ask Jo\n", True)):
-        rows += added
-        table.write_text(rows)
-        site.stop_editor()
-        for _ in range(2):
-            site.fedcat("publish", table, "--source", "parks", "--accept-layout")
-        (site.work / "editor.log").write_text("")
-        site.start_editor()
-        if is_reported:
-            subject, text = server.take(ANN)
-            assert subject == "Some rows need a decision" and site.url + "/sources/parks" in text, text
-        check_nothing_else()
-
-
-def test_hosted_source(url: str) -> None:
-    def harvest() -> None:
-        site.fedcat("harvest", "--once", *ALLOW, status=None)
-        wait_for(lambda: not list(site.dir.glob("spool/run*")), "the editor to read the run")
-
-    (site.work / "wells.csv").write_bytes(TABLE)
-    for command in ("publish", url, "--force-new-log", *ALLOW), ("bundle", "export", str(site.work / "bundle")):
-        subprocess.run([BUILD / "fedcat", *command, "--dir", site.dir.parent / "ngo"], check=True, env=site.environment)
-    site.fedcat("bundle", "import", site.work / "bundle")
-    link = site.invite(NGO, "--member", "ngo")
-    server.take(NGO)
-    browser = site.visitor().get(link).submit("Save the password", NEW_PASSWORD).browser
-    page = browser.get("/hosted/ngo/sources/new/portal").submit("Fetch and review", {"url": url})
-    harvest()
-    publish(settle(settle(browser.wait(page.url, lambda now: "/fetching" not in now.path)).submit("review")))
-    for word in b"Yields", b"Levels":
-        (site.work / "wells.csv").write_bytes(TABLE.replace(b"Depths", word))
-        harvest()
-    assert server.take(NGO)[0] == "A draft is waiting for approval"
-    check_nothing_else()
-    (site.work / "wells.csv").unlink()
-    harvest()
-    site.restart()
-    subject, text = server.take(NGO)
-    assert subject == "A source could not be updated" and "/hosted/ngo/sources/portal" in text, text
     check_nothing_else()
 
 
@@ -378,21 +317,83 @@ def test_expiry() -> None:
         site.logs("will be retried" if is_kept else "grey@example.org was given up")
 
 
-def test_tls() -> None:
-    secure, plain = MailServer(site.work, "smtps"), MailServer(site.work, "plain")
-    site.stop_editor()
-    site.invite("tls@example.org")
-    server.logins = 0
-    for url, authority in ((server.url, None), (secure.url, server.certificate), (plain.url, None),
-                           (secure.url.replace("127.0.0.1", "localhost"), secure.certificate)):
-        site.configure(url, authority)
-        site.logs("will be retried" + ("" if url == plain.url else ": the mail server's certificate is not trusted"))
-    assert server.logins == secure.logins == plain.logins == 0
-    site.configure(secure.url, secure.certificate)
-    secure.take("tls@example.org")
-    site.configure(plain.url, None, login=False)
-    site.invite("plain@example.org")
-    plain.take("plain@example.org")
+def test_sources() -> str:
+    portal = http.server.HTTPServer(
+        ("127.0.0.1", 0), functools.partial(http.server.SimpleHTTPRequestHandler, directory=str(site.work)))
+    threading.Thread(target=portal.serve_forever, daemon=True).start()
+    url = f"http://127.0.0.1:{portal.server_port}/wells.csv"
+    with open(site.dir / "config", "a") as config:
+        config.write(f"[harvest wells]\nurl = {url}\nprivate-addresses = yes\nprefix = w-\n")
+    for works, is_reported in (False, True), (False, False), (True, False), (False, True):
+        (site.work / "wells.csv").write_bytes(TABLE) if works else (site.work / "wells.csv").unlink(missing_ok=True)
+        result = site.fedcat("harvest", "--once", status=None)
+        assert (result.returncode == 0) == works, result
+        site.restart()
+        if is_reported:
+            assert site.url + "/sources/wells" in server.take(ANN)[1] and ann.get("/sources/wells").status == 200
+        check_nothing_else()
+    (site.dir / "config").write_text("")
+    return url
+
+
+@needs(url=test_sources)
+def test_hosted_source(url: str) -> None:
+    def harvest() -> None:
+        site.fedcat("harvest", "--once", *ALLOW, status=None)
+        wait_for(lambda: not list(site.dir.glob("spool/run*")), "the editor to read the run")
+
+    (site.work / "wells.csv").write_bytes(TABLE)
+    for command in ("publish", url, "--force-new-log", *ALLOW), ("bundle", "export", str(site.work / "bundle")):
+        subprocess.run([BUILD / "fedcat", *command, "--dir", site.dir.parent / "ngo"], check=True, env=site.environment)
+    site.fedcat("bundle", "import", site.work / "bundle")
+    link = site.invite(NGO, "--member", "ngo")
+    server.take(NGO)
+    browser = site.visitor().get(link).submit("Save the password", NEW_PASSWORD).browser
+    page = browser.get("/hosted/ngo/sources/new/portal").submit("Fetch and review", {"url": url})
+    harvest()
+    publish(settle(settle(browser.wait(page.url, lambda now: "/fetching" not in now.path)).submit("review")))
+    for word in b"Yields", b"Levels":
+        (site.work / "wells.csv").write_bytes(TABLE.replace(b"Depths", word))
+        harvest()
+    assert server.take(NGO)[0] == "A draft is waiting for approval"
+    check_nothing_else()
+    (site.work / "wells.csv").unlink()
+    harvest()
+    site.restart()
+    subject, text = server.take(NGO)
+    assert subject == "A source could not be updated" and "/hosted/ngo/sources/portal" in text, text
+    check_nothing_else()
+
+
+def test_waiting_rows() -> None:
+    table = site.work / "farms.csv"
+    for first, second, is_reported in (("restricted", "restricted", False), ("", "restricted", True),
+                                       ("", "restricted", False), ("", "", True), ("", "", False)):
+        table.write_text(f"id,title,access rights\n1,Farms,{first}\n2,Herds,{second}\n")
+        site.fedcat("publish", table, "--source", "farms", "--accept-layout")
+        site.restart()
+        if is_reported:
+            subject, text = server.take(ANN)
+            assert subject == "Some rows need a decision" and site.url + "/sources/farms" in text, text
+        check_nothing_else()
+
+
+def test_undecided_rows() -> None:
+    """Each step has two runs between two mail checks."""
+    table, rows = site.work / "parks.csv", "id,title,Publish on portal?\n"
+    for added, is_reported in (("1,Parks,yes\n2,Pay,no\n", False), ("3,Keys,ask Jo\n", True), ("4,Loans,no\n", False),
+                               ("5,Moles,ask Jo\n", True)):
+        rows += added
+        table.write_text(rows)
+        site.stop_editor()
+        for _ in range(2):
+            site.fedcat("publish", table, "--source", "parks", "--accept-layout")
+        (site.work / "editor.log").write_text("")
+        site.start_editor()
+        if is_reported:
+            subject, text = server.take(ANN)
+            assert subject == "Some rows need a decision" and site.url + "/sources/parks" in text, text
+        check_nothing_else()
 
 
 def test_monthly() -> None:
@@ -444,6 +445,23 @@ def test_monthly() -> None:
     check_nothing_else()
 
 
+def test_tls() -> None:
+    secure, plain = MailServer(site.work, "smtps"), MailServer(site.work, "plain")
+    site.stop_editor()
+    site.invite("tls@example.org")
+    server.logins = 0
+    for url, authority in ((server.url, None), (secure.url, server.certificate), (plain.url, None),
+                           (secure.url.replace("127.0.0.1", "localhost"), secure.certificate)):
+        site.configure(url, authority)
+        site.logs("will be retried" + ("" if url == plain.url else ": the mail server's certificate is not trusted"))
+    assert server.logins == secure.logins == plain.logins == 0
+    site.configure(secure.url, secure.certificate)
+    secure.take("tls@example.org")
+    site.configure(plain.url, None, login=False)
+    site.invite("plain@example.org")
+    plain.take("plain@example.org")
+
+
 def test_full_queue() -> None:
     site.stop_editor()
     for number in range(1999 - len(site.queued())):
@@ -458,26 +476,4 @@ with MailSite("--two-people", "yes") as site:
     server, password = MailServer(site.work), site.dir / "editor/mail-password"
     password.touch(0o600)
     password.write_text(PASSWORD + "\n")
-    test_input()
-    ann = site.sign_in(ANN)
-    for file in site.dir.glob("editor/accounts/*"):  # as release 0.3.0 wrote them
-        record = json.loads(file.read_text())
-        del record["email"], record["language"]
-        file.write_text(json.dumps(record))
-    site.configure(server.url, server.certificate)
-    test_drafts(test_invitations())
-    test_hosted_request()
-    test_requests()
-    test_application()
-    test_outage()
-    test_new_urls()
-    test_doctor()
-    test_refused_request()
-    test_refusals()
-    test_expiry()
-    test_hosted_source(test_sources())
-    test_waiting_rows()
-    test_undecided_rows()
-    test_monthly()
-    test_tls()
-    test_full_queue()
+    run_tests(configured, in_order=True)

@@ -11,6 +11,7 @@ import urllib.request
 from typing import Any
 
 from client import BUILD, Parser, Site, wait_for
+from runner import needs, run_tests
 from test_scan_results import ask
 
 try:
@@ -72,8 +73,8 @@ def key(name: str) -> str:
     return subprocess.check_output("openssl pkey -inform DER -pubout -outform DER".split(), input=secret)[-32:].hex()
 
 
-def check_mail(days: int, to: str, subject: str, *motions: str) -> None:
-    """Run the editor so many days from now. Exactly these motions must be reported."""
+def check_mail(days: int, to: str, subject: str, *motions: str) -> list[str]:
+    """Run the editor so many days from now, and return its messages. Exactly these motions must be reported."""
     environment = site.environment
     site.environment = dict(environment, LD_PRELOAD=str(BUILD / "tests/cli/clock_ahead.so"), CLOCK_AHEAD_DAYS=str(days),
                             ASAN_OPTIONS="verify_asan_link_order=0:" + environment.get("ASAN_OPTIONS", ""))
@@ -89,8 +90,7 @@ def check_mail(days: int, to: str, subject: str, *motions: str) -> None:
     mail = [server.take(to) for _ in motions]
     assert all(subject in one[0] for one in mail), mail
     assert all(f"{site.url}/council/motions/{motion}" in str(mail) for motion in motions), mail
-    assert many not in motions or days or "Admission of Institute <7>\nand 12 more changes" in str(
-        [text for _, text in mail if many in text][0]).replace("\r", ""), mail
+    return [text for _, text in mail]
 
 
 def test_admissions() -> str:
@@ -117,6 +117,46 @@ def test_other_changes() -> str:
     return motion
 
 
+def check_status(count: int, waiting: int, first: str) -> None:
+    status, expires = site.json("status")["motions"], describe(first)["expires"]
+    assert (status["open"], status["waiting"], status["waiting_expires"]) == (count, waiting, expires), status
+    assert f"{count} open, {waiting} waiting" in site.fedcat("status").stdout
+    seconds = int(datetime.datetime.fromisoformat(expires).timestamp())
+    assert {f"fedcat_motions_open {count}", f"fedcat_motions_waiting {waiting}",
+            f"fedcat_motions_waiting_expiry_timestamp_seconds {seconds}"} <= set(get("/metrics").splitlines())
+
+
+@needs(many=test_admissions, urgent=test_other_changes)
+def test_status_and_reminders(many: str, urgent: str) -> None:
+    assert "reserved" in describe(urgent) and "reserved" not in describe(many)
+    twins = [propose(f"--admit=twin=Twin,country=UG,key={key(name)}") for name in "ab"]
+    slow = propose("--rename=three=Third")
+    own = site.json("charter", "propose", "--online", "--delist=three")["id"]
+    check_status(6, 5, urgent)
+    texts = check_mail(0, ANN, "open for voting", many, urgent, *twins, slow, own)
+    admissions = next(text for text in texts if many in text)
+    assert "Admission of Institute <7>\nand 12 more changes" in admissions.replace("\r", ""), admissions
+
+    # This renumbers the other motions, and leaves the second twin without a free name.
+    site.fedcat("charter", "vote", twins[0])
+    wait_for(exchange_ballots, "the amendment")
+    assert describe(many)["number"] == 2 and describe(own)["has_voted"]
+    assert describe(twins[1])["state"] == "overtaken" and not describe(twins[0])["pending"]
+    check_status(4, 3, urgent)
+    check_mail(0, ANN, "")
+    check_mail(10, ANN, "expires soon", urgent)
+
+    site.fedcat("charter", "officer", "add", OFFICER, "--url", "http://localhost")
+    check_mail(12, OFFICER, "expire bientôt", many, slow)
+    check_mail(13, OFFICER, "")
+
+
+def test_later_cut_off() -> None:
+    warnings = get("/federation").count("during the vote will be undone")
+    assert describe(propose("--suspend=two"))["changes"][0]["keeps"]
+    assert get("/federation").count("during the vote will be undone") == warnings
+
+
 def test_own_rotation() -> None:
     """The motion itself follows the cut-off, but only a published change justifies the warning."""
     motion = site.json("key", "rotate", "--online")["id"]
@@ -125,12 +165,6 @@ def test_own_rotation() -> None:
     site.publish([{"id": "clinics", "listing": {"title": {"en": "Clinics"}}}])
     assert not describe(motion)["changes"][0]["only_votes"]
     assert get("/federation").count("already published will be undone") == warnings + 1
-
-
-def test_later_cut_off() -> None:
-    warnings = get("/federation").count("during the vote will be undone")
-    assert describe(propose("--suspend=two"))["changes"][0]["keeps"]
-    assert get("/federation").count("during the vote will be undone") == warnings
 
 
 def test_many_votes() -> None:
@@ -150,15 +184,6 @@ def test_long_title() -> None:
     assert 60 < len(shown) < len(title) and title.startswith(shown.rstrip("\u2026")), shown
 
 
-def check_status(count: int, waiting: int, first: str) -> None:
-    status, expires = site.json("status")["motions"], describe(first)["expires"]
-    assert (status["open"], status["waiting"], status["waiting_expires"]) == (count, waiting, expires), status
-    assert f"{count} open, {waiting} waiting" in site.fedcat("status").stdout
-    seconds = int(datetime.datetime.fromisoformat(expires).timestamp())
-    assert {f"fedcat_motions_open {count}", f"fedcat_motions_waiting {waiting}",
-            f"fedcat_motions_waiting_expiry_timestamp_seconds {seconds}"} <= set(get("/metrics").splitlines())
-
-
 with CouncilSite() as site:
     server = MailServer(site.work, "plain")
     site.sign_in(ANN)
@@ -168,27 +193,4 @@ with CouncilSite() as site:
     site.publish([{"id": "patients", "listing": {"title": {"en": "Visits"}}}], "--force-new-log")
     assert site.json("status")["motions"] == {"open": 0, "expires": None, "waiting": 0, "waiting_expires": None,
                                               "approved": 0, "approved_since": None, "waiting_for": []}
-    many, urgent = test_admissions(), test_other_changes()
-    assert "reserved" in describe(urgent) and "reserved" not in describe(many)
-    twins = [propose(f"--admit=twin=Twin,country=UG,key={key(name)}") for name in "ab"]
-    slow = propose("--rename=three=Third")
-    own = site.json("charter", "propose", "--online", "--delist=three")["id"]
-    check_status(6, 5, urgent)
-    check_mail(0, ANN, "open for voting", many, urgent, *twins, slow, own)
-
-    # This renumbers the other motions, and leaves the second twin without a free name.
-    site.fedcat("charter", "vote", twins[0])
-    wait_for(exchange_ballots, "the amendment")
-    assert describe(many)["number"] == 2 and describe(own)["has_voted"]
-    assert describe(twins[1])["state"] == "overtaken" and not describe(twins[0])["pending"]
-    check_status(4, 3, urgent)
-    check_mail(0, ANN, "")
-    check_mail(10, ANN, "expires soon", urgent)
-
-    site.fedcat("charter", "officer", "add", OFFICER, "--url", "http://localhost")
-    check_mail(12, OFFICER, "expire bientôt", many, slow)
-    check_mail(13, OFFICER, "")
-    test_later_cut_off()
-    test_own_rotation()
-    test_many_votes()
-    test_long_title()
+    run_tests(in_order=True)

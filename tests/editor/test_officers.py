@@ -12,6 +12,7 @@ from typing import Any
 
 from client import BUILD, wait_for
 from officer import EDDSA, ES256, RS256, URL, Node, Passkey, appoint, ask, encode, pack, register, unpack
+from runner import run_tests
 
 
 def refused(answer: Any, code: str) -> None:
@@ -243,7 +244,4 @@ with contextlib.ExitStack() as stack:
     for node, algorithm in zip(nodes, (ES256, EDDSA, RS256)):
         node.passkey = appoint(node.dir, "amina", URL, algorithm)
         node.await_confirmation()
-    for test in (test_links, test_assertions, test_concurrent, test_policy, test_renumbering, test_expiry,
-                 test_copied_store):
-        print(test.__name__, flush=True)
-        test()
+    run_tests(in_order=True)

@@ -11,6 +11,7 @@ from typing import Any
 
 from client import BUILD, wait_for
 from officer import URL, Node, appoint
+from runner import run_tests
 
 
 def vote_with_release(motion: Any) -> Any:
@@ -78,6 +79,4 @@ with contextlib.ExitStack() as stack:
         node.fedcat("charter", "vote", rule["id"])
         node.passkey = appoint(node.dir, "amina", URL)
     await_adoption(rule["number"])
-    for test in (test_officer_proposes, test_release_proposes, test_renumbering):
-        print(test.__name__, flush=True)
-        test()
+    run_tests(in_order=True)

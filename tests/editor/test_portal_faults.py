@@ -12,6 +12,7 @@ from uploading import listings, publish, review, upload
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "cli"))
 from faulty_portal import Portal  # noqa: E402
+from runner import run_tests  # noqa: E402
 
 
 def fetch(site: Site, browser: Browser, url: str) -> Page:
@@ -20,7 +21,13 @@ def fetch(site: Site, browser: Browser, url: str) -> Page:
     return browser.get(page.url)
 
 
-def check_skipped(site: Site, browser: Browser, portal: Portal) -> None:
+def test_saved_page(browser: Browser) -> None:
+    saved = {"count": 9, "dataset": [{"identifier": "dams", "title": "Dams"}]}
+    page = review(upload(browser, "first.json", json.dumps(saved).encode()))
+    assert "This is only part of the catalogue" in page.text, page
+
+
+def test_skipped(site: Site, browser: Browser, portal: Portal) -> None:
     portal.reset(3)
     portal.bad, portal.fault = {1}, "omit"
     page = review(fetched(fetch(site, browser, portal.url + "/csw?request=GetCapabilities")))
@@ -32,7 +39,7 @@ def check_skipped(site: Site, browser: Browser, portal: Portal) -> None:
     assert len(listings(site)) == 2
 
 
-def check_protocol(site: Site, browser: Browser, portal: Portal) -> None:
+def test_protocol(site: Site, browser: Browser, portal: Portal) -> None:
     """Neither a later draft nor the first automatic run falls back to another catalogue."""
     search = "/site/api/3/action/package_search"
     result = {"result": {"count": 1, "results": [{"id": "wells", "name": "wells", "title": "Wells", "resources": []}]}}
@@ -47,19 +54,11 @@ def check_protocol(site: Site, browser: Browser, portal: Portal) -> None:
     assert "Other" not in str(listings(site))
 
 
-def check_saved_page(browser: Browser) -> None:
-    saved = {"count": 9, "dataset": [{"identifier": "dams", "title": "Dams"}]}
-    page = review(upload(browser, "first.json", json.dumps(saved).encode()))
-    assert "This is only part of the catalogue" in page.text, page
-
-
 def main() -> None:
     portal = Portal()
     with Site() as site:
         browser = site.sign_in("steward")
-        check_saved_page(browser)
-        check_skipped(site, browser, portal)
-        check_protocol(site, browser, portal)
+        run_tests(site=site, browser=browser, portal=portal)
 
 
 if __name__ == "__main__":

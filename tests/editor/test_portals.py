@@ -14,6 +14,7 @@ import threading
 from collections.abc import Callable, Iterator
 
 from client import BUILD, Browser, Page, Site, wait_for
+from runner import run_tests, using
 from test_review import ids, press
 from uploading import listings, publish, review, settle
 
@@ -96,7 +97,25 @@ def titles(site: Site) -> dict[str, str]:
     return {next(iter(listing["title"].values())): key for key, listing in listings(site).items()}
 
 
-def check_refusals(site: Site, browser: Browser) -> None:
+@contextlib.contextmanager
+def hosting() -> Iterator[dict[str, object]]:
+    with Host() as site:
+        yield {"site": site, "browser": site.sign_in("steward"), "portal": Portal("127.0.0.1")}
+
+
+@contextlib.contextmanager
+def one_person() -> Iterator[dict[str, object]]:
+    with Site() as site:
+        yield {"site": site, "browser": site.sign_in("steward"), "portal": Portal("127.0.0.1")}
+
+
+@contextlib.contextmanager
+def two_people() -> Iterator[dict[str, object]]:
+    with Site("--two-people", "yes") as site:
+        yield {"site": site, "portal": Portal("127.0.0.1")}
+
+
+def test_refusals(site: Site, browser: Browser) -> None:
     portal, other = Portal("127.0.0.1"), Portal("127.0.0.2")
     for url in (f"file://{site.work}/list.csv", f"{site.work}/list.csv", "", portal.url.replace("//", "//a:b@")):
         assert connect(browser, url).status == 422, url
@@ -112,7 +131,7 @@ def check_refusals(site: Site, browser: Browser) -> None:
     site.fedcat("harvest", "--once", status=3)
 
 
-def check_runs(site: Site, browser: Browser, portal: Portal) -> None:
+def test_runs(site: Site, browser: Browser, portal: Portal) -> None:
     with harvester(site):
         page = review(fetched(connect(browser, portal.url + "/data.json")))
         assert browser.get("/sources/portal").status == 404 and not titles(site)
@@ -138,7 +157,46 @@ def check_runs(site: Site, browser: Browser, portal: Portal) -> None:
         assert [button.text for button in task.all("button")] == ["Try again"]
 
 
-def check_pending_withdrawals(site: Site, browser: Browser, portal: Portal) -> None:
+def submit(page: Page, action: str, values: dict[str, str]) -> Page:
+    return next(form for form in page.forms if form.element.attrs.get("id") == action).submit(
+        values, button="Review changes")
+
+
+def test_changes(site: Site, browser: Browser) -> None:
+    page = browser.get("/sources/portal")
+    assert submit(page, "defaults", {"country": "no code"}).status == 422
+    publish(submit(page, "defaults", {"email": "data@example.org", "publisher": "Water Board", "country": "KE"}))
+    assert submit(page, "settings", {"every": "3600"}).status == 409
+    draft = submit(browser.get(page.url), "settings", {"every": "3600"})
+    assert site.json("harvests")["harvests"][0]["every"] == 86400
+    publish(draft)
+    assert site.json("harvests")["harvests"][0]["every"] == 3600
+
+    page.submit("Fetch and review")
+    site.fedcat("harvest", "--once", *ALLOW)
+    assert listings(site)[titles(site)["Rivers"]]["contact"] == [{"email": "data@example.org"}]
+    assert any(b"Lakes" in path.read_bytes() for path in site.dir.glob("spool/result*"))
+    site.fedcat("withdraw", titles(site)["Lakes"], "--erase")
+    wait_for(lambda: not list(site.dir.glob("spool/result*")), "an empty spool")
+    assert "Erased" in browser.get(page.url).all("#held")[0].text
+    publish(submit(browser.get(page.url), "remove", {}))
+    assert browser.get(page.url).status == 404 and set(titles(site)) == {"Edited wells", "Rivers"}
+
+
+def test_paged_table(site: Site, browser: Browser, portal: Portal) -> None:
+    page = connect(browser, portal.url + "/paged.csv")
+    site.fedcat("harvest", "--once", *ALLOW)
+    publish(review(fetched(page)))
+    assert "0 new, 0 changed, 0 withdrawn" in site.fedcat("harvest", "--once", *ALLOW).stdout
+    assert "Soil" in titles(site) and "Salaries" not in titles(site)
+    page = browser.get("/sources").click("portal2")
+    assert "Publish on portal? no" in page.all("#held")[0].text, page
+    assert "Publish on portal?" in page.all("#columns")[0].text, page
+    assert "Publish on portal?" in site.fedcat("source", "show", "portal2").stdout.partition("Visibility")[0]
+    publish(submit(page, "remove", {}))
+
+
+def test_pending_withdrawals(site: Site, browser: Browser, portal: Portal) -> None:
     """Refused withdrawals are named, survive an outage, and end with a complete run."""
     def run(table: str, *options: str) -> list[str]:
         portal.table = table
@@ -169,102 +227,7 @@ def check_pending_withdrawals(site: Site, browser: Browser, portal: Portal) -> N
     portal.table = before
 
 
-def submit(page: Page, action: str, values: dict[str, str]) -> Page:
-    return next(form for form in page.forms if form.element.attrs.get("id") == action).submit(
-        values, button="Review changes")
-
-
-def check_changes(site: Site, browser: Browser) -> None:
-    page = browser.get("/sources/portal")
-    assert submit(page, "defaults", {"country": "no code"}).status == 422
-    publish(submit(page, "defaults", {"email": "data@example.org", "publisher": "Water Board", "country": "KE"}))
-    assert submit(page, "settings", {"every": "3600"}).status == 409
-    draft = submit(browser.get(page.url), "settings", {"every": "3600"})
-    assert site.json("harvests")["harvests"][0]["every"] == 86400
-    publish(draft)
-    assert site.json("harvests")["harvests"][0]["every"] == 3600
-
-    page.submit("Fetch and review")
-    site.fedcat("harvest", "--once", *ALLOW)
-    assert listings(site)[titles(site)["Rivers"]]["contact"] == [{"email": "data@example.org"}]
-    assert any(b"Lakes" in path.read_bytes() for path in site.dir.glob("spool/result*"))
-    site.fedcat("withdraw", titles(site)["Lakes"], "--erase")
-    wait_for(lambda: not list(site.dir.glob("spool/result*")), "an empty spool")
-    assert "Erased" in browser.get(page.url).all("#held")[0].text
-    publish(submit(browser.get(page.url), "remove", {}))
-    assert browser.get(page.url).status == 404 and set(titles(site)) == {"Edited wells", "Rivers"}
-
-
-def check_paged_table(site: Site, browser: Browser, portal: Portal) -> None:
-    page = connect(browser, portal.url + "/paged.csv")
-    site.fedcat("harvest", "--once", *ALLOW)
-    publish(review(fetched(page)))
-    assert "0 new, 0 changed, 0 withdrawn" in site.fedcat("harvest", "--once", *ALLOW).stdout
-    assert "Soil" in titles(site) and "Salaries" not in titles(site)
-    page = browser.get("/sources").click("portal2")
-    assert "Publish on portal? no" in page.all("#held")[0].text, page
-    assert "Publish on portal?" in page.all("#columns")[0].text, page
-    assert "Publish on portal?" in site.fedcat("source", "show", "portal2").stdout.partition("Visibility")[0]
-    publish(submit(page, "remove", {}))
-
-
-def check_separate_cache(site: Site, portal: Portal) -> None:
-    url = portal.url + "/cached.csv"
-    site.fedcat("publish", url, "--source", "cached", "--accept-layout", *ALLOW)
-    site.fedcat("source", "set", "cached", "--url", url, "--every", "1d")
-    for expected in (None, '"1"'):
-        portal.validators.clear()
-        site.fedcat("harvest", "--once", *ALLOW)
-        assert portal.validators[0] == expected, portal.validators
-    site.fedcat("source", "remove", "cached")
-
-
-@contextlib.contextmanager
-def only_one_commit(site: Site) -> Iterator[None]:
-    """Relay the editor's requests to the node, and disconnect at the second source-commit."""
-    path, moved = site.dir / "publish/sock", site.dir / "publish/moved"
-
-    class Relay(socketserver.BaseRequestHandler):
-        def handle(self) -> None:
-            sent = b""
-            with socket.socket(socket.AF_UNIX) as node:
-                node.connect(str(moved))
-                while data := (ready := select.select([node, self.request], [], [])[0][0]).recv(1 << 20):
-                    sent += b"" if ready is node else data
-                    if sent.count(b"source-commit") > 1:
-                        return
-                    (self.request if ready is node else node).sendall(data)
-
-    path.rename(moved)
-    with socketserver.ThreadingUnixStreamServer(str(path), Relay) as server:
-        server.daemon_threads = True
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        yield
-        server.shutdown()
-    moved.rename(path)
-
-
-def check_interrupted_holds(site: Site, browser: Browser, portal: Portal) -> None:
-    """A new portal, and then a new address, take effect only with the last hold."""
-    def addresses() -> list[str]:
-        return [source["portal"]["url"] for source in site.json("source")["sources"] if source.get("portal")]
-
-    for name in ("a", "b"):
-        url, before = f"{portal.url}/{name}.csv", addresses()
-        portal.table = "id,title,description,Publish on portal?\nopen,Lakes,Depths,yes\n" + "".join(
-            f"{name}{i},Survey {name}{i},Results of {name}{i},no\n" for i in range(500))
-        page = submit(browser.get("/sources/portal"), "settings", {"url": url}) if before else connect(browser, url)
-        with harvester(site):
-            page = review(fetched(page))
-        with only_one_commit(site):
-            page.submit("Publish")
-            page = browser.wait(page.url, lambda now: "Publishing did not finish" in now.text)
-        assert addresses() == before
-        publish(page)
-        assert addresses() == [url]
-
-
-def check_section(site: Site, browser: Browser, portal: Portal) -> None:
+def test_section(site: Site, browser: Browser, portal: Portal) -> None:
     """The listings were published as an earlier release's harvester did."""
     url = portal.url + "/list.csv?key=hunter2"
     site.fedcat("publish", url, "--prefix", "t-", *ALLOW)
@@ -296,7 +259,7 @@ def check_section(site: Site, browser: Browser, portal: Portal) -> None:
     (site.dir / "config").write_text("")
 
 
-def check_hosted(site: Site, portal: Portal) -> None:
+def test_hosted(site: Site, portal: Portal) -> None:
     def sign(*arguments: object) -> None:
         subprocess.run([BUILD / "fedcat", *map(str, arguments), "--dir", site.dir.parent / "ngo"], check=True,
                        stdout=subprocess.DEVNULL, env=site.environment)
@@ -340,7 +303,66 @@ def check_hosted(site: Site, portal: Portal) -> None:
     assert "no harvests" in site.fedcat("harvest", "--once", *ALLOW, status=3).stderr
 
 
-def check_two_people(site: Site, portal: Portal) -> None:
+@using(one_person, fresh=True)
+def test_separate_cache(site: Site, portal: Portal) -> None:
+    url = portal.url + "/cached.csv"
+    site.fedcat("publish", url, "--source", "cached", "--accept-layout", *ALLOW)
+    site.fedcat("source", "set", "cached", "--url", url, "--every", "1d")
+    for expected in (None, '"1"'):
+        portal.validators.clear()
+        site.fedcat("harvest", "--once", *ALLOW)
+        assert portal.validators[0] == expected, portal.validators
+    site.fedcat("source", "remove", "cached")
+
+
+@contextlib.contextmanager
+def only_one_commit(site: Site) -> Iterator[None]:
+    """Relay the editor's requests to the node, and disconnect at the second source-commit."""
+    path, moved = site.dir / "publish/sock", site.dir / "publish/moved"
+
+    class Relay(socketserver.BaseRequestHandler):
+        def handle(self) -> None:
+            sent = b""
+            with socket.socket(socket.AF_UNIX) as node:
+                node.connect(str(moved))
+                while data := (ready := select.select([node, self.request], [], [])[0][0]).recv(1 << 20):
+                    sent += b"" if ready is node else data
+                    if sent.count(b"source-commit") > 1:
+                        return
+                    (self.request if ready is node else node).sendall(data)
+
+    path.rename(moved)
+    with socketserver.ThreadingUnixStreamServer(str(path), Relay) as server:
+        server.daemon_threads = True
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield
+        server.shutdown()
+    moved.rename(path)
+
+
+@using(one_person, fresh=True)
+def test_interrupted_holds(site: Site, browser: Browser, portal: Portal) -> None:
+    """A new portal, and then a new address, take effect only with the last hold."""
+    def addresses() -> list[str]:
+        return [source["portal"]["url"] for source in site.json("source")["sources"] if source.get("portal")]
+
+    for name in ("a", "b"):
+        url, before = f"{portal.url}/{name}.csv", addresses()
+        portal.table = "id,title,description,Publish on portal?\nopen,Lakes,Depths,yes\n" + "".join(
+            f"{name}{i},Survey {name}{i},Results of {name}{i},no\n" for i in range(500))
+        page = submit(browser.get("/sources/portal"), "settings", {"url": url}) if before else connect(browser, url)
+        with harvester(site):
+            page = review(fetched(page))
+        with only_one_commit(site):
+            page.submit("Publish")
+            page = browser.wait(page.url, lambda now: "Publishing did not finish" in now.text)
+        assert addresses() == before
+        publish(page)
+        assert addresses() == [url]
+
+
+@using(two_people, fresh=True)
+def test_two_people(site: Site, portal: Portal) -> None:
     def approve(page: Page) -> None:
         before = site.json("source")
         refusal = ann.post(page.path + "/publish", page.form("Submit for approval").pairs)
@@ -364,6 +386,7 @@ def check_two_people(site: Site, portal: Portal) -> None:
     assert ann.get("/sources/portal2").status == 404
 
 
+@using(two_people, fresh=True)
 def test_draft_for_each_run(site: Site, portal: Portal) -> None:
     ann, ben = site.sign_in("ann"), site.sign_in("ben")
     page = connect(ann, portal.url + "/list.csv")
@@ -389,7 +412,8 @@ def test_draft_for_each_run(site: Site, portal: Portal) -> None:
     assert "1 changed" in site.fedcat("harvest", "--once", *ALLOW).stdout
 
 
-def check_restrictions_in_drafts(site: Site, portal: Portal) -> None:
+@using(two_people, fresh=True)
+def test_restrictions_in_drafts(site: Site, portal: Portal) -> None:
     """A run's draft has no author, but whoever confirms a change in it becomes one."""
     def run(year: int, first: str, second: str, more: str = "") -> Page:
         portal.table = table.format(year, first, second) + more
@@ -420,26 +444,5 @@ def check_restrictions_in_drafts(site: Site, portal: Portal) -> None:
     assert "ask Jo" in run(2022, "", "public", "3,Keys,,ask Jo\n").text
 
 
-def main() -> None:
-    with Host() as site:
-        browser, portal = site.sign_in("steward"), Portal("127.0.0.1")
-        check_refusals(site, browser)
-        check_runs(site, browser, portal)
-        check_changes(site, browser)
-        check_paged_table(site, browser, portal)
-        check_pending_withdrawals(site, browser, portal)
-        check_section(site, browser, portal)
-        check_hosted(site, portal)
-    with Site() as site:
-        check_separate_cache(site, Portal("127.0.0.1"))
-        check_interrupted_holds(site, site.sign_in("steward"), Portal("127.0.0.1"))
-    with Site("--two-people", "yes") as site:
-        check_two_people(site, Portal("127.0.0.1"))
-    with Site("--two-people", "yes") as site:
-        test_draft_for_each_run(site, Portal("127.0.0.1"))
-    with Site("--two-people", "yes") as site:
-        check_restrictions_in_drafts(site, Portal("127.0.0.1"))
-
-
 if __name__ == "__main__":
-    main()
+    run_tests(hosting, in_order=True)

@@ -13,6 +13,7 @@ import zipfile
 
 from client import Browser, Page, wait_for
 from officer import URL, Node, Passkey, appoint
+from runner import needs, run_tests
 from test_enrolment import Key, accept
 
 try:
@@ -154,6 +155,7 @@ def test_second_upload() -> None:
     assert len(stages()) == 6
 
 
+@needs(links=test_invitations)
 def test_reminders(links: dict[str, list[str]]) -> None:
     new = download(remind("energy"))["energy"]
     assert new[2] == "moved@example.org" and site.visitor().get(links["energy"][3]).status == 404
@@ -198,6 +200,7 @@ def test_daemon() -> None:
                                                                      **signed).startswith("nonce-invalid")
 
 
+@needs(links=test_invitations)
 def test_motion(links: dict[str, list[str]]) -> None:
     port, tema = (site.visitor() for _ in range(2))
     for browser, name in (port, "port"), (tema, "tema"):
@@ -272,10 +275,4 @@ if __name__ == "__main__":
         site.passkey = appoint(site.dir, "amina", URL)
         assert {ben.get(path).status for path in (REGISTER, f"{REGISTER}/nbs", "/council/import",
                                                   "/council/invitations")} == {403}
-        test_formats()
-        invited = test_invitations()
-        test_second_upload()
-        test_reminders(invited)
-        test_daemon()
-        test_motion(invited)
-        test_mail()
+        run_tests(in_order=True)

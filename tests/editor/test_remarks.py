@@ -11,6 +11,7 @@ from typing import Any
 
 from client import Browser, Site, wait_for
 from officer import Node, Passkey, appoint, ask
+from runner import needs, run_tests
 from test_council import COUNCIL, MARKUP, ORIGIN, PREFIX, URL, found, press, problem, run, sign_in, start
 from test_prefix import Proxied
 
@@ -97,6 +98,7 @@ def test_reason() -> str:
     return motion
 
 
+@needs(motion=test_reason)
 def test_objection_and_hiding(motion: str) -> None:
     other("uni", "charter", "object", motion[:8], "--note", OBJECTION)
     page = amina.get(f"{COUNCIL}/motions/{motion}")
@@ -115,6 +117,7 @@ def test_objection_and_hiding(motion: str) -> None:
     assert OBJECTION in public("/federation")
 
 
+@needs(motion=test_reason)
 def test_member_concerned(motion: str) -> None:
     page = tenant.get(HOSTED + "/").click("Motions about your institution")
     assert all(text in page.text for text in ("Suspension of Health", MARKUP, OBJECTION, "sec@example.org")), page
@@ -212,11 +215,5 @@ with Node("--url", URL, start=False) as site, socket.socket() as closed:
     tenant.get(link).submit("Save the password", {"password": password, "repeat": password})
     passkey: Passkey = appoint(site.dir, "amina", URL)
     assert not mail()
-    suspension = test_reason()
-    test_objection_and_hiding(suspension)
-    test_member_concerned(suspension)
-    test_not_adopted()
-    test_officer_objects()
-    test_marks()
+    run_tests(in_order=True)
     site.fedcat("audit")
-test_earlier_edition()

@@ -2,11 +2,14 @@
 """Harvests of Dataverse, InvenioRDM, Zenodo and NADA have the right datasets, owners and terms."""
 from __future__ import annotations
 
+import contextlib
 import json
+from collections.abc import Iterator
 from typing import Any
 
 from client import Site
 from repositories import MD5, TABLE, Dataverse, Deposit, Invenio, Json, Nada, Record
+from runner import run_tests
 from uploading import listings
 
 OPTIONS = ("--private-addresses", "yes", "--rate", "60000")
@@ -33,7 +36,7 @@ def download(site: Site, name: str) -> str:
     return path.read_text()
 
 
-def check_dataverse_terms(site: Site) -> None:
+def test_dataverse_terms(site: Site) -> None:
     portal = Dataverse()
     portal.deposits = {
         "A": Deposit("Ended", file={"embargo": {"dateAvailable": "2999-01-01"}}),
@@ -107,7 +110,7 @@ def check_invenio(site: Site, is_zenodo: bool) -> None:
     assert harvest(site, portal.url, "--withdraw-missing", "--yes", status=1)["withdrawn"] == 0
 
 
-def check_oai(site: Site) -> None:
+def test_oai(site: Site) -> None:
     portal = repository(False)
     report = harvest(site, portal.url + "/oai2d?verb=Identify")
     assert (report["new"], report["rejected"]) == (6, 0), report
@@ -118,7 +121,7 @@ def check_oai(site: Site) -> None:
     assert harvest(site, portal.url + "/communities/farms")["unchanged"] == 4
 
 
-def check_nada(site: Site) -> None:
+def test_nada(site: Site) -> None:
     use = {"conditions": "For research only.", "conf_dec": [{"txt": "Identify nobody.", "required": "yes"}],
            "spec_perm": [{"required": "yes"}], "cit_req": "Cite the bureau."}
     harvest(site, Nada({"A": {"authoring_entity": [{"name": "Bureau"}], "data_access": {"dataset_use": use},
@@ -143,14 +146,35 @@ def check_dataflows(site: Site, *source: str) -> None:
     assert publish("2.0") == {"NBS:CPI(2.0)": "2.0"}
 
 
-def main() -> None:
-    for check, *arguments in ((check_dataverse_terms,), (check_dataverse_links, True), (check_dataverse_links, False),
-                              (check_invenio, False), (check_invenio, True), (check_oai,), (check_nada,),
-                              (check_dataflows,), (check_dataflows, "--source", "flows", "--accept-layout")):
-        print(check.__name__, *arguments, flush=True)
-        with Site(start=False) as site:
-            check(site, *arguments)
+def test_dataverse_links_with_owners(site: Site) -> None:
+    check_dataverse_links(site, True)
+
+
+def test_dataverse_links_without_owners(site: Site) -> None:
+    check_dataverse_links(site, False)
+
+
+def test_invenio(site: Site) -> None:
+    check_invenio(site, False)
+
+
+def test_zenodo(site: Site) -> None:
+    check_invenio(site, True)
+
+
+def test_dataflows(site: Site) -> None:
+    check_dataflows(site)
+
+
+def test_dataflows_as_source(site: Site) -> None:
+    check_dataflows(site, "--source", "flows", "--accept-layout")
+
+
+@contextlib.contextmanager
+def new_site() -> Iterator[dict[str, object]]:
+    with Site(start=False) as site:
+        yield {"site": site}
 
 
 if __name__ == "__main__":
-    main()
+    run_tests(new_site, fresh=True)

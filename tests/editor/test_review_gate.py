@@ -2,9 +2,12 @@
 """The review shows what the gate holds or keeps back, and only a choice confirms it."""
 from __future__ import annotations
 
+import contextlib
 import json
+from collections.abc import Iterator
 
 from client import Browser, Page, Site, wait_for
+from runner import run_tests
 from test_portals import ALLOW, Portal
 from test_review import counts, has_button, ids, post, press
 from test_review_rows import control, prepare
@@ -65,7 +68,7 @@ def title(site: Site, listing: str) -> str:
     return str(next(iter(listings(site)[listing]["title"].values())))
 
 
-def test_unattended_run(site: Site, ann: Browser, _: Browser) -> None:
+def test_unattended_run(site: Site, ann: Browser) -> None:
     run(site, "farms", FARMS.format(2020, "restricted", "restricted"))
     for path in ("/", "/sources/farms"):
         run(site, "farms", FARMS.format(2020, "", "public"))
@@ -307,14 +310,11 @@ def test_stored_mapping(site: Site, ann: Browser, ben: Browser) -> None:
     check(7)
 
 
-def main() -> None:
-    for test in (test_reworded_erased_text, test_held_but_public, test_returning_columns,
-                 test_restrictions, test_unattended_run, test_deliberate_edits, test_erased_text, test_matches,
-                 test_edits, test_undecided_values, test_a_waiting_row_is_renumbered, test_end_of_embargo,
-                 test_stored_mapping):
-        with Site("--two-people", "yes") as site:
-            test(site, site.sign_in("ann"), site.sign_in("ben"))
+@contextlib.contextmanager
+def two_people() -> Iterator[dict[str, object]]:
+    with Site("--two-people", "yes") as site:
+        yield {"site": site, "ann": site.sign_in("ann"), "ben": site.sign_in("ben")}
 
 
 if __name__ == "__main__":
-    main()
+    run_tests(two_people, fresh=True)

@@ -2,9 +2,12 @@
 """The choices about rows in the review of a source, under the two-people rule."""
 from __future__ import annotations
 
+import contextlib
 import re
+from collections.abc import Iterator
 
 from client import Browser, Page, Site, Values
+from runner import run_tests, using
 from test_review import counts, finish, has_button, ids, post, press
 from uploading import listings, publish, review, settle, upload
 
@@ -34,6 +37,18 @@ def choose(page: Page, values: Values) -> Page:
 
 def control(page: Page, start: str) -> str:
     return next(name for one in page.all("input") if (name := one.attrs.get("name", "")).startswith(start))
+
+
+@contextlib.contextmanager
+def two_people() -> Iterator[dict[str, object]]:
+    with Site("--two-people", "yes") as site:
+        yield {"site": site, **{name: site.sign_in(name) for name in ("ann", "ben", "cai")}}
+
+
+@contextlib.contextmanager
+def one_person() -> Iterator[dict[str, object]]:
+    with Site() as site:
+        yield {"site": site, "ann": site.sign_in("ann")}
 
 
 def test_unticking(site: Site, ann: Browser, ben: Browser, cai: Browser) -> None:
@@ -129,6 +144,7 @@ def table(*rows: str) -> str:
     return "Identifier,Title,Description,Licence,Issued\n" + "".join(row + "\n" for row in rows)
 
 
+@using(one_person)
 def test_outdated_page(site: Site, ann: Browser) -> None:
     first = prepare(ann, table("a,Ants,Nests,CC-BY-4.0,2020-01-01", "b,Bees,Hives,CC-BY-4.0,25.6.2021",
                                "c,Cats,Strays,CC-BY-4.0,25.6.2021", "d,Dogs,Kennels,,", "e,Eels,Catches,,",
@@ -147,6 +163,7 @@ def test_outdated_page(site: Site, ann: Browser) -> None:
     assert set(listings(site)) == set("abcde")
 
 
+@using(one_person)
 def test_totals_and_missing_rows(site: Site, ann: Browser) -> None:
     content = table("a,Ants,Large nests,,2020-01-01", "b,Bees,Hives,,26.6.2021", "f,Fish,Landings by port,,")
     page = prepare(ann, content)
@@ -180,6 +197,7 @@ def test_totals_and_missing_rows(site: Site, ann: Browser) -> None:
     assert "Review it again" in page.text and "withdraw" not in counts(page) and "c" in listings(site), page
 
 
+@using(one_person)
 def test_removed_licences(site: Site, ann: Browser) -> None:
     def content(licence: str, year: int) -> str:
         return table(f"t,Tea,Sales in {year},{licence},", f"s,Salt,Sales in {year},{licence},",
@@ -203,24 +221,13 @@ def test_removed_licences(site: Site, ann: Browser) -> None:
     assert licences() == before
 
 
-def test_single_dataset(_: Site, ann: Browser) -> None:
+@using(one_person)
+def test_single_dataset(ann: Browser) -> None:
     form = ann.get("/listing/new")
     title = control(form, "/title/")
     page = form.submit("Review changes", {title: "Owls", title.replace("title", "description"): "Sightings"})
     assert "Owls Description Sightings" in page.all("article.listing")[0].text, page
 
 
-def main() -> None:
-    with Site("--two-people", "yes") as site:
-        ann, ben, cai = (site.sign_in(name) for name in ("ann", "ben", "cai"))
-        test_unticking(site, ann, ben, cai)
-        for test in (test_conflicts, test_erased_row, test_renaming, test_posted_checkboxes):
-            test(site, ann, ben)
-    with Site() as site:
-        ann = site.sign_in("ann")
-        for alone in (test_outdated_page, test_totals_and_missing_rows, test_removed_licences, test_single_dataset):
-            alone(site, ann)
-
-
 if __name__ == "__main__":
-    main()
+    run_tests(two_people, in_order=True)

@@ -1,11 +1,14 @@
 #!/usr/bin/env python3
 """Changes signed during a key rotation: the warnings, the list, and signing them again."""
+import contextlib
 import copy
 import http.client
 import json
 import re
+from collections.abc import Iterator
 
 from client import Site, wait_for
+from runner import run_tests, using
 from test_scan_results import ask
 
 WARNING = "key rotation is pending"
@@ -49,16 +52,19 @@ def announces(site: Site) -> bool:
     return bool(ask(site, request, path="control.sock")["changed"])
 
 
-def check_attestation(site: Site) -> None:
-    """Without a checkpoint of its own, the new key could never attest."""
-    publish(site, "m,Millet")
-    assert not announces(site)
-    propose(site)
-    adopt(site)
-    assert announces(site) and not announces(site)
+@contextlib.contextmanager
+def two_people() -> Iterator[dict[str, object]]:
+    with Site("--two-people", "yes") as site:
+        yield {"site": site}
 
 
-def check_command(site: Site) -> None:
+@contextlib.contextmanager
+def hosting() -> Iterator[dict[str, object]]:
+    with Host(start=False) as host:
+        yield {"host": host}
+
+
+def test_command(site: Site) -> None:
     assert WARNING not in publish(site, "a,Apples b,Beans c,Marrows d,Marrows e,Eggs")
     propose(site)
     assert WARNING in publish(site, "a,Apricots f,Figs g,Marrows h,Hops")
@@ -81,7 +87,7 @@ def check_command(site: Site) -> None:
     assert "Wrong figures" in site.fedcat("show", "nbs/b", status=None).stdout
 
 
-def check_editor(site: Site) -> None:
+def test_editor(site: Site) -> None:
     amina, ben = site.sign_in("amina"), site.sign_in("ben")
     site.fedcat("key", "rotate", "--output", site.work / "routine")
     assert {notice.attrs.get("id") for notice in amina.get("/").all(".notice")} <= {"concerns"}
@@ -104,7 +110,7 @@ def check_editor(site: Site) -> None:
     assert titles(site) == wanted and not amina.get("/").all("#revoked"), result
 
 
-def check_choices(site: Site) -> None:
+def test_choices(site: Site) -> None:
     propose(site)
     publish(site, "a,Stolen k,Kale l,Leeks")
     publish(site, "b,Stolen l,Lentils")
@@ -120,6 +126,15 @@ def check_choices(site: Site) -> None:
     site.fedcat("audit")
 
 
+def test_attestation(site: Site) -> None:
+    """Without a checkpoint of its own, the new key could never attest."""
+    publish(site, "m,Millet")
+    assert not announces(site)
+    propose(site)
+    adopt(site)
+    assert announces(site) and not announces(site)
+
+
 def node_states(site: Site, *keys: str) -> list[str]:
     states = {node["key"]: node["state"] for node in site.json("nodes")["nodes"]}
     return [states.get(key, "unnamed") for key in keys]
@@ -129,7 +144,7 @@ def withdrawals(site: Site, *options: str) -> list[str]:
     return [withdrawal["key"] for withdrawal in site.json("revoked", *options)["node_withdrawals"]]
 
 
-def check_node_keys(site: Site) -> None:
+def test_node_keys(site: Site) -> None:
     """A revoked withdrawal makes a node key valid again."""
     keys = first, second, third, earlier, kept, brief = [str(digit) * 64 for digit in range(1, 7)]
     for key in keys[:-1]:
@@ -175,37 +190,8 @@ def check_node_keys(site: Site) -> None:
     assert "n" in titles(site) and "No revoked changes" in site.fedcat("revoked").stdout
 
 
-def push_warning(site: Site, token: str, title: str) -> str | None:
-    """Publish through the write API, and return the warning of its response."""
-    addresses = dict(line.split()[:2] for line in (site.dir / "addresses").read_text().splitlines())
-    connection = http.client.HTTPConnection(addresses["http"], timeout=60)
-    connection.request("PUT", "/api/v1/listings/pushed", json.dumps({"title": {"en": title}}),
-                       {"Authorization": f"Bearer {token}", "Content-Type": "application/json"})
-    answer = json.load(connection.getresponse())
-    connection.close()
-    assert "warning" in answer, answer
-    return answer["warning"]
-
-
-def check_suspension(host: Site) -> None:
-    """Only a vote on the member's own suspension causes the warning."""
-    key = "7" * 64
-    host.fedcat("charter", "propose", "--suspend", "ngo", "--online")
-    assert WARNING not in host.fedcat("key", "delegate", key).stderr
-    token = host.fedcat("token", "make", "library").stdout.strip()
-    assert push_warning(host, token, "Millet") is None
-    host.fedcat("charter", "propose", "--suspend", "nbs", "--online")  # its cut-off will move
-    assert push_warning(host, token, "Finger millet") is None
-    host.fedcat("charter", "propose", "--suspend", "nbs", "--after", "1000000", "--online")
-    assert "suspension" in str(push_warning(host, token, "Pearl millet"))
-    assert "suspension" in host.fedcat("key", "withdraw", key).stderr
-    assert WARNING in publish(host, "s,Sorghum")
-    assert "suspension" in host.json("withdraw", "s")["warning"]
-    assert host.sign_in("ben").get("/").all("#suspension-warning")
-    assert ask(host, {"op": "members"}, path="control.sock")["rotating"] == []
-
-
-def check_hosted(host: Site) -> None:
+@using(hosting)
+def test_hosted(host: Site) -> None:
     ngo = copy.copy(host)
     ngo.dir = host.dir.parent / "ngo"
     host.fedcat("host", "add", "ngo")
@@ -235,13 +221,36 @@ def check_hosted(host: Site) -> None:
     assert titles(host) == {"r": "Rivers"}
 
 
+def push_warning(site: Site, token: str, title: str) -> str | None:
+    """Publish through the write API, and return the warning of its response."""
+    addresses = dict(line.split()[:2] for line in (site.dir / "addresses").read_text().splitlines())
+    connection = http.client.HTTPConnection(addresses["http"], timeout=60)
+    connection.request("PUT", "/api/v1/listings/pushed", json.dumps({"title": {"en": title}}),
+                       {"Authorization": f"Bearer {token}", "Content-Type": "application/json"})
+    answer = json.load(connection.getresponse())
+    connection.close()
+    assert "warning" in answer, answer
+    return answer["warning"]
+
+
+@using(hosting)
+def test_suspension(host: Site) -> None:
+    """Only a vote on the member's own suspension causes the warning."""
+    key = "7" * 64
+    host.fedcat("charter", "propose", "--suspend", "ngo", "--online")
+    assert WARNING not in host.fedcat("key", "delegate", key).stderr
+    token = host.fedcat("token", "make", "library").stdout.strip()
+    assert push_warning(host, token, "Millet") is None
+    host.fedcat("charter", "propose", "--suspend", "nbs", "--online")  # its cut-off will move
+    assert push_warning(host, token, "Finger millet") is None
+    host.fedcat("charter", "propose", "--suspend", "nbs", "--after", "1000000", "--online")
+    assert "suspension" in str(push_warning(host, token, "Pearl millet"))
+    assert "suspension" in host.fedcat("key", "withdraw", key).stderr
+    assert WARNING in publish(host, "s,Sorghum")
+    assert "suspension" in host.json("withdraw", "s")["warning"]
+    assert host.sign_in("ben").get("/").all("#suspension-warning")
+    assert ask(host, {"op": "members"}, path="control.sock")["rotating"] == []
+
+
 if __name__ == "__main__":
-    with Site("--two-people", "yes") as own:
-        check_command(own)
-        check_editor(own)
-        check_choices(own)
-        check_attestation(own)
-        check_node_keys(own)
-    with Host(start=False) as shared:
-        check_hosted(shared)
-        check_suspension(shared)
+    run_tests(two_people, in_order=True)

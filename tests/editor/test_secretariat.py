@@ -2,15 +2,18 @@
 """Applications in the officers' register: questions, offers of hosting, fingerprints and motions."""
 from __future__ import annotations
 
+import contextlib
 import hashlib
 import json
 import shutil
 import socket
 import subprocess
+from collections.abc import Iterator
 
 from client import BUILD, Browser, Page, wait_for
 from inboxing import InboxSite, send_application
 from officer import Passkey, appoint
+from runner import needs, run_tests, using
 from test_enrolment import Key, accept
 
 QUEUE = "/council/applications"
@@ -80,6 +83,35 @@ class Applicant:
         return next(message["link"] for message in self.messages() if message["kind"] == kind)
 
 
+def start(*council: str) -> tuple[Browser, Passkey]:
+    shutil.rmtree(site.dir.parent)
+    run("federation", "create", "Test", "--out", site.dir.parent, "--member=nbs=Statistics,country=KE",
+        "--member=uni=University,country=TZ", *council)
+    site.start_node()
+    site.start_editor()
+    site.fedcat("member", "set", "--inbox", site.ready["inbox"], "--applications", "yes")
+    return site.sign_in("amina", "editor"), appoint(site.dir, "amina", ORIGIN)
+
+
+@contextlib.contextmanager
+def on_the_council() -> Iterator[None]:
+    global site, amina, passkey
+    with InboxSite(start=False) as site, socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))  # it refuses connections, so that mail stays in the queue
+        site.environment.update(FEDCAT_EDITOR_MAIL_SERVER=f"smtp://127.0.0.1:{closed.getsockname()[1]}",
+                                FEDCAT_EDITOR_MAIL_FROM="data@example.org")
+        amina, passkey = start("--council=nbs,uni", "--threshold=2")
+        yield
+
+
+@contextlib.contextmanager
+def outside_the_council() -> Iterator[None]:
+    global site, amina, passkey
+    with InboxSite(start=False) as site:
+        amina, passkey = start("--council=uni")
+        yield
+
+
 def test_conversation() -> None:
     one, ben = Applicant("spam"), site.sign_in("ben")
     path, token = f"{QUEUE}/{one.id}", ben.get("/member").forms[0].fields["_token"]
@@ -95,6 +127,18 @@ def test_conversation() -> None:
     assert page.status == 409 and "Fisheries" in page.text and "Typed" in page.html, page
     assert amina.get(QUEUE).submit("Delete all on this page").path == REGISTER
     assert one.status().status == amina.get(path).status == 404
+
+
+def test_revocation() -> None:
+    """A name under which nobody has signed in becomes free again."""
+    for end in (lambda: one.reply("offered", "refused"), lambda: one.page("offered").submit("Delete"),
+                lambda: one.status().click("Withdraw").forms[0].submit()):
+        one = Applicant("brief")
+        press(one.page("received"))
+        link = one.editor_link()
+        assert site.visitor().get(link).status == 200 and end().status == 200
+        assert site.visitor().get(link).status == 404
+        assert not site.requester().post(one.link + "/editor", {}).all("#editor-link")
 
 
 def test_offer() -> Applicant:
@@ -129,86 +173,12 @@ def test_offer() -> Applicant:
     return one
 
 
-def test_revocation() -> None:
-    """A name under which nobody has signed in becomes free again."""
-    for end in (lambda: one.reply("offered", "refused"), lambda: one.page("offered").submit("Delete"),
-                lambda: one.status().click("Withdraw").forms[0].submit()):
-        one = Applicant("brief")
-        press(one.page("received"))
-        link = one.editor_link()
-        assert site.visitor().get(link).status == 200 and end().status == 200
-        assert site.visitor().get(link).status == 404
-        assert not site.requester().post(one.link + "/editor", {}).all("#editor-link")
-
-
-def test_stale_spam() -> None:
-    one = Applicant("late")
-    queue = amina.get(QUEUE)
-    press(one.page("received"))
-    assert queue.submit("Delete all on this page").status == 409
-    assert queue.submit("Delete the selected", {"request": f"{one.id}.0"}).status == 409
-    one.page("offered").submit("Delete")
-
-
 def check_lost_offer(one: Applicant, invitation: str) -> None:
     """The status link has no power over the institution that now has the name."""
     assert not site.requester().post(one.link + "/editor", {}).all("#editor-link")
     assert not one.status().all("#open-editor") and one.page("received")
     one.status().click("Withdraw").forms[0].submit()
     assert site.visitor().get(invitation).status == 200
-
-
-def test_reassigned() -> None:
-    one = Applicant("moh")
-    press(one.page("received"))
-    check_lost_offer(one, site.fedcat("host", "invite", "moh=Other,country=UG", "--user", one.email).stdout.strip())
-
-
-def test_restore() -> None:
-    """Restoring keeps the applications, but not the editors that were offered after the backup."""
-    kept, again, lost, rival = (Applicant(name) for name in ("kept", "again", "lost", "next"))
-    press(kept.page("received"))
-    site.fedcat("backup", site.work / "backup")
-    press(again.page("received"))
-    press(lost.page("received"))
-    site.stop_editor()
-    site.stop_node()
-    site.fedcat("restore", site.work / "backup", "--yes")
-    site.start_node()
-    site.start_editor()
-    for one in kept, again, lost, rival:
-        one.link = site.ready["inbox"].rstrip("/") + one.link[one.link.index("/status/"):]
-    press(rival.page("received", name="lost"))
-    check_lost_offer(lost, rival.editor_link())
-    press(again.page("received"))
-    assert "/invitation/" in kept.editor_link() and "/invitation/" in again.editor_link()
-
-
-def test_changed_request() -> None:
-    """The institution changes during the telephone call, but the key does not."""
-    one = Applicant("club", "no")
-    one.join()
-    page, one.title = one.page("requested"), "Ministry of Health"
-    one.join()
-    assert page.submit("Confirm", {"fingerprint": one.key.fingerprint}).status == 409
-    one.page("requested").submit("Delete")
-
-
-def test_two_requests() -> None:
-    """Confirming a pasted request does not confirm one from the hosted editor."""
-    one = Applicant("both")
-    press(one.page("received"))
-    one.status().submit("Send the request", {"request": one.key.request(federation(), name="club", title="Club")})
-    one.confirm()
-    one.join(accept(site.visitor(), one.editor_link()).browser)
-    one.confirm()
-
-
-def test_chosen_link() -> None:
-    """The sender chooses the link, which is then mailed to an unverified address."""
-    fields = {"format": "text", "email": "other@example.org", "request": Key(site, "x").request(federation(), name="x")}
-    link = site.ready["inbox"].rstrip("/") + "/status/" + "a" * 40
-    assert site.requester().post(link + "-call-this-number/join", fields).status == 404
 
 
 def test_fingerprint() -> Applicant:
@@ -247,6 +217,7 @@ def amend(*changes: object) -> None:
     site.fedcat("charter", "submit", file)
 
 
+@needs(hosted=test_offer, lab=test_fingerprint)
 def test_motion(hosted: Applicant, lab: Applicant) -> None:
     hosted.confirm()
     twin = Applicant("twin", "no")
@@ -282,6 +253,7 @@ def test_motion(hosted: Applicant, lab: Applicant) -> None:
         assert f"{action} {hosted.id}" in audit, audit
 
 
+@using(outside_the_council)
 def test_download() -> None:
     applicants = [Applicant(name, "no") for name in ("one", "two")]
     for one in applicants:
@@ -296,32 +268,72 @@ def test_download() -> None:
     assert "Hosting offered" in press(Applicant("three").page("received")).text
 
 
-def start(*council: str) -> tuple[Browser, Passkey]:
-    shutil.rmtree(site.dir.parent)
-    run("federation", "create", "Test", "--out", site.dir.parent, "--member=nbs=Statistics,country=KE",
-        "--member=uni=University,country=TZ", *council)
+@using(outside_the_council)
+def test_stale_spam() -> None:
+    one = Applicant("late")
+    queue = amina.get(QUEUE)
+    press(one.page("received"))
+    assert queue.submit("Delete all on this page").status == 409
+    assert queue.submit("Delete the selected", {"request": f"{one.id}.0"}).status == 409
+    one.page("offered").submit("Delete")
+
+
+@using(outside_the_council)
+def test_changed_request() -> None:
+    """The institution changes during the telephone call, but the key does not."""
+    one = Applicant("club", "no")
+    one.join()
+    page, one.title = one.page("requested"), "Ministry of Health"
+    one.join()
+    assert page.submit("Confirm", {"fingerprint": one.key.fingerprint}).status == 409
+    one.page("requested").submit("Delete")
+
+
+@using(outside_the_council)
+def test_two_requests() -> None:
+    """Confirming a pasted request does not confirm one from the hosted editor."""
+    one = Applicant("both")
+    press(one.page("received"))
+    one.status().submit("Send the request", {"request": one.key.request(federation(), name="club", title="Club")})
+    one.confirm()
+    one.join(accept(site.visitor(), one.editor_link()).browser)
+    one.confirm()
+
+
+@using(outside_the_council)
+def test_chosen_link() -> None:
+    """The sender chooses the link, which is then mailed to an unverified address."""
+    fields = {"format": "text", "email": "other@example.org", "request": Key(site, "x").request(federation(), name="x")}
+    link = site.ready["inbox"].rstrip("/") + "/status/" + "a" * 40
+    assert site.requester().post(link + "-call-this-number/join", fields).status == 404
+
+
+@using(outside_the_council)
+def test_reassigned() -> None:
+    one = Applicant("moh")
+    press(one.page("received"))
+    check_lost_offer(one, site.fedcat("host", "invite", "moh=Other,country=UG", "--user", one.email).stdout.strip())
+
+
+@using(outside_the_council)
+def test_restore() -> None:
+    """Restoring keeps the applications, but not the editors that were offered after the backup."""
+    kept, again, lost, rival = (Applicant(name) for name in ("kept", "again", "lost", "next"))
+    press(kept.page("received"))
+    site.fedcat("backup", site.work / "backup")
+    press(again.page("received"))
+    press(lost.page("received"))
+    site.stop_editor()
+    site.stop_node()
+    site.fedcat("restore", site.work / "backup", "--yes")
     site.start_node()
     site.start_editor()
-    site.fedcat("member", "set", "--inbox", site.ready["inbox"], "--applications", "yes")
-    return site.sign_in("amina", "editor"), appoint(site.dir, "amina", ORIGIN)
+    for one in kept, again, lost, rival:
+        one.link = site.ready["inbox"].rstrip("/") + one.link[one.link.index("/status/"):]
+    press(rival.page("received", name="lost"))
+    check_lost_offer(lost, rival.editor_link())
+    press(again.page("received"))
+    assert "/invitation/" in kept.editor_link() and "/invitation/" in again.editor_link()
 
 
-with InboxSite(start=False) as site, socket.socket() as closed:
-    closed.bind(("127.0.0.1", 0))  # it refuses connections, so that mail stays in the queue
-    site.environment.update(FEDCAT_EDITOR_MAIL_SERVER=f"smtp://127.0.0.1:{closed.getsockname()[1]}",
-                            FEDCAT_EDITOR_MAIL_FROM="data@example.org")
-    amina, passkey = start("--council=nbs,uni", "--threshold=2")
-    test_conversation()
-    test_revocation()
-    waiting = test_offer(), test_fingerprint()
-    test_invited()
-    test_motion(*waiting)
-with InboxSite(start=False) as site:
-    amina, passkey = start("--council=uni")
-    test_download()
-    test_stale_spam()
-    test_changed_request()
-    test_two_requests()
-    test_chosen_link()
-    test_reassigned()
-    test_restore()
+run_tests(on_the_council, in_order=True)

@@ -13,6 +13,7 @@ import time
 import urllib.request
 
 from client import BUILD, Site, wait_for
+from runner import run_tests
 
 SERVICES = {"backup", "editor", "inbox", "mail", "harvester", "scanner"}
 RESTORE_LOCK = struct.pack("hhqqi4x", fcntl.F_RDLCK, os.SEEK_SET, 100, 1, 0)
@@ -58,7 +59,7 @@ def watch(*choices: str, status: int = 0) -> None:
     site.fedcat("doctor", *(f"--watch={choice}" for choice in choices), status=status)
 
 
-def check_backup() -> None:
+def test_backup() -> None:
     watch("backup")
     expect("backup", 0, "waiting for the first successful run")
     age("watch/backup", 72)
@@ -80,7 +81,7 @@ def check_backup() -> None:
     expect("backup", None)
 
 
-def check_scanner() -> None:
+def test_scanner() -> None:
     watch("scanner")
     (site.dir / "scan/scanner.result").unlink()
     age("scan/last-success", 240)  # as version 0.4.0 left it
@@ -94,7 +95,7 @@ def check_scanner() -> None:
     expect("scanner", 0, "less than an hour ago")
 
 
-def check_editor() -> None:
+def test_editor() -> None:
     site.start_editor("--inbox-listen=127.0.0.1:0")
     expect("editor", 0)
     expect("inbox", None)
@@ -112,7 +113,7 @@ def check_editor() -> None:
     site.stop_editor()
 
 
-def check_mail() -> None:
+def test_mail() -> None:
     (site.dir / "editor/mail").mkdir()
     for hours in 0, 1:
         age("editor/mail/one.json", hours)
@@ -124,7 +125,9 @@ def check_mail() -> None:
     assert [checks(command)["mail"]["state"] for command in ("health", "doctor")] == ["ok", "warning"]
 
 
-def check_exclusion() -> None:
+def test_exclusion() -> None:
+    site.fedcat("backup", backup)
+    site.stop_node()
     for name, command, sign in ("harvester", ["harvest"], "spool"), ("scanner", ["scan", "--watch=1"], "scan"):
         shutil.rmtree(site.dir / sign, ignore_errors=True)
         process = subprocess.Popen([BUILD / "fedcat", *command, "--dir", site.dir], env=site.environment)
@@ -141,7 +144,7 @@ def check_exclusion() -> None:
     os.close(lock)
 
 
-def check_restore() -> None:
+def test_restore() -> None:
     assert "or scheduled: editor, mail, scanner\n" in site.fedcat("restore", backup, "--yes").stdout
     assert (site.dir / "editor/mail/one.json").exists() and not (backup / "editor/mail").exists()
     assert not list(site.dir.glob("replaced-*/editor/mail"))
@@ -163,11 +166,4 @@ with Site(start=False) as site:
     for invalid in "back", "backups", "backup=", "backup=-1", "backup=3651", "editor=2", "=off":
         watch(invalid, status=2)
     assert not metric("failing") and not checks("health") and not checks("doctor")
-    check_backup()
-    check_scanner()
-    check_editor()
-    check_mail()
-    site.fedcat("backup", backup)
-    site.stop_node()
-    check_exclusion()
-    check_restore()
+    run_tests(in_order=True)

@@ -11,6 +11,7 @@ import subprocess
 
 from client import BUILD
 from inboxing import InboxSite
+from runner import run_tests
 from smtp import MailServer, PASSWORD, USER
 
 CANCEL = "\x04"
@@ -94,14 +95,6 @@ def test_later_runs() -> None:
     assert "url = https://work.localhost\n" in config.read_text()
 
 
-def test_private_authority() -> None:
-    shutil.rmtree(site.work / "new")
-    converse([("editor", "edit.localhost"), ("first user", "amina@example.org"), ("complaints", ""),
-              ("Mail server", mail.url), ("Sender", USER), ("User name", USER), ("Password", PASSWORD),
-              ("--mail-ca-file FILE", CANCEL)],
-             "--create", "F", "--as", "a=A,country=KE", "--url", "https://data.localhost", status=4, has_ca=False)
-
-
 def test_restore() -> None:
     """Answers from before a restore do not override the restored settings."""
     site.fedcat("setup", "--no-services", "--url", "https://kept.localhost", "--editor-url", "https://edit.localhost")
@@ -114,6 +107,14 @@ def test_restore() -> None:
     assert "public-url = https://kept.localhost\n" in (site.work / "new/config").read_text()
 
 
+def test_private_authority() -> None:
+    shutil.rmtree(site.work / "new")
+    converse([("editor", "edit.localhost"), ("first user", "amina@example.org"), ("complaints", ""),
+              ("Mail server", mail.url), ("Sender", USER), ("User name", USER), ("Password", PASSWORD),
+              ("--mail-ca-file FILE", CANCEL)],
+             "--create", "F", "--as", "a=A,country=KE", "--url", "https://data.localhost", status=4, has_ca=False)
+
+
 with InboxSite(start=False) as site:
     site.start_node()
     site.start_editor()
@@ -121,8 +122,4 @@ with InboxSite(start=False) as site:
     site.fedcat("member", "set", "--inbox", site.ready["inbox"], "--applications", "yes")
     mail = MailServer(site.work)
     environment = {**site.environment, "XDG_STATE_HOME": str(site.work / "state"), "TERM": "xterm", "COLUMNS": "200"}
-    test_first_run()
-    test_second_run()
-    test_later_runs()
-    test_restore()
-    test_private_authority()
+    run_tests(in_order=True)

@@ -8,6 +8,7 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from client import Site  # noqa: E402
+from runner import run_tests  # noqa: E402
 from test_scan_results import ask  # noqa: E402
 
 
@@ -124,23 +125,6 @@ def test_adoption(site: Site) -> None:
     assert run(site, None, *items[2:], prefix="p-", withdraw_missing=True) == {"unchanged": 1098, "withdrawn": 1}
 
 
-def test_kill_and_restore(site: Site) -> None:
-    items = [item(f"k-{number}", f"Kiln {number}") for number in range(4500)]
-    kept = ask(site, {"op": "publish-begin", "source": {"name": "k"}}, {"op": "publish-put", "items": items})["kept"]
-    site.stop_node(kill=True)
-    site.start_node()
-    before = rows(site, "k")
-    assert 0 < kept <= len(before) < len(items)
-    assert all(row["state"] == "listed" and "adoptable" not in row for row in before)
-    site.fedcat("backup", site.work / "backup")
-    site.stop_node()
-    shutil.rmtree(site.dir)
-    site.fedcat("restore", site.work / "backup")
-    site.fedcat("audit")
-    site.start_node()
-    assert rows(site, "k") == before
-
-
 def test_settings(site: Site) -> None:
     portal = {"url": "https://data.example/", "every_s": 3600}
     for url in ("file:///data.csv", "data.csv", "--help", "ftp://data.example/", "http://", "http://a.example/\nb"):
@@ -165,12 +149,27 @@ def test_settings(site: Site) -> None:
     call(site, "source-remove", name="w")
 
 
+def test_kill_and_restore(site: Site) -> None:
+    items = [item(f"k-{number}", f"Kiln {number}") for number in range(4500)]
+    kept = ask(site, {"op": "publish-begin", "source": {"name": "k"}}, {"op": "publish-put", "items": items})["kept"]
+    site.stop_node(kill=True)
+    site.start_node()
+    before = rows(site, "k")
+    assert 0 < kept <= len(before) < len(items)
+    assert all(row["state"] == "listed" and "adoptable" not in row for row in before)
+    site.fedcat("backup", site.work / "backup")
+    site.stop_node()
+    shutil.rmtree(site.dir)
+    site.fedcat("restore", site.work / "backup")
+    site.fedcat("audit")
+    site.start_node()
+    assert rows(site, "k") == before
+
+
 def main() -> None:
     with Site(start=False) as site:
         site.start_node()
-        for test in (test_ownership, test_edits, test_holds, test_adoption, test_settings, test_kill_and_restore):
-            print(test.__name__, flush=True)
-            test(site)
+        run_tests(site=site)
 
 
 if __name__ == "__main__":

@@ -7,6 +7,7 @@ import sys
 
 sys.dont_write_bytecode = True
 from client import USER_HEADER, Browser, Page, Site  # noqa: E402
+from runner import run_tests  # noqa: E402
 from test_datasets import BY, titles  # noqa: E402
 from test_form import REVIEW, SAVE, dataset, edit, stored  # noqa: E402
 from uploading import listings, publish  # noqa: E402
@@ -180,10 +181,7 @@ def test_an_approver_may_only_leave_rows_out(site: Site, user: Browser) -> None:
 def main() -> None:
     with Site() as site:
         user = site.sign_in("amina")
-        for name, test in list(globals().items()):
-            if name.startswith("test_"):
-                print(name, flush=True)
-                test(site, user)
+        run_tests(site=site, user=user, in_order=True)
 
 
 if __name__ == "__main__":

@@ -8,6 +8,7 @@ import subprocess
 
 from client import BUILD, SECRET_HEADER, USER_HEADER, Browser, Page, wait_for
 from inboxing import FIELDS, InboxSite, send_request
+from runner import run_tests
 
 
 class Host(InboxSite):
@@ -117,6 +118,4 @@ with Host() as host:
     hook.chmod(0o700)
     host.stop_editor()
     host.start_editor("--inbox-hook", str(hook))
-    for test in test_separation, test_terms, test_limits, test_restore_and_expiry, test_erasure_and_removal:
-        print(test.__name__, flush=True)
-        test(host)
+    run_tests(site=host, in_order=True)

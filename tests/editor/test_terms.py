@@ -10,6 +10,7 @@ import sys
 
 sys.dont_write_bytecode = True
 from client import Browser, Site  # noqa: E402
+from runner import run_tests  # noqa: E402
 from test_form import REVIEW, SAVE, dataset, edit, publish, stored  # noqa: E402
 
 BY = "https://creativecommons.org/licenses/by/4.0/"
@@ -129,9 +130,7 @@ def test_columns_survive_any_quoting(site: Site, user: Browser) -> None:
 def main() -> None:
     with Site() as site:
         user = site.sign_in("amina")
-        for name, test in list(globals().items()):
-            if name.startswith("test_"):
-                test(site, user)
+        run_tests(site=site, user=user)
 
 
 if __name__ == "__main__":

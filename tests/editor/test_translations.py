@@ -2,16 +2,19 @@
 """Stored machine translations survive every way of publishing, and appear in searches, pages, exports and the form."""
 from __future__ import annotations
 
+import contextlib
 import hashlib
 import io
 import json
 import sys
+from collections.abc import Iterator
 from typing import Any
 
 import openpyxl
 
 sys.dont_write_bytecode = True
 from client import Browser, Parser, Site  # noqa: E402
+from runner import run_tests  # noqa: E402
 from test_scan_results import ask, fetch, publish_file, put  # noqa: E402
 from uploading import listings, publish, review, upload  # noqa: E402
 
@@ -40,7 +43,7 @@ def stored(site: Site) -> Any:
     return {name: record["text"] for name, record in listings(site)["birds"].get("extra", {}).get(KEY, {}).items()}
 
 
-def test_publish(site: Site, _: Browser, *options: str) -> None:
+def test_publish(site: Site, *options: str) -> None:
     assert publish_file(site, source(), *options) == (0, 1)
     assert publish_file(site, source(description={"de": DESCRIPTION.replace(" ", "  ")}), *options) == (0, 1)
     assert publish_file(site, source(version="2"), *options) == (1, 0) and stored(site) == TEXTS
@@ -50,11 +53,7 @@ def test_publish(site: Site, _: Browser, *options: str) -> None:
     assert stored(site) == {"description": TEXTS["description"]}
 
 
-def test_source(site: Site, user: Browser) -> None:
-    test_publish(site, user, "--source", "survey")
-
-
-def test_push(site: Site, _: Browser) -> None:
+def test_push(site: Site) -> None:
     token = site.fedcat("token", "make", "library").stdout.strip()
     for content, outcome in ((source(), "unchanged"), (source(version="2"), "changed")):
         body = json.dumps(json.loads(content)["listing"]).encode()
@@ -62,7 +61,7 @@ def test_push(site: Site, _: Browser) -> None:
         assert stored(site) == TEXTS
 
 
-def test_exports(site: Site, _: Browser) -> None:
+def test_exports(site: Site) -> None:
     for name in ("native", "datajson", "dcat-us-3", "ckan", "jsonld", "turtle", "rdfxml", "ntriples"):
         text = site.fedcat("export", "--format", name).stdout
         is_rdf = name in ("jsonld", "turtle", "rdfxml", "ntriples")
@@ -77,7 +76,7 @@ def test_exports(site: Site, _: Browser) -> None:
     assert listings(site)["birds"]["title"] == {"de": TITLE} and stored(site) == TEXTS
 
 
-def test_pages(site: Site, _: Browser) -> None:
+def test_pages(site: Site) -> None:
     for path in ("/?", "/?q=Kiebitze&", "/listing/nbs/birds?"):
         for lang, title in TEXTS["title"].items():
             text = fetch(site, f"{path}lang={lang}")
@@ -126,7 +125,11 @@ def test_bulk_and_workbook(site: Site, user: Browser) -> None:
     assert stored(site) == {"title": TEXTS["title"]}
 
 
-def test_search(site: Site, _: Browser) -> None:
+def test_source(site: Site) -> None:
+    test_publish(site, "--source", "survey")
+
+
+def test_search(site: Site) -> None:
     def found(*words: str) -> list[str]:
         return [hit["id"] for hit in site.json("search", *words)["hits"]]
 
@@ -136,15 +139,17 @@ def test_search(site: Site, _: Browser) -> None:
     assert found("--language", "zh") == [] and "birds" in found("--language", "de")
 
 
+@contextlib.contextmanager
+def translated(site: Site) -> Iterator[None]:
+    publish_file(site, source())
+    translate(site)
+    yield
+
+
 def main() -> None:
     with Site() as site:
         user = site.sign_in("amina")
-        for test in (test_publish, test_push, test_exports, test_pages, test_editor, test_bulk_and_workbook,
-                     test_source, test_search):
-            print(test.__name__, flush=True)
-            publish_file(site, source())
-            translate(site)
-            test(site, user)
+        run_tests(translated, fresh=True, site=site, user=user)
 
 
 if __name__ == "__main__":

@@ -1,12 +1,15 @@
 #!/usr/bin/env python3
 """Later uploads: the suggested source, its layout, and the adoption of listings without a source."""
+import contextlib
 import hashlib
 import json
 import re
 import sys
+from collections.abc import Iterator
 
 sys.dont_write_bytecode = True
 from client import Browser, Page, Site  # noqa: E402
+from runner import run_tests  # noqa: E402
 from test_source_requests import call  # noqa: E402
 from test_upload import doubtful, field, use, workbook  # noqa: E402
 from uploading import columns, listings, publish, review, settle, upload  # noqa: E402
@@ -341,12 +344,11 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
     assert value(page, field(page, "Version [version]")) == "omit", page
 
 
+@contextlib.contextmanager
+def new_site() -> Iterator[dict[str, object]]:
+    with Site() as site:
+        yield {"site": site, "amina": site.sign_in("amina")}
+
+
 if __name__ == "__main__":
-    for test in (test_same_template, test_few_known_rows, test_changing_file, test_adoption, test_known_headings,
-                 test_omitted_restrictions, test_renamed_mapped_columns,
-                 test_routine_update, test_empty_columns, test_lost_terms,
-                 test_renamed_columns, test_categories, test_earlier_layout, test_held_copies,
-                 test_number_of_missing_row, test_copy_of_deleted_row, test_first_choices, test_sheets_and_open_drafts):
-        print(test.__name__, flush=True)
-        with Site() as running:
-            test(running, running.sign_in("amina"))
+    run_tests(new_site, fresh=True)

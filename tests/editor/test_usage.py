@@ -13,6 +13,7 @@ import urllib.request
 
 from client import BUILD, Page, wait_for
 from inboxing import FIELDS, InboxSite, send_request
+from runner import run_tests
 
 DAY_S = 86400
 FORMULA = '=HYPERLINK("x") <b>稲'
@@ -141,8 +142,4 @@ with Host() as site:
     site.fedcat("host", "add", "ngo")
     site.fedcat("editor", "invite", "amina", "--member", "ngo", "--proxy")
     amina = site.sign_in("amina")
-    test_no_figures()
-    test_figures()
-    test_hosted_member()
-    test_expiry_and_erasure()
-    test_off()
+    run_tests(in_order=True)

@@ -17,6 +17,7 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from client import Site, wait_for  # noqa: E402
+from runner import run_tests  # noqa: E402
 from test_scan_results import ask  # noqa: E402
 
 NOW = time.gmtime().tm_year * 12 + time.gmtime().tm_mon - 1
@@ -211,24 +212,6 @@ def test_false_figures(site: Site, liar: Peer) -> None:
     assert totals(site)["tea"] == (315, 0)
 
 
-def test_sums(site: Site) -> None:
-    """A URL's latest figure replaces its earlier one, the highest of a node counts, and nodes are added."""
-    seed = int(os.environ.get("SEED", random.randrange(1 << 32)))
-    print("SEED", seed)
-    chance, expected = random.Random(seed), totals(site)
-    latest: dict[tuple[str, int, str], dict[str, int]] = {}
-    for _ in range(40):
-        node, url = chance.choice("abc") * 16, chance.choice("xyz")
-        rows = {(chance.choice(MANY[:3]), chance.randrange(3)): chance.randrange(1, 1000) for _ in range(4)}
-        for (name, ago), clicks in rows.items():
-            latest.setdefault((name, ago, node), {})[url] = clicks
-        page = {"node": node, "usage": [row(name, 0, clicks, ago) for (name, ago), clicks in rows.items()]}
-        assert ask(site, {"op": "usage-store", "url": url, "page": page}) == {"own": False}
-    for (name, _, _), by_url in latest.items():
-        expected[name] = (expected[name][0], expected[name][1] + max(by_url.values()))
-    assert totals(site) == expected
-
-
 def test_takedown(site: Site) -> None:
     before = totals(site)
     site.fedcat("hide", "nbs/rice", "--reason", "legal")
@@ -250,6 +233,24 @@ def test_takedown(site: Site) -> None:
     wait_for(lambda: not any(record("rice") in path.read_bytes() for path in site.dir.glob("usage/nbs/*")), "the sweep")
 
 
+def test_sums(site: Site) -> None:
+    """A URL's latest figure replaces its earlier one, the highest of a node counts, and nodes are added."""
+    seed = int(os.environ.get("SEED", random.randrange(1 << 32)))
+    print("SEED", seed)
+    chance, expected = random.Random(seed), totals(site)
+    latest: dict[tuple[str, int, str], dict[str, int]] = {}
+    for _ in range(40):
+        node, url = chance.choice("abc") * 16, chance.choice("xyz")
+        rows = {(chance.choice(MANY[:3]), chance.randrange(3)): chance.randrange(1, 1000) for _ in range(4)}
+        for (name, ago), clicks in rows.items():
+            latest.setdefault((name, ago, node), {})[url] = clicks
+        page = {"node": node, "usage": [row(name, 0, clicks, ago) for (name, ago), clicks in rows.items()]}
+        assert ask(site, {"op": "usage-store", "url": url, "page": page}) == {"own": False}
+    for (name, _, _), by_url in latest.items():
+        expected[name] = (expected[name][0], expected[name][1] + max(by_url.values()))
+    assert totals(site) == expected
+
+
 def main() -> None:
     alias, liar, site, uni = Peer(), Peer(), Site(start=False), Site(start=False)
     site.others = ("uni=University,country=TZ", f"alias=Alias,country=UG,address={alias.url}",
@@ -261,13 +262,7 @@ def main() -> None:
                 {"downloadURL": "https://example.org/data.csv"}]}} for name in ("rice", "tea", "coffee", ODD, *MANY)],
                 "--force-new-log")
             site.start_node("--log-level=debug")
-            test_counting(site)
-            test_settings(site)
-            test_failed_write(site)
-            test_collection(site, uni, alias, liar)
-            test_false_figures(site, liar)
-            test_takedown(site)
-            test_sums(site)
+            run_tests(site=site, uni=uni, alias=alias, liar=liar, in_order=True)
         finally:
             uni.stop_node()
             shutil.rmtree(uni.work)

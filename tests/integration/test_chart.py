@@ -14,6 +14,9 @@ from typing import Any
 
 import yaml
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "editor"))
+from runner import run_tests  # noqa: E402
+
 TOP = Path(__file__).resolve().parents[2]
 SOURCE = TOP / "tools/container"
 SHIPPED = list(yaml.safe_load_all((SOURCE / "kubernetes.yaml").read_text()))
@@ -27,6 +30,9 @@ def helm(values: dict[str, Any]) -> subprocess.CompletedProcess[str]:
 
 
 def render(**values: Any) -> list[Any]:
+    if not shutil.which("helm"):
+        print("SKIPPED: kubernetes.yaml is valid, but comparing it with the chart requires helm")
+        sys.exit(77)
     result = helm(values)
     assert result.returncode == 0, result.stderr
     return [item for item in yaml.safe_load_all(result.stdout) if item]
@@ -66,6 +72,26 @@ def test_memory() -> None:
         assert containers[name]["resources"]["limits"]["memory"] == f"{max(sizes)}Gi"
     services = yaml.safe_load((SOURCE / "member/compose.yaml").read_text())["services"]
     assert services["node"]["mem_limit"] == services["backup"]["mem_limit"] == f"${{NODE_MEMORY:-{max(sizes)}g}}"
+
+
+def test_compose_embedder() -> None:
+    overlay = yaml.safe_load(re.sub(r"\$\{\w+:-(.*?)\}", r"\1", (SOURCE / "member/semantic.yaml").read_text()))
+    for compose, node in (EXAMPLE, "bureau"), (overlay, "node"):
+        service = compose["services"]["embedder"]
+        check_llama(service["command"], service["image"], service["mem_limit"])
+        assert not {"ports", "secrets", "environment", "volumes_from", "network_mode"} & set(service)
+        assert service["volumes"] == ["./models:/models:ro,z"] and service["user"] == "65534:65534"
+        assert service["read_only"] and service["cap_drop"] == ["ALL"]
+        assert service["networks"] == ["embedder"] and compose["networks"]["embedder"] == {"internal": True}
+        assert {name for name, one in compose["services"].items()
+                if "embedder" in one.get("networks", [])} == {node, "embedder"}
+    assert EXAMPLE["services"]["embedder"]["profiles"] == ["semantic"]
+    assert "FEDCAT_EMBEDDER" not in EXAMPLE["services"]["bureau"]["environment"]
+    assert overlay["services"]["node"]["environment"] == {"FEDCAT_EMBEDDER": "http://embedder:8080/v1"}
+
+
+def test_shipped_file() -> None:
+    assert render() == SHIPPED, "run: helm template tools/container/chart >tools/container/kubernetes.yaml"
 
 
 def test_values() -> None:
@@ -135,22 +161,6 @@ def test_external_embedder() -> None:
                             "FEDCAT_EMBEDDER_KEY_FILE": "/run/secrets/embedder/key"}.items(), node
 
 
-def test_compose_embedder() -> None:
-    overlay = yaml.safe_load(re.sub(r"\$\{\w+:-(.*?)\}", r"\1", (SOURCE / "member/semantic.yaml").read_text()))
-    for compose, node in (EXAMPLE, "bureau"), (overlay, "node"):
-        service = compose["services"]["embedder"]
-        check_llama(service["command"], service["image"], service["mem_limit"])
-        assert not {"ports", "secrets", "environment", "volumes_from", "network_mode"} & set(service)
-        assert service["volumes"] == ["./models:/models:ro,z"] and service["user"] == "65534:65534"
-        assert service["read_only"] and service["cap_drop"] == ["ALL"]
-        assert service["networks"] == ["embedder"] and compose["networks"]["embedder"] == {"internal": True}
-        assert {name for name, one in compose["services"].items()
-                if "embedder" in one.get("networks", [])} == {node, "embedder"}
-    assert EXAMPLE["services"]["embedder"]["profiles"] == ["semantic"]
-    assert "FEDCAT_EMBEDDER" not in EXAMPLE["services"]["bureau"]["environment"]
-    assert overlay["services"]["node"]["environment"] == {"FEDCAT_EMBEDDER": "http://embedder:8080/v1"}
-
-
 def test_invalid_values() -> None:
     cases: list[tuple[dict[str, Any], str]] = [
         ({"hosts": "data.example.org"}, "hosts"), ({"host": "https://data.example.org"}, "host"),
@@ -174,13 +184,4 @@ def test_invalid_values() -> None:
 
 
 check_pod(SHIPPED)
-test_memory()
-test_compose_embedder()
-if not shutil.which("helm"):
-    print("SKIPPED: kubernetes.yaml is valid, but comparing it with the chart requires helm")
-    sys.exit(77)
-assert render() == SHIPPED, "run: helm template tools/container/chart >tools/container/kubernetes.yaml"
-test_values()
-test_llama()
-test_external_embedder()
-test_invalid_values()
+run_tests()

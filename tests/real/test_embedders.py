@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 """Semantic search with the real llama.cpp, Ollama and model, started with the commands of the manual.
 
-Usage: test_embedders.py [llama] [ollama]
+TEST_FUNCTION=ollama selects one server.
 
 LLAMA_BIN and OLLAMA_BIN name directories with existing programs, and EMBEDDING_MODEL an existing output of
 tools/make-model.  Otherwise the programs are installed, and the model is downloaded.
 """
 from __future__ import annotations
 
+import contextlib
 import functools
 import json
 import os
@@ -16,6 +17,7 @@ import subprocess
 import sys
 import textwrap
 import urllib.parse
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -23,6 +25,7 @@ from running import DIRECT, TOP, free_port, install, server
 
 sys.path.append(str(TOP / "tests/editor"))
 from client import Site, wait_for  # noqa: E402
+from runner import run_tests  # noqa: E402
 
 BLOCKS = [textwrap.dedent(text) for text in
           re.findall(r"(?m)(?:^    .*\n)+", (TOP / "docs/reference/semantic-search.md").read_text())]
@@ -123,13 +126,12 @@ def test_ollama(site: Site) -> None:
     check_outage(site)
 
 
-def main() -> None:
-    tests = {"llama": test_llama, "ollama": test_ollama}
-    for name in sys.argv[1:] or tests:
-        with Site(start=False) as site:
-            link_model(site)
-            tests[name](site)
+@contextlib.contextmanager
+def new_site() -> Iterator[dict[str, object]]:
+    with Site(start=False) as site:
+        link_model(site)
+        yield {"site": site}
 
 
 if __name__ == "__main__":
-    main()
+    run_tests(new_site, fresh=True)

@@ -15,8 +15,9 @@ import urllib.parse
 from collections.abc import Iterator
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(TOP / "tests/cli"))
+sys.path[:0] = [str(TOP / "tests/cli"), str(TOP / "tests/editor")]
 from harvester import Member  # noqa: E402
+from runner import run_tests  # noqa: E402
 
 COUNT = 23  # three pages
 
@@ -78,7 +79,7 @@ def check_titles(member: Member, numbers: set[int]) -> None:
     assert found == {f"r{n}": [title(n)] for n in numbers}, (member.url, found)
 
 
-def check_pycsw(member: Member, work: pathlib.Path) -> None:
+def test_pycsw(member: Member, work: pathlib.Path) -> None:
     def change(statement: str) -> None:
         with contextlib.closing(sqlite3.connect(work / "csw.db")) as database, database:
             database.execute(statement)
@@ -121,7 +122,7 @@ def check_pycsw(member: Member, work: pathlib.Path) -> None:
         check_titles(member, numbers - {20})
 
 
-def check_pygeoapi(member: Member, work: pathlib.Path) -> None:
+def test_pygeoapi(member: Member, work: pathlib.Path) -> None:
     def store() -> None:
         (work / "records.json").write_text(json.dumps({"_default": {str(n + 1): {
             "id": f"r{n}", "type": "Feature", "geometry": None,
@@ -166,8 +167,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as name:
         work = pathlib.Path(name)
         member = Member(work)
-        check_pycsw(member, work)
-        check_pygeoapi(member, work)
+        run_tests(member=member, work=work, in_order=True)
 
 
 if __name__ == "__main__":

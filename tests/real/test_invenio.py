@@ -20,6 +20,7 @@ sys.path += [str(TOP / "tests/bench"), str(TOP / "tests/editor")]
 import servers  # noqa: E402
 from client import BUILD, Site  # noqa: E402
 from repositories import MD5, TABLE  # noqa: E402
+from runner import run_tests  # noqa: E402
 from test_repositories import DOI, by_title, download, harvest, public_titles  # noqa: E402
 from uploading import listings  # noqa: E402
 
@@ -59,7 +60,7 @@ def invenio() -> Iterator[str]:
         yield f"http://127.0.0.1:{web}"
 
 
-def check_rest(url: str) -> None:
+def test_rest(url: str) -> None:
     with Site(start=False) as site:
         harvest(site, url + "/communities/farms")
         assert set(by_title(site)) == {"Old yields", "Yields", "Farmers"}
@@ -77,14 +78,14 @@ def check_rest(url: str) -> None:
             assert json.load(response)["hits"]["total"] == total
 
 
-def check_oai(url: str) -> None:
+def test_oai(url: str) -> None:
     for query, titles in (("verb=Identify", OPEN), ("verb=ListRecords&metadataPrefix=oai_datacite", set())):
         with Site(start=False) as site:
             report = harvest(site, f"{url}/oai2d?{query}")
             assert (report["new"], report["rejected"]) == (7, 0) and public_titles(site) == titles, report
 
 
-def check_upgrade(url: str, old: pathlib.Path) -> None:
+def test_upgrade(url: str, old: pathlib.Path) -> None:
     source = (url, "--source", "rdm", "--accept-layout", "--withdraw-missing", "--yes")
     with Site(start=False) as site:
         site.build = old
@@ -100,9 +101,7 @@ def check_upgrade(url: str, old: pathlib.Path) -> None:
 def main() -> None:
     old = directory_from(TOP / "tests/upgrade/build_release.sh", "0.4.0")
     with invenio() as url:
-        check_rest(url)
-        check_oai(url)
-        check_upgrade(url, old)
+        run_tests(url=url, old=old)
 
 
 if __name__ == "__main__":

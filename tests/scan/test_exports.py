@@ -5,6 +5,7 @@ from typing import Any
 
 from files import Server
 from client import Site
+from runner import run_tests
 from tables import ALL, NAMES, TABLES, scan_tables
 from test_dataset_page import snippets
 from test_member import listing_page, portal
@@ -32,7 +33,7 @@ def extracted(site: Site, name: str) -> dict[str, Any]:
             for each in exports(site, name)[1].get("recordSet", []) for field in each["field"]}
 
 
-def check_croissant(site: Site) -> None:
+def test_croissant(site: Site) -> None:
     for name, table in TABLES.items():
         names = [field["name"] for field in extracted(site, name).values()]
         assert names == (table.names if table.croissant == ALL else table.croissant), (name, names)
@@ -45,7 +46,7 @@ def check_croissant(site: Site) -> None:
         assert exports(site, name)[1]["distribution"][0]["encodingFormat"] == media_type, name
 
 
-def check_resources(site: Site) -> None:
+def test_resources(site: Site) -> None:
     for name, written, dialect, types in (
             ("table.txt", "csv", {"delimiter": ",", "headerRows": [1]}, "string integer number"),
             ("spaces.csv", "csv", {"delimiter": ",", "headerRows": [1]}, "string integer number"),
@@ -70,7 +71,7 @@ def check_resources(site: Site) -> None:
     assert python.endswith(', sheet_name="Données", skiprows=2)') and 'sheet = "Données", skip = 2' in r, (python, r)
 
 
-def check_new_versions(site: Site, server: Server) -> None:
+def test_new_versions(site: Site, server: Server) -> None:
     """The description survives publishing, also while the source adds and removes its own schema."""
     assert scan(site, server, "--recheck")["published"] == 0
     before = exports(site, "unnamed.csv")[0]
@@ -86,9 +87,7 @@ def main() -> None:
     with Site(start=False) as site:
         site.start_node()
         scan_tables(site, server, TABLES)
-        check_croissant(site)
-        check_resources(site)
-        check_new_versions(site, server)
+        run_tests(site=site, server=server)
 
 
 if __name__ == "__main__":

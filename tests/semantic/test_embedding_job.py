@@ -2,6 +2,7 @@
 """Each text is embedded once, and its vector leaves the disk with its last visible listing."""
 from __future__ import annotations
 
+import contextlib
 import json
 import math
 import os
@@ -9,13 +10,15 @@ import re
 import shutil
 import signal
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 from searcher import Node, eventually
 from service import embed
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tools/dev"))
+sys.path += [str(Path(__file__).resolve().parents[2] / name) for name in ("tools/dev", "tests/editor")]
 import state_table  # noqa: E402
+from runner import no_setup, run_tests, using  # noqa: E402
 
 
 def title(number: int) -> str:
@@ -67,7 +70,7 @@ def configure(node: Node, is_on: bool) -> None:
     (node.dir / "config").write_text(f"embedder = {node.service.url}\n" if is_on else "")
 
 
-def check_embedded_once(node: Node) -> None:
+def test_embedded_once(node: Node) -> None:
     put(node, {f"t{i}": title(i) for i in range(30)} | {"twin": title(0), "secret": title(99)})
     node.fedcat("hide", "nbs/secret", "--reason", "legal")
     configure(node, True)
@@ -92,7 +95,7 @@ def check_embedded_once(node: Node) -> None:
     assert settle(node, 31) == []
 
 
-def check_overwritten(node: Node) -> None:
+def test_overwritten(node: Node) -> None:
     node.fedcat("withdraw", "twin")
     put(node, {"t4": title(40)})
     assert counts(node) != (30, 0, 0) or node.service.texts
@@ -130,7 +133,7 @@ def check_overwritten(node: Node) -> None:
     assert settle(node, 23) == []
 
 
-def check_refused(node: Node) -> None:
+def test_refused(node: Node) -> None:
     node.service.set(refuse="poison")
     put(node, {"a": title(50), "b": "poison", "c": title(51)})
     assert set(settle(node, 25, skipped=1)) == {title(50), "poison", title(51)}
@@ -141,7 +144,7 @@ def check_refused(node: Node) -> None:
     assert settle(node, 25) == []
 
 
-def check_rebuilt(node: Node) -> None:
+def test_rebuilt(node: Node) -> None:
     os.truncate(node.dir / "vectors/data", 100)
     node.service.wait_for(lambda: node.service.texts)
     assert len(settle(node, 25)) == 25
@@ -158,7 +161,7 @@ def check_rebuilt(node: Node) -> None:
     node.service.set(model="first")
 
 
-def check_deleted(node: Node) -> None:
+def test_deleted(node: Node) -> None:
     backup = Path(node.work.name, "backup")
     node.fedcat("backup", str(backup))
     assert not list(backup.rglob("vectors"))
@@ -197,7 +200,8 @@ def check_deleted(node: Node) -> None:
     node.stop()
 
 
-def check_turns() -> None:
+@using(no_setup)
+def test_turns() -> None:
     """A member with few listings does not wait for one with many."""
     with Node() as node:
         both = Path(node.work.name, "both")
@@ -215,12 +219,10 @@ def check_turns() -> None:
         assert max(len(request["input"]) for request in node.service.requests) == 8
 
 
-def main() -> None:
+@contextlib.contextmanager
+def new_node() -> Iterator[dict[str, object]]:
     with Node() as node:
-        for check in check_embedded_once, check_overwritten, check_refused, check_rebuilt, check_deleted:
-            print(check.__name__, flush=True)
-            check(node)
-    check_turns()
+        yield {"node": node}
 
 
-main()
+run_tests(new_node, in_order=True)

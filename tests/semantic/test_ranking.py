@@ -3,11 +3,16 @@
 import json
 import math
 import statistics
+import sys
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 from searcher import Json, Node, eventually, ids, page_hits, page_link
 from service import embed
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "editor"))
+from runner import run_tests  # noqa: E402
 
 NOISE = " ".join(f"noise{i}" for i in range(30))
 LISTINGS: dict[str, Json] = {}
@@ -39,7 +44,7 @@ def cosine(a: list[float], b: list[float]) -> float:
     return sum(x * y for x, y in zip(a, b)) / math.hypot(*a) / math.hypot(*b)
 
 
-def check_formula(node: Node) -> None:
+def test_formula(node: Node) -> None:
     """Stored vectors are rounded, so close candidates may swap."""
     query = {"q": "forest", "translate": "no", "like": "all"}
     words = {hit["id"]: hit["score"] for hit in node.search(**query, limit=50)["hits"]}
@@ -55,7 +60,7 @@ def check_formula(node: Node) -> None:
         assert abs(ranks[name] - expected) < 0.02, (chosen, name)
 
 
-def check_exceptions(node: Node) -> None:
+def test_exceptions(node: Node) -> None:
     for query, name, place in ("Budget hospital", "title", 0), ("rain-pluie", "named", 0), ("cycling route", "full", 2):
         hits = node.semantic(q=query, translate="no")["hits"]
         assert hits[place]["id"] == name and all(hit.get("semantic") for hit in hits[:4] if hit["id"] != name), hits
@@ -65,7 +70,7 @@ def check_exceptions(node: Node) -> None:
     assert len(hits) == 10 and all("similar in meaning" in hit["explanation"] for hit in hits)
 
 
-def check_words_alone(node: Node) -> None:
+def test_words_alone(node: Node) -> None:
     cases: list[Json] = [{"q": text} for text in (
         "", '"forest f1"', "“forest f1”", "forest -f1", "forest NOT f1", "forest OR wald", "forest AND f1",
         "title:forest", "fores*", "forest country:FJ", "forest issued:2020..", "10.5281/zenodo.1")]
@@ -87,18 +92,7 @@ def check_words_alone(node: Node) -> None:
         assert node.status(path, q="forest", semantic="maybe") == 400, path
 
 
-def check_missing_vectors(node: Node) -> None:
-    """A hit without a vector gets the median; if no hit has one, only words count."""
-    node.service.set(refuse="refused")
-    node.publish([(f"late{i}", {"title": {"en": f"Forest quagga refused{i}"}}) for i in range(3)])
-    node.settle()
-    node.semantic(q="quagga", country="DE")  # the node now has the query's vector
-    answer = node.search(q="quagga", semantic="yes", limit=2)
-    assert not answer.pop("semantic")["used"] and answer == node.search(q="quagga", limit=2)
-    assert "late0" in ids(node.semantic(q="forest quagga", translate="no", limit=3))
-
-
-def check_pages(node: Node) -> None:
+def test_pages(node: Node) -> None:
     api = node.semantic(q="bosque", translate="no")
     page = node.get("/", q="bosque", translate="no")
     assert api["total"] == 0 and page_hits(page) == [{"id": name, "semantic": True} for name in ids(api)]
@@ -133,7 +127,7 @@ def call_mcp(node: Node, **arguments: str) -> Json:
     return dict(json.loads(node.fedcat("mcp", stdin=message))["result"]["structuredContent"])
 
 
-def check_commands(node: Node) -> None:
+def test_commands(node: Node) -> None:
     """Each query is new to the node, so the request waits for the service."""
     answer = eventually(lambda: (found := call_mcp(node, q="bosque bosque"))["hits"] and found)
     assert answer["total"] == 0 and all(hit["match"] == "Similar in meaning" for hit in answer["hits"])
@@ -146,14 +140,26 @@ def check_commands(node: Node) -> None:
     assert "words only" in node.fedcat("search", "bosque", "--semantic", "--offset", "0")
 
 
-def check_outage(node: Node) -> None:
+def test_missing_vectors(node: Node) -> None:
+    """A hit without a vector gets the median; if no hit has one, only words count."""
+    node.service.set(refuse="refused")
+    node.publish([(f"late{i}", {"title": {"en": f"Forest quagga refused{i}"}}) for i in range(3)])
+    node.settle()
+    node.semantic(q="quagga", country="DE")  # the node now has the query's vector
+    answer = node.search(q="quagga", semantic="yes", limit=2)
+    assert not answer.pop("semantic")["used"] and answer == node.search(q="quagga", limit=2)
+    assert "late0" in ids(node.semantic(q="forest quagga", translate="no", limit=3))
+
+
+def test_outage(node: Node) -> None:
     node.service.set(status=503)
     assert "temporarily unavailable" in node.get("/", q="forest during an outage")
     assert "temporarily unavailable" not in node.get("/", q='"forest f1"')
     assert node.search(q="forest during an outage", semantic="yes")["semantic"] == {"used": False, "pending": 0}
 
 
-def check_without_service(node: Node) -> None:
+def test_without_service(node: Node) -> None:
+    node.stop()
     assert "words only" in node.fedcat("search", "forest", "--semantic")
     node.start(has_embedder=False)
     assert node.search(q="forest", semantic="yes")["semantic"] == {"used": False, "pending": 0}
@@ -171,11 +177,7 @@ def main(node: Node) -> None:
     assert not node.search(q="topic1", semantic="yes")["semantic"]["used"] and "topic1" not in node.service.texts
     node.publish(everything[19:])
     node.settle()
-    for check in check_formula, check_exceptions, check_words_alone, check_pages, check_commands, check_missing_vectors:
-        check(node)
-    check_outage(node)
-    node.stop()
-    check_without_service(node)
+    run_tests(node=node)
 
 
 with Node() as started:

@@ -17,6 +17,7 @@ from typing import Any
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "editor"))
 from client import BUILD, TIMEOUT_S, Site, wait_for  # noqa: E402
+from runner import run_tests  # noqa: E402
 from service import FIXED, WRONG, Handler, Service  # noqa: E402
 
 KEY = "key-of-the-mock-service"
@@ -90,7 +91,135 @@ def new_query(word: str = "") -> str:
     return f"water {SECRET} n{next(numbers)} {word}".strip()
 
 
-def check_settings(site: Node, service: Service) -> None:
+def test_responses(site: Node, service: Service) -> None:
+    for framing in ("chunked", "close", "length"):
+        service.set(framing=framing)
+        site.wait_for_vectors()
+    faults: list[dict[str, Any]] = [{"wrong": name} for name in WRONG if name != "dimensions"]
+    for fault in [*faults, {"status": 307}, {"status": 500}, {"drop": True}]:
+        service.set(**fault)
+        assert site.falls_back(new_query()), fault
+        site.wait_for_doctor("warning", service.url)
+        service.set(wrong="", status=200, drop=False)
+        site.wait_for_doctor("good", "works")
+    assert all(one["path"] == "/v1/embeddings" for one in service.requests), "a redirect was followed"
+    service.set(refuse=SECRET)  # the error repeats the query
+    assert site.falls_back(new_query())
+    site.wait_for_doctor("good", "works")
+    service.set(refuse="")
+
+
+def test_outage(site: Node, service: Service) -> None:
+    site.wait_for_vectors()
+    service.set(status=500, message="out of memory")
+    site.add("Rainfall during the outage")
+    wait_for(site.is_failing, "the failure")
+    health = site.fedcat("health", "--strict", status=1).stdout
+    assert "degraded: the embedding service failed" in health and "500: out of memory" in health, health
+    assert b"500: out of memory" in site.get("/operator", client=0)[2]
+    assert site.get("/healthz")[0] == site.get("/readyz")[0] == 200
+
+    query = new_query()
+    status, headers, _ = site.get(search_path(query))
+    assert status == 200 and "ETag" not in headers and headers["Cache-Control"] == "no-store", headers
+    assert site.get(search_path(query), **{"If-None-Match": "*"})[0] == 200, "the fallback's tag was remembered"
+    assert query not in service.texts, "the node still sends queries"
+
+    service.set(status=200)
+    wait_for(lambda: not site.is_failing(), "the recovery")
+    site.wait_for_vectors()
+    wait_for(lambda: site.search("lluvia")["hits"], "the listing from the outage, which must not count as refused")
+
+    service.set(glitches=1)  # an outage that ends before the fixed sentence
+    site.add("Bicycles after a glitch")
+    service.wait_for(lambda: service.texts.count("Bicycles after a glitch") == 2)
+    wait_for(lambda: site.search("fahrrad")["hits"][0]["id"].startswith("Bicycles"), "the listing after the glitch")
+
+    service.set(refuse="Unacceptable")
+    site.add("Unacceptable forests", "Hospitals")
+    site.wait_for_vectors()
+    assert not site.is_failing()
+    service.set(refuse="", glitches=1000, glitch_status=429)
+    site.add("Roads")
+    wait_for(lambda: "cannot embed listings: HTTP status 429" in site.fedcat("health").stdout, "the failed batches")
+    service.set(glitches=0)
+    wait_for(lambda: not site.is_failing(), "the recovery of the batches")
+
+
+def test_model_change(site: Node, service: Service) -> None:
+    """One lost connection is enough to look for another model."""
+    wait_for(lambda: site.search("agua")["semantic"]["used"], "a semantic search")
+    before = service.texts.count("agua")
+    assert site.search("agua")["semantic"]["used"] and service.texts.count("agua") == before
+    service.set(model="second", glitches=1, glitch_status=0)
+    wait_for(lambda: site.search(new_query()) and service.glitches == 0, "the lost connection")
+    service.wait_for(lambda: service.texts.count("Water 0") == 2, timeout_s=50)  # before the next routine check
+    site.wait_for_vectors()
+    wait_for(lambda: site.search("agua")["semantic"]["used"], "a semantic search")
+    assert service.texts.count("agua") > before and site.search("agua")["hits"][0]["id"].startswith("Water")
+
+
+def test_tags(site: Node, service: Service) -> None:
+    """A new vector changes the results without a write to the store."""
+    path = search_path("presupuesto")
+    service.set(stall="Budget")
+    site.add("Budget")
+    service.wait_for(lambda: service.held == 1)
+    tag = wait_for(lambda: site.get(path)[1]["ETag"], "a tag")
+    assert site.get(path, **{"If-None-Match": tag})[0] == 304
+    service.set(stall=None)
+    site.wait_for_vectors()
+    status, _, body = site.get(path, **{"If-None-Match": tag})
+    assert status == 200 and json.loads(body)["hits"][0]["id"] == "Budget", body
+
+
+def test_interfaces(site: Node, service: Service) -> None:
+    """Each interface answers a query that had to wait with its second run."""
+    def mcp(query: str) -> str:
+        call = {"jsonrpc": "2.0", "id": 1, "method": "tools/call",
+                "params": {"name": "search_datasets", "arguments": {"q": query}}}
+        with contextlib.closing(http.client.HTTPConnection((site.dir / "addresses").read_text().split()[-1])) as node:
+            node.request("POST", "/mcp", json.dumps(call), {"Content-Type": "application/json"})
+            return node.getresponse().read().decode()
+
+    for ask in (mcp, lambda query: site.get("/?q=" + urllib.parse.quote(query))[2].decode(),
+                lambda query: site.fedcat("search", "--semantic", query).stdout):
+        wait_for(lambda: "Hospitals" in ask(f"krankenhaus n{next(numbers)}"), "a result at the first attempt")
+
+
+def test_stall(site: Node, service: Service) -> None:
+    """The node has three workers. All requests are answered while the service still holds its own."""
+    site.wait_for_vectors()
+    service.set(stall="stall")
+    with concurrent.futures.ThreadPoolExecutor(8) as pool:
+        crawl = [pool.submit(site.falls_back, new_query("stall")) for _ in range(16)]
+        service.wait_for(lambda: service.held == 1)
+        assert site.get("/members", client=2)[0] == site.get("/members", client=1)[0] == 200
+        assert all(one.result() for one in crawl) and service.held == 1
+        wait_for(lambda: site.search(new_query(), client=2)["semantic"]["used"], "a search beside the crawler")
+        wait_for(lambda: site.falls_back(new_query("stall"), client=2) and service.held == 2, "the second query")
+        assert site.falls_back(new_query("stall"), client=3) and service.held == 2
+        late = [text for text in service.texts if "stall" in text]
+        service.set(stall=None)
+        for query in late:
+            wait_for(lambda: site.search(query)["semantic"]["used"], "the late vector")
+        assert sum("stall" in text for text in service.texts) == 2
+
+        for end in (lambda: site.reload(f"embedder = {service.url}\nembedder-model = other\n"), site.stop_node):
+            site.wait_for_vectors()
+            word = f"halt{next(numbers)}"
+            service.set(stall=word)
+            site.add(f"Listing {word}")
+            service.wait_for(lambda: f"Listing {word}" in service.texts)
+            page = pool.submit(site.get, search_path(f"water {word}"))
+            service.wait_for(lambda: f"water {word}" in service.texts or page.done())
+            end()
+            assert page.result()[0] in (200, 503)
+            service.set(stall=None)
+        site.start_node()
+
+
+def test_settings(site: Node, service: Service) -> None:
     for url in ("http://embedder.example.org/v1", "https://ann:sesame@embedder.example.org/v1", "127.0.0.1:8080"):
         result = subprocess.run([BUILD / "fedcatd", "--check", "--dir", site.dir, "--embedder", url],
                                 capture_output=True, text=True, env=site.environment, check=False)
@@ -136,134 +265,6 @@ def check_settings(site: Node, service: Service) -> None:
     assert b'service="embedder"' not in site.get("/metrics")[2]
 
 
-def check_responses(site: Node, service: Service) -> None:
-    for framing in ("chunked", "close", "length"):
-        service.set(framing=framing)
-        site.wait_for_vectors()
-    faults: list[dict[str, Any]] = [{"wrong": name} for name in WRONG if name != "dimensions"]
-    for fault in [*faults, {"status": 307}, {"status": 500}, {"drop": True}]:
-        service.set(**fault)
-        assert site.falls_back(new_query()), fault
-        site.wait_for_doctor("warning", service.url)
-        service.set(wrong="", status=200, drop=False)
-        site.wait_for_doctor("good", "works")
-    assert all(one["path"] == "/v1/embeddings" for one in service.requests), "a redirect was followed"
-    service.set(refuse=SECRET)  # the error repeats the query
-    assert site.falls_back(new_query())
-    site.wait_for_doctor("good", "works")
-    service.set(refuse="")
-
-
-def check_outage(site: Node, service: Service) -> None:
-    site.wait_for_vectors()
-    service.set(status=500, message="out of memory")
-    site.add("Rainfall during the outage")
-    wait_for(site.is_failing, "the failure")
-    health = site.fedcat("health", "--strict", status=1).stdout
-    assert "degraded: the embedding service failed" in health and "500: out of memory" in health, health
-    assert b"500: out of memory" in site.get("/operator", client=0)[2]
-    assert site.get("/healthz")[0] == site.get("/readyz")[0] == 200
-
-    query = new_query()
-    status, headers, _ = site.get(search_path(query))
-    assert status == 200 and "ETag" not in headers and headers["Cache-Control"] == "no-store", headers
-    assert site.get(search_path(query), **{"If-None-Match": "*"})[0] == 200, "the fallback's tag was remembered"
-    assert query not in service.texts, "the node still sends queries"
-
-    service.set(status=200)
-    wait_for(lambda: not site.is_failing(), "the recovery")
-    site.wait_for_vectors()
-    wait_for(lambda: site.search("lluvia")["hits"], "the listing from the outage, which must not count as refused")
-
-    service.set(glitches=1)  # an outage that ends before the fixed sentence
-    site.add("Bicycles after a glitch")
-    service.wait_for(lambda: service.texts.count("Bicycles after a glitch") == 2)
-    wait_for(lambda: site.search("fahrrad")["hits"][0]["id"].startswith("Bicycles"), "the listing after the glitch")
-
-    service.set(refuse="Unacceptable")
-    site.add("Unacceptable forests", "Hospitals")
-    site.wait_for_vectors()
-    assert not site.is_failing()
-    service.set(refuse="", glitches=1000, glitch_status=429)
-    site.add("Roads")
-    wait_for(lambda: "cannot embed listings: HTTP status 429" in site.fedcat("health").stdout, "the failed batches")
-    service.set(glitches=0)
-    wait_for(lambda: not site.is_failing(), "the recovery of the batches")
-
-
-def check_model_change(site: Node, service: Service) -> None:
-    """One lost connection is enough to look for another model."""
-    wait_for(lambda: site.search("agua")["semantic"]["used"], "a semantic search")
-    before = service.texts.count("agua")
-    assert site.search("agua")["semantic"]["used"] and service.texts.count("agua") == before
-    service.set(model="second", glitches=1, glitch_status=0)
-    wait_for(lambda: site.search(new_query()) and service.glitches == 0, "the lost connection")
-    service.wait_for(lambda: service.texts.count("Water 0") == 2, timeout_s=50)  # before the next routine check
-    site.wait_for_vectors()
-    wait_for(lambda: site.search("agua")["semantic"]["used"], "a semantic search")
-    assert service.texts.count("agua") > before and site.search("agua")["hits"][0]["id"].startswith("Water")
-
-
-def check_tags(site: Node, service: Service) -> None:
-    """A new vector changes the results without a write to the store."""
-    path = search_path("presupuesto")
-    service.set(stall="Budget")
-    site.add("Budget")
-    service.wait_for(lambda: service.held == 1)
-    tag = wait_for(lambda: site.get(path)[1]["ETag"], "a tag")
-    assert site.get(path, **{"If-None-Match": tag})[0] == 304
-    service.set(stall=None)
-    site.wait_for_vectors()
-    status, _, body = site.get(path, **{"If-None-Match": tag})
-    assert status == 200 and json.loads(body)["hits"][0]["id"] == "Budget", body
-
-
-def check_interfaces(site: Node, service: Service) -> None:
-    """Each interface answers a query that had to wait with its second run."""
-    def mcp(query: str) -> str:
-        call = {"jsonrpc": "2.0", "id": 1, "method": "tools/call",
-                "params": {"name": "search_datasets", "arguments": {"q": query}}}
-        with contextlib.closing(http.client.HTTPConnection((site.dir / "addresses").read_text().split()[-1])) as node:
-            node.request("POST", "/mcp", json.dumps(call), {"Content-Type": "application/json"})
-            return node.getresponse().read().decode()
-
-    for ask in (mcp, lambda query: site.get("/?q=" + urllib.parse.quote(query))[2].decode(),
-                lambda query: site.fedcat("search", "--semantic", query).stdout):
-        wait_for(lambda: "Hospitals" in ask(f"krankenhaus n{next(numbers)}"), "a result at the first attempt")
-
-
-def check_stall(site: Node, service: Service) -> None:
-    """The node has three workers. All requests are answered while the service still holds its own."""
-    site.wait_for_vectors()
-    service.set(stall="stall")
-    with concurrent.futures.ThreadPoolExecutor(8) as pool:
-        crawl = [pool.submit(site.falls_back, new_query("stall")) for _ in range(16)]
-        service.wait_for(lambda: service.held == 1)
-        assert site.get("/members", client=2)[0] == site.get("/members", client=1)[0] == 200
-        assert all(one.result() for one in crawl) and service.held == 1
-        wait_for(lambda: site.search(new_query(), client=2)["semantic"]["used"], "a search beside the crawler")
-        wait_for(lambda: site.falls_back(new_query("stall"), client=2) and service.held == 2, "the second query")
-        assert site.falls_back(new_query("stall"), client=3) and service.held == 2
-        late = [text for text in service.texts if "stall" in text]
-        service.set(stall=None)
-        for query in late:
-            wait_for(lambda: site.search(query)["semantic"]["used"], "the late vector")
-        assert sum("stall" in text for text in service.texts) == 2
-
-        for end in (lambda: site.reload(f"embedder = {service.url}\nembedder-model = other\n"), site.stop_node):
-            site.wait_for_vectors()
-            word = f"halt{next(numbers)}"
-            service.set(stall=word)
-            site.add(f"Listing {word}")
-            service.wait_for(lambda: f"Listing {word}" in service.texts)
-            page = pool.submit(site.get, search_path(f"water {word}"))
-            service.wait_for(lambda: f"water {word}" in service.texts or page.done())
-            end()
-            assert page.result()[0] in (200, 503)
-            service.set(stall=None)
-        site.start_node()
-
-
 def main() -> None:
     service = Service()
     with Node(start=False) as site:
@@ -273,10 +274,7 @@ def main() -> None:
         site.start_node()
         site.add(*(f"{word} {number}" for word in ("Water", "Schools", "Population") for number in range(8)))
         site.wait_for_vectors()
-        for check in (check_responses, check_outage, check_model_change, check_tags, check_interfaces, check_stall,
-                      check_settings):
-            print(check.__name__, flush=True)
-            check(site, service)
+        run_tests(site=site, service=service, in_order=True)
         assert SECRET not in site.log and KEY not in site.log
 
 

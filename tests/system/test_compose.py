@@ -12,6 +12,7 @@ import subprocess
 
 from guest import TOP, image, wait_for
 from server import NODE, Server
+from runner import run_tests
 
 SOURCE = TOP / "tools/container"
 SERVICES = {"node", "editor", "harvester", "scanner", "links", "backup", "caddy"}
@@ -91,9 +92,10 @@ def test_lost_volume(server: DockerServer) -> None:
 def main() -> None:
     with DockerServer(image(["caddy", "curl", "docker-cli", "docker-compose", "docker.io"], "trixie")) as server:
         try:
-            for step in import_caddy, import_fedcat, start, test_publishing, test_services, test_lost_volume:
-                step(server)
-                print("ok:", step.__name__, flush=True)
+            import_caddy(server)
+            import_fedcat(server)
+            start(server)
+            run_tests(server=server, in_order=True)
         except Exception:
             print(server.execute("docker compose logs --tail 20").stdout.decode())
             raise

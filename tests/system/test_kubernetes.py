@@ -4,6 +4,7 @@
 The image is the output of make_image.sh with the settings of the Containerfile.  The cluster has no gateway, so the
 browsers connect to the pod.
 """
+import contextlib
 import functools
 import http.client
 import io
@@ -13,6 +14,7 @@ import re
 import subprocess
 import sys
 import tarfile
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -25,6 +27,7 @@ from server import ADMIN, DATA, EDITOR, NODE, Server, TlsBrowser
 
 sys.path.append(str(TOP / "tests/editor"))
 import smtp  # noqa: E402
+from runner import run_tests, using  # noqa: E402
 
 RELEASE = "0.4.0"  # the last release without a chart
 BUILD = Path(os.environ["top_builddir"]).resolve()
@@ -166,6 +169,29 @@ def load_images(cluster: Cluster, release: Path) -> None:
         "localhost/pause:1": ([new], {"User": "65535", "Env": [PATH], "Entrypoint": ["sleep", "infinity"]})}))
 
 
+@contextlib.contextmanager
+def reporting(member: Member) -> Iterator[dict[str, object]]:
+    """Print the state of the pod if a test fails."""
+    try:
+        yield {"member": member}
+    except Exception:
+        for words in f"describe pod {POD}", f"logs {POD} --all-containers --prefix --ignore-errors --tail 20":
+            print(member.cluster.execute("kubectl", "-n", member.namespace, *words.split()).stdout)
+        raise
+
+
+@contextlib.contextmanager
+def new_member(server: Server, cluster: Cluster) -> Iterator[dict[str, object]]:
+    with reporting(Member(server, cluster, "new")) as arguments:
+        yield arguments
+
+
+@contextlib.contextmanager
+def earlier_member(server: Server, cluster: Cluster) -> Iterator[dict[str, object]]:
+    with reporting(Member(server, cluster, "earlier")) as arguments:
+        yield arguments
+
+
 def test_install(member: Member) -> None:
     member.restrict()
     member.deploy()
@@ -250,6 +276,7 @@ def test_upgrade(member: Member) -> None:
     member.remove()
 
 
+@using(earlier_member)
 def test_earlier_volumes(member: Member) -> None:
     """The chart takes over from the release's kubernetes.yaml, with another user id."""
     text = member.cluster.run("git", "-C", TOP, "show", f"{RELEASES[RELEASE]}:tools/container/kubernetes.yaml")
@@ -274,17 +301,6 @@ def test_earlier_volumes(member: Member) -> None:
     assert member.kubectl("get", "service", "fedcat-peers", "-o", "jsonpath={.spec.clusterIP}") == address
 
 
-def run(member: Member, *steps: Any) -> None:
-    try:
-        for step in steps:
-            step(member)
-            print("ok:", step.__name__, flush=True)
-    except Exception:
-        for words in f"describe pod {POD}", f"logs {POD} --all-containers --prefix --ignore-errors --tail 20":
-            print(member.cluster.execute("kubectl", "-n", member.namespace, *words.split()).stdout)
-        raise
-
-
 def main() -> None:
     check_host()
     programs, release = install_programs(), build_release()
@@ -293,8 +309,7 @@ def main() -> None:
     with server, Cluster(server, programs) as cluster:
         load_images(cluster, release)
         cluster.start_kubelet()
-        run(Member(server, cluster, "new"), test_install, test_jobs, test_lost_volume, test_restore, test_upgrade)
-        run(Member(server, cluster, "earlier"), test_earlier_volumes)
+        run_tests(new_member, server=server, cluster=cluster, in_order=True)
 
 
 if __name__ == "__main__":

@@ -16,6 +16,7 @@ from unittest import mock
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "editor"))
 from client import BUILD, Browser, Page, Site, wait_for  # noqa: E402
+from runner import needs, run_tests  # noqa: E402
 from test_scan_results import pack  # noqa: E402
 from translator import Response, Translator, completion, label, translations  # noqa: E402
 from uploading import listings, publish  # noqa: E402
@@ -48,7 +49,7 @@ class Node(Site):
             self.stop(process)
 
 
-def check_selection(site: Node) -> None:
+def test_selection(site: Node) -> None:
     service = Translator()
     records = [{"id": "a", "title": {"es": "Agua", "en": "Water"}, "description": {"es": "Pozos"}},
                {"id": "b", "title": {"es": "Pozos"}}, {"id": "unknown", "title": {"und": "Wasser"}},
@@ -75,7 +76,7 @@ def check_selection(site: Node) -> None:
     assert site.english() == {"b": "es>en Lagos", "unknown": "de>en Wasser"}
 
 
-def check_source_language(site: Node) -> None:
+def test_source_language(site: Node) -> None:
     site.publish([{"id": "eau", "title": "Eau"}], "--source", "french", "--accept-layout")
     site.fedcat("source", "set", "french", "--lang", "fr")
     site.translate(Translator(), "--from", "de")
@@ -83,7 +84,7 @@ def check_source_language(site: Node) -> None:
     site.fedcat("withdraw", "french-eau")
 
 
-def check_bad_responses(site: Node) -> None:
+def test_bad_responses(site: Node) -> None:
     bad: dict[str, str | Response] = {
         "blank": " ", "control": "a\x1b[2J", "nul": "a\0b", "long": "x" * 300, "huge": "x" * 2000000, "echo": KEY,
         "html": (200, b"<html>"), "empty": (200, b""), "list": (200, []), "crash": (0, b""),
@@ -104,7 +105,7 @@ def check_bad_responses(site: Node) -> None:
     assert site.translate(service, status=1).count("cannot") == 1
 
 
-def check_proxy(site: Node) -> None:
+def test_proxy(site: Node) -> None:
     """The key of a local service does not go to a proxy."""
     proxy, service = Translator(), Translator()
     site.titles("cerca")
@@ -113,7 +114,7 @@ def check_proxy(site: Node) -> None:
     assert service.keys == [KEY] and not proxy.keys, proxy.keys
 
 
-def check_chat(site: Node) -> None:
+def test_chat(site: Node) -> None:
     responses = {"cortado": [completion("Cut o", "length")], "negado": [completion(None)],
                  "lento": [(429, {"error": {"message": "Rate limit"}}), completion("<think>Easy.</think>\n\nSlow")]}
     service = Translator(lambda text, *_: responses[text].pop(0))
@@ -122,7 +123,7 @@ def check_chat(site: Node) -> None:
     assert site.english() == {"lento": "Slow"} and service.keys == ["Bearer " + KEY] * 4
 
 
-def check_chat_responses(site: Node) -> None:
+def test_chat_responses(site: Node) -> None:
     thought = {"type": "thinking", "thinking": [{"type": "text", "text": "Hm."}]}
     good = {"partes": completion([thought, {"type": "text", "text": "Go"}, {"type": "text", "text": "od"}]),
             "eos": completion("Good", "eos"), "sin-inicio": completion("Hm.\n</think>\nGood"),
@@ -143,7 +144,7 @@ def check_chat_responses(site: Node) -> None:
     assert "model name" in site.translate(service, "--translator-model", "m", status=1) and len(service.texts) == 1
 
 
-def check_codes(site: Node) -> None:
+def test_codes(site: Node) -> None:
     site.titles("mapa")
     service = Translator(codes="es fr nb tl pt pt-BR zh-Hans")
     output = site.translate(service, "--to", "no,fil,pt-BR,fr-CA,zh,zh-Hant", status=5)
@@ -153,7 +154,7 @@ def check_codes(site: Node) -> None:
     assert "zh-Hant is not among" in output and len(service.keys) == 5, output
 
 
-def check_time_limit(site: Node) -> None:
+def test_time_limit(site: Node) -> None:
     """A retry after 429 is due in a minute, which is beyond the limit of these runs."""
     site.titles("tarde")
     service = Translator(lambda *_: (429, {"error": "Slowdown: 5 per 1 minute"}))
@@ -164,7 +165,7 @@ def check_time_limit(site: Node) -> None:
     assert "--max-seconds" in output and "timed out" not in output, output
 
 
-def check_repair(site: Node) -> None:
+def test_repair(site: Node) -> None:
     def texts() -> dict[str, dict[str, str]]:
         return {key: translations(one) for key, one in listings(site).items()}
 
@@ -197,7 +198,7 @@ def check_repair(site: Node) -> None:
         site.fedcat("withdraw", name)
 
 
-def check_concurrent_changes(site: Node) -> None:
+def test_concurrent_changes(site: Node) -> None:
     def engine(text: str, *languages: str) -> str:
         if text == "c3":
             site.publish([{"id": "c1", "title": "Nuevo"}, {"id": "c3", "title": "c3", "version": "2"}],
@@ -212,7 +213,7 @@ def check_concurrent_changes(site: Node) -> None:
     assert listings(site)["c3"]["version"] == "2" and "c2" not in listings(site)
 
 
-def check_other_run(site: Node) -> None:
+def test_other_run(site: Node) -> None:
     """Signing waits for another run, and then resolves the conflict with it."""
     def ask(**request: Any) -> None:
         other.sendall(len(pack(request)).to_bytes(4, "big") + pack(request))
@@ -232,7 +233,7 @@ def check_other_run(site: Node) -> None:
     assert site.english() == {"espera": "es>en espera"} and listings(site)["espera"]["version"] == "2"
 
 
-def check_two_runs(site: Node) -> None:
+def test_two_runs(site: Node) -> None:
     """The second run waits, and then adds only its other language."""
     def engine(text: str, *languages: str) -> str:
         may_answer.wait()
@@ -249,7 +250,7 @@ def check_two_runs(site: Node) -> None:
     assert set(translations(listings(site)["turno"])) == {"en", "fr"}
 
 
-def check_resume(site: Node) -> None:
+def test_resume(site: Node) -> None:
     def engine(text: str, *_: str) -> str:
         if len(service.texts) == 52:
             process.kill()
@@ -265,7 +266,7 @@ def check_resume(site: Node) -> None:
     assert len(site.english()) == 55 and len(service.texts) == 57
 
 
-def check_schedule(site: Node) -> Translator:
+def test_schedule(site: Node) -> Translator:
     service = Translator(lambda text, *languages: (400, {}) if text == "malo" else label(text, *languages))
     site.titles("uno")
     with open(site.dir / "config", "a") as config:
@@ -305,7 +306,8 @@ def open_draft(site: Node, browser: Browser, folder: str) -> Page:
     return page
 
 
-def check_two_people(site: Node, service: Translator) -> None:
+@needs(service=test_schedule)
+def test_two_people(site: Node, service: Translator) -> None:
     site.stop_editor()
     site.start_editor("--two-people", "yes")
     for titles in (["mar"], ["mar", "sol"], ["mar", "sol"]):
@@ -328,7 +330,7 @@ def check_two_people(site: Node, service: Translator) -> None:
     site.start_editor()
 
 
-def check_hosted(site: Node) -> None:
+def test_hosted(site: Node) -> None:
     def sign(*command: Any) -> None:
         for words in ((*command, "--force-new-log"), ("bundle", "export", site.work / "bundle")):
             subprocess.run([BUILD / "fedcat", *words, "--dir", site.dir.parent / "ngo"], check=True,
@@ -381,12 +383,7 @@ def main() -> None:
     with site:
         site.environment["no_proxy"] = "127.0.0.1"
         (site.dir / "key").write_text(f"\ufeff{KEY}\r\n", encoding="utf-8")
-        for check in (check_selection, check_source_language, check_bad_responses, check_proxy, check_chat,
-                      check_chat_responses, check_codes, check_time_limit, check_repair,
-                      check_concurrent_changes, check_other_run, check_two_runs, check_resume):
-            check(site)
-        check_two_people(site, check_schedule(site))
-        check_hosted(site)
+        run_tests(site=site)
 
 
 if __name__ == "__main__":
