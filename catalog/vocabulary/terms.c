@@ -215,6 +215,36 @@ static void add_answers(int *error, struct catalog_value *terms,
 	catalog_map_put(error, terms, "purposes", answers);
 }
 
+/* If the licences of the files replace the dataset's, name theirs, or none if they differ. */
+static void name_file_licence(int *error, struct catalog_value *terms,
+			      const struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	const char *own = catalog_value_get_text(listing, "license");
+	struct catalog_use_licences all;
+	struct catalog_licence licence;
+	struct catalog_use use;
+	int r = catalog_licence_read(own, strlen(own), &licence);
+
+	catalog_use_judge(listing, NULL, &(struct catalog_odrl_question){0}, &use, &all);
+	if (r == -ENODATA || all.count == 0)
+		return;
+	for (size_t i = 0; i < catalog_value_count(files); i++) {
+		const char *text =
+			catalog_value_get_text(catalog_value_at(files, i, NULL), "license");
+
+		if (text[0] == '\0' || strcmp(text, own) == 0)
+			return;
+	}
+	for (size_t i = 0; i < all.count && i < CATALOG_USE_NAMES_MAX; i++)
+		if (all.each[i].text == own ||
+		    (r == 0 && strcmp(all.each[i].licence.name, licence.name) == 0))
+			return;
+	catalog_value_free(catalog_value_take(terms, "licence"));
+	if (all.count == 1)
+		put_text(error, terms, "licence", all.each[0].text);
+}
+
 struct catalog_value *catalog_terms_statement(const struct catalog_value *listing)
 {
 	const struct catalog_value *rules;
@@ -234,6 +264,8 @@ struct catalog_value *catalog_terms_statement(const struct catalog_value *listin
 	}
 	if (r == 0)
 		add_answers(&r, terms, listing, catalog_value_count(custom) > 0);
+	if (r == 0 && catalog_value_count(catalog_value_get(listing, "distribution")) > 0)
+		name_file_licence(&r, terms, listing);
 	/* The stored terms are no offer while the publisher takes no requests. */
 	if (r == 0 && is(terms, "access", "none") &&
 	    !catalog_value_get_bool(terms, "requestable")) {

@@ -274,7 +274,7 @@ static bool has_only_limit(const struct catalog_value *file, const struct catalo
 }
 
 /* A file without its own licence inherits the dataset's.  The file's rights statements do not
- * override that licence. */
+ * override that licence, and its own licence does not lift the conditions of a known one. */
 static void read_licences(const struct catalog_value *listing,
 			  struct catalog_licence_memory *memory,
 			  struct catalog_use_licences *ret_all)
@@ -300,7 +300,10 @@ static void read_licences(const struct catalog_value *listing,
 		if (i > 0 && ret_all->count > before)
 			ret_all->files_differ = true;
 	}
-	if (catalog_value_count(files) == 0)
+	if (catalog_value_count(files) == 0 ||
+	    (has_licence && ret_all->yes &&
+	     (general.licence.terms & (CATALOG_LICENCES_ASK | CATALOG_LICENCES_NOTHING)) == 0 &&
+	     (general.licence.terms & ~(ret_all->terms | CATALOG_LICENCES_CHANGES)) != 0))
 		add_stated(ret_all, memory, &general);
 	add_limits(ret_all, memory, listing, listing);
 	add_access_terms(ret_all, listing);

@@ -160,6 +160,28 @@ static void test_custom_policy(void **state)
 	catalog_value_free(listing);
 }
 
+static void test_statement_names_the_licence_that_applies(void **state)
+{
+	static const char *const cases[][2] = {
+		{"{'license':'CC0','distribution':[{'license':'CC BY-NC 4.0'}]}", "CC BY-NC 4.0"},
+		{"{'license':'CC BY-NC 4.0','distribution':[{'license':'CC0'}]}", "CC BY-NC 4.0"},
+		{"{'license':'CC-BY-4.0','distribution':[{'license':'CC BY 4.0'}]}", "CC-BY-4.0"},
+		{"{'license':'See the files','distribution':[{'license':'MIT'},{'license':'CC0'}]}",
+		 ""},
+		{"{'license':'CC0','distribution':[{'license':'MIT'},{}]}", "CC0"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct catalog_value *listing = parse(cases[i][0]);
+		struct catalog_value *terms = catalog_terms_statement(listing);
+
+		assert_string_equal(catalog_value_get_text(terms, "licence"), cases[i][1]);
+		catalog_value_free(terms);
+		catalog_value_free(listing);
+	}
+}
+
 static void test_contradictions(void **state)
 {
 	static const struct {
@@ -211,6 +233,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(test_round_trips),
 		cmocka_unit_test(test_released_form),
 		cmocka_unit_test(test_custom_policy),
+		cmocka_unit_test(test_statement_names_the_licence_that_applies),
 		cmocka_unit_test(test_contradictions),
 	};
 

@@ -135,7 +135,15 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 		{"{'distribution':[{'license':" CC_BY "},{}]}", NULL, "ask",
 		 "Check with the publisher",
 		 "Some files have no licence; the other files use CC BY 4.0.", ""},
+		{"{'license':'https://wiki.data.gouv.fr/images/9/9d/Licence_Ouverte.pdf'}", NULL,
+		 "source", NULL, NULL, NULL},
 		{"{'license':'odc-pddl','distribution':[{},{}]}", NULL, "free", "Yes", NULL, NULL},
+		{"{'license':'CC BY-NC 4.0','distribution':[{'license':" CC_BY "}]}", NULL,
+		 "noncommercial", NULL, "Several licences apply: CC BY 4.0, CC BY-NC 4.0.", ""},
+		{"{'license':" CC_BY ",'distribution':[{'license':'CC0'}]}", NULL, "source", NULL,
+		 "Several licences apply: CC0 1.0, CC BY 4.0.", ""},
+		{"{'license':'See the files','distribution':[{'license':'CC0'}]}", NULL, "free",
+		 "Yes", NULL, NULL},
 		/* Policies */
 		{"{'license':" CC_BY
 		 ",'policy':[{'uid':'http://example.org/p','prohibition':{'action':"
