@@ -20,6 +20,7 @@
 #define TAG_BYTES_MAX  60
 #define LIST_COUNT_MAX 5000
 #define USUAL_BYTES    1024 /* of the statements about one subject */
+#define REPEAT_BYTES   8192 /* of them, in which a repeated statement is looked for */
 #define RDF            "http://www.w3.org/1999/02/22-rdf-syntax-ns#"
 #define XSD_STRING     "http://www.w3.org/2001/XMLSchema#string"
 #define SERVES         "http://www.w3.org/ns/dcat#servesDataset"
@@ -497,6 +498,23 @@ static int add_statement(struct catalog_reader_graph *graph, const struct statem
 	return r;
 }
 
+/* Whether s, which begins at end, repeats an earlier statement.  A graph is a set, but many files
+ * describe a shared contact or licence again with each dataset. */
+static bool is_repeated(const struct catalog_buffer *statements, size_t end,
+			const struct statement *s)
+{
+	struct statement earlier;
+
+	for (size_t at = 0; at < end && at < REPEAT_BYTES;) {
+		at += unpack(statements->bytes + at, &earlier);
+		if (earlier.head.kind == s->head.kind && strcmp(earlier.object, s->object) == 0 &&
+		    strcmp(earlier.predicate, s->predicate) == 0 &&
+		    strcmp(earlier.qualifier, s->qualifier) == 0)
+			return true;
+	}
+	return false;
+}
+
 static int make_node(struct catalog_reader_graph *graph, const char *subject, size_t depth,
 		     struct catalog_buffer *statements, struct catalog_value **ret_node)
 {
@@ -509,8 +527,11 @@ static int make_node(struct catalog_reader_graph *graph, const char *subject, si
 	if (r == 0 && strncmp(subject, "_:", 2) != 0)
 		r = catalog_value_set_lasting(node, "@id", catalog_value_new_string(subject));
 	for (size_t at = 0; at < statements->len && r == 0;) {
-		at += unpack(statements->bytes + at, &s);
-		r = add_statement(graph, &s, depth, node);
+		size_t len = unpack(statements->bytes + at, &s);
+
+		if (!is_repeated(statements, at, &s))
+			r = add_statement(graph, &s, depth, node);
+		at += len;
 	}
 	if (r < 0) {
 		catalog_value_free(node);
