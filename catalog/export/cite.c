@@ -67,7 +67,8 @@ static const char *creator_at(const struct reference *reference, size_t i)
 {
 	const char *name = catalog_export_facts_name(agent_at(reference, i));
 
-	return name != NULL ? name : reference->publisher;
+	return name != NULL && catalog_value_count(reference->creators) > 0 ? name
+									    : reference->publisher;
 }
 
 /* The same, with a person's family name first.  The result may point into person. */
@@ -432,6 +433,10 @@ int catalog_export_cite_write(enum catalog_export_cite_style style,
 		.buffer = buffer,
 	};
 
+	/* An identifier or an address is no name to cite. */
+	if (catalog_value_get(catalog_value_get(item->listing, "publisher"), "name") == NULL)
+		reference.publisher =
+			item->member_title != NULL ? item->member_title : item->member;
 	reference.has_doi = catalog_export_facts_doi(item, reference.doi);
 	(void)snprintf(reference.year, sizeof reference.year, "%.4s", reference.date);
 	switch (style) {

@@ -47,6 +47,18 @@ static void test_a_reference_has_the_year_of_the_data(void **state)
 	cites(undated, CATALOG_EXPORT_CITE_CSL, "!issued");
 }
 
+static void test_the_member_stands_for_a_publisher_without_a_name(void **state)
+{
+	static const char listing[] =
+		"{\"title\":{\"en\":\"Rain\"},\"publisher\":{\"id\":\"https://example.org/7\"}}";
+
+	(void)state;
+	cites(listing, CATALOG_EXPORT_CITE_TEXT, "Bureau (n.d.). Rain");
+	cites(listing, CATALOG_EXPORT_CITE_BIBTEX, "author = {{Bureau}}");
+	cites(listing, CATALOG_EXPORT_CITE_RIS, "!example.org/7");
+	cites(listing, CATALOG_EXPORT_CITE_CSL, "!example.org/7");
+}
+
 /* BibTeX counts braces whatever stands before them. */
 static void test_braces_do_not_end_a_field_of_bibtex(void **state)
 {
@@ -148,6 +160,7 @@ TEST_MAIN("cite", cmocka_unit_test(test_datacite_has_orcid_and_ror_ids),
 	  cmocka_unit_test(test_bibtex_keeps_titles_and_publishers_whole),
 	  cmocka_unit_test(test_a_doi_is_preferred_and_a_urn_is_no_url),
 	  cmocka_unit_test(test_a_reference_has_the_year_of_the_data),
+	  cmocka_unit_test(test_the_member_stands_for_a_publisher_without_a_name),
 	  cmocka_unit_test(test_braces_do_not_end_a_field_of_bibtex),
 	  cmocka_unit_test(test_a_page_of_references_has_an_address_and_no_urn),
 	  cmocka_unit_test(test_a_list_of_references_names_no_receipt),

@@ -41,7 +41,7 @@ def _address(listing: dict[str, Any], local_id: str, page: str) -> str:
 
 
 def cite(listing: dict[str, Any], local_id: str, member_title: str, page: str) -> str:
-    publisher = _name(listing.get("publisher")) or member_title
+    publisher = best_text(lookup(listing, dict[str, Any](), "publisher", "name")) or member_title
     creators = lookup(listing, list[Any](), "creator")
     authors = "; ".join(_author(each) or publisher for each in creators) or publisher
     year = (lookup(listing, "", "issued") or lookup(listing, "n.d.", "modified"))[:4]
