@@ -16,6 +16,9 @@
 /* These themes span several sectors, so a title may name a better one. */
 #define BROAD_THEMES "econ educ gove"
 
+/* Spain and its regions in the national profile of DCAT, which gives no names. */
+#define SPANISH_PLACES "http://datos.gob.es/recurso/sector-publico/territorio/"
+
 static struct catalog_span span_of(const struct catalog_value *text)
 {
 	if (catalog_value_type(text) != CATALOG_VALUE_STRING)
@@ -107,9 +110,12 @@ void catalog_index_derive_places(const struct catalog_value *listing, const char
 	ret_places->count = 0;
 	for (size_t i = 0; i < catalog_value_count(spatial); i++) {
 		const struct catalog_value *place = catalog_value_at(spatial, i, NULL);
+		const char *id = catalog_value_get_text(place, "id");
 
 		if (has_code)
 			add_place(ret_places, catalog_value_get_text(place, "country"));
+		else if (strncmp(id, SPANISH_PLACES, strlen(SPANISH_PLACES)) == 0)
+			add_place(ret_places, "ES");
 		else
 			add_named_places(ret_places, catalog_value_get(place, "name"),
 					 member_country);

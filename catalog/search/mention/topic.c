@@ -7,6 +7,7 @@
 #define TERM_BYTES_MAX 48
 #define STEM_BYTES_MIN 4 /* of a term that may take an ending */
 #define ENDING_MAX     2
+#define ANY_BYTES_MIN  3 /* of a term in a text of unknown language, unless it is English */
 #define PART_BYTES_MIN 5 /* of a term within a German compound */
 
 struct match {
@@ -51,6 +52,7 @@ static struct match find_term(const struct catalog_folded *text, size_t start, i
 		for (uint16_t at = (uint16_t)(hash >> 48);
 		     (slot = &catalog_topic_slots[at])->fingerprint != 0; at++) {
 			if (slot->fingerprint != catalog_topic_fingerprint(hash) ||
+			    (language < 0 && slot->language != 0 && end - start < ANY_BYTES_MIN) ||
 			    (language >= 0 && slot->language != language &&
 			     (slot->language != 0 || !is_whole)))
 				continue;

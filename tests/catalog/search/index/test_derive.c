@@ -53,6 +53,9 @@ static void test_places(void **state)
 		{TITLE("en", "Ports of Peru") ",'spatial':[{'name':{'en':'National'}}]", "AR",
 		 "PE"},
 		{"'spatial':[{'name':{'en':'Northern parts of Ghana'}}]", "FR", "GH"},
+		{"'spatial':[{'id':'http://datos.gob.es/recurso/sector-publico/territorio/"
+		 "Provincia/Alicante'}]",
+		 "FR", "ES"},
 	};
 
 	(void)state;
@@ -78,6 +81,7 @@ static void test_sectors(void **state)
 		{TITLE("de", "Kreiskrankenhaus Nord"), "", "health"},
 		{TITLE("zh-Hant", "各區發電量"), "", "energy"},
 		{TITLE("und", "Mavuno ya mahindi"), "", "agriculture"},
+		{TITLE("ca", "Estructura de la UA"), "", ""},
 		{TITLE("en", "Machine learning"), "", "information"},
 		{TITLE("en", "Business cards"), "", ""},
 		{TITLE("en", "Table 4") ",'keyword':{'en':['wheat','barley']}", "", "agriculture"},
