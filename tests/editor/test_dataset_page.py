@@ -132,7 +132,7 @@ def check_request(site: Site, base: str) -> None:
     assert mails(page, "#request") == [("data@example.org", {
         "subject": "Access request: Cases",
         "body": f"Cases\r\nnbs/{name}\r\n{page.browser.site.url}{page.url}\r\n\r\n"
-                "Name: \r\nInstitution: \r\nPurpose: \r\nCountry: \r\nPeriod of use: \r\n"})]
+                "Full name: \r\nInstitution: \r\nPurpose: \r\nCountry: \r\nPeriod of use: \r\n"})]
     assert mails(listing_page(site, "own"), "#request")[0][0] == "own@example.org"
 
     site.fedcat("member", "set", "--inbox", "https://example.org/?a", status=2)
@@ -208,6 +208,11 @@ def check_actions(site: Site, base: str) -> None:
         assert found == expected, (name, found)
     text = listing_page(site, "closed").all("#use")[0].text
     assert "Not available" in text and "Request access" in text, text
+    site.publish([record("linked", contact=[{"extra": {"@id": f"{base}/contact"}}],
+                         theme=[f"{base}/theme/police-crime", f"{base}/theme/c_12"])])
+    text = listing_page(site, "linked").all("#details")[0].text
+    assert f"{base}/contact" in text and f"{base}/theme/c_12" in text, text
+    assert "police-crime" in text and "theme/police-crime" not in text, text
 
 
 def check_terms(site: Site, _: str) -> None:

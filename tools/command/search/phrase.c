@@ -190,6 +190,9 @@ static int say_agent(struct catalog_buffer *words, const char *lang,
 
 	for (size_t i = 0; i < sizeof keys / sizeof keys[0] && r == 0; i++)
 		r = say_next(&one, ", ", catalog_value_get_text(value, keys[i]));
+	if (r == 0 && one.len == 0) /* only an RDF reference */
+		r = say_next(&one, "",
+			     catalog_value_get_text(catalog_value_get(value, "extra"), "@id"));
 	return say_gathered(words, "\n", &one, r);
 }
 

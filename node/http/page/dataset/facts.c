@@ -141,6 +141,8 @@ void node_facts_add_contacts(struct node_view *view, const struct catalog_value 
 		const char *url = catalog_value_get_text(contact, "url"),
 			   *email = catalog_value_get_text(contact, "email");
 
+		if (catalog_value_count(contact) == 1 && url[0] == '\0') /* only an RDF reference */
+			url = catalog_value_get_text(catalog_value_get(contact, "extra"), "@id");
 		view = node_view_map(list, NULL);
 		node_view_copy(view, contact, "name phone");
 		if (strncasecmp(email, "mailto:", 7) == 0)
@@ -278,9 +280,9 @@ static void add_sectors(const struct facts *facts)
 	const char *names[CATALOG_THEME_INDUSTRIES];
 	size_t count = catalog_index_derive_sectors(
 		facts->listing, facts->member != NULL ? facts->member->sector : "", names);
+	const char *label = NODE_WORDS("Sector (estimated)");
 	struct node_view *list =
-		count > 0 ? node_view_list(add_labelled(facts, NODE_WORDS("Sector")), "sectors")
-			  : NULL;
+		count > 0 ? node_view_list(add_labelled(facts, label), "sectors") : NULL;
 
 	for (size_t i = 0; i < count; i++) {
 		struct node_view *view = node_view_map(list, NULL);
@@ -315,13 +317,15 @@ static void add_keywords(const struct facts *facts)
  * label in some language. */
 static const char *name_theme(const char *text, char room[CATALOG_CONCEPT_NAME_BYTES])
 {
-	const char *code;
+	const char *code, *tail;
 
 	if (catalog_concept_name(text, room) == 0)
 		return room;
-	return catalog_theme_ask(text, strlen(text), &code) == CATALOG_THEME_CODE
-		       ? catalog_theme_label(code)
-		       : text;
+	if (catalog_theme_ask(text, strlen(text), &code) == CATALOG_THEME_CODE)
+		return catalog_theme_label(code);
+	/* The end of another URL is its name, unless it is a number or a code. */
+	tail = (const char *)catalog_url_tail(text, strlen(text)).bytes;
+	return tail[0] != '\0' && strpbrk(tail, "0123456789%/#") == NULL ? tail : text;
 }
 
 /* Themes once each: catalogues give the URL and the label of the same. */

@@ -165,8 +165,8 @@ static void add_complaint(const struct node_page *page, struct node_view *view,
 static int add_questions(const struct node_page *page, struct catalog_buffer *body)
 {
 	static const char *const questions[] = {
-		NODE_WORDS("Name"),    NODE_WORDS("Institution"),   NODE_WORDS("Purpose"),
-		NODE_WORDS("Country"), NODE_WORDS("Period of use"),
+		NODE_WORDS("Full name"), NODE_WORDS("Institution"),   NODE_WORDS("Purpose"),
+		NODE_WORDS("Country"),   NODE_WORDS("Period of use"),
 	};
 	int r = 0;
 
