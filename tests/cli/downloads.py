@@ -325,7 +325,7 @@ def test_refusals() -> None:
     assert server.url + "/portal" in text and server.url + "/wms" in text, text
     assert "withdrawn" in run(3, *GET, "nbs/gone").stderr
     run(3, *GET, "nbs/plain", "--file", "absent.csv")
-    assert "stated.csv" in run(0, *GET, "nbs/plain", "--list").stdout
+    assert "file        stated.csv" in run(0, *GET, "nbs/plain", "--list").stdout
     text = " ".join(run(0, *GET, "nbs/ruled", "--list").stdout.split())
     assert "Prohibited: redistribution." in text and "Fee: 40 shillings." in text and "{" not in text, text
     assert not server.files["/closed.csv"].requests

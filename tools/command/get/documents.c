@@ -76,6 +76,7 @@ static int add_terms(const struct catalog_value *listing, const struct catalog_v
 		    {"rights", "Rights", TOOLS_PHRASE_LANG},
 		    {"policy", "Terms", TOOLS_PHRASE_POLICY}};
 	const struct catalog_value *extra = catalog_value_get(listing, "extra");
+	const struct catalog_value *access = catalog_value_get(listing, "accessRights");
 	bool is_marked = catalog_terms_is_marked(extra) ||
 			 catalog_value_get(extra, CATALOG_TERMS_SAMPLE) != NULL;
 	struct catalog_buffer words = {0};
@@ -88,6 +89,10 @@ static int add_terms(const struct catalog_value *listing, const struct catalog_v
 
 		if ((value == NULL && !(is_statement && name == NULL && is_marked)) ||
 		    (name != NULL && general != NULL && catalog_value_equal(value, general)))
+			continue;
+		/* Some portals repeat the dataset's access rights as the rights of each file. */
+		if (name != NULL && catalog_value_count(value) == 1 && access != NULL &&
+		    catalog_value_equal(catalog_value_first(value), access))
 			continue;
 		words.len = 0;
 		r = is_statement ? say_statement(&words, part)

@@ -76,7 +76,9 @@ void tools_report_file(const struct tools_call *call, const struct tools_file *f
 
 	if (call->json)
 		return;
-	tools_terminal_cell(out, outcomes[file->outcome].style, outcomes[file->outcome].label,
+	tools_terminal_cell(out, outcomes[file->outcome].style,
+			    tools_call_option(call, "list") != NULL ? "file"
+								    : outcomes[file->outcome].label,
 			    LABEL_COLUMNS);
 	tools_terminal_text(out, TOOLS_TERMINAL_BOLD, file->name);
 	if (size_of(file) >= 0) {
