@@ -11,6 +11,7 @@ import tempfile
 import threading
 import time
 import unittest
+import zipfile
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
@@ -179,7 +180,8 @@ class RealNode(Case):
         self.assertEqual([hit.id for hit in catalogue.search("rice", translate=False, bbox=(0, 0, 3, 3))], ["rice"])
         self.assertFalse(catalogue.search("rice", semantic=True)[0].semantic)
         self.assertTrue(fedcat.Hit("nbs", "rice", "Rice", "", "", {"semantic": True}).semantic)
-        self.assertRaisesRegex(ValueError, "MEMBER/ID", catalogue.dataset, dataset.url)
+        self.assertEqual(catalogue.dataset(f"{NODE}/listing/nbs/%72ice?lang=fr#files").id, "rice")
+        self.assertRaisesRegex(ValueError, "MEMBER/ID", catalogue.dataset, f"{self.web.url}/listing/nbs/rice")
         for name in (dataset.url, f"urn:fedcat:{catalogue.federation}:nbs:rice"):
             self.assertIn("with: nbs/rice", self.command("show", name, *local, status=3))
         self.assertIn("repeat", self.command("search", "--country", "KE,TZ", *local, status=2))
@@ -447,6 +449,15 @@ class SimulatedNode(Case):
         late = self.signed("b.csv", b"code\n1\n2\n3\n007\n", {"code": "string"})
         with patch("fedcat._values.BLOCK_ROWS", 2):
             self.assert_values(late.to_pandas()["code"], ["1", "2", "3", "007"])
+
+    def test_delimiter_of_compressed_tables(self) -> None:
+        content, archive = b"a;b\n1;2\n3;4\n", io.BytesIO()
+        with zipfile.ZipFile(archive, "w") as writer:
+            writer.writestr("a.csv", content)
+        dataset = self.dataset(self.file("a.csv.zip", archive.getvalue()),
+                               self.file("a.csv.gz", gzip.compress(content)))
+        for name in ("a.csv.zip", "a.csv.gz"):
+            self.assertEqual(dataset.to_pandas(name).to_dict("list"), {"a": [1, 3], "b": [2, 4]}, name)
 
     def test_dialects_and_cache(self) -> None:
         def scanned(name: str, content: bytes, **dialect: Any) -> dict[str, Any]:

@@ -5,7 +5,7 @@ import time
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
-from urllib.parse import quote, urlencode
+from urllib.parse import quote, unquote, urlencode
 
 from ._charter import CHARTER_BYTES_MAX, Charter
 from ._checkpoint import DAY_S
@@ -106,11 +106,13 @@ class Catalogue:
         return charter
 
     def dataset(self, name: str | Hit) -> Dataset:
-        """Fetch and verify the current listing of "MEMBER/ID" or of a search result."""
+        """Fetch and verify the current listing of "MEMBER/ID", of a search result, or of a page of this site."""
         name = f"{name.member}/{name.id}" if isinstance(name, Hit) else name
+        if name.startswith(prefix := f"{self.url}/listing/"):
+            name = unquote(name.removeprefix(prefix).partition("#")[0].partition("?")[0]).rstrip(" ")
         owner, _, local = name.partition("/")
         if not local or ":" in owner:
-            raise ValueError(f"invalid dataset name {name!r}: expected MEMBER/ID, as after /listing/ in its page's URL")
+            raise ValueError(f"invalid dataset name {name!r}: expected MEMBER/ID, or a page's URL at {self.url}")
         charter = self._refresh()
         if owner not in charter.members:
             raise NotFoundError(f"the federation has no member {owner!r}")

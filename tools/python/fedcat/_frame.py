@@ -4,6 +4,7 @@ import csv
 import functools
 import importlib
 import re
+import zipfile
 from collections.abc import Hashable
 from contextlib import suppress
 from pathlib import Path
@@ -16,6 +17,8 @@ from ._table import dialect_of, scanned_columns, table_of
 from ._values import Preserver
 
 COMPRESSED = r"\.(gz|bz2|xz|zip)$"
+MODULES = {".gz": "gzip", ".bz2": "bz2", ".xz": "lzma"}
+HEAD_BYTES = 4096
 READERS = {".csv": "csv", ".tsv": "csv", ".tab": "csv", ".xlsx": "excel", ".xlsm": "excel", ".xls": "excel",
            ".ods": "excel", ".parquet": "parquet", ".dta": "stata", ".json": "json"}
 
@@ -37,9 +40,20 @@ def reader_of(file: File) -> str | None:
     return READERS.get(Path(re.sub(COMPRESSED, "", file.name.lower())).suffix, declared)
 
 
+def _head(path: Path) -> bytes:
+    """The start of the table that pandas will read, after decompression."""
+    suffix = path.suffix.lower()
+    with suppress(Exception):  # pandas reports a damaged archive
+        if suffix == ".zip":
+            with zipfile.ZipFile(path) as archive, archive.open(archive.namelist()[0]) as member:
+                return member.read(HEAD_BYTES)
+        with importlib.import_module(MODULES.get(suffix, "io")).open(path, "rb") as stream:
+            return bytes(stream.read(HEAD_BYTES))
+    return b""
+
+
 def _csv_options(path: Path, dialect: dict[str, Any]) -> dict[str, Any]:
-    with path.open("rb") as stream:
-        head = b"" if re.search(COMPRESSED, path.name.lower()) else stream.read(4096)
+    head = _head(path)
     encoding = dialect.get("encoding", "utf-16" if head[:2] in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE) else "utf-8")
     delimiter = "\t" if {".tsv", ".tab"} & set(path.suffixes) else ","
     if "delimiter" not in dialect:
