@@ -57,6 +57,34 @@ int64_t node_harvests_succeeded_s(const struct catalog_value *report)
 	return catalog_value_get_int(report, has_failed ? "succeeded_s" : "began_s", 0);
 }
 
+void node_harvests_redact(const char *text, char ret_text[NODE_ERROR_BYTES])
+{
+	bool is_in_url = false;
+	size_t len = 0;
+
+	while (*text != '\0' && len + sizeof "?..." <= NODE_ERROR_BYTES) {
+		if (strncmp(text, "://", 3) == 0) {
+			const char *at = memrchr(text + 3, '@', strcspn(text + 3, "/?# "));
+
+			len = (size_t)(stpcpy(ret_text + len, "://") - ret_text);
+			text = at != NULL ? at + 1 : text + 3;
+			is_in_url = true;
+		} else if (is_in_url && *text == '?') {
+			len = (size_t)(stpcpy(ret_text + len, "?...") - ret_text);
+			text += strcspn(text, " ");
+			while (strchr(":,;)\"", text[-1]) != NULL) /* the message's punctuation */
+				text--;
+		} else {
+			is_in_url = is_in_url && *text != ' ';
+			ret_text[len++] = *text++;
+		}
+	}
+	/* A long message may end inside a character. */
+	while (len > 0 && (*text & 0xc0) == 0x80 && (*--text & 0x80) != 0)
+		len--;
+	ret_text[len] = '\0';
+}
+
 static bool is_listed(const struct catalog_value *list, const char *name)
 {
 	for (size_t i = 0; i < catalog_value_count(list); i++)
@@ -73,10 +101,11 @@ static int add_source(struct catalog_value *list, const char *name, struct catal
 				   *problem = catalog_value_get(
 					   catalog_value_get(report, "problem"), "error");
 	bool has_failed = catalog_value_get_int(report, "status", 0) != 0;
-	const char *text = catalog_value_get_text(problem, "text");
+	char text[NODE_ERROR_BYTES];
 	struct catalog_value *fields;
 	int r;
 
+	node_harvests_redact(catalog_value_get_text(problem, "text"), text);
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "name", name);
 	catalog_map_text(&fields, "began", catalog_value_text(catalog_value_get(report, "began")));

@@ -22,6 +22,9 @@ struct catalog_value *node_harvests_report(const char *dir, const char *name);
  * none is known. */
 int64_t node_harvests_succeeded_s(const struct catalog_value *report);
 
+/* Copy a message without the user names, passwords and queries of its URLs, which may be secret. */
+void node_harvests_redact(const char *text, char ret_text[NODE_ERROR_BYTES]);
+
 /* Handle "harvests".  Returns 0, -ENOMEM, -EIO. */
 int node_harvests_answer(const struct node_control_options *options,
 			 const struct catalog_value *request, struct catalog_value **ret_answer,

@@ -91,6 +91,17 @@ code=0
 fedcat harvest --once protal --dir "$dir" 2>err || code=$?
 [ "$code" -eq 3 ] && grep -q 'no harvest is named "protal"' err || fail "a name that there is not: $code $(cat err)"
 
+# Only 'fedcat harvests' shows the secrets in a URL.  The private address is refused without a connection.
+printf '[harvest portal]\nurl = http://bob:SECRET@127.0.0.1:%s/a?key=SECRET\nprefix = p-\n' \
+	"$(address http nbs | cut -d : -f 2)" >"$dir/config"
+exits 4 harvest --once --dir "$dir"
+says "portal: http://$(address http nbs)/a?... resolves to a private address"
+fedcat health --dir "$dir" >>out
+get nbs /operator >>out
+[ "$(grep -c '/a?\.\.\. ' out)" -ge 3 ] && ! grep SECRET out err || fail "the URL is not redacted: $(cat out)"
+exits 0 harvests --dir "$dir"
+says "key=SECRET"
+
 # A failed harvest is retried as soon as its settings change.
 printf '[harvest portal]\nurl = %s/absent\nprefix = p-\n' "$work" >"$dir/config"
 fedcat harvest --once --dir "$dir" >out 2>&1 && fail "harvested a missing file"
@@ -186,6 +197,10 @@ exits 0 harvest --once health
 says "health: 1 new, 0 changed, 0 withdrawn"
 is_public Wards
 for informant in Wanjiru Otieno Achieng; do is_absent "$informant"; done
+
+exits 0 withdraw health-3 --erase
+exits 0 harvest --once health
+says "health: 0 new, 0 changed, 0 withdrawn, 1 held"
 
 # A source that was removed is not lost.
 mv "$dir/config" config.saved

@@ -257,11 +257,11 @@ static void sum_up(const struct outcome *outcome, char ret_text[NODE_ERROR_BYTES
 {
 	const struct catalog_value *error = catalog_value_get(outcome->problem, "error");
 	const char *text = catalog_value_get_text(error, "text");
-	static const char *const keys[] = {"rejected", "waiting", "loosened"};
+	static const char *const keys[] = {"rejected", "held", "waiting", "loosened"};
 	uint64_t copies =
 		catalog_value_get_count(catalog_value_get(outcome->answer, "left_out_as"), "copy");
 	uint64_t listed = catalog_value_get_count(outcome->answer, "listed_copies");
-	char others[240] = "";
+	char others[280] = "";
 
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
 		uint64_t count = catalog_value_get_count(outcome->answer, keys[i]);
@@ -374,10 +374,15 @@ static void advise(const struct tools_plan_source *source, struct outcome *outco
 {
 	static const struct {
 		const char *option, *before, *after; /* around the source's name */
-	} words[] = {{"add --yes", "run 'fedcat harvest --once --yes ", "'"},
+		bool needs_section;
+	} words[] = {{"add --yes", "run 'fedcat harvest --once --yes ", "'", false},
 		     {"add --private-addresses yes",
 		      "add private-addresses = yes to the section [harvest ",
-		      "] of the configuration file"}};
+		      "] of the configuration file", true},
+		     {"add --private-addresses yes", "the operator can allow the source ",
+		      " with the option --private-addresses of 'fedcat harvest'; see 'man "
+		      "fedcat-harvest'",
+		      false}};
 	const struct catalog_value *error = catalog_value_get(outcome->problem, "error");
 	const char *text = catalog_value_get_text(error, "text");
 
@@ -386,7 +391,7 @@ static void advise(const struct tools_plan_source *source, struct outcome *outco
 		char advice[NODE_ERROR_BYTES];
 		struct catalog_value *other;
 
-		if (at == NULL || (i > 0 && source->portal != NULL)) /* it has no section */
+		if (at == NULL || (words[i].needs_section && source->portal != NULL))
 			continue;
 		(void)snprintf(advice, sizeof advice, "%.*s%s%s%s%s", (int)(at - text), text,
 			       words[i].before, source->name, words[i].after,
@@ -432,7 +437,7 @@ int tools_harvest_run_source(const struct tools_call *call, const char *dir,
 	struct outcome outcome = {0};
 	struct command command;
 	struct node_error error;
-	char text[NODE_ERROR_BYTES];
+	char summary[NODE_ERROR_BYTES], text[NODE_ERROR_BYTES];
 	int64_t began_s = (int64_t)time(NULL);
 	bool tells, needs_draft = tools_plan_hosted(source)[0] != '\0' ||
 				  catalog_value_get_bool(
@@ -452,10 +457,11 @@ int tools_harvest_run_source(const struct tools_call *call, const char *dir,
 	 */
 	if (outcome.status != 0 && tools_interrupt_came())
 		outcome.status = TOOLS_EXIT_INTERRUPTED;
-	sum_up(&outcome, text);
+	sum_up(&outcome, summary);
+	node_harvests_redact(summary, text);
 	status = outcome.status;
 	if (status != 0 && !tools_interrupt_came())
-		tools_harvest_portals_fail(dir, source, public_problem(source, &outcome, text),
+		tools_harvest_portals_fail(dir, source, public_problem(source, &outcome, summary),
 					   outcome.answer != NULL);
 	tells = status != 0 && source->trouble != NULL && !tools_interrupt_came() &&
 		is_news(&told, text, began_s);
