@@ -34,6 +34,7 @@ struct change {
 	size_t count;
 	size_t missing; /* the first rule to remove that does not exist, or count */
 	uint64_t changed;
+	bool keeps_notes; /* the request has no note */
 };
 
 /* --- rules ----------------------------------------------------------------------------------- */
@@ -237,6 +238,9 @@ static int add(struct catalog_txn *txn, void *arg)
 		outcome->existed = r == 0;
 		if (outcome->existed)
 			rule->time_s = old.time_s;
+		if (outcome->existed && change->keeps_notes &&
+		    strncmp(old.note, NODE_HIDE_OFFICER_NOTE, strlen(NODE_HIDE_OFFICER_NOTE)) != 0)
+			memcpy(rule->note, old.note, sizeof rule->note);
 		if (r == 0 || r == -ENOENT)
 			r = count_covered(txn, outcome->member, rule->id, &outcome->listings,
 					  &outcome->state);
@@ -285,6 +289,7 @@ int node_hide_add(const struct node_control_options *options, const struct catal
 	struct change change;
 	int r = open_change(options, request, &change, ret_error);
 
+	change.keeps_notes = catalog_value_get(request, "note") == NULL;
 	for (size_t i = 0; i < change.count && r == 0; i++)
 		r = read_terms(request, &change.rules[i], ret_error);
 	if (r == 0)

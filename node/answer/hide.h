@@ -30,6 +30,9 @@
 #define NODE_HIDE_PAGE_MAX        1000 /* rules in one answer */
 #define NODE_HIDE_AFTER_BYTES_MAX 300
 
+/* An officer owns a rule whose note is this text followed by the officer's name. */
+#define NODE_HIDE_OFFICER_NOTE "hidden in the editor by officer "
+
 /* The caller owns *ret_answer.  Return 0, -EINVAL, -ENOENT, -EPERM, -E2BIG (too many rules),
  * -ENOMEM, -ENOSPC, -EIO. */
 int node_hide_add(const struct node_control_options *options, const struct catalog_value *request,

@@ -15,7 +15,7 @@
 
 /* A rule with this note, followed by a name, belongs to that officer.  An operator who repeats the
  * rule replaces its note, and so takes it over. */
-#define NOTE "hidden in the editor by officer "
+#define NOTE NODE_HIDE_OFFICER_NOTE
 
 struct hiding {
 	struct catalog_hidden cover;

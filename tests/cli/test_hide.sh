@@ -30,6 +30,13 @@ run 0 'Replaced the rule' hide nbs/rice-9 --reason copyright --until 2999-12-31
 rules '.listings == 1 and (.rules | map([.id, .reason, .until, .listings])) ==
 	[["rice-1", "legal", null, 1], ["rice-9", "copyright", "3000-01-01T00:00:00Z", 0]]'
 
+# A repeated rule keeps its note, unless another is given.
+run 0 '' hide nbs/rice-9 --reason copyright --note 'Case 9'
+run 0 '' hide nbs/rice-9 --reason copyright --until 2999-12-31
+rules '.rules[1].note == "Case 9"'
+run 0 '' hide nbs/rice-9 --reason copyright --until 2999-12-31 --note ''
+rules '.rules[1].note == null'
+
 # Invalid input changes nothing.
 run 2 '--reason is missing' hide nbs/rice-2
 run 2 'is not one of' hide nbs/rice-2 --reason whim
