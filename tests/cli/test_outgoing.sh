@@ -64,6 +64,11 @@ fedcat member set --inbox HTTPS://requests.example.org/ask --dir "$(dir hub)" >/
 printf 'peers = hub@%s, near@10.0.0.1:7421\nproxy = %s\nno-proxy = 10.0.0.0/8\n' "$url" "$proxy" >"$(dir far)/config"
 [ "$(rules far)" = "out $proxy_port,proxy $tls_port,out 7421" ] || fail "rules behind a proxy: $(rules far)"
 fedcat doctor --firewall --dir "$(dir far)" | grep -q "^proxy .* $tls_port .*peer hub" || fail "no table"
+mkdir "$(dir far)/editor"
+echo https://edit.example.org:8443 >"$(dir far)/editor/address"
+echo 'mail-server = smtps://mail.example.org' >"$(dir far)/editor/config"
+[ "$(rules far)" = "in 8443,out 465,out $proxy_port,proxy $tls_port,out 7421" ] || fail "rules with an editor: $(rules far)"
+rm -r "$(dir far)/editor"
 for case in 'https://embed.example.org/v1=,proxy 443' 'http://embedder:8080/v1=,out 8080'; do
 	[ "$(FEDCAT_EMBEDDER=${case%=*} rules far)" = "$(rules far)${case#*=}" ] || fail "rules with the embedder ${case%=*}"
 done

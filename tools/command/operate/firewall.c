@@ -7,6 +7,8 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/home/config_embedder.h"
+#include "node/home/config_file.h"
+#include "node/home/services.h"
 #include "node/peer/reach.h"
 #include "tools/command/operate/network.h"
 #include "tools/command/table.h"
@@ -92,6 +94,29 @@ static void add_embedder(struct catalog_value **rules, const struct node_config 
 		    place->host, place->port, "embedding service");
 }
 
+/* The editor records its URL when it starts, and never sends mail through the proxy. */
+static void add_editor(struct catalog_value **rules, const char *dir)
+{
+	char url[NODE_CONFIG_URL_BYTES], path[NODE_DATADIR_PATH_BYTES];
+	struct node_config_file file = {0};
+	struct node_socket_place place;
+	const char *server = "", *host;
+
+	(void)node_services_read(dir, NODE_SERVICES_EDITOR_URL, url, sizeof url); /* or "" */
+	add_site(rules, url, "web editor");
+	if (node_datadir_path(dir, "editor", path, NULL) == 0 &&
+	    node_config_file_open(path, &file, NULL) == 0)
+		while (node_config_file_next(&file, NULL) != 0)
+			if (file.key != NULL && strcmp(file.key, "mail-server") == 0)
+				server = file.value;
+	host = strstr(server, "://");
+	if (host != NULL &&
+	    node_url_parse_authority(host + 3, strlen(host + 3),
+				     strncmp(server, "smtps:", 6) == 0 ? 465 : 25, &place) == 0)
+		add(rules, "out", place.host, place.port, "mail server");
+	catalog_buffer_close(&file.text);
+}
+
 static int print_table(const struct tools_terminal *t, const struct catalog_value *rules)
 {
 	static const struct tools_table_column columns[] = {{"Direction", TOOLS_TABLE_LEFT, 0},
@@ -147,6 +172,7 @@ int tools_firewall_run(const struct tools_call *call, const char *dir)
 	rules = catalog_value_new_list();
 	add_inbound(&rules, &network->config);
 	add_site(&rules, network->inbox, "inbox (access requests and problem reports)");
+	add_editor(&rules, dir);
 	add_outbound(&rules, network);
 	add_embedder(&rules, &network->config);
 	if (call->json) {
