@@ -272,6 +272,13 @@ def test_comments() -> None:
         assert (NODE / "config").read_text() == (
             f"# head\n{later}\nmap = Fax=omit # private\n\n"
             "# Unused lines of the backup:\n# old\n# [harvest gone] # why\n# url = /a\n")
+    (NODE / "config").write_text(SECTION)
+    fedcat("backup commented")
+    added = f"{SECTION}[harvest added]\nurl = /b\nprefix = b-\n"
+    (NODE / "config").write_text(added)
+    assert "Section [harvest added] keeps its later settings." in fedcat("restore commented --yes")
+    assert (NODE / "config").read_text() == added
+    (NODE / "config").write_text(SECTION)
 
 
 def test_held_rows_and_private_values() -> None:

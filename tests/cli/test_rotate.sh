@@ -30,6 +30,8 @@ fedcat key rotate --online --dir "$(dir one)" >out || fail "rotate"
 grep -q "rotate the key of one to .* after entry" out || fail "what it changes is not said: $(cat out)"
 new=$(fedcat charter list --dir "$(dir one)" --json | jq -r '.motions[0].id')
 [ -s "$(dir one)/member.key.next" ] && is_key one member "$old" || fail "the old key is gone too early"
+next=$(sed -n 's/.*rotate the key of one to \(.*\) after entry.*/\1/p' out)
+fedcat key show --dir "$(dir one)" | grep -q "^Next key  *$next " || fail "the new key is not shown"
 lines 1 6 >data.jsonl
 publish one # meanwhile, with the old key
 within 60 are_equal 6 one two three
@@ -89,10 +91,17 @@ publish one
 within 60 are_equal 13 one two three
 stop one
 
-# A backup from before the rotation has a key that cannot sign.
+# A restore keeps the rotated key.
+current=$(key one member)
+cp "$(dir one)/node.key" current-node.key
 fedcat restore old-backup --yes --dir "$(dir one)" >out 2>err || fail "restore: $(cat err)"
+is_key one member "$current" && grep -q "member key stays rotated" out && ! grep -q "member.key back" err ||
+	fail "the current key is not kept: $(cat out err)"
+
+# With --exact, a backup from before the rotation has a key that cannot sign.
+fedcat restore old-backup --yes --exact --dir "$(dir one)" >out 2>err || fail "restore: $(cat err)"
 grep -q "copy .*/replaced-.*/member.key back" err || fail "the current key is not mentioned: $(cat err)"
-cp "$(dir one)"/replaced-*/node.key "$(dir one)"
+cp current-node.key "$(dir one)/node.key"
 start one --peers="two@$(address gossip two)"
 is_replaced() { [ "$(ask one .signing.key_replaced)" = true ]; }
 within 60 is_replaced

@@ -31,7 +31,7 @@ with Site() as site:
     site.fedcat("editor", "invite", "later", "--role", "editor")
     output = " ".join(site.fedcat("restore", backup, "--yes").stdout.split())
     [aside] = site.dir.glob("replaced-*")
-    assert f"after the backup no longer work; invite them again. Their files are in {aside}/editor." in output, output
+    assert f"invite them again. The editor's earlier files are in {aside}/editor." in output, output
     assert "later" not in site.fedcat("editor", "users").stdout
     assert len(list(site.dir.glob("replaced-*/editor/accounts/*"))) == 2, "the replaced accounts were not kept"
 

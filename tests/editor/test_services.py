@@ -145,7 +145,7 @@ def test_exclusion() -> None:
 
 
 def test_restore() -> None:
-    assert "or scheduled: editor, mail, scanner\n" in site.fedcat("restore", backup, "--yes").stdout
+    assert "or scheduled: editor, scanner\n" in site.fedcat("restore", backup, "--yes").stdout
     assert (site.dir / "editor/mail/one.json").exists() and not (backup / "editor/mail").exists()
     assert not list(site.dir.glob("replaced-*/editor/mail"))
     shutil.rmtree(site.dir)

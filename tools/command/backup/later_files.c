@@ -418,7 +418,7 @@ static int merge_section(struct tools_later *later, const char *header,
 		    (strcmp(key, "mapping") == 0 && !has_text(other, "key", key)))
 			r = append_lines(text, text_at(own, i, "text"));
 	}
-	if (r == 0 && !catalog_value_equal(own, other))
+	if (r == 0 && (own == NULL || !catalog_value_equal(own, other)))
 		r = catalog_buffer_print(&later->kept, "Section [%s] keeps its later settings.\n",
 					 header);
 	return r;
@@ -445,6 +445,13 @@ static int merge_config(struct tools_later *later, const char *name)
 
 		r = merge_section(later, header, lines, catalog_value_get(other.sections, header),
 				  &text);
+	}
+	for (size_t i = 0; r == 0 && i < catalog_value_count(other.sections); i++) {
+		const char *header;
+		const struct catalog_value *lines = catalog_value_at(other.sections, i, &header);
+
+		if (catalog_value_get(own.sections, header) == NULL) /* it was added later */
+			r = merge_section(later, header, NULL, lines, &text);
 	}
 	if (r == 0)
 		r = append_unused(&text, &own, "\n# Unused lines of the backup:\n");

@@ -19,6 +19,7 @@
 #include "node/home/keyfile.h"
 #include "node/home/owner.h"
 #include "node/home/rotation.h"
+#include "node/home/secretfile.h"
 #include "node/home/services.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
@@ -39,7 +40,7 @@ struct restore {
 	char previous[NODE_DATADIR_PATH_BYTES]; /* the replaced node: aside, or that of an
 						   interrupted restore */
 	struct tools_later later;
-	bool is_merged, has_kept_mail;
+	bool is_merged, has_kept_mail, has_kept_key;
 	char time[TOOLS_COPY_TIME_BYTES];
 	struct tools_keys keys;
 	bool has_store;
@@ -238,6 +239,40 @@ static int keep_restrictions(struct restore *restore, struct node_error *error)
 	return r;
 }
 
+/* Keep the replaced node's member key if an imported amendment has retired the backup's.  A backup
+ * made during the vote has the new key, and fedcatd switches to it. */
+static int keep_key(struct restore *restore, struct node_error *error)
+{
+	char from[NODE_DATADIR_PATH_BYTES], to[NODE_DATADIR_PATH_BYTES];
+	const struct catalog_member *member = NULL;
+	struct catalog_charter *charter = NULL;
+	struct node_error ignored;
+	int r;
+
+	if (!restore->later.has_entries || restore->keys.member == NULL ||
+	    node_rotation_is_on(restore->dir, NODE_DATADIR_KEY))
+		return 0;
+	r = node_datadir_path(restore->previous, NODE_DATADIR_KEY, from, error);
+	if (r == 0)
+		r = node_datadir_path(restore->dir, NODE_DATADIR_KEY, to, error);
+	if (r == 0)
+		r = node_datadir_charter(restore->dir, &charter, error);
+	restore->has_kept_key =
+		r == 0 &&
+		catalog_charter_member_with_key(charter, &restore->keys.member_key) == NULL &&
+		node_datadir_whose_at(from, charter, &member, &ignored) == 0 &&
+		member->index == restore->keys.member->index;
+	catalog_charter_free(charter);
+	if (!restore->has_kept_key)
+		return r;
+	(void)unlink(to); /* the copy reports a failure */
+	r = node_secretfile_copy(from, to, error);
+	if (r == 0 && (r = catalog_buffer_print(&restore->later.kept,
+						"The member key stays rotated.\n")) != 0)
+		return node_error_set(error, r, "out of memory");
+	return r;
+}
+
 static void resume_rotation(const struct restore *restore)
 {
 	const struct tools_terminal *t = &restore->call->err;
@@ -317,6 +352,8 @@ static int carry_out(struct restore *restore)
 					   restore->dir, &error);
 	if (r == 0)
 		r = keep_restrictions(restore, &error);
+	if (r == 0)
+		r = keep_key(restore, &error);
 	if (r == 0 && has_store) /* after the merge, which compares serial numbers */
 		r = renew_store(restore->dir, restore->keys.charter, &error);
 	if (r == 0)
@@ -360,7 +397,7 @@ static void tell_what_is_missing(const struct restore *restore)
 	if (restore->known > 0)
 		tools_terminal_say(t, "Keep %s/store: it may have the only copy of some entries.",
 				   restore->previous);
-	tools_terminal_say(t, "Do not start the original node again: two nodes that sign with the "
+	tools_terminal_say(t, "Never run another copy of this node: two nodes that sign with the "
 			      "same key fork the member's log.");
 }
 
@@ -379,10 +416,12 @@ static void print_services(const struct tools_terminal *t, const char *dir)
 	globfree(&units);
 	node_services_check(dir, "", states);
 	for (size_t i = 0; i < NODE_SERVICES; i++)
-		if (states[i].is_watched) {
+		if (states[i].is_watched && i != NODE_SERVICE_MAIL) { /* the editor sends it */
 			tools_terminal_print(t, "%s%s", before, states[i].name);
 			before = ", ";
 		}
+	if (!states[NODE_SERVICE_HARVESTER].is_watched) /* it leaves no sign in a backup */
+		tools_terminal_print(t, "\nAny scheduled harvests also need 'fedcat harvest'.");
 	tools_terminal_print(t, "\nThen run 'fedcat doctor'.\n");
 }
 
@@ -407,7 +446,7 @@ static void warn_of_other_key(const struct restore *restore)
 	struct catalog_key key;
 	bool is_encrypted;
 
-	if (restore->aside[0] != '\0' &&
+	if (restore->aside[0] != '\0' && !restore->has_kept_key &&
 	    node_datadir_path(restore->previous, NODE_DATADIR_KEY, path, &ignored) == 0 &&
 	    node_keyfile_look(path, &is_encrypted, &key, &ignored) == 0 &&
 	    memcmp(&key, &restore->keys.member_key, sizeof key) != 0)
@@ -462,9 +501,8 @@ static void tell_decisions(const struct restore *restore)
 	    tools_tree_check_absent(restore->previous, NULL, "editor", NULL) != 0)
 		tools_terminal_say(
 			t,
-			"Accounts that were invited after the backup no longer work; invite them "
-			"again. "
-			"Their files are in %s/editor. %s",
+			"If any accounts were invited after the backup, they no longer work; "
+			"invite them again. The editor's earlier files are in %s/editor. %s",
 			restore->previous,
 			restore->has_kept_mail
 				? "The mail queue was kept, except for their invitations."

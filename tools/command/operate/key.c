@@ -102,6 +102,22 @@ static int show(const struct tools_call *call, const struct tools_keys *keys)
 	return 0;
 }
 
+/* The council confirms this fingerprint before it votes for a rotation. */
+static void show_next(const struct tools_call *call, const char *dir)
+{
+	char path[NODE_DATADIR_PATH_BYTES], print[NODE_KEYFILE_FINGERPRINT_BYTES];
+	char hex[NODE_NODEKEY_HEX_BYTES];
+	struct catalog_key key;
+	bool is_encrypted;
+
+	if (node_rotation_next(dir, NODE_DATADIR_KEY, path, NULL) != 0 ||
+	    node_keyfile_look(path, &is_encrypted, &key, NULL) != 0)
+		return;
+	node_keyfile_fingerprint(&key, print);
+	sodium_bin2hex(hex, sizeof hex, key.bytes, sizeof key.bytes);
+	show_key(call, "Next key  ", print, hex, NULL, "member key of a pending rotation");
+}
+
 int tools_command_key_show(const struct tools_call *call)
 {
 	char dir[NODE_DATADIR_PATH_BYTES];
@@ -113,6 +129,8 @@ int tools_command_key_show(const struct tools_call *call)
 		status = tools_keys_look(call, dir, false, &keys);
 	if (status == 0)
 		status = show(call, &keys);
+	if (status == 0 && !call->json)
+		show_next(call, dir);
 	catalog_charter_free(keys.charter);
 	return status;
 }
