@@ -205,7 +205,7 @@ static bool read_dublin_core(const char *text, char start[CATALOG_DATE_BYTES_MAX
 	while (*text != '\0') {
 		size_t len;
 
-		text += strspn(text, "; ");
+		text += strspn(text, "; \r\n");
 		len = strcspn(text, ";");
 		if (strncasecmp(text, "start=", 6) == 0 && !copy_end(text + 6, len - 6, from))
 			return false;

@@ -35,6 +35,40 @@ static size_t ends_keyword_at(const char *text, size_t i)
 	return 0;
 }
 
+/* The length of "NAME=" if text starts with a component of a DCMI Period, Box or Point, or 0. */
+static size_t component_at(const char *text)
+{
+	static const char *const names[] = {
+		"name=",      "start=",     "end=",     "scheme=",    "northlimit=", "southlimit=",
+		"eastlimit=", "westlimit=", "uplimit=", "downlimit=", "units=",      "projection=",
+		"zunits=",    "north=",     "east=",    "elevation="};
+
+	for (size_t k = 0; k < sizeof names / sizeof *names; k++)
+		if (strncasecmp(text, names[k], strlen(names[k])) == 0)
+			return strlen(names[k]);
+	return 0;
+}
+
+/* Whether the separator at i is inside a value such as "start=2010; end=2015".  A repeated
+ * component begins the next value. */
+static bool joins_components(const char *text, size_t i)
+{
+	const char *next = text + i + 1;
+	size_t len;
+
+	if (component_at(text) == 0 ||
+	    (text[i] != ';' && text[catalog_trim_end(text, i, " \r") - 1] != ';'))
+		return false;
+	next += strspn(next, SPACE);
+	len = component_at(next);
+	for (const char *at = text; len > 0 && at < text + i; at += strspn(at, ";" SPACE)) {
+		if (strncasecmp(at, next, len) == 0)
+			return false;
+		at += strcspn(at, ";");
+	}
+	return len > 0;
+}
+
 size_t catalog_reader_values_end(const char *text, size_t i,
 				 const struct catalog_reader_property *property, const char *signs)
 {
@@ -52,6 +86,9 @@ size_t catalog_reader_values_end(const char *text, size_t i,
 		return 1; /* "CSV, XLSX" */
 	if (len > 0)
 		return len;
+	if ((text[i] == ';' || text[i] == '\n') &&
+	    catalog_one_of_words(property->name, "temporal spatial") && joins_components(text, i))
+		return 0;
 	switch (split) {
 	case CATALOG_READER_PROPERTY_ONE: return 0;
 	case CATALOG_READER_PROPERTY_BARS: return text[i] == '|';

@@ -35,5 +35,33 @@ static void test_a_comma_within_a_name_does_not_divide_a_list_of_creators(void *
 	}
 }
 
+static void test_the_components_of_a_dcmi_value_stay_together(void **state)
+{
+	static const char *const cases[][3] = {
+		{"temporal", "start=2010; end=2015", "[{\"end\":\"2015\",\"start\":\"2010\"}]"},
+		{"temporal", "name=Drought;\nEnd=2015;\nstart=2010; scheme=W3C-DTF;",
+		 "[{\"end\":\"2015\",\"start\":\"2010\"}]"},
+		{"temporal", "start=2001; end=2002; start=2005",
+		 "[{\"end\":\"2002\",\"start\":\"2001\"},{\"start\":\"2005\"}]"},
+		{"temporal", "start=2001; 2005",
+		 "[{\"start\":\"2001\"},{\"end\":\"2005\",\"start\":\"2005\"}]"},
+		{"spatial", "northlimit=5; southlimit=-5; westlimit=33; eastlimit=42",
+		 "[{\"bbox\":[33.0,-5.0,42.0,5.0]}]"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct reading reading;
+		char table[200];
+
+		snprintf(table, sizeof table, "title,description,%s\nRain,Daily,\"%s\"\n",
+			 cases[i][0], cases[i][1]);
+		reading_of(table, &reading);
+		reading_has(&reading, 0, cases[i][0], cases[i][2]);
+		reading_close(&reading);
+	}
+}
+
 TEST_MAIN("catalog/reader_cells",
+	  cmocka_unit_test(test_the_components_of_a_dcmi_value_stay_together),
 	  cmocka_unit_test(test_a_comma_within_a_name_does_not_divide_a_list_of_creators))
