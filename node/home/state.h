@@ -11,6 +11,8 @@
 #define NODE_STATE_DECISIONS "decisions"
 #define NODE_STATE_RESTORING "restoring"
 #define NODE_STATE_LINK_DIR  "link-check"
+/* In a folder of accounts: the last one was removed, so an empty folder is not a lost one. */
+#define NODE_STATE_EMPTIED ".emptied"
 
 enum node_state_class {
 	NODE_STATE_SECRET,

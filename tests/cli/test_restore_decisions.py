@@ -135,6 +135,23 @@ def test_empty_directory() -> None:
     check_kept()
 
 
+def test_empty_folder_of_accounts() -> None:
+    """The files were lost, unless a command removed the last account."""
+    for path in NODE.glob("editor/accounts/*"):
+        path.unlink()
+    assert json.loads(fedcat("restore new --yes --json"))["unknown"] == ["editor/accounts"]
+    assert "boss" in fedcat("editor users")
+    for user in json.loads(fedcat("editor users --json"))["users"]:
+        fedcat("editor remove " + user["name"])
+    for backup in "old", "new":
+        assert not json.loads(fedcat(f"restore {backup} --yes --json"))["decisions_missing"]
+        assert json.loads(fedcat("editor users --json"))["users"] == []
+    fedcat("backup none")
+    for backup in "none", "old":
+        fedcat(f"restore {backup} --yes")
+        assert json.loads(fedcat("editor users --json"))["users"] == []
+
+
 def test_lost_store() -> None:
     shutil.rmtree(NODE / "store")
     fedcat("bundle import log")

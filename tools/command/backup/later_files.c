@@ -178,17 +178,38 @@ static int merge_account(struct tools_later *later, const char *folder, const ch
 	return r;
 }
 
-static int merge_accounts(struct tools_later *later, const char *folder)
+/* The caller frees *ret_found in any case. */
+static int find_accounts(const char *dir, const char *folder, glob_t *ret_found)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
-	glob_t found = {0};
-	int r = node_datadir_path(later->dir, folder, path, NULL);
+	int r = node_datadir_path(dir, folder, path, NULL);
 
-	if (r == 0 && tools_tree_find(path, "/*", &found) == GLOB_NOSPACE)
-		r = -ENOMEM;
-	for (size_t i = 0; r == 0 && i < found.gl_pathc; i++)
-		r = merge_account(later, folder, found.gl_pathv[i] + strlen(later->dir) + 1);
-	globfree(&found);
+	return r == 0 && tools_tree_find(path, "/*", ret_found) == GLOB_NOSPACE ? -ENOMEM : r;
+}
+
+/* An empty folder counts as lost, unless its last account was removed. */
+static int merge_accounts(struct tools_later *later, const char *folder)
+{
+	char mark[NODE_DATADIR_PATH_BYTES];
+	glob_t own = {0}, other = {0};
+	int r = find_accounts(later->dir, folder, &own);
+
+	if (r == 0)
+		r = find_accounts(later->replaced, folder, &other);
+	if (r == 0)
+		r = node_datadir_path(folder, NODE_STATE_EMPTIED, mark, NULL);
+	if (r == 0 && own.gl_pathc > 0 && other.gl_pathc == 0 &&
+	    tools_tree_check_absent(later->replaced, NULL, mark, NULL) == 0)
+		r = -EBADMSG;
+	for (size_t i = 0; r == 0 && i < own.gl_pathc; i++)
+		r = merge_account(later, folder, own.gl_pathv[i] + strlen(later->dir) + 1);
+	globfree(&other);
+	other = (glob_t){0};
+	if (r == 0 && own.gl_pathc > 0 && (r = find_accounts(later->dir, folder, &other)) == 0 &&
+	    other.gl_pathc == 0)
+		r = tools_tree_write(later->dir, mark, (struct catalog_span){0});
+	globfree(&other);
+	globfree(&own);
 	return r;
 }
 

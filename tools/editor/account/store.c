@@ -4,6 +4,7 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/file.h>
@@ -14,6 +15,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/utf8.h"
+#include "node/home/state.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/record.h"
 
@@ -213,6 +215,13 @@ int editor_store_change(const char *dir, const char *name, bool may_create,
 	return r;
 }
 
+static int is_other(const struct editor_account *account, void *file)
+{
+	char own[FILE_BYTES];
+
+	return name_file(account->name, own) && strcmp(own, file) != 0;
+}
+
 int editor_store_remove(const char *dir, const char *name)
 {
 	char file[FILE_BYTES];
@@ -220,7 +229,11 @@ int editor_store_remove(const char *dir, const char *name)
 
 	if (fd < 0)
 		return fd;
-	r = unlinkat(fd, file, 0) == 0 && fsync(fd) == 0 ? 0 : -errno;
+	r = faccessat(fd, file, F_OK, AT_SYMLINK_NOFOLLOW) == 0 ? 0 : -errno;
+	if (r == 0 && editor_store_each(dir, is_other, file, NULL) != 1)
+		r = editor_directory_replace(fd, NODE_STATE_EMPTIED, (struct catalog_span){0});
+	if (r == 0 && (unlinkat(fd, file, 0) != 0 || fsync(fd) != 0))
+		r = -errno;
 	close(fd);
 	return r;
 }
