@@ -163,16 +163,17 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 					       .check = editor_register_announce_keys};
 		struct editor_alerts alerts = {.host = editor};
 		struct editor_register_follower contacts = {.host = editor};
-		struct catalog_hash head = {{0}};
+		struct editor_succession_follower successions = {.host = editor};
 
 		editor_follower_tick(&follower);
+		editor_succession_tick(&successions, node_clock_ms());
 		editor_register_tick(&contacts, node_clock_ms());
 		announce(call, editor);
 		while (sigtimedwait(stop, NULL, &(struct timespec){.tv_sec = 1}) < 0) {
 			if (node_age_is_due(age, (int64_t)time(NULL), node_clock_ms()))
 				node_age_update(age, (int64_t)time(NULL), node_clock_ms());
 			editor_follower_tick(&follower);
-			editor_succession_tick(editor, &head);
+			editor_succession_tick(&successions, node_clock_ms());
 			editor_register_tick(&contacts, node_clock_ms());
 			editor_collector_tick(&collector);
 			editor_sender_tick(&sender);

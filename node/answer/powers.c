@@ -24,8 +24,8 @@ struct hiding {
 
 bool node_powers_has(const char *action)
 {
-	return strcmp(action, "successor") == 0 || strcmp(action, "hide") == 0 ||
-	       strcmp(action, "unhide") == 0;
+	return strcmp(action, "successor") == 0 || strcmp(action, "cancel-successor") == 0 ||
+	       strcmp(action, "hide") == 0 || strcmp(action, "unhide") == 0;
 }
 
 bool node_powers_has_officers(struct catalog_store *store, const struct catalog_charter *charter,
@@ -126,6 +126,7 @@ static int check_successor(const struct node_control_options *options, const cha
 			   struct catalog_value **ret_answer, struct node_error *error)
 {
 	char name[CATALOG_MEMBER_NAME_BYTES_MAX + 2];
+	const struct catalog_member *member;
 	struct catalog_value *answer;
 	struct node_hosting_row row;
 	struct catalog_txn *txn;
@@ -135,7 +136,8 @@ static int check_successor(const struct node_control_options *options, const cha
 		return r;
 	snprintf(name, sizeof name, "%.*s", (int)strcspn(subject, " "), subject);
 	answer = catalog_map_of("member", catalog_value_new_string(name));
-	r = catalog_charter_member_named(options->charter, name) != NULL
+	member = catalog_charter_member_named(options->charter, name);
+	r = member != NULL && member->standing != CATALOG_STANDING_EXPELLED
 		    ? node_hosting_list_get(txn, name, &row)
 		    : -ENOENT;
 	if (r == 0)
@@ -160,6 +162,11 @@ int node_powers_act(const struct node_control_options *options, const struct cat
 
 	if (strcmp(action, "successor") == 0)
 		return check_successor(options, subject, ret_answer, ret_error);
+	if (strcmp(action, "cancel-successor") == 0) { /* also if the member has left this host */
+		struct catalog_value *answer = catalog_map_new();
+
+		return catalog_map_close(&answer, ret_answer);
+	}
 	return change_hiding(options, catalog_value_get_text(request, "officer"), subject,
 			     strcmp(action, "hide") == 0, ret_answer, ret_error);
 }

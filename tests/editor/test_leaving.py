@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 import socket
 import urllib.error
 import urllib.request
@@ -77,11 +78,21 @@ def waiting(form: str, fingerprint: str) -> Page:
     return find(amina.get(KEYS), form).submit({"fingerprint": fingerprint})
 
 
-def restore(backup: str) -> None:
+def restore(backup: str, is_lost: bool = False) -> None:
+    """With is_lost, only the later charter and entries are left, as peers would supply them."""
     site.stop_editor()
+    if is_lost:
+        site.fedcat("bundle", "export", site.work / "later")
     site.stop_node()
+    charter = (site.dir / "charter").read_bytes()
+    if is_lost:
+        shutil.rmtree(site.dir)
     site.fedcat("restore", site.work / backup, "--yes")
+    if is_lost:
+        (site.dir / "charter").write_bytes(charter)
     site.start_node()
+    if is_lost:
+        site.fedcat("bundle", "import", site.work / "later")
     site.start_editor()
 
 
@@ -98,6 +109,7 @@ def test_daemon() -> None:
         return site.ask("act", **{**site.signed(action, subject), **changed})
 
     for action, subject, others in (("successor", "ngo a@example.org", ("ngo b@example.org", "moh a@example.org")),
+                                    ("cancel-successor", "ngo a@example.org", ("ngo b@example.org",)),
                                     ("hide", "legal nbs/one", ("legal nbs/two", "other nbs/one", "legal nbs")),
                                     ("unhide", "nbs/one", ("nbs/two",))):
         for other in others:
@@ -143,7 +155,11 @@ def test_links(leaver: Browser) -> None:
     key = Key(site, "third")
     create_key(third, key)
     preview = waiting("#successor-ngo", key.fingerprint)
-    amina.get(KEYS).submit("Cancel the replacement")
+    page = amina.get(KEYS)
+    for refused in (find(page, "#cancel-form").submit(), press(page, Passkey()),
+                    press(page, subject="ngo second@example.org")):
+        assert problem(refused) == "assertion-invalid" and leaver.get(BASE).all("#succession")
+    assert not press(page).all("#cancel-form")
     assert not preview.all("#cancelled-succession") and find(preview, "#propose").submit().all("#cancelled-succession")
     assert visitor.get(third).status == 404 and not leaver.get(BASE).all("#succession")
     restore("named")
@@ -240,6 +256,33 @@ def test_complaint() -> None:
     assert "It is hidden now" in reader.get(status.all("#link")[0].text).text
     amina.get("/council/complaints", {"show": "done"}).submit("Delete all on this page")
     assert site.requests() == []
+
+
+def test_restore_without_the_succession() -> None:
+    """Only the adopted motion shows that the backup's accounts were replaced."""
+    site.fedcat("backup", site.work / "before")
+    for address, is_cancelled in ("cancelled@example.org", True), ("last@example.org", False):
+        key = Key(site, address)
+        create_key(name(address), key)
+        preview = waiting("#successor-ngo", key.fingerprint)
+        if is_cancelled:
+            press(amina.get(KEYS))
+        press(preview)
+        wait_for(lambda: key.fingerprint in site.fedcat("charter", "show", "--json").stdout, "the adoption")
+        site.stop_editor()
+        site.start_editor()
+        assert reads_inbox(sign_in("new@example.org" if is_cancelled else address))
+    restore("before", is_lost=True)
+    assert users() == [] and not reads_inbox(sign_in("new@example.org"))
+    site.fedcat("editor", "invite", "last", "--member", "ngo", "--role", "admin")
+    site.stop_editor()
+    site.start_editor()
+    assert users() == [("last", "admin")]
+
+
+def test_expelled_member() -> None:
+    site.fedcat("charter", "propose", "--expel", "ngo", "--yes")
+    assert site.ask("act", **site.signed("successor", "ngo a@example.org")).startswith("not-hosted")
 
 
 def test_removal() -> None:

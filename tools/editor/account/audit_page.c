@@ -55,6 +55,7 @@ static const struct {
 	{"council-unhide", NODE_WORDS("Showed a dataset again")},
 	{"council-successor", NODE_WORDS("Named a successor")},
 	{"name-successor", NODE_WORDS("Named a successor")},
+	{"council-cancel-successor", NODE_WORDS("Cancelled the successor")},
 	{"cancel-successor", NODE_WORDS("Cancelled the successor")},
 	{"replace-accounts", NODE_WORDS("The successor replaced all accounts")},
 	{"council-failed", NODE_WORDS("The officer's action failed")},

@@ -1,6 +1,8 @@
-/* The file is {named: {email, link, expires}, ready: {key, account}, done}.  A restore keeps only
- * the entries on which both states agree.  The file therefore outlasts the succession: a restore
- * revives no cancelled link, but repeats a succession that the backup had not completed. */
+/* The file is {named: {email, link, expires}, ready: {key, account}, done, KEY: true...}, with an
+ * entry for every successor's key so far.  A restore keeps only the entries on which both states
+ * agree.  The file therefore outlasts the succession: a restore revives no cancelled link, but
+ * repeats a succession that the backup had not completed.  If the council has adopted a successor's
+ * key that the file lacks, the accounts come from an even older backup. */
 #include "tools/editor/hosted/succession.h"
 
 #include <errno.h>
@@ -12,16 +14,22 @@
 
 #include <sodium.h>
 
+#include "catalog/base/count.h"
+#include "catalog/base/date.h"
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/council/remark.h"
 #include "node/home/mail.h"
+#include "tools/command/call.h"
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/account/record.h"
 #include "tools/editor/hosted/enrolment.h"
+
+#define CHECK_MS 60000 /* after a restore, a motion can arrive later than its amendment */
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 
@@ -260,6 +268,7 @@ static int invite(struct file *file, const char *language,
 int editor_succession_name(struct editor_request *request, const char *member, const char *email,
 			   char ret_link[EDITOR_SUCCESSION_LINK_BYTES])
 {
+	static const char *const keys[] = {"named", "ready", "done"};
 	struct editor_succession state;
 	struct file file;
 	int r = open_file(request->editor, request->charter, member, &state, &file);
@@ -271,8 +280,10 @@ int editor_succession_name(struct editor_request *request, const char *member, c
 	if (r == 0)
 		r = audit(&file, email != NULL ? "name-successor" : "cancel-successor",
 			  request->user.name);
-	catalog_value_free(file.record);
-	file.record = catalog_map_new();
+	if (file.record == NULL)
+		file.record = catalog_map_new();
+	for (size_t i = 0; file.record != NULL && i < COUNT(keys); i++)
+		catalog_value_free(catalog_value_take(file.record, keys[i]));
 	/* The charter forgets a key that has signed nothing, so its request would seem refused. */
 	if (r == 0 && email != NULL)
 		r = editor_enrolment_finish(state.dir);
@@ -303,6 +314,8 @@ int editor_succession_accept(struct editor_request *request, const struct catalo
 		catalog_map_text(&ready, "key", editor_enrolment_key_text(key).hex);
 		catalog_map_text_n(&ready, "account", (const char *)text.bytes, text.len);
 		catalog_map_value(&file.record, "ready", ready);
+		catalog_map_named(&file.record, editor_enrolment_key_text(key).hex,
+				  catalog_value_new_bool(true));
 		r = save(&file);
 	}
 	catalog_buffer_close(&text);
@@ -322,15 +335,118 @@ int editor_succession_identify(struct editor_request *request)
 	return r;
 }
 
-void editor_succession_tick(struct editor *host, struct catalog_hash *head)
+/* --- successions that a backup lacks ---------------------------------------------------------- */
+
+struct closing {
+	const char *dir, *time; /* of the motion */
+	size_t count;
+};
+
+static int close_older(const struct editor_account *account, void *arg)
 {
+	char created[CATALOG_DATE_BYTES_MAX + 1];
+	struct closing *closing = arg;
+
+	catalog_date_from_seconds(account->created_s, created);
+	if (strcmp(created, closing->time) > 0)
+		return 0;
+	closing->count++;
+	return editor_store_remove(closing->dir, account->name);
+}
+
+/* The successor's own account was lost with the key's entry, so the operator must invite it. */
+static int repeat(struct file *file, const char *key, const char *time)
+{
+	struct closing closing = {.dir = file->state->dir, .time = time};
+	struct node_error ignored;
+	int r = editor_store_each(closing.dir, close_older, &closing, NULL);
+
+	if (r == 0 && closing.count > 0) {
+		node_log_line(
+			file->host->log, NODE_LOG_WARNING,
+			"closed the restored accounts of %s, which a successor has replaced; "
+			"invite the successor with 'fedcat editor invite NAME --member %s --role "
+			"admin'",
+			file->member, file->member);
+		r = tools_tree_remove(closing.dir, "account-changes.json", &ignored);
+		if (r == 0)
+			r = editor_enrolment_set_next_key(closing.dir, NULL);
+		if (r == 0)
+			r = audit(file, "replace-accounts", "");
+	}
+	if (file->record == NULL)
+		file->record = catalog_map_new();
+	catalog_map_named(&file->record, key, catalog_value_new_bool(true));
+	return r != 0 ? r : save(file);
+}
+
+static void check_motion(struct editor *host, const struct catalog_charter *charter,
+			 const struct catalog_value *motion)
+{
+	const struct catalog_value *changes = catalog_value_get(motion, "changes");
+	const char *marks = catalog_value_get_text(motion, "marks");
+
+	for (size_t i = 0; i < catalog_value_count(changes) && marks[i] != '\0'; i++) {
+		const struct catalog_value *change = catalog_value_at(changes, i, NULL);
+		const char *member = catalog_value_get_text(change, "member"),
+			   *key = catalog_value_get_text(change, "key");
+		struct editor_succession state;
+		struct node_error error;
+		struct file file;
+		int r;
+
+		if (marks[i] != CATALOG_REMARK_SUCCESSOR || !editor_settings_is_member(member) ||
+		    strcmp(catalog_value_get_text(change, "verb"), "rotate") != 0)
+			continue;
+		r = open_file(host, charter, member, &state, &file);
+		if (r == 0 && file.fd >= 0 && catalog_value_get(file.record, key) == NULL)
+			r = repeat(&file, key, catalog_value_get_text(motion, "time"));
+		if (close_file(&file, r, &error) != 0) /* the next check tries again */
+			node_log_line(host->log, NODE_LOG_WARNING, "%s", error.text);
+	}
+}
+
+/* Only the host's own marks are trusted.  Returns false if the node is not running. */
+static bool check_motions(struct editor *host, const struct catalog_charter *charter)
+{
+	struct catalog_value *request, *answer = NULL;
+	const struct catalog_value *motions;
+	struct node_client *client = NULL;
+	char own[EDITOR_MEMBER_BYTES];
+	struct node_error ignored;
+
+	if (tools_tree_check_absent(host->dir, NULL, EDITOR_HOSTED_DIR, NULL) == 0)
+		return true;
+	if (editor_member(host, own, &ignored) != 0 || editor_connect(host, &client, &ignored) != 0)
+		return false;
+	request = tools_call_request("council");
+	catalog_map_bool(&request, "earlier", true);
+	(void)node_client_call(client, request, &answer, &ignored); /* or answer stays NULL */
+	node_client_close(client);
+	motions = catalog_value_get(answer, "motions");
+	for (size_t i = 0; i < catalog_value_count(motions); i++) {
+		const struct catalog_value *motion = catalog_value_at(motions, i, NULL);
+
+		if (strcmp(catalog_value_get_text(motion, "state"), "adopted") == 0 &&
+		    strcmp(catalog_value_get_text(motion, "member"), own) == 0)
+			check_motion(host, charter, motion);
+	}
+	catalog_value_free(answer);
+	return true;
+}
+
+void editor_succession_tick(struct editor_succession_follower *follower, uint64_t now_ms)
+{
+	struct editor *host = follower->host;
 	struct editor_charter *held = editor_take_charter(host);
 	glob_t found = {0};
 
-	if (!catalog_hash_equal(head, catalog_charter_head(held->charter)))
+	if (!catalog_hash_equal(&follower->head, catalog_charter_head(held->charter))) {
+		follower->due_ms = 0;
 		(void)tools_tree_find(host->dir, "/" EDITOR_HOSTED_DIR "/*/" EDITOR_SUCCESSION_FILE,
 				      &found); /* or none */
-	*head = *catalog_charter_head(held->charter);
+	}
+	follower->head = *catalog_charter_head(held->charter);
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		struct editor_succession state;
 		struct node_error error;
@@ -344,5 +460,7 @@ void editor_succession_tick(struct editor *host, struct catalog_hash *head)
 			node_log_line(host->log, NODE_LOG_WARNING, "%s", error.text);
 	}
 	globfree(&found);
+	if (now_ms >= follower->due_ms && check_motions(host, held->charter))
+		follower->due_ms = now_ms + CHECK_MS;
 	editor_return_charter(host, held);
 }

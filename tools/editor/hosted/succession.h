@@ -52,7 +52,14 @@ int editor_succession_accept(struct editor_request *request, const struct catalo
 /* editor_gate_identify() after any due succession.  Adds "succession" for the page header. */
 int editor_succession_identify(struct editor_request *request);
 
-/* Complete all due successions if the charter is no longer *head, and update that. */
-void editor_succession_tick(struct editor *host, struct catalog_hash *head);
+struct editor_succession_follower {
+	struct editor *host;
+	struct catalog_hash head; /* of the charter at the last tick; this and due_ms start at 0 */
+	uint64_t due_ms;
+};
+
+/* Complete all due successions if the charter has changed.  Then, and every minute, close restored
+ * accounts that are older than a succession in the host's adopted motions. */
+void editor_succession_tick(struct editor_succession_follower *follower, uint64_t now_ms);
 
 #endif

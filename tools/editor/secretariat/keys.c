@@ -4,7 +4,6 @@
 #include <stdio.h>
 
 #include "tools/editor/account/directory.h"
-#include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/hosted/keys.h"
@@ -42,9 +41,10 @@ static int name_successor(struct editor_request *request, const char *email, con
 	return r == 0 ? 1 : r;
 }
 
-static int cancel(struct editor_request *request)
+/* Returns 1 to show the page again. */
+static int cancel(struct editor_request *request, const char *subject)
 {
-	int r = editor_gate_record_first(request, "cancel-successor", request->segment);
+	int r = editor_officer_act(request, "cancel-successor", subject, NULL);
 
 	if (r == 0)
 		r = editor_succession_name(request, request->segment, NULL, NULL);
@@ -59,6 +59,7 @@ int editor_keys_handle(struct editor_request *request)
 	const struct catalog_member *member =
 		catalog_charter_member_named(request->charter, request->segment);
 	const char *email = editor_request_query(request, "email");
+	bool is_naming = editor_outbox_is_address(email);
 	char subject[EDITOR_SEGMENT_BYTES + EDITOR_STORE_EMAIL_BYTES];
 	struct node_view *view = request->view;
 	struct editor_enrolment enrolment;
@@ -72,15 +73,20 @@ int editor_keys_handle(struct editor_request *request)
 					  NULL);
 	if (r != 0 || enrolment.step == EDITOR_ENROLMENT_TAKEN) /* another institution's editor */
 		return r != 0 ? r : -ENOENT;
-	if (editor_request_field(request, "cancel")[0] != '\0')
-		return cancel(request);
-	snprintf(subject, sizeof subject, "%s %s", member->name, email);
-	if (editor_outbox_is_address(email)) {
+	snprintf(subject, sizeof subject, "%s %s", member->name, is_naming ? email : next.email);
+	if (is_naming) {
 		if (request->is_post && (r = name_successor(request, email, subject)) != 1)
 			return r;
 		editor_officer_add_passkey(request, "successor", subject,
 					   NODE_WORDS("Name this successor"));
+	} else {
+		if (request->is_post && (r = cancel(request, subject)) != 1)
+			return r;
+		if (next.step >= EDITOR_SUCCESSION_NAMED)
+			editor_officer_add_passkey(request, "cancel-successor", subject,
+						   NODE_WORDS("Cancel the replacement"));
 	}
+	node_view_flag(view, "is_naming", is_naming);
 	r = editor_succession_read(request, member->name, &next);
 	node_page_member(&request->page, view, "chosen", member->name);
 	node_view_text(view, "typed", email);
