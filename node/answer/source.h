@@ -69,7 +69,8 @@
  * publish-put   {id, listing, [take], [keep], [release]} is a record to merge.  With base,
  *               even "", the listing is signed as it is, and its row may keep a hold.  An item
  *               without listing is a row, and its id is not missing.  If its hold has
- *               [restricts: true], its record restricts the listing as in compare.
+ *               [restricts: true], its record restricts the listing as in compare.  A hold with
+ *               no other key is not stored.
  *               In any run, an item with a listing may have reset.
  * publish-end   adds {held, held_ids: [{id, hold}], conflicts, conflict_ids: [{id, paths: [path]}]}
  *               with the first NODE_SOURCE_NAMED_MAX ids each.  Rows are not counted.
@@ -98,6 +99,7 @@
  * confirms these paths of the record that waits, and release confirms its hold. compare Results
  * gain [reset: [path]]: edits that go because their column is now omitted. publish-end   adds
  * {loosened, loosened_ids: [{id, paths: [path]}]}, and conflict_ids gain [reason], the first one.
+ * An item of loosened_ids with the reason "erased" and no paths has published erased content again.
  * Without a source, these and conflicts appear unless 0. result        has counts.loosened,
  * counts.waiting (records held or kept back by the gate), counts.newly_waiting (those that no
  * earlier run reported) and [loosened_ids], which have a time and stay for 30 days. publish-end has

@@ -132,6 +132,9 @@ int node_source_run_record(struct node_source_run *run, const char *id,
 			   decision->merged.reason);
 	if (r == 0 && decision->merged.loosened != NULL && run->loosened++ < NODE_SOURCE_NAMED_MAX)
 		r = report(run->loosened_ids, id, decision->merged.loosened, NULL);
+	if (r == 0 && decision->republishes && decision->verdict == NODE_SOURCE_PUT &&
+	    run->loosened++ < NODE_SOURCE_NAMED_MAX)
+		r = report(run->loosened_ids, id, NULL, "erased");
 	run->waiting += decision->waits;
 	run->newly_waiting += decision->is_news;
 	if (r == 0 && run->source.settings != NULL && publisher == NULL &&

@@ -42,6 +42,7 @@ static const struct option {
 	{OPTION(explains)},
 	{OPTION(date_order)},
 	{OPTION(is_source)},
+	{OPTION(encodes_doubtful)},
 	{OPTION(is_closed)},
 	{OPTION(visibility_column)},
 	{OPTION(public_values)},

@@ -146,11 +146,12 @@ static int consider(void *arg, const char *id)
 	struct node_source_step *step = search->step;
 	struct node_source *source = step->source;
 	struct node_source_state state;
-	bool was_erased = false;
+	bool was_erased = false, only_reports;
 	enum match match;
 	int r = node_source_row_get(step->txn, source->log, id, &state.row);
 
-	if (r == 0 || (r == -ENOENT && source->settings != NULL))
+	only_reports = r == -ENOENT && source->settings == NULL;
+	if (r == 0 || r == -ENOENT)
 		r = node_erased_match(step->txn, source->log, id, &search->keys, &was_erased);
 	if (r != 0 || !(was_erased || matches_row(&search->keys, &state.row)))
 		return r == -ENOENT ? 0 : r;
@@ -162,7 +163,9 @@ static int consider(void *arg, const char *id)
 	if ((was_erased && state.index == CATALOG_ENTRY_PREV_NONE) ||
 	    (strcmp(id, step->id) != 0 && restores_text(&r, step, id)))
 		match = ERASED;
-	if (match > search->match) {
+	if (only_reports) {
+		step->decision->republishes |= match == ERASED;
+	} else if (match > search->match) {
 		search->match = match;
 		search->like = id;
 	}
@@ -255,9 +258,10 @@ int node_gate_holds_check(struct node_source_step *step)
 
 	if (step->state.is_listed && !decision->merged.has_edits && !lacks_terms)
 		return 0;
+	decision->republishes |= !has_source && step->state.hold == NODE_SOURCE_ERASED;
 	if (has_source)
 		r = node_base_decode(catalog_buffer_span(&decision->merged.base), &base);
-	else if (catalog_value_count(step->source->all) == 0 ||
+	else if ((catalog_value_count(step->source->all) == 0 && step->source->hashings.len == 0) ||
 		 catalog_listing_check(node_gate_record_of(step), NULL) != 0)
 		return 0;
 	if (r == 0 && !step->state.is_listed)

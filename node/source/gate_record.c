@@ -184,8 +184,13 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 		.gate = &gate,
 		.is_held = step->is_held};
 
-	if (r == 0 && listing != NULL && !gate.only_reports)
+	if (r == 0 && listing != NULL)
 		r = node_erased_load(step->txn, source->log, step->id, listing, &erased);
+	if (gate.only_reports) {
+		step->decision->republishes = catalog_value_count(take) == 0 &&
+					      node_erased_is_in(&r, &erased, NULL, input.record);
+		erased.hashes.len = 0;
+	}
 	if (r == 0 &&
 	    (has_source || erased.hashes.len > 0 || node_gate_terms_differ(listing, input.record)))
 		r = node_merge_record(&input, merged);

@@ -556,6 +556,15 @@ static int queue_waiting(struct node_source_step *step)
 						       &step->waits, &step->decision->row);
 }
 
+/* Such an item changes no row; its caller applies node_gate_record_restrict(). */
+static bool only_restricts(const struct catalog_value *item)
+{
+	const struct catalog_value *hold = catalog_value_get(item, "hold");
+
+	return catalog_value_get_bool(hold, "restricts") && catalog_value_count(hold) == 1 &&
+	       catalog_value_get(item, "listing") == NULL;
+}
+
 int node_source_decide(struct node_source *source, struct catalog_txn *txn, const char *id,
 		       const struct catalog_value *item, bool needs_listing,
 		       struct node_source_decision *ret_decision)
@@ -585,6 +594,8 @@ int node_source_decide(struct node_source *source, struct catalog_txn *txn, cons
 			ret_decision->verdict = NODE_SOURCE_FOREIGN;
 			return 0;
 		}
+		if (only_restricts(item))
+			return 0;
 		step.row.source = source->name;
 		step.base = node_source_base(source, &step.state);
 	}

@@ -54,6 +54,7 @@ struct node_source_decision {
 	struct catalog_span
 		current;     /* the encoded listing, if any; valid until the next decision */
 	bool waits, is_news; /* at the gate; and no earlier run has reported that */
+	bool republishes;    /* erased content, which is permitted if no source is involved */
 };
 
 /* Whether settings, which may be NULL, are of a kind, or of a source that exists and has a name. */

@@ -109,6 +109,18 @@ for _ in first second; do
 done
 list ports "$(holds '"like_erased"')"
 
+# That is reported, under any id and for erased texts too, unless it was confirmed.
+again='[.loosened_ids[] | select(.reason == "erased").id]'
+gives "$again == [\"p\"]" publish list.csv --dry-run
+gives '.new == 1 and .loosened == null' publish list.csv --dry-run --release p
+table 'q,Ports,Cargo by port,https://example.org/p' 'r,Rails,Laid by Wafula,https://example.org/r'
+gives ".new == 2 and $again == [\"q\"]" publish list.csv
+table 'r,Rails,Laid by hand,https://example.org/r'
+gives '.changed == 1 and .loosened == null' publish list.csv --erase-older
+table 'r,Rails,Laid by Wafula,https://example.org/r'
+exits 0 publish list.csv
+says 'erased listings or texts public again r If'
+
 # An omitted column leaves the edits of rows that return after being withdrawn, held or missing.
 staff() { printf '%s\n' 'ID,Title,Contact name,Contact email,Confidential?' 1,Inns,Desk,,no "$@" >list.csv; }
 edit_contacts() {

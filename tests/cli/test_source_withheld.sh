@@ -95,3 +95,18 @@ for file in b.csv t.json; do
 	exits 4 publish "$file" "$@"
 	says 'matches no column'
 done
+
+# Its held rows take stricter terms, and nothing else.
+printf '[harvest mines]\nsource = %s\nprefix = m-\n' "$PWD/m.csv" >>"$FEDCAT_DIR/config"
+mines() {
+	printf '%s\n' 'id,title,description,Licence,Public' "1,Quarries,$1,$2,$3" 2,Pits,Clay,,yes 3,Shafts,Gold,,no >m.csv
+	gives "$4" publish m.csv --source mines --prefix m- --withdraw-missing
+}
+mines Granite CC0-1.0 yes '.new == 2'
+mines Uranium CC-BY-NC-SA-4.0 no '.changed == 1 and .withdrawn == 0 and .left_out == 2'
+mines Uranium CC0-1.0 no '.changed == 0 and .withdrawn == 0'
+is_absent Uranium
+is_absent Shafts
+exits 0 show m-1 --json
+says BY-NC-SA
+mines Slate CC-BY-NC-SA-4.0 yes '.changed == 1 and .conflicts == 0'

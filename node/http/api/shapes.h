@@ -118,7 +118,7 @@
 #define FINDINGS                                                                                   \
 	"held:int,held_ids:[{id:text,hold:{reason:text,like?:text,column?:text,value?:text}}],"    \
 	"conflicts:int,conflict_ids:[{id:text,paths:[text],reason?:text}],"                        \
-	"loosened:int,loosened_ids:[{id:text,paths:[text]}]"
+	"loosened:int,loosened_ids:[{id:text,paths:[text],reason?:text}]"
 #define WRITTEN_SHAPE                                                                              \
 	"{member:text,id:text,outcome:text,warning:text|null,entry:int,checkpoint:" SIGNED         \
 	"," FINDINGS "," PROOF "}"

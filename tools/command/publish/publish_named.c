@@ -107,6 +107,9 @@ int tools_publish_named_put(struct tools_publish_run *run, const char *id,
 	    !(run->has_sources && (record->is_stated || record->is_open)))
 		return node_client_put(run->client, id, record->encoded, &run->error);
 	r = node_published_item(id, record, &item);
+	if (!is_public && !run->named->has_layout) /* a [harvest] section stores no holds */
+		catalog_map_value(&item, "hold",
+				  catalog_map_of("restricts", catalog_value_new_bool(true)));
 	if (is_public && releases)
 		catalog_map_bool(&item, "release", true);
 	if (is_public && decision != NULL && tools_call_option(run->call, "property") != NULL)
@@ -171,7 +174,7 @@ static void add_list(struct tools_publish_run *run, const struct catalog_value *
 							    ? catalog_value_get(item, "value")
 							    : item)};
 
-		if (paths == NULL)
+		if (catalog_value_count(paths) == 0)
 			tools_publish_findings_add(run->tally.finds, &find);
 		for (size_t k = 0; k < catalog_value_count(paths); k++) {
 			find.path = catalog_value_text(catalog_value_at(paths, k, NULL));

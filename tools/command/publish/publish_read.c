@@ -54,7 +54,8 @@ static int find_listed_id(struct tools_publish_run *run, const struct catalog_re
 	int r;
 
 	*ret_id = record->id;
-	if (record->former_id == NULL || record->encoded.len > 0 || has_layout(run))
+	if (record->former_id == NULL || has_layout(run) ||
+	    (record->encoded.len > 0 && record->hidden == CATALOG_READER_SHOWN))
 		return 0;
 	request = tools_call_request("version");
 	catalog_map_text(&request, "id", tools_publish_read_id(run, record->former_id, room));
@@ -86,7 +87,8 @@ static int pass_on(struct tools_publish_run *run, const struct catalog_reader_re
 	id = tools_publish_read_id(run, read_id, room);
 	if (record->hidden == CATALOG_READER_SHOWN && record->problem == NULL)
 		return tools_publish_named_put(run, id, record);
-	if (has_layout(run) && record->hidden != CATALOG_READER_SHOWN &&
+	if ((has_layout(run) || record->encoded.len > 0) &&
+	    record->hidden != CATALOG_READER_SHOWN &&
 	    (r = tools_publish_named_put(run, id, record)) != 0)
 		return r;
 	/* What may be public is neither published nor withdrawn. */
@@ -489,6 +491,7 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 			run->bytes_total += (uint64_t)status.st_size;
 	options->progress = run->call->json ? NULL : on_progress;
 	options->progress_arg = run;
+	options->encodes_doubtful = run->named != NULL;
 	options->is_published = is_published;
 	options->is_published_arg = run;
 	options->noted = on_noted;

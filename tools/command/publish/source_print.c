@@ -249,6 +249,11 @@ static void print_conflict(const struct tools_terminal *t, const struct catalog_
 	print_text(t, "", catalog_value_get_text(row, "path"), "\n");
 }
 
+static void print_id(const struct tools_terminal *t, const struct catalog_value *row)
+{
+	print_text(t, "  ", catalog_value_get_text(row, "id"), "\n");
+}
+
 /* The items of a report's list that have one reason.  The next step is `before`, followed by the
  * source's name and `after` unless that is NULL. */
 static const struct section {
@@ -277,6 +282,10 @@ static const struct section {
 	 "Correct the input, or publish again with --take-source ID.", NULL, print_conflict},
 	{"loosened_ids", "", "Restrictions lifted by the input or by changed settings",
 	 "If this is a mistake, correct it and publish again.", NULL, print_conflict},
+	{"loosened_ids", "erased", "Warning: the input makes erased listings or texts public again",
+	 "If this is a mistake, correct the input and erase them again. With --source, they would "
+	 "be held.",
+	 NULL, print_id},
 };
 
 void tools_source_print_decisions(const struct tools_terminal *t, const char *name,
