@@ -238,6 +238,22 @@ def test_bad_files(_: Site, amina: Browser) -> None:
         assert page.submit("Discard").status == 200 and amina.get(page.url).status == 404
 
 
+def test_later_sheet_without_titles(_: Site, amina: Browser) -> None:
+    sheets = {"kelp": [["Title", "Description"], ["Kelp beds", "By bay"]], "reefs": [["Zzz", "Qqq"], ["1", "2"]]}
+    form = columns(upload(amina, "coast.ods", workbook(sheets))).form("review")
+    page = settle(amina.post(form.action, [*form.pairs, ("sheet", "reefs"), ("next", "review")]))
+    problem = page.all(".error-summary")[0].text
+    assert "Select the title column" in problem and "prefix" not in problem, page
+    page.submit("Discard")
+
+
+def test_trivial_corrections(_: Site, amina: Browser) -> None:
+    rows = b"Title,Contact,Modified,Issued\nTides,tides@example.org,2024-12-31 10:00:00,31 December 2023\n"
+    page = review(upload(amina, "tides.csv", rows))
+    assert page.text.count("corrected automatically") == 1 and "Notes and corrections (1)" in page.text, page
+    page.submit("Discard the draft")
+
+
 def test_node_down(site: Site, amina: Browser) -> None:
     form = amina.get("/upload")
     site.stop_node()

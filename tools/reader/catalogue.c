@@ -17,8 +17,8 @@
 
 #define FOUND 1 /* stops a trial */
 
-/* Whether a listing has something at a path as "original" has them: "/distribution/0/issued". */
-static bool has(const struct catalog_value *value, const char *path)
+/* The value of a listing at a path of "original", such as "/distribution/0/issued", or NULL. */
+static const struct catalog_value *find(const struct catalog_value *value, const char *path)
 {
 	char key[100];
 
@@ -36,27 +36,51 @@ static bool has(const struct catalog_value *value, const char *path)
 		}
 		path += 1 + len;
 	}
-	return value != NULL;
+	return value;
 }
 
-/* Append the repairs of struct node_reader_record. */
+/* Whether a repair changed more than the place of a text, or the space before a time. */
+static bool is_correction(const struct catalog_value *listing, const char *path,
+			  const struct catalog_value *original)
+{
+	const char *was = catalog_value_text(original),
+		   *now = catalog_value_text(find(listing, path));
+	const size_t date_len = strlen("2024-12-31");
+
+	if (was == NULL || now == NULL)
+		return true;
+	if (strspn(was, "0123456789-") == date_len && was[date_len] == ' ' &&
+	    strncmp(was, now, date_len) == 0 && now[date_len] == 'T')
+		return strcmp(was + date_len + 1, now + date_len + 1) != 0;
+	return strcmp(was, now) != 0;
+}
+
+/* Append the repairs of struct node_reader_record, except those that nobody needs to check. */
 static int pack_repairs(const struct catalog_value *listing, struct catalog_buffer *repairs)
 {
 	const struct catalog_value *original = catalog_value_get(listing, "original");
+	uint32_t count = 0;
+	const char *path;
 	int r;
 
 	if (catalog_value_type(original) != CATALOG_VALUE_MAP)
 		return 0;
-	r = catalog_pack_map(repairs, (uint32_t)catalog_value_count(original));
-	for (size_t i = 0; r == 0 && i < catalog_value_count(original); i++) {
-		const char *path;
+	for (size_t i = 0; i < catalog_value_count(original); i++) {
 		const struct catalog_value *was = catalog_value_at(original, i, &path);
 
+		count += is_correction(listing, path, was);
+	}
+	r = catalog_pack_map(repairs, count);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(original); i++) {
+		const struct catalog_value *was = catalog_value_at(original, i, &path);
+
+		if (!is_correction(listing, path, was))
+			continue;
 		r = catalog_pack_text(repairs, path);
 		if (r == 0)
 			r = catalog_pack_array(repairs, 2);
 		if (r == 0)
-			r = catalog_pack_bool(repairs, has(listing, path));
+			r = catalog_pack_bool(repairs, find(listing, path) != NULL);
 		if (r == 0)
 			r = catalog_value_encode(was, repairs);
 	}

@@ -80,7 +80,9 @@ static const char *problem_of(const struct editor_pass *pass,
 	if (r != -EBADMSG && r != -EINVAL)
 		return "other";
 	if (atomic_load(&pass->state->records) > 0) /* or a later sheet lacks a column */
-		return strstr(pass->error.text, "the source's ") != NULL ? "other" : "damaged";
+		return strstr(pass->error.text, "the source's ") != NULL  ? "other"
+		       : strstr(pass->error.text, "COLUMN=title") != NULL ? "title"
+									  : "damaged";
 	if (catalog_value_count(catalog_value_get(description, "columns")) == 0)
 		return strstr(pass->error.text, "the input is not a table") != NULL ? "table"
 										    : "format";

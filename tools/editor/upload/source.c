@@ -300,6 +300,8 @@ static int score_of(const struct search *search, const struct catalog_value *set
 /* Find the candidate that best matches the records of the latest pass. */
 static int compare(struct search *search, int *best)
 {
+	const struct node_error reading = search->pass->error;
+
 	for (size_t i = 0; i < catalog_value_count(search->all); i++) {
 		const struct catalog_value *source = catalog_value_at(search->all, i, NULL);
 		struct catalog_value *settings;
@@ -311,8 +313,10 @@ static int compare(struct search *search, int *best)
 		score = settings == NULL ? -ENOMEM
 					 : score_of(search, settings, is_namesake(search, source));
 		catalog_value_free(settings);
-		if (score == -EPERM) /* no further source can be created */
+		if (score == -EPERM) { /* this source cannot be created */
+			search->pass->error = reading;
 			continue;
+		}
 		if (score < 0)
 			return score;
 		if (score > *best) {
