@@ -173,6 +173,7 @@ def test_erase_older(site: Site, eve: Browser, ann: Browser) -> None:
     assert "Also erase the older versions of 2 datasets" in page.text, page
     result = finish(page.submit("Publish"))
     assert "Older versions of 2 datasets erased" in result.text and result.click("Receipt One").status == 200, result
+    assert all(text in result.text for text in ("1 changed dataset", "One Unchanged", "Two Changed")), result
     assert traces() == [], traces()
     events = [json.loads(line) for line in (site.dir / "editor" / "audit.jsonl").read_text().splitlines()]
     assert [(e["action"], e["user"], e.get("ids")) for e in events[-3:]] == [

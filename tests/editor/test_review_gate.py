@@ -12,6 +12,7 @@ from test_portals import ALLOW, Portal
 from test_review import counts, has_button, ids, post, press
 from test_review_rows import control, prepare
 from test_source_requests import call
+from test_upload import field
 from uploading import listings, publish, review, settle, upload
 
 REVIEW = "Review changes"
@@ -186,6 +187,22 @@ def test_held_but_public(site: Site, ann: Browser, ben: Browser) -> None:
         assert (ids(page, "waiting"), page.all(".row-changed")) == (["1"], []), page
     publish(ben.get(update(ann, "farms", held.replace("Internal use only", "")).path))
     assert [text in str(listings(site)["1"]) for text in ("BY-NC", "Secret")] == [True, True]
+
+
+def test_review_shows_merged_values(site: Site, ann: Browser, ben: Browser) -> None:
+    """Defaults and edits are part of what the review describes."""
+    rows = "ID,Title,Description,Keeper,Classification\n1,Farms,Census,Ann,{}\n2,Herds,{},Ben,Open\n"
+    run(site, "farms", rows.format("Open", "Cattle"), "list.csv", "--map", "Keeper=extra")
+    call(site, "source-set", source={"name": "farms", "defaults": {"license": "CC-BY-4.0"}})
+    run(site, "farms", rows.format("Open", "Cattle"))
+    page = ann.get("/listing?id=2")
+    name = next(name for name in page.form(REVIEW).fields if name.startswith("/title/"))
+    publish(ben.get(page.submit(REVIEW, {name: "Livestock"}).path))
+    page = update(ann, "farms", rows.format("Tier B", "Goats").replace("Census", "Survey"))
+    waiting = page.all(".row-waiting")[0].text
+    assert "Survey" in waiting and "Licence" not in waiting, page
+    assert "Livestock" in page.text and "Herds" not in page.text and not page.all("#omitted-column"), page
+    assert review(page, {field(page, "Keeper"): "omit"}).all("#omitted-column")
 
 
 def test_returning_columns(site: Site, ann: Browser, ben: Browser) -> None:

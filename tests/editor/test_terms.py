@@ -32,6 +32,7 @@ def test_terms_on_request(site: Site, user: Browser) -> None:
     before, after = (terms.text for terms in page.all("#list-terms-policy")[0].all(".terms"))
     assert "AI training" not in before and "Prohibited AI training" in after and "On request" in after, page
     assert page.all("#no-inbox"), page
+    assert "Fee Added EUR 90" in page.text and "accessFee" not in page.text and "from the source" not in page.text, page
     publish(page)
     expected = {**PARTNERS, "/terms/sample": "https://example.org/sample.csv", "/policy/shown": "yes"}
     expected["/policy/countries/gcc"] = expected.pop("/policy/countries/add")
@@ -41,6 +42,13 @@ def test_terms_on_request(site: Site, user: Browser) -> None:
     assert answers(user, "trucks") == {**expected, "/terms/access": "none"}
     assert "EUR 90" not in site.fedcat("show", f"{site.member}/trucks").stdout.split("accessFee")[0]
     assert edit(user, "trucks").submit("Copy").form(SAVE).fields["/terms/fee"] == "EUR 90"
+
+
+def test_public_links(site: Site, user: Browser) -> None:
+    for key, shown in ("downloadURL", 1), ("accessURL", 0):
+        files = [{key: f"https://example.org/{key}"}]
+        site.publish([{"id": key, "listing": {"title": {"en": key}, "distribution": files}}])
+        assert len(edit(user, key).all("#public-links")) == shown
 
 
 def test_released_fields(site: Site, user: Browser) -> None:

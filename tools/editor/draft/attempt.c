@@ -121,7 +121,7 @@ static int add_to_result(struct run *run, const struct editor_item *item, int64_
 	done.listing = done.old = done.repairs = (struct catalog_span){0};
 	done.record = done.conflicts = done.paths = (struct catalog_span){0};
 	done.base = done.former_id = done.path = done.found = "";
-	done.flags = 0;
+	done.flags = item->outcome == EDITOR_OUTCOME_UNCHANGED ? EDITOR_ITEM_KEPT : 0;
 	done.seen = item->entry;
 	done.entry = entry;
 	if (item->outcome == EDITOR_OUTCOME_UNCHANGED) /* it has a new entry */

@@ -46,6 +46,7 @@ static int write_item(struct classifier *classifier, struct editor_item item,
 		      const struct catalog_value *old)
 {
 	char title[EDITOR_CLASSIFY_TITLE_BYTES];
+	struct catalog_value *merged = NULL;
 	int r = tools_idset_add(&classifier->named, item.id);
 
 	classifier->old.len = 0;
@@ -56,6 +57,13 @@ static int write_item(struct classifier *classifier, struct editor_item item,
 	if (item.listing.len == 0 && item.action != EDITOR_ACTION_FIXED &&
 	    (old != NULL || !is_hidden(&item))) {
 		editor_classify_title(old, title);
+		item.title = title;
+	} else if (r == 0 && item.action == EDITOR_ACTION_RECORD && old != NULL) {
+		/* An edited title takes the place of the record's. */
+		if (item.outcome != EDITOR_OUTCOME_UNCHANGED)
+			r = catalog_value_decode(item.listing, &merged);
+		editor_classify_title(merged != NULL ? merged : old, title);
+		catalog_value_free(merged);
 		item.title = title;
 	}
 	if (item.action == EDITOR_ACTION_KEEP) { /* erasing signs the current listing again */

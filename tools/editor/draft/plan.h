@@ -71,6 +71,7 @@ enum {
  *
  * A new, changed or unchanged item has the kind EDITOR_KIND_OLDER if the approver can have its
  * older versions erased, or in a result if they were erased.  Such an item has a listing in a plan.
+ * In a result, an unchanged one is a changed item with EDITOR_ITEM_KEPT.
  */
 struct editor_item {
 	enum editor_outcome outcome;

@@ -297,7 +297,9 @@ void editor_form_terms_add(struct node_page *page, struct node_view *view, struc
 			   const struct catalog_value *work)
 {
 	struct catalog_value *terms = read_answers(work);
+	const struct catalog_value *files = catalog_value_get(work, "distribution");
 	struct node_view *purposes = node_view_list(view, "purposes");
+	bool has_downloads = false;
 	int contradictions = terms != NULL ? catalog_terms_contradictions(terms) : -ENOMEM;
 	const char *key;
 
@@ -305,6 +307,10 @@ void editor_form_terms_add(struct node_page *page, struct node_view *view, struc
 		node_view_fail(view);
 	node_view_copy(view, terms, "access licence custom");
 	node_view_flag(view, "contradicts", contradictions > 0);
+	for (size_t i = 0; i < catalog_value_count(files); i++)
+		has_downloads |= catalog_value_get_text(catalog_value_at(files, i, NULL),
+							"downloadURL")[0] != '\0';
+	node_view_flag(view, "has_downloads", has_downloads);
 	node_view_flag(view, "has_rules",
 		       differ(terms, NULL, "purposes") || differ(terms, NULL, "countries"));
 	for (size_t i = 0; (key = catalog_terms_purpose(i)) != NULL; i++) {

@@ -7,11 +7,13 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/exact.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/frequency.h"
+#include "catalog/vocabulary/terms.h"
 #include "catalog/model/scanned.h"
 #include "node/answer/brief.h"
 #include "node/http/page/names.h"
@@ -36,7 +38,7 @@ struct writer {
 
 /* Labels of the properties that have none in the table, because the portal shows none. */
 static const char *const labels[][2] = {
-	{"extra", NODE_WORDS("Other metadata from the source")},
+	{"extra", NODE_WORDS("Other metadata")},
 	{"original", NODE_WORDS("Original values before automatic correction")},
 	{"name", NODE_WORDS("Name")},
 	{"id", NODE_WORDS("Identifier")},
@@ -147,9 +149,27 @@ static void add_step(struct writer *writer, struct node_view *path,
 		node_view_print(path, NULL, "%.*s…", (int)character_start(name, NAME_BYTES), name);
 }
 
-static bool is_scan(const struct editor_diff_step *step)
+/* The label of a key that fedcat itself stores in "extra", or NULL. */
+static const char *own_label(const struct editor_diff_step *step)
 {
-	return step->key != NULL && strcmp(step->key, CATALOG_SCANNED_KEY) == 0;
+	static const char *const keys[][2] = {
+		{CATALOG_SCANNED_KEY, NODE_WORDS("Scan results")},
+		{CATALOG_COLUMNS_KEY, NODE_WORDS("Columns")},
+		{CATALOG_TERMS_FEE, NODE_WORDS("Fee")},
+		{CATALOG_TERMS_SAMPLE, NODE_WORDS("Link to a sample")},
+		{CATALOG_TERMS_CONTRACT, NODE_WORDS("Contract")},
+		{CATALOG_TERMS_PERSONAL, NODE_WORDS("Personal data")},
+	};
+
+	for (size_t i = 0; step->key != NULL && i < COUNT(keys); i++)
+		if (strcmp(step->key, keys[i][0]) == 0)
+			return keys[i][1];
+	return NULL;
+}
+
+static bool is_extra(const struct editor_diff_step *step)
+{
+	return step->property != NULL && strcmp(step->property->name, "extra") == 0;
 }
 
 /* Add "path".  Returns the property that gives the values at its end their type, or NULL. */
@@ -160,11 +180,11 @@ static const struct catalog_property *add_path(struct writer *writer, struct nod
 	const struct catalog_property *property = NULL;
 
 	for (size_t i = 0; i < depth; i++) {
-		if (is_scan(&steps[i]))
-			node_view_text(
-				path, NULL,
-				node_words_text(writer->page->words, NODE_WORDS("Scan results")));
-		else if (i + 1 == depth || !is_scan(&steps[i + 1])) /* it is not from the source */
+		const char *label = i == 0 || is_extra(&steps[i - 1]) ? own_label(&steps[i]) : NULL;
+
+		if (label != NULL)
+			node_page_label(writer->page, path, NULL, label);
+		else if (i + 1 == depth || !is_extra(&steps[i]) || own_label(&steps[i + 1]) == NULL)
 			add_step(writer, path, property, &steps[i]);
 		(void)spend(writer, ENTRY_BYTES); /* a label is never cut */
 		if (steps[i].key != NULL)

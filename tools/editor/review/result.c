@@ -36,6 +36,19 @@ void editor_result_add_public_url(struct node_view *view, const char *site, cons
 	node_page_take(view, "public_url", &text, url.failed);
 }
 
+/* The listings that were signed again only to erase their older versions. */
+static uint64_t count_kept(const struct editor_review *review)
+{
+	struct editor_item item;
+	uint64_t count = 0;
+
+	for (uint64_t i = 0; review->plan != NULL && review->summary->older > 0 &&
+			     editor_plan_at(review->plan, EDITOR_OUTCOME_CHANGED, i, &item) == 0;
+	     i++)
+		count += (item.flags & EDITOR_ITEM_KEPT) != 0;
+	return count;
+}
+
 static int add_items(struct editor_review *review, const char *site)
 {
 	struct node_view *view = review->request->view, *counts = node_view_map(view, "counts");
@@ -48,8 +61,9 @@ static int add_items(struct editor_review *review, const char *site)
 	node_view_count(counts, "older", (int64_t)review->summary->older);
 	for (size_t k = 0; k < sizeof outcomes / sizeof *outcomes; k++) {
 		uint64_t count = review->summary->counts[outcomes[k]];
+		uint64_t kept = outcomes[k] == EDITOR_OUTCOME_CHANGED ? count_kept(review) : 0;
 
-		node_view_count(counts, editor_outcome_name(outcomes[k]), (int64_t)count);
+		node_view_count(counts, editor_outcome_name(outcomes[k]), (int64_t)(count - kept));
 		for (; index < paging.end && index - start < count; index++) {
 			int r = editor_plan_at(review->plan, outcomes[k], index - start, &item);
 
@@ -61,6 +75,7 @@ static int add_items(struct editor_review *review, const char *site)
 						item.entry + 1); /* within the publication */
 			view = node_view_map(list, NULL);
 			editor_review_add_item(review, view, &item);
+			node_view_flag(view, "is_kept", (item.flags & EDITOR_ITEM_KEPT) != 0);
 			editor_result_add_public_url(view, site, review->request->member, item.id);
 		}
 		start += count;

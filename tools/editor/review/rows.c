@@ -10,6 +10,7 @@
 #include "catalog/base/values.h"
 #include "catalog/model/columns.h"
 #include "catalog/vocabulary/terms.h"
+#include "node/source/merge.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/review/changes.h"
 
@@ -162,6 +163,9 @@ static int add_versions(struct editor_review *review, struct node_view *view,
 
 	if (r == 0)
 		r = decode(is_offer ? item->record : item->listing, &new);
+	if (r == 0 && new != NULL && (is_offer || list->kind == EDITOR_LIST_WAITING))
+		r = node_merge_defaults(new,
+					catalog_value_get(review->summary->source, "defaults"));
 	if (r == 0 && new != NULL &&
 	    (is_policy || list->kind <= EDITOR_LIST_EDITED || shows_terms(list, old, new))) {
 		editor_changes_add_terms(&review->request->page, node_view_map(view, "old_terms"),
@@ -185,7 +189,7 @@ static int add_versions(struct editor_review *review, struct node_view *view,
 		  list->kind == EDITOR_LIST_CONFLICT))
 		r = editor_review_add_changes(review, view, item, true);
 	else if (r == 0 && new != NULL && list->kind == EDITOR_LIST_WAITING)
-		r = editor_review_add_changes(review, view, item, false);
+		editor_changes_add(&review->request->page, view, old, new, EDITOR_CHANGES_FULL);
 	catalog_value_free(old);
 	catalog_value_free(new);
 	return r;

@@ -95,8 +95,17 @@ static void add_target(struct editor_review *review, struct node_view *list, con
 		node_page_label(&review->request->page, view, "text",
 				target[0] == 'o' ? NODE_WORDS("Do not publish")
 						 : NODE_WORDS("Keep as other metadata"));
+	else if (strcmp(target, "landingPage") == 0) /* as in the column's menu */
+		node_page_label(&review->request->page, view, "text",
+				NODE_WORDS("Landing page or file link"));
 	else
 		editor_review_add_field(review, view, target);
+}
+
+static bool is_published(const struct catalog_value *target)
+{
+	return catalog_value_text(target) != NULL &&
+	       strcmp(catalog_value_text(target), "omit") != 0;
 }
 
 static bool is_identifier(const struct catalog_value *target)
@@ -120,6 +129,9 @@ static void add_column(struct editor_review *review, struct node_view *list, con
 	    review->summary->counts[EDITOR_OUTCOME_NEW] > 0 &&
 	    is_identifier(old) != is_identifier(new))
 		node_view_flag(review->request->view, "changes_ids", true);
+	if (is_published(old) && !is_published(new) &&
+	    review->summary->counts[EDITOR_OUTCOME_CHANGED] > 0)
+		node_view_flag(review->request->view, "omits_column", true);
 	add_target(review, node_view_list(view, "before"), catalog_value_text(old));
 	add_target(review, node_view_list(view, "after"),
 		   new != NULL ? catalog_value_text(new) : "omit");
