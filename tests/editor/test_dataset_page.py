@@ -194,6 +194,8 @@ def check_actions(site: Site, base: str) -> None:
     page_url, table = f"{base}/about", {"downloadURL": f"{base}/a.csv", "format": "CSV"}
     cases: dict[str, tuple[dict[str, Any], list[tuple[str, str]]]] = {
         "data": ({"distribution": [{"downloadURL": f"{base}/a.pdf"}, table]}, [("Download CSV", f"{base}/a.csv")]),
+        "hub": ({"distribution": [{"accessURL": f"{base}/rest/services/a/MapServer/0", "format": "JSON"}, table]},
+                [("Download CSV", f"{base}/a.csv")]),
         "link": ({"distribution": [{"accessURL": f"{base}/viewer"}]}, [("Access the data", f"{base}/viewer")]),
         "source": ({"landingPage": page_url}, [("Visit the source page", page_url)]),
         "service": ({"service": [{"endpointURL": [f"{base}/wms"]}]}, [("Open the data service", f"{base}/wms")]),

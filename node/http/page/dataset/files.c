@@ -235,14 +235,16 @@ static void add_title(const struct node_page *page, struct node_view *view,
 			       strstr(text, "](http") != NULL ? 0 : LONG_TITLE);
 }
 
-/* A PDF beside other files is usually their documentation. */
+/* A PDF beside other files is usually their documentation.  ArcGIS Hub declares the page of its
+ * REST service as JSON. */
 static bool is_data(const struct catalog_value *one, const char *url)
 {
 	char extension[CATALOG_FILE_EXTENSION_MAX + 2];
 
 	catalog_file_format_extension(one, extension);
 	return (catalog_file_classes(one) & CATALOG_FILE_DATA) != 0 &&
-	       strcasecmp(extension, ".pdf") != 0 && strcasestr(url, ".pdf") == NULL;
+	       strcasecmp(extension, ".pdf") != 0 && strcasestr(url, ".pdf") == NULL &&
+	       (strstr(url, "/rest/services/") == NULL || strchr(url, '?') != NULL);
 }
 
 /* The link to the data, in the form that its address allows.  A bucket that refuses anonymous
