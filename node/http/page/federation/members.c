@@ -84,7 +84,7 @@ static int add_members(struct node_page *page, struct catalog_txn *txn)
 	const char *country = add_parameter(page, "country"), *text = add_parameter(page, "q");
 	const char *sector = add_parameter(page, "sector");
 	struct node_view *list = node_view_list(page->view, "members");
-	unsigned counts[LETTERS * LETTERS] = {0};
+	unsigned counts[LETTERS * LETTERS] = {0}, count = 0;
 	struct catalog_folded query;
 	bool is_hiding = false;
 	int r = catalog_hidden_any(txn, CATALOG_HIDDEN_ALL_LOGS, &is_hiding);
@@ -101,12 +101,15 @@ static int add_members(struct node_page *page, struct catalog_txn *txn)
 		    (text[0] != '\0' && strcasecmp(code, text) != 0 &&
 		     !node_member_search_matches(page, &query, member)))
 			continue;
+		r = add_member(page, txn, list, NULL, member, is_hiding);
+		if (member->standing == CATALOG_STANDING_EXPELLED) /* its datasets remain */
+			continue;
+		count++;
 		if (code[0] >= 'A' && code[0] <= 'Z' && code[1] >= 'A' && code[1] <= 'Z')
 			counts[(code[0] - 'A') * LETTERS + code[1] - 'A']++;
-		r = add_member(page, txn, list, NULL, member, is_hiding);
 	}
 	node_order_by_name(page, list, "title");
-	node_view_number(page->view, "count", list != NULL ? list->number : 0);
+	node_view_number(page->view, "count", count);
 	node_names_add(page, page->view, "country_name", "country", country);
 	node_view_flag(page->view, "filtered",
 		       country[0] != '\0' || sector[0] != '\0' || text[0] != '\0');

@@ -13,22 +13,27 @@
 #define NEWEST     6 /* datasets */
 #define PER_MEMBER 2 /* of them */
 
-/* How many countries the members are of. */
-static int64_t count_countries(const struct catalog_charter *charter)
+/* Add the numbers of members and of their countries, without expelled members. */
+static void add_member_counts(struct node_view *figures, const struct catalog_charter *charter)
 {
 	bool seen[26 * 26] = {false};
-	int64_t count = 0;
+	int64_t members = 0, countries = 0;
 
 	for (size_t i = 0; i < catalog_charter_member_count(charter); i++) {
-		const char *code = catalog_charter_member_at(charter, i)->country;
+		const struct catalog_member *member = catalog_charter_member_at(charter, i);
+		const char *code = member->country;
 		size_t place = (size_t)(code[0] - 'A') * 26 + (size_t)(code[1] - 'A');
 
+		if (member->standing == CATALOG_STANDING_EXPELLED)
+			continue;
+		members++;
 		if (strlen(code) != 2 || place >= sizeof seen || seen[place])
 			continue;
 		seen[place] = true;
-		count++;
+		countries++;
 	}
-	return count;
+	node_view_number(node_view_map(figures, "members"), "count", members);
+	node_view_number(node_view_map(figures, "countries"), "count", countries);
 }
 
 void node_front_add_figures(struct node_page *page, const struct catalog_value *status)
@@ -37,10 +42,7 @@ void node_front_add_figures(struct node_page *page, const struct catalog_value *
 
 	node_view_number(node_view_map(figures, "datasets"), "count",
 			 (int64_t)node_display_shown(status, "listings"));
-	node_view_number(node_view_map(figures, "members"), "count",
-			 (int64_t)catalog_charter_member_count(page->reader.charter));
-	node_view_number(node_view_map(figures, "countries"), "count",
-			 count_countries(page->reader.charter));
+	add_member_counts(figures, page->reader.charter);
 }
 
 bool node_front_is_filtered(const struct node_page *page)
