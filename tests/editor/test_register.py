@@ -104,6 +104,9 @@ def test_formats() -> None:
         page = upload(data)
         assert names(page) == expected and "New: 5. Already in the register: 1. Left out: 3." in page.text, page
     assert [row.attrs["data-problem"] for row in page.all("tr")[1:4]] == ["repeated", "country", "email"]
+    titles = ["University Centre of the Westfjords", "International University of Management", "Vitamin E"]
+    assert names(upload(as_csv([ROWS[0], *([title, "", "IS", f"{title[0]}@example.org", ""] for title in titles)]))) \
+        == ["university-centre", "international-university", "vitamin-e"]
     assert "Only the first sheet" in upload(as_workbook(ROWS, ROWS)).text
     for data in (b"\x89PNG\r\n\x1a\n" + bytes(99), b"a,b,c\n", as_csv(ROWS[:1] + ROWS[1:2] * 2001)):
         assert upload(data).status == 422

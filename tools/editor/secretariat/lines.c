@@ -134,6 +134,23 @@ static void find_similar(const struct editor_rows *rows, const struct known *kno
 	}
 }
 
+/* The length of a shortened name without any final prepositions, articles and conjunctions. */
+static size_t trim_connectives(const char *name, size_t len)
+{
+	static const char *const endings[] = {"-of", "-the", "-and", "-for",  "-de",  "-des",
+					      "-du", "-la",  "-et",  "-del",  "-y",   "-da",
+					      "-do", "-dos", "-e",   "-pour", "-para"};
+
+	for (size_t i = 0; i < COUNT(endings); i++) {
+		size_t ending_len = strlen(endings[i]);
+
+		if (len > ending_len &&
+		    memcmp(name + len - ending_len, endings[i], ending_len) == 0)
+			return trim_connectives(name, len - ending_len);
+	}
+	return len;
+}
+
 /* Write the first words of text in lower-case Latin letters; "" if it has none. */
 static void transliterate(UTransliterator *latin, const char *text, char ret_name[PROPOSAL_BYTES])
 {
@@ -149,8 +166,9 @@ static void transliterate(UTransliterator *latin, const char *text, char ret_nam
 		bool is_letter = units[i] < 0x80 && isalnum(units[i]);
 
 		if (len == PROPOSAL_BYTES - 1) {
-			len = is_letter && word > 0 ? word : len;
-			break;
+			len = word > 0 && (is_letter || len == word) ? word - 1 : len;
+			ret_name[trim_connectives(ret_name, len)] = '\0';
+			return;
 		}
 		if (is_letter) {
 			ret_name[len++] = (char)tolower(units[i]);
