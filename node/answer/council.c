@@ -111,16 +111,21 @@ static struct catalog_span decided_body(const struct catalog_poll *poll,
 }
 
 static int council_fields(struct listing *listing, const struct catalog_motion *motion,
-			  bool is_open, struct catalog_value **fields)
+			  enum catalog_motion_state state, struct catalog_value **fields)
 {
 	const struct node_control_options *options = listing->options;
 	const struct catalog_member *member =
 		catalog_charter_member(options->charter, motion->member);
 	size_t limit = CATALOG_AMENDMENT_CHANGES_MAX;
 	const char *reserved = NULL;
-	bool has_voted = false;
-	int r = catalog_amendment_decode_body(decided_body(&listing->poll, motion),
-					      listing->amendment);
+	bool has_voted = false, is_open = state == CATALOG_MOTION_OPEN;
+	/* The charter has the final cut-offs. */
+	int r = state == CATALOG_MOTION_ADOPTED
+			? catalog_amendment_decode(
+				  catalog_charter_amendment(options->charter, motion->number),
+				  listing->amendment)
+			: catalog_amendment_decode_body(decided_body(&listing->poll, motion),
+							listing->amendment);
 
 	if (catalog_value_get(listing->council, "id") == NULL &&
 	    (!is_open || catalog_value_get_bool(listing->council, "brief") ||
@@ -170,7 +175,7 @@ static int list_one(void *arg, const struct catalog_motion *motion)
 	if (r == 0 && listing->remarks_len < REMARKS_BYTES_MAX)
 		r = node_remarks_add(&fields, listing->txn, charter, motion, &listing->remarks_len);
 	if (r == 0 && listing->council != NULL)
-		r = council_fields(listing, motion, state == CATALOG_MOTION_OPEN, &fields);
+		r = council_fields(listing, motion, state, &fields);
 	if (r != 0) {
 		catalog_map_drop(&fields);
 		return r;

@@ -258,6 +258,7 @@ def test_waiting() -> None:
         before = amina.get(COUNCIL).click(motion[:16])
         after = press(before, passkey)
         assert "will be undone" not in before.text and "further changes will be undone" in after.text
+        assert "Refresh" in after.headers and "Refresh" not in before.headers
         for page in (after, amina.get(COUNCIL)):
             assert [one.text for one in page.all("p.awaited")] == ["Approved, waiting for University's node"], page
             assert "Adopted" not in page.text, page

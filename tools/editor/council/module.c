@@ -6,6 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/model/entry.h"
 #include "node/http/page/amendment.h"
 #include "tools/editor/council/officer.h"
@@ -15,9 +16,11 @@
 #include "tools/editor/mail/concerns.h"
 
 #define CLOSED_SHOWN 20
+#define REFRESH_S    "5"
 
-/* Read one motion in full, or a summary of all if id is NULL. */
-static int read_council(struct editor_request *request, const char *id,
+/* Read one motion in full, or a summary of all if id is NULL.  Adopted motions are found reliably
+ * only with has_closed, which is slower. */
+static int read_council(struct editor_request *request, const char *id, bool has_closed,
 			struct catalog_value **ret_council)
 {
 	struct catalog_value *message = catalog_map_of("op", catalog_value_new_string("council"));
@@ -25,15 +28,17 @@ static int read_council(struct editor_request *request, const char *id,
 
 	catalog_map_optional(&message, "id", id);
 	catalog_map_bool(&message, "brief", id == NULL);
+	catalog_map_bool(&message, "earlier", has_closed);
 	r = editor_request_ask(request, message, ret_council);
 	if (r == 0)
 		node_view_copy(request->view, *ret_council, "is_voter");
 	return r;
 }
 
-static void add_motion(struct node_page *page, struct node_view *view,
+static void add_motion(struct editor_request *request, struct node_view *view,
 		       const struct catalog_value *motion, enum node_amendment_detail detail)
 {
+	struct node_page *page = &request->page;
 	const struct catalog_value *names = catalog_value_get(motion, "waiting_for");
 	struct node_view *awaited = node_view_list(view, "waiting_for");
 
@@ -48,6 +53,9 @@ static void add_motion(struct node_page *page, struct node_view *view,
 		node_view_text(node_view_map(awaited, NULL), "member",
 			       member != NULL ? member->title : name);
 	}
+	node_view_flag(view, "has_objected",
+		       catalog_values_find(catalog_value_get(motion, "objections"), "member",
+					   request->member) != NULL);
 	node_view_text(view, "code", catalog_value_get_text(motion, "reserved"));
 	node_view_print(view, "short_id", "%.16s", catalog_value_get_text(motion, "id"));
 	node_view_time(view, "time", NODE_VIEW_DATE, catalog_value_get_text(motion, "time"));
@@ -79,7 +87,7 @@ static int add_lists(struct editor_request *request, size_t closed_max)
 	struct node_view *open = node_view_list(request->view, "open_motions");
 	struct node_view *closed = node_view_list(request->view, "closed_motions");
 	struct catalog_value *council = NULL;
-	int r = read_council(request, NULL, &council);
+	int r = read_council(request, NULL, closed_max > 0, &council);
 	const struct catalog_value *motions = catalog_value_get(council, "motions");
 	size_t count = catalog_value_count(motions), closed_count = 0;
 	struct row *rows = calloc(count + 1, sizeof *rows);
@@ -99,7 +107,7 @@ static int add_lists(struct editor_request *request, size_t closed_max)
 			continue; /* listed from the charter, since new motions overwrite old ones
 				   */
 		closed_count += !rows[i].is_open;
-		add_motion(&request->page, node_view_map(rows[i].is_open ? open : closed, NULL),
+		add_motion(request, node_view_map(rows[i].is_open ? open : closed, NULL),
 			   rows[i].motion, NODE_AMENDMENT_BRIEF);
 	}
 	free(rows);
@@ -209,7 +217,7 @@ static int show_motion(struct editor_request *request)
 							"/council/motions/%s", request->segment);
 	}
 	if (r >= 0)
-		r = read_council(request, request->segment, &council);
+		r = read_council(request, request->segment, true, &council);
 	if (r != 0)
 		return r;
 	motion = catalog_value_first(catalog_value_get(council, "motions"));
@@ -220,8 +228,7 @@ static int show_motion(struct editor_request *request)
 			NODE_WORDS("This motion is closed, or has not arrived yet. If it was "
 				   "adopted, it is among the council's recent decisions."));
 	}
-	add_motion(&request->page, view, motion,
-		   is_officer ? NODE_AMENDMENT_FULL : NODE_AMENDMENT_PUBLIC);
+	add_motion(request, view, motion, is_officer ? NODE_AMENDMENT_FULL : NODE_AMENDMENT_PUBLIC);
 	editor_keys_add_motion(request, motion);
 	add_seats(request, view, catalog_value_get(council, "seats"), motion);
 	node_view_text(view, "action", action->name);
@@ -231,8 +238,12 @@ static int show_motion(struct editor_request *request)
 			       catalog_entry_edition(CATALOG_ENTRY_REMARK));
 	if (catalog_value_get_count(motion, "more") == 0)
 		editor_officer_add_passkey(request, action->name, request->segment, action->label);
+	/* The adoption normally follows within seconds.  A reload must not interrupt a form. */
+	if (catalog_value_get_bool(motion, "approved") && !request->is_post &&
+	    catalog_value_get_bool(motion, "has_voted") && strcmp(action->name, "vote") == 0)
+		r = editor_response_header(request, "Refresh", REFRESH_S);
 	catalog_value_free(council);
-	return editor_response_page(request, "council-motion", NODE_WORDS("Motion"));
+	return r != 0 ? r : editor_response_page(request, "council-motion", NODE_WORDS("Motion"));
 }
 
 static const struct editor_route routes[] = {
