@@ -76,7 +76,7 @@ def test_logs(site: Federation, officer: Browser) -> None:
         *((name, "unconnected") for name in ("absent", "big", "busy", "fresh")),
         ("old", "silent", "outdated"), ("quiet", "silent", "outdated"), ("newer", "silent"),
         ("late", "overdue"), ("nine", "quota")], found
-    for name, need, text in (("absent", "unconnected", "start its node"), ("fresh", "unconnected", "sign in"),
+    for name, need, text in (("absent", "unconnected", "start its node"), ("fresh", "unconnected", "no account"),
                              ("old", "outdated", "0.2.9"), ("quiet", "outdated", "0.1.0"), ("old", "silent", "never"),
                              ("late", "overdue", "expected by"), ("nine", "quota", "9; the charter allows 10")):
         assert text in found[name][need], found[name]
@@ -84,6 +84,7 @@ def test_logs(site: Federation, officer: Browser) -> None:
     page = officer.get("/council/members")
     assert b'href="mailto:late@example.org"' in page.body and "<b>late</b> Institute" in page.text, page
     assert "11 Need help" in page.all("#filters")[0].text and len(needs(officer, "?show=silent")) == 3
+    assert "Suspended" in page.all("#member-out")[0].text and "Members: 14." in page.text, page
     assert "/council/members/absent#contact" in [link.attrs["href"] for link in page.all("#member-absent")[0].all("a")]
 
 

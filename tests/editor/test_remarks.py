@@ -123,11 +123,14 @@ def test_member_concerned(motion: str) -> None:
     assert all(text in page.text for text in ("Suspension of Health", MARKUP, OBJECTION, "sec@example.org")), page
     assert not amina.get(PREFIX + "/").all("#concerns")
     assert mail() == [("concerned", "head@example.org", ["suspend"])] and not mail()
+    other("moh", "member", "set", "--contact", "late@example.org", "--force-new-log")  # it moves the cut-off
     other("uni", "charter", "vote", motion)
     wait_for(lambda: other("uni", "status") and listed(motion)["state"] == "adopted", "the adoption")
     assert listed(motion)["objections"][0]["voted"]
     site.move("--rename", "met=Climate")  # it takes the place of the adopted motion
     assert mail() == [("adopted", "head@example.org", ["suspend"])]
+    page, size = amina.get(f"{COUNCIL}/motions/{motion}"), public("/log/moh/checkpoint").splitlines()[1]
+    assert all(text in page.text for text in ("Adopted", OBJECTION, f"stay valid {size}", "Clear your")), page
     page = tenant.get(HOSTED + "/")
     assert "has suspended your institution" in page.all("#barred")[0].text, page
     assert "went unanswered" in page.click("See the decision").text
@@ -157,6 +160,7 @@ def test_officer_objects() -> None:
     assert problem(press(form, passkey, note=" ")) == "invalid-note"
     page = press(form, passkey, note="No.")
     assert "Statistics" in page.all("#objected")[0].text, page
+    assert f"{motion[:16]} Objection recorded" in amina.get(COUNCIL).text
     page = press(page.click("Clear your statement"), passkey)
     assert not page.all("#objections") and "Statistics" in page.all("#not-voted")[0].text, page
     press(form, passkey, note="Still no.")

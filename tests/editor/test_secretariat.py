@@ -8,6 +8,7 @@ import json
 import shutil
 import socket
 import subprocess
+import urllib.request
 from collections.abc import Iterator
 
 from client import BUILD, Browser, Page, wait_for
@@ -135,6 +136,7 @@ def test_revocation() -> None:
                 lambda: one.status().click("Withdraw").forms[0].submit()):
         one = Applicant("brief")
         press(one.page("received"))
+        assert "accounts are deleted" in one.status().click("Withdraw").text
         link = one.editor_link()
         assert site.visitor().get(link).status == 200 and end().status == 200
         assert site.visitor().get(link).status == 404
@@ -213,7 +215,7 @@ def amend(*changes: object) -> None:
     file = site.work / "amendment"
     file.unlink(missing_ok=True)
     site.fedcat("charter", "propose", *map(str, changes), "--output", file)
-    run("charter", "sign", file, "--dir", site.dir.parent / "uni")
+    site.fedcat("charter", "sign", file, "--key", site.dir.parent / "uni/member.key")
     site.fedcat("charter", "submit", file)
 
 
@@ -251,6 +253,28 @@ def test_motion(hosted: Applicant, lab: Applicant) -> None:
     audit = site.sign_in("ben").get("/audit", {"q": "amina"}).text
     for action in ("Hosting offered", "Fingerprint confirmed", "Declined an application", "Deleted a request"):
         assert f"{action} {hosted.id}" in audit, audit
+
+
+@using(on_the_council, fresh=True)
+def test_former_member() -> None:
+    one, namesake = Applicant("gone", "no"), Applicant("other", "no")
+    one.join()
+    amend(f"--admit=gone={one.title},country=MW,key={one.key.public.hex()}")
+    amina.wait(REGISTER, lambda page: "Members: 3. Candidates: 1." in page.text)
+    assert "can publish" in one.status().text and not one.page("admitted").all("#namesake")
+    namesake.title = one.title
+    namesake.join()
+    assert "The member gone already has this name" in namesake.page("requested").text
+    namesake.reply("requested", "refused")
+    for change, badge, text in (("--suspend", "Suspended", "has suspended"), ("--expel", "Expelled", "has ended")):
+        amend(change, "gone")
+        page = amina.wait(REGISTER, lambda page: badge in page.all("#member-gone")[0].text)
+        assert text in one.status().text and "can publish" not in one.status().text
+    assert "Members: 2. Candidates: 0." in page.text, page
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    address = dict(line.split()[:2] for line in (site.dir / "addresses").read_text().splitlines())["http"]
+    for path in ("/federation", "/members"):
+        assert b">2 members<" in opener.open(f"http://{address}{path}").read(), path
 
 
 @using(outside_the_council)

@@ -164,6 +164,9 @@ void editor_application_describe(struct editor_request *request, struct node_vie
 	const struct catalog_member *member = &application->member;
 
 	node_view_text(view, "stage", stages[application->stage]);
+	if (application->admitted != NULL)
+		node_view_text(view, "standing",
+			       catalog_change_standing_word(application->admitted->standing));
 	node_view_text(view, "short_name", member->name);
 	node_view_text(view, "institution", member->title);
 	node_names_add(&request->page, view, "country", "country", member->country);

@@ -4,6 +4,7 @@
 
 #include "catalog/base/casefold.h"
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/trust.h"
 #include "node/http/page/names.h"
 #include "node/officer/draft.h"
@@ -47,8 +48,14 @@ static bool is_shown(struct editor_request *request, const struct editor_row *ro
 static void add_totals(const struct editor_rows *rows)
 {
 	struct node_view *view = rows->request->view, *totals = node_view_list(view, "totals");
-	int64_t members = 0;
+	int64_t members = 0, candidates = 0;
 
+	for (const struct editor_row *row = rows->items; row < rows->items + rows->count; row++) {
+		if (row->member == NULL)
+			candidates += row->stage != EDITOR_ROW_CLOSED;
+		else if (strcmp(catalog_value_get_text(row->member, "standing"), "expelled") != 0)
+			members++;
+	}
 	for (size_t i = 0; i <= EDITOR_ROW_STAGES; i++) {
 		const char *name = i < EDITOR_ROW_STAGES ? editor_row_stage_names[i] : "help";
 		struct node_view *total = node_view_map(totals, NULL);
@@ -59,7 +66,6 @@ static void add_totals(const struct editor_rows *rows)
 
 			count += is_counted;
 			recipients += is_counted && editor_rows_may_invite(&rows->items[k]);
-			members += i == 0 && rows->items[k].member != NULL;
 		}
 		node_view_text(total, "filter", name);
 		node_view_number(total, "count", count);
@@ -68,7 +74,7 @@ static void add_totals(const struct editor_rows *rows)
 			       strcmp(editor_request_query(rows->request, "show"), name) == 0);
 	}
 	node_view_number(view, "members", members);
-	node_view_number(view, "candidates", (int64_t)rows->count - members);
+	node_view_number(view, "candidates", candidates);
 }
 
 static int show(const struct editor_rows *rows)

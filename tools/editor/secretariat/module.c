@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <time.h>
 
 #include "tools/command/call.h"
@@ -64,6 +65,15 @@ static int add_offer(struct queue *queue)
 	return r == -EINVAL || r == -EEXIST || r == -EMLINK ? 0 : r;
 }
 
+/* The short name of a member with the same title; "" if there is none. */
+static const char *find_namesake(const struct catalog_charter *charter, const char *title)
+{
+	for (size_t i = 0; i < catalog_charter_member_count(charter); i++)
+		if (strcasecmp(catalog_charter_member_at(charter, i)->title, title) == 0)
+			return catalog_charter_member_at(charter, i)->name;
+	return "";
+}
+
 static int show_application(struct queue *queue)
 {
 	const struct editor_inbox_application *fields = &queue->stored.application;
@@ -79,6 +89,8 @@ static int show_application(struct queue *queue)
 		       strcmp(queue->stored.institution, queue->progress.member.title) != 0
 			       ? queue->stored.institution
 			       : "");
+	node_view_text(view, "namesake",
+		       find_namesake(request->charter, queue->progress.member.title));
 	node_view_text(view, "key", queue->progress.key.hex);
 	node_view_text(view, "digest", queue->digest);
 	node_view_text(view, "told", editor_request_field(request, "fingerprint"));
