@@ -1,7 +1,6 @@
 #!/bin/sh
-# A node that is used again and again does not grow: members publish and harvest, people search and read, programs take
-# all of it, and another node comes and goes.  Afterwards it has as many descriptors and threads as before, and hardly
-# more memory and disk.  SOAK_MINUTES=30 goes on for so long; without it there are a few rounds.
+# A node does not leak: after five rounds of publishing, harvesting, searching, exporting and reconnecting, it has no more
+# descriptors and threads than after three, and little more memory and disk use.  tests/bench/bench_soak is the long run.
 . "${srcdir:?}/tests/cli/nodes.sh"
 found nbs uni
 hurry nbs uni
@@ -42,18 +41,15 @@ is_level() {
 	[ "$5" -le "$1" ] && [ "$6" -le "$2" ]
 }
 
-rounds=0 end=$(($(date +%s) + ${SOAK_MINUTES:-0} * 60))
-while [ $rounds -lt 5 ] || [ "$(date +%s)" -lt "$end" ]; do
+rounds=0
+while [ $rounds -lt 5 ]; do
 	round $rounds
 	rounds=$((rounds + 1))
 	[ $rounds -ne 3 ] || before=$(measure)
-	[ $((rounds % 10)) -ne 0 ] || echo "after $rounds rounds: $(measure)"
 done
 within 60 is_level
 after=$(measure)
 echo "descriptors, threads, kB of memory, kB of disk: after 3 rounds $before, after $rounds $after"
-# A busy node keeps memory for the next load, and gives it back when there is none.
-[ "${SOAK_MINUTES:-0}" -eq 0 ] || { sleep 60 && echo "after a minute in which nobody came: $(measure)"; }
 # shellcheck disable=SC2086 # four numbers each
 set -- $before $after
 [ $(($7 - $3)) -lt 20000 ] || fail "its memory grew from $3 to $7 kB"
