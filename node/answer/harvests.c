@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "catalog/base/date.h"
 #include "catalog/base/json.h"
@@ -12,10 +13,13 @@
 #include "node/answer/answer.h"
 #include "node/answer/source.h"
 #include "node/home/config_file.h"
+#include "node/home/state.h"
+#include "node/source/source.h"
 
 #define REPORT_MAX   (4u * 1024 * 1024)
 #define LATE_TIMES   2 /* a run that did not come for so many of its intervals is late */
 #define LATE_LEAST_S 600
+#define NAME_DIGITS  16 /* of a cache's directory */
 
 int node_harvests_path(const char *dir, const char *name, char ret_path[NODE_DATADIR_PATH_BYTES],
 		       struct node_error *ret_error)
@@ -38,6 +42,57 @@ struct catalog_value *node_harvests_report(const char *dir, const char *name)
 		report = NULL;
 	catalog_buffer_close(&bytes);
 	return report;
+}
+
+void node_harvests_cache_name(const char *url, char ret_name[CATALOG_HASH_HEX_BYTES])
+{
+	struct catalog_hash hash;
+
+	catalog_hash_of(url, strlen(url), &hash);
+	catalog_hash_to_hex(&hash, ret_name);
+	ret_name[NAME_DIGITS] = '\0';
+}
+
+static const char *portal_url(const struct catalog_value *settings)
+{
+	return catalog_value_get_text(catalog_value_get(settings, "portal"), "url");
+}
+
+static void forget_cache(const char *dir, const struct catalog_value *all, const char *name,
+			 const char *url)
+{
+	static const char *const parents[] = {"", "portals/", "review/"};
+	char hex[CATALOG_HASH_HEX_BYTES], pattern[NODE_DATADIR_PATH_BYTES];
+	bool is_kept = url[0] == '\0';
+
+	for (size_t i = 0; !is_kept && i < catalog_value_count(all); i++) {
+		const char *other;
+		const struct catalog_value *settings = catalog_value_at(all, i, &other);
+		struct catalog_value *report = node_harvests_report(dir, other);
+
+		is_kept = strcmp(other, name) != 0 && node_source_is_named(settings) &&
+			  (strcmp(portal_url(settings), url) == 0 ||
+			   strcmp(catalog_value_get_text(report, "url"), url) == 0);
+		catalog_value_free(report);
+	}
+	node_harvests_cache_name(url, hex);
+	for (size_t i = 0; !is_kept && i < sizeof parents / sizeof *parents; i++) {
+		(void)snprintf(pattern, sizeof pattern, NODE_DATADIR_HARVEST "/%s%s/*", parents[i],
+			       hex);                              /* it fits */
+		(void)node_state_remove(dir, pattern, INT64_MAX); /* a running harvest keeps it */
+	}
+}
+
+void node_harvests_forget(const char *dir, const struct catalog_value *all, const char *name)
+{
+	struct catalog_value *report = node_harvests_report(dir, name);
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	forget_cache(dir, all, name, portal_url(catalog_value_get(all, name)));
+	forget_cache(dir, all, name, catalog_value_get_text(report, "url"));
+	if (node_harvests_path(dir, name, path, NULL) == 0)
+		(void)unlink(path); /* it may never have run */
+	catalog_value_free(report);
 }
 
 static bool is_late(const struct catalog_value *report, int64_t now_s)

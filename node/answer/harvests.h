@@ -8,6 +8,7 @@
 #ifndef NODE_ANSWER_HARVESTS_H
 #define NODE_ANSWER_HARVESTS_H
 
+#include "catalog/base/hash.h"
 #include "node/answer/control.h"
 #include "node/home/datadir.h"
 
@@ -17,6 +18,13 @@
 int node_harvests_path(const char *dir, const char *name, char ret_path[NODE_DATADIR_PATH_BYTES],
 		       struct node_error *ret_error);
 struct catalog_value *node_harvests_report(const char *dir, const char *name);
+
+/* The name of the directory that caches a URL's responses (tools/harvest/cache.h). */
+void node_harvests_cache_name(const char *url, char ret_name[CATALOG_HASH_HEX_BYTES]);
+
+/* Delete the result and the cached responses of a source that is being removed, because they quote
+ * its URL.  all is as in node/source/store.h.  A cache stays if another source has the same URL. */
+void node_harvests_forget(const char *dir, const struct catalog_value *all, const char *name);
 
 /* Return when the last successful run began, according to a result file, which may be NULL; 0 if
  * none is known. */

@@ -15,6 +15,7 @@
 #include "catalog/ledger/log/view.h"
 #include "catalog/model/name.h"
 #include "node/answer/answer.h"
+#include "node/answer/harvests.h"
 #include "node/answer/scan_results.h"
 #include "node/answer/source_settings.h"
 #include "node/source/derived.h"
@@ -632,6 +633,7 @@ static int change(struct call *call, struct node_error *error)
 {
 	const struct catalog_value *old = catalog_value_get(call->source.all, call->name);
 	size_t len;
+	int r;
 
 	if (is_op(call, "source-set"))
 		return set(call, error);
@@ -653,8 +655,13 @@ static int change(struct call *call, struct node_error *error)
 	    len > RESULT_BYTES_MAX)
 		return node_error_set(error, -E2BIG, "the result is too large (limit %zu KiB)",
 				      RESULT_BYTES_MAX / 1024);
-	return catalog_store_write(call->options->store,
-				   is_op(call, "source-remove") ? store_removal : store_run, call);
+	r = catalog_store_write(call->options->store,
+				is_op(call, "source-remove") ? store_removal : store_run, call);
+	/* A hosted member's request has no directory. */
+	if (r == 0 && is_op(call, "source-remove") && node_source_is_named(old) &&
+	    call->options->dir != NULL)
+		node_harvests_forget(call->options->dir, call->source.all, call->name);
+	return r;
 }
 
 int node_source_answer_write(const struct node_control_options *options,

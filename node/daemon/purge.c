@@ -1,16 +1,8 @@
 #include "node/daemon/purge.h"
 
-#include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
-#include <fnmatch.h>
-#include <limits.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
@@ -30,44 +22,6 @@ struct node_purge {
 					       */
 	bool has_more;
 };
-
-/* Closes fd, which may be -1.  Returns whether a command had locked a directory.  Less privileged
- * processes write these directories, so links are not followed. */
-static bool remove_matching(int fd, const char *pattern, int64_t until_s)
-{
-	const char *rest = pattern + strcspn(pattern, "/");
-	char first[NAME_MAX + 1];
-	DIR *dir = fd >= 0 ? fdopendir(fd) : NULL;
-	const struct dirent *entry;
-	struct stat file;
-	bool is_busy = false;
-
-	if (dir == NULL) {
-		if (fd >= 0)
-			(void)close(fd); /* only read */
-		return false;
-	}
-	(void)snprintf(first, sizeof first, "%.*s", (int)(rest - pattern), pattern); /* it fits */
-	while ((entry = readdir(dir)) != NULL) {
-		const char *name = entry->d_name;
-
-		if (fnmatch(first, name, FNM_PERIOD) != 0)
-			continue;
-		if (*rest != '\0')
-			is_busy |= remove_matching(
-				openat(fd, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC),
-				rest + 1, until_s);
-		else if (fstatat(fd, name, &file, AT_SYMLINK_NOFOLLOW) != 0 ||
-			 file.st_mtime > until_s)
-			continue;
-		else if (flock(fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
-			is_busy = true;
-		else
-			(void)unlinkat(fd, name, 0); /* else at the next start */
-	}
-	(void)closedir(dir); /* only read */
-	return is_busy;
-}
 
 static void run(void *arg)
 {
@@ -91,10 +45,7 @@ static void run(void *arg)
 		if (*until_s == 0 || purge->has_more)
 			continue;
 		/* A running command may write the erased text again before it ends. */
-		*until_s = remove_matching(open(purge->dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC),
-					   state->pattern, *until_s)
-				   ? INT64_MAX
-				   : 0;
+		*until_s = node_state_remove(purge->dir, state->pattern, *until_s) ? INT64_MAX : 0;
 	}
 	catalog_value_free(page);
 }

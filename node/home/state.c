@@ -1,6 +1,15 @@
 #include "node/home/state.h"
 
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <limits.h>
+#include <stdio.h>
 #include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "catalog/base/count.h"
 
@@ -151,4 +160,47 @@ bool node_state_has_saved_parent(const struct node_state *state)
 			return true;
 	}
 	return false;
+}
+
+/* Closes fd, which may be -1.  Returns whether a command had locked a directory.  Less privileged
+ * processes write these directories, so links are not followed. */
+static bool remove_matching(int fd, const char *pattern, int64_t until_s)
+{
+	const char *rest = pattern + strcspn(pattern, "/");
+	char first[NAME_MAX + 1];
+	DIR *dir = fd >= 0 ? fdopendir(fd) : NULL;
+	const struct dirent *entry;
+	struct stat file;
+	bool is_busy = false;
+
+	if (dir == NULL) {
+		if (fd >= 0)
+			(void)close(fd); /* only read */
+		return false;
+	}
+	(void)snprintf(first, sizeof first, "%.*s", (int)(rest - pattern), pattern); /* it fits */
+	while ((entry = readdir(dir)) != NULL) {
+		const char *name = entry->d_name;
+
+		if (fnmatch(first, name, FNM_PERIOD) != 0)
+			continue;
+		if (*rest != '\0')
+			is_busy |= remove_matching(
+				openat(fd, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC),
+				rest + 1, until_s);
+		else if (fstatat(fd, name, &file, AT_SYMLINK_NOFOLLOW) != 0 ||
+			 file.st_mtime > until_s)
+			continue;
+		else if (flock(fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
+			is_busy = true;
+		else
+			(void)unlinkat(fd, name, 0); /* else at the next start */
+	}
+	(void)closedir(dir); /* only read */
+	return is_busy;
+}
+
+bool node_state_remove(const char *dir, const char *pattern, int64_t until_s)
+{
+	return remove_matching(open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC), pattern, until_s);
 }

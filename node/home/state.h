@@ -7,6 +7,7 @@
 #define NODE_HOME_STATE_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 #define NODE_STATE_DECISIONS "decisions"
 #define NODE_STATE_RESTORING "restoring"
@@ -78,5 +79,9 @@ bool node_state_is_saved(const struct node_state *state);
 
 /* Whether the path is in a directory that a backup copies as a whole. */
 bool node_state_has_saved_parent(const struct node_state *state);
+
+/* Delete the files in dir that match a pattern and were last changed until until_s.  Returns
+ * whether some remain because a command has locked their directory. */
+bool node_state_remove(const char *dir, const char *pattern, int64_t until_s);
 
 #endif

@@ -312,7 +312,12 @@ def test_separate_cache(site: Site, portal: Portal) -> None:
         portal.validators.clear()
         site.fedcat("harvest", "--once", *ALLOW)
         assert portal.validators[0] == expected, portal.validators
-    site.fedcat("source", "remove", "cached")
+    site.fedcat("publish", url, "--source", "twin", "--accept-layout", "--yes", *ALLOW)
+    site.fedcat("source", "set", "twin", "--url", url, "--every", "1d")
+    for name, count in (("twin", 3), ("cached", 0)):  # the result and two caches
+        site.fedcat("source", "remove", name)
+        files = [path for path in (site.dir / "harvest").rglob("*") if path.is_file()]
+        assert sum(url.encode() in path.read_bytes() for path in files) == count, files
 
 
 @contextlib.contextmanager

@@ -15,11 +15,11 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/harvests.h"
 #include "node/home/datadir.h"
 
 #define LIST           "pages"
 #define LIST_BYTES_MAX ((size_t)256 * 1024 * 1024)
-#define NAME_DIGITS    16 /* of a portal's directory */
 
 struct tools_cache {
 	char dir[NODE_DATADIR_PATH_BYTES];
@@ -310,11 +310,8 @@ static int path_of_portal(const char *dir, const char *url, char ret_path[NODE_D
 			  struct node_error *ret_error)
 {
 	char hex[CATALOG_HASH_HEX_BYTES];
-	struct catalog_hash hash;
 
-	catalog_hash_of(url, strlen(url), &hash);
-	catalog_hash_to_hex(&hash, hex);
-	hex[NAME_DIGITS] = '\0';
+	node_harvests_cache_name(url, hex);
 	return node_datadir_path(dir, hex, ret_path, ret_error);
 }
 
