@@ -95,12 +95,14 @@ static void check_services(const char *dir, const struct catalog_value *own,
 static void check_harvests(const struct catalog_value *list, struct node_finding *findings)
 {
 	unsigned at = NODE_CHECK_HARVESTS;
+	size_t waiting = 0;
 
 	for (size_t i = 0; i < catalog_value_count(list) && at < NODE_FINDINGS; i++) {
 		const struct catalog_value *one = catalog_value_at(list, i, NULL);
 		const char *name = catalog_value_get_text(one, "name");
 		bool failed = catalog_value_get_bool(one, "failed");
 
+		waiting += catalog_value_get_count(one, "began_s") == 0;
 		if (!failed && !catalog_value_get_bool(one, "late"))
 			continue;
 		node_finding_add(findings, at, NODE_FINDING_DEGRADED, "the harvest %s %s%s", name,
@@ -109,6 +111,13 @@ static void check_harvests(const struct catalog_value *list, struct node_finding
 		(void)snprintf(findings[at].id, sizeof findings[at].id, "harvest:%s", name);
 		findings[at++].advice = "See 'fedcat harvests'.";
 	}
+	if (waiting == 0 || at == NODE_FINDINGS)
+		return;
+	/* Only a note: it is normal just after a harvest was added. */
+	node_finding_add(findings, at, NODE_FINDING_OK,
+			 "%zu scheduled %s not run yet: check that 'fedcat harvest' is running",
+			 waiting, waiting == 1 ? "harvest has" : "harvests have");
+	(void)snprintf(findings[at].id, sizeof findings[at].id, "harvest"); /* it fits */
 }
 
 void node_health_check(const char *dir, struct node_health_responses *responses,

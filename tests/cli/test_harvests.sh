@@ -19,6 +19,9 @@ EOF
 start nbs
 fedcat harvests --dir "$dir" >out || fail "no list"
 [ "$(grep -c "not run yet" out)" -eq 2 ] || fail "not two that have not run: $(cat out)"
+fedcat health --dir "$dir" | grep -q "2 scheduled harvests have not run yet" || fail "health does not mention them"
+fedcat health --dir "$dir" --json | jq -e '[.checks[] | select(.check == "harvest").state] == ["ok"]' >/dev/null ||
+	fail "they change the state"
 code=0
 fedcat harvest --once --dir "$dir" >out 2>err || code=$?
 [ "$code" -ne 0 ] || fail "ends with 0 although one source is not there: $(cat out)"

@@ -137,12 +137,12 @@ def test_probe() -> None:
             site.fedcat("harvest", "--probe", status=1)
             expect("url", text)
         Proxy.fixed = None
-        site.fedcat("harvest", "--probe")
+        assert "answers for this federation" in site.fedcat("harvest", "--probe").stdout
         assert not problems() and Proxy.paths == ["/api/v1/status"] * 4
         Proxy.fixed = 502, ""
         site.fedcat("harvest", "--probe", status=1)
         site.fedcat("doctor", "--watch=url=off")
-        site.fedcat("harvest", "--probe")
+        assert "Nothing was requested" in site.fedcat("harvest", "--probe").stdout
         assert not problems() and len(Proxy.paths) == 5
         server.shutdown()
     advice = " ".join(site.fedcat("doctor", status=None).stdout.split())

@@ -119,6 +119,9 @@ static void print_line(const struct tools_call *call, const struct node_finding 
 			between = "; ";
 		}
 	}
+	for (size_t i = NODE_CHECK_HARVESTS; i < NODE_FINDINGS; i++) /* a note */
+		if (findings[i].id[0] != '\0' && findings[i].state == NODE_FINDING_OK)
+			tools_terminal_print(&call->out, "%s%s", between, findings[i].message.text);
 	tools_terminal_print(&call->out, "\n");
 }
 

@@ -49,6 +49,15 @@ static int probe(const struct tools_call *call, const char *dir, struct node_cli
 	return status;
 }
 
+static void report(const struct tools_call *call, const char *url)
+{
+	if (url[0] != '\0')
+		tools_terminal_say(&call->out, "%s answers for this federation.", url);
+	else
+		tools_terminal_say(&call->out, "Nothing was requested: public-url is not set, or "
+					       "its check is switched off.");
+}
+
 int tools_harvest_probe_run(const struct tools_call *call, const char *dir, bool repeats)
 {
 	int status = 0;
@@ -70,6 +79,8 @@ int tools_harvest_probe_run(const struct tools_call *call, const char *dir, bool
 			node_services_forget(dir, NODE_SERVICE_URL);
 		else if (!repeats)
 			status = tools_call_fail_code(call, r, &error);
+		if (r == 0 && status == 0 && !repeats && !call->json && !tools_interrupt_came())
+			report(call, catalog_value_get_text(answer, "public_url"));
 		catalog_value_free(answer);
 		node_client_close(client);
 	} while (repeats && tools_web_sleep_ms(PERIOD_MS) == 0);
