@@ -60,7 +60,9 @@ def test_same_template(site: Site, amina: Browser) -> None:
     publish(review(settle(columns(page).submit("review", {"source": "+"}))))
     assert titles(site)[prefix(site, "x") + "1"] == "Tunnels"
 
+    assert "Published datasets without a source" not in upload(amina, "y.csv", b"ID,Title\n9,Ferries\n").text
     site.fedcat("source", "remove", "roads")
+    assert "Published datasets without a source" in upload(amina, "y.csv", b"ID,Title\n9,Ferries\n").text
     publish(review(upload(amina, "again.csv", ROADS)))
     assert sorted(listings(site)) == sorted(["1", "3", *roads, prefix(site, "x") + "1"])
 

@@ -31,6 +31,7 @@ struct search {
 	char name[NAME_BYTES], title[TITLE_BYTES], salt[80]; /* of a new source */
 	const struct catalog_value *found, *similar;         /* in all, or NULL */
 	bool has_rival; /* another draft creates a source, which may take the empty prefix */
+	uint64_t owned; /* listings that have a source */
 };
 
 static bool is_adoption(const struct catalog_value *source)
@@ -51,13 +52,13 @@ static int load_sources(struct search *search)
 	int r;
 
 	catalog_map_text(&request, "op", "source-list");
-	catalog_map_bool(&request, "counts", false);
 	r = editor_listings_call(search->listings, request, &answer, &search->pass->error);
 	list = catalog_value_get(answer, "sources");
 	search->all = catalog_map_of(":", catalog_map_of("name", catalog_value_new_string(":")));
 	for (size_t i = 0; i < catalog_value_count(list); i++) {
 		const struct catalog_value *source = catalog_value_at(list, i, NULL);
 
+		search->owned += catalog_value_get_count(source, "listings");
 		catalog_map_named(&search->all, catalog_value_get_text(source, "name"),
 				  catalog_value_clone(source));
 		if (catalog_value_get(source, "salt") != NULL)
@@ -418,7 +419,7 @@ static void report(const struct search *search, const struct catalog_value *sett
 
 		if (is_candidate(search, source) &&
 		    (source == search->found || !is_adoption(source) ||
-		     editor_listings_count(search->listings) > 0))
+		     editor_listings_count(search->listings) > search->owned))
 			catalog_map_push(&r, list, summarise(source));
 	}
 	catalog_map_text(&summary, "choice",
