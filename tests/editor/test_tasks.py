@@ -50,7 +50,15 @@ def test_personal_data(site: Site, user: Browser) -> None:
     assert "Older version" in found["Old"] and "Older version" not in found["Wells"], page
     assert not any("quill" in e.attrs.get("href", e.attrs.get("action", "")).lower() for e in page.root.walk())
     assert page.submit(REVIEW, {"replacement": "not Zoë Quill"}).status == 422
-    confirm(page.submit(REVIEW, {"replacement": "the desk", "skip": "namesake"}), 1)
+    review = page.submit(REVIEW, {"replacement": "the desk", "skip": "namesake"})
+    assert "Gone" in review.text, review.text
+    confirm(review, 1)
+    result = user.get(review.form("/publish").element.attrs["action"].removesuffix("/publish"))
+    assert "Changes published" in result.text and "Gone" not in result.text, result.text
+    for step in (page, review, result):
+        links = step.all("#uncorrected")[0].all("a")
+        assert [(link.text, link.attrs["href"]) for link in links] == [("water", "/sources/water")], step
+    assert not find(user, "quill").all("#uncorrected")
     assert [row.all("a")[0].text for row in find(user, "quill").all(".mentions")[0].all("li")] == ["Namesake"]
     assert list(stored(site, "water-1")["description"].values()) == ["Ask the desk first"]
     assert stored(site, "deep")["extra"] == {"Keeper": "the desk"}

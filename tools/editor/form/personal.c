@@ -16,6 +16,7 @@
 #include "tools/editor/form/selection.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
+#include "tools/editor/review/session.h"
 
 #define SHOWN_MAX 100
 
@@ -123,6 +124,8 @@ static int add_results(const struct removal *removal)
 	node_view_count(request->view, "more",
 			catalog_value_get_int(answer, "total", 0) -
 				(int64_t)catalog_value_count(items));
+	if (r == 0)
+		r = editor_review_add_uncorrected(request, catalog_value_get(answer, "sources"));
 	if (r == 0)
 		r = editor_form_saved_search(request, removal->lower);
 	if (r == 0)

@@ -359,7 +359,7 @@ static void add_members(struct rows *rows, const struct field *field)
 	if (count == hidden)
 		return;
 	fold = add_fold(rows, field->path,
-			is_extra ? NODE_WORDS("Other metadata from the source")
+			is_extra ? NODE_WORDS("Other metadata")
 				 : NODE_WORDS("Original values before automatic correction"));
 	node_view_number(fold.row, "total", (int64_t)(count - hidden));
 	node_view_text(
