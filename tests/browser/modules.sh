@@ -2,13 +2,14 @@
 # Sourced by the scripts that control Chromium.  Installs the modules of package.json in the build directory, once, and
 # exports NODE_PATH and CHROMIUM.  Exits with status 77 if the registry cannot be reached.
 : "${srcdir:?}" "${top_builddir:?}"
-CHROMIUM=$(command -v chromium) || {
+command -v chromium >/dev/null || {
 	echo "FAILED: chromium is not installed; run tools/install-packages browser" >&2
 	exit 1
 }
 npm --version # a missing program is a failure; only an unreachable registry is a reason to skip
 mkdir -p "$top_builddir/tests/browser"
 NODE_PATH=$(realpath "$top_builddir/tests/browser")/node_modules
+CHROMIUM=$(realpath "$srcdir/tests/browser/chromium.sh")
 export CHROMIUM NODE_PATH
 (
 	flock 9 # tests run in parallel
