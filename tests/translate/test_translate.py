@@ -383,7 +383,7 @@ def main() -> None:
     with site:
         site.environment["no_proxy"] = "127.0.0.1"
         (site.dir / "key").write_text(f"\ufeff{KEY}\r\n", encoding="utf-8")
-        run_tests(site=site)
+        run_tests(site=site, in_order=True)
 
 
 if __name__ == "__main__":
