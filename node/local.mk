@@ -281,14 +281,15 @@ libnode_a_SOURCES = \
 	%D%/peer/seen.c %D%/peer/seen.h \
 	%D%/ask/server.c %D%/ask/server.h \
 	%D%/answer/show.c %D%/answer/show.h \
-	%D%/answer/source.c %D%/answer/source.h \
+	%D%/answer/source.c %D%/answer/source.h %D%/answer/source_write.c \
+	%D%/answer/source_call.c %D%/answer/source_call.h \
 	%D%/answer/source_run.c %D%/answer/source_run.h \
 	%D%/answer/source_settings.c %D%/answer/source_settings.h \
 	%D%/memo.c %D%/memo.h \
 	%D%/missing.c %D%/missing.h \
 	%D%/source/row.c %D%/source/row.h \
 	%D%/source/shape.c %D%/source/shape.h \
-	%D%/source/source.c %D%/source/source.h \
+	%D%/source/source.c %D%/source/source.h %D%/source/decide.c \
 	%D%/source/store.c %D%/source/store.h \
 	%D%/decision/file.c %D%/decision/file.h \
 	%D%/decision/merge.c %D%/decision/merge.h \

@@ -353,7 +353,7 @@ static int handle_source(struct node_session *session, const struct catalog_valu
 	    session->run == NULL)
 		r = check_free(session, ret_error);
 	return r != 0 ? r
-		      : node_source_answer_write(options_of(session), request, ret_answer, ret_error);
+		      : node_source_write_answer(options_of(session), request, ret_answer, ret_error);
 }
 
 static int handle_submit(struct node_session *session, const struct catalog_value *request,

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
@@ -14,69 +13,21 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/view.h"
 #include "catalog/model/name.h"
-#include "node/answer/answer.h"
-#include "node/answer/harvests.h"
 #include "node/answer/scan_results.h"
+#include "node/answer/source_call.h"
 #include "node/answer/source_settings.h"
 #include "node/source/derived.h"
 #include "node/source/fields.h"
 #include "node/source/gate.h"
 #include "node/source/gate_holds.h"
-#include "node/source/gate_record.h"
-#include "node/source/layout.h"
 
-#define PAGE_ROWS        1000
-#define PAGE_FULL        1 /* ends a walk */
-#define RESULT_BYTES_MAX ((size_t)512 * 1024)
-#define BRIEF_BYTES_MAX  4096 /* of a result's field in the list of all sources */
-
-struct call {
-	size_t former_count; /* former versions count towards the size of a page */
-	const struct node_control_options *options;
-	const struct catalog_value *request;
-	const char *name;
-	struct node_source source;
-	struct catalog_txn *txn;
-	struct catalog_value *answer, *list;
-	struct count {
-		const char *name;
-		uint64_t listings, held;
-	} * counts; /* in the order of source.all */
-};
-
-static int finish(struct call *call, int r, struct catalog_value **ret_answer,
-		  struct node_error *error)
-{
-	if (r == 0)
-		r = catalog_map_close(&call->answer, ret_answer);
-	catalog_value_free(call->answer);
-	node_source_close(&call->source);
-	if (r == -ENOMEM || r == -ENOSPC || r == -EIO || r == -EROFS || r == -EACCES ||
-	    r == NODE_SOURCE_FULL)
-		return node_answer_failed(error, r, "sources");
-	return r;
-}
-
-/* Open the source that the request's name, prefix and salt describe. */
-static int open_named(struct call *call, struct node_error *error)
-{
-	static const char *const keys[] = {"name", "prefix", "salt"};
-	struct catalog_value *settings = catalog_map_new(), *request;
-	int r;
-
-	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-		catalog_map_optional(&settings, keys[i],
-				     catalog_value_text(catalog_value_get(call->request, keys[i])));
-	request = catalog_map_of("source", settings);
-	r = request == NULL
-		    ? -ENOMEM
-		    : node_source_settings_open(call->options, request, &call->source, error);
-	catalog_value_free(request);
-	return r;
-}
+#define PAGE_ROWS       1000
+#define PAGE_FULL       1    /* ends a walk */
+#define BRIEF_BYTES_MAX 4096 /* of a result's field in the list of all sources */
 
 /* Let fill make the answer's list, in one snapshot. */
-static int read_list(struct call *call, const char *key, int (*fill)(struct call *call))
+static int read_list(struct node_source_call *call, const char *key,
+		     int (*fill)(struct node_source_call *call))
 {
 	int r = catalog_store_begin(call->options->store, &call->txn);
 
@@ -91,7 +42,7 @@ static int read_list(struct call *call, const char *key, int (*fill)(struct call
 }
 
 /* Read what waits at the gate, unless the row has since been released, held or withdrawn. */
-static int read_waiting(const struct call *call, const char *id,
+static int read_waiting(const struct node_source_call *call, const char *id,
 			const struct node_source_state *state,
 			struct node_source_waiting *ret_waiting)
 {
@@ -116,13 +67,13 @@ static int read_waiting(const struct call *call, const char *id,
 
 static int compare_name(const void *name, const void *count)
 {
-	return strcmp(name, ((const struct count *)count)->name);
+	return strcmp(name, ((const struct node_source_call_count *)count)->name);
 }
 
 static int count_row(void *arg, const char *id, const struct node_source_row *row)
 {
-	struct call *call = arg;
-	struct count *count =
+	struct node_source_call *call = arg;
+	struct node_source_call_count *count =
 		bsearch(row->source, call->counts, catalog_value_count(call->source.all),
 			sizeof *count, compare_name);
 	struct node_source_state state = {.row = *row, .hold = row->hold};
@@ -145,8 +96,8 @@ static int count_row(void *arg, const char *id, const struct node_source_row *ro
 	return r;
 }
 
-static int add_source(struct call *call, const struct catalog_value *settings,
-		      const struct count *count)
+static int add_source(struct node_source_call *call, const struct catalog_value *settings,
+		      const struct node_source_call_count *count)
 {
 	struct catalog_value *fields, *result;
 	int r = node_source_store_get(call->txn, call->source.log, NODE_SOURCE_RESULT, count->name,
@@ -176,11 +127,11 @@ static int add_source(struct call *call, const struct catalog_value *settings,
 	return catalog_map_append(&fields, call->list);
 }
 
-static int fill_sources(struct call *call)
+static int fill_sources(struct node_source_call *call)
 {
 	const struct catalog_value *all = call->source.all;
 	struct catalog_value *removed = NULL;
-	struct count *counts;
+	struct node_source_call_count *counts;
 	size_t limit;
 	int r = node_source_settings_limit(call->options, call->txn, &limit);
 
@@ -221,14 +172,14 @@ int node_source_answer_list(const struct node_control_options *options,
 			    const struct catalog_value *request, struct catalog_value **ret_answer,
 			    struct node_error *ret_error)
 {
-	struct call call = {.options = options,
-			    .request = request,
-			    .name = catalog_value_get_text(request, "name")};
+	struct node_source_call call = {.options = options,
+					.request = request,
+					.name = catalog_value_get_text(request, "name")};
 	int r = node_source_settings_open(options, request, &call.source, ret_error);
 
 	if (r == 0)
 		r = read_list(&call, "sources", fill_sources);
-	return finish(&call, r, ret_answer, ret_error);
+	return node_source_call_finish(&call, r, ret_answer, ret_error);
 }
 
 /* --- source-rows ------------------------------------------------------------------------------ */
@@ -247,7 +198,7 @@ static int add_former(const struct node_base *base, struct catalog_value **field
 	return r;
 }
 
-static int add_keys(struct call *call, const struct node_source_state *state,
+static int add_keys(struct node_source_call *call, const struct node_source_state *state,
 		    struct catalog_value **fields)
 {
 	struct catalog_value *listing = NULL;
@@ -280,7 +231,7 @@ static int add_keys(struct call *call, const struct node_source_state *state,
 }
 
 /* Mark a listing whose access or terms were edited.  A group must not replace it unnoticed. */
-static int add_edited_terms(struct call *call, const struct node_source_state *state,
+static int add_edited_terms(struct node_source_call *call, const struct node_source_state *state,
 			    struct catalog_value **fields)
 {
 	const struct catalog_span base = node_source_base(&call->source, state);
@@ -307,7 +258,7 @@ static int add_edited_terms(struct call *call, const struct node_source_state *s
 	return r;
 }
 
-static int add_row(struct call *call, const char *id, const struct node_source_row *row)
+static int add_row(struct node_source_call *call, const char *id, const struct node_source_row *row)
 {
 	struct node_source *source = &call->source;
 	enum node_source_claim claim = node_source_claim(source, id, row);
@@ -360,7 +311,7 @@ static int add_row(struct call *call, const char *id, const struct node_source_r
 
 /* A cursor is the last id, after "r" among the stored rows and then "v" among the log's other ids.
  */
-static int end_page(struct call *call, char phase, const char *id)
+static int end_page(struct node_source_call *call, char phase, const char *id)
 {
 	char cursor[CATALOG_ID_BYTES_MAX + 2];
 
@@ -380,7 +331,7 @@ static int visit_stored(void *arg, const char *id, const struct node_source_row 
 
 static int visit_waiting(void *arg, const char *id, struct catalog_span unused)
 {
-	struct call *call = arg;
+	struct node_source_call *call = arg;
 	struct node_source_row row;
 	int r = node_source_row_get(call->txn, call->source.log, id, &row);
 
@@ -389,7 +340,7 @@ static int visit_waiting(void *arg, const char *id, struct catalog_span unused)
 }
 
 /* Add the log's ids that have no row. */
-static int add_unowned(struct call *call, const char *after)
+static int add_unowned(struct node_source_call *call, const char *after)
 {
 	struct node_source *source = &call->source;
 	struct catalog_cursor *cursor = NULL;
@@ -418,7 +369,7 @@ static int add_unowned(struct call *call, const char *after)
 	return r == -ENOENT ? 0 : r;
 }
 
-static int fill_rows(struct call *call)
+static int fill_rows(struct node_source_call *call)
 {
 	const char *cursor = catalog_value_get_text(call->request, "cursor");
 	int r = 0;
@@ -437,7 +388,7 @@ static int fill_rows(struct call *call)
 }
 
 /* Open the listings of a plain run with the request's prefix. */
-static int open_plain(struct call *call, struct node_error *error)
+static int open_plain(struct node_source_call *call, struct node_error *error)
 {
 	int r = node_source_settings_open(call->options, call->request, &call->source, error);
 
@@ -449,25 +400,26 @@ int node_source_answer_rows(const struct node_control_options *options,
 			    const struct catalog_value *request, struct catalog_value **ret_answer,
 			    struct node_error *ret_error)
 {
-	struct call call = {.options = options, .request = request};
-	int r = catalog_value_get(request, "name") != NULL ? open_named(&call, ret_error)
-							   : open_plain(&call, ret_error);
+	struct node_source_call call = {.options = options, .request = request};
+	int r = catalog_value_get(request, "name") != NULL
+			? node_source_call_open_named(&call, ret_error)
+			: open_plain(&call, ret_error);
 
 	if (r == 0)
 		r = read_list(&call, "rows", fill_rows);
-	return finish(&call, r, ret_answer, ret_error);
+	return node_source_call_finish(&call, r, ret_answer, ret_error);
 }
 
 /* --- source-addresses ------------------------------------------------------------------------- */
 
-static int add_address(struct call *call, const char *address)
+static int add_address(struct node_source_call *call, const char *address)
 {
 	return address == NULL || address[0] == '\0'
 		       ? 0
 		       : catalog_value_append(call->list, catalog_value_new_string(address));
 }
 
-static int fill_addresses(struct call *call)
+static int fill_addresses(struct node_source_call *call)
 {
 	const struct catalog_charter *charter = call->options->charter;
 	char urn[CATALOG_NAME_URN_BYTES], url[CATALOG_DETAILS_URL_BYTES_MAX + 1];
@@ -495,186 +447,8 @@ int node_source_answer_addresses(const struct node_control_options *options,
 				 const struct catalog_value *request,
 				 struct catalog_value **ret_answer, struct node_error *ret_error)
 {
-	struct call call = {.options = options, .request = request};
+	struct node_source_call call = {.options = options, .request = request};
 
-	return finish(&call, read_list(&call, "addresses", fill_addresses), ret_answer, ret_error);
-}
-
-/* --- changes ---------------------------------------------------------------------------------- */
-
-static bool is_op(const struct call *call, const char *op)
-{
-	return strcmp(catalog_value_get_text(call->request, "op"), op) == 0;
-}
-
-static int store_rows(struct catalog_txn *txn, void *arg)
-{
-	struct call *call = arg;
-
-	return node_source_commit(&call->source, txn,
-				  call->list != NULL ? call->list
-						     : catalog_value_get(call->request, "rows"));
-}
-
-static int commit(struct call *call, struct node_error *error)
-{
-	int r = catalog_store_write(call->options->store, store_rows, call);
-
-	return r == -EINVAL || r == -EPERM
-		       ? node_error_set(error, r,
-					"a row is invalid, or its id belongs to another source")
-		       : r;
-}
-
-static int set(struct call *call, struct node_error *error)
-{
-	const struct node_source *source = &call->source;
-	const struct catalog_value *old = catalog_value_get(source->all, source->name);
-	int64_t revision = catalog_value_get_int(old, "revision", 0);
-	int r = 0;
-
-	if (catalog_value_get_int(call->request, "expected_revision", revision) != revision)
-		return node_error_set(error, -EBADE,
-				      "source %s was changed meanwhile; review it again",
-				      source->name);
-	if (!catalog_value_get_bool(call->request, "dry"))
-		r = source->is_config ? node_error_set(error, -EPERM,
-						       "source %s is a [harvest] section; change "
-						       "it in the configuration file",
-						       source->name)
-				      : commit(call, error);
-	catalog_map_value(&call->answer, "source", catalog_value_clone(source->settings));
-	return r;
-}
-
-static int hold(struct call *call, struct node_error *error)
-{
-	const struct catalog_value *held = catalog_value_get(call->request, "hold"),
-				   *released = catalog_value_get(call->request, "release");
-	size_t count = catalog_value_count(held);
-	int r;
-
-	node_source_close(&call->source);
-	r = open_named(call, error);
-	call->list = catalog_value_new_list();
-	for (size_t i = 0; r == 0 && i < count + catalog_value_count(released); i++) {
-		struct catalog_value *row = catalog_map_of(
-			"id", catalog_value_clone(
-				      i < count ? catalog_value_at(held, i, NULL)
-						: catalog_value_at(released, i - count, NULL)));
-
-		if (i < count)
-			catalog_map_value(
-				&row, "hold",
-				catalog_map_of("reason", catalog_value_new_string("unticked")));
-		else
-			catalog_map_bool(&row, "release", true);
-		catalog_map_push(&r, call->list, row);
-	}
-	if (r == 0)
-		r = commit(call, error);
-	catalog_value_free(call->list);
-	return r;
-}
-
-static int store_removal(struct catalog_txn *txn, void *arg)
-{
-	const struct call *call = arg;
-	const struct catalog_value *old = catalog_value_get(call->source.all, call->name);
-	const char *prefix = catalog_value_get_text(old, "prefix");
-	const struct catalog_value *layout = catalog_value_get(old, "layout");
-	struct catalog_value *rest;
-	int r;
-
-	if (node_source_is_kind(old, "prefix"))
-		return node_source_store_use_prefix(txn, call->source.log, call->name + 1, false);
-	rest = catalog_map_of("removed", catalog_value_new_bool(true));
-	catalog_map_text(&rest, "prefix", prefix);
-	if (node_layout_withholds(layout) || catalog_value_get_text(layout, "mapping")[0] != '\0') {
-		catalog_map_text(&rest, "name", call->name);
-		catalog_map_bool(&rest, "withheld", true);
-	}
-	catalog_map_optional(&rest, "salt", catalog_value_text(catalog_value_get(old, "salt")));
-	r = rest == NULL ? -ENOMEM
-			 : node_source_store_put(txn, call->source.log, NODE_SOURCE_SETTINGS,
-						 call->name, rest);
-	catalog_value_free(rest);
-	if (r == 0 && prefix[0] != '\0' && catalog_value_get_bool(old, "has_run") &&
-	    catalog_value_count(call->source.all) < NODE_SOURCE_STORED_MAX)
-		r = node_source_store_use_prefix(txn, call->source.log, prefix, true);
-	return r != 0 ? r
-		      : node_source_store_put(txn, call->source.log, NODE_SOURCE_RESULT, call->name,
-					      NULL);
-}
-
-/* Store the request for a run, or its result. */
-static int store_run(struct catalog_txn *txn, void *arg)
-{
-	const struct call *call = arg;
-	const struct catalog_value *given = catalog_value_get(call->request, "result");
-	struct catalog_value *settings =
-		catalog_value_clone(catalog_value_get(call->source.all, call->name));
-	int r = settings == NULL ? -ENOMEM : 0;
-
-	if (r == 0 && given != NULL) {
-		catalog_value_free(catalog_value_take(settings, "run_requested"));
-		r = node_source_store_result(txn, call->source.log, call->name, given);
-	} else if (r == 0) {
-		r = catalog_value_put_int(settings, "run_requested", (int64_t)time(NULL));
-	}
-	if (r == 0)
-		r = node_source_store_put(txn, call->source.log, NODE_SOURCE_SETTINGS, call->name,
-					  settings);
-	catalog_value_free(settings);
-	return r;
-}
-
-static int change(struct call *call, struct node_error *error)
-{
-	const struct catalog_value *old = catalog_value_get(call->source.all, call->name);
-	size_t len;
-	int r;
-
-	if (is_op(call, "source-set"))
-		return set(call, error);
-	if (is_op(call, "source-commit"))
-		return commit(call, error);
-	if (!node_source_is_named(old) &&
-	    !(is_op(call, "source-remove") && node_source_is_kind(old, "prefix")))
-		return node_error_set(error, -ENOENT,
-				      "there is no source \"%s\"; see 'fedcat source'", call->name);
-	if (is_op(call, "source-hold"))
-		return hold(call, error);
-	if (is_op(call, "source-remove") &&
-	    catalog_value_get(call->source.sections, call->name) != NULL)
-		return node_error_set(error, -EPERM,
-				      "source %s is a [harvest] section; remove it from the "
-				      "configuration file first",
-				      call->name);
-	if (catalog_value_measure(call->request, CATALOG_LISTING_DEPTH_MAX, &len) != 0 ||
-	    len > RESULT_BYTES_MAX)
-		return node_error_set(error, -E2BIG, "the result is too large (limit %zu KiB)",
-				      RESULT_BYTES_MAX / 1024);
-	r = catalog_store_write(call->options->store,
-				is_op(call, "source-remove") ? store_removal : store_run, call);
-	/* A hosted member's request has no directory. */
-	if (r == 0 && is_op(call, "source-remove") && node_source_is_named(old) &&
-	    call->options->dir != NULL)
-		node_harvests_forget(call->options->dir, call->source.all, call->name);
-	return r;
-}
-
-int node_source_answer_write(const struct node_control_options *options,
-			     const struct catalog_value *request, struct catalog_value **ret_answer,
-			     struct node_error *ret_error)
-{
-	struct call call = {.options = options,
-			    .request = request,
-			    .name = catalog_value_get_text(request, "name"),
-			    .answer = catalog_map_new()};
-	int r = node_source_settings_open(options, request, &call.source, ret_error);
-
-	if (r == 0)
-		r = change(&call, ret_error);
-	return finish(&call, r, ret_answer, ret_error);
+	return node_source_call_finish(&call, read_list(&call, "addresses", fill_addresses),
+				       ret_answer, ret_error);
 }

@@ -127,7 +127,7 @@ int node_source_answer_rows(const struct node_control_options *options,
 int node_source_answer_addresses(const struct node_control_options *options,
 				 const struct catalog_value *request,
 				 struct catalog_value **ret_answer, struct node_error *ret_error);
-int node_source_answer_write(const struct node_control_options *options,
+int node_source_write_answer(const struct node_control_options *options,
 			     const struct catalog_value *request, struct catalog_value **ret_answer,
 			     struct node_error *ret_error);
 

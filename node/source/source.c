@@ -1,21 +1,14 @@
 #include "node/source/source.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/map.h"
-#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
-#include "catalog/ledger/charter/profile.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "node/source/gate.h"
-#include "node/source/gate_holds.h"
 #include "node/source/restore.h"
-
-#define NONE          CATALOG_ENTRY_PREV_NONE
-#define HOLD_TEXT_MAX 1000 /* bytes of a column or value; a longer one is not stored */
 
 bool node_source_is_kind(const struct catalog_value *settings, const char *kind)
 {
@@ -76,7 +69,7 @@ void node_source_close(struct node_source *source)
 	*source = (struct node_source){0};
 }
 
-static int hashing_of(const struct catalog_value *settings, struct node_base_source *ret_hashing)
+int node_source_hashing(const struct catalog_value *settings, struct node_base_source *ret_hashing)
 {
 	return node_base_source_init(catalog_value_get_text(settings, "salt"),
 				     catalog_value_get(settings, "defaults"), ret_hashing);
@@ -88,7 +81,7 @@ int node_source_select(struct node_source *source, struct catalog_value *setting
 	source->name = catalog_value_get_text(settings, "name");
 	source->prefix = catalog_value_get_text(settings, "prefix");
 	source->is_config = node_source_is_kind(settings, "config");
-	return settings != NULL ? hashing_of(settings, &source->hashing) : -ENOMEM;
+	return settings != NULL ? node_source_hashing(settings, &source->hashing) : -ENOMEM;
 }
 
 /* Keep the choices of the last run until a run has applied the new ones. */
@@ -205,425 +198,7 @@ struct catalog_span node_source_base(const struct node_source *source,
 	return (struct catalog_span){NULL, 0};
 }
 
-/* --- deciding --------------------------------------------------------------------------------- */
-
-static int last_listing(const struct node_source_step *step, struct catalog_value **ret_listing)
-{
-	return node_source_row_listing(step->txn, step->source->log, &step->state, ret_listing);
-}
-
-/* Copy the stored base if a held record has a new identifier, which must still match later. */
-static int renumber(struct node_source_step *step, uint64_t identifier)
-{
-	struct catalog_buffer *out = &step->decision->merged.base;
-	struct node_base base;
-	int r;
-
-	if (node_base_decode(step->base, &base) != 0 || identifier == 0 ||
-	    identifier == base.keys.exact[NODE_BASE_IDENTIFIER])
-		return 0;
-	base.keys.exact[NODE_BASE_IDENTIFIER] = identifier;
-	r = node_base_begin(0, &base.keys, out);
-	for (size_t i = 0; r == 0 && i < base.count; i++)
-		r = node_base_add(node_base_at(&base, i), out);
-	return r;
-}
-
-/* Keep the identity of a held record, but not in place of a base that a later merge will need. */
-static int identify(struct node_source_step *step, const struct catalog_value *record)
-{
-	struct catalog_buffer *base = &step->decision->merged.base;
-	struct node_base old = {0}, now;
-	int r;
-
-	if (record == NULL && base->len == 0)
-		return 0;
-	r = base->len > 0 ? node_base_decode(catalog_buffer_span(base), &now)
-			  : node_base_keys_of(&step->source->hashing, record, &now.keys);
-	base->len = 0;
-	if (r == 0 && step->state.index != NONE && !step->state.is_erased)
-		return renumber(step, now.keys.exact[NODE_BASE_IDENTIFIER]);
-	/* Empty keys stand for an erased listing of which only the id is known. */
-	if (r == 0 && step->state.hold != NODE_SOURCE_NOT_HELD &&
-	    step->state.hold != NODE_SOURCE_VISIBILITY &&
-	    (node_base_decode(step->base, &old) == 0 || step->state.is_erased))
-		r = node_base_remember(&old, &now.keys, base);
-	if (r == 0)
-		r = node_base_begin(0, &now.keys, base);
-	return r == -E2BIG ? 0 : r;
-}
-
-/* After the loss of the store, the first source no longer gets the empty prefix, and the gate has
- * no hashes.  An opaque id is made of the content, so the log's id without a prefix still holds it.
- */
-static int inherit_hold(struct node_source_step *step)
-{
-	struct node_source *source = step->source;
-	const char *name = step->id + strnlen(step->id, strlen(source->prefix));
-	struct node_source_state old;
-	int r;
-
-	if (step->state.index != NONE || step->state.row.is_released ||
-	    !catalog_prefix_owns(NULL, source->prefix, step->id) ||
-	    strspn(name, "0123456789abcdef") != 2 * sizeof(uint64_t))
-		return 0;
-	r = node_source_row_state(step->txn, source->log, name, &source->bytes, &old);
-	if (r == 0 && old.hold != NODE_SOURCE_NOT_HELD && old.row.source[0] == '\0') {
-		step->state.hold = old.hold;
-		step->row.hold = NODE_SOURCE_UNTICKED;
-	}
-	return r;
-}
-
-static void set_hold(struct node_source_row *row, enum node_source_hold hold,
-		     const struct catalog_value *details)
-{
-	const char *column = catalog_value_get_text(details, "column"),
-		   *value = catalog_value_get_text(details, "value");
-
-	row->hold = hold;
-	row->is_moved = false;
-	row->is_released &= hold == NODE_SOURCE_VISIBILITY; /* which only postpones a release */
-	row->column = strlen(column) <= HOLD_TEXT_MAX ? column : "";
-	row->value = strlen(value) <= HOLD_TEXT_MAX ? value : "";
-}
-
-/* Without a base, the record replaces values that may have been edits.  Nobody reviews the run of
- * a [harvest] section, so they are reported as conflicts. */
-static int report_replaced(struct node_source_step *step, const struct catalog_value *listing)
-{
-	struct node_merge_result *merged = &step->decision->merged;
-	struct catalog_value *paths = NULL;
-	int r = node_merge_edits_find(&step->source->hashing, catalog_buffer_span(&merged->base),
-				      listing, &paths);
-
-	if (merged->conflicts == NULL && catalog_value_count(paths) > 0)
-		merged->conflicts = catalog_value_new_list();
-	for (size_t i = 0; i < catalog_value_count(paths); i++)
-		catalog_map_push(&r, merged->conflicts,
-				 catalog_map_of("path", catalog_value_clone(
-								catalog_value_at(paths, i, NULL))));
-	catalog_value_free(paths);
-	return r;
-}
-
-static int merge(struct node_source_step *step, const struct catalog_value *record)
-{
-	struct catalog_value *listing;
-	int r = last_listing(step, &listing);
-
-	if (r == 0)
-		r = catalog_value_get_bool(step->item, "restores")
-			    ? node_restore_record(step, listing)
-			    : node_gate_record(step, listing);
-	if (r == 0 && step->decision->verdict == NODE_SOURCE_HELD && step->source->settings != NULL)
-		r = identify(step, record);
-	else if (r == 0 && step->source->is_config && step->base.len == 0 && listing != NULL &&
-		 step->state.prev != NONE)
-		r = report_replaced(step, listing);
-	catalog_value_free(listing);
-	return r;
-}
-
-/* A listing that is published without a source. */
-static int decide_plain(struct node_source_step *step, const struct catalog_value *listing)
-{
-	struct catalog_span current = step->decision->current;
-	struct catalog_buffer *bytes = &step->source->bytes;
-
-	if (step->source->is_reviewed)
-		return 0;
-	bytes->len = 0;
-	if (current.len > 0 && catalog_value_encode(listing, bytes) == 0 &&
-	    bytes->len == current.len && memcmp(bytes->bytes, current.bytes, current.len) == 0)
-		return 0;
-	return merge(step, listing);
-}
-
-static int decide_record(struct node_source_step *step, const struct catalog_value *record,
-			 bool needs_listing)
-{
-	struct node_source_decision *decision = step->decision;
-	struct node_source *source = step->source;
-	int r = inherit_hold(step);
-
-	if (r != 0)
-		return r;
-	if (step->state.hold != NODE_SOURCE_NOT_HELD &&
-	    step->state.hold != NODE_SOURCE_VISIBILITY &&
-	    !catalog_value_get_bool(step->item, "release")) {
-		decision->verdict = NODE_SOURCE_HELD;
-		decision->held = catalog_map_of("id", catalog_value_new_string(step->id));
-		node_source_row_add_hold(&step->state, &decision->held);
-		return decision->held != NULL ? identify(step, record) : -ENOMEM;
-	}
-	set_hold(&step->row, NODE_SOURCE_NOT_HELD, NULL);
-	source->bytes.len = 0;
-	/* With a current base, the listing may still have the notations of an earlier record. */
-	if (!step->state.is_listed || step->base.len == 0 || source->erases_older ||
-	    catalog_value_encode(record, &source->bytes) != 0 ||
-	    !node_base_is_current(&source->hashing, step->base,
-				  catalog_buffer_span(&source->bytes)))
-		return merge(step, record);
-	if (needs_listing)
-		return last_listing(step, &decision->merged.listing);
-	decision->verdict = NODE_SOURCE_SAME;
-	return 0;
-}
-
-/* Store what still waits after a review. */
-static int keep_waiting(struct node_source_step *step, const char *reason)
-{
-	struct catalog_span given = catalog_buffer_span(&step->decision->merged.base);
-	const char *like = catalog_value_get_text(step->item, "like");
-	struct node_base base = {0};
-
-	step->waits.reason = reason;
-	if (!node_source_row_is_held(&step->waits) &&
-	    !catalog_one_of_words(reason, "absent erased loosened"))
-		return -EINVAL;
-	/* A held record does not replace the base of a listing, so its hash is not known here. */
-	if (!node_source_row_is_held(&step->waits) || step->state.index == NONE)
-		(void)node_base_decode(given.len > 0 ? given : step->base, &base);
-	step->waits.hash = base.keys.exact[NODE_BASE_CONTENT];
-	step->waits.like = catalog_id_check(like) == 0 ? like : "";
-	return 0;
-}
-
-/* A row, or a listing that the client has merged. */
-static int decide_row(struct node_source_step *step)
-{
-	const struct catalog_value *base = catalog_value_get(step->item, "base"),
-				   *hold = catalog_value_get(step->item, "hold");
-	const char *reason = catalog_value_get_text(hold, "reason");
-	const char *waiting = catalog_value_text(catalog_value_get(step->item, "waiting"));
-	bool releases = catalog_value_get_bool(step->item, "release");
-	int r = 0;
-
-	if (catalog_value_get_text(step->item, "base")[0] != '\0')
-		r = node_base_from_value(base, &step->decision->merged.base);
-	if (r != 0)
-		return r == -EBADMSG ? -EINVAL : r;
-	if (hold == NULL) {
-		if (base != NULL || releases)
-			set_hold(&step->row, NODE_SOURCE_NOT_HELD, NULL);
-		step->row.is_released |= releases;
-		if (base == NULL)
-			step->waits = step->waited;
-		return waiting != NULL ? keep_waiting(step, waiting) : 0;
-	}
-	if (node_source_row_is_held(&(struct node_source_waiting){.reason = reason})) {
-		r = identify(step, catalog_value_get(step->item, "record"));
-		return r != 0 ? r : keep_waiting(step, reason);
-	}
-	if (strcmp(reason, "unticked") == 0)
-		set_hold(&step->row, NODE_SOURCE_UNTICKED, hold);
-	else if (strcmp(reason, "visibility") != 0 && strcmp(reason, "erased") != 0 &&
-		 strcmp(reason, "withdrawn") != 0)
-		return -EINVAL;
-	else if (strcmp(reason, "visibility") == 0 && step->row.hold != NODE_SOURCE_UNTICKED)
-		set_hold(&step->row, NODE_SOURCE_VISIBILITY, step->state.is_erased ? NULL : hold);
-	if (catalog_value_get_bool(hold, "undecided") &&
-	    (step->state.hold == NODE_SOURCE_NOT_HELD ||
-	     step->state.hold == NODE_SOURCE_VISIBILITY)) {
-		step->waits.reason = "undecided";
-		step->decision->waits = true;
-		step->decision->is_news = step->waited.reason == NULL ||
-					  strcmp(step->waited.reason, step->waits.reason) != 0;
-	}
-	return identify(step, catalog_value_get(step->item, "record"));
-}
-
-/* Change the base for whichever source owns the id. */
-static int reset(struct node_source_step *step, const struct catalog_value *paths)
-{
-	const struct catalog_value *listing = catalog_value_get(step->item, "listing");
-	struct catalog_value *published = NULL;
-	struct node_base_source hashing;
-	int r = hashing_of(catalog_value_get(step->source->all, step->row.source), &hashing);
-
-	if (r == 0 && listing == NULL) {
-		r = last_listing(step, &published);
-		listing = published;
-	}
-	if (r == 0 && listing != NULL && step->base.len > 0 &&
-	    catalog_listing_check(listing, NULL) == 0)
-		r = node_merge_edits_reset(&hashing, step->base, listing, paths,
-					   &step->decision->merged.base);
-	catalog_value_free(published);
-	return r == 0 || r == -EBADMSG ? node_gate_record_confirm(step, paths) : r;
-}
-
-/* Give a listing to another source.  It keeps its base, and so its edits, and any hold. */
-static int move(struct node_source_step *step, const char *name)
-{
-	const struct catalog_value *all = step->source->all, *target = catalog_value_get(all, name);
-
-	if (!node_source_takes_moves(target) || !step->state.is_listed)
-		return -EINVAL;
-	if (strcmp(step->row.source, name) == 0)
-		return 0;
-	if (strcmp(catalog_value_get_text(catalog_value_get(all, step->row.source), "salt"),
-		   catalog_value_get_text(target, "salt")) != 0)
-		step->base.len = 0;
-	step->row.source = name;
-	step->row.is_moved = step->row.hold == NODE_SOURCE_NOT_HELD;
-	return 0;
-}
-
-static bool is_foreign(const struct node_source_step *step)
-{
-	enum node_source_claim claim = node_source_claim(step->source, step->id, &step->state.row);
-	struct catalog_problem *problem = &step->decision->merged.problem;
-
-	if (claim != NODE_SOURCE_TAKEN &&
-	    (step->state.index == NONE || step->state.is_erased ||
-	     node_source_may_change(step->source, step->id, &step->state.row)))
-		return false;
-	*problem = (struct catalog_problem){.path = "id",
-					    .found = "an id that is taken by another source",
-					    .expected = "an id of this source"};
-	if (claim == NODE_SOURCE_TAKEN)
-		(void)snprintf(problem->found, sizeof problem->found,
-			       "an id that is taken by source %s", step->state.row.source);
-	return true;
-}
-
-static int count_unpublished(void *arg, const char *id, const struct node_source_row *row)
-{
-	struct node_source *source = arg;
-
-	(void)id;
-	source->unpublished +=
-		row->versions[0].index == NONE && strcmp(row->source, source->name) == 0;
-	return 0;
-}
-
-/* Limit the rows of ids that are not in the log, because its quotas do not cover them. */
-static int check_limit(const struct node_source_step *step)
-{
-	struct node_source *source = step->source;
-	int r = 0;
-
-	if (step->state.index != NONE || step->state.row.source[0] != '\0' ||
-	    (step->row.hold == NODE_SOURCE_NOT_HELD &&
-	     step->decision->verdict != NODE_SOURCE_HELD &&
-	     catalog_value_get(step->item, "listing") != NULL))
-		return 0;
-	if (source->unpublished == 0)
-		r = node_source_row_each(step->txn, source->log, "", count_unpublished, source);
-	return r == 0 && ++source->unpublished > NODE_SOURCE_HELD_MAX ? NODE_SOURCE_FULL : r;
-}
-
-static int queue_if_changed(struct node_source_step *step)
-{
-	const struct node_source_row *old = &step->state.row;
-	struct catalog_span base = catalog_buffer_span(&step->decision->merged.base);
-	struct node_source_row *row = &step->row;
-
-	if (base.len == 0 ||
-	    (base.len == step->base.len && memcmp(base.bytes, step->base.bytes, base.len) == 0)) {
-		base = step->base;
-		/* A listing that is about to be put needs a row that refers to its entry. */
-		if ((step->state.is_listed || row->source[0] == '\0' ||
-		     step->decision->verdict == NODE_SOURCE_HELD ||
-		     step->state.hold != NODE_SOURCE_NOT_HELD) &&
-		    step->state.valid.index == old->versions[0].index && row->hold == old->hold &&
-		    row->is_moved == old->is_moved && row->is_released == old->is_released &&
-		    strcmp(row->source, old->source) == 0 &&
-		    strcmp(row->column, old->column) == 0 && strcmp(row->value, old->value) == 0)
-			return 0;
-	}
-	row->versions[0].base = base;
-	return node_source_row_queue(step->id, row, &step->decision->row);
-}
-
-static enum node_source_part waiting_part(const struct node_source *source)
-{
-	return source->settings != NULL ? NODE_SOURCE_WAITING : NODE_SOURCE_WAITING_PLAIN;
-}
-
-static int queue_waiting(struct node_source_step *step)
-{
-	const struct node_source_waiting *old = &step->waited, *now = &step->waits;
-	bool is_same = old->reason == NULL || now->reason == NULL
-			       ? old->reason == now->reason
-			       : old->hash == now->hash && strcmp(old->reason, now->reason) == 0 &&
-					 strcmp(old->like, now->like) == 0;
-
-	return is_same ? 0
-		       : node_source_row_queue_waiting(waiting_part(step->source), step->id,
-						       &step->waits, &step->decision->row);
-}
-
-/* Such an item changes no row; its caller applies node_gate_record_restrict(). */
-static bool only_restricts(const struct catalog_value *item)
-{
-	const struct catalog_value *hold = catalog_value_get(item, "hold");
-
-	return catalog_value_get_bool(hold, "restricts") && catalog_value_count(hold) == 1 &&
-	       catalog_value_get(item, "listing") == NULL;
-}
-
-int node_source_decide(struct node_source *source, struct catalog_txn *txn, const char *id,
-		       const struct catalog_value *item, bool needs_listing,
-		       struct node_source_decision *ret_decision)
-{
-	const struct catalog_value *listing = catalog_value_get(item, "listing"),
-				   *paths = catalog_value_get(item, "reset");
-	struct node_source_step step = {.source = source,
-					.txn = txn,
-					.id = id,
-					.item = item,
-					.waits.like = "",
-					.decision = ret_decision};
-	int r = node_source_row_state(txn, source->log, id, &source->entry, &step.state);
-
-	*ret_decision = (struct node_source_decision){.index = step.state.index};
-	if (step.state.is_listed)
-		ret_decision->current = step.state.body;
-	if (r == 0)
-		r = node_source_row_waiting(txn, source->log, waiting_part(source), id,
-					    &step.waited);
-	if (r != 0)
-		return r;
-	step.row = step.state.row;
-	step.base = step.state.valid.base;
-	if (source->settings != NULL) {
-		if (is_foreign(&step)) {
-			ret_decision->verdict = NODE_SOURCE_FOREIGN;
-			return 0;
-		}
-		if (only_restricts(item))
-			return 0;
-		step.row.source = source->name;
-		step.base = node_source_base(source, &step.state);
-	}
-	if (source->settings == NULL && listing != NULL) {
-		r = decide_plain(&step, listing);
-		if (r != 0 || paths == NULL)
-			return r != 0 ? r : queue_waiting(&step);
-	}
-	if (paths != NULL)
-		r = reset(&step, paths);
-	else if (source->settings == NULL && catalog_value_get(item, "move") != NULL)
-		r = move(&step, catalog_value_get_text(item, "move"));
-	else if (source->settings == NULL) /* a confirmation has done its work in the review */
-		r = catalog_value_get(item, "release") != NULL ||
-				    catalog_value_get(item, "take") != NULL
-			    ? 0
-			    : -EINVAL;
-	else if (listing != NULL && catalog_value_get(item, "base") == NULL)
-		r = decide_record(&step, listing, needs_listing);
-	else
-		r = decide_row(&step);
-	node_gate_holds_keep_question(&step);
-	if (r == 0)
-		r = check_limit(&step);
-	if (r == 0 && paths == NULL)
-		r = queue_waiting(&step);
-	return r != 0 || ret_decision->verdict == NODE_SOURCE_INVALID ? r : queue_if_changed(&step);
-}
+/* --- rows ------------------------------------------------------------------------------------- */
 
 void node_source_decision_close(struct node_source_decision *decision)
 {
@@ -689,11 +264,11 @@ int node_source_describe(struct node_source *source, struct catalog_txn *txn, co
 	if (!wants_edited || step.state.valid.base.len == 0)
 		return 0;
 	if (listing == NULL) {
-		r = last_listing(&step, &published);
+		r = node_source_row_listing(txn, source->log, &step.state, &published);
 		listing = published;
 	}
 	if (listing != NULL && catalog_listing_check(listing, NULL) == 0 &&
-	    (r = hashing_of(owner, &hashing)) == 0 &&
+	    (r = node_source_hashing(owner, &hashing)) == 0 &&
 	    (r = node_merge_edits_find(&hashing, step.state.valid.base, listing, &paths)) == 0)
 		catalog_map_value(fields, "edited", paths);
 	catalog_value_free(published);

@@ -72,6 +72,9 @@ int node_source_open(struct catalog_txn *txn, const struct catalog_charter *char
 		     struct node_source *ret_source);
 void node_source_close(struct node_source *source);
 
+/* Prepare to hash records with the salt and defaults of these settings. */
+int node_source_hashing(const struct catalog_value *settings, struct node_base_source *ret_hashing);
+
 /* Select a source.  Takes settings. */
 int node_source_select(struct node_source *source, struct catalog_value *settings);
 
