@@ -15,11 +15,12 @@ import struct
 import subprocess
 import sys
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 
 sys.dont_write_bytecode = True
 from client import BUILD, TIMEOUT_S, Site, wait_for  # noqa: E402
+from runner import run_tests  # noqa: E402
 
 Json = dict[str, Any]
 Hook = Callable[[bytes], bool]  # receives a request; True cuts the connection
@@ -509,19 +510,17 @@ def test_a_draft_agrees_with_its_plan_after_a_crash(e: Engine) -> None:
     assert not list((e.dir / "editor/drafts").glob(".tmp-*"))
 
 
-def main() -> None:
-    for name, test in list(globals().items()):
-        if name.startswith("test_") and all(word in name for word in sys.argv[1:]):
-            print(name, flush=True)
-            with Site(proxy=False, start=False) as site:
-                site.start_node()
-                engine = Engine(site)
-                try:
-                    test(engine)
-                    engine.close()
-                finally:
-                    engine.driver.kill()
+@contextlib.contextmanager
+def new_engine() -> Iterator[dict[str, Engine]]:
+    with Site(proxy=False, start=False) as site:
+        site.start_node()
+        engine = Engine(site)
+        try:
+            yield {"e": engine}
+            engine.close()
+        finally:
+            engine.driver.kill()
 
 
 if __name__ == "__main__":
-    main()
+    run_tests(new_engine, fresh=True)

@@ -8,6 +8,7 @@ import shlex
 import subprocess
 
 from client import Browser, Page, Site
+from runner import needs, run_tests
 
 PASSWORD = "a password that is long enough"
 SPEC = "ngo=Water Network,country=MW"
@@ -106,6 +107,7 @@ def test_joining(site: Site) -> Browser:
     return browser
 
 
+@needs(browser=test_joining)
 def test_replacing(site: Site, browser: Browser) -> None:
     form, key = browser.get(f"{BASE}/key/new").form("/key/next"), Key(site, "next")
     assert form.submit({"key": "0" * 63}).status == 400
@@ -121,8 +123,7 @@ def test_replacing(site: Site, browser: Browser) -> None:
 
 def main() -> None:
     with Site() as site:
-        test_refused_invitations(site)
-        test_replacing(site, test_joining(site))
+        run_tests(in_order=True, site=site)
 
 
 if __name__ == "__main__":

@@ -8,6 +8,7 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from client import Browser, Page, Site  # noqa: E402
+from runner import run_tests  # noqa: E402
 
 REVIEW, SAVE = "Review changes", "Save draft"
 
@@ -72,7 +73,7 @@ def test_new_listing(site: Site, user: Browser) -> None:
     assert [li.text for li in user.get("/listings?q=RIZ").all(".pick")[0].all("a")] == ["Rice"]
 
 
-def test_pickers_have_names(_: Site, user: Browser) -> None:
+def test_pickers_have_names(user: Browser) -> None:
     page = user.get("/listing/new", headers={"Accept-Language": "fr"})
     names = [e.text for e in page.all("option") + page.all("label.check")]
     assert {"Santé", "Quotidienne", "CC BY 4.0", "swahili"} <= {*names, *map(str.lower, names)}, names
@@ -264,11 +265,7 @@ def test_purposes_and_countries(site: Site, user: Browser) -> None:
 
 def main() -> None:
     with Site() as site:
-        user = site.sign_in("amina")
-        for name, test in list(globals().items()):
-            if name.startswith("test_"):
-                print(name, flush=True)
-                test(site, user)
+        run_tests(in_order=True, site=site, user=site.sign_in("amina"))
 
 
 if __name__ == "__main__":

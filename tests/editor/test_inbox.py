@@ -14,10 +14,12 @@ import shutil
 import socket
 import subprocess
 import time
+from collections.abc import Iterator
 from typing import Any
 
 from client import BUILD, Page
 from inboxing import FIELDS, InboxSite, send_request
+from runner import run_tests
 
 YEAR_S = 365 * 24 * 3600
 ODD_ID = "a/b&c=%41#<i>é"
@@ -293,12 +295,15 @@ def test_expiry(site: InboxSite) -> None:
     assert "inbox" not in site.ready and site.requests() == [damaged, young]
 
 
+@contextlib.contextmanager
+def cleared_afterwards(site: InboxSite) -> Iterator[None]:
+    yield
+    clear(site)
+
+
 with InboxSite() as the_site:
     titles = {"rice": {"en": "Rice yields", "fr": "Rendements du riz"}, ODD_ID: {"en": MARKUP},
               "hidden": {"en": "Secret title"}, "withdrawn": {"en": "Secret title"}}
     the_site.publish([{"id": name, "listing": {"title": title}} for name, title in titles.items()])
-    for test in [function for name, function in globals().items() if name.startswith("test_")]:
-        print(test.__name__, flush=True)
-        test(the_site)
-        clear(the_site)
+    run_tests(cleared_afterwards, fresh=True, in_order=True, site=the_site)
     assert not re.search("wanjiru|/status/[0-9a-f]", (the_site.work / "editor.log").read_text(errors="replace"), re.I)

@@ -7,6 +7,7 @@ import re
 from collections.abc import Sequence
 
 from client import Browser, Page, Site, Values
+from runner import needs, run_tests
 
 HEADER = "Identifier,Title,Description,Keywords,Contact email\n"
 LONG = "Rainfall in each county, as measured by the stations of the national network. " * 8
@@ -131,6 +132,7 @@ def test_changes(site: Site, eve: Browser, ann: Browser) -> None:
     assert "1 changed dataset" in result.text and "2 withdrawals" in result.text, result
 
 
+@needs(first=test_first_upload)
 def test_receipt(site: Site, first: Page) -> None:
     """The receipt is for the version that the draft signed, which has since been replaced."""
     (site.work / "receipt").write_bytes(first.click("Receipt Rain").body)
@@ -181,6 +183,7 @@ def test_erase_older(site: Site, eve: Browser, ann: Browser) -> None:
     assert "Also erase" not in ann.get(upload(eve, rows).path).text
 
 
+@needs(result=test_first_upload)
 def test_links_to_an_assigned_port(site: Site, ann: Browser, result: Page) -> None:
     site.stop_node()
     site.start_node()
@@ -192,13 +195,7 @@ def main() -> None:
     with Site("--two-people", "yes", start=False) as site:
         site.start_node("--public-url=https://data.example.org")
         site.start_editor()
-        eve, ann = site.sign_in("eve", "editor"), site.sign_in("ann", "approver")
-        first = test_first_upload(site, eve, ann)
-        test_changes(site, eve, ann)
-        test_receipt(site, first)
-        test_long_draft(site, ann)
-        test_erase_older(site, eve, ann)
-        test_links_to_an_assigned_port(site, ann, first)
+        run_tests(in_order=True, site=site, eve=site.sign_in("eve", "editor"), ann=site.sign_in("ann", "approver"))
 
 
 if __name__ == "__main__":

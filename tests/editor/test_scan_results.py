@@ -2,6 +2,7 @@
 """The results of a scan survive every way of publishing, and appear in searches and exports."""
 from __future__ import annotations
 
+import contextlib
 import copy
 import http.server
 import json
@@ -10,12 +11,14 @@ import socket
 import sys
 import threading
 import urllib.request
+from collections.abc import Iterator
 from typing import Any
 
 sys.dont_write_bytecode = True
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "cli"))
 from client import Browser, Site  # noqa: E402
 from hosting import unpack  # noqa: E402
+from runner import run_tests  # noqa: E402
 from signing import pack  # noqa: E402
 from uploading import listings, publish, review, upload  # noqa: E402
 
@@ -88,7 +91,7 @@ def fetch(site: Site, path: str, body: bytes | None = None, token: str = "") -> 
         return response.read().decode()
 
 
-def test_publish(site: Site, _: Browser) -> None:
+def test_publish(site: Site) -> None:
     for options in (["--dry-run"], []):
         assert publish_file(site, source(), *options) == (0, 1)
         assert publish_file(site, source("Maize"), *options) == (1, 0) and has_results(site)
@@ -101,7 +104,7 @@ def test_publish(site: Site, _: Browser) -> None:
     assert not has_results(site), "a source posed as a scan"
 
 
-def test_new_results(site: Site, _: Browser) -> None:
+def test_new_results(site: Site) -> None:
     item = scanned_item(site)
     assert put(site, item)["unchanged"] == 1
     item["listing"]["distribution"][0]["extra"]["fedcat:scan"]["rows"] = 5
@@ -113,7 +116,7 @@ def test_new_results(site: Site, _: Browser) -> None:
     assert "expected entry" in str(put(site, item)) and listings(site)["rice"]["title"] == {"und": "Maize"}
 
 
-def test_harvest_and_push(site: Site, _: Browser) -> None:
+def test_harvest_and_push(site: Site) -> None:
     class Portal(http.server.BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             self.send_response(200 if self.path == "/data.json" else 404)
@@ -136,7 +139,7 @@ def test_harvest_and_push(site: Site, _: Browser) -> None:
         assert has_results(site)
 
 
-def test_exports(site: Site, _: Browser) -> None:
+def test_exports(site: Site) -> None:
     texts = {}
     for name in ("jsonld", "turtle", "rdfxml", "ntriples", "datajson", "dcat-us-3", "ckan", "native"):
         text = texts[name] = site.fedcat("export", "--format", name).stdout
@@ -198,13 +201,15 @@ def test_editor(site: Site, user: Browser) -> None:
     assert not has_results(site)
 
 
+@contextlib.contextmanager
+def after_reset(site: Site) -> Iterator[None]:
+    reset(site)
+    yield
+
+
 def main() -> None:
     with Site() as site:
-        user = site.sign_in("amina")
-        for test in (test_publish, test_new_results, test_harvest_and_push, test_exports, test_editor):
-            print(test.__name__, flush=True)
-            reset(site)
-            test(site, user)
+        run_tests(after_reset, fresh=True, site=site, user=site.sign_in("amina"))
 
 
 if __name__ == "__main__":

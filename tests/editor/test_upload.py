@@ -11,6 +11,7 @@ import zipfile
 from xml.sax.saxutils import escape
 
 from client import Browser, Page, Site, wait_for
+from runner import run_tests
 from uploading import columns, listings, publish, review, settle, upload
 
 TABLE = ("Identifier;Title;Issued;Regal;Bemerkung X;Publish\n"
@@ -105,7 +106,7 @@ def test_saved_mapping(site: Site, amina: Browser) -> None:
     assert use(settle(page.submit("columns", {field(page, "Kram"): "description"})), "Kram") == "description"
 
 
-def test_no_title(_: Site, amina: Browser) -> None:
+def test_no_title(amina: Browser) -> None:
     rows = [["Foo", "Bar"], ["Pumps", "deep"]]
     for name, content in (("a.csv", b"Our stock\nFoo;Bar\nPumps;deep\n"), ("a.ods", workbook({"One": rows}))):
         page = upload(amina, name, content)
@@ -119,7 +120,7 @@ def test_no_title(_: Site, amina: Browser) -> None:
     review(page, {field(page, "Name"): "title"})
 
 
-def test_sheets(_: Site, amina: Browser) -> None:
+def test_sheets(amina: Browser) -> None:
     first, second = [["Title", "Description"], ["Old", "x"]], [["Title", "Description"], ["Current", "y"]]
     page = upload(amina, "a.ods", workbook({"2019": first, "Now": second}))
     assert [value for name, value in page.form("review").pairs if name == "sheet"] == ["2019", "Now"], page
@@ -130,7 +131,7 @@ def test_sheets(_: Site, amina: Browser) -> None:
     assert "Old" in columns(upload(amina, "c.ods", workbook({"2019": first}))).text
 
 
-def test_values_of_all_sheets(_: Site, amina: Browser) -> None:
+def test_values_of_all_sheets(amina: Browser) -> None:
     header = ["Title", "Description", "Publish"]
     page = upload(amina, "yards.ods", workbook({"East": [header, ["Yard 1", "x", "yes"]], "West": [
         header, ["Yard 2", "x", "yes"], ["Yard 3", "x", "ask the manager"]]}))
@@ -204,7 +205,7 @@ def test_grid(site: Site, amina: Browser) -> None:
     assert upload(amina, "wide.csv", wide.encode()).all("tbody")[0].all("tr")[1].all("td")[0].text == "Sluices"
 
 
-def test_encoding(_: Site, amina: Browser) -> None:
+def test_encoding(amina: Browser) -> None:
     text = "Title,Description\nCafé,Les données sur les cafés\n"
     page = upload(amina, "a.csv", text.encode("cp1252"))
     assert "Café" in page.text, page
@@ -214,7 +215,7 @@ def test_encoding(_: Site, amina: Browser) -> None:
     assert "Café" in columns(upload(amina, "c.csv", text.encode())).text
 
 
-def test_without_columns(_: Site, amina: Browser) -> None:
+def test_without_columns(amina: Browser) -> None:
     dataset = {"identifier": "rice", "title": "Rice"}
     page = upload(amina, "data.json", json.dumps({"dataset": [dataset]}).encode())
     assert page.path.count("/") == 2, page
@@ -229,7 +230,7 @@ def test_own_workbook(site: Site, amina: Browser) -> None:
     assert meta["kind"] == "workbook" and amina.get(page.path + "/columns").status == 404, meta
 
 
-def test_bad_files(_: Site, amina: Browser) -> None:
+def test_bad_files(amina: Browser) -> None:
     for content, sentence in ((b"%PDF-1.7\n\xff\xfe", "No list of datasets"), (b"PK\3\4\xff", "No list of datasets"),
                               (b'{"dataset": [{"identifier": "a", "title": "A"}, {"ti', "damaged or incomplete")):
         page = upload(amina, "bad", content)
@@ -238,7 +239,7 @@ def test_bad_files(_: Site, amina: Browser) -> None:
         assert page.submit("Discard").status == 200 and amina.get(page.url).status == 404
 
 
-def test_later_sheet_without_titles(_: Site, amina: Browser) -> None:
+def test_later_sheet_without_titles(amina: Browser) -> None:
     sheets = {"kelp": [["Title", "Description"], ["Kelp beds", "By bay"]], "reefs": [["Zzz", "Qqq"], ["1", "2"]]}
     form = columns(upload(amina, "coast.ods", workbook(sheets))).form("review")
     page = settle(amina.post(form.action, [*form.pairs, ("sheet", "reefs"), ("next", "review")]))
@@ -247,7 +248,7 @@ def test_later_sheet_without_titles(_: Site, amina: Browser) -> None:
     page.submit("Discard")
 
 
-def test_trivial_corrections(_: Site, amina: Browser) -> None:
+def test_trivial_corrections(amina: Browser) -> None:
     rows = b"Title,Contact,Modified,Issued\nTides,tides@example.org,2024-12-31 10:00:00,31 December 2023\n"
     page = review(upload(amina, "tides.csv", rows))
     assert page.text.count("corrected automatically") == 1 and "Notes and corrections (1)" in page.text, page
@@ -313,11 +314,7 @@ def test_placeholder_ids_of_earlier_releases(site: Site, amina: Browser) -> None
 
 def main() -> None:
     with Site() as site:
-        amina = site.sign_in("amina")
-        for name, test in list(globals().items()):
-            if name.startswith("test_"):
-                print(name, flush=True)
-                test(site, amina)
+        run_tests(in_order=True, site=site, amina=site.sign_in("amina"))
 
 
 if __name__ == "__main__":

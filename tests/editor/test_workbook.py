@@ -2,17 +2,20 @@
 """Download the workbook, edit it with openpyxl, and upload it."""
 from __future__ import annotations
 
+import contextlib
 import datetime
 import io
 import json
 import re
 import zipfile
+from collections.abc import Iterator
 from typing import Any
 
 import openpyxl
 
 import uploading
 from client import Browser, Page, Site
+from runner import run_tests
 
 LISTS = ("new", "changed", "rejected", "missing", "conflict")
 HOSTILE = ["=1+1", "@SUM(A1)", "+1", "-1", "007", "1E5", "TRUE", "#N/A", "2020-03-04", "'a", "a_x000D_b_x005F_x0041_",
@@ -156,6 +159,7 @@ def test_refusals(site: Site, browser: Browser) -> None:
         assert page.status == 422, page
         return page.text
 
+    put(site, {"rice": {"title": {"en": "Rice"}, "issued": "2020-03-09", "modified": "2021"}})
     drafts = set((site.dir / "editor/drafts").iterdir())
     for cell in ("B2", "B3"):
         book = Book(browser)
@@ -219,7 +223,7 @@ def test_edits_survive_the_source(site: Site, browser: Browser) -> None:
 
 def test_empty_cell_lifts_a_restriction(site: Site, browser: Browser) -> None:
     (site.work / "ports.csv").write_text("ID,Title,Access rights\n1,Ports,restricted\n")
-    site.fedcat("publish", site.work / "ports.csv", "--source", "ports", "--accept-layout")
+    site.fedcat("publish", site.work / "ports.csv", "--source", "ports", "--prefix", "ports-", "--accept-layout")
     assert listings(site)["ports-1"]["accessRights"] == "restricted"
     book = Book(browser)
     book.cell("ports-1", "accessRights").value = None
@@ -227,15 +231,11 @@ def test_empty_cell_lifts_a_restriction(site: Site, browser: Browser) -> None:
     assert "accessRights" not in listings(site)["ports-1"]
 
 
-def main() -> None:
+@contextlib.contextmanager
+def signed_in() -> Iterator[dict[str, Any]]:
     with Site() as site:
-        browser = site.sign_in("amina")
-        for test in (test_template, test_template_on_command_line, test_changed_cells, test_refusals,
-                     test_text_stays_text, test_harvested, test_edits_survive_the_source,
-                     test_empty_cell_lifts_a_restriction):
-            print(test.__name__, flush=True)
-            test(site, browser)
+        yield {"site": site, "browser": site.sign_in("amina")}
 
 
 if __name__ == "__main__":
-    main()
+    run_tests(signed_in, fresh=True)

@@ -12,11 +12,11 @@ import resource
 import socket
 import subprocess
 import sys
-from collections.abc import Callable
 from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
 from client import SECRET_HEADER, TIMEOUT_S, USER_HEADER, Browser, Page, Site
+from runner import run_tests
 
 PASSWORD, OTHER = "correct horse battery", "a different long phrase"
 WRONG = "The user name or password is incorrect."
@@ -322,15 +322,8 @@ def test_root_and_https() -> None:
 
 
 def main() -> None:
-    tests: list[Callable[[Site], None]] = [
-        test_invitation, test_simultaneous_acceptance, test_commands, test_sessions, test_password_change,
-        test_rate_limit, test_known_browser, test_forwarded_port, test_error_pages_have_no_passwords,
-        test_removal_during_request, test_sign_out_without_storage, test_passkeys, test_proxy, test_audit_page]
     with Site() as site:
-        for test in tests:
-            print(test.__name__, flush=True)
-            test(site)
-    test_root_and_https()
+        run_tests(in_order=True, site=site)
 
 
 if __name__ == "__main__":

@@ -16,6 +16,9 @@ import tempfile
 import zipfile
 from typing import NamedTuple
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "editor"))
+from runner import run_tests  # noqa: E402
+
 BUILD = pathlib.Path(os.environ["top_builddir"]).resolve()
 SOURCE = pathlib.Path(os.environ["srcdir"]).resolve()
 HEAD_BYTES = 256 * 1024  # from which the encoding and the delimiter are detected
@@ -287,6 +290,4 @@ def test_workbooks() -> None:
 
 if __name__ == "__main__":
     csv.field_size_limit(sys.maxsize)
-    for test in [value for name, value in globals().items() if name.startswith("test_")]:
-        print(test.__name__, flush=True)
-        test()
+    run_tests()
