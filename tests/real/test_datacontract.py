@@ -1,17 +1,14 @@
 #!/usr/bin/env python3
-"""Publish the contracts that the real datacontract-cli makes from SQL and from a dbt manifest.
-
-Set DATACONTRACT to the program's path if it is not in PATH. Without it, the test is skipped.
-"""
+"""Publish the contracts that the real datacontract-cli makes from SQL and from a dbt manifest."""
 import json
-import os
 import pathlib
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
 from typing import Any
+
+from running import install
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(TOP / "tests/cli"))
@@ -63,10 +60,7 @@ def check(member: Member, path: pathlib.Path, advice: str, *options: str) -> Any
 
 
 def main() -> int:
-    program = shutil.which(os.environ.get("DATACONTRACT", "datacontract"))
-    if program is None:
-        print("skipped: datacontract-cli is not installed")
-        return 77
+    program = install("datacontract", "pip", "datacontract-cli==1.2.8") / "datacontract"
     with tempfile.TemporaryDirectory() as name:
         work = pathlib.Path(name)
         member = Member(work)
