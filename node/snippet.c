@@ -330,13 +330,14 @@ static int see_word(void *arg, enum catalog_index_text_form kind, struct catalog
 /* The words of the query that are in text (may be NULL).  A failure only loses a hint. */
 static uint64_t words_in(struct node_snippet *snippet, const char *text)
 {
+	struct catalog_span span = {(const uint8_t *)text, text != NULL ? strlen(text) : 0};
+
 	snippet->seen = 0;
-	if (text != NULL && text[0] != '\0')
-		(void)catalog_index_text_some_words(
-			snippet->text,
-			(struct catalog_span){(const uint8_t *)text,
-					      strnlen(text, NODE_SNIPPET_SEARCHED_MAX)},
-			snippet->language, snippet->letters, see_word, snippet);
+	if (span.len > NODE_SNIPPET_SEARCHED_MAX)
+		span.len = NODE_SNIPPET_SEARCHED_MAX;
+	if (span.len > 0)
+		(void)catalog_index_text_some_words(snippet->text, span, snippet->language,
+						    snippet->letters, see_word, snippet);
 	return snippet->seen;
 }
 
