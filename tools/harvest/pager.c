@@ -469,7 +469,8 @@ static int try_alternative(struct walk *walk)
 
 static int walk_list(struct tools_pager *pager, struct node_error *error)
 {
-	struct walk walk = {.pager = pager, .recover = {pager, get_part, &walk}};
+	struct walk walk = {.pager = pager,
+			    .recover = {.pager = pager, .get = get_part, .arg = &walk}};
 	struct catalog_buffer note = {0};
 	int r = tools_cache_read_note(pager->ask->kept, NOTE, &note, error);
 
