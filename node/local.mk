@@ -72,6 +72,7 @@ libnode_a_SOURCES = \
 	%D%/source/erased.c %D%/source/erased.h \
 	%D%/source/gate.c %D%/source/gate.h \
 	%D%/source/gate_record.c %D%/source/gate_record.h \
+	%D%/source/phrase.c %D%/source/phrase.h \
 	%D%/source/publication.c %D%/source/publication.h \
 	%D%/source/restore.c %D%/source/restore.h \
 	%D%/source/index.c %D%/source/index.h \

@@ -67,8 +67,7 @@ static size_t take(const char *text, size_t len, size_t *at, char ret_bytes[4])
 	return taken < 0 ? 0 : catalog_utf8_write(lower_of(character), ret_bytes);
 }
 
-/* The bytes of white space, including no-break spaces, at the start of text. */
-static size_t count_spaces(const char *text)
+size_t catalog_casefold_spaces(const char *text)
 {
 	size_t len = strspn(text, " \t\r\n");
 
@@ -90,7 +89,7 @@ const char *catalog_casefold_find(const char *text, const char *lower, size_t *r
 		    (text[at] | 0x20) != (*rest | 0x20))
 			continue; /* the common case: another ASCII character, without an accent */
 		while (*rest != '\0' && at < len) {
-			size_t spaces = *rest == ' ' ? count_spaces(text + at) : 0;
+			size_t spaces = *rest == ' ' ? catalog_casefold_spaces(text + at) : 0;
 
 			at += spaces;
 			if (spaces > 0)

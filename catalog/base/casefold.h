@@ -9,6 +9,9 @@
  * Returns the length, or 0 and "" if it would be room bytes or more. */
 size_t catalog_casefold_write(const char *text, char *ret_lower, size_t room);
 
+/* The bytes of white space, including no-break spaces, at the start of text. */
+size_t catalog_casefold_spaces(const char *text);
+
 /* Find the first place in text that has lower, a result of catalog_casefold_write(), and its length
  * there.  A space matches any run of white space.  NULL if there is none, or if lower is "". */
 const char *catalog_casefold_find(const char *text, const char *lower, size_t *ret_len);

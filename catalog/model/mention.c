@@ -8,7 +8,8 @@
 #include "catalog/base/map.h"
 
 struct search {
-	const char *lower, *replacement;
+	const char *lower; /* NULL matches every text */
+	const char *replacement;
 	catalog_mention_visit *visit;
 	void *arg;
 	int error;
@@ -21,7 +22,8 @@ static bool has_free_keys(const char *key)
 
 static bool check(const struct search *search, const char *property, const char *text)
 {
-	if (text == NULL || catalog_casefold_find(text, search->lower, &(size_t){0}) == NULL)
+	if (text == NULL || (search->lower != NULL &&
+			     catalog_casefold_find(text, search->lower, &(size_t){0}) == NULL))
 		return false;
 	if (search->visit != NULL)
 		search->visit(search->arg, property, text);
@@ -54,6 +56,13 @@ size_t catalog_mention_each(const struct catalog_value *listing, const char *low
 {
 	return walk(&(struct search){.lower = lower, .visit = visit, .arg = arg}, NULL, listing,
 		    false);
+}
+
+void catalog_mention_texts(const char *property, const struct catalog_value *value,
+			   catalog_mention_visit *visit, void *arg)
+{
+	(void)walk(&(struct search){.visit = visit, .arg = arg}, property, value,
+		   has_free_keys(property));
 }
 
 /* This and replace() return NULL if nothing remains. */

@@ -14,6 +14,11 @@ typedef void catalog_mention_visit(void *arg, const char *property, const char *
 size_t catalog_mention_each(const struct catalog_value *listing, const char *lower,
 			    catalog_mention_visit *visit, void *arg);
 
+/* Call visit for every text that is searched in the value of a property or, if property is NULL, in
+ * a dataset or file. */
+void catalog_mention_texts(const char *property, const struct catalog_value *value,
+			   catalog_mention_visit *visit, void *arg);
+
 /* A copy of a listing with the text replaced.  If replacement is "", a URL or email address
  * is removed entirely, because the rest would name something else.  So are integers, the
  * members whose key has the text, and values that become empty.  The caller owns the result and

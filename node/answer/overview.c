@@ -339,8 +339,7 @@ static int add_item(struct overview *overview, const struct line *line, struct c
 	return r;
 }
 
-/* Count the current listings of each source, or all that have the phrase.  Those of one source are
- * mostly adjacent. */
+/* Count the current listings of each source.  Those of one source are mostly adjacent. */
 static void count_sources(struct overview *overview)
 {
 	overview->by_source = catalog_map_new();
@@ -349,8 +348,7 @@ static void count_sources(struct overview *overview)
 		int64_t count = catalog_value_get_int(overview->by_source, source, 0);
 
 		for (; i < overview->count && overview->lines[i].source == source; i++)
-			count += overview->phrase[0] != '\0' ||
-				 has_state(&overview->lines[i], CURRENT);
+			count += has_state(&overview->lines[i], CURRENT);
 		if (source[0] != '\0')
 			catalog_map_named(&overview->by_source, source,
 					  catalog_value_new_int(count));
@@ -408,11 +406,8 @@ int node_overview_answer(const struct node_control_options *options,
 		overview.texts = catalog_value_new_list();
 		r = overview.texts == NULL ? -ENOMEM : read_lines(&overview);
 		if (r == 0) {
-			if (overview.phrase[0] == '\0')
-				count_sources(&overview);
+			count_sources(&overview);
 			filter(&overview);
-			if (overview.phrase[0] != '\0')
-				count_sources(&overview);
 			r = sort(&overview);
 		}
 		if (r == 0)

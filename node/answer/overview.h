@@ -10,7 +10,7 @@
  * the last page.  With ids, the items are only ids, and a page is as long as a response allows.
  *
  *     phrase, in lower case, replaces q and state.  It is part of the id, of any stored version or
- *     of the reason for a withdrawal.  sources then counts only the listings that have it.
+ *     of the reason for a withdrawal.
  * item      {id, state, [title], [time], [source], [hold], [reason: why it is hidden], [places]}
  * place     {property, before, match, after, older}: the first few occurrences of phrase
  *

@@ -51,7 +51,8 @@
  *               With a grouping column, [edited_terms] marks an edit of access or terms.
  *               Without a name, the rows are those of a plain run, and the salt is ""
  * source-hold   {name, [hold: [id]], [release: [id]]} -> {}.  Withdraws nothing
- * source-commit {[source: settings], [rows: [row]]} -> {}.  For a draft that signs nothing
+ * source-commit {[source: settings], [rows: [row]], [phrase]} -> {}.  For a draft that signs
+ * nothing. phrase is a fingerprint of node/source/phrase.h, which the gate treats as erased
  *
  * With "source": settings, other requests change as follows.  Ids always include the prefix.
  *
@@ -94,6 +95,7 @@
  *               an edited id), with [like: the matching id].  release confirms them.  Without a
  *               source, the item is rejected instead, with the problem's path "id".  A review still
  *               has the outcome "held".  With exact, publish-put signs reviewed listings unjudged.
+ *               "like_erased" without like is a new row that contains a phrase.
  *               "no_terms" is a new row that lacks a property of the layout's `lost`.
  * row           gains [waiting: reason] and [like] if it still waits after a review.  reset
  * confirms these paths of the record that waits, and release confirms its hold. compare Results

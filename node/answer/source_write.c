@@ -11,6 +11,7 @@
 #include "node/answer/source_call.h"
 #include "node/answer/source_settings.h"
 #include "node/source/layout.h"
+#include "node/source/phrase.h"
 
 #define RESULT_BYTES_MAX ((size_t)512 * 1024)
 
@@ -22,7 +23,11 @@ static bool is_op(const struct node_source_call *call, const char *op)
 static int store_rows(struct catalog_txn *txn, void *arg)
 {
 	struct node_source_call *call = arg;
+	const char *phrase = catalog_value_text(catalog_value_get(call->request, "phrase"));
+	int r = phrase != NULL ? node_phrase_store(txn, call->source.log, phrase) : 0;
 
+	if (r != 0)
+		return r;
 	return node_source_commit(&call->source, txn,
 				  call->list != NULL ? call->list
 						     : catalog_value_get(call->request, "rows"));
@@ -32,6 +37,11 @@ static int commit(struct node_source_call *call, struct node_error *error)
 {
 	int r = catalog_store_write(call->options->store, store_rows, call);
 
+	if (r == -E2BIG && catalog_value_get(call->request, "phrase") != NULL)
+		return node_error_set(
+			error, r,
+			"too many texts were removed (limit %d); erase the listings instead",
+			NODE_PHRASE_STORED_MAX);
 	return r == -EINVAL || r == -EPERM
 		       ? node_error_set(error, r,
 					"a row is invalid, or its id belongs to another source")

@@ -70,6 +70,7 @@ static bool is_source_decision(struct catalog_span key, struct catalog_span valu
 	case NODE_SOURCE_OMITTED:
 	case NODE_SOURCE_SALT:
 	case NODE_SOURCE_ERASED_KEYS:
+	case NODE_SOURCE_ERASED_PHRASE:
 	case NODE_SOURCE_ERASED_TEXTS: return true;
 	case NODE_SOURCE_ROW:
 		return node_source_row_decode(&value, &row) == 0 &&

@@ -232,6 +232,7 @@ int node_decision_sources_merge(struct catalog_txn *txn, struct node_decision_me
 		return merge->is_later || merge->is_rebuild
 			       ? catalog_store_put(txn, CATALOG_TABLE_SOURCES, row->key, row->value)
 			       : 0;
+	case NODE_SOURCE_ERASED_PHRASE:
 	case NODE_SOURCE_SALT:
 		return catalog_store_put(txn, CATALOG_TABLE_SOURCES, row->key, row->value);
 	default: return 0;

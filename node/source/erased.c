@@ -257,6 +257,8 @@ bool node_erased_is_in(int *error, const struct node_erased *erased, const char 
 	struct node_erased given = {0};
 	bool is_found = false;
 
+	if (erased != NULL && node_phrase_is_in(error, &erased->phrases, key, NULL, value))
+		return true;
 	if (*error != 0 || erased == NULL || erased->hashes.len == 0)
 		return false;
 	given.hashings = erased->hashings;

@@ -5,12 +5,13 @@
 #define NODE_SOURCE_ERASED_H
 
 #include "node/source/base.h"
-#include "node/source/store.h"
+#include "node/source/phrase.h"
 
 /* The texts that were erased from one listing. */
 struct node_erased {
-	struct catalog_span hashings; /* borrowed, from node_erased_hashings() */
-	struct catalog_buffer hashes; /* sorted; the caller closes it */
+	struct catalog_span hashings;   /* borrowed, from node_erased_hashings() */
+	struct catalog_buffer hashes;   /* sorted; the caller closes it */
+	struct node_phrase_set phrases; /* removed from any listing; optional */
 };
 
 /* Append a struct node_base_source for each salt of a member.  There is usually one. */

@@ -256,7 +256,9 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 		whole.value[RECORD] = value_in(parts->record, &whole);
 		whole.value[LISTING] = value_in(parts->listing, &whole);
 	}
-	if (node_erased_is_in(error, gate->erased, whole.key, whole.value[RECORD]))
+	if (node_erased_is_in(error, gate->erased, whole.key, whole.value[RECORD]) ||
+	    (gate->erased != NULL && whole.value[RECORD] != NULL &&
+	     node_phrase_is_in(error, &gate->erased->phrases, whole.key, whole.subkey, NULL)))
 		verdict.reason = "erased";
 	if (!is_term(&whole) || (old = restrictions(error, gate, &whole, LISTING)) == 0)
 		return verdict;

@@ -14,13 +14,14 @@
 #include "node/source/layout.h"
 
 /* In ascending order of importance. */
-enum match { NO_MATCH, DUPLICATE, WITHHELD, ERASED };
+enum match { NO_MATCH, DUPLICATE, WITHHELD, PHRASE, ERASED };
 
 static const struct {
 	const char *reason, *noun;
 } matches[] = {
 	[DUPLICATE] = {"duplicate", "a source's listing"},
 	[WITHHELD] = {"like_withheld", "the withheld row"},
+	[PHRASE] = {"like_erased", "removed personal data"},
 	[ERASED] = {"like_erased", "the erased listing"},
 };
 
@@ -271,6 +272,10 @@ int node_gate_holds_check(struct node_source_step *step)
 		r = match_forgotten(&search);
 	if (r != 0)
 		return r;
+	if (step->has_phrase && search.match < PHRASE) {
+		search.match = PHRASE;
+		search.like = "";
+	}
 	if (search.match != NO_MATCH)
 		step->waits.reason = matches[search.match].reason;
 	else if (decision->merged.has_edits && is_replaced(step, &base.keys))
@@ -289,8 +294,9 @@ int node_gate_holds_check(struct node_source_step *step)
 		*problem = (struct catalog_problem){
 			.path = "id",
 			.expected = "a different dataset, or confirmation with --release"};
-		(void)snprintf(problem->found, sizeof problem->found, "a copy of %s %s",
-			       matches[search.match].noun, search.like);
+		(void)snprintf(problem->found, sizeof problem->found, "a copy of %s%s%s",
+			       matches[search.match].noun, search.like[0] != '\0' ? " " : "",
+			       search.like);
 		for (size_t len = strlen(problem->found);
 		     catalog_utf8_check(problem->found, len) != 0;)
 			problem->found[--len] = '\0'; /* it was cut inside a character */

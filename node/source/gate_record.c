@@ -129,6 +129,8 @@ int node_gate_record_prepare(struct node_source *source, struct catalog_txn *txn
 	if (source->memory != NULL)
 		return 0;
 	r = node_erased_hashings(txn, source->log, source->all, &source->hashings);
+	if (r == 0)
+		r = node_phrase_load(txn, source->log, &source->phrases);
 	if (r == 0 && node_source_is_named(old) && source->changes == NULL) {
 		r = node_source_store_get(txn, source->log, NODE_SOURCE_CHOICES, source->name,
 					  &choices);
@@ -151,7 +153,8 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 	struct node_merge_result *merged = &step->decision->merged;
 	bool has_source = source->settings != NULL;
 	bool restores = catalog_value_get_bool(step->item, "restores");
-	struct node_erased erased = {.hashings = catalog_buffer_span(&source->hashings)};
+	struct node_erased erased = {.hashings = catalog_buffer_span(&source->hashings),
+				     .phrases = {catalog_buffer_span(&source->phrases), listing}};
 	int r = 0;
 	struct catalog_value *choices = has_source ? row_choices(&r, step) : NULL;
 	struct catalog_value *missed =
@@ -189,11 +192,15 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 	if (gate.only_reports) {
 		step->decision->republishes = catalog_value_count(take) == 0 &&
 					      node_erased_is_in(&r, &erased, NULL, input.record);
-		erased.hashes.len = 0;
+		erased.hashes.len = erased.phrases.fingerprints.len = 0;
 	}
-	if (r == 0 &&
-	    (has_source || erased.hashes.len > 0 || node_gate_terms_differ(listing, input.record)))
+	if (r == 0 && (has_source || erased.hashes.len > 0 || erased.phrases.fingerprints.len > 0 ||
+		       node_gate_terms_differ(listing, input.record)))
 		r = node_merge_record(&input, merged);
+	step->has_phrase =
+		listing == NULL &&
+		node_phrase_is_in(&r, &erased.phrases, NULL, NULL,
+				  merged->listing != NULL ? merged->listing : input.record);
 	catalog_buffer_close(&erased.hashes);
 	catalog_value_free(kept);
 	catalog_value_free(missed);

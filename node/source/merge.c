@@ -397,8 +397,10 @@ static void merge_originals(struct merge *merge)
 static bool merge_tables(struct merge *merge, const struct node_field *field)
 {
 	const char *path = node_fields_path(&merge->fields, field);
+	const struct node_gate *gate = merge->input->gate;
 	struct node_field merged = *field;
-	struct catalog_value *tables;
+	struct catalog_value *tables = NULL;
+	bool may_be_erased;
 
 	if (path == NULL || merge->input->is_held || merge->drops_edits ||
 	    field->hash[LISTING] == field->hash[BASE] || field->hash[RECORD] == field->hash[BASE] ||
@@ -407,11 +409,11 @@ static bool merge_tables(struct merge *merge, const struct node_field *field)
 	     !node_fields_selects(merge->input->take, "")))
 		return false;
 	/* After an erasure, any new text of the source could be the erased one. */
-	merge->error =
-		node_merge_columns(&merge->fields, field,
-				   merge->input->gate != NULL &&
-					   node_erased_was_in(merge->input->gate->erased, "extra"),
-				   &tables);
+	may_be_erased = gate != NULL && (node_erased_was_in(gate->erased, "extra") ||
+					 node_erased_is_in(&merge->error, gate->erased, "extra",
+							   field->value[RECORD]));
+	if (merge->error == 0)
+		merge->error = node_merge_columns(&merge->fields, field, may_be_erased, &tables);
 	merged.value[LISTING] = tables;
 	node_fields_put(&merge->error, merge->result->listing, &merged, LISTING);
 	catalog_value_free(tables);

@@ -61,6 +61,7 @@ void node_source_close(struct node_source *source)
 	catalog_value_free(source->changes);
 	catalog_buffer_close(&source->hashings);
 	catalog_buffer_close(&source->erased_texts);
+	catalog_buffer_close(&source->phrases);
 	free(source->memory);
 	catalog_value_free(source->sections);
 	catalog_value_free(source->settings);

@@ -29,6 +29,7 @@ enum node_source_part {
 	NODE_SOURCE_INDEXED = 'v',
 	NODE_SOURCE_ERASED_KEYS = 'e', /* node/source/erased.h */
 	NODE_SOURCE_ERASED_TEXTS = 't',
+	NODE_SOURCE_ERASED_PHRASE = 'n', /* node/source/phrase.h */
 	NODE_SOURCE_SALT = 'k',
 	NODE_SOURCE_OMITTED = 'x',     /* node/source/restore.h */
 	NODE_SOURCE_PUBLICATION = 'u', /* node/source/publication.h */

@@ -147,6 +147,43 @@ def test_erased_text(site: Site, ann: Browser, ben: Browser) -> None:
     assert "Zebulon" in str(listings(site))
 
 
+def test_removed_personal_data(site: Site, ann: Browser, ben: Browser) -> None:
+    def remove(text: str) -> Page:
+        return ann.get("/personal-data").submit("Search", {"text": text}).submit(REVIEW, {"skip": "3"})
+
+    def mentions() -> list[str]:
+        return sorted(key for key, listing in listings(site).items() if "quill" in json.dumps(listing).lower())
+
+    heading = "ID,Title,Description,Access rights,Keywords,Link,Desk\n"
+    rows = "1,Farms,Ask Zoë Quill,,,,\n3,Poems,By Zoë Quill,,,,\n" + "".join(f"{n},Herd {n},Cattle,,,,\n" for n in "245")
+    run(site, "farms", heading + rows, "list.csv", "--map", "Desk=extra")
+    site.fedcat("backup", site.work / "before")
+    remove("cattle").submit("Discard the draft", follow=False)
+    publish(ben.get(remove("quill").path))
+    rows = ("1,Farms,Ask Zoë Quill,,,,\n3,Poems,Written by Zoë Quill,,,,\n2,Herd 2,ZOË  QUILL counts,restricted,,,\n"
+            "4,Herd 4,Cattle,,Quill,,Zoë Quill's\n5,Herd 5,Cattle,,,https://example.org/quill.csv,\n"
+            "6,Wells,See Zoë Quill,,,,\n7,Pens,For cattle,,,,\n")
+    for _ in range(2):
+        run(site, "farms", heading + rows, "list.csv", "--yes")
+        assert mentions() == ["3"] and "Written" in str(listings(site)["3"]) and titled(site, "Pens")
+        assert listings(site)["2"]["accessRights"] == "restricted"
+        site.stop_editor()
+        site.stop_node()
+        site.fedcat("restore", site.work / "before", "--yes")
+        site.start_node()
+        site.start_editor()
+    page = update(ann, "farms", heading + rows)
+    assert (ids(page, "erased"), ids(page, "held")) == (["2", "4", "4", "5"], ["6"]), page
+    assert "dataset that was erased" not in page.text + ann.get("/").text, page
+    page = press(ben.get(page.path), "in", "held", "6")
+    assert "An erased value would" in page.all(".alert")[0].text, page
+    publish(site.sign_in("cai").get(page.path))
+    run(site, "farms", heading + rows.replace("See", "Ask"))
+    assert mentions() == ["3", "6"] and "Ask" in str(listings(site)["6"])
+    run(site, "other", table("Zoë Quill's maps"))
+    assert "removed as personal data" in site.fedcat("source", "show", "other").stdout and len(mentions()) == 2
+
+
 def test_reworded_erased_text(site: Site, ann: Browser, ben: Browser) -> None:
     rows = ("ID,Title,Description,Link\n1,Farms,Ask Zebulon{0},\n"
             "2,Herds{1},Zebulon counts{0},https://example.org/h.csv\n")

@@ -55,10 +55,6 @@ def test_personal_data(site: Site, user: Browser) -> None:
     confirm(review, 1)
     result = user.get(review.form("/publish").element.attrs["action"].removesuffix("/publish"))
     assert "Changes published" in result.text and "Gone" not in result.text, result.text
-    for step in (page, review, result):
-        links = step.all("#uncorrected")[0].all("a")
-        assert [(link.text, link.attrs["href"]) for link in links] == [("water", "/sources/water")], step
-    assert not find(user, "quill").all("#uncorrected")
     assert [row.all("a")[0].text for row in find(user, "quill").all(".mentions")[0].all("li")] == ["Namesake"]
     assert list(stored(site, "water-1")["description"].values()) == ["Ask the desk first"]
     assert stored(site, "deep")["extra"] == {"Keeper": "the desk"}

@@ -231,6 +231,9 @@ static void print_held(const struct tools_terminal *t, const struct catalog_valu
 	print_text(t, "  ", catalog_value_get_text(row, "id"), ": ");
 	if (catalog_value_get_text(hold, "column")[0] != '\0')
 		print_cell(t, "\"", hold);
+	else if (strcmp(catalog_value_get_text(hold, "reason"), "like_erased") == 0 &&
+		 catalog_value_get_text(hold, "like")[0] == '\0')
+		tools_terminal_print(t, "contains a text that was removed as personal data");
 	else
 		print_text(t, "", explain_hold(catalog_value_get_text(hold, "reason")), "");
 	if (catalog_value_get_text(hold, "like")[0] != '\0')

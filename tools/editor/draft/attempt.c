@@ -380,6 +380,16 @@ static int save_source(const struct run *run)
 					  run->error);
 }
 
+static int save_phrase(const struct run *run)
+{
+	const char *phrase = run->attempt->phrase;
+
+	if (phrase == NULL || phrase[0] == '\0')
+		return 0;
+	return call(run, "source-commit",
+		    catalog_map_of("phrase", catalog_value_new_string(phrase)), NULL);
+}
+
 int editor_attempt_run(struct editor_attempt *attempt, struct node_error *ret_error)
 {
 	struct run run = {.attempt = attempt,
@@ -389,8 +399,10 @@ int editor_attempt_run(struct editor_attempt *attempt, struct node_error *ret_er
 		editor_plan_signed(run.summary, attempt->withdraws_missing, attempt->erases_older);
 	bool has_source = run.summary->source != NULL || run.summary->rows > 0, has_run, is_stale;
 	struct catalog_value *ending = NULL;
-	int r = has_source ? survey(&run) : 0;
+	int r = save_phrase(&run);
 
+	if (r == 0 && has_source)
+		r = survey(&run);
 	if (r == 0 && has_source && run.stale == 0)
 		r = save_source(&run);
 	has_run = run.stale == 0 && (count > 0 || attempt->is_resumed);
@@ -437,8 +449,10 @@ int editor_attempt_survey(struct editor_attempt *attempt, struct node_error *ret
 	struct run run = {.attempt = attempt,
 			  .summary = editor_plan_summary(attempt->plan),
 			  .error = ret_error};
-	int r = survey(&run);
+	int r = save_phrase(&run);
 
+	if (r == 0)
+		r = survey(&run);
 	if (r == 0)
 		r = finish_result(&run, NULL);
 	attempt->is_stale = run.stale > 0;

@@ -111,6 +111,7 @@ static int survey(struct round *round)
 
 	round->attempt = (struct editor_attempt){.drafts = job->drafts,
 						 .plan = job->plan,
+						 .phrase = job->phrase,
 						 .withdraws_missing = job->withdraws_missing,
 						 .withdrew_missing = job->withdrew_missing,
 						 .erases_older = job->erases_older,

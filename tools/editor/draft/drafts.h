@@ -49,7 +49,8 @@ enum editor_draft_kind {
 	EDITOR_DRAFT_TRANSLATION,
 	/* "Remove personal data".  Publishing always erases the older versions of its items, so its
 	 * review shows a warning and no choice; editor_proposal_get() has erases_older set.  Items
-	 * may also have the outcome "erase".  It has no title, and never has the searched text. */
+	 * may also have the outcome "erase".  It has no title, and never has the searched text: the
+	 * option "phrase" is its fingerprint (node/source/phrase.h). */
 	EDITOR_DRAFT_PERSONAL_DATA,
 	EDITOR_DRAFT_KIND_COUNT
 };

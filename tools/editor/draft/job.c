@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
@@ -166,6 +167,13 @@ static int check_approval(const struct editor_draft *draft,
 	return 0;
 }
 
+static void read_draft(struct editor_job *job, const struct editor_draft *draft)
+{
+	job->is_partial = draft->is_partial;
+	(void)snprintf(job->phrase, sizeof job->phrase, "%s",
+		       catalog_value_get_text(draft->options, "phrase")); /* the node checks it */
+}
+
 static int approve(struct editor_job *job, const struct editor_approval *approval,
 		   struct editor_draft *draft, struct node_error *error)
 {
@@ -184,7 +192,7 @@ static int approve(struct editor_job *job, const struct editor_approval *approva
 	if (r != 0)
 		return r;
 	summary = editor_plan_summary(job->plan);
-	job->is_partial = draft->is_partial;
+	read_draft(job, draft);
 	job->withdraws_missing =
 		approval->withdraws_missing && summary->counts[EDITOR_OUTCOME_MISSING] > 0;
 	job->erases_older = summary->older > 0 &&
@@ -241,7 +249,7 @@ int editor_job_resume(struct editor_job *job, const struct editor_draft *draft)
 {
 	int r;
 
-	job->is_partial = draft->is_partial;
+	read_draft(job, draft);
 	job->erases_older = draft->erases_older;
 	job->withdraws_missing = catalog_value_get_bool(draft->meta, WITHDRAWS_MISSING);
 	job->withdrew_missing = catalog_value_get_bool(draft->meta, EDITOR_STORAGE_MISSING);

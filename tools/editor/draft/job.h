@@ -6,13 +6,15 @@
 #ifndef TOOLS_EDITOR_DRAFT_JOB_H
 #define TOOLS_EDITOR_DRAFT_JOB_H
 
+#include "node/source/phrase.h"
 #include "tools/editor/draft/attempt.h"
 
 /* Starts as zero, with the drafts. */
 struct editor_job {
 	struct editor_drafts *drafts;
 	char id[EDITOR_DRAFT_ID_BYTES];
-	struct editor_plan *plan; /* the caller closes it */
+	char phrase[NODE_PHRASE_TEXT_BYTES]; /* as in attempt.h */
+	struct editor_plan *plan;            /* the caller closes it */
 	bool withdraws_missing, withdrew_missing, erases_older, is_partial;
 	struct node_error error;
 };

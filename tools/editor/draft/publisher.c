@@ -149,6 +149,7 @@ static void publish(struct job *job)
 	struct editor_attempt attempt = {.drafts = job->publisher->drafts,
 					 .plan = job->draft.plan,
 					 .draft = job->draft.id,
+					 .phrase = job->draft.phrase,
 					 .account = job->account,
 					 .client = job->client,
 					 .withdraws_missing = job->draft.withdraws_missing,

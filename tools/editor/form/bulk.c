@@ -146,8 +146,8 @@ static int add_listing(const void *arg, struct editor_builder *builder, const ch
 
 static int make_draft(const struct bulk *bulk, const char *title)
 {
-	return editor_form_selection_review(bulk->request, EDITOR_DRAFT_BULK, title, bulk->ids,
-					    add_listing, bulk);
+	return editor_form_selection_review(bulk->request, EDITOR_DRAFT_BULK, title, NULL,
+					    bulk->ids, add_listing, bulk);
 }
 
 /* The same listings as the advice counts. */

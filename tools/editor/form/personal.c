@@ -11,12 +11,12 @@
 #include "catalog/model/mention.h"
 #include "node/answer/overview.h"
 #include "node/source/derived.h"
+#include "node/source/phrase.h"
 #include "tools/editor/form/list.h"
 #include "tools/editor/form/saved.h"
 #include "tools/editor/form/selection.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
-#include "tools/editor/review/session.h"
 
 #define SHOWN_MAX 100
 
@@ -125,8 +125,6 @@ static int add_results(const struct removal *removal)
 			catalog_value_get_int(answer, "total", 0) -
 				(int64_t)catalog_value_count(items));
 	if (r == 0)
-		r = editor_review_add_uncorrected(request, catalog_value_get(answer, "sources"));
-	if (r == 0)
 		r = editor_form_saved_search(request, removal->lower);
 	if (r == 0)
 		r = editor_form_list_sources(request, &sources);
@@ -144,12 +142,19 @@ static int add_results(const struct removal *removal)
 
 static int make_draft(const struct removal *removal)
 {
-	struct catalog_value *ids = catalog_value_new_list();
-	int r = editor_form_selection_match(removal->request, new_search(removal), ids);
+	struct catalog_value *ids = catalog_value_new_list(), *options = NULL;
+	char phrase[NODE_PHRASE_TEXT_BYTES];
+	int r = node_phrase_fingerprint(removal->lower, phrase);
 
 	if (r == 0)
+		options = catalog_map_check(
+			&r, catalog_map_of("phrase", catalog_value_new_string(phrase)));
+	if (r == 0)
+		r = editor_form_selection_match(removal->request, new_search(removal), ids);
+	if (r == 0)
 		r = editor_form_selection_review(removal->request, EDITOR_DRAFT_PERSONAL_DATA, "",
-						 ids, add_listing, removal);
+						 options, ids, add_listing, removal);
+	catalog_value_free(options);
 	catalog_value_free(ids);
 	return r;
 }

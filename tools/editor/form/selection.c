@@ -37,14 +37,15 @@ int editor_form_selection_match(struct editor_request *request, struct catalog_v
 }
 
 int editor_form_selection_review(struct editor_request *request, enum editor_draft_kind kind,
-				 const char *title, const struct catalog_value *ids,
-				 editor_form_selection_add *add, const void *arg)
+				 const char *title, const struct catalog_value *options,
+				 const struct catalog_value *ids, editor_form_selection_add *add,
+				 const void *arg)
 {
 	struct editor_drafts *drafts = request->editor->drafts;
 	struct editor_listings *listings = NULL;
 	struct editor_builder *builder = NULL;
 	char draft[EDITOR_DRAFT_ID_BYTES];
-	int r = editor_drafts_create(drafts, kind, title, request->user.name, NULL, draft,
+	int r = editor_drafts_create(drafts, kind, title, request->user.name, options, draft,
 				     &request->error);
 
 	if (r != 0)

@@ -17,9 +17,10 @@ int editor_form_selection_match(struct editor_request *request, struct catalog_v
 typedef int editor_form_selection_add(const void *arg, struct editor_builder *builder,
 				      const char *id, struct catalog_value *listing, int64_t entry);
 
-/* Make a draft by calling add for each id, and redirect to its review. */
+/* Make a draft by calling add for each id, and redirect to its review.  options may be NULL. */
 int editor_form_selection_review(struct editor_request *request, enum editor_draft_kind kind,
-				 const char *title, const struct catalog_value *ids,
-				 editor_form_selection_add *add, const void *arg);
+				 const char *title, const struct catalog_value *options,
+				 const struct catalog_value *ids, editor_form_selection_add *add,
+				 const void *arg);
 
 #endif

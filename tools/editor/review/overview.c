@@ -96,14 +96,18 @@ static void add_choices(const struct editor_review *review, struct node_view *vi
 				: 0);
 }
 
-static bool releases_erased(const struct editor_plan *plan)
+/* What the included rows bring back: "dataset", "text" or "". */
+static const char *releases_erased(const struct editor_plan *plan)
 {
+	const char *what = "";
 	struct editor_item item;
 
 	for (uint64_t i = 0; editor_plan_at(plan, EDITOR_OUTCOME_NEW, i, &item) == 0; i++)
-		if (strcmp(item.hold, "erased") == 0 || strcmp(item.hold, "like_erased") == 0)
-			return true;
-	return false;
+		if (strcmp(item.hold, "like_erased") == 0 && item.expected[0] == '\0')
+			what = "text";
+		else if (strcmp(item.hold, "erased") == 0 || strcmp(item.hold, "like_erased") == 0)
+			return "dataset";
+	return what;
 }
 
 /* Rows that the input does not mark as public, but whose listings are not withdrawn. */
@@ -127,7 +131,7 @@ static void add_decision(struct editor_review *review, struct node_view *view)
 	const char *obstacle = find_obstacle(review);
 
 	node_view_text(view, "obstacle", obstacle);
-	node_view_flag(view, "releases_erased", releases_erased(review->plan));
+	node_view_text(view, "releases_erased", releases_erased(review->plan));
 	node_view_flag(view, "may_return",
 		       review->draft.state == EDITOR_DRAFT_SUBMITTED &&
 			       request->user.role == EDITOR_ROLE_APPROVER);

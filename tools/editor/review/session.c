@@ -9,7 +9,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "node/answer/compare.h"
 #include "node/home/datadir.h"
 #include "node/http/page/dataset/versions.h"
 #include "node/http/page/names.h"
@@ -50,73 +49,6 @@ static void add_draft(struct editor_review *review, struct node_view *view)
 	node_view_flag(view, "replaced", strncmp(seen, digest, strlen(seen)) != 0);
 }
 
-int editor_review_add_uncorrected(struct editor_request *request, const struct catalog_value *names)
-{
-	struct node_view *list = node_view_list(request->view, "uncorrected");
-	struct catalog_value *message = catalog_map_new(), *answer = NULL;
-	const struct catalog_value *sources;
-	int r;
-
-	catalog_map_text(&message, "op", "source-list");
-	catalog_map_bool(&message, "counts", false);
-	r = editor_request_ask(request, message, &answer);
-	sources = catalog_value_get(answer, "sources");
-	for (size_t i = 0; i < catalog_value_count(sources); i++) {
-		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
-
-		if (catalog_value_get(names, catalog_value_get_text(source, "name")) != NULL)
-			node_view_copy(node_view_map(list, NULL), source, "name title");
-	}
-	catalog_value_free(answer);
-	return r;
-}
-
-static struct catalog_value *new_id_item(const char *id)
-{
-	struct catalog_value *item = catalog_map_of("id", catalog_value_new_string(id));
-
-	catalog_map_bool(&item, "exact", true);
-	return item;
-}
-
-/* The states of a list of new_id_item(), which is taken.  The caller owns them; NULL on failure. */
-static struct catalog_value *ask_states(struct editor_request *request, struct catalog_value *items)
-{
-	struct catalog_value *message = catalog_map_of("items", items), *answer = NULL, *results;
-
-	catalog_map_text(&message, "op", "compare");
-	catalog_map_bool(&message, "old", false);
-	(void)editor_request_ask(request, message, &answer); /* the pages work without it */
-	results = catalog_value_take(answer, "results");
-	catalog_value_free(answer);
-	return results;
-}
-
-/* The node does not store the removed text, so it cannot keep it out of other rows. */
-static void add_removal_sources(struct editor_review *review)
-{
-	struct catalog_value *names = catalog_map_new();
-	struct editor_item item;
-	size_t cursor = 0;
-
-	for (int r = 0; r == 0;) {
-		struct catalog_value *items = catalog_value_new_list(), *results;
-
-		while (r == 0 && catalog_value_count(items) < NODE_COMPARE_ITEMS_MAX &&
-		       (r = editor_plan_next(review->plan, &cursor, &item)) == 0)
-			catalog_map_push(&r, items, new_id_item(item.id));
-		results = ask_states(review->request, items);
-		for (size_t i = 0; i < catalog_value_count(results); i++)
-			catalog_map_named(&names,
-					  catalog_value_get_text(catalog_value_at(results, i, NULL),
-								 "source"),
-					  catalog_value_new_bool(true));
-		catalog_value_free(results);
-	}
-	(void)editor_review_add_uncorrected(review->request, names); /* likewise */
-	catalog_value_free(names);
-}
-
 int editor_review_run(struct editor_request *request, int (*handle)(struct editor_review *review))
 {
 	struct editor_drafts *drafts = request->editor->drafts;
@@ -134,8 +66,6 @@ int editor_review_run(struct editor_request *request, int (*handle)(struct edito
 	if (r == 0) {
 		review.summary = review.plan != NULL ? editor_plan_summary(review.plan) : NULL;
 		add_draft(&review, node_view_map(request->view, "draft"));
-		if (review.draft.kind == EDITOR_DRAFT_PERSONAL_DATA && review.plan != NULL)
-			add_removal_sources(&review);
 		r = handle(&review);
 	}
 	editor_plan_close(review.plan);
@@ -224,15 +154,20 @@ void editor_review_add_place(struct node_view *view, const char *place)
  * response to "version"; NULL if there is none. */
 static struct catalog_value *ask_withdrawn(struct editor_request *request, const char *id)
 {
-	struct catalog_value *items = catalog_value_new_list(), *results, *message, *answer = NULL;
-	int64_t entry = -1;
+	struct catalog_value *item = catalog_map_of("id", catalog_value_new_string(id)),
+			     *items = catalog_value_new_list(), *message, *answer = NULL;
+	int64_t entry;
 	int r = 0;
 
-	catalog_map_push(&r, items, new_id_item(id));
-	results = ask_states(request, items);
-	if (catalog_value_count(results) > 0)
-		entry = catalog_value_get_int(catalog_value_at(results, 0, NULL), "prev", -1);
-	catalog_value_free(results);
+	catalog_map_bool(&item, "exact", true);
+	catalog_map_push(&r, items, item);
+	message = catalog_map_of("items", items);
+	catalog_map_text(&message, "op", "compare");
+	catalog_map_bool(&message, "old", false);
+	(void)editor_request_ask(request, message, &answer); /* the page works without it */
+	entry = catalog_value_get_int(catalog_value_first(catalog_value_get(answer, "results")),
+				      "prev", -1);
+	catalog_map_drop(&answer);
 	if (entry < 0)
 		return NULL;
 	message = catalog_map_of("op", catalog_value_new_string("version"));

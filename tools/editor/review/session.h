@@ -22,11 +22,6 @@ struct editor_review {
  * result, or an error of drafts.h. */
 int editor_review_run(struct editor_request *request, int (*handle)(struct editor_review *review));
 
-/* Add the sources that are keys of the map names, for uncorrected-sources.html.  Returns as
- * editor_request_ask(). */
-int editor_review_add_uncorrected(struct editor_request *request,
-				  const struct catalog_value *names);
-
 /* Add the texts of an item to view, for review-item.html. */
 void editor_review_add_item(struct editor_review *review, struct node_view *view,
 			    const struct editor_item *item);

@@ -60,6 +60,7 @@ static void add_row(struct task *task, const struct catalog_value *row)
 	view = node_view_map(task->rows, NULL);
 	node_view_text(view, "id", id);
 	node_view_copy(view, row, "like");
+	node_view_flag(view, "is_text", catalog_value_get_text(row, "like")[0] == '\0');
 	node_view_copy(view, catalog_value_get(row, "hold"), "column value");
 	node_view_text(view, "cause", catalog_value_get_text(row, "waiting"));
 	(void)editor_review_add_field(&(struct editor_review){.request = task->request}, view,

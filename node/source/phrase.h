@@ -1,0 +1,35 @@
+/* node/source/phrase.h - recognises a text that was removed as personal data, without storing it.
+ *
+ * A fingerprint has the text's length, the low byte of the sum of its bytes, a random salt and the
+ * salted hash.  The first two select the few places in a listing that need hashing.  Texts match as
+ * in catalog/model/mention.h.
+ */
+#ifndef NODE_SOURCE_PHRASE_H
+#define NODE_SOURCE_PHRASE_H
+
+#include "node/source/store.h"
+
+#define NODE_PHRASE_TEXT_BYTES 55    /* a fingerprint in hexadecimal, with the final NUL */
+#define NODE_PHRASE_STORED_MAX 10000 /* per log */
+
+/* Both are borrowed.  Texts that the listing (may be NULL) already has are ignored. */
+struct node_phrase_set {
+	struct catalog_span fingerprints; /* from node_phrase_load() */
+	const struct catalog_value *listing;
+};
+
+/* Returns 0, -ENOMEM, or -EINVAL if the text is empty or over 65,535 bytes. */
+int node_phrase_fingerprint(const char *text, char ret_fingerprint[NODE_PHRASE_TEXT_BYTES]);
+
+/* Returns as in store.h, -EINVAL if it is malformed, or -E2BIG if the log has too many. */
+int node_phrase_store(struct catalog_txn *txn, uint32_t log, const char *fingerprint);
+
+/* Append a log's fingerprints to a buffer.  Returns as in store.h. */
+int node_phrase_load(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *fingerprints);
+
+/* Whether a text of the set is in name or in the value of the property key.  If key is NULL, value
+ * is a dataset or file.  name and value may be NULL.  Errors are set in *error. */
+bool node_phrase_is_in(int *error, const struct node_phrase_set *set, const char *key,
+		       const char *name, const struct catalog_value *value);
+
+#endif

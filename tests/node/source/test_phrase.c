@@ -1,0 +1,99 @@
+#include "tests/scratch.h"
+
+#include <errno.h>
+#include <time.h>
+
+#include "catalog/base/casefold.h"
+#include "catalog/base/map.h"
+#include "catalog/model/mention.h"
+#include "node/source/phrase.h"
+
+#define TEXT_BYTES 256
+
+struct storing {
+	const char *fingerprint;
+	struct catalog_buffer loaded;
+};
+
+static int store_and_load(struct catalog_txn *txn, void *arg)
+{
+	struct storing *storing = arg;
+	int r = node_phrase_store(txn, 0, storing->fingerprint);
+
+	if (r == 0)
+		r = node_phrase_load(txn, 0, &storing->loaded);
+	return r != 0 ? r : -ECANCELED; /* the store stays empty */
+}
+
+static void make_text(unsigned *seed, int count, char ret_text[TEXT_BYTES])
+{
+	/* U+023A grows by a byte in lower case. */
+	static const char *const parts[] = {"a",       "A",      "b",      " ",
+					    "\n",      "\u00a0", "\u3000", "\u00cb",
+					    "e\u0308", "\uff22", "\u023a", "\u2c65"};
+	size_t len = 0;
+
+	for (int i = 0; i < count; i++)
+		len += (size_t)snprintf(
+			ret_text + len, TEXT_BYTES - len, "%s",
+			parts[(size_t)rand_r(seed) % (sizeof parts / sizeof *parts)]);
+}
+
+/* Everything that the search finds is recognised.  Only white space can make other texts match. */
+static void test_a_fingerprint_matches_as_the_search_does(void **state)
+{
+	const char *given = getenv("SEED");
+	unsigned seed = given != NULL ? (unsigned)strtoul(given, NULL, 10) : (unsigned)time(NULL);
+	char dir[SCRATCH_BYTES];
+	struct catalog_store *store = scratch_store(dir, 1);
+	size_t found = 0;
+
+	(void)state;
+	print_message("SEED=%u\n", seed);
+	for (int i = 0; i < 3000; i++) {
+		char typed[TEXT_BYTES], lower[TEXT_BYTES], text[TEXT_BYTES],
+			digits[NODE_PHRASE_TEXT_BYTES];
+		struct storing storing = {.fingerprint = digits};
+		struct node_phrase_set set = {0};
+		struct catalog_value *listing;
+		bool is_in, is_mentioned;
+		int error = 0;
+
+		make_text(&seed, 1 + i % 3, typed);
+		make_text(&seed, 1 + i % 40, text);
+		assert_true(catalog_casefold_write(typed, lower, sizeof lower) > 0);
+		assert_int_equal(node_phrase_fingerprint(lower, digits), 0);
+		assert_int_equal(catalog_store_write(store, store_and_load, &storing), -ECANCELED);
+		set.fingerprints = catalog_buffer_span(&storing.loaded);
+		listing = i % 2 == 0 ? catalog_map_of("title", catalog_value_new_string(text))
+				     : catalog_map_of(
+					       "extra",
+					       catalog_map_of(text, catalog_value_new_bool(true)));
+		is_in = node_phrase_is_in(&error, &set, NULL, NULL, listing);
+		is_mentioned = catalog_mention_each(listing, lower, NULL, NULL) > 0;
+		if (is_mentioned ||
+		    (strpbrk(lower, " \n") == NULL && strstr(lower, "\u00a0") == NULL))
+			assert_int_equal(is_in, is_mentioned);
+		found += is_in;
+		set.listing = listing;
+		assert_false(node_phrase_is_in(&error, &set, NULL, NULL, listing));
+		assert_int_equal(error, 0);
+		catalog_value_free(listing);
+		catalog_buffer_close(&storing.loaded);
+	}
+	assert_in_range(found, 300, 2700);
+	assert_int_equal(catalog_store_write(store, store_and_load,
+					     &(struct storing){.fingerprint = "00ff"}),
+			 -EINVAL);
+	catalog_store_close(store);
+	scratch_remove(dir);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_a_fingerprint_matches_as_the_search_does),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
