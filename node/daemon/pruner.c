@@ -10,8 +10,9 @@
 #include "node/home/age.h"
 #include "node/periodic.h"
 
-#define PERIOD_MS (60u * 60 * 1000)
-#define DAY_S     (24 * 60 * 60)
+#define CHECK_MS (60u * 1000)
+#define PERIOD_S (60 * 60)
+#define DAY_S    (24 * 60 * 60)
 
 struct node_pruner {
 	struct node_periodic periodic;
@@ -20,6 +21,7 @@ struct node_pruner {
 	struct node_log *log;
 	const struct catalog_charter *charter;
 	int64_t retention_s; /* as the operator likes, at least */
+	int64_t last_s;      /* when the last round began */
 	/* Of this round: */
 	size_t count, step;
 	int outcome;
@@ -32,6 +34,18 @@ static int64_t retention_of(const struct node_pruner *pruner)
 	int64_t asked_s = (int64_t)catalog_charter_profile(pruner->charter)->retention_days * DAY_S;
 
 	return asked_s > pruner->retention_s ? asked_s : pruner->retention_s;
+}
+
+/* Entries expire by the wall clock, which also advances while the machine is suspended. */
+static bool is_due(void *arg)
+{
+	struct node_pruner *pruner = arg;
+	int64_t now_s = (int64_t)time(NULL);
+
+	if (now_s >= pruner->last_s && now_s - pruner->last_s < PERIOD_S)
+		return false;
+	pruner->last_s = now_s;
+	return true;
 }
 
 /* On a worker. */
@@ -69,7 +83,8 @@ static void done(void *arg)
 
 int node_pruner_new(const struct node_pruner_options *options, struct node_pruner **ret_pruner)
 {
-	static const struct node_periodic_calls calls = {.run = run, .done = done};
+	static const struct node_periodic_calls calls = {
+		.is_due = is_due, .run = run, .done = done};
 	struct node_pruner *pruner = calloc(1, sizeof *pruner);
 
 	if (pruner == NULL)
@@ -80,7 +95,7 @@ int node_pruner_new(const struct node_pruner_options *options, struct node_prune
 	pruner->charter = options->charter;
 	pruner->retention_s = (int64_t)options->retention_days * DAY_S;
 	node_periodic_init(&pruner->periodic, options->loop, options->jobs, &calls, pruner);
-	node_periodic_schedule(&pruner->periodic, options->first_ms, PERIOD_MS);
+	node_periodic_schedule(&pruner->periodic, options->first_ms, CHECK_MS);
 	*ret_pruner = pruner;
 	return 0;
 }
