@@ -1,11 +1,15 @@
 #include "catalog/model/mention.h"
 
+#include <ctype.h>
+#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/casefold.h"
 #include "catalog/base/map.h"
+#include "catalog/base/utf8.h"
 
 struct search {
 	const char *lower; /* NULL matches every text */
@@ -20,18 +24,63 @@ static bool has_free_keys(const char *key)
 	return key != NULL && (strcmp(key, "extra") == 0 || strcmp(key, "original") == 0);
 }
 
-static bool check(const struct search *search, const char *property, const char *text)
+/* Decode the percent-encoded characters of a text in place.  Escapes that are not UTF-8 stay. */
+static void decode(char *text)
 {
-	if (text == NULL || (search->lower != NULL &&
-			     catalog_casefold_find(text, search->lower, &(size_t){0}) == NULL))
+	for (const char *at = text; *at != '\0';) {
+		char bytes[4];
+		size_t count = 0;
+		uint32_t character;
+		int len;
+
+		for (const char *escape = at;
+		     count < sizeof bytes && escape[0] == '%' &&
+		     isxdigit((unsigned char)escape[1]) && isxdigit((unsigned char)escape[2]);
+		     escape += 3)
+			bytes[count++] =
+				(char)strtol((const char[]){escape[1], escape[2], '\0'}, NULL, 16);
+		len = catalog_utf8_next(bytes, count, &character);
+		if (len > 0 && character >= ' ') {
+			memcpy(text, bytes, (size_t)len);
+			text += len;
+			at += 3 * (size_t)len;
+		} else {
+			*text++ = *at++;
+		}
+	}
+	*text = '\0';
+}
+
+static bool check_verbatim(const struct search *search, const char *property, const char *text)
+{
+	if (search->lower != NULL &&
+	    catalog_casefold_find(text, search->lower, &(size_t){0}) == NULL)
 		return false;
 	if (search->visit != NULL)
 		search->visit(search->arg, property, text);
 	return true;
 }
 
-static size_t walk(const struct search *search, const char *property,
-		   const struct catalog_value *value, bool reads_keys)
+static bool check(struct search *search, const char *property, const char *text)
+{
+	bool is_found = text != NULL && check_verbatim(search, property, text);
+	char *decoded;
+
+	if (text == NULL || (is_found && search->lower != NULL) || strchr(text, '%') == NULL)
+		return is_found;
+	decoded = strdup(text);
+	if (decoded == NULL) {
+		search->error = -ENOMEM;
+		return true;
+	}
+	decode(decoded);
+	is_found = check_verbatim(search, property, decoded);
+	free(decoded);
+	return is_found;
+}
+
+static size_t walk(struct search *search, const char *property, const struct catalog_value *value,
+		   bool reads_keys)
 {
 	size_t count = check(search, property, catalog_value_text(value));
 	char digits[24];
@@ -65,6 +114,25 @@ void catalog_mention_texts(const char *property, const struct catalog_value *val
 		   has_free_keys(property));
 }
 
+/* Remove the words that still have the text, which are links that encode it. */
+static void remove_words(struct search *search, char *text)
+{
+	char *end = text;
+
+	for (char separator = ' '; separator != '\0';) {
+		size_t len = strcspn(text, " \n");
+
+		separator = text[len];
+		text[len] = '\0';
+		if (!check(search, NULL, text)) {
+			memmove(end, text, len);
+			end += len;
+		}
+		*end++ = separator;
+		text += len + 1;
+	}
+}
+
 /* This and replace() return NULL if nothing remains. */
 static struct catalog_value *replace_text(struct search *search, const char *text)
 {
@@ -82,6 +150,7 @@ static struct catalog_value *replace_text(struct search *search, const char *tex
 		r = catalog_buffer_print(&out, "%.*s%s", (int)(at - text), text,
 					 search->replacement);
 	if (r == 0 && (r = catalog_buffer_append(&out, text, strlen(text) + 1)) == 0) {
+		remove_words(search, (char *)out.bytes);
 		text = (const char *)out.bytes + strspn((const char *)out.bytes, " \n");
 		for (len = strlen(text); len > 0 && strchr(" \n", text[len - 1]) != NULL;)
 			len--;

@@ -1,7 +1,7 @@
 /* catalog/model/mention.h - finds and replaces a text in all fields of a listing.
  *
  * lower is the text as catalog_casefold_write() gives it.  Strings, integers and the keys below
- * "extra" and "original" are searched.  Pure functions.
+ * "extra" and "original" are searched, also with their percent-encoding decoded.  Pure functions.
  */
 #ifndef CATALOG_MODEL_MENTION_H
 #define CATALOG_MODEL_MENTION_H
@@ -21,8 +21,8 @@ void catalog_mention_texts(const char *property, const struct catalog_value *val
 
 /* A copy of a listing with the text replaced.  If replacement is "", a URL or email address
  * is removed entirely, because the rest would name something else.  So are integers, the
- * members whose key has the text, and values that become empty.  The caller owns the result and
- * must check it; NULL when out of memory. */
+ * members whose key has the text, and values that become empty.  A link that encodes the text is
+ * always removed.  The caller owns the result and must check it; NULL when out of memory. */
 struct catalog_value *catalog_mention_replace(const struct catalog_value *listing,
 					      const char *lower, const char *replacement);
 

@@ -155,13 +155,14 @@ def test_removed_personal_data(site: Site, ann: Browser, ben: Browser) -> None:
         return sorted(key for key, listing in listings(site).items() if "quill" in json.dumps(listing).lower())
 
     heading = "ID,Title,Description,Access rights,Keywords,Link,Desk\n"
-    rows = "1,Farms,Ask Zoë Quill,,,,\n3,Poems,By Zoë Quill,,,,\n" + "".join(f"{n},Herd {n},Cattle,,,,\n" for n in "245")
+    rows = "1,Farms,Ask Zoë Quill,,,,\n3,Poems,By Zoë Quill,,,,\n"
+    rows += "".join(f"{number},Herd {number},Cattle,,,,\n" for number in "245")
     run(site, "farms", heading + rows, "list.csv", "--map", "Desk=extra")
     site.fedcat("backup", site.work / "before")
     remove("cattle").submit("Discard the draft", follow=False)
-    publish(ben.get(remove("quill").path))
+    publish(ben.get(remove("zoë quill").path))
     rows = ("1,Farms,Ask Zoë Quill,,,,\n3,Poems,Written by Zoë Quill,,,,\n2,Herd 2,ZOË  QUILL counts,restricted,,,\n"
-            "4,Herd 4,Cattle,,Quill,,Zoë Quill's\n5,Herd 5,Cattle,,,https://example.org/quill.csv,\n"
+            "4,Herd 4,Cattle,,Zoë Quill,,Zoë Quill's\n5,Herd 5,Cattle,,,https://example.org/Zo%C3%AB%20Quill.csv,\n"
             "6,Wells,See Zoë Quill,,,,\n7,Pens,For cattle,,,,\n")
     for _ in range(2):
         run(site, "farms", heading + rows, "list.csv", "--yes")

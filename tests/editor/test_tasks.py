@@ -71,6 +71,11 @@ def test_removal_leaves_a_valid_listing(site: Site, user: Browser) -> None:
                           contactPoint={"fn": "Desk", "hasEmail": "mailto:okoro@example.org"})])
     confirm(find(user, "okoro").submit(REVIEW), 0)
     assert stored(site, "solo") == {"identifier": ["solo"], "title": {"und": "…"}, "contact": [{"name": "Desk"}]}
+    link = "https://example.org/In%C3%A9s%20Vidal.pdf"
+    site.publish([dataset("solo", description=f"Covers 5%ab of farms. See {link}\nor the desk.", landingPage=link)])
+    confirm(find(user, "inés vidal").submit(REVIEW, {"replacement": "the desk"}), 0)
+    assert list(stored(site, "solo")["description"].values()) == ["Covers 5%ab of farms. See \nor the desk."]
+    assert "Vidal" not in str(stored(site, "solo")) and "No datasets were found" in find(user, "vidal").text
 
 
 def test_lacking(site: Site, user: Browser) -> None:

@@ -28,9 +28,9 @@ static int store_and_load(struct catalog_txn *txn, void *arg)
 static void make_text(unsigned *seed, int count, char ret_text[TEXT_BYTES])
 {
 	/* U+023A grows by a byte in lower case. */
-	static const char *const parts[] = {"a",       "A",      "b",      " ",
-					    "\n",      "\u00a0", "\u3000", "\u00cb",
-					    "e\u0308", "\uff22", "\u023a", "\u2c65"};
+	static const char *const parts[] = {
+		"a",       "A",      "b",      " ",      "\n",  "\u00a0", "\u3000", "\u00cb",
+		"e\u0308", "\uff22", "\u023a", "\u2c65", "%C3", "%AB",    "%20",    "%"};
 	size_t len = 0;
 
 	for (int i = 0; i < count; i++)
