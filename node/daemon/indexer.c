@@ -149,7 +149,8 @@ static void run(void *arg)
 		return;
 	if (rebuild || untidy)
 		indexer->outcome = catalog_store_write(indexer->options.store, step, indexer);
-	else
+	/* Also after a merge, because a node that keeps receiving changes is never tidy here. */
+	if (!indexer->more)
 		give_back(indexer);
 }
 
