@@ -238,11 +238,13 @@ def upgrade(server: Server) -> None:
 
 
 def set_up_after_upgrade(server: Server) -> None:
-    """`setup` keeps the operator's files, and lists the changes that they need.  Make those, and repeat it."""
-    before = server.run(f"{KEYS}; {SETTINGS}")
+    """`setup` adds only the mail settings to the operator's files, and lists the other changes.  Make those."""
+    files = f"{KEYS}; cat {NODE}/config /etc/caddy/Caddyfile {NODE}/editor/config"
+    before = server.run(files)
     steps = json.loads(server.run(f"{SETUP} --json"))["next"]
     print(*steps, sep="\n")
-    assert server.run(f"{KEYS}; {SETTINGS}") == before
+    after = server.run(files)
+    assert re.fullmatch(re.escape(before) + r"(mail-.*\n)+", after) and "mail-user = catalogue\n" in after, after
     server.run(": >/etc/caddy/Caddyfile")
     for path in (f"{NODE}/config", f"{NODE}/editor/config", "/etc/caddy/Caddyfile"):
         [lines] = [step.partition("\n\n")[2] for step in steps if step.startswith(path)]
