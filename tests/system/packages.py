@@ -1,4 +1,4 @@
-"""Build fedcat's Debian packages, and a release directory, unless FEDCAT_PACKAGE and FEDCAT_RELEASE name existing ones.
+"""Build fedcat's Debian packages, and a release directory, unless TEST_PACKAGE and TEST_RELEASE name existing ones.
 
 The packages of earlier releases are built from the git history, and kept as build-releases/COMMIT.deb.
 """
@@ -28,7 +28,7 @@ def build(source: Path) -> Path:
 
 @functools.cache
 def current() -> Path:
-    return Path(os.environ.get("FEDCAT_PACKAGE") or build(TOP))
+    return Path(os.environ.get("TEST_PACKAGE") or build(TOP))
 
 
 def released(version: str) -> Path:
@@ -83,7 +83,7 @@ def keyring(*names: str) -> Iterator[dict[str, str]]:
 @functools.cache
 def release() -> tuple[Path, Path]:
     """Return a release of the source tree, and the clone that it was built from.  Both are kept for other tests."""
-    if given := os.environ.get("FEDCAT_RELEASE"):
+    if given := os.environ.get("TEST_RELEASE"):
         return Path(given).resolve(), TOP
     WORK.mkdir(exist_ok=True)
     directory, source = WORK / "test-release", WORK / "test-source"
