@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import pathlib
 import re
 import shutil
@@ -36,6 +37,8 @@ def sign_in(site: Site, name: str, password: str = PASSWORD) -> str:
 
 
 def main() -> None:
+    # AddressSanitizer would otherwise keep up to 256 MB of freed memory.
+    os.environ["ASAN_OPTIONS"] = "quarantine_size_mb=1:" + os.environ.get("ASAN_OPTIONS", "")
     members = [f"m{number}" for number in range(1, COUNT)]
     with Host() as site:
         ask(site.dir, *({"op": "host-add", "member": member} for member in [*members, "newcomer"]), path="control.sock")
