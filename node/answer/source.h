@@ -52,7 +52,7 @@
  *               Without a name, the rows are those of a plain run, and the salt is ""
  * source-hold   {name, [hold: [id]], [release: [id]]} -> {}.  Withdraws nothing
  * source-commit {[source: settings], [rows: [row]], [phrase]} -> {}.  For a draft that signs
- * nothing. phrase is a fingerprint of node/source/phrase.h, which the gate treats as erased
+ *               nothing.  The gate treats the text of phrase (node/source/phrase.h) as erased
  *
  * With "source": settings, other requests change as follows.  Ids always include the prefix.
  *
