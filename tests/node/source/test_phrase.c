@@ -89,10 +89,43 @@ static void test_a_fingerprint_matches_as_the_search_does(void **state)
 	scratch_remove(dir);
 }
 
+static int fill(struct catalog_txn *txn, void *arg)
+{
+	const struct catalog_span mark = {(const uint8_t *)"", 1};
+	char digits[NODE_PHRASE_TEXT_BYTES];
+
+	(void)arg;
+	for (int i = 1; i < NODE_PHRASE_STORED_MAX; i++) {
+		(void)snprintf(digits, sizeof digits, "%0*d", NODE_PHRASE_TEXT_BYTES - 1, i);
+		assert_int_equal(
+			node_source_store_write(txn, 0, NODE_SOURCE_ERASED_PHRASE, digits, mark),
+			0);
+	}
+	assert_int_equal(node_phrase_fingerprint("", digits), -EINVAL);
+	assert_int_equal(node_phrase_fingerprint("the last", digits), 0);
+	assert_int_equal(node_phrase_store(txn, 0, digits), 0);
+	assert_int_equal(node_phrase_store(txn, 0, digits), 0); /* a repeated attempt */
+	assert_int_equal(node_phrase_fingerprint("one more", digits), 0);
+	assert_int_equal(node_phrase_store(txn, 1, digits), 0);
+	return node_phrase_store(txn, 0, digits);
+}
+
+static void test_each_log_has_a_limit(void **state)
+{
+	char dir[SCRATCH_BYTES];
+	struct catalog_store *store = scratch_store(dir, 1);
+
+	(void)state;
+	assert_int_equal(catalog_store_write(store, fill, NULL), -E2BIG);
+	catalog_store_close(store);
+	scratch_remove(dir);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_fingerprint_matches_as_the_search_does),
+		cmocka_unit_test(test_each_log_has_a_limit),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
