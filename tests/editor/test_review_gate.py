@@ -183,6 +183,10 @@ def test_removed_personal_data(site: Site, ann: Browser, ben: Browser) -> None:
     assert mentions() == ["3", "6"] and "Ask" in str(listings(site)["6"])
     run(site, "other", table("Zoë Quill's maps"))
     assert "removed as personal data" in site.fedcat("source", "show", "other").stdout and len(mentions()) == 2
+    for more in ({}, {"Zoë Quill's note": "Checked", "description": "Daily"}):
+        record = {"identifier": "rain", "title": "Rain", "description": "Hourly", **more}
+        run(site, "rain", json.dumps({"dataset": [record]}), "data.json")
+    assert "Daily" in str(listings(site)[titled(site, "Rain")[0]]) and len(mentions()) == 2
 
 
 def test_reworded_erased_text(site: Site, ann: Browser, ben: Browser) -> None:
