@@ -141,6 +141,8 @@ libtools_a_SOURCES = \
 	%D%/command/publish/via_log.c %D%/command/publish/via_log.h \
 	%D%/command/publish/via_state.c %D%/command/publish/via_state.h \
 	%D%/command/publish/revoked.c %D%/command/publish/revoked.h \
+	%D%/command/publish/publish_dialogue.c %D%/command/publish/publish_dialogue.h \
+	%D%/command/publish/publish_renamed.c %D%/command/publish/publish_renamed.h \
 	%D%/command/publish/publish_layout.c %D%/command/publish/publish_layout.h \
 	%D%/command/publish/publish_named.c %D%/command/publish/publish_named.h \
 	%D%/command/publish/source.c %D%/command/publish/source.h \
@@ -177,7 +179,6 @@ libtools_a_SOURCES = \
 	%D%/command/signing.c %D%/command/signing.h \
 	%D%/command/table.c %D%/command/table.h \
 	%D%/command/terminal.c %D%/command/terminal.h \
-	%D%/source/accepted.c %D%/source/accepted.h \
 	%D%/web/web_options.c %D%/web/web_options.h \
 	%D%/web/address.c %D%/web/address.h \
 	%D%/harvest/response.c %D%/harvest/response.h \

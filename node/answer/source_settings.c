@@ -72,6 +72,9 @@ static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {
 	{"retired", CATALOG_VALUE_LIST, OPTIONAL, 0},
 	{"empty", CATALOG_VALUE_LIST, OPTIONAL, 0},
 	{"lost", CATALOG_VALUE_LIST, OPTIONAL, 0},
+	{"missing", CATALOG_VALUE_LIST, OPTIONAL, 0},
+	{"waiting", CATALOG_VALUE_LIST, OPTIONAL, 0},
+	{"meanings", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"positions", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"several", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"grouped", CATALOG_VALUE_BOOL, OPTIONAL, 0},
@@ -134,6 +137,7 @@ static int check_layout(const struct catalog_value *layout, struct node_error *e
 			are_texts(catalog_value_get(layout, "retired")) &&
 			are_texts(catalog_value_get(layout, "empty")) &&
 			are_texts(catalog_value_get(layout, "lost")) &&
+			are_texts(catalog_value_get(layout, "waiting")) &&
 			are_texts(catalog_value_get(accepted, "public")) &&
 			are_texts(catalog_value_get(accepted, "private")) &&
 			are_texts(catalog_value_get(visibility, "public")) &&

@@ -12,6 +12,7 @@
 #include "catalog/base/value_get.h"
 #include "node/source/erased.h"
 #include "node/source/index.h"
+#include "node/source/layout.h"
 #include "node/source/source.h"
 
 #define KEY_HEAD_BYTES 5 /* the log and the part */
@@ -52,7 +53,8 @@ static const struct catalog_value *columns_of(const struct catalog_value *settin
 	return catalog_value_get(catalog_value_get(settings, "layout"), "columns");
 }
 
-/* Omit the columns that `from` omits, and report those that `own` does not. */
+/* Omit the columns that `from` omits, and report those that `own` does not.  Its
+ * restricting meanings apply too. */
 static int add_omitted(const struct item *item, const struct catalog_value *from,
 		       const struct catalog_value *own, struct catalog_value *settings)
 {
@@ -80,6 +82,8 @@ static int add_omitted(const struct item *item, const struct catalog_value *from
 			catalog_map_put(&r, columns, key, catalog_value_new_string(target));
 	}
 	catalog_map_put(&r, layout, "columns", columns);
+	if (r == 0)
+		r = node_layout_keep_meanings(layout, catalog_value_get(from, "layout"));
 	catalog_map_put(&r, settings, "layout", layout);
 	return r;
 }

@@ -121,7 +121,7 @@ int node_reader_facts_take(struct node_reader_in *in, struct catalog_reader_fact
 		fact.values[i].text = take_text(in);
 		fact.values[i].rows = node_reader_wire_number(in, INT64_MAX);
 		fact.values[i].verdict = (enum catalog_reader_verdict)node_reader_wire_number(
-			in, CATALOG_READER_VERDICT_EXEMPT);
+			in, CATALOG_READER_VERDICT_SYNONYM);
 	}
 	if (!node_reader_wire_is_done(in))
 		return -EBADMSG;

@@ -13,7 +13,8 @@ static struct catalog_value *make_values(const struct catalog_reader_fact *fact,
 					       [CATALOG_READER_VERDICT_PUBLIC] = "public",
 					       [CATALOG_READER_VERDICT_PRIVATE] = "private",
 					       [CATALOG_READER_VERDICT_ACCEPTABLE] = "acceptable",
-					       [CATALOG_READER_VERDICT_EXEMPT] = "exempt"};
+					       [CATALOG_READER_VERDICT_EXEMPT] = "exempt",
+					       [CATALOG_READER_VERDICT_SYNONYM] = "synonym"};
 	struct catalog_value *values = catalog_value_new_list();
 
 	for (size_t i = 0; i < fact->value_count; i++) {
@@ -51,6 +52,8 @@ static struct catalog_value *make_column(const struct catalog_reader_fact *fact,
 	if (fact->proposed != NULL && fact->proposed[0] != '\0')
 		catalog_map_text(&column, "proposed", fact->proposed);
 	catalog_map_bool(&column, "names", fact->has_names);
+	if (fact->use == CATALOG_READER_FACT_IGNORED)
+		catalog_map_optional(&column, "recognised", fact->property);
 	catalog_map_text(&column, "language", fact->language);
 	catalog_map_bool(&column, "mapped", fact->is_mapped);
 	catalog_map_bool(&column, "guessed", fact->is_guessed);

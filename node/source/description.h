@@ -18,6 +18,7 @@
  * The tables and columns of data contracts are columns too.  They have `grant`, the target that
  * publishes them, `about`, `table` and `personal`, and their sheet is the contract's title.
  *
+ * An omitted column has `recognised`, the target that its heading suggests.
  * Only columns of the first table have a position, from 1.
  * A column's key is its name in a layout.  Its target is a property, "extra" or "omit"; its order
  * is "day", "month", "year" or "unclear", or absent.  Its values are [{value, rows, verdict}],

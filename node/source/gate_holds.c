@@ -8,6 +8,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "node/source/erased.h"
 #include "node/source/gate.h"
 #include "node/source/index.h"
@@ -58,6 +59,34 @@ static const char *next_lost(const struct node_source_step *step, size_t *cursor
 	return NULL;
 }
 
+static const struct catalog_value *waiting_of(const struct node_source_step *step)
+{
+	return catalog_value_get(catalog_value_get(step->source->settings, "layout"), "waiting");
+}
+
+/* Keep the value of a property whose column is missing.  Other columns may still give terms, or
+ * members of a map. */
+static void keep_waiting(int *error, struct catalog_value *record, const char *key,
+			 const struct catalog_value *old)
+{
+	struct catalog_value *own = catalog_value_take(record, key);
+	const char *name;
+
+	if (own == NULL || (catalog_value_type(old) != CATALOG_VALUE_MAP &&
+			    !catalog_one_of_words(key, "accessRights " NODE_GATE_TERMS))) {
+		catalog_value_free(own);
+		own = catalog_value_clone(old);
+	}
+	for (size_t i = 0;
+	     catalog_value_type(own) == CATALOG_VALUE_MAP && i < catalog_value_count(old); i++) {
+		const struct catalog_value *member = catalog_value_at(old, i, &name);
+
+		if (catalog_value_get(own, name) == NULL)
+			catalog_map_put(error, own, name, catalog_value_clone(member));
+	}
+	catalog_map_put(error, record, key, own);
+}
+
 struct catalog_value *node_gate_holds_keep_lost(int *error, const struct node_source_step *step,
 						const struct catalog_value *listing)
 {
@@ -74,6 +103,14 @@ struct catalog_value *node_gate_holds_keep_lost(int *error, const struct node_so
 						   catalog_value_clone(node_gate_record_of(step)));
 		if (value != NULL)
 			catalog_map_put(error, record, key, catalog_value_clone(value));
+	}
+	for (size_t i = 0; *error == 0 && i < catalog_value_count(waiting_of(step)); i++) {
+		key = catalog_value_text(catalog_value_at(waiting_of(step), i, NULL));
+		if (record == NULL)
+			record = catalog_map_check(error,
+						   catalog_value_clone(node_gate_record_of(step)));
+		if (record != NULL && catalog_value_get(listing, key) != NULL)
+			keep_waiting(error, record, key, catalog_value_get(listing, key));
 	}
 	return record;
 }
@@ -293,7 +330,8 @@ int node_gate_holds_check(struct node_source_step *step)
 	bool has_source = step->source->settings != NULL;
 	struct search search = {.step = step, .like = step->id};
 	struct node_base base = {0};
-	bool lacks_terms = next_lost(step, &(size_t){0}) != NULL;
+	bool lacks_terms = next_lost(step, &(size_t){0}) != NULL ||
+			   catalog_values_contain_text(waiting_of(step), "terms");
 	int r = 0;
 
 	if (step->state.is_listed && !decision->merged.has_edits && !lacks_terms)

@@ -1,29 +1,25 @@
 /* node/source/layout.h - the stored decisions about how a source's file is read.
  *
- * A layout is a map, all of whose members are optional:
+ * A layout is stored and reported as a map, all of whose members are optional:
  *
- *   sheet, encoding, date_order, language, mapping   as the reader's options
- *   sheets, known_sheets, heading_row, group       see shape.h
- *   columns      {KEY: "title@fr" | ... | "extra" | "omit"}; other columns are not published
- *   visibility   {column: KEY, public: [value], private: [value]}; other values hold their rows
- *   holds        [KEY]: further columns, such as "Confidential?", that hold the rows they mark
- *   accepted     {public: ["KEY=value"], private: [...], complete}: for `holds`; any value that is
- *                not public holds its row.  Without `complete`, see accepted.h
- *   added        [KEY]: mapped later and not in `holds`; they hold rows as unlisted columns do. The
- *                reader receives them as "?KEY" in hold_columns
- *   retired      [KEY]: gave terms or withheld rows, and have no successor.  While one is missing,
- *                a new heading stops the run.  The reader receives them as "!KEY"
- *   empty        [KEY]: had no values, so the editor asks when they get one.  The omitted ones hold
- *                rows as `added` columns do
- *   lost         [property]: its column of terms or access has gone.  Until a column or default
- *                gives it, listings keep their values and new rows are held
- *   positions    {KEY: its index when the last column was added}
- *   several      true: the input has several tables, each of which may lack columns
- *   open         true: unlisted columns are read as by plain `publish`
+ *   sheet, encoding, date_order, language, mapping, rows   as the reader's options
+ *   sheets, known_sheets, heading_row, group               see shape.h
+ *   several, grouped, open, lost, waiting                  see struct node_layout
+ *   columns, headings, positions   {KEY: ...}; see struct node_layout_column
+ *   added, retired, empty, missing [KEY]: the states of columns
+ *   visibility   {column: KEY, public: [value], private: [value]}
+ *   holds        [KEY]
+ *   accepted     {public: ["KEY=value"], private: [...], complete}: the values of `holds`
+ *   meanings     {salt, values: {KEY: {value: terms}}, hashes: {KEY: {hash: terms}}}
  *
- * For a new source, read the file with an open layout or none, propose a layout from the
- * description, have it confirmed, and read the file again with it.  If a column on which the layout
- * depends is missing, the reader describes the table and fails before its first record.
+ * For example, {"columns": {"name": "title", "class": "omit"}, "holds": ["class"], "accepted":
+ * {"private": ["class=Secret"]}, "meanings": {"values": {"class": {"Paid": {"access":
+ * "request"}}}}} publishes titles, leaves out secret rows, and offers paid ones on request.
+ *
+ * Only the planner (plan.h) changes a layout, in its decoded form.  Invariants:
+ *   - Decoding and encoding changes nothing, so an upgrade rewrites no source.
+ *   - At most one column is the visibility column.
+ *   - `meanings` has no text of a published column, because an erasure would not reach it.
  *
  * A `heading` argument is a heading or a key.  Functions that return int return 0 or -ENOMEM.
  */
@@ -37,69 +33,146 @@
 #define NODE_LAYOUT_KEY_BYTES (CATALOG_HEADING_BYTES_MAX + 12)
 #define NODE_LAYOUT_MATCH_MIN 60 /* the score from which a source is worth suggesting */
 
+enum node_layout_meaning {
+	NODE_LAYOUT_UNANSWERED,
+	NODE_LAYOUT_ACCEPTED, /* no effect, but in `holds` a word such as "Secret" still waits */
+	NODE_LAYOUT_TERMS,    /* without any terms, it has no effect */
+	NODE_LAYOUT_PRIVATE,  /* the row is not published, and its listing is withdrawn */
+};
+
+struct node_layout_value {
+	struct node_layout_value *next;
+	const char *text; /* of the cell, or its hash */
+	bool is_hash;
+	enum node_layout_meaning meaning;
+	const struct catalog_value *terms; /* a part of the map of catalog/vocabulary/terms.h */
+};
+
+/* What a value without a meaning does to its rows. */
+enum node_layout_role {
+	NODE_LAYOUT_PLAIN,      /* nothing */
+	NODE_LAYOUT_HOLDS,      /* they wait, unless it is a date of publication or embargo */
+	NODE_LAYOUT_VISIBILITY, /* they wait */
+};
+
+enum node_layout_state {
+	NODE_LAYOUT_ADDED,   /* mapped later; it holds rows as an unlisted column does */
+	NODE_LAYOUT_RETIRED, /* it restricted, and has no successor: a new heading stops the run */
+	NODE_LAYOUT_EMPTY,   /* it had no values, so the editor asks when it gets one */
+	NODE_LAYOUT_MISSING, /* the latest file lacked it, and the rest of that file was read */
+	NODE_LAYOUT_STATES
+};
+
+struct node_layout_column {
+	struct node_layout_column *next;
+	const char *key;
+	const char *target;  /* "title@fr", ..., "extra" or "omit"; "" if it is not listed */
+	const char *heading; /* as a file spelled it; "" if unknown */
+	int64_t position;    /* its index when the last column was added, or -1 */
+	enum node_layout_role role;
+	bool is[NODE_LAYOUT_STATES];
+	struct node_layout_value *values;
+
+	/* The planner's notes, which are not stored. */
+	const struct catalog_value *described; /* in all sheets; NULL if the file lacks it */
+	const char *answer;                    /* about its target, or NULL */
+	bool has_values;                       /* in the file */
+	bool is_ignored;                       /* an answer says that it does not decide */
+	bool is_proposed;                      /* it decides, although no answer says so */
+	bool hides;                            /* it decides only because it is omitted */
+};
+
+struct node_layout {
+	/* The members that are not about single columns, among them:
+	 *   open      unlisted columns are read as by plain `publish`
+	 *   several   the input has several tables, each of which may lack columns
+	 *   grouped   adjacent rows with one title may be the files of a dataset
+	 *   lost      [property]: its column of terms has gone.  Until a column or default gives
+	 *             it, listings keep their values and new rows wait
+	 *   waiting   [property]: its column is missing, and nobody has answered that question.
+	 *             Listings keep their values.  With the item "terms", new rows wait */
+	struct catalog_value *settings;
+	struct node_layout_column *columns;
+	const char *salt; /* of the hashes */
+	bool is_complete; /* false in layouts of version 0.4.0, which accepted no values */
+	int error;        /* once it is set, changes are lost and encoding fails */
+	const struct catalog_value *origin; /* the decoded map */
+	struct node_layout_block *blocks;
+	struct node_layout_column spare;
+};
+
+/* Decode a map (may be NULL), which must outlive the layout.  Close the layout in any case. */
+void node_layout_decode(const struct catalog_value *map, struct node_layout *layout);
+void node_layout_close(struct node_layout *layout);
+
+/* The caller owns the map; NULL when out of memory. */
+struct catalog_value *node_layout_encode(const struct node_layout *layout);
+
+/* Write the columns back to the map that was decoded, and close the layout. */
+int node_layout_store(struct node_layout *layout, struct catalog_value *map);
+
+/* Copy a text for the lifetime of the layout. */
+const char *node_layout_copy(struct node_layout *layout, const char *text, size_t len);
+
+/* Find a column, and add an unlisted one if there is none. */
+struct node_layout_column *node_layout_column(struct node_layout *layout, const char *heading);
+
+/* The entry for a cell, which is "" if it is empty.  Case is ignored.  Never NULL. */
+const struct node_layout_value *node_layout_value(const struct node_layout *layout,
+						  const struct node_layout_column *column,
+						  const char *text);
+
+/* Give a cell a meaning.  Its text and terms are borrowed. */
+void node_layout_set_value(struct node_layout *layout, struct node_layout_column *column,
+			   struct node_layout_value given);
+
+/* Whether a meaning withholds rows or restricts their use. */
+bool node_layout_restricts(const struct node_layout_value *value);
+
+/* Whether a meaning has more terms than a person chooses for a single value. */
+bool node_layout_is_saved_terms(const struct catalog_value *terms);
+
+/* Set a target, which is copied.  As in --map, "none" omits the column and stops it from deciding,
+ * "visibility" omits it and gives it that role, and "" removes it from the layout. */
+void node_layout_set_target(struct node_layout *layout, struct node_layout_column *column,
+			    const char *target);
+
+/* Set a role.  The previous visibility column loses its role and its values. */
+void node_layout_set_role(struct node_layout *layout, struct node_layout_column *column,
+			  enum node_layout_role role);
+
+/* --- the stored form -------------------------------------------------------------------------- */
+
 /* Whether a layout lists its columns and publishes no others. */
 bool node_layout_is_closed(const struct catalog_value *layout);
 
 /* The target of a column, borrowed; NULL if the layout does not list it. */
 const char *node_layout_target(const struct catalog_value *layout, const char *heading);
 
-/* Set the target of a column.  As in --map, "none" omits it and stops it from withholding rows, and
- * "visibility" omits it and makes it the visibility column. */
-int node_layout_set_column(struct catalog_value *layout, const char *heading, const char *target);
+/* The heading to show for a key; the key itself (may be NULL) if none is stored. */
+const char *node_layout_heading(const struct catalog_value *layout, const char *key);
 
-/* Likewise for --map, where nobody is asked whether a new column holds rows: it goes on doing so.
- */
-int node_layout_map(struct catalog_value *layout, const char *heading, const char *target);
+/* Apply node_layout_set_target(). */
+int node_layout_set_column(struct catalog_value *map, const char *heading, const char *target);
 
-/* Remove each stored column that a file lacks if layout gives its target to a new column. */
-int node_layout_replace(struct catalog_value *layout, const struct catalog_value *stored,
-			const struct catalog_value *description);
-
-/* Add to `retired` the columns that restrict in stored, but no longer in layout. */
-int node_layout_retire(struct catalog_value *layout, const struct catalog_value *stored);
-
-/* Add an item to `empty` or `lost`, or remove it.  A list without items is dropped. */
-int node_layout_set_listed(struct catalog_value *layout, const char *list, const char *item,
-			   bool is_listed);
+/* Add the restricting meanings of another state of the same layout. */
+int node_layout_keep_meanings(struct catalog_value *map, const struct catalog_value *from);
 
 /* Whether a column gives a property, in any language. */
 bool node_layout_gives(const struct catalog_value *layout, const char *property);
 
-/* Whether a layout omits a column or withholds rows. */
+/* Whether a layout omits a column or has a column that decides. */
 bool node_layout_withholds(const struct catalog_value *layout);
 
 /* Whether a described file may have a column. */
 bool node_layout_describes(const struct catalog_value *description, const char *heading);
 
-/* Select the visibility column, or none if heading is NULL.  Another column's values are dropped.
- */
-int node_layout_set_visibility(struct catalog_value *layout, const char *heading);
-
-/* Decide a value of the visibility column or, without one, of all `holds`.  "HEADING=value" selects
- * a column, which then holds rows.  Also returns -ENOENT if no column withholds rows. */
-int node_layout_set_value(struct catalog_value *layout, const char *value, bool is_public);
-
-/* Decide a value of the visibility column, unless it is decided already. */
-int node_layout_default_value(struct catalog_value *layout, const char *value, bool is_public);
-
-/* Add a column to `holds`, or remove it. */
-int node_layout_set_hold(struct catalog_value *layout, const char *heading, bool holds);
-
-/* Decide one value of a column in `holds`, or set `complete`. */
-int node_layout_accept(struct catalog_value *layout, const char *key, const char *value,
-		       bool is_public);
-int node_layout_set_complete(struct catalog_value *layout);
-
-/* The decision on a described value of a column in `holds`: "public", "private" or "undecided".  It
- * is "" for other columns, and for values that need no decision. */
-const char *node_layout_verdict(const struct catalog_value *layout, const char *key,
-				const struct catalog_value *value);
+/* The percentage of columns that a layout and a file share; 0 if either has none. */
+unsigned node_layout_match(const struct catalog_value *layout,
+			   const struct catalog_value *description);
 
 /* The key of a heading; the result is heading, key or a constant. */
 const char *node_layout_key(const char *heading, char key[NODE_LAYOUT_KEY_BYTES]);
-
-/* Whether a column with this heading can have the key. */
-bool node_layout_has_key(const char *heading, const char *key);
 
 /* The memory behind the reader's options; {0} is empty. */
 struct node_layout_options {
@@ -112,28 +185,5 @@ struct node_layout_options {
 int node_layout_apply(const struct catalog_value *layout, struct node_layout_options *storage,
 		      struct catalog_reader_options *options);
 void node_layout_options_close(struct node_layout_options *storage);
-
-/* Compare a layout with the description of a file that was read with it:
- *
- *   new_columns   [heading]
- *   new_sheets    [name]
- *   unmatched_columns [KEY]: omitted, but neither in this file nor known from an earlier one
- *   new_values    [{column, value, rows}]
- *   missing       [{column: KEY, role: "identifier" | "title" | "visibility" | "hold" |
- *                 "published"}]
- *
- * The caller owns the result; NULL when out of memory. */
-struct catalog_value *node_layout_changes(const struct catalog_value *layout,
-					  const struct catalog_value *description);
-
-/* The percentage of columns that a layout and a file share; 0 if either has none. */
-unsigned node_layout_match(const struct catalog_value *layout,
-			   const struct catalog_value *description);
-
-/* Store how a file spells the headings of the layout's columns.  Returns 0, -ENOMEM. */
-int node_layout_add_headings(struct catalog_value *layout, const struct catalog_value *description);
-
-/* The heading to show for a key; the key itself (may be NULL) if none is stored. */
-const char *node_layout_heading(const struct catalog_value *layout, const char *key);
 
 #endif

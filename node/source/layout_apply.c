@@ -5,7 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
+#include "catalog/reader/core/meaning.h"
 #include "node/source/shape.h"
 
 static bool text_is(const struct catalog_value *map, const char *key, const char *text)
@@ -13,21 +15,73 @@ static bool text_is(const struct catalog_value *map, const char *key, const char
 	return strcmp(catalog_value_get_text(map, key), text) == 0;
 }
 
-static const char *text_at(const struct catalog_value *list, size_t i, const char **ret_key)
-{
-	const char *text = catalog_value_text(catalog_value_at(list, i, ret_key));
-
-	return text != NULL ? text : "";
-}
-
-static int append_list(struct catalog_buffer *texts, const struct catalog_value *list)
+/* Append the meanings of a column as in catalog/reader/core/meaning.h. */
+static int append_meanings(struct catalog_buffer *texts, const struct node_layout_column *column)
 {
 	int r = 0;
 
-	for (size_t i = 0; r == 0 && i < catalog_value_count(list); i++)
-		if (strchr(text_at(list, i, NULL), '\n') == NULL) /* it could match no cell */
-			r = catalog_buffer_print(texts, "%s\n", text_at(list, i, NULL));
-	return r == 0 ? catalog_buffer_append(texts, "", 1) : r;
+	for (const struct node_layout_value *v = column->values; r == 0 && v != NULL; v = v->next) {
+		if (strchr(v->text, '\n') != NULL) /* it could match no cell */
+			continue;
+		r = catalog_buffer_print(
+			texts, "%s%c%s\n%s", column->key, v->is_hash ? ':' : '=', v->text,
+			v->meaning == NODE_LAYOUT_TERMS     ? ""
+			: v->meaning == NODE_LAYOUT_PRIVATE ? CATALOG_READER_MEANING_PRIVATE
+							    : CATALOG_READER_MEANING_ACCEPTED);
+		if (r == 0 && v->meaning == NODE_LAYOUT_TERMS)
+			r = catalog_json_write(v->terms, CATALOG_JSON_COMPACT, texts);
+		if (r == 0)
+			r = catalog_buffer_append(texts, "\n", 1);
+	}
+	return r;
+}
+
+/* Append the lines of options->hold_columns for a column. */
+static int append_states(struct catalog_buffer *texts, const struct node_layout_column *column)
+{
+	const bool *is = column->is;
+	const struct {
+		const char *sign;
+		bool applies;
+	} lines[] = {{"", column->role == NODE_LAYOUT_HOLDS},
+		     {"?", is[NODE_LAYOUT_ADDED] ||
+				   (is[NODE_LAYOUT_EMPTY] && strcmp(column->target, "omit") == 0)},
+		     {"!", is[NODE_LAYOUT_RETIRED]},
+		     {"-", is[NODE_LAYOUT_MISSING]}};
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < sizeof lines / sizeof *lines; i++)
+		if (lines[i].applies)
+			r = catalog_buffer_print(texts, "%s%s\n", lines[i].sign, column->key);
+	return r;
+}
+
+static int append_target(struct catalog_buffer *texts, const struct node_layout_column *column)
+{
+	return column->target[0] == '\0'
+		       ? 0
+		       : catalog_buffer_print(texts, "%s=%s%c", column->key, column->target, '\0');
+}
+
+/* Append the meanings, the states and the targets, each followed by a NUL. */
+static int append_columns(struct catalog_buffer *texts, const struct catalog_value *map)
+{
+	static int (*const parts[])(struct catalog_buffer *, const struct node_layout_column *) = {
+		append_meanings, append_states, append_target};
+	struct node_layout layout;
+	int r;
+
+	node_layout_decode(map, &layout);
+	r = layout.error;
+	for (size_t i = 0; r == 0 && i < sizeof parts / sizeof *parts; i++) {
+		for (const struct node_layout_column *c = layout.columns; r == 0 && c != NULL;
+		     c = c->next)
+			r = parts[i](texts, c);
+		if (r == 0)
+			r = catalog_buffer_append(texts, "", 1);
+	}
+	node_layout_close(&layout);
+	return r;
 }
 
 static const char *next_text(const char **cursor)
@@ -49,10 +103,6 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 {
 	const struct catalog_value *columns = catalog_value_get(layout, "columns");
 	const struct catalog_value *visibility = catalog_value_get(layout, "visibility");
-	const struct catalog_value *accepted = catalog_value_get(layout, "accepted");
-	const struct catalog_value *added = catalog_value_get(layout, "added");
-	const struct catalog_value *retired = catalog_value_get(layout, "retired");
-	const struct catalog_value *empty = catalog_value_get(layout, "empty");
 	struct catalog_buffer *texts = &storage->texts;
 	size_t count = catalog_value_count(columns);
 	const char *cursor, *sheets, *known_sheets;
@@ -62,41 +112,18 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 	if (storage->maps == NULL ||
 	    node_shape_join(catalog_value_get(layout, "sheets"), texts) != 0 ||
 	    node_shape_join(catalog_value_get(layout, "known_sheets"), texts) != 0 ||
-	    append_list(texts, catalog_value_get(visibility, "public")) != 0 ||
-	    append_list(texts, catalog_value_get(visibility, "private")) != 0 ||
-	    append_list(texts, catalog_value_get(accepted, "public")) != 0 ||
-	    append_list(texts, catalog_value_get(accepted, "private")) != 0)
+	    append_columns(texts, layout) != 0)
 		return -ENOMEM;
-	for (size_t i = 0; i < catalog_value_count(added); i++)
-		if (catalog_buffer_print(texts, "?%s\n", text_at(added, i, NULL)) != 0)
-			return -ENOMEM;
-	for (size_t i = 0; i < catalog_value_count(empty); i++)
-		if (text_is(columns, text_at(empty, i, NULL), "omit") &&
-		    catalog_buffer_print(texts, "?%s\n", text_at(empty, i, NULL)) != 0)
-			return -ENOMEM;
-	for (size_t i = 0; i < catalog_value_count(retired); i++)
-		if (catalog_buffer_print(texts, "!%s\n", text_at(retired, i, NULL)) != 0)
-			return -ENOMEM;
-	if (append_list(texts, catalog_value_get(layout, "holds")) != 0)
-		return -ENOMEM;
-	for (size_t i = 0; i < count; i++) {
-		const char *heading, *target = text_at(columns, i, &heading);
-		char key[NODE_LAYOUT_KEY_BYTES];
-
-		if (catalog_buffer_print(texts, "%s=%s%c", node_layout_key(heading, key), target,
-					 '\0') != 0)
-			return -ENOMEM;
-	}
 	cursor = (const char *)texts->bytes;
 	sheets = next_text(&cursor);
 	known_sheets = next_text(&cursor);
-	options->public_values = next_text(&cursor);
-	options->private_values = next_text(&cursor);
-	options->accepted_cells = next_text(&cursor);
-	options->refused_cells = next_text(&cursor);
+	options->meanings = next_text(&cursor);
+	options->meanings_salt =
+		catalog_value_get_text(catalog_value_get(layout, "meanings"), "salt");
+	options->takes_synonyms = catalog_value_get(layout, "rows") != NULL;
 	options->hold_columns = next_text(&cursor);
-	for (size_t i = 0; i < count; i++)
-		storage->maps[i] = next_text(&cursor);
+	for (count = 0; *cursor != '\0'; count++)
+		storage->maps[count] = next_text(&cursor);
 	if (columns != NULL) {
 		options->maps = storage->maps;
 		options->map_count = count;
@@ -120,4 +147,11 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 	set_option(layout, "date_order", &options->date_order);
 	set_option(layout, "language", &options->default_language);
 	return 0;
+}
+
+void node_layout_options_close(struct node_layout_options *storage)
+{
+	catalog_buffer_close(&storage->texts);
+	free(storage->maps);
+	*storage = (struct node_layout_options){0};
 }

@@ -10,11 +10,14 @@
 
 static const struct kind {
 	const char *name, *answers;
-	bool has_subject;
+	bool has_subject, takes_others;
 } kinds[] = {
-	[NODE_QUESTION_CHANGE] = {"change", "accept refuse", true},
-	[NODE_QUESTION_ROW] = {"row", "accept refuse move", true},
-	[NODE_QUESTION_MISSING] = {"missing", "accept refuse", false},
+	[NODE_QUESTION_ROWS] = {"rows", "dataset file column data", false, false},
+	[NODE_QUESTION_COLUMN] = {"column", "extra omit decides", true, true},
+	[NODE_QUESTION_VALUE] = {"value", "open request listed private none", true, true},
+	[NODE_QUESTION_CHANGE] = {"change", "accept refuse", true, false},
+	[NODE_QUESTION_ROW] = {"row", "accept refuse move", true, false},
+	[NODE_QUESTION_MISSING] = {"missing", "accept refuse", false, false},
 };
 
 /* The first sentence applies whose kind and reason match, and whose {fields} the question has. */
@@ -22,6 +25,14 @@ static const struct sentence {
 	enum node_question_kind kind;
 	const char *reason, *text;
 } sentences[] = {
+	{NODE_QUESTION_ROWS, NULL, "The headings and the cells disagree about what one row is."},
+	{NODE_QUESTION_COLUMN, "missing", "The column \"{subject}\" is missing."},
+	{NODE_QUESTION_COLUMN, "terms",
+	 "The column \"{subject}\" is new and is about terms, so new rows are waiting."},
+	{NODE_QUESTION_COLUMN, "sheet", "The sheet \"{subject}\" is new, and is not published."},
+	{NODE_QUESTION_COLUMN, NULL, "The column \"{subject}\" is new, and is not published."},
+	{NODE_QUESTION_VALUE, NULL, "What does \"{now}\" in the column \"{property}\" mean?"},
+	{NODE_QUESTION_VALUE, NULL, "What does an empty cell in the column \"{property}\" mean?"},
 	{NODE_QUESTION_CHANGE, "absent",
 	 "The {label} was \"{was}\". The input now has \"{now}\", which states no known terms."},
 	{NODE_QUESTION_CHANGE, "absent",
@@ -153,7 +164,8 @@ int node_question_read_answer(const char *text, struct node_question_answer *ret
 		return node_error_set(ret_error, -EINVAL,
 				      "expected the name of a question and an answer, such as "
 				      "change:ID=accept");
-	if (strchr(equals, ' ') != NULL || !catalog_one_of_words(equals + 1, kind->answers))
+	if (!kind->takes_others &&
+	    (strchr(equals, ' ') != NULL || !catalog_one_of_words(equals + 1, kind->answers)))
 		return node_error_set(ret_error, -EINVAL, "the answers to this question are: %s",
 				      kind->answers);
 	ret_answer->kind = (enum node_question_kind)(kind - kinds);

@@ -19,8 +19,11 @@
 
 /* In the order in which questions are shown. */
 enum node_question_kind {
-	NODE_QUESTION_CHANGE, /* the subject is an id; each waiting property has its own question */
-	NODE_QUESTION_ROW,    /* an id */
+	NODE_QUESTION_ROWS,    /* what one row is; no subject */
+	NODE_QUESTION_COLUMN,  /* the subject is a heading or a sheet */
+	NODE_QUESTION_VALUE,   /* HEADING=VALUE */
+	NODE_QUESTION_CHANGE,  /* an id; each waiting property has its own question */
+	NODE_QUESTION_ROW,     /* an id */
 	NODE_QUESTION_MISSING, /* no subject */
 };
 
@@ -30,7 +33,7 @@ struct node_question {
 	const char *subject;
 	const char *title;     /* of the dataset */
 	const char *reason;    /* a word that selects the sentence; see question.c */
-	const char *property;  /* a path */
+	const char *property;  /* a path, or the heading of a column */
 	const char *label;     /* the property in plain words */
 	const char *was, *now; /* the published value and the input's, in plain words */
 	const char *like;      /* the id of a listing that the row resembles */
@@ -47,8 +50,8 @@ struct node_question_answer {
 /* Append a question to a list.  Returns 0, -ENOMEM. */
 int node_question_add(struct catalog_value *list, const struct node_question *question);
 
-/* Parse NAME=ANSWER at the last "=".  A name without a subject needs no colon.
- * Returns 0, -EINVAL. */
+/* Parse NAME=ANSWER at the last "=".  A name without a subject needs no colon.  The answers to
+ * `column` and `value` depend on the source, so the caller checks them.  Returns 0, -EINVAL. */
 int node_question_read_answer(const char *text, struct node_question_answer *ret_answer,
 			      struct node_error *ret_error);
 

@@ -80,21 +80,46 @@ int node_shape_set_group(struct catalog_value *layout, const char *heading)
 	return 0;
 }
 
-int node_shape_follow_group(struct catalog_value *layout, const struct catalog_value *stored)
+int node_shape_follow_group(struct node_layout *layout, const struct catalog_value *stored)
 {
-	const struct catalog_value *before = catalog_value_get(stored, "columns");
-	const struct catalog_value *after = catalog_value_get(layout, "columns");
-	const char *group = catalog_value_get_text(layout, "group"), *key;
-	const struct catalog_value *target = catalog_value_get(before, group);
+	const char *group = catalog_value_get_text(layout->settings, "group");
+	const char *target = node_layout_target(stored, group);
 
-	if (target == NULL || catalog_one_of_words(catalog_value_text(target), "omit none extra") ||
-	    catalog_values_match(target, catalog_value_get(after, group)))
+	if (group[0] == '\0' || target == NULL || catalog_one_of_words(target, "omit none extra") ||
+	    strcmp(target, node_layout_column(layout, group)->target) == 0)
 		return 0;
-	for (size_t i = 0; i < catalog_value_count(after); i++)
-		if (catalog_values_match(target, catalog_value_at(after, i, &key)) &&
-		    catalog_value_get(before, key) == NULL)
-			return node_shape_set_group(layout, key);
+	for (const struct node_layout_column *c = layout->columns; c != NULL; c = c->next)
+		if (strcmp(c->target, target) == 0 && node_layout_target(stored, c->key) == NULL)
+			return node_shape_set_group(layout->settings, c->key);
 	return 0;
+}
+
+int node_shape_answer_sheets(struct catalog_value *layout, const struct catalog_value *answers)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(answers); i++) {
+		const char *first = catalog_value_text(
+			catalog_value_first(catalog_value_get(layout, "known_sheets")));
+		const char *name, *key;
+		struct catalog_value *list;
+
+		(void)catalog_value_at(answers, i, &name); /* only for the key */
+		key = catalog_value_get_bool(answers, name) ? "sheets" : "known_sheets";
+		if ((list = catalog_value_take(layout, key)) == NULL)
+			list = catalog_value_new_list();
+		/* The only sheet of a workbook is not selected by name. */
+		if (key[0] == 's' && catalog_value_count(list) == 0)
+			catalog_map_push(
+				&r, list,
+				catalog_value_get(layout, "sheet") != NULL
+					? catalog_value_take(layout, "sheet")
+					: catalog_value_new_string(first != NULL ? first : name));
+		if (!catalog_values_contain_text(list, name))
+			catalog_map_push(&r, list, catalog_value_new_string(name));
+		catalog_map_put(&r, layout, key, list);
+	}
+	return r;
 }
 
 static bool has_choice(const struct catalog_value *layout)

@@ -26,7 +26,11 @@ int node_shape_set_sheets(struct catalog_value *layout, const struct catalog_val
 int node_shape_set_group(struct catalog_value *layout, const char *heading);
 
 /* If another column has taken over the property of the grouping column, group by that. */
-int node_shape_follow_group(struct catalog_value *layout, const struct catalog_value *stored);
+struct node_layout;
+int node_shape_follow_group(struct node_layout *layout, const struct catalog_value *stored);
+
+/* Apply {name: whether to read it} for new sheets. */
+int node_shape_answer_sheets(struct catalog_value *layout, const struct catalog_value *answers);
 
 /* Add a suggestion to the open layout with which a new source's file was described: the sheets with
  * the columns of the first, or else a grouping.  Returns 1 if the file must be described again, 0

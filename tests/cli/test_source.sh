@@ -10,9 +10,9 @@ pid, terminal = pty.fork()
 if pid == 0:
     os.execvp("fedcat", ["fedcat", *sys.argv[3:]])
 screen = b""
-while b"[y/N]" not in screen:
+while b"[Y/n]" not in screen:
     screen += os.read(terminal, 4096)
-os.write(terminal, sys.argv[2].encode() + b"\n")
+os.write(terminal, sys.argv[2].encode() + b"\n" * 4)
 try:
     while os.read(terminal, 4096):
         pass
@@ -34,7 +34,7 @@ layouts() {
 	exits 4 publish health.csv --source health --yes
 	says 'Shelf not published shelf-a'
 	gives '.new == 2' publish health.csv --source health --dry-run --accept-layout
-	answers 4 '' publish health.csv --source health
+	answers 4 "$(printf 'y\nn')" publish health.csv --source health
 	answers 130 "$(printf '\003')" publish health.csv --source health
 	gives '.sources == []' source
 	is_absent Clinics
@@ -180,7 +180,8 @@ renamed_columns() {
 	exits 0 source show legal
 	says 'Publish on portal? not published; visibility'
 	sed -i '1s/ID/Ref/; 1s/Publish on portal?/Online/' legal.csv
-	! fedcat publish legal.csv --source legal >out 2>err || fail "no identifier column"
+	sed '2,$s/^/x/' legal.csv >renumbered.csv
+	! fedcat publish renumbered.csv --source legal >out 2>err || fail "no identifier column"
 	says 'identifier column "ID" is missing'
 	set -- publish legal.csv --source legal --map ID=none --map Ref=identifier
 	! fedcat "$@" >out 2>err || fail "no visibility column"
@@ -221,16 +222,41 @@ published_columns() {
 	set -- publish terms.csv --source terms
 	printf 'ID,Title,Keywords,Access\nq,Quarries,stone,Restricted\n' >terms.csv
 	gives '.new == 1' "$@" --accept-layout
-	for headings in Keywords,Level Tags,Access Keywords Access,Access; do
+	for headings in Keywords,Level Keywords Access,Access; do
 		printf 'ID,Title,%s\nf,Foundries,x\n' "$headings" >terms.csv
 		! fedcat "$@" --accept-layout --yes >out 2>err || fail "read with $headings"
 		says 'is missing'
 	done
+	printf 'ID,Title,Tags,Access\nq,Open quarries,gossip,Restricted\n' >terms.csv
+	exits 1 "$@"
+	says 'is missing'
+	gives '.listing | .title.und == "Open quarries" and (.keyword | tostring | contains("stone"))' show terms-q
+	printf 'ID,Title,Keywords,Access\nq,Quarries,stone,Restricted\n' >terms.csv
+	gives '.changed == 1' "$@"
 	is_absent Foundries
 	printf 'ID,Title,Keywords,Level\nq,Quarries,stone,Restricted\n' >terms.csv
 	gives '.unchanged == 1' "$@" --map Level=accessRights
 	printf 'ID,Title,Level\nq,Quarries,Restricted\n' >terms.csv
 	gives '.changed == 1' "$@"
+}
+
+meanings() {
+	set -- publish paid.csv --source paid
+	printf '%s\n' 'ID,Title,Licence,Access' 'a,Pylons,CC0,Public' 'b,Meters,,Commercial' >paid.csv
+	exits 2 "$@" --accept-layout --answer value:Access=Commercial=dear
+	gives '.new == 2 and (.layout.meanings | tostring | contains("Commercial") | not)' \
+		"$@" --accept-layout --answer value:Access=Commercial=request
+	gives '.listing.accessRights | endswith("RESTRICTED")' show paid-b
+	echo 'c,Cables,,Partners' >>paid.csv
+	sed -i 1s/Licence/License/ paid.csv
+	gives '.unchanged == 2 and .new == 0 and .questions[0].name == "value:Access=Partners"' "$@"
+	exits 0 source set paid --answer value:Access=Partners=listed
+	gives '.new == 1 and .questions == []' "$@"
+	gives '.listing.accessRights | endswith("NON_PUBLIC")' show paid-c
+	sed -i '1s/$/,Rights/; 2s/Pylons/Towers/; 2,$s/$/,Ask first/' paid.csv
+	echo 'd,Poles,CC0,Public,' >>paid.csv
+	gives '.new == 0 and .changed == 1 and .questions[0].name == "column:Rights"' "$@"
+	gives '.new == 1 and .questions == []' "$@" --answer column:Rights=rights
 }
 
 found offline online
@@ -248,4 +274,5 @@ unclear_answers
 renamed_columns
 categories
 published_columns
+meanings
 stop online

@@ -46,13 +46,13 @@ on ngo publish bees.csv --source bees --map Keeper=omit --accept-layout
 exits 4 ngo publish bees.csv --via "$a" --yes
 says 'add --source bees'
 
-# A new category holds its row, and a renamed access column stops the run.
+# A new category holds its row, and a replaced access column fails the run.
 printf 'ID,Title,Access,Classification\n1,Ponds,Restricted,Open\n' >fish.csv
 on ngo publish fish.csv --source fish --accept-layout
 echo '2,Nets,Restricted,For government use' >>fish.csv
 on ngo publish fish.csv --source fish --accept-layout --yes --json
 reports '.new == 0 and .new_values[0].value == "For government use"'
-sed -i 1s/Access/Zzz/ fish.csv
+sed -i '1s/Access/Zzz/; s/Restricted/see notes/' fish.csv
 exits 1 ngo publish fish.csv --source fish --accept-layout --yes
 says 'is missing'
 

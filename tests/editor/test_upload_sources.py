@@ -261,13 +261,15 @@ def test_categories(site: Site, amina: Browser) -> None:
 
 
 def test_earlier_layout(site: Site, amina: Browser) -> None:
-    """A layout without accepted values gains those of its published rows, and no others."""
+    """A layout without accepted values gains the clearly public ones, and asks about the others."""
     table = b"Title,Classification,Status\nParks,Open,Active\nKeys,Official,Final\n"
     publish(review(upload(amina, "a.csv", table), {"accept-1": "yes"}))
     layout = call(site, "source-list", name="a")["sources"][0]["layout"]
     accepted = layout.pop("accepted")
     call(site, "source-set", source={"name": "a", "layout": layout})
-    publish(review(upload(amina, "a.csv", table + b"Moles,Eyes only,Active\nLocks,Official,Active\n")))
+    page = upload(amina, "a.csv", table + b"Moles,Eyes only,Active\nLocks,Official,Active\n")
+    assert value(page, "cell-1") == "classification=Official" and "accept-1" not in page.form("review").fields, page
+    publish(review(page, {"accept-1": "yes"}))
     assert sorted(titles(site).values()) == ["Keys", "Locks", "Parks"]
     layout = call(site, "source-list", name="a")["sources"][0]["layout"]
     assert sorted(layout["accepted"]["public"]) == sorted(accepted["public"]), layout

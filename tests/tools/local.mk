@@ -13,7 +13,8 @@ UNIT_TESTS += %D%/command/test_sheet %D%/harvest/test_entry_point %D%/harvest/te
 %C%_harvest_test_page_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(CMOCKA_LIBS)
 %C%_harvest_test_web_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/source/test_layout
+UNIT_TESTS += %D%/source/test_layout %D%/source/test_plan
+%C%_source_test_plan_LDADD = $(NODE) $(CMOCKA_LIBS)
 %C%_source_test_layout_LDADD = $(NODE) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/command/test_name

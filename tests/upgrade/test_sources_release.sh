@@ -45,7 +45,7 @@ gives '.listings == 2' source show weather
 exits 4 source set weather --map Room=omit
 stop nbs
 
-# A layout of 0.4.0 accepts the categories of unchanged records, and clearly public ones.
+# A layout of 0.4.0 accepts the clearly public categories, and asks about the others.
 old=$("$srcdir/tests/upgrade/build_release.sh" 0.4.0) || exit
 mv federation earlier
 found uni
@@ -64,6 +64,8 @@ post() {
 [ "$(post)" = 409 ] || fail "the write API used an old layout: $(cat out)"
 says 'fedcat publish FILE --source class'
 is_absent Doors
+gives '.new == 0 and .withdrawn == 0 and .new_values[0].value == "Official"' publish class.csv --source class --dry-run
+exits 0 source set class --answer value:Classification=Official=none
 gives '.new == 1 and .changed == 1 and [.new_values[].value] == ["For government use"]' publish class.csv --source class
 [ "$(post)" = 200 ] || fail "the write API refused the new layout: $(cat out)"
 is_absent government

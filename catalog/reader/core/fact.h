@@ -46,6 +46,7 @@ enum catalog_reader_verdict {
 	/* These are undecided in the visibility column.  In a column that only holds rows: */
 	CATALOG_READER_VERDICT_ACCEPTABLE, /* it can be proposed as an accepted value */
 	CATALOG_READER_VERDICT_EXEMPT,     /* it is not a category, and needs no decision */
+	CATALOG_READER_VERDICT_SYNONYM,    /* in any column, it has the meaning of another value */
 };
 
 /* A distinct value of a column.  Its verdict is the layout's for the visibility column, and
@@ -61,7 +62,7 @@ struct catalog_reader_fact {
 	enum catalog_reader_fact_kind kind;
 	const char *name;
 	enum catalog_reader_fact_use use;
-	const char *property; /* as for --map */
+	const char *property; /* as for --map; of an ignored column, what its heading suggests */
 	const char *language; /* of the column's text, if its heading or mapping gives one */
 	bool is_mapped;       /* by options->maps */
 	bool is_guessed;      /* from the content, the position or a part of the heading */

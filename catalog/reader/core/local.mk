@@ -3,6 +3,7 @@ libreader_a_SOURCES += \
 	%D%/encoding.c %D%/encoding.h \
 	%D%/fact.h %D%/rows.h \
 	%D%/excerpt.c %D%/excerpt.h \
+	%D%/meaning.h \
 	%D%/files.c %D%/files.h \
 	%D%/oversize.c %D%/oversize.h \
 	%D%/format.h \

@@ -136,9 +136,11 @@ struct catalog_reader_options {
 	/* A stored layout (node/source/layout.h).  In its lists, a newline ends each item. */
 	bool is_closed;                /* `maps` has the keys of all columns that may be read */
 	const char *visibility_column; /* its key; NULL: none */
-	const char *public_values, *private_values, *hold_columns;
-	const char *accepted_cells, *refused_cells; /* "KEY=value", for hold_columns */
-	bool has_several_tables;                    /* each may lack some columns of the layout */
+	/* "KEY" holds rows; "?KEY" was added, "!KEY" is retired, and "-KEY" may be missing. */
+	const char *hold_columns;
+	const char *meanings, *meanings_salt; /* see meaning.h */
+	bool takes_synonyms;
+	bool has_several_tables; /* each may lack some columns of the layout */
 	/* "day-first" or "month-first", for dates whose column, or file without columns, does not
 	 * show the order; NULL: such dates follow the other columns, or are omitted. */
 	const char *date_order;

@@ -1,5 +1,7 @@
 #include "catalog/reader/table/assemble.h"
 
+#include <errno.h>
+
 #include "catalog/format/datajson.h"
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/core/sink.h"
@@ -53,6 +55,13 @@ static int put_record(struct table *table, struct catalog_value *record, const c
 	catalog_value_free(terms);
 	if (table->open_withheld.flags.reasons != 0 || table->options->is_closed)
 		build.hidden = table->open_withheld.flags;
+	r = build.error != 0
+		    ? 0
+		    : catalog_reader_meanings_write(&table->open_withheld.meanings, build.listing);
+	if (r == -EINVAL) /* the row must not appear without its terms */
+		catalog_reader_hidden_add(&build.hidden, CATALOG_READER_PRIVATE, false);
+	else if (r != 0)
+		build.error = r;
 	r = catalog_reader_sink_put(table->sink, &place, own.is_ours ? own.id : name, &build);
 	catalog_reader_own_close(&own);
 	return r;
@@ -153,6 +162,7 @@ static int go_on(struct table *table, const struct catalog_reader_row *row,
 	}
 	if (!is_withheld(table, &withheld->flags)) {
 		table->sink->rest.counts[CATALOG_ACCOUNT_ROWS][CATALOG_ACCOUNT_MERGED]++;
+		catalog_reader_meanings_join(&table->open_withheld.meanings, &withheld->meanings);
 		return catalog_reader_dataset_add(table->open, row->cells);
 	}
 	if (!row->is_hidden)

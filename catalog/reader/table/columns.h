@@ -71,6 +71,8 @@ struct catalog_reader_column {
 	bool has_name, has_cells;
 	bool is_mapped; /* the caller specified its property */
 	enum catalog_reader_gate gate;
+	const char *meanings;  /* see meanings.h */
+	bool is_new_access;    /* unlisted, and its heading is about access */
 	bool is_visibility;    /* mapped to "visibility" */
 	bool is_flag;          /* named like a flag of catalog/format/build/hidden.h: "is_draft" */
 	bool is_unlisted;      /* in a closed layout */

@@ -101,8 +101,10 @@ static size_t find_strictest(const struct catalog_reader_columns *columns,
 
 	for (size_t i = 0; i < columns->count; i++) {
 		char room[32];
-		size_t own = strictness(&columns->columns[i],
-					catalog_reader_columns_value(columns, cells, i, room));
+		const char *text = catalog_reader_columns_value(columns, cells, i, room);
+		size_t own = catalog_reader_meanings_replace(columns, &columns->columns[i], text)
+				     ? 0
+				     : strictness(&columns->columns[i], text);
 
 		if (own > most || (own > 0 && own == most &&
 				   !catalog_reader_columns_counts(columns, cells, found) &&
@@ -270,8 +272,11 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 		const struct catalog_reader_column *column = &columns->columns[i];
 		char room[32];
 		const char *text = catalog_reader_columns_value(columns, cells, i, room);
-		bool is_answer = is_first && take_answer(dataset, column, text);
+		bool is_answer;
 
+		if (catalog_reader_meanings_replace(columns, column, text))
+			continue;
+		is_answer = is_first && take_answer(dataset, column, text);
 		if (catalog_reader_term_columns_is(column)) {
 			put_term(dataset, cells, column, text);
 			continue;

@@ -9,7 +9,8 @@
 #include "catalog/reader/core/fact.h"
 #include "catalog/reader/table/annotation.h"
 #include "catalog/reader/table/heading.h"
-#include "catalog/reader/table/layout.h"
+#include "catalog/reader/core/meaning.h"
+#include "catalog/reader/table/meanings.h"
 #include "catalog/reader/table/order.h"
 #include "catalog/reader/table/proposal.h"
 #include "catalog/reader/table/row_kind.h"
@@ -164,14 +165,19 @@ static void describe_visibility(const struct catalog_reader_columns *columns,
 				    : samples->value_count;
 	for (size_t i = 0; i < fact->value_count; i++) {
 		const char *text = samples->values[i].text;
-		enum catalog_reader_verdict verdict =
-			is_chosen ? catalog_reader_layout_verdict(columns, text)
-				  : CATALOG_READER_VERDICT_UNDECIDED;
+		const char *cell = text[0] != '\0' ? text : NULL;
+		const char *meaning = catalog_reader_meanings_find(columns, column, cell);
+		enum catalog_reader_verdict verdict = catalog_reader_withheld_propose(column, cell);
 
-		if (verdict == CATALOG_READER_VERDICT_UNDECIDED &&
-		    !(is_chosen && options->is_closed))
-			verdict = catalog_reader_withheld_propose(column,
-								  text[0] != '\0' ? text : NULL);
+		if (meaning != NULL &&
+		    meaning != catalog_reader_meanings_exact(columns, column, text))
+			verdict = CATALOG_READER_VERDICT_SYNONYM;
+		else if (is_chosen && meaning != NULL)
+			verdict = meaning[0] == CATALOG_READER_MEANING_PRIVATE[0]
+					  ? CATALOG_READER_VERDICT_PRIVATE
+					  : CATALOG_READER_VERDICT_PUBLIC;
+		else if (is_chosen && options->is_closed)
+			verdict = CATALOG_READER_VERDICT_UNDECIDED;
 		fact->values[i] =
 			(struct catalog_reader_fact_value){text, samples->values[i].rows, verdict};
 	}
@@ -209,6 +215,12 @@ static void describe_column(const struct catalog_reader_columns *columns,
 			      (column->has_secrets || !column->has_other_than_answers),
 		.order = CATALOG_DATE_ORDER_NONE};
 
+	if (column->is_left_out) {
+		struct catalog_reader_header header;
+
+		catalog_reader_property_read(column->name, &header);
+		fact.property = header.property != NULL ? header.property->name : NULL;
+	}
 	describe_visibility(columns, column, samples, &fact);
 	if (needs_order(column)) {
 		fact.order = catalog_reader_order_dates(column)->order;

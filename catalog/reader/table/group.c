@@ -432,6 +432,8 @@ static int select_rows(struct table *table, struct group *group, struct catalog_
 		}
 		if (!table->columns->has_fields && catalog_value_get(row->record, "title") != NULL)
 			table->open_withheld.is_open &= row->withheld.is_open;
+		catalog_reader_meanings_join(&table->open_withheld.meanings,
+					     &row->withheld.meanings);
 		r = add_title(&group->titles, row->record);
 		catalog_map_push(&r, records, row->record);
 		row->record = NULL;

@@ -8,10 +8,12 @@
 #include "catalog/base/heading.h"
 #include "catalog/base/one_of.h"
 #include "catalog/reader/core/excerpt.h"
+#include "catalog/reader/core/meaning.h"
 #include "catalog/reader/core/sink.h"
 #include "catalog/reader/core/target.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/header/unit.h"
+#include "catalog/reader/table/meanings.h"
 #include "catalog/reader/table/reading.h"
 
 static bool list_has(const char *list, const char *item)
@@ -22,6 +24,15 @@ static bool list_has(const char *list, const char *item)
 		if ((size_t)(end - list) == len && strncasecmp(list, item, len) == 0)
 			return true;
 	return false;
+}
+
+/* Whether hold_columns has a key after a sign. */
+static bool has_state(const struct catalog_reader_options *options, char sign, const char *key)
+{
+	char line[CATALOG_READER_COLUMNS_NAME_BYTES + 14];
+
+	(void)snprintf(line, sizeof line, "%c%s", sign, key); /* a longer key is no column's */
+	return list_has(options->hold_columns, line);
 }
 
 static bool have_same_heading(const char *key, const char *other)
@@ -61,6 +72,7 @@ bool catalog_reader_layout_withholds(const struct catalog_reader_options *option
 		if (strcmp(options->maps[i] + strcspn(options->maps[i], "="), "=omit") == 0)
 			return true;
 	return options->visibility_column != NULL ||
+	       (options->meanings != NULL && options->meanings[0] != '\0') ||
 	       (options->hold_columns != NULL && options->hold_columns[0] != '\0');
 }
 
@@ -90,6 +102,9 @@ static void assign(struct catalog_reader_column *column, const char *target)
 			     header.property->kind == CATALOG_READER_PROPERTY_LINK;
 	if (header.property != NULL && header.property->kind == CATALOG_READER_PROPERTY_SIZE)
 		column->unit = catalog_reader_unit_in(column->name);
+	column->is_new_access =
+		target == NULL &&
+		column->header.property == catalog_reader_property_named("accessRights");
 	column->header = header;
 	column->is_mapped = true;
 	column->is_unlisted = target == NULL;
@@ -121,9 +136,8 @@ void catalog_reader_layout_apply(struct catalog_reader_columns *columns,
 	catalog_heading_normalise(group, strlen(group), normal);
 	for (size_t i = 0; i < columns->count; i++) {
 		struct catalog_reader_column *column = &columns->columns[i];
-		char later[sizeof column->key + 1];
 
-		(void)snprintf(later, sizeof later, "?%s", column->key); /* it fits */
+		column->meanings = catalog_reader_meanings_of(options, column->key);
 		if (options->is_closed)
 			assign(column, is_listed(columns, i, options)
 					       ? target_of(options, column->key)
@@ -133,7 +147,7 @@ void catalog_reader_layout_apply(struct catalog_reader_columns *columns,
 			column->gate = CATALOG_READER_GATE_VALUES;
 		else if (list_has(options->hold_columns, column->key))
 			column->gate = CATALOG_READER_GATE_HOLDS;
-		else if (list_has(options->hold_columns, later))
+		else if (has_state(options, '?', column->key))
 			column->gate = CATALOG_READER_GATE_UNDECIDED;
 		if (strcmp(column->key, group) == 0 ||
 		    (columns->group == 0 && strcmp(column->key, normal) == 0))
@@ -147,32 +161,6 @@ void catalog_reader_layout_apply(struct catalog_reader_columns *columns,
 	columns->has_title = has_title;
 	if ((has_title || listed > 1) && listed > columns->known)
 		columns->known = listed;
-}
-
-enum catalog_reader_verdict
-catalog_reader_layout_verdict(const struct catalog_reader_columns *columns, const char *text)
-{
-	char value[CATALOG_READER_FACT_SAMPLE_BYTES];
-
-	catalog_reader_excerpt(text, value, sizeof value);
-	if (list_has(columns->options->private_values, value))
-		return CATALOG_READER_VERDICT_PRIVATE;
-	return list_has(columns->options->public_values, value) ? CATALOG_READER_VERDICT_PUBLIC
-								: CATALOG_READER_VERDICT_UNDECIDED;
-}
-
-enum catalog_reader_verdict
-catalog_reader_layout_accepted(const struct catalog_reader_columns *columns,
-			       const struct catalog_reader_column *column, const char *text)
-{
-	char cell[sizeof column->key + CATALOG_READER_FACT_SAMPLE_BYTES];
-	int len = snprintf(cell, sizeof cell, "%s=", column->key);
-
-	catalog_reader_excerpt(text, cell + len, CATALOG_READER_FACT_SAMPLE_BYTES);
-	if (list_has(columns->options->refused_cells, cell))
-		return CATALOG_READER_VERDICT_PRIVATE;
-	return list_has(columns->options->accepted_cells, cell) ? CATALOG_READER_VERDICT_PUBLIC
-								: CATALOG_READER_VERDICT_UNDECIDED;
 }
 
 bool catalog_reader_layout_is_selected(const struct table *table)
@@ -253,21 +241,23 @@ static int refuse(const char *role, const char *key, struct catalog_reader_error
 	return -EBADMSG;
 }
 
-/* Whether a column has accepted values, none of which is the empty cell. */
-static bool needs_value(const struct catalog_reader_options *options, const char *map)
+static bool decides(const struct catalog_reader_options *options, const char *key)
 {
-	size_t len = strcspn(map, "=") + 1;
-	const char *list = options->accepted_cells;
-	bool has_values = false;
+	return list_has(options->hold_columns, key) ||
+	       catalog_reader_meanings_of(options, key) != NULL;
+}
 
-	for (const char *end; list != NULL && (end = strchr(list, '\n')) != NULL; list = end + 1) {
-		if (strncmp(list, map, len) != 0)
-			continue;
-		if (list + len == end)
-			return false;
-		has_values = true;
-	}
-	return has_values;
+/* Whether a column has meanings, but none that publishes a row with an empty cell. */
+static bool needs_value(const struct table *table, const char *key)
+{
+	struct catalog_reader_column column = {
+		.meanings = catalog_reader_meanings_of(table->options, key)};
+	const char *empty;
+
+	(void)snprintf(column.key, sizeof column.key, "%s", key); /* it fits */
+	empty = catalog_reader_meanings_find(table->columns, &column, NULL);
+	return list_has(table->options->hold_columns, key) && column.meanings != NULL &&
+	       (empty == NULL || empty[0] == CATALOG_READER_MEANING_PRIVATE[0]);
 }
 
 /* Refuse a new heading while a retired column is missing: it may have that column's restrictions.
@@ -315,34 +305,36 @@ static int check_columns(const struct table *table, struct catalog_reader_error 
 		const char *target = map + len + (map[len] == '=');
 		char key[sizeof column->key];
 
-		if (column != NULL && !column->is_unlisted)
+		(void)snprintf(key, sizeof key, "%.*s", (int)len, map);
+		if (column != NULL ? !column->is_unlisted : has_state(options, '-', key))
 			continue;
 		if (!is_whole && !has_new &&
-		    !(table->rows->is_of_records && needs_value(options, map)))
+		    !(table->rows->is_of_records && needs_value(table, key)))
 			continue;
-		(void)snprintf(key, sizeof key, "%.*s", (int)len, map);
 		if (catalog_reader_target_gives_terms(target) ||
 		    (column == NULL && is_whole && has_new &&
 		     !catalog_one_of_words(target, "omit none title")))
 			return refuse(target, map, ret_error);
-		if (column == NULL && list_has(options->hold_columns, key))
+		if (column == NULL && decides(options, key))
 			return refuse("hold", map, ret_error);
 	}
 	return 0;
 }
 
-/* A sheet without a column that holds rows has an empty cell there, which must be accepted. */
+/* Rows wait while a deciding column is missing.  A sheet that never had it has an empty cell
+ * there, which needs a meaning. */
 static void find_lacked_hold(struct table *table)
 {
 	const struct catalog_reader_options *options = table->options;
 	char key[sizeof table->columns->lacked_hold];
 
-	for (size_t i = 0; table->sink->sheet != NULL && i < options->map_count; i++) {
+	for (size_t i = 0; i < options->map_count; i++) {
 		const char *map = options->maps[i];
 
 		(void)snprintf(key, sizeof key, "%.*s", (int)strcspn(map, "="), map);
-		if (column_of(table, map) == NULL && list_has(options->hold_columns, key) &&
-		    needs_value(options, map))
+		if (column_of(table, map) == NULL && decides(options, key) &&
+		    (has_state(options, '-', key) ||
+		     (table->sink->sheet != NULL && needs_value(table, key))))
 			memcpy(table->columns->lacked_hold, key, sizeof key);
 	}
 }
@@ -402,7 +394,8 @@ int catalog_reader_layout_check(struct table *table, struct catalog_reader_error
 	/* In a further table without the visibility column, the rows are held. */
 	if (is_like_first(table) && identifier != NULL)
 		return refuse("identifier", identifier, ret_error);
-	if (table->sink->count == 0 && columns->lacks_visibility)
+	if (table->sink->count == 0 && columns->lacks_visibility &&
+	    !has_state(options, '-', options->visibility_column))
 		return refuse("visibility", options->visibility_column, ret_error);
 	if (options->is_closed && !columns->lacks_visibility &&
 	    check_columns(table, ret_error) != 0)

@@ -2,7 +2,6 @@
 #ifndef CATALOG_READER_TABLE_LAYOUT_H
 #define CATALOG_READER_TABLE_LAYOUT_H
 
-#include "catalog/reader/core/fact.h"
 #include "catalog/reader/table/columns.h"
 
 /* Set the key of column i, after those before it: its normalised heading, followed by "#2" for the
@@ -15,15 +14,6 @@ bool catalog_reader_layout_withholds(const struct catalog_reader_options *option
 /* Replace what the headings suggest with the decisions in options. */
 void catalog_reader_layout_apply(struct catalog_reader_columns *columns,
 				 const struct catalog_reader_options *options);
-
-/* The layout's verdict on a cell of the visibility column; text is NULL if it is empty. */
-enum catalog_reader_verdict
-catalog_reader_layout_verdict(const struct catalog_reader_columns *columns, const char *text);
-
-/* Likewise for a column that only holds rows. */
-enum catalog_reader_verdict
-catalog_reader_layout_accepted(const struct catalog_reader_columns *columns,
-			       const struct catalog_reader_column *column, const char *text);
 
 /* Check that a table has the columns on which its layout depends.  Returns 0; -ENOMSG if it is an
  * unrelated table in the same file; -EBADMSG.  Both failures set *ret_error. */

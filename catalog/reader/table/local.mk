@@ -20,6 +20,7 @@ libreader_a_SOURCES += \
 	%D%/join.c %D%/join.h \
 	%D%/kind.c %D%/kind.h \
 	%D%/layout.c %D%/layout.h \
+	%D%/meanings.c %D%/meanings.h \
 	%D%/left_out.c %D%/left_out.h \
 	%D%/listopad.c %D%/listopad.h \
 	%D%/withhold_marker.c %D%/withhold_marker.h \

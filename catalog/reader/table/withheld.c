@@ -6,9 +6,9 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/reader/core/excerpt.h"
+#include "catalog/reader/core/meaning.h"
 #include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/header/names.h"
-#include "catalog/reader/table/layout.h"
 #include "catalog/reader/table/withhold_marker.h"
 #include "catalog/reader/table/words.h"
 #include "catalog/vocabulary/access.h"
@@ -245,8 +245,8 @@ bool catalog_reader_withheld_cell(const struct catalog_reader_column *column, co
 	return true;
 }
 
-enum catalog_reader_verdict
-catalog_reader_withheld_suggest(const struct catalog_reader_column *column, const char *text)
+static enum catalog_reader_verdict suggest(const struct catalog_reader_column *column,
+					   const char *text)
 {
 	struct catalog_reader_hidden_flags flags = {0};
 	bool is_answer = catalog_reader_withheld_cell(column, text, &flags);
@@ -293,7 +293,7 @@ static bool is_category(const struct catalog_reader_column *column, const char *
 enum catalog_reader_verdict
 catalog_reader_withheld_propose(const struct catalog_reader_column *column, const char *text)
 {
-	enum catalog_reader_verdict verdict = catalog_reader_withheld_suggest(column, text);
+	enum catalog_reader_verdict verdict = suggest(column, text);
 	bool is_acceptable;
 
 	if (verdict != CATALOG_READER_VERDICT_UNDECIDED)
@@ -354,79 +354,70 @@ static void add_cause(struct catalog_reader_withheld *withheld, const struct cau
 	name_cause(withheld, cause, options);
 }
 
-/* Read a cell of a layout's visibility column.  Returns whether it applies: a row that only adds a
- * file to the dataset above it need not repeat the value. */
-static bool read_value(const struct catalog_reader_columns *columns,
-		       const struct catalog_value *cells, struct cause *cause)
+/* Whether a cell that has no meaning makes its row wait. */
+static bool waits(const struct catalog_reader_columns *columns,
+		  const struct catalog_reader_column *column, const char *cell)
 {
-	enum catalog_reader_verdict verdict = catalog_reader_layout_verdict(columns, cause->text);
-	char room[32];
+	enum catalog_reader_verdict verdict;
 
-	cause->is_undecided = verdict == CATALOG_READER_VERDICT_UNDECIDED;
-	if (cause->is_undecided && cause->text == NULL &&
-	    catalog_reader_columns_text(columns, cells, catalog_reader_property_named("title"),
-					room) == NULL)
+	if (column->gate == CATALOG_READER_GATE_VALUES ||
+	    (column->is_new_access && says_restricted(cell)))
+		return true;
+	if (!columns->options->is_closed || column->gate == CATALOG_READER_GATE_NONE ||
+	    (column->gate != CATALOG_READER_GATE_HOLDS &&
+	     !catalog_reader_withheld_may_hold(column)))
 		return false;
-	if (verdict != CATALOG_READER_VERDICT_PUBLIC)
-		catalog_reader_hidden_add(&cause->flags, CATALOG_READER_PRIVATE,
-					  !cause->is_undecided);
-	return true;
+	verdict = catalog_reader_withheld_propose(column, cell);
+	if (column->gate == CATALOG_READER_GATE_HOLDS)
+		return verdict != CATALOG_READER_VERDICT_EXEMPT;
+	/* A new column has no meanings yet. */
+	return cell != NULL && (verdict == CATALOG_READER_VERDICT_UNDECIDED ||
+				verdict == CATALOG_READER_VERDICT_PRIVATE);
 }
 
-/* Hold a row unless its category is accepted, and withdraw it if a person declared the category
- * private.  A row that only adds a file may omit it. */
-static void read_category(const struct catalog_reader_columns *columns,
-			  const struct catalog_value *cells, size_t i, bool is_held,
-			  struct catalog_reader_withheld *withheld)
+/* Apply the meaning of cell i.  Returns whether it overrules the word lists. */
+static bool read_meaning(const struct catalog_reader_columns *columns,
+			 const struct catalog_value *cells, size_t i,
+			 struct catalog_reader_withheld *withheld)
 {
 	const struct catalog_reader_column *column = &columns->columns[i];
+	bool is_visibility = column->gate == CATALOG_READER_GATE_VALUES;
 	struct cause cause = {.column = column->name};
-	enum catalog_reader_verdict verdict;
-	char room[32];
-	bool withdraws;
+	const char *meaning;
+	char room[32], title_room[32];
 
+	if (column->meanings == NULL && !is_visibility &&
+	    (!columns->options->is_closed || column->gate == CATALOG_READER_GATE_NONE))
+		return false;
 	if (!catalog_reader_columns_is_struck(cells, i))
 		cause.text = catalog_reader_columns_cell(cells, i, room);
-	verdict = catalog_reader_layout_accepted(columns, column, cause.text);
-	withdraws = verdict == CATALOG_READER_VERDICT_PRIVATE;
-	if (verdict == CATALOG_READER_VERDICT_PUBLIC || (is_held && !withdraws) ||
-	    (cause.text == NULL &&
-	     catalog_reader_columns_text(columns, cells, catalog_reader_property_named("title"),
-					 room) == NULL))
-		return;
-	cause.is_undecided = verdict == CATALOG_READER_VERDICT_UNDECIDED;
-	if (cause.is_undecided) {
-		verdict = catalog_reader_withheld_propose(column, cause.text);
-		cause.is_undecided = verdict != CATALOG_READER_VERDICT_PRIVATE;
-		/* A new column has no accepted values yet. */
-		if (verdict == CATALOG_READER_VERDICT_EXEMPT ||
-		    (column->gate != CATALOG_READER_GATE_HOLDS &&
-		     (verdict == CATALOG_READER_VERDICT_PUBLIC ||
-		      verdict == CATALOG_READER_VERDICT_ACCEPTABLE || cause.text == NULL)))
-			return;
+	meaning = catalog_reader_meanings_find(columns, column, cause.text);
+	/* A row that only adds a file to the dataset above it need not repeat the value. */
+	if (cause.text == NULL && (meaning == NULL || meaning[0] == '{' || !is_visibility) &&
+	    catalog_reader_columns_text(columns, cells, catalog_reader_property_named("title"),
+					title_room) == NULL)
+		return false;
+	if (meaning != NULL ? meaning[0] == CATALOG_READER_MEANING_PRIVATE[0]
+			    : waits(columns, column, cause.text)) {
+		cause.is_undecided =
+			meaning == NULL && (column->gate != CATALOG_READER_GATE_HOLDS ||
+					    catalog_reader_withheld_propose(column, cause.text) !=
+						    CATALOG_READER_VERDICT_PRIVATE);
+		catalog_reader_hidden_add(&cause.flags, CATALOG_READER_PRIVATE, meaning != NULL);
+		add_cause(withheld, &cause, columns->options);
 	}
-	catalog_reader_hidden_add(&cause.flags, CATALOG_READER_PRIVATE, withdraws);
-	add_cause(withheld, &cause, columns->options);
+	catalog_reader_meanings_add(&withheld->meanings, meaning);
+	return is_visibility || (meaning != NULL && meaning[0] == '{');
 }
 
-/* Apply cell i as the answer to its heading.  Returns whether it is one. */
+/* Apply cell i as the answer to its heading, by the word lists.  Returns whether it is one. */
 static bool read_answer(const struct catalog_reader_columns *columns,
-			const struct catalog_value *cells, size_t i, const char *text,
+			const struct catalog_reader_column *column, const char *text,
 			struct catalog_reader_withheld *withheld)
 {
-	const struct catalog_reader_column *column = &columns->columns[i];
 	struct cause cause = {.column = column->name, .text = text};
-	char room[32];
-	bool is_answer;
+	bool is_answer = catalog_reader_withheld_cell(column, text, &cause.flags);
 
-	if (column->gate == CATALOG_READER_GATE_VALUES) {
-		if (!catalog_reader_columns_is_struck(cells, i))
-			cause.text = catalog_reader_columns_cell(cells, i, room);
-		is_answer = read_value(columns, cells, &cause);
-		add_cause(withheld, &cause, columns->options);
-		return is_answer;
-	}
-	is_answer = catalog_reader_withheld_cell(column, text, &cause.flags);
 	if (column->gate == CATALOG_READER_GATE_NONE)
 		return is_answer;
 	if (cause.flags.reasons == 0 && column->is_flag && text != NULL) {
@@ -437,9 +428,6 @@ static bool read_answer(const struct catalog_reader_columns *columns,
 			return is_answer;
 		}
 	}
-	if (columns->options->is_closed &&
-	    (column->gate == CATALOG_READER_GATE_HOLDS || catalog_reader_withheld_may_hold(column)))
-		read_category(columns, cells, i, cause.flags.reasons != 0, withheld);
 	cause.is_undecided = column->gate == CATALOG_READER_GATE_UNDECIDED;
 	cause.flags.is_doubtful = column->gate != CATALOG_READER_GATE_LISTED ||
 				  (cause.flags.is_doubtful && !column->is_visibility);
@@ -514,7 +502,11 @@ catalog_reader_withheld_row(const struct catalog_reader_columns *columns,
 						  !options->is_closed);
 			withheld.is_struck = true;
 		}
-		if (column != NULL && read_answer(columns, cells, i, text, &withheld)) {
+		if (column != NULL && read_meaning(columns, cells, i, &withheld)) {
+			withheld.is_answered |= column->gate != CATALOG_READER_GATE_NONE &&
+						(text != NULL || !columns->has_fields);
+		} else if (column != NULL && column->gate != CATALOG_READER_GATE_VALUES &&
+			   read_answer(columns, column, text, &withheld)) {
 			/* In the row of a field, an empty cell leaves the answer to the first row.
 			 */
 			withheld.is_answered |= text != NULL || !columns->has_fields;

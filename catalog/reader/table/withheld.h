@@ -6,7 +6,7 @@
 
 #include "catalog/format/build/hidden.h"
 #include "catalog/reader/core/fact.h"
-#include "catalog/reader/table/columns.h"
+#include "catalog/reader/table/meanings.h"
 
 struct catalog_reader_withheld {
 	struct catalog_reader_hidden_flags flags;
@@ -21,6 +21,7 @@ struct catalog_reader_withheld {
 	const char *column; /* its heading, or NULL */
 	char value[CATALOG_READER_FACT_SAMPLE_BYTES];
 	bool is_undecided;
+	struct catalog_reader_meanings meanings;
 };
 
 /* Decide from its heading whether a column can withhold rows, once its property is known. */
@@ -30,10 +31,6 @@ void catalog_reader_withheld_classify(struct catalog_reader_column *column);
 void catalog_reader_withheld_omit_internal(struct catalog_reader_columns *columns);
 
 /* Suggest the verdict on a cell, which is NULL if it is empty. */
-enum catalog_reader_verdict
-catalog_reader_withheld_suggest(const struct catalog_reader_column *column, const char *text);
-
-/* Likewise, but with the verdicts for a column that only holds rows. */
 enum catalog_reader_verdict
 catalog_reader_withheld_propose(const struct catalog_reader_column *column, const char *text);
 

@@ -11,31 +11,31 @@
 
 static void test_a_question_has_a_name_answers_and_a_sentence(void **state)
 {
-	struct node_question question = {.kind = NODE_QUESTION_CHANGE,
-					 .subject = "BW-004",
-					 .reason = "absent",
-					 .label = "fee",
-					 .was = "GBP {5}",
-					 .title = ""};
+	struct node_question question = {.kind = NODE_QUESTION_VALUE,
+					 .subject = "Class=Partner {only}",
+					 .property = "Class",
+					 .now = "Partner {only}",
+					 .title = "",
+					 .rows = 2};
 	struct catalog_value *list = catalog_value_new_list();
 	const struct catalog_value *map;
 
 	(void)state;
 	assert_int_equal(node_question_add(list, &question), 0);
 	map = catalog_value_first(list);
-	assert_string_equal(catalog_value_get_text(map, "name"), "change:BW-004");
+	assert_string_equal(catalog_value_get_text(map, "name"), "value:Class=Partner {only}");
 	assert_string_equal(catalog_value_get_text(map, "text"),
-			    "The fee was \"GBP {5}\", and the input no longer states it.");
-	assert_int_equal(catalog_value_count(catalog_value_get(map, "answers")), 2);
+			    "What does \"Partner {only}\" in the column \"Class\" mean?");
+	assert_int_equal(catalog_value_get_count(map, "rows"), 2);
+	assert_int_equal(catalog_value_count(catalog_value_get(map, "answers")), 5);
 	assert_null(catalog_value_get(map, "title"));
 
-	question.was = "";
-	question.answers = "accept";
+	question.now = "";
+	question.answers = "open private";
 	assert_int_equal(node_question_add(list, &question), 0);
 	map = catalog_value_at(list, 1, NULL);
-	assert_string_equal(catalog_value_get_text(map, "text"),
-			    "The input no longer states a restriction.");
-	assert_int_equal(catalog_value_count(catalog_value_get(map, "answers")), 1);
+	assert_non_null(strstr(catalog_value_get_text(map, "text"), "an empty cell"));
+	assert_int_equal(catalog_value_count(catalog_value_get(map, "answers")), 2);
 	catalog_value_free(list);
 }
 
@@ -47,6 +47,9 @@ static void test_answers_are_parsed_at_the_last_equals_sign(void **state)
 	} good[] = {
 		{"change:BW-004=refuse", "BW-004", "refuse", NODE_QUESTION_CHANGE},
 		{"row:urn:x?a=b=move", "urn:x?a=b", "move", NODE_QUESTION_ROW},
+		{"value:Class==private", "Class=", "private", NODE_QUESTION_VALUE},
+		{"column:AI use=purpose.ai", "AI use", "purpose.ai", NODE_QUESTION_COLUMN},
+		{"rows:=file", "", "file", NODE_QUESTION_ROWS},
 		{"missing=accept", "", "accept", NODE_QUESTION_MISSING},
 	};
 	static const char *const bad[] = {"",
@@ -61,8 +64,8 @@ static void test_answers_are_parsed_at_the_last_equals_sign(void **state)
 					  "missing:1=accept",
 					  "missing==accept",
 					  "ro:1=accept",
-					  "value:Class=Secret=private",
-					  "row:\xff=accept"};
+					  "rows=table",
+					  "column:\xff=omit"};
 	struct node_question_answer answer;
 	struct node_error error;
 
@@ -87,7 +90,7 @@ static void test_names_and_answers_survive_a_round_trip(void **state)
 	print_message("SEED=%u\n", seed);
 	for (int i = 0; i < 3000; i++) {
 		char subject[NODE_QUESTION_SUBJECT_MAX + 1] = "", text[sizeof subject + 32];
-		struct node_question question = {.kind = (enum node_question_kind)(i % 3),
+		struct node_question question = {.kind = (enum node_question_kind)(i % 6),
 						 .subject = subject};
 		size_t len = i < 60 ? NODE_QUESTION_SUBJECT_MAX - (size_t)(i / 30)
 				    : 1 + (size_t)rand_r(&seed) % 8;
@@ -96,7 +99,7 @@ static void test_names_and_answers_survive_a_round_trip(void **state)
 		struct node_question_answer answer;
 		const char *word;
 
-		if (question.kind == NODE_QUESTION_MISSING)
+		if (question.kind == NODE_QUESTION_ROWS || question.kind == NODE_QUESTION_MISSING)
 			len = 0;
 		for (size_t k = 0; k < len; k++)
 			subject[k] = "a=: {}%"[rand_r(&seed) % 7];

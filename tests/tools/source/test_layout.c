@@ -9,8 +9,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/reader/reader.h"
-#include "node/source/layout.h"
-#include "node/source/layout_propose.h"
+#include "node/source/plan.h"
 
 struct result {
 	int r;
@@ -74,11 +73,22 @@ static void close_result(struct result *result)
 	catalog_value_free(result->description);
 }
 
+static struct catalog_value *plan_layout(const struct catalog_value *description, bool is_migrated)
+{
+	const struct node_plan_input input = {.description = description,
+					      .is_migrated = is_migrated};
+	struct catalog_value *plan, *layout;
+
+	assert_int_equal(node_layout_plan(&input, &plan, NULL), 0);
+	layout = catalog_value_take(plan, "layout");
+	catalog_value_free(plan);
+	return layout;
+}
+
 static struct catalog_value *propose(const char *text)
 {
 	struct result result = read_text(text, NULL);
-	struct catalog_value *layout =
-		node_layout_propose(result.description, NULL, NODE_LAYOUT_NEW);
+	struct catalog_value *layout = plan_layout(result.description, false);
 
 	assert_int_equal(result.r, 0);
 	close_result(&result);
@@ -122,23 +132,29 @@ static void test_second_month(void **state)
 	struct result result = read_text(
 		"Title,Shelf,Keywords,Publish on portal?,Confidential\n"
 		"Wells,https://a.example/1,water, YES ,No\nRice,https://a.example/2,food,No,No\n"
-		"Roads,,maps,True,No\nPay,,staff,Yes,Yes\n",
+		"Roads,,maps,Ask Ann,No\nPay,,staff,Yes,Yes\n",
 		layout);
 
 	(void)state;
+	catalog_value_free(catalog_value_take(layout, "headings"));
+	catalog_value_free(catalog_value_take(layout, "positions"));
 	assert_json(
 		layout,
 		"{'accepted':{'complete':true,'private':[],'public':['confidential=No']},"
 		"'columns':{'confidential':'omit','descriptioninternal':'omit',"
 		"'publishonportal':'omit','shelf':'omit','title':'title'},'holds':['confidential'],"
+		"'rows':'dataset',"
 		"'visibility':{'column':'publishonportal','private':['No'],'public':['Yes']}}");
 	assert_text(&result.records,
 		    "{'title':{'und':'Wells'}}\nwithdraw Rice: Publish on portal?=No\n"
-		    "hold Roads: Publish on portal?=True\nhold Pay: Confidential=Yes\n");
+		    "hold Roads: Publish on portal?=Ask Ann\nhold Pay: Confidential=Yes\n");
 	changes = node_layout_changes(layout, result.description);
+	assert_int_equal(catalog_value_count(catalog_value_get(changes, "questions")), 3);
+	catalog_value_free(catalog_value_take(changes, "questions"));
+	catalog_value_free(catalog_value_take(changes, "deciding"));
 	assert_json(changes,
 		    "{'missing':[],'new_columns':['Keywords'],'new_sheets':[],"
-		    "'new_values':[{'column':'Publish on portal?','rows':1,'value':'True'}],"
+		    "'new_values':[{'column':'Publish on portal?','rows':1,'value':'Ask Ann'}],"
 		    "'unmatched_columns':['descriptioninternal']}");
 	assert_int_equal(node_layout_match(layout, result.description), 66);
 	catalog_value_free(changes);
@@ -154,6 +170,8 @@ static void test_missing_columns(void **state)
 	assert_reads(layout, "Identifier,Title,Publish\nw,Wells,yes\n", "");
 	assert_reads(layout, "ID,Name,Publish\nw,Wells,yes\n", "");
 	assert_reads(layout, "ID,Title,Public\nw,Wells,yes\n", "");
+	assert_reads(layout, "ID,Title,Publish\nw,Wells,Y\n",
+		     "{'identifier':['w'],'title':{'und':'Wells'}}\n");
 	assert_reads(layout, "Publish,TITLE,Id\nyes,Wells,w\n",
 		     "{'identifier':['w'],'title':{'und':'Wells'}}\n");
 	catalog_value_free(layout);
@@ -166,7 +184,7 @@ static void test_unrelated_question(void **state)
 
 	(void)state;
 	assert_reads(layout, text,
-		     "hold Wells: Used in a publication?=No\n{'title':{'und':'Rice'}}\n");
+		     "withdraw Wells: Used in a publication?=No\n{'title':{'und':'Rice'}}\n");
 	assert_int_equal(node_layout_set_column(layout, "Used in a publication?", "none"), 0);
 	assert_reads(layout, text, "{'title':{'und':'Wells'}}\n{'title':{'und':'Rice'}}\n");
 	catalog_value_free(layout);
@@ -246,8 +264,7 @@ static void test_migration(void **state)
 	assert_int_equal(glob(pattern, 0, NULL, &inputs), 0);
 	for (size_t i = 0; i < inputs.gl_pathc; i++) {
 		struct result guessed = read_path(inputs.gl_pathv[i], NULL, false);
-		struct catalog_value *layout =
-			node_layout_propose(guessed.description, NULL, NODE_LAYOUT_MIGRATED);
+		struct catalog_value *layout = plan_layout(guessed.description, true);
 		struct result stored = read_path(inputs.gl_pathv[i], layout, false);
 		const char *before = (const char *)guessed.records.bytes;
 		const char *after = (const char *)stored.records.bytes;

@@ -53,6 +53,12 @@ int tools_columns_open(const struct tools_call *call, struct node_reader *reader
 		return tools_call_fail_code(call, r, &error);
 	columns.kept_count = columns.all.count;
 	for (size_t i = 0; status == 0 && i < call->given_count; i++) {
+		const char *text = call->given[i].value;
+
+		if (strcmp(call->given[i].option->name, "answer") == 0 &&
+		    strncmp(text, "column:", strlen("column:")) == 0 && strchr(text, '=') != NULL &&
+		    !catalog_one_of_words(strrchr(text, '=') + 1, "decides include exclude"))
+			status = check(call, reader, text);
 		if (strcmp(call->given[i].option->name, "map") != 0)
 			continue;
 		status = check(call, reader, call->given[i].value);

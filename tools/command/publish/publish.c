@@ -394,7 +394,7 @@ static int conclude(struct tools_publish_run *run, bool was_ended, uint64_t miss
 		return tools_call_fail(run->call, TOOLS_EXIT_REJECTED,
 				       "all records were rejected, so nothing was published; see "
 				       "the report for the reasons");
-	return 0;
+	return run->named != NULL ? tools_publish_named_conclude(run) : 0;
 }
 
 /* One run from begin to report.  Returns an exit status. */

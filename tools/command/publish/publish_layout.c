@@ -3,21 +3,25 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
-#include <unistd.h>
 
 #include "catalog/base/map.h"
-#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "node/source/layout_propose.h"
 #include "node/source/shape.h"
+#include "node/source/source.h"
 #include "tools/command/interrupt.h"
+#include "tools/command/publish/publish_dialogue.h"
+#include "tools/command/publish/publish_renamed.h"
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"
 #include "tools/command/publish/survey.h"
 #include "tools/command/question.h"
-#include "tools/source/accepted.h"
+
+#define NOT_CONFIRMED                                                                              \
+	"the layout was not confirmed; correct it with --map, --answer, --sheet, --heading-row "   \
+	"or --group-by"
+#define IS_DATA                                                                                    \
+	"the file has data, not a list of datasets; describe it as one dataset in the editor"
 
 static int fail_memory(const struct tools_publish_run *run)
 {
@@ -71,11 +75,108 @@ static int suggest(struct tools_survey *survey, bool is_new)
 			    : status;
 }
 
-/* Read a source that has no confirmed layout.  The saved mappings of plain `publish` apply only if
- * it adopts the listings that were made with them. */
-static int propose(struct tools_survey *survey, bool is_new, bool is_migrated)
+struct planning {
+	struct tools_survey survey;
+	struct node_plan_input input;
+	struct catalog_value *answers, *plan;
+};
+
+/* Plan with the survey's layout and description, and give the survey the result. */
+static int plan(struct planning *p)
 {
-	struct catalog_value *proposal;
+	struct tools_survey *survey = &p->survey;
+	int status;
+
+	p->input.answers = p->answers;
+	p->input.read = survey->layout;
+	p->input.description = survey->description;
+	status = tools_source_options_plan(survey->run->call, &p->input, &p->plan);
+	catalog_value_free(survey->layout);
+	survey->layout = tools_source_options_copy(p->plan, "layout");
+	return status != 0 || survey->layout != NULL ? status : fail_memory(survey->run);
+}
+
+static bool converses(const struct tools_call *call)
+{
+	return tools_question_can_ask(call) &&
+	       tools_source_options_find(call, "accept-layout dry-run") == NULL;
+}
+
+static int refuse(const struct planning *p, const char *reason)
+{
+	const struct tools_call *call = p->survey.run->call;
+	int status = 0;
+
+	if (tools_interrupt_came())
+		return tools_survey_fail(&p->survey, -EINTR);
+	if (call->json) {
+		struct catalog_value *proposal = catalog_map_new();
+
+		tools_publish_named_identify(p->survey.run->named, &proposal);
+		if (catalog_value_get(p->plan, "questions") != NULL)
+			catalog_map_value(&proposal, "questions",
+					  tools_source_options_copy(p->plan, "questions"));
+		status = tools_call_print_json(call, proposal);
+		catalog_value_free(proposal);
+	}
+	return status != 0 ? status
+			   : tools_call_fail(call, TOOLS_EXIT_REFUSED, "nothing was published: %s",
+					     reason);
+}
+
+/* Ask what one row is, and describe the file again if the answer is not the proposal. */
+static int ask_rows(struct planning *p)
+{
+	struct tools_survey *survey = &p->survey;
+	const struct catalog_value *rows = catalog_value_get(survey->description, "rows");
+	const char *kind;
+	int r;
+
+	if (rows == NULL || catalog_value_get(p->answers, "rows") != NULL ||
+	    !converses(survey->run->call))
+		return 0;
+	if (!tools_publish_dialogue_rows(survey->run->call, rows, &p->answers))
+		return refuse(p, NOT_CONFIRMED);
+	kind = catalog_value_get_text(p->answers, "rows");
+	if (kind[0] == '\0' || strcmp(kind, "data") == 0)
+		return kind[0] == '\0' ? 0 : refuse(p, IS_DATA);
+	catalog_map_text(&survey->layout, "rows", kind);
+	r = tools_survey_describe(survey, false);
+	return r == 0 ? 0 : tools_survey_fail(survey, r);
+}
+
+/* Find the layout of the source whose headings are most like those of the file. */
+static int find_similar(const struct tools_survey *survey, struct catalog_value **ret_layout)
+{
+	struct catalog_value *request = tools_call_request("source-list"), *answer = NULL;
+	const struct catalog_value *sources, *best = NULL;
+	unsigned least = NODE_LAYOUT_MATCH_MIN;
+	int status;
+
+	catalog_map_bool(&request, "counts", false);
+	status = tools_call_ask(survey->run->call, survey->run->client, request, &answer);
+	sources = catalog_value_get(answer, "sources");
+	for (size_t i = 0; i < catalog_value_count(sources); i++) {
+		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
+		unsigned score =
+			node_layout_match(catalog_value_get(source, "layout"), survey->description);
+
+		if (score >= least) {
+			best = source;
+			least = score + 1;
+		}
+	}
+	*ret_layout = tools_source_options_copy(best, "layout");
+	catalog_value_free(answer);
+	return status != 0 || *ret_layout != NULL ? status : fail_memory(survey->run);
+}
+
+/* Describe the file of a source that has no confirmed layout.  The saved mappings of plain
+ * `publish` apply only if it adopts the listings that were made with them. */
+static int survey_first(struct planning *p)
+{
+	struct tools_survey *survey = &p->survey;
+	bool is_new = !catalog_value_get_bool(survey->run->named->settings, "has_run");
 	int r, status = 0;
 
 	if (is_new && ((survey->pass.samples = catalog_value_new_map()) == NULL ||
@@ -87,21 +188,29 @@ static int propose(struct tools_survey *survey, bool is_new, bool is_migrated)
 	catalog_map_drop(&survey->pass.samples);
 	if (status != 0)
 		return status;
-	is_migrated |= survey->adopts && !survey->pass.had_source;
-	if (is_new && !is_migrated && survey->options->map_count > 0 && r != -EINTR)
+	p->input.is_migrated |= survey->adopts && !survey->pass.had_source;
+	if (is_new && !p->input.is_migrated && survey->options->map_count > 0 && r != -EINTR)
 		r = tools_survey_describe(survey, false);
 	if (r != 0)
 		return tools_survey_fail(survey, r);
-	if (!is_migrated && (status = suggest(survey, is_new)) != 0)
-		return status;
-	if (survey->adopts &&
-	    node_recognise_omit(&survey->pass, survey->description, survey->layout) != 0)
-		return fail_memory(survey->run);
-	proposal = node_layout_propose(survey->description, survey->layout,
-				       is_migrated ? NODE_LAYOUT_MIGRATED : NODE_LAYOUT_NEW);
-	catalog_value_free(survey->layout);
-	survey->layout = proposal;
-	return 0;
+	if (is_new && !p->input.is_migrated && !survey->adopts)
+		status = ask_rows(p);
+	if (status == 0 && !p->input.is_migrated)
+		status = suggest(survey, is_new);
+	p->input.adopts = survey->adopts || !is_new;
+	return status == 0 && survey->adopts &&
+			       node_recognise_omit(&survey->pass, survey->description,
+						   survey->layout) != 0
+		       ? fail_memory(survey->run)
+		       : status;
+}
+
+static int save(struct planning *p)
+{
+	if (p->input.stored == NULL || !catalog_value_equal(p->input.stored, p->survey.layout))
+		catalog_map_value(&p->survey.run->named->changes, "layout",
+				  catalog_value_clone(p->survey.layout));
+	return complete(p->survey.run);
 }
 
 static int print_proposal(const struct tools_survey *survey)
@@ -120,195 +229,119 @@ static int print_proposal(const struct tools_survey *survey)
 	return r == 0 ? 0 : fail_memory(survey->run);
 }
 
-static int confirm(const struct tools_survey *survey)
+static int confirm(struct planning *p)
 {
-	const struct tools_call *call = survey->run->call;
-	bool asks = tools_question_can_ask(call);
-	int status = call->json ? 0 : print_proposal(survey);
-	const struct catalog_value *rows = catalog_value_get(survey->description, "rows");
+	const struct tools_call *call = p->survey.run->call;
+	const struct catalog_value *rows =
+		catalog_values_find(catalog_value_get(p->plan, "questions"), "kind", "rows");
+	int status = call->json ? 0 : print_proposal(&p->survey);
+	char reason[500];
 
-	if (status == 0 && !survey->adopts && tools_call_option(call, "accept-layout") != NULL &&
-	    (catalog_value_get(rows, "doubt") != NULL ||
-	     strcmp(catalog_value_get_text(rows, "headings"), "data") == 0))
-		return tools_call_fail(
-			call, TOOLS_EXIT_REFUSED,
-			"%s, so nothing was published; check the layout without --accept-layout, "
-			"and correct it with --map or --group-by",
-			catalog_reader_row_doubt_text(catalog_value_get_text(rows, "doubt")));
-	if (status != 0 || tools_source_options_find(call, "accept-layout dry-run") != NULL ||
-	    tools_question_ask(call, "Publish with this layout?"))
+	if (status == 0 && rows != NULL &&
+	    (tools_call_option(call, "dry-run") == NULL ||
+	     tools_call_option(call, "accept-layout") != NULL)) {
+		(void)snprintf(
+			reason, sizeof reason,
+			"%s; say what one row is with --answer rows=dataset, =file or =column",
+			catalog_reader_row_doubt_text(catalog_value_get_text(rows, "reason")));
+		return refuse(p, reason);
+	}
+	if (status != 0 || tools_source_options_find(call, "accept-layout dry-run") != NULL)
 		return status;
-	if (tools_interrupt_came())
-		return tools_survey_fail(survey, -EINTR);
-	if (call->json) {
-		struct catalog_value *proposal = catalog_map_new();
+	if (!converses(call))
+		return refuse(p, NOT_CONFIRMED ", or accept it with --accept-layout");
+	if (!tools_publish_dialogue_plan(call, p->plan, &p->answers))
+		return refuse(p, NOT_CONFIRMED);
+	status = plan(p);
+	return status == 0 ? save(p) : status;
+}
 
-		tools_publish_named_identify(survey->run->named, &proposal);
-		status = tools_call_print_json(call, proposal);
-		catalog_value_free(proposal);
+/* Plan an update.  If a column is missing, look for it under a new heading, and then try to read
+ * the file without it. */
+static int plan_update(struct planning *p)
+{
+	struct tools_survey *survey = &p->survey;
+	struct catalog_value *given = catalog_value_clone(survey->layout);
+	int r = given != NULL ? tools_survey_describe(survey, false) : -ENOMEM, status = 0;
+
+	p->input.is_stopped = r == -EBADMSG;
+	if (r == -EBADMSG && (status = plan(p)) == 0) {
+		p->input.read = given;
+		r = tools_publish_renamed_find(survey->run, survey->options, &p->input, p->plan,
+					       &p->answers);
+		if (r == 0 && (status = plan(p)) == 0)
+			r = tools_survey_describe(survey, false);
+		p->input.is_stopped = catalog_value_get(survey->layout, "missing") != NULL;
 	}
-	return status != 0 ? status
-			   : tools_call_fail(
-				     call, TOOLS_EXIT_REFUSED,
-				     "the layout was not confirmed, so nothing was published; "
-				     "correct it with --map, --sheet, --heading-row, --group-by, "
-				     "--public or --private%s",
-				     asks ? "" : ", or accept it with --accept-layout");
-}
-
-static int ask_node(void *arg, struct catalog_value *request, struct catalog_value **ret_answer)
-{
-	const struct tools_survey *survey = arg;
-
-	return node_client_call(survey->run->client, request, ret_answer, &survey->run->error);
-}
-
-static int read_input(void *arg, const struct catalog_value *layout, node_reader_read_each each,
-		      void *each_arg)
-{
-	const struct tools_survey *survey = arg;
-	struct catalog_reader_options options = *survey->options;
-	struct node_layout_options storage = {0};
-	int r = node_layout_apply(layout, &storage, &options);
-
-	options.described = NULL;
-	options.leave_out |= 1U << CATALOG_READER_PRIVATE;
-	if (r == 0)
-		r = tools_publish_read_survey(survey->run, &options, each, each_arg);
-	node_layout_options_close(&storage);
-	return r;
-}
-
-/* Complete a layout that was stored without accepted values, and report those that it gains. */
-static int accept_published(struct tools_survey *survey)
-{
-	const struct tools_accepted_input input = {survey->run->named->settings, ask_node,
-						   read_input, survey};
-	const struct tools_terminal *t = &survey->run->call->err;
-	const struct catalog_value *cells =
-		catalog_value_get(catalog_value_get(survey->layout, "accepted"), "public");
-	size_t count = catalog_value_count(cells);
-	int r = tools_accepted_complete(&input, survey->layout);
-
-	if (r != 0)
-		return tools_survey_fail(survey, r);
-	cells = catalog_value_get(catalog_value_get(survey->layout, "accepted"), "public");
-	survey->run->named->accepted = catalog_value_count(cells) - count;
-	if (survey->run->named->accepted == 0 || survey->run->call->json)
+	if (status == 0 && r == 0) {
+		status = plan(p);
+	} else if (status == 0 &&
+		   (r == -EINTR || r == -ENOMEM || !catalog_value_equal(given, p->input.stored))) {
+		status = tools_survey_fail(survey, r); /* options that do not fit are not saved */
+	} else if (status == 0) {                      /* the run reports the problem */
+		catalog_map_drop(&survey->description);
+		catalog_value_free(survey->layout);
+		survey->layout = given;
 		return 0;
-	tools_terminal_print(t, "These values are accepted because published rows have "
-				"them. Check that they are public:\n");
-	for (size_t i = count; i < catalog_value_count(cells); i++)
-		tools_source_print_field(t, "  accepted",
-					 catalog_value_text(catalog_value_at(cells, i, NULL)));
-	return 0;
-}
-
-/* Options with which the input cannot be read must not be saved. */
-static int check_options(struct tools_survey *survey, const struct catalog_value *stored)
-{
-	int r = tools_survey_describe(survey, false);
-
-	if (r != -EINTR && node_layout_replace(survey->layout, stored, survey->description) != 0)
-		return fail_memory(survey->run);
-	if (r == -EBADMSG)
-		r = tools_survey_describe(survey, false);
-	return r == 0 ? 0 : tools_survey_fail(survey, r);
-}
-
-/* Retired columns are forgotten once an input has no new heading that could replace them. */
-static int check_retired(struct tools_survey *survey, const struct catalog_value *stored)
-{
-	int r;
-
-	if (node_layout_retire(survey->layout, stored) != 0)
-		return fail_memory(survey->run);
-	if (catalog_value_get(survey->layout, "retired") == NULL)
-		return 0;
-	r = tools_survey_describe(survey, false);
-	catalog_value_free(catalog_value_take(survey->layout, "retired"));
-	return r == 0 ? 0 : tools_survey_fail(survey, r);
-}
-
-/* As in the editor, a new column of restrictions holds rows once it is omitted.  given has the
- * columns from before the proposal.  `source set` sees no input, so it stores no heading. */
-static int hold_omitted(struct tools_survey *survey, const struct catalog_value *stored,
-			const struct catalog_value *given)
-{
-	struct catalog_value *layout = survey->layout;
-	const struct catalog_value *column;
-	const char *key;
-	int r = 0;
-
-	for (size_t i = 0; r == 0 && i < catalog_value_count(given); i++) {
-		const char *target = catalog_value_text(catalog_value_at(given, i, &key));
-		bool is_new = node_layout_is_closed(stored)
-				      ? catalog_values_contain_text(
-						catalog_value_get(layout, "added"), key) &&
-						node_layout_heading(stored, key) == key
-				      : node_layout_target(stored, key) == NULL;
-
-		if (!is_new || strcmp(target, "omit") != 0)
-			continue;
-		if (survey->description == NULL && (r = tools_survey_describe(survey, false)) != 0)
-			return tools_survey_fail(survey, r);
-		column = catalog_values_find(catalog_value_get(survey->description, "columns"),
-					     "key", key);
-		/* Accepting the values of a column that withholds rows would release them. */
-		if (column != NULL && !catalog_value_get_bool(column, "withholds"))
-			r = tools_accepted_hold(layout, survey->description, key, true);
 	}
-	return r == 0 ? 0 : fail_memory(survey->run);
+	catalog_value_free(given);
+	return status;
+}
+
+static size_t count_accepted(const struct catalog_value *layout)
+{
+	return catalog_value_count(
+		catalog_value_get(catalog_value_get(layout, "accepted"), "public"));
 }
 
 static int decide_layout(struct tools_publish_run *run,
 			 const struct catalog_reader_options *options)
 {
 	struct tools_publish_named *named = run->named;
-	const struct catalog_value *stored = catalog_value_get(named->settings, "layout");
-	struct tools_survey survey = {.run = run,
-				      .options = options,
-				      .layout =
-					      tools_source_options_copy(named->settings, "layout")};
-	bool is_open = catalog_value_get_bool(stored, "open");
-	bool is_closed = node_layout_is_closed(stored);
-	struct catalog_value *given;
-	int status;
+	struct catalog_value *stored = catalog_value_take(named->settings, "layout"),
+			     *similar = NULL;
+	bool is_open = catalog_value_get_bool(stored, "open"),
+	     is_first = !node_layout_is_closed(stored);
+	struct planning p = {.survey = {.run = run, .options = options},
+			     .input = {.stored = stored, .is_migrated = is_open},
+			     .answers = catalog_map_new()};
+	char salt[2 * NODE_SOURCE_SALT_BYTES + 1];
+	int status = tools_source_options_answers(run->call, stored, &p.answers);
 
-	if (!is_closed)
-		catalog_map_bool(&survey.layout, "open", true);
-	status = tools_source_options_layout(run->call, &survey.layout);
-	given = tools_source_options_copy(survey.layout, "columns");
-	if (status == 0 && given == NULL)
-		status = fail_memory(run);
-	if (status == 0 && !is_closed)
-		status = propose(&survey, !catalog_value_get_bool(named->settings, "has_run"),
-				 is_open);
-	else if (status == 0 && !catalog_value_equal(stored, survey.layout))
-		status = check_options(&survey, stored);
+	(void)snprintf(salt, sizeof salt, "%s", catalog_value_get_text(named->settings, "salt"));
+	p.input.salt = salt;
+	p.survey.layout = stored != NULL ? catalog_value_clone(stored) : catalog_map_new();
+	if (is_first)
+		catalog_map_bool(&p.survey.layout, "open", true);
+	if (status == 0 && strcmp(catalog_value_get_text(p.answers, "rows"), "data") == 0)
+		status = refuse(&p, IS_DATA);
 	if (status == 0)
-		status = tools_source_options_values(run->call, survey.layout);
+		status = p.survey.layout != NULL ? plan(&p) : fail_memory(run);
 	if (status == 0)
-		status = hold_omitted(&survey, stored, given);
-	if (status == 0 && survey.description != NULL)
-		status = tools_survey_check_omissions(&survey, stored);
-	if (status == 0 && is_closed)
-		status = check_retired(&survey, stored);
-	if (status == 0 && is_closed)
-		status = accept_published(&survey);
-	if (status == 0 && node_layout_add_headings(survey.layout, survey.description) != 0)
-		status = fail_memory(run);
-	if (status == 0 && (stored == NULL || !catalog_value_equal(stored, survey.layout)))
-		catalog_map_value(&named->changes, "layout", catalog_value_clone(survey.layout));
+		status = is_first ? survey_first(&p) : plan_update(&p);
+	if (status == 0 && is_first && (status = find_similar(&p.survey, &similar)) == 0) {
+		p.input.similar = similar;
+		status = plan(&p);
+		p.input.similar = NULL;
+	}
+	if (status == 0 && p.survey.description != NULL)
+		status = tools_survey_check_omissions(&p.survey, stored);
 	if (status == 0)
-		status = complete(run);
-	if (status == 0 && !is_closed && !is_open &&
-	    catalog_value_count(catalog_value_get(survey.description, "columns")) > 0)
-		status = confirm(&survey);
-	catalog_value_free(given);
-	catalog_value_free(survey.layout);
-	catalog_value_free(survey.pass.unpublished);
-	catalog_value_free(survey.description);
+		status = save(&p);
+	if (status == 0 && is_first && !is_open &&
+	    catalog_value_count(catalog_value_get(p.survey.description, "columns")) > 0)
+		status = confirm(&p);
+	if (!is_first && catalog_value_get(stored, "holds") != NULL &&
+	    count_accepted(stored) == 0 &&
+	    !catalog_value_get_bool(catalog_value_get(stored, "accepted"), "complete"))
+		named->accepted = count_accepted(p.survey.layout);
+	catalog_value_free(stored);
+	catalog_value_free(similar);
+	catalog_value_free(p.answers);
+	catalog_value_free(p.plan);
+	catalog_value_free(p.survey.layout);
+	catalog_value_free(p.survey.pass.unpublished);
+	catalog_value_free(p.survey.description);
 	return status;
 }
 

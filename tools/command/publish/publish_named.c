@@ -124,24 +124,47 @@ int tools_publish_named_put(struct tools_publish_run *run, const char *id,
 	return r;
 }
 
-void tools_publish_named_explain(const struct tools_publish_named *named, struct node_error *error)
+static void explain(const struct tools_publish_named *named, const char *role, const char *key,
+		    struct node_error *error)
 {
-	char role[NODE_ERROR_SUBJECT_BYTES];
-	char *key = strchr(memcpy(role, error->subject, sizeof role), '=');
-	const char *heading;
-
-	if (!node_error_is(error, CATALOG_READER_ERROR_MISSING_COLUMN) || key == NULL)
-		return;
-	*key++ = '\0';
-	heading = node_layout_heading(catalog_value_get(named->settings, "layout"), key);
 	(void)node_error_set(
 		error, -EBADMSG,
 		"the source's %s column \"%s\" is missing; restore it or, if it was renamed, "
 		"use --map 'OLD=none' --map 'NEW=%s'%s",
-		role, heading, strcmp(role, "hold") == 0 ? "omit" : role,
+		role, node_layout_heading(catalog_value_get(named->settings, "layout"), key),
+		strcmp(role, "hold") == 0 ? "omit" : role,
 		strcmp(role, "visibility") == 0 ? " --public VALUE --private VALUE"
 		: strcmp(role, "hold") == 0     ? " --public 'NEW=VALUE'"
 						: "");
+}
+
+void tools_publish_named_explain(const struct tools_publish_named *named, struct node_error *error)
+{
+	char role[NODE_ERROR_SUBJECT_BYTES];
+	char *key = strchr(memcpy(role, error->subject, sizeof role), '=');
+
+	if (!node_error_is(error, CATALOG_READER_ERROR_MISSING_COLUMN) || key == NULL)
+		return;
+	*key++ = '\0';
+	explain(named, role, key, error);
+}
+
+int tools_publish_named_conclude(const struct tools_publish_run *run)
+{
+	const struct catalog_value *layout = catalog_value_get(run->named->settings, "layout");
+	const char *key =
+		catalog_value_text(catalog_value_first(catalog_value_get(layout, "missing")));
+	const char *role = key != NULL ? node_layout_target(layout, key) : NULL;
+	struct node_error error;
+
+	if (role == NULL)
+		return 0;
+	if (strcmp(catalog_value_get_text(catalog_value_get(layout, "visibility"), "column"),
+		   key) == 0)
+		role = "visibility";
+	explain(run->named, strcmp(role, "omit") == 0 ? "hold" : role, key, &error);
+	return tools_call_fail(run->call, TOOLS_EXIT_FAILED,
+			       "%s; the changes that depend on it are waiting", error.text);
 }
 
 void tools_publish_named_identify(const struct tools_publish_named *named,
@@ -203,6 +226,8 @@ static void report_layout(struct tools_publish_run *run, struct catalog_value **
 	add_list(run, changes, "new_sheets", "new sheet", report);
 	add_list(run, changes, "unmatched_columns", "unmatched column", report);
 	add_list(run, changes, "new_values", "new value", report);
+	if (changes != NULL)
+		catalog_map_value(report, "questions", catalog_value_take(changes, "questions"));
 	catalog_value_free(changes);
 	catalog_value_free(description);
 }

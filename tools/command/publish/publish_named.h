@@ -4,8 +4,8 @@
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_NAMED_H
 
 #include "tools/command/publish/publish_read.h"
-#include "node/source/layout.h"
 #include "node/source/match.h"
+#include "node/source/plan.h"
 
 /* {0} is empty. */
 struct tools_publish_named {
@@ -13,7 +13,7 @@ struct tools_publish_named {
 	struct catalog_value *changes;  /* for publish-begin, which keeps the other stored fields */
 	bool has_layout; /* false for a [harvest] section, which is read like plain `publish` */
 	struct node_layout_options storage;
-	size_t accepted; /* values that an earlier layout gained from its published rows */
+	size_t accepted;                      /* values that a layout of version 0.4.0 has gained */
 	struct node_source_description facts; /* of the current pass */
 };
 
@@ -34,6 +34,9 @@ int tools_publish_named_put(struct tools_publish_run *run, const char *id,
 /* If the reader's error is about a missing column, of which it knows only the key, give the heading
  * and the remedy. */
 void tools_publish_named_explain(const struct tools_publish_named *named, struct node_error *error);
+
+/* Fail a complete run that lacked a column.  Returns 0 or an exit status. */
+int tools_publish_named_conclude(const struct tools_publish_run *run);
 
 /* Add source, prefix and layout to a map. */
 void tools_publish_named_identify(const struct tools_publish_named *named,

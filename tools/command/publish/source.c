@@ -17,7 +17,7 @@
 #include "tools/command/table.h"
 
 #define LAYOUT_OPTIONS                                                                             \
-	"map mapping sheet heading-row group-by encoding date-order lang public private"
+	"map mapping sheet heading-row group-by encoding date-order lang public private answer"
 #define SETTINGS_OPTIONS LAYOUT_OPTIONS " title default url every absent-terms"
 
 /* A command about one source. */
@@ -284,7 +284,9 @@ static int warn_of_unmatched(const struct command *command)
 
 static int change_layout(const struct command *command, struct catalog_value **changes)
 {
-	struct catalog_value *layout = tools_source_options_copy(command->settings, "layout");
+	struct node_plan_input input = {.stored = catalog_value_get(command->settings, "layout"),
+					.salt = catalog_value_get_text(command->settings, "salt")};
+	struct catalog_value *answers = catalog_map_new(), *plan = NULL;
 	struct tools_columns columns = {0};
 	struct node_reader *reader = NULL;
 	int status = check_memory(command->call,
@@ -293,16 +295,16 @@ static int change_layout(const struct command *command, struct catalog_value **c
 	if (status == 0) /* only the reader can validate --map */
 		status = tools_columns_open(command->call, reader, &columns);
 	if (status == 0)
-		status = tools_source_options_layout(command->call, &layout);
-	if (status == 0)
-		status = tools_source_options_values(command->call, layout);
+		status = tools_source_options_answers(command->call, input.stored, &answers);
+	input.answers = answers;
+	if (status == 0 && catalog_value_count(answers) > 0)
+		status = tools_source_options_plan(command->call, &input, &plan);
 	if (status == 0)
 		status = warn_of_unmatched(command);
-	if (status == 0)
-		status = check_memory(
-			command->call,
-			node_layout_retire(layout, catalog_value_get(command->settings, "layout")));
-	catalog_map_value(changes, "layout", layout);
+	if (plan != NULL)
+		catalog_map_value(changes, "layout", catalog_value_take(plan, "layout"));
+	catalog_value_free(answers);
+	catalog_value_free(plan);
 	tools_columns_close(&columns);
 	node_reader_free(reader);
 	return status;
@@ -419,7 +421,7 @@ static int read_answers(const struct command *command, struct catalog_value *con
 				"the answer to \"missing:\" needs the input; give it to 'fedcat "
 				"publish --source %s --withdraw-missing'",
 				command->name);
-		if (strcmp(answer.answer, "move") == 0)
+		if (answer.kind < NODE_QUESTION_CHANGE || strcmp(answer.answer, "move") == 0)
 			continue;
 		status = check_id(command, answer.kind == NODE_QUESTION_ROW, refuses,
 				  answer.subject);

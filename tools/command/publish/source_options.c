@@ -10,11 +10,14 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "catalog/vocabulary/terms.h"
 #include "tools/harvest/plan.h"
 #include "node/source/layout.h"
 #include "node/source/shape.h"
 
-#define DAY_S 86400
+#define DAY_S           86400
+#define TERMS_BYTES_MAX ((size_t)1024 * 1024)
 
 const char *tools_source_options_next(const struct tools_call *call, const char *name,
 				      size_t *position)
@@ -166,18 +169,6 @@ static int set_mapping(const struct tools_call *call, struct catalog_value **lay
 	return 0;
 }
 
-static int set_shape(const struct tools_call *call, struct catalog_value *layout)
-{
-	struct catalog_value *sheets = tools_source_options_list(call, "sheet");
-	const char *group = tools_call_option(call, "group-by");
-	int r = sheets == NULL ? -ENOMEM : 0;
-
-	if (catalog_value_count(sheets) > 0)
-		r = node_shape_set_sheets(layout, sheets);
-	catalog_value_free(sheets);
-	return r == 0 && group != NULL ? node_shape_set_group(layout, group) : r;
-}
-
 int tools_source_options_shape(const struct tools_call *call, struct catalog_reader_options *reader)
 {
 	static struct catalog_buffer names;
@@ -198,38 +189,170 @@ int tools_source_options_shape(const struct tools_call *call, struct catalog_rea
 	return 0;
 }
 
-int tools_source_options_layout(const struct tools_call *call, struct catalog_value **layout)
+void tools_source_options_put(struct catalog_value **map, const char *name, const char *key,
+			      struct catalog_value *value)
+{
+	struct catalog_value *part = *map != NULL ? catalog_value_take(*map, name) : NULL;
+
+	if (part == NULL)
+		part = catalog_value_new_map();
+	catalog_map_named(&part, key, value);
+	catalog_map_named(map, name, part);
+}
+
+/* The terms that the editor has saved under a name; NULL if there are none. */
+static struct catalog_value *load_terms(const struct tools_call *call, const char *name)
+{
+	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES + 20];
+	struct catalog_value *all = NULL, *terms = NULL;
+	struct catalog_buffer text = {0};
+
+	if (tools_call_dir(call, dir) != 0)
+		return NULL;
+	(void)snprintf(path, sizeof path, "%s/editor/terms.json", dir); /* it fits */
+	if (node_datadir_read(path, TERMS_BYTES_MAX, &text, &(struct node_error){0}) == 0 &&
+	    catalog_json_read(catalog_buffer_span(&text), &all, NULL) == 0 &&
+	    catalog_value_get(all, name) != NULL)
+		terms = catalog_terms_read(catalog_value_get(all, name));
+	catalog_buffer_close(&text);
+	catalog_value_free(all);
+	return terms;
+}
+
+int tools_source_options_meaning(const struct tools_call *call, const char *heading,
+				 const char *value, const char *word,
+				 struct catalog_value **answers)
+{
+	bool is_saved = strncmp(word, "terms:", strlen("terms:")) == 0;
+	struct catalog_value *meaning = is_saved ? load_terms(call, word + strlen("terms:"))
+						 : catalog_value_new_string(word),
+			     *all;
+	char key[NODE_LAYOUT_KEY_BYTES];
+
+	if (is_saved && meaning == NULL)
+		return tools_call_fail(
+			call, TOOLS_EXIT_USAGE,
+			"there are no saved terms named \"%.100s\"; save them in the editor",
+			word + strlen("terms:"));
+	all = tools_source_options_copy(*answers, "meanings");
+	tools_source_options_put(&all, node_layout_key(heading, key), value, meaning);
+	catalog_map_value(answers, "meanings", all);
+	return 0;
+}
+
+/* Apply --map or an answer about a column.  They add up: "none" and then a property publishes a
+ * column that does not decide. */
+static void answer_column(const struct catalog_value *stored, const char *heading,
+			  const char *target, bool is_answer, struct catalog_value **answers)
+{
+	char room[NODE_LAYOUT_KEY_BYTES];
+	const char *key = node_layout_key(heading, room);
+
+	if (is_answer && catalog_one_of_words(target, "include exclude")) {
+		tools_source_options_put(answers, "new_sheets", heading,
+					 catalog_value_new_bool(strcmp(target, "include") == 0));
+		return;
+	}
+	if (catalog_one_of_words(target, "none decides"))
+		tools_source_options_put(answers, "holds", key,
+					 catalog_value_new_bool(strcmp(target, "decides") == 0));
+	if (strcmp(target, "visibility") == 0)
+		catalog_map_text(answers, "visibility", key);
+	else if (strcmp(target, "none") == 0 && *answers != NULL &&
+		 strcmp(catalog_value_get_text(*answers, "visibility"), key) == 0)
+		catalog_value_free(catalog_value_take(*answers, "visibility"));
+	if (strcmp(target, "decides") == 0) {
+		if (!node_layout_is_closed(stored) || node_layout_target(stored, key) != NULL ||
+		    catalog_value_get(catalog_value_get(*answers, "columns"), key) != NULL)
+			return;
+		target = "omit";
+	} else if (is_answer && strcmp(target, "omit") == 0 &&
+		   catalog_values_contain_text(catalog_value_get(stored, "missing"), key)) {
+		target = "gone";
+	}
+	tools_source_options_put(answers, "columns", key,
+				 catalog_value_new_string(target[0] != '\0' ? target : "unlisted"));
+}
+
+static int read_answers(const struct tools_call *call, const struct catalog_value *stored,
+			struct catalog_value **answers)
+{
+	struct node_question_answer answer;
+	int status = 0;
+
+	for (size_t i = 0; status == 0 && tools_source_options_answer(call, &i, &answer);) {
+		char *value = strchr(answer.subject, '=');
+
+		if (answer.kind == NODE_QUESTION_ROWS)
+			catalog_map_text(answers, "rows", answer.answer);
+		if (answer.kind == NODE_QUESTION_COLUMN)
+			answer_column(stored, answer.subject, answer.answer, true, answers);
+		if (answer.kind != NODE_QUESTION_VALUE)
+			continue;
+		if (value == NULL)
+			return tools_call_fail(
+				call, TOOLS_EXIT_USAGE,
+				"--answer \"value:%.100s\": expected value:COLUMN=VALUE=MEANING",
+				answer.subject);
+		*value++ = '\0';
+		status = tools_source_options_meaning(call, answer.subject, value, answer.answer,
+						      answers);
+	}
+	return status;
+}
+
+int tools_source_options_answers(const struct tools_call *call, const struct catalog_value *stored,
+				 struct catalog_value **answers)
 {
 	static const struct {
 		const char *option, *key;
 	} fields[] = {{"heading-row", "heading_row"},
+		      {"group-by", "group"},
 		      {"encoding", "encoding"},
 		      {"date-order", "date_order"},
 		      {"lang", "language"}};
-	const char *text;
-	int status = set_mapping(call, layout);
+	int status = set_mapping(call, answers);
 
-	if (status != 0)
-		return status;
-	if (*layout != NULL && set_shape(call, *layout) != 0)
-		catalog_map_drop(layout);
-	for (size_t i = 0; *layout != NULL && i < sizeof fields / sizeof *fields; i++) {
-		text = tools_call_option(call, fields[i].option);
-		if (text != NULL && text[0] == '\0')
-			catalog_value_free(catalog_value_take(*layout, fields[i].key));
-		else
-			catalog_map_optional(layout, fields[i].key, text);
-	}
-	for (size_t i = 0;
-	     *layout != NULL && (text = tools_source_options_next(call, "map", &i)) != NULL;) {
-		const char *target = strrchr(text, '=') + 1;
-		char *heading = strndup(text, (size_t)(target - text) - 1);
+	for (size_t i = 0; i < sizeof fields / sizeof *fields; i++)
+		catalog_map_optional(answers, fields[i].key,
+				     tools_call_option(call, fields[i].option));
+	if (tools_call_option(call, "sheet") != NULL)
+		catalog_map_value(answers, "sheets", tools_source_options_list(call, "sheet"));
+	for (const struct tools_given *given = call->given; given < call->given + call->given_count;
+	     given++) {
+		const char *name = given->option->name, *equals;
+		char heading[NODE_QUESTION_SUBJECT_MAX];
 
-		if (heading == NULL || node_layout_map(*layout, heading, target) != 0)
-			catalog_map_drop(layout);
-		free(heading);
+		if (catalog_one_of_words(name, "public private"))
+			tools_source_options_put(
+				answers, "cells", given->value,
+				catalog_value_new_bool(strcmp(name, "public") == 0));
+		if (strcmp(name, "map") != 0)
+			continue;
+		equals = strrchr(given->value, '=');
+		(void)snprintf(heading, sizeof heading, "%.*s", (int)(equals - given->value),
+			       given->value);
+		answer_column(stored, heading, equals + 1, false, answers);
 	}
-	return *layout != NULL ? 0 : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	if (status == 0)
+		status = read_answers(call, stored, answers);
+	return status != 0 || *answers != NULL
+		       ? status
+		       : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+}
+
+int tools_source_options_plan(const struct tools_call *call, const struct node_plan_input *input,
+			      struct catalog_value **plan)
+{
+	struct catalog_value *made = NULL;
+	struct node_error error = {.text = "out of memory"};
+	int r = input->answers != NULL ? node_layout_plan(input, &made, &error) : -ENOMEM;
+
+	catalog_value_free(*plan);
+	*plan = made;
+	return r == 0 ? 0
+		      : tools_call_fail(call, r == -EINVAL ? TOOLS_EXIT_USAGE : TOOLS_EXIT_FAILED,
+					"%s", error.text);
 }
 
 const char *tools_source_options_unmatched(const struct tools_call *call,
@@ -249,24 +372,6 @@ const char *tools_source_options_unmatched(const struct tools_call *call,
 			return text;
 	}
 	return NULL;
-}
-
-int tools_source_options_values(const struct tools_call *call, struct catalog_value *layout)
-{
-	int r = layout != NULL ? 0 : -ENOMEM;
-
-	for (size_t i = 0; r == 0 && i < call->given_count; i++) {
-		const char *name = call->given[i].option->name;
-
-		if (catalog_one_of_words(name, "public private"))
-			r = node_layout_set_value(layout, call->given[i].value,
-						  strcmp(name, "public") == 0);
-	}
-	if (r == -ENOENT)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "the source has no visibility column; select one with --map "
-				       "COLUMN=visibility");
-	return r == 0 ? 0 : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 }
 
 /* Where the text of a default goes in a listing. */

@@ -7,7 +7,7 @@
 #ifndef TOOLS_COMMAND_PUBLISH_SOURCE_OPTIONS_H
 #define TOOLS_COMMAND_PUBLISH_SOURCE_OPTIONS_H
 
-#include "catalog/reader/core/types.h"
+#include "node/source/plan.h"
 #include "node/source/question.h"
 #include "tools/command/call.h"
 
@@ -46,12 +46,22 @@ int tools_source_options_mapping(const struct tools_call *call, const char **ret
 int tools_source_options_shape(const struct tools_call *call,
 			       struct catalog_reader_options *reader);
 
-/* Apply those, --encoding, --date-order, --lang, --mapping and --map to a layout, after
- * tools_columns_open(). */
-int tools_source_options_layout(const struct tools_call *call, struct catalog_value **layout);
+/* Add the options about a layout to the planner's answers, after tools_columns_open(). */
+int tools_source_options_answers(const struct tools_call *call, const struct catalog_value *stored,
+				 struct catalog_value **answers);
 
-/* Apply --public and --private. */
-int tools_source_options_values(const struct tools_call *call, struct catalog_value *layout);
+/* Add the meaning of a value: one of the planner's words, or "terms:NAME" for saved terms. */
+int tools_source_options_meaning(const struct tools_call *call, const char *heading,
+				 const char *value, const char *word,
+				 struct catalog_value **answers);
+
+/* Set a key of the map under a name, which is added if necessary.  The value is taken. */
+void tools_source_options_put(struct catalog_value **map, const char *name, const char *key,
+			      struct catalog_value *value);
+
+/* Replace *plan with the result of node_layout_plan(). */
+int tools_source_options_plan(const struct tools_call *call, const struct node_plan_input *input,
+			      struct catalog_value **plan);
 
 /* Add the fields that --default, --title, --url and --every change to *changes.  Refuses to change
  * a [harvest] section, except that its runs store their mapping. */

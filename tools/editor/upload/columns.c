@@ -12,7 +12,7 @@
 #include "catalog/base/values.h"
 #include "catalog/reader/core/target.h"
 #include "tools/editor/http/form_choices.h"
-#include "node/source/layout.h"
+#include "node/source/plan.h"
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/menus.h"
 #include "tools/editor/upload/schema.h"

@@ -6,12 +6,7 @@
  *   source             {name, title, prefix, choice, portal, state: "new"|"adopting"|"saved"}
  *   sources            [{name, title, prefix, adopts}] that the user can select
  *   similar            one of them whose columns resemble those of a new source
- *   layout             the source's, with the choices
- *   marks              {KEY: "new"|"filled"|"unknown"|"guessed"|"saved"|""}
- *   replacements       {KEY: the target of the missing column that it seems to replace}
- *   replaced           {KEY: the key of that column}
- *   gone               [KEY]: published columns that the file lacks for the first time
- *   missing            as in node_layout_changes()
+ *   layout, marks, ... the members of the plan; see node/source/plan.h
  *   detected           the encoding, unless the user chose one
  *   choices            those with which the file was read (choices.h)
  *   problem, detail    if no plan was made: a kind (see reading.c), and the English message

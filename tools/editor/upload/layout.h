@@ -15,7 +15,7 @@ struct editor_upload_layout {
 /* Read the file as such a source would.  Returns as editor_pass_run(). */
 int editor_upload_layout_try(struct editor_pass *pass, const struct editor_upload_layout *origin);
 
-/* Add the closed "layout" and the "marks" (description.h) to the map *findings.  Returns as
+/* Add the members of the plan (node/source/plan.h) to the map *findings.  Returns as
  * editor_upload_source_find(). */
 int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *listings,
 			      const struct editor_upload_layout *origin,

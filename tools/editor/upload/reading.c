@@ -8,7 +8,7 @@
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/source.h"
-#include "node/source/layout.h"
+#include "node/source/plan.h"
 
 #define UNDECIDED (-EDOM)
 

@@ -8,7 +8,6 @@
 #include "catalog/base/values.h"
 #include "tools/editor/upload/description.h"
 #include "node/source/description.h"
-#include "node/source/layout.h"
 
 static void add_values(struct node_view *parent, const struct catalog_value *column)
 {
@@ -27,8 +26,7 @@ static void add_values(struct node_view *parent, const struct catalog_value *col
 }
 
 /* List the values of a column that only holds rows.  *count numbers those of all columns. */
-static void add_cells(struct node_view *parent, const struct catalog_value *layout,
-		      const struct catalog_value *column, size_t *count)
+static void add_cells(struct node_view *parent, const struct catalog_value *column, size_t *count)
 {
 	const struct catalog_value *values = catalog_value_get(column, "values");
 	struct node_view *list = node_view_list(parent, "cells");
@@ -36,15 +34,17 @@ static void add_cells(struct node_view *parent, const struct catalog_value *layo
 	for (size_t i = 0;
 	     i < catalog_value_count(values) && *count < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++) {
 		const struct catalog_value *value = catalog_value_at(values, i, NULL);
-		const char *verdict =
-			node_layout_verdict(layout, catalog_value_get_text(column, "key"), value);
+		const char *meaning = catalog_value_get_text(value, "meaning");
 		struct node_view *view;
 
-		if (verdict[0] == '\0')
+		if (strcmp(catalog_value_get_text(value, "verdict"), "private") == 0)
 			continue;
 		view = node_view_map(list, NULL);
 		node_view_copy(view, value, "value");
-		node_view_text(view, "verdict", verdict);
+		node_view_text(view, "verdict",
+			       meaning[0] == '\0'                ? "undecided"
+			       : strcmp(meaning, "private") == 0 ? meaning
+								 : "public");
 		node_view_print(view, "index", "%zu", (*count)++);
 		node_view_count(view, "rows", catalog_value_get_int(value, "rows", 0));
 	}
@@ -91,7 +91,11 @@ void editor_visibility_add(struct node_view *parent, const struct catalog_value 
 		node_view_flag(view, "holds", holds);
 		merged = node_source_description_column(description,
 							catalog_value_get_text(column, "key"));
-		add_cells(view, layout, merged != NULL ? merged : column, &cells);
+		add_cells(view,
+			  holds ? editor_description_find(description, "deciding", "key",
+							  catalog_value_get_text(column, "key"))
+				: NULL,
+			  &cells);
 		node_view_flag(view, "may_hold",
 			       column != selected &&
 				       (holds || catalog_value_get_bool(merged, "withholds")));

@@ -1,0 +1,210 @@
+#include "catalog/reader/table/meanings.h"
+
+#include <errno.h>
+#include <string.h>
+#include <strings.h>
+
+#include "catalog/base/json.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/reader/core/excerpt.h"
+#include "catalog/reader/core/fact.h"
+#include "catalog/reader/core/meaning.h"
+#include "catalog/reader/core/target.h"
+#include "catalog/reader/table/header/names.h"
+#include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/terms.h"
+
+extern const struct catalog_wordlist catalog_list_release_yes, catalog_list_release_no;
+
+static const char *next_line(const char *line)
+{
+	line += strcspn(line, "\n");
+	return line + (*line != '\0');
+}
+
+static bool is_line(const char *line, const char *text, size_t len)
+{
+	return strncasecmp(line, text, len) == 0 && line[len] == '\n';
+}
+
+static bool has_key(const char *entry, const char *key, size_t len)
+{
+	return strncmp(entry, key, len) == 0 && (entry[len] == '=' || entry[len] == ':');
+}
+
+const char *catalog_reader_meanings_of(const struct catalog_reader_options *options,
+				       const char *key)
+{
+	const char *entry = options->meanings != NULL ? options->meanings : "";
+
+	while (*entry != '\0' && !has_key(entry, key, strlen(key)))
+		entry = next_line(next_line(entry));
+	return *entry != '\0' ? entry : NULL;
+}
+
+const char *catalog_reader_meanings_exact(const struct catalog_reader_columns *columns,
+					  const struct catalog_reader_column *column,
+					  const char *value)
+{
+	const char *salt = columns->options->meanings_salt;
+	size_t len = strlen(column->key);
+	char hash[CATALOG_HASH_HEX_BYTES] = "";
+
+	for (const char *entry = column->meanings; has_key(entry, column->key, len);
+	     entry = next_line(next_line(entry))) {
+		const char *wanted = entry[len] == ':' ? hash : value;
+
+		if (wanted == hash && hash[0] == '\0')
+			catalog_reader_meaning_hash(salt != NULL ? salt : "", value, hash);
+		if (is_line(entry + len + 1, wanted, strlen(wanted)))
+			return next_line(entry);
+	}
+	return NULL;
+}
+
+const char *catalog_reader_meanings_find(const struct catalog_reader_columns *columns,
+					 const struct catalog_reader_column *column,
+					 const char *text)
+{
+	const struct catalog_wordlist *synonyms = &catalog_list_release_yes;
+	const char *found;
+	char value[CATALOG_READER_FACT_SAMPLE_BYTES];
+
+	if (column->meanings == NULL)
+		return NULL;
+	catalog_reader_excerpt(text, value, sizeof value);
+	found = catalog_reader_meanings_exact(columns, column, value);
+	/* In an older source, a synonym would publish a waiting row of an unchanged file. */
+	if (found != NULL || !columns->options->takes_synonyms)
+		return found;
+	if (!catalog_reader_names_is_among(value, strlen(value), synonyms))
+		synonyms = &catalog_list_release_no;
+	if (!catalog_reader_names_is_among(value, strlen(value), synonyms))
+		return NULL;
+	for (size_t i = 0; i < synonyms->count; i++) {
+		const char *other =
+			catalog_reader_meanings_exact(columns, column, synonyms->entries[i].word);
+
+		if (other != NULL && found != NULL && !is_line(other, found, strcspn(found, "\n")))
+			return NULL;
+		found = other != NULL ? other : found;
+	}
+	return found;
+}
+
+static bool has_terms(const char *meaning)
+{
+	return meaning != NULL && meaning[0] == '{' && meaning[1] != '}';
+}
+
+/* The access of terms, on the scale of catalog_access_strictness(); -1 if they have none. */
+static int rank(const char *access)
+{
+	return strcmp(access, "none") == 0      ? (int)catalog_access_strictness("non-public")
+	       : strcmp(access, "request") == 0 ? (int)catalog_access_strictness("restricted")
+	       : strcmp(access, "open") == 0    ? 0
+						: -1;
+}
+
+static struct catalog_value *parse(int *error, const char *meaning)
+{
+	struct catalog_value *terms = NULL;
+	int r = catalog_json_read(
+		(struct catalog_span){(const uint8_t *)meaning, strcspn(meaning, "\n")}, &terms,
+		NULL);
+
+	if (r != 0)
+		*error = r == -ENOMEM ? r : -EINVAL;
+	return terms;
+}
+
+bool catalog_reader_meanings_replace(const struct catalog_reader_columns *columns,
+				     const struct catalog_reader_column *column, const char *text)
+{
+	const struct catalog_reader_property *property = column->header.property;
+	const char *meaning = catalog_reader_meanings_find(columns, column, text);
+	struct catalog_value *terms;
+	bool stays;
+
+	if (!has_terms(meaning) || property == NULL ||
+	    !catalog_reader_target_gives_terms(property->name))
+		return false;
+	/* An error recurs when the terms are written. */
+	terms = parse(&(int){0}, meaning);
+	stays = strcasestr(property->name, "license") != NULL ||
+		(strcmp(property->name, "accessRights") == 0 &&
+		 rank(catalog_value_get_text(terms, "access")) ==
+			 (int)catalog_access_strictness(text));
+	catalog_value_free(terms);
+	return !stays;
+}
+
+void catalog_reader_meanings_add(struct catalog_reader_meanings *to, const char *meaning)
+{
+	for (size_t i = 0; i < to->count && i < CATALOG_READER_MEANINGS_MAX; i++)
+		if (to->terms[i] == meaning)
+			return;
+	if (has_terms(meaning) && to->count++ < CATALOG_READER_MEANINGS_MAX)
+		to->terms[to->count - 1] = meaning;
+}
+
+void catalog_reader_meanings_join(struct catalog_reader_meanings *to,
+				  const struct catalog_reader_meanings *from)
+{
+	for (size_t i = 0; i < from->count && i < CATALOG_READER_MEANINGS_MAX; i++)
+		catalog_reader_meanings_add(to, from->terms[i]);
+	if (from->count > CATALOG_READER_MEANINGS_MAX)
+		to->count = from->count;
+}
+
+/* Add the members that terms lack, and those that restrict. */
+static void tighten(int *error, struct catalog_value *terms, const struct catalog_value *more)
+{
+	for (size_t i = 0; i < catalog_value_count(more); i++) {
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(more, i, &key);
+		struct catalog_value *own = catalog_value_take(terms, key);
+		const char *text = catalog_value_get_text(more, key);
+
+		if (own != NULL && strcmp(key, "purposes") == 0) {
+			tighten(error, own, value);
+		} else if (own == NULL || catalog_value_get_bool(more, key) ||
+			   strcmp(text, "prohibited") == 0 || strcmp(key, "countries") == 0 ||
+			   (strcmp(key, "access") == 0 && catalog_value_text(own) != NULL &&
+			    rank(text) > rank(catalog_value_text(own)))) {
+			catalog_value_free(own);
+			own = catalog_value_clone(value);
+		}
+		catalog_map_put(error, terms, key, own);
+	}
+}
+
+int catalog_reader_meanings_write(const struct catalog_reader_meanings *meanings,
+				  struct catalog_value *listing)
+{
+	const char *stated = catalog_value_text(catalog_value_get(listing, "accessRights"));
+	struct catalog_value *terms;
+	int r = meanings->count > CATALOG_READER_MEANINGS_MAX ? -EINVAL : 0;
+
+	if (r != 0 || meanings->count == 0)
+		return r;
+	terms = catalog_terms_read(listing);
+	if (terms == NULL)
+		return -ENOMEM;
+	catalog_value_free(catalog_value_take(terms, "access")); /* it may follow from a licence */
+	for (size_t i = 0; r == 0 && i < meanings->count; i++) {
+		struct catalog_value *more = parse(&r, meanings->terms[i]);
+
+		tighten(&r, terms, more);
+		catalog_value_free(more);
+	}
+	if (stated != NULL &&
+	    (int)catalog_access_strictness(stated) >= rank(catalog_value_get_text(terms, "access")))
+		catalog_value_free(catalog_value_take(terms, "access"));
+	catalog_value_free(catalog_value_take(terms, "requestable"));
+	if (r == 0)
+		r = catalog_terms_write(listing, terms);
+	catalog_value_free(terms);
+	return r;
+}

@@ -1,0 +1,50 @@
+/* catalog/reader/table/meanings.h - applies the meanings that a source has given to the values of
+ * its deciding columns (catalog/reader/core/meaning.h).
+ *
+ * If "Class: Paid" means access on request and "AI: No" prohibits AI training, a row with both
+ * cells gets both terms.  The strictest access and all prohibitions apply, whichever column gives
+ * them.  A licence, fee or condition of a meaning applies only if the row has none.
+ */
+#ifndef CATALOG_READER_TABLE_MEANINGS_H
+#define CATALOG_READER_TABLE_MEANINGS_H
+
+#include "catalog/reader/table/columns.h"
+
+#define CATALOG_READER_MEANINGS_MAX 16 /* different ones in a dataset */
+
+/* The terms of a dataset's cells.  They point into options->meanings; {0} is empty. */
+struct catalog_reader_meanings {
+	size_t count; /* over the maximum if some did not fit */
+	const char *terms[CATALOG_READER_MEANINGS_MAX];
+};
+
+/* The first entry of a column in options->meanings, or NULL. */
+const char *catalog_reader_meanings_of(const struct catalog_reader_options *options,
+				       const char *key);
+
+/* The line with the meaning of a described value in a column that has meanings, or NULL. */
+const char *catalog_reader_meanings_exact(const struct catalog_reader_columns *columns,
+					  const struct catalog_reader_column *column,
+					  const char *value);
+
+/* The line with the meaning of a cell (NULL if it is empty), or NULL.  In a source that has passed
+ * the row check, "Y" has the meaning of "Yes". */
+const char *catalog_reader_meanings_find(const struct catalog_reader_columns *columns,
+					 const struct catalog_reader_column *column,
+					 const char *text);
+
+/* Whether the meaning of a cell replaces its text in a column of terms.  A cell that states the
+ * access level of its meaning stays. */
+bool catalog_reader_meanings_replace(const struct catalog_reader_columns *columns,
+				     const struct catalog_reader_column *column, const char *text);
+
+/* Add a meaning if it has terms, or all those of another row. */
+void catalog_reader_meanings_add(struct catalog_reader_meanings *to, const char *meaning);
+void catalog_reader_meanings_join(struct catalog_reader_meanings *to,
+				  const struct catalog_reader_meanings *from);
+
+/* Write the terms to a listing.  Returns 0, -EINVAL if they are invalid or too many, -ENOMEM. */
+int catalog_reader_meanings_write(const struct catalog_reader_meanings *meanings,
+				  struct catalog_value *listing);
+
+#endif

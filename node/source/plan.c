@@ -1,0 +1,387 @@
+#include "node/source/plan_state.h"
+
+#include <errno.h>
+#include <stdio.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/values.h"
+#include "catalog/reader/core/meaning.h"
+#include "catalog/reader/core/target.h"
+#include "catalog/vocabulary/access.h"
+#include "node/source/shape.h"
+
+#define CLAUSE_ENDS     ",;("
+#define NAMED_BYTES_MAX 32000 /* a larger layout gets no more headings: settings have a limit */
+
+static bool has(const struct node_layout_column *column, const char *flag)
+{
+	return catalog_value_get_bool(column->described, flag);
+}
+
+static struct node_layout_column *stored_of(struct node_planner *p,
+					    const struct node_layout_column *column)
+{
+	return node_layout_column(&p->stored, column->key);
+}
+
+/* --- targets ---------------------------------------------------------------------------------- */
+
+static void propose_target(struct node_planner *p, struct node_layout_column *column)
+{
+	const char *target = catalog_value_get_text(column->described, "target");
+	const char *language = catalog_value_get_text(column->described, "language");
+	const char *proposed = catalog_value_get_text(column->described, "proposed");
+	char text[120];
+
+	if (strcmp(column->target, "none") == 0)
+		column->target = "omit";
+	if (!node_plan_is_unlisted(column))
+		return;
+	if (!has(column, "mapped") && proposed[0] != '\0' && node_plan_checks_rows(p))
+		target = proposed;
+	else if (!has(column, "mapped") && strcmp(target, "extra") == 0 && !p->in->is_migrated)
+		target = "omit";
+	if (target == proposed || catalog_one_of_words(target, "extra omit"))
+		language = "";
+	(void)snprintf(text, sizeof text, "%s%s%s", target, language[0] != '\0' ? "@" : "",
+		       language);
+	node_layout_set_target(&p->layout, column, text);
+}
+
+/* Whether a meaning only restricts, and so may be inherited. */
+static bool only_restricts(const struct node_layout_value *value)
+{
+	return node_layout_restricts(value) && !node_layout_is_saved_terms(value->terms) &&
+	       !node_plan_is(value->terms, "access", "open") &&
+	       catalog_value_get(value->terms, "licence") == NULL &&
+	       !catalog_values_contain_text(catalog_value_get(value->terms, "purposes"),
+					    "permitted");
+}
+
+/* The file may be a new version of the similar source's, whose secrets must still be kept. */
+static void inherit(struct node_planner *p, struct node_layout_column *column,
+		    struct node_layout *similar, bool has_visibility)
+{
+	const struct node_layout_column *like = node_layout_column(similar, column->key);
+	const struct catalog_value *values = catalog_value_get(column->described, "values");
+
+	if (node_plan_is_omitted(like) && !like->is[NODE_LAYOUT_EMPTY] && column->answer == NULL &&
+	    !catalog_one_of_words(catalog_value_get_text(column->described, "target"),
+				  "title identifier"))
+		column->target = "omit";
+	if (column->is_ignored || strcmp(column->target, "none") == 0)
+		return;
+	if (column->role == NODE_LAYOUT_PLAIN && like->role != NODE_LAYOUT_PLAIN)
+		node_layout_set_role(&p->layout, column,
+				     has_visibility ? NODE_LAYOUT_HOLDS : like->role);
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const char *text =
+			catalog_value_get_text(catalog_value_at(values, i, NULL), "value");
+		struct node_layout_value value = *node_layout_value(similar, like, text);
+
+		value.text = text;
+		value.is_hash = false;
+		if (only_restricts(&value))
+			node_layout_set_value(&p->layout, column, value);
+	}
+}
+
+/* --- deciding columns ------------------------------------------------------------------------- */
+
+/* How well a column would serve as the visibility column; 0 if it should not be proposed. */
+static uint64_t visibility_score(struct node_planner *p, const struct node_layout_column *column)
+{
+	const struct catalog_value *values = catalog_value_get(column->described, "values");
+	uint64_t rows[2] = {0, 0}; /* with an unknown and with a known value */
+	bool has_public = false;
+
+	if (!has(column, "withholds") || has(column, "more_values") || column->is_ignored ||
+	    !node_plan_is(column->described, "sheet",
+			  catalog_value_get_text(p->in->description, "sheet")) ||
+	    (!has(column, "may_withdraw") &&
+	     (p->in->is_migrated || has(column, "guessed") ||
+	      !catalog_one_of_words(catalog_value_get_text(column->described, "target"),
+				    "extra omit"))))
+		return 0;
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const struct catalog_value *value = catalog_value_at(values, i, NULL);
+		bool is_public = node_plan_is(value, "verdict", "public");
+
+		has_public |= is_public;
+		rows[is_public || node_plan_is(value, "verdict", "private")] +=
+			catalog_value_get_count(value, "rows");
+	}
+	if (!has_public && (rows[1] == 0 || rows[0] > 0))
+		return 0;
+	/* A heading such as "Publish on portal?" outranks any number of clear answers. */
+	return (uint64_t)has(column, "may_withdraw") << 63 | rows[1];
+}
+
+/* Whether a clause of a cell restricts access: "Confidential, ask the director". */
+static bool restricts(const char *cell)
+{
+	for (const char *at = cell; *at != '\0'; at += strspn(at, CLAUSE_ENDS " ")) {
+		char clause[CATALOG_READER_FACT_SAMPLE_BYTES], level;
+		size_t len = strcspn(at, CLAUSE_ENDS);
+
+		(void)snprintf(clause, sizeof clause, "%.*s", (int)len, at); /* it fits */
+		if ((level = catalog_access_read(clause)) != 0 && level != 'u')
+			return true;
+		at += len;
+	}
+	return false;
+}
+
+/* Whether omitting a column would publish rows without their restriction.  A single word such as
+ * "Closed" may mean something else, unless the column is about access or was omitted by hand. */
+static bool hides_restriction(struct node_planner *p, const struct node_layout_column *column)
+{
+	const struct catalog_value *values = catalog_value_get(column->described, "values");
+	bool is_chosen = column->answer != NULL || column->is[NODE_LAYOUT_ADDED];
+	bool is_suspect = is_chosen || node_plan_is(column->described, "target", "accessRights") ||
+			  node_plan_is(column->described, "recognised", "accessRights");
+
+	if (!node_plan_is_omitted(column) || (p->in->is_migrated && !is_chosen))
+		return false;
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const char *cell =
+			catalog_value_get_text(catalog_value_at(values, i, NULL), "value");
+
+		if ((is_suspect || strpbrk(cell, CLAUSE_ENDS) != NULL) && restricts(cell))
+			return true;
+	}
+	return false;
+}
+
+/* Whether the layout lists a column whose values no earlier plan has seen. */
+static bool is_fresh(struct node_planner *p, const struct node_layout_column *column)
+{
+	const struct node_layout_column *old = stored_of(p, column);
+
+	if (p->is_first)
+		return true;
+	if (p->in->is_reviewed)
+		return node_plan_is_unlisted(old) || old->is[NODE_LAYOUT_ADDED] ||
+		       (old->is[NODE_LAYOUT_EMPTY] && node_plan_is_omitted(old));
+	return column->is[NODE_LAYOUT_ADDED] && old->heading[0] == '\0';
+}
+
+static void propose_roles(struct node_planner *p, bool has_visibility)
+{
+	struct node_layout_column *best = NULL;
+	uint64_t best_score = 0;
+
+	for (size_t i = 0; i < p->file_count; i++) {
+		struct node_layout_column *column = p->file[i];
+		uint64_t score = p->is_first && !has_visibility ? visibility_score(p, column) : 0;
+
+		if (score > best_score) {
+			best = column;
+			best_score = score;
+		}
+		if (column->role == NODE_LAYOUT_PLAIN && is_fresh(p, column) &&
+		    (column->answer == NULL || strcmp(column->answer, "none") != 0) &&
+		    (has(column, "withholds") || (column->hides = hides_restriction(p, column)))) {
+			node_layout_set_role(&p->layout, column, NODE_LAYOUT_HOLDS);
+			column->is_proposed = true;
+		}
+	}
+	if (best != NULL)
+		node_layout_set_role(&p->layout, best, NODE_LAYOUT_VISIBILITY);
+	node_plan_answer_roles(p);
+}
+
+static enum node_layout_meaning propose_meaning(struct node_planner *p,
+						const struct node_layout_column *column,
+						const struct catalog_value *value)
+{
+	const char *verdict = catalog_value_get_text(value, "verdict");
+	bool is_visibility = column->role == NODE_LAYOUT_VISIBILITY, accepts;
+
+	if (strcmp(verdict, "private") == 0)
+		return p->is_first && (is_visibility || !p->in->is_migrated)
+			       ? NODE_LAYOUT_PRIVATE
+			       : NODE_LAYOUT_UNANSWERED;
+	if (is_visibility)
+		accepts = p->is_first && (strcmp(verdict, "public") == 0 ||
+					  (p->in->is_migrated && has(column, "withholds") &&
+					   column->answer == NULL));
+	else if (column->hides)
+		accepts = !restricts(catalog_value_get_text(value, "value"));
+	else /* a published column of terms goes on giving the texts that it has now */
+		accepts = strcmp(verdict, "undecided") != 0 || p->in->is_migrated ||
+			  (!has(column, "withholds") &&
+			   catalog_reader_target_gives_terms(column->target));
+	if (strcmp(verdict, "synonym") == 0 || (!is_visibility && strcmp(verdict, "exempt") == 0))
+		return NODE_LAYOUT_UNANSWERED;
+	return accepts ? NODE_LAYOUT_ACCEPTED : NODE_LAYOUT_UNANSWERED;
+}
+
+/* Preselect meanings in a column that has just begun to decide. */
+static void propose_meanings(struct node_planner *p, struct node_layout_column *column)
+{
+	const struct catalog_value *values = catalog_value_get(column->described, "values");
+	/* In the editor's form of check boxes, an empty box means that a value is not public. */
+	bool has_boxes =
+		p->in->stored == NULL && column->role == NODE_LAYOUT_VISIBILITY &&
+		catalog_value_get(catalog_value_get(p->in->answers, "values"), column->key) != NULL;
+
+	if (column->role == NODE_LAYOUT_PLAIN ||
+	    (!p->is_first && stored_of(p, column)->role != NODE_LAYOUT_PLAIN &&
+	     p->layout.is_complete))
+		return;
+	/* Whoever names the public values of a column in an update has named all of them. */
+	if (!p->is_first && !p->in->is_reviewed && p->layout.is_complete && !column->is_proposed &&
+	    !catalog_reader_target_gives_terms(column->target))
+		return;
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const struct catalog_value *described = catalog_value_at(values, i, NULL);
+		struct node_layout_value value = {
+			.text = catalog_value_get_text(described, "value"),
+			.meaning = propose_meaning(p, column, described)};
+
+		if (value.meaning == NODE_LAYOUT_UNANSWERED && has_boxes)
+			value.meaning = NODE_LAYOUT_PRIVATE;
+		if (value.meaning != NODE_LAYOUT_UNANSWERED &&
+		    node_layout_value(&p->layout, column, value.text)->meaning ==
+			    NODE_LAYOUT_UNANSWERED)
+			node_layout_set_value(&p->layout, column, value);
+	}
+}
+
+/* --- the plan --------------------------------------------------------------------------------- */
+
+static bool has_visibility(struct node_planner *p)
+{
+	NODE_PLAN_EACH (p, column)
+		if (column->role == NODE_LAYOUT_VISIBILITY)
+			return true;
+	return false;
+}
+
+static void plan_first(struct node_planner *p)
+{
+	const struct catalog_value *rows = catalog_value_get(p->in->description, "rows");
+	struct catalog_value *settings = p->layout.settings;
+	struct node_layout similar;
+	int *error = &p->layout.error;
+
+	node_layout_decode(node_plan_checks_rows(p) ? p->in->similar : NULL, &similar);
+	for (size_t i = 0; i < p->file_count; i++) {
+		inherit(p, p->file[i], &similar, has_visibility(p));
+		propose_target(p, p->file[i]);
+	}
+	*error = *error != 0 ? *error : similar.error;
+	node_layout_close(&similar);
+	/* The editor recalls the choices of other files. */
+	NODE_PLAN_EACH (p, column)
+		if (p->in->is_reviewed && column->described == NULL)
+			column->target = "";
+	catalog_value_free(catalog_value_take(settings, "open"));
+	if (node_plan_checks_rows(p) && rows != NULL && catalog_value_get(rows, "doubt") == NULL &&
+	    catalog_value_get(settings, "rows") == NULL && !node_plan_is(rows, "headings", "data"))
+		catalog_map_put(error, settings, "rows",
+				catalog_value_clone(catalog_value_get(rows, "headings")));
+	if (catalog_value_get_bool(p->in->description, "several"))
+		catalog_map_put(error, settings, "several", catalog_value_new_bool(true));
+	if (p->in->is_migrated && p->file_count > 0)
+		catalog_map_put(error, settings, "grouped", catalog_value_new_bool(true));
+	if (*error == 0)
+		*error = node_shape_confirm(settings, p->in->description);
+}
+
+static const char *mark_of(struct node_planner *p, const struct node_layout_column *column)
+{
+	const struct node_layout_column *old = stored_of(p, column);
+
+	if (node_plan_is_classified(column) && !node_plan_is_unlisted(old) &&
+	    !node_plan_is_omitted(old))
+		return "new";
+	if (old->is[NODE_LAYOUT_EMPTY])
+		return "filled";
+	if (!p->is_first)
+		return node_plan_is_unlisted(old) ? "new" : "";
+	if (has(column, "mapped"))
+		return "saved";
+	if (!column->has_values || has(column, "release"))
+		return "";
+	if (has(column, "guessed") || catalog_value_get(column->described, "proposed") != NULL)
+		return "guessed";
+	return node_plan_is(column->described, "target", "extra") ? "unknown" : "";
+}
+
+/* Store how the file spells its headings.  Reordering alone is not a change of the settings. */
+static void add_headings(struct node_planner *p)
+{
+	size_t len = 0;
+	bool has_new = false;
+
+	(void)catalog_value_measure(p->layout.settings, CATALOG_VALUE_DEPTH_MAX, &len);
+	for (size_t i = 0; i < p->file_count; i++)
+		if (node_layout_target(p->layout.origin, p->file[i]->key) == NULL)
+			len += strlen(p->file[i]->key) + strlen(p->file[i]->target) + 4;
+	for (size_t i = 0; i < p->file_count && len <= NAMED_BYTES_MAX; i++) {
+		struct node_layout_column *column = p->file[i];
+
+		if (strchr(column->key, '#') != NULL || node_plan_is_unlisted(column) ||
+		    column->heading[0] != '\0')
+			continue;
+		column->heading = catalog_value_get_text(column->described, "name");
+		len += 2 * strlen(column->key) + strlen(column->heading) + 9;
+		has_new = true;
+	}
+	for (size_t i = 0; has_new && i < p->file_count; i++)
+		if (p->file[i]->heading[0] != '\0')
+			p->file[i]->position = (int64_t)i;
+}
+
+static void plan_described(struct node_planner *p)
+{
+	struct catalog_value *marks = catalog_value_new_map();
+
+	for (size_t i = 0; i < p->file_count; i++)
+		catalog_map_named(&marks, p->file[i]->key,
+				  catalog_value_new_string(mark_of(p, p->file[i])));
+	catalog_map_value(&p->plan, "marks", marks);
+	if (p->is_first)
+		plan_first(p);
+	node_plan_follow_file(p);
+	propose_roles(p, has_visibility(p));
+	node_plan_answer_values(p);
+	for (size_t i = 0; i < p->file_count; i++)
+		propose_meanings(p, p->file[i]);
+	p->layout.is_complete |= !p->in->is_stopped;
+	add_headings(p);
+}
+
+int node_layout_plan(const struct node_plan_input *input, struct catalog_value **ret_plan,
+		     struct node_error *ret_error)
+{
+	struct node_planner p;
+	char salt[CATALOG_HASH_HEX_BYTES];
+	int r;
+
+	node_plan_open(&p, input);
+	p.error = ret_error;
+	catalog_reader_meaning_hash("", input->salt != NULL ? input->salt : "", salt);
+	if (p.layout.salt[0] == '\0')
+		p.layout.salt = salt;
+	node_plan_answer_columns(&p);
+	/* The values of a first upload may belong to a column that is yet to be proposed. */
+	if (p.layout.error == 0 && input->description == NULL &&
+	    !(p.is_first && input->read != NULL))
+		node_plan_answer_values(&p);
+	if (p.layout.error == 0 && input->description == NULL)
+		node_plan_follow_answers(&p);
+	else if (p.layout.error == 0)
+		plan_described(&p);
+	if (p.layout.error == 0)
+		p.layout.error = node_shape_follow_group(&p.layout, input->stored);
+	r = p.layout.error;
+	catalog_map_value(&p.plan, "layout", node_layout_encode(&p.layout));
+	*ret_plan = node_plan_close(&p);
+	if (*ret_plan == NULL && r != -EINVAL)
+		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	return r;
+}

@@ -1,0 +1,260 @@
+/* node/source/plan_changes.c - compares a layout with a file, and asks about it; see plan.h. */
+#include "node/source/plan_state.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/reader/core/target.h"
+#include "node/source/question.h"
+#include "node/source/shape.h"
+
+void node_plan_open(struct node_planner *p, const struct node_plan_input *input)
+{
+	const struct catalog_value *columns = catalog_value_get(input->description, "columns");
+	int *error = &p->layout.error;
+	size_t count = 0;
+
+	*p = (struct node_planner){.in = input, .is_first = !node_layout_is_closed(input->stored)};
+	node_layout_decode(input->stored, &p->stored);
+	node_layout_decode(input->read != NULL ? input->read : input->stored, &p->layout);
+	p->owned = catalog_map_check(error, catalog_value_new_list());
+	p->plan = catalog_map_new();
+	p->file = calloc(catalog_value_count(columns) + 1, sizeof(struct node_layout_column *));
+	if (p->file == NULL)
+		*error = -ENOMEM;
+	for (size_t i = 0; *error == 0 && i < catalog_value_count(columns); i++) {
+		const struct catalog_value *described = catalog_value_at(columns, i, NULL);
+		const char *key = catalog_value_get_text(described, "key");
+		struct node_layout_column *column = node_layout_column(&p->layout, key);
+		struct catalog_value *merged;
+
+		column->has_values |=
+			catalog_value_count(catalog_value_get(described, "samples")) > 0;
+		if (column->described != NULL)
+			continue;
+		merged = node_source_description_column(input->description, key);
+		catalog_map_push(error, p->owned, merged);
+		column->described = *error == 0 ? merged : described;
+		p->file[count++] = column;
+	}
+	p->file_count = count;
+}
+
+static bool is_title(const struct node_layout_column *column)
+{
+	return strncmp(column->target, "title", 5) == 0 && strcspn(column->target, "@") == 5;
+}
+
+const char *node_plan_missing(struct node_planner *p, const struct node_layout_column *column)
+{
+	bool has_new = false, has_title = false;
+
+	if (column->described != NULL)
+		return NULL;
+	if (column->role == NODE_LAYOUT_VISIBILITY)
+		return "visibility";
+	if (node_plan_is_unlisted(column) || catalog_value_get_bool(p->layout.settings, "open"))
+		return NULL;
+	for (size_t i = 0; i < p->file_count; i++) {
+		has_new |= node_plan_is_unlisted(p->file[i]);
+		has_title |= is_title(p->file[i]);
+	}
+	if (strcmp(column->target, "identifier") == 0 || (is_title(column) && !has_title))
+		return is_title(column) ? "title" : "identifier";
+	if (catalog_reader_target_gives_terms(column->target) ||
+	    (has_new && !catalog_one_of_words(column->target, "omit title")))
+		return "published";
+	return node_plan_decides(column) ? "hold" : NULL;
+}
+
+static void add(struct node_planner *p, const char *list, struct catalog_value *item)
+{
+	struct catalog_value *items = p->plan != NULL ? catalog_value_take(p->plan, list) : NULL;
+
+	catalog_map_push(&p->layout.error, items, item);
+	catalog_map_value(&p->plan, list, items);
+}
+
+static void ask(struct node_planner *p, struct node_question question)
+{
+	struct catalog_value *questions =
+		p->plan != NULL ? catalog_value_take(p->plan, "questions") : NULL;
+
+	if (questions != NULL && node_question_add(questions, &question) != 0)
+		catalog_map_drop(&questions);
+	catalog_map_value(&p->plan, "questions", questions);
+}
+
+/* A described value's meaning as a word; "" if its rows wait, and NULL if it needs no meaning. */
+static const char *word_of(const struct node_layout_column *column,
+			   const struct node_layout_value *value,
+			   const struct catalog_value *described)
+{
+	const char *access = catalog_value_get_text(value->terms, "access");
+
+	switch (value->meaning) {
+	case NODE_LAYOUT_PRIVATE: return "private";
+	case NODE_LAYOUT_ACCEPTED:
+		return column->role == NODE_LAYOUT_HOLDS &&
+				       node_plan_is(described, "verdict", "private")
+			       ? ""
+			       : "none";
+	case NODE_LAYOUT_TERMS:
+		if (catalog_value_count(value->terms) != 1 || access[0] == '\0')
+			return catalog_value_count(value->terms) == 0 ? "none" : "terms";
+		return strcmp(access, "none") == 0 ? "listed" : access;
+	case NODE_LAYOUT_UNANSWERED: break;
+	}
+	if (node_plan_is(described, "verdict", "synonym") ||
+	    (column->role == NODE_LAYOUT_HOLDS && node_plan_is(described, "verdict", "exempt")))
+		return NULL;
+	return column->role == NODE_LAYOUT_PLAIN ? "none" : "";
+}
+
+static void ask_value(struct node_planner *p, const struct node_layout_column *column,
+		      const char *name, const struct catalog_value *described)
+{
+	const char *text = catalog_value_get_text(described, "value");
+	uint64_t rows = catalog_value_get_count(described, "rows");
+	char subject[NODE_QUESTION_SUBJECT_MAX];
+	struct catalog_value *item;
+
+	(void)snprintf(subject, sizeof subject, "%s=%s", /* it fits */
+		       strchr(name, '=') == NULL ? name : column->key, text);
+	ask(p, (struct node_question){.kind = NODE_QUESTION_VALUE,
+				      .subject = subject,
+				      .property = name,
+				      .now = text,
+				      .rows = rows});
+	if (column->role == NODE_LAYOUT_HOLDS && node_plan_is(described, "verdict", "private"))
+		return; /* `new_values` has only the values that no word list knows */
+	item = catalog_map_of("column", catalog_value_new_string(name));
+	catalog_map_text(&item, "value", text);
+	catalog_map_count(&item, "rows", rows);
+	add(p, "new_values", item);
+}
+
+static void compare_values(struct node_planner *p, const struct node_layout_column *column,
+			   const char *name)
+{
+	const struct catalog_value *values = catalog_value_get(column->described, "values");
+	struct catalog_value *list, *item;
+
+	if (!node_plan_decides(column) &&
+	    (column->is_ignored || !column->has_values || catalog_value_count(values) == 0 ||
+	     catalog_value_count(values) > NODE_PLAN_FEW_VALUES ||
+	     !catalog_reader_target_gives_terms(column->target) ||
+	     strcasestr(column->target, "license") != NULL || strcmp(column->target, "fee") == 0))
+		return;
+	list = catalog_value_new_list();
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const struct catalog_value *described = catalog_value_at(values, i, NULL);
+		const struct node_layout_value *value = node_layout_value(
+			&p->layout, column, catalog_value_get_text(described, "value"));
+		const char *word = word_of(column, value, described);
+
+		if (word == NULL)
+			continue;
+		if (word[0] == '\0')
+			ask_value(p, column, name, described);
+		item = catalog_value_clone(described);
+		catalog_map_text(&item, "meaning", word);
+		if (strcmp(word, "terms") == 0)
+			catalog_map_value(&item, "terms", catalog_value_clone(value->terms));
+		catalog_map_push(&p->layout.error, list, item);
+	}
+	item = catalog_map_of("values", list);
+	catalog_map_text(&item, "key", column->key);
+	catalog_map_text(&item, "name", name);
+	add(p, "deciding", item);
+}
+
+static void compare_absent(struct node_planner *p, const struct node_layout_column *column)
+{
+	const char *role = node_plan_missing(p, column);
+	struct catalog_value *item;
+
+	if (node_plan_is_omitted(column) && strchr(column->key, '#') == NULL &&
+	    column->heading[0] == '\0' && !node_layout_describes(p->in->description, column->key))
+		add(p, "unmatched_columns", catalog_value_new_string(column->key));
+	if (role == NULL)
+		return;
+	item = catalog_map_of("column", catalog_value_new_string(column->key));
+	catalog_map_text(&item, "role", role);
+	add(p, "missing", item);
+	if (column->is[NODE_LAYOUT_MISSING])
+		ask(p,
+		    (struct node_question){.kind = NODE_QUESTION_COLUMN,
+					   .subject = column->heading[0] != '\0' ? column->heading
+										 : column->key,
+					   .reason = "missing",
+					   .answers = "omit"});
+}
+
+static void compare(struct node_planner *p)
+{
+	static const char *const lists[] = {"questions",  "deciding", "new_columns",
+					    "new_values", "missing",  "unmatched_columns"};
+	const struct catalog_value *rows = catalog_value_get(p->in->description, "rows");
+	struct catalog_value *sheets =
+		node_shape_new_sheets(p->layout.settings, p->in->description);
+
+	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
+		catalog_map_value(&p->plan, lists[i], catalog_value_new_list());
+	if (node_plan_checks_rows(p) && catalog_value_get(p->layout.settings, "rows") == NULL &&
+	    (catalog_value_get(rows, "doubt") != NULL || node_plan_is(rows, "headings", "data")))
+		ask(p, (struct node_question){.kind = NODE_QUESTION_ROWS,
+					      .reason = catalog_value_get_text(rows, "doubt")});
+	for (size_t i = 0; i < p->file_count; i++) {
+		const struct node_layout_column *column = p->file[i];
+		const char *name = catalog_value_get_text(column->described, "name");
+		char room[NODE_LAYOUT_KEY_BYTES];
+
+		/* Only its key identifies a repeated heading. */
+		if (strcmp(node_layout_key(name, room), column->key) != 0 || name[0] == '\0')
+			name = column->key;
+		if (!p->is_first && node_plan_is_unlisted(column)) {
+			add(p, "new_columns", catalog_value_new_string(name));
+			ask(p, (struct node_question){
+				       .kind = NODE_QUESTION_COLUMN,
+				       .subject = name,
+				       .reason = node_plan_brings_terms(column) ? "terms" : NULL});
+		}
+		compare_values(p, column, name);
+	}
+	NODE_PLAN_EACH (p, column)
+		compare_absent(p, column);
+	for (size_t i = 0; i < catalog_value_count(sheets); i++)
+		ask(p, (struct node_question){
+			       .kind = NODE_QUESTION_COLUMN,
+			       .subject = catalog_value_text(catalog_value_at(sheets, i, NULL)),
+			       .reason = "sheet",
+			       .answers = "include exclude"});
+	catalog_map_value(&p->plan, "new_sheets", sheets);
+}
+
+struct catalog_value *node_plan_close(struct node_planner *p)
+{
+	if (p->layout.error == 0 && p->in->description != NULL)
+		compare(p);
+	if (p->layout.error != 0 || p->stored.error != 0)
+		catalog_map_drop(&p->plan);
+	node_layout_close(&p->layout);
+	node_layout_close(&p->stored);
+	catalog_value_free(p->owned);
+	free(p->file);
+	return p->plan;
+}
+
+struct catalog_value *node_layout_changes(const struct catalog_value *layout,
+					  const struct catalog_value *description)
+{
+	const struct node_plan_input input = {.stored = layout, .description = description};
+	struct node_planner planner;
+
+	node_plan_open(&planner, &input);
+	return node_plan_close(&planner);
+}

@@ -1,0 +1,279 @@
+/* node/source/plan_columns.c - follows columns that are new, renamed, empty or gone; see plan.h. */
+#include "node/source/plan_state.h"
+
+#include <stdio.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/values.h"
+#include "catalog/reader/core/target.h"
+
+/* Add a text to a list in the settings, or remove it.  A list without items is dropped. */
+static void set_listed(struct node_planner *p, const char *name, const char *text, bool is_listed)
+{
+	struct catalog_value *old = catalog_value_take(p->layout.settings, name);
+	struct catalog_value *list = catalog_value_new_list();
+
+	if (is_listed && !catalog_values_contain_text(old, text))
+		catalog_map_push(&p->layout.error, list, catalog_value_new_string(text));
+	for (size_t i = 0; i < catalog_value_count(old); i++) {
+		const char *item = catalog_value_text(catalog_value_at(old, i, NULL));
+
+		if (item != NULL && (is_listed || strcmp(item, text) != 0))
+			catalog_map_push(&p->layout.error, list, catalog_value_new_string(item));
+	}
+	if (catalog_value_count(list) > 0)
+		catalog_map_put(&p->layout.error, p->layout.settings, name, list);
+	else
+		catalog_value_free(list);
+	catalog_value_free(old);
+}
+
+static const char *cut(struct node_planner *p, const char *text, const char *ends)
+{
+	return node_layout_copy(&p->layout, text, strcspn(text, ends));
+}
+
+static bool is_given(struct node_planner *p, const char *property)
+{
+	NODE_PLAN_EACH (p, column)
+		if (strcmp(cut(p, column->target, "@"), property) == 0)
+			return true;
+	return false;
+}
+
+/* A column of terms that has gone leaves the layout, because omitting it would lift the
+ * restrictions that it gave.  Its property is `lost` until another column gives it. */
+static void note_lost(struct node_planner *p)
+{
+	const struct catalog_value *lost = catalog_value_get(p->in->stored, "lost");
+
+	for (size_t i = 0; i < catalog_value_count(lost); i++) {
+		const char *property = catalog_value_text(catalog_value_at(lost, i, NULL));
+
+		if (property != NULL && is_given(p, property))
+			set_listed(p, "lost", property, false);
+	}
+	NODE_PLAN_EACH (p, column) {
+		const struct node_layout_column *old = node_layout_column(&p->stored, column->key);
+		const char *dot = strchr(old->target, '.'), *property;
+
+		if (!catalog_reader_target_gives_terms(old->target) ||
+		    !node_plan_is_omitted(column) || column->answer == NULL ||
+		    (strcmp(column->answer, "gone") != 0 &&
+		     (!p->in->is_reviewed || p->in->description == NULL ||
+		      node_layout_describes(p->in->description, column->key))))
+			continue;
+		column->target = "";
+		property = cut(p, dot != NULL ? dot + 1 : old->target, "@");
+		if (!old->is[NODE_LAYOUT_EMPTY] && !is_given(p, property) &&
+		    catalog_one_of_words(property, "license rights accessRights"))
+			set_listed(p, "lost", property, true);
+	}
+}
+
+/* How a column restricts: its target if that gives terms, "rows", or "". */
+static const char *power_of(const struct node_layout_column *column)
+{
+	if (catalog_reader_target_gives_terms(column->target))
+		return column->target;
+	return node_plan_decides(column) ? "rows" : "";
+}
+
+void node_plan_follow_answers(struct node_planner *p)
+{
+	catalog_value_free(catalog_value_take(p->layout.settings, "waiting"));
+	note_lost(p);
+	NODE_PLAN_EACH (p, column) {
+		const char *power = power_of(node_layout_column(&p->stored, column->key));
+		bool is_retired = power[0] != '\0' && power_of(column)[0] == '\0';
+
+		column->is[NODE_LAYOUT_MISSING] &= p->in->read == NULL && column->answer == NULL;
+		if (!is_retired || p->in->is_reviewed || p->is_first)
+			continue;
+		NODE_PLAN_EACH (p, other)
+			is_retired &=
+				strcmp(power_of(other), power) != 0 ||
+				power_of(node_layout_column(&p->stored, other->key))[0] != '\0';
+		column->is[NODE_LAYOUT_RETIRED] |= is_retired;
+	}
+}
+
+/* A column that is given the target of a missing one takes over its role and meanings. */
+static void replace(struct node_planner *p, struct node_layout_column *column)
+{
+	const char *before = node_layout_column(&p->stored, column->key)->target;
+
+	if (strcmp(before, column->target) == 0 || node_plan_is_omitted(column) ||
+	    node_plan_is_unlisted(column) ||
+	    (before[0] != '\0' && strcmp(column->target, "extra") == 0))
+		return;
+	NODE_PLAN_EACH (p, old) {
+		struct node_layout_value *values = old->values;
+		enum node_layout_role role = old->role;
+
+		if (old->described != NULL || old->answer != NULL ||
+		    strcmp(old->target, column->target) != 0)
+			continue;
+		node_layout_set_role(&p->layout, old, NODE_LAYOUT_PLAIN);
+		node_layout_set_target(&p->layout, old, "");
+		if (!node_plan_decides(column) && (role != NODE_LAYOUT_PLAIN || values != NULL)) {
+			node_layout_set_role(&p->layout, column, role);
+			column->values = values;
+			node_layout_column(&p->stored, column->key)->role = role;
+		}
+		return;
+	}
+}
+
+/* Whether column i of the file is where old was: at its index if no column has moved, or else
+ * between its neighbours. */
+static bool has_place_of(struct node_planner *p, size_t i, const struct node_layout_column *old)
+{
+	int64_t at = old->position, last = -1;
+	bool has_moved = false;
+
+	for (size_t k = 0; k < p->file_count; k++)
+		has_moved |= p->file[k]->position >= 0 && p->file[k]->position != (int64_t)k;
+	NODE_PLAN_EACH (p, column)
+		last = column->position > last ? column->position : last;
+	if (at == (int64_t)i && !has_moved)
+		return true;
+	return at >= 0 && (i == 0 ? at == 0 : at > 0 && p->file[i - 1]->position == at - 1) &&
+	       (i + 1 < p->file_count ? p->file[i + 1]->position == at + 1 : at == last);
+}
+
+/* Whether column i may be old under a new heading.  Its own heading does not rule out its place,
+ * because a person may have overruled that before, unless it would lose its restrictions. */
+static bool may_replace(struct node_planner *p, size_t i, const struct node_layout_column *old,
+			bool by_place)
+{
+	const struct catalog_value *described = p->file[i]->described;
+	const char *guess = catalog_value_get_text(described, "recognised");
+
+	if (!node_plan_is_unlisted(p->file[i]) || catalog_value_get_bool(described, "internal"))
+		return false;
+	if (by_place)
+		return has_place_of(p, i, old) && (!catalog_reader_target_gives_terms(guess) ||
+						   catalog_reader_target_gives_terms(old->target));
+	return old->role == NODE_LAYOUT_VISIBILITY ? catalog_value_get_bool(described, "withholds")
+						   : strcmp(guess, cut(p, old->target, "@")) == 0;
+}
+
+/* Suggest a replacement for each missing column, first by meaning and then by place, and a target
+ * for a new column of terms that no other column gives. */
+static void suggest(struct node_planner *p)
+{
+	struct catalog_value *targets = catalog_value_new_map(), *olds = catalog_value_new_map();
+
+	for (int by_place = 0; p->in->is_stopped && by_place < 2; by_place++)
+		NODE_PLAN_EACH (p, old) {
+			const char *role = node_plan_missing(p, old);
+
+			for (size_t i = 0;
+			     role != NULL && strcmp(role, "hold") != 0 &&
+			     !catalog_values_contain_text(olds, old->key) && i < p->file_count;
+			     i++) {
+				const char *key = p->file[i]->key;
+
+				if (catalog_value_get(olds, key) != NULL ||
+				    !may_replace(p, i, old, by_place))
+					continue;
+				catalog_map_named(&olds, key, catalog_value_new_string(old->key));
+				catalog_map_named(
+					&targets, key,
+					catalog_value_new_string(old->role == NODE_LAYOUT_VISIBILITY
+									 ? role
+									 : old->target));
+			}
+		}
+	for (size_t i = 0; !p->is_first && i < p->file_count; i++) {
+		const struct node_layout_column *column = p->file[i];
+		const char *guess = catalog_value_get_text(column->described, "recognised");
+
+		if ((node_plan_is_unlisted(column) ||
+		     (node_plan_is_omitted(column) && column->is[NODE_LAYOUT_EMPTY])) &&
+		    node_plan_brings_terms(column) && !is_given(p, guess) &&
+		    catalog_value_get(targets, column->key) == NULL)
+			catalog_map_named(&targets, column->key, catalog_value_new_string(guess));
+	}
+	catalog_map_value(&p->plan, "replacements", targets);
+	catalog_map_value(&p->plan, "replaced", olds);
+}
+
+const char *node_layout_property(const char *target, char room[NODE_LAYOUT_KEY_BYTES])
+{
+	(void)snprintf(room, NODE_LAYOUT_KEY_BYTES, "%.*s", (int)strcspn(target, ".@"), target);
+	if (catalog_one_of_words(room, "column fee personal_data"))
+		return "extra";
+	return strcmp(room, "purpose") == 0 ? "policy" : room;
+}
+
+/* Let the rest of a file be read without a missing column, unless it has the ids or titles. */
+static void note_waiting(struct node_planner *p, struct node_layout_column *column)
+{
+	const char *role = p->in->is_stopped ? node_plan_missing(p, column) : NULL;
+	bool is_missing = role != NULL && !catalog_one_of_words(role, "identifier title");
+	char room[NODE_LAYOUT_KEY_BYTES];
+
+	column->is[NODE_LAYOUT_MISSING] = is_missing;
+	if (is_missing && !node_plan_is_omitted(column))
+		set_listed(p, "waiting", node_layout_property(column->target, room), true);
+	if (is_missing ? catalog_reader_target_gives_terms(column->target)
+		       : node_plan_is_unlisted(column) && node_plan_brings_terms(column))
+		set_listed(p, "waiting", "terms", true);
+}
+
+/* Record a column to ask about when it gets a value.  An omitted one stays until it is answered.  A
+ * published column that has gone is reported once, and then counts as empty. */
+static void note_empty(struct node_planner *p, struct node_layout_column *column,
+		       struct catalog_value *gone)
+{
+	const struct node_layout_column *old = node_layout_column(&p->stored, column->key);
+	bool is_omitted = node_plan_is_omitted(column), is_empty = old->is[NODE_LAYOUT_EMPTY];
+
+	if (column->answer != NULL || node_plan_is_unlisted(column))
+		return;
+	if (column->has_values) {
+		is_empty &= is_omitted;
+	} else if (column->described != NULL) {
+		is_empty |= is_omitted || node_plan_is_unlisted(old);
+	} else if (!is_empty && !is_omitted && !p->in->is_stopped &&
+		   !catalog_reader_target_gives_terms(column->target) &&
+		   !node_layout_describes(p->in->description, column->key)) {
+		catalog_map_push(&p->layout.error, gone, catalog_value_new_string(column->key));
+		is_empty = true;
+	}
+	column->is[NODE_LAYOUT_EMPTY] = is_empty;
+}
+
+void node_plan_follow_file(struct node_planner *p)
+{
+	struct catalog_value *gone = catalog_value_new_list();
+	bool lacks_column = false;
+
+	catalog_value_free(catalog_value_take(p->layout.settings, "waiting"));
+	for (size_t i = 0; !p->is_first && i < p->file_count; i++) {
+		replace(p, p->file[i]);
+		/* A later contract that lacks the classification must not publish it again. */
+		if (node_plan_is_classified(p->file[i]) && !node_plan_is_unlisted(p->file[i]))
+			p->file[i]->target = "omit";
+	}
+	note_lost(p);
+	suggest(p);
+	NODE_PLAN_EACH (p, column) {
+		lacks_column |= p->in->is_stopped && node_plan_missing(p, column) != NULL;
+		column->is[NODE_LAYOUT_RETIRED] &= p->in->is_stopped;
+		if (!p->in->is_reviewed && !p->is_first)
+			note_waiting(p, column);
+	}
+	NODE_PLAN_EACH (p, column) {
+		/* A reviewer sees a new column only once. */
+		if (p->in->is_reviewed && !lacks_column && column->described != NULL &&
+		    node_plan_is_unlisted(column))
+			column->target = "omit";
+		if (p->in->notes_empty)
+			note_empty(p, column, gone);
+	}
+	catalog_map_value(&p->plan, "gone", gone);
+}
