@@ -70,13 +70,34 @@ typed hd/nbs 'fedcat publish page.json --mapping museum.jq --dry-run'
 grep -qE '^ +new +1$' out || fail "$(cat out)"
 
 # sources.md
-expect 0 fedcat federation create Sources --out sources --member "moh=Ministry of Health,country=UG"
-typed sources/moh 'fedcat publish inventory.csv --source health --accept-layout'
-typed sources/moh 'fedcat source'
-typed sources/moh 'fedcat source show health'
-typed sources/moh 'fedcat source set health --default license=CC-BY-4.0 --default country=KE'
-typed sources/moh 'fedcat source set health --url https://portal.example.org/inventory.csv --every 6h'
-typed sources/moh 'fedcat source remove health'
+# excerpt NUMBER: the output has each line that this block shows below its command, apart from "...".
+excerpt() {
+	local line
+	while read -r line; do
+		cat out err | tr -s ' ' | grep -F -e "$line" >/dev/null || fail "sources.md shows \"$line\", but: $(cat out err)"
+	done < <(block sources.md "$1" | tr -s ' ' | sed -E '1d; /^\.\.\.$/d; s/: [or]$/:/')
+}
+
+expect 0 fedcat federation create Sources --out sources --member "bw=Water Board,country=GB"
+block sources.md 1 >register.csv
+update='fedcat publish register.csv --source assets'
+printf '\n\no\nr\n\n' | FEDCAT_DIR=sources/bw NO_COLOR=1 script -qec "$update" /dev/null >out 2>err || fail "$(cat out)"
+excerpt 2
+typed sources/bw 'fedcat publish register.csv' .csv '.csv; [ $? = 4 ]'
+excerpt 3
+sed -i '/^BW-2/s/Public/Commercial/; $a BW-5,Leak reports,,A. Okello,Partners' register.csv
+typed sources/bw "$update"
+excerpt 4
+sed -i 's/GBP 500 per year//' register.csv
+typed sources/bw "$update"
+excerpt 5
+typed sources/bw 'fedcat source set assets --answer change:BW-3=refuse'
+excerpt 6
+typed sources/bw 'fedcat source'
+typed sources/bw 'fedcat source show assets'
+typed sources/bw 'fedcat source set assets --default license=CC-BY-4.0 --default country=KE'
+typed sources/bw 'fedcat source set assets --url https://portal.example.org/register.csv --every 6h'
+typed sources/bw 'fedcat source remove assets'
 
 # publishing.md and receipts.md: two sources of one member, and a receipt
 typed hd/nbs 'fedcat publish schools.json --withdraw-missing'
