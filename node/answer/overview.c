@@ -15,6 +15,7 @@
 #include "catalog/model/mention.h"
 #include "catalog/model/stored.h"
 #include "node/answer/answer.h"
+#include "node/answer/brief.h"
 #include "node/answer/titles.h"
 #include "node/source/row.h"
 
@@ -290,10 +291,16 @@ static bool has_state(const struct line *line, enum state state)
 				  : line->state == state && !(state == PUBLISHED && is_invalid);
 }
 
+static const char *availability_of(const struct line *line)
+{
+	return line->title != NULL ? line->title->availability : "";
+}
+
 static void filter(struct overview *overview)
 {
 	const char *source = catalog_value_get_text(overview->request, "source");
 	const char *after = catalog_value_get_text(overview->request, "after");
+	const char *terms = catalog_value_get_text(overview->request, "availability");
 	char words[4 * NODE_OVERVIEW_TEXT_BYTES];
 	enum state wanted = HELD;
 	size_t kept = 0, len;
@@ -310,6 +317,7 @@ static void filter(struct overview *overview)
 
 		if ((source[0] != '\0' &&
 		     strcmp(source, line->source[0] != '\0' ? line->source : ".") != 0) ||
+		    (terms[0] != '\0' && strcmp(terms, availability_of(line)) != 0) ||
 		    (after[0] != '\0' && strcmp(line->id, after) <= 0) ||
 		    !has_all_words(overview, line, words, len))
 			continue;
@@ -377,6 +385,10 @@ static int add_item(struct overview *overview, const struct line *line, struct c
 						  catalog_value_get_text(overview->request, "lang"),
 						  NULL));
 	catalog_value_free(texts);
+	if (availability_of(line)[0] != '\0')
+		catalog_map_value(
+			&item, "use",
+			node_brief_use(read_version(overview, &(uint64_t){line->title->entry})));
 	if (overview->phrase[0] != '\0') {
 		overview->places = catalog_value_new_list();
 		(void)has_phrase(overview, line); /* it adds the places */

@@ -1,19 +1,19 @@
 /* node/answer/overview.h - the member's own listings with their sources and states, for the editor.
  *
- * overview  {[q], [phrase], [state], [source], [sort], [lang], [offset], [limit], [after], [ids]}
- *           -> {items: [item], total, counts: {state: number}, sources: {name: listings}}
+ * overview  {[q], [phrase], [state], [source], [sort], [lang], [offset], [limit], [after], [ids],
+ *           [availability]} -> {items: [item], total, counts: {state: n}, sources: {name: n}}
  *     Each word of q is part of the id or of any field of the last listing.  state is "published",
  *     "held", "invalid", "withdrawn", "hidden" or "delisted"; the default, "current", is all that
  *     are signed and not withdrawn.  A listing that is invalid, or whose source's row is held,
  *     counts under each of its states, and counts ignores the chosen state.  The source "." is
  *     none.  sort is "newest", "oldest", "title", "source" or "id".  after selects the ids that
  *     follow it.  An offset beyond the end gives the last page.  With ids, the items are only ids,
- *     and a page is as long as a response allows.
+ *     and a page is as long as a response allows.  availability selects by the field of use.
  *
  *     phrase, in lower case, replaces q and state.  It is part of the id, of any stored version or
  *     of the reason for a withdrawal.  In an invalid version, its property is "invalid".
  * item      {id, state, [invalid], [title], [time], [source], [hold], [reason: why it is hidden],
- *           [places]}
+ *           [use: as node_brief_use() gives it], [places]}
  * place     {property, before, match, after, older}: the first few occurrences of phrase
  *
  * Threads  any; requests take turns.

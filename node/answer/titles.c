@@ -11,6 +11,7 @@
 #include "catalog/ledger/proof/merkle.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/stored.h"
+#include "catalog/vocabulary/use.h"
 
 #define SORTED_BYTES 200 /* of a sort key */
 
@@ -67,7 +68,7 @@ static int make_room(struct node_titles *titles)
 }
 
 static int store(struct node_titles *titles, uint64_t index, const struct catalog_entry *entry,
-		 struct catalog_span title, bool is_invalid)
+		 struct catalog_span title, const char *availability)
 {
 	size_t id_len = strlen(entry->id) + 1;
 	uint32_t *slot;
@@ -88,19 +89,21 @@ static int store(struct node_titles *titles, uint64_t index, const struct catalo
 		free(titles->items[*slot - 1].id);
 		free(titles->items[*slot - 1].sort_key);
 	}
-	titles->items[*slot - 1] =
-		(struct node_title){.id = block,
-				    .title = {(uint8_t *)block + id_len, title.len},
-				    .entry = index,
-				    .time_s = entry->time_s,
-				    .is_withdrawn = entry->kind == CATALOG_ENTRY_WITHDRAW,
-				    .is_invalid = is_invalid};
+	titles->items[*slot - 1] = (struct node_title){
+		.id = block,
+		.title = {(uint8_t *)block + id_len, title.len},
+		.availability = availability,
+		.entry = index,
+		.time_s = entry->time_s,
+		.is_withdrawn = entry->kind == CATALOG_ENTRY_WITHDRAW,
+		.is_invalid = entry->kind == CATALOG_ENTRY_PUT && availability[0] == '\0'};
 	return 0;
 }
 
 /* Memory that is reused for each entry. */
 struct scratch {
 	struct catalog_buffer entry, listing, title;
+	struct catalog_licence_memory licences;
 };
 
 /* A listing with unknown keys has a title, but this release cannot edit it. */
@@ -108,6 +111,7 @@ static int store_put(struct node_titles *titles, uint64_t index, const struct ca
 		     struct scratch *scratch)
 {
 	const struct catalog_value *listing;
+	struct catalog_use use;
 	int r = catalog_stored_read(entry->body, CATALOG_LISTING_KNOWN_KEYS, NULL,
 				    &scratch->listing, &listing);
 	bool is_invalid = r == -EBADMSG;
@@ -120,7 +124,11 @@ static int store_put(struct node_titles *titles, uint64_t index, const struct ca
 		r = catalog_value_encode(catalog_value_get(listing, "title"), &scratch->title);
 	if (r != 0 && r != -EBADMSG)
 		return r;
-	return store(titles, index, entry, catalog_buffer_span(&scratch->title), is_invalid);
+	if (!is_invalid)
+		catalog_use_judge(listing, &scratch->licences, &(struct catalog_odrl_question){0},
+				  &use, &(struct catalog_use_licences){0});
+	return store(titles, index, entry, catalog_buffer_span(&scratch->title),
+		     is_invalid ? "" : catalog_use_availability(&use));
 }
 
 static int add_entry(struct node_titles *titles, struct catalog_txn *txn, uint64_t index,
@@ -147,7 +155,7 @@ static int add_entry(struct node_titles *titles, struct catalog_txn *txn, uint64
 		     !erases && before != NULL && before->entry == entry.prev
 			     ? before->title
 			     : (struct catalog_span){0},
-		     false);
+		     "");
 }
 
 static struct node_titles *table_of(uint32_t log)

@@ -1,4 +1,4 @@
-/* node/answer/titles.h - the ids and titles of a log, in memory.
+/* node/answer/titles.h - the ids, titles and availability of a log, in memory.
  *
  * Unlike the search index, a table includes hidden and withdrawn listings.  Each use reads only the
  * entries that were added since the last one; a truncated log is read again.  The process keeps the
@@ -18,6 +18,7 @@ struct node_title {
 	char *id;                  /* owns the title as well */
 	struct catalog_span title; /* the encoded map; empty if erased, pruned or invalid */
 	char *sort_key;            /* see node_titles_collate() */
+	const char *availability;  /* catalog_use_availability(); "" if withdrawn or invalid */
 	uint64_t entry;
 	int64_t time_s;
 	bool is_withdrawn;

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <time.h>
 
 #include "catalog/base/json.h"
@@ -54,10 +55,27 @@ struct catalog_value *node_usage_fields(uint32_t month, uint64_t views, uint64_t
 	return fields;
 }
 
+/* Keep only the rows of some listings, before the steps that are slow for many rows. */
+static void select_rows(const struct catalog_value *only, struct node_usage_rows *rows)
+{
+	size_t count = MIN(catalog_value_count(only), NODE_USAGE_ONLY_MAX), kept = 0;
+	struct catalog_hash keys[NODE_USAGE_ONLY_MAX];
+
+	for (size_t k = 0; k < count; k++)
+		catalog_entry_thing(CATALOG_ENTRY_PUT,
+				    catalog_value_get_text(catalog_value_at(only, k, NULL), "id"),
+				    &keys[k]);
+	for (size_t i = 0; i < rows->count; i++)
+		if (memmem(keys, count * sizeof *keys, &rows->items[i].record, sizeof *keys) !=
+		    NULL)
+			rows->items[kept++] = rows->items[i];
+	rows->count = kept;
+}
+
 /* Add up the nodes.  Of several tables with one node's name the higher figure counts, so a node
  * with two URLs counts once, and one that claims another's name cannot remove anything. */
 static int add_tables(const struct node_control_options *options, struct catalog_txn *txn,
-		      uint32_t from, struct node_usage_rows *all)
+		      const struct catalog_value *only, uint32_t from, struct node_usage_rows *all)
 {
 	const struct catalog_member *member = options->member;
 	struct node_usage_rows node = {0}, rows = {0};
@@ -69,6 +87,8 @@ static int add_tables(const struct node_control_options *options, struct catalog
 		const char *next = i + 1 < names.count ? names.items[i + 1]->d_name : "";
 
 		r = node_usage_table_read(options->dir, member->name, name, &rows);
+		if (r == 0 && only != NULL)
+			select_rows(only, &rows);
 		if (r == 0)
 			r = node_usage_table_filter(txn, member->index, from, false, &rows);
 		if (r == 0)
@@ -155,7 +175,7 @@ static int summarise(const struct node_control_options *options, struct catalog_
 	struct sum by_month[NODE_USAGE_MONTHS] = {0}, *sums;
 	struct node_usage_rows all = {0};
 	size_t count = 0;
-	int r = add_tables(options, txn, from, &all);
+	int r = add_tables(options, txn, catalog_value_get(request, "only"), from, &all);
 
 	sums = calloc(all.count + 1, sizeof *sums);
 	if (sums == NULL)

@@ -1,7 +1,7 @@
 /* node/answer/usage.h - the views and clicks of the asking member's listings, summed over this
  * node's counts and those that the harvester has collected (docs/reference/usage.md).
  *
- * usage  {[from], [to], [by_month], [lang], [offset], [limit]}
+ * usage  {[from], [to], [by_month], [lang], [offset], [limit], [only]}
  *        -> {months: [{month: "2026-12", views, clicks}],
  *            listings: [{id, title|null, withdrawn, views, clicks, [months]}], total,
  *            nodes: {counted, known}, collected: time|null}
@@ -13,6 +13,7 @@
  *            listings are in no figure.  title is in lang if possible.  With by_month, each has the
  *            months in which it was used, in the form above.
  * limit      of listings, from offset on: 0 to NODE_USAGE_LIMIT_MAX, default 20; total counts all
+ * only       [{id}]: count only these listings, at most NODE_USAGE_ONLY_MAX
  * nodes      known: this node and the others with a URL; counted: those that have ever answered
  * collected  when the last collection ended
  *
@@ -29,6 +30,7 @@
 #include "node/usage/page.h"
 
 #define NODE_USAGE_LIMIT_MAX 500
+#define NODE_USAGE_ONLY_MAX  50
 
 /* The harvester's result, in the node directory: JSON with time_s, counted and known. */
 #define NODE_USAGE_REPORT "harvest/usage.state"

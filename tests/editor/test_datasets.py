@@ -93,6 +93,24 @@ def test_all_that_match(site: Site, user: Browser) -> None:
     assert site.fedcat("export", "--format", "native").stdout.count("Partners only") == 1002
 
 
+def test_terms(site: Site, user: Browser) -> None:
+    def badges(query: str) -> list[str]:
+        return [row.all(".badge")[0].text for row in user.get("/listings?q=terms-&sort=id&" + query).all(".pick")]
+
+    site.publish([dataset("terms-1", license=BY), dataset("terms-2", accessRights="restricted"),
+                  dataset("terms-3", accessRights="non-public"), dataset("terms-4"), dataset("terms-5", license=BY)])
+    site.fedcat("withdraw", "terms-5")
+    names = {"open": "Open", "request": "On request", "none": "Not available", "unspecified": "Terms not specified"}
+    assert badges("") == list(names.values())
+    assert all(badges(f"terms={value}") == [name] for value, name in names.items())
+    assert not badges("terms=other") and not user.get("/listings?q=terms-&show=withdrawn").all(".terms-badge")
+
+    page = user.get("/listings?q=terms-").submit("Search", {"terms": "unspecified"})
+    publish(page.submit("Change", {"scope": "all"}).submit("license").submit(REVIEW, {"/license": BY}))
+    assert badges("") == ["Open", "On request", "Not available", "Open"] and "license" not in stored(site, "terms-2")
+    assert not badges("terms=unspecified")
+
+
 def test_the_charters_licences(site: Site, user: Browser) -> None:
     def offers() -> list[str]:
         return [option.attrs["value"] for option in user.get("/listing/new").all("#field-license")[0].all("option")]

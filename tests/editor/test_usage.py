@@ -78,7 +78,7 @@ def test_figures() -> None:
     home, page = amina.get("/"), amina.get("/usage")
     assert [figure.text for figure in home.all("#usage")[0].all(".figure")] == ["4", "2", "4"], home
     assert [bar.attrs["height"] for bar in home.all("#usage-views")[0].all("rect")] == 11 * ["1"] + ["56"]
-    assert "Counted on 1 of 1 node" in home.text and cells(home, "#usage-months")[0][1:] == ["4", "2", "4"]
+    assert "Counted on 1 of 1 site" in home.text and cells(home, "#usage-months")[0][1:] == ["4", "2", "4"]
     expected = [["rice", "3", "2", "1"], ["maize", "1", "0", "0"], ["tea", "0", "0", "2"], ["coffee", "0", "0", "1"]]
     assert cells(page, "#usage-listings") == [[TITLES[name], *row] for name, *row in expected], page
     text = page.click("Download CSV").body.decode()
@@ -90,6 +90,14 @@ def test_figures() -> None:
     assert all(row in lines for row in [[month(), "4", "2", "4"], *expected]), lines
     assert site.json("usage")["unanswered"] == 5
     site.fedcat("usage", "--csv", "--json", status=2)
+
+
+def test_views_in_the_list() -> None:
+    def views(path: str) -> dict[str, str]:
+        return {row.all("bdi")[0].text: one.text for row in amina.get(path).all(".pick") for one in row.all(".views")}
+
+    assert views("/listings") == {FORMULA: "3 views", "Maize": "1 view"}
+    assert views("/listings?q=maize") == {"Maize": "1 view"} and views("/hosted/ngo/listings") == {"Wells": "1 view"}
 
 
 def test_hosted_member() -> None:

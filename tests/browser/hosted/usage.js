@@ -57,7 +57,7 @@ run(Scene, "usage", async (scene) => {
 			await steward.page.goto(editor);
 			await scene.see(steward, "home", "#usage-clicks");
 			assert.deepEqual(await steward.page.locator("#usage .figure").allInnerTexts(), ["3", "3", "0"]);
-			assert.equal(await steward.text("#usage-nodes"), "Counted on 3 of 3 nodes");
+			assert.equal(await steward.text("#usage-nodes"), "Counted on 3 of 3 sites");
 			await steward.follow("#usage a[href$='/usage']");
 			await scene.see(steward, "usage", "#usage-listings");
 			assert.deepEqual(await steward.page.locator("#usage-listings tbody tr > *").allInnerTexts(),

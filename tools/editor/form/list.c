@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/http/page/terms.h"
 #include "node/source/source.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/http/response.h"
@@ -20,6 +21,7 @@ struct catalog_value *editor_form_list_request(const struct editor_request *requ
 	catalog_map_text(&message, "q", editor_request_query(request, "q"));
 	catalog_map_text(&message, "state", editor_request_query(request, "show"));
 	catalog_map_text(&message, "source", editor_request_query(request, "source"));
+	catalog_map_text(&message, "availability", editor_request_query(request, "terms"));
 	catalog_map_text(&message, "sort", editor_request_query(request, "sort"));
 	catalog_map_text(&message, "lang", request->page.locale.tag);
 	return message;
@@ -27,7 +29,7 @@ struct catalog_value *editor_form_list_request(const struct editor_request *requ
 
 void editor_form_list_add_filter(struct editor_request *request)
 {
-	static const char *const names[] = {"q", "show", "source", "sort"};
+	static const char *const names[] = {"q", "show", "source", "terms", "sort"};
 	struct node_view *view = node_view_map(request->view, "filter");
 
 	for (size_t i = 0; i < COUNT(names); i++)
@@ -114,11 +116,19 @@ static void add_items(struct editor_request *request, const struct catalog_value
 {
 	struct node_view *list = node_view_list(request->view, "listings");
 	const char *shown = editor_request_query(request, "show");
+	struct catalog_value *message = catalog_map_of("only", catalog_value_clone(items)),
+			     *usage = NULL;
 
+	catalog_map_text(&message, "op", "usage");
+	catalog_map_count(&message, "limit", LISTINGS_PER_PAGE);
+	(void)editor_request_ask(request, message, &usage); /* the page works without views */
 	node_view_flag(request->view, "editable",
 		       strcmp(shown, "withdrawn") != 0 && strcmp(shown, "held") != 0);
 	for (size_t i = 0; i < catalog_value_count(items); i++) {
 		const struct catalog_value *item = catalog_value_at(items, i, NULL);
+		const struct catalog_value *used =
+			catalog_values_find(catalog_value_get(usage, "listings"), "id",
+					    catalog_value_get_text(item, "id"));
 		struct node_view *row = node_view_map(list, NULL);
 
 		node_view_copy(row, item, "id title state invalid source reason");
@@ -128,7 +138,10 @@ static void add_items(struct editor_request *request, const struct catalog_value
 		node_view_time(row, "date", NODE_VIEW_DATE, catalog_value_get_text(item, "time"));
 		node_view_copy(node_view_map(row, "hold"), catalog_value_get(item, "hold"),
 			       "reason column value");
+		(void)node_terms_add_use(&request->page, row, catalog_value_get(item, "use"));
+		node_view_count(row, "views", catalog_value_get_int(used, "views", 0));
 	}
+	catalog_value_free(usage);
 }
 
 int editor_form_list_show(struct editor_request *request)

@@ -11,7 +11,7 @@ int editor_form_list_show(struct editor_request *request);
  * owns it; NULL when out of memory. */
 struct catalog_value *editor_form_list_request(const struct editor_request *request);
 
-/* Add these filters to the page as "filter": {q, show, source, sort}. */
+/* Add these filters to the page as "filter": {q, show, source, terms, sort}. */
 void editor_form_list_add_filter(struct editor_request *request);
 
 /* The settings of the member's sources, as a list that the caller owns. */
