@@ -52,7 +52,8 @@ def check_empty(site: Site, amina: Browser) -> None:
     assert "Publish your first dataset" in home.text and not home.all("#sources"), home
     assert section(home, "#to-do") == "To do Nothing needs your attention.", home
     assert [link.attrs["href"] for link in home.all("#add-datasets")[0].all("a")] == [
-        "/upload", "/sources/new/portal", "/listing/new"]
+        "/upload", "/upload", "/sources/new/portal", "/listing/new"]
+    assert home.click("Upload a data contract").path == "/upload"
     assert "Operator: National Bureau of Statistics · it@example.org" in section(home, "footer")
     assert "after you publish" in current(amina, "/advice").text
     for url in ("/advice?indicator=unknown", "/advice?id=unknown", "/drafts?show=unknown"):
