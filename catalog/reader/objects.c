@@ -459,11 +459,13 @@ int catalog_reader_objects_read(struct catalog_reader_source *source,
 		r = read_names(source, &reading, ret_error);
 	if (catalog_value_count(reading.names) == CATALOG_READER_ROWS_CELLS_MAX &&
 	    options->noted != NULL)
-		options->noted(options->noted_arg,
-			       &(struct catalog_reader_note){
-				       "column", "",
-				       "the limit of 500 member names was reached; any further "
-				       "members were ignored"});
+		options->noted(
+			options->noted_arg,
+			&(struct catalog_reader_note){
+				.kind = "column",
+				.name = "",
+				.text = "the limit of 500 member names was reached; any further "
+					"members were ignored"});
 	if (r == 0)
 		r = catalog_reader_records_read(source, sink, &records, ret_error);
 	if (r == 0)

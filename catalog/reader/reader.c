@@ -163,7 +163,7 @@ static void note_strays(const struct catalog_reader_options *options,
 	const struct catalog_reader_source_strays *strays = &source->strays;
 	const char *name = source->encoding.name[0] == '\0' ? "UTF-8" : source->encoding.name;
 	char text[400];
-	const struct catalog_reader_note note = {.kind = "encoding", .name = name, .text = text};
+	const struct catalog_reader_note note = {"encoding", name, text, "bytes"};
 	size_t used;
 
 	if (options->noted == NULL || strays->count == 0)
@@ -200,7 +200,7 @@ static void note_dates(const struct catalog_reader_options *options,
 
 static void note_passed_over(const struct catalog_reader_options *options, uint64_t count)
 {
-	struct catalog_reader_note note = {.kind = "rows", .name = ""};
+	struct catalog_reader_note note = {.kind = "rows", .name = "", .code = "type"};
 	bool is_one = count == 1;
 	char text[160];
 

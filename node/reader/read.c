@@ -48,6 +48,7 @@ static void take_note(struct reading *reading, struct node_reader_in *in)
 	note.kind = node_reader_wire_text(in, NODE_READER_READ_NOTE_BYTES_MAX);
 	note.name = node_reader_wire_text(in, NODE_READER_READ_NOTE_BYTES_MAX);
 	note.text = node_reader_wire_text(in, NODE_READER_READ_NOTE_BYTES_MAX);
+	note.code = node_reader_wire_text(in, NODE_READER_READ_NOTE_BYTES_MAX);
 	if (node_reader_wire_is_done(in) && options->noted != NULL &&
 	    reading->note_count++ < NODE_READER_READ_NOTES_MAX)
 		options->noted(options->noted_arg, &note);

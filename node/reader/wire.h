@@ -28,7 +28,7 @@ enum node_reader_type {
 	NODE_READER_DONE,  /* errno, message, its kind, its subject */
 	NODE_READER_TEMPORARY, /* requests a temporary file, and waits for FILE */
 	NODE_READER_RECORD,    /* see node/reader/records.h */
-	NODE_READER_NOTE,      /* kind, name, text */
+	NODE_READER_NOTE,      /* kind, name, text, code */
 	NODE_READER_PROGRESS,  /* bytes read, bytes in all */
 	NODE_READER_ITEM,      /* an element of a list, */
 	NODE_READER_RESULT,    /* and the result; their fields depend on the request */

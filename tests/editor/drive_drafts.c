@@ -122,7 +122,8 @@ static void add_item(struct editor_builder *builder, const struct catalog_value 
 	else if (strcmp(action, "keep") == 0)
 		(void)editor_builder_keep(builder, id, NULL);
 	else if (strcmp(action, "reject") == 0)
-		(void)editor_builder_reject(builder, id, "", NULL, &(struct catalog_problem){0});
+		(void)editor_builder_reject(builder, id, "", NULL, "record",
+					    &(struct catalog_problem){0});
 	else
 		(void)editor_builder_withdraw(builder, id, strcmp(action, "erase") == 0,
 					      TEXT(item, "reason"), seen, NULL);

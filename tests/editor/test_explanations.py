@@ -59,6 +59,9 @@ def test_new_notes(user: Browser) -> None:
     assert marks == [False] and "open" not in page.all("#notes")[0].attrs, page
     page, marks = prepare(owls, terns, kites, "Source: Bird club,,,")
     assert sorted(marks) == [False, True] and "open" in page.all("#notes")[0].attrs, page
+    publish(prepare(gulls, owls, terns, kites, "Source: Bird club,,,")[0])
+    page, marks = prepare(owls, kites, "Total,,,", "Source: Bird society,,,")
+    assert sorted(marks) == [False, False, True], "notes of one kind differ by their codes, and not by their examples"
 
 
 def main() -> None:

@@ -179,6 +179,16 @@ def test_refusals(site: Site, browser: Browser) -> None:
     assert set((site.dir / "editor/drafts").iterdir()) == drafts
 
 
+def test_advice_and_limits(site: Site, browser: Browser) -> None:
+    book = Book(browser)
+    book.add({"id": "advice", "title@en": "Advice", "landingPage": "no address"})
+    book.add({"id": "limit", "title@en": "Limit", "contact.email": "a@example.org",
+              "files": "\n".join(f"https://example.org/{number}" for number in range(1001))})
+    advice, limit = browser.get(book.upload().path, {"show": "rejected"}).all(".row-rejected")
+    assert "Web page: Enter a web address" in advice.text and not advice.all("details"), advice.text
+    assert "There is too much information" in limit.text, limit.text
+
+
 def test_text_stays_text(site: Site, browser: Browser) -> None:
     texts = {f"={i}": {"title": {"en": text}, "keyword": {"en": [text]}} for i, text in enumerate(HOSTILE)}
     put(site, {**texts, "long": {"title": {"en": "Long"}, "description": {"en": "word " * 8000 + "end"}}})

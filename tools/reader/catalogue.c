@@ -118,6 +118,7 @@ static void send_note(void *arg, const struct catalog_reader_note *note)
 	put_cut(out, note->kind);
 	put_cut(out, note->name);
 	put_cut(out, note->text);
+	put_cut(out, note->code != NULL ? note->code : "");
 	(void)tools_channel_end(); /* a lasting failure shows at the next record */
 }
 

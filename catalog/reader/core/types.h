@@ -86,6 +86,7 @@ struct catalog_reader_note {
 			     "cells" */
 	const char *name; /* of the encoding, of the column; "" if it has none */
 	const char *text; /* message: the outcome and the next step */
+	const char *code; /* a word that tells apart notes of the same kind and name; may be NULL */
 };
 typedef void (*catalog_reader_noted)(void *arg, const struct catalog_reader_note *note);
 

@@ -52,7 +52,8 @@ void catalog_reader_account_table(struct table *table)
 		table->fired[CATALOG_READER_RULE_REPEATED_HEADER].rows;
 	/* A title above the header is no reason for a note, but rows with several cells may be
 	 * datasets. */
-	catalog_reader_left_out_note(&table->preceding, "above the header skipped", table->options);
+	catalog_reader_left_out_note(&table->preceding, "preceding", "above the header skipped",
+				     table->options);
 }
 
 int catalog_reader_account_rest(struct table *table)
@@ -66,7 +67,7 @@ int catalog_reader_account_rest(struct table *table)
 		    (row.cells == NULL || !catalog_reader_annotation_is_empty(row.cells)))
 			catalog_reader_left_out_add(&rest, &row, NULL);
 	table->sink->rest.totals[CATALOG_ACCOUNT_ROWS] += rest.rows;
-	catalog_reader_left_out_note(&rest, "skipped because the sheet has too many tables",
-				     table->options);
+	catalog_reader_left_out_note(
+		&rest, "tables", "skipped because the sheet has too many tables", table->options);
 	return r == -ENODATA ? 0 : r;
 }

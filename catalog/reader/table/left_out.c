@@ -21,10 +21,10 @@ void catalog_reader_left_out_add(struct catalog_reader_left_out *left_out,
 	snprintf(left_out->text, sizeof left_out->text, "%s", text == NULL ? "" : text);
 }
 
-void catalog_reader_left_out_note(const struct catalog_reader_left_out *left_out, const char *why,
-				  const struct catalog_reader_options *options)
+void catalog_reader_left_out_note(const struct catalog_reader_left_out *left_out, const char *code,
+				  const char *why, const struct catalog_reader_options *options)
 {
-	struct catalog_reader_note note = {.kind = "rows", .name = ""};
+	struct catalog_reader_note note = {.kind = "rows", .name = "", .code = code};
 	const char *text = left_out->text;
 	char sentence[300];
 
@@ -40,7 +40,7 @@ void catalog_reader_left_out_note(const struct catalog_reader_left_out *left_out
 void catalog_reader_left_out_row(const struct catalog_reader_options *options, uint64_t line,
 				 const char *why)
 {
-	struct catalog_reader_note note = {.kind = "rows", .name = ""};
+	struct catalog_reader_note note = {.kind = "rows", .name = "", .code = "line"};
 	char text[80];
 
 	if (options->noted == NULL)
@@ -52,7 +52,7 @@ void catalog_reader_left_out_row(const struct catalog_reader_options *options, u
 
 void catalog_reader_left_out_hidden(const struct catalog_reader_options *options, size_t rows)
 {
-	struct catalog_reader_note note = {.kind = "rows", .name = ""};
+	struct catalog_reader_note note = {.kind = "rows", .name = "", .code = "hidden"};
 	char text[200];
 
 	if (options->noted == NULL || rows == 0)
@@ -67,7 +67,7 @@ void catalog_reader_left_out_hidden(const struct catalog_reader_options *options
 
 void catalog_reader_left_out_all(const struct catalog_reader_options *options, uint64_t header)
 {
-	struct catalog_reader_note note = {.kind = "rows", .name = ""};
+	struct catalog_reader_note note = {.kind = "rows", .name = "", .code = "empty"};
 	char text[100];
 
 	if (options->noted == NULL)

@@ -17,8 +17,8 @@ void catalog_reader_left_out_add(struct catalog_reader_left_out *left_out,
 				 const struct catalog_reader_row *row, const char *text);
 
 /* Report the skipped rows, if any: "2 rows WHY, such as line 4: ...". */
-void catalog_reader_left_out_note(const struct catalog_reader_left_out *left_out, const char *why,
-				  const struct catalog_reader_options *options);
+void catalog_reader_left_out_note(const struct catalog_reader_left_out *left_out, const char *code,
+				  const char *why, const struct catalog_reader_options *options);
 
 /* Report that the row at line was skipped.  why is a predicate: "is a row of totals". */
 void catalog_reader_left_out_row(const struct catalog_reader_options *options, uint64_t line,

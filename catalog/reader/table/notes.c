@@ -8,9 +8,10 @@
 #include "catalog/reader/table/order.h"
 
 static void tell(const struct catalog_reader_column *column,
-		 const struct catalog_reader_options *options, const char *kind, const char *text)
+		 const struct catalog_reader_options *options, const char *kind, const char *code,
+		 const char *text)
 {
-	const struct catalog_reader_note note = {.kind = kind, .name = column->name, .text = text};
+	const struct catalog_reader_note note = {kind, column->name, text, code};
 
 	options->noted(options->noted_arg, &note);
 }
@@ -22,7 +23,7 @@ static bool tell_unclear_release(const struct catalog_reader_column *column,
 	char text[200];
 
 	if (column->is_release_unclear && column->answers > 0) {
-		tell(column, options, "column",
+		tell(column, options, "column", "unclear",
 		     "column not used to decide which rows are public, because its heading is "
 		     "ambiguous; if it should decide, rename it to \"Publish\" or "
 		     "\"Confidential\"");
@@ -38,7 +39,7 @@ static bool tell_unclear_release(const struct catalog_reader_column *column,
 		 "%zu row%s not withheld by this column, because the cell is neither yes nor no; "
 		 "write \"yes\" or \"no\" in each cell",
 		 column->non_answers, column->non_answers == 1 ? "" : "s");
-	tell(column, options, "column", text);
+	tell(column, options, "column", "undecided", text);
 	return true;
 }
 
@@ -61,7 +62,7 @@ static void tell_undecided(const struct catalog_reader_column *column,
 		       "--map '%s=visibility' to let it withdraw listings, or --map '%s=none' to "
 		       "ignore it and publish these rows",
 		       name, name);
-	tell(column, options, "column", text);
+	tell(column, options, "column", "doubtful", text);
 }
 
 /* What a column as a whole was taken for. */
@@ -71,18 +72,18 @@ static void tell_column(const struct catalog_reader_column *column,
 	enum catalog_reader_hidden reason;
 
 	if (column->is_internal && !column->is_mapped) {
-		tell(column, options, "column",
+		tell(column, options, "column", "internal",
 		     "column skipped because its heading marks it as internal; use --map "
 		     "'COLUMN=extra' to publish it");
 		return;
 	}
 	if (column->is_hidden && column->has_cells &&
 	    column->release == CATALOG_READER_RELEASE_NONE)
-		tell(column, options, "column",
+		tell(column, options, "column", "hidden",
 		     "hidden column skipped; to publish it, unhide it in the workbook or use "
 		     "--include hidden");
 	if (column->is_left_out && !column->is_mapped && !column->is_hidden)
-		tell(column, options, "column",
+		tell(column, options, "column", "skipped",
 		     column->is_tally ? "column skipped because it contains usage statistics, such "
 					"as views or downloads"
 				      : "column skipped because it contains row numbers");
@@ -93,15 +94,15 @@ static void tell_column(const struct catalog_reader_column *column,
 	    (column->release == CATALOG_READER_RELEASE_NONE || column->has_other_than_answers) &&
 	    catalog_reader_hidden_named(column->name, &reason) != 0 && /* "private" */
 	    (column->has_name || column->has_cells))
-		tell(column, options, "column",
+		tell(column, options, "column", "unknown",
 		     "column not recognised and kept under its own name; use --map "
 		     "'COLUMN=property' to assign a property");
 	if (column->is_guessed && column->header.property == catalog_reader_property_named("title"))
-		tell(column, options, "column",
+		tell(column, options, "column", "guessed",
 		     "column not recognised, but read as the title because of its position; use "
 		     "--map 'COLUMN=title' to select the title column");
 	else if (column->is_guessed && column->header.property != NULL)
-		tell(column, options, "column",
+		tell(column, options, "column", "guessed",
 		     column->header.property->kind == CATALOG_READER_PROPERTY_LINK
 			     ? "column not recognised, but read as links because it contains URLs; "
 			       "use --map 'COLUMN=property' to assign another property"
@@ -126,7 +127,7 @@ static void tell_cells(const struct catalog_reader_columns *columns,
 			 "ambiguous; write dates as YYYY-MM-DD",
 			 unclear, unclear == 1 ? "" : "s",
 			 catalog_reader_order_dates(column)->example);
-		tell(column, options, "dates", text);
+		tell(column, options, "dates", "ambiguous", text);
 	}
 	if (short_dates->is_assumed) {
 		snprintf(
@@ -135,7 +136,7 @@ static void tell_cells(const struct catalog_reader_columns *columns,
 			"dates as YYYY-MM-DD",
 			short_dates->example,
 			short_dates->order == CATALOG_DATE_ORDER_YEAR ? "first" : "last");
-		tell(column, options, "dates", text);
+		tell(column, options, "dates", "short-year", text);
 	}
 	if (column->cut_numbers > 0) {
 		const char *them = column->cut_numbers == 1 ? "it" : "them";
@@ -144,14 +145,14 @@ static void tell_cells(const struct catalog_reader_columns *columns,
 			 "%zu number%s such as 1.2E+12 omitted because a spreadsheet program has "
 			 "rounded %s; format the column as text and enter %s again",
 			 column->cut_numbers, column->cut_numbers == 1 ? "" : "s", them, them);
-		tell(column, options, "column", text);
+		tell(column, options, "column", "rounded", text);
 	}
 	if (column->relative_links > 0 && columns->base_url == NULL) {
 		snprintf(text, sizeof text,
 			 "%zu relative link%s omitted; use --base URL to set the location of the "
 			 "files",
 			 column->relative_links, column->relative_links == 1 ? "" : "s");
-		tell(column, options, "links", text);
+		tell(column, options, "links", "relative", text);
 	}
 }
 

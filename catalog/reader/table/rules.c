@@ -329,7 +329,7 @@ void catalog_reader_rules_report(const struct table *table)
 		bool is_legend = i == CATALOG_READER_RULE_HEADING_OR_NOTE && table->foot.has_legend;
 
 		if (rules[i].summary != NULL)
-			catalog_reader_left_out_note(&table->fired[i],
+			catalog_reader_left_out_note(&table->fired[i], rules[i].name,
 						     is_legend ? "skipped as headings or notes"
 							       : rules[i].summary,
 						     options);

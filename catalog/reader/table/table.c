@@ -439,7 +439,8 @@ int catalog_reader_table_read(const struct catalog_reader_rows *rows,
 		has_catalogue = has_catalogue || r == 0;
 		if (r == -ENOMSG && options->noted != NULL)
 			options->noted(options->noted_arg,
-				       &(struct catalog_reader_note){"rows", "", ret_error->text});
+				       &(struct catalog_reader_note){"rows", "", ret_error->text,
+								     "error"});
 	}
 	catalog_reader_adjacent_free(beside);
 	return r == -ENOMSG && has_catalogue ? 0 : r;

@@ -105,9 +105,10 @@ static void close_workbook(struct opened *opened)
 
 /* --- what is said ------------------------------------------------------------------------ */
 
-static void note(const struct opened *opened, const char *kind, const char *name, const char *text)
+static void note(const struct opened *opened, const char *kind, const char *code, const char *name,
+		 const char *text)
 {
-	const struct catalog_reader_note one = {.kind = kind, .name = name, .text = text};
+	const struct catalog_reader_note one = {kind, name, text, code};
 
 	if (opened->options->noted != NULL)
 		opened->options->noted(opened->options->noted_arg, &one);
@@ -122,13 +123,13 @@ static void note_gaps(const struct opened *opened, const char *name)
 		 "%" PRIu64 " cell%s with an error such as #REF! or #N/A read as empty",
 		 gaps->errors, gaps->errors == 1 ? "" : "s");
 	if (gaps->errors > 0)
-		note(opened, "cells", name, text);
+		note(opened, "cells", "errors", name, text);
 	snprintf(text, sizeof text,
 		 "%" PRIu64 " formula%s without a saved result read as empty; open the workbook "
 		 "and save it again",
 		 gaps->unsaved, gaps->unsaved == 1 ? "" : "s");
 	if (gaps->unsaved > 0)
-		note(opened, "cells", name, text);
+		note(opened, "cells", "unsaved", name, text);
 }
 
 /* Write the names of all sheets, as far as there is room. */
@@ -279,7 +280,7 @@ static int find_join(struct opened *opened, size_t i, struct catalog_reader_join
 			r = catalog_reader_sheet_rows(sheet, &rows);
 		if (r == 0 &&
 		    (r = catalog_reader_join_new(&rows, opened->options, ret_join)) == -E2BIG)
-			note(opened, "sheet", tab->name,
+			note(opened, "sheet", "limit", tab->name,
 			     "too many distributions to add to the datasets (limit 100,000)");
 		catalog_reader_sheet_free(sheet);
 		r = r == -ENOENT || r == -E2BIG || r == -EBADMSG ? 0 : r;
@@ -305,7 +306,7 @@ static void note_join(struct opened *opened, size_t tab, const struct catalog_re
 	snprintf(text, sizeof text, "%zu of %zu rows added to their datasets as distributions%s",
 		 counts.joined, counts.joined + counts.others,
 		 counts.others > 0 ? "; the others name no listed dataset or are not public" : "");
-	note(opened, "sheet", opened->workbook.tabs[tab].name, text);
+	note(opened, "sheet", "joined", opened->workbook.tabs[tab].name, text);
 	if (counts.others > 0 && wants_all(opened))
 		return;
 	opened->joined = tab;
@@ -390,7 +391,7 @@ static int pass_over(struct opened *opened, size_t i, const char *why)
 	int r = has_cells(opened, i);
 
 	if (r == 1)
-		note(opened, "sheet", opened->workbook.tabs[i].name, why);
+		note(opened, "sheet", "skipped", opened->workbook.tabs[i].name, why);
 	return r == 1 ? 0 : r;
 }
 
@@ -566,7 +567,7 @@ static int read_sheets(struct opened *opened, struct catalog_reader_error *ret_e
 		if (reads_all || before == 0)
 			r = read_sheet(opened, i, false, ret_error);
 		if (r == -ENOMSG) { /* a later sheet may be the catalogue */
-			note(opened, "sheet", workbook->tabs[i].name, ret_error->text);
+			note(opened, "sheet", "error", workbook->tabs[i].name, ret_error->text);
 			if (opened->refusal.text[0] == '\0') {
 				opened->refusal = *ret_error;
 				opened->refused = i;

@@ -318,7 +318,7 @@ int catalog_reader_unmapped_close(struct catalog_reader_unmapped *unmapped,
 		(void)snprintf(text, sizeof text,
 			       "further elements may not be published (limit %zu names per file)",
 			       count); /* it fits */
-		noted(noted_arg, &(struct catalog_reader_note){note.kind, "", text});
+		noted(noted_arg, &(struct catalog_reader_note){note.kind, "", text, NULL});
 	}
 	for (unsigned i = 0; i <= unmapped->depth; i++)
 		catalog_value_free(unmapped->levels[i].names);

@@ -29,6 +29,7 @@ bool tools_notes_add(struct catalog_value *notes, const char *file,
 	catalog_map_optional(&one, "file", file);
 	catalog_map_optional(&one, "kind", note->kind);
 	catalog_map_optional(&one, "name", note->name);
+	catalog_map_optional(&one, "code", note->code);
 	catalog_map_optional(&one, "text", note->text);
 	if (one != NULL)
 		(void)catalog_value_append(notes, one); /* it is only told */

@@ -429,7 +429,8 @@ int editor_builder_keep(struct editor_builder *builder, const char *id, const ch
 }
 
 int editor_builder_reject(struct editor_builder *builder, const char *id, const char *title,
-			  const char *place, const struct catalog_problem *problem)
+			  const char *place, const char *kind,
+			  const struct catalog_problem *problem)
 {
 	const struct catalog_reader_record record = {.place = place != NULL ? place : "",
 						     .id = id != NULL && id[0] != '\0' ? id : NULL,
@@ -441,7 +442,7 @@ int editor_builder_reject(struct editor_builder *builder, const char *id, const 
 
 	editor_storage_shorten(title, shortened, sizeof shortened);
 	tools_publish_tally_add(&builder->tally, &record, NULL);
-	set_rejected(&item, "record", problem);
+	set_rejected(&item, kind, problem);
 	return add(builder, item);
 }
 

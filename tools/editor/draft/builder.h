@@ -79,9 +79,11 @@ int editor_builder_restore(struct editor_builder *builder, const char *id,
  * not missing. */
 int editor_builder_keep(struct editor_builder *builder, const char *id, const char *place);
 
-/* Add a record that the producer rejects; id may be NULL.  Its listing is not missing. */
+/* Add a record that the producer rejects; id may be NULL.  Its listing is not missing.  kind is
+ * "record" or "advice", as in plan.h. */
 int editor_builder_reject(struct editor_builder *builder, const char *id, const char *title,
-			  const char *place, const struct catalog_problem *problem);
+			  const char *place, const char *kind,
+			  const struct catalog_problem *problem);
 
 /* Withdraw a listing, or erase all its versions, also if it is withdrawn.  seen is as above.
  * reason (at most 1000 bytes, else -E2BIG) and place may be NULL. */

@@ -11,7 +11,7 @@
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/retention.h"
 
-#define FOUND_ERASED "a listing that was erased after this file was uploaded"
+#define KIND_ERASED "erased" /* of the rejection that replaces an erased row */
 
 struct cleaning {
 	struct editor_drafts *drafts;
@@ -47,7 +47,7 @@ static bool is_erased(const struct cleaning *cleaning, const struct editor_item 
 		return true;
 	if (cleaning->draft->state == EDITOR_DRAFT_PUBLISHED && is_held_erased(item))
 		return true;
-	if (erasure == NULL || strcmp(item->found, FOUND_ERASED) == 0)
+	if (erasure == NULL || strcmp(item->kind, KIND_ERASED) == 0)
 		return false;
 	if (item->action == EDITOR_ACTION_FIXED ||
 	    (item->outcome == EDITOR_OUTCOME_LEFT_OUT && !editor_item_is_optional(item)))
@@ -144,8 +144,8 @@ static int write_without_erased(const struct cleaning *cleaning, const struct ed
 						     .id = item.id,
 						     .given_id = item.id,
 						     .place = item.place,
-						     .kind = "record",
-						     .found = FOUND_ERASED,
+						     .kind = KIND_ERASED,
+						     .found = "an erased listing",
 						     .expected =
 							     "a new upload, to publish it again",
 						     .entry = EDITOR_ENTRY_NONE,

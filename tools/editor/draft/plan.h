@@ -59,15 +59,13 @@ enum {
  * outcome    kind                                      details
  * rejected   "record" (by the producer or reader)      path, found, expected
  *            "node" (the charter's profile, the size)  path, found, expected
- *            "duplicate" (an earlier item has the id)
- *            "taken"                                   found: the source that has the id
- * left out   "private", "draft", "deleted",            path, found: the column and its value
- *            "embargoed", "hidden"
- *            "held"                                    hold, or EDITOR_ITEM_UNTICKED
- *                                                      expected: the id that it matches
- * withdraw   "missing" if a review chose so, or
- *            as for left out; "" if a user asked       reason
- * unchanged  "withdrawn" if there is nothing to withdraw or erase; else ""
+ *            "advice" (by a workbook)                  path, found, expected: a sentence to
+ * translate "erased" (after the upload) "duplicate" (an earlier item has the id) "taken" found: the
+ * source that has the id left out   "private", "draft", "deleted",            path, found: the
+ * column and its value "embargoed", "hidden" "held"                                    hold, or
+ * EDITOR_ITEM_UNTICKED expected: the id that it matches withdraw   "missing" if a review chose so,
+ * or as for left out; "" if a user asked       reason unchanged  "withdrawn" if there is nothing to
+ * withdraw or erase; else ""
  *
  * A new, changed or unchanged item has the kind EDITOR_KIND_OLDER if the approver can have its
  * older versions erased, or in a result if they were erased.  Such an item has a listing in a plan.
@@ -116,7 +114,7 @@ struct editor_plan_summary {
 	 * "harvest" (only in plans of 0.3.0). */
 	const char *doubt;
 	const char *doubt_text; /* the English sentence of `fedcat publish` */
-	/* [{kind, name, text}] about the source as a whole. */
+	/* [{kind, name, [code], text}] about the source as a whole. */
 	const struct catalog_value *notes;
 	/* Repairs and other findings by kind, as tools_publish_findings_list() gives them. */
 	const struct catalog_value *findings;

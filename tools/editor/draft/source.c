@@ -276,17 +276,14 @@ void editor_draft_source_note_key(const struct editor_plan_summary *summary,
 				  const struct catalog_value *note,
 				  char ret_key[CATALOG_HASH_HEX_BYTES])
 {
-	const char *text = catalog_value_get_text(note, "text");
 	char words[NODE_ERROR_BYTES];
 	struct catalog_hash hash;
 
-	text += strspn(text, "0123456789");
-	(void)snprintf(words, sizeof words, "%s %.200s %.*s", /* a cut changes nothing */
+	(void)snprintf(words, sizeof words, "%s %s %s %s", /* a cut changes nothing */
 		       catalog_value_get_text(summary->source, "salt"),
-		       catalog_value_get_text(note, "name"), (int)strcspn(text, "0123456789\""),
-		       text);
-	text = strstr(words, " such as ");
-	catalog_hash_of(words, text != NULL ? (size_t)(text - words) : strlen(words), &hash);
+		       catalog_value_get_text(note, "kind"), catalog_value_get_text(note, "code"),
+		       catalog_value_get_text(note, "name"));
+	catalog_hash_of(words, strlen(words), &hash);
 	catalog_hash_to_hex(&hash, ret_key);
 	ret_key[NOTE_KEY_DIGITS] = '\0';
 }
@@ -314,7 +311,7 @@ int editor_draft_source_report(struct editor_listings *listings,
 		catalog_map_push(&(int){0}, notes, catalog_value_new_string(key)); /* a hint */
 	}
 	result = catalog_map_of("counts", counts);
-	catalog_map_value(&result, "notes", notes);
+	catalog_map_value(&result, "note_keys", notes);
 	catalog_map_value(&request, "result", result);
 	return call(listings, "source-result", request, ret_error);
 }

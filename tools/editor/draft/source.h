@@ -60,7 +60,7 @@ int editor_draft_source_commit(struct editor_listings *listings, const struct ed
 			       const struct tools_idset *skipped, bool saves_settings,
 			       struct node_error *ret_error);
 
-/* A short salted hash of a note's column and of its words before any number or example. */
+/* A short salted hash of a note's kind, code and name. */
 void editor_draft_source_note_key(const struct editor_plan_summary *summary,
 				  const struct catalog_value *note,
 				  char ret_key[CATALOG_HASH_HEX_BYTES]);

@@ -169,7 +169,7 @@ static int add_notes(struct editor_review *review, const struct catalog_buffer *
 		(void)editor_listings_source(
 			listings, catalog_value_get_text(summary->source, "name"), &source, NULL);
 	editor_listings_close(listings);
-	known = catalog_value_get(catalog_value_get(source, "result"), "notes");
+	known = catalog_value_get(catalog_value_get(source, "result"), "note_keys");
 	(void)editor_index_find(rows, "repairs", &examples); /* there may be none */
 	node_view_count(review->request->view, "note_count", (int64_t)count);
 	node_view_flag(review->request->view, "more_notes", count > NOTES_PER_PAGE);

@@ -1,6 +1,5 @@
 #include "tools/editor/review/session.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -207,9 +206,7 @@ void editor_review_add_item(struct editor_review *review, struct node_view *view
 					? "/spatial/country"
 					: item->path);
 	editor_review_add_excerpt(view, "found", item->found);
-	/* A workbook gives a translatable sentence in place of the expected value. */
-	if (review->draft.kind == EDITOR_DRAFT_WORKBOOK &&
-	    isupper((unsigned char)item->expected[0]))
+	if (strcmp(item->kind, "advice") == 0)
 		node_view_text(view, "advice",
 			       editor_request_words(review->request, item->expected));
 	else if (item->outcome == EDITOR_OUTCOME_REJECTED)

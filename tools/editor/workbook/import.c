@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/map.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/workbook/marker.h"
 #include "tools/editor/workbook/row.h"
@@ -39,6 +40,7 @@ struct item {
 	struct catalog_value *base, *current, *result;
 	int64_t version, entry; /* of base and current */
 	struct catalog_problem problem;
+	bool breaks_schema; /* problem is that of catalog_listing_check(), and not advice */
 };
 
 static const char *id_or_null(const struct item *item)
@@ -56,7 +58,7 @@ static int reject(struct import *import, struct item *item)
 		    strcmp(columns->list[i].field->key, "title") == 0)
 			title = editor_workbook_row_cell(&item->row, i);
 	return editor_builder_reject(import->builder, id_or_null(item), title, item->place,
-				     &item->problem);
+				     item->breaks_schema ? "record" : "advice", &item->problem);
 }
 
 /* Reject the row for its id or version, which are not properties of the listing. */
@@ -91,9 +93,13 @@ static int find_current(struct import *import, struct item *item)
 static int apply(struct item *item, const struct catalog_value *base,
 		 const struct catalog_value *current)
 {
-	catalog_value_free(item->result);
-	item->result = NULL;
-	return editor_workbook_row_apply(&item->row, base, current, &item->result, &item->problem);
+	int r;
+
+	catalog_map_drop(&item->result);
+	r = editor_workbook_row_apply(&item->row, base, current, &item->result, &item->problem);
+	item->breaks_schema =
+		item->result != NULL && catalog_listing_check(item->result, &item->problem) != 0;
+	return item->breaks_schema ? EDITOR_WORKBOOK_INVALID : r;
 }
 
 /* A row without an id is named after its title, so a second upload does not list it twice. */

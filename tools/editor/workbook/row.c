@@ -170,8 +170,6 @@ static int finish(struct merge *merge, struct catalog_value **ret_listing)
 	}
 	if (r == 0) /* the node restores those that are still valid and fit */
 		r = catalog_translations_strip(listing);
-	if (r == 0)
-		r = catalog_listing_check(listing, merge->problem);
 	if (r != 0) {
 		catalog_value_free(listing);
 		return r;

@@ -25,8 +25,9 @@ const char *editor_workbook_row_cell(const struct editor_workbook_row *row, size
 /* Apply the cells that differ from base, the listing that the row was made from, to current.  Both
  * are valid listings, or the same empty map for a new one.
  *
- * If the row is changed or in conflict, *ret_listing is a valid listing with all its changes, which
- * the caller owns.  If it is invalid, *ret_problem says why.  Returns the result, or -ENOMEM. */
+ * If the row is changed or in conflict, *ret_listing has all its changes; the caller owns it, and
+ * checks its limits.  If it is invalid, *ret_problem has advice.  Returns the result, or -ENOMEM.
+ */
 int editor_workbook_row_apply(const struct editor_workbook_row *row,
 			      const struct catalog_value *base, const struct catalog_value *current,
 			      struct catalog_value **ret_listing,
