@@ -4,6 +4,7 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/model/property.h"
 #include "catalog/model/stored.h"
 #include "node/answer/answer.h"
 #include "node/answer/compare.h"
@@ -124,9 +125,29 @@ static void add_changes(struct reading *in, uint64_t from, uint64_t limit)
 		catalog_map_count(&in->answer, "next", index);
 }
 
+static void increment(struct catalog_value **counts, const char *key)
+{
+	catalog_map_count(counts, key, catalog_value_get_count(*counts, key) + 1);
+}
+
+/* Count each property that the entry changes, if both versions are stored and valid. */
+static void count_properties(struct reading *in, struct catalog_value **counts)
+{
+	struct catalog_value *old = listing_of(in, &in->older), *new = listing_of(in, &in->entry);
+
+	for (const struct catalog_property *at =
+		     catalog_property_table[CATALOG_PROPERTY_DATASET].properties;
+	     old != NULL && new != NULL && at->name != NULL; at++)
+		if (!catalog_values_match(catalog_value_get(old, at->name),
+					  catalog_value_get(new, at->name)))
+			increment(counts, at->name);
+	catalog_value_free(old);
+	catalog_value_free(new);
+}
+
 static void add_counts(struct reading *in)
 {
-	struct catalog_value *counts = catalog_map_new();
+	struct catalog_value *counts = catalog_map_new(), *properties = catalog_map_new();
 	bool has_more = in->end - in->first > NODE_PUBLICATION_ENTRIES_MAX;
 	uint64_t end = has_more ? in->first + NODE_PUBLICATION_ENTRIES_MAX : in->end;
 
@@ -134,9 +155,11 @@ static void add_counts(struct reading *in)
 		const char *state = read_change(in, index);
 
 		if (state != NULL)
-			catalog_map_count(&counts, state,
-					  catalog_value_get_count(counts, state) + 1);
+			increment(&counts, state);
+		if (in->older.kind == CATALOG_ENTRY_PUT)
+			count_properties(in, &properties);
 	}
+	catalog_map_value(&in->answer, "properties", properties);
 	catalog_map_value(&in->answer, "counts", counts);
 	catalog_map_bool(&in->answer, "more", has_more);
 }

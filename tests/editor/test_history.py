@@ -165,6 +165,24 @@ def test_erasure(site: Site, browser: Browser) -> None:
     assert listings(site)["b"]["version"] == "1" and "contact" not in listings(site)["b"] and "c" not in listings(site)
 
 
+def test_file_and_fields(site: Site, browser: Browser) -> None:
+    def update(name: str, day: str, year: int) -> Element:
+        rows = [f"w{number},Well {number},Depth of well {number} in each week since {2018 if number else year},{day}"
+                for number in range(4)]
+        publish(go_on(upload(browser, name, "\n".join(("ID,Title,Description,Modified", *rows)).encode())))
+        return events(browser)[0]
+
+    assert "4 new datasets from wells.csv" in update("wells.csv", "2025-11-30", 2018).text
+    event = update("wells.csv", "2025-12-28", 2016)
+    assert "Description changed (1) 4 dates changed from wells.csv" in event.all("summary")[0].text, event.text
+    assert [mark.text for mark in event.all("mark")] == ["2018", "2016"]
+    assert not any("Depth" in struck.text for struck in event.all("del"))
+
+    site.fedcat("withdraw", next(key for key in listings(site) if key.endswith("w0")), "--erase")
+    page = browser.get("/history")
+    assert "wells.csv" not in page.text and "Well 0" not in page.text and "2016" not in page.text, page.text
+
+
 def test_automatic(site: Site, browser: Browser) -> None:
     handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=site.work)
     with http.server.HTTPServer(("127.0.0.1", 0), handler) as server:

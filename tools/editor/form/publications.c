@@ -110,6 +110,33 @@ static void add_values(struct editor_request *request, struct node_view *view,
 		editor_changes_add(&request->page, view, before, after, EDITOR_CHANGES_BRIEF);
 }
 
+/* Add the changed fields, and the uploaded file.  Only the draft has the file's name.  It might
+ * name a dataset, so it is not shown once a version may have been erased. */
+static void add_summary(struct editor_request *request, struct node_view *view,
+			const struct catalog_value *publication)
+{
+	const struct catalog_value *counts = catalog_value_get(publication, "properties");
+	struct node_view *list = node_view_list(view, "fields");
+	struct editor_draft draft = {0};
+
+	for (const struct catalog_property *at =
+		     catalog_property_table[CATALOG_PROPERTY_DATASET].properties;
+	     at->name != NULL; at++) {
+		uint64_t count = catalog_value_get_count(counts, at->name);
+		struct node_view *field = count > 0 ? node_view_map(list, NULL) : NULL;
+
+		node_view_text(field, "key", at->name);
+		node_view_text(field, "property", editor_changes_label(&request->page, at));
+		node_view_count(field, "listings", (int64_t)count);
+	}
+	if (count_of(publication, "erase") + count_of(publication, "lost") == 0 &&
+	    editor_drafts_get(request->editor->drafts, catalog_value_get_text(publication, "run"),
+			      &draft, NULL) == 0 &&
+	    (draft.kind == EDITOR_DRAFT_UPLOAD || draft.kind == EDITOR_DRAFT_WORKBOOK))
+		node_view_text(view, "file", draft.title);
+	editor_draft_close(&draft);
+}
+
 static void add_publication(struct editor_request *request, struct node_view *view,
 			    const struct catalog_value *publication)
 {
@@ -120,6 +147,7 @@ static void add_publication(struct editor_request *request, struct node_view *vi
 	bool erases = count_of(publication, "erase") > 0;
 
 	add_author(view, publication);
+	add_summary(request, view, publication);
 	node_view_time(view, "time", NODE_VIEW_MOMENT, catalog_value_get_text(publication, "time"));
 	node_view_text(view, "name", erases ? "" : name_of(request, publication));
 	node_view_flag(view, "erases", erases);
@@ -239,7 +267,7 @@ static int undo_change(struct editor_request *request, struct editor_builder *bu
 		return 0;
 	if (before == NULL && !has_state(change, "new"))
 		return editor_builder_reject(
-			builder, id, title_of(request, change), NULL,
+			builder, id, title_of(request, change), NULL, "record",
 			catalog_value_get_bool(change, "was_invalid") ? &invalid : &lost);
 	/* Scan results and translations that were added since are kept. */
 	return editor_builder_restore(builder, id, before, seen,
