@@ -103,7 +103,7 @@ def test_requests(site: InboxSite) -> None:
     site.fedcat("withdraw", "sold", "--erase")
     for side in status, page:
         side = side.browser.get(side.url)
-        assert "erased or pruned" in side.text and "KES" not in side.text, side
+        assert "is no longer stored" in side.text and "KES" not in side.text, side
 
 
 def test_source(site: InboxSite) -> None:

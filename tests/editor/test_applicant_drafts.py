@@ -120,7 +120,7 @@ def test_mirror(site: Site) -> None:
     site.start_node()
     site.start_editor()
     page = site.sign_in("amina").get("/")
-    assert page.status == 503 and page.all("h1")[0].text == "This node cannot publish", page
+    assert page.status == 503 and page.all("h1")[0].text == "This server cannot publish", page
 
 
 def main() -> None:

@@ -324,7 +324,7 @@ def test_matches(site: Site, ann: Browser, ben: Browser) -> None:
     merged = table("Bridges", "Homes", "Clinics", "Zebulon", "Ferries")
     page = update(ann, "roads", merged)
     assert counts(page)["held"] == 3, page
-    for text in ("Another source already publishes", "withdrawn or left out", "that was erased"):
+    for text in ("Another source already publishes", "withdrawn or not published", "that was erased"):
         assert text in page.text, page
     publish(ben.get(page.path))
     assert len(listings(site)) == 3 and not is_in_drafts(site, b"Zebulon")

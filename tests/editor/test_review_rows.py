@@ -168,7 +168,7 @@ def test_totals_and_missing_rows(site: Site, ann: Browser) -> None:
     content = table("a,Ants,Large nests,,2020-01-01", "b,Bees,Hives,,26.6.2021", "f,Fish,Landings by port,,")
     page = prepare(ann, content)
     assert [link.text for link in page.all(".totals")[0].all("a")] == [
-        "2 Licence removed", "1 New dataset", "1 Description changed", "1 Issued changed"], page
+        "2 Licence removed", "1 New dataset", "1 Description changed", "1 Date of first publication changed"], page
     assert "3 questions about this update" in page.text and "Withdraw “" in page.all(".row-missing")[0].text, page
     assert "3 questions are waiting" in page.text, page
     assert "2021-06-26 New" in page.all("#notes")[0].text, page

@@ -20,6 +20,7 @@
 #include "tools/editor/form/selection.h"
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/review/changes.h"
 #include "tools/quality/assess.h"
 
 static const char *const names[] = {"license",   "accessRights", "rights",  "policy",
@@ -50,8 +51,10 @@ static void add_properties(struct editor_request *request)
 		struct node_view *item = node_view_map(list, NULL);
 
 		node_view_text(item, "name", names[i]);
-		node_page_label(&request->page, item, "label",
-				catalog_property_find(CATALOG_PROPERTY_DATASET, names[i])->label);
+		node_view_text(item, "label",
+			       editor_changes_label(
+				       &request->page,
+				       catalog_property_find(CATALOG_PROPERTY_DATASET, names[i])));
 	}
 }
 
@@ -282,7 +285,7 @@ static int set_property(struct bulk *bulk, const char *name, bool is_final)
 	if (r == 0 && is_final &&
 	    (removes || (bulk->value != NULL &&
 			 !editor_form_model_has_errors(CATALOG_PROPERTY_DATASET, work)))) {
-		r = make_draft(bulk, editor_request_words(request, bulk->property->label));
+		r = make_draft(bulk, editor_changes_label(&request->page, bulk->property));
 	} else if (r == 0) {
 		node_view_flag(request->view, "addable", can_add(bulk->property));
 		node_view_text(request->view, "property", name);

@@ -20,5 +20,4 @@ libeditor_a_SOURCES += \
 	%D%/state.c %D%/state.h \
 	%D%/terms.c %D%/terms.h \
 	%D%/text.c %D%/text.h \
-	%D%/tree.c %D%/tree.h \
-	%D%/wording.c %D%/wording.h
+	%D%/tree.c %D%/tree.h

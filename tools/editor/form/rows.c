@@ -13,11 +13,12 @@
 #include "catalog/model/scanned.h"
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/terms.h"
+#include "tools/editor/form/text.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/form/columns.h"
 #include "tools/editor/form/corrections.h"
 #include "tools/editor/form/terms.h"
-#include "tools/editor/form/wording.h"
+#include "tools/editor/review/wording.h"
 
 #define MEMBER_BYTES_MAX 600 /* shown of a member of "extra" or "original" */
 #define LINES_MAX        12  /* height of a textarea */
@@ -38,7 +39,7 @@ struct rows {
 struct field {
 	const struct catalog_value *part;
 	const struct catalog_property *property;
-	struct editor_form_wording wording;
+	struct editor_wording wording;
 	const char *context; /* the heading of the part; "" for the listing */
 	char path[EDITOR_FORM_PATH_BYTES];
 };
@@ -137,13 +138,16 @@ static const char *add_invalid(struct rows *rows, struct node_view *row, const s
 	const char *key = path + strlen(field->path) - strlen(field->property->name);
 	const struct catalog_value *typed =
 		catalog_value_get(catalog_value_get(field->part, "@typed"), key);
+	uint64_t error = catalog_value_get_count(typed, "error");
 
 	if (typed == NULL)
 		return NULL;
 	add_error(rows, row, field, path,
-		  editor_form_wording_error(
-			  field->property,
-			  (enum editor_form_error)catalog_value_get_count(typed, "error")));
+		  error == EDITOR_FORM_AMBIGUOUS
+			  ? NODE_WORDS("The order of day and month is unclear. Enter the year "
+				       "first, such as 2024-03-27.")
+		  : error == EDITOR_FORM_TOO_LONG ? NODE_WORDS("This text is too long. Shorten it.")
+						  : field->wording.error);
 	return catalog_value_get_text(typed, "text");
 }
 
@@ -358,9 +362,7 @@ static void add_members(struct rows *rows, const struct field *field)
 
 	if (count == hidden)
 		return;
-	fold = add_fold(rows, field->path,
-			is_extra ? NODE_WORDS("Other metadata")
-				 : NODE_WORDS("Original values before automatic correction"));
+	fold = add_fold(rows, field->path, field->wording.label);
 	node_view_number(fold.row, "total", (int64_t)(count - hidden));
 	node_view_text(
 		fold.row, "hint",
@@ -484,7 +486,7 @@ static void add_property(struct rows *rows, const char *name)
 			      .context = "",
 			      .property = catalog_property_find(CATALOG_PROPERTY_DATASET, name)};
 
-	field.wording = editor_form_wording_of(CATALOG_PROPERTY_DATASET, field.property);
+	field.wording = editor_wording_of(field.property);
 	snprintf(field.path, sizeof field.path, "/%s", name);
 	add_field(rows, &field);
 }
@@ -502,7 +504,7 @@ static void add_part(struct rows *rows, enum catalog_property_type class,
 			heading = NODE_WORDS("Keywords, contacts, dates and coverage");
 		for (field.property = catalog_property_table[class].properties;
 		     field.property->name != NULL; field.property++) {
-			field.wording = editor_form_wording_of(class, field.property);
+			field.wording = editor_wording_of(field.property);
 			if (section != section_of(class, &field))
 				continue;
 			if (heading != NULL && !is_folded)

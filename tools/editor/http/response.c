@@ -423,7 +423,7 @@ static const struct failure {
 		    "later.")},
 	{{EREMOTE},
 	 503,
-	 NODE_WORDS("This node cannot publish"),
+	 NODE_WORDS("This server cannot publish"),
 	 NODE_WORDS("It only keeps a copy of the catalogue. Ask the operator for the address "
 		    "of your institution's editor.")},
 	{{0},

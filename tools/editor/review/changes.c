@@ -21,6 +21,7 @@
 #include "node/http/page/terms.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/review/marks.h"
+#include "tools/editor/review/wording.h"
 
 #define BRIEF_BYTES   3000 /* of text, for one listing */
 #define ENTRY_BYTES   60   /* counted for the markup of each label and value */
@@ -37,35 +38,10 @@ struct writer {
 	bool is_abridged;
 };
 
-/* Labels of the properties that have none in the table, because the portal shows none. */
-static const char *const labels[][2] = {
-	{"extra", NODE_WORDS("Other metadata")},
-	{"original", NODE_WORDS("Original values before automatic correction")},
-	{"name", NODE_WORDS("Name")},
-	{"id", NODE_WORDS("Identifier")},
-	{"type", NODE_WORDS("Type")},
-	{"email", NODE_WORDS("Email address")},
-	{"phone", NODE_WORDS("Telephone number")},
-	{"url", NODE_WORDS("Website")},
-	{"country", NODE_WORDS("Country or area")},
-	{"bbox", NODE_WORDS("Bounding box")},
-	{"geometry", NODE_WORDS("Geometry")},
-	{"start", NODE_WORDS("Start")},
-	{"end", NODE_WORDS("End")},
-	{"text", NODE_WORDS("Description")},
-	{"algorithm", NODE_WORDS("Algorithm")},
-	{"value", NODE_WORDS("Value")},
-	{"byteSize", NODE_WORDS("Size in bytes")},
-};
-
 const char *editor_changes_label(const struct node_page *page,
 				 const struct catalog_property *property)
 {
-	for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
-		if (strcmp(labels[i][0], property->name) == 0)
-			return node_words_text(page->words, labels[i][1]);
-	return property->label != NULL ? node_words_text(page->words, property->label)
-				       : property->name;
+	return node_words_text(page->words, editor_wording_of(property).label);
 }
 
 /* The start of the character that contains text[at]. */
@@ -415,6 +391,7 @@ static int add_change(void *context, const struct editor_diff_change *change)
 	view = node_view_map(writer->list, NULL);
 	property = add_path(writer, view, change->steps, change->depth);
 	r = find_marks(change, marks);
+	node_view_flag(view, "by_words", r == 0);
 	for (size_t side = 0; side < 2; side++) {
 		struct node_view *values = node_view_list(view, side == 0 ? "removed" : "added");
 		/* The old value leaves room for the new one. */

@@ -19,7 +19,8 @@ libeditor_a_SOURCES += \
 	%D%/sections.c %D%/sections.h \
 	%D%/session.c %D%/session.h \
 	%D%/settings.c %D%/settings.h \
-	%D%/trail.c %D%/trail.h
+	%D%/trail.c %D%/trail.h \
+	%D%/wording.c %D%/wording.h
 
 WORD_LISTS += catalog/list/contact_hints.c
 nodist_libeditor_a_SOURCES += catalog/list/contact_hints.c

@@ -29,7 +29,7 @@ static const struct {
 	{NODE_WORDS("Visibility column"), {"layout", "visibility", "column"}, true},
 	{NODE_WORDS("Public values"), {"layout", "visibility", "public"}, false},
 	{NODE_WORDS("Values that are not public"), {"layout", "visibility", "private"}, false},
-	{NODE_WORDS("Other columns that leave out rows"), {"layout", "holds"}, true},
+	{NODE_WORDS("Other columns that mark rows as not public"), {"layout", "holds"}, true},
 	{NODE_WORDS("Public values"), {"layout", "accepted", "public"}, false},
 	{NODE_WORDS("Values that are not public"), {"layout", "accepted", "private"}, false},
 	{NODE_WORDS("Publish new columns automatically"), {"layout", "open"}, false},
@@ -94,10 +94,9 @@ static void add_target(struct editor_review *review, struct node_view *list, con
 	    catalog_reader_target_is_classified(target))
 		node_page_label(&review->request->page, view, "text",
 				target[0] == 'o' ? NODE_WORDS("Do not publish")
-						 : NODE_WORDS("Keep as other metadata"));
+						 : NODE_WORDS("Publish as other details"));
 	else if (strcmp(target, "landingPage") == 0) /* as in the column's menu */
-		node_page_label(&review->request->page, view, "text",
-				NODE_WORDS("Landing page or file link"));
+		node_page_label(&review->request->page, view, "text", NODE_WORDS("Link"));
 	else
 		editor_review_add_field(review, view, target);
 }

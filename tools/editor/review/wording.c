@@ -1,4 +1,4 @@
-#include "tools/editor/form/wording.h"
+#include "tools/editor/review/wording.h"
 
 #include <string.h>
 
@@ -6,12 +6,21 @@
 
 #define COMMON true
 #define RARE   false
+#define ANY    CATALOG_PROPERTY_CLASSES
 
 static const struct {
 	enum catalog_property_type class;
 	bool is_common;
 	const char *name, *label, *hint; /* NULL: the default */
 } fields[] = {
+	{ANY, RARE, "id", NODE_WORDS("Identifier"), NULL},
+	{ANY, RARE, "extra", NODE_WORDS("Other details"), NULL},
+	{ANY, RARE, "original", NODE_WORDS("Original values before automatic correction"), NULL},
+	{ANY, RARE, "issued", NODE_WORDS("First published"), NULL},
+	{ANY, RARE, "modified", NODE_WORDS("Last updated"), NULL},
+	{ANY, RARE, "accessRights", NODE_WORDS("Access level"), NULL},
+	{ANY, RARE, "rights", NODE_WORDS("Custom terms"), NULL},
+	{ANY, RARE, "policy", NODE_WORDS("Rules of use"), NULL},
 	{CATALOG_PROPERTY_DATASET, COMMON, "title", NULL,
 	 NODE_WORDS("Name the subject, the place and the years.")},
 	{CATALOG_PROPERTY_DATASET, COMMON, "description", NULL,
@@ -34,15 +43,14 @@ static const struct {
 	 NODE_WORDS("The languages of the data itself.")},
 	{CATALOG_PROPERTY_DATASET, COMMON, "license", NULL,
 	 NODE_WORDS("The terms under which others may reuse the data.")},
-	{CATALOG_PROPERTY_DATASET, RARE, "accessRights", NULL, NULL},
-	{CATALOG_PROPERTY_DATASET, COMMON, "landingPage", NULL,
+	{CATALOG_PROPERTY_DATASET, COMMON, "landingPage", NODE_WORDS("Web page"),
 	 NODE_WORDS("The page about this dataset on your website.")},
 	{CATALOG_PROPERTY_DATASET, COMMON, "distribution", NULL,
 	 NODE_WORDS("Link to each file. The catalogue does not store the files themselves.")},
 	{CATALOG_PROPERTY_DISTRIBUTION, COMMON, "title", NULL, NULL},
 	{CATALOG_PROPERTY_DISTRIBUTION, COMMON, "downloadURL", NODE_WORDS("Download link"),
-	 NODE_WORDS("The direct address of the file. Replacing it removes the old size, format and "
-		    "checksum.")},
+	 NODE_WORDS("The direct address of the file. Replacing it removes the details of the old "
+		    "file.")},
 	{CATALOG_PROPERTY_DISTRIBUTION, COMMON, "accessURL", NODE_WORDS("Access page"),
 	 NODE_WORDS("A page where users can get or request the file.")},
 	{CATALOG_PROPERTY_DISTRIBUTION, COMMON, "format", NODE_WORDS("Format"),
@@ -114,38 +122,27 @@ static const char *first_of(const char *text, const char *fallback)
 	return text != NULL ? text : fallback;
 }
 
-struct editor_form_wording editor_form_wording_of(enum catalog_property_type class,
-						  const struct catalog_property *property)
+struct editor_wording editor_wording_of(const struct catalog_property *property)
 {
 	bool has_lines = property->is_list && property->type >= CATALOG_PROPERTY_CLASSES &&
 			 property->type != CATALOG_PROPERTY_LANGUAGE;
-	struct editor_form_wording wording = {
+	struct editor_wording wording = {
 		.label = first_of(property->label, property->name),
 		.hint = first_of(types[property->type].hint,
 				 has_lines ? NODE_WORDS("Enter one per line.") : ""),
 		.add = first_of(types[property->type].add, NODE_WORDS("Add another")),
+		.error = first_of(types[property->type].error,
+				  NODE_WORDS("Enter plain text, without markup.")),
 	};
 
-	if (strcmp(property->name, "id") == 0)
-		wording.label = NODE_WORDS("Identifier");
 	for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
-		if (fields[i].class != class || strcmp(fields[i].name, property->name) != 0)
+		if (strcmp(fields[i].name, property->name) != 0 ||
+		    (fields[i].class != ANY &&
+		     catalog_property_find(fields[i].class, property->name) != property))
 			continue;
 		wording.label = first_of(fields[i].label, wording.label);
 		wording.hint = first_of(fields[i].hint, wording.hint);
 		wording.is_common = fields[i].is_common;
 	}
 	return wording;
-}
-
-const char *editor_form_wording_error(const struct catalog_property *property,
-				      enum editor_form_error error)
-{
-	if (error == EDITOR_FORM_AMBIGUOUS)
-		return NODE_WORDS("The order of day and month is unclear. Enter the year first, "
-				  "such as 2024-03-27.");
-	if (error == EDITOR_FORM_TOO_LONG)
-		return NODE_WORDS("This text is too long. Shorten it.");
-	return first_of(types[property->type].error,
-			NODE_WORDS("Enter plain text, without markup."));
 }
