@@ -78,6 +78,7 @@ libnode_a_SOURCES = \
 	%D%/source/publication.c %D%/source/publication.h \
 	%D%/source/question.c %D%/source/question.h \
 	%D%/source/question_record.c %D%/source/question_record.h \
+	%D%/source/renamed.c %D%/source/renamed.h \
 	%D%/source/restore.c %D%/source/restore.h \
 	%D%/source/index.c %D%/source/index.h \
 	%D%/source/migrate.c %D%/source/migrate.h \

@@ -142,7 +142,6 @@ libtools_a_SOURCES = \
 	%D%/command/publish/via_state.c %D%/command/publish/via_state.h \
 	%D%/command/publish/revoked.c %D%/command/publish/revoked.h \
 	%D%/command/publish/publish_dialogue.c %D%/command/publish/publish_dialogue.h \
-	%D%/command/publish/publish_renamed.c %D%/command/publish/publish_renamed.h \
 	%D%/command/publish/publish_layout.c %D%/command/publish/publish_layout.h \
 	%D%/command/publish/publish_named.c %D%/command/publish/publish_named.h \
 	%D%/command/publish/source.c %D%/command/publish/source.h \

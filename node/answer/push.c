@@ -365,6 +365,7 @@ static int read_as_source(struct lines *lines, struct node_error *error)
 	const struct node_match_options matching = {
 		.salt = catalog_value_get_text(lines->source, "salt"),
 		.prefix = catalog_value_get_text(lines->source, "prefix"),
+		.layout = layout,
 		.load = load_rows,
 		.each = each,
 		.arg = lines};

@@ -52,7 +52,7 @@ static int read_waiting(const struct node_source_call *call, const char *id,
 
 	if (r != 0 || ret_waiting->reason == NULL)
 		return r;
-	if (strcmp(ret_waiting->reason, "undecided") == 0)
+	if (catalog_one_of_words(ret_waiting->reason, "undecided " NODE_SOURCE_REMARK))
 		is_over = state->hold != NODE_SOURCE_VISIBILITY;
 	else
 		is_over = state->hold != NODE_SOURCE_NOT_HELD ||

@@ -107,11 +107,13 @@
  * gain [reset: [path]]: edits that go because their column is now omitted. publish-end   adds
  * {loosened, loosened_ids: [{id, paths: [path]}]}, and conflict_ids gain [reason], the first one.
  * An item of loosened_ids with the reason "erased" and no paths has published erased content again.
- * Without a source, these and conflicts appear unless 0. result        has counts.loosened,
- * counts.waiting (records held or kept back by the gate), counts.newly_waiting (those that no
- * earlier run reported) and [loosened_ids], which have a time and stay for 30 days. publish-end has
- * waiting and newly_waiting too. source-rows   Rows gain [waiting: a reason of the gate] and
- * [like].  "waiting": true in the request lists only those.
+ * Without a source, these and conflicts appear unless 0.
+ * result        has counts.loosened, counts.waiting (records held or kept back by the gate),
+ * counts.newly_waiting (those that no earlier run reported) and [loosened_ids], which have a time
+ * and stay for 30 days.  publish-end has waiting and newly_waiting too, and rows_waiting: those
+ * that wait as a whole.
+ * source-rows   Rows gain [waiting: a reason of the gate] and [like].  "waiting": true in the
+ * request lists only those.
  *
  * node/ask/client.h sends records with node_client_put(), and rows with node_client_put_item().
  */

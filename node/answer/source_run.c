@@ -133,17 +133,23 @@ static int report(struct catalog_value *ids, const char *id, const struct catalo
 
 /* A conflict is no question if the source's value has already replaced the edit. */
 static int add_questions(struct node_source_run *run, const char *id,
-			 const struct catalog_value *record,
+			 const struct catalog_value *item,
 			 const struct node_source_decision *decision)
 {
+	const struct catalog_value *record = catalog_value_get(item, "listing");
+	const struct catalog_value *hold = catalog_value_get(item, "hold");
 	const struct catalog_value *conflicts = decision->merged.conflicts;
 	int r = 0;
 
 	if (catalog_value_count(run->questions) >= NODE_SOURCE_NAMED_MAX)
 		return 0;
+	if (decision->waits && catalog_value_get_bool(hold, "remark"))
+		return node_question_record_remark(run->questions, id,
+						   catalog_value_get(item, "record"), hold);
 	if (decision->held != NULL)
 		return node_question_record_row(run->questions, id, record,
-						catalog_value_get(decision->held, "hold"));
+						catalog_value_get(decision->held, "hold"),
+						run->source.settings);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(conflicts) && i < PATHS_MAX; i++) {
 		const struct catalog_value *conflict = catalog_value_at(conflicts, i, NULL);
 
@@ -168,13 +174,15 @@ int node_source_run_record(struct node_source_run *run, const char *id,
 		r = report(run->conflict_ids, id, decision->merged.conflicts,
 			   decision->merged.reason);
 	if (r == 0)
-		r = add_questions(run, id, catalog_value_get(item, "listing"), decision);
+		r = add_questions(run, id, item, decision);
 	if (r == 0 && decision->merged.loosened != NULL && run->loosened++ < NODE_SOURCE_NAMED_MAX)
 		r = report(run->loosened_ids, id, decision->merged.loosened, NULL);
 	if (r == 0 && decision->republishes && decision->verdict == NODE_SOURCE_PUT &&
 	    run->loosened++ < NODE_SOURCE_NAMED_MAX)
 		r = report(run->loosened_ids, id, NULL, "erased");
 	run->waiting += decision->waits;
+	run->rows_waiting += decision->waits &&
+			     (decision->held != NULL || catalog_value_get(item, "listing") == NULL);
 	run->newly_waiting += decision->is_news;
 	if (r == 0 && run->source.settings != NULL && publisher == NULL &&
 	    decision->index == CATALOG_ENTRY_PREV_NONE) {
@@ -299,6 +307,7 @@ int node_source_run_end(struct node_source_run *run, bool is_complete,
 	catalog_map_count(answer, "held", run->held);
 	catalog_map_value(answer, "held_ids", catalog_value_clone(run->held_ids));
 	catalog_map_count(answer, "waiting", run->waiting);
+	catalog_map_count(answer, "rows_waiting", run->rows_waiting);
 	catalog_map_count(answer, "newly_waiting", run->newly_waiting);
 	if (run->dry || *answer == NULL || catalog_value_get(*answer, "refusal") != NULL)
 		return 0;

@@ -75,6 +75,7 @@ static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {
 	{"missing", CATALOG_VALUE_LIST, OPTIONAL, 0},
 	{"waiting", CATALOG_VALUE_LIST, OPTIONAL, 0},
 	{"meanings", CATALOG_VALUE_MAP, OPTIONAL, 0},
+	{"remarks", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"positions", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"several", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"grouped", CATALOG_VALUE_BOOL, OPTIONAL, 0},

@@ -7,10 +7,12 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/unpack.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/format/text/text.h"
+#include "catalog/vocabulary/terms.h"
 
 #define NAME_BYTES    160
 #define EXAMPLE_BYTES 100
@@ -122,6 +124,10 @@ static void add_extra(struct node_account *account, struct catalog_span object,
 						  NAME_BYTES - sizeof PREFIX);
 		memcpy(name + start, key.bytes, key.len);
 		name[start + key.len] = '\0';
+		if (catalog_one_of_words(name, CATALOG_TERMS_FEE " " CATALOG_TERMS_CONTRACT
+								 " " CATALOG_TERMS_PERSONAL
+								 " " CATALOG_TERMS_CLOSED))
+			continue; /* readers see these as terms */
 		field = find_field(account, name);
 		if (field == NULL || field->last == account->listings)
 			continue;

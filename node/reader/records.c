@@ -128,6 +128,7 @@ static void put_hold(struct node_reader_out *out, const struct catalog_reader_ho
 	node_reader_wire_put_text(out, hold->value != NULL ? hold->value : "");
 	node_reader_wire_put_text(out, hold->title != NULL ? hold->title : "");
 	node_reader_wire_put_number(out, hold->is_undecided);
+	node_reader_wire_put_number(out, hold->is_remark);
 }
 
 static const char *take_hold_text(struct node_reader_in *in)
@@ -237,6 +238,7 @@ int node_reader_records_take(struct node_reader_in *in, struct node_reader_recor
 		record.hold.value = take_hold_text(in);
 		record.hold.title = take_hold_text(in);
 		record.hold.is_undecided = node_reader_wire_flag(in);
+		record.hold.is_remark = node_reader_wire_flag(in);
 		record.encoded = node_reader_wire_bytes(in, CATALOG_LISTING_BYTES_MAX);
 		in->is_bad |=
 			record.encoded.len > 0 && catalog_unpack_check(record.encoded, NULL) != 0;

@@ -286,10 +286,13 @@ static int decide_row(struct node_source_step *step)
 		return -EINVAL;
 	else if (strcmp(reason, "visibility") == 0 && step->row.hold != NODE_SOURCE_UNTICKED)
 		set_hold(&step->row, NODE_SOURCE_VISIBILITY, step->state.is_erased ? NULL : hold);
-	if (catalog_value_get_bool(hold, "undecided") &&
+	if ((catalog_value_get_bool(hold, "undecided") || catalog_value_get_bool(hold, "remark")) &&
 	    (step->state.hold == NODE_SOURCE_NOT_HELD ||
 	     step->state.hold == NODE_SOURCE_VISIBILITY)) {
-		step->waits.reason = "undecided";
+		if (strchr(step->waited.like, '\n') != NULL) /* answers for the next merge */
+			step->waits = step->waited;
+		step->waits.reason =
+			catalog_value_get_bool(hold, "remark") ? NODE_SOURCE_REMARK : "undecided";
 		step->decision->waits = true;
 		step->decision->is_news = step->waited.reason == NULL ||
 					  strcmp(step->waited.reason, step->waits.reason) != 0;

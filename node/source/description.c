@@ -52,6 +52,7 @@ static struct catalog_value *make_column(const struct catalog_reader_fact *fact,
 	if (fact->proposed != NULL && fact->proposed[0] != '\0')
 		catalog_map_text(&column, "proposed", fact->proposed);
 	catalog_map_bool(&column, "names", fact->has_names);
+	catalog_map_bool(&column, "about_access", fact->is_about_access);
 	if (fact->use == CATALOG_READER_FACT_IGNORED)
 		catalog_map_optional(&column, "recognised", fact->property);
 	catalog_map_text(&column, "language", fact->language);

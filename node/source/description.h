@@ -9,7 +9,8 @@
  *   top                {line: [cell]}: the first rows of that table
  *   columns            [{name, key, sheet, target, language, samples, values, more_values, mapped,
  *                      guessed, hidden, internal, release, withholds, may_withdraw, groups_files,
- *                      groups_datasets, order, unclear, position, proposed, names}]
+ *                      groups_datasets, order, unclear, position, proposed, names,
+ *                      about_access}]
  *   rows               {headings, cells, doubt, example, count, titles}, as in
  *                      catalog/reader/core/rows.h; absent with a closed layout or without a table
  *   more               the number of columns beyond NODE_SOURCE_DESCRIPTION_COLUMNS_MAX

@@ -200,7 +200,8 @@ static int has_evidence(const struct search *search, const char *id,
 {
 	const struct node_source_step *step = search->step;
 	struct node_base_keys keys = search->keys;
-	int r = node_index_drop_common(step->txn, step->source->log, &step->source->common, &keys);
+	int r = node_index_drop_common(
+		&(struct node_index){step->txn, step->source->log, NODE_SOURCE_ROW_INDEX}, &keys);
 
 	*ret_has = false;
 	for (size_t i = NODE_BASE_LINK; r == 0 && !*ret_has && i <= NODE_BASE_DESCRIPTION; i++) {

@@ -1,7 +1,6 @@
 #include "node/source/index.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/number.h"
@@ -36,58 +35,6 @@ bool node_index_matches(const struct node_base_keys *a, const struct node_base_k
 	struct node_index_likeness likeness = node_index_compare(a, b);
 
 	return likeness.same > likeness.different;
-}
-
-/* Rows that were never published do not count, or repeated copies would release each other. */
-static int add_hashes(void *hashes, const char *id, const struct node_source_row *row)
-{
-	struct node_base base;
-
-	(void)id;
-	if (row->versions[0].index == CATALOG_ENTRY_PREV_NONE ||
-	    node_base_decode(row->versions[0].base, &base) != 0)
-		return 0;
-	return catalog_buffer_append(hashes,
-				     (const uint64_t[]){base.keys.exact[NODE_BASE_LINK],
-							base.keys.exact[NODE_BASE_DESCRIPTION]},
-				     2 * sizeof(uint64_t));
-}
-
-static int compare_hashes(const void *a, const void *b)
-{
-	return memcmp(a, b, sizeof(uint64_t));
-}
-
-/* Find the common hashes, in order.  The first is 0, so that the buffer is never empty. */
-static int load_common(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *hashes)
-{
-	int r = catalog_buffer_append(hashes, &(uint64_t){0}, sizeof(uint64_t));
-	size_t count, kept = 1;
-	uint64_t *all;
-
-	if (r != 0 || (r = node_source_row_each(txn, log, "", add_hashes, hashes)) != 0)
-		return r;
-	all = (void *)hashes->bytes;
-	count = hashes->len / sizeof *all;
-	qsort(all, count, sizeof *all, compare_hashes);
-	for (size_t i = 1; i + NODE_BASE_COMMON <= count; i++)
-		if (all[i] == all[i + NODE_BASE_COMMON - 1])
-			all[kept++] = all[i];
-	hashes->len = kept * sizeof *all;
-	return 0;
-}
-
-int node_index_drop_common(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *hashes,
-			   struct node_base_keys *keys)
-{
-	int r = hashes->len == 0 ? load_common(txn, log, hashes) : 0;
-
-	for (size_t i = NODE_BASE_LINK; r == 0 && i <= NODE_BASE_DESCRIPTION; i++)
-		if (i != NODE_BASE_TITLE &&
-		    bsearch(&keys->exact[i], hashes->bytes, hashes->len / sizeof(uint64_t),
-			    sizeof(uint64_t), compare_hashes) != NULL)
-			keys->exact[i] = 0;
-	return r;
 }
 
 static uint64_t pair(uint64_t a, uint64_t b)
@@ -231,5 +178,45 @@ int node_index_each(const struct node_index *index, const struct node_base_keys 
 
 	for (size_t i = 0; r == 0 && i < BUCKETS; i++)
 		r = each_in(index, hash_of(keys, i), visit, arg);
+	return r;
+}
+
+struct census {
+	const struct node_index *index;
+	const struct node_base_keys *keys;
+	unsigned links, descriptions;
+};
+
+/* Rows that were never published do not count, or repeated copies would release each other. */
+static int count_sharing(void *arg, const char *id)
+{
+	struct census *census = arg;
+	struct node_source_row row;
+	struct node_base base;
+	int r = node_source_row_get(census->index->txn, census->index->log, id, &row);
+
+	if (r != 0 || row.versions[0].index == CATALOG_ENTRY_PREV_NONE ||
+	    node_base_decode(row.versions[0].base, &base) != 0)
+		return r == -ENOENT ? 0 : r;
+	census->links += base.keys.exact[NODE_BASE_LINK] == census->keys->exact[NODE_BASE_LINK];
+	census->descriptions += base.keys.exact[NODE_BASE_DESCRIPTION] ==
+				census->keys->exact[NODE_BASE_DESCRIPTION];
+	return 0;
+}
+
+int node_index_drop_common(const struct node_index *index, struct node_base_keys *keys)
+{
+	const struct node_base_keys given = *keys;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < BUCKETS; i++) {
+		struct census census = {.index = index, .keys = &given};
+
+		r = each_in(index, hash_of(&given, i), count_sharing, &census);
+		if (census.links >= NODE_BASE_COMMON)
+			keys->exact[NODE_BASE_LINK] = 0;
+		if (census.descriptions >= NODE_BASE_COMMON)
+			keys->exact[NODE_BASE_DESCRIPTION] = 0;
+	}
 	return r;
 }

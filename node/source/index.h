@@ -25,10 +25,9 @@ struct node_index_likeness node_index_compare(const struct node_base_keys *a,
 					      const struct node_base_keys *b);
 bool node_index_matches(const struct node_base_keys *a, const struct node_base_keys *b);
 
-/* Clear the link and the description of keys if NODE_BASE_COMMON listings have or had them.  The
- * first call reads all rows into the empty buffer `hashes`, which later calls use. */
-int node_index_drop_common(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *hashes,
-			   struct node_base_keys *keys);
+/* Clear the link and the description of keys if NODE_BASE_COMMON listings in one of their buckets
+ * have them. */
+int node_index_drop_common(const struct node_index *index, struct node_base_keys *keys);
 
 int node_index_add(const struct node_index *index, const char *id,
 		   const struct node_base_keys *keys);

@@ -134,6 +134,17 @@ bool node_layout_is_saved_terms(const struct catalog_value *terms)
 	       catalog_value_get(terms, "contract") != NULL;
 }
 
+const char *node_layout_meaning_word(const struct node_layout_value *value)
+{
+	const char *access = catalog_value_get_text(value->terms, "access");
+
+	if (value->meaning == NODE_LAYOUT_UNANSWERED || value->meaning == NODE_LAYOUT_PRIVATE)
+		return value->meaning == NODE_LAYOUT_PRIVATE ? "private" : "";
+	if (catalog_value_count(value->terms) != 1 || access[0] == '\0')
+		return catalog_value_count(value->terms) == 0 ? "none" : "terms";
+	return strcmp(access, "none") == 0 ? "listed" : access;
+}
+
 bool node_layout_restricts(const struct node_layout_value *value)
 {
 	return value->meaning == NODE_LAYOUT_PRIVATE ||
@@ -257,6 +268,14 @@ bool node_layout_withholds(const struct catalog_value *layout)
 	       catalog_value_get(layout, "visibility") != NULL ||
 	       catalog_value_get(layout, "meanings") != NULL ||
 	       catalog_value_count(catalog_value_get(layout, "holds")) > 0;
+}
+
+int64_t node_layout_remark_sum(const char *remark)
+{
+	struct catalog_hash hash;
+
+	catalog_hash_of(remark, strlen(remark), &hash);
+	return hash.bytes[0] << 16 | hash.bytes[1] << 8 | hash.bytes[2];
 }
 
 bool node_layout_describes(const struct catalog_value *description, const char *heading)

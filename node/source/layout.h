@@ -10,6 +10,7 @@
  *   visibility   {column: KEY, public: [value], private: [value]}
  *   holds        [KEY]
  *   accepted     {public: ["KEY=value"], private: [...], complete}: the values of `holds`
+ *   remarks      {id: checksum}: the remark despite which a row is published
  *   meanings     {salt, values: {KEY: {value: terms}}, hashes: {KEY: {hash: terms}}}
  *
  * For example, {"columns": {"name": "title", "class": "omit"}, "holds": ["class"], "accepted":
@@ -126,6 +127,9 @@ const struct node_layout_value *node_layout_value(const struct node_layout *layo
 void node_layout_set_value(struct node_layout *layout, struct node_layout_column *column,
 			   struct node_layout_value given);
 
+/* A meaning as an answer (plan.h) or "terms"; "" if there is none. */
+const char *node_layout_meaning_word(const struct node_layout_value *value);
+
 /* Whether a meaning withholds rows or restricts their use. */
 bool node_layout_restricts(const struct node_layout_value *value);
 
@@ -163,6 +167,9 @@ bool node_layout_gives(const struct catalog_value *layout, const char *property)
 
 /* Whether a layout omits a column or has a column that decides. */
 bool node_layout_withholds(const struct catalog_value *layout);
+
+/* A checksum for `remarks`.  It is too short to disclose a remark that is erased later. */
+int64_t node_layout_remark_sum(const char *remark);
 
 /* Whether a described file may have a column. */
 bool node_layout_describes(const struct catalog_value *description, const char *heading);

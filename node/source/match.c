@@ -13,6 +13,7 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/model/stored.h"
 #include "node/source/fields.h"
+#include "node/source/layout.h"
 #include "node/source/match_state.h"
 
 int node_match_new(const struct node_match_options *options, struct node_match **ret_match)
@@ -298,6 +299,23 @@ static int spool(struct node_match *match, uint32_t position,
 	return 0;
 }
 
+/* Deliver a record whose id is final.  Only now can an answer overrule its remark. */
+static int deliver(const struct node_match *match, struct catalog_reader_record record,
+		   const struct catalog_value *repairs)
+{
+	char id[ID_BYTES];
+
+	if (record.hold.is_remark && record.id != NULL &&
+	    catalog_value_get_int(catalog_value_get(match->options.layout, "remarks"),
+				  catalog_prefix_apply(match->options.prefix, record.id, id),
+				  -1) == node_layout_remark_sum(record.hold.value)) {
+		record.hidden = CATALOG_READER_SHOWN;
+		record.is_doubtful = false;
+		record.hold = (struct catalog_reader_hold){0};
+	}
+	return match->options.each(match->options.arg, &record, repairs);
+}
+
 int node_match_pass_on(struct node_match *match, const char *id,
 		       struct catalog_reader_record record, const struct catalog_value *repairs)
 {
@@ -308,7 +326,7 @@ int node_match_pass_on(struct node_match *match, const char *id,
 	if (!record.has_identifier)
 		record.former_id = NULL;
 	record.id = id;
-	r = match->options.each(match->options.arg, &record, repairs);
+	r = deliver(match, record, repairs);
 	match->renamed = NULL;
 	return r;
 }
@@ -443,7 +461,7 @@ int node_match_record(void *arg, const struct catalog_reader_record *record,
 		content =
 			node_base_hash(&match->source, record->encoded.bytes, record->encoded.len);
 	if (record->has_identifier && keeps_id(match, record, content))
-		return match->options.each(match->options.arg, record, repairs);
+		return deliver(match, *record, repairs);
 	position = *content_slot(match, content);
 	if (position < match->row_entries) {
 		match->entries[position].is_paired = true;

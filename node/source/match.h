@@ -33,6 +33,7 @@ struct node_match_options {
 	/* Without a layout, only records with an origin are matched, and only to rows with the same
 	 * link. They keep the reader's id if no other record has it. */
 	bool is_plain;
+	const struct catalog_value *layout;  /* whose `remarks` no longer withhold their rows */
 	const char *temporary_dir;           /* NULL: $TMPDIR or /tmp */
 	const struct catalog_value *renames; /* accepted: {new id: old id} with prefixes, or NULL */
 	/* Called once, at the first record, to add the rows. May be NULL if

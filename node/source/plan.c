@@ -154,6 +154,27 @@ static bool hides_restriction(struct node_planner *p, const struct node_layout_c
 	return false;
 }
 
+/* Whether a column of few values seems to be about access, although the reader does not know its
+ * heading: "DATASETCLASSIFICATIONNAME", or a "Tier" that is either "Public" or "Restricted". */
+static bool may_decide(struct node_planner *p, const struct node_layout_column *column)
+{
+	const struct catalog_value *values = catalog_value_get(column->described, "values");
+	bool has_public = false, has_restriction = false;
+
+	if ((p->is_first && !node_plan_checks_rows(p)) || !column->has_values ||
+	    !catalog_one_of_words(column->target, "extra omit") ||
+	    catalog_value_count(values) == 0 || catalog_value_count(values) > NODE_PLAN_FEW_VALUES)
+		return false;
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const struct catalog_value *value = catalog_value_at(values, i, NULL);
+
+		has_public |= node_plan_is(value, "verdict", "public");
+		has_restriction |= node_plan_is(value, "verdict", "private") ||
+				   restricts(catalog_value_get_text(value, "value"));
+	}
+	return has(column, "about_access") || (has_public && has_restriction);
+}
+
 /* Whether the layout lists a column whose values no earlier plan has seen. */
 static bool is_fresh(struct node_planner *p, const struct node_layout_column *column)
 {
@@ -182,7 +203,8 @@ static void propose_roles(struct node_planner *p, bool has_visibility)
 		}
 		if (column->role == NODE_LAYOUT_PLAIN && is_fresh(p, column) &&
 		    (column->answer == NULL || strcmp(column->answer, "none") != 0) &&
-		    (has(column, "withholds") || (column->hides = hides_restriction(p, column)))) {
+		    (has(column, "withholds") || (column->hides = hides_restriction(p, column)) ||
+		     may_decide(p, column))) {
 			node_layout_set_role(&p->layout, column, NODE_LAYOUT_HOLDS);
 			column->is_proposed = true;
 		}

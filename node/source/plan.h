@@ -20,6 +20,7 @@
  *   holds        {KEY: whether the column decides}
  *   meanings     {KEY: {value: meaning}}; the column then decides.  A meaning is "open",
  *                "request", "listed", "private", "none" or a map of terms
+ *   remarks      {id: the remark despite which that row is published}
  *   visibility   KEY, or "" for none
  *   values       {KEY: {value: whether it is public}}, for the visibility column
  *   accepted     {"KEY=value": whether it is public}, for a column that holds rows
@@ -70,6 +71,10 @@ struct node_plan_input {
 int node_layout_plan(const struct node_plan_input *input, struct catalog_value **ret_plan,
 		     struct node_error *ret_error);
 
+/* Set answers[name][key] in a map of catalog/base/map.h.  Takes value. */
+void node_layout_answer(struct catalog_value **map, const char *name, const char *key,
+			struct catalog_value *value);
+
 /* Compare a layout with the description of a file that was read with it:
  *
  *   new_columns        [heading]
@@ -83,6 +88,11 @@ int node_layout_plan(const struct node_plan_input *input, struct catalog_value *
  * The caller owns the result; NULL when out of memory. */
 struct catalog_value *node_layout_changes(const struct catalog_value *layout,
 					  const struct catalog_value *description);
+
+/* The same without a file, from the stored result of a run.  It has only the `questions` that have
+ * not been answered since. */
+struct catalog_value *node_layout_unanswered(const struct catalog_value *layout,
+					     const struct catalog_value *result);
 
 /* The member of a listing that a target fills. */
 const char *node_layout_property(const char *target, char room[NODE_LAYOUT_KEY_BYTES]);

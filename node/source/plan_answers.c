@@ -9,6 +9,17 @@
 #include "catalog/vocabulary/terms.h"
 #include "node/source/shape.h"
 
+void node_layout_answer(struct catalog_value **map, const char *name, const char *key,
+			struct catalog_value *value)
+{
+	struct catalog_value *part = *map != NULL ? catalog_value_take(*map, name) : NULL;
+
+	if (part == NULL)
+		part = catalog_value_new_map();
+	catalog_map_named(&part, key, value);
+	catalog_map_named(map, name, part);
+}
+
 static void refuse(struct node_planner *p, const char *subject, const char *problem)
 {
 	p->layout.error = node_error_set(p->error, -EINVAL, "\"%.100s\": %s", subject, problem);
@@ -42,6 +53,19 @@ static void answer_settings(const struct catalog_value *answers, struct node_lay
 					      catalog_value_get_text(answers, "group"));
 }
 
+static void answer_remarks(const struct catalog_value *remarks, struct node_layout *layout)
+{
+	for (size_t i = 0; layout->error == 0 && i < catalog_value_count(remarks); i++) {
+		const char *id;
+
+		(void)catalog_value_at(remarks, i, &id); /* only for the key */
+		node_layout_answer(&layout->settings, "remarks", id,
+				   catalog_value_new_int(node_layout_remark_sum(
+					   catalog_value_get_text(remarks, id))));
+		layout->error = layout->settings != NULL ? 0 : -ENOMEM;
+	}
+}
+
 void node_plan_answer_columns(struct node_planner *p)
 {
 	const struct catalog_value *columns = catalog_value_get(p->in->answers, "columns");
@@ -50,6 +74,7 @@ void node_plan_answer_columns(struct node_planner *p)
 	if (!p->is_first && rows[0] != '\0' && !node_plan_is(p->in->stored, "rows", rows))
 		refuse(p, "rows", "this can only be answered for a new source");
 	answer_settings(p->in->answers, &p->layout);
+	answer_remarks(catalog_value_get(p->in->answers, "remarks"), &p->layout);
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
 		const char *key, *target = catalog_value_text(catalog_value_at(columns, i, &key));
 		struct node_layout_column *column = node_layout_column(&p->layout, key);

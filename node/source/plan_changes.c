@@ -7,6 +7,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/values.h"
 #include "catalog/reader/core/target.h"
 #include "node/source/question.h"
 #include "node/source/shape.h"
@@ -70,6 +71,15 @@ const char *node_plan_missing(struct node_planner *p, const struct node_layout_c
 	return node_plan_decides(column) ? "hold" : NULL;
 }
 
+static void add_lists(struct node_planner *p)
+{
+	static const char *const lists[] = {"questions",  "deciding", "new_columns",
+					    "new_values", "missing",  "unmatched_columns"};
+
+	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
+		catalog_map_value(&p->plan, lists[i], catalog_value_new_list());
+}
+
 static void add(struct node_planner *p, const char *list, struct catalog_value *item)
 {
 	struct catalog_value *items = p->plan != NULL ? catalog_value_take(p->plan, list) : NULL;
@@ -93,21 +103,11 @@ static const char *word_of(const struct node_layout_column *column,
 			   const struct node_layout_value *value,
 			   const struct catalog_value *described)
 {
-	const char *access = catalog_value_get_text(value->terms, "access");
-
-	switch (value->meaning) {
-	case NODE_LAYOUT_PRIVATE: return "private";
-	case NODE_LAYOUT_ACCEPTED:
-		return column->role == NODE_LAYOUT_HOLDS &&
-				       node_plan_is(described, "verdict", "private")
-			       ? ""
-			       : "none";
-	case NODE_LAYOUT_TERMS:
-		if (catalog_value_count(value->terms) != 1 || access[0] == '\0')
-			return catalog_value_count(value->terms) == 0 ? "none" : "terms";
-		return strcmp(access, "none") == 0 ? "listed" : access;
-	case NODE_LAYOUT_UNANSWERED: break;
-	}
+	if (value->meaning == NODE_LAYOUT_ACCEPTED && column->role == NODE_LAYOUT_HOLDS &&
+	    node_plan_is(described, "verdict", "private"))
+		return "";
+	if (value->meaning != NODE_LAYOUT_UNANSWERED)
+		return node_layout_meaning_word(value);
 	if (node_plan_is(described, "verdict", "synonym") ||
 	    (column->role == NODE_LAYOUT_HOLDS && node_plan_is(described, "verdict", "exempt")))
 		return NULL;
@@ -172,6 +172,17 @@ static void compare_values(struct node_planner *p, const struct node_layout_colu
 	add(p, "deciding", item);
 }
 
+static void ask_missing(struct node_planner *p, const struct node_layout_column *column)
+{
+	if (column->is[NODE_LAYOUT_MISSING])
+		ask(p,
+		    (struct node_question){.kind = NODE_QUESTION_COLUMN,
+					   .subject = column->heading[0] != '\0' ? column->heading
+										 : column->key,
+					   .reason = "missing",
+					   .answers = "omit"});
+}
+
 static void compare_absent(struct node_planner *p, const struct node_layout_column *column)
 {
 	const char *role = node_plan_missing(p, column);
@@ -185,25 +196,30 @@ static void compare_absent(struct node_planner *p, const struct node_layout_colu
 	item = catalog_map_of("column", catalog_value_new_string(column->key));
 	catalog_map_text(&item, "role", role);
 	add(p, "missing", item);
-	if (column->is[NODE_LAYOUT_MISSING])
-		ask(p,
-		    (struct node_question){.kind = NODE_QUESTION_COLUMN,
-					   .subject = column->heading[0] != '\0' ? column->heading
-										 : column->key,
-					   .reason = "missing",
-					   .answers = "omit"});
+	ask_missing(p, column);
+}
+
+static void ask_sheets(struct node_planner *p, const struct catalog_value *names)
+{
+	for (size_t i = 0; i < catalog_value_count(names); i++) {
+		const char *name = catalog_value_text(catalog_value_at(names, i, NULL));
+
+		if (!catalog_values_contain_text(
+			    catalog_value_get(p->layout.settings, "known_sheets"), name))
+			ask(p, (struct node_question){.kind = NODE_QUESTION_COLUMN,
+						      .subject = name,
+						      .reason = "sheet",
+						      .answers = "include exclude"});
+	}
 }
 
 static void compare(struct node_planner *p)
 {
-	static const char *const lists[] = {"questions",  "deciding", "new_columns",
-					    "new_values", "missing",  "unmatched_columns"};
 	const struct catalog_value *rows = catalog_value_get(p->in->description, "rows");
 	struct catalog_value *sheets =
 		node_shape_new_sheets(p->layout.settings, p->in->description);
 
-	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
-		catalog_map_value(&p->plan, lists[i], catalog_value_new_list());
+	add_lists(p);
 	if (node_plan_checks_rows(p) && catalog_value_get(p->layout.settings, "rows") == NULL &&
 	    (catalog_value_get(rows, "doubt") != NULL || node_plan_is(rows, "headings", "data")))
 		ask(p, (struct node_question){.kind = NODE_QUESTION_ROWS,
@@ -217,22 +233,20 @@ static void compare(struct node_planner *p)
 		if (strcmp(node_layout_key(name, room), column->key) != 0 || name[0] == '\0')
 			name = column->key;
 		if (!p->is_first && node_plan_is_unlisted(column)) {
+			const char *guess = catalog_value_get_text(column->described, "recognised");
+
 			add(p, "new_columns", catalog_value_new_string(name));
 			ask(p, (struct node_question){
 				       .kind = NODE_QUESTION_COLUMN,
 				       .subject = name,
+				       .property = guess[0] != '\0' ? guess : "description",
 				       .reason = node_plan_brings_terms(column) ? "terms" : NULL});
 		}
 		compare_values(p, column, name);
 	}
 	NODE_PLAN_EACH (p, column)
 		compare_absent(p, column);
-	for (size_t i = 0; i < catalog_value_count(sheets); i++)
-		ask(p, (struct node_question){
-			       .kind = NODE_QUESTION_COLUMN,
-			       .subject = catalog_value_text(catalog_value_at(sheets, i, NULL)),
-			       .reason = "sheet",
-			       .answers = "include exclude"});
+	ask_sheets(p, sheets);
 	catalog_map_value(&p->plan, "new_sheets", sheets);
 }
 
@@ -257,4 +271,38 @@ struct catalog_value *node_layout_changes(const struct catalog_value *layout,
 
 	node_plan_open(&planner, &input);
 	return node_plan_close(&planner);
+}
+
+struct catalog_value *node_layout_unanswered(const struct catalog_value *layout,
+					     const struct catalog_value *result)
+{
+	const struct node_plan_input input = {.stored = layout};
+	const struct catalog_value *columns = catalog_value_get(result, "new_columns");
+	const struct catalog_value *values = catalog_value_get(result, "new_values");
+	struct node_planner p;
+
+	node_plan_open(&p, &input);
+	add_lists(&p);
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const char *name = catalog_value_text(catalog_value_at(columns, i, NULL));
+
+		if (name != NULL && node_layout_target(layout, name) == NULL)
+			ask(&p, (struct node_question){.kind = NODE_QUESTION_COLUMN,
+						       .subject = name,
+						       .property = "description"});
+	}
+	NODE_PLAN_EACH (&p, column)
+		ask_missing(&p, column);
+	ask_sheets(&p, catalog_value_get(result, "new_sheets"));
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const struct catalog_value *value = catalog_value_at(values, i, NULL);
+		const char *name = catalog_value_get_text(value, "column");
+		const struct node_layout_column *column = node_layout_column(&p.layout, name);
+
+		if (column->role != NODE_LAYOUT_PLAIN &&
+		    node_layout_value(&p.layout, column, catalog_value_get_text(value, "value"))
+				    ->meaning == NODE_LAYOUT_UNANSWERED)
+			ask_value(&p, column, name, value);
+	}
+	return node_plan_close(&p);
 }

@@ -120,6 +120,10 @@ static struct catalog_value *make_hold(const struct catalog_reader_record *recor
 	}
 	if (cause->is_undecided)
 		catalog_map_bool(&hold, "undecided", true);
+	if (cause->is_remark) {
+		catalog_map_optional(&hold, "value", cause->value);
+		catalog_map_bool(&hold, "remark", true);
+	}
 	if (record->is_doubtful && record->hidden != CATALOG_READER_COPY && record->encoded.len > 0)
 		catalog_map_bool(&hold, "restricts", true);
 	return hold;

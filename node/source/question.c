@@ -28,9 +28,13 @@ static const struct sentence {
 	{NODE_QUESTION_ROWS, NULL, "The headings and the cells disagree about what one row is."},
 	{NODE_QUESTION_COLUMN, "missing", "The column \"{subject}\" is missing."},
 	{NODE_QUESTION_COLUMN, "terms",
-	 "The column \"{subject}\" is new and is about terms, so new rows are waiting."},
+	 "The column \"{subject}\" is new and is about terms, so new rows are waiting. The answer "
+	 "can also be a property, such as {property}."},
 	{NODE_QUESTION_COLUMN, "sheet", "The sheet \"{subject}\" is new, and is not published."},
-	{NODE_QUESTION_COLUMN, NULL, "The column \"{subject}\" is new, and is not published."},
+	{NODE_QUESTION_COLUMN, NULL,
+	 "The column \"{subject}\" is new, and is not published. The answer can also be a "
+	 "property, "
+	 "such as {property}."},
 	{NODE_QUESTION_VALUE, NULL, "What does \"{now}\" in the column \"{property}\" mean?"},
 	{NODE_QUESTION_VALUE, NULL, "What does an empty cell in the column \"{property}\" mean?"},
 	{NODE_QUESTION_CHANGE, "absent",
@@ -58,11 +62,11 @@ static const struct sentence {
 	{NODE_QUESTION_ROW, "like_withheld", "This row looks like {like}, which is not published."},
 	{NODE_QUESTION_ROW, "duplicate",
 	 "This row looks like {like}, which is already published. If this input updates an "
-	 "existing "
-	 "source, publish it as that source."},
+	 "existing source, publish it as that source."},
 	{NODE_QUESTION_ROW, "replaced",
 	 "This row seems to be a different dataset under the id of an edited listing."},
 	{NODE_QUESTION_ROW, "no_terms", "This row has no terms, because their column is missing."},
+	{NODE_QUESTION_ROW, "remark", "This row has the remark \"{now}\". Publish it anyway?"},
 	{NODE_QUESTION_ROW, NULL, "This row may not be meant for publication."},
 	{NODE_QUESTION_MISSING, NULL,
 	 "Listings that are missing or no longer public in the input: {rows}. Withdraw them?"},

@@ -189,12 +189,16 @@ int node_question_record_change(struct catalog_value *list, const char *id,
 }
 
 int node_question_record_row(struct catalog_value *list, const char *id,
-			     const struct catalog_value *record, const struct catalog_value *hold)
+			     const struct catalog_value *record, const struct catalog_value *hold,
+			     const struct catalog_value *settings)
 {
 	const char *reason = catalog_value_get_text(hold, "reason");
 	char title[WORDS_BYTES] = "";
 
 	if (!node_source_row_is_held(&(struct node_source_waiting){.reason = reason}))
+		return 0;
+	if (strcmp(reason, "no_terms") == 0 && /* the question is about the column */
+	    catalog_value_get(catalog_value_get(settings, "layout"), "waiting") != NULL)
 		return 0;
 	return node_question_add(
 		list, &(struct node_question){.kind = NODE_QUESTION_ROW,
@@ -205,4 +209,19 @@ int node_question_record_row(struct catalog_value *list, const char *id,
 					      .answers = strcmp(reason, "duplicate") != 0
 								 ? "accept refuse"
 								 : NULL});
+}
+
+int node_question_record_remark(struct catalog_value *list, const char *id,
+				const struct catalog_value *record,
+				const struct catalog_value *hold)
+{
+	char title[WORDS_BYTES] = "";
+
+	return node_question_add(
+		list, &(struct node_question){.kind = NODE_QUESTION_ROW,
+					      .subject = id,
+					      .title = title_of(record, title),
+					      .reason = NODE_SOURCE_REMARK,
+					      .now = catalog_value_get_text(hold, "value"),
+					      .answers = "accept refuse"});
 }

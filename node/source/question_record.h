@@ -14,6 +14,12 @@ int node_question_record_change(struct catalog_value *list, const char *id,
 
 /* Append the `row` question for a hold of node/answer/source.h, unless a person has chosen it. */
 int node_question_record_row(struct catalog_value *list, const char *id,
-			     const struct catalog_value *record, const struct catalog_value *hold);
+			     const struct catalog_value *record, const struct catalog_value *hold,
+			     const struct catalog_value *settings);
+
+/* Append the `row` question for a hold that has a remark as its value. */
+int node_question_record_remark(struct catalog_value *list, const char *id,
+				const struct catalog_value *record,
+				const struct catalog_value *hold);
 
 #endif

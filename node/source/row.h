@@ -48,6 +48,9 @@ struct node_source_state {
  */
 #define NODE_SOURCE_EDITED  "edited"
 #define NODE_SOURCE_REFUSED '-' /* precedes a refused path in `like` */
+#define NODE_SOURCE_REMARK                                                                         \
+	"remark" /* the reason of a row with a remark such as "Do not publish"                     \
+		  */
 
 /* A record that waits for confirmation at the gate. */
 struct node_source_waiting {

@@ -62,7 +62,6 @@ void node_source_close(struct node_source *source)
 	catalog_buffer_close(&source->hashings);
 	catalog_buffer_close(&source->erased_texts);
 	catalog_buffer_close(&source->phrases);
-	catalog_buffer_close(&source->common);
 	free(source->memory);
 	catalog_value_free(source->sections);
 	catalog_value_free(source->settings);

@@ -28,7 +28,7 @@ struct node_source {
 	/* For node/source/gate_record.h: */
 	bool is_stated, is_review, is_reviewed, erases_older, permits_duplicates;
 	struct catalog_value *changes;
-	struct catalog_buffer hashings, erased_texts, phrases, common;
+	struct catalog_buffer hashings, erased_texts, phrases;
 	struct catalog_licence_memory *memory;
 };
 

@@ -178,14 +178,14 @@ unclear_answers() {
 
 renamed_columns() {
 	exits 0 source show legal
-	says 'Publish on portal? not published; visibility'
+	says 'Publish on portal? not published; decides'
 	sed -i '1s/ID/Ref/; 1s/Publish on portal?/Online/' legal.csv
 	sed '2,$s/^/x/' legal.csv >renumbered.csv
 	! fedcat publish renumbered.csv --source legal >out 2>err || fail "no identifier column"
 	says 'identifier column "ID" is missing'
 	set -- publish legal.csv --source legal --map ID=none --map Ref=identifier
 	! fedcat "$@" >out 2>err || fail "no visibility column"
-	says 'visibility column "Publish on portal?" is missing'
+	says 'deciding column "Publish on portal?" is missing'
 	gives '.unchanged == 1 and .new == 0' "$@" --map 'Publish on portal?=none' --map Online=visibility \
 		--public yes --private no
 }

@@ -57,3 +57,38 @@ exits 3 source set t --answer row:t-6=move
 gives '.listings == 3' source set t --answer row:t-5=move
 exits 0 source set t --answer row:t-3=accept
 gives '.new == 1' publish copy.csv --source t --dry-run
+
+# A remark is a question about its row.  The answer covers only that row and that remark.
+remarks() {
+	printf 'ID,Title,Notes\n1,Bus stops,%s\n2,Tram lines,%s\n3,Ferry piers,\n' "$1" "$2" >remarks.csv
+}
+remarks 'Do not publish' 'Do not publish'
+gives '.new == 1 and .rows_waiting == 2 and [.questions[] | .name, .title, .now] ==
+	["row:r-1", "Bus stops", "Do not publish", "row:r-2", "Tram lines", "Do not publish"]' \
+	publish remarks.csv --source r --prefix r- --accept-layout
+gives '[.questions[].name] == ["row:r-1", "row:r-2"]' source show r
+gives '.new == 1 and .left_out == 1 and [.questions[].name] == ["row:r-2"]' publish remarks.csv --source r --answer row:r-1=accept
+gives '.new == 0 and .unchanged == 2 and .questions == []' publish remarks.csv --source r --answer row:r-2=refuse
+gives '.new == 0 and .unchanged == 2 and .questions == []' publish remarks.csv --source r
+remarks 'Internal use only' ''
+gives '.new == 0 and [.questions[] | .name, .now] == ["row:r-1", "Internal use only"]' publish remarks.csv --source r
+exits 0 source set r --answer row:r-1=accept
+gives '.questions == []' source show r
+gives '.changed == 1 and .questions == []' publish remarks.csv --source r
+
+# Questions about columns and values are asked once, and listed until they are answered.
+printf 'ID,Dataset,DATASETCLASSIFICATIONNAME,Price (GBP a year)\n1,Pipes,Level 0,0\n2,Meters,Level 1,500\n' >levels.csv
+gives '.new == 0 and .rows_waiting == 2' publish levels.csv --source v --prefix v- --accept-layout
+exits 0 source set v --answer 'value:DATASETCLASSIFICATIONNAME=Level 1=request'
+gives '[.questions[].name] == ["value:DATASETCLASSIFICATIONNAME=Level 0"]' source show v
+exits 0 publish levels.csv --source v
+says '1 published, 0 not published, 1 waiting, 1 question.'
+exits 0 source show v
+says 'Meanings of "DATASETCLASSIFICATIONNAME" on request Level 1 waiting any other value'
+fedcat export --format native | jq -es 'map(select(.id == "v-2"))[0].listing.extra.accessFee == "500 GBP a year"' >/dev/null ||
+	fail "the fee lacks the unit of its heading"
+sed '1s/$/,Access/; 2,$s/$/,Restricted/; $a3,Valves,Level 1,0,Restricted' levels.csv >wider.csv
+gives '.new == 0 and [.questions[] | select(.kind != "value").name] == ["column:Access"]' publish wider.csv --source v
+gives '[.questions[] | select(.kind != "value").name] == ["column:Access"]' source show v
+printf 'Dataset,Tier\nPumps,Public\nDams,Restricted\n' >tiers.csv
+gives '.new == 1 and [.questions[].name] == ["value:Tier=Restricted"]' publish tiers.csv --source w --accept-layout

@@ -147,7 +147,7 @@ says '"Other"'
 book East:Licence North:Licence Other:Keywords South:Licence >t
 run s "$NOTHING"' and .new_sheets == ["East"]'
 exits 0 source show s
-says 'New sheets (not published) "East"'
+says 'column:East The sheet "East" is new, and is not published.'
 book North:Licence South:Terms >t
 ! fedcat publish t --source s >out 2>err || fail "the second sheet lost its licence column"
 book East:Licence North:Licence South:Licence >t

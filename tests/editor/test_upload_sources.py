@@ -131,10 +131,14 @@ def test_changing_file(site: Site, amina: Browser) -> None:
     publish(review(page, {box(page, "amber", "private"): "yes"}), {"number": "1"})
     assert titles(site) == {"1": "Wells"}
 
-    for heading, name, choice, repair in (("ID", "use-0", "identifier", {}), ("Title", "use-1", "title", {}),
-                                          ("ID", "use-0", "identifier", {"use-0": "omit"}),
-                                          ("Ampel", "visibility", "zzz", {})):
-        page = upload(amina, "d.csv", table.replace(heading.encode(), b"Zzz"))
+    for heading in (b"ID", b"Title"):
+        assert doubtful(upload(amina, "d.csv", table.replace(heading, b"Zzz"))) == [], "the cells are unchanged"
+    other = table.replace(b"1,Wells", b"9,Wells")
+    for heading, name, choice, repair, data in (("ID", "use-0", "identifier", {}, other),
+                                                ("Title", "use-1", "title", {}, table.replace(b"Wells", b"Springs")),
+                                                ("ID", "use-0", "identifier", {"use-0": "omit"}, other),
+                                                ("Ampel", "visibility", "zzz", {}, table)):
+        page = upload(amina, "d.csv", data.replace(heading.encode(), b"Zzz"))
         assert value(page, name) == choice and amina.get(page.path.removesuffix("/columns")).path == page.path, page
         page = settle(page.submit("columns", repair))
         assert not page.all(".error-summary") and value(page, "source") == "a", page
@@ -146,17 +150,20 @@ def test_changing_file(site: Site, amina: Browser) -> None:
 def test_renamed_columns(site: Site, amina: Browser) -> None:
     rows = b"\n1,Wells,Deep,Restricted\n"
     publish(review(upload(amina, "a.csv", b"ID,Title,Description,Access" + rows)))
-    page = upload(amina, "a.csv", b"ID,Title,Zzz,Access level" + rows + b"2,Staff,Names,Restricted\n")
+    page = upload(amina, "a.csv", b"ID,Title,Zzz,Access level" + rows)
+    assert not page.path.endswith("/columns"), "unchanged cells show that the columns were renamed"
+    rows = b"\n1,Wells,Very deep,Non-public\n"
+    page = upload(amina, "a.csv", b"ID,Title,Zzz,Access level" + rows + b"2,Staff,Names,Non-public\n")
     assert "Does “Zzz” replace “Description”?" in page.text, page
     assert [value(page, "use-2"), value(page, "use-3")] == ["description", "accessRights"], page
     publish(review(page))
     assert listings(site)["2"]["accessRights"] == listings(site)["1"]["accessRights"]
-    page = upload(amina, "a.csv", b"ID,Title,Access level,Yyy\n1,Wells,Restricted,gossip\n")
+    page = upload(amina, "a.csv", b"ID,Title,Access level,Yyy\n1,Wells,Non-public,gossip\n")
     assert "A column is missing" in page.text and value(page, "use-3") == "omit", page
     assert not settle(page.submit("columns", {"without": "zzz"})).all(".error-summary")
-    moved = b"ID,Xxx,Title,Zzz,Access level\n1,gossip,Wells,Deeper,Restricted\n"
+    moved = b"ID,Xxx,Title,Zzz,Access level\n1,gossip,Wells,Deeper,Non-public\n"
     publish(review(upload(amina, "a.csv", moved)))
-    page = upload(amina, "a.csv", moved.replace(b"Access level", b"Www"))
+    page = upload(amina, "a.csv", moved.replace(b"Access level", b"Www").replace(b"Non-public", b"Restricted"))
     assert value(page, "use-4") == "accessRights", page
 
 
@@ -165,6 +172,7 @@ def test_renamed_mapped_columns(site: Site, amina: Browser) -> None:
     row = b"\n1,Wells,x,water,CC BY 4.0,Deep\n"
     publish(review(upload(amina, "a.csv", b"ID,Title,Qqq,Zzz,Yyy,Description" + row),
                    {"use-3": "keyword", "use-4": "license"}))
+    row = b"\n1,Wells,x,springs,CC0,Deep\n"
     page = upload(amina, "a.csv", b"ID,Title,Qqq,Theme,Rights,Description" + row)
     assert [value(page, "use-3"), value(page, "use-4")] == ["keyword", "license"], page
     page = upload(amina, "a.csv", b"ID,Title,Zzz,Xxx,Description" + row.replace(b"x,", b""))

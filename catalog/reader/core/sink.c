@@ -287,6 +287,7 @@ static int tell_withheld(struct catalog_reader_sink *sink, const struct catalog_
 			return -ENOMEM;
 		record.encoded = catalog_buffer_span(&sink->bytes);
 	}
+	record.hold.is_remark &= record.encoded.len > 0 && record.id != NULL && original == NULL;
 	return tell(sink, place, &record);
 }
 

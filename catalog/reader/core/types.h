@@ -40,6 +40,7 @@ struct catalog_reader_hold {
 	const char *column, *value; /* the column's heading, if any, and the cell or remark */
 	const char *title;          /* of the record, for messages */
 	bool is_undecided;          /* nobody has confirmed what the column or value means */
+	bool is_remark;             /* a source's row, which only this one remark withholds */
 };
 
 /* One record of the source: accepted, rejected, or left out. */

@@ -33,14 +33,16 @@ static int join_files(const struct table *table, struct catalog_value *record)
 /* Put a record into the sink; a catalog_reader_group_put. */
 static int put_record(struct table *table, struct catalog_value *record, const char *titles)
 {
-	const struct catalog_reader_place place = {
+	struct catalog_reader_place place = {
 		.line = table->open_line,
 		.is_row = true,
 		.titles = titles,
 		.is_open = table->open_withheld.is_open,
 		.hold = {.column = table->open_withheld.column,
 			 .value = table->open_withheld.value,
-			 .is_undecided = table->open_withheld.is_undecided},
+			 .is_undecided = table->open_withheld.is_undecided,
+			 .is_remark = table->open_withheld.causes == 1 &&
+				      table->open_withheld.remarks == 1},
 		.is_name_derived = table->name.len > 0};
 	struct catalog_value *terms = catalog_value_take(record, CATALOG_READER_TERM_COLUMNS_KEY);
 	struct catalog_reader_build build;
@@ -62,6 +64,7 @@ static int put_record(struct table *table, struct catalog_value *record, const c
 		catalog_reader_hidden_add(&build.hidden, CATALOG_READER_PRIVATE, false);
 	else if (r != 0)
 		build.error = r;
+	place.hold.is_remark &= r == 0;
 	r = catalog_reader_sink_put(table->sink, &place, own.is_ours ? own.id : name, &build);
 	catalog_reader_own_close(&own);
 	return r;
@@ -110,6 +113,10 @@ static struct catalog_reader_withheld withhold(const struct table *table,
 	/* The filter may be temporary, so a published listing is not withdrawn. */
 	if (row->is_hidden)
 		catalog_reader_hidden_add(&withheld.flags, CATALOG_READER_ROW_HIDDEN, false);
+	/* A remark can only be overruled for a row that is a whole dataset of a source. */
+	if (row->is_hidden || table->section.why != CATALOG_READER_SHOWN || withheld.is_struck ||
+	    !table->options->is_closed || table->columns->group > 0 || table->columns->has_fields)
+		withheld.remarks = 0;
 	return withheld;
 }
 
@@ -154,6 +161,7 @@ static int go_on(struct table *table, const struct catalog_reader_row *row,
 	catalog_reader_rules_record(table, CATALOG_READER_RULE_CONTINUATION, row, NULL);
 	catalog_reader_describe_row(table->samples, row->cells);
 	catalog_reader_describe_values(table->samples, row->cells, withheld->is_undecided);
+	table->open_withheld.remarks = 0;
 	if (is_withheld(table, &table->open_withheld.flags))
 		return catalog_reader_account_held(table, row);
 	if (withheld->is_undecided && table->options->is_closed) {

@@ -278,7 +278,12 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 			continue;
 		is_answer = is_first && take_answer(dataset, column, text);
 		if (catalog_reader_term_columns_is(column)) {
-			put_term(dataset, cells, column, text);
+			char fee[100];
+
+			put_term(dataset, cells, column,
+				 text != NULL ? catalog_reader_term_columns_text(column, text, fee,
+										 sizeof fee)
+					      : NULL);
 			continue;
 		}
 		if (text != NULL && i == file_link) {

@@ -15,6 +15,9 @@
 #include "catalog/reader/table/proposal.h"
 #include "catalog/reader/table/row_kind.h"
 #include "catalog/reader/table/withheld.h"
+#include "catalog/reader/table/words.h"
+
+extern const struct catalog_wordlist catalog_list_signs_deciding;
 
 #define SAMPLES          CATALOG_READER_FACT_SAMPLES
 #define SAMPLE_BYTES     CATALOG_READER_FACT_SAMPLE_BYTES
@@ -205,6 +208,8 @@ static void describe_column(const struct catalog_reader_columns *columns,
 		.is_internal = column->is_internal,
 		.proposed = proposed,
 		.has_names = catalog_reader_proposal_has_names(column),
+		.is_about_access =
+			catalog_reader_words_has(column->name, &catalog_list_signs_deciding),
 		.groups_files = column->groups_files,
 		.groups_datasets = column->groups_datasets,
 		.is_guessed = property != NULL && !column->is_mapped &&

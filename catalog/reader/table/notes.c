@@ -52,8 +52,7 @@ static void tell_undecided(const struct catalog_reader_column *column,
 	bool has_marks =
 		column->has_mark && !column->has_other_than_mark && !column->is_release_likely;
 
-	if ((column->gate != CATALOG_READER_GATE_UNDECIDED &&
-	     column->gate != CATALOG_READER_GATE_HOLDS) ||
+	if (column->gate != CATALOG_READER_GATE_UNDECIDED ||
 	    column->release == CATALOG_READER_RELEASE_OPEN ||
 	    !(column->has_secrets || has_marks || (column->has_tick && column->has_x)))
 		return;

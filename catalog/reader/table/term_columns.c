@@ -1,5 +1,6 @@
 #include "catalog/reader/table/term_columns.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
@@ -17,6 +18,7 @@ const char *catalog_reader_term_columns_target(const struct catalog_reader_colum
 {
 	const struct catalog_wordlist_entry *entry;
 	size_t len = strcspn(column->key, "#");
+	char key[CATALOG_HEADING_BYTES_MAX + 1];
 
 	if (column->is_mapped || (column->header.property != NULL && !column->is_likely_rights))
 		return NULL;
@@ -25,7 +27,12 @@ const char *catalog_reader_term_columns_target(const struct catalog_reader_colum
 						len)) != NULL)
 		len -= entry->len;
 	entry = catalog_wordlist_find(&catalog_list_term_columns, column->key, len);
-	return entry != NULL ? entry->concept : NULL;
+	if (entry != NULL)
+	return entry->concept;
+	/* "Price (GBP)".  The hint of a purpose could reverse it. */
+	catalog_heading_normalise(column->name, strcspn(column->name, "(["), key);
+	entry = catalog_wordlist_find(&catalog_list_term_columns, key, strlen(key));
+	return entry != NULL && strcmp(entry->concept, "fee") == 0 ? entry->concept : NULL;
 }
 
 bool catalog_reader_term_columns_is(const struct catalog_reader_column *column)
@@ -39,6 +46,18 @@ static bool says(const char *text, const struct catalog_wordlist *words)
 {
 	return strpbrk(text, "?*") == NULL &&
 	       catalog_reader_names_is_among(text, strlen(text), words);
+}
+
+const char *catalog_reader_term_columns_text(const struct catalog_reader_column *column,
+					     const char *text, char *room, size_t size)
+{
+	const char *unit = column->name + strcspn(column->name, "([");
+
+	if (*unit++ == '\0' || strcmp(column->header.property->name, "fee") != 0 ||
+	    text[strspn(text, "0123456789., ")] != '\0' || text[strspn(text, "0., ")] == '\0' ||
+	    (size_t)snprintf(room, size, "%s %.*s", text, (int)strcspn(unit, ")]"), unit) >= size)
+		return text;
+	return room;
 }
 
 /* An "x" may be a mark or a cross, so it permits nothing. */

@@ -15,6 +15,10 @@ const char *catalog_reader_term_columns_target(const struct catalog_reader_colum
 /* Whether a column has one of these targets. */
 bool catalog_reader_term_columns_is(const struct catalog_reader_column *column);
 
+/* The text of a cell.  A fee that is only a number gets the unit from its heading: "50 GBP". */
+const char *catalog_reader_term_columns_text(const struct catalog_reader_column *column,
+					     const char *text, char *room, size_t size);
+
 /* Write the cells of a dataset's rows to its listing.  The strictest cell of each column applies,
  * and an empty one ("") is stricter than a permission.  Returns 0, -ENOMEM. */
 int catalog_reader_term_columns_write(const struct catalog_value *rows,

@@ -346,6 +346,7 @@ static void add_cause(struct catalog_reader_withheld *withheld, const struct cau
 
 	if (cause->flags.reasons == 0)
 		return;
+	withheld->causes++;
 	flags->is_doubtful =
 		cause->flags.is_doubtful && (flags->reasons == 0 || flags->is_doubtful);
 	flags->reasons |= cause->flags.reasons;
@@ -513,6 +514,7 @@ catalog_reader_withheld_row(const struct catalog_reader_columns *columns,
 		} else if (text != NULL && text != room && is_marked(column, text, &hidden)) {
 			catalog_reader_hidden_add(&cause.flags, hidden, !options->is_closed);
 			withheld.mark = text;
+			withheld.remarks++;
 		}
 		add_cause(&withheld, &cause, options);
 	}

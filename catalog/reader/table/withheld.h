@@ -21,6 +21,7 @@ struct catalog_reader_withheld {
 	const char *column; /* its heading, or NULL */
 	char value[CATALOG_READER_FACT_SAMPLE_BYTES];
 	bool is_undecided;
+	unsigned causes, remarks; /* the cells that withhold the row, and the remarks among them */
 	struct catalog_reader_meanings meanings;
 };
 

@@ -24,8 +24,8 @@ static const char *ask(const char *json, bool is_row)
 		catalog_json_read((struct catalog_span){(const uint8_t *)text, strlen(text)},
 				  &value, &error),
 		0);
-	assert_int_equal((is_row ? node_question_record_row
-				 : node_question_record_change)(list, "a", NULL, value),
+	assert_int_equal(is_row ? node_question_record_row(list, "a", NULL, value, NULL)
+				: node_question_record_change(list, "a", NULL, value),
 			 0);
 	(void)snprintf(text, sizeof text, "%s",
 		       catalog_value_get_text(catalog_value_first(list), "text"));

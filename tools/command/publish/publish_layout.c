@@ -7,11 +7,12 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/source/renamed.h"
 #include "node/source/shape.h"
 #include "node/source/source.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/publish_dialogue.h"
-#include "tools/command/publish/publish_renamed.h"
+#include "tools/command/publish/source_answers.h"
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"
 #include "tools/command/publish/survey.h"
@@ -224,6 +225,8 @@ static int print_proposal(const struct tools_survey *survey)
 	if (survey->adopts)
 		tools_source_print_field(t, "Adopts", "the published listings that match its rows");
 	r = tools_source_print_layout(t, survey->layout, survey->description);
+	if (!converses(survey->run->call))
+		tools_source_print_meanings(t, survey->layout);
 	tools_terminal_print(t, "\n");
 	(void)fflush(t->file); /* errors are detected at exit */
 	return r == 0 ? 0 : fail_memory(survey->run);
@@ -267,8 +270,8 @@ static int plan_update(struct planning *p)
 	p->input.is_stopped = r == -EBADMSG;
 	if (r == -EBADMSG && (status = plan(p)) == 0) {
 		p->input.read = given;
-		r = tools_publish_renamed_find(survey->run, survey->options, &p->input, p->plan,
-					       &p->answers);
+		r = node_renamed_find(&survey->pass, survey->run->named->settings, survey->options,
+				      &p->input, p->plan, &p->answers);
 		if (r == 0 && (status = plan(p)) == 0)
 			r = tools_survey_describe(survey, false);
 		p->input.is_stopped = catalog_value_get(survey->layout, "missing") != NULL;
@@ -308,6 +311,9 @@ static int decide_layout(struct tools_publish_run *run,
 	char salt[2 * NODE_SOURCE_SALT_BYTES + 1];
 	int status = tools_source_options_answers(run->call, stored, &p.answers);
 
+	if (status == 0)
+		status = tools_source_answers_remarks(run->call, run->client, named->settings,
+						      &p.answers);
 	(void)snprintf(salt, sizeof salt, "%s", catalog_value_get_text(named->settings, "salt"));
 	p.input.salt = salt;
 	p.survey.layout = stored != NULL ? catalog_value_clone(stored) : catalog_map_new();

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/source/published.h"
@@ -66,6 +67,8 @@ int tools_publish_named_match(struct tools_publish_run *run, node_reader_read_ea
 					   : "",
 		.is_plain = run->named == NULL || !run->named->has_layout,
 		.prefix = run->options.prefix,
+		.layout = run->named != NULL ? catalog_value_get(run->named->settings, "layout")
+					     : NULL,
 		.load = load_rows,
 		.each = each,
 		.arg = run};
@@ -103,8 +106,9 @@ int tools_publish_named_put(struct tools_publish_run *run, const char *id,
 	if (!is_public && !run->named->has_layout) /* a [harvest] section stores no holds */
 		catalog_map_value(&item, "hold",
 				  catalog_map_of("restricts", catalog_value_new_bool(true)));
-	if (item != NULL && is_public && strcmp(row, "refuse") == 0) {
-		catalog_map_value(&item, "record", catalog_value_take(item, "listing"));
+	if (item != NULL && (is_public || record->hold.is_remark) && strcmp(row, "refuse") == 0) {
+		if (is_public)
+			catalog_map_value(&item, "record", catalog_value_take(item, "listing"));
 		catalog_map_value(&item, "hold",
 				  catalog_map_of("reason", catalog_value_new_string("unticked")));
 	}
@@ -127,15 +131,15 @@ int tools_publish_named_put(struct tools_publish_run *run, const char *id,
 static void explain(const struct tools_publish_named *named, const char *role, const char *key,
 		    struct node_error *error)
 {
+	bool decides = catalog_one_of_words(role, "visibility hold omit");
+
 	(void)node_error_set(
 		error, -EBADMSG,
 		"the source's %s column \"%s\" is missing; restore it or, if it was renamed, "
-		"use --map 'OLD=none' --map 'NEW=%s'%s",
-		role, node_layout_heading(catalog_value_get(named->settings, "layout"), key),
-		strcmp(role, "hold") == 0 ? "omit" : role,
-		strcmp(role, "visibility") == 0 ? " --public VALUE --private VALUE"
-		: strcmp(role, "hold") == 0     ? " --public 'NEW=VALUE'"
-						: "");
+		"use --map 'OLD=none' --%s%s'",
+		decides ? "deciding" : role,
+		node_layout_heading(catalog_value_get(named->settings, "layout"), key),
+		decides ? "answer 'column:NEW=" : "map 'NEW=", decides ? "decides" : role);
 }
 
 void tools_publish_named_explain(const struct tools_publish_named *named, struct node_error *error)
@@ -159,10 +163,7 @@ int tools_publish_named_conclude(const struct tools_publish_run *run)
 
 	if (role == NULL)
 		return 0;
-	if (strcmp(catalog_value_get_text(catalog_value_get(layout, "visibility"), "column"),
-		   key) == 0)
-		role = "visibility";
-	explain(run->named, strcmp(role, "omit") == 0 ? "hold" : role, key, &error);
+	explain(run->named, role, key, &error);
 	return tools_call_fail(run->call, TOOLS_EXIT_FAILED,
 			       "%s; the changes that depend on it are waiting", error.text);
 }
@@ -241,7 +242,8 @@ void tools_publish_named_report(struct tools_publish_run *run, const struct cata
 		      {"conflicts", "conflict_ids", "conflict"},
 		      {"loosened", "loosened_ids", "loosened"},
 		      {"waiting", NULL, NULL},
-		      {"newly_waiting", NULL, NULL}};
+		      {"newly_waiting", NULL, NULL},
+		      {"rows_waiting", NULL, NULL}};
 
 	for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
 		uint64_t count = catalog_value_get_count(answer, fields[i].count);

@@ -420,13 +420,6 @@ static int survey_argument(void *arg, size_t word, const struct catalog_reader_o
 	return run->error_code;
 }
 
-int tools_publish_read_survey(struct tools_publish_run *run,
-			      const struct catalog_reader_options *options,
-			      node_reader_read_each callback, void *arg)
-{
-	return survey_argument(run, SIZE_MAX, options, callback, arg, &run->error);
-}
-
 void tools_publish_read_surveyor(struct tools_publish_run *run, struct node_survey *survey)
 {
 	survey->ask = tools_publish_read_ask;

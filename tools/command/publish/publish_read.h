@@ -64,12 +64,6 @@ struct tools_publish_run {
 /* Read all sources, between publish-begin and publish-end.  run->ending says how that went. */
 void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader_options *options);
 
-/* Pass the records of all sources to a callback instead.  Returns 0, or an error with run->error.
- */
-int tools_publish_read_survey(struct tools_publish_run *run,
-			      const struct catalog_reader_options *options,
-			      node_reader_read_each callback, void *arg);
-
 /* Set the callbacks of a survey.  Its file is the position of an argument, or SIZE_MAX for all. */
 void tools_publish_read_surveyor(struct tools_publish_run *run, struct node_survey *survey);
 

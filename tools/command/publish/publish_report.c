@@ -278,17 +278,21 @@ static void show_erased(const struct tools_terminal *t, const struct catalog_val
 static void show_summary(const struct tools_terminal *t, const struct catalog_value *report)
 {
 	size_t questions = catalog_value_count(catalog_value_get(report, "questions"));
+	uint64_t published = catalog_value_get_count(report, "new") +
+			     catalog_value_get_count(report, "changed") +
+			     catalog_value_get_count(report, "unchanged");
+	uint64_t rest = catalog_value_get_count(report, "left_out") +
+			catalog_value_get_count(report, "held") +
+			catalog_value_get_count(report, "rejected");
+	uint64_t waiting = catalog_value_get_count(report, "rows_waiting");
 
-	if (questions > 0)
-		tools_terminal_print(
-			t, "\n%" PRIu64 " published, %" PRIu64 " not published, %zu question%s.",
-			catalog_value_get_count(report, "new") +
-				catalog_value_get_count(report, "changed") +
-				catalog_value_get_count(report, "unchanged"),
-			catalog_value_get_count(report, "left_out") +
-				catalog_value_get_count(report, "held") +
-				catalog_value_get_count(report, "rejected"),
-			questions, questions == 1 ? "" : "s");
+	if (questions == 0)
+		return;
+	tools_terminal_print(t, "\n%" PRIu64 " published, %" PRIu64 " not published, ", published,
+			     rest - waiting);
+	if (waiting > 0)
+		tools_terminal_print(t, "%" PRIu64 " waiting, ", waiting);
+	tools_terminal_print(t, "%zu question%s.", questions, questions == 1 ? "" : "s");
 }
 
 static void show_log(const struct tools_terminal *t, const struct catalog_value *report)

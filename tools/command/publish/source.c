@@ -1,4 +1,5 @@
 #include "node/source/layout.h"
+#include "node/source/row.h"
 #include "tools/command/publish/source.h"
 
 #include <errno.h>
@@ -17,7 +18,8 @@
 #include "tools/command/table.h"
 
 #define LAYOUT_OPTIONS                                                                             \
-	"map mapping sheet heading-row group-by encoding date-order lang public private answer"
+	"map mapping sheet heading-row group-by encoding date-order lang public private answer "   \
+	"release"
 #define SETTINGS_OPTIONS LAYOUT_OPTIONS " title default url every absent-terms"
 
 /* A command about one source. */
@@ -110,9 +112,9 @@ static const char *summarise(const struct catalog_value *result)
 static int print_list(const struct tools_terminal *t, const struct catalog_value *sources)
 {
 	static const struct tools_table_column titles[] = {
-		{"Name", TOOLS_TABLE_LEFT, 0},   {"Kind", TOOLS_TABLE_LEFT, 0},
-		{"Prefix", TOOLS_TABLE_LEFT, 8}, {"Listings", TOOLS_TABLE_RIGHT, 0},
-		{"Held", TOOLS_TABLE_RIGHT, 0},  {"Last run", TOOLS_TABLE_LEFT, 11},
+		{"Name", TOOLS_TABLE_LEFT, 0},         {"Kind", TOOLS_TABLE_LEFT, 0},
+		{"Prefix", TOOLS_TABLE_LEFT, 8},       {"Listings", TOOLS_TABLE_RIGHT, 0},
+		{"Unpublished", TOOLS_TABLE_RIGHT, 0}, {"Last run", TOOLS_TABLE_LEFT, 11},
 		{"Result", TOOLS_TABLE_LEFT, 0}};
 	struct tools_table *table = NULL;
 	int r = tools_table_new(titles, sizeof titles / sizeof *titles, &table);
@@ -168,8 +170,12 @@ int tools_command_source_list(const struct tools_call *call)
 /* Add held_ids and questions to the settings. */
 static int load_open(struct command *command)
 {
-	struct catalog_value *held = catalog_value_new_list(),
-			     *questions = catalog_value_new_list();
+	struct catalog_value *held = catalog_value_new_list();
+	struct catalog_value *open =
+		node_layout_unanswered(catalog_value_get(command->settings, "layout"),
+				       catalog_value_get(command->settings, "result"));
+	struct catalog_value *questions =
+		open != NULL ? catalog_value_take(open, "questions") : NULL;
 	int r = held != NULL && questions != NULL ? 0 : -ENOMEM,
 	    status = check_memory(command->call, r);
 
@@ -179,6 +185,7 @@ static int load_open(struct command *command)
 	if (status == 0)
 		status = tools_source_answers_open(command->call, command->client,
 						   command->settings, questions);
+	catalog_value_free(open);
 	catalog_map_put(&r, command->settings, "held_ids", held);
 	catalog_map_put(&r, command->settings, "questions", questions);
 	return status != 0 ? status : check_memory(command->call, r);
@@ -230,8 +237,10 @@ static int print_settings(const struct tools_terminal *t, const struct catalog_v
 						 (const char *)line.bytes);
 		catalog_buffer_close(&line);
 	}
-	return r != 0 ? r
-		      : tools_source_print_layout(t, catalog_value_get(settings, "layout"), NULL);
+	if (r == 0)
+		r = tools_source_print_layout(t, catalog_value_get(settings, "layout"), NULL);
+	tools_source_print_meanings(t, catalog_value_get(settings, "layout"));
+	return r;
 }
 
 static int show(struct command *command)
@@ -296,6 +305,9 @@ static int change_layout(const struct command *command, struct catalog_value **c
 		status = tools_columns_open(command->call, reader, &columns);
 	if (status == 0)
 		status = tools_source_options_answers(command->call, input.stored, &answers);
+	if (status == 0)
+		status = tools_source_answers_remarks(command->call, command->client,
+						      command->settings, &answers);
 	input.answers = answers;
 	if (status == 0 && catalog_value_count(answers) > 0)
 		status = tools_source_options_plan(command->call, &input, &plan);
@@ -394,10 +406,11 @@ static int check_id(const struct command *command, bool is_row, bool refuses, co
 		tools_terminal_say(&call->err, "fedcat: warning: source %s has no row %.200s yet",
 				   command->name, id);
 	else if (is_row && !refuses &&
+		 strcmp(catalog_value_get_text(result, "waiting"), NODE_SOURCE_REMARK) != 0 &&
 		 strcmp(catalog_value_get_text(hold, "reason"), "visibility") == 0)
 		status = tools_call_fail(call, TOOLS_EXIT_REFUSED,
 					 "%.200s is not public at the source; change the row, or "
-					 "use --public VALUE or --map COLUMN=none",
+					 "use --answer value:COLUMN=VALUE=MEANING",
 					 id);
 	catalog_value_free(answer);
 	return status;
@@ -478,8 +491,7 @@ static int set(struct command *command)
 
 int tools_command_source_set(const struct tools_call *call)
 {
-	if (tools_source_options_find(call, SETTINGS_OPTIONS " answer hold release take-source") ==
-	    NULL)
+	if (tools_source_options_find(call, SETTINGS_OPTIONS " hold take-source") == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "no change was given; see 'fedcat source set --help'");
 	return run(call, true, set);

@@ -8,7 +8,9 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/exact.h"
+#include "node/source/layout.h"
 #include "node/source/question_record.h"
+#include "node/source/row.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"
@@ -51,15 +53,17 @@ int tools_source_answers_rows(const struct tools_call *call, struct node_client 
 }
 
 /* row is a conflict of the last result, or a row that waits.  Returns 0, -ENOMEM. */
-static int add_open(struct node_client *client, const struct catalog_value *row,
-		    struct catalog_value *questions)
+static int add_open(struct node_client *client, const struct catalog_value *settings,
+		    const struct catalog_value *row, struct catalog_value *questions)
 {
 	const char *id = catalog_value_get_text(row, "id");
 	const char *path = catalog_value_text(catalog_value_get(row, "path"));
 	const struct catalog_value *hold = catalog_value_get(row, "hold"), *listing;
 	struct catalog_value *request = tools_call_request("version"), *answer = NULL;
 	struct catalog_value *conflict = catalog_value_clone(row);
-	int r;
+	const struct catalog_value *remarks =
+		catalog_value_get(catalog_value_get(settings, "layout"), "remarks");
+	int r = 0;
 
 	catalog_map_text(&request, "id", id);
 	(void)node_client_call(client, request, &answer, NULL); /* a new row has no listing */
@@ -69,8 +73,13 @@ static int add_open(struct node_client *client, const struct catalog_value *row,
 	else if (listing != NULL && catalog_exact_find(listing, path) != NULL)
 		catalog_map_value(&conflict, "listing",
 				  catalog_value_clone(catalog_exact_find(listing, path)));
-	r = hold != NULL ? node_question_record_row(questions, id, listing, hold)
-			 : node_question_record_change(questions, id, listing, conflict);
+	if (hold == NULL)
+		r = node_question_record_change(questions, id, listing, conflict);
+	else if (strcmp(catalog_value_get_text(row, "waiting"), NODE_SOURCE_REMARK) != 0)
+		r = node_question_record_row(questions, id, listing, hold, settings);
+	else if (catalog_value_get_int(remarks, id, -1) !=
+		 node_layout_remark_sum(catalog_value_get_text(hold, "value")))
+		r = node_question_record_remark(questions, id, listing, hold);
 	catalog_value_free(conflict);
 	catalog_value_free(answer);
 	return r;
@@ -97,13 +106,13 @@ int tools_source_answers_open(const struct tools_call *call, struct node_client 
 			catalog_values_find(rows, "id", catalog_value_get_text(one, "id")) == NULL;
 
 		if (!is_answered && !catalog_value_get_bool(one, "applied"))
-			r = add_open(client, one, questions);
+			r = add_open(client, settings, one, questions);
 	}
 	for (size_t i = 0; r == 0 && i < catalog_value_count(rows); i++) {
 		const struct catalog_value *row = catalog_value_at(rows, i, NULL);
 
 		if (catalog_values_find(conflicts, "id", catalog_value_get_text(row, "id")) == NULL)
-			r = add_open(client, row, questions);
+			r = add_open(client, settings, row, questions);
 	}
 	if (r == 0 && missing.rows > 0)
 		r = node_question_add(questions, &missing);
@@ -144,6 +153,35 @@ int tools_source_answers_move(const struct tools_call *call, struct node_client 
 	if (status == 0 && catalog_value_count(catalog_value_get(request, "rows")) > 0)
 		return tools_call_ask(call, client, request, NULL);
 	catalog_value_free(request);
+	return status;
+}
+
+int tools_source_answers_remarks(const struct tools_call *call, struct node_client *client,
+				 const struct catalog_value *settings,
+				 struct catalog_value **answers)
+{
+	struct catalog_value *waiting = catalog_value_new_list();
+	struct node_question_answer answer;
+	bool is_loaded = !catalog_value_get_bool(settings, "has_run");
+	int status = 0;
+
+	for (size_t i = 0; status == 0 && tools_source_options_answer(call, &i, &answer);) {
+		const struct catalog_value *row;
+
+		if (answer.kind != NODE_QUESTION_ROW || strcmp(answer.answer, "accept") != 0)
+			continue;
+		if (!is_loaded)
+			status = tools_source_answers_rows(call, client,
+							   catalog_value_get_text(settings, "name"),
+							   "waiting", waiting);
+		is_loaded = true;
+		row = catalog_values_find(waiting, "id", answer.subject);
+		if (strcmp(catalog_value_get_text(row, "waiting"), NODE_SOURCE_REMARK) == 0)
+			node_layout_answer(answers, "remarks", answer.subject,
+					   catalog_value_new_string(catalog_value_get_text(
+						   catalog_value_get(row, "hold"), "value")));
+	}
+	catalog_value_free(waiting);
 	return status;
 }
 

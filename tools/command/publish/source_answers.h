@@ -19,6 +19,11 @@ int tools_source_answers_open(const struct tools_call *call, struct node_client 
 int tools_source_answers_move(const struct tools_call *call, struct node_client *client,
 			      const char *name);
 
+/* Add the reported remark of each row:ID=accept to the planner's answers (node/source/plan.h). */
+int tools_source_answers_remarks(const struct tools_call *call, struct node_client *client,
+				 const struct catalog_value *settings,
+				 struct catalog_value **answers);
+
 /* Prompt for each question of a report and, if any is answered, repeat the command with the
  * answers.  Returns the status of that run, or else the given one. */
 int tools_source_answers_ask(const struct tools_call *call, const struct catalog_value *questions,

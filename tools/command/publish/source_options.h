@@ -55,10 +55,6 @@ int tools_source_options_meaning(const struct tools_call *call, const char *head
 				 const char *value, const char *word,
 				 struct catalog_value **answers);
 
-/* Set a key of the map under a name, which is added if necessary.  The value is taken. */
-void tools_source_options_put(struct catalog_value **map, const char *name, const char *key,
-			      struct catalog_value *value);
-
 /* Replace *plan with the result of node_layout_plan(). */
 int tools_source_options_plan(const struct tools_call *call, const struct node_plan_input *input,
 			      struct catalog_value **plan);

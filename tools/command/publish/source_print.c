@@ -26,19 +26,15 @@ void tools_source_print_field(const struct tools_terminal *t, const char *label,
 
 static const char *name_target(const struct catalog_value *layout, const char *key, char room[100])
 {
-	const struct catalog_value *holds = catalog_value_get(layout, "holds");
-	const char *visibility = catalog_value_text(
-		catalog_value_get(catalog_value_get(layout, "visibility"), "column"));
-	const char *target = node_layout_target(layout, key), *role = "";
+	const char *target = node_layout_target(layout, key);
+	bool decides =
+		catalog_values_contain_text(catalog_value_get(layout, "holds"), key) ||
+		strcmp(catalog_value_get_text(catalog_value_get(layout, "visibility"), "column"),
+		       key) == 0;
 
-	for (size_t i = 0; i < catalog_value_count(holds); i++)
-		if (strcmp(catalog_value_text(catalog_value_at(holds, i, NULL)), key) == 0)
-			role = "; holds rows";
-	if (visibility != NULL && strcmp(visibility, key) == 0)
-		role = "; visibility";
 	if (target == NULL || strcmp(target, "omit") == 0)
 		target = "not published";
-	(void)snprintf(room, 100, "%.80s%s", target, role); /* it fits */
+	(void)snprintf(room, 100, "%.80s%s", target, decides ? "; decides" : ""); /* it fits */
 	return room;
 }
 
@@ -167,49 +163,47 @@ static void print_shape(const struct tools_terminal *t, const struct catalog_val
 int tools_source_print_layout(const struct tools_terminal *t, const struct catalog_value *layout,
 			      const struct catalog_value *description)
 {
-	const struct catalog_value *visibility = catalog_value_get(layout, "visibility");
-	int r;
-
 	print_shape(t, layout, description);
 	tools_source_print_field(t, "Encoding", catalog_value_get_text(layout, "encoding"));
 	tools_source_print_field(t, "Date order", catalog_value_get_text(layout, "date_order"));
 	tools_source_print_field(t, "Language", catalog_value_get_text(layout, "language"));
 	if (catalog_value_get_text(layout, "mapping")[0] != '\0')
 		tools_source_print_field(t, "Mapping", "stored; --json shows its text");
-	r = print_columns(t, layout, description);
-	if (r == 0 && catalog_value_get(layout, "accepted") != NULL) {
-		tools_terminal_print(t, "\nColumns that hold rows\n");
-		print_values(t, "  accepted",
-			     catalog_value_get(catalog_value_get(layout, "accepted"), "public"));
-		tools_terminal_print(t, "  Rows with any other category are held.\n");
+	return print_columns(t, layout, description);
+}
+
+void tools_source_print_meanings(const struct tools_terminal *t, const struct catalog_value *map)
+{
+	static const char *const words[][2] = {
+		{"open", "open"},         {"request", "on request"},    {"listed", "listed only"},
+		{"terms", "saved terms"}, {"private", "not published"}, {"none", "no effect"}};
+	struct node_layout layout;
+
+	node_layout_decode(map, &layout);
+	for (const struct node_layout_column *c = layout.columns; c != NULL; c = c->next) {
+		if (c->role != NODE_LAYOUT_PLAIN || c->values != NULL)
+			print_text(t, "\nMeanings of \"", node_layout_heading(map, c->key), "\"\n");
+		for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+			for (const struct node_layout_value *v = c->values; v != NULL;
+			     v = v->next) {
+				if (strcmp(node_layout_meaning_word(v), words[i][0]) != 0)
+					continue;
+				tools_terminal_print(t, "  %-15s", words[i][1]);
+				print_text(t, "",
+					   v->is_hash           ? "(a value that is not stored)"
+					   : v->text[0] == '\0' ? "(empty)"
+								: v->text,
+					   "\n");
+			}
+		if (c->role != NODE_LAYOUT_PLAIN)
+			tools_terminal_print(t, "  %-15sany other value\n", "waiting");
 	}
-	if (r != 0 || visibility == NULL)
-		return r;
-	tools_terminal_print(t, "\nVisibility values\n");
-	print_values(t, "  public", catalog_value_get(visibility, "public"));
-	print_values(t, "  private", catalog_value_get(visibility, "private"));
-	tools_terminal_print(t, "  Rows with any other value are held.\n");
-	return 0;
+	node_layout_close(&layout);
 }
 
 static void print_column(const struct tools_terminal *t, const struct catalog_value *heading)
 {
 	print_text(t, "  \"", catalog_value_text(heading), "\"\n");
-}
-
-static void print_cell(const struct tools_terminal *t, const char *before,
-		       const struct catalog_value *cell)
-{
-	print_text(t, before, catalog_value_get_text(cell, "column"), "\" is ");
-	print_text(t, "\"", catalog_value_get_text(cell, "value"), "\"");
-}
-
-static void print_value(const struct tools_terminal *t, const struct catalog_value *value)
-{
-	uint64_t rows = catalog_value_get_count(value, "rows");
-
-	print_cell(t, "  \"", value);
-	tools_terminal_print(t, " in %" PRIu64 " row%s\n", rows, rows == 1 ? "" : "s");
 }
 
 static void print_held(const struct tools_terminal *t, const struct catalog_value *row)
@@ -218,14 +212,17 @@ static void print_held(const struct tools_terminal *t, const struct catalog_valu
 	const char *reason = catalog_value_get_text(hold, "reason");
 
 	print_text(t, "  ", catalog_value_get_text(row, "id"), ": ");
-	if (catalog_value_get_text(hold, "column")[0] != '\0')
-		print_cell(t, "\"", hold);
-	else
+	if (catalog_value_get_text(hold, "column")[0] != '\0') {
+		print_text(t, "\"", catalog_value_get_text(hold, "column"), "\" is ");
+		print_text(t, "\"", catalog_value_get_text(hold, "value"), "\"");
+	} else {
 		print_text(t, "",
-			   strcmp(reason, "unticked") == 0     ? "somebody left it out"
+			   strcmp(reason, "unticked") == 0     ? "somebody chose not to publish it"
 			   : strcmp(reason, "visibility") == 0 ? "not public at the source"
+			   : strcmp(reason, "no_terms") == 0   ? "waiting for a column of terms"
 							       : reason,
 			   "");
+	}
 	tools_terminal_print(t, "\n");
 }
 
@@ -251,15 +248,8 @@ static const struct section {
 	const char *key, *reason, *heading, *before, *after;
 	void (*print)(const struct tools_terminal *t, const struct catalog_value *item);
 } sections[] = {
-	{"new_columns", "", "New columns (not published)", "Decide with: fedcat source set ",
-	 " --map COLUMN=PROPERTY (or =omit)", print_column},
-	{"new_sheets", "", "New sheets (not published)",
-	 "Select all sheets to read: fedcat source set ", " --sheet NAME --sheet NAME",
-	 print_column},
 	{"unmatched_columns", "", "Omitted columns that the input does not have",
 	 "Check the spelling. Remove one with: fedcat source set ", " --map COLUMN=", print_column},
-	{"new_values", "", "Undecided visibility values (rows are held)",
-	 "Decide with: fedcat source set ", " --public COLUMN=VALUE (or --private)", print_value},
 	{"held_ids", "", "Rows not published",
 	 "Unless a column decides, include one with: fedcat source set ", " --answer row:ID=accept",
 	 print_held},

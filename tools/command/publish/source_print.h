@@ -15,6 +15,10 @@ int tools_source_print_layout(const struct tools_terminal *terminal,
 			      const struct catalog_value *layout,
 			      const struct catalog_value *description);
 
+/* Print the meanings of the values of a layout's deciding columns. */
+void tools_source_print_meanings(const struct tools_terminal *terminal,
+				 const struct catalog_value *map);
+
 /* Print the question at a position, and the following ones that have its name.  Returns the
  * position after them. */
 size_t tools_source_print_question(const struct tools_terminal *terminal,

@@ -76,6 +76,7 @@ static int open_source(struct editor_builder *builder, const struct catalog_valu
 		return r;
 	editor_storage_shorten(catalog_value_get_text(builder->source, "prefix"), builder->prefix,
 			       sizeof builder->prefix);
+	options.layout = catalog_value_get(builder->source, "layout");
 	options.salt = catalog_value_get_text(builder->source, "salt");
 	return editor_storage_fail(node_match_new(&options, &builder->match), error);
 }
@@ -280,7 +281,9 @@ static int add_record(void *arg, const struct catalog_reader_record *record,
 		item.title = record->hold.title;
 		item.path = record->hold.column;
 		item.found = record->hold.value;
-		item.flags = record->hold.is_undecided ? EDITOR_ITEM_UNDECIDED : 0;
+		item.flags = record->hold.is_undecided ? EDITOR_ITEM_UNDECIDED
+			     : record->hold.is_remark  ? EDITOR_ITEM_UNDECIDED | EDITOR_ITEM_REMARK
+						       : 0;
 		if (record->encoded.len <= CATALOG_ENTRY_BYTES_MAX)
 			item.record = record->encoded;
 		item.outcome = EDITOR_OUTCOME_LEFT_OUT;

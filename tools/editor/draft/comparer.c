@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/compare.h"
 #include "tools/editor/draft/plan_file.h"
@@ -135,7 +136,8 @@ static int pass_on(struct editor_comparer *comparer, const struct editor_item *g
 		.source = catalog_value_get_text(result, "source"),
 		.base = catalog_value_get_text(result, "base"),
 		.hold = is_visibility ? "" : catalog_value_get_text(hold, "reason"),
-		.is_undecided = strcmp(catalog_value_get_text(result, "waiting"), "undecided") == 0,
+		.is_undecided = catalog_one_of_words(catalog_value_get_text(result, "waiting"),
+						     "undecided remark"),
 		.visibility = is_visibility ? hold : NULL,
 		.conflicts = catalog_value_get(result, "conflicts"),
 		.reset = catalog_value_get(result, "reset"),

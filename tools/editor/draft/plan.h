@@ -52,6 +52,7 @@ enum {
 	EDITOR_ITEM_OPEN = 256,     /* its portal says that access is open */
 	EDITOR_ITEM_KEPT = 512,     /* a choice: it stays though missing, or is not renamed */
 	EDITOR_ITEM_REFUSED = 1024, /* a choice: it is left out, even if its hold ends */
+	EDITOR_ITEM_REMARK = 2048,  /* only the remark in `found` withholds it */
 };
 
 /* Texts are never NULL; "" and an empty span mean none.  Spans are MessagePack.

@@ -255,7 +255,9 @@ struct catalog_value *editor_draft_source_row(const struct editor_plan_summary *
 		catalog_map_text(&hold, "value", item->found);
 	}
 	if ((item->flags & EDITOR_ITEM_UNDECIDED) != 0)
-		catalog_map_bool(&hold, "undecided", true);
+		catalog_map_bool(&hold,
+				 (item->flags & EDITOR_ITEM_REMARK) != 0 ? "remark" : "undecided",
+				 true);
 	catalog_map_value(&row, "hold", hold);
 	if (record.len > 0 && (is_hidden || (item->flags & EDITOR_ITEM_UNLISTED) != 0))
 		catalog_map_value(&row, "record",

@@ -6,6 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/source/plan.h"
+#include "node/source/renamed.h"
 #include "node/source/shape.h"
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/description.h"
@@ -16,7 +17,9 @@ static struct node_plan_input input_of(const struct editor_pass *pass,
 {
 	return (struct node_plan_input){
 		.stored = origin->stored,
-		.answers = catalog_value_get(pass->draft->options, "choices"),
+		.answers = origin->answers != NULL
+				   ? origin->answers
+				   : catalog_value_get(pass->draft->options, "choices"),
 		.similar = origin->similar,
 		.salt = pass->draft->id,
 		.is_migrated =
@@ -77,13 +80,46 @@ static int suggest(struct editor_pass *pass)
 	return r;
 }
 
+/* If a column is missing, look for it under a new heading.  If it is found, *ret_answers has that
+ * besides the draft's choices; otherwise it is NULL. */
+static int find_renamed(struct editor_pass *pass, const struct editor_upload_layout *origin,
+			struct node_plan_input input, const struct catalog_value *plan,
+			struct catalog_value **ret_answers)
+{
+	struct catalog_value *answers = editor_choices_merge(input.answers, NULL);
+	size_t count = catalog_value_count(catalog_value_get(answers, "columns"));
+	int failure = pass->failure;
+	int r = node_renamed_find(&pass->survey, origin->source,
+				  &(struct catalog_reader_options){.name = pass->draft->title},
+				  &input, plan, &answers);
+
+	pass->failure = failure;
+	if (catalog_value_count(catalog_value_get(answers, "columns")) == count)
+		catalog_map_drop(&answers);
+	*ret_answers = answers;
+	return r;
+}
+
+/* A column that was recognised under its new heading needs no decision. */
+static void unmark(const struct catalog_value *replaced, const struct catalog_value *answers,
+		   struct catalog_value **findings)
+{
+	for (size_t i = 0; i < catalog_value_count(replaced); i++) {
+		const char *key;
+
+		(void)catalog_value_at(replaced, i, &key); /* only for the key */
+		if (catalog_value_get(catalog_value_get(answers, "columns"), key) != NULL)
+			node_layout_answer(findings, "marks", key, catalog_value_new_string(""));
+	}
+}
+
 int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *listings,
 			      const struct editor_upload_layout *origin,
 			      struct catalog_value **findings)
 {
 	struct node_plan_input input = input_of(pass, origin);
 	bool is_first = !node_layout_is_closed(origin->stored);
-	struct catalog_value *layout = NULL, *plan = NULL;
+	struct catalog_value *layout = NULL, *plan = NULL, *answers = NULL;
 	int r = editor_upload_layout_try(pass, origin);
 
 	if (r == 0 && origin->stored == NULL && !input.is_migrated && pass->failure == 0 &&
@@ -99,7 +135,15 @@ int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *
 	input.is_stopped = pass->failure != 0;
 	if (r == 0)
 		r = node_layout_plan(&input, &plan, &pass->error);
-	if (r == 0) {
+	if (r == 0 && !is_first && input.is_stopped && origin->answers == NULL)
+		r = find_renamed(pass, origin, input, plan, &answers);
+	if (r == 0 && answers != NULL) {
+		struct editor_upload_layout renamed = *origin;
+
+		renamed.answers = answers;
+		r = editor_upload_layout_make(pass, listings, &renamed, findings);
+		unmark(catalog_value_get(plan, "replaced"), answers, findings);
+	} else if (r == 0) {
 		struct catalog_value *before = *findings;
 
 		/* The reading that follows finds out whether a missing column stops it. */
@@ -109,6 +153,7 @@ int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *
 	}
 	catalog_value_free(layout);
 	catalog_value_free(plan);
+	catalog_value_free(answers);
 	if (*findings == NULL)
 		return -ENOMEM;
 	return r != 0 || !is_first ? r : pass->failure;

@@ -9,6 +9,7 @@ struct editor_upload_layout {
 	const struct catalog_value *source, *stored; /* the settings, and their layout */
 	const struct catalog_value *similar; /* a proposal keeps back whatever this layout does */
 	const struct catalog_value *first;   /* the description of the first pass */
+	const struct catalog_value *answers; /* instead of the draft's choices */
 	const char *adopted;                 /* the prefix of the listings that the source adopts */
 };
 

@@ -1,4 +1,4 @@
-#include "tools/command/publish/publish_renamed.h"
+#include "node/source/renamed.h"
 
 #include <errno.h>
 #include <string.h>
@@ -11,7 +11,6 @@
 #include "catalog/model/stored.h"
 #include "node/answer/compare.h"
 #include "node/source/published.h"
-#include "tools/command/publish/source_options.h"
 
 #define COLUMNS_MAX 16 /* that are renamed at once */
 
@@ -40,16 +39,18 @@ static int add_ids(void *arg, const struct catalog_value *rows)
 	return r;
 }
 
-static int load_listings(struct tools_publish_run *run, struct trial *trial)
+static int load_listings(const struct node_survey *survey, const struct catalog_value *source,
+			 struct trial *trial)
 {
-	struct catalog_value *request = tools_call_request("compare"), *answer = NULL;
+	struct catalog_value *request = catalog_map_of("op", catalog_value_new_string("compare"));
+	struct catalog_value *answer = NULL;
 	const struct catalog_value *results;
-	int r = node_published_rows(tools_publish_read_ask, run, run->named->settings, add_ids,
-				    trial, &run->error);
+	int r = node_published_rows(survey->ask, survey->arg, source, add_ids, trial,
+				    survey->error);
 
 	catalog_map_value(&request, "items", trial->items);
 	if (r == 0)
-		r = node_client_call(run->client, request, &answer, &run->error);
+		r = survey->ask(survey->arg, request, &answer, survey->error);
 	else
 		catalog_value_free(request);
 	results = catalog_value_get(answer, "results");
@@ -111,10 +112,10 @@ static bool is_confirmed(const struct trial *trial, const struct candidate *colu
 	return 2 * column->same > column->filled;
 }
 
-int tools_publish_renamed_find(struct tools_publish_run *run,
-			       const struct catalog_reader_options *options,
-			       const struct node_plan_input *input,
-			       const struct catalog_value *plan, struct catalog_value **answers)
+int node_renamed_find(const struct node_survey *survey, const struct catalog_value *source,
+		      const struct catalog_reader_options *options,
+		      const struct node_plan_input *input, const struct catalog_value *plan,
+		      struct catalog_value **answers)
 {
 	const struct catalog_value *replaced = catalog_value_get(plan, "replaced");
 	struct catalog_value *assumed = catalog_value_clone(*answers), *tried = NULL;
@@ -129,28 +130,30 @@ int tools_publish_renamed_find(struct tools_publish_run *run,
 
 		(void)catalog_value_at(replaced, i, &c->key); /* only for the key */
 		c->target = catalog_value_get_text(catalog_value_get(plan, "replacements"), c->key);
-		if (catalog_one_of_words(c->target, "visibility extra"))
+		if (catalog_one_of_words(c->target, "visibility extra") ||
+		    catalog_value_get(catalog_value_get(*answers, "columns"), c->key) != NULL)
 			continue;
-		tools_source_options_put(&assumed, "columns", c->key,
-					 catalog_value_new_string(c->target));
+		node_layout_answer(&assumed, "columns", c->key,
+				   catalog_value_new_string(c->target));
 		trial.count++;
 	}
 	again.answers = assumed;
 	if (trial.count > 0) {
 		trial.items = catalog_value_new_list();
-		r = load_listings(run, &trial);
+		r = load_listings(survey, source, &trial);
 		if (r == 0)
-			r = node_layout_plan(&again, &tried, &run->error);
+			r = node_layout_plan(&again, &tried, survey->error);
 		if (r == 0)
 			r = node_layout_apply(catalog_value_get(tried, "layout"), &storage,
 					      &reading);
 		if (r == 0)
-			r = tools_publish_read_survey(run, &reading, compare, &trial);
+			r = survey->read(survey->arg, survey->file, &reading, compare, &trial,
+					 survey->error);
 	}
 	for (struct candidate *c = trial.columns; r == 0 && c < trial.columns + trial.count; c++)
 		if (is_confirmed(&trial, c))
-			tools_source_options_put(answers, "columns", c->key,
-						 catalog_value_new_string(c->target));
+			node_layout_answer(answers, "columns", c->key,
+					   catalog_value_new_string(c->target));
 	node_layout_options_close(&storage);
 	catalog_value_free(trial.listings);
 	catalog_value_free(assumed);
