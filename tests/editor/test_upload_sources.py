@@ -148,22 +148,22 @@ def test_changing_file(site: Site, amina: Browser) -> None:
 
 
 def test_renamed_columns(site: Site, amina: Browser) -> None:
-    rows = b"\n1,Wells,Deep,Restricted\n"
+    rows = b"\n1,Wells,Deep,Public\n"
     publish(review(upload(amina, "a.csv", b"ID,Title,Description,Access" + rows)))
     page = upload(amina, "a.csv", b"ID,Title,Zzz,Access level" + rows)
     assert not page.path.endswith("/columns"), "unchanged cells show that the columns were renamed"
-    rows = b"\n1,Wells,Very deep,Non-public\n"
-    page = upload(amina, "a.csv", b"ID,Title,Zzz,Access level" + rows + b"2,Staff,Names,Non-public\n")
+    rows = b"\n1,Wells,Very deep,Restricted\n"
+    page = upload(amina, "a.csv", b"ID,Title,Zzz,Access level" + rows + b"2,Staff,Names,Restricted\n")
     assert "Does “Zzz” replace “Description”?" in page.text, page
     assert [value(page, "use-2"), value(page, "use-3")] == ["description", "accessRights"], page
     publish(review(page))
     assert listings(site)["2"]["accessRights"] == listings(site)["1"]["accessRights"]
-    page = upload(amina, "a.csv", b"ID,Title,Access level,Yyy\n1,Wells,Non-public,gossip\n")
+    page = upload(amina, "a.csv", b"ID,Title,Access level,Yyy\n1,Wells,Restricted,gossip\n")
     assert "A column is missing" in page.text and value(page, "use-3") == "omit", page
     assert not settle(page.submit("columns", {"without": "zzz"})).all(".error-summary")
-    moved = b"ID,Xxx,Title,Zzz,Access level\n1,gossip,Wells,Deeper,Non-public\n"
+    moved = b"ID,Xxx,Title,Zzz,Access level\n1,gossip,Wells,Deeper,Restricted\n"
     publish(review(upload(amina, "a.csv", moved)))
-    page = upload(amina, "a.csv", moved.replace(b"Access level", b"Www").replace(b"Non-public", b"Restricted"))
+    page = upload(amina, "a.csv", moved.replace(b"Access level", b"Www").replace(b"Restricted", b"Public"))
     assert value(page, "use-4") == "accessRights", page
 
 

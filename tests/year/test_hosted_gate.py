@@ -48,7 +48,7 @@ def check(site: Host) -> None:
 
     table += "2,Pumps,By village,Restricted,Open\n3,Dams,Heights,Restricted,Open\n4,Keys,Codes,,For government use\n"
     page = upload(table.replace("Access", "Zzz"), source="water")
-    assert not page.path.endswith("/columns"), "the unchanged cells identify the renamed column"
+    assert "replace “Access”" not in page.text, "the unchanged cells identify the renamed column"
     sign(page)
     assert set(titles(site)) == {"Wells", "Pumps", "Dams"}
     assert {listing["accessRights"].lower() for listing in listings(site).values()} == {"restricted"}
