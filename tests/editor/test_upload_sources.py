@@ -148,7 +148,7 @@ def test_changing_file(site: Site, amina: Browser) -> None:
 
 
 def test_renamed_columns(site: Site, amina: Browser) -> None:
-    rows = b"\n1,Wells,Deep,Public\n"
+    rows = b"\n1,Wells,Deep,On request\n"
     publish(review(upload(amina, "a.csv", b"ID,Title,Description,Access" + rows)))
     page = upload(amina, "a.csv", b"ID,Title,Zzz,Access level" + rows)
     assert not page.path.endswith("/columns"), "unchanged cells show that the columns were renamed"
@@ -163,7 +163,7 @@ def test_renamed_columns(site: Site, amina: Browser) -> None:
     assert not settle(page.submit("columns", {"without": "zzz"})).all(".error-summary")
     moved = b"ID,Xxx,Title,Zzz,Access level\n1,gossip,Wells,Deeper,Restricted\n"
     publish(review(upload(amina, "a.csv", moved)))
-    page = upload(amina, "a.csv", moved.replace(b"Access level", b"Www").replace(b"Restricted", b"Public"))
+    page = upload(amina, "a.csv", moved.replace(b"Access level", b"Www").replace(b"Restricted", b"On request"))
     assert value(page, "use-4") == "accessRights", page
 
 
