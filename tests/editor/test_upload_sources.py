@@ -148,11 +148,11 @@ def test_changing_file(site: Site, amina: Browser) -> None:
 
 
 def test_renamed_columns(site: Site, amina: Browser) -> None:
-    rows = b"\n1,Wells,Deep,On request\n"
+    rows = b"\n1,Wells,Deep,Restricted\n3,Dams,High,Restricted\n"
     publish(review(upload(amina, "a.csv", b"ID,Title,Description,Access" + rows)))
     page = upload(amina, "a.csv", b"ID,Title,Zzz,Access level" + rows)
     assert not page.path.endswith("/columns"), "unchanged cells show that the columns were renamed"
-    rows = b"\n1,Wells,Very deep,Restricted\n"
+    rows = rows.replace(b"High", b"Tall")
     page = upload(amina, "a.csv", b"ID,Title,Zzz,Access level" + rows + b"2,Staff,Names,Restricted\n")
     assert "Does “Zzz” replace “Description”?" in page.text, page
     assert [value(page, "use-2"), value(page, "use-3")] == ["description", "accessRights"], page
