@@ -290,6 +290,43 @@ static void pair_by(struct pairing *pairing, unsigned mask)
 		pair_unique(pairing, mask, true);
 }
 
+/* A held row and its accepted copy differ only in their identifiers.  Records that all have one of
+ * those were not renumbered. */
+static void pair_twins(struct pairing *pairing)
+{
+	struct node_pairing_item *items = pairing->items;
+	struct entry *entries = pairing->entries;
+	size_t count = 0, records;
+
+	for (uint32_t i = 0; i < pairing->count; i++)
+		if (!items[i].is_paired && items[i].keys.exact[NODE_BASE_IDENTIFIER] != 0)
+			entries[count++] =
+				(struct entry){combined_key(&items[i], LINK | TITLE | DESCRIPTION),
+					       i, items[i].kind};
+	qsort(entries, count, sizeof *entries, compare_entries);
+	for (size_t i = 0, end; i < count; i = end) {
+		uint32_t rows[ROWS_MAX];
+		size_t found = 0;
+
+		end = find_group(entries, i, count, &records);
+		for (size_t k = records; end - i <= ROWS_MAX && k < end; k++)
+			for (size_t row = i; row < records && found == k - records; row++)
+				if (items[entries[row].position].keys.exact[NODE_BASE_IDENTIFIER] ==
+				    items[entries[k].position].keys.exact[NODE_BASE_IDENTIFIER])
+					rows[found++] = entries[row].position;
+		for (size_t k = 0; found == end - records && k < found; k++) {
+			struct node_pairing_item *record = &items[entries[records + k].position];
+
+			if (items[rows[k]].is_paired)
+				continue;
+			items[rows[k]].is_paired = record->is_paired = true;
+			record->partner = rows[k];
+			pairing->unpaired[items[rows[k]].kind]--;
+			pairing->unpaired[record->kind]--;
+		}
+	}
+}
+
 static bool is_suspect(const struct node_pairing_item *items,
 		       const struct node_pairing_item *record)
 {
@@ -343,6 +380,8 @@ int node_pairing_run(struct node_pairing_item *items, size_t count)
 		pairing.unpaired[items[i].kind] += !items[i].is_paired;
 	for (size_t i = 0; i < 2 * COUNT(masks); i++) {
 		pairing.keeps_identifiers = i < COUNT(masks);
+		if (i == COUNT(masks))
+			pair_twins(&pairing);
 		pair_by(&pairing, masks[i % COUNT(masks)]);
 	}
 	mark_common(&pairing, NODE_BASE_LINK);

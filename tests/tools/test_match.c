@@ -9,6 +9,7 @@
 #include "catalog/base/map.h"
 #include "node/source/base.h"
 #include "node/source/match.h"
+#include "node/source/pairing.h"
 
 #define SEED 20261227
 #define ROWS 8
@@ -199,6 +200,39 @@ static void several_versions_of_an_erased_row_are_rejected(void **state)
 	assert_int_equal(run(rows, records, 1, NULL).rejected, 2);
 }
 
+/* The partners of two changed records, whose rows 1 (erased) and 2 have the same keys.  The
+ * identifier 9 belongs to another dataset. */
+static unsigned pair_twins(uint64_t first, uint64_t second)
+{
+	const uint64_t identifiers[] = {1, 2, first, second};
+	struct node_pairing_item items[4] = {{.kind = NODE_PAIRING_HELD},
+					     {.kind = NODE_PAIRING_LISTED},
+					     {.kind = NODE_PAIRING_RECORD},
+					     {.kind = NODE_PAIRING_RECORD}};
+	unsigned partners = 0;
+
+	for (uint32_t i = 0; i < COUNT(items); i++) {
+		items[i].id = i;
+		items[i].partner = NODE_PAIRING_NONE;
+		items[i].file = i == 0 ? 0 : 5; /* an erased row has no files */
+		items[i].keys.exact[NODE_BASE_TITLE] = i < 3 || second != 9 ? 7 : 8;
+		items[i].keys.exact[NODE_BASE_DESCRIPTION] = items[i].keys.exact[NODE_BASE_TITLE];
+		items[i].keys.exact[NODE_BASE_IDENTIFIER] = identifiers[i];
+	}
+	assert_int_equal(node_pairing_run(items, COUNT(items)), 0);
+	for (size_t i = 2; i < COUNT(items); i++)
+		partners = 10 * partners + (items[i].is_paired ? items[i].partner + 1 : 0);
+	return partners;
+}
+
+static void an_accepted_copy_keeps_its_row_unless_renumbered(void **state)
+{
+	(void)state;
+	assert_int_equal(pair_twins(1, 2), 12);
+	assert_int_equal(pair_twins(2, 3), 0);
+	assert_int_equal(pair_twins(1, 9), 10);
+}
+
 static void a_corrected_erased_row_is_held_for_every_salt(void **state)
 {
 	static const struct row pairs[][2] = {
@@ -297,4 +331,5 @@ TEST_MAIN("match", cmocka_unit_test(examples),
 	  cmocka_unit_test(a_rename_applies_once_accepted),
 	  cmocka_unit_test(order_never_matters_and_only_duplicates_share_an_id),
 	  cmocka_unit_test(the_first_and_newest_versions_are_remembered),
+	  cmocka_unit_test(an_accepted_copy_keeps_its_row_unless_renumbered),
 	  cmocka_unit_test(a_corrected_erased_row_is_held_for_every_salt))
