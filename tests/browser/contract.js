@@ -46,7 +46,7 @@ run(Scene, "contract", async (scene) => {
 			await steward.follow("button[value=review]");
 			await scene.see(steward, "review", "#decision");
 			await steward.follow("form[action$='/publish'] button");
-			await steward.find("a[href*='/receipt?']").waitFor();
+			await steward.find("#receipts").waitFor();
 		},
 		async "search for a column"() {
 			const search = `${gamma.url}/?q=freight_tonnes`;

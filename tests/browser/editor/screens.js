@@ -44,7 +44,7 @@ async function select(user, ...labels) {
 /** @param {User} user */
 async function publish(user) {
 	await user.follow("#publish-form button");
-	await user.find("a[href*='/receipt?']").waitFor();
+	await user.find("#receipts").waitFor();
 }
 
 /** Admit the demo's applicant, as both officers. @param {User} user */

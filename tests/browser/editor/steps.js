@@ -37,7 +37,7 @@ book.save(sys.argv[1])`;
 
 const COLUMNS = ".sheet";
 const REVIEW = "#decision";
-const RESULT = "a[href*='/receipt?']";
+const RESULT = "#receipts";
 const PUBLISH = "form[action$='/publish'] button";
 const UNDO = "form[action^='/history/undo'] button";
 const TO_REVIEW = "button[value=review]";
@@ -214,6 +214,7 @@ const steps = {
 
 		const url = await approver.find("a[href^='https://data.example.org/'][href$='/maize']").getAttribute("href");
 		assert.match(await (await site.publicPage(url)).text(), /<h1.*Maize prices/);
+		await approver.press("#receipts > summary");
 		const receipt = await approver.download("a[href$='/receipt?id=maize']", site.work);
 		assert.match(site.run("verify", receipt, "--charter", `${site.dir}/charter`), /maize/);
 	},

@@ -82,6 +82,7 @@ const stages = {
 		Object.assign(journey, { file, admission: await gamma.charter() });
 		await prepare(user, editor, journey.table({ zomba: "Boreholes in Zomba", dedza: "Rainfall in Dedza" }));
 		await publish(user);
+		await user.press("#receipts > summary");
 		journey.receipt = await user.download("a[href*='/receipt?id=zomba']", federation.work);
 		await journey.expectPublished("zomba", alpha);
 	},

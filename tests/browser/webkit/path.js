@@ -62,7 +62,7 @@ const steps = {
 		await browser.follow("button[value=review]");
 		await inspect("#decision");
 		await browser.follow("form[action$='/publish'] button");
-		await browser.find("a[href*='/receipt?']");
+		await browser.find("#receipts");
 		assert.deepEqual(Object.keys(site.listings()).sort(), ["rain", "roads", "storms"]);
 	},
 

@@ -34,14 +34,15 @@ int editor_fetch_create(struct editor *editor, const struct catalog_value *sourc
 }
 
 /* Whether a published draft made the source's last result.  An older file would undo later runs.
- * Only the editor's results have notes. */
+ * Only the editor's results have "note_keys", or "notes" in 0.5.0. */
 static bool is_last_upload(struct editor_drafts *drafts, const struct editor_draft *draft,
 			   const struct catalog_value *source)
 {
 	const struct catalog_value *result = catalog_value_get(source, "result");
 	struct editor_plan *plan = NULL;
 	bool is_last = draft->kind == EDITOR_DRAFT_UPLOAD &&
-		       catalog_value_get(result, "notes") != NULL &&
+		       (catalog_value_get(result, "note_keys") != NULL ||
+			catalog_value_get(result, "notes") != NULL) &&
 		       draft->published_s >= catalog_value_get_int(result, "time", 0) &&
 		       editor_drafts_plan(drafts, draft->id, &plan, NULL) == 0 &&
 		       strcmp(catalog_value_get_text(editor_plan_summary(plan)->source, "name"),
