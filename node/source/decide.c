@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/model/stored.h"
 #include "node/source/evidence.h"
@@ -289,8 +290,12 @@ static int decide_row(struct node_source_step *step)
 	if ((catalog_value_get_bool(hold, "undecided") || catalog_value_get_bool(hold, "remark")) &&
 	    (step->state.hold == NODE_SOURCE_NOT_HELD ||
 	     step->state.hold == NODE_SOURCE_VISIBILITY)) {
+		static const char refusal[] = {NODE_SOURCE_REFUSED, '\n', '\0'};
+
 		if (strchr(step->waited.like, '\n') != NULL) /* answers for the next merge */
 			step->waits = step->waited;
+		if (catalog_values_contain_text(catalog_value_get(step->item, "keep"), ""))
+			step->waits.like = refusal;
 		step->waits.reason =
 			catalog_value_get_bool(hold, "remark") ? NODE_SOURCE_REMARK : "undecided";
 		step->decision->waits = true;

@@ -27,6 +27,7 @@
 #define CLOSED               ACCESS("non-public")
 #define PORTAL               TEXT("From the county") LINK("")
 #define ROW(id, title, rest) ITEM(id, "", title, rest)
+#define UNDECIDED(answers)   "{'id':'a'," answers "'hold':{'reason':'visibility','undecided':true}}"
 
 #define RUN(items)     .options = "'source':{'name':'s','prefix':''}", items
 #define OTHER(items)   .options = "'source':{'name':'t','prefix':'t-'}", items
@@ -103,6 +104,12 @@ static const struct history {
 	  {HOLD("hold", "a")},
 	  {HOLD("release", "a")},
 	  {RUN(A(OPEN TEXT("Depths"))), "", "restricted"}}},
+	{"a refusal outlasts the wait for a meaning",
+	 {{RUN(A(RESTRICTED)), ""},
+	  {RUN(A("")), "absent"},
+	  {RUN(UNDECIDED("'keep':[''],")), "", "restricted"},
+	  {RUN(UNDECIDED("")), "", "restricted"},
+	  {RUN(A("")), "", "restricted"}}},
 	{"a later answer replaces an earlier one",
 	 {{RUN(A(RESTRICTED)), ""},
 	  {RUN(A("")), "absent"},

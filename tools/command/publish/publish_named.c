@@ -86,6 +86,7 @@ int tools_publish_named_put(struct tools_publish_run *run, const char *id,
 							       : "take";
 	const char *old = run->match != NULL ? node_match_renamed(run->match) : NULL;
 	bool is_public = record->hidden == CATALOG_READER_SHOWN;
+	bool takes_answers = is_public || (record->hold.is_undecided && run->named->has_layout);
 	bool releases = strcmp(row, "accept") == 0;
 	struct catalog_value *item = NULL;
 	int r;
@@ -106,7 +107,8 @@ int tools_publish_named_put(struct tools_publish_run *run, const char *id,
 	if (!is_public && !run->named->has_layout) /* a [harvest] section stores no holds */
 		catalog_map_value(&item, "hold",
 				  catalog_map_of("restricts", catalog_value_new_bool(true)));
-	if (item != NULL && (is_public || record->hold.is_remark) && strcmp(row, "refuse") == 0) {
+	if (item != NULL && (takes_answers || record->hold.is_remark) &&
+	    strcmp(row, "refuse") == 0) {
 		if (is_public)
 			catalog_map_value(&item, "record", catalog_value_take(item, "listing"));
 		catalog_map_value(&item, "hold",
@@ -114,10 +116,10 @@ int tools_publish_named_put(struct tools_publish_run *run, const char *id,
 	}
 	if (is_public && releases)
 		catalog_map_bool(&item, "release", true);
-	if (is_public && decision != NULL && tools_call_option(run->call, "property") != NULL)
+	if (takes_answers && decision != NULL && tools_call_option(run->call, "property") != NULL)
 		catalog_map_value(&item, decision,
 				  tools_source_options_list(run->call, "property"));
-	else if (is_public && decision != NULL) /* the empty path selects all conflicts */
+	else if (takes_answers && decision != NULL) /* the empty path selects all conflicts */
 		catalog_map_texts(&item, decision, "", 1, 1);
 	if (item == NULL)
 		return node_error_set(&run->error, r != 0 ? r : -ENOMEM,
