@@ -128,21 +128,14 @@ static const char *title_of(const struct catalog_value *record, char room[WORDS_
 	return room;
 }
 
-/* Whether two policies differ only in the duty to pay, whose fee the last question is about. */
-static bool repeats_fee(int *error, const struct catalog_value *list, const char *id,
-			const struct catalog_value *conflict)
+/* Whether two policies differ only in the duty to pay, which the question about the fee covers. */
+static bool repeats_fee(int *error, const struct catalog_value *conflict)
 {
-	size_t count = catalog_value_count(list);
-	const struct catalog_value *last =
-		count > 0 ? catalog_value_at(list, count - 1, NULL) : NULL;
 	const struct catalog_value *was = catalog_value_get(conflict, "listing");
 	const struct catalog_value *now = catalog_value_get(conflict, "source");
 	struct catalog_value *fee = catalog_map_of("fee", catalog_value_new_string("any"));
 	struct catalog_value *duty = catalog_terms_policy_duties(error, fee);
-	bool repeats = strcmp(catalog_value_get_text(last, "subject"), id) == 0 &&
-		       strcmp(catalog_value_get_text(last, "property"),
-			      "/extra/" CATALOG_TERMS_FEE) == 0 &&
-		       catalog_value_count(was) == catalog_value_count(now) + 1;
+	bool repeats = catalog_value_count(was) == catalog_value_count(now) + 1;
 
 	for (size_t i = 0; repeats && i < catalog_value_count(was); i++)
 		repeats = catalog_values_match(catalog_value_at(was, i, NULL), duty) ||
@@ -162,7 +155,7 @@ int node_question_record_change(struct catalog_value *list, const char *id,
 	bool is_file = strncmp(path, "/distribution/", strlen("/distribution/")) == 0;
 	int r = 0;
 
-	if (strcmp(path, "/policy") == 0 && repeats_fee(&r, list, id, conflict))
+	if (strcmp(path, "/policy") == 0 && repeats_fee(&r, conflict))
 		return r;
 	if (path[0] != '\0')
 		name_property(label, path, is_file);

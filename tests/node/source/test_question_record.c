@@ -80,14 +80,14 @@ static void test_a_long_value_is_cut_between_characters(void **state)
 }
 
 /* The number of questions if the terms of a listing change from was to now, and lose a fee. */
-static size_t count_questions(const char *fee_id, const char *was, const char *now)
+static size_t count_questions(const char *was, const char *now)
 {
 	struct catalog_value *list = catalog_value_new_list(),
 			     *conflict = catalog_map_of(
 				     "path", catalog_value_new_string("/extra/accessFee"));
 	size_t count;
 
-	assert_int_equal(node_question_record_change(list, fee_id, NULL, conflict), 0);
+	assert_int_equal(node_question_record_change(list, "a", NULL, conflict), 0);
 	catalog_map_text(&conflict, "path", "/policy");
 	for (int i = 0; i < 2; i++) {
 		const char *json = i == 0 ? was : now;
@@ -118,11 +118,10 @@ static void test_a_fee_is_one_question(void **state)
 		   *both = "{\"fee\":\"5\",\"purposes\":{\"commercial\":\"prohibited\"}}";
 
 	(void)state;
-	assert_int_equal(count_questions("a", fee, "{}"), 1);
-	assert_int_equal(count_questions("a", both, ban), 1);
-	assert_int_equal(count_questions("a", both, "{}"), 2);
-	assert_int_equal(count_questions("a", ban, "{}"), 2);
-	assert_int_equal(count_questions("b", fee, "{}"), 2);
+	assert_int_equal(count_questions(fee, "{}"), 1);
+	assert_int_equal(count_questions(both, ban), 1);
+	assert_int_equal(count_questions(both, "{}"), 2);
+	assert_int_equal(count_questions(ban, "{}"), 2);
 }
 
 static void test_a_chosen_hold_is_no_question(void **state)
