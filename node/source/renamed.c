@@ -4,12 +4,15 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/multimap.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/format/naming.h"
 #include "catalog/model/stored.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/answer/compare.h"
+#include "node/source/base.h"
 #include "node/source/published.h"
 
 #define COLUMNS_MAX 16 /* that are renamed at once */
@@ -17,7 +20,11 @@
 struct trial {
 	struct catalog_value *items;    /* of the request for the listings */
 	struct catalog_value *listings; /* {title: listing} */
-	size_t count;
+	/* The hashes of title and description that the source last gave, which edits do not change.
+	 */
+	struct node_base_source hashing;
+	struct catalog_multimap bases;
+	size_t count, records;
 	struct candidate {
 		const char *key, *target;
 		size_t filled, same;
@@ -31,11 +38,19 @@ static int add_ids(void *arg, const struct catalog_value *rows)
 
 	for (size_t i = 0; i < catalog_value_count(rows) &&
 			   catalog_value_count(trial->items) < NODE_COMPARE_ITEMS_MAX;
-	     i++)
+	     i++) {
+		struct node_base_keys keys;
+
+		if (r == 0 &&
+		    node_base_keys_from_value(
+			    catalog_value_get(catalog_value_at(rows, i, NULL), "keys"), &keys) == 0)
+			r = catalog_multimap_add(&trial->bases, keys.exact[NODE_BASE_TITLE],
+						 (uint32_t)keys.exact[NODE_BASE_DESCRIPTION]);
 		catalog_map_push(
 			&r, trial->items,
 			catalog_map_of("id", catalog_value_clone(catalog_value_get(
 						     catalog_value_at(rows, i, NULL), "id"))));
+	}
 	return r;
 }
 
@@ -68,14 +83,27 @@ static int load_listings(const struct node_survey *survey, const struct catalog_
 	return r;
 }
 
+/* The part of a listing that a target fills. */
+static const struct catalog_value *value_of(const struct catalog_value *listing, const char *target)
+{
+	char room[NODE_LAYOUT_KEY_BYTES];
+	const struct catalog_value *value =
+		catalog_value_get(listing, node_layout_property(target, room));
+
+	return strcmp(target, "fee") == 0 ? catalog_value_get(value, CATALOG_TERMS_FEE) : value;
+}
+
 /* A node_reader_read_each. */
 static int compare(void *arg, const struct catalog_reader_record *record,
 		   const struct catalog_value *repairs)
 {
 	struct trial *trial = arg;
-	char title[CATALOG_ID_BYTES_MAX + 1], room[NODE_LAYOUT_KEY_BYTES];
+	char title[CATALOG_ID_BYTES_MAX + 1];
 	const struct catalog_value *old;
+	const struct catalog_multimap_item *base;
 	struct catalog_value *listing;
+	struct node_base_keys keys = {0};
+	size_t bases;
 	int r;
 
 	(void)repairs;
@@ -86,17 +114,23 @@ static int compare(void *arg, const struct catalog_reader_record *record,
 		return r;
 	catalog_reader_naming_title(listing, title);
 	old = catalog_value_get(trial->listings, title);
-	for (struct candidate *c = trial->columns; old != NULL && c < trial->columns + trial->count;
-	     c++) {
-		const char *property = node_layout_property(c->target, room);
-		const struct catalog_value *value = catalog_value_get(listing, property);
+	r = node_base_keys_of(&trial->hashing, listing, &keys);
+	base = catalog_multimap_find(&trial->bases, keys.exact[NODE_BASE_TITLE], &bases);
+	trial->records++;
+	for (struct candidate *c = trial->columns; c < trial->columns + trial->count; c++) {
+		const struct catalog_value *value = value_of(listing, c->target);
+		bool is_known = bases > 0 && catalog_one_of_words(c->target, "title description");
 
-		c->filled += value != NULL;
-		c->same += value != NULL &&
-			   catalog_values_match(value, catalog_value_get(old, property));
+		if (value == NULL || (old == NULL && !is_known))
+			continue;
+		c->filled++;
+		c->same +=
+			catalog_values_match(value, value_of(old, c->target)) ||
+			(is_known && (strcmp(c->target, "title") == 0 ||
+				      base->value == (uint32_t)keys.exact[NODE_BASE_DESCRIPTION]));
 	}
 	catalog_value_free(listing);
-	return 0;
+	return r == -ENOMEM ? r : 0;
 }
 
 static bool is_confirmed(const struct trial *trial, const struct candidate *column)
@@ -105,11 +139,56 @@ static bool is_confirmed(const struct trial *trial, const struct candidate *colu
 	const char *property = node_layout_property(column->target, room);
 
 	if (strcmp(property, "title") == 0) /* only the unchanged ones were compared */
-		return 2 * column->same > catalog_value_count(trial->listings);
+		return 2 * column->same > catalog_value_count(trial->listings) ||
+		       2 * column->same > trial->records;
 	/* Other columns fill such a property too, so an equal value may mean an empty cell. */
-	if (strchr(column->target, '.') != NULL || strcmp(property, "extra") == 0)
+	if (strchr(column->target, '.') != NULL ||
+	    (strcmp(property, "extra") == 0 && strcmp(column->target, "fee") != 0))
 		return column->same > 0 && column->same == column->filled;
 	return 2 * column->same > column->filled;
+}
+
+/* Read the file as if the trial's columns were answered, and answer those that are confirmed. */
+static int try_columns(const struct node_survey *survey, struct catalog_reader_options reading,
+		       struct node_plan_input input, struct trial *trial,
+		       struct catalog_value **answers)
+{
+	struct catalog_value *assumed = catalog_value_clone(*answers), *tried = NULL;
+	struct node_layout_options storage = {0};
+	int r;
+
+	for (struct candidate *c = trial->columns; c < trial->columns + trial->count; c++)
+		node_layout_answer(&assumed, "columns", c->key,
+				   catalog_value_new_string(c->target));
+	input.answers = assumed;
+	r = node_layout_plan(&input, &tried, survey->error);
+	if (r == 0)
+		r = node_layout_apply(catalog_value_get(tried, "layout"), &storage, &reading);
+	if (r == 0)
+		r = survey->read(survey->arg, survey->file, &reading, compare, trial,
+				 survey->error);
+	for (struct candidate *c = trial->columns; r == 0 && c < trial->columns + trial->count; c++)
+		if (is_confirmed(trial, c))
+			node_layout_answer(answers, "columns", c->key,
+					   catalog_value_new_string(c->target));
+	trial->count = trial->records = 0;
+	node_layout_options_close(&storage);
+	catalog_value_free(assumed);
+	catalog_value_free(tried);
+	return r == -EBADMSG ? 0 : r;
+}
+
+/* Add a column to the trial, unless it or its target has an answer, or its cells prove nothing. */
+static bool add_column(struct trial *trial, const struct catalog_value *answers, const char *key,
+		       const char *target)
+{
+	const struct catalog_value *columns = catalog_value_get(answers, "columns");
+
+	if (target == NULL || catalog_one_of_words(target, "visibility extra omit") ||
+	    catalog_value_get(columns, key) != NULL || catalog_values_contain_text(columns, target))
+		return false;
+	trial->columns[trial->count++] = (struct candidate){.key = key, .target = target};
+	return true;
 }
 
 int node_renamed_find(const struct node_survey *survey, const struct catalog_value *source,
@@ -118,45 +197,37 @@ int node_renamed_find(const struct node_survey *survey, const struct catalog_val
 		      struct catalog_value **answers)
 {
 	const struct catalog_value *replaced = catalog_value_get(plan, "replaced");
-	struct catalog_value *assumed = catalog_value_clone(*answers), *tried = NULL;
-	struct node_plan_input again = *input;
-	struct catalog_reader_options reading = *options;
-	struct node_layout_options storage = {0};
+	const struct catalog_value *missing = catalog_value_get(plan, "missing");
+	const struct catalog_value *added = catalog_value_get(plan, "new_columns");
+	size_t count = catalog_value_count(added), pairs = count * catalog_value_count(missing);
 	struct trial trial = {.listings = catalog_value_new_map()};
-	int r = 0;
+	char room[NODE_LAYOUT_KEY_BYTES];
+	const char *key;
+	int r = node_base_source_init(catalog_value_get_text(source, "salt"), NULL, &trial.hashing);
 
-	for (size_t i = 0; i < catalog_value_count(replaced) && trial.count < COLUMNS_MAX; i++) {
-		struct candidate *c = &trial.columns[trial.count];
-
-		(void)catalog_value_at(replaced, i, &c->key); /* only for the key */
-		c->target = catalog_value_get_text(catalog_value_get(plan, "replacements"), c->key);
-		if (catalog_one_of_words(c->target, "visibility extra") ||
-		    catalog_value_get(catalog_value_get(*answers, "columns"), c->key) != NULL)
-			continue;
-		node_layout_answer(&assumed, "columns", c->key,
-				   catalog_value_new_string(c->target));
-		trial.count++;
-	}
-	again.answers = assumed;
-	if (trial.count > 0) {
+	if (r == 0 && pairs > 0) {
 		trial.items = catalog_value_new_list();
 		r = load_listings(survey, source, &trial);
-		if (r == 0)
-			r = node_layout_plan(&again, &tried, survey->error);
-		if (r == 0)
-			r = node_layout_apply(catalog_value_get(tried, "layout"), &storage,
-					      &reading);
-		if (r == 0)
-			r = survey->read(survey->arg, survey->file, &reading, compare, &trial,
-					 survey->error);
 	}
-	for (struct candidate *c = trial.columns; r == 0 && c < trial.columns + trial.count; c++)
-		if (is_confirmed(&trial, c))
-			node_layout_answer(answers, "columns", c->key,
-					   catalog_value_new_string(c->target));
-	node_layout_options_close(&storage);
+	for (size_t i = 0; i < catalog_value_count(replaced) && trial.count < COLUMNS_MAX; i++) {
+		(void)catalog_value_at(replaced, i, &key); /* only for the key */
+		(void)add_column(
+			&trial, *answers, key, /* the others are left out */
+			catalog_value_get_text(catalog_value_get(plan, "replacements"), key));
+	}
+	if (r == 0 && trial.count > 0)
+		r = try_columns(survey, *options, *input, &trial, answers);
+	/* A column that has moved and has an unknown heading gets no suggestion. */
+	for (size_t i = 0; r == 0 && i < pairs && i < COLUMNS_MAX; i++) {
+		const char *old = catalog_value_get_text(catalog_value_at(missing, i / count, NULL),
+							 "column");
+
+		key = node_layout_key(catalog_value_text(catalog_value_at(added, i % count, NULL)),
+				      room);
+		if (add_column(&trial, *answers, key, node_layout_target(input->stored, old)))
+			r = try_columns(survey, *options, *input, &trial, answers);
+	}
+	catalog_multimap_close(&trial.bases);
 	catalog_value_free(trial.listings);
-	catalog_value_free(assumed);
-	catalog_value_free(tried);
-	return r == -EBADMSG ? 0 : r;
+	return r;
 }
