@@ -176,11 +176,14 @@ static void ask_missing(struct node_planner *p, const struct node_layout_column 
 {
 	if (column->is[NODE_LAYOUT_MISSING])
 		ask(p,
-		    (struct node_question){.kind = NODE_QUESTION_COLUMN,
-					   .subject = column->heading[0] != '\0' ? column->heading
-										 : column->key,
-					   .reason = "missing",
-					   .answers = "omit"});
+		    (struct node_question){
+			    .kind = NODE_QUESTION_COLUMN,
+			    .subject = column->heading[0] != '\0' ? column->heading : column->key,
+			    .reason = "missing",
+			    .property = node_plan_decides(column)
+						? node_layout_heading(p->layout.origin, column->key)
+						: NULL,
+			    .answers = "omit"});
 }
 
 static void compare_absent(struct node_planner *p, const struct node_layout_column *column)

@@ -108,6 +108,11 @@ static void replace(struct node_planner *p, struct node_layout_column *column)
 	    node_plan_is_unlisted(column) ||
 	    (before[0] != '\0' && strcmp(column->target, "extra") == 0))
 		return;
+	/* Its waiting values get no proposals, also in a later plan that lacks the old column. */
+	for (const struct node_layout_column *old = p->stored.columns; old != NULL; old = old->next)
+		if (old->role != NODE_LAYOUT_PLAIN && strcmp(old->target, column->target) == 0 &&
+		    !node_layout_describes(p->in->description, old->key))
+			node_layout_column(&p->stored, column->key)->role = old->role;
 	NODE_PLAN_EACH (p, old) {
 		struct node_layout_value *values = old->values;
 		enum node_layout_role role = old->role;
@@ -120,7 +125,6 @@ static void replace(struct node_planner *p, struct node_layout_column *column)
 		if (!node_plan_decides(column) && (role != NODE_LAYOUT_PLAIN || values != NULL)) {
 			node_layout_set_role(&p->layout, column, role);
 			column->values = values;
-			node_layout_column(&p->stored, column->key)->role = role;
 		}
 		return;
 	}
@@ -219,6 +223,8 @@ static void note_waiting(struct node_planner *p, struct node_layout_column *colu
 	column->is[NODE_LAYOUT_MISSING] = is_missing;
 	if (is_missing && !node_plan_is_omitted(column))
 		set_listed(p, "waiting", node_layout_property(column->target, room), true);
+	if (is_missing && strcmp(column->target, "fee") == 0) /* a fee is also a duty */
+		set_listed(p, "waiting", "policy", true);
 	if (is_missing ? catalog_reader_target_gives_terms(column->target)
 		       : node_plan_is_unlisted(column) && node_plan_brings_terms(column))
 		set_listed(p, "waiting", "terms", true);

@@ -26,6 +26,9 @@ static const struct sentence {
 	const char *reason, *text;
 } sentences[] = {
 	{NODE_QUESTION_ROWS, NULL, "The headings and the cells disagree about what one row is."},
+	{NODE_QUESTION_COLUMN, "missing",
+	 "The column \"{property}\" is missing. If you omit it, the rows that it left out will be "
+	 "published."},
 	{NODE_QUESTION_COLUMN, "missing", "The column \"{subject}\" is missing."},
 	{NODE_QUESTION_COLUMN, "terms",
 	 "The column \"{subject}\" is new and is about terms, so new rows are waiting. The answer "
