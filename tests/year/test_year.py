@@ -1,7 +1,10 @@
 #!/usr/bin/python3
 """Play twelve months of a host and two hosted members through the real programs, and compare each step with a model.
 
-Usage: test_year.py [SEED...]. The default is $YEAR_SEEDS, or else 1 and 2.
+Each seed also plays the year of a register whose steward answers questions at random.
+
+Usage: test_year.py [SEED...]. The default is $YEAR_SEEDS, or else 1 and 2. $YEAR_PARTS can select "institution" or
+"register".
 """
 from __future__ import annotations
 
@@ -12,6 +15,7 @@ import sys
 sys.dont_write_bytecode = True
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path += [str(ROOT / name) for name in ("tests/editor", "tests/cli", "tools/dev")]
+import doubts  # noqa: E402
 import model  # noqa: E402
 import state_table  # noqa: E402
 from institution import Host, Institution  # noqa: E402
@@ -53,4 +57,5 @@ def play(seed: int) -> None:
 
 if __name__ == "__main__":
     for argument in sys.argv[1:] or os.environ.get("YEAR_SEEDS", "1 2").split():
-        play(int(argument))
+        for part in os.environ.get("YEAR_PARTS", "register institution").split():
+            {"institution": play, "register": doubts.play}[part](int(argument))
