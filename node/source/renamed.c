@@ -24,7 +24,7 @@ struct trial {
 	 */
 	struct node_base_source hashing;
 	struct catalog_multimap bases;
-	size_t count, records;
+	size_t count, rows, records;
 	struct candidate {
 		const char *key, *target;
 		size_t filled, same;
@@ -41,6 +41,7 @@ static int add_ids(void *arg, const struct catalog_value *rows)
 	     i++) {
 		struct node_base_keys keys;
 
+		trial->rows++;
 		if (r == 0 &&
 		    node_base_keys_from_value(
 			    catalog_value_get(catalog_value_at(rows, i, NULL), "keys"), &keys) == 0)
@@ -139,8 +140,7 @@ static bool is_confirmed(const struct trial *trial, const struct candidate *colu
 	const char *property = node_layout_property(column->target, room);
 
 	if (strcmp(property, "title") == 0) /* only the unchanged ones were compared */
-		return 2 * column->same > catalog_value_count(trial->listings) ||
-		       2 * column->same > trial->records;
+		return 2 * column->same > trial->rows || 2 * column->same > trial->records;
 	/* Other columns fill such a property too, so an equal value may mean an empty cell. */
 	if (strchr(column->target, '.') != NULL ||
 	    (strcmp(property, "extra") == 0 && strcmp(column->target, "fee") != 0))

@@ -94,9 +94,9 @@ printf 'Dataset,Tier\nPumps,Public\nDams,Restricted\n' >tiers.csv
 gives '.new == 1 and [.questions[].name] == ["value:Tier=Restricted"]' publish tiers.csv --source w --accept-layout
 
 # A renamed column is recognised by its cells, even if it has moved or its listings were edited or withdrawn.
-printf 'ID,Title,Description,Price\n1,Dams,Heights,EUR 5\n2,Pumps,Types,\n3,Pipes,Lengths,\n' >renamed.csv
+printf 'ID,Title,Description,Price\n1,Weirs,Heights,EUR 5\n2,Taps,Types,\n3,Canals,Lengths,\n' >renamed.csv
 gives '.new == 3' publish renamed.csv --source n --prefix n- --accept-layout
 exits 0 withdraw n-2
 exits 0 withdraw n-3
-printf 'Xyz,ID,Dataset name,Summary\nEUR 5,1,Dams,Heights\n,2,Pumps,Types\n,3,Pipes,Lengths\n' >renamed.csv
+printf 'Xyz,ID,Dataset name,Summary\nEUR 5,1,Weirs,Heights\n,2,Taps,Types\n,3,Canals,Lengths\n' >renamed.csv
 gives '.questions == [] and .unchanged == 1 and .layout.columns.xyz == "fee"' publish renamed.csv --source n
