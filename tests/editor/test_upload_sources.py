@@ -134,11 +134,14 @@ def test_changing_file(site: Site, amina: Browser) -> None:
     for heading in (b"ID", b"Title"):
         assert doubtful(upload(amina, "d.csv", table.replace(heading, b"Zzz"))) == [], "the cells are unchanged"
     other = table.replace(b"1,Wells", b"9,Wells")
+    retitled = table.replace(b"Staff", b"People").replace(b"Dams", b"Weirs")
     for heading, name, choice, repair, data in (("ID", "use-0", "identifier", {}, other),
-                                                ("Title", "use-1", "title", {}, table.replace(b"Wells", b"Springs")),
+                                                ("Title", "use-1", "title", {}, retitled),
                                                 ("ID", "use-0", "identifier", {"use-0": "omit"}, other),
                                                 ("Ampel", "visibility", "zzz", {}, table)):
-        page = upload(amina, "d.csv", data.replace(heading.encode(), b"Zzz"))
+        start = amina.get("/upload", {"source": "a"} if data is retitled else {})  # too few rows are recognised
+        page = settle(start.submit("Upload and continue",
+                                   files={"file": ("d.csv", data.replace(heading.encode(), b"Zzz"))}))
         assert value(page, name) == choice and amina.get(page.path.removesuffix("/columns")).path == page.path, page
         page = settle(page.submit("columns", repair))
         assert not page.all(".error-summary") and value(page, "source") == "a", page
