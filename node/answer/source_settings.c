@@ -73,6 +73,7 @@ static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {
 	{"empty", CATALOG_VALUE_LIST, OPTIONAL, 0},
 	{"lost", CATALOG_VALUE_LIST, OPTIONAL, 0},
 	{"missing", CATALOG_VALUE_LIST, OPTIONAL, 0},
+	{"gone", CATALOG_VALUE_LIST, OPTIONAL, 0},
 	{"waiting", CATALOG_VALUE_LIST, OPTIONAL, 0},
 	{"meanings", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"remarks", CATALOG_VALUE_MAP, OPTIONAL, 0},

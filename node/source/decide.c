@@ -13,6 +13,7 @@
 #include "catalog/model/stored.h"
 #include "node/source/evidence.h"
 #include "node/source/gate_holds.h"
+#include "node/source/layout.h"
 #include "node/source/restore.h"
 
 #define NONE          CATALOG_ENTRY_PREV_NONE
@@ -203,6 +204,18 @@ static bool was_invalidated(const struct node_source_step *step)
 	       catalog_stored_is_invalid(step->state.body);
 }
 
+/* Whether a cell withheld the row, in a column that the layout now lists under this state. */
+static bool was_marked_by(const struct node_source_step *step, const char *state)
+{
+	const struct catalog_value *layout = catalog_value_get(step->source->settings, "layout");
+	char key[NODE_LAYOUT_KEY_BYTES];
+
+	return step->state.hold == NODE_SOURCE_VISIBILITY && step->row.column[0] != '\0' &&
+	       (step->row.value[0] != '\0' || step->waited.reason == NULL) &&
+	       catalog_values_contain_text(catalog_value_get(layout, state),
+					   node_layout_key(step->row.column, key));
+}
+
 static int decide_record(struct node_source_step *step, const struct catalog_value *record,
 			 bool needs_listing)
 {
@@ -212,6 +225,9 @@ static int decide_record(struct node_source_step *step, const struct catalog_val
 
 	if (r != 0)
 		return r;
+	/* The loss of a column does not state that its private rows are public. */
+	if (was_marked_by(step, "gone"))
+		step->state.hold = step->row.hold = NODE_SOURCE_UNTICKED;
 	if (step->state.hold != NODE_SOURCE_NOT_HELD &&
 	    step->state.hold != NODE_SOURCE_VISIBILITY &&
 	    !catalog_value_get_bool(step->item, "release")) {
@@ -280,6 +296,8 @@ static int decide_row(struct node_source_step *step)
 		r = identify(step, catalog_value_get(step->item, "record"));
 		return r != 0 ? r : keep_waiting(step, reason);
 	}
+	if (catalog_value_get_bool(hold, "undecided") && was_marked_by(step, "missing"))
+		return identify(step, catalog_value_get(step->item, "record"));
 	if (strcmp(reason, "unticked") == 0)
 		set_hold(&step->row, NODE_SOURCE_UNTICKED, hold);
 	else if (strcmp(reason, "visibility") != 0 && strcmp(reason, "erased") != 0 &&

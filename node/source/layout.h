@@ -6,7 +6,7 @@
  *   sheets, known_sheets, heading_row, group               see shape.h
  *   several, grouped, open, lost, waiting                  see struct node_layout
  *   columns, headings, positions   {KEY: ...}; see struct node_layout_column
- *   added, retired, empty, missing [KEY]: the states of columns
+ *   added, retired, empty, missing, gone   [KEY]: the states of columns
  *   visibility   {column: KEY, public: [value], private: [value]}
  *   holds        [KEY]
  *   accepted     {public: ["KEY=value"], private: [...], complete}: the values of `holds`
@@ -61,6 +61,7 @@ enum node_layout_state {
 	NODE_LAYOUT_RETIRED, /* it restricted, and has no successor: a new heading stops the run */
 	NODE_LAYOUT_EMPTY,   /* it had no values, so the editor asks when it gets one */
 	NODE_LAYOUT_MISSING, /* the latest file lacked it, and the rest of that file was read */
+	NODE_LAYOUT_GONE,    /* it decided, and its private rows stay out until they are included */
 	NODE_LAYOUT_STATES
 };
 

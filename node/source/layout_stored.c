@@ -11,9 +11,9 @@
 #include "catalog/reader/core/meaning.h"
 
 /* The members that describe columns.  The first ones list those in each enum node_layout_state. */
-static const char *const members[] = {"added",    "retired",  "empty",     "missing",
-				      "columns",  "headings", "positions", "holds",
-				      "accepted", "meanings", "visibility"};
+static const char *const members[] = {"added", "retired",  "empty",    "missing",
+				      "gone",  "columns",  "headings", "positions",
+				      "holds", "accepted", "meanings", "visibility"};
 
 static const char *text_at(const struct catalog_value *list, size_t i, const char **ret_key)
 {

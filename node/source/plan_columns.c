@@ -57,12 +57,14 @@ static void note_lost(struct node_planner *p)
 	NODE_PLAN_EACH (p, column) {
 		const struct node_layout_column *old = node_layout_column(&p->stored, column->key);
 		const char *dot = strchr(old->target, '.'), *property;
+		bool is_gone = node_plan_is_omitted(column) && column->answer != NULL &&
+			       (strcmp(column->answer, "gone") == 0 ||
+				(p->in->is_reviewed && p->in->description != NULL &&
+				 !node_layout_describes(p->in->description, column->key)));
 
-		if (!catalog_reader_target_gives_terms(old->target) ||
-		    !node_plan_is_omitted(column) || column->answer == NULL ||
-		    (strcmp(column->answer, "gone") != 0 &&
-		     (!p->in->is_reviewed || p->in->description == NULL ||
-		      node_layout_describes(p->in->description, column->key))))
+		column->is[NODE_LAYOUT_GONE] |= is_gone && node_plan_decides(old);
+		column->is[NODE_LAYOUT_GONE] &= !node_plan_decides(column);
+		if (!is_gone || !catalog_reader_target_gives_terms(old->target))
 			continue;
 		column->target = "";
 		property = cut(p, dot != NULL ? dot + 1 : old->target, "@");

@@ -27,8 +27,8 @@ static const struct sentence {
 } sentences[] = {
 	{NODE_QUESTION_ROWS, NULL, "The headings and the cells disagree about what one row is."},
 	{NODE_QUESTION_COLUMN, "missing",
-	 "The column \"{property}\" is missing. If you omit it, the rows that it left out will be "
-	 "published."},
+	 "The column \"{property}\" is missing. If you omit it, new rows will be published without "
+	 "its check."},
 	{NODE_QUESTION_COLUMN, "missing", "The column \"{subject}\" is missing."},
 	{NODE_QUESTION_COLUMN, "terms",
 	 "The column \"{subject}\" is new and is about terms, so new rows are waiting. The answer "
@@ -36,8 +36,7 @@ static const struct sentence {
 	{NODE_QUESTION_COLUMN, "sheet", "The sheet \"{subject}\" is new, and is not published."},
 	{NODE_QUESTION_COLUMN, NULL,
 	 "The column \"{subject}\" is new, and is not published. The answer can also be a "
-	 "property, "
-	 "such as {property}."},
+	 "property, such as {property}."},
 	{NODE_QUESTION_VALUE, NULL, "What does \"{now}\" in the column \"{property}\" mean?"},
 	{NODE_QUESTION_VALUE, NULL, "What does an empty cell in the column \"{property}\" mean?"},
 	{NODE_QUESTION_CHANGE, "absent",

@@ -11,11 +11,11 @@
 #include "catalog/format/naming.h"
 #include "catalog/model/stored.h"
 #include "catalog/vocabulary/terms.h"
-#include "node/answer/compare.h"
 #include "node/source/base.h"
 #include "node/source/published.h"
 
-#define COLUMNS_MAX 16 /* that are renamed at once */
+#define SAMPLES_MAX 1000 /* listings, which one request can compare */
+#define COLUMNS_MAX 16   /* that are renamed at once */
 
 struct trial {
 	struct catalog_value *items;    /* of the request for the listings */
@@ -36,8 +36,8 @@ static int add_ids(void *arg, const struct catalog_value *rows)
 	struct trial *trial = arg;
 	int r = 0;
 
-	for (size_t i = 0; i < catalog_value_count(rows) &&
-			   catalog_value_count(trial->items) < NODE_COMPARE_ITEMS_MAX;
+	for (size_t i = 0;
+	     i < catalog_value_count(rows) && catalog_value_count(trial->items) < SAMPLES_MAX;
 	     i++) {
 		struct node_base_keys keys;
 

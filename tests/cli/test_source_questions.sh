@@ -100,3 +100,12 @@ exits 0 withdraw n-2
 exits 0 withdraw n-3
 printf 'Xyz,ID,Dataset name,Summary\nEUR 5,1,Weirs,Heights\n,2,Taps,Types\n,3,Canals,Lengths\n' >renamed.csv
 gives '.questions == [] and .unchanged == 1 and .layout.columns.xyz == "fee"' publish renamed.csv --source n
+
+# The loss of a deciding column publishes none of its private rows.
+printf 'ID,Dataset,Publish\n1,Aqueducts,yes\n2,Payroll,no\n' >marked.csv
+gives '.new == 1' publish marked.csv --source g --prefix g- --accept-layout
+printf 'ID,Dataset\n1,Aqueducts\n2,Payroll\n3,Locks\n' >marked.csv
+exits 1 publish marked.csv --source g
+gives '.new == 1 and [.held_ids[].id] == ["g-2"]' publish marked.csv --source g --answer column:Publish=omit
+gives '.new == 0 and .questions == []' publish marked.csv --source g
+gives '.new == 1' publish marked.csv --source g --answer row:g-2=accept
