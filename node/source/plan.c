@@ -229,6 +229,9 @@ static enum node_layout_meaning propose_meaning(struct node_planner *p,
 		accepts = p->is_first && (strcmp(verdict, "public") == 0 ||
 					  (p->in->is_migrated && has(column, "withholds") &&
 					   column->answer == NULL));
+	else if (p->in->is_reviewed &&
+		 catalog_value_get_bool(catalog_value_get(p->in->answers, "holds"), column->key))
+		accepts = strcmp(verdict, "public") == 0; /* the reviewer answers the others */
 	else if (column->hides)
 		accepts = !restricts(catalog_value_get_text(value, "value"));
 	else /* a published column of terms goes on giving the texts that it has now */

@@ -25,7 +25,8 @@ static void refuse(struct node_planner *p, const char *subject, const char *prob
 	p->layout.error = node_error_set(p->error, -EINVAL, "\"%.100s\": %s", subject, problem);
 }
 
-static void answer_settings(const struct catalog_value *answers, struct node_layout *layout)
+static void answer_settings(const struct catalog_value *answers, struct node_layout *layout,
+			    bool takes_rows)
 {
 	static const char *const names[] = {"sheet",    "heading_row", "encoding", "date_order",
 					    "language", "mapping",     "rows"};
@@ -34,6 +35,8 @@ static void answer_settings(const struct catalog_value *answers, struct node_lay
 	for (size_t i = 0; *error == 0 && i < sizeof names / sizeof *names; i++) {
 		const struct catalog_value *value = catalog_value_get(answers, names[i]);
 
+		if (!takes_rows && strcmp(names[i], "rows") == 0)
+			continue;
 		/* The node keeps a stored mapping unless it gets an empty one. */
 		if (catalog_value_text_len(value) > 0 ||
 		    (value != NULL && strcmp(names[i], "mapping") == 0))
@@ -70,10 +73,13 @@ void node_plan_answer_columns(struct node_planner *p)
 {
 	const struct catalog_value *columns = catalog_value_get(p->in->answers, "columns");
 	const char *rows = catalog_value_get_text(p->in->answers, "rows");
+	/* A draft keeps its answer when another source is tried or chosen. */
+	bool takes_rows = !p->in->is_reviewed || node_plan_checks_rows(p);
 
-	if (!p->is_first && rows[0] != '\0' && !node_plan_is(p->in->stored, "rows", rows))
+	if (takes_rows && !p->is_first && rows[0] != '\0' &&
+	    !node_plan_is(p->in->stored, "rows", rows))
 		refuse(p, "rows", "this can only be answered for a new source");
-	answer_settings(p->in->answers, &p->layout);
+	answer_settings(p->in->answers, &p->layout, takes_rows);
 	answer_remarks(catalog_value_get(p->in->answers, "remarks"), &p->layout);
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
 		const char *key, *target = catalog_value_text(catalog_value_at(columns, i, &key));

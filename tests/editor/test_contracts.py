@@ -168,6 +168,13 @@ def test_editor(site: Site, amina: Browser) -> None:
     assert names(site, "canoes") == [*public, "fares.fare"]
 
 
+def test_personal_columns(amina: Browser) -> None:
+    page = upload(amina, "punts.yaml", contract("punts").replace("name: harbour", "name: customer_email").encode())
+    marked = [label.all("b")[0].text for label in page.all("label.check") if "personal data" in label.text]
+    assert "trips.customer_email" in marked and "trips.deck" not in marked, marked
+    assert "Data contracts" in amina.get("/upload").text
+
+
 def test_undo(site: Site, amina: Browser) -> None:
     text = contract("rafts").replace("trips\n", "rides\n")
     publish(review(upload(amina, "rafts.yaml", text.encode())))

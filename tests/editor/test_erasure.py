@@ -24,7 +24,7 @@ from client import BUILD, Browser, Page, wait_for
 from inboxing import InboxSite, send_request
 from runner import run_tests
 from translator import Translator
-from uploading import listings, publish, review, settle, upload
+from uploading import columns, listings, proceed, publish, review, settle, upload
 
 MARKER = "Quillon"
 OTHERS = ("apples", "beans", "tea", "yams")
@@ -108,9 +108,9 @@ def copies(folder: pathlib.Path, with_store: bool = False) -> set[str]:
 def update(user: Browser, name: str, content: bytes) -> Page:
     """Upload a file to the source "a", which at first adopts the published listings."""
     page = upload(user, name, content)
-    page = user.get(page.path.removesuffix("/columns") + "/columns")
+    page = columns(page)
     names = [option.attrs["value"] for option in page.all("#source")[0].all("option")]
-    return settle(page.submit("columns", {"source": "a" if "a" in names else ":"}))
+    return proceed(page, {"source": "a" if "a" in names else ":"})
 
 
 def published_upload(site: Node, user: Browser) -> None:

@@ -2,6 +2,7 @@
 """The review accounts for a file, also for the rows that the node holds."""
 from client import Browser, Page, Site
 from runner import run_tests
+from test_upload import field
 from uploading import publish, review, upload
 
 TABLE = ("Water inventory,,,,\n"
@@ -19,7 +20,7 @@ def rows(page: Page, selector: str) -> dict[str, list[str]]:
 
 def test_review(amina: Browser) -> None:
     page = upload(amina, "water.csv", TABLE)
-    page = review(page, {next(label for label in page.all("label") if label.text == "Shelf").attrs["for"]: "extra"})
+    page = review(page, {field(page, "Shelf"): "extra"})
     assert "Format · csv" in page.all("#input")[0].text and "open" not in page.all("#input")[0].attrs, page
     assert rows(page, "#input") == {"Rows": list("521011"), "Datasets": list("320010"), "Files": list("430010")}, page
     assert rows(page, "#extra") == {"Shelf": ["2", "<b>North</b>"]}, page

@@ -143,7 +143,7 @@ def test_drafts(hosted: Browser) -> None:
     check_nothing_else()
     cai.get("/account").submit("email settings", {"email": ""})
     page = settle(hosted.get("/hosted/ngo/upload").submit("Upload", files={"file": ("a.csv", TABLE)}))
-    page = settle(page.submit("review"))
+    page = review(page)
     page.submit("Submit for approval")
     assert site.url + page.path in server.take(NGO)[1]
 

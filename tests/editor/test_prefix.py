@@ -8,6 +8,7 @@ import urllib.parse
 from typing import Any
 
 from client import BUILD, Browser, Headers, Page, Site
+from uploading import review
 
 ORIGIN, PORTAL = "https://portal.example", "https://portal.example/catalogue"
 PASSWORD = "a password that is long enough"
@@ -52,8 +53,7 @@ def check(site: Site, prefix: str, removes: bool, name: str) -> None:
     table = f"identifier,title\n{name},Rice of {name}\n".encode()
     page = page.submit("Upload and continue", files={"file": ("list.csv", table)})
     page = browser.wait(page.url, lambda now: not now.path.endswith("/reading"))
-    if page.path.endswith("/columns"):
-        page = browser.wait(page.submit("review").url, lambda now: not now.path.endswith("/reading"))
+    page = review(page)
     draft = page.path.rpartition("/")[2]
     for line in subprocess.check_output([BUILD / "fedcat-editor", "--routes"], text=True).splitlines():
         method, template = line.split()[:2]

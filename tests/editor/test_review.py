@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 from client import Browser, Page, Site, Values, uncounted
 from runner import needs, run_tests
+from uploading import review
 
 HEADER = "Identifier,Title,Description,Keywords,Contact email\n"
 LONG = "Rainfall in each county, as measured by the stations of the national network. " * 8
@@ -17,12 +18,8 @@ def upload(browser: Browser, rows: Sequence[str]) -> Page:
     """Upload a table and return its review page."""
     content = (HEADER + "".join(row + "\n" for row in rows)).encode()
     page = browser.get("/upload").submit("Upload", files={"file": ("list.csv", content)})
-    draft = re.match(r"/drafts/\w+", page.path)
-    assert draft, page
     page = browser.wait(page.url, lambda now: now.headers["Refresh"] is None)
-    if page.path != draft[0]:
-        page.submit("Continue to review", {"source": "list"} if page.all("#source") else None)
-    return browser.wait(draft[0], lambda now: now.path == draft[0])
+    return review(page, {"source": "list"} if page.all("#source") else None)
 
 
 def finish(page: Page) -> Page:

@@ -13,7 +13,7 @@ from test_review import counts, has_button, ids, post, press
 from test_review_rows import control, prepare
 from test_source_requests import call
 from test_upload import field
-from uploading import listings, publish, review, settle, upload
+from uploading import listings, meanings, publish, review, settle, upload
 
 REVIEW = "Review changes"
 FARMS = "ID,Title,Description,Access rights\n1,Farms,Census of {},{}\n2,Herds,Cattle by county,{}\n"
@@ -155,7 +155,7 @@ def test_undecided_values(site: Site, ann: Browser, ben: Browser) -> None:
     run(site, "parks", rows)
     assert waiting() == ["4 Classification Tier B New value"] and titled(site, "Keys"), waiting()
     page = ann.get(update(ann, "parks", rows).path + "/columns")
-    publish(ben.get(review(page, {control(page, "refuse-"): "yes"}).path))
+    publish(ben.get(review(page, meanings(page, {"Tier B": "private"})).path))
     assert not waiting() and not titled(site, "Moles"), waiting()
 
     run(site, "bees", "ID,Title,Keeper\n1,Hives,Ann\n", "list.csv", "--map", "Keeper=omit")
@@ -309,8 +309,7 @@ def test_returning_columns(site: Site, ann: Browser, ben: Browser) -> None:
     rows += "".join(f"{n},Vets {n},Names {n},restricted\n" for n in range(3, 12))
     page = update(ann, "farms", rows)
     assert ids(page, "loosened") == ["1"], page
-    lines = [one.attrs["value"] for one in ann.get(page.path + "/columns").all("input")
-             if one.attrs.get("name") == "headings"]
+    lines = [one.attrs["value"] for one in ann.get(page.path + "/columns").all("#headings")[0].all("option")[1:]]
     assert lines[:6] == list("123456"), lines
     publish(ben.get(page.path))
     assert access(site) == ["restricted"] * 11

@@ -124,8 +124,7 @@ def test_renaming(site: Site, ann: Browser, ben: Browser) -> None:
                           key=lambda key: "Coastal" in str(listings(site)[key]))
     site.fedcat("withdraw", erased, "--erase")
     content += "Wetlands,water,2022-05-06,annual,Water unit,7\n"
-    page = ann.get(prepare(ann, content, "maps.csv").path + "/columns").submit("review", {"use-5": "identifier"})
-    page = settle(page)
+    page = review(prepare(ann, content, "maps.csv"), {"use-5": "identifier"})
     assert "The identifier column has changed" in page.text, page
     assert counts(page)["new"] == 1 and "missing" not in counts(page), page
     publish(ben.get(page.path))

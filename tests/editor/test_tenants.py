@@ -12,7 +12,7 @@ from typing import Any
 
 from account.test_accounts import Authenticator
 from client import BUILD, SECRET_HEADER, TIMEOUT_S, USER_HEADER, Browser, Page, Site, wait_for
-from uploading import settle
+from uploading import proceed, review, settle
 
 PASSWORD = "a password that is long enough"
 MEMBERS = ("nbs", "ngo", "lab")  # the first is the host
@@ -59,10 +59,6 @@ def routes(draft: str) -> Iterator[tuple[str, str, str]]:
 def upload(browser: Browser, member: str, table: str) -> Page:
     page = browser.get(base(member) + "/upload")
     return settle(page.submit("Upload and continue", files={"file": (f"only-{member}.csv", table.encode())}))
-
-
-def review(page: Page) -> Page:
-    return settle(page.submit("review")) if page.path.endswith("/columns") else page
 
 
 def sign_in(browser: Browser, prefix: str, name: str, password: str) -> Page:
@@ -171,10 +167,10 @@ def check_settings(site: Host, browsers: dict[str, Browser], drafts: dict[str, s
         assert (b"\xa7version\xa6mapped" in (draft / "plan").read_bytes()) == (member == "nbs"), member
     page = browsers["ngo"].get(f"/hosted/ngo/drafts/{drafts['ngo']}/columns")
     choice = next(e.attrs["name"] for e in page.all("select") if "language" in e.attrs["name"])
-    settle(page.submit("review", {choice: "sw"}))
+    proceed(page, {choice: "sw"})
     for member, browser in browsers.items():
         page = browser.get(f"{base(member)}/drafts/{drafts[member]}/columns")
-        assert page.form("review").fields[choice] == ("sw" if member == "ngo" else ""), member
+        assert page.form("/columns").fields[choice] == ("sw" if member == "ngo" else ""), member
 
 
 def adopt(author: Browser, approver: Browser, member: str) -> None:

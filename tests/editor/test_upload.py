@@ -10,9 +10,9 @@ import signal
 import zipfile
 from xml.sax.saxutils import escape
 
-from client import Browser, Page, Site, wait_for
+from client import Browser, Page, Site, Values, wait_for
 from runner import run_tests
-from uploading import columns, listings, publish, review, settle, upload
+from uploading import access, columns, listings, proceed, publish, review, settle, upload
 
 TABLE = ("Identifier;Title;Issued;Regal;Bemerkung X;Publish\n"
          "wells;Wells <b>;03/04/2019;Kisumu;ask Omar;yes\n"
@@ -22,17 +22,29 @@ TABLE = ("Identifier;Title;Issued;Regal;Bemerkung X;Publish\n"
 
 def field(page: Page, heading: str, name: str = "use") -> str:
     """The name of a field of the column with this heading."""
-    label = next(label for label in columns(page).all("label") if label.attrs.get("for", "").startswith("use-")
-                 and (label.text == heading or f"“{heading}”" in label.text))
-    return label.attrs["for"].replace("use", name)
+    return next(one for one in columns(page).all(".column-name") if one.text == heading).attrs["id"].replace("name", name)
+
+
+def value(page: Page, name: str) -> str:
+    return columns(page).form("/columns").fields[name]
 
 
 def use(page: Page, heading: str) -> str:
-    return columns(page).form("review").fields[field(page, heading)]
+    page = columns(page)
+    return value(page, field(page, heading))
 
 
 def doubtful(page: Page) -> list[str]:
-    return [head.all(".column-name")[0].text for head in columns(page).all("th.doubt")]
+    return [item.all(".column-name")[0].text for item in columns(page).all(".column-doubtful")]
+
+
+def change(page: Page, values: Values) -> Page:
+    """Change fields of the columns step, and show that step again."""
+    return columns(proceed(columns(page), values))
+
+
+def cells(page: Page) -> list[list[str]]:
+    return [[cell.text for cell in row.all("td")] for row in page.all(".cells")[0].all("tbody")[0].all("tr")]
 
 
 def workbook(sheets: dict[str, list[list[str]]]) -> bytes:
@@ -64,16 +76,18 @@ def test_form(site: Site, amina: Browser) -> None:
 def test_columns(site: Site, amina: Browser) -> None:
     page = upload(amina, "<i>list.csv.gz", gzip.compress(TABLE))
     assert "<i>list.csv.gz" in page.text and "Wells <b>" in page.text, page
+    page = columns(page)
     assert [use(page, name) for name in ("Title", "Issued", "Regal")] == ["title", "issued", "omit"]
     assert doubtful(page) == ["Issued", "Regal", "Bemerkung X"], page
-    assert "3 dates will be left out" in page.text and "decides which rows are public" in page.text, page
-    for values in ({field(page, "Regal"): "nothing"}, {"encoding": "x"}, {"date_order": "x"}):
-        assert page.submit("review", values).status == 400, values
-    assert amina.post(page.path, [*page.form("review").pairs, ("prefix", "a b")]).status == 400
+    assert "month is unclear: 3" in page.text and "decide who can get the data" in page.text, page
+    for values in ({field(page, "Regal"): "nothing"}, {"encoding": "x"}, {"date_order": "x"},
+                   {field(page, "Regal"): "more", field(page, "Regal", "more"): "nothing"}):
+        assert page.submit("Continue", values).status == 400, values
+    assert amina.post(page.path, [*page.form("/columns").pairs, ("prefix", "a b")]).status == 400
 
-    page = settle(page.submit("columns", {
-        field(page, "Regal"): "spatial",
-        field(page, "Title", "language"): "fr", "date_order": "day-first", "language": "en"}))
+    page = change(page, {
+        field(page, "Regal"): "more", field(page, "Regal", "more"): "spatial",
+        field(page, "Title", "language"): "fr", "date_order": "day-first", "language": "en"})
     assert doubtful(page) == ["Bemerkung X"] and "day first" in page.text, page
     publish(review(page))
     found = listings(site)
@@ -82,11 +96,11 @@ def test_columns(site: Site, amina: Browser) -> None:
     assert "Kisumu" in json.dumps(found["wells"]["spatial"]) and "Omar" not in json.dumps(found), found
 
     page = columns(upload(amina, "next year.csv", TABLE))
-    assert use(page, "Regal") == "spatial" and page.form("review").fields["date_order"] == "day-first", page
+    assert use(page, "Regal") == "spatial" and page.form("/columns").fields["date_order"] == "day-first", page
     assert doubtful(page) == [], page
-    page = settle(page.submit("columns", {field(page, "Regal"): "extra"}))
+    page = change(page, {field(page, "Regal"): "extra"})
     assert use(page, "Regal") == "extra" and use(upload(amina, "again.csv", TABLE), "Regal") == "spatial"
-    assert use(settle(page.submit("columns", {field(page, "Regal"): "auto"})), "Regal") == "spatial"
+    assert use(change(page, {field(page, "Regal"): "auto"}), "Regal") == "spatial"
 
 
 def test_looking_changes_nothing(site: Site, amina: Browser) -> None:
@@ -103,29 +117,30 @@ def test_saved_mapping(site: Site, amina: Browser) -> None:
     site.fedcat("publish", path, "--map", "Kram=keyword")
     page = upload(amina, path.name, path.read_bytes())
     assert use(page, "Kram") == "keyword", page
-    assert use(settle(page.submit("columns", {field(page, "Kram"): "description"})), "Kram") == "description"
+    assert use(change(page, {field(page, "Kram"): "description"}), "Kram") == "description"
 
 
 def test_no_title(amina: Browser) -> None:
     rows = [["Foo", "Bar"], ["Pumps", "deep"]]
     for name, content in (("a.csv", b"Our stock\nFoo;Bar\nPumps;deep\n"), ("a.ods", workbook({"One": rows}))):
-        page = upload(amina, name, content)
+        page = columns(upload(amina, name, content))
         assert "Select the title column" in page.text and "Pumps" in page.text, page
-        page = settle(page.submit("columns", {field(page, "Foo"): "title"}))
+        page = change(page, {field(page, "Foo"): "title"})
         assert not page.all(".error-summary"), page
-        settle(page.submit("columns", {field(page, "Foo"): "auto"}))
-    # A list of people is refused until the user confirms its title column.
+        change(page, {field(page, "Foo"): "auto"})
+    # A list of people is refused until the user says that its rows are datasets.
     page = upload(amina, "people.csv", b"Name,Phone,Address,Age\nAda,123,Road 1,30\n")
-    assert "Select the title column" in page.text, page
+    assert page.form("/columns").fields["rows"] == "data" and amina.get(page.path.removesuffix("/columns")).path == page.path
+    page = columns(page)
     review(page, {field(page, "Name"): "title"})
 
 
 def test_sheets(amina: Browser) -> None:
     first, second = [["Title", "Description"], ["Old", "x"]], [["Title", "Description"], ["Current", "y"]]
     page = upload(amina, "a.ods", workbook({"2019": first, "Now": second}))
-    assert [value for name, value in page.form("review").pairs if name == "sheet"] == ["2019", "Now"], page
-    assert "encoding" not in page.form("review").fields, page
-    assert "Current" in (page := settle(page.submit("review", {"sheet": "Now"}))).text
+    assert [value for name, value in page.form("/columns").pairs if name == "sheet"] == ["2019", "Now"], page
+    assert "encoding" not in page.form("/columns").fields, page
+    assert "Current" in (page := proceed(page, {"sheet": "Now"})).text
     publish(review(page))
     assert "Current" in columns(upload(amina, "b.ods", workbook({"2019": first, "Now": second}))).text
     assert "Old" in columns(upload(amina, "c.ods", workbook({"2019": first}))).text
@@ -135,7 +150,7 @@ def test_values_of_all_sheets(amina: Browser) -> None:
     header = ["Title", "Description", "Publish"]
     page = upload(amina, "yards.ods", workbook({"East": [header, ["Yard 1", "x", "yes"]], "West": [
         header, ["Yard 2", "x", "yes"], ["Yard 3", "x", "ask the manager"]]}))
-    assert "yes Rows: 2" in page.text and "ask the manager Rows: 1" in page.text, page
+    assert "yes Rows: 2" in (page := access(page)).text and "ask the manager Rows: 1" in page.text, page
 
 
 def test_grouping(site: Site, amina: Browser) -> None:
@@ -149,7 +164,7 @@ def test_grouping(site: Site, amina: Browser) -> None:
                 if listing["title"].get("und") in ("Kilns", "Looms")}
 
     page = upload(amina, "crafts.csv", table("2021-06-25"))
-    assert page.form("review").fields["group"] == "title", page
+    assert page.form("/columns").fields["group"] == "title", page
     publish(review(page))
     grouped = files()
     assert list(grouped.values()) == [2, 2]
@@ -170,11 +185,11 @@ def test_grouping(site: Site, amina: Browser) -> None:
 def test_heading_row(site: Site, amina: Browser) -> None:
     page = upload(amina, "bare.csv", b"Anvils,https://example.org/anvils\nForges,https://example.org/forges\n")
     assert page.form("/columns").submit({"heading_row": "0"}).status == 400
-    assert [row.all("td")[0].text for row in page.all("tbody")[0].all("tr")] == ["Anvils", "Forges"], page
-    assert page.form("review").fields["headings"] == "none", page
+    assert [row[0] for row in cells(page)] == ["Anvils", "Forges"], page
+    assert page.form("/columns").fields["headings"] == "none", page
     released = {**page.form("/columns").fields, "headings": "", "no_heading_row": "yes"}
-    page = settle(amina.post(page.path, released))
-    assert page.form("review").fields["headings"] == "none", page
+    page = columns(settle(amina.post(page.path, released)))
+    assert page.form("/columns").fields["headings"] == "none", page
     assert use(page, "Column 1") == "title", page
     publish(review(page))
     assert {"Anvils", "Forges"} <= {listing["title"].get("und") for listing in listings(site).values()}
@@ -182,34 +197,34 @@ def test_heading_row(site: Site, amina: Browser) -> None:
     # A row without a link is not a heading row, and choosing it does not drop the others silently.
     table = b"Kilns,https://example.org/kilns\nLooms,https://example.org/looms\nVats,none yet\nOvens,soon\n"
     page = upload(amina, "late.csv", table)
-    assert page.form("review").fields["headings"] == "none", page
-    page = review(settle(page.submit("review", {"headings": "3"})), {"use-0": "title"})
+    assert page.form("/columns").fields["headings"] == "none", page
+    page = review(proceed(page, {"headings": "3"}), {"use-0": "title"})
     assert "Occurrences: 2 Line 1 Example: Kilns" in page.all("#notes")[0].text, page
-    publish(review(settle(upload(amina, "late.csv", table).submit("review"))))
+    publish(review(upload(amina, "late.csv", table)))
     assert {"Kilns", "Looms", "Vats", "Ovens"} <= {one["title"].get("und") for one in listings(site).values()}
 
 
-def test_grid(site: Site, amina: Browser) -> None:
+def test_first_rows(site: Site, amina: Browser) -> None:
     page = upload(amina, "mills.csv", b"Name,Summary\nTitle,Description\nMills,By the river\n")
-    assert [[cell.text for cell in row.all("td")] for row in page.all("tbody")[0].all("tr")] == [
-        ["Name", "Summary"], ["Title", "Description"], ["Mills", "By the river"]], page
-    page = settle(page.submit("review", {"headings": "1"}))
-    assert page.form("review").fields["headings"] == "1" and use(page, "Summary") == "description", page
-    page = settle(page.submit("review", {"headings": "2"}))
-    assert page.form("review").fields["headings"] == "2" and use(page, "Description") == "description", page
+    assert [option.text for option in page.all("#headings")[0].all("option")][1:] == [
+        "1: Name · Summary · …", "2: Title · Description · …", "3: Mills · By the river · …"], page
+    page = proceed(page, {"headings": "1"})
+    assert page.form("/columns").fields["headings"] == "1" and use(page, "Summary") == "description", page
+    page = proceed(page, {"headings": "2"})
+    assert page.form("/columns").fields["headings"] == "2" and use(page, "Description") == "description", page
     publish(review(page))
     found = [listing["title"].get("und") for listing in listings(site).values()]
     assert "Mills" in found and "Title" not in found, found
 
     wide = ",".join(f"Zz{i}" for i in range(45)) + ",Title\n" + "x," * 45 + "Sluices\n"
-    assert upload(amina, "wide.csv", wide.encode()).all("tbody")[0].all("tr")[1].all("td")[0].text == "Sluices"
+    assert cells(upload(amina, "wide.csv", wide.encode())) == [["x"] * 4 + ["Sluices"]]
 
 
 def test_encoding(amina: Browser) -> None:
     text = "Title,Description\nCafé,Les données sur les cafés\n"
     page = upload(amina, "a.csv", text.encode("cp1252"))
     assert "Café" in page.text, page
-    assert "Cafй" in (page := settle(page.submit("review", {"encoding": "windows-1251"}))).text
+    assert "Cafй" in (page := proceed(page, {"encoding": "windows-1251"})).text
     publish(review(page))
     assert "Cafй" in columns(upload(amina, "b.csv", text.encode("cp1252"))).text
     assert "Café" in columns(upload(amina, "c.csv", text.encode())).text
@@ -221,7 +236,7 @@ def test_without_columns(amina: Browser) -> None:
     assert page.path.count("/") == 2, page
     review(page, {"language": "en"})
     page = upload(amina, "data.json", json.dumps({"dataset": [{**dataset, "issued": "03/04/2019"}]}).encode())
-    assert "1 date will be left out" in page.text, page
+    assert "month is unclear: 1" in page.text, page
 
 
 def test_own_workbook(site: Site, amina: Browser) -> None:
@@ -241,9 +256,9 @@ def test_bad_files(amina: Browser) -> None:
 
 def test_later_sheet_without_titles(amina: Browser) -> None:
     sheets = {"kelp": [["Title", "Description"], ["Kelp beds", "By bay"]], "reefs": [["Zzz", "Qqq"], ["1", "2"]]}
-    form = columns(upload(amina, "coast.ods", workbook(sheets))).form("review")
+    form = columns(upload(amina, "coast.ods", workbook(sheets))).form("/columns")
     page = settle(amina.post(form.action, [*form.pairs, ("sheet", "reefs"), ("next", "review")]))
-    problem = page.all(".error-summary")[0].text
+    problem = columns(page).all(".error-summary")[0].text
     assert "Select the title column" in problem and "prefix" not in problem, page
     page.submit("Discard")
 

@@ -11,21 +11,18 @@ sys.dont_write_bytecode = True
 from client import Browser, Page, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
 from test_source_requests import call  # noqa: E402
-from test_upload import doubtful, field, use, workbook  # noqa: E402
-from uploading import columns, listings, publish, review, settle, upload  # noqa: E402
+from test_upload import change, doubtful, field, use, value, workbook  # noqa: E402
+from uploading import access, columns, listings, meanings, proceed, publish, review, settle, upload  # noqa: E402
 
 HEALTH = b"ID,Title,Description,Keywords\n1,Clinics,All clinics,gossip\n2,Budget,Health budget,gossip\n"
 ROADS = b"ID,Title,Description,Keywords\n1,Bridges,All bridges,steel\n2,Budget,Road budget,money\n"
 
 
-def value(page: Page, name: str) -> str:
-    return columns(page).form("review").fields[name]
-
-
-def box(page: Page, cell: str, kind: str = "public") -> str:
-    """The name of a checkbox for a value of the visibility column."""
-    fields = page.form("review").fields
-    return next(name for name in fields if name.startswith("value-") and fields[name] == cell).replace("value", kind)
+def decide(page: Page, key: str) -> Page:
+    """Say that a column decides who can get the data."""
+    page = access(page)
+    index = next(name for name, text in page.form("/columns").fields.items() if name.startswith("key-") and text == key)
+    return proceed(page, {index.replace("key", "hold"): "yes"})
 
 
 def titles(site: Site) -> dict[str, str]:
@@ -42,7 +39,7 @@ def test_same_template(site: Site, amina: Browser) -> None:
     publish(review(upload(amina, "list.csv", HEALTH), {"use-3": "omit", "language": "fr"}))
     page = upload(amina, "list.csv", ROADS)
     assert [value(page, name) for name in ("source", "language", "use-3")] == ["+", "", "omit"], page
-    assert "prefix" not in page.form("review").fields, page
+    assert "prefix" not in page.form("/columns").fields, page
     publish(review(page, {"use-3": "keyword", "title": "Roads"}))
     roads = [prefix(site, "roads") + number for number in "12"]
     assert titles(site) == {"1": "Clinics", "2": "Budget", roads[0]: "Bridges", roads[1]: "Budget"}
@@ -57,7 +54,7 @@ def test_same_template(site: Site, amina: Browser) -> None:
     other = b"ID,Title\n1,Tunnels\n"
     page = settle(amina.get("/upload?source=roads").submit("Upload", files={"file": ("x.csv", other)}))
     assert value(page, "source") == "roads", page
-    publish(review(settle(columns(page).submit("review", {"source": "+"}))))
+    publish(review(proceed(columns(page), {"source": "+"})))
     assert titles(site)[prefix(site, "x") + "1"] == "Tunnels"
 
     assert "Published datasets without a source" not in upload(amina, "y.csv", b"ID,Title\n9,Ferries\n").text
@@ -114,21 +111,23 @@ def test_copy_of_deleted_row(site: Site, amina: Browser) -> None:
 
 def test_changing_file(site: Site, amina: Browser) -> None:
     page = upload(amina, "a.csv", b"ID,Title,Ampel\n1,Wells,green\n2,Lakes,green\n3,Staff,red\n")
-    page = settle(page.submit("review", {"visibility": "ampel"}))
-    publish(review(page, {box(page, "green"): "yes"}))
+    # These are the fields of release 0.5.0.
+    page = settle(amina.post(page.path, [*columns(page).form("/columns").pairs, ("visibility", "ampel")]))
+    publish(settle(amina.post(page.path, [*page.form("/columns").pairs, ("next", "review"), ("visibility", "ampel"),
+                                          ("was-visibility", "ampel"), ("value-0", "green"), ("public-0", "yes")])))
     assert titles(site) == {"1": "Wells", "2": "Lakes"}
 
     table = b"ID,Title,Ampel,Description\n1,Wells,green,gossip\n2,Lakes,amber,x\n3,Staff,red,y\n4,Dams,amber,z\n"
     page = upload(amina, "b.csv", table)
-    assert doubtful(page) == ["Description"] and "New column" in page.text and "New value" in page.text, page
-    assert page.text.count("New value") == 1, page
+    assert doubtful(page) == ["Description"] and "New column" in page.text, page
+    assert [name.text for name in page.all(".meanings")[0].all("tbody")[0].all("th")] == ["amber Rows: 2 Waiting"], page
     page = review(page)
     assert "public: 1 Lakes" in page.all("#staying")[0].text and "Not published 3" in page.text, page
     publish(page)
     assert sorted(found := listings(site)) == ["1", "2"] and "gossip" not in str(found), found
     page = upload(amina, "c.csv", table)
     assert doubtful(page) == [], page
-    publish(review(page, {box(page, "amber", "private"): "yes"}), {"number": "1"})
+    publish(review(page, meanings(page, {"amber": "private"})), {"number": "1"})
     assert titles(site) == {"1": "Wells"}
 
     for heading in (b"ID", b"Title"):
@@ -143,7 +142,7 @@ def test_changing_file(site: Site, amina: Browser) -> None:
         page = settle(start.submit("Upload and continue",
                                    files={"file": ("d.csv", data.replace(heading.encode(), b"Zzz"))}))
         assert value(page, name) == choice and amina.get(page.path.removesuffix("/columns")).path == page.path, page
-        page = settle(page.submit("columns", repair))
+        page = change(page, repair)
         assert not page.all(".error-summary") and value(page, "source") == "a", page
     page = review(upload(amina, "e.csv", table), {"use-0": "omit", "use-3": "identifier"})
     publish(page)
@@ -163,7 +162,7 @@ def test_renamed_columns(site: Site, amina: Browser) -> None:
     assert listings(site)["2"]["accessRights"] == listings(site)["1"]["accessRights"]
     page = upload(amina, "a.csv", b"ID,Title,Access level,Yyy\n1,Wells,Restricted,gossip\n")
     assert "A column is missing" in page.text and value(page, "use-3") == "omit", page
-    assert not settle(page.submit("columns", {"without": "zzz"})).all(".error-summary")
+    assert not change(page, {"without": "zzz"}).all(".error-summary")
     moved = b"ID,Xxx,Title,Zzz,Access level\n1,gossip,Wells,Deeper,Restricted\n"
     publish(review(upload(amina, "a.csv", moved)))
     page = upload(amina, "a.csv", moved.replace(b"Access level", b"Www").replace(b"Restricted", b"On request"))
@@ -193,7 +192,7 @@ def test_omitted_restrictions(site: Site, amina: Browser) -> None:
     (site.work / "a.csv").write_bytes(table)
     site.fedcat("publish", site.work / "a.csv", "--source", "a")
     assert "2" not in listings(site)
-    publish(settle(columns(upload(amina, "a.csv", table)).submit("review", {"hold-2": None})))
+    publish(review(access(upload(amina, "a.csv", table)), {"hold-2": None}))
     assert titles(site)["2"] == "Loans" and "director" not in str(listings(site))
     assert not upload(amina, "a.csv", table).path.endswith("/columns")
 
@@ -218,14 +217,14 @@ def test_routine_update(site: Site, amina: Browser) -> None:
 def test_empty_columns(site: Site, amina: Browser) -> None:
     head = b"ID,Title,Description,Zzz,Contact email,Confidential\n"
     page = upload(amina, "a.csv", head + b"1,Wells,Deep,,,\n")
-    assert [name.text for name in page.all(".column-name")] == ["Title", "ID", "Description"], page
+    assert [name.text for name in columns(page).all(".column-name")] == ["ID", "Title", "Description"], page
     publish(review(page))
     assert not upload(amina, "a.csv", head + b"1,Wells,Deeper,,,\n").path.endswith("/columns")
 
     table = head + b"1,Wells,Deep,No resale,desk@example.org,\n"
     page = upload(amina, "a.csv", table)
     assert doubtful(page) == ["Zzz", "Contact email"] and "It used to be empty" in page.text, page
-    page = settle(page.submit("review"))
+    page = proceed(page)
     assert page.path.endswith("/columns") and "Answer this to continue" in page.text, page
     assert "resale" not in str(listings(site))
     publish(review(page, {"use-3": "rights"}))
@@ -256,7 +255,8 @@ def test_lost_terms(site: Site, amina: Browser) -> None:
     site.fedcat("publish", site.work / "a.csv", "--source", "a")
     assert sorted(listings(site)) == ["1"]
     table = table.replace(b"\n", b",Restricted\n").replace(b"Zzz,Restricted", b"Zzz,Access rights")
-    publish(review(upload(amina, "a.csv", table), {"use-4": "accessRights"}))
+    page = upload(amina, "a.csv", table)
+    publish(review(page, {"use-4": "accessRights", **meanings(page, {"Restricted": "request"})}))
     assert [(one["accessRights"], one["license"]) for one in listings(site).values()] == [
         (before["accessRights"], before["license"])] * 2
 
@@ -266,21 +266,23 @@ def test_categories(site: Site, amina: Browser) -> None:
     publish(review(upload(amina, "a.csv", table)))
     assert titles(site) == {"1": "Parks"}
     page = upload(amina, "a.csv", table)
-    assert value(page, "cell-1") == "classification=Official", page
-    publish(review(page, {"accept-1": "yes"}))
+    publish(settle(amina.post(page.path, [*page.form("/columns").pairs, ("next", "review"),  # as in release 0.5.0
+                                          ("cell-1", "classification=Official"), ("accept-1", "yes")])))
     assert titles(site) == {"1": "Parks", "3": "Keys"}
 
 
 def test_earlier_layout(site: Site, amina: Browser) -> None:
     """A layout without accepted values gains the clearly public ones, and asks about the others."""
     table = b"Title,Classification,Status\nParks,Open,Active\nKeys,Official,Final\n"
-    publish(review(upload(amina, "a.csv", table), {"accept-1": "yes"}))
+    official = [("cell-1", "classification=Official"), ("accept-1", "yes")]
+    page = access(upload(amina, "a.csv", table))
+    publish(settle(amina.post(page.path, [*page.form("/columns").pairs, ("next", "review"), *official])))
     layout = call(site, "source-list", name="a")["sources"][0]["layout"]
     accepted = layout.pop("accepted")
     call(site, "source-set", source={"name": "a", "layout": layout})
     page = upload(amina, "a.csv", table + b"Moles,Eyes only,Active\nLocks,Official,Active\n")
-    assert value(page, "cell-1") == "classification=Official" and "accept-1" not in page.form("review").fields, page
-    publish(review(page, {"accept-1": "yes"}))
+    assert value(page, "text-0") == "Official" and "meaning-0" not in page.form("/columns").fields, page
+    publish(settle(amina.post(page.path, [*page.form("/columns").pairs, ("next", "review"), *official])))
     assert sorted(titles(site).values()) == ["Keys", "Locks", "Parks"]
     layout = call(site, "source-list", name="a")["sources"][0]["layout"]
     assert sorted(layout["accepted"]["public"]) == sorted(accepted["public"]), layout
@@ -288,15 +290,15 @@ def test_earlier_layout(site: Site, amina: Browser) -> None:
 
 def test_first_choices(site: Site, amina: Browser) -> None:
     table = b"ID,Title,Ampel\n1,Wells,green\n2,Lakes,green\n3,Staff,red\n"
-    page = settle(upload(amina, "a.csv", table).submit("review", {"visibility": "ampel"}))
-    publish(review(page, {box(page, "green"): "yes"}))
+    page = decide(upload(amina, "a.csv", table), "ampel")
+    publish(review(page, meanings(page, {"green": "none", "red": "private"})))
     page = review(upload(amina, "a.csv", table.replace(b"Lakes,green", b"Lakes,red")))
     assert "only to the datasets of this source" in page.all("#number-hint")[0].text, page
     publish(page, {"number": "1"})
     assert titles(site) == {"1": "Wells"}
     assert review(upload(amina, "a.csv", b"ID,Title,Ampel\n8,Roads,green\n")).all("#unrelated")
 
-    page = upload(amina, "b.csv", b"ID,Zzz,Yyy\n1,Mines,x\n")
+    page = columns(upload(amina, "b.csv", b"ID,Zzz,Yyy\n1,Mines,x\n"))
     assert "Select the title column" in page.text, page
     publish(review(page, {"use-1": "title", "title": "Mining"}))
     assert titles(site) == {"1": "Wells", prefix(site, "mining") + "1": "Mines"}
@@ -349,7 +351,7 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
     assert sorted(titles(site).values()) == ["Bridges", "Budget", "Budget", "Clinics"]
 
     book = workbook({name: [["Title", "Description"], [name + "-row", name]] for name in ("North", "South")})
-    publish(review(settle(upload(amina, "a.ods", book).submit("review", {"sheet": "all"}))))
+    publish(review(proceed(upload(amina, "a.ods", book), {"sheet": "all"})))
     assert "South-row" in columns(upload(amina, "b.ods", book)).text
     book = workbook({name: [["Title", heading], [name + "-row", name]]
                      for name, heading in (("East", "Description"), ("West", "Keywords"))})

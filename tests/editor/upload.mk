@@ -10,5 +10,6 @@ SERVICES_TESTS += %D%/test_scan_results.py
 SERVICES_TESTS += %D%/test_translations.py
 SERVICES_TESTS += %D%/test_source_requests.py
 SLOW_TESTS += %D%/test_upload_sources.py
+DEFAULT_TESTS += %D%/test_upload_steps.py
 SLOW_TESTS += %D%/test_upload_shared.py
 DEFAULT_TESTS += %D%/test_contracts.py

@@ -4,7 +4,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from client import Browser, Page, Site
+from client import Browser, Page, Site, Values
 
 
 def settle(page: Page) -> Page:
@@ -19,16 +19,54 @@ def upload(browser: Browser, name: str, content: bytes) -> Page:
     return settle(browser.get("/upload").submit("Upload and continue", files={"file": (name, content)}))
 
 
+def step(page: Page) -> str:
+    """The step of an upload that a page shows: "rows", "columns", "access" or "review".  Releases have no steps."""
+    return page.form("/columns").fields.get("step", "columns") if page.path.endswith("/columns") else "review"
+
+
+def proceed(page: Page, values: Values | None = None) -> Page:
+    """Change fields of a step, and press its main button."""
+    return settle(page.submit(page.all("button.primary")[0].text, values))
+
+
 def columns(page: Page) -> Page:
-    """Open the columns of an upload, which are skipped if nothing is new."""
-    return page if page.path.endswith("/columns") else settle(page.browser.get(page.path + "/columns"))
+    """Open the columns of an upload, which are skipped if nothing is new.  Rows in doubt are datasets."""
+    if step(page) == "rows":
+        page = proceed(page, {"rows": "dataset"} if page.form("/columns").fields.get("rows", "data") == "data" else {})
+    if step(page) == "columns":
+        return page
+    page = settle(page.browser.get(page.path.removesuffix("/columns") + "/columns"))
+    return page if step(page) == "columns" else columns(page)
 
 
-def review(page: Page, values: dict[str, str] | None = None) -> Page:
-    """Go on to the review, unless page is that already and no column is to change."""
-    if values or page.path.endswith("/columns"):
-        page = settle(columns(page).submit("review", values))
-    assert page.path.split("/")[-2] == "drafts", page
+def access(page: Page) -> Page:
+    """Open the step with all values of the deciding columns."""
+    if step(page) == "access":
+        return page
+    return settle(page.browser.get(columns(page).path, {"step": "access"}))
+
+
+def meanings(page: Page, answers: dict[str, str]) -> dict[str, str]:
+    """The fields that give meanings to values; each is named by its text, or by "key=text"."""
+    fields = page.form("/columns").fields
+    names = {subject: name.replace("text", "meaning") for name, text in fields.items() if name.startswith("text-")
+             for subject in (text, fields[name.replace("text", "column")] + "=" + text)}
+    return {names[subject]: answer for subject, answer in answers.items()}
+
+
+def review(page: Page, values: Values | None = None) -> Page:
+    """Go on to the review, and change each field in the first step that has it."""
+    values = dict(values or {})
+    if step(page) == "rows" or (values and step(page) == "review"):
+        page = columns(page)
+    for _ in range(4):  # the columns, the access, and its warnings
+        if step(page) == "review":
+            break
+        if step(page) == "rows":
+            page = columns(page)
+        offered = {control.attrs.get("name", "") for control in page.form("/columns").controls}
+        page = proceed(page, {name: values.pop(name) for name in offered & values.keys()})
+    assert step(page) == "review" and not values, (page, values)
     return page
 
 

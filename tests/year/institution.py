@@ -21,7 +21,7 @@ from model import MARKER, OPEN, OWN, Conflicts, Listing, Row, Source, View
 from signer import Signer
 from test_scan_results import ask
 from translator import translations
-from uploading import columns, review, settle
+from uploading import columns, meanings, proceed, review, settle
 
 LOOPBACK = ("--private-addresses", "yes")
 CORE = ("title", "description", "url")
@@ -231,22 +231,19 @@ class Institution:
         if not any(row.id for row in source.rows):
             return review(page, {f"use-{source.columns.index('worker')}": "omit"})
         if not page.path.endswith("/columns"):
-            assert columns(page).form("review").fields["source"] == source.name, page
+            assert columns(page).form("/columns").fields["source"] == source.name, page
             return page
-        if page.form("review").fields["source"] != source.name:
+        if page.form("/columns").fields["source"] != source.name:
             # A file without a known row could be another department's, so the steward must choose.
             is_known = any(row.id and row.is_present for row in source.rows)
             assert source.copies or not is_known, f"the source was not recognised: {page}"
-            page = settle(page.submit("review", {"source": source.name}))
-        if page.form("review").fields["was-visibility"] not in ("", source.headings["visibility"].lower()):
-            page = settle(page.submit("columns", {"visibility": source.headings["visibility"].lower()}))
-            form = page.form("review")
-            ticks = {key.replace("value", "private" if value == "no" else "public"): "yes"
-                     for key, value in form.fields.items()
-                     if key.startswith("value-") and value in {*source.public, "no"}}
-            offered = {control.attrs.get("name") for control in form.controls}
-            return review(page, {key: tick for key, tick in ticks.items() if key in offered})
-        if any(name.startswith("target:") for name in page.form("review").fields) and \
+            page = proceed(page, {"source": source.name})
+        if "visibility" in page.form("/columns").fields:  # the column is missing
+            page = proceed(page, {"visibility": source.headings["visibility"].lower()})
+            asked = {value for key, value in page.form("/columns").fields.items() if key.startswith("text-")}
+            return review(page, meanings(page, {value: "private" if value == "no" else "none"
+                                                for value in asked & {*source.public, "no"}}))
+        if any(name.startswith("target:") for name in page.form("/columns").fields) and \
                 {"keyword", "comment", "cited"} & {*source.columns[:-1]}:
             # The editor suggests no replacement by position if an undecided column has moved the others.
             return review(page, {f"use-{source.columns.index(name)}": name for name in OPEN})

@@ -10,7 +10,7 @@ sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in
 from client import Page  # noqa: E402
 from signer import Signer  # noqa: E402
 from test_portals import PASSWORD, Host, titles  # noqa: E402
-from uploading import listings, review, settle  # noqa: E402
+from uploading import listings, meanings, proceed, review, settle  # noqa: E402
 
 TABLE = "ID,Title,Description,Access,Classification\n1,Wells,Dug by Okoth,Restricted,Open\n"
 
@@ -52,6 +52,16 @@ def check(site: Host) -> None:
     sign(page)
     assert set(titles(site)) == {"Wells", "Pumps", "Dams"}
     assert {listing["accessRights"].lower() for listing in listings(site).values()} == {"restricted"}
+
+    # A meaning is a choice in the draft, so it is signed like any other.
+    page = upload(table.replace("Access", "Zzz"), source="water")
+    sign(review(page, meanings(page, {"For government use": "listed"})))
+    assert listings(site)["4"]["accessRights"].endswith("NON_PUBLIC")
+
+    # A data file is deleted, and its headings go to the member's own form.
+    page = proceed(upload("name,village,phone\nAda Obi,Kisii,0712345678\n"))
+    assert page.path.startswith("/hosted/ngo/drafts/") and "village" in page.form("Review changes").fields["/columns/0"]
+    assert not [path for path in (site.dir / "editor").rglob("*") if path.is_file() and b"Ada Obi" in path.read_bytes()]
 
 
 if __name__ == "__main__":

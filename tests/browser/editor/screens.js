@@ -75,12 +75,13 @@ async function admit(user) {
 	await user.press("#add-datasets summary");
 	await select(user, "Upload a list");
 	await user.upload(file);
-	await user.select(":is(th, .field):has(> label[for^=use-]:has-text('Terms')) select", "Licence");
-	await user.select(":is(th, .field):has(> label[for^=use-]:has-text('Officer')) select", "Do not publish");
-	await user.select("#date_order", "day-first");
+	await user.press("summary:has-text('Do the rows look wrong?')");
 	await user.select("#language", "English");
+	await select(user, "Continue");
+	await user.select("#date_order", "day-first");
 	await take(user, "columns", await endOf(user, "form > .page") + BAR);
 
+	await select(user, "Continue");
 	await select(user, "Continue to review");
 	await user.find("#decision").waitFor();
 	await take(user, "review", await endOf(user, "section:has(#list-new)") + MARGIN + BAR);

@@ -35,7 +35,7 @@ book = openpyxl.load_workbook(sys.argv[1])
 cell.value = "Maize prices by week"
 book.save(sys.argv[1])`;
 
-const COLUMNS = ".sheet";
+const COLUMNS = "form.upload .pick";
 const REVIEW = "#decision";
 const RESULT = "#receipts";
 const PUBLISH = "form[action$='/publish'] button";
@@ -164,14 +164,16 @@ const steps = {
 			await seeProgress(scene, editor, "reading");
 		});
 		await see(editor, "columns", COLUMNS);
-		await shows(editor, "Zeta", "label[for=use-5]");
+		await shows(editor, "Zeta", "#name-5");
 		await shows(editor, "weather", "#question-5");
 		assert(await editor.count("a[href='#date_order']") > 0, "no warning about the dates");
-		await editor.select("#use-5", "keyword");
+		await editor.press("[name=use-5][value=more]");
+		await editor.select("[name=more-5]", "keyword");
 		await editor.select("#date_order", "day-first");
-		await editor.follow("button[value=columns]");
-		await see(editor, "columns-corrected", COLUMNS);
-		assert.equal(await editor.count("a[href='#date_order'], a[href^='#question-']"), 0, "a warning remains");
+		await editor.follow(TO_REVIEW);
+		await editor.follow(".steps a[href$='/columns']");
+		await see(editor, "columns-corrected", "form.upload");
+		assert.equal(await editor.count("a[href='#date_order'], .column-doubtful"), 0, "a warning remains");
 		await editor.follow(TO_REVIEW);
 	},
 
@@ -222,7 +224,7 @@ const steps = {
 	async "withdrawing more than 20% needs the number"({ site, approver, see }) {
 		await openUpload(approver);
 		await approver.upload(site.file("inventory.csv", INVENTORY));
-		assert.equal(await approver.count("#use-5"), 0, "the choice was not remembered");
+		assert.equal(await approver.count("[name=use-5]"), 0, "the choice was not remembered");
 		await approver.follow("button[value='take missing']");
 		await approver.follow(PUBLISH);
 		await see(approver, "review-number-error", "#number[aria-invalid=true]");

@@ -95,6 +95,16 @@ class User {
 		await this.submit("#file");
 	}
 
+	/** Pass the steps of an upload with their preselected answers.  The rows are datasets. */
+	async passSteps() {
+		await this.page.waitForURL((url) => /\/drafts\/\w+(\/columns)?$/.test(url.pathname));
+		if (this.page.url().endsWith("step=rows")) await this.press("[name=rows][value=dataset]");
+		while (this.page.url().includes("/columns")) {
+			await this.follow(".upload-bar .primary");
+			await this.page.waitForURL((url) => !url.pathname.endsWith("/reading"));
+		}
+	}
+
 	/** Set a password on the invitation page. @param {string} password @param {string} repeated */
 	async setPassword(password, repeated = password) {
 		await this.type("#password", password);
@@ -126,6 +136,16 @@ class KeyboardUser extends User {
 
 	/** @param {string} selector */
 	async press(selector) {
+		const group = await this.find(selector).evaluate((input) => input.matches("[type=radio]") && input.name);
+		const selected = `[name='${group}']:checked`;
+		if (group && await this.count(selected) > 0) { // the Tab key reaches only the selected button of a group
+			await this.focus(selected);
+			for (let left = await this.count(`[name='${group}']`); !await this.find(selector).isChecked(); left--) {
+				assert(left > 0, `the arrow keys do not reach ${selector}`);
+				await this.page.keyboard.press("ArrowDown");
+			}
+			return;
+		}
 		const target = await this.focus(selector);
 		await this.page.keyboard.press(await target.evaluate((element) => element.matches("a") ? "Enter" : "Space"));
 	}

@@ -16,8 +16,7 @@ const RESULT = ".result";
 async function prepare(user, editor, file) {
 	await user.page.goto(`${editor}/upload`);
 	await user.upload(file);
-	await user.page.waitForURL((url) => /\/drafts\/\w+(\/columns)?$/.test(url.pathname));
-	if (user.page.url().includes("/columns")) await user.press("button[value=review]");
+	await user.passSteps();
 	await user.find("#decision").waitFor();
 	return user.page.url().replace(/\?.*/, "");
 }

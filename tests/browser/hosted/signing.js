@@ -72,7 +72,18 @@ class Faults extends Scene {
 			multipart: { _token: await this.token(user), file: { name: "wells.csv", mimeType: "text/csv", buffer } },
 			failOnStatusCode: true,
 		});
-		while (reply.url().includes("/reading")) reply = await request.get(reply.url()); // the editor delays each reply
+		const settle = async () => {
+			while (reply.url().includes("/reading")) reply = await request.get(reply.url()); // the editor delays each reply
+		};
+		await settle();
+		if (reply.url().endsWith("step=rows")) {
+			reply = await request.post(reply.url().replace(/\?.*/, ""), {
+				headers: { Origin: new URL(this.editor).origin },
+				form: { _token: await this.token(user), rows: "dataset" },
+				failOnStatusCode: true,
+			});
+			await settle();
+		}
 		const draft = reply.url().replace(/\/columns.*/, "");
 		await user.page.goto(draft);
 		return draft;

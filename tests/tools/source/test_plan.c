@@ -108,6 +108,10 @@ static const struct rule {
 	{"doubtful rows are asked",
 	 .file = "{'columns':[" TITLE "],'rows':{'headings':'dataset','doubt':'data'}}",
 	 .has = "'name':'rows:'", .lacks = "'rows':'dataset'"},
+	{"a reviewer answers a column that is said to decide", .answers = "{'holds':{'c':true}}",
+	 .file = FILE_WITH(ACCESS), .is_reviewed = true, .has = "value:C=Paid"},
+	{"a draft's rows do not reach a saved source", .stored = TITLES, "{'rows':'file'}",
+	 .is_reviewed = true, .lacks = "'rows'"},
 	{"clear rows are stored", .file = "{'columns':[" TITLE "],'rows':{'headings':'dataset'}}",
 	 .has = "'rows':'dataset'", .lacks = "rows:'"},
 

@@ -206,6 +206,24 @@ int editor_form_saved_set_default(struct editor_request *request, struct catalog
 	return r;
 }
 
+struct catalog_value *editor_form_saved_terms(const struct editor_request *request)
+{
+	struct catalog_value *saved, *all = catalog_map_new();
+	int r = load(request->editor, &saved, &(struct node_error){0});
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(saved); i++) {
+		const char *name;
+		struct catalog_value *terms = catalog_terms_read(catalog_value_at(saved, i, &name));
+
+		if (catalog_value_get_bool(terms, "custom"))
+			catalog_value_free(terms);
+		else
+			catalog_map_named(&all, name, terms);
+	}
+	catalog_value_free(saved);
+	return all;
+}
+
 static int add_list(struct editor_request *request, bool has_statements, struct node_error *error)
 {
 	struct node_view *list = node_view_list(request->view, "saved_terms");

@@ -28,6 +28,10 @@ int editor_form_saved_keep(struct editor_request *request, const struct catalog_
  * or "none".  *settings is a map of catalog/base/map.h. */
 int editor_form_saved_set_default(struct editor_request *request, struct catalog_value **settings);
 
+/* A map from each name to its terms (catalog/vocabulary/terms.h), without those that have a custom
+ * policy.  The caller owns it; NULL if it cannot be read. */
+struct catalog_value *editor_form_saved_terms(const struct editor_request *request);
+
 /* Add "saved_terms", a list of {title}, to the view. */
 void editor_form_saved_add(struct editor_request *request);
 

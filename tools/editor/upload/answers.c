@@ -11,10 +11,11 @@
 #include "catalog/model/id.h"
 #include "catalog/reader/core/target.h"
 #include "catalog/vocabulary/reader_language.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/source/description.h"
+#include "node/source/plan.h"
 #include "node/source/shape.h"
 #include "tools/editor/upload/menus.h"
-#include "tools/editor/upload/visibility.h"
 
 #define NAME_BYTES_MAX 255 /* of a sheet, a column's key or a source */
 
@@ -35,6 +36,11 @@ static bool is_date_order(const char *text)
 	return strcmp(text, "day-first") == 0 || strcmp(text, "month-first") == 0;
 }
 
+static bool is_row_kind(const char *text)
+{
+	return catalog_reader_row_kind_named(text) != CATALOG_READER_ROWS_UNSTATED;
+}
+
 static bool is_language(const char *text)
 {
 	char tag[CATALOG_READER_LANGUAGE_BYTES];
@@ -53,7 +59,7 @@ static int refuse(const char *field, struct node_error *error)
 			      "invalid value in the field \"%s\"; go back and correct it", field);
 }
 
-/* A row that was selected in the grid has priority over a typed number; a proposal has not. */
+/* A row that was selected in the menu has priority over a typed number; a proposal has not. */
 static const char *heading_row_of(const struct editor_fields *form)
 {
 	const char *selected = editor_fields_text(form, "headings");
@@ -78,6 +84,7 @@ static int read_settings(const struct editor_fields *form, struct catalog_value 
 			{"encoding", "was-encoding", editor_menus_is_encoding},
 			{"date_order", "was-date_order", is_date_order},
 			{"language", "was-language", is_language},
+			{"rows", "was-rows", is_row_kind},
 			{"source", "was-source", is_name},
 			{"title", "was-title", is_name},
 			{"visibility", "was-visibility", is_name},
@@ -148,6 +155,8 @@ static int read_column(const struct editor_fields *form, size_t i, struct catalo
 	const char *key = field(form, "key", i, "");
 	char target[80];
 
+	if (strcmp(use, "more") == 0)
+		use = field(form, "more", i, "")[0] != '\0' ? field(form, "more", i, "") : was;
 	if (strcmp(use, was) == 0 && strcmp(language, field(form, "was-language", i, "")) == 0)
 		return 0;
 	if (!editor_menus_is_property(use) && strcmp(use, "auto") != 0 &&
@@ -180,8 +189,103 @@ static void drop_missing(const struct editor_fields *form, const char *key,
 		catalog_map_named(columns, key, catalog_value_new_string("none"));
 }
 
-int editor_answers_read(const struct editor_fields *form, struct catalog_value **ret_changes,
-			struct node_error *ret_error)
+/* Set changes[name][key][text].  Takes answer. */
+static void answer_value(struct catalog_value **changes, const char *name, const char *key,
+			 const char *text, struct catalog_value *answer)
+{
+	struct catalog_value *all = *changes != NULL ? catalog_value_take(*changes, name) : NULL;
+
+	if (all == NULL)
+		all = catalog_map_new();
+	node_layout_answer(&all, key, text, answer);
+	catalog_map_value(changes, name, all);
+}
+
+/* Read each checkbox that differs from its earlier state.  The page has only "hold"; the others
+ * are fields of release 0.5.0. */
+static void read_boxes(const struct editor_fields *form, size_t i, struct catalog_value **changes)
+{
+	static const struct {
+		const char *subject, *box, *was, *answer;
+		bool meaning;
+	} boxes[] = {{"key", "hold", "was-hold", "holds", true},
+		     {"value", "public", "was-public", "values", true},
+		     {"value", "private", "was-private", "values", false},
+		     {"cell", "accept", "was-accept", "accepted", true},
+		     {"cell", "refuse", "was-refuse", "accepted", false}};
+
+	for (size_t k = 0; k < sizeof boxes / sizeof *boxes; k++) {
+		const char *subject = field(form, boxes[k].subject, i, NULL);
+		bool is_set = field(form, boxes[k].box, i, "")[0] != '\0';
+
+		if (subject == NULL || is_set == (field(form, boxes[k].was, i, "")[0] != '\0'))
+			continue;
+		if (strcmp(boxes[k].answer, "values") == 0)
+			answer_value(changes, "values", editor_fields_text(form, "was-visibility"),
+				     subject, catalog_value_new_bool(is_set == boxes[k].meaning));
+		else
+			node_layout_answer(changes, boxes[k].answer, subject,
+					   catalog_value_new_bool(is_set == boxes[k].meaning));
+	}
+}
+
+/* The answer of node/source/plan.h for value i; NULL if it is invalid. */
+static struct catalog_value *meaning_of(const struct editor_fields *form, size_t i,
+					const struct catalog_value *saved)
+{
+	const char *word = field(form, "meaning", i, "");
+	const char *licence = editor_fields_text(form, "open-licence");
+	const struct catalog_value *named = catalog_value_get(saved, field(form, "terms", i, ""));
+	struct catalog_value *terms, *trial;
+
+	if (catalog_one_of_words(word, "request listed private none") ||
+	    (strcmp(word, "open") == 0 && licence[0] == '\0'))
+		return catalog_value_new_string(word);
+	if (strcmp(word, "terms") == 0)
+		return named != NULL ? catalog_value_clone(named) : NULL;
+	terms = catalog_map_new();
+	if (strcmp(word, "open") == 0) {
+		catalog_map_text(&terms, "access", word);
+		catalog_map_text(&terms, "licence", licence);
+	} else if (catalog_one_of_words(word, "personal impersonal")) {
+		catalog_map_bool(&terms, "personal_data", strcmp(word, "personal") == 0);
+	} else { /* "permitted" or "prohibited" */
+		node_layout_answer(&terms, "purposes", field(form, "purpose", i, ""),
+				   catalog_value_new_string(word));
+	}
+	trial = catalog_map_new();
+	if (terms == NULL || trial == NULL || catalog_terms_write(trial, terms) != 0 ||
+	    catalog_value_count(trial) == 0)
+		catalog_map_drop(&terms);
+	catalog_value_free(trial);
+	return terms;
+}
+
+static int read_meaning(const struct editor_fields *form, size_t i,
+			const struct catalog_value *saved, struct catalog_value **changes,
+			struct node_error *error)
+{
+	const char *was = field(form, "was-meaning", i, ""), *word = field(form, "meaning", i, was);
+	const char *key = field(form, "column", i, "");
+	bool is_changed = strcmp(word, was) != 0;
+	struct catalog_value *meaning;
+
+	if (strcmp(word, "terms") == 0)
+		is_changed |=
+			strcmp(field(form, "terms", i, ""), field(form, "was-terms", i, "")) != 0;
+	if (strcmp(word, "open") == 0)
+		is_changed |= strcmp(editor_fields_text(form, "open-licence"),
+				     editor_fields_text(form, "was-open-licence")) != 0;
+	if (!is_changed)
+		return 0;
+	if (key[0] == '\0' || !is_name(key) || (meaning = meaning_of(form, i, saved)) == NULL)
+		return refuse("meaning", error);
+	answer_value(changes, "meanings", key, field(form, "text", i, ""), meaning);
+	return 0;
+}
+
+int editor_answers_read(const struct editor_fields *form, const struct catalog_value *saved,
+			struct catalog_value **ret_changes, struct node_error *ret_error)
 {
 	struct catalog_value *changes = catalog_map_new(), *columns = catalog_map_new();
 	int r = read_settings(form, &changes, ret_error);
@@ -189,7 +293,10 @@ int editor_answers_read(const struct editor_fields *form, struct catalog_value *
 
 	if (r == 0)
 		r = read_sheets(form, &changes, ret_error);
-	editor_visibility_read(form, &changes);
+	for (size_t i = 0; r == 0 && i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++)
+		read_boxes(form, i, &changes);
+	for (size_t i = 0; r == 0 && field(form, "column", i, NULL) != NULL; i++)
+		r = read_meaning(form, i, saved, &changes, ret_error);
 	for (size_t i = 0; r == 0 && i < NODE_SOURCE_DESCRIPTION_SCHEMA_MAX; i++)
 		if (field(form, "key", i, NULL) != NULL)
 			r = read_column(form, i, &columns, ret_error);

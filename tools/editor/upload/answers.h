@@ -1,4 +1,4 @@
-/* tools/editor/upload/answers.h - reads the posted form of the columns page. */
+/* tools/editor/upload/answers.h - reads the posted form of any step of an upload. */
 #ifndef TOOLS_EDITOR_UPLOAD_ANSWERS_H
 #define TOOLS_EDITOR_UPLOAD_ANSWERS_H
 
@@ -7,9 +7,10 @@
 #include "tools/editor/http/fields.h"
 
 /* Read the fields that the user changed, as changes for editor_choices_merge().  Each field is
- * posted with its earlier value, so the changes of two users to one draft are combined.  The caller
+ * posted with its earlier value, so the changes of two users to one draft are combined.  saved
+ * maps names to saved terms.  The caller
  * owns *ret_changes.  Returns 0, -EINVAL for a value that the form does not offer, -ENOMEM. */
-int editor_answers_read(const struct editor_fields *form, struct catalog_value **ret_changes,
-			struct node_error *ret_error);
+int editor_answers_read(const struct editor_fields *form, const struct catalog_value *saved,
+			struct catalog_value **ret_changes, struct node_error *ret_error);
 
 #endif

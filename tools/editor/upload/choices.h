@@ -16,9 +16,15 @@
 
 #define EDITOR_CHOICES_NEW "+"
 
-/* A copy of choices with changes, in which null removes a member.  Both may be NULL.  The caller
- * owns the copy; NULL when out of memory. */
+/* A copy of choices with changes, in which null removes a member.  Maps from the third level on
+ * are replaced as a whole.  Both may be NULL.  The caller owns the copy; NULL when out of memory.
+ */
 struct catalog_value *editor_choices_merge(const struct catalog_value *choices,
 					   const struct catalog_value *changes);
+
+/* The answers that keep the proposed row filters of a description when changes give their columns
+ * other targets, from which the planner would propose others.  Owned as above. */
+struct catalog_value *editor_choices_filters(const struct catalog_value *description,
+					     const struct catalog_value *changes);
 
 #endif

@@ -16,12 +16,8 @@
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/menus.h"
 #include "tools/editor/upload/schema.h"
-#include "tools/editor/upload/visibility.h"
 
-#define KEY_BYTES    (CATALOG_HEADING_BYTES_MAX + 1)
-#define GRID_COLUMNS 6 /* unless more are doubtful */
-#define GRID_ROWS    6 /* at least */
-#define ROWS_BELOW   4 /* the heading row */
+#define KEY_BYTES (CATALOG_HEADING_BYTES_MAX + 1)
 
 static const char *key_of(const struct catalog_value *column, char room[KEY_BYTES])
 {
@@ -41,11 +37,6 @@ struct table {
 	struct catalog_value *counts; /* of the columns with each key */
 	bool is_refused;              /* for lack of a title column */
 	bool is_update;               /* of a saved source */
-	struct {
-		const struct catalog_value *column;
-		bool is_doubtful, is_omitted;
-	} grid[NODE_SOURCE_DESCRIPTION_COLUMNS_MAX];
-	size_t grid_count;
 };
 
 static void add_languages(struct node_page *page, struct node_view *parent,
@@ -94,24 +85,18 @@ static bool is_update(const struct catalog_value *description)
 		      "saved") == 0;
 }
 
-/* Whether a list of node_layout_changes() has items; true when out of memory. */
-static bool has_changes(const struct catalog_value *description, const char *list)
+static bool has(const struct catalog_value *description, const char *list)
 {
-	struct catalog_value *changes =
-		node_layout_changes(catalog_value_get(description, "layout"), description);
-	bool has = changes == NULL || catalog_value_count(catalog_value_get(changes, list)) > 0;
-
-	catalog_value_free(changes);
-	return has;
+	return catalog_value_count(catalog_value_get(description, list)) > 0;
 }
 
 bool editor_columns_has_questions(const struct catalog_value *description)
 {
 	return catalog_value_get_count(description, "unclear") > 0 ||
-	       (catalog_value_count(catalog_value_get(description, "columns")) > 0 &&
+	       (has(description, "columns") &&
 		(!is_update(description) || count_doubts(description) > 0 ||
-		 catalog_value_count(catalog_value_get(description, "gone")) > 0 ||
-		 has_changes(description, "new_values") || has_changes(description, "new_sheets")));
+		 has(description, "gone") || editor_description_asks(description, "value") ||
+		 has(description, "new_sheets")));
 }
 
 static const char *target_of(const struct table *table, const struct catalog_value *column)
@@ -124,8 +109,25 @@ static const char *target_of(const struct table *table, const struct catalog_val
 		       : catalog_value_get_text(column, "target");
 }
 
-static struct node_view *add_column(const struct table *table, struct node_view *parent,
-				    const struct catalog_value *column, size_t i)
+/* The group in which the page shows a column; see upload-picks.html. */
+static const char *place_of(const struct table *table, const struct catalog_value *column)
+{
+	const char *doubt = doubt_of(table->description, column),
+		   *target = target_of(table, column);
+	bool is_omitted = strcmp(target, "omit") == 0;
+
+	if (is_omitted && !table->is_update && catalog_value_get_bool(column, "names") &&
+	    has(column, "samples"))
+		return "private";
+	if (doubt[0] != '\0')
+		return "doubtful";
+	if (!has(column, "samples") && strcmp(target, "title") != 0)
+		return "none";
+	return is_omitted ? "private" : "public";
+}
+
+static void add_column(const struct table *table, struct node_view *view,
+		       const struct catalog_value *column, size_t i)
 {
 	const struct catalog_value *samples = catalog_value_get(column, "samples");
 	char room[KEY_BYTES], property[80];
@@ -134,13 +136,15 @@ static struct node_view *add_column(const struct table *table, struct node_view 
 	const char *replaced = catalog_value_get_text(table->replacements, key);
 	const char *old =
 		catalog_value_get_text(catalog_value_get(table->description, "replaced"), key);
-	struct node_view *view = node_view_map(parent, NULL), *list;
+	const char *likely = catalog_value_get_text(column, "recognised");
+	bool decides = editor_description_find(table->description, "deciding", "key", key) != NULL;
+	struct node_view *list;
 	size_t len = strcmp(replaced, "visibility") != 0 ? strcspn(replaced, "@") : 0;
 	struct catalog_value *language =
 		replaced[len] == '@' ? catalog_value_new_string(replaced + len + 1) : NULL;
 	bool is_open = strcmp(doubt, "filled") == 0 && strcmp(target, "omit") == 0;
 
-	node_view_copy(view, column, "name sheet order hidden");
+	node_view_copy(view, column, "name sheet order hidden names more_values");
 	node_view_print(view, "index", "%zu", i);
 	node_view_text(view, "key", key);
 	/* The reader accepts a doubtful title column once the user has confirmed it. */
@@ -159,119 +163,29 @@ static struct node_view *add_column(const struct table *table, struct node_view 
 	node_view_flag(view, "gives_terms", catalog_reader_target_gives_terms(target));
 	node_view_text(view, "target", is_open && len == 0 ? "" : target);
 	node_view_text(view, "doubt", doubt);
-	node_view_flag(view, "asks",
-		       doubt[0] != '\0' && strcmp(doubt, "dates") != 0 &&
-			       (table->is_update || catalog_value_get(column, "position") == NULL));
+	node_view_text(view, "place", place_of(table, column));
+	node_view_flag(view, "decides", decides);
+	node_view_flag(view, "is_again", /* in another sheet */
+		       editor_description_column(table->description, key) != column);
+	node_view_flag(view, "groups_rows",
+		       strcmp(key, catalog_value_get_text(table->layout, "group")) == 0);
+	node_view_flag(view, "replaces_visibility", strcmp(replaced, "visibility") == 0);
 	node_view_flag(view, "chosen", catalog_value_get_text(table->chosen, key)[0] != '\0');
 	node_view_flag(view, "shared", catalog_value_get_count(table->counts, key) > 1);
 	list = node_view_list(view, "samples");
 	for (size_t k = 0; k < catalog_value_count(samples); k++)
 		node_view_text(list, NULL, catalog_value_text(catalog_value_at(samples, k, NULL)));
-	editor_menus_add_properties(table->page, view, target);
+	if (strcmp(target, "omit") != 0)
+		likely = target;
+	if (editor_menus_is_property(likely)) {
+		node_view_text(list = node_view_map(view, "likely"), "value", likely);
+		node_view_flag(list, "selected", likely == target);
+		editor_menus_add_label(table->page, list, likely);
+	}
 	if (editor_menus_is_text(target))
 		add_languages(table->page, view,
 			      language != NULL ? language : catalog_value_get(column, "language"));
 	catalog_value_free(language);
-	return view;
-}
-
-/* The row that follows *line, which becomes its number; NULL after the last.  The keys of the map
- * are sorted as text. */
-static const struct catalog_value *next_row(const struct catalog_value *top, const char **line)
-{
-	const struct catalog_value *next = NULL;
-	uint64_t after = strtoull(*line, NULL, 10);
-
-	for (size_t i = 0; i < catalog_value_count(top); i++) {
-		const char *key;
-		const struct catalog_value *row = catalog_value_at(top, i, &key);
-		uint64_t number = strtoull(key, NULL, 10);
-
-		if (number > after && (next == NULL || number < strtoull(*line, NULL, 10))) {
-			next = row;
-			*line = key;
-		}
-	}
-	return next;
-}
-
-/* The top of the sheet, for the columns of the grid. */
-static void add_rows(const struct table *table)
-{
-	const struct catalog_value *top = catalog_value_get(table->description, "top");
-	uint64_t heading = catalog_value_get_count(table->description, "heading_row");
-	struct node_view *rows = node_view_list(table->page->view, "rows");
-	const struct catalog_value *row;
-	const char *line = "0";
-
-	for (size_t i = 0, below = 0;
-	     (i < GRID_ROWS || below < ROWS_BELOW) && (row = next_row(top, &line)) != NULL; i++) {
-		struct node_view *view = node_view_map(rows, NULL),
-				 *cells = node_view_list(view, "cells");
-
-		below += strtoull(line, NULL, 10) > heading;
-		node_view_text(view, "line", line);
-		node_view_flag(view, "is_heading", strtoull(line, NULL, 10) == heading);
-		for (size_t k = 0; k < table->grid_count; k++) {
-			uint64_t at =
-				catalog_value_get_count(table->grid[k].column, "position") - 1;
-
-			view = node_view_map(cells, NULL);
-			node_view_text(view, "text",
-				       at < catalog_value_count(row)
-					       ? catalog_value_text(catalog_value_at(row, at, NULL))
-					       : "");
-			node_view_flag(view, "is_doubtful", table->grid[k].is_doubtful);
-			node_view_flag(view, "is_omitted", table->grid[k].is_omitted);
-		}
-	}
-}
-
-enum rank { TITLE, DOUBTFUL, SETTLED, EMPTY };
-
-static enum rank rank_of(const struct table *table, const struct catalog_value *column)
-{
-	if (strcmp(target_of(table, column), "title") == 0)
-		return TITLE;
-	if (doubt_of(table->description, column)[0] != '\0')
-		return DOUBTFUL;
-	return catalog_value_count(catalog_value_get(column, "samples")) > 0 ? SETTLED : EMPTY;
-}
-
-/* The grid has the title, the doubtful columns and the first of the others. */
-static void place_columns(struct table *table)
-{
-	const struct catalog_value *columns = catalog_value_get(table->description, "columns");
-	struct node_view *list = node_view_list(table->page->view, "columns");
-	int64_t folded = 0;
-
-	for (enum rank rank = TITLE; rank <= EMPTY; rank++) {
-		for (size_t i = 0; i < catalog_value_count(columns); i++) {
-			const struct catalog_value *column = catalog_value_at(columns, i, NULL);
-			bool in_grid = catalog_value_get_count(column, "position") > 0 &&
-				       (rank < SETTLED ||
-					(rank == SETTLED && table->grid_count < GRID_COLUMNS));
-			bool is_doubtful = doubt_of(table->description, column)[0] != '\0';
-			struct node_view *view;
-
-			if (rank_of(table, column) != rank)
-				continue;
-			view = add_column(table, list, column, i);
-			node_view_text(view, "place",
-				       in_grid         ? "grid"
-				       : rank == EMPTY ? "none"
-						       : "fold");
-			folded += !in_grid && rank != EMPTY && !is_doubtful;
-			if (!in_grid)
-				continue;
-			table->grid[table->grid_count].column = column;
-			table->grid[table->grid_count].is_doubtful = is_doubtful;
-			table->grid[table->grid_count++].is_omitted =
-				!is_doubtful && strcmp(target_of(table, column), "omit") == 0;
-		}
-	}
-	node_view_count(table->page->view, "folded", folded);
-	node_view_flag(table->page->view, "has_grid", table->grid_count > 0);
 }
 
 static void add_columns(struct node_page *page, const struct catalog_value *description,
@@ -287,6 +201,8 @@ static void add_columns(struct node_page *page, const struct catalog_value *desc
 		.counts = catalog_value_new_map(),
 		.is_refused = strcmp(catalog_value_get_text(description, "problem"), "title") == 0,
 		.is_update = is_update(description)};
+	struct catalog_value *places = catalog_map_new();
+	struct node_view *list = node_view_list(page->view, "columns");
 	char room[KEY_BYTES];
 
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
@@ -296,25 +212,35 @@ static void add_columns(struct node_page *page, const struct catalog_value *desc
 			&table.counts, key,
 			catalog_value_new_int(catalog_value_get_int(table.counts, key, 0) + 1));
 	}
-	place_columns(&table);
-	add_rows(&table);
-	node_view_count(page->view, "doubts",
-			table.is_update ? (int64_t)count_doubts(description) : 0);
-	if (table.counts == NULL)
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const char *place = place_of(&table, catalog_value_at(columns, i, NULL));
+
+		add_column(&table, node_view_map(list, NULL), catalog_value_at(columns, i, NULL),
+			   i);
+		catalog_map_count(&places, place, catalog_value_get_count(places, place) + 1);
+	}
+	list = node_view_map(page->view, "places");
+	node_view_count(list, "doubtful", catalog_value_get_int(places, "doubtful", 0));
+	node_view_count(list, "private", catalog_value_get_int(places, "private", 0));
+	node_view_count(list, "public", catalog_value_get_int(places, "public", 0));
+	editor_menus_add_properties(page, page->view);
+	if (table.counts == NULL || places == NULL)
 		node_view_fail(page->view);
 	catalog_value_free(table.counts);
+	catalog_value_free(places);
 }
 
-/* Whether a column without known gaps has one of these targets. */
-static bool gives(const struct catalog_value *description, const char *targets)
+/* Whether a column without known gaps gives licences. */
+static bool gives_licences(const struct catalog_value *description)
 {
 	const struct catalog_value *columns = catalog_value_get(description, "columns");
 
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
 
-		if (catalog_one_of_words(catalog_value_get_text(column, "target"), targets) &&
-		    catalog_value_count(catalog_value_get(column, "samples")) > 0 &&
+		if (catalog_one_of_words(catalog_value_get_text(column, "target"),
+					 "license distribution.license") &&
+		    has(column, "samples") &&
 		    catalog_values_find(catalog_value_get(column, "values"), "value", "") == NULL)
 			return true;
 	}
@@ -354,18 +280,8 @@ static void add_absences(struct node_view *parent, const struct catalog_value *d
 								   gone, i, NULL))));
 	node_view_flag(parent, "is_answered",
 		       answered > 0 && answered == catalog_value_count(missing));
-	node_view_flag(
-		parent, "asks_defaults",
-		catalog_value_get(catalog_value_get(description, "choices"), "defaults") != NULL ||
-			!gives(description, "license distribution.license") ||
-			!gives(description, "contact contact.email contact.phone contact.url"));
-	node_view_flag(parent, "has_new_sheets", has_changes(description, "new_sheets"));
-	node_view_flag(parent, "asks_visibility",
-		       has_changes(description, "new_values") ||
-			       catalog_values_find(missing, "role", "visibility") != NULL ||
-			       (!is_update(description) &&
-				(catalog_value_get(layout, "visibility") != NULL ||
-				 catalog_value_get(layout, "holds") != NULL)));
+	node_view_flag(parent, "lacks_licence", !gives_licences(description));
+	node_view_flag(parent, "has_new_sheets", has(description, "new_sheets"));
 }
 
 /* A title is followed by the name if an earlier source has the same title. */
@@ -405,7 +321,6 @@ static void add_source(struct node_view *parent, const struct catalog_value *des
 				      catalog_value_get_text(source, "choice")) == 0);
 	}
 	add_absences(parent, description);
-	editor_visibility_add(parent, description);
 }
 
 static void add_sheets(struct node_view *settings, const struct catalog_value *description,
@@ -427,27 +342,6 @@ static void add_sheets(struct node_view *settings, const struct catalog_value *d
 		node_view_flag(view, "selected",
 			       several != NULL ? catalog_values_contain_text(several, name)
 					       : strcmp(name, one) == 0);
-	}
-}
-
-/* The columns by which rows can be grouped. */
-static void add_groups(struct node_view *settings, const struct catalog_value *description,
-		       const struct catalog_value *layout)
-{
-	const struct catalog_value *columns = catalog_value_get(description, "columns");
-	struct node_view *list = node_view_list(settings, "groups");
-
-	for (size_t i = 0; i < catalog_value_count(columns); i++) {
-		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
-		const char *key = catalog_value_get_text(column, "key");
-		struct node_view *view;
-
-		if (catalog_values_find(columns, "key", key) != column)
-			continue; /* the same column in another sheet */
-		view = node_view_map(list, NULL);
-		node_view_copy(view, column, "name key");
-		node_view_flag(view, "selected",
-			       strcmp(key, catalog_value_get_text(layout, "group")) == 0);
 	}
 }
 
@@ -477,21 +371,14 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 	node_view_flag(settings, "has_encoding",
 		       catalog_value_get(description, "encoding") != NULL ||
 			       catalog_value_get(layout, "encoding") != NULL);
-	node_view_flag(settings, "has_row_field",
-		       strcmp(catalog_value_get_text(layout, "heading_row"), "none") != 0 ||
-			       catalog_value_count(catalog_value_get(description, "columns")) == 0);
 	node_view_flag(page->view, "opens_settings",
-		       (!is_update(description) && !is_contract) ||
-			       has_changes(description, "new_sheets") ||
-			       catalog_value_count(catalog_value_get(description, "columns")) == 0);
+		       has(description, "new_sheets") || !has(description, "columns"));
 	node_view_flag(page->view, "retries",
 		       problem[0] != '\0' &&
 			       !catalog_one_of_words(problem, "title missing undecided"));
 	add_languages(page, settings, catalog_value_get(layout, "language"));
 	editor_menus_add_encodings(page, settings, catalog_value_get_text(layout, "encoding"));
 	add_sheets(settings, description, layout);
-	if (is_contract)
-		return;
-	add_groups(settings, description, layout);
-	add_columns(page, description, choices);
+	if (!is_contract)
+		add_columns(page, description, choices);
 }

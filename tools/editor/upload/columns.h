@@ -1,4 +1,4 @@
-/* tools/editor/upload/columns.h - the data of the columns page. */
+/* tools/editor/upload/columns.h - the data of the columns step, and of the file settings. */
 #ifndef TOOLS_EDITOR_UPLOAD_COLUMNS_H
 #define TOOLS_EDITOR_UPLOAD_COLUMNS_H
 

@@ -21,6 +21,11 @@ const struct catalog_value *editor_description_column(const struct catalog_value
 	return editor_description_find(description, "columns", "key", key);
 }
 
+bool editor_description_asks(const struct catalog_value *description, const char *kind)
+{
+	return editor_description_find(description, "questions", "kind", kind) != NULL;
+}
+
 bool editor_description_has_values(const struct catalog_value *description, const char *key)
 {
 	const struct catalog_value *columns = catalog_value_get(description, "columns");

@@ -7,6 +7,7 @@
  *   sources            [{name, title, prefix, adopts}] that the user can select
  *   similar            one of them whose columns resemble those of a new source
  *   layout, marks, ... the members of the plan; see node/source/plan.h
+ *   rows               the row check, only for a new source
  *   detected           the encoding, unless the user chose one
  *   choices            those with which the file was read (choices.h)
  *   problem, detail    if no plan was made: a kind (see reading.c), and the English message
@@ -24,6 +25,9 @@ const struct catalog_value *editor_description_find(const struct catalog_value *
 						    const char *text);
 const struct catalog_value *editor_description_column(const struct catalog_value *description,
 						      const char *key);
+
+/* Whether the plan has an open question of a kind (node/source/question.h). */
+bool editor_description_asks(const struct catalog_value *description, const char *kind);
 
 /* Whether a column with this key has a value in any sheet. */
 bool editor_description_has_values(const struct catalog_value *description, const char *key);

@@ -148,6 +148,11 @@ int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *
 
 		/* The reading that follows finds out whether a missing column stops it. */
 		catalog_value_free(catalog_value_take(plan, "missing"));
+		/* Only this reading checks the rows, because the next one has a closed layout. */
+		if (origin->source == NULL && catalog_value_get(pass->description, "rows") != NULL)
+			catalog_map_value(
+				&before, "rows",
+				catalog_value_clone(catalog_value_get(pass->description, "rows")));
 		*findings = before != NULL ? editor_choices_merge(before, plan) : NULL;
 		catalog_value_free(before);
 	}

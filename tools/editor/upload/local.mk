@@ -1,4 +1,5 @@
 libeditor_a_SOURCES += \
+	%D%/access.c %D%/access.h \
 	%D%/answers.c %D%/answers.h \
 	%D%/choices.c %D%/choices.h \
 	%D%/columns.c %D%/columns.h \
@@ -12,6 +13,6 @@ libeditor_a_SOURCES += \
 	%D%/pass.c %D%/pass.h \
 	%D%/queue.c %D%/queue.h \
 	%D%/reading.c %D%/reading.h \
+	%D%/rows.c %D%/rows.h \
 	%D%/schema.c %D%/schema.h \
-	%D%/source.c %D%/source.h \
-	%D%/visibility.c %D%/visibility.h
+	%D%/source.c %D%/source.h

@@ -163,10 +163,9 @@ static enum group group_of(const struct catalog_reader_property *property)
 	return strcmp(property->name, "type") == 0 ? BASIC : type_groups[property->origin->type];
 }
 
-void editor_menus_add_properties(const struct node_page *page, struct node_view *view,
-				 const char *current)
+void editor_menus_add_properties(const struct node_page *page, struct node_view *view)
 {
-	struct node_view *groups = node_view_list(view, "groups");
+	struct node_view *groups = node_view_list(view, "menu");
 
 	for (enum group i = BASIC; i < GROUPS; i++) {
 		struct node_view *group = node_view_map(groups, NULL), *options;
@@ -177,7 +176,7 @@ void editor_menus_add_properties(const struct node_page *page, struct node_view 
 		     property->name != NULL; property++)
 			if (group_of(property) == i)
 				editor_menus_add_label(page,
-						       add_option(options, property->name, current),
+						       add_option(options, property->name, ""),
 						       property->name);
 	}
 }

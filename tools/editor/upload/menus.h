@@ -4,10 +4,9 @@
 
 #include "node/http/page/page.h"
 
-/* Add "groups", a list of {label, options: [{value, label, selected}]}, with every property that a
+/* Add "menu", a list of {label, options: [{value, label}]}, with every property that a
  * column can have. */
-void editor_menus_add_properties(const struct node_page *page, struct node_view *view,
-				 const char *current);
+void editor_menus_add_properties(const struct node_page *page, struct node_view *view);
 
 /* Add "encodings", a list of {value, label, selected}. */
 void editor_menus_add_encodings(const struct node_page *page, struct node_view *view,

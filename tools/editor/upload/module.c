@@ -5,10 +5,13 @@
 #include <unistd.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "tools/editor/account/gate.h"
+#include "tools/editor/form/saved.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/upload/access.h"
 #include "tools/editor/upload/defaults.h"
 #include "tools/editor/upload/answers.h"
 #include "tools/editor/upload/choices.h"
@@ -16,6 +19,7 @@
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/queue.h"
 #include "tools/editor/upload/reading.h"
+#include "tools/editor/upload/rows.h"
 #include "tools/editor/workbook/import.h"
 
 #define WAIT_MS   2000 /* for a reading to end, before its progress is shown */
@@ -169,14 +173,32 @@ static bool has_columns(const struct upload *upload)
 	return catalog_value_count(catalog_value_get(upload->description, "columns")) > 0;
 }
 
-/* Go to the page that follows a reading.  next is "review", "columns", or "" after an upload. */
+/* Whether the upload has the steps "rows", "columns" and "access".  Others have only "columns". */
+static bool is_first(const struct upload *upload)
+{
+	return upload->is_described && upload->draft.kind == EDITOR_DRAFT_UPLOAD &&
+	       catalog_value_get(upload->description, "rows") != NULL;
+}
+
+/* Go to the page that follows a reading.  next is a step, "review", or "" after an upload. "result"
+ * is the review, unless new meanings give a warning. */
 static int go_on(struct editor_request *request, const struct upload *upload, const char *next)
 {
-	if (upload->draft.state == EDITOR_DRAFT_PREPARING || strcmp(next, "columns") == 0 ||
-	    (strcmp(next, "review") != 0 && editor_columns_has_questions(upload->description)))
-		return editor_response_redirect(request, NULL, "/drafts/%s/columns",
-						upload->draft.id);
-	return editor_response_redirect(request, NULL, "/drafts/%s", upload->draft.id);
+	const char *id = upload->draft.id;
+
+	if (is_first(upload) && (next[0] == '\0' || strcmp(next, "rows") == 0 ||
+				 editor_description_asks(upload->description, "rows")))
+		next = "rows";
+	else if (upload->draft.state == EDITOR_DRAFT_PREPARING || strcmp(next, "rows") == 0 ||
+		 (next[0] == '\0' && editor_columns_has_questions(upload->description)))
+		next = "columns";
+	else if (strcmp(next, "result") == 0 &&
+		 editor_access_add_result(drafts_of(request), id, NULL))
+		next = "access";
+	return is_editable(upload) && catalog_one_of_words(next, "rows columns access")
+		       ? editor_response_redirect(request, NULL, "/drafts/%s/columns?step=%s", id,
+						  next)
+		       : editor_response_redirect(request, NULL, "/drafts/%s", id);
 }
 
 static int show_progress(struct editor_request *request,
@@ -208,6 +230,33 @@ static int show_reading(struct editor_request *request)
 	return r;
 }
 
+static int show_step(struct editor_request *request, const struct upload *upload, const char *step)
+{
+	const struct catalog_value *description = upload->is_described ? upload->description : NULL;
+	const char *title =
+		has_columns(upload) ? NODE_WORDS("Check the columns") : NODE_WORDS("File settings");
+
+	if (is_first(upload) &&
+	    (strcmp(step, "rows") == 0 || editor_description_asks(description, "rows"))) {
+		step = "rows";
+		title = NODE_WORDS("What is one row in this file?");
+	} else if (strcmp(step, "access") == 0 && catalog_value_get(description, "top") != NULL &&
+		   upload->draft.state != EDITOR_DRAFT_PREPARING) {
+		title = NODE_WORDS("Who can get the data?");
+		(void)editor_access_add_result(drafts_of(request), upload->draft.id, request->view);
+	} else {
+		step = "columns";
+	}
+	node_view_text(request->view, "step", step);
+	node_view_flag(request->view, "is_new_table", is_first(upload));
+	node_view_flag(request->view, "interrupted", !upload->is_described);
+	editor_rows_add(request->view, description);
+	editor_columns_add(&request->page, description, upload->choices);
+	editor_access_add(request, description, strcmp(step, "access") == 0);
+	editor_defaults_add(request, catalog_value_get(upload->choices, "defaults"));
+	return editor_response_page(request, "upload-columns", title);
+}
+
 static int show_columns(struct editor_request *request)
 {
 	struct upload upload;
@@ -217,26 +266,22 @@ static int show_columns(struct editor_request *request)
 		return editor_response_redirect(request, NULL, "/drafts/%s/reading?next=columns",
 						request->segment);
 	r = open_upload(request, &upload);
-	if (r == 0 && !is_editable(&upload)) {
-		r = go_on(request, &upload, "review");
-	} else if (r == 0) {
-		node_view_flag(request->view, "interrupted", !upload.is_described);
-		editor_columns_add(&request->page, upload.is_described ? upload.description : NULL,
-				   upload.choices);
-		editor_defaults_add(request, catalog_value_get(upload.choices, "defaults"));
-		r = editor_response_page(request, "upload-columns",
-					 has_columns(&upload) ? NODE_WORDS("Check the columns")
-							      : NODE_WORDS("File settings"));
-	}
+	if (r == 0)
+		r = is_editable(&upload)
+			    ? show_step(request, &upload, editor_request_query(request, "step"))
+			    : go_on(request, &upload, "review");
 	close_upload(&upload);
 	return r;
 }
 
-/* Whether other cells are to be read. */
-static bool changes_table(const struct catalog_value *changes)
+/* Whether other cells are to be read.  Confirming that there is no heading row changes none. */
+static bool changes_table(const struct upload *upload, const struct catalog_value *changes)
 {
 	return catalog_value_get(changes, "sheets") != NULL ||
-	       catalog_value_get(changes, "heading_row") != NULL;
+	       (catalog_value_get(changes, "heading_row") != NULL &&
+		(strcmp(catalog_value_get_text(changes, "heading_row"), "none") != 0 ||
+		 catalog_value_get(upload->description, "heading_row") != NULL ||
+		 !has_columns(upload)));
 }
 
 /* Add the defaults of a new source to *changes, if the user has changed them. */
@@ -263,15 +308,24 @@ static int apply(struct editor_request *request, const struct upload *upload,
 {
 	const struct catalog_value *source = catalog_value_get(upload->description, "source");
 	const struct catalog_value *defaults = catalog_value_get(changes, "defaults");
-	struct catalog_value *choices = editor_choices_merge(upload->choices, changes), *options;
+	struct catalog_value *merged = editor_choices_merge(upload->choices, changes), *options;
+	struct catalog_value *filters = editor_choices_filters(upload->description, changes);
+	struct catalog_value *choices =
+		merged != NULL && filters != NULL ? editor_choices_merge(filters, merged) : NULL;
 	int r;
 
+	catalog_value_free(merged);
+	catalog_value_free(filters);
+	/* The answer about rows belongs to the cells that were shown. */
+	if (choices != NULL && (changes_table(upload, changes) ||
+				strcmp(catalog_value_get_text(choices, "rows"), "data") == 0))
+		catalog_value_free(catalog_value_take(choices, "rows"));
 	if (catalog_value_count(defaults) > 0) /* they are replaced, not merged */
 		catalog_map_value(&choices, "defaults", catalog_value_clone(defaults));
 	/* The user has accepted the suggested source, unless its rows were not those to be read. */
 	if (strcmp(catalog_value_get_text(source, "state"), "new") != 0 && source != NULL &&
 	    catalog_value_get(upload->description, "problem") == NULL && upload->is_described &&
-	    catalog_value_get(changes, "source") == NULL && !changes_table(changes) &&
+	    catalog_value_get(changes, "source") == NULL && !changes_table(upload, changes) &&
 	    catalog_value_get(changes, "prefix") == NULL)
 		catalog_map_text(&choices, "source", catalog_value_get_text(source, "choice"));
 	/* The suggested prefix is permanent, so it must not follow a change of the name unseen. */
@@ -292,39 +346,59 @@ static int apply(struct editor_request *request, const struct upload *upload,
 	return editor_queue_add(queue, drafts_of(request), upload->draft.id);
 }
 
+/* The step that the user asked for, unless the changes give something that has not been seen. */
+static const char *next_of(const struct editor_request *request, const struct upload *upload,
+			   const struct catalog_value *changes)
+{
+	const char *next = editor_request_field(request, "next");
+	const char *step = editor_request_field(request, "step");
+
+	if (changes_table(upload, changes) || catalog_value_get(changes, "encoding") != NULL ||
+	    catalog_value_get(changes, "source") != NULL ||
+	    (catalog_value_get(changes, "prefix") != NULL &&
+	     catalog_value_get_text(changes, "prefix")[0] == '\0'))
+		return "rows";
+	if (catalog_value_get_text(changes, "visibility")[0] != '\0')
+		return is_first(upload) ? "access" : "columns";
+	if (strcmp(step, "access") == 0 && catalog_value_get(changes, "holds") != NULL)
+		return step;
+	if (catalog_one_of_words(next, "rows columns access"))
+		return next;
+	if (catalog_value_get(changes, "meanings") != NULL)
+		return "result";
+	return upload->is_described ? "review" : "";
+}
+
 static int take_columns(struct editor_request *request)
 {
 	/* Two requests for one draft must not overwrite each other's changes. */
 	static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
-	bool stays = strcmp(editor_request_field(request, "next"), "columns") == 0;
-	struct catalog_value *changes = NULL;
+	struct catalog_value *changes = NULL, *saved = editor_form_saved_terms(request);
 	struct upload upload;
+	bool is_data;
 	int r;
 
 	pthread_mutex_lock(&mutex);
 	r = open_upload(request, &upload);
 	if (r == 0)
-		r = editor_answers_read(&request->form, &changes, &request->error);
+		r = editor_answers_read(&request->form, saved, &changes, &request->error);
 	if (r == 0)
 		r = read_defaults(request, &upload, &changes);
+	is_data = r == 0 && is_first(&upload) && catalog_value_get(changes, "columns") == NULL &&
+		  strcmp(catalog_value_get_text(changes, "rows"), "data") == 0 &&
+		  strcmp(next_of(request, &upload, changes), "rows") != 0;
+	if (is_data)
+		r = editor_rows_describe_data(request, &upload.draft, upload.description);
 	/* Without a change, the plan stays, and the user does not become an author. */
-	if (r == 0 && is_editable(&upload) &&
-	    (catalog_value_count(changes) > 0 || !upload.is_described ||
-	     upload.draft.state == EDITOR_DRAFT_PREPARING))
+	else if (r == 0 && is_editable(&upload) &&
+		 (catalog_value_count(changes) > 0 || !upload.is_described ||
+		  upload.draft.state == EDITOR_DRAFT_PREPARING))
 		r = apply(request, &upload, changes);
 	pthread_mutex_unlock(&mutex);
-	/* These changes give columns or values that the user has not seen. */
-	stays = stays || changes_table(changes) || catalog_value_get(changes, "encoding") != NULL ||
-		catalog_value_get(changes, "source") != NULL ||
-		(catalog_value_get(changes, "prefix") != NULL &&
-		 catalog_value_get_text(changes, "prefix")[0] == '\0') ||
-		catalog_value_get_text(changes, "visibility")[0] != '\0';
-	if (r == 0)
+	if (r == 0 && !is_data)
 		r = editor_response_redirect(request, NULL, "/drafts/%s/reading?next=%s",
-					     upload.draft.id,
-					     stays                 ? "columns"
-					     : upload.is_described ? "review"
-								   : "");
+					     upload.draft.id, next_of(request, &upload, changes));
+	catalog_value_free(saved);
 	catalog_value_free(changes);
 	close_upload(&upload);
 	return r;

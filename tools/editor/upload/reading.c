@@ -57,7 +57,8 @@ static int make_plan(struct editor_pass *pass, const struct catalog_value *sourc
 		catalog_value_free(changes);
 		return pass->failure;
 	}
-	if (r == 0 && pass->draft->kind == EDITOR_DRAFT_UPLOAD && has_undecided(pass))
+	if (r == 0 && pass->draft->kind == EDITOR_DRAFT_UPLOAD &&
+	    (has_undecided(pass) || editor_description_asks(*findings, "rows")))
 		return UNDECIDED;
 	return r == 0 ? editor_builder_commit(pass->builder, &pass->error) : r;
 }

@@ -28,7 +28,7 @@ static void add_element(struct node_view *view, const struct catalog_value *desc
 	bool is_classified = catalog_value_count(samples) > 1;
 	bool is_undecided = is_new(description, column);
 
-	node_view_copy(view, column, "name key about grant");
+	node_view_copy(view, column, "name key about grant personal");
 	node_view_text(view, "type", catalog_value_text(catalog_value_first(samples)));
 	node_view_text(view, "class",
 		       is_classified ? catalog_value_text(catalog_value_at(samples, 1, NULL)) : "");

@@ -1,0 +1,147 @@
+#include "tools/editor/upload/rows.h"
+
+#include <stdlib.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "catalog/model/columns.h"
+#include "tools/editor/account/gate.h"
+#include "tools/editor/form/history.h"
+#include "tools/editor/form/model.h"
+#include "tools/editor/form/state.h"
+#include "tools/editor/http/response.h"
+
+#define SHOWN_COLUMNS 5
+#define SHOWN_ROWS    4
+
+/* The row that follows *line, which becomes its number; NULL after the last.  The keys of the map
+ * are sorted as text. */
+static const struct catalog_value *next_row(const struct catalog_value *top, uint64_t *line)
+{
+	const struct catalog_value *next = NULL;
+	uint64_t after = *line;
+
+	for (size_t i = 0; i < catalog_value_count(top); i++) {
+		const char *key;
+		const struct catalog_value *row = catalog_value_at(top, i, &key);
+		uint64_t number = strtoull(key, NULL, 10);
+
+		if (number > after && (next == NULL || number < *line)) {
+			next = row;
+			*line = number;
+		}
+	}
+	return next;
+}
+
+/* The first columns of a row, among them the title. */
+static void add_cells(struct node_view *list, const struct catalog_value *columns,
+		      const struct catalog_value *row)
+{
+	const struct catalog_value *title = catalog_values_find(columns, "target", "title");
+
+	for (size_t i = 0, others = title != NULL; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+		uint64_t at = catalog_value_get_count(column, "position");
+		struct node_view *view;
+
+		if (at == 0 || (column != title && others++ >= SHOWN_COLUMNS))
+			continue;
+		view = node_view_map(list, NULL);
+		node_view_copy(view, column, "name");
+		node_view_text(view, "text",
+			       at <= catalog_value_count(row)
+				       ? catalog_value_text(catalog_value_at(row, at - 1, NULL))
+				       : "");
+	}
+}
+
+void editor_rows_add(struct node_view *parent, const struct catalog_value *description)
+{
+	const struct catalog_value *check = catalog_value_get(description, "rows"), *row;
+	const struct catalog_value *layout = catalog_value_get(description, "layout");
+	uint64_t heading = catalog_value_get_count(description, "heading_row"), below = 0;
+	struct node_view *list = node_view_list(parent, "top"), *view;
+
+	for (uint64_t line = 0; (row = next_row(catalog_value_get(description, "top"), &line));) {
+		below += line > heading;
+		view = node_view_map(list, NULL);
+		node_view_print(view, "line", "%llu", (unsigned long long)line);
+		node_view_flag(view, "is_heading", line == heading);
+		node_view_flag(view, "is_first", below == 1);
+		node_view_flag(view, "is_shown", below > 0 && below <= SHOWN_ROWS);
+		add_cells(node_view_list(view, "cells"), catalog_value_get(description, "columns"),
+			  row);
+	}
+	view = node_view_map(parent, "check");
+	node_view_copy(view, check, "headings doubt example");
+	node_view_copy(view, layout, "rows");
+	node_view_flag(view, "is_answered",
+		       catalog_value_get(catalog_value_get(description, "choices"), "rows") !=
+			       NULL);
+	node_view_flag(view, "is_cut", catalog_value_get_count(check, "count") >= 1000);
+	node_view_count(view, "all", catalog_value_get_int(check, "count", 0));
+	node_view_count(view, "titles", catalog_value_get_int(check, "titles", 0));
+}
+
+static struct catalog_value *list_of(int *error, struct catalog_value *item)
+{
+	struct catalog_value *list = catalog_value_new_list();
+
+	catalog_map_push(error, list, item);
+	return list;
+}
+
+int editor_rows_describe_data(struct editor_request *request, const struct editor_draft *draft,
+			      const struct catalog_value *description)
+{
+	const struct catalog_value *columns = catalog_value_get(description, "columns");
+	const char *title =
+		catalog_value_get_text(catalog_value_get(description, "source"), "title");
+	struct catalog_value *names = catalog_value_new_list(), *listing;
+	struct editor_form_state state = {.entry = EDITOR_ENTRY_NONE, .is_new = true};
+	char id[EDITOR_DRAFT_ID_BYTES] = "";
+	int r = 0;
+
+	if (!editor_draft_is_author(draft, request->user.name) &&
+	    request->user.role < EDITOR_ROLE_APPROVER)
+		return editor_response_error(
+			request, 403, NODE_WORDS("You cannot discard this draft"),
+			NODE_WORDS("Only its authors and approvers can discard a draft."));
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+
+		if (catalog_value_get_count(column, "position") > 0)
+			catalog_map_push(
+				&r, names,
+				catalog_map_of("name", catalog_value_clone(
+							       catalog_value_get(column, "name"))));
+	}
+	listing = catalog_map_of(
+		"extra",
+		catalog_map_of(CATALOG_COLUMNS_KEY, list_of(&r, catalog_map_of("columns", names))));
+	catalog_map_value(
+		&listing, "title",
+		catalog_map_of(request->page.words->tag, catalog_value_new_string(title)));
+	state.id = catalog_map_check(&r, catalog_value_new_string(""));
+	state.work = catalog_map_check(
+		&r,
+		listing != NULL ? editor_form_model_new(listing, request->page.words->tag) : NULL);
+	if (r == 0)
+		r = editor_drafts_discard(request->editor->drafts, draft->id, &request->error);
+	if (r == 0) {
+		editor_gate_note(request, "discard", draft->id, draft->title);
+		r = editor_form_state_save(request->editor->drafts, id, request->user.name, &state,
+					   &request->error);
+	}
+	editor_form_state_close(&state);
+	catalog_value_free(listing);
+	if (r != 0)
+		return r;
+	editor_form_history_record(request, EDITOR_DRAFT_FORM, id, "");
+	return editor_response_redirect(
+		request,
+		NODE_WORDS("The file was deleted. Its headings are this dataset's columns."),
+		"/drafts/%s/form", id);
+}
