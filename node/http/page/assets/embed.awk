@@ -25,10 +25,13 @@ FNR == 1 && NAME != last {
 		gsub(/; /, ";")
 		gsub(/: /, ":")
 		gsub(/, /, ",")
+		gsub(/ > /, ">")
+	} else { # the types of expressions
+		gsub(/\/\*\* @type [^*]*\*\/ /, "")
 	}
 	gsub(/\\/, "&&") # as awks differ in what "\\\\" puts there
 	gsub(/"/, "\\\"")
-	printf "\n\t\"%s\\n\"", $0
+	printf "\n\t\"%s%s\"", $0, NAME ~ /style/ && /[{},;]$/ ? "" : "\\n"
 }
 END {
 	if (open)
