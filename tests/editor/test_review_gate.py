@@ -10,7 +10,7 @@ from client import Browser, Page, Site, wait_for
 from runner import run_tests
 from test_portals import ALLOW, Portal
 from test_review import counts, has_button, ids, post, press
-from test_review_rows import control, prepare
+from test_review_rows import prepare
 from test_source_requests import call
 from test_upload import field
 from uploading import listings, meanings, publish, review, settle, upload

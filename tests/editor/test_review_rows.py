@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from client import Browser, Page, Site, Values
 from runner import run_tests, using
 from test_review import counts, finish, has_button, ids, post, press
-from uploading import listings, publish, review, settle, upload
+from uploading import listings, publish, review, upload
 
 SURVEYS = """Identifier,Title,Description,Publish on portal?
 rain,Rainfall,Daily rainfall in each county,yes

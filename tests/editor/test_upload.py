@@ -22,7 +22,8 @@ TABLE = ("Identifier;Title;Issued;Regal;Bemerkung X;Publish\n"
 
 def field(page: Page, heading: str, name: str = "use") -> str:
     """The name of a field of the column with this heading."""
-    return next(one for one in columns(page).all(".column-name") if one.text == heading).attrs["id"].replace("name", name)
+    label = next(one for one in columns(page).all(".column-name") if one.text == heading)
+    return label.attrs["id"].replace("name", name)
 
 
 def value(page: Page, name: str) -> str:
@@ -130,7 +131,8 @@ def test_no_title(amina: Browser) -> None:
         change(page, {field(page, "Foo"): "auto"})
     # A list of people is refused until the user says that its rows are datasets.
     page = upload(amina, "people.csv", b"Name,Phone,Address,Age\nAda,123,Road 1,30\n")
-    assert page.form("/columns").fields["rows"] == "data" and amina.get(page.path.removesuffix("/columns")).path == page.path
+    assert page.form("/columns").fields["rows"] == "data", page
+    assert amina.get(page.path.removesuffix("/columns")).path == page.path
     page = columns(page)
     review(page, {field(page, "Name"): "title"})
 
