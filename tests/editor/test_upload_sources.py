@@ -255,8 +255,7 @@ def test_lost_terms(site: Site, amina: Browser) -> None:
     site.fedcat("publish", site.work / "a.csv", "--source", "a")
     assert sorted(listings(site)) == ["1"]
     table = table.replace(b"\n", b",Restricted\n").replace(b"Zzz,Restricted", b"Zzz,Access rights")
-    page = upload(amina, "a.csv", table)
-    publish(review(page, {"use-4": "accessRights", **meanings(page, {"Restricted": "request"})}))
+    publish(review(upload(amina, "a.csv", table), {"use-4": "accessRights"}))
     assert [(one["accessRights"], one["license"]) for one in listings(site).values()] == [
         (before["accessRights"], before["license"])] * 2
 

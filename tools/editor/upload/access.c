@@ -74,8 +74,8 @@ static void add_column(struct meanings *all, struct node_view *list,
 	bool is_yes_no = purpose[0] != '\0' || strcmp(target, "personal_data") == 0;
 	struct node_view *view = node_view_map(list, NULL);
 
-	if (catalog_value_get(catalog_value_get(all->description, "replaced"), key) != NULL)
-		return; /* it would take over the meanings of the missing column */
+	if (catalog_value_get(catalog_value_get(all->description, "replacements"), key) != NULL)
+		return; /* its preselected target gives its values other meanings */
 	if (all->with_terms == NULL && !is_yes_no)
 		all->with_terms = key;
 	node_view_copy(view, column, "key name");

@@ -44,7 +44,7 @@ static const char *text_in(const struct catalog_value *map, const char *member, 
 	return catalog_value_get_text(catalog_value_get(map, member), key);
 }
 
-/* A stored filter does not depend on targets, and a renamed column takes over the stored one. */
+/* A stored filter does not depend on targets, and a suggested target comes with its own rules. */
 static bool loses_filter(const struct catalog_value *description,
 			 const struct catalog_value *changes, const char *key)
 {
@@ -52,7 +52,7 @@ static bool loses_filter(const struct catalog_value *description,
 	const char *target = text_in(changes, "columns", key);
 
 	return target[0] != '\0' && strcmp(target, "none") != 0 &&
-	       text_in(description, "replaced", key)[0] == '\0' &&
+	       strcmp(target, text_in(description, "replacements", key)) != 0 &&
 	       (strcmp(text_in(description, "source", "state"), "saved") != 0 ||
 		text_in(description, "marks", key)[0] != '\0') &&
 	       (strcmp(text_in(layout, "visibility", "column"), key) == 0 ||
