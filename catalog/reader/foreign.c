@@ -19,7 +19,6 @@ static const struct {
 	const char *begin, *name, *instead;
 } formats[] = {
 	{"TY  - ", "RIS", CITED},
-	{"ID;P", "a SYLK spreadsheet", SHEET},
 	{"TABLE\n0,1", "a Data Interchange Format (DIF) spreadsheet", SHEET},
 	{"TABLE\r\n0,1", "a Data Interchange Format (DIF) spreadsheet", SHEET},
 	{"netcdf ", "ncdump output of a NetCDF file",
@@ -160,6 +159,10 @@ bool catalog_reader_foreign_is(const char *text, struct catalog_reader_error *re
 	for (size_t i = 0; i < COUNT(formats); i++)
 		if (strncasecmp(text, formats[i].begin, strlen(formats[i].begin)) == 0)
 			return tell(ret_error, formats[i].name, formats[i].instead);
+	/* Without a cell or format record, it is a table that begins with "ID;Publisher". */
+	if (strncmp(text, "ID;P", 4) == 0 &&
+	    (strstr(text, "\nC;") != NULL || strstr(text, "\nP;P") != NULL))
+		return tell(ret_error, "a SYLK spreadsheet", SHEET);
 	if (catalog_reader_foreign_is_index(text))
 		return tell(ret_error, "the index of a folder, not a catalogue",
 			    "give the metadata files themselves, or list the datasets in a table");

@@ -66,6 +66,7 @@ static void test_other_formats_are_told_apart(void **state)
 	(void)state;
 	detects("\xef\xbb\xbf<?xml version=\"1.0\"?>\n<!-- a -->\n<rdf:RDF/>",
 		CATALOG_READER_RDFXML);
+	detects("ID;Publisher;Title\r\n1;City;Rain\r\n", CATALOG_READER_CSV);
 	detects("# a comment\n@prefix dcat: <http://www.w3.org/ns/dcat#> .\n",
 		CATALOG_READER_TURTLE);
 	detects("PREFIX dcat: <http://www.w3.org/ns/dcat#>\n", CATALOG_READER_TURTLE);
