@@ -124,6 +124,10 @@ def copy_erased(world: Register) -> None:
         world.add_row(**{name: row.cells[name] for name in ("title", "description", "url")}).needs_answer = True
 
 
+def remark(world: Register) -> None:
+    world.add_row(worker="Do not publish").needs_answer = True
+
+
 def copy_other_source(world: Register) -> None:
     row, path = world.add_row(), world.site.work / "other.csv"
     texts = [row.cells[name] for name in ("title", "description", "url")]
@@ -214,7 +218,8 @@ def change_nothing(_: Register) -> None:
 
 
 DOUBTS: dict[Step, int] = {new_value: 2, reclassify: 2, new_column: 1, lose_column: 1, empty_terms: 1, conflict: 1,
-                           copy_erased: 1, copy_other_source: 1, restore_erased_text: 1, lose_rows: 1, restore: 1}
+                           copy_erased: 1, copy_other_source: 1, remark: 1, restore_erased_text: 1, lose_rows: 1,
+                           restore: 1}
 HARMLESS: list[Step] = [reorder_rows, reorder_columns, save_differently, respell_heading, reword_heading, abbreviate,
                         edit_description, change_nothing]
 

@@ -35,7 +35,7 @@ Key = tuple[str, str, str]  # kind, subject and property, without the spelling o
 class Row:
     cells: Values
     is_present: bool = True
-    needs_answer: bool = False  # it is a copy, or was refused
+    needs_answer: bool = False  # it is a copy, has a remark, or was refused
     is_erased: bool = False
     is_edited: bool = False  # its description must not change without an answer
     restrictions: Values = dataclasses.field(default_factory=dict)  # seen in public, and not lifted since

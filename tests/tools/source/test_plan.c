@@ -374,6 +374,87 @@ static const struct rule {
 	 .notes_empty = true, .has = "'gone':[]"},
 	{"and only if it was published", .stored = LAYOUT("omit", ""), .file = TITLE_ONLY,
 	 .notes_empty = true, .has = "'gone':[]"},
+
+	/* Further limits of the rules above. */
+	{"a migration finds no hidden restriction",
+	 .file = C_WITH("'target':'omit'," ONE("Restricted, ask us", "undecided")),
+	 .is_migrated = true, .lacks = "'holds'"},
+	{"levels make an unknown column decide", .file = C_WITH("'target':'extra'," LEVELS),
+	 .has = "'holds':['c']"},
+	{"but not for adopted listings", .file = C_WITH("'target':'extra'," LEVELS), .adopts = true,
+	 .lacks = "'holds'"},
+	{"nor a column with a property", .file = C_WITH("'target':'keyword'," LEVELS),
+	 .lacks = "'holds'"},
+	{"a check box leaves proposals alone", .answers = "{'values':{'c':{'Paid':true}}}",
+	 .file = C_WITH(RELEASE LEVELS), .has = "'public':['Paid','Public']"},
+	{"a newly classified column is marked", .stored = LAYOUT("extra", ""),
+	 .file = C_WITH("'grant':'extra@x','internal':true,'target':'omit'"),
+	 .has = "'marks':{'c':'new'"},
+	{"a new one is asked about", .stored = TITLES,
+	 .file = C_WITH("'grant':'extra@x','internal':true,'target':'omit'"), .has = "column:C"},
+	{"a release column needs no mark",
+	 .file = C_WITH("'target':'extra','samples':['x'],'release':true"),
+	 .has = "'marks':{'c':''"},
+	{"a guess is marked", .file = FILE_WITH(CLASS), .has = "'c':'guessed'"},
+	{"positions are stored", .file = FILE_WITH(CLASS), .has = "'positions':{'c':1,'t':0}"},
+	{"a salt is kept", .stored = LAYOUT("rights", ",'meanings':{'salt':'pepper'}"),
+	 MEANS("'open'"), .has = "'salt':'pepper'"},
+	{"other answers keep the sheets", .stored = LAYOUT("omit", ",'sheets':['A','B']"), "{}",
+	 .has = "'sheets':['A','B']"},
+	{"a group is answered", .stored = TITLES, "{'group':'t'}", .has = "'group':'t'"},
+	{"a remark is answered", .stored = TITLES, "{'remarks':{'a':'Secret'}}",
+	 .has = "'remarks':{'a':"},
+	{"a draft's bare value is ignored", .stored = TITLES, "{'accepted':{'Paid':true}}",
+	 .lacks = "Paid"},
+	{"a meaning must be a word or terms", .stored = PUBLISHED, MEANS("1")},
+	{"a meaning keeps the visibility column", .stored = VISIBLE, MEANS("'request'"),
+	 .has = "'visibility':{'column':'c'"},
+	{"a new column can get meanings", .stored = TITLES, MEANS("'request'"), FILE_WITH(CLASS),
+	 .has = "'meaning':'request'"},
+	{"an accepted secret still waits",
+	 .stored = LAYOUT("omit",
+			  ",'holds':['c'],'accepted':{'complete':true,'public':['c=Secret']}"),
+	 .file = FILE_WITH(CLASS), .has = "value:C=Secret"},
+	{"but not as visibility",
+	 .stored = LAYOUT("omit", ",'visibility':{'column':'c','public':['Secret']}"),
+	 .file = FILE_WITH(CLASS), .lacks = "value:C=Secret"},
+	{"a repeated heading is no omission", .stored = "{'columns':{'t':'title','t#2':'omit'}}",
+	 .file = TITLE_ONLY, .has = "'unmatched_columns':[]"},
+	{"and is asked by its key", .stored = TITLES, .file = FILE_WITH("'key':'t#2','name':'T'"),
+	 .has = "column:t#2"},
+	{"a new sheet is asked", .stored = LAYOUT("omit", ",'sheet':'A','known_sheets':['A']"),
+	 .file = "{'columns':[" TITLE "],'sheets':[{'name':'A'},{'name':'B'}]}", .has = "column:B"},
+	{"without a file, nothing is asked", .stored = PUBLISHED, .lacks = "'questions'"},
+	{"an ordinary column loses nothing", .stored = LAYOUT("keyword", ""), TARGET("gone"),
+	 .has = "'c':'omit'"},
+	{"a lost fee holds no new rows", .stored = LAYOUT("fee", ""), TARGET("gone"),
+	 .lacks = "'lost'"},
+	{"an unchanged column replaces none",
+	 .stored = "{'columns':{'t':'title','c':'rights','d':'rights'}}",
+	 .file = D_WITH("'samples':['x']"), .has = "'c':'rights'"},
+	{"a successor's values go on waiting",
+	 .stored = LAYOUT("rights", ",'holds':['c'],'accepted':{'complete':true}"),
+	 "{'columns':{'d':'rights'}}", D_WITH(ONE("Paid", "undecided")), .has = "value:D=Paid"},
+	{"a place in a longer file", .stored = PLACED("keyword"),
+	 .file = "{'columns':[" TITLE ",{'key':'d'},{'key':'e'}]}", .is_stopped = true,
+	 .has = "'replaced':{'d':'c'}"},
+	{"meaning outranks place", .stored = PLACED("keyword"),
+	 .file = "{'columns':[" TITLE ",{'key':'d'},{'key':'e','recognised':'keyword'}]}",
+	 .is_stopped = true, .has = "'replaced':{'e':'c'}"},
+	{"only the same place counts", .stored = LAYOUT("keyword", ",'positions':{'t':0,'c':3}"),
+	 .file = D_WITH("'samples':['x']"), .is_stopped = true, .has = "'replaced':{}"},
+	{"one column replaces only one",
+	 .stored = "{'columns':{'t':'title','c':'keyword','e':'keyword@fr'}}",
+	 .file = D_WITH("'recognised':'keyword'"), .is_stopped = true,
+	 .has = "'replaced':{'d':'c'}"},
+	{"an ordinary new column gets no suggestion", .stored = TITLES,
+	 .file = C_WITH("'samples':['x'],'recognised':'keyword'"), .has = "'replacements':{}"},
+	{"a stopped reading shows no gone column", .stored = LAYOUT("keyword", ""),
+	 .file = TITLE_ONLY, .is_stopped = true, .notes_empty = true, .has = "'gone':[]"},
+	{"terms are never just gone", .stored = PUBLISHED, .file = TITLE_ONLY, .notes_empty = true,
+	 .has = "'gone':[]"},
+	{"a review keeps a published column", .stored = PUBLISHED, .file = FILE_WITH(ACCESS),
+	 .is_reviewed = true, .has = "'c':'accessRights'"},
 };
 
 static struct catalog_value *parse(const char *json)
@@ -445,6 +526,23 @@ static void test_rules(void **state)
 	}
 }
 
+static void test_unanswered(void **state)
+{
+	struct catalog_value *layout = parse(DECIDING), *plan;
+	struct catalog_value *result =
+		parse("{'new_columns':['T','N'],'new_values':[{'column':'C','value':'Public'},"
+		      "{'column':'C','value':'Paid'},{'column':'T','value':'Other'}]}");
+
+	(void)state;
+	plan = node_layout_unanswered(layout, result);
+	check(&(struct rule){"columns", .has = "column:N", .lacks = "column:T"}, plan);
+	check(&(struct rule){"values", .has = "value:C=Paid", .lacks = "value:C=Public"}, plan);
+	check(&(struct rule){"a column that no longer decides", .lacks = "value:T"}, plan);
+	catalog_value_free(plan);
+	catalog_value_free(result);
+	catalog_value_free(layout);
+}
+
 static void test_stored_layouts(void **state)
 {
 	static const char *const layouts[] = {
@@ -489,9 +587,9 @@ static void test_restore(void **state)
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(test_rules),
-					   cmocka_unit_test(test_stored_layouts),
-					   cmocka_unit_test(test_restore)};
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_rules), cmocka_unit_test(test_unanswered),
+		cmocka_unit_test(test_stored_layouts), cmocka_unit_test(test_restore)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
