@@ -63,9 +63,9 @@ libnode_a_SOURCES = \
 	%D%/source/description.c %D%/source/description.h \
 	%D%/source/layout.c %D%/source/layout.h \
 	%D%/source/layout_apply.c \
-	%D%/source/layout_stored.c \
-	%D%/source/plan.c %D%/source/plan.h %D%/source/plan_state.h \
-	%D%/source/plan_answers.c %D%/source/plan_changes.c %D%/source/plan_columns.c \
+	%D%/source/layout_codec.c \
+	%D%/source/layout_plan.c %D%/source/plan.h %D%/source/plan_state.h \
+	%D%/source/plan_answers.c %D%/source/layout_changes.c %D%/source/plan_columns.c \
 	%D%/source/match.c %D%/source/match.h \
 	%D%/source/match_finish.c %D%/source/match_state.h \
 	%D%/source/match_group.c %D%/source/match_group.h \

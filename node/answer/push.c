@@ -383,7 +383,7 @@ static int read_as_source(struct lines *lines, struct node_error *error)
 	if (r == 0)
 		r = node_match_finish(match);
 	node_match_free(match);
-	node_layout_options_close(&storage);
+	node_layout_apply_close(&storage);
 	return r;
 }
 

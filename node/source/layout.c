@@ -212,9 +212,9 @@ int node_layout_set_column(struct catalog_value *map, const char *heading, const
 {
 	struct node_layout layout;
 
-	node_layout_decode(map, &layout);
+	node_layout_codec_decode(map, &layout);
 	node_layout_set_target(&layout, node_layout_column(&layout, heading), target);
-	return node_layout_store(&layout, map);
+	return node_layout_codec_store(&layout, map);
 }
 
 int node_layout_keep_meanings(struct catalog_value *map, const struct catalog_value *from)
@@ -222,8 +222,8 @@ int node_layout_keep_meanings(struct catalog_value *map, const struct catalog_va
 	struct node_layout layout, other;
 	int r;
 
-	node_layout_decode(map, &layout);
-	node_layout_decode(from, &other);
+	node_layout_codec_decode(map, &layout);
+	node_layout_codec_decode(from, &other);
 	if (layout.salt[0] == '\0')
 		layout.salt = other.salt;
 	for (const struct node_layout_column *c = other.columns; c != NULL; c = c->next) {
@@ -242,7 +242,7 @@ int node_layout_keep_meanings(struct catalog_value *map, const struct catalog_va
 			node_layout_set_value(&layout, column, *v);
 		}
 	}
-	r = node_layout_store(&layout, map);
+	r = node_layout_codec_store(&layout, map);
 	node_layout_close(&other);
 	return r != 0 ? r : other.error;
 }

@@ -104,14 +104,14 @@ struct node_layout {
 };
 
 /* Decode a map (may be NULL), which must outlive the layout.  Close the layout in any case. */
-void node_layout_decode(const struct catalog_value *map, struct node_layout *layout);
+void node_layout_codec_decode(const struct catalog_value *map, struct node_layout *layout);
 void node_layout_close(struct node_layout *layout);
 
 /* The caller owns the map; NULL when out of memory. */
-struct catalog_value *node_layout_encode(const struct node_layout *layout);
+struct catalog_value *node_layout_codec_encode(const struct node_layout *layout);
 
 /* Write the columns back to the map that was decoded, and close the layout. */
-int node_layout_store(struct node_layout *layout, struct catalog_value *map);
+int node_layout_codec_store(struct node_layout *layout, struct catalog_value *map);
 
 /* Copy a text for the lifetime of the layout. */
 const char *node_layout_copy(struct node_layout *layout, const char *text, size_t len);
@@ -192,6 +192,6 @@ struct node_layout_options {
  * options then borrows from layout and storage.  Close storage even after a failure. */
 int node_layout_apply(const struct catalog_value *layout, struct node_layout_options *storage,
 		      struct catalog_reader_options *options);
-void node_layout_options_close(struct node_layout_options *storage);
+void node_layout_apply_close(struct node_layout_options *storage);
 
 #endif

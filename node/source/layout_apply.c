@@ -71,7 +71,7 @@ static int append_columns(struct catalog_buffer *texts, const struct catalog_val
 	struct node_layout layout;
 	int r;
 
-	node_layout_decode(map, &layout);
+	node_layout_codec_decode(map, &layout);
 	r = layout.error;
 	for (size_t i = 0; r == 0 && i < sizeof parts / sizeof *parts; i++) {
 		for (const struct node_layout_column *c = layout.columns; r == 0 && c != NULL;
@@ -107,7 +107,7 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 	size_t count = catalog_value_count(columns);
 	const char *cursor, *sheets, *known_sheets;
 
-	node_layout_options_close(storage);
+	node_layout_apply_close(storage);
 	storage->maps = calloc(count + 1, sizeof *storage->maps);
 	if (storage->maps == NULL ||
 	    node_shape_join(catalog_value_get(layout, "sheets"), texts) != 0 ||
@@ -149,7 +149,7 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 	return 0;
 }
 
-void node_layout_options_close(struct node_layout_options *storage)
+void node_layout_apply_close(struct node_layout_options *storage)
 {
 	catalog_buffer_close(&storage->texts);
 	free(storage->maps);

@@ -72,8 +72,8 @@ int node_layout_plan(const struct node_plan_input *input, struct catalog_value *
 		     struct node_error *ret_error);
 
 /* Set answers[name][key] in a map of catalog/base/map.h.  Takes value. */
-void node_layout_answer(struct catalog_value **map, const char *name, const char *key,
-			struct catalog_value *value);
+void node_plan_answers_put(struct catalog_value **map, const char *name, const char *key,
+			   struct catalog_value *value);
 
 /* Compare a layout with the description of a file that was read with it:
  *
@@ -91,10 +91,10 @@ struct catalog_value *node_layout_changes(const struct catalog_value *layout,
 
 /* The same without a file, from the stored result of a run.  It has only the `questions` that have
  * not been answered since. */
-struct catalog_value *node_layout_unanswered(const struct catalog_value *layout,
-					     const struct catalog_value *result);
+struct catalog_value *node_layout_changes_unanswered(const struct catalog_value *layout,
+						     const struct catalog_value *result);
 
 /* The member of a listing that a target fills. */
-const char *node_layout_property(const char *target, char room[NODE_LAYOUT_KEY_BYTES]);
+const char *node_plan_columns_property(const char *target, char room[NODE_LAYOUT_KEY_BYTES]);
 
 #endif

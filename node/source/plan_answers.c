@@ -9,8 +9,8 @@
 #include "catalog/vocabulary/terms.h"
 #include "node/source/shape.h"
 
-void node_layout_answer(struct catalog_value **map, const char *name, const char *key,
-			struct catalog_value *value)
+void node_plan_answers_put(struct catalog_value **map, const char *name, const char *key,
+			   struct catalog_value *value)
 {
 	struct catalog_value *part = *map != NULL ? catalog_value_take(*map, name) : NULL;
 
@@ -62,14 +62,14 @@ static void answer_remarks(const struct catalog_value *remarks, struct node_layo
 		const char *id;
 
 		(void)catalog_value_at(remarks, i, &id); /* only for the key */
-		node_layout_answer(&layout->settings, "remarks", id,
-				   catalog_value_new_int(node_layout_remark_sum(
-					   catalog_value_get_text(remarks, id))));
+		node_plan_answers_put(&layout->settings, "remarks", id,
+				      catalog_value_new_int(node_layout_remark_sum(
+					      catalog_value_get_text(remarks, id))));
 		layout->error = layout->settings != NULL ? 0 : -ENOMEM;
 	}
 }
 
-void node_plan_answer_columns(struct node_planner *p)
+void node_plan_answers_columns(struct node_planner *p)
 {
 	const struct catalog_value *columns = catalog_value_get(p->in->answers, "columns");
 	const char *rows = catalog_value_get_text(p->in->answers, "rows");
@@ -97,10 +97,10 @@ void node_plan_answer_columns(struct node_planner *p)
 				       : strcmp(target, "gone") == 0   ? "none"
 								       : target);
 	}
-	node_plan_answer_roles(p);
+	node_plan_answers_roles(p);
 }
 
-void node_plan_answer_roles(struct node_planner *p)
+void node_plan_answers_roles(struct node_planner *p)
 {
 	const struct catalog_value *holds = catalog_value_get(p->in->answers, "holds");
 	const char *key,
@@ -224,7 +224,7 @@ static void check_saved_terms(struct node_planner *p)
 		}
 }
 
-void node_plan_answer_values(struct node_planner *p)
+void node_plan_answers_values(struct node_planner *p)
 {
 	const struct catalog_value *answers = p->in->answers, *map;
 	const char *text;

@@ -82,7 +82,7 @@ static const char *power_of(const struct node_layout_column *column)
 	return node_plan_decides(column) ? "rows" : "";
 }
 
-void node_plan_follow_answers(struct node_planner *p)
+void node_plan_columns_follow_answers(struct node_planner *p)
 {
 	catalog_value_free(catalog_value_take(p->layout.settings, "waiting"));
 	note_lost(p);
@@ -174,7 +174,7 @@ static void suggest(struct node_planner *p)
 
 	for (int by_place = 0; p->in->is_stopped && by_place < 2; by_place++)
 		NODE_PLAN_EACH (p, old) {
-			const char *role = node_plan_missing(p, old);
+			const char *role = node_layout_changes_missing(p, old);
 
 			for (size_t i = 0;
 			     role != NULL && strcmp(role, "hold") != 0 &&
@@ -207,7 +207,7 @@ static void suggest(struct node_planner *p)
 	catalog_map_value(&p->plan, "replaced", olds);
 }
 
-const char *node_layout_property(const char *target, char room[NODE_LAYOUT_KEY_BYTES])
+const char *node_plan_columns_property(const char *target, char room[NODE_LAYOUT_KEY_BYTES])
 {
 	(void)snprintf(room, NODE_LAYOUT_KEY_BYTES, "%.*s", (int)strcspn(target, ".@"), target);
 	if (catalog_one_of_words(room, "column fee personal_data"))
@@ -218,13 +218,13 @@ const char *node_layout_property(const char *target, char room[NODE_LAYOUT_KEY_B
 /* Let the rest of a file be read without a missing column, unless it has the ids or titles. */
 static void note_waiting(struct node_planner *p, struct node_layout_column *column)
 {
-	const char *role = p->in->is_stopped ? node_plan_missing(p, column) : NULL;
+	const char *role = p->in->is_stopped ? node_layout_changes_missing(p, column) : NULL;
 	bool is_missing = role != NULL && !catalog_one_of_words(role, "identifier title");
 	char room[NODE_LAYOUT_KEY_BYTES];
 
 	column->is[NODE_LAYOUT_MISSING] = is_missing;
 	if (is_missing && !node_plan_is_omitted(column))
-		set_listed(p, "waiting", node_layout_property(column->target, room), true);
+		set_listed(p, "waiting", node_plan_columns_property(column->target, room), true);
 	if (is_missing && strcmp(column->target, "fee") == 0) /* a fee is also a duty */
 		set_listed(p, "waiting", "policy", true);
 	if (is_missing ? catalog_reader_target_gives_terms(column->target)
@@ -255,7 +255,7 @@ static void note_empty(struct node_planner *p, struct node_layout_column *column
 	column->is[NODE_LAYOUT_EMPTY] = is_empty;
 }
 
-void node_plan_follow_file(struct node_planner *p)
+void node_plan_columns_follow_file(struct node_planner *p)
 {
 	struct catalog_value *gone = catalog_value_new_list();
 	bool lacks_column = false;
@@ -270,7 +270,7 @@ void node_plan_follow_file(struct node_planner *p)
 	note_lost(p);
 	suggest(p);
 	NODE_PLAN_EACH (p, column) {
-		lacks_column |= p->in->is_stopped && node_plan_missing(p, column) != NULL;
+		lacks_column |= p->in->is_stopped && node_layout_changes_missing(p, column) != NULL;
 		column->is[NODE_LAYOUT_RETIRED] &= p->in->is_stopped;
 		if (!p->in->is_reviewed && !p->is_first)
 			note_waiting(p, column);

@@ -25,23 +25,24 @@ struct node_planner {
 };
 
 /* Decode the layouts, and attach the description to the columns. */
-void node_plan_open(struct node_planner *p, const struct node_plan_input *input);
+void node_layout_changes_open(struct node_planner *p, const struct node_plan_input *input);
 
 /* Apply the answers about settings and targets, about roles, or about values. */
-void node_plan_answer_columns(struct node_planner *p);
-void node_plan_answer_roles(struct node_planner *p);
-void node_plan_answer_values(struct node_planner *p);
+void node_plan_answers_columns(struct node_planner *p);
+void node_plan_answers_roles(struct node_planner *p);
+void node_plan_answers_values(struct node_planner *p);
 
 /* Update the states of the columns, before and after the file was read. */
-void node_plan_follow_answers(struct node_planner *p);
-void node_plan_follow_file(struct node_planner *p);
+void node_plan_columns_follow_answers(struct node_planner *p);
+void node_plan_columns_follow_file(struct node_planner *p);
 
 /* Why reading depends on a column that the file lacks: a role of node_layout_changes(), or NULL. */
-const char *node_plan_missing(struct node_planner *p, const struct node_layout_column *column);
+const char *node_layout_changes_missing(struct node_planner *p,
+					const struct node_layout_column *column);
 
 /* Add the members of node_layout_changes() to the plan, and release the rest of the state.  Returns
  * the plan; NULL after an error. */
-struct catalog_value *node_plan_close(struct node_planner *p);
+struct catalog_value *node_layout_changes_close(struct node_planner *p);
 
 static inline bool node_plan_is(const struct catalog_value *map, const char *key, const char *text)
 {

@@ -89,7 +89,7 @@ static const struct catalog_value *value_of(const struct catalog_value *listing,
 {
 	char room[NODE_LAYOUT_KEY_BYTES];
 	const struct catalog_value *value =
-		catalog_value_get(listing, node_layout_property(target, room));
+		catalog_value_get(listing, node_plan_columns_property(target, room));
 
 	return strcmp(target, "fee") == 0 ? catalog_value_get(value, CATALOG_TERMS_FEE) : value;
 }
@@ -137,7 +137,7 @@ static int compare(void *arg, const struct catalog_reader_record *record,
 static bool is_confirmed(const struct trial *trial, const struct candidate *column)
 {
 	char room[NODE_LAYOUT_KEY_BYTES];
-	const char *property = node_layout_property(column->target, room);
+	const char *property = node_plan_columns_property(column->target, room);
 
 	if (strcmp(property, "title") == 0) /* only the unchanged ones were compared */
 		return 2 * column->same > trial->rows || 2 * column->same > trial->records;
@@ -158,8 +158,8 @@ static int try_columns(const struct node_survey *survey, struct catalog_reader_o
 	int r;
 
 	for (struct candidate *c = trial->columns; c < trial->columns + trial->count; c++)
-		node_layout_answer(&assumed, "columns", c->key,
-				   catalog_value_new_string(c->target));
+		node_plan_answers_put(&assumed, "columns", c->key,
+				      catalog_value_new_string(c->target));
 	input.answers = assumed;
 	r = node_layout_plan(&input, &tried, survey->error);
 	if (r == 0)
@@ -169,10 +169,10 @@ static int try_columns(const struct node_survey *survey, struct catalog_reader_o
 				 survey->error);
 	for (struct candidate *c = trial->columns; r == 0 && c < trial->columns + trial->count; c++)
 		if (is_confirmed(trial, c))
-			node_layout_answer(answers, "columns", c->key,
-					   catalog_value_new_string(c->target));
+			node_plan_answers_put(answers, "columns", c->key,
+					      catalog_value_new_string(c->target));
 	trial->count = trial->records = 0;
-	node_layout_options_close(&storage);
+	node_layout_apply_close(&storage);
 	catalog_value_free(assumed);
 	catalog_value_free(tried);
 	return r == -EBADMSG ? 0 : r;

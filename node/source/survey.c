@@ -103,7 +103,7 @@ int node_survey_run(struct node_survey *survey, const struct catalog_reader_opti
 	if (r == 0)
 		r = survey->read(survey->arg, survey->file, &settled, on_record, survey,
 				 survey->error);
-	node_layout_options_close(&storage);
+	node_layout_apply_close(&storage);
 	catalog_value_free(*description);
 	*description = node_source_description_take(&survey->facts);
 	return r == -ENOMEM || *description == NULL

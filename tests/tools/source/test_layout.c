@@ -50,7 +50,7 @@ static struct result read_path(const char *path, const struct catalog_value *lay
 	result.r = catalog_reader_read(path, &options, on_record, &result, &error);
 	result.description = node_source_description_take(&description);
 	assert_int_equal(catalog_buffer_append(&result.records, "", 1), 0);
-	node_layout_options_close(&storage);
+	node_layout_apply_close(&storage);
 	return result;
 }
 

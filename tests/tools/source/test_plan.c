@@ -534,7 +534,7 @@ static void test_unanswered(void **state)
 		      "{'column':'C','value':'Paid'},{'column':'T','value':'Other'}]}");
 
 	(void)state;
-	plan = node_layout_unanswered(layout, result);
+	plan = node_layout_changes_unanswered(layout, result);
 	check(&(struct rule){"columns", .has = "column:N", .lacks = "column:T"}, plan);
 	check(&(struct rule){"values", .has = "value:C=Paid", .lacks = "value:C=Public"}, plan);
 	check(&(struct rule){"a column that no longer decides", .lacks = "value:T"}, plan);
@@ -562,8 +562,8 @@ static void test_stored_layouts(void **state)
 		struct catalog_value *map = parse(layouts[i]), *again;
 		struct node_layout layout;
 
-		node_layout_decode(map, &layout);
-		again = node_layout_encode(&layout);
+		node_layout_codec_decode(map, &layout);
+		again = node_layout_codec_encode(&layout);
 		assert_true(catalog_value_equal(map, again));
 		node_layout_close(&layout);
 		catalog_value_free(again);

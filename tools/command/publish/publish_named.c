@@ -18,7 +18,7 @@ void tools_publish_named_close(struct tools_publish_named *named)
 	catalog_value_free(named->settings);
 	catalog_value_free(named->changes);
 	catalog_value_free(node_source_description_take(&named->facts));
-	node_layout_options_close(&named->storage);
+	node_layout_apply_close(&named->storage);
 }
 
 int tools_publish_named_use_mapping(const struct tools_publish_run *run,

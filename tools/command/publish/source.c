@@ -172,8 +172,8 @@ static int load_open(struct command *command)
 {
 	struct catalog_value *held = catalog_value_new_list();
 	struct catalog_value *open =
-		node_layout_unanswered(catalog_value_get(command->settings, "layout"),
-				       catalog_value_get(command->settings, "result"));
+		node_layout_changes_unanswered(catalog_value_get(command->settings, "layout"),
+					       catalog_value_get(command->settings, "result"));
 	struct catalog_value *questions =
 		open != NULL ? catalog_value_take(open, "questions") : NULL;
 	int r = held != NULL && questions != NULL ? 0 : -ENOMEM,

@@ -177,9 +177,9 @@ int tools_source_answers_remarks(const struct tools_call *call, struct node_clie
 		is_loaded = true;
 		row = catalog_values_find(waiting, "id", answer.subject);
 		if (strcmp(catalog_value_get_text(row, "waiting"), NODE_SOURCE_REMARK) == 0)
-			node_layout_answer(answers, "remarks", answer.subject,
-					   catalog_value_new_string(catalog_value_get_text(
-						   catalog_value_get(row, "hold"), "value")));
+			node_plan_answers_put(answers, "remarks", answer.subject,
+					      catalog_value_new_string(catalog_value_get_text(
+						      catalog_value_get(row, "hold"), "value")));
 	}
 	catalog_value_free(waiting);
 	return status;

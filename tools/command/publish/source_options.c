@@ -224,7 +224,7 @@ int tools_source_options_meaning(const struct tools_call *call, const char *head
 			"there are no saved terms named \"%.100s\"; save them in the editor",
 			word + strlen("terms:"));
 	all = tools_source_options_copy(*answers, "meanings");
-	node_layout_answer(&all, node_layout_key(heading, key), value, meaning);
+	node_plan_answers_put(&all, node_layout_key(heading, key), value, meaning);
 	catalog_map_value(answers, "meanings", all);
 	return 0;
 }
@@ -238,13 +238,13 @@ static void answer_column(const struct catalog_value *stored, const char *headin
 	const char *key = node_layout_key(heading, room);
 
 	if (is_answer && catalog_one_of_words(target, "include exclude")) {
-		node_layout_answer(answers, "new_sheets", heading,
-				   catalog_value_new_bool(strcmp(target, "include") == 0));
+		node_plan_answers_put(answers, "new_sheets", heading,
+				      catalog_value_new_bool(strcmp(target, "include") == 0));
 		return;
 	}
 	if (catalog_one_of_words(target, "none decides"))
-		node_layout_answer(answers, "holds", key,
-				   catalog_value_new_bool(strcmp(target, "decides") == 0));
+		node_plan_answers_put(answers, "holds", key,
+				      catalog_value_new_bool(strcmp(target, "decides") == 0));
 	if (strcmp(target, "visibility") == 0)
 		catalog_map_text(answers, "visibility", key);
 	else if (strcmp(target, "none") == 0 && *answers != NULL &&
@@ -259,8 +259,8 @@ static void answer_column(const struct catalog_value *stored, const char *headin
 		   catalog_values_contain_text(catalog_value_get(stored, "missing"), key)) {
 		target = "gone";
 	}
-	node_layout_answer(answers, "columns", key,
-			   catalog_value_new_string(target[0] != '\0' ? target : "unlisted"));
+	node_plan_answers_put(answers, "columns", key,
+			      catalog_value_new_string(target[0] != '\0' ? target : "unlisted"));
 }
 
 static int read_answers(const struct tools_call *call, const struct catalog_value *stored,
@@ -313,8 +313,8 @@ int tools_source_options_answers(const struct tools_call *call, const struct cat
 		char heading[NODE_QUESTION_SUBJECT_MAX];
 
 		if (catalog_one_of_words(name, "public private"))
-			node_layout_answer(answers, "cells", given->value,
-					   catalog_value_new_bool(strcmp(name, "public") == 0));
+			node_plan_answers_put(answers, "cells", given->value,
+					      catalog_value_new_bool(strcmp(name, "public") == 0));
 		if (strcmp(name, "map") != 0)
 			continue;
 		equals = strrchr(given->value, '=');

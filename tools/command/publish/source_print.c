@@ -179,7 +179,7 @@ void tools_source_print_meanings(const struct tools_terminal *t, const struct ca
 		{"terms", "saved terms"}, {"private", "not published"}, {"none", "no effect"}};
 	struct node_layout layout;
 
-	node_layout_decode(map, &layout);
+	node_layout_codec_decode(map, &layout);
 	for (const struct node_layout_column *c = layout.columns; c != NULL; c = c->next) {
 		if (c->role != NODE_LAYOUT_PLAIN || c->values != NULL)
 			print_text(t, "\nMeanings of \"", node_layout_heading(map, c->key), "\"\n");

@@ -197,7 +197,7 @@ static void answer_value(struct catalog_value **changes, const char *name, const
 
 	if (all == NULL)
 		all = catalog_map_new();
-	node_layout_answer(&all, key, text, answer);
+	node_plan_answers_put(&all, key, text, answer);
 	catalog_map_value(changes, name, all);
 }
 
@@ -224,8 +224,8 @@ static void read_boxes(const struct editor_fields *form, size_t i, struct catalo
 			answer_value(changes, "values", editor_fields_text(form, "was-visibility"),
 				     subject, catalog_value_new_bool(is_set == boxes[k].meaning));
 		else
-			node_layout_answer(changes, boxes[k].answer, subject,
-					   catalog_value_new_bool(is_set == boxes[k].meaning));
+			node_plan_answers_put(changes, boxes[k].answer, subject,
+					      catalog_value_new_bool(is_set == boxes[k].meaning));
 	}
 }
 
@@ -250,8 +250,8 @@ static struct catalog_value *meaning_of(const struct editor_fields *form, size_t
 	} else if (catalog_one_of_words(word, "personal impersonal")) {
 		catalog_map_bool(&terms, "personal_data", strcmp(word, "personal") == 0);
 	} else { /* "permitted" or "prohibited" */
-		node_layout_answer(&terms, "purposes", field(form, "purpose", i, ""),
-				   catalog_value_new_string(word));
+		node_plan_answers_put(&terms, "purposes", field(form, "purpose", i, ""),
+				      catalog_value_new_string(word));
 	}
 	trial = catalog_map_new();
 	if (terms == NULL || trial == NULL || catalog_terms_write(trial, terms) != 0 ||

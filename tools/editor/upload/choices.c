@@ -72,7 +72,7 @@ struct catalog_value *editor_choices_filters(const struct catalog_value *descrip
 
 		if (!loses_filter(description, changes, key))
 			continue;
-		node_layout_answer(&answers, "holds", key, catalog_value_new_bool(true));
+		node_plan_answers_put(&answers, "holds", key, catalog_value_new_bool(true));
 		for (size_t k = 0; k < catalog_value_count(values); k++) {
 			const struct catalog_value *value = catalog_value_at(values, k, NULL);
 			const char *meaning = catalog_value_get_text(value, "meaning");
@@ -81,7 +81,7 @@ struct catalog_value *editor_choices_filters(const struct catalog_value *descrip
 			(void)snprintf(cell, sizeof cell, "%s=%s", key, /* it fits */
 				       catalog_value_get_text(value, "value"));
 			if (meaning[0] != '\0')
-				node_layout_answer(
+				node_plan_answers_put(
 					&answers, "accepted", cell,
 					catalog_value_new_bool(strcmp(meaning, "private") != 0));
 		}

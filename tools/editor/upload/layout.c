@@ -109,7 +109,7 @@ static void unmark(const struct catalog_value *replaced, const struct catalog_va
 
 		(void)catalog_value_at(replaced, i, &key); /* only for the key */
 		if (catalog_value_get(catalog_value_get(answers, "columns"), key) != NULL)
-			node_layout_answer(findings, "marks", key, catalog_value_new_string(""));
+			node_plan_answers_put(findings, "marks", key, catalog_value_new_string(""));
 	}
 }
 

@@ -150,6 +150,6 @@ int editor_pass_check(struct editor_pass *pass)
 	if (r == 0)
 		r = read_file(pass, 0, &options, on_record, pass, &pass->error);
 	pass->is_check = false;
-	node_layout_options_close(&storage);
+	node_layout_apply_close(&storage);
 	return r;
 }

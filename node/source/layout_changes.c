@@ -1,4 +1,4 @@
-/* node/source/plan_changes.c - compares a layout with a file, and asks about it; see plan.h. */
+/* node/source/layout_changes.c - compares a layout with a file, and asks about it; see plan.h. */
 #include "node/source/plan_state.h"
 
 #include <errno.h>
@@ -12,15 +12,15 @@
 #include "node/source/question.h"
 #include "node/source/shape.h"
 
-void node_plan_open(struct node_planner *p, const struct node_plan_input *input)
+void node_layout_changes_open(struct node_planner *p, const struct node_plan_input *input)
 {
 	const struct catalog_value *columns = catalog_value_get(input->description, "columns");
 	int *error = &p->layout.error;
 	size_t count = 0;
 
 	*p = (struct node_planner){.in = input, .is_first = !node_layout_is_closed(input->stored)};
-	node_layout_decode(input->stored, &p->stored);
-	node_layout_decode(input->read != NULL ? input->read : input->stored, &p->layout);
+	node_layout_codec_decode(input->stored, &p->stored);
+	node_layout_codec_decode(input->read != NULL ? input->read : input->stored, &p->layout);
 	p->owned = catalog_map_check(error, catalog_value_new_list());
 	p->plan = catalog_map_new();
 	p->file = calloc(catalog_value_count(columns) + 1, sizeof(struct node_layout_column *));
@@ -49,7 +49,8 @@ static bool is_title(const struct node_layout_column *column)
 	return strncmp(column->target, "title", 5) == 0 && strcspn(column->target, "@") == 5;
 }
 
-const char *node_plan_missing(struct node_planner *p, const struct node_layout_column *column)
+const char *node_layout_changes_missing(struct node_planner *p,
+					const struct node_layout_column *column)
 {
 	bool has_new = false, has_title = false;
 
@@ -188,7 +189,7 @@ static void ask_missing(struct node_planner *p, const struct node_layout_column 
 
 static void compare_absent(struct node_planner *p, const struct node_layout_column *column)
 {
-	const char *role = node_plan_missing(p, column);
+	const char *role = node_layout_changes_missing(p, column);
 	struct catalog_value *item;
 
 	if (node_plan_is_omitted(column) && strchr(column->key, '#') == NULL &&
@@ -253,7 +254,7 @@ static void compare(struct node_planner *p)
 	catalog_map_value(&p->plan, "new_sheets", sheets);
 }
 
-struct catalog_value *node_plan_close(struct node_planner *p)
+struct catalog_value *node_layout_changes_close(struct node_planner *p)
 {
 	if (p->layout.error == 0 && p->in->description != NULL)
 		compare(p);
@@ -272,19 +273,19 @@ struct catalog_value *node_layout_changes(const struct catalog_value *layout,
 	const struct node_plan_input input = {.stored = layout, .description = description};
 	struct node_planner planner;
 
-	node_plan_open(&planner, &input);
-	return node_plan_close(&planner);
+	node_layout_changes_open(&planner, &input);
+	return node_layout_changes_close(&planner);
 }
 
-struct catalog_value *node_layout_unanswered(const struct catalog_value *layout,
-					     const struct catalog_value *result)
+struct catalog_value *node_layout_changes_unanswered(const struct catalog_value *layout,
+						     const struct catalog_value *result)
 {
 	const struct node_plan_input input = {.stored = layout};
 	const struct catalog_value *columns = catalog_value_get(result, "new_columns");
 	const struct catalog_value *values = catalog_value_get(result, "new_values");
 	struct node_planner p;
 
-	node_plan_open(&p, &input);
+	node_layout_changes_open(&p, &input);
 	add_lists(&p);
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
 		const char *name = catalog_value_text(catalog_value_at(columns, i, NULL));
@@ -307,5 +308,5 @@ struct catalog_value *node_layout_unanswered(const struct catalog_value *layout,
 				    ->meaning == NODE_LAYOUT_UNANSWERED)
 			ask_value(&p, column, name, value);
 	}
-	return node_plan_close(&p);
+	return node_layout_changes_close(&p);
 }

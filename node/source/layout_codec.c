@@ -1,4 +1,4 @@
-/* node/source/layout_stored.c - decodes and encodes a layout; see layout.h. */
+/* node/source/layout_codec.c - decodes and encodes a layout; see layout.h. */
 #include "node/source/layout.h"
 
 #include <errno.h>
@@ -67,7 +67,7 @@ static void decode_meanings(struct node_layout *layout, const struct catalog_val
 	}
 }
 
-void node_layout_decode(const struct catalog_value *map, struct node_layout *layout)
+void node_layout_codec_decode(const struct catalog_value *map, struct node_layout *layout)
 {
 	const struct catalog_value *visibility = catalog_value_get(map, "visibility");
 	const struct catalog_value *meanings = catalog_value_get(map, "meanings");
@@ -197,13 +197,13 @@ static struct catalog_value *encode_columns(int *error, const struct node_layout
 
 /* Releases differ in the order of lists and in whether they store empty ones.  A member is
  * therefore replaced only if its content has changed. */
-struct catalog_value *node_layout_encode(const struct node_layout *layout)
+struct catalog_value *node_layout_codec_encode(const struct node_layout *layout)
 {
 	struct catalog_value *map, *then, *now;
 	struct node_layout origin;
 	int r;
 
-	node_layout_decode(layout->origin, &origin);
+	node_layout_codec_decode(layout->origin, &origin);
 	r = layout->error != 0 ? layout->error : origin.error;
 	map = r == 0 ? catalog_map_check(&r, catalog_value_clone(layout->settings)) : NULL;
 	then = encode_columns(&r, &origin);
@@ -224,9 +224,9 @@ struct catalog_value *node_layout_encode(const struct node_layout *layout)
 	return map;
 }
 
-int node_layout_store(struct node_layout *layout, struct catalog_value *map)
+int node_layout_codec_store(struct node_layout *layout, struct catalog_value *map)
 {
-	struct catalog_value *changed = node_layout_encode(layout);
+	struct catalog_value *changed = node_layout_codec_encode(layout);
 	int r = changed != NULL ? 0 : -ENOMEM;
 
 	node_layout_close(layout);

@@ -1,3 +1,5 @@
+/* node/source/layout_plan.c - proposes targets, roles and meanings, and runs the planner; see
+ * plan.h. */
 #include "node/source/plan_state.h"
 
 #include <errno.h>
@@ -211,7 +213,7 @@ static void propose_roles(struct node_planner *p, bool has_visibility)
 	}
 	if (best != NULL)
 		node_layout_set_role(&p->layout, best, NODE_LAYOUT_VISIBILITY);
-	node_plan_answer_roles(p);
+	node_plan_answers_roles(p);
 }
 
 static enum node_layout_meaning propose_meaning(struct node_planner *p,
@@ -292,7 +294,7 @@ static void plan_first(struct node_planner *p)
 	struct node_layout similar;
 	int *error = &p->layout.error;
 
-	node_layout_decode(node_plan_checks_rows(p) ? p->in->similar : NULL, &similar);
+	node_layout_codec_decode(node_plan_checks_rows(p) ? p->in->similar : NULL, &similar);
 	for (size_t i = 0; i < p->file_count; i++) {
 		inherit(p, p->file[i], &similar, has_visibility(p));
 		propose_target(p, p->file[i]);
@@ -371,9 +373,9 @@ static void plan_described(struct node_planner *p)
 	catalog_map_value(&p->plan, "marks", marks);
 	if (p->is_first)
 		plan_first(p);
-	node_plan_follow_file(p);
+	node_plan_columns_follow_file(p);
 	propose_roles(p, has_visibility(p));
-	node_plan_answer_values(p);
+	node_plan_answers_values(p);
 	for (size_t i = 0; i < p->file_count; i++)
 		propose_meanings(p, p->file[i]);
 	p->layout.is_complete |= !p->in->is_stopped;
@@ -387,25 +389,25 @@ int node_layout_plan(const struct node_plan_input *input, struct catalog_value *
 	char salt[CATALOG_HASH_HEX_BYTES];
 	int r;
 
-	node_plan_open(&p, input);
+	node_layout_changes_open(&p, input);
 	p.error = ret_error;
 	catalog_reader_meaning_hash("", input->salt != NULL ? input->salt : "", salt);
 	if (p.layout.salt[0] == '\0')
 		p.layout.salt = salt;
-	node_plan_answer_columns(&p);
+	node_plan_answers_columns(&p);
 	/* The values of a first upload may belong to a column that is yet to be proposed. */
 	if (p.layout.error == 0 && input->description == NULL &&
 	    !(p.is_first && input->read != NULL))
-		node_plan_answer_values(&p);
+		node_plan_answers_values(&p);
 	if (p.layout.error == 0 && input->description == NULL)
-		node_plan_follow_answers(&p);
+		node_plan_columns_follow_answers(&p);
 	else if (p.layout.error == 0)
 		plan_described(&p);
 	if (p.layout.error == 0)
 		p.layout.error = node_shape_follow_group(&p.layout, input->stored);
 	r = p.layout.error;
-	catalog_map_value(&p.plan, "layout", node_layout_encode(&p.layout));
-	*ret_plan = node_plan_close(&p);
+	catalog_map_value(&p.plan, "layout", node_layout_codec_encode(&p.layout));
+	*ret_plan = node_layout_changes_close(&p);
 	if (*ret_plan == NULL && r != -EINVAL)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
 	return r;
