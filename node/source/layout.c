@@ -275,7 +275,7 @@ int64_t node_layout_remark_sum(const char *remark)
 	struct catalog_hash hash;
 
 	catalog_hash_of(remark, strlen(remark), &hash);
-	return hash.bytes[0] << 16 | hash.bytes[1] << 8 | hash.bytes[2];
+	return 1 + (hash.bytes[0] << 16 | hash.bytes[1] << 8 | hash.bytes[2]);
 }
 
 bool node_layout_describes(const struct catalog_value *description, const char *heading)

@@ -10,7 +10,7 @@
  *   visibility   {column: KEY, public: [value], private: [value]}
  *   holds        [KEY]
  *   accepted     {public: ["KEY=value"], private: [...], complete}: the values of `holds`
- *   remarks      {id: checksum}: the remark despite which a row is published
+ *   remarks      {id: checksum}: the remark despite which a row is published; negated if it is not
  *   meanings     {salt, values: {KEY: {value: terms}}, hashes: {KEY: {hash: terms}}}
  *
  * For example, {"columns": {"name": "title", "class": "omit"}, "holds": ["class"], "accepted":
@@ -169,7 +169,7 @@ bool node_layout_gives(const struct catalog_value *layout, const char *property)
 /* Whether a layout omits a column or has a column that decides. */
 bool node_layout_withholds(const struct catalog_value *layout);
 
-/* A checksum for `remarks`.  It is too short to disclose a remark that is erased later. */
+/* A positive checksum for `remarks`.  It is too short to disclose a remark that is erased later. */
 int64_t node_layout_remark_sum(const char *remark);
 
 /* Whether a described file may have a column. */

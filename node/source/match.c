@@ -303,12 +303,17 @@ static int spool(struct node_match *match, uint32_t position,
 static int deliver(const struct node_match *match, struct catalog_reader_record record,
 		   const struct catalog_value *repairs)
 {
+	int64_t answer = 0, sum = 1;
 	char id[ID_BYTES];
 
-	if (record.hold.is_remark && record.id != NULL &&
-	    catalog_value_get_int(catalog_value_get(match->options.layout, "remarks"),
-				  catalog_prefix_apply(match->options.prefix, record.id, id),
-				  -1) == node_layout_remark_sum(record.hold.value)) {
+	if (record.hold.is_remark && record.id != NULL) {
+		answer = catalog_value_get_int(
+			catalog_value_get(match->options.layout, "remarks"),
+			catalog_prefix_apply(match->options.prefix, record.id, id), 0);
+		sum = node_layout_remark_sum(record.hold.value);
+		record.hold.is_remark = answer != -sum;
+	}
+	if (answer == sum) {
 		record.hidden = CATALOG_READER_SHOWN;
 		record.is_doubtful = false;
 		record.hold = (struct catalog_reader_hold){0};

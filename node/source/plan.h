@@ -21,6 +21,7 @@
  *   meanings     {KEY: {value: meaning}}; the column then decides.  A meaning is "open",
  *                "request", "listed", "private", "none" or a map of terms
  *   remarks      {id: the remark despite which that row is published}
+ *   refusals     {id: the remark because of which it is not}
  *   visibility   KEY, or "" for none
  *   values       {KEY: {value: whether it is public}}, for the visibility column
  *   accepted     {"KEY=value": whether it is public}, for a column that holds rows

@@ -56,15 +56,17 @@ static void answer_settings(const struct catalog_value *answers, struct node_lay
 					      catalog_value_get_text(answers, "group"));
 }
 
-static void answer_remarks(const struct catalog_value *remarks, struct node_layout *layout)
+static void answer_remarks(const struct catalog_value *remarks, int sign,
+			   struct node_layout *layout)
 {
 	for (size_t i = 0; layout->error == 0 && i < catalog_value_count(remarks); i++) {
 		const char *id;
 
 		(void)catalog_value_at(remarks, i, &id); /* only for the key */
-		node_plan_answers_put(&layout->settings, "remarks", id,
-				      catalog_value_new_int(node_layout_remark_sum(
-					      catalog_value_get_text(remarks, id))));
+		node_plan_answers_put(
+			&layout->settings, "remarks", id,
+			catalog_value_new_int(sign * node_layout_remark_sum(
+							     catalog_value_get_text(remarks, id))));
 		layout->error = layout->settings != NULL ? 0 : -ENOMEM;
 	}
 }
@@ -80,7 +82,8 @@ void node_plan_answers_columns(struct node_planner *p)
 	    !node_plan_is(p->in->stored, "rows", rows))
 		refuse(p, "rows", "this can only be answered for a new source");
 	answer_settings(p->in->answers, &p->layout, takes_rows);
-	answer_remarks(catalog_value_get(p->in->answers, "remarks"), &p->layout);
+	answer_remarks(catalog_value_get(p->in->answers, "remarks"), 1, &p->layout);
+	answer_remarks(catalog_value_get(p->in->answers, "refusals"), -1, &p->layout);
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
 		const char *key, *target = catalog_value_text(catalog_value_at(columns, i, &key));
 		struct node_layout_column *column = node_layout_column(&p->layout, key);

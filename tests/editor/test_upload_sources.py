@@ -149,6 +149,21 @@ def test_changing_file(site: Site, amina: Browser) -> None:
     assert titles(site) == {"1": "Wells"}
 
 
+def test_remarks(site: Site, amina: Browser) -> None:
+    table = b"ID,Dataset,Notes\n1,Wells,Do not publish\n2,Dams,Do not publish\n3,Lakes,\n"
+    page = review(upload(amina, "a.csv", table))
+    assert page.text.count("This row has the remark “Do not publish”.") == 2, page
+    page = settle(page.submit("Publish this row"))
+    assert page.text.count("This row has the remark") == 1, page
+    page = settle(page.submit("Do not publish"))
+    assert "This row has the remark" not in page.text, page
+    publish(page)
+    assert titles(site) == {"1": "Wells", "3": "Lakes"}
+    assert "This row has the remark" not in review(upload(amina, "a.csv", table)).text
+    page = review(upload(amina, "a.csv", table.replace(b"Wells,Do not publish", b"Wells,Internal use only")))
+    assert "This row has the remark “Internal use only”." in page.text and "stays public" in page.text, page
+
+
 def test_renamed_columns(site: Site, amina: Browser) -> None:
     rows = b"\n1,Wells,Deep,Restricted\n3,Dams,High,Restricted\n"
     publish(review(upload(amina, "a.csv", b"ID,Title,Description,Access" + rows)))

@@ -209,6 +209,7 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 	bool is_superseded = strcmp(item->hold, "changed") == 0;
 	bool is_held = editor_item_is_optional(item) &&
 		       (is_superseded || editor_hold_is_match(item->hold));
+	bool has_remark = (item->flags & EDITOR_ITEM_REMARK) != 0 && item->hold[0] == '\0';
 	struct catalog_value *target =
 		item->outcome == EDITOR_OUTCOME_UNCHANGED ? editor_item_paths(item, "move") : NULL;
 
@@ -221,7 +222,9 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 		    : strcmp(item->hold, "no_terms") == 0 ? EDITOR_LIST_NO_TERMS
 							  : EDITOR_LIST_HELD,
 		    NULL, 0, (item->flags & (EDITOR_ITEM_RELEASED | EDITOR_ITEM_REFUSED)) == 0);
-	if (item->outcome != EDITOR_OUTCOME_WITHDRAW && item->hidden != 0 && item->old.len > 0)
+	if (has_remark)
+		add(indexer, EDITOR_LIST_HELD, NULL, 0, true);
+	else if (item->outcome != EDITOR_OUTCOME_WITHDRAW && item->hidden != 0 && item->old.len > 0)
 		add(indexer, EDITOR_LIST_WAITING, NULL, 0, true);
 	if (editor_item_is_missing(item))
 		add(indexer, EDITOR_LIST_MISSING, NULL, 0,
@@ -234,7 +237,8 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 		add_changes(indexer, item);
 	else if (is_unticked)
 		add(indexer, EDITOR_LIST_NEW, NULL, 0, false);
-	if (item->outcome != EDITOR_OUTCOME_MISSING && (indexer->is_included || !is_held))
+	if (item->outcome != EDITOR_OUTCOME_MISSING &&
+	    (indexer->is_included || !(is_held || has_remark)))
 		add(indexer, target != NULL ? EDITOR_LIST_MOVED : lists[item->outcome], NULL, 0,
 		    true);
 	catalog_value_free(target);

@@ -240,6 +240,7 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	node_view_text(view, "hold",
 		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
 	node_view_text(view, "cause", editor_hold_is_match(item->hold) ? item->hold : "");
+	node_view_text(view, "remark", (item->flags & EDITOR_ITEM_REMARK) != 0 ? item->found : "");
 	node_view_flag(view, "is_text", item->expected[0] == '\0');
 	node_view_text(view, "match", list->kind == EDITOR_LIST_HELD ? item->expected : "");
 	node_view_flag(view, "undecided",

@@ -284,6 +284,19 @@ static int read_meaning(const struct editor_fields *form, size_t i,
 	return 0;
 }
 
+/* Read an answer of the review, whose value is "ID REMARK". */
+static void read_remark(const struct editor_fields *form, const char *name,
+			struct catalog_value **changes)
+{
+	const char *text = editor_fields_text(form, name);
+	size_t len = strcspn(text, " ");
+	char id[CATALOG_ID_BYTES_MAX + 1];
+
+	(void)snprintf(id, sizeof id, "%.*s", (int)len, text); /* a longer one matches no row */
+	if (text[len] != '\0' && catalog_id_check(id) == 0)
+		node_plan_answers_put(changes, name, id, catalog_value_new_string(text + len + 1));
+}
+
 int editor_answers_read(const struct editor_fields *form, const struct catalog_value *saved,
 			struct catalog_value **ret_changes, struct node_error *ret_error)
 {
@@ -291,6 +304,8 @@ int editor_answers_read(const struct editor_fields *form, const struct catalog_v
 	int r = read_settings(form, &changes, ret_error);
 	const char *key;
 
+	read_remark(form, "remarks", &changes);
+	read_remark(form, "refusals", &changes);
 	if (r == 0)
 		r = read_sheets(form, &changes, ret_error);
 	for (size_t i = 0; r == 0 && i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++)
