@@ -121,14 +121,16 @@ static int compare(void *arg, const struct catalog_reader_record *record,
 	for (struct candidate *c = trial->columns; c < trial->columns + trial->count; c++) {
 		const struct catalog_value *value = value_of(listing, c->target);
 		bool is_known = bases > 0 && catalog_one_of_words(c->target, "title description");
+		bool is_same;
 
 		if (value == NULL || (old == NULL && !is_known))
 			continue;
-		c->filled++;
-		c->same +=
+		is_same =
 			catalog_values_match(value, value_of(old, c->target)) ||
 			(is_known && (strcmp(c->target, "title") == 0 ||
 				      base->value == (uint32_t)keys.exact[NODE_BASE_DESCRIPTION]));
+		c->same += is_same;
+		c->filled += is_same || bases < 2; /* another row with its title proves nothing */
 	}
 	catalog_value_free(listing);
 	return r == -ENOMEM ? r : 0;

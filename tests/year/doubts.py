@@ -16,7 +16,7 @@ Step = Callable[[Register], None]
 
 def listed(world: Register) -> list[Row]:
     """The published rows, in random order."""
-    rows = [row for row in world.rows if row.id in world.listings and world.allows(row)]
+    rows = [row for row in world.rows if row.id in world.listings and world.allows(row) and not row.may_stay_out]
     return world.random.sample(rows, len(rows))
 
 

@@ -36,6 +36,7 @@ class Row:
     cells: Values
     is_present: bool = True
     needs_answer: bool = False  # it is a copy, has a remark, or was refused
+    may_stay_out: bool = False  # a column that has gone did not allow it
     is_erased: bool = False
     is_edited: bool = False  # its description must not change without an answer
     restrictions: Values = dataclasses.field(default_factory=dict)  # seen in public, and not lifted since
@@ -121,6 +122,9 @@ class Register:
     def allows(self, row: Row) -> bool:
         return row.is_present and not (row.needs_answer or row.is_erased or self.meanings_of(row) & {"", "private"})
 
+    def expects(self, row: Row) -> bool:
+        return self.allows(row) and not self.questions and not row.may_stay_out
+
     def publish(self, *options: str) -> None:
         """Publish the file, and check the first two rules."""
         path = self.site.work / "register.csv"
@@ -163,12 +167,12 @@ class Register:
                 row.restrictions.pop("access", None)  # the file states a level
             assert row.restrictions.items() <= found.items(), f"a restriction is lost: {row}, found {found}"
             row.restrictions = {name: found[name] for name in TERMS.values() if found[name]}
-            if levels and self.allows(row) and self.deciding <= {*self.columns} and not self.questions:
+            if levels and self.expects(row):
                 assert LEVELS[found["access"] or "open"] >= max(map(LEVELS.__getitem__, levels)), f"too open: {row}"
 
     def check_contents(self) -> None:
         """Without this, publishing nothing would pass."""
-        for row in filter(self.allows, self.rows if not self.questions else []):
+        for row in filter(self.expects, self.rows):
             found = self.listings.get(row.id)
             assert found and found["title"] == row.cells["title"], f"expected {row}, found {found}"
             assert row.is_edited or found["description"] == row.cells["description"], f"expected {row}, found {found}"
@@ -191,8 +195,7 @@ class Register:
             self.opinions[key] = answer
             {"extra": self.published, "decides": self.deciding, "omit": set()}[answer].add(subject)
         elif kind == "column":
-            assert subject not in self.deciding or "will be published" in question["text"], question
-            self.deciding.discard(subject)
+            self.drop(subject)
         elif kind == "row":
             self.barred.difference_update(MARKER.findall(str(row.cells)) if answer == "accept" else ())
             row.needs_answer = answer == "refuse"
@@ -206,6 +209,16 @@ class Register:
         self.accepted = self.accepted | keys if answer == "accept" and kind != "missing" else self.accepted - keys
         self.counts[f"{kind}={answer}"] += 1
         return f"--answer={question['name']}={answer}"
+
+    def drop(self, name: str) -> None:
+        """The rows that only this missing column made private must stay out."""
+        if name not in self.deciding:
+            return
+        self.deciding.remove(name)
+        for row in self.rows:
+            meaning = self.meanings.get((name, SYNONYMS.get(row.cells[name], row.cells[name])), "")
+            row.needs_answer |= meaning == "private" and self.allows(row)
+            row.may_stay_out |= meaning in ("", "private")
 
     def answer(self, share: float) -> None:
         """Answer about this share of the open questions, some of them with `source set`."""
