@@ -109,7 +109,7 @@ exits 1 publish marked.csv --source g
 gives '.new == 1 and [.held_ids[].id] == ["g-2"]' publish marked.csv --source g --answer column:Publish=omit
 gives '.new == 0 and .questions == []' publish marked.csv --source g
 gives '.new == 1' publish marked.csv --source g --answer row:g-2=accept
-printf 'ID,Title,Description,Rights\n1,Locks,East,No resale\n2,Locks,West,No copies\n' >twins.csv
+printf 'ID,Title,Description,Rights\n1,Sluice gates,East,No resale\n2,Sluice gates,West,No copies\n' >twins.csv
 gives '.new == 2' publish twins.csv --source k --prefix k- --accept-layout --answer rows=dataset --group-by none
 sed -i 1s/Rights/Xyz/ twins.csv
 gives '.questions == [] and .unchanged == 2' publish twins.csv --source k

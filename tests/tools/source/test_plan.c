@@ -455,6 +455,14 @@ static const struct rule {
 	 .has = "'gone':[]"},
 	{"a review keeps a published column", .stored = PUBLISHED, .file = FILE_WITH(ACCESS),
 	 .is_reviewed = true, .has = "'c':'accessRights'"},
+	{"a new column stays open while another is missing", .stored = PUBLISHED,
+	 .file = D_WITH("'samples':['x']"), .is_stopped = true, .is_reviewed = true,
+	 .lacks = "'d':'omit'"},
+	{"a listed column replaces none",
+	 .stored = "{'columns':{'t':'title','c':'rights','d':'omit'}}",
+	 .file = D_WITH("'recognised':'rights'"), .is_stopped = true, .has = "'replaced':{}"},
+	{"a damaged list is cleaned", .stored = LAYOUT("rights", ",'lost':[1,'rights']"),
+	 .lacks = "'lost'"},
 };
 
 static struct catalog_value *parse(const char *json)
