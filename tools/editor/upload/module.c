@@ -195,10 +195,12 @@ static int go_on(struct editor_request *request, const struct upload *upload, co
 	else if (strcmp(next, "result") == 0 &&
 		 editor_access_add_result(drafts_of(request), id, NULL))
 		next = "access";
-	return is_editable(upload) && catalog_one_of_words(next, "rows columns access")
-		       ? editor_response_redirect(request, NULL, "/drafts/%s/columns?step=%s", id,
-						  next)
-		       : editor_response_redirect(request, NULL, "/drafts/%s", id);
+	if (!is_editable(upload) || !catalog_one_of_words(next, "rows columns access"))
+		return editor_response_redirect(request, NULL, "/drafts/%s", id);
+	return strcmp(next, "columns") == 0
+		       ? editor_response_redirect(request, NULL, "/drafts/%s/columns", id)
+		       : editor_response_redirect(request, NULL, "/drafts/%s/columns?step=%s", id,
+						  next);
 }
 
 static int show_progress(struct editor_request *request,
