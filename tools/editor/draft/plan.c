@@ -37,16 +37,6 @@ const char *editor_outcome_name(enum editor_outcome outcome)
 	return outcome_names[outcome];
 }
 
-int editor_outcome_named(const char *name, enum editor_outcome *ret_outcome)
-{
-	for (enum editor_outcome outcome = 0; outcome < EDITOR_OUTCOME_COUNT; outcome++)
-		if (name != NULL && strcmp(name, outcome_names[outcome]) == 0) {
-			*ret_outcome = outcome;
-			return 0;
-		}
-	return -EINVAL;
-}
-
 static int read_summary(struct editor_plan *plan)
 {
 	const struct catalog_value *map = plan->map, *counts = catalog_value_get(map, "counts");

@@ -197,8 +197,7 @@ uint64_t editor_plan_signed(const struct editor_plan_summary *summary, bool with
 bool editor_plan_needs_number(const struct editor_plan_summary *summary, bool withdraws_missing);
 
 /* "new", "changed", "unchanged", "rejected", "left-out", "missing", "withdraw", "erase" or
- * "conflict", and the reverse, which returns 0 or -EINVAL. */
+ * "conflict". */
 const char *editor_outcome_name(enum editor_outcome outcome);
-int editor_outcome_named(const char *name, enum editor_outcome *ret_outcome);
 
 #endif

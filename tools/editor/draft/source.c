@@ -83,8 +83,7 @@ void editor_draft_source_prefix(const char *salt, const char *name,
 	memcpy(ret_prefix + len, "-", sizeof "-");
 }
 
-void editor_draft_source_neutralise(const struct catalog_value *given,
-				    struct catalog_value **settings)
+static void neutralise(const struct catalog_value *given, struct catalog_value **settings)
 {
 	char prefix[EDITOR_DRAFT_SOURCE_PREFIX_BYTES];
 
@@ -98,23 +97,34 @@ void editor_draft_source_neutralise(const struct catalog_value *given,
 	catalog_map_text(settings, "prefix", prefix);
 }
 
-static int complete(struct editor_listings *listings, const struct catalog_value *given,
-		    struct catalog_value **ret_source, struct node_error *error)
+int editor_draft_source_complete(struct editor_listings *listings,
+				 const struct catalog_value *given, bool adopts,
+				 struct catalog_value **ret_settings, struct node_error *ret_error)
 {
 	struct catalog_value *request = catalog_map_of("source", catalog_value_clone(given)),
-			     *answer = NULL, *source;
+			     *answer = NULL;
 	int r;
 
 	catalog_map_text(&request, "op", "source-set");
 	catalog_map_bool(&request, "dry", true);
-	r = editor_listings_call(listings, request, &answer, error);
-	source = r == 0 ? catalog_value_take(answer, "source") : NULL;
-	editor_draft_source_neutralise(given, &source);
-	if (r == 0)
-		r = source != NULL ? copy_parts(source, ret_source, error)
-				   : editor_storage_fail(-ENOMEM, error);
-	catalog_value_free(source);
+	if (adopts)
+		catalog_map_bool(&request, "adopt", true);
+	r = editor_listings_call(listings, request, &answer, ret_error);
+	*ret_settings = r == 0 ? catalog_value_take(answer, "source") : NULL;
+	neutralise(given, ret_settings);
 	catalog_value_free(answer);
+	return r != 0 || *ret_settings != NULL ? r : editor_storage_fail(-ENOMEM, ret_error);
+}
+
+static int complete(struct editor_listings *listings, const struct catalog_value *given,
+		    struct catalog_value **ret_source, struct node_error *error)
+{
+	struct catalog_value *source;
+	int r = editor_draft_source_complete(listings, given, false, &source, error);
+
+	if (r == 0)
+		r = copy_parts(source, ret_source, error);
+	catalog_value_free(source);
 	return r;
 }
 

@@ -20,10 +20,11 @@ bool editor_draft_source_saves(const struct editor_plan_summary *summary);
 void editor_draft_source_prefix(const char *salt, const char *name,
 				char ret_prefix[EDITOR_DRAFT_SOURCE_PREFIX_BYTES]);
 
-/* Give that prefix to the completed settings of a new file source, if the node has chosen one.
- * *settings is a map of catalog/base/map.h. */
-void editor_draft_source_neutralise(const struct catalog_value *given,
-				    struct catalog_value **settings);
+/* Have the node check and complete settings without saving them.  A new file source gets that
+ * prefix if the node has chosen one.  adopts is the parameter "adopt" of source-set. */
+int editor_draft_source_complete(struct editor_listings *listings,
+				 const struct catalog_value *given, bool adopts,
+				 struct catalog_value **ret_settings, struct node_error *ret_error);
 
 /* Have the node check and complete settings, and get the stored ones, or NULL.  Both are in the
  * form that plans have: without state, and with null for an absent part. */

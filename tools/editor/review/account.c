@@ -2,7 +2,6 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
-#include "catalog/base/value_get.h"
 #include "catalog/format/account.h"
 #include "tools/editor/draft/plan_file.h"
 

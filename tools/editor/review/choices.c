@@ -8,7 +8,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
-#include "catalog/base/values.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/review/rows.h"

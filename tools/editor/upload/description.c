@@ -1,9 +1,7 @@
 #include "tools/editor/upload/description.h"
 
 #include <errno.h>
-#include <string.h>
 
-#include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 
 #define ATTACHMENT "description"
@@ -24,20 +22,6 @@ const struct catalog_value *editor_description_column(const struct catalog_value
 bool editor_description_asks(const struct catalog_value *description, const char *kind)
 {
 	return editor_description_find(description, "questions", "kind", kind) != NULL;
-}
-
-bool editor_description_has_values(const struct catalog_value *description, const char *key)
-{
-	const struct catalog_value *columns = catalog_value_get(description, "columns");
-
-	for (size_t i = 0; i < catalog_value_count(columns); i++) {
-		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
-
-		if (strcmp(catalog_value_get_text(column, "key"), key) == 0 &&
-		    catalog_value_count(catalog_value_get(column, "samples")) > 0)
-			return true;
-	}
-	return false;
 }
 
 int editor_description_save(struct editor_drafts *drafts, const char *id,

@@ -29,9 +29,6 @@ const struct catalog_value *editor_description_column(const struct catalog_value
 /* Whether the plan has an open question of a kind (node/source/question.h). */
 bool editor_description_asks(const struct catalog_value *description, const char *kind);
 
-/* Whether a column with this key has a value in any sheet. */
-bool editor_description_has_values(const struct catalog_value *description, const char *key);
-
 /* Store a description with its draft.  Returns as editor_drafts_attach(). */
 int editor_description_save(struct editor_drafts *drafts, const char *id,
 			    const struct catalog_value *description, struct node_error *ret_error);

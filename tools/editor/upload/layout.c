@@ -113,8 +113,7 @@ static void unmark(const struct catalog_value *replaced, const struct catalog_va
 	}
 }
 
-int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *listings,
-			      const struct editor_upload_layout *origin,
+int editor_upload_layout_make(struct editor_pass *pass, const struct editor_upload_layout *origin,
 			      struct catalog_value **findings)
 {
 	struct node_plan_input input = input_of(pass, origin);
@@ -130,7 +129,7 @@ int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *
 	if (r == 0)
 		input.read = layout = catalog_map_check(&r, catalog_value_clone(pass->layout));
 	if (r == 0 && origin->adopted != NULL)
-		r = editor_migration_follow(pass, listings, origin->adopted, layout);
+		r = editor_migration_follow(pass, origin->adopted, layout);
 	input.description = pass->description;
 	input.is_stopped = pass->failure != 0;
 	if (r == 0)
@@ -141,7 +140,7 @@ int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *
 		struct editor_upload_layout renamed = *origin;
 
 		renamed.answers = answers;
-		r = editor_upload_layout_make(pass, listings, &renamed, findings);
+		r = editor_upload_layout_make(pass, &renamed, findings);
 		unmark(catalog_value_get(plan, "replaced"), answers, findings);
 	} else if (r == 0) {
 		struct catalog_value *before = *findings;

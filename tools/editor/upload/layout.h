@@ -18,8 +18,7 @@ int editor_upload_layout_try(struct editor_pass *pass, const struct editor_uploa
 
 /* Add the members of the plan (node/source/plan.h) to the map *findings.  Returns as
  * editor_upload_source_find(). */
-int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *listings,
-			      const struct editor_upload_layout *origin,
+int editor_upload_layout_make(struct editor_pass *pass, const struct editor_upload_layout *origin,
 			      struct catalog_value **findings);
 
 #endif

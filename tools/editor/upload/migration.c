@@ -189,8 +189,8 @@ static const char *heading_of(const struct catalog_value *column, char room[KEY_
 	return room;
 }
 
-int editor_migration_follow(struct editor_pass *pass, struct editor_listings *listings,
-			    const char *prefix, struct catalog_value *layout)
+int editor_migration_follow(struct editor_pass *pass, const char *prefix,
+			    struct catalog_value *layout)
 {
 	const struct catalog_value *columns = catalog_value_get(pass->description, "columns");
 	const struct catalog_value *title =
@@ -205,7 +205,7 @@ int editor_migration_follow(struct editor_pass *pass, struct editor_listings *li
 				heading_of(catalog_value_at(columns, i, NULL), room),
 				catalog_value_new_null());
 	if (r == 0 && title != NULL)
-		r = editor_listings_each(listings, note_usage, &usage, &pass->error);
+		r = editor_listings_each(pass->listings, note_usage, &usage, &pass->error);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
 

@@ -15,7 +15,7 @@ int editor_migration_recall(struct editor_pass *pass, bool adopts, struct catalo
 
 /* Correct a proposed layout from the listings under a prefix: take their language, and omit other
  * metadata that none of them has.  Returns as in listings.h. */
-int editor_migration_follow(struct editor_pass *pass, struct editor_listings *listings,
-			    const char *prefix, struct catalog_value *layout);
+int editor_migration_follow(struct editor_pass *pass, const char *prefix,
+			    struct catalog_value *layout);
 
 #endif

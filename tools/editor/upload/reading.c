@@ -5,6 +5,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/source.h"
@@ -12,18 +13,21 @@
 
 #define UNDECIDED (-EDOM)
 
-/* Whether a column that used to be empty has values and no answer.  They may restrict their rows,
- * so there is no plan until it has one. */
+/* Whether a column that used to be empty has values in any sheet, and no answer.  They may
+ * restrict their rows, so there is no plan until it has one. */
 static bool has_undecided(const struct editor_pass *pass)
 {
 	const struct catalog_value *empty = catalog_value_get(pass->layout, "empty");
-	const struct catalog_value *columns = catalog_value_get(pass->layout, "columns");
+	const struct catalog_value *targets = catalog_value_get(pass->layout, "columns");
+	const struct catalog_value *columns = catalog_value_get(pass->description, "columns");
 
-	for (size_t i = 0; i < catalog_value_count(empty); i++) {
-		const char *key = catalog_value_text(catalog_value_at(empty, i, NULL));
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+		const char *key = catalog_value_get_text(column, "key");
 
-		if (strcmp(catalog_value_get_text(columns, key), "omit") == 0 &&
-		    editor_description_has_values(pass->description, key))
+		if (catalog_values_contain_text(empty, key) &&
+		    strcmp(catalog_value_get_text(targets, key), "omit") == 0 &&
+		    catalog_value_count(catalog_value_get(column, "samples")) > 0)
 			return true;
 	}
 	return false;

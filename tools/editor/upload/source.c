@@ -182,24 +182,18 @@ static struct catalog_value *settings_of(const struct search *search,
 /* Have the node check and complete settings, without saving them. */
 static int complete(struct search *search, struct catalog_value **settings)
 {
-	struct catalog_value *request, *answer = NULL;
+	struct catalog_value *completed;
 	int r;
 
 	if (*settings == NULL)
 		return -ENOMEM;
-	request = catalog_map_of("source", catalog_value_clone(*settings));
-	catalog_map_text(&request, "op", "source-set");
-	catalog_map_bool(&request, "dry", true);
-	catalog_map_bool(&request, "adopt", is_adoption(search->found));
-	r = editor_listings_call(search->pass->listings, request, &answer, &search->pass->error);
+	r = editor_draft_source_complete(search->pass->listings, *settings,
+					 is_adoption(search->found), &completed,
+					 &search->pass->error);
 	if (r == 0) {
-		struct catalog_value *completed = catalog_value_take(answer, "source");
-
-		editor_draft_source_neutralise(*settings, &completed);
 		catalog_value_free(*settings);
-		*settings = catalog_map_check(&r, completed);
+		*settings = completed;
 	}
-	catalog_value_free(answer);
 	return r;
 }
 
@@ -422,7 +416,7 @@ static int conclude(struct search *search, struct catalog_value **findings,
 		catalog_value_get(search->pass->draft->options, "portal");
 	const struct editor_upload_layout origin = origin_of(search, search->found);
 	struct catalog_value *settings = settings_of(search, search->found);
-	int r = editor_upload_layout_make(search->pass, search->pass->listings, &origin, findings);
+	int r = editor_upload_layout_make(search->pass, &origin, findings);
 
 	if (portal != NULL)
 		catalog_map_value(&settings, "portal", catalog_value_clone(portal));
