@@ -8,7 +8,6 @@
 #include "catalog/base/count.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/publish/canonical.h"
-#include "catalog/model/listing.h"
 #include "catalog/model/scanned.h"
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/access.h"

@@ -10,11 +10,6 @@
 #include "catalog/reader/core/meaning.h"
 #include "node/source/shape.h"
 
-static bool text_is(const struct catalog_value *map, const char *key, const char *text)
-{
-	return strcmp(catalog_value_get_text(map, key), text) == 0;
-}
-
 /* Append the meanings of a column as in catalog/reader/core/meaning.h. */
 static int append_meanings(struct catalog_buffer *texts, const struct node_layout_column *column)
 {
@@ -94,7 +89,7 @@ static const char *next_text(const char **cursor)
 
 static void set_option(const struct catalog_value *map, const char *key, const char **option)
 {
-	if (!text_is(map, key, ""))
+	if (catalog_value_get_text(map, key)[0] != '\0')
 		*option = catalog_value_get_text(map, key);
 }
 

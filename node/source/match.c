@@ -8,7 +8,6 @@
 #include "catalog/base/array.h"
 #include "catalog/base/hash.h"
 #include "catalog/base/value_get.h"
-#include "catalog/base/value_read.h"
 #include "catalog/format/spool/temporary.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/model/stored.h"

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "catalog/base/array.h"
-#include "catalog/base/value_get.h"
 #include "catalog/base/value_read.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "node/source/match_state.h"

@@ -22,14 +22,13 @@ static struct catalog_value *make_request(const char *prefix, const char *id,
 {
 	struct catalog_value *request = catalog_map_new(), *item = catalog_map_new();
 	struct catalog_value *items = catalog_value_new_list();
+	int r = 0;
 
 	catalog_map_text(&item, "id", id);
 	catalog_map_value(&item, "listing", catalog_value_clone(listing));
-	if (items == NULL || catalog_map_append(&item, items) != 0) {
-		catalog_value_free(item);
-		catalog_value_free(items);
-		items = NULL;
-	}
+	catalog_map_push(&r, items, item);
+	if (r != 0)
+		catalog_map_drop(&request);
 	catalog_map_text(&request, "op", "compare");
 	catalog_map_value(&request, "items", items);
 	if (prefix != NULL && prefix[0] != '\0')

@@ -39,18 +39,16 @@ static int add_ids(void *arg, const struct catalog_value *rows)
 	for (size_t i = 0;
 	     i < catalog_value_count(rows) && catalog_value_count(trial->items) < SAMPLES_MAX;
 	     i++) {
+		const struct catalog_value *row = catalog_value_at(rows, i, NULL);
 		struct node_base_keys keys;
 
 		trial->rows++;
-		if (r == 0 &&
-		    node_base_keys_from_value(
-			    catalog_value_get(catalog_value_at(rows, i, NULL), "keys"), &keys) == 0)
+		if (r == 0 && node_base_keys_from_value(catalog_value_get(row, "keys"), &keys) == 0)
 			r = catalog_multimap_add(&trial->bases, keys.exact[NODE_BASE_TITLE],
 						 (uint32_t)keys.exact[NODE_BASE_DESCRIPTION]);
 		catalog_map_push(
 			&r, trial->items,
-			catalog_map_of("id", catalog_value_clone(catalog_value_get(
-						     catalog_value_at(rows, i, NULL), "id"))));
+			catalog_map_of("id", catalog_value_clone(catalog_value_get(row, "id"))));
 	}
 	return r;
 }

@@ -298,6 +298,8 @@ void tools_publish_named_save(const struct tools_publish_run *run,
 	static const char *const keys[] = {"new",       "changed",      "unchanged", "rejected",
 					   "withdrawn", "held",         "conflicts", "loosened",
 					   "waiting",   "newly_waiting"};
+	static const char *const lists[] = {"loosened_ids", "new_columns", "new_sheets",
+					    "new_values", "unmatched_columns"};
 	struct catalog_value *request = tools_call_request("source-result"), *answer = NULL;
 	struct catalog_value *counts = catalog_map_new(), *result = catalog_map_new();
 
@@ -305,13 +307,8 @@ void tools_publish_named_save(const struct tools_publish_run *run,
 		catalog_map_count(&counts, keys[i], catalog_value_get_count(report, keys[i]));
 	catalog_map_value(&result, "counts", counts);
 	catalog_map_value(&result, "conflicts", list_conflicts(report));
-	catalog_map_value(&result, "loosened_ids",
-			  tools_source_options_copy(report, "loosened_ids"));
-	catalog_map_value(&result, "new_columns", tools_source_options_copy(report, "new_columns"));
-	catalog_map_value(&result, "new_sheets", tools_source_options_copy(report, "new_sheets"));
-	catalog_map_value(&result, "new_values", tools_source_options_copy(report, "new_values"));
-	catalog_map_value(&result, "unmatched_columns",
-			  tools_source_options_copy(report, "unmatched_columns"));
+	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
+		catalog_map_value(&result, lists[i], tools_source_options_copy(report, lists[i]));
 	/* The error itself may quote a record, which a result must not contain. */
 	if (!catalog_value_get_bool(report, "complete"))
 		catalog_map_text(&result, "problem", "the run was not completed");

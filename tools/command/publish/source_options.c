@@ -19,8 +19,8 @@
 #define DAY_S           86400
 #define TERMS_BYTES_MAX ((size_t)1024 * 1024)
 
-const char *tools_source_options_next(const struct tools_call *call, const char *name,
-				      size_t *position)
+/* Return the next value of a repeated option, or NULL.  *position starts at 0. */
+static const char *next_value(const struct tools_call *call, const char *name, size_t *position)
 {
 	while (*position < call->given_count) {
 		const struct tools_given *given = &call->given[(*position)++];
@@ -88,7 +88,7 @@ struct catalog_value *tools_source_options_list(const struct tools_call *call, c
 	const char *value;
 	int r = 0;
 
-	for (size_t i = 0; (value = tools_source_options_next(call, name, &i)) != NULL;)
+	for (size_t i = 0; (value = next_value(call, name, &i)) != NULL;)
 		catalog_map_push(&r, list, catalog_value_new_string(value));
 	if (r != 0)
 		catalog_map_drop(&list);
@@ -110,7 +110,7 @@ int tools_source_options_check(const struct tools_call *call)
 	struct node_error error;
 	unsigned number;
 
-	for (size_t i = 0; (path = tools_source_options_next(call, "answer", &i)) != NULL;)
+	for (size_t i = 0; (path = next_value(call, "answer", &i)) != NULL;)
 		if (node_question_read_answer(path, &answer, &error) != 0)
 			return tools_call_fail(call, TOOLS_EXIT_USAGE, "--answer \"%.100s\": %s",
 					       path, error.text);
@@ -118,7 +118,7 @@ int tools_source_options_check(const struct tools_call *call)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "--heading-row \"%.40s\": expected a number from 1, or none",
 				       row);
-	for (size_t i = 0; (path = tools_source_options_next(call, "property", &i)) != NULL;) {
+	for (size_t i = 0; (path = next_value(call, "property", &i)) != NULL;) {
 		if (tools_source_options_find(call, "answer take-source keep-edit") == NULL)
 			return tools_call_fail(
 				call, TOOLS_EXIT_USAGE,
@@ -349,7 +349,7 @@ const char *tools_source_options_unmatched(const struct tools_call *call,
 {
 	const char *text;
 
-	for (size_t i = 0; (text = tools_source_options_next(call, "map", &i)) != NULL;) {
+	for (size_t i = 0; (text = next_value(call, "map", &i)) != NULL;) {
 		const char *equals = strrchr(text, '=');
 		char heading[1024];
 
@@ -478,7 +478,7 @@ int tools_source_options_settings(const struct tools_call *call, const struct ca
 		struct catalog_value *defaults = tools_source_options_copy(stored, "defaults");
 
 		for (size_t i = 0; status == 0 && defaults != NULL &&
-				   (text = tools_source_options_next(call, "default", &i)) != NULL;)
+				   (text = next_value(call, "default", &i)) != NULL;)
 			status = set_default(call, text, &defaults);
 		catalog_map_value(changes, "defaults", defaults);
 	}

@@ -11,10 +11,6 @@
 #include "node/source/question.h"
 #include "tools/command/call.h"
 
-/* Return the next value of a repeated option, or NULL.  *position starts at 0. */
-const char *tools_source_options_next(const struct tools_call *call, const char *name,
-				      size_t *position);
-
 /* Parse the next valid --answer, or an alias of it.  Returns false after the last.  *position
  * starts at 0. */
 bool tools_source_options_answer(const struct tools_call *call, size_t *position,
