@@ -61,7 +61,7 @@ enum node_layout_state {
 	NODE_LAYOUT_RETIRED, /* it restricted, and has no successor: a new heading stops the run */
 	NODE_LAYOUT_EMPTY,   /* it had no values, so the editor asks when it gets one */
 	NODE_LAYOUT_MISSING, /* the latest file lacked it, and the rest of that file was read */
-	NODE_LAYOUT_GONE,    /* it decided, and its private rows stay out until they are included */
+	NODE_LAYOUT_GONE,    /* the file lacks it; rows that it withheld stay out until included */
 	NODE_LAYOUT_STATES
 };
 

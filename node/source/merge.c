@@ -13,6 +13,8 @@
 #include "catalog/ledger/publish/equivalent.h"
 #include "catalog/model/exact.h"
 #include "catalog/model/scanned.h"
+#include "catalog/vocabulary/terms.h"
+#include "catalog/vocabulary/terms_policy.h"
 #include "node/source/derived.h"
 #include "node/source/erased.h"
 #include "node/source/fields.h"
@@ -32,6 +34,7 @@ struct merge {
 	size_t file_count;
 	struct node_gate_parts parts;    /* that are being merged */
 	struct catalog_value *inherited; /* paths of the terms that new files took from old ones */
+	struct catalog_value *duties[2]; /* of the record and the listing, if they differ */
 	bool may_lose_terms;
 	bool keeps_terms;   /* the record lacks them, so default terms do not apply */
 	bool refuses_terms; /* and a person has refused that, so their absence is an edit too */
@@ -192,12 +195,71 @@ static bool keeps_while_held(struct merge *merge, struct node_field *field)
 	return !is_taken;
 }
 
+/* The policy that a listing's fee or contract implies, or NULL. */
+static struct catalog_value *duties_of(struct merge *merge, const struct catalog_value *listing)
+{
+	struct catalog_value *terms = catalog_map_check(&merge->error, catalog_terms_read(listing));
+	struct catalog_value *duties = catalog_terms_policy_duties(&merge->error, terms);
+
+	catalog_value_free(terms);
+	return duties;
+}
+
+static struct catalog_value *without_duties(struct merge *merge, const struct catalog_value *list)
+{
+	struct catalog_value *rest = catalog_map_check(&merge->error, catalog_value_new_list());
+
+	for (size_t i = 0; i < catalog_value_count(list); i++) {
+		const struct catalog_value *policy = catalog_value_at(list, i, NULL);
+
+		if (!catalog_values_match(policy, merge->duties[0]) &&
+		    !catalog_values_match(policy, merge->duties[1]))
+			catalog_map_push(&merge->error, rest, catalog_value_clone(policy));
+	}
+	return rest;
+}
+
+/* Whether the policies differ only in those duties.  They are no decision of their own. */
+static bool differs_in_duties(struct merge *merge, const struct node_field *field)
+{
+	struct catalog_value *ours, *theirs;
+	bool is_same;
+
+	if (field->key == NULL || strcmp(field->key, "policy") != 0 ||
+	    (field->path & NODE_FIELDS_IN_FILE) != 0 ||
+	    catalog_values_match(merge->duties[0], merge->duties[1]))
+		return false;
+	ours = without_duties(merge, field->value[LISTING]);
+	theirs = without_duties(merge, field->value[RECORD]);
+	is_same = catalog_values_match(ours, theirs);
+	catalog_value_free(ours);
+	catalog_value_free(theirs);
+	return is_same;
+}
+
+/* Give the result the duties of the fee and contract that it has ended up with. */
+static void follow_duties(struct merge *merge)
+{
+	struct catalog_value *listing = merge->result->listing;
+	struct catalog_value *duties = duties_of(merge, listing);
+	struct catalog_value *policies =
+		without_duties(merge, catalog_value_get(listing, "policy"));
+
+	if (duties != NULL)
+		catalog_map_push(&merge->error, policies, duties);
+	catalog_value_free(catalog_value_take(listing, "policy"));
+	if (catalog_value_count(policies) > 0)
+		catalog_map_put(&merge->error, listing, "policy", policies);
+	else
+		catalog_value_free(policies);
+}
+
 /* Returns true if the listing's value must replace the record's. */
 static bool keeps(struct merge *merge, struct node_field *field, const char *url)
 {
 	bool is_kept;
 
-	if (field->hash[RECORD] == field->hash[LISTING])
+	if (field->hash[RECORD] == field->hash[LISTING] || differs_in_duties(merge, field))
 		return false;
 	if (merge->input->is_held)
 		return keeps_while_held(merge, field);
@@ -465,6 +527,9 @@ static void merge_fields(struct merge *merge)
 	}
 	if (merge->files != NULL)
 		close_files(merge);
+	if (merge->error == 0 && merge->has_kept &&
+	    !catalog_values_match(merge->duties[0], merge->duties[1]))
+		follow_duties(merge);
 	if (merge->error == 0 && merge->has_kept)
 		merge_originals(merge);
 }
@@ -565,6 +630,12 @@ static int run(struct merge *merge, size_t bytes_max)
 		merge->fields.items[i].hash[BASE] = merge->fields.items[i].hash[LISTING];
 	node_fields_follow_languages(&merge->fields);
 	merge->may_lose_terms = node_gate_terms_differ(merge->listing, merge->record);
+	if (merge->listing != NULL &&
+	    (catalog_terms_is_marked(catalog_value_get(merge->record, "extra")) ||
+	     catalog_terms_is_marked(catalog_value_get(merge->listing, "extra")))) {
+		merge->duties[0] = duties_of(merge, merge->record);
+		merge->duties[1] = duties_of(merge, merge->listing);
+	}
 	r = build(merge, bytes_max);
 	for (size_t i = 0; r == -EBADMSG && i < merge->fields.count; i++) {
 		const struct node_field *field = &merge->fields.items[i];
@@ -614,6 +685,8 @@ int node_merge_record(const struct node_merge_input *input, struct node_merge_re
 		r = run(&merge, has_limit ? input->bytes_max : CATALOG_LISTING_BYTES_MAX);
 	node_fields_close(&merge.fields);
 	catalog_value_free(merge.inherited);
+	catalog_value_free(merge.duties[0]);
+	catalog_value_free(merge.duties[1]);
 	catalog_value_free(record);
 	catalog_value_free(listing);
 	return r;

@@ -57,14 +57,12 @@ static void note_lost(struct node_planner *p)
 	NODE_PLAN_EACH (p, column) {
 		const struct node_layout_column *old = node_layout_column(&p->stored, column->key);
 		const char *dot = strchr(old->target, '.'), *property;
-		bool is_gone = node_plan_is_omitted(column) && column->answer != NULL &&
-			       (strcmp(column->answer, "gone") == 0 ||
-				(p->in->is_reviewed && p->in->description != NULL &&
-				 !node_layout_describes(p->in->description, column->key)));
 
-		column->is[NODE_LAYOUT_GONE] |= is_gone && node_plan_decides(old);
-		column->is[NODE_LAYOUT_GONE] &= !node_plan_decides(column);
-		if (!is_gone || !catalog_reader_target_gives_terms(old->target))
+		if (!catalog_reader_target_gives_terms(old->target) ||
+		    !node_plan_is_omitted(column) || column->answer == NULL ||
+		    (strcmp(column->answer, "gone") != 0 &&
+		     (!p->in->is_reviewed || p->in->description == NULL ||
+		      node_layout_describes(p->in->description, column->key))))
 			continue;
 		column->target = "";
 		property = cut(p, dot != NULL ? dot + 1 : old->target, "@");
@@ -272,6 +270,9 @@ void node_plan_columns_follow_file(struct node_planner *p)
 	NODE_PLAN_EACH (p, column) {
 		lacks_column |= p->in->is_stopped && node_layout_changes_missing(p, column) != NULL;
 		column->is[NODE_LAYOUT_RETIRED] &= p->in->is_stopped;
+		column->is[NODE_LAYOUT_GONE] =
+			(column->is[NODE_LAYOUT_GONE] || column->heading[0] != '\0') &&
+			!node_layout_describes(p->in->description, column->key);
 		if (!p->in->is_reviewed && !p->is_first)
 			note_waiting(p, column);
 	}

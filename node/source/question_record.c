@@ -8,10 +8,8 @@
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
-#include "catalog/base/values.h"
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/terms.h"
-#include "catalog/vocabulary/terms_policy.h"
 #include "node/source/row.h"
 
 #define WORDS_BYTES 240 /* of a title, a label or a value; longer ones are cut */
@@ -128,23 +126,6 @@ static const char *title_of(const struct catalog_value *record, char room[WORDS_
 	return room;
 }
 
-/* Whether two policies differ only in the duty to pay, which the question about the fee covers. */
-static bool repeats_fee(int *error, const struct catalog_value *conflict)
-{
-	const struct catalog_value *was = catalog_value_get(conflict, "listing");
-	const struct catalog_value *now = catalog_value_get(conflict, "source");
-	struct catalog_value *fee = catalog_map_of("fee", catalog_value_new_string("any"));
-	struct catalog_value *duty = catalog_terms_policy_duties(error, fee);
-	bool repeats = catalog_value_count(was) == catalog_value_count(now) + 1;
-
-	for (size_t i = 0; repeats && i < catalog_value_count(was); i++)
-		repeats = catalog_values_match(catalog_value_at(was, i, NULL), duty) ||
-			  catalog_values_contain(now, catalog_value_at(was, i, NULL));
-	catalog_value_free(duty);
-	catalog_value_free(fee);
-	return repeats;
-}
-
 int node_question_record_change(struct catalog_value *list, const char *id,
 				const struct catalog_value *record,
 				const struct catalog_value *conflict)
@@ -155,8 +136,6 @@ int node_question_record_change(struct catalog_value *list, const char *id,
 	bool is_file = strncmp(path, "/distribution/", strlen("/distribution/")) == 0;
 	int r = 0;
 
-	if (strcmp(path, "/policy") == 0 && repeats_fee(&r, conflict))
-		return r;
 	if (path[0] != '\0')
 		name_property(label, path, is_file);
 	for (size_t i = 0; r == 0 && i < 2; i++) {

@@ -113,3 +113,29 @@ printf 'ID,Title,Description,Rights\n1,Sluice gates,East,No resale\n2,Sluice gat
 gives '.new == 2' publish twins.csv --source k --prefix k- --accept-layout --answer rows=dataset --group-by none
 sed -i 1s/Rights/Xyz/ twins.csv
 gives '.questions == [] and .unchanged == 2' publish twins.csv --source k
+printf 'ID,Dataset,Notes\n1,Quarry permits,\n2,Recall plan,Do not publish\n' >noted.csv
+gives '.new == 1' publish noted.csv --source h --prefix h- --accept-layout
+cut -d, -f1,2 noted.csv >bare.csv
+gives '.new == 0 and [.held_ids[].id] == ["h-2"]' publish bare.csv --source h
+
+listed() {
+	fedcat export --format native | jq -es --arg id "$1" "map(select(.id == \$id))[0].listing | $2" >/dev/null ||
+		fail "$1 lacks $2: $(fedcat show "nbs/$1" --json)"
+}
+# A fee and its duty to pay are one question.  Internal notes and a licence among access levels are kept apart.
+priced() {
+	printf 'ID,Dataset,Description,Notes,Price GBP,AI training,Access\n1,Footfall,Visitors,Ask Sam,%s,No,CC BY-NC 4.0\n' "$1" >priced.csv
+}
+priced 1200
+gives '.new == 1' publish priced.csv --source p --prefix p- --accept-layout --answer 'value:Access=CC BY-NC 4.0=open'
+listed p-1 '.extra == {accessFee: "1200 GBP"} and (.license | test("BY-NC")) and (.policy | length) == 2'
+priced ''
+gives '.changed == 0 and [.questions[].property] == ["/extra/accessFee"]' publish priced.csv --source p
+gives '.changed == 0 and .questions == []' publish priced.csv --source p --answer change:p-1=refuse
+gives '.changed == 0 and .questions == []' publish priced.csv --source p
+gives '.changed == 1' publish priced.csv --source p --answer change:p-1=accept --property /extra/accessFee
+listed p-1 '.extra == null and (.policy | length) == 1'
+
+# Publishing a deciding column does not publish the rows that it withholds.
+printf 'ID,Dataset,Classification\n1,Car parks,Public\n2,Arrears,Confidential\n' >classified.csv
+gives '.new == 1' publish classified.csv --source c --prefix c- --accept-layout --map Classification=accessRights

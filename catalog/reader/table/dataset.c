@@ -23,6 +23,7 @@
 #include "catalog/vocabulary/format.h"
 #include "catalog/reader/table/withheld.h"
 #include "catalog/format/text/relative.h"
+#include "catalog/vocabulary/licence.h"
 
 static const char *const part_keys[CATALOG_READER_PROPERTY_PARTS] = {
 	[CATALOG_READER_PROPERTY_CONTACT] = "contactPoint",
@@ -258,6 +259,21 @@ static void put_term(struct catalog_reader_dataset *dataset, const struct catalo
 				       catalog_value_new_string(text != NULL ? text : ""));
 }
 
+/* Whether a cell names a licence that its column would lose, as "CC BY-NC" below "Access/Licence".
+ * Sources that are older than the row check keep their listings. */
+static bool is_stray_licence(const struct catalog_reader_columns *columns,
+			     const struct catalog_reader_column *column, const char *text)
+{
+	char address[CATALOG_LICENCE_BYTES];
+
+	return text != NULL && !column->is_left_out &&
+	       catalog_reader_columns_is(column, "accessRights rights") &&
+	       ((columns->options->takes_synonyms &&
+		 catalog_reader_columns_is(column, "accessRights")) ||
+		catalog_reader_meanings_replace(columns, column, text)) &&
+	       catalog_licence_find(text, strlen(text), address) == 0;
+}
+
 /* file_link is the result of find_file_link(). */
 static void put_row(struct catalog_reader_dataset *dataset, const struct catalog_value *cells,
 		    bool is_first, size_t file_link)
@@ -274,6 +290,14 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 		const char *text = catalog_reader_columns_value(columns, cells, i, room);
 		bool is_answer;
 
+		if (is_stray_licence(columns, column, text)) {
+			struct catalog_reader_column licence = *column;
+
+			licence.header = (struct catalog_reader_header){
+				.property = catalog_reader_property_named("license")};
+			catalog_reader_put_text(dataset, &licence, text);
+			continue;
+		}
 		if (catalog_reader_meanings_replace(columns, column, text))
 			continue;
 		is_answer = is_first && take_answer(dataset, column, text);

@@ -48,6 +48,9 @@ const char *catalog_reader_proposal_target(const struct catalog_reader_columns *
 		return target;
 	if (catalog_reader_fields_is_schema(columns, column))
 		return "keyword"; /* it tells tables with the same name apart */
+	if (catalog_reader_columns_is(column, "description") &&
+	    column->better != CATALOG_READER_COLUMNS_NONE)
+		return "omit"; /* "Notes" beside "Description" */
 	/* Names cannot be recognised by their values. */
 	if (catalog_reader_columns_is(column, "contact.email contact.phone") ||
 	    (column->header.property != NULL && catalog_reader_proposal_has_names(column)))

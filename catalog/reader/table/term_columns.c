@@ -14,6 +14,18 @@ extern const struct catalog_wordlist catalog_list_term_columns, catalog_list_rel
 	catalog_list_release_no, catalog_list_signs_permitted, catalog_list_signs_nothing,
 	catalog_list_signs_term_suffixes;
 
+/* The offset of the unit in "Price (GBP a year)" or "Price GBP", or else the heading's length. */
+static size_t find_unit(const char *name)
+{
+	size_t len = strcspn(name, "([");
+
+	return name[len] == '\0' && len > 4 && strchr(" _", name[len - 4]) != NULL &&
+			       strspn(name + len - 3, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == 3 &&
+			       strcmp(name + len - 3, "FEE") != 0
+		       ? len - 4
+		       : len;
+}
+
 const char *catalog_reader_term_columns_target(const struct catalog_reader_column *column)
 {
 	const struct catalog_wordlist_entry *entry;
@@ -30,7 +42,7 @@ const char *catalog_reader_term_columns_target(const struct catalog_reader_colum
 	if (entry != NULL)
 	return entry->concept;
 	/* "Price (GBP)".  The hint of a purpose could reverse it. */
-	catalog_heading_normalise(column->name, strcspn(column->name, "(["), key);
+	catalog_heading_normalise(column->name, find_unit(column->name), key);
 	entry = catalog_wordlist_find(&catalog_list_term_columns, key, strlen(key));
 	return entry != NULL && strcmp(entry->concept, "fee") == 0 ? entry->concept : NULL;
 }
@@ -51,7 +63,7 @@ static bool says(const char *text, const struct catalog_wordlist *words)
 const char *catalog_reader_term_columns_text(const struct catalog_reader_column *column,
 					     const char *text, char *room, size_t size)
 {
-	const char *unit = column->name + strcspn(column->name, "([");
+	const char *unit = column->name + find_unit(column->name);
 
 	if (*unit++ == '\0' || strcmp(column->header.property->name, "fee") != 0 ||
 	    text[strspn(text, "0123456789., ")] != '\0' || text[strspn(text, "0., ")] == '\0' ||

@@ -22,10 +22,22 @@
 #define LICENCE(name) ",'license':'https://creativecommons.org/licenses/" name "/4.0/'"
 #define FILE_AT(path, rest)                                                                        \
 	",'distribution':[{'downloadURL':'https://example.org/" path "'" rest "}]"
-#define OPEN                 ACCESS("public")
-#define RESTRICTED           ACCESS("restricted")
-#define CLOSED               ACCESS("non-public")
-#define PORTAL               TEXT("From the county") LINK("")
+#define OPEN       ACCESS("public")
+#define RESTRICTED ACCESS("restricted")
+#define CLOSED     ACCESS("non-public")
+#define PORTAL     TEXT("From the county") LINK("")
+#define ODRL(name) "'http://www.w3.org/ns/odrl/2/" name "'"
+#define FEE                                                                                        \
+	",'extra':{'accessFee':'5'},'policy':[{'@type':" ODRL("Set") "," ODRL(                     \
+		"conflict") ":{'@id':" ODRL("prohibit") "}," ODRL("obligation") ":{" ODRL("actio"  \
+											  "n") ":" \
+											       "{" \
+											       "'" \
+											       "@" \
+											       "i" \
+											       "d" \
+											       "'" \
+											       ":" ODRL("compensate") "}}}]"
 #define ROW(id, title, rest) ITEM(id, "", title, rest)
 #define UNDECIDED(answers)   "{'id':'a'," answers "'hold':{'reason':'visibility','undecided':true}}"
 
@@ -57,6 +69,11 @@ static const struct history {
 	  {RUN(A(TEXT("Depths"))), "absent", "Depths"},
 	  {RUN(ACCEPT(TEXT("Depths"))), "loosened", NULL, "restricted"},
 	  {RUN(A(TEXT("Depths"))), ""}}},
+	{"the duty to pay follows the answer about the fee",
+	 {{RUN(A(FEE)), ""},
+	  {RUN(A("")), "absent", "compensate"},
+	  {RUN(ITEM("a", "'take':['/extra/accessFee'],", "Wells", "")), "loosened", NULL,
+	   "compensate"}}},
 	{"attribution is no restriction",
 	 {{RUN(A(LICENCE("by"))), ""}, {RUN(A("")), "", NULL, "licenses"}}},
 	{"unrecognised text lifts nothing",

@@ -7,7 +7,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
-#include "catalog/vocabulary/terms.h"
 #include "node/source/question_record.h"
 
 /* The sentence for a conflict or hold in JSON, with ' for "; "" if nothing is asked. */
@@ -79,51 +78,6 @@ static void test_a_long_value_is_cut_between_characters(void **state)
 	assert_int_equal(catalog_utf8_check(text, strlen(text)), 0);
 }
 
-/* The number of questions if the terms of a listing change from was to now, and lose a fee. */
-static size_t count_questions(const char *was, const char *now)
-{
-	struct catalog_value *list = catalog_value_new_list(),
-			     *conflict = catalog_map_of(
-				     "path", catalog_value_new_string("/extra/accessFee"));
-	size_t count;
-
-	assert_int_equal(node_question_record_change(list, "a", NULL, conflict), 0);
-	catalog_map_text(&conflict, "path", "/policy");
-	for (int i = 0; i < 2; i++) {
-		const char *json = i == 0 ? was : now;
-		struct catalog_value *listing = catalog_value_new_map(), *terms;
-
-		assert_int_equal(catalog_json_read(
-					 (struct catalog_span){(const uint8_t *)json, strlen(json)},
-					 &terms, NULL),
-				 0);
-		assert_int_equal(catalog_terms_write(listing, terms), 0);
-		if (catalog_value_get(listing, "policy") != NULL)
-			catalog_map_value(&conflict, i == 0 ? "listing" : "source",
-					  catalog_value_take(listing, "policy"));
-		catalog_value_free(listing);
-		catalog_value_free(terms);
-	}
-	assert_int_equal(node_question_record_change(list, "a", NULL, conflict), 0);
-	count = catalog_value_count(list);
-	catalog_value_free(conflict);
-	catalog_value_free(list);
-	return count;
-}
-
-static void test_a_fee_is_one_question(void **state)
-{
-	const char *fee = "{\"fee\":\"5\"}",
-		   *ban = "{\"purposes\":{\"commercial\":\"prohibited\"}}",
-		   *both = "{\"fee\":\"5\",\"purposes\":{\"commercial\":\"prohibited\"}}";
-
-	(void)state;
-	assert_int_equal(count_questions(fee, "{}"), 1);
-	assert_int_equal(count_questions(both, ban), 1);
-	assert_int_equal(count_questions(both, "{}"), 2);
-	assert_int_equal(count_questions(ban, "{}"), 2);
-}
-
 static void test_a_chosen_hold_is_no_question(void **state)
 {
 	(void)state;
@@ -139,7 +93,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_change_has_both_values_in_plain_words),
 		cmocka_unit_test(test_a_long_value_is_cut_between_characters),
-		cmocka_unit_test(test_a_fee_is_one_question),
 		cmocka_unit_test(test_a_chosen_hold_is_no_question),
 	};
 

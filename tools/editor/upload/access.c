@@ -24,10 +24,11 @@ struct meanings {
 /* The answer that the form has for a map of terms.  purpose is that of the column, or "". */
 static const char *word_of(const struct catalog_value *terms, const char *purpose)
 {
-	const char *rule = catalog_value_get_text(catalog_value_get(terms, "purposes"), purpose);
+	const char *rule = catalog_value_text(
+		catalog_value_get(catalog_value_get(terms, "purposes"), purpose));
 
-	if (catalog_value_count(terms) == 1 && rule[0] != '\0')
-		return rule;
+	if (catalog_value_count(terms) == 1 && rule != NULL)
+		return rule[0] != '\0' ? rule : "unspecified";
 	if (catalog_value_count(terms) == 1 && catalog_value_get(terms, "personal_data") != NULL)
 		return catalog_value_get_bool(terms, "personal_data") ? "personal" : "impersonal";
 	return catalog_value_count(terms) == 2 && catalog_value_get(terms, "licence") != NULL &&

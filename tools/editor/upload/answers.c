@@ -249,6 +249,10 @@ static struct catalog_value *meaning_of(const struct editor_fields *form, size_t
 		catalog_map_text(&terms, "licence", licence);
 	} else if (catalog_one_of_words(word, "personal impersonal")) {
 		catalog_map_bool(&terms, "personal_data", strcmp(word, "personal") == 0);
+	} else if (strcmp(word, "unspecified") == 0) {
+		node_plan_answers_put(&terms, "purposes", field(form, "purpose", i, ""),
+				      catalog_value_new_string(""));
+		return terms;
 	} else { /* "permitted" or "prohibited" */
 		node_plan_answers_put(&terms, "purposes", field(form, "purpose", i, ""),
 				      catalog_value_new_string(word));

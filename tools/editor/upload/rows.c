@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/columns.h"
@@ -80,6 +81,8 @@ void editor_rows_add(struct node_view *parent, const struct catalog_value *descr
 	node_view_flag(view, "is_answered",
 		       catalog_value_get(catalog_value_get(description, "choices"), "rows") !=
 			       NULL);
+	node_view_flag(view, "has_parts",
+		       catalog_one_of_words(catalog_value_get_text(layout, "rows"), "file column"));
 	node_view_flag(view, "is_cut", catalog_value_get_count(check, "count") >= 1000);
 	node_view_count(view, "all", catalog_value_get_int(check, "count", 0));
 	node_view_count(view, "titles", catalog_value_get_int(check, "titles", 0));
