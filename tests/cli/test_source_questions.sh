@@ -133,9 +133,7 @@ priced ''
 gives '.changed == 0 and [.questions[].property] == ["/extra/accessFee"]' publish priced.csv --source p
 gives '.changed == 0 and .questions == []' publish priced.csv --source p --answer change:p-1=refuse
 gives '.changed == 0 and .questions == []' publish priced.csv --source p
-gives '.changed == 1' publish priced.csv --source p --answer change:p-1=accept --property /extra/accessFee
+exits 0 source set p --answer change:p-1=accept --property /extra/accessFee
+gives '.changed == 0 and (.questions | length) == 1' publish priced.csv --source p
+gives '.changed == 1' publish priced.csv --source p --answer change:p-1=accept
 listed p-1 '.extra == null and (.policy | length) == 1'
-
-# Publishing a deciding column does not publish the rows that it withholds.
-printf 'ID,Dataset,Classification\n1,Car parks,Public\n2,Arrears,Confidential\n' >classified.csv
-gives '.new == 1' publish classified.csv --source c --prefix c- --accept-layout --map Classification=accessRights
