@@ -9,6 +9,7 @@
 #include "tools/editor/draft/source.h"
 #include "tools/editor/review/changes.h"
 #include "node/source/layout.h"
+#include "tools/editor/upload/menus.h"
 
 static const struct {
 	const char *label, *path[3];
@@ -97,6 +98,8 @@ static void add_target(struct editor_review *review, struct node_view *list, con
 						 : NODE_WORDS("Publish as other details"));
 	else if (strcmp(target, "landingPage") == 0) /* as in the column's menu */
 		node_page_label(&review->request->page, view, "text", NODE_WORDS("Link"));
+	else if (editor_menus_label(target) != NULL)
+		node_page_label(&review->request->page, view, "text", editor_menus_label(target));
 	else
 		editor_review_add_field(review, view, target);
 }

@@ -123,7 +123,7 @@ static struct node_view *add_option(struct node_view *list, const char *value, c
 	return option;
 }
 
-static const char *own_label(const char *name)
+const char *editor_menus_label(const char *name)
 {
 	for (size_t i = 0; i < COUNT(labels); i++)
 		if (strcmp(labels[i][0], name) == 0)
@@ -141,7 +141,7 @@ static const struct catalog_reader_property *find(const char *name)
 void editor_menus_add_label(const struct node_page *page, struct node_view *view, const char *name)
 {
 	const struct catalog_reader_property *property = find(name);
-	const char *label = own_label(name);
+	const char *label = editor_menus_label(name);
 
 	if (label != NULL || property == NULL || property->origin == NULL ||
 	    property->origin->label == NULL)
