@@ -9,7 +9,7 @@
 #include "tools/editor/draft/source.h"
 #include "tools/editor/review/changes.h"
 #include "node/source/layout.h"
-#include "tools/editor/upload/menus.h"
+#include "tools/editor/review/wording.h"
 
 static const struct {
 	const char *label, *path[3];
@@ -98,8 +98,9 @@ static void add_target(struct editor_review *review, struct node_view *list, con
 						 : NODE_WORDS("Publish as other details"));
 	else if (strcmp(target, "landingPage") == 0) /* as in the column's menu */
 		node_page_label(&review->request->page, view, "text", NODE_WORDS("Link"));
-	else if (editor_menus_label(target) != NULL)
-		node_page_label(&review->request->page, view, "text", editor_menus_label(target));
+	else if (editor_wording_of_term(target) != NULL)
+		node_page_label(&review->request->page, view, "text",
+				editor_wording_of_term(target));
 	else
 		editor_review_add_field(review, view, target);
 }

@@ -146,3 +146,21 @@ struct editor_wording editor_wording_of(const struct catalog_property *property)
 	}
 	return wording;
 }
+
+const char *editor_wording_of_term(const char *target)
+{
+	static const char *const labels[][2] = {
+		{"fee", NODE_WORDS("Fee")},
+		{"personal_data", NODE_WORDS("Personal data")},
+		{"purpose.research", NODE_WORDS("Research")},
+		{"purpose.education", NODE_WORDS("Education")},
+		{"purpose.commercial", NODE_WORDS("Commercial use")},
+		{"purpose.ai-training", NODE_WORDS("AI training")},
+		{"purpose.redistribution", NODE_WORDS("Redistribution")},
+	};
+
+	for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
+		if (strcmp(labels[i][0], target) == 0)
+			return labels[i][1];
+	return NULL;
+}

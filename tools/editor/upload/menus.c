@@ -4,6 +4,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/model/target.h"
+#include "tools/editor/review/wording.h"
 
 enum group { BASIC, FILES, COLUMNS, TERMS, DATES, PEOPLE, LOCATION, SOURCES, GROUPS };
 
@@ -70,13 +71,6 @@ static const char *const labels[][2] = {
 	{"spatial.north", NODE_WORDS("North")},
 	{"spatial.longitude", NODE_WORDS("Longitude")},
 	{"spatial.latitude", NODE_WORDS("Latitude")},
-	{"fee", NODE_WORDS("Fee")},
-	{"personal_data", NODE_WORDS("Personal data")},
-	{"purpose.research", NODE_WORDS("Research")},
-	{"purpose.education", NODE_WORDS("Education")},
-	{"purpose.commercial", NODE_WORDS("Commercial use")},
-	{"purpose.ai-training", NODE_WORDS("AI training")},
-	{"purpose.redistribution", NODE_WORDS("Redistribution")},
 	{"column.name", NODE_WORDS("Column: name")},
 	{"column.type", NODE_WORDS("Column: type")},
 	{"column.description", NODE_WORDS("Column: description")},
@@ -123,12 +117,12 @@ static struct node_view *add_option(struct node_view *list, const char *value, c
 	return option;
 }
 
-const char *editor_menus_label(const char *name)
+static const char *own_label(const char *name)
 {
 	for (size_t i = 0; i < COUNT(labels); i++)
 		if (strcmp(labels[i][0], name) == 0)
 			return labels[i][1];
-	return NULL;
+	return editor_wording_of_term(name);
 }
 
 static const struct catalog_reader_property *find(const char *name)
@@ -141,7 +135,7 @@ static const struct catalog_reader_property *find(const char *name)
 void editor_menus_add_label(const struct node_page *page, struct node_view *view, const char *name)
 {
 	const struct catalog_reader_property *property = find(name);
-	const char *label = editor_menus_label(name);
+	const char *label = own_label(name);
 
 	if (label != NULL || property == NULL || property->origin == NULL ||
 	    property->origin->label == NULL)

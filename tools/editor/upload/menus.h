@@ -12,9 +12,6 @@ void editor_menus_add_properties(const struct node_page *page, struct node_view 
 void editor_menus_add_encodings(const struct node_page *page, struct node_view *view,
 				const char *current);
 
-/* The English label of a target that is not a whole property, such as "fee"; otherwise NULL. */
-const char *editor_menus_label(const char *name);
-
 /* Add "label", the translated label of a property; name itself if it is unknown. */
 void editor_menus_add_label(const struct node_page *page, struct node_view *view, const char *name);
 
