@@ -18,6 +18,7 @@ libbase_a_SOURCES += \
 	%D%/json_read.c \
 	%D%/language_tag.c %D%/language_tag.h \
 	%D%/casefold.c %D%/casefold.h \
+	%D%/compose.c %D%/compose.h \
 	%D%/map.c %D%/map.h \
 	%D%/multimap.c %D%/multimap.h \
 	%D%/number.c %D%/number.h \

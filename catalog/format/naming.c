@@ -6,6 +6,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/url.h"
 #include "catalog/format/build/build.h"
+#include "catalog/format/text/unmark.h"
 #include "catalog/model/listing.h"
 
 static const struct catalog_value *first_of(const struct catalog_value *listing, const char *name)
@@ -45,6 +46,16 @@ const char *catalog_reader_naming_former(const struct catalog_value *listing)
 	}
 	text = catalog_value_text(catalog_value_get(catalog_value_get(listing, "extra"), "@id"));
 	return name == NULL && text != NULL && catalog_reader_naming_is_root(text) ? text : NULL;
+}
+
+const char *catalog_reader_naming_marked(const struct catalog_value *listing)
+{
+	const struct catalog_value *was =
+		catalog_value_get(catalog_value_get(listing, "original"), "/title");
+	const char *text = catalog_value_text(
+		catalog_value_type(was) == CATALOG_VALUE_STRING ? was : catalog_value_first(was));
+
+	return text != NULL && catalog_reader_unmark_applies(text) ? text : NULL;
 }
 
 static bool is_made_of(const char *id, const char *name)
@@ -96,14 +107,18 @@ int catalog_reader_naming_former_ids(const struct catalog_value *listing, const 
 			break;
 		is_fallback = is_fallback || links[i] != NULL;
 	}
+	if (names[0] == NULL && catalog_reader_naming_marked(listing) != NULL)
+		add_former(ret_former, id, catalog_reader_naming_marked(listing));
 	return 0;
 }
 
 void catalog_reader_naming_title(const struct catalog_value *listing,
 				 char ret_title[CATALOG_ID_BYTES_MAX + 1])
 {
-	const char *title = catalog_listing_text(catalog_value_get(listing, "title"), NULL, NULL);
+	const char *title = catalog_reader_naming_marked(listing);
 
+	if (title == NULL)
+		title = catalog_listing_text(catalog_value_get(listing, "title"), NULL, NULL);
 	if (title == NULL || catalog_id_make(title, ret_title) != 0)
 		ret_title[0] = '\0';
 }

@@ -8,7 +8,7 @@
 #include "catalog/model/id.h"
 
 #define CATALOG_READER_NAMING_MAX        5
-#define CATALOG_READER_NAMING_FORMER_MAX 6 /* two for each link */
+#define CATALOG_READER_NAMING_FORMER_MAX 7 /* two for each link, and the title */
 
 /* The ids that earlier releases may have given a listing, the most likely first. */
 struct catalog_reader_naming_former_ids {
@@ -29,6 +29,10 @@ bool catalog_reader_naming_is_root(const char *iri);
  * identifiers: a placeholder, or the IRI of a root.  Borrowed from the listing; NULL if there is
  * none. */
 const char *catalog_reader_naming_former(const struct catalog_value *listing);
+
+/* The title as the source wrote it, if Markdown was removed from it; otherwise NULL.  Earlier
+ * releases published that text, so it still identifies the dataset. */
+const char *catalog_reader_naming_marked(const struct catalog_value *listing);
 
 /* List the former ids of a listing that now gets id (without a prefix).  They are made of the
  * source's values in "original": a placeholder, or a link with the text that followed it.  Returns

@@ -487,7 +487,8 @@ int catalog_reader_detect_format(struct catalog_reader_source *source,
 		return unknown(
 			ret_error,
 			"TOML and INI files are not supported; convert the file to YAML or JSON");
-	if (*text == '{' || *text == '[')
+	/* A Markdown file may begin with a link or a badge. */
+	if (*text == '{' || (*text == '[' && strncmp(text + strcspn(text, "]{\"\n"), "](", 2) != 0))
 		return look_at_json(source, ret_format, ret_error);
 	return look_at_text(source, options, text, ret_format, ret_error);
 }

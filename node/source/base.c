@@ -11,6 +11,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/hash.h"
 #include "catalog/base/utf8.h"
+#include "catalog/format/naming.h"
 #include "catalog/ledger/publish/canonical.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
@@ -354,12 +355,19 @@ static void add_word(struct keying *keying, uint64_t hash)
 
 /* Set a key from text, ignoring case, spaces and punctuation, and add its trigrams to the sketch.
  */
-static int add_text(struct keying *keying, const struct catalog_value *texts,
-		    enum node_base_key key)
+static const char *text_of(const struct catalog_value *listing, const char *key)
 {
-	const char *text = catalog_value_type(texts) == CATALOG_VALUE_MAP
-				   ? catalog_listing_text(texts, NULL, NULL)
-				   : NULL;
+	const struct catalog_value *texts = catalog_value_get(listing, key);
+	const char *marked =
+		strcmp(key, "title") == 0 ? catalog_reader_naming_marked(listing) : NULL;
+
+	return marked != NULL || catalog_value_type(texts) != CATALOG_VALUE_MAP
+		       ? marked
+		       : catalog_listing_text(texts, NULL, NULL);
+}
+
+static int add_text(struct keying *keying, const char *text, enum node_base_key key)
+{
 	struct catalog_buffer *scratch = &keying->scratch;
 	uint64_t trigram = 0, digits = 0, word = 0;
 	size_t len, folded_len = 0;
@@ -449,10 +457,9 @@ static int add_keys(struct keying *keying, const struct catalog_value *listing)
 	for (size_t i = 0; r == 0 && page == NULL && i < catalog_value_count(files); i++)
 		r = add_link(keying, catalog_scanned_url(catalog_value_at(files, i, NULL)));
 	if (r == 0)
-		r = add_text(keying, catalog_value_get(listing, "title"), NODE_BASE_TITLE);
+		r = add_text(keying, text_of(listing, "title"), NODE_BASE_TITLE);
 	if (r == 0)
-		r = add_text(keying, catalog_value_get(listing, "description"),
-			     NODE_BASE_DESCRIPTION);
+		r = add_text(keying, text_of(listing, "description"), NODE_BASE_DESCRIPTION);
 	for (size_t i = 0; r == 0 && i < COUNT(traits); i++) {
 		uint64_t hash = 0;
 

@@ -410,6 +410,9 @@ UNIT_TESTS += %D%/reader/table/test_names
 UNIT_TESTS += %D%/format/text/test_link_end
 %C%_format_text_test_link_end_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/format/text/test_unmark
+%C%_format_text_test_unmark_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/base/test_size
 %C%_base_test_size_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

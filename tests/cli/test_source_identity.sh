@@ -83,6 +83,13 @@ says "no known id"
 jq -e '.rejected == 1 and .withdrawn == 0' out || fail "$(cat out)"
 is_public Wind
 
+# A listing keeps its id when Markdown leaves its title.
+marked='[Aquifers](https://example.org/aquifers)'
+printf 'Dataset\n%s\n' "$marked" >marked.csv
+jq -nc --arg title "$marked" '{id: $title, listing: {title: {und: $title}}}' >marked.jsonl
+exits 0 publish marked.jsonl
+gives '.new == 0 and .changed == 1' publish marked.csv
+
 { echo 'ID,Title,Publish on portal?' && echo '0,Open,yes' && seq 100001 | sed 's/.*/&,Case &,no/'; } >t.csv
 ! fedcat publish t.csv --source d --accept-layout >out 2>err || fail "held rows have no limit"
 says 'too many held rows'

@@ -9,6 +9,7 @@
 #include "catalog/format/text/markdown.h"
 #include "catalog/format/text/separator.h"
 #include "catalog/format/text/text.h"
+#include "catalog/format/text/unmark.h"
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/reader_language.h"
 
@@ -132,6 +133,8 @@ static bool clean(struct lang *lang, const char *text, size_t len)
 	check(lang->build, r);
 	if (r != 0)
 		return false;
+	if (lang->kind == CATALOG_READER_LANG_TITLE && !lang->build->is_exact)
+		lang->changed |= catalog_reader_unmark((char *)lang->build->line.bytes);
 	cut(lang);
 	lang->changed = lang->changed || lang->build->line.bytes[0] == '\0';
 	return lang->build->line.bytes[0] != '\0';

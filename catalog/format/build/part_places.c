@@ -1,10 +1,13 @@
 /* catalog/format/build/part_places.c - places, of catalog/format/build/part.h: names, boxes,
  * geometry. */
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/format/build/part.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/json.h"
 #include "catalog/format/build/geometry.h"
@@ -12,6 +15,7 @@
 #include "catalog/format/build/shape.h"
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
+#include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/reader_country.h"
 
 #define SMALL_DEGREES 20
@@ -249,6 +253,26 @@ static void finish_place(struct catalog_reader_build *build, struct catalog_valu
 	catalog_value_free(point);
 }
 
+/* Whether a text is a number or the path of a file, as below a heading such as "Location". */
+static bool names_no_place(const char *text)
+{
+	const char *dot = strrchr(text, '.'), *scheme = strstr(text, "://");
+	struct catalog_span format;
+
+	text += strspn(text, " ");
+	if (scheme != NULL)
+		return strncasecmp(text, "http", 4) != 0 &&
+		       strcspn(text, " ") > (size_t)(scheme - text);
+	return (text[strspn(text, "0123456789.,+- ")] == '\0' &&
+		strpbrk(text, "0123456789") != NULL) ||
+	       (text[0] == '/' && text[1] != '\0') || strncmp(text, "./", 2) == 0 ||
+	       strncmp(text, "~/", 2) == 0 || strncmp(text, "\\\\", 2) == 0 ||
+	       (text[0] != '\0' && strncmp(text + 1, ":\\", 2) == 0) ||
+	       (dot != NULL && dot > text && strlen(dot) > 3 && islower((unsigned char)dot[1]) &&
+		(format = catalog_format_find(dot + 1, strlen(dot + 1))).len > 0 &&
+		format.bytes != (const uint8_t *)dot + 1);
+}
+
 static void place_of_text(struct catalog_reader_build *build, struct catalog_value *part,
 			  const char *path, const struct catalog_value *value)
 {
@@ -262,6 +286,28 @@ static void place_of_text(struct catalog_reader_build *build, struct catalog_val
 	else if (!set_box(build, part, path, catalog_reader_geometry_value(value)))
 		catalog_reader_part_fill(build, part, path, "name", catalog_reader_field_title,
 					 value);
+}
+
+/* The values that may be places; NULL if all of them are. */
+static struct catalog_value *drop_non_places(struct catalog_reader_build *build,
+					     const struct catalog_value *value)
+{
+	struct catalog_value *kept = catalog_map_check(&build->error, catalog_value_new_list());
+	size_t count = catalog_reader_build_count(value);
+
+	for (size_t i = 0; i < count; i++) {
+		const struct catalog_value *one = catalog_reader_build_at(value, i);
+		char room[32];
+		const char *text = catalog_reader_build_text(one, room);
+		double box[4];
+
+		if (text == NULL || !names_no_place(text) || catalog_reader_geometry_is(text) ||
+		    catalog_reader_geometry_box(catalog_reader_geometry_value(one), box) == 0)
+			catalog_map_push(&build->error, kept, catalog_value_clone(one));
+	}
+	if (catalog_value_count(kept) == count)
+		catalog_map_drop(&kept);
+	return kept;
 }
 
 /* Append the place that has value alone, under key. */
@@ -283,6 +329,7 @@ CATALOG_READER_PART(places)
 {
 	static const struct catalog_reader_part_kind place = {place_rows, COUNT(place_rows),
 							      place_of_text, finish_place, NULL};
+	struct catalog_value *kept = NULL;
 	double box[4];
 
 	/* The four numbers of one box, not four places; GeoJSON, not a node. */
@@ -291,6 +338,11 @@ CATALOG_READER_PART(places)
 		append_wrapped(build, target, "bbox", value, &place);
 	else if (catalog_value_get(value, "coordinates") != NULL)
 		append_wrapped(build, target, "geometry", value, &place);
-	else
+	else if (build->is_exact || (kept = drop_non_places(build, value)) == NULL)
 		catalog_reader_part_append(build, target, value, &place);
+	if (kept != NULL) {
+		catalog_reader_part_append(build, target, kept, &place);
+		catalog_reader_build_repaired(build, target, value);
+	}
+	catalog_value_free(kept);
 }

@@ -8,6 +8,7 @@ libformat_a_SOURCES += \
 	%D%/link_end.c %D%/link_end.h \
 	%D%/literature.c %D%/literature.h \
 	%D%/markdown.c %D%/markdown.h \
+	%D%/unmark.c %D%/unmark.h \
 	%D%/markdown_tree.c %D%/markdown_tree.h \
 	%D%/phone.c %D%/phone.h \
 	%D%/quarter.c %D%/quarter.h \

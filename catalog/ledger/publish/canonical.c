@@ -8,9 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include <unicode/unorm2.h>
-#include <unicode/ustring.h>
-
+#include "catalog/base/compose.h"
 #include "catalog/base/date.h"
 #include "catalog/base/trim.h"
 #include "catalog/base/url.h"
@@ -193,44 +191,6 @@ static int write_words(const char *text, size_t len, struct catalog_buffer *out)
 	return r;
 }
 
-/* Compose letters and their accents (Unicode's form C).  The caller frees *ret_text, which is NULL
- * if text is as good as it is.  Returns 0, -ENOMEM. */
-static int compose(const char *text, char **ret_text)
-{
-	size_t len = strlen(text), room = 3 * len + 1;
-	UErrorCode error = U_ZERO_ERROR;
-	const UNormalizer2 *form = unorm2_getNFCInstance(&error);
-	UChar *units = NULL, *composed = NULL;
-	int32_t count = 0;
-	int r = -ENOMEM;
-
-	*ret_text = NULL;
-	if (len > INT32_MAX / 4 || catalog_utf8_check(text, len) != 0)
-		return 0;
-	units = calloc(len + 1, sizeof *units);
-	composed = calloc(room, sizeof *composed);
-	if (units == NULL || composed == NULL)
-		goto out;
-	u_strFromUTF8(units, (int32_t)len + 1, &count, text, (int32_t)len, &error);
-	r = 0;
-	if (unorm2_isNormalized(form, units, count, &error) || U_FAILURE(error))
-		goto out;
-	count = unorm2_normalize(form, units, count, composed, (int32_t)room, &error);
-	*ret_text = calloc((size_t)count * 3 + 1, 1);
-	if (*ret_text == NULL)
-		r = -ENOMEM;
-	else
-		u_strToUTF8(*ret_text, count * 3 + 1, NULL, composed, count, &error);
-	if (U_FAILURE(error)) {
-		free(*ret_text);
-		*ret_text = NULL;
-	}
-out:
-	free(units);
-	free(composed);
-	return r;
-}
-
 /* Whether text is printable ASCII with single spaces between its words. */
 static bool is_plain(const char *text)
 {
@@ -258,7 +218,7 @@ int catalog_canonical_write(const char *text, struct catalog_buffer *out)
 		return r;
 	if (is_plain(text))
 		return catalog_buffer_append(out, text, strlen(text));
-	r = compose(text, &composed);
+	r = catalog_compose_text(text, &composed);
 	if (r == 0)
 		r = write_words(composed != NULL ? composed : text,
 				strlen(composed != NULL ? composed : text), out);

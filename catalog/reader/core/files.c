@@ -16,6 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/compose.h"
 #include "catalog/base/hash.h"
 
 #define PART_BITS 6
@@ -106,8 +107,12 @@ static uint64_t id_of(const char *id)
 {
 	struct catalog_hash hash;
 	uint64_t number;
+	char *composed;
 
+	if (catalog_compose_text(id, &composed) == 0 && composed != NULL)
+		id = composed;
 	catalog_hash_of(id, strlen(id), &hash);
+	free(composed);
 	memcpy(&number, hash.bytes, sizeof number);
 	return number;
 }

@@ -19,6 +19,7 @@
 #define YEAR_STEP_MAX    10   /* between censuses */
 #define PHRASE_BYTES_MAX 60   /* a longer text may contain a usual word by chance */
 #define FIGURES_CLEAR    4    /* columns of figures that suffice without a usual name */
+#define CATEGORY_VALUES  10   /* fewer values may recur by chance */
 #define IDEOGRAPHS_BYTE  0xe3 /* the first byte of U+3000 in UTF-8 */
 
 extern const struct catalog_wordlist catalog_list_data_headers_words,
@@ -40,6 +41,8 @@ struct evidence {
 	size_t usual_figures,
 		listed_figures; /* figures below a name that has, or is, a known word */
 	size_t compounds, only_compounds;
+	size_t pure_figures; /* values in longer columns that have only figures below a text */
+	size_t categories;   /* columns whose values recur, unlike their name */
 	size_t in_favour, against;
 };
 
@@ -200,6 +203,25 @@ static void read_column(const struct catalog_reader_sample *sample, size_t row, 
 		add_value(column, catalog_reader_sample_cell(sample, row, at));
 }
 
+/* Whether at most a tenth of a column's values occur only once.  The first row of data would
+ * rarely have such a value, whatever its language. */
+static bool has_categories(const struct catalog_reader_sample *sample, size_t row, size_t at)
+{
+	size_t values = 0, single = 0;
+
+	for (size_t i = row + 1; i < sample->count; i++) {
+		const char *text = catalog_reader_sample_cell(sample, i, at);
+		size_t k = row + 1;
+
+		while (text[0] != '\0' && k < sample->count &&
+		       (k == i || strcmp(text, catalog_reader_sample_cell(sample, k, at)) != 0))
+			k++;
+		values += text[0] != '\0';
+		single += k == sample->count;
+	}
+	return values >= CATEGORY_VALUES && single * 10 <= values;
+}
+
 /* This and add_name() return false if the name may be data. */
 static bool add_year(struct evidence *evidence, const struct column *column, const char *left,
 		     const char *right)
@@ -230,6 +252,8 @@ static bool add_name(struct evidence *evidence, const struct column *column)
 
 	evidence->usual += has_usual_name;
 	evidence->figures += has_figures;
+	if (has_figures && column->figures == column->values && column->values >= CATEGORY_VALUES)
+		evidence->pure_figures += column->values;
 	evidence->usual_figures += has_usual_name && has_figures;
 	evidence->listed_figures += has_figures && (is_in(&catalog_list_data_headers_words, name) ||
 						    is_in(&catalog_list_data_headers_names, name));
@@ -268,6 +292,14 @@ static bool suffices(const struct evidence *e)
 	       2 + 2 * against;
 }
 
+/* Whether the cells alone show a header, so that no word of its language is needed. */
+static bool is_plain(const struct evidence *e)
+{
+	return e->repeated == 0 && e->years + e->empty_years == 0 &&
+	       (e->pure_figures >= 2 * CATEGORY_VALUES ||
+		e->categories >= (e->pure_figures >= CATEGORY_VALUES ? 1U : 3U));
+}
+
 static bool is_repeated(const struct catalog_reader_sample *sample, size_t row, size_t at)
 {
 	for (size_t i = 0; i < at; i++)
@@ -299,6 +331,8 @@ bool catalog_reader_header_is_clear(const struct catalog_reader_sample *sample, 
 			continue;
 		}
 		evidence.named++;
+		evidence.categories +=
+			row == 0 && column.figures == 0 && has_categories(sample, row, i);
 		evidence.repeated += is_repeated(sample, row, i);
 		if (year_of(column.name) != 0 ? !add_year(&evidence, &column, left, right)
 					      : !add_name(&evidence, &column))
@@ -306,7 +340,7 @@ bool catalog_reader_header_is_clear(const struct catalog_reader_sample *sample, 
 	}
 	if (evidence.with_values == 0)
 		return row == 0 && width > 1 && evidence.usual == width && evidence.repeated == 0;
-	return suffices(&evidence);
+	return suffices(&evidence) || (row == 0 && is_plain(&evidence));
 }
 
 /* Whether a row lacks only the cell above the row labels, as in ",Population". */

@@ -357,13 +357,14 @@ int catalog_reader_csv_find_delimiter(struct catalog_reader_source *source,
 				      struct catalog_reader_heading *ret_header)
 {
 	struct reading reading = {.source = source, .offset_max = HEADER_OFFSET_MAX};
-	const struct catalog_reader_rows rows = {
+	struct catalog_reader_rows rows = {
 		.next = next, .rewind = rewind_rows, .expect = expect, .arg = &reading};
 	struct catalog_reader_heading best = {0}, header;
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && delimiters[i] != '\0'; i++) {
 		reading.cells.delimiter = delimiters[i];
+		rows.may_be_markdown = delimiters[i] == '|';
 		r = catalog_reader_heading_find(&rows, options, &header);
 		if (r == 0 && is_better(&header, &best)) {
 			best = header;
@@ -406,12 +407,13 @@ int catalog_reader_csv_read(struct catalog_reader_source *source,
 			    struct catalog_reader_error *ret_error)
 {
 	struct reading reading = {.source = source, .cells = {.delimiter = ','}};
-	const struct catalog_reader_rows rows = {
+	struct catalog_reader_rows rows = {
 		.next = next, .rewind = rewind_rows, .expect = expect, .arg = &reading};
 	struct catalog_reader_heading header;
 	int r = catalog_reader_csv_find_delimiter(source, options, &reading.cells.delimiter,
 						  &header);
 
+	rows.may_be_markdown = reading.cells.delimiter == '|';
 	if (r == 0 || r == -ENOENT)
 		r = catalog_reader_table_read(&rows, options, sink, ret_error);
 	if (r == -ENOMSG)

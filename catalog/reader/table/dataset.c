@@ -8,8 +8,10 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/compose.h"
 #include "catalog/base/iri.h"
 #include "catalog/format/build/rights.h"
+#include "catalog/format/text/unmark.h"
 #include "catalog/reader/table/cell/box.h"
 #include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/guess.h"
@@ -55,7 +57,8 @@ static bool is_said_first(const struct catalog_reader_dataset *dataset, size_t i
 	char room[32];
 	const char *first = catalog_reader_columns_value(dataset->columns, dataset->first, i, room);
 
-	return first != NULL && catalog_reader_values_are_same(first, text);
+	return first != NULL && (catalog_reader_values_are_same(first, text) ||
+				 catalog_compose_are_same(first, text));
 }
 
 static bool is_of_access(const struct catalog_reader_column *column)
@@ -275,6 +278,23 @@ static bool is_stray_licence(const struct catalog_reader_columns *columns,
 	       catalog_licence_find(text, strlen(text), address) == 0;
 }
 
+/* A title that is a hyperlink, or has one in Markdown, gives the landing page. */
+static void put_title_link(struct catalog_reader_dataset *dataset,
+			   const struct catalog_value *cells)
+{
+	char room[32];
+	const char *page = catalog_reader_columns_page(dataset->columns, cells);
+	const char *title = catalog_reader_columns_text(
+		dataset->columns, cells, catalog_reader_property_named("title"), room);
+	struct catalog_span link = catalog_reader_unmark_link(title != NULL ? title : "");
+
+	if (page != NULL || link.len > 0)
+		catalog_reader_put_add(dataset, dataset->record, "landingPage",
+				       page != NULL ? catalog_value_new_string(page)
+						    : catalog_value_new_string_n(
+							      (const char *)link.bytes, link.len));
+}
+
 /* file_link is the result of find_file_link(). */
 static void put_row(struct catalog_reader_dataset *dataset, const struct catalog_value *cells,
 		    bool is_first, size_t file_link)
@@ -345,11 +365,8 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 			catalog_reader_put_unknown(dataset, column,
 						   catalog_reader_columns_cell(cells, i, room));
 	}
-	if (is_first && catalog_reader_columns_page(columns, cells) != NULL &&
-	    catalog_value_get(dataset->record, "landingPage") == NULL)
-		catalog_reader_put_add(
-			dataset, dataset->record, "landingPage",
-			catalog_value_new_string(catalog_reader_columns_page(columns, cells)));
+	if (is_first && catalog_value_get(dataset->record, "landingPage") == NULL)
+		put_title_link(dataset, cells);
 }
 
 /* --- datasets ---------------------------------------------------------------------------- */
@@ -402,7 +419,7 @@ static bool is_repeated(const struct catalog_reader_dataset *dataset,
 	const char *first =
 		catalog_reader_columns_text(dataset->columns, dataset->first, property, first_room);
 
-	return text != NULL && first != NULL && strcmp(text, first) == 0;
+	return text != NULL && first != NULL && catalog_compose_are_same(text, first);
 }
 
 /* Whether a file column has a link that differs from the first row's. */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "catalog/base/array.h"
+#include "catalog/base/compose.h"
 #include "catalog/base/count.h"
 #include "catalog/base/hash.h"
 #include "catalog/base/map.h"
@@ -50,21 +51,26 @@ struct group {
 	struct catalog_buffer titles;
 };
 
-/* Hash up to three texts, which may be NULL, without the white space around them. */
+/* Hash up to three texts, which may be NULL, in form C and without the white space around them. */
 static void make_key(const char *const texts[3], char ret_key[CATALOG_HASH_HEX_BYTES])
 {
 	struct catalog_span parts[6];
 	struct catalog_hash hash;
+	char *composed[3];
 
 	for (size_t i = 0; i < 3; i++) {
 		const char *text = texts[i] != NULL ? texts[i] + strspn(texts[i], SPACE) : "";
 
+		if (catalog_compose_text(text, &composed[i]) == 0 && composed[i] != NULL)
+			text = composed[i];
 		parts[2 * i] = (struct catalog_span){(const uint8_t *)text,
 						     catalog_trim_end(text, strlen(text), SPACE)};
 		parts[2 * i + 1] = (struct catalog_span){(const uint8_t *)"", 1};
 	}
 	catalog_hash_of_parts(parts, COUNT(parts), &hash);
 	catalog_hash_to_hex(&hash, ret_key);
+	for (size_t i = 0; i < 3; i++)
+		free(composed[i]);
 }
 
 /* Add texts to a set.  Returns 1 if it had them already, 0, -ENOMEM. */

@@ -242,13 +242,67 @@ static int find_best(const struct catalog_reader_rows *rows,
 	return 0;
 }
 
+/* Whether a row is the rule below the header of a Markdown table: "| --- | :-: |". */
+static bool is_rule(const struct catalog_value *cells)
+{
+	size_t count = 0;
+	char room[32];
+
+	for (size_t i = 0; i < catalog_value_count(cells); i++) {
+		const char *text = catalog_reader_columns_cell(cells, i, room);
+
+		count += text != NULL;
+		if (text != NULL &&
+		    (text[strspn(text, "-: ")] != '\0' || strchr(text, '-') == NULL))
+			return false;
+	}
+	return count > 0 && catalog_value_count(cells) > 1;
+}
+
+/* Replace *best with the first Markdown table that has a title and another known heading, or with
+ * any that has a title if there is no better header.  The tables after it are read in their turn.
+ */
+static int find_ruled(const struct catalog_reader_rows *rows,
+		      const struct catalog_reader_options *options,
+		      struct catalog_reader_heading *best)
+{
+	struct catalog_value *above = NULL;
+	struct catalog_reader_row row = {.line = 0};
+	bool has_rule = false;
+	int r = rows->rewind(rows->arg);
+
+	while (r == 0 && (best->known < 2 || row.line < best->line) &&
+	       (r = rows->next(rows->arg, &row)) == 0) {
+		struct catalog_reader_columns *columns = NULL;
+
+		if (above != NULL && is_rule(row.cells) &&
+		    catalog_reader_columns_new(above, NULL, options, &columns) == 0 &&
+		    (columns->known >= 2 ||
+		     (columns->known == 1 && !has_rule && best->known < 2))) {
+			*best = (struct catalog_reader_heading){.line = row.line - 1,
+								.known = columns->known,
+								.names = hash_names(columns),
+								.columns = columns->count};
+			has_rule = true;
+		}
+		catalog_reader_columns_free(columns);
+		catalog_value_free(above);
+		above = catalog_value_count(row.cells) > 1 ? catalog_value_clone(row.cells) : NULL;
+	}
+	catalog_value_free(above);
+	return r == -ENODATA ? 0 : r;
+}
+
 int catalog_reader_heading_find(const struct catalog_reader_rows *rows,
 				const struct catalog_reader_options *options,
 				struct catalog_reader_heading *ret_heading)
 {
-	return options->heading_row > 0 && !rows->is_of_records
-		       ? find_chosen(rows, options, ret_heading)
-		       : find_best(rows, options, ret_heading);
+	int r;
+
+	if (options->heading_row > 0 && !rows->is_of_records)
+		return find_chosen(rows, options, ret_heading);
+	r = find_best(rows, options, ret_heading);
+	return r == 0 && rows->may_be_markdown ? find_ruled(rows, options, ret_heading) : r;
 }
 
 int catalog_reader_heading_refuse(const struct catalog_reader_heading *heading,

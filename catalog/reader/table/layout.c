@@ -374,11 +374,12 @@ int catalog_reader_layout_check(struct table *table, struct catalog_reader_error
 	const struct catalog_reader_options *options = table->options;
 	struct catalog_reader_columns *columns = table->columns;
 	const char *identifier = options->is_closed ? missing_identifier(table) : NULL;
-	size_t listed = 0;
+	size_t listed = 0, unlisted = 0;
 
 	columns->lacks_visibility = options->visibility_column != NULL;
 	for (size_t i = 0; i < columns->count; i++) {
 		listed += !columns->columns[i].is_unlisted;
+		unlisted += columns->columns[i].is_unlisted && columns->columns[i].has_name;
 		if (columns->columns[i].gate == CATALOG_READER_GATE_VALUES)
 			columns->lacks_visibility = false;
 	}
@@ -392,7 +393,8 @@ int catalog_reader_layout_check(struct table *table, struct catalog_reader_error
 			       : -ENOMSG;
 	}
 	/* In a further table without the visibility column, the rows are held. */
-	if (is_like_first(table) && identifier != NULL)
+	if (is_like_first(table) && identifier != NULL &&
+	    (table->next_line == 0 || unlisted > 0)) /* else a table below may have it */
 		return refuse("identifier", identifier, ret_error);
 	if (table->sink->count == 0 && columns->lacks_visibility &&
 	    !has_state(options, '-', options->visibility_column))

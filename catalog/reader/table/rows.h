@@ -36,6 +36,8 @@ struct catalog_reader_rows {
 	bool is_of_records;
 	/* Cells have fixed positions: one beyond the header is a note and shifts no others. */
 	bool has_places;
+	/* Cells are separated by "|", so this may be Markdown, with text around its tables. */
+	bool may_be_markdown;
 	/* The files of the datasets, from another sheet (join.h); may be NULL. */
 	struct catalog_reader_join *join;
 };

@@ -380,6 +380,13 @@ static int read_tables(const struct catalog_reader_rows *rows,
 	} else if (r == 0) {
 		r = table.header.is_turned ? read_turned(&table, ret_error) : read_table(&table);
 	}
+	/* A document may begin with tables of other things. */
+	for (int i = 1; r == -ENOMSG && rows->may_be_markdown && !table.is_mismatched &&
+			table.next_line > 0 && i < TABLES_MAX;
+	     i++) {
+		table.header.line = table.next_line;
+		r = read_table(&table);
+	}
 	/* A last row whose only recognised heading is a title, such as "Name", is data. */
 	if (r == 0 && !table.has_rows && table.header.known == 1 && table.header.line > 1)
 		r = catalog_reader_heading_refuse(&(struct catalog_reader_heading){0}, ret_error);

@@ -25,7 +25,11 @@ static const char *iri_of(const struct catalog_value *listing)
 
 static const char *title_of(const struct catalog_value *listing)
 {
-	return catalog_listing_text(catalog_value_get(listing, "title"), NULL, NULL);
+	const char *marked = catalog_reader_naming_marked(listing);
+
+	return marked != NULL
+		       ? marked
+		       : catalog_listing_text(catalog_value_get(listing, "title"), NULL, NULL);
 }
 
 /* Whether both texts are present and equal. */

@@ -209,6 +209,17 @@ def test_headers() -> None:
         assert (found.rows, [name for name, _ in found.columns]) == (2, names.split()), (table, found)
 
 
+def test_headers_in_unknown_languages() -> None:
+    rooms = ["kuzi", "labo", "mirra"]
+    figures = [f"Vex {'abcdefghijklmnopqrst'[n]},{n * 7}" for n in range(20)]
+    categories = [f"{rooms[n % 3]},{rooms[n % 2]}s,{rooms[n // 6]}t" for n in range(12)]
+    for header, rows in (("Zolin,Prakta", figures), ("Zolin,Prakta,Ostrel", categories)):
+        found, = profiles(["\n".join([header, *rows]).encode()])
+        assert (found.rows, [name for name, _ in found.columns]) == (len(rows), header.split(",")), found
+    check([("\n".join(rows).encode(), Profile(None, NO_HEADER, [])) for rows in (
+        figures, categories, ["Alice,absent", *figures, "Bob,absent"], ["Alice,absent", *figures, "Bob,ill"])])
+
+
 def test_dialects() -> None:
     cases = {
         '"Brücken,\r\nKöln"\r\n\r\nName;Größe\r\nSüd;1,5\r\n'.encode("cp1252"): "; windows-1252 , 3",
