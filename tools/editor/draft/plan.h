@@ -60,13 +60,17 @@ enum {
  * outcome    kind                                      details
  * rejected   "record" (by the producer or reader)      path, found, expected
  *            "node" (the charter's profile, the size)  path, found, expected
- *            "advice" (by a workbook)                  path, found, expected: a sentence to
- * translate "erased" (after the upload) "duplicate" (an earlier item has the id) "taken" found: the
- * source that has the id left out   "private", "draft", "deleted",            path, found: the
- * column and its value "embargoed", "hidden" "held"                                    hold, or
- * EDITOR_ITEM_UNTICKED expected: the id that it matches withdraw   "missing" if a review chose so,
- * or as for left out; "" if a user asked       reason unchanged  "withdrawn" if there is nothing to
- * withdraw or erase; else ""
+ *            "advice" (by a workbook)                  path, found; expected, to translate
+ *            "erased" (after the upload)
+ *            "duplicate" (an earlier item has the id)
+ *            "taken"                                   found: the source that has the id
+ * left out   "private", "draft", "deleted",            path, found: the column and its value
+ *            "embargoed", "hidden"
+ *            "held"                                    hold, or EDITOR_ITEM_UNTICKED
+ *                                                      expected: the id that it matches
+ * withdraw   "missing" if a review chose so, or
+ *            as for left out; "" if a user asked       reason
+ * unchanged  "withdrawn" if there is nothing to withdraw or erase; else ""
  *
  * A new, changed or unchanged item has the kind EDITOR_KIND_OLDER if the approver can have its
  * older versions erased, or in a result if they were erased.  Such an item has a listing in a plan.
