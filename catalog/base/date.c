@@ -202,7 +202,8 @@ static bool split_after_weekday(const char *text, struct parts *ret_parts)
 
 	if (catalog_date_words_is_weekday(text, len) &&
 	    split(text + len + strspn(text + len, " .,"), ret_parts) &&
-	    ret_parts->count + (ret_parts->named_month != 0) == 3 && ret_parts->named_month != 0)
+	    ret_parts->count + (ret_parts->named_month != 0) == 3 &&
+	    (ret_parts->named_month != 0 || strchr(text, '/') != NULL))
 		return true;
 	return split(text, ret_parts);
 }
@@ -365,8 +366,7 @@ static bool clock_of(const char *text, char ret_clock[CATALOG_DATE_BYTES_MAX + 1
 		ret_clock[0] = '\0';
 		return true;
 	}
-	if (*text == 't')
-		text++;
+	text += *text == 't' ? 1 : strncmp(text, "- ", 2) == 0 ? 2 : 0; /* Drupal writes a dash */
 	if (!take_digits(&text, 2, &hours) && !take_digits(&text, 1, &hours))
 		return false;
 	if (!take(&text, ':') || !take_digits(&text, 2, &minutes))

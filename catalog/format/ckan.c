@@ -90,6 +90,23 @@ static int lift_lists(struct catalog_value *resource)
 	return r;
 }
 
+/* ckanext-restricted writes an object, often as a string.  Its list of accounts is private. */
+static int lift_restricted(struct catalog_value *resource)
+{
+	const struct catalog_value *given = catalog_value_get(resource, "restricted");
+	struct catalog_value *field = given != NULL ? value_of_extra(given) : NULL;
+	struct catalog_value *users = catalog_value_take(field, "allowed_users");
+	const char *level = catalog_value_get_text(field, "level");
+	bool is_needed = catalog_value_text_len(users) + catalog_value_count(users) > 0 ||
+			 (level[0] != '\0' && strcmp(level, "public") != 0);
+
+	catalog_value_free(users);
+	if (is_needed || (given != NULL && field == NULL))
+		return catalog_value_set(resource, "restricted", field);
+	catalog_value_free(field);
+	return 0;
+}
+
 /* --- our own ---------------------------------------------------------------------------- */
 
 static void drop(struct catalog_value *map, const char *const *names, size_t count)
@@ -232,9 +249,13 @@ static int gather_all(struct catalog_value *package)
 	if (catalog_value_get(of_udata, "zones") != NULL &&
 	    catalog_value_type(catalog_value_get(of_udata, "geom")) == CATALOG_VALUE_NULL)
 		r = catalog_value_set(package, "zones", catalog_value_take(package, "spatial"));
+	/* udata's API 2 links to the resources, and a person may own a dataset. */
+	if (r == 0 && catalog_value_get(catalog_value_get(package, "resources"), "href") != NULL)
+		r = catalog_value_set(package, "files", catalog_value_take(package, "resources"));
+	if (r == 0 && catalog_value_get(catalog_value_get(package, "owner"), "last_name") != NULL)
+		r = catalog_value_set(package, "publisher", catalog_value_take(package, "owner"));
 	if (r == 0)
 		r = gather(package, "publisher", publisher, COUNT(publisher));
-
 	if (r == 0)
 		r = gather(package, "creator", creator, COUNT(creator));
 	if (r == 0)
@@ -292,6 +313,7 @@ static const catalog_reader_build_field fields[CATALOG_PROPERTY_TYPES] = {
 };
 
 static const struct catalog_reader_build_row resource_rows[] = {
+	{"allowed_users", NULL, NULL},    /* private */
 	{"package_id", NULL, NULL},       /* the package that it stands in */
 	{"tracking_summary", NULL, NULL}, /* how often it was looked at: no change */
 	{"metrics", NULL, NULL},          /* likewise, of udata */
@@ -316,6 +338,7 @@ static void resources(struct catalog_reader_build *build,
 			drop_translated(resource, "name");
 			drop_translated(resource, "description");
 			if (lift_lists(resource) != 0 ||
+			    (build->is_foreign && lift_restricted(resource) != 0) ||
 			    gather(resource, "checksum", checksum, COUNT(checksum)) != 0)
 				build->error = -ENOMEM;
 		}
@@ -371,6 +394,7 @@ static const struct catalog_reader_build_row package_rows[] = {
 	{"metadata_modified", "modified", catalog_reader_field_date},
 	{"last_modified", "modified", catalog_reader_field_date},
 	{"type", "extra", kind},
+	{"allowed_users", NULL, NULL},    /* private */
 	{"num_resources", NULL, NULL},    /* counted */
 	{"num_tags", NULL, NULL},         /* counted */
 	{"tracking_summary", NULL, NULL}, /* how often it was looked at: no change */
@@ -452,6 +476,7 @@ int catalog_reader_ckan_build(const char *language, struct catalog_value *packag
 	if (catalog_reader_build_language(catalog_value_get(package, "language"), tag) == 0)
 		language = tag;
 	catalog_reader_build_init(build, own->language[0] != '\0' ? own->language : language);
+	build->is_foreign = !own->is_ours;
 	if (!own->is_ours) /* what was published was meant to be */
 		build->hidden = hidden;
 	if (r == 0)

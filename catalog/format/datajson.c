@@ -53,6 +53,7 @@ void catalog_reader_datajson_build(const char *language, struct catalog_value *r
 	if (catalog_reader_build_language(catalog_value_get(record, "language"), tag) == 0)
 		language = tag;
 	catalog_reader_build_init(build, own->language[0] != '\0' ? own->language : language);
+	build->is_foreign = !own->is_ours;
 	if (!own->is_ours) /* what was published was meant to be */
 		build->hidden = catalog_reader_hidden_of(record);
 	catalog_reader_build_class(build, &dataset_schema, record, build->listing, "");

@@ -298,23 +298,6 @@ static int replace(struct catalog_value **value,
 	return 0;
 }
 
-/* schema.org has a word for how far a work is.  The statuses of DCAT are of data whose description
- * is public. */
-static struct catalog_reader_hidden_flags hidden_of(const struct catalog_value *node)
-{
-	const struct catalog_value *status = catalog_value_get(node, "schema:creativeWorkStatus");
-	char number[32];
-	const char *text =
-		catalog_reader_build_count(status) == 1
-			? catalog_reader_build_text(catalog_reader_build_at(status, 0), number)
-			: NULL;
-
-	return (struct catalog_reader_hidden_flags){
-		.reasons = text != NULL && strcasecmp(text, "draft") == 0
-				   ? 1u << CATALOG_READER_DRAFT
-				   : 0};
-}
-
 /* --- listings ----------------------------------------------------------------------- */
 
 static void first_identifier(const struct catalog_value *node,
@@ -440,8 +423,7 @@ void catalog_reader_dcat_build(struct catalog_value *node, const char *language,
 	catalog_reader_build_init(build, own.language[0] != '\0' ? own.language : tag);
 	check(build, r);
 	first_identifier(node, ret_identifier);
-	if (!own.is_ours)
-		build->hidden = hidden_of(node);
+	build->is_foreign = !own.is_ours;
 	if (own.is_ours) {
 		snprintf(ret_identifier, CATALOG_READER_DCAT_ID_BYTES_MAX, "%s", own.id);
 		check(build, restore(node, &own));

@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
-"""All pages of the lists of Socrata, OpenDataSoft, ArcGIS, GeoNode, STAC, PxWeb, Hugging Face and Pure are read.
+"""All pages of the lists of the portals in PAGING are read.
 
 docs/reference/tested-systems.md names the origin of each envelope.  When a later page fails, nothing is withdrawn.
 """
 from __future__ import annotations
 
 import http.server
+import itertools
 import json
 import os
 import pathlib
@@ -17,11 +18,13 @@ from typing import Any
 
 FEDCAT = pathlib.Path(os.environ.get("top_builddir", ".")).resolve() / "fedcat"
 TOTAL, SIZE = 47, 20
+COUNTER = itertools.count()  # for values that change at each request
 
 # The parameter that selects a page, its first value, and its increment.
 PAGING = {"socrata": ("offset", 0, SIZE), "opendatasoft": ("offset", 0, SIZE), "arcgis": ("start", 1, SIZE),
           "geonode": ("page", 1, 1), "stac": ("token", 0, 1), "pxweb": ("pageNumber", 1, 1),
-          "huggingface": ("cursor", 0, 1), "pure": ("token", 0, 1)}
+          "huggingface": ("cursor", 0, 1), "pure": ("token", 0, 1), "udata": ("page", 1, 1),
+          "hub": ("startindex", 1, SIZE), "piveau": ("page", 0, 1)}
 
 
 def envelope(portal: str, numbers: range, link: str | None) -> Any:
@@ -32,7 +35,19 @@ def envelope(portal: str, numbers: range, link: str | None) -> Any:
             {"resource": {"id": key, "name": title, "type": "dataset"}, "classification": {},
              "metadata": {"domain": "data.example.org"}} for key, title in names]},
         "opendatasoft": {"total_count": TOTAL, "results": [
-            {"dataset_id": key, "features": [], "metas": {"default": {"title": title}}} for key, title in names]},
+            {"dataset_id": key, "features": [], "visibility": "domain", "has_records": True, "data_visible": True,
+             "attachments": [], "alternative_exports": [], "fields": [],
+             "metas": {"default": {"title": title, "records_count": next(COUNTER)}}} for key, title in names]},
+        "udata": {"page": numbers.start // SIZE + 1, "page_size": SIZE, "total": TOTAL, "next_page": link, "data": [
+            {"id": key, "slug": key, "title": title, "private": False, "archived": None, "access_type": "open",
+             "resources": [], "metrics": {"views": next(COUNTER)}} for key, title in names]},
+        "hub": {"type": "FeatureCollection", "features": [
+            {"id": key, "type": "Feature", "geometry": None, "time": None, "links": [], "properties": {
+                "id": key, "title": title, "owner": "gis", "type": "CSV", "typeKeywords": [], "access": "public"}}
+            for key, title in names], "numberMatched": TOTAL, "numberReturned": len(names), "links": links},
+        "piveau": {"result": {"count": TOTAL, "results": [
+            {"id": key, "index": "dataset", "title": {"en": title}, "translation_meta": {"details": {}}}
+            for key, title in names]}},
         "arcgis": {"total": TOTAL, "start": numbers.start + 1, "nextStart": numbers.stop + 1 if link else -1,
                    "results": [{"id": key, "title": title, "owner": "gis", "type": "CSV", "typeKeywords": ["CSV"]}
                                for key, title in names]},
@@ -79,11 +94,14 @@ def check(portal: str, url: str, work: pathlib.Path) -> None:
 
     subprocess.run([FEDCAT, "federation", "create", "Test", "--out", work, "--member", "a=A,country=KE"], check=True,
                    stdout=subprocess.DEVNULL)
+    exports = []
     for Handler.is_failing in (False, True):
         result = fedcat("publish", f"{url}/{portal}/list", "--private-addresses", "given", "--rate", "60000",
                         "--tries", "1", "--withdraw-missing", "--yes")
         rows = [json.loads(line) for line in fedcat("export", "--format", "native").stdout.splitlines()]
         assert len(rows) == TOTAL and (result.returncode != 0) == Handler.is_failing, (portal, len(rows), result)
+        exports.append([row["listing"] for row in rows])
+    assert exports[0] == exports[1], portal
     if portal == "geonode":
         assert rows[0]["listing"]["landingPage"] == f"{url}/layers/{rows[0]['id']}", rows[0]
 

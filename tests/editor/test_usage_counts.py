@@ -195,6 +195,8 @@ def test_collection(site: Site, uni: Site, alias: Peer, liar: Peer) -> None:
 
 def test_false_figures(site: Site, liar: Peer) -> None:
     expected, node = totals(site), "f" * 16
+    liar.page = {"node": node, "usage": [], "padding": "x" * 2_000_000}
+    assert "too large (limit 2000000 bytes)" in collect(site)
     wrong = {"views": [-1, 10 ** 7 + 1, 2 ** 32 + 1, 1.5, "1", None], "clicks": [-2 ** 40, [], True],
              "month": ["2026-00", "2026-13", "+026-01", "", 5, month(-1), month(25)],
              "id": ["", "x" * 201, "no such", "unknown", {}], "member": ["alias", "../nbs", 0]}

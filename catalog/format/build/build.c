@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/format/build/rights.h"
 #include "catalog/format/build/types.h"
 
 /* Under which keys a node says in words what it is, the best first. */
@@ -208,7 +209,12 @@ void catalog_reader_build_class(struct catalog_reader_build *build,
 	struct object object = {source, into, path, catalog_value_count(source), 0, named};
 	const struct catalog_property_mapping *mapping =
 		catalog_property_table[schema->class].imports[schema->format];
+	const struct catalog_reader_build_target rights = {into, path, "rights", "rights"};
 
+	if (catalog_reader_rights_flags(build, schema, source, NULL)) {
+		build->hidden_files++;
+		return;
+	}
 	for (; mapping->name != NULL && object.used < object.all && build->error == 0; mapping++) {
 		const struct catalog_value *value = catalog_value_get(source, mapping->name);
 		struct catalog_reader_build_row row;
@@ -222,6 +228,7 @@ void catalog_reader_build_class(struct catalog_reader_build *build,
 		read_member(build, &object, &row, value);
 	}
 	read_rest(build, &object, schema->rows, schema->count);
+	(void)catalog_reader_rights_flags(build, schema, source, &rights); /* it hides nothing */
 }
 
 size_t catalog_reader_build_count(const struct catalog_value *value)

@@ -29,6 +29,8 @@ struct catalog_reader_build {
 	enum catalog_date_order date_order; /* of dates with two meanings */
 	unsigned repairs;
 	bool is_exact; /* the listing is one of ours, to which nothing is added */
+	bool is_foreign; /* not read from one of our exports, so its access flags apply */
+	unsigned hidden_files; /* left out because of their flags */
 	struct catalog_reader_hidden_flags hidden; /* nothing, unless the reader finds something */
 	bool was_cut; /* a text was too long, and the property is not yet noted as repaired */
 	char cut[CATALOG_READER_BUILD_PATH_BYTES]; /* path of the first text that was cut; "" */

@@ -1,8 +1,8 @@
-/* The field names come from the portals' APIs: "private" and "state" (CKAN), "deleted" (udata of
- * data.gouv.fr, a date), "hideFromCatalog" and "publicationStage" (Socrata), "is_published"
- * (OpenDataSoft), "isPublishedToAll" (GeoNetwork), "eprint_status" (EPrints), "visibility" and
- * "workflow" (Pure).  They are also checked in tables and data.json, where they have the same
- * meaning.
+/* The field names in hidden_keys.txt come from the portals' APIs: "private" and "state" (CKAN),
+ * "deleted" (udata of data.gouv.fr, a date), "hideFromCatalog" and "publicationStage" (Socrata),
+ * "is_published" (OpenDataSoft), "isPublishedToAll" (GeoNetwork), "eprint_status" (EPrints),
+ * "visibility" and "workflow" (Pure).  They are also checked in tables and data.json, where they
+ * have the same meaning.
  *
  * DKAN writes "state": "Active", capitalised, and "private": true for open datasets. */
 #include "catalog/format/build/hidden.h"
@@ -15,6 +15,7 @@
 #include <strings.h>
 
 #define BIT(reason) (1u << (reason))
+#define NAME_BYTES  24
 
 static const char *const names[CATALOG_READER_HIDDEN_COUNT] = {
 	[CATALOG_READER_SHOWN] = "",
@@ -70,33 +71,10 @@ static enum answer answer_of(const struct catalog_value *value)
 
 static enum catalog_reader_hidden reason_of_state(const char *state)
 {
-	static const struct {
-		const char *begin;
-		enum catalog_reader_hidden reason;
-	} states[] = {
-		{"deleted", CATALOG_READER_DELETED},
-		{"deaccessioned", CATALOG_READER_DELETED},
-		{"draft", CATALOG_READER_DRAFT}, /* also matches CKAN's "draft-complete" */
-		{"pending", CATALOG_READER_DRAFT},
-		{"unpublished", CATALOG_READER_DRAFT},
-		{"private", CATALOG_READER_PRIVATE},
-		{"internal", CATALOG_READER_PRIVATE},
-		/* EPrints */
-		{"inbox", CATALOG_READER_DRAFT},
-		{"buffer", CATALOG_READER_DRAFT},
-		{"deletion", CATALOG_READER_DELETED},
-		{"no_search", CATALOG_READER_PRIVATE},
-		{"hide", CATALOG_READER_PRIVATE},
-		/* Pure */
-		{"backend", CATALOG_READER_PRIVATE},
-		{"campus", CATALOG_READER_PRIVATE},
-		{"confidential", CATALOG_READER_PRIVATE},
-		{"entryinprogress", CATALOG_READER_DRAFT},
-		{"forapproval", CATALOG_READER_DRAFT},
-	};
+	const struct catalog_reader_hidden_key *states = catalog_reader_hidden_states_table;
 
-	for (size_t i = 0; i < sizeof states / sizeof *states; i++)
-		if (strncasecmp(state, states[i].begin, strlen(states[i].begin)) == 0)
+	for (size_t i = 0; i < catalog_reader_hidden_states_count; i++)
+		if (strncasecmp(state, states[i].name, strlen(states[i].name)) == 0)
 			return states[i].reason;
 	return CATALOG_READER_SHOWN;
 }
@@ -124,65 +102,18 @@ void catalog_reader_hidden_embargo(struct catalog_reader_hidden_flags *flags, co
 	catalog_reader_hidden_add(flags, CATALOG_READER_EMBARGOED, false);
 }
 
-/* The meaning of each field, by its name in lower case without "_", "-" and spaces. */
-#define NAME_BYTES 24
-
-enum meaning { HIDDEN_IF_YES, HIDDEN_IF_NO, STATE, EMBARGO };
-
-static const struct row {
-	char name[NAME_BYTES];
-	enum meaning meaning;
-	enum catalog_reader_hidden reason;
-	bool is_plain; /* cannot refer to the data alone */
-} rows[] = {
-	{"private", HIDDEN_IF_YES, CATALOG_READER_PRIVATE, true},
-	{"isprivate", HIDDEN_IF_YES, CATALOG_READER_PRIVATE, true},
-	{"hidden", HIDDEN_IF_YES, CATALOG_READER_PRIVATE, true},
-	{"ishidden", HIDDEN_IF_YES, CATALOG_READER_PRIVATE, true},
-	{"hidefromcatalog", HIDDEN_IF_YES, CATALOG_READER_PRIVATE, true},
-	{"isrestricted", HIDDEN_IF_YES, CATALOG_READER_PRIVATE, false},
-	{"draft", HIDDEN_IF_YES, CATALOG_READER_DRAFT, true},
-	{"isdraft", HIDDEN_IF_YES, CATALOG_READER_DRAFT, true},
-	{"deleted", HIDDEN_IF_YES, CATALOG_READER_DELETED, true},
-	{"isdeleted", HIDDEN_IF_YES, CATALOG_READER_DELETED, true},
-	{"published", HIDDEN_IF_NO, CATALOG_READER_DRAFT, true},
-	{"ispublished", HIDDEN_IF_NO, CATALOG_READER_DRAFT, true},
-	{"ispublishedtoall", HIDDEN_IF_NO, CATALOG_READER_PRIVATE, true},
-	{"visibletoanonymous", HIDDEN_IF_NO, CATALOG_READER_PRIVATE, true},
-	{"visible", HIDDEN_IF_NO, CATALOG_READER_PRIVATE, true},
-	{"isvisible", HIDDEN_IF_NO, CATALOG_READER_PRIVATE, true},
-	{"public", HIDDEN_IF_NO, CATALOG_READER_PRIVATE, false},
-	{"ispublic", HIDDEN_IF_NO, CATALOG_READER_PRIVATE, false},
-	{"state", STATE, CATALOG_READER_SHOWN, true},
-	{"visibility", STATE, CATALOG_READER_SHOWN, true},
-	{"capacity", STATE, CATALOG_READER_SHOWN, true}, /* of CKAN's organizations */
-	{"publicationstage", STATE, CATALOG_READER_SHOWN, true},
-	{"publicationstatus", STATE, CATALOG_READER_SHOWN, true},
-	{"publicationstatuses", STATE, CATALOG_READER_SHOWN, true},
-	{"publishingstatus", STATE, CATALOG_READER_SHOWN, true},
-	{"eprintstatus", STATE, CATALOG_READER_SHOWN, true},
-	{"metadatavisibility", STATE, CATALOG_READER_SHOWN, true},
-	{"workflow", STATE, CATALOG_READER_SHOWN, true},
-	{"status", STATE, CATALOG_READER_SHOWN, false},
-	{"embargo", EMBARGO, CATALOG_READER_EMBARGOED, false},
-	{"embargoed", EMBARGO, CATALOG_READER_EMBARGOED, false},
-	{"embargountil", EMBARGO, CATALOG_READER_EMBARGOED, false},
-	{"embargoeduntil", EMBARGO, CATALOG_READER_EMBARGOED, false},
-	{"embargodate", EMBARGO, CATALOG_READER_EMBARGOED, false},
-	{"embargoenddate", EMBARGO, CATALOG_READER_EMBARGOED, false},
-};
-
 /* Find the row for a field.  Returns NULL if the field does not affect visibility. */
-static const struct row *find_row(const char *key)
+static const struct catalog_reader_hidden_key *find_row(const char *key)
 {
 	char name[NAME_BYTES];
+	const struct catalog_reader_hidden_key *rows = catalog_reader_hidden_keys_table;
 	size_t len = 0;
 
 	for (; *key != '\0' && len + 1 < sizeof name; key++)
 		if (*key != '_' && *key != '-' && *key != ' ')
 			name[len++] = (char)(*key >= 'A' && *key <= 'Z' ? *key | 0x20 : *key);
 	name[len] = '\0';
-	for (size_t i = 0; *key == '\0' && len > 1 && i < sizeof rows / sizeof *rows; i++)
+	for (size_t i = 0; *key == '\0' && len > 1 && i < catalog_reader_hidden_keys_count; i++)
 		if (memcmp(name, rows[i].name, 2) == 0 && strcmp(name, rows[i].name) == 0)
 			return &rows[i];
 	return NULL;
@@ -203,22 +134,22 @@ static const char *state_of(const struct catalog_value *value)
 	return text;
 }
 
-static void heed(const struct row *row, const struct catalog_value *value,
+static void heed(const struct catalog_reader_hidden_key *row, const struct catalog_value *value,
 		 struct catalog_reader_hidden_flags *flags)
 {
 	const char *text = state_of(value);
 
 	switch (row->meaning) {
-	case HIDDEN_IF_YES:
-	case HIDDEN_IF_NO:
-		if (answer_of(value) == (row->meaning == HIDDEN_IF_YES ? YES : NO))
+	case CATALOG_READER_HIDDEN_IF_YES:
+	case CATALOG_READER_HIDDEN_IF_NO:
+		if (answer_of(value) == (row->meaning == CATALOG_READER_HIDDEN_IF_YES ? YES : NO))
 			catalog_reader_hidden_add(flags, row->reason, row->is_plain);
 		break;
-	case STATE:
+	case CATALOG_READER_HIDDEN_STATE:
 		if (text != NULL)
 			catalog_reader_hidden_add(flags, reason_of_state(text), row->is_plain);
 		break;
-	case EMBARGO:
+	case CATALOG_READER_HIDDEN_EMBARGO:
 		if (text != NULL && *text != '\0')
 			catalog_reader_hidden_embargo(flags, text);
 		else if (answer_of(value) == YES)
@@ -235,7 +166,7 @@ static void gather(const struct catalog_value *record, struct catalog_reader_hid
 
 	for (size_t i = 0; i < catalog_value_count(record); i++) {
 		const struct catalog_value *value = catalog_value_at(record, i, &key);
-		const struct row *row = find_row(key);
+		const struct catalog_reader_hidden_key *row = find_row(key);
 
 		if (row != NULL)
 			heed(row, value, flags);
@@ -252,11 +183,11 @@ static void gather_extras(const struct catalog_value *extras,
 	for (size_t i = 0; i < catalog_value_count(extras); i++) {
 		const struct catalog_value *extra = catalog_value_at(extras, i, NULL);
 		const char *key = catalog_value_text(catalog_value_get(extra, "key"));
-		const struct row *found = key == NULL ? NULL : find_row(key);
+		const struct catalog_reader_hidden_key *found = key == NULL ? NULL : find_row(key);
 
-		if (found != NULL &&
-		    (found->meaning == HIDDEN_IF_YES || found->meaning == EMBARGO)) {
-			struct row row = *found;
+		if (found != NULL && (found->meaning == CATALOG_READER_HIDDEN_IF_YES ||
+				      found->meaning == CATALOG_READER_HIDDEN_EMBARGO)) {
+			struct catalog_reader_hidden_key row = *found;
 
 			row.is_plain = false;
 			heed(&row, catalog_value_get(extra, "value"), flags);

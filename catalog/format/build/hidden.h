@@ -51,4 +51,20 @@ catalog_reader_hidden_why(const struct catalog_reader_hidden_flags *flags, unsig
 const char *catalog_reader_hidden_name(enum catalog_reader_hidden hidden);
 int catalog_reader_hidden_named(const char *name, enum catalog_reader_hidden *ret_hidden);
 
+/* See hidden_keys.txt and hidden_states.txt in catalog/data/tables. */
+struct catalog_reader_hidden_key {
+	const char *name;
+	enum {
+		CATALOG_READER_HIDDEN_IF_YES,
+		CATALOG_READER_HIDDEN_IF_NO,
+		CATALOG_READER_HIDDEN_STATE,
+		CATALOG_READER_HIDDEN_EMBARGO
+	} meaning;
+	enum catalog_reader_hidden reason;
+	bool is_plain;
+};
+extern const struct catalog_reader_hidden_key catalog_reader_hidden_keys_table[],
+	catalog_reader_hidden_states_table[];
+extern const size_t catalog_reader_hidden_keys_count, catalog_reader_hidden_states_count;
+
 #endif

@@ -15,3 +15,10 @@ libformat_a_SOURCES += \
 	%D%/shape.c %D%/shape.h \
 	%D%/tree.c %D%/tree.h \
 	%D%/types.c %D%/types.h
+
+FLAG_TABLES = \
+	catalog/list/table_access_flags.c \
+	catalog/list/table_hidden_keys.c \
+	catalog/list/table_hidden_states.c
+DATA_TABLES += $(FLAG_TABLES)
+nodist_libformat_a_SOURCES += $(FLAG_TABLES)

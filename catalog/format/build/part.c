@@ -355,6 +355,7 @@ static const struct catalog_reader_build_row contact_rows[] = {
 	{"url", "url", catalog_reader_field_url},
 	{"hasURL", "url", catalog_reader_field_url},
 	{"vcard:hasURL", "url", catalog_reader_field_url},
+	{"contact_form", "url", catalog_reader_field_url},
 	{"vcard:url", "url", catalog_reader_field_url},
 	{"phone", "phone", part_phone},
 	{"telephone", "phone", part_phone},
@@ -456,6 +457,7 @@ CATALOG_READER_PART(periods)
 
 static const struct catalog_reader_build_row checksum_rows[] = {
 	{"algorithm", "algorithm", catalog_reader_field_line},
+	{"type", "algorithm", catalog_reader_field_line},
 	{"spdx:algorithm", "algorithm", catalog_reader_field_line},
 	{"value", "value", catalog_reader_field_line},
 	{"checksumValue", "value", catalog_reader_field_line},

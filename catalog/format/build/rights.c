@@ -1,11 +1,13 @@
 #include "catalog/format/build/rights.h"
 
 #include <errno.h>
+#include <fnmatch.h>
 #include <string.h>
 #include <strings.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/base/trim.h"
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/format/build/field.h"
@@ -19,6 +21,7 @@
 #define WORDS_BYTES_MAX 200  /* longer text describes rights rather than naming them */
 #define LINE_BYTES_MAX  4096 /* of license and accessRights, see docs/reference/listing.md */
 #define URL_BYTES_MAX   1000
+#define FLAG_VALUES_MAX 100
 #define LANGUAGES_MAX   100 /* texts whose languages are compared */
 
 /* Substrings of the URLs of licences and of access-rights concepts. */
@@ -373,4 +376,119 @@ void catalog_reader_rights_texts(struct catalog_reader_build *build,
 		catalog_reader_field_text(build, target, value);
 	}
 	catalog_value_free(texts);
+}
+
+static bool matches(const char *const *patterns, const char *text)
+{
+	for (; patterns != NULL && *patterns != NULL; patterns++)
+		if (strcmp(*patterns, "restricting") == 0
+			    ? strictness_of(text) > 0
+			    : fnmatch(*patterns, text, FNM_CASEFOLD) == 0)
+			return true;
+	return false;
+}
+
+/* Append a flag's paragraph to the rights in each of their languages. */
+static void add_terms(struct catalog_reader_build *build,
+		      const struct catalog_reader_build_target *target,
+		      const struct catalog_reader_flag *flag, const struct catalog_value *field,
+		      const char *value)
+{
+	struct catalog_value *old = catalog_value_take(target->into, target->key);
+
+	for (size_t i = 0; i == 0 || i < catalog_value_count(old); i++) {
+		const char *tag = build->language, *const *name = flag->details;
+		struct catalog_value *one = catalog_value_new_map();
+		struct catalog_buffer text = {0};
+		char room[32];
+		int r = catalog_buffer_print(
+			&text, "%s\n\n%s",
+			old == NULL ? "" : catalog_value_text(catalog_value_at(old, i, &tag)),
+			flag->terms == NULL ? "" : flag->terms);
+
+		for (; r == 0 && name != NULL && *name != NULL; name++) {
+			const struct catalog_value *member = catalog_value_get(field, *name);
+			const char *detail = catalog_reader_build_first_text(member, room);
+
+			if (detail != NULL || strcmp(*name, "value") == 0)
+				r = catalog_buffer_print(&text, "%s %s",
+							 name == flag->details ? "" : ",",
+							 detail != NULL ? detail : value);
+		}
+		catalog_map_text(&one, "@language", tag);
+		if (r != 0 || one == NULL ||
+		    catalog_value_put_string(one, "@value", (const char *)text.bytes, text.len) !=
+			    0)
+			build->error = -ENOMEM;
+		catalog_reader_field_text(build, target, one);
+		catalog_value_free(one);
+		catalog_buffer_close(&text);
+	}
+	catalog_value_free(old);
+}
+
+static void raise_access(struct catalog_reader_build *build, const char *level)
+{
+	const char *key = "accessRights";
+	const struct catalog_reader_build_target target = {build->listing, "", key, key};
+	struct catalog_value *value = catalog_value_new_string(level);
+
+	if (value == NULL)
+		build->error = -ENOMEM;
+	else if (strictness_of(level) >
+		 catalog_access_strictness(catalog_value_text(catalog_value_get(target.into, key))))
+		catalog_reader_rights_access(build, &target, value);
+	catalog_value_free(value);
+}
+
+/* The value with which a field sets a flag, or NULL. */
+static const char *flag_value(const struct catalog_reader_flag *flag,
+			      const struct catalog_value *field, char room[32])
+{
+	const char *value = catalog_reader_build_first_text(
+		flag->member != NULL ? catalog_value_get(field, flag->member) : field, room);
+
+	return value == NULL || *value == '\0' || matches(flag->unless, value) ||
+			       (flag->values != NULL && !matches(flag->values, value))
+		       ? NULL
+		       : value;
+}
+
+bool catalog_reader_rights_flags(struct catalog_reader_build *build,
+				 const struct catalog_reader_build_schema *schema,
+				 const struct catalog_value *source,
+				 const struct catalog_reader_build_target *target)
+{
+	bool is_file = schema->class == CATALOG_PROPERTY_DISTRIBUTION;
+
+	for (size_t i = 0; build->is_foreign && i < catalog_reader_flags_count; i++) {
+		const struct catalog_reader_flag *flag = &catalog_reader_flags_table[i];
+		const struct catalog_value *list = NULL;
+		char room[32];
+
+		if ((flag->in & 1U << (2 * schema->format + is_file)) == 0 ||
+		    (flag->hide != 0) != (target == NULL) ||
+		    (flag->needs != NULL && catalog_value_get(source, flag->needs) == NULL))
+			continue;
+		for (size_t k = 0; list == NULL && flag->names[k] != NULL; k++)
+			list = catalog_value_get(source, flag->names[k]);
+		for (size_t k = 0; k < catalog_reader_build_count(list) && k < FLAG_VALUES_MAX;
+		     k++) {
+			const struct catalog_value *field = catalog_reader_build_at(list, k);
+			const char *value = flag_value(flag, field, room);
+
+			if (value == NULL)
+				continue;
+			if (target == NULL && is_file)
+				return true;
+			catalog_reader_hidden_add(&build->hidden, flag->hide, true);
+			if (flag->access != NULL)
+				raise_access(build, strcmp(flag->access, "value") == 0
+							    ? value
+							    : flag->access);
+			if (target != NULL && (flag->terms != NULL || flag->details != NULL))
+				add_terms(build, target, flag, field, value);
+		}
+	}
+	return false;
 }

@@ -42,4 +42,21 @@ bool catalog_reader_rights_limit(const char *text);
 /* The same, but also true for unrecognised text, which must not be dropped. */
 bool catalog_reader_rights_may_limit(const char *text);
 
+/* See catalog/data/tables/access_flags.txt. */
+struct catalog_reader_flag {
+	const char *const *names, *const *values, *const *unless, *const *details;
+	const char *needs, *member, *access, *terms;
+	unsigned in; /* two bits for each catalog_property_format: dataset and file */
+	enum catalog_reader_hidden hide;
+};
+extern const struct catalog_reader_flag catalog_reader_flags_table[];
+extern const size_t catalog_reader_flags_count;
+
+/* Apply the access flags of a dataset or file: without a target those that hide it, and otherwise
+ * those that restrict it.  Returns whether source is a file that must be left out. */
+bool catalog_reader_rights_flags(struct catalog_reader_build *build,
+				 const struct catalog_reader_build_schema *schema,
+				 const struct catalog_value *source,
+				 const struct catalog_reader_build_target *target);
+
 #endif

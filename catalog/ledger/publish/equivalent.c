@@ -285,7 +285,8 @@ static bool is_chosen(const struct writing *w, const struct catalog_value *value
 }
 
 /* Whether a member of "extra" is irrelevant to the dataset: it is empty or describes the portal,
- * like the counters and revisions of CKAN, its extensions (harvest, archiver, qa) and udata. */
+ * like the counters and revisions of CKAN, its extensions (harvest, archiver, qa), udata and
+ * OpenDataSoft. */
 static bool says_nothing(const struct writing *w, const char *key,
 			 const struct catalog_value *value)
 {
@@ -293,8 +294,9 @@ static bool says_nothing(const struct writing *w, const char *key,
 					    "cache_last_updated", "harvest_object_id"};
 	/* Significant if they are strings: the position of a contact, the quality of the data. */
 	static const char *const counters[] = {
-		"position", "package_count", "num_followers", "tracking_summary", "metrics",
-		"quality",  "internal",      "harvest",       "archiver",         "qa"};
+		"position",     "package_count", "num_followers", "tracking_summary", "metrics",
+		"quality",      "internal",      "harvest",       "archiver",         "qa",
+		"records_count"};
 
 	if (strstr(w->path, "/extra") == NULL)
 		return false;

@@ -7,10 +7,13 @@
 #include <stdlib.h>
 
 #include "catalog/base/array.h"
+#include "catalog/base/map.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/utf8.h"
 
 #define LISTING_BYTES_MAX ((size_t)CATALOG_LISTING_BYTES_MAX)
+#define TERMS_BYTES_MAX   4096 /* of one property of the entry for omitted files */
+#define FILES_BYTES_MAX   (LISTING_BYTES_MAX - (size_t)5 * TERMS_BYTES_MAX) /* leaves room for it */
 
 /* A member that may go; borrowed. */
 struct part {
@@ -55,17 +58,77 @@ static void drop_empty(struct catalog_value *listing, const char *key)
 		catalog_value_free(catalog_value_take(listing, key));
 }
 
-int catalog_reader_oversize_listing(struct catalog_value *listing,
+/* Give rest the terms of an omitted file, or a warning if they differ from those that it has. */
+static void keep_terms(struct catalog_value **rest, const struct catalog_value *file)
+{
+	static const char *const keys[] = {"license", "policy", "rights"};
+	static const char warning[] =
+		"Some of these files may be restricted; see their terms on the dataset's page.";
+
+	for (size_t i = 0, len; i < sizeof keys / sizeof *keys; i++) {
+		const struct catalog_value *terms = catalog_value_get(file, keys[i]);
+		const struct catalog_value *old = catalog_value_get(*rest, keys[i]);
+
+		if (terms == NULL || (old != NULL && catalog_value_equal(old, terms)))
+			continue;
+		if (old == NULL &&
+		    catalog_value_measure(terms, CATALOG_VALUE_DEPTH_MAX, &len) == 0 &&
+		    len <= TERMS_BYTES_MAX)
+			catalog_map_value(rest, keys[i], catalog_value_clone(terms));
+		else
+			catalog_map_value(rest, "rights",
+					  catalog_map_of("und", catalog_value_new_string(warning)));
+	}
+}
+
+/* Replace the last files with one entry, so that the listing loses excess bytes that are not in
+ * "extra".  The listing is unchanged if even its first file does not fit. */
+static int shorten(struct catalog_value *listing, size_t excess, size_t *ret_omitted)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	struct catalog_value *rest = catalog_map_new(), *kept = catalog_value_new_list();
+	size_t count = catalog_value_count(files), freed = 0, len = 0;
+	char title[40];
+	int r = kept == NULL ? -ENOMEM : 0;
+
+	while (r == 0 && count > 1 &&
+	       (freed < excess || count >= CATALOG_LISTING_DISTRIBUTIONS_MAX)) {
+		const struct catalog_value *file = catalog_value_at(files, --count, NULL);
+		struct parts parts = {0};
+
+		(void)catalog_value_measure(file, CATALOG_VALUE_DEPTH_MAX,
+					    &len); /* as its listing */
+		r = add(&parts, catalog_value_get(file, "extra"));
+		freed += len - parts.bytes;
+		free(parts.parts);
+		keep_terms(&rest, file);
+	}
+	*ret_omitted = freed < excess ? 0 : catalog_value_count(files) - count;
+	(void)snprintf(title, sizeof title, "%zu more files", *ret_omitted); /* it fits */
+	catalog_map_value(&rest, "title", catalog_map_of("und", catalog_value_new_string(title)));
+	catalog_map_optional(&rest, "accessURL",
+			     catalog_value_text(catalog_value_get(listing, "landingPage")));
+	for (size_t i = 0; i < count; i++)
+		catalog_map_push(&r, kept, catalog_value_clone(catalog_value_at(files, i, NULL)));
+	catalog_map_push(&r, kept, rest);
+	if (r == 0 && *ret_omitted > 0)
+		return catalog_value_set(listing, "distribution", kept);
+	catalog_value_free(kept);
+	return r;
+}
+
+int catalog_reader_oversize_listing(struct catalog_value *listing, size_t *omitted,
 				    char ret_name[CATALOG_READER_OVERSIZE_NAME_BYTES])
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	bool has_too_many = catalog_value_count(files) > CATALOG_LISTING_DISTRIBUTIONS_MAX;
 	struct parts parts = {0};
 	size_t len;
 	int r;
 
 	ret_name[0] = '\0';
 	if (catalog_value_measure(listing, CATALOG_VALUE_DEPTH_MAX, &len) != 0 ||
-	    len <= LISTING_BYTES_MAX)
+	    (len <= LISTING_BYTES_MAX && !has_too_many))
 		return 0;
 	r = add(&parts, catalog_value_get(listing, "extra"));
 	if (r == 0 &&
@@ -73,7 +136,12 @@ int catalog_reader_oversize_listing(struct catalog_value *listing,
 		r = add(&parts, catalog_value_get(listing, "original"));
 	for (size_t i = 0; i < catalog_value_count(files) && r == 0; i++)
 		r = add(&parts, catalog_value_get(catalog_value_at(files, i, NULL), "extra"));
-	if (r == 0 && len - parts.bytes <= LISTING_BYTES_MAX) {
+	if (r == 0 && omitted != NULL && (has_too_many || len - parts.bytes > LISTING_BYTES_MAX)) {
+		len -= parts.bytes;
+		r = shorten(listing, len > FILES_BYTES_MAX ? len - FILES_BYTES_MAX : 0, omitted);
+		if (r == 0)
+			r = catalog_reader_oversize_listing(listing, NULL, ret_name);
+	} else if (r == 0 && len > LISTING_BYTES_MAX && len - parts.bytes <= LISTING_BYTES_MAX) {
 		qsort(parts.parts, parts.count, sizeof *parts.parts, longest_first);
 		(void)snprintf(ret_name, CATALOG_READER_OVERSIZE_NAME_BYTES, "%s%s",
 			       parts.parts[0].key[0] == '/' ? "original" : "",

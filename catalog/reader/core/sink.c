@@ -232,7 +232,7 @@ int catalog_reader_sink_next(struct catalog_reader_sink *sink, const char *link)
 
 /* Check a listing.  It is not rejected for what can be left out, as catalog_reader_oversize_listing()
  * tells, nor one that we made for a character that we cut. */
-static int check(const struct catalog_reader_build *build, char *ret_left_out,
+static int check(const struct catalog_reader_build *build, char *ret_left_out, size_t *omitted,
 		 struct catalog_problem *ret_problem)
 {
 	int r;
@@ -240,7 +240,8 @@ static int check(const struct catalog_reader_build *build, char *ret_left_out,
 	ret_left_out[0] = '\0';
 	if (catalog_listing_check(build->listing, NULL) == 0)
 		return 0;
-	r = catalog_reader_oversize_listing(build->listing, ret_left_out);
+	r = catalog_reader_oversize_listing(build->listing, build->is_exact ? NULL : omitted,
+					    ret_left_out);
 	if (r != 0)
 		return r;
 	r = catalog_listing_check(build->listing, ret_problem);
@@ -281,7 +282,7 @@ static int tell_withheld(struct catalog_reader_sink *sink, const struct catalog_
 	record.hold.title = title_of(build->listing, title);
 	if ((sink->is_source || (sink->encodes_doubtful && record.is_doubtful &&
 				 record.hidden != CATALOG_READER_COPY)) &&
-	    check(build, left_out, &problem) == 0) {
+	    check(build, left_out, &(size_t){0}, &problem) == 0) {
 		sink->bytes.len = 0;
 		if (catalog_value_encode(build->listing, &sink->bytes) != 0)
 			return -ENOMEM;
@@ -370,6 +371,7 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 	char title[CATALOG_ID_BYTES_MAX + 1], excerpt[CATALOG_READER_HOLD_BYTES];
 	struct catalog_reader_naming_former_ids former = {0};
 	struct catalog_origin_copy copy = {0};
+	size_t omitted = 0;
 	int r;
 
 	if (catalog_reader_identifier_find(build, identifier, id, &record.has_identifier))
@@ -388,7 +390,10 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 	find_origin(sink, build, &record, &copy);
 	if (record.hidden != CATALOG_READER_SHOWN)
 		return tell_withheld(sink, place, build, copy.member, record);
-	r = check(build, left_out, &problem);
+	r = check(build, left_out, &omitted, &problem);
+	record.files = catalog_account_files(build->listing);
+	if (omitted > 0)
+		catalog_reader_sink_omit_files(sink, title_of(build->listing, excerpt), omitted);
 	if (r == 0 && record.id == NULL) {
 		snprintf(problem.path, sizeof problem.path, "/identifier");
 		snprintf(problem.found, sizeof problem.found, "nothing");
@@ -505,6 +510,8 @@ int catalog_reader_sink_put(struct catalog_reader_sink *sink,
 	if (r == 0 && !build->is_exact) {
 		catalog_account_add(&sink->rest, CATALOG_ACCOUNT_FILES, CATALOG_ACCOUNT_REJECTED,
 				    count_lost_files(build));
+		catalog_account_add(&sink->rest, CATALOG_ACCOUNT_FILES, CATALOG_ACCOUNT_HELD,
+				    build->hidden_files);
 		drop_empty_files(build->listing);
 	}
 	if (r == 0 && catalog_value_count(build->original) > 0) {

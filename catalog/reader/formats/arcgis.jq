@@ -20,14 +20,36 @@ def page:
     else "home/item.html?id=\($id)" | below
     end;
 
+# A portal gives [[west, south], [east, north]], and a Hub a GeoJSON polygon.
+def box:
+  if type == "object" then
+    [.coordinates | .. | arrays | select(length >= 2 and all(type == "number"))]
+    | select(. != [])
+    | [(map(.[0]), map(.[1]) | min), (map(.[0]), map(.[1]) | max)]
+  else [children | items] | select(length == 4)
+  end;
+
+# A Hub's `license` is a short form of the text in licenseInfo.
+def with_terms:
+  when(.license == "none" or (.license == "custom" and text("licenseInfo") != ""); del(.license))
+  | [.typeKeywords | items | select(IN("Requires Subscription", "Requires Credits"))] as $needs
+  | when(text("license") != ""; set_text("terms"; text("licenseInfo")) | del(.licenseInfo))
+  | when($needs != [];
+         .level = "restricted"
+         | .terms = ([text("terms"), "An ArcGIS account is required (\($needs | join(", ")))."]
+                     | join_texts("\n\n")))
+  | .["@open"] = ($needs == [] and .access == "public");
+
 def record:
-  unwrap("properties")
+  # An item of a portal may have any "properties", which must not make it public.
+  any(text("access", "properties.access"); . != "" and . != "public") as $is_private
+  | unwrap("properties")
   | select(text("type") | is_dataset)
   | .page = page
-  | [.extent | children | items] as $box # [[west, south], [east, north]]
+  | default("box"; .extent, .geometry | box)
   | del(.extent)
-  | when($box | length == 4; .box = $box)
-  | when(text("access") | . != "" and . != "public"; .private = true)
+  | when($is_private; .private = true)
+  | with_terms
   | when(.url | type == "string"; .file = {url, format: text("type")} | del(.url, .type));
 
 def fields: [
@@ -38,6 +60,8 @@ def fields: [
   ["tags", "keyword"],
   ["license", "license"],
   ["licenseInfo", "license"],
+  ["terms", "rights"],
+  ["level", "accessRights"],
   ["source", "publisher.name"],
   ["created", "issued"],
   ["modified", "modified"],

@@ -206,21 +206,6 @@ def with_terms:
 def with_repository:
   when(has("global_id") | not; default("repository"; member("publisher")) | del(.publisher));
 
-# A listing has at most 1,000 distributions and 255 KiB.  Unmapped fields are dropped first; then a
-# link to the dataset's page replaces the last files.
-def fitting:
-  [foreach .[:999][] as $file (0; . + ($file | tojson | utf8bytelength); select(. < 200000) | $file)];
-
-def within_limits:
-  length as $count
-  | when(fitting | length < $count;
-         .[:999]
-         | map({"label": .["label"], page, file, rights,
-                dataFile: (.dataFile | pick_as({contentType: "contentType", filesize: "filesize",
-                                                checksum: "checksum"}))}
-               | del(.[] | nulls))
-         | fitting);
-
 def record:
   when(has("ore:describes") and ([at("@context.dvcore")] != []); from_ore)
   | unwrap("data")
@@ -242,12 +227,7 @@ def record:
   | set_text("@language"; text("metadataLanguage"))
   # See tools/harvest/owner.h.
   | .["@copy"] = ($base // "" | endswith("#linked"))
-  | .["@open"] = (.accessRights == null and .files != [] and all(.files[]; .restricted == false))
-  | (.files | length) as $count
-  | .files |= within_limits
-  | .["@omitted"] = $count - (.files | length)
-  | when(.["@omitted"] > 0;
-         .files += [{"label": "\(.["@omitted"]) more files"} | set_text("page"; $page)]);
+  | .["@open"] = (.accessRights == null and .files != [] and all(.files[]; .restricted == false));
 
 def state: strings | {DRAFT: "draft", DEACCESSIONED: "deleted"}[.];
 

@@ -13,11 +13,17 @@ def link_files($id; $name):
 def export($id; $format; $type):
   {url: ("/api/explore/v2.1/catalog/datasets/\($id)/exports/\($format)" | below), $type};
 
+# Without data_visible, the portal refuses the exports to visitors, whatever the licence says.
 def record:
   unwrap("dataset")
   | first_text("dataset_id", "datasetid") as $id
   | .page = ("/explore/dataset/\($id)/" | below)
-  | when(.has_records == true and base != null;
+  | set_list("levels";
+             (select(.data_visible == false) | "restricted"),
+             ((.metas, .interop_metas) | children | member("accessRights", "access_rights")
+              | items | strings | select(. != "")))
+  | .["@open"] = (.data_visible == true and .levels == null)
+  | when(.has_records == true and .data_visible != false and base != null;
          .exports = [export($id; "csv"; "text/csv"), export($id; "json"; "application/json")])
   | link_files($id; "alternative_exports")
   | link_files($id; "attachments");
@@ -54,6 +60,8 @@ def fields: [
   ["metas.license_url", "license"],
   ["metas.default.license", "license"],
   ["metas.license", "license"],
+  ["levels", "accessRights"],
+  ["metas.dublin-core.rights", "rights"],
   ["metas.default.publisher", "publisher"],
   ["metas.publisher", "publisher"],
   ["metas.dcat.creator", "creator"],

@@ -3,6 +3,35 @@
 # detect 210: translation_meta id
 # detect 210: distributions.access_url catalog
 
+# A concept is an object with a URL and a label, or a string in older releases.
+def concept: strings // first_text("resource", "label", "id");
+
+# Machine translations are omitted, as in other formats, unless a text has no other form.
+def without_languages($tags):
+  when(type == "object"; (delpaths($tags | map([.])) | select(length > 0)) // .);
+
+def original_texts($tags):
+  reduce ("title", "description") as $name (.; when(has($name); .[$name] |= without_languages($tags)));
+
+def record:
+  [at("translation_meta.details") | objects | to_entries[]
+   | select(.value | member("machine_translated") == true) | .key] as $translated
+  | original_texts($translated)
+  # The label may be in any language, so the URL counts too; the stricter one wins.
+  | set_text("level"; text("access_right.resource") | when(endswith("/PUBLIC"); ""))
+  | when(.distributions | type == "array";
+         .distributions |= map(objects | original_texts($translated)));
+
+def keyword:
+  text("label") as $text
+  | if $text == "" or text("language") == "" then $text
+    else {"@value": $text, "@language": .language}
+    end;
+
+def wording: strings // first_text("label", "resource", "id");
+
+def period: when(type == "object" and (has("gte") or has("lte")); {startDate: .gte, endDate: .lte});
+
 def file: [
   ["title", "title"],
   ["description", "description"],
@@ -15,6 +44,8 @@ def file: [
   ["license.resource", "license"],
   ["license.label", "license"],
   ["license.id", "license"],
+  ["rights", "rights", "wording"],
+  ["status", "status", "concept"],
   ["issued", "issued"],
   ["modified", "modified"],
   {drop: ["format", "license"]}
@@ -32,7 +63,7 @@ def fields: [
   ["id", "identifier"],
   ["title", "title"],
   ["description", "description"],
-  ["keywords.label", "keyword"],
+  ["keywords", "keyword", "keyword"],
   ["categories.resource", "theme"],
   ["publisher", "publisher"],
   ["creator", "creator"],
@@ -40,15 +71,17 @@ def fields: [
   ["country.label", "spatial"],
   ["issued", "issued"],
   ["modified", "modified"],
-  ["temporal", "temporal"],
+  ["temporal", "temporal", "period"],
+  ["language.id", "language"],
   ["languages.id", "language"],
   ["frequency.id", "accrualPeriodicity"],
   ["accrual_periodicity.label", "accrualPeriodicity"],
-  ["access_right.label", "accessLevel"],
+  ["access_right", "accessLevel", "wording"],
+  ["level", "accessRights"],
   ["landing_page.resource", "landingPage"],
   ["page.resource", "references"],
   ["distributions", "distribution", file],
   # Added by piveau.
-  {drop: ["keywords", "categories", "country", "languages", "landing_page", "catalog",
+  {drop: ["keywords", "categories", "country", "language", "languages", "landing_page", "catalog",
           "catalog_record", "translation_meta", "quality_meas", "is_hvd", "index"]}
 ];

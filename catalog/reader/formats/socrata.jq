@@ -17,8 +17,35 @@ def csv_url:
   select(first_text("resource.type", "viewType") | IN("dataset", "tabular"))
   | url("/api/views/"; "/rows.csv?accessType=DOWNLOAD");
 
+# The values of a custom field of the portal, in any group.
+def custom($name):
+  (at("classification.domain_metadata") | items
+   | select(text("key") | endswith("_" + ($name | split(" ") | join("-")))) | text("value")),
+  (at("metadata.custom_fields", "customFields") | children | text($name))
+  | select(. != "");
+
+def with_access:
+  [custom("Public Access Level")] as $levels
+  | set_list("levels"; $levels[] | select(ascii_downcase != "public"))
+  | set_list("terms"; custom("Rights"), (select(.levels != null) | custom("Access Level Comment")))
+  | .["@open"] = ($levels != [] and .levels == null);
+
+# Grants and approvals concern the data and the catalogue separately, so they withdraw nothing.
+# Grants to individual users are private.
+def with_audience:
+  [.grants | items] as $grants
+  | any($grants[]; any(at("flags") | items; . == "public")) as $is_public
+  | [at("approvals", "metadata.approvals") | items
+     | select(first_text("targetAudience", "target_audience") == "public") | text("state")] as $states
+  | when($is_public | not;
+         when($grants != []; .public = false)
+         | .["@draft"] = ($states != [] and all($states[]; . != "approved")))
+  | when($grants != []; .grants = ($grants | map(select([member("userId", "userEmail")] == []))));
+
 def record:
-  when(has("permalink") or has("webUri") | not; .page = url("/d/"; ""))
+  with_access
+  | with_audience
+  | when(has("permalink") or has("webUri") | not; .page = url("/d/"; ""))
   | [csv_url] as [$rows]
   | when($rows != null; .table = {$rows, type: "text/csv"});
 
@@ -46,6 +73,8 @@ def fields: [
   ["metadata.license", "license"],
   ["license", "license"],
   ["licenseId", "license"],
+  ["levels", "accessRights"],
+  ["terms", "rights"],
   ["resource.attribution", "publisher.name"],
   ["attribution", "publisher.name"],
   ["resource.attribution_link", "publisher.homepage"],

@@ -2,8 +2,6 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/base/json.h"
-#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/reader/core/format.h"
 #include "catalog/format/ckan.h"
@@ -31,58 +29,15 @@ static int add_page(struct catalog_reader_build *build, const char *url)
 	return build->error;
 }
 
-/* Whether ckanext-restricted limits a resource.  Its field is an object, often written as a string.
- */
-static bool has_restricted_file(const struct catalog_value *package)
-{
-	const struct catalog_value *files = catalog_value_get(package, "resources");
-	bool is_found = false;
-
-	for (size_t i = 0; !is_found && i < catalog_value_count(files); i++) {
-		const struct catalog_value *field =
-			catalog_value_get(catalog_value_at(files, i, NULL), "restricted");
-		const char *text = catalog_value_text(field), *level;
-		struct catalog_value *parsed = NULL;
-
-		if (text != NULL &&
-		    catalog_json_read((struct catalog_span){(const uint8_t *)text, strlen(text)},
-				      &parsed, NULL) == 0)
-			field = parsed;
-		level = catalog_value_get_text(field, "level");
-		is_found = level[0] != '\0' && strcmp(level, "public") != 0;
-		catalog_value_free(parsed);
-	}
-	return is_found;
-}
-
-/* Restrictions in the fields of ckanext-datajson, ckanext-restricted and the Humanitarian Data
- * Exchange. */
-static int add_access(struct catalog_value *listing, const struct catalog_value *package)
-{
-	const char *level = catalog_value_get_bool(package, "is_requestdata_type") ? "on request"
-			    : has_restricted_file(package)
-				    ? "restricted"
-				    : catalog_value_get_text(package, "accessLevel");
-
-	if (catalog_value_get(listing, "accessRights") != NULL ||
-	    !catalog_one_of_texts(
-		    level,
-		    (const char *[]){"on request", "restricted public", "non-public", "restricted"},
-		    4))
-		return 0;
-	return catalog_value_set(listing, "accessRights", catalog_value_new_string(level));
-}
-
-/* Whether the fields of add_access() state that there is no restriction. */
+/* Whether the fields of udata, ckanext-datajson or the Humanitarian Data Exchange state that there
+ * is no restriction. */
 static bool is_open(const struct catalog_value *package)
 {
 	const struct catalog_value *request = catalog_value_get(package, "is_requestdata_type");
-	const char *level = catalog_value_get_text(package, "accessLevel");
 
-	if (catalog_value_get_bool(package, "is_requestdata_type") || has_restricted_file(package))
-		return false;
-	return level[0] != '\0' ? strcmp(level, "public") == 0
-				: catalog_value_type(request) == CATALOG_VALUE_BOOL;
+	return strcmp(catalog_value_get_text(package, "accessLevel"), "public") == 0 ||
+	       strcmp(catalog_value_get_text(package, "access_type"), "open") == 0 ||
+	       catalog_value_type(request) == CATALOG_VALUE_BOOL;
 }
 
 static void note_dkan(struct reading *reading, const struct catalog_value *package)
@@ -120,8 +75,7 @@ static int put(const struct reading *reading, const struct catalog_reader_place 
 	if (r == 0 && !own.is_ours &&
 	    catalog_reader_portal_link_ckan(base, is_fetched, package, page))
 		r = add_page(&build, page);
-	if (r == 0 && !own.is_ours)
-		r = add_access(build.listing, package);
+	marked.is_open &= catalog_value_get(build.listing, "accessRights") == NULL;
 	if (r == -ENOMEM)
 		catalog_reader_build_close(&build);
 	else

@@ -22,7 +22,7 @@
 static int take(void *body, const void *bytes, size_t len)
 {
 	return ((struct catalog_buffer *)body)->len + len > PAGE_BYTES_MAX
-		       ? -E2BIG
+		       ? -EMSGSIZE
 		       : catalog_buffer_append(body, bytes, len);
 }
 
@@ -44,6 +44,9 @@ static int fetch(struct node_client *client, struct tools_web *web, const char *
 		web,
 		&(struct tools_web_request){.url = url, .is_api = true, .take = take, .arg = &body},
 		&answer, error);
+	if (r == -EMSGSIZE)
+		r = node_error_set(error, r, "a page is too large (limit %d bytes)",
+				   PAGE_BYTES_MAX);
 	if (r == 0 && answer.status != 200)
 		r = node_error_set(error, -EIO, "no figures (HTTP %d)", answer.status);
 	if (r == 0 && catalog_json_read(catalog_buffer_span(&body), &page, NULL) != 0)

@@ -168,6 +168,8 @@ static void test_what_a_portal_counts_is_no_change(void **state)
 			 "{\"title\": \"a\", \"extra\": {\"position\": 1}}]}"));
 	assert_true(are_same("{\"extra\": {\"metrics\": {\"views\": 1}, \"a\": \"b\"}}",
 			     "{\"extra\": {\"a\": \"b\", \"revision_id\": \"c\", \"d\": []}}"));
+	assert_true(are_same("{\"extra\": {\"metas\": {\"records_count\": 1}}}",
+			     "{\"extra\": {\"metas\": {\"records_count\": 2}}}"));
 	assert_false(are_same("{\"contact\": [{\"extra\": {\"position\": \"Head\"}}]}",
 			      "{\"contact\": [{\"extra\": {\"position\": \"Deputy\"}}]}"));
 }

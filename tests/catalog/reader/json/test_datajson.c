@@ -1,5 +1,7 @@
 #include "tests/catalog/reading.h"
 
+#include "catalog/base/value_get.h"
+
 #include <stdlib.h>
 
 static void test_every_property_finds_its_place(void **state)
@@ -225,8 +227,42 @@ static void test_what_nobody_knows_gives_way_to_the_rest(void **state)
 	catalog_buffer_close(&json);
 }
 
+/* Read a dataset with 1,000 open files and the given further ones, and compare its last entry. */
+static void expect_last_file(const char *files, const char *expected, const char *access)
+{
+	struct catalog_buffer json = {0};
+	const struct catalog_value *listing, *list;
+	struct reading reading;
+
+	assert_int_equal(catalog_buffer_print(&json, "[{\"title\": \"A\", \"landingPage\": \"https://a.example/\", \"distribution\": ["), 0);
+	for (int i = 0; i < 1000; i++)
+		assert_int_equal(catalog_buffer_print(&json, "{\"format\": \"CSV\"},"), 0);
+	assert_int_equal(catalog_buffer_print(&json, "%s]}]", files), 0);
+	reading_of_bytes(json.bytes, json.len, CATALOG_READER_AUTO, &reading);
+	listing = catalog_value_first(reading.listings);
+	list = catalog_value_get(listing, "distribution");
+	assert_int_equal(catalog_value_count(list), 1000);
+	assert_string_equal(catalog_value_get_text(listing, "accessRights"), access);
+	json.len = 0;
+	assert_int_equal(catalog_json_write(catalog_value_at(list, 999, NULL), CATALOG_JSON_COMPACT, &json), 0);
+	assert_int_equal(catalog_buffer_append(&json, "", 1), 0);
+	assert_non_null(strstr((const char *)json.bytes, expected));
+	reading_close(&reading);
+	catalog_buffer_close(&json);
+}
+
+static void test_omitted_files_keep_their_terms(void **state)
+{
+	(void)state;
+	expect_last_file("{\"format\": \"CSV\"}", "{\"accessURL\":\"https://a.example/\",\"title\":{\"und\":\"2 more files\"}}", "");
+	expect_last_file("{\"license\": \"CC-BY-NC-4.0\"}", "\"license\":\"CC-BY-NC-4.0\"", "");
+	expect_last_file("{\"accessRights\": \"non-public\"}", "Access: non-public", "restricted");
+	expect_last_file("{\"rights\": \"Staff only\"}, {\"rights\": \"Cite us\"}", "may be restricted", "");
+	expect_last_file("{\"license\": \"CC-BY-NC-4.0\"}, {\"license\": \"CC0-1.0\", \"rights\": \"Cite us\"}", "may be restricted", "");
+}
+
 /* 1,001 distributions; a listing of over 255 KiB. */
-static void test_what_is_over_the_limits_is_rejected(void **state)
+static void test_too_many_files_are_shortened(void **state)
 {
 	struct catalog_buffer json = {0};
 	struct reading reading;
@@ -249,10 +285,9 @@ static void test_what_is_over_the_limits_is_rejected(void **state)
 	assert_int_equal(catalog_buffer_print(&json, "]}, {\"title\": \"C\"}]"), 0);
 	reading_of_bytes(json.bytes, json.len, CATALOG_READER_AUTO, &reading);
 	assert_int_equal(reading.result, 0);
-	assert_int_equal(reading.rejected, 2);
-	assert_string_equal(reading.ids, "C ");
-	assert_non_null(strstr(reading.problems, "at most 1,000 distributions"));
-	assert_non_null(strstr(reading.problems, "at most 255 KiB"));
+	assert_string_equal(reading.ids, "A B C ");
+	assert_non_null(strstr(reading.notes, "A: 2 files omitted"));
+	assert_non_null(strstr(reading.notes, "B: 83 files omitted"));
 	reading_close(&reading);
 	catalog_buffer_close(&json);
 	free(title);
@@ -269,4 +304,5 @@ TEST_MAIN("catalog/reader_datajson",
 	  cmocka_unit_test(test_languages_are_understood),
 	  cmocka_unit_test(test_long_texts_are_cut_between_words_and_noted),
 	  cmocka_unit_test(test_what_nobody_knows_gives_way_to_the_rest),
-	  cmocka_unit_test(test_what_is_over_the_limits_is_rejected))
+	  cmocka_unit_test(test_too_many_files_are_shortened),
+	  cmocka_unit_test(test_omitted_files_keep_their_terms))
