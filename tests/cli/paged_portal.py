@@ -279,13 +279,51 @@ def oai(formats: dict[str, tuple[str, Callable[[int], Optional[str]]]],
         start = int(offset)
         page(start if prefix == list(formats)[-1] else 0)  # only the richest list shifts
         listed = [n for n in page(0, 1000)[0] if formats[prefix][1](n)]
-        # As in EPrints, the cursor is not an offset and the last page has no token.
+        # The cursor is not an offset, and the last page has no token.
         size = "" if "no-size" in words("fault") else f' completeListSize="{len(listed)}"'
         token = (f'<resumptionToken cursor="{start * 9}"{size}>{prefix}/{start + SIZE}'
                  "</resumptionToken>" if start + SIZE < len(listed) else "")
         return f"<ListRecords>{''.join(record(prefix, n) for n in listed[start:start + SIZE])}{token}</ListRecords>"
 
     return lambda path, query: ok(f'<OAI-PMH xmlns="http://www.openarchives.org/OAI/2.0/">{respond(query)}</OAI-PMH>')
+
+
+def eprints(path: str, query: Query) -> Response:
+    """EPrints 3.4, from cgi/oai2 and Export/DC.pm.  Its token has the next id, and neither a cursor nor a total."""
+    def record(prefix: str, n: int) -> str:
+        url = f"https://example.org/id/eprint/{n}/"
+        fields = [("relation", "Doe, J. (1999) Springs.")] if prefix == "oai_bibl" else [
+            ("relation", url), ("title", f"Wells {n}"), ("type", "Dataset"), ("type", "NonPeerReviewed"),
+            ("format", "text"), ("identifier", url + "1/wells.csv"), ("identifier", f"Doe, Jane (2020) Wells {n}.")]
+        return (f'<record><header><identifier>set-{n}</identifier></header><metadata><dc xmlns="{DC}" '
+                'xmlns:e="http://purl.org/dc/elements/1.1/">'
+                + "".join(f"<e:{name}>{text}</e:{name}>" for name, text in fields) + "</dc></metadata></record>")
+
+    if query.get("verb") != "ListRecords" or refusal(query):
+        return oai({"oai_bibl": (DC, dublin), "oai_dc": (DC, dublin)})(path, query)
+    state = dict(urllib.parse.parse_qsl(urllib.parse.unquote(query.get("resumptionToken", "")))) or query
+    prefix = state["metadataPrefix"]
+    listed = [n for n in sorted(page(0, 1000)[0]) if n >= int(state.get("offset", 0))]
+    token = (f'<resumptionToken expirationDate="2100-01-01T00:00:00Z">metadataPrefix%3D{prefix}%26offset%3D'
+             f"{listed[SIZE - 1] + 1}</resumptionToken>" if len(listed) > SIZE else "")
+    return ok('<OAI-PMH xmlns="http://www.openarchives.org/OAI/2.0/"><ListRecords>'
+              f"{''.join(record(prefix, n) for n in listed[:SIZE])}{token}</ListRecords></OAI-PMH>")
+
+
+def web(path: str, query: Query) -> Optional[Response]:
+    """Web pages with the first ten datasets, and the links that pygeoapi and WordPress put in the head."""
+    if query.get("f") == "json" and path == "items":
+        return ok({"type": "FeatureCollection", "features": [
+            {"type": "Feature", "id": f"set-{n}", "properties": {"type": "dataset", "title": f"Wells {n}"},
+             "links": [{"rel": "enclosure", "href": f"https://example.org/{n}.csv"}]} for n in page(0, 1000)[0]]})
+    alternate = '<link rel="alternate" type="application/geo+json" href="?f=json"/>'
+    head = {"items": alternate, "broken": alternate, "paged": '<link rel="next" href="?offset=10"/>',
+            "blog": '<link rel="alternate" type="application/json" href="/wp-json/wp/v2/pages/2"/>'}.get(path)
+    rows = "".join(f'<tr><td><a href="https://example.org/{n}">Wells {n}</a></td><td>Levels.</td></tr>'
+                   for n in range(10))
+    return None if head is None or "f" in query else ok(
+        f"<!DOCTYPE html><html><head>{head}</head><body><table><tr><th>title</th><th>description</th></tr>{rows}"
+        "</table></body></html>")
 
 
 def csw(path: str, query: Query) -> Response:
@@ -312,8 +350,8 @@ def csw(path: str, query: Query) -> Response:
 PORTALS: dict[str, Callable[[str, Query], Optional[Response]]] = {
     **{serve.__name__: serve for serve in (
         unmarked, drupal, offset, arcgis, moved, static, stuck, header, udata, opendatasoft, alias, ckan, nada, csw,
-        shared, soda, counted, layer)},
-    "eprints": oai({"oai_dc": (DC, dublin)}),
+        shared, soda, counted, layer, eprints, web)},
+    "repository": oai({"oai_dc": (DC, dublin)}),
     "pycsw": oai({"oai_dc": (DC, dublin)}, is_pycsw=True),
     "papers": oai({"oai_dc": (DC, lambda n: dublin(n, kind="Thesis" if 40 <= n < 110 else "Dataset"))}),
     "mixed": oai({"oai_dc": (DC, dublin), "iso": (GMD, lambda n: iso(n) if n < 60 else None)}),

@@ -34,7 +34,7 @@ format() { echo "([.notes[] | select(.kind == \"source\")][0].name == \"$1\")"; 
 # Every form of paging is followed to its end.  When the list shifts between two pages, dataset 50 is on neither
 # although the count is right.  It must stay; the next harvest withdraws dataset 3, which is really gone.
 for path in unmarked/data.json header/list.csv udata/api/1/datasets/ opendatasoft/api/explore alias/catalog.jsonld \
-	ckan/ nada/ 'csw/csw?request=GetCapabilities' 'eprints/oai?verb=Identify' 'pycsw/csw?mode=oaipmh&verb=Identify'; do
+	ckan/ nada/ 'csw/csw?request=GetCapabilities' 'repository/oai?verb=Identify' 'pycsw/csw?mode=oaipmh&verb=Identify'; do
 	use "$path"
 	harvest 0 '.new == 125 and .complete'
 	touch shift
@@ -49,6 +49,21 @@ for path in drupal/export offset/items 'offset/items?$limit=50' arcgis/search mo
 	use "$path"
 	harvest 0 '.new == 125 and .read == 125 and .complete'
 done
+
+# EPrints is read from oai_dc, although it lists another format with the same namespace first.
+use 'eprints/cgi/oai2?verb=Identify'
+harvest 0 '.new == 125 and .complete'
+
+# A web page gives way to its JSON form.  If that cannot be read, or a page follows, the harvest is incomplete.
+use web/items
+harvest 0 '.new == 125 and .complete'
+for path in web/broken web/paged; do
+	use "$path"
+	harvest 4 '.new == 10 and (.complete | not)'
+	says err "a link to the next page or to a JSON form"
+done
+use web/blog
+harvest 0 '.new == 10 and .complete'
 
 # Tables are paged too, and are incomplete if that is impossible.
 for path in "soda/resource/abcd-1234.csv?\$limit=33" "soda/resource/abcd-1234.csv?\$limit=125" \
@@ -128,7 +143,7 @@ echo forbidden >fault
 harvest 4 '.withdrawn == 0 and (.complete | not)'
 
 # A protocol with lookups is asked for the missing dataset alone.  One that only the list lacks stays.
-for path in ckan/ 'csw/csw?request=GetCapabilities' 'eprints/oai?verb=Identify'; do
+for path in ckan/ 'csw/csw?request=GetCapabilities' 'repository/oai?verb=Identify'; do
 	use "$path"
 	harvest 0 '.new == 125'
 	echo 7 >deleted

@@ -14,8 +14,20 @@ from test_portals import ALLOW, connect, fetched
 from uploading import listings, publish, review
 
 DOI = Dataverse.DOI
-FLOWS = """<Structure xmlns="http://www.sdmx.org/resources/sdmxml/schemas/v2_1/structure"><Dataflows>
-<Dataflow id="CPI" agencyID="NBS" version="1.0"><Name>Prices</Name></Dataflow></Dataflows></Structure>"""
+# The shape of Eurostat's response, as recorded in khaeru/sdmx-test-data.
+SDMX = "http://www.sdmx.org/resources/sdmxml/schemas/v2_1"
+FLOWS = f"""<m:Structure xmlns:m="{SDMX}/message" xmlns:s="{SDMX}/structure" xmlns:c="{SDMX}/common">
+<m:Header><m:ID>A1</m:ID><m:Test>false</m:Test><m:Prepared>2024-05-02T08:00:00Z</m:Prepared>
+<m:Sender id="NBS"/></m:Header>
+<m:Structures><s:Dataflows><s:Dataflow id="CPI" agencyID="NBS" version="1.0" isFinal="false"
+ urn="urn:sdmx:org.sdmx.infomodel.datastructure.Dataflow=NBS:CPI(1.0)">
+<c:Annotations><c:Annotation><c:AnnotationTitle>2024-05-01T11:00:00+0100</c:AnnotationTitle>
+<c:AnnotationType>UPDATE_DATA</c:AnnotationType></c:Annotation></c:Annotations>
+<c:Name xml:lang="fr">Prix</c:Name><c:Name xml:lang="en">Prices</c:Name>
+<s:Structure><Ref id="CPI" version="7.0" agencyID="NBS" package="datastructure" class="DataStructure"/></s:Structure>
+</s:Dataflow></s:Dataflows>
+<s:Codelists><s:Codelist id="GEO" agencyID="NBS" version="2.1"><c:Name xml:lang="en">Regions</c:Name>
+</s:Codelist></s:Codelists></m:Structures></m:Structure>"""
 
 
 class Portal(Dataverse):
@@ -98,6 +110,8 @@ def test_links(site: Site, portal: Portal) -> None:
     for path, data in (("dataflow/NBS/all?detail=full", "NBS,CPI,1.0"), ("structure/dataflow", "dataflow/NBS/CPI/1.0")):
         assert harvest(site, portal, "/sdmx/" + path)["without_link"] == 0
         assert listings(site)["NBS:CPI"]["distribution"] == [{"accessURL": f"{portal.url}/sdmx/data/{data}"}]
+    flow = listings(site)["NBS:CPI"]
+    assert flow["title"] == {"en": "Prices", "fr": "Prix"} and flow["modified"].startswith("2024-05-01"), flow
 
 
 @needs(test_dataverse)

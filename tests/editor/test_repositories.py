@@ -140,6 +140,7 @@ def check_dataflows(site: Site, *source: str) -> None:
         return {name: one["version"] for name, one in listings(site).items()}
 
     assert publish("0.9") == {"NBS:CPI": "0.9"}
+    assert publish("2.0", "0.9") == {"NBS:CPI": "0.9", "NBS:CPI(2.0)": "2.0"}
     three = {"NBS:CPI": "1.0", "NBS:CPI(2.0)": "2.0", "NBS:CPI(1.1)": "1.1"}
     assert publish("1.0", "2.0", "1.1", "1.0") == three
     assert publish("2.0", "1.1", "1.0") == three

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/iri.h"
 #include "tools/harvest/ckan_filter.h"
 #include "tools/harvest/detail.h"
 #include "tools/harvest/entry_point.h"
@@ -168,6 +169,31 @@ static int enter_failed(struct tools_source *source, const char *url, int r,
 		       : r;
 }
 
+/* Harvest the web page at url, or its JSON form if that is the same list in a known format. */
+static int enter_page(struct tools_source *source, const char *url, const char *link,
+		      struct node_error *error)
+{
+	const struct tools_cache_page *kept = NULL;
+	struct catalog_buffer json = {0};
+	struct tools_page page = {0};
+	const char *filter;
+	int r = link[0] == '\0' || catalog_iri_resolve(url, link, &json) != 0 ||
+				tools_paging_dropped(url, (const char *)json.bytes, &filter) > 0
+			? -ENOENT
+			: tools_response_page(&source->ask, (const char *)json.bytes, &kept, error);
+
+	if (r == 0)
+		r = tools_inspect_page(&source->ask, kept, TOOLS_PAGE_FILE, 0, &page, error);
+	if (r == 0 && page.format[0] != '\0' && strcmp(page.format, "objects") != 0)
+		url = (const char *)json.bytes;
+	/* After a temporary error, the page would replace complete listings with excerpts. */
+	if (r == 0 || r == -ENOENT || r == -EACCES || r == -EBADMSG)
+		r = enter(source, TOOLS_PAGE_FILE, url, error);
+	tools_page_close(&page);
+	catalog_buffer_close(&json);
+	return r;
+}
+
 /* Harvest url, which was reached through this number of leads. */
 static int run(struct tools_source *source, const char *url, unsigned leads,
 	       struct node_error *error)
@@ -205,7 +231,7 @@ static int run(struct tools_source *source, const char *url, unsigned leads,
 	if (r == 0)
 		r = enter(source, kind, (const char *)found.bytes, error);
 	else if (r == -ENOENT && class.has_datasets) /* the web page is the only catalogue */
-		r = enter(source, TOOLS_PAGE_FILE, from, error);
+		r = enter_page(source, from, class.lead, error);
 	else if (r == -ENOENT && class.is_directory)
 		(void)node_error_set(error, r,
 				     "%.300s is the index of a folder, not a catalogue; give the "

@@ -24,7 +24,8 @@ struct tools_inspect_class {
 	bool is_directory; /* a web page that lists files, or a page of an OGC API above its items
 			    */
 	bool has_datasets; /* such a page, or any web page, describes some itself */
-	char lead[TOOLS_INSPECT_LEAD_BYTES]; /* the path below it towards the only records; or "" */
+	/* The path towards the only records, or a web page's link to its JSON form; or "". */
+	char lead[TOOLS_INSPECT_LEAD_BYTES];
 };
 
 /* Classify the response from url, which is in the file at path, by its first head_bytes. */

@@ -158,7 +158,7 @@ static int find_next(struct walk *walk, const struct tools_cache_page *kept,
 						      &walk->page_one);
 	}
 	if (page->has_more && !walk->is_guess)
-		walk->open_end = "the link to the next page cannot be followed";
+		walk->open_end = "a link to the next page or to a JSON form cannot be followed";
 	walk->has_more = page->has_more;
 	walk->is_limited = walk->was_paged || page->has_more ||
 			   tools_paging_is_limit(pager->first, page->records);

@@ -47,7 +47,8 @@ void tools_oai_read_formats(struct catalog_span text, struct tools_oai_formats *
 		    !tools_tag_text(&tag, namespace, sizeof namespace))
 			continue;
 		format.rank = rank_of(format.prefix, namespace);
-		if (ranked[format.rank].rank == 0)
+		/* EPrints lists oai_bibl, which has only references, with the same namespace. */
+		if (ranked[format.rank].rank == 0 || strcmp(format.prefix, "oai_dc") == 0)
 			ranked[format.rank] = format;
 	}
 	for (size_t rank = TOOLS_OAI_FORMATS_MAX; rank > 0; rank--)

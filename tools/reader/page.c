@@ -7,6 +7,8 @@
 
 #include "catalog/base/hash.h"
 #include "catalog/base/iri.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/url.h"
 #include "catalog/reader/core/files.h"
 #include "catalog/reader/detect.h"
 #include "catalog/reader/foreign.h"
@@ -106,6 +108,33 @@ bool tools_page_lists(struct catalog_span text)
 
 	return !tools_page_is_index(text) &&
 	       catalog_reader_read_bytes(text, &options, found_one, NULL, &error) == 1;
+}
+
+bool tools_page_is_partial(struct catalog_span text, char *ret_json, size_t room)
+{
+	static const char *const names[] = {"link", "a"};
+	bool has_next = false;
+	char rel[40], type[40];
+
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+		for (struct tools_tag tag = {.after = text};
+		     tools_tag_find(tag.after, names[i], &tag);) {
+			if (!tools_tag_attribute(&tag, "href", ret_json, room))
+				continue;
+			has_next |= tools_tag_text(&tag, rel, sizeof rel) &&
+				    strcasecmp(rel, "next") == 0;
+			if (!tools_tag_attribute(&tag, "rel", rel, sizeof rel))
+				continue;
+			has_next |= catalog_one_of_words("next", rel);
+			/* WordPress offers every page as JSON, with the same HTML inside. */
+			if (catalog_one_of_words("alternate", rel) &&
+			    tools_tag_attribute(&tag, "type", type, sizeof type) &&
+			    catalog_one_of_words(type, "application/json application/geo+json") &&
+			    strstr(ret_json, "/wp/v2/") == NULL)
+				return true;
+		}
+	ret_json[0] = '\0';
+	return has_next;
 }
 
 /* --- paging ---------------------------------------------------------------------------------- */
@@ -280,8 +309,14 @@ static int count_limited(struct catalog_span text, const char *url, struct tools
 static int look_at_file(struct catalog_span whole, const char *url, struct tools_page *page)
 {
 	struct catalog_span text = trim(whole);
+	char json[CATALOG_URL_BYTES_MAX];
 	int r = 0;
 
+	if (tools_page_kind_of(text, url) == TOOLS_PAGE_HTML &&
+	    tools_page_is_partial(text, json, sizeof json)) {
+		page->has_more = true;
+		return read_records(whole, url, false, page);
+	}
 	page->has_rdf =
 		holds(text, "/hydra/") || holds(text, "\\/hydra\\/") || holds(text, "\"hydra:");
 	if (!page->has_rdf && delimiter_of(text) != 0)

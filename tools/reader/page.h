@@ -20,6 +20,10 @@ bool tools_page_is_index(struct catalog_span text);
 /* Whether a web page describes datasets itself, as catalog/reader/html.c reads them. */
 bool tools_page_lists(struct catalog_span text);
 
+/* Whether a web page links to a next page or to its JSON form.  The link to the JSON form is
+ * written to ret_json, which is "" if there is none. */
+bool tools_page_is_partial(struct catalog_span text, char *ret_json, size_t room);
+
 /* Inspect a page from url that follows `before` records on earlier pages.  The caller ends
  * *ret_page with tools_page_close().  Returns 0, -ENOMEM. */
 int tools_page_look(enum tools_page_kind kind, struct catalog_span text, const char *url,

@@ -43,6 +43,7 @@ int tools_portal_kind(struct tools_request *request)
 	if (is_whole && class.kind == TOOLS_PAGE_HTML) {
 		class.has_datasets = tools_page_lists(text);
 		class.is_directory = tools_page_is_index(text);
+		(void)tools_page_is_partial(text, class.lead, sizeof class.lead);
 	}
 	if (is_whole && class.kind == TOOLS_PAGE_FILE &&
 	    tools_home_classify(text, url, &class) != 0)

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/tree.h"
 #include "catalog/base/size.h"
@@ -33,14 +34,12 @@ static void put_one(struct catalog_reader_build *build, const char *key,
 	const struct catalog_reader_build_target target = {build->listing, "", "distribution",
 							   "format"};
 	const struct catalog_value *page = catalog_value_get(build->listing, "landingPage");
-	struct catalog_value *node = catalog_value_new_map();
+	struct catalog_value *node = catalog_map_check(&build->error, catalog_value_new_map());
 	char room[32];
 	const char *text = size == NULL ? NULL : catalog_reader_build_text(size, room);
 	int64_t bytes;
 	bool changed;
 
-	if (node == NULL)
-		build->error = -ENOMEM;
 	catalog_reader_tree_set(build, node, "accessURL", catalog_value_clone(page));
 	catalog_reader_tree_set(build, node, key, catalog_value_clone(format));
 	if (text != NULL && catalog_size_read(text, &bytes, &changed) == 0)

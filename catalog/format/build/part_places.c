@@ -48,12 +48,31 @@ static bool is_reversed(const double box[4])
 	       box[3] < POLAR_DEGREES && (box[0] > 1 || box[2] < -1);
 }
 
+/* Whether a value would be a box if its north and south were exchanged, and write that box. */
+static bool is_upside_down(const struct catalog_value *value, double ret_box[4])
+{
+	struct catalog_reader_geometry shape = {0};
+	bool is_box = catalog_reader_geometry_read(value, &shape) == 0;
+	double north = shape.min[1];
+
+	shape.min[1] = shape.max[1];
+	shape.max[1] = north;
+	return is_box && shape.min[1] < north &&
+	       catalog_reader_geometry_degrees(&shape, ret_box) == 0;
+}
+
 static bool set_box(struct catalog_reader_build *build, struct catalog_value *part,
 		    const char *path, const struct catalog_value *value)
 {
 	const struct catalog_reader_build_target target = {part, path, "bbox", "bbox"};
 	double box[4];
 
+	/* If west and east are exchanged as well, the order of the sides is unknown. */
+	if (!build->is_exact && is_upside_down(value, box) && box[0] <= box[2]) {
+		put_box(build, part, box);
+		catalog_reader_build_repaired(build, &target, value);
+		return true;
+	}
 	if (catalog_reader_geometry_box(value, box) != 0)
 		return false;
 	if (is_reversed(box) && !build->is_exact) {
@@ -283,6 +302,8 @@ static void place_of_text(struct catalog_reader_build *build, struct catalog_val
 		catalog_reader_part_fill(build, part, path, "geometry", part_geometry, value);
 	else if (text != NULL && strstr(text, "://") != NULL && catalog_url_check(text) == 0)
 		catalog_reader_part_set_text(build, part, path, "id", text);
+	else if (is_upside_down(value, (double[4]){0}))
+		catalog_reader_part_fill(build, part, path, "bbox", part_box, value);
 	else if (!set_box(build, part, path, catalog_reader_geometry_value(value)))
 		catalog_reader_part_fill(build, part, path, "name", catalog_reader_field_title,
 					 value);
@@ -334,7 +355,7 @@ CATALOG_READER_PART(places)
 
 	/* The four numbers of one box, not four places; GeoJSON, not a node. */
 	if (catalog_value_type(value) == CATALOG_VALUE_LIST &&
-	    catalog_reader_geometry_box(value, box) == 0)
+	    (catalog_reader_geometry_box(value, box) == 0 || is_upside_down(value, box)))
 		append_wrapped(build, target, "bbox", value, &place);
 	else if (catalog_value_get(value, "coordinates") != NULL)
 		append_wrapped(build, target, "geometry", value, &place);

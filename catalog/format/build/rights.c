@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
@@ -112,8 +113,15 @@ static void read_said(const struct catalog_value *value, struct said *ret_said)
 		ret_said->text = NULL;
 }
 
-/* Store a value as license or accessRights, unless the current value is at least as certain.  A
- * replaced value moves to words.  Returns whether the value was stored. */
+/* Whether text is a recognised limit on access, and stricter than old. */
+static bool is_stricter(const char *text, const char *old)
+{
+	return catalog_access_read(text) != 'u' &&
+	       catalog_access_strictness(text) > catalog_access_strictness(old);
+}
+
+/* Store a value as license or accessRights, unless the current value is at least as certain and as
+ * strict.  A replaced value moves to words.  Returns whether the value was stored. */
 static bool set_line(struct catalog_reader_build *build, const struct judgement *judgement,
 		     const char *text, struct catalog_value *words)
 {
@@ -125,7 +133,8 @@ static bool set_line(struct catalog_reader_build *build, const struct judgement 
 
 	if (judgement->kind == CATALOG_READER_RIGHTS_WORDS || strlen(text) > LINE_BYTES_MAX ||
 	    strchr(text, '\n') != NULL ||
-	    (old != NULL && judge(old, judgement->kind).certainty >= judgement->certainty))
+	    (old != NULL && judge(old, judgement->kind).certainty >= judgement->certainty &&
+	     !(judgement->kind == CATALOG_READER_RIGHTS_ACCESS && is_stricter(text, old))))
 		return false;
 	line = catalog_value_new_string(text);
 	if (line == NULL ||
@@ -136,6 +145,16 @@ static bool set_line(struct catalog_reader_build *build, const struct judgement 
 		catalog_reader_field_line(build, &target, line);
 	catalog_value_free(line);
 	return true;
+}
+
+void catalog_reader_rights_restrict(struct catalog_reader_build *build, const char *text,
+				    struct catalog_value *words)
+{
+	const char *old = catalog_value_text(catalog_value_get(build->listing, "accessRights"));
+
+	if (build->error == 0 && is_stricter(text, old) && strlen(text) <= WORDS_BYTES_MAX)
+		(void)set_line(build, &(struct judgement){CATALOG_READER_RIGHTS_ACCESS, 2}, text,
+			       words);
 }
 
 /* Append a value to words.  With with_url, its URL follows its text. */
@@ -247,10 +266,8 @@ void catalog_reader_rights_field(struct catalog_reader_build *build,
 {
 	struct catalog_value *words = catalog_value_new_list();
 
-	if (words == NULL) {
-		build->error = -ENOMEM;
+	if (catalog_map_check(&build->error, words) == NULL)
 		return;
-	}
 	catalog_reader_rights_put(build, value, CATALOG_READER_RIGHTS_WORDS, words);
 	if (catalog_value_count(words) > 0)
 		catalog_reader_tree_paragraphs(build, target, words);
@@ -366,8 +383,7 @@ void catalog_reader_rights_texts(struct catalog_reader_build *build,
 		if (text == NULL || (is_more && !catalog_reader_rights_may_limit(text)))
 			continue;
 		has_more = has_more || is_more;
-		if (catalog_value_append(texts, catalog_value_clone(one)) != 0)
-			build->error = -ENOMEM;
+		catalog_map_push(&build->error, texts, catalog_value_clone(one));
 	}
 	if (has_more) {
 		catalog_reader_build_repaired(build, target, value);

@@ -31,6 +31,11 @@ void catalog_reader_rights_access(struct catalog_reader_build *build,
 				  const struct catalog_reader_build_target *target,
 				  const struct catalog_value *value);
 
+/* Make text (may be NULL) the accessRights if it is short and limits access more than the current
+ * value, which then moves to the list `words`. */
+void catalog_reader_rights_restrict(struct catalog_reader_build *build, const char *text,
+				    struct catalog_value *words);
+
 /* Fill rights with the first text in each language, and append texts that restrict use as further
  * paragraphs. */
 void catalog_reader_rights_texts(struct catalog_reader_build *build,

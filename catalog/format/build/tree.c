@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/json.h"
 #include "catalog/model/listing.h"
 #include "catalog/format/build/field.h"
@@ -65,9 +66,7 @@ struct catalog_value *catalog_reader_tree_take(struct catalog_reader_build *buil
 {
 	struct catalog_value *list = catalog_value_new_list(), *only;
 
-	if (list == NULL)
-		build->error = -ENOMEM;
-	else
+	if (catalog_map_check(&build->error, list) != NULL)
 		check(build, catalog_reader_tree_gather(tree, path, '/', list));
 	if (build->error == 0 && catalog_value_count(list) > 1)
 		return list;
@@ -103,10 +102,8 @@ struct catalog_value *catalog_reader_tree_node(struct catalog_reader_build *buil
 					       const struct catalog_reader_tree_move *moves,
 					       size_t count, struct catalog_value *tree)
 {
-	struct catalog_value *node = catalog_value_new_map();
+	struct catalog_value *node = catalog_map_check(&build->error, catalog_value_new_map());
 
-	if (node == NULL)
-		build->error = -ENOMEM;
 	for (size_t i = 0; i < count && build->error == 0; i++) {
 		struct catalog_value *value;
 
@@ -255,10 +252,8 @@ void catalog_reader_tree_paragraphs(struct catalog_reader_build *build,
 				    const struct catalog_reader_build_target *target,
 				    const struct catalog_value *value)
 {
-	struct catalog_value *texts = catalog_value_new_map();
+	struct catalog_value *texts = catalog_map_check(&build->error, catalog_value_new_map());
 
-	if (texts == NULL)
-		build->error = -ENOMEM;
 	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		const char *said = catalog_value_text(catalog_value_get(one, "@language"));
@@ -344,4 +339,33 @@ struct catalog_value *catalog_reader_tree_named(struct catalog_reader_build *bui
 	catalog_reader_tree_keep_all(build, node, source);
 	catalog_value_free(source);
 	return node;
+}
+
+struct catalog_value *catalog_reader_tree_box(struct catalog_reader_build *build,
+					      const struct catalog_value *map,
+					      const char *const sides[4])
+{
+	char rooms[4][32], text[4 * 32];
+	const char *n[4];
+
+	for (size_t i = 0; i < 4; i++) {
+		n[i] = catalog_reader_build_first_text(catalog_value_get(map, sides[i]), rooms[i]);
+		if (n[i] == NULL)
+			return NULL;
+	}
+	(void)snprintf(text, sizeof text, "%.30s,%.30s,%.30s,%.30s", n[0], n[1], n[2], n[3]);
+	return catalog_map_check(&build->error, catalog_value_new_string(text));
+}
+
+bool catalog_reader_tree_has(const struct catalog_value *map, const char *key, const char *text)
+{
+	const struct catalog_value *all = catalog_value_get(map, key);
+
+	for (size_t i = 0; i < catalog_reader_build_count(all); i++) {
+		const char *one = catalog_value_text(catalog_reader_build_at(all, i));
+
+		if (one != NULL && strcmp(one, text) == 0)
+			return true;
+	}
+	return false;
 }

@@ -71,6 +71,14 @@ void catalog_reader_tree_languages(struct catalog_reader_build *build,
 				   const struct catalog_reader_build_target *target,
 				   const struct catalog_value *value);
 
+/* Test whether the member key of map is this text, or a list that contains it. */
+bool catalog_reader_tree_has(const struct catalog_value *map, const char *key, const char *text);
+
+/* Return "west,south,east,north" from these members of map; NULL if one is missing. */
+struct catalog_value *catalog_reader_tree_box(struct catalog_reader_build *build,
+					      const struct catalog_value *map,
+					      const char *const sides[4]);
+
 /* Set key in map, taking ownership of value.  Does nothing if value is NULL. */
 void catalog_reader_tree_set(struct catalog_reader_build *build, struct catalog_value *map,
 			     const char *key, struct catalog_value *value);

@@ -33,11 +33,39 @@ def polygons:
     end;
 
 # OpenAIRE's and COAR's terms for limited access are listed among the licences.
+# The strictest comes first.
+def limits: [
+  ["/closedAccess", "/c_14cb", "Closed Access"],
+  ["/embargoedAccess", "/c_f1cf", "Embargoed Access"],
+  ["/restrictedAccess", "/c_16ec", "Restricted Access"]
+];
+
 def limited_access:
-  .rightsList | items | text("rightsUri", "rightsURI", "rights")
-  | select(endswith("/restrictedAccess", "/embargoedAccess", "/closedAccess", "/c_16ec", "/c_f1cf",
-                    "/c_14cb")
-           or IN("Restricted Access", "Embargoed Access", "Closed Access"));
+  limits[] as [$openaire, $coar, $words]
+  | .rightsList | items | text("rightsUri", "rightsURI", "rights")
+  | select(endswith($openaire, $coar) or . == $words);
+
+# The date "Available" is the end of an embargo.
+def dated($kind): .dates | items | select(text("dateType") == $kind) | text("date");
+def embargo:
+  (null | convert("today") | values) as $today
+  | dated("Available") | select(test("^[0-9]{4}") and .[:10] > $today) | "Embargoed until \(.)";
+
+# Statements in prose, other than the one that becomes the licence.
+def terms:
+  [.rightsList | items | objects] as $all
+  | any($all[]; first_text("rightsUri", "rightsURI") != "") as $has_link
+  | $all | keys[] as $i | .[$i]
+  | select(if first_text("rightsUri", "rightsURI") == "" then $has_link or $i > 0
+           else text("rights") | length > 100
+           end)
+  | text("rights") | select(IN("Open Access", limits[][2]) | not);
+
+# Only a findable DOI is public.  The state "draft" is read in every format.
+def with_state:
+  when(.state == "registered" or (.isActive == false and .state != "draft"); .private = true)
+  | when(.state == "tombstoned"; .["@deleted"] = true)
+  | when([dated("Withdrawn")] != []; .status = "deleted");
 
 def has_open_access:
   any(.rightsList | items | text("rightsUri", "rightsURI", "rights");
@@ -46,7 +74,9 @@ def has_open_access:
 def record:
   unwrap("data")
   | unwrap("attributes")
-  | default("accessRights"; limited_access)
+  | default("accessRights"; limited_access, embargo)
+  | set_text("terms"; [terms] | join_texts("\n\n"))
+  | with_state
   | .["@open"] = (.accessRights == null and has_open_access)
   | when(.geoLocations | type == "array"; .geoLocations |= map(polygons))
   | extract_date("Issued"; "issued")
@@ -101,6 +131,7 @@ def fields: [
   ["rightsList.rightsUri", "license"],
   ["rightsList.rightsURI", "license"],
   ["rightsList.rights", "license"],
+  ["terms", "rights"],
   ["accessRights", "accessRights"],
   ["creators", "creator", "agent"],
   ["publisher", "publisher"],

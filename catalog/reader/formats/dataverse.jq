@@ -83,7 +83,9 @@ def with_native_id:
     end;
 
 def from_ore:
-  (.["ore:describes"] | objects | rename(4)) // {}
+  (.["ore:describes"] | objects
+   | set_text("schema:creativeWorkStatus"; text("schema:creativeWorkStatus.schema:name"))
+   | rename(4)) // {}
   | unwrap("fileTermsOfAccess")
   | .files = [.files | items | native_file]
   | with_native_id;
@@ -160,13 +162,16 @@ def today: (null | convert("today")) // text("releaseTime") | .[:10];
 def embargo($today): text("dataFile.embargo.dateAvailable") | select(. > $today);
 def expiry($today): text("dataFile.retention.dateUnavailable") | select(. != "" and . < $today);
 
+def reason($rule): text("dataFile.\($rule).reason") | when(. != ""; ": " + .);
+
 # The API refuses an expired file, and any file whose guestbook has not been filled in.
 def with_file_access($today; $has_guestbook):
   [expiry($today)] as [$expiry]
   | when($expiry != null or $has_guestbook; del(.file))
-  | if $expiry != null then .rights = "Not available: the retention period ended on \($expiry)"
+  | if $expiry != null then
+      .rights = "Not available: the retention period ended on \($expiry)\(reason("retention"))"
     elif .restricted == true then .rights = "Restricted access"
-    else default("rights"; "Embargoed until \(embargo($today))",
+    else default("rights"; "Embargoed until \(embargo($today))\(reason("embargo"))",
                            (select($has_guestbook) | "Fill in the guestbook to download this file"))
     end;
 
@@ -179,8 +184,9 @@ def with_access:
     elif any(.files[]; .restricted == true or [expiry($today)] != [])
          or (.files == [] and text("termsOfAccess") != "") then
       .accessRights = "restricted"
-      | set_text("termsOfUse"; [text("termsOfUse", "termsOfAccess")] | join_texts("\n\n"))
-      | del(.termsOfAccess)
+      | set_text("termsOfUse"; [text("termsOfUse", "termsOfAccess", "availabilityStatus")]
+                               | join_texts("\n\n"))
+      | del(.termsOfAccess, .availabilityStatus)
     else default("accessRights"; "Embargoed until \([.files[] | embargo($today)] | max | values)")
     end;
 

@@ -5,9 +5,21 @@
 # Other links lead to pages, images and metadata.
 def is_data: text("link_type") | . == "data" or startswith("OGC");
 
+# "perms" are those of the visitor.  A remote layer is never downloaded from GeoNode itself.
+def is_restricted:
+  text("restriction_code_type.identifier") == "restricted"
+  or (any(.perms | items; . == "view_resourcebase")
+      and all(.perms | items; . != "download_resourcebase")
+      and .sourcetype != "REMOTE" and .subtype != "remote");
+
+# The raw form of a missing text is "None".
+def terms: first_text("raw_constraints_other", "constraints_other") | when(. == "None"; "");
+
 def record:
   select(.resource_type | IN("map", "geostory", "dashboard") | not)
-  | when(.is_published == false or .is_approved == false; .private = true)
+  | when(.is_published == false or .is_approved == false or .advertised == false; .private = true)
+  | when(is_restricted; .level = "restricted")
+  | when(terms != ""; .terms = terms | del(.raw_constraints_other, .constraints_other))
   | set_list("files"; .links | children | select(is_data));
 
 def specified: strings | select(. != "not_specified");
@@ -31,6 +43,8 @@ def fields: [
   ["license.name_long", "license"],
   ["license.url", "license"],
   ["license.identifier", "license", "specified"],
+  ["terms", "rights"],
+  ["level", "accessRights"],
   ["language", "language"],
   ["date", "issued"],
   ["last_updated", "modified"],

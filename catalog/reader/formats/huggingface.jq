@@ -41,6 +41,12 @@ def licence($id):
   | when(. != "" and $link != "" and ($link | utf8bytelength) < 300; "\(.) (\($link))")
   | cut(899);
 
+def with_terms:
+  set_text("terms"; [text("cardData.license_details", "cardData.extra_gated_prompt"),
+                     (at("cardData.extra_gated_eu_disallowed") | select(. == true)
+                      | "Not available in the European Union.")]
+                    | join_texts("\n\n"));
+
 def record:
   (text("id") | cut(200)) as $id
   | reduce ({list: "identifiers_here", value: $id}, (.tags | children | strings | read_tag($id)))
@@ -55,6 +61,8 @@ def record:
   | set_text("owner"; $id | if contains("/") then split("/")[0] else "" end)
   | set_text("owner"; text("author") | cut(200))
   | when(.private == false; del(.private))
+  | when(.disabled == true; .["@deleted"] = true)
+  | with_terms
   | .["@open"] = (.gated == false)
   # "auto" or "manual": a user has to log in and accept terms.
   | when(.gated | type == "string" or . == true; .access = "restricted");
@@ -77,6 +85,7 @@ def fields: [
   ["owner", "publisher.name"],
   ["createdAt", "issued"],
   ["lastModified", "modified"],
+  ["terms", "rights"],
   ["access", "accessRights"],
   ["papers", "isReferencedBy"],
   ["page", "landingPage"],
@@ -87,7 +96,7 @@ def fields: [
           "siblings", "downloads", "downloadsAllTime", "trendingScore", "usedStorage", "cardExists",
           "lastAuthor", "updatedAt", "cardData.tags", "cardData.license", "cardData.license_name",
           "cardData.license_link", "cardData.language", "cardData.task_categories",
-          "cardData.size_categories"]},
+          "cardData.size_categories", "cardData.license_details", "cardData.extra_gated_prompt"]},
   # Columns and file sizes, which change with each upload.
   {drop: ["cardData.dataset_info", "cardData.configs"]}
 ];

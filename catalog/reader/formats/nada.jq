@@ -17,15 +17,23 @@ def is_required: [member("required")][0] | IN("yes", true, 1, "1");
 def form($demand):
   items | (strings // text("txt")) as $text | if $text == "" and is_required then $demand else $text end;
 
+# Even "public use files" need a login and an application form.
+def needs_account: IN("public", "licensed", "data_enclave");
+
 def with_terms:
   ([at("study_desc.data_access.dataset_use") | objects][0] // {}) as $use
   | set_text("terms_of_use";
-             [$use | (.conditions, .restrictions | strings),
-                     (.conf_dec | form("A confidentiality declaration is required.")),
-                     (.spec_perm | form("Special permission is required.")),
-                     (.cit_req, .deposit_req, .disclaimer | strings)]
+             [($use | (.conditions, .restrictions | strings)),
+              text("study_desc.data_access.dataset_availability.status"),
+              ($use | (.conf_dec | form("A confidentiality declaration is required.")),
+                      (.spec_perm | form("Special permission is required.")),
+                      (.cit_req, .deposit_req, .disclaimer | strings))]
              | join_texts("\n\n"))
-  | when(any($use.spec_perm | items; is_required); .permission = "restricted");
+  | if .data_class_code == "confidential" then .permission = "non-public"
+    else when(any($use.spec_perm | items; is_required) or .data_class_code == "official"
+              or any(.access_policy, .data_access_type, .form_model; needs_account);
+              .permission = "restricted")
+    end;
 
 def is_partner:
   text("role") | ascii_downcase | . != "" and (startswith("produc") or startswith("publish") | not);

@@ -19,6 +19,8 @@ def is_file:
        "prev", "search", "items", "describedby", "icon", "preview")
   | not;
 
+def needs_account: any(member("security") | children; true);
+
 def record:
   # A row maps each element of a list separately, so the two ends are wrapped.
   set_list("period";
@@ -35,7 +37,11 @@ def record:
   | default("contact"; contacts_with("pointOfContact", "contact"))
   | default("license_link"; .links | children | select(text("rel") == "license") | member("href"))
   | default("page"; .links | children | select(is_page) | member("href"))
-  | set_list("files"; .links | children | select(is_file));
+  | set_list("files"; .links | children | select(is_file)
+                      | when(needs_account; .rights = "An account is required"))
+  | when(any(.files | items; needs_account);
+         .level = ([at("properties.accessRights") | values] | if . == [] then "restricted"
+                                                              else ["restricted"] + . end));
 
 # ["2010-01-01", ".."]
 def interval:
@@ -63,6 +69,7 @@ def file: [
   ["href", "accessURL"],
   ["type", "mediaType"],
   ["length", "byteSize"],
+  ["rights", "rights"],
   {drop: ["rel", "hreflang", "channel"]}
 ];
 
@@ -79,6 +86,7 @@ def fields: [
   ["properties.license", "license"],
   ["license_link", "license"],
   ["properties.rights", "rights"],
+  ["level", "accessRights"],
   ["properties.accessRights", "accessRights"],
   ["properties.created", "issued"],
   ["properties.updated", "modified"],

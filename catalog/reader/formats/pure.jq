@@ -13,7 +13,9 @@ def drop_public:
   when(first_text("workflow.step", "workflow.workflowStep") | IN("validated", "approved");
        del(.workflow))
   | when(text("visibility.key") == "FREE"; del(.visibility))
-  | when(.confidential != true; del(.confidential));
+  | when(text("workflow.workflowStep") | IN("entryInProgress", "forApproval"); .draft = true)
+  | when(.confidential == true; .private = true)
+  | del(.confidential);
 
 # The people with the role of creator, or all if nobody has it.
 def creators:
@@ -32,15 +34,6 @@ def keywords($is_free; $levels):
     else
       objects | keys[] as $key | .[$key] | keywords($is_free or $key == "freeKeywords"; $levels - 1)
     end;
-
-def record:
-  select(is_dataset)
-  | drop_public
-  | set_list("creators"; creators)
-  | set_list("words"; .keywordGroups | keywords(false; 8))
-  | [member("doi") | when(type == "object"; member("doi"))] as $doi
-  | when($doi != []; .link_of_doi = ($doi[0] | convert("doi")))
-  | set_list("identifiers_here"; member("uuid"), (.link_of_doi | strings));
 
 # {"text": [{"locale", "value"}]} as {"en_GB": "Wells"}.
 def localised:
@@ -67,6 +60,38 @@ def pure_date:
        | [(.[0] | pad(4)), (.[1:][] | pad(2))]
        | join("-"));
 
+def is_future: . as $date | any(null | convert("today") | values; . < $date[:10]);
+
+def is_hidden_file:
+  (text("visibility.key") | IN("", "FREE") | not) or (text("visibleOnPortalDate") | is_future);
+
+# The term of a permission may be in any language, but its URI is not.  The strictest comes first.
+def level:
+  ([at("openAccess.openAccessPermission", "openAccessPermission")][0] // {}) as $permission
+  | ($permission | text("uri") | split("/")[-1]) as $code
+  | ([$permission | member("term") | term | strings | ascii_downcase][0]) as $term
+  | if $code | IN("closed", "embargoed", "restricted") then $code | select(. != $term)
+    else (at("openAccess.openAccessEmbargoDate") | pure_date | strings | select(is_future)
+          | "Embargoed until \(.)"),
+         (select(any(.documents | items; is_hidden_file)) | "restricted")
+    end;
+
+def with_access:
+  default("level"; level)
+  | when(.documents | type == "array"; .documents |= map(select(is_hidden_file | not)))
+  | set_text("terms"; [.legalConditions | items | member("description") | term | strings]
+                      | join_texts("\n\n"));
+
+def record:
+  select(is_dataset)
+  | drop_public
+  | with_access
+  | set_list("creators"; creators)
+  | set_list("words"; .keywordGroups | keywords(false; 8))
+  | [member("doi") | when(type == "object"; member("doi"))] as $doi
+  | when($doi != []; .link_of_doi = ($doi[0] | convert("doi")))
+  | set_list("identifiers_here"; member("uuid"), (.link_of_doi | strings));
+
 def period: [["startDate", "startDate", "pure_date"], ["endDate", "endDate", "pure_date"]];
 
 def file: [
@@ -88,6 +113,8 @@ def fields: [
   ["descriptions.value", "description", "localised"],
   ["words", "keyword"],
   ["license.term", "license", "term"],
+  ["terms", "rights"],
+  ["level", "accessRights"],
   ["openAccess.openAccessPermission.term", "accessRights", "term"],
   ["openAccessPermission.term", "accessRights", "term"],
   ["creators", "creator"],
@@ -107,7 +134,6 @@ def fields: [
   ["documents", "distribution", file],
   ["visibility", "visibility"],
   ["workflow", "workflow"],
-  ["confidential", "confidential"],
   # About the register, or mapped above.
   {drop: ["doi", "uuid", "info", "type", "pureId", "version", "license", "publisher", "createdBy",
           "createdDate", "modifiedBy", "modifiedDate", "systemName", "openAccess", "portalUrl",

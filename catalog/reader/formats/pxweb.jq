@@ -6,6 +6,7 @@
 # Other types are menus.
 def record:
   select(text("type") | . == "" or . == "t" or ascii_downcase == "table")
+  | when(.category | IN("internal", "private"); .private = true)
   | [.links | children | select(text("rel") == "data")] as $links
   | when($links != []; .data = $links[0]);
 

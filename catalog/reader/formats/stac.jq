@@ -27,6 +27,22 @@ def data_links:
   | select(text("rel") | IN("items", "enclosure", "canonical", "data"))
   | select(text("type") | startswith("text/html") | not);
 
+# The extensions for authentication and storage.  Anybody may be able to obtain a signed URL.
+def barrier($collection):
+  (select(any(member("auth:refs") | items | strings;
+              . as $name | [$collection | member("auth:schemes") | member($name) | text("type")]
+              != ["signedUrl"]))
+   | "An account is required"),
+  (select(any(member("storage:requester_pays"); . == true))
+   | "An account is required, and the requester pays for the transfer");
+
+def with_access:
+  . as $collection
+  | set_list("files"; .files | items | when(type == "object"; default("rights"; barrier($collection))))
+  | when([., (.files | items), (.item_assets | children),
+          (.links | children | select(text("rel") == "items")) | barrier($collection)] != [];
+         .level = "restricted");
+
 def record:
   default("title"; member("id"))
   | default("period"; at("extent.temporal.interval") | iterables | select(length > 0))
@@ -36,6 +52,7 @@ def record:
   | default("producer"; providers("producer"))
   | default("host"; providers("host"), (.providers | first_child))
   | set_list("files"; assets, data_links)
+  | with_access
   | del(.extent, .providers, .assets);
 
 # ["2015-06-27T00:00:00Z", null]
@@ -52,6 +69,7 @@ def asset: [
   ["description", "description", "markdown"],
   ["href", "downloadURL", "link"],
   ["type", "mediaType"],
+  ["rights", "rights"],
   {drop: ["roles", "rel", "hreflang"]}
 ];
 
@@ -62,6 +80,7 @@ def fields: [
   ["keywords", "keyword"],
   ["license_link", "license"],
   ["license", "license"],
+  ["level", "accessRights"],
   ["producer", "creator", provider],
   ["host", "publisher", provider],
   ["box", "spatial"],

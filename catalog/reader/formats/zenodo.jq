@@ -36,10 +36,19 @@ def with_access:
   first_text("access.embargo.until", "embargo_date") as $until
   | if any(at("access.embargo.active"); . == true) or text("access_right") == "embargoed" then
       .level = ("Embargoed" + ($until | when(. != ""; " until " + .)))
+    elif text("access.files") == "restricted" and text("access_right") != "closed" then
+      .level = "restricted"
     else set_text("level"; first_text("access_right", "access.files"))
     end
   | when(text("access.record") == "restricted"; .private = true)
-  | when(.is_draft == true; .draft = true);
+  | when(.is_draft == true or .is_published == false or .submitted == false; .draft = true)
+  | when(any(at("deletion_status.is_deleted"); . == true); .["@deleted"] = true);
+
+# The conditions of a request and the reason for an embargo matter only while the files are closed.
+def access_terms:
+  select(text("level") | IN("", "open", "public") | not)
+  | text("access_conditions", "parent.access.settings.accept_conditions_text"),
+    (select(.level | startswith("Embargoed")) | text("access.embargo.reason"));
 
 # A custom licence has no id.  Its texts are maps by language.
 def words($name): [member($name) | (member("en"), first_child, .) | strings][0] // "";
@@ -51,6 +60,7 @@ def custom_terms:
 def files_by_name:
   text("links.self_html") as $page
   | .files.entries | children | objects
+  | select(any(at("access.hidden"); . == true) | not)
   | when($page != "" and first_text("links.content", "links.self") == "";
          .links = {content: "\($page)/files/\(text("key") | @uri)"});
 
@@ -68,7 +78,11 @@ def record:
                          | default("uri"; registry_id))
   | set_list("communities"; at("parent.communities.entries") | items | member("slug"))
   | with_access
-  | set_list("terms"; custom_terms)
+  | [custom_terms] as $custom
+  | [access_terms, text("copyright") | select(. != "")] as $more
+  | set_list("terms"; if $more == [] or $custom + $more == [.access_conditions] then $custom[]
+                      else $custom + $more | join_texts("\n\n")
+                      end)
   | when(.files | type == "object"; .files = [files_by_name]);
 
 def person: [
@@ -119,5 +133,6 @@ def fields: [
           "is_published", "is_draft", "resource_type", "doi", "access.record",
           "access.files", "access.status", "access.embargo.active", "access.embargo.until",
           "access_right",
-          "embargo_date", "rights", "parent", "ui", "swh", "media_files", "deletion_status"]}
+          "embargo_date", "rights", "parent", "ui", "swh", "media_files", "deletion_status",
+          "internal_notes", "tombstone", "copyright"]}
 ];

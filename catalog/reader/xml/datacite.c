@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/format/build/formats.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
@@ -186,6 +187,8 @@ static void dates(struct catalog_reader_build *build,
 		const char *text = catalog_reader_build_text(one, room);
 		struct catalog_value *plain = text == NULL ? NULL : catalog_value_new_string(text);
 
+		if (plain != NULL && catalog_reader_tree_has(one, "dateType", "Withdrawn"))
+			catalog_reader_hidden_add(&build->hidden, CATALOG_READER_DELETED, false);
 		if (plain != NULL && key != NULL && strcmp(key, "temporal") == 0) {
 			catalog_reader_part_periods(build, &to, plain);
 		} else if (plain != NULL && key != NULL &&
@@ -212,10 +215,8 @@ static void descriptions(struct catalog_reader_build *build,
 			 const struct catalog_value *value)
 {
 	static const struct kind kinds[] = {{"Abstract", "description"}, {"Methods", "provenance"}};
-	struct catalog_value *groups = catalog_value_new_map();
+	struct catalog_value *groups = catalog_map_check(&build->error, catalog_value_new_map());
 
-	if (groups == NULL)
-		build->error = -ENOMEM;
 	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		const char *key = key_of(kinds, COUNT(kinds), one, "descriptionType");
@@ -270,10 +271,8 @@ static void rights(struct catalog_reader_build *build,
 		   const struct catalog_reader_build_target *target,
 		   const struct catalog_value *value)
 {
-	struct catalog_value *list = catalog_value_new_list();
+	struct catalog_value *list = catalog_map_check(&build->error, catalog_value_new_list());
 
-	if (list == NULL)
-		build->error = -ENOMEM;
 	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
 		struct catalog_value *one = catalog_value_clone(catalog_reader_build_at(value, i));
 		struct catalog_value *url = NULL, *name = NULL;
@@ -287,8 +286,7 @@ static void rights(struct catalog_reader_build *build,
 			catalog_reader_tree_set(build, one, "@value", name);
 		else
 			catalog_value_free(name);
-		if (catalog_value_append(list, one) != 0)
-			build->error = -ENOMEM;
+		catalog_map_push(&build->error, list, one);
 	}
 	if (build->error == 0)
 		catalog_reader_rights_field(build, target, list);
@@ -342,7 +340,6 @@ static struct catalog_value *box_of(struct catalog_reader_build *build,
 					    "eastBoundLongitude", "northBoundLatitude"};
 	const char *old = catalog_value_text(box);
 	char parts[4][32], text[160];
-	struct catalog_value *value;
 
 	if (old != NULL &&
 	    sscanf(old, "%31s %31s %31s %31s", parts[1], parts[0], parts[3], parts[2]) != 4)
@@ -357,10 +354,7 @@ static struct catalog_value *box_of(struct catalog_reader_build *build,
 		snprintf(parts[i], sizeof parts[i], "%s", side);
 	}
 	snprintf(text, sizeof text, "%s,%s,%s,%s", parts[0], parts[1], parts[2], parts[3]);
-	value = catalog_value_new_string(text);
-	if (value == NULL)
-		build->error = -ENOMEM;
-	return value;
+	return catalog_map_check(&build->error, catalog_value_new_string(text));
 }
 
 /* Convert "latitude longitude", or two members, to a WKT point. */
@@ -371,7 +365,6 @@ static struct catalog_value *point_of(struct catalog_reader_build *build,
 	const char *longitude = catalog_value_text(catalog_value_get(point, "pointLongitude"));
 	const char *latitude = catalog_value_text(catalog_value_get(point, "pointLatitude"));
 	char parts[2][32], text[100];
-	struct catalog_value *value;
 
 	if (old != NULL && sscanf(old, "%31s %31s", parts[0], parts[1]) == 2) {
 		latitude = parts[0];
@@ -380,10 +373,7 @@ static struct catalog_value *point_of(struct catalog_reader_build *build,
 	if (longitude == NULL || latitude == NULL)
 		return NULL;
 	snprintf(text, sizeof text, "POINT (%.31s %.31s)", longitude, latitude);
-	value = catalog_value_new_string(text);
-	if (value == NULL)
-		build->error = -ENOMEM;
-	return value;
+	return catalog_map_check(&build->error, catalog_value_new_string(text));
 }
 
 /* Take the polygons out of a geoLocation as WKT; NULL if it has none that can be read. */

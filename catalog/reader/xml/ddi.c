@@ -32,16 +32,13 @@ static struct catalog_value *text_of(struct catalog_reader_build *build,
 				     const struct catalog_value *value, const char *attribute)
 {
 	const struct catalog_value *better = catalog_value_get(value, attribute);
-	struct catalog_value *text;
 
 	if (better == NULL && catalog_value_type(value) == CATALOG_VALUE_MAP)
 		better = catalog_value_get(value, "@value");
 	if (better == NULL && catalog_value_type(value) == CATALOG_VALUE_MAP)
 		return NULL;
-	text = catalog_value_clone(better == NULL ? value : better);
-	if (text == NULL)
-		build->error = -ENOMEM;
-	return text;
+	return catalog_map_check(&build->error,
+				 catalog_value_clone(better == NULL ? value : better));
 }
 
 /* --- fields ---------------------------------------------------------------------------------- */
@@ -204,6 +201,7 @@ static void access(struct catalog_reader_build *build,
 		{"notes", CATALOG_READER_RIGHTS_WORDS},
 		{"useStmt/conditions", CATALOG_READER_RIGHTS_WORDS},
 		{"useStmt/restrctn", CATALOG_READER_RIGHTS_ACCESS},
+		{"setAvail/avlStatus", CATALOG_READER_RIGHTS_WORDS},
 	};
 	static const char *const duties[] = {"useStmt/citReq", "useStmt/deposReq",
 					     "useStmt/disclaimer"};
@@ -217,15 +215,21 @@ static void access(struct catalog_reader_build *build,
 		struct catalog_value *part = catalog_reader_tree_take(build, source, parts[i].path);
 
 		catalog_reader_rights_put(build, part, parts[i].meant, words);
+		/* Dataverse's terms of access apply to restricted files. */
+		for (size_t k = 0; k < catalog_reader_build_count(part); k++) {
+			const struct catalog_value *note = catalog_reader_build_at(part, k);
+
+			if (catalog_reader_tree_has(note, "type", "DVN:TOA") &&
+			    catalog_value_get(note, "@value") != NULL)
+				catalog_reader_rights_restrict(build, "restricted", words);
+		}
 		catalog_value_free(part);
 	}
 	(void)take_conditions(build, source, "useStmt/confDec",
 			      "A confidentiality declaration is required.", words);
 	if (take_conditions(build, source, "useStmt/specPerm", "Special permission is required.",
-			    words) &&
-	    catalog_value_get(target->into, "accessRights") == NULL)
-		catalog_reader_tree_set(build, target->into, "accessRights",
-					catalog_value_new_string("restricted"));
+			    words))
+		catalog_reader_rights_restrict(build, "restricted", words);
 	for (size_t i = 0; i < COUNT(duties); i++)
 		(void)take_conditions(build, source, duties[i], NULL, words); /* none is a form */
 	if (catalog_value_count(words) > 0 && build->error == 0)
@@ -301,9 +305,7 @@ static void periods(struct catalog_reader_build *build,
 			continue;
 		}
 		if (period == NULL)
-			period = catalog_value_new_map();
-		if (period == NULL)
-			build->error = -ENOMEM;
+			period = catalog_map_check(&build->error, catalog_value_new_map());
 		catalog_reader_tree_set(build, period, is_end ? "end" : "start", text);
 	}
 	if (period != NULL && build->error == 0)
@@ -311,24 +313,7 @@ static void periods(struct catalog_reader_build *build,
 	catalog_value_free(period);
 }
 
-static struct catalog_value *box_of(struct catalog_reader_build *build,
-				    const struct catalog_value *box)
-{
-	char west[32], south[32], east[32], north[32], text[160];
-	const char *w = catalog_reader_build_text(catalog_value_get(box, "westBL"), west);
-	const char *s = catalog_reader_build_text(catalog_value_get(box, "southBL"), south);
-	const char *e = catalog_reader_build_text(catalog_value_get(box, "eastBL"), east);
-	const char *n = catalog_reader_build_text(catalog_value_get(box, "northBL"), north);
-	struct catalog_value *value;
-
-	if (w == NULL || s == NULL || e == NULL || n == NULL)
-		return NULL;
-	snprintf(text, sizeof text, "%.30s,%.30s,%.30s,%.30s", w, s, e, n);
-	value = catalog_value_new_string(text);
-	if (value == NULL)
-		build->error = -ENOMEM;
-	return value;
-}
+static const char *const sides[] = {"westBL", "southBL", "eastBL", "northBL"};
 
 /* <nation abbr="KEN">Kenya</nation> */
 static struct catalog_value *nation_of(struct catalog_reader_build *build,
@@ -338,10 +323,8 @@ static struct catalog_value *nation_of(struct catalog_reader_build *build,
 	struct catalog_value *node = catalog_value_new_map();
 	char country[3];
 
-	if (node == NULL) {
-		build->error = -ENOMEM;
+	if (catalog_map_check(&build->error, node) == NULL)
 		return NULL;
-	}
 	catalog_reader_tree_set(build, node, "name", text_of(build, nation, "@value"));
 	if (code != NULL && catalog_reader_country_find(code, country) == 0)
 		catalog_reader_tree_set(build, node, "country", catalog_value_new_string(country));
@@ -375,14 +358,17 @@ static void coverage(struct catalog_reader_build *build,
 			catalog_reader_parallel_join(build, nations, i, nation_count, node);
 		}
 		if (is_one)
-			catalog_reader_tree_set(build, node, "bbox",
-						box_of(build, catalog_reader_build_at(boxes, 0)));
+			catalog_reader_tree_set(
+				build, node, "bbox",
+				catalog_reader_tree_box(build, catalog_reader_build_at(boxes, 0),
+							sides));
 		if (build->error == 0)
 			catalog_reader_part_places(build, target, node);
 		catalog_value_free(node);
 	}
 	for (size_t i = 0; i < box_count && !is_one && build->error == 0; i++) {
-		struct catalog_value *box = box_of(build, catalog_reader_build_at(boxes, i));
+		struct catalog_value *box =
+			catalog_reader_tree_box(build, catalog_reader_build_at(boxes, i), sides);
 
 		if (box != NULL)
 			catalog_reader_part_places(build, target, box);
@@ -515,9 +501,7 @@ static void variables(struct catalog_reader_build *build,
 		snprintf(text, sizeof text, "%zu variables, of which the first %zu are kept", count,
 			 kept);
 		was = catalog_value_new_string(text);
-		if (was == NULL)
-			build->error = -ENOMEM;
-		else
+		if (catalog_map_check(&build->error, was) != NULL)
 			catalog_reader_build_repaired(build, &cut, was);
 		catalog_value_free(was);
 	}
@@ -605,6 +589,8 @@ void catalog_reader_ddi_build(const char *language, struct catalog_value *record
 	/* Dataverse marks unpublished versions as DRAFT. */
 	if (state != NULL && strcmp(state, "DRAFT") == 0)
 		build->hidden.reasons = 1u << CATALOG_READER_DRAFT;
+	if (state != NULL && strcmp(state, "DEACCESSIONED") == 0)
+		build->hidden.reasons = 1u << CATALOG_READER_DELETED;
 	catalog_reader_tree_build(build, rows, COUNT(rows), record);
 	default_publisher(build);
 	/* Fall back to the codebook's own identifier. */

@@ -7,18 +7,16 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/format/build/formats.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/format/build/tree.h"
 #include "catalog/format/text/interval.h"
+#include "catalog/reader/xml/download.h"
 #include "catalog/reader/xml/iso_online.h"
 #include "catalog/base/url.h"
-
-static const char *text_of(const struct catalog_value *value, char room[32])
-{
-	return catalog_reader_build_text(value, room);
-}
 
 /* --- names and people ------------------------------------------------------------------------ */
 
@@ -34,7 +32,7 @@ static void identifiers(struct catalog_reader_build *build,
 	for (size_t i = 0; i < catalog_reader_build_count(value); i++) {
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		char room[32];
-		const char *text = text_of(one, room);
+		const char *text = catalog_reader_build_text(one, room);
 
 		if (text != NULL && strncasecmp(text, "http", 4) == 0 &&
 		    catalog_url_check(text) == 0 &&
@@ -75,8 +73,10 @@ static void dates(struct catalog_reader_build *build,
 	char room[32], first_room[32];
 
 	for (size_t i = 1; i < count; i++) {
-		const char *text = text_of(catalog_reader_build_at(value, i), room);
-		const char *best = text_of(catalog_reader_build_at(value, first), first_room);
+		const char *text =
+			catalog_reader_build_text(catalog_reader_build_at(value, i), room);
+		const char *best = catalog_reader_build_text(catalog_reader_build_at(value, first),
+							     first_room);
 
 		if (text != NULL && (best == NULL || strcmp(text, best) < 0))
 			first = i;
@@ -98,11 +98,12 @@ static void types(struct catalog_reader_build *build,
 	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		char room[32];
-		const char *text = text_of(one, room);
+		const char *text = catalog_reader_build_text(one, room);
 
 		if (text == NULL || strcasecmp(text, "dataset") == 0)
 			continue;
-		if (catalog_value_get(target->into, target->key) == NULL)
+		if (catalog_value_get(target->into, target->key) == NULL &&
+		    !catalog_one_of_words(text, "PeerReviewed NonPeerReviewed"))
 			catalog_reader_field_line(build, target, one);
 		else
 			catalog_reader_tree_keep(build, target->into, target->from, one);
@@ -122,7 +123,7 @@ static void coverage(struct catalog_reader_build *build,
 	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		char room[32], start[CATALOG_DATE_BYTES_MAX + 1], end[CATALOG_DATE_BYTES_MAX + 1];
-		const char *text = text_of(one, room);
+		const char *text = catalog_reader_build_text(one, room);
 		struct catalog_value *plain = text == NULL ? NULL : catalog_value_new_string(text);
 		bool changed;
 
@@ -175,9 +176,7 @@ static void boxes(struct catalog_reader_build *build,
 		order(a[1], b[1]);
 		snprintf(text, sizeof text, "%s,%s,%s,%s", a[x], a[y], b[x], b[y]);
 		box = catalog_value_new_string(text);
-		if (box == NULL)
-			build->error = -ENOMEM;
-		else
+		if (catalog_map_check(&build->error, box) != NULL)
 			catalog_reader_part_places(build, target, box);
 		catalog_value_free(box);
 	}
@@ -206,14 +205,10 @@ static void links(struct catalog_reader_build *build,
 		if (protocol == NULL)
 			protocol = catalog_value_text(catalog_value_get(one, "scheme"));
 		service = protocol == NULL ? NULL : catalog_reader_iso_online_service(protocol);
-		if (catalog_value_type(one) == CATALOG_VALUE_MAP) {
-			node = catalog_value_clone(one);
-		} else {
-			node = catalog_value_new_map();
-			catalog_reader_tree_set(build, node, "@value", catalog_value_clone(one));
-		}
-		if (node == NULL)
-			build->error = -ENOMEM;
+		node = catalog_value_clone(one);
+		if (catalog_value_type(one) != CATALOG_VALUE_MAP)
+			node = catalog_map_of("@value", node);
+		node = catalog_map_check(&build->error, node);
 		if (service != NULL)
 			catalog_reader_tree_set(build, node, "format",
 						catalog_value_new_string(service));
@@ -221,6 +216,43 @@ static void links(struct catalog_reader_build *build,
 			catalog_reader_part_each(build, target, node, link_rows, COUNT(link_rows));
 		catalog_value_free(node);
 	}
+}
+
+/* EPrints marks each record as reviewed or not.  Its first relation is the record's page, such as
+ * https://example.org/id/eprint/7/, and the identifiers begin with one URL for each format:
+ * https://example.org/id/eprint/7/1/wells.csv. */
+static void put_eprint(struct catalog_reader_build *build, struct catalog_value *record)
+{
+	const struct catalog_value *names = catalog_value_get(record, "identifier");
+	const struct catalog_value *formats = catalog_value_get(record, "format");
+	char room[32], end = '\0';
+	const char *url =
+		catalog_reader_build_first_text(catalog_value_get(record, "relation"), room);
+
+	if ((!catalog_reader_tree_has(record, "type", "NonPeerReviewed") &&
+	     !catalog_reader_tree_has(record, "type", "PeerReviewed")) ||
+	    url == NULL || catalog_url_check(url) != 0)
+		return;
+	/* Some sites put an article's DOI there instead. */
+	if (strstr(url, "/id/eprint/") == NULL &&
+	    (sscanf(url, "%*[^/]//%*[^/]/%*[0-9]%c", &end) != 1 || end != '/'))
+		return;
+	catalog_reader_tree_set(build, build->listing, "landingPage",
+				catalog_value_new_string(url));
+	for (size_t i = 0; i < catalog_reader_build_count(formats); i++) {
+		const char *name = i < catalog_reader_build_count(names)
+					   ? catalog_value_text(catalog_reader_build_at(names, i))
+					   : NULL;
+		struct catalog_value *file;
+
+		if (name == NULL || catalog_url_check(name) != 0 || strcmp(name, url) == 0)
+			return;
+		file = catalog_map_of("downloadURL", catalog_value_new_string(name));
+		catalog_map_value(&file, "format",
+				  catalog_value_clone(catalog_reader_build_at(formats, i)));
+		catalog_reader_download_put(build, file);
+	}
+	catalog_value_free(catalog_value_take(record, "format"));
 }
 
 static const struct catalog_reader_build_row rows[] = {
@@ -265,6 +297,7 @@ void catalog_reader_dublin_build(const char *language, struct catalog_value *rec
 	if (catalog_reader_build_language(catalog_value_get(record, "language"), tag) == 0)
 		language = tag;
 	catalog_reader_build_init(build, language);
+	put_eprint(build, record);
 	catalog_reader_tree_build(build, rows, COUNT(rows), record);
 	formats = catalog_reader_tree_take(build, record, "format");
 	catalog_reader_formats_put(build, formats, NULL);

@@ -264,26 +264,14 @@ static void places(struct catalog_reader_build *build,
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		const struct catalog_value *box = catalog_value_get(one, "boundingCoordinates");
 		struct catalog_value *node = catalog_value_new_map();
-		char room[32], text[4 * 32] = "";
+		char room[32];
 		const char *name = text_at(one, "geographicDescription", room);
-		size_t len = 0, found = 0;
 
-		if (node == NULL)
-			build->error = -ENOMEM;
-		if (name != NULL)
+		if (catalog_map_check(&build->error, node) != NULL && name != NULL)
 			catalog_reader_tree_set(build, node, "name",
 						catalog_value_new_string(name));
-		for (size_t k = 0; k < COUNT(sides); k++) {
-			const char *side = text_at(box, sides[k], room);
-
-			if (side != NULL)
-				len += (size_t)snprintf(text + len, sizeof text - len, "%s%.30s",
-							k > 0 ? "," : "", side);
-			found += side != NULL;
-		}
-		if (found == COUNT(sides))
-			catalog_reader_tree_set(build, node, "bbox",
-						catalog_value_new_string(text));
+		catalog_reader_tree_set(build, node, "bbox",
+					catalog_reader_tree_box(build, box, sides));
 		catalog_reader_tree_set(build, node, "geometry", polygon_of(build, one));
 		if (build->error == 0)
 			catalog_reader_part_places(build, target, node);
@@ -307,10 +295,9 @@ static void periods(struct catalog_reader_build *build,
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		const struct catalog_value *range = catalog_value_get(one, "rangeOfDates");
 		const struct catalog_value *single = catalog_value_get(one, "singleDateTime");
-		struct catalog_value *node = catalog_value_new_map();
+		struct catalog_value *node =
+			catalog_map_check(&build->error, catalog_value_new_map());
 
-		if (node == NULL)
-			build->error = -ENOMEM;
 		catalog_reader_tree_set(
 			build, node, "start",
 			date_of(range != NULL ? catalog_value_get(range, "beginDate") : single));
@@ -403,9 +390,7 @@ static void links(struct catalog_reader_build *build,
 			catalog_value_free(url);
 			continue;
 		}
-		node = catalog_value_new_map();
-		if (node == NULL)
-			build->error = -ENOMEM;
+		node = catalog_map_check(&build->error, catalog_value_new_map());
 		catalog_reader_tree_set(build, node, "url", url);
 		if (build->error == 0)
 			catalog_reader_part_each(build, target, node, file_rows, COUNT(file_rows));
@@ -468,12 +453,50 @@ static void put_entities(struct catalog_reader_build *build, const struct catalo
 	}
 }
 
+/* Whether one of the rules (<allow> or <deny>) concerns everybody's permission to read. */
+static bool names_public(const struct catalog_value *rules)
+{
+	for (size_t i = 0; i < catalog_reader_build_count(rules); i++) {
+		const struct catalog_value *rule = catalog_reader_build_at(rules, i);
+
+		if (catalog_reader_tree_has(rule, "principal", "public") &&
+		    (catalog_reader_tree_has(rule, "permission", "read") ||
+		     catalog_reader_tree_has(rule, "permission", "all")))
+			return true;
+	}
+	return false;
+}
+
+/* Remove the access rules at path, which name accounts, and count those that exclude the public. */
+static size_t take_rules(struct catalog_reader_build *build, struct catalog_value *tree,
+			 const char *path)
+{
+	struct catalog_value *all = catalog_reader_tree_take(build, tree, path);
+	size_t count = 0;
+
+	for (size_t i = 0; i < catalog_reader_build_count(all); i++) {
+		const struct catalog_value *one = catalog_reader_build_at(all, i);
+		const struct catalog_value *allow = catalog_value_get(one, "allow");
+
+		count += (allow != NULL && !names_public(allow)) ||
+			 names_public(catalog_value_get(one, "deny"));
+	}
+	catalog_value_free(all);
+	return count;
+}
+
 static void entities(struct catalog_reader_build *build,
 		     const struct catalog_reader_build_target *target,
 		     const struct catalog_value *value)
 {
-	put_entities(build, value);
-	catalog_reader_tree_keep(build, target->into, target->from, value);
+	struct catalog_value *copy = catalog_map_check(&build->error, catalog_value_clone(value));
+
+	if (take_rules(build, copy, "physical/distribution/access") > 0)
+		catalog_reader_rights_restrict(build, "restricted",
+					       NULL); /* EML has no other level */
+	put_entities(build, copy);
+	catalog_reader_tree_keep(build, target->into, target->from, copy);
+	catalog_value_free(copy);
 }
 
 /* GBIF lists further downloads among its own metadata. */
@@ -519,7 +542,6 @@ static const struct catalog_reader_build_row rows[] = {
 	{DATASET "maintenance/description", "versionNotes", catalog_reader_tree_paragraphs},
 	{"system", NULL, NULL},
 	{"scope", NULL, NULL},
-	{"access", NULL, NULL},
 	{"additionalMetadata", NULL, NULL}, /* what the archive adds about the record */
 	{"dataset", "extra", catalog_reader_tree_rest},
 };
@@ -537,6 +559,9 @@ void catalog_reader_eml_build(const char *language, struct catalog_value *record
 	catalog_reader_build_init(build, language);
 	catalog_value_free(said);
 	put_parties(build, dataset);
+	/* EML 2.0 has the rules of the whole package in the dataset. */
+	if (take_rules(build, record, "access") + take_rules(build, record, DATASET "access") > 0)
+		catalog_reader_hidden_add(&build->hidden, CATALOG_READER_PRIVATE, false);
 	catalog_reader_tree_build(build, rows, COUNT(rows), record);
 	catalog_reader_tree_keep_all(build, build->listing, record);
 }

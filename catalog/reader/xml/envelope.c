@@ -124,6 +124,8 @@ static int put_record(struct reading *reading, uint64_t line, struct catalog_val
 	}
 	reading->format->build(reading->options->default_language, record, &build);
 	catalog_value_free(record);
+	if (catalog_reader_tree_has(reading->oai.header, "status", "deleted"))
+		catalog_reader_hidden_add(&build.hidden, CATALOG_READER_DELETED, true);
 	if (has_data && build.error == 0)
 		catalog_reader_sdmx_add_link(&build, data);
 	if (reading->format->build == catalog_reader_fgdc_build)
@@ -319,10 +321,10 @@ static int take_token(struct reading *reading, const struct catalog_value *token
 /* End an OAI-PMH record.  If it had no readable metadata, report it as deleted or reject it. */
 static int end_oai_record(struct reading *reading)
 {
-	const char *status = catalog_value_text(catalog_value_get(reading->oai.header, "status"));
 	int r = 0;
 
-	if (!reading->oai.has_metadata && status != NULL && strcmp(status, "deleted") == 0)
+	if (!reading->oai.has_metadata &&
+	    catalog_reader_tree_has(reading->oai.header, "status", "deleted"))
 		r = put_deleted(reading);
 	else if (!reading->oai.has_metadata)
 		r = reject_unknown(reading, reading->oai.line, &reading->oai.unknown,

@@ -66,11 +66,10 @@ static void put_periods(struct catalog_reader_build *build,
 {
 	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
-		struct catalog_value *node = catalog_value_new_map();
+		struct catalog_value *node =
+			catalog_map_check(&build->error, catalog_value_new_map());
 		char room[32];
 
-		if (node == NULL)
-			build->error = -ENOMEM;
 		catalog_reader_tree_set(build, node, "start", date_of(text_at(one, start, room)));
 		catalog_reader_tree_set(build, node, "end", date_of(text_at(one, end, room)));
 		if (build->error == 0 && catalog_value_count(node) > 0)
@@ -103,25 +102,11 @@ static void boxes(struct catalog_reader_build *build,
 {
 	static const char *const sides[] = {"westbc", "southbc", "eastbc", "northbc"};
 	const struct catalog_value *one = catalog_reader_build_first(value);
-	struct catalog_value *node = catalog_value_new_map();
-	char room[32], text[4 * 32] = "";
-	size_t len = 0, found = 0;
+	struct catalog_value *node = catalog_map_check(&build->error, catalog_value_new_map());
 
-	if (node == NULL)
-		build->error = -ENOMEM;
-	for (size_t i = 0; i < COUNT(sides); i++) {
-		const char *side = text_at(one, sides[i], room);
-
-		if (side != NULL)
-			len += (size_t)snprintf(text + len, sizeof text - len, "%s%.30s",
-						i > 0 ? "," : "", side);
-		found += side != NULL;
-	}
-	if (found == COUNT(sides)) {
-		catalog_reader_tree_set(build, node, "bbox", catalog_value_new_string(text));
-		if (build->error == 0)
-			catalog_reader_part_places(build, target, node);
-	}
+	catalog_reader_tree_set(build, node, "bbox", catalog_reader_tree_box(build, one, sides));
+	if (build->error == 0 && catalog_value_count(node) > 0)
+		catalog_reader_part_places(build, target, node);
 	catalog_value_free(node);
 }
 
@@ -139,9 +124,7 @@ static void contacts(struct catalog_reader_build *build,
 			one == NULL ? NULL
 				    : catalog_reader_tree_node(build, moves, COUNT(moves), one);
 
-		if (node == NULL)
-			build->error = -ENOMEM;
-		else
+		if (catalog_map_check(&build->error, node) != NULL)
 			catalog_reader_part_contacts(build, target, node);
 		catalog_value_free(node);
 		catalog_value_free(one);
@@ -217,9 +200,16 @@ static void put_rights(struct catalog_reader_build *build, struct catalog_value 
 	static const char *const keys[] = {"useconst", "accconst"};
 	const struct catalog_reader_build_target target = {build->listing, "", "rights", keys[0]};
 	struct catalog_value *texts = catalog_map_check(&build->error, catalog_value_new_list());
+	char room[32];
+	const char *class = text_at(catalog_value_get(record, "secinfo"), "secclass", room);
 
+	if (class != NULL &&
+	    (strcasestr(class, "secret") != NULL || strcasecmp(class, "confidential") == 0))
+		catalog_reader_hidden_add(&build->hidden, CATALOG_READER_PRIVATE, false);
+	if (class != NULL && strncasecmp(class, "no ", 3) != 0) /* "No Confidentiality" */
+		catalog_reader_rights_restrict(build, class, texts);
+	catalog_reader_rights_restrict(build, text_at(record, "accconst", room), texts);
 	for (size_t i = 0; i < COUNT(keys) && build->error == 0; i++) {
-		char room[32];
 		bool is_said = !is_nothing(text_at(record, keys[i], room));
 		struct catalog_value *value = catalog_reader_tree_take(build, record, keys[i]);
 

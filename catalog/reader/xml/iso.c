@@ -181,7 +181,7 @@ static void put_constraints(struct catalog_reader_build *build, struct catalog_v
 
 /* Keep the codes, except "otherRestrictions", which only refers to the accompanying text. */
 static void keep_codes(struct catalog_reader_build *build, struct catalog_value *constraints,
-		       const char *key)
+		       const char *key, struct catalog_value *words)
 {
 	const struct catalog_reader_build_target target = {build->listing, "", "accessRights", key};
 	struct catalog_value *codes = catalog_value_take(constraints, key);
@@ -197,6 +197,8 @@ static void keep_codes(struct catalog_reader_build *build, struct catalog_value 
 			catalog_reader_field_line(build, &target, code);
 		else
 			catalog_reader_tree_keep(build, build->listing, key, code);
+		if (strcmp(key, "accessConstraints") == 0)
+			catalog_reader_rights_restrict(build, text, words);
 	}
 	catalog_value_free(codes);
 }
@@ -213,13 +215,13 @@ static void constraints(struct catalog_reader_build *build,
 		put_constraints(build,
 				(struct catalog_value *)(uintptr_t)catalog_value_at(all, i, NULL),
 				words); /* we own the list */
-	/* Handle codes last, because a text in any of the constraints takes precedence. */
+	/* Handle codes last, because a text takes precedence unless the code is stricter. */
 	for (size_t i = 0; i < catalog_value_count(all) && build->error == 0; i++) {
 		struct catalog_value *one =
 			(struct catalog_value *)(uintptr_t)catalog_value_at(all, i, NULL);
 
-		keep_codes(build, one, "accessConstraints");
-		keep_codes(build, one, "useConstraints");
+		keep_codes(build, one, "accessConstraints", words);
+		keep_codes(build, one, "useConstraints", words);
 	}
 	if (catalog_value_count(words) > 0 && build->error == 0)
 		catalog_reader_tree_paragraphs(build, target, words);
@@ -322,6 +324,7 @@ void catalog_reader_iso_build(const char *language, struct catalog_value *record
 {
 	char tag[CATALOG_READER_LANGUAGE_BYTES] = "";
 	struct catalog_value *plain = NULL;
+	const struct catalog_value *own; /* the constraints of the record itself */
 	int r = catalog_reader_iso_plain_copy(record, &plain);
 
 	if (r == 0)
@@ -331,6 +334,10 @@ void catalog_reader_iso_build(const char *language, struct catalog_value *record
 		build->error = r;
 		return;
 	}
+	own = catalog_value_get(plain, "metadataConstraints");
+	for (size_t i = 0; i < catalog_reader_build_count(own); i++)
+		heed_class(build,
+			   catalog_value_get(catalog_reader_build_at(own, i), "classification"));
 	catalog_reader_iso_party_put(build, plain);
 	catalog_reader_tree_build(build, rows, COUNT(rows), plain);
 	catalog_reader_tree_keep_all(build, build->listing, plain);

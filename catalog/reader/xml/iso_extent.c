@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/tree.h"
 
@@ -177,7 +178,6 @@ static struct catalog_value *box_of(struct catalog_reader_build *build,
 {
 	static const char *const sides[] = {"westBoundLongitude", "southBoundLatitude",
 					    "eastBoundLongitude", "northBoundLatitude"};
-	struct catalog_value *box;
 	char text[200] = "";
 	size_t len = 0;
 
@@ -194,10 +194,7 @@ static struct catalog_value *box_of(struct catalog_reader_build *build,
 			text[len++] = (char)(*side == ',' ? '.' : *side); /* "8,5" */
 		text[len] = '\0';
 	}
-	box = catalog_value_new_string(text);
-	if (box == NULL)
-		build->error = -ENOMEM;
-	return box;
+	return catalog_map_check(&build->error, catalog_value_new_string(text));
 }
 
 /* Whether an element says where the dataset is not. */
@@ -220,10 +217,8 @@ static struct catalog_value *place_of(struct catalog_reader_build *build,
 	if (is_outside(element))
 		return NULL;
 	node = catalog_value_new_map();
-	if (node == NULL) {
-		build->error = -ENOMEM;
+	if (catalog_map_check(&build->error, node) == NULL)
 		return NULL;
-	}
 	catalog_reader_tree_set(build, node, "bbox", box_of(build, element));
 	catalog_reader_tree_set(build, node, "geometry",
 				geometry_of(build, catalog_value_get(element, "polygon")));
@@ -242,10 +237,8 @@ static struct catalog_value *place_of(struct catalog_reader_build *build,
 static struct catalog_value *join(struct catalog_reader_build *build,
 				  const struct catalog_value *nodes)
 {
-	struct catalog_value *place = catalog_value_new_map();
+	struct catalog_value *place = catalog_map_check(&build->error, catalog_value_new_map());
 
-	if (place == NULL)
-		build->error = -ENOMEM;
 	for (size_t i = 0; i < catalog_value_count(nodes); i++) {
 		const struct catalog_value *node = catalog_value_at(nodes, i, NULL);
 
@@ -268,11 +261,10 @@ static void put_places(struct catalog_reader_build *build, struct catalog_value 
 	const struct catalog_reader_build_target target = {build->listing, "", "spatial", "extent"};
 	struct catalog_value *elements =
 		catalog_reader_tree_take(build, extent, "geographicElement");
-	struct catalog_value *nodes = catalog_value_new_list(), *named, *joined;
+	struct catalog_value *nodes = catalog_map_check(&build->error, catalog_value_new_list());
+	struct catalog_value *named, *joined;
 	bool has_name = false;
 
-	if (nodes == NULL)
-		build->error = -ENOMEM;
 	for (size_t i = 0; i < catalog_reader_build_count(elements) && build->error == 0; i++) {
 		const struct catalog_value *element = catalog_reader_build_at(elements, i);
 		struct catalog_value *node = place_of(build, element);
@@ -289,8 +281,7 @@ static void put_places(struct catalog_reader_build *build, struct catalog_value 
 				   build, &(struct catalog_reader_tree_move){"description", "name"},
 				   1, extent);
 	if (catalog_value_count(named) > 0 && build->error == 0) {
-		if (catalog_value_append(nodes, named) != 0)
-			build->error = -ENOMEM;
+		catalog_map_push(&build->error, nodes, named);
 		named = NULL;
 	}
 	joined = join(build, nodes);
@@ -356,11 +347,9 @@ void catalog_reader_iso_extent_field(struct catalog_reader_build *build,
 				     const struct catalog_value *value)
 {
 	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
-		struct catalog_value *extent =
-			catalog_value_clone(catalog_reader_build_at(value, i));
+		struct catalog_value *extent = catalog_map_check(
+			&build->error, catalog_value_clone(catalog_reader_build_at(value, i)));
 
-		if (extent == NULL)
-			build->error = -ENOMEM;
 		put_places(build, extent);
 		put_periods(build, extent);
 		catalog_reader_tree_keep(build, target->into, target->from, extent);

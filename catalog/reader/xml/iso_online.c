@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/format/build/link_format.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/tree.h"
@@ -167,7 +168,6 @@ static struct catalog_value *size_of(struct catalog_reader_build *build,
 	char size_room[32], unit_room[32], text[80];
 	const char *size = text_at(options, "transferSize", size_room);
 	const char *unit = text_at(options, "unitsOfDistribution", unit_room);
-	struct catalog_value *value;
 	int64_t bytes;
 	bool changed;
 
@@ -176,10 +176,7 @@ static struct catalog_value *size_of(struct catalog_reader_build *build,
 		return NULL;
 	catalog_value_free(catalog_reader_tree_take(build, options, "transferSize"));
 	catalog_value_free(catalog_reader_tree_take(build, options, "unitsOfDistribution"));
-	value = catalog_value_new_int(bytes);
-	if (value == NULL)
-		build->error = -ENOMEM;
-	return value;
+	return catalog_map_check(&build->error, catalog_value_new_int(bytes));
 }
 
 /* Put the links of one MD_DigitalTransferOptions.  Takes ownership of options. */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/person.h"
 #include "catalog/format/build/tree.h"
@@ -83,9 +84,8 @@ static void mark_person(struct catalog_reader_build *build, struct catalog_value
 
 	if (person == NULL || (body != NULL && (is_publisher || catalog_value_equal(person, body))))
 		return;
-	mark = catalog_value_new_string(CATALOG_READER_PERSON_VALUE);
-	if (mark == NULL)
-		build->error = -ENOMEM;
+	mark = catalog_map_check(&build->error,
+				 catalog_value_new_string(CATALOG_READER_PERSON_VALUE));
 	catalog_reader_tree_keep(build, node, CATALOG_READER_PERSON_KEY, mark);
 	catalog_value_free(mark);
 }
@@ -183,9 +183,7 @@ static void put_all(struct catalog_reader_build *build, struct catalog_value *re
 		struct catalog_value *party =
 			catalog_value_clone(catalog_reader_build_at(parties, i));
 
-		if (party == NULL)
-			build->error = -ENOMEM;
-		else
+		if (catalog_map_check(&build->error, party) != NULL)
 			put_party(build, party, candidate);
 	}
 	catalog_value_free(parties);
@@ -200,9 +198,7 @@ static void remember_maintainer(struct catalog_reader_build *build,
 			catalog_value_clone(catalog_reader_build_at(contacts, i));
 		struct catalog_value *node = NULL;
 
-		if (party == NULL)
-			build->error = -ENOMEM;
-		else
+		if (catalog_map_check(&build->error, party) != NULL)
 			node = catalog_reader_tree_node(build, moves, COUNT(moves), party);
 		remember(build, node, 1, candidate);
 		catalog_value_free(node);
@@ -227,9 +223,7 @@ void catalog_reader_iso_party_put(struct catalog_reader_build *build, struct cat
 	if (candidate.name != NULL && build->error == 0 &&
 	    catalog_value_get(build->listing, "publisher") == NULL) {
 		node = catalog_value_new_map();
-		if (node == NULL)
-			build->error = -ENOMEM;
-		else
+		if (catalog_map_check(&build->error, node) != NULL)
 			catalog_reader_tree_set(build, node, "name", candidate.name);
 		candidate.name = node == NULL ? candidate.name : NULL;
 		if (build->error == 0)

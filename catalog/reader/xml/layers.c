@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/base/json.h"
 #include "catalog/base/one_of.h"
 #include "catalog/format/build/part.h"
@@ -208,9 +209,7 @@ static void box(struct catalog_reader_build *build,
 		snprintf(north, sizeof north, "%s", text_at(one, "northBoundLatitude", "maxy"));
 	}
 	snprintf(text, sizeof text, "%s,%s,%s,%s", west, south, east, north);
-	place = catalog_value_new_map();
-	if (place == NULL)
-		build->error = -ENOMEM;
+	place = catalog_map_check(&build->error, catalog_value_new_map());
 	catalog_reader_tree_set(build, place, "bbox", catalog_value_new_string(text));
 	if (build->error == 0)
 		catalog_reader_part_places(build, target, place);
@@ -274,9 +273,7 @@ static void dimensions(struct catalog_reader_build *build,
 			continue;
 		write_period(times, text);
 		period = catalog_value_new_string(text);
-		if (period == NULL)
-			build->error = -ENOMEM;
-		else
+		if (catalog_map_check(&build->error, period) != NULL)
 			catalog_reader_part_periods(build, target, period);
 		catalog_value_free(period);
 	}

@@ -10,6 +10,7 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/format/naming.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/model/stored.h"
 
 #define NAMES_MAX 16 /* maximum number of identifiers to try */
@@ -406,10 +407,19 @@ static bool has_same_version(const struct catalog_value *listed,
 			catalog_value_get_text(listing, "version"));
 }
 
+static bool is_other_version(const struct catalog_value *item, const struct catalog_value *listing)
+{
+	const struct catalog_value *other = catalog_value_get(item, "listing");
+
+	return catalog_value_equal(catalog_value_get(other, "identifier"),
+				   catalog_value_get(listing, "identifier")) &&
+	       !has_same_version(other, listing);
+}
+
 /* Find a version whose position among the others has changed. */
 static int find_version(struct catalog_store *store, uint32_t log, const char *prefix,
 			const char *id, const struct catalog_value *listing,
-			char ret_id[CATALOG_ID_BYTES_MAX + 1])
+			const struct catalog_value *items, char ret_id[CATALOG_ID_BYTES_MAX + 1])
 {
 	const char *version = catalog_value_get_text(listing, "version");
 	const char *names[CATALOG_READER_NAMING_MAX];
@@ -434,6 +444,15 @@ static int find_version(struct catalog_store *store, uint32_t log, const char *p
 		r = check(txn, log, ret_id, listing, has_same_version);
 	else if (r == 0)
 		r = -ENOENT;
+	/* A new version that comes first leaves the plain id to the version that has it. */
+	for (size_t i = 0; r == -ENOENT && names[0] == versioned && i < catalog_value_count(items);
+	     i++) {
+		const struct catalog_value *item = catalog_value_at(items, i, NULL);
+
+		if (is_other_version(item, listing))
+			r = check(txn, log, id, catalog_value_get(item, "listing"),
+				  has_same_version);
+	}
 	catalog_store_end(txn);
 	return r;
 }
@@ -460,8 +479,9 @@ int node_alias_find(struct catalog_store *store, uint32_t log, const char *prefi
 	if (r == 0 && strcmp(ret_id, id) == 0)
 		return -ENOENT;
 	if (r == -ENOENT)
-		r = find_version(store, log, prefix, id, listing, ret_id);
-	if (r == 0 && is_used(items, *known_as, ret_id))
+		r = find_version(store, log, prefix, id, listing, items, ret_id);
+	if (r == 0 && is_used(items, *known_as, ret_id) &&
+	    !is_other_version(catalog_values_find(items, "id", ret_id), listing))
 		r = -ENOENT;
 	count = count < NAMES_MAX ? count : NAMES_MAX;
 	for (size_t i = 0; i < count; i++)
