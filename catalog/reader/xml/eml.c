@@ -559,7 +559,6 @@ void catalog_reader_eml_build(const char *language, struct catalog_value *record
 	catalog_reader_build_init(build, language);
 	catalog_value_free(said);
 	put_parties(build, dataset);
-	/* EML 2.0 has the rules of the whole package in the dataset. */
 	if (take_rules(build, record, "access") + take_rules(build, record, DATASET "access") > 0)
 		catalog_reader_hidden_add(&build->hidden, CATALOG_READER_PRIVATE, false);
 	catalog_reader_tree_build(build, rows, COUNT(rows), record);

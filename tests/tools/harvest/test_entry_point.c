@@ -69,6 +69,10 @@ static const char ours[] =
 static void test_oai_is_read_in_the_format_that_says_the_most(void **state)
 {
 	struct catalog_span list = {(const uint8_t *)formats, strlen(formats)};
+	const char *eprints = "<metadataPrefix>oai_bibl</metadataPrefix><metadataNamespace>"
+			      "http://www.openarchives.org/OAI/2.0/oai_dc/</metadataNamespace>"
+			      "<metadataPrefix>oai_dc</metadataPrefix><metadataNamespace>"
+			      "http://www.openarchives.org/OAI/2.0/oai_dc/</metadataNamespace>";
 	struct tools_oai_formats found;
 	struct catalog_buffer url = {0};
 
@@ -87,6 +91,9 @@ static void test_oai_is_read_in_the_format_that_says_the_most(void **state)
 	/* as a node of fedcat has it */
 	tools_oai_read_formats((struct catalog_span){(const uint8_t *)ours, strlen(ours)}, &found);
 	assert_string_equal(found.list[0].prefix, "dcat_ap");
+	tools_oai_read_formats((struct catalog_span){(const uint8_t *)eprints, strlen(eprints)},
+			       &found);
+	assert_string_equal(found.list[0].prefix, "oai_dc");
 }
 
 static void test_csw_is_asked_for_records(void **state)
