@@ -48,7 +48,8 @@ static bool is_reversed(const double box[4])
 	       box[3] < POLAR_DEGREES && (box[0] > 1 || box[2] < -1);
 }
 
-/* Whether a value would be a box if its north and south were exchanged, and write that box. */
+/* Whether a value would be a box if its north and south were exchanged, and write that box.  If
+ * west and east are exchanged as well, the order of the sides is unknown. */
 static bool is_upside_down(const struct catalog_value *value, double ret_box[4])
 {
 	struct catalog_reader_geometry shape = {0};
@@ -58,7 +59,7 @@ static bool is_upside_down(const struct catalog_value *value, double ret_box[4])
 	shape.min[1] = shape.max[1];
 	shape.max[1] = north;
 	return is_box && shape.min[1] < north &&
-	       catalog_reader_geometry_degrees(&shape, ret_box) == 0;
+	       catalog_reader_geometry_degrees(&shape, ret_box) == 0 && ret_box[0] <= ret_box[2];
 }
 
 static bool set_box(struct catalog_reader_build *build, struct catalog_value *part,
@@ -67,8 +68,7 @@ static bool set_box(struct catalog_reader_build *build, struct catalog_value *pa
 	const struct catalog_reader_build_target target = {part, path, "bbox", "bbox"};
 	double box[4];
 
-	/* If west and east are exchanged as well, the order of the sides is unknown. */
-	if (!build->is_exact && is_upside_down(value, box) && box[0] <= box[2]) {
+	if (!build->is_exact && is_upside_down(value, box)) {
 		put_box(build, part, box);
 		catalog_reader_build_repaired(build, &target, value);
 		return true;
@@ -302,8 +302,6 @@ static void place_of_text(struct catalog_reader_build *build, struct catalog_val
 		catalog_reader_part_fill(build, part, path, "geometry", part_geometry, value);
 	else if (text != NULL && strstr(text, "://") != NULL && catalog_url_check(text) == 0)
 		catalog_reader_part_set_text(build, part, path, "id", text);
-	else if (is_upside_down(value, (double[4]){0}))
-		catalog_reader_part_fill(build, part, path, "bbox", part_box, value);
 	else if (!set_box(build, part, path, catalog_reader_geometry_value(value)))
 		catalog_reader_part_fill(build, part, path, "name", catalog_reader_field_title,
 					 value);
@@ -323,6 +321,7 @@ static struct catalog_value *drop_non_places(struct catalog_reader_build *build,
 		double box[4];
 
 		if (text == NULL || !names_no_place(text) || catalog_reader_geometry_is(text) ||
+		    is_upside_down(one, box) ||
 		    catalog_reader_geometry_box(catalog_reader_geometry_value(one), box) == 0)
 			catalog_map_push(&build->error, kept, catalog_value_clone(one));
 	}
