@@ -37,7 +37,8 @@ def envelope(portal: str, numbers: range, link: str | None) -> Any:
         "opendatasoft": {"total_count": TOTAL, "results": [
             {"dataset_id": key, "features": [], "visibility": "domain", "has_records": True, "data_visible": True,
              "attachments": [], "alternative_exports": [], "fields": [],
-             "metas": {"default": {"title": title, "records_count": next(COUNTER)}}} for key, title in names]},
+             "metas": {"default": {"title": title, "update_frequency": "ANNUAL_2", "records_count": next(COUNTER)}}}
+            for key, title in names]},
         "udata": {"page": numbers.start // SIZE + 1, "page_size": SIZE, "total": TOTAL, "next_page": link, "data": [
             {"id": key, "slug": key, "title": title, "private": False, "archived": None, "access_type": "open",
              "resources": [], "metrics": {"views": next(COUNTER)}} for key, title in names]},
@@ -102,6 +103,8 @@ def check(portal: str, url: str, work: pathlib.Path) -> None:
         assert len(rows) == TOTAL and (result.returncode != 0) == Handler.is_failing, (portal, len(rows), result)
         exports.append([row["listing"] for row in rows])
     assert exports[0] == exports[1], portal
+    if portal == "opendatasoft":
+        assert "half-yearly" in fedcat("show", "a/sets-0000").stdout
     if portal == "geonode":
         assert rows[0]["listing"]["landingPage"] == f"{url}/layers/{rows[0]['id']}", rows[0]
 

@@ -1,10 +1,6 @@
-/* The field names in hidden_keys.txt come from the portals' APIs: "private" and "state" (CKAN),
- * "deleted" (udata of data.gouv.fr, a date), "hideFromCatalog" and "publicationStage" (Socrata),
- * "is_published" (OpenDataSoft), "isPublishedToAll" (GeoNetwork), "eprint_status" (EPrints),
- * "visibility" and "workflow" (Pure).  They are also checked in tables and data.json, where they
- * have the same meaning.
- *
- * DKAN writes "state": "Active", capitalised, and "private": true for open datasets. */
+/* The keys and states that hide a record are in catalog/data/tables, as hidden_keys.txt and
+ * hidden_states.txt.  DKAN writes "state": "Active", capitalised, and "private": true for open
+ * datasets. */
 #include "catalog/format/build/hidden.h"
 
 #include <assert.h>

@@ -5,6 +5,7 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "catalog/base/array.h"
 #include "catalog/base/map.h"
@@ -88,9 +89,21 @@ static int shorten(struct catalog_value *listing, size_t excess, size_t *ret_omi
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	struct catalog_value *rest = catalog_map_new(), *kept = catalog_value_new_list();
 	size_t count = catalog_value_count(files), freed = 0, len = 0;
+	const struct catalog_value *original = catalog_value_get(listing, "original");
+	const char *path = "";
 	char title[40];
 	int r = kept == NULL ? -ENOMEM : 0;
 
+	/* The original values of files are kept by position, and their paths alone can be too long.
+	 */
+	for (size_t i = catalog_value_count(original); i > 0; i--) {
+		(void)catalog_value_at(original, i - 1, &path);
+		if (strncmp(path, "/distribution/", strlen("/distribution/")) != 0)
+			continue;
+		freed += strlen(path);
+		catalog_value_free(
+			catalog_value_take((struct catalog_value *)(uintptr_t)original, path));
+	}
 	while (r == 0 && count > 1 &&
 	       (freed < excess || count >= CATALOG_LISTING_DISTRIBUTIONS_MAX)) {
 		const struct catalog_value *file = catalog_value_at(files, --count, NULL);

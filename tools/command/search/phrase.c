@@ -6,6 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/vocabulary/concept.h"
+#include "catalog/vocabulary/frequency.h"
 #include "catalog/base/date.h"
 #include "catalog/base/json.h"
 #include "catalog/vocabulary/licence_text.h"
@@ -109,11 +110,13 @@ static int say_names(struct catalog_buffer *words, const struct catalog_value *v
 	return r;
 }
 
-/* A theme may also be there by its code: "agri". */
+/* A theme may also be there by its code, "agri", and so may a frequency: "ANNUAL_2". */
 static int find_concept(const char *text, char ret_name[CATALOG_CONCEPT_NAME_BYTES])
 {
 	const char *label = catalog_theme_label(text);
 
+	if (label == NULL && strchr(text, '_') != NULL && strchr(text, '/') == NULL)
+		label = catalog_frequency_find(text, strlen(text));
 	if (label == NULL)
 		return catalog_concept_name(text, ret_name);
 	(void)snprintf(ret_name, CATALOG_CONCEPT_NAME_BYTES, "%s", label); /* it fits */

@@ -282,12 +282,16 @@ static void test_too_many_files_are_shortened(void **state)
 		assert_int_equal(catalog_buffer_print(&json, "%s{\"title\": \"%s\"}",
 						      i == 0 ? "" : ",", title),
 				 0);
-	assert_int_equal(catalog_buffer_print(&json, "]}, {\"title\": \"C\"}]"), 0);
+	assert_int_equal(catalog_buffer_print(&json, "]}, {\"title\": \"C\", \"distribution\": ["), 0);
+	for (int i = 0; i < 10000; i++) /* each has a repair */
+		assert_int_equal(catalog_buffer_print(&json, "{\"description\": \"<b>a</b>\"},"), 0);
+	assert_int_equal(catalog_buffer_print(&json, "null]}]"), 0);
 	reading_of_bytes(json.bytes, json.len, CATALOG_READER_AUTO, &reading);
 	assert_int_equal(reading.result, 0);
 	assert_string_equal(reading.ids, "A B C ");
+	assert_non_null(strstr(reading.notes, "C: 9001 files omitted"));
 	assert_non_null(strstr(reading.notes, "A: 2 files omitted"));
-	assert_non_null(strstr(reading.notes, "B: 83 files omitted"));
+	assert_non_null(strstr(reading.notes, "B: 81 files omitted"));
 	reading_close(&reading);
 	catalog_buffer_close(&json);
 	free(title);
