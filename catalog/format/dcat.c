@@ -12,7 +12,6 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/iri.h"
