@@ -387,6 +387,20 @@ static bool is_yaml(const char *text)
 	return keys > 0 && lines > 1;
 }
 
+/* The line of the header of the first Markdown table; 0 if there is none. */
+static unsigned find_ruled_line(const char *text)
+{
+	for (unsigned line = 0; *text != '\0'; line++) {
+		size_t len = strcspn(text, "\n");
+
+		if (strspn(text, "|-: \r") == len && memchr(text, '|', len) != NULL &&
+		    memchr(text, '-', len) != NULL)
+			return line;
+		text += len + (text[len] == '\n');
+	}
+	return 0;
+}
+
 static int look_at_text(struct catalog_reader_source *source,
 			const struct catalog_reader_options *options, const char *text,
 			enum catalog_reader_format *ret_format,
@@ -443,12 +457,12 @@ static int look_at_text(struct catalog_reader_source *source,
 		*ret_format = CATALOG_READER_README;
 		return 0;
 	}
-	if (r != 0 && (is_document || (*text == '#' && strstr(text, "\n#") != NULL)))
+	if (r != 0 && find_ruled_line(text) == 0 && (is_document || (*text == '#' && strstr(text, "\n#") != NULL)))
 		return unknown(ret_error, "the Markdown file has no table; list the datasets in a "
 					  "table (| Title | Link |), or write lines such as "
 					  "\"Title: Wells\", \"Licence: CC0\", \"Contact: ...\"");
 	if (r != 0 && prose == NULL)
-		catalog_reader_csv_describe(source, options);
+		catalog_reader_csv_describe(source, options, find_ruled_line(text));
 	if (r != 0)
 		return unknown(ret_error, prose != NULL ? prose : explain_untitled(text));
 	*ret_format = delimiter != '|' && is_page_template(text) ? CATALOG_READER_HTML : CATALOG_READER_CSV;

@@ -125,11 +125,15 @@ static void ask_value(struct node_planner *p, const struct node_layout_column *c
 
 	(void)snprintf(subject, sizeof subject, "%s=%s", /* it fits */
 		       strchr(name, '=') == NULL ? name : column->key, text);
-	ask(p, (struct node_question){.kind = NODE_QUESTION_VALUE,
-				      .subject = subject,
-				      .property = name,
-				      .now = text,
-				      .rows = rows});
+	ask(p,
+	    (struct node_question){.kind = NODE_QUESTION_VALUE,
+				   .subject = subject,
+				   .property = name,
+				   .now = text,
+				   .answers = node_plan_purpose(column) != NULL
+						      ? "permitted prohibited unspecified private"
+						      : NULL,
+				   .rows = rows});
 	if (column->role == NODE_LAYOUT_HOLDS && node_plan_is(described, "verdict", "private"))
 		return; /* `new_values` has only the values that no word list knows */
 	item = catalog_map_of("column", catalog_value_new_string(name));

@@ -164,8 +164,13 @@ static bool may_decide(struct node_planner *p, const struct node_layout_column *
 	bool has_public = false, has_restriction = false;
 
 	if ((p->is_first && !node_plan_checks_rows(p)) || !column->has_values ||
-	    !catalog_one_of_words(column->target, "extra omit") ||
-	    catalog_value_count(values) == 0 || catalog_value_count(values) > NODE_PLAN_FEW_VALUES)
+	    catalog_value_count(values) == 0 ||
+	    catalog_value_count(values) >
+		    (has(column, "about_access") ? 2U : 1U) * NODE_PLAN_FEW_VALUES)
+		return false;
+	if (node_plan_purpose(column) != NULL) /* "Probably" is neither yes nor no */
+		return catalog_values_find(values, "verdict", "undecided") != NULL;
+	if (!catalog_one_of_words(column->target, "extra omit"))
 		return false;
 	for (size_t i = 0; i < catalog_value_count(values); i++) {
 		const struct catalog_value *value = catalog_value_at(values, i, NULL);
@@ -238,7 +243,7 @@ static enum node_layout_meaning propose_meaning(struct node_planner *p,
 		accepts = !restricts(catalog_value_get_text(value, "value"));
 	else /* a published column of terms goes on giving the texts that it has now */
 		accepts = strcmp(verdict, "undecided") != 0 || p->in->is_migrated ||
-			  (!has(column, "withholds") &&
+			  (!has(column, "withholds") && node_plan_purpose(column) == NULL &&
 			   catalog_reader_target_gives_terms(column->target));
 	if (strcmp(verdict, "synonym") == 0 || (!is_visibility && strcmp(verdict, "exempt") == 0))
 		return NODE_LAYOUT_UNANSWERED;

@@ -19,7 +19,8 @@
  *   new_sheets   {name: whether to read it}
  *   holds        {KEY: whether the column decides}
  *   meanings     {KEY: {value: meaning}}; the column then decides.  A meaning is "open",
- *                "request", "listed", "private", "none" or a map of terms
+ *                "request", "listed", "private", "none" or a map of terms; for a purpose, also
+ *                "permitted", "prohibited" or "unspecified"
  *   remarks      {id: the remark despite which that row is published}
  *   refusals     {id: the remark because of which it is not}
  *   visibility   KEY, or "" for none

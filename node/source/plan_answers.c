@@ -167,7 +167,7 @@ static void answer_cell(struct node_planner *p, const char *cell, bool is_public
 }
 
 /* The terms of an answer other than "private"; NULL if it is invalid. */
-static const struct catalog_value *terms_of(struct node_planner *p,
+static const struct catalog_value *terms_of(struct node_planner *p, const char *purpose,
 					    const struct catalog_value *answer)
 {
 	const char *word = catalog_value_text(answer);
@@ -183,6 +183,15 @@ static const struct catalog_value *terms_of(struct node_planner *p,
 		r = catalog_value_set(
 			terms, "access",
 			catalog_value_new_string(strcmp(word, "listed") == 0 ? "none" : word));
+	if (word != NULL && purpose != NULL &&
+	    catalog_one_of_words(word, "permitted prohibited unspecified")) {
+		struct catalog_value *rules = catalog_map_new();
+
+		catalog_map_named(
+			&rules, purpose,
+			catalog_value_new_string(strcmp(word, "unspecified") == 0 ? "" : word));
+		r = rules != NULL ? catalog_value_set(terms, "purposes", rules) : -ENOMEM;
+	}
 	return r == 0 || (word != NULL && strcmp(word, "none") == 0) ? terms : NULL;
 }
 
@@ -196,9 +205,11 @@ static void answer_meaning(struct node_planner *p, struct node_layout_column *co
 		set_public(p, column, text, false);
 		return;
 	}
-	if ((terms = terms_of(p, answer)) == NULL) {
-		refuse(p, text,
-		       "the meaning must be open, request, listed, private, none or terms");
+	if ((terms = terms_of(p, node_plan_purpose(column), answer)) == NULL) {
+		if (!p->in->is_reviewed ||
+		    word == NULL) /* else its column has another target now */
+			refuse(p, text,
+			       "the meaning must be open, request, listed, private, none or terms");
 		return;
 	}
 	/* A published column of terms takes new text, unless its values are levels of access. */

@@ -64,6 +64,14 @@ static inline bool node_plan_decides(const struct node_layout_column *column)
 	return column->role != NODE_LAYOUT_PLAIN || column->values != NULL;
 }
 
+/* The purpose that a column permits or prohibits, or NULL. */
+static inline const char *node_plan_purpose(const struct node_layout_column *column)
+{
+	return strncmp(column->target, "purpose.", strlen("purpose.")) == 0
+		       ? column->target + strlen("purpose.")
+		       : NULL;
+}
+
 /* Whether the rules for new sources apply, which would change published listings. */
 static inline bool node_plan_checks_rows(const struct node_planner *p)
 {

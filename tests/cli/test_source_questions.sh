@@ -137,3 +137,23 @@ exits 0 source set p --answer change:p-1=accept --property /extra/accessFee
 gives '.changed == 0 and (.questions | length) == 1' publish priced.csv --source p
 gives '.changed == 1' publish priced.csv --source p --answer change:p-1=accept
 listed p-1 '.extra == null and (.policy | length) == 1'
+
+# A hedged permission is a question, and so is an availability.
+printf 'ID,Dataset,Redistribution\n1,Orchards,Yes\n2,Vineyards,No\n3,Hop fields,Probably\n' >hedged.csv
+gives '.new == 2 and [.questions[] | .name, .answers[2]] == ["value:Redistribution=Probably", "unspecified"]' \
+	publish hedged.csv --source q --prefix q- --accept-layout
+gives '.new == 1' publish hedged.csv --source q --answer value:Redistribution=Probably=unspecified
+listed q-3 '.policy == null'
+listed q-2 '.policy != null'
+printf 'Dataset,Availability\nTweets,Signed agreement\n' >available.csv
+gives '.new == 0 and .rows_waiting == 1' publish available.csv --source u --accept-layout
+printf 'ID,Dataset,Access\n1,Tides,CC BY\n2,Swell,Open\n' >mixed.csv
+gives '.new == 2' publish mixed.csv --source x --prefix x- --accept-layout
+listed x-1 '.license == "CC BY" and .accessRights == null'
+listed x-2 '.license == null and .accessRights == "Open"'
+
+# A Markdown table without a known heading is refused for its title, and not for being absent.
+printf '# Papers\n\nA list.\n\n## Data\n\n| Opus | Venue |\n| --- | --- |\n| Birdsong | Ecology |\n' >papers.md
+exits 1 publish papers.md --source m --accept-layout
+says 'no title column found'
+gives '.new == 1' publish papers.md --source m --accept-layout --map Opus=title

@@ -69,7 +69,7 @@ def test_unticking(site: Site, ann: Browser, ben: Browser, cai: Browser) -> None
     publish(cai.get(first.path))
     assert set(listings(site)) == {"rain", "case"}
     page = prepare(ann, SURVEYS)
-    assert "chose not to publish" in page.text and "nothing to publish" in page.text, page
+    assert "stays unpublished" in page.text and "nothing to publish" in page.text, page
     publish(ben.get(press(page, "in", "left-out", "soil").path))
     assert counts(prepare(ann, SURVEYS))["unchanged"] == 3
 

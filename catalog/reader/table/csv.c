@@ -377,8 +377,10 @@ int catalog_reader_csv_find_delimiter(struct catalog_reader_source *source,
 }
 
 void catalog_reader_csv_describe(struct catalog_reader_source *source,
-				 const struct catalog_reader_options *options)
+				 const struct catalog_reader_options *options, unsigned ruled_line)
 {
+	struct catalog_reader_options chosen = *options;
+	struct catalog_reader_row row;
 	struct reading reading = {.source = source, .offset_max = HEADER_OFFSET_MAX};
 	const struct catalog_reader_rows rows = {
 		.next = next, .rewind = rewind_rows, .expect = expect, .arg = &reading};
@@ -395,9 +397,13 @@ void catalog_reader_csv_describe(struct catalog_reader_source *source,
 			best = delimiters[i];
 		}
 	}
-	reading.cells.delimiter = best;
-	if (best != '\0')
-		(void)catalog_reader_describe_refused(&rows, NULL, options); /* optional */
+	reading.cells.delimiter = ruled_line > 0 ? (char)'|' : best;
+	for (int r = ruled_line > 0 ? rewind_rows(&reading) : -ENODATA;
+	     r == 0 && chosen.heading_row == 0 && (r = next(&reading, &row)) == 0;)
+		if (row.line >= ruled_line && catalog_value_count(row.cells) > 1)
+			chosen.heading_row = (unsigned)row.line;
+	if (reading.cells.delimiter != '\0')
+		(void)catalog_reader_describe_refused(&rows, NULL, &chosen); /* optional */
 	close_reading(&reading);
 }
 

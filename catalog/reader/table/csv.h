@@ -15,9 +15,10 @@ int catalog_reader_csv_find_delimiter(struct catalog_reader_source *source,
 				      struct catalog_reader_heading *ret_header);
 
 /* Describe a file in which no delimiter gives a title column, if options->described is set and the
- * file looks like a table. */
+ * file looks like a table.  A Markdown table begins at or after ruled_line, which is otherwise 0.
+ */
 void catalog_reader_csv_describe(struct catalog_reader_source *source,
-				 const struct catalog_reader_options *options);
+				 const struct catalog_reader_options *options, unsigned ruled_line);
 
 /* Open a file with this delimiter as raw rows, without converting them to listings.  source is
  * borrowed until the reader is closed.  The caller owns *ret_csv.  Returns 0, -ENOMEM. */

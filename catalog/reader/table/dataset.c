@@ -274,8 +274,8 @@ static bool is_stray_licence(const struct catalog_reader_columns *columns,
 	       ((columns->options->takes_synonyms &&
 		 catalog_reader_columns_is(column, "accessRights")) ||
 		catalog_reader_meanings_replace(columns, column, text)) &&
-	       catalog_access_read(text) == 'u' &&
-	       catalog_licence_find(text, strlen(text), address) == 0;
+	       catalog_licence_find(text, strlen(text), address) == 0 &&
+	       strchr(address, '/') != NULL; /* unlike a mere "Open", it has a URL */
 }
 
 /* A title that is a hyperlink, or has one in Markdown, gives the landing page. */

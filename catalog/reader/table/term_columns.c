@@ -80,6 +80,11 @@ static bool permits(const char *text)
 		says(text, &catalog_list_signs_permitted) || catalog_reader_release_is_mark(text));
 }
 
+bool catalog_reader_term_columns_is_clear(const char *text)
+{
+	return text == NULL || permits(text) || says(text, &catalog_list_release_no);
+}
+
 static void read_cell(int *error, const char *key, const char *text, struct catalog_value *terms,
 		      struct catalog_value *purposes)
 {

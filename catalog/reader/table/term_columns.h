@@ -19,6 +19,9 @@ bool catalog_reader_term_columns_is(const struct catalog_reader_column *column);
 const char *catalog_reader_term_columns_text(const struct catalog_reader_column *column,
 					     const char *text, char *room, size_t size);
 
+/* Whether the cell of a purpose is empty (NULL), or a clear yes or no. */
+bool catalog_reader_term_columns_is_clear(const char *text);
+
 /* Write the cells of a dataset's rows to its listing.  The strictest cell of each column applies,
  * and an empty one ("") is stricter than a permission.  Returns 0, -ENOMEM. */
 int catalog_reader_term_columns_write(const struct catalog_value *rows,

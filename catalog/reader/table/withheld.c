@@ -9,6 +9,7 @@
 #include "catalog/reader/core/meaning.h"
 #include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/header/names.h"
+#include "catalog/reader/table/term_columns.h"
 #include "catalog/reader/table/withhold_marker.h"
 #include "catalog/reader/table/words.h"
 #include "catalog/vocabulary/access.h"
@@ -300,6 +301,8 @@ catalog_reader_withheld_propose(const struct catalog_reader_column *column, cons
 		return verdict;
 	if (!is_category(column, text))
 		return CATALOG_READER_VERDICT_EXEMPT;
+	if (catalog_reader_term_columns_is(column) && catalog_reader_term_columns_is_clear(text))
+		return CATALOG_READER_VERDICT_ACCEPTABLE;
 	if (text == NULL)
 		is_acceptable =
 			column->release != CATALOG_READER_RELEASE_LEVEL || !column->has_cells;

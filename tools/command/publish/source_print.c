@@ -217,7 +217,7 @@ static void print_held(const struct tools_terminal *t, const struct catalog_valu
 		print_text(t, "\"", catalog_value_get_text(hold, "value"), "\"");
 	} else {
 		print_text(t, "",
-			   strcmp(reason, "unticked") == 0     ? "somebody chose not to publish it"
+			   strcmp(reason, "unticked") == 0 ? "not published until it is accepted"
 			   : strcmp(reason, "visibility") == 0 ? "not public at the source"
 			   : strcmp(reason, "no_terms") == 0   ? "waiting for a column of terms"
 							       : reason,

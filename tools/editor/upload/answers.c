@@ -239,6 +239,8 @@ static struct catalog_value *meaning_of(const struct editor_fields *form, size_t
 	struct catalog_value *terms, *trial;
 
 	if (catalog_one_of_words(word, "request listed private none") ||
+	    (catalog_one_of_words(word, "permitted prohibited unspecified") &&
+	     field(form, "purpose", i, "")[0] != '\0') ||
 	    (strcmp(word, "open") == 0 && licence[0] == '\0'))
 		return catalog_value_new_string(word);
 	if (strcmp(word, "terms") == 0)
@@ -249,13 +251,6 @@ static struct catalog_value *meaning_of(const struct editor_fields *form, size_t
 		catalog_map_text(&terms, "licence", licence);
 	} else if (catalog_one_of_words(word, "personal impersonal")) {
 		catalog_map_bool(&terms, "personal_data", strcmp(word, "personal") == 0);
-	} else if (strcmp(word, "unspecified") == 0) {
-		node_plan_answers_put(&terms, "purposes", field(form, "purpose", i, ""),
-				      catalog_value_new_string(""));
-		return terms;
-	} else { /* "permitted" or "prohibited" */
-		node_plan_answers_put(&terms, "purposes", field(form, "purpose", i, ""),
-				      catalog_value_new_string(word));
 	}
 	trial = catalog_map_new();
 	if (terms == NULL || trial == NULL || catalog_terms_write(trial, terms) != 0 ||
