@@ -36,6 +36,7 @@ static const char *const properties[] = {
 	"dct:relation",
 	"dct:type",
 	"foaf:page",
+	"odrl:hasPolicy", /* ODRL requires a uid, which in RDF is the IRI */
 	"spdx:algorithm",
 };
 
@@ -91,6 +92,7 @@ int catalog_export_label_name(struct catalog_export_label *label, const char *pr
 	if (label->base == NULL || catalog_value_type(node) != CATALOG_VALUE_MAP ||
 	    catalog_value_get(node, "@id") != NULL || catalog_value_get(node, "@value") != NULL ||
 	    catalog_value_get(node, "@list") != NULL ||
+	    catalog_value_get(node, "odrl:uid") != NULL ||
 	    !catalog_one_of_texts(property, properties, COUNT(properties)))
 		return 0;
 	r = append_words(node, &words, &is_all);

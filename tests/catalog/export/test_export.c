@@ -203,6 +203,26 @@ static void test_an_export_links_to_the_proof(void **state)
 }
 
 /* Other tools read an export as the plain format that it is. */
+#define ODRL(name) "\"http://www.w3.org/ns/odrl/2/" name "\""
+#define POLICY(rule, action) "{" ODRL(rule) ": {" ODRL("action") ": {\"@id\": " ODRL(action) "}}}"
+
+static void test_every_policy_is_exported_with_an_iri(void **state)
+{
+	static const char listing[] = "{\"title\": {\"en\": \"Rice\"}, \"policy\": [" POLICY("permission", "use") "," POLICY("obligation", "compensate") "]}";
+	struct catalog_buffer text = {0};
+	struct items items;
+
+	(void)state;
+	items_init(&items);
+	items_add_json(&items, "rice", listing);
+	export_items(&items, CATALOG_EXPORT_NTRIPLES, &text);
+	assert_int_equal(catalog_buffer_append(&text, "", 1), 0);
+	assert_non_null(strstr((char *)text.bytes, "/rice#hasPolicy-/2> <http://www.w3.org/ns/odrl/2/obligation> "));
+	assert_null(strstr((char *)text.bytes, "/hasPolicy> _:"));
+	catalog_buffer_close(&text);
+	items_close(&items);
+}
+
 static void test_an_export_is_plain_dcat(void **state)
 {
 	struct catalog_buffer text = {0};
@@ -383,6 +403,7 @@ TEST_MAIN("catalog/export", cmocka_unit_test(test_a_listing_with_everything_come
 	  cmocka_unit_test(test_more_files_than_the_limit_are_exported),
 	  cmocka_unit_test(test_a_record_set_with_a_value_is_exported),
 	  cmocka_unit_test(test_an_empty_catalogue_is_one),
+	  cmocka_unit_test(test_every_policy_is_exported_with_an_iri),
 	  cmocka_unit_test(test_an_export_is_plain_dcat),
 	  cmocka_unit_test(test_an_export_links_to_the_proof),
 	  cmocka_unit_test(test_links_to_the_proof_are_none_of_the_listing),
