@@ -199,6 +199,16 @@ static uint64_t column_path(const struct node_fields *fields, const struct catal
 			  hash_text(fields, catalog_value_get_text(column, "name")));
 }
 
+int node_fields_column_hash(struct node_fields *fields, const struct catalog_value *column,
+			    uint32_t *ret_hash)
+{
+	uint32_t hash = 0;
+	int r = mix_member(fields, "/extra", CATALOG_COLUMNS_KEY, column, &hash);
+
+	*ret_hash = hash + (hash == 0);
+	return r;
+}
+
 static int add_columns(struct node_fields *fields, enum node_fields_side side,
 		       const struct catalog_value *table)
 {
@@ -210,8 +220,7 @@ static int add_columns(struct node_fields *fields, enum node_fields_side side,
 		struct node_field field = {.path = column_path(fields, table, column)};
 
 		field.value[side] = column;
-		r = mix_member(fields, "/extra", CATALOG_COLUMNS_KEY, column, &field.hash[side]);
-		field.hash[side] += field.hash[side] == 0;
+		r = node_fields_column_hash(fields, column, &field.hash[side]);
 		if (r == 0)
 			r = push(fields, &field);
 	}

@@ -51,6 +51,9 @@ void node_fields_follow_languages(struct node_fields *fields);
 const struct node_field *node_fields_column(const struct node_fields *fields,
 					    const struct catalog_value *table,
 					    const struct catalog_value *column);
+/* The hash that a column has in its field.  Returns 0, -ENOMEM. */
+int node_fields_column_hash(struct node_fields *fields, const struct catalog_value *column,
+			    uint32_t *ret_hash);
 bool node_fields_is_column(const struct node_fields *fields, const struct node_field *field);
 
 /* Whether a field is the list of the dataset's tables, and has only such lists as values. */

@@ -27,19 +27,22 @@
 #define CLOSED     ACCESS("non-public")
 #define PORTAL     TEXT("From the county") LINK("")
 #define ODRL(name) "'http://www.w3.org/ns/odrl/2/" name "'"
-#define FEE                                                                                        \
-	",'extra':{'accessFee':'5'},'policy':[{'@type':" ODRL("Set") "," ODRL(                     \
-		"conflict") ":{'@id':" ODRL("prohibit") "}," ODRL("obligation") ":{" ODRL("actio"  \
-											  "n") ":" \
-											       "{" \
-											       "'" \
-											       "@" \
-											       "i" \
-											       "d" \
-											       "'" \
-											       ":" ODRL("compensate") "}}}]"
-#define ROW(id, title, rest) ITEM(id, "", title, rest)
-#define UNDECIDED(answers)   "{'id':'a'," answers "'hold':{'reason':'visibility','undecided':true}}"
+#define FEE                                                                                              \
+	",'extra':{'accessFee':'5'},'policy':[{'@type':" ODRL("Set") "," ODRL(                           \
+		"conflict") ":{'@id':" ODRL("prohibit") "}," ODRL("obligation") ":{" ODRL("actio"        \
+											  "n") ":"       \
+											       "{"       \
+											       "'"       \
+											       "@"       \
+											       "i"       \
+											       "d"       \
+											       "'"       \
+											       ":" ODRL( \
+												       "compensate") "}}}]"
+#define TABLE(name, columns)     ",'extra':{'tables':[{'name':'" name "','columns':[" columns "]}]}"
+#define COLUMN(name, type, text) "{'name':'" name "','type':'" type "','description':'" text "'}"
+#define ROW(id, title, rest)     ITEM(id, "", title, rest)
+#define UNDECIDED(answers)       "{'id':'a'," answers "'hold':{'reason':'visibility','undecided':true}}"
 
 #define RUN(items)     .options = "'source':{'name':'s','prefix':''}", items
 #define OTHER(items)   .options = "'source':{'name':'t','prefix':'t-'}", items
@@ -74,6 +77,21 @@ static const struct history {
 	  {RUN(A("")), "absent", "compensate"},
 	  {RUN(ITEM("a", "'take':['/extra/accessFee'],", "Wells", "")), "loosened", NULL,
 	   "compensate"}}},
+	{"an edited description survives a new type and another case",
+	 {{RUN(A(TABLE("t", COLUMN("fare", "integer", "Old")))), ""},
+	  {EDIT(TABLE("t", COLUMN("fare", "integer", "Edited"))), ""},
+	  {RUN(A(TABLE("t", COLUMN("fare", "decimal", "New")))), "", "Edited", "integer"},
+	  {RUN(A(TABLE("T", COLUMN("FARE", "money", "New")))), "", "Edited", "fare"},
+	  {RUN(A(TABLE("T", COLUMN("FARE", "float", "New")))), "", "float", "New"},
+	  {RUN(A(TABLE("T", COLUMN("pier", "text", "New")))), "", "pier", "FARE"}}},
+	{"an edited type survives a new description",
+	 {{RUN(A(TABLE("t", COLUMN("fare", "integer", "Old")))), ""},
+	  {EDIT(TABLE("t", COLUMN("fare", "money", "Old"))), ""},
+	  {RUN(A(TABLE("t", COLUMN("fare", "integer", "New")))), "", "New", "integer"}}},
+	{"names that differ in case are distinct if one table has both",
+	 {{RUN(A(TABLE("t", COLUMN("id", "text", "Old") "," COLUMN("ID", "text", "Gone")))), ""},
+	  {EDIT(TABLE("t", COLUMN("id", "text", "Edited") "," COLUMN("ID", "text", "Gone"))), ""},
+	  {RUN(A(TABLE("t", COLUMN("id", "text", "Old")))), "", "Edited", "Gone"}}},
 	{"attribution is no restriction",
 	 {{RUN(A(LICENCE("by"))), ""}, {RUN(A("")), "", NULL, "licenses"}}},
 	{"unrecognised text lifts nothing",
