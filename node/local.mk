@@ -123,7 +123,6 @@ libnode_a_SOURCES = \
 	%D%/answer/harvests.c %D%/answer/harvests.h \
 	%D%/daemon/home.c %D%/daemon/home.h \
 	%D%/html.c %D%/html.h \
-	%D%/quote.c %D%/quote.h \
 	%D%/handover.c %D%/handover.h \
 	%D%/home/federation_dir.c %D%/home/federation_dir.h \
 	%D%/home/tokens.c %D%/home/tokens.h \

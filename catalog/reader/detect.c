@@ -368,11 +368,14 @@ static bool has_yaml_key(const char *line)
 }
 
 /* Test whether text, whose last line may be truncated, is YAML: unindented lines are keys or list
- * items. */
+ * items.  A data contract is YAML even with a syntax error, which the parser then reports. */
 static bool is_yaml(const char *text)
 {
 	size_t keys = 0, lines = 0;
 
+	if (begins(text, "apiVersion:") ||
+	    (strstr(text, "\nkind: DataContract") != NULL && strstr(text, "\n```") == NULL))
+		return true;
 	for (size_t len; *text != '\0'; text += len + (text[len] == '\n')) {
 		bool is_member = *text == '-' && strchr(" \r\n", text[1]) != NULL;
 		bool is_key = has_yaml_key(is_member ? text + 1 : text);
@@ -381,7 +384,7 @@ static bool is_yaml(const char *text)
 		lines += text[strspn(text, " \t\r")] != '\n';
 		keys += is_key;
 		if (!is_key && !is_member && strchr(" \t\r\n#%", *text) == NULL &&
-		    strncmp(text, "---", 3) != 0 && text[len] == '\n')
+		    strncmp(text, "---", 3) != 0 && strncmp(text, "...", 3) != 0 && text[len] == '\n')
 			return false;
 	}
 	return keys > 0 && lines > 1;

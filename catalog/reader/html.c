@@ -128,18 +128,14 @@ static void begin_table(struct reading *reading)
 static void skip_table(struct reading *reading, const struct catalog_reader_heading *header)
 {
 	char name[40];
-	const struct catalog_reader_note note = {
-		.kind = "sheet",
-		.name = name,
-		.text = "table skipped because only the first table of datasets in a page is read; "
-			"copy all tables into one workbook"};
 
 	if (header->known == 0)
 		return;
 	reading->sink->rest.totals[CATALOG_ACCOUNT_SHEETS]++;
 	(void)snprintf(name, sizeof name, "table %zu", reading->tables);
-	if (reading->options->noted != NULL)
-		reading->options->noted(reading->options->noted_arg, &note);
+	catalog_reader_sink_note(reading->options, "sheet", name, NULL,
+				 "table skipped because only the first table of datasets in a page "
+				 "is read; copy all tables into one workbook");
 }
 
 /* Read the table if it has a title column. */

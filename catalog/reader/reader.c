@@ -144,18 +144,6 @@ static void describe_result(const struct catalog_reader_options *options,
 							       .samples = {dates->example}});
 }
 
-static void note_encoding(const struct catalog_reader_options *options, const char *name)
-{
-	const struct catalog_reader_note note = {
-		.kind = "encoding",
-		.name = name,
-		.text = "the file is not UTF-8 and was read in this encoding; use --encoding NAME "
-			"to select another encoding"};
-
-	if (options->noted != NULL)
-		options->noted(options->noted_arg, &note);
-}
-
 /* Tell of bytes that are no character of the encoding. */
 static void note_strays(const struct catalog_reader_options *options,
 			const struct catalog_reader_source *source)
@@ -163,7 +151,6 @@ static void note_strays(const struct catalog_reader_options *options,
 	const struct catalog_reader_source_strays *strays = &source->strays;
 	const char *name = source->encoding.name[0] == '\0' ? "UTF-8" : source->encoding.name;
 	char text[400];
-	const struct catalog_reader_note note = {"encoding", name, text, "bytes"};
 	size_t used;
 
 	if (options->noted == NULL || strays->count == 0)
@@ -180,53 +167,44 @@ static void note_strays(const struct catalog_reader_options *options,
 					 i == 0 ? "" : ",", strays->lines[i]);
 	if (strays->line_count == CATALOG_READER_SOURCE_STRAYS_TOLD)
 		(void)snprintf(text + used, sizeof text - used, ", ..."); /* it fits */
-	options->noted(options->noted_arg, &note);
+	catalog_reader_sink_note(options, "encoding", name, "bytes", "%s", text);
 }
 
 static void note_dates(const struct catalog_reader_options *options,
 		       const struct catalog_reader_dates *dates)
 {
-	char text[300];
-	const struct catalog_reader_note note = {.kind = "dates", .name = "", .text = text};
-
-	if (options->noted == NULL || dates->unclear == 0)
+	if (dates->unclear == 0)
 		return;
-	snprintf(text, sizeof text,
-		 "%" PRIu64 " date%s such as %s omitted because the order of day and month is "
-		 "ambiguous; write dates as YYYY-MM-DD",
-		 dates->unclear, dates->unclear == 1 ? "" : "s", dates->example);
-	options->noted(options->noted_arg, &note);
+	catalog_reader_sink_note(options, "dates", "", NULL,
+				 "%" PRIu64
+				 " date%s such as %s omitted because the order of day and month is "
+				 "ambiguous; write dates as YYYY-MM-DD",
+				 dates->unclear, dates->unclear == 1 ? "" : "s", dates->example);
 }
 
 static void note_passed_over(const struct catalog_reader_options *options, uint64_t count)
 {
-	struct catalog_reader_note note = {.kind = "rows", .name = "", .code = "type"};
 	bool is_one = count == 1;
-	char text[160];
 
-	if (count == 0 || options->noted == NULL)
+	if (count == 0)
 		return;
-	snprintf(text, sizeof text,
-		 "%" PRIu64 " record%s something other than a dataset (such as a paper or a map) "
-		 "and %s skipped",
-		 count, is_one ? " describes" : "s describe", is_one ? "was" : "were");
-	note.text = text;
-	options->noted(options->noted_arg, &note);
+	catalog_reader_sink_note(
+		options, "rows", "", "type",
+		"%" PRIu64 " record%s something other than a dataset (such as a paper or a map) "
+		"and %s skipped",
+		count, is_one ? " describes" : "s describe", is_one ? "was" : "were");
 }
 
 static void note_hosts(const struct catalog_reader_options *options,
 		       const struct catalog_reader_hosts *hosts)
 {
-	char text[300];
-	const struct catalog_reader_note note = {.kind = "links", .name = "", .text = text};
-
-	if (options->noted == NULL || hosts->left_out == 0 || hosts->is_told)
+	if (hosts->left_out == 0 || hosts->is_told)
 		return;
-	snprintf(text, sizeof text,
-		 "%" PRIu64 " relative link%s such as %s omitted; use --base URL to set the "
-		 "location of the portal or the files",
-		 hosts->left_out, hosts->left_out == 1 ? "" : "s", hosts->example);
-	options->noted(options->noted_arg, &note);
+	catalog_reader_sink_note(options, "links", "", NULL,
+				 "%" PRIu64
+				 " relative link%s such as %s omitted; use --base URL to set the "
+				 "location of the portal or the files",
+				 hosts->left_out, hosts->left_out == 1 ? "" : "s", hosts->example);
 }
 
 /* Whether dates stand in columns, which show how they are meant, or are as we write them. */
@@ -264,7 +242,9 @@ static int settle(struct catalog_reader_source *source,
 	if (r == 0 && (*format != CATALOG_READER_WORKBOOK || !is_binary))
 		describe_encoding(options, &source->encoding);
 	if (r == 0 && source->encoding.is_guessed)
-		note_encoding(options, source->encoding.name);
+		catalog_reader_sink_note(options, "encoding", source->encoding.name, NULL,
+					 "the file is not UTF-8 and was read in this encoding; use "
+					 "--encoding NAME to select another encoding");
 	if (r == 0 && *format == CATALOG_READER_AUTO && options->mapping == NULL)
 		r = catalog_reader_detect_format(source, options, format, ret_error);
 	*ret_syntax = *format;
@@ -349,7 +329,7 @@ static int read_source(struct catalog_reader_source *source,
 	struct catalog_reader_options settled = *options;
 	char language[CATALOG_READER_LANGUAGE_BYTES] = "und";
 	struct catalog_reader_yaml_keys keys = {.options = options, .each = each, .arg = arg};
-	struct catalog_reader_sink sink;
+	struct catalog_reader_sink sink = {.files = options->files};
 	enum catalog_reader_format syntax = CATALOG_READER_AUTO;
 	int r;
 
@@ -358,7 +338,9 @@ static int read_source(struct catalog_reader_source *source,
 		return r;
 	settled.default_language = language;
 	r = settle(source, options, language, &settled.format, &syntax, ret_error);
-	if (r != 0)
+	if (r == 0 && each == NULL && strcmp(name_format(&settled, syntax), "odcs") == 0)
+		return read_mapped(source, &settled, &sink, ret_error);
+	if (r != 0 || each == NULL)
 		return r;
 	source->progress = options->progress;
 	source->progress_arg = options->progress_arg;
@@ -417,7 +399,7 @@ int catalog_reader_read(const char *path, const struct catalog_reader_options *o
 {
 	struct catalog_reader_source source;
 	const char *name = options->name != NULL ? options->name : path;
-	int r = options->files == NULL ? 0 : catalog_reader_files_begin(options->files, name);
+	int r = options->files && each ? catalog_reader_files_begin(options->files, name) : 0;
 
 	if (r == 0)
 		r = catalog_reader_source_open(path, options->temporary_dir, &source);

@@ -12,7 +12,7 @@
  * as its format (records before the place were delivered), -EINVAL and *ret_error if
  * default_language is no language or the mapping is invalid,
  * -ENOENT etc. and *ret_error from the file system, -ENOMEM, or
- * what each returned. */
+ * what each returned.  If each is NULL, only add the file's data contracts to options->files. */
 int catalog_reader_read(const char *path, const struct catalog_reader_options *options,
 			catalog_reader_each each, void *arg,
 			struct catalog_reader_error *ret_error);

@@ -14,6 +14,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "catalog/reader/core/sink.h"
 
 #define DIGITS     "0123456789"
 #define NUMBER_MAX 15 /* digits that a double holds exactly */
@@ -24,9 +25,10 @@
 #define DEPTH_MAX       200
 #define VALUE_BYTES_MAX ((size_t)64 << 20)
 
-/* Aliases and merges may copy EXPANSION_MAX times the file, and two records.  Anchors beyond their
- * limits are an error only if they are used. */
+/* Aliases and merges may copy EXPANSION_MAX times the file, and EXPANSION_BYTES.  Anchors beyond
+ * their limits are an error only if they are used. */
 #define EXPANSION_MAX     200
+#define EXPANSION_BYTES   ((uint64_t)512 << 10)
 #define ANCHORS_MAX       20000 /* in a document */
 #define ANCHORS_BYTES_MAX ((size_t)64 << 20)
 #define MERGE_KEY         "<<"
@@ -58,9 +60,12 @@ struct writing {
 	uint64_t copied_bytes;
 	size_t last_line; /* on which a value ended */
 	size_t depth;
-	size_t line; /* of the JSON, from 0 */
-	size_t documents;
-	off_t end; /* of the last complete document in the JSON */
+	size_t line;               /* of the JSON, from 0 */
+	size_t documents;          /* that are complete and not empty */
+	bool is_empty;             /* the current document */
+	bool is_stream;            /* the file has records only, and no front matter */
+	char front_key[KEY_BYTES]; /* the first key of the first document */
+	off_t end;                 /* of the last complete document in the JSON */
 };
 
 /* --- the file ---------------------------------------------------------------------------- */
@@ -160,8 +165,8 @@ static int fail_expansion(struct writing *writing)
 static int count_copy(struct writing *writing, size_t len)
 {
 	writing->copied_bytes += len;
-	return writing->copied_bytes > EXPANSION_MAX * writing->source->total_bytes +
-					       2 * (uint64_t)CATALOG_READER_RECORD_BYTES_MAX
+	return writing->copied_bytes >
+			       EXPANSION_MAX * writing->source->total_bytes + EXPANSION_BYTES
 		       ? fail_expansion(writing)
 		       : 0;
 }
@@ -455,6 +460,7 @@ static int put_event(struct writing *writing, const yaml_event_t *event)
 	case YAML_MAPPING_END_EVENT: return close_bracket(writing, "}");
 	case YAML_ALIAS_EVENT: return put_alias(writing, event);
 	case YAML_DOCUMENT_START_EVENT:
+		writing->is_stream |= event->data.document_start.implicit != 0;
 		catalog_value_free(writing->anchors);
 		writing->anchors = catalog_value_new_map();
 		writing->anchor_bytes = 0;
@@ -473,24 +479,32 @@ static int put_event(struct writing *writing, const yaml_event_t *event)
 
 /* --- documents --------------------------------------------------------------------------- */
 
-/* Whether the first document was front matter, followed by invalid YAML or a bare scalar. */
+static void classify(struct writing *writing, const char *scalar)
+{
+	bool is_key = writing->depth == 1 && writing->around[1] == KEY;
+
+	writing->is_empty = writing->depth == 0 && scalar[0] == '\0';
+	writing->is_stream |= is_key && (strcmp(scalar, "apiVersion") == 0 ||
+					 strcmp(scalar, writing->front_key) == 0);
+	if (is_key && writing->documents == 0 && writing->front_key[0] == '\0')
+		snprintf(writing->front_key, KEY_BYTES, "%s", scalar);
+}
+
+/* Whether the first document was front matter, followed by invalid YAML or a bare scalar.  Front
+ * matter is a map after "---".  It is no data contract, and the text does not repeat its first key.
+ */
 static bool is_page(const struct writing *writing, const yaml_event_t *event)
 {
-	return writing->documents == 1 &&
+	return writing->documents == 1 && !writing->is_stream && writing->front_key[0] != '\0' &&
 	       (event == NULL || (event->type == YAML_SCALAR_EVENT && writing->depth == 0));
 }
 
 /* Discard the output after the front matter, and report that. */
 static int end_page(struct writing *writing, const struct catalog_reader_options *options)
 {
-	const struct catalog_reader_note note = {
-		.kind = "rows",
-		.name = "",
-		.text = "only the front matter at the top of the page was read; the text below it "
-			"was ignored"};
-
-	if (options->noted != NULL)
-		options->noted(options->noted_arg, &note);
+	catalog_reader_sink_note(options, "rows", "", NULL,
+				 "only the front matter at the top of the page was read; the text "
+				 "below it was ignored");
 	return fflush(writing->json) == 0 && ftruncate(fileno(writing->json), writing->end) == 0 &&
 			       fseeko(writing->json, writing->end, SEEK_SET) == 0
 		       ? 0
@@ -511,7 +525,11 @@ static int convert(struct writing *writing, const struct catalog_reader_options 
 				       : fail_parser(writing);
 		writing->unread = 0;
 		has_ended = event.type == YAML_STREAM_END_EVENT;
-		if (is_page(writing, &event)) {
+		if (event.type == YAML_SCALAR_EVENT)
+			classify(writing, (const char *)event.data.scalar.value);
+		if (writing->is_empty) {
+			writing->is_empty = event.type != YAML_DOCUMENT_END_EVENT;
+		} else if (is_page(writing, &event)) {
 			r = end_page(writing, options);
 			has_ended = true;
 		} else {
@@ -566,20 +584,20 @@ int catalog_reader_yaml_report(void *arg, const struct catalog_reader_record *re
 {
 	struct catalog_reader_yaml_keys *keys = arg;
 	const struct catalog_value *extra = catalog_value_get(record->listing, "extra");
-	struct catalog_reader_note note = {
-		.kind = "column", .text = "key not recognised and kept under its own name"};
+	const char *name;
 
 	if (keys->reported == NULL && (keys->reported = catalog_value_new_map()) == NULL)
 		return -ENOMEM;
 	for (size_t i = 0;
 	     i < catalog_value_count(extra) && catalog_value_count(keys->reported) < REPORTED_MAX;
 	     i++) {
-		(void)catalog_value_at(extra, i, &note.name); /* only for the name */
-		if (catalog_value_get(keys->reported, note.name) != NULL)
+		(void)catalog_value_at(extra, i, &name); /* only for the name */
+		if (catalog_value_get(keys->reported, name) != NULL)
 			continue;
-		if (catalog_value_set(keys->reported, note.name, catalog_value_new_null()) != 0)
+		if (catalog_value_set(keys->reported, name, catalog_value_new_null()) != 0)
 			return -ENOMEM;
-		keys->options->noted(keys->options->noted_arg, &note);
+		catalog_reader_sink_note(keys->options, "column", name, NULL,
+					 "key not recognised and kept under its own name");
 	}
 	return keys->each(keys->arg, record);
 }

@@ -12,6 +12,7 @@
 
 #include <sodium.h>
 
+#include "catalog/base/quote.h"
 #include "node/file.h"
 #include "node/home/datadir.h"
 #include "node/home/group.h"
@@ -114,9 +115,10 @@ int node_secretfile_check(int fd, const char *path, enum node_secretfile_use use
 	if ((st.st_mode & 077) != 0)
 		return node_error_set(ret_error, -EPERM,
 				      "%s: permissions %04o allow other users to access this "
-				      "secret; run \"chmod 600 '%s'\"; if the key may have been "
+				      "secret; run \"chmod 600 %s\"; if the key may have been "
 				      "exposed, ask the council to replace it",
-				      path, (unsigned)(st.st_mode & 07777), path);
+				      path, (unsigned)(st.st_mode & 07777),
+				      catalog_quote_word((char[CATALOG_QUOTE_WORD_BYTES]){0}, "%s", path));
 	if (st.st_uid != geteuid() && !(use == NODE_SECRETFILE_TO_KEEP && geteuid() == 0))
 		return refuse_owner(path, st.st_uid, ret_error);
 	return 0;

@@ -15,7 +15,8 @@
 enum node_reader_read_role {
 	NODE_READER_READ_FILE, /* of the run that node_reader_read_begin() began */
 	NODE_READER_READ_PAGE, /* the same, but the harvester judges whether its list is complete */
-	NODE_READER_READ_BODY, /* of an HTTP request; it stands alone, and may be JSON lines */
+	NODE_READER_READ_AHEAD, /* a later file of the run; only its data contracts are compared */
+	NODE_READER_READ_BODY,  /* of an HTTP request; it stands alone, and may be JSON lines */
 };
 
 #define NODE_READER_READ_FACTS_MAX     20000 /* of a file; further ones are dropped */

@@ -120,11 +120,15 @@ static void merge_column(struct catalog_value *column, const struct catalog_valu
 	static const char *const flags[] = {"withholds",   "may_withdraw", "release",
 					    "more_values", "groups_files", "groups_datasets"};
 	const struct catalog_value *added = catalog_value_get(more, "values");
+	const char *name = catalog_value_get_text(column, "name");
 	struct catalog_value *values = catalog_value_take(column, "values");
 
 	for (size_t i = 0; i < sizeof flags / sizeof *flags; i++)
 		if (catalog_value_get_bool(more, flags[i]))
 			catalog_map_put(error, column, flags[i], catalog_value_new_bool(true));
+	if (catalog_value_get(column, "grant") != NULL &&
+	    strcasecmp(name, catalog_value_get_text(more, "name")) != 0)
+		catalog_map_put(error, column, "shared", catalog_value_new_bool(true));
 	for (size_t i = 0; i < catalog_value_count(added); i++) {
 		const struct catalog_value *value = catalog_value_at(added, i, NULL);
 		struct catalog_value *same = find_same(values, value, "value", "verdict");

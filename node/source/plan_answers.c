@@ -90,6 +90,13 @@ void node_plan_answers_columns(struct node_planner *p)
 
 		if (target == NULL || target[0] == '\0')
 			continue;
+		/* Publishing one element of a contract must not publish another with its key. */
+		if (catalog_value_get_bool(column->described, "shared") &&
+		    strncmp(target, "extra", strlen("extra")) == 0) {
+			const char *stored = node_layout_target(p->in->stored, key);
+
+			target = stored != NULL ? stored : "omit";
+		}
 		column->answer = target;
 		/* Nobody has seen its values, so it goes on holding the rows that it marks. */
 		if (!p->is_first && !p->in->is_reviewed && node_plan_is_unlisted(column) &&

@@ -46,6 +46,9 @@ UNIT_TESTS += %D%/ledger/charter/test_join
 UNIT_TESTS += %D%/base/test_array
 %C%_base_test_array_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/base/test_quote
+%C%_base_test_quote_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/base/test_buffer
 %C%_base_test_buffer_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

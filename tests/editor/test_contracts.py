@@ -67,7 +67,7 @@ def contract(name: str) -> str:
 def names(site: Site, name: str) -> list[str]:
     listing = next(listing for key, listing in listings(site).items() if key.endswith(name))
     assert "SECRET" not in json.dumps(listing), listing
-    return [f"{table['name']}.{column['name']}" for table in listing["extra"].get("tables", [])
+    return [f"{table['name']}.{column['name']}" for table in listing.get("extra", {}).get("tables", [])
             for column in table["columns"]]
 
 
@@ -225,7 +225,35 @@ def test_many_columns(site: Site, amina: Browser) -> None:
         assert len(names(site, name)) == published
     assert run(site, wide("panel", 5000)).returncode == 0 and len(names(site, "panel")) == 5000
     result = run(site, wide("cohort", 5000), "--source", "cohort", "--accept-layout")
+    assert "the layout is full" in " ".join(result.stdout.split()), result
     assert "limited to 1000 columns. The other 4001" in result.stdout and len(names(site, "cohort")) == 999, result
+
+
+def test_versions_in_several_files(site: Site) -> None:
+    paths = []
+    for version, status in (("1.9", "active"), ("1.10", "active"), ("2", "deprecated"), ("3", "draft")):
+        paths.append(site.work / f"tugs-{version}.yaml")
+        paths[-1].write_text(wide("tugs", 1).replace("1.0.0", version).replace("active", status))
+    for order in (paths, paths[::-1]):
+        result = site.fedcat("publish", *order, "--source", "tugs", "--accept-layout", "--withdraw-missing")
+        assert "tugs 1.9" in result.stdout and "no records" not in result.stdout + result.stderr, result
+        assert [value["version"] for key, value in listings(site).items() if key.endswith("tugs")] == ["1.10"]
+
+
+def test_similar_names(site: Site, amina: Browser) -> None:
+    def text(name: str) -> str:
+        return wide(name, 1) + f"- name: {name}_q0\n  properties: [{{name: code}}]\n"
+
+    assert run(site, text("skiffs"), "--map", "skiffs_q0=omit", "--map", "skiffs.q0=extra").returncode == 0
+    assert names(site, "skiffs") == ["skiffs.q0"]
+    page = tick(upload(amina, "dhows.yaml", text("dhows").encode()), {"dhows_q0": False})
+    publish(page)
+    assert names(site, "dhows") == []
+
+    # A layout has one choice for both names.  Neither publishes the other, and both are reported.
+    for options in (("junks_q0=omit", "--map", "junks.q0=extra@secret"), ("junks.q0=extra",)):
+        result = run(site, text("junks"), "--source", "junks", "--accept-layout", "--map", *options)
+        assert names(site, "junks") == [] and "shares its choice" in " ".join(result.stdout.split()), result
 
 
 def main() -> None:

@@ -14,6 +14,7 @@
 
 #include <unicode/uchar.h>
 
+#include "catalog/base/quote.h"
 #include "catalog/base/utf8.h"
 
 #define REPLACEMENT   "\xef\xbf\xbd" /* U+FFFD */
@@ -282,21 +283,11 @@ void tools_terminal_say(const struct tools_terminal *terminal, const char *forma
 
 void tools_terminal_argument(const struct tools_terminal *terminal, const char *text)
 {
-	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				    "0123456789._/:+-";
-	const char *quote = text[0] != '\0' && text[strspn(text, plain)] == '\0' ? "" : "'";
+	struct catalog_buffer word = {0};
 
-	(void)fputs(quote, terminal->file);
-	for (;;) {
-		size_t len = strcspn(text, "'");
-
-		put(terminal, TOOLS_TERMINAL_PLAIN, text, text + len, "");
-		if (text[len] == '\0')
-			break;
-		(void)fputs("'\\''", terminal->file);
-		text += len + 1;
-	}
-	(void)fputs(quote, terminal->file);
+	if (catalog_quote_shell(text, &word) == 0)
+		put(terminal, TOOLS_TERMINAL_PLAIN, (char *)word.bytes, (char *)word.bytes + word.len, "");
+	catalog_buffer_close(&word);
 }
 
 void tools_terminal_unmark(char *text)

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/quote.h"
 #include "tools/harvest/entry_point.h"
 #include "tools/harvest/inspect.h"
 
@@ -179,8 +180,10 @@ static int advise(struct tools_response *ask, const struct tools_scope *scope,
 		(void)node_error_set(
 			error, code,
 			"%.150s is only part of a portal, and no catalogue of that part was found; "
-			"to publish the whole portal, give '%.220s'; for a part, %s%s",
-			scope->url, (const char *)found.bytes,
+			"to publish the whole portal, give %s; for a part, %s%s",
+			scope->url,
+			catalog_quote_word((char[CATALOG_QUOTE_WORD_BYTES]){0}, "%s",
+					   (const char *)found.bytes),
 			filters[kind] != NULL ? "append a filter such as "
 					      : "give the URL of a filtered export",
 			filters[kind] != NULL ? filters[kind] : "");

@@ -270,6 +270,12 @@ int tools_catalogue_read(struct tools_request *request)
 	else
 		options.files = request->files;
 	options.compiled = &request->compiled;
+	if (role == NODE_READER_READ_AHEAD) { /* reading the file reports its errors */
+		(void)catalog_reader_read("-", &options, NULL, NULL,
+					  &(struct catalog_reader_error){0});
+		free(maps);
+		return 0;
+	}
 	options.noted = send_note;
 	options.progress = (wants & NODE_READER_READ_WANTS_PROGRESS) != 0 ? send_progress : NULL;
 	options.described = (wants & NODE_READER_READ_WANTS_FACTS) != 0 ? send_fact : NULL;

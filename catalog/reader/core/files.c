@@ -51,6 +51,7 @@ struct catalog_reader_files {
 	struct part parts[PARTS];
 	struct file *files;
 	size_t file_count;
+	struct catalog_value *contracts;
 };
 
 int catalog_reader_files_new(struct catalog_reader_files **ret_files)
@@ -73,6 +74,7 @@ void catalog_reader_files_free(struct catalog_reader_files *files)
 	}
 	for (size_t i = 0; i < PARTS; i++)
 		free(files->parts[i].seen);
+	catalog_value_free(files->contracts);
 	free(files->files);
 	free(files);
 }
@@ -204,6 +206,13 @@ bool catalog_reader_files_has(const struct catalog_reader_files *files, const ch
 	const struct part *part = &files->parts[part_of(hash)];
 
 	return part->room > 0 && slot_of(part, hash)->place != 0;
+}
+
+struct catalog_value *catalog_reader_files_contracts(struct catalog_reader_files *files)
+{
+	if (files->contracts == NULL)
+		files->contracts = catalog_value_new_map();
+	return files->contracts;
 }
 
 /* --- pages ------------------------------------------------------------------------------------ */

@@ -11,7 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 
 struct catalog_reader_files;
 
@@ -39,6 +39,9 @@ int catalog_reader_files_take(struct catalog_reader_files *files, const char *id
 
 /* Test whether a listing has claimed id. */
 bool catalog_reader_files_has(const struct catalog_reader_files *files, const char *id);
+
+/* The map of catalog_reader_schema_add(), borrowed; NULL when out of memory. */
+struct catalog_value *catalog_reader_files_contracts(struct catalog_reader_files *files);
 
 /* Count a record of the current file, valid or not; or store the total that the file announces
  * across all pages. */

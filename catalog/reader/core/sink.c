@@ -6,6 +6,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <inttypes.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,6 +25,19 @@
 void catalog_reader_sink_init(struct catalog_reader_sink *sink, catalog_reader_each each, void *arg)
 {
 	*sink = (struct catalog_reader_sink){.each = each, .arg = arg};
+}
+
+void catalog_reader_sink_note(const struct catalog_reader_options *options, const char *kind,
+			      const char *name, const char *code, const char *format, ...)
+{
+	char text[1000];
+	va_list arguments;
+
+	va_start(arguments, format);
+	(void)vsnprintf(text, sizeof text, format, arguments); /* no note is longer */
+	va_end(arguments);
+	if (options->noted != NULL)
+		options->noted(options->noted_arg, &(struct catalog_reader_note){kind, name, text, code});
 }
 
 static void note(const struct catalog_reader_sink *sink, const char *name, const char *text)
@@ -109,7 +123,7 @@ static int tell(struct catalog_reader_sink *sink, const struct catalog_reader_pl
 	record->place = text;
 	record->is_row = place->is_row;
 	sink->rest.totals[CATALOG_ACCOUNT_FILES] += record->files;
-	return sink->each(sink->arg, record);
+	return sink->each != NULL ? sink->each(sink->arg, record) : 0;
 }
 
 /* "MEMBER ID", which no listing is called: how it is kept that a member's listing has an id. */

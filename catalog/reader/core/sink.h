@@ -85,6 +85,11 @@ int catalog_reader_sink_pass_over(struct catalog_reader_sink *sink);
 void catalog_reader_sink_omit_files(struct catalog_reader_sink *sink, const char *name,
 				    uint64_t count);
 
+/* Pass a note to options->noted, if that is set.  Its text is formatted as by printf. */
+void catalog_reader_sink_note(const struct catalog_reader_options *options, const char *kind,
+			      const char *name, const char *code, const char *format, ...)
+	__attribute__((format(printf, 5, 6)));
+
 /* Tell of a record that could not even be read.  Returns 0 or what each returned. */
 int catalog_reader_sink_reject(struct catalog_reader_sink *sink,
 			       const struct catalog_reader_place *place, const char *found,

@@ -30,19 +30,21 @@ def classification:
   | values | tostring
   | select(. != "" and ascii_downcase != "public");
 
+def element_name: [word("name", "physicalName") | select(. != "")][:1][];
+def with_items: ., (member("items") | with_items);
+def contents: with_items | member("properties") | arrays[];
+
 # An element and all that it contains, in the shape that catalog/reader/json/schema.h describes.
 def elements($prefix; $depth; $inherited):
-  def with_items: ., (member("items") | with_items);
-  [word("name", "physicalName") | select(. != "")][:1][] as $name
+  element_name as $name
   | ([with_items | classification][0] // $inherited) as $class
   | {name: ($prefix + $name), depth: $depth, classification: $class,
      type: (if $depth == 0 then "" else type_name end),
      description: ([prose("description", "businessName") | select(. != "")][0] // "")},
-    (with_items | member("properties") | arrays[]
-     | elements(if $depth == 0 then "" else "\($prefix)\($name)." end; $depth + 1; $class));
+    (contents | elements(if $depth == 0 then "" else "\($prefix)\($name)." end; $depth + 1; $class));
 
 def fee:
-  select(word("priceAmount") != "")
+  select(word("priceAmount") | test("^(0+([.,]0*)?)?$") | not)
   | ([word("priceAmount", "priceCurrency")] | join_texts(" ")) as $amount
   | [$amount, word("priceUnit")] | join_texts(" / ");
 
@@ -66,6 +68,67 @@ def state:
     else {"@draft": true}
     end;
 
+# The rank orders the versions of a contract as text: by status, and then as Semantic Versioning
+# does, but with any number of parts.
+def rank:
+  def padded: gsub("(?<digits>[0-9]+)"; ("0" * 20 + .digits)[-20:]);
+  (word("version") | ascii_downcase | ltrimstr("v") | sub("[+].*"; "") | split("-")) as $parts
+  | ({active: "3", production: "3", deprecated: "2", retired: "1"}[word("status") | ascii_downcase] // "0")
+    + ($parts[0] // "" | sub("([.]0+)+$"; "") | padded)
+    + (if $parts[1] then " " + ($parts[1:] | join("-") | padded) else "!" end);
+
+# See catalog_reader_schema_add().  The space keeps an id apart from the keys of names.
+def outline:
+  def names($prefix): ($prefix + element_name) as $name | $name, (contents | names($name + "."));
+  select(word("apiVersion") | startswith("v3."))
+  | {id: " \(word("id"))", rank: rank, names: [member("schema") | arrays[] | names("")]};
+
+def names_terms: test("licen[cs]|(^|[^a-z])terms([^a-z]|$)|terms[^a-z]*(of|and)|conditions"; "i");
+def is_terms_link: (word("type") | names_terms) and (prose("url") | test("^https?://"; "i"));
+def terms_links: member("authoritativeDefinitions") | arrays[] | select(is_terms_link) | .url;
+
+# Notes name fields, and never show their values.
+def notes:
+  def filled: select(IN(null, "", [], {}) | not);
+  def unread: {name: ., text: "field not published, because fedcat does not read it"};
+  def misshapen: {name: ., text: "field not published, because it does not have the type or parts that the standard requires"};
+  def licence: {name: ., text: "field not published, although it may state a licence or terms; repeat them in description.limitations"};
+  # $known has the accepted types of each field that is read.
+  def check($path; $known):
+    objects | to_entries[] | select(.value | filled) | (.value | type) as $type
+    | ($path + .key) as $name
+    | if $known[.key] then select($known[.key] | contains($type) | not) | $name | misshapen
+      elif .key | names_terms then $name | licence
+      elif .key == "customProperties" then
+        ($name | unread), (.value | arrays[] | word("property") | select(names_terms) | "\($name).\(cut(60))" | licence)
+      elif .key == "authoritativeDefinitions" and IN($path; "", "description.") then
+        select(any(.value | items; is_terms_link | not)) | $name | unread
+      else $name | unread
+      end;
+  "string number" as $word
+  | def element($path):
+      if [element_name] == [] then "\($path)name" | misshapen
+      else
+        . as $element
+        | check($path; {name: $word, description: "string", logicalType: "string", properties: "array", items: "object", classification: "string number boolean array object"}
+                       + ({physicalName: "name", businessName: "description", physicalType: "logicalType"}
+                          | with_entries(select(.value as $first | $element | word($first) == "") | .value = $word))),
+          (select(prose("description") | utf8bytelength >= 2000)
+           | {name: element_name, text: "the text was too long and was truncated"}),
+          (member("items") | with_items | check("\($path)items."; {properties: "array", items: "object", classification: $word})),
+          (contents | element("schema.properties."))
+      end;
+    [check(""; {apiVersion: $word, kind: $word, id: $word, name: $word, version: $word, status: $word, tags: "array",
+                description: "object string", price: "object", schema: "array", classification: $word}
+               + if word("name") == "" then {dataProduct: $word} else {} end),
+     (member("description") | check("description."; {purpose: "string", usage: "string", limitations: "string"})),
+     (member("price") | objects | check("price."; {priceAmount: $word, priceCurrency: $word, priceUnit: $word}),
+        (select(length > 0 and word("priceAmount") == "") | "price" | misshapen)),
+     (member("tags") | arrays[] | iterables | "tags" | misshapen),
+     (member("schema") | arrays[] | element("schema."),
+        (select([contents | element_name] == []) | {name: element_name, text: "table not published, because it has no columns"}))]
+  | unique_by([.text, .name]);
+
 def record:
   {"@reject": rejection}
   // (
@@ -74,13 +137,15 @@ def record:
     | {identifier: word("id"),
        title: ($title // word("id")),
        accessLevel: "restricted",
-       "@untitled": ($title == null),
+       "@outline": {id: " \(word("id"))", rank: rank, "label": "\(word("id")) \(word("version"))"},
+       "@notes": (notes + [select($title == null)
+                           | {name: word("id"), text: "the contract has no name, so its id is the title; add a name"}]),
        "@schema": [member("schema") | arrays[] | elements(""; 0; "")]}
       + (word("status") | state)
       + ([(., $about) | classification] | if . == [] then {} else {"@classified": .[0]} end)
       + ({version: word("version"),
           description: ([($about | strings, prose("purpose", "usage"))] | join_texts("\n\n")),
-          rights: ($about | prose("limitations")),
+          rights: ([($about | prose("limitations")), ([($about, .) | terms_links] | unique[])] | join_texts("\n\n")),
           accessFee: ((member("price") | fee) // "")}
          | with_entries(select(.value != "")))
-      + ([member("tags") | arrays[] | strings] | if . == [] then {} else {keyword: .} end));
+      + ([member("tags") | arrays[] | scalar | strings] | if . == [] then {} else {keyword: .} end));

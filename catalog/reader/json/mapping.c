@@ -6,7 +6,6 @@
 #include "catalog/reader/json/mapping.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -28,14 +27,15 @@ struct catalog_reader_mapping {
 	bool is_built_in;
 	struct catalog_reader_filter *filter;
 	struct catalog_value *fields; /* NULL if it defines none */
-	bool has_record, has_records, has_next, has_total;
+	bool has_record, has_records, has_next, has_total, has_outline;
 	struct catalog_reader_terms terms;
 	struct catalog_reader_convert convert;
 	struct catalog_reader_error error; /* of the last call that failed */
 	/* While a source is read. */
 	const struct catalog_reader_options *options;
 	struct catalog_reader_sink *sink;
-	bool has_untitled_outer; /* an object outside any array did not become a dataset */
+	struct catalog_value *contracts; /* of the run, borrowed; NULL for other formats */
+	bool has_untitled_outer;         /* an object outside any array did not become a dataset */
 };
 
 /* Describe a value of the wrong kind that a function returned.  Returns -EBADMSG. */
@@ -111,6 +111,7 @@ static int inspect(struct catalog_reader_mapping *mapping)
 
 	mapping->has_record = catalog_reader_filter_has(mapping->filter, "record");
 	mapping->has_records = catalog_reader_filter_has(mapping->filter, "records");
+	mapping->has_outline = catalog_reader_filter_has(mapping->filter, "outline");
 	mapping->has_next = catalog_reader_filter_has(mapping->filter, "next");
 	mapping->has_total = catalog_reader_filter_has(mapping->filter, "total");
 	if (catalog_reader_filter_has(mapping->filter, "fields"))
@@ -207,9 +208,9 @@ void catalog_reader_mapping_free(struct catalog_reader_mapping *mapping)
  */
 static int take_marks(struct catalog_value *record, struct catalog_value *marks)
 {
-	static const char *const names[] = {"@open",     "@copy",   "@language",  "@versions",
-					    "@omitted",  "@draft",  "@deleted",   "@reject",
-					    "@untitled", "@schema", "@classified"};
+	static const char *const names[] = {"@open",    "@copy",   "@language",   "@versions",
+					    "@omitted", "@draft",  "@deleted",    "@reject",
+					    "@notes",   "@schema", "@classified", "@outline"};
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < COUNT(names); i++)
@@ -244,29 +245,46 @@ static int map_record(struct catalog_reader_mapping *mapping, struct catalog_val
 	return r;
 }
 
-/* Deliver a data contract.  The layout applies to its tables and columns. */
+/* Deliver a data contract, unless it is superseded.  The layout applies to its columns. */
 static int put_contract(struct catalog_reader_mapping *mapping, struct catalog_value *node,
 			const struct catalog_reader_place *place, const struct catalog_value *marks)
 {
 	const struct catalog_reader_options *options = mapping->options;
-	struct catalog_reader_note note = {.kind = "contract",
-					   .name = catalog_value_get_text(node, "identifier")};
-	int r = catalog_reader_schema_select(catalog_value_get(marks, "@schema"), options, node);
+	const struct catalog_value *notes = catalog_value_get(marks, "@notes");
+	const struct catalog_value *own = catalog_value_get(marks, "@outline");
+	const char *id = catalog_value_get_text(node, "identifier");
+	const char *highest =
+		catalog_value_get_text(mapping->contracts, catalog_value_get_text(own, "id"));
 	struct catalog_reader_place marked = *place;
+	int r;
 
+	if (strcmp(catalog_value_get_text(own, "rank"), highest) < 0) {
+		catalog_reader_sink_note(options, "contract", catalog_value_get_text(own, "label"),
+					 NULL, "version skipped, because another one has priority");
+		catalog_account_add(&mapping->sink->rest, CATALOG_ACCOUNT_RECORDS,
+				    CATALOG_ACCOUNT_MERGED, 1);
+		return 0;
+	}
+	r = catalog_reader_schema_select(catalog_value_get(marks, "@schema"), options,
+					 mapping->contracts, node);
 	marked.hold.value = catalog_value_text(catalog_value_get(marks, "@classified"));
 	if (catalog_value_get_bool(marks, "@draft") &&
 	    (options->leave_out & 1U << CATALOG_READER_DRAFT) != 0)
-		note.text = "the contract is held as a draft; check that no other contract has its "
-			    "id, and set its status to \"active\"";
+		catalog_reader_sink_note(
+			options, "contract", id, NULL,
+			"the contract is held as a draft; check that no other contract has its "
+			"id, and set its status to \"active\"");
 	else if (marked.hold.value != NULL &&
 		 (options->leave_out & 1U << CATALOG_READER_PRIVATE) != 0)
-		note.text = "the contract is held because of its classification; to publish its "
-			    "description, use --include private";
-	else if (catalog_value_get_bool(marks, "@untitled"))
-		note.text = "the contract has no name, so its id is the title; add a name";
-	if (note.text != NULL && options->noted != NULL)
-		options->noted(options->noted_arg, &note);
+		catalog_reader_sink_note(
+			options, "contract", id, NULL,
+			"the contract is held because of its classification; to publish its "
+			"description, use --include private");
+	for (size_t i = 0; i < catalog_value_count(notes); i++)
+		catalog_reader_sink_note(
+			options, "contract",
+			catalog_value_get_text(catalog_value_at(notes, i, NULL), "name"), NULL,
+			"%s", catalog_value_get_text(catalog_value_at(notes, i, NULL), "text"));
 	mapping->sink->is_in_table = catalog_reader_schema_fits(options);
 	if (r == 0)
 		r = catalog_reader_datajson_put(mapping->sink, &marked, options->default_language,
@@ -322,6 +340,36 @@ static int each_record(void *arg, struct catalog_value *record,
 
 	catalog_value_free(marks);
 	return r;
+}
+
+static int add_outline(void *arg, struct catalog_value *record,
+		       const struct catalog_reader_place *place)
+{
+	struct catalog_reader_mapping *mapping = arg;
+	struct catalog_value *outline = NULL;
+	int r = call(mapping, "outline", record, &outline);
+
+	(void)place;
+	if (r == 0)
+		r = catalog_reader_schema_add(mapping->contracts, outline);
+	catalog_value_free(outline);
+	return r == -EBADMSG ? 0 : r;
+}
+
+/* A contract's result depends on later ones, so a first pass adds their outlines to the run.  Only
+ * the second pass reports invalid input. */
+static int look_ahead(struct catalog_reader_mapping *mapping, struct catalog_reader_source *source)
+{
+	const struct catalog_reader_records records = {add_outline, NULL, mapping};
+	struct catalog_reader_sink unused = {0};
+	int r = mapping->sink->files == NULL ? catalog_reader_sink_total(mapping->sink, 0) : 0;
+
+	if (r != 0 ||
+	    (mapping->contracts = catalog_reader_files_contracts(mapping->sink->files)) == NULL)
+		return -ENOMEM;
+	r = catalog_reader_records_read(source, &unused, &records, &mapping->error);
+	catalog_reader_sink_close(&unused);
+	return r == -ENOMEM ? r : 0;
 }
 
 /* --- whole responses --------------------------------------------------------------------- */
@@ -467,32 +515,24 @@ static int read_whole(struct catalog_reader_mapping *mapping, struct catalog_rea
 
 static void note_links(const struct catalog_reader_options *options, uint64_t count)
 {
-	char text[160];
-	const struct catalog_reader_note note = {.kind = "links", .name = "", .text = text};
-
-	if (count == 0 || options->noted == NULL)
+	if (count == 0)
 		return;
-	(void)snprintf(text, sizeof text,
-		       "%" PRIu64 " relative link%s omitted; use --base URL to set the location of "
-		       "the portal or the files",
-		       count, count == 1 ? "" : "s");
-	options->noted(options->noted_arg, &note);
+	catalog_reader_sink_note(options, "links", "", NULL,
+				 "%llu relative link%s omitted; use --base URL to set the location "
+				 "of the portal or the files",
+				 (unsigned long long)count, count == 1 ? "" : "s");
 }
 
 /* A user's mapping that took a whole response for one record probably lacks `records`. */
 static void note_outer(const struct catalog_reader_mapping *mapping)
 {
-	const struct catalog_reader_options *options = mapping->options;
-	const struct catalog_reader_note note = {
-		.kind = "rows",
-		.name = "",
-		.text = "the whole file was read as one record; if it contains a list of records, "
-			"add the path of the list to the mapping, as in \"def records: "
-			".response.docs[];\""};
-
-	if (options->mapping != NULL && options->noted != NULL && mapping->has_untitled_outer &&
+	if (mapping->options->mapping != NULL && mapping->has_untitled_outer &&
 	    mapping->sink->count == 1)
-		options->noted(options->noted_arg, &note);
+		catalog_reader_sink_note(
+			mapping->options, "rows", "", NULL,
+			"the whole file was read as one record; if it contains a list of records, "
+			"add the path of the list to the mapping, as in \"def records: "
+			".response.docs[];\"");
 }
 
 int catalog_reader_mapping_read(struct catalog_reader_mapping *mapping,
@@ -509,6 +549,9 @@ int catalog_reader_mapping_read(struct catalog_reader_mapping *mapping,
 	mapping->has_untitled_outer = false;
 	mapping->convert = (struct catalog_reader_convert){.base_url = options->base_url,
 							   .today = options->today};
+	r = mapping->is_built_in && mapping->has_outline ? look_ahead(mapping, source) : 0;
+	if (r != 0 || sink->each == NULL)
+		return r;
 	r = mapping->has_records ? read_whole(mapping, source, ret_error)
 				 : catalog_reader_records_read(source, sink, &records, ret_error);
 	note_links(options, mapping->convert.links_without_host);

@@ -7,11 +7,13 @@
 #include "catalog/base/heading.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/quote.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/model/columns.h"
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/core/fact.h"
+#include "catalog/reader/core/sink.h"
 #include "catalog/reader/core/target.h"
 
 extern const struct catalog_wordlist catalog_list_signs_personal;
@@ -24,8 +26,8 @@ struct element {
 	char name[KEY_BYTES], key[KEY_BYTES]; /* as in options->maps */
 	char level[LEVEL_BYTES], grant[sizeof CATALOG_READER_TARGET_CLASSIFIED + KEY_BYTES];
 	char about[CATALOG_READER_FACT_ABOUT_BYTES];
-	const char *target; /* NULL if nobody has decided */
-	bool is_selected, is_in_omitted;
+	const char *target;                         /* NULL if nobody has decided */
+	bool is_selected, is_in_omitted, is_shared; /* its target is also that of another name */
 };
 
 bool catalog_reader_schema_fits(const struct catalog_reader_options *options)
@@ -39,7 +41,28 @@ bool catalog_reader_schema_fits(const struct catalog_reader_options *options)
 	return options->visibility_column == NULL;
 }
 
-/* A map from key to target.  The caller owns it; NULL when out of memory. */
+int catalog_reader_schema_add(struct catalog_value *run, const struct catalog_value *outline)
+{
+	const struct catalog_value *names = catalog_value_get(outline, "names");
+	const char *id = catalog_value_get_text(outline, "id"),
+		   *rank = catalog_value_get_text(outline, "rank");
+	char key[KEY_BYTES];
+	int r = 0;
+
+	if (strcmp(rank, catalog_value_get_text(run, id)) > 0)
+		catalog_map_put(&r, run, id, catalog_value_new_string(rank));
+	for (size_t i = 0; i < catalog_value_count(names); i++) {
+		const char *name = catalog_value_text(catalog_value_at(names, i, NULL)), *known;
+
+		catalog_heading_normalise(name, strlen(name), key);
+		known = catalog_value_text(catalog_value_get(run, key));
+		name = known == NULL || strcasecmp(known, name) == 0 ? name : "";
+		catalog_map_put(&r, run, key, catalog_value_new_string(name));
+	}
+	return r;
+}
+
+/* A map from key, and from exact name, to target.  The caller owns it; NULL when out of memory. */
 static struct catalog_value *index_targets(const struct catalog_reader_options *options)
 {
 	struct catalog_value *targets = catalog_value_new_map();
@@ -50,6 +73,8 @@ static struct catalog_value *index_targets(const struct catalog_reader_options *
 
 		if (equals == NULL)
 			continue;
+		(void)snprintf(key, sizeof key, "%.*s", (int)(equals - map), map);
+		catalog_map_named(&targets, key, catalog_value_new_string(equals + 1));
 		catalog_heading_normalise(map, (size_t)(equals - map), key);
 		catalog_map_named(&targets, key,
 				  equals[1] != '\0' ? catalog_value_new_string(equals + 1)
@@ -60,10 +85,11 @@ static struct catalog_value *index_targets(const struct catalog_reader_options *
 
 /* Returns 0, -ENOMEM. */
 static int element_init(struct element *element, const char *table,
-			const struct catalog_value *targets, bool is_closed)
+			const struct catalog_value *targets, const struct catalog_value *run,
+			bool is_closed)
 {
 	const char *level = catalog_value_get_text(element->value, "classification");
-	const char *name = catalog_value_get_text(element->value, "name"), *target;
+	const char *name = catalog_value_get_text(element->value, "name"), *target, *owner;
 	struct catalog_buffer path = {0};
 	char wanted[KEY_BYTES], given[KEY_BYTES] = "";
 
@@ -81,7 +107,16 @@ static int element_init(struct element *element, const char *table,
 	catalog_heading_normalise(element->level, strlen(element->level), wanted);
 	(void)snprintf(element->grant, sizeof element->grant, "%s%s", /* it fits */
 		       level[0] != '\0' ? CATALOG_READER_TARGET_CLASSIFIED : "extra", wanted);
-	target = element->target = catalog_value_text(catalog_value_get(targets, element->key));
+	target = catalog_value_text(catalog_value_get(targets, element->key));
+	owner = catalog_value_text(catalog_value_get(run, element->key));
+	element->is_shared = target != NULL && owner != NULL && owner[0] == '\0';
+	if (element->is_shared && catalog_value_get_text(targets, element->name)[0] != '\0') {
+		target = catalog_value_get_text(targets, element->name);
+		element->is_shared = false;
+	} else if (element->is_shared && !is_closed && strncmp(target, "extra", 5) == 0) {
+		target = NULL; /* only a confirmed layout publishes both */
+	}
+	element->target = target;
 	if (target != NULL && catalog_reader_target_is_classified(target)) {
 		target += strlen(CATALOG_READER_TARGET_CLASSIFIED);
 		catalog_heading_normalise(target, strlen(target), given);
@@ -131,21 +166,22 @@ static void describe(const struct element *element, const char *title,
 		options->described(options->described_arg, &fact);
 }
 
-/* Report an element that is omitted for its classification, and not by a decision. */
-static void note_classified(const struct element *element,
-			    const struct catalog_reader_options *options)
+/* Report an element whose result is not due to a decision about it. */
+static void note_element(const struct element *element,
+			 const struct catalog_reader_options *options)
 {
-	char text[3 * KEY_BYTES];
-	const struct catalog_reader_note note = {
-		.kind = "column", .name = element->name, .text = text};
+	char word[CATALOG_QUOTE_WORD_BYTES];
 
-	if (options->noted == NULL || element->level[0] == '\0' ||
-	    (element->target != NULL && catalog_one_of_words(element->target, "omit none")))
-		return;
-	(void)snprintf(text, sizeof text, /* it fits */
-		       "omitted because of its classification; to publish it, use --map '%s=%s'",
-		       element->name, element->grant);
-	options->noted(options->noted_arg, &note);
+	if (element->is_shared)
+		catalog_reader_sink_note(options, "column", element->name, NULL,
+					 "shares its choice with a name that differs only in "
+					 "punctuation; rename one to decide separately");
+	else if (!element->is_selected && element->level[0] != '\0' &&
+		 (element->target == NULL || !catalog_one_of_words(element->target, "omit none")))
+		catalog_reader_sink_note(
+			options, "column", element->name, NULL,
+			"omitted because of its classification; to publish it, use --map %s",
+			catalog_quote_word(word, "%s=%s", element->name, element->grant));
 }
 
 /* Move a table and its columns to the list, unless it has none. */
@@ -163,7 +199,7 @@ static void end_table(int *error, struct catalog_value *tables, struct catalog_v
 
 int catalog_reader_schema_select(const struct catalog_value *elements,
 				 const struct catalog_reader_options *options,
-				 struct catalog_value *dataset)
+				 const struct catalog_value *run, struct catalog_value *dataset)
 {
 	struct catalog_value *targets = index_targets(options), *tables = catalog_value_new_list();
 	struct catalog_value *table = NULL, *columns = NULL;
@@ -177,7 +213,7 @@ int catalog_reader_schema_select(const struct catalog_value *elements,
 		const char *name = catalog_value_get_text(element.value, "name");
 		const char *type = catalog_value_get_text(element.value, "type");
 
-		r = element_init(&element, depth > 0 ? table_name : "", targets,
+		r = element_init(&element, depth > 0 ? table_name : "", targets, run,
 				 options->is_closed);
 		table_name = depth > 0 ? table_name : name;
 		element.is_in_omitted = depth > omitted_depth;
@@ -185,12 +221,11 @@ int catalog_reader_schema_select(const struct catalog_value *elements,
 		if (element.is_in_omitted)
 			continue;
 		omitted_depth = element.is_selected ? UINT64_MAX : depth;
-		if (!element.is_selected) {
-			note_classified(&element, options);
-		} else if (depth > 0) {
+		note_element(&element, options);
+		if (element.is_selected && depth > 0) {
 			catalog_map_push(&r, columns,
 					 catalog_columns_new(name, type, element.about));
-		} else {
+		} else if (element.is_selected) {
 			end_table(&r, tables, &table, &columns);
 			table = catalog_columns_new(name, NULL, element.about);
 			columns = catalog_value_new_list();

@@ -11,10 +11,15 @@
 
 #include "catalog/reader/core/types.h"
 
+/* Add a contract's outline, {id, rank, names}, to a map for the whole run, in any order.  The map
+ * has the highest rank by id, and for each key its name, or "" if names share it.  Returns 0,
+ * -ENOMEM. */
+int catalog_reader_schema_add(struct catalog_value *run, const struct catalog_value *outline);
+
 /* Describe all elements, and add the selected ones to a data.json dataset.  Returns 0, -ENOMEM. */
 int catalog_reader_schema_select(const struct catalog_value *elements,
 				 const struct catalog_reader_options *options,
-				 struct catalog_value *dataset);
+				 const struct catalog_value *run, struct catalog_value *dataset);
 
 /* Whether a layout that withholds something was made for contracts, and not for a table. */
 bool catalog_reader_schema_fits(const struct catalog_reader_options *options);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/quote.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/put.h"
@@ -252,23 +253,16 @@ catalog_reader_evidence_lacks(const struct catalog_reader_columns *columns)
 void catalog_reader_evidence_explain(const struct catalog_reader_column *title,
 				     struct catalog_reader_error *ret_error)
 {
-	char heading[HEADING_BYTES + 1] = "COLUMN";
-	size_t len = strlen(title->name);
+	bool fits = strlen(title->name) <= HEADING_BYTES;
+	const char *name = strpbrk(title->name, "\t\r\n") == NULL ? title->name : title->key;
+	char word[CATALOG_QUOTE_WORD_BYTES];
 
-	/* --map ignores spaces and punctuation, so nothing needs escaping for the shell. */
-	for (size_t i = 0; len <= HEADING_BYTES && i <= len; i++) {
-		unsigned char byte = (unsigned char)title->name[i];
-
-		heading[i] = title->name[i];
-		if (byte == '\'' || (i < len && byte < ' '))
-			heading[i] = ' ';
-	}
 	(void)snprintf(
 		ret_error->text, sizeof ret_error->text,
 		"the table may contain data rather than a list of datasets: %s; if each row is a "
-		"dataset, add --map '%s=title'",
+		"dataset, add --map %s",
 		is_numeric(title)
 			? "its titles are numbers"
 			: "too few of its columns describe datasets (description, link, licence)",
-		heading);
+		catalog_quote_word(word, "%s=title", fits ? name : "COLUMN"));
 }

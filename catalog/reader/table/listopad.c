@@ -1,8 +1,8 @@
 #include "catalog/reader/table/listopad.h"
 
-#include <stdio.h>
 #include <string.h>
 
+#include "catalog/reader/core/sink.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/reader/table/header/names.h"
 
@@ -44,15 +44,11 @@ void catalog_reader_listopad_note(const struct catalog_reader_columns *columns,
 				  const struct catalog_reader_column *column,
 				  const struct catalog_reader_options *options)
 {
-	struct catalog_reader_note note = {.kind = "dates", .name = column->name};
-	char text[200];
-
 	if (column->listopads == 0 || catalog_reader_listopad_month(columns) != NULL)
 		return;
-	snprintf(text, sizeof text,
-		 "%zu date%s with the month \"listopad\" omitted because it means October in "
-		 "Croatian but November in Polish and Czech; write dates as YYYY-MM-DD",
-		 column->listopads, column->listopads == 1 ? "" : "s");
-	note.text = text;
-	options->noted(options->noted_arg, &note);
+	catalog_reader_sink_note(
+		options, "dates", column->name, NULL,
+		"%zu date%s with the month \"listopad\" omitted because it means October in "
+		"Croatian but November in Polish and Czech; write dates as YYYY-MM-DD",
+		column->listopads, column->listopads == 1 ? "" : "s");
 }

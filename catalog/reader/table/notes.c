@@ -3,7 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/quote.h"
 #include "catalog/format/build/hidden.h"
+#include "catalog/reader/core/sink.h"
 #include "catalog/reader/table/listopad.h"
 #include "catalog/reader/table/order.h"
 
@@ -11,9 +13,7 @@ static void tell(const struct catalog_reader_column *column,
 		 const struct catalog_reader_options *options, const char *kind, const char *code,
 		 const char *text)
 {
-	const struct catalog_reader_note note = {kind, column->name, text, code};
-
-	options->noted(options->noted_arg, &note);
+	catalog_reader_sink_note(options, kind, column->name, code, "%s", text);
 }
 
 /* Report a release column that leaves rows undecided.  Returns whether it is one. */
@@ -47,8 +47,9 @@ static bool tell_unclear_release(const struct catalog_reader_column *column,
 static void tell_undecided(const struct catalog_reader_column *column,
 			   const struct catalog_reader_options *options)
 {
-	char text[3 * CATALOG_READER_COLUMNS_NAME_BYTES + 100];
-	const char *name = strpbrk(column->name, "'\r\n") == NULL ? column->name : column->key;
+	char text[2 * CATALOG_QUOTE_WORD_BYTES + 200];
+	char decides[CATALOG_QUOTE_WORD_BYTES], ignored[CATALOG_QUOTE_WORD_BYTES];
+	const char *name = strpbrk(column->name, "\r\n") == NULL ? column->name : column->key;
 	bool has_marks =
 		column->has_mark && !column->has_other_than_mark && !column->is_release_likely;
 
@@ -58,9 +59,10 @@ static void tell_undecided(const struct catalog_reader_column *column,
 		return;
 	(void)snprintf(text, sizeof text,
 		       "new and changed rows that this column may mark as not public are held; use "
-		       "--map '%s=visibility' to let it withdraw listings, or --map '%s=none' to "
+		       "--map %s to let it withdraw listings, or --map %s to "
 		       "ignore it and publish these rows",
-		       name, name);
+		       catalog_quote_word(decides, "%s=visibility", name),
+		       catalog_quote_word(ignored, "%s=none", name));
 	tell(column, options, "column", "doubtful", text);
 }
 

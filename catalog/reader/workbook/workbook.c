@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/quote.h"
 #include "catalog/reader/core/fact.h"
 #include "catalog/reader/core/format.h"
 #include "catalog/reader/table/describe.h"
@@ -108,10 +109,7 @@ static void close_workbook(struct opened *opened)
 static void note(const struct opened *opened, const char *kind, const char *code, const char *name,
 		 const char *text)
 {
-	const struct catalog_reader_note one = {kind, name, text, code};
-
-	if (opened->options->noted != NULL)
-		opened->options->noted(opened->options->noted_arg, &one);
+	catalog_reader_sink_note(opened->options, kind, name, code, "%s", text);
 }
 
 static void note_gaps(const struct opened *opened, const char *name)
@@ -469,7 +467,7 @@ static int read_named(struct opened *opened, struct catalog_reader_error *ret_er
 static int fail_sheets(const struct opened *opened, struct catalog_reader_error *ret_error)
 {
 	const struct catalog_reader_workbook *workbook = &opened->workbook;
-	char names[130];
+	char names[130], word[CATALOG_QUOTE_WORD_BYTES];
 
 	for (size_t i = 0; i < workbook->tab_count; i++) {
 		const struct catalog_reader_workbook_tab *tab = &workbook->tabs[i];
@@ -478,8 +476,8 @@ static int fail_sheets(const struct opened *opened, struct catalog_reader_error 
 			continue;
 		snprintf(ret_error->text, sizeof ret_error->text,
 			 "the name of the sheet \"%.60s\" suggests that it is not public; to "
-			 "publish it, use --sheet '%.60s'",
-			 tab->name, tab->name);
+			 "publish it, use --sheet %s",
+			 tab->name, catalog_quote_word(word, "%s", tab->name));
 		return -EBADMSG;
 	}
 	write_names(workbook, names, sizeof names);

@@ -119,6 +119,8 @@ static void test_bad_aliases_are_refused(void **state)
 		snprintf(text + strlen(text), sizeof text - strlen(text),
 			 "a%d: &a%d [*a%d, *a%d, *a%d]\n", i, i, i - 1, i - 1, i - 1);
 	assert_refused(text, "too much");
+	*strstr(text, "a11:") = '\0'; /* about 1 MiB */
+	assert_refused(text, "too much");
 	assert_refused("title: &a x\nloop: &a [*a]\n", "line 2: the YAML alias");
 	assert_refused("title: &a x\n---\ntitle: *a\nb: c\n", "line 3: the YAML alias");
 	assert_refused("title: &a x\nb: {<<: *a}\n", "needs a map");
@@ -126,6 +128,70 @@ static void test_bad_aliases_are_refused(void **state)
 	assert_refused("title: x\na: &a [b]\n*a : c\n", "must be a string");
 }
 
+#define CONTRACT(id, version, status)                                                              \
+	"apiVersion: v3.1.0\nkind: DataContract\nid: " id "\nname: Boats\nversion: " version       \
+	"\nstatus: " status "\n"
+
+static void test_a_syntax_error_is_not_the_text_of_a_page(void **state)
+{
+	(void)state;
+	assert_refused("title: A\n---\n\tid: b\n", "invalid YAML");
+	assert_refused("---\ntitle: A\nid: a\n---\ntitle: B: C\n", "line 5: invalid YAML");
+	assert_refused("---\n- title: A\n---\n- title: 'B\n", "invalid YAML");
+	assert_refused("---\n" CONTRACT("a", "1", "active") "---\n@\n", "line 9: invalid YAML");
+}
+
+static void test_empty_documents_and_directives_are_skipped(void **state)
+{
+	static const char *const texts[] = {
+		"%YAML 1.2\n---\n" CONTRACT("a", "1", "active") "...\n---\n" CONTRACT("b", "1",
+										      "active"),
+		"---\n# Boats\n---\n" CONTRACT("a", "1", "active") "---\n---\n" CONTRACT(
+			"b", "1", "active") "---\n",
+		"%YAML 1.2\n---\nid: a\ntitle: Lakes\n...\n---\n---\nid: b\ntitle: Wells\n"};
+	struct reading reading;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+		reading_of(texts[i], &reading);
+		assert_string_equal(reading.ids, "a b ");
+		assert_int_equal(reading.rejected, 0);
+		reading_close(&reading);
+	}
+}
+
+static void test_the_highest_active_version_wins_in_any_order(void **state)
+{
+	static const char *const ascending[] = {CONTRACT("a", "99", "deprecated"),
+						CONTRACT("a", "1.9", "active"),
+						CONTRACT("a", "1.9.1", "production"),
+						CONTRACT("a", "1.10.0-rc.2", "active"),
+						CONTRACT("a", "1.10.0-rc.10", "active"),
+						CONTRACT("a", "v1.10", "Active"),
+						CONTRACT("a", "10", "active")};
+	struct reading reading;
+	char text[1000];
+
+	(void)state;
+	for (size_t i = 0; i < 2 * (sizeof ascending / sizeof *ascending - 1); i++) {
+		char version[40];
+
+		snprintf(text, sizeof text, "%s---\n%s---\n" CONTRACT("a", "100", "retired"),
+			 ascending[i / 2 + i % 2], ascending[i / 2 + 1 - i % 2]);
+		reading_of(text, &reading);
+		assert_string_equal(reading.ids, "a ");
+		assert_int_equal(reading.rejected, 0);
+		snprintf(version, sizeof version, "version: %s\n",
+			 catalog_value_text(catalog_value_get(catalog_value_first(reading.listings),
+							      "version")));
+		assert_non_null(strstr(ascending[i / 2 + 1], version));
+		reading_close(&reading);
+	}
+}
+
 TEST_MAIN("catalog/reader_yaml", cmocka_unit_test(test_json_says_the_same_as_yaml),
 	  cmocka_unit_test(test_aliases_say_the_same_as_their_values),
-	  cmocka_unit_test(test_bad_aliases_are_refused))
+	  cmocka_unit_test(test_bad_aliases_are_refused),
+	  cmocka_unit_test(test_a_syntax_error_is_not_the_text_of_a_page),
+	  cmocka_unit_test(test_empty_documents_and_directives_are_skipped),
+	  cmocka_unit_test(test_the_highest_active_version_wins_in_any_order))

@@ -5,18 +5,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "catalog/base/quote.h"
 #include "node/home/datadir.h"
-
-/* Append text as one word of a shell's command, whatever is in it. */
-static int quote(const char *text, struct catalog_buffer *buffer)
-{
-	int r = catalog_buffer_append(buffer, "'", 1);
-
-	for (; r == 0 && *text != '\0'; text++)
-		r = *text == '\'' ? catalog_buffer_append(buffer, "'\\''", 4)
-				  : catalog_buffer_append(buffer, text, 1);
-	return r == 0 ? catalog_buffer_append(buffer, "'", 1) : r;
-}
 
 /* The member as `fedcat join --as` takes it. */
 static int write_spec(const struct catalog_member *member, struct catalog_buffer *letter)
@@ -30,7 +20,7 @@ static int write_spec(const struct catalog_member *member, struct catalog_buffer
 	if (r == 0)
 		r = catalog_buffer_append(&spec, "", 1);
 	if (r == 0)
-		r = quote((const char *)spec.bytes, letter);
+		r = catalog_quote_shell((const char *)spec.bytes, letter);
 	catalog_buffer_close(&spec);
 	return r;
 }
@@ -54,7 +44,7 @@ static int write_letter(const struct tools_invitation *invitation,
 			? ""
 			: ", go to the directory that contains the attached file \"charter\",");
 	if (r == 0)
-		r = invitation->url != NULL ? quote(invitation->url, letter)
+		r = invitation->url != NULL ? catalog_quote_shell(invitation->url, letter)
 					    : catalog_buffer_print(letter, "charter");
 	if (r == 0)
 		r = catalog_buffer_print(letter, " --federation %s --as ", id);

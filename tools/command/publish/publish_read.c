@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/values.h"
 #include "catalog/format/naming.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/format/spool/input.h"
@@ -20,6 +21,8 @@
 #include "tools/command/publish/publish_named.h"
 #include "tools/harvest/skipped.h"
 #include "tools/command/publish/via_state.h"
+
+#define LAYOUT_IS_FULL "the layout is full (limit 1000 tables and columns), and omits the rest"
 
 /* A node_client_rejected: the node did not like what the reader took. */
 static void on_rejected(void *arg, const char *id, const char *path, const char *found,
@@ -260,18 +263,37 @@ static void read_file(struct tools_publish_run *run, const struct catalog_reader
 		(void)node_error_set(&error, r, "%s", catalog_reader_input_explain(r));
 	} else {
 		r = node_reader_read_file(run->sources->reader, fileno(file),
-					  source->is_page ? NODE_READER_READ_PAGE
-							  : NODE_READER_READ_FILE,
+					  callback == NULL  ? NODE_READER_READ_AHEAD
+					  : source->is_page ? NODE_READER_READ_PAGE
+							    : NODE_READER_READ_FILE,
 					  &options, callback, arg, &error);
 		if (file != run->input->file)
 			(void)fclose(file); /* only read */
 	}
-	if (stat(source->path, &status) == 0)
+	if (callback != NULL && stat(source->path, &status) == 0)
 		run->bytes_before += (uint64_t)status.st_size;
 	if (r == -EBADMSG && run->named != NULL)
 		tools_publish_named_explain(run->named, &error);
 	if (r != 0 && run->ending == ENDING_WHOLE)
 		explain_file(run, r, error.text);
+}
+
+/* Let the reader compare the data contracts in the files of one argument, or with SIZE_MAX of all,
+ * before it delivers any.  A pipe can be read only once. */
+static void look_ahead(struct tools_publish_run *run, const struct catalog_reader_options *options,
+		       size_t word)
+{
+	size_t count = run->sources->count > 1 ? run->sources->count : 0;
+	struct stat status;
+
+	for (size_t i = 0; i < count && run->ending == ENDING_WHOLE; i++) {
+		const struct tools_publish_source *source = run->source = &run->sources->list[i];
+
+		if (!source->is_page && (word == SIZE_MAX || source->word == word) &&
+		    (strcmp(source->path, "-") == 0 ||
+		     (stat(source->path, &status) == 0 && S_ISREG(status.st_mode))))
+			read_file(run, options, NULL, NULL);
+	}
 }
 
 /* Read the files of one argument, from list[first] on, and judge them together: a single page of a
@@ -282,6 +304,9 @@ static size_t read_argument(struct tools_publish_run *run,
 	const struct tools_publish_sources *sources = run->sources;
 	const char *given = sources->list[first].given;
 	uint64_t before = run->received, good = run->understood;
+	const uint64_t *merged =
+		&run->tally.account.parts.counts[CATALOG_ACCOUNT_RECORDS][CATALOG_ACCOUNT_MERGED];
+	uint64_t merged_before = *merged;
 	size_t i = first;
 
 	for (; i < sources->count && sources->list[i].given == given && run->ending == ENDING_WHOLE;
@@ -289,6 +314,8 @@ static size_t read_argument(struct tools_publish_run *run,
 		run->source = &sources->list[i];
 		read_file(run, options, receive, run);
 	}
+	if (run->received == before && *merged > merged_before) /* only superseded contracts */
+		return i;
 	if (run->ending == ENDING_WHOLE && run->received == before)
 		run->tally.empty_file = given;
 	else if (run->ending == ENDING_WHOLE && run->understood == good)
@@ -411,6 +438,8 @@ static int survey_argument(void *arg, size_t word, const struct catalog_reader_o
 	run->error_code = node_reader_read_begin(run->sources->reader, ret_error);
 	if (run->error_code == 0)
 		find_addresses(run, &addresses, &options);
+	if (run->error_code == 0)
+		look_ahead(run, &options, word);
 	for (size_t i = 0; i < run->sources->count && run->error_code == 0; i++) {
 		run->source = &run->sources->list[i];
 		if (word == SIZE_MAX || run->source->word == word)
@@ -502,6 +531,7 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 	check_match(run, tools_publish_named_match(run, each));
 	tools_publish_sources_note(sources, &run->tally);
 	tools_progress_init(&run->progress, &run->call->err, tools_progress_now_ms());
+	look_ahead(run, options, SIZE_MAX);
 	for (size_t i = 0; i < sources->count && run->ending == ENDING_WHOLE;)
 		i = read_argument(run, options, i);
 	for (size_t i = 0; i < sources->harvest_count; i++)
@@ -514,6 +544,9 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 	tools_progress_clear(&run->progress);
 	options->member = options->addresses = NULL;
 	catalog_buffer_close(&addresses);
+	if (has_layout(run) && run->named->facts.more > 0 &&
+	    catalog_values_contain_text(run->tally.account.formats, "odcs"))
+		on_noted(run, &(struct catalog_reader_note){"column", "", LAYOUT_IS_FULL, NULL});
 	options->described = NULL;
 	options->described_arg = NULL;
 	options->counted = NULL;

@@ -11,7 +11,7 @@
 #include "catalog/base/value_get.h"
 #include "node/ask/client.h"
 #include "node/http/page/words.h"
-#include "node/quote.h"
+#include "catalog/base/quote.h"
 #include "tools/command/operate/host.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
@@ -382,7 +382,7 @@ static void warn_officer(const struct tools_call *call, const char *name)
 	struct catalog_value *answer = tools_host_try(call, "officer-list");
 	struct catalog_buffer word = {0};
 
-	if (editor_appointment_exists(answer, name) && node_quote_shell(name, &word) == 0)
+	if (editor_appointment_exists(answer, name) && catalog_quote_shell(name, &word) == 0)
 		tools_terminal_print(&call->err,
 				     "Warning: %s is still an officer. To end that, run: fedcat "
 				     "charter officer remove -- %.*s\n",

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
-#include "node/quote.h"
+#include "catalog/base/quote.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/account/session.h"
@@ -44,7 +44,7 @@ static int refer(struct editor_request *request, const struct editor_colleague_c
 	for (size_t i = 0; r == 0 && i < COUNT(words); i++) {
 		struct catalog_buffer word = {0};
 
-		r = node_quote_shell(words[i][1], &word);
+		r = catalog_quote_shell(words[i][1], &word);
 		if (r == 0)
 			node_view_print(view, words[i][0], "%.*s", (int)word.len,
 					(char *)word.bytes);

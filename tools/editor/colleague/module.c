@@ -5,7 +5,7 @@
 
 #include "catalog/base/value_get.h"
 #include "node/answer/scan_results.h"
-#include "node/quote.h"
+#include "catalog/base/quote.h"
 #include "tools/command/call.h"
 #include "tools/editor/account/appointment.h"
 #include "tools/editor/account/gate.h"
@@ -86,7 +86,7 @@ static int render_account(struct editor_request *request, const char *name)
 	if (r != 0)
 		return r;
 	node_view_text(view, "name", account.name);
-	node_page_take(view, "quoted_name", &quoted, node_quote_shell(account.name, &quoted));
+	node_page_take(view, "quoted_name", &quoted, catalog_quote_shell(account.name, &quoted));
 	node_view_text(view, "role", editor_store_role(&account));
 	/* Whoever has taken over the account could have changed its other address. */
 	node_view_text(view, "email", typed != NULL ? typed : account.invited_email);

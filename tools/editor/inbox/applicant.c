@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
-#include "node/quote.h"
+#include "catalog/base/quote.h"
 #include "tools/command/call.h"
 #include "tools/editor/inbox/application.h"
 #include "tools/editor/inbox/text.h"
@@ -36,7 +36,8 @@ static void add_quoted(struct node_view *view, const char *key, const char *text
 {
 	struct catalog_buffer quoted = {0};
 
-	node_page_take(view, key, &quoted, text[0] != '\0' ? node_quote_shell(text, &quoted) : 0);
+	node_page_take(view, key, &quoted,
+		       text[0] != '\0' ? catalog_quote_shell(text, &quoted) : 0);
 }
 
 static void add_command(struct editor_request *request, struct node_view *view,

@@ -10,7 +10,7 @@
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/format.h"
 #include "node/source/derived.h"
-#include "node/quote.h"
+#include "catalog/base/quote.h"
 
 #define ALPHANUMERIC   "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 #define NAME_BYTES_MAX 80
@@ -116,7 +116,7 @@ static void take_word(struct node_view *view, const char *key, struct catalog_bu
 	if (r == 0)
 		r = catalog_buffer_append(text, "", 1);
 	if (r == 0)
-		r = node_quote_shell((const char *)text->bytes, &word);
+		r = catalog_quote_shell((const char *)text->bytes, &word);
 	node_page_take(view, key, &word, r);
 	catalog_buffer_close(text);
 }
@@ -143,7 +143,7 @@ static void add_dialect(struct node_view *view, const struct file *file, const c
 	if (catalog_value_get_text(scan.table, "sheet")[0] != '\0') /* R has the same escapes */
 		node_page_take(
 			view, "sheet", &sheet,
-			node_quote_python(catalog_value_get_text(scan.table, "sheet"), &sheet));
+			catalog_quote_python(catalog_value_get_text(scan.table, "sheet"), &sheet));
 	node_view_flag(view, "decimal_comma", dialect->decimal[0] == ',');
 	if (dialect->header_row > 1)
 		node_view_print(view, "skip", "%u", (unsigned)dialect->header_row - 1);
@@ -155,8 +155,8 @@ static void add_file(struct node_view *view, const struct file *file)
 	const char *dot = strrchr(file->name, '.');
 	struct catalog_buffer word = {0}, literal = {0};
 
-	take_word(view, "url_word", &word, node_quote_url(file->url, &word));
-	node_page_take(view, "url_string", &literal, node_quote_url(file->url, &literal));
+	take_word(view, "url_word", &word, catalog_quote_url(file->url, &word));
+	node_page_take(view, "url_string", &literal, catalog_quote_url(file->url, &literal));
 	node_view_text(view, "format", format);
 	add_dialect(view, file, format);
 	node_view_flag(view, "tabular", file->format < TABLE_FORMATS);
@@ -185,12 +185,12 @@ void node_snippet_add(struct node_page *page, const struct node_listing_answers 
 		  catalog_buffer_print(&name, "%s/%s", catalog_value_get_text(member, "name"),
 				       catalog_value_get_text(answers->show, "id")));
 	if (answers->base != NULL && answers->base[0] != '\0') {
-		take_word(view, "node_word", &base, node_quote_url(answers->base, &base));
-		node_page_take(view, "node_string", &node, node_quote_url(answers->base, &node));
+		take_word(view, "node_word", &base, catalog_quote_url(answers->base, &base));
+		node_page_take(view, "node_string", &node, catalog_quote_url(answers->base, &node));
 	}
 	node_view_text(view, "member_string", catalog_value_get_text(member, "name"));
 	node_page_take(view, "id_string", &id,
-		       node_quote_python(catalog_value_get_text(answers->show, "id"), &id));
+		       catalog_quote_python(catalog_value_get_text(answers->show, "id"), &id));
 	node_view_flag(view, "several",
 		       catalog_value_count(catalog_value_get(listing, "distribution")) > 1);
 	add_file(view, &file);

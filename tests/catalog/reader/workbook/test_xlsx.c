@@ -398,7 +398,7 @@ static void test_a_sheet_may_be_called_not_for_the_public(void **state)
 	reading_close(&reading);
 	read_sheets("<sheet name='Internal' r:id='s1'/>", &reading);
 	assert_int_equal(reading.result, -EBADMSG);
-	assert_non_null(strstr(reading.error.text, "to publish it, use --sheet 'Internal'"));
+	assert_non_null(strstr(reading.error.text, "to publish it, use --sheet Internal"));
 	reading_close(&reading);
 }
 

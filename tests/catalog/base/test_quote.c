@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/quote.h"
+#include "catalog/base/quote.h"
 
 #define SEED     20261227U
 #define ROUNDS   100
@@ -57,10 +57,20 @@ static void test_shell_reads_one_word(void **state)
 	for (int i = 0; i < ROUNDS; i++) {
 		make_text(&seed, text);
 		assert_int_equal(catalog_buffer_append(&script, " ", 1), 0);
-		assert_int_equal(node_quote_shell(text, &script), 0);
+		assert_int_equal(catalog_quote_shell(text, &script), 0);
 		assert_int_equal(catalog_buffer_print(&expected, "%s|", text), 0);
 	}
 	check_output(&script, &expected);
+}
+
+static void test_a_word_is_never_cut(void **state)
+{
+	char room[CATALOG_QUOTE_WORD_BYTES];
+
+	(void)state;
+	assert_string_equal(catalog_quote_word(room, "%s=omit", "it's"), "'it'\\''s=omit'");
+	assert_string_equal(catalog_quote_word(room, "%*s", CATALOG_QUOTE_WORD_BYTES - 2, ""),
+			    "...");
 }
 
 static void test_python_reads_the_same_url(void **state)
@@ -78,7 +88,7 @@ static void test_python_reads_the_same_url(void **state)
 	for (int i = 0; i < ROUNDS; i++) {
 		make_text(&seed, text);
 		assert_int_equal(catalog_buffer_print(&script, "write(1, unquote_to_bytes(\""), 0);
-		assert_int_equal(node_quote_url(text, &script), 0);
+		assert_int_equal(catalog_quote_url(text, &script), 0);
 		assert_int_equal(catalog_buffer_print(&script, "|\"))\n"), 0);
 		assert_int_equal(catalog_buffer_print(&expected, "%s|", text), 0);
 	}
@@ -90,6 +100,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_shell_reads_one_word),
+		cmocka_unit_test(test_a_word_is_never_cut),
 		cmocka_unit_test(test_python_reads_the_same_url),
 	};
 

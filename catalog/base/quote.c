@@ -1,5 +1,7 @@
-#include "node/quote.h"
+#include "catalog/base/quote.h"
 
+#include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 #include <unicode/uchar.h>
 
@@ -34,7 +36,7 @@ static int append_invisible(const char **text, struct catalog_buffer *out)
 	return r == 0 ? catalog_buffer_print(out, "')\"'") : r;
 }
 
-int node_quote_shell(const char *text, struct catalog_buffer *out)
+int catalog_quote_shell(const char *text, struct catalog_buffer *out)
 {
 	int r;
 
@@ -55,7 +57,24 @@ int node_quote_shell(const char *text, struct catalog_buffer *out)
 	return r == 0 ? catalog_buffer_append(out, "'", 1) : r;
 }
 
-int node_quote_python(const char *text, struct catalog_buffer *out)
+const char *catalog_quote_word(char room[CATALOG_QUOTE_WORD_BYTES], const char *format, ...)
+{
+	struct catalog_buffer word = {0};
+	va_list arguments;
+	bool fits;
+
+	va_start(arguments, format);
+	fits = vsnprintf(room, CATALOG_QUOTE_WORD_BYTES, format, arguments) <
+	       CATALOG_QUOTE_WORD_BYTES;
+	va_end(arguments);
+	fits = fits && catalog_quote_shell(room, &word) == 0 && word.len < CATALOG_QUOTE_WORD_BYTES;
+	if (fits)
+		*(char *)mempcpy(room, word.bytes, word.len) = '\0';
+	catalog_buffer_close(&word);
+	return fits ? room : "...";
+}
+
+int catalog_quote_python(const char *text, struct catalog_buffer *out)
 {
 	uint32_t c;
 	int r = 0, len;
@@ -68,7 +87,7 @@ int node_quote_python(const char *text, struct catalog_buffer *out)
 	return r;
 }
 
-int node_quote_url(const char *url, struct catalog_buffer *out)
+int catalog_quote_url(const char *url, struct catalog_buffer *out)
 {
 	int r = 0;
 
