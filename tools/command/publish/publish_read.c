@@ -279,7 +279,7 @@ static void read_file(struct tools_publish_run *run, const struct catalog_reader
 }
 
 /* Let the reader compare the data contracts in the files of one argument, or with SIZE_MAX of all,
- * before it delivers any.  A pipe can be read only once. */
+ * before it delivers any.  Pipes are read only in their turn. */
 static void look_ahead(struct tools_publish_run *run, const struct catalog_reader_options *options,
 		       size_t word)
 {
@@ -290,8 +290,8 @@ static void look_ahead(struct tools_publish_run *run, const struct catalog_reade
 		const struct tools_publish_source *source = run->source = &run->sources->list[i];
 
 		if (!source->is_page && (word == SIZE_MAX || source->word == word) &&
-		    (strcmp(source->path, "-") == 0 ||
-		     (stat(source->path, &status) == 0 && S_ISREG(status.st_mode))))
+		    strcmp(source->path, "-") != 0 && stat(source->path, &status) == 0 &&
+		    S_ISREG(status.st_mode))
 			read_file(run, options, NULL, NULL);
 	}
 }
