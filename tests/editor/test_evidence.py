@@ -76,7 +76,7 @@ def check_push(site: Site) -> None:
 def check_editor(site: Site) -> None:
     amina = site.sign_in("amina")
     page = upload(amina, "people.csv", STRANGER.encode())
-    assert "Select the title column" in page.text and "Ann Doe" in page.text, page
+    assert "What is one row in this file?" in page.text and "Ann Doe" in page.text, page
     publish(review(upload(amina, "table.csv", grown("uploaded").encode())))
 
 
