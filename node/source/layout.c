@@ -114,7 +114,7 @@ void node_layout_set_value(struct node_layout *layout, struct node_layout_column
 	struct node_layout_value *value = find_value(layout, column, given.text, given.is_hash);
 
 	assert(given.meaning != NODE_LAYOUT_UNANSWERED);
-	while (*link != value)
+	while (*link != NULL && *link != value)
 		link = &(*link)->next;
 	if (value == NULL && (value = *link = allocate(layout, sizeof *value)) == NULL)
 		return;

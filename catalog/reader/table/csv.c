@@ -397,7 +397,7 @@ void catalog_reader_csv_describe(struct catalog_reader_source *source,
 			best = delimiters[i];
 		}
 	}
-	reading.cells.delimiter = ruled_line > 0 ? (char)'|' : best;
+	reading.cells.delimiter = (char)(ruled_line > 0 ? '|' : best);
 	for (int r = ruled_line > 0 ? rewind_rows(&reading) : -ENODATA;
 	     r == 0 && chosen.heading_row == 0 && (r = next(&reading, &row)) == 0;)
 		if (row.line >= ruled_line && catalog_value_count(row.cells) > 1)

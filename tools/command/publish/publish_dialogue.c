@@ -28,7 +28,7 @@ static char choose(const struct tools_call *call, const char *prompt, const char
 		char letter = (char)(line[0] | ('a' ^ 'A'));
 
 		if (line[0] == '\0' || strchr(letters, letter) != NULL)
-			return line[0] == '\0' ? (char)'\n' : letter;
+			return (char)(line[0] == '\0' ? '\n' : letter);
 	}
 	return '\0';
 }
