@@ -33,7 +33,8 @@
 #define ANCHORS_BYTES_MAX ((size_t)64 << 20)
 #define MERGE_KEY         "<<"
 
-#define REPORTED_MAX 100 /* keys of a file that are named in the report */
+#define KEYS_MAX     10000 /* of one map that are compared with later ones */
+#define REPORTED_MAX 100   /* keys of a file that are named in the report */
 
 /* The context of the next value. */
 enum around { DOCUMENT, LIST, KEY, VALUE };
@@ -54,8 +55,9 @@ struct writing {
 		off_t start;  /* in the JSON */
 		char *anchor; /* NULL if it has none */
 		bool has_merge;
-	} open[DEPTH_MAX + 1];         /* the lists and maps */
-	struct catalog_value *anchors; /* {name: its JSON}, of the document */
+		struct catalog_value *keys; /* of a map, up to KEYS_MAX */
+	} open[DEPTH_MAX + 1];              /* the lists and maps */
+	struct catalog_value *anchors;      /* {name: its JSON}, of the document */
 	size_t anchor_bytes;
 	uint64_t copied_bytes;
 	size_t last_line; /* on which a value ended */
@@ -335,42 +337,43 @@ static const char *literal_of(const char *text)
 }
 
 /* Handle a key.  If the first key of a top-level map recurs after an empty line, a new record
- * begins, because records are often written that way.  Any other repetition of the first key is an
- * error, since it would hide the first value. */
+ * begins, because records are often written that way.  Any other repetition is an error, since it
+ * would hide the first value. */
 static int take_key(struct writing *writing, const yaml_event_t *event)
 {
 	const char *key = (const char *)event->data.scalar.value;
-	char *first = writing->first_keys[writing->depth];
-	int r;
+	struct catalog_value **keys = &writing->open[writing->depth].keys;
+	char *first = writing->first_keys[writing->depth], what[KEY_BYTES + 100];
+	int r = 0;
 
-	if (!writing->has_before[writing->depth]) {
+	if (writing->has_before[writing->depth] && writing->depth == 1 &&
+	    strncmp(first, key, KEY_BYTES - 1) == 0 &&
+	    event->start_mark.line >= writing->last_line + 2) {
+		writing->has_before[writing->depth] = false;
+		if ((r = put(writing, "}", 1)) != 0 || (r = apply_merge(writing)) != 0)
+			return r;
+		writing->open[writing->depth].start = ftello(writing->json);
+		r = put(writing, "{", 1);
+	}
+	/* The first key of a map may have been an alias. */
+	if (!writing->has_before[writing->depth] || *keys == NULL) {
 		snprintf(first, KEY_BYTES, "%s", key);
-		return 0;
+		catalog_map_drop(keys);
+		*keys = catalog_value_new_map();
 	}
-	if (strncmp(first, key, KEY_BYTES - 1) != 0)
-		return 0;
-	if (writing->depth > 1 || event->start_mark.line < writing->last_line + 2) {
-		char what[KEY_BYTES + 80];
-
-		snprintf(what, sizeof what,
-			 "duplicate key \"%s\" in one record; separate records with \"---\"",
-			 first);
-		return fail(writing, event->start_mark.line, what);
+	if (catalog_value_get(*keys, key) == NULL) {
+		if (catalog_value_count(*keys) < KEYS_MAX)
+			catalog_map_put(&r, *keys, key, catalog_value_new_null());
+		return r;
 	}
-	writing->has_before[writing->depth] = false;
-	r = put(writing, "}", 1);
-	if (r == 0)
-		r = apply_merge(writing);
-	writing->open[writing->depth].start = ftello(writing->json);
-	return r != 0 ? r : put(writing, "{", 1);
-}
-
-static int take_merge_key(struct writing *writing, size_t line)
-{
-	if (writing->open[writing->depth].has_merge)
-		return fail(writing, line, "duplicate merge key; write <<: [*first, *second]");
-	writing->open[writing->depth].has_merge = true;
-	return 0;
+	if (strcmp(key, MERGE_KEY) == 0)
+		return fail(writing, event->start_mark.line,
+			    "duplicate merge key; write <<: [*first, *second]");
+	snprintf(what, sizeof what,
+		 "duplicate key \"%.*s\" in one record; remove one, or separate records with "
+		 "\"---\"",
+		 KEY_BYTES - 1, key);
+	return fail(writing, event->start_mark.line, what);
 }
 
 static int put_scalar(struct writing *writing, const yaml_event_t *event)
@@ -387,8 +390,8 @@ static int put_scalar(struct writing *writing, const yaml_event_t *event)
 	int r = is_key ? take_key(writing, event) : 0;
 	off_t start;
 
-	if (r == 0 && is_key && is_plain && strcmp(text, MERGE_KEY) == 0)
-		r = take_merge_key(writing, event->start_mark.line);
+	if (is_key && is_plain && strcmp(text, MERGE_KEY) == 0)
+		writing->open[writing->depth].has_merge = true;
 	writing->last_line = event->end_mark.line;
 	if (r == 0)
 		r = begin_value(writing, event->start_mark.line);
@@ -446,6 +449,7 @@ static int close_bracket(struct writing *writing, const char *bracket)
 	if (r == 0)
 		r = keep_anchor(writing, anchor, writing->open[writing->depth].start);
 	free(anchor);
+	catalog_map_drop(&writing->open[writing->depth].keys);
 	writing->open[writing->depth--].anchor = NULL;
 	return r != 0 ? r : end_value(writing);
 }
@@ -560,8 +564,10 @@ int catalog_reader_yaml_open(struct catalog_reader_source *source,
 	r = convert(writing, options);
 	yaml_parser_delete(&writing->parser);
 	catalog_value_free(writing->anchors);
-	for (size_t i = 0; i <= writing->depth; i++)
+	for (size_t i = 0; i <= writing->depth; i++) {
 		free(writing->open[i].anchor);
+		catalog_value_free(writing->open[i].keys);
+	}
 	if (r == 0 && fflush(writing->json) != 0)
 		r = -errno;
 	if (r != 0)

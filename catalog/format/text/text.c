@@ -24,7 +24,7 @@
 #define TAG_BYTES_MAX  4096 /* with its attributes; a bound on how far each "<" is looked after */
 
 /* What a tag becomes. */
-enum tag { TAG_NONE, TAG_INLINE, TAG_LINK, TAG_BLOCK, TAG_ITEM, TAG_HIDDEN };
+enum tag { TAG_NONE, TAG_INLINE, TAG_LINK, TAG_BLOCK, TAG_ITEM, TAG_CELL, TAG_HIDDEN };
 
 static const struct {
 	const char *name;
@@ -43,7 +43,7 @@ static const struct {
 	{"script", TAG_HIDDEN}, {"small", TAG_INLINE},     {"span", TAG_INLINE},
 	{"strong", TAG_INLINE}, {"style", TAG_HIDDEN},     {"sub", TAG_INLINE},
 	{"sup", TAG_INLINE},    {"table", TAG_BLOCK},      {"tbody", TAG_BLOCK},
-	{"td", TAG_INLINE},     {"th", TAG_INLINE},        {"thead", TAG_BLOCK},
+	{"td", TAG_CELL},       {"th", TAG_CELL},          {"thead", TAG_BLOCK},
 	{"tr", TAG_BLOCK},      {"u", TAG_INLINE},         {"ul", TAG_BLOCK},
 };
 
@@ -89,7 +89,10 @@ static enum tag find_tag(const char *text, size_t len, size_t *ret_len)
 		return TAG_NONE;
 	for (size_t t = 0; t < sizeof tags / sizeof *tags; t++)
 		if (strcasecmp(name, tags[t].name) == 0)
-			return text[1] == '/' && tags[t].tag == TAG_ITEM ? TAG_BLOCK : tags[t].tag;
+			return text[1] != '/'             ? tags[t].tag
+			       : tags[t].tag == TAG_ITEM ? TAG_BLOCK
+			       : tags[t].tag == TAG_CELL ? TAG_INLINE
+							 : tags[t].tag;
 	return TAG_NONE;
 }
 
@@ -212,6 +215,10 @@ static int put_tag(enum tag tag, struct catalog_buffer *buffer, size_t start)
 		if (r == 0 && tag == TAG_ITEM)
 			r = catalog_buffer_append(buffer, "- ", 2);
 		return r;
+	case TAG_CELL:
+		return is_line_start || isspace(buffer->bytes[buffer->len - 1])
+			       ? 0
+			       : catalog_buffer_append(buffer, " ", 1);
 	case TAG_NONE:
 	case TAG_INLINE:
 	case TAG_LINK:

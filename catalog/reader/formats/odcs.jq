@@ -20,9 +20,15 @@ def type_name:
 def names_level: test("^\\W*((data|information|security)[\\W_]*)?(classification|sensitivity|confidentiality)([\\W_]*level)?\\W*$"; "i");
 def is_level: test("^\\W*((top|highly|strictly)[\\W_]*)?(secret|confidential|restricted|sensitive|private|internal([\\W_]*use)?([\\W_]*only)?)\\W*$"; "i");
 
+def is_text_field:
+  IN("id", "name", "status", "version", "domain", "tenant", "dataProduct", "purpose", "usage", "limitations")
+  or test("(Name|Type|Logic|[dD]escription)$");
+
 # A classification is a field, a custom property, or a tag such as "secret" or "sensitivity:high".
+# A level in an unknown field counts too, because its name may be misspelt.
 def classification:
   (member("classification"),
+   (objects | to_entries[] | select((.value | strings | is_level) and (.key | is_text_field | not)) | .value),
    (member("customProperties") | arrays[] | select(word("property") | names_level) | member("value")
     | if type == "array" then .[] else . end | select(tostring | test("^(none|open|unclassified|false)$"; "i") | not)),
    (member("tags") | arrays[] | strings | [splits("\\s*[:=]\\s*")]

@@ -42,8 +42,15 @@ def with_audience:
          | .["@draft"] = ($states != [] and all($states[]; . != "approved")))
   | when($grants != []; .grants = ($grants | map(select([member("userId", "userEmail")] == []))));
 
+# A response to a signed-in client also has the roles, rights and settings of an account.
+def without_account($name):
+  when(.[$name] | type == "object";
+       .[$name] |= with_entries(select(.key | IN("id", "displayName", "screenName", "display_name", "user_type"))));
+
 def record:
   with_access
+  | without_account("owner")
+  | without_account("tableAuthor")
   | with_audience
   | when(has("permalink") or has("webUri") | not; .page = url("/d/"; ""))
   | [csv_url] as [$rows]

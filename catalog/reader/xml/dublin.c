@@ -218,24 +218,33 @@ static void links(struct catalog_reader_build *build,
 	}
 }
 
-/* EPrints marks each record as reviewed or not.  Its first relation is the record's page, such as
- * https://example.org/id/eprint/7/, and the identifiers begin with one URL for each format:
- * https://example.org/id/eprint/7/1/wells.csv. */
+/* The relation that is a record's page, such as https://example.org/id/eprint/7/ or
+ * https://example.org/7/.  The others are DOIs and similar links, in any order. */
+static const char *find_eprint_page(const struct catalog_value *relations)
+{
+	for (size_t i = 0; i < catalog_reader_build_count(relations); i++) {
+		const char *url = catalog_value_text(catalog_reader_build_at(relations, i));
+		int end = 0;
+
+		if (url == NULL || catalog_url_check(url) != 0)
+			continue;
+		(void)sscanf(url, "%*[^/]//%*[^/]/%*[0-9]/%n", &end); /* end stays 0 otherwise */
+		if (strstr(url, "/id/eprint/") != NULL || url[end] == '\0')
+			return url;
+	}
+	return NULL;
+}
+
+/* EPrints marks each record as reviewed or not.  Its identifiers begin with one URL for each
+ * format, such as https://example.org/id/eprint/7/1/wells.csv. */
 static void put_eprint(struct catalog_reader_build *build, struct catalog_value *record)
 {
 	const struct catalog_value *names = catalog_value_get(record, "identifier");
 	const struct catalog_value *formats = catalog_value_get(record, "format");
-	char room[32], end = '\0';
-	const char *url =
-		catalog_reader_build_first_text(catalog_value_get(record, "relation"), room);
+	const char *url = find_eprint_page(catalog_value_get(record, "relation"));
 
-	if ((!catalog_reader_tree_has(record, "type", "NonPeerReviewed") &&
-	     !catalog_reader_tree_has(record, "type", "PeerReviewed")) ||
-	    url == NULL || catalog_url_check(url) != 0)
-		return;
-	/* Some sites put an article's DOI there instead. */
-	if (strstr(url, "/id/eprint/") == NULL &&
-	    (sscanf(url, "%*[^/]//%*[^/]/%*[0-9]%c", &end) != 1 || end != '/'))
+	if (url == NULL || (!catalog_reader_tree_has(record, "type", "NonPeerReviewed") &&
+			    !catalog_reader_tree_has(record, "type", "PeerReviewed")))
 		return;
 	catalog_reader_tree_set(build, build->listing, "landingPage",
 				catalog_value_new_string(url));

@@ -125,6 +125,9 @@ static void test_bad_aliases_are_refused(void **state)
 	assert_refused("title: &a x\n---\ntitle: *a\nb: c\n", "line 3: the YAML alias");
 	assert_refused("title: &a x\nb: {<<: *a}\n", "needs a map");
 	assert_refused("title: x\na: &a {b: c}\nd: {e: f, <<: *a, <<: *a}\n", "duplicate merge");
+	assert_refused("title: x\nid: a\nid: b\n", "line 3: duplicate key \"id\"");
+	assert_refused("id: a\ntitle: x\n\ntitle: y\nid: b\n", "duplicate key \"title\"");
+	assert_refused("title: x\na: {b: 1, c: 2, c: 3}\n", "duplicate key \"c\"");
 	assert_refused("title: x\na: &a [b]\n*a : c\n", "must be a string");
 }
 
