@@ -10,7 +10,16 @@
  * Finality  Two amendments never both have T signatures. Honest seats all sign the same one.
  * Approval  No honest seat signs motion M, which under LIARS has too few votes.
  * Progress  The connected seats complete an amendment by round R + 3. Not checked under LIARS.
+ * Kept      Under CUT_OFF, no seat signs amendment 1.
+ * Lapsed    Under EXPIRY, no seat signs motion 1 if it expired for all seats before round 2 began.
  *
+ * Rule 5 prefers the amendment with the largest number.
+ *
+ * CUT_OFF    Amendments 1 and 2 are one suspension, and only 2 keeps a change that T seats had before
+ *            the last vote. Amendment 3 has no cut-off.
+ * EXPIRY     Motion 1 expires for each seat at any time.
+ * OLD=       These seats run version 0.5.0: they copy ballots of round 1 unchanged, and rule 5 prefers
+ *            the smallest number. Kept and Lapsed are not checked.
  * LIARS=f    The last f seats show any ballot and any signature to anyone. Add NO_FINALITY to check
  *            only approval, where 2T - N <= f.
  * NEW=, U=   Motion 1 replaces the council with the keys NEW and the threshold U. Any set of keys
@@ -23,6 +32,9 @@
  * NO_VOTES    Seats do not verify the votes in a ballot (with LIARS).
  * NO_NEW      The ballots start without the new council's threshold (with NEW).
  * NO_RECOVERY Seat 0 forgets its ballot once.
+ * NO_RAISE    A seat joins round 1 with the cut-off of another ballot (with CUT_OFF).
+ * NO_ORDER    Rule 5 ignores the cut-offs (with CUT_OFF).
+ * NO_LEAVE    A seat leaves round 1 with an expired motion (with EXPIRY).
  * DRAFT       An abandoned file has used up the signature of seat 0.
  */
 #ifndef N
@@ -39,6 +51,9 @@
 #endif
 #ifndef LIARS
 #define LIARS 0
+#endif
+#ifndef OLD
+#define OLD 0
 #endif
 #define H (N - LIARS)
 #define SEATS ((1 << N) - 1)
@@ -63,11 +78,30 @@
 /* A ballot is 2 * motion + firm, or 0. A seat that has signed ignores other amendments. */
 #define COUNTS(i, b) (b > 1 && VALID(b / 2) && (!HAS(signers[1] | signers[2] | signers[3], i) || HAS(signers[b / 2], i)))
 
+#define IS_EXPIRED(i, m) (m == 1 && HAS(expired, i))
+#define MAY_OPEN(i, m) (APPROVED(m) && !IS_EXPIRED(i, m) && !(m == 1 && HAS(holders, i)))
+#ifdef NO_RAISE
+#define COPIES_FIRST(i) true
+#else
+#define COPIES_FIRST(i) HAS(OLD, i)
+#endif
+#ifdef NO_LEAVE
+#define MAY_CARRY(i, m) true
+#else
+#define MAY_CARRY(i, m) (HAS(OLD, i) || round[i] > 1 || !IS_EXPIRED(i, m))
+#endif
+#ifdef NO_ORDER
+#define PREFERRED(i, k) (k)
+#else
+#define PREFERRED(i, k) (HAS(OLD, i) -> k : 4 - k)
+#endif
+
 byte ballot[N * (R + 4)], round[N], signers[4], voters;
-bool is_restored;
+byte holders, expired; /* the seats that have the change, and those for which motion 1 has expired */
+bool is_restored, has_lapsed;
 byte me, mask, lie, pick; /* choices within a step */
 hidden byte j, k, b, named[4], firm[4], total, next, newest, view, changed;
-hidden byte finality, approval, progressed;
+hidden byte finality, approval, progressed, kept, lapsed;
 
 inline write(i, r, value) { round[i] = r; AT(i, round[i]) = value; changed = 1 }
 
@@ -77,6 +111,8 @@ inline sign(i, m) {
 	:: else
 	fi;
 	approval = APPROVED(m); assert(approval);
+	kept = (OLD || m != 1 || !holders); assert(kept);
+	lapsed = (OLD || m != 1 || !has_lapsed); assert(lapsed);
 	finality = (LIARS -> SIGNED(1) + SIGNED(2) + SIGNED(3) : (signers[1] > 0) + (signers[2] > 0) + (signers[3] > 0));
 #ifndef NO_FINALITY
 	assert(finality <= 1)
@@ -94,9 +130,10 @@ inline tally(i, seen, last) {
 		:: else
 		fi
 	}
-	for (k : 1 .. 3) { next = (!next && named[k] >= T -> 2 * k + 1 : next) }
-	for (k : 1 .. 3) { next = (!next && firm[k] -> 2 * k : next) }
-	for (k : 1 .. 3) { next = (!next && named[k] -> 2 * k : next) }
+	for (k : 1 .. 3) { next = (!next && named[k] >= T && MAY_CARRY(i, k) -> 2 * k + 1 : next) }
+	for (k : 1 .. 3) { next = (!next && firm[k] && (round[i] > 1 || HAS(OLD, i)) -> 2 * k : next) }
+	for (k : 1 .. 3) { b = PREFERRED(i, k); next = (!next && named[b] && MAY_CARRY(i, b) -> 2 * b : next) }
+	next = (next -> next : 4); /* only expired ballots: motion 2 is approved at some time */
 	b = AT(i, round[i]); k = b / 2;
 	if
 #if defined(NO_BALLOTS)
@@ -126,7 +163,8 @@ inline connect() {
 				b = AT(j, round[j]);
 				if
 				:: (pick || HAS(mask, j)) && COUNTS(me, b) ->
-					newest = (round[j] > round[newest] -> j : newest);
+					newest = (round[j] > round[newest] &&
+						  (round[j] > 1 || COPIES_FIRST(me) || MAY_OPEN(me, b / 2)) -> j : newest);
 					view = view | (round[j] == round[me]) << j
 				:: else
 				fi
@@ -155,6 +193,9 @@ active proctype council() {
 #ifdef NEW
 	atomic { choose(voters, 0, (SEATS | NEW)); voters = voters & (SEATS | NEW) }
 #endif
+#ifdef CUT_OFF
+	holders = (1 << T) - 1; /* the seats are symmetric */
+#endif
 #ifdef DRAFT
 	signers[0] = 1;
 #endif
@@ -164,7 +205,7 @@ active proctype council() {
 		if
 		:: !round[me] -> choose(pick, 1, M); /* rule 2 */
 			if
-			:: APPROVED(pick) -> write(me, 1, 2 * pick)
+			:: MAY_OPEN(me, pick) -> write(me, 1, 2 * pick)
 			:: else
 			fi
 		:: round[me] < R -> choose(pick, round[me] + 1, R); choose(mask, 0, N - 1); /* rule 1 */
@@ -173,7 +214,7 @@ active proctype council() {
 			:: else -> choose(lie, 2, 2 * M + 1)
 			fi;
 			if
-			:: COUNTS(me, lie) -> write(me, pick, lie)
+			:: COUNTS(me, lie) && (pick > 1 || COPIES_FIRST(me)) -> write(me, pick, lie)
 			:: else
 			fi
 		:: round[me] -> choose(mask, 0, SEATS); choose(lie, 2, (LIARS -> 2 * M + 1 : 2));
@@ -181,6 +222,14 @@ active proctype council() {
 			:: HAS(mask, me) && COUNT(mask) >= T -> d_step { tally(me, mask, R); skip }
 			:: else
 			fi
+#ifdef EXPIRY
+		:: !HAS(expired, me) -> d_step {
+			expired = expired | 1 << me;
+			has_lapsed = (expired == SEATS);
+			for (j : 0 .. N - 1) { has_lapsed = has_lapsed && round[j] <= 1 }
+			skip
+		}
+#endif
 #ifdef NO_RECOVERY
 		:: me == 0 && !is_restored && !HAS_SIGNED(0) -> is_restored = 1; round[0] = 0
 #endif
@@ -204,7 +253,7 @@ active proctype council() {
 			:: else
 			fi;
 			for (j : 0 .. N * (R + 4) - 1) { ballot[j] = 0; round[j % N] = 0; signers[j % 4] = 0 }
-			me = 0; mask = 0; pick = 0
+			me = 0; mask = 0; pick = 0; expired = 0; has_lapsed = 0
 		}
 		break
 	}

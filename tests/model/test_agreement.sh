@@ -9,6 +9,14 @@ holds N=3 T=2 M=3 R=4
 holds N=4 T=3 M=2 R=4
 holds N=5 T=3 M=2 R=2
 
+# Later cut-offs and expiry, also beside seats of version 0.5.0.
+holds N=3 T=2 M=3 R=3 CUT_OFF
+holds N=5 T=3 M=2 R=2 CUT_OFF
+holds N=3 T=2 M=3 R=3 EXPIRY
+holds N=3 T=2 M=3 R=3 EXPIRY OLD=1
+holds N=3 T=2 M=3 R=3 CUT_OFF OLD=5
+holds N=4 T=3 M=2 R=3 EXPIRY OLD=3
+
 # A council of 2 of 3 changes itself.
 holds M=2 R=3 NEW=14 U=2 # a rotation
 holds M=2 R=3 NEW=15 U=3 # an added seat
@@ -29,3 +37,6 @@ violates approval N=4 T=3 M=3 R=3 LIARS=1 NO_VOTES
 violates progressed M=2 R=3 NEW=24 U=2 NO_NEW
 violates finality M=2 R=3 NO_RECOVERY
 violates progressed M=2 R=3 DRAFT
+violates kept M=2 R=3 CUT_OFF NO_RAISE
+violates kept M=2 R=3 CUT_OFF NO_ORDER
+violates lapsed M=2 R=3 EXPIRY NO_LEAVE
