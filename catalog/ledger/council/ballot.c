@@ -71,6 +71,7 @@ int catalog_ballot_decode(struct catalog_span bytes, struct catalog_ballot *ret_
 	struct catalog_unpack in = catalog_unpack_of(bytes);
 	struct catalog_span body, later = {NULL, 0};
 
+	*state = (struct catalog_rounds_ballot){0};
 	catalog_unpack_tuple(&in, 6);
 	state->round = (uint32_t)catalog_unpack_number(&in, CATALOG_ROUNDS_LAST);
 	state->is_firm = unpack_bool(&in);

@@ -133,28 +133,41 @@ static int write_later(struct catalog_txn *txn, const struct catalog_charter *ch
 }
 
 int catalog_latest_write(struct catalog_txn *txn, const struct catalog_charter *charter,
-			 const struct catalog_amendment *motion, struct catalog_buffer *body)
+			 const struct catalog_amendment *motion, struct catalog_span changes,
+			 struct catalog_buffer *body)
 {
-	struct catalog_span rest = motion->changes;
-	struct catalog_buffer changes = {0};
+	struct catalog_buffer later = {0};
 	struct catalog_change change;
 	int r = 0;
 
 	assert(motion->change_count > 1);
 	for (size_t i = 0; r == 0 && i + 1 < motion->change_count; i++) {
-		struct catalog_span bytes = next(&rest, &change);
+		struct catalog_span bytes = next(&changes, &change);
 
 		assert(bytes.len > 0);
-		r = ends_log(&change) ? write_later(txn, charter, &change, &changes) : -ENOENT;
+		r = ends_log(&change) ? write_later(txn, charter, &change, &later) : -ENOENT;
 		if (r == -ENOENT)
-			r = catalog_buffer_append(&changes, bytes.bytes, bytes.len);
+			r = catalog_buffer_append(&later, bytes.bytes, bytes.len);
 	}
 	if (r == 0)
 		r = catalog_amendment_write(motion->number, &motion->prev, motion->time_s,
-					    catalog_buffer_span(&changes), motion->change_count - 1,
+					    catalog_buffer_span(&later), motion->change_count - 1,
 					    body);
-	catalog_buffer_close(&changes);
+	catalog_buffer_close(&later);
 	return r;
+}
+
+uint64_t catalog_latest_reach(const struct catalog_charter *charter,
+			      const struct catalog_amendment *motion, struct catalog_span changes)
+{
+	struct catalog_change change;
+	uint64_t sum = 0;
+
+	if (!catalog_latest_applies(charter, motion))
+		return UINT64_MAX;
+	while (catalog_amendment_next(&changes, &change, NULL) == 0)
+		sum += ends_log(&change) ? change.as.move.line.size : 0;
+	return sum;
 }
 
 bool catalog_latest_matches(const struct catalog_amendment *motion,

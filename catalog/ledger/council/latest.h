@@ -29,10 +29,17 @@ struct catalog_latest_members {
 int catalog_latest_list(struct catalog_store *store, const struct catalog_charter *charter,
 			int64_t now_s, struct catalog_latest_members *ret_members);
 
-/* Append the body of such a motion with the newest complete checkpoints as its cut-offs.  A faulty
- * log keeps the proposed one.  Returns 0, -ENOMEM, -EIO. */
+/* Append the body of such a motion with the newest complete checkpoints as its cut-offs.  changes
+ * are the motion's, or those of an amendment that matches it.  Their cut-offs stay if they are
+ * larger, or if the log is faulty.  Returns 0, -ENOMEM, -EIO. */
 int catalog_latest_write(struct catalog_txn *txn, const struct catalog_charter *charter,
-			 const struct catalog_amendment *motion, struct catalog_buffer *body);
+			 const struct catalog_amendment *motion, struct catalog_span changes,
+			 struct catalog_buffer *body);
+
+/* The sum of the cut-offs in changes, which are as above.  If the motion's cut-offs cannot move, no
+ * other ballot can keep more, and the result is UINT64_MAX. */
+uint64_t catalog_latest_reach(const struct catalog_charter *charter,
+			      const struct catalog_amendment *motion, struct catalog_span changes);
 
 /* Whether amendment is motion without its final "latest", and with equal or larger cut-offs. */
 bool catalog_latest_matches(const struct catalog_amendment *motion,

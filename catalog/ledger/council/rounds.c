@@ -3,6 +3,12 @@
  * With a majority threshold t, any two sets of t seats overlap, so the firm ballots of one round
  * all agree.  Once t are firm, every seat that leaves the round sees one of them, and later rounds
  * therefore contain no other amendment.  Only then is it safe to sign.
+ *
+ * Round 1 has no firm ballots, so a seat may enter and leave it with any approved amendment, or not
+ * at all.  It uses this freedom in two ways.  It never carries a lapsed motion out of round 1.  And
+ * it enters with its own newest cut-offs: if t seats have a change, any t ballots include one that
+ * keeps it, which rule 5 then prefers.  Safety does not depend on either choice, so seats with
+ * other clocks, or of version 0.5.0, cannot cause rivals.
  */
 #include "catalog/ledger/council/rounds.h"
 
@@ -13,10 +19,10 @@
 
 /* A summary of the ballots that a seat counts.  Except for latest, it covers the seat's round. */
 struct tally {
-	const struct catalog_rounds_ballot *latest;   /* has the latest round; own if it is equal */
-	const struct catalog_rounds_ballot *agreed;   /* t ballots agree with it; or NULL */
-	const struct catalog_rounds_ballot *firm;     /* any firm ballot, or NULL */
-	const struct catalog_rounds_ballot *smallest; /* has the smallest hash */
+	const struct catalog_rounds_ballot *latest; /* has the latest round; own if it is equal */
+	const struct catalog_rounds_ballot *agreed; /* t ballots agree with it; or NULL */
+	const struct catalog_rounds_ballot *firm;   /* any firm ballot, or NULL */
+	const struct catalog_rounds_ballot *best;   /* the preferred one */
 	size_t count, firm_like_own;
 };
 
@@ -25,11 +31,21 @@ static bool agree(const struct catalog_rounds_ballot *a, const struct catalog_ro
 	return catalog_hash_equal(&a->amendment, &b->amendment);
 }
 
+bool catalog_rounds_prefers(const struct catalog_rounds_ballot *a,
+			    const struct catalog_rounds_ballot *b)
+{
+	if (a->is_lapsed != b->is_lapsed)
+		return b->is_lapsed;
+	if (a->reach != b->reach)
+		return a->reach > b->reach;
+	return memcmp(&a->amendment, &b->amendment, sizeof a->amendment) < 0;
+}
+
 static struct tally count(const struct catalog_rounds *rounds,
 			  const struct catalog_rounds_ballot *own)
 {
 	const struct catalog_rounds_ballot *counted[CATALOG_CHARTER_COUNCIL_MAX] = {own};
-	struct tally tally = {.latest = own, .smallest = own, .count = 1};
+	struct tally tally = {.latest = own, .best = own, .count = 1};
 
 	assert(rounds->other_count < CATALOG_CHARTER_COUNCIL_MAX);
 	for (size_t i = 0; i < rounds->other_count; i++) {
@@ -56,9 +72,8 @@ static struct tally count(const struct catalog_rounds *rounds,
 			tally.firm = ballot;
 		if (ballot->is_firm && agree(ballot, own))
 			tally.firm_like_own++;
-		if (memcmp(&ballot->amendment, &tally.smallest->amendment, sizeof own->amendment) <
-		    0)
-			tally.smallest = ballot;
+		if (catalog_rounds_prefers(ballot, tally.best))
+			tally.best = ballot;
 	}
 	return tally;
 }
@@ -67,10 +82,14 @@ static struct tally count(const struct catalog_rounds *rounds,
 static enum catalog_rounds_result become(struct catalog_rounds_ballot *own, uint32_t round,
 					 bool is_firm, const struct catalog_rounds_ballot *subject)
 {
+	struct catalog_rounds_ballot next = *subject;
+
 	assert(round > own->round);
 	assert(!own->is_signed || agree(own, subject));
-	*own = (struct catalog_rounds_ballot){round, is_firm, own->is_signed, subject->amendment,
-					      subject->content};
+	next.round = round;
+	next.is_firm = is_firm;
+	next.is_signed = own->is_signed;
+	*own = next;
 	return CATALOG_ROUNDS_CHANGED;
 }
 
@@ -78,17 +97,19 @@ enum catalog_rounds_result catalog_rounds_apply(const struct catalog_rounds *rou
 						struct catalog_rounds_ballot *own)
 {
 	struct tally tally = count(rounds, own);
+	const struct catalog_rounds_ballot *choice = tally.firm != NULL ? tally.firm : tally.best;
+	bool is_free = own->round == 1 && !own->is_signed;
 
 	/* Rule 1: catch up with the latest round. */
-	if (tally.latest != own)
+	if (tally.latest != own && tally.latest->round > 1)
 		return become(own, tally.latest->round, tally.latest->is_firm, tally.latest);
-	/* Rule 2: open the first round. */
+	/* Rule 2: enter the first round. */
 	if (own->round == 0)
-		return rounds->approved != NULL ? become(own, 1, false, rounds->approved)
-						: CATALOG_ROUNDS_UNCHANGED;
+		return rounds->first != NULL ? become(own, 1, false, rounds->first)
+					     : CATALOG_ROUNDS_UNCHANGED;
 	/* Rule 3: sign if t firm ballots agree. */
 	if (own->is_firm && tally.firm_like_own >= rounds->threshold) {
-		if (own->is_signed)
+		if (own->is_signed || own->is_fatal)
 			return CATALOG_ROUNDS_UNCHANGED;
 		own->is_signed = true;
 		return CATALOG_ROUNDS_CHANGED;
@@ -96,10 +117,12 @@ enum catalog_rounds_result catalog_rounds_apply(const struct catalog_rounds *rou
 	if (tally.count < rounds->threshold || own->round == CATALOG_ROUNDS_LAST)
 		return CATALOG_ROUNDS_UNCHANGED;
 	/* Rule 4: become firm if t ballots agree. */
-	if (tally.agreed != NULL)
+	if (tally.agreed != NULL && !(is_free && tally.agreed->is_lapsed))
 		return become(own, own->round + 1, true, tally.agreed);
-	/* Rule 5: try again.  Another seat may have signed a firm ballot's amendment. */
+	/* Rule 5: try again.  After round 1, another seat may have signed a firm ballot. */
+	if (is_free && (choice = rounds->first) == NULL)
+		return CATALOG_ROUNDS_UNCHANGED;
 	if (own->round > rounds->waited_round)
 		return CATALOG_ROUNDS_WAIT;
-	return become(own, own->round + 1, false, tally.firm != NULL ? tally.firm : tally.smallest);
+	return become(own, own->round + 1, false, choice);
 }

@@ -20,6 +20,10 @@ struct catalog_rounds_ballot {
 	bool is_firm, is_signed;
 	struct catalog_hash amendment;
 	struct catalog_span content; /* the motion, votes and amendment; the rules only copy it */
+	/* The seat's own judgement, which is not part of the entry: */
+	uint64_t reach; /* as catalog_latest_reach() */
+	bool is_lapsed; /* the motion is not open: it has expired, was replaced, or is unknown */
+	bool is_fatal;  /* the amendment would give the seat's member a key that it has lost */
 };
 
 /* The input of one seat. */
@@ -27,8 +31,8 @@ struct catalog_rounds {
 	const struct catalog_rounds_ballot *others; /* valid ballots, at most one for each seat */
 	size_t other_count;
 	unsigned threshold;
-	const struct catalog_rounds_ballot *approved; /* the oldest approved motion, or NULL */
-	uint32_t waited_round;                        /* rule 5 may be applied up to this round */
+	const struct catalog_rounds_ballot *first; /* the seat's choice in round 1, or NULL */
+	uint32_t waited_round;                     /* rule 5 may be applied up to this round */
 };
 
 enum catalog_rounds_result {
@@ -36,6 +40,10 @@ enum catalog_rounds_result {
 	CATALOG_ROUNDS_CHANGED,
 	CATALOG_ROUNDS_WAIT, /* unchanged, because rule 5 matches but the seat has not waited */
 };
+
+/* Whether a is a better choice than b: an open motion, then a larger reach, then a smaller hash. */
+bool catalog_rounds_prefers(const struct catalog_rounds_ballot *a,
+			    const struct catalog_rounds_ballot *b);
 
 /* Apply the first matching rule to the seat's own ballot. */
 enum catalog_rounds_result catalog_rounds_apply(const struct catalog_rounds *rounds,

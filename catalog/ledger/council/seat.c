@@ -159,13 +159,24 @@ static int repeat_vote(void *arg, const struct catalog_motion *motion)
 
 /* --- ballots --------------------------------------------------------------------------------- */
 
-/* The search for the oldest approved motion. */
+/* The search for the seat's choice in round 1. */
 struct opening {
 	struct catalog_txn *txn;
 	const struct catalog_seat *seat;
+	const struct catalog_poll *poll;
 	struct catalog_buffer bytes;  /* empty until one is found */
 	struct catalog_ballot ballot; /* borrows from bytes */
 };
+
+/* The changes of a valid ballot's amendment; borrowed from the ballot. */
+static struct catalog_span changes_of(const struct catalog_ballot *ballot)
+{
+	struct catalog_amendment amendment;
+
+	return catalog_amendment_decode_body(ballot->amendment, &amendment) == 0
+		       ? amendment.changes
+		       : ballot->motion.changes;
+}
 
 /* Keep a ballot with this content if other nodes would accept it.  Returns 1, 0, -ENOMEM. */
 static int try_ballot(struct opening *opening, const struct catalog_amendment *motion,
@@ -187,6 +198,8 @@ static int try_ballot(struct opening *opening, const struct catalog_amendment *m
 	catalog_buffer_close(&opening->bytes);
 	opening->bytes = bytes;
 	opening->ballot = ballot;
+	opening->ballot.state.reach =
+		catalog_latest_reach(opening->seat->charter, motion, changes_of(&ballot));
 	return 1;
 }
 
@@ -196,25 +209,102 @@ static bool is_older(const struct catalog_amendment *a, const struct catalog_ame
 				      : memcmp(&a->hash, &b->hash, sizeof a->hash) < 0;
 }
 
+static bool gives_lost_key(const struct catalog_seat *seat, struct catalog_span changes)
+{
+	struct catalog_change change;
+
+	while (seat->lost_key != NULL && catalog_amendment_next(&changes, &change, NULL) == 0)
+		if (change.verb == CATALOG_CHANGE_ROTATE && change.as.move.member == seat->member &&
+		    memcmp(&change.as.move.key, seat->lost_key, sizeof *seat->lost_key) == 0)
+			return true;
+	return false;
+}
+
+/* Choose a motion, with cut-offs that are at least those in changes.  fallback is the amendment to
+ * use if they cannot be raised.  Returns 0, -ENOMEM, -EIO. */
+static int choose(struct opening *opening, const struct catalog_amendment *motion,
+		  struct catalog_span changes, struct catalog_span fallback)
+{
+	const struct catalog_charter *charter = opening->seat->charter;
+	struct catalog_buffer later = {0};
+	int r = 0;
+
+	if (catalog_latest_applies(charter, motion) &&
+	    (r = catalog_latest_write(opening->txn, charter, motion, changes, &later)) == 0)
+		r = try_ballot(opening, motion, catalog_buffer_span(&later));
+	if (r == 0)
+		r = try_ballot(opening, motion, fallback);
+	catalog_buffer_close(&later);
+	return MIN(r, 0);
+}
+
 static int consider(void *arg, const struct catalog_motion *motion)
 {
 	struct opening *opening = arg;
-	const struct catalog_charter *charter = opening->seat->charter;
-	struct catalog_buffer later = {0};
 	struct catalog_amendment approved;
-	int r = catalog_votes_approve(opening->txn, charter, motion, opening->seat->now_s,
-				      &approved);
+	int r = catalog_votes_approve(opening->txn, opening->seat->charter, motion,
+				      opening->seat->now_s, &approved);
 
-	if (r != 1 || (opening->bytes.len > 0 && !is_older(&approved, &opening->ballot.motion)))
+	if (r != 1 || gives_lost_key(opening->seat, approved.changes) ||
+	    (opening->bytes.len > 0 && !is_older(&approved, &opening->ballot.motion)))
 		return MIN(r, 0);
-	r = 0;
-	if (catalog_latest_applies(charter, &approved) &&
-	    (r = catalog_latest_write(opening->txn, charter, &approved, &later)) == 0)
-		r = try_ballot(opening, &approved, catalog_buffer_span(&later));
-	if (r == 0)
-		r = try_ballot(opening, &approved, (struct catalog_span){NULL, 0});
-	catalog_buffer_close(&later);
-	return MIN(r, 0);
+	return choose(opening, &approved, approved.changes, (struct catalog_span){NULL, 0});
+}
+
+static int mark_open(void *arg, const struct catalog_motion *motion)
+{
+	const struct opening *opening = arg;
+
+	if (catalog_motion_state(opening->seat->charter, motion, opening->seat->now_s) !=
+	    CATALOG_MOTION_OPEN)
+		return 0;
+	for (size_t i = 0; i < opening->poll->count; i++) {
+		struct catalog_ballot *ballot = opening->poll->seats[i].ballot;
+
+		if (ballot != NULL && catalog_hash_equal(&ballot->motion.hash, &motion->hash))
+			ballot->state.is_lapsed = ballot->state.is_fatal;
+	}
+	return 0;
+}
+
+/* Add the seat's judgement to the ballots of the poll.  Unless round 1 is over, choose the best of
+ * them, or else the oldest approved motion.  Returns 0, -ENOMEM, -EIO. */
+static int judge(struct opening *opening)
+{
+	const struct catalog_seat *seat = opening->seat;
+	const struct catalog_poll *poll = opening->poll;
+	const struct catalog_ballot *best = NULL;
+	uint32_t round = 0;
+	int r = 0;
+
+	for (size_t i = 0; i < poll->count; i++) {
+		struct catalog_ballot *ballot = poll->seats[i].ballot;
+
+		if (ballot == NULL)
+			continue;
+		round = MAX(round, ballot->state.round);
+		ballot->state.reach =
+			catalog_latest_reach(seat->charter, &ballot->motion, changes_of(ballot));
+		ballot->state.is_fatal = gives_lost_key(seat, ballot->motion.changes);
+		ballot->state.is_lapsed = true;
+	}
+	if (round > 0)
+		r = catalog_motion_walk(opening->txn, seat->charter, seat->now_s, mark_open,
+					opening);
+	if (r != 0 || round > 1)
+		return r;
+	for (size_t i = 0; i < poll->count; i++) {
+		const struct catalog_ballot *ballot = poll->seats[i].ballot;
+
+		if (ballot != NULL &&
+		    (best == NULL || catalog_rounds_prefers(&ballot->state, &best->state)))
+			best = ballot;
+	}
+	if (best == NULL || best->state.is_lapsed)
+		return catalog_motion_walk(opening->txn, seat->charter, seat->now_s, consider,
+					   opening);
+	return choose(opening, &best->motion, changes_of(best),
+		      best->has_later_cut_offs ? best->amendment : (struct catalog_span){NULL, 0});
 }
 
 /* Apply the rules until nothing changes.  timer is the state before this call.  Returns whether the
@@ -251,12 +341,14 @@ static int add_ballot(struct catalog_txn *txn, const struct catalog_seat *seat,
 	struct catalog_rounds_ballot others[CATALOG_CHARTER_COUNCIL_MAX], own = {0};
 	struct catalog_rounds rounds = {
 		.others = others, .threshold = catalog_charter_council(seat->charter)->threshold};
-	struct opening opening = {.txn = txn, .seat = seat};
-	struct catalog_buffer body = {0};
 	struct catalog_poll poll;
+	struct opening opening = {.txn = txn, .seat = seat, .poll = &poll};
+	struct catalog_buffer body = {0};
 	bool may_write = false;
 	int r = catalog_poll_read(txn, seat->charter, &poll);
 
+	if (r == 0 && poll.count > 0)
+		r = judge(&opening);
 	for (size_t i = 0; r == 0 && i < poll.count; i++) {
 		const struct catalog_poll_seat *each = &poll.seats[i];
 		bool is_own = each->member != NULL && each->member->index == seat->member;
@@ -269,10 +361,8 @@ static int add_ballot(struct catalog_txn *txn, const struct catalog_seat *seat,
 			may_write = each->ballot != NULL ||
 				    each->number <= catalog_charter_number(seat->charter);
 	}
-	if (may_write && own.round == 0 && rounds.other_count == 0)
-		r = catalog_motion_walk(txn, seat->charter, seat->now_s, consider, &opening);
 	if (opening.bytes.len > 0)
-		rounds.approved = &opening.ballot.state;
+		rounds.first = &opening.ballot.state;
 	if (r == 0 && may_write && apply_rules(seat, timer, &rounds, &own) &&
 	    (r = catalog_ballot_encode(&own, seat->secret, &body)) == 0)
 		r = catalog_seat_add(batch, CATALOG_ENTRY_BALLOT, CATALOG_BALLOT_ID,

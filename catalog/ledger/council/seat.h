@@ -41,6 +41,8 @@ struct catalog_seat {
 	uint64_t now_ms;                  /* monotonic time, for the timer */
 	uint32_t random;                  /* a new random number for each call */
 	struct catalog_seat_timer *timer; /* NULL: rule 5 applies at once */
+	/* The seat signs no amendment that gives its member this key, which is lost; or NULL. */
+	const struct catalog_key *lost_key;
 	/* Whether an officer's vote may be repeated: 1, 0 or a negative errno.  NULL: always. */
 	int (*may_repeat)(struct catalog_txn *txn, const struct catalog_charter *charter,
 			  const struct catalog_motion *motion);

@@ -12,7 +12,8 @@
 #define STEPS     60
 #define RUNS      20000
 
-/* "2a" is round 2 for amendment a; a following "f" means firm and "s" signed.  "0-" is none. */
+/* "2a" is round 2 for amendment a; a following "f" means firm, "s" signed, "x" lapsed, "!" fatal,
+ * and each "+" a larger reach.  "0-" is none. */
 static struct catalog_rounds_ballot parse(const char **text)
 {
 	struct catalog_rounds_ballot ballot = {0};
@@ -21,13 +22,18 @@ static struct catalog_rounds_ballot parse(const char **text)
 	ballot.round = (uint32_t)strtoul(*text, &end, 10);
 	ballot.amendment.bytes[0] = (uint8_t)*end;
 	ballot.content = (struct catalog_span){(const uint8_t *)end, 1};
-	for (end++; *end == 'f' || *end == 's'; end++)
-		*(*end == 'f' ? &ballot.is_firm : &ballot.is_signed) = true;
+	for (end++; *end != ' ' && *end != '\0'; end++) {
+		ballot.is_firm |= *end == 'f';
+		ballot.is_signed |= *end == 's';
+		ballot.is_lapsed |= *end == 'x';
+		ballot.is_fatal |= *end == '!';
+		ballot.reach += *end == '+';
+	}
 	*text = end;
 	return ballot;
 }
 
-/* Apply one rule to the first of the ballots, while motion m is approved. */
+/* Apply one rule to the first of the ballots, whose seat would choose m in round 1. */
 static const char *after(unsigned threshold, uint32_t waited_round, const char *ballots)
 {
 	static char text[32];
@@ -51,7 +57,8 @@ static const char *after(unsigned threshold, uint32_t waited_round, const char *
 static void test_a_seat_copies_the_latest_round_without_its_signature(void **state)
 {
 	(void)state;
-	assert_string_equal(after(2, 0, "0- 1b"), "1b");
+	assert_string_equal(after(2, 0, "0- 2b"), "2b");
+	assert_string_equal(after(2, 0, "0- 2bx"), "2b");
 	assert_string_equal(after(2, 0, "1a 1a 4bfs 3c"), "4bf");
 	assert_string_equal(after(2, 0, "2af 3b"), "3b");
 }
@@ -60,7 +67,31 @@ static void test_the_first_ballot_is_neither_firm_nor_signed(void **state)
 {
 	(void)state;
 	assert_string_equal(after(2, 0, "0-"), "1m");
+	assert_string_equal(after(2, 0, "0- 1bf"), "1m");
 	assert_string_equal(after(2, 9, "1a"), "unchanged");
+}
+
+static void test_a_lapsed_motion_does_not_leave_the_first_round(void **state)
+{
+	(void)state;
+	assert_string_equal(after(2, 9, "1ax 1ax"), "2m");
+	assert_string_equal(after(2, 9, "1ax 1bf"), "2m");
+	assert_string_equal(after(2, 9, "2ax 2ax"), "3af");
+	assert_string_equal(after(2, 9, "1axs 1ax"), "2afs");
+}
+
+static void test_a_disagreement_prefers_an_open_motion_and_then_a_larger_cut_off(void **state)
+{
+	(void)state;
+	assert_string_equal(after(2, 9, "2a 2b+"), "3b");
+	assert_string_equal(after(2, 9, "2ax+ 2b"), "3b");
+	assert_string_equal(after(2, 9, "2afx 2b+"), "3a");
+}
+
+static void test_a_seat_does_not_sign_for_a_lost_key(void **state)
+{
+	(void)state;
+	assert_string_equal(after(2, 9, "2af! 2afs!"), "unchanged");
 }
 
 static void test_a_seat_signs_only_with_enough_firm_ballots_of_its_round(void **state)
@@ -168,6 +199,9 @@ TEST_MAIN("rounds", cmocka_unit_test(test_a_seat_copies_the_latest_round_without
 	  cmocka_unit_test(test_a_seat_signs_only_with_enough_firm_ballots_of_its_round),
 	  cmocka_unit_test(test_a_seat_follows_an_agreement_of_others),
 	  cmocka_unit_test(test_a_disagreement_prefers_a_firm_ballot_after_a_wait),
+	  cmocka_unit_test(test_a_lapsed_motion_does_not_leave_the_first_round),
+	  cmocka_unit_test(test_a_disagreement_prefers_an_open_motion_and_then_a_larger_cut_off),
+	  cmocka_unit_test(test_a_seat_does_not_sign_for_a_lost_key),
 	  cmocka_unit_test(test_a_seat_signs_once),
 	  cmocka_unit_test(test_the_last_round_has_no_successor),
 	  cmocka_unit_test(test_any_majority_signs_one_amendment_after_any_delays))

@@ -35,6 +35,7 @@ static struct {
 	struct catalog_buffer changes, bodies[MOTIONS_MAX];
 	struct catalog_amendment motions[MOTIONS_MAX];
 	size_t change_count, motion_count;
+	int64_t expiry_s; /* of the next motions */
 } f;
 
 #define OK(call) assert_int_equal(call, 0)
@@ -47,6 +48,7 @@ static int set_up(void **state)
 
 	(void)state;
 	memset(&f, 0, sizeof f);
+	f.expiry_s = EXPIRY;
 	for (uint32_t i = 0; i < MEMBERS; i++) {
 		OK(crypto_sign_seed_keypair(f.keys[i].bytes, f.secrets[i].bytes,
 					    (uint8_t[32]){(uint8_t)i}));
@@ -174,7 +176,7 @@ static struct catalog_amendment *propose(uint32_t member, struct catalog_amendme
 {
 	struct catalog_buffer body = {0};
 
-	OK(catalog_motion_encode(motion->body, EXPIRY, &body));
+	OK(catalog_motion_encode(motion->body, f.expiry_s, &body));
 	append(member, CATALOG_ENTRY_MOTION, "0", &body);
 	vote(member, motion);
 	return motion;
@@ -291,14 +293,61 @@ static void test_the_oldest_motion_is_first_and_votes_are_repeated_together(void
 	assert_false(catalog_motion_is_adopted(f.charter, motions[0]->body));
 }
 
-static void test_expiry_prevents_only_the_first_ballot(void **state)
+static void test_expiry_ends_the_first_round(void **state)
 {
+	const struct catalog_amendment *next;
+
 	(void)state;
 	vote(B, propose(A, renaming(D, NOW)));
 	f.seats[B].now_s = f.seats[C].now_s = EXPIRY + 1;
 	assert_int_equal(decide(B, C), 0);
 	assert_int_equal(act(A), 1);
+	assert_int_equal(act(B) + act(C), 0);
+	assert_true(show(B, with_votes(&f.motions[0], "ab"), NULL, NULL));
+	f.seats[A].now_s = EXPIRY + 1;
+	assert_int_equal(act(A) + act(B), 0);
+	/* Those two ballots do not block the next motion. */
+	f.expiry_s += 1000;
+	next = propose(B, renaming(E, NOW));
+	vote(A, next);
+	assert_int_equal(decide(A, B), 1);
+	assert_true(catalog_hash_equal(catalog_charter_head(f.charter), &next->hash));
+}
+
+static void test_expiry_does_not_end_later_rounds(void **state)
+{
+	(void)state;
+	vote(B, propose(A, renaming(D, NOW)));
+	assert_int_equal(act(A) + act(B), 2);
+	f.seats[B].now_s = f.seats[C].now_s = EXPIRY + 1;
 	assert_int_equal(decide(B, C), 1);
+}
+
+static void test_a_replaced_motion_is_not_joined(void **state)
+{
+	(void)state;
+	vote(B, propose(A, renaming(D, NOW)));
+	assert_int_equal(act(B), 1);
+	(void)propose(A, renaming(E, NOW));
+	assert_int_equal(act(A) + act(C), 0);
+}
+
+static void test_a_seat_does_not_help_to_adopt_its_lost_key(void **state)
+{
+	struct catalog_amendment *motion;
+
+	(void)state;
+	add_cut_off(CATALOG_CHANGE_ROTATE, A);
+	motion = propose(B, draft(NOW));
+	vote(C, motion);
+	f.seats[A].lost_key = &(struct catalog_key){{1}};
+	assert_int_equal(act(A), 0);
+	assert_int_equal(act(B), 1);
+	assert_int_equal(act(A), 0);
+	assert_int_equal(act(C), 1);
+	assert_int_equal(decide(A, C), 0);
+	f.seats[A].lost_key = &(struct catalog_key){{2}};
+	assert_int_equal(decide(A, C), 1);
 }
 
 static void test_a_ballot_needs_valid_votes_and_its_seats_signature(void **state)
@@ -332,7 +381,7 @@ static void test_a_ballot_needs_a_valid_and_understood_amendment(void **state)
 
 static void test_the_vote_of_an_older_version_is_only_an_approval(void **state)
 {
-	struct catalog_amendment *motion = with_votes(renaming(D, NOW), "ab");
+	struct catalog_amendment *motion = with_votes(propose(A, renaming(D, NOW)), "ab");
 
 	(void)state;
 	catalog_amendment_sign(&motion->hash, &f.secrets[B], &motion->signatures[1]);
@@ -385,8 +434,8 @@ static void test_a_disagreement_waits_for_the_timer(void **state)
 	struct catalog_seat_timer timer = {0};
 
 	(void)state;
-	assert_true(show(A, with_votes(renaming(D, NOW), "ab"), NULL, NULL));
-	assert_true(show(B, with_votes(renaming(E, NOW), "ab"), NULL, NULL));
+	assert_true(show(A, with_votes(propose(A, renaming(D, NOW)), "ab"), NULL, NULL));
+	assert_true(show(B, with_votes(propose(B, renaming(E, NOW)), "ab"), NULL, NULL));
 	f.seats[A].timer = &timer;
 	f.seats[A].random = 2499;
 	assert_int_equal(act(A), 0);
@@ -435,6 +484,29 @@ static void test_a_faulty_log_keeps_the_proposed_cut_off(void **state)
 	OK(catalog_store_write(f.store, mark_forked, NULL));
 	assert_int_equal(decide(A, B), 1);
 	assert_int_equal(catalog_charter_end(f.charter, D), 0);
+}
+
+static void test_a_seat_raises_the_cut_off_of_the_first_ballot(void **state)
+{
+	(void)state;
+	vote(B, propose(A, suspension()));
+	assert_int_equal(act(B), 1);
+	grow(D);
+	assert_int_equal(decide(A, B), 1);
+	assert_int_equal(catalog_charter_end(f.charter, D), 2);
+}
+
+static void test_a_seat_keeps_a_cut_off_that_it_cannot_raise(void **state)
+{
+	(void)state;
+	vote(B, propose(A, suspension()));
+	assert_int_equal(act(B), 1);
+	grow(D);
+	f.seats[A].timer = &(struct catalog_seat_timer){0};
+	assert_int_equal(act(A), 1);
+	OK(catalog_store_write(f.store, mark_forked, NULL));
+	assert_int_equal(decide(B, C), 1);
+	assert_int_equal(catalog_charter_end(f.charter, D), 2);
 }
 
 static struct catalog_amendment *cut_off(enum catalog_change_verb verb, uint32_t member,
@@ -536,7 +608,11 @@ static void test_an_oversized_motion_does_not_block_others(void **state)
 
 TEST_MAIN("seat", TEST(test_votes_alone_adopt_nothing),
 	  TEST(test_the_oldest_motion_is_first_and_votes_are_repeated_together),
-	  TEST(test_expiry_prevents_only_the_first_ballot),
+	  TEST(test_expiry_ends_the_first_round), TEST(test_expiry_does_not_end_later_rounds),
+	  TEST(test_a_replaced_motion_is_not_joined),
+	  TEST(test_a_seat_does_not_help_to_adopt_its_lost_key),
+	  TEST(test_a_seat_raises_the_cut_off_of_the_first_ballot),
+	  TEST(test_a_seat_keeps_a_cut_off_that_it_cannot_raise),
 	  TEST(test_a_ballot_needs_valid_votes_and_its_seats_signature),
 	  TEST(test_a_ballot_needs_a_valid_and_understood_amendment),
 	  TEST(test_the_vote_of_an_older_version_is_only_an_approval),
