@@ -115,12 +115,29 @@ static bool has_key_of(const struct node_control_options *options,
 	return memcmp(&key, &member->key, sizeof key) == 0;
 }
 
-static int sign_kept(const struct node_control_options *options, struct node_error *error)
+static int needs_state(const struct node_control_options *options)
+{
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(options->store, &txn);
+
+	if (r != 0)
+		return r;
+	r = catalog_publisher_needs_state(txn, options->charter, options->member->index,
+					  time(NULL));
+	catalog_store_end(txn);
+	return r;
+}
+
+/* Sign the entries that a rotation has kept, or else a new state. */
+static int sign(const struct node_control_options *options, bool is_rotation,
+		struct node_error *error)
 {
 	struct catalog_publisher *publisher = NULL;
 	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
 	struct catalog_log_status status;
-	int r = node_own_log_check(options, NULL, "finish the key rotation", &status, error);
+	int r = node_own_log_check(
+		options, NULL, is_rotation ? "finish the key rotation" : "sign the corrected time",
+		&status, error);
 
 	if (r != 0)
 		return r;
@@ -128,7 +145,8 @@ static int sign_kept(const struct node_control_options *options, struct node_err
 	r = catalog_publisher_new(options->store, options->charter, options->member->index,
 				  options->secret, &publisher);
 	if (r == 0)
-		r = catalog_publisher_finish_rotation(publisher, time(NULL), salt);
+		r = is_rotation ? catalog_publisher_finish_rotation(publisher, time(NULL), salt)
+				: catalog_publisher_sign_state(publisher, time(NULL), salt);
 	catalog_publisher_free(publisher);
 	return r == 0 ? 0 : node_own_log_failed(options, error, r);
 }
@@ -140,14 +158,20 @@ int node_cut_off_finish_rotation(const struct node_control_options *options,
 	const struct catalog_member *member = own_member(options);
 	bool has_key = has_key_of(options, member);
 	int r = has_key ? query(options->store, member, catalog_rotation_is_unsigned) : 0;
-	bool is_changed = r > 0;
+	bool is_rotation = r > 0, is_changed;
 
 	(void)request; /* it has no parameters */
-	if (is_changed && (r = sign_kept(options, ret_error)) != 0)
+	if (r == 0 && has_key)
+		r = needs_state(options);
+	is_changed = r > 0;
+	if (is_changed && (r = sign(options, is_rotation, ret_error)) != 0)
 		return r;
 	if (is_changed && options->log != NULL)
-		node_log_line(options->log, NODE_LOG_INFO,
-			      "the new member key has signed the changes made during the vote");
+		node_log_line(
+			options->log, NODE_LOG_INFO, "%s",
+			is_rotation
+				? "the new member key has signed the changes made during the vote"
+				: "this member's log had a future date; signed the current time");
 	/* An abandoned rotation must not suspend pruning for ever. */
 	if (r == 0 && has_key && options->dir != NULL &&
 	    !node_rotation_is_on(options->dir, NODE_DATADIR_KEY))
@@ -177,7 +201,7 @@ void node_cut_off_finish_standalone(const struct node_control_options *options)
 	    node_keyfile_look(path, &is_encrypted, &key, &ignored) == 0 && !is_encrypted &&
 	    node_keyfile_new(&secret) == 0 && node_keyfile_read(path, secret, &ignored) == 0)
 		signing.secret = secret;
-	if (has_key_of(&signing, signing.member) && sign_kept(&signing, &ignored) == 0)
+	if (has_key_of(&signing, signing.member) && sign(&signing, true, &ignored) == 0)
 		(void)node_own_log_note(&signing, &signed_here, &ignored); /* or the next write */
 	node_keyfile_free(secret);
 }

@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "catalog/ledger/council/cut_off.h"
+#include "catalog/ledger/log/arrival.h"
 #include "node/error.h"
 #include "node/home/age.h"
 #include "node/periodic.h"
@@ -48,12 +49,19 @@ static bool is_due(void *arg)
 	return true;
 }
 
-/* On a worker. */
+static int correct_arrivals(struct catalog_txn *txn, void *arg)
+{
+	(void)arg; /* the store has the clock */
+	return catalog_arrival_catch_up(txn);
+}
+
+/* On a worker.  A jump of the clock makes it due, so it also corrects the arrival times. */
 static void run(void *arg)
 {
 	struct node_pruner *pruner = arg;
 	int64_t now_s = node_age_now(pruner->dir, (int64_t)time(NULL));
 
+	(void)catalog_store_write(pruner->store, correct_arrivals, NULL); /* or the next arrival */
 	pruner->step = 0;
 	pruner->outcome = catalog_cut_off_prune(pruner->store, pruner->charter, now_s,
 						now_s - retention_of(pruner), &pruner->step);

@@ -72,18 +72,134 @@ static int find_row(struct catalog_txn *txn, uint64_t place, struct row *ret_row
 	return r;
 }
 
+/* --- corrections of the clock --------------------------------------------------------------- */
+
+/* The record of a reset has 8-byte numbers: its time, the position after the last row that it
+ * changed, and the old timestamps of those rows, newest first. */
+static const struct catalog_span reset_key = {(const uint8_t *)"arrival-reset", 13};
+#define RESET_HEAD_BYTES 16
+
+static int append_number(struct catalog_buffer *record, uint64_t number)
+{
+	uint8_t bytes[8];
+
+	catalog_number_put(bytes, number, sizeof bytes);
+	return catalog_buffer_append(record, bytes, sizeof bytes);
+}
+
+static int find_previous(struct catalog_txn *txn, struct row *row)
+{
+	return row->run.place == 0 ? -ENOENT : find_row(txn, row->run.place - 1, row);
+}
+
+static int read_reset(struct catalog_txn *txn, struct catalog_span *ret_record,
+		      struct catalog_arrival_reset *ret_reset)
+{
+	int r = catalog_store_get(txn, CATALOG_TABLE_META, reset_key, ret_record);
+
+	if (r != 0 || ret_record->len < RESET_HEAD_BYTES + 8 || ret_record->len % 8 != 0)
+		return r != 0 ? r : -EIO;
+	ret_reset->time_s = (int64_t)catalog_number_get(ret_record->bytes, 8);
+	ret_reset->future_s = (int64_t)catalog_number_get(ret_record->bytes + RESET_HEAD_BYTES, 8);
+	return 0;
+}
+
+int catalog_arrival_last_reset(struct catalog_txn *txn, struct catalog_arrival_reset *ret_reset)
+{
+	struct catalog_span record;
+
+	return read_reset(txn, &record, ret_reset);
+}
+
+static int reset_future(struct catalog_txn *txn, const struct row *last, int64_t now_s)
+{
+	struct catalog_buffer record = {0};
+	struct catalog_log_status status;
+	struct row row = *last;
+	int64_t witness = -1; /* a log whose newest entry is in the future too */
+	int r = append_number(&record, (uint64_t)now_s);
+
+	if (r == 0)
+		r = append_number(&record, last->run.place + last->run.count);
+	for (; r == 0 && row.time_s > now_s; r = find_previous(txn, &row)) {
+		if ((r = catalog_log_status(txn, row.run.log, &status)) != 0 ||
+		    (r = append_number(&record, (uint64_t)row.time_s)) != 0)
+			goto out;
+		if (status.time_s <= now_s + CATALOG_ARRIVAL_SKEW_S)
+			continue;
+		if (witness >= 0 && witness != row.run.log)
+			goto out; /* this clock is behind */
+		witness = row.run.log;
+	}
+	if (r == 0 || r == -ENOENT)
+		r = catalog_store_put(txn, CATALOG_TABLE_META, reset_key,
+				      catalog_buffer_span(&record));
+	for (row = *last; r == 0 && row.time_s > now_s;)
+		if ((r = put_row(txn, &(struct row){row.run, now_s})) == 0)
+			r = find_previous(txn, &row);
+out:
+	catalog_buffer_close(&record);
+	return r == -ENOENT ? 0 : r;
+}
+
+/* Restore the old timestamps.  Later rows get the present time, so no harvester misses them. */
+static int undo_reset(struct catalog_txn *txn, struct row row, struct catalog_span stored,
+		      int64_t now_s)
+{
+	struct catalog_buffer record = {0}; /* writing invalidates the stored bytes */
+	uint64_t end = catalog_number_get(stored.bytes + 8, 8);
+	int r = catalog_buffer_append(&record, stored.bytes, stored.len);
+
+	for (size_t at = RESET_HEAD_BYTES; r == 0 && at < record.len;) {
+		row.time_s = now_s;
+		if (row.run.place < end) {
+			row.time_s = (int64_t)catalog_number_get(record.bytes + at, 8);
+			at += 8;
+		}
+		if ((r = put_row(txn, &row)) == 0)
+			r = find_previous(txn, &row);
+	}
+	catalog_buffer_close(&record);
+	return r == -ENOENT ? 0 : r;
+}
+
+/* Reset timestamps or undo that, as the clock requires.  Returns as find_row() for the last row. */
+static int follow_clock(struct catalog_txn *txn, int64_t now_s, struct row *ret_last)
+{
+	struct catalog_arrival_reset reset;
+	struct catalog_span record;
+	int r = find_row(txn, UINT64_MAX, ret_last);
+
+	if (r != 0 || now_s <= 0) /* the store has no clock */
+		return r;
+	if (ret_last->time_s > now_s + CATALOG_ARRIVAL_SKEW_S) {
+		r = reset_future(txn, ret_last, now_s);
+	} else if ((r = read_reset(txn, &record, &reset)) == 0 && now_s >= reset.future_s) {
+		/* Arrivals in the second half of the interval show that it has really passed. */
+		if (ret_last->time_s - reset.time_s < reset.future_s - ret_last->time_s)
+			r = undo_reset(txn, *ret_last, record, now_s);
+		if (r == 0)
+			r = catalog_store_del(txn, CATALOG_TABLE_META, reset_key);
+	} else {
+		return r == -ENOENT ? 0 : r;
+	}
+	return r != 0 ? r : find_row(txn, UINT64_MAX, ret_last);
+}
+
 /* --- writing ------------------------------------------------------------------------------ */
 
 int catalog_arrival_put(struct catalog_txn *txn, const struct catalog_arrival_run *runs,
 			size_t count)
 {
 	int64_t now_s = catalog_store_now(catalog_store_of(txn));
+	struct catalog_arrival_reset reset;
 	struct row last;
+	bool is_reset;
 	int r;
 
 	if (count == 0)
 		return 0;
-	r = find_row(txn, UINT64_MAX, &last);
+	r = follow_clock(txn, now_s, &last);
 	if (r == -ENOENT)
 		last = (struct row){0};
 	else if (r != 0)
@@ -93,12 +209,14 @@ int catalog_arrival_put(struct catalog_txn *txn, const struct catalog_arrival_ru
 		return catalog_arrival_catch_up(txn);
 	if (now_s < last.time_s)
 		now_s = last.time_s;
+	/* A row that was reset must not grow, because its old timestamp may be restored. */
+	is_reset = catalog_arrival_last_reset(txn, &reset) == 0 && reset.time_s == now_s;
 	for (size_t i = 0; i < count; i++) {
 		const struct catalog_arrival_run *run = &runs[i];
 
 		assert(run->count > 0);
 		if (last.run.count > 0 && last.time_s == now_s && last.run.log == run->log &&
-		    last.run.place + last.run.count == run->place &&
+		    !is_reset && last.run.place + last.run.count == run->place &&
 		    last.run.index + last.run.count == run->index)
 			last.run.count += run->count;
 		else
@@ -141,7 +259,7 @@ int catalog_arrival_catch_up(struct catalog_txn *txn)
 					  .time_s = catalog_store_now(catalog_store_of(txn))};
 	struct row last;
 	uint64_t end;
-	int r = find_row(txn, UINT64_MAX, &last);
+	int r = follow_clock(txn, catching_up.time_s, &last);
 
 	if (r == 0) {
 		catching_up.from = last.run.place + last.run.count;

@@ -6,6 +6,11 @@
  * are never reused and timestamps never decrease: a transaction gets the later of the clock
  * (catalog_store_use_clock()) and the previous timestamp.
  *
+ * After a clock that was ahead, that would freeze all dates, so timestamps in the future are reset
+ * to the present.  A clock that is now behind can look the same.  Therefore nothing is reset while
+ * two members' signatures confirm the future dates, and the old timestamps are restored if the
+ * clock jumps forward to them again.
+ *
  * Entries in a store from an earlier version get the time at which this version first opened it.
  *
  * A current listing that is hidden or unhidden (catalog/ledger/log/hidden.h) moves to a new
@@ -24,6 +29,8 @@
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/model/entry.h"
 #include "catalog/store/store.h"
+
+#define CATALOG_ARRIVAL_SKEW_S 600 /* a time that is further ahead shows a wrong clock */
 
 /* A listing's newest entry: a put or a withdrawal. */
 struct catalog_arrival {
@@ -100,6 +107,14 @@ struct catalog_arrival_period {
 int catalog_arrival_period(struct catalog_txn *txn, uint64_t place,
 			   struct catalog_arrival_period *period);
 
+/* The latest reset of future timestamps: its time, and the newest timestamp before it. */
+struct catalog_arrival_reset {
+	int64_t time_s, future_s;
+};
+
+/* Returns 0, -ENOENT if there was none or the clock has reached future_s since, -EIO. */
+int catalog_arrival_last_reset(struct catalog_txn *txn, struct catalog_arrival_reset *ret_reset);
+
 /* --- inside catalog_store_write() ----------------------------------------------------------- */
 
 struct catalog_arrival_run {
@@ -121,8 +136,8 @@ int catalog_arrival_move(struct catalog_txn *txn, uint32_t log, uint64_t index,
 int catalog_arrival_restore(struct catalog_txn *txn, uint32_t log, uint64_t index,
 			    const struct catalog_hash *record);
 
-/* Record entries written by a version that does not track arrivals.  Call once after opening the
- * store.  Returns as above. */
+/* Follow a correction of the clock, and record entries written by a version that does not track
+ * arrivals.  Call it after opening the store, and after a jump of the clock.  Returns as above. */
 int catalog_arrival_catch_up(struct catalog_txn *txn);
 
 #endif

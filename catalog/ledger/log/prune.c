@@ -50,7 +50,9 @@ int catalog_prune_later(struct catalog_txn *txn, uint32_t log, uint64_t index,
 			const struct catalog_hash *thing, int64_t time_s)
 {
 	static const struct catalog_hash none;
-	struct stale stale = {time_s < 0 ? 0 : (uint64_t)time_s, log, index};
+	int64_t now_s = catalog_store_now(catalog_store_of(txn));
+	int64_t later_s = time_s > now_s ? time_s : now_s;
+	struct stale stale = {later_s < 0 ? 0 : (uint64_t)later_s, log, index};
 	struct catalog_span about = {thing != NULL ? thing->bytes : none.bytes, ABOUT_BYTES};
 	uint8_t key[STALE_BYTES];
 

@@ -16,6 +16,7 @@
 #include <sodium.h>
 
 #include "catalog/model/edition.h"
+#include "catalog/ledger/log/arrival.h"
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/publish/publisher_batch.h"
 #include "catalog/ledger/publish/newest.h"
@@ -569,17 +570,52 @@ static int withdraw_again(struct catalog_publisher *publisher, int64_t now_s,
 	return r == -ENOENT ? 0 : r;
 }
 
+int catalog_publisher_needs_state(struct catalog_txn *txn, const struct catalog_charter *charter,
+				  uint32_t member, int64_t now_s)
+{
+	size_t others = 0, others_ahead = 0;
+	bool is_due = false;
+
+	for (size_t i = 0; i < catalog_charter_member_count(charter); i++) {
+		const struct catalog_member *one = catalog_charter_member_at(charter, i);
+		struct catalog_log_status log;
+		int r = catalog_log_status(txn, one->index, &log);
+		bool is_ahead;
+
+		if (r != 0)
+			return r;
+		if (log.size == 0 || log.health != CATALOG_LOG_GOOD ||
+		    one->standing != CATALOG_STANDING_MEMBER)
+			continue;
+		is_ahead = log.time_s > now_s + CATALOG_ARRIVAL_SKEW_S ||
+			   log.attested_s > now_s + CATALOG_ARRIVAL_SKEW_S;
+		if (one->index == member) {
+			is_due = is_ahead && log.size == log.target_size;
+		} else {
+			others++;
+			others_ahead += is_ahead;
+		}
+	}
+	return is_due && (others_ahead == 0 || 2 * others_ahead < others);
+}
+
+int catalog_publisher_sign_state(struct catalog_publisher *publisher, int64_t now_s,
+				 const uint8_t salt[CATALOG_ENTRY_SALT_BYTES])
+{
+	int r = withdraw_again(publisher, now_s, salt);
+
+	if (r != 0)
+		return r;
+	pending(publisher)->needs_state = true;
+	r = fly(publisher, now_s, salt);
+	return r == 0 ? land(publisher) : r;
+}
+
 int catalog_publisher_flush(struct catalog_publisher *publisher, int64_t now_s,
 			    const uint8_t salt[CATALOG_ENTRY_SALT_BYTES])
 {
-	int r;
-
-	if (pending(publisher)->count == 0)
-		return land(publisher);
-	r = withdraw_again(publisher, now_s, salt);
-	if (r == 0)
-		r = fly(publisher, now_s, salt);
-	return r == 0 ? land(publisher) : r;
+	return pending(publisher)->count == 0 ? land(publisher)
+					      : catalog_publisher_sign_state(publisher, now_s, salt);
 }
 
 int catalog_publisher_finish_rotation(struct catalog_publisher *publisher, int64_t now_s,

@@ -104,6 +104,16 @@ int catalog_publisher_flush(struct catalog_publisher *publisher, int64_t now_s,
 int catalog_publisher_finish_rotation(struct catalog_publisher *publisher, int64_t now_s,
 				      const uint8_t salt[CATALOG_ENTRY_SALT_BYTES]);
 
+/* Decide whether a member should sign a new state, because the newest time in its log is in the
+ * future.  If half of the other logs are in the future too, this clock is taken to be behind.
+ * Returns 1 if it should, 0 if not, -EIO. */
+int catalog_publisher_needs_state(struct catalog_txn *txn, const struct catalog_charter *charter,
+				  uint32_t member, int64_t now_s);
+
+/* As catalog_publisher_flush(), but sign a state entry even if nothing is pending. */
+int catalog_publisher_sign_state(struct catalog_publisher *publisher, int64_t now_s,
+				 const uint8_t salt[CATALOG_ENTRY_SALT_BYTES]);
+
 /* How many entries of this publisher's calls are durable and signed by now, as far as it has waited
  * for that: those of a batch that is being committed are not counted yet. */
 uint64_t catalog_publisher_kept(const struct catalog_publisher *publisher);

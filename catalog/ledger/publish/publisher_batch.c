@@ -22,6 +22,7 @@ void catalog_publisher_batch_empty(struct catalog_publisher_batch *batch)
 	catalog_subscriber_prepared_close(&batch->prepared);
 	batch->count = 0;
 	batch->pairs = 0;
+	batch->needs_state = false;
 	batch->attached.len = 0;
 	batch->bytes.len = 0;
 	batch->packed.len = 0;
@@ -256,11 +257,11 @@ static int write_body(struct catalog_txn *txn, void *arg)
 		r = sign_kept(txn, closed);
 	if (r == 0)
 		r = watch_withdrawals(txn, closed);
-	if (r != 0 || closed->count == 0)
+	if (r != 0 || (closed->count == 0 && !closed->needs_state))
 		return r;
 	if ((r = catalog_log_batch_new(txn, CATALOG_LOG_BATCH_ROOT_NOW, &batch)) == 0 &&
-	    (r = catalog_log_batch_append(batch, signer->member, closed->entries, closed->count)) ==
-		    0 &&
+	    (closed->count == 0 || (r = catalog_log_batch_append(batch, signer->member,
+								 closed->entries, closed->count)) == 0) &&
 	    (r = catalog_log_batch_settle(batch)) == 0 &&
 	    (r = append_state(txn, closed, batch)) == 0 &&
 	    (r = catalog_log_batch_finish(batch)) == 0)

@@ -53,6 +53,7 @@ struct catalog_publisher_batch {
 	/* For who commits it: */
 	uint64_t size; /* of the log that it continues */
 	int64_t now_s;
+	bool needs_state; /* it gets a state entry even if it is empty */
 	uint8_t salt[CATALOG_ENTRY_SALT_BYTES]; /* of its state entry */
 };
 

@@ -6,7 +6,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/base/value.h"
 
-static int64_t clock_s;
+static int64_t clock_s, signed_s;
 
 static int64_t now_s(void)
 {
@@ -26,7 +26,8 @@ static int append(struct catalog_txn *txn, void *arg)
 	struct catalog_member member = {.index = step->log, .name = "nbs", .country = "KE"};
 	struct catalog_value *listing = catalog_value_new_map(), *title = catalog_value_new_map();
 	struct catalog_buffer body = {0}, bytes = {0};
-	struct catalog_entry entry = {.kind = step->kind, .prev = CATALOG_ENTRY_PREV_NONE};
+	struct catalog_entry entry = {
+		.kind = step->kind, .time_s = signed_s, .prev = CATALOG_ENTRY_PREV_NONE};
 	struct catalog_span span;
 	int r;
 
@@ -190,6 +191,75 @@ static void test_what_an_earlier_version_took_has_the_time_of_opening(void **sta
 	scratch_end(dir, store);
 }
 
+static int last_reset(struct catalog_store *store, struct catalog_arrival_reset *ret_reset)
+{
+	struct catalog_txn *txn;
+	int r;
+
+	assert_int_equal(catalog_store_begin(store, &txn), 0);
+	r = catalog_arrival_last_reset(txn, ret_reset);
+	catalog_store_end(txn);
+	return r;
+}
+
+static void test_future_times_are_reset(void **state)
+{
+	char dir[SCRATCH_BYTES];
+	struct catalog_store *store = scratch_store(dir, 1);
+	struct catalog_arrival_reset reset;
+
+	(void)state;
+	catalog_store_use_clock(store, now_s);
+	take(store, 1000, 3, CATALOG_ENTRY_PUT, "a");
+	take(store, 90000, 3, CATALOG_ENTRY_PUT, "b");
+	take(store, 90001, 5, CATALOG_ENTRY_PUT, "c");
+	take(store, 1010, 3, CATALOG_ENTRY_PUT, "d");
+	take(store, 1020, 3, CATALOG_ENTRY_PUT, "e");
+	assert_string_equal(told(store, 0, NULL), "3a@1000 3b@1010 5c@1010 3d@1010 3e@1020");
+	assert_int_equal(last_reset(store, &reset), 0);
+	assert_int_equal(reset.time_s, 1010);
+	assert_int_equal(reset.future_s, 90001);
+	/* The dates stay when that time really comes. */
+	take(store, 60000, 3, CATALOG_ENTRY_PUT, "f");
+	take(store, 90005, 3, CATALOG_ENTRY_PUT, "g");
+	assert_string_equal(told_since(store, 1020), "3e@1020 3f@60000 3g@90005");
+	assert_int_equal(last_reset(store, &reset), -ENOENT);
+	scratch_end(dir, store);
+}
+
+static void test_a_clock_that_was_behind_loses_no_times(void **state)
+{
+	char dir[SCRATCH_BYTES];
+	struct catalog_store *store = scratch_store(dir, 1);
+
+	(void)state;
+	catalog_store_use_clock(store, now_s);
+	take(store, 80000, 3, CATALOG_ENTRY_PUT, "a");
+	take(store, 90000, 3, CATALOG_ENTRY_PUT, "b");
+	take(store, 1000, 3, CATALOG_ENTRY_PUT, "c");
+	take(store, 1010, 3, CATALOG_ENTRY_PUT, "d");
+	clock_s = 90100;
+	assert_int_equal(catalog_store_write(store, catch_up, NULL), 0);
+	assert_string_equal(told(store, 0, NULL), "3a@80000 3b@90000 3c@90100 3d@90100");
+	scratch_end(dir, store);
+}
+
+static void test_times_that_two_members_confirm_are_not_reset(void **state)
+{
+	char dir[SCRATCH_BYTES];
+	struct catalog_store *store = scratch_store(dir, 1);
+
+	(void)state;
+	catalog_store_use_clock(store, now_s);
+	signed_s = 90000;
+	take(store, 90000, 3, CATALOG_ENTRY_PUT, "a");
+	take(store, 90001, 5, CATALOG_ENTRY_PUT, "b");
+	take(store, 1000, 3, CATALOG_ENTRY_PUT, "c");
+	signed_s = 0;
+	assert_string_equal(told(store, 0, NULL), "3a@90000 5b@90001 3c@90001");
+	scratch_end(dir, store);
+}
+
 static void test_one_entry_is_asked_for(void **state)
 {
 	char dir[SCRATCH_BYTES];
@@ -216,6 +286,9 @@ static void test_one_entry_is_asked_for(void **state)
 
 TEST_MAIN("arrival", cmocka_unit_test(test_each_listing_is_told_once_where_it_changed_last),
 	  cmocka_unit_test(test_stamps_never_go_back),
+	  cmocka_unit_test(test_future_times_are_reset),
+	  cmocka_unit_test(test_a_clock_that_was_behind_loses_no_times),
+	  cmocka_unit_test(test_times_that_two_members_confirm_are_not_reset),
 	  cmocka_unit_test(test_many_seconds_are_found_quickly_and_rightly),
 	  cmocka_unit_test(test_what_an_earlier_version_took_has_the_time_of_opening),
 	  cmocka_unit_test(test_one_entry_is_asked_for))

@@ -14,6 +14,7 @@
 #include "catalog/ledger/log/prune.h"
 #include "catalog/ledger/publish/receipt.h"
 #include "catalog/ledger/publish/prover.h"
+#include "catalog/ledger/publish/publisher.h"
 #include "catalog/ledger/proof/trie.h"
 #include "gossip/random.h"
 #include "tests/catalog/pair.h"
@@ -88,6 +89,45 @@ static void test_superseded_entries_go_after_their_time(void **state)
 		assert_provable(pair, 0, id, CATALOG_RECEIPT_CURRENT);
 	}
 	assert_int_equal(prune(pair, 0, 10000), 0);
+}
+
+static int64_t late_clock(void)
+{
+	return 5000;
+}
+
+static void test_the_grace_starts_at_the_later_of_signing_and_arrival(void **state)
+{
+	struct pair *pair = *state;
+
+	catalog_store_use_clock(pair->stores[1], late_clock);
+	pair_publish(pair, 0, 10, "one", 100);
+	pair_publish(pair, 0, 10, "two", 200);
+	pair_publish(pair, 0, 5, "three", 9000);
+	assert_int_equal(pair_pull(pair, 0, 1, 0, NULL), 0);
+	assert_int_equal(prune(pair, 1, 5000), 0);
+	assert_int_equal(prune(pair, 1, 9000), 10 + 1);
+	assert_int_equal(prune(pair, 1, 9001), 5 + 1);
+}
+
+static void test_a_state_replaces_a_future_date(void **state)
+{
+	struct pair *pair = *state;
+	const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {7};
+	struct catalog_publisher *publisher;
+
+	pair_publish(pair, 0, 3, "one", 90000);
+	assert_int_equal(pair_pull(pair, 0, 1, 0, NULL), 0);
+	assert_int_equal(catalog_publisher_new(pair->stores[0], pair->charter, PAIR_SELF, &pair->secret, &publisher), 0);
+	assert_int_equal(catalog_publisher_sign_state(publisher, 1000, salt), 0);
+	catalog_publisher_free(publisher);
+	assert_int_equal(pair_pull(pair, 0, 1, 0, NULL), 0);
+	pair_assert_equal(pair, 0, 1);
+	assert_int_equal(pair_status(pair, 1).size, 3 + 2);
+	assert_int_equal(pair_status(pair, 1).time_s, 1000);
+	pair_publish(pair, 0, 1, "two", 1001);
+	assert_int_equal(pair_pull(pair, 0, 1, 0, NULL), 0);
+	pair_assert_equal(pair, 0, 1);
 }
 
 static void test_a_newcomer_verifies_what_is_left(void **state)
@@ -598,6 +638,8 @@ TEST_MAIN("catalog/prune", PRUNE_TEST(test_superseded_entries_go_after_their_tim
 	  PRUNE_TEST(test_pruned_histories_agree_whoever_is_asked),
 	  PRUNE_TEST(test_what_was_pruned_with_later_entries_needs_their_checkpoint),
 	  PRUNE_TEST(test_history_costs_little_on_the_wire_and_on_disk),
+	  PRUNE_TEST(test_the_grace_starts_at_the_later_of_signing_and_arrival),
+	  PRUNE_TEST(test_a_state_replaces_a_future_date),
 	  PRUNE_TEST(test_a_hidden_put_is_found_out),
 	  PRUNE_TEST(test_a_hidden_withdrawal_is_found_out),
 	  PRUNE_TEST(test_an_older_version_shown_for_the_newest_is_found_out),

@@ -10,7 +10,9 @@
 
 #include <sodium.h>
 
+#include "catalog/ledger/log/arrival.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/ledger/log/row.h"
 #include "catalog/ledger/publish/publisher.h"
 
 #define SELF 5
@@ -82,6 +84,53 @@ static struct catalog_log_status status_of(struct fixture *f)
 	assert_int_equal(catalog_log_status(txn, SELF, &status), 0);
 	catalog_store_end(txn);
 	return status;
+}
+
+static int needs_state(struct fixture *f, const struct catalog_charter *charter, int64_t now_s)
+{
+	struct catalog_txn *txn;
+	int r;
+
+	assert_int_equal(catalog_store_begin(f->store, &txn), 0);
+	r = catalog_publisher_needs_state(txn, charter, SELF, now_s);
+	catalog_store_end(txn);
+	return r;
+}
+
+static int date_other_log(struct catalog_txn *txn, void *time_s)
+{
+	struct catalog_log_status status = {.size = 1, .kept = 1, .target_size = 1};
+
+	status.time_s = *(int64_t *)time_s;
+	return catalog_log_row_put(txn, SELF + 1, &status);
+}
+
+static void test_a_future_date_needs_a_state_unless_the_clock_is_behind(void **state)
+{
+	struct fixture *f = *state;
+	struct catalog_member members[2] = {
+		*catalog_charter_member(f->charter, SELF),
+		{.index = SELF + 1, .name = "uni", .title = "U", .country = "KE", .sector = "statistics"}};
+	struct catalog_secret secret;
+	struct catalog_charter *both;
+	int64_t now_s = 1795511520 - CATALOG_ARRIVAL_SKEW_S - 1, other_s = 1795511520;
+
+	crypto_sign_seed_keypair(members[1].key.bytes, secret.bytes, (const uint8_t[32]){9});
+	both = founder_charter("Test", members, 2, &f->secret);
+	assert_non_null(both);
+	assert_int_equal(needs_state(f, both, now_s), 0);
+	put(f, "rice", "Rice");
+	flush(f);
+	assert_int_equal(needs_state(f, both, now_s + 1), 0);
+	assert_int_equal(needs_state(f, both, now_s), 1);
+	assert_int_equal(catalog_store_write(f->store, date_other_log, &other_s), 0);
+	assert_int_equal(needs_state(f, both, now_s), 0);
+	assert_int_equal(catalog_store_write(f->store, date_other_log, &now_s), 0);
+	assert_int_equal(needs_state(f, both, now_s), 1);
+	assert_int_equal(catalog_publisher_sign_state(f->publisher, now_s, f->salt), 0);
+	assert_int_equal(needs_state(f, both, now_s), 0);
+	assert_int_equal(status_of(f).target_size, 3);
+	catalog_charter_free(both);
 }
 
 static void test_what_is_flushed_is_signed(void **state)
@@ -376,6 +425,7 @@ TEST_MAIN("catalog/publisher", PUBLISHER_TEST(test_what_is_flushed_is_signed),
 	  PUBLISHER_TEST(test_what_was_put_after_a_batch_that_failed_is_dropped),
 	  PUBLISHER_TEST(test_a_publisher_may_end_while_a_batch_is_being_committed),
 	  PUBLISHER_TEST(test_nothing_is_signed_over_a_checkpoint_that_another_showed),
+	  PUBLISHER_TEST(test_a_future_date_needs_a_state_unless_the_clock_is_behind),
 	  PUBLISHER_TEST(test_older_versions_are_erased_once),
 	  PUBLISHER_TEST(test_a_pair_is_not_split_at_the_entry_limit),
 	  PUBLISHER_TEST(test_a_pair_is_not_split_at_the_size_limit),
