@@ -132,6 +132,23 @@ static int count_one(void *arg, const struct catalog_motion *motion)
 	return r == -ENOMEM ? r : 0;
 }
 
+/* Ballots past round 1 can still adopt a motion that is no longer open, so it counts as approved.
+ */
+static int count_lapsed(struct walk *walk)
+{
+	struct catalog_poll poll;
+	int r = catalog_poll_read(walk->txn, walk->charter, &poll);
+
+	for (size_t i = 0; r == 0 && i < poll.count && walk->agenda.approved.count == 0; i++) {
+		const struct catalog_ballot *ballot = poll.seats[i].ballot;
+
+		if (ballot != NULL && ballot->state.round > 1)
+			add(&walk->agenda.approved, MIN(ballot->motion.time_s, walk->now_s));
+	}
+	catalog_poll_close(&poll);
+	return r;
+}
+
 static void add_fields(struct catalog_value **fields, const char *count_key, const char *time_key,
 		       struct total total)
 {
@@ -160,7 +177,8 @@ struct catalog_value *node_agenda_count(struct catalog_store *store,
 		return catalog_value_new_null();
 	node_memo_key(walk.txn, inputs, sizeof inputs, &key);
 	if (!node_memo_get(&recent, &key, &walk.agenda) &&
-	    (r = catalog_motion_walk(walk.txn, charter, now_s, count_one, &walk)) == 0)
+	    (r = catalog_motion_walk(walk.txn, charter, now_s, count_one, &walk)) == 0 &&
+	    (r = count_lapsed(&walk)) == 0)
 		node_memo_put(&recent, &key, &walk.agenda);
 	fields = r == 0 ? catalog_map_new() : NULL;
 	add_fields(&fields, "open", "expires", walk.agenda.open);

@@ -25,8 +25,9 @@ void node_agenda_add_awaited(struct catalog_value **fields, struct catalog_txn *
 
 /* {open, expires|null, waiting, waiting_expires|null}: the number and earliest expiry of the open
  * motions, and of those that member can still vote for.  {approved, approved_since|null,
- * waiting_for} describe the open motions with enough votes; each dates from its last vote.  The
- * value is null if the logs cannot be read.  The caller owns it; NULL when out of memory. */
+ * waiting_for} describe the open motions with enough votes, each dated by its last vote, or else
+ * one that has lapsed during its later ballots.  The value is null if the logs cannot be read.  The
+ * caller owns it; NULL when out of memory. */
 struct catalog_value *node_agenda_count(struct catalog_store *store,
 					const struct catalog_charter *charter,
 					const struct catalog_member *member, int64_t now_s);

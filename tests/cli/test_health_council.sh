@@ -54,6 +54,22 @@ expect 0 env CLOCK_AHEAD_DAYS=1 LD_PRELOAD="$top_builddir/tests/cli/clock_ahead.
 says out "is not adopted, waiting for the nodes of b"
 stop a
 
+# After the motion has expired, only a ballot past the first round can still adopt it.
+on a bundle export first-round
+on b bundle import first-round
+on b charter vote "$motion" --force-new-log
+for node in a b; do
+	(
+		export CLOCK_AHEAD_DAYS=45 LD_PRELOAD="$top_builddir/tests/cli/clock_ahead.so" \
+			ASAN_OPTIONS="verify_asan_link_order=0:${ASAN_OPTIONS:-}"
+		start "$node"
+		problem "$node" motions >"$node.motions"
+		stop "$node"
+	)
+done
+[ ! -s a.motions ] || fail "a lapsed first round is reported"
+says b.motions "is not adopted"
+
 # Two nodes follow rival amendments until one branch becomes longer.
 create --council a,b --threshold 1
 for node in a b; do on "$node" charter propose --name "Branch $node"; done

@@ -325,8 +325,7 @@ static int add_affected(void *arg, const struct catalog_motion *motion)
 	if (catalog_motion_state(pending->charter, motion, pending->now_s) != CATALOG_MOTION_OPEN ||
 	    catalog_amendment_decode_body(motion->body, &amendment) != 0)
 		return 0;
-	/* The first ballot fixes a later cut-off, and may exist as soon as the motion is approved.
-	 */
+	/* The ballots fix a later cut-off, and may start as soon as the motion is approved. */
 	if (pending->only_revoking && catalog_latest_applies(pending->charter, &amendment)) {
 		int r = catalog_votes_approve(pending->txn, pending->charter, motion,
 					      pending->now_s, &amendment);
