@@ -78,6 +78,11 @@ void node_log_set_level(struct node_log *log, enum node_log_level level)
 	log->level = level;
 }
 
+enum node_log_level node_log_level(struct node_log *log)
+{
+	return log->level;
+}
+
 void node_log_set_format(struct node_log *log, enum node_log_format format)
 {
 	log->format = format;

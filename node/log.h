@@ -37,6 +37,7 @@ void node_log_set_format(struct node_log *log, enum node_log_format format);
 
 /* Write lines of another level and more serious ones from here on. */
 void node_log_set_level(struct node_log *log, enum node_log_level level);
+enum node_log_level node_log_level(struct node_log *log);
 
 /* Write a line, formatted as by printf.  Control characters, which might come from others, are
  * written as "?". */

@@ -154,6 +154,11 @@ void node_control_session_set_origin(struct node_session *session,
 	session->trail.origin = *origin;
 }
 
+const struct node_control_options *node_control_session_options(const struct node_session *session)
+{
+	return &session->control->options;
+}
+
 const char *node_control_session_dir(const struct node_session *session)
 {
 	return session->control->options.dir;

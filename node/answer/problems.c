@@ -9,45 +9,66 @@
 #include "node/answer/status.h"
 #include "node/answer/trust.h"
 #include "node/health/federation.h"
-#include "node/health/health.h"
+#include "node/log.h"
+
+void node_problems_check(const struct node_control_options *options,
+			 const struct catalog_value *status, const struct catalog_value *harvests,
+			 struct node_health *health)
+{
+	struct catalog_value *request = catalog_map_of("limit", catalog_value_new_int(1));
+	struct catalog_value *member = NULL, *revoked = NULL;
+	struct node_error ignored;
+
+	/* A mirror refuses both. */
+	(void)node_details_answer(options, request, &member, &ignored);
+	(void)node_revoked_list(options, request, &revoked, &ignored);
+	health->dir = options->dir;
+	health->charter = options->charter;
+	health->status = status;
+	health->member = member;
+	health->revoked = revoked;
+	health->harvests = harvests;
+	health->with_node = node_trust_count_with_node(status);
+	health->omits_events = options->log != NULL && node_log_level(options->log) < NODE_LOG_INFO;
+	node_health_check(health);
+	catalog_value_free(request);
+	catalog_value_free(member);
+	catalog_value_free(revoked);
+}
 
 /* Returns whether the status was available. */
 static bool check(const struct node_control_options *options, uint64_t uptime_s,
-		  struct node_finding *findings)
+		  struct node_health *health)
 {
-	struct catalog_value *request = catalog_map_of("limit", catalog_value_new_int(1));
-	struct node_health_responses responses = {0};
-	struct node_error error;
-	int r = node_status_answer(options, uptime_s, &responses.status, &error);
+	struct catalog_value *status = NULL, *harvests = NULL;
+	struct node_error error, ignored;
+	int r = node_status_answer(options, uptime_s, &status, &error);
 
-	node_health_check_files(options->dir, findings);
+	(void)node_harvests_answer(options, NULL, &harvests, &ignored); /* or NULL */
+	node_problems_check(options, status, harvests, health);
 	if (r != 0)
-		node_finding_add(findings, NODE_CHECK_STORE, NODE_FINDING_UNHEALTHY, "%s",
+		node_finding_add(health->findings, NODE_CHECK_STORE, NODE_FINDING_UNHEALTHY, "%s",
 				 error.text);
-	/* A mirror refuses the first two. */
-	(void)node_details_answer(options, request, &responses.member, &error);
-	(void)node_revoked_list(options, request, &responses.revoked, &error);
-	(void)node_harvests_answer(options, request, &responses.harvests, &error);
-	responses.with_node = node_trust_count_with_node(responses.status);
-	node_health_check(options->dir, &responses, findings);
-	catalog_value_free(request);
+	catalog_value_free(status);
+	catalog_value_free(harvests);
 	return r == 0;
 }
 
 int node_problems_answer(const struct node_control_options *options, uint64_t uptime_s,
 			 struct catalog_value **ret_answer, struct node_error *ret_error)
 {
-	struct node_finding findings[NODE_FINDINGS] = {0};
+	struct node_health health = {0};
+	const struct node_finding *findings = health.findings;
 	struct catalog_value *list, *fields;
 	bool is_complete;
 	int r = 0;
 
 	if (options->dir == NULL)
 		return node_error_set(ret_error, -ENOENT, "problems: there is no node directory");
-	is_complete = check(options, uptime_s, findings);
+	is_complete = check(options, uptime_s, &health);
 	list = catalog_value_new_list();
 	for (size_t i = 0; i < NODE_FINDINGS; i++) {
-		if (findings[i].state == NODE_FINDING_OK)
+		if (findings[i].state < NODE_FINDING_DEGRADED)
 			continue;
 		fields = catalog_map_new();
 		catalog_map_text(&fields, "id", findings[i].id);

@@ -1,4 +1,5 @@
-/* node/answer/problems.h - the request "problems": the health checks that are not ok.
+/* node/answer/problems.h - the request "problems": the health checks that are degraded or
+ * unhealthy.
  *
  *   {} -> {problems: [{id, state: "degraded"|"unhealthy", text, advice|null}], complete,
  *          starting: [id], public_url|null}
@@ -12,6 +13,13 @@
 #define NODE_ANSWER_PROBLEMS_H
 
 #include "node/answer/control.h"
+#include "node/health/health.h"
+
+/* Run the checks with responses that the caller already has.  options->dir must be known.
+ * Afterwards, only the results in health are valid. */
+void node_problems_check(const struct node_control_options *options,
+			 const struct catalog_value *status, const struct catalog_value *harvests,
+			 struct node_health *health);
 
 /* uptime_s is as for node_status_answer().  Returns 0, -ENOENT without a directory, -ENOMEM. */
 int node_problems_answer(const struct node_control_options *options, uint64_t uptime_s,

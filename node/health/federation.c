@@ -247,9 +247,9 @@ static void check_node_keys(const struct catalog_value *revoked, struct node_fin
 	end_list(&keys);
 	if (keys.count > 0)
 		DEGRADE(findings, KEYS,
-			"an amendment revoked the withdrawal of these node keys: %s; run 'fedcat "
-			"revoked'",
-			keys.text);
+			"an amendment revoked %zu node key withdrawal%s, so these keys are valid "
+			"again: %s; run 'fedcat revoked'",
+			keys.count, keys.count == 1 ? "" : "s", keys.text);
 }
 
 static void check_peers(const struct catalog_value *status, size_t with_node,

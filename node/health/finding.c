@@ -1,24 +1,57 @@
 #include "node/health/finding.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdarg.h>
 #include <stdio.h>
 
-void node_finding_add(struct node_finding *findings, enum node_finding_check check,
-		      enum node_finding_state state, const char *format, ...)
+static const struct node_finding_row rows[NODE_CHECK_SERVICES + 1] = {
+	[NODE_CHECK_FEDCATD] = {"fedcatd", "health", NODE_FINDING_UNHEALTHY, false},
+	[NODE_CHECK_STORE] = {"store", "store", NODE_FINDING_UNHEALTHY, false},
+	[NODE_CHECK_DISK] = {"disk", "disk", NODE_FINDING_UNHEALTHY, false},
+	[NODE_CHECK_LOGS] = {"logs", "health", NODE_FINDING_DEGRADED, false},
+	[NODE_CHECK_PEERS] = {"peers", NULL, NODE_FINDING_DEGRADED, false},
+	[NODE_CHECK_CLOCK] = {"clock", "health", NODE_FINDING_DEGRADED, false},
+	[NODE_CHECK_REPLICATION] = {"replication", "health", NODE_FINDING_DEGRADED, false},
+	[NODE_CHECK_CHARTER] = {"charter", "health", NODE_FINDING_DEGRADED, false},
+	[NODE_CHECK_MOTIONS] = {"motions", "health", NODE_FINDING_DEGRADED, false},
+	[NODE_CHECK_KEYS] = {"keys", "revoked", NODE_FINDING_DEGRADED, false},
+	[NODE_CHECK_SIGNING] = {"signing", "keys", NODE_FINDING_ADVICE, true},
+	[NODE_CHECK_SPARE_KEY] = {"spare-key", "spare-key", NODE_FINDING_ADVICE, true},
+	[NODE_CHECK_REVOKED] = {"revoked", "revoked", NODE_FINDING_ADVICE, false},
+	[NODE_CHECK_HOST_BACKUP] = {"host-backup", "backup", NODE_FINDING_ADVICE, false},
+	[NODE_CHECK_CONFIG] = {"config", "config", NODE_FINDING_ADVICE, true},
+	[NODE_CHECK_LOG_LEVEL] = {"log-level", "config", NODE_FINDING_ADVICE, false},
+	[NODE_CHECK_CONTACT] = {"contact", "contact", NODE_FINDING_ADVICE, false},
+	[NODE_CHECK_ADDRESS] = {"address", "address", NODE_FINDING_ADVICE, false},
+	[NODE_CHECK_TIME_SYNC] = {"time-sync", "clock", NODE_FINDING_ADVICE, false},
+	[NODE_CHECK_LIMITS] = {"limits", "limits", NODE_FINDING_ADVICE, false},
+	[NODE_CHECK_MAJORITY] = {"majority", "council", NODE_FINDING_ADVICE, false},
+	[NODE_CHECK_EXPELLED] = {"expelled-seat", "council", NODE_FINDING_ADVICE, false},
+	[NODE_CHECK_EDITION] = {"edition", "edition", NODE_FINDING_ADVICE, false},
+	[NODE_CHECK_SERVICES] = {NULL, "harvest", NODE_FINDING_DEGRADED, false},
+};
+
+const struct node_finding_row *node_finding_row(enum node_finding_check check)
 {
-	static const char *const names[NODE_CHECK_SERVICES] = {
-		"fedcatd", "store",       "disk",    "logs",    "peers",
-		"clock",   "replication", "charter", "motions", "keys"};
+	return &rows[check < NODE_CHECK_SERVICES ? check : NODE_CHECK_SERVICES];
+}
+
+void node_finding_advise(struct node_finding *findings, enum node_finding_check check,
+			 enum node_finding_state state, const char *advice, const char *format, ...)
+{
 	struct node_finding *finding = &findings[check];
 	char text[NODE_ERROR_BYTES];
 	va_list args;
 
+	assert(state <= node_finding_row(check)->severity);
 	if (finding->id[0] != '\0' && finding->state >= state)
 		return;
 	if (check < NODE_CHECK_SERVICES)
-		(void)snprintf(finding->id, sizeof finding->id, "%s", names[check]); /* it fits */
+		(void)snprintf(finding->id, sizeof finding->id, "%s",
+			       rows[check].name); /* it fits */
 	finding->state = state;
+	finding->advice = advice;
 	va_start(args, format);
 	(void)vsnprintf(text, sizeof text, format, args); /* for people */
 	va_end(args);
@@ -27,5 +60,5 @@ void node_finding_add(struct node_finding *findings, enum node_finding_check che
 
 const char *node_finding_word(enum node_finding_state state)
 {
-	return (const char *[]){"ok", "degraded", "unhealthy"}[state];
+	return (const char *[]){"ok", "advice", "degraded", "unhealthy"}[state];
 }

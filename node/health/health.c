@@ -8,10 +8,14 @@
 
 #include "catalog/base/value_get.h"
 #include "node/health/federation.h"
+#include "node/health/seats.h"
+#include "node/health/setup.h"
+#include "node/health/signing.h"
 #include "node/home/results.h"
 #include "node/size.h"
 
 #define NOTHING_FITS (1u << 20) /* bytes free */
+#define FREE_SPACE   "Free some disk space, or move the node directory to a larger disk."
 
 static void check_disk(const char *dir, struct node_finding *findings)
 {
@@ -20,8 +24,9 @@ static void check_disk(const char *dir, struct node_finding *findings)
 	uint64_t free_bytes;
 
 	if (statvfs(dir, &disk) != 0) {
-		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY, "%s: %s", dir,
-				 strerror(errno));
+		node_finding_advise(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY,
+				    "Create a node in this directory; see 'fedcat join --help'.",
+				    "%s: %s", dir, strerror(errno));
 		return;
 	}
 	free_bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
@@ -30,29 +35,31 @@ static void check_disk(const char *dir, struct node_finding *findings)
 		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY,
 				 "the file system of %s is read-only", dir);
 	else if (free_bytes < NODE_HEALTH_DISK_BAD)
-		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY,
-				 free_bytes < NOTHING_FITS
-					 ? "%s free on the disk of %s: the disk is full"
-					 : "only %s free on the disk of %s; free some space",
-				 text, dir);
+		node_finding_advise(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY, FREE_SPACE,
+				    free_bytes < NOTHING_FITS
+					    ? "%s free on the disk of %s: the disk is full"
+					    : "only %s free on the disk of %s; free some space",
+				    text, dir);
 	else if (free_bytes < NODE_HEALTH_DISK_WORSE)
-		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_DEGRADED,
-				 "%s free on the disk of %s", text, dir);
+		node_finding_advise(findings, NODE_CHECK_DISK, NODE_FINDING_DEGRADED, FREE_SPACE,
+				    "%s free on the disk of %s", text, dir);
 	else
 		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_OK, "%s free", text);
 }
 
-void node_health_check_files(const char *dir, struct node_finding *findings)
+static void check_store(const char *dir, struct node_finding *findings)
 {
 	struct node_error problem;
 	enum node_results_store store = node_results_store(dir, &problem);
 
-	check_disk(dir, findings);
+	findings[NODE_CHECK_STORE].is_blocking = store != NODE_RESULTS_INTACT;
 	if (store != NODE_RESULTS_INTACT)
-		node_finding_add(findings, NODE_CHECK_STORE,
-				 store == NODE_RESULTS_UNREADABLE ? NODE_FINDING_UNHEALTHY
-								  : NODE_FINDING_DEGRADED,
-				 "%s", problem.text);
+		node_finding_advise(
+			findings, NODE_CHECK_STORE,
+			store == NODE_RESULTS_UNREADABLE ? NODE_FINDING_UNHEALTHY
+							 : NODE_FINDING_DEGRADED,
+			"The node is not ready until an audit passes or the store is replaced.",
+			"%s", problem.text);
 }
 
 static void check_http(const struct catalog_value *answer, struct node_finding *findings)
@@ -73,10 +80,8 @@ static void check_http(const struct catalog_value *answer, struct node_finding *
 
 /* Never unhealthy: restarting fedcatd does not repair another service. */
 static void check_services(const char *dir, const struct catalog_value *own,
-			   struct node_finding *findings)
+			   struct node_service_state *states, struct node_finding *findings)
 {
-	struct node_service_state states[NODE_SERVICES];
-
 	node_services_check(dir, catalog_value_get_text(catalog_value_get(own, "details"), "inbox"),
 			    states);
 	for (unsigned i = 0; i < NODE_SERVICES; i++) {
@@ -85,7 +90,9 @@ static void check_services(const char *dir, const struct catalog_value *own,
 		if (!states[i].is_watched)
 			continue;
 		node_finding_add(findings, NODE_CHECK_SERVICES + i,
-				 states[i].is_failing ? NODE_FINDING_DEGRADED : NODE_FINDING_OK,
+				 states[i].is_failing    ? NODE_FINDING_DEGRADED
+				 : states[i].is_retrying ? NODE_FINDING_ADVICE
+							 : NODE_FINDING_OK,
 				 "%s", states[i].text);
 		(void)snprintf(finding->id, sizeof finding->id, "%s", states[i].name); /* it fits */
 		finding->advice = states[i].advice;
@@ -120,24 +127,47 @@ static void check_harvests(const struct catalog_value *list, struct node_finding
 	(void)snprintf(findings[at].id, sizeof findings[at].id, "harvest"); /* it fits */
 }
 
-void node_health_check(const char *dir, struct node_health_responses *responses,
-		       struct node_finding *findings)
+static void check_revoked(const struct catalog_value *revoked, struct node_finding *findings)
 {
-	const struct catalog_value *status = responses->status;
-	const char *trouble = catalog_value_get_text(status, "trouble");
+	uint64_t count = catalog_value_get_count(revoked, "count");
 
+	if (count > 0)
+		NODE_FINDING_ADVISE(findings, REVOKED,
+				    "Withdrawn listings may be public again. Run 'fedcat revoked'.",
+				    "an amendment revoked %" PRIu64 " change%s", count,
+				    count == 1 ? "" : "s");
+}
+
+bool node_health_hosts(const struct catalog_value *status, const struct catalog_value *member)
+{
+	const char *host = catalog_value_get_text(catalog_value_get(member, "hosting"), "host");
+
+	return host[0] != '\0' && strcmp(host, catalog_value_get_text(status, "member")) == 0 &&
+	       strcmp(catalog_value_get_text(member, "standing"), "expelled") != 0;
+}
+
+void node_health_check(struct node_health *health)
+{
+	struct node_finding *findings = health->findings;
+	const char *trouble = catalog_value_get_text(health->status, "trouble");
+
+	check_disk(health->dir, findings);
+	check_store(health->dir, findings);
 	/* fedcatd has just tried to write, which also reveals quotas and failing disks. */
 	if (trouble[0] != '\0')
-		node_finding_add(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY, "%s", trouble);
-	if (status != NULL) {
-		node_federation_check(dir, status, responses->revoked, responses->with_node,
-				      findings);
-		check_http(status, findings);
+		node_finding_advise(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY,
+				    "The node continues to serve its existing data.", "%s",
+				    trouble);
+	if (health->status != NULL) {
+		node_federation_check(health->dir, health->status, health->revoked,
+				      health->with_node, findings);
+		check_http(health->status, findings);
+		node_signing_check(health);
 	}
-	check_services(dir, responses->member, findings);
-	check_harvests(catalog_value_get(responses->harvests, "harvests"), findings);
-	catalog_value_free(responses->status);
-	catalog_value_free(responses->member);
-	catalog_value_free(responses->revoked);
-	catalog_value_free(responses->harvests);
+	if (health->charter != NULL)
+		node_seats_check(health->charter, findings);
+	check_revoked(health->revoked, findings);
+	check_services(health->dir, health->member, health->services, findings);
+	check_harvests(catalog_value_get(health->harvests, "harvests"), findings);
+	node_setup_check(health);
 }

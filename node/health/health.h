@@ -1,4 +1,5 @@
-/* node/health/health.h - runs the health checks, for `fedcat health` and the request "problems". */
+/* node/health/health.h - runs the checks of node/health/finding.h.  None of them uses the network.
+ */
 #ifndef NODE_HEALTH_HEALTH_H
 #define NODE_HEALTH_HEALTH_H
 
@@ -7,17 +8,25 @@
 #define NODE_HEALTH_DISK_BAD   (UINT64_C(64) * 1000 * 1000) /* bytes free: nothing can be stored */
 #define NODE_HEALTH_DISK_WORSE (UINT64_C(1000) * 1000 * 1000) /* bytes free: soon */
 
-/* fedcatd's responses to the requests of these names; NULL if one failed. */
-struct node_health_responses {
-	struct catalog_value *status, *member, *revoked, *harvests;
-	size_t with_node; /* node_trust_count_with_node() */
+/* The caller fills in the borrowed inputs, and zeroes the rest. */
+struct node_health {
+	const char *dir;
+	const struct catalog_charter *charter; /* NULL: unknown */
+	/* fedcatd's responses to the requests of these names; NULL if one failed. */
+	const struct catalog_value *status, *member, *revoked, *harvests;
+	size_t with_node;    /* node_trust_count_with_node() */
+	const char *awaited; /* node_confirm_awaited(); may be NULL */
+	bool omits_events;   /* the log level is below info */
+	bool lacks_contact;  /* public-url is set, but operator-contact is not */
+
+	struct node_service_state services[NODE_SERVICES];
+	struct node_finding findings[NODE_FINDINGS];
 };
 
-/* Check the disk and the marks of damage in the node directory. */
-void node_health_check_files(const char *dir, struct node_finding *findings);
+/* Run all checks whose inputs are known. */
+void node_health_check(struct node_health *health);
 
-/* Run the other checks, and free the responses. */
-void node_health_check(const char *dir, struct node_health_responses *responses,
-		       struct node_finding *findings);
+/* Whether a member of the status is hosted by this node's member, and not expelled. */
+bool node_health_hosts(const struct catalog_value *status, const struct catalog_value *member);
 
 #endif

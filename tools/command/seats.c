@@ -6,78 +6,14 @@
 #include "catalog/base/values.h"
 #include "catalog/model/edition.h"
 
-static bool has_seat(const struct catalog_council *council, const struct catalog_key *key)
-{
-	for (size_t i = 0; i < council->count; i++)
-		if (memcmp(&council->keys[i], key, sizeof *key) == 0)
-			return true;
-	return false;
-}
-
-const struct catalog_member *tools_seats_owner(const struct catalog_charter *charter,
-					       const struct catalog_key *key)
-{
-	for (size_t i = 0; i < catalog_charter_member_count(charter); i++) {
-		const struct catalog_member *member = catalog_charter_member_at(charter, i);
-		struct catalog_charter_line line;
-
-		for (size_t k = 0; catalog_charter_line(charter, member->index, k, &line) == 0; k++)
-			if (memcmp(&line.key, key, sizeof *key) == 0)
-				return member;
-	}
-	return NULL;
-}
-
-const struct catalog_member *tools_seats_expelled(const struct catalog_charter *charter,
-						  const struct catalog_council *council)
-{
-	for (size_t i = 0; i < council->count; i++) {
-		const struct catalog_member *member = tools_seats_owner(charter, &council->keys[i]);
-
-		if (member != NULL && member->standing == CATALOG_STANDING_EXPELLED)
-			return member;
-	}
-	return NULL;
-}
-
-/* Count the seats that belong to members once the changes are in force. */
-static size_t count_members(const struct catalog_charter *charter,
-			    const struct catalog_council *council, struct catalog_span changes)
-{
-	struct catalog_change change;
-	size_t count = 0;
-
-	for (size_t i = 0; i < council->count; i++)
-		count += tools_seats_owner(charter, &council->keys[i]) != NULL;
-	while (changes.len > 0 && catalog_amendment_next(&changes, &change, NULL) == 0) {
-		if (change.verb == CATALOG_CHANGE_ADMIT)
-			count += has_seat(council, &change.as.admit.key);
-		else if (change.verb == CATALOG_CHANGE_ROTATE)
-			count += has_seat(council, &change.as.move.key);
-	}
-	return count;
-}
-
-static bool can_split(const struct catalog_charter *charter, const struct catalog_council *council,
-		      struct catalog_span changes)
-{
-	return council->threshold <= council->count / 2 &&
-	       (council->count != 2 || count_members(charter, council, changes) != 1);
-}
-
-bool tools_seats_can_split(const struct catalog_charter *charter)
-{
-	return can_split(charter, catalog_charter_council(charter), (struct catalog_span){0});
-}
-
 static void warn(const struct tools_call *call, const struct catalog_charter *charter,
 		 const struct catalog_council *council, struct catalog_span changes)
 {
-	const struct catalog_member *expelled = tools_seats_expelled(charter, council);
+	const struct catalog_member *expelled = node_seats_expelled(charter, council);
 
-	if (can_split(charter, council, changes))
+	if (node_seats_can_split(charter, council, changes))
 		tools_terminal_say(&call->err,
-				   "Warning: " TOOLS_SEATS_MINORITY "; use --threshold %zu.",
+				   "Warning: " NODE_SEATS_MINORITY "; use --threshold %zu.",
 				   council->threshold, council->count, council->count / 2 + 1);
 	if (expelled != NULL)
 		tools_terminal_say(&call->err,
@@ -121,7 +57,7 @@ static bool warn_of_ballots(const struct tools_call *call, const struct catalog_
 	for (size_t i = 0; i < council->count; i++) {
 		const struct catalog_key *key = &council->keys[i];
 
-		count += !has_seat(catalog_charter_council(charter), key) ||
+		count += !node_seats_has(catalog_charter_council(charter), key) ||
 			 writes_ballots(catalog_charter_member_with_key(charter, key), members);
 	}
 	if (count >= council->threshold)

@@ -1,3 +1,4 @@
+#include "node/answer/problems.h"
 #include "node/http/api/node.h"
 
 #include <errno.h>
@@ -64,31 +65,46 @@ int node_http_node_ready(struct node_http_context *context, struct node_http_rep
 	return r == 0 ? catalog_buffer_print(&reply->body, "ok\n") : r;
 }
 
-void node_http_node_services(struct node_session *session,
-			     struct node_service_state states[NODE_SERVICES])
+void node_http_node_check(const struct node_http_context *context,
+			  const struct catalog_value *status, const struct catalog_value *harvests,
+			  struct node_health *health)
 {
-	const char *dir = node_control_session_dir(session), *inbox;
-	struct catalog_value *own = NULL;
-	struct node_error ignored;
+	const struct node_control_options *options = node_control_session_options(context->session);
 
-	(void)node_http_api_ask_op(session, "member", &own, &ignored); /* a mirror has none */
-	inbox = catalog_value_get_text(catalog_value_get(own, "details"), "inbox");
-	if (dir != NULL)
-		node_services_check(dir, inbox, states);
-	catalog_value_free(own);
+	health->lacks_contact =
+		options->public_url != NULL && options->public_url[0] != '\0' &&
+		(context->operator_contact == NULL || context->operator_contact[0] == '\0');
+	if (options->dir != NULL)
+		node_problems_check(options, status, harvests, health);
 }
 
-static int print_services(struct node_session *session, struct catalog_buffer *buffer)
+/* Only totals: the metrics need no token, and the name of a check can reveal a weakness. */
+static int print_checks(const struct node_finding *findings, struct catalog_buffer *buffer)
+{
+	unsigned counts[NODE_FINDING_UNHEALTHY + 1] = {0};
+	int r = catalog_buffer_print(
+		buffer,
+		"# TYPE fedcat_findings gauge\n"
+		"# HELP fedcat_findings Number of health checks with a finding, by severity.\n");
+
+	for (size_t i = 0; i < NODE_FINDINGS; i++)
+		counts[findings[i].state]++;
+	for (enum node_finding_state s = NODE_FINDING_ADVICE; r == 0 && s <= NODE_FINDING_UNHEALTHY;
+	     s++)
+		r = catalog_buffer_print(buffer, "fedcat_findings{severity=\"%s\"} %u\n",
+					 node_finding_word(s), counts[s]);
+	return r;
+}
+
+static int print_services(const struct node_service_state *states, struct catalog_buffer *buffer)
 {
 	static const char *const families[][2] = {
 		{"failing", "Whether a service has failed, or is stopped, overdue or delayed."},
 		{"last_success_timestamp_seconds", "End of the last successful run, or 0."},
 		{"queued_messages", "Number of messages in the mail queue."},
 	};
-	struct node_service_state states[NODE_SERVICES] = {0};
 	int r = 0;
 
-	node_http_node_services(session, states);
 	for (size_t f = 0; r == 0 && f < sizeof families / sizeof *families; f++) {
 		const char *name = families[f][0];
 
@@ -114,6 +130,7 @@ int node_http_node_metrics(struct node_http_context *context, struct node_http_r
 {
 	struct catalog_value *status = NULL, *harvests = NULL;
 	struct catalog_buffer metrics = {0};
+	struct node_health health = {0};
 	int r = node_http_api_ask_op(context->session, "status", &status, ret_error);
 	bool is_damaged;
 
@@ -125,10 +142,13 @@ int node_http_node_metrics(struct node_http_context *context, struct node_http_r
 		return r;
 	}
 	reply->fresh = true;
+	node_http_node_check(context, status, harvests, &health);
 	r = node_harvest_metrics_print(catalog_value_get(harvests, "harvests"), &metrics);
 	catalog_value_free(harvests);
 	if (r == 0)
-		r = print_services(context->session, &metrics);
+		r = print_services(health.services, &metrics);
+	if (r == 0)
+		r = print_checks(health.findings, &metrics);
 	if (r == 0)
 		r = catalog_buffer_print(
 			&metrics,

@@ -353,7 +353,7 @@ static int read_council(struct reading *reading, const char *names)
 		else if (read_key(name, &key) != 0)
 			status = refuse(reading, "council", name,
 					"expected a member name or a key of 64 hexadecimal digits");
-		member = status == 0 ? tools_seats_owner(reading->charter, &key) : NULL;
+		member = status == 0 ? node_seats_owner(reading->charter, &key) : NULL;
 		if (member != NULL && (member->standing == CATALOG_STANDING_EXPELLED ||
 				       is_being_expelled(reading->call, member)))
 			status = refuse(reading, "council", name,
@@ -382,7 +382,7 @@ static int remove_expelled_seats(struct reading *reading)
 		return 0;
 	for (size_t i = 0; i < council->count; i++)
 		if (!is_being_expelled(reading->call,
-				       tools_seats_owner(reading->charter, &council->keys[i])))
+				       node_seats_owner(reading->charter, &council->keys[i])))
 			council->keys[count++] = council->keys[i];
 	if (count == 0)
 		return refuse(reading, "expel", tools_call_option(reading->call, "expel"),
@@ -400,7 +400,7 @@ static bool has_leftover_seat(const struct catalog_charter *charter, const char 
 	const struct catalog_council *council = catalog_charter_council(charter);
 
 	for (size_t i = 0; i < council->count; i++) {
-		const struct catalog_member *member = tools_seats_owner(charter, &council->keys[i]);
+		const struct catalog_member *member = node_seats_owner(charter, &council->keys[i]);
 
 		if (member != NULL && strcmp(member->name, name) == 0)
 			return member->standing == CATALOG_STANDING_EXPELLED;

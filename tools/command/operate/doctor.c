@@ -1,125 +1,28 @@
-/* tools/command/operate/doctor.c - each check is a function that reports a finding and advice.
- * Checks that need a running fedcatd are skipped without one. */
+/* tools/command/operate/doctor.c - reports the checks of node/health, and adds those that need the
+ * command's own version and environment, start a process, or read large files. */
 #include "tools/command/operate/doctor.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <sys/resource.h>
-#include <sys/statvfs.h>
-#include <sys/timex.h>
 #include <unistd.h>
 
-#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/model/edition.h"
-#include "node/answer/confirm.h"
 #include "node/answer/via.h"
-#include "node/health/federation.h"
-#include "node/health/health.h"
 #include "node/home/config.h"
 #include "node/home/datadir.h"
 #include "node/home/results.h"
 #include "node/home/services.h"
 #include "tools/web/outgoing.h"
-#include "tools/command/seats.h"
 #include "tools/command/operate/doctor_network.h"
 #include "tools/command/operate/firewall.h"
+#include "tools/command/operate/health.h"
 #include "tools/command/output.h"
 #include "tools/command/publish/harvest_check.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/operate/site.h"
 #include "tools/command/operate/suggestion.h"
-
-#define FILES_WANTED   512 /* for all peer and HTTP connections */
-#define LOCK_BYTES_MAX 32
-
-/* --- this machine --------------------------------------------------------------------------- */
-
-static void check_clock(struct tools_doctor *doctor)
-{
-	struct timex clock = {0};
-
-	if (adjtimex(&clock) == -1)
-		return; /* the state is unknown */
-	if ((clock.status & STA_UNSYNC) != 0)
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "clock",
-					"Enable time synchronisation (timedatectl set-ntp true), "
-					"because signed entries contain timestamps.",
-					"the system clock is not synchronised");
-	else
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "clock", "", "synchronised");
-}
-
-static void check_disk(struct tools_doctor *doctor)
-{
-	const char *trouble = catalog_value_get_text(doctor->status, "trouble");
-	char text[TOOLS_OUTPUT_TEXT_BYTES];
-	struct statvfs disk;
-	uint64_t free_bytes;
-
-	if (statvfs(doctor->dir, &disk) != 0) {
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_BAD, "disk",
-			"Create a node in this directory; see 'fedcat join --help'.", "%s: %s",
-			doctor->dir, strerror(errno));
-		return;
-	}
-	free_bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
-	tools_output_bytes(free_bytes, text);
-	if (trouble[0] != '\0')
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "disk",
-					"The node continues to serve its existing data.", "%s",
-					trouble);
-	else if (free_bytes < NODE_HEALTH_DISK_WORSE)
-		tools_doctor_report_add(
-			doctor,
-			free_bytes < NODE_HEALTH_DISK_BAD ? TOOLS_DOCTOR_BAD : TOOLS_DOCTOR_WARNING,
-			"disk",
-			"Free some disk space, or move the node directory to a larger disk.",
-			"%s free", text);
-	else
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "disk", "", "%s free", text);
-}
-
-/* Return the pid of the running fedcatd from its lock file.  Otherwise return 0, meaning this
- * process, whose limits fedcatd would inherit. */
-static pid_t process_of(const struct tools_doctor *doctor)
-{
-	char path[NODE_DATADIR_PATH_BYTES];
-	struct catalog_buffer text = {0};
-	long process = 0;
-
-	if (doctor->status != NULL &&
-	    node_datadir_path(doctor->dir, NODE_DATADIR_LOCK, path, NULL) == 0 &&
-	    node_datadir_read(path, LOCK_BYTES_MAX, &text, NULL) == 0 &&
-	    catalog_buffer_append(&text, "", 1) == 0)
-		process = strtol((const char *)text.bytes, NULL, 10);
-	catalog_buffer_close(&text);
-	return (pid_t)process;
-}
-
-static void check_limits(struct tools_doctor *doctor)
-{
-	struct rlimit files;
-
-	if (prlimit(process_of(doctor), RLIMIT_NOFILE, NULL, &files) != 0)
-		return; /* the limit is unknown */
-	if (files.rlim_max < FILES_WANTED)
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "limits",
-			"Raise the limit with 'ulimit -n', or with LimitNOFILE= in the systemd "
-			"unit.",
-			"the open file limit is only %llu, so fedcatd accepts fewer connections",
-			(unsigned long long)files.rlim_max);
-	else
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "limits", "",
-					"up to %llu open files",
-					(unsigned long long)files.rlim_max);
-}
 
 /* --- the node ------------------------------------------------------------------------------- */
 
@@ -157,17 +60,6 @@ static void check_fedcatd(struct tools_doctor *doctor, enum tools_running runnin
 					version);
 }
 
-static void check_store(struct tools_doctor *doctor)
-{
-	struct node_error problem;
-
-	if (node_results_store(doctor->dir, &problem) != NODE_RESULTS_INTACT)
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "store",
-					"The node is not ready until an audit passes or the store "
-					"is replaced.",
-					"%s", problem.text);
-}
-
 /* A reload does not change the ports that fedcatd has open. */
 static void check_ports(struct tools_doctor *doctor, const struct node_config *config)
 {
@@ -196,22 +88,11 @@ static void check_config(struct tools_doctor *doctor)
 	const char *const flags[] = {"--dir", doctor->dir, "--http-open=yes"};
 	struct node_config config;
 	struct node_error error;
-	const char *level = tools_doctor_report_setting(doctor, "log-level");
-	int r = node_config_load(3, flags, (const char *const[]){NULL}, &config, &error);
 
-	if (r == 0)
-		check_ports(doctor, &config);
-	if (strcmp(level, "error") == 0 || strcmp(level, "warning") == 0)
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "config",
-			"Set log-level to info if you need a record of who changed what.",
-			"security events are not logged at log-level %s", level);
-	if (r == -EINVAL)
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "config",
-					"Correct the file. Until then, fedcatd cannot start or "
-					"reload its settings.",
-					"%s", error.text);
-	else if (tools_harvest_check_file(doctor->dir, NULL) > 0)
+	if (node_config_load(3, flags, (const char *const[]){NULL}, &config, &error) != 0)
+		return; /* node/health reports an invalid file */
+	check_ports(doctor, &config);
+	if (tools_harvest_check_file(doctor->dir, NULL) > 0)
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "config",
 					"Run 'fedcatd --check'.", "invalid harvest section");
 }
@@ -247,160 +128,6 @@ static void check_reader(struct tools_doctor *doctor)
 	catalog_value_free(answer);
 }
 
-static void report_unconfirmed(struct tools_doctor *doctor, const char *member,
-			       const struct catalog_value *signing)
-{
-	char awaited[NODE_CONFIRM_AWAITED_BYTES];
-
-	node_confirm_awaited(signing, awaited);
-	tools_doctor_report_add(
-		doctor, TOOLS_DOCTOR_WARNING, "keys",
-		catalog_value_get_bool(signing, "recovering")
-			? "The store is empty, incomplete or restored from a backup. Check that "
-			  "the other members' nodes are running and not blocked by a firewall. A "
-			  "member without an address must connect to this node, which can take ten "
-			  "minutes. If that is not possible, ask its operator which log size "
-			  "'fedcat status' shows for your member, then run 'fedcat confirm "
-			  "MEMBER=SIZE'."
-			: "One confirmation is sufficient once fedcatd has run for ten seconds. "
-			  "Check that the other members' nodes are running and that this machine "
-			  "may connect to their addresses.",
-		"%s cannot sign yet: %" PRIu64 " of %" PRIu64
-		" %s confirmed the state of its log%s",
-		member, catalog_value_get_count(signing, "answered"),
-		catalog_value_get_count(signing, "needed"),
-		catalog_value_get_count(signing, "needed") == 1 ? "member has" : "members have",
-		awaited);
-}
-
-/* A node without a member key has lost it, is waiting for admission, or is a mirror. */
-static void report_no_member(struct tools_doctor *doctor)
-{
-	if (node_federation_lacks_key(doctor->dir, doctor->status))
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_BAD, "keys",
-			"Restore member.key from a backup, or from member.key.old after a "
-			"discarded rotation, and restart fedcatd. If there is no "
-			"backup, the council must approve a new key. To run this node as a mirror "
-			"instead, stop fedcatd and remove the file \"seen\".",
-			"the member key is missing or retired, but this node has published before");
-	else if (node_datadir_is_joining(doctor->dir))
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "keys",
-			"Contact the council member who received your join request. A copy of the "
-			"request is in the file \"joining\" in the node directory.",
-			"this member is not admitted yet: the amendment needs more council "
-			"signatures or has not reached this node");
-	else
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "keys", "",
-					"no member key; this node is a mirror");
-}
-
-static void check_keys(struct tools_doctor *doctor)
-{
-	const struct catalog_value *signing = catalog_value_get(doctor->status, "signing");
-	const char *member = catalog_value_get_text(doctor->status, "member");
-	const char *standing = catalog_value_get_text(doctor->status, "standing");
-
-	if (member[0] == '\0')
-		report_no_member(doctor);
-	else if (catalog_value_get_bool(signing, "key_replaced"))
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_BAD, "keys",
-					"Install the current member.key, and restart fedcatd. "
-					"After a restore, it may be in replaced-TIME. If it is "
-					"lost, the council must approve a new key.",
-					"%s cannot sign: the charter names another member key",
-					member);
-	else if (catalog_value_get_bool(signing, "key_spent"))
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_BAD, "keys",
-			"Run 'fedcat key rotate --output FILE', and send FILE to the council for "
-			"signing.",
-			"%s needs a new key: the current key has signed entries after its cut-off",
-			member);
-	else if (strcmp(standing, "suspended") == 0 || strcmp(standing, "expelled") == 0)
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "keys", "Contact the council.",
-			"%s cannot publish, because the council has %s it", member, standing);
-	else if (catalog_value_type(signing) != CATALOG_VALUE_MAP ||
-		 catalog_value_get_bool(signing, "confirmed"))
-		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "keys", "", "%s can publish",
-					member);
-	else if (catalog_value_get_count(signing, "answered") <
-		 catalog_value_get_count(signing, "needed"))
-		report_unconfirmed(doctor, member, signing);
-	else if (catalog_value_get_count(signing, "lost") > 0)
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "keys",
-			"If no peer supplies them, stop fedcatd and put back the newest store/ "
-			"(after a restore: replaced-TIME/store), or use 'fedcat bundle import'.",
-			"%s cannot sign: entries of its log are missing from the store (%" PRIu64
-			")",
-			member, catalog_value_get_count(signing, "lost"));
-	else
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "keys",
-			"'fedcat status' shows the state of the log.",
-			"%s cannot sign: its log is incomplete, forked or still being checked",
-			member);
-}
-
-static void check_revoked(struct tools_doctor *doctor)
-{
-	struct catalog_value *request = tools_call_request("revoked"), *answer = NULL;
-	struct node_error ignored;
-	uint64_t count;
-
-	catalog_map_count(&request, "limit", 1);
-	(void)tools_running_send(doctor->dir, request, &answer, &ignored); /* a mirror refuses */
-	count = catalog_value_get_count(answer, "count");
-	if (count > 0)
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "revoked",
-			"Withdrawn listings may be public again. Run 'fedcat revoked'.",
-			"an amendment revoked %" PRIu64 " %s", count,
-			count == 1 ? "change" : "changes");
-	count = catalog_value_count(catalog_value_get(answer, "node_withdrawals"));
-	if (count > 0)
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "revoked",
-			"Withdrawn node keys are valid again. Run 'fedcat revoked'.",
-			"an amendment revoked %" PRIu64 " node key withdrawal%s", count,
-			count == 1 ? "" : "s");
-	catalog_value_free(answer);
-}
-
-static void check_council(struct tools_doctor *doctor)
-{
-	const struct catalog_council *council;
-	const struct catalog_member *expelled;
-	struct catalog_charter *charter = NULL;
-	struct node_error ignored;
-
-	if (node_datadir_charter(doctor->dir, &charter, &ignored) != 0)
-		return; /* the checks of fedcatd and its peers report this */
-	council = catalog_charter_council(charter);
-	expelled = tools_seats_expelled(charter, council);
-	if (tools_seats_can_split(charter))
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "council",
-			"Ask the council to run 'fedcat charter propose --threshold N'.",
-			TOOLS_SEATS_MINORITY, council->threshold, council->count);
-	if (expelled != NULL)
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "council",
-			"Ask the council to run 'fedcat charter propose --expel NAME' again.",
-			"%s is expelled but still has a council seat", expelled->name);
-	if (catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS)
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "edition",
-			"Ask the council to upgrade its nodes and run 'fedcat charter "
-			"propose --edition 4 --online'.",
-			"in edition %u, a late vote can undo adopted amendments",
-			catalog_charter_edition(charter));
-	catalog_charter_free(charter);
-}
-
 /* --- the web pages -------------------------------------------------------------------------- */
 
 /* Check the settings in use, and those of the file, which may have changed since. */
@@ -418,13 +145,6 @@ static void check_site(struct tools_doctor *doctor)
 					"Correct the file or the setting. Until then, fedcatd "
 					"cannot start or reload its settings.",
 					"%s", error.text);
-	if (tools_doctor_report_setting(doctor, "public-url")[0] != '\0' &&
-	    tools_doctor_report_setting(doctor, "operator-contact")[0] == '\0')
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "contact",
-			"Run 'fedcat setup --contact EMAIL', or add operator-contact = EMAIL to "
-			"the configuration file.",
-			"this node is public, but readers have no address for legal complaints");
 }
 
 /* Dictionaries are optional, so their absence is no warning. */
@@ -450,32 +170,30 @@ static void check_dictionaries(struct tools_doctor *doctor)
 					: "no dictionaries; only the built-in vocabulary is used");
 }
 
-/* --- the other services --------------------------------------------------------------------- */
+/* --- the shared checks ---------------------------------------------------------------------- */
 
-/* Report the problems of `fedcat health` that no other check here covers. */
-static void check_problems(struct tools_doctor *doctor)
+/* Services are left to tools_doctor_network_check_services(), which also probes them. */
+static void report_findings(struct tools_doctor *doctor, const struct node_finding *findings)
 {
-	static const char *const ids[] = {"logs", "clock", "replication", "charter", "motions"};
-	struct catalog_value *answer = NULL;
-	struct node_error ignored;
-	const struct catalog_value *list;
+	for (enum node_finding_check i = 0; i < NODE_FINDINGS; i++) {
+		const struct node_finding *one = &findings[i];
+		const char *topic = node_finding_row(i)->topic;
 
-	(void)tools_running_ask(doctor->dir, "problems", &answer, &ignored); /* ignore failure */
-	list = catalog_value_get(answer, "problems");
-	for (size_t i = 0; i < catalog_value_count(list); i++) {
-		const struct catalog_value *one = catalog_value_at(list, i, NULL);
-		const char *id = catalog_value_get_text(one, "id"),
-			   *text = catalog_value_get_text(one, "text");
-
-		if (strncmp(id, "harvest:", strlen("harvest:")) == 0)
-			tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "harvest",
-						catalog_value_get_text(one, "advice"), "%s", text);
-		for (size_t k = 0; k < sizeof ids / sizeof *ids; k++)
-			if (strcmp(id, ids[k]) == 0)
-				tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "health",
-							"See 'fedcat health'.", "%s", text);
+		if (one->id[0] == '\0' || topic == NULL ||
+		    (i >= NODE_CHECK_SERVICES && i < NODE_CHECK_HARVESTS))
+			continue;
+		if (one->state != NODE_FINDING_OK)
+			tools_doctor_report_add(
+				doctor,
+				one->is_blocking || one->state == NODE_FINDING_UNHEALTHY
+					? TOOLS_DOCTOR_BAD
+					: TOOLS_DOCTOR_WARNING,
+				topic, one->advice != NULL ? one->advice : "See 'fedcat health'.",
+				"%s", one->message.text);
+		else if (strcmp(topic, "health") != 0)
+			tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, topic, "", "%s",
+						one->message.text);
 	}
-	catalog_value_free(answer);
 }
 
 static int set_watches(const struct tools_call *call, const char *dir)
@@ -494,6 +212,7 @@ int tools_command_doctor_run(const struct tools_call *call)
 	struct tools_doctor doctor = {.call = call};
 	struct catalog_value *status_answer = NULL, *settings = NULL;
 	struct node_error why = {0}, ignored;
+	struct node_health health;
 	enum tools_running running;
 	int status = tools_call_dir(call, doctor.dir);
 
@@ -517,22 +236,15 @@ int tools_command_doctor_run(const struct tools_call *call)
 	doctor.settings = catalog_value_get(settings, "settings");
 	check_fedcatd(&doctor, running, why.text);
 	check_config(&doctor);
-	check_clock(&doctor);
-	check_disk(&doctor);
-	check_store(&doctor);
-	check_limits(&doctor);
+	tools_health_check(doctor.dir, status_answer, settings, &health);
+	report_findings(&doctor, health.findings);
 	if (doctor.status != NULL) {
 		check_reader(&doctor);
-		check_keys(&doctor);
-		check_revoked(&doctor);
 		tools_doctor_network_check(&doctor);
 		check_dictionaries(&doctor);
 	}
-	check_council(&doctor);
 	check_site(&doctor);
-	tools_doctor_network_check_services(&doctor);
-	if (doctor.status != NULL)
-		check_problems(&doctor);
+	tools_doctor_network_check_services(&doctor, health.services);
 	status = tools_doctor_report_print(&doctor);
 	catalog_value_free(status_answer);
 	catalog_value_free(settings);

@@ -142,17 +142,9 @@ static void check_address(struct tools_doctor *doctor)
 	char first[NODE_CONFIG_VALUE_MAX + 1];
 	int r;
 
-	if (doctor->settings == NULL || node_config_address(listen, &address, NULL) != 0)
+	if (doctor->settings == NULL || node_config_address(listen, &address, NULL) != 0 ||
+	    node_config_is_loopback(&address))
 		return;
-	if (node_config_is_loopback(&address)) {
-		tools_doctor_report_add(
-			doctor, TOOLS_DOCTOR_WARNING, "address",
-			"This is sufficient if this node can connect to other nodes. To accept "
-			"connections, set listen = 0.0.0.0:7420 and address = NAME:7420 in the "
-			"configuration file, and open the port in the firewall.",
-			"not reachable from other machines: listening on %s", listen);
-		return;
-	}
 	(void)snprintf(first, sizeof first, "%.*s", (int)strcspn(named, ","), named); /* it fits */
 	if (first[0] == '\0' || node_config_place(first, &place, NULL) != 0) {
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "address", "", "listening on %s",
@@ -323,17 +315,16 @@ static void test_embedder(const struct tools_doctor *doctor, struct node_service
 	catalog_value_free(answer);
 }
 
-void tools_doctor_network_check_services(struct tools_doctor *doctor)
+void tools_doctor_network_check_services(struct tools_doctor *doctor,
+					 struct node_service_state *states)
 {
 	const char *inbox = doctor->network != NULL ? doctor->network->inbox : "";
 	char editor[NODE_CONFIG_URL_BYTES], advice[NODE_ERROR_BYTES];
 	const char *urls[NODE_SERVICES] = {
 		[NODE_SERVICE_EDITOR] = editor, [NODE_SERVICE_INBOX] = inbox};
-	struct node_service_state states[NODE_SERVICES];
 	struct node_error error;
 
 	(void)node_services_read(doctor->dir, NODE_SERVICES_EDITOR_URL, editor, sizeof editor);
-	node_services_check(doctor->dir, inbox, states);
 	test_embedder(doctor, &states[NODE_SERVICE_EMBEDDER]);
 	for (size_t i = 0; i < NODE_SERVICES; i++) {
 		const struct node_service_state *one = &states[i];

@@ -7,9 +7,11 @@
 #include <unistd.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "node/answer/confirm.h"
 #include "node/answer/trust.h"
 #include "node/answer/via.h"
-#include "node/health/health.h"
 #include "tools/command/operate/running.h"
 
 #define TIMEOUT_STANDARD 5
@@ -17,26 +19,55 @@
 
 /* --- asking -------------------------------------------------------------------------------- */
 
-static void check_node(const char *dir, struct catalog_value *status, struct node_finding *findings)
+const char *tools_health_setting(const struct catalog_value *config, const char *name)
 {
-	struct node_health_responses responses = {.status = status};
+	return catalog_value_get_text(
+		catalog_values_find(catalog_value_get(config, "settings"), "name", name), "value");
+}
+
+void tools_health_check(const char *dir, const struct catalog_value *status,
+			const struct catalog_value *config, struct node_health *health)
+{
 	struct catalog_value *request = tools_call_request("revoked");
+	struct catalog_value *revoked = NULL, *member = NULL, *harvests = NULL;
+	const char *level = tools_health_setting(config, "log-level");
+	struct catalog_charter *charter = NULL;
+	char awaited[NODE_CONFIRM_AWAITED_BYTES];
 	struct node_error ignored;
 
 	catalog_map_count(&request, "limit", 1);
-	(void)tools_running_send(dir, request, &responses.revoked, &ignored); /* a mirror refuses */
-	(void)tools_running_ask(dir, "member", &responses.member, &ignored);
-	(void)tools_running_ask(dir, "harvests", &responses.harvests, &ignored);
-	responses.with_node = node_trust_count_with_node(status);
-	node_health_check(dir, &responses, findings);
+	(void)tools_running_send(dir, request, &revoked, &ignored); /* a mirror refuses */
+	(void)tools_running_ask(dir, "member", &member, &ignored);
+	(void)tools_running_ask(dir, "harvests", &harvests, &ignored);
+	(void)node_datadir_charter(dir, &charter, &ignored); /* or NULL */
+	node_confirm_awaited(catalog_value_get(status, "signing"), awaited);
+	*health = (struct node_health){
+		.dir = dir, .charter = charter, .status = status, .member = member,
+		.revoked = revoked, .harvests = harvests, .awaited = awaited,
+		.with_node = node_trust_count_with_node(status),
+		.omits_events = strcmp(level, "error") == 0 || strcmp(level, "warning") == 0,
+		.lacks_contact = tools_health_setting(config, "public-url")[0] != '\0' &&
+				 tools_health_setting(config, "operator-contact")[0] == '\0'};
+	node_health_check(health);
+	catalog_charter_free(charter);
+	catalog_value_free(revoked);
+	catalog_value_free(member);
+	catalog_value_free(harvests);
 }
 
-static void ask(const char *dir, struct node_finding *findings)
+static void ask(const char *dir, struct node_health *health)
 {
-	struct catalog_value *answer;
-	struct node_error error;
+	struct node_finding *findings = health->findings;
+	struct catalog_value *answer, *config = NULL;
+	struct node_error error, ignored;
+	enum tools_running running = tools_running_ask(dir, "status", &answer, &error);
 
-	switch (tools_running_ask(dir, "status", &answer, &error)) {
+	if (answer != NULL)
+		(void)tools_running_ask(dir, "config", &config, &ignored); /* or NULL */
+	tools_health_check(dir, answer, config, health);
+	if (running != TOOLS_RUNNING_ANSWERS) /* services count only beside a running node */
+		memset(&findings[NODE_CHECK_SERVICES], 0, NODE_SERVICES * sizeof *findings);
+	switch (running) {
 	case TOOLS_RUNNING_NOT:
 		if (node_via_is_hosted(dir))
 			node_finding_add(findings, NODE_CHECK_FEDCATD, NODE_FINDING_OK,
@@ -54,9 +85,10 @@ static void ask(const char *dir, struct node_finding *findings)
 			node_finding_add(findings, NODE_CHECK_STORE, NODE_FINDING_UNHEALTHY, "%s", error.text);
 		else
 			node_finding_add(findings, NODE_CHECK_STORE, NODE_FINDING_OK, "readable");
-		check_node(dir, answer, findings);
 		break;
 	}
+	catalog_value_free(answer);
+	catalog_value_free(config);
 }
 
 /* --- what is said -------------------------------------------------------------------------- */
@@ -68,31 +100,42 @@ static enum node_finding_state worst_of(const struct node_finding *findings)
 	for (size_t i = 0; i < NODE_FINDINGS; i++)
 		if (findings[i].state > worst)
 			worst = findings[i].state;
-	return worst;
+	return worst == NODE_FINDING_ADVICE ? NODE_FINDING_OK : worst;
 }
 
 static int print_json(const struct tools_call *call, const struct node_finding *findings)
 {
-	struct catalog_value *list = catalog_value_new_list(), *report;
-	int status;
+	struct catalog_value *list = catalog_value_new_list(), *advice = catalog_value_new_list();
+	struct catalog_value *report = catalog_value_new_map(), *one;
+	int status, r = 0;
 
-	for (size_t i = 0; i < NODE_FINDINGS && list != NULL; i++) {
-		struct catalog_value *one;
+	for (enum node_finding_check i = 0; i < NODE_FINDINGS; i++) {
+		const struct node_finding *finding = &findings[i];
+		bool is_advice = finding->state == NODE_FINDING_ADVICE;
 
-		if (findings[i].id[0] == '\0')
+		if (finding->id[0] == '\0')
 			continue;
 		one = catalog_value_new_map();
-		catalog_map_optional(&one, "check", i < NODE_CHECK_HARVESTS ? findings[i].id : "harvest");
-		catalog_map_optional(&one, "state", node_finding_word(findings[i].state));
-		catalog_map_optional(&one, "text", findings[i].message.text);
-		if (catalog_value_append(list, one) != 0) {
-			catalog_value_free(list);
-			list = NULL;
+		catalog_map_optional(&one, "check", i < NODE_CHECK_HARVESTS ? finding->id : "harvest");
+		catalog_map_optional(&one, "text", finding->message.text);
+		if (is_advice) {
+			struct catalog_value *copy = catalog_value_clone(one);
+
+			catalog_map_text(&copy, "advice", finding->advice);
+			catalog_map_push(&r, advice, copy);
 		}
+		/* Scripts compare the states in "checks" with "ok", so advice has its own list. */
+		catalog_map_optional(&one, "state", is_advice ? "ok" : node_finding_word(finding->state));
+		if (node_finding_row(i)->severity > NODE_FINDING_ADVICE)
+			catalog_map_push(&r, list, one);
+		else
+			catalog_value_free(one);
 	}
-	report = catalog_value_new_map();
 	catalog_map_optional(&report, "health", node_finding_word(worst_of(findings)));
 	catalog_map_value(&report, "checks", list);
+	catalog_map_value(&report, "advice", advice);
+	if (r != 0)
+		catalog_map_drop(&report);
 	status = tools_call_print_json(call, report);
 	catalog_value_free(report);
 	return status;
@@ -102,7 +145,7 @@ static int print_json(const struct tools_call *call, const struct node_finding *
 static void print_line(const struct tools_call *call, const struct node_finding *findings)
 {
 	static const enum tools_terminal_style styles[] = {
-		TOOLS_TERMINAL_GOOD, TOOLS_TERMINAL_WORSE, TOOLS_TERMINAL_BAD};
+		TOOLS_TERMINAL_GOOD, TOOLS_TERMINAL_GOOD, TOOLS_TERMINAL_WORSE, TOOLS_TERMINAL_BAD};
 	enum node_finding_state worst = worst_of(findings);
 	const char *between = ": ";
 
@@ -122,6 +165,14 @@ static void print_line(const struct tools_call *call, const struct node_finding 
 	for (size_t i = NODE_CHECK_HARVESTS; i < NODE_FINDINGS; i++) /* a note */
 		if (findings[i].id[0] != '\0' && findings[i].state == NODE_FINDING_OK)
 			tools_terminal_print(&call->out, "%s%s", between, findings[i].message.text);
+	between = "; advice: ";
+	for (size_t i = 0; i < NODE_FINDINGS; i++) {
+		if (findings[i].state != NODE_FINDING_ADVICE)
+			continue;
+		tools_terminal_print(&call->out, "%s", between);
+		tools_terminal_text(&call->out, TOOLS_TERMINAL_DIM, findings[i].message.text);
+		between = "; ";
+	}
 	tools_terminal_print(&call->out, "\n");
 }
 
@@ -140,7 +191,7 @@ static void limit_time(const struct tools_call *call, unsigned long timeout_s)
 {
 	static const char plain[] = "unhealthy: fedcatd did not respond in time\n";
 	static const char json[] =
-		"{\"checks\":[{\"check\":\"fedcatd\",\"state\":\"unhealthy\",\"text\":\"fedcatd "
+		"{\"advice\":[],\"checks\":[{\"check\":\"fedcatd\",\"state\":\"unhealthy\",\"text\":\"fedcatd "
 		"did not respond in time\"}],\"health\":\"unhealthy\"}\n";
 
 	too_late = call->json ? json : plain;
@@ -150,7 +201,8 @@ static void limit_time(const struct tools_call *call, unsigned long timeout_s)
 
 int tools_command_health_run(const struct tools_call *call)
 {
-	struct node_finding findings[NODE_FINDINGS] = {0};
+	struct node_health health;
+	const struct node_finding *findings = health.findings;
 	char dir[NODE_DATADIR_PATH_BYTES];
 	unsigned long timeout_s;
 	enum node_finding_state worst;
@@ -162,8 +214,7 @@ int tools_command_health_run(const struct tools_call *call)
 	if (status != 0)
 		return status;
 	limit_time(call, timeout_s);
-	node_health_check_files(dir, findings);
-	ask(dir, findings);
+	ask(dir, &health);
 	(void)alarm(0); /* it answered */
 	worst = worst_of(findings);
 	if (call->json)

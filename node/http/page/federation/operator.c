@@ -6,18 +6,15 @@
 #include "catalog/base/value_get.h"
 #include "node/answer/trust.h"
 #include "node/disk_health.h"
-#include "node/home/results.h"
-#include "node/http/api/node.h"
 #include "node/http/page/order.h"
 
-#define LINES          20                            /* of the log */
-#define DISK_LOW_BYTES (INT64_C(1000) * 1000 * 1000) /* as `fedcat health` has it */
+#define LINES 20 /* of the log */
 
 static bool is_disk_low(const struct catalog_value *status)
 {
 	int64_t left = catalog_value_get_int(status, "disk_free_bytes", 0); /* 0: not known */
 
-	return left > 0 && left < DISK_LOW_BYTES;
+	return left > 0 && (uint64_t)left < NODE_HEALTH_DISK_WORSE;
 }
 
 /* --- what needs attention ----------------------------------------------------------------- */
@@ -97,18 +94,34 @@ static void add_needs(struct node_view *needs, const struct catalog_value *statu
 	add_need(needs, "harvests", failed);
 }
 
-static void add_services(struct node_view *needs, struct node_session *session)
+/* The needs above are translated.  Other findings keep their English text. */
+static void add_findings(struct node_view *view, struct node_view *needs,
+			 const struct node_finding *findings)
 {
-	struct node_service_state states[NODE_SERVICES] = {0};
-	const char *dir = node_control_session_dir(session);
-	struct node_error problem;
+	struct node_view *list = node_view_list(view, "advice");
+	bool has_needs = needs != NULL && needs->number > 0, has_private = false;
 
-	if (dir != NULL && node_results_store(dir, &problem) != NODE_RESULTS_INTACT)
-		node_view_text(add_need(needs, "service", 1), "why", problem.text);
-	node_http_node_services(session, states);
-	for (size_t i = 0; i < NODE_SERVICES; i++)
-		node_view_text(add_need(needs, "service", states[i].is_failing), "why",
-			       states[i].text);
+	for (enum node_finding_check i = 0; i < NODE_CHECK_HARVESTS; i++) {
+		const struct node_finding *one = &findings[i];
+		/* These checks have several causes, of which most have a translated need. */
+		bool is_shown = has_needs && (i == NODE_CHECK_FEDCATD || i == NODE_CHECK_DISK ||
+					      i == NODE_CHECK_LOGS || i == NODE_CHECK_PEERS);
+
+		if (one->state == NODE_FINDING_OK || is_shown)
+			continue;
+		if (node_finding_row(i)->is_private) {
+			has_private = true;
+		} else {
+			struct node_view *item = one->state == NODE_FINDING_ADVICE
+							 ? node_view_map(list, NULL)
+							 : add_need(needs, "service", 1);
+
+			node_view_text(item, "why", one->message.text);
+			node_view_text(item, "steps", one->advice);
+		}
+	}
+	if (has_private)
+		node_view_flag(node_view_map(list, NULL), "is_private", true);
 }
 
 /* --- status ------------------------------------------------------------------------------- */
@@ -188,6 +201,35 @@ static void add_semantic(struct node_page *page, const struct catalog_value *sem
 	node_view_bytes(view, "size", catalog_value_get_int(semantic, "bytes", 0));
 }
 
+static void add_service(struct node_page *page, const char *key,
+			const struct node_service_state *state)
+{
+	struct node_view *view = node_view_map(page->view, key);
+
+	node_view_text(view, "report", state->is_watched ? state->text : NULL);
+	node_view_flag(view, "is_failing", state->is_failing);
+}
+
+static void add_hosted(struct node_page *page, const struct catalog_value *status)
+{
+	const struct catalog_value *members = catalog_value_get(status, "members");
+	struct node_view *list = node_view_list(page->view, "hosted_members");
+
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+		struct node_view *view;
+
+		if (!node_health_hosts(status, member))
+			continue;
+		view = node_view_map(list, NULL);
+		node_page_member(page, view, "member", catalog_value_get_text(member, "name"));
+		node_view_time(view, "date", NODE_VIEW_MOMENT,
+			       catalog_value_get_text(member, "current"));
+		node_view_copy(view, member, "old");
+	}
+	node_order_by_name(page, list, "member.title");
+}
+
 static void add_log(struct node_view *list, struct node_log *log)
 {
 	char(*lines)[NODE_LOG_LINE_BYTES] = calloc(LINES, sizeof *lines);
@@ -198,7 +240,7 @@ static void add_log(struct node_view *list, struct node_log *log)
 	free(lines);
 }
 
-void node_operator_write(struct node_page *page, struct node_session *session,
+void node_operator_write(struct node_page *page, const struct node_health *health,
 			 const struct catalog_value *status, const struct catalog_value *harvests,
 			 struct node_log *log)
 {
@@ -206,7 +248,10 @@ void node_operator_write(struct node_page *page, struct node_session *session,
 
 	node_page_member(page, view, "owner", catalog_value_get_text(status, "member"));
 	add_needs(needs, status, harvests);
-	add_services(needs, session);
+	add_findings(view, needs, health->findings);
+	add_service(page, "backup", &health->services[NODE_SERVICE_BACKUP]);
+	add_service(page, "mail", &health->services[NODE_SERVICE_MAIL]);
+	add_hosted(page, status);
 	add_links(page, catalog_value_get(status, "peers"));
 	add_harvests(page, harvests);
 	add_refused(page, status);

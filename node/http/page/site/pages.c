@@ -1,3 +1,4 @@
+#include "node/http/api/node.h"
 #include "node/http/page/site/pages.h"
 
 #include <errno.h>
@@ -382,9 +383,13 @@ int node_pages_operator(struct node_http_context *context, struct node_http_repl
 		r = add_summary(&page, context->session, NULL, ret_error);
 	if (context->is_near && dir != NULL && node_results_store(dir, NULL) != NODE_RESULTS_INTACT)
 		r = 0; /* the alert matters more than the figures that could not be read */
-	if (r == 0)
-		node_operator_write(&page, context->session, status,
-				    catalog_value_get(harvests, "harvests"), context->log);
+	if (r == 0) {
+		struct node_health health = {0};
+
+		node_http_node_check(context, status, harvests, &health);
+		node_operator_write(&page, &health, status, catalog_value_get(harvests, "harvests"),
+				    context->log);
+	}
 	r = close_page(&page, r, ret_error, reply);
 	catalog_value_free(status);
 	catalog_value_free(harvests);

@@ -1,0 +1,136 @@
+#include "node/health/setup.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <sys/timex.h>
+#include <unistd.h>
+
+#include "catalog/base/value_get.h"
+#include "node/home/config.h"
+
+#define FILES_WANTED 512 /* for all peer and HTTP connections */
+
+static void check_time_sync(struct node_finding *findings)
+{
+	struct timex clock = {0};
+
+	if (adjtimex(&clock) == -1)
+		return; /* the state is unknown, as in the sandbox of the systemd unit */
+	if ((clock.status & STA_UNSYNC) != 0)
+		NODE_FINDING_ADVISE(findings, TIME_SYNC,
+				    "Enable time synchronisation (timedatectl set-ntp true), "
+				    "because signed entries contain timestamps.",
+				    "the system clock is not synchronised");
+	node_finding_add(findings, NODE_CHECK_TIME_SYNC, NODE_FINDING_OK, "synchronised");
+}
+
+/* Without fedcatd, the pid 0 selects this process, whose limits fedcatd would inherit. */
+static void check_limits(struct node_health *health)
+{
+	char pid[32] = "0";
+	struct rlimit files;
+
+	if (health->status != NULL)
+		(void)node_services_read(health->dir, NODE_DATADIR_LOCK, pid,
+					 sizeof pid); /* or "" */
+	if (prlimit((pid_t)strtol(pid, NULL, 10), RLIMIT_NOFILE, NULL, &files) != 0)
+		return; /* the limit is unknown */
+	if (files.rlim_max < FILES_WANTED)
+		NODE_FINDING_ADVISE(
+			health->findings, LIMITS,
+			"Raise the limit with 'ulimit -n', or with LimitNOFILE= in the systemd "
+			"unit.",
+			"the open file limit is only %llu, so fedcatd accepts fewer connections",
+			(unsigned long long)files.rlim_max);
+	node_finding_add(health->findings, NODE_CHECK_LIMITS, NODE_FINDING_OK,
+			 "up to %llu open files", (unsigned long long)files.rlim_max);
+}
+
+/* Only the file is loaded: the options and environment of fedcatd may set http-open. */
+static void check_settings(struct node_health *health)
+{
+	const char *const flags[] = {"--dir", health->dir, "--http-open=yes"};
+	struct node_finding *findings = health->findings;
+	struct node_config config;
+	struct node_error error;
+
+	if (node_config_load(3, flags, (const char *const[]){NULL}, &config, &error) == -EINVAL) {
+		NODE_FINDING_ADVISE(findings, CONFIG,
+				    "Correct the file. Until then, fedcatd cannot start or "
+				    "reload its settings.",
+				    "%s", error.text);
+		findings[NODE_CHECK_CONFIG].is_blocking = true;
+	}
+	if (health->omits_events)
+		NODE_FINDING_ADVISE(
+			findings, LOG_LEVEL,
+			"Set log-level to info if you need a record of who changed what.",
+			"security events are not logged at this log-level");
+	if (health->lacks_contact)
+		NODE_FINDING_ADVISE(
+			findings, CONTACT,
+			"Run 'fedcat setup --contact EMAIL', or add operator-contact = EMAIL to "
+			"the configuration file.",
+			"this node is public, but readers have no address for legal complaints");
+}
+
+static void check_address(struct node_health *health)
+{
+	struct node_socket_address address;
+	char line[128];
+	const char *listen = line + strlen("gossip ");
+
+	if (health->status != NULL &&
+	    node_services_read(health->dir, NODE_DATADIR_ADDRESSES, line, sizeof line) != 0 &&
+	    strncmp(line, "gossip ", strlen("gossip ")) == 0 &&
+	    node_config_address(listen, &address, NULL) == 0 && node_config_is_loopback(&address))
+		NODE_FINDING_ADVISE(
+			health->findings, ADDRESS,
+			"This is sufficient if this node can connect to other nodes. To accept "
+			"connections, set listen = 0.0.0.0:7420 and address = NAME:7420 in the "
+			"configuration file, and open the port in the firewall.",
+			"not reachable from other machines: listening on %s", listen);
+}
+
+/* `fedcat setup` leaves the key in the node directory, and `federation create` beside it. */
+static void check_spare_key(const char *dir, const char *name, struct node_finding *findings)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	if (node_datadir_path(dir, name, path, NULL) == 0 && access(path, F_OK) == 0)
+		NODE_FINDING_ADVISE(findings, SPARE_KEY,
+				    "Move it to offline storage. Here it can be lost or stolen "
+				    "together with the member key, and backups omit it.",
+				    "the spare council key is still on this machine: %s", path);
+}
+
+/* Hosted members have no node that could restore their logs, and their drafts exist only here. */
+static void check_host_backup(struct node_health *health)
+{
+	const struct catalog_value *members = catalog_value_get(health->status, "members");
+	const struct node_service_state *backup = &health->services[NODE_SERVICE_BACKUP];
+	size_t count = 0;
+
+	for (size_t i = 0; i < catalog_value_count(members); i++)
+		count += node_health_hosts(health->status, catalog_value_at(members, i, NULL));
+	if (count > 0 && backup->success_s == 0 && !backup->is_failing &&
+	    !node_services_is_off(health->dir, NODE_SERVICE_BACKUP))
+		NODE_FINDING_ADVISE(health->findings, HOST_BACKUP,
+				    "Schedule 'fedcat backup'. If you back up this node in another "
+				    "way, run 'fedcat doctor --watch backup=off'.",
+				    "this node hosts %zu member%s, but has no backup", count,
+				    count == 1 ? "" : "s");
+}
+
+void node_setup_check(struct node_health *health)
+{
+	check_time_sync(health->findings);
+	check_limits(health);
+	check_settings(health);
+	check_address(health);
+	check_spare_key(health->dir, "council-spare.key", health->findings);
+	check_spare_key(health->dir, "../council-spare.key", health->findings);
+	check_host_backup(health);
+}
