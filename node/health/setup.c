@@ -106,7 +106,7 @@ static void check_spare_key(const char *dir, const char *name, struct node_findi
 				    "the spare council key is still on this machine: %s", path);
 }
 
-/* Hosted members have no node that could restore their logs, and their drafts exist only here. */
+/* Hosted members have no node of their own, so they depend on the backups of their host. */
 static void check_host_backup(struct node_health *health)
 {
 	const struct catalog_value *members = catalog_value_get(health->status, "members");

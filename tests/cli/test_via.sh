@@ -26,6 +26,10 @@ on a host add ngo
 on ngo publish data.jsonl --json
 reports '.unchanged == 3 and .complete and .via.batches_sent == 1 and .via.host == "a"'
 has a 3 || fail "the host lacks the listings"
+on a doctor
+says "hosts 1 member, but has no backup"
+get a /operator >page
+grep -q "but has no backup" page && grep -A3 "Hosted members" page | grep -q /members/ngo || fail "the host's page: $(cat page)"
 on ngo health --json
 reports '.health == "ok" and any(.checks[]; .check == "fedcatd" and (.text | startswith("not needed")))'
 on ngo doctor

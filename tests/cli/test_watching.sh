@@ -15,6 +15,24 @@ fedcat doctor --dir "$dir" --json >out || fail "something is bad: $(cat out)"
 jq -e '[.checks[] | .check] | contains(["fedcatd", "disk", "limits", "keys", "peers", "address"])' out >/dev/null || fail "$(cat out)"
 jq -e '.checks[] | select(.check == "peers") | .state == "good"' out >/dev/null || fail "peers: $(cat out)"
 jq -e '.checks[] | select(.check == "address") | .state == "warning" and (.advice | test("listen ="))' out >/dev/null || fail "address: $(cat out)"
+
+# All four reports have the same advice, but HTTP does not reveal the spare key.
+fedcat health --json --dir "$dir" >health.json
+jq -e --slurpfile health health.json '[.checks[] | select(.state != "good").text] | contains([$health[0].advice[].text])' out \
+	>/dev/null || fail "doctor lacks advice: $(cat out health.json)"
+jq -e '([.advice[].check] | contains(["address", "spare-key"])) and all(.checks[]; .state != "advice")' health.json >/dev/null ||
+	fail "health: $(cat health.json)"
+get nbs /operator >page
+get nbs /metrics >metrics
+for text in "not reachable from other machines" "keys or settings, run" "Not set up or not monitored"; do
+	grep -q "$text" page || fail "the page lacks: $text"
+done
+! grep "No problems detected" page | grep -qv "See the recommendations" || fail "the page denies the advice"
+grep -qx "fedcat_findings{severity=\"advice\"} $(jq '.advice | length' health.json)" metrics || fail "$(grep findings metrics)"
+! grep -qiw spare page metrics || fail "HTTP reveals the spare key"
+rm "$dir/../council-spare.key"
+! fedcat doctor --dir "$dir" | grep spare || fail "the advice outlasts the spare key"
+
 cp "$dir/config" valid
 # diagnoses LINES PATTERN
 diagnoses() {
@@ -22,6 +40,7 @@ diagnoses() {
 	fedcat doctor --dir "$dir" | grep -q "$2" || fail "doctor accepts $1"
 }
 diagnoses 'site-titel = A' '^bad *config .*site-titel'
+! get nbs /operator | grep site-titel || fail "the page quotes the configuration file"
 diagnoses '[harvest a]\nurl = a.json\nsite-title = A' '^warning *config'
 cp valid "$dir/config"
 fedcat top --dir "$dir" >out || fail "top: $(cat out)"

@@ -1,5 +1,6 @@
 #include "tests/test.h"
 
+#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -244,9 +245,90 @@ static void test_entries_that_are_on_their_way_are_no_reason_to_warn(void **stat
 	assert_int_equal(health("--strict"), 0);
 }
 
+static void create(const char *name)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	assert_int_equal(node_datadir_path(dir, name, path, NULL), 0);
+	assert_int_equal(close(creat(path, 0600)), 0);
+}
+
+static void delete(const char *name)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	assert_int_equal(node_datadir_path(dir, name, path, NULL), 0);
+	assert_int_equal(remove(path), 0);
+}
+
+static void test_a_spare_key_is_advice_and_keeps_the_exit_status(void **state)
+{
+	int status;
+
+	(void)state;
+	if (!has_room())
+		skip();
+	create("council-spare.key");
+	pretend(STATUS("500", NBS "," UNI, PEER));
+	status = health("--strict");
+	delete("council-spare.key");
+	assert_int_equal(status, 0);
+	assert_int_equal(strncmp(out, "ok: ", 4), 0);
+	assert_non_null(strstr(out, "; advice: the spare council key is still on this machine"));
+	assert_ptr_equal(strchr(out, '\n'), out + strlen(out) - 1);
+}
+
+static enum node_finding_state check_host(const char *own, const char *host, const char *standing)
+{
+	struct node_health result = {.dir = dir};
+	struct catalog_value *status;
+	char text[256];
+	int len = snprintf(text, sizeof text,
+			   "{\"member\":\"%s\",\"members\":[{\"name\":\"ngo\",\"standing\":\"%s\","
+			   "\"hosting\":{\"host\":%s}}]}",
+			   own, standing, host);
+
+	assert_int_equal(catalog_json_read((struct catalog_span){(const uint8_t *)text, (size_t)len},
+					   &status, NULL),
+			 0);
+	result.status = status;
+	node_health_check(&result);
+	catalog_value_free(status);
+	return result.findings[NODE_CHECK_HOST_BACKUP].state;
+}
+
+static void test_only_a_host_without_a_backup_gets_advice(void **state)
+{
+	(void)state;
+	assert_int_equal(check_host("nbs", "\"nbs\"", "member"), NODE_FINDING_ADVICE);
+	assert_int_equal(check_host("nbs", "\"uni\"", "member"), NODE_FINDING_OK);
+	assert_int_equal(check_host("nbs", "\"nbs\"", "expelled"), NODE_FINDING_OK);
+	assert_int_equal(check_host("", "null", "member"), NODE_FINDING_OK);
+	create("last-backup");
+	assert_int_equal(check_host("nbs", "\"nbs\"", "member"), NODE_FINDING_OK);
+	delete("last-backup");
+	assert_int_equal(node_services_watch(dir, "backup=off", NULL), 0);
+	assert_int_equal(check_host("nbs", "\"nbs\"", "member"), NODE_FINDING_OK);
+	delete("watch/backup");
+	delete("watch");
+}
+
+static void test_each_check_has_a_row_and_a_unique_name(void **state)
+{
+	(void)state;
+	for (enum node_finding_check i = 0; i < NODE_CHECK_SERVICES; i++) {
+		assert_non_null(node_finding_row(i)->name);
+		for (enum node_finding_check k = 0; k < i; k++)
+			assert_string_not_equal(node_finding_row(i)->name, node_finding_row(k)->name);
+	}
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("tools/command_health", TEST(test_without_fedcatd_it_is_unhealthy),
 	  TEST(test_a_fedcatd_that_hangs_is_unhealthy), TEST(test_all_well_is_one_line),
+	  TEST(test_a_spare_key_is_advice_and_keeps_the_exit_status),
+	  TEST(test_only_a_host_without_a_backup_gets_advice),
+	  TEST(test_each_check_has_a_row_and_a_unique_name),
 	  TEST(test_what_wants_daylight_is_degraded), TEST(test_a_node_that_starts_is_given_time),
 	  TEST(test_entries_that_are_on_their_way_are_no_reason_to_warn))
