@@ -38,6 +38,27 @@ int node_file_sync_parent(int dir, const char *path)
 	return r == -EACCES || r == -EINVAL || r == -ENOTSUP ? 0 : r;
 }
 
+int node_file_mkdirat(int dir, const char *path, mode_t mode)
+{
+	char sibling[PATH_MAX + sizeof "/../."]; /* path may end with a slash */
+	int r;
+
+	if (mkdirat(dir, path, mode) != 0)
+		return -1;
+	(void)snprintf(sibling, sizeof sibling, "%s/../.", path); /* it fits */
+	r = node_file_sync_parent(dir, sibling);
+	if (r == 0)
+		return 0;
+	(void)unlinkat(dir, path, AT_REMOVEDIR); /* otherwise a retry would not synchronise it */
+	errno = -r;
+	return -1;
+}
+
+int node_file_mkdir(const char *path, mode_t mode)
+{
+	return node_file_mkdirat(AT_FDCWD, path, mode);
+}
+
 int node_file_move(int dir, const char *from, const char *to, enum node_file_kind kind)
 {
 	unsigned flags = kind == NODE_FILE_CREATE ? RENAME_NOREPLACE : 0;

@@ -13,6 +13,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
+#include <sys/types.h>
 
 #include "catalog/base/buffer.h"
 #include "node/error.h"
@@ -48,6 +49,10 @@ int node_file_write(int dir, const char *path, unsigned mode, enum node_file_kin
 
 /* Write all of bytes to fd. */
 int node_file_append(int fd, struct catalog_span bytes);
+
+/* Like mkdir() and mkdirat(), including errno, but also synchronise the new name in its parent. */
+int node_file_mkdir(const char *path, mode_t mode);
+int node_file_mkdirat(int dir, const char *path, mode_t mode);
 
 /* Rename a file that the caller has synchronised, and synchronise its new directory. */
 int node_file_move(int dir, const char *from, const char *to, enum node_file_kind kind);

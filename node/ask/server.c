@@ -11,6 +11,7 @@
 
 #include "node/ask/connection.h"
 #include "node/ask/restricted.h"
+#include "node/file.h"
 #include "node/home/datadir.h"
 
 #define BACKLOG    64
@@ -160,7 +161,7 @@ static int listen_restricted(struct node_server *server, const char *control_pat
 
 	/* Both fit: control_path is the address of a socket. */
 	(void)snprintf(path, sizeof path, "%.*s" NODE_RESTRICTED_DIR, len, control_path);
-	if (mkdir(path, 0700) != 0 && errno != EEXIST) {
+	if (node_file_mkdir(path, 0700) != 0 && errno != EEXIST) {
 		r = -errno;
 		return node_error_set(error, r, "cannot create %s: %s", path, node_error_words(r));
 	}

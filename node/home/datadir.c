@@ -308,7 +308,7 @@ void node_datadir_make_parents(const char *path)
 	(void)snprintf(part, sizeof part, "%s", path); /* cut, nothing can be made of it anyway */
 	for (char *slash = strchr(part + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
 		*slash = '\0';
-		(void)mkdir(part, 0755); /* what matters is whether path can be made */
+		(void)node_file_mkdir(part, 0755); /* what matters is whether path can be made */
 		*slash = '/';
 	}
 }
@@ -339,7 +339,7 @@ int node_datadir_adopt_bytes(const char *dir, const char *from, struct catalog_s
 	if (r != -ENOENT)
 		goto out;
 	node_datadir_make_parents(dir);
-	if (mkdir(dir, 0700) != 0 && errno != EEXIST) {
+	if (node_file_mkdir(dir, 0700) != 0 && errno != EEXIST) {
 		r = -errno;
 		(void)node_error_set(ret_error, r, "cannot create %s: %s", dir,
 				     node_error_words(r));
@@ -519,14 +519,18 @@ static int catch_up(struct catalog_txn *txn, void *arg)
 int node_datadir_store(const char *dir, struct catalog_store **ret_store,
 		       struct node_error *ret_error)
 {
-	char path[NODE_DATADIR_PATH_BYTES];
+	char path[NODE_DATADIR_PATH_BYTES], file[NODE_DATADIR_PATH_BYTES];
 	uint64_t incarnation;
+	bool is_new;
 	int r;
 
 	r = node_datadir_path(dir, NODE_DATADIR_STORE, path, ret_error);
+	if (r == 0)
+		r = node_datadir_path(path, "data.mdb", file, ret_error);
 	if (r != 0)
 		return r;
-	if (mkdir(path, 0700) != 0 && errno != EEXIST) {
+	is_new = access(file, F_OK) != 0;
+	if (node_file_mkdir(path, 0700) != 0 && errno != EEXIST) {
 		r = -errno;
 		return node_error_set(ret_error, r, "cannot create %s: %s", path,
 				      node_error_words(r));
@@ -536,6 +540,10 @@ int node_datadir_store(const char *dir, struct catalog_store **ret_store,
 	randombytes_buf(&incarnation, sizeof incarnation);
 	r = catalog_store_open(path, incarnation, &catalog_index_subscriber, ret_store);
 	node_owner_give_store(path);
+	if (r == 0 && is_new && (r = node_datadir_sync_parent(file)) != 0) {
+		catalog_store_close(*ret_store);
+		*ret_store = NULL;
+	}
 	if (r == 0) {
 		catalog_store_use_clock(*ret_store, now_s);
 		(void)catalog_store_write(*ret_store, catch_up, NULL); /* else the next write does */

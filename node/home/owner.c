@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/file.h"
 #include "node/home/datadir.h"
 
 /* The owner of the node's directory that path is in.  Returns whether it is one, of another user.
@@ -64,13 +65,15 @@ int node_owner_create(const char *dir, const char *name, bool is_directory,
 
 	if (r != 0)
 		return r;
-	if (!is_directory || mkdir(path, 0700) == 0 || errno == EEXIST)
+	if (!is_directory || node_file_mkdir(path, 0700) == 0 || errno == EEXIST)
 		fd = open(path, flags | (is_directory ? O_DIRECTORY : O_CREAT), 0644);
 	if (fd < 0)
 		return node_error_set(ret_error, -errno, "cannot create %s: %s", path,
 				      strerror(errno));
 	node_owner_give(fd, path);
 	(void)close(fd); /* nothing was written */
+	if (!is_directory && (r = node_datadir_sync_parent(path)) != 0)
+		return node_error_set(ret_error, r, "cannot create %s: %s", path, strerror(-r));
 	return 0;
 }
 

@@ -30,6 +30,8 @@ static int open_file(const char *dir, const char *name, int flags)
 
 	if (fd == 0 && (fd = open(path, flags | OPEN_FLAGS, 0644)) < 0)
 		return -errno;
+	if (fd >= 0 && (flags & O_CREAT) != 0)
+		(void)node_datadir_sync_parent(path); /* a failing disk must still be reported */
 	if (fd >= 0 && (flags & O_CREAT) != 0 &&
 	    node_datadir_path(dir, NODE_DATADIR_STORE, path, NULL) == 0)
 		node_owner_give(fd, path);

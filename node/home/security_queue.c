@@ -61,6 +61,8 @@ void node_security_queue_add(const char *dir, const struct node_security_fields 
 	if (fd >= 0) {
 		node_owner_give(fd, path); /* first, because fedcatd opens it once it has a line */
 		r = append(fd, dir, line);
+		if (r == 0)
+			r = fsync(fd) == 0 ? node_datadir_sync_parent(path) : -errno;
 		(void)close(fd); /* the result of write() is known */
 	}
 	if (r != 0)

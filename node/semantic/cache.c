@@ -20,6 +20,7 @@
 #include "catalog/search/index/index.h"
 #include "catalog/search/index/later.h"
 #include "catalog/search/index/mask.h"
+#include "node/file.h"
 #include "node/semantic/rows.h"
 
 #define SAME_MODEL_COSINE 0.98
@@ -218,7 +219,7 @@ static int open_files(struct node_cache *cache, struct catalog_txn *txn,
 	int r;
 
 	close_files(cache);
-	if (fingerprint != NULL && mkdir(cache->path, 0700) != 0 && errno != EEXIST)
+	if (fingerprint != NULL && node_file_mkdir(cache->path, 0700) != 0 && errno != EEXIST)
 		return -errno;
 	cache->dir = open(cache->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	r = cache->dir >= 0 ? node_texts_open(cache->dir, &cache->texts) : -errno;

@@ -125,6 +125,20 @@ static void test_disk_errors(void **state)
 	assert_int_equal(mode_of(".fedcat~0"), 0);
 }
 
+static void test_new_directories_are_synchronised(void **state)
+{
+	(void)state;
+	directory_error = EIO;
+	assert_int_equal(node_file_mkdir("new/", 0700), -1);
+	assert_int_equal(errno, EIO);
+	assert_int_equal(mode_of("new"), 0);
+	directory_error = 0;
+	assert_int_equal(node_file_mkdir("new/", 0700), 0);
+	assert_int_equal(node_file_mkdir("new", 0700), -1);
+	assert_int_equal(errno, EEXIST);
+	assert_int_equal(rmdir("new"), 0);
+}
+
 static void test_overlapping_writers(void **state)
 {
 	struct node_file slow, cancelled;
@@ -171,6 +185,7 @@ int main(void)
 		IN_SCRATCH(test_names),
 		IN_SCRATCH(test_pipes_and_descriptors_are_written_directly),
 		IN_SCRATCH(test_disk_errors),
+		IN_SCRATCH(test_new_directories_are_synchronised),
 		IN_SCRATCH(test_overlapping_writers),
 		IN_SCRATCH(test_files_of_killed_writers_do_not_accumulate),
 	};

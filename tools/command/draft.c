@@ -4,6 +4,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <ftw.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,6 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/file.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
 
@@ -72,15 +74,16 @@ int tools_draft_begin(const struct tools_call *call, const char *path,
 
 static int give_name(const struct tools_call *call, const char *draft, const char *path)
 {
-	if (rename(draft, path) == 0)
+	int r = node_file_move(AT_FDCWD, draft, path, NODE_FILE_REPLACE);
+
+	if (r == 0)
 		return 0;
-	if (errno == ENOTEMPTY || errno == EEXIST)
+	if (r == -ENOTEMPTY || r == -EEXIST)
 		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
 				       "%s already exists and is not empty; nothing was changed; "
 				       "choose another directory",
 				       path);
-	return tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot create %s: %s", path,
-			       strerror(errno));
+	return tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot create %s: %s", path, strerror(-r));
 }
 
 int tools_draft_write(const char *dir, struct catalog_span charter,

@@ -16,6 +16,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/harvests.h"
+#include "node/file.h"
 #include "node/home/datadir.h"
 
 #define LIST           "pages"
@@ -301,7 +302,7 @@ static int read_list(struct tools_cache *kept, struct node_error *error)
 
 static int make_dir(const char *path, struct node_error *error)
 {
-	if (mkdir(path, 0700) == 0 || errno == EEXIST)
+	if (node_file_mkdir(path, 0700) == 0 || errno == EEXIST)
 		return 0;
 	return node_error_set(error, -errno, "cannot create %s: %s", path, strerror(errno));
 }

@@ -29,7 +29,7 @@ static int open_directory(const char *dir, bool creates)
 	int fd;
 
 	(void)snprintf(path, sizeof path, "%s/spool", dir); /* it fits */
-	is_new = creates && mkdir(path, 0700) == 0;
+	is_new = creates && node_file_mkdir(path, 0700) == 0;
 	fd = open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	if (is_new && fd >= 0)
 		node_owner_give(fd, path);

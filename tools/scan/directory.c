@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "catalog/base/json.h"
+#include "node/file.h"
 #include "node/home/datadir.h"
 #include "node/home/owner.h"
 
@@ -34,7 +35,7 @@ static int create(const char *dir, struct node_error *error)
 	int fd;
 
 	path_of(dir, "", path);
-	if (mkdir(path, 0700) != 0 && errno != EEXIST)
+	if (node_file_mkdir(path, 0700) != 0 && errno != EEXIST)
 		return failed(path, error);
 	fd = open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	if (fd < 0)

@@ -7,6 +7,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "node/file.h"
 #include "node/home/state.h"
 #include "tools/scan/directory.h"
 
@@ -50,8 +51,8 @@ int tools_scan_hosted_request(const char *node_dir, const char *member,
 	struct tools_spool_file request = tools_scan_hosted_file(node_dir, "request", member, top);
 	int r;
 
-	(void)mkdir(top, 0700); /* writing reports any failure */
-	(void)mkdir(tools_scan_hosted_dir(node_dir, member, dir), 0700);
+	(void)node_file_mkdir(top, 0700); /* writing reports any failure */
+	(void)node_file_mkdir(tools_scan_hosted_dir(node_dir, member, dir), 0700);
 	(void)snprintf(key, sizeof key, "%lld-%" PRIu64, (long long)time(NULL), count_recent(dir));
 	r = tools_spool_write(&(struct tools_spool_file){dir, "used", "scan", key},
 			      catalog_value_new_map(), NULL, ret_error);

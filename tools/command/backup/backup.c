@@ -11,6 +11,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/audit.h"
+#include "node/file.h"
 #include "node/home/security_queue.h"
 #include "node/home/services.h"
 #include "tools/command/backup/generations.h"
@@ -53,7 +54,7 @@ int tools_command_backup_keys(const struct tools_call *call)
 		status = tools_keys_look(call, dir, false, &keys);
 	if (status != 0)
 		goto out;
-	if (mkdir(to, 0700) != 0) {
+	if (node_file_mkdir(to, 0700) != 0) {
 		status = tools_call_fail(
 			call, errno == EEXIST ? TOOLS_EXIT_REFUSED : TOOLS_EXIT_FAILED,
 			"cannot create %s: %s; nothing was changed", to, strerror(errno));

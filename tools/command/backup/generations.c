@@ -131,7 +131,7 @@ int tools_generations_begin(struct tools_generations *set, const char *dir,
 	r = take_lock(set, ret_error);
 	if (r == 0)
 		r = clear_part(set, dir, ret_error);
-	if (r == 0 && mkdir(set->part, 0700) != 0)
+	if (r == 0 && node_file_mkdir(set->part, 0700) != 0)
 		r = node_error_set(ret_error, -EIO, "cannot create %s: %s", set->part,
 				   strerror(errno));
 	return r;

@@ -11,6 +11,7 @@
 #include "catalog/base/map.h"
 #include "catalog/ledger/charter/founding.h"
 #include "catalog/model/edition.h"
+#include "node/file.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
 #include "node/peer/recovery.h"
@@ -268,7 +269,7 @@ static int write_federation(const char *draft, const struct founding *founding,
 		r = write_spare(draft, founding, ret_error);
 	for (size_t i = 0; i < founding->count && r == 0; i++) {
 		r = node_datadir_path(draft, founding->members[i].name, dir, ret_error);
-		if (r == 0 && mkdir(dir, 0700) != 0)
+		if (r == 0 && node_file_mkdir(dir, 0700) != 0)
 			r = node_error_set(ret_error, -errno, "cannot create %s: %s", dir,
 					   strerror(errno));
 		if (r == 0)

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "catalog/base/quote.h"
+#include "node/file.h"
 #include "node/home/datadir.h"
 
 /* The member as `fedcat join --as` takes it. */
@@ -72,7 +73,7 @@ int tools_invitation_write(const struct tools_invitation *invitation, const char
 	struct catalog_buffer letter = {0};
 	int r = node_datadir_path(dir, TOOLS_INVITATION_DIR, letters, ret_error);
 
-	if (r == 0 && mkdir(letters, 0755) != 0)
+	if (r == 0 && node_file_mkdir(letters, 0755) != 0)
 		r = node_error_set(ret_error, -errno, "cannot create %s: %s", letters,
 				   strerror(errno));
 	for (size_t i = 0; i < count && r == 0; i++) {

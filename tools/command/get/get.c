@@ -16,6 +16,7 @@
 #include "catalog/export/cite.h"
 #include "catalog/format/contact.h"
 #include "catalog/vocabulary/terms.h"
+#include "node/file.h"
 #include "tools/command/get/documents.h"
 #include "tools/command/get/folder.h"
 #include "tools/command/get/report.h"
@@ -191,7 +192,7 @@ static int open_folder(struct run *run)
 	tools_name_reduce(name, strlen(name), "dataset", run->default_path);
 	run->path = given != NULL ? given : run->default_path;
 	node_datadir_make_parents(run->path);
-	if (mkdir(run->path, 0777) == 0 || errno == EEXIST)
+	if (node_file_mkdir(run->path, 0777) == 0 || errno == EEXIST)
 		run->transfer.folder = open(run->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC |
 							       (given != NULL ? 0 : O_NOFOLLOW));
 	if (run->transfer.folder < 0)

@@ -11,6 +11,7 @@
 
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/log.h"
+#include "node/file.h"
 #include "node/home/datadir.h"
 #include "node/home/owner.h"
 #include "tools/command/operate/named_files.h"
@@ -131,7 +132,7 @@ static int copy_store(const char *from, const char *to, bool *ret_has_store,
 		r = node_datadir_path(to, NODE_DATADIR_STORE, path, error);
 	if (r == 0)
 		r = node_datadir_path(path, "data.mdb", file, error);
-	if (r == 0 && mkdir(path, 0700) != 0)
+	if (r == 0 && node_file_mkdir(path, 0700) != 0)
 		r = node_error_set(error, -errno, "cannot create %s: %s", path, strerror(errno));
 	if (r == 0) {
 		r = catalog_store_copy(store, path);
@@ -331,9 +332,10 @@ static int move(const char *path, const char *aside, const char *name, struct no
 
 	if (r == 0)
 		r = node_datadir_path(aside, name, to, error);
-	if (r == 0 && rename(from, to) != 0 && errno != ENOENT)
-		r = node_error_set(error, -errno, "cannot move %s to %s: %s", from, aside,
-				   strerror(errno));
+	if (r == 0 && (r = node_file_move(AT_FDCWD, from, to, NODE_FILE_REPLACE)) != 0)
+		r = r == -ENOENT ? 0
+				 : node_error_set(error, r, "cannot move %s to %s: %s", from, aside,
+						  strerror(-r));
 	return r;
 }
 

@@ -94,7 +94,7 @@ int tools_scrub_store(const char *dir, struct node_error *ret_error)
 	if (store != NULL && (r == -EIO || r == -EPROTONOSUPPORT))
 		r = catalog_store_write(store, discard_index, NULL);
 	if (r == 0)
-		r = mkdir(temporary, 0700) == 0 ? copy_rows(store, temporary) : -errno;
+		r = node_file_mkdir(temporary, 0700) == 0 ? copy_rows(store, temporary) : -errno;
 	catalog_store_close(store);
 	if (r == 0)
 		r = node_file_move(AT_FDCWD, from, to, NODE_FILE_REPLACE);

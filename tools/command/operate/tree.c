@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/file.h"
 #include "node/home/datadir.h"
 
 /* O_NONBLOCK: opening a named pipe must not wait for a writer. */
@@ -66,7 +67,7 @@ static int create_entry(int to, const char *name, mode_t type)
 	int fd, r;
 
 	if (fstat(to, &parent) != 0 ||
-	    (S_ISDIR(type) && mkdirat(to, name, 0700) != 0 && errno != EEXIST))
+	    (S_ISDIR(type) && node_file_mkdirat(to, name, 0700) != 0 && errno != EEXIST))
 		return -errno;
 	fd = S_ISDIR(type) ? openat(to, name, OPEN_ENTRY | O_DIRECTORY)
 			   : openat(to, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,

@@ -13,6 +13,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/file.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/publish_own.h"
 #include "tools/harvest/fetch.h"
@@ -259,10 +260,10 @@ static int open_cache(const char *dir, char ret_path[NODE_DATADIR_PATH_BYTES])
 	if (geteuid() == 0 && stat(dir, &status) == 0 && status.st_uid != 0)
 		return -EACCES; /* root would follow another user's links */
 	if (node_datadir_path(dir, NODE_DATADIR_HARVEST, ret_path, NULL) == 0)
-		(void)mkdir(ret_path, 0700); /* open() reports a failure */
+		(void)node_file_mkdir(ret_path, 0700); /* open() reports a failure */
 	if (node_datadir_path(dir, NODE_DATADIR_HARVEST "/review", ret_path, NULL) != 0)
 		return -ENAMETOOLONG;
-	(void)mkdir(ret_path, 0700); /* likewise */
+	(void)node_file_mkdir(ret_path, 0700); /* likewise */
 	fd = open(ret_path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (fd < 0)
 		return -errno;

@@ -17,6 +17,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/harvests.h"
+#include "node/file.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/harvest_check.h"
 #include "tools/command/publish/harvest_portals.h"
@@ -130,7 +131,7 @@ static int keep(const char *dir, const struct tools_plan_source *source, int64_t
 	if (r == 0)
 		r = node_datadir_path(dir, NODE_DATADIR_HARVEST, path, error);
 	if (r == 0)
-		(void)mkdir(path, 0700); /* the write reports any failure */
+		(void)node_file_mkdir(path, 0700); /* the write reports any failure */
 	if (r == 0)
 		r = node_harvests_path(dir, source->name, path, error);
 	if (r == 0)

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "catalog/base/array.h"
+#include "node/file.h"
 #include "node/home/datadir.h"
 #include "tools/command/publish/publish_layout.h"
 #include "tools/harvest/fetch.h"
@@ -137,7 +138,7 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 	}
 	r = node_datadir_path(dir, NODE_DATADIR_HARVEST, below, &error);
 	if (r == 0 && getenv(TOOLS_PUBLISH_PORTAL_VARIABLE) != NULL) {
-		(void)mkdir(below, 0700); /* opening the cache reports a failure */
+		(void)node_file_mkdir(below, 0700); /* opening the cache reports a failure */
 		r = node_datadir_path(dir, NODE_DATADIR_HARVEST "/portals", below, &error);
 	}
 	tools_progress_init(&progress, &call->err, tools_progress_now_ms());

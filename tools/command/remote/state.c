@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "catalog/ledger/charter/pin.h"
+#include "node/file.h"
 #include "node/home/datadir.h"
 
 #define NODE_BYTES_MAX 512
@@ -76,7 +77,7 @@ static int lock(const struct tools_remote_state *state, struct node_error *error
 	if (state->dir[0] == '\0')
 		return node_error_set(error, -ENOENT, "neither XDG_STATE_HOME nor HOME is set");
 	node_datadir_make_parents(state->dir);
-	if (mkdir(state->dir, 0700) != 0 && errno != EEXIST)
+	if (node_file_mkdir(state->dir, 0700) != 0 && errno != EEXIST)
 		return node_error_set(error, -EACCES, "cannot create the directory %s", state->dir);
 	node_datadir_make_parents(state->path);
 	(void)snprintf(path, sizeof path, "%s/lock", state->dir); /* it fits */

@@ -33,14 +33,14 @@ static int make_top(const char *node_dir, char ret_dir[NODE_DATADIR_PATH_BYTES])
 
 	if (r != 0)
 		return r;
-	if (mkdir(ret_dir, 0700) != 0)
+	if (node_file_mkdir(ret_dir, 0700) != 0)
 		return errno == EEXIST ? 0 : -errno;
 	fd = open(ret_dir, DIRECTORY_FLAGS);
 	if (fd < 0)
 		return -errno;
 	node_owner_give(fd, ret_dir);
 	close(fd);
-	return node_datadir_sync_parent(ret_dir);
+	return 0;
 }
 
 /* Create a subdirectory if it is missing, and append its name to dir. */
@@ -75,14 +75,14 @@ int editor_directory_open(const char *dir, const char *subdirectory, bool may_cr
 		return -errno;
 	if (subdirectory == NULL)
 		return parent;
-	is_new = may_create && mkdirat(parent, subdirectory, 0700) == 0;
+	is_new = may_create && node_file_mkdirat(parent, subdirectory, 0700) == 0;
 	if (may_create && !is_new && errno != EEXIST)
 		r = -errno;
 	fd = r == 0 ? openat(parent, subdirectory, DIRECTORY_FLAGS) : -1;
 	if (r == 0 && fd < 0)
 		r = -errno;
 	if (r == 0 && is_new)
-		r = fsync(parent) == 0 ? inherit_owner(parent, fd) : -errno;
+		r = inherit_owner(parent, fd);
 	if (r != 0 && fd >= 0)
 		close(fd);
 	close(parent);

@@ -14,6 +14,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "node/file.h"
 #include "tools/editor/draft/partial.h"
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/retention.h"
@@ -25,9 +26,7 @@
 
 static int make_directory(const char *path)
 {
-	if (mkdir(path, 0700) == 0)
-		return node_datadir_sync_parent(path);
-	return errno == EEXIST ? 0 : -errno;
+	return node_file_mkdir(path, 0700) == 0 || errno == EEXIST ? 0 : -errno;
 }
 
 int editor_drafts_open(const char *node_dir, const char *hosted, struct editor_drafts **ret_drafts,

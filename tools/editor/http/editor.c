@@ -15,6 +15,7 @@
 #include "catalog/base/value_get.h"
 #include "node/ask/restricted.h"
 #include "node/branding/branding.h"
+#include "node/file.h"
 #include "node/http/page/pool.h"
 #include "node/http/prefix.h"
 #include "tools/command/call.h"
@@ -179,9 +180,7 @@ static void load_place_names(struct editor *editor)
 
 static int make_directory(const char *path, struct node_error *error)
 {
-	int r = mkdir(path, 0700) == 0 ? node_datadir_sync_parent(path)
-		: errno == EEXIST      ? 0
-				       : -errno;
+	int r = node_file_mkdir(path, 0700) == 0 || errno == EEXIST ? 0 : -errno;
 
 	return r == 0 ? 0
 		      : node_error_set(error, r, "cannot create %s: %s", path, node_error_words(r));
