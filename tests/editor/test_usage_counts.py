@@ -174,6 +174,7 @@ def test_collection(site: Site, uni: Site, alias: Peer, liar: Peer) -> None:
     assert served(uni)["after"] and (uni.dir / "usage/nbs/own").stat().st_size == 44 * (25 * len(MANY) + 1)
 
     assert site.fedcat("harvest", "--usage").stdout.count("private") >= 3 and totals(site)["rice"] == (2, 1)
+    assert sum("private" in one.get("error", "") for one in site.json("harvest", "--usage")["usage"]) >= 3
     assert ask(site, {"op": "usage"})["nodes"] == {"counted": 1, "known": 4}
     alias.page = {"node": served(uni)["node"], "usage": [row("rice", 0, 1)]}
     for _ in range(2):

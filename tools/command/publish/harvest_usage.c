@@ -10,6 +10,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/usage.h"
+#include "node/file.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/job.h"
 #include "tools/web/outgoing.h"
@@ -74,9 +75,10 @@ static int fetch(struct node_client *client, struct tools_web *web, const char *
 }
 
 /* Collect from one URL.  *result keeps how far that got, for which members.  Each URL has its own
- * connection to the node, because an invalid page can end that. */
-static void collect(const struct tools_call *call, const char *dir, const char *url,
-		    const char *members, struct catalog_value **result)
+ * connection to the node, because an invalid page can end that.  Returns the outcome for --json. */
+static struct catalog_value *collect(const struct tools_call *call, const char *dir,
+				     const char *url, const char *members,
+				     struct catalog_value **result)
 {
 	const char *private = tools_call_option(call, "private-addresses");
 	const struct tools_web_limits limits = {
@@ -91,6 +93,7 @@ static void collect(const struct tools_call *call, const char *dir, const char *
 		 from = (uint32_t)catalog_value_get_count(*result, "month");
 	char query[MEMBERS_BYTES + 100], month[NODE_USAGE_MONTH_BYTES], hex[CATALOG_HASH_HEX_BYTES];
 	struct node_error error = {.text = "out of memory"};
+	struct catalog_value *outcome = catalog_value_new_map();
 	struct tools_web *web = NULL;
 	struct catalog_hash hash;
 	struct node_client *client = NULL;
@@ -120,13 +123,18 @@ static void collect(const struct tools_call *call, const char *dir, const char *
 		catalog_map_count(result, "month", now);
 		catalog_map_text(result, "members", hex);
 	}
-	tools_terminal_say(&call->out, "usage from %s: %s", url, r == 0 ? "collected" : error.text);
+	if (!call->json)
+		tools_terminal_say(&call->out, "usage from %s: %s", url,
+				   r == 0 ? "collected" : error.text);
+	catalog_map_text(&outcome, "url", url);
+	catalog_map_optional(&outcome, "error", r == 0 ? NULL : error.text);
+	return outcome;
 }
 
 /* Collect from each URL, and write the report.  A node that fails keeps its last result. */
 static int collect_all(const struct tools_call *call, const char *dir,
 		       const struct catalog_value *plan, const struct catalog_value *old,
-		       struct node_error *error)
+		       struct catalog_value *outcomes, struct node_error *error)
 {
 	struct catalog_value *results = catalog_value_new_map(), *nodes = catalog_value_new_map(),
 			     *report;
@@ -144,7 +152,9 @@ static int collect_all(const struct tools_call *call, const char *dir,
 		struct catalog_value *result =
 			before != NULL ? catalog_value_clone(before) : catalog_value_new_map();
 
-		collect(call, dir, url, catalog_value_get_text(plan, "members"), &result);
+		catalog_map_push(
+			&r, outcomes,
+			collect(call, dir, url, catalog_value_get_text(plan, "members"), &result));
 		node = catalog_value_text(catalog_value_get(result, "node"));
 		silent += node == NULL && !is_own;
 		if (node != NULL && node[0] != '\0')
@@ -161,7 +171,7 @@ static int collect_all(const struct tools_call *call, const char *dir,
 		 catalog_json_write(report, CATALOG_JSON_COMPACT, &json) != 0)
 		r = node_error_set(error, -ENOMEM, "out of memory");
 	if (r == 0 && (r = node_datadir_path(dir, NODE_DATADIR_HARVEST, path, error)) == 0)
-		(void)mkdir(path, 0700); /* writing reports a failure */
+		(void)node_file_mkdir(path, 0700); /* writing reports a failure */
 	if (r == 0 && (r = node_datadir_path(dir, NODE_USAGE_REPORT, path, error)) == 0)
 		r = node_datadir_write(path, catalog_buffer_span(&json), 0644, error);
 	catalog_buffer_close(&json);
@@ -173,6 +183,7 @@ static int collect_all(const struct tools_call *call, const char *dir,
 int tools_harvest_usage_collect(const struct tools_call *call, const char *dir, bool if_due)
 {
 	struct catalog_value *old = node_usage_report(dir), *plan = NULL;
+	struct catalog_value *outcomes = catalog_value_new_list(), *answer;
 	uint64_t age_s = (uint64_t)time(NULL) - catalog_value_get_count(old, "time_s");
 	struct node_client *client = NULL;
 	struct node_error error;
@@ -189,12 +200,16 @@ int tools_harvest_usage_collect(const struct tools_call *call, const char *dir, 
 					     &error);
 		}
 		if (r == 0 && catalog_value_get_text(plan, "members")[0] != '\0')
-			r = collect_all(call, dir, plan, old, &error);
+			r = collect_all(call, dir, plan, old, outcomes, &error);
 	}
 	node_client_close(client);
 	catalog_value_free(plan);
 	catalog_value_free(old);
 	status = r == 0 ? 0 : tools_call_fail_code(call, r, &error);
+	answer = catalog_map_of("usage", outcomes);
+	if (status == 0 && call->json && !if_due)
+		status = tools_call_print_json(call, answer);
+	catalog_value_free(answer);
 	tools_job_end(job, r == -EINTR ? TOOLS_EXIT_INTERRUPTED : status, &call->err);
 	return status;
 }
