@@ -249,6 +249,7 @@ static void on_hello(struct gossip_node *node, struct gossip_link *link,
 		return;
 	}
 	link->state = GOSSIP_LINK_GREETED;
+	node->totals.is_key_withdrawn = false;
 	node->is_judge_due = true; /* its key may expire */
 	link->amendment = link->amendment_told = hello->amendment;
 	gossip_course_heard(node, link, hello->amendment, &hello->course);
@@ -533,7 +534,11 @@ static void on_message(struct gossip_node *node, struct gossip_link *link,
 		gossip_link_say(link, &pong);
 		break;
 	case GOSSIP_MESSAGE_PONG: gossip_confirm_pong(link, message->as.ping); break;
-	case GOSSIP_MESSAGE_BYE: gossip_rotate_bye(node, link, message->as.bye, now_ms); break;
+	case GOSSIP_MESSAGE_BYE:
+		if (strstr(message->as.bye, GOSSIP_ROSTER_WITHDRAWN) != NULL)
+			node->totals.is_key_withdrawn = true;
+		gossip_rotate_bye(node, link, message->as.bye, now_ms);
+		break;
 	case GOSSIP_MESSAGE_TRAIL: gossip_course_trail(node, link, &message->as.trail); break;
 	case GOSSIP_MESSAGE_AMENDMENT:
 		gossip_amend_arrived(node, link, &message->as.amendment);

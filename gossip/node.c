@@ -646,6 +646,8 @@ void gossip_node_vector(const struct gossip_node *node, struct catalog_hash *ret
 void gossip_node_totals(const struct gossip_node *node, struct gossip_totals *ret_totals)
 {
 	*ret_totals = node->totals;
+	for (size_t i = 0; i < node->link_count; i++)
+		ret_totals->is_key_withdrawn &= node->links[i]->state != GOSSIP_LINK_GREETED;
 	gossip_rotate_report(node, ret_totals);
 }
 

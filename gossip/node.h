@@ -239,6 +239,7 @@ struct gossip_totals {
 	uint64_t longest_wait_ms;
 	bool is_full;        /* a member was refused or displaced in the last ten minutes */
 	bool is_turned_away; /* a full peer refused or displaced this node in that time */
+	bool is_key_withdrawn; /* a peer reported that of our node key, and none is connected */
 };
 void gossip_node_totals(const struct gossip_node *node, struct gossip_totals *ret_totals);
 

@@ -266,7 +266,7 @@ void gossip_roster_why(const struct gossip_roster *roster, uint32_t member,
 			       name, print);
 		break;
 	case CATALOG_NODE_WITHDRAWN:
-		(void)snprintf(ret_why, room, "%s has withdrawn node key %s", name, print);
+		(void)snprintf(ret_why, room, "%s" GOSSIP_ROSTER_WITHDRAWN "%s", name, print);
 		break;
 	case CATALOG_NODE_SUSPENDED:
 		(void)snprintf(ret_why, room,

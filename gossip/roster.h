@@ -14,6 +14,9 @@
 #include "catalog/ledger/log/node.h"
 
 #define GOSSIP_ROSTER_NODES_MAX (CATALOG_CHARTER_NODES_MAX + CATALOG_NODE_PLACES)
+/* Part of the reason that all releases send to a node whose key is withdrawn. */
+#define GOSSIP_ROSTER_WITHDRAWN " has withdrawn node key "
+
 #define GOSSIP_ROSTER_WHY_BYTES 200 /* a sentence, with the NUL */
 
 struct gossip_roster;

@@ -13,6 +13,7 @@ struct node_disk_health {
 	struct node_periodic periodic;
 	struct catalog_store *store;
 	struct node_log *log;
+	struct node_disk_health_retry retry;
 	unsigned ticks;
 	const char *logged; /* the last problem reported, or NULL */
 };
@@ -72,6 +73,8 @@ static void run(void *arg)
 	struct node_disk_health *health = arg;
 
 	(void)catalog_store_try(health->store, now_ms()); /* the store records the result */
+	if (health->retry.is_due())
+		health->retry.run(health->retry.arg);
 }
 
 static bool is_due(void *arg)
@@ -79,14 +82,15 @@ static bool is_due(void *arg)
 	struct node_disk_health *health = arg;
 
 	log_change(health);
-	if (health->logged == NULL && ++health->ticks < PROBE_TICKS)
+	if (health->logged == NULL && !health->retry.is_due() && ++health->ticks < PROBE_TICKS)
 		return false;
 	health->ticks = 0;
 	return true;
 }
 
 int node_disk_health_new(uv_loop_t *loop, struct node_jobs *jobs, struct catalog_store *store,
-			 struct node_log *log, struct node_disk_health **ret_health)
+			 struct node_log *log, struct node_disk_health_retry retry,
+			 struct node_disk_health **ret_health)
 {
 	static const struct node_periodic_calls calls = {is_due, run, log_change};
 	struct node_disk_health *health = calloc(1, sizeof *health);
@@ -95,6 +99,7 @@ int node_disk_health_new(uv_loop_t *loop, struct node_jobs *jobs, struct catalog
 		return -ENOMEM;
 	health->store = store;
 	health->log = log;
+	health->retry = retry;
 	node_periodic_init(&health->periodic, loop, jobs, &calls, health);
 	node_periodic_schedule(&health->periodic, PERIOD_MS, PERIOD_MS);
 	*ret_health = health;

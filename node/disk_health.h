@@ -22,8 +22,16 @@ const char *node_disk_health_trouble(struct catalog_store *store);
 /* Start a watcher that logs when writes fail and when they recover.  All arguments are borrowed.
  * The caller releases *ret_health with node_disk_health_stop().  Returns 0, -ENOMEM. */
 struct node_disk_health;
+
+/* A failed write outside the store, which the writer repeats every second while it is due. */
+struct node_disk_health_retry {
+	bool (*is_due)(void);
+	void (*run)(void *arg);
+	void *arg;
+};
 int node_disk_health_new(uv_loop_t *loop, struct node_jobs *jobs, struct catalog_store *store,
-			 struct node_log *log, struct node_disk_health **ret_health);
+			 struct node_log *log, struct node_disk_health_retry retry,
+			 struct node_disk_health **ret_health);
 
 /* Stop; it frees itself, on the loop.  NULL is allowed. */
 void node_disk_health_stop(struct node_disk_health *health);

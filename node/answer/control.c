@@ -75,7 +75,7 @@ static void save_decisions(struct node_control *control)
 	control->has_unsaved_decisions = r != 0 || control->publishing != NULL;
 	if (r != 0 && options->log != NULL)
 		node_log_line(options->log, NODE_LOG_WARNING,
-			      "cannot save %s/decisions: %s; will retry after the next change",
+			      "cannot save %s/decisions: %s; will retry",
 			      options->dir, node_error_words(r));
 }
 

@@ -31,7 +31,8 @@
  *          not known), memory (that it makes us use), stalls (how often it left us waiting in vain
  *          since it answered last)}],
  *          work: {links_in, links_out, bytes_in, bytes_out, entries_in, entries_out,
- *          links_refused, links_rotated, slots, members_waiting, longest_wait_s, full, turned_away
+ *          links_refused, links_rotated, slots, members_waiting, longest_wait_s, full, turned_away,
+ *          key_withdrawn, decisions_unsaved
  *          (see struct gossip_totals),
  *          reads_waiting, reads_running, writes_waiting, writes_running}|null (null: no fedcatd),
  *          http: {connections, connections_max, slow (disconnected when all were taken), refused

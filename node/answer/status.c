@@ -22,6 +22,7 @@
 #include "node/answer/details.h"
 #include "node/answer/own_log.h"
 #include "node/build.h"
+#include "node/decision/file.h"
 #include "node/motion/agenda.h"
 #include "node/semantic/cache.h"
 #include "node/peer/peers.h"
@@ -235,6 +236,8 @@ static struct catalog_value *work_of(const struct node_control_options *options)
 	catalog_map_count(&fields, "longest_wait_s", work.totals.longest_wait_ms / 1000);
 	catalog_map_bool(&fields, "full", work.totals.is_full);
 	catalog_map_bool(&fields, "turned_away", work.totals.is_turned_away);
+	catalog_map_bool(&fields, "key_withdrawn", work.totals.is_key_withdrawn);
+	catalog_map_bool(&fields, "decisions_unsaved", node_decision_file_is_behind());
 	catalog_map_count(&fields, "bytes_in", work.totals.bytes_in);
 	catalog_map_count(&fields, "bytes_out", work.totals.bytes_out);
 	catalog_map_count(&fields, "entries_in", work.totals.entries_in);

@@ -17,6 +17,7 @@
 #include "node/error.h"
 #include "node/home/nodekey.h"
 #include "node/home/rotation.h"
+#include "node/peer/recovery.h"
 #include "node/periodic.h"
 
 struct node_announce {
@@ -366,6 +367,46 @@ static bool is_spread(struct node_announce *announce)
 	       (equal == linked || now_s - announce->named_s >= NODE_ANNOUNCE_PATIENT_S);
 }
 
+/* Prepare node.key.next if peers refuse the current key and will accept an introduction.  Only a
+ * restored node creates the key itself: any other may be a retired server, which must not become a
+ * second signer.  It does so once, until node.key.old is withdrawn, because a peer can lie. */
+static bool must_replace_key(struct node_announce *announce)
+{
+	const struct node_announce_options *options = &announce->options;
+	char path[NODE_DATADIR_PATH_BYTES], mark[sizeof path], next[sizeof path];
+	struct gossip_noise_secret *secret = NULL;
+	struct node_error error = {.text = "out of memory"};
+	bool is_encrypted;
+	int r = 0;
+
+	if (!options->is_member || options->keeps_key ||
+	    !node_links_is_key_withdrawn(options->links) ||
+	    catalog_charter_edition(options->charter) < 2 ||
+	    catalog_charter_member(options->charter, options->log_index)->standing != CATALOG_STANDING_MEMBER ||
+	    node_rotation_next(options->dir, NODE_DATADIR_NODE_KEY, next, NULL) != 0)
+		return false;
+	if (access(next, F_OK) != 0) {
+		if (node_datadir_path(options->dir, NODE_DATADIR_RECOVERING, mark, NULL) != 0 ||
+		    access(mark, F_OK) != 0 ||
+		    node_rotation_old(options->dir, NODE_DATADIR_NODE_KEY, path, NULL) != 0 ||
+		    access(path, F_OK) == 0 ||
+		    node_datadir_path(options->dir, NODE_DATADIR_NODE_KEY, path, NULL) != 0 ||
+		    node_nodekey_look(path, &is_encrypted, &announce->next, &error) != 0 || is_encrypted)
+			return false;
+		r = node_nodekey_generate(&secret);
+		if (r == 0)
+			r = node_nodekey_write(next, secret, &error);
+		node_nodekey_free(secret);
+	}
+	if (r == 0)
+		r = read_key(next, &announce->next, &error);
+	if (r == 0) /* the withdrawal may be in a part of our log that this store lacks */
+		r = node_recovery_begin(options->dir, &error);
+	node_log_line(options->log, NODE_LOG_WARNING, "peers report that this node's key is withdrawn; %s",
+		      r == 0 ? "replacing it; withdraw any lost key that 'fedcat nodes' still lists" : error.text);
+	return r == 0;
+}
+
 static void use_next(struct node_announce *announce)
 {
 	struct node_error error;
@@ -379,7 +420,7 @@ static void use_next(struct node_announce *announce)
 	node_nodekey_fingerprint(&announce->next, print);
 	node_log_line(
 		announce->options.log, NODE_LOG_INFO,
-		"the new node key %s is authorised and replicated; restarting with the new key",
+		"restarting with the new node key %s",
 		print);
 	announce->options.renewed(announce->options.arg);
 }
@@ -399,7 +440,8 @@ static void done(void *arg)
 			"appended a node announcement or a checkpoint to this member's log");
 		announce->options.published(announce->options.arg);
 	}
-	if (announce->has_next && announce->is_next_named && is_spread(announce)) {
+	if ((announce->has_next && announce->is_next_named && is_spread(announce)) ||
+	    must_replace_key(announce)) {
 		use_next(announce); /* has us stop */
 		return;
 	}

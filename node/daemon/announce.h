@@ -5,6 +5,9 @@
  * nodes hold what we hold, so that they know it; then the old one is withdrawn.  A mirror's member
  * names its new key elsewhere.
  *
+ * A node whose key is withdrawn has no connection, so it can neither sign nor spread that entry.
+ * With the member key, it switches first and introduces the new key (gossip/introduction.h).
+ *
  * Threads  the loop's alone; the work is a job of the writer's.
  */
 #ifndef NODE_DAEMON_ANNOUNCE_H
@@ -16,6 +19,7 @@
 #include "node/answer/control.h"
 #include "node/jobs.h"
 #include "node/log.h"
+#include "node/peer/links.h"
 #include "node/transport/url.h"
 
 #define NODE_ANNOUNCE_RETRY_MS  1000 /* doubled up to NODE_ANNOUNCE_PERIOD_MS */
@@ -45,6 +49,7 @@ struct node_announce_options {
 	const char *inbox;        /* likewise */
 	uint32_t log_index;       /* of the member */
 	/* On the loop: */
+	const struct node_links *links;
 	void (*published)(void *arg); /* our log has grown */
 	/* How many nodes are linked, and how many of them hold what has this vector hash. */
 	void (*spread)(void *arg, const struct catalog_hash *vector, size_t *ret_linked,

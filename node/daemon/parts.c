@@ -12,6 +12,7 @@
 #include "node/branding/branding.h"
 #include "node/daemon/files.h"
 #include "node/daemon/routes.h"
+#include "node/decision/file.h"
 #include "node/home/config_report.h"
 #include "node/home/datadir.h"
 #include "node/home/rotation.h"
@@ -306,6 +307,7 @@ static int open_links(struct node_daemon *daemon, struct node_error *ret_error)
 		.witnessed = on_witnessed,
 		.advanced = on_advanced,
 		.changed = on_changed,
+		.refused = on_keys,
 		.amended = on_amended,
 		.turned = on_turned,
 		.arg = daemon,
@@ -423,10 +425,19 @@ static int open_http(struct node_daemon *daemon, unsigned connections, struct no
 	return node_http_open(&options, &daemon->http, ret_error);
 }
 
+static void save_decisions(void *arg)
+{
+	struct node_daemon *daemon = arg;
+
+	/* The health check reports a failure. */
+	(void)node_decision_file_save(daemon->config->dir, daemon->home.store, daemon->home.charter);
+}
+
 static int open_storing(struct node_daemon *daemon, struct node_error *ret_error)
 {
+	struct node_disk_health_retry retry = {node_decision_file_is_behind, save_decisions, daemon};
 	int r = node_disk_health_new(&daemon->loop, daemon->jobs, daemon->home.store, daemon->log,
-				 &daemon->storing);
+				     retry, &daemon->storing);
 
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
@@ -554,6 +565,7 @@ static int open_announce(struct node_daemon *daemon, struct node_error *ret_erro
 		.inbox = config->public_inbox,
 		.published = on_published,
 		.spread = on_spread,
+		.links = daemon->links,
 		.renewed = on_renewed,
 		.arg = daemon,
 	};

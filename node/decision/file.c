@@ -1,6 +1,7 @@
 #include "node/decision/file.h"
 
 #include <errno.h>
+#include <stdatomic.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -8,6 +9,8 @@
 #include "node/decision/merge.h"
 #include "node/home/datadir.h"
 #include "node/home/state.h"
+
+static atomic_int save_error; /* a process serves one node directory */
 
 int node_decision_file_read(const char *dir, const struct catalog_charter *charter,
 			    struct node_snapshot *ret_snapshot)
@@ -78,7 +81,13 @@ int node_decision_file_save(const char *dir, struct catalog_store *store,
 out:
 	catalog_buffer_close(&bytes);
 	catalog_buffer_close(&now.rows);
+	atomic_store(&save_error, r);
 	return r;
+}
+
+bool node_decision_file_is_behind(void)
+{
+	return atomic_load(&save_error) != 0;
 }
 
 int node_decision_file_rebuild(const char *dir, struct catalog_store *store,
@@ -130,7 +139,7 @@ int node_decision_file_open(const char *dir, struct catalog_store *store,
 {
 	int r = node_decision_file_rebuild(dir, store, charter, ret_error);
 
-	if (r == 0) /* a node must start on a full disk; its next decision saves the file */
+	if (r == 0) /* a node must start on a full disk; node/disk_health retries */
 		(void)node_decision_file_save(dir, store, charter);
 	return r;
 }

@@ -20,6 +20,9 @@ int node_decision_file_read(const char *dir, const struct catalog_charter *chart
 int node_decision_file_save(const char *dir, struct catalog_store *store,
 			    const struct catalog_charter *charter);
 
+/* Whether this process's last attempt to update the file failed.  Any thread may call it. */
+bool node_decision_file_is_behind(void);
+
 /* Add the file's decisions to a store that lacks them.  Returns 0, or an error with a message. */
 int node_decision_file_rebuild(const char *dir, struct catalog_store *store,
 			       const struct catalog_charter *charter, struct node_error *ret_error);

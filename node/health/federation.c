@@ -266,7 +266,10 @@ static void check_peers(const struct catalog_value *status, size_t with_node,
 
 	for (size_t i = 0; i < catalog_value_count(peers); i++)
 		linked += catalog_value_get_bool(catalog_value_at(peers, i, NULL), "greeted");
-	if (linked == 0 && node_turns_is_turned_away(status))
+	if (catalog_value_get_bool(catalog_value_get(status, "work"), "key_withdrawn"))
+		DEGRADE(findings, PEERS,
+			"peers refuse this node's withdrawn key; see 'fedcat doctor'");
+	else if (linked == 0 && node_turns_is_turned_away(status))
 		DEGRADE(findings, PEERS, NODE_TURNS_WAITING);
 	else if (linked == 0 && with_node > 1 && !starting)
 		DEGRADE(findings, PEERS,

@@ -158,6 +158,10 @@ void node_health_check(struct node_health *health)
 		node_finding_advise(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY,
 				    "The node continues to serve its existing data.", "%s",
 				    trouble);
+	if (catalog_value_get_bool(catalog_value_get(health->status, "work"), "decisions_unsaved"))
+		node_finding_advise(findings, NODE_CHECK_DISK, NODE_FINDING_DEGRADED,
+				    "Free some disk space; fedcatd retries every second.",
+				    "cannot save %s/decisions", health->dir);
 	if (health->status != NULL) {
 		node_federation_check(health->dir, health->status, health->revoked,
 				      health->with_node, findings);

@@ -86,6 +86,9 @@ void node_signing_check(struct node_health *health)
 		 catalog_value_get_bool(signing, "confirmed"))
 		node_finding_add(findings, NODE_CHECK_SIGNING, NODE_FINDING_OK, "%s can publish",
 				 member);
+	else if (catalog_value_get_bool(catalog_value_get(health->status, "work"), "key_withdrawn"))
+		NODE_FINDING_ADVISE(findings, SIGNING, "First replace the withdrawn node key.",
+				    "%s cannot sign while peers refuse this node", member);
 	else if (catalog_value_get_count(signing, "answered") <
 		 catalog_value_get_count(signing, "needed"))
 		report_unconfirmed(findings, health->awaited != NULL ? health->awaited : "", member,

@@ -71,6 +71,14 @@ static void start_job(struct node_links *links, struct gossip_job *gossip)
 
 /* --- what gossip/node wants ------------------------------------------------------------- */
 
+bool node_links_is_key_withdrawn(const struct node_links *links)
+{
+	struct gossip_totals totals;
+
+	gossip_node_totals(links->node, &totals);
+	return totals.is_key_withdrawn;
+}
+
 static void carry_out(struct node_links *links, const struct gossip_action *action)
 {
 	struct node_log *log = links->options.log;
@@ -78,7 +86,11 @@ static void carry_out(struct node_links *links, const struct gossip_action *acti
 
 	switch (action->kind) {
 	case GOSSIP_ACTION_SEND: node_connections_send(links, action->link, action->bytes); return;
-	case GOSSIP_ACTION_CLOSE: node_connections_close(links, action); return;
+	case GOSSIP_ACTION_CLOSE:
+		node_connections_close(links, action);
+		if (links->options.refused != NULL && node_links_is_key_withdrawn(links))
+			links->options.refused(links->options.arg);
+		return;
 	case GOSSIP_ACTION_DIAL:
 		node_log_line(log, NODE_LOG_DEBUG, "connecting to %s", action->text);
 		node_connections_dial(links, action->text, action->is_told);

@@ -51,8 +51,12 @@ struct node_links_options {
 	void (*turned)(void *arg);   /* it has changed course: these links are of no more use */
 	void (*advanced)(void *arg); /* another's log has grown; NULL is allowed */
 	void (*changed)(void *arg);  /* what gossip_node_vector() says may be another now */
+	void (*refused)(void *arg);  /* see node_links_is_key_withdrawn(); NULL is allowed */
 	void *arg;
 };
+
+/* Whether a peer has reported that our node key is withdrawn, and no peer is connected. */
+bool node_links_is_key_withdrawn(const struct node_links *links);
 
 /* Listen, and begin to dial.  The caller owns *ret_links.
  * Returns 0, -EADDRINUSE, ..., -ENOMEM, -EIO. */

@@ -47,7 +47,7 @@
 	"int,rival?:int,"                                                                          \
 	"seconds:int,bytes_s:int,memory:int,stalls:int}],work:{links_in:int,links_out:int,"        \
 	"links_refused:int,links_rotated:int,slots:int,members_waiting:int,"                       \
-	"longest_wait_s:int,full:bool,turned_away:bool,"                                           \
+	"longest_wait_s:int,full:bool,turned_away:bool,key_withdrawn:bool,decisions_unsaved:bool," \
 	"bytes_in:int,bytes_out:int,entries_in:int,entries_out:int,reads_waiting:int,"             \
 	"reads_running:int,writes_waiting:int,writes_running:int}|null,http:{connections:"         \
 	"int,connections_max:int,slow:int,refused:int,queued:int,shed:int,over_budget:int,"        \

@@ -13,10 +13,12 @@
 
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
+#include "gossip/roster.h"
 #include "node/answer/via.h"
 #include "node/decision/file.h"
 #include "node/file.h"
 #include "node/home/keyfile.h"
+#include "node/home/nodekey.h"
 #include "node/home/owner.h"
 #include "node/home/rotation.h"
 #include "node/home/secretfile.h"
@@ -157,7 +159,7 @@ static int move_aside(const struct restore *restore, struct node_error *error)
 
 	if (restore->aside[0] == '\0')
 		return 0;
-	if (mkdir(restore->aside, 0700) != 0 && errno != EEXIST)
+	if (node_file_mkdir(restore->aside, 0700) != 0 && errno != EEXIST)
 		return node_error_set(error, -errno, "cannot create %s: %s", restore->aside,
 				      strerror(errno));
 	if (strcmp(restore->aside, restore->previous) == 0)
@@ -239,6 +241,19 @@ static int keep_restrictions(struct restore *restore, struct node_error *error)
 	return r;
 }
 
+/* Copy a key file back from the replaced node, and report that with a line. */
+static int take_back(struct restore *restore, const char *from, const char *to, const char *line,
+		     struct node_error *error)
+{
+	int r;
+
+	(void)unlink(to); /* the copy reports a failure */
+	r = node_secretfile_copy(from, to, error);
+	if (r == 0 && (r = catalog_buffer_print(&restore->later.kept, "%s\n", line)) != 0)
+		return node_error_set(error, r, "out of memory");
+	return r;
+}
+
 /* Keep the replaced node's member key if an imported amendment has retired the backup's.  A backup
  * made during the vote has the new key, and fedcatd switches to it. */
 static int keep_key(struct restore *restore, struct node_error *error)
@@ -263,14 +278,39 @@ static int keep_key(struct restore *restore, struct node_error *error)
 		node_datadir_whose_at(from, charter, &member, &ignored) == 0 &&
 		member->index == restore->keys.member->index;
 	catalog_charter_free(charter);
-	if (!restore->has_kept_key)
-		return r;
-	(void)unlink(to); /* the copy reports a failure */
-	r = node_secretfile_copy(from, to, error);
-	if (r == 0 && (r = catalog_buffer_print(&restore->later.kept,
-						"The member key stays rotated.\n")) != 0)
-		return node_error_set(error, r, "out of memory");
-	return r;
+	return restore->has_kept_key
+		       ? take_back(restore, from, to, "The member key stays rotated.", error)
+		       : r;
+}
+
+/* Keep the replaced node's node key if the merged logs authorise it, but not the backup's. */
+static int keep_node_key(struct restore *restore, struct node_error *error)
+{
+	char from[NODE_DATADIR_PATH_BYTES], to[NODE_DATADIR_PATH_BYTES];
+	struct gossip_roster *roster = NULL;
+	struct catalog_store *store = NULL;
+	enum catalog_node_state state;
+	struct catalog_node_key key;
+	struct node_error ignored;
+	bool is_encrypted, is_later;
+	uint32_t member;
+
+	is_later = restore->later.has_entries && restore->keys.has_node &&
+		   /* A member's node must not take the key of a mirror. */
+		   restore->keys.has_member ==
+			   (tools_tree_check_absent(restore->previous, NULL, NODE_DATADIR_KEY,
+						    NULL) != 0) &&
+		   node_datadir_path(restore->previous, NODE_DATADIR_NODE_KEY, from, NULL) == 0 &&
+		   node_datadir_path(restore->dir, NODE_DATADIR_NODE_KEY, to, NULL) == 0 &&
+		   node_nodekey_look(from, &is_encrypted, &key, &ignored) == 0 &&
+		   node_datadir_store(restore->dir, &store, &ignored) == 0 &&
+		   gossip_roster_open(store, restore->keys.charter, &roster) == 0 &&
+		   gossip_roster_find(roster, &restore->keys.node_key, time(NULL), &member,
+				      &state) != 0 &&
+		   gossip_roster_find(roster, &key, time(NULL), &member, &state) == 0;
+	gossip_roster_free(roster);
+	catalog_store_close(store);
+	return is_later ? take_back(restore, from, to, "The node key stays rotated.", error) : 0;
 }
 
 static void resume_rotation(const struct restore *restore)
@@ -354,6 +394,8 @@ static int carry_out(struct restore *restore)
 		r = keep_restrictions(restore, &error);
 	if (r == 0)
 		r = keep_key(restore, &error);
+	if (r == 0)
+		r = keep_node_key(restore, &error);
 	if (r == 0 && has_store) /* after the merge, which compares serial numbers */
 		r = renew_store(restore->dir, restore->keys.charter, &error);
 	if (r == 0)
@@ -576,9 +618,9 @@ static int replace(struct restore *restore)
 	struct node_error error;
 	int status, lock = -1, r;
 
-	if (mkdir(restore->dir, 0700) != 0 && errno == ENOENT) {
+	if (node_file_mkdir(restore->dir, 0700) != 0 && errno == ENOENT) {
 		node_datadir_make_parents(restore->dir);
-		(void)mkdir(restore->dir, 0700); /* locking reports any failure */
+		(void)node_file_mkdir(restore->dir, 0700); /* locking reports any failure */
 	}
 	r = node_services_enter(restore->dir, NODE_SERVICE_RESTORE, &error);
 	if (r == 0 && tools_copy_has_running_editor(restore->dir)) /* of version 0.3.0 */

@@ -119,6 +119,12 @@ static void check_peers(struct tools_doctor *doctor)
 	if (linked == 0 && is_member && node_trust_count_with_node(doctor->status) == 1)
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "peers", "",
 					"no peers needed; no other member has a node");
+	else if (catalog_value_get_bool(catalog_value_get(doctor->status, "work"), "key_withdrawn"))
+		tools_doctor_report_add(
+			doctor, TOOLS_DOCTOR_WARNING, "peers",
+			"Unless another node has replaced this one, run 'fedcat key rotate "
+			"--node', or copy the later node.key back.",
+			"peers refuse this node, because its node key is withdrawn");
 	else if (node_turns_is_full(doctor->status, full))
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "peers", NODE_TURNS_ADVICE,
 					"%s", full);

@@ -1,0 +1,40 @@
+#!/bin/sh
+# New names survive a power failure, and the file "decisions" is saved as soon as it can be.
+set -eu
+. "${srcdir:?}/tests/cli/nodes.sh"
+
+! grep -rnE --include='*.c' '[^_]mkdir(at)?\(' "$srcdir/node" "$srcdir/tools" | grep -v '/node/file\.c:' ||
+	fail "create directories with node_file_mkdir()"
+
+found a
+start a
+lines 1 2 | fedcat publish - --dir "$(dir a)" >/dev/null
+fedcat harvest --usage --json --dir "$(dir a)" | jq -e '.usage == []' >/dev/null || fail "the output is not JSON"
+
+# A directory in its place makes the file unwritable, as a full disk does.
+rm -f "$(dir a)/decisions"
+mkdir "$(dir a)/decisions"
+fedcat hide a/rice-1 --reason other --dir "$(dir a)" >/dev/null
+fedcat health --dir "$(dir a)" >out || :
+grep -q "degraded: cannot save .*/decisions" out || fail "health ignores the failure: $(cat out)"
+rmdir "$(dir a)/decisions"
+within 30 test -f "$(dir a)/decisions"
+is_saved() { ! fedcat health --dir "$(dir a)" | grep -q decisions; }
+within 30 is_saved
+stop a
+
+strace -o /dev/null true 2>/dev/null || exit 0
+# syncs DIRECTORY ARGUMENT...: the command synchronises the directory.
+syncs() {
+	parent=$1
+	shift
+	ASAN_OPTIONS=detect_leaks=0 strace -f -y -o trace -e trace=fsync fedcat "$@" >out 2>&1 || fail "$1: $(cat out)"
+	grep -qF "<$(pwd -P)/$parent>" trace || fail "'$*' does not synchronise $parent"
+}
+mkdir one two three four
+syncs one federation create F --out one/f --member a=A,country=KE
+syncs two init --charter one/f/charter --key one/f/a/member.key --dir two/node
+syncs three key backup three/keys/ --dir one/f/a
+syncs four restore three/keys --dir four/deep/node
+lines 1 1 >one.jsonl
+syncs one/f/a/store publish one.jsonl --dir one/f/a
