@@ -1,7 +1,6 @@
 #include "tools/command/operate/scrub.h"
 
 #include <errno.h>
-#include <sys/stat.h>
 
 #include "catalog/search/index/index.h"
 #include "catalog/search/index/purge.h"
