@@ -10,6 +10,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/ballot.h"
 #include "catalog/ledger/council/cut_off.h"
+#include "catalog/ledger/council/rebase.h"
 #include "catalog/ledger/council/votes.h"
 #include "node/answer/answer.h"
 #include "node/answer/council.h"
@@ -88,7 +89,6 @@ static int judge(struct ballot *ballot, struct node_error *error)
 		return node_answer_failed(error, r, ballot->verb);
 	if (r != 0)
 		return node_error_set(error, -EPERM, "cannot amend the charter: %s", why);
-	catalog_hash_to_hex(&ballot->amendment->hash, ballot->id);
 	return 0;
 }
 
@@ -175,8 +175,9 @@ static int read_new_vote(struct ballot *ballot, const struct catalog_value *requ
 	if (node_base64_read(catalog_value_get(request, "new_vote"), &ballot->new_vote) != 0 ||
 	    catalog_motion_decode_vote(catalog_buffer_span(&ballot->new_vote), &hash, &signature) !=
 		    0 ||
-	    !catalog_hash_equal(&hash, &ballot->amendment->hash))
+	    !catalog_hash_equal(&hash, &ballot->motion_id))
 		return node_error_set(error, -EINVAL, "new_vote is not a vote for this amendment");
+	catalog_hash_to_hex(&hash, ballot->id);
 	(void)snprintf(ballot->new_id, sizeof ballot->new_id, "%s" CATALOG_MOTION_NEW,
 		       ballot->id); /* it fits */
 	if (catalog_amendment_verify(&hash, &signature) != 0)
@@ -208,12 +209,27 @@ static int find_place(struct ballot *ballot, struct node_error *error)
 				      options->member->name, CATALOG_MOTION_PLACES);
 	if (r == 0) {
 		(void)snprintf(ballot->place, sizeof ballot->place, "%u", place); /* it fits */
-		r = catalog_motion_encode(catalog_buffer_span(&ballot->body), ballot->expires_s,
-					  &ballot->motion);
-	}
-	if (r == 0)
 		r = catalog_seat_add(&ballot->batch, CATALOG_ENTRY_MOTION, ballot->place,
 				     catalog_buffer_span(&ballot->motion));
+	}
+	return r == 0 ? 0 : node_answer_failed(error, r, ballot->verb);
+}
+
+/* Encode the motion as it was proposed.  If an amendment has taken its number since the client read
+ * the charter, renumber ballot->body, as every node will. */
+static int write_motion(struct ballot *ballot, struct node_error *error)
+{
+	struct catalog_span body = catalog_buffer_span(&ballot->body);
+	struct catalog_buffer renumbered = {0};
+	int r = catalog_motion_encode(body, ballot->expires_s, &ballot->motion);
+
+	catalog_hash_of(body.bytes, body.len, &ballot->motion_id);
+	if (r == 0 && catalog_rebase_on(ballot->options->charter, body, &renumbered) == 0) {
+		catalog_buffer_close(&ballot->body);
+		ballot->body = renumbered;
+	} else {
+		catalog_buffer_close(&renumbered); /* judge() reports any problem */
+	}
 	return r == 0 ? 0 : node_answer_failed(error, r, ballot->verb);
 }
 
@@ -244,13 +260,13 @@ int node_motions_propose(const struct node_control_options *options,
 				   "it, or propose it without --online");
 	ballot.expires_s = (int64_t)time(NULL) + (int64_t)days * DAY_S;
 	if (r == 0)
+		r = write_motion(&ballot, ret_error);
+	if (r == 0)
 		r = votes ? sign(&ballot, request, ret_error) : judge(&ballot, ret_error);
 	if (r == 0)
-		ballot.motion_id = ballot.amendment->hash;
-	if (r == 0 && votes)
-		r = read_new_vote(&ballot, request, ret_error);
-	if (r == 0)
 		r = find_place(&ballot, ret_error);
+	if (r == 0) /* officers cannot vote for a cut-off that revokes entries before its motion */
+		r = read_new_vote(&ballot, request, ret_error);
 	if (r == 0)
 		r = node_remarks_write(options, request, CATALOG_REMARK_REASON, &ballot.motion_id,
 				       catalog_buffer_span(&ballot.body), &ballot.batch, ret_error);

@@ -1,9 +1,11 @@
 #include "node/answer/seat.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+#include <unistd.h>
 
 #include <sodium.h>
 
@@ -12,8 +14,12 @@
 #include "node/answer/answer.h"
 #include "node/answer/own_log.h"
 #include "node/clock.h"
+#include "node/home/keyfile.h"
+#include "node/home/rotation.h"
 #include "node/officer/policy.h"
 #include "node/peer/peers.h"
+
+#define KEY_CHECK_MS 5000 /* between checks that the key of an open rotation still exists */
 
 int node_seat_check_connection(const struct node_control_options *options,
 			       const struct catalog_value *request, struct node_error *ret_error)
@@ -67,26 +73,87 @@ static int is_routine(struct catalog_txn *txn, const struct catalog_charter *cha
 	return r != 0 ? r : reserved == NULL;
 }
 
+struct rotations {
+	const char *dir;
+	struct catalog_txn *txn;
+	struct catalog_seat *seat;
+	struct catalog_seat_batch *batch;
+	struct catalog_key lost_key;
+	int64_t lost_s; /* when it was proposed; the latest one counts */
+	uint64_t wait_ms;
+};
+
+/* Cancel an own rotation whose key is no longer member.key.next: the motion is written again with
+ * the expiry 0.  Only a key that was on this node has voted in our log; others are left alone. */
+static int review_rotation(void *arg, const struct catalog_motion *motion)
+{
+	struct rotations *own = arg;
+	struct catalog_seat *seat = own->seat;
+	char path[NODE_DATADIR_PATH_BYTES], place[12];
+	struct catalog_buffer bytes = {0};
+	struct catalog_signature vote;
+	struct catalog_entry entry;
+	struct catalog_key next;
+	int r = motion->member != seat->member
+			? -ENOENT
+			: catalog_motion_read_vote(own->txn, seat->member, &motion->id,
+						   CATALOG_MOTION_NEW, &bytes, &entry);
+
+	if (r == 0)
+		r = catalog_motion_decode_vote(entry.body, &(struct catalog_hash){0}, &vote);
+	catalog_buffer_close(&bytes);
+	if (r != 0 || catalog_charter_member_with_key(seat->charter, &vote.key) != NULL ||
+	    catalog_motion_is_adopted(seat->charter, motion->body))
+		return r == -ENOENT || r == -EBADMSG ? 0 : r;
+	if ((r = node_rotation_next(own->dir, NODE_DATADIR_KEY, path, NULL)) == 0)
+		r = node_keyfile_look(path, &(bool){false}, &next, NULL);
+	if (r == 0 ? memcmp(&next, &vote.key, sizeof next) == 0 : r != -ENOENT) {
+		own->wait_ms = motion->expires_s >= seat->now_s ? KEY_CHECK_MS : own->wait_ms;
+		return 0; /* an unreadable file may still be the key */
+	}
+	if (entry.time_s >= own->lost_s &&
+	    node_rotation_cancelled(own->dir, &vote.key, path, NULL) == 0 &&
+	    access(path, F_OK) != 0) {
+		own->lost_s = entry.time_s;
+		own->lost_key = vote.key;
+		seat->lost_key = &own->lost_key;
+	}
+	if (motion->expires_s < seat->now_s)
+		return 0;
+	(void)snprintf(place, sizeof place, "%u", motion->place); /* it fits */
+	if ((r = catalog_motion_encode(motion->body, 0, &bytes)) == 0)
+		r = catalog_seat_add(own->batch, CATALOG_ENTRY_MOTION, place,
+				     catalog_buffer_span(&bytes));
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
 static int find_due(const struct node_control_options *options, struct catalog_seat_batch *batch,
 		    uint64_t *ret_wait_ms)
 {
-	const struct catalog_seat seat = {.charter = options->charter,
-					  .member = options->member->index,
-					  .secret = options->secret,
-					  .now_s = (int64_t)time(NULL),
-					  .now_ms = node_clock_ms(),
-					  .random = randombytes_random(),
-					  .timer = options->ballot_timer,
-					  .may_repeat = is_routine};
-	struct catalog_txn *txn;
-	int r = catalog_store_begin(options->store, &txn);
+	struct catalog_seat seat = {.charter = options->charter,
+				    .member = options->member->index,
+				    .secret = options->secret,
+				    .now_s = (int64_t)time(NULL),
+				    .now_ms = node_clock_ms(),
+				    .random = randombytes_random(),
+				    .timer = options->ballot_timer,
+				    .may_repeat = is_routine};
+	const struct catalog_member *member = catalog_charter_member(seat.charter, seat.member);
+	struct rotations own = {.dir = options->dir, .seat = &seat, .batch = batch};
+	int r = catalog_store_begin(options->store, &own.txn);
 
 	if (r != 0)
 		return r;
-	r = catalog_seat_next(txn, &seat, batch);
-	catalog_store_end(txn);
-	*ret_wait_ms =
-		seat.timer != NULL && seat.timer->due_ms > 0 ? seat.timer->due_ms - seat.now_ms : 0;
+	/* A suspended member cannot write.  At INT64_MAX, no motion is renumbered. */
+	if (own.dir != NULL && member != NULL && member->standing == CATALOG_STANDING_MEMBER)
+		r = catalog_motion_walk(own.txn, seat.charter, INT64_MAX, review_rotation, &own);
+	if (r == 0 && batch->count == 0)
+		r = catalog_seat_next(own.txn, &seat, batch);
+	catalog_store_end(own.txn);
+	*ret_wait_ms = seat.timer != NULL && seat.timer->due_ms > 0
+			       ? seat.timer->due_ms - seat.now_ms
+			       : own.wait_ms;
 	return r;
 }
 
@@ -111,6 +178,7 @@ static int step(const struct node_control_options *options, const struct catalog
 		r = 1;
 	for (size_t i = 0; r == 1 && i < batch.count; i++)
 		if (batch.entries[i].kind != CATALOG_ENTRY_BALLOT &&
+		    batch.entries[i].kind != CATALOG_ENTRY_MOTION &&
 		    strstr(batch.entries[i].id, CATALOG_MOTION_OFFICER) == NULL)
 			result->vote_count++;
 	catalog_seat_close(&batch);

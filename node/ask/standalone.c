@@ -183,6 +183,8 @@ static int open_store(struct node_standalone *alone, struct node_error *error)
 		r = renew_index(alone, error);
 	if (r == 0)
 		expire_rules(alone);
+	if (r == 0)
+		node_rotation_revive(alone->dir, alone->charter);
 	if (r != 0 || node_mounted_path(alone->dir, NODE_DATADIR_KEY, mounted))
 		return r;
 	return node_rotation_settle(alone->dir, alone->charter, NULL, error);

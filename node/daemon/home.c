@@ -275,6 +275,7 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 		r = node_datadir_amended(dir, home->store, home->charter, ret_error);
 	if (r != 0)
 		return r;
+	node_rotation_revive(dir, home->charter);
 	if (config->member_key_file[0] == '\0')
 		r = node_rotation_settle(dir, home->charter, &has_switched, ret_error);
 	if (r != 0)
@@ -322,6 +323,7 @@ static bool has_new_key(const struct node_home *home, const struct node_config *
 	node_keyfile_public(home->secret, &key);
 	if (memcmp(&member->key, &key, sizeof key) == 0)
 		return false;
+	node_rotation_revive(config->dir, home->charter);
 	if (node_rotation_next(config->dir, NODE_DATADIR_KEY, path, &error) != 0 ||
 	    node_keyfile_look(path, &is_encrypted, &key, &error) != 0 ||
 	    memcmp(&member->key, &key, sizeof key) != 0) {

@@ -2,14 +2,12 @@
 
 #include <string.h>
 
+#include "catalog/ledger/council/votes.h"
 #include "catalog/model/edition.h"
 
-bool node_seats_has(const struct catalog_council *council, const struct catalog_key *key)
+bool node_seats_need_every_key(const struct catalog_council *council)
 {
-	for (size_t i = 0; i < council->count; i++)
-		if (memcmp(&council->keys[i], key, sizeof *key) == 0)
-			return true;
-	return false;
+	return council->count > 1 && council->threshold == council->count;
 }
 
 const struct catalog_member *node_seats_owner(const struct catalog_charter *charter,
@@ -49,9 +47,9 @@ static size_t count_members(const struct catalog_charter *charter,
 		count += node_seats_owner(charter, &council->keys[i]) != NULL;
 	while (changes.len > 0 && catalog_amendment_next(&changes, &change, NULL) == 0) {
 		if (change.verb == CATALOG_CHANGE_ADMIT)
-			count += node_seats_has(council, &change.as.admit.key);
+			count += catalog_votes_has_seat(council, &change.as.admit.key);
 		else if (change.verb == CATALOG_CHANGE_ROTATE)
-			count += node_seats_has(council, &change.as.move.key);
+			count += catalog_votes_has_seat(council, &change.as.move.key);
 	}
 	return count;
 }
@@ -73,6 +71,11 @@ void node_seats_check(const struct catalog_charter *charter, struct node_finding
 			findings, MAJORITY,
 			"Ask the council to run 'fedcat charter propose --threshold N'.",
 			NODE_SEATS_MINORITY, council->threshold, council->count);
+	else if (node_seats_need_every_key(council))
+		NODE_FINDING_ADVISE(
+			findings, MAJORITY,
+			"Add a seat or a spare key with 'fedcat charter propose --council'.",
+			NODE_SEATS_EVERY_KEY);
 	if (expelled != NULL)
 		NODE_FINDING_ADVISE(
 			findings, EXPELLED,

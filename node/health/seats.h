@@ -9,7 +9,8 @@
 	"a threshold of %u of %zu is not a majority, so two parts of the council can adopt "       \
 	"conflicting amendments"
 
-bool node_seats_has(const struct catalog_council *council, const struct catalog_key *key);
+#define NODE_SEATS_EVERY_KEY "if any council key is lost, the charter can never be amended"
+bool node_seats_need_every_key(const struct catalog_council *council);
 
 /* The member that has this key or, as far as the charter records it, had it; else NULL. */
 const struct catalog_member *node_seats_owner(const struct catalog_charter *charter,

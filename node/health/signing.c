@@ -17,7 +17,8 @@ static void report_unconfirmed(struct node_finding *findings, const char *awaite
 			  "member without an address must connect to this node, which can take ten "
 			  "minutes. If that is not possible, ask its operator which log size "
 			  "'fedcat status' shows for your member, then run 'fedcat confirm "
-			  "MEMBER=SIZE'."
+			  "MEMBER=SIZE'. If a member is gone for good, expel it with an amendment "
+			  "file: 'fedcat charter propose --expel NAME --output FILE'."
 			: "One confirmation is sufficient once fedcatd has run for ten seconds. "
 			  "Check that the other members' nodes are running and that this machine "
 			  "may connect to their addresses.",

@@ -6,10 +6,12 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <sodium.h>
+
 #include "node/file.h"
 #include "node/home/keyfile.h"
 
-#define SUFFIX_BYTES 8
+#define SUFFIX_BYTES 24
 #define NAME_BYTES   64
 
 static int path_of(const char *dir, const char *name, const char *suffix,
@@ -45,6 +47,27 @@ static int failed(struct node_error *error, const char *path)
 	int r = -errno;
 
 	return node_error_set(error, r, "%s: %s", path, node_error_words(r));
+}
+
+int node_rotation_cancelled(const char *dir, const struct catalog_key *key,
+			    char ret_path[NODE_DATADIR_PATH_BYTES], struct node_error *ret_error)
+{
+	char hex[2 * 8 + 1];
+
+	return path_of(dir, NODE_DATADIR_KEY ".cancelled-",
+		       sodium_bin2hex(hex, sizeof hex, key->bytes, 8), ret_path, ret_error);
+}
+
+void node_rotation_revive(const char *dir, const struct catalog_charter *charter)
+{
+	char path[NODE_DATADIR_PATH_BYTES], next[NODE_DATADIR_PATH_BYTES];
+	int r = node_rotation_next(dir, NODE_DATADIR_KEY, next, NULL);
+
+	for (size_t i = 0; r == 0 && i < catalog_charter_member_count(charter); i++) {
+		r = node_rotation_cancelled(dir, &catalog_charter_member_at(charter, i)->key, path, NULL);
+		if (r == 0 && access(path, F_OK) == 0 && access(next, F_OK) != 0)
+			r = node_file_move(AT_FDCWD, path, next, NODE_FILE_REPLACE);
+	}
 }
 
 int node_rotation_switch(const char *dir, const char *name, struct node_error *ret_error)

@@ -4,7 +4,8 @@
  *   KEY       the one in use
  *   KEY.old   the one before, for whoever must still say that it is gone
  *
- * KEY is member.key or node.key.
+ * KEY is member.key or node.key.  The key of a cancelled rotation is kept as
+ * member.key.cancelled-HEX, because no node can know that the council will never adopt it.
  */
 #ifndef NODE_HOME_ROTATION_H
 #define NODE_HOME_ROTATION_H
@@ -22,6 +23,13 @@ int node_rotation_old(const char *dir, const char *name, char ret_path[NODE_DATA
 
 /* Whether a new key waits to be used. */
 bool node_rotation_is_on(const char *dir, const char *name);
+
+/* The file for the key of a cancelled rotation.  Returns 0, -ENAMETOOLONG. */
+int node_rotation_cancelled(const char *dir, const struct catalog_key *key,
+			    char ret_path[NODE_DATADIR_PATH_BYTES], struct node_error *ret_error);
+
+/* If the charter names a cancelled key, and no other key is pending, make it the next key again. */
+void node_rotation_revive(const char *dir, const struct catalog_charter *charter);
 
 /* Use the new key: it takes the place of the one in use, which is kept as the old one.  After a
  * crash there is a key in use, the old or the new one.  Returns 0, -ENOENT if there is no new one,

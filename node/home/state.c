@@ -35,6 +35,7 @@
 const struct node_state node_state_table[] = {
 	ROW("member.key", SECRET, IDENTITY, 0, "member key"),
 	ROW("member.key.next", SECRET, IDENTITY, 0, "proposed member key"),
+	ROW("member.key.cancelled-*", SECRET, PLAIN, OMITTED, "keys of cancelled rotations"),
 	ROW("node.key", SECRET, IDENTITY, 0, "node key"),
 	ROW("node.key.next", SECRET, PLAIN, OMITTED, "proposed node key"),
 	ROW("*.key.old", SECRET, PLAIN, OMITTED, "retired keys, which you can remove"),

@@ -14,6 +14,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/council/votes.h"
 #include "catalog/ledger/hiding/display.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/log.h"
@@ -112,11 +113,8 @@ static struct catalog_value *list_seats(struct description *d,
 		const struct catalog_member *member =
 			catalog_charter_member_with_key(d->charter, key);
 		struct catalog_value *seat;
-		bool is_excepted = false;
 
-		for (size_t j = 0; except != NULL && j < except->count; j++)
-			is_excepted |= memcmp(key, &except->keys[j], sizeof *key) == 0;
-		if (is_excepted)
+		if (except != NULL && catalog_votes_has_seat(except, key))
 			continue;
 		seat = catalog_map_new();
 		add_key(&seat, key);

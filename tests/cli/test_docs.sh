@@ -342,6 +342,10 @@ cli/test_remote_pin.sh fedcat show nbs/rice-yield-2024 --url https://data.exampl
 cli/test_delist.sh fedcat charter propose --delist moh/patients-2024 --reason personal-data --online
 cli/test_base.sh fedcat charter propose --base https://data.example.org --online
 cli/test_rotate.sh fedcat key rotate --online
+cli/test_cancel_rotation.sh fedcat key rotate --cancel
+cli/test_member_gone.sh fedcat charter propose --expel moh --council nbs,uni,met --output expel.txt
+cli/test_member_gone.sh fedcat charter sign expel.txt
+cli/test_member_gone.sh fedcat charter submit expel.txt
 editor/test_revoked.py fedcat revoked
 editor/test_revoked.py fedcat revoked --sign DIGEST
 editor/test_revoked.py fedcat revoked --dismiss DIGEST

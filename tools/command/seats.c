@@ -4,6 +4,7 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/ledger/council/votes.h"
 #include "catalog/model/edition.h"
 
 static void warn(const struct tools_call *call, const struct catalog_charter *charter,
@@ -57,7 +58,7 @@ static bool warn_of_ballots(const struct tools_call *call, const struct catalog_
 	for (size_t i = 0; i < council->count; i++) {
 		const struct catalog_key *key = &council->keys[i];
 
-		count += !node_seats_has(catalog_charter_council(charter), key) ||
+		count += !catalog_votes_has_seat(catalog_charter_council(charter), key) ||
 			 writes_ballots(catalog_charter_member_with_key(charter, key), members);
 	}
 	if (count >= council->threshold)
@@ -75,18 +76,14 @@ int tools_seats_review(const struct tools_call *call, const struct catalog_chart
 		       struct node_client *client, struct catalog_span changes)
 {
 	const struct catalog_council *current = catalog_charter_council(charter);
-	struct catalog_council next = *current;
+	struct catalog_council next;
 	const struct catalog_value *members;
 	struct catalog_value *answer = NULL;
-	struct catalog_span rest = changes;
-	struct catalog_change change;
 	int status;
 
 	if (call->json)
 		return 0;
-	while (catalog_amendment_next(&rest, &change, NULL) == 0)
-		if (change.verb == CATALOG_CHANGE_COUNCIL)
-			next = change.as.council;
+	catalog_votes_council(charter, changes, &next);
 	warn(call, charter, &next, changes);
 	if (current->threshold == 1 &&
 	    (next.threshold > 1 || tools_call_option(call, "council") != NULL))

@@ -51,30 +51,23 @@ int catalog_motion_encode_vote(const struct catalog_hash *hash,
 
 int catalog_motion_decode(struct catalog_span bytes, struct catalog_motion *ret_motion)
 {
-	struct catalog_amendment *amendment = malloc(sizeof *amendment);
 	struct catalog_unpack in = catalog_unpack_of(bytes);
+	struct catalog_amendment amendment;
 	struct catalog_span body;
 	int64_t expires_s;
-	int r = -EBADMSG;
 
-	if (amendment == NULL)
-		return -ENOMEM;
 	catalog_unpack_tuple(&in, 2);
 	body = catalog_unpack_bin(&in);
 	expires_s = catalog_unpack_int(&in);
-	if (!catalog_unpack_done(&in) || catalog_amendment_decode_body(body, amendment) != 0)
-		goto out;
+	if (!catalog_unpack_done(&in) || catalog_amendment_decode_body(body, &amendment) != 0)
+		return -EBADMSG;
 	ret_motion->body = body;
 	ret_motion->expires_s = expires_s;
-	ret_motion->hash = amendment->hash;
-	ret_motion->prev = amendment->prev;
-	ret_motion->number = amendment->number;
-	ret_motion->id = amendment->hash;
-	ret_motion->first_number = amendment->number;
-	r = 0;
-out:
-	free(amendment);
-	return r;
+	ret_motion->id = ret_motion->hash = amendment.hash;
+	ret_motion->prev = amendment.prev;
+	ret_motion->first_number = ret_motion->number = amendment.number;
+	ret_motion->has_lost_seat = false;
+	return 0;
 }
 
 int catalog_motion_decode_vote(struct catalog_span bytes, struct catalog_hash *ret_hash,
@@ -125,8 +118,7 @@ static int carry(const struct catalog_charter *charter, int64_t now_s, struct ca
 	return r == -ENOMEM ? r : 0; /* else it stays as it is: overtaken */
 }
 
-/* Returns 0, -ENOENT if the place is free, -EBADMSG if what is there is no motion, -ENOMEM, -EIO.
- */
+/* Returns 0, -ENOENT if the place is free, -EBADMSG if it holds no motion, -ENOMEM, -EIO. */
 static int read_motion(struct catalog_txn *txn, const struct catalog_charter *charter, uint32_t log,
 		       unsigned place, unsigned age, int64_t now_s, struct catalog_buffer *bytes,
 		       struct catalog_motion *ret_motion)
@@ -161,31 +153,14 @@ bool catalog_motion_is_voter(const struct catalog_charter *charter,
 	return catalog_votes_has_seat(catalog_charter_council(charter), &member->key);
 }
 
-static unsigned places_of(const struct catalog_charter *charter,
-			  const struct catalog_member *member)
-{
-	return member != NULL && catalog_motion_is_voter(charter, member) ? CATALOG_MOTION_PLACES
-									  : 1;
-}
-
 bool catalog_motion_is_rotation(struct catalog_span body, uint32_t member)
 {
-	struct catalog_amendment *amendment = malloc(sizeof *amendment);
-	struct catalog_change *change = malloc(sizeof *change);
-	bool is_rotation = amendment != NULL && change != NULL &&
-			   catalog_amendment_decode_body(body, amendment) == 0 &&
-			   amendment->change_count == 1;
+	struct catalog_amendment amendment;
+	struct catalog_change change;
 
-	if (is_rotation) {
-		struct catalog_span changes = amendment->changes;
-
-		is_rotation = catalog_amendment_next(&changes, change, NULL) == 0 &&
-			      change->verb == CATALOG_CHANGE_ROTATE &&
-			      change->as.move.member == member;
-	}
-	free(amendment);
-	free(change);
-	return is_rotation;
+	return catalog_amendment_decode_body(body, &amendment) == 0 && amendment.change_count == 1 &&
+	       catalog_amendment_next(&amendment.changes, &change, NULL) == 0 &&
+	       change.verb == CATALOG_CHANGE_ROTATE && change.as.move.member == member;
 }
 
 struct walk {
@@ -198,21 +173,41 @@ struct walk {
 	unsigned age;
 };
 
+/* Whether the proposer was on the council when it proposed.  Returns 1, 0, -ENOMEM. */
+static int had_seat(const struct catalog_charter *charter, const struct catalog_motion *motion)
+{
+	struct catalog_charter *then = NULL;
+	const struct catalog_member *member;
+	int r;
+
+	if (motion->first_number == 0 || motion->first_number > catalog_charter_number(charter))
+		return 0;
+	r = catalog_charter_as_of(charter, motion->first_number - 1, &then);
+	if (r == 0 && (member = catalog_charter_member(then, motion->member)) != NULL)
+		r = catalog_motion_is_voter(then, member);
+	catalog_charter_free(then);
+	return r;
+}
+
 static int walk_log(struct walk *walk, const struct catalog_member *member)
 {
-	unsigned places = places_of(walk->charter, member);
+	bool is_voter = catalog_motion_is_voter(walk->charter, member);
 	struct catalog_motion motion;
 	int r = 0;
 
-	for (unsigned place = 0; place < places && r == 0; place++) {
+	for (unsigned place = 0; place < CATALOG_MOTION_PLACES && r == 0; place++) {
 		r = read_motion(walk->txn, walk->charter, member->index, place, walk->age,
-				walk->now_s, &walk->bytes, &motion);
+					walk->now_s, &walk->bytes, &motion);
 		if (r == -ENOENT && walk->age == 0)
 			return 0; /* places are taken in their order */
-		if (r == -EBADMSG || r == -ENOENT)
-			r = 0; /* of no use to anybody */
-		else if (r == 0 &&
-			 (places > 1 || catalog_motion_is_rotation(motion.body, member->index)))
+		if (r != 0) {
+			r = r == -EBADMSG || r == -ENOENT ? 0 : r;
+			continue;
+		}
+		motion.has_lost_seat =
+			!is_voter && (place > 0 || !catalog_motion_is_rotation(motion.body, member->index));
+		if (!motion.has_lost_seat ||
+		    (motion.expires_s >= walk->now_s && (r = had_seat(walk->charter, &motion)) == 1))
 			r = walk->each(walk->arg, &motion);
 	}
 	return r;
@@ -256,7 +251,7 @@ enum catalog_motion_state catalog_motion_state(const struct catalog_charter *cha
 
 	if (motion->number > newest + 1)
 		return CATALOG_MOTION_EARLY;
-	if (motion->number == newest + 1 &&
+	if (motion->number == newest + 1 && !motion->has_lost_seat &&
 	    catalog_hash_equal(&motion->prev, catalog_charter_head(charter)))
 		return motion->expires_s < now_s ? CATALOG_MOTION_EXPIRED : CATALOG_MOTION_OPEN;
 	if (motion->number > newest)
@@ -291,25 +286,34 @@ int catalog_motion_place(struct catalog_txn *txn, const struct catalog_charter *
 			 uint32_t member, int64_t now_s, unsigned *ret_place)
 {
 	struct catalog_buffer bytes = {0};
-	unsigned place = 0, places = places_of(charter, catalog_charter_member(charter, member));
+	const struct catalog_member *proposer = catalog_charter_member(charter, member);
+	unsigned places =
+		proposer != NULL && catalog_motion_is_voter(charter, proposer) ? CATALOG_MOTION_PLACES : 1;
+	unsigned chosen = places;
+	int64_t earliest_s = now_s;
 	struct catalog_motion motion;
 	int r = 0;
 
-	for (; place < places; place++) {
-		r = read_motion(txn, charter, member, place, 0, now_s, &bytes, &motion);
-		if (r == -ENOENT || r == -EBADMSG) {
-			r = 0;
+	/* Nothing has expired at time 0, so a wrong clock cannot make a motion look settled. */
+	for (unsigned place = 0; place < places; place++) {
+		r = read_motion(txn, charter, member, place, 0, 0, &bytes, &motion);
+		if (r != 0 || catalog_motion_state(charter, &motion, 0) > CATALOG_MOTION_EARLY) {
+			chosen = place;
 			break;
 		}
-		if (r != 0 || catalog_motion_state(charter, &motion, now_s) > CATALOG_MOTION_EARLY)
-			break;
+		if (motion.expires_s < earliest_s &&
+		    catalog_motion_state(charter, &motion, now_s) == CATALOG_MOTION_EXPIRED) {
+			chosen = place;
+			earliest_s = motion.expires_s;
+		}
 	}
 	catalog_buffer_close(&bytes);
-	if (r == 0 && place == places)
-		r = -ENOSPC;
-	if (r == 0)
-		*ret_place = place;
-	return r;
+	if (r != 0 && r != -ENOENT && r != -EBADMSG)
+		return r;
+	if (chosen == places)
+		return -ENOSPC;
+	*ret_place = chosen;
+	return 0;
 }
 
 /* --- votes ----------------------------------------------------------------------------------- */

@@ -41,6 +41,7 @@ struct catalog_motion {
 	uint64_t number;
 	struct catalog_hash id; /* its hash when it was proposed: people know it by this */
 	uint64_t first_number;  /* that it had then */
+	bool has_lost_seat;     /* its proposer has left the council, so it is not open */
 };
 
 enum catalog_motion_state {
@@ -70,7 +71,8 @@ int catalog_motion_decode_vote(struct catalog_span bytes, struct catalog_hash *r
 
 /* Call each for every motion of the council's members, and for those by which others ask for a new
  * key, until it returns non-zero, which is then returned.  The motion lives for the call, and is as
- * it is to be signed at the time now_s.  Returns 0, -ENOMEM, -EIO. */
+ * it is to be signed at the time now_s.  A former seat's motions are included until they expire.
+ * Returns 0, -ENOMEM, -EIO. */
 typedef int (*catalog_motion_each)(void *arg, const struct catalog_motion *motion);
 int catalog_motion_walk(struct catalog_txn *txn, const struct catalog_charter *charter,
 			int64_t now_s, catalog_motion_each each, void *arg);
@@ -103,8 +105,8 @@ enum catalog_motion_state catalog_motion_state(const struct catalog_charter *cha
 					       const struct catalog_motion *motion, int64_t now_s);
 const char *catalog_motion_state_word(enum catalog_motion_state state);
 
-/* The place for a member's next motion; one outside the council has the first alone.  Returns 0, -ENOSPC if all hold open ones, -ENOMEM, -EIO.
- */
+/* The place for a member's next motion: a settled or unused one, or else the one that expired first.
+ * A member outside the council has only one.  Returns 0, -ENOSPC, -ENOMEM, -EIO. */
 int catalog_motion_place(struct catalog_txn *txn, const struct catalog_charter *charter,
 			 uint32_t member, int64_t now_s, unsigned *ret_place);
 

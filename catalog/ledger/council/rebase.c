@@ -7,6 +7,7 @@
 
 #include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/council/votes.h"
+#include "catalog/model/edition.h"
 
 /* --- renumbering a motion -------------------------------------------------------------------- */
 
@@ -61,6 +62,39 @@ static int is_only_rotated(struct reading *reading, uint64_t number, struct cata
 				reading->council.threshold == council->threshold &&
 				memcmp(reading->council.keys, council->keys,
 				       council->count * sizeof *council->keys) == 0;
+}
+
+enum { SEAT_ROTATED = 1, OTHER_ROTATED = 2 };
+
+/* Give the seats of a council, which was named for amendment `from`, the keys that they have before
+ * amendment `to`.  Returns the kinds of its keys that were replaced (the flags above), -ENOMEM. */
+static int follow_seats(const struct catalog_charter *charter, uint64_t from, uint64_t to,
+			struct catalog_council *council)
+{
+	struct catalog_charter *before = NULL, *after = NULL;
+	int r = catalog_charter_as_of(charter, from - 1, &before);
+
+	if (r == 0)
+		r = catalog_charter_as_of(charter, to - 1, &after);
+	for (size_t i = 0; r >= 0 && i < council->count; i++) {
+		struct catalog_key *key = &council->keys[i];
+		const struct catalog_member *member = catalog_charter_member_with_key(before, key);
+
+		if (member == NULL || catalog_charter_member_with_key(after, key) != NULL)
+			continue;
+		member = catalog_charter_member(after, member->index);
+		if (member == NULL ||
+		    !catalog_votes_has_seat(catalog_charter_council(before), key) ||
+		    !catalog_motion_is_voter(after, member)) {
+			r |= OTHER_ROTATED;
+		} else {
+			*key = member->key;
+			r |= SEAT_ROTATED;
+		}
+	}
+	catalog_charter_free(before);
+	catalog_charter_free(after);
+	return r;
 }
 
 /* How many members an amendment admits. */
@@ -121,7 +155,7 @@ static int encode_adapted(const struct catalog_change *change, struct catalog_bu
 }
 
 /* Append an amendment's changes, adapted to position `number`.  Admitted members get new indexes,
- * and a council change that only rotates keys is applied to the council at that position. */
+ * and seats get the keys that they have at that position. */
 static int rewrite(struct reading *reading, const struct catalog_amendment *amendment,
 		   uint64_t number, uint32_t index, struct catalog_buffer *buffer)
 {
@@ -145,6 +179,10 @@ static int rewrite(struct reading *reading, const struct catalog_amendment *amen
 			reading->change.as.council = reading->council;
 			if (r == 0)
 				r = encode_adapted(&reading->change, buffer);
+		} else if (reading->change.verb == CATALOG_CHANGE_COUNCIL &&
+			   (r = follow_seats(reading->charter, amendment->number, number,
+					     &reading->change.as.council)) != 0) {
+			r = r < 0 ? r : encode_adapted(&reading->change, buffer);
 		} else {
 			r = catalog_buffer_append(buffer, before.bytes, before.len - changes.len);
 		}
@@ -250,26 +288,6 @@ static bool has_touched(const struct touched *touched, uint32_t member)
 	return false;
 }
 
-/* Whether council contains a key that belonged to a member before amendment `number` and has since
- * been replaced.  Returns 1 if so, 0, -ENOMEM. */
-static int has_replaced_key(const struct catalog_charter *charter, uint64_t number,
-			    const struct catalog_council *council)
-{
-	struct catalog_charter *before;
-	int r = catalog_charter_as_of(charter, number - 1, &before);
-
-	for (size_t i = 0; r == 0 && i < council->count; i++) {
-		const struct catalog_member *member =
-			catalog_charter_member_with_key(before, &council->keys[i]);
-
-		r = member != NULL &&
-		    catalog_charter_member_with_key(charter, &council->keys[i]) == NULL;
-	}
-	if (r != -ENOMEM)
-		catalog_charter_free(before);
-	return r;
-}
-
 /* Whether a delist, relist or rename conflicts with what was touched.  After a new edition, it
  * might have an effect that it did not have when it was signed. */
 static bool contradicts_display(const struct touched *touched,
@@ -299,7 +317,13 @@ static int contradicts(struct reading *reading, const struct touched *touched,
 				    &change->as.council);
 		if (r != 0) /* a pure rotation is rewritten with the current keys */
 			return r == 1 ? 0 : r;
-		return has_replaced_key(charter, reading->motion.number, &change->as.council);
+		reading->council = change->as.council;
+		r = follow_seats(charter, reading->motion.number,
+				 catalog_charter_number(charter) + 1, &reading->council);
+		/* Version 0.5.0 drops this motion, so only ballots keep its nodes from a rival. */
+		if (r == SEAT_ROTATED)
+			return catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS;
+		return r < 0 ? r : r != 0;
 	case CATALOG_CHANGE_EDITION: return touched->edition;
 	case CATALOG_CHANGE_BASE: return touched->base;
 	case CATALOG_CHANGE_DELIST:

@@ -3,14 +3,15 @@
  *
  * An amendment and its signatures refer to the previous amendment, so the motion must be rewritten
  * for the next number. It keeps its changes and time. Admitted members get the next free indexes,
- * and a rotation of council keys uses the other seats' current keys. Every node produces the same
+ * and a change of the council uses the seats' current keys. Every node produces the same
  * bytes, and the nodes of members that voted for the motion vote again automatically. Older nodes
  * see an ordinary amendment.
  *
  * The two conflict if both change the profile, the council (other than by rotating keys), the
  * edition, the same member's key or standing, its title, or the same delisting; if either has a
- * change that this version does not understand; or if the motion would add or keep a council key
- * that a rotation has replaced.
+ * change that this version does not understand; or if the motion gives a seat to a key that a
+ * rotation has replaced.  Before edition 4, a motion that changes the seats or the threshold also
+ * conflicts with the rotation of a seat that it keeps.
  */
 #ifndef CATALOG_LEDGER_COUNCIL_REBASE_H
 #define CATALOG_LEDGER_COUNCIL_REBASE_H

@@ -59,6 +59,7 @@ static void add_change(struct node_page *page, struct node_view *view,
 {
 	const char *code = catalog_value_get_text(change, "country");
 	bool is_rename = strcmp(catalog_value_get_text(change, "verb"), "rename") == 0;
+	size_t seat_count = catalog_value_count(catalog_value_get(change, "seats"));
 	char country[NODE_LOCALE_NAME_BYTES];
 
 	node_view_copy(view, change,
@@ -78,8 +79,9 @@ static void add_change(struct node_page *page, struct node_view *view,
 			       : code);
 	node_names_add(page, view, "sector", "sector", catalog_value_get_text(change, "sector"));
 	add_count(view, change, "nodes");
-	node_view_number(view, "count",
-			 (int64_t)catalog_value_count(catalog_value_get(change, "seats")));
+	node_view_number(view, "count", (int64_t)seat_count);
+	node_view_flag(view, "needs_every_key",
+		       seat_count > 1 && catalog_value_get_count(change, "needed") == seat_count);
 	add_list(view, change, "seats");
 	add_list(view, change, "leaving");
 	add_list(view, change, "addresses");

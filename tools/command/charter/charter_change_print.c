@@ -5,6 +5,7 @@
 #include "tools/command/charter/charter_change.h"
 #include "tools/command/charter/charter_display.h"
 #include "tools/command/charter/charter_profile.h"
+#include "tools/command/seats.h"
 
 static const char *name_of(const struct catalog_charter *charter, uint32_t index)
 {
@@ -37,6 +38,8 @@ void tools_charter_change_print(const struct tools_terminal *terminal,
 					     tools_charter_change_who(
 						     charter, &change->as.council.keys[i], print));
 		tools_terminal_print(terminal, "\n");
+		if (node_seats_need_every_key(&change->as.council))
+			tools_terminal_print(terminal, "    Warning: " NODE_SEATS_EVERY_KEY ".\n");
 		break;
 	case CATALOG_CHANGE_ADMIT:
 		node_keyfile_fingerprint(&change->as.admit.key, print);

@@ -4,12 +4,14 @@
 #include "tools/command/charter/rotate.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "catalog/base/map.h"
 #include "node/answer/via.h"
 #include "node/ask/channel.h"
+#include "node/file.h"
 #include "node/home/keyfile.h"
 #include "node/home/mounted.h"
 #include "node/home/nodekey.h"
@@ -219,6 +221,36 @@ static void print_advice(const struct tools_call *call, const char *dir)
 				   "use --after to revoke the unauthorised changes.");
 }
 
+/* The node cancels the motions for a key that is set aside, now or as soon as it may sign. */
+static int cancel(const struct tools_call *call, const char *dir, const char *next)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_value *answer = NULL;
+	struct node_client *client = NULL;
+	struct node_error error;
+	struct catalog_key key;
+	int status, r = node_keyfile_look(next, &(bool){false}, &key, &error);
+
+	if (r == -ENOENT)
+		return tools_call_fail(call, TOOLS_EXIT_NOT_FOUND, "no key rotation is pending");
+	if (r != 0 || (r = node_rotation_cancelled(dir, &key, path, &error)) != 0)
+		return tools_call_fail_code(call, r, &error);
+	if ((r = node_file_move(AT_FDCWD, next, path, NODE_FILE_REPLACE)) != 0)
+		return tools_call_fail(call, TOOLS_EXIT_FAILED, "%s: %s", next, node_error_words(r));
+	if ((status = tools_call_open_to_sign(call, &client)) == 0)
+		status = tools_signing_ask(call, client, tools_call_request("charter-carry"), NULL);
+	answer = catalog_map_of("file", catalog_value_new_string(path));
+	if (status == 0 && call->json)
+		status = tools_call_print_json(call, answer);
+	else if (status == 0)
+		tools_terminal_say(&call->out,
+				   "The rotation is cancelled. Keep %s, because the council can still "
+				   "adopt an amendment file, or a motion whose ballots have begun.", path);
+	catalog_value_free(answer);
+	node_client_close(client);
+	return status;
+}
+
 static int rotate_member(const struct tools_call *call, const char *dir)
 {
 	struct catalog_secret *secret = NULL;
@@ -229,6 +261,8 @@ static int rotate_member(const struct tools_call *call, const char *dir)
 
 	if (r == 0)
 		r = finish_last_rotation(dir, is_mounted ? mounted : NULL, &error);
+	if (r == 0 && tools_call_option(call, "cancel") != NULL)
+		return cancel(call, dir, next);
 	if (r == 0 && node_keyfile_new(&secret) != 0)
 		r = node_error_set(&error, -ENOMEM, "out of memory");
 	if (r == 0)
@@ -256,6 +290,8 @@ int tools_command_rotate_run(const struct tools_call *call)
 
 	if (status != 0)
 		return status;
+	if (tools_call_option(call, "cancel") != NULL && tools_call_option(call, "node") != NULL)
+		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--cancel is only for the member key");
 	return tools_call_option(call, "node") != NULL ? rotate_node(call, dir)
 						       : rotate_member(call, dir);
 }

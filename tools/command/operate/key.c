@@ -48,8 +48,8 @@ static struct catalog_value *key_value(const char *fingerprint, const char *hex,
 	return value;
 }
 
-static int show_json(const struct tools_call *call, const struct tools_keys *keys, const char *prints[2],
-		     const char *hexes[2])
+static int show_json(const struct tools_call *call, const struct tools_keys *keys, const char *prints[3],
+		     const char *hexes[3])
 {
 	struct catalog_value *answer = catalog_value_new_map(), *member, *node;
 	int status;
@@ -64,13 +64,20 @@ static int show_json(const struct tools_call *call, const struct tools_keys *key
 		catalog_map_bool(&node, "encrypted", keys->is_node_encrypted);
 	catalog_map_value(&answer, "member", member);
 	catalog_map_value(&answer, "node", node);
+	catalog_map_value(&answer, "next",
+			  hexes[2][0] != '\0' ? key_value(prints[2], hexes[2], keys->member)
+					      : catalog_value_new_null());
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;
 }
 
-static int show(const struct tools_call *call, const struct tools_keys *keys)
+static int show(const struct tools_call *call, const char *dir, const struct tools_keys *keys)
 {
+	char next_print[NODE_KEYFILE_FINGERPRINT_BYTES] = "", next_hex[NODE_NODEKEY_HEX_BYTES] = "";
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_key next;
+	bool is_encrypted;
 	char member_print[NODE_KEYFILE_FINGERPRINT_BYTES], member_hex[NODE_NODEKEY_HEX_BYTES];
 	char node_print[NODE_NODEKEY_FINGERPRINT_BYTES], node_hex[NODE_NODEKEY_HEX_BYTES];
 	const struct tools_terminal *t = &call->out;
@@ -80,9 +87,14 @@ static int show(const struct tools_call *call, const struct tools_keys *keys)
 		       sizeof keys->member_key.bytes);
 	node_nodekey_fingerprint(&keys->node_key, node_print);
 	node_nodekey_hex(&keys->node_key, node_hex);
+	if (node_rotation_next(dir, NODE_DATADIR_KEY, path, NULL) == 0 &&
+	    node_keyfile_look(path, &is_encrypted, &next, NULL) == 0) {
+		node_keyfile_fingerprint(&next, next_print);
+		sodium_bin2hex(next_hex, sizeof next_hex, next.bytes, sizeof next.bytes);
+	}
 	if (call->json)
-		return show_json(call, keys, (const char *[2]){member_print, node_print},
-				 (const char *[2]){member_hex, node_hex});
+		return show_json(call, keys, (const char *[3]){member_print, node_print, next_print},
+				 (const char *[3]){member_hex, node_hex, next_hex});
 	if (keys->has_member)
 		show_key(call, "Member key", member_print, member_hex, keys->member,
 			 "not in the charter");
@@ -99,23 +111,10 @@ static int show(const struct tools_call *call, const struct tools_keys *keys)
 		tools_terminal_print(t, "Node key    none yet; fedcatd creates it at start-up\n");
 	if (keys->has_node && keys->is_node_encrypted)
 		tools_terminal_print(t, "            encrypted with a passphrase\n");
+	if (next_hex[0] != '\0')
+		show_key(call, "Next key  ", next_print, next_hex, NULL,
+			 "member key of a pending rotation");
 	return 0;
-}
-
-/* The council confirms this fingerprint before it votes for a rotation. */
-static void show_next(const struct tools_call *call, const char *dir)
-{
-	char path[NODE_DATADIR_PATH_BYTES], print[NODE_KEYFILE_FINGERPRINT_BYTES];
-	char hex[NODE_NODEKEY_HEX_BYTES];
-	struct catalog_key key;
-	bool is_encrypted;
-
-	if (node_rotation_next(dir, NODE_DATADIR_KEY, path, NULL) != 0 ||
-	    node_keyfile_look(path, &is_encrypted, &key, NULL) != 0)
-		return;
-	node_keyfile_fingerprint(&key, print);
-	sodium_bin2hex(hex, sizeof hex, key.bytes, sizeof key.bytes);
-	show_key(call, "Next key  ", print, hex, NULL, "member key of a pending rotation");
 }
 
 int tools_command_key_show(const struct tools_call *call)
@@ -128,9 +127,7 @@ int tools_command_key_show(const struct tools_call *call)
 	if (status == 0)
 		status = tools_keys_look(call, dir, false, &keys);
 	if (status == 0)
-		status = show(call, &keys);
-	if (status == 0 && !call->json)
-		show_next(call, dir);
+		status = show(call, dir, &keys);
 	catalog_charter_free(keys.charter);
 	return status;
 }

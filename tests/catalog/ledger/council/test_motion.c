@@ -268,6 +268,7 @@ static void test_a_motion_of_a_stranger_to_the_council_is_not_heeded(void **stat
 	vote(f, 1);
 	assert_int_equal(assemble(f, NOW), 0);
 	assert_int_equal(states_of(f, NOW).counts[CATALOG_MOTION_OPEN], 0);
+	assert_int_equal(states_of(f, NOW).counts[CATALOG_MOTION_OVERTAKEN], 0);
 }
 
 static void test_a_motion_that_is_none_is_passed_over(void **state)
@@ -305,6 +306,20 @@ static void test_a_member_has_so_many_motions_and_no_more(void **state)
 	vote(f, 2);
 	assert_int_equal(assemble(f, NOW), 1);
 	assert_int_equal(place_of(f, 0, 0), 0); /* all are settled */
+}
+
+static void test_a_motion_that_looks_expired_keeps_its_place_longest(void **state)
+{
+	struct fixture *f = *state;
+	char name[20];
+
+	for (unsigned i = 0; i < CATALOG_MOTION_PLACES; i++) {
+		(void)snprintf(name, sizeof name, "Name %u", i);
+		rename_to(f, name);
+		assert_int_equal(place_of(f, 0, 0), i);
+		propose(f, 0, i == 5 ? NOW - 2 : NOW - 1);
+	}
+	assert_int_equal(place_of(f, 0, 0), 5);
 }
 
 static void test_a_new_council_must_have_voted_too(void **state)
@@ -400,6 +415,7 @@ TEST_MAIN("catalog/motion", MOTION_TEST(test_enough_votes_amend_the_charter),
 	  MOTION_TEST(test_a_motion_of_a_stranger_to_the_council_is_not_heeded),
 	  MOTION_TEST(test_a_motion_that_is_none_is_passed_over),
 	  MOTION_TEST(test_a_member_has_so_many_motions_and_no_more),
+	  MOTION_TEST(test_a_motion_that_looks_expired_keeps_its_place_longest),
 	  MOTION_TEST(test_a_new_council_must_have_voted_too),
 	  MOTION_TEST(test_entries_of_other_kinds_are_no_listings_and_come_once),
 	  MOTION_TEST(test_bodies_are_read_whole_or_not_at_all))

@@ -89,7 +89,7 @@ static int tear_down(void **state)
  * (suspend), xN (expel), cN (a council of members 0 and N), kN (the council as it is, with member
  * N's rotated key in the place of its old one), dN (delist), lN (relist), nN (rename);
  * several one after the other.  RN and KN are like rN and kN, with the other seat's rotated key.
- * AN admits a member with the last index. */
+ * AN admits a member with the last index.  EN enables edition N. */
 static void change_by(struct fixture *f, const char *word)
 {
 	uint8_t n = word[0] == 'p' || word[0] == 'e' ? 0 : (uint8_t)(word[1] - '0');
@@ -107,6 +107,10 @@ static void change_by(struct fixture *f, const char *word)
 	case 'e':
 		change->verb = CATALOG_CHANGE_EDITION;
 		change->as.edition = 2;
+		break;
+	case 'E':
+		change->verb = CATALOG_CHANGE_EDITION;
+		change->as.edition = n;
 		break;
 	case 'a':
 		change->verb = CATALOG_CHANGE_ADMIT;
@@ -339,10 +343,70 @@ static void test_an_admission_is_not_renumbered_beyond_the_last_index(void **sta
 	assert_int_equal(found.len, 0);
 }
 
+/* The council of member 1 and member 3, while member 1 rotates its key. */
+static int carry_new_council(struct fixture *f, const char *rotation,
+			     struct catalog_buffer *ret_body)
+{
+	struct catalog_buffer changes = {0}, motion = {0}, other = body_of(f, rotation);
+	int r;
+
+	change_by(f, "c3");
+	f->change.as.council.keys[0] = key_of(1, NULL);
+	assert_int_equal(catalog_change_encode(&f->change, &changes), 0);
+	assert_int_equal(catalog_amendment_write(catalog_charter_number(f->charter) + 1,
+						 catalog_charter_head(f->charter), NOW,
+						 catalog_buffer_span(&changes), 1, &motion),
+			 0);
+	adopt(f, &other);
+	r = catalog_rebase_on(f->charter, catalog_buffer_span(&motion), ret_body);
+	catalog_buffer_close(&changes);
+	catalog_buffer_close(&motion);
+	catalog_buffer_close(&other);
+	return r;
+}
+
+static void enable_ballots(struct fixture *f)
+{
+	struct catalog_buffer body = body_of(f, "E4");
+
+	adopt(f, &body);
+	catalog_buffer_close(&body);
+}
+
+static void test_a_new_council_follows_the_rotation_of_a_seat(void **state)
+{
+	struct fixture *f = *state;
+	struct catalog_key rotated = key_of(101, NULL);
+	struct catalog_buffer found = {0};
+	struct catalog_amendment amendment;
+
+	enable_ballots(f);
+	assert_int_equal(carry_new_council(f, "r1k1", &found), 0);
+	assert_int_equal(catalog_amendment_decode_body(catalog_buffer_span(&found), &amendment), 0);
+	assert_int_equal(catalog_amendment_next(&amendment.changes, &f->change, NULL), 0);
+	assert_memory_equal(&f->change.as.council.keys[0], &rotated, sizeof rotated);
+	catalog_buffer_close(&found);
+}
+
+static void test_a_new_council_does_not_follow_an_incoming_member(void **state)
+{
+	enable_ballots(*state);
+	assert_int_equal(carry_new_council(*state, "r1k1r3", &(struct catalog_buffer){0}), -ESTALE);
+}
+
+/* Nodes on 0.5.0 would repeat their votes for another motion, which could create a rival. */
+static void test_a_new_council_follows_no_rotation_without_ballots(void **state)
+{
+	assert_int_equal(carry_new_council(*state, "r1k1", &(struct catalog_buffer){0}), -ESTALE);
+}
+
 #define CARRY_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/carry", CARRY_TEST(test_a_motion_goes_on_unless_it_contradicts_what_is_in_force),
 	  CARRY_TEST(test_a_motion_that_is_in_force_is_found_under_its_later_number),
 	  CARRY_TEST(test_a_motion_may_give_a_seat_the_key_that_another_has_taken),
+	  CARRY_TEST(test_a_new_council_follows_the_rotation_of_a_seat),
+	  CARRY_TEST(test_a_new_council_does_not_follow_an_incoming_member),
+	  CARRY_TEST(test_a_new_council_follows_no_rotation_without_ballots),
 	  CARRY_TEST(test_an_admission_is_not_renumbered_beyond_the_last_index),
 	  CARRY_TEST(test_a_motion_that_followed_another_amendment_is_overtaken))

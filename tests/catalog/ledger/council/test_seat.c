@@ -604,12 +604,42 @@ static void test_an_oversized_motion_does_not_block_others(void **state)
 	assert_string_equal(catalog_charter_member(f.charter, E)->title, "New");
 }
 
+static int count_state(void *counts, const struct catalog_motion *motion)
+{
+	((unsigned *)counts)[catalog_motion_state(f.charter, motion, NOW)]++;
+	return 0;
+}
+
+static unsigned count_motions(enum catalog_motion_state state)
+{
+	unsigned counts[CATALOG_MOTION_OVERTAKEN + 1] = {0};
+	struct catalog_txn *txn;
+
+	OK(catalog_store_begin(f.store, &txn));
+	OK(catalog_motion_walk(txn, f.charter, NOW, count_state, counts));
+	catalog_store_end(txn);
+	return counts[state];
+}
+
+static void test_the_motion_of_a_former_seat_is_overtaken(void **state)
+{
+	(void)state;
+	propose(C, renaming(E, NOW));
+	propose(D, renaming(D, NOW)); /* D never had a seat */
+	add_council(A, B);
+	vote(B, propose(A, draft(NOW)));
+	assert_int_equal(decide(A, B), 1);
+	assert_int_equal(count_motions(CATALOG_MOTION_OPEN), 0);
+	assert_int_equal(count_motions(CATALOG_MOTION_OVERTAKEN), 1);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("seat", TEST(test_votes_alone_adopt_nothing),
 	  TEST(test_the_oldest_motion_is_first_and_votes_are_repeated_together),
 	  TEST(test_expiry_ends_the_first_round), TEST(test_expiry_does_not_end_later_rounds),
 	  TEST(test_a_replaced_motion_is_not_joined),
+	  TEST(test_the_motion_of_a_former_seat_is_overtaken),
 	  TEST(test_a_seat_does_not_help_to_adopt_its_lost_key),
 	  TEST(test_a_seat_raises_the_cut_off_of_the_first_ballot),
 	  TEST(test_a_seat_keeps_a_cut_off_that_it_cannot_raise),

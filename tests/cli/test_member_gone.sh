@@ -1,0 +1,47 @@
+#!/bin/sh
+# The manual's steps for a member that is gone free a restored seat, and a council that needs every key is reported.
+set -eu
+. "${srcdir:?}/tests/cli/nodes.sh"
+
+warning="if any council key is lost"
+fedcat federation create Test --out federation --council nbs,uni,moh --member nbs=A,country=KE \
+	--member uni=B,country=KE --member moh=C,country=KE --member met=D,country=KE >out
+cp -a "$(dir nbs)" alone
+
+# Two of three would become two of two.
+fedcat charter propose --expel moh --output two.txt --dir alone | grep -q "$warning" || fail "propose does not warn"
+fedcat charter sign two.txt --dir "$(dir uni)" | grep -q "$warning" || fail "sign does not warn"
+fedcat doctor --dir alone >out || :
+! grep -q "$warning" out || fail "doctor warns about two of three"
+fedcat charter submit two.txt --dir alone >out
+fedcat doctor --dir alone >out || :
+grep -q "$warning" out || fail "doctor does not warn: $(cat out)"
+
+start nbs
+start moh --peers="nbs@$(address gossip nbs)"
+lines 1 1 >data.jsonl
+fedcat publish data.jsonl --dir "$(dir moh)" >out
+within 60 are_equal 1 nbs moh
+stop moh
+fedcat backup backup --dir "$(dir nbs)" >out
+stop nbs
+fedcat restore backup --yes --dir "$(dir nbs)" >out 2>&1
+start nbs
+start uni --peers="nbs@$(address gossip nbs)"
+start met --peers="nbs@$(address gossip nbs)"
+fedcat doctor --dir "$(dir nbs)" >out || :
+tr -s '\n ' ' ' <out | grep -q "gone for good" || fail "doctor has no hint: $(cat out)"
+
+fedcat charter propose --expel moh --council nbs,uni,met --output expel.txt --dir "$(dir nbs)" >out
+! grep -q "$warning" out || fail "a warning about two of three"
+fedcat charter sign expel.txt --dir "$(dir uni)" >out
+fedcat charter submit expel.txt --dir "$(dir nbs)" >out
+fedcat publish data.jsonl --timeout 60 --dir "$(dir nbs)" >out || fail "the restored seat still waits"
+
+# An outdated file stands in for an amendment that arrives while `propose` is running.
+within 60 cmp -s "$(dir nbs)/charter" "$(dir uni)/charter"
+cp federation/charter "$(dir nbs)/charter"
+fedcat charter propose --online --listings 5000 --json --dir "$(dir nbs)" >out || fail "propose fails after an amendment"
+jq -e '.number == 2' out >/dev/null || fail "the motion is not renumbered: $(cat out)"
+fedcat charter vote "$(jq -r .id out)" --json --dir "$(dir uni)" | jq -e .approved >/dev/null || fail "no approval"
+for name in nbs uni met; do stop "$name"; done
