@@ -28,8 +28,8 @@ libnode_a_SOURCES = \
 	%D%/health/finding.c %D%/health/finding.h \
 	%D%/health/health.c %D%/health/health.h \
 	%D%/health/seats.c %D%/health/seats.h \
-	%D%/health/setup.c %D%/health/setup.h \
-	%D%/health/signing.c %D%/health/signing.h \
+	%D%/health/setup.c \
+	%D%/health/signing.c \
 	%D%/health/turns.c %D%/health/turns.h \
 	%D%/home/results.c %D%/home/results.h \
 	%D%/size.c %D%/size.h \

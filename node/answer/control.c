@@ -154,11 +154,6 @@ void node_control_session_set_origin(struct node_session *session,
 	session->trail.origin = *origin;
 }
 
-const struct node_control_options *node_control_session_options(const struct node_session *session)
-{
-	return &session->control->options;
-}
-
 const char *node_control_session_dir(const struct node_session *session)
 {
 	return session->control->options.dir;
@@ -199,7 +194,7 @@ bool node_control_session_is_acting(const struct node_session *session)
 	return session->acting.member[0] != '\0';
 }
 
-static const struct node_control_options *options_of(const struct node_session *session)
+const struct node_control_options *node_control_options(const struct node_session *session)
 {
 	return node_control_session_is_acting(session) ? &session->as_member
 						       : &session->control->options;
@@ -215,7 +210,7 @@ static int handle_status(struct node_session *session, const struct catalog_valu
 			 struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	(void)request; /* takes nothing */
-	return node_status_answer(options_of(session), uptime_of(session->control), ret_answer,
+	return node_status_answer(node_control_options(session), uptime_of(session->control), ret_answer,
 				  ret_error);
 }
 
@@ -223,7 +218,7 @@ static int handle_problems(struct node_session *session, const struct catalog_va
 			   struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	(void)request; /* takes nothing */
-	return node_problems_answer(options_of(session), uptime_of(session->control), ret_answer,
+	return node_problems_answer(node_control_options(session), uptime_of(session->control), ret_answer,
 				    ret_error);
 }
 
@@ -358,7 +353,7 @@ static int handle_source(struct node_session *session, const struct catalog_valu
 	    session->run == NULL)
 		r = check_free(session, ret_error);
 	return r != 0 ? r
-		      : node_source_write_answer(options_of(session), request, ret_answer, ret_error);
+		      : node_source_write_answer(node_control_options(session), request, ret_answer, ret_error);
 }
 
 static int handle_submit(struct node_session *session, const struct catalog_value *request,
@@ -475,14 +470,14 @@ int node_control_handle(struct node_session *session, const struct catalog_value
 	else if (op->handler != NODE_REQUESTS_NO_HANDLER)
 		r = handlers[op->handler](session, request, ret_answer, ret_error);
 	else
-		r = op->answer(options_of(session), request, ret_answer, ret_error);
+		r = op->answer(node_control_options(session), request, ret_answer, ret_error);
 	if (op->kind != NODE_CONTROL_WRITE)
 		return r;
 	note_own_log(session->control); /* also of what was signed before it failed */
 	note_decisions(session->control, op, request);
 	node_trail_report(&session->trail, &session->control->options, session->run == NULL);
 	if (r == 0)
-		warn_of_rotation(options_of(session), op, *ret_answer);
+		warn_of_rotation(node_control_options(session), op, *ret_answer);
 	if (op->report != NULL)
 		op->report(&session->trail, &session->control->options, request,
 			   r == 0 ? *ret_answer : NULL, r == -EPERM ? ret_error : NULL);

@@ -344,7 +344,7 @@ bool node_control_has_embedder(const struct node_session *session);
 /* A number that changes when the dictionaries do, by which a session's searches are translated. */
 uint64_t node_control_words_stamp(const struct node_session *session);
 
-const struct node_control_options *node_control_session_options(const struct node_session *session);
+const struct node_control_options *node_control_options(const struct node_session *session);
 
 /* The node's directory; NULL if it is not known. */
 const char *node_control_session_dir(const struct node_session *session);

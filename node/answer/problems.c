@@ -36,36 +36,26 @@ void node_problems_check(const struct node_control_options *options,
 	catalog_value_free(revoked);
 }
 
-/* Returns whether the status was available. */
-static bool check(const struct node_control_options *options, uint64_t uptime_s,
-		  struct node_health *health)
-{
-	struct catalog_value *status = NULL, *harvests = NULL;
-	struct node_error error, ignored;
-	int r = node_status_answer(options, uptime_s, &status, &error);
-
-	(void)node_harvests_answer(options, NULL, &harvests, &ignored); /* or NULL */
-	node_problems_check(options, status, harvests, health);
-	if (r != 0)
-		node_finding_add(health->findings, NODE_CHECK_STORE, NODE_FINDING_UNHEALTHY, "%s",
-				 error.text);
-	catalog_value_free(status);
-	catalog_value_free(harvests);
-	return r == 0;
-}
-
 int node_problems_answer(const struct node_control_options *options, uint64_t uptime_s,
 			 struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	struct node_health health = {0};
 	const struct node_finding *findings = health.findings;
-	struct catalog_value *list, *fields;
+	struct catalog_value *list, *fields, *status = NULL, *harvests = NULL;
+	struct node_error error;
 	bool is_complete;
 	int r = 0;
 
 	if (options->dir == NULL)
 		return node_error_set(ret_error, -ENOENT, "problems: there is no node directory");
-	is_complete = check(options, uptime_s, &health);
+	(void)node_harvests_answer(options, NULL, &harvests, &error); /* or NULL */
+	is_complete = node_status_answer(options, uptime_s, &status, &error) == 0;
+	node_problems_check(options, status, harvests, &health);
+	if (!is_complete)
+		node_finding_add(health.findings, NODE_CHECK_STORE, NODE_FINDING_UNHEALTHY, "%s",
+				 error.text);
+	catalog_value_free(status);
+	catalog_value_free(harvests);
 	list = catalog_value_new_list();
 	for (size_t i = 0; i < NODE_FINDINGS; i++) {
 		if (findings[i].state < NODE_FINDING_DEGRADED)

@@ -10,7 +10,6 @@
 #include "catalog/base/values.h"
 #include "node/health/turns.h"
 #include "node/home/age.h"
-#include "node/peer/seen.h"
 
 #define NAMES_SHOWN 3
 #define APPROVED_S  3600 /* in which an approved motion should be adopted */
@@ -91,43 +90,6 @@ static void check_logs(const struct catalog_value *status, struct node_finding *
 		DEGRADE(findings, LOGS, "hosted members whose update is overdue: %s", overdue.text);
 	node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_OK, "%zu %s complete, %zu partial",
 			 complete, complete == 1 ? "log" : "logs", partial);
-}
-
-/* Whether the council lets our member publish. */
-static void check_standing(const struct catalog_value *status, struct node_finding *findings)
-{
-	const char *standing = catalog_value_get_text(status, "standing"),
-		   *own = catalog_value_get_text(status, "member");
-
-	if (strcmp(standing, "expelled") == 0)
-		DEGRADE(findings, LOGS,
-			"%s has been expelled from the federation; other nodes reject this node's "
-			"entries and connections",
-			own);
-	else if (strcmp(standing, "suspended") == 0)
-		DEGRADE(findings, LOGS,
-			"%s is suspended and cannot publish until the council readmits it", own);
-	else if (catalog_value_get_bool(catalog_value_get(status, "signing"), "key_replaced"))
-		DEGRADE(findings, LOGS,
-			"%s cannot publish: the charter names another member key; see 'fedcat "
-			"doctor'",
-			own);
-	else if (catalog_value_get_bool(catalog_value_get(status, "signing"), "key_spent"))
-		DEGRADE(findings, LOGS,
-			"%s cannot publish until the council replaces its member key; run 'fedcat "
-			"key rotate', and then 'fedcat revoked'",
-			own);
-}
-
-bool node_federation_lacks_key(const char *dir, const struct catalog_value *status)
-{
-	struct node_seen *seen = NULL;
-	bool lacks = catalog_value_get_text(status, "member")[0] == '\0' &&
-		     node_seen_open(dir, (int64_t)time(NULL), &seen, NULL) == 0 &&
-		     node_seen_has_own(seen);
-
-	node_seen_free(seen);
-	return lacks;
 }
 
 /* Other members' nodes may still supply the entries that a store has lost. */
@@ -350,10 +312,6 @@ void node_federation_check(const char *dir, const struct catalog_value *status,
 {
 	char editor[NODE_DATADIR_PATH_BYTES];
 
-	if (node_federation_lacks_key(dir, status))
-		DEGRADE(findings, LOGS,
-			"the member key is missing or retired; see 'fedcat doctor'");
-	check_standing(status, findings);
 	check_lost(status, with_node, findings);
 	check_logs(status, findings);
 	check_fetching(status, findings);

@@ -16,9 +16,6 @@ void node_federation_check(const char *dir, const struct catalog_value *status,
 			   const struct catalog_value *revoked, size_t with_node,
 			   struct node_finding *findings);
 
-/* Whether the node has published before, but now runs without a member key. */
-bool node_federation_lacks_key(const char *dir, const struct catalog_value *status);
-
 /* The latest time that a member of the status has signed, borrowed; "" if there is none. */
 const char *node_federation_clock(const struct catalog_value *member);
 

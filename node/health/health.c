@@ -9,8 +9,6 @@
 #include "catalog/base/value_get.h"
 #include "node/health/federation.h"
 #include "node/health/seats.h"
-#include "node/health/setup.h"
-#include "node/health/signing.h"
 #include "node/home/results.h"
 #include "node/size.h"
 
@@ -163,10 +161,10 @@ void node_health_check(struct node_health *health)
 				    "Free some disk space; fedcatd retries every second.",
 				    "cannot save %s/decisions", health->dir);
 	if (health->status != NULL) {
+		node_signing_check(health);
 		node_federation_check(health->dir, health->status, health->revoked,
 				      health->with_node, findings);
 		check_http(health->status, findings);
-		node_signing_check(health);
 	}
 	if (health->charter != NULL)
 		node_seats_check(health->charter, findings);

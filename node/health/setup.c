@@ -1,4 +1,5 @@
-#include "node/health/setup.h"
+/* node/health/setup.c - advice about the machine, the settings, the spare key and backups. */
+#include "node/health/health.h"
 
 #include <errno.h>
 #include <stdlib.h>

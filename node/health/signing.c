@@ -1,10 +1,12 @@
-#include "node/health/signing.h"
+/* node/health/signing.c - explains why a member cannot sign, and how to correct it. */
+#include "node/health/health.h"
 
 #include <inttypes.h>
 #include <string.h>
+#include <time.h>
 
 #include "catalog/base/value_get.h"
-#include "node/health/federation.h"
+#include "node/peer/seen.h"
 
 static void report_unconfirmed(struct node_finding *findings, const char *awaited,
 			       const char *member, const struct catalog_value *signing)
@@ -59,11 +61,16 @@ void node_signing_check(struct node_health *health)
 	const struct catalog_value *signing = catalog_value_get(health->status, "signing");
 	const char *member = catalog_value_get_text(health->status, "member");
 	const char *standing = catalog_value_get_text(health->status, "standing");
-	bool lacks_key = node_federation_lacks_key(health->dir, health->status);
+	bool is_barred = strcmp(standing, "suspended") == 0 || strcmp(standing, "expelled") == 0;
+	struct node_finding *own = &findings[NODE_CHECK_SIGNING];
+	struct node_seen *seen = NULL;
+	bool lacks_key = member[0] == '\0' &&
+			 node_seen_open(health->dir, (int64_t)time(NULL), &seen, NULL) == 0 &&
+			 node_seen_has_own(seen);
 
-	findings[NODE_CHECK_SIGNING].is_blocking =
-		lacks_key || catalog_value_get_bool(signing, "key_replaced") ||
-		catalog_value_get_bool(signing, "key_spent");
+	node_seen_free(seen);
+	own->is_blocking = lacks_key || catalog_value_get_bool(signing, "key_replaced") ||
+			   catalog_value_get_bool(signing, "key_spent");
 	if (member[0] == '\0')
 		report_no_member(health->dir, lacks_key, findings);
 	else if (catalog_value_get_bool(signing, "key_replaced"))
@@ -79,7 +86,7 @@ void node_signing_check(struct node_health *health)
 			"signing.",
 			"%s needs a new key: the current key has signed entries after its cut-off",
 			member);
-	else if (strcmp(standing, "suspended") == 0 || strcmp(standing, "expelled") == 0)
+	else if (is_barred)
 		NODE_FINDING_ADVISE(findings, SIGNING, "Contact the council.",
 				    "%s cannot publish, because the council has %s it", member,
 				    standing);
@@ -107,4 +114,7 @@ void node_signing_check(struct node_health *health)
 			findings, SIGNING, "'fedcat status' shows the state of the log.",
 			"%s cannot sign: its log is incomplete, forked or still being checked",
 			member);
+	if (own->is_blocking || is_barred)
+		node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+				 "%s; see 'fedcat doctor'", own->message.text);
 }

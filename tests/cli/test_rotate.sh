@@ -152,7 +152,7 @@ within 60 are_at 3 bank other
 within 60 has_key_spent true
 fedcat doctor --dir "$(dir bank)" | grep -q "^bad  *keys  *bank needs a new key" || fail "doctor accepts the key"
 fedcat status --dir "$(dir bank)" | grep -q "new member key needed" || fail "status accepts the key"
-! fedcat health --strict --dir "$(dir bank)" >out && grep -q "replaces its member key" out || fail "health: $(cat out)"
+! fedcat health --strict --dir "$(dir bank)" >out && grep -q "^degraded: .*bank needs a new key.*doctor" out || fail "health: $(cat out)"
 old=$(key bank member)
 fedcat key rotate --output again.txt --dir "$(dir bank)" >out || fail "rotate after readmission"
 fedcat charter sign again.txt --dir "$(dir other)" >out || fail "sign the rotation"

@@ -231,7 +231,7 @@ on two withdraw rice-2 --erase
 on one charter submit rival.txt
 start two
 on two charter submit "$(dir one)/charter" --replace --yes
-within 60 reports "missing or retired; see 'fedcat doctor'"
+within 60 reports "missing or retired.*; see 'fedcat doctor'"
 fedcat doctor --dir "$(dir two)" >out 2>err || true
 says "member.key.old"
 stop two

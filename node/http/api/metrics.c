@@ -24,72 +24,49 @@ static int64_t time_of(const struct catalog_value *map, const char *key)
 	return (int64_t)timegm(&tm);
 }
 
-static int64_t is_forked(const struct catalog_value *member)
+/* A field as a number: a time in seconds, a flag as 0 or 1, a list as its length. */
+static int64_t number_of(const struct catalog_value *map, const char *key)
 {
-	return strcmp(catalog_value_get_text(member, "state"), "forked") == 0;
-}
+	const struct catalog_value *value = catalog_value_get(map, key);
 
-static int64_t is_broken(const struct catalog_value *member)
-{
-	return strcmp(catalog_value_get_text(member, "state"), "broken") == 0;
-}
-
-static int64_t listings_of(const struct catalog_value *member)
-{
-	return catalog_value_get_int(member, "live", 0);
-}
-
-static int64_t entries_of(const struct catalog_value *member)
-{
-	return catalog_value_get_int(member, "entries", 0);
-}
-
-static int64_t target_of(const struct catalog_value *member)
-{
-	return catalog_value_get_int(member, "target", 0);
-}
-
-static int64_t attested_of(const struct catalog_value *member)
-{
-	return time_of(member, "current");
-}
-
-static int64_t is_over(const struct catalog_value *member)
-{
-	return catalog_value_get_bool(member, "over");
-}
-
-static int64_t is_old(const struct catalog_value *member)
-{
-	return catalog_value_get_bool(member, "old");
-}
-
-static int64_t is_hosted(const struct catalog_value *member)
-{
-	return node_trust_is_hosted(member);
+	if (catalog_value_count(value) > 0)
+		return (int64_t)catalog_value_count(value);
+	if (catalog_value_text(value) != NULL)
+		return time_of(map, key);
+	return catalog_value_get_bool(map, key) ? 1 : catalog_value_get_int(map, key, 0);
 }
 
 static const struct family {
-	const char *name, *unit, *help;
-	int64_t (*of)(const struct catalog_value *member);
+	const char *name, *unit, *help, *key;
+	const char *equals; /* if set, the value is whether the field has this text */
 } families[] = {
 	{"member_listings", "", "Number of the member's current listings stored on this node.",
-	 listings_of},
+	 "live", NULL},
 	{"member_entries", "", "Number of the member's log entries stored on this node.",
-	 entries_of},
+	 "entries", NULL},
 	{"member_target_entries", "", "Number of entries in the member's latest known checkpoint.",
-	 target_of},
+	 "target", NULL},
 	{"member_attested_timestamp_seconds", "seconds",
-	 "Time of the member's latest known attestation, or 0 if there is none.", attested_of},
+	 "Time of the member's latest known attestation, or 0 if there is none.",
+	 "current", NULL},
 	{"member_old", "",
 	 "Whether the member's latest known attestation is more than two days old or, if it is "
 	 "hosted, its update is overdue.",
-	 is_old},
-	{"member_hosted", "", "Whether the member's details name a host.", is_hosted},
-	{"member_forked", "", "Whether the member's log is proven to be forked.", is_forked},
-	{"member_over", "", "Whether the member exceeds the charter's limit on listings.", is_over},
-	{"member_broken", "", "Whether the member's log is invalid.", is_broken},
+	 "old", NULL},
+	{"member_hosted", "", "Whether the member's details name a host.", NULL, NULL},
+	{"member_forked", "", "Whether the member's log is proven to be forked.",
+	 "state", "forked"},
+	{"member_over", "", "Whether the member exceeds the charter's limit on listings.",
+	 "over", NULL},
+	{"member_broken", "", "Whether the member's log is invalid.", "state", "broken"},
 };
+
+static int64_t value_of(const struct family *family, const struct catalog_value *member)
+{
+	if (family->equals != NULL)
+		return strcmp(catalog_value_get_text(member, family->key), family->equals) == 0;
+	return family->key != NULL ? number_of(member, family->key) : node_trust_is_hosted(member);
+}
 
 static int print_head(struct catalog_buffer *buffer, const char *name, const char *type,
 		      const char *unit, const char *help)
@@ -122,7 +99,7 @@ static int print_members(struct catalog_buffer *buffer, const struct catalog_val
 
 			r = catalog_buffer_print(
 				buffer, "fedcat_%s{member=\"%s\"} %" PRId64 "\n", family->name,
-				catalog_value_get_text(member, "name"), family->of(member));
+				catalog_value_get_text(member, "name"), value_of(family, member));
 		}
 	}
 	return r;
@@ -152,40 +129,6 @@ static int print_peers(struct catalog_buffer *buffer, const struct catalog_value
 		      : r;
 }
 
-/* Of how many numbers the council is proven to have signed two amendments. */
-static int print_conflicts(struct catalog_buffer *buffer, const struct catalog_value *federation)
-{
-	const struct catalog_value *numbers = catalog_value_get(federation, "conflicts");
-
-	return print_gauge(buffer, "council_conflicts", "",
-			   "Number of amendment numbers for which the council signed two different "
-			   "amendments.",
-			   (int64_t)catalog_value_count(numbers));
-}
-
-static int print_motions(struct catalog_buffer *buffer, const struct catalog_value *motions)
-{
-	static const struct {
-		const char *name, *unit, *help, *key;
-	} all[] = {
-		{"motions_open", "", "Number of open motions.", "open"},
-		{"motions_open_expiry_timestamp_seconds", "seconds",
-		 "Earliest expiry of an open motion, or 0.", "expires"},
-		{"motions_waiting", "", "Number of motions waiting for this member's vote.",
-		 "waiting"},
-		{"motions_waiting_expiry_timestamp_seconds", "seconds",
-		 "Earliest expiry of a waiting motion, or 0.", "waiting_expires"},
-	};
-	int r = 0;
-
-	for (size_t i = 0; i < sizeof all / sizeof all[0] && r == 0; i++)
-		r = print_gauge(buffer, all[i].name, all[i].unit, all[i].help,
-				all[i].unit[0] != '\0'
-					? time_of(motions, all[i].key)
-					: catalog_value_get_int(motions, all[i].key, 0));
-	return r;
-}
-
 /* How many members there are in each state, and since when the one that is silent the longest has
  * said nothing. */
 static int print_states(struct catalog_buffer *buffer, const struct catalog_value *members,
@@ -207,7 +150,7 @@ static int print_states(struct catalog_buffer *buffer, const struct catalog_valu
 	}
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
-		int64_t attested_s = attested_of(member);
+		int64_t attested_s = time_of(member, "current");
 
 		if (strcmp(catalog_value_get_text(member, "standing"), "member") == 0 &&
 		    !node_trust_is_hosted(member) && attested_s > 0 &&
@@ -283,98 +226,89 @@ static int print_work(struct catalog_buffer *buffer, const struct catalog_value 
 				one->label, one->samples[i].value,
 				catalog_value_get_int(work, one->samples[i].key, 0));
 	}
-	if (r == 0)
-		r = print_gauge(buffer, "members_waiting", "",
-				"Number of members waiting for an incoming connection slot.",
-				catalog_value_get_int(work, "members_waiting", 0));
-	if (r == 0)
-		r = print_gauge(buffer, "longest_wait_seconds", "seconds",
-				"Longest current wait of a member for an incoming connection slot.",
-				catalog_value_get_int(work, "longest_wait_s", 0));
 	return r;
 }
 
-/* Nodes that are kept out, and what is known of and lacking. */
-static int print_fetching(struct catalog_buffer *buffer, const struct catalog_value *fetching,
-			  const struct catalog_value *kept_out)
+/* The fields of the status, or of a section of it.  Without its section, a figure is omitted. */
+static const struct figure {
+	const char *name, *type, *unit, *help, *section, *key;
+} figures[] = {
+	{"uptime_seconds", "gauge", "seconds", "Time since fedcatd started.", NULL, "uptime_s"},
+	{"listings", "gauge", "", "Number of current listings of all members.", NULL, "listings"},
+	{"withdrawn", "gauge", "", "Number of withdrawn listings of all members.",
+	 NULL, "withdrawn"},
+	{"entries", "gauge", "", "Number of log entries of all members.", NULL, "entries"},
+	{"disk_free_bytes", "gauge", "bytes",
+	 "Free space on the file system that contains the store.", NULL, "disk_free_bytes"},
+	{"store_bytes", "gauge", "bytes", "Size of the store on disk.", NULL, "store_bytes"},
+	{"index_bytes", "gauge", "bytes", "Size of the search index within the store.",
+	 NULL, "index_bytes"},
+	{"index_missing", "gauge", "", "Number of entries not yet in the search index.",
+	 NULL, "index_missing"},
+	{"council_conflicts", "gauge", "",
+	 "Number of amendment numbers for which the council signed two different amendments.",
+	 "federation", "conflicts"},
+	{"motions_open", "gauge", "", "Number of open motions.", "motions", "open"},
+	{"motions_open_expiry_timestamp_seconds", "gauge", "seconds",
+	 "Earliest expiry of an open motion, or 0.", "motions", "expires"},
+	{"motions_waiting", "gauge", "", "Number of motions waiting for this member's vote.",
+	 "motions", "waiting"},
+	{"motions_waiting_expiry_timestamp_seconds", "gauge", "seconds",
+	 "Earliest expiry of a waiting motion, or 0.", "motions", "waiting_expires"},
+	{"members_waiting", "gauge", "",
+	 "Number of members waiting for an incoming connection slot.", "work", "members_waiting"},
+	{"longest_wait_seconds", "gauge", "seconds",
+	 "Longest current wait of a member for an incoming connection slot.",
+	 "work", "longest_wait_s"},
+	{"fetch_entries", "gauge", "", "Number of known entries that have not been fetched yet.",
+	 "fetching", "entries"},
+	{"fetch_still_seconds", "gauge", "seconds", "Time since a missing entry was last received.",
+	 "fetching", "still"},
+	{"fetch_bytes", "gauge", "bytes", "Estimated transfer size of the missing entries.",
+	 "fetching", "bytes"},
+	{"semantic_embedded", "gauge", "", "Number of listings that have a vector.",
+	 "semantic", "embedded"},
+	{"semantic_pending", "gauge", "", "Number of listings that await a vector.",
+	 "semantic", "pending"},
+	{"semantic_skipped", "gauge", "", "Number of listings that the embedding service refused.",
+	 "semantic", "skipped"},
+	{"semantic_cache_bytes", "gauge", "bytes", "Size of the vector cache on disk.",
+	 "semantic", "bytes"},
+	{"http_connections", "gauge", "", "Number of open HTTP connections.",
+	 "http", "connections"},
+	{"http_connections_max", "gauge", "", "Maximum number of HTTP connections.",
+	 "http", "connections_max"},
+	{"http_slow_clients", "counter", "",
+	 "Slow or idle clients disconnected because all HTTP connections were in use.",
+	 "http", "slow"},
+	{"http_refused_requests", "counter", "",
+	 "Requests refused because all HTTP connections were in use.", "http", "refused"},
+	{"http_queued_requests", "gauge", "", "Requests waiting for a worker.", "http", "queued"},
+	{"http_shed_requests", "counter", "",
+	 "Requests refused because of a per-client limit or a long queue.", "http", "shed"},
+	{"http_over_budget_requests", "counter", "", "Requests stopped at the CPU time limit.",
+	 "http", "over_budget"},
+	{"http_abandoned_requests", "counter", "",
+	 "Requests stopped because the client disconnected.", "http", "abandoned"},
+	{"peers_kept_out", "gauge", "",
+	 "Number of nodes that are temporarily banned for protocol violations.", NULL, "kept_out"},
+};
+
+static int print_figure(struct catalog_buffer *buffer, const struct figure *one,
+			const struct catalog_value *status)
 {
+	const struct catalog_value *map =
+		one->section != NULL ? catalog_value_get(status, one->section) : status;
 	int r;
 
-	if (catalog_value_type(fetching) != CATALOG_VALUE_MAP)
-		return 0; /* no fedcatd */
-	r = print_gauge(buffer, "peers_kept_out", "",
-			"Number of nodes that are temporarily banned for protocol violations.",
-			(int64_t)catalog_value_count(kept_out));
-	if (r == 0)
-		r = print_gauge(buffer, "fetch_entries", "",
-				"Number of known entries that have not been fetched yet.",
-				catalog_value_get_int(fetching, "entries", 0));
-	if (r == 0)
-		r = print_gauge(buffer, "fetch_still_seconds", "seconds",
-				"Time since a missing entry was last received.",
-				catalog_value_get_int(fetching, "still", 0));
-	return r == 0 ? print_gauge(buffer, "fetch_bytes", "bytes",
-				    "Estimated transfer size of the missing entries.",
-				    catalog_value_get_int(fetching, "bytes", 0))
-		      : r;
-}
-
-/* HTTP connections, and what became of those that were too many. */
-static int print_semantic(struct catalog_buffer *buffer, const struct catalog_value *semantic)
-{
-	static const struct {
-		const char *name, *unit, *help, *key;
-	} all[] = {
-		{"semantic_embedded", "", "Number of listings that have a vector.", "embedded"},
-		{"semantic_pending", "", "Number of listings that await a vector.", "pending"},
-		{"semantic_skipped", "", "Number of listings that the embedding service refused.",
-		 "skipped"},
-		{"semantic_cache_bytes", "bytes", "Size of the vector cache on disk.", "bytes"},
-	};
-	int r = 0;
-
-	if (catalog_value_count(semantic) == 0)
+	/* Alerts need the figures of motions even if the status has none. */
+	if (catalog_value_count(map) == 0 && strncmp(one->name, "motions_", 8) != 0)
 		return 0;
-	for (size_t i = 0; i < sizeof all / sizeof all[0] && r == 0; i++)
-		r = print_gauge(buffer, all[i].name, all[i].unit, all[i].help,
-				catalog_value_get_int(semantic, all[i].key, 0));
-	return r;
-}
-
-static int print_http(struct catalog_buffer *buffer, const struct catalog_value *http)
-{
-	static const struct {
-		const char *name, *type, *help, *key;
-	} all[] = {
-		{"http_connections", "gauge", "Number of open HTTP connections.", "connections"},
-		{"http_connections_max", "gauge", "Maximum number of HTTP connections.",
-		 "connections_max"},
-		{"http_slow_clients", "counter",
-		 "Slow or idle clients disconnected because all HTTP connections were in use.",
-		 "slow"},
-		{"http_refused_requests", "counter",
-		 "Requests refused because all HTTP connections were in use.", "refused"},
-		{"http_queued_requests", "gauge", "Requests waiting for a worker.", "queued"},
-		{"http_shed_requests", "counter",
-		 "Requests refused because of a per-client limit or a long queue.", "shed"},
-		{"http_over_budget_requests", "counter", "Requests stopped at the CPU time limit.",
-		 "over_budget"},
-		{"http_abandoned_requests", "counter",
-		 "Requests stopped because the client disconnected.", "abandoned"},
-	};
-	int r = 0;
-
-	if (catalog_value_type(http) != CATALOG_VALUE_MAP)
-		return 0; /* no server */
-	for (size_t i = 0; i < sizeof all / sizeof all[0] && r == 0; i++) {
-		r = print_head(buffer, all[i].name, all[i].type, "", all[i].help);
-		if (r == 0)
-			r = catalog_buffer_print(buffer, "fedcat_%s%s %" PRId64 "\n", all[i].name,
-						 strcmp(all[i].type, "counter") == 0 ? "_total"
-										     : "",
-						 catalog_value_get_int(http, all[i].key, 0));
-	}
-	return r;
+	r = print_head(buffer, one->name, one->type, one->unit, one->help);
+	return r == 0 ? catalog_buffer_print(buffer, "fedcat_%s%s %" PRId64 "\n", one->name,
+					     strcmp(one->type, "counter") == 0 ? "_total" : "",
+					     number_of(map, one->key))
+		      : r;
 }
 
 static int print_log(struct catalog_buffer *buffer, struct node_log *log)
@@ -400,21 +334,6 @@ static int print_log(struct catalog_buffer *buffer, struct node_log *log)
 int node_metrics_print(const struct catalog_value *status, struct node_log *log, int64_t now_s,
 		       struct catalog_buffer *buffer)
 {
-	static const struct {
-		const char *name, *unit, *help, *key;
-	} plain[] = {
-		{"uptime_seconds", "seconds", "Time since fedcatd started.", "uptime_s"},
-		{"listings", "", "Number of current listings of all members.", "listings"},
-		{"withdrawn", "", "Number of withdrawn listings of all members.", "withdrawn"},
-		{"entries", "", "Number of log entries of all members.", "entries"},
-		{"disk_free_bytes", "bytes",
-		 "Free space on the file system that contains the store.", "disk_free_bytes"},
-		{"store_bytes", "bytes", "Size of the store on disk.", "store_bytes"},
-		{"index_bytes", "bytes", "Size of the search index within the store.",
-		 "index_bytes"},
-		{"index_missing", "", "Number of entries not yet in the search index.",
-		 "index_missing"},
-	};
 	const struct catalog_value *members = catalog_value_get(status, "members");
 	const char *commit = catalog_value_get_text(status, "build");
 	int r = catalog_buffer_print(
@@ -424,9 +343,8 @@ int node_metrics_print(const struct catalog_value *status, struct node_log *log,
 		catalog_value_get_text(status, "version"), commit[0] != '\0' ? ",revision=\"" : "",
 		commit, commit[0] != '\0' ? "\"" : "");
 
-	for (size_t i = 0; i < sizeof plain / sizeof plain[0] && r == 0; i++)
-		r = print_gauge(buffer, plain[i].name, plain[i].unit, plain[i].help,
-				catalog_value_get_int(status, plain[i].key, 0));
+	for (size_t i = 0; i < sizeof figures / sizeof figures[0] && r == 0; i++)
+		r = print_figure(buffer, &figures[i], status);
 	if (r == 0)
 		r = print_gauge(buffer, "store_failing", "",
 				"Whether writes to the store are failing.",
@@ -438,20 +356,9 @@ int node_metrics_print(const struct catalog_value *status, struct node_log *log,
 				"Number of members that have a node, including this node's own.",
 				(int64_t)node_trust_count_with_node(status));
 	if (r == 0)
-		r = print_fetching(buffer, catalog_value_get(status, "fetching"),
-				   catalog_value_get(status, "kept_out"));
-	if (r == 0)
 		r = print_work(buffer, catalog_value_get(status, "work"));
 	if (r == 0)
-		r = print_http(buffer, catalog_value_get(status, "http"));
-	if (r == 0)
-		r = print_semantic(buffer, catalog_value_get(status, "semantic"));
-	if (r == 0)
 		r = print_log(buffer, log);
-	if (r == 0)
-		r = print_conflicts(buffer, catalog_value_get(status, "federation"));
-	if (r == 0)
-		r = print_motions(buffer, catalog_value_get(status, "motions"));
 	if (r == 0)
 		r = print_states(buffer, members, now_s);
 	if (r == 0)

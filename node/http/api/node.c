@@ -69,7 +69,7 @@ void node_http_node_check(const struct node_http_context *context,
 			  const struct catalog_value *status, const struct catalog_value *harvests,
 			  struct node_health *health)
 {
-	const struct node_control_options *options = node_control_session_options(context->session);
+	const struct node_control_options *options = node_control_options(context->session);
 
 	health->lacks_contact =
 		options->public_url != NULL && options->public_url[0] != '\0' &&

@@ -74,11 +74,11 @@ static void check_ports(struct tools_doctor *doctor, const struct node_config *c
 		if ((strcmp(name, "listen") == 0 || strcmp(name, "http") == 0) &&
 		    (strcmp(source, "file") == 0 || strcmp(source, "default") == 0) &&
 		    strcmp(node_config_text(config, i),
-			   tools_doctor_report_setting(doctor, name)) != 0)
+			   tools_health_setting(doctor->settings, name)) != 0)
 			tools_doctor_report_add(
 				doctor, TOOLS_DOCTOR_WARNING, "config", "Restart fedcatd.",
 				"%s has changed in the file, but fedcatd still uses %s", name,
-				tools_doctor_report_setting(doctor, name));
+				tools_health_setting(doctor->settings, name));
 	}
 }
 
@@ -236,7 +236,7 @@ int tools_command_doctor_run(const struct tools_call *call)
 	doctor.settings = catalog_value_get(settings, "settings");
 	check_fedcatd(&doctor, running, why.text);
 	check_config(&doctor);
-	tools_health_check(doctor.dir, status_answer, settings, &health);
+	tools_health_check(doctor.dir, status_answer, doctor.settings, &health);
 	report_findings(&doctor, health.findings);
 	if (doctor.status != NULL) {
 		check_reader(&doctor);

@@ -11,6 +11,7 @@
 #include "node/home/config.h"
 #include "node/home/services.h"
 #include "tools/command/dial.h"
+#include "tools/command/operate/health.h"
 #include "tools/command/operate/route_check.h"
 #include "tools/command/operate/running.h"
 #include "tools/harvest/fetch.h"
@@ -141,8 +142,8 @@ static void check_peers(struct tools_doctor *doctor)
 /* Check whether peers can connect to this node, as far as a local test can show. */
 static void check_address(struct tools_doctor *doctor)
 {
-	const char *listen = tools_doctor_report_setting(doctor, "listen"),
-		   *named = tools_doctor_report_setting(doctor, "address");
+	const char *listen = tools_health_setting(doctor->settings, "listen"),
+		   *named = tools_health_setting(doctor->settings, "address");
 	struct node_socket_address address;
 	struct node_socket_place place;
 	char first[NODE_CONFIG_VALUE_MAX + 1];
@@ -178,8 +179,8 @@ static int fetch(const struct tools_doctor *doctor, const char *path, struct cat
 {
 	char url[NODE_CONFIG_URL_BYTES + 40];
 
-	(void)snprintf(url, sizeof url, "%s%s", tools_doctor_report_setting(doctor, "public-url"),
-		       path); /* it fits */
+	(void)snprintf(url, sizeof url, "%s%s",
+		       tools_health_setting(doctor->settings, "public-url"), path); /* it fits */
 	return tools_fetch_get(url, NULL, PAGE_BYTES_MAX, text, error);
 }
 
@@ -240,7 +241,7 @@ static void check_link(struct tools_doctor *doctor, const char *url)
 
 static void check_proxy(struct tools_doctor *doctor)
 {
-	const char *url = tools_doctor_report_setting(doctor, "public-url");
+	const char *url = tools_health_setting(doctor->settings, "public-url");
 	struct catalog_buffer text = {0};
 	struct node_error error;
 	int r;

@@ -4,8 +4,6 @@
 #include <stdio.h>
 
 #include "catalog/base/map.h"
-#include "catalog/base/value_get.h"
-#include "catalog/base/values.h"
 
 #define STATE_COLUMNS 9
 #define NAME_COLUMNS  10
@@ -21,6 +19,7 @@ void tools_doctor_report_add(struct tools_doctor *doctor, enum tools_doctor_stat
 	if (doctor->count == TOOLS_DOCTOR_FINDINGS_MAX)
 		return;
 	doctor->count++;
+	doctor->worst = state > doctor->worst ? state : doctor->worst;
 	finding->state = state;
 	finding->check = check;
 	(void)snprintf(finding->advice, sizeof finding->advice, "%s", advice); /* cut: for people */
@@ -29,17 +28,12 @@ void tools_doctor_report_add(struct tools_doctor *doctor, enum tools_doctor_stat
 	va_end(args);
 }
 
-const char *tools_doctor_report_setting(const struct tools_doctor *doctor, const char *name)
-{
-	return catalog_value_get_text(catalog_values_find(doctor->settings, "name", name), "value");
-}
-
-static int print_json(const struct tools_doctor *doctor, enum tools_doctor_state worst)
+static int print_json(const struct tools_doctor *doctor)
 {
 	struct catalog_value *list = catalog_value_new_list(), *report;
-	int status;
+	int status, r = 0;
 
-	for (size_t i = 0; i < doctor->count && list != NULL; i++) {
+	for (size_t i = 0; i < doctor->count; i++) {
 		const struct tools_doctor_finding *finding = &doctor->findings[i];
 		struct catalog_value *one = catalog_value_new_map();
 
@@ -49,13 +43,10 @@ static int print_json(const struct tools_doctor *doctor, enum tools_doctor_state
 		catalog_map_optional(&one, "advice", finding->advice);
 		if (finding->step != NULL)
 			catalog_map_optional(&one, "step", finding->step);
-		if (catalog_value_append(list, one) != 0) {
-			catalog_value_free(list);
-			list = NULL;
-		}
+		catalog_map_push(&r, list, one);
 	}
-	report = catalog_value_new_map();
-	catalog_map_optional(&report, "state", words[worst]);
+	report = r == 0 ? catalog_value_new_map() : NULL;
+	catalog_map_optional(&report, "state", words[doctor->worst]);
 	catalog_map_value(&report, "checks", list);
 	status = tools_call_print_json(doctor->call, report);
 	catalog_value_free(report);
@@ -84,24 +75,13 @@ static void print(const struct tools_doctor *doctor)
 	}
 }
 
-static enum tools_doctor_state worst_of(const struct tools_doctor *doctor)
-{
-	enum tools_doctor_state worst = TOOLS_DOCTOR_GOOD;
-
-	for (size_t i = 0; i < doctor->count; i++)
-		if (doctor->findings[i].state > worst)
-			worst = doctor->findings[i].state;
-	return worst;
-}
-
 int tools_doctor_report_print(const struct tools_doctor *doctor)
 {
-	enum tools_doctor_state worst = worst_of(doctor);
 	int status = 0;
 
 	if (doctor->call->json)
-		status = print_json(doctor, worst);
+		status = print_json(doctor);
 	else
 		print(doctor);
-	return status == 0 && worst == TOOLS_DOCTOR_BAD ? TOOLS_EXIT_FAILED : status;
+	return status == 0 && doctor->worst == TOOLS_DOCTOR_BAD ? TOOLS_EXIT_FAILED : status;
 }

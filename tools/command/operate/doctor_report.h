@@ -26,15 +26,13 @@ struct tools_doctor {
 	struct tools_network *network; /* NULL if it could not be read */
 	struct tools_doctor_finding findings[TOOLS_DOCTOR_FINDINGS_MAX];
 	size_t count;
+	enum tools_doctor_state worst;
 };
 
 /* Add a finding, unless the report is full.  advice says what to do, or is "". */
 void tools_doctor_report_add(struct tools_doctor *doctor, enum tools_doctor_state state,
 			     const char *check, const char *advice, const char *format, ...)
 	__attribute__((format(printf, 5, 6)));
-
-/* A setting of the running fedcatd, or "" if there is none. */
-const char *tools_doctor_report_setting(const struct tools_doctor *doctor, const char *name);
 
 /* Print the findings as text or JSON.  Returns the command's exit status. */
 int tools_doctor_report_print(const struct tools_doctor *doctor);

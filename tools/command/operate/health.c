@@ -19,18 +19,17 @@
 
 /* --- asking -------------------------------------------------------------------------------- */
 
-const char *tools_health_setting(const struct catalog_value *config, const char *name)
+const char *tools_health_setting(const struct catalog_value *settings, const char *name)
 {
-	return catalog_value_get_text(
-		catalog_values_find(catalog_value_get(config, "settings"), "name", name), "value");
+	return catalog_value_get_text(catalog_values_find(settings, "name", name), "value");
 }
 
 void tools_health_check(const char *dir, const struct catalog_value *status,
-			const struct catalog_value *config, struct node_health *health)
+			const struct catalog_value *settings, struct node_health *health)
 {
 	struct catalog_value *request = tools_call_request("revoked");
 	struct catalog_value *revoked = NULL, *member = NULL, *harvests = NULL;
-	const char *level = tools_health_setting(config, "log-level");
+	const char *level = tools_health_setting(settings, "log-level");
 	struct catalog_charter *charter = NULL;
 	char awaited[NODE_CONFIRM_AWAITED_BYTES];
 	struct node_error ignored;
@@ -46,8 +45,8 @@ void tools_health_check(const char *dir, const struct catalog_value *status,
 		.revoked = revoked, .harvests = harvests, .awaited = awaited,
 		.with_node = node_trust_count_with_node(status),
 		.omits_events = strcmp(level, "error") == 0 || strcmp(level, "warning") == 0,
-		.lacks_contact = tools_health_setting(config, "public-url")[0] != '\0' &&
-				 tools_health_setting(config, "operator-contact")[0] == '\0'};
+		.lacks_contact = tools_health_setting(settings, "public-url")[0] != '\0' &&
+				 tools_health_setting(settings, "operator-contact")[0] == '\0'};
 	node_health_check(health);
 	catalog_charter_free(charter);
 	catalog_value_free(revoked);
@@ -64,7 +63,7 @@ static void ask(const char *dir, struct node_health *health)
 
 	if (answer != NULL)
 		(void)tools_running_ask(dir, "config", &config, &ignored); /* or NULL */
-	tools_health_check(dir, answer, config, health);
+	tools_health_check(dir, answer, catalog_value_get(config, "settings"), health);
 	if (running != TOOLS_RUNNING_ANSWERS) /* services count only beside a running node */
 		memset(&findings[NODE_CHECK_SERVICES], 0, NODE_SERVICES * sizeof *findings);
 	switch (running) {
