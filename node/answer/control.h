@@ -21,9 +21,10 @@
  *          standing: "member"|"suspended"|"expelled"|null (of that member), vector, listings,
  *          withdrawn, entries, disk_free_bytes, store_bytes, index_bytes, index_missing (entries that are not in the
  *          search index yet), trouble (why nothing can be stored, a sentence)|null,
- *          motions (node/motion/agenda.h),
+ *          motions (node/motion/agenda.h), dates_reset: time|null (catalog/ledger/log/arrival.h),
  *          uptime_s|null (null: fedcatd is not running), members: [{index, name,
- *          title, country, sector, entries, target, live, over, withdrawn, state, standing:
+ *          title, country, sector, entries, stored, growing (catalog_log_growth_is_fast()),
+ *          target, live, over, withdrawn, state, standing:
  *          "member"|"suspended"|"expelled", newest: time|null, current: time|null, old, fork:
  *          {checkpoints: [{size, root}, {size, root}], first|null, entries|null}|null}],
  *          peers: [{member: name|null, address|null, direction: "in"|"out", greeted, equal,

@@ -46,7 +46,7 @@ static const char *read_change(struct reading *in, uint64_t index)
 	}
 	if (in->entry.kind == CATALOG_ENTRY_WITHDRAW)
 		return erases ? "erase" : "withdraw";
-	/* Withdrawals are never pruned. */
+	/* After the retention period, a listing that returned counts as changed. */
 	return r == 0 && in->older.kind != CATALOG_ENTRY_PUT ? "new" : "changed";
 }
 

@@ -9,6 +9,8 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/log/arrival.h"
+#include "catalog/ledger/log/growth.h"
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/model/edition.h"
@@ -30,6 +32,7 @@
 #include "node/answer/trust.h"
 
 #define FULL_SECONDS 600 /* for which it is told that all HTTP connections were taken */
+#define RESET_SECONDS (30 * 86400) /* for which a reset of arrival times is reported */
 
 static void status_fields(struct catalog_value **fields, const struct catalog_member *member,
 			  const struct catalog_log_status *status)
@@ -37,6 +40,7 @@ static void status_fields(struct catalog_value **fields, const struct catalog_me
 	catalog_map_count(fields, "index", member->index);
 	node_answer_member_fields(fields, member);
 	catalog_map_count(fields, "entries", status->size);
+	catalog_map_count(fields, "stored", status->kept);
 	catalog_map_count(fields, "target", status->target_size);
 	catalog_map_count(fields, "live", status->live);
 	catalog_map_count(fields, "withdrawn", status->withdrawn);
@@ -144,7 +148,10 @@ static int list_members(const struct node_control_options *options, struct catal
 		catalog_map_bool(&fields, "over",
 				 catalog_profile_is_over(catalog_charter_profile(options->charter),
 							 status.live));
-		r = node_trust_fields(&fields, options, txn, member, &status, now_s);
+		r = catalog_log_growth_is_fast(txn, member->index, now_s);
+		catalog_map_bool(&fields, "growing", r > 0);
+		if (r >= 0)
+			r = node_trust_fields(&fields, options, txn, member, &status, now_s);
 		if (r == 0)
 			r = hidden_fields(&fields, txn, member->index, hidden);
 		if (r == 0 && detail != WITHOUT_KEYS)
@@ -451,6 +458,7 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	bool is_hiding = false;
 	const char *trouble = NULL;
 	struct catalog_value *members = NULL, *unserved = NULL, *vectors = NULL;
+	struct catalog_arrival_reset reset = {0};
 	struct catalog_log_status sum;
 	struct catalog_hash vector;
 	struct catalog_value *fields;
@@ -471,6 +479,8 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 		r = catalog_index_later_count(txn, &missing);
 	if (r == 0)
 		r = catalog_hidden_any(txn, CATALOG_HIDDEN_ALL_LOGS, &is_hiding);
+	if (r == 0 && (r = catalog_arrival_last_reset(txn, &reset)) == -ENOENT)
+		r = 0;
 	if (r == 0)
 		r = list_unserved(options, txn, &unserved);
 	if (r == 0)
@@ -505,6 +515,10 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	catalog_map_count(&fields, "index_missing", missing);
 	catalog_map_value(&fields, "semantic", vectors);
 	catalog_map_text(&fields, "trouble", trouble);
+	if (reset.future_s > time(NULL) && time(NULL) - reset.time_s < RESET_SECONDS)
+		catalog_map_time(&fields, "dates_reset", reset.time_s);
+	else
+		catalog_map_null(&fields, "dates_reset");
 	if (uptime_s != UINT64_MAX)
 		catalog_map_count(&fields, "uptime_s", uptime_s);
 	else

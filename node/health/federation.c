@@ -45,7 +45,7 @@ static void end_list(struct list *list)
 static void check_logs(const struct catalog_value *status, struct node_finding *findings)
 {
 	const struct catalog_value *members = catalog_value_get(status, "members");
-	struct list marked = {0}, old = {0}, overdue = {0};
+	struct list marked = {0}, old = {0}, overdue = {0}, growing = {0};
 	const char *own = catalog_value_get_text(status, "member");
 	size_t complete = 0, partial = 0;
 
@@ -73,12 +73,15 @@ static void check_logs(const struct catalog_value *status, struct node_finding *
 			add_name(&marked, name);
 		else if (catalog_value_get_bool(member, "old"))
 			add_name(&old, name);
+		if (catalog_value_get_bool(member, "growing"))
+			add_name(&growing, name);
 		complete += strcmp(state, "complete") == 0;
 		partial += strcmp(state, "partial") == 0;
 	}
 	end_list(&marked);
 	end_list(&old);
 	end_list(&overdue);
+	end_list(&growing);
 	if (marked.count > 0)
 		DEGRADE(findings, LOGS, "marked as forked or broken: %s", marked.text);
 	if (old.count > 0)
@@ -88,6 +91,11 @@ static void check_logs(const struct catalog_value *status, struct node_finding *
 			old.text);
 	if (overdue.count > 0)
 		DEGRADE(findings, LOGS, "hosted members whose update is overdue: %s", overdue.text);
+	if (growing.count > 0)
+		DEGRADE(findings, LOGS,
+			"logs that grow much faster than their listings: %s; ask the member to "
+			"check its scripts and harvests",
+			growing.text);
 	node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_OK, "%zu %s complete, %zu partial",
 			 complete, complete == 1 ? "log" : "logs", partial);
 }
@@ -266,6 +274,7 @@ static void check_clock(const struct catalog_value *status, struct node_finding 
 {
 	const struct catalog_value *members = catalog_value_get(status, "members");
 	char limit[CATALOG_DATE_BYTES_MAX + 1];
+	const char *reset = catalog_value_get_text(status, "dates_reset");
 	struct list ahead = {0};
 
 	catalog_date_from_seconds((int64_t)time(NULL) + NODE_FEDERATION_AHEAD_S, limit);
@@ -289,6 +298,13 @@ static void check_clock(const struct catalog_value *status, struct node_finding 
 		DEGRADE(findings, CLOCK,
 			"timestamps from %s are in the future; check the clocks of both machines",
 			ahead.text);
+	if (reset[0] != '\0')
+		NODE_FINDING_ADVISE(
+			findings, CLOCK, NULL,
+			"the clock went back, and future modification dates were reset; if the "
+			"clock "
+			"is right, ask the portals that harvest this node to harvest once from %s",
+			reset);
 	node_finding_add(findings, NODE_CHECK_CLOCK, NODE_FINDING_OK,
 			 "no timestamps in the future");
 }

@@ -12,6 +12,7 @@ RELEASES_TESTS += %D%/test_first_release.sh
 RELEASES_TESTS += %D%/test_hidden_store.sh
 RELEASES_TESTS += %D%/test_introduction_release.sh
 RELEASES_TESTS += %D%/test_placeholder_ids.sh
+RELEASES_TESTS += %D%/test_pruned_withdrawal_release.sh
 RELEASES_TESTS += %D%/test_relay_release.sh
 RELEASES_TESTS += %D%/test_remote_release.sh
 RELEASES_TESTS += %D%/test_rotation_release.sh

@@ -187,13 +187,14 @@ static int supersede(struct catalog_log_batch *batch, const struct catalog_log_e
 		r = catalog_erased_set_status(batch->txn, CATALOG_ERASED_NEW);
 	if (r != 0 || !known)
 		return r;
-	if (erases)
-		return catalog_prune_erase(batch->txn, log, &entry->thing, entry->time_s,
-					   change->row.index, &batch->erased);
-	if (!catalog_entry_may_go(change->row.kind))
-		return 0; /* withdrawals are kept */
-	return catalog_prune_later(batch->txn, log, change->row.index, &entry->thing,
-				   entry->time_s);
+	/* A withdrawal that erases is queued too, but pruning keeps it. */
+	if (change->row.kind == CATALOG_ENTRY_WITHDRAW || (!erases && catalog_entry_may_go(change->row.kind)))
+		r = catalog_prune_later(batch->txn, log, change->row.index, &entry->thing,
+					entry->time_s);
+	if (r == 0 && erases)
+		r = catalog_prune_erase(batch->txn, log, &entry->thing, entry->time_s,
+					change->row.index, &batch->erased);
+	return r;
 }
 
 static int judge(struct catalog_log_batch *batch, const struct catalog_log_entry *entry,

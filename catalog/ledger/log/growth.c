@@ -117,3 +117,26 @@ int catalog_log_growth_read(struct catalog_txn *txn, uint32_t log, size_t most,
 	*ret_count = count;
 	return 0;
 }
+
+int catalog_log_growth_is_fast(struct catalog_txn *txn, uint32_t log, int64_t now_s)
+{
+	struct reading reading = {.txn = txn, .log = log};
+	struct catalog_log_status status;
+	uint64_t limit, index;
+	int r = catalog_log_status(txn, log, &status);
+
+	if (r != 0)
+		return r;
+	limit = CATALOG_LOG_GROWTH_FACTOR * (status.live + status.withdrawn);
+	limit = limit > CATALOG_LOG_GROWTH_FLOOR ? limit : CATALOG_LOG_GROWTH_FLOOR;
+	if (status.size < limit || status.size < status.target_size)
+		return 0;
+	index = status.size - limit;
+	r = read_from(&reading, &index);
+	catalog_buffer_close(&reading.bytes);
+	if (r != 0)
+		return r == -ENOENT ? 0 : r;
+	/* After a pruned range, the entry that was found says nothing about the start. */
+	return status.size - index + CATALOG_LOG_BATCH_ENTRIES_MAX > limit &&
+	       reading.entry.time_s > (status.time_s > now_s ? status.time_s : now_s) - DAY_S;
+}

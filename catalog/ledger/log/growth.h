@@ -11,7 +11,9 @@
 
 #include "catalog/store/store.h"
 
-#define CATALOG_LOG_GROWTH_MAX 16 /* points per log */
+#define CATALOG_LOG_GROWTH_MAX    16 /* points per log */
+#define CATALOG_LOG_GROWTH_FACTOR 10
+#define CATALOG_LOG_GROWTH_FLOOR  20000
 
 struct catalog_log_growth {
 	int64_t time_s; /* by the member's clock */
@@ -23,5 +25,11 @@ struct catalog_log_growth {
 int catalog_log_growth_read(struct catalog_txn *txn, uint32_t log, size_t most,
 			    struct catalog_log_growth ret_points[CATALOG_LOG_GROWTH_MAX],
 			    size_t *ret_count);
+
+/* Whether a log has gained CATALOG_LOG_GROWTH_FACTOR entries for each of its current and withdrawn
+ * listings within a day, and at least CATALOG_LOG_GROWTH_FLOOR.  A daily harvest adds at most two
+ * for each.  Signing times count, so fetching an old log is no growth.  Returns 1, 0, -ENOMEM,
+ * -EIO. */
+int catalog_log_growth_is_fast(struct catalog_txn *txn, uint32_t log, int64_t now_s);
 
 #endif

@@ -195,7 +195,7 @@ static int drop_checkpoint(struct catalog_txn *txn, const struct stale *stale,
 	return r == -ENOENT ? 0 : r;
 }
 
-/* Whether an entry is current after all: the log has stepped back since it was superseded. */
+/* Whether an entry must stay: it erases, or the log has been rolled back since it was superseded. */
 static int is_current(struct catalog_txn *txn, const struct stale *stale,
 		      const struct catalog_log_status *status, bool *ret_current)
 {
@@ -217,7 +217,10 @@ static int is_current(struct catalog_txn *txn, const struct stale *stale,
 	}
 	catalog_entry_thing(entry.kind, entry.id, &thing);
 	r = catalog_view_get(txn, stale->log, &thing, &row);
-	*ret_current = r == 0 && (row.index == stale->index || !catalog_entry_may_go(entry.kind));
+	if (r == 0 && row.index != stale->index && entry.kind == CATALOG_ENTRY_WITHDRAW)
+		r = catalog_entry_erases(entry.kind, entry.body, ret_current);
+	else
+		*ret_current = r == 0 && (row.index == stale->index || !catalog_entry_may_go(entry.kind));
 out:
 	catalog_buffer_close(&bytes);
 	return r == -ENOENT ? 0 : r;

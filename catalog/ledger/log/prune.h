@@ -3,7 +3,8 @@
  * A put that a later entry about the same listing supersedes, an entry of a kind that this version
  * does not know that a later one about the same thing does, and a state entry that a later one
  * does, wait in a table in the order of their successors' times.  That is the later of the
- * signing and arrival times, so that one wrong clock cannot shorten the grace.  Withdrawals are kept for ever.
+ * signing and arrival times, so that one wrong clock cannot shorten the grace.  A superseded
+ * withdrawal goes likewise, unless it erases: a node that was offline must still learn of that.
  * What is dropped leaves its hash in the tree, or the hash of a whole subtree, so every proof of
  * what is kept still holds.
  */

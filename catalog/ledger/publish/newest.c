@@ -67,7 +67,7 @@ int catalog_newest_before_erasure(struct catalog_txn *txn, uint32_t log, uint64_
 
 	if (index == CATALOG_ENTRY_PREV_NONE)
 		return -ENOENT;
-	r = read_entry(txn, log, index, &bytes, &entry); /* withdrawals are never pruned */
+	r = read_entry(txn, log, index, &bytes, &entry); /* erasures are never pruned */
 	if (r == 0)
 		r = catalog_entry_erases(entry.kind, entry.body, &erases);
 	if (r == 0 && erases)

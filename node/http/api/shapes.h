@@ -8,6 +8,7 @@
 #define HOSTING "has_node:bool,hosting:{host:text|null,interval:int,due:text|null}|null"
 #define MEMBER                                                                                     \
 	"index:int,name:text,title:text,country:text,sector:text,entries:int,target:int,live:int," \
+	"stored:int,growing:bool,"                                                                 \
 	"over:bool,withdrawn:int,state:text,standing:text,newest:text|null,current:text|null,"     \
 	"hidden:int,hidden_reason:text|null,hidden_by:text|null,old:bool," HOSTING ",fork:" FORK
 #define PROOF   "receipt:text,log:text"
@@ -41,7 +42,7 @@
 	"joining:bool,unserved:[text],"                                                            \
 	"entries:int,disk_free_bytes:int,store_bytes:int,index_bytes:int,index_missing:int,"       \
 	"semantic:{embedded:int,pending:int,skipped:int,bytes:int}|null,"                          \
-	"trouble:text|null,uptime_s:int|null,"                                                     \
+	"trouble:text|null,dates_reset:text|null,uptime_s:int|null,"                               \
 	"members:[{" MEMBER "}],peers:[{member:text|null,address:text|null,direction:text,"        \
 	"greeted:bool,equal:bool,bytes_in:int,bytes_out:int,entries_in:int,entries_out:"           \
 	"int,rival?:int,"                                                                          \

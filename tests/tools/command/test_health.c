@@ -212,6 +212,8 @@ static void test_what_wants_daylight_is_degraded(void **state)
 		 "],\"peers\":[" PEER "],\"signing\":{\"confirmed\":false,\"answered\":1,"
 		 "\"needed\":3}}",
 		 "1 of 3 members have confirmed"},
+		{STATUS("500", NBS ",{\"name\":\"uni\",\"state\":\"complete\",\"growing\":true}", PEER),
+		 "grow much faster than their listings: uni"},
 		{FETCHING("12", "300"),
 		 "12 entries are pending, and none has arrived for 5 minutes"},
 	};
@@ -323,10 +325,21 @@ static void test_each_check_has_a_row_and_a_unique_name(void **state)
 	}
 }
 
+static void test_a_reset_of_dates_is_only_advice(void **state)
+{
+	(void)state;
+	if (!has_room())
+		skip();
+	pretend("{\"uptime_s\":5,\"members\":[" NBS "],\"dates_reset\":\"2026-01-02T03:04:05Z\"}");
+	assert_int_equal(health("--strict"), 0);
+	assert_non_null(strstr(out, "harvest once from 2026-01-02T03:04:05Z"));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("tools/command_health", TEST(test_without_fedcatd_it_is_unhealthy),
 	  TEST(test_a_fedcatd_that_hangs_is_unhealthy), TEST(test_all_well_is_one_line),
+	  TEST(test_a_reset_of_dates_is_only_advice),
 	  TEST(test_a_spare_key_is_advice_and_keeps_the_exit_status),
 	  TEST(test_only_a_host_without_a_backup_gets_advice),
 	  TEST(test_each_check_has_a_row_and_a_unique_name),

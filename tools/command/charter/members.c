@@ -162,6 +162,13 @@ static int add_member(struct tools_table *table, const struct catalog_value *mem
 	tools_output_count(catalog_value_get_count(member, "live"), text);
 	if (r == 0)
 		r = tools_table_add(table, TOOLS_TERMINAL_PLAIN, text);
+	tools_output_count(catalog_value_get_count(member, "stored"), text);
+	if (r == 0)
+		r = tools_table_add(table,
+				    catalog_value_get_bool(member, "growing")
+					    ? TOOLS_TERMINAL_WORSE
+					    : TOOLS_TERMINAL_PLAIN,
+				    text);
 	tools_output_day(catalog_value_get_text(member, "current"), text);
 	if (r == 0)
 		r = tools_table_add(table,
@@ -187,6 +194,7 @@ static int show(const struct tools_call *call, const struct catalog_value *membe
 		{"Country", TOOLS_TABLE_LEFT, TOOLS_TABLE_SPARE},
 		{"Sector", TOOLS_TABLE_LEFT, TOOLS_TABLE_SPARE},
 		{"Datasets", TOOLS_TABLE_RIGHT, 0},
+		{"Log size", TOOLS_TABLE_RIGHT, TOOLS_TABLE_SPARE},
 		{"As of", TOOLS_TABLE_LEFT, 0},
 		{"Flags", TOOLS_TABLE_LEFT, 0},
 		{"Version", TOOLS_TABLE_LEFT, TOOLS_TABLE_SPARE},

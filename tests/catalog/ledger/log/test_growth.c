@@ -72,8 +72,62 @@ static void test_a_long_history_is_told_in_few_points(void **state)
 	assert_int_equal(points[count - 1].live, 180);
 }
 
+static int is_fast(struct fixture *f, int64_t now_s)
+{
+	struct catalog_txn *txn;
+	int r;
+
+	assert_int_equal(catalog_store_begin(f->store, &txn), 0);
+	r = catalog_log_growth_is_fast(txn, SELF, now_s);
+	catalog_store_end(txn);
+	return r;
+}
+
+/* Change all of 1,000 listings so many times, and return how often the growth was fast. */
+static int churn(struct fixture *f, unsigned rounds, int64_t interval_s)
+{
+	char id[32], title[32];
+	int count = 0;
+
+	for (unsigned round = 0; round < rounds; round++) {
+		f->time_s += interval_s;
+		(void)snprintf(title, sizeof title, "Round %u", round);
+		for (unsigned i = 0; i < 1000; i++) {
+			(void)snprintf(id, sizeof id, "dataset-%u", i);
+			put(f, id, title);
+		}
+		flush(f);
+		count += is_fast(f, f->time_s);
+	}
+	return count;
+}
+
+static void test_hourly_changes_of_everything_are_fast_for_a_day(void **state)
+{
+	struct fixture *f = *state;
+
+	assert_int_equal(churn(f, 21, 3600), 2);
+	assert_int_equal(is_fast(f, f->time_s + DAY), 0);
+}
+
+static void test_a_daily_harvest_is_not_fast(void **state)
+{
+	assert_int_equal(churn(*state, 21, DAY), 0);
+}
+
+static void test_a_large_new_log_is_not_fast(void **state)
+{
+	unsigned listings = 0;
+
+	add(*state, 0, &listings, CATALOG_LOG_GROWTH_FLOOR + 1);
+	assert_int_equal(is_fast(*state, TIME), 0);
+}
+
 #define WITH_A_STORE(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
 TEST_MAIN("catalog/ledger/log/growth", WITH_A_STORE(test_a_log_without_entries_has_not_grown),
+	  WITH_A_STORE(test_hourly_changes_of_everything_are_fast_for_a_day),
+	  WITH_A_STORE(test_a_daily_harvest_is_not_fast),
+	  WITH_A_STORE(test_a_large_new_log_is_not_fast),
 	  WITH_A_STORE(test_each_day_ends_with_what_there_was),
 	  WITH_A_STORE(test_a_long_history_is_told_in_few_points))

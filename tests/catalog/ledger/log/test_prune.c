@@ -130,6 +130,32 @@ static void test_a_state_replaces_a_future_date(void **state)
 	pair_assert_equal(pair, 0, 1);
 }
 
+static void test_superseded_withdrawals_go_unless_they_erase(void **state)
+{
+	struct pair *pair = *state;
+
+	pair_publish(pair, 0, 3, "one", 100);
+	assert_int_equal(pair_pull(pair, 0, 1, 0, NULL), 0); /* and then it is offline */
+	for (int round = 0; round < 3; round++) {
+		pair_withdraw(pair, 0, false, 200);
+		pair_withdraw(pair, 1, round == 1, 200);
+		pair_publish(pair, 0, 2, "again", 200);
+	}
+	pair_withdraw(pair, 0, false, 300);
+	pair_withdraw(pair, 2, false, 300);
+	pair_withdraw(pair, 2, true, 300);
+	(void)prune(pair, 0, 10000);
+	assert_int_equal(pair_status(pair, 0).kept, 3 + 1 + 1); /* with an erasure and the state */
+	for (size_t store = 1; store < PAIR_STORES; store++) {
+		assert_int_equal(pair_pull(pair, 0, store, 0, NULL), 0);
+		pair_assert_equal(pair, 0, store);
+		assert_provable(pair, store, "dataset-0", CATALOG_RECEIPT_WITHDRAWN);
+		assert_provable(pair, store, "dataset-1", CATALOG_RECEIPT_CURRENT);
+	}
+	/* Of its three old versions, the offline node has erased two. */
+	assert_int_equal(pair_status(pair, 1).kept, pair_status(pair, 0).kept + 1 + 1);
+}
+
 static void test_a_newcomer_verifies_what_is_left(void **state)
 {
 	struct pair *pair = *state;
@@ -640,6 +666,7 @@ TEST_MAIN("catalog/prune", PRUNE_TEST(test_superseded_entries_go_after_their_tim
 	  PRUNE_TEST(test_history_costs_little_on_the_wire_and_on_disk),
 	  PRUNE_TEST(test_the_grace_starts_at_the_later_of_signing_and_arrival),
 	  PRUNE_TEST(test_a_state_replaces_a_future_date),
+	  PRUNE_TEST(test_superseded_withdrawals_go_unless_they_erase),
 	  PRUNE_TEST(test_a_hidden_put_is_found_out),
 	  PRUNE_TEST(test_a_hidden_withdrawal_is_found_out),
 	  PRUNE_TEST(test_an_older_version_shown_for_the_newest_is_found_out),
