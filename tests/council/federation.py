@@ -9,11 +9,13 @@ from __future__ import annotations
 import base64
 import contextlib
 import dataclasses
+import glob
 import hashlib
 import http.client
 import io
 import itertools
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -65,6 +67,7 @@ class Peer(Node):
         super().__init__(proxy=False)
         self.federation, self.name, self.dir = federation, name, federation.work / "nodes" / name
         self.environment = {key: value for key, value in self.environment.items() if "proxy" not in key.lower()}
+        self.clock_error = 0  # in days
 
     def __repr__(self) -> str:
         return self.name
@@ -98,6 +101,18 @@ class Peer(Node):
         assert self.node is not None and self.node.poll() is None, f"the node of {self} has crashed"
         del self.federation.network.listeners[self.name]
         self.stop_node(kill)
+
+    def set_clock(self) -> None:
+        """Give the stopped node and its commands the federation's date, plus this node's error."""
+        if days := self.federation.age + self.clock_error:
+            libraries = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
+            assert libraries, "libfaketime is missing; run tools/install-packages slow"
+            sanitizer = os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"
+            self.environment |= {"LD_PRELOAD": libraries[0], "FAKETIME": f"{days:+}d", "NO_FAKE_STAT": "1",
+                                 "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0",
+                                 "ASAN_OPTIONS": sanitizer}
+        elif self.environment.pop("FAKETIME", None):
+            del self.environment["LD_PRELOAD"]
 
     def upgrade(self) -> None:
         self.halt()
@@ -143,10 +158,12 @@ class Peer(Node):
     def conflicts(self) -> list[int]:
         return list(self.status()["federation"]["conflicts"])
 
+    def checks(self) -> list[Any]:
+        return list(json.loads(self.fedcat("health", "--json", status=None).stdout)["checks"])
+
     def reports_unavailable(self, member: Peer) -> bool:
-        checks = json.loads(self.fedcat("health", "--json", status=None).stdout)["checks"]
         return any(one["check"] == "replication" and re.search(rf"log of (\w, )*{member}\b", one["text"])
-                   for one in checks)
+                   for one in self.checks())
 
     def charter(self) -> list[Amendment]:
         data = self.get("/charter") if self.node else (self.dir / "charter").read_bytes()
@@ -192,6 +209,7 @@ class Federation(contextlib.ExitStack):
         self.work = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(prefix="fedcat.", dir="/tmp")))
         self.network = self.enter_context(contextlib.closing(Network()))
         self.serial = itertools.count()
+        self.age = 0  # the days by which all correct clocks are ahead of this machine's
         self.members = {name: self.add(name) for name in names}
         self.seats, self.threshold = self.nodes(council), len(council) // 2 + 1
         founder = self.seats[0]
@@ -218,6 +236,7 @@ class Federation(contextlib.ExitStack):
     def start_mirror(self, peer: Peer, charter: pathlib.Path | None = None) -> Peer:
         """Start an empty node of the first member. It has one peer, and by default only amendment 0."""
         mirror = self.add("mirror")
+        mirror.set_clock()
         mirror.fedcat("init", "--charter", charter or self.work / "nodes/charter",
                       "--node-key", self.work / "mirror.key")
         mirror.boot([peer.name])

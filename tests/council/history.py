@@ -28,12 +28,23 @@ class Rotation:
     is_record_lost: bool = False
 
 
+@dataclasses.dataclass
+class Vote:
+    """A vote for a suspension, and the state just before it."""
+
+    member: Peer
+    motion: str
+    held: dict[Peer, int]  # the entries of the member's log, by seat
+    number: int  # the newest amendment that all seats had
+
+
 class History:
     def __init__(self, federation: Federation) -> None:
         self.federation = federation
         self.charter: list[Amendment] = []  # the longest that any node has had
         self.changes: list[Change] = []
         self.rotations: list[Rotation] = []
+        self.suspension_votes: list[Vote] = []
         self.voters: dict[str, set[Peer]] = collections.defaultdict(set)  # by motion
         self.first_numbers: dict[str, int] = {}  # of the motions for rotations
 
@@ -62,6 +73,15 @@ class History:
 
     def has_erasure_after_cut_off(self, node: Peer) -> bool:
         return any(one.node is node and one.is_erasure and self.may_be_revoked(one) for one in self.changes)
+
+    def check_suspension(self) -> None:
+        """Invariant 5, for the run's only suspension. A rotation during the vote can shorten the seats' copies."""
+        threshold = self.federation.threshold
+        for vote in self.suspension_votes[threshold - 1:threshold]:
+            for number, size in self.cut_offs(vote.member, "suspend"):
+                if not any(vote.number < other < number for other, _ in self.cut_offs(vote.member, "rotate")):
+                    holders = [seat for seat, entries in vote.held.items() if entries > size]
+                    assert len(holders) < threshold, f"the cut-off {size} revokes changes that seats had: {vote}"
 
     def lacks_incoming_key(self, motion: Any) -> bool:
         """A seat's next key signs only at the proposal. After renumbering, the new threshold needs t other seats."""

@@ -1,25 +1,31 @@
 #!/usr/bin/env python3
-"""Five real nodes publish, erase, vote and rotate keys while they are killed, split and restored at random.
+"""Five real nodes publish, erase, vote and rotate keys while they are killed, split and restored at random,
+weeks pass, and clocks jump.
 
 The arguments, or else COUNCIL_SEEDS, select the seeds. A seed fixes the council and the order of the steps, but not the
-nodes' timing, which can change a step's target. docs/testing.md lists the invariants.
+nodes' timing, which can change a step's target. docs/testing.md lists the invariants. If COUNCIL_OLD_SEAT names a
+directory with the programs of 0.5.0, the seat b runs those.
 """
 from __future__ import annotations
 
 import collections
 import json
 import os
+import pathlib
 import random
+import re
 import sys
 from typing import Any
 
 sys.dont_write_bytecode = True
 from federation import Federation, Peer, await_charter, is_interrupted, submit_rival, wait_for  # noqa: E402
-from history import Change, History, Rotation, is_approved, listings_of  # noqa: E402
+from history import Change, History, Rotation, Vote, is_approved, listings_of  # noqa: E402
 
 NAMES = "abcde"
-STEPS = {"publish": 16, "withdraw": 2, "erase": 6, "propose": 6, "vote": 28, "rotate": 3, "suspend": 1, "kill": 4,
-         "restart": 6, "split": 4, "heal": 5, "backup": 3, "restore": 2}
+STEPS = {"publish": 16, "withdraw": 2, "erase": 6, "propose": 6, "vote": 24, "rotate": 2, "suspend": 1, "kill": 4,
+         "restart": 6, "split": 4, "heal": 5, "backup": 2, "restore": 1, "restore_old_keys": 1, "cancel": 1, "age": 1,
+         "jump": 1, "correct": 1}
+OLD_SEAT = os.environ.get("COUNCIL_OLD_SEAT")
 
 
 class Run:
@@ -73,34 +79,133 @@ class Run:
     def erase(self, node: Peer) -> None:
         self.withdraw(node, "--erase")
 
-    def move(self, step: str, *changes: str) -> None:
-        seat = self.random.choice([node for node in self.federation.seats if node.node])
+    def running_seats(self) -> list[Peer]:
+        return [node for node in self.federation.seats if node.node]
+
+    def move(self, step: str, *changes: str) -> Any:
+        seat = self.random.choice(self.running_seats())
         if motion := self.sign(step, seat, "charter", "propose", "--online", *changes):
             self.history.voters[motion["id"]].add(seat)
+        return motion
 
     def propose(self, node: Peer) -> None:
         self.move("propose", "--rename", f"{node}=Title {next(self.federation.serial)}")
 
     def suspend(self, node: Peer) -> None:
-        self.move("suspend", "--suspend", node.name)
-        self.erase(node)
+        """In two thirds of the runs, a disconnected seat casts the last vote. In half of those, it then stays away."""
+        story = self.random.choice(["plain", "late", "absent"])
+        if story != "plain":
+            self.reunite()
+        vote = self.look(node, "")
+        if motion := self.move("suspend", "--suspend", node.name):
+            vote.motion = motion["id"]
+            self.history.suspension_votes.append(vote)
+        if not motion or story == "plain":
+            self.erase(node)
+            return
+        seats = [seat for seat in self.federation.seats if seat not in self.history.voters[motion["id"]]]
+        late, *others = sorted(self.random.sample(seats, len(seats)), key=lambda seat: seat is node)
+        for seat in others[:self.federation.threshold - 2]:
+            self.cast(seat, motion["id"])
+        wait_for(self.has_converged, "the votes for the suspension to spread")
+        self.network.split([late.name], set(NAMES) - {late.name})
+        self.publish(node)
+        wait_for(lambda: all(self.has_log(seat, node) or self.lacks(seat, node)
+                             for seat in self.federation.seats if seat is not late), "the change to reach the seats")
+        self.cast(late, motion["id"])
+        if story == "absent":
+            self.age(late)
+            self.publish(node)
+        self.heal()
+
+    def look(self, member: Peer, motion: str) -> Vote:
+        logs = {seat: seat.log(member) for seat in self.federation.seats}
+        return Vote(member, motion, {seat: log["entries"] for seat, log in logs.items() if is_complete(log)},
+                    min(len(seat.charter()) for seat in logs) - 1)
+
+    def cast(self, seat: Peer, motion: str) -> None:
+        votes = [self.look(one.member, motion) for one in self.history.suspension_votes[:1] if one.motion == motion]
+        if (output := self.sign("vote", seat, "charter", "vote", motion)) is not None:
+            self.history.suspension_votes += votes
+        if output:
+            self.history.voters[motion].add(seat)
 
     def vote(self, _: Peer) -> None:
-        seat = self.random.choice([node for node in self.federation.seats if node.node])
+        seat = self.random.choice(self.running_seats())
         choices = [one["id"] for one in motions(seat)
                    if one["state"] == "open" and seat not in self.history.voters[one["id"]]]
-        if choices and self.sign("vote", seat, "charter", "vote", chosen := self.random.choice(choices)):
-            self.history.voters[chosen].add(seat)
+        if choices:
+            self.cast(seat, self.random.choice(choices))
 
-    def rotate(self, node: Peer) -> None:
+    def rotate(self, node: Peer) -> Any:
         if (node.dir / "member.key.next").exists():
-            return
+            return None
         ordinal = len(self.history.cut_offs(node, "rotate"))
         if motion := self.sign("rotate", node, "key", "rotate", "--online"):
             self.history.rotations.append(Rotation(node, ordinal))
             self.history.first_numbers[motion["id"]] = motion["number"]
             self.history.voters[motion["id"]].update({node} & {*self.federation.seats})
             self.random.choice([self.publish, self.erase])(node)
+        return motion
+
+    def support(self, motion: Any) -> None:
+        for seat in self.running_seats():
+            if motion and seat not in self.history.voters[motion["id"]]:
+                self.cast(seat, motion["id"])
+
+    def cancel(self, node: Peer) -> None:
+        """The seats vote for a rotation after its member has cancelled it, which they may not know yet."""
+        if not is_old(node):
+            motion = self.rotate(node)
+            if (node.dir / "member.key.next").exists():
+                self.sign("cancel", node, "key", "rotate", "--cancel")
+            self.support(motion)
+
+    def restore_old_keys(self, node: Peer) -> None:
+        """Restore a backup from before a rotation of the member key, or of the node key, which 0.5.0 cannot survive."""
+        self.reunite()
+        self.backup(node)
+        if self.random.randrange(2) == 0 or is_old(node):
+            self.support(self.rotate(node))
+        elif node in self.active():
+            node.fedcat("key", "rotate", "--node")
+            wait_for(lambda: "withdrawn" in node.fedcat("nodes", "--json").stdout, f"the new node key of {node}")
+            self.note("new node key", node)
+        wait_for(self.has_converged, "the rotation to spread")
+        self.restore(node)
+
+    def set_clocks(self, nodes: list[Peer]) -> None:
+        running = [node for node in nodes if node.node]
+        for node in running:
+            node.halt()
+        for node in nodes:
+            node.set_clock()
+        for node in running:
+            node.boot()
+
+    def age(self, _: Peer) -> None:
+        """All open motions expire. Nodes that are stopped or disconnected are absent for the whole time."""
+        self.federation.age += self.random.choice([20, 45])
+        self.set_clocks(self.nodes)
+        self.note("age", f"to day {self.federation.age}")
+
+    def jump(self, node: Peer) -> None:
+        node.clock_error = self.random.choice([-365, -1, 1, 365])
+        self.set_clocks([node])
+        self.note("jump", f"{node} by {node.clock_error} days")
+        self.publish(node)
+
+    def correct(self, _: Peer | None = None) -> None:
+        for node in self.nodes:
+            if node.clock_error:
+                node.clock_error = 0
+                self.set_clocks([node])
+                self.note("correct", node)
+
+    def reunite(self) -> None:
+        self.heal()
+        self.restart()
+        wait_for(self.has_converged, "the logs to be replicated")
 
     def kill(self, node: Peer) -> None:
         if len(self.running()) == 3:
@@ -145,9 +250,7 @@ class Run:
         self.history.observe(node)
         if not is_recovering and self.is_replicated(node):
             return True
-        self.heal()
-        self.restart()
-        wait_for(self.has_converged, "the logs to be replicated before a restore")
+        self.reunite()
         return False
 
     def restore(self, node: Peer) -> None:
@@ -157,6 +260,8 @@ class Run:
             return
         for rotation in self.history.rotations:
             rotation.is_record_lost |= rotation.node is node and not self.is_finished(rotation)
+        for vote in self.history.suspension_votes:
+            vote.held.pop(node, None)
         node.restore()
         self.note("restore", node)
 
@@ -215,6 +320,7 @@ class Run:
 
     def check_progress(self) -> None:
         """Any t seats that may sign finish the approved motions alone. Then all nodes are connected."""
+        self.correct()
         self.restart()
         able = [node for node in self.federation.seats if node in self.active() and not node.is_recovering()]
         if len(able) >= self.federation.threshold:
@@ -234,6 +340,30 @@ class Run:
             return (self.has_converged() and not self.has_undecided_motion()
                     and self.has_converged() and len(self.history.charter) == number)
         wait_for(is_settled, "all nodes to agree and to decide the approved motions")
+
+    def complaints(self, node: Peer) -> list[str]:
+        """The findings that degrade a node, apart from those that the manual describes as lasting."""
+        lasting = ["has suspended deletion by age"]  # for a day of running time
+        if self.is_suspended(node):
+            lasting.append(f"{node} is suspended")
+        if any(map(self.history.has_erasure_after_cut_off, self.nodes)):
+            lasting.append("erased after (a|the) cut-off")
+        return [f"{node}: {one['text']}" for one in node.checks()
+                if one["state"] in ("degraded", "unhealthy") and not re.search("|".join(lasting), one["text"])]
+
+    def check_health(self) -> None:
+        """Invariant 6: once all clocks are right and all nodes have met, no node stays degraded."""
+        for node in self.nodes:
+            self.backup(node)  # the last one may be weeks old
+        reported: set[str] = set()
+
+        def is_healthy() -> bool:
+            complaints = {text for node in self.nodes for text in self.complaints(node)}
+            for text in sorted(complaints - reported):
+                print(f"  waiting for {text}", flush=True)
+            reported.update(complaints)
+            return not complaints
+        wait_for(is_healthy, "all nodes to be healthy")
 
     def check_catalogue(self) -> None:
         """Invariant 4: all nodes are alike, including an empty one whose only peer stores a rival."""
@@ -255,6 +385,10 @@ class Run:
             node.fedcat("audit")
 
 
+def is_old(node: Peer) -> bool:
+    return bool(OLD_SEAT) and node.name == "b"
+
+
 def is_complete(log: Any) -> bool:
     return bool(log["entries"] == log["target"])
 
@@ -268,9 +402,14 @@ def main() -> None:
         council = NAMES[:3 + seed % 3]
         print(f"seed {seed}, council {council}", flush=True)
         with Federation(NAMES, council=council) as federation:
+            if OLD_SEAT:
+                federation.members["b"].build = pathlib.Path(OLD_SEAT).resolve()
             run = Run(federation, seed)
             run.play()
             run.check_progress()
+            if not OLD_SEAT:
+                run.history.check_suspension()
+                run.check_health()
             run.check_catalogue()
         print(f"seed {seed} passed with {len(run.history.charter) - 2} decisions: {dict(run.counts)}", flush=True)
 

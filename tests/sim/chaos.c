@@ -98,7 +98,11 @@ static void check_log(struct chaos *chaos, struct catalog_txn *txn, size_t node,
 			   "node %zu: the largest checkpoint of log %u was of %llu, now %llu", node,
 			   log, (unsigned long long)seen->target,
 			   (unsigned long long)status.target_size);
-	*seen = (struct chaos_seen){amendment, status.target_size};
+	if (status.health != CATALOG_LOG_GOOD)
+		status.settled = 0;
+	if (status.settled < seen->settled)
+		chaos_note_held(chaos, node, log, status.settled);
+	*seen = (struct chaos_seen){amendment, status.target_size, status.settled};
 }
 
 void chaos_check_node(struct chaos *chaos, size_t node)
@@ -378,6 +382,8 @@ void chaos_note_loss(struct chaos *chaos, size_t node)
 	chaos_trace(chaos, node, "has lost its store");
 	member->is_recovering = member->is_behind = true;
 	memset(member->seen, 0, chaos->plan->node_count * sizeof(struct chaos_seen));
+	for (uint32_t log = 0; log < chaos->plan->node_count; log++)
+		chaos_note_held(chaos, node, log, 0);
 	for (size_t i = 0; i < member->secret_count; i++)
 		member->keys[i].is_record_lost = true;
 }
@@ -413,6 +419,9 @@ static void lose(struct chaos *chaos, const struct plan_fault *fault)
 	chaos_note_loss(chaos, fault->node);
 	forget_only_copies(chaos, fault);
 	chaos->result->losses++;
+	chaos->result->counts[CHAOS_OLD_RESTORES] +=
+		fault->kind == PLAN_RESTORE && chaos->members[fault->node].backup_key !=
+						       chaos_key(chaos, chaos->charter, fault->node);
 }
 
 static void keep(struct chaos *chaos, size_t node)
@@ -420,6 +429,7 @@ static void keep(struct chaos *chaos, size_t node)
 	kill(chaos, node, STEP_MS);
 	net_keep(chaos->net, node);
 	chaos->members[node].backup_max = chaos->members[node].own_max;
+	chaos->members[node].backup_key = chaos_key(chaos, chaos->charter, node);
 }
 
 static void prune(struct chaos *chaos, size_t node)
@@ -488,6 +498,12 @@ static void happen(struct chaos *chaos, const struct plan_fault *fault)
 	case PLAN_FORGE: chaos_forge(chaos, fault); break;
 	case PLAN_STEAL: chaos_steal(chaos, fault); break;
 	case PLAN_LATE: chaos_isolate_seat(chaos, fault); break;
+	case PLAN_LAST:
+		member->last_vote = fault;
+		member->has_last_voter = false;
+		break;
+	case PLAN_AGE: net_age(net, fault->number * PLAN_DAY_S); break;
+	case PLAN_CANCEL: chaos_cancel_rotation(chaos, fault->node); break;
 	case PLAN_TWO: chaos_amend_twice(chaos, fault); break;
 	case PLAN_DELIST:
 	case PLAN_SEAT:
@@ -517,7 +533,10 @@ static void end(struct chaos *chaos, const struct plan_fault *fault)
 	case PLAN_LIE: chaos->members[fault->node].is_lying = false; break;
 	case PLAN_RAVE: chaos->members[fault->node].is_raving = false; break;
 	case PLAN_SUSPEND: chaos_readmit(chaos, fault); break;
+	case PLAN_LAST:
 	case PLAN_LATE: chaos_vote_late(chaos, fault); break;
+	case PLAN_AGE:
+	case PLAN_CANCEL:
 	case PLAN_STEAL:
 	case PLAN_DELIST:
 	case PLAN_SEAT:
@@ -651,6 +670,7 @@ static void finish(struct chaos *chaos)
 	}
 	for (size_t i = 0; i < CHAOS_FILES_MAX; i++)
 		catalog_buffer_close(&chaos->files[i].bytes);
+	chaos_free_tallies(chaos);
 	free(chaos->members);
 	free(chaos->is_forked);
 	catalog_charter_free(chaos->charter);

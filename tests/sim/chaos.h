@@ -11,7 +11,7 @@
  * may publish, what it publishes reaches everybody, and then nothing more is sent.  NAT and
  * firewalls stay; only a recovering node that they cut off from too many members needs its operator.
  *
- * docs/testing.md lists the four invariants of the council's decisions.
+ * docs/testing.md lists the invariants of the council's decisions.
  */
 #ifndef TESTS_SIM_CHAOS_H
 #define TESTS_SIM_CHAOS_H
@@ -32,6 +32,10 @@ enum chaos_count {
 	CHAOS_REPLACEMENTS,
 	CHAOS_THEFTS,
 	CHAOS_KEPT_ROTATIONS,
+	CHAOS_ABSENCES,
+	CHAOS_CANCELLATIONS,
+	CHAOS_OLD_RESTORES,
+	CHAOS_LATER_CUT_OFFS,
 	CHAOS_LOST_RECORDS,
 	CHAOS_ERASED_LOGS,
 	CHAOS_SPENT_KEYS,

@@ -9,8 +9,10 @@
 #include "tests/sim/writer.h"
 
 #define STEP_MS      350
-#define VOTE_MS_MAX  20000 /* between two visits by an officer */
-#define VOTE_PERCENT 60    /* of the open motions, at each visit */
+#define VOTE_MS_MAX  20000  /* between two visits by an officer */
+#define VOTE_PERCENT 60     /* of the open motions, at each visit */
+#define LAST_VOTE_MS 15000  /* from the disconnection to the vote, in PLAN_LAST */
+#define STATE_MS     600000 /* fedcatd looks hourly, which would make each run much longer */
 #define LONG_LIFE_S  1209600
 #define SHORT_LIFE_S 20
 
@@ -25,12 +27,27 @@ static struct catalog_seat seat_of(struct chaos *chaos, size_t node)
 				     .timer = &chaos->members[node].timer};
 }
 
+static void check_ballot(struct chaos *chaos, size_t node, struct catalog_span bytes)
+{
+	struct catalog_ballot ballot;
+
+	CHAOS_MUST(chaos, catalog_ballot_decode(bytes, &ballot) == 0);
+	chaos_trace(chaos, node, "ballot %02x%02x of motion %02x%02x: round %u%s%s",
+		    ballot.state.amendment.bytes[0], ballot.state.amendment.bytes[1],
+		    ballot.motion.hash.bytes[0], ballot.motion.hash.bytes[1], ballot.state.round,
+		    ballot.state.is_firm ? ", firm" : "", ballot.state.is_signed ? ", signed" : "");
+	if (ballot.state.is_signed)
+		chaos_check_cut_off(chaos, node, &ballot);
+}
+
 /* Commit and close a batch.  Returns false if the write failed. */
 static bool commit(struct chaos *chaos, size_t node, struct catalog_seat_batch *batch)
 {
 	bool ok = true;
 
 	for (size_t i = 0; i < batch->count; i++) {
+		if (batch->entries[i].kind == CATALOG_ENTRY_BALLOT)
+			check_ballot(chaos, node, catalog_buffer_span(&batch->entries[i].body));
 		chaos_trace(chaos, node, "appends kind %d, %.8s", (int)batch->entries[i].kind,
 			    batch->entries[i].id);
 		chaos->result->counts[CHAOS_BALLOTS] +=
@@ -83,6 +100,7 @@ void chaos_propose(struct chaos *chaos, size_t node, const struct chaos_draft *d
 					   catalog_buffer_span(&body)) == 0);
 	catalog_buffer_close(&body);
 	if (chaos_has_seat(seat.charter, node)) {
+		chaos_note_vote(chaos, node, catalog_buffer_span(&draft->body));
 		CHAOS_MUST(chaos, catalog_seat_vote(&seat, &draft->hash, CATALOG_SEAT_OPERATOR,
 						    &batch) == 0);
 		if (draft->new_key != NULL && draft->member == node)
@@ -96,6 +114,7 @@ struct visit {
 	struct catalog_txn *txn;
 	struct catalog_seat seat;
 	unsigned percent;
+	const struct plan_fault *delay; /* that has kept the officer from a vote */
 	struct catalog_seat_batch batch;
 };
 
@@ -115,7 +134,38 @@ static int consider(void *arg, const struct catalog_motion *motion)
 	if (r != 0 || vote != CATALOG_MOTION_NOT_VOTED ||
 	    !chaos_accepts(visit->chaos, seat->member, motion->body))
 		return r;
+	if (chaos_has_seat(seat->charter, seat->member)) {
+		const struct plan_fault *delay =
+			chaos_delays_vote(visit->chaos, seat->member, motion->body);
+
+		if (delay != NULL) {
+			visit->delay = delay;
+			return 0;
+		}
+		chaos_note_vote(visit->chaos, seat->member, motion->body);
+	}
 	return catalog_seat_vote(seat, &motion->hash, CATALOG_SEAT_OPERATOR, &visit->batch);
+}
+
+static void set_isolation(struct chaos *chaos, size_t node, const struct plan_fault *fault)
+{
+	chaos->members[node].isolation = fault;
+	chaos->members[node].return_ms = 0;
+	for (size_t other = 0; other < chaos->plan->node_count; other++) {
+		net_block(chaos->net, node, other, fault != NULL);
+		net_block(chaos->net, other, node, fault != NULL);
+	}
+}
+
+static void isolate_last_voter(struct chaos *chaos, size_t node, const struct plan_fault *fault)
+{
+	if (node == fault->node || chaos->members[fault->node].has_last_voter)
+		return;
+	chaos->members[fault->node].has_last_voter = true;
+	net_cut(chaos->net, node, NET_CUT_ALL);
+	set_isolation(chaos, node, fault);
+	chaos->members[node].return_ms = net_now_ms(chaos->net) + LAST_VOTE_MS;
+	chaos_publish(chaos, fault->node, 3);
 }
 
 /* Vote for this share of the open motions.  Returns the number of votes. */
@@ -132,7 +182,52 @@ static unsigned vote(struct chaos *chaos, size_t node, unsigned percent)
 					      consider, &visit) == 0);
 	catalog_store_end(visit.txn);
 	count = (unsigned)visit.batch.count;
-	return commit(chaos, node, &visit.batch) ? count : 0;
+	if (!commit(chaos, node, &visit.batch))
+		return 0;
+	if (visit.delay != NULL)
+		isolate_last_voter(chaos, node, visit.delay);
+	return count;
+}
+
+/* Replace the member's own open rotation with an expired copy. */
+static int cancel(void *arg, const struct catalog_motion *motion)
+{
+	struct visit *visit = arg;
+	const struct catalog_seat *seat = &visit->seat;
+	struct catalog_buffer body = {0};
+	struct catalog_amendment amendment;
+	struct catalog_change change;
+	char id[12];
+	int r;
+
+	if (motion->member != seat->member ||
+	    catalog_motion_state(seat->charter, motion, seat->now_s) != CATALOG_MOTION_OPEN ||
+	    catalog_amendment_decode_body(motion->body, &amendment) != 0 ||
+	    catalog_amendment_next(&amendment.changes, &change, NULL) != 0 ||
+	    change.verb != CATALOG_CHANGE_ROTATE)
+		return 0;
+	snprintf(id, sizeof id, "%u", motion->place);
+	r = catalog_motion_encode(motion->body, 1, &body);
+	if (r == 0)
+		r = catalog_seat_add(&visit->batch, CATALOG_ENTRY_MOTION, id,
+				     catalog_buffer_span(&body));
+	catalog_buffer_close(&body);
+	return r;
+}
+
+void chaos_cancel_rotation(struct chaos *chaos, size_t node)
+{
+	struct visit visit = {.chaos = chaos};
+
+	if (!chaos_prepare(chaos, node))
+		return;
+	visit.seat = seat_of(chaos, node);
+	visit.txn = chaos_read(chaos, node);
+	CHAOS_MUST(chaos, catalog_motion_walk(visit.txn, visit.seat.charter, visit.seat.now_s,
+					      cancel, &visit) == 0);
+	catalog_store_end(visit.txn);
+	chaos->result->counts[CHAOS_CANCELLATIONS] += visit.batch.count > 0;
+	(void)commit(chaos, node, &visit.batch); /* the rotation may go ahead */
 }
 
 /* --- nodes ------------------------------------------------------------------------------------ */
@@ -173,6 +268,12 @@ static void step(struct chaos *chaos, size_t node)
 		member->vote_ms = now_ms + gossip_random_below(&chaos->random, VOTE_MS_MAX);
 		(void)vote(chaos, node, VOTE_PERCENT); /* only late votes are counted */
 	}
+	if (member->return_ms != 0 && now_ms >= member->return_ms)
+		chaos_vote_late(chaos, member->isolation);
+	if (now_ms >= member->state_ms + STATE_MS && net_is_up(chaos->net, node)) {
+		member->state_ms = now_ms;
+		chaos_correct_time(chaos, node);
+	}
 	if (member->must_adopt && net_is_up(chaos->net, node))
 		adopt(chaos, node);
 	if ((member->must_respond || is_due) && chaos_prepare(chaos, node))
@@ -190,15 +291,6 @@ void chaos_pass(struct chaos *chaos, uint64_t ms)
 
 /* --- late votes ------------------------------------------------------------------------------- */
 
-static void set_isolation(struct chaos *chaos, size_t node, const struct plan_fault *fault)
-{
-	chaos->members[node].isolation = fault;
-	for (size_t other = 0; other < chaos->plan->node_count; other++) {
-		net_block(chaos->net, node, other, fault != NULL);
-		net_block(chaos->net, other, node, fault != NULL);
-	}
-}
-
 void chaos_isolate_seat(struct chaos *chaos, const struct plan_fault *fault)
 {
 	size_t node = chaos_pick_seat(chaos);
@@ -211,11 +303,19 @@ void chaos_isolate_seat(struct chaos *chaos, const struct plan_fault *fault)
 
 void chaos_vote_late(struct chaos *chaos, const struct plan_fault *fault)
 {
+	if (chaos->members[fault->node].last_vote == fault)
+		chaos->members[fault->node].last_vote = NULL;
 	for (size_t node = 0; node < chaos->plan->node_count; node++) {
 		if (chaos->members[node].isolation != fault)
 			continue;
+		chaos->members[node].return_ms = 0;
 		chaos->result->counts[CHAOS_LATE_VOTES] += vote(chaos, node, 100);
 		step(chaos, node);
+		if (fault->kind == PLAN_LAST && fault->number > 0) {
+			chaos_trace(chaos, node, "is away for %d days", (int)fault->number);
+			chaos->result->counts[CHAOS_ABSENCES]++;
+			net_age(chaos->net, fault->number * PLAN_DAY_S);
+		}
 		set_isolation(chaos, node, NULL);
 	}
 }

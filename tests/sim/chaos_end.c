@@ -7,6 +7,7 @@
 #include "gossip/unserved.h"
 #include "tests/sim/chaos_state.h"
 
+#define AHEAD_S 600 /* from which `fedcat health` reports a future date */
 #define STEP_MS       1000
 #define WELL_MS_MAX   (40u * 60 * 1000)
 #define REST_MS       (6u * 60 * 1000) /* dead links are seen to be dead, and pauses are over */
@@ -369,6 +370,40 @@ static void wait_until_alike(struct chaos *chaos)
 	}
 }
 
+/* Whether an honest node has a future date from a member that can correct it. */
+static bool has_future_date(struct chaos *chaos, size_t node, uint32_t log)
+{
+	const struct catalog_member *member = catalog_charter_member(chaos->charter, log);
+	int64_t limit_s = net_clock_s(chaos->net, node) + AHEAD_S;
+	struct catalog_log_status status;
+
+	if (!is_honest(chaos, node) || member == NULL ||
+	    member->standing != CATALOG_STANDING_MEMBER || chaos_is_distrusted(chaos, log) ||
+	    chaos->members[log].has_forged || is_excepted(chaos, node, log) ||
+	    is_excepted(chaos, log, log))
+		return false;
+	status = chaos_status(chaos, node, log);
+	return status.time_s > limit_s || status.attested_s > limit_s;
+}
+
+/* Invariant 6.  The other causes of a degraded node are those that wait_until_well() excludes. */
+static void wait_until_dates_are_right(struct chaos *chaos)
+{
+	uint64_t end_ms = net_now_ms(chaos->net) + ATTEST_MS_MAX;
+
+	for (size_t node = 0; node < chaos->plan->node_count; node++) {
+		for (uint32_t log = 0; log < chaos->plan->node_count; log++) {
+			while (has_future_date(chaos, node, log)) {
+				if (net_now_ms(chaos->net) >= end_ms)
+					chaos_fail(chaos,
+						   "invariant 6: node %zu keeps a future date in log %u",
+						   node, log);
+				chaos_pass(chaos, REACH_MS);
+			}
+		}
+	}
+}
+
 /* Who publishes more often than others are told of it is heard all the same, in its turn. */
 static void publish_in_a_row(struct chaos *chaos)
 {
@@ -432,6 +467,7 @@ void chaos_demand_health(struct chaos *chaos)
 		chaos_fail(chaos, "a round of anti-entropy without news moved %llu entries",
 			   (unsigned long long)chaos->taken);
 	wait_until_well(chaos, 0, "nothing");
+	wait_until_dates_are_right(chaos);
 	wait_until_alike(chaos);
 	start_empty_node(chaos);
 	chaos_check_final_charter(chaos);

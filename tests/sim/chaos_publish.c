@@ -99,6 +99,28 @@ void chaos_publish(struct chaos *chaos, size_t node, unsigned count)
 		publish_as(chaos, node, (uint32_t)node, count);
 }
 
+void chaos_correct_time(struct chaos *chaos, size_t node)
+{
+	const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {0};
+	struct catalog_publisher *publisher = NULL;
+	int64_t now_s = net_clock_s(chaos->net, node);
+	struct catalog_txn *txn = chaos_read(chaos, node);
+	int r = catalog_publisher_needs_state(txn, net_charter(chaos->net, node), (uint32_t)node,
+					      now_s);
+
+	catalog_store_end(txn);
+	CHAOS_MUST(chaos, r >= 0);
+	if (r == 0 || !chaos_prepare(chaos, node))
+		return;
+	chaos_trace(chaos, node, "signs the corrected time");
+	r = catalog_publisher_new(net_store(chaos->net, node), net_charter(chaos->net, node),
+				  (uint32_t)node, net_secret(chaos->net, node), &publisher);
+	if (r == 0)
+		r = catalog_publisher_sign_state(publisher, now_s, salt);
+	catalog_publisher_free(publisher);
+	(void)chaos_committed(chaos, node, r); /* the next look retries */
+}
+
 /* Add an erasure for each erased listing whose body the node has again.  Returns their number. */
 static unsigned add_erasures(struct chaos *chaos, uint32_t node, struct catalog_publisher *publisher)
 {

@@ -5,6 +5,7 @@
 #define TESTS_SIM_CHAOS_STATE_H
 
 #include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/council/ballot.h"
 #include "catalog/ledger/council/seat.h"
 #include "gossip/random.h"
 #include "tests/sim/attacker.h"
@@ -53,6 +54,7 @@ enum chaos_procedure { CHAOS_BY_MOTION, CHAOS_BY_FILE };
 struct chaos_seen {
 	struct catalog_hash amendment;
 	uint64_t target;
+	uint64_t settled; /* the entries that it can put under a cut-off; 0 if the log is marked */
 };
 
 struct chaos_member {
@@ -66,6 +68,7 @@ struct chaos_member {
 	struct catalog_buffer invitation; /* the charter with which it joined */
 	bool must_adopt, must_respond;    /* its store has changed since these steps */
 	struct catalog_seat_timer timer;
+	uint64_t state_ms; /* when its node last looked for future dates in its log */
 	uint64_t vote_ms; /* when its officer next reads the motions */
 	const struct plan_fault *isolation;
 	const struct plan_fault *theft; /* that was interrupted by a power failure on this node */
@@ -76,6 +79,10 @@ struct chaos_member {
 	bool is_recovering; /* its own log is not whole yet, since its store was lost */
 	/* The largest checkpoint of its log ever stored by its node, its backup and other nodes. */
 	uint64_t own_max, backup_max, peers_max;
+	const struct chaos_key *backup_key; /* its member key at the time of the backup */
+	const struct plan_fault *last_vote; /* PLAN_LAST, while it waits for a vote against it */
+	bool has_last_voter;                /* a seat has been disconnected for that fault */
+	uint64_t return_ms;                 /* when it ends such a disconnection of its own; or 0 */
 	bool is_lying;
 	bool has_forged; /* and tells it for ever: nobody need listen to it, and have its log */
 	enum liar_lie lie;
@@ -100,6 +107,7 @@ struct chaos {
 		struct catalog_buffer bytes; /* signed, but not yet submitted; or empty */
 		uint64_t due_ms;
 	} files[CHAOS_FILES_MAX];
+	struct chaos_tally *tallies; /* a list */
 	struct chaos_member *members;
 	bool *is_forked;  /* by log: somebody honest knows it */
 	size_t conflicts; /* amendments that somebody honest knows to be signed beside others */
@@ -150,6 +158,9 @@ bool chaos_prepare(struct chaos *chaos, size_t node);
 /* A node's member publishes, if it may. */
 void chaos_publish(struct chaos *chaos, size_t node, unsigned count);
 
+/* The node signs a new state if its log is dated in the future. */
+void chaos_correct_time(struct chaos *chaos, size_t node);
+
 /* The member repeats the revoked erasures of listings that its node shows again.  Returns whether
  * it has committed any. */
 bool chaos_repeat_erasures(struct chaos *chaos, size_t node);
@@ -195,7 +206,10 @@ bool chaos_decree(struct chaos *chaos, enum plan_kind kind, size_t member);
 
 void chaos_propose(struct chaos *chaos, size_t node, const struct chaos_draft *draft);
 
-/* Start and end PLAN_LATE. */
+/* `key rotate --cancel`. */
+void chaos_cancel_rotation(struct chaos *chaos, size_t node);
+
+/* Start PLAN_LATE, and end it or PLAN_LAST. */
 void chaos_isolate_seat(struct chaos *chaos, const struct plan_fault *fault);
 void chaos_vote_late(struct chaos *chaos, const struct plan_fault *fault);
 
@@ -207,6 +221,22 @@ bool chaos_has_undecided(struct chaos *chaos);
 
 /* Whether a faulty seat may write no ballot, because it has one from a discarded branch. */
 bool chaos_has_blocked_seat(struct chaos *chaos);
+
+/* --- chaos_cut_offs.c --- */
+
+/* A seat is about to vote for the motion with this body. */
+void chaos_note_vote(struct chaos *chaos, size_t node, struct catalog_span body);
+
+/* The PLAN_LAST that keeps a connected seat from voting for it, or NULL. */
+const struct plan_fault *chaos_delays_vote(struct chaos *chaos, size_t node,
+					   struct catalog_span body);
+
+/* A node now has only this many entries of a log, because of a loss, a cut-off or a fork. */
+void chaos_note_held(struct chaos *chaos, size_t node, uint32_t log, uint64_t size);
+
+/* Invariant 5, for a ballot that a node has signed. */
+void chaos_check_cut_off(struct chaos *chaos, size_t node, const struct catalog_ballot *ballot);
+void chaos_free_tallies(struct chaos *chaos);
 
 /* --- chaos_branches.c --- */
 

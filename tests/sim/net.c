@@ -73,7 +73,7 @@ uint64_t net_time_of(const struct net *net, size_t node)
 
 int64_t net_clock_s(const struct net *net, size_t node)
 {
-	return START_S + (int64_t)(net->now_us / 1000000) + net->nodes[node].clock_s;
+	return START_S + net->aged_s + (int64_t)(net->now_us / 1000000) + net->nodes[node].clock_s;
 }
 
 /* --- jobs ------------------------------------------------------------------------------------- */

@@ -110,6 +110,9 @@ void net_override(struct net *net, size_t node);
 void net_fill(struct net *net, size_t node, bool is_full);       /* its disk */
 void net_set_clock(struct net *net, size_t node, int64_t off_s); /* its time of day */
 
+/* Advance the time of day on all nodes, as if nothing had happened for so long. */
+void net_age(struct net *net, int64_t by_s);
+
 /* What one node sends to another is lost. */
 void net_block(struct net *net, size_t from, size_t to, bool is_blocked);
 

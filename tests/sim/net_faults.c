@@ -83,6 +83,11 @@ void net_set_clock(struct net *net, size_t number, int64_t off_s)
 	net->nodes[number].clock_s = off_s;
 }
 
+void net_age(struct net *net, int64_t by_s)
+{
+	net->aged_s += by_s;
+}
+
 void net_refuse(struct net *net, unsigned percent)
 {
 	net->refuse_percent = percent;

@@ -87,6 +87,7 @@ struct net_place {
 };
 
 struct net {
+	int64_t aged_s; /* the time of day that net_age() has skipped */
 	struct net_options options;
 	struct gossip_random random;
 	struct catalog_charter *charter; /* of the founding */

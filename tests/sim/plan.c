@@ -8,7 +8,7 @@
 
 #define FOLLOW_MS_MAX 6000
 
-#define YEAR_S (365 * 24 * 60 * 60)
+#define YEAR_S (365 * PLAN_DAY_S)
 
 /* What a fault of a kind is like. */
 struct kind {
@@ -46,6 +46,9 @@ static const struct kind kinds[PLAN_KINDS] = {
 			 10, 60, 1, 100},
 	[PLAN_STEAL] = {"has its key used by a thief, changes:", 0, 0, 0, 1, 5},
 	[PLAN_LATE] = {"(a seat) is disconnected, and then votes", 0, 10, 90, 0, 0},
+	[PLAN_LAST] = {"is cut off by a disconnected seat, absent for days:", 0, 90, 120, -60, 60},
+	[PLAN_AGE] = {"(everybody) is older, days:", 0, 0, 0, 1, 400},
+	[PLAN_CANCEL] = {"cancels its rotation", 0, 0, 0, 0, 0},
 	[PLAN_TWO] = {"(the council) signs two rival files", 6, 0, 40, 0, 0},
 	[PLAN_ADMIT] = {"(nobody yet) is admitted", 3, 0, 0, 0, 0},
 	[PLAN_DELIST] = {"is delisted or relisted, listing:", 4, 0, 0, 0, 3},
@@ -221,6 +224,13 @@ static void choose_network(struct plan *plan)
 			plan->faults[plan->count++] = restore[i];
 }
 
+static void sort_faults(struct plan *plan)
+{
+	qsort(plan->faults, plan->count, sizeof plan->faults[0], by_time);
+	for (size_t i = 0; i < plan->count; i++)
+		plan->faults[i].number_in_plan = i;
+}
+
 void plan_make(struct plan *plan, uint64_t seed, enum plan_size size)
 {
 	struct gossip_random random = {seed ^ 0x706c616e};
@@ -249,9 +259,68 @@ void plan_make(struct plan *plan, uint64_t seed, enum plan_size size)
 	disturb_votes(plan, &random);
 	add_attacks(plan);
 	choose_network(plan);
-	qsort(plan->faults, plan->count, sizeof plan->faults[0], by_time);
-	for (size_t i = 0; i < plan->count; i++)
-		plan->faults[i].number_in_plan = i;
+	sort_faults(plan);
+}
+
+#define STORY_STEPS_MAX 4
+#define CALM_MS 150000
+
+/* Faults that matter only in this order, and for one node.  Each step follows the previous one
+ * after half to all of its delay, and a step without a delay ends the story. */
+static const struct step {
+	enum plan_kind kind;
+	uint64_t delay_ms;
+} stories[][STORY_STEPS_MAX] = {
+	{{PLAN_LAST, 1}, {PLAN_SUSPEND, 2000}},
+	{{PLAN_LAST, 1}, {PLAN_SUSPEND, 2000}, {PLAN_DELIST, 30000}, {PLAN_PUBLISH, 2000}},
+	{{PLAN_DELIST, 1}, {PLAN_AGE, 12000}, {PLAN_PRUNE, 4000}, {PLAN_DELIST, 4000}},
+	{{PLAN_KILL, 1}, {PLAN_AGE, 2000}, {PLAN_SEAT, 4000}},
+	{{PLAN_ROTATE, 1}, {PLAN_CANCEL, 8000}, {PLAN_PUBLISH, 4000}, {PLAN_ROTATE, 40000}},
+	{{PLAN_KEEP, 1}, {PLAN_ROTATE, 10000}, {PLAN_PUBLISH, 30000}, {PLAN_RESTORE, 30000}},
+	{{PLAN_CLOCK, 1}, {PLAN_PUBLISH, 6000}, {PLAN_ROTATE, 6000}, {PLAN_PRUNE, 6000}},
+};
+
+static void add_story(struct plan *plan, const struct step *steps, uint64_t at_ms, struct gossip_random *random)
+{
+	size_t node = choose_node(plan, PLAN_ROTATE, random);
+
+	for (size_t i = 0; i < STORY_STEPS_MAX && steps[i].delay_ms > 0; i++) {
+		struct plan_fault *fault = &plan->faults[plan->count];
+
+		at_ms += between(random, steps[i].delay_ms / 2, steps[i].delay_ms);
+		if (plan->count == PLAN_FAULTS_MAX || is_out_of_place(plan, steps[i].kind))
+			continue;
+		make_fault(plan, steps[i].kind, random, fault);
+		fault->at_ms = at_ms;
+		fault->node = node;
+		if (fault->kind >= PLAN_ROTATE)
+			fault->number = 0; /* a routine rotation, or later cut-offs */
+		plan->count++;
+	}
+}
+
+/* Few stories reach their end amid the other faults, so half of them play in a calm afterwards. */
+void plan_add_years(struct plan *plan)
+{
+	struct gossip_random random = {plan->seed ^ 0x79656172};
+	uint64_t calm_ms = plan->end_ms;
+
+	for (size_t i = 0; i < plan->count; i++) {
+		struct plan_fault *fault = &plan->faults[i];
+
+		if (fault->at_ms < calm_ms && fault->at_ms + fault->for_ms > calm_ms)
+			fault->for_ms = calm_ms - fault->at_ms;
+	}
+	plan->end_ms += CALM_MS;
+	for (size_t i = 0; i < sizeof stories / sizeof stories[0]; i++) {
+		uint64_t choice = between(&random, 0, 2);
+
+		if (choice == 1)
+			add_story(plan, stories[i], between(&random, 10000, calm_ms), &random);
+		else if (choice == 2)
+			add_story(plan, stories[i], calm_ms + between(&random, 30000, 75000), &random);
+	}
+	sort_faults(plan);
 }
 
 void plan_print(const struct plan *plan, size_t i, FILE *file)

@@ -11,6 +11,7 @@
 
 #include "gossip/random.h"
 
+#define PLAN_DAY_S      (24 * 60 * 60)
 #define PLAN_FAULTS_MAX 400
 #define PLAN_NODES_MAX  64 /* sets of nodes are bit masks */
 
@@ -41,6 +42,10 @@ enum plan_kind {
 	PLAN_GARBLE,  /* in `number` thousandths of the packets a bit is changed */
 	PLAN_STEAL,   /* a thief publishes `number` changes with node's key, on the node `other` */
 	PLAN_LATE,    /* a seat is disconnected, and votes for all its open motions at the end */
+	PLAN_LAST,    /* the seat with the last vote against `node` is disconnected while `node`
+			 publishes, then votes, and stays away for `number` days if that is positive */
+	PLAN_AGE,     /* `number` days pass */
+	PLAN_CANCEL,  /* `node` cancels its open key rotation */
 	PLAN_TWO,     /* the council signs two rival files; the second is submitted at the end */
 	/* Decisions.  If `number` is positive, a cut-off is that many checkpoints back. */
 	PLAN_ADMIT,   /* the next member is admitted */
@@ -85,6 +90,9 @@ struct plan {
 enum plan_size { PLAN_SHORT, PLAN_LONG };
 
 void plan_make(struct plan *plan, uint64_t seed, enum plan_size size);
+
+/* Add the faults that take years to occur.  The plan becomes longer. */
+void plan_add_years(struct plan *plan);
 
 /* A random decision of the council. */
 void plan_make_decision(const struct plan *plan, struct gossip_random *random,

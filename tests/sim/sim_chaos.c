@@ -2,13 +2,14 @@
  * hold holds.
  *
  * Usage: sim_chaos [--seed S] [--seeds N] [--overnight] [--long] [--only I,I,...] [--quick]
- *        [--list] [--without ballots|record]
+ *        [--list] [--no-years] [--without ballots|record]
  *
  * Without arguments it is a test: a few seeds, one of them twice.  --seeds runs N from S on,
  * --overnight until it is interrupted, larger federations with --long.  Each run is a process of
  * its own, so that an assert that fails is a failure like another.  When one fails, the plan is cut
  * down as far as it still fails, and what is left is printed, with the command that repeats it
  * (not with --quick).
+ * --no-years leaves out the faults of plan_add_years().
  * --without leaves out a safeguard, so that some seeds must fail.
  * SIM_SEED=n is --seed n; SIM_VERBOSE=1 shows what the nodes have to say. */
 #include <errno.h>
@@ -38,11 +39,14 @@
 #define REPLACE_SEED    1626 /* after --replace, two seats have ballots from the discarded branch */
 #define ONLY_COPY_SEED  1099 /* a suspension is discarded after the only copy of a batch is lost */
 #define DISPUTE_SEED    440  /* a node restarts with a forked log, which a rotation then repairs */
+#define CUT_OFF_SEED    16   /* a disconnected seat casts the last vote for a suspension */
 #define CONTROL_SEED    12  /* fails without the ballots, and without the rotation record */
 #define SHRINK_RUNS_MAX 400
 #define SHRINK_S_MAX    300
 
 static const char *const omissions[] = {"", " --without ballots", " --without record"};
+
+static const char *const sizes[2][2] = {{"", " --no-years"}, {" --long", " --long --no-years"}};
 
 static volatile sig_atomic_t is_interrupted;
 
@@ -68,6 +72,7 @@ struct task {
 	const char *program;
 	uint64_t seed, count;             /* UINT64_MAX: until interrupted */
 	bool is_long, is_twice, is_quick; /* quick: a failure is not cut down */
+	bool lacks_years;
 	const char *only;
 	enum plan_omission omission;
 	unsigned failed, done;
@@ -166,7 +171,7 @@ static void tell_failure(const struct plan *plan, const struct chaos_result *res
 {
 	struct plan small = *plan;
 	struct chaos_result *again;
-	const char *program = task->program, *size = task->is_long ? " --long" : "";
+	const char *program = task->program, *size = sizes[task->is_long][task->lacks_years];
 
 	printf("seed %llu FAILED after %.3f simulated s: %s\n", (unsigned long long)plan->seed,
 	       (double)result->failed_ms / 1000, result->why);
@@ -225,6 +230,8 @@ static void run_seed(struct task *task, uint64_t seed, struct chaos_result *resu
 	uint64_t trace;
 
 	plan_make(&plan, seed, task->is_long ? PLAN_LONG : PLAN_SHORT);
+	if (!task->lacks_years)
+		plan_add_years(&plan);
 	plan.omission = task->omission;
 	if (task->only != NULL)
 		choose_only(&plan, task->only);
@@ -273,6 +280,10 @@ static void print_counts(const struct task *task)
 		[CHAOS_REPLACEMENTS] = "uses of --replace",
 		[CHAOS_THEFTS] = "batches by thieves",
 		[CHAOS_KEPT_ROTATIONS] = "rotations that kept entries after the cut-off",
+		[CHAOS_ABSENCES] = "long absences of a seat",
+		[CHAOS_CANCELLATIONS] = "cancelled rotations",
+		[CHAOS_OLD_RESTORES] = "restores from before a rotation",
+		[CHAOS_LATER_CUT_OFFS] = "signed ballots with later cut-offs",
 		[CHAOS_LOST_RECORDS] = "exceptions to invariant 3: lost rotation record",
 		[CHAOS_ERASED_LOGS] = "exceptions to invariant 4: erasure after a cut-off",
 		[CHAOS_SPENT_KEYS] = "exceptions to invariant 4: erasure after a discarded cut-off",
@@ -290,6 +301,8 @@ static int run_all(struct task *task)
 	for (uint64_t i = 0; i < task->count && !is_interrupted; i++)
 		run_seed(task, task->seed + i, result);
 	if (task->is_twice && task->count == TEST_SEEDS) {
+		run_seed(task, CUT_OFF_SEED, result);
+		task->lacks_years = true; /* these seeds depend on their exact schedules */
 		run_seed(task, BUSY_SEED, result);
 		run_seed(task, FORK_SEED, result);
 		run_seed(task, ROTATION_SEED, result);
@@ -316,6 +329,8 @@ static int list(const struct task *task)
 	static struct plan plan; /* large */
 
 	plan_make(&plan, task->seed, task->is_long ? PLAN_LONG : PLAN_SHORT);
+	if (!task->lacks_years)
+		plan_add_years(&plan);
 	printf("seed %llu: %zu members at first, %zu later, %zu malicious, faults for %.0f s\n",
 	       (unsigned long long)plan.seed, plan.founded, plan.node_count - plan.founded,
 	       plan.liar_count, (double)plan.end_ms / 1000);
@@ -335,7 +350,7 @@ int main(int argc, char **argv)
 		{"overnight", no_argument, NULL, 'o'},  {"long", no_argument, NULL, 'l'},
 		{"only", required_argument, NULL, 'i'}, {"list", no_argument, NULL, 'p'},
 		{"quick", no_argument, NULL, 'q'},      {"without", required_argument, NULL, 'w'},
-		{NULL, 0, NULL, 0},
+		{"no-years", no_argument, NULL, 'y'},   {NULL, 0, NULL, 0},
 	};
 	const char *given = getenv("SIM_SEED");
 	struct task task = {.program = argv[0], .seed = STANDARD_SEED, .count = TEST_SEEDS};
@@ -356,6 +371,7 @@ int main(int argc, char **argv)
 		case 'l': task.is_long = true; break;
 		case 'i': task.only = optarg; break;
 		case 'q': task.is_quick = true; break;
+		case 'y': task.lacks_years = true; break;
 		case 'p': is_list = true; break;
 		case 'w':
 			if (strcmp(optarg, "ballots") != 0 && strcmp(optarg, "record") != 0) {
