@@ -281,7 +281,10 @@ static void check_clock(const struct catalog_value *status, struct node_finding 
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
 		const char *name = catalog_value_get_text(member, "name");
+		const char *standing = catalog_value_get_text(member, "standing");
 
+		if (strcmp(standing, "suspended") == 0 || strcmp(standing, "expelled") == 0)
+			continue; /* it cannot sign a corrected time */
 		/* Dates of this form sort as text. */
 		if (strcmp(node_federation_clock(member), limit) <= 0)
 			continue;

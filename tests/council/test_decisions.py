@@ -43,6 +43,19 @@ def test_rotation_with_absent_seat() -> None:
             node.fedcat("audit")
 
 
+def test_suspension_after_wrong_clock() -> None:
+    """A suspended member cannot correct its future dates, so they do not degrade the other nodes."""
+    with Federation("abc", council="ab") as federation:
+        federation.members["c"].clock_error = 365
+        federation.members["c"].set_clock()
+        a, b, c = federation.start("abc")
+        c.put("early", "Early")
+        a.await_catalogue({"c/early": "Early"})
+        assert [one for one in a.checks() if "from c are in the future" in one["text"]]
+        federation.decide([a, b], "--suspend", "c")
+        assert not [one for one in a.checks() if one["state"] == "degraded"], a.checks()
+
+
 def test_rotation_with_thief() -> None:
     """A routine rotation keeps the node's own entries, but none from a second node with the same key."""
     with Federation("abc", council="ab") as federation:
