@@ -207,7 +207,7 @@ static int cancel(void *arg, const struct catalog_motion *motion)
 	    change.verb != CATALOG_CHANGE_ROTATE)
 		return 0;
 	snprintf(id, sizeof id, "%u", motion->place);
-	r = catalog_motion_encode(motion->body, 1, &body);
+	r = catalog_motion_encode(motion->body, 0, &body);
 	if (r == 0)
 		r = catalog_seat_add(&visit->batch, CATALOG_ENTRY_MOTION, id,
 				     catalog_buffer_span(&body));
@@ -268,7 +268,7 @@ static void step(struct chaos *chaos, size_t node)
 		member->vote_ms = now_ms + gossip_random_below(&chaos->random, VOTE_MS_MAX);
 		(void)vote(chaos, node, VOTE_PERCENT); /* only late votes are counted */
 	}
-	if (member->return_ms != 0 && now_ms >= member->return_ms)
+	if (member->isolation != NULL && member->return_ms != 0 && now_ms >= member->return_ms)
 		chaos_vote_late(chaos, member->isolation);
 	if (now_ms >= member->state_ms + STATE_MS && net_is_up(chaos->net, node)) {
 		member->state_ms = now_ms;
@@ -308,7 +308,6 @@ void chaos_vote_late(struct chaos *chaos, const struct plan_fault *fault)
 	for (size_t node = 0; node < chaos->plan->node_count; node++) {
 		if (chaos->members[node].isolation != fault)
 			continue;
-		chaos->members[node].return_ms = 0;
 		chaos->result->counts[CHAOS_LATE_VOTES] += vote(chaos, node, 100);
 		step(chaos, node);
 		if (fault->kind == PLAN_LAST && fault->number > 0) {
