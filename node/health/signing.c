@@ -84,7 +84,8 @@ void node_signing_check(struct node_health *health)
 			findings, SIGNING,
 			"Run 'fedcat key rotate --output FILE', and send FILE to the council for "
 			"signing.",
-			"%s needs a new key: the current key has signed entries after its cut-off",
+			"%s needs a new key: the current key has signed entries after its cut-off; "
+			"run 'fedcat key rotate', and then 'fedcat revoked'",
 			member);
 	else if (is_barred)
 		NODE_FINDING_ADVISE(findings, SIGNING, "Contact the council.",
