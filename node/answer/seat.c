@@ -83,39 +83,58 @@ struct rotations {
 	uint64_t wait_ms;
 };
 
+/* The new key of an own rotation, if it was on this node: it has voted in our log, or it was set
+ * aside by a cancellation.  Returns 0, -ENOENT, -EBADMSG, -ENOMEM, -EIO. */
+static int find_key(const struct rotations *own, const struct catalog_motion *motion,
+		    struct catalog_key *ret_key)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_amendment amendment;
+	struct catalog_buffer bytes = {0};
+	struct catalog_change change;
+	struct catalog_entry entry;
+	int r;
+
+	if (motion->member != own->seat->member ||
+	    catalog_amendment_decode_body(motion->body, &amendment) != 0)
+		return -ENOENT;
+	do {
+		if (catalog_amendment_next(&amendment.changes, &change, NULL) != 0)
+			return -ENOENT;
+	} while (change.verb != CATALOG_CHANGE_ROTATE || change.as.move.member != motion->member);
+	*ret_key = change.as.move.key;
+	if (node_rotation_cancelled(own->dir, ret_key, path, NULL) == 0 && access(path, F_OK) == 0)
+		return 0;
+	r = catalog_motion_read_vote(own->txn, motion->member, &motion->id, CATALOG_MOTION_NEW,
+				     &bytes, &entry);
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
 /* Cancel an own rotation whose key is no longer member.key.next: the motion is written again with
- * the expiry 0.  Only a key that was on this node has voted in our log; others are left alone. */
+ * the expiry 0. */
 static int review_rotation(void *arg, const struct catalog_motion *motion)
 {
 	struct rotations *own = arg;
 	struct catalog_seat *seat = own->seat;
 	char path[NODE_DATADIR_PATH_BYTES], place[12];
 	struct catalog_buffer bytes = {0};
-	struct catalog_signature vote;
-	struct catalog_entry entry;
-	struct catalog_key next;
-	int r = motion->member != seat->member
-			? -ENOENT
-			: catalog_motion_read_vote(own->txn, seat->member, &motion->id,
-						   CATALOG_MOTION_NEW, &bytes, &entry);
+	struct catalog_key key, next;
+	int r = find_key(own, motion, &key);
 
-	if (r == 0)
-		r = catalog_motion_decode_vote(entry.body, &(struct catalog_hash){0}, &vote);
-	catalog_buffer_close(&bytes);
-	if (r != 0 || catalog_charter_member_with_key(seat->charter, &vote.key) != NULL ||
+	if (r != 0 || catalog_charter_member_with_key(seat->charter, &key) != NULL ||
 	    catalog_motion_is_adopted(seat->charter, motion->body))
 		return r == -ENOENT || r == -EBADMSG ? 0 : r;
 	if ((r = node_rotation_next(own->dir, NODE_DATADIR_KEY, path, NULL)) == 0)
 		r = node_keyfile_look(path, &(bool){false}, &next, NULL);
-	if (r == 0 ? memcmp(&next, &vote.key, sizeof next) == 0 : r != -ENOENT) {
+	if (r == 0 ? memcmp(&next, &key, sizeof next) == 0 : r != -ENOENT) {
 		own->wait_ms = motion->expires_s >= seat->now_s ? KEY_CHECK_MS : own->wait_ms;
 		return 0; /* an unreadable file may still be the key */
 	}
-	if (entry.time_s >= own->lost_s &&
-	    node_rotation_cancelled(own->dir, &vote.key, path, NULL) == 0 &&
-	    access(path, F_OK) != 0) {
-		own->lost_s = entry.time_s;
-		own->lost_key = vote.key;
+	if (motion->time_s >= own->lost_s &&
+	    node_rotation_cancelled(own->dir, &key, path, NULL) == 0 && access(path, F_OK) != 0) {
+		own->lost_s = motion->time_s;
+		own->lost_key = key;
 		seat->lost_key = &own->lost_key;
 	}
 	if (motion->expires_s < seat->now_s)

@@ -36,6 +36,8 @@ for member in b d b; do
 done
 ! on b key rotate --cancel >out 2>&1 && grep -q "no key rotation is pending" out || fail "nothing to cancel: $(cat out)"
 
+on a charter list | grep -q "cancelled by its proposer" || fail "no motion is shown as cancelled"
+
 # The node notices that the key was removed.
 id=$(on b key rotate --online --json | jq -r .id)
 rm "$(dir b)/member.key.next"

@@ -133,7 +133,10 @@ static void print_motion(const struct tools_terminal *t, const struct catalog_ch
 		tools_terminal_print(t, ", proposed by ");
 		tools_terminal_text(t, TOOLS_TERMINAL_BOLD, member);
 	}
-	tools_terminal_print(t, ", expires %.10s\n", catalog_value_get_text(motion, "expires"));
+	if (strncmp(catalog_value_get_text(motion, "expires"), "1970", 4) == 0)
+		tools_terminal_print(t, ", cancelled by its proposer\n");
+	else
+		tools_terminal_print(t, ", expires %.10s\n", catalog_value_get_text(motion, "expires"));
 	if (is_open)
 		print_changes(t, charter, motion);
 	print_remark(t, "Reason given", catalog_value_get(motion, "note"));
