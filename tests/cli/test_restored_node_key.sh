@@ -74,6 +74,7 @@ rm -rf "$(dir b)"
 mv snapshot "$(dir b)"
 connect b
 within 60 is_refused b
+get b /operator | grep -q "withdrawn key" || fail "the operator's page does not name the cause"
 on b doctor >out || :
 tr -s ' \n' ' ' <out | grep -q "key rotate --node" && ! grep -qE "by a firewall|network firewalls" out || fail "wrong advice: $(cat out)"
 [ "$(key b)" = "$old" ] || fail "a node that was not restored has replaced its key"

@@ -94,20 +94,31 @@ static void add_needs(struct node_view *needs, const struct catalog_value *statu
 	add_need(needs, "harvests", failed);
 }
 
-/* The needs above are translated.  Other findings keep their English text. */
+/* Whether the needs above, if there are any, already describe the cause of a check's finding. */
+static bool is_translated(enum node_finding_check check, const struct catalog_value *status)
+{
+	const struct catalog_value *members = catalog_value_get(status, "members");
+	const struct catalog_value *work = catalog_value_get(status, "work");
+
+	for (size_t i = 0; check == NODE_CHECK_LOGS && i < catalog_value_count(members); i++)
+		if (catalog_value_get_bool(catalog_value_at(members, i, NULL), "old"))
+			return true;
+	return check == NODE_CHECK_FEDCATD ||
+	       (check == NODE_CHECK_DISK && !catalog_value_get_bool(work, "decisions_unsaved")) ||
+	       (check == NODE_CHECK_PEERS && !catalog_value_get_bool(work, "key_withdrawn"));
+}
+
+/* Findings without a translated need keep their English text. */
 static void add_findings(struct node_view *view, struct node_view *needs,
-			 const struct node_finding *findings)
+			 const struct catalog_value *status, const struct node_finding *findings)
 {
 	struct node_view *list = node_view_list(view, "advice");
 	bool has_needs = needs != NULL && needs->number > 0, has_private = false;
 
 	for (enum node_finding_check i = 0; i < NODE_CHECK_HARVESTS; i++) {
 		const struct node_finding *one = &findings[i];
-		/* These checks have several causes, of which most have a translated need. */
-		bool is_shown = has_needs && (i == NODE_CHECK_FEDCATD || i == NODE_CHECK_DISK ||
-					      i == NODE_CHECK_LOGS || i == NODE_CHECK_PEERS);
 
-		if (one->state == NODE_FINDING_OK || is_shown)
+		if (one->state == NODE_FINDING_OK || (has_needs && is_translated(i, status)))
 			continue;
 		if (node_finding_row(i)->is_private) {
 			has_private = true;
@@ -248,7 +259,7 @@ void node_operator_write(struct node_page *page, const struct node_health *healt
 
 	node_page_member(page, view, "owner", catalog_value_get_text(status, "member"));
 	add_needs(needs, status, harvests);
-	add_findings(view, needs, health->findings);
+	add_findings(view, needs, status, health->findings);
 	add_service(page, "backup", &health->services[NODE_SERVICE_BACKUP]);
 	add_service(page, "mail", &health->services[NODE_SERVICE_MAIL]);
 	add_hosted(page, status);
