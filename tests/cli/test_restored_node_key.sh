@@ -10,7 +10,8 @@ on() {
 	fedcat "$@" --dir "$(dir "$node")"
 }
 key() { on "$1" key show --json | jq -r .node.public; }
-is_withdrawn() { on a nodes --json | jq -e --arg key "$1" '.nodes[] | select(.key == $key) | .state == "withdrawn"' >/dev/null; }
+has_state() { [ "$(on a nodes --json | jq -r --arg key "$1" '.nodes[] | select(.key == $key) | .state')" = "$2" ]; }
+is_withdrawn() { has_state "$1" withdrawn; }
 is_refused() { on "$1" status --json | jq -e .work.key_withdrawn >/dev/null; }
 connect() { start "$1" --peers="a@$(address gossip a)"; }
 publish() {
@@ -48,6 +49,7 @@ on b restore night >/dev/null
 connect b
 publish 4
 [ "$(key b)" != "$old" ] && is_withdrawn "$old" || fail "the withdrawn key is in use"
+within 60 has_state "$(key b)" good # or it could take the place of the withdrawn key in the list
 on b key withdraw "$later" >/dev/null
 within 60 is_withdrawn "$later"
 
