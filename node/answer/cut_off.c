@@ -3,11 +3,13 @@
 #include <errno.h>
 #include <string.h>
 #include <time.h>
+#include <unistd.h>
 
 #include <sodium.h>
 
 #include "catalog/base/map.h"
 #include "catalog/ledger/council/cut_off.h"
+#include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/log/beyond_row.h"
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/publish/publisher.h"
@@ -241,6 +243,28 @@ static bool has_revoked(struct catalog_txn *txn, uint32_t log, uint64_t number)
 	return false;
 }
 
+/* The warning about a fixed cut-off of a suspension or expulsion that may be out of date; or NULL.
+ */
+static const char *find_outdated(const struct node_control_options *options,
+				 struct catalog_txn *txn, const struct catalog_change *change)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_log_status log;
+
+	if (catalog_log_status(txn, change->as.move.member, &log) == 0 &&
+	    log.settled > change->as.move.line.size)
+		return "this node has entries after the cut-off, which will be revoked, including "
+		       "any "
+		       "withdrawals; unless that is intended, propose again on this node";
+	if (options->dir != NULL &&
+	    node_datadir_path(options->dir, NODE_DATADIR_RECOVERING, path, NULL) == 0 &&
+	    access(path, F_OK) == 0)
+		return "this node was restored and may lack its latest changes, which would be "
+		       "revoked, "
+		       "including any withdrawals; propose on an up-to-date node if possible";
+	return NULL;
+}
+
 /* The warning about one of the changes, which concerns member; or NULL. */
 static const char *find_warning(struct catalog_txn *txn, const struct catalog_charter *charter,
 				struct catalog_span changes, const struct catalog_change *change,
@@ -294,6 +318,9 @@ static int list_warnings(const struct node_control_options *options, struct cata
 		if (member != NULL)
 			text = find_warning(txn, options->charter, amendment.changes, &change,
 					    member);
+		if (text == NULL && member != NULL && change.verb != CATALOG_CHANGE_READMIT &&
+		    !catalog_latest_applies(options->charter, &amendment))
+			text = find_outdated(options, txn, &change);
 		if (text == NULL)
 			continue;
 		fields = catalog_map_new();

@@ -116,6 +116,9 @@ size_t node_trust_count_with_node(const struct catalog_value *status)
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
 
+		if (strcmp(catalog_value_get_text(member, "standing"), "expelled") == 0 &&
+		    strcmp(catalog_value_get_text(member, "name"), own) != 0)
+			continue;
 		/* Older versions of fedcatd do not send the field. */
 		count += catalog_value_get(member, "has_node") == NULL ||
 			 catalog_value_get_bool(member, "has_node") ||

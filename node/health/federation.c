@@ -87,7 +87,7 @@ static void check_logs(const struct catalog_value *status, struct node_finding *
 	if (old.count > 0)
 		DEGRADE(findings, LOGS,
 			"no attestation for two days from %s; the node may be down or unreachable, "
-			"or its clock may be behind",
+			"or its clock may be wrong",
 			old.text);
 	if (overdue.count > 0)
 		DEGRADE(findings, LOGS, "hosted members whose update is overdue: %s", overdue.text);

@@ -62,7 +62,12 @@ void node_rotation_revive(const char *dir, const struct catalog_charter *charter
 {
 	char path[NODE_DATADIR_PATH_BYTES], next[NODE_DATADIR_PATH_BYTES];
 	int r = node_rotation_next(dir, NODE_DATADIR_KEY, next, NULL);
+	struct catalog_key key;
 
+	/* A restore brings back the next key of a rotation that was cancelled after the backup. */
+	if (r == 0 && node_keyfile_look(next, &(bool){false}, &key, NULL) == 0 &&
+	    node_rotation_cancelled(dir, &key, path, NULL) == 0 && access(path, F_OK) == 0)
+		r = node_file_move(AT_FDCWD, next, path, NODE_FILE_REPLACE);
 	for (size_t i = 0; r == 0 && i < catalog_charter_member_count(charter); i++) {
 		r = node_rotation_cancelled(dir, &catalog_charter_member_at(charter, i)->key, path, NULL);
 		if (r == 0 && access(path, F_OK) == 0 && access(next, F_OK) != 0)

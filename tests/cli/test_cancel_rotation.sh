@@ -44,6 +44,15 @@ rm "$(dir b)/member.key.next"
 within 60 is_state b "$id" expired
 is_state b "$kept" open || fail "the rotation to a key that is kept elsewhere was cancelled"
 
+# A restore does not bring back a cancelled key.
+on d key rotate --online >out
+on d backup night >out
+on d key rotate --cancel >out
+stop d
+on d restore night --yes >out 2>&1
+start d --peers="a@$(address gossip a)"
+[ "$(key d next)" = null ] || fail "the cancelled key is pending again"
+
 # An amendment file cannot be recalled, so the node switches to the cancelled key.
 on d key rotate --output rotate.txt >out
 new=$(key d next)

@@ -32,11 +32,20 @@ start met --peers="nbs@$(address gossip nbs)"
 fedcat doctor --dir "$(dir nbs)" >out || :
 tr -s '\n ' ' ' <out | grep -q "gone for good" || fail "doctor has no hint: $(cat out)"
 
-fedcat charter propose --expel moh --council nbs,uni,met --output expel.txt --dir "$(dir nbs)" >out
+# A file from an outdated copy of the log would undo the member's last changes.
+within 60 are_equal 1 nbs uni
+fedcat charter propose --expel moh --after 0 --output outdated.txt --dir "$(dir nbs)" >out 2>&1
+fedcat charter sign outdated.txt --dir "$(dir uni)" >out 2>err
+grep -q "entries after the cut-off" err || fail "sign does not warn: $(cat err)"
+
+fedcat charter propose --expel moh --council nbs,uni,met --output expel.txt --dir "$(dir nbs)" >out 2>err
 ! grep -q "$warning" out || fail "a warning about two of three"
-fedcat charter sign expel.txt --dir "$(dir uni)" >out
+grep -q "was restored" err || fail "the restored node does not warn: $(cat err)"
+fedcat charter sign expel.txt --dir "$(dir uni)" >out 2>err
+[ ! -s err ] || fail "a false alarm: $(cat err)"
 fedcat charter submit expel.txt --dir "$(dir nbs)" >out
 fedcat publish data.jsonl --timeout 60 --dir "$(dir nbs)" >out || fail "the restored seat still waits"
+get nbs /metrics | grep -qx "fedcat_members_with_node 3" || fail "the expelled member is still expected as a peer"
 
 # An outdated file stands in for an amendment that arrives while `propose` is running.
 within 60 cmp -s "$(dir nbs)/charter" "$(dir uni)/charter"

@@ -27,6 +27,7 @@
 #include "tools/command/charter/motion.h"
 #include "tools/command/charter/reach.h"
 #include "tools/command/charter/charter_file.h"
+#include "tools/command/question.h"
 
 #define ARMOUR         "AMENDMENT"
 #define FILE_BYTES_MAX (CATALOG_AMENDMENT_BYTES_MAX * 2)
@@ -175,16 +176,28 @@ static int print_draft(const struct tools_call *call, const struct draft *draft,
 
 /* --- signing and submitting ------------------------------------------------------------------ */
 
-/* Refuse a cut-off whose state the node has pruned.  Any other failure is ignored, because files
+enum step { PROPOSING, SIGNING, SUBMITTING };
+
+/* Show the node's warnings about a file, and on a terminal ask whether to continue.  Refuse to sign
+ * a cut-off whose state the node has pruned.  Any other failure is ignored, because files
  * must stay signable with a damaged store or an older fedcatd. */
 static int check_cut_offs(const struct tools_call *call, struct node_client *client,
-			  const struct draft *draft)
+			  const struct draft *draft, enum step step)
 {
-	struct catalog_value *request = tools_call_request("cut-off-check");
+	struct catalog_value *request = tools_call_request("cut-off-check"), *answer = NULL;
 	struct node_error error;
+	bool is_declined;
+	int r;
 
 	catalog_map_value(&request, "body", node_base64_value(draft->amendment->body));
-	return node_client_call(client, request, NULL, &error) == -ENODATA
+	r = node_client_call(client, request, &answer, &error);
+	is_declined = step != PROPOSING && tools_charter_consequences_warn(call, answer) &&
+		      tools_question_can_ask(call) &&
+		      !(step == SIGNING ? tools_question_ask : tools_question_confirm)(call, "Continue?");
+	catalog_value_free(answer);
+	if (is_declined)
+		return tools_call_fail(call, TOOLS_EXIT_REFUSED, "nothing was changed");
+	return r == -ENODATA && step != SUBMITTING
 		       ? tools_call_fail(call, TOOLS_EXIT_REFUSED, "%s", error.text)
 		       : 0;
 }
@@ -330,7 +343,7 @@ static int write_body(const struct tools_call *call, struct node_client *client,
 	else
 		status = judge(call, draft);
 	if (status == 0)
-		status = check_cut_offs(call, client, draft);
+		status = check_cut_offs(call, client, draft, PROPOSING);
 	if (status == 0)
 		status = tools_charter_display_check(call, draft->charter, draft->amendment,
 						     &draft->tally);
@@ -445,7 +458,7 @@ int tools_command_charter_sign(const struct tools_call *call)
 	if (status == 0)
 		status = tools_call_dir(call, dir);
 	if (status == 0 && node_client_open_to_read(dir, &client, NULL) == 0)
-		status = check_cut_offs(call, client, &draft);
+		status = check_cut_offs(call, client, &draft, SIGNING);
 	node_client_close(client);
 	if (status == 0)
 		status = key != NULL ? sign_with(call, key, &draft) : sign(call, &draft, true);
@@ -495,6 +508,8 @@ int tools_command_charter_submit(const struct tools_call *call)
 	}
 	if (status == 0)
 		status = tools_call_open(call, &client);
+	if (status == 0)
+		status = check_cut_offs(call, client, &draft, SUBMITTING);
 	if (status == 0)
 		status = submit(call, client, &draft);
 	if (status == 0)

@@ -248,6 +248,21 @@ static void print_cut_off(const struct tools_terminal *t, const char *cut_off)
 				      "changes, including withdrawals.");
 }
 
+bool tools_charter_consequences_warn(const struct tools_call *call,
+				     const struct catalog_value *answer)
+{
+	const struct catalog_value *list = catalog_value_get(answer, "warnings");
+
+	for (size_t i = 0; i < catalog_value_count(list); i++) {
+		const struct catalog_value *warning = catalog_value_at(list, i, NULL);
+
+		tools_terminal_say(&call->err, "Warning: %s: %s",
+				   catalog_value_get_text(warning, "member"),
+				   catalog_value_get_text(warning, "text"));
+	}
+	return catalog_value_count(list) > 0;
+}
+
 void tools_charter_consequences_print(const struct tools_call *call,
 				      const struct catalog_value *consequences)
 {
@@ -259,14 +274,7 @@ void tools_charter_consequences_print(const struct tools_call *call,
 	for (size_t i = 0; i < catalog_value_count(list); i++)
 		print_remaining(call, catalog_value_at(list, i, NULL), consequences);
 	print_cut_off(&call->out, catalog_value_get_text(consequences, "cut_off"));
-	list = catalog_value_get(consequences, "warnings");
-	for (size_t i = 0; i < catalog_value_count(list); i++) {
-		const struct catalog_value *warning = catalog_value_at(list, i, NULL);
-
-		tools_terminal_say(&call->err, "Warning: %s: %s",
-				   catalog_value_get_text(warning, "member"),
-				   catalog_value_get_text(warning, "text"));
-	}
+	(void)tools_charter_consequences_warn(call, consequences);
 	list = catalog_value_get(consequences, "shown_by");
 	if (catalog_value_type(list) == CATALOG_VALUE_LIST)
 		print_shown_by(&call->out, list);

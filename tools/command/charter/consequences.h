@@ -27,4 +27,8 @@ int tools_charter_consequences_find(const struct tools_call *call,
 void tools_charter_consequences_print(const struct tools_call *call,
 				      const struct catalog_value *consequences);
 
+/* Print the "warnings" of an answer on standard error.  Returns whether there are any. */
+bool tools_charter_consequences_warn(const struct tools_call *call,
+				     const struct catalog_value *answer);
+
 #endif

@@ -244,8 +244,7 @@ static int cancel(const struct tools_call *call, const char *dir, const char *ne
 		status = tools_call_print_json(call, answer);
 	else if (status == 0)
 		tools_terminal_say(&call->out,
-				   "The rotation is cancelled. Keep %s, because the council can still "
-				   "adopt an amendment file, or a motion whose ballots have begun.", path);
+				   "The rotation is cancelled on this node; other nodes may hear of it only in a minute. Tell the council members, and keep %s, because they can still adopt an amendment file, or a motion that is approved before then.", path);
 	catalog_value_free(answer);
 	node_client_close(client);
 	return status;
