@@ -308,6 +308,7 @@ void chaos_vote_late(struct chaos *chaos, const struct plan_fault *fault)
 	for (size_t node = 0; node < chaos->plan->node_count; node++) {
 		if (chaos->members[node].isolation != fault)
 			continue;
+		chaos->members[node].return_ms = 0; /* or step() would come back here */
 		chaos->result->counts[CHAOS_LATE_VOTES] += vote(chaos, node, 100);
 		step(chaos, node);
 		if (fault->kind == PLAN_LAST && fault->number > 0) {
