@@ -115,7 +115,12 @@ void node_signing_check(struct node_health *health)
 			findings, SIGNING, "'fedcat status' shows the state of the log.",
 			"%s cannot sign: its log is incomplete, forked or still being checked",
 			member);
-	if (own->is_blocking || is_barred)
+	if (is_barred)
+		node_finding_add(
+			findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
+			"%s is %s, and cannot publish%s", member, standing,
+			strcmp(standing, "suspended") == 0 ? " until the council readmits it" : "");
+	else if (own->is_blocking)
 		node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
 				 "%s; see 'fedcat doctor'", own->message.text);
 }
