@@ -285,8 +285,9 @@ void tools_terminal_argument(const struct tools_terminal *terminal, const char *
 {
 	struct catalog_buffer word = {0};
 
-	if (catalog_quote_shell(text, &word) == 0)
-		put(terminal, TOOLS_TERMINAL_PLAIN, (char *)word.bytes, (char *)word.bytes + word.len, "");
+	if (catalog_quote_shell(text, &word) == 0 && catalog_buffer_append(&word, "", 1) == 0)
+		put(terminal, TOOLS_TERMINAL_PLAIN, (char *)word.bytes,
+		    (char *)word.bytes + word.len - 1, "");
 	catalog_buffer_close(&word);
 }
 
