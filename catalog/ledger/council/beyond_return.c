@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "catalog/ledger/log/beyond_row.h"
-#include "catalog/ledger/chunk/chunk.h"
+#include "catalog/ledger/chunk/commit.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/proof/note.h"
@@ -242,6 +242,26 @@ int catalog_beyond_return_log(struct catalog_store *store, const struct catalog_
 	r = catalog_store_write(store, follow, &way);
 	while (r == 0 && way.end > 0 && goes_on)
 		r = take_group(store, &way, &goes_on);
+	return r;
+}
+
+int catalog_beyond_return_in(struct catalog_txn *txn, const struct catalog_charter *charter,
+			     uint32_t log)
+{
+	struct way way = {.charter = charter, .log = log, .is_told = true};
+	int r = follow(txn, &way);
+
+	for (bool goes_on = way.end > 0; r == 0 && goes_on;) {
+		struct group group = {0};
+
+		r = gather(txn, &way, &group);
+		goes_on = group.count > 0 && group.chunks[group.count - 1] != NULL;
+		for (size_t i = 0; i < GROUP_MAX; i++) {
+			if (r == 0 && group.chunks[i] != NULL)
+				r = catalog_chunk_commit_in(txn, charter, &group.chunks[i], 1);
+			catalog_chunk_free(group.chunks[i]);
+		}
+	}
 	return r;
 }
 

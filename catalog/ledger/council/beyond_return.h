@@ -20,4 +20,9 @@ int catalog_beyond_return_log(struct catalog_store *store, const struct catalog_
 			      uint32_t log);
 int catalog_beyond_return_all(struct catalog_store *store, const struct catalog_charter *charter);
 
+/* Inside catalog_store_write(): return the entries of one log, and keep the copies.  After a failure,
+ * which can also be one of catalog_chunk_commit_in(), the transaction must be abandoned. */
+int catalog_beyond_return_in(struct catalog_txn *txn, const struct catalog_charter *charter,
+			     uint32_t log);
+
 #endif

@@ -15,6 +15,7 @@
 #include "catalog/ledger/log/charter_lines.h"
 #include "catalog/ledger/charter/conflict.h"
 #include "catalog/base/number.h"
+#include "catalog/ledger/log/rotation.h"
 
 #define KEY_BYTES 8
 
@@ -69,7 +70,29 @@ struct course {
 	const struct catalog_charter *from, *to; /* to is NULL: it stays as it is */
 	uint64_t number;
 	struct catalog_span proof;
+	struct catalog_charter *common; /* the state before both branches, or NULL */
 };
+
+/* A routine rotation keeps only entries that are in the log when it is applied.  If the discarded
+ * branch has revoked them, as a suspension does, they must therefore return first. */
+static int return_own_entries(struct catalog_txn *txn, const struct course *course)
+{
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_charter_member_count(course->common) && r == 0; i++) {
+		const struct catalog_member *member = catalog_charter_member_at(course->common, i);
+		struct catalog_charter_line line;
+
+		r = catalog_charter_line(course->to, member->index, CATALOG_CHARTER_NEWEST, &line);
+		if (r == 0)
+			r = catalog_rotation_lacks_entries(
+				txn, member->index, &line.key,
+				&(struct catalog_line){.size = line.size, .root = line.root});
+		if (r == 1 && (r = catalog_charter_lines_revert(txn, course->common, member)) == 0)
+			r = catalog_beyond_return_in(txn, course->common, member->index);
+	}
+	return r;
+}
 
 static int course_body(struct catalog_txn *txn, void *arg)
 {
@@ -89,6 +112,8 @@ static int course_body(struct catalog_txn *txn, void *arg)
 	for (uint64_t i = course->number; i <= catalog_charter_number(course->to) && r == 0; i++)
 		r = catalog_store_put(txn, CATALOG_TABLE_CHARTER, key_of(i, key),
 				      catalog_charter_amendment(course->to, i));
+	if (r == 0 && course->common != NULL)
+		r = return_own_entries(txn, course);
 	if (r == 0)
 		r = catalog_charter_lines_turn(txn, course->from, course->to);
 	return r != 0 ? r : catalog_hiding_reconcile(txn, course->to);
@@ -233,10 +258,16 @@ static int store_branch(struct catalog_store *store, struct catalog_charter *cha
 	struct heading newest;
 	int r = read_heading(charter, catalog_charter_amendment(branch->charter, last), &newest);
 
+	if (r == 0 && wins)
+		r = catalog_charter_as_of(charter, branch->number - 1, &course.common);
 	if (r != 0)
 		return r;
 	cause = cause_of(&newest);
 	r = catalog_beyond_write(store, course_body, &course, &cause);
+	catalog_charter_free(course.common);
+	course.common = NULL;
+	if (r != 0 && wins) /* entries that cannot return must not block the branch */
+		r = catalog_beyond_write(store, course_body, &course, &cause);
 	if (r == 0 && wins) {
 		catalog_charter_replace(charter, branch->charter);
 		branch->charter = NULL; /* charter's now */

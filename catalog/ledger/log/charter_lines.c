@@ -433,6 +433,12 @@ int catalog_charter_lines_turn(struct catalog_txn *txn, const struct catalog_cha
 	return r != 0 ? r : apply(txn, to, COURSE_CHANGED);
 }
 
+int catalog_charter_lines_revert(struct catalog_txn *txn, const struct catalog_charter *earlier,
+				 const struct catalog_member *member)
+{
+	return apply_to(txn, earlier, member, COURSE_CHANGED);
+}
+
 int catalog_charter_lines_check(struct catalog_txn *txn, const struct catalog_charter *charter,
 				uint32_t member, uint64_t before)
 {

@@ -17,6 +17,10 @@ int catalog_charter_lines_apply(struct catalog_txn *txn, const struct catalog_ch
 int catalog_charter_lines_turn(struct catalog_txn *txn, const struct catalog_charter *from,
 			       const struct catalog_charter *to);
 
+/* Bring one log back to what an earlier state of the charter allows. */
+int catalog_charter_lines_revert(struct catalog_txn *txn, const struct catalog_charter *earlier,
+				 const struct catalog_member *member);
+
 /* Inside it, after entries were appended to a log that held before: whether its tree goes through
  * the lines that were passed.  Returns 0, -EPROTO if it does not, -ENOMEM, -EIO. */
 int catalog_charter_lines_check(struct catalog_txn *txn, const struct catalog_charter *charter,

@@ -273,6 +273,22 @@ int catalog_rotation_end(struct catalog_txn *txn, uint32_t log, const struct cat
 	return r == -ENOENT ? 0 : r;
 }
 
+int catalog_rotation_lacks_entries(struct catalog_txn *txn, uint32_t log,
+				   const struct catalog_key *key,
+				   const struct catalog_line *cut_off)
+{
+	struct records records;
+	uint64_t end = 0;
+	int r = load(txn, log, &records);
+
+	if (r == 0 && records.count > 0)
+		r = catalog_rotation_end(txn, log, key, cut_off, &end);
+	for (size_t i = 0; i < records.count && r == 0; i++)
+		r = matches(&records.items[i], key, cut_off) &&
+		    size_of(&records.items[i].end) > end;
+	return r;
+}
+
 int catalog_rotation_keeps_next(struct catalog_txn *txn, uint32_t log,
 				const struct catalog_key *key, const struct catalog_line *cut_off)
 {

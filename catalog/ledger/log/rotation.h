@@ -44,6 +44,12 @@ int catalog_rotation_is_unsigned(struct catalog_txn *txn, const struct catalog_m
 int catalog_rotation_end(struct catalog_txn *txn, uint32_t log, const struct catalog_key *key,
 			 const struct catalog_line *cut_off, uint64_t *ret_end);
 
+/* Whether such a rotation was to keep entries that the stored log no longer has.  Returns 1 or 0.
+ */
+int catalog_rotation_lacks_entries(struct catalog_txn *txn, uint32_t log,
+				   const struct catalog_key *key,
+				   const struct catalog_line *cut_off);
+
 /* Whether a rotation to key is recorded, and every such proposal would keep a batch signed now.
  * cut_off, unless NULL, selects one proposal.  Returns 1 or 0. */
 int catalog_rotation_keeps_next(struct catalog_txn *txn, uint32_t log,

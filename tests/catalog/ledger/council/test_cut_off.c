@@ -10,6 +10,7 @@
 
 #include "catalog/ledger/council/beyond.h"
 #include "catalog/ledger/council/beyond_return.h"
+#include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/council/cut_off.h"
 #include "catalog/ledger/council/motion.h"
 #include "catalog/ledger/council/revoked.h"
@@ -361,6 +362,44 @@ static void test_a_discarded_rotation_can_be_adopted_again(void **state)
 	assert_int_equal(pair_find(pair, FRESH, "own"), 2);
 }
 
+static void test_a_rotation_keeps_the_entries_that_its_rival_revoked(void **state)
+{
+	struct catalog_buffer rotation = body, changes = {0};
+	struct catalog_charter *rotated = amend(), *suspended;
+	struct catalog_change change = {.verb = CATALOG_CHANGE_SUSPEND};
+	struct catalog_charter_line line;
+	char why[CATALOG_CHANGE_WHY_BYTES];
+
+	(void)state;
+	assert_int_equal(catalog_charter_line(rotated, PAIR_SELF, CATALOG_CHARTER_NEWEST, &line),
+			 0);
+	change.as.move.member = PAIR_SELF;
+	change.as.move.line = (struct catalog_line){line.size, line.root, line.note};
+	assert_int_equal(catalog_change_encode(&change, &changes), 0);
+	body = (struct catalog_buffer){0};
+	assert_int_equal(catalog_amendment_write(1, catalog_charter_head(pair->charter), TIME_S,
+						 catalog_buffer_span(&changes), 1, &body),
+			 0);
+	suspended = amend();
+	record(&next_key);
+	pair_publish(pair, 3, 2, "own", TIME_S);
+	assert_int_equal(catalog_charter_store_take(pair->stores[OWN], pair->charter,
+						    catalog_charter_amendment(suspended, 1), why),
+			 0);
+	assert_int_equal(count_revoked(), 2);
+	assert_int_equal(catalog_charter_store_replace(pair->stores[OWN], pair->charter,
+						       catalog_charter_amendment(rotated, 1), why),
+			 0);
+	assert_int_equal(count_revoked(), 0);
+	pair->secret = next;
+	finish();
+	assert_int_equal(pair_find(pair, FRESH, "own"), 2);
+	catalog_charter_free(rotated);
+	catalog_charter_free(suspended);
+	catalog_buffer_close(&rotation);
+	catalog_buffer_close(&changes);
+}
+
 /* Only the member knows of a rotation file, so its peer prunes. */
 static void test_a_rotation_file_outlasts_the_retention_period(void **state)
 {
@@ -414,5 +453,6 @@ TEST_MAIN("catalog/cut_off", TEST(test_own_entries_are_kept),
 	  TEST(test_only_the_recorded_key_and_cut_off_count),
 	  TEST(test_a_checkpoint_by_the_new_key_prevails),
 	  TEST(test_a_discarded_rotation_can_be_adopted_again),
+	  TEST(test_a_rotation_keeps_the_entries_that_its_rival_revoked),
 	  TEST(test_a_rotation_file_outlasts_the_retention_period),
 	  TEST(test_a_motion_suspends_pruning_until_it_expires))
