@@ -34,6 +34,7 @@ class Run:
         self.random = random.Random(seed)
         self.nodes = federation.nodes(NAMES)
         self.counts: collections.Counter[str] = collections.Counter()
+        self.new_node_keys: set[Peer] = set()  # an empty node knows only the keys in the charter
 
     def running(self) -> list[Peer]:
         return [node for node in self.nodes if node.node]
@@ -169,6 +170,9 @@ class Run:
             self.support(self.rotate(node))
         elif node in self.active():
             node.fedcat("key", "rotate", "--node")
+            self.new_node_keys.add(node)
+            wait_for(lambda: "publisher" in node.fedcat("nodes", "--json").stdout, f"the announcement of {node}")
+            self.correct()  # the switch waits ten minutes for a peer whose clock is wrong
             wait_for(lambda: "withdrawn" in node.fedcat("nodes", "--json").stdout, f"the new node key of {node}")
             self.note("new node key", node)
         wait_for(self.has_converged, "the rotation to spread")
@@ -367,7 +371,7 @@ class Run:
 
     def check_catalogue(self) -> None:
         """Invariant 4: all nodes are alike, including an empty one whose only peer stores a rival."""
-        peer = self.random.choice([node for node in self.active() if node.name != "a"])
+        peer = self.random.choice([node for node in self.active() if node.name != "a" and node not in self.new_node_keys])
         submit_rival(peer, self.federation.rival(self.history.charter, 1), 1)
         mirror = self.federation.start_mirror(peer)
         await_charter(self.history.charter, mirror, *self.nodes)
