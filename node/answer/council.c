@@ -170,6 +170,7 @@ static int list_one(void *arg, const struct catalog_motion *motion)
 	catalog_map_text(&fields, "member", member != NULL ? member->name : "");
 	catalog_map_time(&fields, "time", motion->time_s);
 	catalog_map_time(&fields, "expires", motion->expires_s);
+	catalog_map_bool(&fields, "cancelled", motion->expires_s == 0);
 	if (state == CATALOG_MOTION_OPEN)
 		r = open_fields(listing, motion, &fields);
 	if (r == 0 && listing->remarks_len < REMARKS_BYTES_MAX)

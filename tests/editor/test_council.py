@@ -241,6 +241,17 @@ def test_outsider(site: Site, ordinary: str) -> None:
         assert "has no vote" in page.text and not page.all("#passkey-controls"), page
 
 
+@using(open_motions)
+def test_cancelled_rotation(site: Site) -> None:
+    switch_to(site, "nbs")
+    motion = site.json("key", "rotate", "--online", "--force-new-log")["id"]
+    site.fedcat("key", "rotate", "--cancel")
+    amina = sign_in(site, "amina")
+    for path in (COUNCIL, f"{COUNCIL}/motions/{motion}"):
+        page = amina.get(path)
+        assert page.text.count("Cancelled by its proposer") == 1 and "Expired" not in page.text, page
+
+
 @using(no_setup)
 def test_waiting() -> None:
     """The deciding vote on an isolated node leaves the motion approved."""

@@ -44,7 +44,7 @@ static void add_motion(struct editor_request *request, struct node_view *view,
 
 	node_view_copy(view, motion,
 		       "id state title signed needed council_changes new_signed new_needed "
-		       "has_voted invalid");
+		       "has_voted invalid cancelled");
 	for (size_t i = 0; i < catalog_value_count(names); i++) {
 		const char *name = catalog_value_text(catalog_value_at(names, i, NULL));
 		const struct catalog_member *member =

@@ -66,7 +66,7 @@ static void add_item(struct editor_request *request, struct node_view *list,
 			view = node_view_map(list, NULL);
 	if (view == NULL)
 		return;
-	node_view_copy(view, motion, "state title");
+	node_view_copy(view, motion, "state title cancelled");
 	node_view_time(view, "time", NODE_VIEW_DATE, catalog_value_get_text(motion, "time"));
 	node_view_time(view, "expires", NODE_VIEW_MOMENT,
 		       catalog_value_get_text(motion, "expires"));
