@@ -112,9 +112,8 @@ static void check_lost(const struct catalog_value *status, size_t with_node,
 	if (lost > 0 && (with_node == 1 ||
 			 catalog_value_get_count(status, "uptime_s") >= NODE_FEDERATION_START_S))
 		DEGRADE(findings, LOGS,
-			"%" PRIu64
-			" %s of this member's log %s missing from the store, so signing is "
-			"blocked; see 'fedcat doctor'",
+			"%" PRIu64 " %s of this member's log %s missing from the store, "
+			"so signing is blocked; see 'fedcat doctor'",
 			lost, lost == 1 ? "entry" : "entries", lost == 1 ? "is" : "are");
 }
 
@@ -130,8 +129,7 @@ static void check_fetching(const struct catalog_value *status, struct node_findi
 		DEGRADE(findings, LOGS,
 			"%" PRIu64 " %s pending, and none has arrived for %" PRIu64
 			" minutes; the connected peers do not have them or are not "
-			"sending them; see "
-			"'fedcat status'",
+			"sending them; see 'fedcat status'",
 			catalog_value_get_count(fetching, "entries"),
 			catalog_value_get_count(fetching, "entries") == 1 ? "entry is"
 									  : "entries are",
@@ -179,9 +177,8 @@ static void check_rivals(const struct catalog_value *status, struct node_finding
 		if (number > 0)
 			DEGRADE(findings, CHARTER,
 				"a node of %s follows a rival of amendment %" PRIu64
-				"; unless the next amendment resolves this, run 'fedcat "
-				"charter submit "
-				"CHARTER --replace' on the nodes of the wrong branch",
+				"; unless the next amendment resolves this, run 'fedcat charter "
+				"submit CHARTER --replace' on the nodes of the wrong branch",
 				name[0] != '\0' ? name : "an unknown member", number);
 	}
 }
@@ -269,31 +266,33 @@ const char *node_federation_clock(const struct catalog_value *member)
 	return strcmp(newest, current) > 0 ? newest : current;
 }
 
-/* A signed time in the future shows that one of the two clocks is wrong. */
+bool node_federation_is_ahead(const struct catalog_value *member)
+{
+	char limit[CATALOG_DATE_BYTES_MAX + 1];
+
+	catalog_date_from_seconds((int64_t)time(NULL) + NODE_FEDERATION_AHEAD_S, limit);
+	return strcmp(node_federation_clock(member), limit) > 0; /* such dates sort as text */
+}
+
 static void check_clock(const struct catalog_value *status, struct node_finding *findings)
 {
 	const struct catalog_value *members = catalog_value_get(status, "members");
-	char limit[CATALOG_DATE_BYTES_MAX + 1];
 	const char *reset = catalog_value_get_text(status, "dates_reset");
 	struct list ahead = {0};
 
-	catalog_date_from_seconds((int64_t)time(NULL) + NODE_FEDERATION_AHEAD_S, limit);
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
 		const char *name = catalog_value_get_text(member, "name");
 		const char *standing = catalog_value_get_text(member, "standing");
 
-		if (strcmp(standing, "suspended") == 0 || strcmp(standing, "expelled") == 0)
-			continue; /* it cannot sign a corrected time */
-		/* Dates of this form sort as text. */
-		if (strcmp(node_federation_clock(member), limit) <= 0)
-			continue;
+		if (!node_federation_is_ahead(member) || strcmp(standing, "suspended") == 0 ||
+		    strcmp(standing, "expelled") == 0)
+			continue; /* the last two cannot sign a corrected time */
 		add_name(&ahead, name);
 		if (strcmp(name, catalog_value_get_text(status, "member")) == 0)
 			DEGRADE(findings, CLOCK,
-				"the clock is behind this node's own log: timestamps from "
-				"%s are in "
-				"the future (%s); check this machine's clock",
+				"the clock is behind this node's own log: timestamps from %s are "
+				"in the future (%s); check this machine's clock",
 				name, node_federation_clock(member));
 	}
 	end_list(&ahead);
@@ -305,8 +304,8 @@ static void check_clock(const struct catalog_value *status, struct node_finding 
 		NODE_FINDING_ADVISE(
 			findings, CLOCK, NULL,
 			"the clock went back, and future modification dates were reset; if the "
-			"clock "
-			"is right, ask the portals that harvest this node to harvest once from %s",
+			"clock is right, ask the portals that harvest this node to harvest once "
+			"from %s",
 			reset);
 	node_finding_add(findings, NODE_CHECK_CLOCK, NODE_FINDING_OK,
 			 "no timestamps in the future");

@@ -16,7 +16,9 @@ void node_federation_check(const char *dir, const struct catalog_value *status,
 			   const struct catalog_value *revoked, size_t with_node,
 			   struct node_finding *findings);
 
-/* The latest time that a member of the status has signed, borrowed; "" if there is none. */
+/* The latest time that a member of the status has signed, borrowed; "" if there is none.  If it
+ * is ahead of our clock, one of the two clocks is wrong. */
 const char *node_federation_clock(const struct catalog_value *member);
+bool node_federation_is_ahead(const struct catalog_value *member);
 
 #endif

@@ -56,6 +56,19 @@ def test_suspension_after_wrong_clock() -> None:
         assert not [one for one in a.checks() if one["state"] == "degraded"], a.checks()
 
 
+def test_operator_page_names_wrong_clock() -> None:
+    """A connected member whose clock is wrong is stale, but not out of contact."""
+    for days, alert in ((365, b"timestamps from b are in the future"), (-3, b"its clock may be wrong")):
+        with Federation("ab", council="a") as federation:
+            federation.members["b"].clock_error = days
+            federation.members["b"].set_clock()
+            a, b = federation.start("ab")
+            b.put("rice", "Rice")
+            a.await_catalogue({"b/rice": "Rice"})
+            page = a.get("/operator")
+            assert a.log(b)["old"] and alert in page and b"No contact" not in page, (days, a.checks())
+
+
 def test_rotation_with_thief() -> None:
     """A routine rotation keeps the node's own entries, but none from a second node with the same key."""
     with Federation("abc", council="ab") as federation:

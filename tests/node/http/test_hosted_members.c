@@ -134,6 +134,16 @@ static void test_without_a_host_the_interval_has_no_effect(void **state)
 	(void)state;
 	publish_hosted("{'interval':90}", 3);
 	expect_page("/members/uni", "No contact since", "id=\"host\"");
+	expect_page("/operator", "No contact with 1 member", "in the future");
+}
+
+static void test_a_clock_that_is_ahead_is_not_called_a_lack_of_contact(void **state)
+{
+	(void)state;
+	publish_hosted("{'interval':91}", -400);
+	expect_page("/operator", "Node status", "No contact");
+	publish_hosted("{'host':'nbs'}", -400);
+	expect_page("/operator", "Node status", "hosted member is overdue");
 }
 
 static void sign(struct catalog_checkpoint *checkpoint, struct catalog_buffer *note)
@@ -214,6 +224,7 @@ int main(void)
 		cmocka_unit_test(test_a_receipt_verifies),
 		cmocka_unit_test(test_a_host_that_is_no_member_is_not_linked),
 		cmocka_unit_test(test_without_a_host_the_interval_has_no_effect),
+		cmocka_unit_test(test_a_clock_that_is_ahead_is_not_called_a_lack_of_contact),
 		cmocka_unit_test(test_a_signer_gets_the_largest_known_checkpoint),
 	};
 

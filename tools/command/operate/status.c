@@ -6,11 +6,9 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include <uv.h>
 
-#include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/model/edition.h"
 #include "catalog/base/value_get.h"
@@ -398,7 +396,7 @@ static void show_warnings(const struct tools_call *call, const struct catalog_va
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
 		const struct catalog_value *fork = catalog_value_get(member, "fork");
-		char text[TOOLS_OUTPUT_TEXT_BYTES], now[CATALOG_DATE_BYTES_MAX + 1];
+		char text[TOOLS_OUTPUT_TEXT_BYTES];
 
 		if (catalog_value_type(fork) == CATALOG_VALUE_MAP) {
 			show_fork(t, catalog_value_get_text(member, "name"), fork);
@@ -410,8 +408,7 @@ static void show_warnings(const struct tools_call *call, const struct catalog_va
 			continue;
 		tools_terminal_text(t, TOOLS_TERMINAL_WORSE,
 				    node_trust_is_hosted(member) ? "Overdue:" : "Stale:");
-		catalog_date_from_seconds((int64_t)time(NULL), now);
-		if (strcmp(node_federation_clock(member), now) > 0) {
+		if (node_federation_is_ahead(member)) {
 			tools_output_time(node_federation_clock(member), text);
 			tools_terminal_print(t,
 					     " %s has signed a timestamp in the future (%s). Check "

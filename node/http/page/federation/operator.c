@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "node/answer/trust.h"
 #include "node/disk_health.h"
+#include "node/health/federation.h"
 #include "node/http/page/order.h"
 
 #define LINES 20 /* of the log */
@@ -61,6 +63,14 @@ static void add_own_needs(struct node_view *needs, const struct catalog_value *s
 		 strcmp(standing, "suspended") == 0 || strcmp(standing, "expelled") == 0);
 }
 
+/* A stale member that signs future dates or is connected is left to the health checks. */
+static bool is_absent(const struct catalog_value *status, const struct catalog_value *member)
+{
+	return catalog_value_get_bool(member, "old") && !node_federation_is_ahead(member) &&
+	       catalog_values_find(catalog_value_get(status, "peers"), "member",
+				   catalog_value_get_text(member, "name")) == NULL;
+}
+
 static void add_needs(struct node_view *needs, const struct catalog_value *status,
 		      const struct catalog_value *harvests)
 {
@@ -70,10 +80,8 @@ static void add_needs(struct node_view *needs, const struct catalog_value *statu
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
 
-		if (node_trust_is_hosted(member))
-			overdue += catalog_value_get_bool(member, "old");
-		else
-			silent += catalog_value_get_bool(member, "old");
+		overdue += is_absent(status, member) && node_trust_is_hosted(member);
+		silent += is_absent(status, member) && !node_trust_is_hosted(member);
 	}
 	for (size_t i = 0; i < catalog_value_count(harvests); i++) {
 		const struct catalog_value *one = catalog_value_at(harvests, i, NULL);
@@ -101,7 +109,7 @@ static bool is_translated(enum node_finding_check check, const struct catalog_va
 	const struct catalog_value *work = catalog_value_get(status, "work");
 
 	for (size_t i = 0; check == NODE_CHECK_LOGS && i < catalog_value_count(members); i++)
-		if (catalog_value_get_bool(catalog_value_at(members, i, NULL), "old"))
+		if (is_absent(status, catalog_value_at(members, i, NULL)))
 			return true;
 	return check == NODE_CHECK_FEDCATD ||
 	       (check == NODE_CHECK_DISK && !catalog_value_get_bool(work, "decisions_unsaved")) ||
