@@ -16,8 +16,8 @@ static void report_unconfirmed(struct node_finding *findings, const char *awaite
 		catalog_value_get_bool(signing, "recovering")
 			? "The store is empty, incomplete or restored from a backup. Check that "
 			  "the other members' nodes are running and not blocked by a firewall. A "
-			  "member without an address must connect to this node, which can take ten "
-			  "minutes. If that is not possible, ask its operator which log size "
+			  "member without an address must connect to this node, and retries about "
+			  "every five minutes. If it cannot, ask its operator which log size "
 			  "'fedcat status' shows for your member, then run 'fedcat confirm "
 			  "MEMBER=SIZE'. If a member is gone for good, expel it with an amendment "
 			  "file: 'fedcat charter propose --expel NAME --output FILE'."

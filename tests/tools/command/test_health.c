@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "catalog/base/json.h"
+#include "gossip/book.h"
 #include "node/answer/control.h"
 #include "node/ask/reply.h"
 #include "node/health/health.h"
@@ -335,11 +336,29 @@ static void test_a_reset_of_dates_is_only_advice(void **state)
 	assert_non_null(strstr(out, "harvest once from 2026-01-02T03:04:05Z"));
 }
 
+static void test_the_advice_to_a_restored_node_states_the_retry_delay(void **state)
+{
+	const char *text = "{\"member\":\"nbs\",\"signing\":{\"recovering\":true,\"needed\":1}}";
+	struct node_health result = {.dir = dir};
+	struct catalog_value *status;
+
+	(void)state;
+	assert_int_equal(catalog_json_read((struct catalog_span){(const uint8_t *)text, strlen(text)},
+					   &status, NULL),
+			 0);
+	result.status = status;
+	node_signing_check(&result);
+	assert_int_equal(GOSSIP_BOOK_PAUSE_MS_MAX, 5 * 60 * 1000);
+	assert_non_null(strstr(result.findings[NODE_CHECK_SIGNING].advice, "every five minutes"));
+	catalog_value_free(status);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("tools/command_health", TEST(test_without_fedcatd_it_is_unhealthy),
 	  TEST(test_a_fedcatd_that_hangs_is_unhealthy), TEST(test_all_well_is_one_line),
 	  TEST(test_a_reset_of_dates_is_only_advice),
+	  TEST(test_the_advice_to_a_restored_node_states_the_retry_delay),
 	  TEST(test_a_spare_key_is_advice_and_keeps_the_exit_status),
 	  TEST(test_only_a_host_without_a_backup_gets_advice),
 	  TEST(test_each_check_has_a_row_and_a_unique_name),
