@@ -131,7 +131,7 @@
  *          without an address).  With renew nothing is written that is known already, for at least
  *          half of that time, unless the log tells of another fedcat than this or, with tell, of
  *          none; code key-rejected if the key was withdrawn
- * node-withdraw   {key, [force_new_log]} -> likewise
+ * node-withdraw   {key or its fingerprint, [force_new_log]} -> likewise
  * search   {[text], [member], [country], [theme], [sector], [licence], [format], [access],
  *          [language], [keyword], [year], [doi], [usage: "research in KE", or with "no:" or
  *          "unknown:" before it], [since: date], [time: "1990..2000"],

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <time.h>
 
+#include <sodium.h>
+
 #include "catalog/base/map.h"
 #include "catalog/model/edition.h"
 #include "catalog/ledger/council/revoked.h"
@@ -82,9 +84,8 @@ static void node_fields(struct catalog_value **fields, const struct page *page,
 static int list_one(const struct page *page, const struct catalog_node_key *key,
 		    struct catalog_value *list)
 {
-	struct catalog_value *fields;
+	struct catalog_value *fields = catalog_map_new();
 
-	fields = catalog_map_new();
 	node_fields(&fields, page, key);
 	return catalog_map_append(&fields, list);
 }
@@ -110,7 +111,6 @@ int node_delegation_list(const struct node_control_options *options,
 	struct catalog_value *list = catalog_value_new_list();
 	const struct catalog_member *only = NULL;
 	struct catalog_txn *txn = NULL;
-	struct catalog_value *fields;
 	int r = page == NULL || list == NULL ? -ENOMEM : 0;
 
 	if (r == 0 && name != NULL) {
@@ -131,10 +131,9 @@ int node_delegation_list(const struct node_control_options *options,
 	if (txn != NULL)
 		catalog_store_end(txn);
 	if (r == 0) {
-		fields = catalog_map_new();
-		catalog_map_value(&fields, "nodes", list);
+		*ret_answer = catalog_map_of("nodes", list);
 		list = NULL; /* theirs now */
-		r = catalog_map_close(&fields, ret_answer);
+		r = *ret_answer != NULL ? 0 : -ENOMEM;
 	}
 	if (r != 0)
 		r = node_answer_failed(ret_error, r, "nodes");
@@ -228,6 +227,29 @@ static int read_key(const struct catalog_value *request, struct catalog_node_key
 			      "as printed by 'fedcat key show', 'fedcat key make' or "
 			      "'fedcat nodes --json'",
 			      hex);
+}
+
+/* Also accept a fingerprint.  An unknown one yields a key that the member does not have. */
+static int read_own_key(const struct page *page, const struct catalog_value *request,
+			struct catalog_node_key *ret_key, struct node_error *error)
+{
+	const char *text = catalog_value_get_text(request, "key");
+	size_t len, founding = page->member->node_count, count = 0;
+
+	if (sodium_hex2bin(ret_key->bytes, 8, text, strlen(text), " ", &len, NULL) != 0 || len != 8)
+		return read_key(request, ret_key, error);
+	for (size_t i = 0; i < founding + page->count; i++) {
+		const struct catalog_node_key *key =
+			i < founding ? &page->member->nodes[i] : &page->nodes[i - founding].key;
+
+		if (memcmp(key, ret_key, len) != 0)
+			continue;
+		if (count++ > 0 && memcmp(key, ret_key, sizeof *key) != 0)
+			return node_error_set(error, -EINVAL, "several node keys have this "
+					      "fingerprint; use the key from 'fedcat nodes --json'");
+		*ret_key = *key;
+	}
+	return 0;
 }
 
 static int read_addresses(const struct catalog_value *list, struct catalog_node *node,
@@ -403,19 +425,15 @@ int node_delegation_withdraw(const struct node_control_options *options,
 			     struct node_error *ret_error)
 {
 	const char *verb = "withdraw a node";
-	const struct catalog_node *known;
 	struct catalog_node node = {.role = CATALOG_NODE_MIRROR};
 	enum catalog_node_state state = CATALOG_NODE_UNNAMED;
 	struct page *page = NULL;
 	int r = open_page(options, verb, &page, ret_error);
 
-	if (r == 0)
-		r = read_key(request, &node.key, ret_error);
-	if (r == 0) {
+	if (r == 0 && (r = read_own_key(page, request, &node.key, ret_error)) == 0) {
 		state = judge(page, &node.key);
-		known = find(page, &node.key);
-		if (known != NULL)
-			node.role = known->role;
+		if (find(page, &node.key) != NULL)
+			node.role = find(page, &node.key)->role;
 	}
 	if (r == 0 && state == CATALOG_NODE_UNNAMED)
 		r = node_error_set(ret_error, -ENOENT,

@@ -255,7 +255,7 @@ void node_trail_delegation(const struct node_trail *trail,
 	if (catalog_value_get_bool(request, "renew") && !trail->origin.is_local)
 		return; /* fedcatd announces its own key */
 	begin_event(trail, request, &event);
-	node_security_text(&event, "key", catalog_value_get_text(request, "key"));
+	node_security_text(&event, "key", catalog_value_get_text(answer, "key"));
 	node_security_text(&event, "role", catalog_value_get_text(answer, "role"));
 	record(options, &event);
 }

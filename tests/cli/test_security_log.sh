@@ -54,7 +54,9 @@ logged "member-details $me entry=[0-9]+"
 key=$(fedcat key make mirror.key --json | jq -r .public)
 run key delegate "$key"
 logged "node-name $me key=$key role=mirror"
-run key withdraw "$key"
+# The four words of a fingerprint are logged as the whole key.
+# shellcheck disable=SC2046
+run key withdraw $(echo "$key" | cut -c1-16 | sed 's/..../& /g')
 logged "node-withdraw $me key=$key( role=mirror)?"
 run charter propose --name First
 logged "charter-submit $me amendment=1"

@@ -3,6 +3,7 @@
 
 #define KEY   "'11aa22bb33cc44dd11aa22bb33cc44dd11aa22bb33cc44dd11aa22bb33cc44dd'"
 #define CHARTERS "'1111111111111111111111111111111111111111111111111111111111111111'"
+#define TWIN  "'11aa22bb33cc44dd777777777777777777777777777777777777777777777777'"
 #define OTHER "'22aa22bb33cc44dd11aa22bb33cc44dd11aa22bb33cc44dd11aa22bb33cc44dd'"
 
 static uint64_t entries(void)
@@ -58,6 +59,28 @@ static void test_a_node_is_named_and_withdrawn(void **state)
 	refuse("{'op':'node-name','key':" KEY ",'renew':true}", -EKEYREJECTED, "has withdrawn");
 	assert_true(name("{'op':'node-name','key':" KEY "}")); /* by a person, it may be again */
 	refuse("{'op':'node-withdraw','key':" OTHER "}", -ENOENT, "has no node with this key");
+}
+
+static void test_a_fingerprint_withdraws_the_only_own_key_that_has_it(void **state)
+{
+	uint64_t before;
+
+	(void)state;
+	assert_true(name("{'op':'node-name','key':" KEY "}"));
+	refuse("{'op':'node-withdraw','key':'22aa 22bb 33cc 44dd'}", -ENOENT, "has no node with");
+	refuse("{'op':'node-withdraw','key':'11aa 22bb 33cc'}", -EINVAL, "not a valid node key");
+	refuse("{'op':'node-withdraw','key':'11aa22bb33cc44dd11'}", -EINVAL, "not a valid node key");
+	refuse("{'op':'node-name','key':'11aa22bb33cc44dd'}", -EINVAL, "not a valid node key");
+	tell("{'op':'node-withdraw','key':'11aa 22bb 33cc 44dd'}");
+	assert_node("withdrawn", "mirror", NULL);
+	assert_true(name("{'op':'node-name','key':" KEY "}"));
+	tell("{'op':'node-withdraw','key':'11AA22BB33CC44DD'}");
+	assert_node("withdrawn", "mirror", NULL);
+	assert_true(name("{'op':'node-name','key':" KEY "}"));
+	assert_true(name("{'op':'node-name','key':" TWIN "}"));
+	before = entries();
+	refuse("{'op':'node-withdraw','key':'11aa22bb33cc44dd'}", -EINVAL, "several node keys");
+	assert_int_equal(entries(), before);
 }
 
 /* What a node runs stands in its member's log: an empty one is begun for that when asked. */
@@ -138,6 +161,7 @@ static void test_sixteen_are_as_many_as_may_be(void **state)
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 TEST_MAIN("node/delegation", TEST(test_a_node_is_named_and_withdrawn),
+	  TEST(test_a_fingerprint_withdraws_the_only_own_key_that_has_it),
 	  TEST(test_an_empty_log_is_begun_to_tell_what_the_node_runs),
 	  TEST(test_a_renewal_writes_what_is_new_or_will_soon_be_over),
 	  TEST(test_what_cannot_be_named_is_refused_in_words),

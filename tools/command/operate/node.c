@@ -186,7 +186,10 @@ int tools_command_node_delegate(const struct tools_call *call)
 int tools_command_node_withdraw(const struct tools_call *call)
 {
 	struct catalog_value *request = tools_call_request("node-withdraw");
+	char key[256] = "";
 
-	catalog_map_optional(&request, "key", call->words[0]);
+	for (size_t i = 0; i < call->word_count; i++) /* a fingerprint without quotes */
+		(void)strncat(key, call->words[i], sizeof key - strlen(key) - 1);
+	catalog_map_text(&request, "key", key);
 	return change(call, request);
 }
