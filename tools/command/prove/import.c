@@ -596,8 +596,9 @@ static void apply_ballots(struct import *import, const char *dir)
 	    node_client_call(import->client, tools_call_request("charter-carry"), NULL, NULL) != 0 ||
 	    node_client_call(import->client, tools_call_request("status"), &status, NULL) != 0)
 		return;
-	/* Opening the key may ask for a passphrase. */
-	if (catalog_value_get_count(catalog_value_get(status, "motions"), "open") > 0 &&
+	/* Opening the key may ask for a passphrase.  An approved motion may no longer be open. */
+	if ((catalog_value_get_count(catalog_value_get(status, "motions"), "open") > 0 ||
+	     catalog_value_get_count(catalog_value_get(status, "motions"), "approved") > 0) &&
 	    node_datadir_whose(dir, import->charter, &member, NULL) == 0 &&
 	    catalog_motion_is_voter(import->charter, member)) {
 		node_client_close(import->client);
