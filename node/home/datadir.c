@@ -23,6 +23,7 @@
 #include "node/home/federation_dir.h"
 #include "node/home/mounted.h"
 #include "node/home/owner.h"
+#include "node/home/rotation.h"
 #include "node/source/migrate.h"
 
 /* Whether this machine has a service, whose node we may see to. */
@@ -475,7 +476,15 @@ int node_datadir_whose(const char *dir, const struct catalog_charter *charter,
 	char path[NODE_DATADIR_PATH_BYTES];
 	int r = current_key_path(dir, charter, path, ret_error);
 
-	return r == 0 ? node_datadir_whose_at(path, charter, ret_member, ret_error) : r;
+	if (r == 0)
+		r = node_datadir_whose_at(path, charter, ret_member, ret_error);
+	/* The council may have adopted a cancelled key, which only a writer moves back. */
+	for (size_t i = 0; r == -EKEYREJECTED && i < catalog_charter_member_count(charter); i++)
+		if (node_rotation_cancelled(dir, &catalog_charter_member_at(charter, i)->key, path,
+					    NULL) == 0 &&
+		    node_datadir_whose_at(path, charter, ret_member, NULL) == 0)
+			return 0;
+	return r;
 }
 
 int node_datadir_whose_at(const char *path, const struct catalog_charter *charter,
