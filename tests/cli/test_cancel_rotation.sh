@@ -38,11 +38,26 @@ done
 
 on a charter list | grep -q "cancelled by its proposer" || fail "no motion is shown as cancelled"
 
+# An unreadable file may still be the key. Each proposal makes the node review its motions.
+id=$(on b key rotate --online --json | jq -r .id)
+cp -p "$(dir b)/member.key.next" next.key
+echo damaged >"$(dir b)/member.key.next"
+on b charter propose --online --listings 5000 >out
+cp -p next.key "$(dir b)/member.key.next"
+is_state b "$id" open || fail "an unreadable key has cancelled the rotation"
+on b key rotate --cancel >out
+
 # The node notices that the key was removed.
 id=$(on b key rotate --online --json | jq -r .id)
 rm "$(dir b)/member.key.next"
 within 60 is_state b "$id" expired
 is_state b "$kept" open || fail "the rotation to a key that is kept elsewhere was cancelled"
+
+# Like a motion of version 0.5.0, this one lacks the new key's vote.
+cp -p elsewhere.key "$(dir b)/member.key.next"
+! on b key rotate --cancel --node >out 2>&1 || fail "--cancel --node is accepted"
+on b key rotate --cancel >out
+is_state b "$kept" expired || fail "a motion without the new key's vote is not cancelled"
 
 # A restore does not bring back a cancelled key.
 on d key rotate --online >out

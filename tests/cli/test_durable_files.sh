@@ -9,7 +9,7 @@ set -eu
 found a
 start a
 lines 1 2 | fedcat publish - --dir "$(dir a)" >/dev/null
-fedcat harvest --usage --json --dir "$(dir a)" | jq -e '.usage == []' >/dev/null || fail "the output is not JSON"
+[ "$(fedcat harvest --usage --json --dir "$(dir a)" | jq -c .usage)" = "[]" ] || fail "the output is not JSON"
 
 # A directory in its place makes the file unwritable, as a full disk does.
 rm -f "$(dir a)/decisions"

@@ -33,10 +33,16 @@ fedcat doctor --dir "$(dir nbs)" >out || :
 tr -s '\n ' ' ' <out | grep -q "gone for good" || fail "doctor has no hint: $(cat out)"
 
 # A file from an outdated copy of the log would undo the member's last changes.
+declines() {
+	! echo n | script -qec "fedcat charter $1 outdated.txt --dir '$(dir uni)'" /dev/null >out &&
+		grep -q "Continue?" out || fail "$1 does not stop on a terminal: $(cat out)"
+}
 within 60 are_equal 1 nbs uni
 fedcat charter propose --expel moh --after 0 --output outdated.txt --dir "$(dir nbs)" >out 2>&1
+declines sign
 fedcat charter sign outdated.txt --dir "$(dir uni)" >out 2>err
 grep -q "entries after the cut-off" err || fail "sign does not warn: $(cat err)"
+declines submit
 
 fedcat charter propose --expel moh --council nbs,uni,met --output expel.txt --dir "$(dir nbs)" >out 2>err
 ! grep -q "$warning" out || fail "a warning about two of three"

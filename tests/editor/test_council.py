@@ -190,9 +190,9 @@ def open_motions() -> Iterator[dict[str, object]]:
         found(site, "--council=nbs,uni,met", "--threshold=3", "--edition=2")
         site.dir = site.dir.with_name("uni")
         changes = (("--suspend", "moh"), ("--name", "Other"), ("--council", "nbs,uni", "--threshold", "2"))
-        ordinary, reserved, _ = (site.json("charter", "propose", "--online", *change)["id"] for change in changes)
+        ordinary, reserved, pair = (site.json("charter", "propose", "--online", *change)["id"] for change in changes)
         site.fedcat("bundle", "export", site.work / "motions")
-        yield {"site": site, "ordinary": ordinary, "reserved": reserved}
+        yield {"site": site, "ordinary": ordinary, "reserved": reserved, "pair": pair}
 
 
 def switch_to(site: Site, member: str) -> None:
@@ -229,6 +229,12 @@ def test_votes(site: Site, ordinary: str, reserved: str) -> None:
     assert amina.get(f"{COUNCIL}/motions/{'0' * 64}").status == 404
     site.fedcat("charter", "officer", "add", "amina", "--url", URL)
     assert problem(press(draft, passkey)) == "not-registered"
+
+
+@using(open_motions)
+def test_council_that_needs_every_key(site: Site, pair: str) -> None:
+    switch_to(site, "nbs")
+    assert "Every council key must sign" in sign_in(site, "dora").get(f"{COUNCIL}/motions/{pair}").text
 
 
 @using(open_motions)

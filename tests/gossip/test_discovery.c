@@ -199,6 +199,31 @@ static void test_a_key_that_is_withdrawn_is_refused_though_the_charter_names_it(
 	world_free(world);
 }
 
+static void test_a_key_counts_as_withdrawn_only_while_no_peer_accepts_it(void **state)
+{
+	struct world_options options = {.seed = 8, .node_count = 3};
+	struct world *world = world_new(&options);
+	struct catalog_node node = named(key_of(world, 2), 0, 0, NULL);
+	struct gossip_totals totals;
+
+	(void)state;
+	world_part(world, 0, 1, true);
+	world_kill(world, 0);
+	world_name(world, 0, 2, &node);
+	world_pass(world, 10000);
+	world_start(world, 0);
+	world_pass(world, 120000);
+	assert_non_null(strstr(world_counts(world)->reasons, "node-2 has withdrawn node key"));
+	assert_true(is_linked(world, 1, 2));
+	gossip_node_totals(world_node(world, 2), &totals);
+	assert_false(totals.is_key_withdrawn);
+	world_kill(world, 1);
+	world_pass(world, 60000);
+	gossip_node_totals(world_node(world, 2), &totals);
+	assert_true(totals.is_key_withdrawn);
+	world_free(world);
+}
+
 static void test_another_member_that_names_a_node_takes_nothing_from_it(void **state)
 {
 	struct world_options options = {.seed = 9, .node_count = 3};
@@ -309,6 +334,7 @@ TEST_MAIN("gossip/discovery", cmocka_unit_test(test_who_has_moved_is_found_by_it
 	  cmocka_unit_test(test_a_node_that_only_dials_takes_part),
 	  cmocka_unit_test(test_a_key_that_the_log_names_is_let_in_until_it_expires),
 	  cmocka_unit_test(test_a_key_that_is_withdrawn_is_refused_though_the_charter_names_it),
+	  cmocka_unit_test(test_a_key_counts_as_withdrawn_only_while_no_peer_accepts_it),
 	  cmocka_unit_test(test_another_member_that_names_a_node_takes_nothing_from_it),
 	  cmocka_unit_test(test_a_member_that_names_a_crowd_costs_few_dials),
 	  cmocka_unit_test(test_one_outgoing_link_is_swapped_every_ten_minutes))

@@ -6,6 +6,7 @@
 
 #include <uv.h>
 
+#include "catalog/ledger/log/arrival.h"
 #include "node/daemon/pruner.h"
 #include "node/home/age.h"
 #include "tests/catalog/pair.h"
@@ -105,8 +106,37 @@ static void test_nothing_is_pruned_after_a_clock_jump(void **state)
 	assert_int_equal(pair_status(f->pair, 0).kept, pair_status(f->pair, 0).size);
 }
 
+static int64_t clock_s;
+
+static int64_t read_clock(void)
+{
+	return clock_s;
+}
+
+static void test_future_arrival_times_are_reset_without_a_new_entry(void **state)
+{
+	struct fixture *f = *state;
+	struct catalog_arrival_reset reset;
+	struct node_pruner *pruner;
+	struct catalog_txn *txn;
+
+	catalog_store_use_clock(f->pair->stores[0], read_clock);
+	clock_s = 90000;
+	pair_publish(f->pair, 0, 1, "one", 100);
+	clock_s = 1000;
+	pruner = begin(f, 0);
+	assert_int_not_equal(uv_run(&f->loop, UV_RUN_NOWAIT), 0); /* queues the first step */
+	node_pruner_stop(pruner);
+	assert_int_equal(uv_run(&f->loop, UV_RUN_DEFAULT), 0);
+	assert_int_equal(catalog_store_begin(f->pair->stores[0], &txn), 0);
+	assert_int_equal(catalog_arrival_last_reset(txn, &reset), 0);
+	catalog_store_end(txn);
+	assert_int_equal(reset.time_s, 1000);
+}
+
 #define PRUNER_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("node/pruner", PRUNER_TEST(test_what_is_older_than_the_setting_goes),
+	  PRUNER_TEST(test_future_arrival_times_are_reset_without_a_new_entry),
 	  PRUNER_TEST(test_nothing_is_pruned_after_a_clock_jump),
 	  PRUNER_TEST(test_a_pruner_that_is_stopped_leaves_nothing_on_the_loop))

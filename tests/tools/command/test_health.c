@@ -215,6 +215,9 @@ static void test_what_wants_daylight_is_degraded(void **state)
 		 "1 of 3 members have confirmed"},
 		{STATUS("500", NBS ",{\"name\":\"uni\",\"state\":\"complete\",\"growing\":true}", PEER),
 		 "grow much faster than their listings: uni"},
+		{"{\"uptime_s\":5,\"member\":\"nbs\",\"standing\":\"suspended\",\"members\":[" NBS
+		 "],\"signing\":{\"key_spent\":true}}",
+		 "nbs is suspended"},
 		{FETCHING("12", "300"),
 		 "12 entries are pending, and none has arrived for 5 minutes"},
 	};

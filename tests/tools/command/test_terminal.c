@@ -106,6 +106,21 @@ static void test_a_shell_runs_nothing_of_an_argument(void **state)
 	}
 }
 
+/* One of the lengths fills the buffer, so that AddressSanitizer detects a read past its end. */
+static void test_an_argument_of_any_length_is_terminated(void **state)
+{
+	char word[600] = "";
+
+	(void)state;
+	for (size_t i = 0; i + 1 < sizeof word; i++) {
+		struct tools_terminal terminal = begin(0);
+
+		word[i] = 'a';
+		tools_terminal_argument(&terminal, word);
+		assert_written(&terminal, word);
+	}
+}
+
 static void test_what_was_copied_from_the_screen_is_without_marks(void **state)
 {
 	char copied[] = "nbs/\xe2\x81\xa8\xd9\x85\xe2\x81\xa9?";
@@ -304,4 +319,5 @@ TEST_MAIN("tools/terminal", cmocka_unit_test(test_width_counts_columns_and_not_b
 	  cmocka_unit_test(test_a_table_leaves_out_spare_columns_where_it_must),
 	  cmocka_unit_test(test_a_bar_comes_after_a_second_and_where_the_cursor_moves),
 	  cmocka_unit_test(test_json_escapes_what_a_terminal_obeys),
+	  cmocka_unit_test(test_an_argument_of_any_length_is_terminated),
 	  cmocka_unit_test(test_numbers_are_for_people))

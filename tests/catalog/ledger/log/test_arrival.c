@@ -260,6 +260,19 @@ static void test_times_that_two_members_confirm_are_not_reset(void **state)
 	scratch_end(dir, store);
 }
 
+static void test_a_store_without_a_clock_resets_nothing(void **state)
+{
+	char dir[SCRATCH_BYTES];
+	struct catalog_store *store = scratch_store(dir, 1);
+
+	(void)state;
+	catalog_store_use_clock(store, now_s);
+	take(store, 90000, 3, CATALOG_ENTRY_PUT, "a");
+	take(store, 0, 3, CATALOG_ENTRY_PUT, "b");
+	assert_string_equal(told(store, 0, NULL), "3a@90000 3b@90000");
+	scratch_end(dir, store);
+}
+
 static void test_one_entry_is_asked_for(void **state)
 {
 	char dir[SCRATCH_BYTES];
@@ -287,6 +300,7 @@ static void test_one_entry_is_asked_for(void **state)
 TEST_MAIN("arrival", cmocka_unit_test(test_each_listing_is_told_once_where_it_changed_last),
 	  cmocka_unit_test(test_stamps_never_go_back),
 	  cmocka_unit_test(test_future_times_are_reset),
+	  cmocka_unit_test(test_a_store_without_a_clock_resets_nothing),
 	  cmocka_unit_test(test_a_clock_that_was_behind_loses_no_times),
 	  cmocka_unit_test(test_times_that_two_members_confirm_are_not_reset),
 	  cmocka_unit_test(test_many_seconds_are_found_quickly_and_rightly),

@@ -1,6 +1,8 @@
 #include "tests/test.h"
 
 #include "catalog/ledger/log/growth.h"
+#include "catalog/ledger/log/prune.h"
+#include "catalog/ledger/log/row.h"
 #include "tests/catalog/proving.h"
 
 #define DAY 86400
@@ -102,17 +104,39 @@ static int churn(struct fixture *f, unsigned rounds, int64_t interval_s)
 	return count;
 }
 
+/* Pretend that a checkpoint has announced one more entry. */
+static int announce_entry(struct catalog_txn *txn, void *arg)
+{
+	struct catalog_log_status status;
+
+	(void)arg;
+	assert_int_equal(catalog_log_status(txn, SELF, &status), 0);
+	status.target_size++;
+	return catalog_log_row_put(txn, SELF, &status);
+}
+
 static void test_hourly_changes_of_everything_are_fast_for_a_day(void **state)
 {
 	struct fixture *f = *state;
 
 	assert_int_equal(churn(f, 21, 3600), 2);
 	assert_int_equal(is_fast(f, f->time_s + DAY), 0);
+	/* The number of listings in an incomplete log is not known yet. */
+	assert_int_equal(catalog_store_write(f->store, announce_entry, NULL), 0);
+	assert_int_equal(is_fast(f, f->time_s), 0);
 }
 
 static void test_a_daily_harvest_is_not_fast(void **state)
 {
-	assert_int_equal(churn(*state, 21, DAY), 0);
+	struct fixture *f = *state;
+	size_t count;
+
+	assert_int_equal(churn(f, 21, DAY), 0);
+	/* After pruning, all remaining entries are from the last day. */
+	do
+		assert_int_equal(catalog_prune_step(f->store, f->time_s + 1, &count), 0);
+	while (count > 0);
+	assert_int_equal(is_fast(f, f->time_s), 0);
 }
 
 static void test_a_large_new_log_is_not_fast(void **state)

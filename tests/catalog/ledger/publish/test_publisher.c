@@ -133,6 +133,28 @@ static void test_a_future_date_needs_a_state_unless_the_clock_is_behind(void **s
 	catalog_charter_free(both);
 }
 
+/* Pretend that a checkpoint has announced one more entry. */
+static int announce_entry(struct catalog_txn *txn, void *arg)
+{
+	struct catalog_log_status status;
+
+	(void)arg;
+	assert_int_equal(catalog_log_status(txn, SELF, &status), 0);
+	status.target_size++;
+	return catalog_log_row_put(txn, SELF, &status);
+}
+
+static void test_an_incomplete_log_needs_no_state(void **state)
+{
+	struct fixture *f = *state;
+
+	put(f, "rice", "Rice");
+	flush(f);
+	assert_int_equal(needs_state(f, f->charter, 1000), 1);
+	assert_int_equal(catalog_store_write(f->store, announce_entry, NULL), 0);
+	assert_int_equal(needs_state(f, f->charter, 1000), 0);
+}
+
 static void test_what_is_flushed_is_signed(void **state)
 {
 	struct fixture *f = *state;
@@ -426,6 +448,7 @@ TEST_MAIN("catalog/publisher", PUBLISHER_TEST(test_what_is_flushed_is_signed),
 	  PUBLISHER_TEST(test_a_publisher_may_end_while_a_batch_is_being_committed),
 	  PUBLISHER_TEST(test_nothing_is_signed_over_a_checkpoint_that_another_showed),
 	  PUBLISHER_TEST(test_a_future_date_needs_a_state_unless_the_clock_is_behind),
+	  PUBLISHER_TEST(test_an_incomplete_log_needs_no_state),
 	  PUBLISHER_TEST(test_older_versions_are_erased_once),
 	  PUBLISHER_TEST(test_a_pair_is_not_split_at_the_entry_limit),
 	  PUBLISHER_TEST(test_a_pair_is_not_split_at_the_size_limit),
