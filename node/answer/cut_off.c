@@ -13,7 +13,6 @@
 #include "catalog/ledger/log/beyond_row.h"
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/publish/publisher.h"
-#include "catalog/model/stored.h"
 #include "node/answer/answer.h"
 #include "node/answer/own_log.h"
 #include "node/answer/via.h"
@@ -22,8 +21,6 @@
 #include "node/home/mounted.h"
 #include "node/home/rotation.h"
 #include "node/log.h"
-#include "node/source/gate.h"
-#include "node/source/publication.h"
 
 /* The node's member as of the newest amendment, or NULL. */
 static const struct catalog_member *own_member(const struct node_control_options *options)
@@ -246,38 +243,8 @@ static bool has_revoked(struct catalog_txn *txn, uint32_t log, uint64_t number)
 	return false;
 }
 
-/* Whether a cut-off would bring back a listing that was withdrawn, erased or restricted since. */
-static bool would_expose(struct catalog_txn *txn, uint32_t log, uint64_t cut_off)
-{
-	const enum catalog_listing_keys keys = CATALOG_LISTING_ANY_KEYS;
-	struct catalog_buffer bytes = {0}, other = {0};
-	bool exposes = false, erases;
-
-	for (uint64_t i = cut_off; !exposes && catalog_log_next(txn, log, i, &i) == 0; i++) {
-		struct catalog_value *old = NULL, *now = NULL;
-		struct catalog_entry entry, first;
-
-		if (node_publication_entry(txn, log, i, &bytes, &entry) != 0 ||
-		    !catalog_entry_is_listing(entry.kind) || entry.prev == CATALOG_ENTRY_PREV_NONE)
-			continue;
-		/* An earlier version that is gone was erased, or can no longer be judged. */
-		exposes = node_publication_entry(txn, log, entry.prev, &other, &first) != 0 ||
-			  (catalog_entry_erases(entry.kind, entry.body, &erases) == 0 && erases);
-		if (!exposes && entry.prev < cut_off && first.kind == CATALOG_ENTRY_PUT &&
-		    catalog_log_newest(txn, log, first.kind, first.id, &bytes, &entry) == 0)
-			exposes = entry.kind == CATALOG_ENTRY_WITHDRAW ||
-				  (catalog_stored_decode(first.body, keys, &old) == 0 &&
-				   catalog_stored_decode(entry.body, keys, &now) == 0 &&
-				   node_gate_restricts(old, now));
-		catalog_value_free(old);
-		catalog_value_free(now);
-	}
-	catalog_buffer_close(&bytes);
-	catalog_buffer_close(&other);
-	return exposes;
-}
-
-/* The warning about a suspension or expulsion whose fixed cut-off may be out of date; or NULL. */
+/* The warning about a fixed cut-off of a suspension or expulsion that may be out of date; or NULL.
+ */
 static const char *find_outdated(const struct node_control_options *options,
 				 struct catalog_txn *txn, const struct catalog_change *change)
 {
@@ -287,12 +254,14 @@ static const char *find_outdated(const struct node_control_options *options,
 	if (catalog_log_status(txn, change->as.move.member, &log) == 0 &&
 	    log.settled > change->as.move.line.size)
 		return "this node has entries after the cut-off, which will be revoked, including "
-		       "any withdrawals; unless that is intended, propose again on this node";
+		       "any "
+		       "withdrawals; unless that is intended, propose again on this node";
 	if (options->dir != NULL &&
 	    node_datadir_path(options->dir, NODE_DATADIR_RECOVERING, path, NULL) == 0 &&
 	    access(path, F_OK) == 0)
 		return "this node was restored and may lack its latest changes, which would be "
-		       "revoked, including any withdrawals; prefer an up-to-date node";
+		       "revoked, "
+		       "including any withdrawals; propose on an up-to-date node if possible";
 	return NULL;
 }
 
@@ -313,7 +282,8 @@ static const char *find_warning(struct catalog_txn *txn, const struct catalog_ch
 			return NULL;
 		return "its log ends at the cut-off of a key rotation, so its later changes, "
 		       "including withdrawals, would stay revoked; to keep them, wait until its "
-		       "new key has signed them, and propose again";
+		       "new "
+		       "key has signed them, and propose again";
 	}
 	if (rotated >= suspended || has_change(changes, CATALOG_CHANGE_ROTATE, log))
 		return NULL;
@@ -322,7 +292,8 @@ static const char *find_warning(struct catalog_txn *txn, const struct catalog_ch
 		       "publish; add --rotate";
 	/* Entries that arrive after the suspension are refused, so the store may lack them. */
 	return "if its key has signed anything after the cut-off, such as a council ballot, it "
-	       "needs a new key to publish; ask it to run 'fedcat doctor', and add --rotate if so";
+	       "needs "
+	       "a new key to publish; ask it to run 'fedcat doctor', and add --rotate if so";
 }
 
 static int list_warnings(const struct node_control_options *options, struct catalog_span body,
@@ -340,14 +311,14 @@ static int list_warnings(const struct node_control_options *options, struct cata
 	while (r == 0 && catalog_amendment_next(&rest, &change, NULL) == 0) {
 		const struct catalog_member *member = NULL;
 		struct catalog_value *fields;
-		const char *text;
+		const char *text = NULL;
 
 		if (change.verb >= CATALOG_CHANGE_SUSPEND && change.verb <= CATALOG_CHANGE_EXPEL)
 			member = catalog_charter_member(options->charter, change.as.move.member);
-		if (member == NULL)
-			continue;
-		text = find_warning(txn, options->charter, amendment.changes, &change, member);
-		if (text == NULL && change.verb != CATALOG_CHANGE_READMIT &&
+		if (member != NULL)
+			text = find_warning(txn, options->charter, amendment.changes, &change,
+					    member);
+		if (text == NULL && member != NULL && change.verb != CATALOG_CHANGE_READMIT &&
 		    !catalog_latest_applies(options->charter, &amendment))
 			text = find_outdated(options, txn, &change);
 		if (text == NULL)
@@ -355,9 +326,6 @@ static int list_warnings(const struct node_control_options *options, struct cata
 		fields = catalog_map_new();
 		catalog_map_text(&fields, "member", member->name);
 		catalog_map_text(&fields, "text", text);
-		if (change.verb != CATALOG_CHANGE_READMIT &&
-		    would_expose(txn, member->index, change.as.move.line.size))
-			catalog_map_text(&fields, "effect", "exposes");
 		r = catalog_map_append(&fields, warnings);
 	}
 	catalog_store_end(txn);

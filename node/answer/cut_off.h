@@ -7,8 +7,8 @@
  * rotation-finish  {} -> {changed}.  Signs the entries that an adopted rotation has kept, and
  *                  forgets pending rotations if member.key.next was removed.  It also signs a new
  *                  state if the log is dated in the future (catalog_publisher_needs_state()).
- * cut-off-check    {body} -> {warnings: [{member, text, [effect: "exposes"]}]}.  Fails with
- *                  -ENODATA if the amendment's body (base64) has a cut-off whose state was pruned.
+ * cut-off-check    {body} -> {warnings: [{member, text}]}.  Fails with -ENODATA if the
+ *                  amendment's body (base64) has a cut-off whose state was pruned.
  *
  * Errors   -EINVAL, -ENOKEY on a mirror, or as node_own_log_check().
  */

@@ -8,7 +8,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
-#include "catalog/base/values.h"
 #include "catalog/model/columns.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/placeholder.h"
@@ -191,29 +190,6 @@ bool node_gate_is_stricter(int *error, const struct node_field *field)
 	if (is(field, "policy"))
 		return denials(error, NULL, field, RECORD) != 0;
 	return (denials(error, NULL, field, RECORD) & ~denials(error, NULL, field, LISTING)) != 0;
-}
-
-bool node_gate_restricts(const struct catalog_value *old, const struct catalog_value *now)
-{
-	const struct catalog_value *files = catalog_value_get(now, "distribution"),
-				   *old_files = catalog_value_get(old, "distribution");
-	struct node_field field;
-	bool restricts = false;
-
-	for (size_t i = 0; old != NULL && node_gate_term(old, i, &field); i++) {
-		field.value[RECORD] = value_in(now, &field);
-		field.hash[RECORD] = differ(field.value[RECORD], field.value[LISTING]);
-		restricts |= node_gate_is_stricter(&(int){0}, &field);
-	}
-	for (size_t i = 0; i < catalog_value_count(files); i++) {
-		const struct catalog_value *file = catalog_value_at(files, i, NULL);
-		const char *key =
-			catalog_value_get(file, "downloadURL") ? "downloadURL" : "accessURL";
-		const char *url = catalog_value_get_text(file, key);
-
-		restricts |= node_gate_restricts(catalog_values_find(old_files, key, url), file);
-	}
-	return restricts;
 }
 
 /* The denials that are restrictions. */

@@ -43,10 +43,8 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 					 const struct node_gate_parts *parts,
 					 const struct node_field *field);
 
-/* Whether the record's value denies something that the listing's allows; and the same for any
- * term of two versions of a listing, or of a file that both have. */
+/* Whether the record's value denies something that the listing's allows. */
 bool node_gate_is_stricter(int *error, const struct node_field *field);
-bool node_gate_restricts(const struct catalog_value *old, const struct catalog_value *now);
 
 /* Make field the nth field of a published dataset or file that can hold a restriction.  Its value
  * may be NULL.  Returns false after the last. */

@@ -115,7 +115,6 @@ DEFAULT_TESTS += %D%/test_result_rows.sh
 DEFAULT_TESTS += %D%/test_results_page.sh
 DEFAULT_TESTS += %D%/test_cancel_rotation.sh
 DEFAULT_TESTS += %D%/test_member_gone.sh
-DEFAULT_TESTS += %D%/test_submit_cut_off.sh
 DEFAULT_TESTS += %D%/test_rotate.sh
 DEFAULT_TESTS += %D%/test_restored_node_key.sh
 DEFAULT_TESTS += %D%/test_durable_files.sh

@@ -26,7 +26,7 @@ on a key withdraw "$key" --force-new-log
 start a
 is_clear a replication || fail "an ordinary erasure is reported"
 is_clear a keys || fail "an ordinary withdrawal is reported"
-on a charter submit suspension --yes
+on a charter submit suspension
 within 60 reports a replication "new nodes cannot get the log of a"
 within 60 reports a keys "$key"
 start b --peers="a@$(address gossip a)"

@@ -199,7 +199,7 @@ says "may be revoked"
 # A file suspends the member first.  Its key has signed past the cut-off.
 send three two
 on two charter sign suspend.txt
-for name in one two three; do on "$name" charter submit suspend.txt --force --yes; done
+for name in one two three; do on "$name" charter submit suspend.txt --force; done
 on two charter propose --readmit three --output readmit.txt
 says "add --rotate"
 on one charter propose --expel three --output expel.txt

@@ -12,7 +12,6 @@
 #include <uv.h>
 
 #include "catalog/base/map.h"
-#include "catalog/base/values.h"
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/model/edition.h"
@@ -179,28 +178,25 @@ static int print_draft(const struct tools_call *call, const struct draft *draft,
 
 enum step { PROPOSING, SIGNING, SUBMITTING };
 
-/* Show the node's warnings about a file, and on a terminal ask whether to continue.  A script needs
- * --yes to expose a listing again.  Refuse to sign a cut-off whose state the node has pruned.  Other
- * failures are ignored: files must stay signable with a damaged store or an older fedcatd. */
+/* Show the node's warnings about a file, and on a terminal ask whether to continue.  Refuse to sign
+ * a cut-off whose state the node has pruned.  Any other failure is ignored, because files
+ * must stay signable with a damaged store or an older fedcatd. */
 static int check_cut_offs(const struct tools_call *call, struct node_client *client,
 			  const struct draft *draft, enum step step)
 {
 	struct catalog_value *request = tools_call_request("cut-off-check"), *answer = NULL;
 	struct node_error error;
-	bool is_declined, can_ask = tools_question_can_ask(call);
+	bool is_declined;
 	int r;
 
 	catalog_map_value(&request, "body", node_base64_value(draft->amendment->body));
 	r = node_client_call(client, request, &answer, &error);
 	is_declined = step != PROPOSING && tools_charter_consequences_warn(call, answer) &&
-		      (can_ask || (step == SUBMITTING &&
-				   catalog_values_find(catalog_value_get(answer, "warnings"),
-						       "effect", "exposes") != NULL)) &&
+		      tools_question_can_ask(call) &&
 		      !(step == SIGNING ? tools_question_ask : tools_question_confirm)(call, "Continue?");
 	catalog_value_free(answer);
 	if (is_declined)
-		return tools_call_fail(call, TOOLS_EXIT_REFUSED, "nothing was changed%s",
-				       can_ask ? "" : "; add --yes to undo a withdrawal, erasure or restriction");
+		return tools_call_fail(call, TOOLS_EXIT_REFUSED, "nothing was changed");
 	return r == -ENODATA && step != SUBMITTING
 		       ? tools_call_fail(call, TOOLS_EXIT_REFUSED, "%s", error.text)
 		       : 0;
