@@ -464,10 +464,8 @@ static int open_pruner(struct node_daemon *daemon, struct node_error *ret_error)
 		.retention_days = daemon->config->retention_days,
 		.first_ms = NODE_PRUNER_FIRST_MS,
 	};
-	int r = 0;
+	int r = node_pruner_new(&options, &daemon->pruner);
 
-	if (options.retention_days > 0)
-		r = node_pruner_new(&options, &daemon->pruner);
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 

@@ -63,8 +63,9 @@ static void run(void *arg)
 
 	(void)catalog_store_write(pruner->store, correct_arrivals, NULL); /* or the next arrival */
 	pruner->step = 0;
-	pruner->outcome = catalog_cut_off_prune(pruner->store, pruner->charter, now_s,
-						now_s - retention_of(pruner), &pruner->step);
+	if (pruner->retention_s > 0)
+		pruner->outcome = catalog_cut_off_prune(pruner->store, pruner->charter, now_s,
+							now_s - retention_of(pruner), &pruner->step);
 }
 
 static void done(void *arg)

@@ -25,7 +25,7 @@ struct node_pruner_options {
 	struct catalog_store *store;
 	struct node_log *log;
 	const struct catalog_charter *charter; /* which may ask for more days */
-	unsigned retention_days;               /* not 0 */
+	unsigned retention_days;               /* 0: only correct arrival times */
 	unsigned first_ms;                     /* NODE_PRUNER_FIRST_MS, but in tests */
 };
 

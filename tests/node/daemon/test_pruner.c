@@ -18,6 +18,7 @@ struct fixture {
 	struct node_log *log;
 	uv_loop_t loop;
 	struct node_jobs *jobs;
+	unsigned retention_days;
 };
 
 static int set_up(void **state)
@@ -26,6 +27,7 @@ static int set_up(void **state)
 
 	assert_non_null(f);
 	*state = f;
+	f->retention_days = 30;
 	scratch_make(f->dir);
 	node_age_update(&(struct node_age){.dir = f->dir}, (int64_t)time(NULL), 0);
 	f->pair = pair_new();
@@ -55,7 +57,7 @@ static struct node_pruner *begin(struct fixture *f, unsigned first_ms)
 					      .store = f->pair->stores[0],
 					      .log = f->log,
 					      .charter = f->pair->charter,
-					      .retention_days = 30,
+					      .retention_days = f->retention_days,
 					      .first_ms = first_ms};
 	struct node_pruner *pruner;
 
@@ -106,6 +108,21 @@ static void test_nothing_is_pruned_after_a_clock_jump(void **state)
 	assert_int_equal(pair_status(f->pair, 0).kept, pair_status(f->pair, 0).size);
 }
 
+static void test_nothing_is_pruned_without_a_retention_period(void **state)
+{
+	struct fixture *f = *state;
+	struct node_pruner *pruner;
+
+	pair_publish(f->pair, 0, 10, "one", 100);
+	pair_publish(f->pair, 0, 10, "two", 200);
+	f->retention_days = 0;
+	pruner = begin(f, 0);
+	assert_int_not_equal(uv_run(&f->loop, UV_RUN_NOWAIT), 0); /* queues the first step */
+	node_pruner_stop(pruner);
+	assert_int_equal(uv_run(&f->loop, UV_RUN_DEFAULT), 0);
+	assert_int_equal(pair_status(f->pair, 0).kept, pair_status(f->pair, 0).size);
+}
+
 static int64_t clock_s;
 
 static int64_t read_clock(void)
@@ -124,6 +141,7 @@ static void test_future_arrival_times_are_reset_without_a_new_entry(void **state
 	clock_s = 90000;
 	pair_publish(f->pair, 0, 1, "one", 100);
 	clock_s = 1000;
+	f->retention_days = 0; /* even on a node that prunes nothing */
 	pruner = begin(f, 0);
 	assert_int_not_equal(uv_run(&f->loop, UV_RUN_NOWAIT), 0); /* queues the first step */
 	node_pruner_stop(pruner);
@@ -138,5 +156,6 @@ static void test_future_arrival_times_are_reset_without_a_new_entry(void **state
 
 TEST_MAIN("node/pruner", PRUNER_TEST(test_what_is_older_than_the_setting_goes),
 	  PRUNER_TEST(test_future_arrival_times_are_reset_without_a_new_entry),
+	  PRUNER_TEST(test_nothing_is_pruned_without_a_retention_period),
 	  PRUNER_TEST(test_nothing_is_pruned_after_a_clock_jump),
 	  PRUNER_TEST(test_a_pruner_that_is_stopped_leaves_nothing_on_the_loop))
