@@ -28,13 +28,29 @@ strace -o /dev/null true 2>/dev/null || exit 0
 syncs() {
 	parent=$1
 	shift
-	ASAN_OPTIONS=detect_leaks=0 strace -f -y -o trace -e trace=fsync fedcat "$@" >out 2>&1 || fail "$1: $(cat out)"
-	grep -qF "<$(pwd -P)/$parent>" trace || fail "'$*' does not synchronise $parent"
+	ASAN_OPTIONS=detect_leaks=0 strace -f -y -o trace -e trace=fsync,openat,/rename,/mkdir fedcat "$@" >out 2>&1 ||
+		fail "$1: $(cat out)"
+	grep 'fsync(' trace | grep -qF "<$(pwd -P)/$parent>" || fail "'$*' does not synchronise $parent"
+}
+# follows PATTERN PATH...: in the last trace, these paths are synchronised directly after the first matching call.
+follows() {
+	call=$1
+	shift
+	synced=$(grep -E 'fsync\(|(rename|mkdir)[at2]*\(|O_CREAT' trace | grep -E -m 1 -A $# "$call" |
+		sed -n "s|.*fsync([0-9]*<$(pwd -P)/\([^>]*\)>.*|\1|p" | xargs)
+	[ "$synced" = "$*" ] || fail "after $call, '$synced' is synchronised instead of '$*'"
 }
 mkdir one two three four
 syncs one federation create F --out one/f --member a=A,country=KE
+follows 'rename.*"one/f"' one
 syncs two init --charter one/f/charter --key one/f/a/member.key --dir two/node
 syncs three key backup three/keys/ --dir one/f/a
 syncs four restore three/keys --dir four/deep/node
+follows '/columns".*O_CREAT' four/deep/node
 lines 1 1 >one.jsonl
 syncs one/f/a/store publish one.jsonl --dir one/f/a
+syncs one/f/a backup night --dir one/f/a
+follows '/backup.result".*O_CREAT' one/f/a
+follows '/security-queue".*O_CREAT' one/f/a/security-queue one/f/a
+syncs one/f/a restore night --yes --dir one/f/a
+follows 'rename.*"one/f/a/member.key"' one/f/a/replaced-*

@@ -18,10 +18,23 @@ decide() {
 }
 amendment() { fedcat charter show --json --dir "$(dir "$1")" | jq .amendment; }
 
-expect 0 fedcat federation create Test --out federation --council a,b,c --member a=A,country=KE --member b=B,country=KE \
-	--member c=C,country=KE
-lines 1 1 >listings.jsonl
-for name in a b c; do on "$name" publish listings.jsonl --force-new-log; done
+# A minute earlier, b loses another key. That rotation has the second place in b's log, and the first becomes free.
+(
+	export CLOCK_AHEAD_SECONDS=-60 LD_PRELOAD="$top_builddir/tests/cli/clock_ahead.so" \
+		ASAN_OPTIONS="verify_asan_link_order=0:${ASAN_OPTIONS:-}"
+	expect 0 fedcat federation create Test --out federation --council a,b,c --member a=A,country=KE --member b=B,country=KE \
+		--member c=C,country=KE
+	lines 1 1 >listings.jsonl
+	for name in a b c; do on "$name" publish listings.jsonl --force-new-log; done
+	on b charter propose --online --listings 5000 --json
+	id=$(jq -r .id out)
+	on b key rotate --online
+	rm "$(dir b)/member.key.next"
+	carry b c
+	on c charter vote "$id"
+	decide
+)
+[ "$(amendment b)$(amendment c)" = 11 ] || fail "the first motion is not adopted"
 on b key rotate --online --json
 id=$(jq -r .id out)
 
@@ -33,11 +46,19 @@ cp -a federation before
 
 rm "$(dir b)/member.key.next"
 decide
-[ "$(amendment b)$(amendment c)" = 00 ] || fail "b has helped to adopt its lost key"
+[ "$(amendment b)$(amendment c)" = 11 ] || fail "b has helped to adopt its lost key"
+
+# A suspended member cannot write, so its node does not try to cancel the motion.
+rm -r federation
+cp -a before federation
+on a charter propose --suspend b --output suspension
+on c charter sign suspension
+on b charter submit suspension --yes
+on b key rotate --cancel
 
 rm -r federation
 mv before federation
 on b key rotate --cancel
 decide
-[ "$(amendment b)$(amendment c)" = 11 ] || fail "b blocks a rotation whose key it still has"
+[ "$(amendment b)$(amendment c)" = 22 ] || fail "b blocks a rotation whose key it still has"
 on b publish listings.jsonl

@@ -221,6 +221,15 @@ static void test_a_key_counts_as_withdrawn_only_while_no_peer_accepts_it(void **
 	world_pass(world, 60000);
 	gossip_node_totals(world_node(world, 2), &totals);
 	assert_true(totals.is_key_withdrawn);
+	/* A later greeting clears the report, so it does not return when that peer leaves. */
+	world_kill(world, 0);
+	world_start(world, 1);
+	world_pass(world, 120000);
+	assert_true(is_linked(world, 1, 2));
+	world_kill(world, 1);
+	world_pass(world, 60000);
+	gossip_node_totals(world_node(world, 2), &totals);
+	assert_false(totals.is_key_withdrawn);
 	world_free(world);
 }
 

@@ -1,3 +1,4 @@
+#include "tests/catalog/council.h"
 #include "tests/founder.h"
 #include "tests/scratch.h"
 #include "tests/test.h"
@@ -131,6 +132,71 @@ static void test_a_future_date_needs_a_state_unless_the_clock_is_behind(void **s
 	assert_int_equal(needs_state(f, both, now_s), 0);
 	assert_int_equal(status_of(f).target_size, 3);
 	catalog_charter_free(both);
+}
+
+/* Store the states of logs 0 and 1. */
+static int put_states(struct catalog_txn *txn, void *arg)
+{
+	const struct catalog_log_status *logs = arg;
+	int r = catalog_log_row_put(txn, 0, &logs[0]);
+
+	return r == 0 ? catalog_log_row_put(txn, 1, &logs[1]) : r;
+}
+
+/* Whether member 0 needs a state at time 1000, if the logs have these states. */
+static int needs_state_with(struct fixture *f, const struct catalog_charter *charter,
+			    struct catalog_log_status own, struct catalog_log_status other)
+{
+	struct catalog_log_status logs[2] = {own, other};
+	struct catalog_txn *txn;
+	int r;
+
+	assert_int_equal(catalog_store_write(f->store, put_states, logs), 0);
+	assert_int_equal(catalog_store_begin(f->store, &txn), 0);
+	r = catalog_publisher_needs_state(txn, charter, 0, 1000);
+	catalog_store_end(txn);
+	return r;
+}
+
+static void test_a_future_attestation_counts_as_a_future_date(void **state)
+{
+	struct catalog_log_status right = {.size = 1, .kept = 1, .target_size = 1, .time_s = 1000};
+	struct catalog_log_status ahead = right;
+	static struct council c;
+
+	council_open(&c, 1, 1);
+	ahead.attested_s = 1000 + CATALOG_ARRIVAL_SKEW_S;
+	assert_int_equal(needs_state_with(*state, c.charter, ahead, right), 0);
+	ahead.attested_s++;
+	assert_int_equal(needs_state_with(*state, c.charter, ahead, right), 1);
+	assert_int_equal(needs_state_with(*state, c.charter, ahead, ahead), 0);
+	council_close(&c);
+}
+
+static void test_a_faulty_log_confirms_no_date_and_needs_no_state(void **state)
+{
+	struct catalog_log_status ahead = {.size = 1, .kept = 1, .target_size = 1, .time_s = 9000};
+	struct catalog_log_status forked = ahead;
+	static struct council c;
+
+	council_open(&c, 1, 1);
+	forked.health = CATALOG_LOG_FORKED;
+	assert_int_equal(needs_state_with(*state, c.charter, ahead, forked), 1);
+	assert_int_equal(needs_state_with(*state, c.charter, forked, forked), 0);
+	council_close(&c);
+}
+
+static void test_a_suspended_log_confirms_no_date(void **state)
+{
+	struct catalog_log_status ahead = {.size = 1, .kept = 1, .target_size = 1, .time_s = 9000};
+	static struct council c;
+
+	council_open(&c, 1, 1);
+	assert_int_equal(needs_state_with(*state, c.charter, ahead, ahead), 0);
+	council_move(&c, CATALOG_CHANGE_SUSPEND, 1, COUNCIL_SIGNERS + 1, 1, 0);
+	assert_int_equal(council_amend(&c, 1), 0);
+	assert_int_equal(needs_state_with(*state, c.charter, ahead, ahead), 1);
+	council_close(&c);
 }
 
 /* Pretend that a checkpoint has announced one more entry. */
@@ -448,6 +514,9 @@ TEST_MAIN("catalog/publisher", PUBLISHER_TEST(test_what_is_flushed_is_signed),
 	  PUBLISHER_TEST(test_a_publisher_may_end_while_a_batch_is_being_committed),
 	  PUBLISHER_TEST(test_nothing_is_signed_over_a_checkpoint_that_another_showed),
 	  PUBLISHER_TEST(test_a_future_date_needs_a_state_unless_the_clock_is_behind),
+	  PUBLISHER_TEST(test_a_future_attestation_counts_as_a_future_date),
+	  PUBLISHER_TEST(test_a_faulty_log_confirms_no_date_and_needs_no_state),
+	  PUBLISHER_TEST(test_a_suspended_log_confirms_no_date),
 	  PUBLISHER_TEST(test_an_incomplete_log_needs_no_state),
 	  PUBLISHER_TEST(test_older_versions_are_erased_once),
 	  PUBLISHER_TEST(test_a_pair_is_not_split_at_the_entry_limit),
