@@ -220,7 +220,12 @@ static void carry_out(struct net *net, size_t number, const struct gossip_action
 			fprintf(stderr, "node %zu: %s\n", number, action->text);
 		break;
 	case GOSSIP_ACTION_WITNESSED:
-	case GOSSIP_ACTION_AMENDED: break; /* who looks on sees it in the store */
+	case GOSSIP_ACTION_AMENDED: /* who looks on sees it in the store */
+		/* Like fedcatd, a node that awaits its admission restarts as a member. */
+		if (!net->nodes[number].is_waiting ||
+		    catalog_charter_member(net->nodes[number].charter, (uint32_t)number) == NULL)
+			break;
+		/* fall through */
 	case GOSSIP_ACTION_TURNED:
 		net_kill(net, number);
 		net_start(net, number, (struct catalog_span){NULL, 0});
@@ -394,7 +399,8 @@ void net_start(struct net *net, size_t number, struct catalog_span charter)
 		node->epoch_ms = gossip_random_below(&net->random, EPOCH_MS_MAX);
 	}
 	open_charter(net, node, charter);
-	if (catalog_charter_member(node->charter, options.self) == NULL)
+	node->is_waiting = catalog_charter_member(node->charter, options.self) == NULL;
+	if (node->is_waiting)
 		options = (struct gossip_node_options){
 			.seed = options.seed, .secret = &node->key, .self = UINT32_MAX};
 	net_must(gossip_node_new(node->store, node->charter, &options, net_time_of(net, number),

@@ -69,6 +69,7 @@ struct net_node {
 	bool is_behind_nat, has_started, has_kept;
 	bool is_mute;
 	bool is_recovering; /* the mark that node/peer/recovery keeps in a file */
+	bool is_waiting; /* it was started before its member's admission */
 	uint64_t bytes_s, busy_us; /* its line: 0, or how thin it is, and until when it is taken */
 	uint64_t epoch_ms; /* its monotonic clock began then */
 	int64_t clock_s;   /* its clock is so far off */
