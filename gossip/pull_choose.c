@@ -299,6 +299,9 @@ struct gossip_pull_peer *gossip_pull_choose_peer(struct gossip_pull *pull,
 		 * known to have it, what comes next shows whether somebody does. */
 		if (!has && is_load && (is_had || slot->from > track->held))
 			continue;
+		/* Each repetition reserves memory, which a lost log must leave to the others. */
+		if (!has && slot->ask_count > 0 && slot->from > track->held)
+			continue;
 		if (!is_allowed(pull, slot, peer, now_ms) || !has_room(pull, slot, peer, &chunk))
 			continue;
 		room = room_for(&pull->tracks[slot->log], slot, chunk);
@@ -391,7 +394,7 @@ static bool has_place(const struct gossip_pull *pull, size_t log, size_t under_w
 		return pull->slot_count < GOSSIP_PULL_SLOTS;
 	return track->slots < LOG_SLOTS_MAX &&
 	       pull->slot_count < share_of(GOSSIP_PULL_REQUESTS_MAX, is_large) &&
-	       under_way < share_of(GOSSIP_PULL_BYTES_MAX, is_large);
+	       under_way < share_of(GOSSIP_PULL_BYTES_MAX, is_large || track->slots > 0);
 }
 
 /* Nobody has been asked for anything of the log yet: the least is asked for first. */
