@@ -151,14 +151,18 @@ static bool can_give(const struct gossip_pull *pull, const struct gossip_pull_pe
 }
 
 /* A peer keeps a request for entries that it lacks for up to a minute, and they may never arrive.
- * Such requests, and especially their repetitions, must leave room for other logs: the peer may be
- * our only one. */
-static size_t pending_max(const struct gossip_pull_slot *slot, const struct gossip_pull_peer *peer)
+ * Such requests, and especially further ones for the same log, must leave room for other logs: the
+ * peer may be our only one. */
+static size_t pending_max(const struct gossip_pull *pull, const struct gossip_pull_slot *slot,
+			  const struct gossip_pull_peer *peer)
 {
 	if (gossip_pull_peer_has(peer, slot->log, slot->to, slot->size))
 		return GOSSIP_PULL_PEER_MAX;
-	return gossip_pull_slot_is_asked(slot, peer->link) ? GOSSIP_PULL_PEER_MAX / 2
-							   : GOSSIP_PULL_PEER_MAX - 1;
+	for (size_t i = 0; i < GOSSIP_PULL_SLOTS && peer->asked >= GOSSIP_PULL_PEER_MAX / 2; i++)
+		if (pull->slots[i].state == GOSSIP_PULL_ASKED && pull->slots[i].log == slot->log &&
+		    gossip_pull_slot_is_asked(&pull->slots[i], peer->link))
+			return GOSSIP_PULL_PEER_MAX / 2;
+	return GOSSIP_PULL_PEER_MAX - 1;
 }
 
 /* Whether all our requests to the peer are for entries of other logs that it lacks.  These use no
@@ -194,7 +198,7 @@ static bool is_allowed(const struct gossip_pull *pull, const struct gossip_pull_
 		 gossip_pull_peer_takes_ms(peer, 0) < (is_large ? AHEAD_MS : 2 * AHEAD_MS));
 
 	return can_give(pull, peer, slot->log, slot->size) &&
-	       peer->known[slot->log].again_ms <= now_ms && peer->asked < pending_max(slot, peer) &&
+	       peer->known[slot->log].again_ms <= now_ms && peer->asked < pending_max(pull, slot, peer) &&
 	       (has_capacity || is_only_waiting(pull, slot, peer)) &&
 	       peer->held_ms <= now_ms && gossip_pull_choose_again_ms(pull, slot, peer) <= now_ms;
 }

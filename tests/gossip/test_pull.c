@@ -442,28 +442,36 @@ static void test_lost_entries_do_not_block_the_only_peer(void **state)
 	}
 }
 
-/* Each repeated request reserves memory, and all nine peers accept requests for the lost log. */
-static void test_lost_entries_leave_memory_for_other_logs(void **state)
+/* All peers accept requests for a lost log of several chunks.  One then announces an update. */
+static void check_update_after_long_lost_log(uint64_t peer_count, unsigned breaks)
 {
 	struct gossip_pull_request request;
 	struct gossip_pull *pull;
 	uint64_t now_ms, due_ms;
 
-	(void)state;
-	assert_int_equal(gossip_pull_new(2, GOSSIP_PULL_PEER_BYTES_LEAST, &pull), 0);
-	for (uint64_t link = 1; link <= 9; link++) {
+	assert_int_equal(gossip_pull_new(2, GOSSIP_PULL_BYTES_MAX, &pull), 0);
+	for (uint64_t link = 1; link <= peer_count; link++) {
 		assert_int_equal(gossip_pull_join(pull, link, 0), 0);
 		*gossip_pull_known(pull, link, 0) = (struct gossip_pull_known){.target = 250};
 	}
+	pull->breaks = breaks; /* each one halves the ranges */
 	gossip_pull_set(pull, 0, 0, 250, false);
 	for (now_ms = 0; now_ms < 30000; now_ms += 100)
 		while (gossip_pull_next(pull, now_ms, &request, &due_ms) == 0)
 			assert_int_equal(request.log, 0);
-	*gossip_pull_known(pull, 9, 1) = (struct gossip_pull_known){.target = 4, .held = 4};
+	*gossip_pull_known(pull, 1, 1) = (struct gossip_pull_known){.target = 4};
 	gossip_pull_set(pull, 1, 0, 4, false);
 	assert_int_equal(gossip_pull_next(pull, now_ms, &request, &due_ms), 0);
 	assert_int_equal(request.log, 1);
 	gossip_pull_free(pull);
+}
+
+static void test_a_long_lost_log_leaves_requests_and_memory(void **state)
+{
+	(void)state;
+	for (uint64_t peer_count = 1; peer_count <= 12; peer_count++)
+		for (unsigned breaks = 0; breaks <= 2; breaks++)
+			check_update_after_long_lost_log(peer_count, breaks);
 }
 
 int main(void)
@@ -483,7 +491,7 @@ int main(void)
 		cmocka_unit_test(test_what_comes_next_is_asked_for_whatever_waits),
 		cmocka_unit_test(test_lost_entries_do_not_block_a_slow_peer),
 	  cmocka_unit_test(test_lost_entries_do_not_block_the_only_peer),
-		cmocka_unit_test(test_lost_entries_leave_memory_for_other_logs),
+		cmocka_unit_test(test_a_long_lost_log_leaves_requests_and_memory),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
