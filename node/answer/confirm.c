@@ -169,6 +169,21 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 			      verb, name);
 }
 
+int node_confirm_check_hosted(const struct node_control_options *host,
+			      const struct catalog_member *member, const char *verb,
+			      struct node_error *ret_error)
+{
+	struct gossip_confirm confirm;
+
+	look(host, &confirm);
+	if (confirm.is_confirmed || host->member == NULL)
+		return 0;
+	return node_error_set(ret_error, -EINPROGRESS,
+			      "cannot %s yet: the host is still comparing the log of %s with other "
+			      "nodes, to prevent a fork; try again later",
+			      verb, member->name);
+}
+
 static bool is_key_replaced(const struct node_control_options *options)
 {
 	const struct catalog_member *member =

@@ -22,6 +22,13 @@
 int node_confirm_check(const struct node_control_options *options, const char *verb,
 		       struct node_error *ret_error);
 
+/* Check that a batch may be added to a hosted member's log, by the rule of gossip/confirm.h.  host
+ * is the node's own options, not those of a session that acts as the member.  No option overrides
+ * the result.  The caller has no open transaction.  Returns 0, or -EINPROGRESS with a sentence. */
+int node_confirm_check_hosted(const struct node_control_options *host,
+			      const struct catalog_member *member, const char *verb,
+			      struct node_error *ret_error);
+
 /* Add "signing" as status shows it. */
 void node_confirm_field(struct catalog_value **fields, const struct node_control_options *options);
 
