@@ -86,6 +86,26 @@ static void note_signals(void)
 	(void)signal(SIGINT, note_signal);
 }
 
+/* libuv drops a signal that is still queued when a restart closes its handle, so note it as well.
+ */
+static struct sigaction loop_action;
+
+static void note_and_queue(int number)
+{
+	is_asked_to_end = 1;
+	loop_action.sa_handler(number);
+}
+
+static void note_queued(int number)
+{
+	struct sigaction action;
+
+	(void)sigaction(number, NULL, &loop_action); /* valid signals: cannot fail */
+	action = loop_action;
+	action.sa_handler = note_and_queue;
+	(void)sigaction(number, &action, NULL);
+}
+
 /* Save what the next start needs: the peers' addresses, and whether a recovery has ended. */
 static void save_progress(struct node_daemon *daemon)
 {
@@ -284,6 +304,8 @@ static void open_signals(struct node_daemon *daemon)
 	daemon->terminate.data = daemon->interrupt.data = daemon->deadline.data = daemon;
 	(void)uv_signal_start(&daemon->terminate, on_signal, SIGTERM);
 	(void)uv_signal_start(&daemon->interrupt, on_signal, SIGINT);
+	note_queued(SIGTERM);
+	note_queued(SIGINT);
 	(void)uv_signal_init(&daemon->loop, &daemon->hangup);
 	daemon->hangup.data = daemon;
 	(void)uv_signal_start(&daemon->hangup, on_hangup, SIGHUP);
