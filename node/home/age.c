@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "catalog/ledger/log/log.h"
 #include "node/home/datadir.h"
@@ -25,8 +26,12 @@ static int parse(const char *text, struct node_age_record *record)
 	record->last_s = strtoll(text, &end, 10);
 	record->wait_s = strtoll(end, &end, 10);
 	record->trusted_s = strtoll(end, &end, 10);
+	record->steady_s = strtoll(end, &end, 10);
+	if (record->steady_s == 0)
+		record->steady_s = record->last_s;
 	if (end == text || (uint64_t)record->last_s > TIME_MAX_S ||
-	    (uint64_t)record->wait_s > NODE_AGE_WAIT_S || (uint64_t)record->trusted_s > TIME_MAX_S)
+	    (uint64_t)record->steady_s > TIME_MAX_S || (uint64_t)record->wait_s > NODE_AGE_WAIT_S ||
+	    (uint64_t)record->trusted_s > TIME_MAX_S)
 		return -EBADMSG;
 	return 0;
 }
@@ -55,6 +60,26 @@ int64_t node_age_now(const char *dir, int64_t now_s)
 	if (node_age_read(dir, &record) != 0 || record.wait_s > 0 || is_jump(record.last_s, now_s))
 		return 0;
 	return now_s;
+}
+
+struct node_age_mark node_age_begin(const char *dir, int64_t now_s)
+{
+	struct node_age_record record;
+
+	if (node_age_read(dir, &record) != 0)
+		return (struct node_age_mark){now_s, now_s};
+	return (struct node_age_mark){now_s,
+				      record.steady_s + MIN(llabs(now_s - record.last_s), HOUR_S)};
+}
+
+/* The wall clock is a second limit, because STEADY jumps when the file is replaced. */
+int64_t node_age_elapsed(const char *dir, struct node_age_mark mark, int64_t now_s)
+{
+	struct node_age_record record;
+
+	if (node_age_read(dir, &record) != 0 || record.steady_s < mark.steady_s)
+		return 0;
+	return MIN(record.steady_s - mark.steady_s, llabs(now_s - mark.wall_s));
 }
 
 int64_t node_age_of_store(struct catalog_store *store, const struct catalog_charter *charter,
@@ -88,6 +113,7 @@ static struct node_age_record advance(struct node_age_record old, int64_t now_s,
 		.last_s = now_s,
 		.wait_s = old.wait_s > running_s ? old.wait_s - running_s : 0,
 		.trusted_s = (old.wait_s > 0 ? old.trusted_s : old.last_s) + running_s,
+		.steady_s = (old.steady_s > 0 ? old.steady_s : old.last_s) + running_s,
 	};
 
 	if (is_jump(old.last_s + running_s, now_s))
@@ -100,8 +126,8 @@ static int save(struct node_age *age, const struct node_age_record *record)
 {
 	char path[NODE_DATADIR_PATH_BYTES], text[FILE_BYTES_MAX];
 	struct node_error error = {0};
-	int len = snprintf(text, sizeof text, "%" PRId64 " %" PRId64 " %" PRId64 "\n",
-			   record->last_s, record->wait_s, record->trusted_s);
+	int len = snprintf(text, sizeof text, "%" PRId64 " %" PRId64 " %" PRId64 " %" PRId64 "\n",
+			   record->last_s, record->wait_s, record->trusted_s, record->steady_s);
 	int r = node_datadir_path(age->dir, NODE_AGE_FILE, path, &error);
 
 	if (r == 0)

@@ -74,6 +74,7 @@ const struct node_state node_state_table[] = {
 	ROW("editor/register.json", DECISION, REGISTER, 0, "register of members"),
 	ROW("editor/terms.json", WORK, PLAIN, 0, "saved terms"),
 	ROW("editor/mailed-*", DECISION, LATEST, 0, ""),
+	ROW("editor/clock", DECISION, LATEST, 0, ""),
 	ROW("editor/mail", RUNTIME, PLAIN, TREE, "mail queue"),
 	ROW("editor/hosted/*/config", DECISION, CONFIG, HOSTED, ""),
 	ROW("editor/hosted/*/accounts", DECISION, ACCOUNTS, TREE | HOSTED,

@@ -67,10 +67,26 @@ static void a_jump_while_running_counts_at_once(void **state)
 	assert_int_equal(node_age_now(dir, AHEAD), 0);
 }
 
+static void no_jump_shortens_a_delay(void **state)
+{
+	struct node_age_mark mark;
+
+	(void)state;
+	assert_true(run(NOW, 0));
+	mark = node_age_begin(dir, NOW + 600);
+	assert_int_equal(node_age_elapsed(dir, mark, NOW + 4 * DAY_S), 0);
+	assert_true(run(NOW + 4 * DAY_S, DAY_S));
+	assert_int_equal(node_age_elapsed(dir, mark, NOW + 5 * DAY_S), DAY_S - 600);
+	assert_true(run(AHEAD, DAY_S));
+	assert_int_equal(node_age_elapsed(dir, mark, AHEAD + DAY_S), 2 * DAY_S - 600);
+	assert_int_equal(node_age_elapsed(dir, mark, NOW + 660), 60);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(only_running_time_counts, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(no_jump_shortens_a_delay, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(each_jump_restarts_the_wait, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(a_jump_while_running_counts_at_once, set_up,
 						tear_down),

@@ -19,6 +19,18 @@ static struct catalog_value *write_token(const struct editor_token *token)
 	return map;
 }
 
+static struct catalog_value *write_reset(const struct editor_reset *reset)
+{
+	struct catalog_value *map = write_token(&reset->link);
+
+	catalog_map_count(&map, "requested", (uint64_t)reset->requested.wall_s);
+	catalog_map_count(&map, "requested_steady", (uint64_t)reset->requested.steady_s);
+	catalog_map_text(&map, "epoch", reset->epoch);
+	catalog_map_bool(&map, "delayed", reset->is_delayed);
+	catalog_map_bool(&map, "officer", reset->is_from_officer);
+	return map;
+}
+
 static struct catalog_value *write_passkey(const struct editor_passkey *passkey)
 {
 	struct catalog_value *map = catalog_map_new();
@@ -58,6 +70,10 @@ int editor_record_write(const struct editor_account *account, struct catalog_buf
 	catalog_map_count(&map, "created", (uint64_t)account->created_s);
 	catalog_map_count(&map, "signed_in", (uint64_t)account->signed_in_s);
 	catalog_map_value(&map, "invitation", write_token(&account->invitation));
+	catalog_map_count(&map, "recovered", (uint64_t)account->recovered.wall_s);
+	catalog_map_count(&map, "recovered_steady", (uint64_t)account->recovered.steady_s);
+	if (account->reset.link.hash[0] != '\0')
+		catalog_map_value(&map, "reset", write_reset(&account->reset));
 	catalog_map_value(&map, "sessions", sessions);
 	catalog_map_value(&map, "passkeys", passkeys);
 	if (r == 0)
@@ -90,6 +106,16 @@ static bool read_token(const struct catalog_value *map, struct editor_token *ret
 	return read_text(map, "hash", ret_token->hash, sizeof ret_token->hash);
 }
 
+static bool read_reset(const struct catalog_value *map, struct editor_reset *ret_reset)
+{
+	ret_reset->requested.wall_s = read_count(map, "requested");
+	ret_reset->requested.steady_s = read_count(map, "requested_steady");
+	ret_reset->is_delayed = catalog_value_get_bool(map, "delayed");
+	ret_reset->is_from_officer = catalog_value_get_bool(map, "officer");
+	return read_token(map, &ret_reset->link) &&
+	       read_text(map, "epoch", ret_reset->epoch, sizeof ret_reset->epoch);
+}
+
 static bool read_passkey(const struct catalog_value *map, struct editor_passkey *ret_passkey)
 {
 	ret_passkey->algorithm = catalog_value_get_int(map, "algorithm", 0);
@@ -120,6 +146,8 @@ static bool read_account(const struct catalog_value *map, struct editor_account 
 	account->declines_monthly = catalog_value_get_bool(map, "declines_monthly");
 	account->created_s = read_count(map, "created");
 	account->signed_in_s = read_count(map, "signed_in");
+	account->recovered.wall_s = read_count(map, "recovered");
+	account->recovered.steady_s = read_count(map, "recovered_steady");
 	account->passkey_count = catalog_value_count(passkeys);
 	for (size_t i = 0; i < catalog_value_count(sessions); i++)
 		if (!read_token(catalog_value_at(sessions, i, NULL), &account->sessions[i]))
@@ -129,6 +157,7 @@ static bool read_account(const struct catalog_value *map, struct editor_account 
 			return false;
 	return strcmp(role, editor_store_role(account)) == 0 &&
 	       read_token(catalog_value_get(map, "invitation"), &account->invitation) &&
+	       read_reset(catalog_value_get(map, "reset"), &account->reset) &&
 	       read_text(map, uses_name ? "name" : "email", account->email,
 			 sizeof account->email) &&
 	       read_text(map, "invited_email", account->invited_email,

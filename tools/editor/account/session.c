@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -216,7 +217,27 @@ bool editor_session_is_recent(const struct editor_request *request, struct edito
 	const struct editor_token *session =
 		editor_store_session(account, editor_session_token(request), now_s);
 
-	return session != NULL && now_s - session->created_s < RECENT_S;
+	return session != NULL && llabs(now_s - session->created_s) < RECENT_S;
+}
+
+bool editor_session_is_fresh(const struct editor_request *request)
+{
+	struct editor_account user;
+
+	return editor_store_read(request->editor->dir, request->user.name, &user) == 0 &&
+	       (user.is_proxy || editor_session_is_recent(request, &user));
+}
+
+bool editor_session_is_restricted(const struct editor_request *request)
+{
+	const struct editor *editor = request->editor;
+	struct editor_account user;
+
+	return editor->hosted[0] != '\0' &&
+	       (editor_store_read(editor->dir, request->user.name, &user) != 0 ||
+		(user.recovered.wall_s != 0 &&
+		 node_age_elapsed(editor->host->dir, user.recovered, (int64_t)time(NULL)) <
+			 EDITOR_SESSION_RESTRICTED_S));
 }
 
 void editor_session_add_problem(struct editor_request *request, const char *field,

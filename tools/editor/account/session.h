@@ -26,6 +26,16 @@ const char *editor_session_token(const struct editor_request *request);
 /* Whether the request's session belongs to account and began within the last 15 minutes. */
 bool editor_session_is_recent(const struct editor_request *request, struct editor_account *account);
 
+/* Whether the request's user signed in within the last 15 minutes, or through the sign-on proxy.
+ * False if the account cannot be read. */
+bool editor_session_is_fresh(const struct editor_request *request);
+
+/* Whether the request's user is in the seven days after a reset or succession, in which a hosted
+ * member's account cannot download the key, manage colleagues, erase or delete attached files.
+ * True if such an account cannot be read. */
+#define EDITOR_SESSION_RESTRICTED_S ((int64_t)7 * 24 * 3600)
+bool editor_session_is_restricted(const struct editor_request *request);
+
 /* Sign in.  admit runs under the store's lock and checks or sets the credential; it returns 0 to
  * start a session.  The browser's previous session ends.  action and detail are for the audit log.
  * Returns as editor_store_change(). */

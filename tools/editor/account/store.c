@@ -280,6 +280,7 @@ int editor_store_reset(struct editor_account *account, void *context)
 	account->passkey_count = 0;
 	memset(account->sessions, 0, sizeof account->sessions);
 	memset(&account->invitation, 0, sizeof account->invitation);
+	account->reset = (struct editor_reset){0};
 	account->is_proxy = invitation->is_proxy;
 	account->revision++;
 	if (invitation->role != NULL)
@@ -306,6 +307,7 @@ void editor_store_start_session(struct editor_account *account, int64_t now_s,
 			oldest = &account->sessions[i];
 	*oldest = make_token(account->name, now_s, EDITOR_STORE_SESSION_S, ret_token);
 	account->signed_in_s = now_s;
+	account->reset = (struct editor_reset){0};
 }
 
 bool editor_store_matches(const struct editor_token *stored, const char *token, int64_t now_s)

@@ -15,6 +15,7 @@
 #include <stdint.h>
 
 #include "catalog/base/hash.h"
+#include "node/home/age.h"
 
 #define EDITOR_STORE_DIR            "accounts"
 #define EDITOR_STORE_ACCOUNTS_MAX   2000
@@ -46,6 +47,14 @@ struct editor_token {
 	int64_t created_s, expires_s;
 };
 
+/* A link that replaces the credentials when it is used (recovery.h).  All zero: none. */
+struct editor_reset {
+	struct editor_token link;
+	struct node_age_mark requested;
+	char epoch[CATALOG_HASH_HEX_BYTES]; /* of the editor's directory at that time */
+	bool is_delayed, is_from_officer;
+};
+
 struct editor_account {
 	char name[EDITOR_STORE_NAME_BYTES_MAX + 1];
 	char handle[EDITOR_STORE_HANDLE_BYTES];     /* the random WebAuthn user handle */
@@ -59,6 +68,8 @@ struct editor_account {
 	bool is_proxy;              /* signs in through the sign-on proxy only */
 	bool declines_monthly;      /* has turned off the monthly email */
 	int64_t created_s, signed_in_s;
+	struct node_age_mark recovered; /* the last reset or succession; all zero: none */
+	struct editor_reset reset;
 	struct editor_token invitation, sessions[EDITOR_STORE_SESSIONS_MAX];
 	struct editor_passkey passkeys[EDITOR_STORE_PASSKEYS_MAX];
 	size_t passkey_count;
