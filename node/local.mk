@@ -117,6 +117,8 @@ libnode_a_SOURCES = \
 	%D%/ask/hosting.c %D%/ask/hosting.h \
 	%D%/hosting/authorization.c %D%/hosting/authorization.h \
 	%D%/hosting/batch.c %D%/hosting/batch.h \
+	%D%/hosting/custody.c %D%/hosting/custody.h \
+	%D%/answer/custody.h \
 	%D%/hosting/limits.h \
 	%D%/hosting/list.c %D%/hosting/list.h \
 	%D%/officer/draft.c %D%/officer/draft.h \

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include <sodium.h>
+
 #include "catalog/base/language_tag.h"
 #include "catalog/base/pack.h"
 #include "catalog/base/unpack.h"
@@ -13,11 +15,14 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/ledger/proof/checkpoint.h"
 #include "catalog/model/entry.h"
 
 #define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 #define QUOTE(text)  #text
 #define NUMBER(name) QUOTE(name)
+
+#define FINGERPRINT_DIGITS 16
 
 /* --- fields ----------------------------------------------------------------------------------- */
 
@@ -97,12 +102,31 @@ static bool is_interval(const struct catalog_value *value)
 	       catalog_value_int(value) <= CATALOG_DETAILS_INTERVAL_DAYS_MAX;
 }
 
+static bool is_custody(const struct catalog_value *value)
+{
+	const char *text = text_of(catalog_value_get(value, "fingerprint"), FINGERPRINT_DIGITS);
+
+	return is_host(catalog_value_get(value, "host")) &&
+	       strspn(text, "0123456789abcdef") == FINGERPRINT_DIGITS;
+}
+
 static bool is_flag(const struct catalog_value *value)
 {
 	return catalog_value_type(value) == CATALOG_VALUE_BOOL;
 }
 
-enum field { APPLICATIONS, CONTACT, DESCRIPTION, HOMEPAGE, HOST, INBOX, INTERVAL, URL, FIELDS };
+enum field {
+	APPLICATIONS,
+	CONTACT,
+	CUSTODY,
+	DESCRIPTION,
+	HOMEPAGE,
+	HOST,
+	INBOX,
+	INTERVAL,
+	URL,
+	FIELDS
+};
 
 #define ALL_FIELDS ((1U << FIELDS) - 1)
 #define URL_LIMIT  " (limit " NUMBER(CATALOG_DETAILS_URL_BYTES_MAX) " bytes)"
@@ -115,6 +139,7 @@ static const struct {
 	[APPLICATIONS] = {"applications", is_flag, "true or false"},
 	[CONTACT] = {"contact", is_contact,
 		     "one e-mail address in ASCII, such as data@example.org"},
+	[CUSTODY] = {"custody", is_custody, "a host and a fingerprint"},
 	[DESCRIPTION] = {"description", is_description,
 			 "at most " NUMBER(CATALOG_DETAILS_LANGUAGES_MAX) " languages"},
 	[HOMEPAGE] = {"homepage", is_homepage,
@@ -257,6 +282,17 @@ int catalog_details_hosting(struct catalog_txn *txn, uint32_t log,
 		(unsigned)catalog_value_get_int(details, fields[INTERVAL].key, 0);
 	catalog_value_free(details);
 	return r;
+}
+
+bool catalog_details_has_custody(const struct catalog_value *details, const struct catalog_key *key)
+{
+	const struct catalog_value *custody = catalog_value_get(details, fields[CUSTODY].key);
+	char digits[FINGERPRINT_DIGITS + 1];
+
+	sodium_bin2hex(digits, sizeof digits, key->bytes, FINGERPRINT_DIGITS / 2);
+	return strcmp(catalog_value_get_text(custody, "fingerprint"), digits) == 0 &&
+	       strcmp(catalog_value_get_text(custody, "host"),
+		      catalog_value_get_text(details, fields[HOST].key)) == 0;
 }
 
 /* --- changing --------------------------------------------------------------------------------- */

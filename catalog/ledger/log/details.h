@@ -10,6 +10,8 @@
  *   applications  true if that inbox also accepts applications for membership
  *   host          the name of the member whose node accepts this hosted member's batches
  *   interval      the number of days between a hosted member's expected updates
+ *   custody       {host, fingerprint, [succeeded]}: that host keeps the key with these first 16
+ *                 hexadecimal digits; succeeded is the last succession, in seconds since 1970
  *
  * Other keys belong to later versions.  They are ignored when read and copied when rewritten.
  */
@@ -79,5 +81,12 @@ int catalog_details_url(struct catalog_txn *txn, uint32_t log,
 /* Get only the host and the interval.  Returns 0, -ENOMEM, -EIO. */
 int catalog_details_hosting(struct catalog_txn *txn, uint32_t log,
 			    struct catalog_details_hosting *ret_hosting);
+
+/* Whether decoded details, which may be NULL, say that the member's host keeps its key.  The field
+ * counts only while it names their host and key, which is the member's in the charter, because
+ * older writers copy it unchanged. */
+struct catalog_key;
+bool catalog_details_has_custody(const struct catalog_value *details,
+				 const struct catalog_key *key);
 
 #endif
