@@ -263,6 +263,35 @@ invite_admin() {
 	fi
 }
 
+# Appointing an officer again cancels her passkey, so existing officers are skipped.
+appoint_officers() {
+	local name names officers reply links
+	read -ra names <<<"${value[officers]//,/ }"
+	for name in "${names[@]}"; do
+		officers=$(fedcat charter officer list --json 2>/dev/null) || is_given dry-run ||
+			fail failed "cannot read the officers; see 'fedcat charter officer list'"
+		[[ ${officers,,} != *"\"name\":\"${name,,}\""* ]] || continue
+		reply=$(must fedcat charter officer add "$name" "${dir_option[@]}" --json)
+		links=$(for field in invitation link; do [[ $reply != *"\"$field\":\""* ]] || json_field "$field" "$reply"; done)
+		add_step "$name becomes an officer by opening the following within three days:" \
+			"${links:-${value[editor-url]}/...}"
+	done
+}
+
+prepare_secretariat() {
+	if [[ ${value[officers]-} && $state == waiting ]]; then
+		add_step "After admission, repeat the command with --officers to appoint your officers."
+	elif [[ ${value[officers]-} ]]; then
+		appoint_officers
+	elif [[ $state == new && ${value[create]-} ]]; then
+		add_step "Appoint an officer, who invites and admits members in the editor:" \
+			"$(quote fedcat charter officer add EMAIL "${dir_option[@]}")"
+	fi
+	[[ $state != new || -z ${value[create]-} ]] ||
+		add_step "Officers invite institutions under Council, Members. To accept applications from others too, run:" \
+			"$(quote fedcat member set --applications yes "${dir_option[@]}")"
+}
+
 report() {
 	local step list=
 	if [[ $state == waiting ]]; then
@@ -338,6 +367,7 @@ main() {
 	fi
 	invite_admin
 	commit_move
+	prepare_secretariat
 	test_mail "$mail_before"
 	[[ $is_unsent ]] || is_given dry-run || rm -f "$answers_file" 2>/dev/null || :
 	report

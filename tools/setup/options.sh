@@ -18,6 +18,11 @@ problem() {
 	name) pattern='^[a-z0-9-]{1,40}$' expected="1 to 40 characters from a-z, 0-9 and the hyphen" ;;
 	country) pattern='^[A-Za-z]{2}$' expected="a two-letter country code" ;;
 	admin) pattern='^[^ "\-][^"\]{0,127}$' expected="an email address or a user name" ;;
+	officers)
+		pattern="^[A-Za-z0-9_][A-Za-z0-9._+-]*@$HOST\.$HOST"
+		pattern="$pattern( *, *${pattern#^})*\$" expected="email addresses, separated by commas"
+		;;
+	custody) pattern='^(on|off|yes|no)$' expected="yes or no" ;;
 	*contact | *-email | mail-from) pattern="^[A-Za-z0-9._+-]+@$HOST\.$HOST\$" expected="an email address" ;;
 	apply) pattern="^(https?:/.+/status/.+|[^ @/]+@$HOST)\$" expected="a status link or an email address" ;;
 	join | create) pattern='^[^-]' expected="a value that does not start with a hyphen" ;;
@@ -72,6 +77,10 @@ complete_answer() {
 	local first=${2%%[/?#]*}
 	if [[ $1 == *url && $2 != *://* && $first == *@(.|localhost)* ]]; then
 		echo "https://$2"
+	elif [[ $1 == custody && ${2,,} == @(y|yes) ]]; then
+		echo on
+	elif [[ $1 == custody && ${2,,} == @(n|no) ]]; then
+		echo off
 	elif [[ $1 != join || $2 == *://* || -e $2 ]]; then
 		printf '%s\n' "$2"
 	elif [[ $first =~ ^(localhost|127\.[0-9.]+|\[::1\])(:[0-9]+)?$ ]]; then
@@ -89,7 +98,7 @@ default() { is_given "$1" || value[$1]=${value[$1]:-$2}; }
 read_settings() {
 	local name
 	if [[ $dir == "$SERVICE_DIR" ]]; then default http "$(setting /etc/default/fedcatd FEDCAT_HTTP | tr -d "\"'")"; fi
-	for name in listen address http contact operator-contact old-urls trusted-proxies; do
+	for name in listen address http contact operator-contact old-urls trusted-proxies custody; do
 		default "$name" "$(setting "$dir/config" "$name")"
 	done
 	for name in inbox-listen operator-email trusted-proxies "${MAIL_SETTINGS[@]}"; do

@@ -155,8 +155,8 @@ ask() {
 ask_again() {
 	local name
 	for name; do
-		[[ -v answers[$name] ]] || continue
-		previous[$name]=${answers[$name]}
+		[[ -v answers[$name] || $name == custody ]] || continue
+		previous[$name]=${answers[$name]-}
 		unset "answers[$name]"
 		if [[ $name == mail-@(server|user) ]]; then needs_password=yes; fi
 	done
@@ -244,6 +244,20 @@ ask_mail() {
 	fi
 }
 
+# A founder is asked about custody.  Other operators rarely host anyone, and find it in the summary.
+ask_secretariat() {
+	if [[ $state == new && ${value[create]-} ]]; then
+		ask officers "Email addresses of your officers, who invite and admit members in the editor, separated by commas
+(empty: appoint them later)" optional
+	elif [[ ! -v previous[custody] && ! -v answers[custody] ]]; then
+		[[ ${value[custody]-} ]] || asked+=(custody)
+		return
+	fi
+	ask custody "Offer to keep the keys of members without a server, so that signing in is enough for them to publish? \
+Anyone who controls this server, or has an unprotected backup, can then publish in their names.
+(yes or no; empty: no)" optional
+}
+
 ask_questions() {
 	if [[ $state == new || ($state == waiting && ${answers[join]-}${previous[join]-}) ]]; then ask_membership; fi
 	if [[ $state != member && ${value[join]-} && ${value[as]-} ]] && ! is_request_current; then require_join; fi
@@ -269,6 +283,7 @@ ask_questions() {
 an application that you have started
 (empty: pass the join request to the council yourself)" optional
 	fi
+	if [[ $needs_details ]]; then ask_secretariat; fi
 }
 
 # Show the values.  Fail if the operator wants to change one.
@@ -280,7 +295,8 @@ confirm() {
 	done
 	asked=("${asked[@]}")
 	for i in "${!asked[@]}"; do printf '%3d  %-17s%s\n' $((i + 1)) "${asked[i]}" "${value[${asked[i]}]:-(none)}"; done
-	for name in join create as apply url editor-url inbox-url admin contact mail-server operator-email proxy-server dir; do
+	for name in join create as apply url editor-url inbox-url admin contact mail-server operator-email officers \
+		custody proxy-server dir; do
 		[[ -z ${value[$name]-} || " ${asked[*]/#country/as} " == *" $name "* ]] ||
 			printf '     %-17s%s\n' "$name" "${value[$name]}"
 	done
