@@ -27,6 +27,7 @@ libnode_a_SOURCES = \
 	%D%/health/federation.c %D%/health/federation.h \
 	%D%/health/finding.c %D%/health/finding.h \
 	%D%/health/health.c %D%/health/health.h \
+	%D%/health/custody.c \
 	%D%/health/seats.c %D%/health/seats.h \
 	%D%/health/setup.c \
 	%D%/health/signing.c \
@@ -248,6 +249,7 @@ libnode_a_SOURCES = \
 	%D%/answer/officers.c %D%/answer/officers.h \
 	%D%/home/nodekey.c %D%/home/nodekey.h \
 	%D%/motion/agenda.c %D%/motion/agenda.h \
+	%D%/motion/disclosure.c %D%/motion/disclosure.h \
 	%D%/motion/description.c %D%/motion/description.h \
 	%D%/http/page/amendment.c %D%/http/page/amendment.h \
 	%D%/notify.c %D%/notify.h \

@@ -55,6 +55,7 @@ libtools_a_SOURCES = \
 	%D%/command/backup/backup.c %D%/command/backup/backup.h \
 	%D%/command/backup/later.c %D%/command/backup/later.h \
 	%D%/command/backup/later_files.c %D%/command/backup/later_files.h \
+	%D%/command/backup/custody.c %D%/command/backup/custody.h \
 	%D%/command/backup/later_logs.c %D%/command/backup/later_logs.h \
 	%D%/command/backup/restore.c %D%/command/backup/restore.h \
 	%D%/command/operate/copy.c %D%/command/operate/copy.h \

@@ -17,6 +17,7 @@
 #include "node/home/keyfile.h"
 #include "node/motion/agenda.h"
 #include "node/motion/description.h"
+#include "node/motion/disclosure.h"
 #include "node/officer/policy.h"
 
 #define BODIES_BYTES_MAX  (2u * 1024 * 1024) /* of one list */
@@ -88,6 +89,9 @@ static int open_fields(struct listing *listing, const struct catalog_motion *mot
 		node_agenda_add_awaited(fields, listing->txn, charter,
 					catalog_charter_tally_is_full(&tally));
 	}
+	if (r == 0 && (r = node_disclosure_add_names(fields, listing->txn, charter,
+						     listing->amendment->changes)) != 0)
+		return r;
 	if (listing->council != NULL) {
 		catalog_map_bool(fields, "invalid", r != 0);
 		if (tally.ignored.cause != NULL)

@@ -8,6 +8,7 @@
  *          motions, of very long lists and with brief.  [reserved] is as in node/officer/policy.h.
  *
  * With earlier, council also lists adopted motions whose places were reused.  A seat has [contact].
+ * An open motion has [custody], the names of the affected members that have a kept key.
  * Both have the fields of node/answer/remarks.h, until those of one list exceed 1 MiB.
  *
  * Threads  any.

@@ -21,6 +21,7 @@
 #include "node/home/mounted.h"
 #include "node/home/rotation.h"
 #include "node/log.h"
+#include "node/motion/disclosure.h"
 
 /* The node's member as of the newest amendment, or NULL. */
 static const struct catalog_member *own_member(const struct node_control_options *options)
@@ -297,7 +298,7 @@ static const char *find_warning(struct catalog_txn *txn, const struct catalog_ch
 }
 
 static int list_warnings(const struct node_control_options *options, struct catalog_span body,
-			 struct catalog_value *warnings)
+			 struct catalog_value *warnings, struct node_error *error)
 {
 	struct catalog_amendment amendment;
 	struct catalog_change change;
@@ -308,6 +309,7 @@ static int list_warnings(const struct node_control_options *options, struct cata
 	if (r != 0 || (r = catalog_store_begin(options->store, &txn)) != 0)
 		return r;
 	rest = amendment.changes;
+	r = node_disclosure_check_seats(txn, options->dir, options->charter, rest, warnings, error);
 	while (r == 0 && catalog_amendment_next(&rest, &change, NULL) == 0) {
 		const struct catalog_member *member = NULL;
 		struct catalog_value *fields;
@@ -339,17 +341,21 @@ int node_cut_off_check(const struct node_control_options *options,
 	char why[CATALOG_CHANGE_WHY_BYTES];
 	struct catalog_value *warnings = catalog_value_new_list();
 	struct catalog_buffer body = {0};
+	struct node_error refusal = {0};
 	int r = node_base64_read(catalog_value_get(request, "body"), &body);
 
 	if (r == 0)
 		r = catalog_cut_off_check(options->store, options->charter,
 					  catalog_buffer_span(&body), why);
 	if (r == 0)
-		r = warnings != NULL ? list_warnings(options, catalog_buffer_span(&body), warnings)
-				     : -ENOMEM;
+		r = warnings != NULL
+			    ? list_warnings(options, catalog_buffer_span(&body), warnings, &refusal)
+			    : -ENOMEM;
 	if (r != 0)
 		catalog_map_drop(&warnings);
 	catalog_buffer_close(&body);
+	if (r == -EPERM) /* clients refuse to sign only after -ENODATA */
+		return node_error_set(ret_error, -ENODATA, "%s", refusal.text);
 	if (r == -ENODATA)
 		return node_error_set(ret_error, r, "cannot sign the amendment: %s", why);
 	if (r != 0 && r != -ENOMEM && r != -EIO)

@@ -14,16 +14,19 @@
 #define QUOTED_BYTES 60 /* of a refused value */
 
 /* All fields are present: a missing description is empty, a flag is false, and other missing fields
- * are null. */
-static int add_details(struct catalog_value **fields, struct catalog_txn *txn, uint32_t log)
+ * are null.  The exception is custody, which is present only while it is current. */
+static int add_details(struct catalog_value **fields, struct catalog_txn *txn,
+		       const struct catalog_member *member)
 {
 	static const char *const keys[] = {"contact", "homepage", "url",
 					   "inbox",   "host",     "interval"};
 	struct catalog_value *details = NULL;
-	int r = catalog_details_read(txn, log, &details);
+	int r = catalog_details_read(txn, member->index, &details);
 
 	if (r != 0)
 		return r;
+	if (!catalog_details_has_custody(details, &member->key))
+		catalog_value_free(catalog_value_take(details, "custody"));
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		if (catalog_value_get(details, keys[i]) == NULL)
 			catalog_map_null(&details, keys[i]);
@@ -34,12 +37,13 @@ static int add_details(struct catalog_value **fields, struct catalog_txn *txn, u
 	return 0;
 }
 
-int node_details_field(struct catalog_value **fields, struct catalog_txn *txn, uint32_t log)
+int node_details_field(struct catalog_value **fields, struct catalog_txn *txn,
+		       const struct catalog_member *member)
 {
-	int r = catalog_hidden_check(txn, log, NULL, NULL);
+	int r = catalog_hidden_check(txn, member->index, NULL, NULL);
 
 	if (r != CATALOG_HIDDEN_ERROR)
-		return r != 0 ? r : add_details(fields, txn, log);
+		return r != 0 ? r : add_details(fields, txn, member);
 	catalog_map_null(fields, "details");
 	return 0;
 }
@@ -59,8 +63,8 @@ static int answer(const struct node_control_options *options, const struct catal
 		return r;
 	fields = catalog_map_new();
 	node_answer_member_fields(&fields, shown);
-	r = member != NULL ? node_details_field(&fields, txn, shown->index)
-			   : add_details(&fields, txn, shown->index);
+	r = member != NULL ? node_details_field(&fields, txn, shown)
+			   : add_details(&fields, txn, shown);
 	catalog_store_end(txn);
 	if (r == 0)
 		r = catalog_map_close(&fields, ret_answer);

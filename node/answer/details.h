@@ -8,7 +8,8 @@
 
 /* Set the field "details" for readers; it is null if the member is hidden.  Returns 0, -ENOMEM,
  * -EIO. */
-int node_details_field(struct catalog_value **fields, struct catalog_txn *txn, uint32_t log);
+int node_details_field(struct catalog_value **fields, struct catalog_txn *txn,
+		       const struct catalog_member *member);
 
 /* Returns 0, -ENOENT, -EINVAL if a mirror is asked for its own member, -ENOMEM, -EIO. */
 int node_details_answer(const struct node_control_options *options,

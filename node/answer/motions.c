@@ -19,6 +19,7 @@
 #include "node/answer/seat.h"
 #include "node/base64.h"
 #include "node/motion/agenda.h"
+#include "node/motion/disclosure.h"
 
 #define DIGITS_MIN       8
 #define DAYS             14
@@ -92,6 +93,20 @@ static int judge(struct ballot *ballot, struct node_error *error)
 	return 0;
 }
 
+static int check_seats(const struct ballot *ballot, struct node_error *error)
+{
+	const struct node_control_options *options = ballot->options;
+	struct catalog_txn *txn;
+	int r = node_answer_begin(options, &txn, ballot->verb, error);
+
+	if (r != 0)
+		return r;
+	r = node_disclosure_check_seats(txn, options->dir, options->charter, ballot->amendment->changes,
+				  NULL, error);
+	catalog_store_end(txn);
+	return r == 0 || r == -EPERM ? r : node_answer_failed(error, r, ballot->verb);
+}
+
 /* Judge the amendment, and sign it as our member. */
 static int sign(struct ballot *ballot, const struct catalog_value *request,
 		struct node_error *error)
@@ -101,7 +116,7 @@ static int sign(struct ballot *ballot, const struct catalog_value *request,
 	const struct catalog_seat seat = {.charter = options->charter, .secret = options->secret};
 	int r = judge(ballot, error);
 
-	if (r != 0)
+	if (r != 0 || (r = check_seats(ballot, error)) != 0)
 		return r;
 	if (!catalog_amendment_is_understood(ballot->amendment, why))
 		return node_error_set(error, -EPERM,

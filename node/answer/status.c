@@ -157,7 +157,7 @@ static int list_members(const struct node_control_options *options, struct catal
 		if (r == 0 && detail != WITHOUT_KEYS)
 			r = edition_fields(&fields, txn, member->index);
 		if (r == 0 && detail != WITHOUT_KEYS)
-			r = node_details_field(&fields, txn, member->index);
+			r = node_details_field(&fields, txn, member);
 		if (r != 0) {
 			catalog_map_drop(&fields);
 			break;

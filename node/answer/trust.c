@@ -10,6 +10,7 @@
 #include "catalog/ledger/log/node.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"
+#include "node/motion/disclosure.h"
 
 #define DAY_S (24 * 60 * 60)
 
@@ -53,7 +54,7 @@ static void add_time(struct catalog_value **fields, const char *key, int64_t tim
 static struct catalog_value *hosting_value(const struct catalog_charter *charter,
 					   const struct catalog_member *member,
 					   const struct catalog_details_hosting *hosting,
-					   int64_t due_s)
+					   int64_t due_s, bool is_kept)
 {
 	const struct catalog_member *host = catalog_charter_member_named(charter, hosting->host);
 	struct catalog_value *fields = catalog_map_new();
@@ -62,6 +63,8 @@ static struct catalog_value *hosting_value(const struct catalog_charter *charter
 			 host != NULL && host->index != member->index ? host->name : NULL);
 	catalog_map_count(&fields, "interval", (uint64_t)interval_days(hosting));
 	add_time(&fields, "due", due_s);
+	if (is_kept)
+		catalog_map_bool(&fields, "custody", true);
 	return fields;
 }
 
@@ -88,7 +91,9 @@ int node_trust_freshness_fields(struct catalog_value **fields,
 
 	if (r == 0 && hosting.host[0] == '\0')
 		r = names_node(txn, member, &has_node);
-	if (r != 0)
+	else if (r == 0)
+		r = node_disclosure_is_current(txn, member);
+	if (r < 0)
 		return r;
 	freshness = node_trust_judge(member, status, &hosting, now_s);
 	add_time(fields, "current", freshness.current_s);
@@ -96,7 +101,7 @@ int node_trust_freshness_fields(struct catalog_value **fields,
 	catalog_map_bool(fields, "has_node", has_node);
 	if (hosting.host[0] != '\0')
 		catalog_map_value(fields, "hosting",
-				  hosting_value(charter, member, &hosting, freshness.due_s));
+				  hosting_value(charter, member, &hosting, freshness.due_s, r > 0));
 	else
 		catalog_map_null(fields, "hosting");
 	return 0;

@@ -172,4 +172,5 @@ void node_health_check(struct node_health *health)
 	check_services(health->dir, health->member, health->services, findings);
 	check_harvests(catalog_value_get(health->harvests, "harvests"), findings);
 	node_setup_check(health);
+	node_custody_check_health(health);
 }

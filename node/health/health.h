@@ -29,6 +29,7 @@ void node_health_check(struct node_health *health);
 /* Parts of it.  The first needs the status. */
 void node_signing_check(struct node_health *health);
 void node_setup_check(struct node_health *health);
+void node_custody_check_health(struct node_health *health);
 
 /* Whether a member of the status is hosted by this node's member, and not expelled. */
 bool node_health_hosts(const struct catalog_value *status, const struct catalog_value *member);

@@ -137,6 +137,12 @@ int node_keyfile_read(const char *path, struct catalog_secret *ret_secret,
 	return read_secret(path, NODE_SECRETFILE_TO_USE, ret_secret, ret_error);
 }
 
+int node_keyfile_read_to_keep(const char *path, struct catalog_secret *ret_secret,
+			      struct node_error *ret_error)
+{
+	return read_secret(path, NODE_SECRETFILE_TO_KEEP, ret_secret, ret_error);
+}
+
 int node_keyfile_look(const char *path, bool *ret_is_encrypted, struct catalog_key *ret_key,
 		      struct node_error *ret_error)
 {

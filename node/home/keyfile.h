@@ -39,6 +39,10 @@ int node_keyfile_write(const char *path, const struct catalog_secret *secret,
 int node_keyfile_read(const char *path, struct catalog_secret *ret_secret,
 		      struct node_error *ret_error);
 
+/* Likewise, but root may also read another user's file, as a restore must. */
+int node_keyfile_read_to_keep(const char *path, struct catalog_secret *ret_secret,
+			      struct node_error *ret_error);
+
 /* What can be told of a key file without opening it.  Returns as node_keyfile_read(), but for the
  * passphrase. */
 int node_keyfile_look(const char *path, bool *ret_is_encrypted, struct catalog_key *ret_key,

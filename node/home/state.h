@@ -12,6 +12,8 @@
 #define NODE_STATE_DECISIONS "decisions"
 #define NODE_STATE_RESTORING "restoring"
 #define NODE_STATE_LINK_DIR  "link-check"
+/* The public halves of the kept keys in the last backup, 32 bytes each. */
+#define NODE_STATE_CUSTODY_SAVED "custody-saved"
 /* In a folder of accounts: the last one was removed, so an empty folder is not a lost one. */
 #define NODE_STATE_EMPTIED ".emptied"
 

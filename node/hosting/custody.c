@@ -77,25 +77,34 @@ static void derive(const struct node_hosting_custody_key *kept,
 				 crypto_sign_SEEDBYTES); /* the sizes are valid */
 }
 
+void node_hosting_custody_seal(struct node_hosting_custody_key *kept,
+			       const struct catalog_secret *custody,
+			       const struct catalog_hash *federation,
+			       const struct catalog_secret *secret)
+{
+	uint8_t key[crypto_aead_xchacha20poly1305_ietf_KEYBYTES];
+
+	derive(kept, custody, federation, key);
+	randombytes_buf(kept->sealed, NONCE_BYTES);
+	/* This cannot fail.  A secret of libsodium begins with its seed. */
+	(void)crypto_aead_xchacha20poly1305_ietf_encrypt(kept->sealed + NONCE_BYTES, NULL,
+							 secret->bytes, crypto_sign_SEEDBYTES, NULL,
+							 0, NULL, kept->sealed, key);
+	sodium_memzero(key, sizeof key);
+}
+
 int node_hosting_custody_create(const char *dir, const struct catalog_secret *custody,
 				const struct catalog_hash *federation, const char *member,
 				struct node_hosting_custody_key *ret_kept,
 				struct node_error *ret_error)
 {
-	uint8_t key[crypto_aead_xchacha20poly1305_ietf_KEYBYTES];
 	struct catalog_secret secret;
 
 	*ret_kept = (struct node_hosting_custody_key){0};
 	(void)snprintf(ret_kept->member, sizeof ret_kept->member, "%s", member); /* a name fits */
 	node_keyfile_generate(&secret);
 	node_keyfile_public(&secret, &ret_kept->key);
-	derive(ret_kept, custody, federation, key);
-	randombytes_buf(ret_kept->sealed, NONCE_BYTES);
-	/* This cannot fail.  A secret of libsodium begins with its seed. */
-	(void)crypto_aead_xchacha20poly1305_ietf_encrypt(ret_kept->sealed + NONCE_BYTES, NULL,
-							 secret.bytes, crypto_sign_SEEDBYTES, NULL,
-							 0, NULL, ret_kept->sealed, key);
-	sodium_memzero(key, sizeof key);
+	node_hosting_custody_seal(ret_kept, custody, federation, &secret);
 	node_keyfile_wipe(&secret);
 	return node_hosting_custody_write(dir, ret_kept, ret_error);
 }

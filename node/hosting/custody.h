@@ -32,6 +32,12 @@ int node_hosting_custody_create(const char *dir, const struct catalog_secret *cu
 				struct node_hosting_custody_key *ret_kept,
 				struct node_error *ret_error);
 
+/* Encrypt the secret of kept->key into kept->sealed. */
+void node_hosting_custody_seal(struct node_hosting_custody_key *kept,
+			       const struct catalog_secret *custody,
+			       const struct catalog_hash *federation,
+			       const struct catalog_secret *secret);
+
 /* Decrypt a key, which the caller wipes.  Returns 0, or -EKEYREJECTED if it belongs to another
  * custody.key, federation or member. */
 int node_hosting_custody_open(const struct node_hosting_custody_key *kept,

@@ -22,7 +22,7 @@ problem() {
 		pattern="^[A-Za-z0-9_][A-Za-z0-9._+-]*@$HOST\.$HOST"
 		pattern="$pattern( *, *${pattern#^})*\$" expected="email addresses, separated by commas"
 		;;
-	custody) pattern='^(on|off|yes|no)$' expected="yes or no" ;;
+	custody) pattern='^(on|off)$' expected="yes or no" ;;
 	*contact | *-email | mail-from) pattern="^[A-Za-z0-9._+-]+@$HOST\.$HOST\$" expected="an email address" ;;
 	apply) pattern="^(https?:/.+/status/.+|[^ @/]+@$HOST)\$" expected="a status link or an email address" ;;
 	join | create) pattern='^[^-]' expected="a value that does not start with a hyphen" ;;

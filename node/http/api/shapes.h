@@ -4,8 +4,9 @@
 #ifndef NODE_HTTP_API_SHAPES_H
 #define NODE_HTTP_API_SHAPES_H
 
-#define FORK    "{checkpoints:[{size:int,root:text}],first:int|null,entries:int|null}|null"
-#define HOSTING "has_node:bool,hosting:{host:text|null,interval:int,due:text|null}|null"
+#define FORK "{checkpoints:[{size:int,root:text}],first:int|null,entries:int|null}|null"
+#define HOSTING                                                                                    \
+	"has_node:bool,hosting:{host:text|null,interval:int,due:text|null,custody?:bool}|null"
 #define MEMBER                                                                                     \
 	"index:int,name:text,title:text,country:text,sector:text,entries:int,target:int,live:int," \
 	"stored:int,growing:bool,"                                                                 \
@@ -63,6 +64,7 @@
 	"{members:[{" MEMBER ",version:text|null,edition:int|null,key:text,"                       \
 	"fingerprint:text,verifier_key:text,council:bool,addresses:[text],"                        \
 	"details:{contact:text|null,homepage:text|null,url:text|null,host:text|null,"              \
+	"custody?:{host:text,fingerprint:text,succeeded?:int},"                                    \
 	"inbox:text|null,applications:bool,interval:int|null,description:map}|null}],rotating:["   \
 	"text]}"
 #define USAGE_SHAPE                                                                                \

@@ -14,6 +14,8 @@
 #include "node/file.h"
 #include "node/home/security_queue.h"
 #include "node/home/services.h"
+#include "node/hosting/custody.h"
+#include "tools/command/backup/custody.h"
 #include "tools/command/backup/generations.h"
 #include "tools/command/backup/inventory.h"
 #include "tools/command/job.h"
@@ -36,6 +38,15 @@ static int compare(const struct tools_call *call, const char *to, const struct t
 			"%s: verification of the copied keys failed; do not use this backup", to);
 	catalog_charter_free(copy.charter);
 	return status;
+}
+
+static void print_kept_keys(const struct tools_terminal *t, const char *backup)
+{
+	size_t count = node_hosting_custody_count(backup);
+
+	if (count > 0)
+		tools_terminal_say(t, "It also contains %zu kept key%s of hosted members.", count,
+				   count == 1 ? "" : "s");
 }
 
 /* --- key backup ----------------------------------------------------------------------------- */
@@ -64,6 +75,7 @@ int tools_command_backup_keys(const struct tools_call *call)
 	status = r == 0 ? compare(call, to, &keys) : tools_call_fail_code(call, r, &error);
 	if (status != 0)
 		goto out;
+	tools_custody_note_saved(dir, to);
 	if (call->json) {
 		answer = catalog_value_new_map();
 		catalog_map_optional(&answer, "dir", to);
@@ -80,6 +92,7 @@ int tools_command_backup_keys(const struct tools_call *call)
 			? "\nThe member key is not encrypted (see 'fedcat key encrypt').\n"
 			  "Store this backup securely."
 			: "");
+	print_kept_keys(&call->out, to);
 out:
 	catalog_charter_free(keys.charter);
 	return status;
@@ -265,6 +278,7 @@ static int report(const struct tools_call *call, const struct backup *backup)
 				     "Store this backup securely.\n");
 	if (keys->has_member && keys->member == NULL)
 		tools_terminal_print(t, "No member in the charter has this member key.\n");
+	print_kept_keys(t, backup->set.newest);
 	print_paths(t, backup->files, "is included.");
 	print_paths(t, backup->omitted,
 		    "is not in the backup: it is not a readable, regular file in the node "
@@ -311,8 +325,10 @@ static int back_up(const struct tools_call *call, struct backup *backup, size_t 
 	}
 	r = tools_generations_commit(set, &error);
 	tools_backup_log(backup->dir, "backup", r == 0 ? set->newest : set->part, &backup->saved);
-	if (r == 0)
+	if (r == 0) {
+		tools_custody_note_saved(backup->dir, set->newest);
 		r = tools_generations_prune(set, keep, backup->kept, &error);
+	}
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
 	if (set->removed > 1)

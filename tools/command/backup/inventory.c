@@ -11,14 +11,17 @@
 #include "node/home/keyseal.h"
 #include "node/home/nodekey.h"
 #include "node/home/secretfile.h"
+#include "node/hosting/custody.h"
+#include "node/hosting/list.h"
+#include "node/motion/disclosure.h"
 #include "node/peer/seen.h"
 
 /* Encrypting a key again changes about 165 of its 176 random digits.  Fewer indicate damage. */
 #define RESEALED_DIGITS_MIN 128
 
-enum { MEMBER, NEXT, NODE, KEY_COUNT };
+enum { MEMBER, NEXT, NODE, CUSTODY, KEY_COUNT };
 static const char *const key_names[] = {NODE_DATADIR_KEY, (NODE_DATADIR_KEY ".next"),
-					NODE_DATADIR_NODE_KEY};
+					NODE_DATADIR_NODE_KEY, NODE_HOSTING_CUSTODY_SECRET};
 
 struct key {
 	int error;
@@ -130,7 +133,7 @@ int tools_inventory_inherit(const char *older, const char *newer, struct node_er
 		struct key *key = &old.keys[i], *target = &new.keys[i == NEXT ? MEMBER : i];
 
 		if (key->error == 0 && target->error == -ENOENT &&
-		    (i == NODE ||
+		    (i == NODE || i == CUSTODY ||
 		     catalog_charter_member_with_key(new.charter, &key->member) != NULL))
 			r = target->error =
 				node_secretfile_copy(key->path, target->path, ret_error);
@@ -207,6 +210,46 @@ static bool has_entries(const char *older, const char *newer, const struct catal
 	return has_all;
 }
 
+struct comparison {
+	const char *newer;
+	const struct catalog_charter *charter;
+	struct catalog_txn *txn;
+};
+
+/* Returns 1 if the newer backup lacks a key that is still in use, which fedcatd never deletes. */
+static int find_lost_key(const struct node_hosting_custody_key *kept, void *arg)
+{
+	const struct comparison *new = arg;
+	const struct catalog_member *member =
+		catalog_charter_member_with_key(new->charter, &kept->key);
+	struct node_hosting_custody_key same;
+	struct catalog_log_status log;
+	struct node_hosting_row row;
+
+	return member != NULL && member->standing != CATALOG_STANDING_EXPELLED &&
+	       node_hosting_custody_read(new->newer, kept->member, &kept->key, &same, NULL) != 0 &&
+	       node_hosting_list_get(new->txn, kept->member, &row) == 0 &&
+	       catalog_log_status(new->txn, member->index, &log) == 0 &&
+	       (log.size == 0 || node_disclosure_is_current(new->txn, member) != 0);
+}
+
+static bool has_kept_keys(const char *older, const char *newer,
+			  const struct catalog_charter *charter)
+{
+	struct comparison new = {newer, charter, NULL};
+	struct catalog_store *store = NULL;
+	bool has_all = true;
+
+	if (node_hosting_custody_count(older) > 0 &&
+	    node_datadir_store_shared(newer, &store, NULL) == 0 &&
+	    catalog_store_begin(store, &new.txn) == 0) {
+		has_all = node_hosting_custody_each(older, NULL, find_lost_key, &new) == 0;
+		catalog_store_end(new.txn);
+	}
+	catalog_store_close(store);
+	return has_all;
+}
+
 const char *tools_inventory_loss(const char *older, const char *newer)
 {
 	struct inventory old = {0}, new = {0};
@@ -224,7 +267,8 @@ const char *tools_inventory_loss(const char *older, const char *newer)
 		loss = "it has amendments that the new backup lacks";
 	else if (!has_entries(older, newer, old.charter, new.charter))
 		loss = "it has signed entries that were not found in the new backup";
-	else if (!tools_inventory_has_keys(older, newer))
+	else if (!tools_inventory_has_keys(older, newer) ||
+		 !has_kept_keys(older, newer, new.charter))
 		loss = "it has a key that the new backup lacks";
 	catalog_charter_free(old.charter);
 	catalog_charter_free(new.charter);

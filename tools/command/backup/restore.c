@@ -25,6 +25,7 @@
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
 #include "tools/command/backup/backup.h"
+#include "tools/command/backup/custody.h"
 #include "tools/command/backup/generations.h"
 #include "tools/command/backup/later.h"
 #include "tools/command/operate/copy.h"
@@ -312,6 +313,28 @@ static int keep_node_key(struct restore *restore, struct node_error *error)
 	return is_later ? take_back(restore, from, to, "The node key stays rotated.", error) : 0;
 }
 
+/* A kept key is no decision, so --exact keeps it too, but does not insist. */
+static int keep_custody(const struct restore *restore, struct node_error *error)
+{
+	struct node_error cause;
+	int r;
+
+	if (restore->previous[0] == '\0' || !tools_later_is_same(restore->previous, &restore->keys))
+		return 0;
+	r = tools_custody_merge(restore->previous, restore->dir, &restore->keys,
+				restore->has_kept_key, &cause);
+	if (r != 0 && restore->is_merged)
+		return node_error_set(error, r,
+				      "cannot merge the kept keys: %s; repeat the restore, or add "
+				      "--exact to continue with only those of the backup",
+				      cause.text);
+	if (r != 0)
+		tools_terminal_say(&restore->call->err,
+				   "Warning: the kept keys in %s/custody were not merged: %s.",
+				   restore->previous, cause.text);
+	return 0;
+}
+
 static void resume_rotation(const struct restore *restore)
 {
 	const struct tools_terminal *t = &restore->call->err;
@@ -395,6 +418,9 @@ static int carry_out(struct restore *restore)
 		r = keep_key(restore, &error);
 	if (r == 0)
 		r = keep_node_key(restore, &error);
+	if (r == 0)
+		r = keep_custody(restore, &error);
+	tools_custody_note_saved(restore->dir, restore->from);
 	if (r == 0 && has_store) /* after the merge, which compares serial numbers */
 		r = renew_store(restore->dir, restore->keys.charter, &error);
 	if (r == 0)

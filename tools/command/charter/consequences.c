@@ -170,7 +170,8 @@ int tools_charter_consequences_find(const struct tools_call *call,
 		goto out;
 	if (summarise(changes, &summary) != 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	else if (summary.has_cut_off || summary.readmits || summary.delisted.count > 0)
+	else if (summary.has_cut_off || summary.readmits || summary.delisted.count > 0 ||
+		 tools_call_option(call, "council") != NULL)
 		status = tools_call_ask(call, client, tools_call_request("members"), &answer);
 	if (status != 0 || answer == NULL)
 		goto out;

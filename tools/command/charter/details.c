@@ -31,6 +31,8 @@ static void print_hosting(const struct tools_terminal *out, const struct catalog
 		return;
 	(void)snprintf(text, sizeof text, "%d day%s", days, days == 1 ? "" : "s"); /* it fits */
 	print_line(out, "Host", catalog_value_get_text(details, "host"));
+	if (catalog_value_get(details, "custody") != NULL)
+		print_line(out, "Key", "kept by the host, which can publish as this member");
 	print_line(out, "Update interval", text);
 }
 

@@ -63,6 +63,13 @@ out:
 	free(change);
 }
 
+static void print_custody(const struct tools_terminal *t, const struct catalog_value *names)
+{
+	for (size_t i = 0; i < catalog_value_count(names); i++)
+		tools_terminal_print(t, "  The current key of %s is kept by its host\n",
+				     catalog_value_text(catalog_value_at(names, i, NULL)));
+}
+
 static void print_votes(const struct tools_terminal *t, const struct catalog_value *motion)
 {
 	const struct catalog_value *voters = catalog_value_get(motion, "voters");
@@ -139,6 +146,7 @@ static void print_motion(const struct tools_terminal *t, const struct catalog_ch
 		tools_terminal_print(t, ", expires %.10s\n", catalog_value_get_text(motion, "expires"));
 	if (is_open)
 		print_changes(t, charter, motion);
+	print_custody(t, catalog_value_get(motion, "custody"));
 	print_remark(t, "Reason given", catalog_value_get(motion, "note"));
 	for (size_t i = 0; i < catalog_value_count(objections); i++)
 		print_remark(t, "Objection", catalog_value_at(objections, i, NULL));

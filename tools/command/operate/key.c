@@ -13,6 +13,7 @@
 #include "node/home/nodekey.h"
 #include "node/home/rotation.h"
 #include "node/home/secretfile.h"
+#include "node/hosting/custody.h"
 #include "tools/command/operate/copy.h"
 #include "tools/command/operate/keys.h"
 
@@ -267,7 +268,14 @@ static int rewrite_node(const char *path, bool encrypts, struct node_error *erro
 	return r;
 }
 
-/* The member's key, and one that waits to take its place. */
+/* Get the path of custody.key, and return whether the file exists. */
+static bool find_custody(const char *dir, char ret_path[NODE_DATADIR_PATH_BYTES])
+{
+	return node_datadir_path(dir, NODE_HOSTING_CUSTODY_SECRET, ret_path, NULL) == 0 &&
+	       access(ret_path, F_OK) == 0;
+}
+
+/* The member's key, one that waits to take its place, and custody.key. */
 static int change_member(const char *dir, const char *path, bool encrypts, struct node_error *error)
 {
 	struct node_passphrase *passphrase = NULL;
@@ -279,6 +287,8 @@ static int change_member(const char *dir, const char *path, bool encrypts, struc
 		if (r == 0)
 			r = rewrite_member(next, encrypts, &passphrase, error);
 	}
+	if (r == 0 && find_custody(dir, next) && strcmp(next, path) != 0)
+		r = rewrite_member(next, encrypts, &passphrase, error);
 	node_passphrase_free(passphrase);
 	return r;
 }
@@ -319,13 +329,20 @@ static int change(const struct tools_call *call, bool encrypts)
 	bool is_mounted, is_node = tools_call_option(call, "node") != NULL;
 	const char *name = is_node ? NODE_DATADIR_NODE_KEY : NODE_DATADIR_KEY;
 	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES];
+	char custody[NODE_DATADIR_PATH_BYTES];
+	struct catalog_key key;
 	struct node_error error;
+	bool is_encrypted;
 	int r, status = tools_call_dir(call, dir);
 
 	if (status != 0)
 		return status;
 	is_mounted = !is_backup(dir) && node_mounted_path(dir, name, path);
-	if (is_mounted && !is_replaceable(path))
+	/* Once a mounted key has been changed elsewhere, only custody.key is left to change. */
+	if (is_mounted && !is_node && !is_replaceable(path) && find_custody(dir, custody) &&
+	    node_keyfile_look(path, &is_encrypted, &key, NULL) == 0 && is_encrypted == encrypts)
+		memcpy(path, custody, sizeof path);
+	else if (is_mounted && !is_replaceable(path))
 		return refuse_mounted(call, path, is_node, encrypts);
 	r = is_mounted ? 0 : node_datadir_path(dir, name, path, &error);
 	if (r == 0)
@@ -333,7 +350,12 @@ static int change(const struct tools_call *call, bool encrypts)
 			    : change_member(dir, path, encrypts, &error);
 	if (is_mounted && (r == -EROFS || r == -EACCES || r == -EBUSY))
 		return refuse_mounted(call, path, is_node, encrypts);
-	return r == 0 ? tell(call, path, encrypts) : tools_call_fail_code(call, r, &error);
+	if (r != 0)
+		return tools_call_fail_code(call, r, &error);
+	status = tell(call, path, encrypts);
+	if (!call->json && !is_node && find_custody(dir, custody) && strcmp(custody, path) != 0)
+		tools_terminal_say(&call->out, "The same applies to %s.", custody);
+	return status;
 }
 
 int tools_command_key_encrypt(const struct tools_call *call)

@@ -2,12 +2,15 @@
 
 #include <errno.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "node/home/keyfile.h"
 #include "node/home/mounted.h"
 #include "node/home/nodekey.h"
 #include "node/home/rotation.h"
 #include "node/home/secretfile.h"
+#include "node/hosting/custody.h"
+#include "tools/command/operate/tree.h"
 
 /* Where a key of dir is; of a copy it is in the directory, whatever the environment says. */
 static int path_of(const char *dir, const char *name, const struct tools_keys *keys,
@@ -100,6 +103,21 @@ static int copy_request(const char *from, const char *to, struct node_error *err
 	return r;
 }
 
+/* The secret is last, because it exists before the first key that it encrypts. */
+static int copy_custody(const char *from, const char *to, struct node_error *error)
+{
+	char from_path[NODE_DATADIR_PATH_BYTES], to_path[NODE_DATADIR_PATH_BYTES];
+	int r = tools_tree_copy(from, to, NODE_HOSTING_CUSTODY_DIR, error);
+
+	if (r == 0)
+		r = node_datadir_path(from, NODE_HOSTING_CUSTODY_SECRET, from_path, error);
+	if (r == 0)
+		r = node_datadir_path(to, NODE_HOSTING_CUSTODY_SECRET, to_path, error);
+	if (r == 0 && access(from_path, F_OK) == 0)
+		r = node_keyfile_copy(from_path, to_path, error);
+	return r;
+}
+
 int tools_keys_copy(const char *from, const char *to, const struct tools_keys *keys,
 		    struct node_error *error)
 {
@@ -114,5 +132,5 @@ int tools_keys_copy(const char *from, const char *to, const struct tools_keys *k
 		r = copy_node_key(from, to, keys, error);
 	if (r == 0 && node_datadir_is_joining(from))
 		r = copy_request(from, to, error);
-	return r;
+	return r == 0 ? copy_custody(from, to, error) : r;
 }

@@ -185,6 +185,7 @@ static void add_hosting(struct node_page *page, const struct catalog_value *memb
 	node_page_member(page, view, "host", catalog_value_get_text(hosting, "host"));
 	node_view_text(view, "stated",
 		       catalog_value_get_text(catalog_value_get(member, "details"), "host"));
+	node_view_flag(view, "custody", catalog_value_get_bool(hosting, "custody"));
 	node_view_number(view, "count", catalog_value_get_int(hosting, "interval", 0));
 }
 

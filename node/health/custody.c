@@ -1,0 +1,92 @@
+/* node/health/custody.c - advice about the keys that hosts keep for their members. */
+#include "node/health/health.h"
+
+#include <string.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "catalog/ledger/council/votes.h"
+#include "node/home/keyfile.h"
+#include "node/home/state.h"
+#include "node/hosting/custody.h"
+
+#define SAVED_BYTES_MAX (1024u * 1024)
+
+struct survey {
+	struct node_health *health;
+	struct catalog_buffer saved; /* the public keys in the last backup */
+	size_t count, unsaved_count;
+};
+
+static void report_seat(struct node_health *health, const char *member)
+{
+	NODE_FINDING_ADVISE(health->findings, CUSTODY_SEAT,
+			    "The host could vote with it. Ask the council to replace the key, or "
+			    "to remove the seat with 'fedcat charter propose --council'.",
+			    "%s has a council seat, but its host keeps its key", member);
+}
+
+static int count_key(const struct node_hosting_custody_key *kept, void *arg)
+{
+	struct survey *survey = arg;
+	const struct catalog_charter *charter = survey->health->charter;
+
+	survey->count++;
+	survey->unsaved_count +=
+		survey->saved.len == 0 || memmem(survey->saved.bytes, survey->saved.len,
+						 kept->key.bytes, sizeof kept->key.bytes) == NULL;
+	if (charter != NULL && catalog_votes_has_seat(catalog_charter_council(charter), &kept->key))
+		report_seat(survey->health, kept->member);
+	return 0;
+}
+
+static void check_seats(struct node_health *health)
+{
+	const struct catalog_value *members = catalog_value_get(health->status, "members");
+	const struct catalog_council *council = catalog_charter_council(health->charter);
+
+	for (size_t i = 0; i < council->count; i++) {
+		const struct catalog_member *member =
+			catalog_charter_member_with_key(health->charter, &council->keys[i]);
+		const struct catalog_value *fields =
+			member != NULL ? catalog_values_find(members, "name", member->name) : NULL;
+
+		if (member != NULL &&
+		    catalog_value_get_bool(catalog_value_get(fields, "hosting"), "custody"))
+			report_seat(health, member->name);
+	}
+}
+
+void node_custody_check_health(struct node_health *health)
+{
+	struct survey survey = {.health = health};
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_key key;
+	bool is_encrypted;
+
+	if (health->charter != NULL)
+		check_seats(health);
+	if (node_datadir_path(health->dir, NODE_STATE_CUSTODY_SAVED, path, NULL) == 0)
+		(void)node_datadir_read(path, SAVED_BYTES_MAX, &survey.saved, NULL); /* or none */
+	(void)node_hosting_custody_each(health->dir, NULL, count_key, &survey);      /* likewise */
+	catalog_buffer_close(&survey.saved);
+	if (survey.count == 0 ||
+	    node_datadir_path(health->dir, NODE_HOSTING_CUSTODY_SECRET, path, NULL) != 0)
+		return;
+	if (survey.unsaved_count > 0 && !node_services_is_off(health->dir, NODE_SERVICE_BACKUP))
+		NODE_FINDING_ADVISE(health->findings, CUSTODY_BACKUP,
+				    "Run 'fedcat backup' or 'fedcat key backup'. After a disk "
+				    "failure, the council would have to replace such keys.",
+				    "%zu kept key%s in no backup", survey.unsaved_count,
+				    survey.unsaved_count == 1 ? " is" : "s are");
+	if (node_keyfile_look(path, &is_encrypted, &key, NULL) != 0)
+		NODE_FINDING_ADVISE(health->findings, CUSTODY_KEY,
+				    "Restore it from a backup, with mode 0600. The kept keys "
+				    "cannot sign without it.",
+				    "%s is missing or unreadable", path);
+	else if (!is_encrypted)
+		NODE_FINDING_ADVISE(health->findings, CUSTODY_KEY,
+				    "Run 'fedcat key encrypt'. Until then, anyone with this disk "
+				    "or a backup can publish as the members whose keys it keeps.",
+				    "%s is not encrypted", path);
+}

@@ -1,0 +1,93 @@
+#include "tools/command/backup/custody.h"
+
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/home/keyfile.h"
+#include "node/home/owner.h"
+#include "node/home/state.h"
+#include "node/hosting/custody.h"
+#include "tools/command/operate/copy.h"
+
+static int append_key(const struct node_hosting_custody_key *kept, void *keys)
+{
+	return catalog_buffer_append(keys, kept->key.bytes, sizeof kept->key.bytes);
+}
+
+void tools_custody_note_saved(const char *dir, const char *backup)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_buffer keys = {0};
+
+	/* After a failure, the check goes on advising a backup. */
+	if (node_hosting_custody_each(backup, NULL, append_key, &keys) == 0 && keys.len > 0 &&
+	    !tools_copy_is_one(dir) &&
+	    node_datadir_path(dir, NODE_STATE_CUSTODY_SAVED, path, NULL) == 0)
+		(void)node_datadir_write(path, catalog_buffer_span(&keys), 0600, NULL);
+	catalog_buffer_close(&keys);
+}
+
+struct resealing {
+	const char *dir;
+	const struct catalog_hash *federation;
+	struct catalog_secret from, to;
+	struct node_error *error;
+};
+
+/* A key that the replaced custody.key does not open is copied unchanged: that file may have taken
+ * the place of a lost one, which the backup has. */
+static int reseal(const struct node_hosting_custody_key *kept, void *arg)
+{
+	const struct resealing *resealing = arg;
+	struct node_hosting_custody_key copy = *kept, saved;
+	struct catalog_secret secret;
+
+	if (node_hosting_custody_open(kept, &resealing->from, resealing->federation, &secret,
+				      NULL) == 0)
+		node_hosting_custody_seal(&copy, &resealing->to, resealing->federation, &secret);
+	else if (node_hosting_custody_read(resealing->dir, kept->member, &kept->key, &saved,
+					   NULL) == 0)
+		memcpy(copy.sealed, saved.sealed, sizeof copy.sealed);
+	node_keyfile_wipe(&secret);
+	copy.retired_s = kept->retired_s > 0; /* the delay before a deletion starts again */
+	return node_hosting_custody_write(resealing->dir, &copy, resealing->error);
+}
+
+int tools_custody_merge(const char *replaced, const char *dir, const struct tools_keys *keys,
+			bool has_later_key, struct node_error *ret_error)
+{
+	struct resealing resealing = {.dir = dir,
+				      .federation = catalog_charter_federation(keys->charter),
+				      .error = ret_error};
+	char from[NODE_DATADIR_PATH_BYTES], to[NODE_DATADIR_PATH_BYTES];
+	struct catalog_key old, restored;
+	bool has_old, has_restored, is_encrypted;
+	int r = node_datadir_path(replaced, NODE_HOSTING_CUSTODY_SECRET, from, ret_error);
+
+	if (r != 0 || (r = node_datadir_path(dir, NODE_HOSTING_CUSTODY_SECRET, to, ret_error)) != 0)
+		return r;
+	has_old = node_keyfile_look(from, &is_encrypted, &old, NULL) == 0;
+	has_restored = node_keyfile_look(to, &is_encrypted, &restored, NULL) == 0;
+	if (node_hosting_custody_count(replaced) == 0 && !has_later_key)
+		return 0;
+	if (has_old || has_restored) /* root may be restoring; writing a key reports any failure */
+		(void)node_owner_create(dir, NODE_HOSTING_CUSTODY_DIR, true, NULL);
+	if (!has_old || !has_restored || memcmp(&old, &restored, sizeof old) == 0) {
+		if (has_old && (!has_restored || has_later_key)) {
+			(void)unlink(to); /* the copy reports a failure */
+			r = node_keyfile_copy(from, to, ret_error);
+		}
+		return r != 0 ? r : node_hosting_custody_merge(replaced, dir, ret_error);
+	}
+	r = node_keyfile_read_to_keep(from, &resealing.from, ret_error);
+	if (r == 0)
+		r = node_keyfile_read_to_keep(to, &resealing.to, ret_error);
+	if (r == 0) {
+		(void)node_error_set(ret_error, -EIO, "cannot read the kept keys in %s", replaced);
+		r = node_hosting_custody_each(replaced, NULL, reseal, &resealing);
+	}
+	node_keyfile_wipe(&resealing.from);
+	node_keyfile_wipe(&resealing.to);
+	return r;
+}
