@@ -198,15 +198,27 @@ static bool is_key_replaced(const struct node_control_options *options)
 static bool is_key_spent(const struct node_control_options *options)
 {
 	struct catalog_txn *txn;
-	struct catalog_key key;
+	struct catalog_key key = options->member->key;
 	bool is_spent;
 
 	if (catalog_store_begin(options->store, &txn) != 0)
 		return false;
-	node_keyfile_public(options->secret, &key);
+	if (options->secret != NULL)
+		node_keyfile_public(options->secret, &key);
 	is_spent = catalog_signed_is_spent(txn, options->member->index, &key) > 0;
 	catalog_store_end(txn);
 	return is_spent;
+}
+
+int node_confirm_check_recovered(const struct node_control_options *options, const char *verb,
+				 struct node_error *ret_error)
+{
+	struct gossip_confirm confirm;
+
+	look(options, &confirm);
+	return confirm.is_recovering && !confirm.is_confirmed && !is_key_spent(options)
+		       ? node_confirm_check(options, verb, ret_error)
+		       : 0;
 }
 
 void node_confirm_field(struct catalog_value **fields, const struct node_control_options *options)

@@ -29,6 +29,11 @@ int node_confirm_check_hosted(const struct node_control_options *host,
 			      const struct catalog_member *member, const char *verb,
 			      struct node_error *ret_error);
 
+/* Like node_confirm_check(), but only a recovering node with a usable key has to wait.  Its store may
+ * lack entries, which a cut-off at the end of the stored log would revoke. */
+int node_confirm_check_recovered(const struct node_control_options *options, const char *verb,
+				 struct node_error *ret_error);
+
 /* Add "signing" as status shows it. */
 void node_confirm_field(struct catalog_value **fields, const struct node_control_options *options);
 

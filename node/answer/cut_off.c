@@ -8,12 +8,14 @@
 #include <sodium.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/ledger/council/cut_off.h"
 #include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/log/beyond_row.h"
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "node/answer/answer.h"
+#include "node/answer/confirm.h"
 #include "node/answer/own_log.h"
 #include "node/answer/via.h"
 #include "node/base64.h"
@@ -68,6 +70,9 @@ int node_cut_off_begin_rotation(const struct node_control_options *options,
 	if (r == -EBADMSG)
 		return node_error_set(ret_error, -EINVAL,
 				      "rotation-begin: invalid key; expected 32 bytes in base64");
+	if (r == 0 && !catalog_value_get_bool(request, "force_new_log") &&
+	    (r = node_confirm_check_recovered(options, "rotate the key", ret_error)) != 0)
+		return r;
 	fields = catalog_map_new();
 	if (r == 0 && (options->dir == NULL || !node_via_is_hosted(options->dir))) {
 		r = catalog_rotation_begin(options->store, options->charter, options->member->index,

@@ -1,8 +1,9 @@
 /* node/answer/cut_off.h - routine key rotations (catalog/ledger/log/rotation.h), and the check of
  * an amendment's cut-offs.
  *
- * rotation-begin   {key} -> {[size]}.  Records a routine rotation to the key (base64), which must
- *                  be proposed with that cut-off.  A hosted member gets no record and no size.
+ * rotation-begin   {key, [force_new_log]} -> {[size]}.  Records a routine rotation to the key
+ *                  (base64), which must be proposed with that cut-off.  A hosted member gets no
+ *                  record and no size.  A recovering node answers "unconfirmed".
  * rotation-cancel  {} -> {was_pending}.  Pending rotations will keep nothing after their cut-offs.
  * rotation-finish  {} -> {changed}.  Signs the entries that an adopted rotation has kept, and
  *                  forgets pending rotations if member.key.next was removed.  It also signs a new

@@ -69,7 +69,7 @@ start d --peers="a@$(address gossip a)"
 [ "$(key d next)" = null ] || fail "the cancelled key is pending again"
 
 # An amendment file cannot be recalled, so the node switches to the cancelled key.
-on d key rotate --output rotate.txt >out
+on d key rotate --output rotate.txt --force-new-log >out 2>&1 # d has not finished its recovery
 new=$(key d next)
 on d key rotate --cancel >out
 on a charter sign rotate.txt >out

@@ -61,6 +61,9 @@ publish one 9 9
 within 60 are_equal 8 one two
 stop one
 on one restore unsigned --yes
+# Until it has recovered, a cut-off at the end of its log would revoke the later changes.
+if fedcat key rotate --output early.txt --dir "$(dir one)" >out 2>err; then fail "a recovering node rotates its key"; fi
+grep -q 'must first be confirmed by other members' err || fail "wrong refusal: $(cat err)"
 start_one
 within 60 are_equal 8 one two
 

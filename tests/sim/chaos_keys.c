@@ -6,6 +6,7 @@
 
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/publish/publisher.h"
+#include "gossip/confirm.h"
 #include "tests/sim/chaos_state.h"
 #include "tests/sim/writer.h"
 
@@ -48,9 +49,14 @@ struct chaos_key *chaos_start_rotation(struct chaos *chaos, size_t node, uint64_
 	struct chaos_member *member = &chaos->members[node];
 	const struct chaos_key *current = chaos_key(chaos, charter, node);
 	struct chaos_key *next = &member->keys[member->secret_count - 1];
+	struct gossip_confirm confirm;
 	struct catalog_key public;
 	int r = 0;
 
+	/* The command waits for the end of a recovery. */
+	gossip_confirm_look(net_gossip(chaos->net, node), &confirm);
+	if (confirm.is_recovering && !confirm.is_confirmed)
+		return NULL;
 	/* Like the command, propose a waiting key again. */
 	if (next->previous != current || next->was_adopted)
 		next = chaos_new_key(chaos, node);

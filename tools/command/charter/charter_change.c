@@ -24,6 +24,7 @@
 #include "tools/command/charter/charter_request.h"
 #include "tools/command/seats.h"
 #include "tools/command/question.h"
+#include "tools/command/signing.h"
 
 /* What is being read. */
 struct reading {
@@ -603,6 +604,15 @@ int tools_charter_change_read(const struct tools_call *call, const struct catalo
 	return status;
 }
 
+static struct catalog_value *begin_rotation(const struct catalog_key *key)
+{
+	struct catalog_value *request = tools_call_request("rotation-begin");
+
+	catalog_map_value(&request, "key",
+			  node_base64_value((struct catalog_span){key->bytes, sizeof *key}));
+	return request;
+}
+
 /* A routine rotation uses the cut-off that the node records for it.  --after cancels the records,
  * because this node may have signed an intruder's changes.  An older fedcatd knows neither request
  * (-EINVAL), and keeps nothing. */
@@ -615,13 +625,14 @@ static int read_own_cut_off(struct reading *reading, const char *name, const str
 
 	if (status != 0)
 		return status;
-	request = tools_call_request(is_routine ? "rotation-begin" : "rotation-cancel");
-	if (is_routine)
-		catalog_map_value(&request, "key",
-				  node_base64_value((struct catalog_span){key->bytes, sizeof *key}));
+	request = is_routine ? begin_rotation(key) : tools_call_request("rotation-cancel");
 	r = node_client_call(reading->client, request, &answer, &error);
-	if (r != 0 && r != -EINVAL)
-		return tools_call_fail_code(reading->call, r, &error);
+	if (r == -EINPROGRESS)
+		status = tools_signing_ask(reading->call, reading->client, begin_rotation(key), &answer);
+	else if (r != 0 && r != -EINVAL)
+		status = tools_call_fail_code(reading->call, r, &error);
+	if (status != 0)
+		return status;
 	if (catalog_value_get_bool(answer, "was_pending"))
 		tools_terminal_say(&reading->call->err,
 				   "Warning: the record of the pending routine rotation is cancelled, "
