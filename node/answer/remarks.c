@@ -86,17 +86,30 @@ int node_remarks_add(struct catalog_value **fields, struct catalog_txn *txn,
 	return *fields == NULL ? -ENOMEM : r;
 }
 
+/* Remove the byte order mark and the carriage returns of a text that comes from a Windows file. */
+static void copy_note(const char *text, char ret_note[CATALOG_REMARK_TEXT_BYTES_MAX + 1])
+{
+	size_t len = 0;
+
+	text += strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+	for (; *text != '\0' && len < CATALOG_REMARK_TEXT_BYTES_MAX; text++)
+		if (*text != '\r' || (text[1] != '\n' && text[1] != '\0'))
+			ret_note[len++] = *text;
+	ret_note[len] = '\0';
+}
+
 int node_remarks_write(const struct node_control_options *options,
 		       const struct catalog_value *request, enum catalog_remark_role role,
 		       const struct catalog_hash *motion, struct catalog_span amendment,
 		       struct catalog_seat_batch *batch, struct node_error *ret_error)
 {
-	const char *note = catalog_value_get_text(request, "note");
+	char note[CATALOG_REMARK_TEXT_BYTES_MAX + 1];
 	const char *marks = catalog_value_get_text(request, "marks");
 	char id[CATALOG_MOTION_ID_BYTES];
 	struct catalog_buffer body = {0};
 	int r;
 
+	copy_note(catalog_value_get_text(request, "note"), note); /* its length was checked */
 	if (role == CATALOG_REMARK_REASON && note[0] == '\0' && marks[0] == '\0')
 		return 0;
 	if (!is_enabled(options->charter))

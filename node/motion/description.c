@@ -71,6 +71,24 @@ static bool has_only_votes(struct catalog_txn *txn, uint32_t log, uint64_t index
 	return has;
 }
 
+/* Add the title of the host that keeps a member's current key, if any. */
+static void add_custody(const struct description *d, struct catalog_value **fields,
+			const struct catalog_member *member)
+{
+	struct catalog_value *details = NULL;
+
+	if (d->txn != NULL && member != NULL &&
+	    catalog_details_read(d->txn, member->index, &details) == 0 &&
+	    catalog_details_has_custody(details, &member->key)) {
+		const char *name =
+			catalog_value_get_text(catalog_value_get(details, "custody"), "host");
+		const struct catalog_member *host = catalog_charter_member_named(d->charter, name);
+
+		catalog_map_text(fields, "kept_by", host != NULL ? host->title : name);
+	}
+	catalog_value_free(details);
+}
+
 /* Add the member that a change applies to.  Returns NULL if the charter does not have it. */
 static const struct catalog_member *add_member(struct description *d, struct catalog_value **fields,
 					       uint32_t index, const struct catalog_line *cut_off)
@@ -87,6 +105,7 @@ static const struct catalog_member *add_member(struct description *d, struct cat
 	if (member == NULL || d->txn == NULL)
 		return member;
 	d->error = catalog_log_status(d->txn, index, &log);
+	add_custody(d, fields, member);
 	catalog_map_count(fields, "listings", log.live);
 	catalog_map_bool(fields, "on_council", catalog_motion_is_voter(d->charter, member));
 	if (cut_off != NULL && d->has_later_cut_offs && log.health == CATALOG_LOG_GOOD) {
@@ -118,6 +137,7 @@ static struct catalog_value *list_seats(struct description *d,
 			continue;
 		seat = catalog_map_new();
 		add_key(&seat, key);
+		add_custody(d, &seat, member);
 		if (member != NULL)
 			add_names(&seat, member->name, member->title);
 		/* The same amendment may give this key to a member. */

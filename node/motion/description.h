@@ -18,7 +18,8 @@
  *              includes entries that a suspension revoked).  A delisting has [listing_title],
  *              shortened, if the listing is visible.  An admission or renaming has [namesake]
  *              (another member with that title).  [keeps] replaces revoked if the cut-off will
- *              move to the end of the log.
+ *              move to the end of the log.  A member or seat has [kept_by], the title of the host
+ *              that keeps its current key.
  *   old_nodes  [{member, title}]: members whose nodes may ignore the delistings or the edition
  */
 #ifndef NODE_MOTION_DESCRIPTION_H

@@ -7,3 +7,5 @@ SERVICES_TESTS += %D%/test_alerts.py %D%/test_mail.py %D%/test_colleagues.py %D%
 EXTRA_DIST += tests/browser/contract.js
 BROWSER_TESTS += tests/browser/test_contract.sh
 SERVICES_TESTS += %D%/test_setup_questions.py
+UNIT_TESTS += %D%/test_backoff
+%C%_test_backoff_LDADD = $(EDITOR) $(CMOCKA_LIBS)

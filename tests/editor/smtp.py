@@ -34,6 +34,7 @@ class MailServer:
         self.tls.load_cert_chain(self.certificate, key)
         self.received: list[tuple[list[str], bytes]] = []
         self.replies: dict[tuple[str, str], str] = {}  # (command, address): a refusal
+        self.last: Any = None  # the message that take() has returned
         self.logins, self.is_down = 0, False
         self.mechanisms = "LOGIN PLAIN"  # the ones that it offers
         self.loop = asyncio.new_event_loop()
@@ -84,6 +85,7 @@ class MailServer:
         assert found[1].isascii() and found[1].count(b"\n") == found[1].count(b"\r\n"), found
         assert message["To"] == address and message["Date"].datetime and message["Message-ID"], found
         assert not any(header.defects for header in message.values()), found
+        self.last = message
         return str(message["Subject"]), message.get_content()
 
 

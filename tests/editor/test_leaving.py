@@ -228,6 +228,7 @@ def public(path: str) -> tuple[int, str]:
 
 
 def test_complaint() -> None:
+    site.fedcat("editor", "invite", "owner@example.org", "--role", "approver", "--proxy")
     ben, reader = site.sign_in("ben"), site.requester()
     assert "/complain?id=nbs%2Fone" in public("/listing/nbs/one")[1]
     for target in ("one", "nbs/", "nbs/none", "nobody/one"):
@@ -244,6 +245,7 @@ def test_complaint() -> None:
     assert problem(press(page, subject="legal nbs/one")) == "assertion-invalid" and public("/listing/nbs/one")[0] == 200
     page = press(page)
     assert public("/listing/nbs/one")[0] == 451 and "Patients" not in page.text
+    assert mail("owner@example.org", "hidden") == [site.url + "/listings?show=hidden"]
     assert [(rule["id"], rule["reason"]) for rule in site.json("hidden")["rules"]] == [("one", "personal-data")]
     assert "Hid a dataset personal-data nbs/one" in ben.get("/audit").text
     assert "Reason Personal data" in page.click("Propose delisting").submit(CHECK).text

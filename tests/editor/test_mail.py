@@ -52,16 +52,33 @@ REFUSALS = {
     "550 5.1.8 Access denied": False,
     "550-5.2.1 The email account\r\n550 5.2.1 is disabled": True,
     "550 5.4.5 Daily SMTP relay limit exceeded": False,
+    # NetEase, Tencent and 263
+    "550 User not found: ops@example.org": True,
+    "550 Invalid User": True,
+    "550 Mailbox not found": True,
+    "550 ops:user not exist": True,
+    "550 Mailbox unavailable or access denied": False,
+}
+# Replies to DATA, and whether they mean that the sender has reached a limit.
+LIMITS = {
+    "550 5.4.5 Daily user sending limit exceeded": True,
+    "550 5.7.1 Daily SMTP relay sending limit exceeded for this customer": True,
+    "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException": True,
+    "454 Throttling failure: Daily message quota exceeded": True,
+    "550 Sender frequency limited": True,
+    "550 RP:TRC": True,
+    "452 4.2.2 The email account that you tried to reach is over quota": False,
+    "552 5.3.4 Message size exceeds fixed limit": False,
 }
 
 
 class MailSite(InboxSite):
     others = ("ngo=Water & People's Network,country=MW",)
 
-    def configure(self, url: str, authority: pathlib.Path | None, login: bool = True) -> None:
+    def configure(self, url: str, authority: pathlib.Path | None, login: bool = True, rate: int = 360000) -> None:
         self.stop_editor()
         (self.dir / "editor/config").write_text(
-            f"mail-server = {url}\nmail-from = {USER}\nmail-ca-file = {authority or ''}\n"
+            f"mail-server = {url}\nmail-from = {USER}\nmail-ca-file = {authority or ''}\nmail-rate = {rate}\n"
             + (f"mail-user = {USER}\nmail-password-file = mail-password\n" if login else ""))
         self.restart()
 
@@ -77,7 +94,7 @@ class MailSite(InboxSite):
         return str(answer["link"])
 
     def queued(self) -> list[pathlib.Path]:
-        return sorted(self.dir.glob("editor/mail/*.json"))
+        return sorted(self.dir.glob("editor/mail/**/*.json"))
 
     def logs(self, text: str) -> None:
         wait_for(lambda: text in (self.work / "editor.log").read_text(), text)
@@ -123,6 +140,7 @@ def test_invitations() -> Browser:
     link = site.invite(NGO, "--member", "ngo", "--role", "approver")
     assert server.take(NGO)[1].splitlines()[1:] == ["", link, "", "Water & People's Network",
                                                     "National Bureau of Statistics", "Test"]
+    assert server.last["From"] == f"National Bureau of Statistics <{USER}>" and not server.last["List-Unsubscribe"]
     link = site.invite("editor", "--member", "ngo", "--email", "editor@ngo.example")
     server.take("editor@ngo.example")
     return site.visitor().get(link).submit("Save the password", NEW_PASSWORD).browser
@@ -249,6 +267,9 @@ def test_doctor() -> None:
     for reply, is_address in REFUSALS.items():
         server.replies = {("RCPT", "ops@example.org"): reply}
         fails("refused the recipient" if is_address else "a message (SMTP " + reply[:3])
+    for reply, is_limit in LIMITS.items():
+        server.replies = {("DATA", "ops@example.org"): reply}
+        fails("because of its sending limit" if is_limit else f"(SMTP {reply})\n")
     server.replies = {("RCPT", "ops@example.org"):
                       f"550-5.7.1 <OPS@example.org> (ops, jo@b.example.)\r\n550 5.7.1 not from {USER} \x1b[2J"}
     fails(f"(SMTP 550 5.7.1 <[address]> ([address], [address].) 5.7.1 not from {USER} ?[2J)")
@@ -440,9 +461,79 @@ def test_monthly() -> None:
     server.take(NGO)
     restart(records[1], "2001-01")
     text = server.take("editor@ngo.example")[1]
-    assert server.take(NGO)[1] == text
+    assert server.take(NGO)[1] == text and server.last["List-Unsubscribe"] == f"<{site.url}/hosted/ngo/account>"
     assert text.startswith("Unanswered requests and problem reports: 1") and site.url + "/hosted/ngo/" in text, text
     check_nothing_else()
+
+
+def test_bulk() -> None:
+    """The monthly email waits for room and keeps to the rate, and a single message passes it."""
+    bulk, record = site.dir / "editor/mail/bulk", site.dir / "editor/hosted/ngo/mailed-month"
+    site.stop_editor()
+    record.write_text("2001-01")
+    for number in range(1000):
+        (bulk / f"{number:04}.json").write_text(json.dumps({"kind": "welcome", "to": f"m{number}@example.org"}))
+    site.configure(server.url, server.certificate, rate=1)
+    server.take("m0@example.org")
+    site.invite("urgent@example.org")
+    server.take("urgent@example.org")
+    assert not server.received and record.read_text() == "2001-01"
+    site.stop_editor()
+    for file in site.queued():
+        file.unlink()
+    site.restart()
+    wait_for(lambda: server.received and len(site.queued()) == 1, "one of two monthly emails")
+    assert site.queued()[0].parent == bulk and record.read_text() != "2001-01"
+    site.configure(server.url, server.certificate)
+    for address in NGO, "editor@ngo.example":
+        server.take(address)
+    check_nothing_else()
+
+
+def test_daily_limit() -> None:
+    site.stop_editor()
+    server.replies = {("DATA", "m0@example.org"): "550 5.4.5 Daily user sending limit exceeded",
+                      ("RCPT", "gone@example.org"): "550 5.1.1 Unknown"}
+    for number in range(3):
+        (site.dir / f"editor/mail/bulk/{number}.json").write_text(
+            json.dumps({"kind": "welcome", "to": f"m{number}@example.org"}))
+    site.restart()
+    site.logs("because of its sending limit")
+    site.invite("gone@example.org")
+    site.logs("gone@example.org was given up")  # in a later pass
+    assert not server.received and mail_check("health")[0] == "degraded"
+    site.stop_editor()
+    server.replies = {}
+    site.restart()
+    for number in range(3):
+        server.take(f"m{number}@example.org")
+    check_nothing_else()
+
+
+def test_officer() -> None:
+    for is_new in True, False:
+        added = site.json("charter", "officer", "add", "vote@example.org", "--url", "https://staff.example")
+        subject, text = server.take("vote@example.org")
+        assert added["mailed"] and "as an officer" in subject and added["link"][-64:] not in text, text
+        assert added["invitation"] in text.splitlines() if is_new else "https:" not in text, text
+    site.fedcat("charter", "officer", "remove", "vote@example.org")
+    check_nothing_else()
+
+
+def test_sender_name_and_informed_member() -> None:
+    for title in 'The "Bureau" \\ <x@example.org>', "=?x?q?a?=", "\u7edf\u8ba1\u5c40":
+        site.stop_editor()
+        site.fedcat("charter", "propose", "--rename", f"{site.member}={title}", "--yes", "--key",
+                    site.dir.with_name("ngo") / "member.key")
+        site.restart()
+        server.take(ANN)
+        assert [(one.display_name, one.addr_spec) for one in server.last["From"].addresses] == [(title, USER)]
+    motion = site.json("charter", "propose", "--online", "--rename", "ngo=Wells")["id"]
+    assert "has sent no email" in ann.get(f"/council/motions/{motion}").all("#informed")[0].text
+    site.restart()
+    assert "has proposed" in server.take(ANN)[0] and "concerns your" in server.take(NGO)[0]
+    check_nothing_else()
+    assert "by email" in ann.get(f"/council/motions/{motion}").all("#informed")[0].text
 
 
 def test_tls() -> None:

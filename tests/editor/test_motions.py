@@ -81,7 +81,7 @@ def check_mail(days: int, to: str, subject: str, *motions: str) -> list[str]:
     site.start_editor()
     site.fedcat("editor", "invite", "last@example.org")
     server.take("last@example.org")
-    wait_for(lambda: not list(site.dir.glob("editor/mail/*.json")), "an empty queue")
+    wait_for(lambda: not list(site.dir.glob("editor/mail/**/*.json")), "an empty queue")
     site.stop_editor()
     site.environment = environment
     # test_remarks.py checks the messages to the member concerned.
@@ -113,6 +113,7 @@ def test_other_changes() -> str:
     assert [one["member"] for one in changes["council"]["leaving"]] == ["three"], changes
     check_page("Delisting of a dataset", "already published will be undone", "to Second (country: Kenya)", "Renamed",
                "changes: 77", "https://example.org/themes/", changes["rotate"]["fingerprint"], "this decision Three")
+    check_page("with the current key during the vote may be undone", "should first confirm the new fingerprint")
     assert not any(text in get("/federation") for text in ("patients", "Visits", "mistyped", "Personal data"))
     return motion
 
@@ -133,7 +134,7 @@ def test_status_and_reminders(many: str, urgent: str) -> None:
     slow = propose("--rename=three=Third")
     own = site.json("charter", "propose", "--online", "--delist=three")["id"]
     check_status(6, 5, urgent)
-    texts = check_mail(0, ANN, "open for voting", many, urgent, *twins, slow, own)
+    texts = check_mail(0, ANN, "council motion", many, urgent, *twins, slow, own)
     admissions = next(text for text in texts if many in text)
     assert "Admission of Institute <7>\nand 12 more changes" in admissions.replace("\r", ""), admissions
 
@@ -147,7 +148,9 @@ def test_status_and_reminders(many: str, urgent: str) -> None:
     check_mail(10, ANN, "expires soon", urgent)
 
     site.fedcat("charter", "officer", "add", OFFICER, "--url", "http://localhost")
-    check_mail(12, OFFICER, "expire bientôt", many, slow)
+    [notice] = site.dir.glob("editor/mail/*.json")  # test_mail.py checks the appointment's email
+    notice.unlink()
+    assert "Admission of" not in str(check_mail(12, OFFICER, "expire bientôt", many, slow))
     check_mail(13, OFFICER, "")
 
 
@@ -189,7 +192,7 @@ with CouncilSite() as site:
     site.sign_in(ANN)
     site.fedcat("editor", "invite", OFFICER, "--lang", "fr", "--proxy")
     site.stop_editor()
-    (site.dir / "editor/config").write_text(f"mail-server = {server.url}\nmail-from = {USER}\n")
+    (site.dir / "editor/config").write_text(f"mail-server = {server.url}\nmail-from = {USER}\nmail-rate = 360000\n")
     site.publish([{"id": "patients", "listing": {"title": {"en": "Visits"}}}], "--force-new-log")
     assert site.json("status")["motions"] == {"open": 0, "expires": None, "waiting": 0, "waiting_expires": None,
                                               "approved": 0, "approved_since": None, "waiting_for": []}

@@ -100,7 +100,8 @@ def test_reason() -> str:
 
 @needs(motion=test_reason)
 def test_objection_and_hiding(motion: str) -> None:
-    other("uni", "charter", "object", motion[:8], "--note", OBJECTION)
+    other("uni", "charter", "object", motion[:8], "--note", f"\ufeff{OBJECTION}\r\nAsk again.\r")
+    assert listed(motion)["objections"][0]["text"] == OBJECTION + "\nAsk again."
     page = amina.get(f"{COUNCIL}/motions/{motion}")
     assert OBJECTION in page.all("#objections")[0].text and "University" in page.all("#objected")[0].text, page
     assert listed(motion)["signed"] == 1 and OBJECTION in site.fedcat("charter", "list").stdout
@@ -118,10 +119,25 @@ def test_objection_and_hiding(motion: str) -> None:
 
 
 @needs(motion=test_reason)
+def test_notice_of_objection(motion: str) -> None:
+    site.fedcat("editor", "invite", "ben@example.org", "--proxy")
+    site.fedcat("charter", "officer", "add", "ben@example.org", "--url", URL)
+    record = site.dir / "editor/mailed-motions"
+    site.stop_editor()
+    site.start_editor()
+    wait_for(lambda: record.exists() and f"{motion} objection uni" in record.read_text(), "the notice")
+    queued = [json.loads(path.read_text()) for path in sorted(site.dir.glob("editor/mail/*.json"))]
+    assert [(one["kind"], one["to"], one.get("named")) for one in queued if one.get("motion_id") == motion] == [
+        ("proposed", "ben@example.org", None), ("objection", "ben@example.org", "uni")], queued
+    assert OBJECTION not in str(queued)
+
+
+@needs(motion=test_reason)
 def test_member_concerned(motion: str) -> None:
     page = tenant.get(HOSTED + "/").click("Motions about your institution")
     assert all(text in page.text for text in ("Suspension of Health", MARKUP, OBJECTION, "sec@example.org")), page
     assert not amina.get(PREFIX + "/").all("#concerns")
+    assert "sec@example.org" in amina.get(f"{COUNCIL}/motions/{motion}").all("#in-favour")[0].text
     assert mail() == [("concerned", "head@example.org", ["suspend"])] and not mail()
     other("moh", "member", "set", "--contact", "late@example.org", "--force-new-log")  # it moves the cut-off
     other("uni", "charter", "vote", motion)

@@ -65,6 +65,19 @@ def test_a_licence_does_not_change_the_answer(site: Site, user: Browser) -> None
     assert answers(user, "asked")["/terms/access"] == "request"
 
 
+def test_name_with_a_direction_override(site: Site, user: Browser) -> None:
+    site.publish([dataset("turned")])
+    edit(user, "turned").submit(SAVE, {**PARTNERS, "terms-name": "New\u202e"})
+    file = site.dir / "editor/terms.json"
+    saved = json.loads(file.read_text())
+    file.write_text(json.dumps({**saved, "Old\u202e": saved["New\ufffd"]}))  # as release 0.5.0 wrote it
+    for name in "New\ufffd", "Old\ufffd":
+        assert edit(user, "turned").submit(name).status == 200
+    for _ in range(2):
+        user.get("/terms").submit("Delete")
+    assert json.loads(file.read_text()) == {}
+
+
 def test_saved_terms(site: Site, user: Browser) -> None:
     site.publish([dataset("model"), dataset("one", colour="red", sampleURL="https://example.org/1"), dataset("two")])
     assert "were not saved" in edit(user, "model").submit(SAVE, {"terms-name": "Empty"}).text

@@ -31,7 +31,8 @@ static void add_list(struct node_view *view, const struct catalog_value *map, co
 		if (catalog_value_text(item) != NULL)
 			node_view_text(list, NULL, catalog_value_text(item));
 		else
-			node_view_copy(node_view_map(list, NULL), item, "title fingerprint");
+			node_view_copy(node_view_map(list, NULL), item,
+				       "title fingerprint kept_by");
 	}
 }
 
@@ -65,7 +66,7 @@ static void add_change(struct node_page *page, struct node_view *view,
 	node_view_copy(view, change,
 		       "verb ignored title old_title namesake fingerprint old_fingerprint "
 		       "cut_off listings revoked only_votes restores on_council needed number "
-		       "address word keeps");
+		       "address word keeps kept_by");
 	/* A public page must not advertise the listings that the council takes down. */
 	node_view_copy(view, detail == NODE_AMENDMENT_FULL ? change : NULL,
 		       "id listing_title reason");

@@ -11,6 +11,7 @@
 #include "tools/command/operate/host.h"
 #include "tools/command/output.h"
 #include "tools/editor/account/commands.h"
+#include "tools/editor/account/outbox.h"
 #include "tools/editor/account/store.h"
 #include "tools/editor/http/settings.h"
 
@@ -38,6 +39,26 @@ static bool find_site(const char *url, struct site *ret_site)
 	return is_secure ? name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789.-")] == '\0' &&
 				   name[strspn(name, "0123456789.")] != '\0'
 			 : strcmp(name, "localhost") == 0;
+}
+
+/* The passkey's link is left out, so that a stolen mailbox or mail queue cannot cast a vote.  As in
+ * `fedcat editor invite`, an invitation never goes to a stored address. */
+static bool send_mail(const struct tools_call *call, const struct editor_settings *settings,
+		      const struct editor_invitation *invitation, const char *link)
+{
+	const struct editor_message message = {
+		.kind = link != NULL ? "officer_invitation" : "officer",
+		.to = link != NULL ? invitation->email : invitation->result.email,
+		.language = invitation->result.language,
+		.link = link};
+	struct node_error error;
+
+	if (settings->mail.server[0] == '\0' || message.to == NULL || message.to[0] == '\0')
+		return false;
+	if (editor_outbox_add(settings->dir, &message, &error) == 0)
+		return true;
+	tools_terminal_print(&call->err, "Warning: no email is sent: %s.\n", error.text);
+	return false;
 }
 
 static int add(const struct tools_call *call, const char *name, struct catalog_value **answer)
@@ -78,6 +99,8 @@ static int add(const struct tools_call *call, const char *name, struct catalog_v
 	catalog_map_text(answer, "link", link);
 	snprintf(link, sizeof link, "%s%s/invitation/%s", site.origin, site.path, invitation.token);
 	catalog_map_text(answer, "invitation", r != 0 ? link : NULL);
+	catalog_map_bool(answer, "mailed",
+			 send_mail(call, &settings, &invitation, r != 0 ? link : NULL));
 	return 0;
 }
 
@@ -99,6 +122,10 @@ static void print_links(const struct tools_call *call, const struct catalog_valu
 			   catalog_value_get_bool(answer, "replaced")
 				   ? " The previous passkey or link no longer works."
 				   : "");
+	if (catalog_value_get_bool(answer, "mailed"))
+		tools_terminal_say(&call->err,
+				   "The editor will email %s, but not the link for the passkey.",
+				   has_two ? "the first link" : "a notice");
 }
 
 static void print_list(const struct tools_call *call, const struct catalog_value *officers)

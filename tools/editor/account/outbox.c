@@ -59,6 +59,10 @@ static int store(int fd, const struct editor_message *message)
 	catalog_map_text(&map, "hosted", message->hosted);
 	catalog_map_text(&map, "request", message->request);
 	catalog_map_optional(&map, "invitee", message->invitee);
+	catalog_map_optional(&map, "named", message->named);
+	catalog_map_optional(&map, "reason", message->reason);
+	catalog_map_optional(&map, "motion_id",
+			     catalog_value_text(catalog_value_get(message->motion, "id")));
 	if (message->figures != NULL)
 		catalog_map_value(&map, "figures", catalog_value_clone(message->figures));
 	if (message->motion != NULL)
@@ -74,20 +78,27 @@ static int store(int fd, const struct editor_message *message)
 	return r;
 }
 
+size_t editor_outbox_count_bulk(const char *dir)
+{
+	glob_t found = {0};
+	size_t count;
+
+	(void)tools_tree_find(dir, "/" NODE_MAIL_DIR "/" EDITOR_OUTBOX_BULK_DIR "/*.json",
+			      &found); /* or none */
+	count = found.gl_pathc;
+	globfree(&found);
+	return count;
+}
+
 static int store_bulk(const char *dir, const struct editor_message *message)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
-	struct dirent **entries = NULL;
-	int count, fd, r = node_datadir_path(dir, NODE_MAIL_DIR, path, NULL);
+	int fd, r = node_datadir_path(dir, NODE_MAIL_DIR, path, NULL);
 
 	fd = r != 0 ? r : editor_directory_open(path, EDITOR_OUTBOX_BULK_DIR, true);
 	if (fd < 0)
 		return fd;
-	count = scandirat(fd, ".", &entries, NULL, NULL);
-	r = count < EDITOR_OUTBOX_BULK_MAX ? store(fd, message) : -EMLINK;
-	while (count > 0)
-		free(entries[--count]);
-	free(entries);
+	r = editor_outbox_count_bulk(dir) < EDITOR_OUTBOX_BULK_MAX ? store(fd, message) : -EMLINK;
 	close(fd);
 	return r;
 }
@@ -104,7 +115,7 @@ int editor_outbox_add(const char *dir, const struct editor_message *message,
 		return node_error_set(ret_error, -EINVAL, "the address is not supported");
 	fd = editor_directory_open(dir, NODE_MAIL_DIR, true);
 	r = fd < 0 ? fd : flock(fd, LOCK_EX) == 0 ? node_mail_state(dir, &state) : -errno;
-	if (r == 0 && message->invitee != NULL)
+	if (r == 0 && (message->is_bulk || message->invitee != NULL))
 		r = store_bulk(dir, message);
 	else if (r == 0)
 		r = state.count < EDITOR_OUTBOX_MESSAGES_MAX / (is_own ? 1U : 2U)

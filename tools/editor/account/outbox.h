@@ -16,7 +16,8 @@
 /* The public forms and hosted members stop at half of this, so that they cannot fill the queue. */
 #define EDITOR_OUTBOX_MESSAGES_MAX 2000
 
-/* The register's messages have a queue of their own, which is sent at the setting mail-rate. */
+/* Bulk mail has a queue of its own, which is sent at the setting mail-rate.  Other messages, such
+ * as a link that a person is waiting for, are sent first. */
 #define EDITOR_OUTBOX_BULK_DIR "bulk" /* in NODE_MAIL_DIR */
 #define EDITOR_OUTBOX_BULK_MAX 5000
 
@@ -27,7 +28,10 @@ struct editor_message {
 	bool is_for_inbox; /* base is inbox-url */
 	const char *hosted;  /* the hosted member; NULL or "": the node's own */
 	const char *request; /* the id of a request in the inbox; NULL: none */
-	const char *invitee; /* the title in the register; NULL: not a bulk message */
+	const char *invitee; /* the title in the register; it implies is_bulk; NULL: none */
+	bool is_bulk;        /* one event can cause hundreds of these messages */
+	const char *named;   /* a member whose title the text gives; NULL: none */
+	const char *reason;  /* for hiding a listing; NULL: none */
 	const struct catalog_value *figures; /* of the monthly email; NULL: none */
 	const struct catalog_value *motion;  /* node/motion/description.h; NULL: none */
 	const char *about;                   /* only this member's changes; NULL: all */
@@ -44,6 +48,9 @@ void editor_outbox_mailbox(const char *address, char ret_mailbox[EDITOR_STORE_EM
  * address, -EMLINK if the queue is full, or an error of the file system. */
 int editor_outbox_add(const char *dir, const struct editor_message *message,
 		      struct node_error *ret_error);
+
+/* The number of messages in the bulk queue, or 0 if it cannot be read. */
+size_t editor_outbox_count_bulk(const char *dir);
 
 /* The last failure for each recipient is a JSON object with the server's "reply" and the message's
  * "file", relative to NODE_MAIL_DIR.  A delivery to the same recipient removes it. */

@@ -174,7 +174,7 @@ static void add_seats(const struct editor_request *request, struct node_view *vi
 		for (size_t j = 0; j < catalog_value_count(voters); j++)
 			if (catalog_value_equal(catalog_value_at(voters, j, NULL), name))
 				list = in_favour;
-		node_view_copy(node_view_map(list, NULL), seat, "title");
+		node_view_copy(node_view_map(list, NULL), seat, "title contact");
 	}
 	if (view == NULL || view->arena->failed != 0)
 		return;
@@ -230,6 +230,7 @@ static int show_motion(struct editor_request *request)
 	}
 	add_motion(request, view, motion, is_officer ? NODE_AMENDMENT_FULL : NODE_AMENDMENT_PUBLIC);
 	editor_keys_add_motion(request, motion);
+	editor_concerns_add_informed(request->editor, view, motion);
 	add_seats(request, view, catalog_value_get(council, "seats"), motion);
 	node_view_text(view, "action", action->name);
 	node_view_text(view, "typed_note", editor_request_field(request, "note"));

@@ -88,6 +88,39 @@ int editor_form_saved_apply(struct catalog_value *work, const struct catalog_val
 	return r;
 }
 
+/* Pages show U+202D and U+202E as U+FFFD, and forms return that.  Returns whether name had any. */
+static bool replace_overrides(char *name)
+{
+	static const char replacement[] = {'\xef', '\xbf', '\xbd'};
+	bool has_any = false;
+
+	for (char *at = name; (at = strstr(at, "\xe2\x80")) != NULL; at++)
+		if (at[2] == '\xad' || at[2] == '\xae') {
+			memcpy(at, replacement, sizeof replacement);
+			has_any = true;
+		}
+	return has_any;
+}
+
+/* Give terms that an earlier release has saved the names that pages show. */
+static int rename_overridden(struct catalog_value **saved)
+{
+	struct catalog_value *renamed = catalog_map_new();
+
+	for (size_t i = 0; i < catalog_value_count(*saved); i++) {
+		char room[NAME_BYTES_MAX + 1];
+		const char *name;
+		const struct catalog_value *part = catalog_value_at(*saved, i, &name);
+
+		snprintf(room, sizeof room, "%s", name);
+		catalog_map_named(&renamed, replace_overrides(room) ? room : name,
+				  catalog_value_clone(part));
+	}
+	catalog_value_free(*saved);
+	*saved = renamed;
+	return renamed != NULL ? 0 : -ENOMEM;
+}
+
 /* The caller owns *ret_saved, also after an error. */
 static int load(const struct editor *editor, struct catalog_value **ret_saved,
 		struct node_error *error)
@@ -107,6 +140,8 @@ static int load(const struct editor *editor, struct catalog_value **ret_saved,
 		    catalog_value_type(*ret_saved) != CATALOG_VALUE_MAP)) {
 		r = node_error_set(error, -EIO,
 				   "the editor's " FILE_NAME " is damaged; restore or remove it");
+	} else if (r == 0) {
+		r = rename_overridden(ret_saved);
 	}
 	catalog_buffer_close(&bytes);
 	return r;
@@ -166,6 +201,7 @@ int editor_form_saved_keep(struct editor_request *request, const struct catalog_
 
 	if (name[0] == '\0')
 		return 0;
+	(void)replace_overrides(room); /* name points into it */
 	part = editor_form_saved_extract(work);
 	if (part == NULL)
 		return -ENOMEM;

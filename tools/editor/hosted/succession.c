@@ -113,14 +113,14 @@ static int copy_account(struct editor_account *account, void *successor)
 }
 
 /* Delete the queued messages that link into the member's editor, except the warning. */
-static void drop_mail(const struct file *file)
+static void drop_mail(const struct file *file, const char *pattern)
 {
 	char prefix[EDITOR_SUCCESSION_LINK_BYTES];
 	glob_t found = {0};
 
 	snprintf(prefix, sizeof prefix, "\"%s/" EDITOR_HOSTED_DIR "/%s/", file->host->url,
 		 file->member);
-	(void)tools_tree_find(file->host->dir, "/" NODE_MAIL_DIR "/*.json", &found); /* or none */
+	(void)tools_tree_find(file->host->dir, pattern, &found); /* or none */
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		const char *name = found.gl_pathv[i] + strlen(file->host->dir) + 1;
 		struct catalog_buffer text = {0};
@@ -145,7 +145,8 @@ static int complete(struct file *file, const char *text)
 	struct node_error ignored;
 	int r = tools_tree_remove(dir, EDITOR_STORE_DIR, &ignored);
 
-	drop_mail(file);
+	drop_mail(file, "/" NODE_MAIL_DIR "/*.json");
+	drop_mail(file, "/" NODE_MAIL_DIR "/" EDITOR_OUTBOX_BULK_DIR "/*.json");
 	if (r == 0)
 		r = tools_tree_remove(dir, "account-changes.json", &ignored);
 	if (r == 0)

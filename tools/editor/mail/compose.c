@@ -5,6 +5,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/value_get.h"
+#include "node/branding/branding.h"
 #include "node/http/page/amendment.h"
 #include "tools/editor/http/embedded.h"
 
@@ -60,14 +61,26 @@ static int render(struct editor *host, const struct catalog_value *message,
 	const struct catalog_member *sender,
 		*member = catalog_charter_member_named(charter->charter, hosted);
 	char own[EDITOR_MEMBER_BYTES] = "";
+	const char *named = catalog_value_get_text(message, "named");
+	struct node_words words;
 	struct node_page page;
 
 	(void)editor_member(host, own, NULL); /* or the message has no signature */
 	node_page_open(&page, &reader, text);
 	for (size_t i = 0; i < editor_words_count; i++)
-		if (strcmp(editor_words_table[i].tag, page.words->tag) == 0)
-			page.words = &editor_words_table[i];
-	node_view_copy(page.view, message, "kind request");
+		if (strcmp(editor_words_table[i].tag, page.words->tag) == 0) {
+			words = editor_words_table[i];
+			words.fallback = page.words; /* the portal's words describe motions */
+			page.words = &words;
+			break;
+		}
+	node_view_copy(page.view, message, "kind request reason");
+	if (named[0] != '\0')
+		node_page_member(&page, page.view, "named", named);
+	node_view_text(page.view, "operator_contact",
+		       host->branding != NULL && host->branding->contact[0] != '\0'
+			       ? host->branding->contact
+			       : host->settings.mail.from);
 	add_link(page.view, host, message);
 	node_view_copy(page.view, figures,
 		       "has_usage enabled views clicks requests overdue unanswered");

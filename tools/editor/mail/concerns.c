@@ -1,17 +1,23 @@
 #include "tools/editor/mail/concerns.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/branding/branding.h"
 #include "node/http/page/amendment.h"
 #include "node/motion/description.h"
 #include "tools/command/call.h"
 #include "tools/editor/account/directory.h"
+#include "tools/editor/http/response.h"
 #include "tools/editor/mail/notify.h"
 
 #define STATE_FILE      "mailed-concerns" /* the hashes of open motions and recent amendments */
@@ -74,12 +80,26 @@ static void add_item(struct editor_request *request, struct node_view *list,
 				 request->member);
 }
 
+/* Without a published contact, the node's own seat has the operator's address. */
+static void add_contact(const struct editor *host, const char *own, struct node_view *view,
+			const struct catalog_value *seat)
+{
+	const char *contact = catalog_value_get_text(seat, "contact");
+
+	if (contact[0] == '\0' && host->branding != NULL &&
+	    strcmp(catalog_value_get_text(seat, "name"), own) == 0)
+		contact = host->branding->contact;
+	node_view_copy(view, seat, "title");
+	node_view_text(view, "contact", contact);
+}
+
 int editor_concerns_add(struct editor_request *request, bool is_recent)
 {
 	struct catalog_value *message = tools_call_request("council"), *council = NULL;
 	struct node_view *list = node_view_list(request->view, "concerns");
 	struct node_view *contacts = node_view_list(request->view, "contacts");
 	const struct catalog_value *motions, *seats;
+	char own[EDITOR_MEMBER_BYTES] = "";
 	int r;
 
 	catalog_map_bool(&message, "earlier", !is_recent);
@@ -107,11 +127,63 @@ int editor_concerns_add(struct editor_request *request, bool is_recent)
 	for (size_t i = 0; i < catalog_value_count(motions); i++)
 		if (has_failed(catalog_value_at(motions, i, NULL), is_recent))
 			add_item(request, list, catalog_value_at(motions, i, NULL));
+	if (r == 0 && !is_recent)
+		(void)editor_member(request->editor->host, own, NULL); /* or it stays empty */
 	for (size_t i = 0; i < catalog_value_count(seats); i++)
-		node_view_copy(node_view_map(contacts, NULL), catalog_value_at(seats, i, NULL),
-			       "title contact");
+		add_contact(request->editor->host, own, node_view_map(contacts, NULL),
+			    catalog_value_at(seats, i, NULL));
 	catalog_value_free(council);
 	return r;
+}
+
+void editor_concerns_record(const struct editor *host, const struct catalog_value *message)
+{
+	char name[CATALOG_HASH_HEX_BYTES + EDITOR_MEMBER_BYTES];
+	int fd;
+
+	if (strcmp(catalog_value_get_text(message, "kind"), "concerned") != 0)
+		return;
+	snprintf(name, sizeof name, "%s-%s", catalog_value_get_text(message, "motion_id"),
+		 catalog_value_get_text(message, "named"));
+	fd = editor_directory_open(host->dir, EDITOR_CONCERNS_INFORMED_DIR, true);
+	if (fd < 0)
+		return;
+	if (strchr(name, '/') == NULL && faccessat(fd, name, F_OK, 0) != 0) /* the log has it too */
+		(void)editor_directory_replace(fd, name,
+					       (struct catalog_span){(const uint8_t *)"", 0});
+	close(fd);
+}
+
+void editor_concerns_add_informed(const struct editor *host, struct node_view *view,
+				  const struct catalog_value *motion)
+{
+	const struct catalog_value *changes = catalog_value_get(motion, "changes");
+	struct catalog_value *seen = catalog_map_new();
+	int64_t count = 0, total = 0, last_s = 0;
+
+	for (size_t i = 0; i < catalog_value_count(changes); i++) {
+		const char *name = node_description_subject(catalog_value_at(changes, i, NULL));
+		char path[2 * NODE_DATADIR_PATH_BYTES];
+		struct stat file;
+
+		if (name[0] == '\0' || catalog_value_get(seen, name) != NULL)
+			continue;
+		catalog_map_named(&seen, name, catalog_value_new_null());
+		snprintf(path, sizeof path, "%s/" EDITOR_CONCERNS_INFORMED_DIR "/%s-%s", host->dir,
+			 catalog_value_get_text(motion, "id"), name);
+		total++;
+		if (stat(path, &file) == 0) {
+			count++;
+			last_s = MAX(last_s, file.st_mtime);
+		}
+	}
+	catalog_value_free(seen);
+	if (count == 0 && (total == 0 || !is_in(motion, "open"))) /* an old record may be pruned */
+		return;
+	view = node_view_map(view, "informed");
+	node_view_number(view, "count", count);
+	node_view_number(view, "total", total > 1 ? total : 0);
+	editor_response_add_time(view, "date", NODE_VIEW_DATE, last_s);
 }
 
 struct pass {

@@ -1,5 +1,6 @@
 libeditor_a_SOURCES += \
 	%D%/alerts.c %D%/alerts.h \
+	%D%/backoff.c %D%/backoff.h \
 	%D%/compose.c %D%/compose.h \
 	%D%/concerns.c %D%/concerns.h \
 	%D%/doctor.c %D%/doctor.h \

@@ -10,6 +10,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/clock.h"
+#include "node/motion/description.h"
 #include "node/usage/month.h"
 #include "tools/command/call.h"
 #include "tools/command/operate/tree.h"
@@ -28,7 +29,11 @@
 #define MONTH_FILE        "mailed-month"       /* the last month that was reported or skipped */
 #define REMINDER_S        ((int64_t)72 * 3600) /* before a motion expires */
 #define REMINDER_AGE_S    ((int64_t)12 * 3600) /* but at least this long after its proposal */
+#define MONTH_QUEUED_MAX  1000                 /* bulk messages; more postpone the monthly email */
 #define MINUTE_MS         ((uint64_t)60000)
+
+_Static_assert(MONTH_QUEUED_MAX + EDITOR_STORE_ACCOUNTS_MAX <= EDITOR_OUTBOX_BULK_MAX,
+	       "a member's monthly emails must fit into the bulk queue");
 
 /* For each member and kind of message: to one mailbox, and to all together. */
 static const struct editor_throttle_limit receipt_limits[EDITOR_THROTTLE_LIMITS] = {
@@ -99,7 +104,8 @@ static void queue(struct notice *notice, const char *to, const char *language)
 	message.base = message.is_for_inbox ? host->settings.inbox_url : host->url;
 	message.language = language;
 	message.hosted = notice->editor->hosted;
-	if (is_within_limits(&message) && editor_outbox_add(host->dir, &message, &error) == 0)
+	if ((message.figures != NULL || is_within_limits(&message)) &&
+	    editor_outbox_add(host->dir, &message, &error) == 0)
 		notice->is_queued = true;
 	else
 		node_log_line(host->log, NODE_LOG_WARNING,
@@ -169,8 +175,11 @@ static bool notify_officers(struct notice notice, const char *kind, const char *
 bool editor_notify_officers(struct editor *editor, const char *kind, const char *path,
 			    const char *id, const char *request)
 {
-	return notify_officers((struct notice){.editor = editor, .message.request = request}, kind,
-			       path, id);
+	const struct editor_message message = {.request = request,
+					       .named = strcmp(kind, "key") == 0 ? id : NULL};
+
+	return notify_officers((struct notice){.editor = editor, .message = message}, kind, path,
+			       id);
 }
 
 void editor_notify_draft(struct editor *editor, const char *id, const char *user)
@@ -203,15 +212,30 @@ bool editor_notify_invitation(struct editor *editor, const char *to, const char 
 
 bool editor_notify_source(struct editor *editor, const char *kind, const char *name)
 {
-	return notify_approvers((struct notice){.editor = editor}, kind, "sources", name);
+	/* One harvest or outage can affect all hosted members. */
+	return notify_approvers(
+		(struct notice){.editor = editor, .message.is_bulk = editor->hosted[0] != '\0'},
+		kind, "sources", name);
+}
+
+void editor_notify_hidden(struct editor *editor, const char *reason)
+{
+	notify_approvers((struct notice){.editor = editor, .message.reason = reason}, "hidden",
+			 "listings?show=hidden", "");
 }
 
 void editor_notify_concerned(struct editor *editor, const char *kind,
 			     const struct catalog_value *motion, const char *member)
 {
-	notify_approvers(
-		(struct notice){.editor = editor, .message = {.motion = motion, .about = member}},
-		kind, "decisions", "");
+	const struct editor_message message = {
+		.motion = motion,
+		.about = member,
+		.named = member,
+		.is_bulk = catalog_value_count(catalog_value_get(motion, "changes")) >
+			   NODE_DESCRIPTION_BRIEF};
+
+	notify_approvers((struct notice){.editor = editor, .message = message}, kind, "decisions",
+			 "");
 }
 
 void editor_notify_applicant(struct editor *editor, const char *kind,
@@ -360,7 +384,7 @@ static struct catalog_value *gather_figures(struct editor *editor, const char *m
 
 /* A month is due a day after its end, when the daily collection has completed it.  It is recorded
  * first, so that a full disk cannot repeat the email.  Without a valid record, or after the clock
- * was set back, it is only recorded. */
+ * was set back, it is only recorded.  It stays due while the bulk queue is long. */
 static void send_monthly(struct editor *editor)
 {
 	char month[NODE_USAGE_MONTH_BYTES];
@@ -376,12 +400,14 @@ static void send_monthly(struct editor *editor)
 	node_usage_month_print((uint32_t)((date.tm_year + 1900) * 12 + date.tm_mon - 1), month);
 	if (editor_directory_read(fd, MONTH_FILE, text.len, &mailed) == 0 && mailed.len == text.len)
 		order = memcmp(mailed.bytes, month, text.len);
-	figures = order < 0 ? gather_figures(editor, month) : NULL;
+	if (order < 0 && editor_outbox_count_bulk(editor->host->dir) < MONTH_QUEUED_MAX)
+		figures = gather_figures(editor, month);
 	if ((order > 0 || figures != NULL) && editor_directory_replace(fd, MONTH_FILE, text) == 0 &&
 	    (catalog_value_get_bool(figures, "has_usage") ||
 	     catalog_value_get_count(figures, "overdue") > 0 ||
 	     catalog_value_get_count(figures, "unanswered") > 0))
-		notify_approvers((struct notice){.editor = editor, .message.figures = figures},
+		notify_approvers((struct notice){.editor = editor,
+						 .message = {.figures = figures, .is_bulk = true}},
 				 "monthly", "", "");
 	catalog_value_free(figures);
 	catalog_buffer_close(&mailed);
@@ -417,14 +443,46 @@ void editor_notify_members(struct editor *host, struct editor_tenants *tenants)
 	globfree(&found);
 }
 
+static bool has_record(const struct catalog_buffer *mailed, const char *record)
+{
+	return mailed->len > 0 &&
+	       memmem(mailed->bytes, mailed->len, record, strlen(record)) != NULL;
+}
+
+/* Tell the proposer about each objecting member once.  Returns 0, -ENOMEM. */
+static int report_objections(struct editor *host, const struct catalog_value *motion,
+			     struct catalog_buffer *mailed)
+{
+	const struct catalog_value *objections = catalog_value_get(motion, "objections");
+	const char *id = catalog_value_get_text(motion, "id");
+	struct notice notice = {.editor = host, .message.motion = motion};
+	char record[CATALOG_HASH_HEX_BYTES + EDITOR_MEMBER_BYTES + sizeof " objection \n"];
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(objections); i++) {
+		const struct catalog_value *objection = catalog_value_at(objections, i, NULL);
+
+		notice.message.named = catalog_value_get_text(objection, "member");
+		snprintf(record, sizeof record, "%s objection %s\n", id, notice.message.named);
+		if (!catalog_value_get_bool(objection, "voted") && !has_record(mailed, record) &&
+		    notify_officers(notice, "objection", "council/motions", id))
+			r = catalog_buffer_print(mailed, "%s", record);
+	}
+	return r;
+}
+
 /* A motion keeps its id when it is renumbered.  Returns 0, -ENOMEM. */
 static int report_motion(struct editor *host, const struct catalog_value *motion, int64_t now_s,
 			 struct catalog_buffer *mailed)
 {
+	char own[EDITOR_MEMBER_BYTES];
+	bool is_own = editor_member(host, own, NULL) == 0 &&
+		      strcmp(catalog_value_get_text(motion, "member"), own) == 0;
 	const char *id = catalog_value_get_text(motion, "id"), *kind;
 	char soon[CATALOG_DATE_BYTES_MAX + 1], recently[CATALOG_DATE_BYTES_MAX + 1];
 	char record[CATALOG_HASH_HEX_BYTES + sizeof " reminder"];
 	bool is_due;
+	int r = 0;
 
 	if (strcmp(catalog_value_get_text(motion, "state"), "open") != 0 ||
 	    catalog_value_get_bool(motion, "invalid"))
@@ -434,15 +492,14 @@ static int report_motion(struct editor *host, const struct catalog_value *motion
 	is_due = !catalog_value_get_bool(motion, "has_voted") &&
 		 strcmp(catalog_value_get_text(motion, "expires"), soon) <= 0 &&
 		 strcmp(catalog_value_get_text(motion, "time"), recently) <= 0;
-	kind = is_due ? "reminder" : "motion";
+	kind = is_due ? "reminder" : is_own ? "proposed" : "motion";
 	/* A reminder also counts as the first notification. */
 	snprintf(record, sizeof record, "%s %s", id, is_due ? kind : "");
-	if ((mailed->len > 0 &&
-	     memmem(mailed->bytes, mailed->len, record, strlen(record)) != NULL) ||
-	    !notify_officers((struct notice){.editor = host, .message.motion = motion}, kind,
-			     "council/motions", id))
-		return 0;
-	return catalog_buffer_print(mailed, "%s %s\n", id, kind);
+	if (!has_record(mailed, record) &&
+	    notify_officers((struct notice){.editor = host, .message.motion = motion}, kind,
+			    "council/motions", id))
+		r = catalog_buffer_print(mailed, "%s %s\n", id, kind);
+	return r == 0 && is_own ? report_objections(host, motion, mailed) : r;
 }
 
 void editor_notify_motions(struct editor *host, int64_t now_s)

@@ -24,6 +24,9 @@ bool editor_notify_invitation(struct editor *editor, const char *to, const char 
  * any message was queued. */
 bool editor_notify_source(struct editor *editor, const char *kind, const char *name);
 
+/* Tell the approvers that an officer has hidden one of their listings. */
+void editor_notify_hidden(struct editor *editor, const char *reason);
+
 /* Send the link PATH/ID to the officers of the node's own editor, or to its approvers if no officer
  * has an account.  request is an id in the inbox, or NULL.  Returns whether any message was queued.
  */
@@ -49,7 +52,8 @@ struct catalog_value *editor_notify_ask(struct editor *editor, struct catalog_va
  * monthly emails that are due.  One thread at a time. */
 void editor_notify_members(struct editor *host, struct editor_tenants *tenants);
 
-/* Report new and expiring motions to a council member's officers.  One thread at a time. */
+/* Report new and expiring motions, and objections to its own, to a council member's officers.  One
+ * thread at a time. */
 void editor_notify_motions(struct editor *host, int64_t now_s);
 
 #endif

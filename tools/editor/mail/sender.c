@@ -49,7 +49,8 @@ static bool is_invitation(const struct catalog_value *message)
 {
 	const char *kind = catalog_value_get_text(message, "kind");
 
-	return strcmp(kind, "invitation") == 0 || strcmp(kind, "joining") == 0;
+	return strcmp(kind, "invitation") == 0 || strcmp(kind, "joining") == 0 ||
+	       strcmp(kind, "officer_invitation") == 0;
 }
 
 /* Whether the message's request is deleted, or its invitation no longer works. */
@@ -73,17 +74,35 @@ static bool is_obsolete(const struct pass *pass, const struct catalog_value *mes
 	return r == -ENOENT;
 }
 
+static struct editor_message recipient_of(const struct catalog_value *message)
+{
+	return (struct editor_message){.to = catalog_value_get_text(message, "to"),
+				       .hosted = catalog_value_get_text(message, "hosted"),
+				       .request = catalog_value_get_text(message, "request")};
+}
+
 static int deliver(struct pass *pass, const struct catalog_value *message, const char *name,
 		   int64_t queued_s)
 {
 	struct editor_smtp_message letter = {
 		.to = catalog_value_get_text(message, "to"), .id = name, .time_s = queued_s};
 	struct editor *host = pass->sender->host;
+	const struct editor_message recipient = recipient_of(message);
+	char own[EDITOR_MEMBER_BYTES] = "", account_url[2 * NODE_CONFIG_URL_BYTES];
 	struct catalog_buffer text = {0};
+	const struct catalog_member *member;
+	struct editor_charter *charter;
 	int r;
 
 	if (host->settings.mail.server[0] == '\0')
 		return node_error_set(&pass->failure.error, -ENOTCONN, "mail-server is not set");
+	(void)editor_member(host, own, NULL); /* or the sender has no name */
+	charter = editor_take_charter(host);
+	member = catalog_charter_member_named(charter->charter, own);
+	letter.sender = member != NULL ? member->title : NULL;
+	snprintf(account_url, sizeof account_url, "%s%s%s/account", host->url,
+		 recipient.hosted[0] != '\0' ? "/" EDITOR_HOSTED_DIR "/" : "", recipient.hosted);
+	letter.unsubscribe = catalog_value_get(message, "figures") != NULL ? account_url : NULL;
 	r = editor_compose_message(host, message, &text, &letter.body);
 	letter.subject = (const char *)text.bytes;
 	if (r == 0)
@@ -92,7 +111,13 @@ static int deliver(struct pass *pass, const struct catalog_value *message, const
 	else
 		pass->failure = (struct editor_smtp_failure){.error = {.text = "out of memory"}};
 	catalog_buffer_close(&text);
-	pass->is_down = r == -ENOTCONN;
+	editor_return_charter(host, charter);
+	editor_backoff_record(&pass->sender->backoff, r,
+			      editor_outbox_add_failure(host->dir, &recipient, NULL),
+			      node_clock_ms());
+	if (r == 0)
+		editor_concerns_record(host, message);
+	pass->is_down = r == -ENOTCONN || r == -EDQUOT;
 	pass->has_sent |= r == 0;
 	pass->tried_count++;
 	return r;
@@ -103,17 +128,14 @@ static int deliver(struct pass *pass, const struct catalog_value *message, const
 static void record(const struct pass *pass, const struct catalog_value *message, const char *path)
 {
 	char dir[NODE_DATADIR_PATH_BYTES], name[CATALOG_HASH_HEX_BYTES];
+	const struct editor_message recipient = recipient_of(message);
 	struct catalog_value *failure = catalog_map_new();
 	struct catalog_buffer old = {0}, now = {0};
 	int fd = node_datadir_path(pass->sender->host->dir, NODE_MAIL_DIR, dir, NULL);
 
 	if (fd == 0)
 		fd = editor_directory_open(dir, EDITOR_OUTBOX_FAILED_DIR, path != NULL);
-	editor_outbox_failure_name(
-		&(struct editor_message){.to = catalog_value_get_text(message, "to"),
-					 .hosted = catalog_value_get_text(message, "hosted"),
-					 .request = catalog_value_get_text(message, "request")},
-		name);
+	editor_outbox_failure_name(&recipient, name);
 	catalog_map_text(&failure, "file", path);
 	catalog_map_text(&failure, "reply", pass->failure.reply);
 	(void)editor_directory_read(fd, name, FILE_BYTES_MAX, &old);
@@ -129,14 +151,13 @@ static void record(const struct pass *pass, const struct catalog_value *message,
 		close(fd);
 }
 
-static void prune_records(const struct editor *host)
+static void prune_records(const struct editor *host, const char *pattern)
 {
 	int64_t limit_s = node_age_now(host->dir, (int64_t)time(NULL)) - FAILURE_KEEP_S;
 	glob_t found = {0};
 	struct stat file;
 
-	(void)tools_tree_find(host->dir, "/" NODE_MAIL_DIR "/" EDITOR_OUTBOX_FAILED_DIR "/*",
-			      &found); /* or none */
+	(void)tools_tree_find(host->dir, pattern, &found); /* or none */
 	for (size_t i = 0; i < found.gl_pathc; i++)
 		if (stat(found.gl_pathv[i], &file) == 0 && file.st_mtime < limit_s)
 			(void)unlink(found.gl_pathv[i]); /* or at the next attempt */
@@ -286,7 +307,8 @@ static void send_bulk(struct editor_sender *sender, int mail_fd)
 	for (int i = 0; i < count; i++) {
 		const char *name = entries[i]->d_name;
 
-		if (!atomic_load(&sender->is_stopped) && sender->bulk_ms <= now_ms &&
+		if (!atomic_load(&sender->is_stopped) &&
+		    MAX(sender->bulk_ms, sender->backoff.resume_ms) <= now_ms &&
 		    strcmp(name, sender->bulk_tried) > 0) {
 			pass.tried_count = 0;
 			pass.has_kept = false;
@@ -295,7 +317,7 @@ static void send_bulk(struct editor_sender *sender, int mail_fd)
 			sender->bulk_ms += pass.tried_count * step_ms;
 			if (pass.has_kept && !pass.is_down && pass.failure.reply[0] == '5')
 				sender->bulk_retry_ms = now_ms + DELAY_MS_MAX;
-			else if (pass.has_kept)
+			else if (pass.has_kept && !pass.is_down)
 				sender->bulk_ms += BULK_PAUSE_MS;
 		}
 		free(entries[i]);
@@ -321,7 +343,8 @@ static void *run(void *arg)
 		sender->sources_ms = node_clock_ms() + SOURCES_MS;
 	}
 	if (node_clock_ms() >= sender->prune_ms) {
-		prune_records(sender->host);
+		prune_records(sender->host, "/" NODE_MAIL_DIR "/" EDITOR_OUTBOX_FAILED_DIR "/*");
+		prune_records(sender->host, "/" EDITOR_CONCERNS_INFORMED_DIR "/*");
 		sender->prune_ms = node_clock_ms() + PRUNE_MS;
 	}
 	fd = editor_directory_open(sender->host->dir, NODE_MAIL_DIR, is_on);
@@ -329,7 +352,7 @@ static void *run(void *arg)
 		if (!is_on)
 			(void)unlinkat(fd, NODE_MAIL_FAILING, 0); /* it may be missing */
 		send_queue(sender, fd);
-		if (node_clock_ms() >= sender->bulk_ms)
+		if (node_clock_ms() >= MAX(sender->bulk_ms, sender->backoff.resume_ms))
 			send_bulk(sender, fd);
 		close(fd);
 	}

@@ -1,5 +1,6 @@
 /* tools/editor/mail/sender.h - sends the mail queue, and checks sources and motions, in a thread.
  *
+ * Each pass sends all single messages, and then the bulk messages that mail-rate allows.
  * A message is removed after the server has accepted it, so a crash can repeat it but not lose it.
  */
 #ifndef TOOLS_EDITOR_MAIL_SENDER_H
@@ -9,6 +10,7 @@
 #include <stdatomic.h>
 
 #include "tools/editor/http/tenants.h"
+#include "tools/editor/mail/backoff.h"
 
 /* The caller sets the first three fields and zeroes the others. */
 struct editor_sender {
@@ -20,6 +22,7 @@ struct editor_sender {
 	bool has_thread;
 	atomic_bool is_stopped;
 	uint64_t sources_ms, retry_ms, delay_ms, prune_ms;
+	struct editor_backoff backoff;
 	uint64_t bulk_retry_ms;        /* when refused bulk messages are tried again */
 	char kept[NAME_MAX + 16];      /* the path of the last message that failed on its own */
 	uint64_t bulk_ms;              /* when the next bulk message may be sent */

@@ -16,9 +16,10 @@
 #define PASSWORD_BYTES_MAX 1024
 #define CONNECT_TIMEOUT_S  30L
 #define TIMEOUT_S          300L
-#define SECRET_BYTES_MIN   32 /* in the link of an invitation or a request */
-#define WORD_BYTES         39 /* in an encoded word (RFC 2047), for lines of 76 characters */
-#define LINE_BYTES         57 /* in a line of base64 */
+#define SECRET_BYTES_MIN   32  /* in the link of an invitation or a request */
+#define WORD_BYTES         39  /* in an encoded word (RFC 2047), for lines of 76 characters */
+#define LINE_BYTES         57  /* in a line of base64 */
+#define PLAIN_BYTES_MAX    900 /* in a line that is not encoded; RFC 5322 allows 998 */
 
 /* libcurl prefers GSSAPI and NTLM, and tries no other mechanism if they fail.  A login always uses
  * TLS, so the second group is only for servers that offer none of the first. */
@@ -44,6 +45,26 @@ static const struct {
 	{"55[013] *unrouteable*", true},
 	{"55[013] *unknown*", true},
 	{"55[013] *no such*", true},
+	/* Neither do NetEase, Tencent, 263 and Coremail. */
+	{"55[013] *user not found*", true},
+	{"55[013] *mailbox not found*", true},
+	{"55[013] *user not exist*", true},
+	{"55[013] *user not known*", true},
+	{"55[013] *invalid user*", true},
+};
+
+/* Replies to any command which say that the sender has reached a limit.  "Quota" alone could be
+ * the recipient's full mailbox. */
+static const char *const limits[] = {
+	"5?? 5.4.5 *",                 /* Gmail */
+	"*daily*relay*limit*",         /* the relay of Google Workspace */
+	"5?? 5.1.90 *",                /* Exchange Online */
+	"*submission*quota*exceeded*", /* likewise */
+	"*daily message quota*",       /* Amazon SES */
+	"*sending quota exceeded*",
+	"*sender frequency limited*", /* Tencent */
+	"55? RP:TRC*",                /* NetEase: recipients in a day */
+	"55? MI:STC*",                /* NetEase: connections in a day */
 };
 
 struct dialogue {
@@ -81,7 +102,8 @@ static void quote(struct dialogue *dialogue, const char *line, size_t len)
 				   ? !equals(word, n, dialogue->from, strlen(dialogue->from))
 				   : equals(word, n, dialogue->to, strcspn(dialogue->to, "@"))) {
 			snprintf(reply + used, room, "[address]");
-		} else if (n >= SECRET_BYTES_MIN && memchr(word, '.', n) == NULL) {
+		} else if (n >= SECRET_BYTES_MIN && memchr(word, '.', n) == NULL &&
+			   memmem(word, n, "Exception", 9) == NULL) { /* Exchange's long names */
 			snprintf(reply + used, room, "[...]");
 		} else {
 			snprintf(reply + used, room, "%.*s", (int)n, word);
@@ -184,6 +206,12 @@ static int explain(CURLcode code, const struct dialogue *dialogue,
 
 	snprintf(failure->reply, sizeof failure->reply, "%.*s", len > 0 ? len - 1 : 0,
 		 dialogue->reply);
+	for (size_t i = 0; i < COUNT(limits); i++)
+		if (fnmatch(limits[i], dialogue->reply, FNM_CASEFOLD) == 0)
+			return node_error_set(&failure->error, -EDQUOT,
+					      "the mail server %s a message (SMTP %s) because of "
+					      "its sending limit; lower mail-rate",
+					      verb, reply);
 	if (code == CURLE_LOGIN_DENIED && !dialogue->has_login)
 		return node_error_set(
 			&failure->error, r,
@@ -213,20 +241,23 @@ static int explain(CURLcode code, const struct dialogue *dialogue,
 		strcmp(dialogue->command, "MAIL") == 0 ? "sender" : "connection", reply);
 }
 
-static bool is_ascii(const char *text)
+/* Whether text is ASCII in short lines, and cannot be mistaken for an encoded word. */
+static bool is_plain(const char *text)
 {
-	while (*text != '\0' && (unsigned char)*text < 0x7f)
-		text++;
-	return *text == '\0';
+	for (size_t len = 0; *text != '\0'; text++) {
+		len = *text == '\n' ? 0 : len + 1;
+		if ((unsigned char)*text >= 0x7f || len > PLAIN_BYTES_MAX ||
+		    strncmp(text, "=?", 2) == 0)
+			return false;
+	}
+	return true;
 }
 
-/* Append text, in base64 unless it is ASCII.  An encoded word must not split a character. */
+/* Append text in base64.  An encoded word must not split a character. */
 static int encode(struct catalog_buffer *out, const char *text, bool is_header)
 {
 	int r = 0;
 
-	if (is_ascii(text))
-		return catalog_buffer_print(out, is_header ? " %s\r\n" : "%s", text);
 	while (r == 0 && *text != '\0') {
 		size_t len = strnlen(text, is_header ? WORD_BYTES : LINE_BYTES);
 		char line[2 * LINE_BYTES];
@@ -241,6 +272,20 @@ static int encode(struct catalog_buffer *out, const char *text, bool is_header)
 	return r;
 }
 
+static int format_from(const char *from, const char *name, struct catalog_buffer *text)
+{
+	int r;
+
+	if (name == NULL || name[0] == '\0')
+		return catalog_buffer_print(text, "From: %s\r\n", from);
+	if (is_plain(name) && strpbrk(name, "\"\\\r\n") == NULL)
+		return catalog_buffer_print(text, "From: \"%s\" <%s>\r\n", name, from);
+	r = catalog_buffer_print(text, "From:");
+	if (r == 0)
+		r = encode(text, name, true);
+	return r != 0 ? r : catalog_buffer_print(text, " <%s>\r\n", from);
+}
+
 static int format(const char *from, const struct editor_smtp_message *message,
 		  struct catalog_buffer *text)
 {
@@ -249,19 +294,28 @@ static int format(const char *from, const struct editor_smtp_message *message,
 
 	node_http_date_write(message->time_s, date);
 	snprintf(id, sizeof id, "%010u%010u", randombytes_random(), randombytes_random());
-	r = catalog_buffer_print(
-		text,
-		"Date: %.25s +0000\r\nFrom: %s\r\nTo: %s\r\nMessage-ID: <%.20s.fedcat%s>\r\n"
-		"Auto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n"
-		"Content-Type: text/plain; charset=UTF-8\r\n"
-		"Content-Transfer-Encoding: %s\r\nSubject:",
-		date, from, message->to, message->id != NULL ? message->id : id, strchr(from, '@'),
-		is_ascii(message->body) ? "7bit" : "base64");
+	r = format_from(from, message->sender, text);
+	if (r == 0 && message->unsubscribe != NULL && is_plain(message->unsubscribe))
+		r = catalog_buffer_print(text, "List-Unsubscribe: <%s>\r\n", message->unsubscribe);
+	if (r != 0)
+		return r;
+	r = catalog_buffer_print(text,
+				 "Date: %.25s +0000\r\nTo: %s\r\nMessage-ID: <%.20s.fedcat%s>\r\n"
+				 "Auto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n"
+				 "Content-Type: text/plain; charset=UTF-8\r\n"
+				 "Content-Transfer-Encoding: %s\r\nSubject:",
+				 date, message->to, message->id != NULL ? message->id : id,
+				 strchr(from, '@'), is_plain(message->body) ? "7bit" : "base64");
 	if (r == 0)
-		r = encode(text, message->subject, true);
+		r = is_plain(message->subject)
+			    ? catalog_buffer_print(text, " %s\r\n", message->subject)
+			    : encode(text, message->subject, true);
 	if (r == 0)
 		r = catalog_buffer_append(text, "\r\n", 2);
-	return r != 0 ? r : encode(text, message->body, false);
+	if (r != 0)
+		return r;
+	return is_plain(message->body) ? catalog_buffer_print(text, "%s", message->body)
+				       : encode(text, message->body, false);
 }
 
 static CURLcode transfer(CURL *curl, struct dialogue *dialogue)

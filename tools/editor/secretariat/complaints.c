@@ -14,6 +14,7 @@
 #include "tools/editor/desk/module.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/status.h"
+#include "tools/editor/mail/notify.h"
 
 #define TITLE_MAX 1000
 
@@ -53,6 +54,18 @@ static void add_listing(struct editor_request *request, const char *target)
 	catalog_value_free(answer);
 }
 
+/* A member with a server of its own has no accounts here. */
+static void tell_member(struct editor_request *request, const char *target, const char *reason)
+{
+	struct editor *editor = request->editor;
+	char member[EDITOR_MEMBER_BYTES];
+
+	(void)editor_inbox_split_target(target, member); /* the message quotes no id */
+	if (strcmp(member, request->member) == 0 ||
+	    editor_tenants_find(editor->tenants, member, &editor) == 0)
+		editor_notify_hidden(editor, reason);
+}
+
 /* The reason is in the query, because the passkey signs it.  Returns 1 to show the page. */
 static int offer_hiding(struct editor_request *request, const char *target)
 {
@@ -68,6 +81,8 @@ static int offer_hiding(struct editor_request *request, const char *target)
 	snprintf(subject, sizeof subject, "%s %s", reason, target);
 	if (strcmp(posted, "hide") == 0 || strcmp(posted, "unhide") == 0) {
 		r = editor_officer_act(request, posted, posted[0] == 'h' ? subject : target, NULL);
+		if (r == 0 && posted[0] == 'h')
+			tell_member(request, target, reason);
 		if (r != 1) {
 			catalog_value_free(message);
 			return r != 0 ? r : editor_response_return(request, NULL, request->target);
