@@ -119,7 +119,8 @@ libnode_a_SOURCES = \
 	%D%/hosting/authorization.c %D%/hosting/authorization.h \
 	%D%/hosting/batch.c %D%/hosting/batch.h \
 	%D%/hosting/custody.c %D%/hosting/custody.h \
-	%D%/answer/custody.h \
+	%D%/answer/custody.c %D%/answer/custody.h \
+	%D%/answer/kept.c %D%/answer/kept.h \
 	%D%/hosting/limits.h \
 	%D%/hosting/list.c %D%/hosting/list.h \
 	%D%/officer/draft.c %D%/officer/draft.h \
@@ -286,6 +287,7 @@ libnode_a_SOURCES = \
 	%D%/daemon/parts.c \
 	%D%/daemon/security_watch.c %D%/daemon/security_watch.h \
 	%D%/daemon/expiry.c %D%/daemon/expiry.h \
+	%D%/daemon/sweeper.c %D%/daemon/sweeper.h \
 	%D%/daemon/pruner.c %D%/daemon/pruner.h %D%/daemon/state.h \
 	%D%/daemon/purge.c %D%/daemon/purge.h \
 	%D%/peer/recovery.c %D%/peer/recovery.h \

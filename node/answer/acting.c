@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
+#include "node/answer/custody.h"
 #include "node/answer/hosting.h"
 #include "node/answer/requests.h"
 #include "node/hosting/list.h"
@@ -17,15 +18,16 @@ int node_acting_begin(struct node_acting *acting, const struct node_control_opti
 {
 	const char *name = catalog_value_get_text(request, "member");
 	struct node_hosting_row row;
-	struct catalog_value *fields = NULL;
+	struct catalog_value *fields = NULL, *custody = NULL;
 	struct catalog_txn *txn;
 	int r = node_answer_begin(options, &txn, "act-as", ret_error);
 
 	if (r != 0)
 		return r;
 	r = node_hosting_list_get(txn, name, &row);
-	if (r == 0) {
-		fields = catalog_map_new();
+	if (r == 0 && (r = node_custody_describe(options, txn, name, &custody)) == 0) {
+		fields = catalog_map_of("custody", catalog_value_take(custody, name));
+		catalog_value_free(custody);
 		node_hosting_add_move(options, txn, &row, &fields);
 	}
 	catalog_store_end(txn);
@@ -41,6 +43,8 @@ int node_acting_begin(struct node_acting *acting, const struct node_control_opti
 	if (r != 0)
 		return node_answer_failed(ret_error, r, "act-as");
 	(void)snprintf(acting->member, sizeof acting->member, "%s", name); /* a listed name fits */
+	acting->has_token =
+		node_custody_is_token(options->custody, catalog_value_get_text(request, "token"));
 	acting->applicant.index = NODE_ACTING_APPLICANT_LOG;
 	memcpy(acting->applicant.name, acting->member, sizeof acting->member);
 	return 0;
@@ -59,7 +63,7 @@ int node_acting_apply(const struct node_acting *acting, const struct catalog_val
 	    ((allow & NODE_REQUESTS_NAMED_GUEST) != 0 &&
 	     strcmp(catalog_value_get_text(request, "member"), acting->member) == 0))
 		return 0;
-	if ((allow & NODE_REQUESTS_TENANT) == 0)
+	if ((allow & (NODE_REQUESTS_TENANT | (acting->has_token ? NODE_REQUESTS_KEPT : 0))) == 0)
 		return node_error_set(ret_error, -EPERM,
 				      "this request \"%s\" is not allowed on a connection that "
 				      "acts as the hosted member %s",

@@ -1,6 +1,7 @@
 /* node/answer/acting.h - lets a connection act as a hosted member.
  *
- * act-as   {member} -> {member, admitted, [moved_to]}.  Refused unless it is on the host list.
+ * act-as   {member, [token]} -> {member, admitted, custody, [moved_to]}.  Refused unless it is on
+ *          the host list.  node/answer/custody.h describes the token and custody.
  *
  * For the rest of the connection, read requests are answered as if the member were the node's own,
  * without the node's harvests and link checks.
@@ -20,7 +21,7 @@
 
 struct node_acting {
 	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1]; /* "": the node's own */
-	bool is_applicant;
+	bool is_applicant, has_token;
 	struct catalog_member applicant; /* stands in for the member */
 };
 

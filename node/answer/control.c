@@ -14,7 +14,9 @@
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "node/answer/acting.h"
+#include "node/answer/custody.h"
 #include "node/answer/hosting.h"
+#include "node/answer/kept.h"
 #include "node/answer/own_log.h"
 #include "node/answer/problems.h"
 #include "node/answer/requests.h"
@@ -45,6 +47,7 @@ struct node_session {
 	struct node_trail trail;  /* likewise */
 	struct node_acting acting;
 	struct node_control_options as_member; /* for the current request, if it acts as one */
+	struct node_kept *kept; /* the member's key, during a request or run that signs with it */
 	struct node_hosting_pieces pieces;     /* of the bundle that "hosted-submit" is receiving */
 };
 
@@ -172,12 +175,29 @@ uint64_t node_control_words_stamp(const struct node_session *session)
 	return shared_table != NULL ? catalog_words_shared_table_stamp(shared_table) : 0;
 }
 
+/* The options with which the session signs.  Unlike as_member, they last for a whole run. */
+static const struct node_control_options *signing_options(const struct node_session *session)
+{
+	return session->kept != NULL ? &session->kept->options : &session->control->options;
+}
+
+/* Record and report the new entries.  Without a run, forget the kept key. */
+static void note_signed(struct node_session *session)
+{
+	node_kept_note(session->kept);
+	node_trail_report(&session->trail, signing_options(session), session->run == NULL);
+	if (session->run != NULL)
+		return;
+	node_kept_free(session->kept);
+	session->kept = NULL;
+}
+
 void node_control_session_free(struct node_session *session)
 {
 	if (session == NULL)
 		return;
 	end_run(session);
-	node_trail_report(&session->trail, &session->control->options, true);
+	note_signed(session);
 	node_hosting_pieces_close(&session->pieces);
 	free(session);
 }
@@ -225,6 +245,9 @@ static int handle_problems(struct node_session *session, const struct catalog_va
 static int handle_act_as(struct node_session *session, const struct catalog_value *request,
 			 struct catalog_value **ret_answer, struct node_error *ret_error)
 {
+	if (session->run != NULL)
+		return node_error_set(ret_error, -EBUSY,
+				      "act-as is not allowed during this connection's publishing run");
 	return node_acting_begin(&session->acting, &session->control->options, request, ret_answer,
 				 ret_error);
 }
@@ -273,15 +296,15 @@ static int handle_begin(struct node_session *session, const struct catalog_value
 			struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	struct catalog_value *end = NULL;
-	bool knew_prefix = knows_prefix(&session->control->options, request);
+	const struct node_control_options *options = signing_options(session);
+	bool knew_prefix = knows_prefix(options, request);
 	int r = check_free(session, ret_error);
 
 	if (r == 0)
-		r = node_publish_begin(&session->control->options, request, &session->run,
-				       ret_answer, ret_error);
+		r = node_publish_begin(options, request, &session->run, ret_answer, ret_error);
 	if (r == 0)
 		session->control->publishing = session;
-	if (!knew_prefix && knows_prefix(&session->control->options, request))
+	if (!knew_prefix && knows_prefix(options, request))
 		session->control->has_unsaved_decisions = true;
 	if (r != 0 || catalog_value_get(request, "items") == NULL)
 		return r;
@@ -303,7 +326,10 @@ static int handle_step(struct node_session *session, run_step step,
 
 	if (r != 0)
 		return r;
-	r = step(session->run, request, ret_answer, ret_error);
+	if (session->kept != NULL && !node_publish_is_dry(session->run))
+		r = node_kept_check(session->kept, ret_error);
+	if (r == 0)
+		r = step(session->run, request, ret_answer, ret_error);
 	if (r != 0)
 		end_run(session);
 	return r;
@@ -343,14 +369,16 @@ static int handle_abort(struct node_session *session, const struct catalog_value
 	return nothing(ret_answer, ret_error);
 }
 
-/* A run has read the settings and queued rows, so others must not change them meanwhile. */
+/* A run has read the settings and queued rows, so other sessions must not change its member's
+ * sources meanwhile. */
 static int handle_source(struct node_session *session, const struct catalog_value *request,
 			 struct catalog_value **ret_answer, struct node_error *ret_error)
 {
+	const struct node_session *other = session->control->publishing;
 	int r = 0;
 
-	if (!catalog_value_get_bool(request, "dry") && !node_control_session_is_acting(session) &&
-	    session->run == NULL)
+	if (!catalog_value_get_bool(request, "dry") && other != NULL && other != session &&
+	    strcmp(other->acting.member, session->acting.member) == 0)
 		r = check_free(session, ret_error);
 	return r != 0 ? r
 		      : node_source_write_answer(node_control_options(session), request, ret_answer, ret_error);
@@ -361,6 +389,13 @@ static int handle_submit(struct node_session *session, const struct catalog_valu
 {
 	return node_hosting_receive(&session->control->options, &session->pieces, request,
 				    ret_answer, ret_error);
+}
+
+static int handle_download(struct node_session *session, const struct catalog_value *request,
+			   struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	return node_custody_download(node_control_options(session), request,
+				     session->trail.origin.is_restricted, ret_answer, ret_error);
 }
 
 /* What fedcatd's loop answers before it comes here. */
@@ -379,6 +414,7 @@ static const handler handlers[] = {
 	[NODE_REQUESTS_ON_PROBLEMS] = handle_problems,
 	[NODE_REQUESTS_ON_ACT_AS] = handle_act_as,
 	[NODE_REQUESTS_ON_SUBMIT] = handle_submit,
+	[NODE_REQUESTS_ON_DOWNLOAD] = handle_download,
 	[NODE_REQUESTS_ON_LOOP] = handle_loop,
 	[NODE_REQUESTS_ON_SOURCE] = handle_source,
 	[NODE_REQUESTS_ON_BEGIN] = handle_begin,
@@ -446,6 +482,29 @@ static void note_decisions(struct node_control *control, const struct node_reque
 		save_decisions(control);
 }
 
+/* Check that the session may send the request now.  If it signs for a tenant, open the key. */
+static int admit(struct node_session *session, const struct node_requests_row *op,
+		 const struct catalog_value *request, struct node_error *error)
+{
+	bool is_acting = node_control_session_is_acting(session);
+	bool needs_key = is_acting && (op->effects & NODE_REQUESTS_SIGNS) != 0;
+	int r = 0;
+
+	if (is_acting) {
+		session->as_member = session->control->options;
+		r = node_acting_apply(&session->acting, request, &session->as_member, error);
+	} else if ((op->allow & NODE_REQUESTS_KEPT_ONLY) != 0) {
+		r = node_error_set(error, -EPERM, "%s needs act-as with the token", op->name);
+	}
+	if (r == 0 && (op->is_alone || needs_key))
+		r = check_free(session, error);
+	if (r != 0 || !needs_key)
+		return r;
+	assert(session->kept == NULL);
+	return node_kept_new(&session->control->options, &session->as_member, request,
+			     &session->kept, error);
+}
+
 int node_control_handle(struct node_session *session, const struct catalog_value *request,
 			struct catalog_value **ret_answer, struct node_error *ret_error)
 {
@@ -455,27 +514,25 @@ int node_control_handle(struct node_session *session, const struct catalog_value
 	if (op->kind == NODE_CONTROL_BAD)
 		return no_such_op(request, ret_error);
 	r = node_parameters_check(op->name, op->parameters, request, ret_error);
-	if (r == 0 && node_control_session_is_acting(session)) {
-		session->as_member = session->control->options;
-		r = node_acting_apply(&session->acting, request, &session->as_member, ret_error);
-	}
-	if (r == 0 && op->is_alone)
-		r = check_free(session, ret_error);
+	if (r == 0)
+		r = admit(session, op, request, ret_error);
 	if (r != 0)
 		return r;
 	if ((op->effects & NODE_REQUESTS_SIGNS) != 0 && session->control->publishing == NULL)
-		node_trail_begin(&session->trail, &session->control->options, request);
+		node_trail_begin(&session->trail, signing_options(session), request);
 	if (op->step != NULL)
 		r = handle_step(session, op->step, request, ret_answer, ret_error);
 	else if (op->handler != NODE_REQUESTS_NO_HANDLER)
 		r = handlers[op->handler](session, request, ret_answer, ret_error);
 	else
-		r = op->answer(node_control_options(session), request, ret_answer, ret_error);
+		r = op->answer((op->effects & NODE_REQUESTS_SIGNS) != 0 ? signing_options(session)
+									: node_control_options(session),
+			       request, ret_answer, ret_error);
 	if (op->kind != NODE_CONTROL_WRITE)
 		return r;
 	note_own_log(session->control); /* also of what was signed before it failed */
 	note_decisions(session->control, op, request);
-	node_trail_report(&session->trail, &session->control->options, session->run == NULL);
+	note_signed(session);
 	if (r == 0)
 		warn_of_rotation(node_control_options(session), op, *ret_answer);
 	if (op->report != NULL)

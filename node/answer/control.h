@@ -281,6 +281,8 @@ struct node_control;
 struct node_seen;
 struct node_embedder;
 struct node_cache;
+struct node_custody;
+struct node_kept;
 struct catalog_words_shared_table;
 struct node_session; /* what one client has under way: its publishing run */
 
@@ -312,6 +314,8 @@ struct node_control_options {
 	bool is_leaf;       /* the setting leaf */
 	bool is_recovering; /* without fedcatd: as node_recovery_is_needed() */
 	const struct node_via *via; /* without fedcatd (node/answer/via.h); otherwise NULL */
+	struct node_custody *custody; /* node/answer/custody.h; NULL: no fedcatd */
+	const struct node_kept *kept; /* while a kept key signs (node/answer/kept.h); else NULL */
 	const char *words;  /* path of the table of translations (catalog/search/translate/table);
 			       NULL: none */
 	const char *dir;    /* of the node, for what is told of it; NULL: not known */

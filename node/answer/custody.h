@@ -16,7 +16,7 @@
  *
  * With the token, the connection may also send:
  *
- * custody-create {[title], [country], [sector]} -> {key, fingerprint, [request]}.  Before the
+ * custody-create {[title, country, sector]} -> {member, key, fingerprint, [request]}.  Before the
  *     admission, request is the join request in text form, and repeating this keeps the key.  For a
  *     member, each call creates another key for the council to adopt.  Refused with the kinds
  *     custody-off and too-many-keys
@@ -34,12 +34,19 @@
  * that would sign fails with code no-key if no key is kept, with unconfirmed while the node waits
  * for peers, with busy during another run, and with refused and the kinds custody-ended,
  * entries-lost (restore them or replace the key) or too-many-batches.
+ *
+ * For the operator, and for fedcatd's timer:
+ * custody-sweep {} -> {deleted}.  Deletes the keys that are no longer needed
  */
 #ifndef NODE_ANSWER_CUSTODY_H
 #define NODE_ANSWER_CUSTODY_H
 
+#include "node/answer/control.h"
+#include "node/hosting/custody.h"
+
 #define NODE_CUSTODY_TOKEN_FILE  "editor/custody-token" /* in the node directory */
 #define NODE_CUSTODY_TOKEN_BYTES 65                     /* with a NUL */
+#define NODE_CUSTODY_SWEEP_MS    ((uint64_t)3600 * 1000)
 
 /* Kinds of errors (node/error.h). */
 #define NODE_CUSTODY_OFF                "custody-off"
@@ -49,5 +56,61 @@
 #define NODE_CUSTODY_TOO_MANY_BATCHES   "too-many-batches"
 #define NODE_CUSTODY_TOO_MANY_DOWNLOADS "too-many-downloads"
 #define NODE_CUSTODY_TOO_MANY_KEYS      "too-many-keys"
+
+/* What a running fedcatd knows.  The caller sets the first two fields. */
+struct node_custody {
+	const struct catalog_secret *secret; /* of custody.key; NULL: it is not open */
+	bool is_on;                          /* new keys are allowed */
+	char token[NODE_CUSTODY_TOKEN_BYTES];
+	uint64_t swept_ms; /* on the monotonic clock; the writer's */
+};
+
+/* Choose the token, and write its file if it is needed.  Returns as node_datadir_write(). */
+int node_custody_init(struct node_custody *custody, const char *dir, struct node_error *ret_error);
+
+/* custody may be NULL. */
+bool node_custody_is_token(const struct node_custody *custody, const char *token);
+
+/* Create a map from members' names to their "custody": of one member, or if it is NULL, of all that
+ * have a kept key.  The caller owns it.  Returns 0, -ENOMEM, -EIO. */
+int node_custody_describe(const struct node_control_options *options, struct catalog_txn *txn,
+			  const char *member, struct catalog_value **ret_all);
+
+/* What a member's log says about its kept key. */
+struct node_custody_state {
+	uint64_t size,
+		needed_size; /* of the log here, and the largest that it is known to have had */
+	uint64_t succeeded_s;
+	bool is_current;  /* the details name this host and key */
+	bool has_ended;   /* they do not, although the key has signed and the log is complete */
+	bool is_released; /* also, the key was downloaded and the details lack the field */
+};
+
+/* The next three take the options of a session that acts as a member, with the node directory.
+ *
+ * Decrypt the member's current key, which the caller wipes.  Returns 0, -ENOKEY, -EKEYREJECTED,
+ * -EPERM if the member was removed or expelled or has ended custody, -EBADMSG, -ENOMEM, -EIO. */
+int node_custody_open(const struct node_control_options *options,
+		      struct node_hosting_custody_key *ret_kept,
+		      struct node_custody_state *ret_state, struct catalog_secret *ret_secret,
+		      struct node_error *ret_error);
+
+/* Answer custody-create and custody-download.  Both can also return -EINVAL and -ENOSPC. */
+int node_custody_create(const struct node_control_options *options,
+			const struct catalog_value *request, struct catalog_value **ret_answer,
+			struct node_error *ret_error);
+int node_custody_download(const struct node_control_options *options,
+			  const struct catalog_value *request, bool is_limited,
+			  struct catalog_value **ret_answer, struct node_error *ret_error);
+
+/* Before a member leaves the host list: start the delay after which its keys are deleted.  Returns
+ * 0, -EPERM without yes if this node has the only copy, or an error of the file system. */
+int node_custody_remove(const struct node_control_options *options, const char *member, bool yes,
+			struct node_error *ret_error);
+
+/* Answer custody-sweep.  Returns 0, -ENOENT without fedcatd, -ENOMEM, -EIO. */
+int node_custody_sweep(const struct node_control_options *options,
+		       const struct catalog_value *request, struct catalog_value **ret_answer,
+		       struct node_error *ret_error);
 
 #endif

@@ -3,11 +3,15 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
+
+#include <sodium.h>
 
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/hidden.h"
 #include "node/answer/answer.h"
+#include "node/answer/kept.h"
 #include "node/answer/own_log.h"
 
 #define VERB         "change the member's details"
@@ -102,22 +106,58 @@ static int refuse(const struct catalog_details_problem *problem, struct node_err
 }
 
 /* withHosting() in the editor's signer.js has the same rule. */
-void node_details_drop_inbox(const char *member, struct catalog_span old,
-			     struct catalog_value **changes)
+static void drop_inbox(const char *member, const struct catalog_value *details,
+		       struct catalog_value **changes)
 {
-	const char *inbox, *host = catalog_value_text(catalog_value_get(*changes, "host"));
+	const char *host = catalog_value_text(catalog_value_get(*changes, "host"));
+	const char *inbox = catalog_value_get_text(details, "inbox");
 	char path[sizeof "/hosted/" + CATALOG_MEMBER_NAME_BYTES_MAX];
 	size_t len = (size_t)snprintf(path, sizeof path, "/hosted/%s", member);
-	struct catalog_value *details = NULL;
 
-	if (host == NULL || catalog_value_get(*changes, "inbox") != NULL)
-		return;
-	if (catalog_details_decode(old, &details) != 0)
-		catalog_map_drop(changes);
-	inbox = catalog_value_get_text(details, "inbox");
-	if (strlen(inbox) > len && strcmp(inbox + strlen(inbox) - len, path) == 0 &&
+	if (host != NULL && catalog_value_get(*changes, "inbox") == NULL && strlen(inbox) > len &&
+	    strcmp(inbox + strlen(inbox) - len, path) == 0 &&
 	    strcmp(host, catalog_value_get_text(details, "host")) != 0)
 		catalog_map_text(changes, "inbox", "");
+}
+
+/* The date of a succession outlasts a replacement of the key at the same host. */
+static struct catalog_value *make_custody(const struct node_kept *kept,
+					  const struct catalog_value *old)
+{
+	const char *host = kept->host->member->name;
+	struct catalog_value *custody = catalog_map_of("host", catalog_value_new_string(host));
+	uint64_t succeeded_s = kept->succeeded_s;
+	char digits[CATALOG_DETAILS_FINGERPRINT_DIGITS + 1];
+
+	sodium_bin2hex(digits, sizeof digits, kept->options.member->key.bytes, sizeof digits / 2);
+	catalog_map_text(&custody, "fingerprint", digits);
+	if (strcmp(catalog_value_get_text(old, "host"), host) == 0)
+		succeeded_s = MAX(succeeded_s, catalog_value_get_count(old, "succeeded"));
+	if (succeeded_s != 0)
+		catalog_map_count(&custody, "succeeded", succeeded_s);
+	return custody;
+}
+
+void node_details_add_hosting(const struct node_control_options *options, const char *host,
+			      struct catalog_span old, struct catalog_value **changes)
+{
+	struct catalog_value *details = NULL;
+
+	if (catalog_details_decode(old, &details) != 0)
+		catalog_map_drop(changes);
+	if (options->kept != NULL) {
+		host = options->kept->host->member->name;
+		catalog_map_value(
+			changes, "custody",
+			make_custody(options->kept, catalog_value_get(details, "custody")));
+	} else {
+		catalog_map_text(changes, "custody", "");
+	}
+	catalog_map_optional(changes, "host", host);
+	if (host != NULL && catalog_value_get(details, "interval") == NULL &&
+	    catalog_value_get(*changes, "interval") == NULL)
+		catalog_map_count(changes, "interval", CATALOG_DETAILS_INTERVAL_DAYS);
+	drop_inbox(options->member->name, details, changes);
 	catalog_value_free(details);
 }
 
@@ -141,7 +181,7 @@ static int make_body(const struct node_control_options *options,
 	if (old.len == 0)
 		old = (struct catalog_span){empty_map, sizeof empty_map};
 	changes = catalog_value_clone(request);
-	node_details_drop_inbox(options->member->name, old, &changes);
+	node_details_add_hosting(options, NULL, old, &changes);
 	if (r == 0)
 		r = changes != NULL ? catalog_details_update(old, changes, body, &problem)
 				    : -ENOMEM;

@@ -21,9 +21,11 @@ int node_details_set(const struct node_control_options *options,
 		     const struct catalog_value *request, struct catalog_value **ret_answer,
 		     struct node_error *ret_error);
 
-/* If changes to the details in old replace or remove the host, make them also remove an inbox at
- * the old host, whose URL ends with /hosted/MEMBER.  A failure drops *changes. */
-void node_details_drop_inbox(const char *member, struct catalog_span old,
-			     struct catalog_value **changes);
+/* Complete the changes to the details in old.  A kept key sets custody and its own host; any other
+ * signer removes custody, and sets host unless that is NULL.  A hosted member gets an interval.  If
+ * the host changes, an inbox at the old host, whose URL ends with /hosted/MEMBER, is removed.  A
+ * failure drops *changes. */
+void node_details_add_hosting(const struct node_control_options *options, const char *host,
+			      struct catalog_span old, struct catalog_value **changes);
 
 #endif

@@ -8,6 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
 #include "node/answer/answer.h"
+#include "node/answer/custody.h"
 #include "node/answer/scan_results.h"
 #include "node/answer/source_settings.h"
 #include "node/base64.h"
@@ -104,7 +105,8 @@ static const char *state_of(const struct catalog_member *member)
 }
 
 static int append_row(const struct node_control_options *options, struct catalog_txn *txn,
-		      const struct node_hosting_row *row, struct catalog_value *list)
+		      const struct node_hosting_row *row, struct catalog_value *custody,
+		      struct catalog_value *list)
 {
 	const struct catalog_member *member =
 		catalog_charter_member_named(options->charter, row->name);
@@ -136,6 +138,8 @@ static int append_row(const struct node_control_options *options, struct catalog
 		catalog_map_null(&fields, "last_batch");
 	catalog_map_count(&fields, "batches_today",
 			  node_hosting_list_batches(row, (int64_t)time(NULL)));
+	if (catalog_value_get(custody, row->name) != NULL)
+		catalog_map_value(&fields, "custody", catalog_value_take(custody, row->name));
 	return catalog_map_append(&fields, list);
 }
 
@@ -144,7 +148,7 @@ int node_hosting_answer(const struct node_control_options *options,
 			struct node_error *ret_error)
 {
 	struct node_hosting_row row = {.name = ""};
-	struct catalog_value *list, *answer;
+	struct catalog_value *list, *answer, *custody = NULL;
 	struct catalog_txn *txn;
 	int r = node_answer_begin(options, &txn, READING, ret_error);
 
@@ -152,10 +156,11 @@ int node_hosting_answer(const struct node_control_options *options,
 	if (r != 0)
 		return r;
 	list = catalog_value_new_list();
-	r = list != NULL ? 0 : -ENOMEM;
+	r = list != NULL ? node_custody_describe(options, txn, NULL, &custody) : -ENOMEM;
 	while (r == 0 && (r = node_hosting_list_next(txn, row.name, &row)) == 0)
-		r = append_row(options, txn, &row, list);
+		r = append_row(options, txn, &row, custody, list);
 	catalog_store_end(txn);
+	catalog_value_free(custody);
 	answer = catalog_map_of("members", list);
 	catalog_map_count(&answer, "edition", catalog_charter_edition(options->charter));
 	if (r == -ENOENT)
@@ -290,8 +295,20 @@ int node_hosting_remove(const struct node_control_options *options,
 {
 	const char *name = catalog_value_get_text(request, "member");
 	struct catalog_value *answer;
-	int r = catalog_store_write(options->store, remove_name, &(struct change){name});
+	struct node_hosting_row row;
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(options->store, &txn);
 
+	if (r == 0) {
+		r = node_hosting_list_get(txn, name, &row);
+		catalog_store_end(txn);
+	}
+	if (r == 0 && options->dir != NULL &&
+	    (r = node_custody_remove(options, name, catalog_value_get_bool(request, "yes"),
+				     ret_error)) != 0)
+		return r;
+	if (r == 0)
+		r = catalog_store_write(options->store, remove_name, &(struct change){name});
 	if (r != 0)
 		return r == -ENOENT ? not_listed(name, ret_error) : cannot_change(r, ret_error);
 	answer = catalog_map_new();

@@ -3,8 +3,9 @@
  * hosted        {} -> {edition, members: [{name, state: "waiting" (not in the charter)|"member"|
  *               "suspended"|"expelled", title|null, index|null, key|null, fingerprint|null,
  *               listings, entries, added: time, last_batch: time|null, batches_today,
- * [moved_to]}]}, in order of name host-add      {member} -> {member, changed, state, edition}
- * host-remove   {member} -> {member, changed}
+ *               [moved_to], [custody]}]}, in order of name
+ * host-add      {member} -> {member, changed, state, edition}
+ * host-remove   {member, [yes]} -> {member, changed}
  * hosted-submit {member, bundle: base64, [more], [account], [account_client]} -> the answer of
  *               node/hosting/batch.h, also for a refusal.  With more, bundle is a piece that the
  *               session's next request continues, and the answer is {}
@@ -41,7 +42,7 @@ int node_hosting_add(const struct node_control_options *options,
 int node_hosting_add_list(const struct node_control_options *options, const char *list,
 			  struct catalog_value **ret_answer, struct node_error *ret_error);
 
-/* Answer "host-remove".  Returns 0, -ENOENT, -ENOSPC, -ENOMEM, -EIO. */
+/* Answer "host-remove".  Returns 0, -ENOENT, -EPERM, -ENOSPC, -ENOMEM, -EIO. */
 int node_hosting_remove(const struct node_control_options *options,
 			const struct catalog_value *request, struct catalog_value **ret_answer,
 			struct node_error *ret_error);

@@ -121,7 +121,9 @@ int node_own_log_check(const struct node_control_options *options,
 		r = -EROFS;
 	if (r != 0)
 		return node_own_log_failed(options, error, r);
-	if (catalog_value_get_bool(request, "dry") || node_via_is_ready(options))
+	/* node_kept_new() has checked the confirmation of a kept key's log. */
+	if (catalog_value_get_bool(request, "dry") || node_via_is_ready(options) ||
+	    options->kept != NULL)
 		return 0;
 	r = node_via_check(options, verb, error);
 	if (r != 0 || catalog_value_get_bool(request, "force_new_log"))

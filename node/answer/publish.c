@@ -24,6 +24,7 @@
 #include "node/answer/answer.h"
 #include "node/answer/compare.h"
 #include "node/answer/expected.h"
+#include "node/answer/kept.h"
 #include "node/answer/own_log.h"
 #include "node/answer/scan_results.h"
 #include "node/answer/source_run.h"
@@ -196,7 +197,9 @@ void node_publish_free(struct node_publish *run)
 	if (run == NULL)
 		return;
 	catalog_publisher_free(run->publisher);
-	if (run->needs_scan)
+	if (run->needs_scan && run->options->kept != NULL)
+		node_scan_results_request(run->options->kept->host->dir, run->options->member->name);
+	else if (run->needs_scan)
 		node_scan_results_request(run->options->dir, "");
 	catalog_buffer_close(&run->body);
 	catalog_buffer_close(&run->entry);
@@ -204,6 +207,11 @@ void node_publish_free(struct node_publish *run)
 	node_source_run_close(&run->sourced);
 	catalog_value_free(run->known_as);
 	free(run);
+}
+
+bool node_publish_is_dry(const struct node_publish *run)
+{
+	return run->dry;
 }
 
 /* Note that the source lists id; and, if ret_outcome is not NULL, what a put of body would do. */

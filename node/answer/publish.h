@@ -19,6 +19,8 @@ int node_publish_begin(const struct node_control_options *options,
 /* End a run; what publish-end did not answer for may or may not be there.  NULL is allowed. */
 void node_publish_free(struct node_publish *run);
 
+bool node_publish_is_dry(const struct node_publish *run);
+
 /* Returns 0, -EINVAL, -EBADE (node/answer/expected.h), -ESTALE, -EPERM, -ENOSPC, -ENOMEM, -EIO. */
 int node_publish_put(struct node_publish *run, const struct catalog_value *request,
 		     struct catalog_value **ret_answer, struct node_error *ret_error);

@@ -15,6 +15,7 @@
 #include "node/answer/conflicts.h"
 #include "node/answer/council.h"
 #include "node/answer/coverage.h"
+#include "node/answer/custody.h"
 #include "node/answer/cut_off.h"
 #include "node/answer/dead_links.h"
 #include "node/answer/delegation.h"
@@ -31,6 +32,7 @@
 #include "node/answer/history.h"
 #include "node/answer/hosted_state.h"
 #include "node/answer/hosting.h"
+#include "node/answer/kept.h"
 #include "node/answer/motions.h"
 #include "node/answer/officers.h"
 #include "node/answer/origin.h"
@@ -49,6 +51,7 @@
 #include "node/answer/usage.h"
 #include "node/answer/withdrawing.h"
 #include "node/answer/powers.h"
+#include "node/home/passphrase.h"
 
 #define READ  NODE_CONTROL_READ
 #define WRITE NODE_CONTROL_WRITE
@@ -68,6 +71,8 @@
 #define APPLICANT_NOT_FOUND NODE_REQUESTS_APPLICANT_NOT_FOUND
 #define GUEST               NODE_REQUESTS_GUEST
 #define NAMED_GUEST         NODE_REQUESTS_NAMED_GUEST
+#define KEPT                NODE_REQUESTS_KEPT
+#define KEPT_ONLY           (NODE_REQUESTS_KEPT | NODE_REQUESTS_KEPT_ONLY)
 #define SIGNS               NODE_REQUESTS_SIGNS
 #define REVOCABLE           NODE_REQUESTS_REVOCABLE
 #define DECIDES             NODE_REQUESTS_DECIDES
@@ -118,14 +123,15 @@ static const struct node_requests_row rows[] = {
 	{"volatile", READ, NODE(node_summary_volatile), .allow = TENANT,
 	 .parameters = {{"member", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
 	{"act-as", READ, SESSION(ACT_AS), .allow = READER,
-	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"token", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
 	{"members", READ, NODE(node_status_members), .allow = READER | TENANT,
 	 .parameters = {{"brief", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			/* only this member and the members that it hosts */
 			{"with_hosted", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
 	{"member", READ, NODE(node_details_answer), .allow = READER | TENANT,
 	 .parameters = {{"member", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
-	{"member-set", WRITE, ALONE(node_details_set), .allow = PUBLISHER,
+	{"member-set", WRITE, ALONE(node_details_set), .allow = PUBLISHER | KEPT,
 	 .effects = SIGNS | REVOCABLE,
 	 .parameters = {{"contact", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
 			{"homepage", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
@@ -320,7 +326,28 @@ static const struct node_requests_row rows[] = {
 	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
 	{"host-remove", WRITE, NODE(node_hosting_remove), .effects = DECIDES,
 	 .report = node_trail_host_list,
-	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
+	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+			{"yes", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"custody-create", WRITE, NODE(node_custody_create),
+	 .allow = PUBLISHER | KEPT_ONLY | APPLICANT | NODE_REQUESTS_WITH_DIR,
+	 .report = node_trail_custody,
+	 .parameters = {{"title", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_CHARTER_TITLE_BYTES_MAX},
+			{"country", CATALOG_VALUE_STRING, OPTIONAL, 2},
+			{"sector", CATALOG_VALUE_STRING, OPTIONAL,
+			 CATALOG_CHARTER_SECTOR_BYTES_MAX},
+			{"account", CATALOG_VALUE_STRING, OPTIONAL, ACCOUNT_MAX},
+			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
+	{"custody-download", WRITE, SESSION(DOWNLOAD),
+	 .allow = PUBLISHER | KEPT_ONLY | NODE_REQUESTS_WITH_DIR, .report = node_trail_custody,
+	 .parameters = {{"passphrase", CATALOG_VALUE_STRING, NEEDED, NODE_PASSPHRASE_BYTES_MAX},
+			{"account", CATALOG_VALUE_STRING, OPTIONAL, ACCOUNT_MAX},
+			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
+	{"custody-sign", WRITE, ALONE(node_kept_sign), .allow = PUBLISHER | KEPT_ONLY,
+	 .effects = SIGNS | REVOCABLE,
+	 .parameters = {{"succeeded", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"account", CATALOG_VALUE_STRING, OPTIONAL, ACCOUNT_MAX},
+			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
+	{"custody-sweep", WRITE, NODE(node_custody_sweep)},
 	{"hosted-state", READ, NODE(node_hosted_state_answer), .allow = READER | NAMED_GUEST,
 	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
 			{"since", CATALOG_VALUE_INT, OPTIONAL, 0}}},
@@ -445,7 +472,8 @@ static const struct node_requests_row rows[] = {
 	 .parameters = {{"source", CATALOG_VALUE_MAP, OPTIONAL, 0},
 			{"rows", CATALOG_VALUE_LIST, OPTIONAL, 0},
 			{"phrase", CATALOG_VALUE_STRING, OPTIONAL, ID_MAX}}},
-	{"publish-begin", WRITE, SESSION(BEGIN), .allow = PUBLISHER, .effects = SIGNS | REVOCABLE,
+	{"publish-begin", WRITE, SESSION(BEGIN), .allow = PUBLISHER | KEPT,
+	 .effects = SIGNS | REVOCABLE,
 	 .parameters = {{"items", CATALOG_VALUE_LIST, OPTIONAL, 0},
 			{"withdraw_missing", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"absent_terms", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES},
@@ -460,21 +488,22 @@ static const struct node_requests_row rows[] = {
 			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
 			{"prefix", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_PREFIX_BYTES_MAX},
 			{"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
-	{"publish-put", WRITE, RUN(node_publish_put), .allow = PUBLISHER, .effects = CONTINUES_RUN,
-	 .parameters = {{"items", CATALOG_VALUE_LIST, NEEDED, 0}}},
-	{"publish-reject", WRITE, RUN(node_publish_reject), .allow = PUBLISHER,
+	{"publish-put", WRITE, RUN(node_publish_put), .allow = PUBLISHER | KEPT,
+	 .effects = CONTINUES_RUN, .parameters = {{"items", CATALOG_VALUE_LIST, NEEDED, 0}}},
+	{"publish-reject", WRITE, RUN(node_publish_reject), .allow = PUBLISHER | KEPT,
 	 .effects = CONTINUES_RUN, .parameters = {{"ids", CATALOG_VALUE_LIST, NEEDED, 0}}},
-	{"publish-hide", WRITE, RUN(node_publish_hide), .allow = PUBLISHER, .effects = DECIDES,
+	{"publish-hide", WRITE, RUN(node_publish_hide), .allow = PUBLISHER | KEPT,
+	 .effects = DECIDES,
 	 .parameters = {{"ids", CATALOG_VALUE_LIST, NEEDED, 0},
 			{"reason", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
 			{"keep", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
-	{"publish-withdraw", WRITE, RUN(node_publish_withdrawals), .allow = PUBLISHER,
+	{"publish-withdraw", WRITE, RUN(node_publish_withdrawals), .allow = PUBLISHER | KEPT,
 	 .effects = DECIDES, .parameters = {{"items", CATALOG_VALUE_LIST, NEEDED, 0}}},
-	{"publish-end", WRITE, SESSION(END), .allow = PUBLISHER, .effects = REVOCABLE,
+	{"publish-end", WRITE, SESSION(END), .allow = PUBLISHER | KEPT, .effects = REVOCABLE,
 	 .parameters = {{"keep_missing", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"missing", CATALOG_VALUE_STRING, OPTIONAL, 8}}},
-	{"publish-abort", WRITE, SESSION(ABORT), .allow = PUBLISHER},
-	{"withdraw", WRITE, ALONE(node_withdrawing_one), .allow = PUBLISHER,
+	{"publish-abort", WRITE, SESSION(ABORT), .allow = PUBLISHER | KEPT},
+	{"withdraw", WRITE, ALONE(node_withdrawing_one), .allow = PUBLISHER | KEPT,
 	 .effects = SIGNS | REVOCABLE,
 	 .parameters = {{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
 			{"reason", CATALOG_VALUE_STRING, OPTIONAL, REASON_MAX},

@@ -27,6 +27,9 @@ enum node_requests_allow {
 	NODE_REQUESTS_APPLICANT_DRY = 1 << 7,       /* only with "dry" */
 	NODE_REQUESTS_APPLICANT_NOT_FOUND = 1 << 8, /* the error is not-found instead of no-key */
 	NODE_REQUESTS_WITH_DIR = 1 << 9, /* a tenant's handler may read the node directory */
+	/* A tenant with the token of node/answer/custody.h; with SIGNS, its kept key is opened. */
+	NODE_REQUESTS_KEPT = 1 << 10,
+	NODE_REQUESTS_KEPT_ONLY = 1 << 11, /* the same, and nobody else */
 };
 
 enum node_requests_effect {
@@ -45,6 +48,7 @@ enum node_requests_handler {
 	NODE_REQUESTS_ON_PROBLEMS,
 	NODE_REQUESTS_ON_ACT_AS,
 	NODE_REQUESTS_ON_SUBMIT,
+	NODE_REQUESTS_ON_DOWNLOAD,
 	NODE_REQUESTS_ON_LOOP,
 	NODE_REQUESTS_ON_SOURCE,
 	NODE_REQUESTS_ON_BEGIN,

@@ -14,6 +14,7 @@
 #include "catalog/model/scanned.h"
 #include "catalog/model/stored.h"
 #include "catalog/model/translations.h"
+#include "node/answer/kept.h"
 #include "node/home/datadir.h"
 #include "node/source/derived.h"
 
@@ -97,7 +98,12 @@ static bool has_file(const char *dir, const char *name)
 
 bool node_scan_results_are_wanted(const struct node_control_options *options)
 {
-	return has_file(options->dir, "scan/status");
+	char name[NAME_BYTES];
+
+	if (options->kept == NULL)
+		return has_file(options->dir, "scan/status");
+	(void)snprintf(name, sizeof name, "scan/member.%s", options->member->name); /* it fits */
+	return has_file(options->kept->host->dir, name);
 }
 
 static size_t count_results(const struct catalog_value *listing)

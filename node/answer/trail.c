@@ -97,6 +97,8 @@ void node_trail_begin(struct node_trail *trail, const struct node_control_option
 	node_security_text(&trail->actor, "account", catalog_value_get_text(request, "account"));
 	node_security_text(&trail->actor, "account_client",
 			   catalog_value_get_text(request, "account_client"));
+	if (options->kept != NULL)
+		node_security_text(&trail->actor, "member", options->member->name);
 }
 
 /* Returns NODE_TRAIL_KINDS for an entry that is not reported. */
@@ -239,6 +241,23 @@ void node_trail_host_list(const struct node_trail *trail,
 		return;
 	begin_event(trail, request, &event);
 	node_security_text(&event, "member", catalog_value_get_text(answer, "member"));
+	record(options, &event);
+}
+
+void node_trail_custody(const struct node_trail *trail, const struct node_control_options *options,
+			const struct catalog_value *request, const struct catalog_value *answer,
+			const struct node_error *refusal)
+{
+	static const char *const keys[] = {"account", "account_client", "member", "key"};
+	struct node_security_fields event;
+
+	(void)refusal; /* not reported */
+	if (answer == NULL)
+		return;
+	begin_event(trail, request, &event);
+	for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+		node_security_text(&event, keys[i],
+				   catalog_value_get_text(i < 2 ? request : answer, keys[i]));
 	record(options, &event);
 }
 

@@ -31,7 +31,7 @@ enum node_trail_kind {
  * this process. */
 struct node_trail_origin {
 	const struct node_security_fields *actor; /* borrowed */
-	bool is_local;
+	bool is_local, is_restricted;             /* the latter: it uses the restricted socket */
 	uid_t uid;
 	pid_t pid;
 };
@@ -68,6 +68,7 @@ node_trail_reporter node_trail_host_list;  /* a change of the list */
 node_trail_reporter node_trail_delegation; /* a change of a node key */
 node_trail_reporter node_trail_charter;    /* a proposal, vote or submitted amendment */
 node_trail_reporter node_trail_batch;      /* a hosted member's new entries */
+node_trail_reporter node_trail_custody;    /* a kept key's creation or download */
 node_trail_reporter node_trail_officer;    /* also reports refusals */
 
 #endif

@@ -166,32 +166,30 @@ int node_via_check(const struct node_control_options *options, const char *verb,
 			      verb, options->member->name);
 }
 
-/* Write the new body, which stays empty if the details are right. */
+/* The publisher appends nothing if this body equals the current one. */
 static int make_details(const struct node_control_options *options, struct catalog_txn *txn,
 			struct catalog_buffer *body)
 {
-	struct catalog_details_hosting hosting;
 	struct catalog_details_problem problem;
-	struct catalog_value *changes;
+	struct catalog_value *changes = catalog_map_new();
 	struct catalog_buffer bytes = {0};
 	struct catalog_span old;
-	int r = catalog_details_hosting(txn, options->member->index, &hosting);
+	int r = catalog_details_find(txn, options->member->index, &bytes, &old);
 
-	if (r != 0 || (strcmp(hosting.host, options->via->host) == 0 && hosting.interval_days > 0))
-		return r;
-	changes = catalog_map_new();
-	catalog_map_text(&changes, "host", options->via->host);
-	if (hosting.interval_days == 0)
-		catalog_map_count(&changes, "interval", CATALOG_DETAILS_INTERVAL_DAYS);
-	r = catalog_details_find(txn, options->member->index, &bytes, &old);
 	if (r == 0) {
-		node_details_drop_inbox(options->member->name, old, &changes);
+		node_details_add_hosting(options, options->kept == NULL ? options->via->host : NULL,
+					 old, &changes);
 		r = changes != NULL ? catalog_details_update(old, changes, body, &problem)
 				    : -ENOMEM;
 	}
 	catalog_value_free(changes);
 	catalog_buffer_close(&bytes);
 	return r;
+}
+
+static bool is_hosted(const struct node_control_options *options)
+{
+	return node_via_is_ready(options) || options->kept != NULL;
 }
 
 int node_via_add_details(const struct node_control_options *options,
@@ -203,7 +201,7 @@ int node_via_add_details(const struct node_control_options *options,
 	struct catalog_txn *txn;
 	int r;
 
-	if (!node_via_is_ready(options) ||
+	if (!is_hosted(options) ||
 	    catalog_charter_edition(options->charter) < catalog_entry_edition(CATALOG_ENTRY_MEMBER))
 		return 0;
 	r = catalog_store_begin(options->store, &txn);
@@ -212,7 +210,7 @@ int node_via_add_details(const struct node_control_options *options,
 	r = make_details(options, txn, &body);
 	catalog_store_end(txn);
 	randombytes_buf(salt, sizeof salt);
-	if (r == 0 && body.len > 0)
+	if (r == 0)
 		r = catalog_publisher_append(publisher, CATALOG_ENTRY_MEMBER, CATALOG_DETAILS_ID,
 					     catalog_buffer_span(&body), (int64_t)time(NULL), salt,
 					     &outcome);
@@ -226,7 +224,7 @@ bool node_via_is_full(const struct node_control_options *options,
 {
 	bool has_room = status->live + created < NODE_HOSTING_LISTINGS_MAX;
 
-	if (!node_via_is_ready(options) ||
+	if (!is_hosted(options) ||
 	    (has_room && status->live + status->withdrawn + created < NODE_HOSTING_RECORDS_MAX))
 		return false;
 	*ret_problem = (struct catalog_problem){.found = "too many listings"};

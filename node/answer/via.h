@@ -50,8 +50,8 @@ bool node_via_is_ready(const struct node_control_options *options);
 int node_via_check(const struct node_control_options *options, const char *verb,
 		   struct node_error *ret_error);
 
-/* After via-ready, add a details entry to the batch if the details name another host or no
- * interval.  Returns 0, or as catalog_publisher_append(). */
+/* After via-ready, or with a kept key, add a details entry to the batch if the details have the
+ * wrong host or custody, or no interval.  Returns 0, or as catalog_publisher_append(). */
 int node_via_add_details(const struct node_control_options *options,
 			 struct catalog_publisher *publisher);
 

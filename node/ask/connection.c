@@ -51,6 +51,7 @@ struct node_connection {
 	size_t unsent;
 	bool reading, ended; /* ended: nothing more comes from the client */
 	bool closing;
+	bool has_kept_batches; /* it may have signed for a tenant, also while it closes */
 	enum node_connection_socket socket;
 	unsigned handles, writes;
 };
@@ -103,6 +104,8 @@ static void ending_done(void *arg)
 		if (!shared->stopping)
 			shared->published(shared->arg);
 	}
+	if (connection->has_kept_batches && !shared->stopping)
+		shared->moved(shared->arg);
 	free_connection(connection);
 }
 
@@ -264,14 +267,17 @@ static void handle_done(void *arg)
 	uint64_t size = request->own_size;
 	unsigned effects = node_requests_find(request->it.value)->effects;
 	bool goes_on = (effects & NODE_REQUESTS_CONTINUES_RUN) != 0;
+	bool is_kept = (node_requests_find(request->it.value)->allow & NODE_REQUESTS_KEPT) != 0 &&
+		       node_control_session_is_acting(connection->session);
 
 	if (request->budget.is_waiting) {
 		node_budget_release(&request->budget);
 		return;
 	}
 	request->state = REQUEST_READY;
-	if ((effects & NODE_REQUESTS_IMPORTS) != 0)
+	if ((effects & NODE_REQUESTS_IMPORTS) != 0 || (is_kept && !goes_on))
 		shared->moved(shared->arg);
+	connection->has_kept_batches |= is_kept;
 	if ((size != UINT64_MAX && size != shared->own_size) ||
 	    (effects & NODE_REQUESTS_AMENDS) != 0 ||
 	    (shared->publisher == connection && size != UINT64_MAX && !goes_on)) {
@@ -616,7 +622,8 @@ static int identify(struct node_connection *connection)
 		return -errno;
 	node_control_session_set_origin(
 		connection->session,
-		&(struct node_trail_origin){.is_local = true, .uid = peer.uid, .pid = peer.pid});
+		&(struct node_trail_origin){.is_local = true, .is_restricted = connection->socket == NODE_CONNECTION_RESTRICTED,
+					    .uid = peer.uid, .pid = peer.pid});
 	return 0;
 }
 

@@ -161,18 +161,22 @@ static int announce_url(struct node_announce *announce, const char *field, const
 static int end_hosting(struct node_announce *announce)
 {
 	const struct node_announce_options *options = &announce->options;
-	struct catalog_value *request = NULL, *fields;
-	struct catalog_details_hosting hosting;
+	struct catalog_value *request = NULL, *fields, *details = NULL;
 	struct catalog_txn *txn;
+	bool is_hosted;
 	int r = catalog_store_begin(options->store, &txn);
 
 	if (r == 0) {
-		r = catalog_details_hosting(txn, options->log_index, &hosting);
+		r = catalog_details_read(txn, options->log_index, &details);
 		catalog_store_end(txn);
 	}
 	if (r != 0)
 		return node_error_set(&announce->error, r, "%s", node_error_words(r));
-	if (hosting.host[0] == '\0' && hosting.interval_days == 0)
+	is_hosted = catalog_value_get(details, "host") != NULL ||
+		    catalog_value_get(details, "interval") != NULL ||
+		    catalog_value_get(details, "custody") != NULL; /* member-set removes it */
+	catalog_value_free(details);
+	if (!is_hosted)
 		return 0;
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "op", "member-set");

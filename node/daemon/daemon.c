@@ -147,6 +147,8 @@ static void stop(void *arg)
 	daemon->pruner = NULL; /* likewise */
 	node_expiry_stop(daemon->expiry);
 	daemon->expiry = NULL; /* likewise */
+	node_sweeper_stop(daemon->sweeper);
+	daemon->sweeper = NULL; /* likewise */
 	node_indexer_stop(daemon->indexer);
 	daemon->indexer = NULL; /* likewise */
 	node_purge_stop(daemon->purge);
@@ -366,6 +368,7 @@ static void finish(struct node_daemon *daemon)
 	node_indexer_stop(daemon->indexer);
 	node_pruner_stop(daemon->pruner);
 	node_expiry_stop(daemon->expiry);
+	node_sweeper_stop(daemon->sweeper);
 	node_security_watch_stop(daemon->security);
 	node_assembly_stop(daemon->assembly);
 	node_announce_stop(daemon->announce);
@@ -396,6 +399,7 @@ static void finish(struct node_daemon *daemon)
 static void free_secrets(struct node_home_secrets *secrets)
 {
 	node_keyfile_free(secrets->member);
+	node_keyfile_free(secrets->custody);
 	node_nodekey_free(secrets->node);
 }
 
@@ -443,9 +447,11 @@ static int run_once(struct node_reload_settings *settings, const struct node_rel
 		uv_close((uv_handle_t *)&daemon.deadline, NULL);
 	}
 	free_secrets(secrets);
-	*secrets = (struct node_home_secrets){daemon.home.secret, daemon.home.node_secret};
+	*secrets = (struct node_home_secrets){daemon.home.secret, daemon.home.node_secret,
+					      daemon.home.custody_secret};
 	daemon.home.secret = NULL; /* kept for the next run */
 	daemon.home.node_secret = NULL;
+	daemon.home.custody_secret = NULL;
 	finish(&daemon);
 	if (r == 0)
 		node_log_line(daemon.log, NODE_LOG_INFO, "stopped");
@@ -468,7 +474,7 @@ int node_daemon_run(const struct node_config *config, const struct node_reload_s
 		    struct node_error *ret_error)
 {
 	struct node_reload_settings *settings = malloc(sizeof *settings);
-	struct node_home_secrets secrets = {NULL, NULL};
+	struct node_home_secrets secrets = {0};
 	bool again = true;
 	int r = 0;
 

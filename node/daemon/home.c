@@ -17,6 +17,7 @@
 #include "node/home/passphrase.h"
 #include "node/home/results.h"
 #include "node/home/rotation.h"
+#include "node/hosting/custody.h"
 #include "node/peer/recovery.h"
 
 #define LOCK_MS_MAX   5000 /* a command that has the directory is waited for */
@@ -245,6 +246,37 @@ static int open_member_key(const struct node_config *config, const struct catalo
 	return read_secret(path, before, home->secret, ret_error);
 }
 
+/* A new custody.key would hide the loss of the one that existing keys need.  Without it the node
+ * still serves, but signs for no hosted member. */
+static void open_custody_key(const struct node_config *config, const struct catalog_secret *before,
+			     struct node_log *log, struct node_home *home)
+{
+	bool has_keys = node_hosting_custody_count(config->dir) > 0;
+	struct node_error why = {.text = "out of memory"};
+	char path[NODE_DATADIR_PATH_BYTES];
+	int r;
+
+	if (!has_keys && !config->offers_custody)
+		return;
+	r = node_keyfile_new(&home->custody_secret);
+	if (r == 0)
+		r = node_datadir_path(config->dir, NODE_HOSTING_CUSTODY_SECRET, path, &why);
+	if (r == 0)
+		r = read_secret(path, before, home->custody_secret, &why);
+	if (r == -ENOENT && !has_keys) {
+		node_keyfile_generate(home->custody_secret);
+		r = node_keyfile_write(path, home->custody_secret, &why);
+	}
+	if (r == 0)
+		return;
+	node_log_line(log, NODE_LOG_ERROR, "cannot use kept keys: %s%s", why.text,
+		      r == -ENOENT ? "; restore it from a backup, or move custody/ away and have "
+				     "the council replace the keys"
+				   : "");
+	node_keyfile_free(home->custody_secret);
+	home->custody_secret = NULL;
+}
+
 static int open_all(const struct node_config *config, const struct node_home_secrets *before,
 		    struct node_log *log, struct node_home *home, struct node_error *ret_error)
 {
@@ -289,6 +321,7 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 		r = node_via_leave(dir, home->store, home->charter, ret_error);
 	if (r != 0)
 		return r;
+	open_custody_key(config, before->custody, log, home);
 	return open_node_key(config, before->node, log, home, ret_error);
 }
 
@@ -304,6 +337,7 @@ void node_home_close(struct node_home *home)
 	catalog_store_close(home->store);
 	catalog_charter_free(home->charter);
 	node_keyfile_free(home->secret);
+	node_keyfile_free(home->custody_secret);
 	node_nodekey_free(home->node_secret);
 	if (home->lock >= 0)
 		node_datadir_unlock(home->lock);

@@ -18,6 +18,7 @@ struct node_home {
 	struct catalog_secret *secret;       /* the member's, also while it waits; NULL: a mirror */
 	const struct catalog_member *member; /* NULL: we have no key that a member's is */
 	struct gossip_noise_secret *node_secret;
+	struct catalog_secret *custody_secret; /* of custody.key; NULL: it is not open */
 	struct catalog_store *store;
 	bool is_waiting; /* the member's key that is here is no member's yet */
 };
@@ -27,6 +28,7 @@ struct node_home {
 struct node_home_secrets {
 	struct catalog_secret *member;
 	struct gossip_noise_secret *node;
+	struct catalog_secret *custody;
 };
 
 /* Take the directory of the settings and open what is in it.  What is opened, also when it fails,

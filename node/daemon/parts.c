@@ -180,6 +180,7 @@ static int open_control(struct node_daemon *daemon, struct node_error *ret_error
 		options.secret = daemon->home.member != NULL ? daemon->home.secret : NULL;
 		options.peers = daemon->peers;
 		options.log = daemon->log;
+		options.custody = &daemon->custody;
 		options.embedder = daemon->embedder;
 		options.vectors = daemon->vectors;
 		options.words = daemon->words;
@@ -484,6 +485,22 @@ static int open_expiry(struct node_daemon *daemon, struct node_error *ret_error)
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 
+static int open_custody(struct node_daemon *daemon, struct node_error *ret_error)
+{
+	struct node_error why;
+	int r;
+
+	daemon->custody.secret = daemon->home.custody_secret;
+	daemon->custody.is_on = daemon->config->offers_custody && !daemon->config->is_leaf &&
+				daemon->home.member != NULL;
+	if (node_custody_init(&daemon->custody, daemon->config->dir, &why) != 0)
+		node_log_line(daemon->log, NODE_LOG_ERROR, "the editor cannot use kept keys: %s",
+			      why.text);
+	r = node_sweeper_new(&daemon->loop, daemon->jobs, daemon->control, daemon->links,
+			     &daemon->sweeper);
+	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
+}
+
 static int open_security(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	int r = node_security_watch_new(&daemon->loop, daemon->config, daemon->log,
@@ -588,7 +605,7 @@ static int open_announce(struct node_daemon *daemon, struct node_error *ret_erro
 int node_daemon_parts_open(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	static int (*const parts[])(struct node_daemon *, struct node_error *) = {
-		open_security, open_updater,
+		open_security, open_updater,  open_custody,
 		open_expiry,   open_storing,  open_pruner, open_indexer, open_purge,
 		open_assembly, open_announce, open_server, open_handover, open_arrivals};
 	unsigned http_connections = NODE_HTTP_CONNECTIONS_MAX;

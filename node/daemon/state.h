@@ -8,6 +8,7 @@
 
 #include "catalog/ledger/council/seat.h"
 #include "node/answer/control.h"
+#include "node/answer/custody.h"
 #include "node/ask/server.h"
 #include "node/daemon/announce.h"
 #include "node/daemon/assembly.h"
@@ -18,6 +19,7 @@
 #include "node/daemon/pruner.h"
 #include "node/daemon/purge.h"
 #include "node/daemon/security_watch.h"
+#include "node/daemon/sweeper.h"
 #include "node/handover.h"
 #include "node/http/http.h"
 #include "node/jobs.h"
@@ -49,6 +51,8 @@ struct node_daemon {
 	struct node_indexer *indexer;
 	struct node_disk_health *storing;
 	struct node_expiry *expiry;
+	struct node_custody custody;
+	struct node_sweeper *sweeper;
 	struct node_security_watch *security;
 	struct node_pruner *pruner;     /* NULL: history is kept for ever */
 	struct node_assembly *assembly; /* NULL: stopped */

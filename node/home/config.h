@@ -95,6 +95,7 @@ struct node_config {
 	unsigned incoming_links; /* 0: as many as one takes */
 	struct node_limits limits;
 	bool is_leaf;
+	bool offers_custody;
 	enum node_config_search search;
 	bool is_plain; /* entries are not compressed on their way here */
 	unsigned peer_memory_mib;

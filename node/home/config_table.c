@@ -90,6 +90,7 @@ static int set_word(struct node_config *config, enum setting setting, const char
 				   : setting == SETTING_LOG_FORMAT        ? formats
 				   : setting == SETTING_LOG_TO            ? outputs
 				   : setting == SETTING_USAGE             ? switches
+				   : setting == SETTING_CUSTODY           ? switches
 				   : setting == SETTING_PRIVATE_ADDRESSES ? whens
 									  : searches;
 	unsigned at;
@@ -103,6 +104,8 @@ static int set_word(struct node_config *config, enum setting setting, const char
 		config->log_format = (enum node_log_format)at;
 	else if (words == outputs)
 		config->logs_to_stdout = at == 1;
+	else if (setting == SETTING_CUSTODY)
+		config->offers_custody = at == 0;
 	else if (words == switches)
 		config->counts_usage = at == 0;
 	else if (words == whens)
@@ -225,6 +228,7 @@ int node_config_table_set(struct node_config *config, size_t row, const char *te
 	case SETTING_SITE_FILTER: return set_line(text, config->site.filter, ret_error);
 	case SETTING_SITE_PLACE_NAMES:
 		return node_config_value_path(text, config->site.place_names, ret_error);
+	case SETTING_CUSTODY:
 	case SETTING_USAGE: return set_word(config, setting, text, ret_error);
 	case SETTING_COLLECT_USAGE:
 		return node_config_value_yes(text, &config->collects_usage, ret_error);

@@ -31,6 +31,7 @@ static const struct {
 	FIELD("outgoing-links", outgoing_links, NODE_RELOAD_ANEW),
 	FIELD("incoming-links", incoming_links, NODE_RELOAD_ANEW),
 	FIELD("leaf", is_leaf, NODE_RELOAD_ANEW),
+	FIELD("custody", offers_custody, NODE_RELOAD_ANEW),
 	FIELD("compress", is_plain, NODE_RELOAD_ANEW),
 	FIELD("search", search, NODE_RELOAD_ANEW),
 	FIELD("peer-memory", peer_memory_mib, NODE_RELOAD_ANEW),

@@ -142,8 +142,8 @@ static struct catalog_span format(const struct node_hosting_custody_key *kept,
 	char hex[2 * SEALED_BYTES + 1];
 	int len = snprintf(room, TEXT_BYTES,
 			   "fedcat kept key 1\nsigned %" PRIu64 "\ndownloaded %" PRId64
-			   "\nretired %" PRIu64 "\nsealed %s\n",
-			   kept->signed_size, kept->downloaded_s, kept->retired_s,
+			   "\nretired %" PRIu64 "\nnamed %d\nsealed %s\n",
+			   kept->signed_size, kept->downloaded_s, kept->retired_s, kept->is_named,
 			   sodium_bin2hex(hex, sizeof hex, kept->sealed, SEALED_BYTES));
 
 	assert(len > 0 && len < TEXT_BYTES);
@@ -154,16 +154,18 @@ static struct catalog_span format(const struct node_hosting_custody_key *kept,
 static bool parse(const char *text, struct node_hosting_custody_key *kept)
 {
 	char size[19], downloaded[19], retired[19], hex[2 * SEALED_BYTES + 1], again[TEXT_BYTES];
+	char named;
 
 	if (sscanf(text,
-		   "fedcat kept key 1 signed %18[0-9] downloaded %18[0-9] retired %18[0-9] sealed "
-		   "%144[0-9a-f]",
-		   size, downloaded, retired, hex) != 4 ||
+		   "fedcat kept key 1 signed %18[0-9] downloaded %18[0-9] retired %18[0-9] named "
+		   "%c sealed %144[0-9a-f]",
+		   size, downloaded, retired, &named, hex) != 5 ||
 	    sodium_hex2bin(kept->sealed, SEALED_BYTES, hex, strlen(hex), NULL, NULL, NULL) != 0)
 		return false;
 	kept->signed_size = strtoull(size, NULL, 10);
 	kept->downloaded_s = strtoll(downloaded, NULL, 10);
 	kept->retired_s = strtoull(retired, NULL, 10);
+	kept->is_named = named == '1';
 	(void)format(kept, again); /* it is also a string */
 	return strcmp(text, again) == 0;
 }
@@ -200,6 +202,7 @@ int node_hosting_custody_write(const char *dir, const struct node_hosting_custod
 	if (r == 0) {
 		new.signed_size = MAX(new.signed_size, old.signed_size);
 		new.downloaded_s = MAX(new.downloaded_s, old.downloaded_s);
+		new.is_named |= old.is_named;
 	} else if (r != -ENOENT && r != -EBADMSG) {
 		return r;
 	} else if (node_datadir_path(dir, NODE_HOSTING_CUSTODY_DIR, path, NULL) == 0) {

@@ -22,6 +22,7 @@ struct node_hosting_custody_key {
 	uint64_t signed_size; /* of the largest checkpoint that this host signed with it */
 	int64_t downloaded_s; /* the time of the last download; 0: never */
 	uint64_t retired_s;   /* running time since its replacement, expulsion or removal; or 0 */
+	bool is_named;        /* the charter has named it; implied by a signature or download */
 	uint8_t sealed[24 + 32 + 16]; /* nonce, seed and tag */
 };
 

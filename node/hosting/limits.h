@@ -19,4 +19,9 @@
 /* Of its bundle, which need not be compressed. */
 #define NODE_HOSTING_BODY_BYTES_MAX (NODE_HOSTING_BATCH_BYTES_MAX + (size_t)128 * 1024)
 
+/* Of kept keys (node/hosting/custody.h). */
+#define NODE_HOSTING_DOWNLOADS_MAX   10 /* of all members in a UTC day */
+#define NODE_HOSTING_UNUSED_KEYS_MAX 16 /* of one member, which the council has not adopted */
+#define NODE_HOSTING_RETIRED_S       ((uint64_t)30 * 86400) /* of running time before deletion */
+
 #endif

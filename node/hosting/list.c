@@ -114,3 +114,21 @@ int node_hosting_list_count_batch(struct catalog_txn *txn, struct node_hosting_r
 	row->last_batch_s = now_s;
 	return put(txn, row->name, row);
 }
+
+int node_hosting_list_count_download(struct catalog_txn *txn, int64_t now_s)
+{
+	static const uint8_t name[] = "custody-downloads";
+	struct catalog_span key = {name, sizeof name - 1}, old;
+	uint8_t value[8 + 1] = {0}; /* the day and its count */
+	int r = catalog_store_get(txn, CATALOG_TABLE_META, key, &old);
+
+	if (r != 0 && r != -ENOENT)
+		return r;
+	catalog_number_put(value, (uint64_t)(now_s / NODE_HOSTING_LIST_DAY_S), 8);
+	if (r == 0 && old.len == sizeof value && memcmp(old.bytes, value, 8) == 0)
+		value[8] = old.bytes[8];
+	if (value[8]++ >= NODE_HOSTING_DOWNLOADS_MAX)
+		return -E2BIG;
+	return catalog_store_put(txn, CATALOG_TABLE_META, key,
+				 (struct catalog_span){value, sizeof value});
+}

@@ -44,4 +44,7 @@ int node_hosting_list_remove(struct catalog_txn *txn, const char *name);
 int node_hosting_list_count_batch(struct catalog_txn *txn, struct node_hosting_row *row,
 				  int64_t now_s);
 
+/* Count the download of a kept key.  Returns 0, -E2BIG if the day's limit has been reached. */
+int node_hosting_list_count_download(struct catalog_txn *txn, int64_t now_s);
+
 #endif

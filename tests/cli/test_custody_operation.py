@@ -62,7 +62,8 @@ def keep(member: str, signed: int = 0, downloaded: int = 0) -> None:
     nonce = os.urandom(24)
     sealed = nonce + cipher("encrypt", name_of(member), nonce, log_of(member).seed)
     (NODE / "custody" / name_of(member)).write_text(
-        f"fedcat kept key 1\nsigned {signed}\ndownloaded {downloaded}\nretired 0\nsealed {sealed.hex()}\n")
+        f"fedcat kept key 1\nsigned {signed}\ndownloaded {downloaded}\nretired 0\nnamed 0\n"
+        f"sealed {sealed.hex()}\n")
 
 
 def kept() -> dict[str, tuple[int, int]]:

@@ -22,7 +22,7 @@
 #define QUOTE(text)  #text
 #define NUMBER(name) QUOTE(name)
 
-#define FINGERPRINT_DIGITS 16
+#define FINGERPRINT_DIGITS CATALOG_DETAILS_FINGERPRINT_DIGITS
 
 /* --- fields ----------------------------------------------------------------------------------- */
 

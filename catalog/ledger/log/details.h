@@ -29,12 +29,13 @@
 #define CATALOG_DETAILS_ALL_LANGUAGES "*"
 
 /* These limits are part of the format: all nodes must ignore the same values. */
-#define CATALOG_DETAILS_BYTES_MAX         65536 /* of a body */
-#define CATALOG_DETAILS_CONTACT_BYTES_MAX 254
-#define CATALOG_DETAILS_URL_BYTES_MAX     255
-#define CATALOG_DETAILS_TEXT_BYTES_MAX    2000 /* of one description */
-#define CATALOG_DETAILS_LANGUAGES_MAX     24
-#define CATALOG_DETAILS_INTERVAL_DAYS_MAX 731
+#define CATALOG_DETAILS_BYTES_MAX          65536 /* of a body */
+#define CATALOG_DETAILS_CONTACT_BYTES_MAX  254
+#define CATALOG_DETAILS_URL_BYTES_MAX      255
+#define CATALOG_DETAILS_TEXT_BYTES_MAX     2000 /* of one description */
+#define CATALOG_DETAILS_LANGUAGES_MAX      24
+#define CATALOG_DETAILS_INTERVAL_DAYS_MAX  731
+#define CATALOG_DETAILS_FINGERPRINT_DIGITS 16
 
 #define CATALOG_DETAILS_INTERVAL_DAYS 90 /* of a hosted member that states none */
 

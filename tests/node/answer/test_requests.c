@@ -12,11 +12,14 @@
  *   5-6  a hosted member's connection, naming that member and naming another
  *   7-8  an applicant's connection, without and with "dry"
  *
+ * With the token, the requests in kept[] are answered as the member, and no other result changes.
+ *
  * y is allowed, m is answered as the member, - is refused, k is "no key" and n is "not found". */
 static const struct {
 	const char *results, *names;
 } matrix[] = {
-	{"--------", "charter-object charter-clear embedder "},
+	{"--------", "charter-object charter-clear embedder custody-sweep "},
+	{"-yyy----", "custody-create custody-download custody-sign "},
 	{"--------", "charter-propose charter-vote charter-carry charter-submit officer-add "
 		     "officer-remove node-name node-withdraw reindex hide unhide host-add "
 		     "host-remove wait keys pull confirm stop bundle-back rotation-begin "
@@ -44,11 +47,17 @@ static const struct {
 	{"yyyyyyyy", "hosted config "},
 };
 
+static const char kept[] = " member-set publish-begin publish-put publish-reject publish-hide "
+			   "publish-withdraw publish-end publish-abort withdraw custody-create "
+			   "custody-download custody-sign ";
+static bool has_token;
+
 static char as_tenant(const char *op, const char *member, bool is_applicant, bool is_dry)
 {
 	static const struct catalog_secret secret;
 	struct node_control_options options = {.charter = f.scratch.charter, .secret = &secret};
-	struct node_acting acting = {.member = "nbs", .is_applicant = is_applicant};
+	struct node_acting acting = {
+		.member = "nbs", .is_applicant = is_applicant, .has_token = has_token};
 	struct catalog_value *request = catalog_map_new();
 	int r;
 
@@ -80,6 +89,21 @@ static const char *results_of(const char *op)
 	return results;
 }
 
+static void check_with_token(const char *op, const char *without)
+{
+	char expected[9], word[44];
+
+	snprintf(word, sizeof word, " %s ", op);
+	snprintf(expected, sizeof expected, "%.4s%s", without,
+		 strcmp(op, "custody-create") == 0 ? "mmmm"
+		 : strstr(kept, word) != NULL      ? "mmkk"
+						   : without + 4);
+	has_token = true;
+	if (strcmp(results_of(op), expected) != 0)
+		fail_msg("%s with the token: %s instead of %s", op, results_of(op), expected);
+	has_token = false;
+}
+
 static void test_each_request_has_the_listed_permissions(void **state)
 {
 	size_t count = 0;
@@ -93,6 +117,7 @@ static void test_each_request_has_the_listed_permissions(void **state)
 			if (strcmp(results_of(op), matrix[i].results) != 0)
 				fail_msg("%s: %s instead of %s", op, results_of(op),
 					 matrix[i].results);
+			check_with_token(op, matrix[i].results);
 			count++;
 		}
 	}

@@ -49,16 +49,29 @@ int tools_host_ask(const struct tools_call *call, const char *op, const char *me
 }
 
 /* print returns 0 or an exit status. */
-static int run(const struct tools_call *call, const char *op,
+static int run(const struct tools_call *call, const char *op, bool yes,
 	       int (*print)(const struct tools_call *, const struct catalog_value *))
 {
-	struct catalog_value *answer = NULL;
-	int status = tools_host_ask(call, op, call->words[0], &answer);
+	struct catalog_value *request = tools_call_request(op), *answer = NULL;
+	int status;
 
+	catalog_map_text(&request, "member", call->words[0]);
+	if (yes)
+		catalog_map_bool(&request, "yes", true);
+	status = tools_host_send(call, request, &answer);
 	if (status == 0)
 		status = call->json ? tools_call_print_json(call, answer) : print(call, answer);
 	catalog_value_free(answer);
 	return status;
+}
+
+static const char *describe_key(const struct catalog_value *member)
+{
+	const struct catalog_value *custody = catalog_value_get(member, "custody");
+
+	if (catalog_value_get_bool(custody, "kept"))
+		return catalog_value_get_count(custody, "downloaded") != 0 ? "downloaded" : "kept";
+	return catalog_value_count(catalog_value_get(custody, "waiting")) > 0 ? "requested" : "own";
 }
 
 static int add_row(struct tools_table *table, const struct catalog_value *member)
@@ -73,6 +86,7 @@ static int add_row(struct tools_table *table, const struct catalog_value *member
 				     listings,
 				     last_batch[0] != '\0' ? last : "never",
 				     today,
+				     describe_key(member),
 				     catalog_value_get_text(member, "title")};
 	int r = 0;
 
@@ -90,7 +104,8 @@ int tools_host_print_list(const struct tools_call *call, const struct catalog_va
 	static const struct tools_table_column columns[] = {
 		{"Member", TOOLS_TABLE_LEFT, 0},         {"State", TOOLS_TABLE_LEFT, 0},
 		{"Listings", TOOLS_TABLE_RIGHT, 0},      {"Last batch", TOOLS_TABLE_LEFT, 0},
-		{"Batches today", TOOLS_TABLE_RIGHT, 0}, {"Title", TOOLS_TABLE_LEFT, 12}};
+		{"Batches today", TOOLS_TABLE_RIGHT, 0}, {"Key", TOOLS_TABLE_LEFT, 0},
+		{"Title", TOOLS_TABLE_LEFT, 12}};
 	const struct catalog_value *members = catalog_value_get(answer, "members");
 	struct tools_table *table = NULL;
 	int r;
@@ -142,10 +157,10 @@ static int print_removed(const struct tools_call *call, const struct catalog_val
 
 int tools_command_host_add(const struct tools_call *call)
 {
-	return run(call, "host-add", print_added);
+	return run(call, "host-add", false, print_added);
 }
 
 int tools_command_host_remove(const struct tools_call *call)
 {
-	return run(call, "host-remove", print_removed);
+	return run(call, "host-remove", tools_call_option(call, "yes") != NULL, print_removed);
 }
