@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import pathlib
 import socket
+import sys
 import urllib.error
 import urllib.request
 from typing import Any
@@ -14,6 +15,9 @@ from officer import Node, Passkey, appoint, ask
 from runner import needs, run_tests
 from test_council import COUNCIL, MARKUP, ORIGIN, PREFIX, URL, found, press, problem, run, sign_in, start
 from test_prefix import Proxied
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "cli"))
+from signing import MEMBER, Log  # noqa: E402
 
 REASON, OBJECTION = f"Two letters went unanswered.\n{MARKUP}", "The letters went to an old address."
 
@@ -127,8 +131,8 @@ def test_notice_of_objection(motion: str) -> None:
     site.start_editor()
     wait_for(lambda: record.exists() and f"{motion} objection uni" in record.read_text(), "the notice")
     queued = [json.loads(path.read_text()) for path in sorted(site.dir.glob("editor/mail/*.json"))]
-    assert [(one["kind"], one["to"], one.get("named")) for one in queued if one.get("motion_id") == motion] == [
-        ("proposed", "ben@example.org", None), ("objection", "ben@example.org", "uni")], queued
+    assert [(one["kind"], one.get("named")) for one in queued if one["to"] == "ben@example.org"] == [
+        ("officer", None), ("proposed", None), ("objection", "uni")], queued
     assert OBJECTION not in str(queued)
 
 
@@ -206,6 +210,30 @@ def test_marks() -> None:
     assert [one.text for one in page.all(".mark")] == (
         ["Fingerprint confirmed"] * 2 + ["Only received through the invited address"] * 7 + ["Confirmation not stated"])
     assert site.fedcat("charter", "list").stdout.count("invited address") == 7
+
+
+def test_kept_key() -> None:
+    """The page names the host that keeps a key, and offers no vote for that member's seat."""
+    with Node("--url", URL, start=False) as host:
+        found(host, "--council=nbs,uni")
+        host.start_node()
+        host.start_editor()
+        status = host.json("status")
+        seed = bytes.fromhex((host.dir.with_name("moh") / "member.key").read_text().split()[-1])
+        log = Log(status["federation"]["id"], "moh", [one["name"] for one in status["members"]].index("moh"), seed)
+        custody = {"host": "nbs", "fingerprint": log.public_key().hex()[:16]}
+        officer, bundle, uni = sign_in(host, "amina"), host.work / "bundle", host.dir.with_name("uni")
+        appoint(host.dir, "amina", URL)
+        motions = [json.loads(run("charter", "propose", "--online", *change, "--json", "--dir", uni))["id"]
+                   for change in (("--council", "nbs,uni,moh"), ("--suspend", "moh"))]
+        run("bundle", "export", bundle, "--dir", uni)
+        host.fedcat("bundle", "import", bundle)
+        assert "keeps this key" not in officer.get(f"{COUNCIL}/motions/{motions[0]}").text
+        bundle.write_bytes(log.add(MEMBER, "details", {"host": "nbs", "custody": custody}).batch())
+        host.fedcat("bundle", "import", bundle)
+        seat, suspension = (officer.get(f"{COUNCIL}/motions/{motion}") for motion in motions)
+        assert "Statistics keeps this key" in seat.text and seat.all("#reserved") and not seat.all("#vote"), seat
+        assert "Current key kept by Statistics" in suspension.text, suspension
 
 
 def test_earlier_edition() -> None:

@@ -83,6 +83,12 @@ def test_target_keeps_the_row_filter(site: Site, amina: Browser) -> None:
     assert sorted(titles(site).values()) == ["Substations", "Wells"]
 
 
+def test_access_rights_in_words(site: Site, amina: Browser) -> None:
+    table = "标题,描述,开放属性\n甲,水,无条件开放\n乙,电,有条件开放\n丙,气,Public\n"
+    page = access(upload(amina, "open.csv", table.encode()))
+    assert result(page) == {"open": "甲 · 丙", "request": "乙"}, page
+
+
 def test_meanings(site: Site, amina: Browser) -> None:
     page = access(upload(amina, "register.csv", REGISTER))
     assert result(page)["waiting"] == "Charging · Pylons" and not page.all("#links"), page

@@ -50,7 +50,7 @@ static bool send_mail(const struct tools_call *call, const struct editor_setting
 		.kind = link != NULL ? "officer_invitation" : "officer",
 		.to = link != NULL ? invitation->email : invitation->result.email,
 		.language = invitation->result.language,
-		.link = link};
+		.link = link != NULL ? link : ""};
 	struct node_error error;
 
 	if (settings->mail.server[0] == '\0' || message.to == NULL || message.to[0] == '\0')

@@ -5,6 +5,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/layout.h"
 #include "tools/editor/form/saved.h"
@@ -139,15 +140,20 @@ static bool has_link(const struct catalog_value *listing)
 }
 
 /* The names of the groups are those of the levels of access, and these. */
-static const char *group_of(const struct editor_item *item, const struct catalog_value *terms)
+static const char *group_of(const struct editor_item *item, const struct catalog_value *listing,
+			    const struct catalog_value *terms)
 {
+	const char *stated = catalog_value_get_text(listing, "accessRights");
+
 	if ((item->flags & EDITOR_ITEM_UNDECIDED) != 0 ||
 	    (editor_item_is_left_out(item) && editor_item_waiting(item) != NULL))
 		return "waiting";
 	if (item->outcome > EDITOR_OUTCOME_UNCHANGED || editor_item_is_left_out(item))
 		return "unpublished";
-	return catalog_value_get(terms, "access") != NULL ? catalog_value_get_text(terms, "access")
-							  : "unstated";
+	if (catalog_value_get(terms, "access") != NULL)
+		return catalog_value_get_text(terms, "access");
+	/* The terms know only the code for open access, not the words in a publisher's language. */
+	return stated[0] != '\0' && catalog_access_read(stated) == 0 ? "open" : "unstated";
 }
 
 bool editor_access_add_result(struct editor_drafts *drafts, const char *id, struct node_view *view)
@@ -173,7 +179,7 @@ bool editor_access_add_result(struct editor_drafts *drafts, const char *id, stru
 		    editor_item_decode(item.listing, &listing) != 0)
 			continue;
 		terms = catalog_terms_read(listing);
-		group = group_of(&item, terms);
+		group = group_of(&item, listing, terms);
 		warns = item.outcome != EDITOR_OUTCOME_UNCHANGED && has_link(listing) &&
 			catalog_one_of_words(group, "request none");
 		for (size_t i = 0; i < GROUPS; i++)
