@@ -18,6 +18,7 @@
 #include "node/notify.h"
 #include "tools/command/call.h"
 #include "tools/command/manual.h"
+#include "tools/editor/account/recovery.h"
 #include "tools/editor/erasure/follower.h"
 #include "tools/editor/home/scan.h"
 #include "tools/editor/desk/module.h"
@@ -176,6 +177,7 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 			editor_succession_tick(&successions, node_clock_ms());
 			editor_register_tick(&contacts, node_clock_ms());
 			editor_collector_tick(&collector);
+			editor_recovery_tick(editor);
 			editor_sender_tick(&sender);
 			editor_alerts_tick(&alerts);
 			editor_scan_tick(editor, site.tenants);

@@ -22,9 +22,16 @@ struct hiding {
 	bool is_hidden, has_rule, is_own;
 };
 
+/* These actions only authorise the editor, also if the member has left this host. */
+static bool is_for_editor(const char *action)
+{
+	return strcmp(action, "cancel-successor") == 0 || strcmp(action, "reset") == 0 ||
+	       strcmp(action, "account-change") == 0;
+}
+
 bool node_powers_has(const char *action)
 {
-	return strcmp(action, "successor") == 0 || strcmp(action, "cancel-successor") == 0 ||
+	return strcmp(action, "successor") == 0 || is_for_editor(action) ||
 	       strcmp(action, "hide") == 0 || strcmp(action, "unhide") == 0;
 }
 
@@ -162,7 +169,7 @@ int node_powers_act(const struct node_control_options *options, const struct cat
 
 	if (strcmp(action, "successor") == 0)
 		return check_successor(options, subject, ret_answer, ret_error);
-	if (strcmp(action, "cancel-successor") == 0) { /* also if the member has left this host */
+	if (is_for_editor(action)) {
 		struct catalog_value *answer = catalog_map_new();
 
 		return catalog_map_close(&answer, ret_answer);

@@ -5,6 +5,8 @@
  * successor  "MEMBER ADDRESS" -> {member}.  Only authorises the editor to create the link.  Refused
  *            with not-hosted
  * cancel-successor  "MEMBER ADDRESS" -> {}.  Only authorises the editor to cancel the link
+ * reset      "MEMBER ACCOUNT" -> {}.  Only authorises the editor to create a reset link
+ * account-change  "MEMBER ID" -> {}.  Only authorises the editor to approve that change
  * hide       "REASON MEMBER/ID" -> as hide.  Refused with already-hidden if the listing has a rule
  * unhide     "MEMBER/ID" -> as unhide.  Refused with not-own-rule unless this officer made the rule
  *

@@ -78,6 +78,7 @@ const struct node_state node_state_table[] = {
 	ROW("editor/mailed-*", DECISION, LATEST, 0, ""),
 	ROW("editor/clock", DECISION, LATEST, 0, ""),
 	ROW("editor/custody-token", RUNTIME, PLAIN, 0, "lets the editor publish with kept keys"),
+	ROW("editor/reset-epoch", RUNTIME, PLAIN, 0, ""),
 	ROW("editor/mail", RUNTIME, PLAIN, TREE, "mail queue"),
 	ROW("editor/hosted/*/config", DECISION, CONFIG, HOSTED, ""),
 	ROW("editor/hosted/*/accounts", DECISION, ACCOUNTS, TREE | HOSTED,

@@ -358,6 +358,7 @@ class Round:
                 self.get(self.users[6], message["link"])
         self.get(visitor, site.fedcat("editor", "invite", "gil", "--role", "editor").stdout.strip())
         self.get(editor, site.json("charter", "officer", "add", "eli", "--url", URL)["link"].removeprefix(URL))
+        self.get(officer, "/council/accounts/ngo?name=fay")
         self.get(visitor, "/scripts/signer.js")
         self.workbook = self.get(officer, "/workbook/listings").body
 

@@ -4,6 +4,7 @@
 #include <pwd.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include "catalog/base/count.h"
@@ -13,6 +14,7 @@
 #include "node/http/page/words.h"
 #include "catalog/base/quote.h"
 #include "tools/command/operate/host.h"
+#include "tools/command/operate/tree.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
 #include "tools/editor/account/appointment.h"
@@ -243,10 +245,54 @@ int editor_commands_invite(const struct tools_call *call, const char *member, co
 	return status != 0 ? status : show_invitation(call, &settings, member, &invitation);
 }
 
+static int is_named(const struct editor_account *account, void *context)
+{
+	const char *name = *(const char **)context;
+
+	return strcasecmp(account->name, name) == 0 ||
+	       strcasecmp(account->invited_email, name) == 0;
+}
+
+/* A name that only a hosted member has usually means that --member was forgotten.  A role shows
+ * that a new account may be intended.  Returns 0 or an exit status. */
+static int check_namesakes(const struct tools_call *call, const char *name, bool has_role)
+{
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct editor_account own;
+	glob_t dirs = {0};
+	int status = find_editor(call, NULL, false, dir);
+
+	if (status == 0 && editor_store_is_name(name) &&
+	    editor_store_read(dir, name, &own) == -ENOENT)
+		(void)tools_tree_find(dir, "/" EDITOR_HOSTED_DIR "/*", &dirs); /* or none */
+	for (size_t i = 0; status == 0 && i < dirs.gl_pathc; i++) {
+		const char *member = strrchr(dirs.gl_pathv[i], '/') + 1;
+
+		if (editor_store_each(dirs.gl_pathv[i], is_named, (void *)&name, NULL) != 1)
+			continue;
+		if (has_role)
+			tools_terminal_print(&call->err,
+					     "Warning: the hosted member %s also has an account "
+					     "for %s; to reset it, add --member %s.\n",
+					     member, name, member);
+		else
+			status = tools_call_fail(call, TOOLS_EXIT_REFUSED,
+						 "'%s' has an account at the hosted member %s; add "
+						 "--member %s to reset it, or --role to create an "
+						 "account in this node's own editor",
+						 name, member, member);
+	}
+	globfree(&dirs);
+	return status;
+}
+
 int tools_command_editor_invite(const struct tools_call *call)
 {
-	return editor_commands_invite(call, tools_call_option(call, "member"), call->words[0],
-				      tools_call_option(call, "role"));
+	const char *member = tools_call_option(call, "member"),
+		   *role = tools_call_option(call, "role");
+	int status = member == NULL ? check_namesakes(call, call->words[0], role != NULL) : 0;
+
+	return status != 0 ? status : editor_commands_invite(call, member, call->words[0], role);
 }
 
 /* --- users ---------------------------------------------------------------------------------- */

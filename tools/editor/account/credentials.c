@@ -93,6 +93,7 @@ static int apply(struct editor_account *account, void *context)
 
 	if (own == NULL)
 		return -EPERM; /* the account was reset during this request */
+	account->reset = (struct editor_reset){0};
 	if (change->kind == SET_PASSWORD)
 		memcpy(account->password, change->password, sizeof account->password);
 	else if (change->kind == REMOVE_PASSKEY)

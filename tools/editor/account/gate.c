@@ -12,6 +12,7 @@
 
 #include "node/home/secretfile.h"
 #include "node/http/client.h"
+#include "tools/editor/account/recovery.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/http/response.h"
 
@@ -54,6 +55,7 @@ int editor_gate_open(struct editor *editor, struct node_error *ret_error)
 		state->proxy_secret = host->proxy_secret;
 		return 0;
 	}
+	editor_recovery_open(editor);
 	state->throttle = calloc(1, sizeof *state->throttle);
 	if (state->throttle == NULL)
 		r = node_error_set(ret_error, -ENOMEM, "out of memory");

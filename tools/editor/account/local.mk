@@ -13,6 +13,7 @@ libeditor_a_SOURCES += \
 	%D%/passkey.c %D%/passkey.h \
 	%D%/password.c %D%/password.h \
 	%D%/record.c %D%/record.h \
+	%D%/recovery.c %D%/recovery.h \
 	%D%/session.c %D%/session.h \
 	%D%/sign_in.c \
 	%D%/store.c %D%/store.h \

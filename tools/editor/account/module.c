@@ -3,6 +3,7 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/pages.h"
 #include "tools/editor/account/passkey.h"
+#include "tools/editor/account/recovery.h"
 
 #define ANYONE   EDITOR_ROLE_NONE
 #define EDITOR   EDITOR_ROLE_EDITOR
@@ -13,6 +14,8 @@ static const struct editor_route routes[] = {
 	{"GET", "/sign-in", ANYONE, 0, editor_sign_in_show},
 	{"POST", "/sign-in", ANYONE, FORM, editor_sign_in_post},
 	{"GET", "/sign-in/challenge", ANYONE, 0, editor_passkey_challenge},
+	{"GET", "/reset", ANYONE, 0, editor_recovery_handle},
+	{"POST", "/reset", ANYONE, FORM, editor_recovery_handle},
 	{"POST", "/sign-out", ANYONE, FORM, editor_sign_in_leave},
 	{"GET", "/invitation/{token}", ANYONE, 0, editor_invitation_show},
 	{"POST", "/invitation/{token}", ANYONE, FORM, editor_invitation_accept},

@@ -228,6 +228,14 @@ bool editor_session_is_fresh(const struct editor_request *request)
 	       (user.is_proxy || editor_session_is_recent(request, &user));
 }
 
+bool editor_session_is_account_restricted(const struct editor *host,
+					  const struct editor_account *account)
+{
+	return account->recovered.wall_s != 0 &&
+	       node_age_elapsed(host->dir, account->recovered, (int64_t)time(NULL)) <
+		       EDITOR_SESSION_RESTRICTED_S;
+}
+
 bool editor_session_is_restricted(const struct editor_request *request)
 {
 	const struct editor *editor = request->editor;
@@ -235,9 +243,7 @@ bool editor_session_is_restricted(const struct editor_request *request)
 
 	return editor->hosted[0] != '\0' &&
 	       (editor_store_read(editor->dir, request->user.name, &user) != 0 ||
-		(user.recovered.wall_s != 0 &&
-		 node_age_elapsed(editor->host->dir, user.recovered, (int64_t)time(NULL)) <
-			 EDITOR_SESSION_RESTRICTED_S));
+		editor_session_is_account_restricted(editor->host, &user));
 }
 
 void editor_session_add_problem(struct editor_request *request, const char *field,

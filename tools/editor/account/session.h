@@ -35,6 +35,8 @@ bool editor_session_is_fresh(const struct editor_request *request);
  * True if such an account cannot be read. */
 #define EDITOR_SESSION_RESTRICTED_S ((int64_t)7 * 24 * 3600)
 bool editor_session_is_restricted(const struct editor_request *request);
+bool editor_session_is_account_restricted(const struct editor *host,
+					  const struct editor_account *account);
 
 /* Sign in.  admit runs under the store's lock and checks or sets the credential; it returns 0 to
  * start a session.  The browser's previous session ends.  action and detail are for the audit log.

@@ -10,6 +10,7 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/pages.h"
 #include "tools/editor/account/passkey.h"
+#include "tools/editor/account/recovery.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/http/tenants.h"
@@ -45,6 +46,7 @@ static int render(struct editor_request *request, const char *field, const char 
 {
 	editor_session_add_problem(request, field, problem);
 	editor_passkey_add_view(request, NULL);
+	node_view_flag(request->view, "offers_reset", editor_recovery_is_offered(request->editor));
 	node_view_text(request->view, "next", next_page(request));
 	node_view_text(request->view, "name",
 		       request->is_post ? editor_request_field(request, "name")

@@ -248,8 +248,8 @@ static void hash_token(const char *token, char ret_hex[CATALOG_HASH_HEX_BYTES])
 	catalog_hash_to_hex(&hash, ret_hex);
 }
 
-static struct editor_token make_token(const char *name, int64_t now_s, int64_t lifetime_s,
-				      char ret_token[EDITOR_STORE_TOKEN_BYTES])
+struct editor_token editor_store_make_token(const char *name, int64_t now_s, int64_t lifetime_s,
+					    char ret_token[EDITOR_STORE_TOKEN_BYTES])
 {
 	struct editor_token stored = {.created_s = now_s, .expires_s = now_s + lifetime_s};
 	uint8_t bytes[KEY_BYTES + SECRET_BYTES];
@@ -268,7 +268,7 @@ void editor_store_invite(struct editor_account *account, int64_t now_s,
 			 char ret_token[EDITOR_STORE_TOKEN_BYTES])
 {
 	account->invitation =
-		make_token(account->name, now_s, EDITOR_STORE_INVITATION_S, ret_token);
+		editor_store_make_token(account->name, now_s, EDITOR_STORE_INVITATION_S, ret_token);
 }
 
 int editor_store_reset(struct editor_account *account, void *context)
@@ -305,7 +305,7 @@ void editor_store_start_session(struct editor_account *account, int64_t now_s,
 	for (size_t i = 0; i < COUNT(account->sessions); i++)
 		if (account->sessions[i].expires_s < oldest->expires_s)
 			oldest = &account->sessions[i];
-	*oldest = make_token(account->name, now_s, EDITOR_STORE_SESSION_S, ret_token);
+	*oldest = editor_store_make_token(account->name, now_s, EDITOR_STORE_SESSION_S, ret_token);
 	account->signed_in_s = now_s;
 	account->reset = (struct editor_reset){0};
 }
@@ -329,8 +329,8 @@ struct editor_token *editor_store_session(struct editor_account *account, const 
 	return NULL;
 }
 
-/* Read the account that a token names, without checking the token. */
-static int read_by_token(const char *dir, const char *token, struct editor_account *ret_account)
+int editor_store_read_by_token(const char *dir, const char *token,
+			       struct editor_account *ret_account)
 {
 	uint8_t bytes[KEY_BYTES + SECRET_BYTES];
 	char file[FILE_BYTES];
@@ -346,7 +346,7 @@ static int read_by_token(const char *dir, const char *token, struct editor_accou
 int editor_store_find_invitation(const char *dir, const char *token, int64_t now_s,
 				 struct editor_account *ret_account)
 {
-	int r = read_by_token(dir, token, ret_account);
+	int r = editor_store_read_by_token(dir, token, ret_account);
 
 	return r == 0 && !editor_store_matches(&ret_account->invitation, token, now_s) ? -ENOENT
 										       : r;
@@ -355,7 +355,7 @@ int editor_store_find_invitation(const char *dir, const char *token, int64_t now
 int editor_store_find_session(const char *dir, const char *token, int64_t now_s,
 			      struct editor_account *ret_account)
 {
-	int r = read_by_token(dir, token, ret_account);
+	int r = editor_store_read_by_token(dir, token, ret_account);
 
 	return r == 0 && editor_store_session(ret_account, token, now_s) == NULL ? -ENOENT : r;
 }

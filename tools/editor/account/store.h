@@ -51,7 +51,7 @@ struct editor_token {
 struct editor_reset {
 	struct editor_token link;
 	struct node_age_mark requested;
-	char epoch[CATALOG_HASH_HEX_BYTES]; /* of the editor's directory at that time */
+	char epoch[CATALOG_HASH_HEX_BYTES]; /* editor_recovery_epoch() at that time */
 	bool is_delayed, is_from_officer;
 };
 
@@ -105,6 +105,14 @@ int editor_store_change(const char *dir, const char *name, bool may_create,
 int editor_store_remove(const char *dir, const char *name);
 
 /* --- tokens --------------------------------------------------------------------------------- */
+
+/* Create a token for the account with this name, and return its stored form. */
+struct editor_token editor_store_make_token(const char *name, int64_t now_s, int64_t lifetime_s,
+					    char ret_token[EDITOR_STORE_TOKEN_BYTES]);
+
+/* Read the account that an untrusted token names, without checking the token. */
+int editor_store_read_by_token(const char *dir, const char *token,
+			       struct editor_account *ret_account);
 
 /* Give account a new invitation, which replaces the old one, or a new session. */
 void editor_store_invite(struct editor_account *account, int64_t now_s,

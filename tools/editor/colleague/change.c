@@ -6,6 +6,8 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/quote.h"
+#include "catalog/base/value_get.h"
+#include "tools/command/call.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/account/session.h"
@@ -92,8 +94,16 @@ static int survey_account(const struct editor_account *account, void *context)
 	return 0;
 }
 
-static int check_others(struct editor_request *request,
-			const struct editor_colleague_change *change)
+static bool has_officers(struct editor *host)
+{
+	struct catalog_value *answer = editor_notify_ask(host, tools_call_request("officer-list"));
+	size_t count = catalog_value_count(catalog_value_get(answer, "officers"));
+
+	catalog_value_free(answer);
+	return count > 0;
+}
+
+static int check_others(struct editor_request *request, struct editor_colleague_change *change)
 {
 	size_t count_max = request->editor->hosted[0] != '\0' ? HOSTED_ACCOUNTS_MAX
 							      : EDITOR_STORE_ACCOUNTS_MAX;
@@ -114,7 +124,9 @@ static int check_others(struct editor_request *request,
 		return refer(request, change,
 			     NODE_WORDS("Email is not available, so only the server's operator can "
 					"create sign-in links."));
-	if (!survey.has_second)
+	change->needs_officer = !survey.has_second && request->editor != request->editor->host &&
+				has_officers(request->editor->host);
+	if (!survey.has_second && !change->needs_officer)
 		return refer(request, change,
 			     NODE_WORDS("There is no second person who can approve this change."));
 	return 0;

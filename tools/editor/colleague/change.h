@@ -19,6 +19,7 @@ struct editor_colleague_change {
 	/* Set by the check: */
 	const char *excluded; /* cannot approve, besides the requester; "": nobody */
 	bool has_link;
+	bool needs_officer;            /* only an officer of the host can be the second person */
 	struct editor_account subject; /* all zero for "invite" */
 };
 

@@ -11,6 +11,7 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/account/record.h"
+#include "tools/editor/account/recovery.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/colleague/pending.h"
 #include "tools/editor/http/response.h"
@@ -34,6 +35,11 @@ static int begin(struct editor_request *request, bool needs_admin)
 	node_view_flag(request->view, "has_mail", editor_colleague_has_mail(request));
 	node_view_flag(request->view, "has_proxy",
 		       request->editor->settings.proxy_header[0] != '\0');
+	if (request->is_post && editor_session_is_restricted(request))
+		return editor_colleague_refuse(
+			request, "main",
+			NODE_WORDS("An account cannot manage colleagues for seven days after a "
+				   "reset or succession."));
 	if (request->is_post && !is_recent)
 		return editor_colleague_refuse(request, "again",
 					       NODE_WORDS("Sign in again to make this change."));
@@ -70,6 +76,9 @@ static int render_list(struct editor_request *request)
 		node_view_flag(view, "is_own", strcmp(name, request->user.name) == 0);
 	}
 	catalog_value_free(all);
+	if (request->editor != request->editor->host)
+		editor_recovery_add_notices(request->editor->host, request->editor->hosted,
+					    request->view);
 	if (r == 0)
 		r = editor_pending_show(request);
 	return r == 0 ? editor_response_page(request, "colleagues", NODE_WORDS("Colleagues")) : r;
@@ -162,6 +171,38 @@ static int post_decision(struct editor_request *request)
 					"/colleagues");
 }
 
+int editor_colleague_approve_as_officer(struct editor_request *request, const char *id)
+{
+	int r;
+
+	pthread_mutex_lock(&mutex);
+	r = editor_pending_decide(request, id, true);
+	pthread_mutex_unlock(&mutex);
+	return r;
+}
+
+static int drop_link(struct editor_account *account, void *unused)
+{
+	(void)unused;
+	account->reset = (struct editor_reset){0};
+	return 0;
+}
+
+/* Cancelling only restricts, so it needs no second person. */
+static int cancel_reset(struct editor_request *request)
+{
+	const char *name = editor_request_field(request, "name");
+	int r = begin(request, true);
+
+	if (r == 0)
+		r = editor_store_change(request->editor->dir, name, false, drop_link, NULL);
+	if (r != 0)
+		return r == -EINVAL ? render_list(request) : r;
+	editor_gate_note(request, "cancel-reset", NULL, name);
+	return editor_response_redirect(request, NODE_WORDS("Cancelled a reset link"),
+					"/colleagues");
+}
+
 static int count_approver(const struct editor_account *account, void *count)
 {
 	*(size_t *)count +=
@@ -220,6 +261,7 @@ static const struct editor_route routes[] = {
 	{"POST", "/colleagues", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_change},
 	{"GET", "/colleagues/{change}", EDITOR_ROLE_APPROVER, 0, show},
 	{"POST", "/colleagues/{change}", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_decision},
+	{"POST", "/colleagues/reset/cancel", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, cancel_reset},
 	{"POST", "/two-people", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_rule},
 	{"GET", "/two-people", EDITOR_ROLE_APPROVER, 0, show},
 	{0},

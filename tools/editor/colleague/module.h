@@ -6,4 +6,8 @@
 
 extern const struct editor_module editor_colleague_module;
 
+/* Approve a pending change for an officer whose passkey has been checked.  request->editor is the
+ * hosted member's.  Returns as editor_pending_decide(). */
+int editor_colleague_approve_as_officer(struct editor_request *request, const char *id);
+
 #endif

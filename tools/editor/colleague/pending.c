@@ -123,6 +123,9 @@ int editor_pending_add(struct editor_request *request, const struct editor_colle
 		r = save(request->editor->dir, all);
 	if (r == 0 && editor_colleague_has_mail(request))
 		editor_notify_colleague(request->editor, id, change->requester, change->excluded);
+	if (r == 0 && change->needs_officer)
+		editor_notify_officers(request->editor->host, "colleague",
+				       EDITOR_PENDING_OFFICER_PATH, request->editor->hosted, NULL);
 	catalog_value_free(all);
 	return r;
 }
@@ -178,11 +181,11 @@ int editor_pending_decide(struct editor_request *request, const char *id, bool a
 	return r;
 }
 
-int editor_pending_show(struct editor_request *request)
+int editor_pending_list(struct editor_request *request, const char *dir, const char *chosen)
 {
 	struct node_view *list = node_view_list(request->view, "account_changes");
 	struct catalog_value *all = NULL;
-	int r = request->user.role == EDITOR_ROLE_APPROVER ? load(request->editor->dir, &all) : 0;
+	int r = load(dir, &all);
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(all); i++) {
 		const char *id;
@@ -191,6 +194,7 @@ int editor_pending_show(struct editor_request *request)
 		struct node_view *view = node_view_map(list, NULL);
 
 		node_view_text(view, "id", id);
+		node_view_flag(view, "is_chosen", strcmp(id, chosen) == 0);
 		node_view_copy(view, change,
 			       "verb name role email old_email requester proxy has_link");
 		node_view_flag(view, "may_approve", may_decide(change, request->user.name, true));
@@ -200,4 +204,11 @@ int editor_pending_show(struct editor_request *request)
 	}
 	catalog_value_free(all);
 	return r;
+}
+
+int editor_pending_show(struct editor_request *request)
+{
+	return request->user.role == EDITOR_ROLE_APPROVER
+		       ? editor_pending_list(request, request->editor->dir, "")
+		       : 0;
 }

@@ -12,6 +12,8 @@
 
 #include "tools/editor/colleague/change.h"
 
+#define EDITOR_PENDING_OFFICER_PATH "council/accounts" /* followed by the member */
+
 /* Store a checked change, and notify those who can approve it. */
 int editor_pending_add(struct editor_request *request,
 		       const struct editor_colleague_change *change);
@@ -21,5 +23,8 @@ int editor_pending_decide(struct editor_request *request, const char *id, bool a
 
 /* For an approver, add the list "account_changes" to the view. */
 int editor_pending_show(struct editor_request *request);
+
+/* The same for any user and editor's directory.  The change with the id chosen is marked. */
+int editor_pending_list(struct editor_request *request, const char *dir, const char *chosen);
 
 #endif

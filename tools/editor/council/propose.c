@@ -189,13 +189,21 @@ static bool names_cut_off(const char *text)
 }
 
 /* Returns 1 unless the officer has typed the fingerprint of the new key. */
-static int confirm_key(struct editor_request *request, struct catalog_value **change)
+static int confirm_key(struct editor_request *request, const struct catalog_member *member,
+		       struct catalog_value **change)
 {
+	const char *told = field(request, "fingerprint");
 	char key[CATALOG_HASH_HEX_BYTES];
 	struct catalog_hash bytes;
 
 	if (catalog_hash_from_hex(catalog_value_get_text(*change, "key"), &bytes) != 0)
 		return editor_officer_refuse(request, "invalid-change");
+	if (catalog_fold_compact(told, strlen(told), key, sizeof key) &&
+	    memcmp(bytes.bytes, member->key.bytes, sizeof bytes.bytes) != 0 &&
+	    strncmp(key, editor_enrolment_key_text(&member->key).hex, FINGERPRINT_DIGITS) == 0)
+		return editor_desk_reject(request, 422, "fingerprint",
+					  NODE_WORDS("This is the fingerprint of the old key. Ask "
+						     "for that of the new key."));
 	catalog_hash_to_hex(&bytes, key);
 	if (editor_desk_check_fingerprint(request, key) != 0)
 		return 1;
@@ -236,7 +244,7 @@ static int read_change(struct editor_request *request, enum catalog_change_verb 
 	} else {
 		set_trimmed(&change, "key", key);
 	}
-	if (verb == CATALOG_CHANGE_ROTATE && confirm_key(request, &change) != 0) {
+	if (verb == CATALOG_CHANGE_ROTATE && confirm_key(request, member, &change) != 0) {
 		catalog_value_free(change);
 		return 1;
 	}
@@ -264,8 +272,8 @@ static int preview(struct editor_request *request, enum catalog_change_verb verb
 static int show_form(struct editor_request *request, const struct form *form,
 		     const struct catalog_member *member)
 {
-	static const char *const names[] = {"verb", "q",     "requests", "key",
-					    "id",   "scope", "reason",   "fingerprint"};
+	static const char *const names[] = {"verb",  "q",      "requests",    "key",    "id",
+					    "scope", "reason", "fingerprint", "waiting"};
 	struct node_view *typed = node_view_map(request->view, "entered");
 	struct node_view *waiting = node_view_list(request->view, "waiting_keys");
 
@@ -281,6 +289,7 @@ static int show_form(struct editor_request *request, const struct form *form,
 		editor_form_choices_add(&request->page, typed, CATALOG_PROPERTY_COUNTRY, country);
 		catalog_value_free(country);
 		editor_keys_add_waiting(request, waiting, member);
+		editor_keys_add_telephone(request, member->name, request->view);
 	} else if (form->verb != CATALOG_CHANGE_ADMIT) {
 		add_candidates(request, form->verb, waiting);
 	}

@@ -2,10 +2,33 @@
 
 #include <string.h>
 
+#include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/remark.h"
+#include "tools/command/operate/tree.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/hosted/succession.h"
+
+/* The register (secretariat/register.h) is replaced atomically, so reading needs no lock.  An entry
+ * that is not tied to the charter's member may be that of another institution. */
+void editor_keys_add_telephone(struct editor_request *request, const char *member,
+			       struct node_view *view)
+{
+	const struct catalog_member *named = catalog_charter_member_named(request->charter, member);
+	struct catalog_value *entries = NULL;
+	struct catalog_buffer text = {0};
+	const struct catalog_value *entry;
+
+	if (tools_tree_read(request->editor->dir, "register.json", &text) == 0)
+		(void)catalog_json_read(catalog_buffer_span(&text), &entries, NULL); /* or none */
+	entry = catalog_value_get(entries, member);
+	if (catalog_value_get_text(entry, "phone")[0] != '\0' &&
+	    (catalog_value_get_bool(entry, "member") || named == NULL ||
+	     strcmp(catalog_value_get_text(entry, "title"), named->title) == 0))
+		node_view_copy(node_view_map(view, "known"), entry, "phone person");
+	catalog_value_free(entries);
+	catalog_buffer_close(&text);
+}
 
 /* The fingerprint is left out, because the officer must learn it from the member. */
 static size_t add_key(struct editor_request *request, struct node_view *list, const char *member,
@@ -17,6 +40,7 @@ static size_t add_key(struct editor_request *request, struct node_view *list, co
 		node_page_member(&request->page, view, "member", member);
 		node_view_text(view, "key", editor_enrolment_key_text(key).hex);
 		node_view_text(view, "email", successor);
+		editor_keys_add_telephone(request, member, view);
 	}
 	return 1;
 }

@@ -16,4 +16,8 @@ bool editor_keys_replaces_accounts(struct editor_request *request,
 /* Add the data of the partial "keys-replacing" for a motion or a draft. */
 void editor_keys_add_motion(struct editor_request *request, const struct catalog_value *motion);
 
+/* Add "known" for keys-telephone.html, if the register has a number for the member. */
+void editor_keys_add_telephone(struct editor_request *request, const char *member,
+			       struct node_view *view);
+
 #endif

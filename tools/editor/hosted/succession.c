@@ -27,6 +27,7 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/account/record.h"
+#include "tools/editor/account/recovery.h"
 #include "tools/editor/hosted/enrolment.h"
 
 #define CHECK_MS 60000 /* after a restore, a motion can arrive later than its amendment */
@@ -156,6 +157,7 @@ static int complete(struct file *file, const char *text)
 	if (r == 0)
 		r = editor_record_read((struct catalog_span){(const uint8_t *)text, strlen(text)},
 				       &account);
+	account.recovered = node_age_begin(file->host->dir, (int64_t)time(NULL));
 	if (r == 0)
 		r = editor_store_change(dir, account.name, true, copy_account, &account);
 	if (r == 0)
@@ -333,6 +335,10 @@ int editor_succession_identify(struct editor_request *request)
 		r = editor_gate_identify(request);
 	if (state.step >= EDITOR_SUCCESSION_NAMED && request->user.role != EDITOR_ROLE_NONE)
 		node_view_text(node_view_map(request->view, "succession"), "email", state.email);
+	if (member[0] != '\0' && request->user.role != EDITOR_ROLE_NONE &&
+	    strcspn(request->target, "?") == 1)
+		editor_recovery_add_notices(request->editor->host, member,
+					    node_view_map(request->view, "own_resets"));
 	return r;
 }
 

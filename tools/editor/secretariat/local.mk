@@ -10,6 +10,7 @@ libeditor_a_SOURCES += \
 	%D%/needs.c %D%/needs.h \
 	%D%/pages.h \
 	%D%/register.c %D%/register.h \
+	%D%/reset.c %D%/reset.h \
 	%D%/rows.c %D%/rows.h \
 	%D%/sheet.c %D%/sheet.h \
 	%D%/successor.c %D%/successor.h

@@ -17,6 +17,7 @@
 #include "tools/editor/secretariat/complaints.h"
 #include "tools/editor/secretariat/keys.h"
 #include "tools/editor/secretariat/pages.h"
+#include "tools/editor/secretariat/reset.h"
 #include "tools/editor/secretariat/successor.h"
 
 #define PATH "/" EDITOR_APPLICATION_PATH
@@ -262,6 +263,9 @@ static const struct editor_route routes[] = {
 	{"GET", "/" EDITOR_KEYS_PATH "/{member}", EDITOR_ROLE_EDITOR, 0, editor_keys_handle},
 	{"POST", "/" EDITOR_KEYS_PATH "/{member}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
 	 editor_keys_handle},
+	{"GET", "/council/accounts/{member}", EDITOR_ROLE_EDITOR, 0, editor_reset_handle},
+	{"POST", "/council/accounts/{member}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
+	 editor_reset_handle},
 	{"POST", "/key/next", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_keys_take_request},
 	{0},
 };

@@ -13,6 +13,7 @@
 #include "node/http/page/names.h"
 #include "tools/command/call.h"
 #include "tools/editor/account/outbox.h"
+#include "tools/editor/account/recovery.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/hosted/succession.h"
 #include "tools/editor/http/response.h"
@@ -357,6 +358,8 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 	if (row->motion != NULL)
 		node_view_copy(node_view_map(view, "vote"), row->motion, "id signed needed");
 	editor_needs_add(rows, row, view);
+	if (row->has_editor)
+		editor_recovery_add_notices(request->editor, row->name, view);
 	(void)has_failed(rows, row, row->undelivered, view); /* known from needs */
 	if (!is_applicant(row) ||
 	    editor_inbox_get(request->editor->dir, row->application, &item) != 0)
