@@ -15,6 +15,7 @@ EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debia
 EXTRA_DIST += %D%/README.md %D%/release %D%/packaging
 EXTRA_DIST += %D%/check %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
 	%D%/demo-data/ferries.odcs.yaml %D%/demo-data/inventory.csv %D%/demo-data/files %D%/demo-serve \
+	%D%/demo-hosted \
 	%D%/demo-data/university.ttl %D%/install-packages %D%/packages
 EXTRA_DIST += %D%/dev/check-debian %D%/dev/docs-tables %D%/dev/draw-world %D%/dev/install-engine %D%/dev/lint \
 	%D%/dev/lint-paths %D%/dev/linting %D%/dev/reference %D%/dev/screenshots %D%/dev/state_table.py %D%/dev/words

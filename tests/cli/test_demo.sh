@@ -85,6 +85,14 @@ says "the fingerprint $(sed -n 's/^.*id="fingerprint"[^>]*>\([^<]*\).*$/\1/p' "$
 node=$(sed -n 's/^Publish your own file: .* --dir //p' "$work/out")
 "$top_builddir/fedcat" editor users --dir "$node" | grep 'steward.*admin' || fail "the steward is not an admin"
 
+# The hosted member has published with its kept key, and repeating --more changes nothing.
+"$top_builddir/fedcat" status --wait-equal 3 --timeout 60 --dir "$node" >/dev/null
+curl -fsS --max-time 30 -o "$work/page" "$(sed -n 's/^   its page, which tells readers so: //p' "$work/out")"
+grep -q 'id="custody"' "$work/page" && grep -q fish-landings "$work/page" || fail "no member with a kept key"
+url=$(sed -n 's/^   its editor: //p' "$work/out")
+"$demo" --more | grep -F "$url" >/dev/null || fail "a second --more replaces the invitation"
+[ "$(curl -sS --max-time 30 "$url" | grep -c 'type="password"')" -ge 1 ] || fail "$url is not an invitation"
+
 started=$(pids)
 [ "$(wc -w <<<"$started")" -eq 9 ] || fail "not four nodes, three editors, a harvester and a website: $started"
 kill -0 $started || fail "not all nodes run on"

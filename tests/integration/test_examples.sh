@@ -20,7 +20,7 @@ cd "$IN_NAMESPACE"
 mkdir -p programs/bin programs/share/fedcat/tools root/{usr,etc,dev,proc,run,tmp,backup,var/lib/fedcat}
 cp "$top_builddir"/{fedcat,fedcatd,fedcat-editor,fedcat-reader,fedcat-setup} programs/bin/
 find "$srcdir/tools/container" -maxdepth 1 -type f -executable -exec cp -t programs/bin {} +
-cp -R "$srcdir"/tools/{demo,demo-serve,demo-data} programs/share/fedcat/tools/
+cp -R "$srcdir"/tools/{demo,demo-hosted,demo-serve,demo-data} programs/share/fedcat/tools/
 chmod -R a+rX programs root
 mount -t overlay -o "lowerdir=$PWD/programs:/usr" none root/usr || skip "cannot mount an overlay"
 for name in bin lib lib64 sbin; do
