@@ -75,6 +75,7 @@ const struct node_state node_state_table[] = {
 	ROW("editor/drafts", WORK, DRAFTS, TREE, "drafts"),
 	ROW("editor/register.json", DECISION, REGISTER, 0, "register of members"),
 	ROW("editor/terms.json", WORK, PLAIN, 0, "saved terms"),
+	ROW("editor/invitation-text", WORK, PLAIN, 0, ""),
 	ROW("editor/mailed-*", DECISION, LATEST, 0, ""),
 	ROW("editor/clock", DECISION, LATEST, 0, ""),
 	ROW("editor/custody-token", RUNTIME, PLAIN, 0, "lets the editor publish with kept keys"),

@@ -17,8 +17,6 @@ static const struct editor_route routes[] = {
 	{"GET", "/reset", ANYONE, 0, editor_recovery_handle},
 	{"POST", "/reset", ANYONE, FORM, editor_recovery_handle},
 	{"POST", "/sign-out", ANYONE, FORM, editor_sign_in_leave},
-	{"GET", "/invitation/{token}", ANYONE, 0, editor_invitation_show},
-	{"POST", "/invitation/{token}", ANYONE, FORM, editor_invitation_accept},
 	{"GET", "/account", EDITOR, 0, editor_credentials_show},
 	{"POST", "/account", EDITOR, FORM, editor_credentials_post},
 	{"GET", "/audit", APPROVER, 0, editor_audit_page_show},

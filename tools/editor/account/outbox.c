@@ -63,6 +63,8 @@ static int store(int fd, const struct editor_message *message)
 	catalog_map_optional(&map, "reason", message->reason);
 	catalog_map_optional(&map, "motion_id",
 			     catalog_value_text(catalog_value_get(message->motion, "id")));
+	if (message->invitation != NULL)
+		catalog_map_value(&map, "invitation", catalog_value_clone(message->invitation));
 	if (message->figures != NULL)
 		catalog_map_value(&map, "figures", catalog_value_clone(message->figures));
 	if (message->motion != NULL)

@@ -32,9 +32,10 @@ struct editor_message {
 	bool is_bulk;        /* one event can cause hundreds of these messages */
 	const char *named;   /* a member whose title the text gives; NULL: none */
 	const char *reason;  /* for hiding a listing; NULL: none */
-	const struct catalog_value *figures; /* of the monthly email; NULL: none */
-	const struct catalog_value *motion;  /* node/motion/description.h; NULL: none */
-	const char *about;                   /* only this member's changes; NULL: all */
+	const struct catalog_value *figures;    /* of the monthly email; NULL: none */
+	const struct catalog_value *motion;     /* node/motion/description.h; NULL: none */
+	const char *about;                      /* only this member's changes; NULL: all */
+	const struct catalog_value *invitation; /* the texts of mail-register.html; NULL: none */
 };
 
 /* Whether text is one address that needs no quoting in a header or an SMTP command, and that fits

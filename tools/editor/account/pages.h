@@ -9,7 +9,7 @@ int editor_sign_in_show(struct editor_request *request);
 int editor_sign_in_post(struct editor_request *request);
 int editor_sign_in_leave(struct editor_request *request);
 
-/* invitation.c */
+/* invitation.c; tools/editor/secretariat/ has the routes. */
 int editor_invitation_show(struct editor_request *request);
 int editor_invitation_accept(struct editor_request *request);
 

@@ -164,6 +164,7 @@
 	controls.hidden = false;
 	form.addEventListener("submit", async (event) => {
 		const data = controls.dataset;
+		if (event.submitter?.matches("[name=preview]")) return;
 		event.preventDefault();
 		if (busy) return;
 		busy = true;

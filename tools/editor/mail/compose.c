@@ -48,6 +48,18 @@ static void add_link(struct node_view *view, const struct editor *host,
 	node_view_text(view, "link", text);
 }
 
+static void add_invitation(struct node_view *view, const struct catalog_value *texts)
+{
+	const char *text = catalog_value_get_text(texts, "paragraph");
+	struct node_view *lines = node_view_list(view, "lines");
+
+	node_view_copy(view, texts, "other_invitee other_sender person site contact");
+	for (size_t len; *(text += strspn(text, "\n")) != '\0'; text += len) {
+		len = strcspn(text, "\n");
+		node_view_text_n(lines, NULL, text, len);
+	}
+}
+
 static int render(struct editor *host, const struct catalog_value *message,
 		  struct catalog_buffer *text)
 {
@@ -82,6 +94,8 @@ static int render(struct editor *host, const struct catalog_value *message,
 			       ? host->branding->contact
 			       : host->settings.mail.from);
 	add_link(page.view, host, message);
+	add_invitation(node_view_map(page.view, "invitation"),
+		       catalog_value_get(message, "invitation"));
 	node_view_copy(page.view, figures,
 		       "has_usage enabled views clicks requests overdue unanswered");
 	node_view_time(page.view, "month", NODE_VIEW_DATE,

@@ -13,12 +13,14 @@
 #include "tools/editor/desk/module.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/http/response.h"
-#include "tools/editor/inbox/text.h"
 #include "tools/editor/secretariat/lines.h"
 #include "tools/editor/secretariat/pages.h"
 
-static const char *const fields[EDITOR_SHEET_FIELDS] = {"title",    "country", "email",
-							"language", "sector",  "name"};
+#define SHOWN_LINES_MAX 20 /* a longer list of lines without doubts starts closed */
+
+static const char *const fields[EDITOR_SHEET_FIELDS] = {"title",       "country", "email",
+							"language",    "sector",  "name",
+							"other_title", "phone",   "person"};
 
 static int show_form(struct editor_request *request)
 {
@@ -62,7 +64,9 @@ static int read_form(struct editor_request *request, struct editor_sheet *sheet)
 
 	for (int i = 0; i < EDITOR_SHEET_FIELDS; i++) {
 		text = editor_fields_at(&request->form, "column", (size_t)i);
-		sheet->columns[i] = text != NULL ? (int)strtol(text, NULL, 10) : i;
+		sheet->columns[i] = text != NULL ? (int)strtol(text, NULL, 10)
+				    : editor_fields_at(&request->form, "column", 0) != NULL ? -1
+											    : i;
 	}
 	if (json[0] != '\0') {
 		r = catalog_json_read((struct catalog_span){(const uint8_t *)json, strlen(json)},
@@ -73,8 +77,7 @@ static int read_form(struct editor_request *request, struct editor_sheet *sheet)
 	}
 	row = catalog_value_new_list();
 	for (size_t i = 0; i < EDITOR_SHEET_FIELDS; i++) {
-		char *clean =
-			editor_inbox_text_clean(editor_request_field(request, fields[i]), false);
+		char *clean = editor_sheet_clean(editor_request_field(request, fields[i]), false);
 
 		catalog_map_push(&r, row, clean != NULL ? catalog_value_new_string(clean) : NULL);
 		free(clean);
@@ -85,6 +88,19 @@ static int read_form(struct editor_request *request, struct editor_sheet *sheet)
 	return r;
 }
 
+/* The number of cells in a row of the table, which may be NULL, and its number in the file or 0. */
+static size_t count_cells(const struct catalog_value *row, int64_t *ret_number)
+{
+	size_t count = catalog_value_count(row);
+	const struct catalog_value *last =
+		count > 0 ? catalog_value_at(row, count - 1, NULL) : NULL;
+
+	*ret_number = last != NULL && catalog_value_type(last) == CATALOG_VALUE_INT
+			      ? catalog_value_int(last)
+			      : 0;
+	return count - (*ret_number != 0);
+}
+
 /* A column is named by its heading and its first value. */
 static void add_columns(struct node_view *view, const struct editor_sheet *sheet)
 {
@@ -93,14 +109,15 @@ static void add_columns(struct node_view *view, const struct editor_sheet *sheet
 						    ? catalog_value_at(sheet->table, 1, NULL)
 						    : NULL;
 	struct node_view *list = node_view_list(view, "columns");
+	int64_t number;
 
 	for (size_t i = 0; i < EDITOR_SHEET_FIELDS; i++) {
 		struct node_view *field = node_view_map(list, NULL),
 				 *options = node_view_list(field, "options");
 
 		node_view_text(field, "field", fields[i]);
-		for (int k = 0; (size_t)k < catalog_value_count(header) ||
-				(size_t)k < catalog_value_count(first);
+		for (int k = 0; (size_t)k < count_cells(header, &number) ||
+				(size_t)k < count_cells(first, &number);
 		     k++) {
 			struct node_view *option = node_view_map(options, NULL);
 			const char *heading = editor_sheet_cell(header, k);
@@ -113,18 +130,78 @@ static void add_columns(struct node_view *view, const struct editor_sheet *sheet
 	}
 }
 
+/* A telephone number or a person; "" if it is too long. */
+static const char *text_of(const struct editor_sheet *sheet, const struct editor_line *line,
+			   enum editor_sheet_field field)
+{
+	const char *text = editor_sheet_cell(line->cells, sheet->columns[field]);
+
+	return strlen(text) <= EDITOR_REGISTER_TEXT_BYTES_MAX ? text : "";
+}
+
+static const char *language_of(const struct editor_line *line)
+{
+	return line->language != NULL ? line->language
+				      : editor_register_language_of(line->row.country);
+}
+
+/* Add a field for each cell that is wrong or was corrected.  Returns whether there is any. */
+static bool add_cells(struct node_view *view, const struct editor_line *line)
+{
+	struct node_view *list = node_view_list(view, "cells");
+	bool has_any = false;
+
+	for (size_t i = 0; i <= EDITOR_SHEET_EMAIL; i++)
+		if (line->is_wrong[i] || line->is_corrected[i]) {
+			struct node_view *cell = node_view_map(list, NULL);
+
+			node_view_text(cell, "field", fields[i]);
+			node_view_text(cell, "value", line->texts[i]);
+			node_view_flag(cell, "is_wrong", line->is_wrong[i]);
+			has_any = true;
+		}
+	return has_any;
+}
+
+static void describe(struct editor_request *request, const struct editor_sheet *sheet,
+		     const struct editor_line *line, struct node_view *view)
+{
+	char language[NODE_LOCALE_NAME_BYTES] = "";
+	int64_t number;
+
+	(void)count_cells(line->cells, &number); /* for the number */
+	node_view_number(view, "row", number);
+	node_view_text(view, "title", line->row.title);
+	node_view_text(view, "other_title", line->other_title);
+	node_names_add(&request->page, view, "country", "country", line->row.country);
+	node_view_text(view, "address", line->row.email);
+	node_view_text(view, "person", text_of(sheet, line, EDITOR_SHEET_PERSON));
+	node_view_text(view, "phone", text_of(sheet, line, EDITOR_SHEET_PHONE));
+	node_names_add(&request->page, view, "sector", "sector", line->sector);
+	(void)node_locale_language(&request->page.locale, language_of(line),
+				   language); /* each has a name */
+	node_view_text(view, "language", language);
+	node_view_text(view, "problem", line->problem);
+	node_view_text(view, "refusal", line->refusal);
+	node_view_text(view, "similar", line->similar != NULL ? line->similar->title : "");
+	node_view_flag(view, "is_new", line->is_new);
+	node_view_flag(view, "is_known", line->same != NULL);
+	add_cells(view, line);
+}
+
 /* The lines that need attention come first. */
 static void add_lines(struct editor_request *request, const struct editor_sheet *sheet,
 		      const struct editor_line *lines, const struct editor_fields *form)
 {
 	struct node_view *doubts = node_view_list(request->view, "doubts"),
 			 *others = node_view_list(request->view, "lines");
-	int64_t added = 0, known = 0, count = (int64_t)catalog_value_count(sheet->table) - 1;
-	char field[32], language[NODE_LOCALE_NAME_BYTES] = "";
+	int64_t added = 0, known = 0, plain = 0,
+		count = (int64_t)catalog_value_count(sheet->table) - 1;
+	char field[32];
 
 	for (const struct editor_line *line = lines; line < lines + count; line++) {
 		bool is_doubt =
-			line->problem != NULL || line->refusal != NULL || line->similar != NULL;
+			add_cells(NULL, line) || line->refusal != NULL || line->similar != NULL;
 		struct node_view *view = node_view_map(is_doubt ? doubts : others, NULL);
 
 		snprintf(field, sizeof field, "name-%td", line - lines);
@@ -132,36 +209,32 @@ static void add_lines(struct editor_request *request, const struct editor_sheet 
 		node_view_text(view, "name",
 			       line->refusal != NULL ? editor_fields_text(form, field)
 						     : line->row.name);
-		if (line->problem == NULL) /* as it was understood; the first value counts */
-			node_names_add(&request->page, view, "country", "country",
-				       line->row.country);
-		for (size_t i = 0; i <= EDITOR_SHEET_EMAIL; i++)
-			node_view_text(view, fields[i],
-				       editor_sheet_cell(line->cells, sheet->columns[i]));
-		node_view_text(view, "address", line->row.email);
-		node_names_add(&request->page, view, "sector", "sector", line->sector);
-		(void)node_locale_language(&request->page.locale, /* each has a name */
-					   line->language != NULL ? line->language
-								  : request->page.words->tag,
-					   language);
-		node_view_text(view, "language", language);
-		node_view_text(view, "problem", line->problem);
-		node_view_text(view, "refusal", line->refusal);
-		node_view_text(view, "similar", line->similar != NULL ? line->similar->title : "");
-		node_view_flag(view, "is_new", line->is_new);
-		node_view_flag(view, "is_known", line->same != NULL);
+		describe(request, sheet, line, view);
 		added += line->is_new;
 		known += line->same != NULL;
+		plain += !is_doubt;
 	}
+	if (plain < count)
+		editor_form_choices_add(&request->page, node_view_map(request->view, "countries"),
+					CATALOG_PROPERTY_COUNTRY, NULL);
+	node_view_number(request->view, "plain", plain);
+	node_view_flag(request->view, "is_short", plain <= SHOWN_LINES_MAX);
 	node_view_number(request->view, "added", added);
 	node_view_number(request->view, "known", known);
 	node_view_number(request->view, "left_out", count - added - known);
 }
 
-/* batch marks the entries, so that the next page offers to invite only these. */
-static int save(struct editor_rows *rows, const struct editor_line *lines, size_t count,
-		const char *batch)
+/* An empty cell keeps the register's value. */
+static void set_text(struct catalog_value **entry, const char *key, const char *text)
 {
+	catalog_map_optional(entry, key, text[0] != '\0' ? text : NULL);
+}
+
+/* batch marks the entries, so that the next page offers to invite only these. */
+static int save(struct editor_rows *rows, const struct editor_sheet *sheet,
+		const struct editor_line *lines, const char *batch)
+{
+	size_t count = catalog_value_count(sheet->table) - 1;
 	struct editor_request *request = rows->request;
 	bool has_uninvited = false;
 	int r = editor_gate_record_first(request, "register-change", NULL);
@@ -174,9 +247,10 @@ static int save(struct editor_rows *rows, const struct editor_line *lines, size_
 		entry = catalog_map_of("batch", catalog_value_new_string(batch));
 		catalog_map_text(&entry, "email", line->row.email);
 		catalog_map_optional(&entry, "language",
-				     line->language == NULL && line->is_new
-					     ? request->page.words->tag
-					     : line->language);
+				     line->is_new ? language_of(line) : line->language);
+		set_text(&entry, "other_title", line->other_title);
+		set_text(&entry, "phone", text_of(sheet, line, EDITOR_SHEET_PHONE));
+		set_text(&entry, "person", text_of(sheet, line, EDITOR_SHEET_PERSON));
 		if (line->is_new || line->same->stage == EDITOR_ROW_UNINVITED) {
 			catalog_map_text(&entry, "sector", line->sector);
 			has_uninvited = true;
@@ -197,13 +271,33 @@ static int save(struct editor_rows *rows, const struct editor_line *lines, size_
 					EDITOR_REGISTER_PATH);
 }
 
-/* The form is accepted only if it showed these columns, and a valid name for every new line. */
+/* Hash the cells that the page shows, with any corrections. */
+static void hash_texts(const struct editor_line *lines, size_t count,
+		       char ret_hex[CATALOG_HASH_HEX_BYTES])
+{
+	struct catalog_hash hash = {0};
+
+	for (const struct editor_line *line = lines; line < lines + count; line++)
+		for (size_t i = 0; i <= EDITOR_SHEET_EMAIL; i++) {
+			struct catalog_hash last = hash;
+
+			catalog_hash_of_parts(
+				(struct catalog_span[]){
+					{last.bytes, sizeof last.bytes},
+					{(const uint8_t *)line->texts[i], strlen(line->texts[i])}},
+				2, &hash);
+		}
+	catalog_hash_to_hex(&hash, ret_hex);
+}
+
+/* The form is accepted only if it showed these columns, the result of every correction, and a valid
+ * name for every new line. */
 static int check(struct editor_rows *rows, const struct editor_sheet *sheet)
 {
 	struct editor_request *request = rows->request;
 	const struct editor_fields *form = &request->form;
 	size_t count = catalog_value_count(sheet->table) - 1;
-	char shown[CATALOG_HASH_HEX_BYTES], field[32];
+	char shown[CATALOG_HASH_HEX_BYTES], texts[CATALOG_HASH_HEX_BYTES], field[32];
 	struct editor_line *lines = NULL;
 	struct catalog_buffer json = {0};
 	struct catalog_hash hash;
@@ -219,6 +313,9 @@ static int check(struct editor_rows *rows, const struct editor_sheet *sheet)
 	form = strcmp(editor_request_field(request, "shown"), shown) == 0 ? form : NULL;
 	is_accepted = form != NULL && editor_request_field(request, "refresh")[0] == '\0';
 	r = editor_lines_read(rows, sheet, form, &lines);
+	hash_texts(lines, r == 0 ? count : 0, texts);
+	if (editor_fields_at(&request->form, "texts", 0) != NULL)
+		is_accepted &= strcmp(editor_request_field(request, "texts"), texts) == 0;
 	for (size_t i = 0; r == 0 && form != NULL && i < count; i++) {
 		snprintf(field, sizeof field, "name-%zu", i);
 		if (lines[i].refusal != NULL)
@@ -227,13 +324,14 @@ static int check(struct editor_rows *rows, const struct editor_sheet *sheet)
 			       (!lines[i].is_new || editor_fields_text(form, field)[0] != '\0');
 	}
 	if (r == 0 && is_accepted) {
-		r = save(rows, lines, count, shown);
+		r = save(rows, sheet, lines, shown);
 	} else if (r == 0) {
 		if (request->upload.fd >= 0 ||
 		    editor_fields_at(&request->form, "column", 0) != NULL)
 			add_columns(request->view, sheet);
 		add_lines(request, sheet, lines, form);
 		node_view_text(request->view, "shown", shown);
+		node_view_text(request->view, "texts", texts);
 		node_view_flag(request->view, "has_other_sheets", sheet->has_other_sheets);
 		r = editor_response_page(request, "register-check", NODE_WORDS("Check the list"));
 	}

@@ -1,26 +1,62 @@
 /* Invitations and reminders.  Each needs the council passkey, whose assertion covers the names and
- * addresses, so that a stolen password cannot redirect a link. */
+ * addresses, so that a stolen password cannot redirect a link.  An invitee's request for another
+ * short name is approved by inviting it under that name. */
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "catalog/base/csv.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "node/hosting/limits.h"
+#include "tools/command/operate/tree.h"
+#include "tools/editor/account/directory.h"
+#include "tools/editor/desk/module.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/offer.h"
+#include "tools/editor/mail/compose.h"
+#include "tools/editor/secretariat/invitee.h"
 #include "tools/editor/secretariat/pages.h"
+#include "tools/editor/secretariat/sheet.h"
 
-#define BYTE_ORDER_MARK "\xef\xbb\xbf" /* Excel needs it to read UTF-8 */
+#define BYTE_ORDER_MARK     "\xef\xbb\xbf"    /* Excel needs it to read UTF-8 */
+#define PARAGRAPH_FILE      "invitation-text" /* the last one that was sent */
+#define PARAGRAPH_BYTES_MAX 4000
 
 static bool matches(const struct editor_request *request, const char *parameter, const char *text)
 {
 	const char *wanted = editor_request_query(request, parameter);
 
 	return wanted[0] == '\0' || strcmp(wanted, text) == 0;
+}
+
+static bool is_renaming(const struct editor_rows *rows)
+{
+	return strcmp(editor_request_query(rows->request, "show"), "rename") == 0;
+}
+
+/* The short name under which a row is invited, until its entry changes. */
+static const char *name_of(const struct editor_rows *rows, const struct editor_row *row)
+{
+	return is_renaming(rows)
+		       ? catalog_value_get_text(editor_rows_entry(rows, row), "wanted_name")
+		       : row->name;
+}
+
+/* Whether the name that a row wants is free, also among the first count rows. */
+static bool may_rename(const struct editor_rows *rows, const struct editor_row *row, size_t count)
+{
+	for (size_t i = 0; i < count; i++)
+		if (strcmp(name_of(rows, &rows->items[i]), name_of(rows, row)) == 0)
+			return false;
+	return editor_invitee_is_free(rows->request, &rows->stored, rows->hosted,
+				      name_of(rows, row));
 }
 
 /* Keep only the recipients that the query selects and that the host has room for, and write them to
@@ -41,14 +77,18 @@ static int select_rows(struct editor_rows *rows, struct catalog_buffer *list)
 			catalog_value_get(rows->stored.entries, row->name);
 
 		if (!editor_rows_may_invite(row) || !matches(request, "member", row->name) ||
-		    !matches(request, "show", editor_row_stage_names[row->stage]) ||
+		    !matches(request, "show", editor_rows_audience(row)) ||
 		    !matches(request, "batch", catalog_value_get_text(entry, "batch")))
 			continue;
-		if (row->hosted == NULL && room-- <= 0) {
+		if (is_renaming(rows) && !may_rename(rows, row, count)) {
+			node_view_text(request->view, "taken", name_of(rows, row));
+			continue;
+		}
+		if ((row->hosted == NULL || is_renaming(rows)) && room-- <= 0) {
 			left_out++;
 			continue;
 		}
-		r = catalog_buffer_print(list, "%s%s=%s", count > 0 ? " " : "", row->name,
+		r = catalog_buffer_print(list, "%s%s=%s", count > 0 ? " " : "", name_of(rows, row),
 					 row->email);
 		rows->items[count++] = *row;
 	}
@@ -57,10 +97,48 @@ static int select_rows(struct editor_rows *rows, struct catalog_buffer *list)
 	return r != 0 ? r : catalog_buffer_append(list, "", 1);
 }
 
-static int invite(struct editor_rows *rows, const struct editor_row *row,
-		  struct catalog_buffer *table)
+/* A copy of a row's entry with the texts of its invitation; NULL when out of memory. */
+static struct catalog_value *add_texts(const struct editor_rows *rows, const struct editor_row *row,
+				       const char *paragraph)
 {
-	const struct catalog_value *entry = catalog_value_get(rows->stored.entries, row->name);
+	const struct catalog_value *details =
+		catalog_value_get(catalog_values_find(catalog_value_get(rows->members, "members"),
+						      "name", rows->request->member),
+				  "details");
+	struct catalog_value *entry = catalog_value_clone(editor_rows_entry(rows, row)),
+			     *texts = catalog_map_new();
+
+	catalog_map_text(&texts, "paragraph", paragraph);
+	catalog_map_text(&texts, "other_invitee", catalog_value_get_text(entry, "other_title"));
+	catalog_map_text(&texts, "person", catalog_value_get_text(entry, "person"));
+	catalog_map_text(&texts, "other_sender", catalog_value_get_text(details, "other_title"));
+	catalog_map_text(&texts, "site", catalog_value_get_text(details, "url"));
+	catalog_map_text(&texts, "contact", catalog_value_get_text(details, "contact"));
+	catalog_map_value(&entry, "invitation", texts);
+	return entry;
+}
+
+static const char *kind_of(const struct editor_row *row, bool has_token)
+{
+	return has_token ? "joining" : row->member == NULL ? "unfinished" : "unpublished";
+}
+
+/* Give a row the short name that it wants, and end its accounts and link under the old one. */
+static int rename_row(struct editor_rows *rows, struct editor_row *row)
+{
+	struct catalog_value *entry;
+	int r = editor_offer_end(rows->request, row->name);
+
+	if (r != 0)
+		return r;
+	entry = catalog_value_take(rows->stored.entries, row->name);
+	snprintf(row->name, sizeof row->name, "%s", catalog_value_get_text(entry, "wanted_name"));
+	return editor_register_put(&rows->stored, row->name, entry);
+}
+
+static int invite(struct editor_rows *rows, const struct editor_row *row,
+		  const struct catalog_value *entry, struct catalog_buffer *table)
+{
 	const char *sector = catalog_value_get_text(entry, "sector");
 	struct editor_invitation invitation = {.role = "admin",
 					       .email = row->email,
@@ -79,22 +157,51 @@ static int invite(struct editor_rows *rows, const struct editor_row *row,
 		r = editor_offer_invite(rows->request, &member, &invitation);
 	if (r == 0)
 		r = editor_register_mail(rows->request->editor, row->name, entry,
-					 invitation.token[0] != '\0' ? "joining"
-					 : row->member == NULL       ? "unfinished"
-								     : "unpublished",
+					 kind_of(row, invitation.token[0] != '\0'),
 					 invitation.token, link, &rows->request->error);
 	if (r == 0)
 		r = catalog_csv_row((const char *[]){row->title, row->name, row->email, link}, 4,
 				    CATALOG_CSV_QUOTE_ALL, table);
-	if (r != 0 || invitation.token[0] == '\0')
+	if (r != 0 || row->member != NULL)
 		return r;
-	sent = catalog_map_of("invited", catalog_value_new_int(time(NULL)));
-	catalog_map_text(&sent, "invited_email", row->email);
+	sent = catalog_map_of("wanted_name", catalog_value_new_string(""));
+	if (invitation.token[0] != '\0') {
+		catalog_map_count(&sent, "invited", (uint64_t)time(NULL));
+		catalog_map_text(&sent, "invited_email", row->email);
+	}
 	return editor_rows_put(rows, row, sent);
 }
 
+/* Without this file, the officer only has to type the paragraph again. */
+static void keep_paragraph(const char *dir, const char *paragraph)
+{
+	int fd = editor_directory_open(dir, NULL, false);
+
+	if (fd >= 0 && flock(fd, LOCK_EX) == 0)
+		(void)editor_directory_replace(
+			fd, PARAGRAPH_FILE,
+			(struct catalog_span){(const uint8_t *)paragraph, strlen(paragraph)});
+	if (fd >= 0)
+		close(fd);
+}
+
+/* The posted paragraph, or else the last one.  The caller frees it; NULL when out of memory. */
+static char *read_paragraph(const struct editor_request *request)
+{
+	const char *typed = editor_fields_at(&request->form, "paragraph", 0);
+	struct catalog_buffer kept = {0};
+	char *paragraph;
+
+	if (typed == NULL && tools_tree_read(request->editor->dir, PARAGRAPH_FILE, &kept) == 0 &&
+	    catalog_buffer_append(&kept, "", 1) == 0)
+		typed = (const char *)kept.bytes;
+	paragraph = editor_sheet_clean(typed != NULL ? typed : "", true);
+	catalog_buffer_close(&kept);
+	return paragraph;
+}
+
 /* After a failure, the rows that were invited are still saved. */
-static int invite_all(struct editor_rows *rows)
+static int invite_all(struct editor_rows *rows, const char *paragraph)
 {
 	struct editor_request *request = rows->request;
 	struct catalog_buffer table = {0};
@@ -102,8 +209,16 @@ static int invite_all(struct editor_rows *rows)
 		r = catalog_csv_row((const char *[]){"Institution", "Short name", "Email", "Link"},
 				    4, CATALOG_CSV_QUOTE_ALL, &table);
 
-	for (size_t i = 0; r == 0 && i < rows->count; i++)
-		r = invite(rows, &rows->items[i], &table);
+	keep_paragraph(request->editor->dir, paragraph);
+	for (struct editor_row *row = rows->items; r == 0 && row < rows->items + rows->count;
+	     row++) {
+		struct catalog_value *entry = add_texts(rows, row, paragraph);
+
+		r = entry == NULL ? -ENOMEM : is_renaming(rows) ? rename_row(rows, row) : 0;
+		if (r == 0)
+			r = invite(rows, row, entry, &table);
+		catalog_value_free(entry);
+	}
 	saved = editor_register_save(&rows->stored, &request->error);
 	node_page_take(request->view, "links", &table, 0);
 	if (r != 0 || saved != 0)
@@ -128,25 +243,82 @@ static int download(struct editor_request *request, const char *links)
 	return r;
 }
 
-static int handle(struct editor_rows *rows, const char *list)
+static void add_preview(const struct editor_rows *rows, const struct editor_row *row,
+			const char *paragraph, struct node_view *view)
+{
+	struct catalog_value *message = add_texts(rows, row, paragraph);
+	char link[EDITOR_REGISTER_LINK_BYTES];
+	struct catalog_buffer text = {0};
+	const char *body;
+
+	snprintf(link, sizeof link, "%s/" EDITOR_HOSTED_DIR "/%s/…", rows->request->editor->url,
+		 name_of(rows, row));
+	catalog_map_text(&message, "kind",
+			 kind_of(row, row->member == NULL && row->stage != EDITOR_ROW_ACCOUNT));
+	catalog_map_text(&message, "invitee", row->title);
+	catalog_map_text(&message, "link", link);
+	if (message != NULL &&
+	    editor_compose_message(rows->request->editor, message, &text, &body) == 0) {
+		node_view_text(view, "subject", (const char *)text.bytes);
+		node_view_text(view, "body", body);
+	}
+	catalog_buffer_close(&text);
+	catalog_value_free(message);
+}
+
+/* The first recipient in each language has a preview. */
+static void add_recipients(const struct editor_rows *rows, const char *paragraph)
 {
 	struct editor_request *request = rows->request;
-	struct node_view *recipients = node_view_list(request->view, "rows");
+	struct node_view *list = node_view_list(request->view, "rows"),
+			 *previews = node_view_list(request->view, "previews");
+	struct catalog_value *seen = catalog_value_new_map();
+	char name[NODE_LOCALE_NAME_BYTES];
+
+	for (const struct editor_row *row = rows->items; row < rows->items + rows->count; row++) {
+		const char *tag = catalog_value_get_text(editor_rows_entry(rows, row), "language");
+		struct node_view *view = node_view_map(list, NULL);
+
+		tag = tag[0] != '\0' ? tag : "en";
+		node_view_text(view, "name", name_of(rows, row)); /* the first value counts */
+		node_view_text(view, "language",
+			       node_locale_language(&request->page.locale, tag, name) ? name : tag);
+		editor_rows_describe(rows, row, view);
+		if (catalog_value_get(seen, tag) != NULL)
+			continue;
+		catalog_map_named(&seen, tag, catalog_value_new_null());
+		view = node_view_map(previews, NULL);
+		node_view_text(view, "language",
+			       node_locale_language(&request->page.locale, tag, name) ? name : tag);
+		add_preview(rows, row, paragraph, view);
+	}
+	catalog_value_free(seen);
+}
+
+static int handle(struct editor_rows *rows, const char *list, const char *paragraph)
+{
+	struct editor_request *request = rows->request;
+	bool is_preview = editor_request_field(request, "preview")[0] != '\0';
 	char subject[CATALOG_HASH_HEX_BYTES];
 	struct catalog_hash hash;
 
 	catalog_hash_of(list, strlen(list), &hash);
 	catalog_hash_to_hex(&hash, subject);
-	if (request->is_post) {
+	if (strlen(paragraph) > PARAGRAPH_BYTES_MAX) {
+		(void)editor_desk_reject(
+			request, 422, "paragraph",
+			NODE_WORDS("This text is too long.")); /* the page follows */
+	} else if (request->is_post && !is_preview) {
 		int r = strcmp(editor_request_field(request, "list"), list) == 0
 				? editor_officer_act(request, "host", subject, NULL)
 				: editor_pages_reject_stale(request);
 
 		if (r != 1)
-			return r == 0 ? invite_all(rows) : r;
+			return r == 0 ? invite_all(rows, paragraph) : r;
 	}
-	for (size_t i = 0; i < rows->count; i++)
-		editor_rows_describe(rows, &rows->items[i], node_view_map(recipients, NULL));
+	add_recipients(rows, paragraph);
+	node_view_text(request->view, "paragraph", paragraph);
+	node_view_flag(request->view, "is_preview", is_preview);
 	node_view_text(request->view, "list", list);
 	node_view_text(request->view, "target", request->target);
 	node_view_number(request->view, "count", (int64_t)rows->count);
@@ -162,11 +334,15 @@ static int handle(struct editor_rows *rows, const char *list)
 int editor_pages_invite(struct editor_rows *rows)
 {
 	const char *links = editor_fields_at(&rows->request->form, "links", 0);
+	char *paragraph = read_paragraph(rows->request);
 	struct catalog_buffer list = {0};
-	int r = links != NULL ? download(rows->request, links) : select_rows(rows, &list);
+	int r = paragraph == NULL ? -ENOMEM
+		: links != NULL   ? download(rows->request, links)
+				  : select_rows(rows, &list);
 
 	if (r == 0 && links == NULL)
-		r = handle(rows, (const char *)list.bytes);
+		r = handle(rows, (const char *)list.bytes, paragraph);
+	free(paragraph);
 	catalog_buffer_close(&list);
 	return r;
 }

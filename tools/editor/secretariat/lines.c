@@ -1,34 +1,79 @@
 #include "tools/editor/secretariat/lines.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
+#include <unicode/uchar.h>
+#include <unicode/unorm2.h>
 #include <unicode/ustring.h>
-#include <unicode/utrans.h>
 
-#include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/vocabulary/reader_country.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/vocabulary/sector.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/inbox/offer.h"
+#include "tools/editor/secretariat/short_name.h"
 
-#define PROPOSAL_BYTES  32 /* leaves room for a number */
 #define SIMILAR_PERCENT 80
+#define HASH_PRIME      0x100000001b3 /* of FNV-1 */
 
 struct known {
 	struct editor_line_keys keys;
 	bool is_listed; /* a line has its title and country */
 };
 
-static void make_keys(const struct editor_row *row, struct editor_line_keys *keys)
+/* The vowel signs of Indian scripts are marks, but not accents. */
+static struct editor_line_spelling spell(const char *name)
 {
+	enum { UNITS = 4 * CATALOG_CHARTER_TITLE_BYTES_MAX };
+	struct editor_line_spelling hashes = {0};
+	UErrorCode status = U_ZERO_ERROR;
+	UChar units[UNITS], folded[UNITS];
+	int32_t count = 0;
+
+	u_strFromUTF8(units, UNITS, &count, name, -1, &status);
+	count = unorm2_normalize(unorm2_getNFKCCasefoldInstance(&status), units, count, folded,
+				 UNITS, &status);
+	count = unorm2_normalize(unorm2_getNFDInstance(&status), folded, count, units, UNITS,
+				 &status);
+	for (int32_t i = 0; U_SUCCESS(status) && i < count; i++) {
+		UChar c = units[i];
+
+		if ((U_GET_GC_MASK(c) & (U_GC_L_MASK | U_GC_N_MASK | U_GC_M_MASK | U_GC_CS_MASK)) ==
+		    0)
+			continue;
+		hashes.accented = (hashes.accented ^ c) * HASH_PRIME;
+		if ((c < 0x300 || c > 0x36f) && (c < 0x64b || c > 0x65f))
+			hashes.plain = (hashes.plain ^ c) * HASH_PRIME;
+	}
+	return hashes;
+}
+
+/* Accents may be left out, but different ones make different words, as in Vietnamese. */
+static bool is_spelled_alike(struct editor_line_spelling a, struct editor_line_spelling b)
+{
+	return a.accented != 0 &&
+	       (a.accented == b.accented || a.accented == b.plain || a.plain == b.accented);
+}
+
+static bool shares_name(const struct editor_line_keys *a, const struct editor_line_keys *b)
+{
+	for (size_t i = 0; i < 4; i++)
+		if (is_spelled_alike(a->names[i / 2], b->names[i % 2]))
+			return true;
+	return false;
+}
+
+static void make_keys(const struct editor_row *row, const char *other_title,
+		      struct editor_line_keys *keys)
+{
+	keys->names[0] = spell(row->title);
+	keys->names[1] = spell(other_title);
 	catalog_heading_normalise(row->title, strlen(row->title), keys->title);
 	editor_outbox_mailbox(row->email, keys->mailbox);
 }
@@ -57,34 +102,51 @@ static const char *find_language(const struct node_locale *page, const char *cel
 	return found;
 }
 
-static void read_line(const struct editor_rows *rows, const int *columns, struct editor_line *line)
+/* A name that is too long, or that has no letter or digit, is copied as "". */
+static void copy_title(const char *text, char ret_title[CATALOG_CHARTER_TITLE_BYTES_MAX + 1])
 {
-	const char *title = editor_sheet_cell(line->cells, columns[EDITOR_SHEET_TITLE]),
-		   *country = editor_sheet_cell(line->cells, columns[EDITOR_SHEET_COUNTRY]),
+	char *clean = editor_sheet_clean(text, false);
+	bool is_valid = clean != NULL && strlen(clean) <= CATALOG_CHARTER_TITLE_BYTES_MAX &&
+			spell(clean).plain != 0;
+
+	snprintf(ret_title, CATALOG_CHARTER_TITLE_BYTES_MAX + 1, "%s", is_valid ? clean : "");
+	free(clean);
+}
+
+static void read_line(const struct editor_rows *rows, const int *columns,
+		      const struct editor_fields *form, size_t position, struct editor_line *line)
+{
+	static const char *const names[] = {"title", "country", "email"};
+	const char *other = editor_sheet_cell(line->cells, columns[EDITOR_SHEET_OTHER_TITLE]),
 		   *sector = catalog_sector_of_member(
 			   editor_sheet_cell(line->cells, columns[EDITOR_SHEET_SECTOR]));
-	struct catalog_change change = {.verb = CATALOG_CHANGE_ADMIT,
-					.as.admit = {.name = "x", .country = "KE", .sector = "x"}};
 	struct editor_row *row = &line->row;
+	char field[32];
 
-	if (strlen(title) < sizeof row->title)
-		snprintf(row->title, sizeof row->title, "%s", title);
-	memcpy(change.as.admit.title, row->title, sizeof row->title);
+	for (size_t i = 0; i <= EDITOR_SHEET_EMAIL; i++) {
+		const char *typed;
+
+		snprintf(field, sizeof field, "%s-%zu", names[i], position);
+		typed = form != NULL ? editor_fields_at(form, field, 0) : NULL;
+		line->is_corrected[i] = typed != NULL;
+		line->texts[i] = typed != NULL ? typed : editor_sheet_cell(line->cells, columns[i]);
+	}
+	copy_title(line->texts[EDITOR_SHEET_TITLE], row->title);
+	copy_title(other, row->title[0] != '\0' ? line->other_title : row->title);
+	if (is_spelled_alike(spell(row->title), spell(line->other_title)))
+		line->other_title[0] = '\0';
 	snprintf(line->sector, sizeof line->sector, "%s", sector != NULL ? sector : "general");
 	line->language =
 		find_language(&rows->request->page.locale,
 			      editor_sheet_cell(line->cells, columns[EDITOR_SHEET_LANGUAGE]));
-	if (!editor_sheet_address(editor_sheet_cell(line->cells, columns[EDITOR_SHEET_EMAIL]),
-				  row->email))
-		line->problem = "email";
-	if (catalog_reader_country_name(country) != NULL) /* a code in any case */
-		snprintf(row->country, sizeof row->country, "%c%c", toupper(country[0]),
-			 toupper(country[1]));
-	else if (catalog_reader_country_find(country, row->country) != 0)
-		line->problem = "country";
-	make_keys(row, &line->keys);
-	if (line->keys.title[0] == '\0' || catalog_change_wrong(&change) != NULL)
-		line->problem = "title";
+	line->is_wrong[EDITOR_SHEET_TITLE] = row->title[0] == '\0';
+	line->is_wrong[EDITOR_SHEET_COUNTRY] =
+		!editor_sheet_country(line->texts[EDITOR_SHEET_COUNTRY], row->country);
+	line->is_wrong[EDITOR_SHEET_EMAIL] =
+		!editor_sheet_address(line->texts[EDITOR_SHEET_EMAIL], row->email);
+	for (size_t i = 0; line->problem == NULL && i <= EDITOR_SHEET_EMAIL; i++)
+		line->problem = line->is_wrong[i] ? names[i] : NULL;
+	make_keys(row, line->other_title, &line->keys);
 }
 
 /* Whether the common start and end are most of the shorter text. */
@@ -106,14 +168,19 @@ static void find_same(const struct editor_rows *rows, struct known *known,
 	for (const struct editor_line *other = lines; line->problem == NULL && other < line;
 	     other++)
 		if (other->problem == NULL && strcmp(other->row.country, line->row.country) == 0 &&
-		    strcmp(other->keys.title, line->keys.title) == 0)
+		    shares_name(&other->keys, &line->keys)) {
 			line->problem = "repeated";
+			line->is_wrong[EDITOR_SHEET_TITLE] = true;
+		}
 	for (size_t i = 0; line->problem == NULL && line->same == NULL && i < rows->count; i++)
-		if (strcmp(known[i].keys.title, line->keys.title) == 0 &&
+		if (shares_name(&known[i].keys, &line->keys) &&
 		    strcmp(rows->items[i].country, line->row.country) == 0 &&
 		    editor_rows_find(rows, rows->items[i].name) == &rows->items[i]) {
 			line->same = &rows->items[i];
 			known[i].is_listed = true;
+			if (!is_spelled_alike(known[i].keys.names[0], line->keys.names[0]))
+				memcpy(line->other_title, line->row.title,
+				       sizeof line->other_title);
 		}
 }
 
@@ -126,58 +193,12 @@ static void find_similar(const struct editor_rows *rows, const struct known *kno
 
 		if (known[i].is_listed || (row->member == NULL && row->stage == EDITOR_ROW_CLOSED))
 			continue;
-		if (has_mailbox || strcmp(known[i].keys.title, line->keys.title) == 0 ||
+		if (has_mailbox || shares_name(&known[i].keys, &line->keys) ||
 		    (line->similar == NULL && strcmp(row->country, line->row.country) == 0 &&
 		     (strcasecmp(row->name, name) == 0 ||
 		      is_similar(known[i].keys.title, line->keys.title))))
 			line->similar = row;
 	}
-}
-
-/* The length of a shortened name without any final prepositions, articles and conjunctions. */
-static size_t trim_connectives(const char *name, size_t len)
-{
-	static const char *const endings[] = {"-of", "-the", "-and", "-for",  "-de",  "-des",
-					      "-du", "-la",  "-et",  "-del",  "-y",   "-da",
-					      "-do", "-dos", "-e",   "-pour", "-para"};
-
-	for (size_t i = 0; i < COUNT(endings); i++) {
-		size_t ending_len = strlen(endings[i]);
-
-		if (len > ending_len &&
-		    memcmp(name + len - ending_len, endings[i], ending_len) == 0)
-			return trim_connectives(name, len - ending_len);
-	}
-	return len;
-}
-
-/* Write the first words of text in lower-case Latin letters; "" if it has none. */
-static void transliterate(UTransliterator *latin, const char *text, char ret_name[PROPOSAL_BYTES])
-{
-	UChar units[8 * CATALOG_CHARTER_TITLE_BYTES_MAX];
-	UErrorCode status = U_ZERO_ERROR;
-	int32_t count = 0, limit;
-	size_t len = 0, word = 0;
-
-	u_strFromUTF8(units, COUNT(units), &count, text, -1, &status);
-	limit = count;
-	utrans_transUChars(latin, units, &count, COUNT(units), 0, &limit, &status);
-	for (int32_t i = 0; U_SUCCESS(status) && i < count; i++) {
-		bool is_letter = units[i] < 0x80 && isalnum(units[i]);
-
-		if (len == PROPOSAL_BYTES - 1) {
-			len = word > 0 && (is_letter || len == word) ? word - 1 : len;
-			ret_name[trim_connectives(ret_name, len)] = '\0';
-			return;
-		}
-		if (is_letter) {
-			ret_name[len++] = (char)tolower(units[i]);
-		} else if (len > word && units[i] < 0x80 && units[i] != '\'') {
-			ret_name[len++] = '-';
-			word = len;
-		}
-	}
-	ret_name[len - (len > 0 && len == word)] = '\0';
 }
 
 /* Add a name to those that are taken, unless it is among them or cannot be hosted. */
@@ -196,6 +217,29 @@ static bool take_name(const struct editor_rows *rows, struct catalog_value **tak
 	return true;
 }
 
+static void propose_name(const struct editor_rows *rows, const UTransliterator *latin,
+			 const char *given, struct catalog_value **taken, struct editor_line *line)
+{
+	const char *source = editor_short_name_is_latin(given)               ? given
+			     : editor_short_name_is_latin(line->row.title)   ? line->row.title
+			     : editor_short_name_is_latin(line->other_title) ? line->other_title
+									     : NULL;
+	char *name = line->row.name;
+
+	if (source == NULL) {
+		editor_short_name_of_address(line->row.email, name);
+		if (take_name(rows, taken, name))
+			return;
+		source = given[0] != '\0' ? given : line->row.title;
+	}
+	editor_short_name_of_title(latin, source, name);
+	if (name[0] == '\0')
+		snprintf(name, sizeof line->row.name, "member");
+	for (size_t len = strlen(name), n = 2;
+	     n < EDITOR_REGISTER_ENTRIES_MAX && !take_name(rows, taken, name); n++)
+		snprintf(name + len, sizeof line->row.name - len, "-%zu", n);
+}
+
 /* Typed names come first, so that no proposal takes one of them. */
 static int choose_names(const struct editor_rows *rows, const struct editor_sheet *sheet,
 			const struct editor_fields *form, struct editor_line *lines, size_t count)
@@ -203,7 +247,7 @@ static int choose_names(const struct editor_rows *rows, const struct editor_shee
 	struct catalog_value *taken = catalog_value_clone(rows->stored.entries);
 	UErrorCode status = U_ZERO_ERROR;
 	UTransliterator *latin = NULL;
-	char field[32], stem[PROPOSAL_BYTES];
+	char field[32];
 
 	for (size_t i = 0; form != NULL && i < count; i++) {
 		const char *typed;
@@ -221,18 +265,13 @@ static int choose_names(const struct editor_rows *rows, const struct editor_shee
 	for (struct editor_line *line = lines; line < lines + count; line++) {
 		const char *given =
 			editor_sheet_cell(line->cells, sheet->columns[EDITOR_SHEET_NAME]);
-		char *name = line->row.name;
 
-		if (!line->is_new || name[0] != '\0' || line->refusal != NULL)
+		if (!line->is_new || line->row.name[0] != '\0' || line->refusal != NULL)
 			continue;
 		if (latin == NULL)
 			latin = utrans_openU(u"Any-Latin; Latin-ASCII", -1, UTRANS_FORWARD, NULL, 0,
 					     NULL, &status);
-		transliterate(latin, given[0] != '\0' ? given : line->row.title, stem);
-		snprintf(name, sizeof line->row.name, "%s", stem[0] != '\0' ? stem : "member");
-		for (size_t len = strlen(name), n = 2;
-		     n < EDITOR_REGISTER_ENTRIES_MAX && !take_name(rows, &taken, name); n++)
-			snprintf(name + len, sizeof line->row.name - len, "-%zu", n);
+		propose_name(rows, latin, given, &taken, line);
 	}
 	utrans_close(latin);
 	status = taken != NULL ? status : U_MEMORY_ALLOCATION_ERROR;
@@ -251,10 +290,13 @@ int editor_lines_read(const struct editor_rows *rows, const struct editor_sheet 
 	if (known == NULL)
 		return -ENOMEM;
 	for (size_t i = 0; i < rows->count; i++)
-		make_keys(&rows->items[i], &known[i].keys);
+		make_keys(&rows->items[i],
+			  catalog_value_get_text(editor_rows_entry(rows, &rows->items[i]),
+						 "other_title"),
+			  &known[i].keys);
 	for (size_t i = 0; i < count; i++) {
 		lines[i].cells = catalog_value_at(sheet->table, i + 1, NULL);
-		read_line(rows, sheet->columns, &lines[i]);
+		read_line(rows, sheet->columns, form, i, &lines[i]);
 		find_same(rows, known, lines, &lines[i]);
 	}
 	for (size_t i = 0; i < count; i++) {

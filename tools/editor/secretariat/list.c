@@ -33,14 +33,17 @@ static bool is_in(const struct editor_row *row, const char *show)
 	       (row->needs & editor_needs_named(show)) != 0;
 }
 
-static bool is_shown(struct editor_request *request, const struct editor_row *row, const char *q)
+static bool is_shown(const struct editor_rows *rows, const struct editor_row *row, const char *q)
 {
+	const char *other = catalog_value_get_text(editor_rows_entry(rows, row), "other_title");
+	struct editor_request *request = rows->request;
 	char room[NODE_LOCALE_NAME_BYTES];
 	size_t len;
 
 	return is_in(row, editor_request_query(request, "show")) &&
 	       (q[0] == '\0' || catalog_casefold_find(row->title, q, &len) != NULL ||
-		strstr(row->name, q) != NULL || strcasestr(row->email, q) != NULL ||
+		catalog_casefold_find(other, q, &len) != NULL || strstr(row->name, q) != NULL ||
+		strcasestr(row->email, q) != NULL ||
 		catalog_casefold_find(node_names_of(&request->page, "country", row->country, room),
 				      q, &len) != NULL);
 }
@@ -62,10 +65,9 @@ static void add_totals(const struct editor_rows *rows)
 		int64_t count = 0, recipients = 0;
 
 		for (size_t k = 0; k < rows->count; k++) {
-			bool is_counted = is_in(&rows->items[k], name);
-
-			count += is_counted;
-			recipients += is_counted && editor_rows_may_invite(&rows->items[k]);
+			count += is_in(&rows->items[k], name);
+			recipients += strcmp(editor_rows_audience(&rows->items[k]), name) == 0 &&
+				      editor_rows_may_invite(&rows->items[k]);
 		}
 		node_view_text(total, "filter", name);
 		node_view_number(total, "count", count);
@@ -92,13 +94,12 @@ static int show(const struct editor_rows *rows)
 	     len > 0 && q[len - 1] == ' '; len--)
 		q[len - 1] = '\0';
 	for (size_t i = 0; i < rows->count; i++)
-		count += is_shown(request, &rows->items[i], q);
+		count += is_shown(rows, &rows->items[i], q);
 	paging = editor_paging_add(request, count, ROWS_PER_PAGE);
 	for (const struct editor_row *row = rows->items; row < rows->items + rows->count; row++) {
 		if (row->stage == EDITOR_ROW_READY && ++ready_count <= NODE_OFFICER_CHANGES_MAX)
 			editor_rows_describe(rows, row, node_view_map(ready, NULL));
-		if (position >= paging.end || !is_shown(request, row, q) ||
-		    position++ < paging.first)
+		if (position >= paging.end || !is_shown(rows, row, q) || position++ < paging.first)
 			continue;
 		editor_rows_describe(rows, row, node_view_map(list, NULL));
 		has_spam |= row->application[0] != '\0' && row->member == NULL && !row->has_editor;
@@ -226,5 +227,7 @@ int editor_pages_list(struct editor_rows *rows)
 		: strcmp(action, "delete") == 0 ? delete_spam(rows)
 						: propose(rows, strcmp(action, "download") == 0);
 
+	if (r == 1 && editor_request_query(rows->request, "download")[0] != '\0')
+		return editor_pages_export(rows);
 	return r == 1 ? show(rows) : r;
 }

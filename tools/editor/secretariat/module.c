@@ -15,6 +15,7 @@
 #include "tools/editor/inbox/offer.h"
 #include "tools/editor/inbox/status.h"
 #include "tools/editor/secretariat/complaints.h"
+#include "tools/editor/secretariat/invitee.h"
 #include "tools/editor/secretariat/keys.h"
 #include "tools/editor/secretariat/pages.h"
 #include "tools/editor/secretariat/reset.h"
@@ -258,6 +259,8 @@ static const struct editor_route routes[] = {
 	 editor_complaints_handle},
 	{"POST", "/" EDITOR_INBOX_COMPLAINTS_PATH "/{id}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
 	 editor_complaints_handle},
+	{"GET", "/invitation/{token}", EDITOR_ROLE_NONE, 0, editor_invitee_handle},
+	{"POST", "/invitation/{token}", EDITOR_ROLE_NONE, EDITOR_BODY_FORM, editor_invitee_handle},
 	{"GET", "/successor/{token}", EDITOR_ROLE_NONE, 0, editor_successor_handle},
 	{"POST", "/successor/{token}", EDITOR_ROLE_NONE, EDITOR_BODY_FORM, editor_successor_handle},
 	{"GET", "/" EDITOR_KEYS_PATH "/{member}", EDITOR_ROLE_EDITOR, 0, editor_keys_handle},

@@ -11,10 +11,22 @@
 
 #define NEAR_PERCENT 90
 
-enum need { OUTDATED, QUOTA, OVERDUE, SILENT, UNCONNECTED, BROKEN, FORKED, EMAIL, NEED_COUNT };
+enum need {
+	OUTDATED,
+	QUOTA,
+	OVERDUE,
+	SILENT,
+	UNCONNECTED,
+	BROKEN,
+	FORKED,
+	KEYLESS,
+	EMAIL,
+	NEED_COUNT
+};
 
-static const char *const names[NEED_COUNT] = {"outdated",    "quota",  "overdue", "silent",
-					      "unconnected", "broken", "forked",  "undelivered"};
+static const char *const names[NEED_COUNT] = {"outdated", "quota",       "overdue",
+					      "silent",   "unconnected", "broken",
+					      "forked",   "keyless",     "undelivered"};
 
 /* Whether the member is near any limit.  Those limits are added to list, which may be NULL. */
 static bool check_quotas(const struct editor_rows *rows, const struct editor_row *row,

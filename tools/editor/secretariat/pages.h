@@ -13,13 +13,16 @@ int editor_pages_contact(struct editor_rows *rows);
 /* Uploading a list, or adding one institution, and checking the result (import.c). */
 int editor_pages_import(struct editor_rows *rows);
 
+/* The register as a workbook (export.c). */
+int editor_pages_export(struct editor_rows *rows);
+
 /* Sending invitations and reminders (invite.c). */
 int editor_pages_invite(struct editor_rows *rows);
 
 /* Add the error that the page was out of date.  Returns 1. */
 int editor_pages_reject_stale(struct editor_request *request);
 
-/* Add the data of register-language.html. */
+/* Add the data of register-language.html.  If chosen is "", the language follows the country. */
 void editor_pages_add_languages(struct editor_request *request, const char *chosen);
 
 #endif

@@ -10,6 +10,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/wordlist.h"
 #include "node/home/age.h"
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
@@ -20,11 +21,13 @@
 #include "tools/editor/mail/notify.h"
 
 #define FILE_NAME      "register.json"
-#define FILE_BYTES_MAX ((size_t)EDITOR_REGISTER_ENTRIES_MAX * 2048)
+#define FILE_BYTES_MAX ((size_t)EDITOR_REGISTER_ENTRIES_MAX * 4096)
 #define KEEP_S         ((int64_t)EDITOR_INBOX_DAYS * 24 * 3600)
 #define FOLLOW_MS      3600000
 #define DIGEST_FILE    "mailed-keys" /* modified with each digest */
 #define DIGEST_S       ((int64_t)6 * 3600)
+
+extern const struct catalog_wordlist catalog_list_register_languages;
 
 static pthread_mutex_t mutex = PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP;
 
@@ -107,6 +110,13 @@ const char *editor_register_language(size_t i)
 	return i == 0 ? "en" : i <= editor_words_count ? editor_words_table[i - 1].tag : NULL;
 }
 
+const char *editor_register_language_of(const char *country)
+{
+	const char *tag = catalog_wordlist_concept(&catalog_list_register_languages, country);
+
+	return tag != NULL ? tag : "en";
+}
+
 int editor_register_mail(const struct editor *host, const char *name,
 			 const struct catalog_value *entry, const char *kind, const char *token,
 			 char ret_link[EDITOR_REGISTER_LINK_BYTES], struct node_error *ret_error)
@@ -118,6 +128,7 @@ int editor_register_mail(const struct editor *host, const char *name,
 					       .link = ret_link,
 					       .base = host->url,
 					       .hosted = name,
+					       .invitation = catalog_value_get(entry, "invitation"),
 					       .invitee = catalog_value_get_text(entry, "title")};
 
 	snprintf(ret_link, EDITOR_REGISTER_LINK_BYTES, "%s/" EDITOR_HOSTED_DIR "/%s/%s%s%s%s",

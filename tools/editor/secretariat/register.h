@@ -1,7 +1,8 @@
 /* tools/editor/secretariat/register.h - the stored part of the register of members.
  *
- * The file register.json in the host's editor maps each short name to {title, country, sector,
- * email, language, changed, batch, invited, invited_email, confirmed_key, successor_key, member}.
+ * The file register.json in the host's editor maps each short name to {title, other_title, country,
+ * sector, email, phone, person, language, changed, batch, invited, invited_email, wanted_name,
+ * confirmed_key, successor_key, member}.  "wanted_name" is a short name that an invitee asked for,
  * "invited" and "invited_email" are the time and recipient of the last invitation link, and
  * "member" ties the entry to the charter's member of that name.  rows.h derives everything else.
  * Functions return 0 or a negative errno.
@@ -14,8 +15,9 @@
 #include "catalog/base/value.h"
 #include "tools/editor/http/editor.h"
 
-#define EDITOR_REGISTER_PATH        "/council/members"
-#define EDITOR_REGISTER_ENTRIES_MAX 5000
+#define EDITOR_REGISTER_PATH           "/council/members"
+#define EDITOR_REGISTER_ENTRIES_MAX    5000
+#define EDITOR_REGISTER_TEXT_BYTES_MAX 200 /* of other_title, phone and person */
 
 struct editor_register {
 	struct editor *host;
@@ -39,8 +41,12 @@ bool editor_register_is_of(const struct catalog_value *entry, const struct catal
 /* The tag of language number i of the emails; NULL after the last. */
 const char *editor_register_language(size_t i);
 
+/* The tag of the language of emails to a country, unless an institution has chosen one. */
+const char *editor_register_language_of(const char *country);
+
 /* Queue an email to an entry's contact.  An empty token links to the institution's editor, and any
- * other to that invitation.  The link is also written to ret_link, even without a mail server. */
+ * other to that invitation.  The link is also written to ret_link, even without a mail server.
+ * The caller may add the message's "invitation" to a copy of the entry. */
 #define EDITOR_REGISTER_LINK_BYTES (2 * NODE_CONFIG_URL_BYTES)
 int editor_register_mail(const struct editor *host, const char *name,
 			 const struct catalog_value *entry, const char *kind, const char *token,

@@ -6,12 +6,15 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/home/mail.h"
 #include "node/http/page/dataset/report.h"
 #include "node/http/page/names.h"
 #include "tools/command/call.h"
+#include "tools/command/operate/tree.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/account/recovery.h"
 #include "tools/editor/council/officer.h"
@@ -23,8 +26,8 @@
 #define COPY(field, text) snprintf(field, sizeof(field), "%s", text)
 
 const char *const editor_row_stage_names[EDITOR_ROW_STAGES] = {
-	"check",   "new_key",  "applied", "taken",      "ready", "uninvited",
-	"invited", "proposed", "member",  "publishing", "closed"};
+	"check",  "new_key", "rename",  "applied",  "taken",  "ready",      "uninvited",
+	"queued", "invited", "account", "proposed", "member", "publishing", "closed"};
 
 static bool is_applicant(const struct editor_row *row)
 {
@@ -52,7 +55,9 @@ static int append(struct editor_rows *rows, struct editor_row *row)
 		memcpy(row->undelivered, row->email, sizeof row->email);
 	if (row->undelivered[0] != '\0') {
 		row->needs |= editor_needs_named("undelivered");
-		row->is_waiting |= row->stage == EDITOR_ROW_INVITED;
+		row->stage = row->stage == EDITOR_ROW_QUEUED ? EDITOR_ROW_INVITED : row->stage;
+		row->is_waiting |=
+			row->stage == EDITOR_ROW_INVITED || row->stage == EDITOR_ROW_ACCOUNT;
 	}
 	r = catalog_buffer_append(&rows->room, row, sizeof *row);
 	rows->items = (void *)rows->room.bytes;
@@ -149,6 +154,27 @@ static int copy_address(const struct editor_account *account, void *address)
 	return account->invited_email[0] != '\0';
 }
 
+static int is_used(const struct editor_account *account, void *unused)
+{
+	(void)unused;
+	return account->signed_in_s != 0;
+}
+
+/* The stage of an invitee without a key. */
+static enum editor_row_stage examine_invitation(const struct editor_rows *rows,
+						const struct editor_row *row,
+						const struct catalog_value *entry, const char *dir)
+{
+	if (catalog_value_get_text(entry, "wanted_name")[0] != '\0')
+		return EDITOR_ROW_RENAME;
+	if (editor_store_each(dir, is_used, NULL, NULL) == 1)
+		return EDITOR_ROW_ACCOUNT;
+	return row->email[0] != '\0' && strcmp(catalog_value_get_text(rows->queued, row->name),
+					       row->email) == 0
+		       ? EDITOR_ROW_QUEUED
+		       : EDITOR_ROW_INVITED;
+}
+
 /* entry is NULL for an institution that `fedcat host invite` may have invited. */
 static int add_invitee(struct editor_rows *rows, const char *name,
 		       const struct catalog_value *entry)
@@ -177,7 +203,8 @@ static int add_invitee(struct editor_rows *rows, const char *name,
 	else if (tenant.enrolment.step == EDITOR_ENROLMENT_WAITING)
 		examine_key(rows, entry, &invited->key, &row);
 	else
-		row.stage = EDITOR_ROW_INVITED;
+		row.stage = examine_invitation(rows, &row, entry, tenant.dir);
+	row.needs = row.stage == EDITOR_ROW_ACCOUNT ? editor_needs_named("keyless") : 0;
 	row.is_waiting = row.stage <= EDITOR_ROW_READY;
 	return append(rows, &row);
 }
@@ -233,6 +260,32 @@ static int compare(const void *left, const void *right, void *locale)
 	return order != 0 ? order : strcmp(a->name, b->name);
 }
 
+/* A message that cannot be read has just been sent. */
+static void read_queue(struct editor_rows *rows)
+{
+	const char *dir = rows->request->editor->dir;
+	glob_t found = {0};
+
+	rows->queued = catalog_value_new_map();
+	if (rows->request->editor->settings.mail.server[0] != '\0')
+		(void)tools_tree_find(dir, "/" NODE_MAIL_DIR "/" EDITOR_OUTBOX_BULK_DIR "/*.json",
+				      &found); /* or none */
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		struct catalog_value *message = NULL;
+		struct catalog_buffer text = {0};
+
+		if (tools_tree_read(dir, found.gl_pathv[i] + strlen(dir) + 1, &text) == 0 &&
+		    catalog_json_read(catalog_buffer_span(&text), &message, NULL) == 0 &&
+		    strcmp(catalog_value_get_text(message, "kind"), "joining") == 0)
+			catalog_map_named(
+				&rows->queued, catalog_value_get_text(message, "hosted"),
+				catalog_value_new_string(catalog_value_get_text(message, "to")));
+		catalog_value_free(message);
+		catalog_buffer_close(&text);
+	}
+	globfree(&found);
+}
+
 static int add_all(struct editor_rows *rows)
 {
 	const struct catalog_value *members = catalog_value_get(rows->members, "members"),
@@ -241,6 +294,7 @@ static int add_all(struct editor_rows *rows)
 	const char *name = "";
 	int r = 0;
 
+	read_queue(rows);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(members); i++)
 		r = add_member(rows, catalog_value_at(members, i, NULL));
 	if (r == 0)
@@ -291,6 +345,7 @@ void editor_rows_close(struct editor_rows *rows)
 	catalog_value_free(rows->status);
 	catalog_value_free(rows->hosted);
 	catalog_value_free(rows->council);
+	catalog_value_free(rows->queued);
 	catalog_buffer_close(&rows->room);
 }
 
@@ -306,6 +361,24 @@ const struct editor_row *editor_rows_find(const struct editor_rows *rows, const 
 	return found;
 }
 
+const struct catalog_value *editor_rows_entry(const struct editor_rows *rows,
+					      const struct editor_row *row)
+{
+	const struct catalog_value *entry = catalog_value_get(rows->stored.entries, row->name);
+	const struct catalog_member *member =
+		catalog_charter_member_named(rows->request->charter, row->name);
+
+	return is_applicant(row) || (row->member != NULL && !editor_register_is_of(entry, member))
+		       ? NULL
+		       : entry;
+}
+
+const char *editor_rows_audience(const struct editor_row *row)
+{
+	return editor_row_stage_names[row->stage == EDITOR_ROW_ACCOUNT ? EDITOR_ROW_INVITED
+								       : row->stage];
+}
+
 int editor_rows_put(struct editor_rows *rows, const struct editor_row *row,
 		    struct catalog_value *fields)
 {
@@ -319,6 +392,7 @@ bool editor_rows_may_invite(const struct editor_row *row)
 {
 	return !is_applicant(row) && editor_outbox_is_address(row->email) &&
 	       (row->stage == EDITOR_ROW_UNINVITED || row->stage == EDITOR_ROW_INVITED ||
+		row->stage == EDITOR_ROW_ACCOUNT || row->stage == EDITOR_ROW_RENAME ||
 		(row->stage == EDITOR_ROW_MEMBER && row->has_editor));
 }
 
@@ -336,6 +410,7 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 
 	node_view_text(view, "name", row->name);
 	node_view_text(view, "title", row->title);
+	node_view_copy(view, editor_rows_entry(rows, row), "other_title phone person wanted_name");
 	node_names_add_monogram(view, row->name, row->title);
 	node_names_add(&request->page, view, "country", "country", row->country);
 	node_view_text(view, "contact", contact);

@@ -14,11 +14,14 @@
 enum editor_row_stage {
 	EDITOR_ROW_CHECK,   /* an officer must confirm the fingerprint */
 	EDITOR_ROW_NEW_KEY, /* a hosted member has requested one */
+	EDITOR_ROW_RENAME,  /* an invitee has asked for another short name */
 	EDITOR_ROW_APPLIED,
 	EDITOR_ROW_TAKEN, /* another institution has the short name or the key */
 	EDITOR_ROW_READY,
 	EDITOR_ROW_UNINVITED,
+	EDITOR_ROW_QUEUED, /* its invitation has not been sent yet */
 	EDITOR_ROW_INVITED,
+	EDITOR_ROW_ACCOUNT, /* but no key */
 	EDITOR_ROW_PROPOSED,
 	EDITOR_ROW_MEMBER, /* without datasets */
 	EDITOR_ROW_PUBLISHING,
@@ -49,6 +52,7 @@ struct editor_rows {
 	struct editor_request *request;
 	struct editor_register stored;
 	struct catalog_value *members, *status, *hosted, *council; /* the node's answers */
+	struct catalog_value *queued; /* the recipients of unsent invitations, by short name */
 	struct editor_row *items;
 	size_t count;
 	struct catalog_buffer room; /* of items */
@@ -61,6 +65,13 @@ void editor_rows_close(struct editor_rows *rows);
 
 /* The row with a short name, except that of an applicant; NULL if there is none. */
 const struct editor_row *editor_rows_find(const struct editor_rows *rows, const char *name);
+
+/* A row's entry in the register, until the next change; NULL if it has none. */
+const struct catalog_value *editor_rows_entry(const struct editor_rows *rows,
+					      const struct editor_row *row);
+
+/* The name of the stage whose bulk reminder reaches the row. */
+const char *editor_rows_audience(const struct editor_row *row);
 
 /* Set fields of a row's entry, as editor_register_put() does. */
 int editor_rows_put(struct editor_rows *rows, const struct editor_row *row,

@@ -1,5 +1,6 @@
 #include "tools/editor/secretariat/sheet.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -7,6 +8,7 @@
 
 #include "catalog/base/heading.h"
 #include "catalog/base/map.h"
+#include "catalog/base/utf8.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "node/reader/cells.h"
@@ -15,16 +17,25 @@
 
 #define COLUMNS_MAX         100                  /* others are ignored */
 #define TEXT_BYTES_MAX      ((size_t)600 * 1000) /* the table must fit into a form */
+#define SKIPPED_CELLS_MAX   100000               /* before the first address, and in later sheets */
+#define CELL_BYTES          1024                 /* addresses are sought in this part */
 #define READING_MS_MAX      60000
 #define TEMPORARY_BYTES_MAX ((uint64_t)256 * 1024 * 1024)
 #define SEPARATORS          " ,;:<>()[]\"/"
 
-/* The concepts are the fields, followed by less specific headings for the title. */
-extern const struct catalog_wordlist catalog_list_register_columns;
+extern const struct catalog_wordlist catalog_list_register_columns, catalog_list_register_countries;
+
+/* The concepts of that list of columns are the fields, followed by these. */
+enum { ANY_NAME = EDITOR_SHEET_FIELDS, QUALIFIER };
+
+struct heading {
+	int field;         /* or ANY_NAME; negative: unknown */
+	bool has_language; /* as in "Name (English)" */
+};
 
 struct reading {
 	struct editor_sheet *sheet;
-	size_t len;
+	size_t len, skipped_cells;
 	int heading_count; /* of the best header so far */
 	bool has_address, is_done;
 };
@@ -38,26 +49,114 @@ const char *editor_sheet_cell(const struct catalog_value *row, int column)
 	return text != NULL ? text : "";
 }
 
+char *editor_sheet_clean(const char *text, bool has_lines)
+{
+	char *copy = strdup(text), *clean, *to = copy;
+
+	if (copy == NULL)
+		return NULL;
+	while (*text != '\0')
+		if (strncmp(text, "\xe2\x80", 2) == 0 && (unsigned char)text[2] >= 0xaa &&
+		    (unsigned char)text[2] <= 0xae)
+			text += 3; /* U+202A to U+202E */
+		else
+			*to++ = *text++;
+	*to = '\0';
+	clean = editor_inbox_text_clean(copy, has_lines);
+	free(copy);
+	return clean;
+}
+
+/* Copy a cell with ASCII in place of full-width characters, and of other commas and spaces. */
+static void narrow(const char *cell, char ret_text[CELL_BYTES])
+{
+	size_t len = 0, left = strlen(cell);
+	uint32_t c = 0;
+
+	for (int n; len + 4 < CELL_BYTES && (n = catalog_utf8_next(cell, left, &c)) > 0;
+	     cell += n, left -= (size_t)n) {
+		if (c >= 0xff01 && c <= 0xff5e)
+			c -= 0xff01 - '!';
+		else if (c == 0x3001 || c == 0x60c || c == 0x61b)
+			c = ';';
+		else if (c == 0x3002)
+			c = '.';
+		len += catalog_utf8_write(catalog_utf8_is_space(c) ? ' ' : c, ret_text + len);
+	}
+	while (left > 0 && len > 0 && strchr(SEPARATORS, ret_text[len - 1]) == NULL)
+		len--; /* this word is incomplete */
+	ret_text[len] = '\0';
+}
+
 bool editor_sheet_address(const char *cell, char ret_address[EDITOR_STORE_EMAIL_BYTES])
 {
-	for (size_t len; *(cell += strspn(cell, SEPARATORS)) != '\0'; cell += len) {
-		len = strcspn(cell, SEPARATORS);
-		snprintf(ret_address, EDITOR_STORE_EMAIL_BYTES, "%.*s", (int)len, cell);
-		if (len < EDITOR_STORE_EMAIL_BYTES && editor_outbox_is_address(ret_address))
+	bool follows_word = false; /* which could be the start of an address */
+	char text[CELL_BYTES];
+
+	narrow(cell, text);
+	for (const char *at = text; *at != '\0';) {
+		size_t gap = strspn(at, SEPARATORS), len = strcspn(at + gap, SEPARATORS);
+		bool is_joined = follows_word && (gap == strspn(at, " ") ||
+						  (gap == 1 && strchr(",;/", *at) != NULL));
+
+		at += gap;
+		snprintf(ret_address, EDITOR_STORE_EMAIL_BYTES, "%.*s",
+			 (int)(len - (len > 0 && at[len - 1] == '.')), at);
+		if (!is_joined && len < EDITOR_STORE_EMAIL_BYTES &&
+		    editor_outbox_is_address(ret_address) && ret_address[0] != '.' &&
+		    strstr(ret_address, "..") == NULL && strstr(ret_address, ".@") == NULL)
 			return true;
+		follows_word = false;
+		for (const char *end = at + len; at < end; at++)
+			follows_word |=
+				isalnum((unsigned char)*at) && strchr(ret_address, '@') == NULL;
 	}
 	ret_address[0] = '\0';
 	return false;
 }
 
-static int field_of(const char *heading)
+bool editor_sheet_country(const char *cell, char ret_country[3])
 {
 	char normal[CATALOG_HEADING_BYTES_MAX + 1];
-	const struct catalog_wordlist_entry *entry;
+	const char *code = cell;
 
-	catalog_heading_normalise(heading, strlen(heading), normal);
-	entry = catalog_wordlist_find(&catalog_list_register_columns, normal, strlen(normal));
+	if (catalog_reader_country_find(cell, ret_country) == 0)
+		return true;
+	catalog_heading_normalise(cell, strlen(cell), normal);
+	if (catalog_reader_country_name(cell) == NULL) /* otherwise a code in lower case */
+		code = catalog_wordlist_concept(&catalog_list_register_countries, normal);
+	if (code != NULL)
+		snprintf(ret_country, 3, "%c%c", toupper(code[0]), toupper(code[1]));
+	return code != NULL;
+}
+
+static int concept_of(const char *normal, size_t len)
+{
+	const struct catalog_wordlist_entry *entry =
+		catalog_wordlist_find(&catalog_list_register_columns, normal, len);
+
 	return entry != NULL ? entry->concept_index : -1;
+}
+
+static struct heading heading_of(const char *text)
+{
+	char normal[CATALOG_HEADING_BYTES_MAX + 1];
+	size_t len;
+	int field;
+
+	catalog_heading_normalise(text, strlen(text), normal);
+	len = strlen(normal);
+	field = concept_of(normal, len);
+	for (size_t at = 1; field < 0 && at < len && at <= catalog_list_register_columns.len_max;
+	     at++) {
+		int first = concept_of(normal, at),
+		    second = first < 0 ? -1 : concept_of(normal + at, len - at);
+		int qualified = first == QUALIFIER ? second : second == QUALIFIER ? first : -1;
+
+		if (qualified == EDITOR_SHEET_TITLE || qualified == ANY_NAME)
+			return (struct heading){qualified, true};
+	}
+	return (struct heading){field != QUALIFIER ? field : -1, false};
 }
 
 /* Start again with a header, which is taken. */
@@ -66,7 +165,9 @@ static int restart(struct reading *reading, struct catalog_value *header, int he
 	int r = 0;
 
 	catalog_value_free(reading->sheet->table);
-	*reading = (struct reading){.sheet = reading->sheet, .heading_count = heading_count};
+	*reading = (struct reading){.sheet = reading->sheet,
+				    .skipped_cells = reading->skipped_cells,
+				    .heading_count = heading_count};
 	reading->sheet->table = catalog_value_new_list();
 	catalog_map_push(&r, reading->sheet->table, header);
 	return r;
@@ -81,23 +182,28 @@ static int take_row(void *arg, const struct node_reader_cells_row *row)
 	int headings = 0, filled = 0, r = row->is_unreadable ? -EBADMSG : 0;
 	bool has_address = false;
 
+	if (!reading->has_address || reading->is_done)
+		reading->skipped_cells += row->count + 1;
+	if (reading->skipped_cells > SKIPPED_CELLS_MAX)
+		r = -ECANCELED;
 	for (size_t i = 0; r == 0 && i < row->count && i < COLUMNS_MAX; i++) {
-		char *text = editor_inbox_text_clean(row->cells[i].text, false);
+		char *text = editor_sheet_clean(row->cells[i].text, false);
 
 		catalog_map_push(&r, cells, text != NULL ? catalog_value_new_string(text) : NULL);
 		if (r == 0 && text != NULL && text[0] != '\0') {
 			filled++;
-			headings += field_of(text) >= 0;
+			headings += heading_of(text).field >= 0;
 			has_address |= editor_sheet_address(text, address);
 			reading->len += strlen(text);
 		}
 		free(text);
 	}
+	catalog_map_push(&r, cells, catalog_value_new_int((int64_t)row->number));
 	has_address &= filled > 1; /* a note may have one */
 	reading->sheet->has_other_sheets |= reading->is_done && has_address;
 	if (r != 0 || filled == 0 || reading->is_done) {
 		catalog_value_free(cells);
-		return reading->is_done ? 0 : r;
+		return reading->is_done && r != -ECANCELED ? 0 : r;
 	}
 	reading->has_address |= has_address;
 	if (!reading->has_address && headings >= reading->heading_count)
@@ -126,7 +232,9 @@ static size_t score(enum editor_sheet_field field, const char *cell)
 	if (field == EDITOR_SHEET_EMAIL)
 		return editor_sheet_address(cell, address);
 	if (field == EDITOR_SHEET_COUNTRY)
-		return catalog_reader_country_find(cell, code) == 0;
+		return strlen(cell) != 2 || isupper((unsigned char)cell[0])
+			       ? editor_sheet_country(cell, code)
+			       : 0;
 	return strpbrk(cell, "@/") == NULL ? strlen(cell) : 0;
 }
 
@@ -151,13 +259,37 @@ static void guess_column(struct editor_sheet *sheet, enum editor_sheet_field fie
 	}
 }
 
+/* A second name is published, so only a heading with a language or for that field gives one.  A
+ * plain "Name" beside "Institution" is often that of a person. */
+static void read_header(struct editor_sheet *sheet)
+{
+	struct heading headings[COLUMNS_MAX];
+	int columns[ANY_NAME + 1], title, *other = &columns[EDITOR_SHEET_OTHER_TITLE];
+
+	memset(columns, -1, sizeof columns);
+	for (int i = COLUMNS_MAX - 1; i >= 0; i--) {
+		headings[i] = heading_of(editor_sheet_cell(catalog_value_first(sheet->table), i));
+		if (headings[i].field >= 0)
+			columns[headings[i].field] = i;
+	}
+	if (columns[EDITOR_SHEET_TITLE] < 0)
+		columns[EDITOR_SHEET_TITLE] = columns[ANY_NAME];
+	title = columns[EDITOR_SHEET_TITLE];
+	for (int i = 0; title >= 0 && *other < 0 && i < COLUMNS_MAX; i++)
+		if (i != title &&
+		    (headings[i].has_language ||
+		     (headings[title].has_language && headings[i].field == headings[title].field)))
+			*other = i;
+	memcpy(sheet->columns, columns, sizeof sheet->columns);
+}
+
 int editor_sheet_read(struct editor_request *request, struct editor_sheet *ret_sheet)
 {
 	const struct node_reader_options limits = {.temporary_bytes = TEMPORARY_BYTES_MAX,
 						   .total_ms = READING_MS_MAX};
 	struct reading reading = {.sheet = ret_sheet};
 	struct node_reader *reader = NULL;
-	int columns[EDITOR_SHEET_FIELDS + 1], r;
+	int r;
 
 	*ret_sheet = (struct editor_sheet){0};
 	r = restart(&reading, catalog_value_new_list(), 0);
@@ -169,20 +301,12 @@ int editor_sheet_read(struct editor_request *request, struct editor_sheet *ret_s
 			&(struct node_reader_cells_handler){take_row, end_sheet, &reading},
 			&request->error);
 	node_reader_free(reader);
+	r = r == -ECANCELED ? 0 : r;
 	if (r != 0 || !reading.has_address)
 		return r != 0 ? r : -ENOENT;
-	memset(columns, -1, sizeof columns);
-	for (int i = COLUMNS_MAX - 1; i >= 0; i--) {
-		int field = field_of(editor_sheet_cell(catalog_value_first(ret_sheet->table), i));
-
-		if (field >= 0)
-			columns[field] = i;
-	}
-	if (columns[EDITOR_SHEET_TITLE] < 0)
-		columns[EDITOR_SHEET_TITLE] = columns[EDITOR_SHEET_FIELDS];
-	memcpy(ret_sheet->columns, columns, sizeof ret_sheet->columns);
+	read_header(ret_sheet);
 	for (int field = EDITOR_SHEET_EMAIL; field >= EDITOR_SHEET_TITLE; field--)
-		if (columns[field] < 0)
+		if (ret_sheet->columns[field] < 0)
 			guess_column(ret_sheet, (enum editor_sheet_field)field);
 	return 0;
 }

@@ -14,11 +14,16 @@ enum editor_sheet_field {
 	EDITOR_SHEET_LANGUAGE,
 	EDITOR_SHEET_SECTOR,
 	EDITOR_SHEET_NAME,
+	EDITOR_SHEET_OTHER_TITLE, /* the name in a second language */
+	EDITOR_SHEET_PHONE,
+	EDITOR_SHEET_PERSON,
 	EDITOR_SHEET_FIELDS,
 };
 
 struct editor_sheet {
-	struct catalog_value *table;      /* lists of texts; the first has the headings */
+	/* Lists of texts, each followed by its row number in the file; the first has the headings.
+	 */
+	struct catalog_value *table;
 	int columns[EDITOR_SHEET_FIELDS]; /* from 0; negative: none */
 	bool has_other_sheets;            /* with email addresses */
 };
@@ -31,8 +36,16 @@ int editor_sheet_read(struct editor_request *request, struct editor_sheet *ret_s
 /* A cell of a row; "" if it has none. */
 const char *editor_sheet_cell(const struct catalog_value *row, int column);
 
+/* editor_inbox_text_clean() that also removes the characters that override the direction of text,
+ * which pages and emails would replace. */
+char *editor_sheet_clean(const char *text, bool has_lines);
+
 /* Copy the first address from a cell such as "Data desk <data@example.org>".  Returns whether there
- * is a valid one; otherwise ret_address is "". */
+ * is a valid one; otherwise ret_address is "".  "first last@example.org" has none, because the word
+ * before the space may be part of the address. */
 bool editor_sheet_address(const char *cell, char ret_address[EDITOR_STORE_EMAIL_BYTES]);
+
+/* Find the code of the country that a cell names.  Returns whether there is one. */
+bool editor_sheet_country(const char *cell, char ret_country[3]);
 
 #endif

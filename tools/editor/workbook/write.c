@@ -345,6 +345,27 @@ static void write_content(struct writer *writer)
 		fail(writer, -ENOSPC);
 }
 
+static void write_table(struct writer *writer, const struct catalog_value *table)
+{
+	lxw_worksheet *sheet = workbook_add_worksheet(writer->book, NULL);
+
+	writer->text = add_format(writer, LXW_COLOR_UNSET, LXW_COLOR_UNSET);
+	check(writer,
+	      sheet != NULL
+		      ? worksheet_set_column(
+				sheet, 0,
+				(lxw_col_t)(catalog_value_count(catalog_value_first(table)) - 1),
+				30, writer->text)
+		      : LXW_ERROR_MEMORY_MALLOC_FAILED);
+	for (size_t i = 0; writer->error == 0 && i < catalog_value_count(table); i++) {
+		const struct catalog_value *row = catalog_value_at(table, i, NULL);
+
+		for (size_t k = 0; k < catalog_value_count(row); k++)
+			put(writer, sheet, (lxw_row_t)i, k,
+			    catalog_value_text(catalog_value_at(row, k, NULL)), writer->text);
+	}
+}
+
 static int write_file(const struct editor_workbook_content *content, const char *path)
 {
 	lxw_workbook_options options = {
@@ -362,9 +383,11 @@ static int write_file(const struct editor_workbook_content *content, const char 
 	writer->book = workbook_new_opt(path, &options);
 	if (writer->book == NULL)
 		fail(writer, -ENOMEM);
-	if (writer->error == 0)
+	if (writer->error == 0 && content->table != NULL)
+		write_table(writer, content->table);
+	if (writer->error == 0 && content->table == NULL)
 		add_sheets(writer);
-	if (writer->error == 0)
+	if (writer->error == 0 && content->table == NULL)
 		write_content(writer);
 	if (writer->book != NULL) /* only this closes its temporary files */
 		check(writer, workbook_close(writer->book));

@@ -16,6 +16,8 @@ struct editor_workbook_content {
 	const char *federation, *member;
 	struct editor_workbook_snapshot *snapshot; /* NULL: write the empty template */
 	const char *temporary_dir;
+	/* Lists of texts to write as a plain sheet, in place of all the above; NULL: none. */
+	const struct catalog_value *table;
 };
 
 /* Write the workbook to an unnamed file.  The caller closes *ret_file.  Returns 0, -E2BIG if there
