@@ -238,13 +238,14 @@ def test_mail() -> None:
                             FEDCAT_EDITOR_MAIL_RATE="7200")
     site.start_editor()
     assert set(json.loads(file.read_text())) == {"nbs", "port", "tema"}  # the others have expired
-    rows = [ROWS[0]] + [[name, "", "PE", f"{name}@example.org", "Español" * (name == "uno")]
+    rows = [ROWS[0]] + [[name, "", "PE", f"{name}@example.org", "Español" if name == "uno" else "English"]
                         for name in ("uno", "b", "c", "d", "e")]
     page, start = upload(as_csv(rows)).submit("Continue"), time.monotonic()
     assert press(page).path == REGISTER
     mail = {row[0]: server.take(row[3]) for row in rows[1:]}
     assert time.monotonic() - start > 0.9, "five messages at two a second, after a burst of three"
-    assert "invitada" in mail["uno"][0] and "National Bureau of Statistics invites b to join Test" in mail["b"][1], mail
+    assert "invita a uno" in mail["uno"][1], mail
+    assert "National Bureau of Statistics invites b to join Test" in mail["b"][1], mail
     [link] = [word for word in mail["b"][1].split() if "/invitation/" in word]
     join(accept(site.visitor(), link).browser, "b", "b", "PE")
     site.fedcat("editor", "invite", "amina", "--role", "editor", "--proxy", "--email", "amina@example.org")

@@ -14,6 +14,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/charter/change.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/proof/checkpoint.h"
 #include "catalog/model/entry.h"
@@ -72,6 +73,13 @@ static bool is_text(const struct catalog_value *value)
 	return text[0] != '\0' && catalog_utf8_is_text(text, strlen(text), true);
 }
 
+static bool is_title(const struct catalog_value *value)
+{
+	const char *text = text_of(value, CATALOG_CHARTER_TITLE_BYTES_MAX);
+
+	return text[0] != '\0' && catalog_utf8_is_text(text, strlen(text), false);
+}
+
 static bool is_description(const struct catalog_value *value)
 {
 	size_t count = catalog_value_count(value);
@@ -124,6 +132,7 @@ enum field {
 	HOST,
 	INBOX,
 	INTERVAL,
+	OTHER_TITLE,
 	URL,
 	FIELDS
 };
@@ -151,6 +160,8 @@ static const struct {
 		   "https://requests.example.org" URL_LIMIT},
 	[INTERVAL] = {"interval", is_interval,
 		      "a number of days from 1 to " NUMBER(CATALOG_DETAILS_INTERVAL_DAYS_MAX)},
+	[OTHER_TITLE] = {"other_title", is_title,
+			 "one line of at most " NUMBER(CATALOG_CHARTER_TITLE_BYTES_MAX) " bytes"},
 	[URL] = {"url", is_url,
 		 "an http or https URL in ASCII without a user name, query or fragment, such as "
 		 "https://data.example.org" URL_LIMIT},

@@ -5,6 +5,7 @@
  *   contact       an e-mail address
  *   homepage      an http or https URL
  *   description   a map from language tags to plain text
+ *   other_title   its name in a second language; show it only beside the charter's title
  *   url           the public http or https URL of the member's node, without query or fragment
  *   inbox         likewise, the URL of its forms for access requests and problem reports
  *   applications  true if that inbox also accepts applications for membership

@@ -61,15 +61,16 @@ static size_t count_words(const struct catalog_folded *query, const struct catal
 }
 
 bool node_member_search_matches(struct node_page *page, const struct catalog_folded *query,
-				const struct catalog_member *member)
+				const struct catalog_member *member, const char *other_title)
 {
 	const char *industry = catalog_sector_of_member(member->sector);
 	char country[NODE_LOCALE_NAME_BYTES], sector[NODE_LOCALE_NAME_BYTES];
 	char text[CATALOG_MENTION_CHARACTERS_MAX];
 	struct catalog_folded folded;
 
-	(void)snprintf(text, sizeof text, "%s %s %s %s %s", member->title, member->name,
-		       node_names_of(page, "country", member->country, country), member->sector,
+	(void)snprintf(text, sizeof text, "%s %s %s %s %s %s", member->title, other_title,
+		       member->name, node_names_of(page, "country", member->country, country),
+		       member->sector,
 		       industry != NULL ? node_names_of(page, "industry", industry, sector) : "");
 	fold(text, &folded);
 	return count_words(query, &folded, false) > 0;

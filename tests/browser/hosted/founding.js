@@ -68,7 +68,7 @@ const steps = {
 		await officer.follow("#upload");
 		await scene.see(officer, "upload", "#file");
 		await officer.upload(federation.file("members.csv", `Name;Country;Email;Language\r\n${rows.join("")}`));
-		await scene.see(officer, "check", "#name-199");
+		await scene.see(officer, "check", "#lines");
 		await officer.follow("#continue");
 		await scene.see(officer, "recipients", PASSKEY);
 		await officer.follow(PASSKEY);

@@ -50,6 +50,8 @@ static int print_member(const struct tools_call *call, const struct catalog_valu
 		tools_terminal_say(out, "This node hides the member; see 'fedcat hidden'.");
 		return 0;
 	}
+	if (catalog_value_get_text(details, "other_title")[0] != '\0')
+		print_line(out, "Second name", catalog_value_get_text(details, "other_title"));
 	print_line(out, "Contact", catalog_value_get_text(details, "contact"));
 	print_line(out, "Home page", catalog_value_get_text(details, "homepage"));
 	print_line(out, "Node URL", catalog_value_get_text(details, "url"));

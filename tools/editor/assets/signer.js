@@ -429,6 +429,7 @@ async function viewRoot(view, keys = [...view.keys()].sort(), bit = 0) {
  * @property {{url: string}[]} peers
  * @property {number} log
  * @property {number} edition
+ * @property {string} [other_title] the member's second name, for its first details
  * @property {string | null} host
  * @property {string} member
  * @property {string} [inbox] the URL of the member's inbox at the host
@@ -561,8 +562,9 @@ async function makeEntries({ state, view, details }, changes, time) {
 	const indexOf = async (kind, id) => view.get(await recordKey(kind, id))?.index ?? null;
 
 	const areOutdated = state.edition >= 3 && withHosting(details, state) !== details;
+	const body = toBase64(state.size === 0 && state.other_title ? pack({ other_title: state.other_title }) : details);
 	if (areOutdated && !changes.some(({ type }) => type === "details"))
-		await add({ type: "details", prev: await indexOf(MEMBER, "details"), body: toBase64(details) });
+		await add({ type: "details", prev: await indexOf(MEMBER, "details"), body });
 	for (const id of state.erased ?? [])
 		if (!changes.some((change) => change.id === id))
 			await add({ type: "withdraw", id, prev: await indexOf(PUT, id), erase: true });

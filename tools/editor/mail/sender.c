@@ -25,7 +25,7 @@
 #include "tools/editor/mail/notify.h"
 #include "tools/editor/mail/smtp.h"
 
-#define FILE_BYTES_MAX 4096
+#define FILE_BYTES_MAX 16384
 #define KEEP_S         ((int64_t)3 * 24 * 3600)
 #define DELAY_MS_MIN   2000
 #define DELAY_MS_MAX   900000

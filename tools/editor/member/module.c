@@ -19,6 +19,7 @@
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/member/hosted.h"
+#include "tools/editor/signing/first_title.h"
 #include "tools/editor/signing/page.h"
 
 #define TEXTS_MAX (CATALOG_DETAILS_LANGUAGES_MAX + 1) /* with the one that is being added */
@@ -32,7 +33,8 @@ struct input {
 
 /* The last description is the one that can be added. */
 struct form {
-	struct input contact, homepage, inbox, texts[TEXTS_MAX];
+	struct input other_title, contact, homepage, inbox, texts[TEXTS_MAX];
+	char first_title[EDITOR_FIRST_TITLE_BYTES];
 	size_t text_count;
 	bool applications, old_applications;      /* only of the node's own member */
 	int64_t interval_days, old_interval_days; /* only of a hosted member */
@@ -151,6 +153,8 @@ static int show_form(struct editor_request *request, const struct form *form)
 	node_view_flag(root, "unavailable", !has_details(request));
 	if (request->editor->hosted[0] != '\0')
 		add_intervals(node_view_map(root, "interval"), form);
+	add_input(request, node_view_map(root, "other_title"), errors, &form->other_title,
+		  "other_title");
 	add_input(request, node_view_map(root, "contact"), errors, &form->contact, "contact");
 	add_input(request, node_view_map(root, "homepage"), errors, &form->homepage, "homepage");
 	add_inbox(request, errors, &form->inbox);
@@ -178,12 +182,15 @@ static int show_details(struct editor_request *request)
 		request, catalog_map_of("op", catalog_value_new_string("member")), &answer);
 	const struct catalog_value *details = catalog_value_get(answer, "details");
 	const struct catalog_value *texts = catalog_value_get(details, "description");
-	struct form form = {.contact = stored("contact", NULL, details),
+	struct form form = {.other_title = stored("other_title", NULL, details),
+			    .contact = stored("contact", NULL, details),
 			    .homepage = stored("homepage", NULL, details),
 			    .inbox = stored("inbox", NULL, details)};
 
 	if (r != 0)
 		return r;
+	if (editor_first_title_read(request, form.first_title)[0] != '\0')
+		form.other_title.value = form.first_title;
 	for (size_t i = 0; i < catalog_value_count(texts) && i < TEXTS_MAX - 1; i++) {
 		const char *tag;
 
@@ -225,9 +232,12 @@ static int64_t posted_interval(const struct editor_request *request, const char 
 		       : CATALOG_DETAILS_INTERVAL_DAYS;
 }
 
-static void read_form(const struct editor_request *request, struct form *ret_form)
+static void read_form(struct editor_request *request, struct form *ret_form)
 {
 	*ret_form = (struct form){
+		.other_title = {.key = "other_title",
+				.value = posted(request, "other_title", 0),
+				.old = posted(request, "old-other_title", 0)},
 		.contact = {.key = "contact",
 			    .value = posted(request, "contact", 0),
 			    .old = posted(request, "old-contact", 0)},
@@ -242,6 +252,9 @@ static void read_form(const struct editor_request *request, struct form *ret_for
 		.interval_days = posted_interval(request, "interval"),
 		.old_interval_days = posted_interval(request, "old-interval"),
 	};
+	if (editor_fields_at(&request->form, "other_title", 0) == NULL) /* the form for the inbox */
+		ret_form->other_title.value =
+			editor_first_title_read(request, ret_form->first_title);
 	for (size_t i = 0; i < TEXTS_MAX; i++) {
 		bool is_added =
 			i == TEXTS_MAX - 1 || editor_fields_at(&request->form, "tag", i) == NULL;
@@ -338,6 +351,8 @@ static int collect_all(struct form *form, struct catalog_value *changes)
 	bool has_error;
 
 	if (r == 0)
+		r = collect(&form->other_title, NODE_WORDS("This text is too long."), changes);
+	if (r == 0)
 		r = collect(&form->contact,
 			    NODE_WORDS("Enter one email address, such as data@example.org."),
 			    changes);
@@ -355,8 +370,8 @@ static int collect_all(struct form *form, struct catalog_value *changes)
 	if (r == 0 && form->applications != form->old_applications)
 		r = catalog_value_set(changes, "applications",
 				      catalog_value_new_bool(form->applications));
-	has_error = form->contact.error != NULL || form->homepage.error != NULL ||
-		    form->inbox.error != NULL;
+	has_error = form->other_title.error != NULL || form->contact.error != NULL ||
+		    form->homepage.error != NULL || form->inbox.error != NULL;
 	check_added(form);
 	for (size_t i = 0; i < form->text_count && r == 0; i++) {
 		r = collect(
@@ -377,7 +392,7 @@ static int collect_all(struct form *form, struct catalog_value *changes)
 static int publish(struct editor_request *request, const struct catalog_value *changes)
 {
 	struct catalog_value *message;
-	char keys[64] = "";
+	char keys[96] = "";
 	int r;
 
 	for (size_t i = 0, len = 0; i < catalog_value_count(changes); i++, len = strlen(keys)) {

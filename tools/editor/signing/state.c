@@ -5,6 +5,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "tools/editor/signing/first_title.h"
 
 #define HOST_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-."
 
@@ -55,6 +56,7 @@ int editor_signing_state(struct editor_request *request, int64_t since,
 {
 	const struct editor *editor = request->editor, *inbox = editor->public_side;
 	struct catalog_value *message = catalog_map_new(), *state = NULL;
+	char title[EDITOR_FIRST_TITLE_BYTES];
 	int r;
 
 	catalog_map_text(&message, "op", "hosted-state");
@@ -71,6 +73,9 @@ int editor_signing_state(struct editor_request *request, int64_t since,
 	/* An editor with TLS is public, and its inbox without TLS is probably not. */
 	if (r == 0 && inbox != NULL && (inbox->is_secure || !editor->is_secure))
 		r = catalog_value_set(state, "inbox", catalog_value_new_string(inbox->url));
+	if (r == 0 && catalog_value_get_count(state, "size") == 0 &&
+	    editor_first_title_read(request, title)[0] != '\0')
+		r = catalog_value_set(state, "other_title", catalog_value_new_string(title));
 	if (r == 0)
 		*ret_state = state;
 	else

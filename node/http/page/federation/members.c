@@ -6,6 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/vocabulary/sector.h"
 #include "node/answer/answer.h"
@@ -25,9 +26,25 @@
 #define VALUES  8 /* of a member's facets */
 #define LETTERS 26
 
+/* The name in a second language; "" if there is none or the member is hidden. */
+static int read_other_title(struct catalog_txn *txn, const struct catalog_member *member,
+			    char ret_title[CATALOG_CHARTER_TITLE_BYTES_MAX + 1])
+{
+	struct catalog_value *details = NULL;
+	int r = catalog_details_read(txn, member->index, &details);
+	const char *title = catalog_value_get_text(details, "other_title");
+
+	if (r == 0 && title[0] != '\0')
+		r = catalog_hidden_check(txn, member->index, NULL, NULL);
+	memcpy(ret_title, r == 0 ? title : "", r == 0 ? strlen(title) + 1 : 1);
+	catalog_value_free(details);
+	return r == CATALOG_HIDDEN_ERROR ? 0 : r;
+}
+
 /* Add the data of by.html, the number of visible datasets, and any problem. */
 static int add_member(struct node_page *page, struct catalog_txn *txn, struct node_view *parent,
-		      const char *key, const struct catalog_member *member, bool is_hiding)
+		      const char *key, const struct catalog_member *member, const char *other_title,
+		      bool is_hiding)
 {
 	struct node_view *view = node_names_add_member(page, parent, key, member->name);
 	struct catalog_hidden_counts hidden = {0};
@@ -38,6 +55,7 @@ static int add_member(struct node_page *page, struct catalog_txn *txn, struct no
 		r = catalog_hidden_count(txn, member->index, &hidden);
 	if (r != 0)
 		return r;
+	node_view_text(view, "other_title", other_title);
 	node_view_number(view, "count",
 			 status.live > hidden.total ? (int64_t)(status.live - hidden.total) : 0);
 	return node_trust_add_problem(page, view, txn, member, &status);
@@ -95,13 +113,15 @@ static int add_members(struct node_page *page, struct catalog_txn *txn)
 		const struct catalog_member *member =
 			catalog_charter_member_at(page->reader.charter, i);
 		const char *code = member->country;
+		char other[CATALOG_CHARTER_TITLE_BYTES_MAX + 1];
 
-		if ((country[0] != '\0' && strcasecmp(code, country) != 0) ||
+		r = read_other_title(txn, member, other);
+		if (r != 0 || (country[0] != '\0' && strcasecmp(code, country) != 0) ||
 		    (sector[0] != '\0' && strcasecmp(member->sector, sector) != 0) ||
 		    (text[0] != '\0' && strcasecmp(code, text) != 0 &&
-		     !node_member_search_matches(page, &query, member)))
+		     !node_member_search_matches(page, &query, member, other)))
 			continue;
-		r = add_member(page, txn, list, NULL, member, is_hiding);
+		r = add_member(page, txn, list, NULL, member, other, is_hiding);
 		if (member->standing == CATALOG_STANDING_EXPELLED) /* its datasets remain */
 			continue;
 		count++;
@@ -222,7 +242,10 @@ int node_members_write_one(struct node_page *page, const struct catalog_value *m
 	int r = own != NULL ? catalog_store_begin(page->reader.store, &txn) : -ENOENT;
 
 	if (r == 0) {
-		r = add_member(page, txn, view, "profile", own, false);
+		r = add_member(
+			page, txn, view, "profile", own,
+			catalog_value_get_text(catalog_value_get(member, "details"), "other_title"),
+			false);
 		catalog_store_end(txn);
 	}
 	if (r != 0)

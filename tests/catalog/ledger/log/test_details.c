@@ -66,6 +66,8 @@ static void test_reading_and_writing_accept_the_same_values(void **state)
 		{"contact", "a@example.org?bcc=b", false},
 		{"contact", "a@example.org\r\nBcc: b", false},
 		{"homepage", "HTTP://example.org/@us?a=b#c", true},
+		{"other_title", "湖泊研究所", true},
+		{"other_title", "Lake\nInstitute", false},
 		{"homepage", "javascript:alert(1)", false},
 		{"homepage", "ftp://example.org/", false},
 		{"homepage", "https://", false},
