@@ -16,7 +16,7 @@ from test_register import REGISTER, MailServer, as_csv, names, press, stages, up
 
 HEADER = ["序号", "单位名称（中文）", "单位名称（英文）", "国家/地区", "联系人", "联系电话", "电子邮箱"]
 # A country as it is written, and a phrase of the invitation that it gets.
-COUNTRIES = [("中国", "邀请"), ("阿联酋", "تدعو"), ("中国香港", "邀請"), ("Hong Kong, China", "邀請"),
+COUNTRIES = [("中国", "邀请"), ("阿联酋", "دعوة"), ("中国香港", "邀請"), ("Hong Kong, China", "邀請"),
              ("刚果（金）", "invite "), ("墨西哥", "invita"), ("Kenya", "invites"), ("Georgia", "invites")]
 CELLS = ["{0}@example.org", "{0}＠example.org", "{0}@example.org；other@example.org", "联系人：{0}@example.org",
          "办公室 {0}@example.org。", "<{0}@example.org>、other@example.org", " {0}@example.org\u3000"]
@@ -118,7 +118,7 @@ def test_everyone_is_reached() -> dict[str, str]:
         links[text.split("/hosted/")[1].split("/")[0]] = link_in(text)
     assert len(links) == 199 and not server.received
     wait_for(lambda: not stages(show="queued"), "the empty queue")
-    assert register.remind("institute-6").form("/council/invitations").fields["paragraph"].split() == PARAGRAPH.split()
+    assert register.remind("institute-6").form("Preview").fields["paragraph"].split() == PARAGRAPH.split()
     swapped = upload(as_csv([[row[2], row[1], *row[3:]] for row in [HEADER, *rows[:199]]]))
     assert "New: 0. Already in the register: 199." in swapped.text, swapped
     before = {name: entry.get("other_title") for name, entry in entries().items()}
@@ -196,7 +196,7 @@ def test_download(links: dict[str, str]) -> None:
     data = amina.get(REGISTER).click("Download the register").body
     sheet = zipfile.ZipFile(io.BytesIO(data)).read("xl/worksheets/sheet1.xml").decode()
     assert "<t>=1+1</t>" in sheet and "<t>0123</t>" in sheet and "<f>" not in sheet and "<v>" not in sheet
-    assert f"New: 0. Already in the register: {len(links) + 1}." in upload(data).text
+    assert f"New: 0. Already in the register: {len(links)}. Left out: 1." in upload(data).text
     assert site.sign_in("ben").get(REGISTER, {"download": "yes"}).status == 403
 
 
