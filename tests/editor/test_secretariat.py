@@ -202,7 +202,7 @@ def test_fingerprint() -> Applicant:
 def test_invited() -> None:
     key = Key(site, "ngo")
     page = accept(site.visitor(), site.fedcat("host", "invite", "ngo=Water Network,country=MW").stdout)
-    assert amina.get(QUEUE).all("#candidate-ngo")[0].attrs["data-stage"] == "invited"
+    assert amina.get(QUEUE).all("#candidate-ngo")[0].attrs["data-stage"] == "account"
     page.form("/key/join").submit({"request": key.request(federation())})
     assert "Water Network" in amina.get("/").text
     site.fedcat("host", "invite", "ngo=Water Network,country=MW", "--user", "grace")
