@@ -510,6 +510,19 @@ def test_daily_limit() -> None:
     check_nothing_else()
 
 
+def test_texts_of_notices() -> None:
+    for kind, fields, texts in (("hidden", {"reason": "copyright"}, ("Reason: Copyright", f"write to {USER}")),
+                                ("key", {"named": "ngo"}, ("Water & People's Network",)),
+                                ("objection", {"named": "ngo"}, ("Objection from Water",))):
+        site.stop_editor()
+        (site.dir / "editor/mail").mkdir(exist_ok=True)
+        (site.dir / "editor/mail/0.json").write_text(json.dumps({"kind": kind, "to": ANN, **fields}))
+        site.restart()
+        body = server.take(ANN)[1]
+        assert all(text in body for text in texts), body
+        wait_for(lambda: not site.queued(), "an empty queue")
+
+
 def test_officer() -> None:
     for is_new in True, False:
         added = site.json("charter", "officer", "add", "vote@example.org", "--url", "https://staff.example")

@@ -216,6 +216,8 @@ def test_kept_key() -> None:
     """The page names the host that keeps a key, and offers no vote for that member's seat."""
     with Node("--url", URL, start=False) as host:
         found(host, "--council=nbs,uni")
+        with open(host.dir / "config", "a") as config:
+            config.write("operator-contact = desk@example.org\n")
         host.start_node()
         host.start_editor()
         status = host.json("status")
@@ -234,6 +236,7 @@ def test_kept_key() -> None:
         seat, suspension = (officer.get(f"{COUNCIL}/motions/{motion}") for motion in motions)
         assert "Statistics keeps this key" in seat.text and seat.all("#reserved") and not seat.all("#vote"), seat
         assert "Current key kept by Statistics" in suspension.text, suspension
+        assert "desk@example.org" in officer.get(PREFIX + "/decisions").all("#contacts")[0].text
 
 
 def test_earlier_edition() -> None:
