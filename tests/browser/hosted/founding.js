@@ -12,6 +12,7 @@ const { HOME, acceptInvitation, createKey } = require("./steps");
 const COUNT = 200;
 const CLICKS_MAX = 10;
 const PASSKEY = "#passkey-button";
+const SECOND_NAME = "Jiuchao Energy";
 const INSTITUTIONS = [
 	["Société des eaux du lac", "SN", "French"], ["九潮能源", "CN", "Chinese"], ["موانئ الخليج", "OM", "Arabic"],
 	...Array.from({ length: COUNT - 3 }, (_, i) => [`Institute ${i + 1}`, "KE", ""]),
@@ -58,7 +59,7 @@ const steps = {
 
 	async "invite everyone in at most ten clicks"(scene) {
 		const { officer, federation } = scene;
-		const rows = INSTITUTIONS.map(([title, country, language], i) => `${title};${country};desk${i}@example.org;${language}\r\n`);
+		const rows = INSTITUTIONS.map(([title, country, language], i) => `${title};${country};desk${i}@example.org;${language};${i === 1 ? SECOND_NAME : ""}\r\n`);
 		const press = officer.press;
 		let clicks = 0;
 		officer.press = (/** @type {string} */ selector) => (clicks++, press.call(officer, selector));
@@ -67,7 +68,7 @@ const steps = {
 		await officer.press("#add");
 		await officer.follow("#upload");
 		await scene.see(officer, "upload", "#file");
-		await officer.upload(federation.file("members.csv", `Name;Country;Email;Language\r\n${rows.join("")}`));
+		await officer.upload(federation.file("members.csv", `Name;Country;Email;Language;English name\r\n${rows.join("")}`));
 		await scene.see(officer, "check", "#lines");
 		await officer.follow("#continue");
 		await scene.see(officer, "recipients", PASSKEY);
@@ -121,6 +122,8 @@ const steps = {
 			await steward.press("#admitted button");
 			await steward.find(HOME).waitFor();
 		}
+		const { members } = await scene.federation.gamma.json("members");
+		assert.equal(members.find((/** @type {any} */ one) => one.name === "jiuchao-energy").details.other_title, SECOND_NAME);
 	},
 };
 
