@@ -2,7 +2,10 @@
  * entry for every successor's key so far.  A restore keeps only the entries on which both states
  * agree.  The file therefore outlasts the succession: a restore revives no cancelled link, but
  * repeats a succession that the backup had not completed.  If the council has adopted a successor's
- * key that the file lacks, the accounts come from an even older backup. */
+ * key that the file lacks, the accounts come from an even older backup.
+ *
+ * A succession without a vote has {notice: {wall, steady, epoch}, heir: account, signing: date} in
+ * place of ready, and an entry for its date in place of the key's.  An objection deletes notice. */
 #include "tools/editor/hosted/succession.h"
 
 #include <errno.h>
@@ -20,6 +23,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/remark.h"
+#include "node/answer/custody.h"
 #include "node/home/mail.h"
 #include "tools/command/call.h"
 #include "tools/command/operate/tree.h"
@@ -31,6 +35,7 @@
 #include "tools/editor/hosted/enrolment.h"
 
 #define CHECK_MS 60000 /* after a restore, a motion can arrive later than its amendment */
+#define NOTICE_S ((int64_t)7 * 24 * 3600)
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 
@@ -101,9 +106,14 @@ static void tell(const struct file *file, const char *kind, const struct editor_
 			link);
 }
 
-static int warn_account(const struct editor_account *account, void *file)
+static int warn_account(const struct editor_account *account, void *context)
 {
-	tell(file, "successor_named", account);
+	const struct file *file = context;
+
+	tell(file,
+	     catalog_value_get(file->record, "notice") != NULL ? "successor_notice"
+							       : "successor_named",
+	     account);
 	return 0;
 }
 
@@ -139,7 +149,7 @@ static void drop_mail(const struct file *file, const char *pattern)
 
 /* Each step can be repeated, and nobody can sign in before the last.  Sessions, invitations and
  * email addresses are part of the accounts. */
-static int complete(struct file *file, const char *text)
+static int complete(struct file *file, const char *text, int64_t signed_s)
 {
 	const char *dir = file->state->dir;
 	struct editor_account account;
@@ -157,6 +167,8 @@ static int complete(struct file *file, const char *text)
 	if (r == 0)
 		r = editor_record_read((struct catalog_span){(const uint8_t *)text, strlen(text)},
 				       &account);
+	if (signed_s > 0) /* it must not count as older than the succession */
+		account.created_s = signed_s + 1;
 	account.recovered = node_age_begin(file->host->dir, (int64_t)time(NULL));
 	if (r == 0)
 		r = editor_store_change(dir, account.name, true, copy_account, &account);
@@ -164,7 +176,7 @@ static int complete(struct file *file, const char *text)
 		r = audit(file, "replace-accounts", "");
 	catalog_map_bool(&file->record, "done", true);
 	if (r == 0 && (r = save(file)) == 0)
-		tell(file, "successor_admin", &account);
+		tell(file, signed_s > 0 ? "successor_done" : "successor_admin", &account);
 	file->state->step = EDITOR_SUCCESSION_DONE;
 	return r;
 }
@@ -174,6 +186,7 @@ static int interpret(struct file *file, const struct catalog_charter *charter)
 	const struct catalog_value *named = catalog_value_get(file->record, "named"),
 				   *ready = catalog_value_get(file->record, "ready");
 	const struct catalog_member *member = catalog_charter_member_named(charter, file->member);
+	bool is_done = catalog_value_get_bool(file->record, "done");
 	struct editor_succession *state = file->state;
 	struct catalog_hash key;
 
@@ -186,14 +199,21 @@ static int interpret(struct file *file, const struct catalog_charter *charter)
 	state->link.expires_s = catalog_value_get_int(named, "expires", 0);
 	state->step = state->link.expires_s > time(NULL) ? EDITOR_SUCCESSION_NAMED
 							 : EDITOR_SUCCESSION_EXPIRED;
-	if (catalog_hash_from_hex(catalog_value_get_text(ready, "key"), &key) != 0)
+	state->has_objection = catalog_value_get_bool(file->record, "objection");
+	state->has_notice =
+		state->step == EDITOR_SUCCESSION_NAMED && !is_done &&
+		strcmp(catalog_value_get_text(catalog_value_get(file->record, "notice"), "epoch"),
+		       editor_recovery_epoch()) == 0;
+	state->has_heir = state->has_notice && catalog_value_get(file->record, "heir") != NULL;
+	if (catalog_hash_from_hex(is_done && ready == NULL ? state->link.hash
+							   : catalog_value_get_text(ready, "key"),
+				  &key) != 0)
 		return 0;
 	memcpy(state->key.bytes, key.bytes, sizeof key.bytes);
-	state->step = catalog_value_get_bool(file->record, "done") ? EDITOR_SUCCESSION_DONE
-								   : EDITOR_SUCCESSION_READY;
+	state->step = is_done ? EDITOR_SUCCESSION_DONE : EDITOR_SUCCESSION_READY;
 	return state->step == EDITOR_SUCCESSION_READY &&
 			       editor_enrolment_had_key(charter, member, &state->key)
-		       ? complete(file, catalog_value_get_text(ready, "account"))
+		       ? complete(file, catalog_value_get_text(ready, "account"), 0)
 		       : 0;
 }
 
@@ -240,11 +260,96 @@ int editor_succession_read(struct editor_request *request, const char *member,
 	return close_file(&file, r, &request->error);
 }
 
+static struct catalog_value *act_as(const struct editor *host, const char *member)
+{
+	struct catalog_value *request = tools_call_request("act-as");
+	struct catalog_buffer token = {0};
+
+	catalog_map_text(&request, "member", member);
+	if (tools_tree_read(host->node_dir, NODE_CUSTODY_TOKEN_FILE, &token) == 0 && token.len > 0)
+		catalog_map_text_n(&request, "token", (const char *)token.bytes, token.len);
+	catalog_buffer_close(&token);
+	return request;
+}
+
+/* Send one or two requests, which are taken, on a new connection.  The caller owns the last answer,
+ * which is NULL after a failure. */
+static struct catalog_value *ask(const struct editor *host, struct catalog_value *first,
+				 struct catalog_value *second, struct node_error *error)
+{
+	struct catalog_value *requests[] = {first, second}, *answer = NULL;
+	struct node_client *client = NULL;
+	int r = editor_connect(host, &client, error);
+
+	for (size_t i = 0; i < COUNT(requests) && (i == 0 || second != NULL); i++) {
+		catalog_value_free(answer);
+		answer = NULL;
+		if (r == 0)
+			r = node_client_call(client, requests[i], &answer, error);
+		else
+			catalog_value_free(requests[i]);
+	}
+	node_client_close(client);
+	return answer;
+}
+
+static struct catalog_value *ask_about(const struct editor *host, const char *member)
+{
+	struct node_error ignored;
+
+	return ask(host, act_as(host, member), NULL, &ignored);
+}
+
+/* Whether nobody but the host can have the member's key. */
+static bool is_exclusive(const struct catalog_value *custody)
+{
+	return catalog_value_get_bool(custody, "kept") &&
+	       catalog_value_get_count(custody, "downloaded") == 0;
+}
+
+static bool give_notice(struct file *file)
+{
+	struct catalog_value *answer = ask_about(file->host, file->member), *notice;
+	struct node_age_mark mark = node_age_begin(file->host->dir, (int64_t)time(NULL));
+	bool needs_vote = !is_exclusive(catalog_value_get(answer, "custody"));
+
+	catalog_value_free(answer);
+	if (needs_vote)
+		return false;
+	notice = catalog_map_new();
+	catalog_map_count(&notice, "wall", (uint64_t)mark.wall_s);
+	catalog_map_count(&notice, "steady", (uint64_t)mark.steady_s);
+	catalog_map_text(&notice, "epoch", editor_recovery_epoch());
+	catalog_map_value(&file->record, "notice", notice);
+	return true;
+}
+
+static int end_notice(struct file *file)
+{
+	char link[EDITOR_SUCCESSION_LINK_BYTES];
+	int r;
+
+	catalog_value_free(catalog_value_take(file->record, "notice"));
+	r = save(file);
+	if (r == 0)
+		(void)send_mail(
+			file, /* it logs a failure */
+			(struct editor_message){
+				.kind = "successor_vote",
+				.to = file->state->email,
+				.language = catalog_value_get_text(
+					catalog_value_get(file->record, "named"), "language"),
+				.link = ""},
+			link);
+	return r;
+}
+
 static int invite(struct file *file, const char *language,
 		  char ret_link[EDITOR_SUCCESSION_LINK_BYTES])
 {
 	char token[CATALOG_HASH_HEX_BYTES], path[sizeof "successor/" + sizeof token];
 	struct catalog_value *named = catalog_map_new();
+	const char *kind = give_notice(file) ? "successor_kept" : "successor";
 	struct catalog_hash hash;
 	int r;
 
@@ -252,6 +357,7 @@ static int invite(struct file *file, const char *language,
 	catalog_hash_to_hex(&hash, token);
 	catalog_hash_of(token, strlen(token), &hash);
 	catalog_map_text(&named, "email", file->state->email);
+	catalog_map_text(&named, "language", language);
 	catalog_map_hash(&named, "link", &hash);
 	catalog_map_count(&named, "expires", (uint64_t)time(NULL) + EDITOR_SUCCESSION_LINK_S);
 	catalog_map_value(&file->record, "named", named);
@@ -261,7 +367,7 @@ static int invite(struct file *file, const char *language,
 	snprintf(path, sizeof path, "successor/%s", token);
 	return r != 0 ? r
 		      : send_mail(file,
-				  (struct editor_message){.kind = "successor",
+				  (struct editor_message){.kind = kind,
 							  .to = file->state->email,
 							  .language = language,
 							  .link = path},
@@ -271,7 +377,8 @@ static int invite(struct file *file, const char *language,
 int editor_succession_name(struct editor_request *request, const char *member, const char *email,
 			   char ret_link[EDITOR_SUCCESSION_LINK_BYTES])
 {
-	static const char *const keys[] = {"named", "ready", "done"};
+	static const char *const keys[] = {"named", "ready",   "done",     "notice",
+					   "heir",  "signing", "objection"};
 	struct editor_succession state;
 	struct file file;
 	int r = open_file(request->editor, request->charter, member, &state, &file);
@@ -304,14 +411,18 @@ int editor_succession_accept(struct editor_request *request, const struct catalo
 	struct file file;
 	int r = open_file(editor->host, request->charter, editor->hosted, &state, &file);
 
-	if (r == 0 && (state.step != EDITOR_SUCCESSION_NAMED ||
+	if (r == 0 && (state.step != EDITOR_SUCCESSION_NAMED || state.has_heir ||
+		       state.has_notice != (key == NULL) ||
 		       !editor_store_matches(&state.link, request->segment, time(NULL))))
 		r = -ESTALE;
 	if (r == 0)
 		r = editor_record_write(account, &text);
 	if (r == 0)
-		r = audit(&file, "request-key", account->name);
-	if (r == 0) {
+		r = audit(&file, key != NULL ? "request-key" : "accept-invitation", account->name);
+	if (r == 0 && key == NULL) {
+		catalog_map_text_n(&file.record, "heir", (const char *)text.bytes, text.len);
+		r = save(&file);
+	} else if (r == 0) {
 		struct catalog_value *ready = catalog_map_new();
 
 		catalog_map_text(&ready, "key", editor_enrolment_key_text(key).hex);
@@ -325,21 +436,22 @@ int editor_succession_accept(struct editor_request *request, const struct catalo
 	return close_file(&file, r, &request->error);
 }
 
-int editor_succession_identify(struct editor_request *request)
+int editor_succession_object(struct editor_request *request)
 {
-	const char *member = request->editor->hosted;
-	struct editor_succession state = {0};
-	int r = member[0] != '\0' ? editor_succession_read(request, member, &state) : 0;
+	struct editor *editor = request->editor;
+	struct editor_succession state;
+	struct file file;
+	int r = open_file(editor->host, request->charter, editor->hosted, &state, &file);
 
+	if (r == 0 && !state.has_notice)
+		r = -ESTALE;
+	if (r == 0) {
+		catalog_map_bool(&file.record, "objection", true);
+		r = end_notice(&file);
+	}
 	if (r == 0)
-		r = editor_gate_identify(request);
-	if (state.step >= EDITOR_SUCCESSION_NAMED && request->user.role != EDITOR_ROLE_NONE)
-		node_view_text(node_view_map(request->view, "succession"), "email", state.email);
-	if (member[0] != '\0' && request->user.role != EDITOR_ROLE_NONE &&
-	    strcspn(request->target, "?") == 1)
-		editor_recovery_add_notices(request->editor->host, member,
-					    node_view_map(request->view, "own_resets"));
-	return r;
+		r = audit(&file, "object-successor", request->user.name);
+	return close_file(&file, r, &request->error);
 }
 
 /* --- successions that a backup lacks ---------------------------------------------------------- */
@@ -442,6 +554,130 @@ static bool check_motions(struct editor *host, const struct catalog_charter *cha
 	return true;
 }
 
+/* --- successions with a kept key -------------------------------------------------------------- */
+
+static int adopt_date(struct file *file, int64_t date_s)
+{
+	const struct catalog_value *heir = catalog_value_get(file->record, "heir");
+	char date[CATALOG_DATE_BYTES_MAX + 1];
+
+	catalog_date_from_seconds(date_s, date);
+	if (catalog_value_get(file->record, date) != NULL)
+		return 0;
+	if (heir == NULL || catalog_value_get_int(file->record, "signing", 0) != date_s) {
+		/* A successor who was named before that date is one of a restored state. */
+		if (file->state->link.expires_s - EDITOR_SUCCESSION_LINK_S <= date_s &&
+		    file->record != NULL)
+			catalog_value_free(catalog_value_take(file->record, "named"));
+		return repeat(file, date, date);
+	}
+	catalog_map_named(&file->record, date, catalog_value_new_bool(true));
+	return file->record != NULL ? complete(file, catalog_value_text(heir), date_s) : -ENOMEM;
+}
+
+/* The date is stored first, so that adopt_date() recognises it after a crash.  The caller's mutex
+ * orders this and an objection. */
+static int sign_date(struct file *file, int64_t last_s)
+{
+	const struct catalog_value *notice = catalog_value_get(file->record, "notice");
+	const struct node_age_mark mark = {catalog_value_get_int(notice, "wall", 0),
+					   catalog_value_get_int(notice, "steady", 0)};
+	int64_t now_s = (int64_t)time(NULL), date_s = now_s > last_s ? now_s : last_s + 1;
+	struct node_error error = {.text = "out of memory"};
+	struct catalog_value *request, *answer;
+	int r;
+
+	if (node_age_elapsed(file->host->dir, mark, now_s) < NOTICE_S)
+		return 0;
+	catalog_map_count(&file->record, "signing", (uint64_t)date_s);
+	r = save(file);
+	if (r != 0)
+		return r;
+	request = tools_call_request("custody-sign");
+	catalog_map_count(&request, "succeeded", (uint64_t)date_s);
+	answer = request != NULL
+			 ? ask(file->host, act_as(file->host, file->member), request, &error)
+			 : NULL;
+	r = answer != NULL;
+	catalog_value_free(answer);
+	if (r == 1)
+		return adopt_date(file, date_s);
+	node_log_line(file->host->log, NODE_LOG_WARNING, "the succession at %s is waiting: %s",
+		      file->member, error.text);
+	return 0;
+}
+
+/* custody is the node's map for the member, or NULL. */
+static void follow(struct editor *host, const struct catalog_charter *charter, const char *member,
+		   const struct catalog_value *custody, bool may_sign)
+{
+	int64_t last_s = catalog_value_get_int(custody, "succeeded", 0);
+	struct editor_succession state;
+	struct node_error error;
+	struct file file;
+	int r = open_file(host, charter, member, &state, &file);
+
+	if (r == 0 && file.fd >= 0 && last_s > 0)
+		r = adopt_date(&file, last_s);
+	if (r == 0 && state.has_notice && state.step == EDITOR_SUCCESSION_NAMED &&
+	    catalog_value_get(file.record, "named") != NULL)
+		r = !is_exclusive(custody)       ? end_notice(&file)
+		    : may_sign && state.has_heir ? sign_date(&file, last_s)
+						 : 0;
+	if (close_file(&file, r, &error) != 0) /* the next check tries again */
+		node_log_line(host->log, NODE_LOG_WARNING, "%s", error.text);
+}
+
+static void follow_all(struct editor *host, const struct catalog_charter *charter)
+{
+	struct catalog_value *answer = NULL;
+	const struct catalog_value *members;
+	struct node_error ignored;
+
+	if (tools_tree_check_absent(host->dir, NULL, EDITOR_HOSTED_DIR, NULL) != 0)
+		answer = ask(host, tools_call_request("hosted"), NULL, &ignored);
+	members = catalog_value_get(answer, "members");
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *row = catalog_value_at(members, i, NULL);
+
+		if (editor_settings_is_member(catalog_value_get_text(row, "name")))
+			follow(host, charter, catalog_value_get_text(row, "name"),
+			       catalog_value_get(row, "custody"), true);
+	}
+	catalog_value_free(answer);
+}
+
+int editor_succession_identify(struct editor_request *request)
+{
+	const char *member = request->editor->hosted;
+	struct editor_succession state = {0};
+	int r;
+
+	/* After a restore, a replaced account must change nothing before the next check. */
+	if (member[0] != '\0' && request->is_post) {
+		struct catalog_value *answer = ask_about(request->editor->host, member);
+
+		if (answer != NULL)
+			follow(request->editor->host, request->charter, member,
+			       catalog_value_get(answer, "custody"), false);
+		catalog_value_free(answer);
+	}
+	r = member[0] != '\0' ? editor_succession_read(request, member, &state) : 0;
+	if (r == 0)
+		r = editor_gate_identify(request);
+	if (state.step >= EDITOR_SUCCESSION_NAMED && request->user.role != EDITOR_ROLE_NONE) {
+		struct node_view *view = node_view_map(request->view, "succession");
+
+		node_view_text(view, "email", state.email);
+		node_view_flag(view, "has_notice", state.has_notice);
+	}
+	if (member[0] != '\0' && request->user.role != EDITOR_ROLE_NONE &&
+	    strcspn(request->target, "?") == 1)
+		editor_recovery_add_notices(request->editor->host, member,
+					    node_view_map(request->view, "own_resets"));
+	return r;
+}
+
 void editor_succession_tick(struct editor_succession_follower *follower, uint64_t now_ms)
 {
 	struct editor *host = follower->host;
@@ -467,7 +703,9 @@ void editor_succession_tick(struct editor_succession_follower *follower, uint64_
 			node_log_line(host->log, NODE_LOG_WARNING, "%s", error.text);
 	}
 	globfree(&found);
-	if (now_ms >= follower->due_ms && check_motions(host, held->charter))
+	if (now_ms >= follower->due_ms && check_motions(host, held->charter)) {
+		follow_all(host, held->charter);
 		follower->due_ms = now_ms + CHECK_MS;
+	}
 	editor_return_charter(host, held);
 }

@@ -5,6 +5,11 @@
  * effect when the charter has that key.  Every function here first completes a succession that is
  * due, so one that was interrupted or restored is completed before any account is used.
  *
+ * If the host keeps the member's key and it was never downloaded, the successor needs no key and no
+ * vote.  The account takes effect after seven days' notice, once the date is signed into the
+ * member's details.  An objection, a download or a restore ends the notice; the same link then
+ * creates a key for the council.
+ *
  * Errors   a negative errno, with request->error.
  * Threads  any.
  */
@@ -32,8 +37,11 @@ struct editor_succession {
 	char dir[EDITOR_SUCCESSION_DIR_BYTES]; /* of the member */
 	char email[EDITOR_STORE_EMAIL_BYTES];
 	struct editor_token link;
-	struct catalog_key key; /* once it is ready */
-	bool was_named;         /* also if that has been cancelled */
+	struct catalog_key key; /* once it is ready; if it needed none, another unique value */
+	bool has_notice;        /* it is named, and needs no vote */
+	bool has_heir;          /* its account waits for the end of the notice */
+	bool has_objection;
+	bool was_named; /* also if that has been cancelled */
 };
 
 /* member is a valid name. */
@@ -45,9 +53,13 @@ int editor_succession_read(struct editor_request *request, const char *member,
 int editor_succession_name(struct editor_request *request, const char *member, const char *email,
 			   char ret_link[EDITOR_SUCCESSION_LINK_BYTES]);
 
-/* Use up the link in the request's path.  Returns -ESTALE if it no longer works. */
+/* Use up the link in the request's path.  key is NULL during a notice.  Returns -ESTALE if it no
+ * longer works. */
 int editor_succession_accept(struct editor_request *request, const struct catalog_key *key,
 			     const struct editor_account *account);
+
+/* End the notice for the request's user, an approver.  Returns -ESTALE if there is none. */
+int editor_succession_object(struct editor_request *request);
 
 /* editor_gate_identify() after any due succession.  Adds "succession" for the page header. */
 int editor_succession_identify(struct editor_request *request);
@@ -59,7 +71,8 @@ struct editor_succession_follower {
 };
 
 /* Complete all due successions if the charter has changed.  Then, and every minute, close restored
- * accounts that are older than a succession in the host's adopted motions. */
+ * accounts that are older than a succession in the host's adopted motions or in the member's
+ * details, and complete the successions whose notice has passed. */
 void editor_succession_tick(struct editor_succession_follower *follower, uint64_t now_ms);
 
 #endif

@@ -261,6 +261,8 @@ static const struct editor_route routes[] = {
 	 editor_complaints_handle},
 	{"GET", "/invitation/{token}", EDITOR_ROLE_NONE, 0, editor_invitee_handle},
 	{"POST", "/invitation/{token}", EDITOR_ROLE_NONE, EDITOR_BODY_FORM, editor_invitee_handle},
+	{"POST", "/succession/objection", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM,
+	 editor_successor_object},
 	{"GET", "/successor/{token}", EDITOR_ROLE_NONE, 0, editor_successor_handle},
 	{"POST", "/successor/{token}", EDITOR_ROLE_NONE, EDITOR_BODY_FORM, editor_successor_handle},
 	{"GET", "/" EDITOR_KEYS_PATH "/{member}", EDITOR_ROLE_EDITOR, 0, editor_keys_handle},

@@ -36,16 +36,16 @@ static void start_account(const struct editor_request *request,
 }
 
 static int take_form(struct editor_request *request, const struct catalog_member *member,
-		     struct editor_account *account)
+		     bool needs_key, struct editor_account *account)
 {
 	const char *text = editor_request_field(request, "request"), *problem = NULL;
 	bool has_password = editor_fields_at(&request->form, "password", 0) != NULL;
 	struct catalog_member asking;
 	int r = 0;
 
-	if (editor_application_verify(request->charter, text, &asking, NULL) != 0 ||
-	    strcmp(asking.name, member->name) != 0 ||
-	    editor_enrolment_had_key(request->charter, member, &asking.key))
+	if (needs_key && (editor_application_verify(request->charter, text, &asking, NULL) != 0 ||
+			  strcmp(asking.name, member->name) != 0 ||
+			  editor_enrolment_had_key(request->charter, member, &asking.key)))
 		return node_error_set(&request->error, -EBADMSG,
 				      "the request is not signed with a new key of this member");
 	account->passkey_count = editor_passkey_is_posted(request);
@@ -62,8 +62,8 @@ static int take_form(struct editor_request *request, const struct catalog_member
 					    NODE_WORDS("Set up your account"));
 	}
 	if (r == 0)
-		r = editor_succession_accept(request, &asking.key, account);
-	if (r == 0)
+		r = editor_succession_accept(request, needs_key ? &asking.key : NULL, account);
+	if (r == 0 && needs_key)
 		editor_notify_officers(request->editor->host, "key", EDITOR_KEYS_PATH, member->name,
 				       NULL);
 	return r != 0 && r != -ESTALE
@@ -93,18 +93,35 @@ int editor_successor_handle(struct editor_request *request)
 	start_account(request, &succession, &account);
 	node_view_text(request->view, "successor", request->segment);
 	node_view_text(request->view, "user_name", account.name);
+	if (succession.has_notice)
+		node_view_text(request->view, "name", account.name);
 	node_view_text(request->view, "applicant", member->title);
+	node_view_flag(request->view, "has_notice", succession.has_notice);
+	if (succession.has_heir)
+		return editor_response_page(request, "successor-waiting",
+					    NODE_WORDS("Your account is waiting"));
 	if (succession.step == EDITOR_SUCCESSION_READY) {
 		node_view_text(request->view, "fingerprint",
 			       editor_enrolment_key_text(&succession.key).fingerprint);
 		return editor_response_page(request, "successor-waiting",
 					    NODE_WORDS("Your new key is waiting for the council"));
 	}
-	if (request->is_post)
-		return take_form(request, member, &account);
+	if (request->is_post || succession.has_notice)
+		return take_form(request, member, !succession.has_notice, &account);
 	return editor_hosted_render(request,
 				    &(struct editor_enrolment){.step = EDITOR_ENROLMENT_MEMBER,
 							       .member = member,
 							       .applicant = *member},
 				    "key-new", NODE_WORDS("Create your key"));
+}
+
+int editor_successor_object(struct editor_request *request)
+{
+	int r = request->editor->hosted[0] != '\0' ? editor_succession_object(request) : -ENOENT;
+
+	if (r != 0)
+		return r;
+	editor_notify_officers(request->editor->host, "successor_objection", EDITOR_KEYS_PATH,
+			       request->editor->hosted, NULL);
+	return editor_response_redirect(request, NODE_WORDS("Your objection is recorded."), "/");
 }

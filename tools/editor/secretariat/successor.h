@@ -8,4 +8,7 @@
 /* GET and POST /successor/{token} */
 int editor_successor_handle(struct editor_request *request);
 
+/* POST /succession/objection in a hosted member's editor. */
+int editor_successor_object(struct editor_request *request);
+
 #endif
