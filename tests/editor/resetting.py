@@ -20,7 +20,7 @@ class Host(Node):
     ahead = 0
 
     def restart(self, has_mail: bool = True, hours: float = 0, is_jump: bool = False) -> None:
-        """Let some hours pass for the editor, or with is_jump only move its clock."""
+        """Let some hours pass for both services, or with is_jump only move their clock."""
         self.stop_editor()
         self.ahead += int(hours * HOUR)
         self.environment.update(LD_PRELOAD=str(BUILD / "tests/cli/clock_ahead.so"), CLOCK_AHEAD_SECONDS=str(self.ahead),
@@ -30,6 +30,8 @@ class Host(Node):
             last, _, _, steady = map(int, clock.read_text().split())
             passed = 0 if is_jump else int(hours * HOUR)
             clock.write_text(f"{last + passed} 86400 1 {steady + passed}\n")
+            self.stop_node()
+            self.start_node()
         self.start_editor(*(self.mail_options if has_mail else ()))
 
     def restore(self, backup: str, is_lost: bool = False) -> None:

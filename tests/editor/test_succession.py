@@ -111,7 +111,7 @@ def test_download() -> None:
 
 with running(Host(start=False), "custody = on") as site:
     site.accept(site.fedcat("host", "invite", SPEC, "--user", "old").stdout.strip())
-    kept = as_member({"op": "custody-create", "title": "Water Network", "country": "MW"})
+    kept = as_member({"op": "custody-create", "title": "Water Network", "country": "MW", "sector": "general"})
     (site.work / "join").write_text(kept["request"])
     site.fedcat("charter", "propose", "--admit-request", site.work / "join", "--yes")
     (site.dir / "editor/hosted/ngo/join-request.txt").write_text(kept["request"])
