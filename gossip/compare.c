@@ -306,6 +306,26 @@ void gossip_compare_begin(struct gossip_node *node, struct gossip_link *link)
 	gossip_link_say(link, &message);
 }
 
+void gossip_compare_each(struct gossip_node *node, struct gossip_link *link)
+{
+	size_t count = (node->log_count + FANOUT - 1) / FANOUT;
+	struct gossip_range *ranges = calloc(count, sizeof *ranges);
+	struct gossip_message message = {.kind = GOSSIP_MESSAGE_DIGESTS};
+	uint32_t salt = (uint32_t)gossip_random_next(&node->random);
+
+	assert(count <= GOSSIP_MESSAGE_RANGES_MAX);
+	if (ranges == NULL) {
+		gossip_link_close(link, GOSSIP_BOOK_FAILED, "out of memory");
+		return;
+	}
+	open_all(node, link);
+	for (size_t i = 0; i < count; i++)
+		make_range(node, salt, 1, i * FANOUT, end_of(node, i * FANOUT, FANOUT), &ranges[i]);
+	message.as.digests = (struct gossip_digests){salt, 1, count, ranges};
+	gossip_link_say(link, &message);
+	free(ranges);
+}
+
 void gossip_compare_greeted(struct gossip_node *node, struct gossip_link *link)
 {
 	/* Both know how many logs there are only if they go by one charter. */

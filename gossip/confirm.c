@@ -6,7 +6,12 @@
  * What a peer claims counts as its answer once a checkpoint that our key signed has shown it. Until
  * then the claim keeps us from signing, for a while: longer would let one liar silence a member.
  * The while is the member's, not the claim's or the link's, or a liar would take its claim back and
- * make it again. */
+ * make it again.
+ *
+ * Peers make true claims about other logs all the time, so for those the while is the log's, and a
+ * proof resets it.  A restored host hears a thousand claims at once, whose proofs may take longer
+ * than the while.  These early claims therefore expire only when none of them has been proven for
+ * that long. */
 #include "gossip/confirm.h"
 
 #include <assert.h>
@@ -60,6 +65,23 @@ static bool runs_node(const struct gossip_roster *roster, uint32_t member, int64
 	return gossip_roster_nodes(roster, member, now_s, keys) > 0;
 }
 
+/* Whether a member has a mirror: a node that its log names as one, or a second one in the charter. */
+static bool has_mirror(const struct catalog_charter *charter, const struct gossip_roster *roster,
+		       uint32_t self, int64_t now_s)
+{
+	const struct catalog_member *member = catalog_charter_member(charter, self);
+	const struct catalog_node *nodes;
+	size_t told = gossip_roster_told(roster, self, &nodes), count = 0;
+
+	for (size_t i = 0; i < told; i++)
+		if (nodes[i].role == CATALOG_NODE_MIRROR && nodes[i].expires_s > now_s)
+			return true;
+	for (size_t i = 0; member != NULL && i < member->node_count; i++)
+		count += gossip_roster_judge(roster, self, &member->nodes[i], now_s, NULL) ==
+			 CATALOG_NODE_GOOD;
+	return count > 1;
+}
+
 size_t gossip_confirm_needed(const struct catalog_charter *charter,
 			     const struct gossip_node_options *options,
 			     const struct gossip_roster *roster, uint64_t held)
@@ -75,7 +97,9 @@ size_t gossip_confirm_needed(const struct catalog_charter *charter,
 			  (options->is_recovering &&
 			   runs_node(roster, member->index, options->now_s)));
 	}
-	if (count == 0 && held < options->held_before && has_others(charter, options->self))
+	if (count == 0 && has_others(charter, options->self) &&
+	    (held < options->held_before ||
+	     (options->is_recovering && has_mirror(charter, roster, options->self, options->now_s))))
 		return 1;
 	return count < GOSSIP_CONFIRM_MEMBERS ? count : GOSSIP_CONFIRM_MEMBERS;
 }
@@ -98,6 +122,14 @@ static bool is_cut(const struct gossip_node *node)
 
 	return own < node->log_count && node->logs[own].status.size < node->options.held_before &&
 	       has_others(node->charter, node->options.self);
+}
+
+/* Whether one of our mirrors must answer, provided that no other member can. */
+static bool lacks_mirror(const struct gossip_node *node)
+{
+	return node->is_recovering && !node->has_mirror_answered &&
+	       has_others(node->charter, node->options.self) &&
+	       has_mirror(node->charter, node->roster, node->options.self, node->now_s);
 }
 
 /* Whether a member is one of those that the node waits for.  A hosted member is not, even if the
@@ -129,7 +161,7 @@ static size_t count_askable(const struct gossip_node *node)
 		else
 			count++;
 	}
-	return count == 0 && (given_up > 0 || is_cut(node)) ? 1 : count;
+	return count == 0 && (given_up > 0 || is_cut(node) || lacks_mirror(node)) ? 1 : count;
 }
 
 void gossip_confirm_amended(struct gossip_node *node)
@@ -140,6 +172,16 @@ void gossip_confirm_amended(struct gossip_node *node)
 	if (node->is_recovering || node->confirm_needed > count)
 		node->confirm_needed =
 			count < GOSSIP_CONFIRM_MEMBERS ? count : GOSSIP_CONFIRM_MEMBERS;
+}
+
+void gossip_confirm_adopted(struct gossip_node *node)
+{
+	for (size_t i = 0; i < node->log_count; i++)
+		if (!node->logs[i].claim.is_early)
+			node->logs[i].claim.size = 0;
+	for (size_t i = 0; i < node->link_count; i++) /* it ignores a request of the old charter */
+		node->links[i]->must_ask |= node->links[i]->was_asked && !node->links[i]->has_told;
+	gossip_confirm_amended(node);
 }
 
 /* Forget the reports of at most size entries, so that a later cut-off does not revive them. */
@@ -243,21 +285,83 @@ void gossip_confirm_greeted(struct gossip_node *node, struct gossip_link *link, 
 		gossip_link_say(link, &ping);
 }
 
+/* Whether the charter fixes all of a log.  That ends a dispute about its root, although the peer
+ * may never say so: vectors leave out logs that are equal. */
+static bool is_fixed_by_charter(const struct gossip_node *node, size_t log)
+{
+	struct catalog_charter_line line;
+
+	return catalog_charter_line(node->charter, node->logs[log].index, CATALOG_CHARTER_NEWEST,
+				    &line) == 0 &&
+	       node->logs[log].status.target_size <= line.size;
+}
+
+/* Record what a peer says of a log other than our own, if that is news. */
+static void note_claim(struct gossip_node *node, const struct gossip_link *link, size_t log,
+		       uint64_t size)
+{
+	struct gossip_claim *claim = &node->logs[log].claim;
+
+	/* A peer with an older charter may speak of revoked entries. */
+	if (size <= node->logs[log].status.target_size || size <= claim->size ||
+	    (node->may_host && link->amendment < node->amendment))
+		return;
+	claim->is_early = !node->may_host || (claim->size > 0 && claim->is_early);
+	claim->size = size;
+	node->has_claims = true;
+}
+
+/* Whether a vector may leave out logs that are longer at the peer.  A partial answer does, because
+ * their checkpoints follow, perhaps much later.  So in effect does one of a newer charter, since we
+ * skip the logs that we do not know.  Asking again costs four bytes for each log, so only hosts do,
+ * and recovering nodes, which may have lost their host list. */
+static bool may_omit(const struct gossip_node *node, const struct gossip_link *link,
+		     const struct gossip_vector *vector)
+{
+	if (node->may_host || node->options.is_leaf || link->is_astray || !(node->options.is_host || node->is_recovering))
+		return false;
+	return (vector->is_partial && vector->is_answer) ||
+	       (node->is_recovering && link->amendment > node->amendment);
+}
+
 void gossip_confirm_vector(struct gossip_node *node, struct gossip_link *link,
 			   const struct gossip_vector *vector)
 {
-	size_t own = own_log(node);
-
-	for (size_t i = 0; i < vector->count && own < node->log_count; i++) {
+	for (size_t i = 0; i < vector->count; i++) {
 		const struct gossip_place *place = &vector->places[i];
-		const struct catalog_log_status *ours = &node->logs[own].status;
+		size_t log = gossip_node_position(node, place->log);
+		const struct catalog_log_status *ours;
+		bool differs;
 
+		if (log == node->log_count)
+			continue;
+		ours = &node->logs[log].status;
+		differs = place->target == ours->target_size &&
+			  memcmp(place->root, ours->target_root.bytes, sizeof place->root) != 0;
 		if (place->log == node->options.self)
-			link->is_disputed = place->target == ours->target_size &&
-					    memcmp(place->root, ours->target_root.bytes,
-						   sizeof place->root) != 0;
+			link->is_disputed = differs;
+		else
+			note_claim(node, link, log,
+				   differs && !is_fixed_by_charter(node, log) ? UINT64_MAX
+									      : place->target);
 	}
-	link->has_told = link->has_told || vector->is_last;
+	if (vector->is_last && !link->has_told) {
+		link->must_ask = may_omit(node, link, vector);
+		link->has_told = !link->must_ask;
+	}
+}
+
+/* Ask for what a vector has left out, as soon as the charters are the same. */
+static void ask_again(struct gossip_node *node, struct gossip_link *link)
+{
+	if (link->is_astray) {
+		link->has_told = true; /* they may never be */
+		link->must_ask = false;
+	} else if (gossip_amend_is_same(node, link)) {
+		gossip_compare_each(node, link);
+		link->was_asked = true;
+		link->must_ask = false;
+	}
 }
 
 void gossip_confirm_pong(struct gossip_link *link, uint64_t number)
@@ -270,25 +374,6 @@ static bool is_claim(const struct gossip_node *node, const struct gossip_link *l
 {
 	return link->is_disputed || gossip_pull_known(node->pull, link->id, own)->target >
 					    node->logs[own].status.target_size;
-}
-
-/* Whether the charter fixes all of our log.  That ends a dispute about its root, although the peer
- * may never say so: vectors leave out logs that are equal. */
-static bool is_fixed_by_charter(const struct gossip_node *node, size_t own)
-{
-	struct catalog_charter_line line;
-
-	return catalog_charter_line(node->charter, node->options.self, CATALOG_CHARTER_NEWEST,
-				    &line) == 0 &&
-	       node->logs[own].status.target_size <= line.size;
-}
-
-static bool waits_to_be_verified(const struct gossip_node *node)
-{
-	for (size_t i = 0; i < node->head_count; i++)
-		if (node->heads[i].log == node->options.self)
-			return true;
-	return false;
 }
 
 /* A link lasts, and its member has not answered. */
@@ -305,20 +390,45 @@ static void wait_for(struct gossip_node *node, struct gossip_link *link, size_t 
 		*due_ms = link->asked_ms + GOSSIP_CONFIRM_CHANCE_MS;
 }
 
-/* A member claims something: that keeps us from signing for a while. */
-static void wait_for_proof(struct gossip_node *node, size_t member, uint64_t now_ms,
-			   uint64_t *due_ms)
+/* A claim is open.  Returns whether it still keeps us from signing. */
+static bool wait_for_proof(struct gossip_claim_timer *timer, uint64_t now_ms, uint64_t *due_ms)
 {
-	struct gossip_standing *log = &node->logs[member];
+	if (timer->began_ms == 0 || now_ms >= timer->last_ms + GOSSIP_CONFIRM_FORGET_MS)
+		timer->began_ms = now_ms;
+	timer->last_ms = now_ms;
+	if (now_ms >= timer->began_ms + GOSSIP_CONFIRM_CLAIM_MS)
+		return false;
+	if (timer->began_ms + GOSSIP_CONFIRM_CLAIM_MS < *due_ms)
+		*due_ms = timer->began_ms + GOSSIP_CONFIRM_CLAIM_MS;
+	return true;
+}
 
-	if (log->claimed_ms == 0 || now_ms >= log->claims_ms + GOSSIP_CONFIRM_FORGET_MS)
-		log->claimed_ms = now_ms;
-	log->claims_ms = now_ms;
-	if (now_ms >= log->claimed_ms + GOSSIP_CONFIRM_CLAIM_MS)
-		return;
-	node->is_claimed = true;
-	if (log->claimed_ms + GOSSIP_CONFIRM_CLAIM_MS < *due_ms)
-		*due_ms = log->claimed_ms + GOSSIP_CONFIRM_CLAIM_MS;
+/* Close the claims about other logs that are proven or have expired. */
+static void settle_claims(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
+{
+	node->has_claims = false;
+	for (size_t i = 0; i < node->log_count; i++) {
+		struct gossip_claim *claim = &node->logs[i].claim;
+
+		if (claim->size == 0)
+			continue;
+		if (claim->is_early)
+			claim->timer.began_ms = node->proved_ms;
+		if (claim->size <= node->logs[i].status.target_size) {
+			node->proved_ms = claim->is_early ? now_ms : node->proved_ms;
+			*claim = (struct gossip_claim){0};
+		} else if (wait_for_proof(&claim->timer, now_ms, due_ms)) {
+			node->has_claims = true;
+		} else {
+			claim->size = 0;
+		}
+	}
+}
+
+/* The conditions for any log, apart from the peers' claims. */
+static bool is_complete(const struct gossip_standing *log)
+{
+	return log->status.size == log->status.target_size && log->heads_pending == 0;
 }
 
 bool gossip_confirm_may_sign(const struct gossip_node *node)
@@ -326,8 +436,7 @@ bool gossip_confirm_may_sign(const struct gossip_node *node)
 	size_t own = own_log(node);
 
 	return own < node->log_count && node->confirm_answers >= node->confirm_needed &&
-	       !node->is_claimed && node->reported == 0 &&
-	       node->logs[own].status.size == node->logs[own].status.target_size &&
+	       !node->is_claimed && node->reported == 0 && is_complete(&node->logs[own]) &&
 	       node->logs[own].status.health == CATALOG_LOG_GOOD;
 }
 
@@ -414,31 +523,31 @@ static void apply_rule(struct gossip_node *node, const struct catalog_log_status
 	}
 }
 
-void gossip_confirm_settle(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
+static void settle_own(struct gossip_node *node, size_t own, uint64_t now_ms, uint64_t *due_ms)
 {
-	size_t own = own_log(node);
-
-	if (own == node->log_count)
-		return;
-	node->is_claimed = waits_to_be_verified(node);
+	node->is_claimed = false;
 	if (node->reported > 0)
 		settle_reports(node, node->logs[own].status.size);
 	for (size_t i = 0; i < node->link_count; i++) {
 		struct gossip_link *link = node->links[i];
 		size_t member = gossip_node_position(node, link->named_by);
-		bool claims;
+		bool claims, has_answered;
 
 		if (link->state != GOSSIP_LINK_GREETED || member == node->log_count)
 			continue;
 		if (link->is_disputed && is_fixed_by_charter(node, own))
 			link->is_disputed = false;
+		if (link->must_ask)
+			ask_again(node, link);
 		claims = is_claim(node, link, own);
-		if (claims)
-			wait_for_proof(node, member, now_ms, due_ms);
+		if (claims && wait_for_proof(&node->logs[member].claimant, now_ms, due_ms))
+			node->is_claimed = true;
+		/* A claim that has been shown, or is none, is an answer. */
+		has_answered = !claims && link->has_told && link->has_ponged;
+		node->has_mirror_answered |= member == own && has_answered && !link->is_leaf;
 		if (member == own || node->logs[member].has_answered)
 			continue;
-		/* A claim that has been shown, or is none, is an answer. */
-		if (!claims && link->has_told && link->has_ponged) {
+		if (has_answered) {
 			node->logs[member].has_answered = true;
 			node->confirm_answers++;
 		} else if (is_asking(node)) {
@@ -447,6 +556,21 @@ void gossip_confirm_settle(struct gossip_node *node, uint64_t now_ms, uint64_t *
 	}
 	if (!node->was_confirmed)
 		apply_rule(node, &node->logs[own].status, now_ms, due_ms);
+}
+
+void gossip_confirm_settle(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
+{
+	size_t own = own_log(node);
+
+	if (own < node->log_count)
+		settle_own(node, own, now_ms, due_ms);
+	if (!node->may_host) {
+		node->may_host = own == node->log_count ||
+				 (node->was_confirmed && !(node->options.is_recovering && is_cut(node)));
+		node->proved_ms = now_ms;
+	}
+	if (node->has_claims)
+		settle_claims(node, now_ms, due_ms);
 }
 
 static void list_awaited(const struct gossip_node *node, struct gossip_confirm *confirm)
@@ -496,7 +620,28 @@ void gossip_confirm_look(const struct gossip_node *node, struct gossip_confirm *
 	confirm.is_recovering = node->is_recovering;
 	if (is_asking(node))
 		list_awaited(node, &confirm);
+	confirm.awaits_mirror = is_asking(node) && confirm.awaited_count == 0 && lacks_mirror(node);
 	if (is_asking(node) && node->accepts_one)
 		confirm.needed = 1;
 	*ret_confirm = confirm;
+}
+
+void gossip_confirm_look_logs(const struct gossip_node *node, struct gossip_confirm_logs *ret_logs)
+{
+	ret_logs->may_host = node->may_host;
+	ret_logs->waiting_count = 0;
+	for (size_t i = 0; i < node->log_count && node->may_host; i++) {
+		const struct gossip_standing *log = &node->logs[i];
+
+		if (log->status.health == CATALOG_LOG_GOOD && (!is_complete(log) || log->claim.size > 0))
+			ret_logs->waiting[ret_logs->waiting_count++] = log->index;
+	}
+}
+
+bool gossip_confirm_has_log(const struct gossip_confirm_logs *logs, uint32_t member)
+{
+	for (size_t i = 0; i < logs->waiting_count; i++)
+		if (logs->waiting[i] == member)
+			return false;
+	return logs->may_host;
 }

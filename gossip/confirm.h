@@ -20,6 +20,13 @@
  * GOSSIP_CONFIRM_CHANCE_MS of one that lasts.  Then it is nobody who can be asked; but somebody
  * must have answered.  Who cannot be reached has had no chance.
  *
+ * Hosted logs.  A restored host may be confirmed while the logs of its tenants are still outdated,
+ * so each other log is confirmed by itself: after the node's own log has been confirmed once, and
+ * only while it is complete, none of its checkpoints awaits verification, and no peer claims a longer
+ * or different one.  Such a claim outlasts its link, and expires after GOSSIP_CONFIRM_CLAIM_MS.  A
+ * node without a member has no log to confirm first.  A recovering node whose fellow members all
+ * lack a node waits for one of its own mirrors instead, if it has any.
+ *
  * Limits  GOSSIP_CONFIRM_MEMBERS members are asked, or all there are.
  */
 #ifndef GOSSIP_CONFIRM_H
@@ -57,8 +64,16 @@ struct gossip_confirm {
 			 */
 	bool is_confirmed;
 	bool is_recovering;
+	bool awaits_mirror;   /* the answer that is needed is that of one of our own mirrors */
 	size_t awaited_count; /* 0 once enough have answered; the first of them are in awaited */
 	struct gossip_confirm_awaited awaited[GOSSIP_CONFIRM_AWAITED_MAX];
+};
+
+/* The logs to which a host may add a batch.  Zeroed, it has none. */
+struct gossip_confirm_logs {
+	bool may_host; /* false: our own log has to be confirmed first */
+	size_t waiting_count;
+	uint32_t waiting[CATALOG_CHARTER_MEMBERS_MAX]; /* the members whose logs are not confirmed */
 };
 
 /* How many members must have answered: of those that are not our own, were not expelled and can be
@@ -81,5 +96,11 @@ void gossip_confirm_override(struct gossip_node *node);
 
 /* As of the last event.  A node of no member is never confirmed. */
 void gossip_confirm_look(const struct gossip_node *node, struct gossip_confirm *ret_confirm);
+
+/* Likewise for the hosted logs.  A forked or invalid log does not wait, as it accepts no batch. */
+void gossip_confirm_look_logs(const struct gossip_node *node, struct gossip_confirm_logs *ret_logs);
+
+/* Whether that member's log is confirmed. */
+bool gossip_confirm_has_log(const struct gossip_confirm_logs *logs, uint32_t member);
 
 #endif

@@ -298,6 +298,7 @@ static bool add_head(struct gossip_node *node, struct gossip_job_head head,
 	    catalog_buffer_append(&head.note, note.bytes, note.len) != 0)
 		return false;
 	node->heads[node->head_count++] = head;
+	node->logs[gossip_node_position(node, head.log)].heads_pending++;
 	return true;
 }
 

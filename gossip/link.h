@@ -113,6 +113,7 @@ struct gossip_link {
 	struct catalog_hash told; /* what we told it of ours */
 
 	bool has_told, has_ponged; /* where its logs stand; and what we asked after its hello */
+	bool must_ask, was_asked;  /* for a list of all logs that differ (gossip/confirm.c) */
 	unsigned repeats;          /* checkpoints that it sent before */
 	bool is_disputed;          /* it has another checkpoint of our own log than we */
 	uint64_t asked_ms;         /* its member's answer is waited for since; 0: it is not */

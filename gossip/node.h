@@ -68,6 +68,7 @@ struct gossip_node_options {
 	uint64_t held_before; /* entries that our own log is known to have had, whatever the store
 				 says; 0 if nobody knows */
 	bool is_recovering;   /* the store may lack part of our own log (gossip/confirm.h) */
+	bool is_host;         /* it accepts batches for other logs, and confirms them likewise */
 	int64_t now_s;        /* gossip_node_clock() */
 };
 

@@ -49,6 +49,19 @@ struct gossip_given {
 	bool is_held;      /* the peer says that it holds it */
 };
 
+/* The wait for the proof of a claim (gossip/confirm.h). */
+struct gossip_claim_timer {
+	uint64_t began_ms; /* 0: never */
+	uint64_t last_ms;  /* when a claim was last open */
+};
+
+/* What peers have said of a log other than our own, and have not proven. */
+struct gossip_claim {
+	uint64_t size; /* the largest; UINT64_MAX: another root; 0: there is no claim */
+	bool is_early; /* it was made before the node could host */
+	struct gossip_claim_timer timer;
+};
+
 /* Where a log stands with us. */
 struct gossip_standing {
 	uint32_t index;    /* of its member */
@@ -67,9 +80,10 @@ struct gossip_standing {
 	bool has_answered;    /* its member has told since the start where our log stands */
 	unsigned chances;     /* that it had to do so, and did not */
 	uint64_t vouched;     /* size of our log according to its operator, until we reach it */
-	uint64_t claimed_ms;  /* its member speaks of more of our own log since; 0: never */
-	uint64_t claims_ms;   /* and did so last */
 	uint64_t withheld_ms; /* when its member withheld something, it seemed; 0: never */
+	struct gossip_claim_timer claimant; /* for its member's claims about our own log */
+	struct gossip_claim claim;
+	size_t heads_pending; /* its checkpoints that are queued or being verified */
 	struct gossip_rotate_member rotate;
 };
 
@@ -147,6 +161,10 @@ struct gossip_node {
 	bool accepts_one;   /* a single answer is enough by now */
 	bool was_confirmed; /* at some time since the start */
 	bool is_claimed; /* somebody speaks of more of our log than was shown yet */
+	bool has_mirror_answered;
+	bool may_host;      /* other logs can be confirmed; this stays true */
+	bool has_claims;    /* some log may have a claim */
+	uint64_t proved_ms; /* when may_host became true, or an early claim was last proven */
 
 	size_t head_count; /* to be verified */
 	struct gossip_job_head heads[GOSSIP_STATE_HEADS_MAX];
@@ -282,6 +300,9 @@ void gossip_compare_greeted(struct gossip_node *node, struct gossip_link *link);
 /* Likewise, at any other time; one of the two calls it. */
 void gossip_compare_begin(struct gossip_node *node, struct gossip_link *link);
 
+/* Send a digest of each log, so that the peer lists all that differ.  Both have the same charter. */
+void gossip_compare_each(struct gossip_node *node, struct gossip_link *link);
+
 /* A part of a peer's vector came, or digests of it. */
 void gossip_compare_vector(struct gossip_node *node, struct gossip_link *link,
 			   const struct gossip_vector *vector);
@@ -302,6 +323,9 @@ bool gossip_confirm_may_sign(const struct gossip_node *node);
 
 /* The charter has changed: nobody is waited for who was expelled. */
 void gossip_confirm_amended(struct gossip_node *node);
+
+/* We have adopted an amendment, which may have revoked the entries that peers claimed. */
+void gossip_confirm_adopted(struct gossip_node *node);
 
 /* A part of a peer's vector came; call before anything is made of it. */
 void gossip_confirm_vector(struct gossip_node *node, struct gossip_link *link,

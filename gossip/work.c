@@ -345,6 +345,7 @@ static void after_heads(struct gossip_node *node, struct gossip_job *job, uint64
 		const struct gossip_job_head *head = &job->heads[i];
 		struct gossip_link *link = gossip_node_link(node, head->link);
 
+		node->logs[gossip_node_position(node, head->log)].heads_pending--;
 		if (link != NULL)
 			link->heads_pending--;
 		if (link != NULL && link->is_joined && job->outcome != 0) /* it may say it again */

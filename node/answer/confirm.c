@@ -10,6 +10,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/signed.h"
 #include "node/home/keyfile.h"
+#include "node/hosting/batch.h"
 #include "node/peer/peers.h"
 #include "node/peer/recovery.h"
 #include "node/answer/verify.h"
@@ -151,6 +152,13 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 			"must first be confirmed by other members (%zu required); start fedcatd in "
 			"this node directory, then %s again",
 			verb, name, confirm.needed, verb);
+	if (confirm.awaits_mirror)
+		return node_error_set(
+			ret_error, -EINPROGRESS,
+			"cannot %s yet: the store was restored, empty or incomplete, and only a "
+			"mirror of %s can have later entries; start a mirror, or use "
+			"--force-new-log if all are permanently gone",
+			verb, name);
 	if (confirm.answered < confirm.needed)
 		return refuse_unanswered(options, &confirm, verb, ret_error);
 	node_verify_number(confirm.held, held);
@@ -169,18 +177,31 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 			      verb, name);
 }
 
+bool node_confirm_has_log(const struct node_control_options *options, uint32_t member)
+{
+	return options->peers != NULL ? node_peers_has_confirmed(options->peers, member)
+				      : options->others == 0;
+}
+
 int node_confirm_check_hosted(const struct node_control_options *host,
 			      const struct catalog_member *member, const char *verb,
 			      struct node_error *ret_error)
 {
-	struct gossip_confirm confirm;
+	struct catalog_log_status status = {0};
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(host->store, &txn);
 
-	look(host, &confirm);
-	if (confirm.is_confirmed || host->member == NULL)
+	if (r == 0) {
+		r = catalog_log_status(txn, member->index, &status);
+		catalog_store_end(txn);
+	}
+	if (r != 0)
+		return node_error_set(ret_error, r, "cannot %s: error reading the store: %s", verb,
+				      node_error_words(r));
+	if (node_confirm_has_log(host, member->index) &&
+	    (status.size == status.target_size || status.health != CATALOG_LOG_GOOD))
 		return 0;
-	return node_error_set(ret_error, -EINPROGRESS,
-			      "cannot %s yet: the host is still comparing the log of %s with other "
-			      "nodes, to prevent a fork; try again later",
+	return node_error_set(ret_error, -EINPROGRESS, "cannot %s yet: " NODE_HOSTING_BATCH_UNCONFIRMED,
 			      verb, member->name);
 }
 

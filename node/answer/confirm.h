@@ -24,7 +24,8 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 
 /* Check that a batch may be added to a hosted member's log, by the rule of gossip/confirm.h.  host
  * is the node's own options, not those of a session that acts as the member.  No option overrides
- * the result.  The caller has no open transaction.  Returns 0, or -EINPROGRESS with a sentence. */
+ * the result.  The caller has no open transaction.  Returns 0, or with a sentence -EINPROGRESS,
+ * -ENOMEM, -EIO. */
 int node_confirm_check_hosted(const struct node_control_options *host,
 			      const struct catalog_member *member, const char *verb,
 			      struct node_error *ret_error);
@@ -33,6 +34,9 @@ int node_confirm_check_hosted(const struct node_control_options *host,
  * lack entries, which a cut-off at the end of the stored log would revoke. */
 int node_confirm_check_recovered(const struct node_control_options *options, const char *verb,
 				 struct node_error *ret_error);
+
+/* As node_confirm_check_hosted(), for a caller that checks itself that the log is complete. */
+bool node_confirm_has_log(const struct node_control_options *options, uint32_t member);
 
 /* Add "signing" as status shows it. */
 void node_confirm_field(struct catalog_value **fields, const struct node_control_options *options);

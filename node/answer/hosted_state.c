@@ -11,8 +11,10 @@
 #include "catalog/ledger/log/view.h"
 #include "catalog/ledger/proof/merkle.h"
 #include "node/answer/answer.h"
+#include "node/answer/confirm.h"
 #include "node/answer/hosting.h"
 #include "node/base64.h"
+#include "node/hosting/batch.h"
 #include "node/hosting/limits.h"
 #include "node/hosting/list.h"
 
@@ -289,6 +291,8 @@ static int check_log(struct snapshot *snapshot, struct node_error *error)
 				      "this node has not received the whole log of %s; try again "
 				      "later",
 				      member->name);
+	if (!node_confirm_has_log(snapshot->options, member->index))
+		return node_error_set(error, -EAGAIN, NODE_HOSTING_BATCH_UNCONFIRMED, member->name);
 	return 0;
 }
 

@@ -9,6 +9,7 @@
 #include "catalog/ledger/log/details.h"
 #include "node/answer/answer.h"
 #include "node/answer/custody.h"
+#include "node/answer/confirm.h"
 #include "node/answer/scan_results.h"
 #include "node/answer/source_settings.h"
 #include "node/base64.h"
@@ -391,6 +392,8 @@ int node_hosting_receive(const struct node_control_options *options,
 	struct node_hosting_batch batch = {.store = options->store,
 					   .charter = options->charter,
 					   .is_leaf = options->is_leaf,
+					   .is_confirmed = node_confirm_has_log,
+					   .confirm_arg = options,
 					   .request = request,
 					   .member = catalog_value_get_text(request, "member"),
 					   .now_s = (int64_t)time(NULL)};

@@ -2,6 +2,7 @@
  * has to tell another goes through here, so that none knows who listens. */
 #include "node/daemon/state.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -16,6 +17,7 @@
 #include "node/home/config_report.h"
 #include "node/home/datadir.h"
 #include "node/home/rotation.h"
+#include "node/hosting/list.h"
 #include "node/peer/reach.h"
 #include "node/peer/recovery.h"
 
@@ -273,6 +275,20 @@ static bool begin_recovery(struct node_daemon *daemon)
 	return true;
 }
 
+/* Whether the host list has a member, or cannot be read. */
+static bool is_host(struct catalog_store *store)
+{
+	struct node_hosting_row row;
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(store, &txn);
+
+	if (r == 0) {
+		r = node_hosting_list_next(txn, "", &row);
+		catalog_store_end(txn);
+	}
+	return r != -ENOENT;
+}
+
 static int open_links(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	const struct node_config *config = daemon->config;
@@ -287,6 +303,7 @@ static int open_links(struct node_daemon *daemon, struct node_error *ret_error)
 		.peer_bytes_max = (size_t)config->peer_memory_mib * 1024 * 1024,
 		.is_plain = config->is_plain,
 		.is_leaf = config->is_leaf,
+		.is_host = is_host(daemon->home.store),
 		.addresses = places.addresses,
 		.scores = places.scores,
 		.now_s = (int64_t)time(NULL),

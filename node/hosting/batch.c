@@ -29,6 +29,7 @@ enum verdict {
 	SUSPENDED,
 	CONFLICT,
 	BEHIND,
+	UNCONFIRMED,
 	FORKED,
 	TOO_LARGE,
 	TOO_MANY_LISTINGS,
@@ -45,6 +46,7 @@ static const struct {
 	[SUSPENDED] = {"suspended", 403},
 	[CONFLICT] = {"conflict", 409},
 	[BEHIND] = {"behind", 409},
+	[UNCONFIRMED] = {"behind", 409},
 	[FORKED] = {"forked", 409},
 	[TOO_LARGE] = {"too-large", 413},
 	[TOO_MANY_LISTINGS] = {"too-many-listings", 422},
@@ -179,6 +181,7 @@ static bool is_announced(const struct review *review)
 static int check_log(struct review *review, struct catalog_txn *txn)
 {
 	const struct catalog_log_status *log = &review->before;
+	const struct node_hosting_batch *batch = review->batch;
 	int r = catalog_log_status(txn, review->member->index, &review->before);
 
 	if (r != 0)
@@ -192,6 +195,11 @@ static int check_log(struct review *review, struct catalog_txn *txn)
 		return compare_with_history(review, txn);
 	if (log->size < log->target_size && !is_announced(review))
 		return refuse_behind(review);
+	/* A checkpoint that peers already know cannot fork the log. */
+	if (!is_announced(review) && batch->confirm_arg != NULL &&
+	    !batch->is_confirmed(batch->confirm_arg, review->member->index))
+		return refuse(review, UNCONFIRMED, NODE_HOSTING_BATCH_UNCONFIRMED,
+			      review->member->name);
 	if (node_hosting_list_batches(&review->row, review->batch->now_s) >=
 	    NODE_HOSTING_BATCHES_MAX)
 		return refuse(review, TOO_MANY_BATCHES,
@@ -424,10 +432,12 @@ static void describe_refusal(const struct review *review, struct catalog_value *
 	catalog_map_text_n(answer, "detail", detail, len);
 	if (verdict == BAD_SIGNATURE)
 		catalog_map_text(answer, "reason", "signature");
-	if (verdict == CONFLICT || verdict == BEHIND) {
+	if (verdict == CONFLICT || verdict == BEHIND || verdict == UNCONFIRMED) {
 		catalog_map_count(answer, "size", review->before.size);
 		catalog_map_hash(answer, "root", &review->before.root);
 	}
+	if (verdict == UNCONFIRMED)
+		catalog_map_count(answer, "retry_after_s", 1);
 	if (verdict == TOO_MANY_BATCHES)
 		catalog_map_count(answer, "retry_after_s",
 				  (uint64_t)(NODE_HOSTING_LIST_DAY_S -

@@ -21,6 +21,13 @@
 #include "node/error.h"
 #include "node/security.h"
 
+/* The reason for a refusal by the rule of gossip/confirm.h; a format for the member's name. */
+#define NODE_HOSTING_BATCH_UNCONFIRMED                                                             \
+	"the host is still comparing the log of %s with other nodes, to prevent a fork; try "      \
+	"again later"
+
+struct node_control_options;
+
 /* All borrowed. */
 struct node_hosting_batch {
 	struct catalog_store *store;
@@ -28,6 +35,9 @@ struct node_hosting_batch {
 	const char *host;   /* the node's own member; NULL on a mirror */
 	const char *member; /* whose batch it must be; NULL: any hosted member's */
 	bool is_leaf;       /* a leaf node would not pass the batch on, so it accepts none */
+	/* Whether a log is confirmed.  It is not asked if confirm_arg is NULL, as in a screen. */
+	bool (*is_confirmed)(const struct node_control_options *arg, uint32_t member);
+	const struct node_control_options *confirm_arg;
 	int64_t now_s;
 	struct catalog_span bundle;
 	/* If not NULL, this stores local state with the batch.  -EINVAL and -EPERM refuse it. */

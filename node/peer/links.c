@@ -189,6 +189,7 @@ void node_links_drain(struct node_links *links)
 		count++;
 	}
 	links->draining = false;
+	node_peers_set_logs(links->options.peers, links->node);
 	if (count == ACTIONS_A_TURN)
 		due_ms = 0; /* there is more */
 	now = now_ms(links);

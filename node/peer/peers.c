@@ -12,6 +12,7 @@ struct node_peers {
 	size_t count;
 	uint64_t now_ms;
 	struct gossip_confirm confirm;
+	struct gossip_confirm_logs logs;
 	struct node_peers_work work;
 };
 
@@ -88,6 +89,23 @@ void node_peers_get_confirm(struct node_peers *peers, struct gossip_confirm *ret
 	(void)pthread_mutex_lock(&peers->mutex); /* cannot fail: it is a plain mutex */
 	*ret_confirm = peers->confirm;
 	(void)pthread_mutex_unlock(&peers->mutex); /* likewise */
+}
+
+void node_peers_set_logs(struct node_peers *peers, const struct gossip_node *node)
+{
+	(void)pthread_mutex_lock(&peers->mutex); /* cannot fail: it is a plain mutex */
+	gossip_confirm_look_logs(node, &peers->logs);
+	(void)pthread_mutex_unlock(&peers->mutex); /* likewise */
+}
+
+bool node_peers_has_confirmed(struct node_peers *peers, uint32_t member)
+{
+	bool is_confirmed;
+
+	(void)pthread_mutex_lock(&peers->mutex); /* cannot fail: it is a plain mutex */
+	is_confirmed = gossip_confirm_has_log(&peers->logs, member);
+	(void)pthread_mutex_unlock(&peers->mutex); /* likewise */
+	return is_confirmed;
 }
 
 uint64_t node_peers_wait_s(struct node_peers *peers)

@@ -553,7 +553,80 @@ static void test_who_stays_and_does_not_say_is_not_waited_for(void **state)
 	world_free(world);
 }
 
-TEST_MAIN("gossip/confirm", cmocka_unit_test(test_a_wiped_publisher_gets_its_log_back_first),
+static bool has_log(struct world *world, uint32_t member)
+{
+	struct gossip_confirm_logs logs;
+
+	gossip_confirm_look_logs(world_node(world, 0), &logs);
+	return gossip_confirm_has_log(&logs, member);
+}
+
+/* Member 1 says that a log has so many entries, with a root of zeros. */
+static void claim_log(struct world *world, uint32_t log, uint64_t target)
+{
+	struct gossip_place place = {.log = log, .target = target};
+	struct gossip_message message = {.kind = GOSSIP_MESSAGE_VECTOR};
+
+	message.as.vector = (struct gossip_vector){.is_answer = true, .is_last = true, 1, &place};
+	speak(greet(world, 1, 1), &message);
+	world_pass(world, 1000);
+}
+
+static void test_a_claim_holds_back_only_its_hosted_log_and_expires(void **state)
+{
+	struct world_options options = {.seed = seed_of(131), .node_count = 2, .member_count = 5};
+	struct world *world = world_new(&options);
+
+	(void)state;
+	world_kill(world, 0);
+	world_publish_as(world, 0, 3, 0, 2);
+	world_start(world, 0);
+	assert_false(has_log(world, 2));
+	confirm_with(world, 0);
+	assert_true(world_settle(world, STEPS));
+	world_kill(world, 1);
+	claim_log(world, 2, 1000);
+	claim_log(world, 3, world_status(world, 0, 3).size);
+	assert_false(has_log(world, 2));
+	assert_false(has_log(world, 3));
+	assert_true(has_log(world, 4));
+	assert_true(world_confirm(world, 0).is_confirmed);
+	world_pass(world, GOSSIP_CONFIRM_CLAIM_MS);
+	assert_true(has_log(world, 2));
+	assert_true(has_log(world, 3));
+	/* A liar gets one wait a day. */
+	claim_log(world, 2, 1001);
+	assert_true(has_log(world, 2));
+	world_pass(world, GOSSIP_CONFIRM_FORGET_MS);
+	claim_log(world, 2, 1002);
+	assert_false(has_log(world, 2));
+	world_free(world);
+}
+
+static void test_a_checkpoint_that_awaits_verification_does_not_expire(void **state)
+{
+	struct world_options options = {.seed = seed_of(141), .node_count = 2, .member_count = 3};
+	struct world *world = world_new(&options);
+
+	(void)state;
+	confirm_with(world, 0);
+	world_kill(world, 1);
+	world_publish_as(world, 1, 2, 0, 2);
+	world_hold(world, 0, true);
+	world_start(world, 1);
+	world_pass(world, 3 * GOSSIP_CONFIRM_CLAIM_MS);
+	assert_int_equal(world_status(world, 0, 2).target_size, 0);
+	assert_false(has_log(world, 2));
+	world_hold(world, 0, false);
+	assert_true(world_settle(world, STEPS));
+	assert_int_equal(world_status(world, 0, 2).size, 3);
+	assert_true(has_log(world, 2));
+	world_free(world);
+}
+
+TEST_MAIN("gossip/confirm", cmocka_unit_test(test_a_claim_holds_back_only_its_hosted_log_and_expires),
+cmocka_unit_test(test_a_checkpoint_that_awaits_verification_does_not_expire),
+cmocka_unit_test(test_a_wiped_publisher_gets_its_log_back_first),
 	  cmocka_unit_test(test_what_is_left_of_a_log_reaches_who_lost_it),
 	  cmocka_unit_test(test_a_restored_backup_gets_the_rest_first),
 	  cmocka_unit_test(test_without_answers_nothing_is_confirmed),

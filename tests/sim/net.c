@@ -306,13 +306,36 @@ void net_member(const struct net *net, size_t i, struct catalog_member *ret_memb
 	member->node_count = 1;
 }
 
+void net_tenant_secret(uint32_t member, struct catalog_secret *ret_secret)
+{
+	uint8_t seed[32] = {(uint8_t)member, (uint8_t)(member >> 8), 2}, key[32];
+
+	crypto_sign_seed_keypair(key, ret_secret->bytes, seed);
+}
+
+static void make_tenant(uint32_t index, struct catalog_member *member)
+{
+	struct catalog_secret secret;
+
+	*member = (struct catalog_member){
+		.index = index, .title = "Tenant", .country = "KE", .sector = "test"};
+	snprintf(member->name, sizeof member->name, "tenant-%u", index);
+	net_tenant_secret(index, &secret);
+	memcpy(member->key.bytes, secret.bytes + 32, sizeof member->key.bytes);
+}
+
+static bool is_mirror(const struct net *net, size_t number)
+{
+	return net->options.has_mirror && number == net->options.node_count - 1;
+}
+
 static void found(struct net *net)
 {
 	size_t count = net->options.founded, seats = 1 + net->options.extra_seats;
-	struct catalog_member *members = calloc(count, sizeof *members);
+	struct catalog_member *members = calloc(count + net->options.tenant_count, sizeof *members);
 	struct catalog_founding founding = {.name = "Simulation",
 					    .members = members,
-					    .member_count = count,
+					    .member_count = count + net->options.tenant_count,
 					    .council_count = seats,
 					    .threshold = (unsigned)seats / 2 + 1,
 					    .edition = net->options.edition};
@@ -330,7 +353,11 @@ static void found(struct net *net)
 		node->key = (struct gossip_noise_secret){{0, (uint8_t)i, (uint8_t)(i >> 8), 1}};
 		if (i < count)
 			net_member(net, i, &members[i]);
+		if (is_mirror(net, i))
+			gossip_noise_public(&node->key, &members[0].nodes[members[0].node_count++]);
 	}
+	for (size_t i = count; i < founding.member_count; i++)
+		make_tenant((uint32_t)i, &members[i]);
 	for (size_t i = 0; i < seats; i++) {
 		keys[i] = members[(count - i) % count].key;
 		secrets[i] = net->nodes[(count - i) % count].secret;
@@ -360,14 +387,15 @@ static void open_charter(struct net *net, struct net_node *node, struct catalog_
 
 static void make_dir(struct net *net, struct net_node *node)
 {
+	size_t log_count = net->options.node_count + net->options.tenant_count;
 	const char *temporary = getenv("TMPDIR");
 
 	if (temporary == NULL)
 		temporary = access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp";
 	snprintf(node->dir, sizeof node->dir, "%s/fedcat_sim.XXXXXX", temporary);
 	net_must(mkdtemp(node->dir) != NULL, "mkdtemp");
-	node->held = calloc(net->options.node_count, sizeof *node->held);
-	node->held_ms = calloc(net->options.node_count, sizeof *node->held_ms);
+	node->held = calloc(log_count, sizeof *node->held);
+	node->held_ms = calloc(log_count, sizeof *node->held_ms);
 	net_must(node->held != NULL && node->held_ms != NULL, "memory");
 	node->has_started = true;
 }
@@ -381,6 +409,7 @@ void net_start(struct net *net, size_t number, struct catalog_span charter)
 					      .can_sign = true,
 					      .incoming_links = net->options.incoming_links,
 					      .is_recovering = node->is_recovering,
+					      .is_host = net->options.tenant_count > 0,
 					      .now_s = net_clock_s(net, number)};
 	char path[100];
 
@@ -400,7 +429,7 @@ void net_start(struct net *net, size_t number, struct catalog_span charter)
 	}
 	open_charter(net, node, charter);
 	node->is_waiting = catalog_charter_member(node->charter, options.self) == NULL;
-	if (node->is_waiting)
+	if (node->is_waiting || is_mirror(net, number))
 		options = (struct gossip_node_options){
 			.seed = options.seed, .secret = &node->key, .self = UINT32_MAX};
 	net_must(gossip_node_new(node->store, node->charter, &options, net_time_of(net, number),
@@ -420,7 +449,7 @@ struct net *net_new(const struct net_options *options)
 	net_must(net != NULL && sodium_init() >= 0, "memory");
 	net->options = *options;
 	if (net->options.founded == 0)
-		net->options.founded = count;
+		net->options.founded = count - options->has_mirror;
 	net->random.state = options->seed;
 	net->now_us = 1000000;
 	net->link_count = 1; /* 0 is none */
@@ -439,7 +468,7 @@ struct net *net_new(const struct net_options *options)
 	}
 	found(net);
 	for (size_t i = 0; i < count; i++) {
-		if (i < net->options.founded)
+		if (i < net->options.founded || is_mirror(net, i))
 			net_start(net, i, (struct catalog_span){NULL, 0});
 	}
 	return net;

@@ -42,6 +42,8 @@ struct net_options {
 	bool is_rough;
 	size_t founded; /* members at first (0: all), whose nodes start at once */
 	size_t extra_seats; /* the last founding members join the council; a majority decides */
+	size_t tenant_count; /* members without a node, numbered from `founded`; no more can join */
+	bool has_mirror;     /* the last node is a mirror of the first, and not a member */
 	unsigned edition;   /* 0: the first */
 	struct net_watch watch;
 };
@@ -153,6 +155,9 @@ bool net_has_failed(const struct net *net,
 /* The secret of a node's member, and another from now on; the member, for who admits it. */
 struct catalog_secret *net_secret(struct net *net, size_t node);
 void net_member(const struct net *net, size_t node, struct catalog_member *ret_member);
+
+/* The secret of a member without a node. */
+void net_tenant_secret(uint32_t member, struct catalog_secret *ret_secret);
 
 /* When a node came to hold so many entries of a log; UINT64_MAX: not yet. */
 uint64_t net_held_ms(const struct net *net, size_t node, uint32_t log, uint64_t size);

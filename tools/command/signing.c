@@ -12,6 +12,7 @@
 #include "node/answer/confirm.h"
 #include "node/answer/requests.h"
 #include "node/answer/revoked.h"
+#include "node/hosting/custody.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/progress.h"
 
@@ -106,6 +107,24 @@ static void warn(const struct tools_call *call)
 			    sizeof "fedcat: " - 1);
 }
 
+int tools_signing_check_custody(const struct tools_call *call, const char *action)
+{
+	static const char warning[] =
+		"concerns only this member's log, but can also release the logs of the members "
+		"whose keys this node keeps; those fork if an unreachable node has more of them";
+	char dir[NODE_DATADIR_PATH_BYTES];
+	int status = tools_call_dir(call, dir);
+
+	if (status != 0 || node_hosting_custody_count(dir) == 0)
+		return status;
+	if (tools_call_option(call, "yes") == NULL)
+		return tools_call_fail(call, TOOLS_EXIT_REFUSED, "%s %s; add --yes to continue",
+				       action, warning);
+	if (!call->json)
+		tools_terminal_print(&call->err, "fedcat: warning: %s %s\n", action, warning);
+	return 0;
+}
+
 void tools_signing_warn_rotation(const struct tools_call *call)
 {
 	if (call->json)
@@ -165,6 +184,11 @@ int tools_signing_ask_awaited(const struct tools_call *call, struct node_client 
 	r = ask(call, client, request, awaited, insists ? 0 : timeout_s * 1000, ret_answer,
 		&error);
 	if ((r == -EINPROGRESS || r == -ENODATA) && insists) {
+		status = tools_signing_check_custody(call, "--force-new-log");
+		if (status != 0) {
+			catalog_value_free(request);
+			return status;
+		}
 		warn(call);
 		catalog_map_bool(&request, "force_new_log", true);
 		r = node_client_call(client, request, ret_answer, &error); /* takes it */

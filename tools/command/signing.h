@@ -24,6 +24,10 @@ int tools_signing_ask_awaited(const struct tools_call *call, struct node_client 
 			      struct catalog_value *request, const char *awaited,
 			      struct catalog_value **ret_answer);
 
+/* On a node that keeps keys, warn that an action which confirms or forces its own log also releases
+ * the other logs, and require --yes.  Returns 0 or an exit status. */
+int tools_signing_check_custody(const struct tools_call *call, const char *action);
+
 /* Whether the node knows of a pending key rotation for its member, and the warning about it, which
  * the functions above print before signing, also during a vote on the member's suspension. */
 bool tools_signing_is_rotating(struct node_client *client);

@@ -12,6 +12,7 @@
 #include "catalog/ledger/chunk/submission.h"
 #include "catalog/ledger/proof/note.h"
 #include "node/answer/answer.h"
+#include "node/answer/confirm.h"
 #include "node/hosting/authorization.h"
 #include "node/hosting/batch.h"
 #include "node/http/writes.h"
@@ -34,10 +35,16 @@ static void log_failure(const struct node_http_context *context,
 
 static struct node_hosting_batch batch_of(const struct node_http_context *context)
 {
+	/* A screen has no session, and leaves the confirmation to the writer. */
+	const struct node_control_options *options =
+		context->session != NULL ? node_control_options(context->session) : NULL;
+
 	return (struct node_hosting_batch){.store = context->store,
 					   .charter = context->charter,
 					   .host = context->member,
 					   .is_leaf = context->writer->is_leaf,
+					   .is_confirmed = node_confirm_has_log,
+					   .confirm_arg = options,
 					   .now_s = (int64_t)time(NULL),
 					   .bundle = context->request->json};
 }

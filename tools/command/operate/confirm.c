@@ -9,6 +9,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/answer/confirm.h"
+#include "tools/command/signing.h"
 
 #define REPORTS_MAX 64 /* as max-arguments in the help file */
 #define SIZE_CHARS  18 /* such a number fits an int64_t */
@@ -113,7 +114,9 @@ int tools_command_confirm_run(const struct tools_call *call)
 	}
 	/* Otherwise a waiting command could sign before the node knows of the largest size. */
 	qsort(reports, call->word_count, sizeof reports[0], compare_descending);
-	status = tools_call_open(call, &client);
+	status = tools_signing_check_custody(call, "this command");
+	if (status == 0)
+		status = tools_call_open(call, &client);
 	for (size_t i = 0; i < call->word_count && status == 0; i++)
 		status = send_report(call, client, &reports[i]);
 	if (status == 0)

@@ -276,13 +276,17 @@ static int post(struct tools_via *via, struct catalog_span bundle, uint64_t to, 
 	for (unsigned tries = 1;; tries++) {
 		struct catalog_value *answer = NULL;
 		int r = tools_via_http_post(&via->url, bundle, &answer, &via->error);
+		bool is_final;
 
 		if (r == 0 && catalog_value_get_count(answer, "size") != to)
 			r = node_error_set(&via->error, -EIO, "%s did not acknowledge the batch",
 					   via->url.text);
 		(void)snprintf(ret_code, 32, "%s", catalog_value_get_text(answer, "code"));
+		/* A host that has just started needs a moment to confirm the log. */
+		is_final = ret_code[0] != '\0' &&
+			   catalog_value_get_count(answer, "retry_after_s") != 1;
 		catalog_value_free(answer);
-		if (r == 0 || r == -EINTR || ret_code[0] != '\0' || tries == POST_TRIES)
+		if (r == 0 || r == -EINTR || is_final || tries == POST_TRIES)
 			return r;
 		if (tools_web_pause(tries, randombytes_random()) != 0)
 			return node_error_set(&via->error, -EINTR, "interrupted");
