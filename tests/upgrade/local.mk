@@ -6,6 +6,7 @@ DEFAULT_TESTS += %D%/test_offers.sh
 DEFAULT_TESTS += %D%/test_store.sh
 RELEASES_TESTS += %D%/test_charter_edition_3.sh
 RELEASES_TESTS += %D%/test_ckan_release.py
+RELEASES_TESTS += %D%/test_custody_release.sh
 RELEASES_TESTS += %D%/test_drafts_release.py
 RELEASES_TESTS += %D%/test_erase_older_release.sh
 RELEASES_TESTS += %D%/test_first_release.sh

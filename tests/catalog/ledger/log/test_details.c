@@ -12,6 +12,7 @@
 #include "catalog/base/pack.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
+#include "catalog/ledger/proof/checkpoint.h"
 
 #define SPAN(text) ((struct catalog_span){(const uint8_t *)(text), sizeof(text) - 1})
 
@@ -232,7 +233,41 @@ static void test_random_changes(void **state)
 	catalog_buffer_close(&before);
 }
 
+static bool has_custody(const struct catalog_buffer *body, const struct catalog_key *key)
+{
+	struct catalog_value *details = NULL;
+	bool has;
+
+	assert_int_equal(catalog_details_decode(catalog_buffer_span(body), &details), 0);
+	has = catalog_details_has_custody(details, key);
+	catalog_value_free(details);
+	return has;
+}
+
+static void test_custody_counts_only_with_its_host_and_key(void **state)
+{
+	static const char field[] =
+		"\201\247custody\202\253fingerprint\260ab00000000000000\244host\243nbs";
+	const struct catalog_key key = {{0xab}}, other = {{0xab, 1}};
+	struct catalog_buffer body = {0};
+
+	(void)state;
+	assert_false(has_custody(&body, &key));
+	assert_int_equal(catalog_buffer_append(&body, field, sizeof field - 1), 0);
+	assert_false(has_custody(&body, &key));
+	assert_int_equal(change(&body, "host", NULL, "moh"), 0);
+	assert_false(has_custody(&body, &key));
+	assert_int_equal(change(&body, "host", NULL, "nbs"), 0);
+	assert_true(has_custody(&body, &key));
+	assert_false(has_custody(&body, &other));
+	assert_int_equal(change(&body, "custody", "host", "nbs"), -EINVAL);
+	assert_int_equal(change(&body, "custody", NULL, ""), 0);
+	assert_false(has_custody(&body, &key));
+	catalog_buffer_close(&body);
+}
+
 TEST_MAIN("details", cmocka_unit_test(test_reading_and_writing_accept_the_same_values),
 	  cmocka_unit_test(test_malformed_parts_have_no_effect), cmocka_unit_test(test_limits),
 	  cmocka_unit_test(test_language_tags_get_their_conventional_case),
+	  cmocka_unit_test(test_custody_counts_only_with_its_host_and_key),
 	  cmocka_unit_test(test_interval), cmocka_unit_test(test_random_changes))
