@@ -133,7 +133,9 @@ def test_public_pages(links: dict[str, str]) -> None:
         pages = [portal(site).get("/members/nbs"), portal(site).get("/members", {"q": "统计"})]
         return ["国家统计局" in page.text and "National Bureau of Statistics" in page.text for page in pages]
 
-    assert all(shown()) and "办公室" not in portal(site).get("/api/v1/members").text
+    answer = portal(site).get("/api/v1/members").body.decode()
+    assert all(shown()) and "desk" not in answer and "5550 0" not in answer
+    assert json.loads(answer)["members"][0]["details"]["other_title"] == "国家统计局"
     site.fedcat("hide", "nbs", "--reason", "legal")
     assert not any(shown())
     site.fedcat("unhide", "nbs")

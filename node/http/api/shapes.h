@@ -64,7 +64,7 @@
 	"{members:[{" MEMBER ",version:text|null,edition:int|null,key:text,"                       \
 	"fingerprint:text,verifier_key:text,council:bool,addresses:[text],"                        \
 	"details:{contact:text|null,homepage:text|null,url:text|null,host:text|null,"              \
-	"custody?:{host:text,fingerprint:text,succeeded?:int},"                                    \
+	"custody?:{host:text,fingerprint:text,succeeded?:int},other_title?:text,"                  \
 	"inbox:text|null,applications:bool,interval:int|null,description:map}|null}],rotating:["   \
 	"text]}"
 #define USAGE_SHAPE                                                                                \

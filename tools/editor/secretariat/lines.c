@@ -223,10 +223,10 @@ static void propose_name(const struct editor_rows *rows, const UTransliterator *
 	const char *source = editor_short_name_is_latin(given)               ? given
 			     : editor_short_name_is_latin(line->row.title)   ? line->row.title
 			     : editor_short_name_is_latin(line->other_title) ? line->other_title
-									     : NULL;
+									     : "";
 	char *name = line->row.name;
 
-	if (source == NULL) {
+	if (source[0] == '\0') {
 		editor_short_name_of_address(line->row.email, name);
 		if (take_name(rows, taken, name))
 			return;
