@@ -21,17 +21,18 @@ class Host(Node):
 
     def restart(self, has_mail: bool = True, hours: float = 0, is_jump: bool = False) -> None:
         """Let some hours pass for both services, or with is_jump only move their clock."""
-        self.stop_editor()
         self.ahead += int(hours * HOUR)
         self.environment.update(LD_PRELOAD=str(BUILD / "tests/cli/clock_ahead.so"), CLOCK_AHEAD_SECONDS=str(self.ahead),
                                 ASAN_OPTIONS="verify_asan_link_order=0:" + self.environment.get("ASAN_OPTIONS", ""))
+        if hours:
+            self.stop_node()
+            self.start_node()
+        self.stop_editor()
         clock = self.dir / "editor/clock"
         if hours:  # deletion by age is suspended, because the queued messages have the real time
             last, _, _, steady = map(int, clock.read_text().split())
             passed = 0 if is_jump else int(hours * HOUR)
             clock.write_text(f"{last + passed} 86400 1 {steady + passed}\n")
-            self.stop_node()
-            self.start_node()
         self.start_editor(*(self.mail_options if has_mail else ()))
 
     def restore(self, backup: str, is_lost: bool = False) -> None:
