@@ -81,6 +81,7 @@ const struct node_state node_state_table[] = {
 	ROW("editor/custody-token", RUNTIME, PLAIN, 0, "lets the editor publish with kept keys"),
 	ROW("editor/reset-epoch", RUNTIME, PLAIN, 0, ""),
 	ROW("editor/mail", RUNTIME, PLAIN, TREE, "mail queue"),
+	ROW("editor/hosted/*/key-download.json", RUNTIME, PLAIN, HOSTED, ""),
 	ROW("editor/hosted/*/config", DECISION, CONFIG, HOSTED, ""),
 	ROW("editor/hosted/*/accounts", DECISION, ACCOUNTS, TREE | HOSTED,
 	    "accounts of hosted members"),

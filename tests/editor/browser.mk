@@ -10,6 +10,7 @@ BROWSER_TESTS += tests/browser/test_webkit.sh
 # Hosted members in Chromium, and their signer in Firefox.
 EXTRA_DIST += tests/browser/hosted
 BROWSER_TESTS += tests/browser/test_admission.sh
+BROWSER_TESTS += tests/browser/test_custody.sh
 BROWSER_TESTS += tests/browser/test_firefox.sh
 BROWSER_TESTS += tests/browser/test_founding.sh
 BROWSER_TESTS += tests/browser/test_journey.sh
@@ -19,5 +20,6 @@ BROWSER_TESTS += tests/browser/test_signing.sh
 BROWSER_TESTS += tests/browser/test_usage.sh
 DEFAULT_TESTS += %D%/test_tenant_inbox.py
 DEFAULT_TESTS += %D%/test_enrolment.py
+DEFAULT_TESTS += %D%/test_kept_keys.py
 SLOW_TESTS += %D%/test_applicant_drafts.py
 SLOW_TESTS += %D%/test_council_members.py

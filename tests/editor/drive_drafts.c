@@ -166,7 +166,7 @@ static int approve(const char *id, const struct catalog_value *request)
 
 	(void)snprintf(failing_event, sizeof failing_event, "%s",
 		       catalog_value_get_text(request, "failing_event"));
-	return editor_publisher_start(publisher, id, &approval, &error);
+	return editor_publisher_start(publisher, drafts, id, &approval, &error);
 }
 
 static int show(const char *id, bool is_result)

@@ -478,6 +478,7 @@ async function rebuild(key, state) {
 
 /**
  * Sets `host` and `interval` in details. A new host also replaces `inbox`, unless the member runs that itself.
+ * Removes `custody`, which tells the host to stop signing with this key.
  * @param {Bytes} body @param {HostState} state
  */
 function withHosting(body, { host, member, inbox }) {
@@ -486,10 +487,11 @@ function withHosting(body, { host, member, inbox }) {
 	const old = fields.find(({ key }) => key.text === "host")?.value.text;
 	const days = fields.find(({ key }) => key.text === "interval")?.value.number ?? 0;
 	const interval = days >= 1 && days <= 731 ? days : INTERVAL_DAYS;
-	if (!host || (old === host && days === interval)) return body;
+	const hasCustody = fields.some(({ key }) => key.text === "custody");
+	if (!host || (old === host && days === interval && !hasCustody)) return body;
 	const oldInbox = fields.find(({ key }) => key.text === "inbox")?.value.text;
 	const replacesInbox = old !== host && (!oldInbox || oldInbox.endsWith(`/hosted/${member}`));
-	const changes = { host, interval, ...(replacesInbox && { inbox }) };
+	const changes = { host, interval, custody: null, ...(replacesInbox && { inbox }) };
 	const others = fields.filter(({ key }) => !Object.hasOwn(changes, key.text ?? ""));
 	const kept = others.map(({ key, value }) => concat(key.raw, value.raw));
 	const added = Object.entries(changes).filter(([, value]) => value);

@@ -219,6 +219,7 @@ int editor_officer_preview(struct editor_request *request, struct catalog_value 
 	node_view_flag(view, "decisive", catalog_charter_council(request->charter)->threshold == 1);
 	node_amendment_add(&request->page, request->view, draft, NODE_AMENDMENT_FULL);
 	editor_keys_add_motion(request, draft);
+	editor_keys_add_custody(request, draft);
 	editor_officer_add_passkey(request, "propose", catalog_value_get_text(draft, "id"),
 				   NODE_WORDS("Propose and vote"));
 	r = add_duplicate(request, draft);

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "node/hosting/limits.h"
 #include "tools/editor/draft/job.h"
 #include "tools/editor/draft/partial.h"
@@ -28,6 +29,12 @@ void editor_browser_init(struct editor_drafts *drafts, editor_publish_audit audi
 {
 	drafts->audit = audit;
 	drafts->audit_arg = audit_arg;
+}
+
+bool editor_browser_is_signing(const struct editor_drafts *drafts, const struct editor_draft *draft)
+{
+	return draft->state == EDITOR_DRAFT_PUBLISHING && drafts->hosted[0] != '\0' &&
+	       !catalog_value_get_bool(draft->meta, EDITOR_STORAGE_KEPT_KEY);
 }
 
 int editor_browser_start(struct editor_drafts *drafts, const char *id,
@@ -180,7 +187,7 @@ int editor_browser_next(struct editor_drafts *drafts, const char *id, const char
 	int r = open_round(&round, drafts, id);
 
 	*ret_batch = NULL;
-	if (r != 0 || round.draft.state != EDITOR_DRAFT_PUBLISHING ||
+	if (r != 0 || !editor_browser_is_signing(drafts, &round.draft) ||
 	    strcmp(digest, round.draft.digest) != 0)
 		return close_round(&round, r, ret_error);
 	round.changes = catalog_value_new_list();
@@ -204,7 +211,7 @@ int editor_browser_settle(struct editor_drafts *drafts, const char *id, bool sto
 	struct round round;
 	int r = open_round(&round, drafts, id);
 
-	if (r != 0 || round.draft.state != EDITOR_DRAFT_PUBLISHING)
+	if (r != 0 || !editor_browser_is_signing(drafts, &round.draft))
 		return close_round(&round, r, ret_error);
 	if (round.draft.is_partial && survey(&round) == 0 && round.unsigned_count == 0)
 		r = editor_job_end_published(&round.job, &round.attempt);

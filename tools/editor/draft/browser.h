@@ -20,6 +20,10 @@
 /* Set the function that receives the events of these drafts, before any other call. */
 void editor_browser_init(struct editor_drafts *drafts, editor_publish_audit audit, void *audit_arg);
 
+/* Whether a draft is "publishing" and waits for a browser, rather than for the node. */
+bool editor_browser_is_signing(const struct editor_drafts *drafts,
+			       const struct editor_draft *draft);
+
 /* Check an approval, and make the draft "publishing".  Returns as editor_publisher_start(). */
 int editor_browser_start(struct editor_drafts *drafts, const char *id,
 			 const struct editor_approval *approval, struct node_error *ret_error);

@@ -220,6 +220,7 @@ static int approve(struct editor_job *job, const struct editor_approval *approva
 	catalog_map_bool(&draft->meta, EDITOR_STORAGE_MISSING, job->withdrew_missing);
 	catalog_map_bool(&draft->meta, WITHDRAWS_MISSING, job->withdraws_missing);
 	catalog_map_bool(&draft->meta, EDITOR_STORAGE_OLDER, job->erases_older);
+	catalog_map_bool(&draft->meta, EDITOR_STORAGE_KEPT_KEY, job->uses_kept_key);
 	editor_storage_set_text(draft, "approver", approval->user);
 	editor_storage_set_problem(draft, "", "");
 	editor_storage_set_state(draft, EDITOR_DRAFT_PUBLISHING);

@@ -16,6 +16,7 @@ struct editor_job {
 	char phrase[NODE_PHRASE_TEXT_BYTES]; /* as in attempt.h */
 	struct editor_plan *plan;            /* the caller closes it */
 	bool withdraws_missing, withdrew_missing, erases_older, is_partial;
+	bool uses_kept_key;
 	struct node_error error;
 };
 

@@ -11,6 +11,7 @@
 #include "node/ask/reply.h"
 #include "node/source/published.h"
 #include "tools/command/call.h"
+#include "tools/editor/signing/token.h"
 
 #define SILENCE_MS (120 * 1000)
 
@@ -21,20 +22,24 @@ struct editor_listings {
 	bool is_applicant;
 };
 
-static int act_as(struct editor_listings *listings, const char *member, struct node_error *error)
+static int act_as(struct editor_listings *listings, const struct editor_drafts *drafts, bool signs,
+		  struct node_error *error)
 {
-	struct catalog_value *request = tools_call_request("act-as"), *answer = NULL;
+	const char *member = editor_drafts_hosted(drafts);
+	struct catalog_value *answer = NULL,
+			     *request = editor_token_act_as(editor_drafts_node_dir(drafts), member);
 	int r;
 
-	catalog_map_text(&request, "member", member);
+	if (!signs && request != NULL)
+		catalog_value_free(catalog_value_take(request, "token"));
 	r = editor_listings_call(listings, request, &answer, error);
 	listings->is_applicant = !catalog_value_get_bool(answer, "admitted");
 	catalog_value_free(answer);
 	return r;
 }
 
-int editor_listings_open(const struct editor_drafts *drafts, struct editor_listings **ret_listings,
-			 struct node_error *ret_error)
+static int open_listings(const struct editor_drafts *drafts, bool signs,
+			 struct editor_listings **ret_listings, struct node_error *ret_error)
 {
 	const char *node_dir = editor_drafts_node_dir(drafts);
 	const char *hosted = editor_drafts_hosted(drafts);
@@ -50,7 +55,7 @@ int editor_listings_open(const struct editor_drafts *drafts, struct editor_listi
 				   node_error_words(r));
 	if (r == 0) {
 		node_channel_limit(listings->channel, SILENCE_MS);
-		r = hosted[0] != '\0' ? act_as(listings, hosted, ret_error) : 0;
+		r = hosted[0] != '\0' ? act_as(listings, drafts, signs, ret_error) : 0;
 	}
 	if (r == 0)
 		r = editor_listings_call(listings, tools_call_request("compare"),
@@ -61,6 +66,19 @@ int editor_listings_open(const struct editor_drafts *drafts, struct editor_listi
 	}
 	*ret_listings = listings;
 	return 0;
+}
+
+int editor_listings_open(const struct editor_drafts *drafts, struct editor_listings **ret_listings,
+			 struct node_error *ret_error)
+{
+	return open_listings(drafts, false, ret_listings, ret_error);
+}
+
+int editor_listings_open_signing(const struct editor_drafts *drafts,
+				 struct editor_listings **ret_listings,
+				 struct node_error *ret_error)
+{
+	return open_listings(drafts, true, ret_listings, ret_error);
 }
 
 void editor_listings_close(struct editor_listings *listings)

@@ -15,6 +15,10 @@ struct editor_listings;
 /* Connect to the node as the member that has these drafts.  The caller owns *ret_listings. */
 int editor_listings_open(const struct editor_drafts *drafts, struct editor_listings **ret_listings,
 			 struct node_error *ret_error);
+/* The same for a connection that may also sign with a hosted member's kept key. */
+int editor_listings_open_signing(const struct editor_drafts *drafts,
+				 struct editor_listings **ret_listings,
+				 struct node_error *ret_error);
 void editor_listings_close(struct editor_listings *listings); /* NULL is allowed */
 
 /* The member's name, and the number of its listings when the connection was opened. */

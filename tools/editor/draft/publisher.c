@@ -7,18 +7,22 @@
 #include <string.h>
 #include <time.h>
 
+#include "node/answer/custody.h"
 #include "tools/editor/draft/job.h"
 #include "tools/editor/draft/partial.h"
 
 /* While the node is busy with another publisher, or has not heard from its peers yet. */
 #define RETRY_MS    200
 #define RETRIES_MAX 1500 /* five minutes */
+/* The unconfirmed log of one hosted member must not delay the drafts of all others. */
+#define UNCONFIRMED_RETRIES_MAX 15
 
 struct job {
 	struct job *next;
 	struct editor_publisher *publisher;
-	char account[256], client[64];   /* of the approver */
-	struct editor_progress progress; /* under the publisher's mutex */
+	char account[256], client[64];       /* of the approver */
+	struct catalog_value *first_details; /* until they are signed */
+	struct editor_progress progress;     /* under the publisher's mutex */
 	struct editor_job draft;
 };
 
@@ -90,6 +94,18 @@ static void pause_before_retry(struct editor_publisher *publisher)
 	unlock(publisher);
 }
 
+static int send_first_details(struct job *job, struct editor_listings *listings)
+{
+	int r = editor_listings_call(listings, catalog_value_clone(job->first_details), NULL,
+				     &job->draft.error);
+
+	if (r == 0) {
+		catalog_value_free(job->first_details);
+		job->first_details = NULL;
+	}
+	return r;
+}
+
 static int attempt_with_retries(struct job *job, struct editor_attempt *attempt)
 {
 	for (unsigned retries = 0;; retries++) {
@@ -100,26 +116,34 @@ static int attempt_with_retries(struct job *job, struct editor_attempt *attempt)
 		attempt->is_resumed = job->draft.is_partial;
 		attempt->withdrew_missing = job->draft.withdrew_missing;
 		if (r == 0)
-			r = editor_listings_open(attempt->drafts, &attempt->listings,
-						 &job->draft.error);
+			r = editor_listings_open_signing(attempt->drafts, &attempt->listings,
+							 &job->draft.error);
+		if (r == 0 && job->first_details != NULL)
+			r = send_first_details(job, attempt->listings);
 		if (r == 0)
 			r = editor_attempt_run(attempt, &job->draft.error);
-		if ((r != -EBUSY && r != -EINPROGRESS) || retries == RETRIES_MAX)
+		if ((r != -EBUSY && r != -EINPROGRESS) || retries == RETRIES_MAX ||
+		    (r == -EINPROGRESS && job->draft.uses_kept_key &&
+		     retries >= UNCONFIRMED_RETRIES_MAX))
 			return r;
 		pause_before_retry(job->publisher);
 	}
 }
 
-static const char *problem_of(int r)
+static const char *problem_of(int r, const struct node_error *error)
 {
+	if (node_error_is(error, NODE_CUSTODY_TOO_MANY_BATCHES))
+		return NODE_CUSTODY_TOO_MANY_BATCHES;
+	if (node_error_is(error, NODE_CUSTODY_ENTRIES_LOST))
+		return NODE_CUSTODY_ENTRIES_LOST;
 	switch (r) {
 	case -EINTR: return "interrupted";
 	case -ENOTCONN:
 	case -EPIPE:
 	case -ETIMEDOUT:
 	case -ESHUTDOWN: return "unreachable";
-	case -EBUSY:
-	case -EINPROGRESS: return "busy";
+	case -EBUSY: return "busy";
+	case -EINPROGRESS: return "unconfirmed";
 	case -ENOSPC:
 	case -EDQUOT: return "disk-full";
 	default: return "node";
@@ -129,7 +153,7 @@ static const char *problem_of(int r)
 /* Returns false if the failure should be saved again later. */
 static bool end_failed(struct job *job, int code)
 {
-	int r = editor_job_end_failed(&job->draft, problem_of(code));
+	int r = editor_job_end_failed(&job->draft, problem_of(code, &job->draft.error));
 
 	return r != -ENOSPC && r != -EDQUOT && r != -ENOMEM;
 }
@@ -146,7 +170,7 @@ static bool is_stopping(struct editor_publisher *publisher)
 
 static void publish(struct job *job)
 {
-	struct editor_attempt attempt = {.drafts = job->publisher->drafts,
+	struct editor_attempt attempt = {.drafts = job->draft.drafts,
 					 .plan = job->draft.plan,
 					 .draft = job->draft.id,
 					 .phrase = job->draft.phrase,
@@ -172,8 +196,7 @@ static void publish(struct job *job)
 		pause_before_retry(job->publisher);
 	/* A node that is silent would hold up the queue.  If this fails, it is repeated later. */
 	if (r != 0 && r != -ETIMEDOUT && !is_stopping(job->publisher))
-		(void)editor_partial_record(job->publisher->drafts, job->draft.id,
-					    &job->draft.error);
+		(void)editor_partial_record(job->draft.drafts, job->draft.id, &job->draft.error);
 }
 
 /* Record what was signed before the editor last stopped. */
@@ -194,6 +217,7 @@ static void record_interrupted(struct editor_publisher *publisher)
 static void free_job(struct job *job)
 {
 	editor_plan_close(job->draft.plan);
+	catalog_value_free(job->first_details);
 	free(job);
 }
 
@@ -270,8 +294,9 @@ void editor_publisher_free(struct editor_publisher *publisher)
 	free_publisher(publisher);
 }
 
-int editor_publisher_start(struct editor_publisher *publisher, const char *id,
-			   const struct editor_approval *approval, struct node_error *ret_error)
+int editor_publisher_start(struct editor_publisher *publisher, struct editor_drafts *drafts,
+			   const char *id, const struct editor_approval *approval,
+			   struct node_error *ret_error)
 {
 	struct job *job, **last;
 	int r;
@@ -280,12 +305,15 @@ int editor_publisher_start(struct editor_publisher *publisher, const char *id,
 	if (job == NULL)
 		return editor_storage_fail(-ENOMEM, ret_error);
 	job->publisher = publisher;
-	job->draft.drafts = publisher->drafts;
+	job->draft.drafts = drafts;
+	job->draft.uses_kept_key = drafts->hosted[0] != '\0';
 	job->progress.step = "waiting";
+	if (approval->first_details != NULL)
+		job->first_details = catalog_value_clone(approval->first_details);
 	(void)snprintf(job->account, sizeof job->account, "%s", approval->user); /* both fit */
 	if (approval->client != NULL)
 		(void)snprintf(job->client, sizeof job->client, "%s", approval->client);
-	editor_storage_lock(publisher->drafts);
+	editor_storage_lock(drafts);
 	r = editor_job_approve(&job->draft, id, approval, ret_error);
 	if (r == 0) {
 		lock(publisher);
@@ -296,7 +324,7 @@ int editor_publisher_start(struct editor_publisher *publisher, const char *id,
 	} else {
 		free_job(job);
 	}
-	editor_storage_unlock(publisher->drafts);
+	editor_storage_unlock(drafts);
 	return r;
 }
 

@@ -1,5 +1,5 @@
 /* tools/editor/draft/publisher.h - publishes approved drafts in a background thread, one at a time
- * and in the order of approval.
+ * and in the order of approval.  The hosted members with kept keys share the host's thread.
  *
  * The draft is "publishing" until it becomes
  *   published           see editor_drafts_result();
@@ -23,6 +23,7 @@ struct editor_approval {
 	bool withdraws_missing; /* ignored if nothing is missing */
 	bool erases_older;      /* ignored if no item has older versions */
 	uint64_t typed_number;  /* see editor_plan_needs_number(); 0: none */
+	const struct catalog_value *first_details; /* a member-set to send first; NULL: none */
 };
 
 /* A fact for the audit log.  Everything is borrowed for the call. */
@@ -57,14 +58,16 @@ int editor_publisher_new(struct editor_drafts *drafts, editor_publish_audit audi
  * allowed. */
 void editor_publisher_free(struct editor_publisher *publisher);
 
-/* Check an approval and queue the draft.  Returns 0, as in drafts.h (-EBUSY or -EROFS after a
+/* Check an approval and queue the draft.  drafts are those of the publisher or of a hosted member,
+ * and must outlive it.  Returns 0, as in drafts.h (-EBUSY or -EROFS after a
  * double click), or -EACCES   the user is not an approver; -EPERM    two people are required, and
  * the user is an author; -ESTALE   the digest is not that of the current plan, or erases_older
  * differs from that of a partial attempt; -ENOTSUP  missing listings cannot be withdrawn, because
  * the plan has a doubt; -ERANGE   the number is required, and absent or wrong; -EBADE    there is
  * nothing to sign but conflicts or rejected items, so the draft stays open. */
-int editor_publisher_start(struct editor_publisher *publisher, const char *id,
-			   const struct editor_approval *approval, struct node_error *ret_error);
+int editor_publisher_start(struct editor_publisher *publisher, struct editor_drafts *drafts,
+			   const char *id, const struct editor_approval *approval,
+			   struct node_error *ret_error);
 
 struct editor_progress {
 	const char *step;     /* "waiting", "checking", "signing" or "finishing"; a constant */

@@ -1,4 +1,5 @@
 #include "node/home/age.h"
+#include "catalog/base/value_get.h"
 #include "tools/editor/draft/retention.h"
 
 #include <dirent.h>
@@ -156,7 +157,9 @@ static void recover_draft(struct editor_drafts *drafts, const char *id)
 	} else if (is_stale) {
 		editor_storage_set_state(&draft, EDITOR_DRAFT_PREPARING);
 		editor_storage_set_plan(&draft, NULL);
-	} else if (draft.state == EDITOR_DRAFT_PUBLISHING && drafts->hosted[0] == '\0') {
+	} else if (draft.state == EDITOR_DRAFT_PUBLISHING &&
+		   (drafts->hosted[0] == '\0' ||
+		    catalog_value_get_bool(draft.meta, EDITOR_STORAGE_KEPT_KEY))) {
 		editor_storage_set_state(&draft, EDITOR_DRAFT_FAILED);
 		editor_storage_set_problem(&draft, "interrupted",
 					   "the editor stopped while publishing; publish the draft "

@@ -23,6 +23,7 @@
 #define EDITOR_STORAGE_OLDER    "erases_older" /* the last approval included the older versions */
 #define EDITOR_STORAGE_ENDORSED "endorsed"     /* the digest that the last author has submitted */
 #define EDITOR_STORAGE_MISSING  "withdrew_missing" /* an approval included the missing listings */
+#define EDITOR_STORAGE_KEPT_KEY "kept_key"         /* the last approval had the host sign */
 
 #define EDITOR_STORAGE_PATH_BYTES NODE_DATADIR_PATH_BYTES
 #define EDITOR_STORAGE_DIR_BYTES  (EDITOR_STORAGE_PATH_BYTES - 400) /* leaves room for any name */

@@ -17,6 +17,7 @@
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/embedded.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/member/download.h"
 #include "tools/editor/member/hosted.h"
 #include "tools/editor/review/session.h"
 #include "tools/editor/secretariat/module.h"
@@ -124,6 +125,7 @@ static int show_home(struct editor_request *request)
 	editor_desk_list_add(request, ITEMS_SHOWN);
 	editor_complaints_add(request, ITEMS_SHOWN);
 	editor_member_add_update(request);
+	editor_download_add_task(request);
 	editor_council_add_home(request);
 	(void)editor_pending_show(request); /* /colleagues reports a failure */
 	editor_scan_add(request);
@@ -131,7 +133,8 @@ static int show_home(struct editor_request *request)
 	editor_revoked_add(request);
 	editor_usage_add_home(request);
 	editor_response_warn_rotation(request);
-	return editor_response_page(request, "home", NODE_WORDS("Home"));
+	r = editor_hosted_add_key_check(request);
+	return r != 0 ? r : editor_response_page(request, "home", NODE_WORDS("Home"));
 }
 
 static int show_settings(struct editor_request *request)

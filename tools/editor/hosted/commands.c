@@ -7,6 +7,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "tools/command/charter/charter_change.h"
 #include "tools/command/operate/host.h"
 #include "tools/editor/account/audit.h"
@@ -219,8 +220,12 @@ int tools_command_host_invite(const struct tools_call *call)
 /* --- waiting requests ------------------------------------------------------------------------- */
 
 /* Append the member's request to a list, if it has one.  Returns 0 or a negative errno. */
-static int add_request(const struct host *host, const char *member, struct catalog_value *list)
+static int add_request(const struct host *host, const struct catalog_value *row,
+		       struct catalog_value *list)
 {
+	const struct catalog_value *kept =
+		catalog_value_get(catalog_value_get(row, "custody"), "waiting");
+	const char *member = catalog_value_get_text(row, "name");
 	struct editor_enrolment enrolment;
 	struct catalog_buffer text = {0};
 	int r = read_enrolment(host, member, &enrolment, &text);
@@ -236,6 +241,7 @@ static int add_request(const struct host *host, const char *member, struct catal
 		catalog_map_text(&map, "kind", is_join ? "join" : "rotate");
 		catalog_map_text(&map, "key", key_text.hex);
 		catalog_map_text(&map, "fingerprint", key_text.fingerprint);
+		catalog_map_bool(&map, "kept", catalog_values_contain_text(kept, key_text.hex));
 		if (is_join)
 			catalog_map_text_n(&map, "request", (const char *)text.bytes, text.len);
 		else
@@ -257,7 +263,7 @@ static int add_requests(const struct host *host, const char *only, struct catalo
 	for (size_t i = 0; r == 0 && i < catalog_value_count(members); i++) {
 		name = catalog_value_get_text(catalog_value_at(members, i, NULL), "name");
 		if (only == NULL || strcmp(name, only) == 0)
-			r = add_request(host, name, list);
+			r = add_request(host, catalog_value_at(members, i, NULL), list);
 	}
 	catalog_map_put(&r, answer, "requests", list);
 	return r == 0 ? 0 : fail_files(host, name, r);
@@ -274,6 +280,9 @@ static void print_summary(const struct tools_terminal *t, const struct catalog_v
 			     catalog_value_get_text(request, "member"),
 			     is_join(request) ? "to join" : "for a new key",
 			     catalog_value_get_text(request, "fingerprint"));
+	if (catalog_value_get_bool(request, "kept"))
+		tools_terminal_print(t, "Its host keeps this key. State that in the motion, with "
+					"--online --note.\n");
 }
 
 static void print_rotation(const struct tools_terminal *t, const struct catalog_value *request)

@@ -172,6 +172,15 @@ bool editor_enrolment_is_owner(const char *dir, const char *id)
 	return is_owner;
 }
 
+bool editor_enrolment_has_owner(const char *dir)
+{
+	struct catalog_buffer owner = {0};
+	bool has_owner = read_file(dir, EDITOR_ENROLMENT_OWNER_FILE, &owner) == 0 && owner.len > 0;
+
+	catalog_buffer_close(&owner);
+	return has_owner;
+}
+
 /* --- changing --------------------------------------------------------------------------------- */
 
 static int end_unused_offer(const char *dir)

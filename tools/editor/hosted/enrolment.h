@@ -47,6 +47,9 @@ int editor_enrolment_invite(const char *node_dir, const struct catalog_member *a
 /* Whether the directory belongs to the application with this id. */
 bool editor_enrolment_is_owner(const char *dir, const char *id);
 
+/* Whether it belongs to any application. */
+bool editor_enrolment_has_owner(const char *dir);
+
 /* Verify and store a join request in text form, which replaces an earlier one.  Returns -ESTALE if
  * there is no invitation, the request differs from it or its key has been replaced; otherwise as
  * catalog_join_read(). */

@@ -1,6 +1,7 @@
 #include "tools/editor/hosted/keys.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
@@ -8,6 +9,9 @@
 #include "tools/command/operate/tree.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/hosted/succession.h"
+#include "tools/editor/signing/custody.h"
+
+#define NAMES_BYTES_MAX 1500 /* leaves room in a reason */
 
 /* The register (secretariat/register.h) is replaced atomically, so reading needs no lock.  An entry
  * that is not tied to the charter's member may be that of another institution. */
@@ -106,4 +110,39 @@ void editor_keys_add_motion(struct editor_request *request, const struct catalog
 			node_view_copy(node_view_map(is_marked ? cancelled : list, NULL), change,
 				       "title");
 	}
+}
+
+void editor_keys_add_custody(struct editor_request *request, const struct catalog_value *draft)
+{
+	const struct catalog_value *changes = catalog_value_get(draft, "changes");
+	struct catalog_buffer names[2] = {{0}}; /* of the other keys, and of the kept ones */
+	struct editor_custody custody;
+	bool lists_kept;
+
+	for (size_t i = 0; i < catalog_value_count(changes); i++) {
+		const struct catalog_value *change = catalog_value_at(changes, i, NULL);
+		const char *member = catalog_value_get_text(change, "member");
+		const char *key = catalog_value_get_text(change, "key");
+		struct catalog_buffer *list;
+
+		if (key[0] == '\0')
+			continue;
+		/* This fails for a member of another host. */
+		(void)editor_custody_read(request->editor, member, key, &custody, NULL);
+		list = &names[custody.keeps_requested];
+		(void)catalog_buffer_print(list, "%s%s", list->len > 0 ? ", " : "", member);
+	}
+	lists_kept = names[1].len <= NAMES_BYTES_MAX || names[1].len <= names[0].len;
+	if (names[1].len > 0) {
+		struct node_view *view = node_view_map(request->view, "kept_keys");
+		const struct catalog_buffer *list = &names[lists_kept];
+
+		node_view_flag(view, "lists_kept", lists_kept);
+		if (list->len > 0)
+			node_view_print(
+				view, "names", "%.*s%s", (int)MIN(list->len, NAMES_BYTES_MAX),
+				(const char *)list->bytes, list->len > NAMES_BYTES_MAX ? "…" : "");
+	}
+	catalog_buffer_close(&names[0]);
+	catalog_buffer_close(&names[1]);
 }

@@ -20,4 +20,7 @@ void editor_keys_add_motion(struct editor_request *request, const struct catalog
 void editor_keys_add_telephone(struct editor_request *request, const char *member,
 			       struct node_view *view);
 
+/* Add "kept_keys" for the partial "keys-custody", if this host keeps keys that a draft adopts. */
+void editor_keys_add_custody(struct editor_request *request, const struct catalog_value *draft);
+
 #endif

@@ -1,15 +1,23 @@
 #include "tools/editor/hosted/module.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
+#include <time.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/charter/join.h"
+#include "tools/command/call.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/signing/custody.h"
 #include "tools/editor/signing/module.h"
 #include "tools/editor/signing/policy.h"
 
-#define REFRESH_S "30"
+#define REFRESH_S         "30"
+#define DOWNLOAD_NOTICE_S ((int64_t)30 * 24 * 3600)
 
 /* --- pages ------------------------------------------------------------------------------------ */
 
@@ -32,6 +40,29 @@ static int load(struct editor_request *request, struct editor_enrolment *ret_enr
 	r = editor_enrolment_read(editor->dir, editor->hosted, request->charter, ret_enrolment,
 				  NULL);
 	return r == 0 ? 0 : fail_file(request, r);
+}
+
+/* Also add "kept_request", "offered" and "downloaded" to the view. */
+static int load_custody(struct editor_request *request, struct editor_enrolment *ret_enrolment,
+			struct editor_custody *ret_custody)
+{
+	int r = load(request, ret_enrolment);
+	struct editor_enrolment_key_text requested = editor_enrolment_key_text(
+		ret_enrolment->member != NULL ? &ret_enrolment->next_key
+					      : &ret_enrolment->applicant.key);
+
+	if (r == 0)
+		r = editor_custody_read(request->editor, request->editor->hosted, requested.hex,
+					ret_custody, &request->error);
+	if (r != 0)
+		return r;
+	if (ret_enrolment->step == EDITOR_ENROLMENT_TAKEN) /* it is another institution's */
+		*ret_custody = (struct editor_custody){0};
+	node_view_flag(request->view, "kept_request", ret_custody->keeps_requested);
+	node_view_flag(request->view, "offered", ret_custody->is_offered);
+	editor_response_add_time(request->view, "downloaded", NODE_VIEW_DATE,
+				 ret_custody->downloaded_s);
+	return 0;
 }
 
 static bool is_for_applicants(const char *path)
@@ -77,6 +108,13 @@ bool editor_hosted_is_applicant(const struct editor_request *request)
 	       catalog_charter_member_named(request->charter, request->editor->hosted) == NULL;
 }
 
+bool editor_hosted_is_member(struct editor_request *request)
+{
+	struct editor_enrolment enrolment;
+
+	return load(request, &enrolment) == 0 && enrolment.step >= EDITOR_ENROLMENT_ADMITTED;
+}
+
 bool editor_hosted_has_decision(struct editor_request *request)
 {
 	struct editor_enrolment enrolment;
@@ -92,6 +130,27 @@ static void add_key(struct node_view *parent, const char *name, const struct cat
 
 	node_view_text(view, "hex", text.hex);
 	node_view_text(view, "fingerprint", text.fingerprint);
+}
+
+int editor_hosted_add_key_check(struct editor_request *request)
+{
+	char federation[CATALOG_HASH_HEX_BYTES];
+	struct editor_enrolment enrolment;
+	struct editor_custody custody;
+	struct node_view *view;
+
+	if (load_custody(request, &enrolment, &custody) != 0 || enrolment.member == NULL)
+		return 0; /* /key reports an error */
+	node_view_flag(request->view, "recent_download",
+		       time(NULL) - custody.downloaded_s < DOWNLOAD_NOTICE_S);
+	if (custody.is_kept || is_barred(&enrolment) || request->has_moved ||
+	    request->user.role != EDITOR_ROLE_APPROVER)
+		return 0;
+	view = node_view_map(request->view, "key_check");
+	catalog_hash_to_hex(catalog_charter_federation(request->charter), federation);
+	node_view_text(view, "federation", federation);
+	add_key(view, "key", &enrolment.member->key);
+	return editor_signing_allow_modules(request);
 }
 
 int editor_hosted_render(struct editor_request *request, const struct editor_enrolment *enrolment,
@@ -122,7 +181,8 @@ static int show_key(struct editor_request *request)
 {
 	char hash[CATALOG_HASH_HEX_BYTES];
 	struct editor_enrolment enrolment;
-	int r = load(request, &enrolment);
+	struct editor_custody custody;
+	int r = load_custody(request, &enrolment, &custody);
 
 	if (r != 0)
 		return r;
@@ -133,6 +193,8 @@ static int show_key(struct editor_request *request)
 	case EDITOR_ENROLMENT_UNINVITED:
 	case EDITOR_ENROLMENT_INVITED:
 	case EDITOR_ENROLMENT_WAITING:
+		node_view_flag(request->view, "has_applied",
+			       editor_enrolment_has_owner(request->editor->dir));
 		r = editor_response_header(request, "Refresh", REFRESH_S);
 		return r != 0 ? r
 			      : editor_hosted_render(request, &enrolment, "key-waiting",
@@ -144,25 +206,32 @@ static int show_key(struct editor_request *request)
 					    NODE_WORDS("The council admitted another key"));
 	case EDITOR_ENROLMENT_ADMITTED:
 		if (request->user.role == EDITOR_ROLE_APPROVER && !is_barred(&enrolment))
-			return editor_hosted_render(request, &enrolment, "key-admitted",
+			return editor_hosted_render(request, &enrolment,
+						    custody.is_kept ? "key-kept-admitted"
+								    : "key-admitted",
 						    NODE_WORDS("You are now a member"));
 		break;
 	case EDITOR_ENROLMENT_MEMBER: break;
 	}
 	editor_signing_hash(hash);
 	node_view_text(request->view, "signer_hash", hash);
-	return editor_hosted_render(request, &enrolment, "key", NODE_WORDS("Key"));
+	return editor_hosted_render(request, &enrolment, custody.is_kept ? "key-kept" : "key",
+				    NODE_WORDS("Key"));
 }
 
 static int show_new(struct editor_request *request)
 {
 	struct editor_enrolment enrolment;
-	int r = load(request, &enrolment);
+	struct editor_custody custody;
+	int r = load_custody(request, &enrolment, &custody);
 
 	if (r != 0)
 		return r;
 	if (enrolment.step == EDITOR_ENROLMENT_UNINVITED)
 		return editor_response_redirect(request, NULL, "/key");
+	if (custody.is_offered && editor_request_query(request, "keeper")[0] == '\0')
+		return editor_hosted_render(request, &enrolment, "key-choice",
+					    NODE_WORDS("Choose who keeps your key"));
 	return editor_hosted_render(request, &enrolment, "key-new",
 				    enrolment.member == NULL ? NODE_WORDS("Create your key")
 							     : NODE_WORDS("Replace the key"));
@@ -171,12 +240,19 @@ static int show_new(struct editor_request *request)
 static int show_open(struct editor_request *request)
 {
 	struct editor_enrolment enrolment;
-	int r = load(request, &enrolment);
+	struct editor_custody custody;
+	int r = load_custody(request, &enrolment, &custody);
 
 	if (r != 0)
 		return r;
 	if (enrolment.step < EDITOR_ENROLMENT_WAITING)
 		return editor_response_redirect(request, NULL, "/key/new");
+	if (custody.keeps_requested && enrolment.member == NULL)
+		return editor_response_redirect(request, NULL, "/key");
+	/* Every new approver arrives here, but needs no file for a kept key. */
+	if (custody.is_kept && editor_request_query(request, "end")[0] == '\0')
+		return editor_response_redirect(request, NULL, "/");
+	node_view_flag(request->view, "ends_custody", custody.is_kept);
 	node_view_text(request->view, "next", editor_request_query(request, "next"));
 	return editor_hosted_render(request, &enrolment, "key-open",
 				    NODE_WORDS("Open your recovery file"));
@@ -196,15 +272,61 @@ static void audit(struct editor_request *request, const char *action, const stru
 							      .detail = text.fingerprint});
 }
 
+static bool chooses_custody(const struct editor_request *request)
+{
+	return strcmp(editor_request_field(request, "keeper"), "host") == 0;
+}
+
+/* Have the node create a kept key, and copy one field of its answer. */
+static int create_key(struct editor_request *request, const char *field, char *ret_text,
+		      size_t room_len)
+{
+	struct catalog_value *message, *answer = NULL;
+	struct editor_enrolment enrolment;
+	struct editor_custody custody;
+	int r = load_custody(request, &enrolment, &custody);
+
+	if (r != 0)
+		return r;
+	if (enrolment.step == EDITOR_ENROLMENT_UNINVITED ||
+	    enrolment.step == EDITOR_ENROLMENT_TAKEN)
+		return -ESTALE;
+	if (enrolment.member != NULL && custody.keeps_requested) { /* after a double click */
+		(void)snprintf(ret_text, room_len, "%s",
+			       editor_enrolment_key_text(&enrolment.next_key).hex);
+		return 0;
+	}
+	message = tools_call_request("custody-create");
+	if (enrolment.member == NULL) {
+		catalog_map_text(&message, "title", enrolment.applicant.title);
+		catalog_map_text(&message, "country", enrolment.applicant.country);
+		catalog_map_text(&message, "sector", enrolment.applicant.sector);
+	}
+	r = editor_custody_ask(request, message, &answer);
+	(void)snprintf(ret_text, room_len, "%s",
+		       catalog_value_get_text(answer, field)); /* it fits */
+	catalog_value_free(answer);
+	return r;
+}
+
 static int take_request(struct editor_request *request)
 {
 	const char *text = editor_request_field(request, "request");
+	char created[2 * CATALOG_JOIN_BYTES_MAX];
 	struct editor_enrolment enrolment;
 	struct catalog_key key;
 	int r = load(request, &enrolment);
 
 	if (r != 0)
 		return r;
+	if (chooses_custody(request)) {
+		r = enrolment.member == NULL
+			    ? create_key(request, "request", created, sizeof created)
+			    : -ESTALE;
+		if (r != 0)
+			return editor_custody_refuse(request, r);
+		text = created;
+	}
 	r = enrolment.step == EDITOR_ENROLMENT_ADMITTED
 		    ? -ESTALE
 		    : editor_enrolment_request(
@@ -226,6 +348,7 @@ int editor_hosted_take_next_key(struct editor_request *request, bool *ret_is_new
 {
 	const char *hex = editor_request_field(request, "key");
 	struct editor_enrolment enrolment;
+	char created[CATALOG_HASH_HEX_BYTES];
 	struct catalog_hash bytes = {0};
 	struct catalog_key key;
 	int r = load(request, &enrolment);
@@ -234,6 +357,12 @@ int editor_hosted_take_next_key(struct editor_request *request, bool *ret_is_new
 		return r;
 	if (enrolment.member == NULL)
 		return -ESTALE;
+	if (chooses_custody(request)) {
+		r = create_key(request, "key", created, sizeof created);
+		if (r != 0)
+			return editor_custody_refuse(request, r);
+		hex = created;
+	}
 	if (hex[0] != '\0' && catalog_hash_from_hex(hex, &bytes) != 0)
 		return -EBADMSG;
 	memcpy(key.bytes, bytes.bytes, sizeof key.bytes);
@@ -270,18 +399,32 @@ static bool proves_key(struct editor_request *request, const struct catalog_memb
 	       editor_enrolment_had_key(request->charter, member, &key);
 }
 
+/* Sign the first details with a kept key.  After a failure, the first draft does so. */
+static void announce_host(struct editor_request *request)
+{
+	struct catalog_value *message = editor_custody_first_details(request);
+
+	if (message == NULL)
+		message = tools_call_request("custody-sign");
+	if (editor_custody_ask(request, message, NULL) == 0)
+		editor_gate_note(request, "member-details", NULL, "host, custody");
+}
+
 /* The user has seen the admission, or has opened the recovery file. */
 static int finish(struct editor_request *request)
 {
 	bool has_opened = editor_request_field(request, "opened")[0] != '\0';
 	struct editor_enrolment enrolment;
-	int r = load(request, &enrolment);
+	struct editor_custody custody;
+	int r = load_custody(request, &enrolment, &custody);
 
 	if (r != 0)
 		return r;
 	if (enrolment.member == NULL ||
 	    (enrolment.step == EDITOR_ENROLMENT_TAKEN && !proves_key(request, enrolment.member)))
 		return editor_response_redirect(request, NULL, "/key");
+	if (custody.is_kept && enrolment.step == EDITOR_ENROLMENT_ADMITTED)
+		announce_host(request);
 	r = editor_enrolment_finish(request->editor->dir);
 	if (r == 0 && !enrolment.has_next_key)
 		r = editor_enrolment_set_next_key(request->editor->dir, NULL);

@@ -1,6 +1,6 @@
 /* tools/editor/hosted/module.h - a hosted member's pages for its key: creating it, joining, opening
- * the recovery file and replacing the key.  assets/modules/key.js does everything that needs the
- * private key, which the server never receives. */
+ * the recovery file and replacing the key.  assets/modules/key.js does everything that needs a
+ * browser key, which the server never receives.  The node creates and uses a kept key. */
 #ifndef TOOLS_EDITOR_HOSTED_MODULE_H
 #define TOOLS_EDITOR_HOSTED_MODULE_H
 
@@ -16,7 +16,8 @@ extern const struct editor_module editor_hosted_module;
  * the page header: "applicant" (its title), "awaits_admission" and "no_menu". */
 bool editor_hosted_permits(struct editor_request *request);
 
-/* Ask the council for the posted key or, if the field is empty, stop asking.  Returns as a handler.
+/* Ask the council for the posted key, or with the field "keeper" for a new kept key.  Without
+ * either, stop asking.  Returns as a handler.
  * *ret_is_new is set if a new request was stored. */
 int editor_hosted_take_next_key(struct editor_request *request, bool *ret_is_new);
 
@@ -29,5 +30,11 @@ bool editor_hosted_is_applicant(const struct editor_request *request);
 
 /* Whether the user has yet to see the council's decision on the join request, which is at /key. */
 bool editor_hosted_has_decision(struct editor_request *request);
+
+/* Whether the tenant's accounts are those of the member that has its name in the charter. */
+bool editor_hosted_is_member(struct editor_request *request);
+
+/* Add the data of the partial "key-notices".  Returns as editor_response_header(). */
+int editor_hosted_add_key_check(struct editor_request *request);
 
 #endif

@@ -80,6 +80,19 @@ int editor_request_ask(struct editor_request *request, struct catalog_value *mes
 	return r;
 }
 
+/* Add the flags "browser_key" and, before the admission, "chooses_key" for all templates. */
+static void add_key_flags(struct editor_request *request, const struct catalog_value *answer)
+{
+	const struct catalog_value *custody = catalog_value_get(answer, "custody");
+	bool is_member = catalog_value_get_bool(answer, "admitted");
+
+	node_view_flag(request->view, "browser_key",
+		       is_member ? !catalog_value_get_bool(custody, "kept")
+				 : catalog_value_count(catalog_value_get(custody, "waiting")) == 0);
+	node_view_flag(request->view, "chooses_key",
+		       !is_member && catalog_value_get_bool(custody, "offered"));
+}
+
 int editor_request_check_host(struct editor_request *request)
 {
 	struct catalog_value *message, *answer = NULL;
@@ -95,6 +108,7 @@ int editor_request_check_host(struct editor_request *request)
 	message = catalog_map_of("op", catalog_value_new_string("act-as"));
 	catalog_map_text(&message, "member", request->editor->hosted);
 	r = node_client_call(client, message, &answer, &error);
+	add_key_flags(request, answer);
 	request->has_moved = catalog_value_get(answer, "moved_to") != NULL;
 	(void)snprintf(request->new_host, sizeof request->new_host, "%s",
 		       catalog_value_get_text(answer, "moved_to")); /* a name fits */

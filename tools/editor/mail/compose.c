@@ -8,6 +8,7 @@
 #include "node/branding/branding.h"
 #include "node/http/page/amendment.h"
 #include "tools/editor/http/embedded.h"
+#include "tools/editor/signing/custody.h"
 
 /* Convert the template's output in place. */
 static void remove_markup(char *text)
@@ -106,6 +107,10 @@ static int render(struct editor *host, const struct catalog_value *message,
 	node_view_text(page.view, "federation", catalog_charter_profile(charter->charter)->name);
 	if (member != NULL && catalog_value_get(message, "invitee") == NULL)
 		node_page_member(&page, page.view, "member", hosted);
+	node_view_flag(page.view, "needs_file",
+		       member != NULL &&
+			       editor_custody_invitee_needs_file(
+				       host, hosted, catalog_value_get_text(message, "link")));
 	node_amendment_add(&page, page.view, catalog_value_get(message, "motion"),
 			   NODE_AMENDMENT_BRIEF);
 	node_template_render(&page, editor_template_table, "mail", page.view);

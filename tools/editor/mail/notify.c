@@ -201,6 +201,26 @@ void editor_notify_colleague(struct editor *editor, const char *id, const char *
 			 "colleague", "colleagues", id);
 }
 
+/* An intruder can change the address for notifications, but not the invited one. */
+static int queue_for_holder(const struct editor_account *account, void *notice)
+{
+	queue(notice, account->invited_email, account->language);
+	if (strcmp(account->email, account->invited_email) != 0)
+		queue(notice, account->email, account->language);
+	return 0;
+}
+
+void editor_notify_key(struct editor *editor, const char *kind, const char *path)
+{
+	char link[2 * NODE_CONFIG_URL_BYTES];
+	struct notice notice = {.editor = editor, .message = {.kind = kind, .link = link}};
+
+	snprintf(link, sizeof link, "%s%s", editor->url, path);
+	if (editor_store_each(editor->dir, queue_for_holder, &notice, NULL) != 0)
+		node_log_line(editor->log, NODE_LOG_WARNING,
+			      "cannot read the accounts for mail about %s", link);
+}
+
 bool editor_notify_invitation(struct editor *editor, const char *to, const char *language,
 			      const char *link)
 {

@@ -16,6 +16,10 @@ void editor_notify_draft(struct editor *editor, const char *id, const char *user
 void editor_notify_colleague(struct editor *editor, const char *id, const char *user,
 			     const char *subject);
 
+/* Tell all accounts of a hosted member about its key; kind is "download_requested" or "downloaded".
+ */
+void editor_notify_key(struct editor *editor, const char *kind, const char *path);
+
 /* Send an invitation link.  Returns whether it was queued. */
 bool editor_notify_invitation(struct editor *editor, const char *to, const char *language,
 			      const char *link);

@@ -9,6 +9,7 @@
 #include "catalog/model/entry.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/signing/custody.h"
 #include "tools/editor/signing/json.h"
 #include "tools/editor/signing/page.h"
 #include "tools/editor/signing/state.h"
@@ -114,13 +115,34 @@ int editor_member_send_changes(struct editor_request *request)
 	return editor_signing_send_limit(request);
 }
 
+static int confirm_with_kept_key(struct editor_request *request)
+{
+	int r = editor_gate_record_first(request, "confirm-current", NULL);
+
+	if (r != 0)
+		return r;
+	r = editor_custody_ask(
+		request, catalog_map_of("op", catalog_value_new_string("custody-sign")), NULL);
+	if (r == 0)
+		return editor_response_redirect(
+			request, NODE_WORDS("You have confirmed that the datasets are current."),
+			"/");
+	editor_gate_note(request, "publish-failed", NULL, request->error.text);
+	return editor_custody_refuse(request, r);
+}
+
 int editor_member_confirm(struct editor_request *request)
 {
 	bool moves = editor_request_query(request, "move")[0] != '\0';
+	struct editor_custody custody;
 	int r;
 
 	if (request->editor->hosted[0] == '\0')
 		return -ENOENT;
+	r = editor_custody_read(request->editor, request->editor->hosted, NULL, &custody,
+				&request->error);
+	if (r != 0 || custody.is_kept)
+		return r != 0 ? r : confirm_with_kept_key(request);
 	r = moves ? editor_gate_record_first(request, "member-details", "host") : 0;
 	node_view_text(node_view_map(request->view, "signing"), "subject",
 		       moves ? "move" : "confirmation");

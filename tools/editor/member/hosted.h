@@ -14,8 +14,8 @@ int editor_member_sign(struct editor_request *request, const struct catalog_valu
 /* Send that page the details with its changes, unless the log has them already (signing/page.h). */
 int editor_member_send_changes(struct editor_request *request);
 
-/* Show the signing page for a batch without changes.  With "move" in the query, that batch may
- * move the member back to this host. */
+/* Have the node sign a batch without changes, or show the signing page for it.  With "move" in the
+ * query, that batch may move the member back to this host. */
 int editor_member_confirm(struct editor_request *request);
 
 /* Add "update" for the partial "member-update": when the next one is expected.  Adds nothing if

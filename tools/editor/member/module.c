@@ -18,7 +18,9 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/member/download.h"
 #include "tools/editor/member/hosted.h"
+#include "tools/editor/signing/custody.h"
 #include "tools/editor/signing/first_title.h"
 #include "tools/editor/signing/page.h"
 
@@ -388,9 +390,12 @@ static int collect_all(struct form *form, struct catalog_value *changes)
 }
 
 /* Record which fields change, and then have the node sign them, or show the signing page.  Nothing
- * is signed unrecorded. */
-static int publish(struct editor_request *request, const struct catalog_value *changes)
+ * is signed unrecorded.  *ret_needs_browser is set in the second case. */
+static int publish(struct editor_request *request, const struct catalog_value *changes,
+		   bool *ret_needs_browser)
 {
+	const char *hosted = request->editor->hosted;
+	struct editor_custody custody;
 	struct catalog_value *message;
 	char keys[96] = "";
 	int r;
@@ -404,16 +409,19 @@ static int publish(struct editor_request *request, const struct catalog_value *c
 	}
 	if (request->editor->hosted[0] != '\0' && !has_details(request))
 		return node_error_set(&request->error, -EPERM, "member details need edition 3");
-	r = editor_gate_record_first(request, "member-details", keys);
+	r = editor_custody_read(request->editor, hosted, NULL, &custody, &request->error);
+	if (r == 0)
+		r = editor_gate_record_first(request, "member-details", keys);
 	if (r != 0)
 		return r;
-	if (request->editor->hosted[0] != '\0')
+	*ret_needs_browser = hosted[0] != '\0' && !custody.is_kept;
+	if (*ret_needs_browser)
 		return editor_member_sign(request, changes);
 	message = catalog_value_clone(changes);
 	catalog_map_text(&message, "op", "member-set");
 	catalog_map_text(&message, "account", request->user.name);
 	catalog_map_text(&message, "account_client", request->peer);
-	r = editor_request_ask(request, message, NULL);
+	r = (custody.is_kept ? editor_custody_ask : editor_request_ask)(request, message, NULL);
 	if (r != 0) /* The user is told about the first failure. */
 		editor_gate_note(request, "publish-failed", NULL, request->error.text);
 	return r;
@@ -423,18 +431,25 @@ static int save_details(struct editor_request *request)
 {
 	struct catalog_value *changes = catalog_value_new_map();
 	struct form form;
-	bool has_changes;
+	bool has_changes, needs_browser = false;
 	int r;
 
 	read_form(request, &form);
 	r = changes == NULL ? -ENOMEM : collect_all(&form, changes);
 	has_changes = catalog_value_count(changes) > 0;
 	if (r == 0 && has_changes) {
-		r = publish(request, changes);
+		const char *reason;
+
+		r = publish(request, changes, &needs_browser);
+		reason = r != -EPERM || request->error.kind[0] != '\0'
+				 ? editor_custody_explain(r, &request->error)
+				 : NULL;
+		node_view_text(request->view, "reason",
+			       reason != NULL ? editor_request_words(request, reason) : "");
 		node_view_text(request->view, "node_problem", r != 0 ? request->error.text : "");
 	}
 	catalog_value_free(changes);
-	if (r == 0 && has_changes && request->editor->hosted[0] != '\0')
+	if (r == 0 && needs_browser)
 		return 0; /* with the signing page */
 	if (r == 0)
 		return editor_response_redirect(
@@ -455,6 +470,8 @@ static const struct editor_route routes[] = {
 	{"POST", "/member/sign", EDITOR_ROLE_APPROVER, EDITOR_BODY_LONG_FORM,
 	 editor_member_send_changes},
 	{"POST", "/member/confirm", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_member_confirm},
+	{"GET", "/key/download", EDITOR_ROLE_APPROVER, 0, editor_download_show},
+	{"POST", "/key/download", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_download_post},
 	{0},
 };
 

@@ -5,6 +5,7 @@
 
 #include "catalog/base/casefold.h"
 #include "node/http/page/assets/embedded.h"
+#include "tools/editor/account/session.h"
 #include "tools/editor/draft/browser.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/hosted/module.h"
@@ -16,17 +17,13 @@
 #include "tools/editor/review/overview.h"
 #include "tools/editor/review/result.h"
 #include "tools/editor/review/trail.h"
+#include "tools/editor/signing/custody.h"
 
 #define WAIT_MS   1500 /* a draft that is published within this time needs no progress page */
 #define REFRESH_S "2"
 
 #define ROWS_FORM_BYTES  ((size_t)1000 * 1000)     /* a page of long ids, escaped */
 #define BATCH_FORM_BYTES ((size_t)8 * 1000 * 1000) /* the largest bundle in base64, escaped */
-
-static bool is_hosted(const struct editor_review *review)
-{
-	return review->request->editor->hosted[0] != '\0';
-}
 
 static int go_to_draft(const struct editor_review *review)
 {
@@ -43,10 +40,10 @@ static int show_progress(struct editor_review *review)
 
 	if (review->draft.state != EDITOR_DRAFT_PUBLISHING)
 		return go_to_draft(review);
-	if (is_hosted(review))
+	if (editor_browser_is_signing(review->request->editor->drafts, &review->draft))
 		return editor_review_show_signing(review);
-	if (!editor_publisher_progress(review->request->editor->publisher, review->draft.id, 0,
-				       &progress))
+	if (!editor_publisher_progress(review->request->editor->host->publisher, review->draft.id,
+				       0, &progress))
 		progress = (struct editor_progress){.step = "finishing"};
 	node_view_text(view, "step", progress.step);
 	node_view_number(view, "done", (int64_t)progress.done);
@@ -129,11 +126,42 @@ static uint64_t read_number(const char *typed)
 	return number;
 }
 
+/* Pass an approved draft to the node or to the browser, whichever has the key. */
+static int start(struct editor_review *review, struct editor_approval *approval, bool needs_key)
+{
+	struct editor *editor = review->request->editor;
+	struct node_error *error = &review->request->error;
+	const char *id = review->draft.id;
+	struct catalog_value *batch = NULL, *details = NULL;
+	struct editor_progress progress;
+	struct editor_custody custody;
+	int r = editor_custody_read(editor, editor->hosted, NULL, &custody, error);
+
+	if (r != 0)
+		return r;
+	if (custody.is_kept)
+		approval->first_details = details = editor_custody_first_details(review->request);
+	if (editor->hosted[0] == '\0' || custody.is_kept) {
+		r = editor_publisher_start(editor->host->publisher, editor->drafts, id, approval,
+					   error);
+		catalog_value_free(details);
+		if (r == 0) /* only waits */
+			(void)editor_publisher_progress(editor->host->publisher, id, WAIT_MS,
+							&progress);
+		return r;
+	}
+	r = editor_browser_start(editor->drafts, id, approval, error);
+	if (r == 0 && !needs_key) /* this ends the draft */
+		r = editor_browser_next(editor->drafts, id, approval->digest, &batch, error);
+	catalog_value_free(batch);
+	return r;
+}
+
 static int publish(struct editor_review *review)
 {
 	struct editor_request *request = review->request;
 	const struct editor_proposal choices = editor_overview_read_choices(request);
-	const struct editor_approval approval = {
+	struct editor_approval approval = {
 		.user = request->user.name,
 		.client = request->peer,
 		.is_approver = request->user.role == EDITOR_ROLE_APPROVER,
@@ -143,13 +171,20 @@ static int publish(struct editor_review *review)
 		.erases_older = choices.erases_older,
 		.typed_number = read_number(editor_request_field(request, "number")),
 	};
-	struct editor_progress progress;
-	struct catalog_value *batch = NULL;
 	bool needs_key = true;
 	int r;
 
 	if (editor_hosted_is_applicant(request))
 		return go_to_draft(review);
+	if (review->plan != NULL && strcmp(approval.digest, review->summary->digest) != 0 &&
+	    editor_session_is_restricted(request)) /* the check below would concern another plan */
+		return show_refusal(review, -ESTALE);
+	if (editor_overview_delays_erasure(review, choices))
+		return editor_response_error(
+			request, 403, NODE_WORDS("You cannot publish this draft"),
+			NODE_WORDS("Your account cannot erase for seven days after a reset or "
+				   "succession. You can withdraw the datasets, and ask your host "
+				   "to hide them."));
 	if (review->plan != NULL && strcmp(approval.digest, review->summary->digest) == 0 &&
 	    review->draft.state != EDITOR_DRAFT_PUBLISHED &&
 	    editor_plan_signed(review->summary, approval.withdraws_missing,
@@ -159,10 +194,7 @@ static int publish(struct editor_review *review)
 			return show_mistake(review, "nothing");
 		needs_key = false;
 	}
-	r = is_hosted(review) ? editor_browser_start(request->editor->drafts, review->draft.id,
-						     &approval, &request->error)
-			      : editor_publisher_start(request->editor->publisher, review->draft.id,
-						       &approval, &request->error);
+	r = start(review, &approval, needs_key);
 	if (r == -ERANGE)
 		return show_mistake(review, "number");
 	if (r == -EPERM)
@@ -176,16 +208,7 @@ static int publish(struct editor_review *review)
 			request, 409, NODE_WORDS("You cannot publish this draft"),
 			NODE_WORDS("The missing datasets cannot be withdrawn, because the file may "
 				   "be incomplete."));
-	if (r == 0 && is_hosted(review) && !needs_key) /* this ends the draft */
-		r = editor_browser_next(request->editor->drafts, review->draft.id, approval.digest,
-					&batch, &request->error);
-	catalog_value_free(batch);
-	if (r != 0)
-		return show_refusal(review, r);
-	if (!is_hosted(review))
-		(void)editor_publisher_progress(review->request->editor->publisher,
-						review->draft.id, WAIT_MS, &progress); /* waits */
-	return go_to_draft(review);
+	return r != 0 ? show_refusal(review, r) : go_to_draft(review);
 }
 
 static int submit(struct editor_review *review)

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "tools/editor/account/session.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/response.h"
@@ -25,6 +26,18 @@ struct editor_proposal editor_overview_read_choices(const struct editor_request 
 	return (struct editor_proposal){
 		strcmp(editor_request_field(request, "withdraw_missing"), "yes") == 0,
 		strcmp(editor_request_field(request, "erase_older"), "yes") == 0};
+}
+
+bool editor_overview_delays_erasure(const struct editor_review *review,
+				    struct editor_proposal choices)
+{
+	const struct editor_plan_summary *summary = review->summary;
+
+	return summary != NULL &&
+	       (summary->counts[EDITOR_OUTCOME_ERASE] > 0 ||
+		(summary->older > 0 &&
+		 (choices.erases_older || review->draft.kind == EDITOR_DRAFT_PERSONAL_DATA))) &&
+	       editor_session_is_restricted(review->request);
 }
 
 static struct editor_proposal get_choices(const struct editor_draft *draft)
@@ -56,6 +69,8 @@ static const char *find_obstacle(const struct editor_review *review)
 		return "admission";
 	if (request->user.role != EDITOR_ROLE_APPROVER)
 		return "role";
+	if (editor_overview_delays_erasure(review, choices))
+		return "restricted";
 	if (request->editor->settings.needs_two_people &&
 	    !editor_draft_may_approve(&review->draft, request->user.name))
 		return "author";

@@ -13,6 +13,10 @@ int editor_overview_write(struct editor_review *review, const char *mistake);
 /* Whether the user may discard the draft: its authors and approvers may. */
 bool editor_overview_may_discard(const struct editor_review *review);
 
+/* Whether publishing with these choices would erase, and the user's account may not do so yet. */
+bool editor_overview_delays_erasure(const struct editor_review *review,
+				    struct editor_proposal choices);
+
 /* The choices in a posted form. */
 struct editor_proposal editor_overview_read_choices(const struct editor_request *request);
 

@@ -49,6 +49,20 @@ static uint64_t count_kept(const struct editor_review *review)
 	return count;
 }
 
+/* Link to the only changed dataset, or else to the member. */
+static void add_lead(struct editor_review *review, const char *site)
+{
+	struct node_view *view = node_view_map(review->request->view, "lead");
+	struct editor_item item;
+
+	if (review->plan != NULL && editor_plan_changes(review->summary, false) == 1 &&
+	    (editor_plan_at(review->plan, EDITOR_OUTCOME_NEW, 0, &item) == 0 ||
+	     editor_plan_at(review->plan, EDITOR_OUTCOME_CHANGED, 0, &item) == 0))
+		editor_result_add_public_url(view, site, review->request->member, item.id);
+	else if (site[0] != '\0')
+		node_view_print(view, "public_url", "%s/members/%s", site, review->request->member);
+}
+
 static int add_items(struct editor_review *review, const char *site)
 {
 	struct node_view *view = review->request->view, *counts = node_view_map(view, "counts");
@@ -92,6 +106,7 @@ int editor_result_write(struct editor_review *review)
 	editor_review_site(review, site);
 	if (site[0] != '\0')
 		node_view_print(view, "charter_url", "%s/charter", site);
+	add_lead(review, site);
 	editor_review_add_settings(review);
 	if (review->summary == NULL || editor_plan_changes(review->summary, false) > 0)
 		editor_signing_add_nodes(review->request);

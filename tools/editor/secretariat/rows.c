@@ -400,6 +400,7 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 			  struct node_view *view)
 {
 	const struct catalog_value *details = catalog_value_get(row->member, "details");
+	const struct catalog_value *custody = catalog_value_get(row->hosted, "custody");
 	const char *contact =
 		row->email[0] != '\0' ? row->email : catalog_value_get_text(details, "contact");
 	const char *invited = catalog_value_get_text(
@@ -419,6 +420,9 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 	node_view_text(view, "application", row->application);
 	node_view_copy(view, row->member, "standing");
 	node_view_count(view, "datasets", (int64_t)catalog_value_get_count(row->member, "live"));
+	node_view_flag(view, "kept_key", catalog_value_get_bool(custody, "kept"));
+	editor_response_add_time(view, "downloaded", NODE_VIEW_DATE,
+				 catalog_value_get_int(custody, "downloaded", 0));
 	node_view_flag(view, "is_member", row->member != NULL);
 	node_view_flag(view, "has_editor", row->has_editor);
 	node_view_flag(view, "is_confirmed", row->is_confirmed);

@@ -6,6 +6,7 @@
 #include "node/hosting/limits.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/signing/policy.h"
+#include "tools/editor/signing/state.h"
 
 int editor_signing_page(struct editor_request *request, const char *template)
 {
@@ -31,6 +32,19 @@ static int read_count(const struct editor_request *request, const char *name)
 	return strlen(text) == 1 && text[0] >= '0' && text[0] <= '9' ? text[0] - '0' : -1;
 }
 
+/* Whether there is no other node that a browser could ask. */
+static bool is_only_node(struct editor_request *request)
+{
+	const struct node_error earlier = request->error;
+	struct catalog_value *state = NULL;
+	bool is_only = editor_signing_state(request, -1, &state) == 0 &&
+		       catalog_value_count(catalog_value_get(state, "peers")) == 0;
+
+	request->error = earlier;
+	catalog_value_free(state);
+	return is_only;
+}
+
 void editor_signing_add_nodes(struct editor_request *request)
 {
 	int asked = read_count(request, "asked"), received = read_count(request, "received");
@@ -39,6 +53,7 @@ void editor_signing_add_nodes(struct editor_request *request)
 	if (request->editor->hosted[0] == '\0' || received < 0)
 		return;
 	view = node_view_map(request->view, "nodes");
+	node_view_flag(view, "has_others", asked > 0 || received > 0 || !is_only_node(request));
 	node_view_flag(view, "alone", asked == 0);
 	node_view_count(view, "asked", asked > 0 ? asked : 0);
 	node_view_count(view, "received", received);

@@ -20,24 +20,14 @@ static void copy_directive(struct node_html *html, const char **policy, const ch
 	*policy = end;
 }
 
-int editor_signing_allow(struct editor_request *request)
+static int allow(struct editor_request *request, const struct catalog_value *peers)
 {
-	const struct node_error earlier = request->error;
 	char standard[NODE_PAGE_POLICY_BYTES];
 	struct catalog_buffer text = {0};
 	struct node_html policy = {.buffer = &text};
-	const struct catalog_value *peers;
-	struct catalog_value *state = NULL;
 	const char *rest = standard;
 	int r;
 
-	r = editor_signing_state(request, -1, &state);
-	if (r != 0) {
-		node_view_text(request->view, "signing_obstacle", editor_signing_code(r));
-		node_view_text(request->view, "signing_detail", request->error.text);
-	}
-	request->error = earlier;
-	peers = catalog_value_get(state, "peers");
 	node_page_policy_for(editor_style, editor_script, standard);
 	copy_directive(&policy, &rest, "script-src");
 	node_html_raw(&policy, " 'self'");
@@ -55,6 +45,26 @@ int editor_signing_allow(struct editor_request *request)
 			       : editor_response_header(request, "Content-Security-Policy",
 							(const char *)text.bytes);
 	catalog_buffer_close(&text);
+	return r;
+}
+
+int editor_signing_allow_modules(struct editor_request *request)
+{
+	return allow(request, NULL);
+}
+
+int editor_signing_allow(struct editor_request *request)
+{
+	const struct node_error earlier = request->error;
+	struct catalog_value *state = NULL;
+	int r = editor_signing_state(request, -1, &state);
+
+	if (r != 0) {
+		node_view_text(request->view, "signing_obstacle", editor_signing_code(r));
+		node_view_text(request->view, "signing_detail", request->error.text);
+	}
+	request->error = earlier;
+	r = allow(request, catalog_value_get(state, "peers"));
 	catalog_value_free(state);
 	return r;
 }

@@ -10,4 +10,7 @@
  * Call it once for a response.  Returns 0, -ENOMEM. */
 int editor_signing_allow(struct editor_request *request);
 
+/* The same for a page whose modules ask no other node. */
+int editor_signing_allow_modules(struct editor_request *request);
+
 #endif

@@ -51,10 +51,19 @@ static int select_peers(const struct editor *editor, struct catalog_value *state
 	return r;
 }
 
+const char *editor_signing_inbox(const struct editor *editor)
+{
+	const struct editor *inbox = editor->public_side;
+
+	/* An editor with TLS is public, and its inbox without TLS is probably not. */
+	return inbox != NULL && (inbox->is_secure || !editor->is_secure) ? inbox->url : NULL;
+}
+
 int editor_signing_state(struct editor_request *request, int64_t since,
 			 struct catalog_value **ret_state)
 {
-	const struct editor *editor = request->editor, *inbox = editor->public_side;
+	const struct editor *editor = request->editor;
+	const char *inbox = editor_signing_inbox(editor);
 	struct catalog_value *message = catalog_map_new(), *state = NULL;
 	char title[EDITOR_FIRST_TITLE_BYTES];
 	int r;
@@ -70,9 +79,8 @@ int editor_signing_state(struct editor_request *request, int64_t since,
 				   editor->hosted);
 	if (r == 0)
 		r = select_peers(editor, state);
-	/* An editor with TLS is public, and its inbox without TLS is probably not. */
-	if (r == 0 && inbox != NULL && (inbox->is_secure || !editor->is_secure))
-		r = catalog_value_set(state, "inbox", catalog_value_new_string(inbox->url));
+	if (r == 0 && inbox != NULL)
+		r = catalog_value_set(state, "inbox", catalog_value_new_string(inbox));
 	if (r == 0 && catalog_value_get_count(state, "size") == 0 &&
 	    editor_first_title_read(request, title)[0] != '\0')
 		r = catalog_value_set(state, "other_title", catalog_value_new_string(title));

@@ -15,6 +15,9 @@
 int editor_signing_state(struct editor_request *request, int64_t since,
 			 struct catalog_value **ret_state);
 
+/* The URL at which a tenant's inbox should be announced, borrowed; NULL: none. */
+const char *editor_signing_inbox(const struct editor *editor);
+
 /* Whether a URL means exactly itself in a content security policy: it has no wildcard, separator,
  * query or IPv6 address. */
 bool editor_signing_is_source(const char *url);
