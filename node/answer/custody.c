@@ -24,7 +24,8 @@
 #include "node/hosting/list.h"
 #include "node/security.h"
 
-#define READING "custody"
+#define READING   "custody"
+#define NAMED_MAX 25 /* admissions recorded in one sweep; each write delays all publishing */
 
 int node_custody_init(struct node_custody *custody, const char *dir, struct node_error *ret_error)
 {
@@ -403,7 +404,7 @@ int node_custody_download(const struct node_control_options *options,
 
 struct sweep {
 	const struct node_control_options *options;
-	uint64_t running_s, deleted;
+	uint64_t running_s, deleted, named;
 };
 
 static int find_only_copy(const struct node_hosting_custody_key *kept, void *arg)
@@ -506,7 +507,8 @@ static int sweep_key(const struct node_hosting_custody_key *kept, void *arg)
 	next.retired_s = reason == NULL         ? 0
 			 : kept->retired_s <= 1 ? 2
 						: kept->retired_s + sweep->running_s;
-	next.is_named = kept->is_named || (member != NULL && !was_named(kept));
+	next.is_named = kept->is_named ||
+			(member != NULL && !was_named(kept) && sweep->named++ < NAMED_MAX);
 	if (state.is_released && node_confirm_check_hosted(options, member, "delete", NULL) == 0)
 		delete_key(sweep, kept, "ended");
 	else if (next.retired_s > NODE_HOSTING_RETIRED_S)
