@@ -88,11 +88,15 @@ def test_joining(site: Site) -> None:
     choice.submit("Let your host keep the key")
     assert waiting(site) == [request] and "Its host keeps this key" in site.fedcat("host", "request").stdout
     assert page.browser.get(DOWNLOAD).all("#waiting") and page.browser.get(f"{BASE}/key/open").all("#waiting")
+    (site.dir / "editor/register.json").write_text(
+        '{"ngo": {"title": "Water Network", "other_title": "Réseau"},'
+        ' "lab": {"member": true, "other_title": "Laboratoire"}}')
     run_suggestion(site)
     home = page.browser.get(f"{BASE}/").submit("Continue")
     assert "first dataset" in home.text and not home.all("#key-missing"), home
     assert details(site)["custody"]["fingerprint"] == request[1][:16]
     assert details(site)["inbox"].rstrip("/") == site.ready["inbox"] + BASE, details(site)
+    assert details(site)["other_title"] == "Réseau"
 
 
 def test_two_approvers(site: Site) -> None:
@@ -193,6 +197,7 @@ def test_entering_custody(site: Site) -> None:
     publish(prepare(user, "Soils", base))
     announced = ask(site.dir, {"op": "act-as", "member": "lab"}, {"op": "member"})["details"]
     assert member(site, "lab")["live"] == 1 and announced["inbox"].rstrip("/") == site.ready["inbox"] + base
+    assert announced["other_title"] == "Laboratoire", announced
 
 
 def main() -> None:
