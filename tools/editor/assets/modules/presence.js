@@ -3,7 +3,7 @@ import { openSigner } from "./session.js";
 
 /** @param {HTMLElement} notice */
 export default async function start(notice) {
-	const { federation, member, key } = notice.dataset;
+	const { federation = "", member = "", key } = notice.dataset;
 	const keys = await openSigner({ federation, member, token: "" }).keys().catch(() => []);
 	notice.hidden = keys.some(({ publicKey }) => publicKey === key);
 	notice.dataset.checked = "yes";
