@@ -145,6 +145,7 @@ static void forget_said(struct gossip_node *node, struct gossip_link *link)
 	}
 	link->exchange_ms = 0; /* at once */
 	link->exchange_pause_ms = 0;
+	link->is_comparing = false; /* a request under another charter is ignored */
 }
 
 void gossip_amend_arrived(struct gossip_node *node, struct gossip_link *link,

@@ -22,6 +22,7 @@
 #define LINE_BYTES   (1 + 3 * 8 + GOSSIP_MESSAGE_ROOT_BYTES)
 #define PAUSE_MS     2000 /* between two comparisons with one peer, doubled each time */
 #define PAUSE_MS_MAX (10u * 60 * 1000)
+#define ANSWER_MS    (2u * 60 * 1000) /* added to the pause while a comparison is unanswered */
 
 /* How many logs a digest covers at each step, from the last on. */
 static const uint32_t spans[] = {1, 4, 64, 1024, 16384, 262144};
@@ -197,6 +198,7 @@ void gossip_compare_vector(struct gossip_node *node, struct gossip_link *link,
 		take_place(node, link, &vector->places[i]);
 	if (!vector->is_last)
 		return;
+	link->is_comparing = false;
 	if (vector->is_partial)
 		note_rest(node, link);
 	for (size_t i = 0; i < node->log_count; i++)
@@ -295,6 +297,7 @@ void gossip_compare_begin(struct gossip_node *node, struct gossip_link *link)
 	uint32_t salt = (uint32_t)gossip_random_next(&node->random);
 	uint32_t span;
 
+	link->is_comparing = true;
 	if (is_told_whole(node, link)) {
 		say_all(node, link, false);
 		return;
@@ -460,12 +463,15 @@ void gossip_compare_digests(struct gossip_node *node, struct gossip_link *link,
 static void compare(struct gossip_node *node, struct gossip_link *link, uint64_t now_ms,
 		    uint64_t *due_ms)
 {
+	/* On a slow connection, repeated vectors would delay the checkpoints behind them. */
+	uint64_t at_ms = link->exchange_ms + (link->is_comparing ? ANSWER_MS : 0);
+
 	if (!link->has_vector || catalog_hash_equal(&link->vector, &node->vector) ||
 	    !link->is_outgoing)
 		return;
-	if (now_ms < link->exchange_ms) {
-		if (link->exchange_ms < *due_ms)
-			*due_ms = link->exchange_ms;
+	if (now_ms < at_ms) {
+		if (at_ms < *due_ms)
+			*due_ms = at_ms;
 		return;
 	}
 	link->exchange_pause_ms =

@@ -107,6 +107,7 @@ struct gossip_link {
 	uint64_t pinged_ms;   /* we asked whether it is there */
 	uint64_t exchange_ms; /* vectors may be exchanged again */
 	uint64_t exchange_pause_ms;
+	bool is_comparing; /* we have begun a comparison, and await the peer's vector */
 
 	bool has_vector; /* the peer told its vector's hash */
 	struct catalog_hash vector;
