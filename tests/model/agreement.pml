@@ -17,6 +17,7 @@
  *
  * CUT_OFF    Amendments 1 and 2 are one suspension, and only 2 keeps a change that T seats had before
  *            the last vote. Amendment 3 has no cut-off.
+ * STALE      With CUT_OFF: round 1 may also have ballots for amendment 3, which has expired for all seats.
  * EXPIRY     Motion 1 expires for each seat at any time.
  * OLD=       These seats run version 0.5.0: they copy ballots of round 1 unchanged, and rule 5 prefers
  *            the smallest number. Kept and Lapsed are not checked.
@@ -33,6 +34,7 @@
  * NO_NEW      The ballots start without the new council's threshold (with NEW).
  * NO_RECOVERY Seat 0 forgets its ballot once.
  * NO_RAISE    A seat joins round 1 with the cut-off of another ballot (with CUT_OFF).
+ * NO_SECOND   A seat joins round 2 with the cut-off of a ballot that is not firm (with STALE).
  * NO_ORDER    Rule 5 ignores the cut-offs (with CUT_OFF).
  * NO_LEAVE    A seat leaves round 1 with an expired motion (with EXPIRY).
  * DRAFT       An abandoned file has used up the signature of seat 0.
@@ -85,8 +87,20 @@
 #else
 #define COPIES_FIRST(i) HAS(OLD, i)
 #endif
-#ifdef NO_LEAVE
+#ifdef NO_SECOND
+#define RAISED(i, value) (value)
+#else
+#define RAISED(i, value) (round[i] == 2 && value == 2 && HAS(holders, i) && !HAS(OLD, i) -> 4 : value)
+#endif
+#ifdef STALE
+#define OWN_CHOICE(i) (HAS(holders, i) -> 4 : 2)
+#else
+#define OWN_CHOICE(i) 4
+#endif
+#if defined(NO_LEAVE)
 #define MAY_CARRY(i, m) true
+#elif defined(STALE)
+#define MAY_CARRY(i, m) (m != 3)
 #else
 #define MAY_CARRY(i, m) (HAS(OLD, i) || round[i] > 1 || !IS_EXPIRED(i, m))
 #endif
@@ -103,7 +117,7 @@ byte me, mask, lie, pick; /* choices within a step */
 hidden byte j, k, b, named[4], firm[4], total, next, newest, view, changed;
 hidden byte finality, approval, progressed, kept, lapsed;
 
-inline write(i, r, value) { round[i] = r; AT(i, round[i]) = value; changed = 1 }
+inline write(i, r, value) { round[i] = r; AT(i, round[i]) = RAISED(i, value); changed = 1 }
 
 inline sign(i, m) {
 	if
@@ -133,7 +147,7 @@ inline tally(i, seen, last) {
 	for (k : 1 .. 3) { next = (!next && named[k] >= T && MAY_CARRY(i, k) -> 2 * k + 1 : next) }
 	for (k : 1 .. 3) { next = (!next && firm[k] && (round[i] > 1 || HAS(OLD, i)) -> 2 * k : next) }
 	for (k : 1 .. 3) { b = PREFERRED(i, k); next = (!next && named[b] && MAY_CARRY(i, b) -> 2 * b : next) }
-	next = (next -> next : 4); /* only expired ballots: motion 2 is approved at some time */
+	next = (next -> next : OWN_CHOICE(i)); /* only expired ballots: another motion is approved at some time */
 	b = AT(i, round[i]); k = b / 2;
 	if
 #if defined(NO_BALLOTS)

@@ -12,6 +12,7 @@ holds N=5 T=3 M=2 R=2
 # Later cut-offs and expiry, also beside seats of version 0.5.0.
 holds N=3 T=2 M=3 R=3 CUT_OFF
 holds N=5 T=3 M=2 R=2 CUT_OFF
+holds N=3 T=2 M=3 R=3 CUT_OFF STALE
 holds N=3 T=2 M=3 R=3 EXPIRY
 holds N=3 T=2 M=3 R=3 EXPIRY OLD=1
 holds N=3 T=2 M=3 R=3 CUT_OFF OLD=5
@@ -39,4 +40,5 @@ violates finality M=2 R=3 NO_RECOVERY
 violates progressed M=2 R=3 DRAFT
 violates kept M=2 R=3 CUT_OFF NO_RAISE
 violates kept M=2 R=3 CUT_OFF NO_ORDER
+violates kept M=3 R=3 CUT_OFF STALE NO_SECOND
 violates lapsed M=2 R=3 EXPIRY NO_LEAVE

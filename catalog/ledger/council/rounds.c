@@ -7,8 +7,9 @@
  * Round 1 has no firm ballots, so a seat may enter and leave it with any approved amendment, or not
  * at all.  It uses this freedom in two ways.  It never carries a lapsed motion out of round 1.  And
  * it enters with its own newest cut-offs: if t seats have a change, any t ballots include one that
- * keeps it, which rule 5 then prefers.  Safety does not depend on either choice, so seats with
- * other clocks, or of version 0.5.0, cannot cause rivals.
+ * keeps it, which rule 5 then prefers.  The ballots of round 1 may all be for a lapsed motion, so
+ * it also prefers its own cut-offs when it joins round 2 without being firm.  Safety depends on
+ * none of these choices, so seats with other clocks, or of version 0.5.0, cannot cause rivals.
  */
 #include "catalog/ledger/council/rounds.h"
 
@@ -101,6 +102,9 @@ enum catalog_rounds_result catalog_rounds_apply(const struct catalog_rounds *rou
 	bool is_free = own->round == 1 && !own->is_signed;
 
 	/* Rule 1: catch up with the latest round. */
+	if (tally.latest->round == 2 && !tally.latest->is_firm && own->round < 2 &&
+	    !own->is_signed && rounds->first != NULL && rounds->first->reach > tally.latest->reach)
+		return become(own, 2, false, rounds->first);
 	if (tally.latest != own && tally.latest->round > 1)
 		return become(own, tally.latest->round, tally.latest->is_firm, tally.latest);
 	/* Rule 2: enter the first round. */

@@ -267,7 +267,7 @@ static int mark_open(void *arg, const struct catalog_motion *motion)
 	return 0;
 }
 
-/* Add the seat's judgement to the ballots of the poll.  Unless round 1 is over, choose the best of
+/* Add the seat's judgement to the ballots of the poll.  Unless round 2 is over, choose the best of
  * them, or else the oldest approved motion.  Returns 0, -ENOMEM, -EIO. */
 static int judge(struct opening *opening)
 {
@@ -291,7 +291,7 @@ static int judge(struct opening *opening)
 	if (round > 0)
 		r = catalog_motion_walk(opening->txn, seat->charter, seat->now_s, mark_open,
 					opening);
-	if (r != 0 || round > 1)
+	if (r != 0 || round > 2)
 		return r;
 	for (size_t i = 0; i < poll->count; i++) {
 		const struct catalog_ballot *ballot = poll->seats[i].ballot;

@@ -33,11 +33,13 @@ static struct catalog_rounds_ballot parse(const char **text)
 	return ballot;
 }
 
-/* Apply one rule to the first of the ballots, whose seat would choose m in round 1. */
+static const char *first_choice = "1m";
+
+/* Apply one rule to the first of the ballots, whose seat would make first_choice in round 1. */
 static const char *after(unsigned threshold, uint32_t waited_round, const char *ballots)
 {
 	static char text[32];
-	const char *motion = "1m";
+	const char *motion = first_choice;
 	struct catalog_rounds_ballot others[SEATS_MAX], own = parse(&ballots);
 	struct catalog_rounds_ballot approved = parse(&motion);
 	struct catalog_rounds rounds = {others, 0, threshold, &approved, waited_round};
@@ -86,6 +88,18 @@ static void test_a_disagreement_prefers_an_open_motion_and_then_a_larger_cut_off
 	assert_string_equal(after(2, 9, "2a 2b+"), "3b");
 	assert_string_equal(after(2, 9, "2ax+ 2b"), "3b");
 	assert_string_equal(after(2, 9, "2afx 2b+"), "3a");
+}
+
+static void test_a_seat_joins_round_2_with_its_own_larger_cut_off(void **state)
+{
+	(void)state;
+	first_choice = "1m+";
+	assert_string_equal(after(2, 0, "0- 2b"), "2m");
+	assert_string_equal(after(2, 0, "1ax 2b"), "2m");
+	assert_string_equal(after(2, 0, "1ax 2b+"), "2b");
+	assert_string_equal(after(2, 0, "1ax 2bf"), "2bf");
+	assert_string_equal(after(2, 0, "1ax 3b"), "3b");
+	first_choice = "1m";
 }
 
 static void test_a_seat_does_not_sign_for_a_lost_key(void **state)
@@ -201,6 +215,7 @@ TEST_MAIN("rounds", cmocka_unit_test(test_a_seat_copies_the_latest_round_without
 	  cmocka_unit_test(test_a_disagreement_prefers_a_firm_ballot_after_a_wait),
 	  cmocka_unit_test(test_a_lapsed_motion_does_not_leave_the_first_round),
 	  cmocka_unit_test(test_a_disagreement_prefers_an_open_motion_and_then_a_larger_cut_off),
+	  cmocka_unit_test(test_a_seat_joins_round_2_with_its_own_larger_cut_off),
 	  cmocka_unit_test(test_a_seat_does_not_sign_for_a_lost_key),
 	  cmocka_unit_test(test_a_seat_signs_once),
 	  cmocka_unit_test(test_the_last_round_has_no_successor),

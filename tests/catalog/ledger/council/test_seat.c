@@ -496,6 +496,21 @@ static void test_a_seat_raises_the_cut_off_of_the_first_ballot(void **state)
 	assert_int_equal(catalog_charter_end(f.charter, D), 2);
 }
 
+static void test_a_seat_raises_the_cut_off_after_an_expired_first_round(void **state)
+{
+	(void)state;
+	vote(B, propose(A, renaming(E, NOW)));
+	assert_int_equal(act(A), 1);
+	assert_true(show(B, with_votes(&f.motions[0], "ab"), NULL, NULL));
+	f.seats[A].now_s = f.seats[B].now_s = f.seats[C].now_s = EXPIRY + 1;
+	f.expiry_s += 1000;
+	vote(A, propose(B, suspension()));
+	assert_int_equal(act(B), 1); /* the two expired ballots let it leave round 1 alone */
+	grow(D);
+	assert_int_equal(decide(A, B), 1);
+	assert_int_equal(catalog_charter_end(f.charter, D), 2);
+}
+
 static void test_a_seat_keeps_a_cut_off_that_it_cannot_raise(void **state)
 {
 	(void)state;
@@ -642,6 +657,7 @@ TEST_MAIN("seat", TEST(test_votes_alone_adopt_nothing),
 	  TEST(test_the_motion_of_a_former_seat_is_overtaken),
 	  TEST(test_a_seat_does_not_help_to_adopt_its_lost_key),
 	  TEST(test_a_seat_raises_the_cut_off_of_the_first_ballot),
+	  TEST(test_a_seat_raises_the_cut_off_after_an_expired_first_round),
 	  TEST(test_a_seat_keeps_a_cut_off_that_it_cannot_raise),
 	  TEST(test_a_ballot_needs_valid_votes_and_its_seats_signature),
 	  TEST(test_a_ballot_needs_a_valid_and_understood_amendment),
