@@ -406,13 +406,19 @@ static bool wait_for_proof(struct gossip_claim_timer *timer, uint64_t now_ms, ui
 /* Close the claims about other logs that are proven or have expired. */
 static void settle_claims(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
 {
+	bool may_hear = false; /* without a peer, no proof can arrive, and the wait begins again */
+
+	for (size_t i = 0; i < node->link_count; i++)
+		may_hear |= node->links[i]->state == GOSSIP_LINK_GREETED && node->links[i]->has_told;
+	if (!may_hear || !node->could_hear)
+		node->proved_ms = now_ms;
 	node->has_claims = false;
 	for (size_t i = 0; i < node->log_count; i++) {
 		struct gossip_claim *claim = &node->logs[i].claim;
 
 		if (claim->size == 0)
 			continue;
-		if (claim->is_early)
+		if (claim->is_early || !may_hear)
 			claim->timer.began_ms = node->proved_ms;
 		if (claim->size <= node->logs[i].status.target_size) {
 			node->proved_ms = claim->is_early ? now_ms : node->proved_ms;
@@ -423,6 +429,7 @@ static void settle_claims(struct gossip_node *node, uint64_t now_ms, uint64_t *d
 			claim->size = 0;
 		}
 	}
+	node->could_hear = may_hear;
 }
 
 /* The conditions for any log, apart from the peers' claims. */

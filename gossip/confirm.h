@@ -23,8 +23,8 @@
  * Hosted logs.  A restored host may be confirmed while the logs of its tenants are still outdated,
  * so each other log is confirmed by itself: after the node's own log has been confirmed once, and
  * only while it is complete, none of its checkpoints awaits verification, and no peer claims a longer
- * or different one.  Such a claim outlasts its link, and expires after GOSSIP_CONFIRM_CLAIM_MS.  A
- * node without a member has no log to confirm first.  A recovering node whose fellow members all
+ * or different one.  Such a claim outlasts its link, and expires after GOSSIP_CONFIRM_CLAIM_MS with
+ * a peer connected.  A node without a member has no log to confirm first.  A recovering node whose fellow members all
  * lack a node waits for one of its own mirrors instead, if it has any.
  *
  * Limits  GOSSIP_CONFIRM_MEMBERS members are asked, or all there are.

@@ -163,6 +163,7 @@ struct gossip_node {
 	bool is_claimed; /* somebody speaks of more of our log than was shown yet */
 	bool has_mirror_answered;
 	bool may_host;      /* other logs can be confirmed; this stays true */
+	bool could_hear;    /* a peer was connected when the claims were last examined */
 	bool has_claims;    /* some log may have a claim */
 	uint64_t proved_ms; /* when may_host became true, or an early claim was last proven */
 
