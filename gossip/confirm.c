@@ -640,7 +640,7 @@ void gossip_confirm_look_logs(const struct gossip_node *node, struct gossip_conf
 	for (size_t i = 0; i < node->log_count && node->may_host; i++) {
 		const struct gossip_standing *log = &node->logs[i];
 
-		if (log->status.health == CATALOG_LOG_GOOD && (!is_complete(log) || log->claim.size > 0))
+		if (log->status.health == CATALOG_LOG_GOOD && (log->heads_pending > 0 || log->claim.size > 0))
 			ret_logs->waiting[ret_logs->waiting_count++] = log->index;
 	}
 }

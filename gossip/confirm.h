@@ -100,7 +100,8 @@ void gossip_confirm_look(const struct gossip_node *node, struct gossip_confirm *
 /* Likewise for the hosted logs.  A forked or invalid log does not wait, as it accepts no batch. */
 void gossip_confirm_look_logs(const struct gossip_node *node, struct gossip_confirm_logs *ret_logs);
 
-/* Whether that member's log is confirmed. */
+/* Whether that member's log is confirmed, provided that it is complete.  The caller checks that in
+ * the store, which may have received the rest since the last event. */
 bool gossip_confirm_has_log(const struct gossip_confirm_logs *logs, uint32_t member);
 
 #endif
