@@ -257,6 +257,7 @@ def test_hosted_member(site: Node) -> None:
 
     sign("publish", site.work / "portal" / "list.csv")
     site.fedcat("host", "add", "ngo")
+    site.fedcat("confirm", "ngo=0")  # a restored host accepts no batch until its own log is confirmed
     user, password = site.visitor(), "a password that is long enough"
     link = site.fedcat("editor", "invite", "ben", "--role", "approver", "--member", "ngo").stdout.strip()
     user.get(link).submit("Save the password", {"password": password, "repeat": password})

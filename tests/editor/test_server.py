@@ -101,7 +101,7 @@ def test_every_route(site: Site, amina: Browser) -> None:
     for method, path, role, limit in routes():
         print(method, path)
         assert role != "none" or path.startswith(
-            ("/sign-in", "/sign-out", "/invitation/", "/successor/", "/scripts/")), "needs no account"
+            ("/sign-in", "/sign-out", "/reset", "/invitation/", "/successor/", "/scripts/")), "needs no account"
         assert amina.request("PUT", path).status == 405
         if role == "approver":
             page = editor.post(path, {"_token": other_token}) if method == "POST" else editor.get(path)
