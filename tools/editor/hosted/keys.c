@@ -3,35 +3,23 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/remark.h"
-#include "tools/command/operate/tree.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/hosted/succession.h"
 #include "tools/editor/signing/custody.h"
+#include "tools/editor/signing/first_title.h"
 
 #define NAMES_BYTES_MAX 1500 /* leaves room in a reason */
 
-/* The register (secretariat/register.h) is replaced atomically, so reading needs no lock.  An entry
- * that is not tied to the charter's member may be that of another institution. */
 void editor_keys_add_telephone(struct editor_request *request, const char *member,
 			       struct node_view *view)
 {
-	const struct catalog_member *named = catalog_charter_member_named(request->charter, member);
-	struct catalog_value *entries = NULL;
-	struct catalog_buffer text = {0};
-	const struct catalog_value *entry;
+	struct catalog_value *entry = editor_first_title_entry(request, member);
 
-	if (tools_tree_read(request->editor->dir, "register.json", &text) == 0)
-		(void)catalog_json_read(catalog_buffer_span(&text), &entries, NULL); /* or none */
-	entry = catalog_value_get(entries, member);
-	if (catalog_value_get_text(entry, "phone")[0] != '\0' &&
-	    (catalog_value_get_bool(entry, "member") || named == NULL ||
-	     strcmp(catalog_value_get_text(entry, "title"), named->title) == 0))
+	if (catalog_value_get_text(entry, "phone")[0] != '\0')
 		node_view_copy(node_view_map(view, "known"), entry, "phone person");
-	catalog_value_free(entries);
-	catalog_buffer_close(&text);
+	catalog_value_free(entry);
 }
 
 /* The fingerprint is left out, because the officer must learn it from the member. */

@@ -23,7 +23,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/remark.h"
-#include "node/answer/custody.h"
 #include "node/home/mail.h"
 #include "tools/command/call.h"
 #include "tools/command/operate/tree.h"
@@ -33,6 +32,8 @@
 #include "tools/editor/account/record.h"
 #include "tools/editor/account/recovery.h"
 #include "tools/editor/hosted/enrolment.h"
+#include "tools/editor/signing/custody.h"
+#include "tools/editor/signing/token.h"
 
 #define CHECK_MS 60000 /* after a restore, a motion can arrive later than its amendment */
 #define NOTICE_S ((int64_t)7 * 24 * 3600)
@@ -260,44 +261,16 @@ int editor_succession_read(struct editor_request *request, const char *member,
 	return close_file(&file, r, &request->error);
 }
 
-static struct catalog_value *act_as(const struct editor *host, const char *member)
+/* Act as the member, and send message unless that is NULL.  The caller owns the last answer, which
+ * is NULL after a failure. */
+static struct catalog_value *ask(const struct editor *host, const char *member,
+				 struct catalog_value *message, struct node_error *error)
 {
-	struct catalog_value *request = tools_call_request("act-as");
-	struct catalog_buffer token = {0};
+	struct catalog_value *answer = NULL;
 
-	catalog_map_text(&request, "member", member);
-	if (tools_tree_read(host->node_dir, NODE_CUSTODY_TOKEN_FILE, &token) == 0 && token.len > 0)
-		catalog_map_text_n(&request, "token", (const char *)token.bytes, token.len);
-	catalog_buffer_close(&token);
-	return request;
-}
-
-/* Send one or two requests, which are taken, on a new connection.  The caller owns the last answer,
- * which is NULL after a failure. */
-static struct catalog_value *ask(const struct editor *host, struct catalog_value *first,
-				 struct catalog_value *second, struct node_error *error)
-{
-	struct catalog_value *requests[] = {first, second}, *answer = NULL;
-	struct node_client *client = NULL;
-	int r = editor_connect(host, &client, error);
-
-	for (size_t i = 0; i < COUNT(requests) && (i == 0 || second != NULL); i++) {
-		catalog_value_free(answer);
-		answer = NULL;
-		if (r == 0)
-			r = node_client_call(client, requests[i], &answer, error);
-		else
-			catalog_value_free(requests[i]);
-	}
-	node_client_close(client);
+	(void)editor_custody_call(host, editor_token_act_as(host->node_dir, member), message,
+				  &answer, error); /* or no answer */
 	return answer;
-}
-
-static struct catalog_value *ask_about(const struct editor *host, const char *member)
-{
-	struct node_error ignored;
-
-	return ask(host, act_as(host, member), NULL, &ignored);
 }
 
 /* Whether nobody but the host can have the member's key. */
@@ -309,7 +282,7 @@ static bool is_exclusive(const struct catalog_value *custody)
 
 static bool give_notice(struct file *file)
 {
-	struct catalog_value *answer = ask_about(file->host, file->member), *notice;
+	struct catalog_value *answer = ask(file->host, file->member, NULL, NULL), *notice;
 	struct node_age_mark mark = node_age_begin(file->host->dir, (int64_t)time(NULL));
 	bool needs_vote = !is_exclusive(catalog_value_get(answer, "custody"));
 
@@ -530,18 +503,17 @@ static bool check_motions(struct editor *host, const struct catalog_charter *cha
 {
 	struct catalog_value *request, *answer = NULL;
 	const struct catalog_value *motions;
-	struct node_client *client = NULL;
 	char own[EDITOR_MEMBER_BYTES];
 	struct node_error ignored;
 
 	if (tools_tree_check_absent(host->dir, NULL, EDITOR_HOSTED_DIR, NULL) == 0)
 		return true;
-	if (editor_member(host, own, &ignored) != 0 || editor_connect(host, &client, &ignored) != 0)
+	if (editor_member(host, own, &ignored) != 0)
 		return false;
 	request = tools_call_request("council");
 	catalog_map_bool(&request, "earlier", true);
-	(void)node_client_call(client, request, &answer, &ignored); /* or answer stays NULL */
-	node_client_close(client);
+	if (editor_custody_call(host, request, NULL, &answer, &ignored) == -ENOTCONN)
+		return false;
 	motions = catalog_value_get(answer, "motions");
 	for (size_t i = 0; i < catalog_value_count(motions); i++) {
 		const struct catalog_value *motion = catalog_value_at(motions, i, NULL);
@@ -595,9 +567,7 @@ static int sign_date(struct file *file, int64_t last_s)
 		return r;
 	request = tools_call_request("custody-sign");
 	catalog_map_count(&request, "succeeded", (uint64_t)date_s);
-	answer = request != NULL
-			 ? ask(file->host, act_as(file->host, file->member), request, &error)
-			 : NULL;
+	answer = request != NULL ? ask(file->host, file->member, request, &error) : NULL;
 	r = answer != NULL;
 	catalog_value_free(answer);
 	if (r == 1)
@@ -632,10 +602,10 @@ static void follow_all(struct editor *host, const struct catalog_charter *charte
 {
 	struct catalog_value *answer = NULL;
 	const struct catalog_value *members;
-	struct node_error ignored;
 
 	if (tools_tree_check_absent(host->dir, NULL, EDITOR_HOSTED_DIR, NULL) != 0)
-		answer = ask(host, tools_call_request("hosted"), NULL, &ignored);
+		(void)editor_custody_call(host, tools_call_request("hosted"), NULL, &answer,
+					  NULL); /* or no members */
 	members = catalog_value_get(answer, "members");
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *row = catalog_value_at(members, i, NULL);
@@ -655,7 +625,7 @@ int editor_succession_identify(struct editor_request *request)
 
 	/* After a restore, a replaced account must change nothing before the next check. */
 	if (member[0] != '\0' && request->is_post) {
-		struct catalog_value *answer = ask_about(request->editor->host, member);
+		struct catalog_value *answer = ask(request->editor->host, member, NULL, NULL);
 
 		if (answer != NULL)
 			follow(request->editor->host, request->charter, member,

@@ -16,18 +16,17 @@
 #include "tools/editor/signing/state.h"
 #include "tools/editor/signing/token.h"
 
-/* Send act-as, and then message unless that is NULL.  Takes both.  *ret_answer is the last one. */
-static int call(const struct editor *editor, struct catalog_value *act_as,
-		struct catalog_value *message, struct catalog_value **ret_answer,
-		struct node_error *error)
+int editor_custody_call(const struct editor *editor, struct catalog_value *first,
+			struct catalog_value *message, struct catalog_value **ret_answer,
+			struct node_error *error)
 {
 	struct node_client *client = NULL;
 	int r = editor_connect(editor->host, &client, error);
 
 	if (r == 0)
-		r = node_client_call(client, act_as, message == NULL ? ret_answer : NULL, error);
+		r = node_client_call(client, first, message == NULL ? ret_answer : NULL, error);
 	else
-		catalog_value_free(act_as);
+		catalog_value_free(first);
 	if (r == 0 && message != NULL)
 		r = node_client_call(client, message, ret_answer, error);
 	else
@@ -51,7 +50,7 @@ int editor_custody_read(const struct editor *editor, const char *member, const c
 		catalog_value_free(act_as);
 		return 0;
 	}
-	r = call(editor, act_as, NULL, &answer, ret_error);
+	r = editor_custody_call(editor, act_as, NULL, &answer, ret_error);
 	custody = catalog_value_get(answer, "custody");
 	waiting = catalog_value_get(custody, "waiting");
 	ret_custody->is_offered = catalog_value_get_bool(custody, "offered");
@@ -73,8 +72,8 @@ int editor_custody_ask(struct editor_request *request, struct catalog_value *mes
 	catalog_map_text(&message, "account_client", request->peer);
 	if (message == NULL)
 		return node_error_set(&request->error, -ENOMEM, "out of memory");
-	return call(editor, editor_token_act_as(editor->node_dir, editor->hosted), message,
-		    ret_answer, &request->error);
+	return editor_custody_call(editor, editor_token_act_as(editor->node_dir, editor->hosted),
+				   message, ret_answer, &request->error);
 }
 
 struct catalog_value *editor_custody_first_details(struct editor_request *request)

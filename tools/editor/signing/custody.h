@@ -15,6 +15,12 @@ struct editor_custody {
 	int64_t downloaded_s; /* of the kept key; 0: never */
 };
 
+/* On a new connection, send first, and then message unless that is NULL.  Takes both.  The caller
+ * owns *ret_answer, the last one.  Returns as node_client_call(), or -ENOTCONN. */
+int editor_custody_call(const struct editor *editor, struct catalog_value *first,
+			struct catalog_value *message, struct catalog_value **ret_answer,
+			struct node_error *error);
+
 /* Read the custody of a member of this host; everything is false for the member "".  requested is a
  * key in hexadecimal, or NULL.  The node is asked only if it has ever offered custody.  Returns as
  * node_client_call(), or -ENOTCONN. */

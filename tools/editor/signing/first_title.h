@@ -14,4 +14,9 @@
 const char *editor_first_title_read(struct editor_request *request,
 				    char ret_title[EDITOR_FIRST_TITLE_BYTES]);
 
+/* The register's entry for a short name, which the caller owns.  NULL if there is none, or if it is
+ * not tied to the charter's member and may therefore be that of another institution. */
+struct catalog_value *editor_first_title_entry(const struct editor_request *request,
+					       const char *member);
+
 #endif
