@@ -49,7 +49,8 @@ def press(page: Page, passkey: Passkey, **typed: str) -> Page:
     if data["data-handle"]:
         return form.submit(passkey.create(data["data-challenge"], ORIGIN))
     reply = page.browser.post(data["data-url"], {"_token": form.fields["_token"], "action": data["data-council"],
-                                                 "subject": data["data-subject"], **typed})
+                                                 "subject": data["data-subject"], **typed,
+                                                 "statement": form.fields.get("statement", "")})
     if reply.status != 200:
         return form.submit(typed)
     issued = json.loads(reply.body)

@@ -68,6 +68,7 @@ def press(page: Page, key: Passkey | None = None) -> Page:
     assert page.all("#passkey-controls"), page
     data, [form] = page.all("#passkey-controls")[0].attrs, [form for form in page.forms if "nonce" in form.fields]
     fields = {"_token": form.fields["_token"], "action": data["data-council"], "subject": data["data-subject"]}
+    fields["statement"] = form.fields.get("statement", "")
     issued = json.loads(page.browser.post(data["data-url"], fields).body)
     return form.submit({"nonce": issued["nonce"], **(key or site.passkey).get(issued["challenge"], URL)})
 

@@ -99,9 +99,11 @@ const steps = {
 
 		await officer.page.goto(`${scene.host}/council/members`);
 		await officer.follow("#propose");
+		await officer.find("#note").fill("A founding member."); // this cannot replace the statement
 		await officer.follow(PASSKEY);
 		await officer.find("#motion[data-state=adopted]").waitFor();
-		assert.match(await officer.text(), new RegExp(`we keep the keys of these members.*: ${scene.name}`));
+		assert.match(await officer.text(),
+			new RegExp(`we keep the keys of these members.*: ${scene.name}\\s+A founding member`));
 
 		await steward.page.reload(); // the page would also reload itself
 		await steward.follow("#admitted button");

@@ -149,8 +149,8 @@
 		if (data.handle) return create(data, decode(data.challenge));
 		const body = new URLSearchParams({ _token: input("_token").value, action: data.council, subject: data.subject });
 		/* The challenge covers the text that will be published. */
-		const note = /** @type {HTMLTextAreaElement | null} */ (form.querySelector("textarea[name=note]"));
-		if (note) body.set("note", note.value);
+		for (const text of form.querySelectorAll("textarea"))
+			if (["statement", "note"].includes(text.name)) body.set(text.name, text.value);
 		const reply = await fetch(data.url, { method: "POST", body });
 		/* The response to the unsigned form explains the refusal. */
 		if (!reply.ok) return { signature: null };

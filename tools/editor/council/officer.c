@@ -82,13 +82,18 @@ void editor_officer_add_passkey(struct editor_request *request, const char *acti
 	node_page_label(&request->page, view, "label", label);
 }
 
-/* Browsers submit line breaks as CR LF, but give scripts LF.  Returns whether the note fits. */
+/* Join the page's fixed statement and the officer's text.  Browsers submit line breaks as CR LF,
+ * but give scripts LF.  Returns whether the note fits. */
 static bool read_note(const struct editor_request *request,
 		      char ret_note[CATALOG_REMARK_TEXT_BYTES_MAX + 1])
 {
 	const char *text = editor_request_field(request, "note");
-	size_t len = 0;
+	const char *statement = editor_request_field(request, "statement");
+	size_t len;
 
+	snprintf(ret_note, CATALOG_REMARK_TEXT_BYTES_MAX + 1, "%s%s", statement,
+		 statement[0] != '\0' ? "\n" : "");
+	len = strlen(ret_note);
 	for (text += strspn(text, " \t\r\n"); *text != '\0' && len < CATALOG_REMARK_TEXT_BYTES_MAX;
 	     text++)
 		if (*text != '\r')
