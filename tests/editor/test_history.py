@@ -209,7 +209,11 @@ def test_changed_since(site: Site, browser: Browser) -> None:
     """A new dataset that has changed since is withdrawn only on request."""
     site.publish([listing("f"), listing("g")])
     site.publish([listing("g", version="2")])
-    review = press(press(undo(browser, 1), "in", "superseded", "g"), "out", "superseded", "g")
+    review = undo(browser, 1)
+    for choice in "in", "out":
+        [question] = review.all("li.row-superseded")
+        assert "Withdraw “" in question.text and "ublish" not in question.text, question.text
+        review = press(review, choice, "superseded", "g")
     publish(review)
     assert "f" not in listings(site) and "g" in listings(site)
     review = press(undo(browser, 2), "in", "superseded", "g")

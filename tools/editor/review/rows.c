@@ -236,6 +236,8 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	node_view_print(view, "position", "%zu", position);
 	node_view_print(view, "part", "%u", (unsigned)row->part);
 	node_view_flag(view, "has_preview", item->listing.len > 0 || item->old.len > 0);
+	node_view_flag(view, "undoes_new",
+		       list->kind == EDITOR_LIST_SUPERSEDED && item->listing.len == 0);
 	node_view_flag(view, "decided", !row->is_open);
 	node_view_text(view, "hold",
 		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
