@@ -13,6 +13,7 @@ from inboxing import InboxSite
 from officer import ask
 from runner import run_tests
 from test_enrolment import PASSWORD, SPEC, Key, accept, run_suggestion, waiting
+from test_member import portal
 
 BASE = "/hosted/ngo"
 DOWNLOAD = f"{BASE}/key/download"
@@ -105,6 +106,8 @@ def test_two_approvers(site: Site) -> None:
         assert invite(site, name, role).path == f"{BASE}/"
         publish(prepare(sign_in(site, name), f"Wells of {name}"))
     assert member(site)["live"] == 2
+    public = portal(site).get("/listing/ngo/wells-of-ann")
+    assert "Water Network Réseau" in public.all("p.by")[0].text and public.text.count("Réseau") == 1, public
     bob = sign_in(site, "bob")
     assert not bob.get(f"{BASE}/colleagues").all("#needs-key")
     publish(publish(prepare(bob, "Mistake")).submit("Undo"))

@@ -117,7 +117,9 @@ static void add_common(struct node_page *page, const struct node_listing_answers
 	struct node_view *view = page->view;
 	char file_id[CATALOG_ID_BYTES_MAX + 1];
 
-	node_names_add_member(page, view, "owner", catalog_value_get_text(member, "name"));
+	node_view_copy(
+		node_names_add_member(page, view, "owner", catalog_value_get_text(member, "name")),
+		catalog_value_get(answers->member, "details"), "other_title");
 	node_view_copy(view, show, "id verified");
 	(void)snprintf(file_id, sizeof file_id, "%s", catalog_value_get_text(show, "id"));
 	node_http_reply_file_id(file_id);
