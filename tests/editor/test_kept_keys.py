@@ -82,6 +82,7 @@ def recipients(site: Site, kind: str) -> set[str]:
 
 def test_joining(site: Site) -> None:
     choice = accept(site.visitor(), site.fedcat("host", "invite", SPEC).stdout)
+    assert choice.all("#short-name")[0].text == "ngo" and not choice.all("#wanted-name"), choice
     assert choice.click("Keep the key in this browser").all("#new-passphrase")
     page = choice.submit("Let your host keep the key")
     [request] = waiting(site)
@@ -183,6 +184,8 @@ def test_two_people(site: Site) -> None:
     assert json.loads(saved.body)["publicKey"].startswith(details(site)["custody"]["fingerprint"]), saved
     assert is_refused(ann, "download") and ann.get(f"{BASE}/").all("#downloaded")
     assert recipients(site, "downloaded") == {"ann@ngo.example", "bob@ngo.example"}
+    queued = [json.loads(path.read_text()) for path in (site.dir / "editor/mail").glob("[0-9]*")]
+    assert {one["facts"]["account"] for one in queued if one["kind"] == "downloaded" and one["facts"]["time"]} == {"ann"}
     assert "Downloaded the key" in ann.get(f"{BASE}/audit").text
 
 
@@ -201,6 +204,23 @@ def test_entering_custody(site: Site) -> None:
     announced = ask(site.dir, {"op": "act-as", "member": "lab"}, {"op": "member"})["details"]
     assert member(site, "lab")["live"] == 1 and announced["inbox"].rstrip("/") == site.ready["inbox"] + base
     assert announced["other_title"] == "Laboratoire", announced
+
+
+def test_welcome_ends(site: Site) -> None:
+    for name in "pub", "down":
+        base = f"/hosted/{name}"
+        link = site.fedcat("host", "invite", f"{name}={name},country=KE").stdout
+        user = accept(site.visitor(), link).submit("Let your host keep the key").browser
+        run_suggestion(site)
+        wait_for(lambda: user.get(f"{base}/").all("#admitted"), "the admission")
+        if name == "pub":
+            publish(prepare(user, "Roads", base))
+        else:
+            user.get(f"{base}/key/download").submit("Download the file", PASSPHRASE)
+        for page in user.get(f"{base}/"), user.get(f"{base}/key"):
+            assert not page.all("#admitted") and bool(page.all("#downloaded")) == (name == "down"), page
+    page = user.get(f"{base}/key/new").submit("Let your host keep the key")
+    assert page.all("#waiting") and not page.all("#last-entry"), page
 
 
 def main() -> None:

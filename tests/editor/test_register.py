@@ -104,7 +104,8 @@ def test_formats() -> None:
                  as_csv([[row[3], row[2], row[0]] for row in ROWS[1:]]), as_workbook([["Read me"]], titled)):
         page = upload(data)
         assert names(page) == expected and "New: 5. Already in the register: 1. Left out: 3." in page.text, page
-    assert [row.attrs["data-problem"] for row in page.all("tr")[1:4]] == ["repeated", "country", "email"]
+    doubts = page.all("tr")[1:5]  # the known institution has a new address
+    assert [row.attrs["data-problem"] for row in doubts if "→" not in row.text] == ["repeated", "country", "email"]
     titles = ["University Centre of the Westfjords", "International University of Management", "Vitamin E"]
     assert names(upload(as_csv([ROWS[0], *([title, "", "IS", f"{title[0]}@example.org", ""] for title in titles)]))) \
         == ["university-centre", "international-university", "vitamin-e"]

@@ -46,7 +46,10 @@ def test_short_names() -> None:
              ("The Aguas del Valle, S.A. de C.V.", "c@example.org", "aguas-del-valle"),
              ("成都青禾农业有限公司", "d@163.com", "chengdu-qing-he-nong-ye"),
              ("北方Redfenn公司", "e@qq.com", "bei-fang-redfenn"), ("青禾研究院", "f@mail.qinghe.ac.cn", "qinghe"),
-             ("青禾大学", "g@qinghe.edu.cn", "qing-he-da-xue"), ("Limited", "h@example.org", "limited")]
+             ("青禾大学", "g@qinghe.edu.cn", "qing-he-da-xue"), ("Limited", "h@example.org", "limited"),
+             ("Mountain Research Centre (MRC)", "i@example.org", "mrc"),
+             ("Marine Council (MRC)", "k@example.org", "mrc-2"), ("Aid (USA)", "l@example.org", "aid-usa"),
+             ("Mills (PTY) Ltd", "m@example.org", "mills"), ("Aid (North)", "n@example.org", "aid-north")]
     assert names(small(*(case[:2] for case in cases))) == [case[2] for case in cases]
 
 
@@ -82,6 +85,39 @@ def test_corrections() -> None:
         "four": ("Four", "four@example.org")}
     for name in entries():
         amina.get(f"{REGISTER}/{name}").submit("Remove")
+
+
+def test_ambiguous_countries() -> None:
+    doubtful = ["Congo", " CONGO.", "the Congo", "Kongo", "刚果", "Конго", "Korea", "Saint-Martin"]
+    clear = {"CD": ["Democratic Republic of Congo", "Congo (Kinshasa)", "Congo, Dem. Rep.", "DR Congo", "cd"],
+             "CG": ["Republic of the Congo", "Congo-Brazzaville"], "GN": ["Guinea"]}
+    countries = doubtful + [name for group in clear.values() for name in group]
+    page = upload(as_csv([["Name", "Country", "Email"],
+                          *([f"N{i}", country, f"a{i}@example.org"] for i, country in enumerate(countries))]))
+    assert problems(page) == {f"line-{i}": "country" for i in range(len(doubtful))}, page
+    page.submit("Continue")
+    assert {countries[int(name[1:])]: entry["country"] for name, entry in entries().items()} == {
+        name: code for code, group in clear.items() for name in group}
+    for name in entries():
+        amina.get(f"{REGISTER}/{name}").submit("Remove")
+
+
+def test_corrected_contact_stays() -> None:
+    small(("One", "old@example.org")).submit("Continue")
+    page = small(("One", "old@example.org"))
+    assert "Nothing changes" in page.text and not page.all("#doubts"), page
+    small(("One", "listed@example.org")).submit("Continue")
+    assert entries()["one"]["email"] == "listed@example.org"
+    earlier = small(("One", "old@example.org"))
+    amina.get(f"{REGISTER}/one").submit("Save", {"email": "right@example.org"})
+    page = small(("One", "old@example.org"))
+    assert "right@example.org → old@example.org" in page.all("#doubts")[0].text, page
+    for form in earlier, page:
+        form.submit("Continue")
+        assert entries()["one"]["email"] == "right@example.org"
+    page.submit("Continue", {"replace-0": "protected"})
+    assert entries()["one"]["email"] == "old@example.org"
+    amina.get(f"{REGISTER}/one").submit("Remove")
 
 
 def restart(rate: int) -> None:
@@ -170,7 +206,12 @@ def test_another_short_name(links: dict[str, str]) -> None:
     first, second, third = (links[f"institute-{i}"] for i in (30, 38, 54))
     site.fedcat("host", "add", "listed")
     assert {ask(first, name).status for name in ("nbs", "institute-38", "listed", "Lake!", "../x", "")} == {422}
-    assert ask(first, "lake").all("#wanted-name") and ask(second, "lake").all("#wanted-name")
+    site.fedcat("editor", "invite", "amina", "--role", "editor", "--proxy", "--email", "amina@example.org")
+    assert ask(first, " Lake ").all("#wanted-name")
+    while "short name" not in (mail := server.take("amina@example.org"))[0]:
+        pass
+    assert "第30研究院" in mail[1] and "Short name requested: lake" in mail[1], mail
+    assert not amina.get("/").all("#nothing-to-do") and ask(second, "lake").all("#wanted-name")
     assert set(stages(show="rename")) == {"institute-30", "institute-38"} and "lake" not in entries()
     approval, rival = (amina.get(REGISTER, {"q": name}).click("Approve the name") for name in ("desk30@", "desk38@"))
     assert press(approval, Passkey()).status == 422 and "lake" not in entries()
@@ -186,7 +227,9 @@ def test_another_short_name(links: dict[str, str]) -> None:
     assert "/hosted/institute-38/" in server.take("desk38@example.org")[1] and not stages(show="rename")
     ask(third, "river")
     approval = amina.get(REGISTER).click("Approve the name")
-    register.join(accept(site.visitor(), third).browser, "institute-54", "第54研究院", "KE")
+    page = accept(site.visitor(), third)
+    assert "river" in page.all("#wanted-name")[0].text and page.all("#short-name")[0].text == "institute-54", page
+    register.join(page.browser, "institute-54", "第54研究院", "KE")
     assert press(approval).status == 409 and stages(q="desk54@") == {"institute-54": "ready"}
 
 
@@ -198,6 +241,7 @@ def test_download(links: dict[str, str]) -> None:
     data = amina.get(REGISTER).click("Download the register").body
     sheet = zipfile.ZipFile(io.BytesIO(data)).read("xl/worksheets/sheet1.xml").decode()
     assert "<t>=1+1</t>" in sheet and "<t>0123</t>" in sheet and "<f>" not in sheet and "<v>" not in sheet
+    assert "<t>Key ready</t>" in sheet and "<t>ready</t>" not in sheet
     assert f"New: 0. Already in the register: {len(links)}. Left out: 1." in upload(data).text
     assert site.sign_in("ben").get(REGISTER, {"download": "yes"}).status == 403
 

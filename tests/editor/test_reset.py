@@ -65,6 +65,8 @@ def test_by_email() -> None:
     [first] = wait_for(lambda: site.mail("steward@example.org", "reset"), "the link")
     link = link_for("steward", base="")
     assert state(first) == "invalid" and is_signed_in(old) and not site.mail("elsewhere@example.org", "reset")
+    text = site.visitor().get(link).text
+    assert "For seven days" in text and "you can also manage accounts" not in text, text
     new = site.accept(link, NEW)
     assert state(link) == "invalid" and not is_signed_in(old) and not is_signed_in(site.enter("steward"))
     assert site.mail("colleague@example.org", "reset_done") and site.mail("elsewhere@example.org", "reset_done")

@@ -76,6 +76,8 @@ def test_notice() -> None:
     link = name("new@example.org")
     set_up(link)
     assert not site.visitor().get(link).forms[1:] and site.amina.get(KEYS).all("#notice")
+    text = site.amina.get(KEYS).text
+    assert "The seven days end on" in text and "1970" not in text and "until the council adopts" not in text, text
     for hours, is_jump in ((9 * 24, True), (7 * 24 - 1, False)):
         site.restart(hours=hours, is_jump=is_jump)
         assert users() == ["helper", "old"] and not as_member()["custody"]["succeeded"]

@@ -53,6 +53,9 @@ static int render(struct editor_request *request, const struct editor_account *a
 	node_view_text(request->view, "name", account->name);
 	node_view_flag(request->view, "approver", account->is_approver);
 	node_view_flag(request->view, "is_admin", account->is_admin);
+	node_view_flag(request->view, "is_reset",
+		       request->editor != request->editor->host &&
+			       editor_recovery_is_possible(account));
 	node_view_text(request->view, "invitation", request->segment);
 	return editor_response_page(request, "account-invitation",
 				    NODE_WORDS("Set up your account"));

@@ -65,6 +65,8 @@ static int store(int fd, const struct editor_message *message)
 			     catalog_value_text(catalog_value_get(message->motion, "id")));
 	if (message->invitation != NULL)
 		catalog_map_value(&map, "invitation", catalog_value_clone(message->invitation));
+	if (message->facts != NULL)
+		catalog_map_value(&map, "facts", catalog_value_clone(message->facts));
 	if (message->figures != NULL)
 		catalog_map_value(&map, "figures", catalog_value_clone(message->figures));
 	if (message->motion != NULL)

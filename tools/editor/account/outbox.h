@@ -36,6 +36,7 @@ struct editor_message {
 	const struct catalog_value *motion;     /* node/motion/description.h; NULL: none */
 	const char *about;                      /* only this member's changes; NULL: all */
 	const struct catalog_value *invitation; /* the texts of mail-register.html; NULL: none */
+	const struct catalog_value *facts;      /* values for the text; NULL: none */
 };
 
 /* Whether text is one address that needs no quoting in a header or an SMTP command, and that fits

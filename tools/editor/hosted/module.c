@@ -13,6 +13,7 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/signing/custody.h"
+#include "tools/editor/signing/first_title.h"
 #include "tools/editor/signing/module.h"
 #include "tools/editor/signing/policy.h"
 
@@ -120,7 +121,8 @@ bool editor_hosted_has_decision(struct editor_request *request)
 	struct editor_enrolment enrolment;
 
 	return request->user.role == EDITOR_ROLE_APPROVER && load(request, &enrolment) == 0 &&
-	       enrolment.step == EDITOR_ENROLMENT_ADMITTED && !is_barred(&enrolment);
+	       enrolment.step == EDITOR_ENROLMENT_ADMITTED && !is_barred(&enrolment) &&
+	       !request->has_begun;
 }
 
 static void add_key(struct node_view *parent, const char *name, const struct catalog_key *key)
@@ -205,7 +207,7 @@ static int show_key(struct editor_request *request)
 		return editor_hosted_render(request, &enrolment, "key-taken",
 					    NODE_WORDS("The council admitted another key"));
 	case EDITOR_ENROLMENT_ADMITTED:
-		if (request->user.role == EDITOR_ROLE_APPROVER && !is_barred(&enrolment))
+		if (editor_hosted_has_decision(request))
 			return editor_hosted_render(request, &enrolment,
 						    custody.is_kept ? "key-kept-admitted"
 								    : "key-admitted",
@@ -229,6 +231,14 @@ static int show_new(struct editor_request *request)
 		return r;
 	if (enrolment.step == EDITOR_ENROLMENT_UNINVITED)
 		return editor_response_redirect(request, NULL, "/key");
+	if (enrolment.step == EDITOR_ENROLMENT_INVITED) {
+		struct catalog_value *entry =
+			editor_first_title_entry(request, request->editor->hosted);
+
+		node_view_text(request->view, "short_name", request->editor->hosted);
+		node_view_copy(request->view, entry, "wanted_name");
+		catalog_value_free(entry);
+	}
 	if (custody.is_offered && editor_request_query(request, "keeper")[0] == '\0')
 		return editor_hosted_render(request, &enrolment, "key-choice",
 					    NODE_WORDS("Choose who keeps your key"));

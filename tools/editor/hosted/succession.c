@@ -32,6 +32,7 @@
 #include "tools/editor/account/record.h"
 #include "tools/editor/account/recovery.h"
 #include "tools/editor/hosted/enrolment.h"
+#include "tools/editor/http/response.h"
 #include "tools/editor/signing/custody.h"
 #include "tools/editor/signing/token.h"
 
@@ -205,6 +206,9 @@ static int interpret(struct file *file, const struct catalog_charter *charter)
 		state->step == EDITOR_SUCCESSION_NAMED && !is_done &&
 		strcmp(catalog_value_get_text(catalog_value_get(file->record, "notice"), "epoch"),
 		       editor_recovery_epoch()) == 0;
+	state->notice_end_s =
+		catalog_value_get_int(catalog_value_get(file->record, "notice"), "wall", 0) +
+		NOTICE_S;
 	state->has_heir = state->has_notice && catalog_value_get(file->record, "heir") != NULL;
 	if (catalog_hash_from_hex(is_done && ready == NULL ? state->link.hash
 							   : catalog_value_get_text(ready, "key"),
@@ -640,6 +644,7 @@ int editor_succession_identify(struct editor_request *request)
 
 		node_view_text(view, "email", state.email);
 		node_view_flag(view, "has_notice", state.has_notice);
+		editor_response_add_time(view, "notice_end", NODE_VIEW_DATE, state.notice_end_s);
 	}
 	if (member[0] != '\0' && request->user.role != EDITOR_ROLE_NONE &&
 	    strcspn(request->target, "?") == 1)

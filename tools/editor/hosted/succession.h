@@ -39,6 +39,7 @@ struct editor_succession {
 	struct editor_token link;
 	struct catalog_key key; /* once it is ready; if it needed none, another unique value */
 	bool has_notice;        /* it is named, and needs no vote */
+	int64_t notice_end_s;   /* if the clock does not jump */
 	bool has_heir;          /* its account waits for the end of the notice */
 	bool has_objection;
 	bool was_named; /* also if that has been cancelled */

@@ -86,6 +86,8 @@ static void add_key_flags(struct editor_request *request, const struct catalog_v
 	const struct catalog_value *custody = catalog_value_get(answer, "custody");
 	bool is_member = catalog_value_get_bool(answer, "admitted");
 
+	request->has_begun = catalog_value_get_bool(custody, "is_current") ||
+			     catalog_value_get_count(custody, "downloaded") > 0;
 	node_view_flag(request->view, "browser_key",
 		       is_member ? !catalog_value_get_bool(custody, "kept")
 				 : catalog_value_count(catalog_value_get(custody, "waiting")) == 0);

@@ -42,6 +42,7 @@ struct editor_request {
 	struct editor_user user;
 	char peer[INET6_ADDRSTRLEN];        /* the address of the client or its proxy */
 	char member[EDITOR_MEMBER_BYTES];   /* can be "" only on routes that need no role */
+	bool has_begun;                     /* a kept key has signed or was downloaded */
 	bool has_moved;                     /* a tenant's member has left for new_host */
 	char new_host[EDITOR_MEMBER_BYTES]; /* "": a node of its own */
 	const struct catalog_charter *charter;

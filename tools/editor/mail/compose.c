@@ -71,6 +71,7 @@ static int render(struct editor *host, const struct catalog_value *message,
 							catalog_value_get_text(message, "language"),
 						.locales = host->locales};
 	const struct catalog_value *figures = catalog_value_get(message, "figures");
+	const struct catalog_value *facts = catalog_value_get(message, "facts");
 	const struct catalog_member *sender,
 		*member = catalog_charter_member_named(charter->charter, hosted);
 	char own[EDITOR_MEMBER_BYTES] = "";
@@ -95,6 +96,8 @@ static int render(struct editor *host, const struct catalog_value *message,
 			       ? host->branding->contact
 			       : host->settings.mail.from);
 	add_link(page.view, host, message);
+	node_view_copy(page.view, facts, "title wanted_name account");
+	node_view_time(page.view, "time", NODE_VIEW_MOMENT, catalog_value_get_text(facts, "time"));
 	add_invitation(node_view_map(page.view, "invitation"),
 		       catalog_value_get(message, "invitation"));
 	node_view_copy(page.view, figures,

@@ -182,6 +182,12 @@ bool editor_notify_officers(struct editor *editor, const char *kind, const char 
 			       id);
 }
 
+void editor_notify_name(struct editor *host, const struct catalog_value *entry)
+{
+	notify_officers((struct notice){.editor = host, .message.facts = entry}, "name", "council",
+			"members");
+}
+
 void editor_notify_draft(struct editor *editor, const char *id, const char *user)
 {
 	struct notice notice = {.editor = editor, .except = user};
@@ -210,15 +216,20 @@ static int queue_for_holder(const struct editor_account *account, void *notice)
 	return 0;
 }
 
-void editor_notify_key(struct editor *editor, const char *kind, const char *path)
+void editor_notify_key(struct editor *editor, const char *kind, const char *path, const char *user)
 {
-	char link[2 * NODE_CONFIG_URL_BYTES];
+	char link[2 * NODE_CONFIG_URL_BYTES], now[CATALOG_DATE_BYTES_MAX + 1];
+	struct catalog_value *facts = catalog_map_of("account", catalog_value_new_string(user));
 	struct notice notice = {.editor = editor, .message = {.kind = kind, .link = link}};
 
+	catalog_date_from_seconds((int64_t)time(NULL), now);
+	catalog_map_text(&facts, "time", now);
+	notice.message.facts = facts;
 	snprintf(link, sizeof link, "%s%s", editor->url, path);
 	if (editor_store_each(editor->dir, queue_for_holder, &notice, NULL) != 0)
 		node_log_line(editor->log, NODE_LOG_WARNING,
 			      "cannot read the accounts for mail about %s", link);
+	catalog_value_free(facts);
 }
 
 bool editor_notify_invitation(struct editor *editor, const char *to, const char *language,

@@ -16,9 +16,12 @@ void editor_notify_draft(struct editor *editor, const char *id, const char *user
 void editor_notify_colleague(struct editor *editor, const char *id, const char *user,
 			     const char *subject);
 
-/* Tell all accounts of a hosted member about its key; kind is "download_requested" or "downloaded".
- */
-void editor_notify_key(struct editor *editor, const char *kind, const char *path);
+/* Tell all accounts of a hosted member what user has done with its key; kind is
+ * "download_requested" or "downloaded". */
+void editor_notify_key(struct editor *editor, const char *kind, const char *path, const char *user);
+
+/* Tell the officers about the short name that an entry of the register asks for. */
+void editor_notify_name(struct editor *host, const struct catalog_value *entry);
 
 /* Send an invitation link.  Returns whether it was queued. */
 bool editor_notify_invitation(struct editor *editor, const char *to, const char *language,

@@ -205,7 +205,7 @@ static int download(struct editor_request *request, const struct consent *consen
 	r = editor_custody_ask(request, message, &answer);
 	if (r != 0)
 		return editor_custody_refuse(request, r);
-	editor_notify_key(request->editor, "downloaded", "/key");
+	editor_notify_key(request->editor, "downloaded", "/key", request->user.name);
 	r = editor_gate_record_first(request, "download-key", consent->approver.name);
 	if (r == 0)
 		r = save(request, NULL, NULL);
@@ -249,7 +249,7 @@ static int take_step(struct editor_request *request, const struct consent *conse
 				  : NULL,
 			 agrees ? &consent->user : NULL);
 	if (r == 0 && asks)
-		editor_notify_key(request->editor, "download_requested", PATH);
+		editor_notify_key(request->editor, "download_requested", PATH, request->user.name);
 	return r != 0 ? r : editor_response_redirect(request, NULL, PATH);
 }
 

@@ -50,6 +50,7 @@ static int set_contact(struct editor_rows *rows, const struct editor_row *row)
 	const char *too_long = NULL;
 
 	catalog_map_text(&fields, "email", email);
+	catalog_map_bool(&fields, "listed", false);
 	free(email);
 	for (size_t i = 0; i < COUNT(texts); i++) {
 		const char *typed = editor_fields_at(&request->form, texts[i], 0);

@@ -17,6 +17,14 @@ static const char *const headings[] = {"Institution", "Second name", "Short name
 				       "Country",     "Email",       "Contact person",
 				       "Telephone",   "Language",    "Stage"};
 
+/* As in register-stage.html, and English like the headings. */
+/* clang-format off */
+static const char *const stages[EDITOR_ROW_STAGES] = {
+	"Key to check", "New key requested", "Short name requested", "Application",
+	"Name or key in use", "Key ready", "Not invited", "Email queued", "Invited",
+	"Account created", "In a vote", "No datasets yet", "Publishing datasets", "Inactive"};
+/* clang-format on */
+
 static void add_row(int *error, struct catalog_value *table, const char *const *cells)
 {
 	struct catalog_value *list = catalog_value_new_list();
@@ -39,12 +47,11 @@ int editor_pages_export(struct editor_rows *rows)
 		const struct catalog_value *entry = editor_rows_entry(rows, row);
 
 		add_row(&r, table,
-			(const char *[]){row->title, catalog_value_get_text(entry, "other_title"),
-					 row->name, row->country, row->email,
-					 catalog_value_get_text(entry, "person"),
-					 catalog_value_get_text(entry, "phone"),
-					 catalog_value_get_text(entry, "language"),
-					 editor_row_stage_names[row->stage]});
+			(const char *[]){
+				row->title, catalog_value_get_text(entry, "other_title"), row->name,
+				row->country, row->email, catalog_value_get_text(entry, "person"),
+				catalog_value_get_text(entry, "phone"),
+				catalog_value_get_text(entry, "language"), stages[row->stage]});
 	}
 	if (r == 0)
 		r = editor_workbook_write(

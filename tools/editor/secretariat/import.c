@@ -7,6 +7,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/vocabulary/theme.h"
 #include "node/http/page/names.h"
 #include "tools/editor/account/gate.h"
@@ -163,6 +164,41 @@ static bool add_cells(struct node_view *view, const struct editor_line *line)
 	return has_any;
 }
 
+/* Whether a line differs from the register, whose value an empty cell keeps.  The differences are
+ * added to list, and the line's values to *entry; both may be NULL. */
+static bool add_changes(const struct editor_rows *rows, const struct editor_sheet *sheet,
+			const struct editor_line *line, struct node_view *list,
+			struct catalog_value **entry)
+{
+	const struct catalog_value *known =
+		line->same != NULL ? editor_rows_entry(rows, line->same) : NULL;
+	const char *const values[][2] = {
+		{"email", line->row.email},
+		{"other_title", line->other_title},
+		{"person", text_of(sheet, line, EDITOR_SHEET_PERSON)},
+		{"phone", text_of(sheet, line, EDITOR_SHEET_PHONE)},
+		{"language", line->is_new ? language_of(line) : line->language}};
+	bool has_any = false;
+
+	for (size_t i = 0; i < sizeof values / sizeof *values; i++) {
+		const char *text = values[i][1],
+			   *old = i == 0 && line->same != NULL
+					  ? line->same->email
+					  : catalog_value_get_text(known, values[i][0]);
+		struct node_view *view;
+
+		if (text == NULL || text[0] == '\0' || strcmp(text, old) == 0)
+			continue;
+		has_any = true;
+		view = node_view_map(list, NULL);
+		node_view_text(view, "old", old);
+		node_view_text(view, "new", text);
+		if (entry != NULL)
+			catalog_map_text(entry, values[i][0], text);
+	}
+	return has_any;
+}
+
 static void describe(struct editor_request *request, const struct editor_sheet *sheet,
 		     const struct editor_line *line, struct node_view *view)
 {
@@ -186,13 +222,16 @@ static void describe(struct editor_request *request, const struct editor_sheet *
 	node_view_text(view, "similar", line->similar != NULL ? line->similar->title : "");
 	node_view_flag(view, "is_new", line->is_new);
 	node_view_flag(view, "is_known", line->same != NULL);
+	node_view_flag(view, "is_protected", line->is_protected);
+	node_view_flag(view, "replaces", line->replaces);
 	add_cells(view, line);
 }
 
 /* The lines that need attention come first. */
-static void add_lines(struct editor_request *request, const struct editor_sheet *sheet,
+static void add_lines(const struct editor_rows *rows, const struct editor_sheet *sheet,
 		      const struct editor_line *lines, const struct editor_fields *form)
 {
+	struct editor_request *request = rows->request;
 	struct node_view *doubts = node_view_list(request->view, "doubts"),
 			 *others = node_view_list(request->view, "lines");
 	int64_t added = 0, known = 0, plain = 0,
@@ -200,8 +239,9 @@ static void add_lines(struct editor_request *request, const struct editor_sheet 
 	char field[32];
 
 	for (const struct editor_line *line = lines; line < lines + count; line++) {
-		bool is_doubt =
-			add_cells(NULL, line) || line->refusal != NULL || line->similar != NULL;
+		bool is_doubt = add_cells(NULL, line) || line->refusal != NULL ||
+				line->similar != NULL ||
+				(line->same != NULL && add_changes(rows, sheet, line, NULL, NULL));
 		struct node_view *view = node_view_map(is_doubt ? doubts : others, NULL);
 
 		snprintf(field, sizeof field, "name-%td", line - lines);
@@ -210,6 +250,7 @@ static void add_lines(struct editor_request *request, const struct editor_sheet 
 			       line->refusal != NULL ? editor_fields_text(form, field)
 						     : line->row.name);
 		describe(request, sheet, line, view);
+		add_changes(rows, sheet, line, node_view_list(view, "differences"), NULL);
 		added += line->is_new;
 		known += line->same != NULL;
 		plain += !is_doubt;
@@ -224,12 +265,6 @@ static void add_lines(struct editor_request *request, const struct editor_sheet 
 	node_view_number(request->view, "left_out", count - added - known);
 }
 
-/* An empty cell keeps the register's value. */
-static void set_text(struct catalog_value **entry, const char *key, const char *text)
-{
-	catalog_map_optional(entry, key, text[0] != '\0' ? text : NULL);
-}
-
 /* batch marks the entries, so that the next page offers to invite only these. */
 static int save(struct editor_rows *rows, const struct editor_sheet *sheet,
 		const struct editor_line *lines, const char *batch)
@@ -241,16 +276,18 @@ static int save(struct editor_rows *rows, const struct editor_sheet *sheet,
 
 	for (const struct editor_line *line = lines; r == 0 && line < lines + count; line++) {
 		struct catalog_value *entry;
+		int64_t number; /* only a row of a file has one */
 
 		if (!line->is_new && line->same == NULL)
 			continue;
 		entry = catalog_map_of("batch", catalog_value_new_string(batch));
-		catalog_map_text(&entry, "email", line->row.email);
-		catalog_map_optional(&entry, "language",
-				     line->is_new ? language_of(line) : line->language);
-		set_text(&entry, "other_title", line->other_title);
-		set_text(&entry, "phone", text_of(sheet, line, EDITOR_SHEET_PHONE));
-		set_text(&entry, "person", text_of(sheet, line, EDITOR_SHEET_PERSON));
+		catalog_map_text(&entry, "email", (line->is_new ? &line->row : line->same)->email);
+		if ((line->is_new || line->replaces) &&
+		    add_changes(rows, sheet, line, NULL, &entry))
+			catalog_map_bool(&entry, "listed",
+					 !line->is_corrected[EDITOR_SHEET_EMAIL] &&
+						 count_cells(line->cells, &number) > 0 &&
+						 number != 0);
 		if (line->is_new || line->same->stage == EDITOR_ROW_UNINVITED) {
 			catalog_map_text(&entry, "sector", line->sector);
 			has_uninvited = true;
@@ -329,7 +366,7 @@ static int check(struct editor_rows *rows, const struct editor_sheet *sheet)
 		if (request->upload.fd >= 0 ||
 		    editor_fields_at(&request->form, "column", 0) != NULL)
 			add_columns(request->view, sheet);
-		add_lines(request, sheet, lines, form);
+		add_lines(rows, sheet, lines, form);
 		node_view_text(request->view, "shown", shown);
 		node_view_text(request->view, "texts", texts);
 		node_view_flag(request->view, "has_other_sheets", sheet->has_other_sheets);

@@ -1,9 +1,11 @@
 #include "tools/editor/secretariat/invitee.h"
 
+#include <ctype.h>
 #include <string.h>
 #include <time.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/trim.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "tools/command/call.h"
@@ -53,7 +55,7 @@ static int ask(struct editor_request *request, struct editor_register *stored, c
 	if (r == 0)
 		r = editor_register_save(stored, &request->error);
 	if (r == 0 && is_first)
-		editor_notify_officers(stored->host, "name", "council", "members", NULL);
+		editor_notify_name(stored->host, catalog_value_get(stored->entries, own));
 	return r != 0 ? r
 		      : editor_response_redirect(request, NULL, "/invitation/%s", request->segment);
 }
@@ -65,7 +67,7 @@ static int describe(struct editor_request *request, const struct catalog_member 
 	struct node_view *view = node_view_map(request->view, "invitee");
 	const struct catalog_member *sender;
 	const struct catalog_value *entry;
-	char own[EDITOR_MEMBER_BYTES] = "";
+	char own[EDITOR_MEMBER_BYTES] = "", tidy[4 * EDITOR_MEMBER_BYTES] = "";
 	struct editor_register stored;
 	int r = 1;
 
@@ -86,8 +88,10 @@ static int describe(struct editor_request *request, const struct catalog_member 
 	node_view_text(view, "typed", wanted);
 	node_view_copy(view, entry, "other_title wanted_name");
 	node_view_flag(view, "may_ask", entry != NULL);
+	for (size_t i = 0; wanted != NULL && wanted[i] != '\0' && i < sizeof tidy - 1; i++)
+		tidy[i] = (char)tolower((unsigned char)wanted[i]);
 	if (wanted != NULL && entry != NULL)
-		r = ask(request, &stored, wanted);
+		r = ask(request, &stored, catalog_trim(tidy, " \t"));
 	editor_register_close(&stored);
 	return r;
 }

@@ -93,6 +93,7 @@ int editor_keys_handle(struct editor_request *request)
 	node_view_text(view, "step", steps[next.step]);
 	node_view_text(view, "email", next.email);
 	node_view_flag(view, "has_notice", next.has_notice);
+	editor_response_add_time(view, "notice_end", NODE_VIEW_DATE, next.notice_end_s);
 	node_view_flag(view, "has_objection", next.has_objection);
 	editor_keys_add_telephone(request, member->name, view);
 	(void)editor_outbox_add_failure(/* the view has the result */

@@ -285,6 +285,7 @@ int editor_lines_read(const struct editor_rows *rows, const struct editor_sheet 
 	size_t count = catalog_value_count(sheet->table) - 1;
 	struct editor_line *lines = *ret_lines = calloc(count + 1, sizeof *lines);
 	struct known *known = lines != NULL ? calloc(rows->count + 1, sizeof *known) : NULL;
+	const char *choice;
 	char field[32];
 
 	if (known == NULL)
@@ -298,6 +299,15 @@ int editor_lines_read(const struct editor_rows *rows, const struct editor_sheet 
 		lines[i].cells = catalog_value_at(sheet->table, i + 1, NULL);
 		read_line(rows, sheet->columns, form, i, &lines[i]);
 		find_same(rows, known, lines, &lines[i]);
+		if (lines[i].same == NULL)
+			continue;
+		snprintf(field, sizeof field, "replace-%zu", i);
+		choice = form != NULL ? editor_fields_text(form, field) : "listed";
+		lines[i].is_protected =
+			lines[i].same->email[0] != '\0' &&
+			!catalog_value_get_bool(editor_rows_entry(rows, lines[i].same), "listed");
+		lines[i].replaces = strcmp(choice, "protected") == 0 ||
+				    (choice[0] != '\0' && !lines[i].is_protected);
 	}
 	for (size_t i = 0; i < count; i++) {
 		if (lines[i].problem != NULL || lines[i].same != NULL)

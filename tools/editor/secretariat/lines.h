@@ -28,17 +28,20 @@ struct editor_line {
 	char sector[CATALOG_CHARTER_SECTOR_BYTES_MAX + 1];
 	const char *language; /* one of the editor's; NULL: not given or not available */
 	struct editor_line_keys keys;
-	const struct editor_row *same; /* has the same title and country, so it gets the contact */
+	const struct editor_row *same;    /* has the same title and country, so it is not added */
 	const struct editor_row *similar; /* otherwise, one that may be the same institution */
 	bool is_new;
+	bool is_protected;   /* same has a contact that did not come from a list */
+	bool replaces;       /* the line's contact replaces that of same */
 	const char *problem; /* why it is left out: "title", "country", "email", "repeated"; NULL */
 	const char *refusal; /* of a typed short name: "invalid", "taken"; NULL */
 };
 
 /* Interpret the rows of a sheet.  Line i is new despite a similar row if form has the field
  * "other-i".  It takes its short name from "name-i", and corrections from "title-i", "country-i"
- * and "email-i".  form may be NULL.  The caller frees *ret_lines, which borrow from the arguments,
- * in every case.  Returns 0, -ENOMEM. */
+ * and "email-i".  "replace-i" chooses its contact, with "protected" even over a protected one. form
+ * may be NULL.  The caller frees *ret_lines, which borrow from the arguments, in every case.
+ * Returns 0, -ENOMEM. */
 int editor_lines_read(const struct editor_rows *rows, const struct editor_sheet *sheet,
 		      const struct editor_fields *form, struct editor_line **ret_lines);
 

@@ -177,6 +177,7 @@ static int follow_successor(struct follower *follower, const struct catalog_memb
 		   editor_enrolment_key_text(&next.key).hex) == 0)
 		return 0; /* the member's page reports a failure */
 	fields = catalog_map_of("email", catalog_value_new_string(next.email));
+	catalog_map_bool(&fields, "listed", false);
 	catalog_map_text(&fields, "successor_key", editor_enrolment_key_text(&next.key).hex);
 	return editor_register_put(&follower->stored, member->name, fields);
 }

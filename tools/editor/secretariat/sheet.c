@@ -120,14 +120,15 @@ bool editor_sheet_country(const char *cell, char ret_country[3])
 	char normal[CATALOG_HEADING_BYTES_MAX + 1];
 	const char *code = cell;
 
-	if (catalog_reader_country_find(cell, ret_country) == 0)
-		return true;
 	catalog_heading_normalise(cell, strlen(cell), normal);
-	if (catalog_reader_country_name(cell) == NULL) /* otherwise a code in lower case */
+	if (catalog_reader_country_name(cell) == NULL) /* otherwise a code, perhaps in lower case */
 		code = catalog_wordlist_concept(&catalog_list_register_countries, normal);
-	if (code != NULL)
-		snprintf(ret_country, 3, "%c%c", toupper(code[0]), toupper(code[1]));
-	return code != NULL;
+	if (code == NULL)
+		return catalog_reader_country_find(cell, ret_country) == 0;
+	if (strcmp(code, "ambiguous") == 0)
+		return false;
+	snprintf(ret_country, 3, "%c%c", toupper(code[0]), toupper(code[1]));
+	return true;
 }
 
 static int concept_of(const char *normal, size_t len)

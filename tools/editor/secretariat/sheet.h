@@ -45,7 +45,7 @@ char *editor_sheet_clean(const char *text, bool has_lines);
  * before the space may be part of the address. */
 bool editor_sheet_address(const char *cell, char ret_address[EDITOR_STORE_EMAIL_BYTES]);
 
-/* Find the code of the country that a cell names.  Returns whether there is one. */
+/* Find the code of the country that a cell names.  Returns whether there is exactly one. */
 bool editor_sheet_country(const char *cell, char ret_country[3]);
 
 #endif

@@ -11,6 +11,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/ledger/charter/change.h"
+#include "tools/editor/secretariat/sheet.h"
 
 #define UNITS (8 * CATALOG_CHARTER_TITLE_BYTES_MAX)
 
@@ -78,9 +79,14 @@ static size_t transliterate(const UTransliterator *latin, const char *title, cha
 void editor_short_name_of_title(const UTransliterator *latin, const char *title,
 				char ret_name[EDITOR_SHORT_NAME_BYTES])
 {
-	char words[UNITS] = "";
+	const char *open = strrchr(title, '(');
+	char words[UNITS] = "", word[16], country[3];
+	bool has_acronym = open != NULL && sscanf(open, "(%15[A-Z0-9-]", word) == 1 &&
+			   isupper(word[0]) && strlen(word) > 2 &&
+			   strcmp(open + 1 + strlen(word), ")") == 0 &&
+			   !editor_sheet_country(word, country);
 	size_t len = trim(&catalog_list_register_words_last_form, words,
-			  transliterate(latin, title, words));
+			  transliterate(latin, has_acronym ? word : title, words));
 	const struct catalog_wordlist_entry *form =
 		catalog_wordlist_prefix(&catalog_list_register_words_first_form, words, len);
 	const char *start = words + (form != NULL ? form->len : 0);

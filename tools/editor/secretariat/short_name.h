@@ -17,7 +17,8 @@
 bool editor_short_name_is_latin(const char *text);
 
 /* Write the first words of a name in lower-case Latin letters, without its legal form; "" if it has
- * none.  latin is the transliterator "Any-Latin; Latin-ASCII". */
+ * none.  A final acronym in brackets is preferred, unless it is a country.  latin is the
+ * transliterator "Any-Latin; Latin-ASCII". */
 void editor_short_name_of_title(const UTransliterator *latin, const char *title,
 				char ret_name[EDITOR_SHORT_NAME_BYTES]);
 

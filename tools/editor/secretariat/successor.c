@@ -97,6 +97,8 @@ int editor_successor_handle(struct editor_request *request)
 		node_view_text(request->view, "name", account.name);
 	node_view_text(request->view, "applicant", member->title);
 	node_view_flag(request->view, "has_notice", succession.has_notice);
+	editor_response_add_time(request->view, "notice_end", NODE_VIEW_DATE,
+				 succession.notice_end_s);
 	if (succession.has_heir)
 		return editor_response_page(request, "successor-waiting",
 					    NODE_WORDS("Your account is waiting"));
