@@ -71,6 +71,18 @@ static bool was_named(const struct node_hosting_custody_key *kept)
 	return kept->is_named || kept->signed_size > 0 || kept->downloaded_s > 0;
 }
 
+/* Signed details can be empty, as after a move to a node without a public URL. */
+static bool has_details(struct catalog_txn *txn, const struct catalog_member *member)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_entry entry;
+	int r = catalog_log_newest(txn, member->index, CATALOG_ENTRY_MEMBER, CATALOG_DETAILS_ID,
+				   &bytes, &entry);
+
+	catalog_buffer_close(&bytes);
+	return r == 0;
+}
+
 /* A restored file may predate the key's first signature, so the log is also consulted. */
 static int read_state(const struct node_control_options *options, struct catalog_txn *txn,
 		      const struct catalog_member *member,
@@ -97,9 +109,9 @@ static int read_state(const struct node_control_options *options, struct catalog
 						       "succeeded")};
 	ret_state->has_ended = !ret_state->is_current && log.size >= ret_state->needed_size &&
 			       (kept->signed_size > 0 || log.size > first);
-	ret_state->is_released =
-		ret_state->has_ended && kept->downloaded_s > 0 && log.health == CATALOG_LOG_GOOD &&
-		catalog_value_count(details) > 0 && catalog_value_get(details, "custody") == NULL;
+	ret_state->is_released = ret_state->has_ended && kept->downloaded_s > 0 &&
+				 log.health == CATALOG_LOG_GOOD && has_details(txn, member) &&
+				 catalog_value_get(details, "custody") == NULL;
 	catalog_value_free(details);
 	return r;
 }

@@ -24,7 +24,7 @@
 /* The reason for a refusal by the rule of gossip/confirm.h; a format for the member's name. */
 #define NODE_HOSTING_BATCH_UNCONFIRMED                                                             \
 	"the host is still comparing the log of %s with other nodes, to prevent a fork; try "      \
-	"again later"
+	"again later; if this lasts, its operator should run 'fedcat doctor'"
 
 struct node_control_options;
 

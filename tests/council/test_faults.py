@@ -371,7 +371,8 @@ class Run:
 
     def check_catalogue(self) -> None:
         """Invariant 4: all nodes are alike, including an empty one whose only peer stores a rival."""
-        peer = self.random.choice([node for node in self.active() if node.name != "a" and node not in self.new_node_keys])
+        peer = self.random.choice([node for node in self.active()
+                                   if node.name != "a" and node not in self.new_node_keys])
         submit_rival(peer, self.federation.rival(self.history.charter, 1), 1)
         mirror = self.federation.start_mirror(peer)
         await_charter(self.history.charter, mirror, *self.nodes)
