@@ -185,7 +185,8 @@ def test_two_people(site: Site) -> None:
     assert is_refused(ann, "download") and ann.get(f"{BASE}/").all("#downloaded")
     assert recipients(site, "downloaded") == {"ann@ngo.example", "bob@ngo.example"}
     queued = [json.loads(path.read_text()) for path in (site.dir / "editor/mail").glob("[0-9]*")]
-    assert {one["facts"]["account"] for one in queued if one["kind"] == "downloaded" and one["facts"]["time"]} == {"ann"}
+    facts = [one["facts"] for one in queued if one["kind"] == "downloaded"]
+    assert facts and all(one["account"] == "ann" and one["time"] for one in facts), facts
     assert "Downloaded the key" in ann.get(f"{BASE}/audit").text
 
 
