@@ -13,6 +13,7 @@
 #include "catalog/ledger/chunk/fork.h"
 #include "catalog/ledger/chunk/resume.h"
 #include "catalog/ledger/proof/cosignature.h"
+#include "catalog/ledger/log/charter_lines.h"
 #include "catalog/ledger/log/fork.h"
 #include "catalog/ledger/log/back.h"
 #include "gossip/message.h"
@@ -300,14 +301,18 @@ static int run_heads(struct gossip_job *job, struct catalog_store *store,
 
 struct mark {
 	uint32_t log;
-	enum catalog_log_health health;
+	const struct catalog_charter *settled; /* if it has settled the fork that the chunk shows */
+	bool has_left;
 };
 
 static int mark_body(struct catalog_txn *txn, void *arg)
 {
-	const struct mark *mark = arg;
+	struct mark *mark = arg;
+	int r = mark->settled != NULL ? catalog_charter_lines_leave_branch(txn, mark->settled, mark->log)
+				      : -ENOENT;
 
-	return catalog_log_mark(txn, mark->log, mark->health);
+	mark->has_left = r == 0;
+	return r == -ENOENT ? catalog_log_mark(txn, mark->log, CATALOG_LOG_BROKEN) : r;
 }
 
 struct keep {
@@ -324,11 +329,11 @@ static int keep_body(struct catalog_txn *txn, void *arg)
 }
 
 /* The member signed what cannot be: two histories, and then there is a proof, or entries against
- * the rules. */
+ * the rules.  Returns 1 if our own entries were on a discarded branch and have been removed. */
 static int mark(struct catalog_store *store, const struct catalog_charter *charter,
 		const struct catalog_chunk *chunk)
 {
-	struct mark broken = {catalog_chunk_log(chunk), CATALOG_LOG_BROKEN};
+	struct mark broken = {.log = catalog_chunk_log(chunk)};
 	struct catalog_txn *txn;
 	struct keep keep = {0};
 	int r = catalog_store_begin(store, &txn);
@@ -337,14 +342,15 @@ static int mark(struct catalog_store *store, const struct catalog_charter *chart
 		return r;
 	r = catalog_chunk_fork_prove(txn, charter, chunk, &keep.proof);
 	catalog_store_end(txn);
+	broken.settled = r == -ESTALE ? charter : NULL;
 	if (r == 0)
 		r = catalog_fork_verify(charter, catalog_buffer_span(&keep.proof), &keep.fork);
 	if (r == 0)
 		r = catalog_store_write(store, keep_body, &keep);
-	else if (r == -ENOENT)
+	else if (r == -ENOENT || broken.settled != NULL)
 		r = catalog_store_write(store, mark_body, &broken);
 	catalog_buffer_close(&keep.proof);
-	return r;
+	return r == 0 ? broken.has_left : r;
 }
 
 static int run_commit(struct gossip_job *job, struct catalog_store *store,
@@ -361,6 +367,7 @@ static int run_commit(struct gossip_job *job, struct catalog_store *store,
 	for (size_t i = 0; i < job->chunk_count && r == 0; i++)
 		if (job->outcomes[i] == -EPROTO)
 			r = mark(store, charter, chunks[i]);
+	r = r > 0 ? 0 : r; /* after a step back, refused chunks are fetched and judged again */
 	/* What was set aside may follow on what a log holds now. */
 	for (size_t i = 0; i < job->place_count && r == 0; i++)
 		r = catalog_beyond_return_log(store, charter, job->places[i].log);

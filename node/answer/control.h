@@ -96,7 +96,7 @@
  *          size is the checkpoint's
  * fork     {member} -> {member, fork: as in status, proof: base64 of the proof
  *          (catalog/ledger/log/fork.h)}
- * charter-line    {member, [after: entries]} -> {size, root, note: text}.  The newest checkpoint of
+ * charter-line    {member, [after: entries]} -> {size, root, note, forked}.  The newest checkpoint of
  *          the member's log of which all is here, and of no more entries than that, for an
  *          amendment that draws a line; size 0 and no note: none
  * charter-submit  {amendment: base64, [force], [replace: the node's newest hash]} -> {number, taken}.

@@ -168,8 +168,8 @@ int catalog_chunk_fork_prove(struct catalog_txn *txn, const struct catalog_chart
 		r = search_above(&search, &found);
 	if (r == 0)
 		r = found ? catalog_fork_encode(charter, fork, ret_proof) : -ENOENT;
-	if (r == -EINVAL || r == -EAGAIN) /* the chunk was not proven after all */
-		r = -ENOENT;
+	if (r == -EINVAL || r == -EAGAIN) /* the fork is settled, or the chunk was not proven after all */
+		r = found ? -ESTALE : -ENOENT;
 out:
 	catalog_buffer_close(&ours);
 	catalog_buffer_close(&theirs);

@@ -10,7 +10,7 @@
 /* After catalog_chunk_commit_all() said -EPROTO of a chunk: append the proof (catalog/ledger/log/fork.h) that
  * its member signed two histories, if that is why.  What is compared is what the chunk shows with
  * what we hold under the largest checkpoint that it reaches. Returns 0, -ENOENT if the chunk shows
- * no other history, -ENOMEM, -EIO. */
+ * no other history, -ESTALE if a cut-off has settled that fork, -ENOMEM, -EIO. */
 int catalog_chunk_fork_prove(struct catalog_txn *txn, const struct catalog_charter *charter,
 			     const struct catalog_chunk *chunk, struct catalog_buffer *ret_proof);
 

@@ -230,6 +230,24 @@ static int step_back(struct catalog_txn *txn, const struct catalog_member *membe
 	return r == -ENODATA ? catalog_log_back_to(txn, member, 0) : r;
 }
 
+int catalog_charter_lines_leave_branch(struct catalog_txn *txn,
+				       const struct catalog_charter *charter, uint32_t log)
+{
+	struct catalog_log_status status = {0};
+	struct catalog_log_row_key key;
+	struct catalog_buffer note = {0};
+	int r = catalog_log_status(txn, log, &status);
+	uint64_t at = status.size + 1, size = line_below(charter, log, status.size);
+
+	if (r != 0 || size == status.size || size == line_below(charter, log, UINT64_MAX))
+		return r != 0 ? r : -ENOENT;
+	while (r == 0 && (r = catalog_log_checkpoint_before(txn, log, at, &at, &note)) == 0 && at > size)
+		r = catalog_store_del(txn, CATALOG_TABLE_CHECKPOINTS,
+				      catalog_log_row_of_number(&key, log, at));
+	catalog_buffer_close(&note);
+	return r != 0 && r != -ENOENT ? r : step_back(txn, catalog_charter_member(charter, log), size);
+}
+
 /* If the newest cut-off is a routine rotation whose key has not signed yet, raise *size to include
  * this node's own entries. */
 static int keep_own(struct catalog_txn *txn, const struct catalog_charter *charter, uint32_t log,
@@ -336,6 +354,7 @@ static int apply_to(struct catalog_txn *txn, const struct catalog_charter *chart
 	uint8_t key[ROW_KEY_BYTES], row[ROW_BYTES_MAX];
 	size_t len = encode(charter, member->index, row);
 	struct catalog_span is = {row, len}, was;
+	struct catalog_log_status log;
 	uint64_t first = 0;
 	bool plain = false;
 	int r = catalog_store_get(txn, CATALOG_TABLE_CHARTER, key_of(member->index, key), &was);
@@ -344,7 +363,10 @@ static int apply_to(struct catalog_txn *txn, const struct catalog_charter *chart
 	    (was.len < ROW_HEAD_BYTES || (was.len - ROW_HEAD_BYTES) % ROW_LINE_BYTES != 0))
 		return -EIO;
 	if (r == 0) {
-		if (was.len == is.len && memcmp(was.bytes, is.bytes, is.len) == 0)
+		/* Earlier releases took a discarded branch for a broken log, so judge that again. */
+		if (was.len == is.len && memcmp(was.bytes, is.bytes, is.len) == 0 &&
+		    (catalog_log_status(txn, member->index, &log) != 0 || log.health != CATALOG_LOG_BROKEN ||
+		     log.size >= line_below(charter, member->index, UINT64_MAX)))
 			return 0;
 		first = first_difference(was, is);
 	} else if (r == -ENOENT) {

@@ -26,4 +26,9 @@ int catalog_charter_lines_revert(struct catalog_txn *txn, const struct catalog_c
 int catalog_charter_lines_check(struct catalog_txn *txn, const struct catalog_charter *charter,
 				uint32_t member, uint64_t before);
 
+/* Remove the entries and checkpoints of a branch that a cut-off has discarded, back to the last cut-off
+ * that the log has passed.  Returns 0, -ENOENT if none lie before a later cut-off, -ENOMEM, -ENOSPC, -EIO. */
+int catalog_charter_lines_leave_branch(struct catalog_txn *txn,
+				       const struct catalog_charter *charter, uint32_t log);
+
 #endif

@@ -268,6 +268,12 @@ static int read_line(struct reading *reading, const char *option, const char *na
 						   catalog_value_text_len(note)};
 		if (line->size == 0 && after > 0)
 			status = confirm_empty_log(reading->call, name, after);
+		if (catalog_value_get_bool(answer, "forked") && tools_call_option(reading->call, "after") == NULL)
+			tools_terminal_say(&reading->call->err,
+					   "Warning: the log of %s is forked. This cut-off keeps this node's branch, and "
+					   "nodes up to version 0.5.0 that have the other may then reject the log. To avoid "
+					   "that, give --after with the last checkpoint that both branches share, or 0.",
+					   name);
 		if (status == 0)
 			status = add(reading, option, value);
 	}
