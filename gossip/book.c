@@ -192,6 +192,12 @@ bool gossip_book_knows(const struct gossip_book *book, uint32_t member)
 	return page != NULL && page->count > 0;
 }
 
+bool gossip_book_is_given(const struct gossip_book *book, uint32_t member)
+{
+	return gossip_book_knows(book, member) && /* given addresses come first */
+	       (page_of(book, member)->entries[0].sources & SOURCE_GIVEN) != 0;
+}
+
 bool gossip_book_is_reachable(const struct gossip_book *book, uint32_t member)
 {
 	const struct page *page = page_of(book, member);

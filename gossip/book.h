@@ -63,8 +63,9 @@ int gossip_book_told_url(struct gossip_book *book, uint32_t member, const char *
 
 void gossip_book_free(struct gossip_book *book);
 
-/* Whether an address of the member is known. */
+/* Whether an address of the member is known; whether the operator has given one. */
 bool gossip_book_knows(const struct gossip_book *book, uint32_t member);
+bool gossip_book_is_given(const struct gossip_book *book, uint32_t member);
 
 /* Whether the member has an address that has answered, or has not failed yet. */
 bool gossip_book_is_reachable(const struct gossip_book *book, uint32_t member);

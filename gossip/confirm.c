@@ -90,9 +90,13 @@ size_t gossip_confirm_needed(const struct catalog_charter *charter,
 
 	for (size_t i = 0; i < catalog_charter_member_count(charter); i++) {
 		const struct catalog_member *member = catalog_charter_member_at(charter, i);
+		bool is_given = false;
 
+		for (size_t k = 0; k < options->address_count && options->is_recovering; k++)
+			is_given |= options->addresses[k].member == member->index &&
+				    !options->addresses[k].was_seen;
 		count += is_other(member, options->self) &&
-			 !gossip_roster_is_hosted(roster, member->index) &&
+			 (is_given || !gossip_roster_is_hosted(roster, member->index)) &&
 			 (is_reachable(member, options, roster) ||
 			  (options->is_recovering &&
 			   runs_node(roster, member->index, options->now_s)));
@@ -133,11 +137,13 @@ static bool lacks_mirror(const struct gossip_node *node)
 }
 
 /* Whether a member is one of those that the node waits for.  A hosted member is not, even if the
- * charter still names its former node. */
+ * charter still names its former node, unless the operator of a recovering node gives its address:
+ * it may have started a node since the backup. */
 static bool is_askable(const struct gossip_node *node, const struct catalog_member *member)
 {
 	return is_other(member, node->options.self) &&
-	       !gossip_roster_is_hosted(node->roster, member->index) &&
+	       (!gossip_roster_is_hosted(node->roster, member->index) ||
+		(node->is_recovering && gossip_book_is_given(node->book, member->index))) &&
 	       (gossip_book_knows(node->book, member->index) ||
 		(node->is_recovering && runs_node(node->roster, member->index, node->now_s)));
 }
@@ -206,7 +212,7 @@ int gossip_confirm_report(struct gossip_node *node, const char *name, uint64_t s
 	if (member == NULL || gossip_node_position(node, member->index) == node->log_count)
 		return -ENOENT;
 	if (!is_other(member, node->options.self) ||
-	    gossip_roster_is_hosted(node->roster, member->index) ||
+	    (gossip_roster_is_hosted(node->roster, member->index) && !is_askable(node, member)) ||
 	    !(is_askable(node, member) || runs_node(node->roster, member->index, node->now_s)))
 		return -EINVAL;
 	log = &node->logs[gossip_node_position(node, member->index)];

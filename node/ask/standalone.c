@@ -43,7 +43,7 @@ struct node_standalone {
 	struct catalog_secret *secret;
 	struct catalog_store *store;
 	struct node_seen *seen;
-	bool is_recovering;
+	bool is_recovering, signs_at_once;
 	char public_url[NODE_CONFIG_URL_BYTES];
 	struct node_via via;
 	struct node_control_options options;
@@ -267,6 +267,7 @@ static int open_control(struct node_standalone *alone, struct node_error *error)
 	options.store = alone->store;
 	options.seen = alone->seen;
 	options.others = count_others(alone, options.member, alone->public_url, &options.is_leaf);
+	alone->signs_at_once = options.others == 0;
 	if (alone->public_url[0] != '\0')
 		options.public_url = alone->public_url;
 	options.via = &alone->via;
@@ -413,4 +414,15 @@ int node_standalone_ask(struct node_standalone *alone, const struct catalog_valu
 		return node_via_answer(&alone->options, &alone->via, request, ret_answer,
 				       ret_error);
 	return node_control_handle(alone->session, request, ret_answer, ret_error);
+}
+
+bool node_standalone_signs_at_once(const char *dir)
+{
+	struct node_standalone *alone = NULL;
+	struct node_error ignored;
+	bool signs = node_standalone_new(dir, NODE_STANDALONE_READ, &alone, &ignored) == 0 &&
+		     node_standalone_begin(alone, &ignored) == 0 && alone->signs_at_once;
+
+	node_standalone_free(alone);
+	return signs;
 }

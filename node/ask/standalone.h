@@ -38,6 +38,9 @@ bool node_standalone_may(const struct node_standalone *alone, const struct catal
 /* Return whether it is in read-only mode. */
 bool node_standalone_reads(const struct node_standalone *alone);
 
+/* Return whether fedcatd would sign in dir without waiting for another node; false if unknown. */
+bool node_standalone_signs_at_once(const char *dir);
+
 /* Handle a request.  Returns as node_control_handle(). */
 int node_standalone_ask(struct node_standalone *alone, const struct catalog_value *request,
 			struct catalog_value **ret_answer, struct node_error *ret_error);

@@ -14,6 +14,7 @@
 #include "catalog/base/map.h"
 #include "gossip/roster.h"
 #include "node/answer/via.h"
+#include "node/ask/standalone.h"
 #include "node/decision/file.h"
 #include "node/file.h"
 #include "node/home/keyfile.h"
@@ -440,9 +441,18 @@ static int carry_out(struct restore *restore)
 static void tell_what_is_missing(const struct restore *restore)
 {
 	const struct tools_terminal *t = &restore->call->out;
+	bool has_others = catalog_charter_member_count(restore->keys.charter) > 1;
 	char count[TOOLS_OUTPUT_TEXT_BYTES];
 
-	if (catalog_charter_member_count(restore->keys.charter) > 1) {
+	if (has_others && node_standalone_signs_at_once(restore->dir)) {
+		tools_terminal_say(
+			t,
+			"Warning: this backup knows no other node, so the node will sign at once, "
+			"also for hosted members. That can fork their logs and its own. Before you "
+			"start it, add each node that was started since the backup to the setting "
+			"'peers', as MEMBER@HOST:PORT. For a mirror, or a member admitted since, "
+			"first import a bundle from that node: fedcat bundle import FILE");
+	} else if (has_others) {
 		tools_terminal_say(
 			t, "Before it signs, the node fetches the entries that this member has "
 			   "published since the backup. Three other members must respond first, or "
@@ -588,6 +598,11 @@ static void tell_decisions(const struct restore *restore)
 	tools_terminal_say(
 		t, "Before you start the node, repeat any later hiding rule, change to a source or "
 		   "password, and removal of an account, token, officer or hosted member.");
+	if (!restore->is_merged &&
+	    tools_tree_check_absent(restore->dir, NULL, "custody", NULL) != 0)
+		tools_terminal_say(
+			t, "Warning: later downloads of kept keys are forgotten. A key that "
+			   "is shown as never downloaded may have a copy elsewhere.");
 }
 
 static int report_restored(const struct restore *restore)
