@@ -103,6 +103,7 @@ static int read_state(const struct node_control_options *options, struct catalog
 			first = MIN(first, line.size);
 	*ret_state = (struct node_custody_state){
 		.size = log.size,
+		.is_frozen = log.health != CATALOG_LOG_GOOD,
 		.needed_size = MAX(MAX(kept->signed_size, line.size), log.target_size),
 		.is_current = catalog_details_has_custody(details, &kept->key),
 		.succeeded_s = catalog_value_get_count(catalog_value_get(details, "custody"),

@@ -33,7 +33,7 @@
  * The custody-* requests also take [account] and [account_client] for the security log.  A request
  * that would sign fails with code no-key if no key is kept, with unconfirmed while the node waits
  * for peers, with busy during another run, and with refused and the kinds custody-ended,
- * entries-lost (restore them or replace the key) or too-many-batches.
+ * entries-lost (restore them or replace the key), forked or too-many-batches.
  *
  * For the operator, and for fedcatd's timer:
  * custody-sweep {} -> {deleted}.  Deletes the keys that are no longer needed
@@ -81,6 +81,7 @@ struct node_custody_state {
 	uint64_t size,
 		needed_size; /* of the log here, and the largest that it is known to have had */
 	uint64_t succeeded_s;
+	bool is_frozen;   /* the log is forked or broken */
 	bool is_current;  /* the details name this host and key */
 	bool has_ended;   /* they do not, although the key has signed and the log is complete */
 	bool is_released; /* also, the key was downloaded and the details lack the field */

@@ -80,6 +80,8 @@ static int open_key(struct node_kept *kept, const struct catalog_value *request,
 		return node_own_log_failed(&kept->options, error, -EPERM);
 	if (catalog_value_get_bool(request, "dry"))
 		return 0;
+	if (state.is_frozen)
+		return node_own_log_failed(&kept->options, error, -EROFS);
 	r = node_confirm_check_hosted(kept->host, member, "publish", error);
 	if (r == 0 && state.size < state.needed_size)
 		r = node_error_refuse(

@@ -50,10 +50,11 @@ int node_own_log_failed(const struct node_control_options *options, struct node_
 				      "it with 'fedcat charter propose --readmit %s'",
 				      name, name);
 	case -EROFS:
-		return node_error_set(error, -EPERM,
-				      "cannot publish: the log of %s is marked as broken or "
-				      "forked; contact the council",
-				      name);
+		r = node_error_set(error, -EPERM,
+				   "cannot publish: the log of %s is marked as broken or "
+				   "forked; contact the council",
+				   name);
+		return node_error_classify(error, r, "forked", "");
 	case -EKEYREJECTED:
 		return node_error_set(error, r,
 				      "cannot publish: the member key on this node does not match "

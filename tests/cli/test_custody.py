@@ -393,12 +393,73 @@ def test_peers() -> None:
     try:
         mover.start(f"--peers=host@{host.addresses['gossip']},peer@{peer.addresses['gossip']}")
         wait_for(lambda: details("mover")["host"] is None)
+        Session("mover").signs_nothing("custody-ended")
+        wait_for(lambda: sweep() == 1 or not files("mover"))  # the host needs all that the new node has announced
     finally:
         mover.stop(kill=True)
-    Session("mover").signs_nothing("custody-ended")
-    wait_for(lambda: sweep() == 1 or not files("mover"))
     wait_for(lambda: sizes(peer) == sizes())
     assert {one["state"] for one in peer.status()["members"]} <= {"complete", "empty"}
+
+
+def test_fork() -> None:
+    """A host signs after losing entries, and the council keeps its branch. The peer has the other one."""
+    admit("twice")
+    save("unforked")
+    connect()
+    publish("twice", "first")
+    publish("twice", "second")
+    wait_for(lambda: sizes(peer) == sizes())
+    peer.stop()
+    restore("unforked", "store", "custody")
+    fedcat("host", "confirm", f"peer={sizes()['host']}", "--yes")
+    publish("twice", "other")
+    peer.start(f"--peers=host@{host.addresses['gossip']}")
+    wait_for(lambda: all(state(node, "twice") == "forked" for node in (host, peer)))
+    Session("twice").signs_nothing("forked")
+    key = Session("twice").ask("custody-create")["key"]
+    result = subprocess.run(["fedcat", "charter", "propose", "--rotate", f"twice={key}", "--dir", host.directory],
+                            check=True, capture_output=True, text=True, stdin=subprocess.DEVNULL)
+    assert "is forked" in result.stderr and "--after" in result.stderr and "after entry 4" in result.stdout, result
+    publish("twice", "new")
+    wait_for(lambda: state(peer, "twice") == "broken" or sizes(peer) == sizes())
+    assert state(peer, "twice") == "complete" and peer.status()["vector"] == host.status()["vector"]
+    for one in json.loads(fedcat("peer", "log", "--member", "twice", "--checkpoints", "--json"))["checkpoints"]:
+        assert one["root"] in fedcat("host", "log", "--member", "twice", "--checkpoints", "--json")
+
+
+def state(node: Node, member: str) -> str:
+    return str(next(one["state"] for one in node.status()["members"] if one["name"] == member))
+
+
+def test_restore_without_known_nodes() -> None:
+    """The backup shows the only other member as hosted; `peers` names the node that it has started since."""
+    host.stop()
+    peer.stop()
+    os.chdir(tempfile.mkdtemp(dir="."))
+    subprocess.run(["fedcat", "federation", "create", "Alone", "--out", "federation", "--edition", "3", "--member",
+                    "host=Host,country=KE"], check=True, stdout=subprocess.DEVNULL)
+    start()
+    admit("ngo", "mover")
+    publish("mover", "a")
+    fedcat("host", "backup", "early")
+    publish("ngo", "later")
+    download("mover")
+    mover = Node("mover")
+    try:
+        mover.start(f"--peers=host@{host.addresses['gossip']}")
+        wait_for(lambda: details("mover")["host"] is None and sizes(mover) == sizes())
+        host.stop()
+        mover.stop()
+        shutil.rmtree(host.directory)
+        output = " ".join(fedcat("host", "restore", "early").split())
+        assert "will sign at once" in output and "'peers'" in output and "must respond" not in output, output
+        assert "later downloads of kept keys are forgotten" in output, output
+        start("--custody=on", f"--peers=mover@{mover.addresses['gossip']}")
+        Session("ngo").signs_nothing("unconfirmed")
+        mover.start(f"--peers=host@{host.addresses['gossip']}")
+        assert publish("ngo", "later")["unchanged"] == 1
+    finally:
+        mover.stop(kill=True)
 
 
 def main() -> None:
@@ -411,8 +472,10 @@ def main() -> None:
     amend("--checkpoint-seconds", "1")
     tests = [test_permissions, test_runs, test_limits, test_crashes, test_lost_entries, test_suspension_and_downloads,
              test_leaving, test_entering_and_deletion, test_lost_host_list]
+    tests = [test_peers] if "RELEASE_BUILD" in os.environ else [*tests, test_peers, test_fork,
+                                                                test_restore_without_known_nodes]
     try:
-        for test in [test_creation, test_signing, *([] if "RELEASE_BUILD" in os.environ else tests), test_peers]:
+        for test in [test_creation, test_signing, *tests]:
             print(test.__name__, flush=True)
             test()
     except Exception:

@@ -136,6 +136,8 @@ static const char *problem_of(int r, const struct node_error *error)
 		return NODE_CUSTODY_TOO_MANY_BATCHES;
 	if (node_error_is(error, NODE_CUSTODY_ENTRIES_LOST))
 		return NODE_CUSTODY_ENTRIES_LOST;
+	if (node_error_is(error, "forked"))
+		return "forked";
 	switch (r) {
 	case -EINTR: return "interrupted";
 	case -ENOTCONN:
