@@ -421,7 +421,8 @@ bool node_standalone_signs_at_once(const char *dir)
 	struct node_standalone *alone = NULL;
 	struct node_error ignored;
 	bool signs = node_standalone_new(dir, NODE_STANDALONE_READ, &alone, &ignored) == 0 &&
-		     node_standalone_begin(alone, &ignored) == 0 && alone->signs_at_once;
+		     alone != NULL && node_standalone_begin(alone, &ignored) == 0 &&
+		     alone->signs_at_once;
 
 	node_standalone_free(alone);
 	return signs;

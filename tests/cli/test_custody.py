@@ -421,8 +421,9 @@ def test_fork() -> None:
                             check=True, capture_output=True, text=True, stdin=subprocess.DEVNULL)
     assert "is forked" in result.stderr and "--after" in result.stderr and "after entry 4" in result.stdout, result
     publish("twice", "new")
-    wait_for(lambda: state(peer, "twice") == "broken" or sizes(peer) == sizes())
-    assert state(peer, "twice") == "complete" and peer.status()["vector"] == host.status()["vector"]
+    wait_for(lambda: state(peer, "twice") == "broken" or peer.status()["vector"] == host.status()["vector"]
+             and sizes(peer) == sizes())
+    assert state(peer, "twice") == "complete"
     for one in json.loads(fedcat("peer", "log", "--member", "twice", "--checkpoints", "--json"))["checkpoints"]:
         assert one["root"] in fedcat("host", "log", "--member", "twice", "--checkpoints", "--json")
 

@@ -448,10 +448,10 @@ static void tell_what_is_missing(const struct restore *restore)
 		tools_terminal_say(
 			t,
 			"Warning: this backup knows no other node, so the node will sign at once, "
-			"also for hosted members. That can fork their logs and its own. Before you "
-			"start it, add each node that was started since the backup to the setting "
-			"'peers', as MEMBER@HOST:PORT. For a mirror, or a member admitted since, "
-			"first import a bundle from that node: fedcat bundle import FILE");
+			"also for hosted members. That can fork their logs. Before you start it, "
+			"add each node that was started since the backup to the setting 'peers', "
+			"as MEMBER@HOST:PORT. For a member admitted since, first run 'fedcat "
+			"charter submit' with a copy of that node's file 'charter'.");
 	} else if (has_others) {
 		tools_terminal_say(
 			t, "Before it signs, the node fetches the entries that this member has "
