@@ -107,6 +107,10 @@ FUZZ_TARGETS += %D%/fuzz_remote_state
 %C%_fuzz_remote_state_SOURCES = %D%/fuzz_remote_state.c $(FUZZ_MAIN)
 %C%_fuzz_remote_state_LDADD = libtools.a $(NODE) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_kept_key
+%C%_fuzz_kept_key_SOURCES = %D%/fuzz_kept_key.c $(FUZZ_MAIN)
+%C%_fuzz_kept_key_LDADD = $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_recovery_file
 %C%_fuzz_recovery_file_SOURCES = %D%/fuzz_recovery_file.c $(FUZZ_MAIN)
 %C%_fuzz_recovery_file_LDADD = $(NODE) $(FUZZ_ENGINE)
