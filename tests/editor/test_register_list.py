@@ -103,11 +103,12 @@ def test_ambiguous_countries() -> None:
 
 
 def test_corrected_contact_stays() -> None:
-    small(("One", "old@example.org")).submit("Continue")
+    with_sector = [["Name", "Country", "Email", "Sector"], ["One", "KE", "old@example.org", "Health"]]
+    upload(as_csv(with_sector)).submit("Continue")
     page = small(("One", "old@example.org"))
-    assert "Nothing changes" in page.text and not page.all("#doubts"), page
+    assert "Its contact does not change" in page.text and not page.all("#doubts"), page
     small(("One", "listed@example.org")).submit("Continue")
-    assert entries()["one"]["email"] == "listed@example.org"
+    assert (entries()["one"]["email"], entries()["one"]["sector"]) == ("listed@example.org", "health")
     earlier = small(("One", "old@example.org"))
     amina.get(f"{REGISTER}/one").submit("Save", {"email": "right@example.org"})
     page = small(("One", "old@example.org"))

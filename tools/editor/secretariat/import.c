@@ -289,7 +289,8 @@ static int save(struct editor_rows *rows, const struct editor_sheet *sheet,
 						 count_cells(line->cells, &number) > 0 &&
 						 number != 0);
 		if (line->is_new || line->same->stage == EDITOR_ROW_UNINVITED) {
-			catalog_map_text(&entry, "sector", line->sector);
+			if (line->is_new || strcmp(line->sector, "general") != 0) /* the default */
+				catalog_map_text(&entry, "sector", line->sector);
 			has_uninvited = true;
 		}
 		r = editor_rows_put(rows, line->is_new ? &line->row : line->same, entry);
