@@ -23,6 +23,7 @@
 #define AWAY_MS   (5u * 60 * 1000)
 #define END_MS    (60u * 60 * 1000)
 #define JOB_MS    300
+#define RETRY_MS  100 /* after a log was found incomplete */
 
 enum loss {
 	RESTORED,
@@ -126,11 +127,12 @@ static void lose_batches(struct run *run)
 /* Returns the number of tenants for which the host could not publish. */
 static size_t publish_eagerly(struct run *run)
 {
-	bool *is_done = calloc(run->end, sizeof *is_done), must_cut = run->story->is_cut;
+	uint64_t *due_ms = calloc(run->end, sizeof *due_ms); /* UINT64_MAX: it has published */
+	bool must_cut = run->story->is_cut;
 	uint64_t began_ms = net_now_ms(run->net);
 	size_t left = run->end - run->first;
 
-	must(is_done != NULL, "memory");
+	must(due_ms != NULL, "memory");
 	while (left > 0 && net_now_ms(run->net) < began_ms + END_MS) {
 		struct gossip_confirm_logs logs;
 		struct gossip_confirm host;
@@ -146,17 +148,24 @@ static size_t publish_eagerly(struct run *run)
 			must_cut = false;
 		}
 		for (uint32_t tenant = run->first; tenant < run->end; tenant++) {
-			if (is_done[tenant] ||
+			struct catalog_log_status status;
+
+			if (due_ms[tenant] > net_now_ms(run->net) ||
 			    !(run->trusts_host ? host.is_confirmed
 					       : gossip_confirm_has_log(&logs, tenant)))
 				continue;
-			is_done[tenant] = publish(run, HOST, tenant);
-			left -= is_done[tenant];
+			/* Like the host, read from the store whether the log is complete. */
+			status = status_of(run, HOST, tenant);
+			due_ms[tenant] = net_now_ms(run->net) + RETRY_MS;
+			if (status.size == status.target_size && publish(run, HOST, tenant)) {
+				due_ms[tenant] = UINT64_MAX;
+				left--;
+			}
 		}
 		if (left < before)
 			net_moved(run->net, HOST);
 	}
-	free(is_done);
+	free(due_ms);
 	return left;
 }
 
