@@ -138,8 +138,9 @@ def test_invitations() -> Browser:
     assert not site.json("editor", "invite", "fr")["mailed"], "a stored address must not receive a link"
     site.fedcat("host", "add", "ngo")
     link = site.invite(NGO, "--member", "ngo", "--role", "approver")
-    assert server.take(NGO)[1].splitlines()[1:] == ["", link, "", "Water & People's Network",
-                                                    "National Bureau of Statistics", "Test"]
+    text = server.take(NGO)[1]
+    assert "you will also need your institution's recovery file" in " ".join(text.split()), text
+    assert text.splitlines()[-6:] == ["", link, "", "Water & People's Network", "National Bureau of Statistics", "Test"]
     assert server.last["From"] == f"National Bureau of Statistics <{USER}>" and not server.last["List-Unsubscribe"]
     link = site.invite("editor", "--member", "ngo", "--email", "editor@ngo.example")
     server.take("editor@ngo.example")
