@@ -642,8 +642,9 @@ void gossip_confirm_look(const struct gossip_node *node, struct gossip_confirm *
 void gossip_confirm_look_logs(const struct gossip_node *node, struct gossip_confirm_logs *ret_logs)
 {
 	ret_logs->may_host = node->may_host;
+	ret_logs->is_intact = !node->is_recovering && !is_cut(node);
 	ret_logs->waiting_count = 0;
-	for (size_t i = 0; i < node->log_count && node->may_host; i++) {
+	for (size_t i = 0; i < node->log_count; i++) {
 		const struct gossip_standing *log = &node->logs[i];
 
 		if (log->status.health == CATALOG_LOG_GOOD && (log->heads_pending > 0 || log->claim.size > 0))
@@ -653,8 +654,13 @@ void gossip_confirm_look_logs(const struct gossip_node *node, struct gossip_conf
 
 bool gossip_confirm_has_log(const struct gossip_confirm_logs *logs, uint32_t member)
 {
+	return logs->may_host && gossip_confirm_accepts_batch(logs, member);
+}
+
+bool gossip_confirm_accepts_batch(const struct gossip_confirm_logs *logs, uint32_t member)
+{
 	for (size_t i = 0; i < logs->waiting_count; i++)
 		if (logs->waiting[i] == member)
 			return false;
-	return logs->may_host;
+	return logs->may_host || logs->is_intact;
 }

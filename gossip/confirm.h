@@ -72,6 +72,7 @@ struct gossip_confirm {
 /* The logs to which a host may add a batch.  Zeroed, it has none. */
 struct gossip_confirm_logs {
 	bool may_host; /* false: our own log has to be confirmed first */
+	bool is_intact; /* nothing suggests that the store has lost entries */
 	size_t waiting_count;
 	uint32_t waiting[CATALOG_CHARTER_MEMBERS_MAX]; /* the members whose logs are not confirmed */
 };
@@ -103,5 +104,9 @@ void gossip_confirm_look_logs(const struct gossip_node *node, struct gossip_conf
 /* Whether that member's log is confirmed, provided that it is complete.  The caller checks that in
  * the store, which may have received the rest since the last event. */
 bool gossip_confirm_has_log(const struct gossip_confirm_logs *logs, uint32_t member);
+
+/* Likewise for a batch that the member has signed after its own checks.  A host with an intact store
+ * accepts it before its own log is confirmed, so that hosting works while no peer is reachable. */
+bool gossip_confirm_accepts_batch(const struct gossip_confirm_logs *logs, uint32_t member);
 
 #endif

@@ -179,8 +179,8 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 
 bool node_confirm_has_log(const struct node_control_options *options, uint32_t member)
 {
-	return options->peers != NULL ? node_peers_has_confirmed(options->peers, member)
-				      : options->others == 0;
+	return options->peers != NULL ? node_peers_has_confirmed(options->peers, member, false)
+				      : options->others == 0 || !options->is_recovering;
 }
 
 int node_confirm_check_hosted(const struct node_control_options *host,
@@ -198,7 +198,8 @@ int node_confirm_check_hosted(const struct node_control_options *host,
 	if (r != 0)
 		return node_error_set(ret_error, r, "cannot %s: error reading the store: %s", verb,
 				      node_error_words(r));
-	if (node_confirm_has_log(host, member->index) &&
+	if ((host->peers != NULL ? node_peers_has_confirmed(host->peers, member->index, true)
+				 : host->others == 0) &&
 	    (status.size == status.target_size || status.health != CATALOG_LOG_GOOD))
 		return 0;
 	return node_error_set(ret_error, -EINPROGRESS, "cannot %s yet: " NODE_HOSTING_BATCH_UNCONFIRMED,

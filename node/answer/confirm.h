@@ -35,7 +35,7 @@ int node_confirm_check_hosted(const struct node_control_options *host,
 int node_confirm_check_recovered(const struct node_control_options *options, const char *verb,
 				 struct node_error *ret_error);
 
-/* As node_confirm_check_hosted(), for a caller that checks itself that the log is complete. */
+/* The rule for a batch that the member signs itself.  The caller checks that the log is complete. */
 bool node_confirm_has_log(const struct node_control_options *options, uint32_t member);
 
 /* Add "signing" as status shows it. */

@@ -98,12 +98,13 @@ void node_peers_set_logs(struct node_peers *peers, const struct gossip_node *nod
 	(void)pthread_mutex_unlock(&peers->mutex); /* likewise */
 }
 
-bool node_peers_has_confirmed(struct node_peers *peers, uint32_t member)
+bool node_peers_has_confirmed(struct node_peers *peers, uint32_t member, bool host_signs)
 {
 	bool is_confirmed;
 
 	(void)pthread_mutex_lock(&peers->mutex); /* cannot fail: it is a plain mutex */
-	is_confirmed = gossip_confirm_has_log(&peers->logs, member);
+	is_confirmed = host_signs ? gossip_confirm_has_log(&peers->logs, member)
+				  : gossip_confirm_accepts_batch(&peers->logs, member);
 	(void)pthread_mutex_unlock(&peers->mutex); /* likewise */
 	return is_confirmed;
 }

@@ -59,6 +59,6 @@ void node_peers_get_confirm(struct node_peers *peers, struct gossip_confirm *ret
 
 /* The same for the hosted logs, which the loop takes from its node after every event. */
 void node_peers_set_logs(struct node_peers *peers, const struct gossip_node *node);
-bool node_peers_has_confirmed(struct node_peers *peers, uint32_t member);
+bool node_peers_has_confirmed(struct node_peers *peers, uint32_t member, bool host_signs);
 
 #endif

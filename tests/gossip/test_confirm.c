@@ -603,6 +603,18 @@ static void test_a_claim_holds_back_only_its_hosted_log_and_expires(void **state
 	world_free(world);
 }
 
+static void test_an_intact_host_accepts_batches_before_it_may_sign(void **state)
+{
+	struct gossip_confirm_logs logs = {.is_intact = true, .waiting_count = 1, .waiting = {3}};
+
+	(void)state;
+	assert_true(gossip_confirm_accepts_batch(&logs, 2));
+	assert_false(gossip_confirm_has_log(&logs, 2));
+	assert_false(gossip_confirm_accepts_batch(&logs, 3));
+	logs.is_intact = false;
+	assert_false(gossip_confirm_accepts_batch(&logs, 2));
+}
+
 static void test_a_checkpoint_that_awaits_verification_does_not_expire(void **state)
 {
 	struct world_options options = {.seed = seed_of(141), .node_count = 2, .member_count = 3};
@@ -641,4 +653,5 @@ cmocka_unit_test(test_a_wiped_publisher_gets_its_log_back_first),
 	  cmocka_unit_test(test_our_own_members_other_nodes_do_not_count),
 	  cmocka_unit_test(test_who_is_thrown_out_each_time_is_not_waited_for),
 	  cmocka_unit_test(test_liars_alone_confirm_nothing),
+	  cmocka_unit_test(test_an_intact_host_accepts_batches_before_it_may_sign),
 	  cmocka_unit_test(test_who_stays_and_does_not_say_is_not_waited_for))
