@@ -16,6 +16,7 @@ include $(srcdir)/tools/editor/http/local.mk
 include $(srcdir)/tools/editor/account/local.mk
 include $(srcdir)/tools/editor/colleague/local.mk
 include $(srcdir)/tools/editor/draft/local.mk
+include $(srcdir)/tools/editor/attachment/local.mk
 include $(srcdir)/tools/editor/signing/local.mk
 include $(srcdir)/tools/editor/review/local.mk
 include $(srcdir)/tools/editor/upload/local.mk

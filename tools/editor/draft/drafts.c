@@ -315,6 +315,29 @@ int editor_drafts_attach_file(struct editor_drafts *drafts, const char *id, cons
 	return attach(drafts, id, user, name, (struct catalog_span){0}, file, ret_error);
 }
 
+int editor_drafts_detach(struct editor_drafts *drafts, const char *id, const char *prefix,
+			 const struct catalog_value *kept, struct node_error *ret_error)
+{
+	char path[EDITOR_STORAGE_PATH_BYTES], start[NAME_BYTES];
+	const struct dirent *entry;
+	DIR *dir;
+	int r = editor_storage_is_id(id) ? name_attached(prefix, start) : -ENOENT;
+
+	if (r != 0)
+		return editor_storage_fail(r, ret_error);
+	editor_storage_path(drafts, id, "", path);
+	if ((dir = opendir(path)) == NULL)
+		return editor_storage_fail(-errno, ret_error);
+	while ((entry = readdir(dir)) != NULL)
+		if (strncmp(entry->d_name, start, strlen(start)) == 0 &&
+		    catalog_value_get(kept, entry->d_name + strlen(EDITOR_STORAGE_ATTACHED)) ==
+			    NULL &&
+		    unlinkat(dirfd(dir), entry->d_name, 0) != 0 && errno != ENOENT)
+			r = -errno;
+	(void)closedir(dir); /* only read */
+	return editor_storage_fail(r, ret_error);
+}
+
 static int find_attached(const struct editor_drafts *drafts, const char *id, const char *name,
 			 char ret_path[EDITOR_STORAGE_PATH_BYTES])
 {

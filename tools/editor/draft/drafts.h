@@ -136,6 +136,10 @@ int editor_drafts_attach(struct editor_drafts *drafts, const char *id, const cha
 int editor_drafts_attach_file(struct editor_drafts *drafts, const char *id, const char *user,
 			      const char *name, int file, struct node_error *ret_error);
 
+/* Delete the attached files whose names begin with prefix, unless they are keys of the map kept. */
+int editor_drafts_detach(struct editor_drafts *drafts, const char *id, const char *prefix,
+			 const struct catalog_value *kept, struct node_error *ret_error);
+
 /* Open an attached file to read (the caller closes *ret_file), or append it to a buffer. */
 int editor_drafts_open_file(struct editor_drafts *drafts, const char *id, const char *name,
 			    int *ret_file, struct node_error *ret_error);

@@ -1,0 +1,1 @@
+libeditor_a_SOURCES += %D%/pending.c %D%/pending.h

@@ -1,0 +1,77 @@
+#include "tools/editor/attachment/pending.h"
+
+#include <errno.h>
+#include <stdio.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+
+#define PREFIX     "data-"
+#define FINDINGS   ".c"
+#define NAME_BYTES (sizeof PREFIX + 32 + sizeof FINDINGS)
+
+static const char *name_of(const char *sha256, const char *suffix, char room[NAME_BYTES])
+{
+	(void)snprintf(room, NAME_BYTES, PREFIX "%.32s%s", sha256, suffix); /* it fits */
+	return room;
+}
+
+int editor_pending_add(struct editor_drafts *drafts, const char *draft, const char *sha256,
+		       int file, const struct catalog_value *findings, struct node_error *ret_error)
+{
+	struct catalog_buffer bytes = {0};
+	char name[NAME_BYTES];
+	int r = findings != NULL ? catalog_value_encode(findings, &bytes) : 0;
+
+	if (r == 0 && findings != NULL)
+		r = editor_drafts_attach(drafts, draft, NULL, name_of(sha256, FINDINGS, name),
+					 catalog_buffer_span(&bytes), ret_error);
+	catalog_buffer_close(&bytes);
+	return r != 0 ? r
+		      : editor_drafts_attach_file(drafts, draft, NULL, name_of(sha256, "", name),
+						  file, ret_error);
+}
+
+int editor_pending_open(struct editor_drafts *drafts, const char *draft, const char *sha256,
+			int *ret_file, struct node_error *ret_error)
+{
+	char name[NAME_BYTES];
+	int r = editor_drafts_open_file(drafts, draft, name_of(sha256, "", name), ret_file,
+					ret_error);
+
+	return r == -EINVAL ? -ENOENT : r;
+}
+
+struct catalog_value *editor_pending_findings(struct editor_drafts *drafts, const char *draft,
+					      const char *sha256)
+{
+	struct catalog_value *findings = NULL;
+	struct catalog_buffer bytes = {0};
+	char name[NAME_BYTES];
+
+	if (editor_drafts_read_file(drafts, draft, name_of(sha256, FINDINGS, name), &bytes, NULL) ==
+	    0)
+		(void)catalog_value_decode(catalog_buffer_span(&bytes), &findings); /* else NULL */
+	catalog_buffer_close(&bytes);
+	return findings;
+}
+
+int editor_pending_prune(struct editor_drafts *drafts, const char *draft,
+			 const struct catalog_value *distributions, struct node_error *ret_error)
+{
+	struct catalog_value *kept = catalog_map_new();
+	char name[NAME_BYTES];
+	int r;
+
+	for (size_t i = 0; i < catalog_value_count(distributions); i++) {
+		const char *sha256 = catalog_value_get_text(
+			catalog_value_get(catalog_value_at(distributions, i, NULL), "checksum"),
+			"value");
+
+		catalog_map_named(&kept, name_of(sha256, "", name), catalog_value_new_null());
+		catalog_map_named(&kept, name_of(sha256, FINDINGS, name), catalog_value_new_null());
+	}
+	r = kept == NULL ? -ENOMEM : editor_drafts_detach(drafts, draft, PREFIX, kept, ret_error);
+	catalog_value_free(kept);
+	return r;
+}

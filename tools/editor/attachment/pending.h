@@ -1,0 +1,38 @@
+/* tools/editor/attachment/pending.h - the data files that a draft keeps until it is approved.
+ *
+ * A file whose SHA-256 begins with the 32 digits D is the draft's attached file "data-D", and its
+ * findings are "data-D.c" (draft/drafts.h).  Both therefore count towards the drafts' limit, and go
+ * with the draft.  A distribution of the draft's plan names the file by its checksum.
+ *
+ * The findings list the columns that have email addresses or telephone numbers, and no cell:
+ *
+ *   [{"name": "caretaker_phone", "emails": 0, "phones": 287}]
+ *
+ * sha256 is in lower-case hexadecimal.  Errors and threads are as in draft/drafts.h.
+ */
+#ifndef TOOLS_EDITOR_ATTACHMENT_PENDING_H
+#define TOOLS_EDITOR_ATTACHMENT_PENDING_H
+
+#include "tools/editor/draft/drafts.h"
+
+/* Keep a copy of a file, whose descriptor is borrowed, and of its findings, which may be NULL.  The
+ * draft's state and authors stay as they are. */
+int editor_pending_add(struct editor_drafts *drafts, const char *draft, const char *sha256,
+		       int file, const struct catalog_value *findings,
+		       struct node_error *ret_error);
+
+/* Open a file to read; the caller closes *ret_file.  -ENOENT if the draft does not have it, as for
+ * a file that was published earlier.  The bytes are not verified. */
+int editor_pending_open(struct editor_drafts *drafts, const char *draft, const char *sha256,
+			int *ret_file, struct node_error *ret_error);
+
+/* The findings of a file.  The caller owns them; NULL if the file was not read as a table, or if
+ * the draft does not have it. */
+struct catalog_value *editor_pending_findings(struct editor_drafts *drafts, const char *draft,
+					      const char *sha256);
+
+/* Delete all files but those whose checksums are in a list of distributions, which may be NULL. */
+int editor_pending_prune(struct editor_drafts *drafts, const char *draft,
+			 const struct catalog_value *distributions, struct node_error *ret_error);
+
+#endif
