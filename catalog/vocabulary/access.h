@@ -4,11 +4,16 @@
 #ifndef CATALOG_VOCABULARY_ACCESS_H
 #define CATALOG_VOCABULARY_ACCESS_H
 
+#include "catalog/base/value.h"
+
 /* Classify text (may be NULL).  Returns 'r' for restricted, 'e' for embargoed, 'c' for closed, 'u'
  * for other text that is not clearly public, and 0 for public or unstated. */
 char catalog_access_read(const char *text);
 
 /* Return the access level as a rank: 0 is public, and higher is stricter. */
 unsigned catalog_access_strictness(const char *text);
+
+/* Whether a distribution has access rights of its own that are not clearly public. */
+bool catalog_access_restricts_file(const struct catalog_value *distribution);
 
 #endif

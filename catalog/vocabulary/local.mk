@@ -1,5 +1,6 @@
 libvocab_a_SOURCES += \
 	%D%/access.c %D%/access.h \
+	%D%/attached.c %D%/attached.h \
 	%D%/commons.c %D%/commons.h \
 	%D%/concept.c %D%/concept.h \
 	%D%/country_forms.c %D%/country_forms.h \
@@ -61,6 +62,7 @@ VOCABULARY_LISTS = \
 	catalog/list/placeholders.c \
 	catalog/list/purpose_nouns.c \
 	catalog/list/purpose_verbs.c \
+	catalog/list/refused_files.c \
 	catalog/list/restrictions.c \
 	catalog/list/sectors.c \
 	catalog/list/sign_in.c \

@@ -18,30 +18,9 @@ bool node_derived_is_public_listing(const struct catalog_value *listing)
 	return !catalog_sign_in_is_for_all(listing);
 }
 
-static bool is_restriction(const struct catalog_value *rights)
-{
-	if (catalog_value_type(rights) == CATALOG_VALUE_MAP)
-		rights = catalog_value_get(
-			rights, catalog_value_get(rights, "@id") != NULL ? "@id" : "@value");
-	return catalog_access_read(catalog_value_text(rights)) != '\0';
-}
-
 bool node_derived_is_public_file(const struct catalog_value *distribution)
 {
-	/* A distribution has no property for its access rights, so readers keep them in "extra". */
-	static const char *const keys[] = {"accessLevel", "accessRights", "access_rights",
-					   "http://purl.org/dc/terms/accessRights"};
-	const struct catalog_value *extra = catalog_value_get(distribution, "extra");
-
-	for (size_t i = 0; i < COUNT(keys); i++) {
-		const struct catalog_value *rights = catalog_value_get(extra, keys[i]);
-		bool is_list = catalog_value_type(rights) == CATALOG_VALUE_LIST;
-
-		for (size_t k = 0; k < (is_list ? catalog_value_count(rights) : 1); k++)
-			if (is_restriction(is_list ? catalog_value_at(rights, k, NULL) : rights))
-				return false;
-	}
-	return !catalog_value_get_bool(extra, "restricted") &&
+	return !catalog_access_restricts_file(distribution) &&
 	       !catalog_sign_in_is_for_file(distribution);
 }
 

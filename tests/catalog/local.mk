@@ -13,6 +13,9 @@ UNIT_TESTS += %D%/ledger/council/test_charter_store
 UNIT_TESTS += %D%/vocabulary/test_odrl
 %C%_vocabulary_test_odrl_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/vocabulary/test_attached
+%C%_vocabulary_test_attached_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/vocabulary/test_terms
 %C%_vocabulary_test_terms_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

@@ -1,0 +1,200 @@
+#include "catalog/vocabulary/attached.h"
+
+#include <assert.h>
+#include <ctype.h>
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <unicode/uchar.h>
+
+#include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/wordlist.h"
+#include "catalog/model/entry.h"
+#include "catalog/model/file.h"
+#include "catalog/model/scanned.h"
+#include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/terms.h"
+
+#define KEY_LEN  (CATALOG_HASH_HEX_BYTES - 1)
+#define PATH_LEN (sizeof CATALOG_ATTACHED_PATH - 1)
+
+extern const struct catalog_wordlist catalog_list_refused_files;
+
+void catalog_attached_key(const char *id, char ret_key[CATALOG_HASH_HEX_BYTES])
+{
+	struct catalog_hash key;
+
+	catalog_entry_thing(CATALOG_ENTRY_PUT, id, &key);
+	catalog_hash_to_hex(&key, ret_key);
+}
+
+/* Format characters include those that reverse the text, and so disguise an extension. */
+static bool is_kept(uint32_t c)
+{
+	return c < 0x80 ? isalnum((int)c) || c == '_' || c == '.'
+			: (U_GET_GC_MASK((UChar32)c) &
+			   (U_GC_CC_MASK | U_GC_CF_MASK | U_GC_Z_MASK)) == 0;
+}
+
+/* Write at most len_max bytes, with one hyphen for each run of other characters.  Neither end gets
+ * a hyphen or dot.  Returns the length. */
+static size_t write_stem(const char *text, size_t len, size_t len_max, char *ret_stem)
+{
+	size_t used = 0;
+
+	for (size_t at = 0; at < len;) {
+		uint32_t c = 0;
+		int size = catalog_utf8_next(text + at, len - at, &c);
+		char bytes[4];
+		size_t count;
+
+		at += size > 0 ? (size_t)size : 1;
+		c = size > 0 && is_kept(c) ? c : '-';
+		if ((used == 0 && (c == '-' || c == '.')) ||
+		    (c == '-' && ret_stem[used - 1] == '-'))
+			continue;
+		count = catalog_utf8_write(c, bytes);
+		if (used + count > len_max)
+			break;
+		memcpy(ret_stem + used, bytes, count);
+		used += count;
+	}
+	while (used > 0 && (ret_stem[used - 1] == '-' || ret_stem[used - 1] == '.'))
+		used--;
+	return used;
+}
+
+static void sanitise(const char *text, size_t len, char ret_name[CATALOG_ATTACHED_NAME_BYTES])
+{
+	size_t tail = catalog_file_extension_len(text, len);
+	size_t used =
+		write_stem(text, len - tail, CATALOG_ATTACHED_NAME_BYTES - 1 - tail, ret_name);
+
+	if (used == 0)
+		used = (size_t)snprintf(ret_name, CATALOG_ATTACHED_NAME_BYTES, "data");
+	memcpy(ret_name + used, text + len - tail, tail);
+	ret_name[used + tail] = '\0';
+}
+
+static bool is_refused(const char *name)
+{
+	const char *dot = strrchr(name, '.');
+
+	return dot != NULL && catalog_wordlist_find_ascii(&catalog_list_refused_files, dot + 1,
+							  strlen(dot + 1)) != NULL;
+}
+
+int catalog_attached_name(const char *given, char ret_name[CATALOG_ATTACHED_NAME_BYTES])
+{
+	char first[CATALOG_ATTACHED_NAME_BYTES];
+
+	for (const char *slash; (slash = strpbrk(given, "/\\")) != NULL;)
+		given = slash + 1;
+	/* The first pass can uncover an extension, as in "a (1).csv ". */
+	sanitise(given, strlen(given), first);
+	sanitise(first, strlen(first), ret_name);
+	assert(ret_name[0] != '\0' && ret_name[0] != '.' && strchr(ret_name, '/') == NULL);
+	return is_refused(ret_name) ? -EPERM : 0;
+}
+
+int catalog_attached_url(const char *inbox, const char *id, const char *name,
+			 char ret_url[CATALOG_URL_BYTES_MAX])
+{
+	char key[CATALOG_HASH_HEX_BYTES], segment[3 * CATALOG_ATTACHED_NAME_BYTES];
+	size_t len = strnlen(inbox, CATALOG_URL_BYTES_MAX);
+
+	assert(strlen(name) < CATALOG_ATTACHED_NAME_BYTES);
+	while (len > 0 && inbox[len - 1] == '/')
+		len--;
+	catalog_attached_key(id, key);
+	(void)catalog_url_segment(name, segment); /* it ends in a NUL */
+	return snprintf(ret_url, CATALOG_URL_BYTES_MAX, "%.*s" CATALOG_ATTACHED_PATH "%s/%s",
+			(int)len, inbox, key, segment) < CATALOG_URL_BYTES_MAX
+		       ? 0
+		       : -ENAMETOOLONG;
+}
+
+bool catalog_attached_parse(const char *url, struct catalog_attached *ret_file)
+{
+	const char *slash = url != NULL ? strrchr(url, '/') : NULL, *key;
+	char name[CATALOG_URL_BYTES_MAX];
+	size_t len;
+
+	if (slash == NULL || (size_t)(slash - url) < PATH_LEN + KEY_LEN ||
+	    strpbrk(url, "?#") != NULL)
+		return false;
+	key = slash - KEY_LEN;
+	if (strncmp(key - PATH_LEN, CATALOG_ATTACHED_PATH, PATH_LEN) != 0 ||
+	    strspn(key, "0123456789abcdef") != KEY_LEN)
+		return false;
+	/* catalog_file_segment() would drop a part of such a name. */
+	if (strpbrk(slash, ";\\") != NULL || strcasestr(slash, "%2f") != NULL ||
+	    strcasestr(slash, "%5c") != NULL)
+		return false;
+	len = catalog_file_segment(slash, name);
+	*ret_file = (struct catalog_attached){.size = -1};
+	memcpy(ret_file->key, key, KEY_LEN);
+	sanitise(name, len, ret_file->name);
+	return strlen(ret_file->name) == len && memcmp(ret_file->name, name, len) == 0;
+}
+
+bool catalog_attached_read(const char *id, const struct catalog_value *distribution,
+			   struct catalog_attached *ret_file)
+{
+	const char *url = catalog_value_get_text(distribution, "downloadURL");
+	char key[CATALOG_HASH_HEX_BYTES];
+	struct catalog_scanned_digest digest;
+	struct catalog_attached file;
+
+	if (!catalog_file_is_http(url) || !catalog_attached_parse(url, &file) ||
+	    !catalog_scanned_digest(distribution, &digest) ||
+	    digest.algorithm != CATALOG_SCANNED_SHA256)
+		return false;
+	catalog_attached_key(id, key);
+	if (strcmp(key, file.key) != 0)
+		return false;
+	memcpy(file.sha256, digest.hex, sizeof file.sha256);
+	file.size = catalog_value_get_int(distribution, "byteSize", -1);
+	if (ret_file != NULL)
+		*ret_file = file;
+	return true;
+}
+
+bool catalog_attached_is_open(const struct catalog_value *listing,
+			      const struct catalog_value *distribution)
+{
+	struct catalog_value *terms = catalog_terms_read(listing);
+	struct catalog_attached sample, file;
+	bool is_open = strcmp(catalog_value_get_text(terms, "access"), "open") == 0 ||
+		       (catalog_attached_parse(catalog_value_get_text(terms, "sample"), &sample) &&
+			catalog_attached_parse(catalog_value_get_text(distribution, "downloadURL"),
+					       &file) &&
+			strcmp(sample.key, file.key) == 0 && strcmp(sample.name, file.name) == 0);
+
+	catalog_value_free(terms);
+	return is_open && !catalog_access_restricts_file(distribution);
+}
+
+int catalog_attached_find(const char *id, const struct catalog_value *listing, const char *name,
+			  struct catalog_attached *ret_file)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	int r = -ENOENT;
+
+	for (size_t i = 0; i < catalog_value_count(files) && !is_refused(name); i++) {
+		const struct catalog_value *one = catalog_value_at(files, i, NULL);
+		struct catalog_attached file;
+
+		if (!catalog_attached_read(id, one, &file) || strcmp(file.name, name) != 0)
+			continue;
+		if (r == 0 ? catalog_access_restricts_file(one)
+			   : !catalog_attached_is_open(listing, one))
+			return -EACCES;
+		if (r != 0)
+			*ret_file = file;
+		r = 0;
+	}
+	return r;
+}

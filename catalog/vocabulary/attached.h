@@ -1,0 +1,70 @@
+/* catalog/vocabulary/attached.h - files that are attached to a listing, and when they are served.
+ *
+ * An attached file is an ordinary distribution with a SHA-256 checksum and this downloadURL:
+ *
+ *     INBOX/files/KEY/NAME        https://inbox.example.org/files/5f1c...e2/Wells-2026.csv
+ *
+ * KEY is the record key of the listing's id, and NAME is a sanitised file name, percent-encoded.
+ * INBOX is ignored, so a file stays attached after its inbox has moved.  A link to a file of
+ * another listing has another KEY, and is therefore not an attached file.
+ *
+ * Invariants: a sanitised name is not empty, has no slash, does not start with a dot, and is not
+ * changed by sanitising it again.  Whether a file is attached does not depend on the terms or on
+ * the list of refused types, so a change of either cannot make a stored file look unused.
+ *
+ * Pure functions.  They accept listings from any member.
+ */
+#ifndef CATALOG_VOCABULARY_ATTACHED_H
+#define CATALOG_VOCABULARY_ATTACHED_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "catalog/base/hash.h"
+#include "catalog/base/url.h"
+#include "catalog/base/value.h"
+
+#define CATALOG_ATTACHED_PATH       "/files/"
+#define CATALOG_ATTACHED_NAME_BYTES 161 /* with the NUL */
+#define CATALOG_ATTACHED_BYTES_MAX  ((int64_t)50 * 1000 * 1000)
+#define CATALOG_ATTACHED_COUNT_MAX  20 /* files of one listing */
+
+struct catalog_attached {
+	char key[CATALOG_HASH_HEX_BYTES]; /* lower-case hexadecimal, like sha256 */
+	char name[CATALOG_ATTACHED_NAME_BYTES];
+	char sha256[CATALOG_HASH_HEX_BYTES];
+	int64_t size; /* -1 if the distribution states none */
+};
+
+/* The KEY of a listing. */
+void catalog_attached_key(const char *id, char ret_key[CATALOG_HASH_HEX_BYTES]);
+
+/* Sanitise any text as a file name: "C:\data\Wells (2026).csv" becomes "Wells-2026.csv".  Letters
+ * of all scripts stay, and a long name keeps its extension.  ret_name is always set.  Returns 0, or
+ * -EPERM for HTML, SVG and executables (catalog/data/refused_files.txt). */
+int catalog_attached_name(const char *given, char ret_name[CATALOG_ATTACHED_NAME_BYTES]);
+
+/* Build the URL for a sanitised name.  Returns 0, -ENAMETOOLONG. */
+int catalog_attached_url(const char *inbox, const char *id, const char *name,
+			 char ret_url[CATALOG_URL_BYTES_MAX]);
+
+/* Read the key and name from a URL or path, which may be NULL.  Returns false unless it ends in
+ * /files/KEY/NAME and has no query or fragment. */
+bool catalog_attached_parse(const char *url, struct catalog_attached *ret_file);
+
+/* Whether a distribution is an attached file of the listing with this id.  ret_file may be NULL. */
+bool catalog_attached_read(const char *id, const struct catalog_value *distribution,
+			   struct catalog_attached *ret_file);
+
+/* Whether the terms allow serving an attached file: the listing is open or has the file as its
+ * sample, and the distribution has no restricting access rights.  False when out of memory. */
+bool catalog_attached_is_open(const struct catalog_value *listing,
+			      const struct catalog_value *distribution);
+
+/* Find the file that a listing serves under a name.  If several distributions have the name, the
+ * first one counts, and all must be open.  Returns 0, -ENOENT if there is none or its type is
+ * refused, -EACCES if the terms do not allow it. */
+int catalog_attached_find(const char *id, const struct catalog_value *listing, const char *name,
+			  struct catalog_attached *ret_file);
+
+#endif
