@@ -1,1 +1,2 @@
 libeditor_a_SOURCES += %D%/pending.c %D%/pending.h
+libeditor_a_SOURCES += %D%/store.c %D%/store.h

@@ -205,6 +205,33 @@ static int set_mail_ca(struct editor_settings *settings, const char *text, struc
 	return read_path(settings->dir, text, settings->mail.ca_file, error);
 }
 
+/* Read a size such as "500M" or "2 GB". */
+static int read_size(const char *text, uint64_t *ret_bytes, struct node_error *error)
+{
+	static const char units[] = "kMGT";
+	size_t len = strspn(text, "0123456789");
+	const char *rest = text + len + (text[len] == ' ');
+	const char *unit = *rest != '\0' ? strchr(units, *rest) : NULL;
+	uint64_t bytes = strtoull(text, NULL, 10);
+
+	if (strcmp(text, "0") != 0 && (len == 0 || len > 6 || unit == NULL ||
+				       (rest[1] != '\0' && strcmp(rest + 1, "B") != 0)))
+		return node_error_set(
+			error, -EINVAL,
+			"\"%.40s\" is not a valid size; expected 0, or a whole number "
+			"with k, M, G or T, such as 500M",
+			text);
+	for (const char *step = units; unit != NULL && step <= unit; step++)
+		bytes *= 1000;
+	*ret_bytes = bytes;
+	return 0;
+}
+
+static int set_quota(struct editor_settings *settings, const char *text, struct node_error *error)
+{
+	return read_size(text, &settings->files_quota, error);
+}
+
 static const struct {
 	const char *name;
 	int (*set)(struct editor_settings *, const char *, struct node_error *);
@@ -216,6 +243,7 @@ static const struct {
 	{"old-inbox-urls", set_old_urls},
 	{"trusted-proxies", set_proxies},
 	{"two-people", set_two_people},
+	{"files-quota", set_quota},
 	{"inbox-hook", set_hook},
 	{"inbox-hook-timeout", set_hook_timeout},
 	{"mail-server", set_mail_server},
@@ -236,11 +264,12 @@ static int set_named(struct editor_settings *settings, const char *name, const c
 {
 	struct node_error why;
 
-	if (settings->is_hosted && strcmp(name, "two-people") != 0)
-		return node_error_set(
-			error, -EINVAL,
-			"%s: \"%.60s\" cannot be set for a hosted member; only two-people can",
-			source, name);
+	if (settings->is_hosted && strcmp(name, "two-people") != 0 &&
+	    strncmp(name, "files-", 6) != 0)
+		return node_error_set(error, -EINVAL,
+				      "%s: \"%.60s\" cannot be set for a hosted member; only "
+				      "two-people and files-* can",
+				      source, name);
 	for (size_t i = 0; i < TABLE_COUNT; i++)
 		if (strcmp(table[i].name, name) == 0)
 			return table[i].set(settings, text, &why) == 0
@@ -349,6 +378,7 @@ int editor_settings_load_hosted(const struct editor_settings *host, const char *
 	*settings = *host;
 	settings->is_hosted = true;
 	settings->needs_two_people = false;
+	settings->files_quota = 0;
 	settings->inbox_hook[0] = '\0'; /* the host's program must not get the member's requests */
 	(void)snprintf(below, sizeof below, EDITOR_HOSTED_DIR "/%s", member); /* it fits */
 	r = node_datadir_path(host->dir, below, settings->dir, ret_error);

@@ -1,0 +1,384 @@
+#include "tools/editor/attachment/store.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include <sodium.h>
+
+#include "catalog/base/json.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "catalog/model/entry.h"
+#include "node/file.h"
+#include "node/health/health.h"
+#include "node/http/prefix.h"
+#include "tools/command/call.h"
+
+#define NOTES_FILE      "files.json" /* {"KEY/SHA256": {id, since, wall, steady, proposer}} */
+#define NOTES_BYTES_MAX ((size_t)16 * 1024 * 1024)
+#define NAME_BYTES      (2 * CATALOG_HASH_HEX_BYTES)
+#define DIRECTORY       (O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
+
+/* Guards the files and notes of all members. */
+static pthread_mutex_t changing = PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP;
+
+static bool is_digest(const char *text)
+{
+	return strspn(text, "0123456789abcdef") == CATALOG_HASH_HEX_BYTES - 1 &&
+	       text[CATALOG_HASH_HEX_BYTES - 1] == '\0';
+}
+
+static int path_of(const char *dir, const char *key, const char *sha256,
+		   char path[NODE_DATADIR_PATH_BYTES])
+{
+	char name[sizeof EDITOR_ATTACHMENT_DIR + NAME_BYTES];
+
+	if (!is_digest(key) || !is_digest(sha256))
+		return -ENOENT;
+	(void)snprintf(name, sizeof name, EDITOR_ATTACHMENT_DIR "/%s/%s", key,
+		       sha256); /* it fits */
+	return node_datadir_path(dir, name, path, NULL);
+}
+
+static void key_of(const char *id, char ret_key[CATALOG_HASH_HEX_BYTES])
+{
+	struct catalog_hash key;
+
+	catalog_entry_thing(CATALOG_ENTRY_PUT, id, &key);
+	catalog_hash_to_hex(&key, ret_key);
+}
+
+int editor_attachment_open(const char *dir, const char *key, const char *sha256, int *ret_file)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	int r = path_of(dir, key, sha256, path);
+
+	if (r == 0 && (*ret_file = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC)) < 0)
+		r = -errno;
+	return r;
+}
+
+bool editor_attachment_has(const char *dir, const char *key, const char *sha256)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	return path_of(dir, key, sha256, path) == 0 && access(path, F_OK) == 0;
+}
+
+/* --- the notes ---------------------------------------------------------------------------- */
+
+struct visit {
+	void (*each)(void *arg, struct editor_attachment *file);
+	void *arg;
+	struct catalog_value *old_notes, *notes;
+	int error; /* the last one; the other files are still visited */
+};
+
+static void visit_file(struct visit *visit, int folder, struct editor_attachment *file)
+{
+	const struct catalog_value *old;
+	struct catalog_value *note;
+	char name[NAME_BYTES];
+
+	(void)snprintf(name, sizeof name, "%s/%s", file->key, file->sha256); /* all three fit */
+	old = catalog_value_get(visit->old_notes, name);
+	(void)snprintf(file->id, sizeof file->id, "%s", catalog_value_get_text(old, "id"));
+	(void)snprintf(file->proposer, sizeof file->proposer, "%s",
+		       catalog_value_get_text(old, "proposer"));
+	file->since = catalog_value_get_count(old, "since");
+	file->released = (struct node_age_mark){(int64_t)catalog_value_get_count(old, "wall"),
+						(int64_t)catalog_value_get_count(old, "steady")};
+	visit->each(visit->arg, file);
+	if (file->is_deleted && unlinkat(folder, file->sha256, 0) == 0 && fsync(folder) == 0)
+		return;
+	if (file->is_deleted)
+		visit->error = -errno;
+	note = catalog_map_new();
+	catalog_map_text(&note, "id", file->id);
+	catalog_map_count(&note, "since", file->since);
+	catalog_map_count(&note, "wall", (uint64_t)file->released.wall_s);
+	catalog_map_count(&note, "steady", (uint64_t)file->released.steady_s);
+	catalog_map_text(&note, "proposer", file->proposer);
+	catalog_map_named(&visit->notes, name, note);
+}
+
+/* Visit the folders in name, or with a key the files.  Returns 0 or a negative errno. */
+static int visit_folder(struct visit *visit, int parent, const char *name, const char *key)
+{
+	int r = 0, fd = openat(parent, name, DIRECTORY);
+	DIR *folder = fd >= 0 ? fdopendir(fd) : NULL;
+	const struct dirent *entry;
+
+	if (folder == NULL) {
+		r = errno == ENOENT || errno == ENOTDIR ? 0 : -errno;
+		if (fd >= 0)
+			(void)close(fd); /* only read */
+		return r;
+	}
+	while (r == 0 && (entry = readdir(folder)) != NULL) {
+		struct editor_attachment file = {0};
+		struct stat status;
+
+		/* A process that was killed may have left a part of a file (node/file.h). */
+		if (strncmp(entry->d_name, ".fedcat~", 8) == 0)
+			(void)unlinkat(fd, entry->d_name, 0); /* the next visit retries */
+		if (!is_digest(entry->d_name))
+			continue;
+		if (key == NULL) {
+			r = visit_folder(visit, fd, entry->d_name, entry->d_name);
+		} else if (fstatat(fd, entry->d_name, &status, AT_SYMLINK_NOFOLLOW) == 0) {
+			memcpy(file.key, key, sizeof file.key);
+			memcpy(file.sha256, entry->d_name, sizeof file.sha256);
+			file.bytes = (uint64_t)status.st_size;
+			visit_file(visit, fd, &file);
+		}
+	}
+	(void)closedir(folder); /* only read */
+	if (key != NULL)
+		(void)unlinkat(parent, name, AT_REMOVEDIR); /* fails unless it is empty */
+	return r;
+}
+
+int editor_attachment_visit(const char *dir,
+			    void (*each)(void *arg, struct editor_attachment *file), void *arg)
+{
+	char path[NODE_DATADIR_PATH_BYTES], notes_path[NODE_DATADIR_PATH_BYTES];
+	struct visit visit = {each, arg, NULL, catalog_map_new(), 0};
+	struct catalog_buffer text = {0};
+	int r = node_datadir_path(dir, NOTES_FILE, notes_path, NULL);
+
+	pthread_mutex_lock(&changing);
+	if (r == 0)
+		r = node_datadir_path(dir, EDITOR_ATTACHMENT_DIR, path, NULL);
+	if (r == 0)
+		r = node_datadir_read(notes_path, NOTES_BYTES_MAX, &text, NULL);
+	if (r == 0)
+		r = catalog_json_read(catalog_buffer_span(&text), &visit.old_notes, NULL);
+	if (r == 0 || r == -ENOENT || r == -EBADMSG)
+		r = visit_folder(&visit, AT_FDCWD, path, NULL);
+	if (r == 0 && visit.notes == NULL)
+		r = -ENOMEM;
+	if (r == 0 && catalog_value_count(visit.notes) + text.len > 0 &&
+	    !catalog_values_match(visit.old_notes, visit.notes)) {
+		text.len = 0;
+		r = catalog_json_write(visit.notes, CATALOG_JSON_COMPACT, &text);
+		if (r == 0)
+			r = node_datadir_write(notes_path, catalog_buffer_span(&text), 0600, NULL);
+	}
+	pthread_mutex_unlock(&changing);
+	catalog_value_free(visit.old_notes);
+	catalog_value_free(visit.notes);
+	catalog_buffer_close(&text);
+	return r != 0 ? r : visit.error;
+}
+
+/* --- limits ------------------------------------------------------------------------------- */
+
+static bool is_disk_low(const char *dir, uint64_t bytes)
+{
+	struct statvfs disk;
+
+	return statvfs(dir, &disk) != 0 ||
+	       (uint64_t)disk.f_bavail * disk.f_frsize < NODE_HEALTH_DISK_WORSE + bytes;
+}
+
+bool editor_attachment_shares_origin(const struct editor *editor)
+{
+	const char *url = editor->host->url, *inbox = editor->host->settings.inbox_url;
+	size_t len = strlen(url) - strlen(node_http_prefix_of(url));
+
+	return strncmp(url, inbox, len) == 0 && (inbox[len] == '\0' || inbox[len] == '/');
+}
+
+enum editor_attachment_obstacle editor_attachment_obstacle(struct editor_request *request)
+{
+	const struct editor *editor = request->editor;
+	const struct catalog_value *details;
+	struct catalog_value *answer = NULL;
+	const char *inbox;
+	bool is_announced;
+	size_t len;
+
+	if (editor->settings.files_quota == 0)
+		return EDITOR_ATTACHMENT_OFF;
+	if (editor->public_side == NULL || (editor->is_secure && !editor->public_side->is_secure))
+		return EDITOR_ATTACHMENT_NO_INBOX;
+	if (editor_attachment_shares_origin(editor))
+		return EDITOR_ATTACHMENT_SAME_ORIGIN;
+	if (editor_request_ask(request, tools_call_request("member"), &answer) != 0)
+		request->error = (struct node_error){0}; /* an applicant has no details yet */
+	details = catalog_value_get(answer, "details");
+	inbox = catalog_value_get_text(details, "inbox");
+	len = strlen(editor->public_side->url);
+	/* A hosted member announces its host and inbox when it first publishes. */
+	is_announced =
+		(strncasecmp(inbox, editor->public_side->url, len) == 0 &&
+		 inbox[len + strspn(inbox + len, "/")] == '\0') ||
+		(editor->hosted[0] != '\0' && catalog_value_get_text(details, "host")[0] == '\0');
+	catalog_value_free(answer);
+	if (!is_announced)
+		return EDITOR_ATTACHMENT_NO_INBOX;
+	return is_disk_low(editor->dir, 0) ? EDITOR_ATTACHMENT_DISK_LOW : EDITOR_ATTACHMENT_READY;
+}
+
+const char *editor_attachment_explain(enum editor_attachment_obstacle obstacle)
+{
+	static const char *const sentences[] = {
+		[EDITOR_ATTACHMENT_OFF] = NODE_WORDS(
+			"This server does not store files. Its operator can turn that on."),
+		[EDITOR_ATTACHMENT_NO_INBOX] =
+			NODE_WORDS("Files are downloaded from your inbox, which is off or not "
+				   "announced. Ask the server's operator."),
+		[EDITOR_ATTACHMENT_SAME_ORIGIN] =
+			NODE_WORDS("Files cannot be stored until the server's operator gives the "
+				   "inbox its own host name."),
+		[EDITOR_ATTACHMENT_DISK_LOW] =
+			NODE_WORDS("The server's disk is almost full. Ask its operator."),
+	};
+
+	return sentences[obstacle];
+}
+
+struct usage {
+	uint64_t bytes, count;
+};
+
+static void add_usage(void *arg, struct editor_attachment *file)
+{
+	struct usage *usage = arg;
+
+	usage->bytes += file->bytes;
+	usage->count++;
+}
+
+int editor_attachment_room(const struct editor *editor, uint64_t bytes,
+			   struct node_error *ret_error)
+{
+	uint64_t quota = editor->settings.files_quota;
+	struct usage usage = {0};
+	int r = editor_attachment_visit(editor->dir, add_usage, &usage);
+
+	if (r != 0)
+		return node_error_set(ret_error, r, "cannot read the stored files: %s",
+				      node_error_words(r));
+	if (quota == 0 || bytes > quota || usage.bytes > quota - bytes ||
+	    usage.count >= EDITOR_ATTACHMENT_FILES_MAX)
+		return node_error_set(ret_error, -EDQUOT,
+				      "no room for the file; delete unused files under Settings, "
+				      "Files, or ask the operator to raise files-quota");
+	if (is_disk_low(editor->dir, bytes))
+		return node_error_set(ret_error, -ENOSPC,
+				      "the server's disk is almost full; ask the operator");
+	return 0;
+}
+
+/* --- keeping ------------------------------------------------------------------------------ */
+
+/* Read a file, and write it to copy unless that is NULL.  Returns 0, -EBADMSG, or as read(). */
+static int verify(int file, const char *sha256, FILE *copy)
+{
+	char hex[CATALOG_HASH_HEX_BYTES];
+	crypto_hash_sha256_state state;
+	struct catalog_hash digest;
+	uint8_t block[16384];
+	ssize_t len;
+
+	(void)crypto_hash_sha256_init(&state); /* these three always return 0 */
+	for (off_t at = 0; (len = pread(file, block, sizeof block, at)) > 0; at += len) {
+		(void)crypto_hash_sha256_update(&state, block, (size_t)len);
+		if (copy != NULL && fwrite(block, 1, (size_t)len, copy) != (size_t)len)
+			return -errno;
+	}
+	if (len < 0)
+		return -errno;
+	(void)crypto_hash_sha256_final(&state, digest.bytes);
+	catalog_hash_to_hex(&digest, hex);
+	return strcmp(hex, sha256) == 0 ? 0 : -EBADMSG;
+}
+
+static int install(const char *dir, const struct editor_attachment *kept, int file)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct node_file copy;
+	int r = path_of(dir, kept->key, kept->sha256, path);
+
+	for (char *slash = path + strlen(dir) + 1;
+	     r == 0 && (slash = strchr(slash, '/')) != NULL;) {
+		*slash = '\0';
+		r = node_file_mkdir(path, 0700) == 0 || errno == EEXIST ? 0 : -errno;
+		*slash++ = '/';
+	}
+	if (r == 0)
+		r = node_file_begin(AT_FDCWD, path, 0600, NODE_FILE_REPLACE, &copy, NULL);
+	return r != 0 ? r : node_file_end(&copy, verify(file, kept->sha256, copy.stream), NULL);
+}
+
+static void renew_note(void *arg, struct editor_attachment *file)
+{
+	const struct editor_attachment *kept = arg;
+
+	if (strcmp(file->key, kept->key) == 0 && strcmp(file->sha256, kept->sha256) == 0)
+		*file = *kept;
+}
+
+/* The size of the member's log; 0 before its admission. */
+static int read_log_size(const struct editor *editor, uint64_t *ret_size, struct node_error *error)
+{
+	struct catalog_value *request, *answer = NULL;
+	char member[EDITOR_MEMBER_BYTES];
+	struct node_client *client = NULL;
+	int r = editor->hosted[0] != '\0' ? 0 : editor_member(editor->host, member, error);
+
+	if (r == 0)
+		r = editor_connect(editor->host, &client, error);
+	if (r != 0)
+		return r;
+	request = tools_call_request("erasures");
+	catalog_map_text(&request, "member", editor->hosted[0] != '\0' ? editor->hosted : member);
+	catalog_map_count(&request, "from", INT32_MAX);
+	r = node_client_call(client, request, &answer, error);
+	*ret_size = catalog_value_get_count(answer, "size");
+	catalog_value_free(answer);
+	node_client_close(client);
+	return r == -ENOENT ? 0 : r;
+}
+
+int editor_attachment_keep(const struct editor *editor, const char *id, const char *sha256,
+			   int file, struct node_error *ret_error)
+{
+	struct editor_attachment kept = {0};
+	struct stat status = {0};
+	int stored = -1, r = read_log_size(editor, &kept.since, ret_error);
+
+	if (r != 0)
+		return r;
+	key_of(id, kept.key);
+	(void)snprintf(kept.id, sizeof kept.id, "%s", id); /* an id fits */
+	if (is_digest(sha256))
+		memcpy(kept.sha256, sha256, sizeof kept.sha256);
+	pthread_mutex_lock(&changing);
+	r = editor_attachment_open(editor->dir, kept.key, kept.sha256, &stored);
+	if (r == -ENOENT && file >= 0 && fstat(file, &status) == 0 &&
+	    (r = editor_attachment_room(editor, (uint64_t)status.st_size, ret_error)) != 0)
+		goto out;
+	/* A damaged copy is replaced. */
+	if (file >= 0 && (stored < 0 || verify(stored, sha256, NULL) != 0))
+		r = install(editor->dir, &kept, file);
+	if (r == 0)
+		r = editor_attachment_visit(editor->dir, renew_note, &kept);
+	if (r != 0)
+		r = node_error_set(ret_error, r, "cannot store a file of %s: %s", id,
+				   r == -EBADMSG ? "its checksum differs; upload it again"
+						 : node_error_words(r));
+out:
+	pthread_mutex_unlock(&changing);
+	if (stored >= 0)
+		(void)close(stored); /* only read */
+	return r;
+}
