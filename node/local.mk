@@ -4,6 +4,7 @@ libnode_a_SOURCES = \
 	%D%/answer/origin.c %D%/answer/origin.h \
 	%D%/answer/overview.c %D%/answer/overview.h %D%/answer/titles.c %D%/answer/titles.h \
 	%D%/answer/embedding.c %D%/answer/embedding.h \
+	%D%/answer/attached.c %D%/answer/attached.h \
 	%D%/answer/erasures.c %D%/answer/erasures.h \
 	%D%/answer/cut_off.c %D%/answer/cut_off.h \
 	%D%/answer/revoked.c %D%/answer/revoked.h \

@@ -9,6 +9,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/signed.h"
+#include "node/answer/own_log.h"
 #include "node/home/keyfile.h"
 #include "node/hosting/batch.h"
 #include "node/peer/peers.h"
@@ -204,6 +205,21 @@ int node_confirm_check_hosted(const struct node_control_options *host,
 		return 0;
 	return node_error_set(ret_error, -EINPROGRESS, "cannot %s yet: " NODE_HOSTING_BATCH_UNCONFIRMED,
 			      verb, member->name);
+}
+
+bool node_confirm_is_recovering(const struct node_control_options *options)
+{
+	struct catalog_log_status status;
+	struct gossip_confirm confirm;
+	uint64_t held, had;
+
+	if (node_own_log_status(options, &status) != 0 || status.size < status.target_size)
+		return true;
+	if (options->secret == NULL)
+		return !node_confirm_has_log(options, options->member->index);
+	look(options, &confirm);
+	return (confirm.is_recovering && !confirm.is_confirmed) ||
+	       look_for_lost(options, &held, &had) != 0;
 }
 
 static bool is_key_replaced(const struct node_control_options *options)

@@ -8,6 +8,7 @@
 #include "catalog/model/id.h"
 #include "catalog/search/index/facets.h"
 #include "catalog/search/query/index.h"
+#include "node/answer/attached.h"
 #include "node/answer/body.h"
 #include "node/answer/bundle.h"
 #include "node/answer/changes.h"
@@ -397,6 +398,12 @@ static const struct node_requests_row rows[] = {
 	{"erasures", READ, NODE(node_erasures_answer), .allow = READER | TENANT,
 	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
 			{"from", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"file", READ, NODE(node_attached_file), .allow = READER | TENANT,
+	 .parameters = {{"key", CATALOG_VALUE_STRING, NEEDED, CATALOG_HASH_HEX_BYTES - 1},
+			{"name", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX}}},
+	{"files", READ, NODE(node_attached_files), .allow = READER | TENANT,
+	 .parameters = {{"after", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_HASH_HEX_BYTES - 1},
+			{"keys", CATALOG_VALUE_LIST, OPTIONAL, 0}}},
 	{"origin", READ, NODE(node_origin_answer), .allow = READER | TENANT | APPLICANT,
 	 .parameters = {{"id", CATALOG_VALUE_STRING, NEEDED, CATALOG_ID_BYTES_MAX},
 			{"listing", CATALOG_VALUE_MAP, OPTIONAL, 0},
