@@ -24,7 +24,7 @@ for option in --url=$'https://a.example\nhttp = off' '--url=https://a.example/{x
 	--as=moh '--certificate=/a;b' '--mail-user=a#b' --mail-from=a@b.example --mail-server=smtps://localhost \
 	--mail-password-file=missing --contact=nobody --admin=-x --join=charter \
 	--trusted-proxies={0.0.0.0/0,10.0.0.0/33,10.0.0,a.example} --old-urls={'a.example;',https://a.example/../b} \
-	--operator-email=nobody; do
+	--operator-email=nobody --files-quota={2,2Gi,-1G}; do
 	expect 2 setup node "${new[@]}" "$option"
 done
 [ ! -e node ] || fail "a dry run or an invalid option created the directory"
@@ -51,8 +51,12 @@ expect 0 setup node --mail-server smtps://127.0.0.1:"$closed_port" --mail-from a
 	--mail-password-file password
 says node/editor/config "operator-email = amina@moh.example"
 says out "The test message was not sent"
+expect 2 setup shared "${new[@]}" --files-quota 2G --editor-url https://data.localhost/edit
+says err "different host names"
+expect 0 setup node --files-quota 2G
 expect 0 setup node --operator-email ops@moh.example --trusted-proxies 192.0.2.0/24,::1
 says node/editor/config "operator-email = ops@moh.example"
+says node/editor/config "files-quota = 2G"
 for file in node/config node/editor/config; do says $file "trusted-proxies = 192.0.2.0/24,::1"; done
 expect 0 setup node --operator-email "" --trusted-proxies ""
 says node/editor/config "operator-email = amina@moh.example"

@@ -185,7 +185,7 @@ def check_joining(council: list[Container]) -> None:
     env = dict(word.split("=", 1) for word in shlex.split((EXAMPLES / "member/env.example").read_text(), comments=True))
     env |= {"JOIN": "http://bureau:7480", "MAIL_SERVER": "smtp://127.0.0.1", "MAIL_FROM": "catalogue@moh.example",
             "MAIL_USER": "catalogue", "MAIL_PASSWORD_FILE": "./mail-password", "OPERATOR_EMAIL": "it@moh.example",
-            "TRUSTED_PROXIES": "192.0.2.1 198.51.100.0/24"}
+            "TRUSTED_PROXIES": "192.0.2.1 198.51.100.0/24", "FILES_QUOTA": "2G"}
     compose = yaml.safe_load(re.sub(r"\$\{(\w+):.*\}", lambda match: json.dumps(env.get(match[1], "")),
                                     (EXAMPLES / "member/compose.yaml").read_text()))
     (WORK / "mail-password").write_text("a $ecret\n")
@@ -199,6 +199,7 @@ def check_joining(council: list[Container]) -> None:
     assert setup.execute("cat", "editor/mail-password") == "a $ecret\n"
     for line in "mail-server = smtp://127.0.0.1", "operator-email = it@moh.example", "192.0.2.1,198.51.100.0/24":
         assert line in setup.execute("cat", "editor/config")
+    assert "files-quota = 2G" in setup.execute("cat", "editor/config")
     setup.env |= {"MAIL_PASSWORD_FILE": "", "MAIL_PASSWORD": "another $ecret"}
     setup.execute(*setup.command)
     assert setup.execute("cat", "editor/mail-password") == "another $ecret\n"

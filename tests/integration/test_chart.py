@@ -113,6 +113,16 @@ def test_values() -> None:
     assert {item["kind"] for item in objects} == {"StatefulSet", "Service"}
 
 
+def test_files_quota() -> None:
+    objects = render(filesQuota="2G")
+    assert variables(containers_of(objects)["editor"])["FEDCAT_EDITOR_FILES_QUOTA"] == "2G"
+    rules = [rule for item in objects if item["kind"] == "HTTPRoute" for rule in item["spec"]["rules"]]
+    assert all(rule["timeouts"] == {"request": "0s"} for rule in rules if "backendRefs" in rule), rules
+    assert render(filesQuota=0) == SHIPPED
+    for values in {"filesQuota": "2Gi"}, {"filesQuota": 2}, {"filesQuota": "2G", "inbox": False}:
+        assert "filesQuota" in helm(values).stderr, values
+
+
 def check_llama(arguments: list[str], image: str, memory: str) -> None:
     """Every deployment runs the same llama.cpp, with the manual's arguments, which a test in real/ runs."""
     example = EXAMPLE["services"]["embedder"]

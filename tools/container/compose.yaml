@@ -77,6 +77,7 @@ services:
       FEDCAT_EDITOR_URL: http://localhost:7490
       FEDCAT_EDITOR_INBOX_LISTEN: 0.0.0.0:7491
       FEDCAT_EDITOR_INBOX_URL: http://localhost:7491
+      # FEDCAT_EDITOR_FILES_QUOTA: 2G # for attached data files, which the inbox serves
     ports: ["127.0.0.1:7490:7490", "127.0.0.1:7491:7491"]
     depends_on: &after-bureau {bureau: {condition: service_started}, prepare: {condition: service_completed_successfully}}
     healthcheck: {disable: true} # the image's check is for fedcatd

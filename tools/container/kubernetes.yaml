@@ -248,6 +248,7 @@ spec:
     - matches: [{path: {type: Exact, value: /metrics}}] # no backend, so the gateway returns an error
     - matches: [{path: {type: PathPrefix, value: /requests}}]
       backendRefs: [{name: "fedcat", port: 7491}]
+      timeouts: {request: 0s} # no limit, for slow downloads of attached files
     - matches: [{path: {type: PathPrefix, value: /}}]
       backendRefs: [{name: "fedcat", port: 7480}]
       timeouts: {request: 0s} # no limit, for exports and the WebSocket at /link

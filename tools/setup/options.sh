@@ -22,6 +22,7 @@ problem() {
 		pattern="^[A-Za-z0-9_][A-Za-z0-9._+-]*@$HOST\.$HOST"
 		pattern="$pattern( *, *${pattern#^})*\$" expected="email addresses, separated by commas"
 		;;
+	files-quota) pattern='^(0|[0-9]{1,6} ?[kMGT]B?)$' expected="0, or a size such as 500M or 2G" ;;
 	custody) pattern='^(on|off)$' expected="yes or no" ;;
 	*contact | *-email | mail-from) pattern="^[A-Za-z0-9._+-]+@$HOST\.$HOST\$" expected="an email address" ;;
 	apply) pattern="^(https?:/.+/status/.+|[^ @/]+@$HOST)\$" expected="a status link or an email address" ;;
@@ -101,7 +102,7 @@ read_settings() {
 	for name in listen address http contact operator-contact old-urls trusted-proxies custody; do
 		default "$name" "$(setting "$dir/config" "$name")"
 	done
-	for name in inbox-listen operator-email trusted-proxies "${MAIL_SETTINGS[@]}"; do
+	for name in inbox-listen files-quota operator-email trusted-proxies "${MAIL_SETTINGS[@]}"; do
 		default "$name" "$(setting "$dir/editor/config" "$name")"
 	done
 	old_url=$(setting "$dir/config" public-url)
@@ -161,6 +162,11 @@ complete_urls() {
 		used[$host:$port$prefix]=$name
 		value[$name]=${value[$name]%/}
 	done
+	if [[ ${value[files-quota]} == *[1-9]* && ${value[files-quota]} != "$(setting "$dir/editor/config" files-quota)" ]]; then
+		name=$(url_key "${value[inbox-url]}")
+		[[ $(url_key "${value[editor-url]}")/ != "${name%%/*}"/* ]] ||
+			fail bad-request "--files-quota requires different host names for the editor and the inbox; change --editor-url"
+	fi
 	is_edited "$dir/config" || value+=([listen]=0.0.0.0:7420 [address]=$host:7420)
 }
 

@@ -155,7 +155,7 @@ ask() {
 ask_again() {
 	local name
 	for name; do
-		[[ -v answers[$name] || $name == custody ]] || continue
+		[[ -v answers[$name] || $name == @(custody|files-quota) ]] || continue
 		previous[$name]=${answers[$name]-}
 		unset "answers[$name]"
 		if [[ $name == mail-@(server|user) ]]; then needs_password=yes; fi
@@ -258,6 +258,16 @@ Anyone who controls this server, or has an unprotected backup, can then publish 
 (yes or no; empty: no)" optional
 }
 
+# Storing files is off by default, so the operator is asked only after selecting it in the summary.
+ask_quota() {
+	if [[ ! -v previous[files-quota] && ! -v answers[files-quota] ]]; then
+		[[ ${value[files-quota]-} ]] || asked+=(files-quota)
+		return
+	fi
+	ask files-quota "Disk space for public data files that your staff attach to datasets, such as 2G
+(empty: store no files)" optional
+}
+
 ask_questions() {
 	if [[ $state == new || ($state == waiting && ${answers[join]-}${previous[join]-}) ]]; then ask_membership; fi
 	if [[ $state != member && ${value[join]-} && ${value[as]-} ]] && ! is_request_current; then require_join; fi
@@ -283,7 +293,10 @@ ask_questions() {
 an application that you have started
 (empty: pass the join request to the council yourself)" optional
 	fi
-	if [[ $needs_details ]]; then ask_secretariat; fi
+	if [[ $needs_details ]]; then
+		ask_secretariat
+		ask_quota
+	fi
 }
 
 # Show the values.  Fail if the operator wants to change one.
@@ -296,7 +309,7 @@ confirm() {
 	asked=("${asked[@]}")
 	for i in "${!asked[@]}"; do printf '%3d  %-17s%s\n' $((i + 1)) "${asked[i]}" "${value[${asked[i]}]:-(none)}"; done
 	for name in join create as apply url editor-url inbox-url admin contact mail-server operator-email officers \
-		custody proxy-server dir; do
+		custody files-quota proxy-server dir; do
 		[[ -z ${value[$name]-} || " ${asked[*]/#country/as} " == *" $name "* ]] ||
 			printf '     %-17s%s\n' "$name" "${value[$name]}"
 	done

@@ -43,6 +43,9 @@ embedder:
 
 # Serve and announce the public forms for access requests.
 inbox: true
+# Space for public data files that your staff attach to datasets, such as 2G.  The inbox serves them.  Add this much
+# to storage.data, and eight times as much to storage.backup.
+filesQuota: ""
 # Scan the member's files weekly, and publish the results.  Otherwise they are scanned only on request.
 weeklyScan: true
 

@@ -57,6 +57,7 @@ services:
       MAIL_PASSWORD: ${MAIL_PASSWORD:-} # instead of the file; `docker inspect` shows it
       OPERATOR_EMAIL: ${OPERATOR_EMAIL:-}
       TRUSTED_PROXIES: ${TRUSTED_PROXIES:-}
+      FILES_QUOTA: ${FILES_QUOTA:-}
     secrets: [mail-password]
     volumes: ["node:/var/lib/fedcat", "backup:/backup"]
 

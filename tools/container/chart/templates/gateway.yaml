@@ -25,6 +25,7 @@ spec:
     {{- if .Values.inbox }}
     - matches: [{path: {type: PathPrefix, value: /requests}}]
       backendRefs: [{name: {{ $name }}, port: 7491}]
+      timeouts: {request: 0s} # no limit, for slow downloads of attached files
     {{- end }}
     - matches: [{path: {type: PathPrefix, value: /}}]
       backendRefs: [{name: {{ $name }}, port: 7480}]

@@ -29,7 +29,7 @@
 {{- include "fedcat.set" (list $editor "FEDCAT_EDITOR_" (dict "listen" "0.0.0.0:7490" "url" (print "https://" $v.editorHost)
   "trusted-proxies" (join "," $v.trustedProxies) "mail-server" $v.mail.server "mail-from" $v.mail.from
   "mail-user" $v.mail.user "mail-password-file" (and $v.mail.user "/run/secrets/mail/password")
-  "operator-email" $v.mail.operator)) }}
+  "operator-email" $v.mail.operator "files-quota" ($v.filesQuota | default ""))) }}
 {{- if $v.inbox }}
 {{- $url := print "https://" $v.host "/requests" }}
 {{- $_ := set $node "FEDCAT_PUBLIC_INBOX" $url }}
