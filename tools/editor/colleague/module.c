@@ -132,7 +132,7 @@ static int post_change(struct editor_request *request)
 	if (r == 0)
 		r = editor_colleague_check(request, &change);
 	if (r == 0)
-		r = change.needs_approval ? editor_pending_add(request, &change)
+		r = change.needs_approval ? editor_pending_ask(request, &change)
 					  : editor_colleague_apply(request, &change);
 	pthread_mutex_unlock(&mutex);
 	node_view_text(request->view, "name", change.name);

@@ -89,7 +89,7 @@ static int save(const char *dir, const struct catalog_value *all)
 	return r;
 }
 
-int editor_pending_add(struct editor_request *request, const struct editor_colleague_change *change)
+int editor_pending_ask(struct editor_request *request, const struct editor_colleague_change *change)
 {
 	struct catalog_value *all, *item, *map = catalog_map_new();
 	char id[CATALOG_HASH_HEX_BYTES];

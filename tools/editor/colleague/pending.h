@@ -15,7 +15,7 @@
 #define EDITOR_PENDING_OFFICER_PATH "council/accounts" /* followed by the member */
 
 /* Store a checked change, and notify those who can approve it. */
-int editor_pending_add(struct editor_request *request,
+int editor_pending_ask(struct editor_request *request,
 		       const struct editor_colleague_change *change);
 
 /* Approve and apply a change as the request's user, or cancel it. */
