@@ -218,6 +218,8 @@ bool node_confirm_is_recovering(const struct node_control_options *options)
 	if (options->secret == NULL)
 		return !node_confirm_has_log(options, options->member->index);
 	look(options, &confirm);
+	/* The mark covers the start of fedcatd, before its loop has reported anything. */
+	confirm.is_recovering |= options->dir != NULL && node_recovery_is_marked(options->dir);
 	return (confirm.is_recovering && !confirm.is_confirmed) ||
 	       look_for_lost(options, &held, &had) != 0;
 }

@@ -29,6 +29,7 @@ from random import Random
 
 import mutations
 from client import BUILD, SECRET_HEADER, USER_HEADER, Pairs
+from downloading import path_of, stored
 from inboxing import APPLICATION, FIELDS, InboxSite
 from mutations import encode
 from officer import URL, appoint
@@ -55,7 +56,8 @@ class Route:
     is_reached: bool = False
 
     def __post_init__(self) -> None:
-        self.pattern = re.compile(re.sub(r"\\\{\w+\\\}", r"([\\w-]+)", re.escape(self.template)), re.ASCII)
+        pattern = re.sub(r"\\\{\w+\\\}", r"([\\w-]+)", re.escape(self.template))
+        self.pattern = re.compile(pattern.replace(r"\*", "[^/]*"), re.ASCII)
         # Scripts send some fields that are in no form.
         names = re.findall(r'_(?:field|query|fields_\w+)\([^,()]+,\s*"([^"]+)"', self.source)
         self.names = sorted({"id", "lang", *names})
@@ -361,6 +363,8 @@ class Round:
         self.get(officer, "/council/accounts/ngo?name=fay")
         self.get(visitor, "/scripts/signer.js")
         self.workbook = self.get(officer, "/workbook/listings").body
+        site.publish([stored(site, "wells", table[1])])
+        self.get(requester, path_of("wells"))
 
     # --- changed requests ---
 

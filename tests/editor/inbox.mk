@@ -16,3 +16,16 @@ tests_fuzz_fuzz_editor_inbox_LDADD = $(EDITOR) $(FUZZ_ENGINE)
 # Successors and legal complaints.
 DEFAULT_TESTS += %D%/test_leaving.py
 BROWSER_TESTS += tests/browser/test_succession.sh
+
+# Downloads of attached files.
+EXTRA_DIST += %D%/downloading.py
+DEFAULT_TESTS += %D%/test_downloads.py
+SANITIZE_TESTS += %D%/test_downloads.py
+SLOW_TESTS += %D%/test_download_timeout.py
+
+UNIT_TESTS += %D%/http/test_download
+%C%_http_test_download_LDADD = $(EDITOR) $(CMOCKA_LIBS)
+
+FUZZ_TARGETS += tests/fuzz/fuzz_attached
+tests_fuzz_fuzz_attached_SOURCES = tests/fuzz/fuzz_attached.c $(FUZZ_MAIN)
+tests_fuzz_fuzz_attached_LDADD = $(EDITOR) $(FUZZ_ENGINE)

@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/file.h"
+#include "catalog/vocabulary/attached.h"
 #include "node/source/derived.h"
 #include "tools/harvest/idset.h"
 
@@ -35,7 +36,8 @@ static int add_listing(struct tools_scan_files *files, const char *id,
 		struct tools_scan_use use = {.is_selected = is_selected};
 		struct catalog_scanned scan;
 
-		if (url == NULL)
+		/* The editor has profiled an attached file. */
+		if (url == NULL || catalog_attached_read(id, distribution, NULL))
 			continue;
 		use.target = tools_scan_target_of(listing, is_public, distribution);
 		use.classes = catalog_file_classes(distribution);

@@ -14,6 +14,7 @@
 #include "catalog/base/map.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/value_get.h"
+#include "catalog/vocabulary/attached.h"
 #include "node/home/link_report.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/job.h"
@@ -105,7 +106,7 @@ static int add_listing(struct links *links, const char *id, const struct catalog
 			.title = (char *)(uintptr_t)(title != NULL ? title : ""),
 			.file = (char *)(uintptr_t)(name != NULL ? name : number)};
 
-		if (download[0] != '\0')
+		if (download[0] != '\0' && !catalog_attached_read(id, file, NULL))
 			r = add_link(links, &like, download);
 		if (r == 0 && access[0] != '\0' && strcmp(access, download) != 0)
 			r = add_link(links, &like, access);

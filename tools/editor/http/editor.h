@@ -10,6 +10,7 @@
 
 #include "node/ask/client.h"
 #include "node/log.h"
+#include "tools/editor/http/download.h"
 #include "tools/editor/http/settings.h"
 
 #define EDITOR_MEMBER_BYTES (CATALOG_MEMBER_NAME_BYTES_MAX + 1)
@@ -49,6 +50,7 @@ struct editor {
 	void *desk; /* for that module */
 
 	void *inbox; /* of the public listener (tools/editor/inbox/listener.h) */
+	struct editor_download_traffic traffic;
 
 	/* Private to this folder.  A tenant borrows the log, locales, branding and charter. */
 	struct editor *next;

@@ -154,6 +154,8 @@ static int redirect_to_current_url(struct editor_exchange *exchange)
 		       exchange->target); /* it fits */
 	r = exchange->target[0] == '/' ? editor_response_header(request, "Location", url)
 				       : -EBADMSG;
+	if (r == 0) /* for the preview of an attached file */
+		r = editor_response_header(request, "Access-Control-Allow-Origin", "*");
 	return r != 0 ? r : answer_text(request, 307, "the inbox has moved\n");
 }
 

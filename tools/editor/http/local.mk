@@ -1,4 +1,5 @@
 libeditor_a_SOURCES += \
+	%D%/download.c %D%/download.h \
 	%D%/editor.c %D%/editor.h \
 	%D%/embedded.h \
 	%D%/exchange.c %D%/exchange.h \

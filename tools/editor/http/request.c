@@ -226,6 +226,7 @@ void editor_request_close(struct editor_request *request)
 		(void)close(request->upload.fd);
 	if (request->file_fd >= 0)
 		(void)close(request->file_fd);
+	editor_download_end(request->download, request->file_sent_len);
 	(void)node_page_close(&request->page);
 	node_client_close(request->client);
 	editor_return_charter(request->editor, request->held_charter);

@@ -52,6 +52,9 @@ struct editor_request {
 	struct node_view *view; /* page.view */
 	unsigned status;        /* 200; set another, such as 422 for an invalid form, if needed */
 	struct node_error error;
+	/* The part of the file to send, which editor_response_file() sets to all of it. */
+	struct editor_download_range file_range;
+	struct editor_download *download; /* ended with the request; NULL: none */
 
 	/* Private to this folder. */
 	struct MHD_Connection *connection;
@@ -63,7 +66,8 @@ struct editor_request {
 	struct catalog_buffer headers; /* names and values, each with a NUL */
 	const char *chosen_language;   /* by the query; NULL: none */
 	const char *type;
-	int file_fd; /* sent instead of body; -1: none */
+	int file_fd; /* sent instead of body, unless its range is empty; -1: none */
+	uint64_t file_sent_len;
 };
 
 /* The first value of a field of the query, or of the posted form; "" if it is absent.  For repeated

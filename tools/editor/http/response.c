@@ -226,7 +226,7 @@ int editor_response_redirect(struct editor_request *request, const char *notice,
 /* --- files -------------------------------------------------------------------------------- */
 
 /* RFC 6266: the name in ASCII, then in UTF-8. */
-static int name_download(struct editor_request *request, const char *name)
+int editor_response_attachment(struct editor_request *request, const char *name)
 {
 	struct catalog_buffer text = {0};
 	struct node_html value = {.buffer = &text};
@@ -248,15 +248,20 @@ int editor_response_bytes(struct editor_request *request, const char *type, cons
 	int r = catalog_buffer_append(&request->body, bytes.bytes, bytes.len);
 
 	request->type = type;
-	return r != 0 ? r : name_download(request, name);
+	return r != 0 ? r : editor_response_attachment(request, name);
 }
 
 int editor_response_file(struct editor_request *request, const char *type, const char *name, int fd)
 {
+	struct stat file;
+
 	assert(request->file_fd < 0);
 	request->type = type;
 	request->file_fd = fd;
-	return name_download(request, name);
+	if (fstat(fd, &file) != 0)
+		return -errno;
+	request->file_range = (struct editor_download_range){0, (uint64_t)file.st_size};
+	return editor_response_attachment(request, name);
 }
 
 /* --- errors ------------------------------------------------------------------------------- */

@@ -33,6 +33,9 @@ int editor_response_bytes(struct editor_request *request, const char *type, cons
 int editor_response_file(struct editor_request *request, const char *type, const char *name,
 			 int fd);
 
+/* Add only the header that names a download. */
+int editor_response_attachment(struct editor_request *request, const char *name);
+
 /* Show an error page.  title and text are NODE_WORDS() texts; request->error, unless it is empty,
  * appears as the English detail. */
 int editor_response_error(struct editor_request *request, unsigned status, const char *title,

@@ -49,8 +49,10 @@ static bool matches(const char *template, const char *path, size_t *ret_len)
 		return false;
 	*ret_len = strspn(path + start, SEGMENT_CHARACTERS);
 	template += strcspn(template, "}") + 1;
+	path += start + *ret_len;
 	return *ret_len > 0 && *ret_len < EDITOR_SEGMENT_BYTES &&
-	       strcmp(template, path + start + *ret_len) == 0;
+	       (strcmp(template, "/*") == 0 ? strrchr(path, '/') == path
+					    : strcmp(template, path) == 0);
 }
 
 int editor_routes_find(const struct editor_module *const *modules, const char *method,

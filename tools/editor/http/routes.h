@@ -35,8 +35,8 @@ enum editor_role {
 
 struct editor_route {
 	const char *method; /* "GET", which also answers HEAD, or "POST" */
-	/* At most one "{name}", which matches a segment of letters, digits, "-" and "_".  A row
-	 * without a name has priority. */
+	/* At most one "{name}", which matches a segment of letters, digits, "-" and "_".  After it,
+	 * a final "*" matches any last segment.  A row without a name has priority. */
 	const char *path;
 	enum editor_role role;
 	size_t body_max;

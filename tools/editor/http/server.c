@@ -1,6 +1,7 @@
 #include "tools/editor/http/server.h"
 
 #include <errno.h>
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <semaphore.h>
 #include <stdatomic.h>
@@ -16,8 +17,12 @@
 #include "tools/editor/http/embedded.h"
 
 #define CONNECTION_BYTES ((size_t)128 * 1024) /* for headers and the read buffer */
+#define FILE_BLOCK_BYTES 65536
 #define LINGER_IDLE_MS   5000
 #define NO_DEADLINE      UINT64_MAX
+
+_Static_assert(2 * EDITOR_DOWNLOADS_MAX <= EDITOR_SERVER_PUBLIC_CONNECTIONS_MAX,
+	       "downloads must leave connections for the forms");
 
 struct slot {
 	bool is_used;
@@ -163,28 +168,50 @@ static const char *compress_body(struct editor_request *request)
 	return node_http_encode_name(coding);
 }
 
+/* The request lasts until its response is complete or aborted. */
+static ssize_t read_file(void *arg, uint64_t at, char *bytes, size_t len_max)
+{
+	struct editor_request *request = arg;
+	uint64_t left = request->file_range.len - at;
+	ssize_t len = pread(request->file_fd, bytes, left < len_max ? (size_t)left : len_max,
+			    (off_t)(request->file_range.start + at));
+
+	if (len <= 0)
+		return MHD_CONTENT_READER_END_WITH_ERROR;
+	request->file_sent_len = at + (uint64_t)len;
+	return len;
+}
+
+/* The kernel would otherwise accept megabytes at once.  They would count as traffic, and a slow
+ * client would look stalled while it reads them.  Both calls only fail for unknown options. */
+static void pace_download(struct MHD_Connection *connection, int fd)
+{
+	(void)setsockopt(fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, &(int){FILE_BLOCK_BYTES}, sizeof(int));
+	(void)MHD_set_connection_option(connection, MHD_CONNECTION_OPTION_TIMEOUT,
+					(unsigned)EDITOR_SERVER_DOWNLOAD_SILENCE_S);
+}
+
 static enum MHD_Result respond(const struct editor_server *server, struct editor_request *request,
 			       struct slot *slot)
 {
-	struct MHD_Response *response = NULL;
+	uint64_t file_len = request->file_fd >= 0 ? request->file_range.len : 0;
+	const char *coding = file_len == 0 ? compress_body(request) : NULL;
+	struct MHD_Response *response =
+		file_len == 0
+			? MHD_create_response_from_buffer(request->body.len, request->body.bytes,
+							  MHD_RESPMEM_MUST_COPY)
+			: MHD_create_response_from_callback(file_len, FILE_BLOCK_BYTES, read_file,
+							    request, NULL);
 	enum MHD_Result result = MHD_NO;
-	const char *coding = NULL;
-	struct stat file = {0};
 
 	node_client_close(request->client); /* a slow client must not hold a place at the node */
 	request->client = NULL;
-	if (request->file_fd < 0) {
-		coding = compress_body(request);
-		response = MHD_create_response_from_buffer(request->body.len, request->body.bytes,
-							   MHD_RESPMEM_MUST_COPY);
-	} else if (fstat(request->file_fd, &file) == 0) {
-		response = MHD_create_response_from_fd64((uint64_t)file.st_size, request->file_fd);
-	}
 	if (response == NULL)
 		return MHD_NO;
-	request->file_fd = -1;
-	slot->deadline_ms = transfer_deadline(server, node_clock_ms(),
-					      request->body.len + (uint64_t)file.st_size);
+	if (request->download != NULL)
+		pace_download(request->connection, slot->fd);
+	slot->deadline_ms =
+		transfer_deadline(server, node_clock_ms(), request->body.len + file_len);
 	if (add_headers(server, request, coding, response))
 		result = MHD_queue_response(request->connection, request->status, response);
 	MHD_destroy_response(response);

@@ -17,6 +17,7 @@
 #define EDITOR_SERVER_PUBLIC_CONNECTIONS_MAX 128
 #define EDITOR_SERVER_PUBLIC_WORKERS_MAX     2 /* threads that process a request at once */
 #define EDITOR_SERVER_PUBLIC_SILENCE_S       20
+#define EDITOR_SERVER_DOWNLOAD_SILENCE_S     60 /* a proxy reads for a slow client in bursts */
 
 struct editor_server;
 

@@ -23,6 +23,7 @@
 #define ALERT_DELAY_S_MAX  86400
 #define MAIL_RATE          1200
 #define MAIL_RATE_MAX      360000
+#define FILES_TRAFFIC      ((uint64_t)10 * 1000 * 1000 * 1000)
 
 static int set_listen(struct editor_settings *settings, const char *text, struct node_error *error)
 {
@@ -232,6 +233,11 @@ static int set_quota(struct editor_settings *settings, const char *text, struct 
 	return read_size(text, &settings->files_quota, error);
 }
 
+static int set_traffic(struct editor_settings *settings, const char *text, struct node_error *error)
+{
+	return read_size(text, &settings->files_traffic, error);
+}
+
 static const struct {
 	const char *name;
 	int (*set)(struct editor_settings *, const char *, struct node_error *);
@@ -244,6 +250,7 @@ static const struct {
 	{"trusted-proxies", set_proxies},
 	{"two-people", set_two_people},
 	{"files-quota", set_quota},
+	{"files-traffic", set_traffic},
 	{"inbox-hook", set_hook},
 	{"inbox-hook-timeout", set_hook_timeout},
 	{"mail-server", set_mail_server},
@@ -327,6 +334,7 @@ int editor_settings_load(const struct tools_call *call, struct editor_settings *
 
 	*settings = (struct editor_settings){.listen = {"127.0.0.1", DEFAULT_PORT}};
 	settings->inbox_hook_timeout_s = HOOK_TIMEOUT_S;
+	settings->files_traffic = FILES_TRAFFIC;
 	settings->mail.rate = MAIL_RATE;
 	settings->mail.operator_delay_s = ALERT_DELAY_S;
 	if (dir == NULL)

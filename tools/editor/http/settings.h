@@ -39,7 +39,8 @@ struct editor_settings {
 	char inbox_hook[NODE_CONFIG_PATH_BYTES]; /* an absolute path; "": none */
 	unsigned inbox_hook_timeout_s;
 	struct editor_mail_settings mail;
-	uint64_t files_quota; /* in bytes; 0: no files are stored */
+	uint64_t files_quota;   /* in bytes; 0: no files are stored */
+	uint64_t files_traffic; /* bytes that the inbox sends in a day */
 	bool is_hosted;
 	_Atomic bool needs_two_people; /* an admin can turn it on while the editor runs */
 	bool is_rule_fixed;            /* the command line or environment overrides the file */

@@ -13,6 +13,7 @@
 #include "tools/editor/account/throttle.h"
 #include "tools/editor/http/server.h"
 #include "tools/editor/inbox/application.h"
+#include "tools/editor/inbox/file.h"
 #include "tools/editor/inbox/form.h"
 #include "tools/editor/inbox/offer.h"
 #include "tools/editor/inbox/status.h"
@@ -49,6 +50,7 @@ static const struct editor_route routes[] = {
 	 editor_inbox_status_withdraw},
 	{"POST", "/status/{token}/editor", EDITOR_ROLE_NONE, BODY_MAX, editor_offer_accept},
 	{"GET", "/withdrawn", EDITOR_ROLE_NONE, 0, editor_inbox_status_withdrawn},
+	{"GET", "/files/{key}/*", EDITOR_ROLE_NONE, 0, editor_inbox_file_serve},
 	{0},
 };
 static const struct editor_module module = {.routes = routes};
