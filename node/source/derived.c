@@ -7,10 +7,12 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/ledger/publish/canonical.h"
 #include "catalog/model/scanned.h"
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/sign_in.h"
 
 bool node_derived_is_public_listing(const struct catalog_value *listing)
@@ -22,6 +24,13 @@ bool node_derived_is_public_file(const struct catalog_value *distribution)
 {
 	return !catalog_access_restricts_file(distribution) &&
 	       !catalog_sign_in_is_for_file(distribution);
+}
+
+bool node_derived_is_attached(const struct catalog_value *distribution)
+{
+	struct catalog_attached file;
+
+	return catalog_attached_parse(catalog_value_get_text(distribution, "downloadURL"), &file);
 }
 
 /* Write the URL and dates of a file as a map key. A detailed key also distinguishes distributions
@@ -154,6 +163,41 @@ static int carry_scans(struct catalog_value *listing, const struct catalog_value
 	return r;
 }
 
+static bool has_attached(const struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+
+	for (size_t i = 0; i < catalog_value_count(files); i++)
+		if (node_derived_is_attached(catalog_value_at(files, i, NULL)))
+			return true;
+	return false;
+}
+
+/* No scan repeats the profile of an attached file, so copy each one that the checksum in
+ * given does not contradict. */
+static int carry_profiles(struct catalog_value *listing, const struct catalog_value *given,
+			  const struct catalog_value *from)
+{
+	const struct catalog_value *stated = catalog_value_get(given, "distribution");
+	const struct catalog_value *files = catalog_value_get(from, "distribution");
+	int r = 0;
+
+	for (size_t i = 0; r != -ENOMEM && i < catalog_value_count(files); i++) {
+		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+		const char *url = catalog_value_get_text(file, "downloadURL");
+		struct catalog_scanned_digest digest;
+		struct catalog_scanned scan;
+		bool is_changed;
+
+		if (node_derived_is_attached(file) && catalog_scanned_read(file, &scan) &&
+		    (!catalog_scanned_digest(catalog_values_find(stated, "downloadURL", url),
+					     &digest) ||
+		     strcmp(digest.hex, scan.sha256) == 0))
+			r = catalog_scanned_apply(listing, url, &scan, &is_changed);
+	}
+	return r == -ENOMEM ? r : 0;
+}
+
 /* Copy a translation if its original is the same apart from trivial differences, and if it fits. */
 static int carry_translation(struct catalog_value *listing, const struct catalog_value *previous,
 			     const char *property, const struct catalog_translation *one,
@@ -225,9 +269,16 @@ int node_derived_strip(struct catalog_value *listing)
 int node_derived_carry(struct catalog_value *listing, const struct catalog_value *previous,
 		       size_t bytes_max)
 {
-	int r = node_derived_strip(listing);
+	bool has_files = has_attached(listing);
+	struct catalog_value *given = has_files ? catalog_value_clone(listing) : NULL;
+	int r = has_files && given == NULL ? -ENOMEM : node_derived_strip(listing);
 
 	for (size_t i = 0; r == 0 && i < COUNT(kinds); i++)
 		r = kinds[i].carry(listing, previous, bytes_max);
+	if (r == 0 && has_files)
+		r = carry_profiles(listing, given, previous);
+	if (r == 0 && has_files)
+		r = carry_profiles(listing, given, given);
+	catalog_value_free(given);
 	return r;
 }

@@ -14,6 +14,9 @@
 bool node_derived_is_public_listing(const struct catalog_value *listing);
 bool node_derived_is_public_file(const struct catalog_value *distribution);
 
+/* Whether a distribution has the URL of an attached file (catalog/vocabulary/attached.h). */
+bool node_derived_is_attached(const struct catalog_value *distribution);
+
 bool node_derived_any(const struct catalog_value *listing);
 
 /* Remove all derived values. Returns 0, -ENOMEM. */
@@ -23,7 +26,8 @@ int node_derived_strip(struct catalog_value *listing);
  * scan results if it is public, its URL, size and dates (the dataset's, if it has none) are the
  * same, and no new checksum contradicts them. A translation is kept if its original is the same.
  * Translations, then columns and then whole results are left out to keep the listing within
- * bytes_max. Returns 0, -ENOMEM. */
+ * bytes_max. An attached file keeps its own results, or else those of previous, as long as they
+ * have its checksum. Returns 0, -ENOMEM. */
 int node_derived_carry(struct catalog_value *listing, const struct catalog_value *previous,
 		       size_t bytes_max);
 

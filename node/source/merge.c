@@ -324,7 +324,8 @@ static const struct catalog_value *predecessor(const struct merge *merge,
 		const struct node_field *old = &merge->fields.items[i];
 		unsigned score = 1;
 
-		if (old->key != NULL || old->value[LISTING] == NULL || old->value[RECORD] != NULL)
+		if (old->key != NULL || old->value[LISTING] == NULL || old->value[RECORD] != NULL ||
+		    node_derived_is_attached(old->value[LISTING]))
 			continue;
 		for (size_t k = 0; k < COUNT(keys); k++) {
 			const struct catalog_value *a = catalog_value_get(old->value[LISTING],
@@ -612,6 +613,21 @@ static int add_inherited(struct merge *merge)
 	return r;
 }
 
+/* Without a base, only an attached file that the record lacks counts as an edit. */
+static void assume_base(struct node_fields *fields)
+{
+	bool is_added = false;
+
+	for (size_t i = 0; i < fields->count; i++) {
+		struct node_field *field = &fields->items[i];
+
+		if (field->key == NULL) /* a whole file, which precedes its fields */
+			is_added = field->value[RECORD] == NULL &&
+				   node_derived_is_attached(field->value[LISTING]);
+		field->hash[BASE] = is_added ? 0 : field->hash[LISTING];
+	}
+}
+
 static int run(struct merge *merge, size_t bytes_max)
 {
 	const struct node_merge_input *input = merge->input;
@@ -626,8 +642,8 @@ static int run(struct merge *merge, size_t bytes_max)
 		r = node_fields_align(&merge->fields, merge->record, merge->listing, &base);
 	if (r != 0)
 		return r;
-	for (size_t i = 0; base.count == 0 && i < merge->fields.count; i++)
-		merge->fields.items[i].hash[BASE] = merge->fields.items[i].hash[LISTING];
+	if (base.count == 0)
+		assume_base(&merge->fields);
 	node_fields_follow_languages(&merge->fields);
 	merge->may_lose_terms = node_gate_terms_differ(merge->listing, merge->record);
 	if (merge->listing != NULL &&

@@ -11,6 +11,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/stored.h"
+#include "node/source/derived.h"
 #include "node/source/erased.h"
 #include "node/source/gate.h"
 #include "node/source/layout.h"
@@ -148,6 +149,15 @@ static bool lacks_column(const struct limits *limits, const char *key,
 	       catalog_values_contain_text(columns, "none");
 }
 
+/* No column can have given attached files. */
+static bool are_attached(const struct catalog_value *files)
+{
+	for (size_t i = 0; i < catalog_value_count(files); i++)
+		if (!node_derived_is_attached(catalog_value_at(files, i, NULL)))
+			return false;
+	return catalog_value_count(files) > 0;
+}
+
 static bool is_barred(struct limits *limits, const char *key, const struct catalog_value *value)
 {
 	/* Unrelated datasets share these, so another dataset's erasure says nothing about them. */
@@ -161,8 +171,8 @@ static bool is_barred(struct limits *limits, const char *key, const struct catal
 		return false;
 	return node_erased_is_in(&limits->error, is_common ? &limits->own : &limits->all, key,
 				 value) ||
-	       (!is_supplied && predates_omission(limits, key, value)) ||
-	       lacks_column(limits, key, value);
+	       (!are_attached(value) && ((!is_supplied && predates_omission(limits, key, value)) ||
+					 lacks_column(limits, key, value)));
 }
 
 /* Whether the property that a path of "original" belongs to is withheld or may be. */

@@ -298,9 +298,42 @@ static void carrying_is_stable(void **state)
 	}
 }
 
+#define ATTACHED(digest)                                                                           \
+	"'downloadURL':'https://inbox.example.org/files/" OTHER OTHER "/a.csv','byteSize':70,"     \
+	"'checksum':{'algorithm':'sha256','value':'" digest "'}"
+
+static bool has_profile(const struct catalog_value *listing)
+{
+	struct catalog_scanned read;
+
+	return catalog_scanned_read(file_at(listing, 0), &read) && read.rows == scan.rows;
+}
+
+static void an_attached_file_keeps_its_profile(void **state)
+{
+	struct catalog_value *first = listing_of(ATTACHED(SHA));
+	struct catalog_value *redated = listing_of(ATTACHED(SHA) ",'modified':'2027-01-01'");
+	struct catalog_value *replaced = listing_of(ATTACHED(OTHER OTHER));
+	const char *url = catalog_scanned_url(file_at(redated, 0));
+	bool changed;
+
+	(void)state;
+	assert_int_equal(catalog_scanned_apply(first, url, &scan, &changed), 0);
+	assert_int_equal(node_derived_carry(redated, first, CATALOG_LISTING_BYTES_MAX), 0);
+	assert_true(has_profile(redated));
+	assert_int_equal(node_derived_carry(replaced, first, CATALOG_LISTING_BYTES_MAX), 0);
+	assert_false(has_profile(replaced));
+	/* An earlier version brings its own profile back. */
+	assert_int_equal(node_derived_carry(first, replaced, CATALOG_LISTING_BYTES_MAX), 0);
+	assert_true(has_profile(first));
+	catalog_value_free(first);
+	catalog_value_free(redated);
+	catalog_value_free(replaced);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("carry", TEST(only_a_new_result_changes_a_listing),
 	  TEST(the_digest_is_the_best_signed_one), TEST(results_last_until_the_file_changes),
 	  TEST(an_imitation_takes_no_value_of_the_source), TEST(a_full_listing_loses_columns_first),
-	  TEST(carrying_is_stable))
+	  TEST(carrying_is_stable), TEST(an_attached_file_keeps_its_profile))

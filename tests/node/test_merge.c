@@ -280,8 +280,25 @@ static void random_histories_follow_the_rule(void **state)
 	}
 }
 
+#define ATTACHED                                                                                   \
+	"{'downloadURL':'https://inbox.example.org/files/" HEX HEX "/a.csv','byteSize':5,"         \
+	"'checksum':{'algorithm':'sha256','value':'" HEX HEX "'}" SCAN "}"
+
+static void an_attached_file_stays_even_without_a_base(void **state)
+{
+	struct node_merge_input input = {.listing = parse(FILES(A("") "," ATTACHED))};
+
+	(void)state;
+	assert_int_equal(run(&input, parse(FILES(B("")))), 0);
+	assert_true(are_equivalent(input.listing, parse(FILES(B("") "," ATTACHED))));
+	assert_int_equal(run(&input, parse(",'modified':'2026-05-01'")), 0);
+	assert_true(
+		are_equivalent(input.listing, parse(",'modified':'2026-05-01'" FILES(ATTACHED))));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 TEST_MAIN("merge", TEST(examples), TEST(a_reordered_choice_is_no_edit),
 	  TEST(defaults_fill_only_empty_properties),
+	  TEST(an_attached_file_stays_even_without_a_base),
 	  TEST(edits_that_do_not_fit_yield_only_to_stricter_terms),
 	  TEST(random_histories_follow_the_rule))
