@@ -341,7 +341,8 @@ class Round:
         oats = re.findall(r"id=(\w+-oats)", review.body.decode())[0]
         form = self.get(editor, "/listing?id=beans").form("/listing")
         draft = self.submit(editor, form.fill({"/title/en": "Broad beans", "action": "review"})).target
-        for user, paths in ((editor, (f"{draft}/changes?id=beans", f"{draft}/preview?id=beans")),
+        for user, paths in ((editor, (f"{draft}/changes?id=beans", f"{draft}/preview?id=beans",
+                                      f"{draft}/attachment?id=beans&sha256={64 * '0'}")),
                             (officer, ("/listing/history?id=rice", "/listing/withdraw?id=millet",
                                        "/listing/erase?id=millet", "/history/publication?before=11",
                                        f"{review.target}/receipt?id=" + oats)),

@@ -1,5 +1,6 @@
 # Tests of the review pages.
-UNIT_TESTS += %D%/review/test_addresses %D%/review/test_diff %D%/review/test_signing
+UNIT_TESTS += %D%/review/test_addresses %D%/review/test_diff %D%/review/test_files %D%/review/test_signing
+%C%_review_test_files_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 %C%_review_test_addresses_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 %C%_review_test_diff_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 %C%_review_test_signing_LDADD = $(EDITOR) $(CMOCKA_LIBS)

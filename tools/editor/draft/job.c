@@ -207,7 +207,7 @@ static int approve(struct editor_job *job, const struct editor_approval *approva
 				      "the draft has other choices for missing listings or older "
 				      "versions; review it again");
 	r = check_approval(draft, summary, approval, job->withdraws_missing, error);
-	if (r != 0)
+	if (r != 0 || job->only_checks)
 		return r;
 	draft->approver = approval->user;
 	if (audit(job, "approved", draft, NULL) != 0)

@@ -17,6 +17,7 @@ struct editor_job {
 	struct editor_plan *plan;            /* the caller closes it */
 	bool withdraws_missing, withdrew_missing, erases_older, is_partial;
 	bool uses_kept_key;
+	bool only_checks; /* editor_job_approve() records and changes nothing */
 	struct node_error error;
 };
 

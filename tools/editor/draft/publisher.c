@@ -330,6 +330,19 @@ int editor_publisher_start(struct editor_publisher *publisher, struct editor_dra
 	return r;
 }
 
+int editor_publisher_check(struct editor_drafts *drafts, const char *id,
+			   const struct editor_approval *approval, struct node_error *ret_error)
+{
+	struct editor_job job = {.drafts = drafts, .only_checks = true};
+	int r;
+
+	editor_storage_lock(drafts);
+	r = editor_job_approve(&job, id, approval, ret_error);
+	editor_storage_unlock(drafts);
+	editor_plan_close(job.plan);
+	return r;
+}
+
 static const struct job *find_job(const struct editor_publisher *publisher, const char *id)
 {
 	const struct job *job = publisher->jobs;

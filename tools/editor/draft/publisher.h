@@ -69,6 +69,10 @@ int editor_publisher_start(struct editor_publisher *publisher, struct editor_dra
 			   const char *id, const struct editor_approval *approval,
 			   struct node_error *ret_error);
 
+/* Only check an approval, also for a browser's key.  Returns as editor_publisher_start(). */
+int editor_publisher_check(struct editor_drafts *drafts, const char *id,
+			   const struct editor_approval *approval, struct node_error *ret_error);
+
 struct editor_progress {
 	const char *step;     /* "waiting", "checking", "signing" or "finishing"; a constant */
 	uint64_t done, total; /* items of this step */

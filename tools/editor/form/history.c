@@ -9,9 +9,9 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "tools/editor/account/gate.h"
-#include "tools/editor/draft/builder.h"
 #include "tools/editor/form/origin.h"
 #include "tools/editor/form/publications.h"
+#include "tools/editor/form/revert.h"
 #include "tools/editor/http/response.h"
 
 #define REASON_BYTES_MAX 1000 /* see editor_builder_withdraw() */
@@ -183,10 +183,10 @@ static int make_plan(struct editor_request *request, const char *draft, const ch
 	const char *reason = editor_request_field(request, "reason");
 	struct editor_builder *builder = NULL;
 	int r = new_builder(request, draft, &builder);
+	struct editor_revert revert = {.request = request, .draft = draft, .builder = builder};
 
 	if (r == 0 && listing != NULL)
-		r = editor_builder_restore(builder, id, listing, entry_field(request, "entry"),
-					   false);
+		r = editor_revert_add(&revert, id, listing, entry_field(request, "entry"), false);
 	else if (r == 0)
 		r = editor_builder_withdraw(builder, id, erases, reason[0] != '\0' ? reason : NULL,
 					    entry_field(request, "entry"), NULL);

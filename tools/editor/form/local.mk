@@ -14,6 +14,7 @@ libeditor_a_SOURCES += \
 	%D%/origin.c %D%/origin.h \
 	%D%/personal.c %D%/personal.h \
 	%D%/publications.c %D%/publications.h \
+	%D%/revert.c %D%/revert.h \
 	%D%/rows.c %D%/rows.h \
 	%D%/saved.c %D%/saved.h \
 	%D%/selection.c %D%/selection.h \

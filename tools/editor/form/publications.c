@@ -9,7 +9,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/editor/account/gate.h"
-#include "tools/editor/draft/builder.h"
+#include "tools/editor/form/revert.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
 
@@ -252,8 +252,7 @@ int editor_publications_add_version(struct editor_request *request, struct node_
 	return r;
 }
 
-static int undo_change(struct editor_request *request, struct editor_builder *builder,
-		       const struct catalog_value *change)
+static int undo_change(struct editor_revert *revert, const struct catalog_value *change)
 {
 	static const struct catalog_problem lost = {.found = "a pruned or erased version",
 						    .expected = "a version that is still stored"};
@@ -267,11 +266,11 @@ static int undo_change(struct editor_request *request, struct editor_builder *bu
 		return 0;
 	if (before == NULL && !has_state(change, "new"))
 		return editor_builder_reject(
-			builder, id, title_of(request, change), NULL, "record",
+			revert->builder, id, title_of(revert->request, change), NULL, "record",
 			catalog_value_get_bool(change, "was_invalid") ? &invalid : &lost);
 	/* Scan results and translations that were added since are kept. */
-	return editor_builder_restore(builder, id, before, seen,
-				      seen == catalog_value_get_int(change, "entry", 0));
+	return editor_revert_add(revert, id, before, seen,
+				 seen == catalog_value_get_int(change, "entry", 0));
 }
 
 static int plan_undo(struct editor_request *request, const char *draft, uint64_t end)
@@ -281,6 +280,7 @@ static int plan_undo(struct editor_request *request, const char *draft, uint64_t
 	int r = editor_builder_new(request->editor->drafts, draft,
 				   &(struct editor_builder_options){.user = request->user.name},
 				   &builder, &request->error);
+	struct editor_revert revert = {.request = request, .draft = draft, .builder = builder};
 
 	while (r == 0 && query.from < end) {
 		struct catalog_value *publication = NULL;
@@ -289,7 +289,7 @@ static int plan_undo(struct editor_request *request, const char *draft, uint64_t
 		r = ask(request, query, &publication);
 		changes = catalog_value_get(publication, "changes");
 		for (size_t i = 0; r == 0 && i < catalog_value_count(changes); i++)
-			r = undo_change(request, builder, catalog_value_at(changes, i, NULL));
+			r = undo_change(&revert, catalog_value_at(changes, i, NULL));
 		query.from = (uint64_t)catalog_value_get_int(publication, "next", (int64_t)end);
 		catalog_value_free(publication);
 	}

@@ -14,18 +14,19 @@
 #include "node/source/gate.h"
 #include "tools/command/publish/publish_findings.h"
 #include "tools/editor/review/diff.h"
+#include "tools/editor/review/files.h"
 
 #define FILE_NAME    "review-index"
-#define HEADER       "5 %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER       "6 %-12.12s %.64s " /* layout, program version, digest */
 #define HEADER_BYTES 80
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
 
-static const char *const names[] = {"loosened", "absent",     "erased",    "edited",  "held",
-				    "no-terms", "superseded", "waiting",   "renamed", "missing",
-				    "erase",    "withdraw",   "moved",     "removed", "terms",
-				    "new",      "field",      "added",     "changed", "rejected",
-				    "conflict", "left-out",   "unchanged", "repairs", "on-request"};
+static const char *const names[] = {
+	"loosened", "absent",    "erased",  "edited", "held",      "no-terms", "superseded",
+	"waiting",  "renamed",   "missing", "erase",  "withdraw",  "moved",    "removed",
+	"terms",    "new",       "field",   "added",  "changed",   "rejected", "conflict",
+	"left-out", "unchanged", "repairs", "files",  "on-request"};
 
 struct indexer {
 	struct catalog_buffer *out;
@@ -216,6 +217,8 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 	indexer->is_included = item->outcome != EDITOR_OUTCOME_LEFT_OUT;
 	if (item->outcome <= EDITOR_OUTCOME_CHANGED && !indexer->has_request)
 		add_request(indexer, item);
+	if (editor_files_may_be_in(item))
+		add(indexer, EDITOR_LIST_FILES, NULL, 0, true);
 	if (is_held)
 		add(indexer,
 		    is_superseded                         ? EDITOR_LIST_SUPERSEDED

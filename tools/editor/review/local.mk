@@ -7,6 +7,7 @@ libeditor_a_SOURCES += \
 	%D%/contacts.c %D%/contacts.h \
 	%D%/diff.c %D%/diff.h \
 	%D%/explanation.c %D%/explanation.h \
+	%D%/files.c %D%/files.h \
 	%D%/index.c %D%/index.h \
 	%D%/item.c %D%/item.h \
 	%D%/limit.c %D%/limit.h \

@@ -6,6 +6,7 @@
 #include "catalog/base/casefold.h"
 #include "node/http/page/assets/embedded.h"
 #include "tools/editor/account/session.h"
+#include "tools/editor/attachment/pending.h"
 #include "tools/editor/draft/browser.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/hosted/module.h"
@@ -13,6 +14,7 @@
 #include "tools/editor/mail/notify.h"
 #include "tools/editor/review/browser.h"
 #include "tools/editor/review/choices.h"
+#include "tools/editor/review/files.h"
 #include "tools/editor/review/item.h"
 #include "tools/editor/review/overview.h"
 #include "tools/editor/review/result.h"
@@ -137,6 +139,8 @@ static int start(struct editor_review *review, struct editor_approval *approval,
 	struct editor_custody custody;
 	int r = editor_custody_read(editor, editor->hosted, NULL, &custody, error);
 
+	if (r == 0)
+		r = editor_files_keep(review, approval);
 	if (r != 0)
 		return r;
 	if (custody.is_kept)
@@ -195,8 +199,10 @@ static int publish(struct editor_review *review)
 		needs_key = false;
 	}
 	r = start(review, &approval, needs_key);
-	if (r == -ERANGE)
-		return show_mistake(review, "number");
+	if (r == -ERANGE || r == -ENODATA || r == -EDQUOT)
+		return show_mistake(review, r == -ERANGE    ? "number"
+					    : r == -ENODATA ? "file"
+							    : "quota");
 	if (r == -EPERM)
 		return editor_response_error(
 			request, 403, NODE_WORDS("You cannot publish this draft"),
@@ -328,6 +334,7 @@ static int discard(struct editor_review *review)
 HANDLER(get_draft, show_draft)
 HANDLER(get_changes, editor_item_write_changes)
 HANDLER(get_preview, editor_item_write_preview)
+HANDLER(get_attachment, editor_files_send)
 HANDLER(get_progress, show_progress)
 HANDLER(get_receipt, editor_result_send_receipt)
 ROWS_HANDLER(post_rows, is_confirmation(review->request) ? publish : NULL)
@@ -343,6 +350,7 @@ static const struct editor_route routes[] = {
 	{"GET", "/drafts/{draft}", EDITOR, 0, get_draft},
 	{"GET", "/drafts/{draft}/changes", EDITOR, 0, get_changes},
 	{"GET", "/drafts/{draft}/preview", EDITOR, 0, get_preview},
+	{"GET", "/drafts/{draft}/attachment", EDITOR, 0, get_attachment},
 	{"GET", "/drafts/{draft}/progress", EDITOR, 0, get_progress},
 	{"GET", "/drafts/{draft}/receipt", EDITOR, 0, get_receipt},
 	{"GET", "/world.svg", EDITOR, 0, get_world},
@@ -357,16 +365,25 @@ static const struct editor_route routes[] = {
 	{0},
 };
 
+static int on_publishing(void *arg, const struct editor_publish_event *event)
+{
+	struct editor *editor = arg;
+
+	if (strcmp(event->what, "published") == 0) /* after a failure, the copies expire */
+		(void)editor_pending_prune(editor->drafts, event->draft->id, NULL, NULL);
+	return editor_trail_note_publishing(editor, event);
+}
+
 static int open_module(struct editor *editor, struct node_error *ret_error)
 {
 	struct editor_publisher *publisher = NULL;
 	int r;
 
 	if (editor->hosted[0] != '\0') {
-		editor_browser_init(editor->drafts, editor_trail_note_publishing, editor);
+		editor_browser_init(editor->drafts, on_publishing, editor);
 		return 0;
 	}
-	r = editor_publisher_new(editor->drafts, editor_trail_note_publishing, editor, &publisher);
+	r = editor_publisher_new(editor->drafts, on_publishing, editor, &publisher);
 	editor->publisher = publisher;
 	return r == 0 ? 0
 		      : node_error_set(ret_error, r, "cannot start the publisher: %s",

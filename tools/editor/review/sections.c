@@ -7,6 +7,7 @@
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/review/changes.h"
+#include "tools/editor/review/files.h"
 #include "tools/editor/review/item.h"
 #include "tools/editor/review/notes.h"
 #include "tools/editor/review/rows.h"
@@ -175,6 +176,10 @@ int editor_sections_add(struct editor_review *review, uint64_t signed_count)
 	if (r == 0 && editor_index_find(&index, "on-request", &list))
 		node_view_flag(view, "lacks_inbox", lacks_inbox(request));
 	node_view_count(view, "change_count", (int64_t)signed_count);
+	if (r == 0) {
+		(void)editor_index_find(&index, "files", &list); /* else it is empty */
+		r = editor_files_add(review, &list);
+	}
 	if (r == 0)
 		r = add_lists(review, &index, show);
 	if (r == 0)

@@ -1,0 +1,279 @@
+#include "tools/editor/review/files.h"
+
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "catalog/model/columns.h"
+#include "catalog/model/scanned.h"
+#include "catalog/vocabulary/terms.h"
+#include "tools/editor/attachment/pending.h"
+#include "tools/editor/attachment/store.h"
+#include "tools/editor/http/response.h"
+
+#define SHOWN_MAX 40 /* files on the page; as many again may be new or missing */
+
+/* An attached file of an item.  Everything is borrowed for one call of a visitor. */
+struct found {
+	const struct editor_item *item;
+	const struct catalog_value *distribution;
+	struct catalog_attached file;
+	enum editor_files_effect effect;
+	int pending; /* a descriptor of the draft's copy, or -1 */
+	bool is_needed, is_missing;
+};
+
+struct page {
+	struct node_view *list;
+	int64_t shown, omitted, missing;
+};
+
+typedef int visitor(struct editor_review *review, void *arg, const struct found *found);
+
+static bool serves(const char *id, const struct catalog_value *listing,
+		   const struct catalog_attached *file)
+{
+	struct catalog_attached served;
+
+	return listing != NULL && catalog_attached_find(id, listing, file->name, &served) == 0 &&
+	       strcmp(served.sha256, file->sha256) == 0;
+}
+
+enum editor_files_effect editor_files_effect(const char *id, const struct catalog_value *old,
+					     const struct catalog_value *listing,
+					     const struct catalog_value *distribution,
+					     const struct catalog_attached *file,
+					     bool *ret_is_needed)
+{
+	const struct catalog_value *earlier =
+		catalog_values_find(catalog_value_get(old, "distribution"), "downloadURL",
+				    catalog_value_get_text(distribution, "downloadURL"));
+	bool was_served = serves(id, old, file), is_served = serves(id, listing, file), is_unclear;
+	struct catalog_attached named;
+	bool was_named = catalog_attached_read(id, earlier, &named) &&
+			 strcmp(named.sha256, file->sha256) == 0;
+	struct catalog_value *terms;
+
+	*ret_is_needed = !was_named || (is_served && !was_served);
+	if (was_named && was_served == is_served)
+		return EDITOR_FILES_UNCHANGED;
+	if (is_served)
+		return was_served ? EDITOR_FILES_MOVED : EDITOR_FILES_SERVED;
+	terms = catalog_terms_read(listing);
+	is_unclear = catalog_value_get(terms, "access") == NULL;
+	catalog_value_free(terms);
+	return is_unclear ? EDITOR_FILES_UNCLEAR : EDITOR_FILES_CLOSED;
+}
+
+bool editor_files_may_be_in(const struct editor_item *item)
+{
+	char key[CATALOG_HASH_HEX_BYTES];
+
+	if (item->outcome > EDITOR_OUTCOME_CHANGED || item->listing.len == 0 ||
+	    memmem(item->listing.bytes, item->listing.len, CATALOG_ATTACHED_PATH,
+		   strlen(CATALOG_ATTACHED_PATH)) == NULL)
+		return false;
+	catalog_attached_key(item->id, key);
+	return memmem(item->listing.bytes, item->listing.len, key, strlen(key)) != NULL;
+}
+
+/* A result other than 0 ends the walk, and is returned. */
+static int visit_item(struct editor_review *review, const struct editor_item *item, visitor *each,
+		      void *arg)
+{
+	const struct editor *editor = review->request->editor;
+	struct catalog_value *old = NULL, *listing = NULL;
+	const struct catalog_value *files;
+	int r = editor_files_may_be_in(item) ? editor_item_decode(item->listing, &listing) : 0;
+
+	if (r == 0 && listing != NULL && item->outcome == EDITOR_OUTCOME_CHANGED)
+		r = editor_item_decode(item->old, &old);
+	files = catalog_value_get(listing, "distribution");
+	for (size_t i = 0; r == 0 && i < catalog_value_count(files); i++) {
+		struct found found = {.item = item,
+				      .distribution = catalog_value_at(files, i, NULL),
+				      .pending = -1};
+
+		if (!catalog_attached_read(item->id, found.distribution, &found.file))
+			continue;
+		found.effect = editor_files_effect(item->id, old, listing, found.distribution,
+						   &found.file, &found.is_needed);
+		r = editor_pending_open(editor->drafts, review->draft.id, found.file.sha256,
+					&found.pending, NULL);
+		found.is_missing = r != 0 && !editor_attachment_has(editor->dir, found.file.key,
+								    found.file.sha256);
+		if (r == 0 || r == -ENOENT)
+			r = each(review, arg, &found);
+		if (found.pending >= 0)
+			(void)close(found.pending); /* only read */
+	}
+	catalog_value_free(old);
+	catalog_value_free(listing);
+	return r;
+}
+
+/* --- the page --------------------------------------------------------------------------------- */
+
+static void add_contents(struct editor_review *review, struct node_view *view,
+			 const struct found *found)
+{
+	struct catalog_value *findings = editor_pending_findings(
+		review->request->editor->drafts, review->draft.id, found->file.sha256);
+	struct node_view *names = node_view_list(view, "column_names");
+	struct node_view *personal = node_view_list(view, "personal");
+	struct catalog_columns_table table = {0};
+	struct catalog_scanned scan;
+
+	node_view_bytes(view, "size", found->file.size > 0 ? found->file.size : 0);
+	node_view_count(
+		view, "rows",
+		catalog_scanned_read(found->distribution, &scan) && scan.rows > 0 ? scan.rows : 0);
+	if (catalog_columns_of_file(found->distribution, &table))
+		for (size_t i = 0; i < table.count; i++)
+			node_view_text(names, NULL, catalog_columns_at(&table, i).name);
+	for (size_t i = 0; i < catalog_value_count(findings); i++) {
+		const struct catalog_value *one = catalog_value_at(findings, i, NULL);
+		struct node_view *column = node_view_map(personal, NULL);
+
+		node_view_text(column, "column", catalog_value_get_text(one, "name"));
+		node_view_count(column, "emails", catalog_value_get_int(one, "emails", 0));
+		node_view_count(column, "phones", catalog_value_get_int(one, "phones", 0));
+	}
+	catalog_value_free(findings);
+}
+
+static int add_file(struct editor_review *review, void *arg, const struct found *found)
+{
+	static const char *const effects[] = {"", "served", "moved", "unclear", "closed"};
+	struct page *page = arg;
+	bool is_lacking = found->is_missing && found->is_needed;
+	bool is_urgent = is_lacking || found->pending >= 0;
+	struct node_view *view;
+
+	if (found->effect == EDITOR_FILES_UNCHANGED)
+		return 0;
+	page->missing += is_lacking;
+	if (page->shown >= (is_urgent ? 2 * SHOWN_MAX : SHOWN_MAX)) {
+		page->omitted++;
+		return 0;
+	}
+	page->shown++;
+	view = node_view_map(page->list, NULL);
+	editor_review_add_item(review, view, found->item);
+	node_view_text(view, "file_name", found->file.name);
+	node_view_text(view, "sha256", found->is_missing ? "" : found->file.sha256);
+	node_view_text(view, "effect", is_lacking ? "missing" : effects[found->effect]);
+	node_view_flag(view, "is_upload", found->pending >= 0);
+	add_contents(review, view, found);
+	return 0;
+}
+
+int editor_files_add(struct editor_review *review, const struct editor_index_list *items)
+{
+	const struct catalog_value *names =
+		catalog_value_get(review->draft.options, EDITOR_FILES_DELETED);
+	struct node_view *view = review->request->view;
+	struct node_view *deleted = node_view_list(view, "deleted_files");
+	struct page page = {.list = node_view_list(view, "attached")};
+	struct editor_item item;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < items->count; i++)
+		if ((r = editor_index_item(review, &items->rows[i], &item)) == 0)
+			r = visit_item(review, &item, add_file, &page);
+	for (size_t i = 0; i < catalog_value_count(names); i++)
+		node_view_text(deleted, NULL, catalog_value_text(catalog_value_at(names, i, NULL)));
+	node_view_count(view, "more_attached", page.omitted);
+	node_view_flag(view, "lacks_files", page.missing > 0);
+	return r;
+}
+
+/* --- the download ----------------------------------------------------------------------------- */
+
+/* Returns 1 once the response has the file. */
+static int send_file(struct editor_review *review, void *arg, const struct found *found)
+{
+	struct editor_request *request = review->request;
+	int file = -1, r;
+
+	(void)arg;
+	if (strcmp(found->file.sha256, editor_request_query(request, "sha256")) != 0)
+		return 0;
+	r = found->pending >= 0 ? editor_pending_open(request->editor->drafts, review->draft.id,
+						      found->file.sha256, &file, NULL)
+				: editor_attachment_open(request->editor->dir, found->file.key,
+							 found->file.sha256, &file);
+	if (r == 0)
+		r = editor_response_file(request, "application/octet-stream", found->file.name,
+					 file);
+	if (r == 0)
+		r = editor_response_header(request, "Content-Security-Policy", "sandbox");
+	return r == 0 ? 1 : r;
+}
+
+int editor_files_send(struct editor_review *review)
+{
+	struct editor_item item;
+	int r = review->plan == NULL
+			? -ENOENT
+			: editor_plan_find(review->plan,
+					   editor_request_query(review->request, "id"), &item);
+
+	if (r == 0)
+		r = visit_item(review, &item, send_file, NULL);
+	if (r == 0 || r == -ENOENT) /* the link is from an earlier plan */
+		return editor_response_redirect(review->request, NULL, "/drafts/%s?seen=older",
+						review->draft.id);
+	return r == 1 ? 0 : r;
+}
+
+/* --- the approval ----------------------------------------------------------------------------- */
+
+static int require_file(struct editor_review *review, void *count, const struct found *found)
+{
+	(void)review;
+	*(size_t *)count += 1;
+	return found->is_needed && found->is_missing ? -ENODATA : 0;
+}
+
+static int keep_file(struct editor_review *review, void *arg, const struct found *found)
+{
+	struct editor_request *request = review->request;
+	int r = found->is_needed || found->pending >= 0
+			? editor_attachment_keep(request->editor, found->item->id,
+						 found->file.sha256, found->pending,
+						 &request->error)
+			: 0;
+
+	(void)arg;
+	return r == -ENOENT ? -ENODATA : r; /* it was deleted a moment ago */
+}
+
+static int visit_plan(struct editor_review *review, visitor *each, void *arg)
+{
+	struct editor_item item;
+	int r = 0;
+
+	for (enum editor_outcome kind = EDITOR_OUTCOME_NEW; kind <= EDITOR_OUTCOME_CHANGED; kind++)
+		for (uint64_t i = 0; r == 0 && i < review->summary->counts[kind]; i++)
+			if ((r = editor_plan_at(review->plan, kind, i, &item)) == 0)
+				r = visit_item(review, &item, each, arg);
+	return r;
+}
+
+int editor_files_keep(struct editor_review *review, const struct editor_approval *approval)
+{
+	struct editor_request *request = review->request;
+	size_t count = 0;
+	int r = editor_publisher_check(request->editor->drafts, review->draft.id, approval,
+				       &request->error);
+
+	if (r == 0 &&
+	    (review->plan == NULL || strcmp(approval->digest, review->summary->digest) != 0))
+		return -ESTALE;
+	if (r == 0)
+		r = visit_plan(review, require_file, &count);
+	return r == 0 && count > 0 ? visit_plan(review, keep_file, NULL) : r;
+}
