@@ -328,6 +328,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/federation/federation.c %D%/http/page/federation/federation.h \
 	%D%/http/page/federation/growth.c %D%/http/page/federation/growth.h \
 	%D%/http/page/dataset/files.c %D%/http/page/dataset/files.h \
+	%D%/http/page/dataset/preview.c %D%/http/page/dataset/preview.h \
 	%D%/http/page/form.c %D%/http/page/form.h \
 	%D%/http/page/search/front.c %D%/http/page/search/front.h \
 	%D%/http/page/search/hits.c %D%/http/page/search/hits.h \
@@ -370,17 +371,18 @@ libnode_a_SOURCES = \
 
 # What the pages say, and look like, stands in files of its own, which become C.
 PAGE_STYLES = %D%/http/page/assets/style.css %D%/http/page/assets/search.css %D%/http/page/assets/dataset.css \
-	%D%/http/page/assets/hits.css %D%/http/page/assets/federation.css %D%/http/page/assets/coverage.css
-EXTRA_DIST += %D%/http/page/assets/embed.awk $(PAGE_STYLES) %D%/http/page/assets/script.js \
+	%D%/http/page/assets/hits.css %D%/http/page/assets/federation.css %D%/http/page/assets/coverage.css \
+	%D%/http/page/assets/preview.css
+EXTRA_DIST += %D%/http/page/assets/embed.awk $(PAGE_STYLES) %D%/http/page/assets/script.js %D%/http/page/assets/preview.js \
 	%D%/http/page/assets/world.svg %D%/http/page/places.inc %D%/http/page/words.awk %D%/http/page/words
 nodist_libnode_a_SOURCES = %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 CLEANFILES += %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 
 %D%/http/page/assets/embedded.c: %D%/http/page/assets/embed.awk $(PAGE_STYLES) \
-		%D%/http/page/assets/script.js %D%/http/page/assets/world.svg
+		%D%/http/page/assets/script.js %D%/http/page/assets/preview.js %D%/http/page/assets/world.svg
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && cd $(srcdir)/%D%/http/page/assets && \
 		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css search.css hits.css dataset.css federation.css coverage.css \
-		NAME=node_embedded_script script.js NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
+		preview.css NAME=node_embedded_script script.js preview.js NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
 
 # Looked at each time, so that a new language is a file and nothing else.
 %D%/http/page/words_made.c: look-at-words

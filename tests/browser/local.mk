@@ -1,3 +1,5 @@
 # The pages in Chromium.
 EXTRA_DIST += %D%/hostile.jsonl %D%/chromium.sh %D%/modules.sh %D%/package.json %D%/pages.js
 BROWSER_TESTS += %D%/test_pages.sh
+EXTRA_DIST += %D%/preview.js
+BROWSER_TESTS += %D%/test_preview.sh

@@ -159,7 +159,7 @@ def check_scan(site: Site, base: str) -> None:
         text = page.all("ul.files")[0].text
         assert "2 rows" in text and f"{len(TABLE)} byte" in text and "Scanned on" in text, text
         columns = page.all("#columns")[0].text
-        assert "district string" in columns and "cases integer" in columns, columns
+        assert "district text" in columns and "cases whole number" in columns, columns
         assert text.lower().count(sha256) == 1, text
         assert (md5 in text) == (name == "md5"), text
         assert "Scan results updated" in page.text and "removed" not in page.text, page
@@ -200,7 +200,8 @@ def check_actions(site: Site, base: str) -> None:
         "source": ({"landingPage": page_url}, [("Visit the source page", page_url)]),
         "service": ({"service": [{"endpointURL": [f"{base}/wms"]}]}, [("Open the data service", f"{base}/wms")]),
         "address": ({"distribution": [{"accessURL": "s3://ice-protected/x"}]}, [("Show the data's address", "#files")]),
-        "nothing": ({"license": "CC0-1.0"}, [("Contact the publisher", "/members/nbs")]),
+        "nothing": ({"license": "CC0-1.0"},
+                    [("Contact the publisher", "https://example.org/inbox/request?id=nothing&lang=en")]),
         "unsaid": ({}, [("Request access", "https://example.org/inbox/request?id=unsaid&lang=en")]),
         "closed": ({"accessRights": "non-public", "distribution": [table]}, []),
     }

@@ -48,7 +48,7 @@ def list_members(site: Site) -> str:
 
 def check_no_address(site: Site) -> None:
     page = listing_page(site, ODD_ID)
-    assert not mails(page) and page.link("the member's page") == "/members/nbs", page
+    assert not mails(page) and "No contact details are known" in page.text, page
     assert listing_page(site, "site").link("its website") == "https://example.org/site"
 
 

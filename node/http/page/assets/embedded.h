@@ -5,7 +5,7 @@
 #define NODE_HTTP_PAGE_ASSETS_EMBEDDED_H
 
 extern const char node_embedded_style[];  /* all style sheets */
-extern const char node_embedded_script[]; /* script.js */
+extern const char node_embedded_script[]; /* script.js and preview.js */
 extern const char node_embedded_world[];  /* world.svg */
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/one_of.h"
 #include "catalog/base/utf8.h"
 #include "catalog/format/contact.h"
 #include "catalog/model/columns.h"
@@ -11,12 +12,13 @@
 #include "catalog/model/listing.h"
 #include "catalog/model/property.h"
 #include "catalog/model/scanned.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/base/value_get.h"
-#include "node/http/page/dataset/report.h"
 #include "node/http/page/names.h"
 #include "catalog/vocabulary/sign_in.h"
 #include "catalog/vocabulary/storage.h"
+#include "catalog/vocabulary/terms.h"
 
 #define SHOWN      8    /* files that one sees at once */
 #define MORE       1000 /* and behind a click; the API has all */
@@ -36,7 +38,10 @@ enum reach { REACH_NONE, REACH_ADDRESS, REACH_LINK, REACH_FILE, REACH_DATA };
 struct files {
 	struct node_page *page;
 	const struct catalog_value *listing;
+	const char *id;
 	bool all_need_sign_in;
+	size_t table_count;                   /* files that have rows, or may have */
+	int64_t rows;                         /* of the last of them; 0 if unknown */
 	const struct catalog_value *featured; /* the distribution in the section "Columns" */
 	const struct catalog_value *main;     /* the first distribution with the best reach */
 	enum reach reach;
@@ -77,9 +82,27 @@ static struct node_view *add_button(struct node_view *parent, const char *url)
 
 /* --- files -------------------------------------------------------------------------------- */
 
+/* The plain name of a common type.  Any other type, such as "varchar(20)", says more as it is. */
+static const char *name_type(const struct node_page *page, const char *type)
+{
+	static const char *const names[][2] = {
+		{"string text", NODE_WORDS("text")},
+		{"integer int", NODE_WORDS("whole number")},
+		{"number numeric", NODE_WORDS("number")},
+		{"boolean bool", NODE_WORDS("yes or no")},
+		{"date", NODE_WORDS("date")},
+		{"datetime timestamp", NODE_WORDS("date and time")},
+	};
+
+	for (size_t i = 0; i < sizeof names / sizeof *names && type[0] != '\0'; i++)
+		if (strchr(type, ' ') == NULL && catalog_one_of_words(type, names[i][0]))
+			return node_words_text(page->words, names[i][1]);
+	return type;
+}
+
 /* Add "columns": those of a table from one position up to another. */
-static void add_columns(struct node_view *view, const struct catalog_columns_table *table,
-			size_t from, size_t to)
+static void add_columns(const struct node_page *page, struct node_view *view,
+			const struct catalog_columns_table *table, size_t from, size_t to)
 {
 	struct node_view *list = node_view_list(view, "columns");
 	bool is_typed = false, is_described = false;
@@ -91,7 +114,7 @@ static void add_columns(struct node_view *view, const struct catalog_columns_tab
 		struct node_view *row = node_view_map(list, NULL);
 
 		node_view_text(row, "name", column.name);
-		node_view_text(row, "type", column.type);
+		node_view_text(row, "type", name_type(page, column.type));
 		node_view_text(row, "about", about);
 		is_typed |= column.type[0] != '\0';
 		is_described |= about[0] != '\0';
@@ -117,9 +140,9 @@ static void add_table(const struct files *files, struct node_view *list,
 	node_view_text(view, "label", title != NULL ? title : table->name);
 	node_view_text(view, "remark", table->description);
 	node_view_flag(view, "closed", !is_first);
-	add_columns(view, table, 0, shown);
+	add_columns(files->page, view, table, 0, shown);
 	if (shown < table->count)
-		add_columns(node_view_map(view, "rest"), table, shown, table->count);
+		add_columns(files->page, node_view_map(view, "rest"), table, shown, table->count);
 }
 
 /* Add "column_section", with the tables of the dataset or else that of the first file that has one.
@@ -222,8 +245,8 @@ static void add_default_title(const struct node_page *page, struct node_view *vi
 }
 
 /* A title that is a sentence or has a link is shown as a paragraph. */
-static void add_title(const struct node_page *page, struct node_view *view,
-		      const struct catalog_value *listing, const struct catalog_value *one)
+void node_files_add_title(const struct node_page *page, struct node_view *view,
+			  const struct catalog_value *listing, const struct catalog_value *one)
 {
 	const struct catalog_value *title = catalog_value_get(one, "title");
 	const char *text = catalog_listing_text(title, page->texts, NULL);
@@ -247,6 +270,23 @@ static bool is_data(const struct catalog_value *one, const char *url)
 	       (strstr(url, "/rest/services/") == NULL || strchr(url, '?') != NULL);
 }
 
+bool node_files_is_withheld(const char *id, const struct catalog_value *listing,
+			    const struct catalog_value *one)
+{
+	struct catalog_attached file, served;
+
+	return catalog_attached_read(id, one, &file) &&
+	       catalog_attached_find(id, listing, file.name, &served) != 0;
+}
+
+/* The number of rows that a scan or an upload counted; 0 if unknown. */
+static int64_t count_rows(const struct catalog_value *one)
+{
+	struct catalog_scanned scan;
+
+	return catalog_scanned_read(one, &scan) && scan.rows > 0 ? scan.rows : 0;
+}
+
 /* The link to the data, in the form that its address allows.  A bucket that refuses anonymous
  * requests gets neither a link nor a command. */
 static enum reach add_access(const struct files *files, struct node_view *view,
@@ -255,10 +295,18 @@ static enum reach add_access(const struct files *files, struct node_view *view,
 	const char *download = catalog_value_get_text(one, "downloadURL");
 	const char *url = download[0] != '\0' ? download : catalog_value_get_text(one, "accessURL");
 	int64_t bytes = catalog_value_get_int(one, "byteSize", 0);
+	struct catalog_attached attached;
 	struct catalog_storage storage;
 
 	add_format(files->page, view, one);
 	node_view_bytes(view, "size", bytes > 0 ? bytes : 0);
+	node_view_count(view, "row_count", count_rows(one));
+	if (catalog_attached_read(files->id, one, &attached))
+		node_view_text(view, "attached", attached.name);
+	if (node_files_is_withheld(files->id, files->listing, one)) {
+		node_view_flag(view, "withheld", true);
+		return REACH_NONE;
+	}
 	if (is_web(url)) {
 		bool is_file = catalog_file_is_http(url) ? catalog_file_is(files->listing, one)
 							 : download[0] != '\0';
@@ -314,20 +362,28 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 	const struct catalog_value *listing = files->listing;
 	const struct catalog_value *all = catalog_value_get(listing, "distribution");
 	struct node_view *list = node_view_list(parent, "files");
+	const char *sample =
+		catalog_value_get_text(catalog_value_get(listing, "extra"), CATALOG_TERMS_SAMPLE);
 	struct node_page *page = files->page;
 
 	for (size_t i = from; i < to && i < catalog_value_count(all); i++) {
 		const struct catalog_value *one = catalog_value_at(all, i, NULL);
 		const char *licence = catalog_value_get_text(one, "license");
 		struct node_view *view = node_view_map(list, NULL);
+		bool is_sample = sample[0] != '\0' &&
+				 strcmp(catalog_value_get_text(one, "downloadURL"), sample) == 0;
 		struct catalog_columns_table table;
 		enum reach reach;
 
-		add_title(page, view, listing, one);
+		node_files_add_title(page, view, listing, one);
 		node_page_text(page, view, "description", catalog_value_get(one, "description"),
 			       SIZE_MAX);
 		reach = add_access(files, view, one);
-		if (reach > files->reach) {
+		if (!is_sample && (reach == REACH_DATA || count_rows(one) > 0)) {
+			files->table_count++;
+			files->rows = count_rows(one);
+		}
+		if (!is_sample && reach > files->reach) {
 			files->reach = reach;
 			files->main = one;
 		}
@@ -338,7 +394,7 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 			node_names_add(page, view, "licence", "licence", licence);
 		add_properties(page, node_view_list(view, "properties"), one);
 		if (one != files->featured && catalog_columns_of_file(one, &table))
-			add_columns(node_view_map(view, "table"), &table, 0, table.count);
+			add_columns(page, node_view_map(view, "table"), &table, 0, table.count);
 	}
 }
 
@@ -376,7 +432,6 @@ static const char *add_action(const struct files *files, const char *service)
 {
 	const char *landing = catalog_value_get_text(files->listing, "landingPage");
 	struct node_view *view = node_view_map(files->page->view, "action");
-	char room[CATALOG_READER_EMAIL_BYTES];
 
 	if (catalog_contact_needs_request(files->listing)) {
 		if (is_web(landing))
@@ -397,21 +452,17 @@ static const char *add_action(const struct files *files, const char *service)
 		add_button(view, service != NULL ? service : landing);
 		return service != NULL ? "service" : "source";
 	}
-	if (files->reach == REACH_ADDRESS)
-		return "address";
-	if (catalog_contact_email(files->listing, NULL, room)[0] != '\0')
-		node_report_add_mailto(view, room);
-	node_view_flag(view, "has_contact",
-		       catalog_value_count(catalog_value_get(files->listing, "contact")) > 0);
-	return "contact";
+	return files->reach == REACH_ADDRESS ? "address" : "contact";
 }
 
-void node_files_add(struct node_page *page, const struct catalog_value *listing)
+bool node_files_add(struct node_page *page, const struct catalog_value *show)
 {
+	const struct catalog_value *listing = catalog_value_get(show, "listing");
 	size_t count = catalog_value_count(catalog_value_get(listing, "distribution"));
 	struct files files = {
 		.page = page,
 		.listing = listing,
+		.id = catalog_value_get_text(show, "id"),
 		.all_need_sign_in = count > 0 && catalog_sign_in_is_for_all(listing),
 	};
 	const char *service = add_services(page, listing), *kind;
@@ -433,4 +484,6 @@ void node_files_add(struct node_page *page, const struct catalog_value *listing)
 	is_lone = count == 1 && service == NULL && strcmp(kind, "download") == 0;
 	node_view_flag(page->view, "lone_file", is_lone);
 	node_view_flag(page->view, "has_files", !is_lone && (count > 0 || service != NULL));
+	node_view_count(page->view, "dataset_rows", files.table_count == 1 ? files.rows : 0);
+	return strcmp(kind, "contact") == 0;
 }

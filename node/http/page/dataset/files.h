@@ -6,8 +6,17 @@
 
 #include "node/http/page/page.h"
 
-/* Add the data of files.html and action.html: the distributions and services of a listing
- * (catalog/model/listing.h), and the main action of its page. */
-void node_files_add(struct node_page *page, const struct catalog_value *listing);
+/* Add the data of files.html and action.html: the distributions and services in the response
+ * to `show`, and the main action of its page.  Returns whether that action is to contact the
+ * publisher, because nothing leads to the data. */
+bool node_files_add(struct node_page *page, const struct catalog_value *show);
+
+/* Add "title", the name of a distribution, for text.html. */
+void node_files_add_title(const struct node_page *page, struct node_view *view,
+			  const struct catalog_value *listing, const struct catalog_value *one);
+
+/* Whether a distribution is an attached file that the inbox refuses to serve. */
+bool node_files_is_withheld(const char *id, const struct catalog_value *listing,
+			    const struct catalog_value *one);
 
 #endif

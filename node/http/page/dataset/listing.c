@@ -140,16 +140,16 @@ static void add_common(struct node_page *page, const struct node_listing_answers
 	node_hits_add_titles(page, view, catalog_value_get(answers->like, "hits"), LIKE);
 }
 
-void node_listing_add(struct node_page *page, const struct node_listing_answers *answers)
+bool node_listing_add(struct node_page *page, const struct node_listing_answers *answers)
 {
 	const struct catalog_value *show = answers->show;
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
 	struct node_view *view = page->view;
+	bool needs_contact = node_files_add(page, show);
 
 	add_common(page, answers);
 	add_heading(page, show);
 	node_terms_add_statement(page, view, catalog_value_get(show, "use"), listing);
-	node_files_add(page, listing);
 	add_text(page, listing, "description", "description", "original_text", LONG_TEXT);
 	add_other_languages(page, listing);
 	node_view_text(view, "citation", answers->cite);
@@ -158,6 +158,7 @@ void node_listing_add(struct node_page *page, const struct node_listing_answers 
 	node_facts_add(page, show);
 	add_json(view, listing, "extra");
 	add_json(view, listing, "original");
+	return needs_contact;
 }
 
 void node_listing_write(struct node_page *page, const struct node_listing_answers *answers)
@@ -166,8 +167,9 @@ void node_listing_write(struct node_page *page, const struct node_listing_answer
 	const char *title =
 		catalog_listing_text(catalog_value_get(listing, "title"), page->texts, NULL);
 
-	node_listing_add(page, answers);
-	node_report_add_request(page, answers, title);
+	if (node_listing_add(page, answers) ||
+	    catalog_value_get_bool(catalog_value_get(answers->show, "terms"), "requestable"))
+		node_report_add_request(page, answers, title);
 	node_snippet_add(page, answers);
 	node_report_add(page, answers, title);
 	node_page_render(page, "listing", title != NULL ? title : "");

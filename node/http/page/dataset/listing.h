@@ -17,8 +17,9 @@ struct node_listing_answers {
 
 void node_listing_write(struct node_page *page, const struct node_listing_answers *answers);
 
-/* Add only the data of listing.html, for a page that includes it as a preview. */
-void node_listing_add(struct node_page *page, const struct node_listing_answers *answers);
+/* Add only the data of listing.html, for a page that includes it as a preview.  Returns whether
+ * the main action is to contact the publisher. */
+bool node_listing_add(struct node_page *page, const struct node_listing_answers *answers);
 
 /* Render the page of a withdrawn listing, with the author, time and reason of the withdrawal. */
 void node_listing_write_gone(struct node_page *page, const struct node_listing_answers *answers);

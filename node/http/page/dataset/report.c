@@ -94,6 +94,7 @@ static void add_mail(struct node_view *report, const char *key, const char *addr
 	}
 	view = node_view_map(report, key);
 	node_view_text(view, "address", address);
+	node_report_add_mailto(node_view_map(view, "blank"), address);
 	r = begin_url(&url, address);
 	if (r == 0)
 		r = catalog_buffer_print(&url, "?subject=");
@@ -125,7 +126,6 @@ static void add_inbox(const struct node_page *page, struct node_view *view,
 		return;
 	}
 	view = node_view_map(view, "inbox");
-	node_view_text_n(view, "host", host + 3, strcspn(host + 3, "/"));
 	node_page_take(view, "url", &url,
 		       catalog_contact_form_url(details, form,
 						catalog_value_get_text(answers->show, "id"),
@@ -183,7 +183,8 @@ static void add_contacts(struct node_page *page, const struct node_listing_answe
 	const struct catalog_value *listing = catalog_value_get(answers->show, "listing");
 	const struct catalog_value *details = catalog_value_get(answers->member, "details");
 	char line[TITLE_BYTES_MAX + sizeof ELLIPSIS], room[CATALOG_READER_EMAIL_BYTES];
-	bool is_request = form == CATALOG_CONTACT_REQUEST;
+	const struct catalog_value *contacts = catalog_value_get(listing, "contact");
+	bool is_request = form == CATALOG_CONTACT_REQUEST, has_phone = false;
 	const char *subject =
 		is_request ? NODE_WORDS("Access request") : NODE_WORDS("Problem with a dataset");
 	struct node_view *view = node_view_map(page->view, is_request ? "request" : "report");
@@ -204,6 +205,10 @@ static void add_contacts(struct node_page *page, const struct node_listing_answe
 	add_inbox(page, view, answers, form);
 	if (!is_request)
 		add_complaint(page, view, answers->show);
+	for (size_t i = 0; i < catalog_value_count(contacts); i++)
+		has_phone |=
+			catalog_value_get(catalog_value_at(contacts, i, NULL), "phone") != NULL;
+	node_view_flag(view, "has_phone", has_phone);
 	node_view_text(view, "website", catalog_contact_website(listing, details));
 	catalog_buffer_close(&body);
 }
@@ -217,6 +222,5 @@ void node_report_add(struct node_page *page, const struct node_listing_answers *
 void node_report_add_request(struct node_page *page, const struct node_listing_answers *answers,
 			     const char *title)
 {
-	if (catalog_value_get_bool(catalog_value_get(answers->show, "terms"), "requestable"))
-		add_contacts(page, answers, title, CATALOG_CONTACT_REQUEST);
+	add_contacts(page, answers, title, CATALOG_CONTACT_REQUEST);
 }

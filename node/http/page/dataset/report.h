@@ -9,7 +9,7 @@
 void node_report_add(struct node_page *page, const struct node_listing_answers *answers,
 		     const char *title);
 
-/* Likewise for access.html, if the listing is restricted. */
+/* Likewise for access.html and contact-action.html. */
 void node_report_add_request(struct node_page *page, const struct node_listing_answers *answers,
 			     const char *title);
 

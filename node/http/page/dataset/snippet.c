@@ -9,6 +9,7 @@
 #include "catalog/model/file.h"
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/format.h"
+#include "node/http/page/dataset/files.h"
 #include "node/source/derived.h"
 #include "catalog/base/quote.h"
 
@@ -88,7 +89,7 @@ static bool read_file(const struct catalog_value *listing, const struct catalog_
 	return true;
 }
 
-static bool choose_file(const struct catalog_value *listing, struct file *ret_file)
+static bool choose_file(const char *id, const struct catalog_value *listing, struct file *ret_file)
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	bool is_found = false;
@@ -99,7 +100,7 @@ static bool choose_file(const struct catalog_value *listing, struct file *ret_fi
 
 		if (read_file(listing, one, &file) &&
 		    (!is_found || file.format < ret_file->format) &&
-		    node_derived_is_public_file(one)) {
+		    node_derived_is_public_file(one) && !node_files_is_withheld(id, listing, one)) {
 			*ret_file = file;
 			ret_file->distribution = one;
 			is_found = true;
@@ -176,7 +177,8 @@ void node_snippet_add(struct node_page *page, const struct node_listing_answers 
 	struct file file = {0};
 	struct node_view *view;
 
-	if (catalog_contact_needs_request(listing) || !choose_file(listing, &file) ||
+	if (catalog_contact_needs_request(listing) ||
+	    !choose_file(catalog_value_get_text(answers->show, "id"), listing, &file) ||
 	    !node_derived_is_public_listing(listing))
 		return;
 	view = node_view_map(page->view, "snippets");

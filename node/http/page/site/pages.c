@@ -25,6 +25,7 @@
 #include "node/http/page/federation/federation.h"
 #include "node/http/page/search/front.h"
 #include "node/http/page/dataset/listing.h"
+#include "node/http/page/dataset/preview.h"
 #include "node/http/page/assets/embedded.h"
 #include "node/http/page/federation/members.h"
 #include "node/http/page/federation/operator.h"
@@ -436,6 +437,14 @@ static const char *last_title(const struct catalog_value *history)
 	return title;
 }
 
+/* Whether readers reach this site on their own machine.  A proxy can send any Host header. */
+static bool is_local(const struct node_http_context *context)
+{
+	return node_preview_is_loopback(context->base) &&
+	       (context->site[0] != '\0' ? node_preview_is_loopback(context->site)
+					 : context->is_near);
+}
+
 /* Write the page of a current dataset, including its citation. */
 static void write_current(struct node_http_context *context, struct node_page *page,
 			  struct node_listing_answers *answers)
@@ -499,6 +508,7 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 		r = node_http_links_add(context, show, &reply->links, &canonical, &schema);
 		node_page_take(page.view, "canonical", &canonical, r);
 		node_page_take(page.view, "schema", &schema, r);
+		node_preview_add(&page, show, is_local(context), &reply->origins);
 		if (is_gone)
 			node_listing_write_gone(&page, &answers);
 		else

@@ -1,0 +1,101 @@
+#include "node/http/page/dataset/preview.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/model/file.h"
+#include "catalog/model/scanned.h"
+#include "catalog/vocabulary/attached.h"
+#include "catalog/vocabulary/sign_in.h"
+#include "node/http/page/dataset/files.h"
+
+#define ROWS 10 /* as in preview.js */
+
+static bool read_origin(const char *url, struct node_url *ret_origin)
+{
+	const char *host = strstr(url, "://");
+	size_t len = host != NULL ? (size_t)(host - url) + 3 + strcspn(host + 3, "/?#") : 0;
+	char text[NODE_URL_BYTES];
+
+	(void)snprintf(text, sizeof text, "%.*s", (int)len, url); /* a cut is refused below */
+	return len < sizeof text && node_url_parse(text, ret_origin, NULL) == 0;
+}
+
+bool node_preview_is_loopback(const char *url)
+{
+	struct node_url origin;
+	const char *host = origin.place.host;
+
+	return read_origin(url, &origin) &&
+	       (strcmp(host, "localhost") == 0 || strcmp(host, "::1") == 0 ||
+		(strncmp(host, "127.", 4) == 0 && host[strspn(host, "0123456789.")] == '\0'));
+}
+
+bool node_preview_origin(const char *url, bool is_local, struct node_url *ret_origin)
+{
+	const char *host = ret_origin->place.host, *dot;
+
+	/* A policy can name neither an IPv6 address nor a host with an underscore. */
+	if (!read_origin(url, ret_origin) || strpbrk(host, ":_") != NULL)
+		return false;
+	if (node_url_is_private_host(host))
+		return is_local && node_preview_is_loopback(url);
+	/* Browsers read a host that ends in a number as an address. */
+	dot = strrchr(host, '.');
+	return ret_origin->is_tls && dot != NULL && isalpha((unsigned char)dot[1]);
+}
+
+/* Whether a distribution is an open text file with rows under a known header. */
+static bool is_readable(const char *id, const struct catalog_value *listing,
+			const struct catalog_value *file, struct catalog_scanned *ret_scan)
+{
+	const struct catalog_dialect *dialect = &ret_scan->dialect;
+
+	if (!catalog_scanned_read(file, ret_scan) || ret_scan->rows <= 0 ||
+	    dialect->delimiter[0] == '\0' || dialect->header_row == 0 ||
+	    strncmp(dialect->encoding, "utf-32", 6) == 0 || /* browsers cannot decode it */
+	    catalog_scanned_url(file) == NULL ||
+	    (catalog_file_classes(file) & CATALOG_FILE_GZIP) != 0)
+		return false;
+	if (catalog_attached_read(id, file, NULL))
+		return !node_files_is_withheld(id, listing, file);
+	return catalog_attached_is_open(listing, file) && !catalog_sign_in_is_for_file(file) &&
+	       !catalog_sign_in_is_for_all(listing);
+}
+
+void node_preview_add(struct node_page *page, const struct catalog_value *show, bool is_local,
+		      struct catalog_buffer *origins)
+{
+	const struct catalog_value *listing = catalog_value_get(show, "listing");
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	struct node_view *list = node_view_list(page->view, "first_rows");
+	struct node_url found[NODE_PREVIEW_FILES_MAX];
+	size_t count = 0;
+
+	for (size_t i = 0; i < catalog_value_count(files) && count < NODE_PREVIEW_FILES_MAX; i++) {
+		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+		const char *url = catalog_scanned_url(file);
+		struct catalog_scanned scan;
+		struct node_view *view;
+		size_t same = 0;
+
+		if (url == NULL || !node_preview_origin(url, is_local, &found[count]) ||
+		    !is_readable(catalog_value_get_text(show, "id"), listing, file, &scan))
+			continue;
+		view = node_view_map(list, NULL);
+		node_files_add_title(page, view, listing, file);
+		node_view_text(view, "url", url);
+		node_view_text(view, "host", found[count].authority);
+		node_view_print(view, "delimiter", "%d", scan.dialect.delimiter[0]);
+		node_view_text(view, "encoding", scan.dialect.encoding);
+		node_view_print(view, "header_row", "%u", (unsigned)scan.dialect.header_row);
+		node_view_number(view, "shown", scan.rows < ROWS ? scan.rows : ROWS);
+		node_view_number(view, "total", scan.rows);
+		while (strcmp(found[same].text, found[count].text) != 0)
+			same++;
+		if (same == count++ && catalog_buffer_print(origins, " %s", found[same].text) != 0)
+			node_view_fail(view);
+	}
+}
