@@ -92,6 +92,12 @@ def test_ranges_and_revalidation(site: InboxSite) -> None:
     assert (page.status, page.body) == (200, b"replaced"), "two versions must not be joined"
 
 
+def test_get_verifies(site: InboxSite) -> None:
+    site.publish([stored(site, "wells", ROWS)])
+    site.fedcat("get", "nbs/wells", "--output", site.work / "wells", "--private-addresses", "yes")
+    assert [file.read_bytes() for file in (site.work / "wells").rglob("rows.csv")] == [ROWS]
+
+
 def test_only_named_files(site: InboxSite) -> None:
     record, lost = stored(site, "wells", ROWS), stored(site, "lost", b"lost")
     stored(site, "unpublished", ROWS)
@@ -137,8 +143,7 @@ def test_scans_and_link_checks_skip_them(site: InboxSite) -> None:
     site.publish([stored(site, "wells", ROWS)])
     site.fedcat("withdraw", "thief", status=None)  # its link is an ordinary one
     before = site.json("show", "nbs/wells")["entry"]
-    for command in ["scan", "wells"], ["links"]:
-        assert key_of("wells") not in (output := site.fedcat(*command, "--json").stdout), output
+    assert site.fedcat("scan").stdout.startswith("0 files") and site.fedcat("links").stdout.startswith("0 URLs")
     assert site.json("show", "nbs/wells")["entry"] == before
 
 
