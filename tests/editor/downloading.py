@@ -28,7 +28,8 @@ def stored(site: InboxSite, listing: str, content: bytes, name: str = "rows.csv"
     (folder / digest).write_bytes(content)
     file = {"downloadURL": site.ready["inbox"] + path_of(listing, name, member), "byteSize": len(content),
             "checksum": {"algorithm": "SHA-256", "value": digest}}
-    return {"id": listing, "listing": {"title": {"en": listing}, "accessRights": OPEN, "distribution": [file], **fields}}
+    return {"id": listing,
+            "listing": {"title": {"en": listing}, "accessRights": OPEN, "distribution": [file], **fields}}
 
 
 def stall(site: InboxSite, path: str, source: str, forwarded: str = "") -> tuple[socket.socket, int]:
