@@ -229,23 +229,46 @@ int node_attached_read_page(struct catalog_store *store, uint32_t log,
 	return r;
 }
 
-int node_attached_files(const struct node_control_options *options,
+/* As the pruner counts it; 0: unlimited. */
+static unsigned retention_days(const struct node_control_options *options)
+{
+	unsigned least = catalog_charter_profile(options->charter)->retention_days;
+
+	return options->retention_days > 0 && least > options->retention_days
+		       ? least
+		       : options->retention_days;
+}
+
+int node_attached_files(const struct node_control_options *node,
 			const struct catalog_value *request, struct catalog_value **ret_answer,
 			struct node_error *ret_error)
 {
+	const char *name = catalog_value_text(catalog_value_get(request, "member"));
+	struct node_control_options named = *node, *options = &named;
+	struct catalog_log_status status = {0};
 	struct catalog_value *page = NULL;
-	bool is_confirmed;
+	bool is_confirmed, is_recovering;
 	int r;
 
+	if (name != NULL) {
+		named.member = catalog_charter_member_named(node->charter, name);
+		named.secret = NULL;
+		if (named.member == NULL)
+			return node_error_set(ret_error, -ENOENT, "files: unknown member \"%s\"",
+					      name);
+	}
 	if (options->member == NULL)
 		return node_error_set(ret_error, -ENOKEY, "%s", node_own_log_no_key(options));
 	/* The snapshot is taken afterwards, so that it has all that was confirmed. */
+	is_recovering = node_confirm_is_recovering(options);
 	is_confirmed =
-		!node_confirm_is_recovering(options) &&
+		!is_recovering &&
 		(options->secret != NULL
 			 ? node_confirm_check(options, "list", NULL)
 			 : node_confirm_check_hosted(options, options->member, "list", NULL)) == 0;
-	r = node_attached_read_page(options->store, options->member->index, request, &page);
+	r = node_own_log_status(options, &status);
+	if (r == 0)
+		r = node_attached_read_page(options->store, options->member->index, request, &page);
 	if (r == -EINVAL)
 		return node_error_set(ret_error, r,
 				      "files: expected at most %d record keys in hexadecimal",
@@ -253,5 +276,8 @@ int node_attached_files(const struct node_control_options *options,
 	if (r != 0)
 		return node_answer_failed(ret_error, r, "files");
 	catalog_map_bool(&page, "confirmed", is_confirmed);
+	catalog_map_bool(&page, "recovering", is_recovering);
+	catalog_map_count(&page, "size", status.size);
+	catalog_map_count(&page, "retention_days", retention_days(options));
 	return catalog_map_close(&page, ret_answer);
 }

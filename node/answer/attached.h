@@ -1,13 +1,15 @@
 /* node/answer/attached.h - tells the editor which attached files (catalog/vocabulary/attached.h) it
  * may serve, and which ones the listings name.  Both requests are about the node's own member, or
- * the hosted member of "act-as".
+ * the hosted member of "act-as".  "files" can also name any hosted or formerly hosted member.
  *
  * file   {key, name} -> {sha256}.  It fails with not-found if no open distribution has the name,
  *        stale if the listing is withdrawn or erased, hidden if it is hidden or delisted, and
  *        unconfirmed while the log is being recovered, because an old version could look current.
  *
- * files  {[after: KEY] | [keys: [KEY]]} -> {
+ * files  {[member], [after: KEY] | [keys: [KEY]]} -> {
  *          confirmed               no other node is known or suspected to have a longer log
+ *          recovering, size        whether "file" would fail for that reason; the log's size
+ *          retention_days          with the charter's minimum; 0: unlimited
  *          listings: [{key, id, entry, state, files: [{name, url, sha256, size, open}]}]
  *          next: KEY|null          repeat the request with this as after, even if listings is empty
  *        }
@@ -37,8 +39,8 @@ int node_attached_files(const struct node_control_options *options,
 			const struct catalog_value *request, struct catalog_value **ret_answer,
 			struct node_error *ret_error);
 
-/* The response to "files" without "confirmed", for any log of a store.  Returns 0, -EINVAL,
- * -ENOMEM, -EIO. */
+/* The response to "files" with only "listings" and "next", for any log of a store.  Returns 0,
+ * -EINVAL, -ENOMEM, -EIO. */
 int node_attached_read_page(struct catalog_store *store, uint32_t log,
 			    const struct catalog_value *request, struct catalog_value **ret_page);
 

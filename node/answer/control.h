@@ -311,6 +311,7 @@ struct node_control_options {
 	struct node_seen *seen; /* knows how long our log was; NULL: nobody does */
 	size_t others; /* without fedcatd: how many members must be asked before anything is signed
 			*/
+	unsigned retention_days; /* the setting */
 	bool is_leaf;       /* the setting leaf */
 	bool is_recovering; /* without fedcatd: as node_recovery_is_needed() */
 	const struct node_via *via; /* without fedcatd (node/answer/via.h); otherwise NULL */

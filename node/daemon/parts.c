@@ -187,6 +187,7 @@ static int open_control(struct node_daemon *daemon, struct node_error *ret_error
 		options.vectors = daemon->vectors;
 		options.words = daemon->words;
 		options.dir = daemon->config->dir;
+		options.retention_days = daemon->config->retention_days;
 		options.places = &daemon->places;
 		options.ballot_timer = &daemon->ballot_timer;
 		options.is_leaf = daemon->config->is_leaf;

@@ -8,3 +8,7 @@ DEFAULT_TESTS += %D%/test_drafts.py
 FUZZ_TARGETS += tests/fuzz/fuzz_plan
 tests_fuzz_fuzz_plan_SOURCES = tests/fuzz/fuzz_plan.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_plan_LDADD = $(EDITOR) $(FUZZ_ENGINE)
+
+UNIT_TESTS += %D%/test_file_deletion
+%C%_test_file_deletion_LDADD = $(EDITOR) $(CMOCKA_LIBS)
+DEFAULT_TESTS += %D%/test_stored_files.py

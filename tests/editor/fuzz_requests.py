@@ -15,6 +15,7 @@ from __future__ import annotations
 
 import collections
 import dataclasses
+import hashlib
 import html
 import json
 import os
@@ -363,6 +364,10 @@ class Round:
         self.get(editor, site.json("charter", "officer", "add", "eli", "--url", URL)["link"].removeprefix(URL))
         self.get(officer, "/council/accounts/ngo?name=fay")
         self.get(visitor, "/scripts/signer.js")
+        key, sha256 = 64 * "1", hashlib.sha256(table[1]).hexdigest()
+        (site.dir / "editor/files" / key).mkdir(parents=True)
+        (site.dir / "editor/files" / key / sha256).write_bytes(table[1])
+        self.get(officer, f"/settings/files/download?key={key}&sha256={sha256}")
         self.workbook = self.get(officer, "/workbook/listings").body
         site.publish([stored(site, "wells", table[1])])
         self.get(requester, path_of("wells"))

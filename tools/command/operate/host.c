@@ -7,6 +7,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/entry.h"
 #include "tools/command/output.h"
+#include "tools/command/operate/tree.h"
 #include "tools/command/table.h"
 
 int tools_host_send(const struct tools_call *call, struct catalog_value *request,
@@ -149,9 +150,19 @@ static int print_added(const struct tools_call *call, const struct catalog_value
 
 static int print_removed(const struct tools_call *call, const struct catalog_value *answer)
 {
+	const char *name = catalog_value_get_text(answer, "member");
+	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES];
+
 	tools_terminal_say(&call->out,
 			   "This node no longer hosts %s. Its listings remain in the catalogue.",
-			   catalog_value_get_text(answer, "member"));
+			   name);
+	if (tools_call_dir(call, dir) == 0 &&
+	    (size_t)snprintf(path, sizeof path, "%s/editor/hosted/%s/files", dir, name) <
+		    sizeof path &&
+	    tools_tree_has_entries(path))
+		tools_terminal_say(&call->out,
+				   "Its attached files are no longer served. They remain in %s.",
+				   path);
 	return 0;
 }
 

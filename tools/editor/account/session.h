@@ -31,7 +31,7 @@ bool editor_session_is_recent(const struct editor_request *request, struct edito
 bool editor_session_is_fresh(const struct editor_request *request);
 
 /* Whether the request's user is in the seven days after a reset or succession, in which a hosted
- * member's account cannot download the key, manage colleagues or erase.
+ * member's account cannot download the key, manage colleagues, delete files or erase.
  * True if such an account cannot be read. */
 #define EDITOR_SESSION_RESTRICTED_S ((int64_t)7 * 24 * 3600)
 bool editor_session_is_restricted(const struct editor_request *request);

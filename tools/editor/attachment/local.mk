@@ -1,2 +1,3 @@
 libeditor_a_SOURCES += %D%/pending.c %D%/pending.h
 libeditor_a_SOURCES += %D%/store.c %D%/store.h
+libeditor_a_SOURCES += %D%/deletion.c %D%/deletion.h

@@ -14,7 +14,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/model/entry.h"
+#include "catalog/vocabulary/attached.h"
 #include "node/file.h"
 #include "node/health/health.h"
 #include "node/http/prefix.h"
@@ -44,14 +44,6 @@ static int path_of(const char *dir, const char *key, const char *sha256,
 	(void)snprintf(name, sizeof name, EDITOR_ATTACHMENT_DIR "/%s/%s", key,
 		       sha256); /* it fits */
 	return node_datadir_path(dir, name, path, NULL);
-}
-
-static void key_of(const char *id, char ret_key[CATALOG_HASH_HEX_BYTES])
-{
-	struct catalog_hash key;
-
-	catalog_entry_thing(CATALOG_ENTRY_PUT, id, &key);
-	catalog_hash_to_hex(&key, ret_key);
 }
 
 int editor_attachment_open(const char *dir, const char *key, const char *sha256, int *ret_file)
@@ -196,6 +188,18 @@ bool editor_attachment_shares_origin(const struct editor *editor)
 	return strncmp(url, inbox, len) == 0 && (inbox[len] == '\0' || inbox[len] == '/');
 }
 
+/* A hosted member announces the inbox with its first batch at this host, unless it has chosen
+ * another one.  withHosting() in signer.js has the same rule. */
+static bool will_announce(const struct editor *editor, const struct catalog_value *details)
+{
+	const char *inbox = catalog_value_get_text(details, "inbox");
+	char host[EDITOR_MEMBER_BYTES];
+
+	return editor->hosted[0] != '\0' && editor_member(editor->host, host, NULL) == 0 &&
+	       strcmp(catalog_value_get_text(details, "host"), host) != 0 &&
+	       (inbox[0] == '\0' || strstr(inbox, "/" EDITOR_HOSTED_DIR "/") != NULL);
+}
+
 enum editor_attachment_obstacle editor_attachment_obstacle(struct editor_request *request)
 {
 	const struct editor *editor = request->editor;
@@ -216,11 +220,9 @@ enum editor_attachment_obstacle editor_attachment_obstacle(struct editor_request
 	details = catalog_value_get(answer, "details");
 	inbox = catalog_value_get_text(details, "inbox");
 	len = strlen(editor->public_side->url);
-	/* A hosted member announces its host and inbox when it first publishes. */
-	is_announced =
-		(strncasecmp(inbox, editor->public_side->url, len) == 0 &&
-		 inbox[len + strspn(inbox + len, "/")] == '\0') ||
-		(editor->hosted[0] != '\0' && catalog_value_get_text(details, "host")[0] == '\0');
+	is_announced = (strncasecmp(inbox, editor->public_side->url, len) == 0 &&
+			inbox[len + strspn(inbox + len, "/")] == '\0') ||
+		       will_announce(editor, details);
 	catalog_value_free(answer);
 	if (!is_announced)
 		return EDITOR_ATTACHMENT_NO_INBOX;
@@ -280,10 +282,9 @@ int editor_attachment_room(const struct editor *editor, uint64_t bytes,
 
 /* --- keeping ------------------------------------------------------------------------------ */
 
-/* Read a file, and write it to copy unless that is NULL.  Returns 0, -EBADMSG, or as read(). */
-static int verify(int file, const char *sha256, FILE *copy)
+/* Read a file, and write it to copy unless that is NULL. */
+static int read_file(int file, FILE *copy, char hex[CATALOG_HASH_HEX_BYTES])
 {
-	char hex[CATALOG_HASH_HEX_BYTES];
 	crypto_hash_sha256_state state;
 	struct catalog_hash digest;
 	uint8_t block[16384];
@@ -299,7 +300,20 @@ static int verify(int file, const char *sha256, FILE *copy)
 		return -errno;
 	(void)crypto_hash_sha256_final(&state, digest.bytes);
 	catalog_hash_to_hex(&digest, hex);
-	return strcmp(hex, sha256) == 0 ? 0 : -EBADMSG;
+	return 0;
+}
+
+int editor_attachment_digest(int file, char ret_sha256[CATALOG_HASH_HEX_BYTES])
+{
+	return read_file(file, NULL, ret_sha256);
+}
+
+static int verify(int file, const char *sha256, FILE *copy)
+{
+	char hex[CATALOG_HASH_HEX_BYTES];
+	int r = read_file(file, copy, hex);
+
+	return r == 0 && strcmp(hex, sha256) != 0 ? -EBADMSG : r;
 }
 
 static int install(const char *dir, const struct editor_attachment *kept, int file)
@@ -327,26 +341,22 @@ static void renew_note(void *arg, struct editor_attachment *file)
 		*file = *kept;
 }
 
-/* The size of the member's log; 0 before its admission. */
 static int read_log_size(const struct editor *editor, uint64_t *ret_size, struct node_error *error)
 {
 	struct catalog_value *request, *answer = NULL;
-	char member[EDITOR_MEMBER_BYTES];
 	struct node_client *client = NULL;
-	int r = editor->hosted[0] != '\0' ? 0 : editor_member(editor->host, member, error);
+	int r = editor_connect(editor->host, &client, error);
 
-	if (r == 0)
-		r = editor_connect(editor->host, &client, error);
 	if (r != 0)
 		return r;
-	request = tools_call_request("erasures");
-	catalog_map_text(&request, "member", editor->hosted[0] != '\0' ? editor->hosted : member);
-	catalog_map_count(&request, "from", INT32_MAX);
+	request = tools_call_request("files");
+	catalog_map_optional(&request, "member", editor->hosted[0] != '\0' ? editor->hosted : NULL);
+	catalog_map_value(&request, "keys", catalog_value_new_list());
 	r = node_client_call(client, request, &answer, error);
 	*ret_size = catalog_value_get_count(answer, "size");
 	catalog_value_free(answer);
 	node_client_close(client);
-	return r == -ENOENT ? 0 : r;
+	return r == -ENOENT ? 0 : r; /* an applicant has no log yet */
 }
 
 int editor_attachment_keep(const struct editor *editor, const char *id, const char *sha256,
@@ -358,7 +368,7 @@ int editor_attachment_keep(const struct editor *editor, const char *id, const ch
 
 	if (r != 0)
 		return r;
-	key_of(id, kept.key);
+	catalog_attached_key(id, kept.key);
 	(void)snprintf(kept.id, sizeof kept.id, "%s", id); /* an id fits */
 	if (is_digest(sha256))
 		memcpy(kept.sha256, sha256, sizeof kept.sha256);

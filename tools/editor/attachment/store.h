@@ -43,6 +43,9 @@ bool editor_attachment_shares_origin(const struct editor *editor);
 int editor_attachment_room(const struct editor *editor, uint64_t bytes,
 			   struct node_error *ret_error);
 
+/* The SHA-256 of a regular file.  Returns 0, or an error of reading. */
+int editor_attachment_digest(int file, char ret_sha256[CATALOG_HASH_HEX_BYTES]);
+
 /* Durably store a copy of file, a borrowed descriptor, for the listing id.  Call it before signing
  * any version that adds a file.  If the file is stored already, as for Undo, the descriptor may be
  * -1, no room is needed, and a pending deletion is cancelled.  Returns 0, -ENOENT if there is

@@ -11,17 +11,20 @@
 #include "node/clock.h"
 #include "node/home/state.h"
 #include "tools/command/call.h"
+#include "tools/editor/attachment/deletion.h"
 #include "tools/editor/draft/erased.h"
 #include "tools/editor/home/headers.h"
 #include "tools/editor/inbox/store.h"
 #include "tools/scan/hosted.h"
 
-#define READ_MS   500 /* of one tick; a long log takes several */
-#define REPEAT_MS 30000
+#define READ_MS     500 /* of one tick; a long log takes several */
+#define REPEAT_MS   30000
+#define RECOVERY_MS 5000
+#define FILES_MS    (3600 * 1000)
 
 struct editor_followed {
 	struct node_erasures set;
-	uint64_t next, due_ms;
+	uint64_t next, due_ms, files_due_ms;
 	int64_t erased_s; /* of the latest erasure */
 	/* Cleanings still to do.  The second finds copies that were being written during the first.
 	 */
@@ -52,7 +55,7 @@ static int read_page(struct node_client *client, const char *member, struct edit
 		log->erased_s = catalog_value_get_int(
 			catalog_value_at(list, catalog_value_count(list) - 1, NULL), "time_s", 0);
 		log->pass_count = 2;
-		log->due_ms = 0;
+		log->due_ms = log->files_due_ms = 0;
 	}
 	if (r == 0 && log->next < catalog_value_get_count(page, "size"))
 		r = -EAGAIN;
@@ -107,13 +110,34 @@ static void clean(const struct editor_follower *follower, const char *member, bo
 	log->due_ms = node_clock_ms() + REPEAT_MS;
 }
 
-static bool has_drafts(const struct editor *host, const char *member)
+static bool has_folder(const struct editor *host, const char *member, const char *name)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
 
-	return (size_t)snprintf(path, sizeof path, "%s/" EDITOR_HOSTED_DIR "/%s/drafts", host->dir,
-				member) < sizeof path &&
+	return (size_t)snprintf(path, sizeof path, "%s/" EDITOR_HOSTED_DIR "/%s/%s", host->dir,
+				member, name) < sizeof path &&
 	       access(path, F_OK) == 0;
+}
+
+/* Apply the erasures to the attached files, and delete those whose retention has ended. */
+static void clean_files(const struct editor_follower *follower, const char *member, bool is_own,
+			struct editor_followed *log)
+{
+	struct editor *editor = follower->host;
+	int r = 0;
+
+	if (is_own || has_folder(editor, member, EDITOR_ATTACHMENT_DIR)) {
+		r = is_own ? 0 : editor_tenants_find(follower->tenants, member, &editor);
+		if (r == 0)
+			r = editor_deletion_run(editor, &log->set, log->next);
+	}
+	if (r != 0 && r != -EBUSY)
+		node_log_line(editor->log, NODE_LOG_WARNING,
+			      "cannot check the attached files of %s: %s; will retry", member,
+			      node_error_words(r));
+	log->files_due_ms = node_clock_ms() + (r == 0        ? FILES_MS
+					       : r == -EBUSY ? RECOVERY_MS
+							     : REPEAT_MS);
 }
 
 void editor_follower_tick(struct editor_follower *follower)
@@ -143,13 +167,16 @@ void editor_follower_tick(struct editor_follower *follower)
 		bool is_own = strcmp(member, own) == 0;
 		int r;
 
-		if (!is_own && !has_drafts(follower->host, member))
+		if (!is_own && !has_folder(follower->host, member, "drafts") &&
+		    !has_folder(follower->host, member, EDITOR_ATTACHMENT_DIR))
 			continue;
 		do
 			r = read_page(client, member, log);
 		while (r == -EAGAIN && node_clock_ms() < end_ms);
 		if (r == 0 && log->pass_count > 0 && node_clock_ms() >= log->due_ms)
 			clean(follower, member, is_own, log);
+		if (r == 0 && node_clock_ms() >= log->files_due_ms)
+			clean_files(follower, member, is_own, log);
 	}
 	node_client_close(client);
 }

@@ -1,5 +1,6 @@
 /* tools/editor/erasure/follower.h - applies the erasures in the logs of the node's member and of
- * hosted members to their drafts and the inbox.
+ * hosted members to their drafts, attached files and the inbox.  Once an hour, it also deletes the
+ * attached files whose retention has ended.
  *
  * No position is saved: each start reads the whole log, which also covers restored files.
  *

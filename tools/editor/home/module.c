@@ -4,6 +4,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/call.h"
+#include "tools/editor/home/files.h"
 #include "tools/editor/colleague/pending.h"
 #include "tools/editor/council/module.h"
 #include "tools/editor/secretariat/complaints.h"
@@ -131,6 +132,7 @@ static int show_home(struct editor_request *request)
 	editor_scan_add(request);
 	editor_secretariat_add(request, ITEMS_SHOWN);
 	editor_revoked_add(request);
+	editor_files_add_home(request);
 	editor_usage_add_home(request);
 	editor_response_warn_rotation(request);
 	r = editor_hosted_add_key_check(request);
@@ -139,6 +141,7 @@ static int show_home(struct editor_request *request)
 
 static int show_settings(struct editor_request *request)
 {
+	node_view_flag(request->view, "has_files", editor_files_are_shown(request->editor));
 	return editor_response_page(request, "settings", NODE_WORDS("Settings"));
 }
 
@@ -154,6 +157,14 @@ static const struct editor_route routes[] = {
 	{"GET", "/drafts", EDITOR_ROLE_EDITOR, 0, editor_draft_lists_show},
 	{"GET", "/help", EDITOR_ROLE_EDITOR, 0, show_help},
 	{"GET", "/settings", EDITOR_ROLE_EDITOR, 0, show_settings},
+	{"GET", "/settings/files", EDITOR_ROLE_EDITOR, 0, editor_files_show},
+	{"GET", "/settings/files/download", EDITOR_ROLE_EDITOR, 0, editor_files_download},
+	{"POST", "/settings/files/repair", EDITOR_ROLE_EDITOR, EDITOR_BODY_UPLOAD,
+	 editor_files_repair},
+	{"POST", "/settings/files/delete", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM,
+	 editor_files_delete},
+	{"POST", "/settings/files/links", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
+	 editor_files_relink},
 	{"GET", "/revoked", EDITOR_ROLE_EDITOR, 0, editor_revoked_show},
 	{"POST", "/revoked", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, editor_revoked_draft},
 	{"POST", "/revoked/dismiss", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM,

@@ -1,0 +1,346 @@
+#include "tools/editor/home/files.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/vocabulary/attached.h"
+#include "tools/command/operate/tree.h"
+#include "tools/editor/account/gate.h"
+#include "tools/editor/account/session.h"
+#include "tools/editor/attachment/deletion.h"
+#include "tools/editor/form/selection.h"
+#include "tools/editor/form/tree.h"
+#include "tools/editor/http/response.h"
+
+#define PAGE "/settings/files"
+
+struct page {
+	struct editor_request *request;
+	struct editor_survey survey;
+	struct node_view *missing, *used, *unused;
+	int64_t bytes, outdated_count, proposed_count;
+	const char *sha256;        /* of the upload, or of the file to delete */
+	const char *notice;        /* the outcome of a POST; NULL: no file was concerned */
+	struct catalog_value *ids; /* of the listings with outdated links */
+	const struct catalog_value *last_outdated;
+	int error;
+};
+
+/* Call each for every file of a current listing, until it fails. */
+static int each_named(struct page *page,
+		      int (*each)(struct page *page, const struct catalog_value *listing,
+				  const struct catalog_value *file))
+{
+	struct editor_request *request = page->request;
+	int r = editor_deletion_survey(request->editor, true, &page->survey, &request->error);
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(page->survey.listings); i++) {
+		const struct catalog_value *listing =
+			catalog_value_at(page->survey.listings, i, NULL);
+		const struct catalog_value *files = catalog_value_get(listing, "files");
+
+		for (size_t j = 0; r == 0 && j < catalog_value_count(files); j++)
+			r = each(page, listing, catalog_value_at(files, j, NULL));
+	}
+	return r;
+}
+
+/* Whether this editor has a file, but its link leads elsewhere. */
+static bool is_outdated(const struct editor *editor, const char *id, const char *old_url,
+			const char *sha256, char ret_url[CATALOG_URL_BYTES_MAX])
+{
+	struct catalog_attached file;
+
+	return editor->public_side != NULL && catalog_attached_parse(old_url, &file) &&
+	       editor_attachment_has(editor->dir, file.key, sha256) &&
+	       catalog_attached_url(editor->public_side->url, id, file.name, ret_url) == 0 &&
+	       strcmp(old_url, ret_url) != 0;
+}
+
+/* --- showing ------------------------------------------------------------------------------ */
+
+static int add_named(struct page *page, const struct catalog_value *listing,
+		     const struct catalog_value *file)
+{
+	const struct editor *editor = page->request->editor;
+	const char *sha256 = catalog_value_get_text(file, "sha256");
+	bool is_stored =
+		editor_attachment_has(editor->dir, catalog_value_get_text(listing, "key"), sha256);
+	struct node_view *view = node_view_map(is_stored ? page->used : page->missing, NULL);
+	char url[CATALOG_URL_BYTES_MAX];
+
+	node_view_copy(view, listing, "id key");
+	node_view_copy(view, file, "name sha256 open");
+	if (catalog_value_get_int(file, "size", -1) >= 0)
+		node_view_bytes(view, "bytes", catalog_value_get_int(file, "size", 0));
+	page->outdated_count += is_outdated(editor, catalog_value_get_text(listing, "id"),
+					    catalog_value_get_text(file, "url"), sha256, url);
+	return 0;
+}
+
+static void add_stored(void *arg, struct editor_attachment *file)
+{
+	struct page *page = arg;
+	bool is_own = strcasecmp(file->proposer, page->request->user.name) == 0;
+	struct node_view *view;
+
+	page->bytes += (int64_t)file->bytes;
+	if (editor_deletion_is_used(&page->survey, file) || page->survey.is_recovering)
+		return;
+	view = node_view_map(page->unused, NULL);
+	node_view_text(view, "id", file->id);
+	node_view_text(view, "key", file->key);
+	node_view_text(view, "sha256", file->sha256);
+	node_view_text_n(view, "name", file->sha256, 12);
+	node_view_bytes(view, "bytes", (int64_t)file->bytes);
+	node_view_text(view, "proposer", file->proposer);
+	node_view_flag(view, "is_own", is_own);
+	page->proposed_count += file->proposer[0] != '\0' && !is_own;
+}
+
+static int add_files(struct editor_request *request)
+{
+	struct node_view *view = node_view_map(request->view, "files");
+	struct page page = {.request = request,
+			    .missing = node_view_list(view, "missing"),
+			    .used = node_view_list(view, "used"),
+			    .unused = node_view_list(view, "unused")};
+	int r = each_named(&page, add_named);
+
+	if (r == 0)
+		r = editor_attachment_visit(request->editor->dir, add_stored, &page);
+	if (page.outdated_count > 0 &&
+	    editor_attachment_obstacle(request) == EDITOR_ATTACHMENT_READY)
+		node_view_flag(view, "outdated", true);
+	node_view_bytes(view, "total", page.bytes);
+	node_view_bytes(view, "quota", (int64_t)request->editor->settings.files_quota);
+	node_view_flag(view, "proposed", page.proposed_count > 0);
+	node_view_flag(view, "recovering", page.survey.is_recovering);
+	catalog_value_free(page.survey.listings);
+	return r;
+}
+
+bool editor_files_are_shown(const struct editor *editor)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	return editor->settings.files_quota > 0 ||
+	       (node_datadir_path(editor->dir, EDITOR_ATTACHMENT_DIR, path, NULL) == 0 &&
+		tools_tree_has_entries(path));
+}
+
+void editor_files_add_home(struct editor_request *request)
+{
+	if (editor_files_are_shown(request->editor) && !request->has_moved &&
+	    add_files(request) != 0)
+		request->error = (struct node_error){0}; /* the page of the files reports it */
+}
+
+static int render(struct editor_request *request, const char *problem)
+{
+	const char *obstacle = editor_attachment_explain(editor_attachment_obstacle(request));
+	int r = add_files(request);
+
+	if (obstacle != NULL)
+		node_view_text(request->view, "obstacle", editor_request_words(request, obstacle));
+	if (problem != NULL) {
+		request->status = 422;
+		node_view_text(request->view, "problem", editor_request_words(request, problem));
+	}
+	return r != 0 ? r : editor_response_page(request, "files-page", NODE_WORDS("Files"));
+}
+
+int editor_files_show(struct editor_request *request)
+{
+	return render(request, NULL);
+}
+
+int editor_files_download(struct editor_request *request)
+{
+	const char *sha256 = editor_request_query(request, "sha256");
+	char name[CATALOG_ATTACHED_NAME_BYTES];
+	int file, r = editor_attachment_open(request->editor->dir,
+					     editor_request_query(request, "key"), sha256, &file);
+
+	if (r != 0)
+		return r;
+	r = catalog_attached_name(editor_request_query(request, "name"), name);
+	return editor_response_file(request, "application/octet-stream", r == 0 ? name : sha256,
+				    file);
+}
+
+/* --- repairing ---------------------------------------------------------------------------- */
+
+static int repair_named(struct page *page, const struct catalog_value *listing,
+			const struct catalog_value *file)
+{
+	struct editor_request *request = page->request;
+
+	if (strcmp(catalog_value_get_text(file, "sha256"), page->sha256) != 0)
+		return 0;
+	page->notice = NODE_WORDS("The file is stored.");
+	return editor_attachment_keep(request->editor, catalog_value_get_text(listing, "id"),
+				      page->sha256, request->upload.fd, &request->error);
+}
+
+/* Any user may do this, because the listing has already signed these bytes. */
+int editor_files_repair(struct editor_request *request)
+{
+	char sha256[CATALOG_HASH_HEX_BYTES];
+	struct page page = {.request = request, .sha256 = sha256};
+	int r = request->upload.fd >= 0 ? editor_attachment_digest(request->upload.fd, sha256) : 0;
+
+	if (r == 0 && request->upload.fd >= 0)
+		r = each_named(&page, repair_named);
+	catalog_value_free(page.survey.listings);
+	if (r == -EDQUOT)
+		return render(request, NODE_WORDS("There is no room for this file. Delete unused "
+						  "files, or ask the operator for more space."));
+	if (r != 0)
+		return r;
+	if (page.notice == NULL)
+		return render(request,
+			      NODE_WORDS("No dataset has exactly this file. Choose the original, "
+					 "or replace the file in the dataset's form."));
+	editor_gate_note(request, "file-repair", NULL, sha256);
+	return editor_response_redirect(request, page.notice, PAGE);
+}
+
+/* --- deleting ----------------------------------------------------------------------------- */
+
+static void decide(void *arg, struct editor_attachment *file)
+{
+	struct page *page = arg;
+	struct editor_request *request = page->request;
+	const char *user = request->user.name;
+	bool cancels = strcmp(editor_request_field(request, "action"), "cancel") == 0;
+	bool proposes = request->editor->settings.needs_two_people && file->proposer[0] == '\0';
+
+	if (strcmp(file->key, editor_request_field(request, "key")) != 0 ||
+	    strcmp(file->sha256, page->sha256) != 0 || page->survey.is_recovering ||
+	    editor_deletion_is_used(&page->survey, file))
+		return;
+	if (!cancels && strcasecmp(file->proposer, user) == 0)
+		page->error = node_error_set(
+			&request->error, -EPERM,
+			"you proposed this deletion, so another approver must confirm it");
+	else
+		page->error = editor_gate_record_first(request,
+						       cancels    ? "file-keep"
+						       : proposes ? "file-propose"
+								  : "file-delete",
+						       file->sha256);
+	if (page->error != 0)
+		return;
+	(void)snprintf(file->proposer, sizeof file->proposer, "%s",
+		       cancels ? "" : user); /* it fits */
+	file->is_deleted = !cancels && !proposes;
+	page->notice = file->is_deleted ? NODE_WORDS("The file is deleted.") : "";
+}
+
+int editor_files_delete(struct editor_request *request)
+{
+	struct page page = {.request = request, .sha256 = editor_request_field(request, "sha256")};
+	int r;
+
+	if (editor_session_is_restricted(request))
+		return editor_response_error(request, 403, NODE_WORDS("Files"),
+					     NODE_WORDS("An account cannot delete files for seven "
+							"days after a reset or succession."));
+	r = editor_deletion_survey(request->editor, false, &page.survey, &request->error);
+	if (r == 0)
+		r = editor_attachment_visit(request->editor->dir, decide, &page);
+	catalog_value_free(page.survey.listings);
+	if (r != 0 || page.error != 0)
+		return r != 0 ? r : page.error;
+	if (page.notice == NULL)
+		return render(request, NODE_WORDS("Nothing was deleted. The file is no longer "
+						  "among the unused files."));
+	return editor_response_redirect(request, page.notice[0] != '\0' ? page.notice : NULL, PAGE);
+}
+
+/* --- new links ---------------------------------------------------------------------------- */
+
+/* Replace every text in a tree that is exactly old_url, such as the listing's sampleURL. */
+static int replace_url(struct catalog_value *tree, const char *old_url, const char *url)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(tree); i++) {
+		const char *key = NULL;
+		struct catalog_value *child = editor_form_tree_own(catalog_value_at(tree, i, &key));
+		const char *text = catalog_value_text(child);
+
+		r = text != NULL && key != NULL && strcmp(text, old_url) == 0
+			    ? catalog_value_set(tree, key, catalog_value_new_string(url))
+			    : replace_url(child, old_url, url);
+	}
+	return r;
+}
+
+static int relink_listing(const void *editor, struct editor_builder *builder, const char *id,
+			  struct catalog_value *listing, int64_t entry)
+{
+	const struct catalog_value *all = catalog_value_get(listing, "distribution");
+	char old_url[CATALOG_URL_BYTES_MAX], url[CATALOG_URL_BYTES_MAX];
+	struct catalog_buffer bytes = {0};
+	int r = 0;
+
+	if (listing == NULL)
+		return 0;
+	for (size_t i = 0; r == 0 && i < catalog_value_count(all); i++) {
+		const struct catalog_value *one = catalog_value_at(all, i, NULL);
+		struct catalog_attached file;
+
+		(void)snprintf(old_url, sizeof old_url, "%s",
+			       catalog_value_get_text(one, "downloadURL")); /* a valid URL fits */
+		if (catalog_attached_read(id, one, &file) &&
+		    is_outdated(editor, id, old_url, file.sha256, url))
+			r = replace_url(listing, old_url, url);
+	}
+	if (r == 0)
+		r = catalog_value_encode(listing, &bytes);
+	if (r == 0)
+		r = editor_builder_put_reset(builder, id, catalog_buffer_span(&bytes), entry, NULL,
+					     true);
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
+static int collect_outdated(struct page *page, const struct catalog_value *listing,
+			    const struct catalog_value *file)
+{
+	const char *id = catalog_value_get_text(listing, "id");
+	char url[CATALOG_URL_BYTES_MAX];
+	int r = 0;
+
+	if (listing == page->last_outdated ||
+	    !is_outdated(page->request->editor, id, catalog_value_get_text(file, "url"),
+			 catalog_value_get_text(file, "sha256"), url))
+		return 0;
+	page->last_outdated = listing;
+	catalog_map_push(&r, page->ids, catalog_value_new_string(id));
+	return r;
+}
+
+int editor_files_relink(struct editor_request *request)
+{
+	struct page page = {.request = request, .ids = catalog_value_new_list()};
+	int r = each_named(&page, collect_outdated);
+
+	if (r == 0 && (page.last_outdated == NULL ||
+		       editor_attachment_obstacle(request) != EDITOR_ATTACHMENT_READY))
+		r = editor_response_redirect(request, NULL, PAGE);
+	else if (r == 0)
+		r = editor_form_selection_review(
+			request, EDITOR_DRAFT_BULK,
+			editor_request_words(request, NODE_WORDS("New links for files")), NULL,
+			page.ids, relink_listing, request->editor);
+	catalog_value_free(page.survey.listings);
+	catalog_value_free(page.ids);
+	return r;
+}
