@@ -324,6 +324,7 @@ static const struct {
 	[NODE_TEMPLATE_STYLESHEET] = {"stylesheet", false},
 	[NODE_TEMPLATE_SCRIPT] = {"script", false},
 	[NODE_TEMPLATE_DOCUMENT] = {"document", true},
+	[NODE_TEMPLATE_AUTOLINK] = {"autolink", true},
 };
 
 static int read_helper(struct parser *parser, size_t helper)

@@ -7,12 +7,26 @@
 #include <cmark-gfm-core-extensions.h>
 #include <cmark-gfm.h>
 
+#include "catalog/base/utf8.h"
 #include "catalog/format/text/markdown_tree.h"
 
 #define URL_MAX   2000
 #define FULL_LINE 55 /* bytes, from which on a line may have been wrapped */
 
 /* --- plain text --------------------------------------------------------------------------- */
+
+/* Whether a URL ends before text: at a space, a quotation mark, a mark of direction, or the
+ * punctuation of Arabic, Hindi, Chinese or Japanese. */
+static bool ends_address(const char *text)
+{
+	uint32_t c = 0;
+
+	return catalog_utf8_next(text, strnlen(text, 4), &c) > 0 &&
+	       (catalog_utf8_is_space(c) || c == 0xbb || (c >= 0x60c && c <= 0x61f) || c == 0x964 ||
+		c == 0x200e || c == 0x200f || (c >= 0x201c && c <= 0x206f) || c == 0x3001 ||
+		c == 0x3002 || (c >= 0x3008 && c <= 0x3011) || (c >= 0xff01 && c <= 0xff0f) ||
+		(c >= 0xff1a && c <= 0xff1f));
+}
 
 /* How long the address is that text begins with; 0: it begins with none.  A sentence's full stop
  * and a closing bracket that nothing in it has opened are not of it. */
@@ -24,6 +38,8 @@ static size_t address_len(const char *text)
 		return 0;
 	len = strcspn(text, " \t\r\n<>\"|\\^`{}");
 	for (size_t i = 0; i < len; i++) {
+		if (ends_address(text + i))
+			len = i;
 		opened += text[i] == '(';
 		closed += text[i] == ')';
 	}
@@ -273,6 +289,11 @@ static void write_prose(struct node_html *html, const char *text, bool is_docume
 void node_prose_write(struct node_html *html, const char *text)
 {
 	write_prose(html, text, false);
+}
+
+void node_prose_write_plain(struct node_html *html, const char *text)
+{
+	write_text(html, text, false);
 }
 
 void node_prose_write_document(struct node_html *html, const char *text)

@@ -13,4 +13,7 @@ void node_prose_write(struct node_html *html, const char *text);
 /* Do the same for the operator's own text, in which headings stay headings. */
 void node_prose_write_document(struct node_html *html, const char *text);
 
+/* Write a text that is not Markdown.  Its http and https URLs become links that show the URL. */
+void node_prose_write_plain(struct node_html *html, const char *text);
+
 #endif

@@ -260,6 +260,7 @@ static void call_helper(struct renderer *renderer, const struct node_template_op
 	switch ((enum node_template_helper)op->number) {
 	case NODE_TEMPLATE_MARKDOWN: node_prose_write(html, text); break;
 	case NODE_TEMPLATE_DOCUMENT: node_prose_write_document(html, text); break;
+	case NODE_TEMPLATE_AUTOLINK: node_prose_write_plain(html, text); break;
 	case NODE_TEMPLATE_HIGHLIGHT:
 		node_highlight_write(html,
 				     is_true(find(scope, "translated")) ? &page->translations

@@ -43,6 +43,7 @@ enum node_template_helper {
 	NODE_TEMPLATE_STYLESHEET,
 	NODE_TEMPLATE_SCRIPT,
 	NODE_TEMPLATE_DOCUMENT,
+	NODE_TEMPLATE_AUTOLINK,
 };
 
 struct node_template_op {

@@ -62,6 +62,32 @@ static void test_markdown_is_shown(void **state)
 }
 
 /* Each text is three pieces, each repeated. */
+static void test_plain_text_has_only_web_links(void **state)
+{
+#define SELF(url) LINK url "\">" url "</a>"
+	static const char *const cases[][2] = {
+		{"*Get* <b>it</b>\n(http://example.org/a?b=1&c).",
+		 "*Get* &lt;b&gt;it&lt;/b&gt;\n(" SELF("http://example.org/a?b=1&amp;c") ")."},
+		{"[here](https://example.org/)", "[here](" SELF("https://example.org/") ")"},
+		{"javascript:a() ftp://example.org/ mailto:a@example.org https://",
+		 "javascript:a() ftp://example.org/ mailto:a@example.org https://"},
+		{"https://example.org/\"x", SELF("https://example.org/") "&quot;x"},
+		{"见https://example.org/数据。谢谢",
+		 "见" SELF("https://example.org/数据") "。谢谢"},
+		{"https://example.org/a، ثم", SELF("https://example.org/a") "، ثم"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct node_html html = {.buffer = &written};
+
+		written.len = 0;
+		node_prose_write_plain(&html, cases[i][0]);
+		assert_string_equal(finish(&html), cases[i][1]);
+	}
+	catalog_buffer_close(&written);
+}
+
 static void test_only_costly_texts_are_left_as_plain_text(void **state)
 {
 	static const struct {
@@ -139,6 +165,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_markdown_is_shown),
+		cmocka_unit_test(test_plain_text_has_only_web_links),
 		cmocka_unit_test(test_only_costly_texts_are_left_as_plain_text),
 		cmocka_unit_test(test_words_of_the_search_are_marked),
 	};
