@@ -120,6 +120,45 @@ def test_move_and_withdraw(site: Site, user: Browser) -> None:
     assert not {"own", "solo"} & set(listings(site))
 
 
+def test_other_contact_details(site: Site, user: Browser) -> None:
+    def offers(page: Page) -> list[str]:
+        return [box.attrs["value"] for box in page.all("#contacts")[0].all("input")]
+
+    rows = "1,Springs,Ask Ines Marlow or i.mw@example.org first\n"
+    run(site, "hills", rows)
+    site.publish([{"id": "tanks", "listing": {
+        "title": {"en": "Tanks"}, "description": {"en": "By Ines Marlow, I.MW [at] example.org, or desk@example.org"},
+        "contact": [{"name": "Ines", "email": "I.MW@example.org", "phone": "+254 20 765432"}]}}])
+    site.publish([dataset("taps", description="Ines Marlow"), dataset("apart", description="Ask other@example.org")])
+    site.publish([dataset("taps", description="Ask i.mw@example.org")])
+    page = find(user, "Ines Marlow")
+    chosen = ["i.mw@example.org", "i.mw [at] example.org", "+254 20 765432", "Ines"]
+    assert sorted(offers(page)) == sorted([*chosen, "desk@example.org"]), offers(page)
+    assert "contact" not in page.form(REVIEW).fields and "Attached files are not searched" in page.text, page
+    assert page.submit(REVIEW, {"contact": ["abc"] * 51}).status == 404
+    refused = page.submit(REVIEW, {"contact": chosen, "replacement": "i.mw@example.org"})
+    assert refused.status == 422, refused
+    publish(refused.submit(REVIEW, {"replacement": "us"}))
+    tanks = stored(site, "tanks")
+    assert "contact" not in tanks and tanks["description"] == {"en": "By us, , or desk@example.org"}, tanks
+    run(site, "hills", rows + "2,Streams,Ask i.mw@example.org\n")
+    for text in ("marlow", "i.mw", "765432"):
+        assert "No datasets were found" in (page := find(user, text)).text, page
+    kept = [*site.work.glob("*.log"), *(site.dir / "editor").rglob("*")]
+    assert not [path for path in kept if path.is_file() and b"765432" in path.read_bytes()]
+
+
+def test_erasing_withdrawn_datasets_needs_no_number(site: Site, user: Browser) -> None:
+    names = [f"retired-{number}" for number in range(len(listings(site)))]
+    site.publish([dataset(name, description="Kept by Tomas Brandt") for name in names])
+    assert "more than 20%" in find(user, "Brandt").submit(REVIEW, {"mode": "erase"}).text
+    confirm(user.get("/listings").submit("withdraw", {"id": names}).submit(REVIEW, {"reason": "Old"}), len(names))
+    review = find(user, "Brandt").submit(REVIEW)
+    assert "20%" not in review.text, review
+    publish(review)
+    assert "No datasets were found" in find(user, "Brandt").text
+
+
 def test_automatic_saving(site: Site, user: Browser) -> None:
     def save(page: Page, values: dict[str, str]) -> Page:
         """Do what the page's script does, and return the page with the form's new action and revision."""

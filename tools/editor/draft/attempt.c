@@ -7,6 +7,7 @@
 #include "catalog/base/value_get.h"
 #include "node/answer/compare.h"
 #include "node/answer/expected.h"
+#include "node/source/phrase.h"
 #include "tools/editor/draft/batch.h"
 #include "tools/editor/draft/comparer.h"
 #include "tools/editor/draft/plan_file.h"
@@ -383,11 +384,14 @@ static int save_source(const struct run *run)
 static int save_phrase(const struct run *run)
 {
 	const char *phrase = run->attempt->phrase;
+	int r = 0;
 
-	if (phrase == NULL || phrase[0] == '\0')
-		return 0;
-	return call(run, "source-commit",
-		    catalog_map_of("phrase", catalog_value_new_string(phrase)), NULL);
+	for (size_t len; r == 0 && phrase != NULL && phrase[0] != '\0'; phrase += len) {
+		len = strnlen(phrase, NODE_PHRASE_TEXT_BYTES - 1);
+		r = call(run, "source-commit",
+			 catalog_map_of("phrase", catalog_value_new_string_n(phrase, len)), NULL);
+	}
+	return r;
 }
 
 int editor_attempt_run(struct editor_attempt *attempt, struct node_error *ret_error)

@@ -24,7 +24,7 @@ struct editor_attempt {
 	const struct editor_plan *plan;
 	const char *account, *client; /* of the approver, for the node's log; may be NULL */
 	const char *draft;            /* its id; needed to sign */
-	const char *phrase; /* a fingerprint, which the node stores first; or NULL or "" */
+	const char *phrase;           /* fingerprints, which the node stores first; or NULL or "" */
 	bool withdraws_missing, erases_older;
 	bool is_resumed;       /* an earlier attempt may have signed a part */
 	bool withdrew_missing; /* this or an earlier approval included the missing listings */

@@ -20,6 +20,7 @@
 #include "node/error.h"
 #include "tools/editor/draft/plan.h"
 
+#define EDITOR_DRAFT_PHRASES_MAX   51   /* texts that one draft removes as personal data */
 #define EDITOR_DRAFT_ID_BYTES      33   /* 32 hexadecimal digits and the NUL */
 #define EDITOR_DRAFT_TEXT_MAX      4000 /* bytes of a title or comment; the rest is cut off */
 #define EDITOR_DRAFT_META_MAX      ((size_t)1024 * 1024) /* draft.json, with the options */
@@ -50,7 +51,8 @@ enum editor_draft_kind {
 	/* "Remove personal data".  Publishing always erases the older versions of its items, so its
 	 * review shows a warning and no choice; editor_proposal_get() has erases_older set.  Items
 	 * may also have the outcome "erase".  It has no title, and never has the searched text: the
-	 * option "phrase" is its fingerprint (node/source/phrase.h). */
+	 * option "phrase" has its fingerprint (node/source/phrase.h), directly followed by those of
+	 * the contact details that are removed with it. */
 	EDITOR_DRAFT_PERSONAL_DATA,
 	EDITOR_DRAFT_KIND_COUNT
 };

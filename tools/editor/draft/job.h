@@ -13,8 +13,8 @@
 struct editor_job {
 	struct editor_drafts *drafts;
 	char id[EDITOR_DRAFT_ID_BYTES];
-	char phrase[NODE_PHRASE_TEXT_BYTES]; /* as in attempt.h */
-	struct editor_plan *plan;            /* the caller closes it */
+	char phrase[EDITOR_DRAFT_PHRASES_MAX * NODE_PHRASE_TEXT_BYTES]; /* as in attempt.h */
+	struct editor_plan *plan;                                       /* the caller closes it */
 	bool withdraws_missing, withdrew_missing, erases_older, is_partial;
 	bool uses_kept_key;
 	bool only_checks; /* editor_job_approve() records and changes nothing */

@@ -47,6 +47,7 @@ static int read_summary(struct editor_plan *plan)
 		.prefix = catalog_value_get_text(map, "prefix"),
 		.older = catalog_value_get_count(map, "older"),
 		.older_unchanged = catalog_value_get_count(map, "older_unchanged"),
+		.erased_unlisted = catalog_value_get_count(map, "erased_unlisted"),
 		.live = catalog_value_get_count(map, "live"),
 		.own = catalog_value_get_count(map, "own"),
 		.is_inventory = catalog_value_get_bool(map, "inventory"),
@@ -401,6 +402,7 @@ uint64_t editor_plan_signed(const struct editor_plan_summary *summary, bool with
 
 bool editor_plan_needs_number(const struct editor_plan_summary *summary, bool withdraws_missing)
 {
-	return editor_plan_withdrawals(summary, withdraws_missing) * 100 >
+	return (editor_plan_withdrawals(summary, withdraws_missing) - summary->erased_unlisted) *
+		       100 >
 	       summary->own * NODE_CONTROL_MISSING_PERCENT;
 }

@@ -103,7 +103,8 @@ struct editor_item {
 struct editor_plan_summary {
 	uint64_t counts[EDITOR_OUTCOME_COUNT];
 	uint64_t older,
-		older_unchanged; /* items of EDITOR_KIND_OLDER; the unchanged ones of these */
+		older_unchanged;  /* items of EDITOR_KIND_OLDER; the unchanged ones of these */
+	uint64_t erased_unlisted; /* erasures of listings that are already withdrawn */
 	char digest[EDITOR_PLAN_DIGEST_BYTES];
 	const char *member, *prefix;
 	uint64_t live;     /* the member's listings when the plan was compared */
@@ -197,7 +198,8 @@ uint64_t editor_plan_changes(const struct editor_plan_summary *summary, bool wit
 uint64_t editor_plan_signed(const struct editor_plan_summary *summary, bool withdraws_missing,
 			    bool erases_older);
 
-/* Whether the approver must type the number of editor_plan_withdrawals(): it is above 20 %. */
+/* Whether the approver must type the number of editor_plan_withdrawals(): more than 20 % of the
+ * current listings would go. */
 bool editor_plan_needs_number(const struct editor_plan_summary *summary, bool withdraws_missing);
 
 /* "new", "changed", "unchanged", "rejected", "left-out", "missing", "withdraw", "erase" or

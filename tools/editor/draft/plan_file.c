@@ -26,7 +26,7 @@ struct editor_plan_writer {
 	struct slot *slots;
 	size_t count, room;
 	uint64_t counts[EDITOR_OUTCOME_COUNT];
-	uint64_t older, older_unchanged, rows, questions;
+	uint64_t older, older_unchanged, erased_unlisted, rows, questions;
 };
 
 uint64_t editor_plan_file_key(const char *id)
@@ -136,6 +136,8 @@ static int add_slot(struct editor_plan_writer *writer, const struct editor_item 
 		(struct slot){editor_plan_file_key(or_empty(item->id)), offset, item->outcome};
 	writer->counts[item->outcome]++;
 	writer->rows += (item->flags & EDITOR_ITEM_SAVES_ROW) != 0;
+	writer->erased_unlisted +=
+		item->outcome == EDITOR_OUTCOME_ERASE && (item->flags & EDITOR_ITEM_UNLISTED) != 0;
 	writer->questions += editor_item_has_question(item);
 	if (editor_item_has_older(item)) {
 		writer->older++;
@@ -212,6 +214,7 @@ static struct catalog_value *summary_value(const struct editor_plan_writer *writ
 	catalog_map_value(&map, "counts", counts);
 	catalog_map_count(&map, "older", writer->older);
 	catalog_map_count(&map, "older_unchanged", writer->older_unchanged);
+	catalog_map_count(&map, "erased_unlisted", writer->erased_unlisted);
 	catalog_map_text(&map, "digest", digest);
 	catalog_map_optional(&map, "member", summary->member);
 	catalog_map_optional(&map, "prefix", summary->prefix);

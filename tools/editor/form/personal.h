@@ -1,5 +1,6 @@
 /* tools/editor/form/personal.h - /personal-data: finds a text in all stored versions of the
- * member's listings, and makes the draft that removes it.
+ * member's listings, and makes the draft that removes it.  The page also offers the other contact
+ * details of those listings: a search for "Ann Lee" offers a.lee@example.org.
  *
  * The text is personal data.  It travels only in the body of a POST, and is never stored.
  */

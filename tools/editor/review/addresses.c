@@ -121,6 +121,8 @@ static int find_emails(struct scanner *scanner, const char *text)
 			continue;
 		done = at + sign + domain;
 		address->is_phone = false;
+		address->written = begin;
+		address->written_len = (size_t)(done - begin) - ((*done & 0xc0) == 0x80);
 		(void)snprintf(address->text, sizeof address->text, "%.*s@%.*s", (int)(at - begin),
 			       begin, (int)(domain - ((at[sign + domain] & 0xc0) == 0x80)),
 			       at + sign); /* it fits */
@@ -340,6 +342,8 @@ static int find_phones(struct scanner *scanner, const char *text, enum hint fiel
 			size_t skip = text[at] == '(' && memchr(text + at, ')', number.len) == NULL;
 
 			address->is_phone = true;
+			address->written = text + at + skip;
+			address->written_len = number.len - skip;
 			(void)snprintf(address->text, sizeof address->text, "%.*s",
 				       (int)(number.len - skip), text + at + skip); /* it fits */
 			memcpy(address->key, number.digits, sizeof number.digits);

@@ -18,6 +18,8 @@ struct editor_address {
 	char text[EDITOR_ADDRESS_BYTES]; /* in lower case, with ASCII digits */
 	char key[EDITOR_ADDRESS_BYTES];  /* equal for different spellings of the same address */
 	const char *field;               /* the key of the listing under which it is, or "" */
+	const char *written; /* written_len bytes of the lower-case text, such as "a [at] b.org" */
+	size_t written_len;
 };
 
 /* The address is borrowed for the call.  A result other than 0 ends the search. */
