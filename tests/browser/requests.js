@@ -58,6 +58,17 @@ run(Scene, "requests", async (scene) => {
 			assert.equal(await steward.count("#inbox-warning"), 0);
 			await waitFor(async () => (await gamma.member("alpha")).details?.inbox && (await fetch(page())).ok, "replication");
 		},
+		async "the header has room for a long name"() {
+			await steward.page.setViewportSize({ width: 1280, height: 720 });
+			for (const lang of ["ar", "en"]) {
+				await steward.page.goto(`${editor}/?lang=${lang}`);
+				const fits = await steward.find(".top .name bdi").evaluate((name) => {
+					name.textContent = "National Institute for Public Health, Statistics and Environmental Research";
+					return name.scrollWidth <= name.clientWidth && name.closest("header").offsetHeight < 90;
+				});
+				assert(fits, lang);
+			}
+		},
 		async "request access"() {
 			await reader.page.goto(page());
 			await reader.follow("main a:text-is('Request access')");

@@ -50,7 +50,7 @@ def check_empty(site: Site, amina: Browser) -> None:
         assert site.visitor().get(url, follow=False).headers["Location"].startswith("/sign-in"), url
     home = current(amina, "/")
     assert "Publish your first dataset" in home.text and not home.all("#sources"), home
-    assert section(home, "#to-do") == "To do Nothing needs your attention.", home
+    assert len(home.all("#checklist")[0].all("li")) == 3 and not home.all("#nothing-to-do"), home
     assert [link.attrs["href"] for link in home.all("#add-datasets")[0].all("a")] == [
         "/upload", "/upload", "/sources/new/portal", "/listing/new"]
     assert home.click("Upload a data contract").path == "/upload"
@@ -58,6 +58,22 @@ def check_empty(site: Site, amina: Browser) -> None:
     assert "after you publish" in current(amina, "/advice").text
     for url in ("/advice?indicator=unknown", "/advice?id=unknown", "/drafts?show=unknown"):
         assert amina.get(url).status == 404, url
+
+
+def check_checklist(site: Site, amina: Browser) -> None:
+    def done() -> list[str]:
+        return [item.attrs["id"] for item in current(amina, "/").all("#checklist")[0].all("li") if "Done" in item.text]
+
+    approver = site.sign_in("omar")
+    for link in current(amina, "/").all("#checklist")[0].all("a"):
+        path, _, anchor = link.attrs["href"].partition("#")
+        page = approver.get(path)
+        assert page.status == 200 and (not anchor or page.all(f"#{anchor}")), page
+    assert done() == ["first-dataset"]
+    approver.get("/member").submit("Publish the details", {"contact": "data@example.org"})
+    assert done() == ["first-contact", "first-dataset"]
+    approver.get("/member").submit("Publish the details", {"new-description": "Official statistics."})
+    assert "Getting started" not in current(amina, "/").text
 
 
 def check_settings_and_help(site: Site, amina: Browser) -> None:
@@ -185,6 +201,7 @@ def main() -> None:
         check_empty(site, amina)
         check_settings_and_help(site, amina)
         check_advice(site, amina)
+        check_checklist(site, amina)
         check_sources(site, amina)
         check_links(site, amina, origin)
         check_harvests(site, amina, origin)

@@ -132,7 +132,7 @@ const steps = {
 		await editor.setPassword("short");
 		await see(editor, "invitation-error", "#password-error");
 		await editor.setPassword(PASSWORD);
-		await see(editor, "home-empty", "#nothing-to-do");
+		await see(editor, "home-empty", "#checklist");
 		await menu(editor, "/account");
 		await see(editor, "account-password", "#current");
 		await editor.follow("form[action='/sign-out'] button");

@@ -6,7 +6,7 @@
 #include "node/answer/origin.h"
 #include "tools/editor/form/model.h"
 #include "tools/editor/form/tree.h"
-#include "tools/editor/review/result.h"
+#include "tools/editor/http/portal_url.h"
 
 static struct catalog_value *new_request(const char *id)
 {
@@ -37,8 +37,8 @@ int editor_form_origin_add(struct editor_request *request, const char *id,
 	if (work != NULL && catalog_value_get(answer, "hidden") == NULL) {
 		char site[NODE_CONFIG_URL_BYTES];
 
-		editor_review_site(&(struct editor_review){.request = request}, site);
-		editor_result_add_public_url(request->view, site, request->member, id);
+		editor_portal_url(request, site);
+		editor_portal_url_add_listing(request->view, site, request->member, id);
 	}
 	node_view_flag(view, "held", catalog_value_get(answer, "hold") != NULL);
 	for (; property->name != NULL; property++) {

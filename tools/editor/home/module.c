@@ -3,10 +3,12 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/entry.h"
 #include "tools/command/call.h"
 #include "tools/editor/home/files.h"
 #include "tools/editor/colleague/pending.h"
 #include "tools/editor/council/module.h"
+#include "tools/editor/http/portal_url.h"
 #include "tools/editor/secretariat/complaints.h"
 #include "tools/editor/desk/list.h"
 #include "tools/editor/home/advice.h"
@@ -20,7 +22,6 @@
 #include "tools/editor/http/response.h"
 #include "tools/editor/member/download.h"
 #include "tools/editor/member/hosted.h"
-#include "tools/editor/review/session.h"
 #include "tools/editor/secretariat/module.h"
 #include "tools/editor/source/view.h"
 #include "tools/editor/source/waiting.h"
@@ -76,10 +77,36 @@ static void add_public_page(struct editor_request *request)
 {
 	char site[NODE_CONFIG_URL_BYTES];
 
-	(void)editor_review_site(&(struct editor_review){.request = request}, site); /* any URL */
+	(void)editor_portal_url(request, site); /* any URL */
 	if (site[0] != '\0')
 		node_view_print(request->view, "public_page", "%s/members/%s", site,
 				request->member);
+}
+
+/* Add "checklist" while a step of the first day is open.  Before edition 3 there are no member
+ * details, and so no checklist. */
+static void add_checklist(struct editor_request *request, bool has_dataset)
+{
+	struct catalog_value *answer = NULL;
+	const struct catalog_value *details;
+	bool has_contact, has_description;
+
+	if (request->has_moved ||
+	    catalog_charter_edition(request->charter) <
+		    catalog_entry_edition(CATALOG_ENTRY_MEMBER) ||
+	    editor_request_ask(request, tools_call_request("member"), &answer) != 0)
+		return;
+	details = catalog_value_get(answer, "details");
+	has_contact = catalog_value_get_text(details, "contact")[0] != '\0';
+	has_description = catalog_value_count(catalog_value_get(details, "description")) > 0;
+	if (!has_contact || !has_description || !has_dataset) {
+		struct node_view *view = node_view_map(request->view, "checklist");
+
+		node_view_flag(view, "has_contact", has_contact);
+		node_view_flag(view, "has_description", has_description);
+		node_view_flag(view, "has_dataset", has_dataset);
+	}
+	catalog_value_free(answer);
 }
 
 static int add_catalogue(struct editor_request *request)
@@ -102,6 +129,7 @@ static int add_catalogue(struct editor_request *request)
 		add_problem(request, "dead_links", cached.report, TOOLS_QUALITY_DEAD_LINK);
 		add_problem(request, "overdue_updates", cached.report, TOOLS_QUALITY_OVERDUE);
 	}
+	add_checklist(request, cached.listing_count > 0);
 	editor_cache_return(&cached);
 	add_public_page(request);
 	return 0;

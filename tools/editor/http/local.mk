@@ -7,6 +7,7 @@ libeditor_a_SOURCES += \
 	%D%/form_choices.c %D%/form_choices.h \
 	%D%/multipart.c %D%/multipart.h \
 	%D%/paging.c %D%/paging.h \
+	%D%/portal_url.c %D%/portal_url.h \
 	%D%/request.c %D%/request.h \
 	%D%/response.c %D%/response.h \
 	%D%/routes.c %D%/routes.h \

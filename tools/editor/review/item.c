@@ -9,6 +9,7 @@
 #include "node/http/export/item.h"
 #include "node/http/page/dataset/listing.h"
 #include "tools/editor/hosted/enrolment.h"
+#include "tools/editor/http/portal_url.h"
 #include "tools/editor/http/response.h"
 
 /* Find the item, which must have a listing, and add "item". */
@@ -54,7 +55,7 @@ static int write_citation(struct editor_review *review, const struct catalog_mem
 	struct node_http_item item;
 	int r;
 
-	if (!editor_review_site(review, site))
+	if (!editor_portal_url(review->request, site))
 		site[0] = '\0';
 	(void)snprintf(arrival.entry.id, sizeof arrival.entry.id, "%s", id); /* it fits */
 	r = node_http_item_read(&place, &arrival, &item);

@@ -7,8 +7,8 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "catalog/model/address.h"
 #include "tools/editor/http/paging.h"
+#include "tools/editor/http/portal_url.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/settings.h"
 #include "tools/editor/signing/page.h"
@@ -17,24 +17,6 @@
 
 static const enum editor_outcome outcomes[] = {EDITOR_OUTCOME_NEW, EDITOR_OUTCOME_CHANGED,
 					       EDITOR_OUTCOME_WITHDRAW, EDITOR_OUTCOME_ERASE};
-
-void editor_result_add_public_url(struct node_view *view, const char *site, const char *member,
-				  const char *id)
-{
-	struct catalog_buffer text = {0};
-	struct node_html url = {.buffer = &text};
-
-	if (site[0] == '\0')
-		return;
-	node_html_raw(&url, site);
-	node_html_raw(&url, "/listing/");
-	node_html_segment(&url, member);
-	node_html_raw(&url, "/");
-	node_html_segment(&url, id);
-	if (catalog_address_is_ambiguous(CATALOG_ADDRESS_PAGE, id))
-		node_html_raw(&url, CATALOG_ADDRESS_TERMINATOR);
-	node_page_take(view, "public_url", &text, url.failed);
-}
 
 /* The listings that were signed again only to erase their older versions. */
 static uint64_t count_kept(const struct editor_review *review)
@@ -58,7 +40,7 @@ static void add_lead(struct editor_review *review, const char *site)
 	if (review->plan != NULL && editor_plan_changes(review->summary, false) == 1 &&
 	    (editor_plan_at(review->plan, EDITOR_OUTCOME_NEW, 0, &item) == 0 ||
 	     editor_plan_at(review->plan, EDITOR_OUTCOME_CHANGED, 0, &item) == 0))
-		editor_result_add_public_url(view, site, review->request->member, item.id);
+		editor_portal_url_add_listing(view, site, review->request->member, item.id);
 	else if (site[0] != '\0')
 		node_view_print(view, "public_url", "%s/members/%s", site, review->request->member);
 }
@@ -90,7 +72,7 @@ static int add_items(struct editor_review *review, const char *site)
 			view = node_view_map(list, NULL);
 			editor_review_add_item(review, view, &item);
 			node_view_flag(view, "is_kept", (item.flags & EDITOR_ITEM_KEPT) != 0);
-			editor_result_add_public_url(view, site, review->request->member, item.id);
+			editor_portal_url_add_listing(view, site, review->request->member, item.id);
 		}
 		start += count;
 	}
@@ -103,7 +85,7 @@ int editor_result_write(struct editor_review *review)
 	char site[NODE_CONFIG_URL_BYTES];
 	int r;
 
-	editor_review_site(review, site);
+	editor_portal_url(review->request, site);
 	if (site[0] != '\0')
 		node_view_print(view, "charter_url", "%s/charter", site);
 	add_lead(review, site);

@@ -10,8 +10,4 @@ int editor_result_write(struct editor_review *review);
 /* Send the receipt for the entry that the draft signed for "?id=", even if a newer one exists. */
 int editor_result_send_receipt(struct editor_review *review);
 
-/* Add "public_url", the page of a listing, unless site (editor_review_site()) is "". */
-void editor_result_add_public_url(struct node_view *view, const char *site, const char *member,
-				  const char *id);
-
 #endif

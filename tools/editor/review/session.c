@@ -8,15 +8,13 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "node/home/datadir.h"
 #include "node/http/page/dataset/versions.h"
 #include "node/http/page/names.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
 #include "tools/editor/review/explanation.h"
 
-#define EXCERPT_BYTES       400
-#define ADDRESSES_BYTES_MAX 4096
+#define EXCERPT_BYTES 400
 
 static void add_draft(struct editor_review *review, struct node_view *view)
 {
@@ -233,56 +231,4 @@ int editor_review_add_changes(struct editor_review *review, struct node_view *vi
 	catalog_value_free(old);
 	catalog_value_free(new);
 	return r;
-}
-
-static const char *setting_of(const struct catalog_value *config, const char *name)
-{
-	const struct catalog_value *settings = catalog_value_get(config, "settings");
-
-	return catalog_value_get_text(catalog_values_find(settings, "name", name), "value");
-}
-
-/* The port that the node got for the setting ":0"; 0 if its file of addresses is not visible. */
-static unsigned long assigned_port(const char *node_dir)
-{
-	char path[NODE_DATADIR_PATH_BYTES];
-	struct catalog_buffer text = {0};
-	const char *line = NULL, *port;
-	unsigned long number;
-
-	if (node_datadir_path(node_dir, NODE_DATADIR_ADDRESSES, path, NULL) == 0 &&
-	    node_datadir_read(path, ADDRESSES_BYTES_MAX, &text, NULL) == 0 &&
-	    catalog_buffer_append(&text, "", 1) == 0)
-		line = strstr((const char *)text.bytes, "\nhttp "); /* the last line */
-	port = line != NULL ? strrchr(line, ':') : NULL;
-	number = port != NULL ? strtoul(port + 1, NULL, 10) : 0;
-	catalog_buffer_close(&text);
-	return number;
-}
-
-bool editor_review_site(struct editor_review *review, char ret_url[NODE_CONFIG_URL_BYTES])
-{
-	static const char loopback[] = "http://127.0.0.1:";
-	struct catalog_value *config = NULL;
-	const char *url, *port;
-	unsigned long number;
-	bool is_public;
-
-	/* Without an answer, the pages have no public links. */
-	(void)editor_request_ask(review->request,
-				 catalog_map_of("op", catalog_value_new_string("config")), &config);
-	url = setting_of(config, "public-url");
-	is_public = node_html_is_safe(url);
-	port = strrchr(setting_of(config, "http"), ':');
-	number = port != NULL ? strtoul(port + 1, NULL, 10) : 0;
-	if (port != NULL && number == 0)
-		number = assigned_port(review->request->editor->node_dir);
-	/* A browser that reaches the editor on this computer also reaches the node there. */
-	if (!is_public && number != 0 &&
-	    strncmp(review->request->editor->url, loopback, strlen(loopback)) == 0)
-		(void)snprintf(ret_url, NODE_CONFIG_URL_BYTES, "%s%lu", loopback, number);
-	else
-		(void)snprintf(ret_url, NODE_CONFIG_URL_BYTES, "%s", is_public ? url : "");
-	catalog_value_free(config);
-	return is_public;
 }

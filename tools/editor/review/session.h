@@ -42,8 +42,4 @@ void editor_review_add_place(struct node_view *view, const char *place);
 /* Add a text, shortened to a few hundred bytes. */
 void editor_review_add_excerpt(struct node_view *view, const char *key, const char *text);
 
-/* The base URL of the public pages; "" if it is unknown.
- * Returns whether it is the configured public-url. */
-bool editor_review_site(struct editor_review *review, char ret_url[NODE_CONFIG_URL_BYTES]);
-
 #endif

@@ -1,0 +1,16 @@
+/* tools/editor/http/portal_url.h - links from the editor and the inbox to the node's public pages.
+ */
+#ifndef TOOLS_EDITOR_HTTP_PORTAL_URL_H
+#define TOOLS_EDITOR_HTTP_PORTAL_URL_H
+
+#include "tools/editor/http/request.h"
+
+/* The base URL of the public pages; "" if it is unknown.
+ * Returns whether it is the configured public-url. */
+bool editor_portal_url(struct editor_request *request, char ret_url[NODE_CONFIG_URL_BYTES]);
+
+/* Add "public_url", the page of a listing, unless site, the base URL, is "". */
+void editor_portal_url_add_listing(struct node_view *view, const char *site, const char *member,
+				   const char *id);
+
+#endif
