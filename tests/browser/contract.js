@@ -62,12 +62,11 @@ run(Scene, "contract", async (scene) => {
 		},
 		async "request access"() {
 			await reader.follow("main a:text-is('Request access')");
-			await scene.see(reader, "form", "#accept");
+			await scene.see(reader, "form", "#statement");
 			assert((await reader.text()).includes("200 USD / year"));
 			for (const [name, text] of Object.entries(FORM)) await reader.type(`[name=${name}]`, text);
 			await reader.select("#country", "Malawi");
 			await reader.page.selectOption("#category", "research");
-			await reader.press("#accept");
 			await reader.follow("#send");
 			assert.match(reader.page.url(), /\/status\//);
 		},

@@ -40,7 +40,8 @@ class InboxSite(Site):
 def send_request(browser: Browser, listing: str, **changes: str) -> Page:
     """Fill in the form; the result is the status page, or the form with an error."""
     form = browser.get("/request", {"id": listing})
-    terms = {"category": "research", "accept": "yes"} if form.all("#accept") else {}
+    terms = {"category": "research"} if form.all("#statement") else {}
+    terms.update({"accept": "yes"} if form.all("#accept") else {})
     return form.submit("Send the request", {**FIELDS, **terms, **changes})
 
 

@@ -67,6 +67,47 @@ def test_readers(site: InboxSite) -> None:
     assert site.requester().post("/request?id=closed", FIELDS).status == 404 and not site.requests()
 
 
+def test_warning(site: InboxSite) -> None:
+    form = site.requester().get("/request?id=sold")
+    marked = {option.attrs["value"]: option.text for option in form.all("option.prohibited")}
+    assert marked["ai-training"] == "AI training (Prohibited)" and marked["BR"] == "Brazil (Prohibited)", marked
+    assert not {"research", "education", "KE", "FJ"} & set(marked), marked
+    page = send_request(site.requester(), "sold", category="ai-training")
+    assert "prohibited: AI training" in page.text and "area: Kenya" not in page.text and not site.requests(), page
+    assert "Kenya" not in [option.attrs["value"] for option in page.all("option.prohibited")]
+    page = page.submit("Send anyway", {"country": "BR"})
+    assert "area: Brazil" in page.text and not site.requests(), page
+    status = page.submit("Send anyway")
+    assert status.path.startswith("/status/") and len(site.requests()) == 1, status
+    status.click("Withdraw and delete").form().submit()
+
+
+def test_nothing_to_accept(site: InboxSite) -> None:
+    cases: dict[str, dict[str, Any]] = {
+        "fee": {"extra": {"accessFee": "KES 5"}}, "personal": {"extra": {"personalData": True}},
+        "vague": {"license": "notspecified"}, "contract": {"extra": {"contractRequired": True}},
+        "ruled": {"rights": {"en": "Delete it after use."}}, "licensed": {"license": "CC-BY-4.0"}}
+    site.publish([record(name, accessRights="restricted", **fields) for name, fields in cases.items()])
+    asking = [name for name in cases if site.requester().get("/request", {"id": name}).all("#accept")]
+    assert asking == ["contract", "ruled", "licensed"], asking
+    status = send_request(site.requester(), "fee", category="research")
+    assert status.path.startswith("/status/") and "KES 5" in status.text and "ccepted" not in status.text, status
+
+
+def test_links(site: InboxSite) -> None:
+    site.publish([{**record("linked", accessRights="restricted"), "id": "a/b?c"}])
+    before = set(site.requests())
+    form, status = site.requester().get("/request", {"id": "a/b?c"}), send_request(site.requester(), "a/b?c")
+    for page in form, status:
+        assert "Cargo linked" in portal(site).get(page.link("Cargo linked")).all("h1")[0].text
+    [path] = set(site.requests()) - before
+    reply = "Get it at https://example.org/a?b&c. <b>Not</b> javascript:alert(1)"
+    desk = site.sign_in("amina").get(f"/inbox/{path.stem}")
+    desk = desk.submit("Send the reply", {"reply": "granted", "message": reply}).browser.get(desk.url)
+    for text in desk.all(".desk-text")[-1], status.browser.get(status.url).all("#status")[0].all(".typed")[0]:
+        assert text.text == reply and [e.attrs["href"] for e in text.walk()] == ["https://example.org/a?b&c"], text
+
+
 def test_requests(site: InboxSite) -> None:
     steward = site.sign_in("amina")
 
@@ -74,6 +115,8 @@ def test_requests(site: InboxSite) -> None:
         before = set(site.requests())
         status = (site.requester().post("/request?id=sold", {**FIELDS, "country": "Brazil"}) if change is None
                   else send_request(site.requester(), "sold", **change))
+        if status.all("#send-anyway"):
+            status = status.submit("Send anyway")
         [path] = set(site.requests()) - before
         return status, steward.get(f"/inbox/{path.stem}"), json.loads(path.read_text())
 

@@ -58,7 +58,7 @@ def test_terms(site: Host) -> None:
     publish("MWK 500")
     before = set(site.stored("ngo"))
     status = site.requester().get("/hosted/ngo/request?id=wells").submit(
-        "Send the request", {**FIELDS, "category": "other", "accept": "yes"})
+        "Send the request", {**FIELDS, "category": "other"})
     [file] = set(site.stored("ngo")) - before
     publish("MWK 700")
     amina = Browser(site, {USER_HEADER: "amina", SECRET_HEADER: site.secret})

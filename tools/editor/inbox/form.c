@@ -4,6 +4,7 @@
 
 #include <ctype.h>
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,6 +16,7 @@
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/stored.h"
+#include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/vocabulary/sector.h"
 #include "catalog/vocabulary/terms.h"
@@ -122,6 +124,26 @@ static bool has_terms(const struct form *form)
 	return found;
 }
 
+/* Whether a licence or the conditions say anything.  "Not specified" does not. */
+static bool is_stated(const struct form *form, const char *key)
+{
+	const char *text = catalog_value_get_text(form->terms, key);
+
+	return text[0] != '\0' &&
+	       catalog_licence_read(text, strlen(text), &(struct catalog_licence){0}) != -ENODATA;
+}
+
+/* Whether the form shows rules for using the data.  A fee, a note on personal data and a policy
+ * without a summary leave nothing to accept. */
+static bool needs_acceptance(const struct form *form)
+{
+	return is_stated(form, "licence") || is_stated(form, "conditions") ||
+	       catalog_value_count(catalog_value_get(form->terms, "purposes")) > 0 ||
+	       catalog_value_get(form->terms, "countries") != NULL ||
+	       catalog_value_get_bool(form->terms, "contract") ||
+	       catalog_value_get_text(form->terms, "policy")[0] != '\0';
+}
+
 /* Ask as a reader does, so that hiding rules apply.  Returns 0, -ENOENT, -EREMOTE, or as the node.
  */
 static int find_listing(struct editor_request *request, struct form *form)
@@ -202,7 +224,8 @@ static void add_sectors(struct editor_request *request, struct node_view *field)
 	}
 }
 
-static void add_categories(struct editor_request *request, struct node_view *field)
+static void add_categories(struct editor_request *request, const struct form *form,
+			   struct node_view *field)
 {
 	struct node_view *options = node_view_list(field, "options");
 	const char *purpose = "";
@@ -214,6 +237,8 @@ static void add_categories(struct editor_request *request, struct node_view *fie
 
 		node_view_text(option, "value", value);
 		node_names_add(&request->page, option, "label", "permits", value);
+		node_view_flag(option, "prohibited",
+			       catalog_terms_check(form->terms, value, NULL) != 0);
 		node_view_flag(option, "selected",
 			       strcmp(editor_request_field(request, "category"), value) == 0);
 	}
@@ -225,9 +250,22 @@ static void add_countries(struct editor_request *request, const struct form *for
 		form->values[COUNTRY] != NULL && form->errors[COUNTRY] == NULL
 			? catalog_value_new_string(form->values[COUNTRY])
 			: NULL;
+	const struct node_view *options;
 
 	editor_form_choices_add(&request->page, request->view, CATALOG_PROPERTY_COUNTRY, country);
 	catalog_value_free(country);
+	options = node_view_get(request->view, "options", strlen("options"));
+	for (struct node_view *option = options != NULL ? options->first : NULL; option != NULL;
+	     option = option->next) {
+		const struct node_view *value = node_view_get(option, "value", strlen("value"));
+		char code[3];
+
+		node_view_flag(option, "prohibited",
+			       value != NULL &&
+				       catalog_value_get(form->terms, "countries") != NULL &&
+				       catalog_reader_country_find(value->text, code) == 0 &&
+				       catalog_terms_check(form->terms, NULL, code) != 0);
+	}
 }
 
 static void add_terms(struct editor_request *request, const struct form *form)
@@ -237,6 +275,7 @@ static void add_terms(struct editor_request *request, const struct form *form)
 	/* Without the listing, the form keeps the digest of the terms that it showed before. */
 	node_view_text(request->view, "digest", form->terms != NULL ? form->digest : shown);
 	node_view_flag(request->view, "has_terms", has_terms(form));
+	node_view_flag(request->view, "needs_acceptance", needs_acceptance(form));
 	node_view_flag(request->view, "is_accepted",
 		       editor_request_field(request, "accept")[0] != '\0' &&
 			       strcmp(shown, form->digest) == 0);
@@ -256,6 +295,8 @@ static int show(struct editor_request *request, const struct form *form)
 	node_view_text(view, "action", request->target);
 	node_view_flag(view, "access", is_access);
 	node_view_text(view, "dataset_id", form->listing != NULL ? form->id : "");
+	if (form->listing != NULL)
+		editor_inbox_visit_add_dataset(request, form->kind, form->id);
 	node_page_text(&request->page, view, "dataset", catalog_value_get(form->listing, "title"),
 		       TITLE_MAX);
 	for (size_t i = 0; i < FIELD_COUNT; i++) {
@@ -266,7 +307,7 @@ static int show(struct editor_request *request, const struct form *form)
 		if (i == SECTOR)
 			add_sectors(request, field);
 		if (i == CATEGORY)
-			add_categories(request, field);
+			add_categories(request, form, field);
 		if (form->errors[i] == NULL)
 			continue;
 		node_page_label(&request->page, field, "error", form->errors[i]);
@@ -335,7 +376,7 @@ static void check_choices(const struct editor_request *request, struct form *for
 		is_known |= strcmp(category, catalog_terms_purpose(i)) == 0;
 	if (!is_known)
 		form->errors[CATEGORY] = fields[CATEGORY].missing;
-	if (is_needed && form->values[ACCEPT][0] == '\0')
+	if (is_needed && needs_acceptance(form) && form->values[ACCEPT][0] == '\0')
 		form->errors[ACCEPT] = fields[ACCEPT].missing;
 	if (catalog_reader_country_find(form->values[COUNTRY], form->country) == 0)
 		return;
@@ -443,6 +484,28 @@ static int create(struct editor_request *request, const struct form *form, const
 	return 0;
 }
 
+/* Add a warning, unless the terms allow the choices or the requester has seen it for these choices.
+ * A form from version 0.4.0 has shown no terms, and gets none.  Returns whether it was added. */
+static bool warn_of_conflict(struct editor_request *request, const struct form *form)
+{
+	const char *category = form->values[CATEGORY];
+	unsigned broken = catalog_terms_check(form->terms, category, form->country);
+	struct node_view *view;
+	char choices[64];
+
+	(void)snprintf(choices, sizeof choices, "%s/%s", category, form->country); /* it fits */
+	if (broken == 0 || editor_request_field(request, "terms")[0] == '\0' ||
+	    strcmp(editor_request_field(request, "warned"), choices) == 0)
+		return false;
+	view = node_view_map(request->view, "warning");
+	node_view_text(view, "choices", choices);
+	editor_inbox_terms_add_conflict(request, view,
+					&(struct editor_inbox_terms){.category = category,
+								     .country = form->country,
+								     .broken = broken});
+	return true;
+}
+
 /* r is the result of the first check.  After any failure, the form comes back with its input. */
 static int receive(struct editor_request *request, struct form *form, int r)
 {
@@ -461,6 +524,8 @@ static int receive(struct editor_request *request, struct form *form, int r)
 			editor_inbox_close(&earlier);
 			return editor_inbox_visit_redirect(request, token);
 		}
+		if (r == 0 && warn_of_conflict(request, form))
+			return show(request, form);
 		if (r == 0)
 			r = editor_inbox_visit_count(request, form->kind);
 		if (r == 0)

@@ -29,6 +29,8 @@ static void add_request(struct editor_request *request, const struct editor_inbo
 	node_view_print(view, "revision", "%zu", count);
 	node_view_text(node_view_map(view, "dataset"), "text", stored->title);
 	node_view_text(view, "dataset_id", stored->listing);
+	if (!stored->is_erased)
+		editor_inbox_visit_add_dataset(request, stored->kind, stored->listing);
 	node_view_text(view, "latest", has_latest ? stored->messages[count - 1].text : "");
 	editor_response_add_time(view, "changed", NODE_VIEW_DATE, stored->changed_s);
 	editor_response_add_time(view, "expires", NODE_VIEW_DATE, stored->expires_s);

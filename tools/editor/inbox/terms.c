@@ -75,6 +75,16 @@ static int fetch(struct editor_request *request, const struct editor_inbox_reque
 	return r == 0 && strcmp(digest, stored->terms.digest) != 0 ? -ESTALE : r;
 }
 
+void editor_inbox_terms_add_conflict(struct editor_request *request, struct node_view *view,
+				     const struct editor_inbox_terms *chosen)
+{
+	node_names_add(&request->page, view, "category", "permits", chosen->category);
+	node_names_add(&request->page, view, "place", "country", chosen->country);
+	node_view_flag(view, "breaks", chosen->broken != 0);
+	node_view_flag(view, "breaks_purpose", (chosen->broken & CATALOG_TERMS_PURPOSE) != 0);
+	node_view_flag(view, "breaks_country", (chosen->broken & CATALOG_TERMS_COUNTRY) != 0);
+}
+
 void editor_inbox_terms_add_accepted(struct editor_request *request,
 				     const struct editor_inbox_request *stored)
 {
@@ -86,11 +96,7 @@ void editor_inbox_terms_add_accepted(struct editor_request *request,
 	if (stored->kind != EDITOR_INBOX_ACCESS)
 		return;
 	view = node_view_map(request->view, "accepted");
-	node_names_add(&request->page, view, "category", "permits", accepted->category);
-	node_names_add(&request->page, view, "place", "country", accepted->country);
-	node_view_flag(view, "breaks", accepted->broken != 0);
-	node_view_flag(view, "breaks_purpose", (accepted->broken & CATALOG_TERMS_PURPOSE) != 0);
-	node_view_flag(view, "breaks_country", (accepted->broken & CATALOG_TERMS_COUNTRY) != 0);
+	editor_inbox_terms_add_conflict(request, view, accepted);
 	node_view_number(view, "entry", (int64_t)accepted->entry);
 	if (accepted->entry == 0)
 		return;

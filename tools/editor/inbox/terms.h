@@ -14,6 +14,10 @@ int editor_inbox_terms_digest(const struct catalog_value *listing,
 void editor_inbox_terms_add(struct editor_request *request, struct node_view *view,
 			    const struct catalog_value *listing);
 
+/* Add the chosen purpose and country, and which of them the terms prohibit. */
+void editor_inbox_terms_add_conflict(struct editor_request *request, struct node_view *view,
+				     const struct editor_inbox_terms *chosen);
+
 /* Add "accepted" to the page of an access request, for inbox-accepted.html. */
 void editor_inbox_terms_add_accepted(struct editor_request *request,
 				     const struct editor_inbox_request *stored);

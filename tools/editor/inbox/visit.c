@@ -6,6 +6,7 @@
 #include "node/clock.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/throttle.h"
+#include "tools/editor/http/portal_url.h"
 
 #define HOSTED_REQUESTS_MAX 500 /* that one tenant stores */
 
@@ -69,6 +70,21 @@ const char *editor_inbox_visit_link(const struct editor_request *request, const 
 	(void)snprintf(room, EDITOR_INBOX_LINK_BYTES, "%s/status/%s", request->editor->url,
 		       token); /* it fits */
 	return room;
+}
+
+void editor_inbox_visit_add_dataset(struct editor_request *request, enum editor_inbox_kind kind,
+				    const char *id)
+{
+	char site[NODE_CONFIG_URL_BYTES], other[EDITOR_MEMBER_BYTES];
+	const char *member = kind == EDITOR_INBOX_COMPLAINT ? other : request->member;
+
+	if (kind == EDITOR_INBOX_COMPLAINT)
+		id = editor_inbox_split_target(id, other);
+	if (id[0] == '\0' || member[0] == '\0')
+		return;
+	(void)editor_portal_url(request, site); /* any URL */
+	request->error.text[0] = '\0';          /* the page is shown without the link */
+	editor_portal_url_add_listing(request->view, site, member, id);
 }
 
 int editor_inbox_visit_redirect(struct editor_request *request, const char *token)
