@@ -371,6 +371,9 @@ class Round:
         self.workbook = self.get(officer, "/workbook/listings").body
         site.publish([stored(site, "wells", table[1])])
         self.get(requester, path_of("wells"))
+        page = self.submit(editor, self.get(editor, "/listing/file").form("/file"), table)
+        page = self.submit(editor, page.form("/form").fill({"action": "file:data.csv"}))
+        self.submit(editor, page.form("/file"), table)
 
     # --- changed requests ---
 
@@ -450,7 +453,8 @@ class Round:
                     self.change(*self.choose(route, turn), 1 - turn % 2)
         order = Random(self.seed)
         weights = [1 if route.method == "GET" else
-                   30 if route.template == "/upload" else 8 if route.template.endswith(("listing", "/new")) else 2
+                   30 if route.template == "/upload" else
+                   8 if route.template.endswith(("listing", "/new", "/file")) else 2
                    for route in self.routes]
         for number in range(steps):
             self.step(number, order.choices(self.routes, weights)[0], order.choice((1, 1, 1, 2, 3)))
@@ -473,7 +477,7 @@ def run_round(seed: int, steps: int) -> None:
     with socket.socket() as closed, InboxSite(start=False) as site:
         closed.bind(("127.0.0.1", 0))
         site.environment.update(FEDCAT_EDITOR_MAIL_SERVER=f"smtp://127.0.0.1:{closed.getsockname()[1]}",
-                                FEDCAT_EDITOR_MAIL_FROM="data@example.org")
+                                FEDCAT_EDITOR_MAIL_FROM="data@example.org", FEDCAT_EDITOR_FILES_QUOTA="100M")
         one = Round(site, read_routes(), seed)
         try:
             one.run(steps)

@@ -68,7 +68,7 @@ def test_new_listing(site: Site, user: Browser) -> None:
     assert "Another dataset has this ID" in page.text, page
     page = page.submit(SAVE, {"id": "", "/license": "https://creativecommons.org/licenses/by/4.0/"})
     assert page.form(SAVE).fields["id"] == "rice-2", page
-    publish(page.submit(REVIEW))
+    publish(page.submit(REVIEW, {"/landingPage": "https://example.org/rice"}))
     assert stored(site, "rice-2")["title"] == {"en": "Rice!"}
     assert [li.text for li in user.get("/listings?q=RIZ").all(".pick")[0].all("a")] == ["Rice"]
 

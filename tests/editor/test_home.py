@@ -52,7 +52,7 @@ def check_empty(site: Site, amina: Browser) -> None:
     assert "Publish your first dataset" in home.text and not home.all("#sources"), home
     assert len(home.all("#checklist")[0].all("li")) == 3 and not home.all("#nothing-to-do"), home
     assert [link.attrs["href"] for link in home.all("#add-datasets")[0].all("a")] == [
-        "/upload", "/upload", "/sources/new/portal", "/listing/new"]
+        "/listing/file", "/upload", "/upload", "/sources/new/portal", "/listing/new"]
     assert home.click("Upload a data contract").path == "/upload"
     assert "Operator: National Bureau of Statistics · it@example.org" in section(home, "footer")
     assert "after you publish" in current(amina, "/advice").text

@@ -159,7 +159,8 @@ def test_data(site: Site, amina: Browser) -> None:
     assert not [path for path in (site.dir / "editor").rglob("*") if path.is_file() and b"Obi" in path.read_bytes()]
     publish(form.submit("Review"))
     [listing] = listings(site).values()
-    assert listing["extra"]["tables"] == [{"columns": [{"name": name} for name in ("name", "village", "phone")]}]
+    assert listing["extra"]["tables"] == [{"columns": [{"name": name, "type": "string"}
+                                                       for name in ("name", "village", "phone")]}]
 
 
 def test_doubtful_rows(site: Site, amina: Browser) -> None:

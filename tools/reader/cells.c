@@ -52,7 +52,8 @@ static int send_sheet(void *arg, const struct catalog_reader_rows *rows,
 	return r == -ENODATA ? tools_channel_numbers(&errors, 1) : r;
 }
 
-/* Count the rows with three or more cells; twice if the row before has as many. */
+/* Count the rows with three or more cells; twice if the row before has as many.  Two cells count
+ * for little, because one delimiter is often part of a text. */
 static int count_even_rows(void *count, const struct catalog_reader_rows *rows,
 			   const struct catalog_reader_workbook_gaps *gaps)
 {
@@ -64,7 +65,7 @@ static int count_even_rows(void *count, const struct catalog_reader_rows *rows,
 	for (size_t i = 0; i < SAMPLE_ROWS && (r = rows->next(rows->arg, &row)) == 0; i++) {
 		size_t width = catalog_value_count(row.cells);
 
-		*(size_t *)count += width < 3 ? 0 : width == last ? 2 : 1;
+		*(size_t *)count += width < 3 ? width == 2 : width == last ? 8 : 4;
 		last = width;
 	}
 	return r == -ENODATA ? 0 : r;

@@ -24,6 +24,9 @@ struct catalog_reader_result_header {
 	char digest[33]; /* of the row's cells, in hexadecimal */
 };
 
+/* A digest that accepts the likeliest row, for a caller that then asks a person to confirm it. */
+#define CATALOG_READER_RESULT_LIKELIEST "likeliest"
+
 /* A row that may be the header.  It may also be data, so it must never be published. */
 struct catalog_reader_result_candidate {
 	struct catalog_reader_result_header header;

@@ -220,7 +220,8 @@ find_header(const struct catalog_reader_tally *tally,
 		    strcmp(result->candidates[0].header.digest, confirmed->digest) == 0)
 			return CATALOG_READER_RESULT_COMPLETE;
 	*ret_row = catalog_reader_header_skip_titles(sample);
-	if (catalog_reader_tally_has_header(tally))
+	if (catalog_reader_tally_has_header(tally) ||
+	    (confirmed != NULL && strcmp(confirmed->digest, CATALOG_READER_RESULT_LIKELIEST) == 0))
 		return take_names(tally, *ret_row, result) ? CATALOG_READER_RESULT_COMPLETE
 							   : CATALOG_READER_RESULT_TOO_WIDE;
 	for (size_t row = *ret_row > TITLES_OFFERED ? *ret_row - TITLES_OFFERED : 0;

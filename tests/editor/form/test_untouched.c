@@ -80,7 +80,7 @@ static struct catalog_value *submit(struct run *run, const struct catalog_value 
 	const char *html, *end;
 
 	run->html.len = 0;
-	editor_form_rows_add(&run->page, view, node_view_list(view, "errors"), work, at, true);
+	editor_form_rows_add(&run->page, view, node_view_list(view, "errors"), work, "", at, true);
 	node_template_render(&run->page, editor_template_table, "form-rows", view);
 	assert_int_equal(run->page.html.failed | arena.failed, 0);
 	assert_int_equal(catalog_buffer_append(&run->html, "", 1), 0);

@@ -11,8 +11,10 @@
 #include "catalog/base/trim.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/listing.h"
+#include "tools/editor/form/grid.h"
 #include "tools/editor/form/rows.h"
 #include "tools/editor/form/text.h"
 #include "tools/editor/form/tree.h"
@@ -257,7 +259,13 @@ int editor_form_columns_apply(struct catalog_value *work, const struct catalog_v
 		    !editor_form_text_is_same((char *)shown.bytes, text) &&
 		    (r = parse(text, columns)) == 0) {
 			catalog_map_put(&r, table, "columns", catalog_value_clone(columns));
+			editor_form_tree_unset(table, EDITOR_FORM_GRID_UNCONFIRMED);
 			is_changed = true;
+		} else if (r >= 0 && old != NULL) {
+			r = editor_form_grid_apply(table, strrchr(path, '/') + 1, fields) != 0
+				    ? -ENOMEM
+				    : r;
+			is_changed |= !catalog_values_match(table, old);
 		}
 		if (r > 0)
 			r = editor_form_tree_keep_invalid(work, path + 1, text, r);
@@ -274,7 +282,7 @@ int editor_form_columns_apply(struct catalog_value *work, const struct catalog_v
 					 catalog_value_clone(tables));
 	catalog_value_free(tables);
 	catalog_buffer_close(&shown);
-	return r;
+	return r != 0 ? r : editor_form_grid_apply_files(work, fields);
 }
 
 void editor_form_columns_add(struct node_page *page, struct node_view *view,
@@ -282,6 +290,7 @@ void editor_form_columns_add(struct node_page *page, struct node_view *view,
 {
 	struct node_view *list = node_view_list(view, "tables");
 	struct catalog_buffer text = {0};
+	bool is_open = false;
 
 	for (size_t i = 0, count = count_fields(work); i < count; i++) {
 		const struct catalog_value *table = item_at(tables_of(work), i), *typed;
@@ -294,6 +303,8 @@ void editor_form_columns_add(struct node_page *page, struct node_view *view,
 		error = catalog_value_get_count(typed, "error") % COUNT(messages);
 		node_view_print(item, "index", "%zu", i);
 		node_view_text(item, "table", catalog_value_get_text(table, "name"));
+		editor_form_grid_add(item, table, strrchr(key, '/') + 1, NULL);
+		is_open |= typed != NULL;
 		if (show(table, &text) != 0)
 			node_view_fail(view);
 		else
@@ -304,7 +315,6 @@ void editor_form_columns_add(struct node_page *page, struct node_view *view,
 			editor_form_rows_add_error(page, item, errors, key, NODE_WORDS("Columns"),
 						   messages[error]);
 	}
-	node_view_flag(view, "open",
-		       tables_of(work) != NULL || catalog_value_get(work, "@typed") != NULL);
+	node_view_flag(view, "open", is_open);
 	catalog_buffer_close(&text);
 }

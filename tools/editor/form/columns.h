@@ -2,6 +2,7 @@
  *
  * The field "/columns/N" has table N of catalog/model/columns.h as CSV.  It also accepts cells from
  * a spreadsheet, one name on each line, or one header row.  Columns in other shapes have no field.
+ * If that text is unchanged, the fields of the table (grid.h) apply.
  */
 #ifndef TOOLS_EDITOR_FORM_COLUMNS_H
 #define TOOLS_EDITOR_FORM_COLUMNS_H

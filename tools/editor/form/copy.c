@@ -1,9 +1,11 @@
 #include "tools/editor/form/copy.h"
 
 #include <errno.h>
+#include <stdio.h>
 
 #include "catalog/base/map.h"
 #include "catalog/model/listing.h"
+#include "catalog/vocabulary/attached.h"
 #include "node/source/derived.h"
 #include "tools/editor/form/history.h"
 #include "tools/editor/form/model.h"
@@ -25,6 +27,25 @@ static void remove_origin(struct catalog_value *part)
 		remove_origin(editor_form_tree_own(catalog_value_at(files, i, NULL)));
 }
 
+/* An attached file is served only while the original names it.  Returns 0, -ENOMEM. */
+static int remove_attached(const char *id, struct catalog_value *listing)
+{
+	int r = 0;
+
+	for (size_t i = catalog_value_count(catalog_value_get(listing, "distribution"));
+	     r == 0 && i-- > 0;) {
+		char path[EDITOR_FORM_PATH_BYTES];
+
+		snprintf(path, sizeof path, "/distribution/%zu", i);
+		if (catalog_attached_read(
+			    id,
+			    catalog_value_at(catalog_value_get(listing, "distribution"), i, NULL),
+			    NULL))
+			r = editor_form_model_remove(listing, path);
+	}
+	return r;
+}
+
 int editor_form_copy_submit(struct editor_request *request)
 {
 	struct editor_form_state state = {
@@ -38,8 +59,11 @@ int editor_form_copy_submit(struct editor_request *request)
 		r = editor_listings_version(listings, editor_request_query(request, "id"),
 					    EDITOR_ENTRY_ANY, &listing, NULL, &request->error);
 	if (r == 0)
-		r = catalog_listing_check(listing, NULL) == 0 ? node_derived_strip(listing)
-							      : -ENOENT;
+		r = catalog_listing_check(listing, NULL) == 0
+			    ? remove_attached(editor_request_query(request, "id"), listing)
+			    : -ENOENT;
+	if (r == 0)
+		r = node_derived_strip(listing);
 	if (r == 0) {
 		struct catalog_value *terms = editor_form_saved_extract(listing);
 

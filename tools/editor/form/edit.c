@@ -6,11 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "node/source/derived.h"
+#include "tools/editor/form/files.h"
+#include "tools/editor/form/terms.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/form/history.h"
 #include "tools/editor/form/naming.h"
@@ -32,9 +35,9 @@ struct edit {
 	struct editor_form_state state;
 	char draft[EDITOR_DRAFT_ID_BYTES]; /* "": none yet */
 	char at[EDITOR_FORM_PATH_BYTES];   /* the place that the next page shows */
-	const char *refusal;               /* "language", "full" or "terms" */
-	bool is_recovered; /* the form's draft was discarded, so a new one is made */
-	bool is_planned;   /* the draft has a plan for its newest revision */
+	const char *refusal; /* "language", "full", "terms" or a question of files.h */
+	bool is_recovered;   /* the form's draft was discarded, so a new one is made */
+	bool is_planned;     /* the draft has a plan for its newest revision */
 };
 
 /* The result of check(). */
@@ -44,6 +47,7 @@ struct verdict {
 	struct catalog_problem problem;
 	bool has_problem, is_valid;
 	bool has_corrections; /* of machine translations */
+	const char *question; /* of files.h; NULL: none */
 };
 
 static const char *id_of(const struct edit *edit)
@@ -195,6 +199,7 @@ static int check(struct edit *edit, struct verdict *ret_verdict)
 									&ret_verdict->problem) != 0;
 	ret_verdict->is_valid =
 		is_complete && !ret_verdict->has_problem && ret_verdict->id_error == NULL;
+	ret_verdict->question = editor_form_files_question(&edit->state);
 	return 0;
 }
 
@@ -256,17 +261,21 @@ static int render(struct edit *edit)
 		node_view_print(view, "problem", "%s: found %s, expected %s", verdict.problem.path,
 				verdict.problem.found, verdict.problem.expected);
 	node_view_text(view, "refused", refusal);
-	node_view_flag(view, "invalid",
-		       (state->revision > 0 && !verdict.is_valid) ||
-			       (refusal[0] != '\0' &&
-				catalog_one_of_words(refusal, "language full terms")));
+	node_view_flag(
+		view, "invalid",
+		(state->revision > 0 && !verdict.is_valid) ||
+			(refusal[0] != '\0' &&
+			 catalog_one_of_words(refusal,
+					      "language full terms headings access licence link")));
 	editor_form_saved_add(request);
 	if (state->conflict != NULL)
 		add_conflict(request, state->conflict);
 	editor_form_choices_add(&request->page, node_view_map(view, "more_languages"),
 				CATALOG_PROPERTY_LANGUAGE, NULL);
+	editor_form_files_add(view, state, edit->drafts, edit->draft);
 	editor_form_rows_add(&request->page, view, errors, state->work,
-			     editor_request_query(request, "at"), state->revision > 0);
+			     state->is_new ? "" : id_of(edit), editor_request_query(request, "at"),
+			     state->revision > 0);
 	return editor_response_page(request, "form",
 				    state->is_new ? NODE_WORDS("Add a dataset")
 						  : NODE_WORDS("Edit dataset"));
@@ -295,13 +304,36 @@ int editor_form_edit_show(struct editor_request *request)
 	return is_read_only ? editor_form_history_show(request) : r;
 }
 
+int editor_form_edit_visit(struct editor_request *request, const char *draft, const char *id,
+			   editor_form_edit_visitor *visit, void *arg)
+{
+	struct edit edit;
+	bool is_closed = false;
+	int r = open_edit(request, &edit);
+
+	snprintf(edit.draft, sizeof edit.draft, "%s", draft);
+	pthread_mutex_lock(&saving);
+	if (r == 0)
+		r = draft[0] != '\0' ? load_newest(&edit, &edit.state, &is_closed)
+				     : start(&edit, id, EDITOR_ENTRY_ANY);
+	if (r == 0)
+		r = is_closed ? node_error_set(&request->error, -ESTALE, "the draft is closed")
+			      : visit(arg, &edit.state);
+	pthread_mutex_unlock(&saving);
+	close_edit(&edit);
+	return r;
+}
+
 /* --- submitting ------------------------------------------------------------------------- */
 
 static int apply_fields(struct edit *edit)
 {
 	struct catalog_value *fields = editor_form_recover_fields(&edit->request->form);
-	int r = fields == NULL ? -ENOMEM : 0;
+	int r;
 
+	if (strcmp(field(edit, "action"), "on-request") == 0)
+		catalog_map_text(&fields, "/terms/access", "request");
+	r = fields == NULL ? -ENOMEM : 0;
 	if (r == 0)
 		r = edit->is_recovered ? editor_form_recover(edit->state.work, fields,
 							     field(edit, "shifted")[0] != '\0')
@@ -327,15 +359,15 @@ static int add_language(struct edit *edit)
 	return r == -ENOMEM ? r : 0;
 }
 
-/* The button: "save", "review", "add:PATH", "remove:PATH", "delete:PATH PLACE", "source:PATH",
- * "show:PATH" or "terms:NAME". */
+/* The button: "save", "review", "on-request", "add:PATH", "remove:PATH", "delete:PATH PLACE",
+ * "source:PATH", "show:PATH", "terms:NAME" or "file:NAME". */
 static int apply_button(struct edit *edit, const char *action)
 {
 	const char *colon = strchr(action, ':');
 	char path[EDITOR_FORM_PATH_BYTES], *place;
 	int r = 0;
 
-	if (colon == NULL)
+	if (colon == NULL || strncmp(action, "file:", 5) == 0)
 		return 0;
 	if (strncmp(action, "terms:", 6) == 0) {
 		snprintf(edit->at, sizeof edit->at, "/terms");
@@ -464,6 +496,7 @@ static int load_shown(struct edit *edit)
 /* Returns 1 if the form changed the working copy, 0, or an error. */
 static int take_form(struct edit *edit)
 {
+	const struct editor *inbox = edit->request->editor->public_side;
 	struct catalog_value *shown;
 	int r = load_shown(edit), is_changed;
 
@@ -483,11 +516,15 @@ static int take_form(struct edit *edit)
 	}
 	if (r == 0 && !edit->is_recovered) /* its path may name another part now */
 		r = apply_button(edit, field(edit, "action"));
+	if (r == 0 && !edit->state.is_automatic)
+		r = editor_form_files_close(&edit->state);
 	is_changed = r == 0 && !catalog_value_equal(shown, edit->state.work);
 	if (r == 0 && edit->draft[0] != '\0')
 		r = join_newest(edit, shown);
 	if (r == 0 && !(edit->state.is_new && edit->state.is_automatic))
 		r = edit->state.is_new ? propose_id(edit) : join_published(edit);
+	if (r == 0 && inbox != NULL)
+		r = editor_form_files_link(&edit->state, inbox->url);
 	catalog_value_free(shown);
 	return r != 0 ? r : is_changed;
 }
@@ -496,7 +533,7 @@ static int redirect(struct edit *edit, bool is_ready)
 {
 	struct editor_request *request = edit->request;
 	const char *at = edit->at[0] != '\0' ? edit->at : field(edit, "at");
-	const char *notice = NULL;
+	const char *notice = NULL, *action = field(edit, "action");
 	bool jumps = edit->at[0] != '\0' && edit->state.conflict == NULL;
 	char anchor[EDITOR_FORM_PATH_BYTES];
 
@@ -506,6 +543,14 @@ static int redirect(struct edit *edit, bool is_ready)
 			NODE_WORDS("The draft was discarded. Your entries on this page are saved "
 				   "in a new draft."),
 			"/drafts/%s/form", edit->draft);
+	if (edit->refusal == NULL && strncmp(action, "file:", 5) == 0)
+		return edit->draft[0] != '\0'
+			       ? editor_response_redirect(request, NULL,
+							  "/drafts/%s/file?replace=%s", edit->draft,
+							  action + 5)
+			       : editor_response_redirect(request, NULL,
+							  "/listing/file?id=%s&replace=%s",
+							  id_of(edit), action + 5);
 	if (edit->refusal != NULL && edit->draft[0] == '\0')
 		return editor_response_redirect(request, NULL, "/listing?id=%s&at=%s&refused=%s",
 						id_of(edit), at, edit->refusal);
@@ -520,7 +565,7 @@ static int redirect(struct edit *edit, bool is_ready)
 		return editor_response_redirect(request,
 						NODE_WORDS("There are no changes to save."),
 						"/listing?id=%s", id_of(edit));
-	if (is_ready && strcmp(field(edit, "action"), "review") == 0)
+	if (is_ready && strcmp(action, "review") == 0)
 		return editor_response_redirect(request, NULL, "/drafts/%s", edit->draft);
 	if (jumps)
 		return editor_response_redirect(request, NULL, "/drafts/%s/form?at=%s#%s",
@@ -569,6 +614,9 @@ static int submit(struct edit *edit)
 		return redirect(edit, false);
 	r = check(edit, &verdict);
 	is_ready = verdict.is_valid && edit->state.conflict == NULL;
+	if (verdict.question != NULL && edit->refusal == NULL &&
+	    strcmp(field(edit, "action"), "review") == 0)
+		edit->refusal = verdict.question;
 	/* A form without changes leaves the draft, and so its approval and authors, as they are. */
 	if (r == 0 && !(is_ready && edit->is_planned)) {
 		r = editor_form_state_save(edit->drafts, edit->draft, request->user.name,
@@ -576,7 +624,7 @@ static int submit(struct edit *edit)
 		if (r == 0)
 			editor_form_history_record(request, EDITOR_DRAFT_FORM, edit->draft,
 						   id_of(edit));
-		if (r == 0 && is_ready)
+		if (r == 0 && is_ready && verdict.question == NULL)
 			r = editor_form_history_plan(request, edit->draft, id_of(edit),
 						     verdict.listing, edit->state.entry,
 						     catalog_value_get(edit->state.work, "@reset"),
@@ -586,12 +634,27 @@ static int submit(struct edit *edit)
 	return r != 0 ? r : redirect(edit, is_ready);
 }
 
+/* Show the terms that the form would give, without saving it. */
+static int preview(struct edit *edit)
+{
+	struct editor_request *request = edit->request;
+	int r = load_shown(edit);
+
+	if (r != 0 || (r = apply_fields(edit)) != 0)
+		return r;
+	editor_form_terms_add(&request->page, request->view,
+			      node_view_list(request->view, "errors"), edit->state.work);
+	return editor_response_page(request, "form-outcome", "");
+}
+
 int editor_form_edit_submit(struct editor_request *request)
 {
 	struct edit edit;
 	int r = open_edit(request, &edit);
 
-	if (r == 0) {
+	if (r == 0 && strcmp(field(&edit, "action"), "preview") == 0) {
+		r = preview(&edit);
+	} else if (r == 0) {
 		pthread_mutex_lock(&saving);
 		r = submit(&edit);
 		pthread_mutex_unlock(&saving);

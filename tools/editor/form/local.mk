@@ -1,9 +1,12 @@
 libeditor_a_SOURCES += \
+	%D%/attach.c %D%/attach.h \
 	%D%/bulk.c %D%/bulk.h \
 	%D%/columns.c %D%/columns.h \
 	%D%/copy.c %D%/copy.h \
 	%D%/corrections.c %D%/corrections.h \
 	%D%/edit.c %D%/edit.h \
+	%D%/files.c %D%/files.h \
+	%D%/grid.c %D%/grid.h \
 	%D%/history.c %D%/history.h \
 	%D%/list.c %D%/list.h \
 	%D%/merge.c %D%/merge.h %D%/recover.c %D%/recover.h \
@@ -13,6 +16,7 @@ libeditor_a_SOURCES += \
 	%D%/naming.c %D%/naming.h \
 	%D%/origin.c %D%/origin.h \
 	%D%/personal.c %D%/personal.h \
+	%D%/profile.c %D%/profile.h \
 	%D%/publications.c %D%/publications.h \
 	%D%/revert.c %D%/revert.h \
 	%D%/rows.c %D%/rows.h \

@@ -1,5 +1,6 @@
 #include "tools/editor/form/module.h"
 
+#include "tools/editor/form/attach.h"
 #include "tools/editor/form/bulk.h"
 #include "tools/editor/form/copy.h"
 #include "tools/editor/form/edit.h"
@@ -24,6 +25,10 @@ static const struct editor_route routes[] = {
 	{"POST", "/listing/new", EDITOR, EDITOR_BODY_LONG_FORM, editor_form_edit_submit},
 	{"GET", "/drafts/{draft}/form", EDITOR, 0, editor_form_edit_show},
 	{"POST", "/drafts/{draft}/form", EDITOR, EDITOR_BODY_LONG_FORM, editor_form_edit_submit},
+	{"GET", "/listing/file", EDITOR, 0, editor_form_attach_handle},
+	{"POST", "/listing/file", EDITOR, EDITOR_BODY_UPLOAD, editor_form_attach_handle},
+	{"GET", "/drafts/{draft}/file", EDITOR, 0, editor_form_attach_handle},
+	{"POST", "/drafts/{draft}/file", EDITOR, EDITOR_BODY_UPLOAD, editor_form_attach_handle},
 	{"GET", "/terms", EDITOR, 0, editor_form_saved_handle},
 	{"POST", "/terms", EDITOR, EDITOR_BODY_FORM, editor_form_saved_handle},
 	{"GET", "/history", EDITOR, 0, editor_publications_list},

@@ -13,6 +13,7 @@
 #include "catalog/model/scanned.h"
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/terms.h"
+#include "tools/editor/form/files.h"
 #include "tools/editor/form/text.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/form/columns.h"
@@ -28,7 +29,7 @@ struct rows {
 	struct node_view *list, *errors;
 	const struct node_view *marks;
 	const struct catalog_value *work;
-	const char *at;
+	const char *at, *id;
 	bool lacks_title;
 	size_t attention; /* counts rows that must be visible: errors, and the one that `at` names
 			   */
@@ -407,6 +408,7 @@ static void add_parts(struct rows *rows, const struct field *field)
 	const struct catalog_value *list = catalog_value_get(field->part, field->property->name);
 	const char *label = translate(rows, field->wording.label);
 	size_t count = catalog_value_count(list), first = 0, end;
+	bool is_files = rows->id != NULL && field->property->type == CATALOG_PROPERTY_DISTRIBUTION;
 
 	while (first < count && !editor_form_model_has_errors(field->property->type,
 							      catalog_value_at(list, first, NULL)))
@@ -418,6 +420,8 @@ static void add_parts(struct rows *rows, const struct field *field)
 	for (size_t i = first; i < end; i++) {
 		char path[EDITOR_FORM_PATH_BYTES], heading[NODE_LOCALE_NAME_BYTES];
 
+		if (is_files && editor_form_files_is(rows->id, catalog_value_at(list, i, NULL)))
+			continue;
 		snprintf(path, sizeof path, "%.200s/%zu", field->path, i);
 		snprintf(heading, sizeof heading, "%s (%zu/%zu)", label, i + 1, count);
 		node_view_flag(add_row(rows, "group", path, heading), "item", true);
@@ -426,6 +430,8 @@ static void add_parts(struct rows *rows, const struct field *field)
 		node_view_text(add_row(rows, "remove", NULL, heading), "path", path);
 		end_group(rows);
 	}
+	if (is_files)
+		add_row(rows, "attach", NULL, "");
 	node_view_text(add_row(rows, "add", NULL, translate(rows, field->wording.add)), "path",
 		       field->path);
 }
@@ -536,7 +542,8 @@ static void add_terms(struct rows *rows)
 }
 
 void editor_form_rows_add(struct node_page *page, struct node_view *view, struct node_view *errors,
-			  const struct catalog_value *work, const char *at, bool needs_title)
+			  const struct catalog_value *work, const char *id, const char *at,
+			  bool needs_title)
 {
 	struct rows rows = {.page = page,
 			    .list = node_view_list(view, "rows"),
@@ -544,11 +551,17 @@ void editor_form_rows_add(struct node_page *page, struct node_view *view, struct
 			    .marks = node_view_get(view, "marks", strlen("marks")),
 			    .work = work,
 			    .at = at,
+			    .id = id,
 			    .lacks_title = needs_title && catalog_value_get(work, "title") == NULL};
+	struct node_view *list = rows.list, *files;
 
-	for (size_t i = 0; strcmp(leading[i], "license") != 0; i++)
-		add_property(&rows, leading[i]);
-	editor_form_columns_add(page, add_row(&rows, "columns", NULL, ""), errors, work);
+	add_property(&rows, "title");
+	add_property(&rows, "description");
+	files = add_row(&rows, "files", NULL, "");
+	editor_form_columns_add(page, files, errors, work);
+	rows.list = node_view_list(files, "link_rows");
+	add_property(&rows, "distribution");
+	rows.list = list;
 	add_terms(&rows);
 	add_part(&rows, CATALOG_PROPERTY_DATASET, work, "", "");
 	catalog_buffer_close(&rows.text);

@@ -15,9 +15,11 @@
 /* Add "rows" to view, and append {anchor, label, message} to the list errors for each invalid
  * field. A long list shows the page with its first error, else the page with the path `at`
  * ("/distribution/25"), else its first page.  With needs_title, a missing title is an error.
- * If view has "marks" (origin.h), these properties are marked and unfolded. */
+ * If view has "marks" (origin.h), these properties are marked and unfolded.  The attached files
+ * (files.h) of the listing with this id get no rows. */
 void editor_form_rows_add(struct node_page *page, struct node_view *view, struct node_view *errors,
-			  const struct catalog_value *work, const char *at, bool needs_title);
+			  const struct catalog_value *work, const char *id, const char *at,
+			  bool needs_title);
 
 /* Add "rows" and "errors" for one existing property of the listing, such as "/license", or for
  * "/terms". */

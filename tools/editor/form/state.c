@@ -9,6 +9,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/listing.h"
+#include "tools/editor/attachment/pending.h"
 #include "tools/editor/form/merge.h"
 #include "tools/editor/form/model.h"
 #include "tools/editor/form/tree.h"
@@ -105,6 +106,9 @@ int editor_form_state_save(struct editor_drafts *drafts, char draft[EDITOR_DRAFT
 					 ret_error);
 	if (r == 0)
 		r = editor_drafts_update(drafts, draft, user, title, options, ret_error);
+	if (r == 0)
+		r = editor_pending_prune(drafts, draft,
+					 catalog_value_get(state->work, "distribution"), ret_error);
 	if (r != 0 && is_first && draft[0] != '\0')
 		(void)editor_drafts_discard(drafts, draft,
 					    &(struct node_error){0}); /* it is empty */

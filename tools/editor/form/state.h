@@ -30,7 +30,7 @@ int editor_form_state_load(struct editor_drafts *drafts, const char *draft, uint
 			   struct editor_form_state *ret_state, struct node_error *ret_error);
 
 /* Store the state as the next revision.  If draft is "", a draft is created and its id written
- * there.  Returns as in drafts.h. */
+ * there.  Uploaded files that the state no longer has are deleted.  Returns as in drafts.h. */
 int editor_form_state_save(struct editor_drafts *drafts, char draft[EDITOR_DRAFT_ID_BYTES],
 			   const char *user, struct editor_form_state *state,
 			   struct node_error *ret_error);

@@ -12,6 +12,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/tables.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/http/page/terms.h"
@@ -307,9 +308,13 @@ void editor_form_terms_add(struct node_page *page, struct node_view *view, struc
 		node_view_fail(view);
 	node_view_copy(view, terms, "access licence custom");
 	node_view_flag(view, "contradicts", contradictions > 0);
-	for (size_t i = 0; i < catalog_value_count(files); i++)
-		has_downloads |= catalog_value_get_text(catalog_value_at(files, i, NULL),
-							"downloadURL")[0] != '\0';
+	for (size_t i = 0; i < catalog_value_count(files); i++) {
+		const char *url =
+			catalog_value_get_text(catalog_value_at(files, i, NULL), "downloadURL");
+
+		has_downloads |= url[0] != '\0' &&
+				 !catalog_attached_parse(url, &(struct catalog_attached){0});
+	}
 	node_view_flag(view, "has_downloads", has_downloads);
 	node_view_flag(view, "has_rules",
 		       differ(terms, NULL, "purposes") || differ(terms, NULL, "countries"));

@@ -68,9 +68,9 @@ static int load_custody(struct editor_request *request, struct editor_enrolment 
 
 static bool is_for_applicants(const char *path)
 {
-	static const char *const pages[] = {"/",         "/listings", "/listing/new",
-					    "/upload",   "/workbook", "/workbook/template",
-					    "/world.svg"};
+	static const char *const pages[] = {"/",          "/listings",    "/listing/new",
+					    "/upload",    "/workbook",    "/workbook/template",
+					    "/world.svg", "/listing/file"};
 	static const char *const publishing[] = {"/publish", "/sign", "/stop", "/receipt"};
 
 	if (strncmp(path, "/colleagues", 11) == 0)

@@ -46,7 +46,7 @@ static const struct {
 	{CATALOG_PROPERTY_DATASET, COMMON, "landingPage", NODE_WORDS("Web page"),
 	 NODE_WORDS("The page about this dataset on your website.")},
 	{CATALOG_PROPERTY_DATASET, COMMON, "distribution", NULL,
-	 NODE_WORDS("Link to each file. The catalogue does not store the files themselves.")},
+	 NODE_WORDS("Attach a file, or link to a file on another website.")},
 	{CATALOG_PROPERTY_DISTRIBUTION, COMMON, "title", NULL, NULL},
 	{CATALOG_PROPERTY_DISTRIBUTION, COMMON, "downloadURL", NODE_WORDS("Download link"),
 	 NODE_WORDS("The direct address of the file. Replacing it removes the details of the old "

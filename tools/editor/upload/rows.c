@@ -1,17 +1,15 @@
 #include "tools/editor/upload/rows.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 
-#include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/model/columns.h"
 #include "tools/editor/account/gate.h"
-#include "tools/editor/form/history.h"
-#include "tools/editor/form/model.h"
-#include "tools/editor/form/state.h"
+#include "tools/editor/form/attach.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/upload/reading.h"
 
 #define SHOWN_COLUMNS 5
 #define SHOWN_ROWS    4
@@ -88,63 +86,27 @@ void editor_rows_add(struct node_view *parent, const struct catalog_value *descr
 	node_view_count(view, "titles", catalog_value_get_int(check, "titles", 0));
 }
 
-static struct catalog_value *list_of(int *error, struct catalog_value *item)
-{
-	struct catalog_value *list = catalog_value_new_list();
-
-	catalog_map_push(error, list, item);
-	return list;
-}
-
 int editor_rows_describe_data(struct editor_request *request, const struct editor_draft *draft,
 			      const struct catalog_value *description)
 {
-	const struct catalog_value *columns = catalog_value_get(description, "columns");
-	const char *title =
-		catalog_value_get_text(catalog_value_get(description, "source"), "title");
-	struct catalog_value *names = catalog_value_new_list(), *listing;
-	struct editor_form_state state = {.entry = EDITOR_ENTRY_NONE, .is_new = true};
-	char id[EDITOR_DRAFT_ID_BYTES] = "";
-	int r = 0;
+	struct editor_drafts *drafts = request->editor->drafts;
+	int file, r;
 
 	if (!editor_draft_is_author(draft, request->user.name) &&
 	    request->user.role < EDITOR_ROLE_APPROVER)
 		return editor_response_error(
 			request, 403, NODE_WORDS("You cannot discard this draft"),
 			NODE_WORDS("Only its authors and approvers can discard a draft."));
-	for (size_t i = 0; i < catalog_value_count(columns); i++) {
-		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
-
-		if (catalog_value_get_count(column, "position") > 0)
-			catalog_map_push(
-				&r, names,
-				catalog_map_of("name", catalog_value_clone(
-							       catalog_value_get(column, "name"))));
-	}
-	listing = catalog_map_of(
-		"extra",
-		catalog_map_of(CATALOG_COLUMNS_KEY, list_of(&r, catalog_map_of("columns", names))));
-	catalog_map_value(
-		&listing, "title",
-		catalog_map_of(request->page.words->tag, catalog_value_new_string(title)));
-	state.id = catalog_map_check(&r, catalog_value_new_string(""));
-	state.work = catalog_map_check(
-		&r,
-		listing != NULL ? editor_form_model_new(listing, request->page.words->tag) : NULL);
-	if (r == 0)
-		r = editor_drafts_discard(request->editor->drafts, draft->id, &request->error);
-	if (r == 0) {
-		editor_gate_note(request, "discard", draft->id, draft->title);
-		r = editor_form_state_save(request->editor->drafts, id, request->user.name, &state,
-					   &request->error);
-	}
-	editor_form_state_close(&state);
-	catalog_value_free(listing);
+	r = editor_drafts_open_file(drafts, draft->id, EDITOR_READING_ATTACHMENT, &file,
+				    &request->error);
 	if (r != 0)
 		return r;
-	editor_form_history_record(request, EDITOR_DRAFT_FORM, id, "");
-	return editor_response_redirect(
-		request,
-		NODE_WORDS("The file was deleted. Its headings are this dataset's columns."),
-		"/drafts/%s/form", id);
+	r = editor_drafts_discard(drafts, draft->id, &request->error);
+	if (r == 0) {
+		editor_gate_note(request, "discard", draft->id, draft->title);
+		r = editor_form_attach_new(request, file, draft->title,
+					   catalog_value_get_count(description, "heading_row"));
+	}
+	(void)close(file); /* only read */
+	return r;
 }

@@ -8,8 +8,8 @@
 /* Add "check", the result of the row check, and "top", the first rows of the table. */
 void editor_rows_add(struct node_view *parent, const struct catalog_value *description);
 
-/* Delete the draft of a file that contains data, and open a new dataset with the file's headings
- * as its columns.  Returns as the handlers of tools/editor/http/routes.h. */
+/* Delete the draft of a file that contains data, and open a new dataset with that file
+ * (form/attach.h).  Returns as the handlers of tools/editor/http/routes.h. */
 int editor_rows_describe_data(struct editor_request *request, const struct editor_draft *draft,
 			      const struct catalog_value *description);
 

@@ -1,0 +1,224 @@
+#include "tools/editor/form/attach.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/model/file.h"
+#include "catalog/vocabulary/attached.h"
+#include "tools/editor/attachment/pending.h"
+#include "tools/editor/attachment/store.h"
+#include "tools/editor/form/edit.h"
+#include "tools/editor/form/files.h"
+#include "tools/editor/form/grid.h"
+#include "tools/editor/form/history.h"
+#include "tools/editor/form/profile.h"
+#include "tools/editor/form/tree.h"
+#include "tools/editor/http/response.h"
+
+_Static_assert(CATALOG_ATTACHED_BYTES_MAX == EDITOR_BODY_UPLOAD, "the route limits a file's size");
+
+struct upload {
+	struct editor_request *request;
+	const char *id;                    /* of the listing; NULL: a new one, or that of draft */
+	char draft[EDITOR_DRAFT_ID_BYTES]; /* "": none yet */
+	const char *replaces;              /* "": nothing */
+	int fd;
+	const char *given; /* the name as it was uploaded */
+	char name[CATALOG_ATTACHED_NAME_BYTES];
+	struct catalog_value *file, *findings; /* owned; see profile.h */
+	/* NODE_WORDS() texts, or NULL. */
+	const char *obstacle; /* why the file cannot be attached */
+	const char *refusal;  /* why nothing of it is used */
+	const char *notice;
+};
+
+static int show(const struct upload *upload)
+{
+	struct editor_request *request = upload->request;
+	struct node_view *view = request->view;
+
+	node_view_text(view, "draft", upload->draft);
+	node_view_text(view, "id", upload->id);
+	node_view_text(view, "replaces", upload->replaces);
+	node_view_bytes(view, "limit", CATALOG_ATTACHED_BYTES_MAX);
+	if (upload->obstacle != NULL && upload->obstacle != upload->refusal)
+		node_page_label(&request->page, view, "obstacle", upload->obstacle);
+	if (upload->refusal != NULL) {
+		request->status = 422;
+		node_page_label(&request->page, view, "refusal", upload->refusal);
+	}
+	return editor_response_page(request, "form-attach",
+				    upload->id == NULL && upload->draft[0] == '\0'
+					    ? NODE_WORDS("Add a dataset")
+					    : NODE_WORDS("Attach a file"));
+}
+
+static const char *extension_of(const char *name)
+{
+	return name + strlen(name) - catalog_file_extension_len(name, strlen(name));
+}
+
+/* "village_wells.csv" becomes "Village wells". */
+static int propose_title(struct catalog_value *work, const char *name)
+{
+	char title[CATALOG_ATTACHED_NAME_BYTES];
+
+	snprintf(title, sizeof title, "%.*s", (int)(extension_of(name) - name), name);
+	for (char *c = title; (c = strpbrk(c, "-_")) != NULL; c++)
+		if (*c == '_' || c == title || c[-1] > '9' || c[1] > '9') /* not in "2020-2025" */
+			*c = ' ';
+	if (title[0] >= 'a' && title[0] <= 'z')
+		title[0] = (char)(title[0] - 'a' + 'A');
+	return catalog_value_get(work, "title") != NULL || title[strspn(title, " ")] == '\0'
+		       ? 0
+		       : editor_form_tree_set(work, "title",
+					      catalog_value_get_text(work, "@language"),
+					      catalog_value_new_string(title));
+}
+
+/* Set the obstacle and the refusal that follow from the dataset. */
+static void judge(struct upload *upload, const struct editor_form_state *state)
+{
+	const struct catalog_value *old = editor_form_files_find(state, upload->name);
+
+	if (upload->obstacle == NULL && editor_form_files_is_closed(state->work, old))
+		upload->obstacle = NODE_WORDS("Only open data can have attached files.");
+	if (old == NULL && editor_form_files_count(state) >= CATALOG_ATTACHED_COUNT_MAX)
+		upload->refusal = NODE_WORDS("A dataset can have at most 20 attached files.");
+	else if (old != NULL || editor_form_grid_of(upload->file) == NULL)
+		upload->refusal = upload->obstacle;
+	if (old != NULL)
+		upload->notice =
+			NODE_WORDS("The file is replaced in this draft. Its link stays the same.");
+}
+
+/* An editor_form_edit_visitor. */
+static int save(void *arg, struct editor_form_state *state)
+{
+	struct upload *upload = arg;
+	struct editor_request *request = upload->request;
+	struct editor_drafts *drafts = request->editor->drafts;
+	bool is_first = upload->draft[0] == '\0';
+	int r;
+
+	judge(upload, state);
+	if (upload->refusal != NULL)
+		return 0;
+	r = propose_title(state->work, upload->name);
+	if (r == 0 && is_first)
+		r = editor_drafts_create(drafts, EDITOR_DRAFT_FORM, "", request->user.name, NULL,
+					 upload->draft, &request->error);
+	if (r == 0 && upload->obstacle != NULL) {
+		if (upload->notice == NULL)
+			upload->notice = NODE_WORDS(
+				"The file was deleted. Its headings are this dataset's columns.");
+		r = editor_form_files_describe(state->work, upload->file);
+	} else if (r == 0) {
+		r = editor_pending_add(
+			drafts, upload->draft,
+			catalog_value_get_text(catalog_value_get(upload->file, "checksum"),
+					       "value"),
+			upload->fd, upload->findings, &request->error);
+		if (r == 0) {
+			r = editor_form_files_attach(state, upload->name, upload->file);
+			upload->file = NULL;
+		}
+	}
+	if (r == 0)
+		r = editor_form_state_save(drafts, upload->draft, request->user.name, state,
+					   &request->error);
+	if (r == 0)
+		editor_form_history_record(request, EDITOR_DRAFT_FORM, upload->draft,
+					   catalog_value_text(state->id));
+	else if (is_first) /* the first error is the one to report */
+		(void)editor_drafts_discard(drafts, upload->draft, &(struct node_error){0});
+	return r;
+}
+
+/* Check and describe the file.  This is slow, so no lock is held. */
+static int examine(struct upload *upload, uint64_t header_row)
+{
+	struct editor_request *request = upload->request;
+	int r = catalog_attached_name(upload->given, upload->name);
+
+	if (r == 0 && upload->replaces[0] != '\0') {
+		if (strcasecmp(extension_of(upload->name), extension_of(upload->replaces)) != 0)
+			upload->refusal =
+				NODE_WORDS("The new file must have the same format. To change "
+					   "the format, remove the file and attach another.");
+		r = catalog_attached_name(upload->replaces, upload->name);
+	}
+	if (r == 0 && upload->refusal == NULL)
+		r = editor_form_profile_read(upload->fd, upload->name, header_row, &upload->file,
+					     &request->error);
+	if (r == -EPERM)
+		upload->refusal =
+			NODE_WORDS("Web pages, SVG images and programs cannot be attached.");
+	if (r != 0 || upload->refusal != NULL || upload->obstacle != NULL)
+		return r == -EPERM ? 0 : r;
+	r = editor_attachment_room(request->editor,
+				   catalog_value_get_count(upload->file, "byteSize"),
+				   &request->error);
+	if (r == 0)
+		upload->findings = editor_form_profile_search(upload->fd, upload->file);
+	if (r != -EDQUOT && r != -ENOSPC)
+		return r;
+	upload->obstacle = NODE_WORDS("There is no space for this file. Delete unused files, or "
+				      "ask the operator for more space.");
+	if (upload->id != NULL || upload->draft[0] != '\0')
+		upload->refusal = upload->obstacle;
+	upload->notice =
+		NODE_WORDS("There is no space for this file, so only its columns were kept.");
+	return 0;
+}
+
+static int take(struct upload *upload, uint64_t header_row)
+{
+	struct editor_request *request = upload->request;
+	int r = examine(upload, header_row);
+
+	if (r == 0 && upload->refusal == NULL)
+		r = editor_form_edit_visit(request, upload->draft, upload->id, save, upload);
+	catalog_value_free(upload->file);
+	catalog_value_free(upload->findings);
+	if (r != 0 || upload->refusal != NULL)
+		return r != 0 ? r : show(upload);
+	return editor_response_redirect(request, upload->notice, "/drafts/%s/form", upload->draft);
+}
+
+int editor_form_attach_handle(struct editor_request *request)
+{
+	const char *id = editor_request_query(request, "id");
+	struct upload upload = {
+		.request = request,
+		.id = id[0] != '\0' ? id : NULL,
+		.replaces = editor_request_query(request, "replace"),
+		.fd = request->upload.fd,
+		.given = request->upload.name,
+		.obstacle = editor_attachment_explain(editor_attachment_obstacle(request))};
+
+	if (strlen(request->segment) >= sizeof upload.draft)
+		return -ENOENT;
+	memcpy(upload.draft, request->segment, strlen(request->segment) + 1);
+	if (request->is_post && upload.fd < 0)
+		upload.refusal = NODE_WORDS("Select a file to upload.");
+	else if (request->is_post && request->upload.len == 0)
+		upload.refusal = NODE_WORDS("The file is empty. Select another file.");
+	return request->is_post && upload.refusal == NULL ? take(&upload, 0) : show(&upload);
+}
+
+int editor_form_attach_new(struct editor_request *request, int fd, const char *name,
+			   uint64_t header_row)
+{
+	struct upload upload = {
+		.request = request,
+		.replaces = "",
+		.fd = fd,
+		.given = name,
+		.obstacle = editor_attachment_explain(editor_attachment_obstacle(request))};
+
+	return take(&upload, header_row);
+}

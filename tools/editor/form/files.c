@@ -1,0 +1,302 @@
+#include "tools/editor/form/files.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/count.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "catalog/model/columns.h"
+#include "catalog/model/id.h"
+#include "catalog/model/scanned.h"
+#include "catalog/vocabulary/attached.h"
+#include "catalog/vocabulary/terms.h"
+#include "tools/editor/attachment/pending.h"
+#include "tools/editor/form/grid.h"
+#include "tools/editor/form/model.h"
+#include "tools/editor/form/tree.h"
+
+#define UPLOAD EDITOR_FORM_FILES_UPLOAD
+
+/* Item i of map[key]; NULL after the last. */
+static struct catalog_value *item_at(const struct catalog_value *map, const char *key, size_t i)
+{
+	const struct catalog_value *list = catalog_value_get(map, key);
+
+	return catalog_value_type(list) == CATALOG_VALUE_LIST && i < catalog_value_count(list)
+		       ? editor_form_tree_own(catalog_value_at(list, i, NULL))
+		       : NULL;
+}
+
+static struct catalog_value *file_at(const struct catalog_value *listing, size_t i)
+{
+	return item_at(listing, "distribution", i);
+}
+
+static struct catalog_value *table_at(const struct catalog_value *listing, size_t i)
+{
+	return item_at(catalog_value_get(listing, "extra"), CATALOG_COLUMNS_KEY, i);
+}
+
+static bool is_uploaded(const struct catalog_value *file)
+{
+	return catalog_value_get(file, UPLOAD) != NULL;
+}
+
+bool editor_form_files_is(const char *id, const struct catalog_value *file)
+{
+	return is_uploaded(file) || (id[0] != '\0' && catalog_attached_read(id, file, NULL));
+}
+
+/* The name of an attached file; NULL for another distribution. */
+static const char *name_of(const struct editor_form_state *state, const struct catalog_value *file,
+			   struct catalog_attached *room)
+{
+	if (is_uploaded(file))
+		return catalog_value_get_text(file, UPLOAD);
+	return !state->is_new && catalog_attached_read(catalog_value_text(state->id), file, room)
+		       ? room->name
+		       : NULL;
+}
+
+const struct catalog_value *editor_form_files_find(const struct editor_form_state *state,
+						   const char *name)
+{
+	const struct catalog_value *file;
+	struct catalog_attached room;
+	const char *own;
+
+	for (size_t i = 0; (file = file_at(state->work, i)) != NULL; i++)
+		if ((own = name_of(state, file, &room)) != NULL && strcmp(own, name) == 0)
+			break;
+	return file;
+}
+
+size_t editor_form_files_count(const struct editor_form_state *state)
+{
+	struct catalog_attached room;
+	size_t count = 0;
+
+	for (size_t i = 0; file_at(state->work, i) != NULL; i++)
+		count += name_of(state, file_at(state->work, i), &room) != NULL;
+	return count;
+}
+
+static bool has_access(const struct catalog_value *listing, const char *access)
+{
+	struct catalog_value *terms = listing != NULL ? catalog_terms_read(listing) : NULL;
+	bool has = strcmp(catalog_value_get_text(terms, "access"), access) == 0;
+
+	catalog_value_free(terms);
+	return has;
+}
+
+bool editor_form_files_is_closed(const struct catalog_value *work, const struct catalog_value *file)
+{
+	return (has_access(work, "request") || has_access(work, "none")) &&
+	       (file == NULL || !catalog_attached_is_open(work, file));
+}
+
+/* --- changes ---------------------------------------------------------------------------- */
+
+/* Move the steward's entries from the dataset's table with the same names into grid, and remove
+ * that table.  With stays, grid takes its place, or is added if there is no such table. */
+static int absorb_table(struct catalog_value *work, struct catalog_value *grid, bool stays)
+{
+	struct catalog_value *tables = catalog_value_new_list(), *table;
+	bool is_found = false;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && (table = table_at(work, i)) != NULL; i++) {
+		bool matches = !is_found && editor_form_grid_matches(grid, table);
+
+		is_found |= matches;
+		r = matches ? editor_form_grid_inherit(grid, table, NULL) : 0;
+		if (matches && stays)
+			catalog_map_put(&r, table, "columns",
+					catalog_value_clone(editor_form_grid_columns(grid)));
+		if (!matches || stays)
+			catalog_map_push(&r, tables, catalog_value_clone(table));
+	}
+	if (stays && !is_found)
+		catalog_map_push(&r, tables, catalog_value_clone(grid));
+	if (r == 0 && catalog_value_count(tables) > 0)
+		return editor_form_tree_set(work, "extra", CATALOG_COLUMNS_KEY, tables);
+	if (r == 0 && is_found)
+		editor_form_tree_remove(work, "extra", CATALOG_COLUMNS_KEY);
+	catalog_value_free(tables);
+	return r;
+}
+
+int editor_form_files_describe(struct catalog_value *work, const struct catalog_value *file)
+{
+	const struct catalog_value *grid = editor_form_grid_of(file);
+	struct catalog_value *table;
+	int r;
+
+	if (editor_form_grid_columns(grid) == NULL)
+		return 0;
+	table = catalog_map_of("columns", catalog_value_clone(editor_form_grid_columns(grid)));
+	if (catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED) != NULL)
+		catalog_map_bool(&table, EDITOR_FORM_GRID_UNCONFIRMED, true);
+	r = table == NULL ? -ENOMEM : absorb_table(work, table, true);
+	catalog_value_free(table);
+	return r;
+}
+
+/* The URL and all that the steward has added stay. */
+static int replace(struct catalog_value *old, struct catalog_value *file)
+{
+	static const char *const own[] = {"byteSize", "checksum", "modified", UPLOAD};
+	static const char *const extras[] = {"schema", CATALOG_SCANNED_KEY};
+	struct catalog_value *extra = editor_form_tree_own(catalog_value_get(file, "extra"));
+	struct catalog_scanned scan = {0};
+	int r;
+
+	if (catalog_values_match(catalog_value_get(old, "checksum"),
+				 catalog_value_get(file, "checksum")))
+		return 0;
+	(void)catalog_scanned_read(old, &scan); /* else nothing was measured */
+	r = editor_form_grid_inherit(editor_form_tree_own(editor_form_grid_of(file)),
+				     editor_form_grid_of(old), catalog_scanned_columns(&scan));
+	for (size_t i = 0; i < COUNT(own); i++)
+		catalog_map_put(&r, old, own[i], catalog_value_take(file, own[i]));
+	for (size_t i = 0; r == 0 && i < COUNT(extras); i++) {
+		editor_form_tree_remove(old, "extra", extras[i]);
+		if (catalog_value_get(extra, extras[i]) != NULL)
+			r = editor_form_tree_set(old, "extra", extras[i],
+						 catalog_value_take(extra, extras[i]));
+	}
+	return r;
+}
+
+int editor_form_files_attach(struct editor_form_state *state, const char *name,
+			     struct catalog_value *file)
+{
+	struct catalog_value *old = editor_form_tree_own(editor_form_files_find(state, name));
+	int r = catalog_value_set(file, UPLOAD, catalog_value_new_string(name));
+
+	if (r == 0)
+		r = old != NULL
+			    ? replace(old, file)
+			    : absorb_table(state->work,
+					   editor_form_tree_own(editor_form_grid_of(file)), false);
+	if (r != 0 || old != NULL) {
+		catalog_value_free(file);
+		return r;
+	}
+	if (file_at(state->work, 0) == NULL)
+		catalog_map_put(&r, state->work, "distribution", catalog_value_new_list());
+	catalog_map_push(&r, editor_form_tree_own(catalog_value_get(state->work, "distribution")),
+			 file);
+	return r;
+}
+
+int editor_form_files_close(struct editor_form_state *state)
+{
+	const struct catalog_value *file;
+	struct catalog_attached room;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && (file = file_at(state->work, i)) != NULL;) {
+		char path[EDITOR_FORM_PATH_BYTES];
+
+		if (name_of(state, file, &room) == NULL ||
+		    !editor_form_files_is_closed(state->work, file) ||
+		    (!is_uploaded(file) && editor_form_files_is_closed(state->base, file))) {
+			i++;
+			continue;
+		}
+		snprintf(path, sizeof path, "/distribution/%zu", i);
+		state->is_shifted = true;
+		r = editor_form_files_describe(state->work, file);
+		if (r == 0)
+			r = editor_form_model_remove(state->work, path);
+	}
+	return r;
+}
+
+int editor_form_files_link(struct editor_form_state *state, const char *inbox)
+{
+	const char *id = catalog_value_text(state->id);
+	char url[CATALOG_URL_BYTES_MAX];
+	struct catalog_value *file;
+	int r = 0;
+
+	for (size_t i = 0; catalog_id_check(id) == 0 && (file = file_at(state->work, i)) != NULL;
+	     i++)
+		if (is_uploaded(file) && !catalog_attached_read(id, file, NULL) &&
+		    catalog_attached_url(inbox, id, catalog_value_get_text(file, UPLOAD), url) == 0)
+			catalog_map_put(&r, file, "downloadURL", catalog_value_new_string(url));
+	return r;
+}
+
+/* --- questions and the view ------------------------------------------------------------- */
+
+static bool is_open_without_link(const struct catalog_value *listing)
+{
+	const struct catalog_value *file;
+
+	for (size_t i = 0; (file = file_at(listing, i)) != NULL; i++)
+		if (is_uploaded(file) || catalog_scanned_url(file) != NULL ||
+		    catalog_value_get(file, "accessService") != NULL)
+			return false;
+	return catalog_value_get(listing, "landingPage") == NULL && has_access(listing, "open");
+}
+
+const char *editor_form_files_question(const struct editor_form_state *state)
+{
+	const struct catalog_value *work = state->work, *file;
+
+	for (size_t i = 0; file_at(work, i) != NULL || table_at(work, i) != NULL; i++)
+		if (catalog_value_get(table_at(work, i), EDITOR_FORM_GRID_UNCONFIRMED) != NULL ||
+		    catalog_value_get(editor_form_grid_of(file_at(work, i)),
+				      EDITOR_FORM_GRID_UNCONFIRMED) != NULL)
+			return "headings";
+	for (size_t i = 0; (file = file_at(work, i)) != NULL; i++) {
+		if (is_uploaded(file) && !catalog_attached_is_open(work, file))
+			return "access";
+		if (is_uploaded(file) && has_access(work, "open") &&
+		    catalog_value_get(work, "license") == NULL &&
+		    catalog_value_get(file, "license") == NULL)
+			return "licence";
+	}
+	return is_open_without_link(work) && !is_open_without_link(state->base) ? "link" : NULL;
+}
+
+void editor_form_files_add(struct node_view *view, const struct editor_form_state *state,
+			   struct editor_drafts *drafts, const char *draft)
+{
+	struct node_view *list = node_view_list(view, "attached");
+	const struct catalog_value *file;
+
+	node_view_flag(view, "is_split",
+		       state->is_new && (table_at(state->work, 0) != NULL ||
+					 editor_form_files_count(state) > 0));
+	for (size_t i = 0; (file = file_at(state->work, i)) != NULL; i++) {
+		struct catalog_scanned_digest digest = {0};
+		struct catalog_scanned scan = {0};
+		struct catalog_value *findings;
+		struct catalog_attached room;
+		const char *name = name_of(state, file, &room);
+		struct node_view *item;
+
+		if (name == NULL)
+			continue;
+		(void)catalog_scanned_read(file, &scan);     /* else the rows are not shown */
+		(void)catalog_scanned_digest(file, &digest); /* an attached file has one */
+		item = node_view_map(list, NULL);
+		node_view_text(item, "file", name);
+		node_view_print(item, "index", "%zu", i);
+		node_view_bytes(item, "size", catalog_value_get_int(file, "byteSize", 0));
+		node_view_count(item, "row_count", scan.rows);
+		node_view_flag(item, "stays",
+			       !is_uploaded(file) &&
+				       editor_form_files_is_closed(state->base, NULL));
+		findings = editor_pending_findings(drafts, draft, digest.hex);
+		editor_form_grid_add(item, editor_form_grid_of(file), digest.hex, findings);
+		catalog_value_free(findings);
+	}
+}

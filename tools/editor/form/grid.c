@@ -1,0 +1,180 @@
+#include "tools/editor/form/grid.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/trim.h"
+#include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "catalog/model/scanned.h"
+#include "tools/editor/form/model.h"
+#include "tools/editor/form/text.h"
+#include "tools/editor/form/tree.h"
+
+#define ROWS_SHOWN 8   /* before the fold */
+#define ROWS_MAX   500 /* a longer grid is edited as text */
+
+static const char *const parts[] = {"type", "description"};
+
+const struct catalog_value *editor_form_grid_of(const struct catalog_value *file)
+{
+	return catalog_value_get(catalog_value_get(file, "extra"), "schema");
+}
+
+const struct catalog_value *editor_form_grid_columns(const struct catalog_value *grid)
+{
+	const struct catalog_value *columns = catalog_value_get(grid, "columns");
+
+	columns = columns != NULL ? columns : catalog_value_get(grid, "fields");
+	return catalog_value_type(columns) == CATALOG_VALUE_LIST ? columns : NULL;
+}
+
+static struct catalog_value *column_at(const struct catalog_value *grid, size_t i)
+{
+	return editor_form_tree_own(catalog_value_at(editor_form_grid_columns(grid), i, NULL));
+}
+
+static size_t count_columns(const struct catalog_value *grid)
+{
+	return catalog_value_count(editor_form_grid_columns(grid));
+}
+
+/* A field of one line drops the line breaks of its value, so such a text has no field. */
+static bool is_editable(const struct catalog_value *column, const char *part)
+{
+	return catalog_value_type(column) == CATALOG_VALUE_MAP &&
+	       strpbrk(catalog_value_get_text(column, part), "\r\n") == NULL;
+}
+
+int editor_form_grid_apply(struct catalog_value *grid, const char *key,
+			   const struct catalog_value *fields)
+{
+	char name[EDITOR_FORM_PATH_BYTES];
+	const char *text;
+	int r = 0;
+
+	for (size_t i = 0; i < 2 * count_columns(grid); i++) {
+		struct catalog_value *column = column_at(grid, i / 2);
+		const char *part = parts[i % 2];
+		size_t len;
+
+		snprintf(name, sizeof name, "/columns/%s/%s/%zu", key, part, i / 2);
+		text = catalog_value_text(catalog_value_get(fields, name));
+		if (text == NULL || !is_editable(column, part) ||
+		    editor_form_text_is_same(catalog_value_get_text(column, part), text))
+			continue;
+		text += strspn(text, " \t");
+		len = catalog_trim_end(text, strlen(text), " \t");
+		if (len == 0)
+			editor_form_tree_unset(column, part);
+		else if (catalog_utf8_is_text(text, len, true))
+			catalog_map_put(&r, column, part, catalog_value_new_string_n(text, len));
+	}
+	snprintf(name, sizeof name, "/columns/%s/headings", key);
+	text = catalog_value_get_text(fields, name);
+	if (text[0] == '\0' || catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED) == NULL)
+		return r;
+	editor_form_tree_unset(grid, EDITOR_FORM_GRID_UNCONFIRMED);
+	if (strcmp(text, "yes") != 0) {
+		editor_form_tree_unset(grid, "columns");
+		editor_form_tree_unset(grid, "fields");
+	}
+	return r;
+}
+
+int editor_form_grid_apply_files(struct catalog_value *work, const struct catalog_value *fields)
+{
+	const struct catalog_value *files = catalog_value_get(work, "distribution");
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(files); i++) {
+		struct catalog_value *file = editor_form_tree_own(catalog_value_at(files, i, NULL));
+		struct catalog_value *grid = editor_form_tree_own(editor_form_grid_of(file));
+		struct catalog_scanned_digest digest;
+
+		if (count_columns(grid) == 0 || !catalog_scanned_digest(file, &digest))
+			continue;
+		r = editor_form_grid_apply(grid, digest.hex, fields);
+		if (count_columns(grid) == 0) { /* the record has the rejected names too */
+			editor_form_tree_remove(file, "extra", "schema");
+			editor_form_tree_remove(file, "extra", CATALOG_SCANNED_KEY);
+		}
+	}
+	return r;
+}
+
+bool editor_form_grid_matches(const struct catalog_value *a, const struct catalog_value *b)
+{
+	bool matches = count_columns(a) == count_columns(b) && count_columns(a) > 0;
+
+	for (size_t i = 0; matches && i < count_columns(a); i++)
+		matches = catalog_values_match(catalog_value_get(column_at(a, i), "name"),
+					       catalog_value_get(column_at(b, i), "name"));
+	return matches;
+}
+
+int editor_form_grid_inherit(struct catalog_value *grid, const struct catalog_value *old,
+			     const struct catalog_value *measured)
+{
+	int r = 0;
+
+	for (size_t i = 0; i < 2 * count_columns(grid); i++) {
+		const char *name = catalog_value_get_text(column_at(grid, i / 2), "name");
+		const char *part = parts[i % 2];
+		const struct catalog_value *value = catalog_value_get(
+			catalog_values_find(editor_form_grid_columns(old), "name", name), part);
+
+		if (value != NULL &&
+		    !catalog_values_match(
+			    value,
+			    catalog_value_get(catalog_values_find(measured, "name", name), part)))
+			catalog_map_put(&r, column_at(grid, i / 2), part,
+					catalog_value_clone(value));
+	}
+	if (editor_form_grid_matches(grid, old) &&
+	    catalog_value_get(old, EDITOR_FORM_GRID_UNCONFIRMED) == NULL)
+		editor_form_tree_unset(grid, EDITOR_FORM_GRID_UNCONFIRMED);
+	return r;
+}
+
+void editor_form_grid_add(struct node_view *view, const struct catalog_value *grid, const char *key,
+			  const struct catalog_value *findings)
+{
+	size_t count = count_columns(grid);
+	struct node_view *list;
+
+	if (count == 0 || count > ROWS_MAX)
+		return;
+	view = node_view_map(view, "grid");
+	node_view_text(view, "key", key);
+	node_view_number(view, "count", (int64_t)count);
+	node_view_flag(view, "is_long", count > ROWS_SHOWN);
+	node_view_flag(view, "unconfirmed",
+		       catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED) != NULL);
+	list = node_view_list(view, "columns");
+	for (size_t i = 0; i < count; i++) {
+		const struct catalog_value *column = column_at(grid, i);
+		const struct catalog_value *found = catalog_values_find(
+			findings, "name", catalog_value_get_text(column, "name"));
+		const char *type = catalog_value_get_text(column, "type");
+		struct node_view *row = node_view_map(list, NULL);
+
+		node_view_copy(row, column, "name type description");
+		node_view_print(row, "index", "%zu", i);
+		node_view_flag(
+			row, "is_other_type",
+			type[0] != '\0' &&
+				!catalog_one_of_words(
+					type, "string integer number date datetime boolean"));
+		node_view_flag(row, "is_fixed",
+			       !is_editable(column, "type") || !is_editable(column, "description"));
+		node_view_flag(row, "is_folded", i >= ROWS_SHOWN && found == NULL);
+		node_view_flag(row, "has_contacts", found != NULL);
+		node_view_count(row, "emails", catalog_value_get_int(found, "emails", 0));
+		node_view_count(row, "phones", catalog_value_get_int(found, "phones", 0));
+	}
+}

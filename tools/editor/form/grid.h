@@ -1,0 +1,42 @@
+/* tools/editor/form/grid.h - the editable table of columns in the form of a dataset.
+ *
+ * A grid is a table of catalog/model/columns.h or the schema of an attached file.  Its KEY is the
+ * table's position or the file's checksum.  Names have no field, because they must match the file.
+ *
+ *   /columns/KEY/type/N, /columns/KEY/description/N    of column N
+ *   /columns/KEY/headings    "yes" confirms the names of an unconfirmed grid, "no" removes them
+ *
+ * The names of an unconfirmed grid may be data, so a working copy with one must not get a plan.
+ * Pure functions.
+ */
+#ifndef TOOLS_EDITOR_FORM_GRID_H
+#define TOOLS_EDITOR_FORM_GRID_H
+
+#include "node/http/page/view.h"
+
+#define EDITOR_FORM_GRID_UNCONFIRMED "@unconfirmed" /* a key of a grid */
+
+/* The grid of a distribution, and the columns of a grid.  Borrowed; NULL if there is none. */
+const struct catalog_value *editor_form_grid_of(const struct catalog_value *file);
+const struct catalog_value *editor_form_grid_columns(const struct catalog_value *grid);
+
+/* Apply the fields of one grid; the answer "no" leaves it without columns.  Returns 0, -ENOMEM. */
+int editor_form_grid_apply(struct catalog_value *grid, const char *key,
+			   const struct catalog_value *fields);
+
+/* The same for the files of a working copy (model.h). */
+int editor_form_grid_apply_files(struct catalog_value *work, const struct catalog_value *fields);
+
+/* Whether two grids have the same names in the same order. */
+bool editor_form_grid_matches(const struct catalog_value *a, const struct catalog_value *b);
+
+/* Copy the descriptions of an older grid, and its types unless they are those of the list
+ * measured, which may be NULL.  Returns 0, -ENOMEM. */
+int editor_form_grid_inherit(struct catalog_value *grid, const struct catalog_value *old,
+			     const struct catalog_value *measured);
+
+/* Add "grid" for form-grid.html.  findings are those of attachment/pending.h, or NULL. */
+void editor_form_grid_add(struct node_view *view, const struct catalog_value *grid, const char *key,
+			  const struct catalog_value *findings);
+
+#endif

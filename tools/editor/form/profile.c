@@ -1,0 +1,300 @@
+#include "tools/editor/form/profile.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <sodium.h>
+
+#include "catalog/base/date.h"
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
+#include "catalog/base/value_get.h"
+#include "catalog/model/columns.h"
+#include "catalog/model/file.h"
+#include "catalog/model/listing.h"
+#include "catalog/model/scanned.h"
+#include "node/reader/cells.h"
+#include "node/reader/profile.h"
+#include "tools/editor/form/grid.h"
+#include "tools/editor/review/addresses.h"
+
+#define HEAD_BYTES  ((size_t)16 * 1024)
+#define COLUMNS_MAX NODE_READER_CELLS_COLUMNS_MAX
+#define MISSES_MAX  2000 /* numbers in a column, after which it has no telephone numbers */
+
+static const struct node_reader_options limits = {.temporary_bytes = (uint64_t)2048 * 1024 * 1024,
+						  .total_ms = 60000};
+
+/* --- active content --------------------------------------------------------------------- */
+
+/* Only the root element counts, because XML data such as KML may quote HTML. */
+static bool is_page(const char *at)
+{
+	char name[16] = "";
+	size_t len;
+
+	at += strspn(at, "\xef\xbb\xbf\xfe\xff \t\r\n\f");
+	while (strncmp(at, "<?xml", 5) == 0 || strncmp(at, "<!--", 4) == 0) {
+		at = strstr(at, at[1] == '?' ? "?>" : "-->");
+		if (at == NULL)
+			return false;
+		at += strspn(at, "?-") + 1;
+		at += strspn(at, " \t\r\n\f");
+	}
+	if (*at++ != '<')
+		return false;
+	if (strncasecmp(at, "!doctype", 8) == 0)
+		at += 8 + strspn(at + 8, " \t\r\n");
+	if (at[strcspn(at, ": \t\r\n/>")] == ':')
+		at = strchr(at, ':') + 1;
+	len = strcspn(at, " \t\r\n/>[");
+	for (size_t i = 0; i < len && i < sizeof name - 1; i++)
+		name[i] = (char)(at[i] | 0x20);
+	return len > 0 && catalog_one_of_words(name, "html head body script iframe meta style link "
+						     "div p a img h1 form table svg ?php");
+}
+
+bool editor_form_profile_is_active(struct catalog_span head)
+{
+	static const char programs[][5] = {"\177ELF",
+					   "\xfe\xed\xfa\xce",
+					   "\xfe\xed\xfa\xcf",
+					   "\xce\xfa\xed\xfe",
+					   "\xcf\xfa\xed\xfe",
+					   "\xca\xfe\xba\xbe",
+					   "\0asm"};
+	char text[HEAD_BYTES + 1] = "";
+	size_t len = 0;
+
+	for (size_t i = 0; head.len >= 4 && i < sizeof programs / sizeof *programs; i++)
+		if (memcmp(head.bytes, programs[i], 4) == 0)
+			return true;
+	for (size_t i = 0; i < head.len && i < HEAD_BYTES; i++)
+		if (head.bytes[i] != '\0') /* UTF-16 */
+			text[len++] = (char)head.bytes[i];
+	/* A table may begin with the code of Mozambique, but it has no NUL. */
+	return (len < head.len && head.len > 2 && memcmp(head.bytes, "MZ", 2) == 0) ||
+	       strncmp(text, "#!/", 3) == 0 || strncmp(text, "#! /", 4) == 0 || is_page(text);
+}
+
+/* --- the description -------------------------------------------------------------------- */
+
+/* Set the size and digest of scan, and pass the file to profile unless that is NULL. */
+static int measure(int fd, struct node_reader_profile *profile, struct catalog_scanned *scan)
+{
+	uint8_t bytes[HEAD_BYTES], digest[crypto_hash_sha256_BYTES];
+	crypto_hash_sha256_state hash;
+	ssize_t len;
+
+	crypto_hash_sha256_init(&hash);
+	for (scan->size = 0; (len = pread(fd, bytes, sizeof bytes, scan->size)) > 0;
+	     scan->size += len) {
+		const struct catalog_span piece = {bytes, (size_t)len};
+
+		if (scan->size == 0 && editor_form_profile_is_active(piece))
+			return -EPERM;
+		crypto_hash_sha256_update(&hash, piece.bytes, piece.len);
+		if (profile != NULL)
+			node_reader_profile_feed(profile, piece);
+	}
+	crypto_hash_sha256_final(&hash, digest);
+	sodium_bin2hex(scan->sha256, sizeof scan->sha256, digest, sizeof digest);
+	return len < 0 ? -EIO : 0;
+}
+
+/* result may be NULL.  Returns NULL when out of memory. */
+static struct catalog_value *describe(const char *name, struct catalog_scanned scan,
+				      const struct node_reader_profile_result *result,
+				      bool is_confirmed)
+{
+	struct catalog_value *columns = catalog_value_new_list(), *files = catalog_value_new_list();
+	struct catalog_value *file =
+		catalog_map_of("title", catalog_map_of("und", catalog_value_new_string(name)));
+	struct catalog_value *checksum =
+		catalog_map_of("algorithm", catalog_value_new_string("sha256"));
+	struct catalog_value *listing;
+	char date[CATALOG_DATE_BYTES_MAX + 1], format[CATALOG_FILE_EXTENSION_MAX + 1] = "";
+	size_t tail = catalog_file_extension_len(name, strlen(name)), omitted;
+	int r = 0;
+
+	catalog_date_from_seconds((int64_t)time(NULL), date);
+	snprintf(scan.date, sizeof scan.date, "%.10s", date);
+	for (size_t i = 1; i < tail; i++) {
+		char c = name[strlen(name) - tail + i];
+
+		format[i - 1] = (char)(c >= 'a' ? c - 'a' + 'A' : c);
+	}
+	catalog_map_optional(&file, "format", tail > 0 ? format : NULL);
+	catalog_map_text(&file, "modified", scan.date);
+	catalog_map_count(&file, "byteSize", (uint64_t)scan.size);
+	catalog_map_text(&checksum, "value", scan.sha256);
+	catalog_map_value(&file, "checksum", checksum);
+	for (size_t i = 0; result != NULL && i < result->column_count; i++)
+		catalog_map_push(&r, columns,
+				 catalog_columns_new(result->columns[i].name,
+						     result->columns[i].type, NULL));
+	if (result != NULL && result->has_rows) {
+		struct catalog_value *schema =
+			catalog_map_of("fields", catalog_value_clone(columns));
+
+		if (!is_confirmed)
+			catalog_map_bool(&schema, EDITOR_FORM_GRID_UNCONFIRMED, true);
+		catalog_map_value(&file, "extra", catalog_map_of("schema", schema));
+		scan.rows = (int64_t)result->row_count;
+		scan.columns = columns;
+		scan.dialect = result->dialect;
+		scan.table = result->table;
+	}
+	catalog_map_push(&r, files, file);
+	listing = catalog_map_check(&r, catalog_map_of("distribution", files));
+	if (r == 0)
+		r = catalog_scanned_add_all(listing, &scan, CATALOG_LISTING_BYTES_MAX, &omitted);
+	file = r == 0 ? catalog_value_clone(
+				catalog_value_first(catalog_value_get(listing, "distribution")))
+		      : NULL;
+	catalog_value_free(listing);
+	catalog_value_free(columns);
+	return file;
+}
+
+int editor_form_profile_read(int fd, const char *name, uint64_t header_row,
+			     struct catalog_value **ret_file, struct node_error *ret_error)
+{
+	const char *dot = strrchr(name, '.');
+	bool is_table = dot == NULL || header_row > 0 || strcasecmp(dot, ".txt") == 0 ||
+			(catalog_file_format_classes(dot + 1) & CATALOG_FILE_TABULAR) != 0;
+	struct catalog_reader_result_header header = {0};
+	const struct node_reader_profile_result *result = NULL;
+	struct node_reader_profile *profile = NULL;
+	struct catalog_scanned scan = {.rows = -1};
+	struct node_reader *reader = NULL;
+	int r = is_table ? node_reader_new(&limits, &reader) : measure(fd, NULL, &scan);
+
+	while (r == 0 && is_table) {
+		node_reader_profile_free(profile);
+		profile = NULL;
+		result = NULL;
+		r = node_reader_profile_new(reader, &profile);
+		if (r == 0) {
+			node_reader_profile_confirm(profile, &header);
+			r = measure(fd, profile, &scan);
+		}
+		if (r == 0)
+			r = node_reader_profile_end(profile, &result, ret_error);
+		if (r != 0 || result->candidate_count == 0 || header.digest[0] != '\0')
+			break;
+		header = (struct catalog_reader_result_header){
+			.digest = CATALOG_READER_RESULT_LIKELIEST};
+		for (size_t i = 0; i < result->candidate_count; i++)
+			if (result->candidates[i].header.row == header_row)
+				header = result->candidates[i].header;
+	}
+	if (r == 0 || r == -ECHILD) { /* a file that defeats the reader can still be attached */
+		*ret_error = (struct node_error){0};
+		*ret_file =
+			describe(name, scan, result, header.digest[0] == '\0' || header.row > 0);
+		r = *ret_file == NULL ? -ENOMEM : 0;
+	}
+	node_reader_profile_free(profile);
+	node_reader_free(reader);
+	return r;
+}
+
+/* --- contact details -------------------------------------------------------------------- */
+
+struct search {
+	struct catalog_value *findings;
+	const struct catalog_value *columns; /* of the current sheet; NULL after the first */
+	unsigned sheet;
+	bool has_rows;
+	struct tally {
+		uint32_t emails, phones, misses;
+	} tallies[COLUMNS_MAX];
+};
+
+static const char *name_at(const struct search *search, size_t i)
+{
+	return i < catalog_value_count(search->columns)
+		       ? catalog_value_get_text(catalog_value_at(search->columns, i, NULL), "name")
+		       : "";
+}
+
+static int count_address(void *context, const struct editor_address *address)
+{
+	struct tally *tally = context;
+
+	++*(address->is_phone ? &tally->phones : &tally->emails);
+	return 0;
+}
+
+static int search_row(void *arg, const struct node_reader_cells_row *row)
+{
+	struct search *search = arg;
+	int r = 0;
+
+	search->has_rows |= row->count > 0;
+	for (size_t i = 0; r == 0 && i < row->count; i++) {
+		const char *text = row->cells[i].text;
+		struct tally *tally = &search->tallies[i];
+		bool is_figure = text[strspn(text, "0123456789.-")] == '\0';
+		struct catalog_value *cell;
+
+		if (strlen(text) < 5 ||
+		    (is_figure && tally->phones == 0 && ++tally->misses > MISSES_MAX))
+			continue;
+		cell = catalog_map_of(name_at(search, i), catalog_value_new_string(text));
+		r = cell == NULL ? -ENOMEM : editor_addresses_find(cell, count_address, tally);
+		catalog_value_free(cell);
+	}
+	return r;
+}
+
+static int end_sheet(void *arg, uint64_t formula_errors)
+{
+	struct search *search = arg;
+	int r = 0;
+
+	(void)formula_errors;
+	search->sheet++;
+	for (size_t i = 0; i < COLUMNS_MAX; i++) {
+		const struct tally *tally = &search->tallies[i];
+		struct catalog_value *finding;
+		char place[32];
+
+		if (tally->emails + tally->phones == 0)
+			continue;
+		snprintf(place, sizeof place, "%u:%zu", search->sheet, i + 1);
+		finding = catalog_map_new();
+		catalog_map_text(&finding, "name",
+				 name_at(search, i)[0] != '\0' ? name_at(search, i) : place);
+		catalog_map_count(&finding, "emails", tally->emails);
+		catalog_map_count(&finding, "phones", tally->phones);
+		catalog_map_push(&r, search->findings, finding);
+	}
+	memset(search->tallies, 0, sizeof search->tallies);
+	if (search->has_rows)
+		search->columns = NULL;
+	return r;
+}
+
+struct catalog_value *editor_form_profile_search(int fd, const struct catalog_value *file)
+{
+	struct search search = {.columns = editor_form_grid_columns(editor_form_grid_of(file))};
+	const struct node_reader_cells_handler handler = {search_row, end_sheet, &search};
+	struct node_reader *reader = NULL;
+	struct node_error ignored;
+	int r;
+
+	if (search.columns == NULL || node_reader_new(&limits, &reader) != 0)
+		return NULL;
+	search.findings = catalog_value_new_list();
+	r = node_reader_cells_read(reader, fd, "", &handler, &ignored);
+	node_reader_free(reader);
+	if (r != 0 && (end_sheet(&search, 0) != 0 || catalog_value_count(search.findings) == 0))
+		catalog_map_drop(&search.findings);
+	return search.findings;
+}
