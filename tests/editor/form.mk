@@ -2,7 +2,7 @@
 UNIT_TESTS += %D%/form/test_model %D%/form/test_untouched %D%/form/test_files
 %C%_form_test_files_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 %C%_form_test_model_LDADD = $(EDITOR) $(CMOCKA_LIBS)
-%C%_form_test_untouched_LDADD = libeditor.a libtools.a libnode.a libgossip.a $(CATALOG) $(UV_LIBS) $(MHD_LIBS) $(CMOCKA_LIBS)
+%C%_form_test_untouched_LDADD = libeditor.a libtools.a $(NODE) $(CMOCKA_LIBS)
 DEFAULT_TESTS += %D%/test_form.py %D%/test_datasets.py %D%/test_tasks.py %D%/test_history.py
 DEFAULT_TESTS += %D%/test_terms.py %D%/test_attach.py
 SLOW_TESTS += %D%/test_form_shared.py
