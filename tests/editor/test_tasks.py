@@ -192,9 +192,10 @@ def test_automatic_saving(site: Site, user: Browser) -> None:
 def test_copy(site: Site, user: Browser) -> None:
     assert edit(user, "deep").forms[0].element.attrs["id"] == "listing"
     page = edit(user, "deep").submit("Copy")
-    publish(page.submit(REVIEW, {"/title/und": "Deeper"}))
+    publish(page.submit(REVIEW, {"/title/und": "Deeper", "/landingPage": "https://example.org/deeper"}))
     original = stored(site, "deep")
-    assert stored(site, "deeper") == {"title": {"und": "Deeper"}, "license": BY, "contact": original["contact"]}
+    assert stored(site, "deeper") == {"title": {"und": "Deeper"}, "license": BY, "contact": original["contact"],
+                                      "landingPage": "https://example.org/deeper"}
 
 
 def test_an_admin_turns_the_rule_on(site: Site, user: Browser) -> None:

@@ -427,6 +427,8 @@ const displaySteps = {
 
 	async "the remaining screens"({ approver, editor, links, see }) {
 		await menu(editor, "/listings");
+		await editor.follow("a[href='/listing/file']");
+		await see(editor, "form-file", ".drop");
 		await editor.follow("a[href='/listing/new']");
 		await see(editor, "form-new", "#field-id");
 		await approver.page.goto(new URL("/drafts?show=published", links.approver).href);
