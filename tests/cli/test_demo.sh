@@ -70,6 +70,9 @@ for file in "$srcdir"/tools/demo-data/files/*.csv; do
 	done
 	curl -fsS --max-time 30 "$(link '\.csv')" | cmp - "$file" || fail "$file is not served"
 done
+curl -fsS --max-time 30 -o "$work/page" "$(sed -n 's/^   an attached file: //p' "$work/out")"
+curl -fsS --max-time 30 -o /dev/null -D - "$(link '/files/')" | grep -i '^access-control-allow-origin: \*' ||
+	fail "the inbox does not serve the attached file"
 curl -fsS --max-time 30 -o "$work/page" "$(sed -n 's/^   a restricted dataset: //p' "$work/out")"
 [ "$(curl -fsS --max-time 30 "$(link /request)" | grep -c 'name="purpose"')" -eq 1 ] || fail "there is no request form"
 curl -fsS --max-time 30 -o "$work/page" "$(sed -n "s/^   a company's data on request: //p" "$work/out")"
