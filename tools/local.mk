@@ -54,6 +54,7 @@ libtools_a_SOURCES = \
 	%D%/command/missing_file.c %D%/command/missing_file.h \
 	%D%/command/operate/audit.c %D%/command/operate/audit.h \
 	%D%/command/backup/backup.c %D%/command/backup/backup.h \
+	%D%/command/backup/files.c %D%/command/backup/files.h \
 	%D%/command/backup/later.c %D%/command/backup/later.h \
 	%D%/command/backup/later_files.c %D%/command/backup/later_files.h \
 	%D%/command/backup/custody.c %D%/command/backup/custody.h \
@@ -86,6 +87,7 @@ libtools_a_SOURCES = \
 	%D%/command/publish/harvest_probe.c %D%/command/publish/harvest_probe.h \
 	%D%/command/publish/harvest.c %D%/command/publish/harvest.h \
 	%D%/command/backup/generations.c %D%/command/backup/generations.h \
+	%D%/command/operate/health_files.c %D%/command/operate/health_files.h \
 	%D%/command/operate/health.c %D%/command/operate/health.h \
 	%D%/command/prove/import.c %D%/command/prove/import.h \
 	%D%/command/operate/init.c %D%/command/operate/init.h \

@@ -73,6 +73,8 @@ const struct node_state node_state_table[] = {
 	ROW("editor/account-changes.json", DECISION, GRANTS, 0, ""),
 	ROW("editor/inbox", WORK, INBOX, TREE, "access requests and applications"),
 	ROW("editor/drafts", WORK, DRAFTS, TREE, "drafts"),
+	ROW("editor/files", WORK, FILES, TREE, "attached files"),
+	ROW("editor/files.json", DECISION, LATEST, 0, ""),
 	ROW("editor/register.json", DECISION, REGISTER, 0, "register of members"),
 	ROW("editor/terms.json", WORK, PLAIN, 0, "saved terms"),
 	ROW("editor/invitation-text", WORK, PLAIN, 0, ""),
@@ -89,6 +91,8 @@ const struct node_state node_state_table[] = {
 	ROW("editor/hosted/*/successor.json", DECISION, GRANTS, HOSTED, ""),
 	ROW("editor/hosted/*/inbox", WORK, INBOX, TREE | HOSTED, ""),
 	ROW("editor/hosted/*/drafts", WORK, DRAFTS, TREE | HOSTED, ""),
+	ROW("editor/hosted/*/files", WORK, FILES, TREE | HOSTED, "their attached files"),
+	ROW("editor/hosted/*/files.json", DECISION, LATEST, HOSTED, ""),
 	ROW("editor/hosted/*/terms.json", WORK, PLAIN, HOSTED, ""),
 
 	ROW("scan", RUNTIME, PLAIN, TREE | REQUIRED | WRITABLE | EDITOR | SCANNER,
@@ -145,6 +149,7 @@ const struct node_state node_state_table[] = {
 	ROW("backup.result", RUNTIME, PLAIN, 0, "result of the last backup"),
 	ROW("embedder.result", RUNTIME, PLAIN, 0, ""),
 	ROW("custody-saved", RUNTIME, PLAIN, 0, ""),
+	ROW("damaged-files", RUNTIME, PLAIN, 0, ""),
 	ROW("last-backup", RUNTIME, PLAIN, 0, ""),
 	ROW(".fedcat~*", RUNTIME, PLAIN, 0, ""),
 	{0},
@@ -168,6 +173,15 @@ bool node_state_has_saved_parent(const struct node_state *state)
 		    state->pattern[len] == '/')
 			return true;
 	}
+	return false;
+}
+
+bool node_state_is_files(const char *path)
+{
+	for (const struct node_state *state = node_state_table; state->pattern != NULL; state++)
+		if (state->format == NODE_STATE_FILES &&
+		    fnmatch(state->pattern, path, FNM_PATHNAME | FNM_LEADING_DIR) == 0)
+			return true;
 	return false;
 }
 

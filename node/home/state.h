@@ -14,6 +14,8 @@
 #define NODE_STATE_LINK_DIR  "link-check"
 /* The public halves of the kept keys in the last backup, 32 bytes each. */
 #define NODE_STATE_CUSTODY_SAVED "custody-saved"
+/* The attached files that the last backup found damaged, one relative path per line. */
+#define NODE_STATE_DAMAGED_FILES "damaged-files"
 /* In a folder of accounts: the last one was removed, so an empty folder is not a lost one. */
 #define NODE_STATE_EMPTIED ".emptied"
 
@@ -43,6 +45,7 @@ enum node_state_format {
 	NODE_STATE_HEADERS,
 	NODE_STATE_DRAFTS,
 	NODE_STATE_INBOX,
+	NODE_STATE_FILES, /* KEY/SHA256; a restore keeps those of both directories */
 };
 
 enum node_state_flag {
@@ -81,6 +84,9 @@ bool node_state_is_saved(const struct node_state *state);
 
 /* Whether the path is in a directory that a backup copies as a whole. */
 bool node_state_has_saved_parent(const struct node_state *state);
+
+/* Whether a relative path is in or at a directory with the format FILES. */
+bool node_state_is_files(const char *path);
 
 /* Delete the files in dir that match a pattern and were last changed until until_s.  Returns
  * whether some remain because a command has locked their directory. */

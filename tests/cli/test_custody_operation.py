@@ -157,6 +157,17 @@ def test_only_a_key_in_use_retains_a_backup() -> None:
     assert Path("saved/custody.key").exists()
 
 
+def test_unreadable_store_retains_a_backup_with_a_key() -> None:
+    """The first backup has no entries, so only its key can retain it."""
+    shutil.rmtree(NODE / "store", ignore_errors=True)
+    keep("b")
+    fedcat("backup saved")
+    assert json.loads(fedcat("backup saved --json"))["kept"] == []
+    (NODE / "custody" / name_of("b")).unlink()
+    assert not (NODE / "store").exists()
+    assert "has a key that the new backup lacks" in fedcat("backup saved")
+
+
 def test_advice_and_passphrase() -> None:
     assert advice() == set()
     keep("b")

@@ -1,6 +1,6 @@
 # Tests of the web editor.  Scripts use client.py; unit tests link $(EDITOR).
 EXTRA_DIST += %D%/client.py %D%/officer.py %D%/runner.py
-DEFAULT_TESTS += %D%/test_backup.py
+DEFAULT_TESTS += %D%/test_backup.py %D%/test_files_backup.py
 DEFAULT_TESTS += %D%/test_services.py %D%/test_failures.py
 DEFAULT_TESTS += %D%/test_clock.py
 DEFAULT_TESTS += %D%/test_erasure.py

@@ -16,6 +16,7 @@
 #include "node/home/services.h"
 #include "node/hosting/custody.h"
 #include "tools/command/backup/custody.h"
+#include "tools/command/backup/files.h"
 #include "tools/command/backup/generations.h"
 #include "tools/command/backup/inventory.h"
 #include "tools/command/job.h"
@@ -117,7 +118,7 @@ struct backup {
 	struct tools_generations set;
 	struct tools_keys keys, saved; /* of the node and of the new backup */
 	uint64_t entries;
-	struct catalog_value *files, *omitted, *kept;
+	struct catalog_value *files, *omitted, *kept, *damaged;
 	tools_erased_cleaner clean;
 };
 
@@ -182,6 +183,8 @@ static int copy(const struct tools_call *call, struct backup *backup)
 		return status;
 	if (has_store)
 		r = tools_copy_entries(part, keys->charter, &backup->entries, &error);
+	if (r == 0) /* after the store, because a file is stored before its listing is signed */
+		r = tools_files_copy(dir, backup->set.newest, part, backup->damaged, &error);
 	if (r == 0 && has_store)
 		r = tools_erased_apply(part, keys, backup->clean, &error);
 	if (r == 0)
@@ -216,6 +219,9 @@ static void warn(const struct tools_call *call, const struct backup *backup)
 	if (!keys->has_node && saved->has_node)
 		tools_terminal_say(t, "Warning: node.key was not found, so it was copied from the "
 				      "previous backup. If the key is lost, restore it.");
+	print_paths(t, backup->damaged,
+		    "is damaged or unreadable on the node. Upload the file again, or restore a "
+		    "backup that has it.");
 	for (size_t i = 0; i < catalog_value_count(backup->kept); i++) {
 		const struct catalog_value *one = catalog_value_at(backup->kept, i, NULL);
 		const char *reason = catalog_value_get_text(one, "reason");
@@ -250,7 +256,8 @@ static int report_json(const struct tools_call *call, struct backup *backup)
 	catalog_map_value(&answer, "files", backup->files);
 	catalog_map_value(&answer, "omitted", backup->omitted);
 	catalog_map_value(&answer, "kept", backup->kept);
-	backup->files = backup->omitted = backup->kept = NULL;
+	catalog_map_value(&answer, "damaged", backup->damaged);
+	backup->files = backup->omitted = backup->kept = backup->damaged = NULL;
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;
@@ -327,6 +334,7 @@ static int back_up(const struct tools_call *call, struct backup *backup, size_t 
 	tools_backup_log(backup->dir, "backup", r == 0 ? set->newest : set->part, &backup->saved);
 	if (r == 0) {
 		tools_custody_note_saved(backup->dir, set->newest);
+		tools_files_note_damaged(backup->dir, backup->damaged);
 		r = tools_generations_prune(set, keep, backup->kept, &error);
 	}
 	if (r != 0)
@@ -343,6 +351,7 @@ int tools_command_backup_run(const struct tools_call *call, tools_erased_cleaner
 				.clean = clean,
 				.files = catalog_value_new_list(),
 				.omitted = catalog_value_new_list(),
+				.damaged = catalog_value_new_list(),
 				.kept = catalog_value_new_list()};
 	unsigned long keep = 1;
 	int status = tools_call_dir(call, backup.dir);
@@ -351,7 +360,8 @@ int tools_command_backup_run(const struct tools_call *call, tools_erased_cleaner
 			  : TOOLS_JOB_NONE;
 
 	catalog_date_from_seconds((int64_t)time(NULL), backup.time);
-	if (backup.files == NULL || backup.omitted == NULL || backup.kept == NULL)
+	if (backup.files == NULL || backup.omitted == NULL || backup.kept == NULL ||
+	    backup.damaged == NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	if (status == 0)
 		status = tools_call_number(call, "keep", 1, TOOLS_GENERATIONS_KEEP_MAX, 1, &keep);
@@ -367,5 +377,6 @@ int tools_command_backup_run(const struct tools_call *call, tools_erased_cleaner
 	catalog_value_free(backup.files);
 	catalog_value_free(backup.omitted);
 	catalog_value_free(backup.kept);
+	catalog_value_free(backup.damaged);
 	return status;
 }

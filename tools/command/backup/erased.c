@@ -25,7 +25,7 @@ int tools_erased_apply(const char *path, const struct tools_keys *keys, tools_er
 		if (r == 0 && access(dir, F_OK) == 0)
 			r = node_erasures_load(&set, store, member->index);
 		if (r == 0 && set.tree != NULL)
-			r = clean(dir, &set);
+			r = clean(dir, store, member->index, &set);
 		if (r != 0)
 			r = node_error_set(ret_error, r,
 					   "cannot remove erased listings from %s: %s", dir,

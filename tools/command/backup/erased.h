@@ -7,7 +7,8 @@
 #include "tools/command/operate/keys.h"
 
 /* Cleans one member's editor directory.  Returns 0 or a negative errno. */
-typedef int (*tools_erased_cleaner)(const char *dir, const struct node_erasures *set);
+typedef int (*tools_erased_cleaner)(const char *dir, struct catalog_store *store, uint32_t log,
+				    const struct node_erasures *set);
 
 /* Call clean for each member with erasures and an editor directory in the backup at path, which
  * has a store.  Returns 0, or an error with a message. */

@@ -15,6 +15,7 @@
 #include "node/hosting/list.h"
 #include "node/motion/disclosure.h"
 #include "node/peer/seen.h"
+#include "tools/command/backup/files.h"
 
 /* Encrypting a key again changes about 165 of its 176 random digits.  Fewer indicate damage. */
 #define RESEALED_DIGITS_MIN 128
@@ -213,10 +214,11 @@ static bool has_entries(const char *older, const char *newer, const struct catal
 struct comparison {
 	const char *newer;
 	const struct catalog_charter *charter;
-	struct catalog_txn *txn;
+	struct catalog_txn *txn; /* NULL if the store cannot be read */
 };
 
-/* Returns 1 if the newer backup lacks a key that is still in use, which fedcatd never deletes. */
+/* Returns 1 if the newer backup lacks a key that is still in use, which fedcatd never deletes.
+ * After a failure, the key counts as in use. */
 static int find_lost_key(const struct node_hosting_custody_key *kept, void *arg)
 {
 	const struct comparison *new = arg;
@@ -225,12 +227,16 @@ static int find_lost_key(const struct node_hosting_custody_key *kept, void *arg)
 	struct node_hosting_custody_key same;
 	struct catalog_log_status log;
 	struct node_hosting_row row;
+	int r;
 
-	return member != NULL && member->standing != CATALOG_STANDING_EXPELLED &&
-	       node_hosting_custody_read(new->newer, kept->member, &kept->key, &same, NULL) != 0 &&
-	       node_hosting_list_get(new->txn, kept->member, &row) == 0 &&
-	       catalog_log_status(new->txn, member->index, &log) == 0 &&
-	       (log.size == 0 || node_disclosure_is_current(new->txn, member) != 0);
+	if (member == NULL || member->standing == CATALOG_STANDING_EXPELLED ||
+	    node_hosting_custody_read(new->newer, kept->member, &kept->key, &same, NULL) == 0)
+		return 0;
+	r = new->txn != NULL ? node_hosting_list_get(new->txn, kept->member, &row) : -EIO;
+	if (r != 0)
+		return r != -ENOENT;
+	return catalog_log_status(new->txn, member->index, &log) != 0 || log.size == 0 ||
+	       node_disclosure_is_current(new->txn, member) != 0;
 }
 
 static bool has_kept_keys(const char *older, const char *newer,
@@ -238,14 +244,13 @@ static bool has_kept_keys(const char *older, const char *newer,
 {
 	struct comparison new = {newer, charter, NULL};
 	struct catalog_store *store = NULL;
-	bool has_all = true;
+	bool has_all;
 
-	if (node_hosting_custody_count(older) > 0 &&
-	    node_datadir_store_shared(newer, &store, NULL) == 0 &&
-	    catalog_store_begin(store, &new.txn) == 0) {
-		has_all = node_hosting_custody_each(older, NULL, find_lost_key, &new) == 0;
-		catalog_store_end(new.txn);
-	}
+	if (node_datadir_store_shared(newer, &store, NULL) == 0 &&
+	    catalog_store_begin(store, &new.txn) != 0)
+		new.txn = NULL;
+	has_all = node_hosting_custody_each(older, NULL, find_lost_key, &new) == 0;
+	catalog_store_end(new.txn);
 	catalog_store_close(store);
 	return has_all;
 }
@@ -270,6 +275,8 @@ const char *tools_inventory_loss(const char *older, const char *newer)
 	else if (!tools_inventory_has_keys(older, newer) ||
 		 !has_kept_keys(older, newer, new.charter))
 		loss = "it has a key that the new backup lacks";
+	else if (tools_files_has_only_copy(older, newer, new.charter, new.signer))
+		loss = "it has an attached file that the new backup lacks";
 	catalog_charter_free(old.charter);
 	catalog_charter_free(new.charter);
 	return loss;

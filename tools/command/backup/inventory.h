@@ -1,4 +1,4 @@
-/* tools/command/backup/inventory.h - compares the keys and signed entries of two backups. */
+/* tools/command/backup/inventory.h - compares the keys, entries and files of two backups. */
 #ifndef TOOLS_COMMAND_BACKUP_INVENTORY_H
 #define TOOLS_COMMAND_BACKUP_INVENTORY_H
 

@@ -488,7 +488,7 @@ static int merge_config(struct tools_later *later, const char *name)
 	return r;
 }
 
-/* The file only prevents repeated emails, so the backup's copy will do after a failure. */
+/* The file only has times and notes, so the backup's copy will do after a failure. */
 static int keep_latest(const struct tools_later *later, const char *name)
 {
 	struct catalog_buffer text = {0};

@@ -27,6 +27,7 @@
 #include "node/peer/seen.h"
 #include "tools/command/backup/backup.h"
 #include "tools/command/backup/custody.h"
+#include "tools/command/backup/files.h"
 #include "tools/command/backup/generations.h"
 #include "tools/command/backup/later.h"
 #include "tools/command/operate/copy.h"
@@ -336,6 +337,31 @@ static int keep_custody(const struct restore *restore, struct node_error *error)
 	return 0;
 }
 
+/* Take the attached files of both states, also with --exact.  The replaced node keeps its own until
+ * the end, so that an interrupted restore can be repeated. */
+static int keep_attached(const struct restore *restore, bool is_same, struct node_error *error)
+{
+	struct catalog_value *damaged = catalog_value_new_list();
+	const char *previous = restore->previous;
+	int r = damaged != NULL ? 0 : node_error_set(error, -ENOMEM, "out of memory");
+
+	if (r == 0 && is_same)
+		r = tools_files_copy(previous, previous, restore->dir, damaged, error);
+	if (r == 0)
+		r = tools_files_copy(restore->from, NULL, restore->dir, damaged, error);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(damaged); i++) {
+		const char *name = catalog_value_text(catalog_value_at(damaged, i, NULL));
+
+		if (tools_tree_check_absent(restore->dir, NULL, name, NULL) != 0)
+			continue;
+		tools_terminal_text(&restore->call->err, TOOLS_TERMINAL_PLAIN, name);
+		tools_terminal_print(&restore->call->err, " is damaged, and was not restored.\n");
+	}
+	tools_files_note_damaged(restore->dir, NULL); /* only intact files were taken */
+	catalog_value_free(damaged);
+	return r;
+}
+
 static void resume_rotation(const struct restore *restore)
 {
 	const struct tools_terminal *t = &restore->call->err;
@@ -396,10 +422,12 @@ static int carry_out(struct restore *restore)
 {
 	char from[NODE_DATADIR_PATH_BYTES], to[NODE_DATADIR_PATH_BYTES];
 	struct node_error error;
-	bool has_store;
+	bool has_store, is_same;
 	int r;
 
 	r = move_aside(restore, &error);
+	is_same = restore->previous[0] != '\0' &&
+		  tools_later_is_same(restore->previous, &restore->keys);
 	if (r == 0)
 		r = mark_step(restore, "copying", &error);
 	if (r == 0) /* first, so that an interrupted restore is marked too */
@@ -421,19 +449,22 @@ static int carry_out(struct restore *restore)
 		r = keep_node_key(restore, &error);
 	if (r == 0)
 		r = keep_custody(restore, &error);
+	if (r == 0)
+		r = keep_attached(restore, is_same, &error);
 	tools_custody_note_saved(restore->dir, restore->from);
 	if (r == 0 && has_store) /* after the merge, which compares serial numbers */
 		r = renew_store(restore->dir, restore->keys.charter, &error);
 	if (r == 0)
 		create_mounts(restore);
-	if (r == 0 && restore->previous[0] != '\0' && /* a copy would lose the messages' ages */
-	    tools_later_is_same(restore->previous, &restore->keys) &&
+	if (r == 0 && is_same && /* a copy would lose the messages' ages */
 	    node_datadir_path(restore->previous, NODE_SERVICES_MAIL, from, NULL) == 0 &&
 	    node_datadir_path(restore->dir, NODE_SERVICES_MAIL, to, NULL) == 0)
 		restore->has_kept_mail = node_file_move(AT_FDCWD, from, to, NODE_FILE_CREATE) == 0;
 	if (r == 0 && (r = tools_tree_unlink(restore->dir, NODE_STATE_RESTORING)) != 0)
 		r = node_error_set(&error, r, "cannot remove %s/" NODE_STATE_RESTORING ": %s",
 				   restore->dir, node_error_words(r));
+	if (r == 0 && is_same)
+		tools_files_remove_copied(restore->previous, restore->dir);
 	return r == 0 ? 0 : tools_call_fail_code(restore->call, r, &error);
 }
 

@@ -33,6 +33,13 @@ int tools_copy_find(const char *dir, const struct node_state *state, glob_t *ret
 	return tools_tree_find(prefix, state->pattern, ret_found) == GLOB_NOSPACE ? -ENOMEM : 0;
 }
 
+void tools_copy_files_folder(const char *hosted, char ret_name[NODE_DATADIR_PATH_BYTES])
+{
+	(void)snprintf(ret_name, NODE_DATADIR_PATH_BYTES, "editor%s%s/files",
+		       hosted != NULL ? "/hosted/" : "",
+		       hosted != NULL ? hosted : ""); /* it fits */
+}
+
 struct walk {
 	const char *from, *to;
 	struct node_error *error;

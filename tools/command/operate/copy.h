@@ -18,9 +18,12 @@
  */
 int tools_copy_find(const char *dir, const struct node_state *state, glob_t *ret_found);
 
+/* The relative path of a hosted member's attached files; with NULL, of the node's own. */
+void tools_copy_files_folder(const char *hosted, char ret_name[NODE_DATADIR_PATH_BYTES]);
+
 /* Copy the directory `from` into `to`, which must exist and hold only files that
  * tools_copy_remove() deletes.  *ret_has_store reports whether there was a store.
- * Returns 0, or an error with a message. */
+ * Attached files are left to backup/files.h.  Returns 0, or an error with a message. */
 int tools_copy_make(const char *from, const char *to, const struct tools_keys *keys,
 		    bool *ret_has_store, struct node_error *ret_error);
 

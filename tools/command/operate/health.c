@@ -12,6 +12,7 @@
 #include "node/answer/confirm.h"
 #include "node/answer/trust.h"
 #include "node/answer/via.h"
+#include "tools/command/operate/health_files.h"
 #include "tools/command/operate/running.h"
 
 #define TIMEOUT_STANDARD 5
@@ -48,6 +49,7 @@ void tools_health_check(const char *dir, const struct catalog_value *status,
 		.lacks_contact = tools_health_setting(settings, "public-url")[0] != '\0' &&
 				 tools_health_setting(settings, "operator-contact")[0] == '\0'};
 	node_health_check(health);
+	tools_health_files_check(health);
 	catalog_charter_free(charter);
 	catalog_value_free(revoked);
 	catalog_value_free(member);

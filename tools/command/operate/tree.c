@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/sendfile.h>
 #include <sys/stat.h>
@@ -11,21 +12,27 @@
 
 #include "node/file.h"
 #include "node/home/datadir.h"
+#include "node/home/state.h"
 
 /* O_NONBLOCK: opening a named pipe must not wait for a writer. */
 #define OPEN_ENTRY (O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
 
+struct place {
+	unsigned depth;
+	const char *parent; /* of a copied entry: its relative path with a final slash, or "" */
+};
+
 /* Handles the entry `name` of the directory `from`.  `to` is the target of a copy. */
-typedef int visit_entry(int from, int to, const char *name, unsigned depth);
+typedef int visit_entry(int from, int to, const char *name, struct place place);
 
 /* Visit each entry of the open directory `from`, which is closed afterwards. */
-static int visit_all(int from, int to, unsigned depth, visit_entry *visit)
+static int visit_all(int from, int to, struct place place, visit_entry *visit)
 {
-	DIR *listing = depth < TOOLS_TREE_DEPTH_MAX ? fdopendir(from) : NULL;
+	DIR *listing = place.depth < TOOLS_TREE_DEPTH_MAX ? fdopendir(from) : NULL;
 	int r = 0;
 
 	if (listing == NULL) {
-		r = depth < TOOLS_TREE_DEPTH_MAX ? -errno : -ELOOP;
+		r = place.depth < TOOLS_TREE_DEPTH_MAX ? -errno : -ELOOP;
 		(void)close(from); /* only read */
 		return r;
 	}
@@ -39,7 +46,8 @@ static int visit_all(int from, int to, unsigned depth, visit_entry *visit)
 			break;
 		}
 		if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0)
-			r = visit(from, to, entry->d_name, depth + 1);
+			r = visit(from, to, entry->d_name,
+				  (struct place){place.depth + 1, place.parent});
 	}
 	(void)closedir(listing); /* only read */
 	return r;
@@ -94,15 +102,20 @@ static bool split(const char *path, char ret_name[NAME_MAX + 1], const char **re
 	return true;
 }
 
-static int copy_entry(int from, int to, const char *path, unsigned depth)
+static int copy_entry(int from, int to, const char *path, struct place place)
 {
-	char name[NAME_MAX + 1];
+	char name[NAME_MAX + 1], own[PATH_MAX];
 	int source, target = -1, r;
 	struct stat status;
 	const char *rest;
 
 	if (!split(path, name, &rest))
 		return -EINVAL;
+	if ((size_t)snprintf(own, sizeof own, "%s%s/", place.parent, name) >= sizeof own)
+		return -ENAMETOOLONG;
+	if (place.depth > 0 && node_state_is_files(own))
+		return 0;
+	place.parent = own;
 	source = openat(from, name, OPEN_ENTRY);
 	if (source < 0) /* gone, a symbolic link, or a socket */
 		return errno == ENOENT || errno == ELOOP || errno == ENXIO ? 0 : -errno;
@@ -113,9 +126,9 @@ static int copy_entry(int from, int to, const char *path, unsigned depth)
 	if (target < 0) {
 		r = target;
 	} else if (rest != NULL) {
-		r = copy_entry(source, target, rest, depth);
+		r = copy_entry(source, target, rest, place);
 	} else if (S_ISDIR(status.st_mode)) {
-		r = visit_all(source, target, depth, copy_entry);
+		r = visit_all(source, target, place, copy_entry);
 		source = -1;
 	} else {
 		r = copy_bytes(source, target, status.st_size);
@@ -130,7 +143,7 @@ out:
 	return r;
 }
 
-static int remove_entry(int from, int to, const char *name, unsigned depth)
+static int remove_entry(int from, int to, const char *name, struct place place)
 {
 	int directory, r;
 
@@ -139,7 +152,7 @@ static int remove_entry(int from, int to, const char *name, unsigned depth)
 	if (errno != EISDIR)
 		return -errno;
 	directory = openat(from, name, OPEN_ENTRY | O_DIRECTORY);
-	r = directory < 0 ? -errno : visit_all(directory, to, depth, remove_entry);
+	r = directory < 0 ? -errno : visit_all(directory, to, place, remove_entry);
 	return r == 0 && unlinkat(from, name, AT_REMOVEDIR) != 0 ? -errno : r;
 }
 
@@ -152,7 +165,7 @@ static int remove_path(int from, const char *path)
 	if (!split(path, name, &rest))
 		return -EINVAL;
 	if (rest == NULL)
-		return remove_entry(from, -1, name, 0);
+		return remove_entry(from, -1, name, (struct place){0});
 	directory = openat(from, name, OPEN_ENTRY | O_DIRECTORY);
 	if (directory < 0)
 		return errno == ENOENT ? 0 : -errno;
@@ -167,7 +180,7 @@ int tools_tree_copy(const char *from, const char *to, const char *name,
 {
 	int source = open(from, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	int target = source < 0 ? -1 : open(to, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int r = target < 0 ? -errno : copy_entry(source, target, name, 0);
+	int r = target < 0 ? -errno : copy_entry(source, target, name, (struct place){0, ""});
 
 	if (r == 0 && fsync(target) != 0)
 		r = -errno;
@@ -224,16 +237,40 @@ static int open_parent(const char *dir, const char *path, bool creates, char ret
 	return fd;
 }
 
-int tools_tree_read(const char *dir, const char *name, struct catalog_buffer *out)
+int tools_tree_open(const char *dir, const char *name)
 {
-	char last[NAME_MAX + 1], block[4096];
-	int parent = open_parent(dir, name, false, last), fd, r;
-	ssize_t len;
+	char last[NAME_MAX + 1];
+	int parent = open_parent(dir, name, false, last), fd;
 
 	if (parent < 0)
 		return parent;
 	fd = openat(parent, last, OPEN_ENTRY);
-	r = fd < 0 ? -errno : 0;
+	fd = fd < 0 ? -errno : fd;
+	(void)close(parent); /* only read */
+	return fd;
+}
+
+int tools_tree_link(const char *from, const char *to, const char *name)
+{
+	char last[NAME_MAX + 1];
+	int source = open_parent(from, name, false, last);
+	int target = source < 0 ? source : open_parent(to, name, true, last), r = target;
+
+	if (target >= 0) {
+		r = linkat(source, last, target, last, 0) == 0 && fsync(target) == 0 ? 0 : -errno;
+		(void)close(target); /* flushed above */
+	}
+	if (source >= 0)
+		(void)close(source); /* only read */
+	return r;
+}
+
+int tools_tree_read(const char *dir, const char *name, struct catalog_buffer *out)
+{
+	int fd = tools_tree_open(dir, name), r = fd < 0 ? fd : 0;
+	char block[4096];
+	ssize_t len;
+
 	while (r == 0 && (len = read(fd, block, sizeof block)) != 0)
 		r = len < 0 ? -errno
 		    : out->len > TOOLS_TREE_READ_MAX
@@ -241,7 +278,6 @@ int tools_tree_read(const char *dir, const char *name, struct catalog_buffer *ou
 			    : catalog_buffer_append(out, block, (size_t)len);
 	if (fd >= 0)
 		(void)close(fd); /* only read */
-	(void)close(parent);     /* only read */
 	return r;
 }
 
@@ -295,12 +331,12 @@ int tools_tree_check_absent(const char *dir, const char *unused, const char *nam
 		       : 0;
 }
 
-static int stop_at_entry(int from, int to, const char *name, unsigned depth)
+static int stop_at_entry(int from, int to, const char *name, struct place place)
 {
 	(void)from;
 	(void)to;
 	(void)name;
-	(void)depth;
+	(void)place;
 	return -ENOTEMPTY;
 }
 
@@ -308,10 +344,11 @@ bool tools_tree_has_entries(const char *path)
 {
 	int directory = open(path, OPEN_ENTRY | O_DIRECTORY);
 
-	return directory >= 0 && visit_all(directory, -1, 0, stop_at_entry) == -ENOTEMPTY;
+	return directory >= 0 &&
+	       visit_all(directory, -1, (struct place){0}, stop_at_entry) == -ENOTEMPTY;
 }
 
-int tools_tree_find(const char *prefix, const char *pattern, glob_t *ret_found)
+int tools_tree_find(const char *prefix, const char *pattern, glob_t *found)
 {
 	char escaped[2 * PATH_MAX], *end = escaped;
 
@@ -321,5 +358,5 @@ int tools_tree_find(const char *prefix, const char *pattern, glob_t *ret_found)
 		if (strchr("*?[\\", *prefix) != NULL)
 			*end++ = '\\';
 	memcpy(end, pattern, strlen(pattern) + 1);
-	return glob(escaped, 0, NULL, ret_found);
+	return glob(escaped, found->gl_pathc > 0 ? GLOB_APPEND : 0, NULL, found);
 }

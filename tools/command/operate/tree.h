@@ -20,6 +20,7 @@
 /* Copy the relative path `name` from the directory `from` into the directory `to`, and flush it to
  * disk. Only directories and regular files are copied; a missing tree, or a file that disappears
  * meanwhile, is not an error.  No file is replaced.  The copy is private to the owner of `to`.
+ * Attached files (node_state_is_files()) are copied only if `name` is one.
  * Returns 0, -ELOOP if the tree is too deep, or an error of the file system. */
 int tools_tree_copy(const char *from, const char *to, const char *name,
 		    struct node_error *ret_error);
@@ -31,6 +32,13 @@ int tools_tree_remove(const char *dir, const char *name, struct node_error *ret_
 /* Copy, and then remove the original.  Returns likewise. */
 int tools_tree_move(const char *from, const char *to, const char *name,
 		    struct node_error *ret_error);
+
+/* Open a file or directory to read.  Returns its descriptor, or an error of the file system. */
+int tools_tree_open(const char *dir, const char *name);
+
+/* Make a hard link to a file, and create its parents as a copy does.  Returns 0 or such an error.
+ */
+int tools_tree_link(const char *from, const char *to, const char *name);
 
 /* Append a regular file.  Returns 0, -E2BIG, -ENOMEM, or an error of the file system. */
 int tools_tree_read(const char *dir, const char *name, struct catalog_buffer *out);
@@ -49,7 +57,8 @@ int tools_tree_check_absent(const char *dir, const char *unused, const char *nam
 /* Whether the directory at path exists and has any entry. */
 bool tools_tree_has_entries(const char *path);
 
-/* Find the paths that consist of the literal prefix and a match of pattern.  Returns as glob(). */
-int tools_tree_find(const char *prefix, const char *pattern, glob_t *ret_found);
+/* Add the paths that consist of the literal prefix and a match of pattern to *found, which starts
+ * zeroed.  Returns as glob(). */
+int tools_tree_find(const char *prefix, const char *pattern, glob_t *found);
 
 #endif
