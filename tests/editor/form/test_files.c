@@ -54,6 +54,7 @@ static void test_pages_and_programs_are_active(void **state)
 					       SPAN("a,b\n<html>,1\n"),
 					       SPAN("<"),
 					       SPAN("<?xml version='1.0'?><kml><![CDATA[<html>]]>"),
+					       SPAN("<?xml version='1.0'?><table>"),
 					       SPAN("<!-- -"),
 					       SPAN("<a:"),
 					       SPAN("")};

@@ -316,5 +316,6 @@ void editor_form_columns_add(struct node_page *page, struct node_view *view,
 						   messages[error]);
 	}
 	node_view_flag(view, "open", is_open);
+	node_view_flag(view, "has_columns", is_open || tables_of(work) != NULL);
 	catalog_buffer_close(&text);
 }

@@ -34,11 +34,14 @@ static const struct node_reader_options limits = {.temporary_bytes = (uint64_t)2
 /* Only the root element counts, because XML data such as KML may quote HTML. */
 static bool is_page(const char *at)
 {
+	const char *roots =
+		"html svg head body script iframe meta style link div p a img h1 form table ?php";
 	char name[16] = "";
 	size_t len;
 
 	at += strspn(at, "\xef\xbb\xbf\xfe\xff \t\r\n\f");
 	while (strncmp(at, "<?xml", 5) == 0 || strncmp(at, "<!--", 4) == 0) {
+		roots = at[1] == '?' ? "html svg" : roots;
 		at = strstr(at, at[1] == '?' ? "?>" : "-->");
 		if (at == NULL)
 			return false;
@@ -54,8 +57,7 @@ static bool is_page(const char *at)
 	len = strcspn(at, " \t\r\n/>[");
 	for (size_t i = 0; i < len && i < sizeof name - 1; i++)
 		name[i] = (char)(at[i] | 0x20);
-	return len > 0 && catalog_one_of_words(name, "html head body script iframe meta style link "
-						     "div p a img h1 form table svg ?php");
+	return len > 0 && catalog_one_of_words(name, roots);
 }
 
 bool editor_form_profile_is_active(struct catalog_span head)

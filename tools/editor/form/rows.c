@@ -407,7 +407,7 @@ static void add_parts(struct rows *rows, const struct field *field)
 {
 	const struct catalog_value *list = catalog_value_get(field->part, field->property->name);
 	const char *label = translate(rows, field->wording.label);
-	size_t count = catalog_value_count(list), first = 0, end;
+	size_t count = catalog_value_count(list), first = 0, end = count, attached = 0;
 	bool is_files = rows->id != NULL && field->property->type == CATALOG_PROPERTY_DISTRIBUTION;
 
 	while (first < count && !editor_form_model_has_errors(field->property->type,
@@ -416,14 +416,23 @@ static void add_parts(struct rows *rows, const struct field *field)
 	if (first == count)
 		first = index_at(rows, field->path, count);
 	first -= first % EDITOR_FORM_PARTS_PER_PAGE;
-	end = add_pager(rows, field->path, first, EDITOR_FORM_PARTS_PER_PAGE, count);
-	for (size_t i = first; i < end; i++) {
+	for (size_t i = 0; is_files && i < count; i++)
+		attached += editor_form_files_is(rows->id, catalog_value_at(list, i, NULL));
+	if (count - attached <= EDITOR_FORM_PARTS_PER_PAGE)
+		first = 0;
+	else
+		end = add_pager(rows, field->path, first, EDITOR_FORM_PARTS_PER_PAGE, count);
+	for (size_t i = 0, skipped = 0; i < end; i++) {
+		bool is_attached =
+			is_files && editor_form_files_is(rows->id, catalog_value_at(list, i, NULL));
 		char path[EDITOR_FORM_PATH_BYTES], heading[NODE_LOCALE_NAME_BYTES];
 
-		if (is_files && editor_form_files_is(rows->id, catalog_value_at(list, i, NULL)))
+		skipped += is_attached;
+		if (is_attached || i < first)
 			continue;
 		snprintf(path, sizeof path, "%.200s/%zu", field->path, i);
-		snprintf(heading, sizeof heading, "%s (%zu/%zu)", label, i + 1, count);
+		snprintf(heading, sizeof heading, "%s (%zu/%zu)", label, i + 1 - skipped,
+			 count - attached);
 		node_view_flag(add_row(rows, "group", path, heading), "item", true);
 		add_part(rows, field->property->type, catalog_value_at(list, i, NULL), path,
 			 heading);
