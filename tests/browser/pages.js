@@ -197,6 +197,21 @@ const tests = {
 		await close(page);
 	},
 
+	async "on a phone, Arabic results align alike, and the order is not cut off"(browser) {
+		for (const lang of ["ar", "en"]) {
+			const page = await open(browser, `/?q=&sort=modified&lang=${lang}`, { viewport: { width: 390, height: 800 } });
+			const edges = await page.$$eval(".hit .title > bdi", (titles, side) => titles.map((title) => {
+				const range = document.createRange();
+				range.selectNodeContents(title);
+				return Math.round(range.getClientRects()[0][side]);
+			}), lang === "ar" ? "right" : "left");
+			expect(Math.max(...edges) - Math.min(...edges) < 8, `${lang}: titles start at ${edges}`);
+			expect(await page.$$eval("html, .orders summary > :last-child", (all) =>
+				all.every((one) => one.scrollWidth <= one.clientWidth)), `${lang}: the order is cut off`);
+			await close(page);
+		}
+	},
+
 	async "no page is heavy, and axe finds nothing"(browser) {
 		const found = [];
 		for (const path of pages) {
