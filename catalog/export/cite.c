@@ -14,15 +14,20 @@
 #include "catalog/export/person.h"
 #include "catalog/base/json.h"
 
+#define AUTHOR_BYTES 512
+
 /* What all styles say. */
 struct reference {
 	const struct catalog_export_item *item;
 	const struct catalog_value *creators; /* may be empty: then the publisher */
 	const char *title, *publisher, *date, *version;
+	const char *author;  /* if there is no creator */
+	const char *member;  /* NULL if the publisher or the author names it */
 	const char *address; /* on the web; may be NULL */
 	bool has_doi;
 	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES];
-	char year[5]; /* "" if nothing tells when */
+	char year[5];       /* "" if nothing tells when */
+	char retrieved[11]; /* the day of the entry, if there is no year; else "" */
 	struct catalog_buffer *buffer;
 	int error; /* 0, -ENOMEM; then nothing more is written */
 };
@@ -68,7 +73,7 @@ static const char *creator_at(const struct reference *reference, size_t i)
 	const char *name = catalog_export_facts_name(agent_at(reference, i));
 
 	return name != NULL && catalog_value_count(reference->creators) > 0 ? name
-									    : reference->publisher;
+									    : reference->author;
 }
 
 /* The same, with a person's family name first.  The result may point into person. */
@@ -104,7 +109,7 @@ static void write_text(struct reference *reference)
 		put_line(reference, author_at(reference, i, &person));
 	}
 	if (creator_count(reference) == 0)
-		put_line(reference, reference->publisher);
+		put_line(reference, reference->author);
 	put(reference, " (");
 	put(reference, reference->year[0] != '\0' ? reference->year : "n.d.");
 	put(reference, "). ");
@@ -118,6 +123,15 @@ static void write_text(struct reference *reference)
 	if (!is_own_publisher(reference)) {
 		put_line(reference, reference->publisher);
 		put(reference, ". ");
+	}
+	if (reference->member != NULL) {
+		put_line(reference, reference->member);
+		put(reference, ". ");
+	}
+	if (reference->retrieved[0] != '\0') {
+		put(reference, "Retrieved ");
+		put(reference, reference->retrieved);
+		put(reference, " from ");
 	}
 	/* The URN is too long for a page of references, unless there is nothing else. */
 	put(reference, reference->address != NULL ? reference->address
@@ -287,6 +301,8 @@ static void write_bibtex(struct reference *reference)
 	put_field(reference, "title", reference->title, has_capitals(reference->title));
 	put_field(reference, "year", reference->year, false);
 	put_field(reference, "publisher", reference->publisher, has_and(reference->publisher));
+	put_field(reference, "organization", reference->member, true);
+	put_field(reference, "urldate", reference->retrieved, false);
 	put_field(reference, "version", reference->version, false);
 	if (reference->has_doi)
 		put_address(reference, "doi", reference->doi);
@@ -317,10 +333,12 @@ static void write_ris(struct reference *reference)
 	for (size_t i = 0; i < creator_count(reference); i++)
 		put_tag(reference, "AU", author_at(reference, i, &person));
 	if (creator_count(reference) == 0)
-		put_tag(reference, "AU", reference->publisher);
+		put_tag(reference, "AU", reference->author);
 	put_tag(reference, "TI", reference->title);
 	put_tag(reference, "PY", reference->year);
 	put_tag(reference, "PB", reference->publisher);
+	put_tag(reference, "DB", reference->member);
+	put_tag(reference, "Y2", reference->retrieved);
 	put_tag(reference, "ET", reference->version);
 	put_tag(reference, "DO", reference->has_doi ? reference->doi : NULL);
 	put_tag(reference, "UR", reference->address);
@@ -397,6 +415,7 @@ static void write_csl(struct reference *reference)
 		catalog_map_put(&maker.error, item, "author", authors);
 		set_text(&maker, item, "title", reference->title);
 		set_text(&maker, item, "publisher", reference->publisher);
+		set_text(&maker, item, "archive", reference->member);
 		set_text(&maker, item, "version", reference->version);
 		set_text(&maker, item, "DOI", reference->has_doi ? reference->doi : NULL);
 		set_text(&maker, item, "URL", reference->address);
@@ -404,8 +423,9 @@ static void write_csl(struct reference *reference)
 			 catalog_export_facts_description(reference->item));
 		set_text(&maker, item, "note",
 			 reference->has_doi ? reference->item->receipt : reference->item->urn);
-		if (reference->year[0] != '\0')
-			catalog_map_put(&maker.error, item, "issued",
+		if (reference->date[0] != '\0')
+			catalog_map_put(&maker.error, item,
+					reference->year[0] != '\0' ? "issued" : "accessed",
 					make_date(&maker, reference->date));
 		catalog_map_push(&maker.error, list, item);
 	}
@@ -417,28 +437,54 @@ static void write_csl(struct reference *reference)
 	catalog_value_free(list);
 }
 
+/* Find the author and the date.  A dataset without a DOI or a page elsewhere was published by its
+ * entry, and a publisher of it that has only a name is a unit of the member. */
+static void attribute(struct reference *reference, char author[AUTHOR_BYTES])
+{
+	const struct catalog_export_item *item = reference->item;
+	const struct catalog_value *agent = catalog_value_get(item->listing, "publisher");
+	const char *member = item->member_title != NULL ? item->member_title : item->member;
+	bool is_own = !reference->has_doi &&
+		      catalog_value_get(item->listing, "landingPage") == NULL &&
+		      catalog_value_get(item->listing, "page") == NULL;
+
+	/* An identifier or an address is no name to cite. */
+	if (catalog_value_get(agent, "name") == NULL)
+		reference->publisher = member;
+	reference->author = reference->publisher;
+	if (!reference->has_doi && strcasestr(reference->publisher, member) == NULL)
+		reference->member = member;
+	if (is_own && reference->member != NULL && creator_count(reference) == 0 &&
+	    catalog_value_get(agent, "url") == NULL && catalog_value_get(agent, "id") == NULL &&
+	    snprintf(author, AUTHOR_BYTES, "%s, %s", member, reference->publisher) < AUTHOR_BYTES) {
+		reference->author = author;
+		reference->member = NULL;
+	}
+	if (is_own || catalog_export_facts_date(item)[0] != '\0')
+		(void)snprintf(reference->year, sizeof reference->year, "%.4s", reference->date);
+	else
+		(void)snprintf(reference->retrieved, sizeof reference->retrieved, "%.10s",
+			       reference->date);
+}
+
 int catalog_export_cite_write(enum catalog_export_cite_style style,
 			      const struct catalog_export_item *item, struct catalog_buffer *buffer)
 {
 	size_t len = buffer->len;
-	char link[CATALOG_EXPORT_FACTS_LINK_BYTES];
+	char link[CATALOG_EXPORT_FACTS_LINK_BYTES], author[AUTHOR_BYTES];
 	struct reference reference = {
 		.item = item,
 		.creators = catalog_value_get(item->listing, "creator"),
 		.title = catalog_export_facts_title(item),
 		.publisher = catalog_export_facts_publisher(item),
-		.date = catalog_export_facts_date(item),
+		.date = catalog_export_facts_some_date(item),
 		.version = catalog_value_text(catalog_value_get(item->listing, "version")),
 		.address = catalog_export_facts_link(item, link),
 		.buffer = buffer,
 	};
 
-	/* An identifier or an address is no name to cite. */
-	if (catalog_value_get(catalog_value_get(item->listing, "publisher"), "name") == NULL)
-		reference.publisher =
-			item->member_title != NULL ? item->member_title : item->member;
 	reference.has_doi = catalog_export_facts_doi(item, reference.doi);
-	(void)snprintf(reference.year, sizeof reference.year, "%.4s", reference.date);
+	attribute(&reference, author);
 	switch (style) {
 	case CATALOG_EXPORT_CITE_TEXT: write_text(&reference); break;
 	case CATALOG_EXPORT_CITE_BIBTEX: write_bibtex(&reference); break;

@@ -107,6 +107,20 @@ int node_http_item_of(struct node_http_context *context, const struct catalog_va
 	return r;
 }
 
+int node_http_item_cite(const struct node_http_context *context, const struct catalog_value *show,
+			struct node_http_item *item, enum catalog_export_cite_style style,
+			struct catalog_buffer *text)
+{
+	if (style != CATALOG_EXPORT_CITE_DATACITE) {
+		item->item.taken = catalog_value_get_text(catalog_value_get(show, "entry"), "time");
+		if (item->item.page == NULL && context->base[0] != '\0' &&
+		    catalog_buffer_print(&item->page, "%s/listing/%s%c", context->base,
+					 item->path.bytes, '\0') == 0)
+			item->item.page = (const char *)item->page.bytes;
+	}
+	return catalog_export_cite_write(style, &item->item, text);
+}
+
 /* Ask for a listing by another id than the request's: that and the end of the path's template. */
 static int ask_longer(struct node_http_context *context, struct catalog_value **ret_show,
 		      struct node_error *ret_error)

@@ -5,7 +5,7 @@
 #define NODE_HTTP_EXPORT_ITEM_H
 
 #include "catalog/base/date.h"
-#include "catalog/export/item.h"
+#include "catalog/export/cite.h"
 #include "catalog/ledger/log/arrival.h"
 #include "catalog/model/name.h"
 #include "node/http/route.h"
@@ -42,6 +42,12 @@ int node_http_item_find(struct node_http_context *context, struct node_http_item
  * Returns 0, -ENODATA, -ENOMEM, -EIO. */
 int node_http_item_of(struct node_http_context *context, const struct catalog_value *show,
 		      struct node_http_item *ret_item);
+
+/* Append the citation of an item, with the date of the entry in show, which is the same on all
+ * nodes. Without a public URL, its link is the one that the client used.  Returns 0, -ENOMEM. */
+int node_http_item_cite(const struct node_http_context *context, const struct catalog_value *show,
+			struct node_http_item *item, enum catalog_export_cite_style style,
+			struct catalog_buffer *text);
 
 /* If node_http_item_find() took the route's suffix as part of the id, and the client prefers
  * another format than that suffix names, redirect to the listing's IRI.  Returns 1 after a

@@ -182,6 +182,7 @@ static int put_hit(struct saving *saving, struct catalog_txn *txn, const struct 
 	if (r == 0 &&
 	    catalog_entry_decode(catalog_buffer_span(&saving->entry), &arrival.entry) != 0)
 		r = -EIO;
+	arrival.time_s = arrival.entry.time_s; /* a citation has the same date on all nodes */
 	if (r == 0)
 		r = node_http_item_read(&place, &arrival, &item);
 	if (r != 0)

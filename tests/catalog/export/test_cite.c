@@ -36,7 +36,8 @@ static void cites(const char *listing, enum catalog_export_cite_style style, con
 static void test_a_reference_has_the_year_of_the_data(void **state)
 {
 	static const char dated[] = "{\"title\":{\"en\":\"Rain\"},\"issued\":\"1998-05\"}";
-	static const char undated[] = "{\"title\":{\"en\":\"Rain\"}}";
+	static const char undated[] =
+		"{\"title\":{\"en\":\"Rain\"},\"landingPage\":\"https://example.org/rain\"}";
 
 	(void)state;
 	cites(dated, CATALOG_EXPORT_CITE_TEXT, "Bureau (1998). Rain");
@@ -45,6 +46,32 @@ static void test_a_reference_has_the_year_of_the_data(void **state)
 	cites(undated, CATALOG_EXPORT_CITE_BIBTEX, "!year");
 	cites(undated, CATALOG_EXPORT_CITE_RIS, "!PY  -");
 	cites(undated, CATALOG_EXPORT_CITE_CSL, "!issued");
+	cites(undated, CATALOG_EXPORT_CITE_TEXT,
+	      "Retrieved 2026-12-20 from https://example.org/rain");
+	cites(undated, CATALOG_EXPORT_CITE_BIBTEX, "urldate = {2026-12-20}");
+	cites(undated, CATALOG_EXPORT_CITE_RIS, "Y2  - 2026-12-20");
+	cites(undated, CATALOG_EXPORT_CITE_CSL, "accessed");
+}
+
+static void test_a_reference_names_the_member_once(void **state)
+{
+#define RAIN(name, more)                                                                           \
+	"{\"title\":{\"en\":\"Rain\"},\"publisher\":{\"name\":{\"en\":\"" name "\"}" more "}"
+	static const char unit[] = RAIN("Retail", "}");
+	static const char other[] = RAIN("Bonn", "},\"landingPage\":\"https://example.org/rain\"");
+
+	(void)state;
+	cites(unit, CATALOG_EXPORT_CITE_TEXT, "Bureau, Retail (2026). Rain [Data set]. urn:");
+	cites(unit, CATALOG_EXPORT_CITE_BIBTEX, "author = {{Bureau, Retail}}");
+	cites(unit, CATALOG_EXPORT_CITE_BIBTEX, "publisher = {Retail}");
+	cites(unit, CATALOG_EXPORT_CITE_RIS, "AU  - Bureau, Retail\r");
+	cites(other, CATALOG_EXPORT_CITE_TEXT, "Bonn (n.d.). Rain [Data set]. Bureau. Retrieved");
+	cites(other, CATALOG_EXPORT_CITE_BIBTEX, "organization = {{Bureau}}");
+	cites(other, CATALOG_EXPORT_CITE_RIS, "DB  - Bureau");
+	cites(other, CATALOG_EXPORT_CITE_CSL, "archive");
+	cites(RAIN("Bonn", ",\"url\":\"https://example.org\"}"), CATALOG_EXPORT_CITE_TEXT,
+	      "Bonn (2026). Rain [Data set]. Bureau. urn:");
+	cites(RAIN("The BUREAU of Rain", "}"), CATALOG_EXPORT_CITE_TEXT, "!Bureau");
 }
 
 static void test_the_member_stands_for_a_publisher_without_a_name(void **state)
@@ -53,7 +80,7 @@ static void test_the_member_stands_for_a_publisher_without_a_name(void **state)
 		"{\"title\":{\"en\":\"Rain\"},\"publisher\":{\"id\":\"https://example.org/7\"}}";
 
 	(void)state;
-	cites(listing, CATALOG_EXPORT_CITE_TEXT, "Bureau (n.d.). Rain");
+	cites(listing, CATALOG_EXPORT_CITE_TEXT, "Bureau (2026). Rain");
 	cites(listing, CATALOG_EXPORT_CITE_BIBTEX, "author = {{Bureau}}");
 	cites(listing, CATALOG_EXPORT_CITE_RIS, "!example.org/7");
 	cites(listing, CATALOG_EXPORT_CITE_CSL, "!example.org/7");
@@ -75,7 +102,7 @@ static void test_a_page_of_references_has_an_address_and_no_urn(void **state)
 		"{\"title\":{\"en\":\"Rain\"},\"landingPage\":\"https://example.org/rain\"}";
 
 	(void)state;
-	cites(listing, CATALOG_EXPORT_CITE_TEXT, "[Data set]. https://example.org/rain\n");
+	cites(listing, CATALOG_EXPORT_CITE_TEXT, " from https://example.org/rain\n");
 	cites(listing, CATALOG_EXPORT_CITE_BIBTEX, "urn:fedcat:0:nbs:a");
 }
 
@@ -123,7 +150,7 @@ static void test_a_doi_is_preferred_and_a_urn_is_no_url(void **state)
 	cites(doi, CATALOG_EXPORT_CITE_BIBTEX, "note = {\\url{https://doi.org/10.5072/a%23%7Bb}");
 	cites(doi, CATALOG_EXPORT_CITE_RIS, "UR  - https://doi.org/10.5072/a%23%7Bb\r");
 	cites(doi, CATALOG_EXPORT_CITE_CSL, "\"URL\": \"https://doi.org/10.5072/a%23%7Bb\"");
-	cites(doi, CATALOG_EXPORT_CITE_TEXT, "]. https://doi.org/10.5072/a%23%7Bb\n");
+	cites(doi, CATALOG_EXPORT_CITE_TEXT, " from https://doi.org/10.5072/a%23%7Bb\n");
 	cites(bare, CATALOG_EXPORT_CITE_BIBTEX, "!url =");
 	cites(bare, CATALOG_EXPORT_CITE_RIS, "!UR  -");
 	cites(bare, CATALOG_EXPORT_CITE_CSL, "!\"URL\"");
@@ -160,6 +187,7 @@ TEST_MAIN("cite", cmocka_unit_test(test_datacite_has_orcid_and_ror_ids),
 	  cmocka_unit_test(test_bibtex_keeps_titles_and_publishers_whole),
 	  cmocka_unit_test(test_a_doi_is_preferred_and_a_urn_is_no_url),
 	  cmocka_unit_test(test_a_reference_has_the_year_of_the_data),
+	  cmocka_unit_test(test_a_reference_names_the_member_once),
 	  cmocka_unit_test(test_the_member_stands_for_a_publisher_without_a_name),
 	  cmocka_unit_test(test_braces_do_not_end_a_field_of_bibtex),
 	  cmocka_unit_test(test_a_page_of_references_has_an_address_and_no_urn),

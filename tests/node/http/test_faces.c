@@ -227,16 +227,17 @@ static void test_a_table_has_the_rows_that_are_asked_for(void **state)
 }
 
 /* The day on which it came to this node would be another at the next. */
-static void test_a_reference_has_no_year_that_nobody_told(void **state)
+static void test_a_reference_has_a_year_and_a_link(void **state)
 {
 	(void)state;
 	get("/listing/nbs/rice.bib");
 	expect_text("year = {2025}");
 	get("/listing/nbs/n001.bib");
 	expect(200, NULL);
-	expect_no_text("year");
+	expect_text("year = {"); /* that of its entry, which published it */
 	get("/listing/nbs/n001");
-	expect_text("(n.d.). Number 1");
+	expect_no_text("(n.d.)");
+	expect_text("/listing/nbs/n001\n</cite>");
 }
 
 static void test_data_json_has_every_listing(void **state)
@@ -430,7 +431,7 @@ int main(void)
 		cmocka_unit_test(test_the_page_tells_programs_where_to_go),
 		cmocka_unit_test(test_pages_of_rdf_hold_every_listing_once),
 		cmocka_unit_test(test_a_table_has_the_rows_that_are_asked_for),
-		cmocka_unit_test(test_a_reference_has_no_year_that_nobody_told),
+		cmocka_unit_test(test_a_reference_has_a_year_and_a_link),
 		cmocka_unit_test(test_data_json_has_every_listing),
 		cmocka_unit_test(test_oai_answers_errors_by_their_codes),
 		cmocka_unit_test(test_oai_harvests_every_record_once),

@@ -454,7 +454,8 @@ static void write_current(struct node_http_context *context, struct node_page *p
 	int r = node_http_item_of(context, answers->show, &item);
 
 	if (r == 0) {
-		r = catalog_export_cite_write(CATALOG_EXPORT_CITE_TEXT, &item.item, &cite);
+		r = node_http_item_cite(context, answers->show, &item, CATALOG_EXPORT_CITE_TEXT,
+					&cite);
 		node_http_item_close(&item);
 	}
 	if (r == 0)
