@@ -382,7 +382,8 @@ CLEANFILES += %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 		%D%/http/page/assets/script.js %D%/http/page/assets/preview.js %D%/http/page/assets/world.svg
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && cd $(srcdir)/%D%/http/page/assets && \
 		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css search.css hits.css dataset.css federation.css coverage.css \
-		preview.css NAME=node_embedded_script script.js preview.js NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
+		preview.css NAME=node_embedded_script script.js NAME=node_embedded_preview script.js preview.js \
+		NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
 
 # Looked at each time, so that a new language is a file and nothing else.
 %D%/http/page/words_made.c: look-at-words

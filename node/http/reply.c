@@ -25,7 +25,7 @@ void node_http_reply_close(struct node_http_reply *reply)
 {
 	catalog_buffer_close(&reply->body);
 	catalog_buffer_close(&reply->links);
-	catalog_buffer_close(&reply->origins);
+	catalog_buffer_close(&reply->policy);
 	if (reply->stream.arg != NULL)
 		reply->stream.end(reply->stream.arg);
 	reply->stream.arg = NULL;

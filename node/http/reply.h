@@ -48,7 +48,7 @@ struct node_http_reply {
 	char disposition[NODE_HTTP_REPLY_DISPOSITION_BYTES]; /* Content-Disposition; "": none */
 	char location[NODE_HTTP_REPLY_LOCATION_BYTES];       /* of a redirect; "": none */
 	struct catalog_buffer links; /* the value of Link, with a NUL; empty: none */
-	struct catalog_buffer origins; /* added to a page's connect-src, each after a space */
+	struct catalog_buffer policy; /* a page's own security policy, with a NUL; may be empty */
 	const char *allow;  /* of a 405, methods that there are; NULL: GET and HEAD */
 	const char *coding; /* that the body is encoded in (node/http/encode.h); NULL: none */
 	const char *challenge;  /* of a 401; NULL: a bearer token */

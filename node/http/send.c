@@ -13,7 +13,6 @@
 #define METHODS_AND_POST "GET, HEAD, POST"
 
 /* An SVG file that is opened as a document could run script, and a logo comes from elsewhere. */
-#define CONNECT_SOURCES "connect-src 'self'"
 #define SVG_POLICY "default-src 'none'; style-src 'unsafe-inline'; img-src data:; sandbox"
 
 void node_http_send_init(struct node_http_send *send, const struct node_http_routes *routes,
@@ -86,22 +85,6 @@ static void add_links(const struct node_http_send *send, struct MHD_Response *re
 	}
 }
 
-/* Add a page's policy, with its own origins.  Out of memory, it gets the stricter common policy. */
-static void add_policy(const struct node_http_send *send, struct MHD_Response *response,
-		       const struct catalog_buffer *origins)
-{
-	const char *rest = strstr(send->policy, CONNECT_SOURCES);
-	struct catalog_buffer text = {0};
-	bool has_own = rest != NULL && origins->len > 0 &&
-		       catalog_buffer_print(&text, "%.*s" CONNECT_SOURCES "%.*s%s%c",
-					    (int)(rest - send->policy), send->policy,
-					    (int)origins->len, (const char *)origins->bytes,
-					    rest + strlen(CONNECT_SOURCES), '\0') == 0;
-
-	add(response, "Content-Security-Policy", has_own ? (const char *)text.bytes : send->policy);
-	catalog_buffer_close(&text);
-}
-
 enum MHD_Result node_http_send_response(const struct node_http_send *send,
 					struct MHD_Connection *connection,
 					const struct node_http_reply *reply,
@@ -128,7 +111,8 @@ enum MHD_Result node_http_send_response(const struct node_http_send *send,
 		add(response, MHD_HTTP_HEADER_CONTENT_DISPOSITION, reply->disposition);
 	/* A 304 may precede the handler, and its policy would replace that of the cached page. */
 	if (strncmp(reply->type, "text/html", 9) == 0 && status != 304)
-		add_policy(send, response, &reply->origins);
+		add(response, "Content-Security-Policy",
+		    reply->policy.len > 0 ? (const char *)reply->policy.bytes : send->policy);
 	if (strncmp(reply->type, "image/svg+xml", 13) == 0)
 		add(response, "Content-Security-Policy", SVG_POLICY);
 	add_variants(response, reply);

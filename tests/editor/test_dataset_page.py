@@ -18,6 +18,7 @@ import urllib.parse
 from typing import Any
 
 from client import Page, Site
+from downloading import key_of
 from test_member import listing_page, mails, portal
 
 TABLE = b"district,cases\nKisumu,3\nSiaya,5\n"
@@ -218,6 +219,86 @@ def check_actions(site: Site, base: str) -> None:
     assert "police-crime" in text and "theme/police-crime" not in text, text
 
 
+def table_at(url: str, rows: int = 12, **dialect: Any) -> dict[str, Any]:
+    scan = {"date": "2026-12-01", "size": 9, "sha256": "0" * 64, "rows": rows,
+            "dialect": {"delimiter": ",", "header_row": 1, **dialect}}
+    return {"downloadURL": url, "format": "CSV", "checksum": {"algorithm": "sha256", "value": "0" * 64},
+            "extra": {"fedcat:scan": scan}}
+
+
+def check_no_contact(site: Site, _: str) -> None:
+    """The member has neither an inbox nor an address yet."""
+    cases: dict[str, tuple[list[dict[str, str]], str]] = {
+        "nobody": ([], "No contact details are known"),
+        "name": ([{"name": "Data desk"}], "No contact details are known"),
+        "phone": ([{"name": "Data desk"}, {"phone": "+254 20 0000000"}], "A telephone number is under"),
+        "web": ([{"url": "https://example.org/desk"}], "its website"),
+    }
+    site.publish([record(name, license="CC0-1.0", **({"contact": contact} if contact else {}))
+                  for name, (contact, _) in cases.items()])
+    for name, (_contact, text) in cases.items():
+        card = listing_page(site, name).all("#use")[0]
+        assert text in card.text and not card.all("a.button"), card.text
+
+
+def check_attached(site: Site, _: str) -> None:
+    def url(name: str, file: str = "a.csv") -> str:
+        return f"https://example.org/inbox/files/{key_of(name)}/{file}"
+
+    own_rights = table_at(url("own-rights"))
+    own_rights["extra"]["accessRights"] = "restricted"
+    contact = "Contact the publisher"
+    cases: dict[str, tuple[dict[str, Any], str, bool]] = {  # the listing, its main button, and whether it is served
+        "served": ({"license": "CC0-1.0"}, "Download CSV", True),
+        "no-terms": ({}, contact, False),
+        "partners": ({"license": "Partners only"}, "Request access", False),
+        "restricted": ({"license": "CC0-1.0", "accessRights": "restricted"}, "Request access", False),
+        "own-rights": ({"license": "CC0-1.0", "distribution": [own_rights]}, contact, False),
+        "refused": ({"license": "CC0-1.0", "distribution": [table_at(url("refused", "a.html"))]}, contact, False),
+        "sample": ({"license": "Partners only", "extra": {"sampleURL": url("sample")}}, "Request access", True),
+    }
+    site.publish([record(name, **{"distribution": [table_at(url(name))], **case[0]}) for name, case in cases.items()])
+    for name, (_listing, button, is_served) in cases.items():
+        page = listing_page(site, name)
+        assert [a.text for a in page.all("a.primary")] == [button], (name, page)
+        assert any("/files/" in a.attrs.get("href", "") for a in page.all("a")) == is_served, name
+        assert bool(page.all("#first-rows")) == is_served == ("cannot be downloaded" not in page.text), name
+        assert is_served or not snippets(page), name
+        assert ("Rows 12" in page.all("dl.facts")[0].text) == (name != "sample"), page.all("dl.facts")[0].text
+    assert "a.csv 12 rows" in listing_page(site, "served").all("#use")[0].text
+
+
+def check_policy(site: Site, base: str) -> None:
+    def origins(name: str, **headers: str) -> list[str]:
+        policy = portal(site).get(f"/listing/nbs/{name}", headers=headers).headers["Content-Security-Policy"]
+        assert policy.endswith("frame-ancestors 'none'"), policy
+        return policy.split("connect-src 'self'")[1].split(";")[0].split()
+
+    long = [f"https://{'.'.join([letter * 60] * 3)}.example.org" for letter in "abcd"]
+    host = "https://example.org"
+    cases: dict[str, list[tuple[str, str, dict[str, Any]]]] = {  # the origin, name and dialect of each file
+        "unlicensed": [(host, "a.csv", {})],
+        "many": [(origin, f"{i}.csv", {}) for i, origin in enumerate(["http://example.org", *long])],
+        "same": [(host, "a.csv", {}), (host, "b.csv", {})],
+        "unreadable": [(host, "a.xlsx", {"delimiter": ""}), (host, "a.csv.gz", {}), (host, "d.csv", {"rows": 0}),
+                       (host, "b.csv", {"encoding": "utf-32"}), (host, "c.csv", {"header_row": 0})],
+        "local": [(base, "a.csv", {})],
+    }
+    site.publish([record(name, **({} if name == "unlicensed" else {"license": "CC0-1.0"}), distribution=[
+        table_at(f"{origin}/files/{key_of(name)}/{file}", **dialect) for origin, file, dialect in files])
+        for name, files in cases.items()])
+    found = [origins(name) for name in cases]
+    assert found == [[], long[:3], [host], [], [base]], found
+    assert not origins("local", Via="1.1 proxy")
+    page = listing_page(site, "same")
+    assert [summary.text for summary in page.all("#first-rows")[0].all("summary")] == [
+        f"Show the first rows {name}.csv 10 of 12 from example.org" for name in "ab"], page
+    assert "Rows" not in page.all("dl.facts")[0].text, page
+    site.stop_node()
+    site.start_node("--public-url=https://data.example.org")
+    assert (origins("local"), origins("same")) == ([], [host])
+
+
 def check_terms(site: Site, _: str) -> None:
     ban = [{"prohibition": [{"action": "print"}]}]
     every = ["ai-training", "commercial", "education", "research"]
@@ -257,8 +338,8 @@ def main(with_r: bool = False) -> None:
             (site.work / "reader" / f"{module}.py").write_text(STAND_IN)
         site.start_node()
         check_quoting(site, base, seed, with_r)
-        for check in (check_formats, check_sparse_records, check_request, check_scan, check_names, check_actions,
-                      check_terms):
+        for check in (check_formats, check_sparse_records, check_no_contact, check_request, check_scan, check_names,
+                      check_actions, check_attached, check_terms, check_policy):
             check(site, base)
         server.shutdown()
 

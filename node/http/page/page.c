@@ -33,32 +33,48 @@ static void hash_text(const char *text, const char *more, char ret_base64[HASH_B
 }
 
 static void write_policy(const char *style_text, const char *more_style, const char *script_text,
-			 char ret_policy[NODE_PAGE_POLICY_BYTES])
+			 const char *origins, char *ret_policy)
 {
+	size_t room = NODE_PAGE_POLICY_BYTES + strlen(origins);
 	char style[HASH_BYTES], script[HASH_BYTES];
 	int n;
 
 	hash_text(style_text, more_style, style);
 	hash_text(script_text, "", script);
-	n = snprintf(ret_policy, NODE_PAGE_POLICY_BYTES,
+	n = snprintf(ret_policy, room,
 		     "default-src 'none'; style-src 'sha256-%s'; script-src 'sha256-%s'; "
-		     "connect-src 'self'; img-src 'self' data:; form-action 'self'; "
+		     "connect-src 'self'%s; img-src 'self' data:; form-action 'self'; "
 		     "base-uri 'none'; frame-ancestors 'none'",
-		     style, script);
-	assert(n > 0 && n < NODE_PAGE_POLICY_BYTES);
+		     style, script, origins);
+	assert(n > 0 && (size_t)n < room);
 	(void)n;
 }
 
 void node_page_policy(const struct node_branding *branding, char ret_policy[NODE_PAGE_POLICY_BYTES])
 {
 	write_policy(node_embedded_style, branding != NULL ? branding->style : "",
-		     node_embedded_script, ret_policy);
+		     node_embedded_script, "", ret_policy);
 }
 
 void node_page_policy_for(const char *style_text, const char *script_text,
 			  char ret_policy[NODE_PAGE_POLICY_BYTES])
 {
-	write_policy(style_text, "", script_text, ret_policy);
+	write_policy(style_text, "", script_text, "", ret_policy);
+}
+
+void node_page_use_script(struct node_page *page, const char *script, const char *origins,
+			  struct catalog_buffer *policy)
+{
+	const struct node_branding *branding = page->reader.branding;
+
+	page->script = script;
+	if (catalog_buffer_reserve(policy, NODE_PAGE_POLICY_BYTES + strlen(origins)) != 0) {
+		node_view_fail(page->view);
+		return;
+	}
+	write_policy(node_embedded_style, branding != NULL ? branding->style : "", script, origins,
+		     (char *)policy->bytes);
+	policy->len = strlen((const char *)policy->bytes) + 1;
 }
 
 /* --- opening ------------------------------------------------------------------------------ */

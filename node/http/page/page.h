@@ -66,6 +66,11 @@ void node_page_policy(const struct node_branding *branding,
 void node_page_policy_for(const char *style_text, const char *script_text,
 			  char ret_policy[NODE_PAGE_POLICY_BYTES]);
 
+/* Give a page another script, which may contact origins, each after a space.  Writes the page's
+ * policy, with a NUL, to an empty buffer. */
+void node_page_use_script(struct node_page *page, const char *script, const char *origins,
+			  struct catalog_buffer *policy);
+
 /* Begin writing to buffer; node_page_close() returns 0, or the first failure. */
 void node_page_open(struct node_page *page, const struct node_page_reader *reader,
 		    struct catalog_buffer *buffer);

@@ -4,8 +4,9 @@
 #ifndef NODE_HTTP_PAGE_ASSETS_EMBEDDED_H
 #define NODE_HTTP_PAGE_ASSETS_EMBEDDED_H
 
-extern const char node_embedded_style[];  /* all style sheets */
-extern const char node_embedded_script[]; /* script.js and preview.js */
-extern const char node_embedded_world[];  /* world.svg */
+extern const char node_embedded_style[];   /* all style sheets */
+extern const char node_embedded_script[];  /* script.js */
+extern const char node_embedded_preview[]; /* script.js and preview.js */
+extern const char node_embedded_world[];   /* world.svg */
 
 #endif

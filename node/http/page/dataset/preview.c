@@ -9,6 +9,7 @@
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/sign_in.h"
+#include "node/http/page/assets/embedded.h"
 #include "node/http/page/dataset/files.h"
 
 #define ROWS 10 /* as in preview.js */
@@ -66,12 +67,13 @@ static bool is_readable(const char *id, const struct catalog_value *listing,
 }
 
 void node_preview_add(struct node_page *page, const struct catalog_value *show, bool is_local,
-		      struct catalog_buffer *origins)
+		      struct catalog_buffer *policy)
 {
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	struct node_view *list = node_view_list(page->view, "first_rows");
 	struct node_url found[NODE_PREVIEW_FILES_MAX];
+	char origins[NODE_PREVIEW_FILES_MAX * NODE_URL_BYTES + 1] = "", *end = origins;
 	size_t count = 0;
 
 	for (size_t i = 0; i < catalog_value_count(files) && count < NODE_PREVIEW_FILES_MAX; i++) {
@@ -95,7 +97,9 @@ void node_preview_add(struct node_page *page, const struct catalog_value *show, 
 		node_view_number(view, "total", scan.rows);
 		while (strcmp(found[same].text, found[count].text) != 0)
 			same++;
-		if (same == count++ && catalog_buffer_print(origins, " %s", found[same].text) != 0)
-			node_view_fail(view);
+		if (same == count++)
+			end = stpcpy(stpcpy(end, " "), found[same].text);
 	}
+	if (count > 0)
+		node_page_use_script(page, node_embedded_preview, origins, policy);
 }

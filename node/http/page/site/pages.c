@@ -509,7 +509,7 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 		r = node_http_links_add(context, show, &reply->links, &canonical, &schema);
 		node_page_take(page.view, "canonical", &canonical, r);
 		node_page_take(page.view, "schema", &schema, r);
-		node_preview_add(&page, show, is_local(context), &reply->origins);
+		node_preview_add(&page, show, is_local(context), &reply->policy);
 		if (is_gone)
 			node_listing_write_gone(&page, &answers);
 		else
