@@ -156,6 +156,7 @@ def test_hosted_member() -> None:
         (site.work / "ngo.jsonl").write_text(json.dumps(listing("rain", data, OLD_INBOX)))
         site.sign("publish", site.work / "ngo.jsonl")
         if data == FIRST:
+            assert amina.get(f"{HOSTED}/").all("#missing-files")
             assert upload(data, HOSTED).status == 422, "the host's quota is not inherited"
             (site.dir / "editor/hosted/ngo/config").write_text("files-quota = 1 MB\n")
             restart()

@@ -108,7 +108,9 @@ static int visit_folder(struct visit *visit, int parent, const char *name, const
 	const struct dirent *entry;
 
 	if (folder == NULL) {
-		r = errno == ENOENT || errno == ENOTDIR ? 0 : -errno;
+		/* A link instead of the whole store is refused, because backups would not follow
+		 * it. */
+		r = errno == ENOENT || (errno == ENOTDIR && key != NULL) ? 0 : -errno;
 		if (fd >= 0)
 			(void)close(fd); /* only read */
 		return r;

@@ -6,4 +6,4 @@ libeditor_a_SOURCES += \
 	%D%/module.c %D%/module.h \
 	%D%/revoked.c %D%/revoked.h \
 	%D%/scan.c %D%/scan.h
-libeditor_a_SOURCES += %D%/files.c %D%/files.h
+libeditor_a_SOURCES += %D%/stored.c %D%/stored.h

@@ -5,7 +5,6 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/entry.h"
 #include "tools/command/call.h"
-#include "tools/editor/home/files.h"
 #include "tools/editor/colleague/pending.h"
 #include "tools/editor/council/module.h"
 #include "tools/editor/http/portal_url.h"
@@ -17,6 +16,7 @@
 #include "tools/editor/home/headers.h"
 #include "tools/editor/home/revoked.h"
 #include "tools/editor/home/scan.h"
+#include "tools/editor/home/stored.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/embedded.h"
 #include "tools/editor/http/response.h"
@@ -160,7 +160,7 @@ static int show_home(struct editor_request *request)
 	editor_scan_add(request);
 	editor_secretariat_add(request, ITEMS_SHOWN);
 	editor_revoked_add(request);
-	editor_files_add_home(request);
+	editor_stored_add_home(request);
 	editor_usage_add_home(request);
 	editor_response_warn_rotation(request);
 	r = editor_hosted_add_key_check(request);
@@ -169,7 +169,7 @@ static int show_home(struct editor_request *request)
 
 static int show_settings(struct editor_request *request)
 {
-	node_view_flag(request->view, "has_files", editor_files_are_shown(request->editor));
+	node_view_flag(request->view, "has_files", editor_stored_is_shown(request->editor));
 	return editor_response_page(request, "settings", NODE_WORDS("Settings"));
 }
 
@@ -185,14 +185,14 @@ static const struct editor_route routes[] = {
 	{"GET", "/drafts", EDITOR_ROLE_EDITOR, 0, editor_draft_lists_show},
 	{"GET", "/help", EDITOR_ROLE_EDITOR, 0, show_help},
 	{"GET", "/settings", EDITOR_ROLE_EDITOR, 0, show_settings},
-	{"GET", "/settings/files", EDITOR_ROLE_EDITOR, 0, editor_files_show},
-	{"GET", "/settings/files/download", EDITOR_ROLE_EDITOR, 0, editor_files_download},
+	{"GET", "/settings/files", EDITOR_ROLE_EDITOR, 0, editor_stored_show},
+	{"GET", "/settings/files/download", EDITOR_ROLE_EDITOR, 0, editor_stored_download},
 	{"POST", "/settings/files/repair", EDITOR_ROLE_EDITOR, EDITOR_BODY_UPLOAD,
-	 editor_files_repair},
+	 editor_stored_repair},
 	{"POST", "/settings/files/delete", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM,
-	 editor_files_delete},
+	 editor_stored_delete},
 	{"POST", "/settings/files/links", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
-	 editor_files_relink},
+	 editor_stored_relink},
 	{"GET", "/revoked", EDITOR_ROLE_EDITOR, 0, editor_revoked_show},
 	{"POST", "/revoked", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, editor_revoked_draft},
 	{"POST", "/revoked/dismiss", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM,

@@ -1,4 +1,4 @@
-#include "tools/editor/home/files.h"
+#include "tools/editor/home/stored.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -124,7 +124,7 @@ static int add_files(struct editor_request *request)
 	return r;
 }
 
-bool editor_files_are_shown(const struct editor *editor)
+bool editor_stored_is_shown(const struct editor *editor)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
 
@@ -133,10 +133,13 @@ bool editor_files_are_shown(const struct editor *editor)
 		tools_tree_has_entries(path));
 }
 
-void editor_files_add_home(struct editor_request *request)
+void editor_stored_add_home(struct editor_request *request)
 {
-	if (editor_files_are_shown(request->editor) && !request->has_moved &&
-	    add_files(request) != 0)
+	/* A hosted member may have left files at its earlier host. */
+	bool may_have =
+		request->editor->hosted[0] != '\0' || editor_stored_is_shown(request->editor);
+
+	if (may_have && !request->has_moved && add_files(request) != 0)
 		request->error = (struct node_error){0}; /* the page of the files reports it */
 }
 
@@ -154,12 +157,12 @@ static int render(struct editor_request *request, const char *problem)
 	return r != 0 ? r : editor_response_page(request, "files-page", NODE_WORDS("Files"));
 }
 
-int editor_files_show(struct editor_request *request)
+int editor_stored_show(struct editor_request *request)
 {
 	return render(request, NULL);
 }
 
-int editor_files_download(struct editor_request *request)
+int editor_stored_download(struct editor_request *request)
 {
 	const char *sha256 = editor_request_query(request, "sha256");
 	char name[CATALOG_ATTACHED_NAME_BYTES];
@@ -188,7 +191,7 @@ static int repair_named(struct page *page, const struct catalog_value *listing,
 }
 
 /* Any user may do this, because the listing has already signed these bytes. */
-int editor_files_repair(struct editor_request *request)
+int editor_stored_repair(struct editor_request *request)
 {
 	char sha256[CATALOG_HASH_HEX_BYTES];
 	struct page page = {.request = request, .sha256 = sha256};
@@ -242,7 +245,7 @@ static void decide(void *arg, struct editor_attachment *file)
 	page->notice = file->is_deleted ? NODE_WORDS("The file is deleted.") : "";
 }
 
-int editor_files_delete(struct editor_request *request)
+int editor_stored_delete(struct editor_request *request)
 {
 	struct page page = {.request = request, .sha256 = editor_request_field(request, "sha256")};
 	int r;
@@ -327,7 +330,7 @@ static int collect_outdated(struct page *page, const struct catalog_value *listi
 	return r;
 }
 
-int editor_files_relink(struct editor_request *request)
+int editor_stored_relink(struct editor_request *request)
 {
 	struct page page = {.request = request, .ids = catalog_value_new_list()};
 	int r = each_named(&page, collect_outdated);
