@@ -141,6 +141,7 @@ static void add_contents(struct editor_review *review, struct node_view *view,
 		node_view_count(column, "emails", catalog_value_get_int(one, "emails", 0));
 		node_view_count(column, "phones", catalog_value_get_int(one, "phones", 0));
 	}
+	node_view_flag(view, "is_unsearched", findings == NULL && found->pending >= 0);
 	catalog_value_free(findings);
 }
 
@@ -176,7 +177,7 @@ int editor_files_add(struct editor_review *review, const struct editor_index_lis
 		catalog_value_get(review->draft.options, EDITOR_FILES_DELETED);
 	struct node_view *view = review->request->view;
 	struct node_view *deleted = node_view_list(view, "deleted_files");
-	struct page page = {.list = node_view_list(view, "attached")};
+	struct page page = {.list = node_view_list(view, "file_changes")};
 	struct editor_item item;
 	int r = 0;
 

@@ -9,6 +9,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/columns.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/merge.h"
 #include "tools/editor/draft/proposal.h"
@@ -125,7 +126,7 @@ static int add_conflicts(struct editor_review *review, struct node_view *view,
 	return r;
 }
 
-static void add_summary(struct editor_review *review, struct node_view *view,
+static void add_summary(struct editor_review *review, struct node_view *view, const char *id,
 			const struct catalog_value *listing)
 {
 	const struct catalog_value *file =
@@ -136,9 +137,12 @@ static void add_summary(struct editor_review *review, struct node_view *view,
 	const char *email = catalog_value_text(catalog_value_get(contact, "email"));
 	const char *text = catalog_listing_text(catalog_value_get(listing, "description"),
 						review->request->page.texts, NULL);
+	struct catalog_attached attached;
 
 	if (link == NULL)
-		link = catalog_value_text(catalog_value_get(file, "downloadURL"));
+		link = catalog_attached_read(id, file, &attached)
+			       ? attached.name
+			       : catalog_value_text(catalog_value_get(file, "downloadURL"));
 	editor_review_add_excerpt(view, "abstract", text != NULL ? text : "");
 	editor_review_add_excerpt(view, "address",
 				  link != NULL ? link : catalog_value_get_text(file, "accessURL"));
@@ -199,7 +203,7 @@ static int add_versions(struct editor_review *review, struct node_view *view,
 	if (r == 0 && list->property != NULL)
 		add_property(review, view, list->property->name, old, new);
 	else if (r == 0 && list->kind == EDITOR_LIST_NEW)
-		add_summary(review, view, new);
+		add_summary(review, view, item->id, new);
 	else if (r == 0 && list->kind == EDITOR_LIST_RENAMED)
 		node_view_text(view, "former",
 			       catalog_listing_text(catalog_value_get(old, "title"), NULL, NULL));
