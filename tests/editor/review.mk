@@ -10,5 +10,6 @@ tests_fuzz_fuzz_review_LDADD = $(EDITOR) $(FUZZ_ENGINE)
 DEFAULT_TESTS += %D%/test_choices.py
 DEFAULT_TESTS += %D%/test_explanations.py
 DEFAULT_TESTS += %D%/test_review.py
+DEFAULT_TESTS += %D%/test_review_files.py
 SLOW_TESTS += %D%/test_review_gate.py
 DEFAULT_TESTS += %D%/test_review_rows.py
