@@ -11,6 +11,7 @@ BROWSER_TESTS += tests/browser/test_webkit.sh
 EXTRA_DIST += tests/browser/hosted
 BROWSER_TESTS += tests/browser/test_admission.sh
 BROWSER_TESTS += tests/browser/test_custody.sh
+BROWSER_TESTS += tests/browser/test_files.sh
 BROWSER_TESTS += tests/browser/test_firefox.sh
 BROWSER_TESTS += tests/browser/test_founding.sh
 BROWSER_TESTS += tests/browser/test_journey.sh

@@ -1,0 +1,139 @@
+/*
+ * A member that "alpha" hosts publishes a CSV file, and a reader uses it through the node "gamma".
+ * Usage: files.js BUILD-DIR
+ */
+"use strict";
+const assert = require("assert/strict");
+const { execFile } = require("child_process");
+const fs = require("fs");
+const path = require("path");
+const { promisify } = require("util");
+const { waitFor } = require("../editor/site");
+const { PUBLISH, RESULT } = require("./drafts");
+const { Scene, run } = require("./scene");
+const { join } = require("./steps");
+
+const CLICKS_MAX = 6;
+const CONTROLS = "a, button, summary, [type=file]"; // an answer in the form is not counted
+const PHONE = { width: 360, height: 700 };
+const NAME = "village-wells.csv";
+const ID = "village-wells";
+const HEADINGS = ["well_id", "remark", "depth_m", "caretaker_phone"];
+const HOSTILE = [
+	"<img src=x onerror=window.hacked=1>", "</td></table><script>window.hacked=1</script>", "=HYPERLINK(\"https://example.org\")",
+	"<a href=javascript:window.hacked=1>x</a>", "\" onmouseover=\"window.hacked=1", "{{title}} &amp; ${1}, 'a'",
+];
+const ROWS = Array.from({ length: 30 }, (_, i) => [`W-${i + 1}`, HOSTILE[i] ?? "Repaired", `${20 + i}.5`, `+265 991 234 ${500 + i}`]);
+const quote = (/** @type {string} */ cell) => /[",]/.test(cell) ? `"${cell.replaceAll("\"", "\"\"")}"` : cell;
+const CSV = [HEADINGS, ...ROWS].map((row) => `${row.map(quote).join(",")}\n`).join("");
+const PYTHON = `import json, sys, fedcat
+folder = fedcat.connect(sys.argv[1], private_addresses=True).dataset(sys.argv[2]).download(sys.argv[3])
+print(json.dumps(folder.files))`;
+
+/**
+ * Inspect a screen at both widths.
+ * @param {Scene} scene
+ * @param {import("../editor/user").User} user
+ * @param {string} screen
+ * @param {string} selector
+ */
+async function see(scene, user, screen, selector) {
+	const size = user.page.viewportSize();
+	await scene.see(user, screen, selector);
+	await user.page.setViewportSize(PHONE);
+	await scene.see(user, `${screen}-phone`, selector);
+	await user.page.setViewportSize(size);
+}
+
+/** @type {Record<string, (scene: any) => Promise<void>>} each step continues from the previous one */
+const steps = {
+	async "a host takes a member, and gives it a quota"(scene) {
+		const { federation, federation: { alpha, gamma } } = scene;
+		await federation.run("federation", "create", "Open Data Africa", "--out", `${federation.work}/federation`, "--council", "gamma",
+			"--member", "alpha=National Bureau of Statistics,country=KE", "--member", "gamma=Secretariat,country=ET");
+		await gamma.startNode();
+		await alpha.startNode();
+		await federation.amend("--checkpoint-seconds=1");
+		const hosted = path.join(alpha.dir, "editor/hosted/ngo");
+		fs.mkdirSync(hosted, { recursive: true, mode: 0o700 });
+		fs.writeFileSync(path.join(hosted, "config"), "files-quota = 1M\n");
+		alpha.editorOptions = ["--inbox-listen=127.0.0.1:0"];
+		await alpha.startEditor();
+		scene.steward = await scene.open({ locale: "en" });
+		await join(scene.steward, alpha);
+	},
+
+	async "the steward publishes a CSV file in at most six clicks"(scene) {
+		const { federation, steward } = scene;
+		const press = steward.press;
+		let clicks = 0;
+		steward.press = async (/** @type {string} */ selector) => {
+			if (await steward.find(selector).evaluate((target, controls) => target.matches(controls), CONTROLS)) clicks++;
+			await press.call(steward, selector);
+		};
+		await steward.press("#add-datasets summary");
+		await steward.follow("#add-datasets a[href$='/listing/file']");
+		await see(scene, steward, "start", ".drop");
+		const [chooser] = await Promise.all([steward.page.waitForEvent("filechooser"), steward.press("[type=file]")]);
+		await chooser.setFiles(federation.file(NAME, CSV));
+
+		assert.equal(await steward.find("[name='/title/en']").inputValue(), "Village wells");
+		await steward.press("[name='/terms/access'][value=open]");
+		await steward.select("select[name='/license']", "https://creativecommons.org/licenses/by/4.0/");
+		await see(scene, steward, "form", "#field-files");
+		await steward.follow("button[value=review]");
+
+		await see(scene, steward, "review", "#attached");
+		const review = await steward.text("#attached");
+		for (const text of [NAME, "30 rows", HEADINGS.join(" · "), "Everything in this file becomes public", "“caretaker_phone”: 30"])
+			assert(review.includes(text), `${text} is not in ${review}`);
+		await steward.press(PUBLISH);
+		await steward.find(RESULT).waitFor();
+		assert.match(steward.page.url(), /received=/); // the browser has signed
+		console.log(`${clicks} clicks`);
+		assert(clicks <= CLICKS_MAX);
+	},
+
+	async "a reader on another node sees the first rows as text"(scene) {
+		const { gamma } = scene.federation;
+		const reader = scene.reader = await scene.open({ locale: "en" });
+		const page = `${gamma.url}/listing/ngo/${ID}`;
+		/** @type {string[]} */
+		const requests = [];
+		await waitFor(async () => (await fetch(page)).ok, "replication");
+		reader.page.on("request", (request) => requests.push(request.url()));
+		await reader.page.goto(page);
+		await reader.find("#first-rows summary").waitFor();
+		assert.deepEqual(requests.filter((url) => !url.startsWith(`${gamma.url}/`)), []);
+		await reader.press("#first-rows summary");
+		await see(scene, reader, "preview", "#first-rows table");
+		const shown = await reader.page.locator("#first-rows tr").evaluateAll((rows) =>
+			rows.map((row) => [...row.children].map((cell) => cell.textContent)));
+		assert.deepEqual(shown, [HEADINGS, ...ROWS.slice(0, 10)]);
+		assert.equal(await reader.count("#first-rows table :is(a, img, script)"), 0);
+		assert.match(await reader.text("#first-rows"), /not verified/);
+		assert.doesNotMatch(await gamma.fedcat("export", "--format", "native"), /hacked|Repaired|991 234/);
+	},
+
+	async "the browser, the command and Python get the same bytes"(scene) {
+		const { federation, federation: { gamma, work }, reader } = scene;
+		const saved = await reader.download(".side a.primary", fs.mkdtempSync(path.join(work, "saved.")));
+		assert.equal(path.basename(saved), NAME);
+
+		const env = { ...gamma.env, HOME: work, XDG_STATE_HOME: work, XDG_DATA_HOME: work, XDG_CACHE_HOME: work,
+			PYTHONPATH: path.join(__dirname, "../../../tools/python"), PYTHONDONTWRITEBYTECODE: "1" };
+		const output = async (/** @type {string} */ program, /** @type {string[]} */ ...args) =>
+			JSON.parse((await promisify(execFile)(program, args, { env })).stdout);
+		const { files } = await output(path.join(federation.build, "fedcat"), "get", `ngo/${ID}`, "--url", gamma.url,
+			"--private-addresses", "yes", "--output", `${work}/command`, "--json");
+		assert.deepEqual(files.map((/** @type {any} */ file) => [file.name, file.outcome]), [[NAME, "verified"]]);
+		assert.deepEqual(await output("/usr/bin/python3", "-c", PYTHON, gamma.url, `ngo/${ID}`, `${work}/python`), { [NAME]: "verified" });
+		for (const copy of [saved, `${work}/command/${NAME}`, `${work}/python/${NAME}`]) assert.equal(fs.readFileSync(copy, "utf8"), CSV);
+	},
+};
+
+run(Scene, "files", async (scene) => {
+	scene.inspector.language = "en";
+	for (const [name, action] of Object.entries(steps))
+		if (!await scene.step(name, () => action(scene))) break;
+});
