@@ -12,6 +12,7 @@ from typing import Any
 from client import BUILD, Page, wait_for
 from inboxing import InboxSite
 from runner import run_tests
+from test_form import REVIEW, publish
 
 PAGE, HOSTED, OLD_INBOX = "/settings/files", "/hosted/ngo", "https://old-host.example.org/hosted/nbs"
 FIRST, SECOND = b"well,depth\nA,12\n", b"well,depth\nA,14\n"
@@ -149,6 +150,19 @@ def test_new_links() -> None:
     amina.wait(PAGE, lambda page: not page.all("#outdated"))
     [file] = site.json("show", "nbs/moved")["listing"]["distribution"]
     assert file == listing("moved", FIRST)["listing"]["distribution"][0], file
+
+
+def test_new_links_keep_the_profile() -> None:
+    form = amina.get("/listing/file").submit("Upload", files={"file": ("depths.csv", FIRST + b"B,15\nC,9\n")})
+    terms = {"/terms/access": "open", "/license": "https://creativecommons.org/licenses/by/4.0/"}
+    publish(form.submit(REVIEW, {**terms, "id": "depths"}))
+    [before] = site.json("show", "nbs/depths")["listing"]["distribution"]
+    restart("--inbox-url", site.ready["inbox"] + "/new")
+    site.fedcat("member", "set", "--inbox", site.ready["inbox"])
+    publish(amina.get(PAGE).submit("Review changes"))
+    [after] = site.json("show", "nbs/depths")["listing"]["distribution"]
+    assert after == {**before, "downloadURL": f"{site.ready['inbox']}/files/{key('depths')}/depths.csv"}, after
+    assert after["extra"]["fedcat:scan"]["rows"] == 3
 
 
 def test_hosted_member() -> None:
