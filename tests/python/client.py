@@ -169,6 +169,7 @@ class RealNode(Case):
         person = {"name": {"und": "A B"}, "extra": {"givenName": "A", "familyName": "B", "suffix": "Jr."}}
         for fields in ({}, {"landingPage": "https://example.org/a", "version": "2", "issued": "2020-01-02"},
                        {"identifier": ["x", "doi:10.5072/a#b"], "creator": [person, {"name": {"en": "C"}}]},
+                       {"publisher": {"name": {"en": "Retail"}}},
                        {"page": ["https://example.org/b"], "creator": [person], "publisher": person}):
             citation = self.publish(self.file("a.csv"), **fields).citation
             self.assertIn(citation, self.command("show", "nbs/rice", "--url", NODE, "--cite", "text").splitlines())

@@ -1,5 +1,6 @@
 """The plain-text citation of a verified listing, as catalog/export/cite.c writes it."""
 import re
+from datetime import date, timedelta
 from typing import Any
 from urllib.parse import quote
 
@@ -7,6 +8,7 @@ from ._display import plain
 from ._encoding import lookup
 from ._files import best_text
 
+LAST_DAY = (date.max - date(1970, 1, 1)).days
 DOI = re.compile(r'(?:https?://)?(?:dx\.)?(?:www\.)?(?:doi\.org/)?(?:doi:)?(10\.[0-9.]{4,}/[^\s<>"]+)', re.IGNORECASE)
 
 
@@ -40,14 +42,24 @@ def _address(listing: dict[str, Any], local_id: str, page: str) -> str:
     return url if url.lower().startswith(("http://", "https://")) else page
 
 
-def cite(listing: dict[str, Any], local_id: str, member_title: str, page: str) -> str:
-    publisher = best_text(lookup(listing, dict[str, Any](), "publisher", "name")) or member_title
-    creators = lookup(listing, list[Any](), "creator")
+def cite(listing: dict[str, Any], local_id: str, member_title: str, page: str, entry_time: int) -> str:
+    agent, creators = lookup(listing, dict[str, Any](), "publisher"), lookup(listing, list[Any](), "creator")
+    publisher = best_text(lookup(agent, dict[str, Any](), "name")) or member_title
+    address = _address(listing, local_id, page)
+    has_doi = bool(DOI.fullmatch(address))
+    is_own = not has_doi and not {"landingPage", "page"} & listing.keys()
     authors = "; ".join(_author(each) or publisher for each in creators) or publisher
-    year = (lookup(listing, "", "issued") or lookup(listing, "n.d.", "modified"))[:4]
+    source = "" if [_name(each) or publisher for each in creators] in ([], [publisher]) else f"{publisher}. "
+    if not has_doi and member_title.encode().lower() not in publisher.encode().lower():
+        if is_own and not creators and not {"url", "id"} & agent.keys():
+            authors = f"{member_title}, {publisher}"
+        else:
+            source += f"{member_title}. "
+    day = (date(1970, 1, 1) + timedelta(min(max(entry_time // 86400, 0), LAST_DAY))).isoformat()
+    year = (lookup(listing, "", "issued") or lookup(listing, "", "modified") or (day if is_own else ""))[:4]
+    if not year:
+        source += f"Retrieved {day} from "
     title = best_text(listing.get("title")) or local_id
     if version := lookup(listing, "", "version"):
         title += f" (Version {version})"
-    source = "" if [_name(each) or publisher for each in creators] in ([], [publisher]) else f"{publisher}. "
-    text = f"{authors} ({year}). {title} [Data set]. {source}{_address(listing, local_id, page)}"
-    return re.sub(" +", " ", plain(text))
+    return re.sub(" +", " ", plain(f"{authors} ({year or 'n.d.'}). {title} [Data set]. {source}{address}"))

@@ -61,7 +61,7 @@ class Dataset:
 
     @property
     def citation(self) -> str:
-        return cite(self.listing, self.id, self._signer, self.url)
+        return cite(self.listing, self.id, self._signer, self.url, self.receipt.time)
 
     @property
     def terms(self) -> dict[str, Any]:
