@@ -71,7 +71,8 @@ def test_attach_replace_copy_and_remove(site: InboxSite, user: Browser) -> None:
     publish(send(upload, "other.CSV", wells("Domasi")).submit(REVIEW))
     [new] = stored(site, "wells")["distribution"]
     assert (stored(site, "wells")["version"], new["downloadURL"]) == ("2", file["downloadURL"])
-    assert new["checksum"]["value"] == new["extra"]["fedcat:scan"]["sha256"] == hashlib.sha256(wells("Domasi")).hexdigest()
+    digest = hashlib.sha256(wells("Domasi")).hexdigest()
+    assert new["checksum"]["value"] == new["extra"]["fedcat:scan"]["sha256"] == digest
     assert fields(new)[2] == {"name": "depth_m", "type": "string", "description": "In metres"}
     assert site.requester().get(path).body == wells("Domasi")
 
@@ -152,7 +153,8 @@ def test_open_needs_a_file_or_link(site: Site, user: Browser) -> None:
 
 def test_the_preview_saves_nothing(site: Site, user: Browser) -> None:
     drafts, form = set((site.dir / "editor/drafts").iterdir()), user.get("/listing/new").form(SAVE)
-    card = user.post(form.action, {**form.fields, "/terms/access": "request", "/terms/fee": "<b>9", "action": "preview"})
+    changes = {"/terms/access": "request", "/terms/fee": "<b>9", "action": "preview"}
+    card = user.post(form.action, {**form.fields, **changes})
     assert "<b>9" in card.all("#terms-outcome")[0].text and set((site.dir / "editor/drafts").iterdir()) == drafts
 
 

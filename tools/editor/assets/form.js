@@ -2,7 +2,7 @@
 document.querySelectorAll("form[data-send-file]").forEach((element) => {
 	const form = /** @type {HTMLFormElement} */ (element);
 	form.addEventListener("change", () => {
-		if (!form.querySelector("[type=file]")?.["value"]) return;
+		if (!(/** @type {HTMLInputElement} */ (form.querySelector("[type=file]")).value)) return;
 		form.querySelector("[data-sending]")?.removeAttribute("hidden");
 		form.requestSubmit();
 	});
