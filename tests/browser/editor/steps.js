@@ -142,7 +142,7 @@ const steps = {
 		await see(editor, "sign-in-error", "[role=alert]:visible");
 		await editor.type("#password", PASSWORD);
 		await editor.submit("#password");
-		await shows(editor, "eli", "header a[href='/account']");
+		assert.equal(await editor.count("header a[href='/account'][title=eli]"), 1);
 	},
 
 	async "a file above 50 MB is refused"({ site, editor, see }) {
