@@ -13,6 +13,7 @@ from client import wait_for
 from downloading import key_of, stored
 from inboxing import InboxSite
 from runner import run_tests
+from uploading import publish
 
 
 class Host(InboxSite):
@@ -129,6 +130,22 @@ def test_unknown_hosted_member_and_interruption() -> None:
         site.fedcat("host", "add", "lab")
         link = site.fedcat("editor", "invite", "ama", "--role", "approver", "--member", "lab").stdout.strip()
         assert site.visitor().get(link).status == 200
+
+
+def test_upload_in_a_draft() -> None:
+    with InboxSite("--files-quota", "1M") as site:
+        backup, content = site.work / "backup", b"village,depth\nKisumu,4\nNakuru,7\n"
+        site.fedcat("member", "set", "--inbox", site.ready["inbox"])
+        page = site.sign_in("steward").get("/listing/file").submit("Upload", files={"file": ("wells.csv", content)})
+        page = page.submit("Review", {"/terms/access": "open", "/description/en": "The depths of wells.",
+                                      "/license": "https://creativecommons.org/licenses/by/4.0/"})
+        site.fedcat("backup", backup)
+        with stopped(site):
+            shutil.rmtree(site.dir)
+            site.fedcat("restore", backup)
+        assert contents(site.dir) == set() and advice(site) == ""
+        publish(page.browser.get(page.path))
+        assert contents(site.dir) == {content} and advice(site) == ""
 
 
 def test_links_and_pipes_are_not_read() -> None:

@@ -1,6 +1,7 @@
 """An institution's node, editor, spreadsheets and portal, and the ways to publish them."""
 from __future__ import annotations
 
+import contextlib
 import copy
 import http.server
 import json
@@ -17,7 +18,7 @@ from collections.abc import Callable
 from typing import Any
 
 from client import Page, Site, wait_for
-from model import MARKER, OPEN, OWN, Conflicts, Listing, Row, Source, View
+from model import MARKER, OPEN, OWN, Attachment, Conflicts, Listing, Row, Source, View
 from signer import Signer
 from test_scan_results import ask
 from translator import translations
@@ -35,6 +36,12 @@ class Host(Site):
     """ngo publishes with --via, and lab in the editor."""
 
     others = ("ngo=Farm Network,country=MW", "lab=Soil Laboratory,country=GH")
+    inbox = "127.0.0.1:0"
+
+    def start_editor(self, *options: str) -> None:
+        """The inbox keeps its port, because the links of attached files contain it."""
+        super().start_editor("--inbox-listen", self.inbox, "--files-quota", "1M", *options)
+        self.inbox = self.ready["inbox_listen"]
 
 
 class Portal(http.server.HTTPServer):
@@ -101,9 +108,14 @@ class Institution:
                        Source("soil", False, [*columns], {*COMMON}, ("editor",), "lab")]
         self.portal = Portal(Source("portal", True, [*COMMON], {*COMMON}, ("harvester",)))
         self.sources = [*self.sheets, self.portal.source]
-        self.turn = seed
+        self.turn = self.seed = seed
+        self.file_random = random.Random(f"files {seed}")  # so that files do not change a seed's other steps
+        self.files: list[Attachment] = []
         for member in ("ngo", "lab"):
             site.fedcat("host", "add", member)
+        site.fedcat("member", "set", "--inbox", site.ready["inbox"])
+        (site.dir / "editor/hosted/lab").mkdir(parents=True, exist_ok=True)
+        (site.dir / "editor/hosted/lab/config").write_text("files-quota = 1M\n")
         self.signer = Signer(site, "lab", 2)
         self.token = site.json("token", "make", "script")["token"]
         self.stewards = {OWN: site.sign_in("steward"), "lab": site.visitor()}
@@ -161,16 +173,49 @@ class Institution:
         with response:
             assert response.status == status, (response.status, response.read())
 
+    @staticmethod
+    def download(url: str) -> tuple[int, bytes]:
+        """Wait while the log is being confirmed, as a client would."""
+        def attempt() -> bool:
+            try:
+                response = HTTP.open(url)
+            except urllib.error.HTTPError as error:
+                response = error
+            with response:
+                results.append((response.status, response.read()))
+            return results[-1][0] != 503
+
+        results: list[tuple[int, bytes]] = []
+        wait_for(attempt, url)
+        return results[-1]
+
+    @staticmethod
+    def stored(directory: pathlib.Path) -> set[bytes]:
+        """The attached files in a backup or a node directory, including those that a restore has moved aside."""
+        found = set()
+        with contextlib.suppress(FileNotFoundError):  # the editor is deleting files, so the caller looks again
+            for path in directory.glob("**/files/*/*"):
+                found.add(path.read_bytes())
+        return found
+
+    def look_up(self) -> dict[str, Listing]:
+        return {one["id"]: read_listing(one) for one in map(json.loads, self.get("/api/v1/export").splitlines())}
+
     def look(self) -> View:
         export, search = self.get("/api/v1/export"), self.get("/api/v1/search?limit=100")
         paths = ["/api/v1/changes.ndjson", "/feed.atom"]
         paths += [f"/api/v1/listings/{source.member}/{row.id}/history" for source in self.sources for row in source.rows
                   if row.hold == "erased" or (row.erased_values and row.is_live)]
         members = {source.member for source in self.sources if any(row.base for row in source.rows)}
-        return View({record["id"]: read_listing(record) for record in map(json.loads, export.splitlines())},
+        listings = {record["id"]: read_listing(record) for record in map(json.loads, export.splitlines())}
+        attached = {file.id: listings.pop(file.id) for file in self.files if file.id in listings}
+        downloads = {file.url: self.download(file.url) for file in self.files}
+        advice = json.loads(self.site.fedcat("health", "--json", status=None).stdout)["advice"] if self.files else []
+        return View(listings,
                     export + search + "".join(map(self.get, paths)),
                     sum(int(self.get(f"/log/{member}/checkpoint").split("\n")[1]) for member in members),
-                    {hit["id"]: hit["use"]["value"] for hit in json.loads(search)["hits"]})
+                    {hit["id"]: hit["use"]["value"] for hit in json.loads(search)["hits"]},
+                    attached, downloads, "".join(one["text"] for one in advice if one["check"] == "files"))
 
     def restore(self, backup: pathlib.Path, loses_disk: bool) -> None:
         """A bundle supplies the newer entries, as another node would."""

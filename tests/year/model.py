@@ -5,6 +5,7 @@ Every value contains a marker that is used once, so a leak can be found in any p
 from __future__ import annotations
 
 import dataclasses
+import hashlib
 import re
 
 MARKER = re.compile(r"zq[a-z]{8}")
@@ -104,6 +105,18 @@ class Source:
         return conflicts
 
 
+@dataclasses.dataclass(eq=False)
+class Attachment:
+    """A dataset that was added with its file."""
+
+    member: str
+    name: str
+    versions: list[bytes] = dataclasses.field(default_factory=list)
+    state: str = "open"  # "restricted", "erased", or "missing" after the loss of the disk
+    id: str = ""
+    url: str = ""
+
+
 @dataclasses.dataclass
 class Listing:
     entry: object
@@ -120,6 +133,9 @@ class View:
     text: str
     log_size: int
     uses: Values  # the answers to "May I use it?" in search results
+    attached: dict[str, Listing]  # the listings of attachments, which are not in `listings`
+    downloads: dict[str, tuple[int, bytes]]  # the status and body, by the URL of each attachment
+    missing: str  # the advice of `fedcat health` about attached files
 
 
 def check_privacy(rows: list[Row], view: View) -> None:
@@ -168,6 +184,20 @@ def check_translations(rows: list[Row], view: View) -> None:
         if row.is_live:
             found = view.listings[row.id].translations
             assert found == {name: text + " (sw)" for name, text in row.translated.items()}, f"{row}, found {found}"
+
+
+def check_files(files: list[Attachment], view: View) -> None:
+    """A link serves the newest bytes, which the listing's checksum covers, or none of the file at all."""
+    for file in files:
+        status, body = view.downloads[file.url]
+        assert (file.id in view.attached) == (file.state != "erased"), f"{file}, found {view.attached}"
+        assert (file.name in view.missing) == (file.state == "missing"), f"{file}, but health says {view.missing!r}"
+        if file.state == "open":
+            assert (status, body) == (200, file.versions[-1]), f"{file}, found {status} {body!r}"
+            assert view.attached[file.id].checksum == hashlib.sha256(body).hexdigest(), file
+        else:
+            assert status == (410 if file.state == "erased" else 404), f"{file}, found {status}"
+            assert not MARKER.search(body.decode()), f"{file}, found {body!r}"
 
 
 def check_contents(rows: list[Row], view: View) -> None:

@@ -141,7 +141,9 @@ def translate(world: Institution) -> Actions:
         row.translated = {name: row.values[name] for name in ("title", "description")}
     yield Action("translate", live,
                  lambda: world.site.fedcat("translate", "--from", "en", "--to", "sw", *service.options))
-    assert sorted(service.texts) == sorted({text for row in live for text in row.translated.values()} - known)
+    attached = {text for listing in world.look().attached.values() for text in listing.values.values()}
+    sent = [text for text in service.texts if text not in attached]
+    assert sorted(sent) == sorted({text for row in live for text in row.translated.values()} - known)
 
 
 def erase(world: Institution, source: Source | None = None) -> Actions:

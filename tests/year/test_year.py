@@ -18,6 +18,7 @@ sys.path += [str(ROOT / name) for name in ("tests/editor", "tests/cli", "tools/d
 import doubts  # noqa: E402
 import model  # noqa: E402
 import state_table  # noqa: E402
+from files import FILES  # noqa: E402
 from institution import Host, Institution  # noqa: E402
 from mistakes import MISTAKES  # noqa: E402
 from steps import STEPS, Action, begin  # noqa: E402
@@ -32,6 +33,7 @@ def perform(world: Institution, action: Action, before: model.View) -> model.Vie
     model.check_edits(world.rows, after)
     model.check_contents(world.rows, after)
     model.check_translations(world.rows, after)
+    model.check_files(world.files, after)
     for directory in world.site.dir.parent.glob("*/"):
         assert not (paths := state_table.undeclared(directory)), f"node/home/state.c does not declare {paths}"
     return after
@@ -43,6 +45,8 @@ def play(seed: int) -> None:
         world = Institution(site, seed)
         steps = [step for step, count in {**STEPS, **MISTAKES}.items() for _ in range(count)]
         world.random.shuffle(steps)
+        for step in FILES:
+            steps.insert(world.file_random.randint(0, len(steps)), step)
         view = world.look()
         for index, step in enumerate([begin, *steps]):
             for action in step(world):
