@@ -75,6 +75,8 @@ static void test_questions(void **state)
 		{NULL, OPEN ",'landingPage':'https://example.org/'", ""},
 		{OPEN, OPEN, ""},
 		{CLOSED, OPEN, "link"},
+		{"", OPEN, "link"},
+		{"", LICENCE, ""},
 		{NULL, UPLOADED, "access"},
 		{NULL, UPLOADED "," OPEN, "licence"},
 		{NULL, UPLOADED "," OPEN "," LICENCE, ""},

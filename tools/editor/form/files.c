@@ -235,15 +235,27 @@ int editor_form_files_link(struct editor_form_state *state, const char *inbox)
 
 /* --- questions and the view ------------------------------------------------------------- */
 
-static bool is_open_without_link(const struct catalog_value *listing)
+static bool has_link(const struct catalog_value *listing)
 {
 	const struct catalog_value *file;
 
 	for (size_t i = 0; (file = file_at(listing, i)) != NULL; i++)
 		if (is_uploaded(file) || catalog_scanned_url(file) != NULL ||
 		    catalog_value_get(file, "accessService") != NULL)
-			return false;
-	return catalog_value_get(listing, "landingPage") == NULL && has_access(listing, "open");
+			return true;
+	return catalog_value_get(listing, "landingPage") != NULL;
+}
+
+/* A published dataset that never had a link stays editable, and may get a licence. */
+static bool lacks_link(const struct catalog_value *work, const struct catalog_value *base)
+{
+	if (has_link(work) || !has_access(work, "open"))
+		return false;
+	if (base == NULL || has_link(base) || editor_form_files_is_closed(base, NULL))
+		return true;
+	return !has_access(base, "open") &&
+	       !catalog_values_match(catalog_value_get(base, "accessRights"),
+				     catalog_value_get(work, "accessRights"));
 }
 
 const char *editor_form_files_question(const struct editor_form_state *state)
@@ -263,7 +275,7 @@ const char *editor_form_files_question(const struct editor_form_state *state)
 		    catalog_value_get(file, "license") == NULL)
 			return "licence";
 	}
-	return is_open_without_link(work) && !is_open_without_link(state->base) ? "link" : NULL;
+	return lacks_link(work, state->base) ? "link" : NULL;
 }
 
 void editor_form_files_add(struct node_view *view, const struct editor_form_state *state,
