@@ -41,6 +41,26 @@ eventually() {
 answers() { [ "$(curl -s --path-as-is --cacert "$ca" -o page -w '%{http_code}' "$2")" = "$1" ]; }
 has_inbox() { [ "$(fedcat member show moh --json --dir fed/nbs | jq -r .details.inbox)" = "$1" ]; }
 
+# check_files URL: the proxy passes an attached file of the largest size in both directions.
+check_files() {
+	local key sha256 url status
+	truncate -s 50000000 large.csv
+	key=$(printf 'fedcat-thing-v1\0\1large' | sha256sum | cut -c -64) sha256=$(sha256sum <large.csv | cut -c -64)
+	url=$1/requests/files/$key/large.csv
+	install -D large.csv "/var/lib/fedcat/editor/files/$key/$sha256"
+	jq -n --arg url "$url" --arg value "$sha256" '{id: "large", listing: {title: {en: "Large"},
+		accessRights: "http://publications.europa.eu/resource/authority/access-right/PUBLIC",
+		distribution: [{downloadURL: $url, checksum: {algorithm: "SHA-256", $value}}]}}' >large.json
+	eventually fedcat publish large.json
+	eventually answers 200 "$url"
+	cmp page large.csv
+	rm -r page /var/lib/fedcat/editor/files
+	expect 0 fedcat withdraw large
+	# Without a session, the editor redirects or refuses.  A proxy's limit would give 413.
+	status=$(curl -s --cacert "$ca" -o page -w '%{http_code}' -F file=@large.csv https://edit.localhost/listing/file) || :
+	[[ $status == @(303|401|403) ]] || fail "a large upload has the status $status"
+}
+
 # check_proxy URL COMMAND...
 check_proxy() {
 	"${@:2}" >proxy.log 2>&1 &
@@ -66,6 +86,7 @@ check_proxy() {
 	eventually has_inbox "$1/requests"
 	expect 0 fedcat setup
 	says out "Publish your datasets"
+	check_files "$1"
 	if [ "$2" = caddy ]; then
 		expect 0 fedcat member set --applications yes
 		eventually fedcat join "$1" --as late=Late,country=UG --dir late --ca "$ca" --apply late@example.org
