@@ -207,6 +207,8 @@ enum editor_attachment_obstacle editor_attachment_obstacle(struct editor_request
 	const struct editor *editor = request->editor;
 	const struct catalog_value *details;
 	struct catalog_value *answer = NULL;
+	struct node_client *client = NULL;
+	struct node_error ignored;
 	const char *inbox;
 	bool is_announced;
 	size_t len;
@@ -217,8 +219,10 @@ enum editor_attachment_obstacle editor_attachment_obstacle(struct editor_request
 		return EDITOR_ATTACHMENT_NO_INBOX;
 	if (editor_attachment_shares_origin(editor))
 		return EDITOR_ATTACHMENT_SAME_ORIGIN;
-	if (editor_request_ask(request, tools_call_request("member"), &answer) != 0)
-		request->error = (struct node_error){0}; /* an applicant has no details yet */
+	/* Not editor_request_ask(): `fedcat` links this file, and must not need the HTTP server. */
+	if (editor_connect(editor, &client, &ignored) == 0) /* an applicant has no details yet */
+		(void)node_client_call(client, tools_call_request("member"), &answer, &ignored);
+	node_client_close(client);
 	details = catalog_value_get(answer, "details");
 	inbox = catalog_value_get_text(details, "inbox");
 	len = strlen(editor->public_side->url);
