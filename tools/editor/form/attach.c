@@ -50,7 +50,7 @@ static int show(const struct upload *upload)
 		request->status = 422;
 		node_page_label(&request->page, view, "refusal", upload->refusal);
 	}
-	return editor_response_page(request, "form-attach",
+	return editor_response_form(request, "form-attach",
 				    upload->id == NULL && upload->draft[0] == '\0'
 					    ? NODE_WORDS("Add a dataset")
 					    : NODE_WORDS("Attach a file"));
@@ -199,9 +199,15 @@ int editor_form_attach_handle(struct editor_request *request)
 		.fd = request->upload.fd,
 		.given = request->upload.name,
 		.obstacle = editor_attachment_explain(editor_attachment_obstacle(request))};
+	struct editor_draft draft = {0};
+	int r = request->segment[0] != '\0'
+			? editor_drafts_get(request->editor->drafts, request->segment, &draft,
+					    &request->error)
+			: 0;
 
-	if (strlen(request->segment) >= sizeof upload.draft)
-		return -ENOENT;
+	editor_draft_close(&draft);
+	if (r != 0) /* also for a malformed id */
+		return r;
 	memcpy(upload.draft, request->segment, strlen(request->segment) + 1);
 	if (request->is_post && upload.fd < 0)
 		upload.refusal = NODE_WORDS("Select a file to upload.");

@@ -222,7 +222,7 @@ static int render(const struct bulk *bulk, bool is_invalid)
 	node_view_flag(view, "all", bulk->is_all);
 	node_view_text(view, "task", bulk->task);
 	node_view_text(view, "lacking", bulk->lacking);
-	return editor_response_page(request, "form-bulk", NODE_WORDS("Change many datasets"));
+	return editor_response_form(request, "form-bulk", NODE_WORDS("Change many datasets"));
 }
 
 static int withdraw(const struct bulk *bulk, bool is_final)

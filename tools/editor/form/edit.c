@@ -276,7 +276,7 @@ static int render(struct edit *edit)
 	editor_form_rows_add(&request->page, view, errors, state->work,
 			     state->is_new ? "" : id_of(edit), editor_request_query(request, "at"),
 			     state->revision > 0);
-	return editor_response_page(request, "form",
+	return editor_response_form(request, "form",
 				    state->is_new ? NODE_WORDS("Add a dataset")
 						  : NODE_WORDS("Edit dataset"));
 }

@@ -8,6 +8,9 @@
 /* The portal's style sheet followed by those in assets/, and the scripts in assets/. */
 extern const char editor_style[], editor_script[];
 
+/* The same with listing.css and form.js, which only forms need, so other pages stay small. */
+extern const char editor_form_style[], editor_form_script[];
+
 /* docs/guides/publisher.md as Markdown, without its images, links and the command line. */
 extern const char *const editor_guide;
 

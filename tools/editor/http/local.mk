@@ -28,10 +28,11 @@ scan-editor: # never a file
 %D%/assets_made.c: scan-editor
 	$(AM_V_at)$(MKDIR_P) $(@D) && assets=$(srcdir)/tools/editor/assets && \
 	cat $(srcdir)/node/http/page/assets/style.css $(srcdir)/node/http/page/assets/dataset.css $$assets/base.css \
-		`LC_ALL=C ls $$assets/*.css | grep -v '/base\.css$$'` >$@.css && \
-	{ echo && cat /dev/null `LC_ALL=C ls $$assets/*.js | grep -v '/signer\.js$$'`; } >$@.js && \
+		`LC_ALL=C ls $$assets/*.css | grep -vE '/(base|listing)\.css$$'` >$@.css && \
+	{ echo && cat /dev/null `LC_ALL=C ls $$assets/*.js | grep -vE '/(signer|form)\.js$$'`; } >$@.js && \
 	LC_ALL=C $(AWK) -f $(srcdir)/node/http/page/assets/embed.awk NAME=editor_style $@.css \
-		NAME=editor_script $@.js | sed 's/^\(const char [a-z_]*\[\] =\)/\1 ""/' >$@.new && \
+		NAME=editor_script $@.js NAME=editor_form_style $@.css $$assets/listing.css \
+		NAME=editor_form_script $@.js $$assets/form.js | sed 's/^\(const char [a-z_]*\[\] =\)/\1 ""/' >$@.new && \
 	rm -f $@.css $@.js && $(EDITOR_RENAME)
 
 # Modules are embedded byte for byte, so that users can compare the signer with its published hash.

@@ -242,6 +242,18 @@ int editor_response_attachment(struct editor_request *request, const char *name)
 	return take_header(request, "Content-Disposition", &value);
 }
 
+int editor_response_form(struct editor_request *request, const char *template, const char *title)
+{
+	char policy[NODE_PAGE_POLICY_BYTES];
+	int r;
+
+	request->page.style = editor_form_style;
+	request->page.script = editor_form_script;
+	node_page_policy_for(editor_form_style, editor_form_script, policy);
+	r = editor_response_header(request, "Content-Security-Policy", policy);
+	return r != 0 ? r : editor_response_page(request, template, title);
+}
+
 int editor_response_bytes(struct editor_request *request, const char *type, const char *name,
 			  struct catalog_span bytes)
 {

@@ -16,6 +16,9 @@
 /* Render a template with request->view.  title is translated if it is marked with NODE_WORDS(). */
 int editor_response_page(struct editor_request *request, const char *template, const char *title);
 
+/* The same, with the style sheet and script for the form of a dataset (embedded.h). */
+int editor_response_form(struct editor_request *request, const char *template, const char *title);
+
 /* Redirect (303) to a local path.  The only conversion in format is %s, whose argument is
  * percent-encoded: ("/listing?id=%s", id).  notice is NULL, or a NODE_WORDS() text that the next
  * page shows once. */
