@@ -117,6 +117,24 @@ def test_an_unclear_header_is_a_question(site: Site, user: Browser) -> None:
         assert "names of the columns?" in problem(page)
         publish(page.submit(REVIEW, {cell(page, "/headings"): answer}))
         assert ("Zomba" in str(stored(site, answer))) == (answer == "yes")
+        assert stored(site, answer)["distribution"][0]["extra"]["fedcat:scan"]["rows"] == (2 if answer == "yes" else 3)
+
+
+def test_a_row_of_closed_data_is_neither_published_nor_kept(site: Site, user: Browser) -> None:
+    tables = {"Zqa": "".join(f"Zqa{c},{c}@example.org,+254 712 34567{n},negative\n" for n, c in enumerate("abcd")),
+              "Zqb": "Amina Zqb;Kisumu;nurse;dismissed\nJohn Oru;Siaya;clerk;active\nMary Obi;Busia;doctor;active\n",
+              "Zqc": "name,age,year,Zqc tel. +254 712 345678\nAda,30,2020,x\nBen,41,2021,y\n"}
+    for mark, text in tables.items():
+        for route in ("/upload", "/listing/file"):
+            page = send(user.get(route), "people.csv", text.encode())
+            if route == "/upload":
+                page = user.wait(page.url, lambda one: not one.path.endswith("/reading"))
+                page = page.submit("Continue", {"rows": "data"})
+            assert f"Rows: {len(text.splitlines())}" in page.text, page
+            page = page.submit(REVIEW, {"/terms/access": "request"})
+            assert "names of the columns?" in problem(page)
+            publish(page.submit(REVIEW, {cell(page, "/headings"): "no"}))
+            assert not is_kept(site, mark), (mark, route)
 
 
 def test_the_data_itself(site: InboxSite, user: Browser) -> None:
@@ -130,7 +148,8 @@ def test_refusals(site: InboxSite, user: Browser) -> None:
     for name, content in (("a.html", b"a,b\nSongani,1\n"), ("a.csv", b"<!DOCTYPE html><p>Songani")):
         assert "cannot be attached" in problem(start(user, name, content))
     assert "is empty" in problem(start(user, "a.csv", b""))
-    assert start(user, "a.csv", b"Songani,1\n" * 5_000_001).status == 413
+    page = start(user, "a.csv", b"Songani,1\n" * 5_000_001)
+    assert page.status == 413 and "add a link" in page.text and "50 MB" in page.text, page
     large = wells("Songani") + wells("Songani").partition(b"\n")[2] * 1000
     assert "only its columns were kept" in start(user, "large.csv", large).text
     records = [with_file(site, "full", b"1", f"{n}.csv") for n in range(20)]
@@ -162,7 +181,9 @@ def test_storing_is_off() -> None:
     with Site() as site:
         page = start(site.sign_in("amina"), "wells.csv", wells("Chingale"))
         assert len(names(page)) == 5 and "was deleted" in page.text and not is_kept(site, "Chingale"), page
-        assert "needs a file or a link" in problem(page.submit(REVIEW, LICENSED))
+        assert "does not store files" in page.text and "ask your host or operator" in page.text, page
+        page = page.submit(REVIEW, LICENSED)
+        assert "needs a file or a link" in problem(page) and "does not store files" in problem(page)
 
 
 if __name__ == "__main__":

@@ -70,7 +70,8 @@ static enum extent find_extent(const struct cleaning *cleaning, const struct edi
 	return extent;
 }
 
-/* A form has no plan until it is reviewed.  Its first revision has the oldest text. */
+/* A form has no plan until it is reviewed.  Its first revision has the oldest text; if that
+ * was deleted (form/state.h), "oldest" is a copy of the first that remains. */
 static bool edits_erased(const struct cleaning *cleaning)
 {
 	const struct node_erasure *erasure = NULL;
@@ -78,7 +79,9 @@ static bool edits_erased(const struct cleaning *cleaning)
 	struct catalog_value *state = NULL;
 	int64_t entry;
 
-	if (editor_drafts_read_file(cleaning->drafts, cleaning->id, "form-1", &bytes, NULL) == 0 &&
+	if ((editor_drafts_read_file(cleaning->drafts, cleaning->id, "form-1", &bytes, NULL) == 0 ||
+	     editor_drafts_read_file(cleaning->drafts, cleaning->id, "oldest", &bytes, NULL) ==
+		     0) &&
 	    catalog_value_decode(catalog_buffer_span(&bytes), &state) == 0)
 		erasure = node_erasures_find(cleaning->set, catalog_value_get_text(state, "id"));
 	entry = catalog_value_get_int(state, "entry", EDITOR_ENTRY_NONE);

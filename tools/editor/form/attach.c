@@ -84,8 +84,11 @@ static void judge(struct upload *upload, const struct editor_form_state *state)
 {
 	const struct catalog_value *old = editor_form_files_find(state, upload->name);
 
-	if (upload->obstacle == NULL && editor_form_files_is_closed(state->work, old))
+	if (upload->obstacle == NULL && editor_form_files_is_closed(state->work, old)) {
 		upload->obstacle = NODE_WORDS("Only open data can have attached files.");
+		upload->notice = NODE_WORDS("The data is not open, so the file was deleted. Only "
+					    "its columns were kept.");
+	}
 	if (old == NULL && editor_form_files_count(state) >= CATALOG_ATTACHED_COUNT_MAX)
 		upload->refusal = NODE_WORDS("A dataset can have at most 20 attached files.");
 	else if (old != NULL || editor_form_grid_of(upload->file) == NULL)
@@ -186,7 +189,10 @@ static int take(struct upload *upload, uint64_t header_row)
 	catalog_value_free(upload->findings);
 	if (r != 0 || upload->refusal != NULL)
 		return r != 0 ? r : show(upload);
-	return editor_response_redirect(request, upload->notice, "/drafts/%s/form", upload->draft);
+	return editor_response_redirect(request, upload->notice,
+					upload->obstacle != NULL ? "/drafts/%s/form?refused=file"
+								 : "/drafts/%s/form",
+					upload->draft);
 }
 
 int editor_form_attach_handle(struct editor_request *request)

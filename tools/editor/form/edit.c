@@ -12,6 +12,7 @@
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "node/source/derived.h"
+#include "tools/editor/attachment/store.h"
 #include "tools/editor/form/files.h"
 #include "tools/editor/form/terms.h"
 #include "tools/editor/http/form_choices.h"
@@ -225,6 +226,15 @@ static void add_conflict(struct editor_request *request, const struct catalog_va
 	}
 }
 
+/* Say why files cannot be stored, if that is so. */
+static void add_obstacle(struct editor_request *request)
+{
+	const char *obstacle = editor_attachment_explain(editor_attachment_obstacle(request));
+
+	if (obstacle != NULL)
+		node_page_label(&request->page, request->view, "obstacle", obstacle);
+}
+
 static int render(struct edit *edit)
 {
 	struct editor_request *request = edit->request;
@@ -267,6 +277,8 @@ static int render(struct edit *edit)
 			(refusal[0] != '\0' &&
 			 catalog_one_of_words(refusal,
 					      "language full terms headings access licence link")));
+	if (strcmp(refusal, "file") == 0 || strcmp(refusal, "link") == 0)
+		add_obstacle(request);
 	editor_form_saved_add(request);
 	if (state->conflict != NULL)
 		add_conflict(request, state->conflict);

@@ -262,11 +262,8 @@ const char *editor_form_files_question(const struct editor_form_state *state)
 {
 	const struct catalog_value *work = state->work, *file;
 
-	for (size_t i = 0; file_at(work, i) != NULL || table_at(work, i) != NULL; i++)
-		if (catalog_value_get(table_at(work, i), EDITOR_FORM_GRID_UNCONFIRMED) != NULL ||
-		    catalog_value_get(editor_form_grid_of(file_at(work, i)),
-				      EDITOR_FORM_GRID_UNCONFIRMED) != NULL)
-			return "headings";
+	if (editor_form_grid_any_unconfirmed(work))
+		return "headings";
 	for (size_t i = 0; (file = file_at(work, i)) != NULL; i++) {
 		if (is_uploaded(file) && !catalog_attached_is_open(work, file))
 			return "access";
@@ -303,6 +300,9 @@ void editor_form_files_add(struct node_view *view, const struct editor_form_stat
 		node_view_text(item, "file", name);
 		node_view_print(item, "index", "%zu", i);
 		node_view_bytes(item, "size", catalog_value_get_int(file, "byteSize", 0));
+		if (catalog_value_get(editor_form_grid_of(file), EDITOR_FORM_GRID_UNCONFIRMED) !=
+		    NULL)
+			scan.rows++; /* no row is the header yet */
 		node_view_count(item, "row_count", scan.rows);
 		node_view_flag(item, "stays",
 			       !is_uploaded(file) &&

@@ -10,6 +10,8 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/model/columns.h"
+#include "catalog/model/listing.h"
 #include "catalog/model/scanned.h"
 #include "tools/editor/form/model.h"
 #include "tools/editor/form/text.h"
@@ -86,6 +88,51 @@ int editor_form_grid_apply(struct catalog_value *grid, const char *key,
 	return r;
 }
 
+/* The row that was taken for the header is data: count it, and remove it from the scan's record. */
+static int reject_header(struct catalog_value *file)
+{
+	struct catalog_value *files = catalog_value_new_list(), *listing;
+	struct catalog_scanned scan = {0};
+	size_t omitted;
+	int r = 0;
+
+	(void)catalog_scanned_read(file, &scan); /* else no record is made */
+	scan.rows += scan.rows >= 0;
+	scan.columns = scan.table = NULL;
+	scan.dialect = (struct catalog_dialect){0};
+	editor_form_tree_remove(file, "extra", "schema");
+	editor_form_tree_remove(file, "extra", CATALOG_SCANNED_KEY);
+	catalog_map_push(&r, files, catalog_value_clone(file));
+	listing = catalog_map_check(&r, catalog_map_of("distribution", files));
+	if (r == 0)
+		r = catalog_scanned_add_all(listing, &scan, CATALOG_LISTING_BYTES_MAX, &omitted);
+	if (r == 0) {
+		const struct catalog_value *extra = catalog_value_get(
+			catalog_value_first(catalog_value_get(listing, "distribution")), "extra");
+
+		if (extra != NULL)
+			catalog_map_put(&r, file, "extra", catalog_value_clone(extra));
+	}
+	catalog_value_free(listing);
+	return r;
+}
+
+bool editor_form_grid_any_unconfirmed(const struct catalog_value *work)
+{
+	const struct catalog_value *files = catalog_value_get(work, "distribution");
+	const struct catalog_value *tables =
+		catalog_value_get(catalog_value_get(work, "extra"), CATALOG_COLUMNS_KEY);
+	size_t count = catalog_value_count(files);
+
+	for (size_t i = 0; i < count + catalog_value_count(tables); i++)
+		if (catalog_value_get(
+			    i < count ? editor_form_grid_of(catalog_value_at(files, i, NULL))
+				      : catalog_value_at(tables, i - count, NULL),
+			    EDITOR_FORM_GRID_UNCONFIRMED) != NULL)
+			return true;
+	return false;
+}
+
 int editor_form_grid_apply_files(struct catalog_value *work, const struct catalog_value *fields)
 {
 	const struct catalog_value *files = catalog_value_get(work, "distribution");
@@ -99,10 +146,8 @@ int editor_form_grid_apply_files(struct catalog_value *work, const struct catalo
 		if (count_columns(grid) == 0 || !catalog_scanned_digest(file, &digest))
 			continue;
 		r = editor_form_grid_apply(grid, digest.hex, fields);
-		if (count_columns(grid) == 0) { /* the record has the rejected names too */
-			editor_form_tree_remove(file, "extra", "schema");
-			editor_form_tree_remove(file, "extra", CATALOG_SCANNED_KEY);
-		}
+		if (r == 0 && count_columns(grid) == 0)
+			r = reject_header(file);
 	}
 	return r;
 }

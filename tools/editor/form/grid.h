@@ -27,6 +27,9 @@ int editor_form_grid_apply(struct catalog_value *grid, const char *key,
 /* The same for the files of a working copy (model.h). */
 int editor_form_grid_apply_files(struct catalog_value *work, const struct catalog_value *fields);
 
+/* Whether a working copy has an unconfirmed grid. */
+bool editor_form_grid_any_unconfirmed(const struct catalog_value *work);
+
 /* Whether two grids have the same names in the same order. */
 bool editor_form_grid_matches(const struct catalog_value *a, const struct catalog_value *b);
 

@@ -163,6 +163,24 @@ static struct catalog_value *describe(const char *name, struct catalog_scanned s
 	return file;
 }
 
+static int stop_at_address(void *context, const struct editor_address *address)
+{
+	(void)context;
+	(void)address;
+	return 1;
+}
+
+/* Whether the header that the reader found on its own needs no confirmation. */
+static bool is_clear(const struct node_reader_profile_result *result, uint64_t header_row)
+{
+	if (result == NULL || (header_row > 0 && header_row != result->dialect.header_row))
+		return false;
+	for (size_t i = 0; i < result->column_count; i++)
+		if (editor_addresses_find_text(result->columns[i].name, stop_at_address, NULL) != 0)
+			return false;
+	return true;
+}
+
 int editor_form_profile_read(int fd, const char *name, uint64_t header_row,
 			     struct catalog_value **ret_file, struct node_error *ret_error)
 {
@@ -197,8 +215,8 @@ int editor_form_profile_read(int fd, const char *name, uint64_t header_row,
 	}
 	if (r == 0 || r == -ECHILD) { /* a file that defeats the reader can still be attached */
 		*ret_error = (struct node_error){0};
-		*ret_file =
-			describe(name, scan, result, header.digest[0] == '\0' || header.row > 0);
+		*ret_file = describe(name, scan, result,
+				     header.digest[0] == '\0' && is_clear(result, header_row));
 		r = *ret_file == NULL ? -ENOMEM : 0;
 	}
 	node_reader_profile_free(profile);

@@ -4,7 +4,7 @@
  * steward's own values, so they can be edited and outlast the scan's record.
  *
  * If no row is clearly the header, the likeliest one is used, and the schema is marked as
- * unconfirmed (grid.h).
+ * unconfirmed (grid.h).  A row with an email address or telephone number is never clear.
  */
 #ifndef TOOLS_EDITOR_FORM_PROFILE_H
 #define TOOLS_EDITOR_FORM_PROFILE_H
@@ -15,8 +15,9 @@
 /* Whether the first bytes of a file are those of HTML, SVG or a program. */
 bool editor_form_profile_is_active(struct catalog_span head);
 
-/* Describe a file, whose descriptor is borrowed.  header_row is the row that the user has seen as
- * the header, or 0.  A file that is not a readable table gets no columns.  The caller owns
+/* Describe a file, whose descriptor is borrowed.  header_row is the row that an earlier page showed
+ * as the header, UINT64_MAX if the user said that there is none, or 0.  It selects among unclear
+ * rows, but confirms none.  A file that is not a readable table gets no columns.  The caller owns
  * *ret_file.  Returns 0, -EPERM if the content is active, -ENOEXEC, -EIO, -ENOMEM. */
 int editor_form_profile_read(int fd, const char *name, uint64_t header_row,
 			     struct catalog_value **ret_file, struct node_error *ret_error);

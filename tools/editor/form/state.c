@@ -10,11 +10,13 @@
 #include "catalog/base/values.h"
 #include "catalog/model/listing.h"
 #include "tools/editor/attachment/pending.h"
+#include "tools/editor/form/grid.h"
 #include "tools/editor/form/merge.h"
 #include "tools/editor/form/model.h"
 #include "tools/editor/form/tree.h"
 
 #define NAME_BYTES 32
+#define DOUBT      "form-unconfirmed" /* exists while a revision may have cells as names of columns */
 
 void editor_form_state_close(struct editor_form_state *state)
 {
@@ -78,6 +80,25 @@ static int encode(const struct editor_form_state *state, struct catalog_buffer *
 	return r;
 }
 
+/* Delete all revisions except name if the draft has had unconfirmed names. */
+static int forget_unconfirmed(struct editor_drafts *drafts, const char *draft, const char *name,
+			      struct catalog_span newest, struct node_error *ret_error)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_value *kept = catalog_map_new();
+	int r = editor_drafts_read_file(drafts, draft, DOUBT, &bytes, NULL);
+
+	catalog_map_named(&kept, name, catalog_value_new_null());
+	if (r != -ENOENT) /* for draft/erased.c */
+		r = editor_drafts_attach(drafts, draft, NULL, "oldest", newest, ret_error);
+	if (r == 0)
+		r = kept == NULL ? -ENOMEM
+				 : editor_drafts_detach(drafts, draft, "form-", kept, ret_error);
+	catalog_value_free(kept);
+	catalog_buffer_close(&bytes);
+	return r == -ENOENT ? 0 : r;
+}
+
 int editor_form_state_save(struct editor_drafts *drafts, char draft[EDITOR_DRAFT_ID_BYTES],
 			   const char *user, struct editor_form_state *state,
 			   struct node_error *ret_error)
@@ -88,6 +109,7 @@ int editor_form_state_save(struct editor_drafts *drafts, char draft[EDITOR_DRAFT
 	struct catalog_value *options = catalog_map_new();
 	struct catalog_buffer bytes = {0};
 	bool is_first = draft[0] == '\0';
+	bool has_doubt = editor_form_grid_any_unconfirmed(state->work);
 	char name[NAME_BYTES];
 	int r;
 
@@ -101,6 +123,9 @@ int editor_form_state_save(struct editor_drafts *drafts, char draft[EDITOR_DRAFT
 	if (r == 0 && is_first)
 		r = editor_drafts_create(drafts, EDITOR_DRAFT_FORM, "", user, NULL, draft,
 					 ret_error);
+	if (r == 0 && has_doubt)
+		r = editor_drafts_attach(drafts, draft, NULL, DOUBT,
+					 (struct catalog_span){(const uint8_t *)"1", 1}, ret_error);
 	if (r == 0)
 		r = editor_drafts_attach(drafts, draft, user, name, catalog_buffer_span(&bytes),
 					 ret_error);
@@ -109,6 +134,9 @@ int editor_form_state_save(struct editor_drafts *drafts, char draft[EDITOR_DRAFT
 	if (r == 0)
 		r = editor_pending_prune(drafts, draft,
 					 catalog_value_get(state->work, "distribution"), ret_error);
+	/* After an automatic save, the page still needs its revision.  A conflict quotes one. */
+	if (r == 0 && !has_doubt && !state->is_automatic && state->conflict == NULL)
+		r = forget_unconfirmed(drafts, draft, name, catalog_buffer_span(&bytes), ret_error);
 	if (r != 0 && is_first && draft[0] != '\0')
 		(void)editor_drafts_discard(drafts, draft,
 					    &(struct node_error){0}); /* it is empty */

@@ -2,6 +2,8 @@
  *
  * Every revision is kept as the file "form-N" of the draft, so that a form from an older tab is
  * compared with what that tab showed.  The draft's option "revision" names the newest.
+ * Unconfirmed names of columns (grid.h) may be closed data, so once the last of them is confirmed
+ * or removed, all earlier revisions are deleted.
  */
 #ifndef TOOLS_EDITOR_FORM_STATE_H
 #define TOOLS_EDITOR_FORM_STATE_H

@@ -378,13 +378,20 @@ int editor_response_expired(struct editor_request *request)
 int editor_response_too_large(struct editor_request *request, uint64_t len)
 {
 	bool is_upload = request->route->body_max == EDITOR_BODY_UPLOAD;
+	bool is_list = strcmp(request->route->path, "/upload") == 0;
 	struct node_view *sizes;
 
 	begin_error(request, 413);
 	sizes = node_view_map(request->view, "sizes");
 	node_view_bytes(sizes, "size", len <= INT64_MAX ? (int64_t)len : 0);
 	node_view_bytes(sizes, "limit", (int64_t)request->route->body_max);
-	node_view_flag(request->view, "upload", is_upload);
+	node_view_flag(request->view, "upload", is_list);
+	if (is_upload && !is_list)
+		return finish_error(request, NODE_WORDS("The file is too large"),
+				    strcmp(strrchr(request->route->path, '/'), "/file") == 0
+					    ? NODE_WORDS("Put the file on another website, and add "
+							 "a link to it in the dataset's form.")
+					    : NODE_WORDS("Go back and select a smaller file."));
 	if (is_upload)
 		return finish_error(request, NODE_WORDS("The file is too large"),
 				    NODE_WORDS("Upload a list of your datasets, not the data "

@@ -1,6 +1,7 @@
 #include "tools/editor/upload/rows.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "catalog/base/one_of.h"
@@ -90,6 +91,10 @@ int editor_rows_describe_data(struct editor_request *request, const struct edito
 			      const struct catalog_value *description)
 {
 	struct editor_drafts *drafts = request->editor->drafts;
+	const struct catalog_value *choices = catalog_value_get(draft->options, "choices");
+	uint64_t header_row = strcmp(catalog_value_get_text(choices, "heading_row"), "none") == 0
+				      ? UINT64_MAX
+				      : catalog_value_get_count(description, "heading_row");
 	int file, r;
 
 	if (!editor_draft_is_author(draft, request->user.name) &&
@@ -104,8 +109,7 @@ int editor_rows_describe_data(struct editor_request *request, const struct edito
 	r = editor_drafts_discard(drafts, draft->id, &request->error);
 	if (r == 0) {
 		editor_gate_note(request, "discard", draft->id, draft->title);
-		r = editor_form_attach_new(request, file, draft->title,
-					   catalog_value_get_count(description, "heading_row"));
+		r = editor_form_attach_new(request, file, draft->title, header_row);
 	}
 	(void)close(file); /* only read */
 	return r;
