@@ -43,7 +43,7 @@ def drop_terms(world: Institution) -> Actions:
 
 
 def rename_heading(world: Institution) -> Actions:
-    """Publishing stops until the column is mapped, unless it was omitted anyway."""
+    """Publishing stops until the column is mapped, unless it was omitted anyway or is recognised by its cells."""
     source = world.take_turn(world.sheets)
     name = world.random.choice([name for name in NEW_HEADINGS if source.headings[name] != NEW_HEADINGS[name]])
     old, source.headings[name] = source.headings[name], NEW_HEADINGS[name]
@@ -51,6 +51,10 @@ def rename_heading(world: Institution) -> Actions:
     for value in sorted({*source.public, "no"} - {"yes"}):
         world.add_row(source, value)
     program = world.random.choice(source.programs)
+    if program == "command" and source.recognises(name):
+        action = run(world, source, program=program)
+        yield dataclasses.replace(action, name=f"recognise the renamed {old}, and {action.name}")
+        return
     if program == "command" and name != "worker":
         yield Action(f"rename {old} in {source.name}", [], lambda: world.publish(
             source, "--source", source.name, "--accept-layout", "--yes", status=None))

@@ -80,6 +80,15 @@ class Source:
             return []
         return [row for row in present if not row.is_known and self.allows(row)]
 
+    def recognises(self, name: str) -> bool:
+        """A new heading replaces a published column if most of its published cells are unchanged."""
+        if name not in self.accepted:
+            return False
+        published = {row.values["title"]: row.values for row in self.rows if row.is_live}
+        same = [row.cells[name] == published[row.cells["title"]].get(name) for row in self.rows
+                if row.is_present and self.allows(row) and row.cells[name] and row.cells["title"] in published]
+        return 2 * sum(same) > len(same)
+
     def run(self, decision: str = "") -> Conflicts:
         """Publish the rows and return the conflicts found. decision is "take", "keep" or none."""
         conflicts, rejected = set(), self.rejected()

@@ -242,7 +242,9 @@ def undo_update(world: Institution, source: Source) -> Actions:
 
 def undo(world: Institution) -> Actions:
     """Once for the node's member, and once for the member that signs in its browser."""
-    yield from undo_update(world, world.take_turn(world.sheets))
+    while (source := world.take_turn(world.sheets)).member not in world.stewards:
+        continue  # a member that has only the command line cannot undo
+    yield from undo_update(world, source)
 
 
 def kill_during_upload(world: Institution) -> Actions:
