@@ -35,8 +35,8 @@ int node_limits_read_rate(const char *text, uint64_t *ret_bytes_s, struct node_e
 		return 0;
 	}
 	if (read_digits(&at, 10, &number) == 0) {
-		if (*at == 'k' || *at == 'M')
-			number *= *at++ == 'k' ? 1000 : 1000000;
+		if (*at != '\0' && strchr("kKmM", *at) != NULL)
+			number *= strchr("kK", *at++) != NULL ? 1000 : 1000000;
 		if (*at == '\0' && number >= GOSSIP_RATE_LEAST && number <= NODE_LIMITS_RATE_MAX) {
 			*ret_bytes_s = number;
 			return 0;

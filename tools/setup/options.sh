@@ -22,7 +22,7 @@ problem() {
 		pattern="^[A-Za-z0-9_][A-Za-z0-9._+-]*@$HOST\.$HOST"
 		pattern="$pattern( *, *${pattern#^})*\$" expected="email addresses, separated by commas"
 		;;
-	files-quota) pattern='^(0|[0-9]{1,6} ?[kMGT]B?)$' expected="0, or a size such as 500M or 2G" ;;
+	files-quota) pattern='^(0|[0-9]{1,6} ?[kKmMgGtT][bB]?)$' expected="0, or a size such as 500M or 2G" ;;
 	custody) pattern='^(on|off)$' expected="yes or no" ;;
 	*contact | *-email | mail-from) pattern="^[A-Za-z0-9._+-]+@$HOST\.$HOST\$" expected="an email address" ;;
 	apply) pattern="^(https?:/.+/status/.+|[^ @/]+@$HOST)\$" expected="a status link or an email address" ;;

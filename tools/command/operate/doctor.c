@@ -207,7 +207,8 @@ static int set_watches(const struct tools_call *call, const char *dir)
 	return r == 0 ? 0 : tools_call_fail_code(call, r, &error);
 }
 
-int tools_command_doctor_run(const struct tools_call *call)
+int tools_command_doctor_run(const struct tools_call *call,
+			     void (*check_editor)(struct tools_doctor *))
 {
 	struct tools_doctor doctor = {.call = call};
 	struct catalog_value *status_answer = NULL, *settings = NULL;
@@ -244,6 +245,7 @@ int tools_command_doctor_run(const struct tools_call *call)
 		check_dictionaries(&doctor);
 	}
 	check_site(&doctor);
+	check_editor(&doctor);
 	tools_doctor_network_check_services(&doctor, health.services);
 	status = tools_doctor_report_print(&doctor);
 	catalog_value_free(status_answer);

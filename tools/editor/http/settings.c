@@ -206,17 +206,17 @@ static int set_mail_ca(struct editor_settings *settings, const char *text, struc
 	return read_path(settings->dir, text, settings->mail.ca_file, error);
 }
 
-/* Read a size such as "500M" or "2 GB". */
+/* Read a size such as "500M" or "2 GB", in either letter case. */
 static int read_size(const char *text, uint64_t *ret_bytes, struct node_error *error)
 {
-	static const char units[] = "kMGT";
+	static const char units[] = "KMGT";
 	size_t len = strspn(text, "0123456789");
 	const char *rest = text + len + (text[len] == ' ');
-	const char *unit = *rest != '\0' ? strchr(units, *rest) : NULL;
+	const char *unit = *rest != '\0' ? strchr(units, toupper((unsigned char)*rest)) : NULL;
 	uint64_t bytes = strtoull(text, NULL, 10);
 
 	if (strcmp(text, "0") != 0 && (len == 0 || len > 6 || unit == NULL ||
-				       (rest[1] != '\0' && strcmp(rest + 1, "B") != 0)))
+				       (rest[1] != '\0' && strcasecmp(rest + 1, "B") != 0)))
 		return node_error_set(
 			error, -EINVAL,
 			"\"%.40s\" is not a valid size; expected 0, or a whole number "

@@ -1,5 +1,7 @@
 #include "tools/editor/mail/doctor.h"
 
+#include <errno.h>
+#include <string.h>
 #include <time.h>
 
 #include "catalog/base/map.h"
@@ -42,6 +44,27 @@ static int send_test(const struct tools_call *call, const char *dir, const char 
 	return 0;
 }
 
+/* An invalid file closes that member's editor.  Five findings leave room for the other checks. */
+static void check_hosted(struct tools_doctor *doctor)
+{
+	struct editor_settings host = {0}, settings;
+	size_t limit = doctor->count + 5;
+	struct node_error error;
+	glob_t found = {0};
+
+	if (node_datadir_path(doctor->dir, EDITOR_DIR, host.dir, NULL) == 0)
+		(void)tools_tree_find(host.dir, "/hosted/*", &found); /* or nothing is checked */
+	for (size_t i = 0; i < found.gl_pathc && doctor->count < limit; i++) {
+		const char *name = strrchr(found.gl_pathv[i], '/') + 1;
+
+		if (editor_settings_is_member(name) &&
+		    editor_settings_load_hosted(&host, "", name, &settings, &error) == -EINVAL)
+			tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "config",
+						"Correct the member's file.", "%s", error.text);
+	}
+	globfree(&found);
+}
+
 int editor_doctor_run(const struct tools_call *call)
 {
 	const char *to = tools_call_option(call, "mail");
@@ -50,7 +73,7 @@ int editor_doctor_run(const struct tools_call *call)
 	int status;
 
 	if (to == NULL)
-		return tools_command_doctor_run(call);
+		return tools_command_doctor_run(call, check_hosted);
 	if (tools_call_option(call, "watch") != NULL || tools_call_option(call, "firewall") != NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "--mail cannot be combined with --watch or --firewall");
