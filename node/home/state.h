@@ -38,10 +38,11 @@ enum node_state_format {
 	NODE_STATE_COLUMNS,
 	NODE_STATE_TOKENS,
 	NODE_STATE_ACCOUNTS,
-	NODE_STATE_MARKER,   /* its presence is a restriction */
-	NODE_STATE_LATEST,   /* a restore keeps the replaced directory's copy */
-	NODE_STATE_GRANTS,   /* a JSON object of permissions */
-	NODE_STATE_REGISTER, /* a JSON object of entries with the time of their last change */
+	NODE_STATE_MARKER,    /* its presence is a restriction */
+	NODE_STATE_LATEST,    /* a restore keeps the replaced directory's copy */
+	NODE_STATE_GRANTS,    /* a JSON object of permissions */
+	NODE_STATE_REGISTER,  /* a JSON object of entries with the time of their last change */
+	NODE_STATE_ENROLMENT, /* as LATEST, but a later deletion also applies */
 	NODE_STATE_HEADERS,
 	NODE_STATE_DRAFTS,
 	NODE_STATE_INBOX,

@@ -24,3 +24,4 @@ DEFAULT_TESTS += %D%/test_enrolment.py
 DEFAULT_TESTS += %D%/test_kept_keys.py
 SLOW_TESTS += %D%/test_applicant_drafts.py
 SLOW_TESTS += %D%/test_council_members.py
+SLOW_TESTS += %D%/test_enrolment_restore.py

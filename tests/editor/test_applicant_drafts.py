@@ -19,7 +19,7 @@ class Applicant:
         self.key = Key(site, name)
         site.fedcat("host", "invite", f"{name}=Water Network,country=MW")
         site.fedcat("editor", "invite", "bo", "--role", "approver", "--proxy", "--member", name)
-        page = self.get("/")
+        page = self.get("/key/new?keeper=browser")
         self.federation = bytes.fromhex(page.all("div.key")[0].attrs["data-federation"])
         self.token = page.form("/key/join").fields["_token"]
 

@@ -147,21 +147,26 @@ out:
 	return r;
 }
 
-/* Ending an offer of hosting deletes the folder of accounts, but not the directory that has it. */
-static bool has_ended_offer(const struct tools_later *later, const struct node_state *state,
-			    const char *name)
+/* Whether dir has the parent directory of name, followed by suffix. */
+static bool has_parent(const char *dir, const char *name, const char *suffix)
 {
-	char parent[NODE_DATADIR_PATH_BYTES];
+	char path[NODE_DATADIR_PATH_BYTES];
 
-	if (state->format != NODE_STATE_ACCOUNTS || (state->flags & NODE_STATE_HOSTED) == 0)
-		return false;
-	(void)snprintf(parent, sizeof parent, "%.*s", (int)(strrchr(name, '/') - name), name);
-	return tools_tree_check_absent(later->replaced, NULL, parent, NULL) != 0;
+	(void)snprintf(path, sizeof path, "%.*s%s", (int)(strrchr(name, '/') - name), name, suffix);
+	return tools_tree_check_absent(dir, NULL, path, NULL) != 0;
+}
+
+/* The charter has the later admissions, so a hosted member needs its later requests too.  They
+ * apply only with the later accounts: the backup's may be those of another institution. */
+static bool is_followed(const struct tools_later *later, const char *name)
+{
+	return has_parent(later->dir, name, "") && has_parent(later->replaced, name, "/accounts");
 }
 
 static int keep_files(struct tools_later *later, const struct node_state *state)
 {
 	bool is_optional = state->format == NODE_STATE_MARKER || state->format == NODE_STATE_LATEST;
+	bool is_enrolment = state->format == NODE_STATE_ENROLMENT;
 	glob_t restored = {0}, replaced = {0};
 	int r = tools_copy_find(later->dir, state, &restored);
 
@@ -172,7 +177,12 @@ static int keep_files(struct tools_later *later, const struct node_state *state)
 
 		if (tools_tree_check_absent(later->replaced, NULL, name, NULL) != 0)
 			continue;
-		if (!has_ended_offer(later, state, name))
+		/* Ending an offer of hosting deletes the folder of accounts, but not its parent. */
+		if (is_enrolment)
+			r = is_followed(later, name) ? tools_tree_unlink(later->dir, name) : 0;
+		else if (state->format != NODE_STATE_ACCOUNTS ||
+			 (state->flags & NODE_STATE_HOSTED) == 0 ||
+			 !has_parent(later->replaced, name, ""))
 			r = catalog_buffer_print(&later->unknown, "%s\n", name);
 		else if ((r = tools_tree_remove(later->dir, name, &(struct node_error){0})) == 0)
 			r = catalog_buffer_print(&later->kept, "The accounts in %s stay removed.\n",
@@ -181,7 +191,8 @@ static int keep_files(struct tools_later *later, const struct node_state *state)
 	for (size_t i = 0; r == 0 && i < replaced.gl_pathc; i++) {
 		const char *name = replaced.gl_pathv[i] + strlen(later->replaced) + 1;
 
-		r = tools_later_files_merge(later, state->format, name);
+		if (!is_enrolment || is_followed(later, name))
+			r = tools_later_files_merge(later, state->format, name);
 		if (r == -EBADMSG)
 			r = catalog_buffer_print(&later->unknown, "%s\n", name);
 	}

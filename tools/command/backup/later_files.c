@@ -488,7 +488,7 @@ static int merge_config(struct tools_later *later, const char *name)
 	return r;
 }
 
-/* The file only has times and notes, so the backup's copy will do after a failure. */
+/* The file only has times, notes or a request, so the backup's copy will do after a failure. */
 static int keep_latest(const struct tools_later *later, const char *name)
 {
 	struct catalog_buffer text = {0};
@@ -509,6 +509,7 @@ int tools_later_files_merge(struct tools_later *later, enum node_state_format fo
 	case NODE_STATE_ACCOUNTS: return merge_accounts(later, name);
 	case NODE_STATE_REGISTER: return merge_register(later, name);
 	case NODE_STATE_MARKER: return tools_tree_write(later->dir, name, (struct catalog_span){0});
+	case NODE_STATE_ENROLMENT:
 	case NODE_STATE_LATEST: return keep_latest(later, name);
 	default:
 		assert(format == NODE_STATE_GRANTS || format == NODE_STATE_HEADERS);

@@ -57,6 +57,12 @@ static int load_custody(struct editor_request *request, struct editor_enrolment 
 					ret_custody, &request->error);
 	if (r != 0)
 		return r;
+	/* `restore --exact` forgets the request, but not the key that this editor had created. */
+	if (ret_enrolment->step == EDITOR_ENROLMENT_TAKEN && !ret_enrolment->has_request &&
+	    ret_custody->is_kept && ret_enrolment->member != NULL &&
+	    strcmp(ret_enrolment->member->title, ret_enrolment->applicant.title) == 0 &&
+	    editor_enrolment_finish(request->editor->dir) == 0)
+		ret_enrolment->step = EDITOR_ENROLMENT_MEMBER;
 	if (ret_enrolment->step == EDITOR_ENROLMENT_TAKEN) /* it is another institution's */
 		*ret_custody = (struct editor_custody){0};
 	node_view_flag(request->view, "kept_request", ret_custody->keeps_requested);
