@@ -173,17 +173,15 @@ static bool has_attached(const struct catalog_value *listing)
 	return false;
 }
 
-/* No scan repeats the profile of an attached file, so copy each one that the checksum in
- * given does not contradict. */
-static int carry_profiles(struct catalog_value *listing, const struct catalog_value *given,
-			  const struct catalog_value *from)
+int node_derived_carry_profiles(struct catalog_value *listing, const struct catalog_value *given,
+				const struct catalog_value *from)
 {
-	const struct catalog_value *stated = catalog_value_get(given, "distribution");
 	const struct catalog_value *files = catalog_value_get(from, "distribution");
 	int r = 0;
 
 	for (size_t i = 0; r != -ENOMEM && i < catalog_value_count(files); i++) {
 		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+		const struct catalog_value *stated = catalog_value_get(given, "distribution");
 		const char *url = catalog_value_get_text(file, "downloadURL");
 		struct catalog_scanned_digest digest;
 		struct catalog_scanned scan;
@@ -276,9 +274,9 @@ int node_derived_carry(struct catalog_value *listing, const struct catalog_value
 	for (size_t i = 0; r == 0 && i < COUNT(kinds); i++)
 		r = kinds[i].carry(listing, previous, bytes_max);
 	if (r == 0 && has_files)
-		r = carry_profiles(listing, given, previous);
+		r = node_derived_carry_profiles(listing, given, previous);
 	if (r == 0 && has_files)
-		r = carry_profiles(listing, given, given);
+		r = node_derived_carry_profiles(listing, given, given);
 	catalog_value_free(given);
 	return r;
 }

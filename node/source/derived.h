@@ -31,7 +31,12 @@ int node_derived_strip(struct catalog_value *listing);
 int node_derived_carry(struct catalog_value *listing, const struct catalog_value *previous,
 		       size_t bytes_max);
 
-/* The same for translations alone. */
+/* No scan repeats the profile of an attached file, so copy each one of from that the checksum in
+ * given does not contradict. given may be listing itself. Returns 0, -ENOMEM. */
+int node_derived_carry_profiles(struct catalog_value *listing, const struct catalog_value *given,
+				const struct catalog_value *from);
+
+/* As node_derived_carry(), for translations alone. */
 int node_derived_carry_translations(struct catalog_value *listing,
 				    const struct catalog_value *previous, size_t bytes_max);
 

@@ -671,6 +671,8 @@ static int run(struct merge *merge, size_t bytes_max)
 					   &keys, &result->base);
 	if (r == 0 && merge->inherited != NULL)
 		r = add_inherited(merge);
+	if (r == 0) /* the record was merged without them */
+		r = node_derived_carry_profiles(result->listing, result->listing, input->record);
 	if (r != 0)
 		return r;
 	if (merge->has_taken || (!input->is_held && keys.exact[NODE_BASE_CONTENT] !=
