@@ -72,7 +72,7 @@ const server = http.createServer((request, response) => { // It ignores ranges.
 async function unfold(page, id) {
 	if (id) await page.goto(`${base}/listing/wells/${id}`);
 	await page.click("#first-rows summary");
-	await page.waitForSelector("[data-state=shown]:not([hidden]), [data-state=failed]:not([hidden])");
+	await page.waitForSelector(":is([data-state=shown], [data-state=failed], [data-state=changed]):not([hidden])");
 	return { message: await page.innerText("#first-rows p"), rows: await page.$$eval("#first-rows tr",
 		(rows) => rows.map((row) => [...row.children].map((cell) => cell.textContent))) };
 }
@@ -134,6 +134,20 @@ const tests = {
 		await page.waitForSelector("#first-rows details:not([open])");
 		await page.click("#first-rows summary");
 		await page.waitForSelector("#first-rows table");
+	},
+
+	async "an attached file with another digest shows no rows"(page) {
+		const signed = "a".repeat(64), other = "b".repeat(64);
+		for (const [sha256, tag, is_changed] of [
+			[signed, `"${other}"`, true], [signed, `W/"${other}-gzip"`, true], [signed, `"${signed}"`, false],
+			[signed, `W/"${signed}-gzip"`, false], [signed, '"5f3-1a"', false], [signed, "", false], ["", `"${other}"`, false],
+		]) {
+			fault = (response) => response.writeHead(200, { ETag: tag, "Access-Control-Expose-Headers": "ETag" }).end(FILES.wells[0]);
+			await page.goto(`${base}/listing/wells/wells`);
+			if (sha256) await page.$eval("#first-rows details", (fold, value) => { fold.dataset.sha256 = value; }, sha256);
+			const { rows, message } = await unfold(page);
+			assert.deepEqual([rows.length, message.includes("has just changed")], [is_changed ? 0 : 11, is_changed], tag);
+		}
 	},
 
 	async "the page fits both widths, and axe finds nothing"(page) {

@@ -5,6 +5,7 @@
 "use strict";
 const assert = require("assert/strict");
 const { execFile } = require("child_process");
+const { createHash } = require("crypto");
 const fs = require("fs");
 const path = require("path");
 const { promisify } = require("util");
@@ -105,6 +106,7 @@ const steps = {
 		await reader.page.goto(page);
 		await reader.find("#first-rows summary").waitFor();
 		assert.deepEqual(requests.filter((url) => !url.startsWith(`${gamma.url}/`)), []);
+		assert.equal(await reader.find("#first-rows details").getAttribute("data-sha256"), createHash("sha256").update(CSV).digest("hex"));
 		await reader.press("#first-rows summary");
 		await see(scene, reader, "preview", "#first-rows table");
 		const shown = await reader.page.locator("#first-rows tr").evaluateAll((rows) =>

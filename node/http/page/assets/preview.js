@@ -13,9 +13,10 @@
 	/**
 	 * Read the start of a file, even if the server ignores the range.
 	 * @param {string} url
-	 * @returns {Promise<Uint8Array>} at most BYTES_MAX
+	 * @param {string} [sha256] of an attached file, whose server sends its current digest as the ETag
+	 * @returns {Promise<Uint8Array | null>} at most BYTES_MAX; null if the server has another file than the signed one
 	 */
-	async function download(url) {
+	async function download(url, sha256) {
 		const stop = new AbortController(), timer = setTimeout(() => stop.abort(), WAIT_MS);
 		const bytes = new Uint8Array(BYTES_MAX);
 		let length = 0;
@@ -23,6 +24,9 @@
 			const response = await fetch(url, { headers: { Range: `bytes=0-${BYTES_MAX - 1}` }, credentials: "omit",
 				referrerPolicy: "no-referrer", cache: "no-store", signal: stop.signal });
 			if (!response.ok || !response.body) throw new Error("no file");
+			// A proxy may weaken or extend the tag, as in W/"DIGEST-gzip".  A tag without a digest says nothing.
+			const tag = /^(?:W\/)?"?([0-9a-f]{64})(?![0-9a-f])/.exec(response.headers.get("ETag") || "");
+			if (sha256 && tag && tag[1] !== sha256) return null;
 			for (const reader = response.body.getReader(); length < BYTES_MAX;) {
 				const { value } = await reader.read();
 				if (!value) break;
@@ -144,7 +148,13 @@
 			is_requested = true;
 			tell({ loading: true });
 			try {
-				const rows = parse(await download(String(fold.dataset.url)), fold.dataset);
+				const bytes = await download(String(fold.dataset.url), fold.dataset.sha256);
+				if (!bytes) {
+					is_requested = false;
+					tell({ changed: true });
+					return;
+				}
+				const rows = parse(bytes, fold.dataset);
 				const width = Math.max(...rows.map((row) => row.map(Boolean).lastIndexOf(true) + 1));
 				place.replaceChildren(tabulate(rows, Math.min(width, COLUMNS_MAX)));
 				place.hidden = false;

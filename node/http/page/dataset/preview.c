@@ -89,6 +89,10 @@ void node_preview_add(struct node_page *page, const struct catalog_value *show, 
 		view = node_view_map(list, NULL);
 		node_files_add_title(page, view, listing, file);
 		node_view_text(view, "url", url);
+		node_view_text(view, "sha256",
+			       catalog_attached_read(catalog_value_get_text(show, "id"), file, NULL)
+				       ? scan.sha256
+				       : "");
 		node_view_text(view, "host", found[count].authority);
 		node_view_print(view, "delimiter", "%d", scan.dialect.delimiter[0]);
 		node_view_text(view, "encoding", scan.dialect.encoding);
