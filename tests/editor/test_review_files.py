@@ -85,6 +85,7 @@ def set_terms(user: Browser, terms: str) -> Page:
 
 def withdraw(user: Browser) -> None:
     review = user.get("/listing/withdraw", {"id": "wells"}).forms[-1].submit({"reason": "Outdated"})
+    assert effects(review) == ["stopped"] and "wells.csv" in review.all("#attached")[0].text, review
     publish(review, {"number": "1"} if review.all("#number") else None)
 
 
@@ -139,14 +140,39 @@ def test_undo(site: InboxSite, user: Browser) -> None:
     assert served(site, first["downloadURL"]) == SECOND
     review = undo(user)
     assert "download this file again" in review.text and review.click("Download the file").body == FIRST, review
+    assert not review.all(".question") and "is waiting" not in review.text, review
     publish(review)
     assert attached(site) == first and served(site, first["downloadURL"]) == FIRST
     withdraw(user)
     assert served(site, first["downloadURL"]) is None
     review = undo(user)
-    assert effects(review) == ["served"], review
+    assert effects(review) == ["served"] and not review.all(".question"), review
     publish(review)
     assert attached(site) == first and served(site, first["downloadURL"]) == FIRST
+
+
+def test_undo_of_restriction(site: InboxSite, user: Browser) -> None:
+    """The file returns with its profile, although the question about the terms is not answered."""
+    first, form = attached(site), user.get("/listing", {"id": "wells"}).form("review")
+    review = form.submit({"/terms/access": "request"}, button="review")
+    assert effects(review) == ["stopped"], review
+    publish(review)
+    review = undo(user)
+    assert len(review.all(".question")) == 1 and effects(review) == ["closed"], review
+    assert "Other details removed" in review.text and review.text.count(first["downloadURL"]) == 1, review
+    publish(review)
+    assert attached(site) == first and served(site, first["downloadURL"]) is None
+    form = user.get("/listing", {"id": "wells"}).form("review")
+    publish(form.submit({"/terms/access": "open", "/license": CC_BY}, button="review"))
+    assert attached(site) == first and served(site, first["downloadURL"]) == FIRST
+
+
+def test_erasure_names_files(user: Browser) -> None:
+    page = user.get("/listing/erase", {"id": "wells"})
+    review = page.forms[-1].submit({"confirm": "on"})
+    assert all("attached files are deleted" in one.text for one in (page, review)), review
+    assert effects(review) == ["erased"], review
+    review.form("/discard").submit()
 
 
 def test_terms(site: InboxSite, user: Browser) -> None:

@@ -282,8 +282,9 @@ static int add_record(void *arg, const struct catalog_reader_record *record,
 		item.path = record->hold.column;
 		item.found = record->hold.value;
 		item.flags = record->hold.is_undecided ? EDITOR_ITEM_UNDECIDED
-			     : record->hold.is_remark  ? EDITOR_ITEM_UNDECIDED | EDITOR_ITEM_REMARK
-						       : 0;
+			     : record->hold.is_remark
+				     ? EDITOR_ITEM_UNDECIDED | EDITOR_ITEM_RESTORES_OR_REMARK
+				     : 0;
 		if (record->encoded.len <= CATALOG_ENTRY_BYTES_MAX)
 			item.record = record->encoded;
 		item.outcome = EDITOR_OUTCOME_LEFT_OUT;
@@ -415,7 +416,7 @@ int editor_builder_restore(struct editor_builder *builder, const char *id,
 		.id = id,
 		.listing = catalog_buffer_span(&bytes),
 		.seen = seen,
-		.flags = EDITOR_ITEM_RESTORES | (has_derived ? EDITOR_ITEM_SCANNED : 0U)};
+		.flags = EDITOR_ITEM_RESTORES_OR_REMARK | (has_derived ? EDITOR_ITEM_SCANNED : 0U)};
 
 	if (r == 0)
 		r = add_valid(builder, item);

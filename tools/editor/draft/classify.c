@@ -235,7 +235,7 @@ static int set_merged(struct classifier *classifier, struct editor_item *item,
 		item->conflicts = catalog_buffer_span(&classifier->conflicts);
 	if (!compared->is_listed)
 		item->flags |= EDITOR_ITEM_UNLISTED;
-	if (r == 0 && (item->flags & EDITOR_ITEM_RESTORES) != 0 && compared->reset != NULL &&
+	if (r == 0 && editor_item_restores(item) && compared->reset != NULL &&
 	    item->outcome == EDITOR_OUTCOME_NEW && compared->source[0] != '\0')
 		r = reset_withheld(item, compared->reset, &classifier->paths);
 	if (saves_row(classifier, item, compared))

@@ -53,7 +53,7 @@ static int add_question(const struct editor_comparer *comparer, struct catalog_v
 		catalog_map_bool(&fields, "release", true);
 	if ((waiting->item.flags & EDITOR_ITEM_SCANNED) != 0)
 		catalog_map_bool(&fields, "scanned", true);
-	if ((waiting->item.flags & EDITOR_ITEM_RESTORES) != 0)
+	if (editor_item_restores(&waiting->item))
 		catalog_map_bool(&fields, "restores", true);
 	if ((waiting->item.flags & EDITOR_ITEM_UNTICKED) != 0)
 		catalog_map_bool(&fields, "unticked", true);
@@ -147,7 +147,7 @@ static int pass_on(struct editor_comparer *comparer, const struct editor_item *g
 		.old = catalog_value_get(result, "old"),
 		.listing = catalog_value_get(result, "listing")};
 
-	if (comparer->wants_old && (item.flags & EDITOR_ITEM_RESTORES) != 0)
+	if (comparer->wants_old && editor_item_restores(&item))
 		hold_if_changed(&item, &compared);
 	comparer->created +=
 		strcmp(outcome, "new") == 0 && (item.flags & EDITOR_ITEM_UNTICKED) == 0;

@@ -52,7 +52,8 @@ enum {
 	EDITOR_ITEM_OPEN = 256,     /* its portal says that access is open */
 	EDITOR_ITEM_KEPT = 512,     /* a choice: it stays though missing, or is not renamed */
 	EDITOR_ITEM_REFUSED = 1024, /* a choice: it is left out, even if its hold ends */
-	EDITOR_ITEM_REMARK = 2048,  /* only the remark in `found` withholds it */
+	/* A plan stores 12 bits.  Read the last with editor_item_restores() or _has_remark(). */
+	EDITOR_ITEM_RESTORES_OR_REMARK = 2048,
 };
 
 /* Texts are never NULL; "" and an empty span mean none.  Spans are MessagePack.
@@ -99,6 +100,18 @@ struct editor_item {
 	struct catalog_span conflicts; /* as in node/source/merge.h, including the decided ones */
 	struct catalog_span paths;     /* {[take], [keep], [reset]} */
 };
+
+/* Whether an item returns a listing to an earlier version, or to not being listed. */
+static inline bool editor_item_restores(const struct editor_item *item)
+{
+	return (item->flags & EDITOR_ITEM_RESTORES_OR_REMARK) != 0 && item->hidden == 0;
+}
+
+/* Whether only the remark in `found` withholds a row. */
+static inline bool editor_item_has_remark(const struct editor_item *item)
+{
+	return (item->flags & EDITOR_ITEM_RESTORES_OR_REMARK) != 0 && item->hidden != 0;
+}
 
 struct editor_plan_summary {
 	uint64_t counts[EDITOR_OUTCOME_COUNT];

@@ -33,9 +33,6 @@
 	&(item)->listing, &(item)->old, &(item)->repairs, &(item)->record, &(item)->conflicts,     \
 		&(item)->paths
 
-/* A flag of an item that returns a listing to an earlier version, or to not being listed. */
-#define EDITOR_ITEM_RESTORES 2048U
-
 /* What a producer asked for, from which the outcome follows.  The numbers are stored. */
 enum editor_action {
 	EDITOR_ACTION_FIXED,  /* nothing: the outcome does not depend on the log */

@@ -265,8 +265,7 @@ struct catalog_value *editor_draft_source_row(const struct editor_plan_summary *
 		catalog_map_text(&hold, "value", item->found);
 	}
 	if ((item->flags & EDITOR_ITEM_UNDECIDED) != 0)
-		catalog_map_bool(&hold,
-				 (item->flags & EDITOR_ITEM_REMARK) != 0 ? "remark" : "undecided",
+		catalog_map_bool(&hold, editor_item_has_remark(item) ? "remark" : "undecided",
 				 true);
 	catalog_map_value(&row, "hold", hold);
 	if (record.len > 0 && (is_hidden || (item->flags & EDITOR_ITEM_UNLISTED) != 0))

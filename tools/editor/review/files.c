@@ -11,6 +11,7 @@
 #include "catalog/vocabulary/terms.h"
 #include "tools/editor/attachment/pending.h"
 #include "tools/editor/attachment/store.h"
+#include "tools/editor/draft/proposal.h"
 #include "tools/editor/http/response.h"
 
 #define SHOWN_MAX 40 /* files on the page; as many again may be new or missing */
@@ -67,16 +68,29 @@ enum editor_files_effect editor_files_effect(const char *id, const struct catalo
 	return is_unclear ? EDITOR_FILES_UNCLEAR : EDITOR_FILES_CLOSED;
 }
 
-bool editor_files_may_be_in(const struct editor_item *item)
+static bool may_have_files(const char *id, struct catalog_span listing)
 {
 	char key[CATALOG_HASH_HEX_BYTES];
 
-	if (item->outcome > EDITOR_OUTCOME_CHANGED || item->listing.len == 0 ||
-	    memmem(item->listing.bytes, item->listing.len, CATALOG_ATTACHED_PATH,
-		   strlen(CATALOG_ATTACHED_PATH)) == NULL)
+	if (listing.len == 0 || memmem(listing.bytes, listing.len, CATALOG_ATTACHED_PATH,
+				       strlen(CATALOG_ATTACHED_PATH)) == NULL)
 		return false;
-	catalog_attached_key(item->id, key);
-	return memmem(item->listing.bytes, item->listing.len, key, strlen(key)) != NULL;
+	catalog_attached_key(id, key);
+	return memmem(listing.bytes, listing.len, key, strlen(key)) != NULL;
+}
+
+static bool signs_files(const struct editor_item *item)
+{
+	return item->outcome <= EDITOR_OUTCOME_CHANGED && may_have_files(item->id, item->listing);
+}
+
+bool editor_files_may_be_in(const struct editor_item *item)
+{
+	bool may_remove =
+		item->outcome == EDITOR_OUTCOME_CHANGED ||
+		(item->outcome >= EDITOR_OUTCOME_MISSING && item->outcome <= EDITOR_OUTCOME_ERASE);
+
+	return signs_files(item) || (may_remove && may_have_files(item->id, item->old));
 }
 
 /* A result other than 0 ends the walk, and is returned. */
@@ -86,7 +100,7 @@ static int visit_item(struct editor_review *review, const struct editor_item *it
 	const struct editor *editor = review->request->editor;
 	struct catalog_value *old = NULL, *listing = NULL;
 	const struct catalog_value *files;
-	int r = editor_files_may_be_in(item) ? editor_item_decode(item->listing, &listing) : 0;
+	int r = signs_files(item) ? editor_item_decode(item->listing, &listing) : 0;
 
 	if (r == 0 && listing != NULL && item->outcome == EDITOR_OUTCOME_CHANGED)
 		r = editor_item_decode(item->old, &old);
@@ -147,7 +161,8 @@ static void add_contents(struct editor_review *review, struct node_view *view,
 
 static int add_file(struct editor_review *review, void *arg, const struct found *found)
 {
-	static const char *const effects[] = {"", "served", "moved", "unclear", "closed"};
+	static const char *const effects[] = {"",       "served",  "moved", "unclear",
+					      "closed", "stopped", "erased"};
 	struct page *page = arg;
 	bool is_lacking = found->is_missing && found->is_needed;
 	bool is_urgent = is_lacking || found->pending >= 0;
@@ -171,6 +186,39 @@ static int add_file(struct editor_review *review, void *arg, const struct found 
 	return 0;
 }
 
+/* Add the files that the item erases, and the served ones whose names it no longer has. */
+static int add_removed(struct editor_review *review, const struct editor_item *item,
+		       struct page *page)
+{
+	bool erases = item->outcome == EDITOR_OUTCOME_ERASE;
+	/* As missing files, they get no link for a download. */
+	struct found found = {.item = item,
+			      .effect = erases ? EDITOR_FILES_ERASED : EDITOR_FILES_STOPPED,
+			      .pending = -1,
+			      .is_missing = true};
+	struct catalog_value *old = NULL, *listing = NULL;
+	const struct catalog_value *files;
+	struct catalog_attached next;
+	int r = 0;
+
+	if (item->outcome != EDITOR_OUTCOME_MISSING ||
+	    editor_proposal_get(&review->draft).withdraws_missing)
+		r = editor_item_decode(item->old, &old);
+	if (r == 0 && signs_files(item))
+		r = editor_item_decode(item->listing, &listing);
+	files = catalog_value_get(old, "distribution");
+	for (size_t i = 0; r == 0 && i < catalog_value_count(files); i++) {
+		found.distribution = catalog_value_at(files, i, NULL);
+		if (catalog_attached_read(item->id, found.distribution, &found.file) &&
+		    (erases || serves(item->id, old, &found.file)) &&
+		    catalog_attached_find(item->id, listing, found.file.name, &next) == -ENOENT)
+			r = add_file(review, page, &found);
+	}
+	catalog_value_free(old);
+	catalog_value_free(listing);
+	return r;
+}
+
 int editor_files_add(struct editor_review *review, const struct editor_index_list *items)
 {
 	const struct catalog_value *names =
@@ -182,8 +230,9 @@ int editor_files_add(struct editor_review *review, const struct editor_index_lis
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < items->count; i++)
-		if ((r = editor_index_item(review, &items->rows[i], &item)) == 0)
-			r = visit_item(review, &item, add_file, &page);
+		if ((r = editor_index_item(review, &items->rows[i], &item)) == 0 &&
+		    (r = visit_item(review, &item, add_file, &page)) == 0)
+			r = add_removed(review, &item, &page);
 	for (size_t i = 0; i < catalog_value_count(names); i++)
 		node_view_text(deleted, NULL, catalog_value_text(catalog_value_at(names, i, NULL)));
 	node_view_count(view, "more_attached", page.omitted);

@@ -24,6 +24,8 @@ enum editor_files_effect {
 	EDITOR_FILES_MOVED,   /* they are served now, under another URL */
 	EDITOR_FILES_UNCLEAR, /* the terms do not say that the data is open, so it is not served */
 	EDITOR_FILES_CLOSED,  /* the terms restrict it */
+	EDITOR_FILES_STOPPED, /* it is served now, but is removed, or its listing is withdrawn */
+	EDITOR_FILES_ERASED,  /* its listing is erased */
 };
 
 /* The effect on one distribution when listing replaces old, which may be NULL.  file is the
@@ -34,7 +36,7 @@ enum editor_files_effect editor_files_effect(const char *id, const struct catalo
 					     const struct catalog_attached *file,
 					     bool *ret_is_needed);
 
-/* Whether an item signs a listing that may have attached files; false saves decoding it. */
+/* Whether an item may add, change or remove attached files; false saves decoding it. */
 bool editor_files_may_be_in(const struct editor_item *item);
 
 /* Add the data of review-files.html for the list EDITOR_LIST_FILES, which may be {0}.  Returns 0,

@@ -17,7 +17,7 @@
 #include "tools/editor/review/files.h"
 
 #define FILE_NAME    "review-index"
-#define HEADER       "6 %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER       "7 %-12.12s %.64s " /* layout, program version, digest */
 #define HEADER_BYTES 80
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
@@ -210,7 +210,7 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 	bool is_superseded = strcmp(item->hold, "changed") == 0;
 	bool is_held = editor_item_is_optional(item) &&
 		       (is_superseded || editor_hold_is_match(item->hold));
-	bool has_remark = (item->flags & EDITOR_ITEM_REMARK) != 0 && item->hold[0] == '\0';
+	bool has_remark = editor_item_has_remark(item) && item->hold[0] == '\0';
 	struct catalog_value *target =
 		item->outcome == EDITOR_OUTCOME_UNCHANGED ? editor_item_paths(item, "move") : NULL;
 

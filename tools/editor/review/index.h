@@ -40,7 +40,7 @@ enum editor_list {
 	EDITOR_LIST_LEFT_OUT,
 	EDITOR_LIST_UNCHANGED,
 	EDITOR_LIST_REPAIRS,    /* examples for the notes */
-	EDITOR_LIST_FILES,      /* new or changed listings that may have attached files */
+	EDITOR_LIST_FILES,      /* items that may add, change or remove attached files */
 	EDITOR_LIST_ON_REQUEST, /* the first new or changed listing that is on request */
 };
 

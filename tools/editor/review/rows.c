@@ -4,11 +4,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/columns.h"
+#include "catalog/model/translations.h"
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/merge.h"
@@ -153,21 +155,22 @@ static void add_summary(struct editor_review *review, struct node_view *view, co
 
 /* Add the changes to one property.  "extra" has translations, which need their originals. */
 static void add_property(struct editor_review *review, struct node_view *view, const char *key,
-			 struct catalog_value *old, struct catalog_value *new)
+			 const struct catalog_value *old, const struct catalog_value *new)
 {
-	struct catalog_value *sides[] = {old, new}, *parts[2];
+	const struct catalog_value *sides[] = {old, new};
+	struct catalog_value *parts[] = {catalog_map_new(), catalog_map_new()};
+	const char *keys[] = {key, "title", "description"};
+	bool has_originals = strcmp(key, "extra") == 0 &&
+			     (catalog_translations_any(old) || catalog_translations_any(new));
 
 	if (catalog_values_match(catalog_value_get(old, key), catalog_value_get(new, key)))
-		key = "distribution";
-	for (size_t i = 0; i < 2 && strcmp(key, "extra") == 0; i++) {
-		catalog_value_free(catalog_value_take(sides[i], "policy"));
-		catalog_value_free(catalog_value_take(sides[i], "accessRights"));
-	}
+		keys[0] = "distribution";
 	for (size_t i = 0; i < 2; i++)
-		parts[i] = strcmp(key, "extra") == 0 ? catalog_value_clone(sides[i])
-			   : catalog_value_get(sides[i], key) == NULL
-				   ? catalog_map_new()
-				   : catalog_map_of(key, catalog_value_take(sides[i], key));
+		for (size_t k = 0; k < (has_originals ? COUNT(keys) : 1); k++)
+			if (catalog_value_get(sides[i], keys[k]) != NULL)
+				catalog_map_value(
+					&parts[i], keys[k],
+					catalog_value_clone(catalog_value_get(sides[i], keys[k])));
 	if (parts[0] == NULL || parts[1] == NULL)
 		node_view_fail(view);
 	editor_changes_add(&review->request->page, view, parts[0], parts[1], EDITOR_CHANGES_BRIEF);
@@ -246,7 +249,7 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	node_view_text(view, "hold",
 		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
 	node_view_text(view, "cause", editor_hold_is_match(item->hold) ? item->hold : "");
-	node_view_text(view, "remark", (item->flags & EDITOR_ITEM_REMARK) != 0 ? item->found : "");
+	node_view_text(view, "remark", editor_item_has_remark(item) ? item->found : "");
 	node_view_flag(view, "is_text", item->expected[0] == '\0');
 	node_view_text(view, "match", list->kind == EDITOR_LIST_HELD ? item->expected : "");
 	node_view_flag(view, "undecided",
