@@ -210,7 +210,9 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 	bool is_superseded = strcmp(item->hold, "changed") == 0;
 	bool is_held = editor_item_is_optional(item) &&
 		       (is_superseded || editor_hold_is_match(item->hold));
-	bool has_remark = editor_item_has_remark(item) && item->hold[0] == '\0';
+	/* For a published row, the question is whether it may stay public. */
+	bool has_remark =
+		editor_item_has_remark(item) && item->hold[0] == '\0' && item->old.len == 0;
 	struct catalog_value *target =
 		item->outcome == EDITOR_OUTCOME_UNCHANGED ? editor_item_paths(item, "move") : NULL;
 
