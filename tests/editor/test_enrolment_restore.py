@@ -48,7 +48,7 @@ def test_restores(site: Site) -> None:
     restore(site, "--exact")
     assert alarmed() == [own, done, foreign]
     restore(site, loses_disk=True)
-    assert alarmed() == everyone
+    assert alarmed() == everyone and kept.get("/").all("#restored")
     for one in own, foreign:
         one.token = one.get("/key/open").form("/key/ready").fields["_token"]
         one.post("/key/ready", opened="yes", request=one.request(one.key))
