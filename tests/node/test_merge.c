@@ -9,6 +9,8 @@
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/ledger/publish/equivalent.h"
+#include "catalog/base/value_get.h"
+#include "catalog/model/scanned.h"
 #include "node/source/merge.h"
 
 #define SEED     20261227
@@ -296,9 +298,24 @@ static void an_attached_file_stays_even_without_a_base(void **state)
 		are_equivalent(input.listing, parse(",'modified':'2026-05-01'" FILES(ATTACHED))));
 }
 
+static void an_attached_file_returns_with_its_profile(void **state)
+{
+	const struct catalog_scanned scan = {.date = "2026-01-02", .sha256 = HEX HEX, .size = 5};
+	struct node_merge_input input = {.listing = parse("")};
+	struct catalog_value *record = parse(FILES(ATTACHED));
+	const char *url = catalog_value_get_text(parse(ATTACHED), "downloadURL");
+	bool is_changed;
+
+	(void)state;
+	assert_int_equal(catalog_scanned_apply(record, url, &scan, &is_changed), 0);
+	assert_int_equal(run(&input, record), 0);
+	assert_true(catalog_scanned_any(input.listing));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 TEST_MAIN("merge", TEST(examples), TEST(a_reordered_choice_is_no_edit),
 	  TEST(defaults_fill_only_empty_properties),
 	  TEST(an_attached_file_stays_even_without_a_base),
+	  TEST(an_attached_file_returns_with_its_profile),
 	  TEST(edits_that_do_not_fit_yield_only_to_stricter_terms),
 	  TEST(random_histories_follow_the_rule))
