@@ -9,7 +9,6 @@
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/ledger/publish/equivalent.h"
-#include "catalog/base/value_get.h"
 #include "catalog/model/scanned.h"
 #include "node/source/merge.h"
 
@@ -300,15 +299,10 @@ static void an_attached_file_stays_even_without_a_base(void **state)
 
 static void an_attached_file_returns_with_its_profile(void **state)
 {
-	const struct catalog_scanned scan = {.date = "2026-01-02", .sha256 = HEX HEX, .size = 5};
 	struct node_merge_input input = {.listing = parse("")};
-	struct catalog_value *record = parse(FILES(ATTACHED));
-	const char *url = catalog_value_get_text(parse(ATTACHED), "downloadURL");
-	bool is_changed;
 
 	(void)state;
-	assert_int_equal(catalog_scanned_apply(record, url, &scan, &is_changed), 0);
-	assert_int_equal(run(&input, record), 0);
+	assert_int_equal(run(&input, parse(FILES(ATTACHED))), 0);
 	assert_true(catalog_scanned_any(input.listing));
 }
 
