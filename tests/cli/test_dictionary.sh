@@ -350,6 +350,11 @@ printf '%s\t%s\n' strike paro >strike-eng-spa.tsv
 expect 0 fedcat dictionary add strike-eng-spa.tsv
 others "es-strike" strike --lang en
 
+# A stop word is no translation, and a word does not take those of a phrase with its stem.
+printf '%s\t%s\n' strike para 'striking at' horarios >more-eng-spa.tsv
+expect 0 fedcat dictionary add more-eng-spa.tsv
+others "es-strike" strike --lang en
+
 # What no dictionary has is most likely called alike, but for its ending.
 cat >alike.json <<-'END'
 	{"@type": "dcat:Catalog", "dataset": [

@@ -6,11 +6,14 @@
 #include <unicode/uchar.h>
 #include <unicode/utf8.h>
 
+#include "catalog/search/mention/topic.h"
 #include "catalog/search/query/plan_builder.h"
 #include "catalog/search/query/relax.h"
 
 #define NONE       CATALOG_INDEX_PLAN_NONE
 #define WEIGHT_MAX 9.0f /* of a topic word */
+#define GENERAL    0.7f /* factor of the weight of a general word beside a subject */
+#define SPECIFIC   7.0f /* a word of this weight is too rare to be general */
 
 int catalog_index_concept_add_way(struct catalog_index_plan *plan, uint16_t owner,
 				  enum catalog_index_way_kind kind, uint16_t node, float factor)
@@ -113,6 +116,37 @@ static int add_topic(struct catalog_index_plan *plan, uint16_t node, uint64_t do
 	return catalog_index_concept_add_way(plan, node, CATALOG_INDEX_WAY_TYPED, node, 1);
 }
 
+/* Whether a word is by itself a term of some sector, in any language. */
+static bool is_subject(const struct catalog_index_concept *topic)
+{
+	unsigned scores[CATALOG_THEME_INDUSTRIES] = {0};
+
+	catalog_topic_score((struct catalog_span){(const uint8_t *)topic->text, topic->text_len},
+			    "und", 1, scores);
+	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
+		if (scores[i] > 1) /* 1 is only a hint */
+			return true;
+	return false;
+}
+
+/* Rarity alone does not tell the subject from a general word: in "milk output Kenya", fewer
+ * listings may have "output".  If some words name a subject, lower the other common words, so that
+ * the best partial matches lack those. */
+static void lower_general_words(struct catalog_index_plan *plan)
+{
+	const struct catalog_index_concepts *concepts = &plan->concepts;
+	uint64_t subjects = 0;
+
+	for (size_t i = concepts->mention_count; i < concepts->count; i++)
+		subjects |= (uint64_t)is_subject(&concepts->items[i]) << i;
+	for (size_t i = concepts->mention_count; subjects != 0 && i < concepts->count; i++) {
+		struct catalog_index_leaf *leaf = &plan->leaves[concepts->items[i].leaf];
+
+		if ((subjects >> i & 1) == 0 && leaf->idf < SPECIFIC)
+			leaf->idf *= GENERAL;
+	}
+}
+
 /* Whether a condition contains words that the user asked for. */
 static bool is_scored(const struct catalog_index_plan *plan, uint16_t node)
 {
@@ -152,6 +186,8 @@ int catalog_index_concept_finish(struct catalog_index_plan *plan, uint64_t docs)
 		return r;
 	catalog_index_plan_builder_append(&maker, &first, &last, all);
 	plan->nodes[plan->root].child = first;
+	if (concepts->mention_count > 0)
+		lower_general_words(plan);
 	for (size_t i = concepts->mention_count; i < concepts->count; i++)
 		add_minor_ways(plan, &concepts->items[i]);
 	return 0;

@@ -165,6 +165,10 @@ int catalog_words_pool_look_up(struct catalog_words_pool *pool,
 			break;
 		if (only[0] != '\0' && strcmp(row.to, only) != 0)
 			continue;
+		/* A phrase has the stem of its main word, but "owing to" is no form of "owe". */
+		if (phrase->count == 1 && strchr(row.form, ' ') != NULL &&
+		    !catalog_one_of_words(phrase->form, row.form))
+			continue;
 		/* The vocabulary is too small for the right word to outweigh a wrong one. */
 		if (row.to[0] == '\0' &&
 		    (row.is_reverse ? strcmp(row.form, phrase->form) != 0

@@ -85,7 +85,9 @@ int catalog_words_terms_find(struct catalog_words_senses *senses,
 		    (phrase.great > 1 && meant->count == 1 && !senses->is_vocabulary &&
 		     is_remark(item->language, &phrase, i)))
 			continue;
-		if (phrase.count == 1 && !senses->is_vocabulary && has_character(&phrase))
+		/* A dictionary's stop word or single character would match almost any listing. */
+		if (!senses->is_vocabulary &&
+		    (word->is_small || (phrase.count == 1 && has_character(&phrase))))
 			return 0;
 		r = catalog_words_frequency_count(senses->found, word, &found);
 		meant->begins = alike && strlen(word->stem) >= BEGIN_LEAST;

@@ -9,6 +9,7 @@
 #include "catalog/search/query/index.h"
 #include "catalog/search/text/text.h"
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 
 /* Each is found by the place that it has here: the name before its listing is for people. */
 static const struct {
@@ -357,11 +358,57 @@ static void test_listings_with_one_title_are_one_hit(void **state)
 	scratch_end(dir, store);
 }
 
+static int publish_milk(struct catalog_txn *txn, void *member)
+{
+	static const char *const titles[] = {"Milk prices",  "Milk quality", "Milk collection",
+					     "Steel output", "Sisal output", "Zebu herds"};
+	struct catalog_index_batch *batch = NULL;
+	int r = catalog_index_batch_new(txn, &batch);
+
+	for (size_t i = 0; r == 0 && i < 20; i++) {
+		struct catalog_value *listing = catalog_map_of(
+			"title", catalog_map_of("en", catalog_value_new_string(
+							      i < 6 ? titles[i] : "Other tables")));
+
+		r = catalog_index_batch_add(batch, member, i, listing, 0);
+		catalog_value_free(listing);
+	}
+	if (r == 0)
+		r = catalog_index_batch_finish(batch);
+	catalog_index_batch_free(batch);
+	return r;
+}
+
+/* Fewer listings have "output" than "milk", so rarity alone would put steel first. */
+static void test_partial_matches_keep_the_subject(void **state)
+{
+	const struct catalog_query query = {
+		.text = "milk output Kenya", .lenient = true, .recognise = true, .limit = 9};
+	struct catalog_member member = {.name = "nbs", .country = "KE"};
+	char dir[SCRATCH_BYTES];
+	struct catalog_store *store = scratch_store(dir, 1);
+	struct catalog_found found;
+	struct catalog_txn *txn;
+	const char *why = "";
+
+	(void)state;
+	assert_int_equal(catalog_store_write(store, publish_milk, &member), 0);
+	assert_int_equal(catalog_store_begin(store, &txn), 0);
+	assert_int_equal(catalog_index_find(txn, &query, &found, &why), 0);
+	catalog_store_end(txn);
+	assert_int_equal(found.count, 5);
+	for (size_t i = 0; i < 3; i++)
+		assert_in_range(found.hits[i].index, 0, 2);
+	catalog_index_found_close(&found);
+	scratch_end(dir, store);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_what_is_typed_finds_what_is_meant),
 		cmocka_unit_test(test_listings_with_one_title_are_one_hit),
+		cmocka_unit_test(test_partial_matches_keep_the_subject),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
