@@ -6,6 +6,7 @@ DEFAULT_TESTS += %D%/test_revoked.py
 
 # Tests of the member's details, from the command and the editor to the public pages.
 DEFAULT_TESTS += %D%/test_member.py
+DEFAULT_TESTS += %D%/test_default_place.py
 
 # Access requests, scan results and code snippets on a dataset's public page.
 DEFAULT_TESTS += %D%/test_dataset_page.py

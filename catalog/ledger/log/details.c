@@ -80,6 +80,11 @@ static bool is_title(const struct catalog_value *value)
 	return text[0] != '\0' && catalog_utf8_is_text(text, strlen(text), false);
 }
 
+static bool is_country(const struct catalog_value *value)
+{
+	return strspn(text_of(value, 2), "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == 2;
+}
+
 static bool is_description(const struct catalog_value *value)
 {
 	size_t count = catalog_value_count(value);
@@ -125,6 +130,7 @@ static bool is_flag(const struct catalog_value *value)
 
 enum field {
 	APPLICATIONS,
+	CITY,
 	CONTACT,
 	CUSTODY,
 	DESCRIPTION,
@@ -133,6 +139,7 @@ enum field {
 	INBOX,
 	INTERVAL,
 	OTHER_TITLE,
+	PLACE,
 	URL,
 	FIELDS
 };
@@ -146,6 +153,8 @@ static const struct {
 	const char *expected;
 } fields[FIELDS] = {
 	[APPLICATIONS] = {"applications", is_flag, "true or false"},
+	[CITY] = {"city", is_title,
+		  "one line of at most " NUMBER(CATALOG_CHARTER_TITLE_BYTES_MAX) " bytes"},
 	[CONTACT] = {"contact", is_contact,
 		     "one e-mail address in ASCII, such as data@example.org"},
 	[CUSTODY] = {"custody", is_custody, "a host and a fingerprint"},
@@ -162,6 +171,7 @@ static const struct {
 		      "a number of days from 1 to " NUMBER(CATALOG_DETAILS_INTERVAL_DAYS_MAX)},
 	[OTHER_TITLE] = {"other_title", is_title,
 			 "one line of at most " NUMBER(CATALOG_CHARTER_TITLE_BYTES_MAX) " bytes"},
+	[PLACE] = {"place", is_country, "a country code of two capital letters, such as KE"},
 	[URL] = {"url", is_url,
 		 "an http or https URL in ASCII without a user name, query or fragment, such as "
 		 "https://data.example.org" URL_LIMIT},

@@ -11,6 +11,7 @@
 #include "catalog/base/array.h"
 #include "catalog/ledger/log/arrival.h"
 #include "catalog/search/index/columns.h"
+#include "catalog/search/index/default_place.h"
 #include "catalog/search/index/entry.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/search/index/merge.h"
@@ -139,7 +140,8 @@ static int begin(struct catalog_index_batch *batch, const struct catalog_member 
 static int end(struct catalog_index_batch *batch, const struct catalog_member *member,
 	       const struct catalog_index_words *words, uint32_t slot, struct row *row)
 {
-	bool placed;
+	struct catalog_index_words_placed placed;
+	char place[3] = "";
 	int r;
 
 	row->numbers = catalog_index_words_of(words, slot, &placed);
@@ -148,9 +150,15 @@ static int end(struct catalog_index_batch *batch, const struct catalog_member *m
 	if (r == 0 && member->sector[0] != '\0')
 		r = catalog_index_words_add_value(batch->own, CATALOG_INDEX_FACET_SECTOR,
 						  member->sector);
-	if (r == 0 && !placed && member->country[0] != '\0')
+	if (r == 0 && !placed.has_country && member->country[0] != '\0')
 		r = catalog_index_words_add_value(batch->own, CATALOG_INDEX_FACET_COUNTRY,
 						  member->country);
+	if (r == 0 && placed.is_silent)
+		r = catalog_index_default_place_get(batch->txn, member->index, place);
+	if (r == 0 && place[0] != '\0')
+		r = catalog_index_words_add_value(batch->own, CATALOG_INDEX_FACET_PLACE, place);
+	if (r == 0 && place[0] != '\0' && !placed.has_country)
+		r = catalog_index_words_add_value(batch->own, CATALOG_INDEX_FACET_COUNTRY, place);
 	return r;
 }
 

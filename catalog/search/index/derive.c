@@ -13,6 +13,8 @@
 #define TITLE_FACTOR 3  /* a term counts this much more in a title than in a keyword */
 #define KEYWORDS_MAX 20 /* that are read, in each language */
 
+#define CITY_BYTES_MAX 40 /* of the name of a publisher that may be a city */
+
 /* These themes span several sectors, so a title may name a better one. */
 #define BROAD_THEMES "econ educ gove"
 
@@ -99,12 +101,35 @@ static void add_named_places(struct catalog_index_derive_places *places,
 	}
 }
 
+/* The city or subdivision of the member's country whose name is the publisher's whole name, or
+ * NULL.  "Bonn" publishes data about Bonn, but "University of Bonn" need not. */
+static const struct catalog_place *publishing_city(const struct catalog_value *listing,
+						   const char *member_country)
+{
+	const struct catalog_value *names =
+		catalog_value_get(catalog_value_get(listing, "publisher"), "name");
+	struct catalog_mention_options options = {NULL, member_country, true};
+	struct catalog_mention mentions[CATALOG_MENTION_MAX];
+	struct catalog_span name;
+
+	if (catalog_value_count(names) == 0)
+		return NULL;
+	name = span_of(catalog_value_at(names, 0, &options.language));
+	if (name.len > CITY_BYTES_MAX || catalog_mention_find(name, &options, mentions) != 1 ||
+	    mentions[0].len != name.len ||
+	    catalog_mention_country(name, mentions, member_country) == NULL)
+		return NULL;
+	return catalog_place_kind(mentions[0].place) > CATALOG_PLACE_REGION ? mentions[0].place
+									    : NULL;
+}
+
 void catalog_index_derive_places(const struct catalog_value *listing, const char *member_country,
 				 const struct catalog_mention_coverage *titles,
 				 struct catalog_index_derive_places *ret_places)
 {
 	const struct catalog_value *spatial = catalog_value_get(listing, "spatial");
-	bool has_code = states_country(listing);
+	bool has_code = states_country(listing), has_name = false;
+	const struct catalog_place *city;
 	struct catalog_mention_coverage coverage;
 
 	ret_places->count = 0;
@@ -112,6 +137,7 @@ void catalog_index_derive_places(const struct catalog_value *listing, const char
 		const struct catalog_value *place = catalog_value_at(spatial, i, NULL);
 		const char *id = catalog_value_get_text(place, "id");
 
+		has_name = has_name || catalog_value_get(place, "name") != NULL;
 		if (has_code)
 			add_place(ret_places, catalog_value_get_text(place, "country"));
 		else if (strncmp(id, SPANISH_PLACES, strlen(SPANISH_PLACES)) == 0)
@@ -120,14 +146,33 @@ void catalog_index_derive_places(const struct catalog_value *listing, const char
 			add_named_places(ret_places, catalog_value_get(place, "name"),
 					 member_country);
 	}
-	if (ret_places->count > 0)
-		return;
 	if (titles == NULL) {
 		catalog_index_derive_coverage(listing, member_country, &coverage);
 		titles = &coverage;
 	}
-	for (size_t i = 0; i < titles->place_count; i++)
-		add_place(ret_places, titles->places[i]);
+	if (ret_places->count == 0)
+		for (size_t i = 0; i < titles->place_count; i++)
+			add_place(ret_places, titles->places[i]);
+	ret_places->is_silent =
+		ret_places->count == 0 && catalog_value_count(spatial) == 0 && !titles->has_region;
+	city = titles->has_other_city ? NULL : titles->city;
+	if (ret_places->is_silent && (city = publishing_city(listing, member_country)) != NULL) {
+		add_place(ret_places, catalog_place_countries(city));
+		ret_places->is_silent = false;
+	}
+	if (has_name || ret_places->count != 1 ||
+	    (city != NULL && strcmp(catalog_place_countries(city), ret_places->codes[0]) != 0))
+		city = NULL;
+	ret_places->city = city;
+}
+
+const char *catalog_index_derive_default(struct catalog_index_derive_places *places,
+					 const struct catalog_value *details)
+{
+	if (!places->is_silent)
+		return "";
+	add_place(places, catalog_value_get_text(details, "place"));
+	return places->count > 0 ? catalog_value_get_text(details, "city") : "";
 }
 
 static bool has_sector(const char *const *names, size_t count, const char *name)

@@ -19,14 +19,24 @@ void catalog_index_derive_period(const struct catalog_mention_coverage *coverage
 struct catalog_index_derive_places {
 	char codes[CATALOG_INDEX_FACET_VALUES_MAX][3]; /* distinct alpha-2 codes, in capitals */
 	size_t count;
+	/* The one city or subdivision of the titles or the publisher, if the listing gives none of
+	 * its places a name; or NULL.  It lies in one of the countries. */
+	const struct catalog_place *city;
+	bool is_silent; /* nothing says where the data is from, so the member's default applies */
 };
 
 /* Get the values of the facet "place": the countries that a listing states, by code or by name, or
- * else those that its titles name.  member_country only settles ambiguous names.  titles is the
- * result of catalog_index_derive_coverage(), or NULL to have it computed. */
+ * else those that its titles name, or else that of a city that is its publisher.  member_country
+ * only settles ambiguous names.  titles is the result of catalog_index_derive_coverage(), or NULL
+ * to have it computed. */
 void catalog_index_derive_places(const struct catalog_value *listing, const char *member_country,
 				 const struct catalog_mention_coverage *titles,
 				 struct catalog_index_derive_places *ret_places);
+
+/* Complete places with the default place in a member's details, which may be NULL.  Returns the
+ * default city, borrowed from details, if that applies; otherwise "". */
+const char *catalog_index_derive_default(struct catalog_index_derive_places *places,
+					 const struct catalog_value *details);
 
 /* Get the values of the facet "industry", as constant names, and return their number.  They come
  * from the listing's themes, or else its titles and keywords, or else member_sector ("": none). */

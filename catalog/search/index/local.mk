@@ -5,6 +5,7 @@ libsearch_a_SOURCES += \
 	%D%/columns_encode.c %D%/columns_encode.h \
 	%D%/columns_ids.c \
 	%D%/counts.c %D%/counts.h \
+	%D%/default_place.c %D%/default_place.h \
 	%D%/derive.c %D%/derive.h \
 	%D%/due.c %D%/due.h \
 	%D%/ending.c %D%/ending.h \

@@ -40,7 +40,7 @@ struct catalog_index_words {
 	uint32_t languages;
 	uint32_t count, count_max;             /* slots */
 	struct catalog_index_numbers *numbers; /* of each; they never move, since they are lent */
-	bool *placed;
+	struct catalog_index_words_placed *placed;
 	char member_title[CATALOG_CHARTER_TITLE_BYTES_MAX + 1], member_country[3]; /* of the last */
 	char member_sector[CATALOG_CHARTER_SECTOR_BYTES_MAX + 1];
 	/* The slot at hand. */
@@ -386,7 +386,7 @@ static int each_value(void *arg, enum catalog_index_facet facet, const char *tex
 	int r;
 
 	if (facet == CATALOG_INDEX_FACET_COUNTRY) {
-		words->placed[words->count - 1] = true;
+		words->placed[words->count - 1].has_country = true;
 		r = add_regions(words, text, len);
 		if (r != 0)
 			return r;
@@ -497,6 +497,7 @@ static int add_derived(struct catalog_index_words *words, const struct catalog_m
 	    (r = catalog_index_series_read(words->text, member, listing, numbers)) == 0)
 		r = add_whole(words, numbers->series);
 	catalog_index_derive_places(listing, member->country, &coverage, &places);
+	words->placed[words->count - 1].is_silent = places.is_silent;
 	for (size_t i = 0; r == 0 && i < coverage.country_count; i++)
 		r = each_value(words, CATALOG_INDEX_FACET_COUNTRY, coverage.countries[i], 2);
 	for (size_t i = 0; r == 0 && i < places.count; i++)
@@ -655,7 +656,8 @@ uint32_t catalog_index_words_languages(const struct catalog_index_words *words)
 }
 
 const struct catalog_index_numbers *catalog_index_words_of(const struct catalog_index_words *words,
-							   uint32_t slot, bool *ret_placed)
+							   uint32_t slot,
+							   struct catalog_index_words_placed *ret_placed)
 {
 	assert(slot < words->count);
 	*ret_placed = words->placed[slot];

@@ -59,8 +59,15 @@ size_t catalog_index_words_bytes(const struct catalog_index_words *words);
  * whether a country was named. */
 uint32_t catalog_index_words_count(const struct catalog_index_words *words);
 uint32_t catalog_index_words_languages(const struct catalog_index_words *words);
+
+/* What a listing says about its place; its member supplies the rest. */
+struct catalog_index_words_placed {
+	bool has_country; /* a value of the facet "country" */
+	bool is_silent;   /* as in struct catalog_index_derive_places */
+};
 const struct catalog_index_numbers *catalog_index_words_of(const struct catalog_index_words *words,
-							   uint32_t slot, bool *ret_placed);
+							   uint32_t slot,
+							   struct catalog_index_words_placed *ret_placed);
 
 /* The i-th term in order, after it was sorted, as it is in a dictionary (catalog/index_terms), and
  * the range of its postings, which begins at CATALOG_INDEX_POSTINGS_COUNTED if they were only

@@ -147,6 +147,12 @@ void catalog_mention_add_title(struct catalog_mention_coverage *coverage, struct
 
 		if (code != NULL)
 			add_code(coverage->places, &coverage->place_count, code);
+		if (code != NULL && catalog_place_kind(m->place) > CATALOG_PLACE_REGION) {
+			coverage->city = coverage->city != NULL ? coverage->city : m->place;
+			coverage->has_other_city |= coverage->city != m->place;
+		}
+		coverage->has_region |=
+			m->place != NULL && catalog_place_kind(m->place) == CATALOG_PLACE_REGION;
 		if (m->kind == CATALOG_MENTION_PERIOD) {
 			if (!coverage->has_years || m->from < coverage->from)
 				coverage->from = m->from;

@@ -60,6 +60,9 @@ struct catalog_mention_coverage {
 	size_t country_count;
 	char places[CATALOG_MENTION_COUNTRIES_MAX][3]; /* likewise; see catalog_mention_country() */
 	size_t place_count;
+	/* The first city or subdivision that is in the author's country, or NULL. */
+	const struct catalog_place *city;
+	bool has_other_city, has_region;
 	bool has_years;
 	int from, to; /* the earliest and the latest year; see CATALOG_MENTION_YEAR_MIN */
 };

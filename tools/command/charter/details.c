@@ -8,6 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/model/entry.h"
+#include "catalog/vocabulary/reader_country.h"
 #include "tools/command/charter/charter_edition.h"
 #include "tools/command/publish/via.h"
 #include "tools/command/signing.h"
@@ -54,6 +55,10 @@ static int print_member(const struct tools_call *call, const struct catalog_valu
 		print_line(out, "Second name", catalog_value_get_text(details, "other_title"));
 	print_line(out, "Contact", catalog_value_get_text(details, "contact"));
 	print_line(out, "Home page", catalog_value_get_text(details, "homepage"));
+	if (catalog_value_get(details, "place") != NULL)
+		print_line(out, "Default place", catalog_value_get_text(details, "place"));
+	if (catalog_value_get(details, "city") != NULL)
+		print_line(out, "Default city", catalog_value_get_text(details, "city"));
 	print_line(out, "Node URL", catalog_value_get_text(details, "url"));
 	print_line(out, "Inbox", catalog_value_get_text(details, "inbox"));
 	if (catalog_value_get_bool(details, "applications"))
@@ -140,6 +145,7 @@ static int add_descriptions(const struct tools_call *call, struct catalog_value 
 static int make_request(const struct tools_call *call, struct catalog_value **ret_request)
 {
 	const char *applications = tools_call_option(call, "applications");
+	const char *place = tools_call_option(call, "place");
 	unsigned long days = 0;
 
 	if (tools_call_number(call, "interval", 1, CATALOG_DETAILS_INTERVAL_DAYS_MAX, 0, &days) !=
@@ -148,6 +154,10 @@ static int make_request(const struct tools_call *call, struct catalog_value **re
 	if (applications != NULL && tools_call_option(call, "via") != NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "--applications is only for a member with its own node");
+	if (place != NULL && place[0] != '\0' && catalog_reader_country_name(place) == NULL)
+		return tools_call_fail(
+			call, TOOLS_EXIT_USAGE,
+			"--place needs the two-letter code of a country, such as KE");
 	*ret_request = tools_call_request("member-set");
 	if (applications != NULL)
 		catalog_map_bool(ret_request, "applications", strcmp(applications, "yes") == 0);
@@ -155,6 +165,8 @@ static int make_request(const struct tools_call *call, struct catalog_value **re
 		catalog_map_count(ret_request, "interval", days);
 	catalog_map_optional(ret_request, "contact", tools_call_option(call, "contact"));
 	catalog_map_optional(ret_request, "homepage", tools_call_option(call, "homepage"));
+	catalog_map_optional(ret_request, "place", place);
+	catalog_map_optional(ret_request, "city", tools_call_option(call, "city"));
 	catalog_map_optional(ret_request, "url", tools_call_option(call, "url"));
 	catalog_map_optional(ret_request, "inbox", tools_call_option(call, "inbox"));
 	if (tools_call_option(call, "description") != NULL)
@@ -162,7 +174,7 @@ static int make_request(const struct tools_call *call, struct catalog_value **re
 	if (catalog_value_count(*ret_request) == 1 && tools_call_option(call, "via") == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "nothing to set; give --contact, --homepage, --description, "
-				       "--url, --inbox or --applications");
+				       "--place, --url, --inbox or --applications");
 	return 0;
 }
 

@@ -35,7 +35,7 @@ struct input {
 
 /* The last description is the one that can be added. */
 struct form {
-	struct input other_title, contact, homepage, inbox, texts[TEXTS_MAX];
+	struct input other_title, contact, homepage, inbox, place, city, texts[TEXTS_MAX];
 	char first_title[EDITOR_FIRST_TITLE_BYTES];
 	size_t text_count;
 	bool applications, old_applications;      /* only of the node's own member */
@@ -100,6 +100,19 @@ static void add_intervals(struct node_view *view, const struct form *form)
 	}
 }
 
+static void add_place(struct editor_request *request, struct node_view *errors,
+		      const struct form *form)
+{
+	struct catalog_value *code = catalog_value_new_string(form->place.value);
+	struct node_view *view = node_view_map(request->view, "place");
+
+	add_input(request, view, errors, &form->place, "place");
+	editor_form_choices_add(&request->page, view, CATALOG_PROPERTY_COUNTRY,
+				form->place.value[0] != '\0' ? code : NULL);
+	catalog_value_free(code);
+	add_input(request, node_view_map(request->view, "city"), errors, &form->city, "city");
+}
+
 static bool is_loopback_url(const char *url)
 {
 	static const struct node_socket_address loopback = {.host = "127.0.0.1"};
@@ -160,6 +173,7 @@ static int show_form(struct editor_request *request, const struct form *form)
 	add_input(request, node_view_map(root, "contact"), errors, &form->contact, "contact");
 	add_input(request, node_view_map(root, "homepage"), errors, &form->homepage, "homepage");
 	add_inbox(request, errors, &form->inbox);
+	add_place(request, errors, form);
 	for (size_t i = 0; i <= last; i++)
 		add_text(request, i < last ? node_view_map(texts, NULL) : added, errors,
 			 &form->texts[i], i);
@@ -187,6 +201,8 @@ static int show_details(struct editor_request *request)
 	struct form form = {.other_title = stored("other_title", NULL, details),
 			    .contact = stored("contact", NULL, details),
 			    .homepage = stored("homepage", NULL, details),
+			    .place = stored("place", NULL, details),
+			    .city = stored("city", NULL, details),
 			    .inbox = stored("inbox", NULL, details)};
 
 	if (r != 0)
@@ -249,6 +265,12 @@ static void read_form(struct editor_request *request, struct form *ret_form)
 		.inbox = {.key = "inbox",
 			  .value = posted(request, "inbox", 0),
 			  .old = posted(request, "old-inbox", 0)},
+		.place = {.key = "place",
+			  .value = posted(request, "place", 0),
+			  .old = posted(request, "old-place", 0)},
+		.city = {.key = "city",
+			 .value = posted(request, "city", 0),
+			 .old = posted(request, "old-city", 0)},
 		.applications = posted(request, "applications", 0)[0] != '\0',
 		.old_applications = posted(request, "old-applications", 0)[0] != '\0',
 		.interval_days = posted_interval(request, "interval"),
@@ -367,13 +389,20 @@ static int collect_all(struct form *form, struct catalog_value *changes)
 			    NODE_WORDS("Enter a web address without ? or #, such as "
 				       "https://requests.example.org."),
 			    changes);
+	if (form->place.value[0] == '\0' && form->city.value[0] != '\0')
+		form->place.error = NODE_WORDS("Select a country.");
+	if (r == 0)
+		r = collect(&form->place, NODE_WORDS("Select a country."), changes);
+	if (r == 0)
+		r = collect(&form->city, NODE_WORDS("This text is too long."), changes);
 	if (r == 0 && form->interval_days != form->old_interval_days)
 		r = catalog_value_put_int(changes, "interval", form->interval_days);
 	if (r == 0 && form->applications != form->old_applications)
 		r = catalog_value_set(changes, "applications",
 				      catalog_value_new_bool(form->applications));
 	has_error = form->other_title.error != NULL || form->contact.error != NULL ||
-		    form->homepage.error != NULL || form->inbox.error != NULL;
+		    form->homepage.error != NULL || form->inbox.error != NULL ||
+		    form->place.error != NULL || form->city.error != NULL;
 	check_added(form);
 	for (size_t i = 0; i < form->text_count && r == 0; i++) {
 		r = collect(
@@ -397,7 +426,7 @@ static int publish(struct editor_request *request, const struct catalog_value *c
 	const char *hosted = request->editor->hosted;
 	struct editor_custody custody;
 	struct catalog_value *message;
-	char keys[96] = "";
+	char keys[128] = "";
 	int r;
 
 	for (size_t i = 0, len = 0; i < catalog_value_count(changes); i++, len = strlen(keys)) {
@@ -405,7 +434,7 @@ static int publish(struct editor_request *request, const struct catalog_value *c
 
 		(void)catalog_value_at(changes, i, &key); /* for the key */
 		(void)snprintf(keys + len, sizeof keys - len, "%s%s", i > 0 ? ", " : "",
-			       key); /* six keys fit */
+			       key); /* all keys fit */
 	}
 	if (request->editor->hosted[0] != '\0' && !has_details(request))
 		return node_error_set(&request->error, -EPERM, "member details need edition 3");

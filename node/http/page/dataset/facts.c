@@ -240,19 +240,25 @@ static bool is_country(const struct node_view *countries, const char *name)
 }
 
 /* The stated places, and the countries under which the facet "place" has the listing. */
-static void add_places(const struct facts *facts)
+static void add_places(const struct facts *facts, const struct catalog_value *details)
 {
 	const struct catalog_value *places = catalog_value_get(facts->listing, "spatial");
 	struct node_view *fact = node_view_map(facts->page->view, "where");
 	struct node_view *countries = node_view_list(fact, "countries");
 	struct node_view *list = node_view_list(fact, "places");
 	struct catalog_index_derive_places derived;
+	const char *city;
 
 	if (countries == NULL || list == NULL)
 		return;
 	catalog_index_derive_places(facts->listing,
 				    facts->member != NULL ? facts->member->country : "", NULL,
 				    &derived);
+	city = catalog_index_derive_default(&derived, details);
+	node_view_text(fact, "city",
+		       derived.city != NULL
+			       ? catalog_place_name(derived.city, facts->page->locale.tag)
+			       : city);
 	for (size_t i = 0; i < derived.count && i < TERMS_MAX; i++) {
 		struct node_view *view = node_view_map(countries, NULL);
 
@@ -448,7 +454,8 @@ static void add_property(const struct facts *facts, const struct catalog_propert
 	catalog_value_free(found.owned);
 }
 
-void node_facts_add(struct node_page *page, const struct catalog_value *show)
+void node_facts_add(struct node_page *page, const struct catalog_value *show,
+		    const struct catalog_value *details)
 {
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
 	const struct catalog_value *owner = catalog_value_get(show, "member");
@@ -463,7 +470,7 @@ void node_facts_add(struct node_page *page, const struct catalog_value *show)
 	bool is_other = publisher != NULL &&
 			strcasecmp(publisher, catalog_value_get_text(owner, "title")) != 0;
 
-	add_places(&summary);
+	add_places(&summary, details);
 	add_periods(&summary);
 	add_agents(is_other ? &summary : &facts, "publisher");
 	add_updated(&summary);

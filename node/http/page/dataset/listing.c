@@ -155,7 +155,7 @@ bool node_listing_add(struct node_page *page, const struct node_listing_answers 
 	node_view_text(view, "citation", answers->cite);
 	node_page_reference(view, catalog_value_get_text(catalog_value_get(show, "member"), "name"),
 			    catalog_value_get_text(show, "id"));
-	node_facts_add(page, show);
+	node_facts_add(page, show, catalog_value_get(answers->member, "details"));
 	add_json(view, listing, "extra");
 	add_json(view, listing, "original");
 	return needs_contact;

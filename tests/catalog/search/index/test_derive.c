@@ -72,6 +72,50 @@ static void test_places(void **state)
 	}
 }
 
+#define PUBLISHER(name) ",'publisher':{'name':{'und':'" name "'}}"
+
+/* The member's default is Arusha in Tanzania. */
+static void test_cities_and_defaults(void **state)
+{
+	static const struct example examples[] = {
+		{TITLE("en", "Rainfall"), "KE", "TZ Arusha"},
+		{TITLE("en", "Ports of Peru"), "KE", "PE"},
+		{TITLE("en", "Crop maps of Africa"), "KE", ""},
+		{TITLE("en", "Rainfall") ",'spatial':[{'country':'UG'}]", "KE", "UG"},
+		{TITLE("en", "Rainfall") ",'spatial':[{'name':{'en':'Worldwide'}}]", "KE", ""},
+		{TITLE("en", "Rainfall") ",'spatial':[{'bbox':[1,2,3,4]}]", "KE", ""},
+		{TITLE("de", "Brunnen in Hamburg"), "DE", "DE Hamburg"},
+		{TITLE("de", "Brunnen in Hamburg und Berlin"), "DE", "DE"},
+		{TITLE("de", "Züge aus Hamburg") ",'spatial':[{'country':'DK'}]", "DE", "DK"},
+		{TITLE("de", "Brunnen") PUBLISHER("Dortmund"), "DE", "DE Dortmund"},
+		{TITLE("de", "Brunnen") PUBLISHER("Dortmund"), "KE", "TZ Arusha"},
+		{TITLE("de", "Brunnen") PUBLISHER("Universität Dortmund"), "DE", "TZ Arusha"},
+		{TITLE("en", "Ports of Peru") PUBLISHER("Dortmund"), "DE", "PE"},
+	};
+	struct catalog_value *details = listing_of("'place':'TZ','city':'Arusha'");
+
+	(void)state;
+	for (size_t i = 0; i < sizeof examples / sizeof *examples; i++) {
+		struct catalog_value *listing = listing_of(examples[i].fields);
+		struct catalog_index_derive_places places;
+		char text[100] = "";
+		const char *city;
+
+		catalog_index_derive_places(listing, examples[i].member, NULL, &places);
+		assert_string_equal(catalog_index_derive_default(&places, NULL), "");
+		city = catalog_index_derive_default(&places, details);
+		if (places.city != NULL)
+			city = catalog_place_name(places.city, NULL);
+		for (size_t k = 0; k < places.count; k++)
+			append(text, places.codes[k]);
+		if (city[0] != '\0')
+			append(text, city);
+		assert_string_equal(text, examples[i].expected);
+		catalog_value_free(listing);
+	}
+	catalog_value_free(details);
+}
+
 static void test_sectors(void **state)
 {
 	static const struct example examples[] = {
@@ -128,5 +172,5 @@ static void test_sectors_of_members(void **state)
 	assert_null(catalog_sector_of_member(""));
 }
 
-TEST_MAIN("derive", cmocka_unit_test(test_places), cmocka_unit_test(test_sectors),
-	  cmocka_unit_test(test_sectors_of_members))
+TEST_MAIN("derive", cmocka_unit_test(test_places), cmocka_unit_test(test_cities_and_defaults),
+	  cmocka_unit_test(test_sectors), cmocka_unit_test(test_sectors_of_members))
