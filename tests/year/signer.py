@@ -14,8 +14,8 @@ class Signer(Log):
     def __init__(self, site: Site, member: str, index: int) -> None:
         seed = (site.dir.parent / member / "member.key").read_text().split()[-1]
         super().__init__(site.json("status")["federation"]["id"], member, index, bytes.fromhex(seed))
-        self.add(MEMBER, "details", {"host": site.member, "interval": 30,  # sent with the first listings
-                                     "inbox": f"{site.ready['inbox']}/hosted/{member}"})
+        inbox = {"inbox": f"{site.ready['inbox']}/hosted/{member}"} if "inbox" in site.ready else {}
+        self.add(MEMBER, "details", {"host": site.member, "interval": 30, **inbox})  # sent with the first listings
 
     def append(self, *fields: Any) -> None:
         """Use the current time, and take a body of bytes as already encoded."""
