@@ -6,6 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/search/query/semantic.h"
+#include "catalog/search/semantic/nonsense.h"
 #include "node/answer/answer.h"
 #include "node/semantic/cache.h"
 #include "node/semantic/embedder.h"
@@ -15,7 +16,7 @@ static bool needs_vector(const struct catalog_value *request, const struct catal
 {
 	return query->cursor == NULL && catalog_value_get(request, "offset") == NULL &&
 	       strcmp(catalog_value_get_text(request, "translate"), "only") != 0 &&
-	       catalog_index_semantic_applies(query);
+	       catalog_index_semantic_applies(query) && !catalog_nonsense_is(query->text);
 }
 
 int node_search_semantic_init(const struct node_control_options *options,

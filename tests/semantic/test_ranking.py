@@ -92,6 +92,13 @@ def test_words_alone(node: Node) -> None:
         assert node.status(path, q="forest", semantic="maybe") == 400, path
 
 
+def test_nonsense(node: Node) -> None:
+    assert not node.search(q="asdfgh qwerty", semantic="yes")["hits"]
+    page = node.get("/", q="asdfgh qwerty")
+    assert not page_hits(page) and "temporarily" not in page and "asdfgh qwerty" not in node.service.texts
+    assert len(node.semantic(q="การว่างงาน")["hits"]) == 10
+
+
 def test_pages(node: Node) -> None:
     api = node.semantic(q="bosque", translate="no")
     page = node.get("/", q="bosque", translate="no")
