@@ -53,6 +53,10 @@ struct node_cache {
 	uint64_t changes;      /* of the rows, at the last step */
 	uint32_t turn;         /* the queue that gives the next text */
 	struct walk walk;
+	struct {
+		uint32_t doc;  /* where it continues; UINT32_MAX: it has ended */
+		uint32_t text; /* the last that failed again */
+	} retry;               /* the pass over the skipped rows */
 	pthread_mutex_t progress_lock;
 	struct progress progress;
 	struct node_texts texts;
@@ -94,6 +98,7 @@ static void close_files(struct node_cache *cache)
 		(void)close(cache->dir); /* only read */
 	cache->dir = -1;
 	cache->walk = (struct walk){0};
+	cache->retry.doc = UINT32_MAX;
 	cache->changes = UINT64_MAX;
 }
 
@@ -461,6 +466,16 @@ struct batch {
 	uint32_t budget; /* rows that may still be resolved */
 };
 
+/* Returns 0, -ENOMEM, or -ENOENT if the listing was hidden or removed since the last update. */
+static int read_row(struct node_cache *cache, struct batch *batch, const struct node_row *row)
+{
+	struct catalog_passage *passage = &batch->passages[batch->count];
+	int r = node_rows_read_text(&cache->rows, batch->txn, cache->rows.queues[row->queue].log,
+				    row->index, passage);
+
+	return r == 0 && node_texts_find(&cache->texts, passage) != row->text ? -ENOENT : r;
+}
+
 /* Add a waiting row's text to the batch.  Returns 0, -EEXIST if the next row is to be tried,
  * -EAGAIN if the batch must end before this row, -ENOMEM. */
 static int take_row(struct node_cache *cache, struct batch *batch, uint32_t number)
@@ -474,12 +489,11 @@ static int take_row(struct node_cache *cache, struct batch *batch, uint32_t numb
 	batch->budget--;
 	if (node_rows_resolve(&cache->rows, number) || cache->rows.is_damaged)
 		return -EEXIST;
-	r = node_rows_read_text(&cache->rows, batch->txn, cache->rows.queues[row->queue].log,
-				row->index, passage);
+	r = read_row(cache, batch, row);
 	if (r == -ENOMEM)
 		return r;
-	if (r != 0 || node_texts_find(&cache->texts, passage) != row->text) {
-		node_rows_skip(&cache->rows, number); /* hidden or removed since the last update */
+	if (r != 0) {
+		node_rows_skip(&cache->rows, number);
 		return -EEXIST;
 	}
 	for (size_t i = 0; i < batch->count; i++)
@@ -520,6 +534,42 @@ static int take_from(struct node_cache *cache, struct batch *batch)
 	return r;
 }
 
+/* Continue the pass over the skipped rows.  It stays at the row whose text it takes, so the next
+ * call finds that text embedded or failed.  Returns as take_from(). */
+static int take_skipped(struct node_cache *cache, struct batch *batch)
+{
+	struct node_rows *rows = &cache->rows;
+
+	for (uint32_t number = catalog_vectors_seek(&rows->view, cache->retry.doc);
+	     number < rows->view.count; number++) {
+		const struct node_row *row = node_rows_at(rows, number);
+		enum node_text_state state;
+		int r;
+
+		if (row->state != NODE_ROW_SKIPPED || row->text == 0)
+			continue;
+		cache->retry.doc = rows->view.docs[number];
+		if (batch->budget-- == 0 || rows->is_damaged)
+			return -EAGAIN;
+		state = node_texts_at(&cache->texts, row->text)->state;
+		if (state == NODE_TEXT_EMBEDDED)
+			(void)node_rows_resolve(rows, number); /* otherwise it is damaged */
+		if (state != NODE_TEXT_REFUSED || row->text == cache->retry.text)
+			continue;
+		r = read_row(cache, batch, row);
+		batch->count += r == 0;
+		if (r != -ENOENT)
+			return r;
+	}
+	cache->retry.doc = UINT32_MAX;
+	return -EEXIST;
+}
+
+void node_cache_retry(struct node_cache *cache)
+{
+	cache->retry.doc = cache->retry.text = 0;
+}
+
 int node_cache_take(struct node_cache *cache, size_t count_max,
 		    struct catalog_passage *ret_passages, size_t *ret_count)
 {
@@ -527,7 +577,8 @@ int node_cache_take(struct node_cache *cache, size_t count_max,
 	int r;
 
 	*ret_count = 0;
-	if (cache->rows.counts[NODE_ROW_WAITING] == 0)
+	if (!is_open(cache) ||
+	    (cache->rows.counts[NODE_ROW_WAITING] == 0 && cache->retry.doc == UINT32_MAX))
 		return 0;
 	if ((r = catalog_store_begin(cache->store, &batch.txn)) != 0)
 		return r;
@@ -540,35 +591,47 @@ int node_cache_take(struct node_cache *cache, size_t count_max,
 		empty = r == 0 ? 0 : empty + 1;
 		cache->turn++;
 	}
+	if (cache->rows.counts[NODE_ROW_WAITING] == 0)
+		r = take_skipped(cache, &batch);
 	catalog_store_end(batch.txn);
 	publish_progress(cache);
 	*ret_count = batch.count;
 	return r == -EEXIST || batch.count > 0 ? 0 : r;
 }
 
-/* Return the number of a text that awaits a vector, or 0. */
-static uint32_t find_waiting(const struct node_cache *cache, const struct catalog_passage *passage)
+/* Return the number of a text that listings have, and that has no vector; or 0. */
+static uint32_t find_needed(const struct node_cache *cache, const struct catalog_passage *passage)
 {
 	uint32_t number = node_texts_find(&cache->texts, passage);
 	const struct node_text *text = number != 0 ? node_texts_at(&cache->texts, number) : NULL;
 
-	return text != NULL && text->state >= NODE_TEXT_WAITING && text->listings > 0 ? number : 0;
+	return text != NULL && text->state != NODE_TEXT_EMBEDDED && text->listings > 0 ? number : 0;
 }
 
 int node_cache_put(struct node_cache *cache, const struct catalog_passage *passage,
 		   const struct catalog_vector *vector)
 {
-	uint32_t number = find_waiting(cache, passage);
+	uint32_t number = find_needed(cache, passage);
 
-	if (vector != NULL && vector->dimensions != cache->texts.model.dimensions)
+	if (number == 0 || vector->dimensions != cache->texts.model.dimensions)
 		return 0;
-	return number != 0 ? node_texts_write(&cache->texts, number, vector) : 0;
+	return node_texts_write(&cache->texts, number, vector);
 }
 
-void node_cache_isolate(struct node_cache *cache, const struct catalog_passage *passage)
+int node_cache_fail(struct node_cache *cache, const struct catalog_passage *passage)
 {
-	uint32_t number = find_waiting(cache, passage);
+	uint32_t number = find_needed(cache, passage);
+	struct node_text *text;
+	int r;
 
-	if (number != 0)
-		node_texts_at(&cache->texts, number)->state = NODE_TEXT_SUSPECT;
+	if (number == 0)
+		return 0;
+	text = node_texts_at(&cache->texts, number);
+	if (text->state == NODE_TEXT_WAITING)
+		text->state = NODE_TEXT_SUSPECT;
+	else if (text->state == NODE_TEXT_REFUSED)
+		cache->retry.text = number;
+	else
+		return (r = node_texts_write(&cache->texts, number, NULL)) == 0 ? 1 : r;
+	return 0;
 }

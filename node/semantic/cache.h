@@ -22,7 +22,7 @@ struct node_cache_status {
 	size_t dimensions; /* 0 until the service has answered for the first time */
 	uint64_t embedded; /* listings that have a vector */
 	uint64_t pending;  /* listings that await one; never 0 before all listings were examined */
-	uint64_t skipped;  /* listings whose text the service refused */
+	uint64_t skipped;  /* listings whose text the service has failed to embed */
 	uint64_t bytes;    /* on disk */
 	uint64_t revision; /* changes whenever a search could give another result */
 };
@@ -58,13 +58,17 @@ int node_cache_update(struct node_cache *cache, const struct catalog_vector *fin
 int node_cache_take(struct node_cache *cache, size_t count_max,
 		    struct catalog_passage *ret_passages, size_t *ret_count);
 
-/* Store the vector of a text, or with NULL that the service refused it.  A text that no longer
- * awaits a vector is ignored. */
+/* Start a pass over the skipped listings.  Whenever no text awaits a vector, node_cache_take() then
+ * returns their texts, one at a time.  They count as skipped until they have a vector. */
+void node_cache_retry(struct node_cache *cache);
+
+/* Store the vector of a text.  A text that no longer needs one is ignored. */
 int node_cache_put(struct node_cache *cache, const struct catalog_passage *passage,
 		   const struct catalog_vector *vector);
 
-/* Make node_cache_take() return a text only on its own. */
-void node_cache_isolate(struct node_cache *cache, const struct catalog_passage *passage);
+/* Record that a request with this text failed.  After the first failure, node_cache_take() returns
+ * the text only on its own.  After the second, its listings are skipped, and this returns 1. */
+int node_cache_fail(struct node_cache *cache, const struct catalog_passage *passage);
 
 /* Return a number that changes with each hiding, erasure or restore. */
 uint64_t node_cache_stamp(struct catalog_txn *txn);

@@ -1,6 +1,9 @@
 /* node/semantic/embedder.c - the fixed sentence, called the probe here, decides the state of the
  * service.  It follows every failure, and tells an outage from a refused text and one model from
  * another.  It is also repeated every minute, because a service can restart between two requests.
+ *
+ * A failed batch is first repeated at once, because a load balancer then picks another server.
+ * Status 429 with Retry-After is no failure: it only pauses all requests, including the probe.
  */
 #include "node/semantic/embedder.h"
 
@@ -23,6 +26,9 @@
 #define SENTENCE   "Annual statistics on population, water and schools"
 #define SAME_MODEL 0.98 /* the least cosine of the sentence's vectors */
 
+#define TOO_MANY_REQUESTS 429
+#define RATE_LIMITED      "HTTP status 429: the service asks to wait; check its rate limit"
+
 #define QUERIES_MAX   2
 #define QUERY_WAIT_MS 1000
 #define CHECK_WAIT_MS 3000
@@ -34,6 +40,7 @@
 #define RETRY_MS        500 /* doubled after each failure */
 #define RETRY_DOUBLINGS 5
 #define FAILURES_MAX    2 /* in a row, before the node is degraded */
+#define PAUSES_MAX      5 /* likewise */
 
 /* A request to the service, for which one of the node's requests may wait. */
 struct call {
@@ -72,7 +79,10 @@ struct node_embedder {
 	struct call calls[QUERIES_MAX + 1], *probe; /* the probe is the last */
 	struct batch batch;
 	struct catalog_vector fingerprint;
-	unsigned failures;      /* in a row */
+	unsigned failures; /* in a row */
+	unsigned pauses;   /* in a row */
+	uint64_t paused_until_ms;
+	enum node_embedder_backlog backlog;
 	bool is_probe_outdated; /* it started before the last failure */
 	bool has_reported;
 	struct node_error reported;
@@ -206,6 +216,59 @@ static void report(struct node_embedder *embedder, const char *problem)
 		embedder->has_reported = false; /* try again after the next probe */
 }
 
+/* Describe what is wrong although the probe has not failed, or "". */
+static void find_problem(const struct node_embedder *embedder, struct node_error *ret_error)
+{
+	*ret_error = (struct node_error){0};
+	if (embedder->pauses >= PAUSES_MAX)
+		(void)node_error_set(ret_error, -EIO, RATE_LIMITED);
+	else if (embedder->backlog == NODE_EMBEDDER_REFUSED ||
+		 (embedder->backlog == NODE_EMBEDDER_PENDING &&
+		  embedder->batch.failures >= FAILURES_MAX))
+		(void)node_error_set(ret_error, -EIO, "cannot embed listings: %s",
+				     embedder->batch.error.text[0] != '\0'
+					     ? embedder->batch.error.text
+					     : "the service refused most texts");
+}
+
+static void review(struct node_embedder *embedder)
+{
+	struct node_error problem;
+
+	find_problem(embedder, &problem);
+	if (embedder->is_up || embedder->pauses >= PAUSES_MAX)
+		report(embedder, problem.text);
+}
+
+void node_embedder_set_backlog(struct node_embedder *embedder, enum node_embedder_backlog backlog)
+{
+	if (backlog == embedder->backlog)
+		return;
+	embedder->backlog = backlog;
+	if (backlog == NODE_EMBEDDER_NONE)
+		embedder->batch.failures = 0;
+	review(embedder);
+}
+
+static bool is_paused(const struct node_embedder *embedder)
+{
+	return uv_now(embedder->target.loop) < embedder->paused_until_ms;
+}
+
+/* Return whether the response asks for a pause, and start it. */
+static bool take_pause(struct node_embedder *embedder, const struct node_post_result *result)
+{
+	uint64_t wait_s = node_embeddings_wait_s(result->retry_after, time(NULL));
+
+	if (result->status != TOO_MANY_REQUESTS || wait_s == 0)
+		return false;
+	embedder->paused_until_ms =
+		MAX(embedder->paused_until_ms, uv_now(embedder->target.loop) + wait_s * 1000);
+	embedder->pauses++;
+	review(embedder);
+	return true;
+}
+
 static void on_probe_due(uv_timer_t *timer);
 
 static void schedule_probe(struct node_embedder *embedder, uint64_t delay_ms)
@@ -237,6 +300,8 @@ static void end_batch(struct batch *batch, int result, const struct catalog_vect
 	done(batch->arg, result, vectors);
 }
 
+static int send_batch(struct node_embedder *embedder);
+
 static void on_batch(void *arg, const struct node_post_result *result)
 {
 	struct catalog_vector vectors[NODE_EMBEDDER_BATCH_MAX];
@@ -247,14 +312,19 @@ static void on_batch(void *arg, const struct node_post_result *result)
 	batch->post = NULL;
 	if (embedder->is_stopped || batch->model != embedder->model) {
 		end_batch(batch, embedder->is_stopped ? -ECANCELED : -ESTALE, NULL);
-	} else if (r != 0) {
-		batch->held = r;
-		note_failure(embedder, r, true);
-	} else {
-		batch->failures = 0;
-		if (embedder->is_up)
-			report(embedder, "");
+	} else if (r == 0) {
+		batch->failures = embedder->pauses = 0;
+		review(embedder);
 		end_batch(batch, 0, vectors);
+	} else if (take_pause(embedder, result) || is_paused(embedder)) {
+		end_batch(batch, -EBUSY, NULL);
+	} else if (!batch->is_repeated && result->status != TOO_MANY_REQUESTS) {
+		batch->is_repeated = true;
+		if ((r = send_batch(embedder)) != 0)
+			end_batch(batch, r, NULL);
+	} else {
+		batch->held = result->status == TOO_MANY_REQUESTS ? -EBUSY : r;
+		note_failure(embedder, r, true);
 	}
 }
 
@@ -274,19 +344,15 @@ static void settle_batch(struct node_embedder *embedder)
 	struct batch *batch = &embedder->batch;
 	int r = batch->held;
 
-	if (!embedder->is_up || batch->model != embedder->model) {
-		r = -EIO;
-	} else if (r != -EINVAL) {
+	if (batch->model != embedder->model)
+		r = -ESTALE;
+	else if (!embedder->is_up)
+		r = r == -EINVAL ? -EIO : r;
+	else if (r != -EINVAL && embedder->backlog != NODE_EMBEDDER_NONE)
 		batch->resume_ms = uv_now(embedder->target.loop) + retry_ms(++batch->failures);
-	} else if (batch->count == 1 && !batch->is_repeated) {
-		/* A refusal is final, and an outage may have ended just before the probe. */
-		batch->is_repeated = true;
-		r = send_batch(embedder);
-	} else {
+	else
 		batch->failures = 0;
-	}
-	if (r != 0)
-		end_batch(batch, r, NULL);
+	end_batch(batch, r, NULL);
 }
 
 int node_embedder_batch(struct node_embedder *embedder, const struct catalog_passage *passages,
@@ -311,7 +377,7 @@ bool node_embedder_is_idle(const struct node_embedder *embedder)
 	for (size_t i = 0; i < QUERIES_MAX; i++)
 		if (embedder->calls[i].is_taken)
 			return false;
-	return embedder->is_up && embedder->batch.done == NULL &&
+	return embedder->is_up && embedder->batch.done == NULL && !is_paused(embedder) &&
 	       uv_now(embedder->target.loop) >= embedder->batch.resume_ms;
 }
 
@@ -337,12 +403,14 @@ static void on_probe(void *arg, const struct node_post_result *result)
 	embedder->probe->post = NULL;
 	if (embedder->is_stopped)
 		return;
-	if (r == 0 && embedder->is_probe_outdated) {
+	if ((r == 0 && embedder->is_probe_outdated) || take_pause(embedder, result)) {
 		schedule_probe(embedder, 0);
 		return;
 	}
 	if (r == 0)
 		take_fingerprint(embedder, &vector);
+	if (r != 0 || embedder->backlog != NODE_EMBEDDER_PENDING)
+		embedder->pauses = 0;
 	embedder->is_up = r == 0;
 	embedder->failures = r == 0 ? 0 : embedder->failures + 1;
 	schedule_probe(embedder, r == 0 ? PROBE_PERIOD_MS : retry_ms(embedder->failures));
@@ -350,9 +418,8 @@ static void on_probe(void *arg, const struct node_post_result *result)
 		embedder->batch.failures = 0;
 	if (embedder->batch.held != 0)
 		settle_batch(embedder);
-	if (embedder->batch.failures >= FAILURES_MAX)
-		(void)node_error_set(&error, -EIO, "cannot embed listings: %s",
-				     embedder->batch.error.text);
+	if (r == 0)
+		find_problem(embedder, &error);
 	if (r == 0 || embedder->failures >= FAILURES_MAX)
 		report(embedder, error.text);
 	set_problem(embedder, error.text);
@@ -365,6 +432,12 @@ static void on_probe_due(uv_timer_t *timer)
 	struct node_embedder *embedder = timer->data;
 
 	assert(embedder->probe->post == NULL);
+	if (is_paused(embedder)) {
+		schedule_probe(embedder, embedder->paused_until_ms - uv_now(timer->loop));
+		set_problem(embedder, RATE_LIMITED);
+		release(embedder->probe, true);
+		return;
+	}
 	embedder->is_probe_outdated = false;
 	if (send_texts(embedder, embedder->settings.listing_prefix, &sentence, 1, TIMEOUT_S,
 		       on_probe, embedder, &embedder->probe->post) != 0)
@@ -378,7 +451,7 @@ const struct catalog_vector *node_embedder_fingerprint(const struct node_embedde
 
 bool node_embedder_is_starting(const struct node_embedder *embedder)
 {
-	return embedder->model == 0 && embedder->failures == 0;
+	return embedder->model == 0 && embedder->failures == 0 && embedder->pauses == 0;
 }
 
 int node_embedder_check(struct node_embedder *embedder, struct node_error *ret_error)
@@ -408,7 +481,9 @@ static void on_query(void *arg, const struct node_post_result *result)
 	if (r == 0) {
 		key_of(call->model, &call->passage, &key);
 		node_memo_put(&recent_queries, &key, &vector);
-	} else if (!call->embedder->is_stopped) {
+		if (call->embedder->backlog != NODE_EMBEDDER_PENDING)
+			call->embedder->pauses = 0;
+	} else if (!call->embedder->is_stopped && !take_pause(call->embedder, result)) {
 		note_failure(call->embedder, r, false);
 	}
 	release(call, true);
@@ -423,7 +498,7 @@ static void start_call(struct node_embedder *embedder, struct call *call)
 	call->model = embedder->model;
 	if (is_probe && call->post == NULL)
 		schedule_probe(embedder, 0);
-	if (!is_probe && (!embedder->is_up ||
+	if (!is_probe && (!embedder->is_up || is_paused(embedder) ||
 			  send_texts(embedder, embedder->settings.query_prefix, &call->passage, 1,
 				     TIMEOUT_S, on_query, call, &call->post) != 0))
 		release(call, true);

@@ -40,9 +40,18 @@ bool node_embedder_is_starting(const struct node_embedder *embedder);
 /* Return whether a batch may start: the service is up, and no query or batch is waiting for it. */
 bool node_embedder_is_idle(const struct node_embedder *embedder);
 
-/* result is 0, -EINVAL if the service is working but refused these texts, -ECANCELED if the
- * embedder is closing, or another error if the service failed.  With 0, vectors has one for each
- * text, with the fingerprint's dimensions, and is borrowed. */
+/* Whether failed batches are a problem of the node depends on the listings that are left. */
+enum node_embedder_backlog {
+	NODE_EMBEDDER_NONE,    /* at most a few skipped texts, which may fail again */
+	NODE_EMBEDDER_PENDING, /* texts await a vector */
+	NODE_EMBEDDER_REFUSED, /* so many texts were skipped that the service must be at fault */
+};
+
+void node_embedder_set_backlog(struct node_embedder *embedder, enum node_embedder_backlog backlog);
+
+/* result is 0, -EINVAL if the service is working but refused these texts, or -EIO if the service
+ * failed, which a text may have caused too.  Any other error has nothing to do with the texts. With
+ * 0, vectors has one for each text, with the fingerprint's dimensions, and is borrowed. */
 typedef void node_embedder_done(void *arg, int result, const struct catalog_vector *vectors);
 
 /* Embed the texts of listings, which are copied.  The embedder must be idle.  Unless this fails,

@@ -2,6 +2,9 @@
 
 #include <errno.h>
 #include <math.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
@@ -79,10 +82,9 @@ static int read_vector(const struct catalog_value *list, struct catalog_vector *
 
 	if (catalog_value_type(list) != CATALOG_VALUE_LIST || dimensions == 0)
 		return node_error_set(ret_error, -EIO, "an embedding is not a list of numbers");
+	/* OpenAI's parameter "dimensions" also keeps the start, but not every model accepts it. */
 	if (dimensions > CATALOG_VECTOR_DIMENSIONS_MAX)
-		return node_error_set(ret_error, -EIO,
-				      "the model has %zu dimensions (limit %d); use a smaller one",
-				      dimensions, CATALOG_VECTOR_DIMENSIONS_MAX);
+		dimensions = CATALOG_VECTOR_DIMENSIONS_MAX;
 	for (size_t i = 0; i < dimensions; i++) {
 		const struct catalog_value *value = catalog_value_at(list, i, NULL);
 		enum catalog_value_type type = catalog_value_type(value);
@@ -126,6 +128,22 @@ static int read_vectors(const struct catalog_value *data, size_t count,
 		if (ret_vectors[i].dimensions != ret_vectors[0].dimensions)
 			return node_error_set(ret_error, -EIO, "the embeddings differ in length");
 	return r;
+}
+
+unsigned node_embeddings_wait_s(struct catalog_span retry_after, time_t now)
+{
+	char text[40] = "", *end;
+	struct tm date = {0};
+	long long wait_s;
+
+	if (retry_after.len > 0 && retry_after.len < sizeof text)
+		memcpy(text, retry_after.bytes, retry_after.len);
+	wait_s = strtoll(text, &end, 10);
+	if (strptime(text, "%a, %d %b %Y %H:%M:%S GMT", &date) != NULL)
+		wait_s = timegm(&date) - now;
+	else if (end == text || *end != '\0')
+		return 0;
+	return wait_s < 1 ? 1 : (unsigned)MIN(wait_s, NODE_EMBEDDINGS_WAIT_MAX_S);
 }
 
 int node_embeddings_read(unsigned status, struct catalog_span body, size_t count, bool is_quoted,

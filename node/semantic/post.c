@@ -45,6 +45,9 @@ static void on_timer_closed(uv_handle_t *handle)
 			      strlen(post->key))) != NULL)
 		copy = (uint8_t *)memset(copy, '*', strlen(post->key)) + strlen(post->key);
 	post->result.body = catalog_buffer_span(body);
+	if (post->result.status != 0)
+		(void)node_head_field(&post->response.head, "Retry-After", 0,
+				      &post->result.retry_after); /* it is optional */
 	post->done(post->arg, &post->result);
 	wipe(&post->request);
 	wipe(&post->key_file);

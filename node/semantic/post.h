@@ -25,9 +25,10 @@ struct node_post_target {
 };
 
 struct node_post_result {
-	unsigned status;          /* 0 if no complete response arrived */
-	struct catalog_span body; /* any copy of the key in it is overwritten */
-	struct node_error error;  /* the reason for status 0 */
+	unsigned status;                 /* 0 if no complete response arrived */
+	struct catalog_span body;        /* any copy of the key in it is overwritten */
+	struct catalog_span retry_after; /* that header field; it may be empty */
+	struct node_error error;         /* the reason for status 0 */
 };
 
 /* result is borrowed.  The request no longer exists when this returns. */

@@ -103,7 +103,9 @@ static void set_state(struct node_rows *rows, uint32_t number, enum node_row_sta
 	_Atomic uint64_t *ready = (_Atomic uint64_t *)rows->ready.bytes + number / 64;
 	struct node_row *row = node_rows_at(rows, number);
 
-	assert(row->state < state && (row->state == NODE_ROW_WAITING || state == NODE_ROW_DELETED));
+	assert(row->state == NODE_ROW_SKIPPED ? state == NODE_ROW_READY || state == NODE_ROW_DELETED
+					      : row->state < state);
+	assert(row->state != NODE_ROW_READY || state == NODE_ROW_DELETED);
 	if (row->state == NODE_ROW_WAITING)
 		rows->queues[row->queue].count--;
 	if (row->state == NODE_ROW_READY || state == NODE_ROW_READY)

@@ -64,7 +64,8 @@ struct node_row *node_rows_at(const struct node_rows *rows, uint32_t row);
 int node_rows_update(struct node_rows *rows, struct catalog_txn *txn,
 		     const struct catalog_index_state *state, uint32_t count);
 
-/* If a waiting row's text is embedded or refused, make the row ready or skipped and return true. */
+/* If a waiting row's text is embedded or refused, make the row ready or skipped and return true.
+ * The row may also be a skipped one whose text is embedded. */
 bool node_rows_resolve(struct node_rows *rows, uint32_t row);
 
 /* Stop waiting for a row whose listing cannot be read. */

@@ -15,6 +15,8 @@
 
 #define MAGIC       "fcvec 1\n"
 #define BUCKETS_MIN 1024
+/* The first byte of a refusal's vector.  Version 0.5.0 wrote 0, also when a server was failing. */
+#define REFUSAL_MARK 1
 
 struct header {
 	char magic[8];
@@ -174,6 +176,8 @@ int node_texts_write(struct node_texts *texts, uint32_t number, const struct cat
 		assert(vector->dimensions == texts->model.dimensions);
 		memcpy(record.vector, vector->bits, bits_len(texts));
 		memcpy(record.vector + bits_len(texts), vector->values, vector->dimensions);
+	} else {
+		record.vector[0] = REFUSAL_MARK;
 	}
 	record.check = record_check(texts, number, &record);
 	r = write_at(texts->fd, &record, record_len(texts), offset_of(texts, number));
@@ -283,12 +287,14 @@ int node_texts_load(struct node_texts *texts, uint32_t count)
 		uint32_t number = texts->count + 1;
 		struct record record;
 		int found = read_record(texts, number, &record);
-		bool is_valid = found == 0 && *link_of(texts, record.hash) == 0;
+		bool is_old_refusal = found == 0 && record.state == NODE_TEXT_REFUSED &&
+				      record.vector[0] != REFUSAL_MARK;
+		bool is_valid = found == 0 && !is_old_refusal && *link_of(texts, record.hash) == 0;
 
 		if (!is_valid && found != -ENOENT) {
 			if ((r = overwrite(texts, number)) != 0)
 				break;
-			texts->damaged++;
+			texts->damaged += !is_old_refusal;
 		}
 		texts->count++;
 		texts->unread--;

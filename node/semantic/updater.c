@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "node/error.h"
@@ -10,6 +11,12 @@
 
 #define PERIOD_MS 200
 #define RETRY_MS  2000
+
+/* The time between passes over the skipped texts.  It doubles while only the same texts fail. */
+#define PASS_MIN_MS   UINT64_C(10000)
+#define PASS_START_MS UINT64_C(60000)
+#define PASS_MAX_MS   UINT64_C(3600000)
+#define SKIPS_MAX     8 /* in a row, before the service is blamed instead of the texts */
 
 enum phase { IDLE, SENT, ANSWERED };
 
@@ -23,6 +30,10 @@ struct node_updater {
 	int failure;                         /* the last that was logged */
 	uint64_t stamp;                      /* without an embedder: at the last purge */
 
+	enum node_embedder_backlog backlog;
+	uint64_t pass_delay_ms;
+	uint64_t busy_ms; /* when a text was last skipped, or a pass was under way */
+
 	/* The worker uses the batch only if it was not SENT when the step began. */
 	enum phase phase;
 	int result;
@@ -33,6 +44,9 @@ struct node_updater {
 	/* The current step. */
 	enum phase step_phase;
 	struct catalog_vector model; /* the last fingerprint; no dimensions before the first */
+	bool starts_pass, has_skipped;
+	unsigned skips; /* texts that were newly skipped since the last vector */
+	struct node_cache_status status;
 	int outcome;
 };
 
@@ -60,17 +74,17 @@ static int store_batch(struct node_updater *updater)
 	struct node_cache *cache = updater->options.cache;
 	int r = 0;
 
-	for (size_t i = 0; r == 0 && i < updater->count; i++) {
+	for (size_t i = 0; r >= 0 && i < updater->count; i++)
 		if (updater->result == 0)
 			r = node_cache_put(cache, &updater->passages[i], &updater->vectors[i]);
-		else if (updater->result == -EINVAL && updater->count == 1)
-			r = node_cache_put(cache, &updater->passages[i], NULL);
-		else
-			node_cache_isolate(cache, &updater->passages[i]);
-	}
-	if (r == 0)
-		updater->step_phase = IDLE;
-	return r;
+		else if (updater->result == -EINVAL || updater->result == -EIO)
+			r = node_cache_fail(cache, &updater->passages[i]);
+	if (r < 0)
+		return r;
+	updater->has_skipped = r > 0;
+	updater->skips = updater->result == 0 ? 0 : updater->skips + updater->has_skipped;
+	updater->step_phase = IDLE;
+	return 0;
 }
 
 static void run_step(void *arg)
@@ -79,13 +93,20 @@ static void run_step(void *arg)
 	struct node_cache *cache = updater->options.cache;
 	int stored = updater->step_phase == ANSWERED ? store_batch(updater) : 0;
 	int r = node_cache_update(cache, model_of(updater));
+	struct catalog_txn *txn;
 
+	if (updater->starts_pass)
+		node_cache_retry(cache);
 	if (updater->step_phase == IDLE)
 		updater->count = 0;
 	if (updater->step_phase == IDLE && r == 0)
 		r = node_cache_take(cache, NODE_EMBEDDER_BATCH_MAX, updater->passages,
 				    &updater->count);
 	updater->outcome = r != 0 ? r : stored;
+	if (catalog_store_begin(updater->options.store, &txn) == 0) {
+		node_cache_status(cache, txn, &updater->status);
+		catalog_store_end(txn);
+	}
 }
 
 static void run_purge(void *arg)
@@ -113,8 +134,9 @@ static void on_answer(void *arg, int result, const struct catalog_vector *vector
 	updater->result = result;
 	if (result == 0)
 		memcpy(updater->vectors, vectors, updater->count * sizeof *vectors);
-	else if (result != -EINVAL)
-		updater->send_from_ms = uv_now(updater->options.loop) + RETRY_MS;
+	else if (result != -EINVAL || updater->backlog == NODE_EMBEDDER_REFUSED)
+		updater->send_from_ms =
+			uv_now(updater->options.loop) + (result != -EINVAL ? RETRY_MS : PERIOD_MS);
 	continue_or_free(updater);
 }
 
@@ -125,6 +147,29 @@ static bool may_send(const struct node_updater *updater)
 	       node_embedder_is_idle(updater->options.embedder) && !has_new_model(updater);
 }
 
+/* After a step, judge the listings that are left, and plan the next pass over the skipped ones. */
+static void review_backlog(struct node_updater *updater)
+{
+	const struct node_cache_status *status = &updater->status;
+
+	if (status->skipped == 0)
+		updater->skips = 0;
+	if (updater->skips >= SKIPS_MAX ||
+	    (status->pending == 0 && status->skipped > status->embedded))
+		updater->backlog = NODE_EMBEDDER_REFUSED;
+	else
+		updater->backlog = status->pending > 0 ? NODE_EMBEDDER_PENDING : NODE_EMBEDDER_NONE;
+	node_embedder_set_backlog(updater->options.embedder, updater->backlog);
+	if (updater->has_skipped || updater->backlog == NODE_EMBEDDER_REFUSED)
+		updater->pass_delay_ms = PASS_MIN_MS;
+	else if (updater->starts_pass)
+		updater->pass_delay_ms = MIN(2 * updater->pass_delay_ms, PASS_MAX_MS);
+	if (updater->starts_pass || updater->has_skipped ||
+	    (updater->count > 0 && status->pending == 0))
+		updater->busy_ms = uv_now(updater->options.loop);
+	updater->starts_pass = updater->has_skipped = false;
+}
+
 /* Texts that cannot be sent at once are chosen again, because a listing may be hidden meanwhile. */
 static void on_step_done(void *arg)
 {
@@ -132,6 +177,8 @@ static void on_step_done(void *arg)
 	int r = updater->outcome == -EAGAIN ? 0 : updater->outcome;
 
 	updater->is_running = false;
+	if (!updater->is_stopping && updater->options.embedder != NULL)
+		review_backlog(updater);
 	if (updater->step_phase == IDLE) {
 		updater->phase = IDLE;
 		updater->has_waiting = updater->count > 0;
@@ -170,11 +217,15 @@ static bool is_step_due(struct node_updater *updater)
 	/* Until the model is known, the stored vectors may be useless and must count as pending. */
 	if (node_embedder_is_starting(updater->options.embedder))
 		return false;
+	updater->starts_pass =
+		updater->status.skipped > 0 && !updater->has_waiting &&
+		uv_now(updater->options.loop) >= updater->busy_ms + updater->pass_delay_ms;
 	if (!has_new_model(updater))
 		return updater->outcome != 0 || updater->phase == ANSWERED || may_send(updater) ||
+		       updater->starts_pass ||
 		       node_cache_is_due(updater->options.cache, model_of(updater));
 	updater->model = *node_embedder_fingerprint(updater->options.embedder);
-	if (updater->phase == ANSWERED && updater->result == 0) /* it may be from either model */
+	if (updater->phase == ANSWERED) /* it may be from either model */
 		updater->phase = IDLE;
 	return true;
 }
@@ -208,6 +259,8 @@ int node_updater_new(const struct node_updater_options *options, struct node_upd
 		return -ENOMEM;
 	updater->options = *options;
 	updater->outcome = -EAGAIN;
+	updater->pass_delay_ms = PASS_START_MS;
+	updater->busy_ms = uv_now(options->loop);
 	updater->job =
 		(struct node_jobs_job){.run = options->embedder != NULL ? run_step : run_purge,
 				       .done = on_step_done,

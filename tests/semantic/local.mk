@@ -15,3 +15,6 @@ UNIT_TESTS += %D%/test_cache
 DEFAULT_TESTS += %D%/test_embedding_job.py
 SANITIZE_TESTS += %D%/test_embedding_job.py
 DEFAULT_TESTS += %D%/test_thresholds.py
+DEFAULT_TESTS += %D%/test_failures.py
+UNIT_TESTS += %D%/test_nonsense
+%C%_test_nonsense_LDADD = $(CORE) $(CMOCKA_LIBS)

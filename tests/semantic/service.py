@@ -13,6 +13,7 @@ import json
 import re
 import socket
 import threading
+import time
 from collections.abc import Callable
 from typing import Any
 
@@ -31,7 +32,6 @@ WRONG: dict[str, Callable[[list[dict[str, Any]]], Any]] = {
     "empty": lambda data: [],
     "index": lambda data: [{**one, "index": one["index"] + 1} for one in data],
     "dimensions": lambda data: [{**one, "embedding": one["embedding"][:-1]} for one in data],
-    "wide": lambda data: [{**one, "embedding": [0.5] * 1025} for one in data],
     "zero": lambda data: [{**one, "embedding": [0] * len(one["embedding"])} for one in data],
     "nan": lambda data: [{**one, "embedding": [float("nan")] + one["embedding"][1:]} for one in data],
     "null": lambda data: [{**one, "embedding": [None] + one["embedding"][1:]} for one in data],
@@ -63,6 +63,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.send_response(status)
         self.send_header("Content-Type", "application/json")
         self.send_header("Connection", "close")
+        if status == 429 and self.server.retry_after:
+            self.send_header("Retry-After", self.server.retry_after)
         if status // 100 == 3:
             self.send_header("Location", self.server.url + "/moved")
         if framing == "length":
@@ -84,7 +86,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return self.send(200, {})
         texts = [request["input"]] if isinstance(request["input"], str) else request["input"]
         with service.changed:
-            service.requests.append({**request, "input": texts, "path": self.path, "headers": dict(self.headers)})
+            service.requests.append({**request, "input": texts, "path": self.path, "headers": dict(self.headers),
+                                     "time": time.monotonic()})
+            is_broken = service.alternates and len(service.requests) % 2 == 0
             service.held += 1
             service.changed.notify_all()
             service.changed.wait_for(lambda: service.stall is None or not any(service.stall in t for t in texts))
@@ -94,7 +98,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             service.glitches -= is_glitch
         if service.drop or (is_glitch and service.glitch_status == 0):
             self.close_connection = True
-        elif is_glitch:
+        elif is_glitch or is_broken:
             self.send(service.glitch_status, {})
         elif self.path != "/v1/embeddings":
             self.send(404, {"error": {"message": "File Not Found"}})
@@ -103,7 +107,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         elif service.status != 200:
             self.send(service.status, {"error": {"message": service.message}})
         elif service.refuse and (refused := [text for text in texts if service.refuse in text]):
-            self.send(500, {"error": {"message": f"input is too large to process: {refused[0]}"}})
+            self.send(service.refuse_status, {"error": {"message": f"input is too large to process: {refused[0]}"}})
         else:
             data = [{"index": index, "embedding": embed(text, service.model, service.dimensions)}
                     for index, text in enumerate(texts)][::-1]  # only the index gives the order
@@ -117,6 +121,9 @@ class Service(http.server.ThreadingHTTPServer):
     dimensions = 128
     stall: str | None = None  # hold requests with a text that contains this; "" holds all, None releases them
     refuse = ""  # fail requests with a text that contains this, as llama.cpp does for long ones
+    refuse_status = 500
+    alternates = False  # fail every second request with glitch_status, as one of two servers would
+    retry_after = ""  # that header field of status 429
     status, message = 200, "Loading model"  # any other status fails all requests
     drop = False  # close connections without a response
     glitches, glitch_status = 0, 500  # fail this many requests, except the fixed sentence; status 0 drops them

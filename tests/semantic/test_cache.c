@@ -464,6 +464,39 @@ static void another_model_empties_it(void **state)
 	assert_int_equal(status_now().dimensions, DIMENSIONS - 1);
 }
 
+static size_t take(struct catalog_passage *ret_passages)
+{
+	size_t count;
+
+	assert_int_equal(update(), 0);
+	assert_int_equal(node_cache_take(cache, 8, ret_passages, &count), 0);
+	return count;
+}
+
+static void a_failing_text_is_skipped_until_a_pass(void **state)
+{
+	struct catalog_passage passages[8];
+
+	(void)state;
+	titles[0] = titles[1] = 0;
+	put(0, 2);
+	for (int is_skipped = 0; is_skipped <= 1; is_skipped++) {
+		assert_int_equal(take(passages), 1);
+		assert_int_equal(node_cache_fail(cache, passages), is_skipped);
+	}
+	reopen();
+	assert_int_equal(take(passages), 0);
+	node_cache_retry(cache);
+	assert_int_equal(take(passages), 1);
+	assert_int_equal(status_now().pending, 0);
+	assert_int_equal(node_cache_fail(cache, passages), 0);
+	assert_int_equal(take(passages), 0);
+	assert_int_equal(status_now().skipped, 2);
+	node_cache_retry(cache);
+	settle_and_check(FEW);
+	assert_int_equal(requests, 1);
+}
+
 static void a_command_purges_it(void **state)
 {
 	(void)state;
@@ -485,4 +518,5 @@ static void a_command_purges_it(void **state)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 TEST_MAIN("cache", TEST(it_follows_changes_and_damage), TEST(a_full_disk_is_an_error),
 	  TEST(it_follows_a_segment_of_several_windows), TEST(deferred_listings_keep_their_vectors),
-	  TEST(another_model_empties_it), TEST(a_command_purges_it))
+	  TEST(another_model_empties_it), TEST(a_failing_text_is_skipped_until_a_pass),
+	  TEST(a_command_purges_it))

@@ -140,7 +140,27 @@ static void a_message_is_cut_between_characters_or_left_out(void **state)
 	catalog_buffer_close(&json);
 }
 
-TEST_MAIN("embeddings", cmocka_unit_test(requests_have_the_prefix_and_an_optional_model),
+static unsigned wait_s(const char *field)
+{
+	const struct catalog_span span = {(const uint8_t *)field, strlen(field)};
+
+	return node_embeddings_wait_s(span, 1000000000); /* 2001-09-09T01:46:40Z */
+}
+
+static void retry_after_is_a_number_or_a_date(void **state)
+{
+	(void)state;
+	assert_int_equal(wait_s("20"), 20);
+	assert_int_equal(wait_s("0"), 1);
+	assert_int_equal(wait_s("99999999999999999999999"), NODE_EMBEDDINGS_WAIT_MAX_S);
+	assert_int_equal(wait_s("Sun, 09 Sep 2001 01:47:00 GMT"), 20);
+	assert_int_equal(wait_s("Sat, 08 Sep 2001 01:47:00 GMT"), 1);
+	assert_int_equal(wait_s(""), 0);
+	assert_int_equal(wait_s("20 minutes"), 0);
+}
+
+TEST_MAIN("embeddings", cmocka_unit_test(retry_after_is_a_number_or_a_date),
+	  cmocka_unit_test(requests_have_the_prefix_and_an_optional_model),
 	  cmocka_unit_test(generated_responses_give_each_text_its_vector),
 	  cmocka_unit_test(only_some_failures_may_be_caused_by_a_text),
 	  cmocka_unit_test(a_message_is_cut_between_characters_or_left_out))

@@ -95,6 +95,7 @@ def test_responses(site: Node, service: Service) -> None:
     for framing in ("chunked", "close", "length"):
         service.set(framing=framing)
         site.wait_for_vectors()
+    site.wait_for_doctor("good", "24 of 24 listings have a vector (pending: 0; skipped: 0)")
     faults: list[dict[str, Any]] = [{"wrong": name} for name in WRONG if name != "dimensions"]
     for fault in [*faults, {"status": 307}, {"status": 500}, {"drop": True}]:
         service.set(**fault)

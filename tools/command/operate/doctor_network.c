@@ -1,6 +1,7 @@
 #include "tools/command/operate/doctor_network.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -301,6 +302,20 @@ static bool is_unreachable(const char *base, struct node_error *error)
 	return r != 0;
 }
 
+/* Append the progress, as in "; 30 of 40 listings have a vector (pending: 9; skipped: 1)". */
+static void add_progress(const struct catalog_value *counts, struct node_service_state *state)
+{
+	uint64_t embedded = catalog_value_get_count(counts, "embedded");
+	uint64_t pending = catalog_value_get_count(counts, "pending");
+	uint64_t skipped = catalog_value_get_count(counts, "skipped");
+	size_t len = strlen(state->text);
+
+	(void)snprintf(state->text + len, sizeof state->text - len,
+		       "; %" PRIu64 " of %" PRIu64 " listings have a vector (pending: %" PRIu64
+		       "; skipped: %" PRIu64 ")",
+		       embedded, embedded + pending + skipped, pending, skipped); /* or it is cut */
+}
+
 /* fedcatd sends the request, because only it may have the key and a route to the service. */
 static void test_embedder(const struct tools_doctor *doctor, struct node_service_state *state)
 {
@@ -318,6 +333,7 @@ static void test_embedder(const struct tools_doctor *doctor, struct node_service
 		state->is_failing = problem[0] != '\0';
 		(void)snprintf(state->text, sizeof state->text, "the embedding service %s%.500s",
 			       state->is_failing ? "failed: " : "works", problem); /* it fits */
+		add_progress(catalog_value_get(doctor->status, "semantic"), state);
 	}
 	catalog_value_free(answer);
 }
