@@ -284,7 +284,7 @@ EXTRA_DIST += %D%/systemd/fedcatd.service.in %D%/systemd/fedcat-audit.service.in
 	%D%/systemd/fedcat-scan-hosted.path \
 	%D%/systemd/fedcat-backup.service.in %D%/systemd/fedcat-backup.timer \
 	%D%/systemd/fedcat-links.service.in %D%/systemd/fedcat-links.timer \
-	%D%/systemd/fedcat.sysusers %D%/systemd/fedcat.tmpfiles
+	%D%/systemd/fedcat-embedder.service %D%/systemd/fedcat.sysusers %D%/systemd/fedcat.tmpfiles
 UNITS = %D%/systemd/fedcatd.service %D%/systemd/fedcat-audit.service %D%/systemd/fedcat-harvest.service \
 	%D%/systemd/fedcat-editor.service %D%/systemd/fedcat-scan.service %D%/systemd/fedcat-backup.service \
 	%D%/systemd/fedcat-links.service
@@ -292,7 +292,8 @@ CLEANFILES += $(UNITS) %D%/systemd/sysusers.d/fedcat.conf %D%/systemd/tmpfiles.d
 if SYSTEMD
 nodist_systemdsystemunit_DATA = $(UNITS) %D%/systemd/fedcat-scan-hosted.service
 dist_systemdsystemunit_DATA = %D%/systemd/fedcat-audit.timer %D%/systemd/fedcat-scan.timer %D%/systemd/fedcat-scan.path \
-	%D%/systemd/fedcat-scan-hosted.path %D%/systemd/fedcat-backup.timer %D%/systemd/fedcat-links.timer
+	%D%/systemd/fedcat-scan-hosted.path %D%/systemd/fedcat-backup.timer %D%/systemd/fedcat-links.timer \
+	%D%/systemd/fedcat-embedder.service
 nodist_systemdsysusers_DATA = %D%/systemd/sysusers.d/fedcat.conf
 nodist_systemdtmpfiles_DATA = %D%/systemd/tmpfiles.d/fedcat.conf
 endif

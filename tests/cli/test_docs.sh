@@ -365,6 +365,7 @@ editor/test_dataset_page.py fedcat member set --inbox https://example.org/reques
 cli/test_reload.sh systemctl reload fedcatd
 integration/test_service.sh systemctl start fedcatd
 integration/test_editor_unit.sh sudo systemctl enable --now fedcat-editor
+integration/test_embedder_unit.sh systemctl enable --now fedcat-embedder
 integration/test_scan_unit.sh systemctl enable --now fedcat-scan.timer
 integration/test_package.sh sudo apt install ./build-package/fedcat_*.deb
 system/test_apt.py sudo install -D -m 644 /srv/fedcat-release/fedcat.gpg /etc/apt/keyrings/fedcat.gpg

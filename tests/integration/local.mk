@@ -7,6 +7,7 @@ SERVICES_TESTS += %D%/test_harvest_unit.sh
 SERVICES_TESTS += %D%/test_keyless.sh
 SERVICES_TESTS += %D%/test_proxies.sh
 SERVICES_TESTS += %D%/test_scan_unit.sh
+SERVICES_TESTS += %D%/test_embedder_unit.sh
 SERVICES_TESTS += %D%/test_service.sh
 SERVICES_TESTS += %D%/test_setup_proxy.sh
 SYSTEM_TESTS += %D%/test_container.sh

@@ -109,7 +109,7 @@ def shell(site: Site, commands: str) -> list[str]:
 def test_llama(site: Site) -> None:
     programs = os.environ.get("LLAMA_BIN") or install("llama", "conda", "llama.cpp=9222=cpu*")
     port = str(free_port())
-    with server(shell(site, block("llama-server").replace("8080", port)), f"http://127.0.0.1:{port}/health",
+    with server(shell(site, block("llama-server --model").replace("8080", port)), f"http://127.0.0.1:{port}/health",
                 {"PATH": f"{programs}:{os.environ['PATH']}"}):
         check_node(site, block(":8080/v1").replace("8080", port))
     check_outage(site)
