@@ -22,6 +22,7 @@
 
 #define FORMS_MAX         (4 * CATALOG_INDEX_QUERY_WORDS_MAX)
 #define CHARACTERS_BEFORE 60 /* of context before the word */
+#define CHARACTERS_BRIEF  16 /* likewise, on the single line of a row */
 #define NO_LANGUAGE       UINT32_MAX
 #define BREAK_BEFORE      30 /* how far back from a cut we look for a space */
 
@@ -41,7 +42,10 @@ struct node_snippet {
 	uint32_t letters;     /* with which they begin (catalog/search/text/text) */
 	uint64_t words, seen; /* the bits of all forms; those that see_word() has found */
 	const uint8_t *found; /* where the first of them is in a text */
+	uint64_t skipped;     /* the bits of the words that is_form() ignores */
 };
+
+static uint64_t words_in(struct node_snippet *snippet, const char *text);
 
 int node_snippet_new(struct catalog_store *store, const char *query,
 		     struct node_snippet **ret_snippet)
@@ -121,7 +125,8 @@ static int is_form(void *arg, enum catalog_index_text_form kind, struct catalog_
 	for (size_t i = 0; i < snippet->form_count; i++) {
 		const struct form *form = &snippet->forms[i];
 
-		if (form->len != word.len || memcmp(form->bytes, word.bytes, word.len) != 0)
+		if (form->len != word.len || memcmp(form->bytes, word.bytes, word.len) != 0 ||
+		    (snippet->skipped != 0 && (form->word & ~snippet->skipped) == 0))
 			continue;
 		run = catalog_index_text_run(snippet->text);
 		snippet->found = memmem(run.bytes, run.len, form->bytes, form->len);
@@ -157,9 +162,10 @@ static int use_language(struct node_snippet *snippet, uint32_t language)
 	return r;
 }
 
-/* Find the first word of the query in text.  Returns 1 and where, 0 if there is none, -ENOMEM. */
+/* Find the first word of the query in text.  With a title, skip its words and the stop words.
+ * Returns 1 and where, 0 if there is none, -ENOMEM. */
 static int find(struct node_snippet *snippet, struct catalog_span text, const char *tag,
-		size_t *ret_at)
+		const char *title, size_t *ret_at)
 {
 	uint32_t language = catalog_index_text_language(tag);
 	struct catalog_span searched = text;
@@ -167,9 +173,14 @@ static int find(struct node_snippet *snippet, struct catalog_span text, const ch
 
 	if (snippet->query[0] == '\0')
 		return 0;
+	if (title != NULL && language == 0)
+		language = catalog_index_text_language("en");
 	r = use_language(snippet, language);
 	if (r != 0)
 		return r;
+	snippet->skipped = title != NULL ? words_in(snippet, title) | ~snippet->words : 0;
+	if (snippet->skipped == UINT64_MAX)
+		return 0;
 	if (searched.len > NODE_SNIPPET_SEARCHED_MAX)
 		searched.len = NODE_SNIPPET_SEARCHED_MAX;
 	r = catalog_index_text_some_words(snippet->text, searched, language, snippet->letters,
@@ -203,11 +214,11 @@ static size_t forth(struct catalog_span text, size_t at)
 
 /* Where to begin so that the word at `at` has something before it: after a space, if one is near.
  */
-static size_t begin_of(struct catalog_span text, size_t at)
+static size_t begin_of(struct catalog_span text, size_t at, unsigned characters)
 {
 	size_t from = at, place;
 
-	for (unsigned i = 0; i < CHARACTERS_BEFORE && from > 0; i++)
+	for (unsigned i = 0; i < characters && from > 0; i++)
 		from = back(text, from);
 	if (from == 0)
 		return 0;
@@ -274,6 +285,13 @@ static struct catalog_span span_of(const char *text)
 int node_snippet_of(struct node_snippet *snippet, const struct catalog_value *description,
 		    const char *lang, struct catalog_buffer *ret_text, const char **ret_tag)
 {
+	return node_snippet_beyond(snippet, description, NULL, lang, ret_text, ret_tag);
+}
+
+int node_snippet_beyond(struct node_snippet *snippet, const struct catalog_value *description,
+			const char *title, const char *lang, struct catalog_buffer *ret_text,
+			const char **ret_tag)
+{
 	const char *tag = NULL, *text = catalog_listing_text(description, lang, &tag);
 	struct catalog_span span;
 	size_t at = 0, from;
@@ -281,7 +299,7 @@ int node_snippet_of(struct node_snippet *snippet, const struct catalog_value *de
 
 	if (text == NULL)
 		return -ENOENT;
-	r = find(snippet, span_of(text), tag, &at);
+	r = find(snippet, span_of(text), tag, title, &at);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(description); i++) {
 		const char *other_tag;
 		const char *other =
@@ -289,7 +307,7 @@ int node_snippet_of(struct node_snippet *snippet, const struct catalog_value *de
 
 		if (other == NULL || other == text)
 			continue;
-		r = find(snippet, span_of(other), other_tag, &at);
+		r = find(snippet, span_of(other), other_tag, title, &at);
 		if (r == 1) {
 			text = other;
 			tag = other_tag;
@@ -297,8 +315,10 @@ int node_snippet_of(struct node_snippet *snippet, const struct catalog_value *de
 	}
 	if (r < 0)
 		return r;
+	if (r == 0 && title != NULL)
+		return -ENOENT;
 	span = span_of(text);
-	from = begin_of(span, at);
+	from = begin_of(span, at, title != NULL ? CHARACTERS_BRIEF : CHARACTERS_BEFORE);
 	r = write_line(span, from, end_of(span, from), ret_text);
 	if (r == 0)
 		*ret_tag = tag;

@@ -28,6 +28,12 @@ struct catalog_licence_memory *node_snippet_licences(struct node_snippet *snippe
 int node_snippet_of(struct node_snippet *snippet, const struct catalog_value *description,
 		    const char *lang, struct catalog_buffer *ret_text, const char **ret_tag);
 
+/* The same, but around a word of the query that title lacks; -ENOENT if there is no such word.  A
+ * title of NULL gives the result of node_snippet_of(). */
+int node_snippet_beyond(struct node_snippet *snippet, const struct catalog_value *description,
+			const char *title, const char *lang, struct catalog_buffer *ret_text,
+			const char **ret_tag);
+
 /* Find the column that best matches the words of the query which the title lacks.  The caller owns
  * *ret_column, {name, [table], [description]}.  Returns 0, -ENOENT if none matches, -ENOMEM. */
 int node_snippet_column(struct node_snippet *snippet, const struct catalog_value *listing,

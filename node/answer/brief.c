@@ -1,10 +1,14 @@
 #include "node/answer/brief.h"
 
+#include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/map.h"
 #include "catalog/vocabulary/format.h"
+#include "catalog/vocabulary/placeholder.h"
+#include "catalog/vocabulary/reader_country.h"
 #include "catalog/model/listing.h"
 #include "catalog/search/index/derive.h"
 #include "catalog/vocabulary/use_wording.h"
@@ -14,6 +18,7 @@
 
 #define FORMATS_MAX   8
 #define COUNTRIES_MAX 8
+#define LOCALITY_MAX  80 /* bytes; a longer name is a description */
 #define PERIOD_MAX    60 /* bytes; a longer one is for the listing itself */
 
 /* The terms of a yes, each in a word. */
@@ -167,7 +172,6 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 	if (member_country == NULL && memory != NULL) {
 		read_use(listing, memory, &wording);
 		catalog_map_value(fields, "use", use_of(&wording));
-		catalog_map_value(fields, "formats", formats_of(listing));
 	}
 	if (member_country == NULL)
 		return;
@@ -189,6 +193,95 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 	catalog_map_value(fields, "countries", countries_of(listing, member_country));
 }
 
+/* The name of the listing's only place below a country, or NULL.  Portals also put coordinates and
+ * remarks into this property, so the name must start like a proper noun. */
+static const char *locality_of(const struct catalog_value *listing, const char *lang)
+{
+	const struct catalog_value *places = catalog_value_get(listing, "spatial");
+	const char *found = NULL;
+	char code[3];
+
+	for (size_t i = 0; i < catalog_value_count(places); i++) {
+		const char *name = catalog_listing_text(
+			catalog_value_get(catalog_value_at(places, i, NULL), "name"), lang, NULL);
+
+		if (name == NULL || catalog_reader_country_find(name, code) == 0)
+			continue;
+		if (found != NULL)
+			return NULL;
+		found = name;
+	}
+	if (found == NULL || strlen(found) > LOCALITY_MAX ||
+	    catalog_placeholder_is(found, strlen(found)))
+		return NULL;
+	return isupper((unsigned char)found[0]) || (unsigned char)found[0] >= 0x80 ? found : NULL;
+}
+
+/* The years that span all stated periods, or else those in the titles.  An open end is omitted. */
+static void add_years(struct catalog_value **fields, const struct catalog_value *periods,
+		      const struct catalog_mention_coverage *titles)
+{
+	int from = CATALOG_MENTION_YEAR_MAX, to = CATALOG_MENTION_YEAR_MIN;
+
+	for (size_t i = 0; i < catalog_value_count(periods); i++) {
+		const struct catalog_value *period = catalog_value_at(periods, i, NULL);
+		const char *start = catalog_value_get_text(period, "start");
+		const char *end = catalog_value_get_text(period, "end");
+		int first = (int)strtol(start, NULL, 10);
+		int last = end[0] != '\0' ? (int)strtol(end, NULL, 10) : CATALOG_MENTION_YEAR_MAX;
+
+		if (start[0] == '\0' && end[0] == '\0')
+			continue;
+		from = first < from ? first : from;
+		to = last > to ? last : to;
+	}
+	if (from > to && !titles->has_years)
+		return;
+	if (from > to) {
+		from = titles->from;
+		to = titles->to;
+	}
+	if (from > CATALOG_MENTION_YEAR_MIN)
+		catalog_map_count(fields, "from", (uint64_t)from);
+	if (to < CATALOG_MENTION_YEAR_MAX)
+		catalog_map_count(fields, "to", (uint64_t)to);
+}
+
+void node_brief_add_origin(struct catalog_value **fields, const struct catalog_value *listing,
+			   const char *lang, const char *member_country,
+			   const struct catalog_value *details)
+{
+	const struct catalog_value *names =
+		catalog_value_get(catalog_value_get(listing, "publisher"), "name");
+	const char *tag = NULL, *name = catalog_listing_text(names, lang, &tag);
+	const char *english = catalog_value_text(catalog_value_get(names, "en"));
+	struct catalog_index_derive_places places;
+	struct catalog_mention_coverage titles;
+	char codes[2 * CATALOG_INDEX_FACET_VALUES_MAX];
+	const char *city;
+
+	if (name != NULL && !catalog_placeholder_is(name, strlen(name))) {
+		catalog_map_text(fields, "publisher", name);
+		catalog_map_text(fields, "publisher_lang", tag);
+		catalog_map_text(fields, "publisher_value",
+				 english != NULL ? english
+						 : catalog_value_text(catalog_value_first(names)));
+	}
+	catalog_index_derive_coverage(listing, member_country, &titles);
+	catalog_index_derive_places(listing, member_country, &titles, &places);
+	city = catalog_index_derive_default(&places, details);
+	if (places.city != NULL)
+		city = catalog_place_name(places.city, lang);
+	else if (city[0] == '\0' && places.count <= 1)
+		city = locality_of(listing, lang);
+	for (size_t i = 0; i < places.count; i++)
+		memcpy(codes + 2 * i, places.codes[i], 2);
+	if (places.count > 0)
+		catalog_map_text_n(fields, "places", codes, 2 * places.count);
+	catalog_map_optional(fields, "locality", city);
+	add_years(fields, catalog_value_get(listing, "temporal"), &titles);
+}
+
 int node_brief_add_match(struct catalog_txn *txn, const struct catalog_hit *hit,
 			 struct catalog_value **fields)
 {
@@ -199,7 +292,7 @@ int node_brief_add_match(struct catalog_txn *txn, const struct catalog_hit *hit,
 
 	catalog_map_optional(fields, "missing", hit->missing);
 	catalog_map_optional(fields, "by_translation", hit->by_translation);
-	catalog_map_optional(fields, "by_member", hit->by_member);
+	catalog_map_optional(fields, "matched", hit->matched);
 	if (hit->has_other_members)
 		catalog_map_bool(fields, "other_members", true);
 	if (!hit->is_series)

@@ -12,14 +12,22 @@
 
 /* Add a listing's publisher, licence, use, formats, issued, temporal and countries, as specified
  * for `search` in node/answer/control.h.  member_country is the default for a listing without a
- * country; NULL adds only use and formats.
+ * country; NULL adds only use.
  * memory is a cache shared between listings; NULL omits licence, use and formats. */
 void node_brief_add(struct catalog_value **fields, const struct catalog_value *listing,
 		    const char *lang, const char *member_country,
 		    struct catalog_licence_memory *memory);
 
+/* Add the origin that a row of a web page shows: [publisher, publisher_lang, publisher_value: of
+ * the facet], [places: the codes of the facet, as in "KEUG"], [locality: a city or district],
+ * [from], [to] (years).  member_country only settles ambiguous names.  The member's details,
+ * which may be NULL, have the default place. */
+void node_brief_add_origin(struct catalog_value **fields, const struct catalog_value *listing,
+			   const char *lang, const char *member_country,
+			   const struct catalog_value *details);
+
 /* Add the fields that only web pages show, from struct catalog_hit: [missing], [by_translation],
- * [by_member], [other_members], [series: a key, as in like], [years: [{id, from, to}]].
+ * [matched], [other_members], [series: a key, as in like], [years: [{id, from, to}]].
  * Returns 0, -ENOMEM, -EIO. */
 int node_brief_add_match(struct catalog_txn *txn, const struct catalog_hit *hit,
 			 struct catalog_value **fields);

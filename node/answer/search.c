@@ -14,6 +14,7 @@
 #include "catalog/search/index/verbatim.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "catalog/model/listing.h"
+#include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/vocabulary/concept.h"
 #include "node/answer/answer.h"
@@ -28,6 +29,7 @@
 
 #define HIT_FIELDS 24 /* enough for most hits */
 #define HIT_BYTES  1280
+#define MEMBERS    16 /* whose details are cached */
 
 struct search {
 	const struct node_control_options *options;
@@ -39,6 +41,10 @@ struct search {
 	struct catalog_buffer line;
 	struct node_copies *copies; /* NULL unless requested */
 	const char *query_lang;     /* that translations are from */
+	struct {
+		uint32_t log;
+		struct catalog_value *details; /* NULL: not read */
+	} members[MEMBERS];
 	bool skip_labels;
 	bool skip_details; /* hits have no snippet, countries or publisher */
 };
@@ -49,7 +55,7 @@ static const struct catalog_value_unread unshown_of_files[] = {
 	{"downloadURL", NULL}, {"extra", NULL},    {"id", NULL},
 	{"service", NULL},     {"title", NULL},    {NULL, NULL}};
 static const struct catalog_value_unread unshown_of_places[] = {
-	{"bbox", NULL}, {"geometry", NULL}, {"name", NULL}, {NULL, NULL}};
+	{"bbox", NULL}, {"geometry", NULL}, {NULL, NULL}};
 static const struct catalog_value_unread unshown[] = {{"contact", NULL},
 						      {"distribution", unshown_of_files},
 						      {"extra", NULL},
@@ -113,7 +119,7 @@ static struct catalog_value *translation_of(const struct catalog_translation *on
 }
 
 /* Add machine translations into the reader's language.  This overwrites the decoded listing. */
-static void add_translations(struct search *search, struct catalog_span body,
+static void add_translations(struct search *search, struct catalog_span body, bool quotes,
 			     struct catalog_value **fields)
 {
 	static const struct catalog_value_unread files[] = {{"distribution", NULL}, {NULL, NULL}};
@@ -121,21 +127,25 @@ static void add_translations(struct search *search, struct catalog_span body,
 	const struct catalog_value *listing;
 	struct catalog_translation one;
 	struct catalog_value *texts;
+	const char *title;
 
 	if (memmem(body.bytes, body.len, key, sizeof key - 1) == NULL ||
 	    catalog_stored_read(body, CATALOG_LISTING_ANY_KEYS, files, &search->room.body,
 				&listing) != 0)
 		return;
-	if (catalog_translations_find(listing, "title", search->lang, &one))
+	title = catalog_listing_text(catalog_value_get(listing, "title"), search->lang, NULL);
+	if (catalog_translations_find(listing, "title", search->lang, &one)) {
+		title = one.text;
 		catalog_map_value(fields, "title_translation",
-				  translation_of(&one, one.text, strlen(one.text)));
-	if (search->snippet == NULL ||
-	    !catalog_translations_find(listing, "description", search->lang, &one))
+				  translation_of(&one, title, strlen(title)));
+	}
+	if (!quotes || !catalog_translations_find(listing, "description", search->lang, &one))
 		return;
 	texts = catalog_map_new();
 	catalog_map_named(&texts, one.to, catalog_value_new_string(one.text));
 	search->line.len = 0;
-	if (node_snippet_of(search->snippet, texts, NULL, &search->line, &one.to) == 0)
+	if (node_snippet_beyond(search->snippet, texts, search->query->for_page ? title : NULL, NULL,
+&search->line, &one.to) == 0)
 		catalog_map_value(fields, "snippet_translation",
 				  translation_of(&one, search->line.bytes, search->line.len));
 	catalog_value_free(texts);
@@ -150,20 +160,70 @@ static void add_column(struct search *search, struct catalog_span body,
 	const struct catalog_value *listing;
 	struct catalog_value *column = NULL;
 
-	if (search->snippet != NULL && !search->skip_details && search->query->text[0] != '\0' &&
-	    catalog_columns_may_be_in(body) &&
+	if (search->query->text[0] != '\0' && catalog_columns_may_be_in(body) &&
 	    catalog_stored_read(body, CATALOG_LISTING_ANY_KEYS, unread, &search->room.body,
 				&listing) == 0 &&
 	    node_snippet_column(search->snippet, listing, search->lang, &column) != -ENOENT)
 		catalog_map_value(fields, "column", column);
 }
 
+/* A member's details, borrowed until the next call.  After a failure they are NULL, and a row only
+ * lacks the default place. */
+static const struct catalog_value *details_of(struct search *search, uint32_t log)
+{
+	struct catalog_value **details = &search->members[log % MEMBERS].details;
+
+	if (*details == NULL || search->members[log % MEMBERS].log != log) {
+		catalog_value_free(*details);
+		*details = NULL;
+		search->members[log % MEMBERS].log = log;
+		(void)catalog_details_read(search->txn, log, details); /* see above */
+	}
+	return *details;
+}
+
+/* Whether a hit may get a snippet or a column.  A row has one reason, and these come last. */
+static bool may_quote(const struct search *search, const struct catalog_hit *hit)
+{
+	if (search->snippet == NULL)
+		return false;
+	return !search->query->for_page ||
+	       (hit->missing == NULL && !hit->translated && !hit->is_similar);
+}
+
+/* Add the title and the snippet.  Returns 0, -ENOMEM. */
+static int add_texts(struct search *search, const struct catalog_value *listing, bool quotes,
+		     struct catalog_value **fields)
+{
+	const struct catalog_value *description = catalog_value_get(listing, "description");
+	bool for_page = search->query->for_page;
+	const char *title_tag = NULL, *tag = NULL;
+	const char *title =
+		catalog_listing_text(catalog_value_get(listing, "title"), search->lang, &title_tag);
+	int r = -ENOENT;
+
+	search->line.len = 0;
+	if (for_page) /* the page may name the description's language without quoting it */
+		(void)catalog_listing_text(description, search->lang, &tag);
+	if (quotes)
+		r = node_snippet_beyond(search->snippet, description, for_page ? title : NULL,
+					search->lang, &search->line, &tag);
+	catalog_map_text(fields, "title", title);
+	catalog_map_text(fields, "title_lang", title_tag);
+	if (r == 0)
+		catalog_map_text_n(fields, "snippet", (const char *)search->line.bytes,
+				   search->line.len);
+	else
+		catalog_map_null(fields, "snippet");
+	catalog_map_text(fields, "snippet_lang", tag);
+	return r == -ENOENT ? 0 : r;
+}
+
 static int add_hit(struct search *search, const struct catalog_hit *hit, struct catalog_value *hits)
 {
 	const struct catalog_member *member =
 		catalog_charter_member(search->options->charter, hit->log);
-	bool for_page = search->query->for_page;
-	const char *title, *title_tag = NULL, *tag = NULL;
+	bool for_page = search->query->for_page, quotes = may_quote(search, hit);
 	const struct catalog_value *listing;
 	struct catalog_entry entry;
 	struct catalog_value *fields, *copies = NULL;
@@ -174,26 +234,11 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 		r = -EIO; /* the index has listings of members alone */
 	if (r != 0)
 		return r;
-	search->line.len = 0;
-	r = -ENOENT;
-	if (search->snippet != NULL && !search->skip_details)
-		r = node_snippet_of(search->snippet, catalog_value_get(listing, "description"),
-				    search->lang, &search->line, &tag);
-	if (r != 0 && r != -ENOENT)
-		return r;
-	title = catalog_listing_text(catalog_value_get(listing, "title"), search->lang, &title_tag);
 	fields = catalog_value_new_map_with_room(HIT_FIELDS, HIT_BYTES);
 	catalog_map_text(&fields, "member", member->name);
 	catalog_map_text(&fields, "member_title", member->title);
 	catalog_map_text(&fields, "id", entry.id);
-	catalog_map_text(&fields, "title", title);
-	catalog_map_text(&fields, "title_lang", title_tag);
-	if (r == 0)
-		catalog_map_text_n(&fields, "snippet", (const char *)search->line.bytes,
-				   search->line.len);
-	else
-		catalog_map_null(&fields, "snippet");
-	catalog_map_text(&fields, "snippet_lang", tag);
+	r = add_texts(search, listing, quotes && !search->skip_details, &fields);
 	catalog_map_count(&fields, "entry", hit->index);
 	if (!for_page)
 		catalog_map_value(&fields, "score", catalog_value_new_double(hit->score));
@@ -201,9 +246,12 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	node_brief_add(&fields, listing, search->lang,
 		       for_page || search->skip_details ? NULL : member->country,
 		       search->snippet != NULL ? node_snippet_licences(search->snippet) : NULL);
+	if (for_page)
+		node_brief_add_origin(&fields, listing, search->lang, member->country, details_of(search, hit->log));
 	add_usage(search, listing, &fields);
-	add_translations(search, entry.body, &fields);
-	add_column(search, entry.body, &fields);
+	add_translations(search, entry.body, quotes, &fields);
+	if (quotes && !search->skip_details)
+		add_column(search, entry.body, &fields);
 	if (hit->like > 0)
 		catalog_map_value(&fields, "like", like_of(hit));
 	catalog_map_bool(&fields, "translated", hit->translated);
@@ -217,7 +265,8 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 		node_evidence_fields(&fields, search->options->public_url, member->name, entry.id);
 	if (hit->by_translation != NULL)
 		catalog_map_text(&fields, "query_lang", search->query_lang);
-	r = for_page ? node_brief_add_match(search->txn, hit, &fields) : 0;
+	if (r == 0 && for_page)
+		r = node_brief_add_match(search->txn, hit, &fields);
 	if (r == 0 && search->copies != NULL)
 		r = node_copies_of(search->copies, hit->log, hit->index, entry.body, &copies);
 	if (r != 0) {
@@ -540,6 +589,8 @@ static int answer(const struct node_control_options *options, const struct catal
 		else
 			catalog_map_drop(&fields);
 	}
+	for (size_t i = 0; i < MEMBERS; i++)
+		catalog_value_free(search.members[i].details);
 	node_copies_free(search.copies);
 	catalog_store_end(search.txn);
 	node_translations_free(others);

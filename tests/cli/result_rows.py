@@ -24,7 +24,18 @@ def listings(member: str) -> None:
         listing("ferry", "Ferry crossings 2021")
         listing("tolls", "Bridge tolls")
         listing("tolls-stated", "Road tolls", spatial=[{"country": "PE"}])
+        for n in range(3):
+            listing(f"survey-{n}", f"Lake survey {'ABC'[n]}x", keyword={"en": ["survey"]})
+        listing("survey-zh", "湖泊調查", "zh-Hant", keyword={"zh-Hant": ["survey"]})
+        listing("survey-fr", "Enquête sur le lac", "fr", keyword={"fr": ["survey"]})
         return
+    for n in range(5):
+        listing(f"survey-{n}", f"Harbour survey {'ABCDE'[n]}x", keyword={"en": ["survey"]})
+    listing("cranes", "Cranes", publisher={"name": {"de": "Stadt Bonn"}}, temporal=[{"start": "1990-05", "end": "2001"}],
+            spatial=[{"country": "DE", "name": {"de": "Bonn"}}], description={"en": "Cranes with their lifting loads."})
+    listing("cranes-own", "Mobile cranes", publisher={"name": {"en": "HARBOUR OFFICE"}}, temporal=[{"start": "2010"}],
+            spatial=[{"country": "US", "name": {"en": "USA"}}])
+    listing("cranes-vague", "Tower cranes", spatial=[{"name": {"en": "see the addresses"}}])
     for n, year in enumerate(sorted(YEARS, key=lambda year: year * 7 % 40)):
         listing(f"ferry-{year}", f"Ferry crossings {year}")
         if n < 6:
@@ -118,21 +129,58 @@ def test_an_equal_title_of_another_member_is_declared() -> None:
 def test_a_partial_match_says_what_it_lacks() -> None:
     for options in ("", "&translate=no"):
         full, partial = get("/?q=tunnel+tolls" + options).split("<h2>Partial matches</h2>")
-        assert list(rows(full)) == ["a/tolls"] and "Missing:" not in full
-        assert text(rows(partial)["b/tolls"]).endswith("Missing: tunnel")
-    assert text(rows(get("/?q=tunnel+Chile+1950"))["a/tolls"]).endswith("Missing: Chile, 1950")
+        assert list(rows(full)) == ["a/tolls"] and "Matches" not in full
+        assert text(rows(partial)["b/tolls"]).endswith("Matches only “tolls”")
+    assert text(rows(get("/?q=tunnel+Chile+1950"))["a/tolls"]).endswith("Matches only “tunnel”")
 
 
 def test_the_country_of_a_member_is_not_that_of_the_data() -> None:
     found = {name: text(row) for name, row in rows(get("/?q=tolls+Peru")).items()}
-    assert "“Peru” matches the member’s country" in found["b/tolls"]
-    assert found["b/tolls-stated"].endswith("Lake Institute based in Peru")
-    assert found["a/tolls"].endswith("Missing: Peru")
+    assert found["b/tolls"].endswith("Lake Institute")
+    assert found["b/tolls-stated"].endswith("Lake Institute Place: Peru")
+    assert found["a/tolls"].endswith("Matches only “tolls”")
+
+
+def test_a_row_names_its_origin() -> None:
+    found = {name: text(row) for name, row in rows(get("/?q=cranes")).items()}
+    assert found["a/cranes"].endswith("Stadt Bonn via Harbour Office Place: Bonn, Germany Period: 1990–2001"), found
+    assert found["a/cranes-own"].endswith("HHarbour Office Place: United States Period: From 2010"), found
+    assert found["a/cranes-vague"].endswith("HHarbour Office"), found
+    assert list(rows(get("/?publisher=Stadt%20Bonn"))) == ["a/cranes"]
+
+
+def test_a_row_has_one_reason_at_most() -> None:
+    assert "their <mark>lifting</mark> loads" in rows(get("/?q=cranes+lifting"))["a/cranes"]
+    partial = rows(get("/?q=lifting+tunnel"))["a/cranes"]
+    assert text(partial).endswith("Matches only “lifting”") and "loads" not in partial
+    assert 'class="reason' not in rows(get("/?q=air+quality&lang=fr"))["a/air-fr"]
+
+
+def test_browsing_starts_with_the_readers_language_and_mixes_members() -> None:
+    found = all_rows("/?keyword=survey&lang=en")
+    assert [name[0] for name in found[:8]] == list("bababaaa") and len(found) == 10, found
+    assert set(found[8:]) == {"b/survey-zh", "b/survey-fr"}
+    for lang in ("zh", "fr"):
+        whole = all_rows(f"/?keyword=survey&lang={lang}")
+        assert whole[0] == f"b/survey-{lang}" and sorted(whole) == sorted(found), whole
+        assert all(all_rows(f"/?keyword=survey&lang={lang}&limit={limit}") == whole for limit in (1, 3))
+    newest = list("bbbbbaaaaa")
+    assert [hit["member"] for hit in json.loads(get("/api/v1/search?keyword=survey&lang=en"))["hits"]] == newest
+    assert [name[0] for name in all_rows("/?keyword=survey&sort=entry")] == newest
+
+
+def test_a_filter_that_changes_nothing_is_hidden() -> None:
+    def filters(query: str) -> str:
+        return text(get("/?" + query).split('id="filters"')[1].split("</section>")[0])
+
+    assert "Access to data" not in filters("q=cranes") and "Permitted use" not in filters("q=cranes")
+    assert "Germany 1" in filters("q=cranes") and "Open 3" in filters("q=cranes&availability=open")
+    assert "Commercial use" in filters("q=ferry") and "Education" not in filters("q=ferry")
 
 
 def test_translations() -> None:
     assert "Matches “air quality” in French" not in text(rows(get("/?q=air+quality"))["a/air-en"])
-    assert "Matches “quality” in French" in text(rows(get("/?q=air+quality"))["a/air-fr"])
+    assert "Matches “air quality” in French" in text(rows(get("/?q=air+quality"))["a/air-fr"])
     for lang, first in (("ar", ["a/air-en"]), ("fr", ["a/air-fr", "a/air-en"]), ("zh", ["a/air-zh", "a/air-en"])):
         found = list(rows(get(f"/?q=جودة+الهواء&lang={lang}")))
         assert len(found) == 3 and found[:len(first)] == first, (lang, found)

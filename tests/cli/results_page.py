@@ -91,7 +91,7 @@ def test_the_reading_of_a_query_is_shown_and_can_be_undone() -> None:
 def test_translated_hits_are_marked_and_listed_once() -> None:
     page = get("/?q=hospital&lang=en")
     assert titles(page) == ["Hospital beds", "Klinik am See"], titles(page)
-    assert page.count('class="meta translated"') == 1 and page.count("<mark>Klinik</mark>") == 1
+    assert page.count('class="reason"') == 1 and page.count("<mark>Klinik</mark>") == 1
     assert "Results in other languages" not in page
     page = get("/?q=rain&lang=en")
     assert titles(page) == ["Regen am See"] and "No datasets match" not in page
@@ -148,7 +148,7 @@ def test_six_filters_have_a_fixed_order() -> None:
     found = filters(page)
     assert list(found) == ["Access to data", "Permitted use", "Place covered", "Sector", "Year issued", "Format"], found
     assert found["Access to data"] == ["Open 1", "Terms missing or unclear 6"]
-    assert found["Permitted use"] == ["Research 1", "Education 1"]  # the licence is non-commercial
+    assert found["Permitted use"] == ["Research 1"]  # the licence is non-commercial, and Education would select the same
     assert found["Place covered"] == ["Kenya 1"]  # not the member's country
     assert found["Year issued"] == ["2024 1", "2020 1"]
     assert titles(get(links(page)["Research 1"])) == [MAIZE]
@@ -156,8 +156,9 @@ def test_six_filters_have_a_fixed_order() -> None:
 
 def test_more_filters_have_a_map_only_for_results_with_coordinates() -> None:
     page = get(links(get("/?q=census"))["More filters"])
-    assert {"Member", "Language"} <= filters(page).keys() and 'name="from"' in page and 'id="draw"' not in page
-    assert not {"Theme", "Sector of the member"} & filters(page).keys()
+    assert 'name="from"' in page and 'id="draw"' not in page
+    offered = filters(get("/?facets=all")).keys()
+    assert {"Publisher", "Language"} <= offered and not {"Theme", "Sector of the member", "Terms of use"} & offered
     assert 'id="draw"' in get(links(get("/?q=beds"))["More filters"])
 
 

@@ -179,6 +179,24 @@ static void test_without_a_description_there_is_no_snippet(void **state)
 	node_snippet_free(snippet);
 }
 
+static void test_a_row_quotes_only_a_word_that_its_title_lacks(void **state)
+{
+	static const char wanted[] = "\u2026its average yield.";
+	struct catalog_value *text =
+		described("en", "The rice of each farming district, with its average yield.");
+	struct node_snippet *snippet = NULL;
+
+	(void)state;
+	line.len = 0;
+	assert_int_equal(node_snippet_new(NULL, "the rice yields", &snippet), 0);
+	assert_int_equal(node_snippet_beyond(snippet, text, "Rice yield", "en", &line, &tag), -ENOENT);
+	assert_int_equal(node_snippet_beyond(snippet, text, "Rice", "en", &line, &tag), 0);
+	assert_int_equal(catalog_buffer_append(&line, "", 1), 0);
+	assert_string_equal((const char *)line.bytes, wanted);
+	catalog_value_free(text);
+	node_snippet_free(snippet);
+}
+
 #define TEST(f) cmocka_unit_test_teardown(f, tear_down)
 
 TEST_MAIN("node/snippet", TEST(test_a_short_description_is_told_whole),
@@ -187,4 +205,5 @@ TEST_MAIN("node/snippet", TEST(test_a_short_description_is_told_whole),
 	  TEST(test_another_language_is_taken_where_the_word_is),
 	  TEST(test_text_without_spaces_is_cut_between_characters),
 	  TEST(test_every_length_and_place_gives_whole_characters),
+	  TEST(test_a_row_quotes_only_a_word_that_its_title_lacks),
 	  TEST(test_without_a_description_there_is_no_snippet))

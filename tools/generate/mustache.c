@@ -197,14 +197,15 @@ static void add_to_key(struct sentence *sentence, const char *before, const char
 static int read_mark_start(struct parser *parser, const char *name)
 {
 	struct node_template_op *op = emit(parser, NODE_TEMPLATE_MARK, name);
-	bool is_link = *parser->at != '>';
+	bool is_link = *parser->at != '>', is_bold = strcmp(name, "b") == 0;
+	const char *start = is_link ? "<a" : is_bold ? "<b" : "<code";
 	struct tag tag;
 	int r = 0;
 
-	if (!is_link && strcmp(name, "code") != 0)
+	if (!is_link && !is_bold && strcmp(name, "code") != 0)
 		return fail(parser, "<%s> in a sentence needs an href", name);
-	op->other = is_link ? "</a>" : "</code>";
-	for (const char *start = is_link ? "<a" : "<code"; *start != '\0' && r == 0; start++)
+	op->other = is_link ? "</a>" : is_bold ? "</b>" : "</code>";
+	for (; *start != '\0' && r == 0; start++)
 		r = emit_byte(parser, *start);
 	while (r == 0 && parser->markup.state != MARKUP_TEXT) {
 		if (*parser->at == '\0')

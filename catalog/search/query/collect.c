@@ -7,6 +7,7 @@
 #include "catalog/search/index/columns.h"
 #include "catalog/search/query/leaf.h"
 #include "catalog/search/query/missing.h"
+#include "catalog/search/query/mix.h"
 
 #define WINDOW       CATALOG_INDEX_LIST_WINDOW
 #define WINDOW_WORDS CATALOG_INDEX_LIST_WINDOW_WORDS
@@ -249,6 +250,8 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_LANGUAGES, &spoken);
 	if (r == 0 && search->best.titles != NULL)
 		r = open_groups(search, segment, window, slots, count, &groups);
+	if (r == 0 && search->mix != NULL)
+		return catalog_index_mix_window(search, &groups, slots, count);
 	for (size_t i = count; r == 0 && i > 0; i--) {
 		uint32_t at = slots[i - 1];
 		struct catalog_index_hit hit;

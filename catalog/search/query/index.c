@@ -96,7 +96,7 @@ void catalog_index_found_close(struct catalog_found *found)
 		free(found->hits[i].explanation);
 		free(found->hits[i].missing);
 		free(found->hits[i].by_translation);
-		free(found->hits[i].by_member);
+		free(found->hits[i].matched);
 	}
 	free(found->hits);
 	free(found->shortened);
@@ -120,7 +120,7 @@ int catalog_index_search(struct catalog_txn *txn, const struct catalog_query *qu
 	for (size_t i = 0; i < found.count; i++) {
 		ret_hits[i] = found.hits[i];
 		ret_hits[i].explanation = ret_hits[i].missing = NULL;
-		ret_hits[i].by_translation = ret_hits[i].by_member = NULL;
+		ret_hits[i].by_translation = ret_hits[i].matched = NULL;
 	}
 	*ret_count = found.count;
 	*ret_total = found.total;

@@ -130,7 +130,7 @@ struct catalog_hit {
 	bool has_other_members; /* among the others with this title */
 	char *missing;          /* words, places and periods of the query that it lacks; or NULL */
 	char *by_translation;   /* words that it has only in another language; or NULL */
-	char *by_member;        /* places that it has only as its member's country; or NULL */
+	char *matched;          /* those that it has; of a full match, only the words; or NULL */
 	size_t year_count;
 	struct catalog_hit_year {
 		uint64_t index;

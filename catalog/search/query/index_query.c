@@ -19,6 +19,7 @@
 #include "catalog/search/query/leaf.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/search/index/origin.h"
+#include "catalog/search/query/mix.h"
 #include "catalog/search/query/relax.h"
 #include "catalog/search/query/results.h"
 #include "catalog/search/query/search.h"
@@ -249,6 +250,8 @@ static int search_segment(struct catalog_index_search *search, uint32_t at)
 		    (r = take_window(search, &own, w, bits)) != 0)
 			return r;
 	}
+	if (search->mix != NULL)
+		return catalog_index_mix_segment(search, &own);
 	catalog_index_collect_deferred(search, &own);
 	return 0;
 }
@@ -310,6 +313,7 @@ static int run(struct catalog_index_search *search)
 	search->best.is_full = false;
 	search->met.len = search->met_head_len;
 	search->deferred.len = 0;
+	catalog_index_mix_reset(search->mix);
 	search->skip = search->in_tail ? 0 : query->offset + query->skip - search->first;
 	search->found->total = search->all = 0;
 	search->aside.now = search->doing == CATALOG_INDEX_SEARCH_RANK
@@ -450,7 +454,7 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 		search->prefers_latest = catalog_index_results_prefers_latest(search);
 		search->best.spare = 0;
 		search->best.titles = calloc(search->best.room, sizeof *search->best.titles);
-		r = search->best.titles == NULL ? -ENOMEM : 0;
+		r = search->best.titles == NULL ? -ENOMEM : catalog_index_mix_open(search);
 	}
 	if (r == 0)
 		r = rank(search);
@@ -535,6 +539,7 @@ static void close_search(struct catalog_index_search *search)
 	free(search->best.hits);
 	free(search->best.titles);
 	free(search->places);
+	free(search->mix);
 	catalog_buffer_close(&search->met);
 	catalog_buffer_close(&search->deferred);
 	catalog_index_same_title_close(&search->given);

@@ -6,6 +6,7 @@ libsearch_a_SOURCES += \
 	%D%/best.c %D%/best.h \
 	%D%/choice.c %D%/choice.h \
 	%D%/collect.c %D%/collect.h \
+	%D%/mix.c %D%/mix.h \
 	%D%/combine.c %D%/combine.h \
 	%D%/concept.c %D%/concept.h \
 	%D%/mentions.c %D%/mentions.h \

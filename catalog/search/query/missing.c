@@ -84,7 +84,10 @@ int catalog_index_missing_describe(const struct catalog_index_search *search,
 	uint64_t mentions = (UINT64_C(1) << plan->concepts.mention_count) - 1;
 	int r = join(plan, hit->missing, ", ", &ret_hit->missing);
 
-	if (r == 0)
-		r = join(plan, hit->indirect & mentions, ", ", &ret_hit->by_member);
+	/* A place that is only the member's country is not worth naming. */
+	if (r == 0 && (hit->missing != 0 || hit->translated))
+		r = join(plan,
+			 ~hit->missing & ~(hit->missing != 0 ? hit->indirect & mentions : mentions),
+			 " ", &ret_hit->matched);
 	return r == 0 ? join(plan, hit->indirect & ~mentions, " ", &ret_hit->by_translation) : r;
 }

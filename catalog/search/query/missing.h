@@ -9,7 +9,7 @@
 void catalog_index_missing_note(const struct catalog_index_search *search,
 				struct catalog_index_hit *hit);
 
-/* Set missing, by_translation and by_member of ret_hit from those bits.  Returns 0, -ENOMEM. */
+/* Set missing, by_translation and matched of ret_hit from those bits.  Returns 0, -ENOMEM. */
 int catalog_index_missing_describe(const struct catalog_index_search *search,
 				   const struct catalog_index_hit *hit,
 				   struct catalog_hit *ret_hit);

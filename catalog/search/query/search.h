@@ -52,7 +52,8 @@ struct catalog_index_search {
 	struct catalog_index_best best;
 	size_t first;                   /* of the best hits, the first that is returned */
 	uint64_t skip;                  /* unscored matches that remain to be skipped by counting */
-	struct catalog_buffer deferred; /* the segment's windows, while skipping */
+	struct catalog_buffer deferred; /* the segment's windows, while skipping or mixing */
+	struct catalog_index_mix *mix;  /* NULL unless members take turns (mix.h) */
 	struct catalog_index_tally tally;
 	struct catalog_index_facet_filter aside;
 	struct catalog_cursor *columns; /* for reading documents sequentially */

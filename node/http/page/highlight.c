@@ -165,27 +165,45 @@ static size_t match(const struct node_highlight *highlight, const UNormalizer2 *
 	return best;
 }
 
+/* Find the next word from *start on.  Returns its length, or 0 if there is none. */
+static size_t find(const struct node_highlight *highlight, const char *text, size_t len,
+		   size_t *start)
+{
+	const UNormalizer2 *normalizer = highlight->count > 0 ? open_normalizer() : NULL;
+	size_t at = *start, found = 0;
+	bool was_letter = at > 0;
+
+	while (highlight->count > 0 && at < len && found == 0) {
+		uint32_t c;
+
+		*start = at;
+		c = next(text, len, &at);
+		if (is_letter(c) && (!was_letter || c >= SPACELESS))
+			found = match(highlight, normalizer, text, len, *start,
+				      fold(normalizer, c));
+		was_letter = is_letter(c);
+	}
+	return found;
+}
+
+bool node_highlight_is_in(const struct node_highlight *highlight, const char *text)
+{
+	size_t start = 0;
+
+	return find(highlight, text, strlen(text), &start) > 0;
+}
+
 void node_highlight_write(struct node_html *html, const struct node_highlight *highlight,
 			  const char *text)
 {
-	const UNormalizer2 *normalizer = highlight->count > 0 ? open_normalizer() : NULL;
-	size_t len = strlen(text), at = 0, written = 0;
-	bool was_letter = false;
+	size_t len = strlen(text), start = 0, written = 0, found;
 
-	while (highlight->count > 0 && at < len) {
-		size_t start = at, found = 0;
-		uint32_t c = next(text, len, &at);
-
-		if (is_letter(c) && (!was_letter || c >= SPACELESS))
-			found = match(highlight, normalizer, text, len, start, fold(normalizer, c));
-		was_letter = is_letter(c);
-		if (found == 0)
-			continue;
+	while ((found = find(highlight, text, len, &start)) > 0) {
 		node_html_text_n(html, text + written, start - written);
 		node_html_raw(html, "<mark>");
 		node_html_text_n(html, text + start, found);
 		node_html_raw(html, "</mark>");
-		at = written = start + found;
+		start = written = start + found;
 	}
 	node_html_text_n(html, text + written, len - written);
 }

@@ -29,6 +29,9 @@ void node_highlight_skip(struct node_highlight *highlight, const char *query, co
 /* Add the words of a translation, except the stop words of its language (a tag) and of English. */
 void node_highlight_add(struct node_highlight *highlight, const char *text, const char *tag);
 
+/* Whether text would get a mark. */
+bool node_highlight_is_in(const struct node_highlight *highlight, const char *text);
+
 /* Write text, of which nothing but these marks is markup. */
 void node_highlight_write(struct node_html *html, const struct node_highlight *highlight,
 			  const char *text);

@@ -183,8 +183,8 @@ static void test_a_member_names_whom_it_publishes_for(void **state)
 	htmlDocPtr doc = parse("/members/nbs");
 
 	(void)state;
-	expect_count(doc, "nbs", "//p[@class = 'meta who']/bdi[. = 'Mills of the lake']", 1);
-	expect_count(doc, "nbs", "//p[@class = 'meta who']", 1);
+	expect_count(doc, "nbs", "//span[@class = 'by']/span/a/bdi[. = 'Mills of the lake']", 1);
+	expect_count(doc, "nbs", "//span[@class = 'by']/span/a", 1);
 	xmlFreeDoc(doc);
 }
 

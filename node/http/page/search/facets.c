@@ -15,7 +15,7 @@
 
 #define SHOWN 5 /* visible values of a facet */
 #define MORE  8 /* maximum with folded values; more get their own page */
-#define OPEN  4 /* facets that are initially expanded */
+#define OPEN  3 /* facets that are initially expanded */
 
 static const struct facet {
 	const char *name, *title;
@@ -26,10 +26,9 @@ static const struct facet {
 };
 #define FACETS (sizeof facets / sizeof facets[0])
 
-/* The facets under "More filters", in their order.  Themes and the sectors of members are left out,
- * because the pages show one classification. */
-#define MORE_FACETS                                                                                \
-	"member,publisher,language,licence,use,access,frequency,keyword,country,region,doi"
+/* The facets under "More filters", in their order.  Those that nearly repeat another are left out,
+ * such as themes beside sectors and access rights beside availability. */
+#define MORE_FACETS "member,publisher,language,licence,frequency,keyword,country"
 
 /* --- active filters ----------------------------------------------------------------------- */
 
@@ -226,16 +225,51 @@ static bool precedes(const char *name, const struct catalog_value *one,
 	return strstr(choices, a) < strstr(choices, b);
 }
 
-static size_t sort_values(const char *name, const struct catalog_value *values,
+static int64_t count_of(const struct catalog_value *values, const char *value)
+{
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const struct catalog_value *one = catalog_value_at(values, i, NULL);
+
+		if (strcmp(catalog_value_get_text(one, "value"), value) == 0)
+			return catalog_value_get_int(one, "count", 0);
+	}
+	return 0;
+}
+
+/* Whether selecting a value would change nothing: all results have it, or it is a purpose that
+ * selects as many as the more common purpose which stands for it.  A facet that the reader has
+ * selected or asked for keeps all its values. */
+static bool is_idle(const struct node_page *page, const struct catalog_value *found,
+		    const char *name, const struct catalog_value *one)
+{
+	const char *value = catalog_value_get_text(one, "value");
+	int64_t count = catalog_value_get_int(one, "count", 0);
+
+	if (node_page_is_given(page, name) ||
+	    strcmp(node_page_parameter(page, "facets"), name) == 0)
+		return false;
+	if (count == catalog_value_get_int(found, "total", 0) + catalog_value_get_int(found, "more", 0))
+		return true;
+	return strcmp(name, "permits") == 0 && strcmp(value, "commercial") != 0 &&
+	       count == count_of(values_of(found, name),
+				 strcmp(value, "education") == 0 ? "research" : "commercial");
+}
+
+/* List the values that are worth offering, in their order.  Returns their number. */
+static size_t list_values(const struct node_page *page, const struct catalog_value *found,
+			  const char *name,
 			  const struct catalog_value *ret_sorted[CATALOG_INDEX_VALUES_MAX])
 {
+	const struct catalog_value *values = values_of(found, name);
 	size_t count = 0;
 
-	for (; count < catalog_value_count(values) && count < CATALOG_INDEX_VALUES_MAX; count++) {
-		const struct catalog_value *one = catalog_value_at(values, count, NULL);
+	for (size_t i = 0; i < catalog_value_count(values) && i < CATALOG_INDEX_VALUES_MAX; i++) {
+		const struct catalog_value *one = catalog_value_at(values, i, NULL);
 		size_t at = count;
 
-		for (; at > 0 && precedes(name, one, ret_sorted[at - 1]); at--)
+		if (is_idle(page, found, name, one))
+			continue;
+		for (count++; at > 0 && precedes(name, one, ret_sorted[at - 1]); at--)
 			ret_sorted[at] = ret_sorted[at - 1];
 		ret_sorted[at] = one;
 	}
@@ -244,13 +278,11 @@ static size_t sort_values(const char *name, const struct catalog_value *values,
 
 /* Values beyond the first few are folded, or, if there are many, on a page of this facet alone. */
 static void add_facet(struct node_page *page, struct node_view *list, const struct facet *facet,
-		      const struct catalog_value *values, bool is_open)
+		      const struct catalog_value *const *sorted, size_t count, bool is_open)
 {
 	const struct node_http_search_change alone[] = {{"facets", facet->name},
 							{"values", "1000"}};
 	bool is_alone = strcmp(node_page_parameter(page, "facets"), facet->name) == 0;
-	const struct catalog_value *sorted[CATALOG_INDEX_VALUES_MAX];
-	size_t count = sort_values(facet->name, values, sorted);
 	struct node_view *view = node_view_map(list, NULL);
 	struct node_view *shown = node_view_list(view, "values");
 	struct node_view *folded = node_view_list(view, "folded");
@@ -276,15 +308,19 @@ static void add_facet(struct node_page *page, struct node_view *list, const stru
 static void add_named(struct node_page *page, struct node_view *list,
 		      const struct catalog_value *found, const char *names, size_t open_count)
 {
-	for (size_t len, at = 0; *names != '\0'; names += len + (names[len] == ','), at++) {
+	const struct catalog_value *sorted[CATALOG_INDEX_VALUES_MAX];
+
+	for (size_t len, shown = 0; *names != '\0'; names += len + (names[len] == ',')) {
 		len = strcspn(names, ",");
 		for (size_t i = 0; i < FACETS; i++) {
 			const char *name = facets[i].name;
+			size_t count = strncmp(name, names, len) == 0 && name[len] == '\0'
+					       ? list_values(page, found, name, sorted)
+					       : 0;
 
-			if (strncmp(name, names, len) == 0 && name[len] == '\0' &&
-			    catalog_value_count(values_of(found, name)) > 0)
-				add_facet(page, list, &facets[i], values_of(found, name),
-					  at < open_count);
+			if (count > 0)
+				add_facet(page, list, &facets[i], sorted, count,
+					  shown++ < open_count);
 		}
 	}
 }

@@ -1,7 +1,9 @@
 #include "node/http/page/search/hits.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/value_get.h"
 #include "catalog/search/text/detect.h"
@@ -9,7 +11,8 @@
 #include "node/http/page/names.h"
 #include "node/http/page/terms.h"
 
-#define FORMATS_MAX 3    /* of one dataset */
+#define PLACES_MAX  3    /* countries that a row names */
+#define PART_MIN    10   /* bytes of a name that identify an institution */
 #define SNIPPET_MAX 1000 /* bytes: 200 characters are fewer */
 
 static struct node_view *add_title(struct node_page *page, struct node_view *list,
@@ -64,7 +67,7 @@ static void add_snippet(struct node_view *view, const struct catalog_value *hit)
 	const struct catalog_value *translation = catalog_value_get(hit, "snippet_translation");
 	char words[SNIPPET_MAX];
 
-	if (snippet[0] == '\0')
+	if (snippet[0] == '\0' && translation == NULL)
 		return;
 	strip(translation != NULL ? catalog_value_get_text(translation, "text") : snippet, words);
 	node_view_flag(view, "machine_snippet", translation != NULL);
@@ -108,36 +111,127 @@ static const char *language_of(const struct catalog_value *hit)
 	return "";
 }
 
+/* Whether a name is a member's title, or most of it: "Department of Labor" of "US Department of
+ * Labor". */
+static bool is_title(const char *name, const char *title)
+{
+	size_t len = strlen(name);
+
+	return len >= PART_MIN && 2 * len >= strlen(title) ? strcasestr(title, name) != NULL
+							   : strcasecmp(title, name) == 0;
+}
+
+/* Add "maker" if the publisher is not the member itself. */
+static void add_maker(struct node_view *view, const struct catalog_value *hit)
+{
+	const char *name = catalog_value_get_text(hit, "publisher");
+	const char *value = catalog_value_get_text(hit, "publisher_value");
+	const char *member = catalog_value_get_text(hit, "member_title");
+
+	if (name[0] == '\0' || is_title(name, member) || is_title(value, member) ||
+	    strcasecmp(name, catalog_value_get_text(hit, "member")) == 0)
+		return;
+	node_view_text(view, "member_title", member);
+	view = node_view_map(view, "maker");
+	node_view_text(view, "name", name);
+	node_view_text(view, "value", value);
+	node_page_lang(view, catalog_value_get_text(hit, "publisher_lang"));
+	if (isdigit((unsigned char)name[0]) && strchr(name, ' ') != NULL)
+		name = strchr(name, ' '); /* some portals put an agency's number first */
+	node_names_add_monogram(view, value, name);
+}
+
+/* Add "places", as in "Bonn, Germany".  A locality may already include its country. */
+static void add_places(struct node_page *page, struct node_view *view,
+		       const struct catalog_value *hit)
+{
+	const char *codes = catalog_value_get_text(hit, "places");
+	const char *locality = catalog_value_get_text(hit, "locality");
+	struct node_view *list = node_view_list(view, "places");
+	size_t count = strlen(codes) / 2;
+
+	if (locality[0] != '\0')
+		node_view_text(list, NULL, locality);
+	for (size_t i = 0; i < count && i < PLACES_MAX; i++) {
+		char code[] = {codes[2 * i], codes[2 * i + 1], '\0'}, room[NODE_LOCALE_NAME_BYTES];
+		const char *name = node_names_of(page, "place", code, room);
+		const char *last = strrchr(locality, ',');
+
+		if (last == NULL ? strcmp(locality, name) != 0 : strstr(last, name) == NULL)
+			node_view_text(list, NULL, name);
+	}
+	node_view_count(view, "more_places", (int64_t)count - PLACES_MAX);
+}
+
+static void add_period(struct node_view *view, const struct catalog_value *hit)
+{
+	int from = (int)catalog_value_get_int(hit, "from", 0);
+	int to = (int)catalog_value_get_int(hit, "to", 0);
+
+	if (from == 0 && to == 0)
+		return;
+	view = node_view_map(view, "period");
+	node_view_print(view, "start", "%.0d", from); /* 0 becomes "" */
+	node_view_print(view, "end", "%.0d", to);
+	node_view_flag(view, "single", from == to);
+}
+
+/* Whether the row shows a title in the reader's language that has a word of the search. */
+static bool has_telling_title(const struct node_page *page, const struct catalog_value *hit)
+{
+	const struct catalog_value *translation = catalog_value_get(hit, "title_translation");
+	const char *tag = translation != NULL ? catalog_value_get_text(translation, "lang")
+					      : catalog_value_get_text(hit, "title_lang");
+	const char *title = translation != NULL ? catalog_value_get_text(translation, "text")
+						: catalog_value_get_text(hit, "title");
+
+	return strncmp(tag, page->texts[0] != '\0' ? page->texts : "en", 2) == 0 &&
+	       node_highlight_is_in(&page->translations, title);
+}
+
+/* Add the first explanation that applies. */
+static void add_reason(struct node_page *page, struct node_view *view,
+		       const struct catalog_value *hit)
+{
+	const char *words = catalog_value_get_text(hit, "matched"), *language = language_of(hit);
+	const struct catalog_value *column = catalog_value_get(hit, "column");
+	const char *reason = "";
+	char tag[NODE_WORDS_TAG_BYTES];
+
+	if (catalog_value_get_bool(hit, "semantic"))
+		reason = "similar";
+	else if (catalog_value_get(hit, "missing") != NULL)
+		reason = words[0] != '\0' ? "partial" : "";
+	else if (catalog_value_get_bool(hit, "translated"))
+		reason = has_telling_title(page, hit) ? "" : "translation";
+	else if (column != NULL)
+		node_view_copy(node_view_map(view, "column"), column, "name table description");
+	else
+		add_snippet(view, hit);
+	node_view_text(view, "reason", reason);
+	node_view_text(view, "words", words);
+	(void)snprintf(tag, sizeof tag, "%.*s", (int)strcspn(language, "-"), language); /* fits */
+	node_names_add(page, view, "language", "language", tag);
+}
+
 static void add_hit(struct node_page *page, struct node_view *list, const struct catalog_value *hit,
 		    const struct catalog_value *hits, bool is_nested)
 {
-	const struct catalog_value *formats = catalog_value_get(hit, "formats");
-	const char *language = language_of(hit);
-	const char *publisher = catalog_value_get_text(hit, "publisher");
-	char year[5], tag[NODE_WORDS_TAG_BYTES];
 	struct node_view *view = add_title(page, list, hit);
-	struct node_view *names = node_view_list(view, "formats");
+	char year[5] = "";
 
 	node_page_reference(view, catalog_value_get_text(hit, "member"),
 			    catalog_value_get_text(hit, "id"));
-	if (strcmp(publisher, catalog_value_get_text(hit, "member_title")) != 0)
-		node_view_text(view, "published_by", publisher); /* only a member's page has it */
-	add_snippet(view, hit);
-	if (catalog_value_get(hit, "column") != NULL)
-		node_view_copy(node_view_map(view, "column"), catalog_value_get(hit, "column"),
-			       "name table description");
+	add_maker(view, hit);
+	add_places(page, view, hit);
+	add_period(view, hit);
+	add_reason(page, view, hit);
 	add_usage(view, hit);
-	(void)snprintf(year, sizeof year, "%.4s",
-		       catalog_value_get_text(hit, "modified")); /* fits */
+	if (page->search != NULL && strcmp(node_page_parameter(page, "sort"), "modified") == 0)
+		(void)snprintf(year, sizeof year, "%.4s",
+			       catalog_value_get_text(hit, "modified")); /* fits */
 	node_names_add(page, view, "updated", "year", year);
-	node_view_flag(view, "has_facts", year[0] != '\0' || catalog_value_count(formats) > 0);
-	for (size_t i = 0; i < catalog_value_count(formats) && i < FORMATS_MAX; i++)
-		node_names_add(page, names, NULL, "format",
-			       catalog_value_text(catalog_value_at(formats, i, NULL)));
-	node_view_copy(view, hit,
-		       "explanation translated semantic missing by_translation by_member");
-	(void)snprintf(tag, sizeof tag, "%.*s", (int)strcspn(language, "-"), language); /* fits */
-	node_names_add(page, view, "language", "language", tag);
+	node_view_copy(view, hit, "explanation translated");
 	node_view_flag(view, "nested", is_nested);
 	node_page_copies_add(page, view, catalog_value_get(hit, "copies"), hits);
 	node_page_copies_add_group(page, view, hit);

@@ -6,7 +6,7 @@
 #include "node/http/page/page.h"
 
 /* Add the data of hits.html, and "hits.length"; hits is a list as in the response to "search"
- * (node/answer/control.h). */
+ * (node/answer/control.h), with for_page.  The page's highlight and translations must be set. */
 void node_hits_add(struct node_page *page, struct node_view *view,
 		   const struct catalog_value *hits);
 

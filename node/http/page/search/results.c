@@ -161,12 +161,12 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	node_facets_add(page, found);
 	node_highlight_read(&page->highlight, query);
 	node_highlight_skip(&page->highlight, query, page->texts);
+	has_others = node_translated_add(page, found);
 	node_hits_add(page, view, hits);
 	if (catalog_value_count(hits) > 0 && total + more > 0)
 		add_downloads(page, found);
 	else if (query[0] != '\0')
 		add_unfiltered(page, query);
-	has_others = node_translated_add(page, found);
 	node_view_flag(view, "inexact",
 		       total == 0 && (more > 0 || has_others || catalog_value_count(hits) > 0));
 	node_view_flag(view, "nothing", catalog_value_count(hits) == 0 && !has_others);

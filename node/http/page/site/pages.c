@@ -229,6 +229,8 @@ static int ask_newest(struct node_session *session, const char *member, const ch
 	catalog_map_text(&fields, "member", member);
 	catalog_map_text(&fields, "sort", "modified");
 	catalog_map_text(&fields, "facets", "availability,industry,format");
+	catalog_map_bool(&fields, "for_page", true);
+	catalog_map_text(&fields, "like", "all");
 	catalog_map_count(&fields, "limit", NEWEST);
 	if (lang[0] != '\0')
 		catalog_map_text(&fields, "lang", lang);
