@@ -17,6 +17,8 @@ FNR == NR {
 		gsub(/^ +| +$/, "", items[i])
 		if (items[i] ~ /^[a-z][a-z]=/) {
 			is_listed[tolower(items[i])] = 1
+			if (items[i] ~ /^en=/ && sector ~ /\/weak$/) # also where other languages borrow it
+				is_ambiguous[tolower(substr(items[i], 4))] = 1
 			emit(sector, substr(items[i], 1, 2), substr(items[i], 4))
 		} else {
 			sector_of[items[i]] = sector
@@ -43,7 +45,7 @@ NF > 0 {
 		synonyms = split(cells[i], terms, /;/)
 		for (k = 1; k <= synonyms; k++)
 			# A single Chinese character (three bytes) is part of too many words.
-			if (!(tolower(languages[i] "=" terms[k]) in is_listed) &&
+			if (!(tolower(languages[i] "=" terms[k]) in is_listed) && !(tolower(terms[k]) in is_ambiguous) &&
 			    !(languages[i] ~ /zh|ja/ && length(terms[k]) == 3 && terms[k] !~ /^[A-Z]/))
 				emit(sector_of[key], languages[i], terms[k])
 	}

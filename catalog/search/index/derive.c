@@ -194,7 +194,7 @@ static size_t add_sector(const char *names[CATALOG_THEME_INDUSTRIES], size_t cou
 
 /* Score a map from language to a text, or to a list of texts. */
 static void score_texts(const struct catalog_value *map, unsigned factor,
-			unsigned scores[CATALOG_THEME_INDUSTRIES])
+			struct catalog_topic_scores *scores)
 {
 	for (size_t i = 0; i < catalog_value_count(map); i++) {
 		const char *tag = "und";
@@ -221,12 +221,32 @@ static const char *best_sector(const unsigned scores[CATALOG_THEME_INDUSTRIES], 
 	return best;
 }
 
+/* Keep hints from deciding alone, as "bank" would in "Blood bank".  A sector with only hints needs
+ * a clear term in the description, the member's sector, or a second hint and no rival. */
+static void drop_lone_hints(const struct catalog_value *listing, const char *of_member,
+			    struct catalog_topic_scores *scores)
+{
+	struct catalog_topic_scores described = {0};
+	unsigned total = 0;
+
+	if (best_sector(scores->all, 0) == best_sector(scores->clear, 0))
+		return;
+	score_texts(catalog_value_get(listing, "description"), 1, &described);
+	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
+		total += scores->all[i];
+	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
+		if (scores->clear[i] == 0 && described.clear[i] == 0 &&
+		    (scores->all[i] < total || total < 2 * TITLE_FACTOR) &&
+		    (of_member == NULL || strcmp(of_member, catalog_theme_industry(i)->name) != 0))
+			scores->all[i] = 0;
+}
+
 size_t catalog_index_derive_sectors(const struct catalog_value *listing, const char *member_sector,
 				    const char *ret_names[CATALOG_THEME_INDUSTRIES])
 {
 	const struct catalog_value *themes = catalog_value_get(listing, "theme");
-	unsigned scores[CATALOG_THEME_INDUSTRIES] = {0};
-	const char *best;
+	struct catalog_topic_scores scores = {0};
+	const char *best, *of_member;
 	bool is_specific = false;
 	size_t count = 0;
 
@@ -237,7 +257,7 @@ size_t catalog_index_derive_sectors(const struct catalog_value *listing, const c
 		size_t parts = catalog_theme_find_all((const char *)tail.bytes, tail.len, found);
 
 		if (parts == 0)
-			catalog_topic_score(tail, "und", 1, scores);
+			catalog_topic_score(tail, "und", 1, &scores);
 		for (size_t k = 0; k < parts; k++) {
 			count = add_sector(ret_names, count, found[k].industry);
 			is_specific |= found[k].industry != NULL &&
@@ -247,18 +267,21 @@ size_t catalog_index_derive_sectors(const struct catalog_value *listing, const c
 	}
 	if (is_specific)
 		return count;
-	score_texts(catalog_value_get(listing, "title"), TITLE_FACTOR, scores);
+	score_texts(catalog_value_get(listing, "title"), TITLE_FACTOR, &scores);
+	of_member = catalog_sector_of_member(member_sector);
 	if (count > 0) {
+		drop_lone_hints(listing, of_member, &scores);
 		for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
 			if (has_sector(ret_names, count, catalog_theme_industry(i)->name))
-				scores[i] += TITLE_FACTOR; /* a theme is worth a hint */
-		best = best_sector(scores, 2 * TITLE_FACTOR - 1);
+				scores.all[i] += TITLE_FACTOR; /* a theme is worth a hint */
+		best = best_sector(scores.all, 2 * TITLE_FACTOR - 1);
 		return best != NULL && !has_sector(ret_names, count, best)
 			       ? add_sector(ret_names, 0, best)
 			       : count;
 	}
-	score_texts(catalog_value_get(listing, "keyword"), 1, scores);
-	best = best_sector(scores, TITLE_FACTOR - 1);
-	return add_sector(ret_names, 0,
-			  best != NULL ? best : catalog_sector_of_member(member_sector));
+	score_texts(catalog_value_get(listing, "keyword"), 1, &scores);
+	if (best_sector(scores.all, TITLE_FACTOR - 1) == NULL)
+		return add_sector(ret_names, 0, of_member);
+	drop_lone_hints(listing, of_member, &scores);
+	return add_sector(ret_names, 0, best_sector(scores.all, TITLE_FACTOR - 1));
 }

@@ -71,7 +71,7 @@ static struct match find_term(const struct catalog_folded *text, size_t start, i
 }
 
 void catalog_topic_score(struct catalog_span text, const char *language, unsigned factor,
-			 unsigned scores[CATALOG_THEME_INDUSTRIES])
+			 struct catalog_topic_scores *scores)
 {
 	int number = find_language(language);
 	bool has_compounds = number >= 0 && strncmp(language, "de", 2) == 0;
@@ -84,8 +84,10 @@ void catalog_topic_score(struct catalog_span text, const char *language, unsigne
 		if (folded.info[at].sign == 0 && !catalog_folded_is_digit(&folded, at) &&
 		    (has_compounds || catalog_folded_has(&folded, at, CATALOG_FOLDED_BOUNDARY)))
 			match = find_term(&folded, at, number, has_compounds);
-		for (size_t i = 0; match.end > at && i < CATALOG_THEME_INDUSTRIES; i++)
-			scores[i] += factor * match.weights[i];
+		for (size_t i = 0; match.end > at && i < CATALOG_THEME_INDUSTRIES; i++) {
+			scores->all[i] += factor * match.weights[i];
+			scores->clear[i] += match.weights[i] > 1 ? factor * match.weights[i] : 0;
+		}
 		at = match.end > at ? match.end : at + 1;
 	}
 }

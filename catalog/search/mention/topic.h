@@ -37,9 +37,15 @@ static inline unsigned catalog_topic_fingerprint(uint64_t hash)
 	return (unsigned)(hash >> 26 & 0x3fffff) | 1;
 }
 
-/* Add factor times the weight of each term in text to the score of its industry.  language is a BCP
- * 47 tag; English terms always count, and all do if the vocabulary lacks the language. */
+/* The evidence for each industry.  A hint is an ambiguous term, such as "bank" or "road". */
+struct catalog_topic_scores {
+	unsigned all[CATALOG_THEME_INDUSTRIES];
+	unsigned clear[CATALOG_THEME_INDUSTRIES]; /* the part that does not come from hints */
+};
+
+/* Add factor times the weight of each term in text to the scores of its industry.  language is a
+ * BCP 47 tag; English terms always count, and all do if the vocabulary lacks the language. */
 void catalog_topic_score(struct catalog_span text, const char *language, unsigned factor,
-			 unsigned scores[CATALOG_THEME_INDUSTRIES]);
+			 struct catalog_topic_scores *scores);
 
 #endif

@@ -135,6 +135,18 @@ static void test_sectors(void **state)
 		{TITLE("en", "Table 4") ",'theme':['ECON']", "health", "finance"},
 		{TITLE("en", "Steel factories") ",'theme':['ECON']", "", "manufacturing"},
 		{TITLE("en", "Bank loans for wheat") ",'theme':['ECON']", "", "finance"},
+		{TITLE("en", "Blood bank stocks"), "", "health"},
+		{TITLE("en", "Blood bank stocks") ",'theme':['GOVE']", "", "health"},
+		{TITLE("und", "Question bank"), "", ""},
+		{TITLE("en", "Question bank") ",'keyword':{'en':['bank']}", "Retail", ""},
+		{TITLE("en", "Question bank") ",'description':{'en':'A bank of questions'}", "",
+		 ""},
+		{TITLE("en", "Bank branches") ",'description':{'en':'With their loans'}", "",
+		 "finance"},
+		{TITLE("en", "Bank branches"), "finance", "finance"},
+		{TITLE("en", "Bank deposits"), "", "finance"},
+		{TITLE("en", "Bank Street bridge"), "", ""},
+		{TITLE("zh", "银行网点"), "", "finance"},
 	};
 
 	(void)state;
