@@ -102,4 +102,25 @@ fedcat hide b/seed --reason legal --dir "$(dir a)" >/dev/null || fail "hide"
 copies a/seed c/seed
 results q=10.1234/seed 1 'a/seed c/seed'
 total 14
+
+# One shared word makes datasets similar only if it names a subject, or is a keyword or a whole title.
+{
+	listing grid 'Half-hourly grid demand'
+	listing satellite 'Half-hourly satellite images'
+	listing substations 'Substation locations'
+	listing offices 'Office locations'
+	listing malaria-cases 'Malaria cases'
+	listing malaria-nets 'Malaria nets'
+	listing wards 'Wards Eastbury' '"keyword": {"en": ["Wards"]}'
+	listing ward-map 'Wards Westbury'
+	listing permit Permits
+	listing permit-fees 'Permit fees'
+	listing permittivity 'Permittivity tables'
+} >similar.jsonl
+fedcat publish similar.jsonl --dir "$(dir a)" >/dev/null 2>&1 || fail "publish similar.jsonl"
+similar a/grid ''
+similar a/substations ''
+similar a/malaria-cases a/malaria-nets
+similar a/wards a/ward-map
+similar a/permit a/permit-fees
 stop a

@@ -1,19 +1,24 @@
 #include "catalog/upkeep/index_rebuild.h"
 #include "node/http/page/search/similar.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <string.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/search/index/lender.h"
-#include "catalog/search/index/verbatim.h"
+#include "catalog/search/mention/topic.h"
+#include "catalog/search/text/text.h"
+#include "catalog/vocabulary/fold.h"
 #include "node/http/page/search/copies.h"
 
 #define QUERY_BYTES 300
 #define WORDS_MAX   64 /* of a title that are compared */
 #define SHORT_CHARS 3  /* most words of up to this length are articles and prepositions */
 #define STEM_CHARS  5  /* of a word that are compared, so that endings do not matter */
+
+#define ENDING_BYTES 3 /* by which two forms of one word may differ in length */
 
 /* In a larger index, only the rarest words of the title are searched for. */
 #define EXHAUSTIVE_LISTINGS_MAX 20000
@@ -109,18 +114,26 @@ static int search(const struct node_page *page, struct node_session *session, co
 
 /* --- comparing titles --------------------------------------------------------------------- */
 
+struct word {
+	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX]; /* folded */
+	size_t len, stem_len;
+	bool is_joined; /* to the word before it, by a hyphen */
+};
+
 struct title {
 	struct catalog_index_text *text;
-	uint64_t words[WORDS_MAX]; /* distinct hashes */
+	const uint8_t *previous_end;  /* of the last of the words, as written */
+	struct word words[WORDS_MAX]; /* with distinct stems */
 	size_t count;
 };
 
-static bool has_word(const struct title *title, uint64_t word)
+static const struct word *find_word(const struct title *title, const struct word *word)
 {
 	for (size_t i = 0; i < title->count; i++)
-		if (title->words[i] == word)
-			return true;
-	return false;
+		if (title->words[i].stem_len == word->stem_len &&
+		    memcmp(title->words[i].bytes, word->bytes, word->stem_len) == 0)
+			return &title->words[i];
+	return NULL;
 }
 
 static bool is_abbreviation(struct catalog_span written)
@@ -133,8 +146,9 @@ static bool is_abbreviation(struct catalog_span written)
 static int add_word(void *arg, enum catalog_index_text_form form, struct catalog_span word)
 {
 	struct title *title = arg;
+	struct catalog_span written = catalog_index_text_run(title->text);
+	struct word *added = &title->words[title->count];
 	size_t chars = 0, len = 0;
-	uint64_t hash;
 
 	if (form != CATALOG_INDEX_TEXT_WORD || word.len == 0 || title->count == WORDS_MAX ||
 	    (word.bytes[0] >= '0' && word.bytes[0] <= '9'))
@@ -142,13 +156,17 @@ static int add_word(void *arg, enum catalog_index_text_form form, struct catalog
 	for (; len < word.len && chars < STEM_CHARS; chars++)
 		for (len++; len < word.len && (word.bytes[len] & 0xc0) == 0x80;)
 			len++;
-	if (chars <= (word.bytes[0] >= 0xe3 ? 1 : SHORT_CHARS) &&
-	    !is_abbreviation(catalog_index_text_run(title->text)))
+	if (chars <= (word.bytes[0] >= 0xe3 ? 1 : SHORT_CHARS) && !is_abbreviation(written))
 		return 0;
-	hash = catalog_index_verbatim_add(CATALOG_INDEX_VERBATIM_BEGIN,
-					  (struct catalog_span){word.bytes, len});
-	if (!has_word(title, hash))
-		title->words[title->count++] = hash;
+	assert(word.len <= sizeof added->bytes);
+	*added = (struct word){.len = word.len, .stem_len = len};
+	memcpy(added->bytes, word.bytes, word.len);
+	added->is_joined = title->count > 0 && written.bytes - title->previous_end == 1 &&
+			   *title->previous_end == '-';
+	if (find_word(title, added) == NULL) {
+		title->previous_end = written.bytes + written.len;
+		title->count++;
+	}
 	return 0;
 }
 
@@ -160,13 +178,61 @@ static int read_title(struct catalog_index_text *text, const char *words, struct
 		ret_title);
 }
 
-static bool is_similar(const struct title *a, const struct title *b)
+/* Whether the word names a subject unambiguously, as "rainfall" does and "locations" does not. */
+static bool is_subject(const struct word *word, const char *language)
 {
-	size_t shared = 0;
+	struct catalog_topic_scores scores = {0};
 
-	for (size_t i = 0; i < a->count; i++)
-		shared += has_word(b, a->words[i]);
-	return shared > 0 && 2 * shared * 100 >= (a->count + b->count) * OVERLAP_MIN_PERCENT;
+	catalog_topic_score((struct catalog_span){word->bytes, word->len}, language, 1, &scores);
+	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
+		if (scores.clear[i] > 0)
+			return true;
+	return false;
+}
+
+static bool is_keyword(const struct word *word, const struct catalog_value *keywords)
+{
+	for (size_t i = 0; i < catalog_value_count(keywords); i++) {
+		const struct catalog_value *list = catalog_value_at(keywords, i, NULL);
+
+		for (size_t k = 0; k < catalog_value_count(list); k++) {
+			const char *text = catalog_value_text(catalog_value_at(list, k, NULL));
+			char folded[CATALOG_FOLD_LABEL_BYTES_MAX + 1];
+
+			if (text != NULL && catalog_fold_label(text, strlen(text), folded) &&
+			    strlen(folded) == word->len &&
+			    memcmp(folded, word->bytes, word->len) == 0)
+				return true;
+		}
+	}
+	return false;
+}
+
+/* keywords are those of a, and language is that of b.  "Half-hourly" is two words for the overlap,
+ * but one piece of evidence.  One piece is enough only if it names a subject, is a keyword, or is
+ * all that one of the titles says. */
+static bool is_similar(const struct title *a, const struct catalog_value *keywords,
+		       const struct title *b, const char *language)
+{
+	const struct word *own = NULL, *other = NULL;
+	size_t shared = 0, pieces = 0;
+
+	for (size_t i = 0; i < a->count; i++) {
+		const struct word *found = find_word(b, &a->words[i]);
+
+		if (found == NULL)
+			continue;
+		pieces += shared++ == 0 || own + 1 != &a->words[i] || other + 1 != found ||
+			  !(a->words[i].is_joined || found->is_joined);
+		own = &a->words[i];
+		other = found;
+	}
+	if (shared == 0 || 2 * shared * 100 < (a->count + b->count) * OVERLAP_MIN_PERCENT)
+		return false;
+	if (pieces > 1 || (is_subject(own, language) && is_subject(other, language)))
+		return true;
+	return (shared == a->count || shared == b->count || is_keyword(own, keywords)) &&
+	       own->len <= other->len + ENDING_BYTES && other->len <= own->len + ENDING_BYTES;
 }
 
 /* --- the list ----------------------------------------------------------------------------- */
@@ -185,14 +251,15 @@ struct catalog_value *node_similar_find(const struct node_page *page, struct nod
 	struct catalog_index_lender *lender = catalog_index_lender_of(page->reader.store);
 	struct catalog_value *found = NULL, *list;
 	struct catalog_index_text *text = NULL;
+	const struct catalog_value *keywords =
+		catalog_value_get(catalog_value_get(show, "listing"), "keyword");
 	const struct catalog_value *hits;
 	struct title own, other;
 	int r;
 
 	if (title == NULL)
 		return NULL;
-	if (search(page, session, title,
-		   catalog_value_get(catalog_value_get(show, "listing"), "keyword"),
+	if (search(page, session, title, keywords,
 		   1 + catalog_value_count(copies) + NODE_SIMILAR_MAX, &found) != 0)
 		return NULL;
 	hits = catalog_value_get(found, "hits");
@@ -207,7 +274,7 @@ struct catalog_value *node_similar_find(const struct node_page *page, struct nod
 			continue;
 		r = read_title(text, catalog_value_get_text(hit, "title"), &other);
 		if (r == 0 && catalog_value_count(list) < NODE_SIMILAR_MAX &&
-		    is_similar(&own, &other))
+		    is_similar(&own, keywords, &other, catalog_value_get_text(hit, "title_lang")))
 			r = catalog_value_append(list, catalog_value_clone(hit));
 	}
 	catalog_index_lender_give_back(lender, text);
