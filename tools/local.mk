@@ -315,8 +315,9 @@ CLEANFILES += %D%/systemd/fedcat-scan-hosted.service
 %D%/systemd/tmpfiles.d/fedcat.conf: %D%/systemd/fedcat.tmpfiles
 	$(AM_V_GEN)$(MKDIR_P) %D%/systemd/tmpfiles.d && cp $(srcdir)/%D%/systemd/fedcat.tmpfiles $@
 
-# The Python client is installed with pip, not by make.
-EXTRA_DIST += %D%/python/pyproject.toml %D%/python/fedcat/__init__.py %D%/python/fedcat/_catalogue.py \
+# The Python client is installed with pip, not by make.  fedcatd serves a copy (node/local.mk).
+EXTRA_DIST += $(PYTHON_CLIENT)
+PYTHON_CLIENT = %D%/python/pyproject.toml %D%/python/fedcat/__init__.py %D%/python/fedcat/_catalogue.py \
 	%D%/python/fedcat/_charter.py %D%/python/fedcat/_checkpoint.py %D%/python/fedcat/_dataset.py \
 	%D%/python/fedcat/_display.py %D%/python/fedcat/_encoding.py %D%/python/fedcat/_errors.py \
 	%D%/python/fedcat/_files.py %D%/python/fedcat/_folder.py %D%/python/fedcat/_frame.py \

@@ -75,7 +75,7 @@ def check_quoting(site: Site, base: str, seed: int, with_r: bool) -> None:
     r_code, r_paths = [], []
     for name in cases:
         page = listing_page(site, name)
-        get, curl, python, r, client = snippets(page)
+        curl, python, r, get, client = snippets(page)
         literals = [node.value for node in ast.walk(ast.parse(client)) if isinstance(node, ast.Constant)]
         assert literals == [page.browser.site.url, f"nbs/{name}"], client
         url = page.all("ul.files")[0].all("a")[0].attrs["href"]
@@ -106,16 +106,16 @@ def check_formats(site: Site, base: str) -> None:
                   record("portal", landingPage=f"{base}/portal",
                          distribution=[{"accessURL": f"{base}/portal", "format": "CSV"}])])
     for kind, reader in READERS.items():
-        _, curl, python, r, _ = snippets(listing_page(site, kind))
+        curl, python, r, _, _ = snippets(listing_page(site, kind))
         assert curl == f"curl -fL -o a.{kind} {base}/a.{kind}", curl
         assert run(site, sys.executable, "-Bc", python) == f"{reader} {base}/a.{kind}\n", python
         assert f'("{base}/a.{kind}"' in r and r.split("\n")[-1].startswith("data <- ") and r.endswith(")"), r
-    assert snippets(listing_page(site, "packed"))[1:] == [f"curl -fL -o a.zip {base}/a.zip"]
-    assert snippets(listing_page(site, "named"))[1] == f"curl -fL -o a.xlsx {base}/a.xlsx"
-    assert snippets(listing_page(site, "dump"))[1] == f"curl -fL -o data.csv {base}/dump"
+    assert snippets(listing_page(site, "packed"))[:-1] == [f"curl -fL -o a.zip {base}/a.zip"]
+    assert snippets(listing_page(site, "named"))[0] == f"curl -fL -o a.xlsx {base}/a.xlsx"
+    assert snippets(listing_page(site, "dump"))[0] == f"curl -fL -o data.csv {base}/dump"
     assert not snippets(listing_page(site, "portal")) and not snippets(listing_page(site, "viewer"))
     page = portal(site).get("/listing/nbs/csv", headers={"Host": "[::1]:7480"})
-    assert snippets(page)[0] == "fedcat get nbs/csv --url 'http://[::1]:7480'", page
+    assert snippets(page)[3] == "fedcat get nbs/csv --url 'http://[::1]:7480'", page
 
 
 def check_request(site: Site, base: str) -> None:

@@ -87,6 +87,8 @@ static bool make_target(const char *text, size_t len, char *target, size_t room)
 	static const struct {
 		const char *name, *path;
 	} paths[] = {{"page", "/"},
+		     {"status", "/status"},
+		     {"client", "/python/fedcat.tar.gz"},
 		     {"atom", "/feed.atom"},
 		     {"json", "/feed.json"},
 		     {"suggest", "/api/v1/suggest"}};

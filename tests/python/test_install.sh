@@ -1,5 +1,5 @@
 #!/bin/sh
-# The Python client installs outside the source tree, from a wheel and from a git URL, without a network.
+# The Python client installs outside the source tree, from a wheel, a git URL and a node, without a package registry.
 # shellcheck source=tests/python/lib.sh
 . "${srcdir:?}/tests/python/lib.sh"
 needs cryptography,msgpack,setuptools,wheel,pip
@@ -22,6 +22,17 @@ fi
 pip wheel --no-deps --wheel-dir wheels clone/tools/python
 pip install --no-deps --target from-wheel wheels/fedcat-*-py3-none-any.whl
 rm -rf clone
+
+# The requirement is the one that the node's page shows.
+found a
+echo 'contact = help@example.org' >>"$(dir a)/config"
+start a --peers=
+get a /developers >page
+grep -qF 'href="mailto:help@example.org"' page || fail "the page does not say whom to ask for the package"
+pip install --no-deps --target from-node "$(sed -n 's/.*pip install "\([^"]*\)".*/\1/p' page)"
+stop a
+diff -r -x __pycache__ "$srcdir/tools/python/fedcat" from-node/fedcat || fail "the node serves another client"
+targets="from-node $targets"
 
 for target in $targets; do
 	[ -f "$target/fedcat/py.typed" ] || fail "$target is not marked as typed"

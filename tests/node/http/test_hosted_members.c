@@ -92,6 +92,9 @@ static void test_a_member_that_keeps_its_interval_is_current(void **state)
 	expect_page("/members/nbs", "href=\"/members/uni\"", "id=\"host\"");
 	expect_page("/listing/uni/wells", "The signature is valid", "out of date");
 	expect_page("/operator", "Node status", "not connected");
+	expect_page("/status", "No problems detected", "class=\"notice\"");
+	expect_text("<a href=\"/status\">Site status</a>");
+	expect_text("Last update");
 	expect_page("/metrics", "fedcat_member_old{member=\"uni\"} 0\n",
 		    "fedcat_member_hosted{member=\"uni\"} 0\n");
 	expect_text("\nfedcat_oldest_attestation_age_seconds 0\n");
@@ -135,6 +138,7 @@ static void test_without_a_host_the_interval_has_no_effect(void **state)
 	publish_hosted("{'interval':90}", 3);
 	expect_page("/members/uni", "No contact since", "id=\"host\"");
 	expect_page("/operator", "No contact with 1 member", "in the future");
+	expect_page("/status", "have not been in contact", "No problems detected");
 }
 
 static void test_a_clock_that_is_ahead_is_not_called_a_lack_of_contact(void **state)

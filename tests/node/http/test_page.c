@@ -55,6 +55,7 @@ static const char *const targets[] = {
 	"/coverage?region=%3Cb%3E",
 	"/hidden",
 	"/operator",
+	"/status",
 	"/listing/nbs/rice",
 	"/listing/nbs/ar?lang=ar",
 	"/listing/nbs/gone",

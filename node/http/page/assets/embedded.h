@@ -4,9 +4,15 @@
 #ifndef NODE_HTTP_PAGE_ASSETS_EMBEDDED_H
 #define NODE_HTTP_PAGE_ASSETS_EMBEDDED_H
 
+#include <stddef.h>
+
 extern const char node_embedded_style[];   /* all style sheets */
 extern const char node_embedded_script[];  /* script.js */
 extern const char node_embedded_preview[]; /* script.js and preview.js */
 extern const char node_embedded_world[];   /* world.svg */
+
+/* tools/python as a gzipped tar archive (node/local.mk). */
+extern const unsigned char node_embedded_client[];
+extern const size_t node_embedded_client_len;
 
 #endif

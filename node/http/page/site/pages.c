@@ -364,6 +364,24 @@ int node_pages_hidden(struct node_http_context *context, struct node_http_reply 
 	return r;
 }
 
+int node_pages_status(struct node_http_context *context, struct node_http_reply *reply,
+		      struct node_error *ret_error)
+{
+	struct catalog_value *status = NULL;
+	struct node_page page;
+	int r = node_http_api_ask_op(context->session, "status", &status, ret_error);
+
+	node_pages_open(context, reply, &page);
+	reply->fresh = true;
+	if (r == 0)
+		r = add_summary(&page, context->session, NULL, ret_error);
+	if (r == 0)
+		node_operator_write_public(&page, status);
+	r = close_page(&page, r, ret_error, reply);
+	catalog_value_free(status);
+	return r;
+}
+
 int node_pages_operator(struct node_http_context *context, struct node_http_reply *reply,
 			struct node_error *ret_error)
 {

@@ -5,6 +5,8 @@
 #include <strings.h>
 
 #include "node/branding/branding.h"
+#include "node/http/page/assets/embedded.h"
+#include "node/http/page/dataset/report.h"
 #include "node/http/page/site/pages.h"
 
 int node_site_logo(struct node_http_context *context, struct node_http_reply *reply,
@@ -96,8 +98,20 @@ int node_site_developers(struct node_http_context *context, struct node_http_rep
 	node_pages_open(context, reply, &page);
 	node_view_text(page.view, "base",
 		       context->base[0] != '\0' ? context->base : context->prefix);
+	node_view_text(page.view, "contact", context->contact);
+	if (context->contact != NULL && context->contact[0] != '\0')
+		node_report_add_mailto(page.view, context->contact);
 	node_view_flag(page.view, "has_index", catalog_store_later(context->store) != 0);
 	node_page_render(&page, "developers",
 			 node_words_text(page.words, NODE_WORDS("API for developers")));
 	return node_page_close(&page);
+}
+
+int node_site_client(struct node_http_context *context, struct node_http_reply *reply,
+		     struct node_error *ret_error)
+{
+	int r = catalog_buffer_append(&reply->body, node_embedded_client, node_embedded_client_len);
+
+	(void)context;
+	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }

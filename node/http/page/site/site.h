@@ -5,6 +5,9 @@
 
 #include "node/http/route.h"
 
-node_http_route_answer node_site_logo, node_site_imprint, node_site_privacy, node_site_developers;
+node_http_route_answer node_site_logo, node_site_imprint, node_site_privacy;
+
+/* The page for developers, and the Python client that it offers. */
+node_http_route_answer node_site_developers, node_site_client;
 
 #endif
