@@ -42,6 +42,7 @@ def check_editor(site: Site) -> None:
     assert "no changes" in page.submit("Publish").text
     text = listing_page(site, "rain").all("dl.facts")[0].text
     assert "Arusha <b>" in text and "Tanzania" in text, text
+    assert "Arusha <b>, Tanzania" in portal(site).get("/?q=rainfall").text
     for name in ("ports", "wells", "seas"):
         assert "Arusha" not in listing_page(site, name).text
     assert "Tanzania" not in portal(site).get("/members").text  # the member's own country stays
