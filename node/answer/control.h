@@ -141,7 +141,8 @@
  *          [like: "all"|the key of a hit's], [offset], [limit 1..100, default 20], [lang],
  *          [translate: "no"|"only"], [others 0..100, default 5], [literal: "yes"], [copies: "yes"],
  *          [semantic: "yes"; adds semantic: {used, pending}, and semantic: true to similar hits],
- *          [skip_labels], [skip_common], [skip_details: no snippet, countries or publisher],
+ *          [skip_tail, and with it partial: "no" for full matches only],
+ *          [skip_labels], [skip_details: no snippet, countries or publisher],
  *          [for_page: fields of node_brief_add_match()]} ->
  *          {total, [more: those with some of the words, which follow], offset, hits: [{member,
  *          member_title, id, title, title_lang, snippet|null, snippet_lang|null, entry, score,

@@ -294,8 +294,7 @@ static const struct node_requests_row rows[] = {
 			{"skip_details", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"for_page", CATALOG_VALUE_BOOL, OPTIONAL,
 			 0}, /* see struct catalog_query */
-			{"skip_common", CATALOG_VALUE_BOOL, OPTIONAL,
-			 0}, /* no second list if it is costly */
+			{"partial", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
 			{"copies", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
 			{"semantic", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
 			{"others", CATALOG_VALUE_INT, OPTIONAL, 0}}},

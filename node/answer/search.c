@@ -580,9 +580,9 @@ static int answer(const struct node_control_options *options, const struct catal
 			add_facets(&search, &found, &fields);
 		if (asked.query.widen != NULL)
 			node_translations_searched(others, &fields);
-		if (catalog_value_get_bool(request, "skip_common") && node_translations_are_common(others))
-			catalog_map_bool(&fields, "others_skipped", true); /* the page links to them */
-		else if (r == 0)
+		if (asked.query.widen != NULL && asked.query.for_page)
+			catalog_map_text(&fields, "query_lang", search.query_lang);
+		if (r == 0)
 			r = add_others(&search, others, &found, &fields);
 		if (r == 0)
 			r = catalog_map_close(&fields, ret_answer);

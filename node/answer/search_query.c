@@ -325,6 +325,9 @@ int node_search_query_read(const struct node_control_options *options,
 	query->lenient = true;
 	query->rarest = catalog_value_get_bool(request, "rarest");
 	query->for_page = catalog_value_get_bool(request, "for_page");
+	if (catalog_value_get_bool(request, "skip_tail") &&
+	    strcmp(catalog_value_get_text(request, "partial"), "no") == 0)
+		query->partial = CATALOG_QUERY_PARTIAL_NONE;
 	query->postings_max = query->rarest ? RAREST_POSTINGS_MAX : 0;
 	query->lang = text_of(request, "lang");
 	if (query->lang != NULL)

@@ -10,7 +10,6 @@
 #include "catalog/search/translate/dictionary.h"
 #include "node/answer/answer.h"
 
-#define COMMON 1000 /* matches of all translations together */
 #define DAMAGED                                                                                    \
 	"the translation table is damaged; delete it, or rebuild it with 'fedcat dictionary add'"
 
@@ -79,7 +78,8 @@ int node_translations_new(const struct node_control_options *options,
 	r = catalog_words_shared_table_acquire(others->shared_table, &others->table);
 	first = query->offset == 0 && query->cursor == NULL &&
 		query->sort == CATALOG_QUERY_RELEVANCE;
-	others->is_wanted = r == 0 && first && language == NULL && !only && others->query.limit > 0;
+	others->is_wanted = r == 0 && first && language == NULL && !only &&
+			    others->query.limit > 0 && !query->for_page;
 	if (r != 0)
 		return 0; /* search without translations */
 	if (others->table->is_unreadable && others->query.limit > 0)
@@ -153,21 +153,14 @@ bool node_translations_know(const struct node_translations *others, const char *
 	return count > 0 && translated == count;
 }
 
-bool node_translations_are_common(const struct node_translations *others)
-{
-	uint64_t found = 0;
-
-	for (size_t i = 0; i < others->widen.count; i++)
-		found += others->widen.meant[i].found;
-	return others->is_wanted && found > COMMON;
-}
-
 int node_translations_find(struct node_translations *others, struct catalog_txn *txn,
 			   const struct catalog_found *first, struct catalog_found *ret_found)
 {
 	const char *meant = first->did_you_mean, *why;
 	int r;
 
+	if (others->query.for_page && others->widen.is_damaged)
+		others->left_out = DAMAGED;
 	if (!others->is_wanted)
 		return others->left_out != NULL ? 0 : -ENODATA;
 	if (first->shortened != NULL)

@@ -1,7 +1,7 @@
 /* node/answer/translations.h - translates a search.
  *
  * Translations enter the main list. A second list has only the matches of translations, and
- * replaces the main list with translate "only".
+ * replaces the main list with translate "only". A results page has no second list.
  *
  * Threads  one caller at a time for each struct.
  */
@@ -41,9 +41,6 @@ void node_translations_free(struct node_translations *others); /* NULL is allowe
 
 /* Whether the first search translated every word that the spelling correction `meant` replaces. */
 bool node_translations_know(const struct node_translations *others, const char *meant);
-
-/* Whether the second search would cost about as much as the first, after which this is called. */
-bool node_translations_are_common(const struct node_translations *others);
 
 /* Run the second search, for translations of the query or, if a word has none, of its spelling
  * correction, which is borrowed until _free.

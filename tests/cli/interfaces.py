@@ -77,8 +77,7 @@ def command(*words: str, stdin: str = "") -> str:
 def by_page(page: str) -> list[str]:
     ids: list[str] = []
     while True:
-        main = page.split('<section class="stack others"')[0]
-        ids += [last(html.unescape(a)) for a in re.findall(r'<a class="title clamp"[^>]*href="(/listing/[^"?]*)', main)]
+        ids += [last(html.unescape(a)) for a in re.findall(r'<a class="title clamp"[^>]*href="(/listing/[^"?]*)', page)]
         following = re.search(r'<a rel="next"[^>]*href="([^"]*)"', page)
         if not following:
             return ids

@@ -128,7 +128,7 @@ def test_an_equal_title_of_another_member_is_declared() -> None:
 
 def test_a_partial_match_says_what_it_lacks() -> None:
     for options in ("", "&translate=no"):
-        full, partial = get("/?q=tunnel+tolls" + options).split("<h2>Partial matches</h2>")
+        full, partial = get("/?q=tunnel+tolls" + options).split("<h2>Partial matches: only some of your words</h2>")
         assert list(rows(full)) == ["a/tolls"] and "Matches" not in full
         assert text(rows(partial)["b/tolls"]).endswith("Matches only “tolls”")
     assert text(rows(get("/?q=tunnel+Chile+1950"))["a/tolls"]).endswith("Matches only “tunnel”")

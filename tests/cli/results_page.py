@@ -64,7 +64,8 @@ def test_every_example_of_the_help_page_works() -> None:
     for query, url in examples.items():
         page, wanted = get(url), full_matches[query]
         assert fields(part(page, r"<form.*?</form>"))["q"][0] == query
-        if not headline(page).startswith(f"{len(wanted)} ") or set(titles(page)[:len(wanted)]) != set(wanted):
+        full = titles(page.split('<li class="divider">')[0])
+        if not headline(page).startswith(f"{len(titles(page))} ") or sorted(full) != sorted(wanted):
             wrong[query] = (headline(page), titles(page))
     assert not wrong, wrong
 
@@ -97,10 +98,11 @@ def test_translated_hits_are_marked_and_listed_once() -> None:
     assert titles(page) == ["Regen am See"] and "No datasets match" not in page
 
 
-def test_partial_matches_are_not_counted() -> None:
+def test_partial_matches_are_counted() -> None:
     page = get("/?q=maize+census")
-    assert headline(page) == "No exact matches" and len(titles(page)) == 2 and "No datasets match" not in page
-    assert headline(get("/?q=maize+rice")) == "1 dataset"
+    assert headline(page) == "2 datasets" and len(titles(page)) == 2 and "No datasets match" not in page
+    assert not titles(page.split('<li class="divider">')[0]) and "Export" not in page
+    assert headline(get("/?q=maize+rice")) == "2 datasets"
     assert "No datasets match" in get("/?q=zzzzzz")
 
 

@@ -62,17 +62,17 @@ done
 page earthquake
 ! grep "main languages" out || fail "a known word is reported as untranslated"
 
-# Only the page replaces a long second list with a link.
+# Only the page has no second list.
 page water
-says out 'translate=only">Results in other languages'
+! grep translate=only out || fail "the page links to a second list"
 expect 0 fedcat search water --copies --json
 jq -e '.others.hits | length == 5' out >/dev/null || fail "no second list: $(cat out)"
 
-# The link below a short second list keeps the query.
+# Its one list has both languages.
 { echo id,title,language; seq 30 | sed 's/.*/e&,Earthquake &,en\nd&,Erdbeben &,de/'; } >earthquakes.csv
 expect 0 fedcat publish earthquakes.csv --rejects 0
 page earthquake
-says out 'href="/?q=earthquake&amp;translate=only">Show all 30 datasets'
+says out '60 datasets</h1>'
 
 for line in 'a' 'a|b|c' 'a;;b|c' 'a b c d e f g h i|j' "$(printf 'a|b\377')" "a|$(printf '%0100d' 0)" '@languages en|fr'; do
 	printf '@languages en|de\nwater|Wasser\n%s\n' "$line" >terms.txt

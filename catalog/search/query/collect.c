@@ -1,5 +1,6 @@
 #include "catalog/search/query/collect.h"
 
+#include <float.h>
 #include <math.h>
 #include <string.h>
 
@@ -118,7 +119,8 @@ static struct catalog_index_floors floors_of(const struct catalog_index_search *
 		return floors;
 	/* With query->least, only the best are counted; with plan->guessed, no match is good. */
 	if (search->relaxed)
-		floors.partial = key;
+		floors.partial =
+			search->is_one_list && least != NULL && least->whole ? FLT_MAX : key;
 	else if (query->least > 0 && plan->guessed && plan->concepts.count == 0 &&
 		 query->facets == 0 && search->best.titles == NULL)
 		floors.all = fmaxf(key, (float)(query->least * search->top));
@@ -142,7 +144,7 @@ static bool is_outranked(const struct catalog_index_search *search,
 	const struct catalog_index_hit *least = catalog_index_best_least(&search->best);
 
 	return search->doing == CATALOG_INDEX_SEARCH_RANK && least != NULL &&
-	       hit->whole == least->whole && hit->key < least->key;
+	       (hit->whole == least->whole ? hit->key < least->key : least->whole);
 }
 
 /* Whether enough newer hits are kept. */
@@ -150,7 +152,8 @@ static bool is_older(const struct catalog_index_search *search, const struct cat
 {
 	const struct catalog_index_hit *least = catalog_index_best_least(&search->best);
 
-	return least != NULL && (least->segment > hit->segment || least->slot > hit->slot);
+	return least != NULL && (least->segment > hit->segment || least->slot > hit->slot) &&
+	       (least->whole || !catalog_index_collect_has_divider(search));
 }
 
 /* A number for each slot of a window that an order or titles need. */
@@ -219,7 +222,8 @@ uint64_t catalog_index_collect_good(const struct catalog_index_search *search,
 	const float *scores = catalog_index_match_scores(search->match);
 	uint64_t good = 0;
 
-	if (search->relaxed || catalog_index_match_lone(search->match) != NULL ||
+	if (search->relaxed || search->is_one_list ||
+	    catalog_index_match_lone(search->match) != NULL ||
 	    (grades == NULL && search->thin <= 0))
 		return count;
 	for (size_t i = 0; i < count && search->good + good < CATALOG_INDEX_ENOUGH; i++)
@@ -236,6 +240,7 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 	const float *scores = catalog_index_match_scores(search->match);
 	const uint64_t *whole = catalog_index_match_whole(search->match);
 	bool by_time = search->query->sort == CATALOG_QUERY_BY_MODIFIED;
+	bool has_divider = catalog_index_collect_has_divider(search);
 	struct catalog_index_column modified = {0}, spoken;
 	struct catalog_index_same_title_window groups = {.titles.none = true};
 	const struct catalog_index_grades *grades = catalog_index_match_grades(search->match);
@@ -284,12 +289,14 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 			if (is_older(search, &hit))
 				break;
 		}
+		if (has_divider)
+			hit.whole = has(whole, at);
 		if (is_outranked(search, &hit))
 			continue;
 		hit.title = group_of(search, &groups, at);
 		given = search->from != NULL && was_given(search->from, segment, &hit);
 		if (search->doing == CATALOG_INDEX_SEARCH_NOTE_GIVEN) {
-			if (search->flat && !given)
+			if (search->flat && !given && !has_divider)
 				break;
 			r = given ? catalog_index_same_title_add(&search->given, hit.title) : 0;
 			continue;

@@ -11,6 +11,12 @@
 
 #include "catalog/search/query/search.h"
 
+/* Whether full matches precede partial ones, whatever the order and their scores. */
+static inline bool catalog_index_collect_has_divider(const struct catalog_index_search *search)
+{
+	return search->is_one_list && (search->relaxed || search->plan->concepts.count > 0);
+}
+
 /* Collect the newest matches of an unscored window that begins at slot start. */
 void catalog_index_collect_newest(struct catalog_index_search *search,
 				  const struct catalog_index_part *segment, uint32_t start,

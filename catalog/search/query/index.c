@@ -43,7 +43,6 @@ static int count_freely(struct catalog_txn *txn, const struct catalog_query *que
 	free_query.cursor = NULL;
 	free_query.vectors = NULL;
 	free_query.explain = free_query.gather = free_query.continues = false;
-	free_query.for_page = false;
 	free_query.offset = 0;
 	free_query.limit = 1;
 	r = catalog_index_query_run(txn, &free_query, &other, &none, &why);

@@ -142,7 +142,8 @@ static int take_window(struct catalog_index_search *search,
 		       const uint64_t *bits)
 {
 	uint32_t facets = ~(search->aside.facets | search->aside.settled);
-	bool is_plain = search->flat && search->best.titles == NULL;
+	bool is_plain = search->flat && search->best.titles == NULL &&
+			!catalog_index_collect_has_divider(search);
 	CATALOG_SCRATCH uint16_t slots[WINDOW];
 	size_t count = 0;
 	int r = 0;
@@ -164,7 +165,7 @@ static int take_window(struct catalog_index_search *search,
 	if (r != 0 || (search->query->facets & facets) == 0 ||
 	    search->doing != CATALOG_INDEX_SEARCH_RANK)
 		return r;
-	if (search->relaxed || search->plan->concepts.count > 0)
+	if (!search->is_one_list && (search->relaxed || search->plan->concepts.count > 0))
 		return catalog_index_facet_filter_count(search, segment, window, facets, bits);
 	return catalog_index_tally_window(&search->tally, facets,
 					  &search->state.segments[segment->at], window, slots, count);
@@ -369,7 +370,7 @@ static bool wants_more(struct catalog_index_search *search)
 	uint64_t enough = is_by_relevance(query) ? CATALOG_INDEX_ENOUGH : 1;
 
 	if (!query->lenient || query->partial == CATALOG_QUERY_PARTIAL_NONE ||
-	    search->from != NULL || search->found->partial || query->rarest ||
+	    search->from != NULL || search->found->partial || query->rarest || search->is_one_list ||
 	    (ranked ? search->good : search->found->total) >= enough)
 		return false;
 	search->aside.settled = search->found->total > 0 ? UINT32_MAX : search->aside.full;
@@ -381,7 +382,7 @@ static void set_demand(struct catalog_index_search *search)
 {
 	struct catalog_index_concepts *concepts = &search->plan->concepts;
 
-	if (is_by_relevance(search->query))
+	if (search->is_one_list || is_by_relevance(search->query))
 		concepts->demand = CATALOG_INDEX_DEMAND_TOPICS;
 	concepts->promotes = concepts->promotes || concepts->has_place ||
 			     (search->from != NULL && search->from->promotes);
@@ -424,7 +425,7 @@ static int add_tail(struct catalog_index_search *search)
 	int r;
 
 	if (found->cursor != NULL || found->partial || search->relaxed || search->flat ||
-	    query->sort != CATALOG_QUERY_RELEVANCE || query->least > 0 ||
+	    search->is_one_list || query->sort != CATALOG_QUERY_RELEVANCE || query->least > 0 ||
 	    !catalog_index_relax_words(search->plan))
 		return 0;
 	search->relaxed = search->in_tail = true;
@@ -448,7 +449,8 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 		set_demand(search);
 	if (r == 0 && search->query->rarest)
 		catalog_index_relax_to_rarest(search->plan);
-	if (r == 0 && (search->query->rarest || (search->from != NULL && search->from->relaxed)))
+	if (r == 0 && (search->query->rarest || search->is_one_list ||
+		       (search->from != NULL && search->from->relaxed)))
 		search->relaxed = catalog_index_relax_words(search->plan);
 	if (r == 0 && gathers(search)) {
 		search->prefers_latest = catalog_index_results_prefers_latest(search);
@@ -523,6 +525,13 @@ static int open_search(struct catalog_index_search *search, bool is_semantic)
 	if (best->hits == NULL || (search->question = new_question()) == NULL)
 		return -ENOMEM;
 	search->plan = &search->question->plan;
+	/* A cursor continues the kind of list that it came from, such as that of the API. */
+	search->is_one_list = query->for_page && query->lenient && query->least <= 0 &&
+			      query->partial == CATALOG_QUERY_PARTIAL_BY_ORDER &&
+			      (search->from == NULL || search->from->is_one_list);
+	search->question->raises_translations = search->from != NULL
+							? search->from->raises_translations
+							: search->is_one_list && !is_semantic;
 	return 0;
 }
 

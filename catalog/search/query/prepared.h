@@ -22,6 +22,7 @@ struct catalog_index_prepared {
 	char *meant;                               /* the spelling-corrected text, or NULL */
 	struct catalog_understood *understood;     /* plan.concepts.mention_count elements */
 	bool titled;                               /* the query is a title; its leaf is the last */
+	bool raises_translations; /* set by the caller: they count nearly as much as typed words */
 };
 
 /* Prepare a query whose borrowed fields are set.  from is the cursor at which the results start, or

@@ -114,6 +114,8 @@ void catalog_index_results_start(const struct catalog_index_search *search,
 		.bound = search->bound,
 		.relaxed = search->relaxed && !search->in_tail,
 		.in_tail = search->in_tail,
+		.is_one_list = search->is_one_list,
+		.raises_translations = search->question->raises_translations,
 		.whole = true,
 		.promotes = search->plan->concepts.promotes,
 		.titled = search->question->titled,
@@ -283,6 +285,7 @@ int catalog_index_results_fill(struct catalog_index_search *search)
 	return catalog_index_answer_usage(
 		search->txn, search->query->usage, search->tally.counts[CATALOG_INDEX_FACET_POLICY],
 		search->state.values[CATALOG_INDEX_FACET_POLICY],
-		search->found->total > 0 ? search->found->total : search->all,
+		search->found->total > 0 && !search->is_one_list ? search->found->total
+								 : search->all,
 		search->found->usage);
 }

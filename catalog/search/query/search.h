@@ -43,6 +43,9 @@ struct catalog_index_search {
 	uint32_t bound;                    /* documents from this one on are ignored */
 	bool flat;                         /* unscored: ordered by entry only */
 	bool relaxed;
+	/* The list of a results page: one pass finds and counts everything that has a word, and in
+	 * every order all full matches precede all partial ones.  It has no tail. */
+	bool is_one_list;
 	bool prefers_latest; /* a series is shown as its latest full match, not its best */
 	bool in_tail;  /* ranking only the listings that the plan missed before it was relaxed */
 	double thin;   /* a full match below this score counts as partial */

@@ -18,11 +18,10 @@
 
 /* Score factors for matches in the main list. */
 #define TRANSLATED 0.15f
-#define TRANSLATED_ABROAD                                                                          \
-	0.6f /* with a place or language filter, or if no listing has the word                     \
-	      */
-#define LATER   0.85f
-#define SYNONYM 0.5f
+/* On a results page, with a place or language filter, or if no listing has the word. */
+#define TRANSLATED_ABROAD 0.6f
+#define LATER             0.85f
+#define SYNONYM           0.5f
 
 #define GROUP_LEAVES_MAX 96 /* the rest are kept for spelling, compounds and the title */
 
@@ -452,10 +451,11 @@ static enum tier tier_of(const struct catalog_words_meant *meant)
 }
 
 static int add_concept_way(const struct catalog_words_topics *widen, size_t nth, enum tier tier,
-			   struct catalog_index_plan *plan, uint16_t node)
+			   struct catalog_index_prepared *question, uint16_t node)
 {
+	struct catalog_index_plan *plan = &question->plan;
 	float factor = leaf_of(plan, widen, nth)->found == 0 || plan->concepts.has_place ||
-				       plan->concepts.promotes
+				       plan->concepts.promotes || question->raises_translations
 			       ? TRANSLATED_ABROAD
 			       : TRANSLATED;
 
@@ -499,7 +499,7 @@ static int add_tier(const struct catalog_words_topics *widen, size_t nth, enum t
 	}
 	if (r != 0 || leaf == NULL)
 		return r;
-	r = add_concept_way(widen, nth, tier, plan, node);
+	r = add_concept_way(widen, nth, tier, question, node);
 	if (r == 0 && tier == TIER_FIRST &&
 	    catalog_index_concept_is_capitalised(plan, plan->nodes[word].leaf))
 		r = catalog_index_concept_add_name(plan, word, CATALOG_INDEX_WAY_TRANSLATED_NAME,
@@ -509,8 +509,9 @@ static int add_tier(const struct catalog_words_topics *widen, size_t nth, enum t
 
 /* Add the translations of the nth word that have several words. */
 static int add_groups(const struct catalog_words_topics *widen, size_t nth,
-		      struct catalog_index_plan *plan)
+		      struct catalog_index_prepared *question)
 {
+	struct catalog_index_plan *plan = &question->plan;
 	struct catalog_index_leaf *leaf = &plan->leaves[plan->nodes[widen->nodes[nth]].leaf];
 	int r = 0;
 
@@ -524,7 +525,7 @@ static int add_groups(const struct catalog_words_topics *widen, size_t nth,
 			    ? make_group(plan, meant, widen->nodes[nth], 1, &group)
 			    : -E2BIG;
 		if (r == 0)
-			r = add_concept_way(widen, nth, tier_of(meant), plan, group);
+			r = add_concept_way(widen, nth, tier_of(meant), question, group);
 	}
 	/* A word that listings have keeps its own rarity, and so the order of its matches. */
 	for (size_t i = 0; i < widen->count && leaf->found < CATALOG_WORDS_SYNONYMS_RARE; i++)
@@ -572,6 +573,6 @@ int catalog_words_expand_plan(void *arg, struct catalog_index_prepared *question
 			r = add_tier(widen, i, (enum tier)tier, question);
 	for (size_t i = 0; r == 0 && i < widen->question.count; i++)
 		if (is_translated(widen, i, plan))
-			r = add_groups(widen, i, plan);
+			r = add_groups(widen, i, question);
 	return r == -E2BIG ? 0 : r; /* too long a query uses fewer translations */
 }

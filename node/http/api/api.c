@@ -112,8 +112,6 @@ static int shape_page(const struct node_http_search *search, struct catalog_valu
 	if (r == 0) /* the page labels only the few values that it shows */
 		r = catalog_value_set(request, "skip_labels", catalog_value_new_bool(true));
 	if (r == 0)
-		r = catalog_value_set(request, "skip_common", catalog_value_new_bool(true));
-	if (r == 0)
 		r = catalog_value_set(request,
 				      is_home && node_http_search_get(search, "facets") == NULL
 					      ? "skip_details"

@@ -79,7 +79,9 @@ static const struct parameter {
 	 "Whether to also find listings that are similar in meaning, if the node supports it "
 	 "(default no). The total does not count them.",
 	 "yes no"},
-	{"partial", "Whether a feed includes listings with only some of the words (default no).",
+	{"partial",
+	 "Whether listings with only some of the words are included. By default, feeds omit them, "
+	 "and exports include some.",
 	 "yes no"},
 	{"others", "Maximum number of results in other languages (default 5).", "0..100"},
 	{"offset", "Number of results to skip. Its sum with limit is at most 10,000.", "0..9900"},

@@ -295,7 +295,8 @@ int node_http_search_fill(const struct node_http_search *search, const char *op,
 		const char *name = names[i], *value = search->values[i];
 
 		if (value == NULL || (changes && catalog_one_of_texts(name, not_of_changes, 7)) ||
-		    (!changes && strcmp(name, "partial") == 0) || strcmp(name, "semantic") == 0)
+		    (!changes && strcmp(name, "partial") == 0 && strcmp(value, "no") != 0) ||
+		    strcmp(name, "semantic") == 0)
 			continue;
 		if (strcmp(name, "offset") == 0 || strcmp(name, "limit") == 0 ||
 		    strcmp(name, "values") == 0 || strcmp(name, "others") == 0)

@@ -126,18 +126,24 @@ static void add_paging(const struct node_page *page, const struct catalog_value 
 /* Exports ignore Accept-Language, and the language affects the results, so the links name it. */
 static void add_downloads(const struct node_page *page, const struct catalog_value *found)
 {
+	bool is_semantic = catalog_value_get_bool(catalog_value_get(found, "semantic"), "used");
+	bool has_partial = catalog_value_get_count(found, "more") > 0;
 	struct node_http_search_change all[] = {
 		{"limit", NULL},
-		{"semantic", NULL},
-		{"lang", page->texts[0] != '\0' ? page->texts : NULL}};
-	struct node_view *view = node_view_map(page->view, "downloads");
+		{"semantic", is_semantic ? "yes" : NULL},
+		{"lang", page->texts[0] != '\0' ? page->texts : NULL},
+		{"partial", has_partial ? "no" : NULL}};
+	struct node_view *view;
 
-	node_page_target(page, view, "csv", "/search.csv?bom=true", all, 3);
-	node_page_target(page, view, "bibtex", "/search.bib", all, 3);
-	node_page_target(page, view, "dcat", "/catalog.jsonld", all, 3);
-	if (catalog_value_get_bool(catalog_value_get(found, "semantic"), "used"))
-		all[1].value = "yes";
-	node_page_target(page, view, "json", "/api/v1/search", all, 3);
+	node_page_target(page, page->view, "json_url", "/api/v1/search", all, 3);
+	if (catalog_value_get_count(found, "total") == 0)
+		return;
+	all[1].value = NULL;
+	view = node_view_map(page->view, "downloads");
+	node_view_flag(view, "omits_rows", has_partial || is_semantic);
+	node_page_target(page, view, "csv", "/search.csv?bom=true", all, 4);
+	node_page_target(page, view, "bibtex", "/search.bib", all, 4);
+	node_page_target(page, view, "dcat", "/catalog.jsonld", all, 4);
 }
 
 /* --- the page ----------------------------------------------------------------------------- */
@@ -149,9 +155,8 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	int64_t total = catalog_value_get_int(found, "total", 0),
 		more = catalog_value_get_int(found, "more", 0);
 	struct node_view *view = page->view;
-	bool has_others;
 
-	node_view_number(view, "count", total);
+	node_view_number(view, "count", total + more);
 	node_view_copy(view, found, "total shortened partial");
 	if (total + more > 0) /* other orders have only matches of the words */
 		add_orders(page);
@@ -161,15 +166,14 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	node_facets_add(page, found);
 	node_highlight_read(&page->highlight, query);
 	node_highlight_skip(&page->highlight, query, page->texts);
-	has_others = node_translated_add(page, found);
+	node_translated_add(page, found);
 	node_hits_add(page, view, hits);
 	if (catalog_value_count(hits) > 0 && total + more > 0)
 		add_downloads(page, found);
 	else if (query[0] != '\0')
 		add_unfiltered(page, query);
-	node_view_flag(view, "inexact",
-		       total == 0 && (more > 0 || has_others || catalog_value_count(hits) > 0));
-	node_view_flag(view, "nothing", catalog_value_count(hits) == 0 && !has_others);
+	node_view_flag(view, "inexact", total + more == 0 && catalog_value_count(hits) > 0);
+	node_view_flag(view, "nothing", catalog_value_count(hits) == 0);
 	node_member_search_add(page, total > 0);
 	add_paging(page, found);
 	node_page_render(page, "search", query);
