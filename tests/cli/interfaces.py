@@ -136,20 +136,26 @@ def by_atom(target: str) -> list[str]:
 
 
 def compare(**query: str) -> tuple[list[str], Json]:
-    """Compare everything with the page.  Only the browser tells the page its language."""
+    """Compare everything with the page.  Only the browser tells the page its language.
+
+    The page ranks translations higher than the API does, and exports its full matches.
+    """
     page = get(url("/", query), "en")
     ids = by_page(page)
     assert ids and len(set(ids)) == len(ids), (query, ids)
     found = {name: by_cursor(name, query, link(page, "/api/v1/search")) for name in ("api", "mcp", "command")}
-    first = found["api"][1]
+    ranked, first = found["api"]
+    full = ids[:first["total"]]
+    assert ranked == ids or ("searched" in first and sorted(ranked) == sorted(ids)), (query, ranked, ids)
     for name, (got, answer) in found.items():
-        assert got == ids, (query, name, got, ids)
+        assert got == ranked, (query, name, got, ranked)
         assert answer["total"] + answer.get("more", 0) == len(ids), (query, name, answer)
         for key in "total", "more", "understood", "left_out":
             assert (answer.get(key) or None) == (first.get(key) or None), (query, name, key)
-    assert by_csv(link(page, "/search.csv")) == ids, query
-    assert get(link(page, "/search.bib")).count("@misc{") == len(ids), query
-    assert by_dcat(link(page, "/catalog.jsonld")) == ids, query
+    exported = [one for one in ranked if one in full]
+    assert by_csv(link(page, "/search.csv")) == exported, query
+    assert get(link(page, "/search.bib")).count("@misc{") == len(full), query
+    assert by_dcat(link(page, "/catalog.jsonld")) == exported, query
     for got in by_json_feed(link(page, "/feed.json")), by_atom(link(page, "/feed.atom")):
         assert sorted(got) == sorted(ids), (query, got, ids)
     assert len(by_json_feed(url("/feed.json", {**query, "lang": "en"}))) == first["total"], query
