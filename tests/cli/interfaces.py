@@ -153,9 +153,12 @@ def compare(**query: str) -> tuple[list[str], Json]:
         for key in "total", "more", "understood", "left_out":
             assert (answer.get(key) or None) == (first.get(key) or None), (query, name, key)
     exported = [one for one in ranked if one in full]
-    assert by_csv(link(page, "/search.csv")) == exported, query
-    assert get(link(page, "/search.bib")).count("@misc{") == len(full), query
-    assert by_dcat(link(page, "/catalog.jsonld")) == exported, query
+    assert by_csv(url("/search.csv", {**query, "lang": "en"})) == ranked, query
+    assert ("/search.csv" in page) == bool(full), query
+    if full:
+        assert by_csv(link(page, "/search.csv")) == exported, query
+        assert get(link(page, "/search.bib")).count("@misc{") == len(full), query
+        assert by_dcat(link(page, "/catalog.jsonld")) == exported, query
     for got in by_json_feed(link(page, "/feed.json")), by_atom(link(page, "/feed.atom")):
         assert sorted(got) == sorted(ids), (query, got, ids)
     assert len(by_json_feed(url("/feed.json", {**query, "lang": "en"}))) == first["total"], query

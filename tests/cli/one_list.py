@@ -54,7 +54,7 @@ def get(target: str) -> str:
 
 
 def link(page: str, label: str) -> str:
-    found = re.search(rf'href="([^"]*)">{label}\b', page)
+    found = re.search(rf'href="([^"]*)">{label}\b', re.sub("</?bdi>", "", page))
     return html.unescape(found[1]) if found else ""
 
 
@@ -127,7 +127,7 @@ def test_the_export_has_the_full_matches() -> None:
         if full:
             assert sorted(row["id"] for row in csv.DictReader(io.StringIO(get(link(page, "CSV"))))) == full
             assert get(link(page, "BibTeX")).count("@misc{") == len(full)
-            assert sorted(set(re.findall(r"/listing/a/(n\d+)", get(link(page, "JSON-LD"))))) == full
+            assert sorted(set(re.findall(r"urn:fedcat:\w+:a:(n\d+)", get(link(page, "JSON-LD"))))) == full
     assert "Export results" in get("/?q=water&lang=en")
 
 
