@@ -38,7 +38,7 @@ int catalog_index_mix_open(struct catalog_index_search *search)
 	size_t len = strcspn(lang, "-_");
 	struct catalog_index_mix *mix;
 
-	if (!query->for_page || query->text[0] != '\0' || query->explain ||
+	if (!search->is_one_list || query->text[0] != '\0' || query->explain ||
 	    query->sort != CATALOG_QUERY_RELEVANCE)
 		return 0;
 	mix = search->mix = calloc(1, sizeof *mix);
