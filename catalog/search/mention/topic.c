@@ -91,3 +91,14 @@ void catalog_topic_score(struct catalog_span text, const char *language, unsigne
 		at = match.end > at ? match.end : at + 1;
 	}
 }
+
+bool catalog_topic_is_clear(struct catalog_span text, const char *language)
+{
+	struct catalog_topic_scores scores = {0};
+
+	catalog_topic_score(text, language, 1, &scores);
+	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
+		if (scores.clear[i] > 0)
+			return true;
+	return false;
+}

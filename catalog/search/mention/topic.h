@@ -48,4 +48,7 @@ struct catalog_topic_scores {
 void catalog_topic_score(struct catalog_span text, const char *language, unsigned factor,
 			 struct catalog_topic_scores *scores);
 
+/* Return whether text has a term of some industry that is more than a hint. */
+bool catalog_topic_is_clear(struct catalog_span text, const char *language);
+
 #endif

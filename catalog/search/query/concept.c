@@ -119,14 +119,8 @@ static int add_topic(struct catalog_index_plan *plan, uint16_t node, uint64_t do
 /* Whether a word is by itself a term of some sector, in any language. */
 static bool is_subject(const struct catalog_index_concept *topic)
 {
-	unsigned scores[CATALOG_THEME_INDUSTRIES] = {0};
-
-	catalog_topic_score((struct catalog_span){(const uint8_t *)topic->text, topic->text_len},
-			    "und", 1, scores);
-	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
-		if (scores[i] > 1) /* 1 is only a hint */
-			return true;
-	return false;
+	return catalog_topic_is_clear(
+		(struct catalog_span){(const uint8_t *)topic->text, topic->text_len}, "und");
 }
 
 /* Rarity alone does not tell the subject from a general word: in "milk output Kenya", fewer

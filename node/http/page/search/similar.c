@@ -181,13 +181,7 @@ static int read_title(struct catalog_index_text *text, const char *words, struct
 /* Whether the word names a subject unambiguously, as "rainfall" does and "locations" does not. */
 static bool is_subject(const struct word *word, const char *language)
 {
-	struct catalog_topic_scores scores = {0};
-
-	catalog_topic_score((struct catalog_span){word->bytes, word->len}, language, 1, &scores);
-	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
-		if (scores.clear[i] > 0)
-			return true;
-	return false;
+	return catalog_topic_is_clear((struct catalog_span){word->bytes, word->len}, language);
 }
 
 static bool is_keyword(const struct word *word, const struct catalog_value *keywords)
