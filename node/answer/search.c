@@ -12,6 +12,7 @@
 #include "catalog/search/query/left_out.h"
 #include "catalog/search/index/later.h"
 #include "catalog/search/index/verbatim.h"
+#include "catalog/search/text/detect.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/details.h"
@@ -29,6 +30,7 @@
 
 #define HIT_FIELDS 24 /* enough for most hits */
 #define HIT_BYTES  1280
+#define DETECTED   200 /* bytes of a description that show its language */
 #define MEMBERS    16 /* whose details are cached */
 
 struct search {
@@ -191,6 +193,17 @@ static bool may_quote(const struct search *search, const struct catalog_hit *hit
 	       (hit->missing == NULL && !hit->translated && !hit->is_similar);
 }
 
+/* The stated or apparent language of a description; NULL if there is none. */
+static const char *language_of(const struct catalog_value *description, const char *lang)
+{
+	const char *tag = NULL, *text = catalog_listing_text(description, lang, &tag);
+
+	if (text == NULL || strcmp(tag, "und") != 0)
+		return tag;
+	return catalog_index_detect_tag(
+		(struct catalog_span){(const uint8_t *)text, strnlen(text, DETECTED)});
+}
+
 /* Add the title and the snippet.  Returns 0, -ENOMEM. */
 static int add_texts(struct search *search, const struct catalog_value *listing, bool quotes,
 		     struct catalog_value **fields)
@@ -203,9 +216,9 @@ static int add_texts(struct search *search, const struct catalog_value *listing,
 	int r = -ENOENT;
 
 	search->line.len = 0;
-	if (for_page) /* the page may name the description's language without quoting it */
-		(void)catalog_listing_text(description, search->lang, &tag);
-	if (quotes)
+	if (for_page && !quotes) /* a row may name the language instead */
+		tag = language_of(description, search->lang);
+	else if (quotes)
 		r = node_snippet_beyond(search->snippet, description, for_page ? title : NULL,
 					search->lang, &search->line, &tag);
 	catalog_map_text(fields, "title", title);

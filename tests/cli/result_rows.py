@@ -51,6 +51,7 @@ def listings(member: str) -> None:
         listing(f"tide-{month}", f"Tides {month}")
     listing("air-en", "Stations that measure air quality along the coast")
     listing("air-zh", "空氣品質", "zh-Hant")
+    listing("gauges", "HYDRO", "und", description={"und": "The level of the water in the rivers and in the lakes."})
     listing("air-fr", "Qualité de l'air", "fr")
 
 
@@ -179,6 +180,7 @@ def test_a_filter_that_changes_nothing_is_hidden() -> None:
 
 
 def test_translations() -> None:
+    assert text(rows(get("/?q=ماء&lang=ar"))["a/gauges"]).endswith("الإنجليزية")
     assert "Matches “air quality” in French" not in text(rows(get("/?q=air+quality"))["a/air-en"])
     assert "Matches “air quality” in French" in text(rows(get("/?q=air+quality"))["a/air-fr"])
     for lang, first in (("ar", ["a/air-en"]), ("fr", ["a/air-fr", "a/air-en"]), ("zh", ["a/air-zh", "a/air-en"])):

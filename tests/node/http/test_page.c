@@ -184,7 +184,7 @@ static void test_a_member_names_whom_it_publishes_for(void **state)
 	htmlDocPtr doc = parse("/members/nbs");
 
 	(void)state;
-	expect_count(doc, "nbs", "//span[@class = 'by']/span/a/bdi[. = 'Mills of the lake']", 1);
+	expect_count(doc, "nbs", "//span[@class = 'by']/span/a[. = 'Mills of the lake']", 1);
 	expect_count(doc, "nbs", "//span[@class = 'by']/span/a", 1);
 	xmlFreeDoc(doc);
 }

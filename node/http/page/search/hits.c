@@ -91,7 +91,7 @@ static void add_usage(struct node_view *view, const struct catalog_value *hit)
 	node_terms_add_reason(view, catalog_value_get(hit, "usage_because"));
 }
 
-/* The language in which a hit has the translated words: that of its title, or else its snippet,
+/* The language in which a hit has the translated words: that of its title, or else its description,
  * unless it is the query's own.  "" if it is unknown. */
 static const char *language_of(const struct catalog_value *hit)
 {
