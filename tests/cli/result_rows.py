@@ -31,7 +31,8 @@ def listings(member: str) -> None:
         return
     for n in range(5):
         listing(f"survey-{n}", f"Harbour survey {'ABCDE'[n]}x", keyword={"en": ["survey"]})
-    listing("cranes", "Cranes", publisher={"name": {"de": "Stadt Bonn"}}, temporal=[{"start": "1990-05", "end": "2001"}],
+    listing("cranes", "Cranes", publisher={"name": {"de": "Stadt Bonn"}},
+            temporal=[{"start": "1990-05", "end": "2001"}],
             spatial=[{"country": "DE", "name": {"de": "Bonn"}}], description={"en": "Cranes with their lifting loads."})
     listing("cranes-own", "Mobile cranes", publisher={"name": {"en": "HARBOUR OFFICE"}}, temporal=[{"start": "2010"}],
             spatial=[{"country": "US", "name": {"en": "USA"}}])
