@@ -3,6 +3,9 @@
 #include <assert.h>
 #include <string.h>
 
+#include <unicode/uchar.h>
+#include <unicode/utf8.h>
+
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
@@ -234,13 +237,24 @@ bool catalog_columns_may_be_in(struct catalog_span encoded)
 bool catalog_columns_divide(const char *name, char ret_words[CATALOG_COLUMNS_WORDS_BYTES])
 {
 	size_t len = strlen(name), at = 0;
+	UChar32 before = 0;
 
 	if (len >= CATALOG_COLUMNS_WORDS_BYTES / 2)
 		return false;
-	for (size_t i = 0; i < len; i++) {
-		ret_words[at++] = name[i];
-		if (name[i] >= 'a' && name[i] <= 'z' && name[i + 1] >= 'A' && name[i + 1] <= 'Z')
+	for (size_t i = 0, start = 0; i < len; start = i) {
+		UChar32 c, next[2] = {0, 0};
+
+		U8_NEXT((const uint8_t *)name, i, len, c);
+		for (size_t k = 0, ahead = i; u_isupper(c) && k < 2 && ahead < len; k++)
+			U8_NEXT((const uint8_t *)name, ahead, len, next[k]);
+		/* After capitals or digits, a word has two small letters: "GDPRate", not "NGOs". */
+		if (u_isupper(c) &&
+		    (u_islower(before) ||
+		     (u_isalnum(before) && u_islower(next[0]) && u_islower(next[1]))))
 			ret_words[at++] = ' ';
+		memcpy(ret_words + at, name + start, i - start);
+		at += i - start;
+		before = c;
 	}
 	ret_words[at] = '\0';
 	return at > len;

@@ -157,6 +157,7 @@ int node_translations_find(struct node_translations *others, struct catalog_txn 
 			   const struct catalog_found *first, struct catalog_found *ret_found)
 {
 	const char *meant = first->did_you_mean, *why;
+	size_t translated;
 	int r;
 
 	if (others->query.for_page && others->widen.is_damaged)
@@ -165,6 +166,8 @@ int node_translations_find(struct node_translations *others, struct catalog_txn 
 		return others->left_out != NULL ? 0 : -ENODATA;
 	if (first->shortened != NULL)
 		others->query.text = first->shortened;
+	if (meant != NULL && count_replaced(others, meant, &translated) == 0)
+		others->query.text = others->meant = meant; /* which the main search has used */
 	/* The main search has looked the same words up. */
 	r = others->widen.count > 0 ? catalog_index_find(txn, &others->query, ret_found, &why)
 				    : -ENODATA;

@@ -64,3 +64,13 @@ echo '{"@type": "dcat:Catalog", "dataset": [{"identifier": "tales", "title": {"e
 expect 0 fedcat publish data.json --rejects 0
 corrects null cuántos escuelas --lang es
 corrects "cuentos escuelas" cuentod escuelas --lang es
+
+# A correction keeps its accents, and finds the translations of the right word.
+cat >data.json <<-'END'
+	{"@type": "dcat:Catalog", "dataset": [
+	{"identifier": "es", "title": {"es": "Población rural"}}, {"identifier": "de", "title": {"de": "Bevölkerung"}}
+	]}
+END
+expect 0 fedcat publish data.json --rejects 0
+expect 0 env fedcat search poblacon --lang es --json
+jq -e '.did_you_mean == "población" and ([.hits[].id] | contains(["es", "de"]))' out >/dev/null || fail "poblacon: $(cat out)"

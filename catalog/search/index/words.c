@@ -23,12 +23,14 @@
 #include "catalog/search/index/trigrams.h"
 #include "catalog/search/lists/terms.h"
 #include "catalog/search/text/letter.h"
+#include "catalog/search/text/run.h"
 #include "catalog/search/text/stemmed.h"
 #include "catalog/search/text/text.h"
 #include "catalog/search/index/verbatim.h"
 #include "catalog/vocabulary/region.h"
 
 #define GAP 1 /* position between two texts, so that no phrase spans them */
+#define CAMEL_LEAST 6 /* bytes of a camelCase word; "kWh" and "mRNA" have no parts */
 
 _Static_assert(CATALOG_INDEX_WORDS_SLOTS_MAX <= UINT16_MAX, "a slot is 16 bits");
 
@@ -423,6 +425,29 @@ static int add_name(struct catalog_index_words *words, enum catalog_index_field 
 		(languages & words->compounding) == 0 ? again_words : NULL, words);
 }
 
+/* Add the parts of the titles' camelCase words: "monthlyInvoiceLines". */
+static int add_title_parts(struct catalog_index_words *words, const struct catalog_value *titles)
+{
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(titles); i++) {
+		const struct catalog_value *title = catalog_value_at(titles, i, NULL);
+		char word[CATALOG_COLUMNS_WORDS_BYTES], divided[CATALOG_COLUMNS_WORDS_BYTES];
+		struct catalog_index_run run;
+
+		for (size_t at = 0; r == 0 && catalog_value_type(title) == CATALOG_VALUE_STRING &&
+				    catalog_index_run_next(span_of(title), &at, &run);) {
+			if (run.bytes.len < CAMEL_LEAST || run.bytes.len >= sizeof word || run.dense)
+				continue;
+			memcpy(word, run.bytes.bytes, run.bytes.len);
+			word[run.bytes.len] = '\0';
+			if (catalog_columns_divide(word, divided))
+				r = add_name(words, CATALOG_INDEX_FIELD_TITLE, divided);
+		}
+	}
+	return r;
+}
+
 static int add_creators(struct catalog_index_words *words, const struct catalog_value *creators)
 {
 	int r = 0;
@@ -566,6 +591,7 @@ int catalog_index_words_add(struct catalog_index_words *words, const struct cata
 	assert(words->count > 0);
 	catalog_index_facet_numbers(listing, signed_s, &words->numbers[words->count - 1]);
 	if ((r = add_words(words, listing)) != 0 || (r = add_names(words, member, listing)) != 0 ||
+	    (r = add_title_parts(words, catalog_value_get(listing, "title"))) != 0 ||
 	    (r = add_translations(words, listing, CATALOG_INDEX_FIELD_TITLE)) != 0 ||
 	    (r = add_translations(words, listing, CATALOG_INDEX_FIELD_DESCRIPTION)) != 0 ||
 	    (r = catalog_index_postings_weigh(words->postings, words->counts)) != 0 ||

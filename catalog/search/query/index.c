@@ -1,6 +1,7 @@
 #include "catalog/search/query/index.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,6 +13,7 @@
 #include "catalog/search/query/index_query.h"
 #include "catalog/search/query/shorten.h"
 #include "catalog/search/query/spell.h"
+#include "catalog/search/text/detect.h"
 #include "catalog/search/text/text.h"
 #include "catalog/store/integrity.h"
 
@@ -127,14 +129,78 @@ int catalog_index_search(struct catalog_txn *txn, const struct catalog_query *qu
 	return 0;
 }
 
+/* --- suggestions -------------------------------------------------------------------------- */
+
+#define WINDOW_WORDS         CATALOG_INDEX_LIST_WINDOW_WORDS
+#define SUGGEST_POSTINGS_MAX 2000000 /* read for the earlier words */
+
+/* A query that is being typed. */
+struct typing {
+	struct catalog_index_text *text;
+	const char *tag; /* of its language, or NULL */
+	struct catalog_buffer last;
+	const char *last_run, *topic; /* starts of the last word and of the first topic word */
+	struct catalog_index_state state;
+	uint64_t **among; /* matches of the earlier words (catalog/search/query/spell.h) */
+	int error;
+};
+
 static int last_word(void *arg, enum catalog_index_text_form form, struct catalog_span word)
 {
-	struct catalog_buffer *last = arg;
+	struct typing *typing = arg;
 
 	if (form != CATALOG_INDEX_TEXT_WORD)
 		return 0;
-	last->len = 0;
-	return catalog_buffer_append(last, word.bytes, word.len);
+	typing->last_run = (const char *)catalog_index_text_run(typing->text).bytes;
+	if (typing->topic == NULL && !catalog_index_detect_is_small(word, 0) &&
+	    !catalog_index_detect_is_asking(word, UINT32_MAX, typing->tag))
+		typing->topic = typing->last_run;
+	typing->last.len = 0;
+	return catalog_buffer_append(&typing->last, word.bytes, word.len);
+}
+
+/* A sieve that keeps the matches for itself, so that none is ranked. */
+static void take_matches(void *arg, size_t segment, uint32_t window, uint64_t *bits)
+{
+	struct typing *typing = arg;
+	size_t windows = typing->state.segments[segment].slots / CATALOG_INDEX_LIST_WINDOW + 1;
+	uint64_t **own = &typing->among[segment];
+
+	if (*own == NULL && (*own = calloc(windows * WINDOW_WORDS, sizeof *bits)) == NULL)
+		typing->error = -ENOMEM;
+	else
+		memcpy(*own + (size_t)window * WINDOW_WORDS, bits, WINDOW_WORDS * sizeof *bits);
+	memset(bits, 0, WINDOW_WORDS * sizeof *bits);
+}
+
+/* Set typing->among, unless the text before the last space restricts nothing. */
+static int match_earlier(struct catalog_txn *txn, const char *text, struct typing *typing)
+{
+	char earlier[CATALOG_QUERY_BYTES_MAX + 1];
+	const struct catalog_query query = {.text = earlier,
+					    .sort = CATALOG_QUERY_BY_ENTRY,
+					    .partial = CATALOG_QUERY_PARTIAL_NONE,
+					    .lenient = true,
+					    .recognise = true,
+					    .limit = 1,
+					    .postings_max = SUGGEST_POSTINGS_MAX,
+					    .sieve = take_matches,
+					    .sieve_arg = typing};
+	const char *end = memrchr(text, ' ', (size_t)(typing->last_run - text)), *why;
+	struct catalog_found found = {0};
+	uint32_t none;
+	int r;
+
+	if (end == NULL || typing->topic == NULL || typing->topic > end ||
+	    (end - text > 3 && memcmp(end - 3, " OR", 3) == 0))
+		return 0;
+	(void)snprintf(earlier, sizeof earlier, "%.*s", (int)(end - text), text);
+	typing->among = calloc(typing->state.count + 1, sizeof *typing->among);
+	if (typing->among == NULL)
+		return -ENOMEM;
+	r = catalog_index_query_run(txn, &query, &found, &none, &why);
+	catalog_index_found_close(&found);
+	return r == 0 || r == -E2BIG || r == -EINVAL ? typing->error : r;
 }
 
 static int give_words(const struct catalog_index_spelled *words, size_t count,
@@ -165,24 +231,25 @@ int catalog_index_suggest(struct catalog_txn *txn, const char *text,
 	struct catalog_index_lender *lender = catalog_index_lender_of(catalog_store_of(txn));
 	struct catalog_index_spelled words[CATALOG_INDEX_SUGGEST_MAX];
 	struct catalog_span bytes = {(const uint8_t *)text, strlen(text)};
-	struct catalog_index_state state;
-	struct catalog_index_text *taker = NULL;
-	struct catalog_buffer last = {0};
+	struct typing typing = {.tag = catalog_index_detect_tag(bytes)};
 	size_t count = 0;
-	int r = catalog_index_segment_state_open(txn, &state);
+	int r = catalog_index_segment_state_open(txn, &typing.state);
 
 	if (r != 0)
 		return r;
-	r = catalog_index_lender_borrow(lender, &taker);
+	r = catalog_index_lender_borrow(lender, &typing.text);
 	if (r == 0 && bytes.len <= CATALOG_QUERY_BYTES_MAX)
-		r = catalog_index_text_words(taker, bytes, 0, last_word, &last);
-	if (r == 0 && last.len > 0)
-		r = catalog_index_spell_begin(txn, &state, catalog_buffer_span(&last),
-					      1u << CATALOG_INDEX_FIELD_TITLE, words,
+		r = catalog_index_text_words(typing.text, bytes, 0, last_word, &typing);
+	catalog_index_lender_give_back(lender, typing.text);
+	if (r == 0 && typing.last.len > 0 && (r = match_earlier(txn, text, &typing)) == 0)
+		r = catalog_index_spell_begin(txn, &typing.state, catalog_buffer_span(&typing.last),
+					      1u << CATALOG_INDEX_FIELD_TITLE, typing.among, words,
 					      CATALOG_INDEX_SUGGEST_MAX, &count);
-	catalog_index_lender_give_back(lender, taker);
-	catalog_index_segment_state_close(&state);
-	catalog_buffer_close(&last);
+	for (size_t i = 0; typing.among != NULL && i < typing.state.count; i++)
+		free(typing.among[i]);
+	free(typing.among);
+	catalog_index_segment_state_close(&typing.state);
+	catalog_buffer_close(&typing.last);
 	return r == 0 ? give_words(words, count, ret_words) : r;
 }
 

@@ -192,9 +192,10 @@ void catalog_index_found_close(struct catalog_found *found);
 int catalog_index_search(struct catalog_txn *txn, const struct catalog_query *query,
 			 struct catalog_hit *ret_hits, size_t *ret_count, uint64_t *ret_total);
 
-/* Words of titles that begin as the last word of text does, most frequent first: at most
- * CATALOG_INDEX_SUGGEST_MAX, each with its count, as a facet, which catalog_index_suggest_close()
- * ends.  Returns 0, -EPROTONOSUPPORT, -ENOMEM, -EIO. */
+/* Words of titles that begin as the last word of text does, in listings that match the earlier
+ * words, most frequent first: at most CATALOG_INDEX_SUGGEST_MAX, each with its count, as a facet,
+ * which catalog_index_suggest_close() ends.
+ * Returns 0, -EPROTONOSUPPORT, -ENOMEM, -EIO. */
 int catalog_index_suggest(struct catalog_txn *txn, const char *text,
 			  struct catalog_facet *ret_words);
 void catalog_index_suggest_close(struct catalog_facet *words);

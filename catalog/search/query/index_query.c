@@ -484,7 +484,7 @@ static struct catalog_index_prepared *new_question(void)
 	question->lists = NULL;
 	question->looked_up = NULL;
 	question->cursor = NULL;
-	question->meant = NULL;
+	question->meant = question->corrected = NULL;
 	question->understood = NULL;
 	question->titled = false;
 	question->plan.terms = NULL;

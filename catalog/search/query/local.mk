@@ -27,6 +27,7 @@ libsearch_a_SOURCES += \
 	%D%/left_out.c %D%/left_out.h \
 	%D%/match.c %D%/match.h \
 	%D%/number.c %D%/number.h \
+	%D%/optional.c %D%/optional.h \
 	%D%/phrase.c %D%/phrase.h \
 	%D%/plan.c %D%/plan.h \
 	%D%/prepared.c %D%/prepared.h \
@@ -41,4 +42,8 @@ libsearch_a_SOURCES += \
 	%D%/tally.c %D%/tally.h \
 	%D%/threshold.c %D%/threshold.h \
 	%D%/user_terms.c %D%/user_terms.h \
-	%D%/typo.c %D%/typo.h
+	%D%/typo.c %D%/typo.h \
+	%D%/written.c %D%/written.h
+
+WORD_LISTS += catalog/list/optional_words.c
+nodist_libsearch_a_SOURCES += catalog/list/optional_words.c

@@ -327,7 +327,13 @@ static int scored_window(struct catalog_index_match *match, uint16_t nth, uint32
 	const struct catalog_index_leaf *leaf = &match->hands.plan->leaves[nth];
 	int r = leaf_window(match, nth, window, need, bits, match->sums[0]);
 
-	if (r == 0 && has_sums(leaf))
+	/* A preferred value is worth as much in every listing that has it. */
+	if (leaf->kind == CATALOG_INDEX_LEAF_VALUE && leaf->scored)
+		for (uint32_t i = 0; i < WINDOW_WORDS; i++)
+			for (uint64_t left = bits[i]; left != 0; left &= left - 1)
+				match->sums[0][i * 64 + (uint32_t)__builtin_ctzll(left)] =
+					CATALOG_INDEX_IMPACT_K1;
+	if (r == 0 && (has_sums(leaf) || leaf->kind == CATALOG_INDEX_LEAF_VALUE))
 		add_scores(match, leaf, match->sums[0], bits);
 	return r;
 }
@@ -533,7 +539,7 @@ int catalog_index_match_trace(struct catalog_index_match *match,
 	match->scorer.trace = NULL;
 	if (r != 0 || match->scores[slot % WINDOW] <= match->scorer.last_score)
 		return r;
-	return catalog_buffer_print(trace, " + %.3f (stop words and exact title)",
+	return catalog_buffer_print(trace, " + %.3f (optional words, format and exact title)",
 				    (double)(match->scores[slot % WINDOW] - match->scorer.last_score));
 }
 

@@ -11,6 +11,7 @@
 #include "catalog/search/query/guess_language.h"
 #include "catalog/search/query/joined.h"
 #include "catalog/search/query/mentions.h"
+#include "catalog/search/query/optional.h"
 #include "catalog/search/query/typo.h"
 #include "catalog/search/index/verbatim.h"
 
@@ -181,7 +182,8 @@ static void weigh(struct catalog_index_prepared *question)
 		struct catalog_index_leaf *leaf = &plan->leaves[l];
 
 		leaf->found = leaf->typed = 0;
-		leaf->idf = 0;
+		leaf->idf =
+			leaf->kind == CATALOG_INDEX_LEAF_VALUE && leaf->scored ? leaf->rarity : 0;
 		if (leaf->kind != CATALOG_INDEX_LEAF_WORD &&
 		    leaf->kind != CATALOG_INDEX_LEAF_PHRASE)
 			continue;
@@ -247,7 +249,7 @@ static void take_asked(struct catalog_index_prepared *question)
 }
 
 /* Correct words that match nothing, and match compounds by their parts. */
-static int help(struct catalog_index_prepared *question)
+static int help(struct catalog_index_prepared *question, struct catalog_index_typos *typos)
 {
 	uint32_t compounding =
 		catalog_index_ending_languages() &
@@ -268,7 +270,7 @@ static int help(struct catalog_index_prepared *question)
 	if (r == 0 && changed)
 		r = look_again(question);
 	if (r == 0)
-		r = catalog_index_typo_correct(question, &changed);
+		r = catalog_index_typo_correct(question, typos, &changed);
 	if (r == 0 && changed)
 		r = look_again(question);
 	/* A word that still matches nothing may be a compound in another language than the
@@ -326,15 +328,16 @@ static int understand(struct catalog_index_prepared *question)
 	return r == 0 && question->plan.leaf_count > leaves ? look_again(question) : r;
 }
 
-int catalog_index_prepared_open(struct catalog_index_prepared *question,
-				const struct catalog_index_cursor *from, const char **ret_why)
+/* Make the plan of question->query, and expand its words. */
+static int make_plan(struct catalog_index_prepared *question, struct catalog_index_typos *typos,
+		     const char **ret_why)
 {
 	/* Texts without a declared language have English stems. */
 	uint32_t languages = question->state->languages | catalog_index_text_language("en");
 	int r = catalog_index_plan_make(question->txn, question->state, question->text, languages,
 					question->query, &question->plan, ret_why);
 
-	if (r == 0)
+	if (r == 0 && question->cursor == NULL)
 		r = catalog_store_cursor_open(question->txn, CATALOG_TABLE_POSTINGS,
 					      &question->cursor);
 	if (r == 0)
@@ -349,12 +352,33 @@ int catalog_index_prepared_open(struct catalog_index_prepared *question,
 	weigh(question);
 	if (question->query->rarest) /* the words come from a listing, and need no correction */
 		return 0;
-	r = understand(question);
-	if (r == 0 && question->query->lenient)
-		r = help(question);
+	if (question->query->lenient) {
+		r = catalog_index_optional_mark(question);
+		weigh(question);
+	}
 	if (r == 0)
+		r = understand(question);
+	return r == 0 && question->query->lenient ? help(question, typos) : r;
+}
+
+int catalog_index_prepared_open(struct catalog_index_prepared *question,
+				const struct catalog_index_cursor *from, const char **ret_why)
+{
+	const struct catalog_query *query = question->query;
+	struct catalog_query corrected = *query;
+	struct catalog_index_typos typos = {.count = 0};
+	int r = make_plan(question, &typos, ret_why);
+
+	if (r == 0 && typos.count > 0) {
+		corrected.text = question->corrected;
+		question->query = &corrected;
+		catalog_index_plan_close(&question->plan);
+		r = make_plan(question, &typos, ret_why);
+	}
+	if (r == 0 && !query->rarest)
 		r = look_for_title(question, from);
-	if (r != 0)
+	question->query = query;
+	if (r != 0 || query->rarest)
 		return r;
 	r = catalog_index_concept_finish(&question->plan, docs_of(question->state));
 	if (r != 0)
@@ -376,8 +400,9 @@ void catalog_index_prepared_close(struct catalog_index_prepared *question)
 	catalog_index_plan_close(&question->plan);
 	free(question->lists);
 	free(question->meant);
+	free(question->corrected);
 	free(question->understood);
 	question->understood = NULL;
 	question->lists = NULL;
-	question->meant = NULL;
+	question->meant = question->corrected = NULL;
 }

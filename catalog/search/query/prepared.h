@@ -20,6 +20,7 @@ struct catalog_index_prepared {
 	struct catalog_index_looked_up *looked_up; /* all terms so far; initially NULL */
 	struct catalog_cursor *cursor;             /* over the postings */
 	char *meant;                               /* the spelling-corrected text, or NULL */
+	char *corrected;                           /* the text that the plan was made of, or NULL */
 	struct catalog_understood *understood;     /* plan.concepts.mention_count elements */
 	bool titled;                               /* the query is a title; its leaf is the last */
 	bool raises_translations; /* set by the caller: they count nearly as much as typed words */

@@ -11,10 +11,12 @@
 
 #include "catalog/search/index/lender.h"
 #include "catalog/search/index/lexicon.h"
+#include "catalog/search/lists/walk.h"
 #include "catalog/search/query/current_word.h"
 
 #define CHARACTERS_MAX CATALOG_INDEX_TEXT_WORD_BYTES_MAX
 #define TERMS_MAX      200000u /* looked at in the dictionary, in all segments */
+#define POSTINGS_MAX   2000000u /* read to count words among some listings */
 #define EDITS_MAX      2
 
 struct distance {
@@ -140,7 +142,34 @@ struct scan {
 	unsigned left; /* terms to look at */
 	struct catalog_index_spelled *words;
 	size_t room, *count;
+	uint64_t *const *among; /* see catalog_index_spell_begin() */
+	size_t at;              /* index of the current segment in the state */
+	const struct catalog_index_state *state;
+	uint64_t read; /* postings */
+	int error;
 };
+
+/* Count the wanted listings of the current segment that have a word in the wanted fields. */
+static uint64_t count_among(struct scan *scan, const struct catalog_index_list *list)
+{
+	const struct catalog_index_segment *segment = &scan->state->segments[scan->at];
+	const uint64_t *bits = scan->among[scan->at];
+	struct catalog_index_walk walk;
+	uint64_t count = 0;
+
+	catalog_index_walk_open(&walk, list, scan->cursor, segment->id);
+	for (uint32_t from = 0;
+	     scan->read < POSTINGS_MAX && catalog_index_walk_seek(&walk, from, &scan->read);
+	     from = walk.block.slots[walk.block.count - 1] + 1)
+		for (uint32_t i = 0; i < walk.block.count; i++) {
+			uint32_t slot = walk.block.slots[i];
+
+			count += slot < segment->slots && (bits[slot / 64] >> slot % 64 & 1) != 0 &&
+				 (scan->fields == 0 || (walk.block.fields[i] & scan->fields) != 0);
+		}
+	scan->error = scan->error != 0 ? scan->error : walk.error;
+	return count;
+}
 
 /* Look at a term, which counts if it is a word as listings have it.  How many bytes it begins with
  * that no wanted word has, or 0. */
@@ -159,7 +188,8 @@ static size_t scan_term(struct scan *scan, const struct catalog_index_reader *re
 	    reader->term[reader->term_len - 1] == CATALOG_INDEX_TEXT_WORD &&
 	    (scan->fields == 0 || (reader->list.fields & scan->fields) != 0)) {
 		memcpy(word.bytes, reader->term, word.len);
-		keep(scan->words, scan->room, scan->count, &word);
+		if (scan->among == NULL || (word.count = count_among(scan, &reader->list)) > 0)
+			keep(scan->words, scan->room, scan->count, &word);
 	}
 	for (; far > 0; far--)
 		U8_FWD_1(reader->term, bytes, word.len);
@@ -194,9 +224,11 @@ static int scan_all(struct scan *scan, const struct catalog_index_state *state,
 	for (size_t i = state->count; r == 0 && i > 0; i--) {
 		if (scan->distance != NULL)
 			scan->distance->other_len = 0;
-		r = scan_segment(scan, state->segments[i - 1].id, prefix);
+		scan->at = i - 1;
+		if (scan->among == NULL || scan->among[i - 1] != NULL)
+			r = scan_segment(scan, state->segments[i - 1].id, prefix);
 	}
-	return r;
+	return r != 0 ? r : scan->error;
 }
 
 /* What is near a word that is in no listing, apart: words that begin with the same character, and
@@ -325,13 +357,15 @@ int catalog_index_spell_near(struct catalog_txn *txn, const struct catalog_index
 }
 
 int catalog_index_spell_begin(struct catalog_txn *txn, const struct catalog_index_state *state,
-			      struct catalog_span prefix, uint8_t fields,
+			      struct catalog_span prefix, uint8_t fields, uint64_t *const *among,
 			      struct catalog_index_spelled *ret_words, size_t room,
 			      size_t *ret_count)
 {
 	struct catalog_index_spelled words[CATALOG_INDEX_SPELL_MAX];
 	size_t count = 0;
 	struct scan scan = {.fields = fields,
+			    .among = among,
+			    .state = state,
 			    .left = TERMS_MAX / 10,
 			    .words = words,
 			    .room = candidates_for(state, room),

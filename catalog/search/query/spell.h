@@ -30,9 +30,10 @@ int catalog_index_spell_near(struct catalog_txn *txn, const struct catalog_index
 			     size_t room, size_t *ret_count);
 
 /* Words that begin with prefix and are in one of those fields (bits; 0: any), the most frequent
- * first, as far as a bounded scan comes.  Returns likewise. */
+ * first, as far as a bounded scan comes.  Unless among is NULL, only its listings count: for each
+ * segment of the state it has a bitmap of slots, or NULL for none.  Returns likewise. */
 int catalog_index_spell_begin(struct catalog_txn *txn, const struct catalog_index_state *state,
-			      struct catalog_span prefix, uint8_t fields,
+			      struct catalog_span prefix, uint8_t fields, uint64_t *const *among,
 			      struct catalog_index_spelled *ret_words, size_t room,
 			      size_t *ret_count);
 

@@ -16,7 +16,9 @@ float catalog_index_threshold_bound(const struct catalog_index_plan *plan, uint1
 	if (node->kind == CATALOG_INDEX_NODE_LEAF) {
 		const struct catalog_index_leaf *leaf = &plan->leaves[node->leaf];
 
-		return leaf->scored && leaf->count > 0 ? leaf->idf * WORTH_MAX : 0;
+		return leaf->scored && (leaf->count > 0 || leaf->kind == CATALOG_INDEX_LEAF_VALUE)
+			       ? leaf->idf * WORTH_MAX
+			       : 0;
 	}
 	for (uint16_t at = node->child; at != NONE; at = plan->nodes[at].next) {
 		float child = catalog_index_threshold_bound(plan, at);

@@ -15,11 +15,17 @@ static bool has_any(const struct catalog_words_table *table, struct catalog_inde
 
 	/* Of a long text, the first words are enough. */
 	(void)catalog_words_phrase_read(text, language, bytes, &phrase);
-	for (size_t i = 0; i < phrase.count; i++)
-		if (!phrase.words[i].is_small &&
-		    catalog_words_language_match(table, language, &phrase.words[i]) >=
-			    CATALOG_WORDS_MATCH_INFLECTED)
+	for (size_t i = 0; i < phrase.count; i++) {
+		const struct catalog_words_word *word = &phrase.words[i];
+		uint8_t first = (uint8_t)word->form[0];
+		/* Arabic inflects with prefixes and within the word, so only the stem can tell. */
+		enum catalog_words_match least = first == 0xd8 || first == 0xd9
+							 ? CATALOG_WORDS_MATCH_STEM
+							 : CATALOG_WORDS_MATCH_INFLECTED;
+
+		if (!word->is_small && catalog_words_language_match(table, language, word) >= least)
 			return true;
+	}
 	return false;
 }
 
@@ -30,7 +36,12 @@ static bool is_known(const struct catalog_words_table *table, const char *given,
 	struct catalog_span query = {(const uint8_t *)question->query->text,
 				     strlen(question->query->text)};
 	size_t count = catalog_words_language_all(table, tags), len = strcspn(given, "-_");
+	char own[CATALOG_WORDS_TABLE_TAG_BYTES];
 
+	/* The query may be in another language than the user's. */
+	if (catalog_words_language_find(table, question->text, query, given, own) == 0 &&
+	    has_any(table, question->text, own, word))
+		return true;
 	for (size_t i = 0; i < count; i++) {
 		if (strlen(tags[i]) != len || strncmp(tags[i], given, len) != 0)
 			continue;

@@ -14,9 +14,9 @@ struct catalog_words_known {
 	const char *given;                               /* the user's language, or NULL */
 };
 
-/* Whether the dictionaries have the word, or the word that it is inflected from, in the user's
- * language. If they have no word of the query in that language, any language counts. arg is a
- * struct catalog_words_known. False if the table cannot be read. */
+/* Whether the dictionaries have the word, or the word that it is inflected from, in the query's or
+ * the user's language. If they have no word of the query in the latter, any language counts. arg is
+ * a struct catalog_words_known. False if the table cannot be read. */
 bool catalog_words_known_has(void *arg, const struct catalog_index_prepared *question,
 			     struct catalog_span word);
 

@@ -119,6 +119,10 @@ static int read_words(struct catalog_words_topics *topics,
 			      &topics->typed[question->count]);
 		if (r != 0)
 			return r;
+		if (topics->typed[question->count].bytes == (const uint8_t *)leaf->text)
+			topics->typed[question->count].bytes =
+				memcpy(topics->text + (leaf->text - prepared->query->text),
+				       leaf->text, leaf->text_len);
 		word->is_joined = before != NULL && are_joined(before, leaf);
 		if (before != NULL &&
 		    overlaps(before->text + before->text_len, leaf->text, skipped, skipped_count))

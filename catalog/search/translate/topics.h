@@ -17,7 +17,8 @@ struct catalog_words_topics {
 	struct catalog_words_question question;
 	struct catalog_span typed[CATALOG_WORDS_TRANSLATE_WORDS_MAX]; /* the words as typed */
 	uint16_t nodes[CATALOG_WORDS_TRANSLATE_WORDS_MAX];            /* their nodes in the plan */
-	bool is_damaged;   /* the table is damaged, so count is 0 */
+	char text[CATALOG_QUERY_BYTES_MAX]; /* a copy for typed, which outlives a corrected query */
+	bool is_damaged;                    /* the table is damaged, so count is 0 */
 	bool is_uncovered; /* the table lacks the question's language, or all its words */
 	size_t count;
 	struct catalog_words_meant meant[CATALOG_WORDS_TRANSLATE_MAX]; /* in order of .place */

@@ -199,6 +199,162 @@ static void test_a_slip_of_the_finger_is_forgiven(void **state)
 	catalog_index_suggest_close(&words);
 }
 
+/* Assert a lenient query's number of full matches, and its correction or NULL. */
+static void expect(struct fixture *fixture, const char *text, uint64_t total, const char *meant)
+{
+	struct catalog_found found =
+		ask(fixture, (struct catalog_query){.text = text, .lenient = true});
+	const char *told = found.did_you_mean != NULL ? found.did_you_mean : "";
+
+	if (found.total != total || strcmp(told, meant != NULL ? meant : "") != 0)
+		fail_msg("\"%s\" finds %u, as \"%s\"", text, (unsigned)found.total, told);
+	catalog_index_found_close(&found);
+}
+
+static void test_a_misspelling_is_corrected_although_it_matches(void **state)
+{
+	static const char *const titles[] = {
+		"Road accidents",   "Accident causes", "Amino acid", "Satellite images",
+		"Satellite orbits", "Satelite",        "Boat",       "Boots",
+		"Nitrite",          "Managment plan"};
+	struct fixture *fixture = *state;
+	size_t count = sizeof titles / sizeof *titles;
+
+	for (size_t i = 0; i < count; i++)
+		add(fixture, i, titled("en", titles[i]));
+	add(fixture, count++, titled("ca", "Escoles")); /* its stemmer makes "acid" of "acidents" */
+	expect(fixture, "acidents", 2, "accidents");
+	expect(fixture, "road-acidents?", 1, "road-accidents?");
+	expect(fixture, "\"acidents\"", 0, NULL);
+	expect(fixture, "sattelite", 2, "satellite");
+	expect(fixture, "boats", 1, NULL);
+	for (size_t i = 0; i < 30; i++) {
+		if (i == 29) /* the right word is not yet frequent enough */
+			expect(fixture, "managment plan", 1, NULL);
+		add(fixture, count++, titled("en", "Nitrate management"));
+	}
+	expect(fixture, "managment plan", 1, "management plan");
+	expect(fixture, "nitrite", 1, NULL);
+}
+
+static void test_a_corrected_place_is_a_place(void **state)
+{
+	struct fixture *fixture = *state;
+	struct catalog_found found;
+
+	add(fixture, 0, titled("en", "Hospitals of Tanzania"));
+	found = ask(fixture, (struct catalog_query){.text = "hosptals Tanzannia 2019",
+						    .lenient = true,
+						    .recognise = true});
+	assert_string_equal(found.did_you_mean, "hospitals tanzania 2019");
+	assert_int_equal(found.understood_count, 2);
+	assert_int_equal(found.understood[0].start, strlen("hosptals "));
+	assert_int_equal(found.understood[0].len, strlen("Tanzannia"));
+	assert_int_equal(found.understood[1].start, strlen("hosptals Tanzannia "));
+	catalog_index_found_close(&found);
+}
+
+static void test_words_for_dataset_are_optional_beside_a_topic(void **state)
+{
+	static const char *const texts[] = {"rainfall data set",
+					    "Datensatz rainfall",
+					    "jeu de données rainfall",
+					    "空气质量数据集",
+					    "空氣質量 資料集",
+					    "rainfall データセット",
+					    "rainfall ชุดข้อมูล",
+					    "(rainfall OR snow) dataset",
+					    "周末市集",
+					    "dataset"};
+	struct fixture *fixture = *state;
+
+	add(fixture, 0, titled("en", "Rainfall"));
+	add(fixture, 1, titled("zh", "城市空气质量日报"));
+	add(fixture, 2, titled("zh", "周末市集数据"));
+	add(fixture, 3, titled("zh", "河流数据集"));
+	add(fixture, 4, titled("en", "Soil dataset"));
+	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+		expect(fixture, texts[i], 1, NULL);
+	expect(fixture, "rainfall \"data set\"", 0, NULL);
+	expect(fixture, "rainfall title:csv", 0, NULL);
+	expect(fixture, "rainfall set", 0, NULL);
+	expect(fixture, "数据集", 2, NULL); /* both of its pieces */
+	expect(fixture, "空气 市集", 0, NULL);
+}
+
+static void test_a_format_is_preferred_and_hides_nothing(void **state)
+{
+	static const char *const formats[] = {"text/csv", "XLSX", "PDF"};
+	static const char *const texts[] = {"rainfall CSV file", "excel rainfall", "rain* pdf"};
+	struct fixture *fixture = *state;
+
+	for (size_t i = 0; i < 3; i++) {
+		struct catalog_value *listing = titled("en", "Rainfall");
+		struct catalog_value *file = catalog_value_new_map();
+
+		put(file, "format", catalog_value_new_string(formats[i]));
+		put(listing, "distribution", list_of(file));
+		add(fixture, i, listing);
+	}
+	add(fixture, 3, titled("en", "Rainfall"));
+	add(fixture, 4, titled("en", "CSV guide"));
+	for (size_t i = 0; i < 3; i++) {
+		struct catalog_found found =
+			ask(fixture, (struct catalog_query){.text = texts[i], .lenient = true});
+
+		assert_int_equal(found.total, 4);
+		assert_int_equal(found.hits[0].index, i);
+		catalog_index_found_close(&found);
+	}
+	expect(fixture, "csv dataset", 1, NULL);
+	expect(fixture, "rainfall.csv", 0, NULL);
+	expect(fixture, "rainfall file", 0, NULL);
+}
+
+static void test_suggestions_fit_the_earlier_words(void **state)
+{
+	static const struct {
+		const char *text, *first;
+		size_t count;
+	} cases[] = {{"qu", "quarterly", 2},
+		     {"air qu", "quality", 1},
+		     {"where is qu", "quarterly", 2},
+		     {"air OR qu", "quarterly", 2},
+		     {"sales -air qu", "quarterly", 1},
+		     {"fish qu", NULL, 0}};
+	struct fixture *fixture = *state;
+
+	add(fixture, 0, titled("en", "Air quality"));
+	add(fixture, 1, titled("en", "Quarterly sales"));
+	add(fixture, 2, titled("en", "Quarterly prices"));
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct catalog_facet words;
+		struct catalog_txn *txn;
+
+		assert_int_equal(catalog_store_begin(fixture->store, &txn), 0);
+		assert_int_equal(catalog_index_suggest(txn, cases[i].text, &words), 0);
+		catalog_store_end(txn);
+		assert_int_equal(words.count, cases[i].count);
+		if (words.count > 0)
+			assert_string_equal(words.values[0].value, cases[i].first);
+		catalog_index_suggest_close(&words);
+	}
+}
+
+static void test_words_inside_a_camel_case_title_are_found(void **state)
+{
+	static const char *const found[] = {"invoices", "monthlyInvoiceLines", "title:lines",
+					    "gdp capita", "écoles"};
+	struct fixture *fixture = *state;
+
+	add(fixture, 0, titled("en", "monthlyInvoiceLines"));
+	add(fixture, 1, titled("en", "GDPPerCapita of NGOs in kWh"));
+	add(fixture, 2, titled("fr", "nombreÉcoles"));
+	for (size_t i = 0; i < sizeof found / sizeof *found; i++)
+		assert_int_equal(total_of(fixture, found[i]), 1);
+	assert_int_equal(total_of(fixture, "wh OR os"), 0);
+}
+
 /* --- spelling against a plain comparison -------------------------------------------------- */
 
 #define LISTINGS 12
@@ -631,6 +787,12 @@ TEST_MAIN("catalog/search/index/words",
 	  A_TEST(test_words_are_found_as_people_of_each_language_write_them),
 	  A_TEST(test_a_question_may_be_a_sentence), A_TEST(test_a_stem_of_two_letters_is_none),
 	  A_TEST(test_a_doi_finds_its_listing), A_TEST(test_a_slip_of_the_finger_is_forgiven),
+	  A_TEST(test_a_misspelling_is_corrected_although_it_matches),
+	  A_TEST(test_a_corrected_place_is_a_place),
+	  A_TEST(test_words_for_dataset_are_optional_beside_a_topic),
+	  A_TEST(test_a_format_is_preferred_and_hides_nothing),
+	  A_TEST(test_suggestions_fit_the_earlier_words),
+	  A_TEST(test_words_inside_a_camel_case_title_are_found),
 	  A_TEST(test_words_that_are_nearly_one_are_found_as_if_all_were_compared),
 	  A_TEST(test_what_has_some_words_follows_where_few_have_all),
 	  A_TEST(test_words_by_the_way_in_another_language_come_last),
