@@ -398,21 +398,40 @@ static void add_line(struct catalog_value **map, const char *key, const char *te
 	catalog_buffer_close(&line);
 }
 
-int node_snippet_column(struct node_snippet *snippet, const struct catalog_value *listing,
-			const char *lang, struct catalog_value **ret_column)
+/* The words of the query that a column should explain.  Returns 0, -ENOMEM. */
+static int find_wanted(struct node_snippet *snippet, const struct catalog_value *listing,
+		       const char *lang, uint64_t *ret_wanted)
 {
 	const char *tag = "und";
 	const char *title = catalog_listing_text(catalog_value_get(listing, "title"), lang, &tag);
 	uint32_t language = catalog_index_text_language(tag);
-	struct match match = {.snippet = snippet};
-	struct catalog_value *column;
 	int r = use_language(snippet, language != 0 ? language : catalog_index_text_language("en"));
 
 	if (r != 0)
 		return r;
-	match.wanted = snippet->words;
+	*ret_wanted = snippet->words;
 	if (strstr(snippet->query, "column:") == NULL)
-		match.wanted &= ~words_in(snippet, title);
+		*ret_wanted &= ~words_in(snippet, title);
+	return 0;
+}
+
+bool node_snippet_wants_column(struct node_snippet *snippet, const struct catalog_value *listing,
+			       const char *lang)
+{
+	uint64_t wanted;
+
+	return find_wanted(snippet, listing, lang, &wanted) != 0 || wanted != 0;
+}
+
+int node_snippet_column(struct node_snippet *snippet, const struct catalog_value *listing,
+			const char *lang, struct catalog_value **ret_column)
+{
+	struct match match = {.snippet = snippet};
+	struct catalog_value *column;
+	int r = find_wanted(snippet, listing, lang, &match.wanted);
+
+	if (r != 0)
+		return r;
 	if (match.wanted != 0)
 		(void)catalog_columns_walk(listing, match_column, &match); /* it only ends early */
 	if (match.name == NULL)

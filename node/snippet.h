@@ -39,4 +39,8 @@ int node_snippet_beyond(struct node_snippet *snippet, const struct catalog_value
 int node_snippet_column(struct node_snippet *snippet, const struct catalog_value *listing,
 			const char *lang, struct catalog_value **ret_column);
 
+/* False if node_snippet_column() would find nothing, judging by the listing's title alone. */
+bool node_snippet_wants_column(struct node_snippet *snippet, const struct catalog_value *listing,
+			       const char *lang);
+
 #endif

@@ -50,6 +50,9 @@ static const struct shape {
 	 SCHEMA "description"},
 };
 
+/* The key of every shape contains one of these. */
+static const char *const marks[] = {"field", "columns", "variables", SCHEMA "variableMeasured"};
+
 static bool is_list(const struct catalog_value *value)
 {
 	return catalog_value_type(value) == CATALOG_VALUE_LIST;
@@ -227,9 +230,8 @@ int catalog_columns_walk(const struct catalog_value *listing, catalog_columns_fn
 
 bool catalog_columns_may_be_in(struct catalog_span encoded)
 {
-	for (size_t i = 0; i < COUNT(shapes); i++)
-		if (memmem(encoded.bytes, encoded.len, shapes[i].key, strlen(shapes[i].key)) !=
-		    NULL)
+	for (size_t i = 0; i < COUNT(marks); i++)
+		if (memmem(encoded.bytes, encoded.len, marks[i], strlen(marks[i])) != NULL)
 			return true;
 	return false;
 }

@@ -9,7 +9,6 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/model/listing.h"
-#include "catalog/model/stored.h"
 #include "catalog/search/index/facet.h"
 #include "catalog/search/index/holders.h"
 #include "catalog/search/index/verbatim.h"
@@ -276,15 +275,9 @@ void node_copies_free(struct node_copies *finder)
 }
 
 int node_copies_of(struct node_copies *finder, uint32_t log, uint64_t index,
-		   struct catalog_span body, struct catalog_value **ret_copies)
+		   const struct catalog_value *listing, struct catalog_value **ret_copies)
 {
-	const struct catalog_value *listing;
-	int r = catalog_stored_read(body, CATALOG_LISTING_ANY_KEYS, unread, &finder->own.body,
-				    &listing);
-
 	*ret_copies = NULL;
-	if (r != 0)
-		return r == -ENOMEM ? r : 0;
 	return find(finder, log, index, listing, NODE_COPIES_HIT_FILES_MAX, ret_copies);
 }
 

@@ -40,9 +40,9 @@ int node_copies_new(struct catalog_txn *txn, const struct catalog_charter *chart
 		    const char *lang, struct node_copies **ret_finder);
 void node_copies_free(struct node_copies *finder);
 
-/* List the copies of a hit, given the body of its entry.  *ret_copies is NULL if there are none.
- * Returns 0, -ENOMEM, -EIO. */
+/* List the copies of a hit, whose identifiers and URLs must have been decoded.  *ret_copies is NULL
+ * if there are none.  Returns 0, -ENOMEM, -EIO. */
 int node_copies_of(struct node_copies *finder, uint32_t log, uint64_t index,
-		   struct catalog_span body, struct catalog_value **ret_copies);
+		   const struct catalog_value *listing, struct catalog_value **ret_copies);
 
 #endif

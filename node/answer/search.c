@@ -70,6 +70,17 @@ static const struct catalog_value_unread unshown[] = {{"contact", NULL},
 						      {"theme", NULL},
 						      {NULL, NULL}};
 
+/* The same, but the addresses by which copies are found are read. */
+static const struct catalog_value_unread unneeded_of_files[] = {
+	{"checksum", NULL}, {"description", NULL}, {"extra", NULL}, {"id", NULL},
+	{"service", NULL},  {"title", NULL},       {NULL, NULL}};
+static const struct catalog_value_unread unneeded[] = {
+	{"contact", NULL},  {"distribution", unneeded_of_files},
+	{"extra", NULL},    {"keyword", NULL},
+	{"original", NULL}, {"provenance", NULL},
+	{"spatial", unshown_of_places}, {"theme", NULL},
+	{NULL, NULL}};
+
 /* The text of a hit's modified, or of what says nearly the same. */
 static const char *modified_of(const struct catalog_value *listing)
 {
@@ -162,7 +173,7 @@ static void add_column(struct search *search, struct catalog_span body,
 	const struct catalog_value *listing;
 	struct catalog_value *column = NULL;
 
-	if (search->query->text[0] != '\0' && catalog_columns_may_be_in(body) &&
+	if (catalog_columns_may_be_in(body) &&
 	    catalog_stored_read(body, CATALOG_LISTING_ANY_KEYS, unread, &search->room.body,
 				&listing) == 0 &&
 	    node_snippet_column(search->snippet, listing, search->lang, &column) != -ENOENT)
@@ -232,6 +243,24 @@ static int add_texts(struct search *search, const struct catalog_value *listing,
 	return r == -ENOENT ? 0 : r;
 }
 
+/* Decode a hit's listing once, for the hit and its copies.  The caller owns *ret_copies. */
+static int read_hit(struct search *search, const struct catalog_hit *hit,
+		    struct catalog_entry *ret_entry, const struct catalog_value **ret_listing,
+		    struct catalog_value **ret_copies)
+{
+	int r = -EBADMSG;
+
+	if (search->copies != NULL)
+		r = node_answer_look(search->txn, hit->log, hit->index, unneeded, &search->room,
+				     ret_entry, ret_listing);
+	if (r == 0)
+		return node_copies_of(search->copies, hit->log, hit->index, *ret_listing, ret_copies);
+	if (r == -EBADMSG) /* a listing with an invalid address only has no copies */
+		r = node_answer_look(search->txn, hit->log, hit->index, unshown, &search->room,
+				     ret_entry, ret_listing);
+	return r == -EBADMSG ? -EIO : r;
+}
+
 static int add_hit(struct search *search, const struct catalog_hit *hit, struct catalog_value *hits)
 {
 	const struct catalog_member *member =
@@ -240,11 +269,10 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	const struct catalog_value *listing;
 	struct catalog_entry entry;
 	struct catalog_value *fields, *copies = NULL;
-	int r = node_answer_look(search->txn, hit->log, hit->index, unshown, &search->room, &entry,
-				 &listing);
+	bool wants_column;
+	/* The index has listings of members alone. */
+	int r = member != NULL ? read_hit(search, hit, &entry, &listing, &copies) : -EIO;
 
-	if (r == -EBADMSG || (r == 0 && member == NULL))
-		r = -EIO; /* the index has listings of members alone */
 	if (r != 0)
 		return r;
 	fields = catalog_value_new_map_with_room(HIT_FIELDS, HIT_BYTES);
@@ -262,8 +290,10 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	if (for_page)
 		node_brief_add_origin(&fields, listing, search->lang, member->country, details_of(search, hit->log));
 	add_usage(search, listing, &fields);
+	wants_column = quotes && !search->skip_details && search->query->text[0] != '\0' &&
+		       node_snippet_wants_column(search->snippet, listing, search->lang);
 	add_translations(search, entry.body, quotes, &fields);
-	if (quotes && !search->skip_details)
+	if (wants_column)
 		add_column(search, entry.body, &fields);
 	if (hit->like > 0)
 		catalog_map_value(&fields, "like", like_of(hit));
@@ -280,14 +310,12 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 		catalog_map_text(&fields, "query_lang", search->query_lang);
 	if (r == 0 && for_page)
 		r = node_brief_add_match(search->txn, hit, &fields);
-	if (r == 0 && search->copies != NULL)
-		r = node_copies_of(search->copies, hit->log, hit->index, entry.body, &copies);
+	if (copies != NULL)
+		catalog_map_value(&fields, "copies", copies);
 	if (r != 0) {
 		catalog_map_drop(&fields);
 		return r;
 	}
-	if (copies != NULL)
-		catalog_map_value(&fields, "copies", copies);
 	return catalog_map_append(&fields, hits);
 }
 

@@ -50,6 +50,10 @@ def listings(member: str) -> None:
         listing(f"dengue-{year}", f"{year}年登革熱病例", "zh-Hant")
     for month in ("2020-01", "2020-02", "2021-01"):
         listing(f"tide-{month}", f"Tides {month}")
+    listing("quake-en", "Earthquake")
+    listing("quake-de", "Erdbeben", "de")
+    listing("quake-text", "Hazards",
+            description={"en": "Floods, storms, landslides and one earthquake, as the districts have reported them."})
     listing("air-en", "Stations that measure air quality along the coast")
     listing("air-zh", "空氣品質", "zh-Hant")
     listing("gauges", "HYDRO", "und", description={"und": "The level of the water in the rivers and in the lakes."})
@@ -178,6 +182,10 @@ def test_a_filter_that_changes_nothing_is_hidden() -> None:
     assert "Access to data" not in filters("q=cranes") and "Permitted use" not in filters("q=cranes")
     assert "Germany 1" in filters("q=cranes") and "Open 3" in filters("q=cranes&availability=open")
     assert "Commercial use" in filters("q=ferry") and "Education" not in filters("q=ferry")
+
+
+def test_a_translated_title_outranks_a_typed_description() -> None:
+    assert list(rows(get("/?q=earthquake&lang=en"))) == ["a/quake-en", "a/quake-de", "a/quake-text"]
 
 
 def test_translations() -> None:

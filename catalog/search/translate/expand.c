@@ -18,10 +18,12 @@
 
 /* Score factors for matches in the main list. */
 #define TRANSLATED 0.15f
-/* On a results page, with a place or language filter, or if no listing has the word. */
+/* With a place or language filter, or if no listing has the word. */
 #define TRANSLATED_ABROAD 0.6f
-#define LATER             0.85f
-#define SYNONYM           0.5f
+/* A translated title must be able to outrank a typed word in a description. */
+#define TRANSLATED_ON_PAGE 0.85f
+#define LATER              0.85f
+#define SYNONYM            0.5f
 
 #define GROUP_LEAVES_MAX 96 /* the rest are kept for spelling, compounds and the title */
 
@@ -455,10 +457,12 @@ static int add_concept_way(const struct catalog_words_topics *widen, size_t nth,
 {
 	struct catalog_index_plan *plan = &question->plan;
 	float factor = leaf_of(plan, widen, nth)->found == 0 || plan->concepts.has_place ||
-				       plan->concepts.promotes || question->raises_translations
+				       plan->concepts.promotes
 			       ? TRANSLATED_ABROAD
 			       : TRANSLATED;
 
+	if (question->raises_translations)
+		factor = TRANSLATED_ON_PAGE;
 	/* The vocabulary's synonym replaces a word that no listing has. */
 	if (tier == TIER_EQUIVALENT && leaf_of(plan, widen, nth)->found == 0)
 		return catalog_index_concept_add_way(plan, widen->nodes[nth],

@@ -33,7 +33,8 @@ static size_t field_of(const char *name)
 {
 	size_t i = 0;
 
-	while (i < NODE_HTTP_SEARCH_FIELDS && strcmp(names[i], name) != 0)
+	while (i < NODE_HTTP_SEARCH_FIELDS &&
+	       (names[i][0] != name[0] || strcmp(names[i], name) != 0))
 		i++;
 	assert(i < NODE_HTTP_SEARCH_FIELDS);
 	return i;
