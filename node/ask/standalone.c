@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "catalog/ledger/council/charter_store.h"
+#include "catalog/search/index/default_place.h"
 #include "catalog/search/index/index.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/search/index/subscriber.h"
@@ -130,7 +131,7 @@ static int renew_some(struct catalog_txn *txn, void *arg)
 
 /* Rebuild a search index that an earlier release wrote in another format, as fedcatd does.
  * Searching and publishing are impossible until then.  An index in the current format is rebuilt
- * only if a member has been renamed. */
+ * only if a member has been renamed.  Changed default places are applied too. */
 static int renew_index(struct node_standalone *alone, struct node_error *error)
 {
 	struct renewal renewal = {.charter = alone->charter, .more = true};
@@ -146,6 +147,11 @@ static int renew_index(struct node_standalone *alone, struct node_error *error)
 		r = catalog_index_renames_check(alone->store, alone->charter, &has_moved);
 	while (r == 0 && (!readable || has_moved) && renewal.more)
 		r = catalog_store_write(alone->store, renew_some, &renewal);
+	/* After a failure, such as a full disk, some listings keep their old default place for now.
+	 */
+	for (size_t turn = 0; r == 0;)
+		if (catalog_index_default_place_step(alone->store, alone->charter, &turn) <= 0)
+			break;
 	return r == 0 ? 0
 		      : node_error_set(error, r, "%s: cannot rebuild the search index: %s",
 				       alone->dir, node_error_words(r));

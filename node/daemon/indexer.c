@@ -5,6 +5,7 @@
 #include <malloc.h>
 #include <stdlib.h>
 
+#include "catalog/search/index/default_place.h"
 #include "catalog/search/index/index.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/search/index/purge.h"
@@ -28,8 +29,9 @@ struct node_indexer {
 	bool is_checked;      /* whether the index was made with the libraries that we have */
 	int failure;          /* that was told last: a disk may be full for long */
 	uint64_t purge_spent_ns, purge_next_ns; /* of the current pass; earliest start of the next */
+	size_t place_turn;
 	/* Of the newest step: */
-	bool more, rebuilding;
+	bool more, rebuilding, has_placed;
 	uint64_t done, told;
 	int outcome;
 	bool is_other;
@@ -122,10 +124,8 @@ static void purge(struct node_indexer *indexer)
 	}
 }
 
-/* On a worker. */
-static void run(void *arg)
+static void maintain(struct node_indexer *indexer)
 {
-	struct node_indexer *indexer = arg;
 	bool rebuild = false, untidy = false, erased = false, goes_on = indexer->more;
 	uint64_t state = 0;
 
@@ -152,6 +152,19 @@ static void run(void *arg)
 	/* Also after a merge, because a node that keeps receiving changes is never tidy here. */
 	if (!indexer->more)
 		give_back(indexer);
+}
+
+/* On a worker.  Each run does both, so that a member's changes cannot hold up other maintenance. */
+static void run(void *arg)
+{
+	struct node_indexer *indexer = arg;
+	int r = catalog_index_default_place_step(indexer->options.store, indexer->options.charter,
+						 &indexer->place_turn);
+
+	indexer->has_placed = r > 0;
+	maintain(indexer);
+	if (r < 0 && indexer->outcome == 0 && !indexer->more)
+		indexer->outcome = r;
 }
 
 static void tell_other(struct node_indexer *indexer)
@@ -199,7 +212,7 @@ static void done(void *arg)
 	struct node_indexer *indexer = arg;
 
 	tell(indexer);
-	if (indexer->outcome == 0 && indexer->more)
+	if (indexer->outcome == 0 && (indexer->more || indexer->has_placed))
 		node_periodic_run(&indexer->periodic);
 }
 

@@ -154,6 +154,9 @@ UNIT_TESTS += %D%/search/index/test_fields
 %C%_search_index_test_fields_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/search/index/test_bits
 %C%_search_index_test_bits_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_default_place
+%C%_search_index_test_default_place_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/search/index/test_derive
 %C%_search_index_test_derive_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

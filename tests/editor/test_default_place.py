@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """A member's default place, from the editor and the command to the filter and the pages, also on a second node."""
-from client import Site
+from client import Site, wait_for
+from test_enrolment import SPEC, accept, run_suggestion
+from test_kept_keys import BASE, details, prepare, publish
 from test_member import listing_page, portal
 
 LISTINGS = {
@@ -48,7 +50,26 @@ def check_editor(site: Site) -> None:
     assert "Tanzania" not in portal(site).get("/members").text  # the member's own country stays
 
 
+def check_kept_key(site: Site) -> None:
+    """A hosted member states the default, and its later batches keep it."""
+    page = accept(site.visitor(), site.fedcat("host", "invite", SPEC).stdout).submit("Let your host keep the key")
+    run_suggestion(site)
+    user = page.browser
+    user.get(f"{BASE}/").submit("Continue")
+    publish(prepare(user, "Boreholes"))
+    page = user.get(f"{BASE}/member").submit("Publish the details", {"place": "TZ", "city": "Arusha"})
+    assert "The details are published" in page.text, page
+    user.get(f"{BASE}/member").submit("Publish the details", {"interval": "30"})
+    publish(prepare(user, "Springs"))
+    assert [details(site)[key] for key in ("place", "city", "interval")] == ["TZ", "Arusha", 30]
+    wait_for(lambda: found(site, "TZ") == ["boreholes", "springs"], "fedcatd to reindex the first listing")
+
+
 def main() -> None:
+    with Site(start=False) as site:
+        site.start_node("--custody=on")
+        site.start_editor()
+        check_kept_key(site)
     with Pair() as site:
         site.publish([{"id": name, "listing": listing} for name, listing in LISTINGS.items()])
         assert found(site, "KE") == []  # the member's country is no default

@@ -1,28 +1,29 @@
-/* catalog/search/index/default_place.h - the default place with which a member's listings are
- * indexed.
+/* catalog/search/index/default_place.h - keeps a member's default place in the search index.
  *
  * A member's details may say "our datasets are about Kenya unless they name a place".  The index
- * records that default when it first needs it, and uses the record from then on, so all listings of
- * a member agree.  When the details differ from the record, the index must be rebuilt
- * (catalog/upkeep/index_renames.h).  A member whose listings never needed a default has no record,
- * and its changes cost nothing.
+ * records that default when it first needs it, and indexes with the record.  If the details then
+ * say Uganda, the record follows, and a pass over that log reindexes the listings that name no
+ * place. A further change restarts the pass, so changes never queue up.
+ *
+ * Invariants: every listing before the pass's position has the recorded place.  A listing is
+ * removed and added in the transaction that moves the position, so none is ever missing, even after
+ * a kill.
  */
 #ifndef CATALOG_SEARCH_INDEX_DEFAULT_PLACE_H
 #define CATALOG_SEARCH_INDEX_DEFAULT_PLACE_H
 
-#include <stdbool.h>
-#include <stdint.h>
-
+#include "catalog/ledger/charter/charter.h"
 #include "catalog/store/store.h"
+
+#define CATALOG_INDEX_DEFAULT_PLACE_STEP 500 /* listings that one transaction examines */
 
 /* Inside catalog_store_write(): get the recorded alpha-2 code, or "", and record it if this is its
  * first use.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
 int catalog_index_default_place_get(struct catalog_txn *txn, uint32_t log, char ret_code[3]);
 
-/* Whether there is a record, and the details differ from it.  Returns 0, -ENOMEM, -EIO. */
-int catalog_index_default_place_is_stale(struct catalog_txn *txn, uint32_t log, bool *ret_is);
-
-/* Inside catalog_store_write(): delete the record, if any.  Returns 0, -ENOSPC, -EIO. */
-int catalog_index_default_place_forget(struct catalog_txn *txn, uint32_t log);
+/* Advance one member's pass in a write transaction.  Members take turns: keep *turn, initially 0,
+ * between calls.  Returns 1, 0 if there was nothing to do, -ENOMEM, -ENOSPC, -EIO. */
+int catalog_index_default_place_step(struct catalog_store *store,
+				     const struct catalog_charter *charter, size_t *turn);
 
 #endif

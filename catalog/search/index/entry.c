@@ -7,6 +7,7 @@
 #include <endian.h>
 #include <errno.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define GROUP     64
 #define KEY_BYTES 13
@@ -75,6 +76,28 @@ int catalog_index_entry_get(struct catalog_txn *txn, uint32_t log, uint64_t inde
 		return -ENOENT;
 	*ret_doc = le32toh(numbers[index % GROUP]) - 1;
 	return 0;
+}
+
+int catalog_index_entry_next(struct catalog_txn *txn, uint32_t log, uint64_t *index)
+{
+	struct catalog_cursor *cursor = NULL;
+	struct catalog_span key, value;
+	uint8_t bytes[KEY_BYTES];
+	uint64_t group;
+	uint32_t doc;
+	int r = catalog_store_cursor_open(txn, CATALOG_TABLE_INDEX, &cursor);
+
+	while (r == 0 && (r = catalog_index_entry_get(txn, log, *index, &doc)) == -ENOENT &&
+	       (r = catalog_store_cursor_seek(cursor, key_of(bytes, log, *index), &key, &value)) == 0) {
+		if (key.len != KEY_BYTES || memcmp(key.bytes, bytes, KEY_BYTES - sizeof group) != 0) {
+			r = -ENOENT;
+			break;
+		}
+		memcpy(&group, key.bytes + KEY_BYTES - sizeof group, sizeof group);
+		*index = MAX(*index + 1, be64toh(group) * GROUP);
+	}
+	catalog_store_cursor_close(cursor);
+	return r;
 }
 
 static void read_group(struct catalog_index_entry_reader *reader, uint32_t log, uint64_t index)

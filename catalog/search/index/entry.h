@@ -12,6 +12,9 @@
 int catalog_index_entry_get(struct catalog_txn *txn, uint32_t log, uint64_t index,
 			    uint32_t *ret_doc);
 
+/* Move *index to the first indexed entry from there on.  Returns 0, -ENOENT, -ENOMEM, -EIO. */
+int catalog_index_entry_next(struct catalog_txn *txn, uint32_t log, uint64_t *index);
+
 /* Reads neighbouring entries in a read transaction.  Set txn, and close cursor at the end. */
 struct catalog_index_entry_reader {
 	struct catalog_txn *txn;

@@ -400,12 +400,14 @@ const steps = {
 		await user.page.goto(`${scene.editor}/member`);
 		await user.type("#contact", "data@example.org");
 		await user.select("#interval", "30");
+		await user.select("#place", "TZ");
+		await user.type("#city", "Arusha");
 		await user.press("form:has(#contact) button");
 		await scene.see(user, "details", "#nodes");
 		assert(Buffer.from((await scene.state()).details.entry, "base64").includes(unknown));
 		await scene.expectGrowth(before, 2);
-		const { contact, interval, host } = (await gamma.member("ngo")).details;
-		assert.deepEqual([contact, interval, host], ["data@example.org", 30, "alpha"]);
+		const { contact, interval, host, place, city } = (await gamma.member("ngo")).details;
+		assert.deepEqual([contact, interval, host, place, city], ["data@example.org", 30, "alpha", "TZ", "Arusha"]);
 
 		await user.page.goto(`${scene.editor}/`);
 		await scene.see(user, "home", "#update");
