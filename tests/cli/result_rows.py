@@ -52,6 +52,7 @@ def listings(member: str) -> None:
         listing(f"tide-{month}", f"Tides {month}")
     listing("quake-en", "Earthquake")
     listing("quake-de", "Erdbeben", "de")
+    listing("map-de", "Verkehrskarte", "de")
     listing("quake-text", "Hazards",
             description={"en": "Floods, storms, landslides and one earthquake, as the districts have reported them."})
     listing("air-en", "Stations that measure air quality along the coast")
@@ -186,6 +187,11 @@ def test_a_filter_that_changes_nothing_is_hidden() -> None:
 
 def test_a_translated_title_outranks_a_typed_description() -> None:
     assert list(rows(get("/?q=earthquake&lang=en"))) == ["a/quake-en", "a/quake-de", "a/quake-text"]
+
+
+def test_a_compound_of_two_translations_is_a_full_match() -> None:
+    for query in "traffic+map", "map+of+traffic":
+        assert list(rows(get(f"/?q={query}&lang=en").split('<li class="divider">')[0])) == ["a/map-de"], query
 
 
 def test_translations() -> None:

@@ -25,9 +25,10 @@ struct search {
 	const struct catalog_index_state *state;
 	struct catalog_index_plan *plan;
 	uint32_t languages;
-	size_t rest;          /* minimum length of the rest of a compound */
-	size_t joints;        /* how many joints may precede the rest of a compound */
-	bool typed;           /* the words are the user's, not translations */
+	size_t rest;                 /* minimum length of the rest of a compound */
+	size_t joints;               /* how many joints may precede the rest of a compound */
+	bool typed;                  /* the words are the user's, not translations */
+	const char *const *partners; /* see catalog_index_compound_add_of(); or NULL */
 	uint8_t asked, forms; /* bit masks of joints: tested for this part; found to inflect it */
 	struct catalog_index_spelled words[CUT_MAX]; /* the most frequent first */
 	size_t count, most;
@@ -205,6 +206,22 @@ static int scan(struct search *search, uint32_t segment, struct catalog_span par
 
 /* --- words within compounds --------------------------------------------------------------- */
 
+/* Whether the first part of a compound is a partner, perhaps with a joint. */
+static bool is_partner(const struct search *search, struct catalog_span first)
+{
+	for (const char *const *at = search->partners; at != NULL && *at != NULL; at++) {
+		size_t len = strlen(*at);
+
+		if (len < WORD_LEAST || len > first.len || memcmp(first.bytes, *at, len) != 0)
+			continue;
+		for (size_t i = 0; i < JOINTS; i++)
+			if (len + strlen(joints[i]) == first.len &&
+			    memcmp(first.bytes + len, joints[i], first.len - len) == 0)
+				return true;
+	}
+	return false;
+}
+
 /* Whether a candidate is a real compound.  If part is short, the remainder must also be a word. */
 static int is_compound(struct search *search, const struct catalog_index_spelled *word,
 		       struct catalog_span part, bool ending, bool *ret_is)
@@ -215,7 +232,7 @@ static int is_compound(struct search *search, const struct catalog_index_spelled
 	if (catalog_index_ending_characters(part.bytes, part.len) >= SURE)
 		return 0;
 	if (ending)
-		return is_first(search, &rest, ret_is);
+		return is_partner(search, rest) ? 0 : is_first(search, &rest, ret_is);
 	rest.bytes += part.len;
 	return is_rest(search, (struct catalog_span){word->bytes, part.len}, rest, ret_is);
 }
@@ -527,13 +544,15 @@ int catalog_index_compound_add(struct catalog_txn *txn, struct catalog_index_tex
 int catalog_index_compound_add_of(struct catalog_txn *txn, struct catalog_index_text *text,
 				  const struct catalog_index_state *state,
 				  struct catalog_index_plan *plan, struct catalog_index_leaf *leaf,
-				  struct catalog_span word, uint32_t languages)
+				  struct catalog_span word, uint32_t languages,
+				  const char *const *partners)
 {
 	bool compounds = (languages & catalog_index_ending_languages()) != 0;
 	struct search search = {.text = text,
 				.state = state,
 				.plan = plan,
 				.languages = languages,
+				.partners = partners,
 				.rest = compounds ? REST_LEAST : 1,
 				.joints = JOINTS_REST};
 	bool changed;

@@ -26,10 +26,13 @@ int catalog_index_compound_add(struct catalog_txn *txn, struct catalog_index_tex
 /* Expand a leaf to the compounds that begin or end with word, in listings of these languages.  For
  * a word that the user did not type, linking elements other than "s" also match.  In languages
  * without compounds, all words with this prefix match.
- * Returns 0, -ENOMEM, -EIO. */
+ * Returns 0, -ENOMEM, -EIO.
+ * partners has the stems of the query's other words and ends with NULL.  They can start a compound
+ * even if no listing has them alone. */
 int catalog_index_compound_add_of(struct catalog_txn *txn, struct catalog_index_text *text,
 				  const struct catalog_index_state *state,
 				  struct catalog_index_plan *plan, struct catalog_index_leaf *leaf,
-				  struct catalog_span word, uint32_t languages);
+				  struct catalog_span word, uint32_t languages,
+				  const char *const *partners);
 
 #endif

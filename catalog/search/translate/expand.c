@@ -168,20 +168,27 @@ static int add_word(struct catalog_index_plan *plan, struct catalog_index_leaf *
 }
 
 /* Add the compounds that contain a translation: "Unfall" also finds "Verkehrsunfall". */
-static int add_compounds(struct catalog_index_prepared *question, struct catalog_index_leaf *leaf,
+static int add_compounds(const struct catalog_words_topics *widen,
+			 struct catalog_index_prepared *question, struct catalog_index_leaf *leaf,
 			 const struct catalog_words_meant *meant)
 {
 	uint32_t languages = catalog_index_text_language(meant->language) &
 			     (meant->begins ? UINT32_MAX : catalog_index_ending_languages());
-	const char *word = meant->terms[0].stem;
+	const char *word = meant->terms[0].stem, *partners[CATALOG_WORDS_TRANSLATE_MAX + 1];
+	size_t count = 0;
 	int r;
 
 	if (languages == 0 || !meant->is_word)
 		return 0;
+	for (size_t i = 0; i < widen->count; i++)
+		if (!is_of(&widen->meant[i], meant->first) && widen->meant[i].term_count == 1 &&
+		    strcmp(widen->meant[i].language, meant->language) == 0)
+			partners[count++] = widen->meant[i].terms[0].stem;
+	partners[count] = NULL;
 	leaf->found = 1; /* non-zero, so that compounds count only in their language */
 	r = catalog_index_compound_add_of(
 		question->txn, question->text, question->state, &question->plan, leaf,
-		(struct catalog_span){(const uint8_t *)word, strlen(word)}, languages);
+		(struct catalog_span){(const uint8_t *)word, strlen(word)}, languages, partners);
 	/* A short word has many compounds, so let them lower its rarity. */
 	for (size_t i = leaf->first; i < leaf->first + leaf->count; i++)
 		question->plan.terms[i].is_compound = false;
@@ -271,7 +278,7 @@ static int add_words(const struct catalog_words_topics *widen, size_t nth, const
 		r = add_word(plan, leaf, &meant->terms[0], meant->weight,
 			     heard_in(widen, nth, language));
 		if (r == 0)
-			r = add_compounds(question, leaf, meant);
+			r = add_compounds(widen, question, leaf, meant);
 	}
 	return r;
 }
@@ -499,7 +506,7 @@ static int add_tier(const struct catalog_words_topics *widen, size_t nth, enum t
 		r = add_word(plan, leaf, &meant->terms[0], meant->weight,
 			     heard_in(widen, nth, meant->language));
 		if (r == 0)
-			r = add_compounds(question, leaf, meant);
+			r = add_compounds(widen, question, leaf, meant);
 	}
 	if (r != 0 || leaf == NULL)
 		return r;

@@ -97,16 +97,19 @@ static int count_longer(struct catalog_words_frequency *found, struct catalog_sp
 int catalog_words_frequency_compounds(struct catalog_words_frequency *found,
 				      const struct catalog_words_word *word, uint64_t *ret_count)
 {
-	struct catalog_span stem = {(const uint8_t *)word->stem, strlen(word->stem)}, ending;
-	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1];
-	int r;
+	struct catalog_span stem = {(const uint8_t *)word->stem, strlen(word->stem)};
+	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1] = {CATALOG_INDEX_TERMS_ENDING};
+	int r = 0;
 
 	*ret_count = 0;
-	if (stem.len < PART_LEAST && !catalog_index_letter_is_chinese(stem))
+	if (stem.len >= PART_LEAST || catalog_index_letter_is_chinese(stem))
+		r = count_longer(found, stem, ret_count);
+	else if (strlen(word->form) < PART_LEAST) /* "Karte" is long enough to end a compound */
 		return 0;
-	r = count_longer(found, stem, ret_count);
-	ending = catalog_index_ending_term(stem, bytes);
-	return r == 0 && ending.len > 0 ? count_longer(found, ending, ret_count) : r;
+	catalog_index_ending_reverse(stem, bytes + 1);
+	return r == 0 && !word->is_dense
+		       ? count_longer(found, (struct catalog_span){bytes, stem.len + 1}, ret_count)
+		       : r;
 }
 
 int catalog_words_frequency_count(struct catalog_words_frequency *found,
