@@ -47,7 +47,7 @@ const count_of = async (page) => parseInt(await page.textContent("h1"), 10);
 const tests = {
 	async "search, narrow down, undo, page, open and cite"(browser) {
 		const page = await open(browser, "/");
-		await page.fill("#q", "datos");
+		await page.fill("#q", "water");
 		await page.press("#q", "Enter");
 		await page.waitForSelector(".hits");
 		const all = await count_of(page);

@@ -157,6 +157,7 @@ def test_a_row_names_its_origin() -> None:
 
 
 def test_a_row_has_one_reason_at_most() -> None:
+    assert re.search(r"only “\w{4}”$", text(rows(get("/?q=空氣品質+tunnel&translate=no"))["a/air-zh"]))
     assert "their <mark>lifting</mark> loads" in rows(get("/?q=cranes+lifting"))["a/cranes"]
     partial = rows(get("/?q=lifting+tunnel"))["a/cranes"]
     assert text(partial).endswith("Matches only “lifting”") and "loads" not in partial

@@ -55,21 +55,27 @@ static int join(const struct catalog_index_plan *plan, uint64_t set, const char 
 	size_t count = concepts->count > 0 ? concepts->count : list_words(plan, leaves);
 	size_t first = concepts->mention_count;
 	struct catalog_buffer text = {0};
+	const char *previous = NULL;
 	int r = 0;
 
 	for (size_t i = first; i < concepts->count; i++)
 		leaves[i] = concepts->items[i].leaf;
 	for (size_t k = 0; r == 0 && k < count; k++) {
 		size_t i = (first + k) % count;
+		const char *run =
+			i >= first && (set >> i & 1) != 0 ? plan->leaves[leaves[i]].text : NULL;
+		bool is_joined = run != NULL && run == previous; /* typed without a space */
 		struct catalog_span part;
 
+		previous = run;
 		if ((set >> i & 1) == 0)
 			continue;
 		part = i >= first ? text_of(plan, leaves, first, count, i)
 				  : (struct catalog_span){(const uint8_t *)concepts->items[i].text,
 							  concepts->items[i].text_len};
-		r = catalog_buffer_print(&text, "%s%.*s", text.len > 0 ? separator : "",
-					 (int)part.len, (const char *)part.bytes);
+		r = catalog_buffer_print(&text, "%s%.*s",
+					 text.len > 0 && !is_joined ? separator : "", (int)part.len,
+					 (const char *)part.bytes);
 	}
 	if (r == 0 && text.len > 0)
 		r = catalog_buffer_append(&text, "", 1);

@@ -277,7 +277,18 @@ static size_t list_values(const struct node_page *page, const struct catalog_val
 	return count;
 }
 
-/* Values beyond the first few are folded, or, if there are many, on a page of this facet alone. */
+static bool is_selected(const struct node_page *page, const char *name,
+			const struct catalog_value *one)
+{
+	char lines[NODE_HTTP_REQUEST_TARGET_MAX];
+
+	return node_page_is_given(page, name) &&
+	       node_http_search_toggle(page->search, name, catalog_value_get_text(one, "value"),
+				       lines);
+}
+
+/* Values beyond the first few are folded, or, if there are many, on a page of this facet alone.
+ * Selected values are always visible. */
 static void add_facet(struct node_page *page, struct node_view *list, const struct facet *facet,
 		      const struct catalog_value *const *sorted, size_t count, bool is_open)
 {
@@ -290,12 +301,13 @@ static void add_facet(struct node_page *page, struct node_view *list, const stru
 
 	node_page_label(page, view, "label", facet->title);
 	node_view_flag(view, "open", is_open || is_alone || node_page_is_given(page, facet->name));
-	if (count > MORE && !is_alone) {
+	if (count > MORE && !is_alone)
 		node_page_target(page, view, "all_url", "/", alone, 2);
-		count = SHOWN;
-	}
 	for (size_t i = 0; i < count; i++)
-		add_toggle(page, i < SHOWN || is_alone ? shown : folded, facet->name, sorted[i]);
+		if (i < SHOWN || is_alone || is_selected(page, facet->name, sorted[i]))
+			add_toggle(page, shown, facet->name, sorted[i]);
+		else if (count <= MORE)
+			add_toggle(page, folded, facet->name, sorted[i]);
 	if (catalog_one_of_words(facet->name, "availability permits year"))
 		return;
 	if (is_alone)
