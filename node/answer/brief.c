@@ -15,6 +15,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/search/index/verbatim.h"
 #include "node/answer/answer.h"
+#include "node/memo.h"
 
 #define FORMATS_MAX   8
 #define COUNTRIES_MAX 8
@@ -247,16 +248,25 @@ static void add_years(struct catalog_value **fields, const struct catalog_value 
 		catalog_map_count(fields, "to", (uint64_t)to);
 }
 
+/* Finding places in titles is the costliest part of a row, and readers who filter or reword a
+ * search get many of the same rows again. */
+struct origin {
+	struct catalog_mention_coverage titles;
+	struct catalog_index_derive_places places;
+};
+
+static struct node_memo origins = NODE_MEMO_OF(struct origin, 2048);
+
 void node_brief_add_origin(struct catalog_value **fields, const struct catalog_value *listing,
-			   const char *lang, const char *member_country,
-			   const struct catalog_value *details)
+			   const struct catalog_hash *key, const char *lang,
+			   const char *member_country, const struct catalog_value *details)
 {
 	const struct catalog_value *names =
 		catalog_value_get(catalog_value_get(listing, "publisher"), "name");
 	const char *tag = NULL, *name = catalog_listing_text(names, lang, &tag);
 	const char *english = catalog_value_text(catalog_value_get(names, "en"));
-	struct catalog_index_derive_places places;
-	struct catalog_mention_coverage titles;
+	struct origin origin;
+	struct catalog_index_derive_places *places = &origin.places;
 	char codes[2 * CATALOG_INDEX_FACET_VALUES_MAX];
 	const char *city;
 
@@ -267,19 +277,22 @@ void node_brief_add_origin(struct catalog_value **fields, const struct catalog_v
 				 english != NULL ? english
 						 : catalog_value_text(catalog_value_first(names)));
 	}
-	catalog_index_derive_coverage(listing, member_country, &titles);
-	catalog_index_derive_places(listing, member_country, &titles, &places);
-	city = catalog_index_derive_default(&places, details);
-	if (places.city != NULL)
-		city = catalog_place_name(places.city, lang);
-	else if (city[0] == '\0' && places.count <= 1)
+	if (!node_memo_get(&origins, key, &origin)) {
+		catalog_index_derive_coverage(listing, member_country, &origin.titles);
+		catalog_index_derive_places(listing, member_country, &origin.titles, places);
+		node_memo_put(&origins, key, &origin);
+	}
+	city = catalog_index_derive_default(places, details);
+	if (places->city != NULL)
+		city = catalog_place_name(places->city, lang);
+	else if (city[0] == '\0' && places->count <= 1)
 		city = locality_of(listing, lang);
-	for (size_t i = 0; i < places.count; i++)
-		memcpy(codes + 2 * i, places.codes[i], 2);
-	if (places.count > 0)
-		catalog_map_text_n(fields, "places", codes, 2 * places.count);
+	for (size_t i = 0; i < places->count; i++)
+		memcpy(codes + 2 * i, places->codes[i], 2);
+	if (places->count > 0)
+		catalog_map_text_n(fields, "places", codes, 2 * places->count);
 	catalog_map_optional(fields, "locality", city);
-	add_years(fields, catalog_value_get(listing, "temporal"), &titles);
+	add_years(fields, catalog_value_get(listing, "temporal"), &origin.titles);
 }
 
 int node_brief_add_match(struct catalog_txn *txn, const struct catalog_hit *hit,

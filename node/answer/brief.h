@@ -21,10 +21,11 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 /* Add the origin that a row of a web page shows: [publisher, publisher_lang, publisher_value: of
  * the facet], [places: the codes of the facet, as in "KEUG"], [locality: a city or district],
  * [from], [to] (years).  member_country only settles ambiguous names.  The member's details,
- * which may be NULL, have the default place. */
+ * which may be NULL, have the default place.
+ * key identifies the listing in this snapshot (node_memo_key()). */
 void node_brief_add_origin(struct catalog_value **fields, const struct catalog_value *listing,
-			   const char *lang, const char *member_country,
-			   const struct catalog_value *details);
+			   const struct catalog_hash *key, const char *lang,
+			   const char *member_country, const struct catalog_value *details);
 
 /* Add the fields that only web pages show, from struct catalog_hit: [missing], [by_translation],
  * [matched], [other_members], [series: a key, as in like], [years: [{id, from, to}]].

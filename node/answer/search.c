@@ -22,6 +22,7 @@
 #include "node/answer/brief.h"
 #include "node/answer/copies.h"
 #include "node/evidence.h"
+#include "node/memo.h"
 #include "node/answer/translations.h"
 #include "node/answer/search_query.h"
 #include "node/answer/search_semantic.h"
@@ -243,19 +244,25 @@ static int add_texts(struct search *search, const struct catalog_value *listing,
 	return r == -ENOENT ? 0 : r;
 }
 
+/* The listings that have no copies, which are nearly all. */
+static struct node_memo unique = NODE_MEMO_OF(bool, 2048);
+
 /* Decode a hit's listing once, for the hit and its copies.  The caller owns *ret_copies. */
-static int read_hit(struct search *search, const struct catalog_hit *hit,
+static int read_hit(struct search *search, const struct catalog_hit *hit, const struct catalog_hash *key,
 		    struct catalog_entry *ret_entry, const struct catalog_value **ret_listing,
 		    struct catalog_value **ret_copies)
 {
+	bool is_unique = true;
 	int r = -EBADMSG;
 
-	if (search->copies != NULL)
+	if (search->copies != NULL && !node_memo_get(&unique, key, &is_unique))
 		r = node_answer_look(search->txn, hit->log, hit->index, unneeded, &search->room,
 				     ret_entry, ret_listing);
 	if (r == 0)
-		return node_copies_of(search->copies, hit->log, hit->index, *ret_listing, ret_copies);
-	if (r == -EBADMSG) /* a listing with an invalid address only has no copies */
+		r = node_copies_of(search->copies, hit->log, hit->index, *ret_listing, ret_copies);
+	if (r == 0 && *ret_copies == NULL)
+		node_memo_put(&unique, key, &is_unique);
+	if (r == -EBADMSG) /* also for an invalid address, which only prevents finding copies */
 		r = node_answer_look(search->txn, hit->log, hit->index, unshown, &search->room,
 				     ret_entry, ret_listing);
 	return r == -EBADMSG ? -EIO : r;
@@ -269,10 +276,14 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	const struct catalog_value *listing;
 	struct catalog_entry entry;
 	struct catalog_value *fields, *copies = NULL;
+	struct catalog_hash key = {0};
 	bool wants_column;
-	/* The index has listings of members alone. */
-	int r = member != NULL ? read_hit(search, hit, &entry, &listing, &copies) : -EIO;
+	int r;
 
+	if (for_page || search->copies != NULL)
+		node_memo_key(search->txn, (uint64_t[]){hit->log, hit->index}, 2 * sizeof(uint64_t), &key);
+	/* The index has listings of members alone. */
+	r = member != NULL ? read_hit(search, hit, &key, &entry, &listing, &copies) : -EIO;
 	if (r != 0)
 		return r;
 	fields = catalog_value_new_map_with_room(HIT_FIELDS, HIT_BYTES);
@@ -288,7 +299,7 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 		       for_page || search->skip_details ? NULL : member->country,
 		       search->snippet != NULL ? node_snippet_licences(search->snippet) : NULL);
 	if (for_page)
-		node_brief_add_origin(&fields, listing, search->lang, member->country, details_of(search, hit->log));
+		node_brief_add_origin(&fields, listing, &key, search->lang, member->country, details_of(search, hit->log));
 	add_usage(search, listing, &fields);
 	wants_column = quotes && !search->skip_details && search->query->text[0] != '\0' &&
 		       node_snippet_wants_column(search->snippet, listing, search->lang);
