@@ -318,17 +318,19 @@ int node_http_search_fill(const struct node_http_search *search, const char *op,
 /* Append text[0..len) percent-encoded, as a value of a query. */
 static int put_encoded(struct catalog_buffer *target, const char *text, size_t len)
 {
-	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				    "0123456789-._~,:/";
 	static const char digits[] = "0123456789ABCDEF";
-	int r = 0;
+	int r = catalog_buffer_reserve(target, 3 * len);
 
 	for (size_t i = 0; i < len && r == 0; i++) {
 		unsigned char c = (unsigned char)text[i];
-		const char escaped[] = {'%', digits[c >> 4], digits[c & 15]};
+		bool is_plain = ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || (c >= ',' && c <= ':') ||
+				c == '_' || c == '~'; /* the range has , - . / and the digits */
 
-		r = strchr(plain, c) != NULL ? catalog_buffer_append(target, text + i, 1)
-					     : catalog_buffer_append(target, escaped, 3);
+		target->bytes[target->len++] = is_plain ? c : '%';
+		if (is_plain)
+			continue;
+		target->bytes[target->len++] = (uint8_t)digits[c >> 4];
+		target->bytes[target->len++] = (uint8_t)digits[c & 15];
 	}
 	return r;
 }
@@ -342,7 +344,11 @@ static int put_parameter(struct catalog_buffer *target, const char **mark, size_
 
 	do {
 		len = is_facet(field) ? strcspn(value, "\n") : strlen(value);
-		r = catalog_buffer_print(target, "%s%s=", *mark, names[field]);
+		r = catalog_buffer_append(target, *mark, 1); /* printing would cost far more */
+		if (r == 0)
+			r = catalog_buffer_append(target, names[field], strlen(names[field]));
+		if (r == 0)
+			r = catalog_buffer_append(target, "=", 1);
 		if (r == 0)
 			r = put_encoded(target, value, len);
 		*mark = "&";
