@@ -1,4 +1,4 @@
-"""Listings and checks for test_one_list.sh.  Usage: one_list.py listings | check BASE-URL.  SEED changes the listings."""
+"""Listings and checks for test_one_list.sh.  Usage: [SEED=N] one_list.py listings | check BASE-URL"""
 import csv
 import html
 import io
