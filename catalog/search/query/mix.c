@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/scratch.h"
 #include "catalog/search/index/value.h"
 #include "catalog/search/query/results.h"
 #include "catalog/search/text/text.h"
@@ -88,7 +89,7 @@ int catalog_index_mix_window(struct catalog_index_search *search,
 static bool is_foreign(const struct catalog_index_mix *mix, const struct window *window,
 		       uint32_t at)
 {
-	uint32_t ids[CATALOG_INDEX_FACET_VALUES_MAX];
+	CATALOG_SCRATCH uint32_t ids[CATALOG_INDEX_FACET_VALUES_MAX];
 
 	if (mix->own != 0)
 		return (catalog_index_columns_languages(&window->languages, at) & mix->own) == 0;
@@ -104,17 +105,22 @@ static int take(struct catalog_index_search *search, const struct catalog_index_
 {
 	const struct catalog_index_hit *least = catalog_index_best_least(&search->best);
 	const struct catalog_index_cursor *from = search->from;
-	bool foreign = is_foreign(search->mix, window, at), given;
-	bool is_noting = search->doing == CATALOG_INDEX_SEARCH_NOTE_GIVEN;
-	struct catalog_index_hit hit = {
-		.whole = true, .segment = segment->at, .slot = window->groups.start + at};
-	struct lane *lanes, *lane;
+	bool is_noting = search->doing == CATALOG_INDEX_SEARCH_NOTE_GIVEN, given;
+	double floor = is_noting ? from->key : least != NULL ? least->key : -2 * FOREIGN;
+	bool foreign = is_foreign(search->mix, window, at);
+	struct catalog_index_hit hit;
+	struct lane *lane;
 	uint64_t index;
 	uint32_t log;
 
+	if (foreign && floor > -FOREIGN)
+		return 0;
 	catalog_index_columns_entry(&window->groups.entries, at, &log, &index);
-	lanes = search->mix->lanes[log % LOGS_MAX];
-	lane = &lanes[foreign];
+	lane = &search->mix->lanes[log % LOGS_MAX][foreign];
+	if (-(double)lane->turn - (foreign ? FOREIGN : 0) < floor)
+		return !foreign;
+	hit = (struct catalog_index_hit){
+		.whole = true, .segment = segment->at, .slot = window->groups.start + at};
 	if (catalog_index_columns_u32(&window->groups.years, at) != 0)
 		hit.title = catalog_index_columns_u32(&window->groups.titles, at);
 	lane->turn += hit.title == 0 || hit.title != lane->series; /* a series is one row */
@@ -122,10 +128,8 @@ static int take(struct catalog_index_search *search, const struct catalog_index_
 	hit.key = -(double)lane->turn - (foreign ? FOREIGN : 0);
 	given = from != NULL &&
 		(hit.key > from->key || (hit.key >= from->key && hit.slot >= segment->after));
-	if (is_noting && given)
-		return catalog_index_same_title_add(&search->given, hit.title);
-	if (is_noting || (least != NULL && hit.key < least->key))
-		return !foreign;
+	if (is_noting)
+		return given ? catalog_index_same_title_add(&search->given, hit.title) : 0;
 	if (!given && !catalog_index_same_title_has(&search->given, hit.title))
 		(void)catalog_index_best_keep(&search->best, &hit); /* it need not be among them */
 	return 0;
@@ -139,18 +143,18 @@ int catalog_index_mix_segment(struct catalog_index_search *search,
 	for (size_t i = search->deferred.len / sizeof *windows; i-- > 0;) {
 		const struct window *window = &windows[i];
 		bool has_one_log = window->groups.entries.width != 0;
+		int r = 0;
 
-		for (uint32_t at = window->groups.entries.count; at-- > 0;) {
-			uint64_t word = window->bits[at / 64];
-			int r = (word >> at % 64 & 1) != 0 ? take(search, segment, window, at) : 0;
+		for (uint32_t w = CATALOG_INDEX_LIST_WINDOW_WORDS; r == 0 && w-- > 0;)
+			for (uint64_t word = window->bits[w]; r == 0 && word != 0;) {
+				uint32_t bit = 63 - (uint32_t)__builtin_clzll(word);
 
-			if (r < 0)
-				return r;
-			if (r > 0 && has_one_log)
-				break;
-			if (word == 0)
-				at -= at % 64;
-		}
+				word ^= UINT64_C(1) << bit;
+				r = take(search, segment, window, w * 64 + bit);
+				r = r > 0 && !has_one_log ? 0 : r;
+			}
+		if (r < 0)
+			return r;
 	}
 	search->deferred.len = 0;
 	return 0;
