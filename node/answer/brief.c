@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/map.h"
 #include "catalog/vocabulary/format.h"
@@ -20,6 +21,7 @@
 #define FORMATS_MAX   8
 #define COUNTRIES_MAX 8
 #define LOCALITY_MAX  80 /* bytes; a longer name is a description */
+#define PART_MIN      10 /* bytes of a name that identify an institution */
 #define PERIOD_MAX    60 /* bytes; a longer one is for the listing itself */
 
 /* The terms of a yes, each in a word. */
@@ -248,6 +250,30 @@ static void add_years(struct catalog_value **fields, const struct catalog_value 
 		catalog_map_count(fields, "to", (uint64_t)to);
 }
 
+/* Whether a name is a title, or most of it: "Department of Labor" of "US Department of Labor". */
+static bool is_title(const char *name, const char *title)
+{
+	size_t len = strlen(name);
+
+	return len >= PART_MIN && 2 * len >= strlen(title) ? strcasestr(title, name) != NULL
+							   : strcasecmp(title, name) == 0;
+}
+
+/* Whether a publisher's name in any language is one of the member's names. */
+static bool is_member(const struct catalog_value *names, const struct catalog_member *member,
+		      const struct catalog_value *details)
+{
+	for (size_t i = 0; i < catalog_value_count(names); i++) {
+		const char *name = catalog_value_text(catalog_value_at(names, i, NULL));
+
+		if (name != NULL &&
+		    (is_title(name, member->title) || strcasecmp(name, member->name) == 0 ||
+		     is_title(name, catalog_value_get_text(details, "other_title"))))
+			return true;
+	}
+	return false;
+}
+
 /* Finding places in titles is the costliest part of a row, and readers who filter or reword a
  * search get many of the same rows again. */
 struct origin {
@@ -259,7 +285,7 @@ static struct node_memo origins = NODE_MEMO_OF(struct origin, 2048);
 
 void node_brief_add_origin(struct catalog_value **fields, const struct catalog_value *listing,
 			   const struct catalog_hash *key, const char *lang,
-			   const char *member_country, const struct catalog_value *details)
+			   const struct catalog_member *member, const struct catalog_value *details)
 {
 	const struct catalog_value *names =
 		catalog_value_get(catalog_value_get(listing, "publisher"), "name");
@@ -270,7 +296,8 @@ void node_brief_add_origin(struct catalog_value **fields, const struct catalog_v
 	char codes[2 * CATALOG_INDEX_FACET_VALUES_MAX];
 	const char *city;
 
-	if (name != NULL && !catalog_placeholder_is(name, strlen(name))) {
+	if (name != NULL && !catalog_placeholder_is(name, strlen(name)) &&
+	    !is_member(names, member, details)) {
 		catalog_map_text(fields, "publisher", name);
 		catalog_map_text(fields, "publisher_lang", tag);
 		catalog_map_text(fields, "publisher_value",
@@ -278,8 +305,8 @@ void node_brief_add_origin(struct catalog_value **fields, const struct catalog_v
 						 : catalog_value_text(catalog_value_first(names)));
 	}
 	if (!node_memo_get(&origins, key, &origin)) {
-		catalog_index_derive_coverage(listing, member_country, &origin.titles);
-		catalog_index_derive_places(listing, member_country, &origin.titles, places);
+		catalog_index_derive_coverage(listing, member->country, &origin.titles);
+		catalog_index_derive_places(listing, member->country, &origin.titles, places);
 		node_memo_put(&origins, key, &origin);
 	}
 	city = catalog_index_derive_default(places, details);

@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/vocabulary/use_wording.h"
 #include "catalog/base/value.h"
+#include "catalog/ledger/charter/charter.h"
 #include "catalog/search/query/index.h"
 #include "catalog/vocabulary/licence.h"
 
@@ -19,13 +20,13 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 		    struct catalog_licence_memory *memory);
 
 /* Add the origin that a row of a web page shows: [publisher, publisher_lang, publisher_value: of
- * the facet], [places: the codes of the facet, as in "KEUG"], [locality: a city or district],
- * [from], [to] (years).  member_country only settles ambiguous names.  The member's details,
- * which may be NULL, have the default place.
+ * the facet; unless it is the member], [places: the codes of the facet, as in "KEUG"], [locality: a
+ * city or district], [from], [to] (years).  The member's details may be NULL.
  * key identifies the listing in this snapshot (node_memo_key()). */
 void node_brief_add_origin(struct catalog_value **fields, const struct catalog_value *listing,
 			   const struct catalog_hash *key, const char *lang,
-			   const char *member_country, const struct catalog_value *details);
+			   const struct catalog_member *member,
+			   const struct catalog_value *details);
 
 /* Add the fields that only web pages show, from struct catalog_hit: [missing], [by_translation],
  * [matched], [other_members], [series: a key, as in like], [years: [{id, from, to}]].

@@ -299,7 +299,7 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 		       for_page || search->skip_details ? NULL : member->country,
 		       search->snippet != NULL ? node_snippet_licences(search->snippet) : NULL);
 	if (for_page)
-		node_brief_add_origin(&fields, listing, &key, search->lang, member->country, details_of(search, hit->log));
+		node_brief_add_origin(&fields, listing, &key, search->lang, member, details_of(search, hit->log));
 	add_usage(search, listing, &fields);
 	wants_column = quotes && !search->skip_details && search->query->text[0] != '\0' &&
 		       node_snippet_wants_column(search->snippet, listing, search->lang);

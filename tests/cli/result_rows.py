@@ -34,7 +34,8 @@ def listings(member: str) -> None:
     listing("cranes", "Cranes", publisher={"name": {"de": "Stadt Bonn"}},
             temporal=[{"start": "1990-05", "end": "2001"}],
             spatial=[{"country": "DE", "name": {"de": "Bonn"}}], description={"en": "Cranes with their lifting loads."})
-    listing("cranes-own", "Mobile cranes", publisher={"name": {"en": "HARBOUR OFFICE"}}, temporal=[{"start": "2010"}],
+    listing("cranes-own", "Mobile cranes", publisher={"name": {"en": "Port", "sw": "HARBOUR OFFICE"}},
+            temporal=[{"start": "2010"}],
             spatial=[{"country": "US", "name": {"en": "USA"}}])
     listing("cranes-vague", "Tower cranes", spatial=[{"name": {"en": "see the addresses"}}])
     for n, year in enumerate(sorted(YEARS, key=lambda year: year * 7 % 40)):

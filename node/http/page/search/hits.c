@@ -3,7 +3,6 @@
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "catalog/base/value_get.h"
 #include "catalog/search/text/detect.h"
@@ -12,7 +11,6 @@
 #include "node/http/page/terms.h"
 
 #define PLACES_MAX  3    /* countries that a row names */
-#define PART_MIN    10   /* bytes of a name that identify an institution */
 #define SNIPPET_MAX 1000 /* bytes: 200 characters are fewer */
 
 static struct node_view *add_title(struct node_page *page, struct node_view *list,
@@ -111,27 +109,15 @@ static const char *language_of(const struct catalog_value *hit)
 	return "";
 }
 
-/* Whether a name is a member's title, or most of it: "Department of Labor" of "US Department of
- * Labor". */
-static bool is_title(const char *name, const char *title)
-{
-	size_t len = strlen(name);
-
-	return len >= PART_MIN && 2 * len >= strlen(title) ? strcasestr(title, name) != NULL
-							   : strcasecmp(title, name) == 0;
-}
-
 /* Add "maker" if the publisher is not the member itself. */
 static void add_maker(struct node_view *view, const struct catalog_value *hit)
 {
 	const char *name = catalog_value_get_text(hit, "publisher");
 	const char *value = catalog_value_get_text(hit, "publisher_value");
-	const char *member = catalog_value_get_text(hit, "member_title");
 
-	if (name[0] == '\0' || is_title(name, member) || is_title(value, member) ||
-	    strcasecmp(name, catalog_value_get_text(hit, "member")) == 0)
+	if (name[0] == '\0')
 		return;
-	node_view_text(view, "member_title", member);
+	node_view_copy(view, hit, "member_title");
 	view = node_view_map(view, "maker");
 	node_view_text(view, "name", name);
 	node_view_text(view, "value", value);
