@@ -393,7 +393,9 @@ def test_peers() -> None:
     try:
         mover.start(f"--peers=host@{host.addresses['gossip']},peer@{peer.addresses['gossip']}")
         if "RELEASE_BUILD" in os.environ:  # 0.2.0 accepts no introduction, so its operator reports the log's size
-            fedcat("mover", "confirm", f"peer={sizes(peer)['mover']}")
+            size = sizes(peer)["mover"]
+            wait_for(lambda: sizes(mover)["mover"] >= size)
+            fedcat("mover", "confirm", f"peer={size}")
         wait_for(lambda: details("mover")["host"] is None)
         Session("mover").signs_nothing("custody-ended")
         wait_for(lambda: sweep() == 1 or not files("mover"))  # the host needs all that the new node has announced
