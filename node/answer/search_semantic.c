@@ -16,7 +16,7 @@ static bool needs_vector(const struct catalog_value *request, const struct catal
 {
 	return query->cursor == NULL && catalog_value_get(request, "offset") == NULL &&
 	       strcmp(catalog_value_get_text(request, "translate"), "only") != 0 &&
-	       catalog_index_semantic_applies(query) && !catalog_nonsense_is(query->text);
+	       catalog_index_semantic_applies(query) && !catalog_nonsense_is(query->text, false);
 }
 
 int node_search_semantic_init(const struct node_control_options *options,

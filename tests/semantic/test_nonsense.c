@@ -6,7 +6,8 @@
 static void check(const char *const *texts, bool expected)
 {
 	for (; *texts != NULL; texts++)
-		if (catalog_nonsense_is(*texts) != expected)
+		if (catalog_nonsense_is(*texts, false) != expected ||
+		    catalog_nonsense_is(*texts, true) != expected)
 			fail_msg("%s", *texts);
 }
 
@@ -35,5 +36,21 @@ static void no_language_is_nonsense(void **state)
 	check(texts, false);
 }
 
+static void one_word_decides_if_nothing_matches(void **state)
+{
+	static const char *const random[] = {"zxqv blorft", "wibble, frobnitz qwxz",
+					     "bcdfgh snarfle"};
+	static const char *const real[] = {"ukosefu wa ajira xlsx", "diweithdra yng Nghymru",
+					   "ripoti ya mwaka ya NCPWDS", "kibodi za qwerty nchini"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof random / sizeof *random; i++)
+		assert_true(catalog_nonsense_is(random[i], true) &&
+			    !catalog_nonsense_is(random[i], false));
+	for (size_t i = 0; i < sizeof real / sizeof *real; i++)
+		assert_false(catalog_nonsense_is(real[i], true));
+}
+
 TEST_MAIN("nonsense", cmocka_unit_test(random_keys_are_nonsense),
-	  cmocka_unit_test(no_language_is_nonsense))
+	  cmocka_unit_test(no_language_is_nonsense),
+	  cmocka_unit_test(one_word_decides_if_nothing_matches))

@@ -96,6 +96,9 @@ def test_nonsense(node: Node) -> None:
     assert not node.search(q="asdfgh qwerty", semantic="yes")["hits"]
     page = node.get("/", q="asdfgh qwerty")
     assert not page_hits(page) and "temporarily" not in page and "asdfgh qwerty" not in node.service.texts
+    eventually(lambda: not node.search(q="zxqv blorft", semantic="yes")["hits"] and "zxqv blorft" in node.service.texts)
+    assert not page_hits(node.get("/", q="zxqv blorft"))
+    assert len(node.semantic(q="zxqv forest")["hits"]) > 6
     assert len(node.semantic(q="การว่างงาน")["hits"]) == 10
 
 
@@ -145,6 +148,38 @@ def test_commands(node: Node) -> None:
         assert "No dataset matches" in text and text.count("Similar in meaning") == 10, text
     assert "Similar" not in node.fedcat("search", "bosque", "--no-translate")
     assert "words only" in node.fedcat("search", "bosque", "--semantic", "--offset", "0")
+
+
+def test_weak_full_matches(node: Node) -> None:
+    """Although a page lists them first, they do not displace strong partial matches as candidates."""
+    text = {"en": " ".join(f"filler{k}" for k in range(400)) + " water school"}
+    node.publish([(f"weak{i}", {"title": {"en": f"Report r{i}"}, "description": text}) for i in range(60)] +
+                 [(f"strong{i}", {"title": {"en": f"Water s{i} t{i} u{i}"}}) for i in range(12)])
+    node.settle()
+    query = {"q": "water school", "translate": "no", "limit": 10}
+    assert ids(node.search(**query))[0].startswith("strong")
+    expected = [{"id": hit["id"], "semantic": "semantic" in hit} for hit in node.semantic(**query)["hits"]]
+    assert page_hits(node.get("/", **query)) == expected
+
+
+def test_counted_or_similar(node: Node) -> None:
+    node.publish([(f"both{i}", {"title": {"en": f"Population unemployment b{i}"}, "keyword": {"en": NOISE.split()}})
+                  for i in range(60)] +
+                 [("counted", {"title": {"en": "Population jobless"}}),
+                  ("near", {"title": {"en": "Einwohner jobless"}})])
+    node.settle()
+    query = {"q": "population unemployment", "translate": "no"}
+    assert {hit["id"] for hit in node.semantic(**query)["hits"] if "semantic" in hit} == {"counted", "near"}
+    page = node.get("/", **query)
+    assert {"id": "counted", "semantic": False} in page_hits(page)[:10] and "may be unrelated: 1." in page
+    assert [hit["id"] for hit in page_hits(page) if hit["semantic"]] == ["near"]
+    rows: list[Json] = []
+    target: str | None = "/?q=population+unemployment&translate=no&limit=7"
+    while target:
+        page = node.get(target)
+        rows += page_hits(page)
+        target = page_link(page, "Next page")
+    assert len(rows) == len({row["id"] for row in rows}) == 62 and sum(row["semantic"] for row in rows) == 1
 
 
 def test_missing_vectors(node: Node) -> None:

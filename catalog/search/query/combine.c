@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/search/semantic/nonsense.h"
 #include "catalog/search/semantic/vectors.h"
 
 #define HITS_MAX    CATALOG_INDEX_COMBINE_HITS
@@ -161,7 +162,7 @@ int catalog_index_combine_choose(const struct catalog_index_admission *admission
 
 	*ret_chosen = (struct catalog_index_chosen){0};
 	all.hit_count = search->found->count < HITS_MAX ? search->found->count : HITS_MAX;
-	if (search->flat ||
+	if (search->flat || catalog_nonsense_is(search->query->text, all.hit_count == 0) ||
 	    !catalog_vectors_spread(search->query->vectors, search->query->vector, &all.mean,
 				    &all.deviation) ||
 	    !add_hits(&all))

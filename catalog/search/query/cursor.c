@@ -65,7 +65,7 @@ int catalog_index_cursor_write(const struct catalog_index_cursor *cursor, char *
 	memcpy(&key, &cursor->key, sizeof key);
 	put(&to, FORMAT_VERSION, 1);
 	put(&to,
-	    (uint64_t)cursor->raises_translations << 6 | (uint64_t)cursor->is_one_list << 5 |
+	    (uint64_t)cursor->is_one_list << 5 |
 		    (uint64_t)cursor->in_tail << 4 | (uint64_t)cursor->promotes << 3 |
 		    (uint64_t)cursor->titled << 2 | (uint64_t)cursor->relaxed << 1 | cursor->whole,
 	    1);
@@ -131,7 +131,6 @@ int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret
 
 	good = take(&text, 1, &good) == FORMAT_VERSION && good;
 	tiers = take(&text, 1, &good);
-	cursor.raises_translations = (tiers & 64) != 0;
 	cursor.is_one_list = (tiers & 32) != 0;
 	cursor.in_tail = (tiers & 16) != 0;
 	cursor.promotes = (tiers & 8) != 0;

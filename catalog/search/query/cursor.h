@@ -31,7 +31,6 @@ struct catalog_index_cursor {
 	bool titled;    /* the question is a title */
 	bool promotes;  /* see struct catalog_index_concepts */
 	bool is_one_list;         /* see struct catalog_index_search */
-	bool raises_translations; /* see struct catalog_index_prepared */
 	struct catalog_index_chosen chosen;
 	uint16_t idf_count;
 	float idfs[CATALOG_INDEX_PLAN_LEAVES_MAX];

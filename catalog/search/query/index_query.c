@@ -529,9 +529,7 @@ static int open_search(struct catalog_index_search *search, bool is_semantic)
 	search->is_one_list = query->for_page && query->lenient && query->least <= 0 &&
 			      query->partial == CATALOG_QUERY_PARTIAL_BY_ORDER &&
 			      (search->from == NULL || search->from->is_one_list);
-	search->question->raises_translations = search->from != NULL
-							? search->from->raises_translations
-							: search->is_one_list && !is_semantic;
+	search->question->raises_translations = search->is_one_list;
 	return 0;
 }
 

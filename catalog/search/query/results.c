@@ -115,7 +115,6 @@ void catalog_index_results_start(const struct catalog_index_search *search,
 		.relaxed = search->relaxed && !search->in_tail,
 		.in_tail = search->in_tail,
 		.is_one_list = search->is_one_list,
-		.raises_translations = search->question->raises_translations,
 		.whole = true,
 		.promotes = search->plan->concepts.promotes,
 		.titled = search->question->titled,
@@ -217,8 +216,9 @@ static int count_groups(const struct catalog_index_search *search, size_t start,
 	return catalog_index_same_title_count(met, from, to, added);
 }
 
-int catalog_index_results_add_similar(struct catalog_index_search *search,
-				      const struct catalog_index_hit *hits, size_t count)
+int catalog_index_results_add_chosen(struct catalog_index_search *search,
+				     const struct catalog_index_hit *hits, size_t count,
+				     struct catalog_found *matches)
 {
 	struct catalog_found *found = search->found, added = {.count = count};
 	int r = 0;
@@ -231,8 +231,17 @@ int catalog_index_results_add_similar(struct catalog_index_search *search,
 	found->hits = added.hits;
 	added.hits += found->count;
 	for (size_t i = 0; r == 0 && i < count; i++) {
-		found->hits[found->count++] = (struct catalog_hit){.is_similar = true};
-		r = give_hit(search, &hits[i], &added.hits[i]);
+		struct catalog_hit *hit = &found->hits[found->count++];
+
+		*hit = (struct catalog_hit){.is_similar = true};
+		for (size_t k = 0; hit->is_similar && k < matches->count; k++)
+			if (matches->hits[k].segment == hits[i].segment &&
+			    matches->hits[k].slot == hits[i].slot) {
+				*hit = matches->hits[k];
+				hit->title = hit->is_series ? hit->title : hits[i].title;
+				matches->hits[k] = matches->hits[--matches->count];
+			}
+		r = hit->is_similar ? give_hit(search, &hits[i], hit) : 0;
 	}
 	return r == 0 && search->best.titles != NULL ? count_groups(search, 0, &added) : r;
 }

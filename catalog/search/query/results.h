@@ -16,9 +16,11 @@ uint64_t catalog_index_results_hash(struct catalog_txn *txn, const struct catalo
  */
 int catalog_index_results_add_hits(struct catalog_index_search *search);
 
-/* Append hits that vectors have found, without regard to the limit.  Returns 0, -ENOMEM, -EIO. */
-int catalog_index_results_add_similar(struct catalog_index_search *search,
-				      const struct catalog_index_hit *hits, size_t count);
+/* Append chosen hits, without regard to the limit.  Those that are in matches are moved from there,
+ * and the others are marked as similar.  Returns 0, -ENOMEM, -EIO. */
+int catalog_index_results_add_chosen(struct catalog_index_search *search,
+				     const struct catalog_index_hit *hits, size_t count,
+				     struct catalog_found *matches);
 
 /* Make the cursor that continues at the first hit of the current pass. */
 void catalog_index_results_start(const struct catalog_index_search *search,

@@ -5,11 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/search/index/bits.h"
 #include "catalog/search/query/admission.h"
 #include "catalog/search/query/combine.h"
+#include "catalog/search/query/index_query.h"
 #include "catalog/search/query/results.h"
 
 #define CHOSEN_MAX CATALOG_INDEX_CURSOR_CHOSEN_MAX
+#define WINDOW     CATALOG_INDEX_LIST_WINDOW
 
 /* --- queries ------------------------------------------------------------------------------ */
 
@@ -81,13 +84,42 @@ static size_t find_word_hit(const struct page *page, uint32_t doc)
 	return SIZE_MAX;
 }
 
+/* Search again for the hits alone, with a changed copy of the query. */
+static int search_again(const struct page *page, struct catalog_query *query,
+			struct catalog_found *ret_found)
+{
+	const char *why;
+	uint32_t none;
+
+	query->cursor = NULL;
+	query->facets = 0;
+	return catalog_index_query_run(page->search->txn, query, ret_found, &none, &why);
+}
+
+/* A sieve that keeps only the chosen documents. */
+static void keep_chosen(void *arg, size_t segment, uint32_t window, uint64_t *bits)
+{
+	const struct page *page = arg;
+	uint64_t kept[CATALOG_INDEX_LIST_WINDOW_WORDS] = {0};
+
+	for (size_t i = 0; i < page->chosen.count; i++) {
+		const struct catalog_index_hit *hit = &page->located[i];
+
+		if (page->is_admitted[i] && hit->segment == segment && hit->slot / WINDOW == window)
+			kept[hit->slot % WINDOW / 64] |= UINT64_C(1) << hit->slot % 64;
+	}
+	catalog_index_bits_and(bits, kept);
+}
+
 /* Put the chosen hits on the page that no earlier one has returned. */
 static int add_chosen(struct page *page)
 {
 	struct catalog_index_chosen *chosen = &page->chosen;
 	struct catalog_index_hit similar[CHOSEN_MAX];
+	struct catalog_query query = *page->search->query;
+	struct catalog_found counted = {0};
 	size_t count = 0;
-	int r;
+	int r = 0;
 
 	for (; chosen->returned < chosen->count && page->count < page->limit; chosen->returned++) {
 		size_t at = find_word_hit(page, chosen->docs[chosen->returned]);
@@ -100,7 +132,15 @@ static int add_chosen(struct page *page)
 		}
 		page->order[page->count++] = at;
 	}
-	r = catalog_index_results_add_similar(page->search, similar, count);
+	/* A results page counts every match, however far down, so none may be called similar. */
+	query.sieve = keep_chosen;
+	query.sieve_arg = page;
+	query.gather = false;
+	if (count > 0 && page->search->is_one_list)
+		r = search_again(page, &query, &counted);
+	if (r == 0)
+		r = catalog_index_results_add_chosen(page->search, similar, count, &counted);
+	catalog_index_found_close(&counted);
 	for (size_t i = 0; r == 0 && i < page->count; i++)
 		page->search->found->hits[page->order[i]].is_chosen = true;
 	return r;
@@ -168,6 +208,28 @@ static int keep_page(const struct page *page)
 	return 0;
 }
 
+/* A results page puts even weak full matches first, where they would displace better candidates.
+ * It therefore takes the choice of an ordinary search, whose cursor records it. */
+static int choose(struct page *page, const struct catalog_index_admission *admission)
+{
+	struct catalog_query query = *page->search->query;
+	struct catalog_index_cursor cursor;
+	struct catalog_found first = {0};
+	int r;
+
+	query.partial = CATALOG_QUERY_PARTIAL_AS_RELEVANCE;
+	query.explain = false;
+	query.limit = 1;
+	r = page->search->is_one_list ? search_again(page, &query, &first) : 0;
+	if (r == 0 && first.cursor == NULL) /* the order of at most one hit cannot differ */
+		r = catalog_index_combine_choose(admission, &page->chosen);
+	else if (r == 0 && (r = catalog_index_cursor_read(first.cursor, &cursor)) == 0)
+		page->chosen = cursor.chosen;
+	page->chosen.returned = 0;
+	catalog_index_found_close(&first);
+	return r;
+}
+
 /* Choose the first hits, or take them from the cursor, and check each against the index. */
 static int admit_chosen(struct page *page, const struct catalog_index_cursor *from)
 {
@@ -177,7 +239,7 @@ static int admit_chosen(struct page *page, const struct catalog_index_cursor *fr
 	if (from != NULL)
 		page->chosen = from->chosen;
 	else if (r == 0)
-		r = catalog_index_combine_choose(&admission, &page->chosen);
+		r = choose(page, &admission);
 	for (size_t i = 0; r == 0 && i < page->chosen.count; i++) {
 		r = catalog_index_admission_check(&admission, page->chosen.docs[i],
 						  &page->located[i]);

@@ -8,6 +8,7 @@
 #define WORD_BYTES_MAX 100 /* the rest of a longer word is not examined */
 #define REPEATS_MIN    5   /* Estonian has four equal letters within a word */
 #define ACRONYM_MAX    5   /* letters without a vowel, as in "LGBTQ" */
+#define RANDOM_MIN     4   /* letters of a shorter word with two rare ones, as in "zxqv" */
 
 extern const struct catalog_wordlist catalog_list_keyboard;
 
@@ -40,12 +41,13 @@ static bool is_unpronounceable(const char *word, size_t len)
 		size_t run = strspn(word + at, "bcdfghjklmnpqstvxz");
 
 		longest = run > longest ? run : longest;
-		rare += strchr("jqxz", word[at]) != NULL;
+		rare += strchr("jqxz", word[at]) != NULL &&
+			(len >= ACRONYM_MAX || strchr(word, word[at]) == word + at); /* "xlsx" */
 	}
-	if (strspn(word, "bcdfghjklmnpqrstvwxz") == len && longest >= 3)
-		return len > ACRONYM_MAX || (len == ACRONYM_MAX && rare >= 2);
+	if (strspn(word, "bcdfghjklmnpqrstvwxz") == len && (longest >= 3 || rare >= 3))
+		return len > ACRONYM_MAX || (len >= RANDOM_MIN && rare >= 2);
 	/* Hands that rest on the middle row type "ajsdhakjsd". */
-	return strspn(word, "asdfghjkl") == len && strchr(word, 'j') != NULL && longest >= 4;
+	return strspn(word, "asdfghjkl") == len && memchr(word, 'j', len) != NULL && longest >= 4;
 }
 
 static bool is_random(const char *text, size_t len)
@@ -59,7 +61,7 @@ static bool is_random(const char *text, size_t len)
 	       catalog_wordlist_within(&catalog_list_keyboard, word) != NULL;
 }
 
-bool catalog_nonsense_is(const char *text)
+bool catalog_nonsense_is(const char *text, bool is_unmatched)
 {
 	size_t all = 0, random = 0;
 
@@ -68,6 +70,9 @@ bool catalog_nonsense_is(const char *text)
 
 		while (is_letter(text[len]))
 			len++;
+		/* Capitals are not folded here, because such a word may be an acronym. */
+		if (is_unmatched && len > 0 && is_unpronounceable(text, len))
+			return true;
 		all += len;
 		random += len > 0 && is_random(text, len) ? len : 0;
 		text += len > 0 ? len : 1;
