@@ -1,6 +1,5 @@
 #include "node/answer/brief.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,7 +19,6 @@
 
 #define FORMATS_MAX   8
 #define COUNTRIES_MAX 8
-#define LOCALITY_MAX  80 /* bytes; a longer name is a description */
 #define PART_MIN      10 /* bytes of a name that identify an institution */
 #define PERIOD_MAX    60 /* bytes; a longer one is for the listing itself */
 
@@ -196,28 +194,31 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 	catalog_map_value(fields, "countries", countries_of(listing, member_country));
 }
 
-/* The name of the listing's only place below a country, or NULL.  Portals also put coordinates and
- * remarks into this property, so the name must start like a proper noun. */
-static const char *locality_of(const struct catalog_value *listing, const char *lang)
+/* The city or subdivision of a country that the listing's only place below a country names, or
+ * NULL.  Portals also put coordinates and remarks into this property, so it is read as a title. */
+static const char *locality_of(const struct catalog_value *listing, const char *country,
+			       const char *lang)
 {
 	const struct catalog_value *places = catalog_value_get(listing, "spatial");
-	const char *found = NULL;
+	struct catalog_mention_coverage found = {0};
+	size_t count = 0;
 	char code[3];
 
 	for (size_t i = 0; i < catalog_value_count(places); i++) {
+		const char *tag = NULL;
 		const char *name = catalog_listing_text(
-			catalog_value_get(catalog_value_at(places, i, NULL), "name"), lang, NULL);
+			catalog_value_get(catalog_value_at(places, i, NULL), "name"), lang, &tag);
 
 		if (name == NULL || catalog_reader_country_find(name, code) == 0)
 			continue;
-		if (found != NULL)
+		if (++count > 1)
 			return NULL;
-		found = name;
+		catalog_mention_add_title(
+			&found, (struct catalog_span){(const uint8_t *)name, strlen(name)}, tag,
+			country);
 	}
-	if (found == NULL || strlen(found) > LOCALITY_MAX ||
-	    catalog_placeholder_is(found, strlen(found)))
-		return NULL;
-	return isupper((unsigned char)found[0]) || (unsigned char)found[0] >= 0x80 ? found : NULL;
+	return found.is_city_alone && !found.has_other_city ? catalog_place_name(found.city, lang)
+							    : NULL;
 }
 
 /* The years that span all stated periods, or else those in the titles.  An open end is omitted. */
@@ -312,8 +313,8 @@ void node_brief_add_origin(struct catalog_value **fields, const struct catalog_v
 	city = catalog_index_derive_default(places, details);
 	if (places->city != NULL)
 		city = catalog_place_name(places->city, lang);
-	else if (city[0] == '\0' && places->count <= 1)
-		city = locality_of(listing, lang);
+	else if (city[0] == '\0' && places->count == 1)
+		city = locality_of(listing, places->codes[0], lang);
 	for (size_t i = 0; i < places->count; i++)
 		memcpy(codes + 2 * i, places->codes[i], 2);
 	if (places->count > 0)

@@ -36,8 +36,8 @@ def listings(member: str) -> None:
             spatial=[{"country": "DE", "name": {"de": "Bonn"}}], description={"en": "Cranes with their lifting loads."})
     listing("cranes-own", "Mobile cranes", publisher={"name": {"en": "Port", "sw": "HARBOUR OFFICE"}},
             temporal=[{"start": "2010"}],
-            spatial=[{"country": "US", "name": {"en": "USA"}}])
-    listing("cranes-vague", "Tower cranes", spatial=[{"name": {"en": "see the addresses"}}])
+            spatial=[{"country": "US", "name": {"en": "USA"}}, {"name": {"en": "Federal agencies"}}])
+    listing("cranes-vague", "Tower cranes", spatial=[{"name": {"en": "Street Address"}}])
     for n, year in enumerate(sorted(YEARS, key=lambda year: year * 7 % 40)):
         listing(f"ferry-{year}", f"Ferry crossings {year}")
         if n < 6:

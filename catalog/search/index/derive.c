@@ -101,10 +101,9 @@ static void add_named_places(struct catalog_index_derive_places *places,
 	}
 }
 
-/* The city or subdivision of the member's country whose name is the publisher's whole name, or
- * NULL.  "Bonn" publishes data about Bonn, but "University of Bonn" need not. */
-static const struct catalog_place *publishing_city(const struct catalog_value *listing,
-						   const char *member_country)
+/* Whether the publisher's whole name is a city or subdivision of the member's country.  "Bonn"
+ * publishes data about Germany, though not always about Bonn; "University of Bonn" need not. */
+static bool is_published_by_city(const struct catalog_value *listing, const char *member_country)
 {
 	const struct catalog_value *names =
 		catalog_value_get(catalog_value_get(listing, "publisher"), "name");
@@ -113,14 +112,12 @@ static const struct catalog_place *publishing_city(const struct catalog_value *l
 	struct catalog_span name;
 
 	if (catalog_value_count(names) == 0)
-		return NULL;
+		return false;
 	name = span_of(catalog_value_at(names, 0, &options.language));
-	if (name.len > CITY_BYTES_MAX || catalog_mention_find(name, &options, mentions) != 1 ||
-	    mentions[0].len != name.len ||
-	    catalog_mention_country(name, mentions, member_country) == NULL)
-		return NULL;
-	return catalog_place_kind(mentions[0].place) > CATALOG_PLACE_REGION ? mentions[0].place
-									    : NULL;
+	return name.len <= CITY_BYTES_MAX && catalog_mention_find(name, &options, mentions) == 1 &&
+	       mentions[0].len == name.len &&
+	       catalog_mention_country(name, mentions, member_country) != NULL &&
+	       catalog_place_kind(mentions[0].place) > CATALOG_PLACE_REGION;
 }
 
 void catalog_index_derive_places(const struct catalog_value *listing, const char *member_country,
@@ -155,9 +152,9 @@ void catalog_index_derive_places(const struct catalog_value *listing, const char
 			add_place(ret_places, titles->places[i]);
 	ret_places->is_silent =
 		ret_places->count == 0 && catalog_value_count(spatial) == 0 && !titles->has_region;
-	city = titles->has_other_city ? NULL : titles->city;
-	if (ret_places->is_silent && (city = publishing_city(listing, member_country)) != NULL) {
-		add_place(ret_places, catalog_place_countries(city));
+	city = titles->is_city_alone && !titles->has_other_city ? titles->city : NULL;
+	if (ret_places->is_silent && is_published_by_city(listing, member_country)) {
+		add_place(ret_places, member_country);
 		ret_places->is_silent = false;
 	}
 	if (has_name || ret_places->count != 1 ||

@@ -19,7 +19,7 @@ void catalog_index_derive_period(const struct catalog_mention_coverage *coverage
 struct catalog_index_derive_places {
 	char codes[CATALOG_INDEX_FACET_VALUES_MAX][3]; /* distinct alpha-2 codes, in capitals */
 	size_t count;
-	/* The one city or subdivision of the titles or the publisher, if the listing gives none of
+	/* The one city or subdivision that the titles clearly name, if the listing gives none of
 	 * its places a name; or NULL.  It lies in one of the countries. */
 	const struct catalog_place *city;
 	bool is_silent; /* nothing says where the data is from, so the member's default applies */

@@ -17,6 +17,7 @@
 	X(DEMONYM, "demonym")                                                                      \
 	X(NOT_A_PLACE, "not-a-place")                                                              \
 	X(PREPOSITION, "preposition")                                                              \
+	X(AREA, "area")                                                                            \
 	X(PREFIX, "prefix")                                                                        \
 	X(SUFFIX, "suffix")                                                                        \
 	X(LANGUAGE_NOUN, "language-noun")                                                          \

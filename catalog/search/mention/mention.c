@@ -150,6 +150,7 @@ void catalog_mention_add_title(struct catalog_mention_coverage *coverage, struct
 		if (code != NULL && catalog_place_kind(m->place) > CATALOG_PLACE_REGION) {
 			coverage->city = coverage->city != NULL ? coverage->city : m->place;
 			coverage->has_other_city |= coverage->city != m->place;
+			coverage->is_city_alone |= m->is_alone;
 		}
 		coverage->has_region |=
 			m->place != NULL && catalog_place_kind(m->place) == CATALOG_PLACE_REGION;

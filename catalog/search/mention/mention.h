@@ -32,7 +32,8 @@ struct catalog_mention {
 	size_t at, len;
 	const struct catalog_place *place; /* NULL for a period */
 	bool is_demonym;                   /* "French" */
-	int from, to;                      /* the first and the last year of a period */
+	bool is_alone; /* not part of a longer name, unlike "Ohio" in "Ohio State University" */
+	int from, to;  /* the first and the last year of a period */
 };
 
 struct catalog_mention_options {
@@ -62,6 +63,7 @@ struct catalog_mention_coverage {
 	size_t place_count;
 	/* The first city or subdivision that is in the author's country, or NULL. */
 	const struct catalog_place *city;
+	bool is_city_alone; /* at least once; see struct catalog_mention */
 	bool has_other_city, has_region;
 	bool has_years;
 	int from, to; /* the earliest and the latest year; see CATALOG_MENTION_YEAR_MIN */

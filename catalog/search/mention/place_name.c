@@ -175,6 +175,32 @@ static bool is_place(const struct candidate *c)
 	return letter_count >= FOREIGN_LETTERS_MIN;
 }
 
+/* Whether both sides of a name show that it is complete: "Bonn: trees", "Trees in Bonn", "City of
+ * Bonn".  No list has all the longer names, such as "Nogent-sur-Marne" or "University of Bonn". */
+static bool is_alone(const struct candidate *c)
+{
+	const struct catalog_folded *text = c->text;
+	size_t next = catalog_folded_skip_space(text, c->end);
+	const struct catalog_gazetteer_term *area =
+		catalog_gazetteer_at(text, c->end, CATALOG_GAZETTEER_AREA);
+	int is_suffix = 0;
+
+	if (catalog_folded_has(text, c->start, CATALOG_FOLDED_UNSPACED) &&
+	    !is_break(text, c->end)) {
+		(void)catalog_gazetteer_before(text, c->end, CATALOG_GAZETTEER_AREA, &is_suffix);
+		return is_suffix != 0 || (area != NULL && area->value != 0);
+	}
+	if (!is_break(text, c->end) && !catalog_folded_is_digit(text, next) &&
+	    (text->info[c->end].sign != ' ' ||
+	     catalog_folded_has(text, next, CATALOG_FOLDED_UPPER)))
+		return false;
+	return c->start == 0 || is_break(text, c->start - 1) ||
+	       (text->info[c->start - 1].sign != '-' &&
+		(follows_locative(c) ||
+		 catalog_gazetteer_before(text, c->start, CATALOG_GAZETTEER_AREA, NULL) !=
+			 c->start));
+}
+
 /* Among the meanings of one name, the highest wins. */
 static int priority(const struct candidate *c)
 {
@@ -237,6 +263,7 @@ static size_t choose(struct candidate *c, const struct catalog_gazetteer_term *t
 			best_end = c->end;
 			ret_mention->place = c->place;
 			ret_mention->is_demonym = term->role == CATALOG_GAZETTEER_DEMONYM;
+			ret_mention->is_alone = is_alone(c);
 		}
 	}
 	/* A title does not say which Georgia it means. */
