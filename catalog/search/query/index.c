@@ -11,6 +11,7 @@
 #include "catalog/search/index/segment.h"
 #include "catalog/search/query/facet_filter.h"
 #include "catalog/search/query/index_query.h"
+#include "catalog/search/query/optional.h"
 #include "catalog/search/query/shorten.h"
 #include "catalog/search/query/spell.h"
 #include "catalog/search/text/detect.h"
@@ -132,13 +133,15 @@ int catalog_index_search(struct catalog_txn *txn, const struct catalog_query *qu
 /* --- suggestions -------------------------------------------------------------------------- */
 
 #define WINDOW_WORDS         CATALOG_INDEX_LIST_WINDOW_WORDS
+#define UNSPACED 0xe0 /* first byte of the scripts that have no spaces */
 #define SUGGEST_POSTINGS_MAX 2000000 /* read for the earlier words */
 
 /* A query that is being typed. */
 struct typing {
 	struct catalog_index_text *text;
 	const char *tag; /* of its language, or NULL */
-	struct catalog_buffer last;
+	struct catalog_buffer words; /* folded, and joined as in optional terms */
+	size_t last, topic_at; /* offsets in words of the last word and of the topic */
 	const char *last_run, *topic; /* starts of the last word and of the first topic word */
 	struct catalog_index_state state;
 	uint64_t **among; /* matches of the earlier words (catalog/search/query/spell.h) */
@@ -148,15 +151,27 @@ struct typing {
 static int last_word(void *arg, enum catalog_index_text_form form, struct catalog_span word)
 {
 	struct typing *typing = arg;
+	struct catalog_buffer *words = &typing->words;
+	int r;
 
 	if (form != CATALOG_INDEX_TEXT_WORD)
 		return 0;
+	r = catalog_buffer_print(words, "%s%.*s", word.bytes[0] < UNSPACED ? " " : "", (int)word.len, (const char *)word.bytes);
+	if (r != 0)
+		return r;
+	typing->last = words->len - word.len;
 	typing->last_run = (const char *)catalog_index_text_run(typing->text).bytes;
+	if (typing->topic == NULL)
+		typing->topic_at = typing->last;
 	if (typing->topic == NULL && !catalog_index_detect_is_small(word, 0) &&
 	    !catalog_index_detect_is_asking(word, UINT32_MAX, typing->tag))
 		typing->topic = typing->last_run;
-	typing->last.len = 0;
-	return catalog_buffer_append(&typing->last, word.bytes, word.len);
+	/* A topic that turns out to be in "csv" or "data set" is none. */
+	for (size_t at = 0; at <= typing->topic_at; at++)
+		if ((at == 0 || words->bytes[at - 1] == ' ' || words->bytes[at] >= UNSPACED) &&
+		    catalog_index_optional_is_term(words->bytes + at, words->len - at))
+			typing->topic = NULL;
+	return 0;
 }
 
 /* A sieve that keeps the matches for itself, so that none is ranked. */
@@ -188,13 +203,16 @@ static int match_earlier(struct catalog_txn *txn, const char *text, struct typin
 					    .sieve_arg = typing};
 	const char *end = memrchr(text, ' ', (size_t)(typing->last_run - text)), *why;
 	struct catalog_found found = {0};
+	bool is_open = false; /* a quotation */
 	uint32_t none;
 	int r;
 
 	if (end == NULL || typing->topic == NULL || typing->topic > end ||
 	    (end - text > 3 && memcmp(end - 3, " OR", 3) == 0))
 		return 0;
-	(void)snprintf(earlier, sizeof earlier, "%.*s", (int)(end - text), text);
+	for (const char *at = text; at < end; at++)
+		is_open ^= *at == '"';
+	(void)snprintf(earlier, sizeof earlier, "%.*s%s", (int)(end - text), text, is_open ? "\"" : "");
 	typing->among = calloc(typing->state.count + 1, sizeof *typing->among);
 	if (typing->among == NULL)
 		return -ENOMEM;
@@ -241,15 +259,15 @@ int catalog_index_suggest(struct catalog_txn *txn, const char *text,
 	if (r == 0 && bytes.len <= CATALOG_QUERY_BYTES_MAX)
 		r = catalog_index_text_words(typing.text, bytes, 0, last_word, &typing);
 	catalog_index_lender_give_back(lender, typing.text);
-	if (r == 0 && typing.last.len > 0 && (r = match_earlier(txn, text, &typing)) == 0)
-		r = catalog_index_spell_begin(txn, &typing.state, catalog_buffer_span(&typing.last),
+	if (r == 0 && typing.words.len > 0 && (r = match_earlier(txn, text, &typing)) == 0)
+		r = catalog_index_spell_begin(txn, &typing.state, (struct catalog_span){typing.words.bytes + typing.last, typing.words.len - typing.last},
 					      1u << CATALOG_INDEX_FIELD_TITLE, typing.among, words,
 					      CATALOG_INDEX_SUGGEST_MAX, &count);
 	for (size_t i = 0; typing.among != NULL && i < typing.state.count; i++)
 		free(typing.among[i]);
 	free(typing.among);
 	catalog_index_segment_state_close(&typing.state);
-	catalog_buffer_close(&typing.last);
+	catalog_buffer_close(&typing.words);
 	return r == 0 ? give_words(words, count, ret_words) : r;
 }
 

@@ -35,6 +35,12 @@ static const struct catalog_index_term *word_of(const struct catalog_index_plan 
 	return &plan->terms[leaf->first];
 }
 
+bool catalog_index_optional_is_term(const uint8_t *bytes, size_t len)
+{
+	return catalog_wordlist_find(&catalog_list_optional_words, (const char *)bytes, len) !=
+	       NULL;
+}
+
 /* Record the terms that start at a node, for each of their nodes. */
 static void find_terms(const struct catalog_index_plan *plan, uint16_t first,
 		       const struct catalog_wordlist_entry **entries)

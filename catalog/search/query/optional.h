@@ -12,4 +12,7 @@
  * to be weighed again afterwards.  Returns 0, -ENOMEM, -EIO. */
 int catalog_index_optional_mark(struct catalog_index_prepared *question);
 
+/* Whether a folded word, or several with spaces between them, is such a term. */
+bool catalog_index_optional_is_term(const uint8_t *bytes, size_t len);
+
 #endif

@@ -321,6 +321,15 @@ static void test_suggestions_fit_the_earlier_words(void **state)
 		     {"where is qu", "quarterly", 2},
 		     {"air OR qu", "quarterly", 2},
 		     {"sales -air qu", "quarterly", 1},
+		     {"\"air qu", "quality", 1},
+		     {"title:\"air qu", "quality", 1},
+		     {"(air qu", "quality", 1},
+		     {"csv qu", "quarterly", 2},
+		     {"data set csv file qu", "quarterly", 2},
+		     {"jeu de données qu", "quarterly", 2},
+		     {"数据集 qu", "quarterly", 2},
+		     {"csv air qu", "quality", 1},
+		     {"air csv qu", "quality", 1},
 		     {"fish qu", NULL, 0}};
 	struct fixture *fixture = *state;
 
