@@ -32,6 +32,7 @@
 #define HIT_FIELDS 24 /* enough for most hits */
 #define HIT_BYTES  1280
 #define DETECTED   200 /* bytes of a description that show its language */
+#define OPENING    600 /* bytes of a description in which a row looks for a translation */
 #define MEMBERS    16 /* whose details are cached */
 
 struct search {
@@ -244,6 +245,18 @@ static int add_texts(struct search *search, const struct catalog_value *listing,
 	return r == -ENOENT ? 0 : r;
 }
 
+/* Add the start of the description, which may confirm a match by translation. */
+static void add_opening(const struct catalog_value *listing, const char *lang,
+			struct catalog_value **fields)
+{
+	const char *text = catalog_listing_text(catalog_value_get(listing, "description"), lang, NULL);
+	size_t len = text != NULL ? strnlen(text, OPENING) : 0;
+
+	while (len > 0 && ((uint8_t)text[len] & 0xc0) == 0x80) /* inside a character */
+		len--;
+	catalog_map_text_n(fields, "opening", len > 0 ? text : "", len);
+}
+
 /* The listings that have no copies, which are nearly all. */
 static struct node_memo unique = NODE_MEMO_OF(bool, 2048);
 
@@ -300,6 +313,8 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 		       search->snippet != NULL ? node_snippet_licences(search->snippet) : NULL);
 	if (for_page)
 		node_brief_add_origin(&fields, listing, &key, search->lang, member, details_of(search, hit->log));
+	if (for_page && hit->by_translation != NULL)
+		add_opening(listing, search->lang, &fields);
 	add_usage(search, listing, &fields);
 	wants_column = quotes && !search->skip_details && search->query->text[0] != '\0' &&
 		       node_snippet_wants_column(search->snippet, listing, search->lang);

@@ -124,7 +124,10 @@ def test_the_export_has_the_full_matches() -> None:
         page = get(f"{QUERY}&place={place}")
         full = sorted(one.name for one in LISTINGS.values() if one.words == 2 and place in ("", one.country))
         assert ("Export full matches" in page) == bool(full) and "Export results" not in page
-        if full:
+        assert ("Export partial matches" in page) == (not full)
+        if not full:
+            assert "partial=" not in link(page, "CSV") and list(csv.DictReader(io.StringIO(get(link(page, "CSV")))))
+        else:
             assert sorted(row["id"] for row in csv.DictReader(io.StringIO(get(link(page, "CSV"))))) == full
             assert get(link(page, "BibTeX")).count("@misc{") == len(full)
             assert sorted(set(re.findall(r"urn:fedcat:\w+:a:(n\d+)", get(link(page, "JSON-LD"))))) == full

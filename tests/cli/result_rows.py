@@ -53,6 +53,8 @@ def listings(member: str) -> None:
         listing(f"tide-{month}", f"Tides {month}")
     listing("quake-en", "Earthquake")
     listing("quake-de", "Erdbeben", "de")
+    listing("crash-ending", "Fahrradunfall", "de")
+    listing("crash", "Unfall", "de")
     listing("map-de", "Verkehrskarte", "de")
     listing("quake-text", "Hazards",
             description={"en": "Floods, storms, landslides and one earthquake, as the districts have reported them."})
@@ -140,6 +142,20 @@ def test_a_partial_match_says_what_it_lacks() -> None:
         assert list(rows(full)) == ["a/tolls"] and "Matches" not in full
         assert text(rows(partial)["b/tolls"]).endswith("Matches only “tolls”")
     assert text(rows(get("/?q=tunnel+Chile+1950"))["a/tolls"]).endswith("Matches only “tunnel”")
+
+
+def test_only_adjacent_words_are_quoted_as_a_phrase() -> None:
+    for query, words in (("tunnel+tolls+unicorns", "tunnel tolls"), ("tunnel+unicorns+tolls", "tunnel, tolls"),
+                         ("tunnel-tolls+unicorns", "tunnel tolls")):
+        assert text(rows(get(f"/?q={query}"))["a/tolls"]).endswith(f"Matches only “{words}”"), query
+    assert text(rows(get("/?q=cranes+unicorns+Germany"))["a/cranes"]).endswith("Matches only “cranes, Germany”")
+
+
+def test_a_word_is_quoted_only_if_its_translation_is_visible() -> None:
+    for query, said in ("accident", "Matches “accident” in German"), ("accident+tunnel", "only “accident” in German"):
+        found = rows(get(f"/?q={query}&lang=en"))
+        assert text(found["a/crash"]).endswith(said), query
+        assert text(found["a/crash-ending"]).endswith("Found by translation or synonym"), query
 
 
 def test_the_country_of_a_member_is_not_that_of_the_data() -> None:

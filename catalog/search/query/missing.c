@@ -1,6 +1,9 @@
 #include "catalog/search/query/missing.h"
 
-#define NONE CATALOG_INDEX_PLAN_NONE
+#include <string.h>
+
+#define NONE     CATALOG_INDEX_PLAN_NONE
+#define UNSPACED 0xe0 /* first byte of the scripts that have no spaces */
 
 /* List the leaves of the required words of a relaxed plan without concepts; return their number. */
 static size_t list_words(const struct catalog_index_plan *plan,
@@ -46,7 +49,8 @@ static struct catalog_span text_of(const struct catalog_index_plan *plan, const 
 	return (struct catalog_span){(const uint8_t *)leaf->text, leaf->text_len};
 }
 
-/* Join the texts of the parts in a set: the words, then the places and periods. */
+/* Join the texts of the parts in a set: the words, then the places and periods.  The separator
+ * stands between parts that were typed side by side, and a comma between all others. */
 static int join(const struct catalog_index_plan *plan, uint64_t set, const char *separator,
 		char **ret_text)
 {
@@ -55,7 +59,7 @@ static int join(const struct catalog_index_plan *plan, uint64_t set, const char 
 	size_t count = concepts->count > 0 ? concepts->count : list_words(plan, leaves);
 	size_t first = concepts->mention_count;
 	struct catalog_buffer text = {0};
-	const char *previous = NULL;
+	const char *previous = NULL, *end = NULL;
 	int r = 0;
 
 	for (size_t i = first; i < concepts->count; i++)
@@ -63,19 +67,24 @@ static int join(const struct catalog_index_plan *plan, uint64_t set, const char 
 	for (size_t k = 0; r == 0 && k < count; k++) {
 		size_t i = (first + k) % count;
 		const char *run =
-			i >= first && (set >> i & 1) != 0 ? plan->leaves[leaves[i]].text : NULL;
+			i >= first ? plan->leaves[leaves[i]].text : concepts->items[i].text;
+		size_t len =
+			i >= first ? plan->leaves[leaves[i]].text_len : concepts->items[i].text_len;
 		bool is_joined = run != NULL && run == previous; /* typed without a space */
+		const char *gap = end == NULL                                  ? ""
+				  : is_joined || end + strspn(end, " ") == run ? separator
+									       : ", ";
 		struct catalog_span part;
 
-		previous = run;
+		previous = (set >> i & 1) != 0 ? run : NULL;
 		if ((set >> i & 1) == 0)
 			continue;
 		part = i >= first ? text_of(plan, leaves, first, count, i)
-				  : (struct catalog_span){(const uint8_t *)concepts->items[i].text,
-							  concepts->items[i].text_len};
+				  : (struct catalog_span){(const uint8_t *)run, len};
+		end = run != NULL ? run + len : "";
 		r = catalog_buffer_print(&text, "%s%.*s",
-					 text.len > 0 && !is_joined ? separator : "", (int)part.len,
-					 (const char *)part.bytes);
+					 is_joined && part.bytes[0] >= UNSPACED ? "" : gap,
+					 (int)part.len, (const char *)part.bytes);
 	}
 	if (r == 0 && text.len > 0)
 		r = catalog_buffer_append(&text, "", 1);

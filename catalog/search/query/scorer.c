@@ -210,7 +210,7 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 		catalog_index_bits_or(pass->met, bits);
 	if (!rule->is_partial && !rule->is_translated)
 		catalog_index_bits_or(pass->own, bits);
-	if (is_translation || way->kind == CATALOG_INDEX_WAY_COUNTRY)
+	if (rule->is_translated || way->kind == CATALOG_INDEX_WAY_COUNTRY)
 		catalog_index_bits_or(pass->indirect, bits);
 }
 

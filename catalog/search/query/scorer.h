@@ -22,7 +22,7 @@ struct catalog_index_grades {
 	uint64_t strong[CATALOG_INDEX_LIST_WINDOW_WORDS]; /* full, and rank above partial matches */
 	/* Of each concept; in a relaxed plan without concepts, met is of each required word. */
 	uint64_t met[CATALOG_INDEX_CONCEPTS_MAX][CATALOG_INDEX_LIST_WINDOW_WORDS];
-	/* Met by a translation alone, or by a country that is only the member's. */
+	/* Met only by a translation or synonym, or by a country that is only the member's. */
 	uint64_t indirect[CATALOG_INDEX_CONCEPTS_MAX][CATALOG_INDEX_LIST_WINDOW_WORDS];
 };
 

@@ -29,7 +29,7 @@ struct packed {
 	unsigned place;
 	char language[CATALOG_WORDS_TABLE_TAG_BYTES];
 	uint8_t term_count, rarest;
-	bool is_word, begins, is_phrase, is_built_in;
+	bool is_word, begins, is_phrase, is_built_in, is_loose;
 };
 
 int catalog_words_cache_new(struct catalog_words_cache **ret_cache)
@@ -80,6 +80,7 @@ static int pack(struct catalog_buffer *to, const struct catalog_words_meant *mea
 				.is_word = meant->is_word,
 				.begins = meant->begins,
 				.is_built_in = meant->is_built_in,
+				.is_loose = meant->is_loose,
 				.is_phrase = meant->is_phrase};
 	int r;
 
@@ -124,6 +125,7 @@ static void unpack(const uint8_t **at, struct catalog_words_meant *ret_meant)
 	ret_meant->is_word = packed.is_word;
 	ret_meant->begins = packed.begins;
 	ret_meant->is_built_in = packed.is_built_in;
+	ret_meant->is_loose = packed.is_loose;
 	ret_meant->is_phrase = packed.is_phrase;
 	memcpy(ret_meant->language, packed.language, sizeof packed.language);
 	take_text(at, ret_meant->text);

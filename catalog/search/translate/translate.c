@@ -150,6 +150,7 @@ static int keep_best(struct translating *t, size_t first, size_t count,
 		to->place = other < t->known_count ? t->known[other].place : (unsigned)place++;
 		sure = best[i].weight / best[0].weight;
 		to->weight = sure * sure * t->part;
+		to->is_loose = t->part < 1;
 		t->known_count++;
 	}
 	return r;
@@ -183,6 +184,7 @@ static int add_characters(struct translating *t, size_t first, size_t count,
 						   .terms = {characters[i].word},
 						   .term_count = 1,
 						   .is_word = true,
+						   .is_loose = true,
 						   .found = characters[i].found,
 						   .weight = CHARACTER * characters[i].share *
 							     t->part,

@@ -45,6 +45,7 @@ struct catalog_words_meant {
 	bool is_phrase;   /* script without spaces: the terms must be consecutive */
 	bool is_synonym;  /* in the query's own language */
 	bool is_built_in; /* from the vocabulary */
+	bool is_loose;    /* translates only a part or a synonym of the words */
 	uint64_t found;   /* estimated number of matching listings */
 	float weight;     /* confidence, 0 to 1 */
 	unsigned place;   /* rank for these words in this language, from 0 */

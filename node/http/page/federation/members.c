@@ -260,7 +260,7 @@ int node_members_write_one(struct node_page *page, const struct catalog_value *m
 	node_view_count(view, "hidden", catalog_value_get_int(member, "hidden", 0));
 	node_view_text(view, "reason", catalog_value_get_text(member, "hidden_reason"));
 	node_view_text(view, "by", catalog_value_get_text(member, "hidden_by"));
-	node_hits_add(page, view, catalog_value_get(found, "hits"));
+	node_hits_add(page, view, found);
 	node_view_flag(view, "has_more", catalog_value_get_text(found, "cursor")[0] != '\0');
 	add_facets(page, found);
 	add_details(page, catalog_value_get(member, "details"));

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "catalog/search/index/query.h"
 #include "catalog/search/text/detect.h"
 #include "node/http/page/search/copies.h"
 #include "node/http/page/names.h"
@@ -175,9 +176,59 @@ static bool has_telling_title(const struct node_page *page, const struct catalog
 	       node_highlight_is_in(&page->translations, title);
 }
 
+/* Whether the title or the opening of the description has all the words of a translation. */
+static bool has_translation(const struct catalog_value *hit, const char *text, const char *tag)
+{
+	struct node_highlight all, one;
+	bool has = true;
+
+	all.count = 0;
+	one.count = 1;
+	node_highlight_add(&all, text, tag);
+	for (size_t i = 0; has && i < all.count; i++) {
+		one.words[0] = all.words[i];
+		has = node_highlight_is_in(&one, catalog_value_get_text(hit, "title")) ||
+		      node_highlight_is_in(&one, catalog_value_get_text(hit, "opening"));
+	}
+	return has && all.count > 0;
+}
+
+/* Whether a row may quote the words that it has only by translation.  The index also accepts "tax"
+ * for "Hundesteuer", and "räumlichen" for "Lichen", so each word needs an exact translation into
+ * the row's language that the listing visibly has. */
+static bool is_confirmed(const struct catalog_value *hit, const struct catalog_value *searched,
+			 const char *tag)
+{
+	char rest[2 * CATALOG_QUERY_BYTES_MAX]; /* the words that are not yet confirmed */
+	struct node_highlight left;
+
+	(void)snprintf(rest, sizeof rest, "%s", catalog_value_get_text(hit, "by_translation"));
+	for (size_t i = 0; rest[0] != '\0' && i < catalog_value_count(searched); i++) {
+		const struct catalog_value *one = catalog_value_at(searched, i, NULL);
+		const struct catalog_value *exact = catalog_value_get(one, "exact");
+		const char *word = catalog_value_get_text(one, "word");
+		bool has = false;
+
+		if (strncmp(tag, catalog_value_get_text(one, "language"), 2) != 0)
+			continue;
+		for (size_t k = 0; !has && k < catalog_value_count(exact); k++)
+			has = has_translation(
+				hit, catalog_value_text(catalog_value_at(exact, k, NULL)), tag);
+		for (size_t len; has && (len = strcspn(word, " ")) > 0;
+		     word += len + (word[len] == ' ')) {
+			char *at = memmem(rest, strlen(rest), word, len);
+
+			if (at != NULL)
+				memset(at, ' ', len);
+		}
+	}
+	node_highlight_read(&left, rest);
+	return left.count == 0;
+}
+
 /* Add the first explanation that applies. */
 static void add_reason(struct node_page *page, struct node_view *view,
-		       const struct catalog_value *hit)
+		       const struct catalog_value *hit, const struct catalog_value *searched)
 {
 	const char *words = catalog_value_get_text(hit, "matched"), *language = language_of(hit);
 	const struct catalog_value *column = catalog_value_get(hit, "column");
@@ -194,6 +245,13 @@ static void add_reason(struct node_page *page, struct node_view *view,
 		node_view_copy(node_view_map(view, "column"), column, "name table description");
 	else
 		add_snippet(view, hit);
+	if ((strcmp(reason, "partial") == 0 || strcmp(reason, "translation") == 0) &&
+	    !is_confirmed(hit, searched,
+			  language[0] != '\0' ? language
+					      : catalog_value_get_text(hit, "query_lang"))) {
+		reason = "translation";
+		language = "";
+	}
 	node_view_text(view, "reason", reason);
 	node_view_text(view, "words", words);
 	(void)snprintf(tag, sizeof tag, "%.*s", (int)strcspn(language, "-"), language); /* fits */
@@ -201,7 +259,7 @@ static void add_reason(struct node_page *page, struct node_view *view,
 }
 
 static void add_hit(struct node_page *page, struct node_view *list, const struct catalog_value *hit,
-		    const struct catalog_value *hits, bool is_nested)
+		    const struct catalog_value *found, bool is_nested)
 {
 	struct node_view *view = add_title(page, list, hit);
 	char year[5] = "";
@@ -211,7 +269,7 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 	add_maker(view, hit);
 	add_places(page, view, hit);
 	add_period(view, hit);
-	add_reason(page, view, hit);
+	add_reason(page, view, hit, catalog_value_get(found, "searched"));
 	add_usage(view, hit);
 	if (page->search != NULL && strcmp(node_page_parameter(page, "sort"), "modified") == 0)
 		(void)snprintf(year, sizeof year, "%.4s",
@@ -219,12 +277,15 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 	node_names_add(page, view, "updated", "year", year);
 	node_view_copy(view, hit, "explanation translated");
 	node_view_flag(view, "nested", is_nested);
-	node_page_copies_add(page, view, catalog_value_get(hit, "copies"), hits);
+	node_page_copies_add(page, view, catalog_value_get(hit, "copies"),
+			     catalog_value_get(found, "hits"));
 	node_page_copies_add_group(page, view, hit);
 }
 
-void node_hits_add(struct node_page *page, struct node_view *view, const struct catalog_value *hits)
+void node_hits_add(struct node_page *page, struct node_view *view,
+		   const struct catalog_value *found)
 {
+	const struct catalog_value *hits = catalog_value_get(found, "hits");
 	struct node_view *all = node_view_list(view, "hits");
 	struct node_view *full = node_view_list(view, "full_hits");
 	struct node_view *partial = node_view_list(view, "partial_hits");
@@ -240,7 +301,7 @@ void node_hits_add(struct node_page *page, struct node_view *view, const struct 
 
 		node_view_flag(all, NULL, true);
 		if (!folded[i])
-			add_hit(page, is_partial ? partial : full, hit, hits,
+			add_hit(page, is_partial ? partial : full, hit, found,
 				is_nested || is_partial);
 		similar += !folded[i] && catalog_value_get_bool(hit, "semantic");
 	}

@@ -127,20 +127,22 @@ static void add_paging(const struct node_page *page, const struct catalog_value 
 static void add_downloads(const struct node_page *page, const struct catalog_value *found)
 {
 	bool is_semantic = catalog_value_get_bool(catalog_value_get(found, "semantic"), "used");
+	bool has_full = catalog_value_get_count(found, "total") > 0;
 	bool has_partial = catalog_value_get_count(found, "more") > 0;
 	struct node_http_search_change all[] = {
 		{"limit", NULL},
 		{"semantic", is_semantic ? "yes" : NULL},
 		{"lang", page->texts[0] != '\0' ? page->texts : NULL},
-		{"partial", has_partial ? "no" : NULL}};
+		{"partial", has_full && has_partial ? "no" : NULL}};
 	struct node_view *view;
 
 	node_page_target(page, page->view, "json_url", "/api/v1/search", all, 3);
-	if (catalog_value_get_count(found, "total") == 0)
-		return;
 	all[1].value = NULL;
 	view = node_view_map(page->view, "downloads");
-	node_view_flag(view, "omits_rows", has_partial || is_semantic);
+	node_view_text(view, "scope",
+		       !has_full                    ? "partial"
+		       : has_partial || is_semantic ? "full"
+						    : "all");
 	node_page_target(page, view, "csv", "/search.csv?bom=true", all, 4);
 	node_page_target(page, view, "bibtex", "/search.bib", all, 4);
 	node_page_target(page, view, "dcat", "/catalog.jsonld", all, 4);
@@ -167,7 +169,7 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	node_highlight_read(&page->highlight, query);
 	node_highlight_skip(&page->highlight, query, page->texts);
 	node_translated_add(page, found);
-	node_hits_add(page, view, hits);
+	node_hits_add(page, view, found);
 	if (catalog_value_count(hits) > 0 && total + more > 0)
 		add_downloads(page, found);
 	else if (query[0] != '\0')

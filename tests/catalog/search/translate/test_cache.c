@@ -24,7 +24,7 @@ static void give_back(const struct catalog_words_meant *meant, int byte,
 static void test_a_translation_comes_back_whatever_its_place_held(void **state)
 {
 	(void)state;
-	for (int flags = 0; flags < 8; flags++) {
+	for (int flags = 0; flags < 16; flags++) {
 		const struct catalog_words_meant meant = {
 			.language = "fr",
 			.text = "école",
@@ -33,6 +33,7 @@ static void test_a_translation_comes_back_whatever_its_place_held(void **state)
 			.is_word = (flags & 1) != 0,
 			.begins = (flags & 2) != 0,
 			.is_phrase = (flags & 4) != 0,
+			.is_loose = (flags & 8) != 0,
 			.found = 12,
 			.weight = 0.5f,
 			.place = 3,
@@ -51,6 +52,7 @@ static void test_a_translation_comes_back_whatever_its_place_held(void **state)
 			assert_int_equal(back.is_word, meant.is_word);
 			assert_int_equal(back.begins, meant.begins);
 			assert_int_equal(back.is_phrase, meant.is_phrase);
+			assert_int_equal(back.is_loose, meant.is_loose);
 			assert_int_equal(back.found, 12);
 			assert_float_equal(back.weight, 0.5f, 0);
 			assert_int_equal(back.place, 3);
