@@ -33,7 +33,7 @@
 #define HIT_BYTES  1280
 #define DETECTED   200 /* bytes of a description that show its language */
 #define OPENING    600 /* bytes of a description in which a row looks for a translation */
-#define MEMBERS    16 /* whose details are cached */
+#define MEMBERS    16  /* whose details are cached */
 
 struct search {
 	const struct node_control_options *options;
@@ -76,12 +76,15 @@ static const struct catalog_value_unread unshown[] = {{"contact", NULL},
 static const struct catalog_value_unread unneeded_of_files[] = {
 	{"checksum", NULL}, {"description", NULL}, {"extra", NULL}, {"id", NULL},
 	{"service", NULL},  {"title", NULL},       {NULL, NULL}};
-static const struct catalog_value_unread unneeded[] = {
-	{"contact", NULL},  {"distribution", unneeded_of_files},
-	{"extra", NULL},    {"keyword", NULL},
-	{"original", NULL}, {"provenance", NULL},
-	{"spatial", unshown_of_places}, {"theme", NULL},
-	{NULL, NULL}};
+static const struct catalog_value_unread unneeded[] = {{"contact", NULL},
+						       {"distribution", unneeded_of_files},
+						       {"extra", NULL},
+						       {"keyword", NULL},
+						       {"original", NULL},
+						       {"provenance", NULL},
+						       {"spatial", unshown_of_places},
+						       {"theme", NULL},
+						       {NULL, NULL}};
 
 /* The text of a hit's modified, or of what says nearly the same. */
 static const char *modified_of(const struct catalog_value *listing)
@@ -159,8 +162,8 @@ static void add_translations(struct search *search, struct catalog_span body, bo
 	texts = catalog_map_new();
 	catalog_map_named(&texts, one.to, catalog_value_new_string(one.text));
 	search->line.len = 0;
-	if (node_snippet_beyond(search->snippet, texts, search->query->for_page ? title : NULL, NULL,
-&search->line, &one.to) == 0)
+	if (node_snippet_beyond(search->snippet, texts, search->query->for_page ? title : NULL,
+				NULL, &search->line, &one.to) == 0)
 		catalog_map_value(fields, "snippet_translation",
 				  translation_of(&one, search->line.bytes, search->line.len));
 	catalog_value_free(texts);
@@ -249,7 +252,8 @@ static int add_texts(struct search *search, const struct catalog_value *listing,
 static void add_opening(const struct catalog_value *listing, const char *lang,
 			struct catalog_value **fields)
 {
-	const char *text = catalog_listing_text(catalog_value_get(listing, "description"), lang, NULL);
+	const char *text =
+		catalog_listing_text(catalog_value_get(listing, "description"), lang, NULL);
 	size_t len = text != NULL ? strnlen(text, OPENING) : 0;
 
 	while (len > 0 && ((uint8_t)text[len] & 0xc0) == 0x80) /* inside a character */
@@ -261,9 +265,9 @@ static void add_opening(const struct catalog_value *listing, const char *lang,
 static struct node_memo unique = NODE_MEMO_OF(bool, 2048);
 
 /* Decode a hit's listing once, for the hit and its copies.  The caller owns *ret_copies. */
-static int read_hit(struct search *search, const struct catalog_hit *hit, const struct catalog_hash *key,
-		    struct catalog_entry *ret_entry, const struct catalog_value **ret_listing,
-		    struct catalog_value **ret_copies)
+static int read_hit(struct search *search, const struct catalog_hit *hit,
+		    const struct catalog_hash *key, struct catalog_entry *ret_entry,
+		    const struct catalog_value **ret_listing, struct catalog_value **ret_copies)
 {
 	bool is_unique = true;
 	int r = -EBADMSG;
@@ -294,7 +298,8 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	int r;
 
 	if (for_page || search->copies != NULL)
-		node_memo_key(search->txn, (uint64_t[]){hit->log, hit->index}, 2 * sizeof(uint64_t), &key);
+		node_memo_key(search->txn, (uint64_t[]){hit->log, hit->index}, 2 * sizeof(uint64_t),
+			      &key);
 	/* The index has listings of members alone. */
 	r = member != NULL ? read_hit(search, hit, &key, &entry, &listing, &copies) : -EIO;
 	if (r != 0)
@@ -312,7 +317,8 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 		       for_page || search->skip_details ? NULL : member->country,
 		       search->snippet != NULL ? node_snippet_licences(search->snippet) : NULL);
 	if (for_page)
-		node_brief_add_origin(&fields, listing, &key, search->lang, member, details_of(search, hit->log));
+		node_brief_add_origin(&fields, listing, &key, search->lang, member,
+				      details_of(search, hit->log));
 	if (for_page && hit->by_translation != NULL)
 		add_opening(listing, search->lang, &fields);
 	add_usage(search, listing, &fields);
@@ -584,22 +590,60 @@ static int add_others(struct search *search, struct node_translations *others,
 	return r == -ENODATA ? 0 : r;
 }
 
+static int write_answer(struct search *search, struct node_search_semantic *semantic,
+			struct node_translations *others, struct catalog_found *found,
+			struct catalog_value **ret_answer)
+{
+	const struct catalog_query *query = search->query;
+	struct catalog_value *fields, *list = catalog_value_new_list();
+	uint64_t unindexed = 0;
+	int r = list == NULL ? -ENOMEM : catalog_index_later_count(search->txn, &unindexed);
+
+	for (size_t i = 0; i < found->count && r == 0; i++)
+		r = add_hit(search, &found->hits[i], list);
+	if (r != 0) {
+		catalog_value_free(list);
+		return r;
+	}
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "total", found->total);
+	if (found->more > 0)
+		catalog_map_count(&fields, "more", found->more);
+	catalog_map_count(&fields, "offset", query->offset);
+	catalog_map_value(&fields, "hits", list);
+	r = add_left_out(search, found, &fields);
+	catalog_map_value(&fields, "understood", understood_list(query->text, found));
+	add_remarks(found, unindexed, &fields);
+	node_search_semantic_report(semantic, found, &fields);
+	add_suggestion(found, query->widen != NULL ? others : NULL, &fields);
+	if (query->facets != 0)
+		add_facets(search, found, &fields);
+	if (query->widen != NULL)
+		node_translations_searched(others, &fields);
+	if (query->widen != NULL && query->for_page)
+		catalog_map_text(&fields, "query_lang", search->query_lang);
+	if (r == 0)
+		r = add_others(search, others, found, &fields);
+	if (r == 0)
+		return catalog_map_close(&fields, ret_answer);
+	catalog_map_drop(&fields);
+	return r;
+}
+
 static int answer(const struct node_control_options *options, const struct catalog_value *request,
 		  bool with_copies, struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	const struct catalog_value *skip_labels = catalog_value_get(request, "skip_labels");
 	struct search search = {.options = options,
-				.skip_labels = skip_labels != NULL && catalog_value_bool(skip_labels),
+				.skip_labels =
+					skip_labels != NULL && catalog_value_bool(skip_labels),
 				.skip_details = catalog_value_get_bool(request, "skip_details"),
 				.lang = catalog_value_text(catalog_value_get(request, "lang"))};
-	struct catalog_value *list = NULL;
 	struct catalog_found found = {0};
 	struct node_translations *others = NULL;
 	struct node_search_query asked;
 	struct node_search_semantic semantic;
-	struct catalog_value *fields;
 	const char *why = "";
-	uint64_t unindexed = 0;
 	int r;
 
 	r = node_search_query_read(options, request, &asked, ret_error);
@@ -616,52 +660,22 @@ static int answer(const struct node_control_options *options, const struct catal
 	}
 	search.query = &asked.query;
 	search.query_lang = others->widen.question.language;
-	list = catalog_value_new_list();
-	r = list == NULL ? -ENOMEM : node_search_semantic_find(&semantic, search.txn, &found, &why);
+	r = node_search_semantic_find(&semantic, search.txn, &found, &why);
 	r = r == -ENODATA ? 0 : r; /* nothing to translate, and nothing else was asked for */
 	if (found.shortened != NULL)
 		asked.query.text = found.shortened;
 	if (r == 0 && !catalog_value_get_bool(request, "titles"))
 		r = node_snippet_new(options->store, asked.query.text, &search.snippet);
-	if (r == 0)
-		r = catalog_index_later_count(search.txn, &unindexed);
 	if (r == 0 && with_copies)
 		r = node_copies_new(search.txn, options->charter,
 				    search.lang != NULL ? search.lang : "", &search.copies);
-	for (size_t i = 0; i < found.count && r == 0; i++)
-		r = add_hit(&search, &found.hits[i], list);
-	if (r == 0) {
-		fields = catalog_map_new();
-		catalog_map_count(&fields, "total", found.total);
-		if (found.more > 0)
-			catalog_map_count(&fields, "more", found.more);
-		catalog_map_count(&fields, "offset", asked.query.offset);
-		catalog_map_value(&fields, "hits", list);
-		list = NULL; /* taken */
-		r = add_left_out(&search, &found, &fields);
-		catalog_map_value(&fields, "understood", understood_list(asked.query.text, &found));
-		add_remarks(&found, unindexed, &fields);
-		node_search_semantic_report(&semantic, &found, &fields);
-		add_suggestion(&found, asked.query.widen != NULL ? others : NULL, &fields);
-		if (asked.query.facets != 0)
-			add_facets(&search, &found, &fields);
-		if (asked.query.widen != NULL)
-			node_translations_searched(others, &fields);
-		if (asked.query.widen != NULL && asked.query.for_page)
-			catalog_map_text(&fields, "query_lang", search.query_lang);
-		if (r == 0)
-			r = add_others(&search, others, &found, &fields);
-		if (r == 0)
-			r = catalog_map_close(&fields, ret_answer);
-		else
-			catalog_map_drop(&fields);
-	}
+	if (r == 0)
+		r = write_answer(&search, &semantic, others, &found, ret_answer);
 	for (size_t i = 0; i < MEMBERS; i++)
 		catalog_value_free(search.members[i].details);
 	node_copies_free(search.copies);
 	catalog_store_end(search.txn);
 	node_translations_free(others);
-	catalog_value_free(list);
 	catalog_index_found_close(&found);
 	node_snippet_free(search.snippet);
 	node_answer_room_close(&search.room);

@@ -11,7 +11,8 @@ static void test_rates_are_read(void **state)
 		const char *text;
 		uint64_t bytes_s;
 	} good[] = {{"off", 0},      {"20k", 20000},        {"1000", 1000},
-		    {"2M", 2000000}, {"1000M", 1000000000}, {"1k", 1000}, {"20K", 20000}, {"2m", 2000000}};
+		    {"2M", 2000000}, {"1000M", 1000000000}, {"1k", 1000},
+		    {"20K", 20000},  {"2m", 2000000}};
 	static const char *const bad[] = {"",    "k",    "0",     "999", "20kB",        "1.5k",
 					  "-1k", "20 k", "1001M", "2G",  "99999999999", "0k"};
 	struct node_error error;

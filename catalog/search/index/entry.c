@@ -88,8 +88,10 @@ int catalog_index_entry_next(struct catalog_txn *txn, uint32_t log, uint64_t *in
 	int r = catalog_store_cursor_open(txn, CATALOG_TABLE_INDEX, &cursor);
 
 	while (r == 0 && (r = catalog_index_entry_get(txn, log, *index, &doc)) == -ENOENT &&
-	       (r = catalog_store_cursor_seek(cursor, key_of(bytes, log, *index), &key, &value)) == 0) {
-		if (key.len != KEY_BYTES || memcmp(key.bytes, bytes, KEY_BYTES - sizeof group) != 0) {
+	       (r = catalog_store_cursor_seek(cursor, key_of(bytes, log, *index), &key, &value)) ==
+		       0) {
+		if (key.len != KEY_BYTES ||
+		    memcmp(key.bytes, bytes, KEY_BYTES - sizeof group) != 0) {
 			r = -ENOENT;
 			break;
 		}

@@ -437,7 +437,8 @@ static int add_title_parts(struct catalog_index_words *words, const struct catal
 
 		for (size_t at = 0; r == 0 && catalog_value_type(title) == CATALOG_VALUE_STRING &&
 				    catalog_index_run_next(span_of(title), &at, &run);) {
-			if (run.bytes.len < CAMEL_LEAST || run.bytes.len >= sizeof word || run.dense)
+			if (run.bytes.len < CAMEL_LEAST || run.bytes.len >= sizeof word ||
+			    run.dense)
 				continue;
 			memcpy(word, run.bytes.bytes, run.bytes.len);
 			word[run.bytes.len] = '\0';
@@ -681,9 +682,9 @@ uint32_t catalog_index_words_languages(const struct catalog_index_words *words)
 	return words->languages;
 }
 
-const struct catalog_index_numbers *catalog_index_words_of(const struct catalog_index_words *words,
-							   uint32_t slot,
-							   struct catalog_index_words_placed *ret_placed)
+const struct catalog_index_numbers *
+catalog_index_words_of(const struct catalog_index_words *words, uint32_t slot,
+		       struct catalog_index_words_placed *ret_placed)
 {
 	assert(slot < words->count);
 	*ret_placed = words->placed[slot];

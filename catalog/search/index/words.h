@@ -65,9 +65,9 @@ struct catalog_index_words_placed {
 	bool has_country; /* a value of the facet "country" */
 	bool is_silent;   /* as in struct catalog_index_derive_places */
 };
-const struct catalog_index_numbers *catalog_index_words_of(const struct catalog_index_words *words,
-							   uint32_t slot,
-							   struct catalog_index_words_placed *ret_placed);
+const struct catalog_index_numbers *
+catalog_index_words_of(const struct catalog_index_words *words, uint32_t slot,
+		       struct catalog_index_words_placed *ret_placed);
 
 /* The i-th term in order, after it was sorted, as it is in a dictionary (catalog/index_terms), and
  * the range of its postings, which begins at CATALOG_INDEX_POSTINGS_COUNTED if they were only

@@ -133,15 +133,15 @@ int catalog_index_search(struct catalog_txn *txn, const struct catalog_query *qu
 /* --- suggestions -------------------------------------------------------------------------- */
 
 #define WINDOW_WORDS         CATALOG_INDEX_LIST_WINDOW_WORDS
-#define UNSPACED 0xe0 /* first byte of the scripts that have no spaces */
+#define UNSPACED             0xe0    /* first byte of the scripts that have no spaces */
 #define SUGGEST_POSTINGS_MAX 2000000 /* read for the earlier words */
 
 /* A query that is being typed. */
 struct typing {
 	struct catalog_index_text *text;
-	const char *tag; /* of its language, or NULL */
-	struct catalog_buffer words; /* folded, and joined as in optional terms */
-	size_t last, topic_at; /* offsets in words of the last word and of the topic */
+	const char *tag;              /* of its language, or NULL */
+	struct catalog_buffer words;  /* folded, and joined as in optional terms */
+	size_t last, topic_at;        /* offsets in words of the last word and of the topic */
 	const char *last_run, *topic; /* starts of the last word and of the first topic word */
 	struct catalog_index_state state;
 	uint64_t **among; /* matches of the earlier words (catalog/search/query/spell.h) */
@@ -156,7 +156,8 @@ static int last_word(void *arg, enum catalog_index_text_form form, struct catalo
 
 	if (form != CATALOG_INDEX_TEXT_WORD)
 		return 0;
-	r = catalog_buffer_print(words, "%s%.*s", word.bytes[0] < UNSPACED ? " " : "", (int)word.len, (const char *)word.bytes);
+	r = catalog_buffer_print(words, "%s%.*s", word.bytes[0] < UNSPACED ? " " : "",
+				 (int)word.len, (const char *)word.bytes);
 	if (r != 0)
 		return r;
 	typing->last = words->len - word.len;
@@ -212,7 +213,8 @@ static int match_earlier(struct catalog_txn *txn, const char *text, struct typin
 		return 0;
 	for (const char *at = text; at < end; at++)
 		is_open ^= *at == '"';
-	(void)snprintf(earlier, sizeof earlier, "%.*s%s", (int)(end - text), text, is_open ? "\"" : "");
+	(void)snprintf(earlier, sizeof earlier, "%.*s%s", (int)(end - text), text,
+		       is_open ? "\"" : "");
 	typing->among = calloc(typing->state.count + 1, sizeof *typing->among);
 	if (typing->among == NULL)
 		return -ENOMEM;
@@ -260,9 +262,12 @@ int catalog_index_suggest(struct catalog_txn *txn, const char *text,
 		r = catalog_index_text_words(typing.text, bytes, 0, last_word, &typing);
 	catalog_index_lender_give_back(lender, typing.text);
 	if (r == 0 && typing.words.len > 0 && (r = match_earlier(txn, text, &typing)) == 0)
-		r = catalog_index_spell_begin(txn, &typing.state, (struct catalog_span){typing.words.bytes + typing.last, typing.words.len - typing.last},
-					      1u << CATALOG_INDEX_FIELD_TITLE, typing.among, words,
-					      CATALOG_INDEX_SUGGEST_MAX, &count);
+		r = catalog_index_spell_begin(
+			txn, &typing.state,
+			(struct catalog_span){typing.words.bytes + typing.last,
+					      typing.words.len - typing.last},
+			1u << CATALOG_INDEX_FIELD_TITLE, typing.among, words,
+			CATALOG_INDEX_SUGGEST_MAX, &count);
 	for (size_t i = 0; typing.among != NULL && i < typing.state.count; i++)
 		free(typing.among[i]);
 	free(typing.among);
