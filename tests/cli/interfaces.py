@@ -152,12 +152,13 @@ def compare(**query: str) -> tuple[list[str], Json]:
         assert answer["total"] + answer.get("more", 0) == len(ids), (query, name, answer)
         for key in "total", "more", "understood", "left_out":
             assert (answer.get(key) or None) == (first.get(key) or None), (query, name, key)
-    exported = [one for one in ranked if one in full]
+    exported = [one for one in ranked if one in full] or ranked
     assert by_csv(url("/search.csv", {**query, "lang": "en"})) == ranked, query
-    assert ("/search.csv" in page) == bool(full), query
-    if full:
+    assert ("/search.csv" in page) == bool(ids), query
+    assert ("Export partial matches" in page) == bool(ids and not full), query
+    if ids:
         assert by_csv(link(page, "/search.csv")) == exported, query
-        assert get(link(page, "/search.bib")).count("@misc{") == len(full), query
+        assert get(link(page, "/search.bib")).count("@misc{") == len(exported), query
         assert by_dcat(link(page, "/catalog.jsonld")) == exported, query
     for got in by_json_feed(link(page, "/feed.json")), by_atom(link(page, "/feed.atom")):
         assert sorted(got) == sorted(ids), (query, got, ids)

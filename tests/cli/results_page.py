@@ -101,7 +101,8 @@ def test_translated_hits_are_marked_and_listed_once() -> None:
 def test_partial_matches_are_counted() -> None:
     page = get("/?q=maize+census")
     assert headline(page) == "2 datasets" and len(titles(page)) == 2 and "No datasets match" not in page
-    assert not titles(page.split('<li class="divider">')[0]) and "Export" not in page
+    assert not titles(page.split('<li class="divider">')[0])
+    assert "Export partial matches" in page and "Export full matches" not in page
     assert headline(get("/?q=maize+rice")) == "2 datasets"
     assert "No datasets match" in get("/?q=zzzzzz")
 

@@ -43,8 +43,8 @@ def main(check: Callable[[Site, str, bytes], None]) -> None:
     with Site() as site:
         publish(site, datasets)
         scan(site, server)
-        assert snippets(listing_page(site, "plain"))[2].endswith('/plain")')
-        _, _, python, r, _ = snippets(listing_page(site, "western"))
+        assert snippets(listing_page(site, "plain"))[1].endswith('/plain")')
+        _, python, r, _, _ = snippets(listing_page(site, "western"))
         assert python.endswith('", sep=";", encoding="WINDOWS-1252", decimal=",", skiprows=2)'), python
         assert r.endswith('", sep = ";", fileEncoding = "WINDOWS-1252", dec = ",", skip = 2)'), r
         for name in TABLES:

@@ -67,7 +67,7 @@ def test_resources(site: Site) -> None:
     assert exports(site, "misnamed.xls")[0]["format"] == "XLSX"
     assert exports(site, "semicolons.csv")[0]["schema"]["fields"][2]["decimalChar"] == ","
     assert "#N/A" in exports(site, "errors.xlsx")[0]["schema"]["missingValues"]
-    _, _, python, r, _ = snippets(listing_page(site, "second-xlsx"))
+    _, python, r, _, _ = snippets(listing_page(site, "second-xlsx"))
     assert python.endswith(', sheet_name="Données", skiprows=2)') and 'sheet = "Données", skip = 2' in r, (python, r)
 
 

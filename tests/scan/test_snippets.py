@@ -12,7 +12,7 @@ from test_dialect import TABLES, Site, listing_page, main, snippets
 
 def check(site: Site, name: str, _body: bytes) -> None:
     expected = [*TABLES[name][4], TABLES[name][5]]
-    _, _, python, r, _ = snippets(listing_page(site, name))
+    _, python, r, _, _ = snippets(listing_page(site, name))
     names: dict[str, Any] = {}
     exec(python, names)
     data = names["data"]
