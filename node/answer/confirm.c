@@ -261,6 +261,18 @@ int node_confirm_check_recovered(const struct node_control_options *options, con
 		       : 0;
 }
 
+bool node_confirm_knows_no_entry(const struct node_control_options *options)
+{
+	struct catalog_log_status status;
+	struct gossip_confirm confirm;
+	uint64_t held, had;
+
+	look(options, &confirm);
+	return confirm.known == 0 && node_own_log_status(options, &status) == 0 &&
+	       status.size == 0 && status.target_size == 0 &&
+	       look_for_lost(options, &held, &had) == 0;
+}
+
 void node_confirm_field(struct catalog_value **fields, const struct node_control_options *options)
 {
 	struct gossip_confirm confirm;

@@ -42,6 +42,9 @@ bool node_confirm_has_log(const struct node_control_options *options, uint32_t m
  * hosted member.  An ordinary restart does not count.  The caller has no open transaction. */
 bool node_confirm_is_recovering(const struct node_control_options *options);
 
+/* Whether the member's log is empty here, and no peer has reported an entry. */
+bool node_confirm_knows_no_entry(const struct node_control_options *options);
+
 /* Add "signing" as status shows it. */
 void node_confirm_field(struct catalog_value **fields, const struct node_control_options *options);
 

@@ -71,6 +71,7 @@ int node_cut_off_begin_rotation(const struct node_control_options *options,
 		return node_error_set(ret_error, -EINVAL,
 				      "rotation-begin: invalid key; expected 32 bytes in base64");
 	if (r == 0 && !catalog_value_get_bool(request, "force_new_log") &&
+	    !(catalog_value_get_bool(request, "to_file") && node_confirm_knows_no_entry(options)) &&
 	    (r = node_confirm_check_recovered(options, "rotate the key", ret_error)) != 0)
 		return r;
 	fields = catalog_map_new();
@@ -302,6 +303,18 @@ static const char *find_warning(struct catalog_txn *txn, const struct catalog_ch
 	       "a new key to publish; ask it to run 'fedcat doctor', and add --rotate if so";
 }
 
+/* The warning about a rotation that a node without its log may have proposed; or NULL. */
+static const char *find_emptied(struct catalog_txn *txn, const struct catalog_change *change)
+{
+	struct catalog_log_status log;
+
+	if (change->as.move.line.size > 0 ||
+	    catalog_log_status(txn, change->as.move.member, &log) != 0 || log.settled == 0)
+		return NULL;
+	return "the cut-off is 0, so all entries that it signed before this proposal will be "
+	       "revoked; unless that is intended, propose again once its node has its log";
+}
+
 static int list_warnings(const struct node_control_options *options, struct catalog_span body,
 			 struct catalog_value *warnings, struct node_error *error)
 {
@@ -320,12 +333,16 @@ static int list_warnings(const struct node_control_options *options, struct cata
 		struct catalog_value *fields;
 		const char *text = NULL;
 
-		if (change.verb >= CATALOG_CHANGE_SUSPEND && change.verb <= CATALOG_CHANGE_EXPEL)
+		if (change.verb >= CATALOG_CHANGE_ROTATE && change.verb <= CATALOG_CHANGE_EXPEL)
 			member = catalog_charter_member(options->charter, change.as.move.member);
-		if (member != NULL)
-			text = find_warning(txn, options->charter, amendment.changes, &change,
-					    member);
-		if (text == NULL && member != NULL && change.verb != CATALOG_CHANGE_READMIT &&
+		if (member == NULL)
+			continue;
+		text = change.verb == CATALOG_CHANGE_ROTATE
+			       ? find_emptied(txn, &change)
+			       : find_warning(txn, options->charter, amendment.changes, &change,
+					      member);
+		if (text == NULL && change.verb != CATALOG_CHANGE_ROTATE &&
+		    change.verb != CATALOG_CHANGE_READMIT &&
 		    !catalog_latest_applies(options->charter, &amendment))
 			text = find_outdated(options, txn, &change);
 		if (text == NULL)

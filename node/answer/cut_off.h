@@ -1,9 +1,11 @@
 /* node/answer/cut_off.h - routine key rotations (catalog/ledger/log/rotation.h), and the check of
  * an amendment's cut-offs.
  *
- * rotation-begin   {key, [force_new_log]} -> {[size]}.  Records a routine rotation to the key
- *                  (base64), which must be proposed with that cut-off.  A hosted member gets no
- *                  record and no size.  A recovering node answers "unconfirmed".
+ * rotation-begin   {key, [force_new_log], [to_file]} -> {[size]}.  Records a routine rotation to
+ *                  the key (base64), which must be proposed with that cut-off.  A hosted member
+ *                  gets no record and no size.  A recovering node answers "unconfirmed", unless it
+ *                  knows of no entry and the amendment goes to a file.  A new node looks like that,
+ *                  and cut-off-check warns the signers whose nodes have entries.
  * rotation-cancel  {} -> {was_pending}.  Pending rotations will keep nothing after their cut-offs.
  * rotation-finish  {} -> {changed}.  Signs the entries that an adopted rotation has kept, and
  *                  forgets pending rotations if member.key.next was removed.  It also signs a new

@@ -28,6 +28,17 @@ publish one 1 5
 on one key show --json
 old_node=$(jq -r .node.public out)
 
+# A node that knows of no entry may be new, so it writes a file at once.  A signer that has the entries is warned.
+mkdir -m 700 "$(dir volume)"
+cp -p "$(dir one)/charter" "$(dir one)/member.key" "$(dir one)/node.key" "$(dir volume)"
+start volume --peers=
+on volume key rotate --output emptied.txt
+grep -q 'no other node has confirmed that your log is empty' err || fail "no warning: $(cat out err)"
+stop volume
+within 60 are_equal 5 one two
+on two charter sign emptied.txt
+grep -q 'the cut-off is 0' err || fail "the signer is not warned: $(cat out err)"
+
 # By file.  Meanwhile, the member publishes, erases, proposes a motion and replaces its node key.
 on one key rotate --output first.txt
 grep -q "are kept" out || fail "no promise: $(cat out)"

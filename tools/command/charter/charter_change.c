@@ -633,6 +633,15 @@ static int read_own_cut_off(struct reading *reading, const char *name, const str
 		return status;
 	request = is_routine ? begin_rotation(key) : tools_call_request("rotation-cancel");
 	r = node_client_call(reading->client, request, &answer, &error);
+	if (r == -EINPROGRESS && tools_call_option(reading->call, "output") != NULL) {
+		request = begin_rotation(key);
+		catalog_map_bool(&request, "to_file", true);
+		if ((r = node_client_call(reading->client, request, &answer, &error)) == 0)
+			tools_terminal_say(&reading->call->err,
+					   "Warning: no other node has confirmed that your log is empty. "
+					   "If you have published before, this amendment revokes all of "
+					   "it; propose again once this node has fetched the log.");
+	}
 	if (r == -EINPROGRESS)
 		status = tools_signing_ask(reading->call, reading->client, begin_rotation(key), &answer);
 	else if (r != 0 && r != -EINVAL)
