@@ -433,6 +433,8 @@ int catalog_index_typo_correct(struct catalog_index_prepared *question,
 		} else if (r == 0 && leaf->found == 0) {
 			r = tell(question, &meant, leaf, guess.written.text, &typo);
 			r = r == 0 ? stand_in(plan, leaf, guess.words, guess.count) : r;
+			/* The new terms change the layout of the lists, which later words read. */
+			r = r == 0 ? catalog_index_prepared_look_up(question) : r;
 			*ret_changed = true;
 		}
 	}
