@@ -7,6 +7,7 @@ import socket
 import subprocess
 import sys
 from collections.abc import Iterator
+from pathlib import Path
 
 sys.dont_write_bytecode = True
 from client import BUILD, SECRET_HEADER, TIMEOUT_S, Browser, Page, Site, encode_multipart, wait_for
@@ -173,6 +174,15 @@ def test_ended_session(site: Site, amina: Browser) -> None:
     assert "not been sent" not in page.submit("Send the form again").text
 
 
+def open_files(site: Site, folder: Path) -> list[str]:
+    """The files of `folder` that the editor has open, whether or not they still have a name."""
+    targets = []
+    for descriptor in Path(f"/proc/{site.editor.pid}/fd").iterdir():
+        with contextlib.suppress(FileNotFoundError):
+            targets.append(os.readlink(descriptor))
+    return [target for target in targets if target.startswith(f"{folder.resolve()}/")]
+
+
 def test_bodies(site: Site, amina: Browser) -> None:
     uploads, token = site.dir / "editor" / "tmp", token_of(amina)
     kind, body = encode_multipart([("_token", token)], {"file": ("a.csv", b"x" * 300_000)})
@@ -196,15 +206,16 @@ def test_bodies(site: Site, amina: Browser) -> None:
             response = http.client.HTTPResponse(connection)
             response.begin()
             assert response.status == 400 and message in response.read().lower(), framing
-    wait_for(lambda: not os.listdir(uploads), "the removal of refused uploads")
+    assert not os.listdir(uploads)
+    wait_for(lambda: not open_files(site, uploads), "the removal of refused uploads")
 
     with announce(amina, "/upload", kind, len(body)) as connection:
         connection.sendall(body[:200_000])
-        wait_for(lambda: os.listdir(uploads), "the start of the upload")
-    wait_for(lambda: not os.listdir(uploads), "the removal of a broken upload")
+        wait_for(lambda: open_files(site, uploads), "the start of the upload")
+    wait_for(lambda: not open_files(site, uploads), "the removal of a broken upload")
     with announce(amina, "/upload", kind, len(body)) as connection:
         connection.sendall(body[:200_000])
-        wait_for(lambda: os.listdir(uploads), "the start of the upload")
+        wait_for(lambda: open_files(site, uploads), "the start of the upload")
         site.stop_editor(kill=True)
     site.start_editor()
     assert not os.listdir(uploads)

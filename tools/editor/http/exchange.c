@@ -168,16 +168,15 @@ static int refuse_removed_tenant(struct editor_request *request)
 
 /* --- the body ----------------------------------------------------------------------------- */
 
+/* The file loses its name before it has any content, so no backup or crash can keep an upload. */
 static int create_upload(struct editor_request *request)
 {
 	struct editor_upload *upload = &request->upload;
-	int r = node_datadir_path(request->editor->dir, EDITOR_UPLOADS_DIR "/XXXXXX", upload->path,
-				  NULL);
+	char path[NODE_DATADIR_PATH_BYTES];
+	int r = node_datadir_path(request->editor->dir, EDITOR_UPLOADS_DIR "/XXXXXX", path, NULL);
 
-	if (r == 0 && (upload->fd = mkostemp(upload->path, O_CLOEXEC)) < 0)
+	if (r == 0 && ((upload->fd = mkostemp(path, O_CLOEXEC)) < 0 || unlink(path) != 0))
 		r = errno == ENOSPC || errno == EDQUOT ? -ENOSPC : -EIO;
-	if (r != 0)
-		upload->path[0] = '\0';
 	return r;
 }
 

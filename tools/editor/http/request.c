@@ -219,9 +219,7 @@ int editor_request_init(struct editor_request *request, struct editor *editor,
 
 void editor_request_close(struct editor_request *request)
 {
-	/* Failures here cannot change the response, and the next start removes stray uploads. */
-	if (request->upload.path[0] != '\0')
-		(void)unlink(request->upload.path);
+	/* Failures here cannot change the response. */
 	if (request->upload.fd >= 0)
 		(void)close(request->upload.fd);
 	if (request->file_fd >= 0)

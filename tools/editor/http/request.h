@@ -27,8 +27,7 @@ struct editor_user {
 struct editor_upload {
 	int fd; /* readable, at offset 0; -1: no file was chosen */
 	uint64_t len;
-	char name[EDITOR_FILE_NAME_BYTES];  /* from the user, without folders; UTF-8 */
-	char path[NODE_DATADIR_PATH_BYTES]; /* removed after the request */
+	char name[EDITOR_FILE_NAME_BYTES]; /* from the user, without folders; UTF-8 */
 };
 
 struct editor_request {
