@@ -95,6 +95,14 @@ const steps = {
 		assert(clicks <= CLICKS_MAX);
 	},
 
+	async "the Files page lists the file"(scene) {
+		const { steward } = scene;
+		await steward.follow("header [href$='/settings']");
+		await steward.follow("a[href$='/settings/files']");
+		await see(scene, steward, "stored", "main h1");
+		assert((await steward.text("main")).includes(NAME));
+	},
+
 	async "a reader on another node sees the first rows as text"(scene) {
 		const { gamma } = scene.federation;
 		const reader = scene.reader = await scene.open({ locale: "en" });
