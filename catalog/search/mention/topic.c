@@ -19,7 +19,7 @@ struct match {
 static int find_language(const char *tag)
 {
 	for (const char *at = catalog_topic_languages; *at != '\0'; at += 2)
-		if (strncmp(tag, at, 2) == 0 && (tag[2] == '\0' || tag[2] == '-'))
+		if (tag[0] == at[0] && tag[1] == at[1] && (tag[2] == '\0' || tag[2] == '-'))
 			return (int)(at - catalog_topic_languages) / 2;
 	return -1;
 }
@@ -45,9 +45,14 @@ static struct match find_term(const struct catalog_folded *text, size_t start, i
 
 	for (size_t end = start + 1; end <= text->len && end - start <= TERM_BYTES_MAX; end++) {
 		const struct catalog_topic_slot *slot;
-		bool is_whole = is_word(text, start, end);
+		size_t bit;
+		bool is_whole;
 
 		hash = catalog_topic_hash(hash, text->bytes[end - 1]);
+		bit = catalog_topic_prefix_bit(hash);
+		if ((catalog_topic_prefixes[bit / 64] >> bit % 64 & 1) == 0)
+			break;
+		is_whole = is_word(text, start, end);
 		if (!is_whole && !(has_compounds && end - start >= PART_BYTES_MIN))
 			continue;
 		for (uint16_t at = (uint16_t)(hash >> 48);

@@ -26,6 +26,15 @@ struct catalog_topic_slot {
 extern const struct catalog_topic_slot catalog_topic_slots[CATALOG_TOPIC_SLOTS];
 extern const char catalog_topic_languages[]; /* two letters each, English first */
 
+/* A bit for each prefix of each term, so that a search stops when no term can match any more. */
+#define CATALOG_TOPIC_PREFIX_WORDS 16384
+extern const uint64_t catalog_topic_prefixes[CATALOG_TOPIC_PREFIX_WORDS];
+
+static inline size_t catalog_topic_prefix_bit(uint64_t hash)
+{
+	return (size_t)(hash >> 44) % (64 * CATALOG_TOPIC_PREFIX_WORDS);
+}
+
 /* Extend a hash of folded text (folded.h) by one byte. */
 static inline uint64_t catalog_topic_hash(uint64_t hash, char byte)
 {
