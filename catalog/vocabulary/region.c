@@ -1,34 +1,26 @@
 #include "catalog/vocabulary/region.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 #include <strings.h>
 
 #include "catalog/vocabulary/tables.h"
 
-static bool is_among(const char country[2], const char *countries)
-{
-	for (const char *at = countries; *at != '\0'; at++)
-		if (at[0] == country[0] && at[1] == country[1] && at[0] != ' ' && at[1] != ' ')
-			return true;
-	return false;
-}
-
 int catalog_region_find(const char *country, const char *ret_names[CATALOG_REGION_OF_COUNTRY_MAX])
 {
-	char code[2];
+	char code[3] = "";
 	int count = 0;
 
-	if (strlen(country) != 2)
+	if (strlen(country) != 2 || strchr(country, ' ') != NULL)
 		return 0;
 	code[0] = (char)toupper((unsigned char)country[0]);
 	code[1] = (char)toupper((unsigned char)country[1]);
 	for (size_t i = 0; i < catalog_regions_count; i++) {
 		const struct catalog_tables_region *row = &catalog_regions_table[i];
 
-		if (count + 2 > CATALOG_REGION_OF_COUNTRY_MAX || !is_among(code, row->countries))
+		if (count + 2 > CATALOG_REGION_OF_COUNTRY_MAX ||
+		    strstr(row->countries, code) == NULL)
 			continue;
 		ret_names[count++] = row->region;
 		if (row->part != NULL)

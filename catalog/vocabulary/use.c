@@ -437,12 +437,15 @@ static enum catalog_use_answer ask_licence(const struct front *front, const char
 		{"distribute", CATALOG_LICENCES_NO_SHARING, 0},
 		{"derive", CATALOG_LICENCES_NO_CHANGES, 0},
 	};
-	const char *action = catalog_purpose_action(purpose);
+	const char *action;
 
 	if (front->licence == '\0')
 		return CATALOG_USE_UNSAID;
 	if (front->licence != 'y')
 		return front->licence == 'n' ? CATALOG_USE_NO : CATALOG_USE_ASK;
+	if ((front->terms & BANS) == 0) /* the purpose is expensive to classify */
+		return CATALOG_USE_YES;
+	action = catalog_purpose_action(purpose);
 	for (size_t i = 0; i < COUNT(actions); i++) {
 		if (strcmp(action, actions[i].action) != 0)
 			continue;
