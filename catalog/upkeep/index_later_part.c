@@ -143,7 +143,7 @@ int catalog_index_later_part_gather(struct catalog_index_later_part *part,
 		size_t at = part->puts[i].at;
 		size_t end = i + 1 < part->count ? part->puts[i + 1].at : part->bytes.len;
 
-		catalog_log_entry_read((struct catalog_span){part->bytes.bytes + at, end - at},
+		catalog_log_entry_decode((struct catalog_span){part->bytes.bytes + at, end - at},
 				       &part->entries[i]);
 	}
 	r = catalog_index_subscriber_gather(lender, member != NULL ? member : &unknown,

@@ -5,12 +5,11 @@
 
 #include "catalog/ledger/proof/merkle.h"
 
-void catalog_log_entry_read(struct catalog_span bytes, struct catalog_log_entry *ret_entry)
+void catalog_log_entry_decode(struct catalog_span bytes, struct catalog_log_entry *ret_entry)
 {
 	struct catalog_log_entry read = {.bytes = bytes};
 	struct catalog_entry entry;
 
-	catalog_merkle_leaf(bytes, &read.leaf);
 	if (catalog_entry_decode(bytes, &entry) == 0) {
 		read.kind = entry.kind;
 		read.prev = entry.prev;
@@ -20,6 +19,12 @@ void catalog_log_entry_read(struct catalog_span bytes, struct catalog_log_entry 
 			catalog_entry_thing(entry.kind, entry.id, &read.thing);
 	}
 	*ret_entry = read;
+}
+
+void catalog_log_entry_read(struct catalog_span bytes, struct catalog_log_entry *ret_entry)
+{
+	catalog_log_entry_decode(bytes, ret_entry);
+	catalog_merkle_leaf(bytes, &ret_entry->leaf);
 }
 
 int catalog_log_entry_pack(const struct catalog_codec *codec, struct catalog_log_entry *entries,

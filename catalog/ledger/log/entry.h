@@ -37,6 +37,9 @@ struct catalog_log_entry {
 /* Read and hash an entry. */
 void catalog_log_entry_read(struct catalog_span bytes, struct catalog_log_entry *ret_entry);
 
+/* Read an entry that is already in its log, and leave its leaf hash zero. */
+void catalog_log_entry_decode(struct catalog_span bytes, struct catalog_log_entry *ret_entry);
+
 /* Pack entries into *packed, an empty buffer, from which their packed spans are borrowed then.
  * Returns 0, -ENOMEM. */
 int catalog_log_entry_pack(const struct catalog_codec *codec, struct catalog_log_entry *entries,

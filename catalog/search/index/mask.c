@@ -65,7 +65,7 @@ static int scan_entry(struct scan *scan, uint64_t index)
 	}
 	if (r != 0)
 		return r;
-	catalog_log_entry_read(catalog_buffer_span(&scan->bytes), &entry);
+	catalog_log_entry_decode(catalog_buffer_span(&scan->bytes), &entry);
 	if (entry.kind != CATALOG_ENTRY_PUT) { /* it has replaced an entry that was rolled back */
 		scan->has_hidden = true;
 		return 0;
