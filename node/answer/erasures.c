@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/search/index/index.h"
 #include "node/answer/answer.h"
 
 #define PAGE_ENTRIES 1000
@@ -93,13 +94,23 @@ int node_erasures_read_page(struct catalog_store *store, uint32_t log, uint64_t 
 	struct catalog_log_status status = {0};
 	struct catalog_value *list, *fields;
 	struct catalog_txn *txn;
+	bool has_index = false;
 	int r = catalog_store_begin(store, &txn);
 
 	if (r != 0)
 		return r;
 	list = catalog_value_new_list();
 	r = list != NULL ? catalog_log_status(txn, log, &status) : -ENOMEM;
+	(void)catalog_index_is_readable(txn, &has_index); /* otherwise all entries are read */
 	for (size_t i = 0; r == 0 && i < PAGE_ENTRIES; i++) {
+		bool is_listing = false; /* an indexed listing is no erasure, and is not read */
+
+		if (has_index && next < status.size)
+			(void)catalog_index_has(txn, log, next, &is_listing);
+		if (is_listing) {
+			next++;
+			continue;
+		}
 		r = next < status.size ? catalog_log_next(txn, log, next, &next) : -ENOENT;
 		if (r == 0)
 			r = append_if_erasure(txn, log, next++, list);

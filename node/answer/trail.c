@@ -9,6 +9,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/model/entry.h"
+#include "catalog/search/index/index.h"
 #include "node/answer/own_log.h"
 #include "node/home/security_queue.h"
 #include "node/hosting/batch.h"
@@ -124,11 +125,15 @@ static void report_entry(struct node_trail *trail, const struct node_control_opt
 	struct node_security_fields event;
 	struct catalog_entry entry;
 	enum node_trail_kind kind;
+	bool is_listing = false;
 
+	/* An entry that is only counted is not read if the index shows that it is a listing. */
+	if (trail->named[NODE_TRAIL_PUBLISH] == NODE_TRAIL_NAMED_MAX)
+		(void)catalog_index_has(txn, options->member->index, trail->next, &is_listing);
 	bytes->len = 0;
-	if (catalog_log_read(txn, options->member->index, trail->next, bytes) != 0 ||
+	if (is_listing || catalog_log_read(txn, options->member->index, trail->next, bytes) != 0 ||
 	    catalog_entry_decode(catalog_buffer_span(bytes), &entry) != 0)
-		entry = (struct catalog_entry){.kind = CATALOG_ENTRY_PUT}; /* already erased */
+		entry = (struct catalog_entry){.kind = CATALOG_ENTRY_PUT}; /* or it is erased */
 	kind = kind_of(&entry);
 	if (kind == NODE_TRAIL_KINDS)
 		return;

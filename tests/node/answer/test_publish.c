@@ -1,6 +1,7 @@
 /* Runs of publishing, and withdrawals. */
 #include "tests/node/session.h"
 
+#include "catalog/search/index/index.h"
 #include "node/peer/peers.h"
 
 static void check_counts(const struct catalog_value *answer, int64_t created, int64_t changed,
@@ -469,12 +470,39 @@ static void test_a_withdrawal_says_when_there_is_nothing(void **state)
 	catalog_value_free(answer);
 }
 
+static int clear_index(struct catalog_txn *txn, void *arg)
+{
+	(void)arg;
+	return catalog_index_clear(txn);
+}
+
+/* Indexed listings are skipped unread; an erasure stays visible after its id is published again. */
+static void test_erasures_are_the_same_with_and_without_the_index(void **state)
+{
+	(void)state;
+	publish_crops();
+	catalog_value_free(ask("{'op':'withdraw','id':'rice','erase':true}"));
+	catalog_value_free(ask("{'op':'withdraw','id':'maize'}"));
+	publish_crops();
+	for (int round = 0; round < 2; round++) {
+		struct catalog_value *answer = ask("{'op':'erasures','member':'nbs'}");
+
+		assert_int_equal(catalog_value_count(scratch_at(answer, "erasures")), 1);
+		assert_string_equal(scratch_text(answer, "erasures/0/id"), "rice");
+		assert_int_equal(scratch_int(answer, "erasures/0/entry"), 6);
+		assert_int_equal(scratch_int(answer, "next"), scratch_int(answer, "size"));
+		catalog_value_free(answer);
+		assert_int_equal(catalog_store_write(f.options.store, clear_index, NULL), 0);
+	}
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 TEST_MAIN("node/publish", TEST(test_nothing_is_signed_before_others_were_asked),
 	  TEST(test_without_fedcatd_nothing_is_signed_where_others_are),
 	  TEST(test_publishing_the_same_again_appends_nothing),
 	  TEST(test_a_changed_listing_is_one_put),
+	  TEST(test_erasures_are_the_same_with_and_without_the_index),
 	  TEST(test_a_dataset_that_gets_an_identifier_keeps_its_id),
 	  TEST(test_a_dataset_whose_columns_were_moved_keeps_its_id),
 	  TEST(test_a_dataset_of_the_same_title_replaces_no_other),
