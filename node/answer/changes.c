@@ -20,6 +20,7 @@
 #include "catalog/search/index/later.h"
 #include "node/answer/answer.h"
 #include "node/evidence.h"
+#include "node/memo.h"
 #include "node/answer/translations.h"
 #include "node/answer/search.h"
 #include "node/answer/search_query.h"
@@ -30,6 +31,7 @@
 #define PRUNED_MAX   64 /* entries without bytes that are stepped over, one after the other */
 #define KEYWORDS_MAX 12 /* of an item */
 #define SKIP_COUNT   256 /* current listings that are skipped in one step */
+#define QUIET_COUNT  4096 /* logs that are remembered as having nothing to report */
 
 /* Where the answer before ended: the withdrawals of the log at `log` below `below` are next, and
  * the search goes on at `search`. */
@@ -38,6 +40,13 @@ struct place {
 	uint32_t log;
 	uint64_t below;
 	const char *search; /* "": from the start */
+};
+
+/* All that the scan of a whole log depends on.  Unlike a snapshot, it outlasts changes of other logs. */
+struct scan_inputs {
+	struct catalog_hash root;
+	uint64_t kept, unindexed, hiding;
+	int64_t since_s;
 };
 
 struct changes {
@@ -55,7 +64,9 @@ struct changes {
 	struct place place;
 	struct catalog_value *items, *withdrawn, *others;
 	int64_t updated_s; /* the latest time in the answer; -1: none */
+	struct scan_inputs inputs;
 	size_t scanned;
+	size_t candidates; /* withdrawals and unknown entries among those scanned, reported or not */
 	struct catalog_index_entry_reader indexed;
 	uint64_t missing; /* entries that the search index lacks */
 	char *cursor;     /* of the search, to go on */
@@ -415,21 +426,13 @@ static bool is_full(const struct changes *changes)
 
 /* The withdrawals of one log, from its place downward.  Returns 0 at the end, 1 if the answer is
  * full. */
-static int walk_log(struct changes *changes, const struct catalog_member *member)
+static int scan_log(struct changes *changes, const struct catalog_member *member)
 {
-	bool has_others =
-		catalog_charter_edition(changes->options->charter) > CATALOG_EDITION_FIRST;
-	struct catalog_log_status status;
 	uint64_t first;
-	int r = catalog_log_status(changes->txn, member->index, &status);
+	int r = first_since(changes, member->index, changes->withdrawn_since_s, &first);
 
-	if (r != 0 || (status.withdrawn == 0 && !has_others))
-		return r;
-	r = first_since(changes, member->index, changes->withdrawn_since_s, &first);
 	if (r != 0)
 		return r;
-	if (changes->place.below > status.size)
-		changes->place.below = status.size;
 	for (; changes->place.below > first; changes->place.below--) {
 		uint64_t index = changes->place.below - 1;
 		struct catalog_entry entry;
@@ -447,14 +450,50 @@ static int walk_log(struct changes *changes, const struct catalog_member *member
 			continue; /* a current listing, which need not be decompressed */
 		changes->scanned++;
 		r = read_entry(changes, member->index, index, &entry);
-		if (r == 0 && entry.kind == CATALOG_ENTRY_WITHDRAW)
-			r = add_withdrawal(changes, member, index, &entry);
-		else if (r == 0 && !catalog_entry_is_understood(entry.kind))
-			r = add_other(changes, member, index, &entry);
+		if (r == 0 && (entry.kind == CATALOG_ENTRY_WITHDRAW ||
+			       !catalog_entry_is_understood(entry.kind))) {
+			changes->candidates++;
+			r = entry.kind == CATALOG_ENTRY_WITHDRAW
+				    ? add_withdrawal(changes, member, index, &entry)
+				    : add_other(changes, member, index, &entry);
+		}
 		if (r != 0 && r != -ENOENT)
 			return r;
 	}
 	return 0;
+}
+
+/* The logs whose period had no candidate, each with the number of entries that its scan counted. */
+static struct node_memo quiet_logs = NODE_MEMO_OF(size_t, QUIET_COUNT);
+
+/* As scan_log(), but a quiet log is only counted, so that the answer ends at the same place. */
+static int walk_log(struct changes *changes, const struct catalog_member *member)
+{
+	bool has_others =
+		catalog_charter_edition(changes->options->charter) > CATALOG_EDITION_FIRST;
+	size_t before = changes->scanned, candidates = changes->candidates, count;
+	struct catalog_log_status status;
+	struct catalog_hash key;
+	int r = catalog_log_status(changes->txn, member->index, &status);
+
+	if (r != 0 || (status.withdrawn == 0 && !has_others))
+		return r;
+	if (changes->place.below < status.size)
+		return scan_log(changes, member);
+	changes->place.below = status.size;
+	changes->inputs.root = status.root;
+	changes->inputs.kept = status.kept;
+	catalog_hash_of(&changes->inputs, sizeof changes->inputs, &key);
+	if (!is_full(changes) && node_memo_get(&quiet_logs, &key, &count) &&
+	    before + count < NODE_CHANGES_SCANNED_MAX) {
+		changes->scanned += count;
+		return 0;
+	}
+	r = scan_log(changes, member);
+	count = changes->scanned - before;
+	if (r == 0 && changes->candidates == candidates)
+		node_memo_put(&quiet_logs, &key, &count);
+	return r;
 }
 
 /* Whether a member is asked for: all are, or those whose names are lines of a text. */
@@ -473,10 +512,15 @@ static int walk(struct changes *changes)
 {
 	const struct catalog_charter *charter = changes->options->charter;
 	struct place *place = &changes->place;
+	int r = catalog_index_later_count(changes->txn, &changes->inputs.unindexed);
 
+	if (r == 0)
+		r = catalog_hidden_generation(changes->txn, &changes->inputs.hiding);
+	if (r != 0)
+		return r;
+	changes->inputs.since_s = changes->withdrawn_since_s;
 	for (;;) {
 		const struct catalog_member *next = NULL;
-		int r;
 
 		for (size_t i = 0; i < catalog_charter_member_count(charter); i++) {
 			const struct catalog_member *one = catalog_charter_member_at(charter, i);

@@ -197,10 +197,34 @@ static void test_a_clock_that_was_set_back_for_hours_hides_nothing(void **state)
 	check_since("", START_S + 1, 4, 0);
 }
 
+static void check_twice(int64_t since_s, size_t items, size_t withdrawn)
+{
+	check_since("", since_s, items, withdrawn);
+	check_since("", since_s, items, withdrawn);
+}
+
+static void test_a_quiet_log_is_read_again_when_it_has_something_to_report(void **state)
+{
+	(void)state;
+	put_at("old", "Old", START_S - 10 * DAY_S);
+	withdraw_at("old", START_S - 10 * DAY_S); /* a log without any is not scanned in edition 1 */
+	put_at("a", "A", START_S);
+	put_at("b", "B", START_S);
+	check_twice(START_S, 2, 0);
+	check_twice(START_S - 10 * DAY_S, 2, 1);
+	withdraw_at("a", START_S + 10 * DAY_S);
+	check_twice(START_S + 20 * DAY_S, 0, 0);
+	assert_int_equal(try("{'op':'hide','targets':['nbs/a'],'reason':'legal'}"), 0);
+	check_twice(START_S, 1, 0);
+	assert_int_equal(try("{'op':'unhide','targets':['nbs/a']}"), 0);
+	check_twice(START_S, 1, 1);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, begin, end)
 
 TEST_MAIN("node/changes", TEST(test_every_since_gives_what_was_signed_then_or_later),
 	  TEST(test_a_listing_counts_as_of_its_newest_version),
 	  TEST(test_withdrawals_are_told_once_and_since_then),
 	  TEST(test_newer_listings_do_not_displace_a_withdrawal),
-	  TEST(test_a_clock_that_was_set_back_for_hours_hides_nothing))
+	  TEST(test_a_clock_that_was_set_back_for_hours_hides_nothing),
+	  TEST(test_a_quiet_log_is_read_again_when_it_has_something_to_report))
