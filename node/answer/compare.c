@@ -1,8 +1,11 @@
 #include "node/answer/compare.h"
 
 #include <errno.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <string.h>
+
+#include <sodium.h>
 
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
@@ -16,6 +19,7 @@
 #include "node/answer/scan_results.h"
 #include "node/answer/source_settings.h"
 #include "node/answer/own_log.h"
+#include "node/memo.h"
 #include "node/source/gate_record.h"
 
 struct comparison {
@@ -363,6 +367,38 @@ static int check_items(const struct catalog_value *items, struct node_error *err
 	return 0;
 }
 
+static uint8_t process_nonce[16];
+
+static void make_nonce(void)
+{
+	randombytes_buf(process_nonce, sizeof process_nonce);
+}
+
+/* Hash everything besides the items that a comparison reads. */
+static int add_stamp(struct comparison *comparison, struct catalog_txn *txn,
+		     struct catalog_value **fields)
+{
+	static pthread_once_t once = PTHREAD_ONCE_INIT;
+	struct catalog_buffer *inputs = &comparison->bytes;
+	char hex[CATALOG_HASH_HEX_BYTES];
+	struct catalog_hash stamp;
+	int r;
+
+	(void)pthread_once(&once, make_nonce); /* it cannot fail */
+	catalog_hash_to_hex(catalog_charter_head(comparison->options->charter), hex);
+	r = catalog_buffer_print(inputs, "%s %s ", hex, comparison->options->member->name);
+	if (r == 0)
+		r = catalog_buffer_append(inputs, process_nonce, sizeof process_nonce);
+	if (r == 0) /* these include the sections of the configuration file */
+		r = catalog_value_encode(comparison->source.all, inputs);
+	if (r == 0)
+		r = catalog_value_encode(comparison->source.settings, inputs);
+	node_memo_key(txn, inputs->bytes, inputs->len, &stamp);
+	catalog_hash_to_hex(&stamp, hex);
+	catalog_map_text(fields, "stamp", hex);
+	return r;
+}
+
 /* Add the fields about the log as a whole. */
 static int add_log(struct comparison *comparison, struct catalog_value **fields)
 {
@@ -374,6 +410,10 @@ static int add_log(struct comparison *comparison, struct catalog_value **fields)
 	if (r != 0)
 		return r;
 	r = catalog_log_status(txn, options->member->index, &status);
+	if (r == 0 && comparison->items == NULL && comparison->source.settings != NULL &&
+	    !catalog_profile_is_over(catalog_charter_profile(options->charter),
+				     status.live + comparison->created))
+		r = add_stamp(comparison, txn, fields);
 	catalog_store_end(txn);
 	if (r != 0)
 		return r;

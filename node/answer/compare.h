@@ -17,6 +17,9 @@
  *          response would be too large, there are fewer results than items.
  *          listing is what would be signed, if scan results
  *          make it differ from the item's (node/answer/scan_results.h); it is omitted like old.
+ *          With a source and without items, the response also has stamp.  While that is the same,
+ *          an item has the same result, wherever it is among created new listings.  It changes with
+ *          every write to the store and every start, and is absent if the charter's limit matters.
  *          An item with "restores": true is an earlier version (node/source/restore.h).
  *
  * version  {id, [entry], [member]} -> {listing, entry}.  With member, hiding rules apply.

@@ -587,7 +587,8 @@ int editor_builder_commit(struct editor_builder *builder, struct node_error *ret
 	if (r == 0 && builder->listings == NULL)
 		r = editor_listings_open(drafts, &builder->listings, ret_error);
 	if (r == 0)
-		r = editor_classify(drafts, builder->listings, input, &temporary, &plan, ret_error);
+		r = editor_classify(drafts, builder->listings, input, NULL, &temporary, &plan,
+				    ret_error);
 	editor_plan_close(input);
 	editor_storage_end(&builder->temporary);
 	if (r == 0 && builder->source != NULL)

@@ -1,9 +1,11 @@
 #include "tools/editor/draft/classify.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/hash.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
@@ -24,6 +26,8 @@ struct classifier {
 	struct tools_idset named;   /* ids that are not missing */
 	struct tools_idset missing; /* unless all sources count */
 	bool has_missing;
+	const struct catalog_value *choices; /* if not NULL, other records keep their outcomes */
+	char stamp[sizeof PACKAGE_VERSION + CATALOG_HASH_HEX_BYTES];
 	struct catalog_buffer old, merged, conflicts, paths;
 	struct node_error *error;
 };
@@ -287,6 +291,12 @@ static int on_compared(void *arg, const struct editor_item *given,
 	struct editor_item item = *given;
 	int r = 0;
 
+	if (compared == NULL && item.action == EDITOR_ACTION_RECORD) { /* it keeps its outcome */
+		r = tools_idset_add(&classifier->named, item.id);
+		return editor_storage_fail(
+			r != 0 ? r : editor_plan_writer_add(classifier->writer, given),
+			classifier->error);
+	}
 	if (compared != NULL && source != NULL && is_hidden(&item) && compared->source[0] != '\0' &&
 	    strcmp(compared->source, catalog_value_get_text(source, "name")) != 0)
 		detach(&item);
@@ -325,18 +335,22 @@ static const char *chosen_id(const struct editor_item *item)
 	return (item->flags & EDITOR_ITEM_RENAMED) != 0 ? item->former_id : item->given_id;
 }
 
-/* Claim the ids that producers gave, so that no alias or hidden record takes one. */
+/* Claim the ids that producers gave, so that no alias or hidden record takes one.  An alias depends
+ * on the other items, and a cancelled renaming frees an id, so both need a whole comparison. */
 static int claim_ids(struct classifier *classifier, const struct editor_plan *input)
 {
 	struct editor_item item;
 	size_t cursor = 0;
 	int r;
 
-	while ((r = editor_plan_next(input, &cursor, &item)) == 0)
+	while ((r = editor_plan_next(input, &cursor, &item)) == 0) {
+		if (strcmp(item.id, item.given_id) != 0 && strcmp(item.id, chosen_id(&item)) != 0)
+			classifier->choices = NULL;
 		if (item.action != EDITOR_ACTION_FIXED && item.action != EDITOR_ACTION_MISSING &&
 		    !is_hidden(&item) &&
 		    (r = tools_idset_add(&classifier->claimed, chosen_id(&item))) != 0)
 			break;
+	}
 	return editor_storage_fail(r == -ENOENT ? 0 : r, classifier->error);
 }
 
@@ -344,6 +358,10 @@ static int add_item(struct classifier *classifier, struct editor_item item)
 {
 	enum editor_question question = EDITOR_QUESTION_STATE;
 
+	if (classifier->choices != NULL && item.action == EDITOR_ACTION_RECORD &&
+	    item.outcome <= EDITOR_OUTCOME_UNCHANGED &&
+	    catalog_value_get(classifier->choices, item.id) == NULL)
+		return editor_comparer_add(&classifier->comparer, &item, EDITOR_QUESTION_NONE);
 	item.id = chosen_id(&item);
 	item.flags &= ~(unsigned)(EDITOR_ITEM_UNLISTED | EDITOR_ITEM_SAVES_ROW);
 	if ((item.flags & EDITOR_ITEM_REFUSED) != 0) /* a hold may have taken its place */
@@ -442,6 +460,28 @@ static int note_rows(void *arg, const struct catalog_value *rows)
 	return r;
 }
 
+/* With an unchanged stamp, only the listings that were missing can be missing. */
+static int keep_missing(struct classifier *classifier)
+{
+	struct editor_item item;
+	int r = 0;
+
+	for (size_t cursor = 0;
+	     r == 0 && editor_plan_next(classifier->input, &cursor, &item) == 0;) {
+		struct catalog_value *listing = NULL;
+
+		if (!editor_item_is_missing(&item))
+			continue;
+		r = tools_idset_add(&classifier->missing, item.id);
+		if (r == 0 && item.old.len > 0)
+			r = catalog_value_decode(item.old, &listing);
+		if (r == 0)
+			r = add_missing(classifier, item.id, item.entry, listing);
+		catalog_value_free(listing);
+	}
+	return editor_storage_fail(r, classifier->error);
+}
+
 /* Add the missing listings, and count those that the 20 % rule refers to. */
 static int find_missing(struct classifier *classifier, const struct editor_plan *input)
 {
@@ -471,6 +511,32 @@ static int find_missing(struct classifier *classifier, const struct editor_plan 
 				    classifier->error);
 }
 
+/* The stamp is read first, so that it also reveals a change during the comparison. */
+static int read_stamp(struct classifier *classifier, const struct catalog_value *choices)
+{
+	struct editor_plan_summary *summary = &classifier->summary;
+	struct catalog_value *request =
+				     catalog_map_of("source", catalog_value_clone(summary->source)),
+			     *answer = NULL;
+	uint64_t count = 0;
+	int r;
+
+	for (size_t i = 0; i < EDITOR_OUTCOME_COUNT; i++)
+		count += summary->counts[i];
+	catalog_map_text(&request, "op", "compare");
+	catalog_map_count(&request, "created", count);
+	r = editor_listings_call(classifier->listings, request, &answer, classifier->error);
+	if (catalog_value_get(answer, "stamp") != NULL)
+		(void)snprintf(classifier->stamp, sizeof classifier->stamp, "%s %.64s",
+			       PACKAGE_VERSION,
+			       catalog_value_get_text(answer, "stamp")); /* it fits */
+	if (summary->stamp[0] != '\0' && strcmp(summary->stamp, classifier->stamp) == 0)
+		classifier->choices = choices;
+	summary->stamp = classifier->stamp;
+	catalog_value_free(answer);
+	return r;
+}
+
 static int finish(struct classifier *classifier)
 {
 	struct editor_plan_summary *summary = &classifier->summary;
@@ -481,8 +547,9 @@ static int finish(struct classifier *classifier)
 }
 
 int editor_classify(struct editor_drafts *drafts, struct editor_listings *listings,
-		    const struct editor_plan *input, struct editor_temporary *ret_temporary,
-		    struct editor_plan **ret_plan, struct node_error *ret_error)
+		    const struct editor_plan *input, const struct catalog_value *choices,
+		    struct editor_temporary *ret_temporary, struct editor_plan **ret_plan,
+		    struct node_error *ret_error)
 {
 	struct classifier classifier = {.listings = listings,
 					.input = input,
@@ -499,9 +566,14 @@ int editor_classify(struct editor_drafts *drafts, struct editor_listings *listin
 						       .error = ret_error};
 	if (r == 0)
 		r = editor_plan_writer_new(ret_temporary->file, &classifier.writer);
-	r = r == 0 ? add_items(&classifier, input) : editor_storage_fail(r, ret_error);
+	r = editor_storage_fail(r, ret_error);
+	if (r == 0 && classifier.summary.source != NULL && classifier.summary.is_inventory)
+		r = read_stamp(&classifier, choices);
 	if (r == 0)
-		r = find_missing(&classifier, input);
+		r = add_items(&classifier, input);
+	if (r == 0)
+		r = classifier.choices != NULL ? keep_missing(&classifier)
+					       : find_missing(&classifier, input);
 	if (r == 0) {
 		r = finish(&classifier);
 		if (r == 0 && fsync(ret_temporary->file) != 0) /* the slow part, without the lock */

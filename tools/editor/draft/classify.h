@@ -9,10 +9,14 @@
 
 /* Compare the items of input, which is a producer's list or an earlier plan, with the log.  The new
  * plan is written to *ret_temporary, which the caller ends in any case, and opened as *ret_plan,
- * which the caller owns.  Returns as editor_builder_commit(). */
+ * which the caller owns.  Returns as editor_builder_commit().
+ *
+ * choices, which may be NULL, have been applied to an earlier plan.  If that has the node's current
+ * stamp (node/answer/compare.h), the ordinary records without a choice keep their outcomes. */
 int editor_classify(struct editor_drafts *drafts, struct editor_listings *listings,
-		    const struct editor_plan *input, struct editor_temporary *ret_temporary,
-		    struct editor_plan **ret_plan, struct node_error *ret_error);
+		    const struct editor_plan *input, const struct catalog_value *choices,
+		    struct editor_temporary *ret_temporary, struct editor_plan **ret_plan,
+		    struct node_error *ret_error);
 
 /* Make that plan the draft's, and save the draft with the caller's other changes.  The caller holds
  * the lock. */

@@ -162,6 +162,7 @@ static int write_without_erased(const struct cleaning *cleaning, const struct ed
 	if (extent == EXTENT_FILES) /* they quote values */
 		summary.findings = NULL;
 	summary.account = NULL; /* it counts and quotes the erased records */
+	summary.stamp = NULL;
 	if (r == -ENOENT)
 		r = editor_plan_writer_finish(writer, &summary);
 	editor_plan_writer_free(writer);

@@ -64,6 +64,7 @@ static int read_summary(struct editor_plan *plan)
 		.account = catalog_value_get(map, "account"),
 		.checkpoint_size = catalog_value_get_count(map, "checkpoint_size"),
 		.checkpoint_root = catalog_value_get_text(map, "checkpoint_root"),
+		.stamp = catalog_value_get_text(map, "stamp"),
 		.revision = catalog_value_get_count(map, "revision")};
 	if (strlen(digest) != EDITOR_PLAN_DIGEST_BYTES - 1 ||
 	    catalog_value_count(counts) != EDITOR_OUTCOME_COUNT)

@@ -143,6 +143,7 @@ struct editor_plan_summary {
 	uint64_t checkpoint_size;
 	const char *checkpoint_root;
 	uint64_t revision; /* of the draft that the plan belongs to */
+	const char *stamp; /* the node's state before the comparison (classify.h); "": unknown */
 };
 
 struct editor_plan;

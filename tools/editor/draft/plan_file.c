@@ -240,6 +240,7 @@ static struct catalog_value *summary_value(const struct editor_plan_writer *writ
 	catalog_map_count(&map, "checkpoint_size", summary->checkpoint_size);
 	catalog_map_optional(&map, "checkpoint_root", summary->checkpoint_root);
 	catalog_map_count(&map, "revision", summary->revision);
+	catalog_map_optional(&map, "stamp", summary->stamp);
 	if (r != 0)
 		catalog_map_drop(&map);
 	return map;

@@ -115,7 +115,8 @@ int editor_revision_classify(struct editor_drafts *drafts, struct editor_listing
 	}
 	editor_storage_end(&temporary);
 	if (r == 0)
-		r = editor_classify(drafts, listings, input, ret_temporary, ret_plan, ret_error);
+		r = editor_classify(drafts, listings, input, choices, ret_temporary, ret_plan,
+				    ret_error);
 	editor_plan_close(input);
 	catalog_value_free(source);
 	catalog_value_free(stored);
