@@ -356,12 +356,35 @@ static int find_phones(struct scanner *scanner, const char *text, enum hint fiel
 
 /* --- listings ----------------------------------------------------------------------------- */
 
+/* Whether a text has the start of an at sign, five digits without a letter between them, or a
+ * character that may be folded to these.  Most texts have none. */
+static bool may_have_address(const char *text)
+{
+	size_t digits = 0;
+
+	for (; *text != '\0' && digits < 5; text++) {
+		unsigned char c = (unsigned char)*text;
+
+		if (is_letter((char)(c | 0x20)))
+			digits = 0;
+		else if (is_digit(*text))
+			digits++;
+		else if (c == 0xc2 || c > 0xc9 || (c != ' ' && is_among(*text, "@%&[({")))
+			return true;
+	}
+	return digits == 5;
+}
+
 static int scan_text(struct scanner *scanner, const char *text, enum hint hint)
 {
 	size_t room = 2 * strlen(text) + 8;
-	int r = catalog_buffer_reserve(&scanner->folded, room);
-	char *folded = (char *)scanner->folded.bytes;
+	char *folded;
+	int r;
 
+	if (!may_have_address(text))
+		return 0;
+	r = catalog_buffer_reserve(&scanner->folded, room);
+	folded = (char *)scanner->folded.bytes;
 	if (r != 0 || folded == NULL)
 		return -ENOMEM;
 	(void)catalog_casefold_write(text, folded, room); /* it fits */
