@@ -1,5 +1,6 @@
 #include "node/reader/read.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <string.h>
 
@@ -15,12 +16,13 @@ struct reading {
 	const struct catalog_reader_options *options;
 	node_reader_read_each each;
 	void *arg;
-	size_t note_count, fact_count, question_count;
+	size_t note_count, fact_count, question_count, row_count;
 	bool is_counted;
+	struct node_reader_read_tape *tape; /* NULL: the responses are not recorded */
 	struct node_error *error;
 };
 
-static int take_record(const struct reading *reading, struct node_reader_in *in)
+static int take_record(struct reading *reading, struct node_reader_in *in)
 {
 	struct catalog_value *repairs = NULL;
 	struct node_reader_record record;
@@ -35,6 +37,7 @@ static int take_record(const struct reading *reading, struct node_reader_in *in)
 		in->is_bad = true;
 		return 0;
 	}
+	reading->row_count += record.it.is_row;
 	r = reading->each(reading->arg, &record.it, repairs);
 	catalog_value_free(repairs);
 	return r;
@@ -108,11 +111,27 @@ static int take_question(struct reading *reading, struct node_reader_in *in)
 	return 0;
 }
 
+/* Append a message of which no field has been taken, or stop recording. */
+static void record_message(struct reading *reading, const struct node_reader_in *in)
+{
+	struct catalog_buffer *responses = &reading->tape->responses;
+	size_t len = NODE_READER_WIRE_HEADER_BYTES + in->rest.len;
+
+	if (responses->len + len <= NODE_READER_READ_TAPE_BYTES_MAX &&
+	    catalog_buffer_append(responses, in->rest.bytes - NODE_READER_WIRE_HEADER_BYTES, len) ==
+		    0)
+		return;
+	catalog_buffer_close(responses);
+	reading->tape = NULL;
+}
+
 /* A node_reader_response. */
 static int take(void *arg, struct node_reader_in *in)
 {
 	struct reading *reading = arg;
 
+	if (reading->tape != NULL)
+		record_message(reading, in);
 	if (in->type == NODE_READER_RECORD)
 		return take_record(reading, in);
 	if (in->type == NODE_READER_QUESTION && reading->options->is_published != NULL)
@@ -134,14 +153,9 @@ int node_reader_read_begin(struct node_reader *reader, struct node_error *ret_er
 	return node_reader_call(reader, -1, NULL, NULL, ret_error);
 }
 
-int node_reader_read_file(struct node_reader *reader, int file, enum node_reader_read_role role,
-			  const struct catalog_reader_options *options, node_reader_read_each each,
-			  void *arg, struct node_error *ret_error)
+static void put_request(struct node_reader_out *request, enum node_reader_read_role role,
+			const struct catalog_reader_options *options)
 {
-	struct reading reading = {
-		.reader = reader, .options = options, .each = each, .arg = arg, .error = ret_error};
-	struct node_reader_out *request = node_reader_request(reader, NODE_READER_READ);
-
 	node_reader_wire_put_number(request, role);
 	node_reader_wire_put_number(
 		request,
@@ -150,7 +164,71 @@ int node_reader_read_file(struct node_reader *reader, int file, enum node_reader
 			(options->counted != NULL ? NODE_READER_READ_WANTS_COUNTS : 0) |
 			(options->is_published != NULL ? NODE_READER_READ_WANTS_QUESTIONS : 0));
 	node_reader_records_put_options(request, options);
+}
+
+int node_reader_read_file(struct node_reader *reader, int file, enum node_reader_read_role role,
+			  const struct catalog_reader_options *options, node_reader_read_each each,
+			  void *arg, struct node_error *ret_error)
+{
+	struct reading reading = {
+		.reader = reader, .options = options, .each = each, .arg = arg, .error = ret_error};
+
+	put_request(node_reader_request(reader, NODE_READER_READ), role, options);
 	return node_reader_call(reader, file, take, &reading, ret_error);
+}
+
+/* The responses were checked when they were recorded. */
+static int replay(struct reading *reading, struct catalog_span rest)
+{
+	struct node_reader_in in;
+	size_t len;
+	int r = 0;
+
+	for (; r == 0 && node_reader_wire_open(rest, &in, &len) == 0; rest.len -= len) {
+		r = take(reading, &in);
+		rest.bytes += len;
+	}
+	return r;
+}
+
+int node_reader_read_taped(struct node_reader *reader, int file, enum node_reader_read_role role,
+			   const struct catalog_reader_options *options, node_reader_read_each each,
+			   void *arg, struct node_reader_read_tape *tape,
+			   struct node_error *ret_error)
+{
+	struct reading reading = {
+		.reader = reader, .options = options, .each = each, .arg = arg, .error = ret_error};
+	struct node_reader_out request = {0};
+	int r;
+
+	assert(options->is_published == NULL);
+	put_request(&request, NODE_READER_READ_FILE, options);
+	if (tape->is_complete && request.error == 0 && request.bytes.len == tape->request.len &&
+	    memcmp(request.bytes.bytes, tape->request.bytes, request.bytes.len) == 0) {
+		catalog_buffer_close(&request.bytes);
+		return replay(&reading, catalog_buffer_span(&tape->responses));
+	}
+	node_reader_read_tape_close(tape);
+	tape->request = request.bytes;
+	reading.tape = request.error == 0 ? tape : NULL;
+	r = node_reader_read_begin(reader, ret_error);
+	if (r != 0)
+		return r;
+	put_request(node_reader_request(reader, NODE_READER_READ), role, options);
+	r = node_reader_call(reader, file, take, &reading, ret_error);
+	if (r == 0)
+		r = node_reader_read_extent(reader, &tape->extent, ret_error);
+	tape->is_complete =
+		r == 0 && reading.tape != NULL &&
+		(role == NODE_READER_READ_FILE || reading.row_count < NODE_READER_READ_SAMPLE_ROWS);
+	return r;
+}
+
+void node_reader_read_tape_close(struct node_reader_read_tape *tape)
+{
+	catalog_buffer_close(&tape->request);
+	catalog_buffer_close(&tape->responses);
+	*tape = (struct node_reader_read_tape){0};
 }
 
 static int call_for_flag(struct node_reader *reader, enum node_reader_type type, const char *text,

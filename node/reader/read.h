@@ -17,7 +17,12 @@ enum node_reader_read_role {
 	NODE_READER_READ_PAGE, /* the same, but the harvester judges whether its list is complete */
 	NODE_READER_READ_AHEAD, /* a later file of the run; only its data contracts are compared */
 	NODE_READER_READ_BODY,  /* of an HTTP request; it stands alone, and may be JSON lines */
+	/* As a FILE, but a table's rows may be only described after the first different listings.
+	 */
+	NODE_READER_READ_SAMPLE,
 };
+
+#define NODE_READER_READ_SAMPLE_ROWS 2000 /* the number of these listings */
 
 #define NODE_READER_READ_FACTS_MAX     20000 /* of a file; further ones are dropped */
 #define NODE_READER_READ_QUESTIONS_MAX 20000 /* of a file; further ones are answered with no */
@@ -57,6 +62,24 @@ struct node_reader_read_extent {
 };
 int node_reader_read_extent(struct node_reader *reader, struct node_reader_read_extent *ret_extent,
 			    struct node_error *ret_error);
+
+#define NODE_READER_READ_TAPE_BYTES_MAX ((size_t)32 * 1024 * 1024)
+
+/* The responses to the latest reading of one file, which must not change.  {0} is empty. */
+struct node_reader_read_tape {
+	struct catalog_buffer request, responses;
+	struct node_reader_read_extent extent;
+	bool is_complete;
+};
+
+/* Read a FILE or SAMPLE as a run of its own, and record the responses unless they exceed the limit
+ * or lack rows.  If the tape has those to the same request, the callbacks receive them again, and
+ * no process starts. options->is_published must be NULL. */
+int node_reader_read_taped(struct node_reader *reader, int file, enum node_reader_read_role role,
+			   const struct catalog_reader_options *options, node_reader_read_each each,
+			   void *arg, struct node_reader_read_tape *tape,
+			   struct node_error *ret_error);
+void node_reader_read_tape_close(struct node_reader_read_tape *tape);
 
 /* Whether `maps` may assign a column to the property of this name. */
 int node_reader_read_knows(struct node_reader *reader, const char *property, bool *ret_knows,

@@ -272,6 +272,9 @@ void node_source_description_add(void *description, const struct catalog_reader_
 		if (to->tables == 0)
 			add_cells(to, fact);
 		break;
+	case CATALOG_READER_FACT_UNPROVEN:
+		catalog_map_put(&to->error, to->map, "unproven", catalog_value_new_bool(true));
+		break;
 	case CATALOG_READER_FACT_DATES:
 	case CATALOG_READER_FACT_KIND_COUNT: break;
 	}

@@ -13,6 +13,7 @@
  *                      about_access}]
  *   rows               {headings, cells, doubt, example, count, titles}, as in
  *                      catalog/reader/core/rows.h; absent with a closed layout or without a table
+ *   unproven           true if a table is accepted only because it is read for a source
  *   more               the number of columns beyond NODE_SOURCE_DESCRIPTION_COLUMNS_MAX
  *   unclear            the number of dates that were omitted because their order is unknown
  *

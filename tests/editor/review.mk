@@ -13,3 +13,4 @@ DEFAULT_TESTS += %D%/test_review.py
 DEFAULT_TESTS += %D%/test_review_files.py
 SLOW_TESTS += %D%/test_review_gate.py
 DEFAULT_TESTS += %D%/test_review_rows.py
+DEFAULT_TESTS += %D%/test_review_reuse.py

@@ -117,6 +117,63 @@ static void test_a_crash_is_never_the_end_of_a_file(void **state)
 	expect(run(*state, &out, "exit 0"), -ECHILD, 0, "crashed (exit status 0)");
 }
 
+/* The program is removed, so the next call can only succeed without a process. */
+static struct outcome read_taped(const char *dir, enum node_reader_read_role role,
+				 const char *sheet, struct node_reader_read_tape *tape)
+{
+	struct node_reader *reader = NULL;
+	struct outcome outcome = {0};
+	char path[PATH_BYTES];
+
+	(void)snprintf(path, sizeof path, "%s/reader", dir);
+	assert_int_equal(node_reader_new(&(struct node_reader_options){.program = path}, &reader),
+			 0);
+	outcome.r = node_reader_read_taped(reader, -1, role,
+					   &(struct catalog_reader_options){.sheet = sheet}, count,
+					   &outcome, tape, &outcome.error);
+	node_reader_free(reader);
+	(void)unlink(path);
+	return outcome;
+}
+
+static void write_rows(const char *dir, size_t rows)
+{
+	const struct catalog_reader_record record = {
+		.place = "", .id = "a", .encoded = {(const uint8_t *)"\x80", 1}, .is_row = true};
+	struct node_reader_out out = hello(NODE_READER_WIRE_VERSION, 0);
+	char path[PATH_BYTES];
+
+	add_done(&out, 0);
+	for (size_t i = 0; i < rows; i++)
+		assert_int_equal(
+			node_reader_records_put(&out, &(struct node_reader_record){.it = record}),
+			0);
+	add_done(&out, 0);
+	node_reader_wire_begin(&out, NODE_READER_RESULT);
+	for (size_t i = 0; i < 3; i++)
+		node_reader_wire_put_number(&out, 1);
+	assert_int_equal(node_reader_wire_end(&out), 0);
+	add_done(&out, 0);
+	write_program(dir, &out, WAITS, path);
+}
+
+static void test_a_tape_repeats_only_the_same_whole_reading(void **state)
+{
+	struct node_reader_read_tape tape = {0};
+
+	write_rows(*state, 2);
+	expect(read_taped(*state, NODE_READER_READ_SAMPLE, "a", &tape), 0, 2, "");
+	expect(read_taped(*state, NODE_READER_READ_FILE, "a", &tape), 0, 2, "");
+	assert_true(tape.extent.is_whole);
+	expect(read_taped(*state, NODE_READER_READ_FILE, "b", &tape), -ENOEXEC, 0, "");
+	expect(read_taped(*state, NODE_READER_READ_FILE, "b", &tape), -ENOEXEC, 0, "");
+	write_rows(*state, NODE_READER_READ_SAMPLE_ROWS);
+	expect(read_taped(*state, NODE_READER_READ_SAMPLE, "a", &tape), 0,
+	       NODE_READER_READ_SAMPLE_ROWS, "");
+	expect(read_taped(*state, NODE_READER_READ_FILE, "a", &tape), -ENOEXEC, 0, "");
+	node_reader_read_tape_close(&tape);
+}
+
 static void test_an_error_keeps_its_kind(void **state)
 {
 	struct node_reader_out out = hello(NODE_READER_WIRE_VERSION, 0);
@@ -311,6 +368,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(test_a_crash_is_never_the_end_of_a_file),
+		TEST(test_a_tape_repeats_only_the_same_whole_reading),
 		TEST(test_an_error_keeps_its_kind),
 		TEST(test_an_invalid_record_ends_the_reader),
 		TEST(test_a_message_over_the_limit_is_not_awaited),

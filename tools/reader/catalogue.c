@@ -10,6 +10,7 @@
 #include "catalog/reader/json/json.h"
 #include "catalog/reader/reader.h"
 #include "catalog/reader/table/header/property.h"
+#include "catalog/reader/table/table.h"
 #include "node/reader/facts.h"
 #include "node/reader/read.h"
 #include "node/reader/records.h"
@@ -87,10 +88,17 @@ static int pack_repairs(const struct catalog_value *listing, struct catalog_buff
 	return r;
 }
 
-/* A catalog_reader_each; arg is a buffer to reuse. */
+struct sender {
+	struct catalog_buffer repairs;
+	bool is_sample;
+	uint64_t samples;
+};
+
+/* A catalog_reader_each. */
 static int send_record(void *arg, const struct catalog_reader_record *record)
 {
-	struct catalog_buffer *repairs = arg;
+	struct sender *sender = arg;
+	struct catalog_buffer *repairs = &sender->repairs;
 	int r;
 
 	repairs->len = 0;
@@ -99,7 +107,13 @@ static int send_record(void *arg, const struct catalog_reader_record *record)
 		r = node_reader_records_put(
 			tools_channel_out(),
 			&(struct node_reader_record){*record, catalog_buffer_span(repairs)});
-	return r == 0 ? tools_channel_drain() : r;
+	if (r == 0)
+		r = tools_channel_drain();
+	if (r == 0 && sender->is_sample && record->is_row && record->encoded.len > 0 &&
+	    !record->is_repeat && record->hidden != CATALOG_READER_COPY &&
+	    ++sender->samples >= NODE_READER_READ_SAMPLE_ROWS)
+		return CATALOG_READER_TABLE_ENOUGH;
+	return r;
 }
 
 static void put_cut(struct node_reader_out *out, const char *text)
@@ -254,10 +268,10 @@ int tools_catalogue_begin(struct tools_request *request)
 
 int tools_catalogue_read(struct tools_request *request)
 {
-	uint64_t role = node_reader_wire_number(&request->in, NODE_READER_READ_BODY);
+	uint64_t role = node_reader_wire_number(&request->in, NODE_READER_READ_SAMPLE);
 	uint64_t wants = node_reader_wire_number(&request->in, NODE_READER_READ_WANTS_ALL);
 	struct catalog_reader_options options;
-	struct catalog_buffer repairs = {0};
+	struct sender sender = {.is_sample = role == NODE_READER_READ_SAMPLE};
 	const char **maps = NULL;
 	int r = role != NODE_READER_READ_BODY && request->files == NULL
 			? -EINVAL
@@ -282,10 +296,10 @@ int tools_catalogue_read(struct tools_request *request)
 	options.counted = (wants & NODE_READER_READ_WANTS_COUNTS) != 0 ? send_counts : NULL;
 	if ((wants & NODE_READER_READ_WANTS_QUESTIONS) != 0)
 		options.is_published = ask_published;
-	r = catalog_reader_read("-", &options, send_record, &repairs, &request->error);
+	r = catalog_reader_read("-", &options, send_record, &sender, &request->error);
 	if (r == 0 && role == NODE_READER_READ_PAGE)
 		catalog_reader_files_exempt(request->files);
-	catalog_buffer_close(&repairs);
+	catalog_buffer_close(&sender.repairs);
 	free(maps);
 	return r;
 }

@@ -28,6 +28,8 @@ enum catalog_reader_fact_kind {
 	/* line, values: cells of one of the first rows of the next table.  A wide row takes
 	 * several facts.  Line 0 comes before the first row. */
 	CATALOG_READER_FACT_ROW,
+	CATALOG_READER_FACT_UNPROVEN, /* without is_source, the next table would be refused as data
+				       */
 	CATALOG_READER_FACT_KIND_COUNT
 };
 

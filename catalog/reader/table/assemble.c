@@ -13,6 +13,7 @@
 #include "catalog/reader/table/merged.h"
 #include "catalog/reader/table/put.h"
 #include "catalog/reader/table/shared_link.h"
+#include "catalog/reader/table/table.h"
 #include "catalog/reader/table/term_columns.h"
 
 /* Add the files that another sheet has for the open dataset to its record. */
@@ -67,7 +68,12 @@ static int put_record(struct table *table, struct catalog_value *record, const c
 	place.hold.is_remark &= r == 0;
 	r = catalog_reader_sink_put(table->sink, &place, own.is_ours ? own.id : name, &build);
 	catalog_reader_own_close(&own);
-	return r;
+	if (r != CATALOG_READER_TABLE_ENOUGH)
+		return r;
+	/* Rows that are combined are needed whole. */
+	table->has_enough = table->rows->join == NULL && table->columns->group == 0 &&
+			    !table->columns->has_fields;
+	return 0;
 }
 
 /* Close the open dataset. */
@@ -78,6 +84,11 @@ static int put_open(struct table *table)
 
 	if (table->open == NULL)
 		return 0;
+	if (table->has_enough) {
+		catalog_reader_dataset_free(table->open);
+		table->open = NULL;
+		return catalog_reader_sink_pass_over(table->sink);
+	}
 	catalog_reader_account_files(table);
 	r = catalog_reader_dataset_take(table->open, &record);
 	if (r == 0)
@@ -224,9 +235,10 @@ int catalog_reader_assemble_row(struct table *table, const struct catalog_reader
 	if (r == 0 && table->has_merged)
 		r = catalog_reader_merged_fill(table->columns, row->cells, &table->above);
 	if (r == 0)
-		r = catalog_reader_dataset_new(table->columns,
-					       table->has_merged ? table->above : row->cells,
-					       &table->open);
+		r = (table->has_enough ? catalog_reader_dataset_outline
+				       : catalog_reader_dataset_new)(
+			table->columns, table->has_merged ? table->above : row->cells,
+			&table->open);
 	table->open_line = row->line;
 	table->open_withheld = withheld;
 	table->section.has_rows = true;
@@ -238,5 +250,6 @@ int catalog_reader_assemble_finish(struct table *table)
 {
 	int r = put_open(table);
 
+	table->has_enough = false; /* the next table has other columns */
 	return r == 0 ? catalog_reader_group_finish(table, put_record) : r;
 }

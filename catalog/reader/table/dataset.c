@@ -371,9 +371,8 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 
 /* --- datasets ---------------------------------------------------------------------------- */
 
-int catalog_reader_dataset_new(const struct catalog_reader_columns *columns,
-			       const struct catalog_value *cells,
-			       struct catalog_reader_dataset **ret_dataset)
+static int create(const struct catalog_reader_columns *columns, const struct catalog_value *cells,
+		  bool converts, struct catalog_reader_dataset **ret_dataset)
 {
 	struct catalog_reader_dataset *dataset = calloc(1, sizeof *dataset);
 
@@ -384,7 +383,8 @@ int catalog_reader_dataset_new(const struct catalog_reader_columns *columns,
 	dataset->record = catalog_value_new_map();
 	if (dataset->first == NULL || dataset->record == NULL)
 		dataset->error = -ENOMEM;
-	put_row(dataset, cells, true, CATALOG_READER_COLUMNS_NONE);
+	if (converts)
+		put_row(dataset, cells, true, CATALOG_READER_COLUMNS_NONE);
 	if (dataset->error != 0) {
 		int r = dataset->error;
 
@@ -393,6 +393,26 @@ int catalog_reader_dataset_new(const struct catalog_reader_columns *columns,
 	}
 	*ret_dataset = dataset;
 	return 0;
+}
+
+int catalog_reader_dataset_new(const struct catalog_reader_columns *columns,
+			       const struct catalog_value *cells,
+			       struct catalog_reader_dataset **ret_dataset)
+{
+	return create(columns, cells, true, ret_dataset);
+}
+
+int catalog_reader_dataset_outline(const struct catalog_reader_columns *columns,
+				   const struct catalog_value *cells,
+				   struct catalog_reader_dataset **ret_dataset)
+{
+	char room[32];
+	const char *page = catalog_reader_columns_text(
+		columns, cells, catalog_reader_property_named("landingPage"), room);
+
+	/* find_file_link() looks at the record only if the landing page is a file. */
+	return create(columns, cells, page != NULL && catalog_reader_links_is_file(page),
+		      ret_dataset);
 }
 
 void catalog_reader_dataset_free(struct catalog_reader_dataset *dataset)

@@ -10,6 +10,10 @@ struct catalog_reader_dataset;
 int catalog_reader_dataset_new(const struct catalog_reader_columns *columns,
 			       const struct catalog_value *cells,
 			       struct catalog_reader_dataset **ret_dataset);
+/* The same without converting the cells, if catalog_reader_dataset_goes_on() does not need that. */
+int catalog_reader_dataset_outline(const struct catalog_reader_columns *columns,
+				   const struct catalog_value *cells,
+				   struct catalog_reader_dataset **ret_dataset);
 void catalog_reader_dataset_free(struct catalog_reader_dataset *dataset);
 
 /* Test whether a row adds another file to the dataset: it has a file and no dataset values beyond

@@ -50,7 +50,8 @@ struct table {
 	uint64_t open_line;
 	struct catalog_reader_withheld open_withheld; /* reasons to withhold the open dataset */
 	struct catalog_buffer
-		name; /* of the open dataset, NUL-terminated; empty: derived from its listing */
+		name;    /* of the open dataset, NUL-terminated; empty: derived from its listing */
+	bool has_enough; /* see CATALOG_READER_TABLE_ENOUGH */
 };
 
 #endif

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "catalog/reader/core/fact.h"
 #include "catalog/reader/table/annotation.h"
 #include "catalog/reader/table/evidence.h"
 #include "catalog/reader/table/fields.h"
@@ -133,7 +134,7 @@ static bool links_by_content(struct table *table)
 /* The cells may have shown that the guessed title column holds no titles. */
 static bool is_data_table(struct table *table)
 {
-	bool has_title = false;
+	bool has_title = false, is_data;
 
 	if (!table->has_rows || table->options->is_closed)
 		return false;
@@ -141,9 +142,15 @@ static bool is_data_table(struct table *table)
 		has_title = has_title || table->columns->columns[i].header.property == table->title;
 	if (!has_title && !table->is_below)
 		table->header = (struct catalog_reader_heading){0};
-	if (has_title && table->options->is_source && catalog_reader_layout_is_selected(table))
-		return false;
-	return table->header.known == 0 || catalog_reader_evidence_lacks(table->columns) != NULL;
+	is_data = table->header.known == 0 || catalog_reader_evidence_lacks(table->columns) != NULL;
+	if (!is_data || !has_title || !table->options->is_source ||
+	    !catalog_reader_layout_is_selected(table))
+		return is_data;
+	if (table->options->described != NULL)
+		table->options->described(
+			table->options->described_arg,
+			&(struct catalog_reader_fact){.kind = CATALOG_READER_FACT_UNPROVEN});
+	return false;
 }
 
 static bool has_merged_cells(struct table *table)

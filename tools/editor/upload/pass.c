@@ -1,15 +1,20 @@
 #include "tools/editor/upload/pass.h"
 
 #include <errno.h>
+#include <string.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "node/source/published.h"
 #include "tools/command/call.h"
 #include "tools/editor/draft/listings.h"
 #include "tools/editor/upload/pack.h"
 #include "node/source/layout.h"
+
+_Static_assert(NODE_READER_READ_SAMPLE_ROWS >= NODE_SOURCE_EVIDENCE_RECORDS_MAX,
+	       "a sample has all evidence");
 
 /* A node_reader_read_each. */
 static int on_record(void *arg, const struct catalog_reader_record *record,
@@ -20,11 +25,6 @@ static int on_record(void *arg, const struct catalog_reader_record *record,
 	if (pass->is_check)
 		return -ECANCELED;
 	atomic_fetch_add(&pass->state->records, 1);
-	/* A copy of the member's listing does not show that the listing came from this input. */
-	if (pass->builder == NULL && record->hidden == CATALOG_READER_COPY)
-		return 0;
-	if (pass->each != NULL)
-		return pass->each(pass->each_arg, record, repairs);
 	if (pass->builder == NULL)
 		return 0;
 	/* After a failure, the commit explains it. */
@@ -40,6 +40,15 @@ static void on_progress(void *arg, uint64_t done_bytes, uint64_t total_bytes)
 	atomic_store(&pass->state->percent, percent < 100 ? (unsigned)percent : 100);
 }
 
+/* A catalog_reader_counted.  Every pass asks for the counts, so that the last can repeat it. */
+static void on_counted(void *arg, const char *format, const struct catalog_account *rest)
+{
+	struct editor_pass *pass = arg;
+
+	if (pass->builder != NULL)
+		editor_builder_counted(pass->builder, format, rest);
+}
+
 static int read_file(void *arg, size_t index, const struct catalog_reader_options *options,
 		     node_reader_read_each each, void *each_arg, struct node_error *error)
 {
@@ -48,9 +57,9 @@ static int read_file(void *arg, size_t index, const struct catalog_reader_option
 							   EDITOR_READING_TEMPORARY_BYTES,
 						   .total_ms = EDITOR_READING_TOTAL_MS,
 						   .is_stopped = &pass->state->is_stopped};
-	struct node_reader_read_extent extent;
+	struct node_reader_read_extent extent = {0};
 	struct node_reader *reader = NULL;
-	bool is_whole = true;
+	bool is_whole = false;
 	int file, r = editor_drafts_open_file(pass->drafts, pass->draft->id,
 					      EDITOR_READING_ATTACHMENT, &file, error);
 
@@ -58,17 +67,20 @@ static int read_file(void *arg, size_t index, const struct catalog_reader_option
 	if (r != 0)
 		return r;
 	r = node_reader_new(&limits, &reader);
-	if (r == 0)
+	if (r == 0 && pass->draft->kind == EDITOR_DRAFT_HARVEST) {
 		r = node_reader_read_begin(reader, error);
-	if (r == 0 && pass->draft->kind == EDITOR_DRAFT_HARVEST)
-		r = editor_pack_read(reader, file, options, each, each_arg, &is_whole, error);
-	else if (r == 0)
-		r = node_reader_read_file(reader, file, NODE_READER_READ_FILE, options, each,
-					  each_arg, error);
-	if (r == 0)
-		r = node_reader_read_extent(reader, &extent, error);
-	if (!is_whole)
-		extent = (struct node_reader_read_extent){0};
+		if (r == 0)
+			r = editor_pack_read(reader, file, options, each, each_arg, &is_whole,
+					     error);
+		if (r == 0 && is_whole)
+			r = node_reader_read_extent(reader, &extent, error);
+	} else if (r == 0) {
+		r = node_reader_read_taped(reader, file,
+					   pass->is_sample ? NODE_READER_READ_SAMPLE
+							   : NODE_READER_READ_FILE,
+					   options, each, each_arg, &pass->tape, error);
+		extent = pass->tape.extent;
+	}
 	if (r == 0 && pass->builder != NULL)
 		editor_builder_extent(pass->builder, &extent);
 	node_reader_free(reader);
@@ -94,6 +106,7 @@ int editor_pass_open(struct editor_pass *pass)
 void editor_pass_close(struct editor_pass *pass)
 {
 	editor_builder_free(pass->builder);
+	node_reader_read_tape_close(&pass->tape);
 	editor_listings_close(pass->listings);
 	node_source_evidence_free(pass->survey.evidence);
 	catalog_value_free(pass->layout);
@@ -109,14 +122,14 @@ int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout
 		.name = pass->draft->title,
 		.noted = pass->builder != NULL ? editor_builder_note : NULL,
 		.noted_arg = pass->builder,
-		.counted = pass->builder != NULL ? editor_builder_counted : NULL,
-		.counted_arg = pass->builder,
+		.counted = on_counted,
+		.counted_arg = pass,
 		.progress = on_progress,
 		.progress_arg = pass,
 		.today = today};
 	int r;
 
-	if (pass->builder == NULL && pass->each == NULL && pass->layout != NULL &&
+	if (pass->builder == NULL && pass->layout != NULL &&
 	    catalog_value_equal(pass->layout, layout))
 		return 0;
 	for (unsigned i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)
@@ -127,9 +140,13 @@ int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout
 	r = ask(pass, tools_call_request("source-addresses"), &answer, &pass->error);
 	if (r == 0)
 		r = node_published_addresses(answer, NULL, &addresses, &options);
+	/* A table's plan has a closed layout, so an open one gives only evidence and a description.
+	 */
+	pass->is_sample = pass->builder == NULL && !node_layout_is_closed(layout);
 	if (r == 0 || r == -EINVAL)
 		r = node_survey_run(&pass->survey, &options, layout, on_record, pass,
 				    &pass->description);
+	pass->is_sample = false;
 	catalog_value_free(answer);
 	catalog_buffer_close(&addresses);
 	answer = catalog_map_check(&r, catalog_value_clone(layout));
@@ -142,8 +159,13 @@ int editor_pass_check(struct editor_pass *pass)
 {
 	struct node_layout_options storage = {0};
 	struct catalog_reader_options options = {.name = pass->draft->title};
-	int r = node_layout_apply(pass->layout, &storage, &options);
+	int r;
 
+	/* In other formats, the check may read other columns than the pass did. */
+	if (strcmp(catalog_value_get_text(pass->description, "format"), "csv") == 0 &&
+	    !catalog_value_get_bool(pass->description, "unproven"))
+		return 0;
+	r = node_layout_apply(pass->layout, &storage, &options);
 	options.is_source = false;
 	pass->is_check = true;
 	atomic_store(&pass->state->records, 0);

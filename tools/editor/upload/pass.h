@@ -14,9 +14,8 @@ struct editor_pass {
 	struct editor_listings *listings; /* see editor_pass_open() */
 	struct node_survey survey;
 	struct editor_builder *builder;
-	node_reader_read_each each; /* if not NULL, it receives the records instead of builder */
-	void *each_arg;
-	bool is_check; /* private */
+	bool is_check, is_sample;          /* private */
+	struct node_reader_read_tape tape; /* private */
 
 	/* The results of the latest pass.  */
 	struct catalog_value *layout, *description;
@@ -29,8 +28,9 @@ struct editor_pass {
 int editor_pass_open(struct editor_pass *pass);
 void editor_pass_close(struct editor_pass *pass);
 
-/* Read the file with a layout, unless that would only repeat the latest pass.  Returns 0, also if
- * the file is not valid with this layout; or as node_reader_call() and drafts.h. */
+/* Read the file with a layout, unless that would only repeat the latest pass.  A builder
+ * receives the records of that pass, if they fit in memory.  Returns 0, also if the file is not
+ * valid with this layout; or as node_reader_call() and drafts.h. */
 int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout);
 
 /* After a pass, set its failure if the table looks like data, such as a list of people, and the

@@ -42,6 +42,8 @@ static int make_plan(struct editor_pass *pass, const struct catalog_value *sourc
 	int r = editor_builder_new(pass->drafts, pass->draft->id, &options, &pass->builder,
 				   &pass->error);
 
+	node_source_evidence_free(pass->survey.evidence); /* the source has been found */
+	pass->survey.evidence = NULL;
 	/* The builder notices only later changes. */
 	if (r == 0)
 		r = editor_drafts_get(pass->drafts, pass->draft->id, &now, &pass->error);
