@@ -9,10 +9,11 @@
 uint32_t catalog_index_ending_languages(void)
 {
 	static const char *const tags[] = {"da", "de", "fi", "hu", "nl", "no", "sv"};
-	uint32_t languages = 0;
+	static _Thread_local uint32_t languages;
 
-	for (size_t i = 0; i < sizeof tags / sizeof *tags; i++)
-		languages |= catalog_index_text_language(tags[i]);
+	if (languages == 0)
+		for (size_t i = 0; i < sizeof tags / sizeof *tags; i++)
+			languages |= catalog_index_text_language(tags[i]);
 	return languages;
 }
 

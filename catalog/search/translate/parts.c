@@ -202,6 +202,7 @@ int catalog_words_parts_add_common(struct catalog_words_pool *pool,
 				   struct catalog_index_text *text)
 {
 	struct vote votes[SLOTS] = {{.count = 0}};
+	struct catalog_words_phrase phrase; /* in the loop, it would be cleared for every slot */
 	int r = 0;
 
 	_Static_assert(2 * CATALOG_WORDS_POOL_MAX < SLOTS, "there is always a free slot");
@@ -218,7 +219,6 @@ int catalog_words_parts_add_common(struct catalog_words_pool *pool,
 	}
 	for (size_t i = 0; r == 0 && i < SLOTS; i++) {
 		unsigned count = votes[i].count < VOTES_MOST ? votes[i].count : VOTES_MOST;
-		struct catalog_words_phrase phrase;
 		bool is = false;
 
 		if (count < VOTES_LEAST)

@@ -33,9 +33,13 @@ void catalog_words_pool_add(struct catalog_words_pool *pool, const char *languag
 			    float weight)
 {
 	uint32_t hash = hash_of(language, text);
+	uint64_t *word = &pool->hashes[hash / 64 % (sizeof pool->hashes / sizeof *pool->hashes)];
+	uint64_t bit = UINT64_C(1) << hash % 64;
 	struct catalog_words_candidate *item;
 
-	for (size_t i = 0; i < pool->count; i++) {
+	if (pool->count == 0)
+		memset(pool->hashes, 0, sizeof pool->hashes);
+	for (size_t i = 0; (*word & bit) != 0 && i < pool->count; i++) {
 		item = &pool->items[i];
 		if (item->hash == hash && strcmp(item->text, text) == 0 &&
 		    strcmp(item->language, language) == 0) {
@@ -46,6 +50,7 @@ void catalog_words_pool_add(struct catalog_words_pool *pool, const char *languag
 	if (pool->count == CATALOG_WORDS_POOL_MAX)
 		return;
 	item = &pool->items[pool->count++];
+	*word |= bit;
 	item->hash = hash;
 	item->weight = weight;
 	memcpy(item->language, language, strlen(language) + 1);

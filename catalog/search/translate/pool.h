@@ -19,6 +19,7 @@ struct catalog_words_candidate {
 struct catalog_words_pool {
 	struct catalog_words_candidate items[CATALOG_WORDS_POOL_MAX];
 	size_t count;
+	uint64_t hashes[64]; /* a bit for each item's hash, so that new ones need no search */
 };
 
 /* Add weight to a translation, inserting it if it is new. */

@@ -424,6 +424,7 @@ static int go_around(struct catalog_words_senses *senses)
 {
 	size_t own = senses->to.count;
 	const char *before = "";
+	bool is_new = false;
 	int r = 0;
 
 	senses->back.count = 0;
@@ -443,22 +444,32 @@ static int go_around(struct catalog_words_senses *senses)
 	for (size_t i = 0; i < senses->back.count; i++) {
 		const struct catalog_words_candidate *item = &senses->back.items[i];
 
-		if (!has_language(&senses->to, own, item->language))
+		if (i == 0 || strcmp(item->language, item[-1].language) != 0)
+			is_new = !has_language(&senses->to, own, item->language);
+		if (is_new)
 			catalog_words_pool_add(&senses->to, item->language, item->text,
 					       item->weight);
 	}
 	return r;
 }
 
-/* Like go_around(), for an English phrase, which must first be looked up in all languages. */
-static int go_around_english(struct catalog_words_senses *senses, const char *text)
+/* Like go_around(), for an English phrase, which must first be looked up in all languages.  With
+ * is_looked_up, senses->to has just that result. */
+static int go_around_english(struct catalog_words_senses *senses, const char *text,
+			     bool is_looked_up)
 {
 	struct catalog_words_phrase phrase;
-	int r = catalog_words_senses_read(senses, ENGLISH, text, &phrase);
+	int r = 0;
 
-	if (r == 0)
+	if (is_looked_up) {
+		for (size_t i = 0; i < senses->to.count; i++)
+			catalog_words_pool_add(&senses->from, senses->to.items[i].language,
+					       senses->to.items[i].text,
+					       senses->to.items[i].weight);
+	} else if ((r = catalog_words_senses_read(senses, ENGLISH, text, &phrase)) == 0) {
 		r = catalog_words_pool_look_up(&senses->from, senses->table, ENGLISH, &phrase, "",
 					       1);
+	}
 	catalog_words_pool_sort(&senses->from);
 	if (r == 0)
 		r = go_around(senses);
@@ -501,7 +512,9 @@ int catalog_words_senses_go_on(struct catalog_words_senses *senses,
 	if (r == 0 &&
 	    (count == 0 || only[0] == '\0' || !has_language(&senses->to, senses->to.count, only)))
 		r = count > 0 && strcmp(senses->language, ENGLISH) == 0
-			    ? go_around_english(senses, steps[0].text)
+			    ? go_around_english(senses, steps[0].text,
+						count == 1 && only[0] == '\0' &&
+							senses->from.count == 0)
 			    : go_around(senses);
 	doubt_others(senses);
 	if (r == 0)

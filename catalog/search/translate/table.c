@@ -21,7 +21,8 @@
 
 #include "catalog/search/index/origin.h"
 
-#define TEXTS 5 /* of a row */
+#define TEXTS 5   /* of a row */
+#define AHEAD 512 /* bytes that are prefetched while rows are skipped */
 
 static uint64_t number_at(const uint8_t *bytes, size_t len)
 {
@@ -309,6 +310,10 @@ static int seek_block(const struct catalog_words_table *table, struct catalog_sp
 		size_t middle = low + (high - low) / 2, at = block_at(table, middle), shared;
 		struct catalog_span own;
 
+		/* Each step waits for memory, so both possible next rows are fetched meanwhile. */
+		__builtin_prefetch(table->mapped.bytes + block_at(table, low + (middle - low) / 2));
+		__builtin_prefetch(table->mapped.bytes +
+				   block_at(table, middle + (high - middle) / 2));
 		if (!take_own(table, &at, &shared, &own) || shared > 0)
 			return -EBADMSG;
 		if (compare(own, texts) < 0)
@@ -329,6 +334,8 @@ static int seek_row(struct catalog_words_reader *reader, struct catalog_span tex
 	struct catalog_span own;
 
 	for (size_t at = reader->at; at < table->rows_end; at += 2) {
+		if (table->rows_end - at > AHEAD)
+			__builtin_prefetch(table->mapped.bytes + at + AHEAD);
 		if (!take_own(table, &at, &shared, &own) || shared > len ||
 		    own.len > sizeof reader->texts - shared)
 			return -EBADMSG;

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/scratch.h"
 #include "catalog/search/query/filter.h"
 #include "catalog/search/translate/character.h"
 #include "catalog/search/translate/parts.h"
@@ -87,12 +88,33 @@ static bool is_no_noun(const struct catalog_words_candidate *item)
 		       : false;
 }
 
+/* Whether no candidate of at most this weight can change what keep_best() takes from best[0..kept):
+ * it would weigh too little, or single words have taken all places.  Until then, a text with a
+ * space may get a simpler form, and a word in a script without spaces may share its place. */
+static bool is_settled(const struct catalog_words_meant *best, size_t kept, float weight)
+{
+	bool has_dense = false;
+	size_t words = 0;
+
+	for (size_t i = 0; i < kept && best[i].weight >= LEAST_KEPT * best[0].weight; i++) {
+		if (words > 0 && best[i].term_count > 1 && !best[i].is_phrase)
+			continue; /* it is never taken */
+		if (strchr(best[i].text, ' ') != NULL)
+			return false;
+		has_dense = has_dense || best[i].terms[0].is_dense;
+		if (!has_dense && best[i].term_count == 1 && best[i].weight >= weight &&
+		    ++words == EACH)
+			return true;
+	}
+	return kept > 0 && weight < LEAST_KEPT * best[0].weight;
+}
+
 /* Keep the best translations of a span of the query into one language, from
  * items[0..item_count). */
 static int keep_best(struct translating *t, size_t first, size_t count,
 		     const struct catalog_words_candidate *items, size_t item_count)
 {
-	struct catalog_words_meant best[HAD_MAX];
+	CATALOG_SCRATCH struct catalog_words_meant best[HAD_MAX];
 	/* In the query's own language, several words would be a definition, not a synonym. */
 	bool own = item_count > 0 && strcmp(items[0].language, t->question->language) == 0;
 	size_t kept = 0;
@@ -104,7 +126,8 @@ static int keep_best(struct translating *t, size_t first, size_t count,
 		uint64_t found;
 		size_t at;
 
-		if (items[i].weight < LEAST * LEAST * items[0].weight)
+		if (items[i].weight < LEAST * LEAST * items[0].weight ||
+		    is_settled(best, kept, items[i].weight))
 			break;
 		r = catalog_words_terms_find(&t->senses, &items[i], t->unheard, t->alike, &meant,
 					     &found);
@@ -384,8 +407,8 @@ static int look_up_span(struct translating *t, size_t first, size_t count,
 	const char *only = t->question->only;
 	struct catalog_words_step steps[CATALOG_WORDS_SENSES_STEPS];
 	size_t step_count = 0, last = first + count - 1;
-	bool composes = phrase->great == 2 &&
-			strcmp(t->question->language, CATALOG_WORDS_SENSES_ENGLISH) != 0;
+	bool is_english = strcmp(t->question->language, CATALOG_WORDS_SENSES_ENGLISH) == 0;
+	bool composes = phrase->great == 2 && !is_english;
 	bool unheard;
 	int r = is_unheard(t, first, count, &unheard);
 
@@ -403,8 +426,12 @@ static int look_up_span(struct translating *t, size_t first, size_t count,
 		r = catalog_words_senses_compose(&t->senses, t->steps[first], t->step_counts[first],
 						 t->steps[last], t->step_counts[last], steps,
 						 &step_count);
-	if (r == 0 && count > 1)
+	if (r == 0 && count > 1) {
 		r = catalog_words_senses_add_synonyms(&t->senses, steps, &step_count);
+		/* That has looked an English phrase up, and most are in no dictionary. */
+		if (is_english && t->senses.to.count == 0)
+			return r;
+	}
 	if (r == 0)
 		r = catalog_words_senses_go_on(&t->senses, steps, step_count);
 	if (r == 0)

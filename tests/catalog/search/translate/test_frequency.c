@@ -1,9 +1,10 @@
 /* Which words listings have: also those that only the newest few have, and at once when they come.
- */
+ * How that decides between translations. */
 #include <stdio.h>
 #include <string.h>
 
 #include "catalog/search/index/index.h"
+#include "catalog/search/translate/builder.h"
 #include "catalog/search/translate/frequency.h"
 #include "catalog/search/translate/cache.h"
 #include "tests/scratch.h"
@@ -103,4 +104,77 @@ static void test_the_newest_listing_tells_a_word_at_once(void **state)
 	scratch_end(dir, store);
 }
 
-TEST_MAIN("found", cmocka_unit_test(test_the_newest_listing_tells_a_word_at_once))
+/* Write a dictionary in which "way" has these German translations.  The last has the lowest rank,
+ * and the first also translates back. */
+static void write_table(const char *path, const char *const *texts, size_t count)
+{
+	const struct catalog_words_source source = {.name = "ours", .pairs = "en-de"};
+	struct catalog_words_row row = {.from = "en", .stems = "way", .form = "way", .to = "de"};
+	struct catalog_words_builder *builder;
+
+	assert_int_equal(catalog_words_builder_new(path, &builder), 0);
+	assert_int_equal(catalog_words_builder_add_source(builder, &source, &row.source), 0);
+	for (size_t i = 0; i <= count; i++) {
+		row.text = texts[i % count];
+		row.rank = i + 1 == count ? CATALOG_WORDS_TABLE_RANK_MAX : (uint8_t)(1 + i % count);
+		row.is_reverse = i == count;
+		assert_int_equal(catalog_words_builder_add(builder, &row), 0);
+	}
+	assert_int_equal(catalog_words_builder_finish(builder), 0);
+	catalog_words_builder_free(builder);
+}
+
+/* Check the translations that are chosen for "way", each followed by a comma. */
+static void check_chosen(const char *const *texts, size_t count, const char *expected)
+{
+	static struct catalog_words_meant meant[CATALOG_WORDS_TRANSLATE_MAX];
+	const struct catalog_span typed = {(const uint8_t *)"way", 3};
+	const struct catalog_words_question question = {.words = {{.form = "way", .stem = "way"}},
+							.typed = &typed,
+							.count = 1,
+							.language = "en"};
+	char dir[SCRATCH_BYTES], path[SCRATCH_BYTES + 8], chosen[200] = "";
+	struct catalog_store *store = scratch_store(dir, 1);
+	struct catalog_words_table table;
+	struct catalog_index_state state;
+	struct catalog_index_text *text;
+	struct catalog_txn *txn;
+	const char *why;
+
+	add_titles(store, "Pfad Gasse Route Spur", 0, 1);
+	add_titles(store, "Bahn", 1, 100);
+	(void)snprintf(path, sizeof path, "%s/words", dir);
+	write_table(path, texts, count);
+	assert_int_equal(catalog_words_table_open(path, &table, &why), 0);
+	assert_int_equal(catalog_index_text_new(&text), 0);
+	assert_int_equal(catalog_store_begin(store, &txn), 0);
+	assert_int_equal(catalog_index_segment_state_open(txn, &state), 0);
+	assert_int_equal(
+		catalog_words_translate_find(&table, text, txn, &state, &question, meant, &count),
+		0);
+	for (size_t i = 0, len = 0; i < count; i++)
+		len += (size_t)snprintf(chosen + len, sizeof chosen - len, "%.20s,", meant[i].text);
+	assert_string_equal(chosen, expected);
+	catalog_index_segment_state_close(&state);
+	catalog_store_end(txn);
+	catalog_index_text_free(text);
+	catalog_words_table_close(&table);
+	scratch_end(dir, store);
+}
+
+static void test_a_frequent_translation_displaces_likelier_ones(void **state)
+{
+	(void)state;
+	check_chosen((const char *[]){"Pfad", "Gasse", "Route", "Spur", "Bahn"}, 5,
+		     "Pfad,Gasse,Bahn,Route,");
+}
+
+static void test_an_unlikely_translation_gives_the_simplest_form(void **state)
+{
+	(void)state;
+	check_chosen((const char *[]){"die Bahn", "Bahn"}, 2, "Bahn,");
+}
+
+TEST_MAIN("found", cmocka_unit_test(test_the_newest_listing_tells_a_word_at_once),
+	  cmocka_unit_test(test_a_frequent_translation_displaces_likelier_ones),
+	  cmocka_unit_test(test_an_unlikely_translation_gives_the_simplest_form))
