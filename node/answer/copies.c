@@ -1,6 +1,7 @@
 #include "node/answer/copies.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -13,24 +14,25 @@
 #include "catalog/search/index/holders.h"
 #include "catalog/search/index/verbatim.h"
 #include "node/answer/answer.h"
+#include "node/memo.h"
 
 #define FILES_MAX     CATALOG_INDEX_VERBATIM_NAMES_MAX /* the index has no others */
 #define DOIS_MAX      8
 #define ADDRESSES_MAX (DOIS_MAX + 1 + 2 * FILES_MAX)
 #define READS_MAX     (2 * NODE_COPIES_MAX) /* candidates that are read for one listing */
-#define CHECKED_MAX   256
+#define TEXTS_BYTES   480                   /* of a candidate that is cached */
 
 struct addresses {
 	const char *texts[ADDRESSES_MAX]; /* borrowed from the listing */
 	size_t count;
 };
 
-/* A candidate that has an address.  Hits are often copies of each other, and share candidates. */
+/* What was read of a candidate that has an address.  Hits are often copies of each other, and
+ * different queries have hits in common. */
 struct checked {
-	struct catalog_index_holder holder;
-	char *address;
-	struct catalog_value *copy;
+	char texts[TEXTS_BYTES]; /* its id, title and the title's language, each with a NUL */
 };
+static struct node_memo checked_memo = NODE_MEMO_OF(struct checked, 2048);
 
 struct node_copies {
 	const struct catalog_charter *charter;
@@ -38,8 +40,7 @@ struct node_copies {
 	struct catalog_txn *txn;
 	struct catalog_index_holders *holders;
 	struct node_answer_room own, other;
-	struct checked checked[CHECKED_MAX];
-	size_t checked_count; /* the oldest is replaced */
+	struct catalog_hash key; /* of the snapshot and the language */
 	/* Of the current listing: */
 	struct catalog_index_holder self, copies[NODE_COPIES_MAX];
 	size_t count, reads;
@@ -137,65 +138,60 @@ static bool is_known(const struct node_copies *finder, const struct catalog_inde
 	return false;
 }
 
-/* Describe a listing if it really has the address; otherwise *ret_copy is NULL.  It is borrowed. */
-static int check(struct node_copies *finder, const struct catalog_member *member,
-		 const struct catalog_index_holder *holder, const char *address,
-		 const struct catalog_value **ret_copy)
+static int add_copy(struct node_copies *finder, const struct catalog_member *member,
+		    const struct catalog_index_holder *holder, const char *id, const char *title,
+		    const char *tag)
 {
-	const struct catalog_value *listing;
 	struct catalog_value *fields;
-	struct catalog_entry entry;
-	struct checked *checked;
-	const char *title, *tag = NULL;
-	int r;
 
-	*ret_copy = NULL;
-	for (size_t i = 0; i < finder->checked_count && i < CHECKED_MAX; i++) {
-		checked = &finder->checked[i];
-		if (checked->holder.index == holder->index && checked->holder.log == holder->log &&
-		    checked->address != NULL && strcmp(checked->address, address) == 0) {
-			*ret_copy = checked->copy;
-			return 0;
-		}
-	}
-	r = node_answer_look(finder->txn, holder->log, holder->index, unread, &finder->other,
-			     &entry, &listing);
-	if (r != 0 || !has_address(listing, address))
-		return r == CATALOG_HIDDEN_ERROR || r == -EBADMSG ? 0 : r;
-	checked = &finder->checked[finder->checked_count++ % CHECKED_MAX];
-	free(checked->address);
-	catalog_value_free(checked->copy);
-	*checked = (struct checked){*holder, strdup(address), NULL};
-	title = catalog_listing_text(catalog_value_get(listing, "title"), finder->lang, &tag);
+	if (finder->list == NULL && (finder->list = catalog_value_new_list()) == NULL)
+		return -ENOMEM;
+	finder->copies[finder->count++] = *holder;
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "member", member->name);
 	catalog_map_text(&fields, "member_title", member->title);
-	catalog_map_text(&fields, "id", entry.id);
-	catalog_map_text(&fields, "title", title != NULL ? title : entry.id);
+	catalog_map_text(&fields, "id", id);
+	catalog_map_text(&fields, "title", title);
 	catalog_map_text(&fields, "title_lang", tag);
-	r = catalog_map_close(&fields, &checked->copy);
-	*ret_copy = checked->copy;
-	return r;
+	return catalog_map_append(&fields, finder->list);
 }
 
+/* Add a listing to the copies if it really has the address. */
 static int add_candidate(struct node_copies *finder, const struct catalog_index_holder *holder,
 			 const char *address)
 {
 	const struct catalog_member *member = catalog_charter_member(finder->charter, holder->log);
-	const struct catalog_value *copy;
+	const uint64_t numbers[] = {holder->log, holder->index};
+	const struct catalog_span inputs[] = {{finder->key.bytes, sizeof finder->key.bytes},
+					      {(const uint8_t *)numbers, sizeof numbers},
+					      {(const uint8_t *)address, strlen(address)}};
+	const struct catalog_value *listing;
+	const char *title, *tag = NULL;
+	struct catalog_entry entry;
+	struct checked checked = {0};
+	struct catalog_hash key;
 	int r;
 
 	if (member == NULL || finder->count == NODE_COPIES_MAX || finder->reads == READS_MAX ||
 	    is_known(finder, holder))
 		return 0;
 	finder->reads++;
-	r = check(finder, member, holder, address, &copy);
-	if (r != 0 || copy == NULL)
-		return r;
-	if (finder->list == NULL && (finder->list = catalog_value_new_list()) == NULL)
-		return -ENOMEM;
-	finder->copies[finder->count++] = *holder;
-	return catalog_value_append(finder->list, catalog_value_clone(copy));
+	catalog_hash_of_parts(inputs, 3, &key);
+	if (node_memo_get(&checked_memo, &key, &checked)) {
+		title = strchr(checked.texts, '\0') + 1;
+		return add_copy(finder, member, holder, checked.texts, title,
+				strchr(title, '\0') + 1);
+	}
+	r = node_answer_look(finder->txn, holder->log, holder->index, unread, &finder->other,
+			     &entry, &listing);
+	if (r != 0 || !has_address(listing, address))
+		return r == CATALOG_HIDDEN_ERROR || r == -EBADMSG ? 0 : r;
+	title = catalog_listing_text(catalog_value_get(listing, "title"), finder->lang, &tag);
+	title = title != NULL ? title : entry.id;
+	if (tag != NULL && snprintf(checked.texts, sizeof checked.texts, "%s%c%s%c%s", entry.id, 0,
+				    title, 0, tag) < TEXTS_BYTES)
+		node_memo_put(&checked_memo, &key, &checked);
+	return add_copy(finder, member, holder, entry.id, title, tag);
 }
 
 static size_t count_in_log(const struct catalog_index_holder *found, size_t count, uint32_t log)
@@ -256,6 +252,7 @@ int node_copies_new(struct catalog_txn *txn, const struct catalog_charter *chart
 	finder->txn = txn;
 	finder->charter = charter;
 	finder->lang = lang;
+	node_memo_key(txn, lang, strlen(lang), &finder->key);
 	*ret_finder = finder;
 	return 0;
 }
@@ -264,10 +261,6 @@ void node_copies_free(struct node_copies *finder)
 {
 	if (finder == NULL)
 		return;
-	for (size_t i = 0; i < finder->checked_count && i < CHECKED_MAX; i++) {
-		free(finder->checked[i].address);
-		catalog_value_free(finder->checked[i].copy);
-	}
 	catalog_index_holders_free(finder->holders);
 	node_answer_room_close(&finder->own);
 	node_answer_room_close(&finder->other);

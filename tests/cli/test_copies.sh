@@ -91,6 +91,7 @@ total 17
 listing rain 'Daily rainfall' "$(page https://x.example/rain)" >update.jsonl
 fedcat publish update.jsonl --dir "$(dir a)" >/dev/null 2>&1 || fail "update"
 copies b/rain a/rain
+get a /listing/b/rain | grep -qF 'Daily rainfall' || fail "a copy has its former title"
 for id in wind two; do
 	fedcat withdraw $id --dir "$(dir a)" >/dev/null || fail "withdraw $id"
 done
@@ -102,6 +103,21 @@ fedcat hide b/seed --reason legal --dir "$(dir a)" >/dev/null || fail "hide"
 copies a/seed c/seed
 results q=10.1234/seed 1 'a/seed c/seed'
 total 14
+fedcat unhide b/seed --dir "$(dir a)" >/dev/null || fail "unhide"
+copies a/seed 'b/seed c/seed'
+
+# What was read of a copy is cached for each language, unless its title is too long.
+long=$(printf 'Snow%0500d' 0)
+printf '{"id": "rain", "listing": {"title": {"en": "%s", "fr": "Neige"}, %s}}\n' "$long" \
+	"$(page https://x.example/rain)" >update.jsonl
+fedcat publish update.jsonl --dir "$(dir a)" >/dev/null 2>&1 || fail "second update"
+title() { get a "/api/v1/search?q=lluvia&copies=yes&lang=$1" | jq -r '.hits[0].copies[0] | .title + " " + .title_lang'; }
+for turn in first cached; do
+	is "$turn French title" "$(title fr)" 'Neige fr'
+	is "$turn English title" "$(title en)" "$long en"
+done
+fedcat withdraw rain --erase --yes --dir "$(dir a)" >/dev/null 2>&1 || fail "erase"
+is "erased copy" "$(title fr)" ' '
 
 # One shared word makes datasets similar only if it names a subject, or is a keyword or a whole title.
 {
