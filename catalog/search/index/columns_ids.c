@@ -102,15 +102,19 @@ static bool tally_each(struct catalog_index_column column, const uint16_t *slots
 }
 
 /* The ids are first copied together, which avoids a mispredicted loop for each slot. */
-static bool tally_any(struct catalog_index_column column, const uint16_t *slots, size_t count,
+static bool tally_any(struct catalog_index_column column, const uint16_t *all, size_t all_count,
 		      uint32_t step, uint32_t *counts, uint32_t room)
 {
 	size_t width = column.width, end = id_count(&column) * width, firsts[AHEAD], len = 0;
 	CATALOG_SCRATCH uint8_t ids[AHEAD * CATALOG_INDEX_FACET_VALUES_MAX * 4 + COPIED];
 	uint32_t mask = UINT32_MAX >> (32 - 8 * width);
+	uint16_t slots[AHEAD];
+	size_t count = 0;
 
-	for (size_t i = 0; i < count; i++)
-		__builtin_prefetch(column.counts + slots[i]);
+	for (size_t i = 0; i < all_count; i++) { /* many have no value */
+		slots[count] = all[i];
+		count += column.counts[all[i]] > 0;
+	}
 	for (size_t i = 0; i < count; i++) {
 		firsts[i] = first_id(&column, slots[i]) * width;
 		if (firsts[i] + column.counts[slots[i]] * width > end)
@@ -119,10 +123,12 @@ static bool tally_any(struct catalog_index_column column, const uint16_t *slots,
 	}
 	for (size_t i = 0; i < count; i++) {
 		size_t own = column.counts[slots[i]] * width;
+		bool has_room = firsts[i] + COPIED <= end;
 
-		if (own <= COPIED && firsts[i] + COPIED <= end)
+		/* As two branches of one condition, these become one call of variable length. */
+		if (has_room)
 			memcpy(ids + len, column.ids + firsts[i], COPIED);
-		else
+		if (!has_room || own > COPIED)
 			memcpy(ids + len, column.ids + firsts[i], own);
 		len += own;
 	}

@@ -262,6 +262,12 @@ bool catalog_index_page_enter(struct catalog_span page, struct catalog_span targ
 		return false;
 	page.len -= 1 + 2 * count;
 	places = page.bytes + page.len;
+	for (size_t i = 0; i < count; i++) { /* the search would wait for each in turn */
+		size_t at = catalog_index_little_endian_u16(places + 2 * i);
+
+		if (at < page.len)
+			__builtin_prefetch(page.bytes + at);
+	}
 	while (low < high) {
 		size_t middle = low + (high - low) / 2;
 		size_t at = catalog_index_little_endian_u16(places + 2 * middle);

@@ -15,7 +15,7 @@ static inline bool has(const uint64_t *bits, uint32_t at)
 void catalog_index_choice_begin(struct catalog_index_choice *choice, const float *scores,
 				uint64_t *scored)
 {
-	uint16_t slots[WINDOW];
+	CATALOG_SCRATCH uint16_t slots[WINDOW];
 	size_t count;
 
 	(void)catalog_index_bits_list(scored, WINDOW, slots, &count); /* room for all */
@@ -46,7 +46,7 @@ void catalog_index_choice_take(struct catalog_index_choice *choice, const uint64
 void catalog_index_choice_end(const struct catalog_index_choice *choice, float *scores,
 			      uint64_t *scored)
 {
-	uint16_t slots[WINDOW];
+	CATALOG_SCRATCH uint16_t slots[WINDOW];
 	size_t count;
 
 	memcpy(scored, choice->scored_before, sizeof choice->has);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "catalog/base/scratch.h"
 #include "catalog/search/index/bits.h"
 #include "catalog/search/query/search.h"
 
@@ -29,7 +30,7 @@ int catalog_index_facet_filter_count(struct catalog_index_search *search,
 				     uint32_t facets, const uint64_t *bits)
 {
 	uint64_t full[WINDOW_WORDS];
-	uint16_t slots[WINDOW];
+	CATALOG_SCRATCH uint16_t slots[WINDOW];
 	size_t found = 0;
 
 	memcpy(full, bits, sizeof full);

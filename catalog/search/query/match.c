@@ -14,6 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/scratch.h"
 #include "catalog/search/index/bits.h"
 #include "catalog/search/query/choice.h"
 #include "catalog/search/query/few.h"
@@ -257,7 +258,7 @@ static void add_scores(struct catalog_index_match *match, const struct catalog_i
 		       const float *sums, const uint64_t *bits)
 {
 	float *scores = match->scores;
-	uint64_t room[WINDOW_WORDS];
+	CATALOG_SCRATCH uint64_t room[WINDOW_WORDS];
 	size_t count;
 
 	if (leaf == match->lone) {
@@ -388,7 +389,7 @@ static int and_window(struct catalog_index_match *match, uint16_t first, uint32_
 	const struct catalog_index_leaf *last = NULL; /* whose sums are still to be scores */
 	uint16_t order[CATALOG_INDEX_PLAN_NODES_MAX];
 	size_t count = sort_children(match, first, order), own = 0; /* which sums */
-	uint64_t met[WINDOW_WORDS], room[WINDOW_WORDS];
+	CATALOG_SCRATCH uint64_t met[WINDOW_WORDS], room[WINDOW_WORDS];
 	int r = 0;
 
 	memcpy(bits, need, sizeof met);
@@ -430,7 +431,7 @@ static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 {
 	const struct catalog_index_node *nodes = match->hands.plan->nodes, *node = &nodes[nth];
 	struct catalog_index_choice *choice = node->by_best ? &match->choice : NULL;
-	uint64_t own[WINDOW_WORDS];
+	CATALOG_SCRATCH uint64_t own[WINDOW_WORDS];
 	size_t words = 0;
 	int r = 0;
 

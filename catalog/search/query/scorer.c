@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "catalog/base/scratch.h"
 #include "catalog/search/index/bits.h"
 #include "catalog/search/query/threshold.h"
 
@@ -107,7 +108,7 @@ const uint64_t *catalog_index_scorer_candidates(const struct catalog_index_score
 /* List the candidates among bits in scorer->listed. Returns their number. */
 static size_t list_slots(struct catalog_index_scorer *scorer, const uint64_t *bits)
 {
-	uint64_t room[WORDS];
+	CATALOG_SCRATCH uint64_t room[WORDS];
 	size_t count;
 
 	(void)catalog_index_bits_list(catalog_index_scorer_candidates(scorer, bits, room),

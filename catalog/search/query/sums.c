@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "catalog/base/scratch.h"
 #include "catalog/search/index/bits.h"
 
 #define WINDOW       CATALOG_INDEX_LIST_WINDOW
@@ -238,7 +239,7 @@ int catalog_index_sums_word_window(struct catalog_index_hands *hands,
 	uint64_t windows = windows_of(hands);
 	uint32_t start = window * WINDOW;
 	uint64_t needed = need[0] == UINT64_MAX ? WINDOW : catalog_index_bits_count(need);
-	uint16_t few[SEEKS_MAX];
+	CATALOG_SCRATCH uint16_t few[SEEKS_MAX];
 	size_t count = 0;
 	bool is_first = true;
 	int r = 0;

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/scratch.h"
 #include "catalog/search/index/columns.h"
 #include "catalog/search/index/summary.h"
 
@@ -101,7 +102,7 @@ int catalog_index_tally_window(struct catalog_index_tally *tally, uint32_t facet
 	size_t lane_count = 0, stride = 0;
 	/* If most slots match, it is quicker to subtract the others from the summary. */
 	bool is_most = in_window >= CATALOG_INDEX_SUMMARY_SLOTS_MIN && in_window - count <= in_window / 3;
-	uint16_t others[CATALOG_INDEX_LIST_WINDOW / 3];
+	CATALOG_SCRATCH uint16_t others[CATALOG_INDEX_LIST_WINDOW / 3];
 	struct catalog_span rows, summary = {NULL, 0};
 	int r;
 

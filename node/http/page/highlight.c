@@ -48,10 +48,10 @@ static bool is_letter(uint32_t c)
 }
 
 /* The character at *at, which is moved on; what is no UTF-8 is a space. */
-static uint32_t next(const char *text, size_t len, size_t *at)
+static inline uint32_t next(const char *text, size_t len, size_t *at)
 {
-	uint32_t c = ' ';
-	int n = catalog_utf8_next(text + *at, len - *at, &c);
+	uint32_t c = (uint8_t)text[*at];
+	int n = c < 0x80 ? 1 : catalog_utf8_next(text + *at, len - *at, &c);
 
 	*at += n > 0 ? (size_t)n : 1;
 	return n > 0 ? c : ' ';
@@ -174,14 +174,16 @@ static size_t find(const struct node_highlight *highlight, const char *text, siz
 	bool was_letter = at > 0;
 
 	while (highlight->count > 0 && at < len && found == 0) {
+		bool is_in_word;
 		uint32_t c;
 
 		*start = at;
 		c = next(text, len, &at);
-		if (is_letter(c) && (!was_letter || c >= SPACELESS))
+		is_in_word = is_letter(c);
+		if (is_in_word && (!was_letter || c >= SPACELESS))
 			found = match(highlight, normalizer, text, len, *start,
 				      fold(normalizer, c));
-		was_letter = is_letter(c);
+		was_letter = is_in_word;
 	}
 	return found;
 }

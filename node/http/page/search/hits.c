@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/scratch.h"
 #include "catalog/base/value_get.h"
 #include "catalog/search/index/query.h"
 #include "catalog/search/text/detect.h"
@@ -179,7 +180,7 @@ static bool has_telling_title(const struct node_page *page, const struct catalog
 /* Whether the title or the opening of the description has all the words of a translation. */
 static bool has_translation(const struct catalog_value *hit, const char *text, const char *tag)
 {
-	struct node_highlight all, one;
+	CATALOG_SCRATCH struct node_highlight all, one;
 	bool has = true;
 
 	all.count = 0;
@@ -200,7 +201,7 @@ static bool is_confirmed(const struct catalog_value *hit, const struct catalog_v
 			 const char *tag)
 {
 	char rest[2 * CATALOG_QUERY_BYTES_MAX]; /* the words that are not yet confirmed */
-	struct node_highlight left;
+	CATALOG_SCRATCH struct node_highlight left;
 
 	(void)snprintf(rest, sizeof rest, "%s", catalog_value_get_text(hit, "by_translation"));
 	for (size_t i = 0; rest[0] != '\0' && i < catalog_value_count(searched); i++) {
