@@ -100,6 +100,7 @@ int editor_pass_open(struct editor_pass *pass)
 {
 	pass->survey = (struct node_survey){
 		.ask = ask, .read = read_file, .arg = pass, .error = &pass->error};
+	catalog_date_from_seconds((int64_t)time(NULL), pass->today);
 	return editor_listings_open(pass->drafts, &pass->listings, &pass->error);
 }
 
@@ -115,7 +116,6 @@ void editor_pass_close(struct editor_pass *pass)
 
 int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout)
 {
-	char today[CATALOG_DATE_BYTES_MAX + 1];
 	struct catalog_buffer addresses = {0};
 	struct catalog_value *answer = NULL;
 	struct catalog_reader_options options = {
@@ -126,7 +126,7 @@ int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout
 		.counted_arg = pass,
 		.progress = on_progress,
 		.progress_arg = pass,
-		.today = today};
+		.today = pass->today};
 	int r;
 
 	if (pass->builder == NULL && pass->layout != NULL &&
@@ -134,7 +134,6 @@ int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout
 		return 0;
 	for (unsigned i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)
 		options.leave_out |= 1U << i;
-	catalog_date_from_seconds((int64_t)time(NULL), today);
 	atomic_store(&pass->state->records, 0);
 	/* The reader recognises copies by these addresses.  An older node lacks the request. */
 	r = ask(pass, tools_call_request("source-addresses"), &answer, &pass->error);

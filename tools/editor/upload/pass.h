@@ -14,8 +14,9 @@ struct editor_pass {
 	struct editor_listings *listings; /* see editor_pass_open() */
 	struct node_survey survey;
 	struct editor_builder *builder;
-	bool is_check, is_sample;          /* private */
-	struct node_reader_read_tape tape; /* private */
+	bool is_check, is_sample;               /* private */
+	struct node_reader_read_tape tape;      /* private */
+	char today[CATALOG_DATE_BYTES_MAX + 1]; /* private; the same moment for all passes */
 
 	/* The results of the latest pass.  */
 	struct catalog_value *layout, *description;
