@@ -1,5 +1,18 @@
-/* catalog/ledger/charter/charter.c - amendments are read one after the other and applied to a charter that nobody
- * else has yet: a copy of the one before.  What each verb does to it is in catalog/charter_rules.
+/* catalog/ledger/charter/charter.c - applies amendments, one after the other, to a private copy of
+ * the charter's state.  rules.c has the effect of each change.
+ *
+ * Other threads keep pointers into a charter without telling anybody, so the lifetime rule is:
+ * a byte that a charter has exposed is neither changed nor freed before catalog_charter_free().
+ *
+ * To make old states cheap, catalog_charter_replace() lets the new state share memory with its
+ * predecessor.  After the renaming of one of 201 members, it shares 200 members, and the amendment
+ * is written behind the earlier ones in their buffer.  It keeps about 20 kB of its own.
+ *
+ * Invariants
+ * - Only a private state is changed or loses its duplicates.  It shares nothing until then.
+ * - A state shares only with `older`, and owns each part whose address differs from the one there.
+ * - A shared buffer is never moved, and only the newest state appends to it, behind the bytes
+ *   that older states expose.
  */
 #include "catalog/ledger/charter/charter.h"
 
@@ -19,6 +32,12 @@ static struct catalog_charter_rules *state_of(const struct catalog_charter *char
 	return atomic_load(&charter->state);
 }
 
+static const struct catalog_charter_rules_step *step_at(const struct catalog_charter_rules *state,
+							uint64_t number)
+{
+	return &catalog_charter_rules_steps(state)[number];
+}
+
 /* --- copies ---------------------------------------------------------------------------------- */
 
 static void *copy_of(const void *from, size_t count, size_t bytes)
@@ -30,18 +49,38 @@ static void *copy_of(const void *from, size_t count, size_t bytes)
 	return copy;
 }
 
+#define BUFFER_COUNT 5
+
+static struct catalog_buffer *buffer_at(struct catalog_charter_rules *state, size_t i)
+{
+	struct catalog_buffer *all[BUFFER_COUNT] = {&state->bytes, &state->steps, &state->ignored,
+						    &state->delistings.rows,
+						    &state->delistings.ids};
+
+	return all[i];
+}
+
+static void free_log(struct catalog_charter_rules_log *log)
+{
+	free(log->lines);
+	free(log);
+}
+
+/* Its predecessor must still exist. */
 static void free_state(struct catalog_charter_rules *state)
 {
+	struct catalog_charter_rules *older;
+
 	if (state == NULL)
 		return;
+	older = state->older;
 	for (size_t i = 0; i < state->member_count; i++)
-		free(state->logs[i].lines);
+		if (older == NULL || i >= older->member_count || state->logs[i] != older->logs[i])
+			free_log(state->logs[i]);
+	for (size_t i = 0; i < BUFFER_COUNT; i++)
+		if (older == NULL || buffer_at(state, i)->bytes != buffer_at(older, i)->bytes)
+			catalog_buffer_close(buffer_at(state, i));
 	free(state->logs);
-	free(state->members);
-	free(state->steps);
-	catalog_delisting_close(&state->delistings);
-	catalog_buffer_close(&state->ignored);
-	catalog_buffer_close(&state->bytes);
 	free(state);
 }
 
@@ -60,22 +99,23 @@ static int copy(const struct catalog_charter_rules *from, struct catalog_charter
 	state->other_count = from->other_count;
 	state->conflict_count = from->conflict_count;
 	memcpy(state->conflicts, from->conflicts, sizeof state->conflicts);
-	state->steps = copy_of(from->steps, from->step_count, sizeof *from->steps);
-	state->members = copy_of(from->members, from->member_count, sizeof *from->members);
-	state->logs = copy_of(from->logs, from->member_count, sizeof *from->logs);
-	if (state->steps == NULL || state->members == NULL || state->logs == NULL ||
+	state->logs = copy_of(from->logs, from->member_count, sizeof(void *));
+	if (state->logs == NULL ||
+	    catalog_buffer_append(&state->steps, from->steps.bytes, from->steps.len) != 0 ||
 	    catalog_delisting_copy(&from->delistings, &state->delistings) != 0 ||
 	    catalog_buffer_append(&state->ignored, from->ignored.bytes, from->ignored.len) != 0 ||
 	    catalog_buffer_append(&state->bytes, from->bytes.bytes, from->bytes.len) != 0)
 		goto failed;
 	state->step_count = from->step_count;
 	for (size_t i = 0; i < from->member_count; i++) {
-		struct catalog_charter_rules_log *log = &state->logs[i];
+		struct catalog_charter_rules_log *log = copy_of(from->logs[i], 1, sizeof *log);
 
-		log->lines = copy_of(from->logs[i].lines, log->count, sizeof *log->lines);
+		if (log == NULL)
+			goto failed;
+		state->logs[state->member_count++] = log;
+		log->lines = copy_of(log->lines, log->count, sizeof *log->lines);
 		if (log->lines == NULL)
 			goto failed;
-		state->member_count++; /* so that what is made is ended */
 	}
 	*ret_state = state;
 	return 0;
@@ -98,10 +138,49 @@ static int give(struct catalog_charter_rules *state, int r, struct catalog_chart
 	return 0;
 }
 
+/* Use the older buffer instead, if ours continues it and fits into it. */
+static void share_buffer(struct catalog_buffer *ours, const struct catalog_buffer *older)
+{
+	size_t len = ours->len;
+
+	if (older->len == 0 || len < older->len || len > older->room ||
+	    memcmp(ours->bytes, older->bytes, older->len) != 0)
+		return;
+	memcpy(older->bytes + older->len, ours->bytes + older->len, len - older->len);
+	catalog_buffer_close(ours);
+	*ours = (struct catalog_buffer){older->bytes, len, older->room};
+}
+
+/* Different padding only prevents the sharing. */
+static bool is_same_bytes(const void *a, const void *b, size_t len)
+{
+	return memcmp(a, b, len) == 0;
+}
+
+static void share(struct catalog_charter_rules *state, struct catalog_charter_rules *older)
+{
+	assert(state->older == NULL);
+	for (size_t i = 0; i < BUFFER_COUNT; i++)
+		share_buffer(buffer_at(state, i), buffer_at(older, i));
+	for (size_t i = 0; i < state->member_count && i < older->member_count; i++) {
+		struct catalog_charter_rules_log *a = state->logs[i], *b = older->logs[i];
+
+		if (a->end == b->end && a->count == b->count &&
+		    strcmp(a->admitted_country, b->admitted_country) == 0 &&
+		    is_same_bytes(&a->member, &b->member, sizeof a->member) &&
+		    is_same_bytes(a->lines, b->lines, a->count * sizeof *a->lines)) {
+			free_log(a);
+			state->logs[i] = b;
+		}
+	}
+}
+
 void catalog_charter_replace(struct catalog_charter *charter, struct catalog_charter *with)
 {
 	struct catalog_charter_rules *state = state_of(with), *oldest = state;
 
+	if (state->older == NULL)
+		share(state, state_of(charter));
 	while (oldest->older != NULL)
 		oldest = oldest->older;
 	oldest->older = state_of(charter);
@@ -132,7 +211,7 @@ static int follows(const struct catalog_charter_rules *state,
 		return catalog_change_refuse(ret_why, -EPROTO,
 					     "the amendment number is out of sequence");
 	if (amendment->number > 0 &&
-	    !catalog_hash_equal(&amendment->prev, &state->steps[state->step_count - 1].hash))
+	    !catalog_hash_equal(&amendment->prev, &step_at(state, state->step_count - 1)->hash))
 		return catalog_change_refuse(
 			ret_why, -EPROTO,
 			"the amendment is not based on the latest amendment of this charter");
@@ -157,8 +236,8 @@ static int apply(struct catalog_charter_rules *state, const struct catalog_amend
 	if (r != -ENOENT)
 		return r;
 	for (; admitted < state->member_count; admitted++)
-		state->members[admitted].federation =
-			amendment->number == 0 ? amendment->hash : state->steps[0].hash;
+		state->logs[admitted]->member.federation =
+			amendment->number == 0 ? amendment->hash : step_at(state, 0)->hash;
 	if (state->council.count == 0 || state->profile.name[0] == '\0')
 		return catalog_change_refuse(
 			ret_why, -EPROTO,
@@ -226,15 +305,11 @@ static int step(struct catalog_charter_rules *state, enum trust trust, size_t at
 {
 	struct catalog_amendment *amendment = malloc(sizeof *amendment);
 	struct catalog_council *before = malloc(sizeof *before);
-	struct catalog_charter_rules_step *steps;
 	struct catalog_charter_tally counted;
 	size_t signatures;
 	int r = -ENOMEM;
 
-	steps = reallocarray(state->steps, state->step_count + 1, sizeof *steps);
-	if (steps != NULL)
-		state->steps = steps;
-	if (amendment == NULL || before == NULL || steps == NULL)
+	if (amendment == NULL || before == NULL)
 		goto out;
 	*before = state->council;
 	r = catalog_amendment_decode((struct catalog_span){state->bytes.bytes + at, len},
@@ -263,8 +338,10 @@ static int step(struct catalog_charter_rules *state, enum trust trust, size_t at
 	else if (trust == UNTRUSTED && !catalog_charter_tally_is_full(&counted))
 		r = catalog_change_refuse(ret_why, -EKEYREJECTED, "not enough council signatures");
 	else
-		steps[state->step_count++] =
-			(struct catalog_charter_rules_step){at, len, amendment->hash};
+		r = catalog_buffer_append(
+			&state->steps, &(struct catalog_charter_rules_step){at, len, amendment->hash},
+			sizeof(struct catalog_charter_rules_step));
+	state->step_count += r == 0;
 out:
 	free(amendment);
 	free(before);
@@ -377,7 +454,7 @@ int catalog_charter_as_of(const struct catalog_charter *charter, uint64_t number
 		r = step_all(
 			state, VERIFIED_BEFORE,
 			(struct catalog_span){from->bytes.bytes,
-					      from->steps[number].at + from->steps[number].len},
+					      step_at(from, number)->at + step_at(from, number)->len},
 			NULL);
 	assert(r == 0 || r == -ENOMEM);
 	for (size_t i = 0; r == 0 && i < from->conflict_count; i++)
@@ -416,7 +493,7 @@ int catalog_charter_set_conflicts(struct catalog_charter *charter, const uint64_
 
 const struct catalog_hash *catalog_charter_federation(const struct catalog_charter *charter)
 {
-	return &state_of(charter)->steps[0].hash;
+	return &step_at(state_of(charter), 0)->hash;
 }
 
 const struct catalog_profile *catalog_charter_profile(const struct catalog_charter *charter)
@@ -466,7 +543,7 @@ const struct catalog_hash *catalog_charter_head(const struct catalog_charter *ch
 {
 	const struct catalog_charter_rules *state = state_of(charter);
 
-	return &state->steps[state->step_count - 1].hash;
+	return &step_at(state, state->step_count - 1)->hash;
 }
 
 const struct catalog_hash *catalog_charter_hash(const struct catalog_charter *charter,
@@ -474,7 +551,7 @@ const struct catalog_hash *catalog_charter_hash(const struct catalog_charter *ch
 {
 	const struct catalog_charter_rules *state = state_of(charter);
 
-	return number < state->step_count ? &state->steps[number].hash : NULL;
+	return number < state->step_count ? &step_at(state, number)->hash : NULL;
 }
 
 struct catalog_span catalog_charter_bytes(const struct catalog_charter *charter)
@@ -490,8 +567,8 @@ struct catalog_span catalog_charter_amendment(const struct catalog_charter *char
 	while (number >= state->step_count && state->older != NULL)
 		state = state->older; /* it has changed course meanwhile */
 	assert(number < state->step_count);
-	return (struct catalog_span){state->bytes.bytes + state->steps[number].at,
-				     state->steps[number].len};
+	return (struct catalog_span){state->bytes.bytes + step_at(state, number)->at,
+				     step_at(state, number)->len};
 }
 
 size_t catalog_charter_member_count(const struct catalog_charter *charter)
@@ -507,13 +584,16 @@ const struct catalog_member *catalog_charter_member_at(const struct catalog_char
 	while (i >= state->member_count && state->older != NULL)
 		state = state->older; /* it has changed course meanwhile */
 	assert(i < state->member_count);
-	return &state->members[i];
+	return &state->logs[i]->member;
 }
 
 const struct catalog_member *catalog_charter_member(const struct catalog_charter *charter,
 						    uint32_t index)
 {
-	return catalog_charter_rules_member(state_of(charter), index);
+	const struct catalog_charter_rules_log *log =
+		catalog_charter_rules_log(state_of(charter), index);
+
+	return log == NULL ? NULL : &log->member;
 }
 
 const struct catalog_member *catalog_charter_member_named(const struct catalog_charter *charter,
@@ -522,8 +602,8 @@ const struct catalog_member *catalog_charter_member_named(const struct catalog_c
 	const struct catalog_charter_rules *state = state_of(charter);
 
 	for (size_t i = 0; i < state->member_count; i++)
-		if (strcmp(state->members[i].name, name) == 0)
-			return &state->members[i];
+		if (strcmp(state->logs[i]->member.name, name) == 0)
+			return &state->logs[i]->member;
 	return NULL;
 }
 
@@ -533,8 +613,8 @@ const struct catalog_member *catalog_charter_member_with_key(const struct catalo
 	const struct catalog_charter_rules *state = state_of(charter);
 
 	for (size_t i = 0; i < state->member_count; i++)
-		if (memcmp(&state->members[i].key, key, sizeof *key) == 0)
-			return &state->members[i];
+		if (memcmp(&state->logs[i]->member.key, key, sizeof *key) == 0)
+			return &state->logs[i]->member;
 	return NULL;
 }
 
@@ -544,7 +624,7 @@ const struct catalog_member *catalog_charter_member_with_node(const struct catal
 	const struct catalog_charter_rules *state = state_of(charter);
 
 	for (size_t i = 0; i < state->member_count; i++) {
-		const struct catalog_member *member = &state->members[i];
+		const struct catalog_member *member = &state->logs[i]->member;
 
 		for (size_t k = 0; k < member->node_count; k++)
 			if (memcmp(&member->nodes[k], key, sizeof *key) == 0)
@@ -555,20 +635,11 @@ const struct catalog_member *catalog_charter_member_with_node(const struct catal
 
 /* --- lines ----------------------------------------------------------------------------------- */
 
-/* NULL if there is no such member. */
-static const struct catalog_charter_rules_log *log_of(const struct catalog_charter_rules *state,
-						      uint32_t member)
-{
-	const struct catalog_member *found = catalog_charter_rules_member(state, member);
-
-	return found == NULL ? NULL : &state->logs[found - state->members];
-}
-
 int catalog_charter_line(const struct catalog_charter *charter, uint32_t member, size_t i,
 			 struct catalog_charter_line *ret_line)
 {
 	const struct catalog_charter_rules *state = state_of(charter);
-	const struct catalog_charter_rules_log *log = log_of(state, member);
+	const struct catalog_charter_rules_log *log = catalog_charter_rules_log(state, member);
 
 	if (log != NULL && i == CATALOG_CHARTER_NEWEST)
 		i = log->count - 1;
@@ -585,7 +656,8 @@ int catalog_charter_line(const struct catalog_charter *charter, uint32_t member,
 
 uint64_t catalog_charter_end(const struct catalog_charter *charter, uint32_t member)
 {
-	const struct catalog_charter_rules_log *log = log_of(state_of(charter), member);
+	const struct catalog_charter_rules_log *log =
+		catalog_charter_rules_log(state_of(charter), member);
 
 	return log == NULL ? 0 : log->end;
 }
@@ -593,7 +665,8 @@ uint64_t catalog_charter_end(const struct catalog_charter *charter, uint32_t mem
 const struct catalog_key *catalog_charter_key(const struct catalog_charter *charter,
 					      uint32_t member, uint64_t size)
 {
-	const struct catalog_charter_rules_log *log = log_of(state_of(charter), member);
+	const struct catalog_charter_rules_log *log =
+		catalog_charter_rules_log(state_of(charter), member);
 
 	return log == NULL ? NULL : catalog_charter_rules_key(log, size);
 }
@@ -605,7 +678,7 @@ int catalog_charter_verify(const struct catalog_charter *charter, uint32_t membe
 	struct catalog_checkpoint checkpoint;
 	int r = catalog_charter_rules_verify(state, member, note, &checkpoint);
 
-	if (r == 0 && checkpoint.size > log_of(state, member)->end)
+	if (r == 0 && checkpoint.size > catalog_charter_rules_log(state, member)->end)
 		r = -EROFS;
 	if (r == 0)
 		*ret_checkpoint = checkpoint;

@@ -51,7 +51,8 @@ int catalog_charter_amend(const struct catalog_charter *charter, struct catalog_
 			  struct catalog_charter **ret_charter,
 			  char ret_why[CATALOG_CHANGE_WHY_BYTES]);
 
-/* From now on charter says what `with` said, which is ended. */
+/* From now on charter says what `with` said, which is ended with all that was borrowed from
+ * it.  One thread at a time. */
 void catalog_charter_replace(struct catalog_charter *charter, struct catalog_charter *with);
 void catalog_charter_free(struct catalog_charter *charter); /* NULL is allowed */
 

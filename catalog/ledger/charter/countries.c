@@ -6,9 +6,9 @@ const char *catalog_charter_countries_admitted(const struct catalog_charter *cha
 					       uint32_t member)
 {
 	const struct catalog_charter_rules *state = atomic_load(&charter->state);
-	const struct catalog_member *found = catalog_charter_rules_member(state, member);
+	const struct catalog_charter_rules_log *log = catalog_charter_rules_log(state, member);
 
-	return found != NULL ? state->logs[found - state->members].admitted_country : "";
+	return log != NULL ? log->admitted_country : "";
 }
 
 const struct catalog_hash *catalog_charter_countries_digest(const struct catalog_charter *charter)

@@ -14,12 +14,12 @@ static int refuse(char *ret_why, const char *sentence)
 	return catalog_change_refuse(ret_why, -EPROTO, sentence);
 }
 
-const struct catalog_member *catalog_charter_rules_member(const struct catalog_charter_rules *state,
-							  uint32_t index)
+struct catalog_charter_rules_log *catalog_charter_rules_log(const struct catalog_charter_rules *state,
+							    uint32_t index)
 {
 	for (size_t i = 0; i < state->member_count; i++)
-		if (state->members[i].index == index)
-			return &state->members[i];
+		if (state->logs[i]->member.index == index)
+			return state->logs[i];
 	return NULL;
 }
 
@@ -27,9 +27,9 @@ const struct catalog_member *catalog_charter_rules_member(const struct catalog_c
 static bool has_key(const struct catalog_charter_rules *state, size_t i,
 		    const struct catalog_key *key)
 {
-	const struct catalog_charter_rules_log *log = &state->logs[i];
+	const struct catalog_charter_rules_log *log = state->logs[i];
 
-	if (memcmp(&state->members[i].key, key, sizeof *key) == 0)
+	if (memcmp(&state->logs[i]->member.key, key, sizeof *key) == 0)
 		return true;
 	for (size_t k = 0; k < log->count; k++)
 		if (memcmp(&log->lines[k].key, key, sizeof *key) == 0)
@@ -59,7 +59,7 @@ static bool share_a_node(const struct catalog_member *a, const struct catalog_me
 static bool clashes(const struct catalog_charter_rules *state, const struct catalog_member *member)
 {
 	for (size_t i = 0; i < state->member_count; i++) {
-		const struct catalog_member *other = &state->members[i];
+		const struct catalog_member *other = &state->logs[i]->member;
 
 		if (other->index == member->index || strcmp(other->name, member->name) == 0 ||
 		    has_key(state, i, &member->key) || share_a_node(other, member))
@@ -71,33 +71,31 @@ static bool clashes(const struct catalog_charter_rules *state, const struct cata
 static int admit(struct catalog_charter_rules *state, const struct catalog_member *member,
 		 char *ret_why)
 {
-	struct catalog_charter_rules_log *logs;
+	struct catalog_charter_rules_log **logs, *log;
 	struct catalog_charter_rules_line *line;
-	struct catalog_member *members;
 
 	if (state->member_count == CATALOG_CHARTER_MEMBERS_MAX)
 		return refuse(ret_why, "too many members (limit 4,096)");
 	if (clashes(state, member))
 		return refuse(ret_why,
 			      "two members have the same index, name, member key or node key");
-	members = reallocarray(state->members, state->member_count + 1, sizeof *members);
-	if (members == NULL)
-		return -ENOMEM;
-	state->members = members;
-	logs = reallocarray(state->logs, state->member_count + 1, sizeof *logs);
+	logs = reallocarray(state->logs, state->member_count + 1, sizeof(void *));
 	if (logs == NULL)
 		return -ENOMEM;
 	state->logs = logs;
 	line = calloc(1, sizeof *line);
-	if (line == NULL)
+	log = malloc(sizeof *log);
+	if (line == NULL || log == NULL) {
+		free(line);
+		free(log);
 		return -ENOMEM;
+	}
 	catalog_hash_of(NULL, 0, &line->root);
 	line->key = member->key;
-	members[state->member_count] = *member;
-	members[state->member_count].standing = CATALOG_STANDING_MEMBER;
-	logs[state->member_count++] =
-		(struct catalog_charter_rules_log){CATALOG_CHARTER_OPEN, 1, line,
-						   {member->country[0], member->country[1]}};
+	*log = (struct catalog_charter_rules_log){*member, CATALOG_CHARTER_OPEN, 1, line,
+						  {member->country[0], member->country[1]}};
+	log->member.standing = CATALOG_STANDING_MEMBER;
+	logs[state->member_count++] = log;
 	return 0;
 }
 
@@ -117,17 +115,16 @@ int catalog_charter_rules_verify(const struct catalog_charter_rules *state, uint
 				 struct catalog_span note,
 				 struct catalog_checkpoint *ret_checkpoint)
 {
-	const struct catalog_member *found = catalog_charter_rules_member(state, member);
-	const struct catalog_charter_rules_log *log;
+	const struct catalog_charter_rules_log *log = catalog_charter_rules_log(state, member);
 	char origin[CATALOG_CHECKPOINT_ORIGIN_MAX + 1];
 	struct catalog_checkpoint checkpoint;
 	const struct catalog_key *signer = NULL;
 	int r = -EKEYREJECTED;
 
-	if (found == NULL)
+	if (log == NULL)
 		return -ENOENT;
-	log = &state->logs[found - state->members];
-	catalog_checkpoint_origin(&state->steps[0].hash, found->name, origin);
+	catalog_checkpoint_origin(&catalog_charter_rules_steps(state)[0].hash, log->member.name,
+				  origin);
 	/* Its size tells the key, and the key must have signed its size: the newest first. */
 	for (size_t i = log->count; i-- > 0 && r == -EKEYREJECTED;) {
 		signer = &log->lines[i].key;
@@ -176,10 +173,9 @@ static int check_line(const struct catalog_charter_rules *state, uint32_t member
 }
 
 /* Draw a line: those at the same and larger sizes go. */
-static int draw(struct catalog_charter_rules *state, size_t i, const struct catalog_line *line,
-		const struct catalog_key *key, char *ret_why)
+static int draw(const struct catalog_charter_rules *state, struct catalog_charter_rules_log *log,
+		const struct catalog_line *line, const struct catalog_key *key, char *ret_why)
 {
-	struct catalog_charter_rules_log *log = &state->logs[i];
 	struct catalog_charter_rules_line *lines;
 	size_t count = log->count;
 
@@ -205,20 +201,18 @@ static int move(struct catalog_charter_rules *state, const struct catalog_change
 		char *ret_why)
 {
 	const struct catalog_line *line = &change->as.move.line;
-	const struct catalog_member *found =
-		catalog_charter_rules_member(state, change->as.move.member);
+	struct catalog_charter_rules_log *log =
+		catalog_charter_rules_log(state, change->as.move.member);
 	struct catalog_member *member;
 	struct catalog_key key;
 	uint64_t end;
-	size_t i;
 	int r;
 
-	if (found == NULL)
+	if (log == NULL)
 		return refuse(ret_why, "unknown member index");
-	i = (size_t)(found - state->members);
-	member = &state->members[i];
+	member = &log->member;
 	key = change->verb == CATALOG_CHANGE_ROTATE ? change->as.move.key : member->key;
-	end = state->logs[i].end;
+	end = log->end;
 	if (member->standing == CATALOG_STANDING_EXPELLED)
 		return refuse(ret_why, "the member has been expelled, and expulsion is permanent");
 	if (change->verb == CATALOG_CHANGE_READMIT &&
@@ -232,16 +226,16 @@ static int move(struct catalog_charter_rules *state, const struct catalog_change
 			"the cut-off is later than the point at which the member was suspended");
 	r = check_line(state, member->index, line, ret_why);
 	if (r == 0)
-		r = draw(state, i, line, &key, ret_why);
+		r = draw(state, log, line, &key, ret_why);
 	if (r != 0)
 		return r;
 	member->key = key;
 	if (change->verb == CATALOG_CHANGE_READMIT) {
 		member->standing = CATALOG_STANDING_MEMBER;
-		state->logs[i].end = CATALOG_CHARTER_OPEN;
+		log->end = CATALOG_CHARTER_OPEN;
 	} else if (change->verb != CATALOG_CHANGE_ROTATE ||
 		   member->standing == CATALOG_STANDING_SUSPENDED) {
-		state->logs[i].end = line->size;
+		log->end = line->size;
 	}
 	if (change->verb == CATALOG_CHANGE_SUSPEND)
 		member->standing = CATALOG_STANDING_SUSPENDED;

@@ -17,7 +17,9 @@ struct catalog_charter_rules_line {
 	size_t note_at, note_len; /* in the charter's bytes */
 };
 
+/* A member and its log. */
 struct catalog_charter_rules_log {
+	struct catalog_member member;
 	uint64_t end; /* the largest size that counts */
 	size_t count; /* at least 1 */
 	struct catalog_charter_rules_line *lines;
@@ -34,7 +36,7 @@ struct catalog_charter_rules {
 	struct catalog_charter_rules *older; /* what the charter was before: others may read it */
 	struct catalog_buffer bytes;
 	size_t step_count;
-	struct catalog_charter_rules_step *steps;
+	struct catalog_buffer steps; /* of struct catalog_charter_rules_step */
 	size_t conflict_count;
 	uint64_t conflicts[CATALOG_CHARTER_CONFLICTS_MAX];
 	struct catalog_profile profile;
@@ -47,9 +49,14 @@ struct catalog_charter_rules {
 	struct catalog_buffer ignored; /* of struct catalog_charter_ignored */
 	size_t position;               /* in its amendment, of the change that is being applied */
 	size_t member_count;
-	struct catalog_member *members;
-	struct catalog_charter_rules_log *logs; /* in their order */
+	struct catalog_charter_rules_log **logs; /* in the order of admission */
 };
+
+static inline const struct catalog_charter_rules_step *
+catalog_charter_rules_steps(const struct catalog_charter_rules *state)
+{
+	return (const void *)state->steps.bytes;
+}
 
 struct catalog_charter {
 	struct catalog_charter_rules *_Atomic state;
@@ -68,9 +75,9 @@ int catalog_charter_rules_display(struct catalog_charter_rules *state,
 /* Record that the change being applied has no effect; cause is static.  Returns 0, -ENOMEM. */
 int catalog_charter_rules_ignore(struct catalog_charter_rules *state, const char *cause);
 
-/* NULL if there is no such member. */
-const struct catalog_member *catalog_charter_rules_member(const struct catalog_charter_rules *state,
-							  uint32_t index);
+/* NULL if there is no such member.  Change it only in a state that no other thread can read. */
+struct catalog_charter_rules_log *catalog_charter_rules_log(const struct catalog_charter_rules *state,
+							    uint32_t index);
 
 /* The key for checkpoints of this size. */
 const struct catalog_key *catalog_charter_rules_key(const struct catalog_charter_rules_log *log,

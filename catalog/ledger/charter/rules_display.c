@@ -72,17 +72,17 @@ int catalog_charter_rules_display(struct catalog_charter_rules *state,
 				  const struct catalog_change *change)
 {
 	bool is_rename = change->verb == CATALOG_CHANGE_RENAME;
-	const struct catalog_member *member = catalog_charter_rules_member(
+	struct catalog_charter_rules_log *log = catalog_charter_rules_log(
 		state, is_rename ? change->as.rename.member : change->as.delist.member);
 	const char *cause = NULL;
 	int r = 0;
 
 	if (state->edition < CATALOG_EDITION_DISPLAY)
 		cause = "it requires edition 3, which the charter has not enabled";
-	else if (member == NULL)
+	else if (log == NULL)
 		cause = "unknown member index";
 	else if (is_rename)
-		cause = rename_member(state, &state->members[member - state->members], change);
+		cause = rename_member(state, &log->member, change);
 	else if (change->verb == CATALOG_CHANGE_RELIST)
 		cause = relist(state, change);
 	else

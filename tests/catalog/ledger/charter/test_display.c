@@ -252,12 +252,54 @@ static void test_damaged_fields_are_accepted_exactly_as_under_an_unknown_verb(vo
 	catalog_buffer_close(&bytes);
 }
 
+static void test_old_states_stay_readable_and_share_memory(void **state)
+{
+	const struct catalog_member *renamed, *other;
+	struct catalog_charter *earlier = NULL;
+	struct catalog_span first, bytes;
+	size_t moves = 0;
+	char title[20];
+
+	(void)state;
+	add_edition(3);
+	council_admit(&c, 7, 30);
+	council_admit(&c, 8, 31);
+	add_rename(7, "First", "");
+	adopt();
+	renamed = catalog_charter_member(c.charter, 7);
+	other = catalog_charter_member(c.charter, 8);
+	first = bytes = catalog_charter_bytes(c.charter);
+	for (unsigned i = 0; i < 100; i++) {
+		(void)snprintf(title, sizeof title, "title-%u", i);
+		add_rename(7, title, "");
+		add_delist(8, title, "legal");
+		adopt();
+		assert_string_equal(catalog_charter_member(c.charter, 7)->title, title);
+		assert_ptr_equal(catalog_charter_member(c.charter, 8), other);
+		moves += catalog_charter_bytes(c.charter).bytes != bytes.bytes;
+		bytes = catalog_charter_bytes(c.charter);
+	}
+	assert_in_range(moves, 1, 10);
+
+	/* Another branch must not overwrite the end of the buffer. */
+	assert_int_equal(catalog_charter_as_of(c.charter, 100, &earlier), 0);
+	catalog_charter_replace(c.charter, earlier);
+	add_rename(7, "Rival", "");
+	adopt();
+	assert_int_equal(catalog_charter_new(bytes, &earlier), 0);
+	assert_string_equal(catalog_charter_member(earlier, 7)->title, "title-99");
+	catalog_charter_free(earlier);
+	assert_string_equal(renamed->title, "First");
+	assert_memory_equal(first.bytes, bytes.bytes, first.len);
+}
+
 #define DISPLAY_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/ledger/charter/display",
 	  DISPLAY_TEST(test_changes_before_edition_3_never_take_effect),
 	  DISPLAY_TEST(test_an_expelled_member_is_delisted_and_relisted),
 	  DISPLAY_TEST(test_a_rename_keeps_the_name_and_records_the_country),
+	  DISPLAY_TEST(test_old_states_stay_readable_and_share_memory),
 	  DISPLAY_TEST(test_delistings_beyond_the_limit_have_no_effect),
 	  DISPLAY_TEST(test_random_delistings_agree_with_a_model),
 	  DISPLAY_TEST(test_damaged_fields_are_accepted_exactly_as_under_an_unknown_verb))
