@@ -6,7 +6,7 @@
 #include "node/error.h"
 #include "node/home/security_queue.h"
 
-#define PERIOD_MS 500
+#define PERIOD_MS 1000
 
 struct node_security_watch {
 	uv_timer_t timer;

@@ -9,7 +9,7 @@
 #include "node/error.h"
 #include "node/home/datadir.h"
 
-#define PERIOD_MS 200
+#define PERIOD_MS 1000
 #define RETRY_MS  2000
 
 /* The time between passes over the skipped texts.  It doubles while only the same texts fail. */

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <strings.h>
 #include <time.h>
+#include <unistd.h>
 
 #include <curl/curl.h>
 #include <sodium.h>
@@ -489,13 +490,16 @@ static int ask_once(struct tools_web *web, const struct tools_web_request *reque
 
 /* --- retries and rate limits ----------------------------------------------------------------- */
 
-/* Returns 0, -EINTR.  A signal wakes only one thread, so each sleeps in short steps and checks for
- * it. */
+/* Returns 0, -EINTR.  A signal wakes only the main thread, so the others sleep in short steps and
+ * check for it. */
 int tools_web_sleep_ms(uint64_t ms)
 {
+	uint64_t step_ms = gettid() == getpid() ? 1000 : LOOK_MS;
+
 	while (ms > 0 && !tools_interrupt_came()) {
-		uint64_t part_ms = ms < LOOK_MS ? ms : LOOK_MS;
-		const struct timespec time = {0, (long)part_ms * 1000000};
+		uint64_t part_ms = ms < step_ms ? ms : step_ms;
+		const struct timespec time = {(time_t)(part_ms / 1000),
+					      (long)(part_ms % 1000) * 1000000};
 
 		(void)nanosleep(&time, NULL); /* ending early on a signal is harmless */
 		ms -= part_ms;

@@ -22,9 +22,11 @@
 #include "tools/command/publish/harvest_run.h"
 #include "tools/command/publish/harvest_usage.h"
 #include "tools/translate/command.h"
+#include "tools/web/web.h"
 
 #define LOOK_S    60   /* maximum interval between reads of the configuration */
 #define RETRY_S   3600 /* maximum delay after a portal or node failure */
+#define POLL_MS   1000 /* between two looks at the spool while no harvest runs */
 #define STOP_NAPS 200  /* between two signals to the translator */
 
 /* --- scheduling ----------------------------------------------------------------------------- */
@@ -87,10 +89,7 @@ static void wait_until(const struct tools_call *call, const char *dir, int64_t t
 	const struct tools_spool_file wake = {dir, "wake", "", ""};
 	int64_t read_ns = configured_ns(dir);
 
-	for (unsigned naps = 1; (int64_t)time(NULL) < time_s && !tools_interrupt_came(); naps++) {
-		uv_sleep(TOOLS_HARVEST_NAP_MS);
-		if (naps % TOOLS_HARVEST_POLL_NAPS != 0)
-			continue;
+	while ((int64_t)time(NULL) < time_s && tools_web_sleep_ms(POLL_MS) == 0) {
 		tools_harvest_portals_serve(call, dir);
 		if (configured_ns(dir) != read_ns ||
 		    (call->word_count == 0 && tools_spool_remove(&wake)))
