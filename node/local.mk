@@ -216,6 +216,7 @@ libnode_a_SOURCES = \
 	%D%/home/group.c %D%/home/group.h \
 	%D%/home/mounted.c %D%/home/mounted.h \
 	%D%/answer/acting.c %D%/answer/acting.h \
+	%D%/answer/activity.c %D%/answer/activity.h \
 	%D%/answer/publishing/alias.c %D%/answer/publishing/alias.h \
 	%D%/limits.c %D%/limits.h \
 	%D%/peer/dial.c %D%/peer/dial.h \

@@ -38,6 +38,7 @@ libtools_a_SOURCES = \
 	%D%/command/get/transfer.c %D%/command/get/transfer.h \
 	%D%/command/get/verify.c %D%/command/get/verify.h \
 	%D%/command/prove/bundle_file.c %D%/command/prove/bundle_file.h \
+	%D%/command/activity.c %D%/command/activity.h \
 	%D%/command/call.c %D%/command/call.h \
 	%D%/command/search/changes.c %D%/command/search/changes.h \
 	%D%/command/charter/charter_change.c %D%/command/charter/charter_change.h \

@@ -8,6 +8,7 @@
 #include "catalog/model/id.h"
 #include "catalog/search/index/facets.h"
 #include "catalog/search/query/index.h"
+#include "node/answer/activity.h"
 #include "node/answer/attached.h"
 #include "node/answer/body.h"
 #include "node/answer/bundle.h"
@@ -396,6 +397,8 @@ static const struct node_requests_row rows[] = {
 			{"source", CATALOG_VALUE_MAP, OPTIONAL, 0},
 			{"edited", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"old", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"activity", READ, NODE(node_activity_answer), .allow = READER,
+	 .parameters = {{"since", CATALOG_VALUE_INT, OPTIONAL, 0}}},
 	{"erasures", READ, NODE(node_erasures_answer), .allow = READER | TENANT,
 	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
 			{"from", CATALOG_VALUE_INT, OPTIONAL, 0}}},

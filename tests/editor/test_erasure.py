@@ -19,9 +19,11 @@ import subprocess
 import threading
 import zipfile
 from collections.abc import Callable, Iterator
+from typing import Any
 
 from client import BUILD, Browser, Page, wait_for
 from inboxing import InboxSite, send_request
+from officer import ask
 from runner import run_tests
 from translator import Translator
 from uploading import columns, listings, proceed, publish, review, settle, upload
@@ -271,6 +273,18 @@ def test_hosted_member(site: Node) -> None:
     site.start_editor()
     check_directory(site)
     check_store(site)
+
+
+def test_activity(site: Node) -> None:
+    """The editor looks for erasures only after the stamp has changed."""
+    def since(stamp: int) -> Any:
+        return ask(site.dir, {"op": "activity", "since": stamp})
+
+    wait_for(lambda: "sizes" not in since(since(0)["stamp"]), "a stamp that stays the same")
+    before = since(0)
+    site.publish([{"id": "activity", "title": "Activity"}])
+    site.fedcat("withdraw", "activity")
+    assert since(before["stamp"])["sizes"][site.member] >= before["sizes"][site.member] + 2
 
 
 def test_cleaned_backup_works(site: Node) -> None:

@@ -14,6 +14,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/file.h"
+#include "tools/command/activity.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/publish_own.h"
 #include "tools/harvest/fetch.h"
@@ -63,33 +64,52 @@ static struct catalog_value *ask_as(const char *dir, const char *member, bool ma
 	return answer;
 }
 
-static void add_member(const char *dir, const char *member, bool may_open, struct tools_plan *plan)
+/* Returns false if the member certainly has no portal. */
+static bool add_member(const char *dir, const char *member, bool may_open, struct tools_plan *plan)
 {
 	struct catalog_value *request = tools_call_request("source-list"), *answer;
 	const struct catalog_value *list;
+	bool has_portal;
 
 	catalog_map_bool(&request, "counts", false);
 	answer = ask_as(dir, member, may_open, request);
+	has_portal = answer == NULL;
 	list = catalog_value_get(answer, "sources");
-	for (size_t i = 0; i < catalog_value_count(list); i++)
+	for (size_t i = 0; i < catalog_value_count(list); i++) {
 		tools_plan_add_portal(plan, member, catalog_value_at(list, i, NULL));
+		has_portal |=
+			strcmp(catalog_value_get_text(catalog_value_at(list, i, NULL), "kind"),
+			       "portal") == 0;
+	}
 	catalog_value_free(answer);
+	return has_portal;
 }
 
+/* While the store is unchanged, only the hosted members that had a portal are asked again. */
 void tools_harvest_portals_add(const char *dir, bool may_open, struct tools_plan *plan)
 {
-	struct catalog_value *hosted = ask_as(dir, "", false, tools_call_request("hosted"));
-	const struct catalog_value *members = catalog_value_get(hosted, "members");
+	static struct tools_activity activity; /* a process serves one node */
+	static struct catalog_value *hosted, *without_portal;
+	const struct catalog_value *members;
 
-	add_member(dir, "", may_open, plan);
+	if (tools_activity_check(&activity, dir) || hosted == NULL) {
+		catalog_value_free(hosted);
+		catalog_value_free(without_portal);
+		without_portal = catalog_map_new();
+		hosted = ask_as(dir, "", false, tools_call_request("hosted"));
+	}
+	members = catalog_value_get(hosted, "members");
+	(void)add_member(dir, "", may_open, plan);
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+		const char *name = catalog_value_get_text(member, "name");
 
 		if (strcmp(catalog_value_get_text(member, "state"), "member") == 0 &&
-		    catalog_value_get(member, "moved_to") == NULL)
-			add_member(dir, catalog_value_get_text(member, "name"), false, plan);
+		    catalog_value_get(member, "moved_to") == NULL &&
+		    catalog_value_get(without_portal, name) == NULL &&
+		    !add_member(dir, name, false, plan))
+			catalog_map_named(&without_portal, name, catalog_value_new_null());
 	}
-	catalog_value_free(hosted);
 }
 
 char *tools_harvest_portals_mapping(const char *dir, const char *member, const char *name,

@@ -29,6 +29,8 @@ struct editor_followed {
 	/* Cleanings still to do.  The second finds copies that were being written during the first.
 	 */
 	unsigned pass_count;
+	bool is_behind;  /* the log may have unread entries */
+	bool has_copies; /* the member had a folder when that was last checked */
 };
 
 /* Returns 0 at the end of the log, -EAGAIN before it, or as node_client_call(). */
@@ -46,7 +48,7 @@ static int read_page(struct node_client *client, const char *member, struct edit
 		r = node_erasures_add_page(&log->set, page);
 	if (r == 0 && catalog_value_get_count(page, "next") < log->next) {
 		node_erasures_close(&log->set);
-		*log = (struct editor_followed){0};
+		*log = (struct editor_followed){.has_copies = true};
 	} else if (r == 0) {
 		log->next = catalog_value_get_count(page, "next");
 	}
@@ -140,14 +142,38 @@ static void clean_files(const struct editor_follower *follower, const char *memb
 							     : REPEAT_MS);
 }
 
+/* Mark the logs whose size has changed, and those of members that may have a new folder. */
+static void find_growth(struct editor_follower *follower, struct node_client *client,
+			const char *own)
+{
+	const struct catalog_charter *charter = follower->charter->charter;
+	struct catalog_value *sizes = NULL;
+
+	if (!tools_activity_ask(&follower->activity, client, &sizes))
+		return;
+	for (size_t i = 0; i < catalog_charter_member_count(charter); i++) {
+		const char *member = catalog_charter_member_at(charter, i)->name;
+		struct editor_followed *log = &follower->logs[i];
+
+		if (log->has_copies &&
+		    catalog_value_get_int(sizes, member, -1) == (int64_t)log->next)
+			continue;
+		log->is_behind = log->has_copies =
+			strcmp(member, own) == 0 || has_folder(follower->host, member, "drafts") ||
+			has_folder(follower->host, member, EDITOR_ATTACHMENT_DIR);
+	}
+	catalog_value_free(sizes);
+}
+
 void editor_follower_tick(struct editor_follower *follower)
 {
 	struct editor_charter *charter = editor_take_charter(follower->host);
 	size_t count = catalog_charter_member_count(charter->charter);
-	uint64_t end_ms = node_clock_ms() + READ_MS;
+	uint64_t now_ms = node_clock_ms();
 	struct node_client *client = NULL;
 	char own[EDITOR_MEMBER_BYTES];
 	struct node_error error;
+	int r;
 
 	if (charter == follower->charter) {
 		editor_return_charter(follower->host, charter);
@@ -160,19 +186,24 @@ void editor_follower_tick(struct editor_follower *follower)
 		editor_follower_close(follower); /* the node may return with another store */
 		return;
 	}
-	(void)editor_member(follower->host, own, &error); /* "" on a mirror */
+	r = editor_member(follower->host, own, &error); /* "" on a mirror */
+	find_growth(follower, client, own);
+	if (r != 0 && r != -EREMOTE)
+		follower->activity = (struct tools_activity){0};
 	for (size_t i = 0; i < count; i++) {
-		const char *member = catalog_charter_member_at(charter->charter, i)->name;
 		struct editor_followed *log = &follower->logs[i];
-		bool is_own = strcmp(member, own) == 0;
-		int r;
+		const char *member;
+		bool is_own;
 
-		if (!is_own && !has_folder(follower->host, member, "drafts") &&
-		    !has_folder(follower->host, member, EDITOR_ATTACHMENT_DIR))
+		if (!log->has_copies ||
+		    (!log->is_behind && log->pass_count == 0 && now_ms < log->files_due_ms))
 			continue;
+		member = catalog_charter_member_at(charter->charter, i)->name;
+		is_own = strcmp(member, own) == 0;
 		do
 			r = read_page(client, member, log);
-		while (r == -EAGAIN && node_clock_ms() < end_ms);
+		while (r == -EAGAIN && node_clock_ms() < now_ms + READ_MS);
+		log->is_behind = r != 0;
 		if (r == 0 && log->pass_count > 0 && node_clock_ms() >= log->due_ms)
 			clean(follower, member, is_own, log);
 		if (r == 0 && node_clock_ms() >= log->files_due_ms)
@@ -191,4 +222,5 @@ void editor_follower_close(struct editor_follower *follower)
 	editor_return_charter(follower->host, follower->charter);
 	follower->logs = NULL;
 	follower->charter = NULL;
+	follower->activity = (struct tools_activity){0};
 }

@@ -581,8 +581,8 @@ static int sign_date(struct file *file, int64_t last_s)
 	return 0;
 }
 
-/* custody is the node's map for the member, or NULL. */
-static void follow(struct editor *host, const struct catalog_charter *charter, const char *member,
+/* custody is the node's map for the member, or NULL.  Returns false after a failure. */
+static bool follow(struct editor *host, const struct catalog_charter *charter, const char *member,
 		   const struct catalog_value *custody, bool may_sign)
 {
 	int64_t last_s = catalog_value_get_int(custody, "succeeded", 0);
@@ -600,25 +600,29 @@ static void follow(struct editor *host, const struct catalog_charter *charter, c
 						 : 0;
 	if (close_file(&file, r, &error) != 0) /* the next check tries again */
 		node_log_line(host->log, NODE_LOG_WARNING, "%s", error.text);
+	return r >= 0;
 }
 
-static void follow_all(struct editor *host, const struct catalog_charter *charter)
+/* Returns false after a failure. */
+static bool follow_all(struct editor *host, const struct catalog_charter *charter)
 {
 	struct catalog_value *answer = NULL;
 	const struct catalog_value *members;
+	bool is_done =
+		tools_tree_check_absent(host->dir, NULL, EDITOR_HOSTED_DIR, NULL) == 0 ||
+		editor_custody_call(host, tools_call_request("hosted"), NULL, &answer, NULL) == 0;
 
-	if (tools_tree_check_absent(host->dir, NULL, EDITOR_HOSTED_DIR, NULL) != 0)
-		(void)editor_custody_call(host, tools_call_request("hosted"), NULL, &answer,
-					  NULL); /* or no members */
 	members = catalog_value_get(answer, "members");
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *row = catalog_value_at(members, i, NULL);
 
-		if (editor_settings_is_member(catalog_value_get_text(row, "name")))
-			follow(host, charter, catalog_value_get_text(row, "name"),
-			       catalog_value_get(row, "custody"), true);
+		if (editor_settings_is_member(catalog_value_get_text(row, "name")) &&
+		    !follow(host, charter, catalog_value_get_text(row, "name"),
+			    catalog_value_get(row, "custody"), true))
+			is_done = false;
 	}
 	catalog_value_free(answer);
+	return is_done;
 }
 
 int editor_succession_identify(struct editor_request *request)
@@ -632,8 +636,8 @@ int editor_succession_identify(struct editor_request *request)
 		struct catalog_value *answer = ask(request->editor->host, member, NULL, NULL);
 
 		if (answer != NULL)
-			follow(request->editor->host, request->charter, member,
-			       catalog_value_get(answer, "custody"), false);
+			(void)follow(request->editor->host, request->charter, member,
+				     catalog_value_get(answer, "custody"), false);
 		catalog_value_free(answer);
 	}
 	r = member[0] != '\0' ? editor_succession_read(request, member, &state) : 0;
@@ -659,11 +663,11 @@ void editor_succession_tick(struct editor_succession_follower *follower, uint64_
 	struct editor_charter *held = editor_take_charter(host);
 	glob_t found = {0};
 
-	if (!catalog_hash_equal(&follower->head, catalog_charter_head(held->charter))) {
+	if (!catalog_hash_equal(&follower->head, catalog_charter_head(held->charter)))
 		follower->due_ms = 0;
+	if (now_ms >= follower->due_ms)
 		(void)tools_tree_find(host->dir, "/" EDITOR_HOSTED_DIR "/*/" EDITOR_SUCCESSION_FILE,
 				      &found); /* or none */
-	}
 	follower->head = *catalog_charter_head(held->charter);
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		struct editor_succession state;
@@ -674,12 +678,16 @@ void editor_succession_tick(struct editor_succession_follower *follower, uint64_
 		*strrchr(found.gl_pathv[i], '/') = '\0';
 		r = open_file(host, held->charter, strrchr(found.gl_pathv[i], '/') + 1, &state,
 			      &file);
+		if (state.has_notice && state.step == EDITOR_SUCCESSION_NAMED)
+			follower->activity = (struct tools_activity){0}; /* time alone can end it */
 		if (close_file(&file, r, &error) != 0) /* the next request tries again */
 			node_log_line(host->log, NODE_LOG_WARNING, "%s", error.text);
 	}
 	globfree(&found);
 	if (now_ms >= follower->due_ms && check_motions(host, held->charter)) {
-		follow_all(host, held->charter);
+		if (tools_activity_check(&follower->activity, host->node_dir) &&
+		    !follow_all(host, held->charter))
+			follower->activity = (struct tools_activity){0};
 		follower->due_ms = now_ms + CHECK_MS;
 	}
 	editor_return_charter(host, held);

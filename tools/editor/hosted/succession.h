@@ -16,6 +16,7 @@
 #ifndef TOOLS_EDITOR_HOSTED_SUCCESSION_H
 #define TOOLS_EDITOR_HOSTED_SUCCESSION_H
 
+#include "tools/command/activity.h"
 #include "tools/editor/account/store.h"
 #include "tools/editor/http/request.h"
 
@@ -67,8 +68,9 @@ int editor_succession_identify(struct editor_request *request);
 
 struct editor_succession_follower {
 	struct editor *host;
-	struct catalog_hash head; /* of the charter at the last tick; this and due_ms start at 0 */
+	struct catalog_hash head; /* of the charter at the last tick; it and the rest start at 0 */
 	uint64_t due_ms;
+	struct tools_activity activity;
 };
 
 /* Complete all due successions if the charter has changed.  Then, and every minute, close restored

@@ -327,7 +327,8 @@ static bool note_state(int *r, const struct catalog_buffer *old, struct catalog_
 }
 
 static int report_failure(struct editor *editor, const struct catalog_value *source,
-			  const struct catalog_buffer *old, struct catalog_buffer *now)
+			  const struct catalog_buffer *old, struct catalog_buffer *now,
+			  bool *is_done)
 {
 	const char *name = catalog_value_get_text(source, "name");
 	size_t start = now->len;
@@ -336,14 +337,17 @@ static int report_failure(struct editor *editor, const struct catalog_value *sou
 	if (catalog_value_get_text(catalog_value_get(source, "result"), "problem")[0] != '\0' &&
 	    strcmp(catalog_value_get_text(source, "kind"), "file") != 0 &&
 	    !catalog_value_get_bool(source, "unconfigured") && note_state(&r, old, now, name, "") &&
-	    !editor_notify_source(editor, "failure", name))
+	    !editor_notify_source(editor, "failure", name)) {
 		now->len = start;
+		*is_done = false;
+	}
 	return r;
 }
 
 /* Report that runs since the last check have added waiting rows. */
 static int report_waiting(struct editor *editor, const struct catalog_value *source,
-			  const struct catalog_buffer *old, struct catalog_buffer *now)
+			  const struct catalog_buffer *old, struct catalog_buffer *now,
+			  bool *is_done)
 {
 	const struct catalog_value *result = catalog_value_get(source, "result"),
 				   *counts = catalog_value_get(result, "counts");
@@ -357,31 +361,38 @@ static int report_waiting(struct editor *editor, const struct catalog_value *sou
 
 	snprintf(state, sizeof state, " waiting %llu", (unsigned long long)runs);
 	if (runs > 0 && note_state(&r, old, now, name, state) && count != 0 &&
-	    !editor_notify_source(editor, "waiting", name))
+	    !editor_notify_source(editor, "waiting", name)) {
 		now->len = start;
+		*is_done = false;
+	}
 	return r;
 }
 
-static void report_sources(struct editor *editor, const struct catalog_value *sources)
+/* Returns whether nothing is left to report. */
+static bool report_sources(struct editor *editor, const struct catalog_value *sources)
 {
 	struct catalog_buffer old = {0}, now = {0};
+	bool is_done = true;
 	int r = 0, fd = editor_directory_open(editor->dir, NULL, false);
 
 	if (fd < 0)
-		return;
+		return false;
 	(void)editor_directory_read(fd, FAILING_FILE, FAILING_BYTES_MAX, &old); /* or none */
 	for (size_t i = 0; r == 0 && i < catalog_value_count(sources); i++) {
-		r = report_failure(editor, catalog_value_at(sources, i, NULL), &old, &now);
+		r = report_failure(editor, catalog_value_at(sources, i, NULL), &old, &now,
+				   &is_done);
 		if (r == 0)
-			r = report_waiting(editor, catalog_value_at(sources, i, NULL), &old, &now);
+			r = report_waiting(editor, catalog_value_at(sources, i, NULL), &old, &now,
+					   &is_done);
 	}
 	/* If the file cannot be written, the mail is repeated. */
 	if (r == 0 &&
 	    (now.len != old.len || (now.len > 0 && memcmp(now.bytes, old.bytes, now.len) != 0)))
-		(void)editor_directory_replace(fd, FAILING_FILE, catalog_buffer_span(&now));
+		r = editor_directory_replace(fd, FAILING_FILE, catalog_buffer_span(&now));
 	catalog_buffer_close(&old);
 	catalog_buffer_close(&now);
 	close(fd);
+	return r == 0 && is_done;
 }
 
 /* The caller owns the result, which is NULL after a failure, such as a stopped node. */
@@ -415,8 +426,9 @@ static struct catalog_value *gather_figures(struct editor *editor, const char *m
 
 /* A month is due a day after its end, when the daily collection has completed it.  It is recorded
  * first, so that a full disk cannot repeat the email.  Without a valid record, or after the clock
- * was set back, it is only recorded.  It stays due while the bulk queue is long. */
-static void send_monthly(struct editor *editor)
+ * was set back, it is only recorded.  It stays due while the bulk queue is long.  Returns
+ * whether the month is recorded. */
+static bool send_monthly(struct editor *editor)
 {
 	char month[NODE_USAGE_MONTH_BYTES];
 	struct catalog_span text = {(const uint8_t *)month, sizeof month - 1};
@@ -426,52 +438,71 @@ static void send_monthly(struct editor *editor)
 	struct tm date;
 
 	if (fd < 0)
-		return;
+		return false;
 	(void)gmtime_r(&(time_t){time(NULL) - 86400}, &date); /* cannot fail */
 	node_usage_month_print((uint32_t)((date.tm_year + 1900) * 12 + date.tm_mon - 1), month);
 	if (editor_directory_read(fd, MONTH_FILE, text.len, &mailed) == 0 && mailed.len == text.len)
 		order = memcmp(mailed.bytes, month, text.len);
 	if (order < 0 && editor_outbox_count_bulk(editor->host->dir) < MONTH_QUEUED_MAX)
 		figures = gather_figures(editor, month);
-	if ((order > 0 || figures != NULL) && editor_directory_replace(fd, MONTH_FILE, text) == 0 &&
-	    (catalog_value_get_bool(figures, "has_usage") ||
-	     catalog_value_get_count(figures, "overdue") > 0 ||
-	     catalog_value_get_count(figures, "unanswered") > 0))
+	if ((order > 0 || figures != NULL) && editor_directory_replace(fd, MONTH_FILE, text) == 0)
+		order = 0;
+	if (order == 0 && (catalog_value_get_bool(figures, "has_usage") ||
+			   catalog_value_get_count(figures, "overdue") > 0 ||
+			   catalog_value_get_count(figures, "unanswered") > 0))
 		notify_approvers((struct notice){.editor = editor,
 						 .message = {.figures = figures, .is_bulk = true}},
 				 "monthly", "", "");
 	catalog_value_free(figures);
 	catalog_buffer_close(&mailed);
 	close(fd);
+	return order == 0;
 }
 
-static void check_member(struct editor *editor)
+/* Returns whether nothing is left to report. */
+static bool check_member(struct editor *editor)
 {
 	struct catalog_value *request = tools_call_request("source-list"), *answer;
+	bool is_done;
 
 	catalog_map_bool(&request, "counts", false);
 	answer = editor_notify_ask(editor, request);
-	if (answer != NULL)
-		report_sources(editor, catalog_value_get(answer, "sources"));
+	is_done = answer != NULL && report_sources(editor, catalog_value_get(answer, "sources"));
 	catalog_value_free(answer);
-	send_monthly(editor);
+	return send_monthly(editor) && is_done;
 }
 
-void editor_notify_members(struct editor *host, struct editor_tenants *tenants)
+static void check_tenant(struct editor_tenants *tenants, const char *member,
+			 struct catalog_value **pending)
 {
 	struct editor *tenant;
+	int r = editor_settings_is_member(member) ? editor_tenants_find(tenants, member, &tenant)
+						  : -ENOENT;
+
+	if (r == 0 ? !check_member(tenant) : r != -ENOENT)
+		catalog_map_named(pending, member, catalog_value_new_null());
+}
+
+void editor_notify_members(struct editor *host, struct editor_tenants *tenants,
+			   struct editor_notify_progress *progress)
+{
+	struct catalog_value *pending = catalog_map_new();
+	const char *member;
 	glob_t found = {0};
 
-	check_member(host);
-	(void)tools_tree_find(host->dir, "/" EDITOR_HOSTED_DIR "/*", &found); /* or none */
-	for (size_t i = 0; i < found.gl_pathc; i++) {
-		const char *member = strrchr(found.gl_pathv[i], '/') + 1;
-
-		if (editor_settings_is_member(member) &&
-		    editor_tenants_find(tenants, member, &tenant) == 0)
-			check_member(tenant);
-	}
+	(void)check_member(host); /* its sources also depend on the configuration file */
+	if (tools_activity_check(&progress->activity, host->node_dir) || progress->pending == NULL)
+		(void)tools_tree_find(host->dir, "/" EDITOR_HOSTED_DIR "/*", &found); /* or none */
+	else
+		for (size_t i = 0; i < catalog_value_count(progress->pending); i++) {
+			(void)catalog_value_at(progress->pending, i, &member);
+			check_tenant(tenants, member, &pending);
+		}
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		check_tenant(tenants, strrchr(found.gl_pathv[i], '/') + 1, &pending);
 	globfree(&found);
+	catalog_value_free(progress->pending);
+	progress->pending = pending;
 }
 
 static bool has_record(const struct catalog_buffer *mailed, const char *record)

@@ -6,6 +6,7 @@
 #ifndef TOOLS_EDITOR_MAIL_NOTIFY_H
 #define TOOLS_EDITOR_MAIL_NOTIFY_H
 
+#include "tools/command/activity.h"
 #include "tools/editor/http/tenants.h"
 #include "tools/editor/inbox/store.h"
 
@@ -55,9 +56,16 @@ void editor_notify_concerned(struct editor *editor, const char *kind,
 /* Takes the request.  The caller owns the response, which is NULL after any failure. */
 struct catalog_value *editor_notify_ask(struct editor *editor, struct catalog_value *request);
 
+/* The caller zeroes this at the start, and frees pending at the end. */
+struct editor_notify_progress {
+	struct tools_activity activity;
+	struct catalog_value *pending; /* its keys are the members to check even without a change */
+};
+
 /* Report all members' sources that have started to fail or have waiting rows, and send the
  * monthly emails that are due.  One thread at a time. */
-void editor_notify_members(struct editor *host, struct editor_tenants *tenants);
+void editor_notify_members(struct editor *host, struct editor_tenants *tenants,
+			   struct editor_notify_progress *progress);
 
 /* Report new and expiring motions, and objections to its own, to a council member's officers.  One
  * thread at a time. */

@@ -336,7 +336,7 @@ static void *run(void *arg)
 	int fd;
 
 	if (is_on && node_clock_ms() >= sender->sources_ms) {
-		editor_notify_members(sender->host, sender->tenants);
+		editor_notify_members(sender->host, sender->tenants, &sender->progress);
 		editor_concerns_notify(sender->host, sender->tenants);
 		editor_notify_motions(sender->host, (int64_t)time(NULL));
 		sender->check(sender->host);
@@ -372,4 +372,5 @@ void editor_sender_close(struct editor_sender *sender)
 	atomic_store(&sender->is_stopped, true);
 	if (sender->has_thread)
 		(void)pthread_join(sender->thread, NULL); /* cannot fail */
+	catalog_value_free(sender->progress.pending);
 }

@@ -11,6 +11,7 @@
 
 #include "tools/editor/http/tenants.h"
 #include "tools/editor/mail/backoff.h"
+#include "tools/editor/mail/notify.h"
 
 /* The caller sets the first three fields and zeroes the others. */
 struct editor_sender {
@@ -22,6 +23,7 @@ struct editor_sender {
 	bool has_thread;
 	atomic_bool is_stopped;
 	uint64_t sources_ms, retry_ms, delay_ms, prune_ms;
+	struct editor_notify_progress progress;
 	struct editor_backoff backoff;
 	uint64_t bulk_retry_ms;        /* when refused bulk messages are tried again */
 	char kept[NAME_MAX + 16];      /* the path of the last message that failed on its own */
