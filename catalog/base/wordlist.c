@@ -2,33 +2,41 @@
 
 #include <string.h>
 
-/* The hash is a polynomial in BASE with the bytes as coefficients.  It can be extended by one byte
- * at either end, so all prefixes or suffixes of a text are looked up in one pass. */
 #define BASE 2654435761u
 
-static uint32_t mix(uint32_t polynomial)
-{
-	return polynomial * BASE >> 16;
-}
-
-static uint32_t polynomial_of(const char *text, size_t len)
+uint32_t catalog_wordlist_hash(const char *text, size_t len)
 {
 	uint32_t polynomial = 0;
 
 	for (size_t i = 0; i < len; i++)
 		polynomial = polynomial * BASE + (unsigned char)text[i];
-	return polynomial;
+	return polynomial * BASE >> 16;
 }
 
-uint32_t catalog_wordlist_hash(const char *text, size_t len)
+uint32_t catalog_wordlist_outline(const char *text, size_t len)
 {
-	return mix(polynomial_of(text, len));
+	uint32_t first = (unsigned char)text[0] | 0x20u,
+		 last = (unsigned char)text[len - 1] | 0x20u;
+
+	return ((uint32_t)len << 16 | first << 8 | last) * BASE >> 16;
+}
+
+/* Most texts are not in a list, and this shows it without reading them. */
+static inline bool may_have(const struct catalog_wordlist *list, const char *text, size_t len)
+{
+	uint32_t outline;
+
+	if (len == 0 || len > list->len_max)
+		return false;
+	outline = catalog_wordlist_outline(text, len);
+	return (list->outlines[outline / 8 & list->slot_mask] >> outline % 8 & 1) != 0;
 }
 
 static const struct catalog_wordlist_entry *probe(const struct catalog_wordlist *list,
-						  uint32_t hash, const char *text, size_t len)
+						  const char *text, size_t len)
 {
-	for (size_t at = hash; list->slots[at & list->slot_mask] != 0; at++) {
+	for (size_t at = catalog_wordlist_hash(text, len); list->slots[at & list->slot_mask] != 0;
+	     at++) {
 		const struct catalog_wordlist_entry *entry =
 			&list->entries[list->slots[at & list->slot_mask] - 1];
 
@@ -41,8 +49,7 @@ static const struct catalog_wordlist_entry *probe(const struct catalog_wordlist 
 const struct catalog_wordlist_entry *catalog_wordlist_find(const struct catalog_wordlist *list,
 							   const char *text, size_t len)
 {
-	return len > list->len_max ? NULL
-				   : probe(list, catalog_wordlist_hash(text, len), text, len);
+	return may_have(list, text, len) ? probe(list, text, len) : NULL;
 }
 
 const struct catalog_wordlist_entry *
@@ -50,11 +57,11 @@ catalog_wordlist_find_ascii(const struct catalog_wordlist *list, const char *tex
 {
 	char lower[CATALOG_WORDLIST_WORD_BYTES_MAX];
 
-	if (len == 0 || len > list->len_max)
+	if (!may_have(list, text, len))
 		return NULL;
 	for (size_t i = 0; i < len; i++)
 		lower[i] = (char)(text[i] >= 'A' && text[i] <= 'Z' ? text[i] | 0x20 : text[i]);
-	return catalog_wordlist_find(list, lower, len);
+	return probe(list, lower, len);
 }
 
 const char *catalog_wordlist_concept(const struct catalog_wordlist *list, const char *word)
@@ -73,33 +80,21 @@ bool catalog_wordlist_has(const struct catalog_wordlist *list, const char *word)
 const struct catalog_wordlist_entry *catalog_wordlist_prefix(const struct catalog_wordlist *list,
 							     const char *text, size_t len)
 {
-	const struct catalog_wordlist_entry *longest = NULL;
-	uint32_t polynomial = 0;
+	const struct catalog_wordlist_entry *entry = NULL;
 
-	for (size_t n = 1; n <= len && n <= list->len_max; n++) {
-		const struct catalog_wordlist_entry *entry;
-
-		polynomial = polynomial * BASE + (unsigned char)text[n - 1];
-		entry = probe(list, mix(polynomial), text, n);
-		longest = entry != NULL ? entry : longest;
-	}
-	return longest;
+	for (size_t n = len < list->len_max ? len : list->len_max; entry == NULL && n > 0; n--)
+		entry = catalog_wordlist_find(list, text, n);
+	return entry;
 }
 
 const struct catalog_wordlist_entry *catalog_wordlist_suffix(const struct catalog_wordlist *list,
 							     const char *text, size_t len)
 {
-	const struct catalog_wordlist_entry *longest = NULL;
-	uint32_t polynomial = 0, power = 1;
+	const struct catalog_wordlist_entry *entry = NULL;
 
-	for (size_t n = 1; n <= len && n <= list->len_max; n++, power *= BASE) {
-		const struct catalog_wordlist_entry *entry;
-
-		polynomial += power * (unsigned char)text[len - n];
-		entry = probe(list, mix(polynomial), text + len - n, n);
-		longest = entry != NULL ? entry : longest;
-	}
-	return longest;
+	for (size_t n = len < list->len_max ? len : list->len_max; entry == NULL && n > 0; n--)
+		entry = catalog_wordlist_find(list, text + len - n, n);
+	return entry;
 }
 
 const struct catalog_wordlist_entry *catalog_wordlist_within(const struct catalog_wordlist *list,

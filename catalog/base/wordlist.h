@@ -34,6 +34,8 @@ struct catalog_wordlist {
 	/* Hash table with linear probing: 1 + the index of an entry, or 0 for a free slot. */
 	const uint16_t *slots;
 	size_t slot_mask; /* the number of slots, a power of two, minus 1 */
+	/* One byte for each slot.  Bit n is set if a word's outline, modulo the bit count, is n. */
+	const uint8_t *outlines;
 };
 
 /* The entry whose word equals text[0..len), or NULL. */
@@ -65,5 +67,8 @@ const struct catalog_wordlist_entry *catalog_wordlist_within(const struct catalo
 
 /* The hash of text[0..len) that selects a slot.  It is the same on every processor. */
 uint32_t catalog_wordlist_hash(const char *text, size_t len);
+
+/* A hash of the length (not 0) and the first and last byte, ignoring ASCII case. */
+uint32_t catalog_wordlist_outline(const char *text, size_t len);
 
 #endif

@@ -30,6 +30,7 @@ static void print_list(const struct tools_wordfile *list, size_t concept_index, 
 {
 	static const struct tools_wordfile_word *words[CATALOG_WORDLIST_ENTRIES_MAX];
 	static uint16_t slots[UINT16_MAX + 1];
+	static uint8_t outlines[UINT16_MAX + 1];
 	size_t count = 0, len_max = 0, slot_count = 1;
 
 	for (size_t i = 0; i < list->word_count; i++)
@@ -38,12 +39,15 @@ static void print_list(const struct tools_wordfile *list, size_t concept_index, 
 	while (slot_count < 2 * count)
 		slot_count *= 2;
 	memset(slots, 0, slot_count * sizeof *slots);
+	memset(outlines, 0, slot_count);
 
 	printf("\nstatic const struct catalog_wordlist_entry %s_entries[] = {\n", name);
 	for (size_t i = 0; i < count; i++) {
 		size_t len = strlen(words[i]->normal);
 		size_t at = catalog_wordlist_hash(words[i]->normal, len);
+		uint32_t outline = catalog_wordlist_outline(words[i]->normal, len);
 
+		outlines[outline / 8 % slot_count] |= (uint8_t)(1u << outline % 8);
 		while (slots[at % slot_count] != 0)
 			at++;
 		slots[at % slot_count] = (uint16_t)(i + 1);
@@ -58,9 +62,12 @@ static void print_list(const struct tools_wordfile *list, size_t concept_index, 
 	printf("%s};\nstatic const uint16_t %s_slots[] = {", count == 0 ? "\t{0},\n" : "", name);
 	for (size_t i = 0; i < slot_count; i++)
 		printf("%s%d,", i % 16 == 0 ? "\n\t" : " ", slots[i]);
+	printf("\n};\nstatic const uint8_t %s_outlines[] = {", name);
+	for (size_t i = 0; i < slot_count; i++)
+		printf("%s%d,", i % 16 == 0 ? "\n\t" : " ", outlines[i]);
 	printf("\n};\nconst struct catalog_wordlist catalog_list_%s = {\n"
-	       "\t%s_entries, %zu, %zu, %s_slots, %zu};\n",
-	       name, name, count, len_max, name, slot_count - 1);
+	       "\t%s_entries, %zu, %zu, %s_slots, %zu, %s_outlines};\n",
+	       name, name, count, len_max, name, slot_count - 1, name);
 }
 
 static void print_lists(const struct tools_wordfile *list, const char *name)

@@ -1,5 +1,6 @@
 #include "tests/test.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -65,6 +66,21 @@ static void test_only_the_ascii_lookup_ignores_case(void **state)
 			    "kib");
 }
 
+static void test_the_outline_does_not_hide_a_word_in_capitals(void **state)
+{
+	const struct catalog_wordlist *list = &catalog_list_sizes;
+	char text[CATALOG_WORDLIST_WORD_BYTES_MAX];
+
+	(void)state;
+	for (size_t i = 0; i < list->count; i++) {
+		const struct catalog_wordlist_entry *entry = &list->entries[i];
+
+		for (size_t k = 0; k < entry->len; k++)
+			text[k] = (char)toupper((unsigned char)entry->word[k]);
+		assert_ptr_equal(catalog_wordlist_find_ascii(list, text, entry->len), entry);
+	}
+}
+
 static void test_a_pattern_matches_at_the_start_of_a_word(void **state)
 {
 	(void)state;
@@ -81,6 +97,7 @@ int main(void)
 		cmocka_unit_test(test_the_longest_affix_wins),
 		cmocka_unit_test(test_an_empty_text_matches_nothing),
 		cmocka_unit_test(test_only_the_ascii_lookup_ignores_case),
+		cmocka_unit_test(test_the_outline_does_not_hide_a_word_in_capitals),
 		cmocka_unit_test(test_a_pattern_matches_at_the_start_of_a_word),
 	};
 
