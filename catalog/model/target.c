@@ -97,7 +97,8 @@ static const char *key_of(enum catalog_property_type class, const struct catalog
 static struct catalog_reader_property *find(const char *name)
 {
 	for (size_t i = 0; i < target_count; i++)
-		if (strcasecmp(targets[i].name, name) == 0)
+		if (((targets[i].name[0] ^ name[0]) & ~0x20) == 0 &&
+		    strcasecmp(targets[i].name, name) == 0)
 			return &targets[i];
 	return NULL;
 }

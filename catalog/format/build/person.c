@@ -50,8 +50,9 @@ static const char *find_text(const struct catalog_value *map, const char *const 
 		if (catalog_value_get(value, "@value") != NULL)
 			value = catalog_value_get(value, "@value");
 		text = catalog_value_text(value);
+		key = local_name(key);
 		for (size_t k = 0; k < count && text != NULL && *text != '\0'; k++)
-			if (strcmp(local_name(key), local_name(keys[k])) == 0)
+			if (strcmp(key, local_name(keys[k])) == 0)
 				return text;
 	}
 	return NULL;

@@ -29,7 +29,7 @@ static size_t find_second(const char *text)
 		unsigned char before = (unsigned char)text[i - 1];
 
 		in_query = in_query || before == '?' || before == '#' || before == '%';
-		if (strchr(SPACE, before) != NULL) {
+		if (before <= ' ' && strchr(SPACE, before) != NULL) {
 			has_space = true;
 			if (has_scheme(text + i) || strncasecmp(text + i, "www.", 4) == 0)
 				break;

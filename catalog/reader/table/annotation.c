@@ -184,12 +184,13 @@ bool catalog_reader_annotation_is_chapter(const char *text)
 					     &catalog_list_cells_chapters);
 }
 
-size_t catalog_reader_annotation_count(const struct catalog_value *cells, size_t *ret_last)
+size_t catalog_reader_annotation_count_to(const struct catalog_value *cells, size_t limit,
+					  size_t *ret_last)
 {
 	char room[32];
 	size_t count = 0;
 
-	for (size_t i = 0; i < catalog_value_count(cells); i++) {
+	for (size_t i = 0; count < limit && i < catalog_value_count(cells); i++) {
 		const char *text = catalog_reader_columns_cell(cells, i, room);
 
 		/* DOS ends a file with Ctrl-Z, which its code pages have in two places. */
@@ -202,11 +203,16 @@ size_t catalog_reader_annotation_count(const struct catalog_value *cells, size_t
 	return count;
 }
 
+size_t catalog_reader_annotation_count(const struct catalog_value *cells, size_t *ret_last)
+{
+	return catalog_reader_annotation_count_to(cells, SIZE_MAX, ret_last);
+}
+
 bool catalog_reader_annotation_is_empty(const struct catalog_value *cells)
 {
 	size_t last;
 
-	return catalog_reader_annotation_count(cells, &last) == 0;
+	return catalog_reader_annotation_count_to(cells, 1, &last) == 0;
 }
 
 bool catalog_reader_annotation_is_folder(const struct catalog_reader_columns *columns,

@@ -35,6 +35,10 @@ bool catalog_reader_annotation_is_chapter(const char *text);
  * Markdown header rule such as "---" or ":-:". */
 size_t catalog_reader_annotation_count(const struct catalog_value *cells, size_t *ret_last);
 
+/* The same, but stop counting at limit. */
+size_t catalog_reader_annotation_count_to(const struct catalog_value *cells, size_t limit,
+					  size_t *ret_last);
+
 /* Test whether all cells are empty in that sense. */
 bool catalog_reader_annotation_is_empty(const struct catalog_value *cells);
 

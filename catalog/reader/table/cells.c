@@ -150,6 +150,25 @@ enum catalog_reader_cells_found catalog_reader_cells_take(struct catalog_reader_
 	return found;
 }
 
+size_t catalog_reader_cells_take_text(struct catalog_reader_cells *cells, struct catalog_span bytes)
+{
+	const char *text = (const char *)bytes.bytes;
+	size_t len = 0;
+
+	if ((cells->state != CELLS_PLAIN && cells->state != CELLS_QUOTED) || cells->error != 0)
+		return 0;
+	while (len < bytes.len && cells->len + len < CATALOG_READER_RECORD_BYTES_MAX &&
+	       text[len] != cells->delimiter && text[len] != '"' && text[len] != '\n' &&
+	       text[len] != '\r')
+		len++;
+	if (len > 0) {
+		cells->error = catalog_buffer_append(&cells->cell, text, len);
+		cells->len += len;
+		cells->before = text[len - 1];
+	}
+	return len;
+}
+
 bool catalog_reader_cells_end(struct catalog_reader_cells *cells)
 {
 	if (cells->state == CELLS_QUOTED)

@@ -1,5 +1,5 @@
 /* catalog/reader/table/cells.h - splits CSV text (RFC 4180, with any delimiter and line end) into
- * rows and cells, one byte at a time.
+ * rows and cells.
  *
  * Memory   one row of at most CATALOG_READER_RECORD_BYTES_MAX; a longer row is skipped.
  */
@@ -39,6 +39,11 @@ struct catalog_reader_cells {
 /* Consume the next byte.  The caller must skip a "\n" after a row that ended with "\r". */
 enum catalog_reader_cells_found catalog_reader_cells_take(struct catalog_reader_cells *cells,
 							  char byte);
+
+/* Consume the leading bytes that only extend the open cell, as catalog_reader_cells_take() would.
+ * Returns their number, which may be 0.  They include no line end. */
+size_t catalog_reader_cells_take_text(struct catalog_reader_cells *cells,
+				      struct catalog_span bytes);
 
 /* Signal the end of input.  Returns whether the row is complete: false if a quote is open. */
 bool catalog_reader_cells_end(struct catalog_reader_cells *cells);

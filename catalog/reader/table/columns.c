@@ -368,7 +368,9 @@ const char *catalog_reader_columns_cell(const struct catalog_value *cells, size_
 			? catalog_reader_build_text(catalog_value_at(cells, i, NULL), room)
 			: NULL;
 
-	return text == NULL || text[strspn(text, SPACE)] == '\0' ? NULL : text;
+	if (text == NULL || (unsigned char)*text > ' ')
+		return text;
+	return text[strspn(text, SPACE)] == '\0' ? NULL : text;
 }
 
 /* The text of a link, which may lead elsewhere; NULL if there is no memory. */
@@ -438,24 +440,37 @@ const char *catalog_reader_columns_linked(const struct catalog_value *cells, siz
 	return link != NULL && strncasecmp(link, "http", 4) == 0 ? link : NULL;
 }
 
+/* Every cell is tested several times, so most names are told apart without a call. */
+static inline bool has_name(const struct catalog_reader_property *property, const char *name)
+{
+	return property->name[0] == name[0] && strcmp(property->name, name) == 0;
+}
+
+static bool is_placeholder(const struct catalog_reader_property *property, const char *text)
+{
+	if (has_name(property, "temporal.end") && catalog_reader_placeholder_is_to_come(text))
+		return true;
+	/* In a column of places NA is Namibia, and a field may be called "na" or "unknown". */
+	if (has_name(property, "spatial") ||
+	    (has_name(property, "column.name") && text[strspn(text, LETTERS)] == '\0'))
+		return false;
+	return catalog_reader_placeholder_is(text) ||
+	       (has_name(property, "identifier") && (catalog_reader_placeholder_is_awaited(text) ||
+						     catalog_reader_placeholder_is_cut(text)));
+}
+
 const char *catalog_reader_columns_value(const struct catalog_reader_columns *columns,
 					 const struct catalog_value *cells, size_t i, char room[32])
 {
 	const struct catalog_reader_property *property = columns->columns[i].header.property;
 	const char *text = catalog_reader_columns_cell(cells, i, room);
-	const char *link = catalog_reader_columns_linked(cells, i);
+	bool is_map = i < catalog_value_count(cells) &&
+		      catalog_value_type(catalog_value_at(cells, i, NULL)) == CATALOG_VALUE_MAP;
+	const char *link = is_map ? catalog_reader_columns_linked(cells, i) : NULL;
 
-	if (catalog_reader_columns_is_struck(cells, i) && !is_title(&columns->columns[i]))
+	if (is_map && catalog_reader_columns_is_struck(cells, i) && !is_title(&columns->columns[i]))
 		return NULL;
-	if (text != NULL && property != NULL && strcmp(property->name, "temporal.end") == 0 &&
-	    catalog_reader_placeholder_is_to_come(text))
-		return NULL;
-	/* In a column of places NA is Namibia, and a field may be called "na" or "unknown". */
-	if (text != NULL && property != NULL && strcmp(property->name, "spatial") != 0 &&
-	    (strcmp(property->name, "column.name") != 0 || text[strspn(text, LETTERS)] != '\0') &&
-	    (catalog_reader_placeholder_is(text) || (strcmp(property->name, "identifier") == 0 &&
-						     (catalog_reader_placeholder_is_awaited(text) ||
-						      catalog_reader_placeholder_is_cut(text)))))
+	if (text != NULL && property != NULL && is_placeholder(property, text))
 		text = NULL;
 	return link != NULL && property != NULL && property->kind == CATALOG_READER_PROPERTY_LINK &&
 			       (text == NULL || strncasecmp(text, "http", 4) != 0)

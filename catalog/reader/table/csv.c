@@ -95,6 +95,19 @@ static int next_byte(struct reading *reading, char *ret_byte)
 	return 0;
 }
 
+/* Take at once the held bytes that only extend the open cell. */
+static void take_text(struct reading *reading)
+{
+	size_t end = reading->held.len;
+
+	assert(reading->offset_max == 0 || reading->offset + reading->at <= reading->offset_max);
+	if (reading->offset_max > 0 && reading->offset + end > reading->offset_max)
+		end = (size_t)(reading->offset_max - reading->offset);
+	reading->at += catalog_reader_cells_take_text(
+		&reading->cells,
+		(struct catalog_span){reading->held.bytes + reading->at, end - reading->at});
+}
+
 /* Go to the row's second line; that of a row over the limit has to be read again. */
 static int go_back(struct reading *reading)
 {
@@ -173,6 +186,8 @@ static int next_row(struct reading *reading, struct catalog_reader_row *row)
 				reading->second_line = reading->last_line;
 		}
 		found = catalog_reader_cells_take(&reading->cells, byte);
+		if (found == CATALOG_READER_CELLS_MORE)
+			take_text(reading);
 	}
 	if (r == -ENODATA && reading->cells.len > 0) {
 		has_end = false;

@@ -493,8 +493,6 @@ static size_t find_file_link(const struct catalog_reader_dataset *dataset,
 	const struct catalog_reader_columns *columns = dataset->columns;
 	size_t found = CATALOG_READER_COLUMNS_NONE;
 
-	if (!is_repeated(dataset, cells, "identifier"))
-		return found;
 	for (size_t i = 0; i < columns->count; i++) {
 		const struct catalog_reader_column *column = &columns->columns[i];
 		const struct catalog_reader_property *property = column->header.property;
@@ -524,7 +522,7 @@ bool catalog_reader_dataset_goes_on(const struct catalog_reader_dataset *dataset
 	const struct catalog_reader_columns *columns = dataset->columns;
 	bool has_file = false, is_named = is_repeated(dataset, cells, "identifier");
 	bool is_titled = !is_named && is_titled_again(dataset, cells);
-	size_t file_link = find_file_link(dataset, cells);
+	size_t file_link = is_named ? find_file_link(dataset, cells) : CATALOG_READER_COLUMNS_NONE;
 	bool describes_file =
 		is_named
 			? file_link != CATALOG_READER_COLUMNS_NONE || has_other_file(dataset, cells)
@@ -598,9 +596,9 @@ static void tell_files_apart(struct catalog_reader_dataset *dataset,
 int catalog_reader_dataset_add(struct catalog_reader_dataset *dataset,
 			       const struct catalog_value *cells)
 {
-	bool is_titled =
-		!is_repeated(dataset, cells, "identifier") && is_titled_again(dataset, cells);
-	size_t file_link = find_file_link(dataset, cells);
+	bool is_named = is_repeated(dataset, cells, "identifier");
+	bool is_titled = !is_named && is_titled_again(dataset, cells);
+	size_t file_link = is_named ? find_file_link(dataset, cells) : CATALOG_READER_COLUMNS_NONE;
 
 	if (file_link != CATALOG_READER_COLUMNS_NONE)
 		catalog_reader_put_check(

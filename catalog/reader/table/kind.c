@@ -13,7 +13,7 @@ bool catalog_reader_kind_is_alone(const struct table *table, const struct catalo
 	size_t at = 0;
 
 	if (table->rows->is_of_records || table->columns->count < FULL_CELLS_MIN ||
-	    catalog_reader_annotation_count(cells, &at) != 1 || at >= table->columns->count)
+	    catalog_reader_annotation_count_to(cells, 2, &at) != 1 || at >= table->columns->count)
 		return false;
 	property = table->columns->columns[at].header.property;
 	return !catalog_reader_fields_is_row(table->columns, cells) &&
@@ -106,7 +106,8 @@ static bool is_numbered(const struct table *table, const struct catalog_value *c
 	size_t at = 0;
 
 	return !table->rows->is_of_records && table->pairs > 0 && table->numbered_pairs == 0 &&
-	       catalog_reader_annotation_count(cells, &at) == 1 && at < table->columns->count &&
+	       catalog_reader_annotation_count_to(cells, 2, &at) == 1 &&
+	       at < table->columns->count &&
 	       table->columns->columns[at].header.property == table->title &&
 	       catalog_reader_annotation_is_numbered(catalog_reader_columns_cell(cells, at, room));
 }

@@ -90,6 +90,8 @@ static void put_cell(struct catalog_reader_dataset *dataset,
 		size_t end = 0, len, front, sign = 0;
 
 		text += strspn(text, " \t\r");
+		if (property->split == CATALOG_READER_PROPERTY_ONE)
+			end = strlen(text);
 		while (text[end] != '\0' &&
 		       (sign = catalog_reader_values_end(text, end, property, signs)) == 0)
 			end++;

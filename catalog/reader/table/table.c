@@ -106,7 +106,7 @@ static void look_for_numbers(struct table *table, const struct catalog_value *ce
 		table->has_bare_fields |= catalog_reader_fields_is_row(table->columns, cells);
 		return;
 	}
-	if (catalog_reader_annotation_count(cells, &last) > 1) {
+	if (catalog_reader_annotation_count_to(cells, 2, &last) > 1) {
 		table->pairs++;
 		table->numbered_pairs += catalog_reader_annotation_is_numbered(title);
 	} else {
@@ -154,8 +154,8 @@ static int look(struct table *table)
 			table->lone_rows++;
 			continue;
 		}
-		table->full_rows +=
-			catalog_reader_annotation_count(row.cells, &last) >= FULL_CELLS_MIN;
+		table->full_rows += catalog_reader_annotation_count_to(row.cells, FULL_CELLS_MIN,
+								       &last) == FULL_CELLS_MIN;
 		table->foot.has_datasets = true;
 		catalog_reader_columns_look(table->columns, row.cells);
 		r = catalog_reader_shared_link_look(table, row.cells);

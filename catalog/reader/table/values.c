@@ -1,5 +1,6 @@
 #include "catalog/reader/table/values.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -75,7 +76,9 @@ size_t catalog_reader_values_end(const char *text, size_t i,
 	enum catalog_reader_property_split split = property->split;
 	size_t len = 0;
 
-	if (split != CATALOG_READER_PROPERTY_ONE && strncmp(text + i, "###", 3) == 0)
+	if (split == CATALOG_READER_PROPERTY_ONE || isalnum((unsigned char)text[i]))
+		return 0;
+	if (strncmp(text + i, "###", 3) == 0)
 		return 3; /* GeoNetwork */
 	if (split == CATALOG_READER_PROPERTY_LIST &&
 	    (strncmp(text + i, ";#", 2) == 0 || strncmp(text + i, "##", 2) == 0))
@@ -89,12 +92,10 @@ size_t catalog_reader_values_end(const char *text, size_t i,
 	if ((text[i] == ';' || text[i] == '\n') &&
 	    catalog_one_of_words(property->name, "temporal spatial") && joins_components(text, i))
 		return 0;
-	switch (split) {
-	case CATALOG_READER_PROPERTY_ONE: return 0;
-	case CATALOG_READER_PROPERTY_BARS: return text[i] == '|';
-	case CATALOG_READER_PROPERTY_LIST: return catalog_reader_separator_at(text + i, signs);
-	case CATALOG_READER_PROPERTY_URLS: break;
-	}
+	if (split == CATALOG_READER_PROPERTY_BARS)
+		return text[i] == '|';
+	if (split == CATALOG_READER_PROPERTY_LIST)
+		return catalog_reader_separator_at(text + i, signs);
 	/* URLs may contain separators, so split only where another URL follows. */
 	if (text[i] == ';' || text[i] == ',')
 		return catalog_reader_links_is(text + i + 1 + strspn(text + i + 1, SPACE));

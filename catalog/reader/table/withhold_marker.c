@@ -4,6 +4,7 @@
  */
 #include "catalog/reader/table/withhold_marker.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "catalog/base/count.h"
@@ -62,6 +63,8 @@ static size_t sign_at(const char *text)
 	static const char *const signs[] = {" - ", "–",  "—", "（", "）", "【", "】", "。",
 					    "，",  "、", "؛", "،",  "：", "！", "«",  "»"};
 
+	if (isalnum((unsigned char)*text) || (text[0] == ' ' && text[1] != '-'))
+		return 0;
 	if (strchr(".,;:!?()[]{}|/\n\r\t\"*<>", *text) != NULL)
 		return 1;
 	for (size_t i = 0; i < COUNT(signs); i++)

@@ -92,7 +92,8 @@ bool catalog_reader_links_are_told(const char *text)
 		before--;
 	if (before > text)
 		return strchr(":(<", before[-1]) != NULL && before - 1 > text;
-	return catalog_reader_links_next(&text, &link) && link.size_len > 0;
+	return strchr(url, '(') != NULL && catalog_reader_links_next(&text, &link) &&
+	       link.size_len > 0;
 }
 
 /* --- the link to a file ------------------------------------------------------------------ */

@@ -1,5 +1,6 @@
 #include "catalog/reader/table/cell/placeholder.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "catalog/base/trim.h"
@@ -21,12 +22,11 @@ static bool is_spreadsheet_error(const char *text, size_t len)
 }
 
 /* Whether a form says here what to fill in, as Word, Excel and web pages do: "Choose an item." */
-static bool is_prompt(const char *text)
+static bool is_prompt(const char *text, size_t len)
 {
-	size_t len;
-
-	text += strspn(text, " -<[(");
-	len = catalog_trim_end(text, strlen(text), " -.>])");
+	for (; len > 0 && !isalnum((unsigned char)*text) && strchr(" -<[(", *text) != NULL; len--)
+		text++;
+	len = catalog_trim_end(text, len, " -.>])");
 	return catalog_wordlist_find_ascii(&catalog_list_cells_prompts, text, len) != NULL;
 }
 
@@ -34,12 +34,13 @@ bool catalog_reader_placeholder_is(const char *text)
 {
 	size_t len;
 
-	text += strspn(text, " ");
+	while (*text == ' ')
+		text++;
 	len = strlen(text);
 	while (len > 0 && text[len - 1] == ' ') /* as MySQL draws its tables */
 		len--;
 	return catalog_wordlist_find(&catalog_list_cells_missing, text, len) != NULL ||
-	       is_spreadsheet_error(text, len) || is_prompt(text);
+	       is_spreadsheet_error(text, len) || is_prompt(text, len);
 }
 
 bool catalog_reader_placeholder_is_awaited(const char *text)

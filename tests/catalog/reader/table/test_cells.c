@@ -1,6 +1,8 @@
 /* What stands in a cell.  Each test is one habit. */
 #include "tests/catalog/reading.h"
 
+#include "catalog/reader/table/cells.h"
+
 #define NAMED(name) "{\"name\":{\"und\":\"" name "\"}}"
 
 static void test_a_comma_within_a_name_does_not_divide_a_list_of_creators(void **state)
@@ -62,6 +64,45 @@ static void test_the_components_of_a_dcmi_value_stay_together(void **state)
 	}
 }
 
+/* Split the first row of text.  Returns the number of bytes consumed. */
+static size_t split(const char *text, size_t len, bool takes_text,
+		    struct catalog_reader_cells *cells)
+{
+	size_t at = 0;
+
+	while (at < len &&
+	       catalog_reader_cells_take(cells, text[at++]) == CATALOG_READER_CELLS_MORE)
+		if (takes_text)
+			at += catalog_reader_cells_take_text(
+				cells, (struct catalog_span){(const uint8_t *)text + at, len - at});
+	(void)catalog_reader_cells_end(cells); /* an open quote shows in the state */
+	return at;
+}
+
+static void test_taking_text_at_once_equals_taking_each_byte(void **state)
+{
+	static const char alphabet[] = "a |\"\\\n\r,";
+	enum { LEN = 6, BITS = 3 };
+
+	(void)state;
+	for (unsigned number = 0; number < 1u << LEN * BITS; number++) {
+		struct catalog_reader_cells slow = {.delimiter = '|', .expected = 2}, fast = slow;
+		char text[LEN];
+
+		for (size_t i = 0; i < LEN; i++)
+			text[i] = alphabet[(number >> i * BITS) % (1u << BITS)];
+		assert_int_equal(split(text, LEN, true, &fast), split(text, LEN, false, &slow));
+		assert_true(catalog_value_equal(fast.row, slow.row));
+		assert_int_equal(fast.len, slow.len);
+		assert_int_equal(fast.state, slow.state);
+		assert_int_equal(fast.line_cells, slow.line_cells);
+		assert_int_equal(fast.before, slow.before);
+		catalog_reader_cells_close(&fast);
+		catalog_reader_cells_close(&slow);
+	}
+}
+
 TEST_MAIN("catalog/reader_cells",
+	  cmocka_unit_test(test_taking_text_at_once_equals_taking_each_byte),
 	  cmocka_unit_test(test_the_components_of_a_dcmi_value_stay_together),
 	  cmocka_unit_test(test_a_comma_within_a_name_does_not_divide_a_list_of_creators))
