@@ -108,7 +108,7 @@ static bool tally_any(struct catalog_index_column column, const uint16_t *all, s
 	size_t width = column.width, end = id_count(&column) * width, firsts[AHEAD], len = 0;
 	CATALOG_SCRATCH uint8_t ids[AHEAD * CATALOG_INDEX_FACET_VALUES_MAX * 4 + COPIED];
 	uint32_t mask = UINT32_MAX >> (32 - 8 * width);
-	uint16_t slots[AHEAD];
+	uint16_t slots[AHEAD] = {0};
 	size_t count = 0;
 
 	for (size_t i = 0; i < all_count; i++) { /* many have no value */
