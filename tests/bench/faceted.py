@@ -1,4 +1,6 @@
-"""Compare the CPU time of a faceted search in fedcatd, Meilisearch and OpenSearch.  See docs/benchmarks.md."""
+"""Compare the CPU time of a search in fedcatd, Meilisearch, OpenSearch and Tantivy.  See docs/benchmarks.md.
+
+Every round measures every variant of every engine, so each has one figure, and all figures are comparable."""
 import csv
 import io
 import json
@@ -14,7 +16,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from asking import SEARCH, Node, Target, asking
-from servers import call
+from servers import Worker, call
 
 FACETS = ["theme", "country", "format", "licence", "language", "year"]
 WEIGHTS = {"title": 3, "keyword": 2, "description": 1, "other": 1}
@@ -22,6 +24,9 @@ SHOWN = ["member", "id", "title", *FACETS]
 HITS, VALUES, QUERIES, BATCH = 20, 50, 100, 5000
 AGREEMENT_MIN = 0.9
 GOAL = 0.25
+RATIOS = (("fedcat", ("Meilisearch, snippets", "OpenSearch, snippets")), ("fedcat", ("Meilisearch", "OpenSearch")),
+          ("fedcat, defaults", ("Meilisearch, defaults, snippets",)), ("fedcat, defaults", ("Meilisearch, defaults",)),
+          ("fedcat, bare", ("Tantivy, bare",)))
 Document = dict[str, Any]
 
 
@@ -30,11 +35,11 @@ class Result(NamedTuple):
 
     total: int
     hits: int
-    counts: Counter[tuple[str, str]]  # by facet and value
+    counts: Counter[tuple[str, str]] | None  # by facet and value; None for a bare query
 
 
 class Fedcat:
-    """The node, with the features that the other engines lack turned off."""
+    """The node, with the features that the other engines lack turned off.  It always makes snippets."""
 
     name = "fedcat"
     options = {"translate": "no", "literal": "yes", "like": "all", "others": "0"}
@@ -57,14 +62,44 @@ class FedcatDefaults(Fedcat):
     options = {}
 
 
-class Meilisearch:
-    """An index without typo tolerance or prefix matching."""
+class FedcatBare(Fedcat):
+    """The node, without facets."""
 
-    name = "Meilisearch"
+    name = "fedcat, bare"
+
+    def request(self, text: str) -> Target:
+        return asking(SEARCH, [text], limit=str(HITS), **self.options)[0]
+
+    def read(self, body: Document) -> Result:
+        return Result(body["total"], len(body["hits"]), None)
+
+
+class Tantivy:
+    """The limit for a bare query: a library counts and ranks, without HTTP, facets, snippets or stored fields."""
+
+    name = "Tantivy, bare"
+
+    def __init__(self, server: Worker, documents: list[Document]) -> None:
+        self.server = server
+        server.send([WEIGHTS, HITS, [{field: one[field] for field in WEIGHTS} for one in documents]])
+
+    def request(self, text: str) -> Target:
+        return text
+
+    def read(self, body: list[int]) -> Result:
+        return Result(body[0], body[1], None)
+
+
+class Meilisearch:
+    """An index without typo tolerance or prefix matching.  The variants with and without snippets share it."""
+
+    title, index = "Meilisearch", "exact"
 
     def __init__(self, server: Node, documents: list[Document], snippets: bool) -> None:
         self.server, self.snippets = server, snippets
-        self.index = "snippets" if snippets else "plain"
+        self.name = self.title + (", snippets" if snippets else "")
+        if any(one["uid"] == self.index for one in call(server, "GET", "/indexes")["results"]):
+            return
         self.run("PATCH", "settings", self.settings(len(documents)))
         for start in range(0, len(documents), BATCH):
             self.run("POST", "documents?primaryKey=number", documents[start:start + BATCH])
@@ -99,7 +134,7 @@ class Meilisearch:
 class MeilisearchDefaults(Meilisearch):
     """An index with default settings, apart from the fields that are counted."""
 
-    name = "Meilisearch, defaults"
+    title, index = "Meilisearch, defaults", "defaults"
 
     def settings(self, count: int) -> Document:
         return {"filterableAttributes": FACETS}
@@ -114,10 +149,9 @@ class MeilisearchDefaults(Meilisearch):
 class OpenSearch:
     """An index of one segment, which stores only the fields that are returned."""
 
-    name = "OpenSearch"
-
     def __init__(self, server: Node, documents: list[Document], snippets: bool) -> None:
         self.server, self.snippets = server, snippets
+        self.name = "OpenSearch, snippets" if snippets else "OpenSearch"
         self.index = "snippets" if snippets else "plain"
         fields = {**dict.fromkeys(WEIGHTS, {"type": "text"}), **dict.fromkeys(FACETS, {"type": "keyword"})}
         if snippets:
@@ -148,7 +182,7 @@ class OpenSearch:
              for one in body["aggregations"][facet]["buckets"]}))
 
 
-Engine = Fedcat | Meilisearch | OpenSearch
+Engine = Fedcat | Meilisearch | OpenSearch | Tantivy
 
 
 def text_of(value: Any) -> str:
@@ -209,14 +243,36 @@ def choose_queries(documents: list[Document], seed: int) -> list[str]:
 
 def agreement(ours: Result, theirs: Result) -> float:
     """Return the lowest similarity, from 0 to 1, of the totals, the page lengths and the facet counts."""
-    pairs = [(ours.total, theirs.total), (ours.hits, theirs.hits),
-             ((ours.counts & theirs.counts).total(), (ours.counts | theirs.counts).total())]
+    pairs = [(ours.total, theirs.total), (ours.hits, theirs.hits)]
+    if ours.counts is not None and theirs.counts is not None:
+        pairs.append(((ours.counts & theirs.counts).total(), (ours.counts | theirs.counts).total()))
     return min(min(pair) / max(*pair, 1) for pair in pairs)
 
 
+def measure(targets: dict[Engine, list[Target]], rounds: int) -> dict[Engine, list[float]]:
+    """Return each engine's CPU milliseconds per request in each round.  The order changes from round to round."""
+    costs: dict[Engine, list[float]] = {engine: [] for engine in targets}
+    for number in range(rounds):
+        for engine in random.Random(number).sample(list(targets), len(targets)):
+            before = engine.server.used_ms()
+            engine.server.fetch(targets[engine])
+            costs[engine].append((engine.server.used_ms() - before) / len(targets[engine]))
+    return costs
+
+
+def print_ratios(ms: dict[str, float]) -> None:
+    """Print the ratio of each variant of fedcat to the fastest of the comparable engines that were measured."""
+    for ours, others in RATIOS:
+        if measured := [name for name in others if name in ms]:
+            fastest = min(measured, key=ms.__getitem__)
+            ratio = ms[ours] / ms[fastest]
+            verdict = f" (target {GOAL}, {'met' if ratio <= GOAL else 'missed'})" if ours == Fedcat.name else ""
+            print(f"ratio of {ours} to {fastest}: {ratio:.3f}{verdict}")
+
+
 def compare(node: Node, peers: list[Engine], queries: list[str], warm_up: int, rounds: int) -> None:
-    """Print a line for each engine and the ratio, or fail if the responses are not comparable."""
-    engines: list[Engine] = [Fedcat(node), FedcatDefaults(node), *peers]
+    """Print a line for each engine and the ratios, or fail if the responses are not comparable."""
+    engines: list[Engine] = [Fedcat(node), FedcatDefaults(node), FedcatBare(node), *peers]
     targets = {engine: [engine.request(text) for text in queries] for engine in engines}
     bodies = {engine: engine.server.fetch(targets[engine]) for engine in engines}
     results = {engine: [engine.read(json.loads(body)) for body in bodies[engine]] for engine in engines}
@@ -226,20 +282,10 @@ def compare(node: Node, peers: list[Engine], queries: list[str], warm_up: int, r
             sys.exit(f"the responses of {peer.name} are not comparable: the agreement is {similarity[peer]:.1%}")
         for _ in range(warm_up // len(queries) if isinstance(peer, OpenSearch) else 0):  # for the JIT compiler
             peer.server.fetch(targets[peer])
-    costs: dict[Engine, list[float]] = {engine: [] for engine in engines}
-    for _ in range(rounds):
-        for engine in engines:
-            before = engine.server.used_ms()
-            engine.server.fetch(targets[engine])
-            costs[engine].append((engine.server.used_ms() - before) / len(queries))
-    print(f"{'':22}", *(f"{title:>9}" for title in ("CPU ms", "lowest", "highest", "matches", "kB", "agreement")))
+    costs = measure(targets, rounds)
+    print(f"{'':32}", *(f"{title:>9}" for title in ("CPU ms", "lowest", "highest", "matches", "kB", "agreement")))
     for engine, ms in costs.items():
-        print(f"{engine.name:22} {statistics.median(ms):9.3f} {min(ms):9.3f} {max(ms):9.3f}",
+        print(f"{engine.name:32} {statistics.median(ms):9.3f} {min(ms):9.3f} {max(ms):9.3f}",
               f"{statistics.mean(result.total for result in results[engine]):9.0f}",
               f"{statistics.mean(map(len, bodies[engine])) / 1000:9.1f} {similarity[engine]:9.1%}")
-    faster = min(peers, key=lambda peer: statistics.median(costs[peer]))
-    if isinstance(faster, MeilisearchDefaults):
-        print(f"ratio of defaults: {statistics.median(costs[engines[1]]) / statistics.median(costs[faster]):.3f}")
-        return
-    ratio = statistics.median(costs[engines[0]]) / statistics.median(costs[faster])
-    print(f"ratio to {faster.name}: {ratio:.3f} (target {GOAL}, {'met' if ratio <= GOAL else 'missed'})")
+    print_ratios({engine.name: statistics.median(ms) for engine, ms in costs.items()})

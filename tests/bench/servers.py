@@ -1,4 +1,4 @@
-"""Run fedcatd, OpenSearch and Meilisearch on loopback for the duration of a `with` block."""
+"""Run fedcatd, OpenSearch, Meilisearch (on loopback) and Tantivy for the duration of a `with` block."""
 import contextlib
 import http.client
 import json
@@ -10,11 +10,11 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from asking import Node
+from asking import Node, Target
 
 TOP = Path(__file__).resolve().parents[2]
 START_SECONDS_MAX = 600
@@ -50,6 +50,16 @@ def install(name: str) -> Path:
     if result.returncode != 0:
         sys.exit(result.returncode)
     return Path(result.stdout.strip())
+
+
+def is_available(name: str) -> bool:
+    """Install an engine if necessary, or say that it is skipped."""
+    try:
+        install(name)
+    except SystemExit as error:
+        print(f"{name} is skipped: tools/dev/install-engine ended with status {error.code}", flush=True)
+        return False
+    return True
 
 
 def free_address() -> str:
@@ -119,3 +129,32 @@ def opensearch(java_options: str) -> Iterator[Node]:
         with running([str(home / "bin/opensearch")], lambda: (work / "http.ports").read_text().split()[0],
                      "/_cluster/health?wait_for_status=yellow", cwd=work, env=env, **account) as server:
             yield server
+
+
+class Worker:
+    """A process that reads and writes lines of JSON, with the interface of a Node."""
+
+    def __init__(self, process: subprocess.Popen[str]) -> None:
+        assert process.stdin and process.stdout
+        self.input, self.output = process.stdin, process.stdout
+        self.used_ms = Node(process.pid, "").used_ms
+
+    def send(self, value: Any) -> None:
+        print(json.dumps(value), file=self.input, flush=True)
+
+    def fetch(self, targets: Sequence[Target]) -> list[bytes]:
+        self.send(targets)
+        if not (line := self.output.readline()):
+            sys.exit("the worker process has ended")
+        return [json.dumps(one).encode() for one in json.loads(line)]
+
+
+@contextlib.contextmanager
+def tantivy() -> Iterator[Worker]:
+    """An empty Tantivy index in memory."""
+    command = [install("tantivy") / "bin/python", Path(__file__).with_name("tantivy_worker.py")]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            yield Worker(process)
+        finally:
+            process.terminate()
