@@ -9,6 +9,7 @@
 #include "catalog/search/index/index.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/search/index/purge.h"
+#include "catalog/store/revision.h"
 #include "catalog/upkeep/index_renames.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "node/daemon/catchup.h"
@@ -30,6 +31,7 @@ struct node_indexer {
 	int failure;          /* that was told last: a disk may be full for long */
 	uint64_t purge_spent_ns, purge_next_ns; /* of the current pass; earliest start of the next */
 	size_t place_turn;
+	uint64_t placed_revision; /* of the store, when no default place had to change */
 	/* Of the newest step: */
 	bool more, rebuilding, has_placed;
 	uint64_t done, told;
@@ -158,9 +160,13 @@ static void maintain(struct node_indexer *indexer)
 static void run(void *arg)
 {
 	struct node_indexer *indexer = arg;
-	int r = catalog_index_default_place_step(indexer->options.store, indexer->options.charter,
-						 &indexer->place_turn);
+	uint64_t revision = catalog_store_revision(indexer->options.store);
+	int r = 0;
 
+	if (revision == 0 || revision != indexer->placed_revision)
+		r = catalog_index_default_place_step(indexer->options.store,
+						     indexer->options.charter, &indexer->place_turn);
+	indexer->placed_revision = r == 0 ? revision : 0;
 	indexer->has_placed = r > 0;
 	maintain(indexer);
 	if (r < 0 && indexer->outcome == 0 && !indexer->more)

@@ -9,6 +9,7 @@
 #include "tools/editor/hosted/succession.h"
 
 #include <errno.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/file.h>
@@ -40,6 +41,7 @@
 #define NOTICE_S ((int64_t)7 * 24 * 3600)
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+static atomic_bool has_saved; /* since the last check of all members */
 
 /* A member's file, from open_file() to close_file(), which hold the mutex. */
 struct file {
@@ -62,6 +64,7 @@ static int save(const struct file *file)
 		r = editor_directory_replace(file->fd, EDITOR_SUCCESSION_FILE,
 					     catalog_buffer_span(&text));
 	(void)flock(file->fd, LOCK_UN); /* at the latest, closing releases it */
+	atomic_store(&has_saved, true);
 	catalog_buffer_close(&text);
 	return r;
 }
@@ -581,7 +584,8 @@ static int sign_date(struct file *file, int64_t last_s)
 	return 0;
 }
 
-/* custody is the node's map for the member, or NULL.  Returns false after a failure. */
+/* custody is the node's map for the member, or NULL.  Returns false after a failure, or if a notice
+ * period is running. */
 static bool follow(struct editor *host, const struct catalog_charter *charter, const char *member,
 		   const struct catalog_value *custody, bool may_sign)
 {
@@ -600,10 +604,10 @@ static bool follow(struct editor *host, const struct catalog_charter *charter, c
 						 : 0;
 	if (close_file(&file, r, &error) != 0) /* the next check tries again */
 		node_log_line(host->log, NODE_LOG_WARNING, "%s", error.text);
-	return r >= 0;
+	return r >= 0 && !(state.has_notice && state.step == EDITOR_SUCCESSION_NAMED);
 }
 
-/* Returns false after a failure. */
+/* Returns false if it must be repeated even without a change. */
 static bool follow_all(struct editor *host, const struct catalog_charter *charter)
 {
 	struct catalog_value *answer = NULL;
@@ -663,11 +667,12 @@ void editor_succession_tick(struct editor_succession_follower *follower, uint64_
 	struct editor_charter *held = editor_take_charter(host);
 	glob_t found = {0};
 
-	if (!catalog_hash_equal(&follower->head, catalog_charter_head(held->charter)))
+	if (!catalog_hash_equal(&follower->head, catalog_charter_head(held->charter))) {
 		follower->due_ms = 0;
-	if (now_ms >= follower->due_ms)
+		follower->activity = (struct tools_activity){0};
 		(void)tools_tree_find(host->dir, "/" EDITOR_HOSTED_DIR "/*/" EDITOR_SUCCESSION_FILE,
 				      &found); /* or none */
+	}
 	follower->head = *catalog_charter_head(held->charter);
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		struct editor_succession state;
@@ -678,17 +683,18 @@ void editor_succession_tick(struct editor_succession_follower *follower, uint64_
 		*strrchr(found.gl_pathv[i], '/') = '\0';
 		r = open_file(host, held->charter, strrchr(found.gl_pathv[i], '/') + 1, &state,
 			      &file);
-		if (state.has_notice && state.step == EDITOR_SUCCESSION_NAMED)
-			follower->activity = (struct tools_activity){0}; /* time alone can end it */
 		if (close_file(&file, r, &error) != 0) /* the next request tries again */
 			node_log_line(host->log, NODE_LOG_WARNING, "%s", error.text);
 	}
 	globfree(&found);
-	if (now_ms >= follower->due_ms && check_motions(host, held->charter)) {
-		if (tools_activity_check(&follower->activity, host->node_dir) &&
-		    !follow_all(host, held->charter))
+	if (now_ms >= follower->due_ms) {
+		bool has_changed = tools_activity_check(&follower->activity, host->node_dir);
+		bool is_needed = atomic_exchange(&has_saved, false) || has_changed;
+		bool is_down = is_needed && !check_motions(host, held->charter);
+
+		if (is_down || (is_needed && !follow_all(host, held->charter)))
 			follower->activity = (struct tools_activity){0};
-		follower->due_ms = now_ms + CHECK_MS;
+		follower->due_ms = is_down ? 0 : now_ms + CHECK_MS;
 	}
 	editor_return_charter(host, held);
 }

@@ -30,6 +30,7 @@
 #define DELAY_MS_MIN   2000
 #define DELAY_MS_MAX   900000
 #define SOURCES_MS     30000
+#define CHECK_MS       300000
 #define BULK_PAUSE_MS  30000 /* after a failure, which may be the server's own rate limit */
 #define TICK_MS        1000
 #define FAILURE_KEEP_S ((int64_t)90 * 24 * 3600)
@@ -339,8 +340,11 @@ static void *run(void *arg)
 		editor_notify_members(sender->host, sender->tenants, &sender->progress);
 		editor_concerns_notify(sender->host, sender->tenants);
 		editor_notify_motions(sender->host, (int64_t)time(NULL));
-		sender->check(sender->host);
 		sender->sources_ms = node_clock_ms() + SOURCES_MS;
+	}
+	if (is_on && node_clock_ms() >= sender->check_ms) {
+		sender->check(sender->host);
+		sender->check_ms = node_clock_ms() + CHECK_MS;
 	}
 	if (node_clock_ms() >= sender->prune_ms) {
 		prune_records(sender->host, "/" NODE_MAIL_DIR "/" EDITOR_OUTBOX_FAILED_DIR "/*");

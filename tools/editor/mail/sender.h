@@ -17,12 +17,11 @@
 struct editor_sender {
 	struct editor *host;
 	struct editor_tenants *tenants;
-	void (*check)(
-		struct editor *host); /* queues further notifications, with the other checks */
+	void (*check)(struct editor *host); /* queues digests; called every five minutes */
 	pthread_t thread;
 	bool has_thread;
 	atomic_bool is_stopped;
-	uint64_t sources_ms, retry_ms, delay_ms, prune_ms;
+	uint64_t sources_ms, check_ms, retry_ms, delay_ms, prune_ms;
 	struct editor_notify_progress progress;
 	struct editor_backoff backoff;
 	uint64_t bulk_retry_ms;        /* when refused bulk messages are tried again */
