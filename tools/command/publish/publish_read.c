@@ -263,9 +263,10 @@ static void read_file(struct tools_publish_run *run, const struct catalog_reader
 		(void)node_error_set(&error, r, "%s", catalog_reader_input_explain(r));
 	} else {
 		r = node_reader_read_file(run->sources->reader, fileno(file),
-					  callback == NULL  ? NODE_READER_READ_AHEAD
-					  : source->is_page ? NODE_READER_READ_PAGE
-							    : NODE_READER_READ_FILE,
+					  callback == NULL      ? NODE_READER_READ_AHEAD
+					  : source->is_page     ? NODE_READER_READ_PAGE
+					  : run->only_describes ? NODE_READER_READ_SAMPLE
+								: NODE_READER_READ_FILE,
 					  &options, callback, arg, &error);
 		if (file != run->input->file)
 			(void)fclose(file); /* only read */

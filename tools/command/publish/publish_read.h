@@ -49,6 +49,7 @@ struct tools_publish_run {
 	/* Ids of what is not public, with the reason; above STAYS, of what may be all the same. */
 	struct catalog_reader_queue *hidden;
 	struct tools_idset seen; /* ids of the records so far, if a source has supplements */
+	bool only_describes;     /* the current survey needs none of the records */
 	bool is_rehearsal;       /* it only finds the missing listings */
 	bool is_unconfirmed;     /* they could not be confirmed to be gone, so they stay */
 	struct catalog_value *missing_ids; /* of a rehearsal, as the node lists them; or NULL */

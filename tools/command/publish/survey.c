@@ -43,8 +43,12 @@ int tools_survey_describe(struct tools_survey *survey, bool uses_saved_maps)
 		pass->salt = catalog_value_get_text(survey->run->named->settings, "salt");
 	if (!uses_saved_maps)
 		options.map_count = 0;
+	survey->run->only_describes = pass->samples == NULL && pass->evidence == NULL;
 	r = node_survey_run(pass, &options, survey->layout, on_record, survey,
 			    &survey->description);
+	survey->run->only_describes = false;
+	if (r == 0 && tools_interrupt_came()) /* after the last record */
+		return -EINTR;
 	return r == -ECANCELED ? 0 : r;
 }
 
