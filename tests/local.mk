@@ -64,6 +64,7 @@ LINT_TESTS += %D%/tools/test_lint.sh
 
 include $(srcdir)/tests/integration/local.mk
 include $(srcdir)/tests/browser/local.mk
+include $(srcdir)/tests/manual/local.mk
 include $(srcdir)/tests/sim/local.mk
 include $(srcdir)/tests/assistant/local.mk
 include $(srcdir)/tests/catalog/local.mk

@@ -53,7 +53,6 @@ DEFAULT_TESTS += %D%/test_delist.sh
 DEFAULT_TESTS += %D%/test_demo.sh
 DEFAULT_TESTS += %D%/test_dictionary.sh
 DEFAULT_TESTS += %D%/test_dictionary_install.sh
-DEFAULT_TESTS += %D%/test_docs.sh
 DEFAULT_TESTS += %D%/test_edition.sh
 DEFAULT_TESTS += %D%/test_encoding.sh
 DEFAULT_TESTS += %D%/test_erase.sh

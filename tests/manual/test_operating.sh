@@ -1,0 +1,175 @@
+#!/bin/bash
+# Run the commands of the reference pages on operation and governance.
+set -euo pipefail
+: "${srcdir:?}" "${top_builddir:?}"
+pages='installation containers configuration networking reverse-proxy backup monitoring troubleshooting
+	mail charter keys hosting takedown ../security'
+# shellcheck source=tests/manual/lib.sh
+. "$srcdir/tests/manual/lib.sh"
+prepare
+
+expect 0 fedcat publish schools.json --dir hd/nbs
+expect 0 fedcat publish hospitals.json --prefix hospital- --dir hd/nbs
+
+# takedown.md
+expect 0 fedcat federation create Surveys --out surveys --member "nbs=Bureau,country=KE"
+printf 'ID,Title,Licence\nsurvey-2019,Household survey,CC0\n' >datasets.csv
+expect 0 fedcat publish datasets.csv --dir surveys/nbs
+typed surveys/nbs 'fedcat hide nbs/survey-2019 --reason personal-data --note "case 2031/17"'
+typed surveys/nbs 'fedcat hidden'
+says out 'case 2031/17'
+typed surveys/nbs 'fedcat unhide nbs/survey-2019'
+typed surveys/nbs 'fedcat charter propose --delist nbs/survey-2019 --reason copyright'
+typed surveys/nbs 'fedcat hidden'
+says out copyright
+sed -i 's/Household/Farm/' datasets.csv
+typed surveys/nbs 'fedcat publish datasets.csv --erase-older'
+typed surveys/nbs 'fedcat withdraw survey-2019 --erase'
+
+# charter.md: create a federation from a table
+printf 'name,title,country\nnbs,Bureau,KE\nuni,University,TZ\nmoh,Health,UG\nmet,Weather,KE\nfao,Food,IT\nsea,Sea,KE\n' >members.csv
+typed . 'fedcat federation create "Health and Data" --members members.csv --council nbs,uni,moh,met,fao --threshold 3 --out hd' \
+	'--out hd' '--out table'
+says table/to_send/sea.txt "fedcat join charter"
+
+# charter.md: two of three members sign an amendment file
+typed hd/nbs 'fedcat charter propose --suspend moh' moh 'moh --output amendment-7.txt'
+typed hd/nbs 'fedcat charter show amendment-7.txt'
+says out moh
+typed hd/uni 'fedcat charter sign amendment-7.txt'
+typed hd/uni 'fedcat charter submit amendment-7.txt'
+expect 0 fedcat charter submit amendment-7.txt --dir hd/nbs
+
+# networking.md, installation.md and troubleshooting.md: bundles, a snapshot and an audit
+typed hd/nbs 'fedcat bundle export /media/usb/monday' /media/usb/ "$work/"
+cp hd/charter charter
+typed hd/nbs 'fedcat init --charter charter --dir mirror'
+typed hd/nbs 'fedcat bundle import /media/usb/monday --dir mirror' /media/usb/ "$work/"
+typed hd/nbs 'fedcat bundle export /media/usb/tuesday --since /media/usb/monday' /media/usb/ "$work/"
+cp -r hd/nbs snapshot
+typed hd/uni 'fedcat search rice --dir /mnt/snapshot/fedcat' /mnt/snapshot/fedcat snapshot
+says out 'Rice yield'
+typed hd/nbs 'fedcat audit --dir /var/lib/fedcat' /var/lib/fedcat hd/nbs
+
+# backup.md and configuration.md: backups and settings
+typed hd/nbs 'fedcat backup /var/backups/nbs' /var/backups/nbs "$work/backup-of-nbs"
+typed hd/nbs 'fedcat restore /var/backups/nbs --dir /var/lib/fedcat' /var/backups/nbs "$work/backup-of-nbs" \
+	/var/lib/fedcat brought-back
+typed hd/nbs 'fedcat backup /var/backups/rolled-back --dir /var/lib/fedcat' /var/backups "$work" /var/lib/fedcat snapshot
+typed hd/nbs 'fedcat restore /var/backups/rolled-back --dir /var/lib/fedcat --yes' /var/backups "$work" /var/lib/fedcat snapshot
+expect 4 fedcat publish schools.json --dir snapshot
+typed hd/nbs 'fedcat doctor --watch scanner=on'
+typed hd/nbs 'fedcat doctor --watch backup=8'
+typed hd/nbs 'fedcat doctor --watch editor=off'
+typed hd/nbs 'fedcat config'
+says out retention-days
+typed hd/nbs 'fedcat harvests'
+typed hd/nbs 'fedcatd --dir /var/lib/fedcat --check' /var/lib/fedcat hd/nbs
+
+# charter.md and keys.md: admission, rules and key rotation
+typed '' 'fedcat join https://data.example.org --as "moh=Ministry of Health,country=UG,sector=health" --dir moh' \
+	https://data.example.org "hd/charter --wait no" '"moh=' '"who=' '--dir moh' '--dir who'
+cp out request.txt
+typed hd/nbs 'fedcat charter propose --admit-request request.txt' request.txt 'request.txt --output admitted.txt'
+typed hd/nbs 'fedcat charter propose --licences https://creativecommons.org/licenses/by/4.0/,odbl --listings 50000 --retention 90' \
+	'retention 90' 'retention 90 --output rules.txt'
+typed hd/uni 'fedcat key rotate --output rotate.txt'
+typed hd/nbs 'fedcat charter list'
+typed hd/nbs 'fedcat members'
+says out Bureau
+
+# backup.md: register a node key through another member
+expect 0 fedcat publish schools.json --dir hd/uni
+expect 0 fedcat bundle export first --dir hd/uni
+expect 0 fedcat bundle import first --dir hd/nbs
+expect 0 fedcat init --charter charter --key hd/uni/member.key --dir again
+typed hd/nbs 'fedcat bundle export log'
+fedcatd --dir again --listen 127.0.0.1:0 --http off 2>again.log &
+trap 'fedcat stop --dir "$work/again" >/dev/null || :; rm -rf "$work"' EXIT
+within 60 test -s again/addresses
+typed again 'fedcat bundle import log'
+size=$(fedcat status --dir hd/nbs | awk '$1 == "uni" {print $NF}')
+typed again 'fedcat confirm MEMBER=SIZE...' MEMBER=SIZE... "nbs=$size moh=0"
+expect 0 fedcat key make other.key
+typed again 'fedcat key delegate KEY --role publisher' KEY "$(grep -oE '[0-9a-f]{64}' out | head -n 1)"
+typed again 'fedcat bundle export named'
+typed hd/nbs 'fedcat bundle import named'
+expect 0 fedcat stop --dir again
+
+# keys.md: the spare council key replaces a lost member key
+mv hd before
+typed '' 'fedcat federation create "Health and Data" --out hd --member "nbs=National Bureau of Statistics,country=KE" ...' \
+	... '--member "uni=University,country=TZ"'
+typed '' 'fedcat key make new.key --member'
+key=$(grep -oE '[0-9a-f]{64}' out | head -n 1)
+typed hd/nbs 'fedcat charter propose --rotate uni=KEY' KEY "$key"
+mv hd/council-spare.key .
+typed hd/nbs 'fedcat charter sign amendment-1.txt --key council-spare.key'
+typed hd/nbs 'fedcat charter submit amendment-1.txt'
+
+# keys.md and hosting.md: a cut-off after a theft, and recovery files
+typed hd/nbs 'fedcat log --member ngo --checkpoints' ngo uni
+expect 0 fedcat key make newer.key --member
+typed hd/nbs 'fedcat charter propose --rotate ngo=KEY --after N' ngo uni KEY "$(grep -oE '[0-9a-f]{64}' out | head -n 1)" 'after N' 'after 0'
+(umask 077 && echo "a long passphrase" >passphrase)
+FEDCAT_PASSPHRASE_FILE=passphrase expect 0 fedcat key export ngo-recovery.json --dir hd/nbs
+FEDCAT_PASSPHRASE_FILE=passphrase typed moved 'fedcat init --charter https://example.org --key ngo-recovery.json' \
+	https://example.org hd/nbs/charter
+
+# hosting.md: the host list
+mkdir -p hd/nbs/editor
+echo 'url = https://edit.example.org' >hd/nbs/editor/config
+typed hd/nbs 'fedcat host invite "ngo=Water Network,country=MW"'
+says out https://edit.example.org/hosted/ngo/invitation/
+typed hd/nbs 'fedcat host add ngo'
+typed hd/nbs 'fedcat host'
+says out waiting
+typed hd/nbs 'fedcat host remove ngo'
+
+# monitoring.md
+serve
+as_printed monitoring.md 'fedcat health'
+curl -fsS -H 'Accept: text/plain' "$http/metrics" | sed -n 's/^# HELP //p' >described
+in_table monitoring.md
+
+
+finish <<'COMMANDS'
+cli/test_admit.sh fedcat charter propose --admit-request inbox/ --online
+cli/test_harvests.sh fedcat harvest --once
+cli/test_motions.sh fedcat charter vote ID
+cli/test_motions.sh fedcat charter propose --online --suspend moh
+cli/test_motions.sh fedcat charter vote 3f9a07c1
+council/test_decisions.py fedcat charter propose --edition 4 --online
+cli/test_rivals.sh fedcat charter submit CHARTER --replace
+cli/test_delist.sh fedcat charter propose --delist moh/patients-2024 --reason personal-data --online
+cli/test_base.sh fedcat charter propose --base https://data.example.org --online
+cli/test_rotate.sh fedcat key rotate --online
+cli/test_cancel_rotation.sh fedcat key rotate --cancel
+cli/test_member_gone.sh fedcat charter propose --expel moh --council nbs,uni,met --output expel.txt
+cli/test_member_gone.sh fedcat charter sign expel.txt
+cli/test_member_gone.sh fedcat charter submit expel.txt
+editor/test_revoked.py fedcat revoked
+editor/test_revoked.py fedcat revoked --sign DIGEST
+editor/test_revoked.py fedcat revoked --dismiss DIGEST
+cli/test_confirm.sh fedcat confirm moh=1204 uni=1198
+cli/test_key.sh fedcat key encrypt
+integration/test_setup_proxy.sh sudo fedcat setup
+integration/test_container.sh sudo make install && sudo systemd-sysusers && sudo systemd-tmpfiles --create
+cli/test_via.sh fedcat join https://data.example.org --as "ngo=Water Network,country=MW" --hosted
+cli/test_via.sh fedcat publish wells.csv --via https://data.example.org
+editor/signer/test_nodes.sh curl -fsS https://edit.example.org/hosted/ngo/scripts/signer.js | sha256sum
+editor/test_mail.py fedcat doctor --mail you@example.org
+cli/test_reload.sh systemctl reload fedcatd
+integration/test_service.sh systemctl start fedcatd
+integration/test_package.sh sudo apt install ./build-package/fedcat_*.deb
+system/test_apt.py sudo install -D -m 644 /srv/fedcat-release/fedcat.gpg /etc/apt/keyrings/fedcat.gpg
+system/test_apt.py echo "deb [signed-by=/etc/apt/keyrings/fedcat.gpg] file:/srv/fedcat-release/apt $VERSION_CODENAME main" |
+system/test_apt.py sudo apt-get update --error-on=any && sudo apt-get install fedcat
+integration/test_container.sh buildah bud --format docker -t fedcat -f tools/container/Containerfile .
+integration/test_container.sh docker compose exec -T bureau fedcat publish - <data.json
+integration/test_container.sh docker build -t fedcat -f tools/container/Containerfile .
+integration/test_container.sh docker run --rm -it --no-healthcheck -p 127.0.0.1:7500-7509:7500-7509 --entrypoint fedcat-demo fedcat
+system/test_compose.py docker compose up -d
+system/test_compose.py docker compose logs setup
+cli/test_first_start.sh docker run -v fedcat:/var/lib/fedcat -e FEDCAT_JOIN=https://example.org -e FEDCAT_JOIN_AS=moh=MoH,country=UG fedcat
+COMMANDS
