@@ -173,7 +173,7 @@ libtools_a_SOURCES = \
 	%D%/command/publish/publish_own.c %D%/command/publish/publish_own.h \
 	%D%/command/publish/publish_report.c %D%/command/publish/publish_report.h \
 	%D%/command/publish/publish_sources.c %D%/command/publish/publish_sources.h \
-	%D%/command/publish/publish_account.c %D%/command/publish/publish_account.h \
+	%D%/command/publish/publish_input_counts.c %D%/command/publish/publish_input_counts.h \
 	%D%/command/publish/publish_tally.c %D%/command/publish/publish_tally.h \
 	%D%/command/publish/publish_witness.c %D%/command/publish/publish_witness.h \
 	%D%/command/operate/running.c %D%/command/operate/running.h \
@@ -210,7 +210,7 @@ libtools_a_SOURCES = \
 	%D%/harvest/cache.c %D%/harvest/cache.h \
 	%D%/harvest/link.c %D%/harvest/link.h \
 	%D%/web/link_header.c %D%/web/link_header.h \
-	%D%/harvest/survey.c %D%/harvest/survey.h \
+	%D%/harvest/link_check.c %D%/harvest/link_check.h \
 	%D%/harvest/spool.c %D%/harvest/spool.h \
 	%D%/harvest/plan.c %D%/harvest/plan.h \
 	%D%/harvest/page.c %D%/harvest/page.h \

@@ -1,5 +1,5 @@
 libformat_a_SOURCES += \
-	%D%/account.c %D%/account.h \
+	%D%/input_counts.c %D%/input_counts.h \
 	%D%/ckan.c %D%/ckan.h \
 	%D%/contact.c %D%/contact.h \
 	%D%/datajson.c %D%/datajson.h \

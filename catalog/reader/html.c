@@ -131,7 +131,7 @@ static void skip_table(struct reading *reading, const struct catalog_reader_head
 
 	if (header->known == 0)
 		return;
-	reading->sink->rest.totals[CATALOG_ACCOUNT_SHEETS]++;
+	reading->sink->rest.totals[CATALOG_INPUT_SHEETS]++;
 	(void)snprintf(name, sizeof name, "table %zu", reading->tables);
 	catalog_reader_sink_note(reading->options, "sheet", name, NULL,
 				 "table skipped because only the first table of datasets in a page "
@@ -161,8 +161,8 @@ static void end_table(struct reading *reading)
 		reading->was_read = true;
 		r = catalog_reader_table_read(&rows, reading->options, reading->sink,
 					      reading->error);
-		catalog_account_add(&reading->sink->rest, CATALOG_ACCOUNT_SHEETS,
-				    CATALOG_ACCOUNT_PUBLISHED, r == 0);
+		catalog_input_counts_add(&reading->sink->rest, CATALOG_INPUT_SHEETS,
+					 CATALOG_INPUT_PUBLISHED, r == 0);
 	}
 	if (r == 0 && header.is_too_wide && !reading->is_refused)
 		(void)catalog_reader_heading_refuse(&header, &reading->refusal); /* the message */

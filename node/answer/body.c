@@ -39,7 +39,7 @@ struct lines {
 	struct node_reader_out records; /* as the reader would send them */
 	struct catalog_reader_duplicates ids;
 	struct catalog_buffer encoded; /* of the current listing */
-	struct catalog_account account;
+	struct catalog_input_counts input_counts;
 	uint64_t count, number; /* of records; of the current line */
 };
 
@@ -62,7 +62,7 @@ static int add_line(struct lines *lines, struct catalog_span text)
 	lines->encoded.len = 0;
 	if (r == 0)
 		r = catalog_value_encode(catalog_value_get(line, "listing"), &lines->encoded);
-	record.files = catalog_account_files(catalog_value_get(line, "listing"));
+	record.files = catalog_input_counts_files(catalog_value_get(line, "listing"));
 	catalog_value_free(line);
 	if (r == 0)
 		r = catalog_reader_duplicates_add(&lines->ids, id);
@@ -71,15 +71,15 @@ static int add_line(struct lines *lines, struct catalog_span text)
 	(void)snprintf(place, sizeof place, "record %" PRIu64 " (line %" PRIu64 ")", ++lines->count,
 		       lines->number); /* it fits */
 	record.encoded = catalog_buffer_span(&lines->encoded);
-	lines->account.totals[CATALOG_ACCOUNT_RECORDS]++;
-	lines->account.totals[CATALOG_ACCOUNT_FILES] += record.files;
+	lines->input_counts.totals[CATALOG_INPUT_RECORDS]++;
+	lines->input_counts.totals[CATALOG_INPUT_FILES] += record.files;
 	return node_reader_records_put(&lines->records, &(struct node_reader_record){.it = record});
 }
 
 /* Convert a body of which every line is plain or empty, and no id is repeated.  Returns false for
  * any other. */
 static bool convert(struct catalog_span body, struct catalog_buffer *ret_records,
-		    struct catalog_account *ret_account)
+		    struct catalog_input_counts *ret_input_counts)
 {
 	struct lines lines = {0};
 	int r = 0;
@@ -95,7 +95,7 @@ static bool convert(struct catalog_span body, struct catalog_buffer *ret_records
 	}
 	catalog_reader_duplicates_close(&lines.ids);
 	catalog_buffer_close(&lines.encoded);
-	*ret_account = lines.account;
+	*ret_input_counts = lines.input_counts;
 	if (r == 0)
 		*ret_records = lines.records.bytes;
 	else
@@ -156,14 +156,14 @@ int node_body_read(struct catalog_span body, const struct catalog_reader_options
 		   struct node_error *ret_error)
 {
 	struct catalog_buffer records = {0};
-	struct catalog_account account;
+	struct catalog_input_counts input_counts;
 	int r;
 
-	if (options->mapping != NULL || !convert(body, &records, &account))
+	if (options->mapping != NULL || !convert(body, &records, &input_counts))
 		return read_foreign(body, options, is_stopped, each, arg, ret_error);
 	r = replay(catalog_buffer_span(&records), each, arg);
 	if (options->counted != NULL)
-		options->counted(options->counted_arg, "native", &account);
+		options->counted(options->counted_arg, "native", &input_counts);
 	catalog_buffer_close(&records);
 	return r;
 }

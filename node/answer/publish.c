@@ -9,7 +9,7 @@
 #include <sodium.h>
 
 #include "catalog/base/map.h"
-#include "catalog/format/account.h"
+#include "catalog/format/input_counts.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
@@ -406,7 +406,7 @@ static int add_unpublished(struct catalog_value **list, const char *id,
 
 	catalog_map_text(&fields, "id", id);
 	catalog_map_bool(&fields, "held", is_held);
-	catalog_map_count(&fields, "files", catalog_account_files(listing));
+	catalog_map_count(&fields, "files", catalog_input_counts_files(listing));
 	if (*list == NULL)
 		*list = catalog_value_new_list();
 	catalog_map_push(&r, *list, fields);

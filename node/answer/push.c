@@ -15,7 +15,7 @@
 #include "node/home/columns.h"
 #include "node/source/recognise.h"
 #include "node/source/source.h"
-#include "node/reader/account.h"
+#include "node/reader/input_counts.h"
 #include "node/source/layout.h"
 #include "node/source/match.h"
 
@@ -205,7 +205,7 @@ struct lines {
 	struct catalog_value *items;        /* the pending batch, or NULL */
 	struct catalog_value *rejections;   /* only the first ones */
 	uint64_t created, changed, unchanged, rejected, read;
-	struct node_account account;
+	struct node_input_counts input_counts;
 	struct node_error *error;
 	bool has_ended; /* the node ended the run */
 };
@@ -246,7 +246,7 @@ static int put_items(struct lines *lines)
 	lines->has_ended = r != 0;
 	if (r != 0)
 		return r;
-	node_account_response(&lines->account, answer);
+	node_input_counts_response(&lines->input_counts, answer);
 	lines->created += catalog_value_get_count(answer, "new");
 	lines->changed += catalog_value_get_count(answer, "changed");
 	lines->unchanged += catalog_value_get_count(answer, "unchanged");
@@ -306,7 +306,7 @@ static int each(void *arg, const struct catalog_reader_record *record,
 
 	(void)repairs; /* the response does not list them */
 	lines->read++;
-	node_account_record(&lines->account, record);
+	node_input_counts_record(&lines->input_counts, record);
 	if (lines->source != NULL && id != NULL) {
 		id = catalog_prefix_apply(catalog_value_get_text(lines->source, "prefix"), id,
 					  room);
@@ -326,8 +326,8 @@ static int each(void *arg, const struct catalog_reader_record *record,
 		(void)snprintf(expected, sizeof expected,
 			       "an id that begins with the token's prefix \"%s\"", prefix);
 		if (!record->is_repeat)
-			catalog_account_move(&lines->account.parts, CATALOG_ACCOUNT_REJECTED,
-					     record->files);
+			catalog_input_counts_move(&lines->input_counts.parts,
+						  CATALOG_INPUT_REJECTED, record->files);
 		return reject(lines, record->place, id, "/identifier", id, expected);
 	}
 	return gather(lines, id, record);
@@ -489,7 +489,7 @@ static int make_report(struct lines *lines, struct catalog_value *end,
 	catalog_map_count(&fields, "rejected", lines->rejected);
 	catalog_map_value(&fields, "rejections", lines->rejections);
 	lines->rejections = NULL; /* now owned by fields */
-	catalog_map_value(&fields, "input", node_account_value(&lines->account));
+	catalog_map_value(&fields, "input", node_input_counts_value(&lines->input_counts));
 	node_push_add_findings(end, &fields);
 	catalog_map_value(&fields, "checkpoint", catalog_value_take(end, "checkpoint"));
 	catalog_map_text(&fields, "warning", catalog_value_text(catalog_value_get(end, "warning")));
@@ -503,8 +503,8 @@ static int read_lines(struct lines *lines)
 	int r, put_error;
 
 	lines->error->text[0] = '\0';
-	lines->options.counted = node_account_counted;
-	lines->options.counted_arg = &lines->account;
+	lines->options.counted = node_input_counts_counted;
+	lines->options.counted_arg = &lines->input_counts;
 	r = lines->source != NULL ? read_as_source(lines, &why)
 				  : read_body(lines, 0, &lines->options, each, lines, &why);
 	if (r == 0)
@@ -552,6 +552,6 @@ out:
 	catalog_value_free(end);
 	catalog_value_free(lines.items);
 	catalog_value_free(lines.rejections);
-	node_account_close(&lines.account);
+	node_input_counts_close(&lines.input_counts);
 	return r;
 }

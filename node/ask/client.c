@@ -24,7 +24,7 @@
 #include "catalog/base/value_get.h"
 #include "node/ask/standalone.h"
 #include "node/ask/channel.h"
-#include "node/reader/account.h"
+#include "node/reader/input_counts.h"
 #include "node/answer/control.h"
 #include "node/ask/reply.h"
 #include "node/ask/signer.h"
@@ -56,7 +56,7 @@ struct node_client {
 	struct node_client_counts counts;
 	node_client_rejected rejected;
 	void *rejected_arg;
-	struct node_account *account; /* borrowed; may be NULL */
+	struct node_input_counts *account; /* borrowed; may be NULL */
 };
 
 /* --- opening ---------------------------------------------------------------------------------- */
@@ -266,7 +266,7 @@ void node_client_on_rejected(struct node_client *client, node_client_rejected re
 	client->rejected_arg = arg;
 }
 
-void node_client_set_account(struct node_client *client, struct node_account *account)
+void node_client_set_account(struct node_client *client, struct node_input_counts *account)
 {
 	client->account = account;
 }
@@ -340,7 +340,7 @@ static void take_counts(struct node_client *client, const struct catalog_value *
 	client->counts.erased_older += catalog_value_get_count(answer, "erased_older");
 	client->counts.kept = catalog_value_get_count(answer, "kept");
 	if (client->account != NULL)
-		node_account_response(client->account, answer);
+		node_input_counts_response(client->account, answer);
 	if (catalog_value_type(rejected) != CATALOG_VALUE_LIST)
 		return;
 	for (size_t i = 0; i < catalog_value_count(rejected); i++) {

@@ -83,7 +83,7 @@ typedef void (*node_client_rejected)(void *arg, const char *id, const char *path
 void node_client_on_rejected(struct node_client *client, node_client_rejected rejected, void *arg);
 
 /* Count the listings that the node holds or rejects in an account, which is borrowed; NULL: none. */
-struct node_account;
-void node_client_set_account(struct node_client *client, struct node_account *account);
+struct node_input_counts;
+void node_client_set_account(struct node_client *client, struct node_input_counts *account);
 
 #endif

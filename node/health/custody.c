@@ -12,7 +12,7 @@
 
 #define SAVED_BYTES_MAX (1024u * 1024)
 
-struct survey {
+struct keys {
 	struct node_health *health;
 	struct catalog_buffer saved; /* the public keys in the last backup */
 	size_t count, unsaved_count;
@@ -28,15 +28,15 @@ static void report_seat(struct node_health *health, const char *member)
 
 static int count_key(const struct node_hosting_custody_key *kept, void *arg)
 {
-	struct survey *survey = arg;
-	const struct catalog_charter *charter = survey->health->charter;
+	struct keys *keys = arg;
+	const struct catalog_charter *charter = keys->health->charter;
 
-	survey->count++;
-	survey->unsaved_count +=
-		survey->saved.len == 0 || memmem(survey->saved.bytes, survey->saved.len,
-						 kept->key.bytes, sizeof kept->key.bytes) == NULL;
+	keys->count++;
+	keys->unsaved_count +=
+		keys->saved.len == 0 || memmem(keys->saved.bytes, keys->saved.len, kept->key.bytes,
+					       sizeof kept->key.bytes) == NULL;
 	if (charter != NULL && catalog_votes_has_seat(catalog_charter_council(charter), &kept->key))
-		report_seat(survey->health, kept->member);
+		report_seat(keys->health, kept->member);
 	return 0;
 }
 
@@ -59,7 +59,7 @@ static void check_seats(struct node_health *health)
 
 void node_custody_check_health(struct node_health *health)
 {
-	struct survey survey = {.health = health};
+	struct keys keys = {.health = health};
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_key key;
 	bool is_encrypted;
@@ -67,18 +67,18 @@ void node_custody_check_health(struct node_health *health)
 	if (health->charter != NULL)
 		check_seats(health);
 	if (node_datadir_path(health->dir, NODE_STATE_CUSTODY_SAVED, path, NULL) == 0)
-		(void)node_datadir_read(path, SAVED_BYTES_MAX, &survey.saved, NULL); /* or none */
-	(void)node_hosting_custody_each(health->dir, NULL, count_key, &survey);      /* likewise */
-	catalog_buffer_close(&survey.saved);
-	if (survey.count == 0 ||
+		(void)node_datadir_read(path, SAVED_BYTES_MAX, &keys.saved, NULL); /* or none */
+	(void)node_hosting_custody_each(health->dir, NULL, count_key, &keys);      /* likewise */
+	catalog_buffer_close(&keys.saved);
+	if (keys.count == 0 ||
 	    node_datadir_path(health->dir, NODE_HOSTING_CUSTODY_SECRET, path, NULL) != 0)
 		return;
-	if (survey.unsaved_count > 0 && !node_services_is_off(health->dir, NODE_SERVICE_BACKUP))
+	if (keys.unsaved_count > 0 && !node_services_is_off(health->dir, NODE_SERVICE_BACKUP))
 		NODE_FINDING_ADVISE(health->findings, CUSTODY_BACKUP,
 				    "Run 'fedcat backup' or 'fedcat key backup'. After a disk "
 				    "failure, the council would have to replace such keys.",
-				    "%zu kept key%s in no backup", survey.unsaved_count,
-				    survey.unsaved_count == 1 ? " is" : "s are");
+				    "%zu kept key%s in no backup", keys.unsaved_count,
+				    keys.unsaved_count == 1 ? " is" : "s are");
 	if (node_keyfile_look(path, &is_encrypted, &key, NULL) != 0)
 		NODE_FINDING_ADVISE(health->findings, CUSTODY_KEY,
 				    "Restore it from a backup, with mode 0600. The kept keys "

@@ -70,12 +70,12 @@ static void take_fact(struct reading *reading, struct node_reader_in *in)
 static void take_counts(struct reading *reading, struct node_reader_in *in)
 {
 	const char *format = node_reader_wire_text(in, FORMAT_BYTES_MAX);
-	struct catalog_account rest;
+	struct catalog_input_counts rest;
 
-	for (size_t unit = 0; unit < CATALOG_ACCOUNT_UNITS; unit++) {
+	for (size_t unit = 0; unit < CATALOG_INPUT_UNITS; unit++) {
 		rest.totals[unit] = node_reader_wire_number(in, UINT32_MAX);
-		for (size_t i = 0; i < CATALOG_ACCOUNT_OUTCOMES; i++)
-			rest.counts[unit][i] = node_reader_wire_number(in, UINT32_MAX);
+		for (size_t i = 0; i < CATALOG_INPUT_OUTCOMES; i++)
+			rest.outcomes[unit][i] = node_reader_wire_number(in, UINT32_MAX);
 	}
 	in->is_bad |= reading->is_counted || !catalog_utf8_is_text(format, strlen(format), false);
 	reading->is_counted = true;

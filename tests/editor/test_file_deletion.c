@@ -15,7 +15,7 @@
 /* The file "old" of the listing "k" was stored when the log had 7 entries. */
 struct fixture {
 	char dir[32], clock[48];
-	struct editor_survey survey;
+	struct editor_file_uses uses;
 	struct editor_attachment file;
 	int64_t wall_s, steady_s;
 };
@@ -42,17 +42,17 @@ static void report(struct fixture *f, const char *state, int entry, const char *
 			       "{\"k\": {\"id\": \"wells\", \"state\": \"%s\", \"entry\": %d, "
 			       "\"files\": [{\"sha256\": \"%s\"}]}}",
 			       state, entry, sha256);
-	catalog_value_free(f->survey.listings);
+	catalog_value_free(f->uses.listings);
 	assert_int_equal(
 		catalog_json_read((struct catalog_span){(const uint8_t *)text, strlen(text)},
-				  &f->survey.listings, NULL),
+				  &f->uses.listings, NULL),
 		0);
 }
 
 static bool deletes(struct fixture *f, int64_t erased)
 {
 	f->file.is_deleted = false;
-	editor_deletion_judge(&f->survey, erased, f->dir, f->wall_s, &f->file);
+	editor_deletion_judge(&f->uses, erased, f->dir, f->wall_s, &f->file);
 	return f->file.is_deleted;
 }
 
@@ -71,7 +71,7 @@ static int set_up(void **state)
 	assert_non_null(f);
 	*f = (struct fixture){
 		.dir = "/tmp/fedcat.XXXXXX",
-		.survey = {.is_confirmed = true, .log_size = 20, .retention_s = 30 * DAY_S},
+		.uses = {.is_confirmed = true, .log_size = 20, .retention_s = 30 * DAY_S},
 		.file = {.key = "k", .sha256 = "old", .id = "wells", .since = 7}};
 	assert_non_null(mkdtemp(f->dir));
 	(void)snprintf(f->clock, sizeof f->clock, "%s/" NODE_AGE_FILE, f->dir); /* it fits */
@@ -84,7 +84,7 @@ static int tear_down(void **state)
 	struct fixture *f = *state;
 	int r = unlink(f->clock) | rmdir(f->dir);
 
-	catalog_value_free(f->survey.listings);
+	catalog_value_free(f->uses.listings);
 	free(f);
 	return r;
 }
@@ -138,14 +138,14 @@ static void retention_needs_a_confirmed_log_and_a_limit(void **state)
 	struct fixture *f = *state;
 
 	report(f, "withdrawn", 9, "");
-	f->survey.is_confirmed = false;
+	f->uses.is_confirmed = false;
 	assert_false(deletes_within(f, 99, NONE));
-	f->survey.is_confirmed = true;
+	f->uses.is_confirmed = true;
 	assert_false(deletes_within(f, 29, NONE));
-	f->survey.is_confirmed = false;
+	f->uses.is_confirmed = false;
 	assert_false(deletes_within(f, 99, NONE));
-	f->survey.is_confirmed = true;
-	f->survey.retention_s = 0;
+	f->uses.is_confirmed = true;
+	f->uses.retention_s = 0;
 	assert_false(deletes_within(f, 9999, NONE));
 }
 
@@ -156,9 +156,9 @@ static void an_erasure_deletes_only_earlier_files(void **state)
 	report(f, "withdrawn", 6, "");
 	assert_false(deletes_within(f, 99, 6));
 	report(f, "withdrawn", 7, "");
-	f->survey.is_recovering = true;
+	f->uses.is_recovering = true;
 	assert_false(deletes(f, 7));
-	f->survey.is_recovering = f->survey.is_confirmed = false;
+	f->uses.is_recovering = f->uses.is_confirmed = false;
 	assert_true(deletes(f, 7));
 }
 
@@ -174,10 +174,10 @@ static void an_erasure_after_a_cut_off_applies(void **state)
 {
 	struct fixture *f = *state;
 
-	f->survey.log_size = 4;
+	f->uses.log_size = 4;
 	report(f, "current", 3, "earlier");
 	assert_false(deletes(f, NONE));
-	f->survey.log_size = 6;
+	f->uses.log_size = 6;
 	report(f, "withdrawn", 4, "");
 	assert_true(deletes(f, 4));
 }

@@ -145,16 +145,16 @@ static void send_fact(void *arg, const struct catalog_reader_fact *fact)
 }
 
 /* A catalog_reader_counted. */
-static void send_counts(void *arg, const char *format, const struct catalog_account *rest)
+static void send_counts(void *arg, const char *format, const struct catalog_input_counts *rest)
 {
 	struct node_reader_out *out = tools_channel_begin(NODE_READER_RESULT);
 
 	(void)arg;
 	node_reader_wire_put_text(out, format);
-	for (size_t unit = 0; unit < CATALOG_ACCOUNT_UNITS; unit++) {
+	for (size_t unit = 0; unit < CATALOG_INPUT_UNITS; unit++) {
 		node_reader_wire_put_number(out, rest->totals[unit]);
-		for (size_t i = 0; i < CATALOG_ACCOUNT_OUTCOMES; i++)
-			node_reader_wire_put_number(out, rest->counts[unit][i]);
+		for (size_t i = 0; i < CATALOG_INPUT_OUTCOMES; i++)
+			node_reader_wire_put_number(out, rest->outcomes[unit][i]);
 	}
 	(void)tools_channel_end(); /* as above */
 }

@@ -28,7 +28,7 @@ libnode_a_SOURCES += \
 	node/reader/facts.c node/reader/facts.h \
 	node/reader/profile.c node/reader/profile.h \
 	node/reader/read.c node/reader/read.h \
-	node/reader/account.c node/reader/account.h \
+	node/reader/input_counts.c node/reader/input_counts.h \
 	node/reader/records.c node/reader/records.h \
 	node/reader/wire.c node/reader/wire.h \
 	node/answer/body.c node/answer/body.h \

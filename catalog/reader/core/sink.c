@@ -64,7 +64,7 @@ void catalog_reader_sink_omit_files(struct catalog_reader_sink *sink, const char
 {
 	char text[200];
 
-	sink->rest.totals[CATALOG_ACCOUNT_FILES] += count;
+	sink->rest.totals[CATALOG_INPUT_FILES] += count;
 	(void)snprintf(text, sizeof text,
 		       "%" PRIu64 " file%s omitted from the end of the dataset (limit 1,000 files "
 		       "and 255 KiB); divide the dataset, for example by year",
@@ -122,7 +122,7 @@ static int tell(struct catalog_reader_sink *sink, const struct catalog_reader_pl
 	write_place(sink, place, text);
 	record->place = text;
 	record->is_row = place->is_row;
-	sink->rest.totals[CATALOG_ACCOUNT_FILES] += record->files;
+	sink->rest.totals[CATALOG_INPUT_FILES] += record->files;
 	return sink->each != NULL ? sink->each(sink->arg, record) : 0;
 }
 
@@ -223,7 +223,7 @@ static int count(struct catalog_reader_sink *sink)
 	if (sink->count == CATALOG_READER_SINK_RECORDS_MAX)
 		return -E2BIG;
 	sink->count++;
-	sink->rest.totals[CATALOG_ACCOUNT_RECORDS]++;
+	sink->rest.totals[CATALOG_INPUT_RECORDS]++;
 	catalog_reader_files_count(sink->files);
 	return 0;
 }
@@ -379,7 +379,7 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 	       const char *identifier, const struct catalog_reader_build *build)
 {
 	struct catalog_reader_record record = {.repairs = build->repairs,
-					       .files = catalog_account_files(build->listing)};
+					       .files = catalog_input_counts_files(build->listing)};
 	struct catalog_problem problem = {0};
 	char id[CATALOG_ID_BYTES_MAX + 1], left_out[CATALOG_READER_OVERSIZE_NAME_BYTES];
 	char title[CATALOG_ID_BYTES_MAX + 1], excerpt[CATALOG_READER_HOLD_BYTES];
@@ -405,7 +405,7 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 	if (record.hidden != CATALOG_READER_SHOWN)
 		return tell_withheld(sink, place, build, copy.member, record);
 	r = check(build, left_out, &omitted, &problem);
-	record.files = catalog_account_files(build->listing);
+	record.files = catalog_input_counts_files(build->listing);
 	if (omitted > 0)
 		catalog_reader_sink_omit_files(sink, title_of(build->listing, excerpt), omitted);
 	if (r == 0 && record.id == NULL) {
@@ -522,9 +522,9 @@ int catalog_reader_sink_put(struct catalog_reader_sink *sink,
 	if (r == 0 && !build->is_exact)
 		r = catalog_reader_identifier_settle(build);
 	if (r == 0 && !build->is_exact) {
-		catalog_account_add(&sink->rest, CATALOG_ACCOUNT_FILES, CATALOG_ACCOUNT_REJECTED,
+		catalog_input_counts_add(&sink->rest, CATALOG_INPUT_FILES, CATALOG_INPUT_REJECTED,
 				    count_lost_files(build));
-		catalog_account_add(&sink->rest, CATALOG_ACCOUNT_FILES, CATALOG_ACCOUNT_HELD,
+		catalog_input_counts_add(&sink->rest, CATALOG_INPUT_FILES, CATALOG_INPUT_HELD,
 				    build->hidden_files);
 		drop_empty_files(build->listing);
 	}

@@ -47,7 +47,7 @@ struct catalog_reader_sink {
 	void *noted_arg;
 	struct catalog_buffer bytes; /* of a listing; kept for their room */
 	bool is_repository; /* an OAI-PMH response, which has papers and software, too */
-	struct catalog_account rest; /* for options->counted */
+	struct catalog_input_counts rest; /* for options->counted */
 	uint64_t passed_over; /* records that describe no dataset */
 	uint64_t shortened; /* listings of which something was cut or left out for its length */
 };

@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "catalog/model/listing.h"
-#include "catalog/format/account.h"
+#include "catalog/format/input_counts.h"
 #include "catalog/format/build/build.h"
 #include "catalog/format/build/hidden.h"
 #include "catalog/base/value.h"
@@ -59,7 +59,7 @@ struct catalog_reader_record {
 	struct catalog_span encoded;           /* the listing as msgpack; borrowed */
 	const struct catalog_problem *problem; /* why rejected; NULL if not */
 	unsigned repairs;                      /* how many properties were repaired */
-	unsigned files;                        /* as catalog_account_files() counts them */
+	unsigned files;                        /* as catalog_input_counts_files() counts them */
 	bool is_row;                           /* it begins at a row of a table */
 	bool is_repeat;                        /* identical to an earlier record */
 	bool has_identifier;               /* id comes from its identifier, not its page or title */
@@ -94,7 +94,7 @@ typedef void (*catalog_reader_noted)(void *arg, const struct catalog_reader_note
 /* Called after the last record of a file.  format is a name of --format, or "mapping".  rest has
  * all totals, and the outcomes of the parts that no record counts in `files` or `is_row`. */
 typedef void (*catalog_reader_counted)(void *arg, const char *format,
-				       const struct catalog_account *rest);
+				       const struct catalog_input_counts *rest);
 
 /* Receives the description of a file (catalog/reader/core/fact.h). */
 struct catalog_reader_fact;

@@ -261,8 +261,8 @@ static int put_contract(struct catalog_reader_mapping *mapping, struct catalog_v
 	if (strcmp(catalog_value_get_text(own, "rank"), highest) < 0) {
 		catalog_reader_sink_note(options, "contract", catalog_value_get_text(own, "label"),
 					 NULL, "version skipped, because another one has priority");
-		catalog_account_add(&mapping->sink->rest, CATALOG_ACCOUNT_RECORDS,
-				    CATALOG_ACCOUNT_MERGED, 1);
+		catalog_input_counts_add(&mapping->sink->rest, CATALOG_INPUT_RECORDS,
+					 CATALOG_INPUT_MERGED, 1);
 		return 0;
 	}
 	r = catalog_reader_schema_select(catalog_value_get(marks, "@schema"), options,

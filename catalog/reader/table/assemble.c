@@ -5,7 +5,7 @@
 #include "catalog/format/datajson.h"
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/core/sink.h"
-#include "catalog/reader/table/account.h"
+#include "catalog/reader/table/input_counts.h"
 #include "catalog/reader/table/describe.h"
 #include "catalog/reader/table/fault.h"
 #include "catalog/reader/table/group.h"
@@ -89,7 +89,7 @@ static int put_open(struct table *table)
 		table->open = NULL;
 		return catalog_reader_sink_pass_over(table->sink);
 	}
-	catalog_reader_account_files(table);
+	catalog_reader_input_counts_files(table);
 	r = catalog_reader_dataset_take(table->open, &record);
 	if (r == 0)
 		r = join_files(table, record);
@@ -174,19 +174,19 @@ static int go_on(struct table *table, const struct catalog_reader_row *row,
 	catalog_reader_describe_values(table->samples, row->cells, withheld->is_undecided);
 	table->open_withheld.remarks = 0;
 	if (is_withheld(table, &table->open_withheld.flags))
-		return catalog_reader_account_held(table, row);
+		return catalog_reader_input_counts_held(table, row);
 	if (withheld->is_undecided && table->options->is_closed) {
 		table->open_withheld = *withheld; /* the published files stay until a decision */
-		return catalog_reader_account_held(table, row);
+		return catalog_reader_input_counts_held(table, row);
 	}
 	if (!is_withheld(table, &withheld->flags)) {
-		table->sink->rest.counts[CATALOG_ACCOUNT_ROWS][CATALOG_ACCOUNT_MERGED]++;
+		table->sink->rest.outcomes[CATALOG_INPUT_ROWS][CATALOG_INPUT_MERGED]++;
 		catalog_reader_meanings_join(&table->open_withheld.meanings, &withheld->meanings);
 		return catalog_reader_dataset_add(table->open, row->cells);
 	}
 	if (!row->is_hidden)
 		catalog_reader_rules_record(table, CATALOG_READER_RULE_PRIVATE_FILE, row, NULL);
-	return catalog_reader_account_held(table, row);
+	return catalog_reader_input_counts_held(table, row);
 }
 
 int catalog_reader_assemble_row(struct table *table, const struct catalog_reader_row *row)

@@ -328,7 +328,7 @@ static int load(struct table *table, struct catalog_span key, struct group *grou
 
 		group->bytes += value.len;
 		if (group->count > 0 && group->bytes > GROUP_BYTES_MAX) {
-			table->sink->rest.counts[CATALOG_ACCOUNT_ROWS][CATALOG_ACCOUNT_REJECTED]++;
+			table->sink->rest.outcomes[CATALOG_INPUT_ROWS][CATALOG_INPUT_REJECTED]++;
 			continue;
 		}
 		if (CATALOG_ARRAY_RESERVE(&group->rows, &group->room, group->count + 1) != 0)
@@ -403,8 +403,9 @@ static void omit(struct table *table, const struct row *row)
 		count += catalog_value_get(catalog_reader_build_at(files, i), "downloadURL") !=
 				 NULL ||
 			 catalog_value_get(catalog_reader_build_at(files, i), "accessURL") != NULL;
-	table->sink->rest.counts[CATALOG_ACCOUNT_ROWS][CATALOG_ACCOUNT_HELD]++;
-	catalog_account_add(&table->sink->rest, CATALOG_ACCOUNT_FILES, CATALOG_ACCOUNT_HELD, count);
+	table->sink->rest.outcomes[CATALOG_INPUT_ROWS][CATALOG_INPUT_HELD]++;
+	catalog_input_counts_add(&table->sink->rest, CATALOG_INPUT_FILES, CATALOG_INPUT_HELD,
+				 count);
 	if (why(table, row) != CATALOG_READER_ROW_HIDDEN)
 		catalog_reader_rules_record(
 			table,
@@ -430,8 +431,8 @@ static int select_rows(struct table *table, struct group *group, struct catalog_
 		}
 		if (row != decisive) {
 			table->sink->rest
-				.counts[CATALOG_ACCOUNT_ROWS]
-				       [is_shown ? CATALOG_ACCOUNT_MERGED : CATALOG_ACCOUNT_HELD]++;
+				.outcomes[CATALOG_INPUT_ROWS]
+					 [is_shown ? CATALOG_INPUT_MERGED : CATALOG_INPUT_HELD]++;
 			catalog_reader_rules_record(table, CATALOG_READER_RULE_GROUPED,
 						    &(struct catalog_reader_row){.line = row->line},
 						    "");
@@ -462,8 +463,8 @@ static int put_group(struct table *table, struct group *group, catalog_reader_gr
 	else if (r == 0)
 		combined.record =
 			catalog_map_check(&r, catalog_value_clone(catalog_value_first(records)));
-	catalog_account_add(&table->sink->rest, CATALOG_ACCOUNT_FILES, CATALOG_ACCOUNT_MERGED,
-			    combined.repeated);
+	catalog_input_counts_add(&table->sink->rest, CATALOG_INPUT_FILES, CATALOG_INPUT_MERGED,
+				 combined.repeated);
 	(void)snprintf(name, sizeof name, "line %" PRIu64, table->open_line); /* it fits */
 	if (combined.excess > 0)
 		catalog_reader_sink_omit_files(table->sink, name, combined.excess);
@@ -479,8 +480,7 @@ static int put_group(struct table *table, struct group *group, catalog_reader_gr
 
 static int reject_group(struct table *table, const struct group *group)
 {
-	table->sink->rest.counts[CATALOG_ACCOUNT_ROWS][CATALOG_ACCOUNT_REJECTED] +=
-		group->count - 1;
+	table->sink->rest.outcomes[CATALOG_INPUT_ROWS][CATALOG_INPUT_REJECTED] += group->count - 1;
 	return catalog_reader_sink_reject(
 		table->sink,
 		&(struct catalog_reader_place){.line = group->rows[0].line, .is_row = true},

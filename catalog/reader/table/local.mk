@@ -1,5 +1,5 @@
 libreader_a_SOURCES += \
-	%D%/account.c %D%/account.h \
+	%D%/input_counts.c %D%/input_counts.h \
 	%D%/annotation.c %D%/annotation.h \
 	%D%/adjacent.c %D%/adjacent.h \
 	%D%/assemble.c %D%/assemble.h \

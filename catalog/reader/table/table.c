@@ -23,7 +23,7 @@
 #include <string.h>
 
 #include "catalog/format/spool/duplicates.h"
-#include "catalog/reader/table/account.h"
+#include "catalog/reader/table/input_counts.h"
 #include "catalog/reader/table/adjacent.h"
 #include "catalog/reader/table/annotation.h"
 #include "catalog/reader/table/assemble.h"
@@ -67,7 +67,7 @@ static int begin(struct table *table)
 	table->section = (struct catalog_reader_section){0};
 	table->titles = table->preceding = (struct catalog_reader_left_out){0};
 	while (r == 0 && row.line < table->header.line) {
-		catalog_reader_account_above(table, &row);
+		catalog_reader_input_counts_above(table, &row);
 		if (row.cells != NULL && !table->rows->is_of_records)
 			catalog_reader_section_apply(&table->section, row.cells);
 		catalog_value_free(above);
@@ -321,7 +321,7 @@ static int read_table(struct table *table)
 		table->sink->is_in_table = false;
 	}
 	if (r == 0 || table->is_below)
-		catalog_reader_account_table(table);
+		catalog_reader_input_counts_table(table);
 	catalog_reader_rules_report(table);
 	catalog_reader_left_out_hidden(table->options, table->hidden_rows);
 	return r;
@@ -403,7 +403,7 @@ static int read_tables(const struct catalog_reader_rows *rows,
 		}
 	}
 	if (r == 0 && table.next_line > 0 && !table.header.is_turned)
-		r = catalog_reader_account_rest(&table);
+		r = catalog_reader_input_counts_rest(&table);
 	if (r == -ENOMSG && !table.is_mismatched)
 		catalog_reader_evidence_explain(catalog_reader_evidence_lacks(table.columns),
 						ret_error);

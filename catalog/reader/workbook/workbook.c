@@ -287,16 +287,16 @@ static int find_join(struct opened *opened, size_t i, struct catalog_reader_join
 	return r;
 }
 
-static void count_sheet(struct opened *opened, size_t i, enum catalog_account_outcome outcome)
+static void count_sheet(struct opened *opened, size_t i, enum catalog_input_outcome outcome)
 {
 	opened->workbook.tabs[i].is_counted = true;
-	catalog_account_add(&opened->sink->rest, CATALOG_ACCOUNT_SHEETS, outcome, 1);
+	catalog_input_counts_add(&opened->sink->rest, CATALOG_INPUT_SHEETS, outcome, 1);
 }
 
 static void note_join(struct opened *opened, size_t tab, const struct catalog_reader_join *join)
 {
 	const struct catalog_reader_join_counts counts = catalog_reader_join_count(join);
-	struct catalog_account *rest = &opened->sink->rest;
+	struct catalog_input_counts *rest = &opened->sink->rest;
 	char text[200];
 
 	if (counts.joined == 0)
@@ -308,10 +308,10 @@ static void note_join(struct opened *opened, size_t tab, const struct catalog_re
 	if (counts.others > 0 && wants_all(opened))
 		return;
 	opened->joined = tab;
-	count_sheet(opened, tab, CATALOG_ACCOUNT_MERGED);
-	catalog_account_add(rest, CATALOG_ACCOUNT_ROWS, CATALOG_ACCOUNT_MERGED, counts.joined);
-	rest->totals[CATALOG_ACCOUNT_ROWS] += counts.others;
-	rest->totals[CATALOG_ACCOUNT_FILES] += counts.others;
+	count_sheet(opened, tab, CATALOG_INPUT_MERGED);
+	catalog_input_counts_add(rest, CATALOG_INPUT_ROWS, CATALOG_INPUT_MERGED, counts.joined);
+	rest->totals[CATALOG_INPUT_ROWS] += counts.others;
+	rest->totals[CATALOG_INPUT_FILES] += counts.others;
 }
 
 /* Read the rows of tab i as datasets.  Returns as catalog_reader_table_read(). */
@@ -330,7 +330,7 @@ static int read_datasets(struct opened *opened, size_t i, struct catalog_reader_
 	opened->sink->sheet = NULL;
 	opened->read += r != -ENOMSG;
 	if (r == 0)
-		count_sheet(opened, i, CATALOG_ACCOUNT_PUBLISHED);
+		count_sheet(opened, i, CATALOG_INPUT_PUBLISHED);
 	if (rows->join != NULL)
 		note_join(opened, tab, rows->join);
 	catalog_reader_join_free(rows->join);
@@ -403,9 +403,9 @@ static int count_other_sheets(struct opened *opened)
 		if (r < 0)
 			return r;
 		if (r == 1 && (tab->is_hidden || is_withheld(opened, tab)))
-			count_sheet(opened, i, CATALOG_ACCOUNT_HELD);
+			count_sheet(opened, i, CATALOG_INPUT_HELD);
 		else if (r == 1)
-			opened->sink->rest.totals[CATALOG_ACCOUNT_SHEETS]++;
+			opened->sink->rest.totals[CATALOG_INPUT_SHEETS]++;
 	}
 	return 0;
 }

@@ -24,15 +24,15 @@
 #include "tools/command/sheet.h"
 #include "tools/command/table.h"
 #include "tools/web/web_options.h"
-#include "tools/harvest/survey.h"
+#include "tools/harvest/link_check.h"
 
 #define SHOWN_MAX 50 /* links in the table */
 #define DAY_BYTES 11
 
 struct address {
-	struct tools_survey_link link; /* its URL is borrowed from a link */
-	size_t turn;                   /* position among the URLs of its host */
-	char since[DAY_BYTES];         /* date of the first failure; "" if good */
+	struct tools_link_check link; /* its URL is borrowed from a link */
+	size_t turn;                  /* position among the URLs of its host */
+	char since[DAY_BYTES];        /* date of the first failure; "" if good */
 };
 
 /* A file of a listing. */
@@ -230,7 +230,7 @@ struct showing {
 	bool is_shown;
 };
 
-/* A tools_survey_progress. */
+/* A tools_link_check_progress. */
 static void show_progress(void *arg, size_t done)
 {
 	struct showing *showing = arg;
@@ -248,7 +248,7 @@ static void show_progress(void *arg, size_t done)
 static int ask_all(struct links *links, const struct tools_web_limits *limits)
 {
 	struct address **order = calloc(links->address_count + 1, sizeof(void *));
-	struct tools_survey_link **asked = calloc(links->address_count + 1, sizeof(void *));
+	struct tools_link_check **asked = calloc(links->address_count + 1, sizeof(void *));
 	struct showing showing = {.total = links->address_count, .is_shown = !links->call->json};
 	int r = order == NULL || asked == NULL ? -ENOMEM : 0;
 
@@ -260,7 +260,8 @@ static int ask_all(struct links *links, const struct tools_web_limits *limits)
 	for (size_t i = 0; r == 0 && i < links->address_count; i++)
 		asked[i] = &order[i]->link;
 	if (r == 0)
-		r = tools_survey_run(asked, links->address_count, limits, show_progress, &showing);
+		r = tools_link_check_run(asked, links->address_count, limits, show_progress,
+					 &showing);
 	for (size_t i = 0; i < links->address_count; i++)
 		links->counts[links->addresses[i].link.outcome.state] +=
 			links->addresses[i].link.is_asked;

@@ -141,7 +141,7 @@ static int receive(void *arg, const struct catalog_reader_record *record,
 		return -EINTR;
 	if (run->source->is_supplement && record->id != NULL &&
 	    tools_idset_has(&run->seen, record->id)) {
-		node_account_repeat(&run->tally.account, record);
+		node_input_counts_repeat(&run->tally.input_counts, record);
 		return 0;
 	}
 	if (run->sources->has_supplements && record->id != NULL &&
@@ -305,8 +305,8 @@ static size_t read_argument(struct tools_publish_run *run,
 	const struct tools_publish_sources *sources = run->sources;
 	const char *given = sources->list[first].given;
 	uint64_t before = run->received, good = run->understood;
-	const uint64_t *merged =
-		&run->tally.account.parts.counts[CATALOG_ACCOUNT_RECORDS][CATALOG_ACCOUNT_MERGED];
+	const uint64_t *merged = &run->tally.input_counts.parts
+					  .outcomes[CATALOG_INPUT_RECORDS][CATALOG_INPUT_MERGED];
 	uint64_t merged_before = *merged;
 	size_t i = first;
 
@@ -339,7 +339,7 @@ static void reject_skipped(struct tools_publish_run *run, const struct tools_har
 		int r;
 
 		run->tally.file = tools_harvest_url(harvest);
-		run->tally.account.parts.totals[CATALOG_ACCOUNT_RECORDS]++;
+		run->tally.input_counts.parts.totals[CATALOG_INPUT_RECORDS]++;
 		r = tools_skipped_report(item, is_named ? receive : each, run);
 		/* Its listing is safe without an id, since every removal is confirmed. */
 		run->tally.unnamed = unnamed;
@@ -511,7 +511,7 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 	struct stat status;
 
 	node_client_on_rejected(run->client, on_rejected, run);
-	node_client_set_account(run->client, &run->tally.account);
+	node_client_set_account(run->client, &run->tally.input_counts);
 	for (size_t i = 0; i < sources->count; i++)
 		if (stat(sources->list[i].path, &status) == 0)
 			run->bytes_total += (uint64_t)status.st_size;
@@ -522,8 +522,8 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 	options->is_published_arg = run;
 	options->noted = on_noted;
 	options->noted_arg = run;
-	options->counted = node_account_counted;
-	options->counted_arg = &run->tally.account;
+	options->counted = node_input_counts_counted;
+	options->counted_arg = &run->tally.input_counts;
 	if (has_layout(run)) {
 		options->described = node_source_description_add;
 		options->described_arg = &run->named->facts;
@@ -546,7 +546,7 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 	options->member = options->addresses = NULL;
 	catalog_buffer_close(&addresses);
 	if (has_layout(run) && run->named->facts.more > 0 &&
-	    catalog_values_contain_text(run->tally.account.formats, "odcs"))
+	    catalog_values_contain_text(run->tally.input_counts.formats, "odcs"))
 		on_noted(run, &(struct catalog_reader_note){"column", "", LAYOUT_IS_FULL, NULL});
 	options->described = NULL;
 	options->described_arg = NULL;

@@ -11,7 +11,7 @@
 #include "tools/command/call.h"
 #include "tools/command/publish/notes.h"
 #include "tools/command/output.h"
-#include "tools/command/publish/publish_account.h"
+#include "tools/command/publish/publish_input_counts.h"
 #include "tools/command/publish/source_print.h"
 
 #define DECISIONS_SHOWN_MAX 20
@@ -80,7 +80,7 @@ struct catalog_value *tools_publish_report_make(const struct tools_publish_repor
 		catalog_map_count(&report, "wait_s",
 				  catalog_value_get_count(run->answer, "wait_s"));
 	}
-	catalog_map_value(&report, "input", node_account_value(&tally->account));
+	catalog_map_value(&report, "input", node_input_counts_value(&tally->input_counts));
 	catalog_map_value(&report, "withdrawals", catalog_value_clone(tally->withdrawals));
 	catalog_map_value(&report, "notes", catalog_value_clone(tally->notes));
 	catalog_map_value(&report, "findings", tools_publish_findings_list(tally->finds));
@@ -330,7 +330,7 @@ void tools_publish_report_show(const struct tools_terminal *t, const struct cata
 	if (catalog_value_get_bool(report, "dry_run"))
 		tools_terminal_print(t, "Dry run; nothing was changed. Expected result:\n");
 	show_counts(t, report);
-	tools_publish_account_show(t, catalog_value_get(report, "input"));
+	tools_publish_input_counts_show(t, catalog_value_get(report, "input"));
 	show_omitted(t, report);
 	show_without_link(t, report);
 	show_erased(t, report);

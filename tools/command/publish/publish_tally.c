@@ -33,7 +33,7 @@ void tools_publish_tally_close(struct tools_publish_tally *tally)
 	catalog_value_free(tally->withdrawals);
 	catalog_value_free(tally->notes);
 	tools_publish_findings_free(tally->finds);
-	node_account_close(&tally->account);
+	node_input_counts_close(&tally->input_counts);
 	*tally = (struct tools_publish_tally){0};
 }
 
@@ -100,7 +100,7 @@ void tools_publish_tally_add(struct tools_publish_tally *tally,
 			     const struct catalog_value *repairs)
 {
 	tally->read++;
-	node_account_record(&tally->account, record);
+	node_input_counts_record(&tally->input_counts, record);
 	if (record->hidden != CATALOG_READER_SHOWN) {
 		tally->left_out[record->hidden]++;
 		tools_publish_findings_add(

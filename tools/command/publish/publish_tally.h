@@ -9,7 +9,7 @@
 
 #include "catalog/reader/core/types.h"
 #include "catalog/base/value.h"
-#include "node/reader/account.h"
+#include "node/reader/input_counts.h"
 #include "tools/command/publish/publish_findings.h"
 
 #define TOOLS_PUBLISH_TALLY_TEXT_BYTES 400
@@ -30,7 +30,7 @@ struct tools_publish_tally {
 	uint64_t repeats; /* good records that equal an earlier one, and are not sent again */
 	uint64_t taken;   /* rejected, since another file has their id */
 	uint64_t left_out[CATALOG_READER_HIDDEN_COUNT];
-	struct node_account account;
+	struct node_input_counts input_counts;
 	struct catalog_value *rejections;           /* a list of those reported individually */
 	struct catalog_value *withdrawals;          /* likewise: listed, and not public any more */
 	struct catalog_value *notes;                /* a list of notes about whole files */

@@ -22,7 +22,7 @@
 #include "tools/editor/attachment/store.h"
 
 /* The node's report about a member's listings (the request "files"). */
-struct editor_survey {
+struct editor_file_uses {
 	struct catalog_value *listings; /* a map from the record key */
 	bool is_confirmed, is_recovering;
 	uint64_t log_size;
@@ -32,20 +32,20 @@ struct editor_survey {
 /* Ask about the listings of all stored files, and with has_current also about all that name a file.
  * The caller frees ret_survey->listings, also after an error.  Returns as editor_connect() and
  * editor_attachment_visit(). */
-int editor_deletion_survey(const struct editor *editor, bool has_current,
-			   struct editor_survey *ret_survey, struct node_error *ret_error);
+int editor_deletion_find_uses(const struct editor *editor, bool has_current,
+			      struct editor_file_uses *ret_uses, struct node_error *ret_error);
 
 /* Whether the current version of the file's listing names it, or cannot be read. */
-bool editor_deletion_is_used(const struct editor_survey *survey,
+bool editor_deletion_is_used(const struct editor_file_uses *uses,
 			     const struct editor_attachment *file);
 
 /* Update a file's note, and set is_deleted if it is due.  erased is the entry of its listing's last
  * erasure, or -1.  clock_dir has the file of node/home/age.h. */
-void editor_deletion_judge(const struct editor_survey *survey, int64_t erased,
+void editor_deletion_judge(const struct editor_file_uses *uses, int64_t erased,
 			   const char *clock_dir, int64_t now_s, struct editor_attachment *file);
 
 /* Judge all files of a member, given the erasures in the first read_count entries of its log.
- * Returns 0, -EBUSY while the log is being recovered, or as editor_deletion_survey(). */
+ * Returns 0, -EBUSY while the log is being recovered, or as editor_deletion_find_uses(). */
 int editor_deletion_run(const struct editor *editor, const struct node_erasures *erasures,
 			uint64_t read_count);
 

@@ -59,7 +59,7 @@ static int refer(struct editor_request *request, const struct editor_colleague_c
 	return r != 0 ? r : editor_colleague_refuse(request, "command", problem);
 }
 
-struct survey {
+struct others {
 	const struct editor_colleague_change *change;
 	size_t count;
 	bool has_second, shares_mailbox;
@@ -79,18 +79,18 @@ static bool has_mailbox(const struct editor_account *account, const char *addres
 	return false;
 }
 
-static int survey_account(const struct editor_account *account, void *context)
+static int examine_account(const struct editor_account *account, void *context)
 {
-	struct survey *survey = context;
-	const struct editor_colleague_change *change = survey->change;
+	struct others *others = context;
+	const struct editor_colleague_change *change = others->change;
 
-	survey->count++;
+	others->count++;
 	if (account->is_approver && strcmp(account->name, change->requester) != 0 &&
 	    strcmp(account->name, change->excluded) != 0)
-		survey->has_second = true;
+		others->has_second = true;
 	if (strcmp(account->name, change->name) != 0 &&
 	    (has_mailbox(account, change->email) || has_mailbox(account, change->name)))
-		survey->shares_mailbox = true;
+		others->shares_mailbox = true;
 	return 0;
 }
 
@@ -107,16 +107,16 @@ static int check_others(struct editor_request *request, struct editor_colleague_
 {
 	size_t count_max = request->editor->hosted[0] != '\0' ? HOSTED_ACCOUNTS_MAX
 							      : EDITOR_STORE_ACCOUNTS_MAX;
-	struct survey survey = {.change = change};
-	int r = editor_store_each(request->editor->dir, survey_account, &survey, NULL);
+	struct others others = {.change = change};
+	int r = editor_store_each(request->editor->dir, examine_account, &others, NULL);
 
-	if (r == 0 && is_verb(change, "invite") && survey.count >= count_max)
+	if (r == 0 && is_verb(change, "invite") && others.count >= count_max)
 		return editor_colleague_refuse(
 			request, "accounts",
 			NODE_WORDS("There are too many accounts. Remove one first."));
 	if (r != 0 || !change->needs_approval)
 		return r;
-	if (change->excluded[0] != '\0' && survey.shares_mailbox)
+	if (change->excluded[0] != '\0' && others.shares_mailbox)
 		return editor_colleague_refuse(request, "email",
 					       NODE_WORDS("This address belongs to another "
 							  "account. Each person needs their own."));
@@ -124,9 +124,9 @@ static int check_others(struct editor_request *request, struct editor_colleague_
 		return refer(request, change,
 			     NODE_WORDS("Email is not available, so only the server's operator can "
 					"create sign-in links."));
-	change->needs_officer = !survey.has_second && request->editor != request->editor->host &&
+	change->needs_officer = !others.has_second && request->editor != request->editor->host &&
 				has_officers(request->editor->host);
-	if (!survey.has_second && !change->needs_officer)
+	if (!others.has_second && !change->needs_officer)
 		return refer(request, change,
 			     NODE_WORDS("There is no second person who can approve this change."));
 	return 0;

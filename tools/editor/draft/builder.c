@@ -189,7 +189,7 @@ static int inspect(struct catalog_span bytes, char ret_title[EDITOR_CLASSIFY_TIT
 	int r = catalog_value_decode(bytes, &listing);
 
 	editor_classify_title(listing, ret_title);
-	*ret_files = catalog_account_files(listing);
+	*ret_files = catalog_input_counts_files(listing);
 	if (r == 0)
 		r = bytes.len > CATALOG_ENTRY_BYTES_MAX ? -E2BIG
 							: catalog_listing_check_depth(listing);
@@ -230,8 +230,8 @@ static int add(struct editor_builder *builder, struct editor_item item)
 			return remember(builder, -ENOMEM);
 	}
 	if (is_record && item.outcome == EDITOR_OUTCOME_REJECTED)
-		catalog_account_move(&builder->tally.account.parts, CATALOG_ACCOUNT_REJECTED,
-				     files);
+		catalog_input_counts_move(&builder->tally.input_counts.parts,
+					  CATALOG_INPUT_REJECTED, files);
 	return remember(builder, editor_plan_writer_add(builder->writer, &item));
 }
 
@@ -326,11 +326,11 @@ void editor_builder_note(void *arg, const struct catalog_reader_note *note)
 	tools_publish_tally_noted(&builder->tally, builder->file, note);
 }
 
-void editor_builder_counted(void *arg, const char *format, const struct catalog_account *rest)
+void editor_builder_counted(void *arg, const char *format, const struct catalog_input_counts *rest)
 {
 	struct editor_builder *builder = arg;
 
-	node_account_counted(&builder->tally.account, format, rest);
+	node_input_counts_counted(&builder->tally.input_counts, format, rest);
 }
 
 void editor_builder_extent(struct editor_builder *builder,
@@ -503,7 +503,7 @@ static int finish_input(struct editor_builder *builder, struct editor_plan **ret
 	struct tools_publish_tally *tally = &builder->tally;
 	struct catalog_value *found = tools_publish_findings_list(tally->finds),
 			     *findings = copy_valid(found), *notes = copy_valid(tally->notes);
-	struct catalog_value *account = node_account_value(&tally->account);
+	struct catalog_value *input_counts = node_input_counts_value(&tally->input_counts);
 	char why[NODE_ERROR_BYTES], doubt_text[NODE_ERROR_BYTES] = "";
 	struct editor_plan_summary summary = {.prefix = builder->prefix,
 					      .is_inventory = builder->is_inventory,
@@ -514,9 +514,10 @@ static int finish_input(struct editor_builder *builder, struct editor_plan **ret
 					      .doubt_text = doubt_text,
 					      .notes = notes,
 					      .findings = findings,
-					      .account = account,
+					      .input_counts = input_counts,
 					      .revision = builder->revision + 1};
-	int r = findings == NULL || notes == NULL || account == NULL ? -ENOMEM : builder->error;
+	int r = findings == NULL || notes == NULL || input_counts == NULL ? -ENOMEM
+									  : builder->error;
 
 	if (tally->read == 0)
 		tally->empty_file = builder->file;
@@ -531,7 +532,7 @@ static int finish_input(struct editor_builder *builder, struct editor_plan **ret
 		r = editor_plan_writer_finish(builder->writer, &summary);
 	if (r == 0)
 		r = editor_plan_open(builder->temporary.path, ret_input);
-	catalog_value_free(account);
+	catalog_value_free(input_counts);
 	catalog_value_free(found);
 	catalog_value_free(findings);
 	catalog_value_free(notes);

@@ -41,7 +41,8 @@ void editor_builder_free(struct editor_builder *builder); /* NULL is allowed */
 int editor_builder_record(void *builder, const struct catalog_reader_record *record,
 			  const struct catalog_value *repairs);
 void editor_builder_note(void *builder, const struct catalog_reader_note *note);
-void editor_builder_counted(void *builder, const char *format, const struct catalog_account *rest);
+void editor_builder_counted(void *builder, const char *format,
+			    const struct catalog_input_counts *rest);
 
 /* After the records: what node_reader_read_extent() said.  By default the source is whole. */
 void editor_builder_extent(struct editor_builder *builder,

@@ -161,7 +161,7 @@ static int write_without_erased(const struct cleaning *cleaning, const struct ed
 	}
 	if (extent == EXTENT_FILES) /* they quote values */
 		summary.findings = NULL;
-	summary.account = NULL; /* it counts and quotes the erased records */
+	summary.input_counts = NULL; /* it counts and quotes the erased records */
 	summary.stamp = NULL;
 	if (r == -ENOENT)
 		r = editor_plan_writer_finish(writer, &summary);

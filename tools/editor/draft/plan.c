@@ -61,7 +61,7 @@ static int read_summary(struct editor_plan *plan)
 		.doubt_text = catalog_value_get_text(map, "doubt_text"),
 		.notes = catalog_value_get(map, "notes"),
 		.findings = catalog_value_get(map, "findings"),
-		.account = catalog_value_get(map, "account"),
+		.input_counts = catalog_value_get(map, "account"),
 		.checkpoint_size = catalog_value_get_count(map, "checkpoint_size"),
 		.checkpoint_root = catalog_value_get_text(map, "checkpoint_root"),
 		.stamp = catalog_value_get_text(map, "stamp"),

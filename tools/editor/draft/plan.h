@@ -137,8 +137,8 @@ struct editor_plan_summary {
 	const struct catalog_value *notes;
 	/* Repairs and other findings by kind, as tools_publish_findings_list() gives them. */
 	const struct catalog_value *findings;
-	/* As node_account_value() gave it before the comparison; NULL in plans of 0.4.0. */
-	const struct catalog_value *account;
+	/* As node_input_counts_value() gave it before the comparison; NULL in plans of 0.4.0. */
+	const struct catalog_value *input_counts; /* stored as "account" */
 	/* Only in a result: the checkpoint after publishing; size 0 if nothing was signed. */
 	uint64_t checkpoint_size;
 	const char *checkpoint_root;

@@ -235,8 +235,8 @@ static struct catalog_value *summary_value(const struct editor_plan_writer *writ
 		catalog_map_value(&map, "notes", catalog_value_clone(summary->notes));
 	if (summary->findings != NULL)
 		catalog_map_value(&map, "findings", catalog_value_clone(summary->findings));
-	if (summary->account != NULL)
-		catalog_map_value(&map, "account", catalog_value_clone(summary->account));
+	if (summary->input_counts != NULL)
+		catalog_map_value(&map, "account", catalog_value_clone(summary->input_counts));
 	catalog_map_count(&map, "checkpoint_size", summary->checkpoint_size);
 	catalog_map_optional(&map, "checkpoint_root", summary->checkpoint_root);
 	catalog_map_count(&map, "revision", summary->revision);

@@ -44,7 +44,7 @@ static void judge_file(void *arg, struct editor_attachment *file)
 	struct cleaning *cleaning = arg;
 	int64_t erased = catalog_value_get_int(cleaning->erased, file->key, -1);
 	struct catalog_value *request = NULL, *page = NULL;
-	struct editor_survey survey = {0};
+	struct editor_file_uses uses = {0};
 
 	if (erased < 0 || cleaning->error != 0)
 		return;
@@ -53,13 +53,13 @@ static void judge_file(void *arg, struct editor_attachment *file)
 	cleaning->error = request == NULL ? -ENOMEM
 					  : node_attached_read_page(cleaning->store, cleaning->log,
 								    request, &page);
-	survey.listings = catalog_map_new();
+	uses.listings = catalog_map_new();
 	if (catalog_value_count(catalog_value_get(page, "listings")) > 0)
-		catalog_map_named(&survey.listings, file->key,
+		catalog_map_named(&uses.listings, file->key,
 				  catalog_value_clone(catalog_value_at(
 					  catalog_value_get(page, "listings"), 0, NULL)));
-	editor_deletion_judge(&survey, erased, NULL, 0, file);
-	catalog_value_free(survey.listings);
+	editor_deletion_judge(&uses, erased, NULL, 0, file);
+	catalog_value_free(uses.listings);
 	catalog_value_free(page);
 	catalog_value_free(request);
 }

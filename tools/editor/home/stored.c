@@ -20,7 +20,7 @@
 
 struct page {
 	struct editor_request *request;
-	struct editor_survey survey;
+	struct editor_file_uses uses;
 	struct node_view *missing, *used, *unused;
 	int64_t bytes, outdated_count, proposed_count;
 	const char *sha256;        /* of the upload, or of the file to delete */
@@ -36,11 +36,11 @@ static int each_named(struct page *page,
 				  const struct catalog_value *file))
 {
 	struct editor_request *request = page->request;
-	int r = editor_deletion_survey(request->editor, true, &page->survey, &request->error);
+	int r = editor_deletion_find_uses(request->editor, true, &page->uses, &request->error);
 
-	for (size_t i = 0; r == 0 && i < catalog_value_count(page->survey.listings); i++) {
+	for (size_t i = 0; r == 0 && i < catalog_value_count(page->uses.listings); i++) {
 		const struct catalog_value *listing =
-			catalog_value_at(page->survey.listings, i, NULL);
+			catalog_value_at(page->uses.listings, i, NULL);
 		const struct catalog_value *files = catalog_value_get(listing, "files");
 
 		for (size_t j = 0; r == 0 && j < catalog_value_count(files); j++)
@@ -89,7 +89,7 @@ static void add_stored(void *arg, struct editor_attachment *file)
 	struct node_view *view;
 
 	page->bytes += (int64_t)file->bytes;
-	if (editor_deletion_is_used(&page->survey, file) || page->survey.is_recovering)
+	if (editor_deletion_is_used(&page->uses, file) || page->uses.is_recovering)
 		return;
 	view = node_view_map(page->unused, NULL);
 	node_view_text(view, "id", file->id);
@@ -119,8 +119,8 @@ static int add_files(struct editor_request *request)
 	node_view_bytes(view, "total", page.bytes);
 	node_view_bytes(view, "quota", (int64_t)request->editor->settings.files_quota);
 	node_view_flag(view, "proposed", page.proposed_count > 0);
-	node_view_flag(view, "recovering", page.survey.is_recovering);
-	catalog_value_free(page.survey.listings);
+	node_view_flag(view, "recovering", page.uses.is_recovering);
+	catalog_value_free(page.uses.listings);
 	return r;
 }
 
@@ -199,7 +199,7 @@ int editor_stored_repair(struct editor_request *request)
 
 	if (r == 0 && request->upload.fd >= 0)
 		r = each_named(&page, repair_named);
-	catalog_value_free(page.survey.listings);
+	catalog_value_free(page.uses.listings);
 	if (r == -EDQUOT)
 		return render(request, NODE_WORDS("There is no room for this file. Delete unused "
 						  "files, or ask the operator for more space."));
@@ -224,8 +224,8 @@ static void decide(void *arg, struct editor_attachment *file)
 	bool proposes = request->editor->settings.needs_two_people && file->proposer[0] == '\0';
 
 	if (strcmp(file->key, editor_request_field(request, "key")) != 0 ||
-	    strcmp(file->sha256, page->sha256) != 0 || page->survey.is_recovering ||
-	    editor_deletion_is_used(&page->survey, file))
+	    strcmp(file->sha256, page->sha256) != 0 || page->uses.is_recovering ||
+	    editor_deletion_is_used(&page->uses, file))
 		return;
 	if (!cancels && strcasecmp(file->proposer, user) == 0)
 		page->error = node_error_set(
@@ -254,10 +254,10 @@ int editor_stored_delete(struct editor_request *request)
 		return editor_response_error(request, 403, NODE_WORDS("Files"),
 					     NODE_WORDS("An account cannot delete files for seven "
 							"days after a reset or succession."));
-	r = editor_deletion_survey(request->editor, false, &page.survey, &request->error);
+	r = editor_deletion_find_uses(request->editor, false, &page.uses, &request->error);
 	if (r == 0)
 		r = editor_attachment_visit(request->editor->dir, decide, &page);
-	catalog_value_free(page.survey.listings);
+	catalog_value_free(page.uses.listings);
 	if (r != 0 || page.error != 0)
 		return r != 0 ? r : page.error;
 	if (page.notice == NULL)
@@ -343,7 +343,7 @@ int editor_stored_relink(struct editor_request *request)
 			request, EDITOR_DRAFT_BULK,
 			editor_request_words(request, NODE_WORDS("New links for files")), NULL,
 			page.ids, relink_listing, request->editor);
-	catalog_value_free(page.survey.listings);
+	catalog_value_free(page.uses.listings);
 	catalog_value_free(page.ids);
 	return r;
 }

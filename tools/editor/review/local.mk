@@ -1,5 +1,5 @@
 libeditor_a_SOURCES += \
-	%D%/account.c %D%/account.h \
+	%D%/input_counts.c %D%/input_counts.h \
 	%D%/addresses.c %D%/addresses.h \
 	%D%/browser.c %D%/browser.h \
 	%D%/changes.c %D%/changes.h \

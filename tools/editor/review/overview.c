@@ -6,7 +6,7 @@
 #include "tools/editor/draft/source.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/response.h"
-#include "tools/editor/review/account.h"
+#include "tools/editor/review/input_counts.h"
 #include "tools/editor/review/limit.h"
 #include "tools/editor/review/sections.h"
 #include "tools/editor/review/settings.h"
@@ -176,7 +176,7 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 		       review->draft.kind == EDITOR_DRAFT_SOURCE || summary->removes_source);
 	add_decision(review, view);
 	editor_review_add_settings(review);
-	editor_review_add_account(review);
+	editor_review_add_input_counts(review);
 	editor_limit_add(review);
 	editor_response_warn_rotation(review->request);
 	r = editor_sections_add(review, editor_plan_signed(summary, choices.withdraws_missing,

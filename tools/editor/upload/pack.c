@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "catalog/base/value_get.h"
-#include "node/reader/account.h"
+#include "node/reader/input_counts.h"
 #include "node/temporary.h"
 #include "tools/harvest/idset.h"
 #include "tools/harvest/skipped.h"
@@ -14,8 +14,8 @@ struct filter {
 	node_reader_read_each each;
 	void *arg;
 	struct tools_idset seen;
-	bool is_supplement;          /* see tools/harvest/pages.h */
-	struct node_account repeats; /* the records that an earlier list had */
+	bool is_supplement;               /* see tools/harvest/pages.h */
+	struct node_input_counts repeats; /* the records that an earlier list had */
 };
 
 static int on_record(void *arg, const struct catalog_reader_record *record,
@@ -25,7 +25,7 @@ static int on_record(void *arg, const struct catalog_reader_record *record,
 
 	if (record->id != NULL && filter->is_supplement &&
 	    tools_idset_has(&filter->seen, record->id)) {
-		node_account_repeat(&filter->repeats, record);
+		node_input_counts_repeat(&filter->repeats, record);
 		return 0;
 	}
 	if (record->id != NULL && tools_idset_add(&filter->seen, record->id) != 0)
@@ -74,10 +74,10 @@ int editor_pack_read(struct node_reader *reader, int file,
 	filter.is_supplement = true; /* another list may have had the record */
 	for (size_t i = 0; r == 0 && i < catalog_value_count(skipped); i++)
 		r = tools_skipped_report(catalog_value_at(skipped, i, NULL), on_record, &filter);
-	filter.repeats.parts.totals[CATALOG_ACCOUNT_RECORDS] = catalog_value_count(skipped);
+	filter.repeats.parts.totals[CATALOG_INPUT_RECORDS] = catalog_value_count(skipped);
 	if (r == 0 && own.counted != NULL)
 		own.counted(own.counted_arg, NULL, &filter.repeats.parts);
-	node_account_close(&filter.repeats);
+	node_input_counts_close(&filter.repeats);
 	*ret_is_whole = catalog_value_get_bool(header, "whole");
 	tools_idset_close(&filter.seen);
 	catalog_value_free(header);

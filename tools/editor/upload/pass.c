@@ -41,7 +41,7 @@ static void on_progress(void *arg, uint64_t done_bytes, uint64_t total_bytes)
 }
 
 /* A catalog_reader_counted.  Every pass asks for the counts, so that the last can repeat it. */
-static void on_counted(void *arg, const char *format, const struct catalog_account *rest)
+static void on_counted(void *arg, const char *format, const struct catalog_input_counts *rest)
 {
 	struct editor_pass *pass = arg;
 

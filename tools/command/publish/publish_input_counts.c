@@ -1,11 +1,11 @@
-#include "tools/command/publish/publish_account.h"
+#include "tools/command/publish/publish_input_counts.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/value_get.h"
-#include "catalog/format/account.h"
+#include "catalog/format/input_counts.h"
 #include "tools/command/output.h"
 
 #define FIELDS_SHOWN_MAX 15
@@ -18,14 +18,14 @@ static const struct {
 	       {"merged", "merged", false},    {"held", "held", false},
 	       {"rejected", "rejected", true}, {"not_read", "not read", true}};
 
-static void show_unit(const struct tools_terminal *t, const struct catalog_value *account,
-		      enum catalog_account_unit unit)
+static void show_unit(const struct tools_terminal *t, const struct catalog_value *counts,
+		      enum catalog_input_unit unit)
 {
 	char text[TOOLS_OUTPUT_TEXT_BYTES];
 
-	tools_terminal_print(t, "  %-8s", catalog_account_unit_name(unit));
+	tools_terminal_print(t, "  %-8s", catalog_input_counts_unit_name(unit));
 	for (size_t i = 0; i < COUNT(columns); i++) {
-		uint64_t count = catalog_account_get(account, unit, columns[i].key);
+		uint64_t count = catalog_input_counts_get(counts, unit, columns[i].key);
 
 		tools_output_count(count, text);
 		tools_terminal_print(
@@ -39,9 +39,9 @@ static void show_unit(const struct tools_terminal *t, const struct catalog_value
 	tools_terminal_print(t, "\n");
 }
 
-static void show_fields(const struct tools_terminal *t, const struct catalog_value *account)
+static void show_fields(const struct tools_terminal *t, const struct catalog_value *counts)
 {
-	const struct catalog_value *fields = catalog_value_get(account, "extra");
+	const struct catalog_value *fields = catalog_value_get(counts, "extra");
 	size_t count = catalog_value_count(fields);
 	char number[TOOLS_OUTPUT_TEXT_BYTES], line[400];
 
@@ -74,12 +74,13 @@ static void show_fields(const struct tools_terminal *t, const struct catalog_val
 			catalog_value_get_text(catalog_value_at(fields, i, NULL), "field"));
 	}
 	tools_terminal_print(t, "%s (--json has their counts and examples)\n",
-			     catalog_value_get_bool(account, "more_extra") ? ", ..." : "");
+			     catalog_value_get_bool(counts, "more_extra") ? ", ..." : "");
 }
 
-void tools_publish_account_show(const struct tools_terminal *t, const struct catalog_value *account)
+void tools_publish_input_counts_show(const struct tools_terminal *t,
+				     const struct catalog_value *counts)
 {
-	const struct catalog_value *formats = catalog_value_get(account, "formats");
+	const struct catalog_value *formats = catalog_value_get(counts, "formats");
 
 	if (catalog_value_count(formats) == 0)
 		return;
@@ -94,9 +95,9 @@ void tools_publish_account_show(const struct tools_terminal *t, const struct cat
 	for (size_t i = 0; i < COUNT(columns); i++)
 		tools_terminal_print(t, "%*s", CELL_WIDTH, columns[i].title);
 	tools_terminal_print(t, "\n");
-	for (enum catalog_account_unit unit = 0; unit < CATALOG_ACCOUNT_UNITS; unit++)
-		if (unit >= CATALOG_ACCOUNT_RECORDS ||
-		    catalog_account_get(account, unit, "total") > 0)
-			show_unit(t, account, unit);
-	show_fields(t, account);
+	for (enum catalog_input_unit unit = 0; unit < CATALOG_INPUT_UNITS; unit++)
+		if (unit >= CATALOG_INPUT_RECORDS ||
+		    catalog_input_counts_get(counts, unit, "total") > 0)
+			show_unit(t, counts, unit);
+	show_fields(t, counts);
 }

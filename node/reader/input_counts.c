@@ -1,4 +1,4 @@
-#include "node/reader/account.h"
+#include "node/reader/input_counts.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -18,46 +18,47 @@
 #define EXAMPLE_BYTES 100
 #define PREFIX        "distribution."
 
-struct node_account_field {
+struct node_input_counts_field {
 	char name[NAME_BYTES];
 	char example[EXAMPLE_BYTES]; /* "" while its values were also in properties */
 	uint64_t count;              /* of listings */
 	uint64_t last;               /* the number of the last of them */
 };
 
-void node_account_close(struct node_account *account)
+void node_input_counts_close(struct node_input_counts *counts)
 {
-	catalog_value_free(account->formats);
-	free(account->fields);
-	catalog_reader_duplicates_close(&account->moved);
-	*account = (struct node_account){0};
+	catalog_value_free(counts->formats);
+	free(counts->fields);
+	catalog_reader_duplicates_close(&counts->moved);
+	*counts = (struct node_input_counts){0};
 }
 
 /* --- fields in "extra" ----------------------------------------------------------------------- */
 
 /* Returns NULL past the limit.  Records repeat their fields in order, so the search starts after
  * the previous result. */
-static struct node_account_field *find_field(struct node_account *account, const char *name)
+static struct node_input_counts_field *find_field(struct node_input_counts *counts,
+						  const char *name)
 {
-	size_t at = account->field_count;
+	size_t at = counts->field_count;
 
-	for (size_t i = 0; i < account->field_count && at == account->field_count; i++) {
-		size_t k = (account->next_field + i) % account->field_count;
+	for (size_t i = 0; i < counts->field_count && at == counts->field_count; i++) {
+		size_t k = (counts->next_field + i) % counts->field_count;
 
-		if (strcmp(account->fields[k].name, name) == 0)
+		if (strcmp(counts->fields[k].name, name) == 0)
 			at = k;
 	}
-	if (account->fields == NULL)
-		account->fields = calloc(NODE_ACCOUNT_FIELDS_MAX, sizeof *account->fields);
-	if (account->fields == NULL)
-		account->error = -ENOMEM;
-	account->has_more_fields |= at == NODE_ACCOUNT_FIELDS_MAX;
-	if (account->fields == NULL || at == NODE_ACCOUNT_FIELDS_MAX)
+	if (counts->fields == NULL)
+		counts->fields = calloc(NODE_INPUT_COUNTS_FIELDS_MAX, sizeof *counts->fields);
+	if (counts->fields == NULL)
+		counts->error = -ENOMEM;
+	counts->has_more_fields |= at == NODE_INPUT_COUNTS_FIELDS_MAX;
+	if (counts->fields == NULL || at == NODE_INPUT_COUNTS_FIELDS_MAX)
 		return NULL;
-	if (at == account->field_count)
-		memcpy(account->fields[account->field_count++].name, name, strlen(name) + 1);
-	account->next_field = at + 1;
-	return &account->fields[at];
+	if (at == counts->field_count)
+		memcpy(counts->fields[counts->field_count++].name, name, strlen(name) + 1);
+	counts->next_field = at + 1;
+	return &counts->fields[at];
 }
 
 /* Whether an encoded value is nil, or an empty string, list or map. */
@@ -80,7 +81,7 @@ static bool is_also_property(struct catalog_span value, struct catalog_span obje
 					value.bytes, value.len) != NULL);
 }
 
-static void set_example(struct node_account_field *field, struct catalog_span encoded)
+static void set_example(struct node_input_counts_field *field, struct catalog_span encoded)
 {
 	struct catalog_value *value = NULL;
 	struct catalog_buffer json = {0};
@@ -104,7 +105,7 @@ static void set_example(struct node_account_field *field, struct catalog_span en
 	catalog_value_free(value);
 }
 
-static void add_extra(struct node_account *account, struct catalog_span object,
+static void add_extra(struct node_input_counts *counts, struct catalog_span object,
 		      struct catalog_span extra, const char *prefix)
 {
 	struct catalog_unpack in = catalog_unpack_of(extra);
@@ -114,7 +115,7 @@ static void add_extra(struct node_account *account, struct catalog_span object,
 	memcpy(name, prefix, start + 1);
 	for (size_t n = catalog_unpack_map(&in, extra.len); n > 0; n--) {
 		struct catalog_span key = catalog_unpack_str(&in), value = catalog_unpack_any(&in);
-		struct node_account_field *field;
+		struct node_input_counts_field *field;
 
 		if (in.is_bad)
 			return;
@@ -128,10 +129,10 @@ static void add_extra(struct node_account *account, struct catalog_span object,
 								 " " CATALOG_TERMS_PERSONAL
 								 " " CATALOG_TERMS_CLOSED))
 			continue; /* readers see these as terms */
-		field = find_field(account, name);
-		if (field == NULL || field->last == account->listings)
+		field = find_field(counts, name);
+		if (field == NULL || field->last == counts->listings)
 			continue;
-		field->last = account->listings;
+		field->last = counts->listings;
 		field->count++;
 		if (field->example[0] == '\0' && !is_also_property(value, object, extra))
 			set_example(field, value);
@@ -144,7 +145,8 @@ static bool is_key(struct catalog_span key, const char *name)
 }
 
 /* Add the fields of an encoded listing or, with PREFIX, of a distribution. */
-static void add_fields(struct node_account *account, struct catalog_span object, const char *prefix)
+static void add_fields(struct node_input_counts *counts, struct catalog_span object,
+		       const char *prefix)
 {
 	struct catalog_unpack in = catalog_unpack_of(object);
 
@@ -153,62 +155,65 @@ static void add_fields(struct node_account *account, struct catalog_span object,
 
 		if (prefix[0] == '\0' && is_key(key, "distribution")) {
 			for (size_t k = catalog_unpack_array(&in, object.len); k > 0; k--)
-				add_fields(account, catalog_unpack_any(&in), PREFIX);
+				add_fields(counts, catalog_unpack_any(&in), PREFIX);
 			continue;
 		}
 		value = catalog_unpack_any(&in);
 		if (!in.is_bad && is_key(key, "extra"))
-			add_extra(account, object, value, prefix);
+			add_extra(counts, object, value, prefix);
 	}
 }
 
 /* --- counts ---------------------------------------------------------------------------------- */
 
-static void count(struct node_account *account, const struct catalog_reader_record *record,
-		  enum catalog_account_outcome outcome)
+static void count(struct node_input_counts *counts, const struct catalog_reader_record *record,
+		  enum catalog_input_outcome outcome)
 {
-	account->parts.counts[CATALOG_ACCOUNT_ROWS][outcome] += record->is_row;
-	account->parts.counts[CATALOG_ACCOUNT_RECORDS][outcome]++;
-	account->parts.counts[CATALOG_ACCOUNT_FILES][outcome] += record->files;
+	counts->parts.outcomes[CATALOG_INPUT_ROWS][outcome] += record->is_row;
+	counts->parts.outcomes[CATALOG_INPUT_RECORDS][outcome]++;
+	counts->parts.outcomes[CATALOG_INPUT_FILES][outcome] += record->files;
 }
 
-void node_account_repeat(struct node_account *account, const struct catalog_reader_record *record)
+void node_input_counts_repeat(struct node_input_counts *counts,
+			      const struct catalog_reader_record *record)
 {
-	count(account, record, CATALOG_ACCOUNT_MERGED);
+	count(counts, record, CATALOG_INPUT_MERGED);
 }
 
-void node_account_record(struct node_account *account, const struct catalog_reader_record *record)
+void node_input_counts_record(struct node_input_counts *counts,
+			      const struct catalog_reader_record *record)
 {
-	enum catalog_account_outcome outcome = record->hidden != CATALOG_READER_SHOWN
-						       ? CATALOG_ACCOUNT_HELD
-					       : record->problem != NULL ? CATALOG_ACCOUNT_REJECTED
-					       : record->is_repeat       ? CATALOG_ACCOUNT_MERGED
-								   : CATALOG_ACCOUNT_PUBLISHED;
+	enum catalog_input_outcome outcome = record->hidden != CATALOG_READER_SHOWN
+						     ? CATALOG_INPUT_HELD
+					     : record->problem != NULL ? CATALOG_INPUT_REJECTED
+					     : record->is_repeat       ? CATALOG_INPUT_MERGED
+								       : CATALOG_INPUT_PUBLISHED;
 
-	count(account, record, outcome);
-	if (outcome != CATALOG_ACCOUNT_PUBLISHED || record->is_export)
+	count(counts, record, outcome);
+	if (outcome != CATALOG_INPUT_PUBLISHED || record->is_export)
 		return; /* an export's fields were in "extra" already */
-	account->listings++;
-	add_fields(account, record->encoded, "");
+	counts->listings++;
+	add_fields(counts, record->encoded, "");
 }
 
-void node_account_counted(void *arg, const char *format, const struct catalog_account *rest)
+void node_input_counts_counted(void *arg, const char *format,
+			       const struct catalog_input_counts *rest)
 {
-	struct node_account *account = arg;
+	struct node_input_counts *counts = arg;
 
-	for (size_t unit = 0; unit < CATALOG_ACCOUNT_UNITS; unit++) {
-		account->parts.totals[unit] += rest->totals[unit];
-		for (size_t i = 0; i < CATALOG_ACCOUNT_OUTCOMES; i++)
-			account->parts.counts[unit][i] += rest->counts[unit][i];
+	for (size_t unit = 0; unit < CATALOG_INPUT_UNITS; unit++) {
+		counts->parts.totals[unit] += rest->totals[unit];
+		for (size_t i = 0; i < CATALOG_INPUT_OUTCOMES; i++)
+			counts->parts.outcomes[unit][i] += rest->outcomes[unit][i];
 	}
-	if (account->formats == NULL)
-		account->formats = catalog_value_new_list();
-	if (format != NULL && !catalog_values_contain_text(account->formats, format))
-		catalog_map_push(&account->error, account->formats,
-				 catalog_value_new_string(format));
+	if (counts->formats == NULL)
+		counts->formats = catalog_value_new_list();
+	if (format != NULL && !catalog_values_contain_text(counts->formats, format))
+		catalog_map_push(&counts->error, counts->formats, catalog_value_new_string(format));
 }
 
-void node_account_response(struct node_account *account, const struct catalog_value *response)
+void node_input_counts_response(struct node_input_counts *counts,
+				const struct catalog_value *response)
 {
 	const struct catalog_value *list = catalog_value_get(response, "unpublished");
 
@@ -216,29 +221,29 @@ void node_account_response(struct node_account *account, const struct catalog_va
 		const struct catalog_value *item = catalog_value_at(list, i, NULL);
 		const char *id = catalog_value_get_text(item, "id");
 
-		if (catalog_reader_duplicates_has_any(&account->moved, id))
+		if (catalog_reader_duplicates_has_any(&counts->moved, id))
 			continue; /* a repetition, which is counted as merged */
-		if (catalog_reader_duplicates_add(&account->moved, id) != 0)
-			account->error = -ENOMEM;
-		catalog_account_move(&account->parts,
-				     catalog_value_get_bool(item, "held")
-					     ? CATALOG_ACCOUNT_HELD
-					     : CATALOG_ACCOUNT_REJECTED,
-				     catalog_value_get_count(item, "files"));
+		if (catalog_reader_duplicates_add(&counts->moved, id) != 0)
+			counts->error = -ENOMEM;
+		catalog_input_counts_move(&counts->parts,
+					  catalog_value_get_bool(item, "held")
+						  ? CATALOG_INPUT_HELD
+						  : CATALOG_INPUT_REJECTED,
+					  catalog_value_get_count(item, "files"));
 	}
 }
 
 /* --- the result ------------------------------------------------------------------------------ */
 
-static struct catalog_value *list_fields(const struct node_account *account)
+static struct catalog_value *list_fields(const struct node_input_counts *counts)
 {
-	const struct node_account_field *sorted[NODE_ACCOUNT_FIELDS_MAX];
+	const struct node_input_counts_field *sorted[NODE_INPUT_COUNTS_FIELDS_MAX];
 	struct catalog_value *list = catalog_value_new_list();
 	size_t listed = 0;
 	int r = 0;
 
-	for (size_t i = 0; i < account->field_count; i++) {
-		const struct node_account_field *field = &account->fields[i];
+	for (size_t i = 0; i < counts->field_count; i++) {
+		const struct node_input_counts_field *field = &counts->fields[i];
 		size_t at = listed;
 
 		if (field->example[0] == '\0')
@@ -260,15 +265,15 @@ static struct catalog_value *list_fields(const struct node_account *account)
 	return list;
 }
 
-struct catalog_value *node_account_value(const struct node_account *account)
+struct catalog_value *node_input_counts_value(const struct node_input_counts *counts)
 {
-	struct catalog_value *map = account->error == 0 ? catalog_map_new() : NULL;
+	struct catalog_value *map = counts->error == 0 ? catalog_map_new() : NULL;
 
 	catalog_map_value(&map, "formats",
-			  account->formats != NULL ? catalog_value_clone(account->formats)
-						   : catalog_value_new_list());
-	catalog_account_write(&account->parts, &map);
-	catalog_map_value(&map, "extra", list_fields(account));
-	catalog_map_bool(&map, "more_extra", account->has_more_fields);
+			  counts->formats != NULL ? catalog_value_clone(counts->formats)
+						  : catalog_value_new_list());
+	catalog_input_counts_write(&counts->parts, &map);
+	catalog_map_value(&map, "extra", list_fields(counts));
+	catalog_map_bool(&map, "more_extra", counts->has_more_fields);
 	return map;
 }

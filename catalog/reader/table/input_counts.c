@@ -1,4 +1,4 @@
-#include "catalog/reader/table/account.h"
+#include "catalog/reader/table/input_counts.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -7,7 +7,7 @@
 #include "catalog/reader/core/sink.h"
 #include "catalog/reader/table/annotation.h"
 
-void catalog_reader_account_above(struct table *table, const struct catalog_reader_row *row)
+void catalog_reader_input_counts_above(struct table *table, const struct catalog_reader_row *row)
 {
 	size_t last,
 		cells = row->cells != NULL ? catalog_reader_annotation_count(row->cells, &last) : 0;
@@ -18,36 +18,36 @@ void catalog_reader_account_above(struct table *table, const struct catalog_read
 	catalog_reader_left_out_add(cells == 1 ? &table->titles : &table->preceding, row, NULL);
 }
 
-int catalog_reader_account_held(struct table *table, const struct catalog_reader_row *row)
+int catalog_reader_input_counts_held(struct table *table, const struct catalog_reader_row *row)
 {
-	struct catalog_account *rest = &table->sink->rest;
+	struct catalog_input_counts *rest = &table->sink->rest;
 	struct catalog_reader_dataset *dataset = NULL;
 	int r = catalog_reader_dataset_new(table->columns, row->cells, &dataset);
 
-	rest->counts[CATALOG_ACCOUNT_ROWS][CATALOG_ACCOUNT_HELD]++;
+	rest->outcomes[CATALOG_INPUT_ROWS][CATALOG_INPUT_HELD]++;
 	if (r == 0)
-		catalog_account_add(rest, CATALOG_ACCOUNT_FILES, CATALOG_ACCOUNT_HELD,
-				    catalog_reader_dataset_files(dataset).linked);
+		catalog_input_counts_add(rest, CATALOG_INPUT_FILES, CATALOG_INPUT_HELD,
+					 catalog_reader_dataset_files(dataset).linked);
 	catalog_reader_dataset_free(dataset);
 	return r;
 }
 
-void catalog_reader_account_files(struct table *table)
+void catalog_reader_input_counts_files(struct table *table)
 {
 	const struct catalog_reader_dataset_files files = catalog_reader_dataset_files(table->open);
 	char name[32];
 
-	catalog_account_add(&table->sink->rest, CATALOG_ACCOUNT_FILES, CATALOG_ACCOUNT_MERGED,
-			    files.repeated);
+	catalog_input_counts_add(&table->sink->rest, CATALOG_INPUT_FILES, CATALOG_INPUT_MERGED,
+				 files.repeated);
 	if (files.excess == 0)
 		return;
 	(void)snprintf(name, sizeof name, "line %" PRIu64, table->open_line);
 	catalog_reader_sink_omit_files(table->sink, name, files.excess);
 }
 
-void catalog_reader_account_table(struct table *table)
+void catalog_reader_input_counts_table(struct table *table)
 {
-	table->sink->rest.totals[CATALOG_ACCOUNT_ROWS] +=
+	table->sink->rest.totals[CATALOG_INPUT_ROWS] +=
 		table->titles.rows + table->preceding.rows + table->body_rows -
 		table->fired[CATALOG_READER_RULE_REPEATED_HEADER].rows;
 	/* A title above the header is no reason for a note, but rows with several cells may be
@@ -56,7 +56,7 @@ void catalog_reader_account_table(struct table *table)
 				     table->options);
 }
 
-int catalog_reader_account_rest(struct table *table)
+int catalog_reader_input_counts_rest(struct table *table)
 {
 	struct catalog_reader_left_out rest = {0};
 	struct catalog_reader_row row;
@@ -66,7 +66,7 @@ int catalog_reader_account_rest(struct table *table)
 		if (row.line >= table->next_line &&
 		    (row.cells == NULL || !catalog_reader_annotation_is_empty(row.cells)))
 			catalog_reader_left_out_add(&rest, &row, NULL);
-	table->sink->rest.totals[CATALOG_ACCOUNT_ROWS] += rest.rows;
+	table->sink->rest.totals[CATALOG_INPUT_ROWS] += rest.rows;
 	catalog_reader_left_out_note(
 		&rest, "tables", "skipped because the sheet has too many tables", table->options);
 	return r == -ENODATA ? 0 : r;

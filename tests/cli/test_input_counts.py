@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Every reader accounts for its input: the counts agree with what was generated and what was published.
 
-ACCOUNT_SEED repeats a run.
+INPUT_COUNTS_SEED repeats a run.
 """
 import csv
 import io
@@ -345,7 +345,7 @@ def test_extra() -> None:
 
 
 def main() -> None:
-    seed = int(os.environ.get("ACCOUNT_SEED", "1"))
+    seed = int(os.environ.get("INPUT_COUNTS_SEED", "1"))
     print("seed", seed, flush=True)
     os.environ["srcdir"] = str(Path(os.environ["srcdir"]).resolve())
     with tempfile.TemporaryDirectory() as folder:
