@@ -40,10 +40,10 @@ trap 'rm -rf "$dir"' EXIT
 cat >"$dir/table" <<'END'
 ## Network attacker
 | **Tampering** | `gossip/test_flood: a_flood_of_trails_ends_the_link` |
-| | `editor/test_server.py: host` |
+| | `editor/operate/test_server.py: host` |
 ## No such heading
 | **No such threat** | `gossip/test_flood: no_such_test` |
-| | `editor/test_server.py: nothing` |
+| | `editor/operate/test_server.py: nothing` |
 | | `cli/test_nothing.sh` |
 | | `fuzz/fuzz_nothing` |
 | | gossip/test_flood |

@@ -2,8 +2,8 @@
 UNIT_TESTS += %D%/test_workbook_row
 %C%_test_workbook_row_LDADD = libeditor.a libnode.a libgossip.a $(CATALOG) $(UV_LIBS) $(MHD_LIBS) $(CMOCKA_LIBS)
 
-SERVICES_TESTS += %D%/test_workbook.py
-SERVICES_TESTS += %D%/test_workbook_shared.py
+SERVICES_TESTS += %D%/upload/test_workbook.py
+SERVICES_TESTS += %D%/upload/test_workbook_shared.py
 
 FUZZ_TARGETS += tests/fuzz/fuzz_editor_workbook
 tests_fuzz_fuzz_editor_workbook_SOURCES = tests/fuzz/fuzz_editor_workbook.c $(FUZZ_MAIN)

@@ -3,3 +3,4 @@ EXTRA_DIST += %D%/lib.sh %D%/shown_output.py
 DEFAULT_TESTS += %D%/test_finding.sh
 DEFAULT_TESTS += %D%/test_operating.sh
 DEFAULT_TESTS += %D%/test_publishing.sh
+SLOW_TESTS += %D%/test_guides.sh

@@ -48,12 +48,12 @@ shown 'fedcat search rice yield --url https://data.example.org' 'Rice yield 2024
 shown 'fedcat show nbs/rice-yield-2024 --url https://data.example.org' Attested https://data.example.org "http://$http"
 
 finish <<'COMMANDS'
-cli/test_feed.sh fedcat feed postgresql://analyst@localhost/catalogue
-cli/test_opensearch.sh fedcat feed opensearch https://search.example.org:9200
-cli/test_remote_pin.sh fedcat show nbs/rice-yield-2024 --url https://data.example.org --federation HASH
-cli/test_get.sh fedcat get nbs/rice-yield-2024 --output rice
-cli/test_get.sh fedcat verify rice
-cli/test_dictionary_install.sh sudo fedcat dictionary install en fr es --dir /var/lib/fedcat
+cli/api/test_feed.sh fedcat feed postgresql://analyst@localhost/catalogue
+cli/api/test_opensearch.sh fedcat feed opensearch https://search.example.org:9200
+cli/download/test_remote_pin.sh fedcat show nbs/rice-yield-2024 --url https://data.example.org --federation HASH
+cli/download/test_get.sh fedcat get nbs/rice-yield-2024 --output rice
+cli/download/test_get.sh fedcat verify rice
+cli/search/test_dictionary_install.sh sudo fedcat dictionary install en fr es --dir /var/lib/fedcat
 integration/test_embedder_unit.sh systemctl enable --now fedcat-embedder
 integration/test_scan_unit.sh systemctl enable --now fedcat-scan.timer
 COMMANDS

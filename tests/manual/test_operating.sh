@@ -134,32 +134,32 @@ in_table monitoring.md
 
 
 finish <<'COMMANDS'
-cli/test_admit.sh fedcat charter propose --admit-request inbox/ --online
-cli/test_harvests.sh fedcat harvest --once
+cli/council/test_admit.sh fedcat charter propose --admit-request inbox/ --online
+cli/source/test_harvests.sh fedcat harvest --once
 cli/test_motions.sh fedcat charter vote ID
 cli/test_motions.sh fedcat charter propose --online --suspend moh
 cli/test_motions.sh fedcat charter vote 3f9a07c1
 council/test_decisions.py fedcat charter propose --edition 4 --online
-cli/test_rivals.sh fedcat charter submit CHARTER --replace
-cli/test_delist.sh fedcat charter propose --delist moh/patients-2024 --reason personal-data --online
-cli/test_base.sh fedcat charter propose --base https://data.example.org --online
+cli/council/test_rivals.sh fedcat charter submit CHARTER --replace
+cli/council/test_delist.sh fedcat charter propose --delist moh/patients-2024 --reason personal-data --online
+cli/council/test_base.sh fedcat charter propose --base https://data.example.org --online
 cli/test_rotate.sh fedcat key rotate --online
-cli/test_cancel_rotation.sh fedcat key rotate --cancel
-cli/test_member_gone.sh fedcat charter propose --expel moh --council nbs,uni,met --output expel.txt
-cli/test_member_gone.sh fedcat charter sign expel.txt
-cli/test_member_gone.sh fedcat charter submit expel.txt
-editor/test_revoked.py fedcat revoked
-editor/test_revoked.py fedcat revoked --sign DIGEST
-editor/test_revoked.py fedcat revoked --dismiss DIGEST
-cli/test_confirm.sh fedcat confirm moh=1204 uni=1198
+cli/council/test_cancel_rotation.sh fedcat key rotate --cancel
+cli/council/test_member_gone.sh fedcat charter propose --expel moh --council nbs,uni,met --output expel.txt
+cli/council/test_member_gone.sh fedcat charter sign expel.txt
+cli/council/test_member_gone.sh fedcat charter submit expel.txt
+editor/review/test_revoked.py fedcat revoked
+editor/review/test_revoked.py fedcat revoked --sign DIGEST
+editor/review/test_revoked.py fedcat revoked --dismiss DIGEST
+cli/operate/test_confirm.sh fedcat confirm moh=1204 uni=1198
 cli/test_key.sh fedcat key encrypt
 integration/test_setup_proxy.sh sudo fedcat setup
 integration/test_container.sh sudo make install && sudo systemd-sysusers && sudo systemd-tmpfiles --create
-cli/test_via.sh fedcat join https://data.example.org --as "ngo=Water Network,country=MW" --hosted
-cli/test_via.sh fedcat publish wells.csv --via https://data.example.org
+cli/hosted/test_via.sh fedcat join https://data.example.org --as "ngo=Water Network,country=MW" --hosted
+cli/hosted/test_via.sh fedcat publish wells.csv --via https://data.example.org
 editor/signer/test_nodes.sh curl -fsS https://edit.example.org/hosted/ngo/scripts/signer.js | sha256sum
-editor/test_mail.py fedcat doctor --mail you@example.org
-cli/test_reload.sh systemctl reload fedcatd
+editor/inbox/test_mail.py fedcat doctor --mail you@example.org
+cli/operate/test_reload.sh systemctl reload fedcatd
 integration/test_service.sh systemctl start fedcatd
 integration/test_package.sh sudo apt install ./build-package/fedcat_*.deb
 system/test_apt.py sudo install -D -m 644 /srv/fedcat-release/fedcat.gpg /etc/apt/keyrings/fedcat.gpg
@@ -171,5 +171,5 @@ integration/test_container.sh docker build -t fedcat -f tools/container/Containe
 integration/test_container.sh docker run --rm -it --no-healthcheck -p 127.0.0.1:7500-7509:7500-7509 --entrypoint fedcat-demo fedcat
 system/test_compose.py docker compose up -d
 system/test_compose.py docker compose logs setup
-cli/test_first_start.sh docker run -v fedcat:/var/lib/fedcat -e FEDCAT_JOIN=https://example.org -e FEDCAT_JOIN_AS=moh=MoH,country=UG fedcat
+cli/operate/test_first_start.sh docker run -v fedcat:/var/lib/fedcat -e FEDCAT_JOIN=https://example.org -e FEDCAT_JOIN_AS=moh=MoH,country=UG fedcat
 COMMANDS

@@ -101,14 +101,14 @@ shown 'curl -H "Authorization: Bearer $TOKEN" --data-binary @inventory.xlsx loca
 	inventory.xlsx maps.csv
 
 finish <<'COMMANDS'
-editor/test_repositories.py fedcat publish https://zenodo.org/communities/NAME
-cli/test_source_shape.sh fedcat source set health --sheet Clinics --sheet Laboratories --heading-row 3 --group-by Title
-cli/test_harvest.sh fedcat publish https://data.example.org --withdraw-missing
-cli/test_mapping.sh fedcat publish https://museum.example/api/search --mapping museum.jq
-cli/test_get.sh fedcat get nbs/rice-yield-2024 --output rice
-editor/test_apply.py fedcat member set --applications yes
-editor/test_dataset_page.py fedcat member set --inbox https://example.org/requests
+editor/portals/test_repositories.py fedcat publish https://zenodo.org/communities/NAME
+cli/source/test_source_shape.sh fedcat source set health --sheet Clinics --sheet Laboratories --heading-row 3 --group-by Title
+cli/source/test_harvest.sh fedcat publish https://data.example.org --withdraw-missing
+cli/publish/test_mapping.sh fedcat publish https://museum.example/api/search --mapping museum.jq
+cli/download/test_get.sh fedcat get nbs/rice-yield-2024 --output rice
+editor/officers/test_apply.py fedcat member set --applications yes
+editor/attached/test_dataset_page.py fedcat member set --inbox https://example.org/requests
 integration/test_editor_unit.sh sudo systemctl enable --now fedcat-editor
-editor/test_invalid_listings.py fedcat show nbs/rice
-cli/test_source_forgotten.sh curl -H "Authorization: Bearer $TOKEN" --data-binary @inventory.xlsx 'localhost:7480/api/v1/listings?source=health'
+editor/operate/test_invalid_listings.py fedcat show nbs/rice
+cli/source/test_source_forgotten.sh curl -H "Authorization: Bearer $TOKEN" --data-binary @inventory.xlsx 'localhost:7480/api/v1/listings?source=health'
 COMMANDS

@@ -5,8 +5,8 @@ from collections.abc import Callable
 
 from files import File, Server
 from client import Site
-from test_dataset_page import snippets
-from test_member import listing_page, portal
+from attached.test_dataset_page import snippets
+from form.test_member import listing_page, portal
 from test_scan import publish, scan
 
 CSVW = "http://www.w3.org/ns/csvw#"

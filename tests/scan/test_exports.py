@@ -7,8 +7,8 @@ from files import Server
 from client import Site
 from runner import run_tests
 from tables import ALL, NAMES, TABLES, scan_tables
-from test_dataset_page import snippets
-from test_member import listing_page, portal
+from attached.test_dataset_page import snippets
+from form.test_member import listing_page, portal
 from test_scan import publish, scan
 
 KEYS = ("encoding", "dialect", "schema")

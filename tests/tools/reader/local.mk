@@ -4,7 +4,7 @@ UNIT_TESTS += %D%/test_confine tests/node/test_reader
 tests_node_test_reader_LDADD = $(PROGRAM) $(CMOCKA_LIBS)
 
 EXTRA_DIST += tests/cli/reader.py
-DEFAULT_TESTS += tests/cli/test_reader.sh
+DEFAULT_TESTS += tests/cli/publish/test_reader.sh
 
 check_PROGRAMS += %D%/print_profile
 %C%_print_profile_LDADD = $(PROGRAM)

@@ -1,0 +1,197 @@
+#!/usr/bin/env python3
+"""Starting a dataset from its data file, and attaching, replacing and removing files in the form."""
+from __future__ import annotations
+
+import hashlib
+import pathlib
+import sys
+from typing import Any
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from client import Browser, Page, Site  # noqa: E402
+from downloading import OPEN, path_of, stored as with_file  # noqa: E402
+from inboxing import InboxSite  # noqa: E402
+from mutations import workbook  # noqa: E402
+from runner import run_tests  # noqa: E402
+from form.test_form import REVIEW, SAVE, edit, publish, stored  # noqa: E402
+
+LICENSED = {"/terms/access": "open", "/license": "https://creativecommons.org/licenses/by/4.0/"}
+
+
+def wells(mark: str) -> bytes:
+    rows = "".join(f"W{n},{mark},{n}.5,2026-01-{n + 1:02},+265 991 234 5{n:02}\n" for n in range(25))
+    return f"well_id,village,depth_m,last_visit,caretaker_phone\n{rows}".encode()
+
+
+def send(page: Page, name: str, content: bytes) -> Page:
+    return page.submit("Upload", files={"file": (name, content)})
+
+
+def start(user: Browser, name: str, content: bytes) -> Page:
+    return send(user.get("/listing/file"), name, content)
+
+
+def is_kept(site: Site, text: str) -> bool:
+    return any(path.is_file() and text.encode() in path.read_bytes() for path in (site.dir / "editor").rglob("*"))
+
+
+def cell(page: Page, end: str) -> str:
+    return next(name for name in (e.attrs.get("name", "") for e in page.root.walk()) if name.endswith(end))
+
+
+def names(page: Page) -> list[str]:
+    return [code.text for table in page.all("table.edit") for code in table.all("code")]
+
+
+def problem(page: Page) -> str:
+    return page.all(".error-summary")[0].text
+
+
+def fields(file: Any) -> Any:
+    return file["extra"]["schema"]["fields"]
+
+
+def test_attach_replace_copy_and_remove(site: InboxSite, user: Browser) -> None:
+    page = start(user, "village_wells.csv", wells("Chala"))
+    assert page.form(SAVE).fields["/title/en"] == "Village wells" and not page.all(".error-summary"), page
+    assert "/terms/access" not in page.form(SAVE).fields and "Telephone numbers in this column: 25" in page.text, page
+    assert len(page.all("tr.why")) == 1
+    page = page.submit(REVIEW, {cell(page, "/description/2"): "In metres", cell(page, "/type/2"): "string"})
+    assert "only if the data is open" in problem(page)
+    page = page.submit(REVIEW, {"/terms/access": "open"})
+    assert "Choose a licence" in problem(page)
+    publish(page.submit(REVIEW, {**LICENSED, "id": "wells"}))
+    [file] = stored(site, "wells")["distribution"]
+    path = path_of("wells", "village_wells.csv")
+    assert file["downloadURL"] == site.ready["inbox"] + path and file["extra"]["fedcat:scan"]["rows"] == 25, file
+    assert site.requester().get(path).body == wells("Chala")
+    assert "no changes to save" in edit(user, "wells").submit(REVIEW).text
+
+    upload = edit(user, "wells").submit("Replace the file", {"/version": "2"})
+    assert "same format" in problem(send(upload, "wells.xlsx", b"PK"))
+    publish(send(upload, "other.CSV", wells("Domasi")).submit(REVIEW))
+    [new] = stored(site, "wells")["distribution"]
+    assert (stored(site, "wells")["version"], new["downloadURL"]) == ("2", file["downloadURL"])
+    digest = hashlib.sha256(wells("Domasi")).hexdigest()
+    assert new["checksum"]["value"] == new["extra"]["fedcat:scan"]["sha256"] == digest
+    assert fields(new)[2] == {"name": "depth_m", "type": "string", "description": "In metres"}
+    assert site.requester().get(path).body == wells("Domasi")
+
+    copy = edit(user, "wells").submit("Copy")
+    assert "village_wells" not in copy.html, copy
+    publish(send(edit(user, "wells").submit("Attach a file"), "map.pdf", b"%PDF-1.4").submit(REVIEW))
+    publish(edit(user, "wells").submit("Remove village_wells.csv").submit(REVIEW))
+    assert [one["format"] for one in stored(site, "wells")["distribution"]] == ["PDF"]
+    publish(edit(user, "wells").submit(REVIEW, {"/terms/access": "request"}))
+    assert "distribution" not in stored(site, "wells")
+
+
+def test_closed_data_keeps_only_its_columns(site: Site, user: Browser) -> None:
+    page = start(user, "closed.csv", wells("Mpyupyu"))
+    assert is_kept(site, "Mpyupyu")
+    page = page.submit(SAVE, {"/terms/access": "request", cell(page, "/description/0"): "On the pump"})
+    assert not is_kept(site, "Mpyupyu")
+    page = send(page.submit("Attach a file"), "closed.csv", wells("Mpyupyu"))
+    assert "was deleted" in page.text and not is_kept(site, "Mpyupyu"), page
+    publish(page.submit(REVIEW, {"/columns/0/description/1": "Nearest"}))
+    [table] = stored(site, "closed")["extra"]["tables"]
+    assert [column.get("description") for column in table["columns"]] == ["On the pump", "Nearest", None, None, None]
+    assert "distribution" not in stored(site, "closed")
+    start(user, "removed.csv", wells("Likangala")).submit("Remove removed.csv")
+    assert not is_kept(site, "Likangala")
+
+
+def test_formats(user: Browser) -> None:
+    text = wells("Côte").decode()
+    columns, rows = text.split("\n")[0].split(","), [line.split(",") for line in text.splitlines()]
+    for name, content in (("a.csv", ("Wells of the district\n\n" + text).replace(",", ";").encode("cp1252")),
+                          ("a.txt", text.replace(",", "\t").encode("utf-16")), ("a.ods", workbook({"Wells": rows}))):
+        page = start(user, name, content)
+        assert names(page) == columns and "Rows: 25" in page.text and "this column: 25" in page.text, (name, page)
+    page = start(user, "two.csv", b"name;email\n" + b"".join(b"n%d;n%d@example.org\n" % (n, n) for n in range(5)))
+    assert page.all("tr.doubt")[0].all("code")[0].text == "email", page
+
+
+def test_an_unclear_header_is_a_question(site: Site, user: Browser) -> None:
+    for answer in ("no", "yes"):
+        page = start(user, f"{answer}.csv", b"Zomba,Chala\nDedza,Lobi\nNtcheu,Bilila\n").submit(REVIEW, LICENSED)
+        assert "names of the columns?" in problem(page)
+        publish(page.submit(REVIEW, {cell(page, "/headings"): answer}))
+        assert ("Zomba" in str(stored(site, answer))) == (answer == "yes")
+        assert stored(site, answer)["distribution"][0]["extra"]["fedcat:scan"]["rows"] == (2 if answer == "yes" else 3)
+
+
+def test_a_row_of_closed_data_is_neither_published_nor_kept(site: Site, user: Browser) -> None:
+    tables = {"Zqa": "".join(f"Zqa{c},{c}@example.org,+254 712 34567{n},negative\n" for n, c in enumerate("abcd")),
+              "Zqb": "Amina Zqb;Kisumu;nurse;dismissed\nJohn Oru;Siaya;clerk;active\nMary Obi;Busia;doctor;active\n",
+              "Zqc": "name,age,year,Zqc tel. +254 712 345678\nAda,30,2020,x\nBen,41,2021,y\n"}
+    for mark, text in tables.items():
+        for route in ("/upload", "/listing/file"):
+            page = send(user.get(route), "people.csv", text.encode())
+            if route == "/upload":
+                page = user.wait(page.url, lambda one: not one.path.endswith("/reading"))
+                page = page.submit("Continue", {"rows": "data"})
+            assert f"Rows: {len(text.splitlines())}" in page.text, page
+            page = page.submit(REVIEW, {"/terms/access": "request"})
+            assert "names of the columns?" in problem(page)
+            publish(page.submit(REVIEW, {cell(page, "/headings"): "no"}))
+            assert not is_kept(site, mark), (mark, route)
+
+
+def test_the_data_itself(site: InboxSite, user: Browser) -> None:
+    page = send(user.get("/upload"), "survey.csv", wells("Thondwe"))
+    page = user.wait(page.url, lambda one: not one.path.endswith("/reading"))
+    publish(page.submit("Continue", {"rows": "data"}).submit(REVIEW, LICENSED))
+    assert site.requester().get(path_of("survey", "survey.csv")).body == wells("Thondwe")
+
+
+def test_refusals(site: InboxSite, user: Browser) -> None:
+    for name, content in (("a.html", b"a,b\nSongani,1\n"), ("a.csv", b"<!DOCTYPE html><p>Songani")):
+        assert "cannot be attached" in problem(start(user, name, content))
+    assert "is empty" in problem(start(user, "a.csv", b""))
+    page = start(user, "a.csv", b"Songani,1\n" * 5_000_001)
+    assert page.status == 413 and "add a link" in page.text and "50 MB" in page.text, page
+    large = wells("Songani") + wells("Songani").partition(b"\n")[2] * 1000
+    assert "only its columns were kept" in start(user, "large.csv", large).text
+    records = [with_file(site, "full", b"1", f"{n}.csv") for n in range(20)]
+    files = [record["listing"]["distribution"][0] for record in records]
+    site.publish([with_file(site, "full", b"1", distribution=files)])
+    upload = edit(user, "full").submit("Attach a file")
+    assert "at most 20" in problem(send(upload, "more.csv", wells("Songani")))
+    assert "no space" in problem(send(upload, "0.csv", large))
+    assert not is_kept(site, "Songani")
+
+
+def test_open_needs_a_file_or_link(site: Site, user: Browser) -> None:
+    page = user.get("/listing/new").submit(REVIEW, {"/title/en": "Sent", "/terms/access": "open"})
+    assert "needs a file or a link" in problem(page)
+    publish(page.submit("Free, sent on request").submit(REVIEW))
+    assert stored(site, "sent")["accessRights"].endswith("RESTRICTED")
+    site.publish([{"id": "old", "listing": {"title": {"en": "Old"}, "accessRights": OPEN}}])
+    publish(edit(user, "old").submit(REVIEW, {"/version": "2"}))
+
+
+def test_the_preview_saves_nothing(site: Site, user: Browser) -> None:
+    drafts, form = set((site.dir / "editor/drafts").iterdir()), user.get("/listing/new").form(SAVE)
+    changes = {"/terms/access": "request", "/terms/fee": "<b>9", "action": "preview"}
+    card = user.post(form.action, {**form.fields, **changes})
+    assert "<b>9" in card.all("#terms-outcome")[0].text and set((site.dir / "editor/drafts").iterdir()) == drafts
+
+
+def test_storing_is_off() -> None:
+    with Site() as site:
+        page = start(site.sign_in("amina"), "wells.csv", wells("Chingale"))
+        assert len(names(page)) == 5 and "was deleted" in page.text and not is_kept(site, "Chingale"), page
+        assert "does not store files" in page.text and "ask your host or operator" in page.text, page
+        page = page.submit(REVIEW, LICENSED)
+        assert "needs a file or a link" in problem(page) and "does not store files" in problem(page)
+
+
+if __name__ == "__main__":
+    with InboxSite(start=False) as running:
+        running.environment["FEDCAT_EDITOR_FILES_QUOTA"] = "1M"
+        running.start_node()
+        running.start_editor()
+        running.fedcat("member", "set", "--inbox", running.ready["inbox"])
+        run_tests(site=running, user=running.sign_in("amina"))

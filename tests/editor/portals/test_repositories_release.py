@@ -1,0 +1,93 @@
+#!/usr/bin/env python3
+"""Listings that version 0.4.0 harvested from InvenioRDM keep their ids, edits and holds in the REST API."""
+from __future__ import annotations
+
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from client import BUILD, Site  # noqa: E402
+from repositories import MD5, Invenio, Record  # noqa: E402
+from portals.test_repositories import OPTIONS, public_titles  # noqa: E402
+from uploading import listings  # noqa: E402
+
+SECTION = "[harvest rdm]\nurl = {}\nrate = 60000\nprivate-addresses = yes\n"
+
+
+def id_of(site: Site, title: str) -> str:
+    (name,) = (name for name, one in listings(site).items() if title in one["title"].values())
+    return name
+
+
+def check(site: Site, old: pathlib.Path, way: str, old_path: str, has_dcat: bool) -> None:
+    portal = Invenio()
+    portal.records = {
+        1: Record("Old yields", is_latest=False), 2: Record("Yields"), 3: Record("Farmers", "restricted"),
+        4: Record("Names"), 5: Record("Drafts"), 6: Record("Rainfall", has_doi=way != "section"),
+        7: Record("Photos", kind="image-photo"), 8: Record("Notes", has_doi=False),
+        9: Record("Addresses", has_doi=False), 10: Record("Seeds", licence="cc-by-nc-4.0")}
+    if not has_dcat:
+        del portal.formats["dcat"]
+
+    def run(path: str) -> str:
+        if way == "section":
+            return site.fedcat("harvest", "--once").stdout
+        source = ("--source", "rdm", "--accept-layout") if way == "source" else ()
+        return site.fedcat("publish", portal.url + path, *OPTIONS, *source, "--withdraw-missing", "--yes").stdout
+
+    if way == "section":
+        with open(site.dir / "config", "a") as config:
+            config.write(SECTION.format(portal.url))
+    site.build = old
+    run(old_path)
+    first = listings(site)
+    edited = id_of(site, "Rainfall")
+    edit = {"id": edited, "listing": {**first[edited], "title": {"und": "Daily rainfall"}}}
+    (site.work / "edit.jsonl").write_text(json.dumps(edit) + "\n")
+    site.fedcat("publish", site.work / "edit.jsonl", "--format", "native", "--yes")
+    site.fedcat("withdraw", id_of(site, "Drafts"))
+    for title in ("Names", "Addresses"):
+        site.fedcat("withdraw", id_of(site, title), "--erase")
+    # Without a source, every version publishes such records again, under the same ids.
+    expected = set(first if way == "plain" else listings(site))
+
+    site.build = BUILD
+    for step in ("upgrade", "repeat", "lost cache"):
+        if step == "lost cache":
+            shutil.rmtree(site.dir / "harvest")
+        portal.requests.clear()
+        report = run("")
+        found = listings(site)
+        assert not any("oai2d" in request for request in portal.requests)
+        # The API's own URL gave only the latest versions of datasets.
+        added = {id_of(site, title) for title in ("Old yields", "Photos")} if "api" in old_path else set()
+        assert set(found) == expected | added, (step, set(found) ^ expected, report)
+        assert found[edited]["title"] == {"und": "Rainfall" if way == "plain" else "Daily rainfall"}, found[edited]
+        assert MD5 in json.dumps(found[id_of(site, "Yields")]) and "Farmers" not in public_titles(site)
+        assert not re.search(r"conflicts +[1-9]|[1-9]\d* conflict", report), report
+
+
+def main() -> None:
+    script = pathlib.Path(os.environ["srcdir"]) / "tests/upgrade/build_release.sh"
+    built = subprocess.run([script, "0.4.0"], stdout=subprocess.PIPE, text=True, check=False)
+    if built.returncode != 0:
+        sys.exit(built.returncode)
+    cases = [(way, "", has_dcat) for way in ("plain", "source", "section") for has_dcat in (True, False)]
+    cases += [(way, "/api/records?size=25", True) for way in ("plain", "source")]
+    old = pathlib.Path(built.stdout.strip())
+    for case in cases:
+        print(*case, flush=True)
+        with Site(start=False) as site:
+            shutil.rmtree(site.dir.parent)
+            subprocess.run([old / "fedcat", "federation", "create", "Test", "--out", site.dir.parent, "--member",
+                            f"{site.member}=Bureau,country=KE"], check=True, stdout=subprocess.DEVNULL)
+            check(site, old, *case)
+
+
+if __name__ == "__main__":
+    main()

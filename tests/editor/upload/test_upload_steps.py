@@ -1,0 +1,198 @@
+#!/usr/bin/env python3
+"""The steps of a first upload: what one row is, the columns, and the meanings of values."""
+import json
+import pathlib
+import sys
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from client import Browser, Page, Site  # noqa: E402
+from runner import run_tests, using  # noqa: E402
+from review.test_review_gate import two_people  # noqa: E402
+from upload.test_upload import doubtful, field, use  # noqa: E402
+from upload.test_upload_sources import decide, new_site, titles  # noqa: E402
+from uploading import access, columns, listings, meanings, proceed, publish, review, step, upload  # noqa: E402
+
+DEMO = pathlib.Path(__file__).resolve().parents[3] / "tools/demo-data/inventory.csv"
+CC_BY = "https://creativecommons.org/licenses/by/4.0/"
+REGISTER = b"""ID,Dataset name,Description,Data owner,Classification,Price,AI training,Contains personal data,URL
+1,Substations,Places,Ann Lee,Public,,Yes,No,https://example.org/1.csv
+2,Meters,Readings,Bo Chan,Restricted,GBP 5000,No,Yes,
+3,Charging,Sessions,Bo Chan,Commercial,GBP 900,No,No,https://intranet.example.org/3.csv
+4,Debts,Arrears,Ann Lee,Confidential,,No,Yes,
+5,Shifts,Rota,Ann Lee,Internal,,No,Yes,
+6,Pylons,Towers,Ann Lee,,,No,No,
+"""
+SURVEY = b"name,village,phone\nAda Obi,Kisii,0712345678\nBen Oru,Kisii,0723456789\n"
+
+
+def answers(page: Page, key: str = "classification") -> dict[str, str]:
+    """The selected meaning of each value of a column that the page shows."""
+    fields = page.form("/columns").fields
+    return {fields[name.replace("column", "text")]: fields.get(name.replace("column", "meaning"), "")
+            for name, value in fields.items() if name.startswith("column-") and value == key}
+
+
+def result(page: Page) -> dict[str, str]:
+    return {item.attrs["id"].removeprefix("result-"): item.all("small")[0].text
+            for item in page.all(".outcomes")[0].all("li")}
+
+
+def level(site: Site, name: str) -> str:
+    found: str = listings(site)[name].get("accessRights", "")
+    return found.rpartition("/")[2]
+
+
+def can_publish(page: Page) -> bool:
+    return any(button.text.startswith("Publish") for button in page.all("button"))
+
+
+def test_each_step_is_shown_once(site: Site, amina: Browser) -> None:
+    page, steps = upload(amina, "demo.csv", DEMO.read_bytes()), []
+    assert page.form("/columns").fields["rows"] == "dataset" and "First title: Clinic visits" in page.text, page
+    while step(page) != "review":
+        steps.append(step(page))
+        assert len(page.all("button.primary")) == 1 and len(steps) <= 3, page
+        if step(page) == "columns":
+            assert doubtful(page) == ["Last updated", "Terms"], page
+            assert "names of people" in page.all(".column-private")[0].text and use(page, "Officer") == "omit", page
+        page = proceed(page)
+    assert steps == ["rows", "columns", "access"]
+    publish(page)
+    found = listings(site)
+    assert {name: one["license"] for name, one in found.items()} == {
+        "clinic-visits": "CC BY 4.0", "blood-stocks": "CC BY 4.0", "clinic-hours": "CC0"}, found
+    assert "Wanjiru" not in str(found) and "Otieno" not in str(found), found
+
+
+def test_target_keeps_the_row_filter(site: Site, amina: Browser) -> None:
+    page = columns(upload(amina, "register.csv", REGISTER))
+    before = answers(access(page))
+    assert before == {"Public": "none", "Restricted": "private", "Commercial": "", "Confidential": "private",
+                      "Internal": "private", "": ""}, before
+    for target in ("accessRights", "keyword", "omit", "accessRights"):
+        page = proceed(columns(page), {field(page, "Classification"): target})
+        assert answers(page) == before, (target, page)
+    publish(review(page))
+    assert titles(site) == {"1": "Substations"}
+
+    # The same holds for a column that is new in an update.
+    table = b"Title,Description\nWells,Deep\n"
+    publish(review(upload(amina, "wells.csv", table)))
+    page = upload(amina, "wells.csv", b"Title,Description,Classification\nWells,Deep,Public\nPay,All,Confidential\n")
+    publish(review(page, {field(page, "Classification"): "keyword"}))
+    assert sorted(titles(site).values()) == ["Substations", "Wells"]
+
+
+def test_access_rights_in_words(site: Site, amina: Browser) -> None:
+    table = "标题,描述,开放属性\n甲,水,无条件开放\n乙,电,有条件开放\n丙,气,Public\n"
+    page = access(upload(amina, "open.csv", table.encode()))
+    assert result(page) == {"open": "甲 · 丙", "request": "乙"}, page
+
+
+def test_meanings(site: Site, amina: Browser) -> None:
+    page = access(upload(amina, "register.csv", REGISTER))
+    assert result(page)["waiting"] == "Charging · Pylons" and not page.all("#links"), page
+    for name, value in (("meaning-0", "free"), ("meaning-0", "terms"), ("meaning-0", "permitted")):
+        assert page.submit("Continue", {name: value}).status == 400, value
+    chosen = {"Public": "open", "Restricted": "listed", "Commercial": "request"}
+    page = proceed(page, {**meanings(page, chosen), "open-licence": CC_BY})
+    assert "have a link: Charging Everyone" in page.all("#links")[0].text, page
+    assert answers(page).items() >= chosen.items() and page.form("/columns").fields["open-licence"] == CC_BY, page
+    assert result(page) == {"open": "Substations", "request": "Charging", "none": "Meters", "waiting": "Pylons",
+                            "unpublished": "Debts · Shifts"}, page
+    assert step(page := proceed(page)) == "review", page
+    publish(page)
+    assert {name: one.get("license") for name, one in listings(site).items()} == {"1": CC_BY, "2": None, "3": None}
+    assert [level(site, name) for name in "23"] == ["NON_PUBLIC", "RESTRICTED"]
+
+    # An update asks only about values without an answer, and only their rows wait.
+    table = REGISTER.replace(b"Internal", b"Partners").replace(b"Places", b"Sites")
+    page = upload(amina, "register.csv", table)
+    assert answers(page) == {"Partners": "", "": ""}, page
+    publish(proceed(page))
+    assert sorted(found := listings(site)) == ["1", "2", "3"] and "Sites" in str(found), found
+    page = upload(amina, "register.csv", table)
+    publish(proceed(page, meanings(page, {"Partners": "private", "classification=": "open"})))
+    assert sorted(found := listings(site)) == ["1", "2", "3", "6"] and found["6"]["license"] == CC_BY, found
+    assert step(upload(amina, "register.csv", table)) == "review"
+
+
+def test_fee_purposes_and_saved_terms(site: Site, amina: Browser) -> None:
+    restricted = "http://publications.europa.eu/resource/authority/access-right/RESTRICTED"
+    (site.dir / "editor" / "terms.json").write_text(json.dumps({
+        "Partners": {"accessRights": restricted, "extra": {"contractRequired": True}},
+        "Customers": {"accessRights": restricted, "rights": {"und": "Customers only"}}}))
+    page = columns(upload(amina, "register.csv", REGISTER))
+    assert [use(page, name) for name in ("Price", "AI training", "Contains personal data")] == [
+        "fee", "purpose.ai-training", "personal_data"], page
+    page = proceed(page)
+    chosen = meanings(page, {"Restricted": "terms", "aitraining=Yes": "prohibited",
+                             "containspersonaldata=No": "personal"})
+    menu = next(iter(chosen)).replace("meaning", "terms")
+    for name in ("Partners", "Customers"):  # the second answer replaces all of the first
+        page = access(proceed(page, {**chosen, menu: name}))
+        assert page.form("/columns").fields.items() >= {**chosen, menu: name}.items(), page
+    publish(review(page))
+    found = listings(site)
+    assert found["2"]["extra"] == {"accessFee": "GBP 5000", "personalData": True}, found
+    assert "Customers only" in str(found["2"]["rights"]) and level(site, "2") == "RESTRICTED", found
+    assert found["1"]["extra"]["personalData"] and "prohibition" in str(found["1"]["policy"]), found
+    assert "GBP 6000" in review(upload(amina, "register.csv", REGISTER.replace(b"5000", b"6000"))).text
+
+
+def test_deciding_columns(amina: Browser) -> None:
+    table = b"Title,Description,Ampel\nWells,Deep,green\nStaff,Names,red\n"
+    page = access(upload(amina, "a.csv", table))
+    assert "No column decides" in page.text and result(page) == {"unstated": "Wells · Staff"}, page
+    page = decide(page, "ampel")
+    assert answers(page, "ampel") == {"green": "", "red": ""} and result(page) == {"waiting": "Wells · Staff"}, page
+    assert result(proceed(page, {"hold-2": None})) == {"unstated": "Wells · Staff"}
+
+
+def test_data(site: Site, amina: Browser) -> None:
+    page = upload(amina, "survey.csv", SURVEY)
+    assert page.form("/columns").fields["rows"] == "data", page
+    assert site.sign_in("eli", "editor").get(page.url).submit("Continue").status == 403
+    assert step(proceed(page, {"encoding": "windows-1252"})) == "rows"  # a changed setting deletes nothing
+    form = proceed(amina.get(page.url))
+    assert form.path.endswith("/form") and amina.get(page.url).status == 404, form
+    assert not [path for path in (site.dir / "editor").rglob("*") if path.is_file() and b"Obi" in path.read_bytes()]
+    publish(form.submit("Review"))
+    [listing] = listings(site).values()
+    assert listing["extra"]["tables"] == [{"columns": [{"name": name, "type": "string"}
+                                                       for name in ("name", "village", "phone")]}]
+
+
+def test_doubtful_rows(site: Site, amina: Browser) -> None:
+    page = upload(amina, "a.csv", b"Title,Description\n" + b"".join(b"Survey,Part %d\n" % i for i in range(6)))
+    assert "rows" not in page.form("/columns").fields and page.all("#doubt") and "Suggested" not in page.text, page
+    assert step(amina.get(page.path.removesuffix("/columns"))) == "rows"
+    assert step(amina.get(page.path, {"step": "access"})) == "rows"
+    assert step(page := proceed(page)) == "rows", page
+    meta = site.dir / "editor" / page.path.lstrip("/").removesuffix("/columns") / "draft.json"
+    assert json.loads(meta.read_bytes())["state"] == "preparing"
+    publish(review(proceed(page, {"rows": "dataset"})))
+    assert set(titles(site).values()) == {"Survey"}
+
+    # The answer does not stop the draft from updating a saved source instead.
+    page = proceed(upload(amina, "b.csv", b"Title,Description\nMills,Old\n"), {"rows": "file"})
+    publish(review(proceed(page, {"source": "a"})))
+    assert "Mills" in titles(site).values()
+
+
+@using(two_people)
+def test_two_people(site: Site, ann: Browser, ben: Browser) -> None:
+    """Passing through the steps is no change, but an answer is."""
+    first = upload(ann, "register.csv", REGISTER)
+    assert can_publish(review(ben.get(first.url))) and not can_publish(review(first))
+    page = access(ben.get(first.url))
+    page = review(page, meanings(page, {"Public": "open"}))
+    assert not can_publish(page), page
+    page.submit("Submit for approval")
+    publish(ann.get(page.path))
+    assert level(site, "1") == "PUBLIC"
+
+
+if __name__ == "__main__":
+    run_tests(new_site, fresh=True)
