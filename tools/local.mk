@@ -29,7 +29,6 @@ DATA_TABLES += $(HARVEST_TABLES)
 nodist_libtools_a_SOURCES += $(HARVEST_TABLES)
 libtools_a_SOURCES = \
 	%D%/command/prove/belief.c %D%/command/prove/belief.h \
-	%D%/command/get/documents.c %D%/command/get/documents.h \
 	%D%/command/get/files.c %D%/command/get/files.h \
 	%D%/command/get/folder.c %D%/command/get/folder.h \
 	%D%/command/get/get.c %D%/command/get/get.h \
@@ -57,9 +56,7 @@ libtools_a_SOURCES = \
 	%D%/command/backup/backup.c %D%/command/backup/backup.h \
 	%D%/command/backup/files.c %D%/command/backup/files.h \
 	%D%/command/backup/later.c %D%/command/backup/later.h \
-	%D%/command/backup/later_files.c %D%/command/backup/later_files.h \
 	%D%/command/backup/custody.c %D%/command/backup/custody.h \
-	%D%/command/backup/later_logs.c %D%/command/backup/later_logs.h \
 	%D%/command/backup/restore.c %D%/command/backup/restore.h \
 	%D%/command/operate/copy.c %D%/command/operate/copy.h \
 	%D%/command/prove/bundle.c %D%/command/prove/bundle.h \
@@ -69,11 +66,8 @@ libtools_a_SOURCES = \
 	%D%/command/operate/doctor_network.c %D%/command/operate/doctor_network.h \
 	%D%/command/operate/doctor_report.c %D%/command/operate/doctor_report.h \
 	%D%/command/backup/erased.c %D%/command/backup/erased.h \
-	%D%/command/operate/scrub.c %D%/command/operate/scrub.h \
-	%D%/command/operate/firewall.c %D%/command/operate/firewall.h \
 	%D%/command/operate/named_files.c %D%/command/operate/named_files.h \
 	%D%/command/operate/network.c %D%/command/operate/network.h \
-	%D%/command/operate/route_check.c %D%/command/operate/route_check.h \
 	%D%/command/search/export.c %D%/command/search/export.h \
 	%D%/command/charter/details.c %D%/command/charter/details.h \
 	%D%/command/charter/federation.c %D%/command/charter/federation.h \
@@ -83,9 +77,7 @@ libtools_a_SOURCES = \
 	%D%/command/prove/fork.c %D%/command/prove/fork.h \
 	%D%/command/publish/harvest_check.c %D%/command/publish/harvest_check.h \
 	%D%/command/publish/harvest_portals.c %D%/command/publish/harvest_portals.h \
-	%D%/command/publish/harvest_run.c %D%/command/publish/harvest_run.h \
 	%D%/command/publish/harvest_usage.c %D%/command/publish/harvest_usage.h \
-	%D%/command/publish/harvest_probe.c %D%/command/publish/harvest_probe.h \
 	%D%/command/publish/harvest.c %D%/command/publish/harvest.h \
 	%D%/command/backup/generations.c %D%/command/backup/generations.h \
 	%D%/command/operate/health_files.c %D%/command/operate/health_files.h \
@@ -101,11 +93,9 @@ libtools_a_SOURCES = \
 	%D%/command/operate/key.c %D%/command/operate/key.h \
 	%D%/command/operate/keys.c %D%/command/operate/keys.h \
 	%D%/command/operate/links.c %D%/command/operate/links.h \
-	%D%/command/operate/links_since.c %D%/command/operate/links_since.h \
 	%D%/command/charter/motion.c %D%/command/charter/motion.h \
 	%D%/command/operate/node.c %D%/command/operate/node.h \
 	%D%/command/prove/prove.c %D%/command/prove/prove.h \
-	%D%/command/remote/consistency.c %D%/command/remote/consistency.h \
 	%D%/command/remote/listing.c %D%/command/remote/listing.h \
 	%D%/command/remote/node.c %D%/command/remote/node.h \
 	%D%/command/remote/search.c %D%/command/remote/search.h \
@@ -125,7 +115,6 @@ libtools_a_SOURCES = \
 	%D%/command/search/dictionary.c %D%/command/search/dictionary.h \
 	%D%/command/search/install.c %D%/command/search/install.h \
 	%D%/command/search/packages.c %D%/command/search/packages.h \
-	%D%/command/operate/suggestion.c %D%/command/operate/suggestion.h \
 	%D%/command/search/mcp.c %D%/command/search/mcp.h \
 	%D%/command/charter/members.c %D%/command/charter/members.h \
 	%D%/command/operate/status.c %D%/command/operate/status.h \
@@ -144,9 +133,7 @@ libtools_a_SOURCES = \
 	%D%/command/publish/via.c %D%/command/publish/via.h \
 	%D%/command/publish/via_http.c %D%/command/publish/via_http.h \
 	%D%/command/publish/via_log.c %D%/command/publish/via_log.h \
-	%D%/command/publish/via_state.c %D%/command/publish/via_state.h \
 	%D%/command/publish/revoked.c %D%/command/publish/revoked.h \
-	%D%/command/publish/publish_dialogue.c %D%/command/publish/publish_dialogue.h \
 	%D%/command/publish/publish_layout.c %D%/command/publish/publish_layout.h \
 	%D%/command/publish/publish_named.c %D%/command/publish/publish_named.h \
 	%D%/command/publish/source.c %D%/command/publish/source.h \
@@ -201,9 +188,7 @@ libtools_a_SOURCES = \
 	%D%/harvest/oai.c %D%/harvest/oai.h \
 	%D%/harvest/pager.c %D%/harvest/pager.h \
 	%D%/harvest/pages.c %D%/harvest/pages.h \
-	%D%/harvest/owner.c %D%/harvest/owner.h \
 	%D%/harvest/paging.c %D%/harvest/paging.h \
-	%D%/harvest/recover.c %D%/harvest/recover.h \
 	%D%/harvest/skipped.c %D%/harvest/skipped.h \
 	%D%/harvest/scope.c %D%/harvest/scope.h \
 	%D%/harvest/source.c %D%/harvest/source.h \
@@ -214,7 +199,6 @@ libtools_a_SOURCES = \
 	%D%/harvest/spool.c %D%/harvest/spool.h \
 	%D%/harvest/plan.c %D%/harvest/plan.h \
 	%D%/harvest/page.c %D%/harvest/page.h \
-	%D%/harvest/unpack.c %D%/harvest/unpack.h \
 	%D%/web/web.c %D%/web/web.h
 
 include $(srcdir)/tools/scan/local.mk

@@ -4,12 +4,114 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
-#include "catalog/model/id.h"
 #include "catalog/base/iri.h"
 #include "catalog/base/url.h"
+#include "catalog/model/id.h"
 #include "tools/harvest/inspect.h"
-#include "tools/harvest/owner.h"
+#include "tools/harvest/pages.h"
+#include "tools/harvest/response.h"
+
+/* --- linked datasets -------------------------------------------------------------------------- */
+
+/* Finds the datasets that a Dataverse collection only links to.
+ *
+ * A search with "subtree" returns them like the collection's own.  The URL of such a dataset's page
+ * gets the fragment LINKED_FRAGMENT, and catalog/reader/formats/dataverse.jq leaves it out.
+ */
+
+#define LINKED_FRAGMENT "#linked"
+
+#define NAME_BYTES 64 /* Dataverse limits an alias to 60 characters */
+#define DEPTH_MAX  32 /* of nested collections */
+
+/* The collections above a dataset, as far as they are known. */
+struct chain {
+	const char *search;
+	bool is_requested;     /* the search names one of them */
+	char next[NAME_BYTES]; /* the alias or id of the next one to look up; "" at the root */
+};
+
+/* Whether the search at that URL includes all datasets of the collection with this alias, because
+ * it names the collection or none.  Also true if alias is "". */
+static bool includes_collection(const char *search, const char *alias)
+{
+	bool has_subtree = false;
+
+	for (const char *at = search; (at = strstr(at, "subtree=")) != NULL;) {
+		size_t len;
+
+		at += strlen("subtree=");
+		len = strcspn(at, "&#");
+		has_subtree |= len > 0;
+		if (len == strlen(alias) && strncasecmp(at, alias, len) == 0)
+			return true;
+	}
+	return !has_subtree || alias[0] == '\0';
+}
+
+/* Add the collections that a response describes. */
+static int extend(struct node_reader *reader, const struct tools_pages_item *page,
+		  struct chain *chain, struct node_error *error)
+{
+	struct catalog_buffer owners = {0};
+	struct tools_inspect_study owner;
+	int r = tools_inspect_studies(reader, page, &owners, error);
+
+	for (size_t at = 0; r == 0 && tools_inspect_next_study(&owners, &at, &owner);) {
+		chain->is_requested |=
+			owner.name[0] != '\0' && includes_collection(chain->search, owner.name);
+		(void)snprintf(chain->next, sizeof chain->next, "%s", owner.owner);
+	}
+	catalog_buffer_close(&owners);
+	return r;
+}
+
+/* Before version 6.2, only the description of a collection names its parent.  The cache answers
+ * repeated requests. */
+static int climb(struct tools_response *ask, struct chain *chain, struct node_error *error)
+{
+	char path[sizeof "dataverses/" + (size_t)3 * NAME_BYTES] = "dataverses/";
+	const struct tools_cache_page *page = NULL;
+	struct catalog_buffer url = {0};
+	int r;
+
+	(void)catalog_url_segment(chain->next, path + strlen(path)); /* it fits */
+	chain->next[0] = '\0';
+	r = catalog_iri_resolve(chain->search, path, &url);
+	if (r == 0)
+		r = tools_response_page(ask, (const char *)url.bytes, &page, error);
+	if (r == 0)
+		r = extend(ask->reader,
+			   &(struct tools_pages_item){.path = page->path, .url = page->url}, chain,
+			   error);
+	catalog_buffer_close(&url);
+	return r == -ENOENT || r == -EACCES || r == -EBADMSG ? 0 : r;
+}
+
+/* Find out whether a dataset of the collection `alias` is outside the collections of a search.
+ * dataset is its description, requested with returnOwners.  An owner that the portal
+ * does not disclose counts as outside.  Returns 0, -EAGAIN after a temporary error, or as
+ * tools_response_page() and tools_inspect_studies(). */
+static int check_linked(struct tools_response *ask, const char *search, const char *alias,
+			const struct tools_pages_item *dataset, bool *ret_is_linked,
+			struct node_error *ret_error)
+{
+	struct chain chain = {.search = search, .is_requested = includes_collection(search, alias)};
+	int r = 0;
+
+	(void)snprintf(chain.next, sizeof chain.next, "%s", alias); /* a longer one is not found */
+	if (!chain.is_requested)
+		r = extend(ask->reader, dataset, &chain, ret_error);
+	for (int i = 0; r == 0 && !chain.is_requested && chain.next[0] != '\0' && i < DEPTH_MAX;
+	     i++)
+		r = climb(ask, &chain, ret_error);
+	*ret_is_linked = !chain.is_requested;
+	return r;
+}
+
+/* --- studies ---------------------------------------------------------------------------------- */
 
 #define NOTE           "nada-studies" /* the studies that were ever described, one on each line */
 #define HEAD_BYTES     1024
@@ -92,11 +194,11 @@ static int add_description(struct archive *archive, const char *search, const ch
 	struct tools_pages_item page = {.path = strdup(path), .url = (char *)url->bytes};
 	bool is_linked = false;
 	int r = page.path == NULL ? -ENOMEM
-				  : tools_owner_is_linked(&archive->source->ask, search, owner,
-							  &page, &is_linked, error);
+				  : check_linked(&archive->source->ask, search, owner, &page,
+						 &is_linked, error);
 
 	if (r == 0 && is_linked)
-		r = extend_url(url, TOOLS_OWNER_LINKED);
+		r = extend_url(url, LINKED_FRAGMENT);
 	if (r == 0)
 		r = tools_pages_add(&archive->source->pages, page.path, (const char *)url->bytes,
 				    archive->is_supplement);
@@ -117,7 +219,7 @@ static int fetch_study(struct archive *archive, const char *search,
 
 	(void)catalog_url_segment(study->name, path + len); /* it fits */
 	r = catalog_iri_resolve(search, path, &url);
-	if (r == 0 && !tools_owner_is_requested(search, study->owner))
+	if (r == 0 && !includes_collection(search, study->owner))
 		r = extend_url(&url, "&returnOwners=true");
 	if (r == 0)
 		r = tools_response_stamped(&source->ask, (const char *)url.bytes, study->stamp,
@@ -148,7 +250,7 @@ static int add_study(struct archive *archive, const char *search,
 	case -EBADMSG: /* NADA answers 400 for a hidden study, and for its own faults */
 		archive->refusals += name[0] != '\0';
 		if (study->row[0] == '\0' || tools_idset_has(&archive->described, name) ||
-		    !tools_owner_is_requested(search, study->owner))
+		    !includes_collection(search, study->owner))
 			return catalog_value_append(archive->source->retained,
 						    catalog_value_new_string(name));
 		return catalog_buffer_print(&archive->rows, "%s%s",

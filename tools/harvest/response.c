@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,9 +13,83 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "catalog/base/decompress.h"
+#include "node/file.h"
+#include "node/reader/reader.h"
 #include "tools/harvest/entry_point.h"
 #include "tools/harvest/inspect.h"
-#include "tools/harvest/unpack.h"
+
+/* --- compressed files ------------------------------------------------------------------------- */
+
+/* Decompresses files that servers send without a Content-Encoding, such as
+ * catalog.ttl.gz.
+ */
+
+#define LAYERS_MAX 3 /* any further ones are left to catalog/reader/archive.h */
+
+struct output {
+	FILE *file;
+	uint64_t bytes_left;
+};
+
+/* A node_reader_response. */
+static int write_block(void *arg, struct node_reader_in *in)
+{
+	struct output *output = arg;
+	struct catalog_span block;
+
+	if (in->type != NODE_READER_ITEM)
+		return 0;
+	block = node_reader_wire_bytes(in, NODE_READER_WIRE_BYTES_MAX);
+	if (!node_reader_wire_is_done(in) || block.len == 0)
+		return 0;
+	if (block.len > output->bytes_left)
+		return -E2BIG;
+	output->bytes_left -= block.len;
+	return fwrite(block.bytes, 1, block.len, output->file) == block.len ? 0 : -errno;
+}
+
+/* Replace the file at path, which is open as from, by its decompressed content. */
+static int replace(struct node_reader *reader, const char *path, FILE *from,
+		   enum catalog_decompress_format format, uint64_t bytes_max,
+		   struct node_error *error)
+{
+	struct node_file file;
+	int r = node_file_begin(AT_FDCWD, path, 0666, NODE_FILE_REPLACE, &file, NULL);
+
+	if (r != 0)
+		return r;
+	node_reader_wire_put_number(node_reader_request(reader, NODE_READER_UNPACK), format);
+	r = node_reader_call(reader, fileno(from), write_block,
+			     &(struct output){file.stream, bytes_max}, error);
+	return node_file_end(&file, r, NULL);
+}
+
+/* Decompress the file at path in place, to at most bytes_max bytes, if it is in gzip, bzip2, xz or
+ * zstd format.  An archive of several files is left unchanged.
+ * Returns 0, -E2BIG, -EBADMSG if it is damaged or truncated, -ENOMEM, or a file system error; or as
+ * node_reader_call(), which alone writes *ret_error.  The decoders run in the reader. */
+static int unpack_file(struct node_reader *reader, const char *path, uint64_t bytes_max,
+		       struct node_error *ret_error)
+{
+	bool is_compressed = true;
+	int r = 0;
+
+	for (int i = 0; r == 0 && is_compressed && i < LAYERS_MAX; i++) {
+		enum catalog_decompress_format format;
+		FILE *from = fopen(path, "re");
+
+		if (from == NULL)
+			return -errno;
+		is_compressed = catalog_decompress_detect(from, &format);
+		if (is_compressed)
+			r = replace(reader, path, from, format, bytes_max, ret_error);
+		(void)fclose(from); /* only read */
+	}
+	return r;
+}
+
+/* --- responses -------------------------------------------------------------------------------- */
 
 #define ERROR_HEAD_BYTES 1024
 #define TOTAL_NOTE       "header-total"
@@ -81,7 +156,7 @@ static int keep(struct tools_response *ask, const char *url, const char *key,
 		return node_error_set(error, -EIO,
 				      "%s: the link to the next page is longer than %d bytes", url,
 				      TOOLS_WEB_URL_BYTES - 1);
-	r = tools_unpack_file(ask->reader, path, ask->bytes_max, &why);
+	r = unpack_file(ask->reader, path, ask->bytes_max, &why);
 	if (r != 0)
 		return node_error_set(error, r == -EBADMSG ? -EIO : r, "cannot decompress %s: %s",
 				      url,

@@ -8,5 +8,4 @@ libtools_a_SOURCES += \
 	%D%/measure.c %D%/measure.h \
 	%D%/memory.c %D%/memory.h \
 	%D%/report.c %D%/report.h \
-	%D%/run.c %D%/run.h \
 	%D%/target.c %D%/target.h

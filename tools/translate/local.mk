@@ -2,5 +2,4 @@ libtools_a_SOURCES += \
 	%D%/command.c %D%/command.h \
 	%D%/pending.c %D%/pending.h \
 	%D%/response.c %D%/response.h \
-	%D%/run.c %D%/run.h \
 	%D%/service.c %D%/service.h

@@ -231,7 +231,7 @@ def record:
   | with_access
   | with_repository
   | set_text("@language"; text("metadataLanguage"))
-  # See tools/harvest/owner.h.
+  # See tools/harvest/detail.c.
   | .["@copy"] = ($base // "" | endswith("#linked"))
   | .["@open"] = (.accessRights == null and .files != [] and all(.files[]; .restricted == false));
 

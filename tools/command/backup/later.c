@@ -1,19 +1,703 @@
 #include "tools/command/backup/later.h"
 
+#include <assert.h>
 #include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
+#include "catalog/base/json.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/chunk/bundle.h"
+#include "catalog/ledger/council/charter_store.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/proof/merkle.h"
+#include "node/answer/bundle.h"
 #include "node/answer/via.h"
+#include "node/base64.h"
 #include "node/decision/file.h"
 #include "node/decision/merge.h"
+#include "node/decision/snapshot.h"
+#include "node/decision/sources.h"
+#include "node/home/columns.h"
+#include "node/home/config_file.h"
+#include "node/home/config_value.h"
 #include "node/home/datadir.h"
-#include "tools/command/backup/later_files.h"
-#include "tools/command/backup/later_logs.h"
+#include "node/home/state.h"
+#include "node/home/tokens.h"
+#include "node/peer/recovery.h"
 #include "tools/command/operate/copy.h"
 #include "tools/command/operate/tree.h"
+
+/* --- files ------------------------------------------------------------------------------------ */
+
+/* Sandboxed services write some of these files, so they are accessed through tree.h. */
+
+static int merge_tokens(struct tools_later *later)
+{
+	struct node_token *other = NULL, *own = NULL;
+	size_t other_count = 0, count = 0;
+	const char *outcome = "stays revoked";
+	int r = 0;
+
+	if (node_tokens_read(later->replaced, &other, &other_count, NULL) != 0)
+		outcome = "is revoked, because the replaced file is damaged; replace it with "
+			  "'fedcat token make'";
+	(void)node_tokens_read(later->dir, &own, &count, NULL); /* else none is valid */
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		size_t k = 0;
+
+		while (k < other_count &&
+		       memcmp(&other[k].hash, &own[i].hash, sizeof own->hash) != 0)
+			k++;
+		if (k == other_count &&
+		    (r = node_tokens_remove(later->dir, own[i].name, NULL)) == 0)
+			r = catalog_buffer_print(&later->kept, "Token \"%s\" %s.\n", own[i].name,
+						 outcome);
+	}
+	free(other);
+	free(own);
+	return r;
+}
+
+/* --- JSON files ------------------------------------------------------------------------------ */
+
+/* Returns NULL unless the file has an object. */
+static struct catalog_value *read_object(const char *dir, const char *name)
+{
+	struct catalog_value *value = NULL;
+	struct catalog_buffer text = {0};
+
+	if (tools_tree_read(dir, name, &text) == 0 &&
+	    catalog_json_read(catalog_buffer_span(&text), &value, NULL) == 0 &&
+	    catalog_value_type(value) != CATALOG_VALUE_MAP)
+		catalog_map_drop(&value);
+	catalog_buffer_close(&text);
+	return value;
+}
+
+static int write_object(const char *dir, const char *name, const struct catalog_value *value)
+{
+	struct catalog_buffer text = {0};
+	int r = value != NULL ? catalog_json_write(value, CATALOG_JSON_COMPACT, &text) : -ENOMEM;
+
+	if (r == 0)
+		r = tools_tree_write(dir, name, catalog_buffer_span(&text));
+	catalog_buffer_close(&text);
+	return r;
+}
+
+static bool agree(const struct catalog_value *a, const struct catalog_value *b, const char *key)
+{
+	a = catalog_value_get(a, key);
+	b = catalog_value_get(b, key);
+	return a == NULL || b == NULL ? a == b : catalog_value_equal(a, b);
+}
+
+/* Keep only the entries that both files have.  A damaged file has none. */
+static int merge_grants(struct tools_later *later, const char *name)
+{
+	struct catalog_value *own = read_object(later->dir, name);
+	struct catalog_value *other = read_object(later->replaced, name);
+	size_t count = catalog_value_count(own);
+	int r = 0;
+
+	for (size_t i = count; i-- > 0;) {
+		const char *key;
+
+		(void)catalog_value_at(own, i, &key);
+		if (!agree(own, other, key))
+			catalog_value_free(catalog_value_take(own, key));
+	}
+	if (catalog_value_count(own) < count && (r = write_object(later->dir, name, own)) == 0)
+		r = catalog_buffer_print(&later->kept,
+					 "Approvals in %s that stay cancelled: %zu.\n", name,
+					 count - catalog_value_count(own));
+	catalog_value_free(own);
+	catalog_value_free(other);
+	return r;
+}
+
+/* Removed entries stay removed, and the others have their later version. */
+static int merge_register(struct tools_later *later, const char *name)
+{
+	struct catalog_value *own = read_object(later->dir, name);
+	struct catalog_value *other = read_object(later->replaced, name);
+	int r = other != NULL ? 0 : -EBADMSG;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(own); i++) {
+		const char *key;
+		const struct catalog_value *entry = catalog_value_at(own, i, &key),
+					   *same = catalog_value_get(other, key);
+
+		if (same != NULL && catalog_value_get_count(entry, "changed") >
+					    catalog_value_get_count(same, "changed"))
+			catalog_map_put(&r, other, key, catalog_value_clone(entry));
+	}
+	if (r == 0 && (own == NULL || !catalog_value_equal(own, other)) &&
+	    (r = write_object(later->dir, name, other)) == 0)
+		r = catalog_buffer_print(&later->kept,
+					 "The register of members keeps its later changes.\n");
+	catalog_value_free(own);
+	catalog_value_free(other);
+	return r;
+}
+
+static int rank(const struct catalog_value *account)
+{
+	const char *role = catalog_value_get_text(account, "role");
+
+	return strcmp(role, "admin") == 0 ? 2 : strcmp(role, "approver") == 0;
+}
+
+/* The replaced node may itself come from an older backup. */
+static bool is_older(const struct catalog_value *a, const struct catalog_value *b)
+{
+	const char *key = !agree(a, b, "handle")     ? "created"
+			  : !agree(a, b, "revision") ? "revision"
+						     : "signed_in";
+
+	return catalog_value_get_count(a, key) < catalog_value_get_count(b, key);
+}
+
+/* An account has the later credentials and sessions, and the lower role. */
+static int merge_account(struct tools_later *later, const char *folder, const char *name)
+{
+	struct catalog_value *own = read_object(later->dir, name), *merged = NULL;
+	struct catalog_value *other = read_object(later->replaced, name);
+	const char *outcome = NULL;
+	int r = 0;
+
+	if (tools_tree_check_absent(later->replaced, NULL, name, NULL) == 0) {
+		outcome = "stays removed";
+		r = tools_tree_unlink(later->dir, name);
+	} else if (catalog_value_get(other, "name") == NULL) {
+		outcome = "is removed, because the replaced file is damaged; add it again with "
+			  "'fedcat editor invite'";
+		r = tools_tree_unlink(later->dir, name);
+	} else if (own != NULL && !catalog_value_equal(own, other)) {
+		merged = catalog_value_clone(is_older(other, own) ? own : other);
+		catalog_map_text(
+			&merged, "role",
+			catalog_value_get_text(rank(other) < rank(own) ? other : own, "role"));
+		if (!agree(own, merged, "role"))
+			outcome = "keeps its lower role and later credentials";
+		else if (!agree(own, merged, "password") || !agree(own, merged, "passkeys") ||
+			 !agree(own, merged, "invitation"))
+			outcome = "keeps its later credentials";
+		r = write_object(later->dir, name, merged);
+	}
+	if (r == 0 && outcome != NULL)
+		r = catalog_buffer_print(&later->kept, "Account \"%s\" in %s %s.\n",
+					 catalog_value_get_text(own, "name"), folder, outcome);
+	catalog_value_free(merged);
+	catalog_value_free(own);
+	catalog_value_free(other);
+	return r;
+}
+
+/* The caller frees *ret_found in any case. */
+static int find_accounts(const char *dir, const char *folder, glob_t *ret_found)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	int r = node_datadir_path(dir, folder, path, NULL);
+
+	return r == 0 && tools_tree_find(path, "/*", ret_found) == GLOB_NOSPACE ? -ENOMEM : r;
+}
+
+/* An empty folder counts as lost, unless its last account was removed. */
+static int merge_accounts(struct tools_later *later, const char *folder)
+{
+	char mark[NODE_DATADIR_PATH_BYTES];
+	glob_t own = {0}, other = {0};
+	int r = find_accounts(later->dir, folder, &own);
+
+	if (r == 0)
+		r = find_accounts(later->replaced, folder, &other);
+	if (r == 0)
+		r = node_datadir_path(folder, NODE_STATE_EMPTIED, mark, NULL);
+	if (r == 0 && own.gl_pathc > 0 && other.gl_pathc == 0 &&
+	    tools_tree_check_absent(later->replaced, NULL, mark, NULL) == 0)
+		r = -EBADMSG;
+	for (size_t i = 0; r == 0 && i < own.gl_pathc; i++)
+		r = merge_account(later, folder, own.gl_pathv[i] + strlen(later->dir) + 1);
+	globfree(&other);
+	other = (glob_t){0};
+	if (r == 0 && own.gl_pathc > 0 && (r = find_accounts(later->dir, folder, &other)) == 0 &&
+	    other.gl_pathc == 0)
+		r = tools_tree_write(later->dir, mark, (struct catalog_span){0});
+	globfree(&other);
+	globfree(&own);
+	return r;
+}
+
+/* --- columns --------------------------------------------------------------------------------- */
+
+static bool withholds(const char *map)
+{
+	const char *target = strrchr(map, '=');
+
+	return target != NULL && (strcmp(target, "=omit") == 0 || strcmp(target, "=none") == 0 ||
+				  strcmp(target, "=visibility") == 0);
+}
+
+/* The mapping that applies to the same column, which is the last one; "" if there is none. */
+static const char *find_map(const struct node_columns *columns, const char *map)
+{
+	for (size_t i = columns->count; i-- > 0;)
+		if (strncmp(columns->maps[i], map, (size_t)(strrchr(map, '=') + 1 - map)) == 0)
+			return columns->maps[i];
+	return "";
+}
+
+/* Any later mapping may restrict, for example by supplying the access rights. */
+static int merge_columns(struct tools_later *later, const char *name)
+{
+	struct node_columns own = {0}, other = {0};
+	struct catalog_buffer text = {0};
+	size_t before = later->kept.len;
+	int r = node_columns_open(later->replaced, 0, &other, NULL) == 0
+			? node_columns_open(later->dir, 0, &own, NULL)
+			: -EBADMSG;
+
+	for (size_t i = 0; r == 0 && i < own.count; i++)
+		r = catalog_buffer_print(&text, "%s\n", own.maps[i]);
+	for (size_t i = 0; r == 0 && i < other.count; i++) {
+		const char *map = other.maps[i], *old = find_map(&own, map);
+
+		if (find_map(&other, map) != map || strcmp(old, map) == 0 ||
+		    (withholds(old) && !withholds(map)))
+			continue;
+		r = catalog_buffer_print(&text, "%s\n", map);
+		if (r == 0)
+			r = catalog_buffer_print(&later->kept, "The mapping \"%s\" stays.\n", map);
+	}
+	if (r == 0 && later->kept.len > before)
+		r = tools_tree_write(later->dir, name, catalog_buffer_span(&text));
+	catalog_buffer_close(&text);
+	node_columns_close(&own);
+	node_columns_close(&other);
+	return r;
+}
+
+/* --- configuration files --------------------------------------------------------------------- */
+
+struct config {
+	struct catalog_buffer text;
+	size_t head_len; /* of the text before the first section */
+	/* A map from headers to lists of {[key], [value], text}, one for each header or setting.
+	 * The text is its line and the comments that follow. */
+	struct catalog_value *sections;
+	bool needs_two_people;
+};
+
+/* The length of a line together with the comments and empty lines after it. */
+static size_t commented_len(const char *line)
+{
+	size_t len = 0;
+
+	do {
+		len += strcspn(line + len, "\n");
+		len += line[len] != '\0';
+	} while (line[len] != '\0' &&
+		 strchr("#\n", line[len + strspn(line + len, " \t\r")]) != NULL);
+	return len;
+}
+
+static int parse_config(struct node_config_file *file, struct config *config)
+{
+	const char *text = (const char *)config->text.bytes;
+	int r;
+
+	while ((r = node_config_file_next(file, NULL)) == 1) {
+		struct catalog_value *lines, *line;
+		size_t at;
+
+		r = 0;
+		if (file->section == NULL) {
+			if (strcmp(file->key, "two-people") == 0 &&
+			    node_config_value_yes(file->value, &config->needs_two_people, NULL) !=
+				    0)
+				return -EBADMSG;
+			continue;
+		}
+		at = (size_t)((file->key != NULL ? file->key : file->section) -
+			      (const char *)file->text.bytes);
+		while (at > 0 && text[at - 1] != '\n')
+			at--;
+		if (at < config->head_len)
+			config->head_len = at;
+		lines = catalog_value_take(config->sections, file->section);
+		if (lines == NULL)
+			lines = catalog_value_new_list();
+		line = catalog_map_of(
+			"text", catalog_value_new_string_n(text + at, commented_len(text + at)));
+		catalog_map_optional(&line, "key", file->key);
+		catalog_map_optional(&line, "value", file->value);
+		catalog_map_push(&r, lines, line);
+		catalog_map_put(&r, config->sections, file->section, lines);
+		if (r != 0)
+			return r;
+	}
+	return r == 0 ? 0 : -EBADMSG;
+}
+
+/* A missing file is empty.  The caller closes *ret_config in any case. */
+static int open_config(const char *dir, const char *name, struct config *ret_config)
+{
+	struct node_config_file file = {0};
+	struct catalog_buffer *text = &ret_config->text;
+	int r = node_datadir_path(dir, name, file.path, NULL);
+
+	if (r == 0) /* the node's own file may be the operator's symbolic link */
+		r = strchr(name, '/') == NULL
+			    ? node_datadir_read(file.path, TOOLS_TREE_READ_MAX, text, NULL)
+			    : tools_tree_read(dir, name, text);
+	if (r != 0 && r != -ENOENT)
+		return -EBADMSG;
+	ret_config->head_len = text->len;
+	ret_config->sections = catalog_value_new_map();
+	if (ret_config->sections == NULL || catalog_buffer_append(text, "", 1) != 0)
+		return -ENOMEM;
+	if (strlen((const char *)text->bytes) != ret_config->head_len)
+		return -EBADMSG;
+	r = catalog_buffer_append(&file.text, text->bytes, text->len);
+	file.rest = (char *)file.text.bytes;
+	if (r == 0)
+		r = parse_config(&file, ret_config);
+	catalog_buffer_close(&file.text);
+	return r;
+}
+
+static const char *text_at(const struct catalog_value *list, size_t i, const char *part)
+{
+	return catalog_value_get_text(catalog_value_at(list, i, NULL), part);
+}
+
+/* Keep the later version of a mapping file that the restore has replaced. */
+static int keep_mapping(struct tools_later *later, const char *name)
+{
+	struct catalog_buffer own = {0}, other = {0};
+	char *dir = realpath(later->dir, NULL);
+	int r = 0;
+
+	if (dir != NULL && strncmp(name, dir, strlen(dir)) == 0 && name[strlen(dir)] == '/')
+		name += strlen(dir) + 1;
+	while (strncmp(name, "./", 2) == 0)
+		name += 2;
+	if (tools_tree_read(later->replaced, name, &other) == 0 && other.len > 0 &&
+	    tools_tree_read(later->dir, name, &own) == 0 &&
+	    (own.len != other.len || memcmp(own.bytes, other.bytes, own.len) != 0) &&
+	    (r = tools_tree_write(later->dir, name, catalog_buffer_span(&other))) == 0)
+		r = catalog_buffer_print(&later->kept,
+					 "The mapping file %s keeps its later version.\n", name);
+	catalog_buffer_close(&own);
+	catalog_buffer_close(&other);
+	free(dir);
+	return r;
+}
+
+static bool has_text(const struct catalog_value *list, const char *part, const char *text)
+{
+	for (size_t i = 0; i < catalog_value_count(list); i++)
+		if (strcmp(text_at(list, i, part), text) == 0)
+			return true;
+	return false;
+}
+
+static int append_lines(struct catalog_buffer *text, const char *lines)
+{
+	bool is_open = text->len > 0 && text->bytes[text->len - 1] != '\n';
+
+	return catalog_buffer_print(text, "%s%s", is_open ? "\n" : "", lines);
+}
+
+/* Append as comments the lines of a file that the merged text lacks. */
+static int append_unused(struct catalog_buffer *text, const struct config *config,
+			 const char *title)
+{
+	const char *line = (const char *)config->text.bytes;
+	int r = 0;
+
+	for (size_t len = 0; r == 0 && *line != '\0'; line += len) {
+		len = strcspn(line, "\n");
+		len += line[len] != '\0';
+		if (text->len > 0 && memmem(text->bytes, text->len, line, len) != NULL)
+			continue;
+		r = append_lines(text, title);
+		if (r == 0)
+			r = catalog_buffer_print(text, "%s%.*s", line[0] == '#' ? "" : "# ",
+						 (int)len, line);
+		title = "";
+	}
+	return r;
+}
+
+/* Append the later form of a section, with the columns that the backup's omits. */
+static int merge_section(struct tools_later *later, const char *header,
+			 const struct catalog_value *own, const struct catalog_value *other,
+			 struct catalog_buffer *text)
+{
+	int r = 0;
+
+	if (other == NULL && later->is_related)
+		return catalog_buffer_print(&later->kept, "Section [%s] stays removed.\n", header);
+	if (other == NULL)
+		other = own;
+	for (size_t i = 0; r == 0 && i < catalog_value_count(other); i++) {
+		r = append_lines(text, text_at(other, i, "text"));
+		if (r == 0 && strcmp(text_at(other, i, "key"), "mapping") == 0)
+			r = keep_mapping(later, text_at(other, i, "value"));
+	}
+	for (size_t i = 0; r == 0 && i < catalog_value_count(own); i++) {
+		const char *key = text_at(own, i, "key"), *value = text_at(own, i, "value");
+
+		if ((strcmp(key, "map") == 0 && withholds(value) &&
+		     !has_text(other, "value", value)) ||
+		    (strcmp(key, "mapping") == 0 && !has_text(other, "key", key)))
+			r = append_lines(text, text_at(own, i, "text"));
+	}
+	if (r == 0 && (own == NULL || !catalog_value_equal(own, other)))
+		r = catalog_buffer_print(&later->kept, "Section [%s] keeps its later settings.\n",
+					 header);
+	return r;
+}
+
+static int merge_config(struct tools_later *later, const char *name)
+{
+	struct config own = {0}, other = {0};
+	struct catalog_buffer text = {0};
+	size_t before = later->kept.len;
+	int r = open_config(later->replaced, name, &other);
+
+	if (r == 0)
+		r = open_config(later->dir, name, &own);
+	if (r == 0)
+		r = catalog_buffer_append(&text, own.text.bytes, own.head_len);
+	if (r == 0 && other.needs_two_people && !own.needs_two_people &&
+	    (r = catalog_buffer_print(&text, "\ntwo-people = yes\n")) == 0)
+		r = catalog_buffer_print(&later->kept, "The two-people rule in %s stays on.\n",
+					 name);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(own.sections); i++) {
+		const char *header;
+		const struct catalog_value *lines = catalog_value_at(own.sections, i, &header);
+
+		r = merge_section(later, header, lines, catalog_value_get(other.sections, header),
+				  &text);
+	}
+	for (size_t i = 0; r == 0 && i < catalog_value_count(other.sections); i++) {
+		const char *header;
+		const struct catalog_value *lines = catalog_value_at(other.sections, i, &header);
+
+		if (catalog_value_get(own.sections, header) == NULL) /* it was added later */
+			r = merge_section(later, header, NULL, lines, &text);
+	}
+	if (r == 0)
+		r = append_unused(&text, &own, "\n# Unused lines of the backup:\n");
+	if (r == 0)
+		r = append_unused(&text, &other, "\n# Unused lines of the replaced file:\n");
+	if (r == 0 && later->kept.len > before)
+		r = tools_tree_write(later->dir, name, catalog_buffer_span(&text));
+	catalog_buffer_close(&text);
+	catalog_buffer_close(&own.text);
+	catalog_buffer_close(&other.text);
+	catalog_value_free(own.sections);
+	catalog_value_free(other.sections);
+	return r;
+}
+
+/* The file only has times, notes or a request, so the backup's copy will do after a failure. */
+static int keep_latest(const struct tools_later *later, const char *name)
+{
+	struct catalog_buffer text = {0};
+
+	if (tools_tree_read(later->replaced, name, &text) == 0)
+		(void)tools_tree_write(later->dir, name, catalog_buffer_span(&text));
+	catalog_buffer_close(&text);
+	return 0;
+}
+
+/* Merge the replaced node's path `name` into the restored node.  Returns 0, -EBADMSG if it is
+ * damaged or unreadable, -ENOMEM, or an error of writing. */
+static int merge_path(struct tools_later *later, enum node_state_format format, const char *name)
+{
+	switch (format) {
+	case NODE_STATE_CONFIG: return merge_config(later, name);
+	case NODE_STATE_COLUMNS: return merge_columns(later, name);
+	case NODE_STATE_TOKENS: return merge_tokens(later);
+	case NODE_STATE_ACCOUNTS: return merge_accounts(later, name);
+	case NODE_STATE_REGISTER: return merge_register(later, name);
+	case NODE_STATE_MARKER: return tools_tree_write(later->dir, name, (struct catalog_span){0});
+	case NODE_STATE_ENROLMENT:
+	case NODE_STATE_LATEST: return keep_latest(later, name);
+	default:
+		assert(format == NODE_STATE_GRANTS || format == NODE_STATE_HEADERS);
+		return merge_grants(later, name);
+	}
+}
+
+/* --- logs ------------------------------------------------------------------------------------- */
+
+#define IMPORT_SECONDS_MAX 600 /* without progress, since damage can cause a loop */
+
+static int read_status(struct catalog_store *store, uint32_t log, struct catalog_log_status *status)
+{
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(store, &txn);
+
+	if (r != 0)
+		return r;
+	r = catalog_log_status(txn, log, status);
+	catalog_store_end(txn);
+	return r;
+}
+
+/* Import the bytes as an item of a bundle, and clear them.  Takes item. */
+static int take(const struct node_control_options *node, struct catalog_value *item,
+		const char *kind, struct catalog_buffer *bytes)
+{
+	struct catalog_value *items = catalog_value_new_list(), *request, *answer = NULL;
+	int r = 0;
+
+	alarm(IMPORT_SECONDS_MAX);
+	catalog_map_value(&item, kind, node_base64_value(catalog_buffer_span(bytes)));
+	catalog_map_push(&r, items, item);
+	request = catalog_map_of("items", items);
+	if (r == 0)
+		r = node_bundle_take(node, request, &answer, NULL);
+	catalog_value_free(request);
+	catalog_value_free(answer); /* the log's size shows what was accepted */
+	bytes->len = 0;
+	return r;
+}
+
+/* Empty another member's log, which cannot continue inside a pruned range. */
+static int restart(const struct node_control_options *node, const char *name)
+{
+	struct catalog_value *request = catalog_map_of("member", catalog_value_new_string(name));
+	struct catalog_value *answer = NULL;
+	int r = request != NULL ? node_bundle_back(node, request, &answer, NULL) : -ENOMEM;
+
+	catalog_value_free(request);
+	catalog_value_free(answer);
+	return r;
+}
+
+static int copy_entries(const struct node_control_options *node, struct catalog_txn *replaced,
+			const struct catalog_member *member, uint64_t first)
+{
+	struct catalog_buffer bytes = {0};
+	uint64_t size = 0, from, to = 0;
+	int r = catalog_bundle_head_of(replaced, member->index, &size, &bytes);
+
+	if (r == 0)
+		r = take(node, catalog_map_of("log", catalog_value_new_int(member->index)), "head",
+			 &bytes);
+	for (uint64_t at = first; r == 0 && at < size; at = to) {
+		r = catalog_bundle_chunk_of(replaced, member->index, at, size, &bytes, &from, &to);
+		if (r == 0 && from < at && at == first) {
+			r = restart(node, member->name);
+			first = to = bytes.len = 0;
+		} else if (r == 0) {
+			r = take(node, catalog_map_new(), "chunk", &bytes);
+		}
+	}
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
+/* Returns whether the log now has all entries of the replaced one. */
+static bool import_log(const struct node_control_options *node, struct catalog_txn *replaced,
+		       struct node_decision_bases bases, FILE *out)
+{
+	const struct catalog_member *member = catalog_charter_member(node->charter, bases.log);
+	struct catalog_log_status before, after, other;
+	struct catalog_log_tree tree = {.txn = replaced, .log = bases.log};
+	struct catalog_hash root;
+
+	if (read_status(node->store, bases.log, &before) != 0 ||
+	    catalog_log_status(replaced, bases.log, &other) != 0)
+		return false;
+	if (other.size <= before.size)
+		return other.size < before.size || catalog_hash_equal(&other.root, &before.root);
+	/* The restore may be meant to discard a fork. */
+	if (other.health != CATALOG_LOG_GOOD ||
+	    (before.size > 0 &&
+	     catalog_merkle_root_at(before.size, catalog_log_tree_read, &tree, &root) == 0 &&
+	     !catalog_hash_equal(&root, &before.root)))
+		return false;
+	if (copy_entries(node, replaced, member, before.size) != 0 ||
+	    read_status(node->store, bases.log, &after) != 0 || after.size < other.size)
+		return false;
+	return fprintf(out, "Later entries in the log of %s: %" PRIu64 ".\n", member->name,
+		       after.size - before.size) > 0 &&
+	       fflush(out) == 0 &&
+	       (bases.snapshot == NULL ||
+		catalog_store_write(node->store, node_decision_sources_take_bases, &bases) == 0);
+}
+
+static bool import_charter(const struct node_control_options *node, struct catalog_charter *charter,
+			   const struct catalog_charter *other, FILE *out)
+{
+	struct catalog_hash before = *catalog_charter_head(charter);
+	char why[CATALOG_CHANGE_WHY_BYTES];
+	int r = catalog_charter_store_take(node->store, charter, catalog_charter_bytes(other), why);
+
+	if (!catalog_hash_equal(&before, catalog_charter_head(charter)))
+		(void)fprintf(out, "The charter stays at amendment %" PRIu64 ".\n",
+			      catalog_charter_number(charter)); /* fflush() checks it */
+	return fflush(out) == 0 && (r == 0 || r == -ENOTUNIQ) &&
+	       node_datadir_amended(node->dir, node->store, charter, NULL) == 0;
+}
+
+/* Verify and import the replaced node's later amendments and entries, with the sources' bases in
+ * `full`, and list them in `out`.  Returns whether nothing is missing.  Only for a child process:
+ * damage can crash it, it sets an alarm, and it leaves the stores open. */
+static bool import_later_logs(const struct tools_later *later, struct catalog_charter *charter,
+			      const struct node_snapshot *full, FILE *out)
+{
+	struct node_control_options node = {.charter = charter, .dir = later->dir};
+	struct node_decision_bases bases = {.snapshot = later->is_related ? full : NULL};
+	char why[CATALOG_CHANGE_WHY_BYTES];
+	struct catalog_charter *other;
+	struct catalog_store *replaced;
+	struct node_error ignored;
+	struct catalog_txn *txn;
+	uint64_t held, had;
+	bool is_complete;
+
+	/* The charter file comes first, because it survives the loss of the store. */
+	if (node_datadir_store(later->dir, &node.store, &ignored) != 0 ||
+	    node_datadir_amended(later->dir, node.store, charter, &ignored) != 0 ||
+	    (node_datadir_charter(later->replaced, &other, &ignored) != 0 &&
+	     node_datadir_charter(later->dir, &other, &ignored) != 0) ||
+	    !import_charter(&node, charter, other, out) ||
+	    node_datadir_store_shared(later->replaced, &replaced, &ignored) != 0)
+		return false;
+	is_complete = catalog_charter_store_read(replaced, other, why) == 0 &&
+		      import_charter(&node, charter, other, out);
+	if (catalog_store_begin(replaced, &txn) != 0)
+		return false;
+	if (node_datadir_whose(later->replaced, charter, &node.member, &ignored) != 0)
+		(void)node_datadir_whose(later->dir, charter, &node.member, &ignored); /* or none */
+	for (size_t i = 0; i < catalog_charter_member_count(charter); i++) {
+		bases.log = catalog_charter_member_at(charter, i)->index;
+		is_complete &= import_log(&node, txn, bases, out);
+	}
+	catalog_store_end(txn);
+	/* The replaced store may itself have lacked entries. */
+	return is_complete &&
+	       (node.member == NULL ||
+		(node_seen_open(later->replaced, (int64_t)time(NULL), &node.seen, &ignored) == 0 &&
+		 node_recovery_find_loss(node.store, node.member, node.seen, &held, &had) == 0));
+}
+
+/* --- all decisions ---------------------------------------------------------------------------- */
 
 bool tools_later_is_same(const char *replaced, const struct tools_keys *keys)
 {
@@ -68,9 +752,9 @@ static int read_store(const struct tools_later *later, struct catalog_charter *c
 		/* The parent reports the damage.  No store may get this descriptor. */
 		if (out == NULL || freopen("/dev/null", "w", stderr) == NULL)
 			_exit(1);
-		alarm(TOOLS_LATER_LOGS_SECONDS_MAX);
+		alarm(IMPORT_SECONDS_MAX);
 		_exit(full == NULL ? !send_snapshot(later->replaced, charter, out)
-				   : !tools_later_logs_import(later, charter, full, out));
+				   : !import_later_logs(later, charter, full, out));
 	}
 	while (r == 0 && (len = read(ends[0], block, sizeof block)) != 0)
 		r = len < 0 ? -errno : catalog_buffer_append(output, block, (size_t)len);
@@ -192,7 +876,7 @@ static int keep_files(struct tools_later *later, const struct node_state *state)
 		const char *name = replaced.gl_pathv[i] + strlen(later->replaced) + 1;
 
 		if (!is_enrolment || is_followed(later, name))
-			r = tools_later_files_merge(later, state->format, name);
+			r = merge_path(later, state->format, name);
 		if (r == -EBADMSG)
 			r = catalog_buffer_print(&later->unknown, "%s\n", name);
 	}

@@ -3,26 +3,300 @@
 #include "tools/command/operate/doctor.h"
 
 #include <errno.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
+#include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/answer/via.h"
 #include "node/home/config.h"
+#include "node/home/config_embedder.h"
+#include "node/home/config_file.h"
 #include "node/home/datadir.h"
 #include "node/home/results.h"
 #include "node/home/services.h"
-#include "tools/web/outgoing.h"
+#include "node/home/system_data.h"
+#include "node/peer/reach.h"
+#include "tools/command/call.h"
 #include "tools/command/operate/doctor_network.h"
-#include "tools/command/operate/firewall.h"
 #include "tools/command/operate/health.h"
-#include "tools/command/output.h"
-#include "tools/command/publish/harvest_check.h"
+#include "tools/command/operate/network.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/operate/site.h"
-#include "tools/command/operate/suggestion.h"
+#include "tools/command/output.h"
+#include "tools/command/publish/harvest_check.h"
+#include "tools/command/search/dictionary.h"
+#include "tools/command/search/packages.h"
+#include "tools/command/table.h"
+#include "tools/web/outgoing.h"
+
+/* --- missing dictionaries --------------------------------------------------------------------- */
+
+/* For `fedcat doctor`: the languages of the catalogue that `fedcat dictionary install` could add.
+ */
+
+#define SUGGESTED_LANGUAGES_MAX 12 /* the most frequent */
+
+struct suggestion {
+	char languages[4 * SUGGESTED_LANGUAGES_MAX + 1]; /* " fr es"; "" if none is lacking */
+	bool has_dictionaries;
+};
+
+#define SHARE_LEAST 100 /* a language counts if one listing in so many has it */
+
+static int read_known(const char *dir,
+		      char ret_tags[CATALOG_WORDS_LANGUAGE_MAX][CATALOG_WORDS_TABLE_TAG_BYTES],
+		      size_t *ret_count)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_words_table table;
+	const char *why;
+	int r = node_datadir_path(dir, NODE_DATADIR_WORDS, path, NULL);
+
+	*ret_count = 0;
+	if (r == 0)
+		r = catalog_words_table_open(path, &table, &why);
+	if (r == -ENOENT && node_system_data_find(NODE_SYSTEM_DATA_WORDS, path))
+		r = catalog_words_table_open(path, &table, &why);
+	if (r != 0)
+		return r == -ENOENT ? 0 : r;
+	*ret_count = tools_dictionary_languages(&table, ret_tags);
+	catalog_words_table_close(&table);
+	return 0;
+}
+
+/* Ask the fedcatd that runs in dir. Returns 0, -ENOTCONN if it does not answer, -EBADMSG if the
+ * translation table is damaged, or what the file system says. */
+static int find_suggestion(const char *dir, struct suggestion *ret_suggestion)
+{
+	char known[CATALOG_WORDS_LANGUAGE_MAX][CATALOG_WORDS_TABLE_TAG_BYTES];
+	struct catalog_value *request, *answer;
+	const struct catalog_value *values;
+	char *list = ret_suggestion->languages;
+	struct node_error ignored;
+	size_t known_count, len = 0;
+	int r = read_known(dir, known, &known_count);
+
+	if (r != 0)
+		return r;
+	*ret_suggestion = (struct suggestion){.has_dictionaries = known_count > 0};
+	request = tools_call_request("search");
+	catalog_map_text(&request, "facets", "language");
+	catalog_map_count(&request, "limit", 1);
+	(void)tools_running_send(dir, request, &answer, &ignored); /* else there is no answer */
+	if (answer == NULL)
+		return -ENOTCONN;
+	values = catalog_value_get(catalog_value_get(answer, "facets"), "language");
+	for (size_t i = 0; i < catalog_value_count(values) && i < SUGGESTED_LANGUAGES_MAX; i++) {
+		const struct catalog_value *one = catalog_value_at(values, i, NULL);
+		char tag[CATALOG_WORDS_TABLE_TAG_BYTES];
+		size_t at = 0;
+
+		if (catalog_value_get_count(one, "count") * SHARE_LEAST <
+			    catalog_value_get_count(answer, "total") ||
+		    catalog_words_dictionary_language(catalog_value_get_text(one, "value"), tag) !=
+			    0)
+			continue;
+		while (at < known_count && strcmp(known[at], tag) != 0)
+			at++;
+		/* For Chinese, the command explains where to get a dictionary. */
+		if (at == known_count && !catalog_one_of_words(tag, list + (len > 0)) &&
+		    (tools_packages_has_language(tag) || strcmp(tag, TOOLS_PACKAGES_CHINESE) == 0))
+			len += (size_t)snprintf(list + len, sizeof ret_suggestion->languages - len,
+						" %s", tag);
+	}
+	catalog_value_free(answer);
+	return 0;
+}
+
+/* --- firewall rules --------------------------------------------------------------------------- */
+
+/* `fedcat doctor --firewall`: the connections that a firewall must allow for a node. */
+
+#define PURPOSE_BYTES 100
+
+/* *rules becomes NULL if memory runs out. */
+static void add(struct catalog_value **rules, const char *direction, const char *host,
+		uint16_t port, const char *purpose)
+{
+	struct catalog_value *rule = catalog_value_new_map();
+
+	catalog_map_optional(&rule, "direction", direction);
+	catalog_map_optional(&rule, "protocol", "tcp");
+	catalog_map_optional(&rule, "host", host);
+	catalog_map_value(&rule, "port", catalog_value_new_int(port));
+	catalog_map_optional(&rule, "purpose", purpose);
+	if (*rules == NULL) {
+		catalog_value_free(rule);
+	} else if (catalog_value_append(*rules, rule) != 0) {
+		catalog_value_free(*rules);
+		*rules = NULL;
+	}
+}
+
+/* url may be empty. */
+static void add_site(struct catalog_value **rules, const char *url, const char *purpose)
+{
+	const char *authority = strstr(url, "://");
+	struct node_socket_place place;
+
+	if (authority != NULL &&
+	    node_url_parse_authority(authority + 3, strcspn(authority + 3, "/"),
+				     strncasecmp(url, "https:", 6) == 0 ? 443 : 80, &place) == 0)
+		add(rules, "in", place.host, place.port, purpose);
+}
+
+static void add_inbound(struct catalog_value **rules, const struct node_config *config)
+{
+	struct node_socket_place place;
+
+	if (!node_config_is_loopback(&config->listen))
+		add(rules, "in", config->listen.host, config->listen.port, "peer connections");
+	for (size_t i = 0; i < config->address_count; i++)
+		if (node_config_place(config->addresses[i], &place, NULL) == 0)
+			add(rules, "in", place.host, place.port,
+			    "peer connections, at the announced address");
+	if (config->http_off)
+		return;
+	add_site(rules, config->public_url, "web pages, API and peers (WebSocket)");
+	if (!node_config_is_loopback(&config->http))
+		add(rules, "in", config->http.host, config->http.port,
+		    "HTTP, only from the reverse proxy");
+}
+
+static void add_outbound(struct catalog_value **rules, const struct tools_network *network)
+{
+	const struct node_proxy *proxy = &network->config.proxy;
+
+	if (proxy->place.host[0] != '\0')
+		add(rules, "out", proxy->place.host, proxy->place.port, "web proxy");
+	for (size_t i = 0; i < network->target_count; i++) {
+		const struct tools_network_target *target = &network->targets[i];
+		char purpose[PURPOSE_BYTES];
+
+		if (target->is_announced && node_url_is_private_host(target->place.host) &&
+		    !node_reach_may_dial_private(&network->config))
+			continue;
+		(void)snprintf(purpose, sizeof purpose, "peer %s%s", target->member,
+			       node_url_is_url(target->address) ? " (WebSocket)" : "");
+		add(rules, node_proxy_applies(proxy, target->place.host) ? "proxy" : "out",
+		    target->place.host, target->place.port, purpose);
+	}
+}
+
+static void add_embedder(struct catalog_value **rules, const struct node_config *config)
+{
+	struct node_config_embedder embedder;
+	const struct node_socket_place *place = &embedder.url.place;
+
+	if (node_config_embedder_get(config, &embedder))
+		add(rules, node_config_embedder_is_proxied(config, &embedder.url) ? "proxy" : "out",
+		    place->host, place->port, "embedding service");
+}
+
+/* The editor records its URL when it starts, and never sends mail through the proxy. */
+static void add_editor(struct catalog_value **rules, const char *dir)
+{
+	char url[NODE_CONFIG_URL_BYTES], path[NODE_DATADIR_PATH_BYTES];
+	struct node_config_file file = {0};
+	struct node_socket_place place;
+	const char *server = "", *host;
+
+	(void)node_services_read(dir, NODE_SERVICES_EDITOR_URL, url, sizeof url); /* or "" */
+	add_site(rules, url, "web editor");
+	if (node_datadir_path(dir, "editor", path, NULL) == 0 &&
+	    node_config_file_open(path, &file, NULL) == 0)
+		while (node_config_file_next(&file, NULL) != 0)
+			if (file.key != NULL && strcmp(file.key, "mail-server") == 0)
+				server = file.value;
+	host = strstr(server, "://");
+	if (host != NULL &&
+	    node_url_parse_authority(host + 3, strlen(host + 3),
+				     strncmp(server, "smtps:", 6) == 0 ? 465 : 25, &place) == 0)
+		add(rules, "out", place.host, place.port, "mail server");
+	catalog_buffer_close(&file.text);
+}
+
+static int print_table(const struct tools_terminal *t, const struct catalog_value *rules)
+{
+	static const struct tools_table_column columns[] = {{"Direction", TOOLS_TABLE_LEFT, 0},
+							    {"Host", TOOLS_TABLE_LEFT, 0},
+							    {"TCP port", TOOLS_TABLE_RIGHT, 0},
+							    {"Purpose", TOOLS_TABLE_LEFT, 20}};
+	struct tools_table *table = NULL;
+	int r = tools_table_new(columns, sizeof columns / sizeof columns[0], &table);
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(rules); i++) {
+		const struct catalog_value *rule = catalog_value_at(rules, i, NULL);
+		char port[sizeof "65535"];
+		const char *cells[] = {catalog_value_get_text(rule, "direction"),
+				       catalog_value_get_text(rule, "host"), port,
+				       catalog_value_get_text(rule, "purpose")};
+
+		(void)snprintf(port, sizeof port, "%u",
+			       (unsigned)(uint16_t)catalog_value_get_count(rule, "port"));
+		for (size_t k = 0; r == 0 && k < sizeof cells / sizeof cells[0]; k++)
+			r = tools_table_add(table, TOOLS_TERMINAL_PLAIN, cells[k]);
+	}
+	if (r == 0)
+		tools_table_print(table, t);
+	tools_table_free(table);
+	return r;
+}
+
+static void print_notes(const struct tools_terminal *t, const struct tools_network *network)
+{
+	tools_terminal_print(t, "\n");
+	if (network->config.proxy.place.host[0] != '\0')
+		tools_terminal_say(t,
+				   "For the direction \"proxy\", the web proxy must allow CONNECT "
+				   "to that host and port.");
+	tools_terminal_say(t, "For replication, one reachable peer is enough, and inbound rules "
+			      "are optional. The machine also needs DNS (port 53), time "
+			      "synchronisation (UDP port 123), and HTTP or HTTPS access to the "
+			      "portals that it harvests and the files that it scans.");
+	if (network->nodes == NULL)
+		tools_terminal_say(t, "fedcatd is not running, so addresses that members announce "
+				      "in their logs are missing.");
+}
+
+/* Print the rules, without connecting to anything but fedcatd.  Returns an exit status. */
+static int run_firewall(const struct tools_call *call, const char *dir)
+{
+	struct catalog_value *rules, *report = NULL;
+	struct tools_network *network;
+	struct node_error error;
+	int status = 0, r = tools_network_new(dir, &network, &error);
+
+	if (r != 0)
+		return tools_call_fail_code(call, r, &error);
+	rules = catalog_value_new_list();
+	add_inbound(&rules, &network->config);
+	add_site(&rules, network->inbox, "inbox (access requests and problem reports)");
+	add_editor(&rules, dir);
+	add_outbound(&rules, network);
+	add_embedder(&rules, &network->config);
+	if (call->json) {
+		report = catalog_value_new_map();
+		catalog_map_value(&report, "rules", rules);
+		rules = NULL;
+		catalog_map_bool(&report, "running", network->nodes != NULL);
+		status = tools_call_print_json(call, report);
+	} else if (rules != NULL && print_table(&call->out, rules) == 0) {
+		print_notes(&call->out, network);
+	} else {
+		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	}
+	catalog_value_free(report);
+	catalog_value_free(rules);
+	tools_network_free(network);
+	return status;
+}
 
 /* --- the node ------------------------------------------------------------------------------- */
 
@@ -150,9 +424,9 @@ static void check_site(struct tools_doctor *doctor)
 /* Dictionaries are optional, so their absence is no warning. */
 static void check_dictionaries(struct tools_doctor *doctor)
 {
-	struct tools_suggestion suggestion;
+	struct suggestion suggestion;
 	char advice[NODE_ERROR_BYTES];
-	int r = tools_suggestion_find(doctor->dir, &suggestion);
+	int r = find_suggestion(doctor->dir, &suggestion);
 
 	if (r == -EBADMSG)
 		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "search",
@@ -222,7 +496,7 @@ int tools_command_doctor_run(const struct tools_call *call,
 	if (tools_call_option(call, "watch") != NULL)
 		return set_watches(call, doctor.dir);
 	if (tools_call_option(call, "firewall") != NULL)
-		return tools_firewall_run(call, doctor.dir);
+		return run_firewall(call, doctor.dir);
 	running = tools_running_ask(doctor.dir, "status", &status_answer, &why);
 	if (status_answer != NULL) {
 		(void)tools_running_ask(doctor.dir, "config", &settings, &ignored); /* or NULL */

@@ -11,20 +11,88 @@
 #include <time.h>
 
 #include "catalog/base/array.h"
+#include "catalog/base/hash.h"
+#include "catalog/base/json.h"
 #include "catalog/base/map.h"
-#include "catalog/model/listing.h"
+#include "catalog/base/value.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/listing.h"
 #include "catalog/vocabulary/attached.h"
 #include "node/home/link_report.h"
+#include "tools/command/call.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/job.h"
-#include "tools/command/operate/links_since.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"
 #include "tools/command/sheet.h"
 #include "tools/command/table.h"
-#include "tools/web/web_options.h"
 #include "tools/harvest/link_check.h"
+#include "tools/web/web_options.h"
+
+/* --- first failures --------------------------------------------------------------------------- */
+
+/* Remembers between runs of `fedcat links` when each URL first failed, as {hash of the URL: day} in
+ * the node directory.  The hash keeps erased URLs out of backups.
+ */
+
+#define BYTES_MAX ((size_t)256 * 1024 * 1024)
+
+/* Load the saved map, or an empty one.  The caller owns it; NULL when out of memory. */
+static struct catalog_value *load_since(const struct tools_call *call)
+{
+	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_value *since = NULL;
+	struct catalog_buffer text = {0};
+	int r = tools_call_dir(call, dir) == 0
+			? node_link_report_find(dir, NODE_DATADIR_LINKS, path)
+			: -EINVAL;
+
+	if (r == 0)
+		r = node_datadir_read(path, BYTES_MAX, &text, NULL);
+	if (r == 0)
+		r = catalog_json_read(catalog_buffer_span(&text), &since, NULL);
+	catalog_buffer_close(&text);
+	if (r == 0 && catalog_value_type(since) == CATALOG_VALUE_MAP)
+		return since;
+	catalog_value_free(since);
+	return catalog_value_new_map(); /* it is the first time, or all is new again */
+}
+
+/* Return a URL's day, or "", and get its key. */
+static const char *since_of(const struct catalog_value *since, const char *url,
+			    char ret_key[CATALOG_HASH_HEX_BYTES])
+{
+	struct catalog_hash hash;
+
+	catalog_hash_of(url, strlen(url), &hash);
+	catalog_hash_to_hex(&hash, ret_key);
+	/* Until version 0.3.0, the key was the URL. */
+	return catalog_value_get_text(since, catalog_value_get(since, url) != NULL ? url : ret_key);
+}
+
+/* Save the map for the next run, or report why it cannot be saved. */
+static void save_since(const struct tools_call *call, const struct catalog_value *since)
+{
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct node_error error = {.text = "out of memory"};
+	struct catalog_buffer text = {0};
+	int r = tools_call_dir(call, dir) == 0
+			? 0
+			: node_error_set(&error, -EINVAL, "no node directory");
+
+	if (r == 0)
+		r = catalog_json_write(since, CATALOG_JSON_COMPACT, &text);
+	if (r == 0)
+		r = node_link_report_save(dir, NODE_DATADIR_LINKS, catalog_buffer_span(&text),
+					  &error);
+	catalog_buffer_close(&text);
+	if (r != 0)
+		tools_terminal_print(&call->err,
+				     "fedcat: cannot save the dates of broken links: %s\n",
+				     error.text);
+}
+
+/* --- the command ------------------------------------------------------------------------------ */
 
 #define SHOWN_MAX 50 /* links in the table */
 #define DAY_BYTES 11
@@ -274,7 +342,7 @@ static int ask_all(struct links *links, const struct tools_web_limits *limits)
 /* Determine and save the date since which each bad address has failed.  Returns 0, -ENOMEM. */
 static int find_since(struct links *links)
 {
-	struct catalog_value *before = tools_links_since_load(links->call);
+	struct catalog_value *before = load_since(links->call);
 	struct catalog_value *now = catalog_value_new_map();
 	char today[DAY_BYTES] = "";
 	time_t time_now = time(NULL);
@@ -286,7 +354,7 @@ static int find_since(struct links *links)
 	for (size_t i = 0; r == 0 && i < links->address_count; i++) {
 		struct address *address = &links->addresses[i];
 		char key[CATALOG_HASH_HEX_BYTES];
-		const char *since = tools_links_since_find(before, address->link.url, key);
+		const char *since = since_of(before, address->link.url, key);
 
 		if (address->link.is_asked && (address->link.outcome.state == TOOLS_LINK_GOOD ||
 					       address->link.outcome.state == TOOLS_LINK_UNASKED))
@@ -298,7 +366,7 @@ static int find_since(struct links *links)
 		r = catalog_value_set(now, key, catalog_value_new_string(address->since));
 	}
 	if (r == 0)
-		tools_links_since_keep(links->call, now);
+		save_since(links->call, now);
 	catalog_value_free(before);
 	catalog_value_free(now);
 	return r;

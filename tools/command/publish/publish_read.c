@@ -20,7 +20,7 @@
 #include "tools/command/output.h"
 #include "tools/command/publish/publish_named.h"
 #include "tools/harvest/skipped.h"
-#include "tools/command/publish/via_state.h"
+#include "tools/command/publish/via.h"
 
 #define LAYOUT_IS_FULL "the layout is full (limit 1000 tables and columns), and omits the rest"
 
@@ -398,8 +398,7 @@ static void find_addresses(struct tools_publish_run *run, struct catalog_buffer 
 				 &run->error);
 
 	if (r == 0) {
-		check_match(run, node_published_addresses(answer,
-							  run->via != NULL ? run->via->nodes : NULL,
+		check_match(run, node_published_addresses(answer, tools_via_nodes(run->via),
 							  storage, options));
 	} else if (r != -EINVAL) { /* which an older node answers */
 		run->ending = ENDING_NODE;

@@ -32,6 +32,9 @@ void tools_via_free(struct tools_via *via); /* NULL is allowed */
 /* The member that publishes; borrowed. */
 const struct catalog_member *tools_via_member(const struct tools_via *via);
 
+/* The field "nodes" of the file `host`; borrowed.  NULL if via is NULL. */
+const struct catalog_value *tools_via_nodes(const struct tools_via *via);
+
 /* Add the host, and the default interval if there is none, to a member-set request. */
 void tools_via_add_details(const struct tools_via *via, struct catalog_value **request);
 
