@@ -160,7 +160,6 @@ libtools_a_SOURCES = \
 	%D%/command/publish/publish_own.c %D%/command/publish/publish_own.h \
 	%D%/command/publish/publish_report.c %D%/command/publish/publish_report.h \
 	%D%/command/publish/publish_sources.c %D%/command/publish/publish_sources.h \
-	%D%/command/publish/publish_input_counts.c %D%/command/publish/publish_input_counts.h \
 	%D%/command/publish/publish_tally.c %D%/command/publish/publish_tally.h \
 	%D%/command/publish/publish_witness.c %D%/command/publish/publish_witness.h \
 	%D%/command/operate/running.c %D%/command/operate/running.h \

@@ -14,6 +14,24 @@ static const char *name_of(const struct catalog_charter *charter, uint32_t index
 	return member != NULL ? member->name : "(unknown member)";
 }
 
+static void print_council(const struct tools_terminal *terminal,
+			  const struct catalog_charter *charter,
+			  const struct catalog_change *change)
+{
+	char print[NODE_KEYFILE_FINGERPRINT_BYTES];
+
+	tools_terminal_print(terminal, "  set the council to %zu key%s, of which %u must sign",
+			     change->as.council.count, change->as.council.count == 1 ? "" : "s",
+			     change->as.council.threshold);
+	for (size_t i = 0; i < change->as.council.count; i++)
+		tools_terminal_print(
+			terminal, "%s%s", i == 0 ? ": " : ", ",
+			tools_charter_change_who(charter, &change->as.council.keys[i], print));
+	tools_terminal_print(terminal, "\n");
+	if (node_seats_need_every_key(&change->as.council))
+		tools_terminal_print(terminal, "    Warning: " NODE_SEATS_EVERY_KEY ".\n");
+}
+
 void tools_charter_change_print(const struct tools_terminal *terminal,
 				const struct catalog_charter *charter,
 				const struct catalog_change *change)
@@ -28,19 +46,7 @@ void tools_charter_change_print(const struct tools_terminal *terminal,
 		tools_terminal_print(terminal, "\n");
 		tools_charter_profile_print(terminal, &change->as.profile);
 		break;
-	case CATALOG_CHANGE_COUNCIL:
-		tools_terminal_print(
-			terminal, "  set the council to %zu key%s, of which %u must sign",
-			change->as.council.count, change->as.council.count == 1 ? "" : "s",
-			change->as.council.threshold);
-		for (size_t i = 0; i < change->as.council.count; i++)
-			tools_terminal_print(terminal, "%s%s", i == 0 ? ": " : ", ",
-					     tools_charter_change_who(
-						     charter, &change->as.council.keys[i], print));
-		tools_terminal_print(terminal, "\n");
-		if (node_seats_need_every_key(&change->as.council))
-			tools_terminal_print(terminal, "    Warning: " NODE_SEATS_EVERY_KEY ".\n");
-		break;
+	case CATALOG_CHANGE_COUNCIL: print_council(terminal, charter, change); break;
 	case CATALOG_CHANGE_ADMIT:
 		node_keyfile_fingerprint(&change->as.admit.key, print);
 		tools_terminal_print(terminal, "  admit %s (", change->as.admit.name);

@@ -37,10 +37,8 @@
 #include "tools/web/outgoing.h"
 #include "tools/web/web.h"
 
-/* --- one run ---------------------------------------------------------------------------------- */
-
-#define TOOLS_HARVEST_NAP_MS    50 /* in which Ctrl-C is seen */
-#define TOOLS_HARVEST_POLL_NAPS 10 /* between two looks at the spool */
+#define NAP_MS    50 /* in which Ctrl-C is seen */
+#define POLL_NAPS 10 /* between two looks at the spool */
 
 #define ANSWER_BYTES_MAX (4u * 1024 * 1024)
 #define WITHDRAW_MOST    "10" /* percent, unless the section sets it */
@@ -277,9 +275,9 @@ static int publish(const struct tools_call *call, const char *dir, const struct 
 		r = -errno;
 	/* A harvest can take hours, and a steward may be waiting for a first result. */
 	for (unsigned naps = 1; r == 0 && waitpid(pid, &status, WNOHANG) == 0; naps++) {
-		if (naps % TOOLS_HARVEST_POLL_NAPS == 0)
+		if (naps % POLL_NAPS == 0)
 			tools_harvest_portals_serve(call, dir);
-		uv_sleep(TOOLS_HARVEST_NAP_MS);
+		uv_sleep(NAP_MS);
 	}
 	if (r == 0)
 		*ret_outcome = (struct outcome){WIFEXITED(status) ? WEXITSTATUS(status) : -1,
@@ -725,7 +723,7 @@ static void end_child(pid_t pid, bool may_finish)
 		 * ours. */
 		if ((!may_finish || tools_interrupt_came()) && naps % STOP_NAPS == STOP_NAPS / 20)
 			(void)kill(pid, SIGTERM); /* it may have ended */
-		uv_sleep(TOOLS_HARVEST_NAP_MS);
+		uv_sleep(NAP_MS);
 	}
 }
 
