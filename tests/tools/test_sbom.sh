@@ -36,6 +36,10 @@ for file in files.json packages.json; do
 	holds $file "the daemon's libraries" 'links("fedcatd") | test("libsodium") and (test("libcurl|libpq|libjq") | not)'
 	holds $file "the reader's libraries" 'links("fedcat-reader") | test("libjq") and test("libonig")'
 	holds $file "data" 'any(.packages[]; .licenseDeclared == "CC-BY-4.0" and (.attributionTexts[0] | test("European Union")))'
+	holds $file "the versions and suppliers of data" '[.packages[] | select(.primaryPackagePurpose == "OTHER") |
+		.versionInfo + " " + .supplier] == [
+		("fedcat-" + .packages[0].versionInfo + " Organization: Publications Office of the European Union" | ., .),
+		"42 Organization: Unicode, Inc.", "4.1.0 Organization: Natural Earth"]'
 done
 [ "$(jq -r '"fedcat " + .packages[0].versionInfo' files.json)" = "$("${programs[0]}" --version | cut -d ' ' -f 1,2)" ] ||
 	fail "the version"
@@ -50,6 +54,7 @@ if version=$(dpkg-query -W -f '${Version}' libsodium23 2>/dev/null); then
 	holds packages.json "the package of libsodium" "any(libraries; .name == \"libsodium23\" and .versionInfo == \"$version\" and
 		.licenseDeclared == \"ISC\" and (.externalRefs[0].referenceLocator | contains(\"/libsodium23@${version//+/%2B}?arch=\")))"
 	holds packages.json "a library without a package" 'all(libraries; .externalRefs[0].referenceLocator | startswith("pkg:deb/"))'
+	holds packages.json "the NTIA minimum elements" 'all(.packages[]; .name and .versionInfo and .supplier)'
 fi
 
 TZ=Asia/Tokyo sbom | cmp - packages.json || fail "a second run gives another document"

@@ -87,13 +87,20 @@ function add_library(path,    file, key, id) {
 	return id
 }
 
-function add_data(paragraph,    i, id) {
+function add_data(paragraph,    i, id, field) {
 	for (i = 1; i <= data_count && !index(paragraph, data_names[i]); i++)
 		continue
 	if (i > data_count)
 		fail("sbom.txt has no line for this paragraph of NOTICE: " paragraph)
+	if (split(data_lines[i], field, / \| /) < 6)
+		fail("sbom.txt gives no supplier or version for " data_names[i])
+	if (field[6] == "own") {
+		field[6] = "fedcat-" version
+		field[7] = "The supplier's release is not known.  The version identifies the excerpt that fedcat contains."
+	}
 	id = identifier("data-" data_names[i])
-	add_package(id, data_names[i], "OTHER", data_licences[i], member("homepage", data_urls[i]) \
+	add_package(id, data_names[i], "OTHER", field[3], member("versionInfo", field[6]) \
+		    member("supplier", "Organization: " field[5]) member("homepage", field[4]) member("comment", field[7]) \
 		    ",\n      \"attributionTexts\": [" quote(paragraph) "]")
 	relate(ROOT, "CONTAINS", id)
 }
@@ -117,8 +124,7 @@ part == "licences" && split($0, cell, / \| /) >= 3 {
 		earlier[cell[2]] = cell[3]
 	if (cell[1] == "data") {
 		data_names[++data_count] = cell[2]
-		data_licences[data_count] = cell[3]
-		data_urls[data_count] = cell[4]
+		data_lines[data_count] = $0
 	}
 }
 
