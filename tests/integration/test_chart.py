@@ -90,6 +90,15 @@ def test_compose_embedder() -> None:
     assert overlay["services"]["node"]["environment"] == {"FEDCAT_EMBEDDER": "http://embedder:8080/v1"}
 
 
+def test_compose_image() -> None:
+    """The instructions give a release's image the name that Compose uses."""
+    released = containers_of(SHIPPED)["fedcatd"]["image"].partition(":")[0]
+    member = SOURCE / "member/compose.yaml"
+    name = yaml.safe_load(member.read_text())["services"]["node"]["image"]
+    for path in member, TOP / "tools/packaging/README.in":
+        assert f"docker tag {released}:VERSION {name}\n" in path.read_text(), path
+
+
 def test_shipped_file() -> None:
     assert render() == SHIPPED, "run: helm template tools/container/chart >tools/container/kubernetes.yaml"
 
@@ -111,6 +120,18 @@ def test_values() -> None:
     subprocess.run([Path(os.environ["top_builddir"], "fedcatd"), "--check", "--dir=/nonexistent"], env=node, check=True)
     objects = render(gateway={"enabled": False}, networkPolicy=False)
     assert {item["kind"] for item in objects} == {"StatefulSet", "Service"}
+
+
+def test_boolean_settings() -> None:
+    """Helm reads "usage: off" and "two-people: yes" as booleans."""
+    join = {"url": "https://hub.example.org", "as": "moh=Ministry of Health,country=UG"}
+    switches = "custody", "http", "limit-rate", "limit-rate-peer", "search", "usage"
+    for value, words in (False, dict.fromkeys(switches, "off") | {"private-addresses": "no"}), \
+                        (True, {"custody": "on", "search": "on", "usage": "on", "private-addresses": "yes"}):
+        objects = render(join=join, settings=dict.fromkeys(words, value), editorSettings={"two-people": value})
+        assert objects == render(join=join, settings=words, editorSettings={"two-people": "yes" if value else "no"})
+        subprocess.run([Path(os.environ["top_builddir"], "fedcatd"), "--check", "--dir=/nonexistent"],
+                       env=variables(containers_of(objects)["fedcatd"]), check=True)
 
 
 def test_files_quota() -> None:

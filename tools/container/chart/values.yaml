@@ -52,7 +52,7 @@ weeklyScan: true
 # Stop all services, and keep the container "prepare" running, for a restore or a repair.
 maintenance: false
 
-# Other settings of fedcatd and of the editor, such as {contact: data@example.org} and {two-people: "yes"}.
+# Other settings of fedcatd and of the editor, such as {contact: data@example.org} and {two-people: yes}.
 settings: {}
 editorSettings: {}
 # Added to every container of the node's pod, for example for a web proxy or a private certificate authority.

@@ -4,6 +4,12 @@
 #   docker compose up -d
 #   docker compose logs setup         the first sign-in link, and the request to join
 #
+# The first start compiles the image "fedcat", unless an image has that name.  To install or upgrade to the image of a
+# release instead, run these commands before `docker compose up -d`:
+#
+#   docker load -i fedcat-VERSION-image-amd64.tar
+#   docker tag localhost/fedcat:VERSION fedcat
+#
 # Only setup, node and backup can read the keys.  The other services mount parts of the node directory, and use the
 # node's restricted socket.
 name: fedcat-member

@@ -68,11 +68,16 @@ volumeMounts:
 {{- end }}
 {{- end }}
 
-{{/* Add settings to a map of variables.  Arguments: the map, the prefix and the settings. */}}
+{{/* Add settings to a map of variables.  Arguments: the map, the prefix and the settings.
+Helm reads an unquoted yes, no, on or off as a boolean, which becomes the word that the setting accepts. */}}
 {{- define "fedcat.set" }}
 {{- $env := index . 0 }}{{ $prefix := index . 1 }}
 {{- range $name, $value := index . 2 }}
 {{- $text := kindIs "string" $value | ternary $value (toJson $value) }}
+{{- if kindIs "bool" $value }}
+{{- $isSwitch := list "custody" "http" "limit-rate" "limit-rate-peer" "search" "usage" | has $name }}
+{{- $text = $isSwitch | ternary ($value | ternary "on" "off") ($value | ternary "yes" "no") }}
+{{- end }}
 {{- $_ := set $env (print $prefix ($name | upper | replace "-" "_")) $text }}
 {{- end }}
 {{- end }}
