@@ -28,6 +28,7 @@ struct comparison {
 	const char *prefix;
 	struct node_source source;
 	bool wants_old, wants_edited;
+	bool is_unticked; /* the current item will not be published */
 	uint64_t live, created;
 	size_t old_len;
 	struct catalog_value *known_as;
@@ -156,7 +157,7 @@ static int add_outcome(struct comparison *comparison, const struct catalog_value
 	if (r == 0 && newest->body.len > 0)
 		r = catalog_equivalent_compare(newest->body, catalog_buffer_span(&comparison->body),
 					       ret_same);
-	comparison->created += !newest->is_listed;
+	comparison->created += !newest->is_listed && !comparison->is_unticked;
 	catalog_map_text(fields, "outcome",
 			 !newest->is_listed                    ? "new"
 			 : *ret_same != CATALOG_EQUIVALENT_NOT ? "unchanged"
@@ -265,8 +266,7 @@ static int add_item(struct comparison *comparison, const char *id, const struct 
 		r = node_source_decide(source, txn, id, item, true, &decision);
 	if (r == 0 && source->settings != NULL &&
 	    (listing == NULL ? catalog_value_get(item, "record") != NULL
-			     : decision.verdict == NODE_SOURCE_HELD ||
-				       catalog_value_get_bool(item, "unticked")))
+			     : decision.verdict == NODE_SOURCE_HELD || comparison->is_unticked))
 		r = node_gate_record_restrict(source, txn, id, item, &restricted);
 	if (restricted != NULL &&
 	    node_compare_admit(comparison->options->charter, restricted, newest->body,
@@ -331,6 +331,7 @@ static int compare_item(struct comparison *comparison, const struct catalog_valu
 		catalog_map_count(&fields, "prev", newest.prev);
 	if (newest.before_erasure != CATALOG_ENTRY_PREV_NONE)
 		catalog_map_count(&fields, "before_erasure", newest.before_erasure);
+	comparison->is_unticked = catalog_value_get_bool(item, "unticked");
 	r = add_item(comparison, id, item, &newest, &fields, &same);
 	if (leaves_older(&newest,
 			 listing != NULL ? same == CATALOG_EQUIVALENT_FULLY : newest.is_listed))

@@ -13,8 +13,9 @@
  *          entry is a put and prev an erasing withdrawal, before_erasure is the one before that.
  *          older is true if erase_older would erase anything.  old is the current listing, unless
  *          the item is unchanged; "old": false in the request omits it.  created is the number of
- *          new listings in earlier requests, which count towards the charter's limit.  If the
- *          response would be too large, there are fewer results than items.
+ *          new listings in earlier requests, which count towards the charter's limit.  An item with
+ *          "unticked": true does not count.  If the response would be too large, there are fewer
+ *          results than items.
  *          listing is what would be signed, if scan results
  *          make it differ from the item's (node/answer/scan_results.h); it is omitted like old.
  *          With a source and without items, the response also has stamp.  While that is the same,

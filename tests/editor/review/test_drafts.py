@@ -229,6 +229,19 @@ def test_the_charter_rejects_listings(e: Engine) -> None:
     assert e.publish(earlier) == PUBLISHED
 
 
+def test_an_unticked_row_makes_room_below_the_limit(e: Engine) -> None:
+    amendment = e.site.work / "amendment.txt"
+    e.site.fedcat("charter", "propose", "--listings", "2", "--output", amendment)
+    e.site.fedcat("charter", "submit", amendment)
+    draft = e.upload(plain(*"abcd"))
+    for publishes in False, True, False:
+        e.choose(draft, a={"publish": publishes})
+        assert e.outcomes(draft) == {"a": "new" if publishes else "left-out", "b": "new",
+                                     "c": "rejected" if publishes else "new", "d": "rejected"}
+    assert e.publish(draft) == PUBLISHED
+    assert e.site.json("status")["listings"] == 2 and e.entry("b") < e.entry("c")
+
+
 def retitle(e: Engine, name: str, title: str, **more: Any) -> None:
     listing = e.call("version", id=name)
     listing["title"] = dict.fromkeys(listing["title"], title)
