@@ -53,6 +53,9 @@ grep -q "Signatures: 1 of 2 required" out || fail "not counted: $(cat out)"
 code=0
 fedcat charter submit suspend.txt --dir "$(dir one)" >/dev/null 2>&1 || code=$?
 [ "$code" -eq 4 ] || fail "one of two is not enough, and it ended with $code"
+cp suspend.txt "suspend (1).txt"
+fedcat charter submit "suspend (1).txt" --dir "$(dir one)" >/dev/null 2>err || :
+grep -qF "fedcat charter sign 'suspend (1).txt'" err || fail "the file's name is not quoted: $(cat err)"
 
 # What two publishes after the line does not count, wherever it went.
 lines 21 30 >more.jsonl

@@ -12,6 +12,7 @@
 #include <uv.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/quote.h"
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/model/edition.h"
@@ -498,13 +499,15 @@ int tools_command_charter_submit(const struct tools_call *call)
 	if (status == 0)
 		status = judge(call, &draft);
 	if (status == 0 && !catalog_charter_tally_is_full(&draft.tally)) {
+		char word[CATALOG_QUOTE_WORD_BYTES];
+
 		status = print_draft(call, &draft, call->words[0], false);
 		if (status == 0)
 			status =
 				tools_call_fail(call, TOOLS_EXIT_REFUSED,
 						"the amendment needs more signatures; council "
-						"members can sign it with 'fedcat charter sign %s'",
-						call->words[0]);
+						"members can sign it with: fedcat charter sign %s",
+						catalog_quote_word(word, "%s", call->words[0]));
 	}
 	if (status == 0)
 		status = tools_call_open(call, &client);
