@@ -1,7 +1,6 @@
 libvocab_a_SOURCES += \
 	%D%/access.c %D%/access.h \
 	%D%/attached.c %D%/attached.h \
-	%D%/commons.c %D%/commons.h \
 	%D%/concept.c %D%/concept.h \
 	%D%/country_forms.c %D%/country_forms.h \
 	%D%/denial.c %D%/denial.h \

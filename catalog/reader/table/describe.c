@@ -7,13 +7,16 @@
 
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/core/fact.h"
-#include "catalog/reader/table/annotation.h"
-#include "catalog/reader/table/heading.h"
 #include "catalog/reader/core/meaning.h"
+#include "catalog/reader/table/annotation.h"
+#include "catalog/reader/table/census.h"
+#include "catalog/reader/table/evidence.h"
+#include "catalog/reader/table/fields.h"
+#include "catalog/reader/table/guess.h"
+#include "catalog/reader/table/heading.h"
 #include "catalog/reader/table/meanings.h"
 #include "catalog/reader/table/order.h"
-#include "catalog/reader/table/proposal.h"
-#include "catalog/reader/table/row_kind.h"
+#include "catalog/reader/table/term_columns.h"
 #include "catalog/reader/table/withheld.h"
 #include "catalog/reader/table/words.h"
 
@@ -39,6 +42,211 @@ struct catalog_reader_describe {
 		} values[CATALOG_READER_FACT_VALUES];
 	} columns[];
 };
+
+/* --- proposed targets ------------------------------------------------------------------------- */
+
+/* The targets that are proposed only for a new source, where a
+ * person confirms them.  Reading a table never applies them, so published listings do not change.
+ */
+
+extern const struct catalog_wordlist catalog_list_signs_contact, catalog_list_signs_person,
+	catalog_list_signs_organisation, catalog_list_signs_other_date,
+	catalog_list_patterns_unrelated;
+
+/* Whether the heading of a column suggests the names of people: "Officer", "Data owner". */
+static bool proposal_has_names(const struct catalog_reader_column *column)
+{
+	return catalog_reader_columns_is(column, "contact contact.name") ||
+	       ((column->header.property == NULL ||
+		 catalog_reader_columns_is(column, "publisher.name")) &&
+		catalog_reader_words_has(column->name, &catalog_list_signs_person) &&
+		!catalog_reader_words_has(column->name, &catalog_list_signs_organisation));
+}
+
+/* The target that the values of an unrecognised column suggest, or NULL. */
+static const char *find_by_values(const struct catalog_reader_column *column,
+				  const struct catalog_reader_census *census)
+{
+	if (column->header.property != NULL || column->is_mapped || column->is_left_out ||
+	    column->release != CATALOG_READER_RELEASE_NONE || census->filled == 0)
+		return NULL;
+	/* The other cells are usually terms that are stricter than a licence. */
+	if (2 * census->kinds[CATALOG_READER_CENSUS_LICENCE] >= census->filled)
+		return "license";
+	return catalog_reader_census_is(census, CATALOG_READER_CENSUS_DATE) &&
+			       !catalog_reader_words_has(column->name,
+							 &catalog_list_patterns_unrelated) &&
+			       !catalog_reader_words_has(column->name,
+							 &catalog_list_signs_other_date)
+		       ? "modified"
+		       : NULL;
+}
+
+/* The target of column i, or NULL if its present one stays.  censuses has one for each column. */
+static const char *proposal_target(const struct catalog_reader_columns *columns,
+				   const struct catalog_reader_census *censuses, size_t i)
+{
+	const struct catalog_reader_column *column = &columns->columns[i];
+	const char *target = catalog_reader_term_columns_target(column);
+
+	if (column->is_mapped || column->is_left_out)
+		return NULL;
+	if (target != NULL)
+		return target;
+	if (catalog_reader_fields_is_schema(columns, column))
+		return "keyword"; /* it tells tables with the same name apart */
+	if (catalog_reader_columns_is(column, "description") &&
+	    column->better != CATALOG_READER_COLUMNS_NONE)
+		return "omit"; /* "Notes" beside "Description" */
+	/* Names cannot be recognised by their values. */
+	if (catalog_reader_columns_is(column, "contact.email contact.phone") ||
+	    (column->header.property != NULL && proposal_has_names(column)))
+		return column->is_below_contact ||
+				       catalog_reader_words_has(column->name,
+								&catalog_list_signs_contact)
+			       ? NULL
+			       : "omit";
+	target = find_by_values(column, &censuses[i]);
+	for (size_t k = 0; target != NULL && k < columns->count; k++)
+		if (catalog_reader_columns_is(&columns->columns[k], target) ||
+		    (k < i && find_by_values(&columns->columns[k], &censuses[k]) == target))
+			target = NULL;
+	return target;
+}
+
+/* --- the kind of a row ------------------------------------------------------------------------ */
+
+/* The headings propose what one row of a table is, and the cells
+ * check that proposal.
+ *
+ * For example, "table_name" may be the title, which proposes one dataset for each row.  If each
+ * title is repeated beside values such as "boat_id", the cells say that a row is a column.
+ *
+ * The cells are reliable enough to stop a run, but not to start one.  The check therefore never
+ * changes how a table is read, and it never doubts an answer or the headings of a dictionary. */
+
+#define KIND(name)          CATALOG_READER_ROWS_##name
+#define HOLDS(census, kind) catalog_reader_census_is(census, CATALOG_READER_CENSUS_##kind)
+
+/* What the filled columns of a table show. */
+struct signs {
+	size_t columns, numeric;
+	size_t links, fields; /* the most distinct values in a column of links, or of field names */
+	bool has_types, has_field_heading, has_files, has_heading;
+	bool is_catalogue, is_described, is_physical;
+};
+
+static void add_signs(struct signs *signs, const struct catalog_reader_column *column,
+		      const struct catalog_reader_census *census)
+{
+	bool is_unknown = column->header.property == NULL;
+	bool is_physical = catalog_reader_columns_is(
+		column, "spatial.latitude spatial.longitude contact.phone");
+
+	signs->columns++;
+	signs->numeric += HOLDS(census, NUMBER) && (is_unknown || is_physical) &&
+			  !column->is_left_out && !catalog_reader_guess_counts(column);
+	if (HOLDS(census, LINK) && census->distinct > signs->links)
+		signs->links = census->distinct;
+	if (HOLDS(census, FIELD) && is_unknown && census->distinct > signs->fields)
+		signs->fields = census->distinct;
+	signs->has_types |= HOLDS(census, TYPE) && census->distinct > 1 &&
+			    !catalog_reader_columns_is(column, "title description");
+	signs->has_field_heading |= catalog_reader_fields_may_name(column);
+	signs->has_heading |= census->has_heading;
+	signs->has_files |= column->groups_files && !column->groups_datasets;
+	signs->is_catalogue |= HOLDS(census, LICENCE) ||
+			       catalog_reader_evidence_names_datasets(column) ||
+			       catalog_reader_columns_is(column, "license distribution.format");
+	signs->is_described |= HOLDS(census, LINK) ||
+			       catalog_reader_columns_is(
+				       column, "description landingPage accessRights rights "
+					       "distribution.accessURL distribution.downloadURL");
+	signs->is_physical |= is_physical;
+}
+
+/* title is NULL if the table has none.  is_supported is the verdict of evidence.h. */
+static enum catalog_reader_row_kind
+read_cells(const struct signs *signs, const struct catalog_reader_census *title, bool is_supported)
+{
+	bool repeats = title != NULL && 3 * title->distinct <= 2 * title->filled;
+
+	if (signs->has_types)
+		return KIND(COLUMN);
+	if (repeats && signs->links > title->distinct)
+		return KIND(FILE);
+	if (repeats ? signs->has_field_heading || signs->fields > title->distinct
+		    : signs->has_field_heading && title == NULL)
+		return KIND(COLUMN);
+	/* Beside a description, one column of numbers is usually a code. */
+	if (signs->is_catalogue ||
+	    (is_supported && signs->numeric <= (signs->is_described ? 1 : 0)))
+		return KIND(DATASET);
+	/* Lists of people and places have remarks and links too. */
+	return signs->is_described && 4 * signs->numeric <= signs->columns &&
+			       (is_supported || !signs->is_physical)
+		       ? KIND(DATASET)
+		       : KIND(DATA);
+}
+
+/* Why the proposal of the headings needs a confirmation; NULL if it needs none. */
+static const char *find_doubt(const struct catalog_reader_row_check *check,
+			      const struct catalog_reader_census *title, const struct signs *signs,
+			      bool may_repeat)
+{
+	if (check->headings == KIND(COLUMN) ||
+	    (check->headings == KIND(DATA) && check->cells == KIND(DATA)))
+		return NULL;
+	if (check->cells == KIND(COLUMN) || check->cells == KIND(DATA))
+		return catalog_reader_row_kind_name(check->cells);
+	if (title == NULL)
+		return "title";
+	if (signs->has_heading)
+		return "heading";
+	return !may_repeat && 2 * title->distinct < title->filled ? "repeated" : NULL;
+}
+
+/* censuses has one item for each column, over `count` rows.  The result borrows from it. */
+static struct catalog_reader_row_check row_kind_check(const struct catalog_reader_columns *columns,
+						      const struct catalog_reader_census *censuses,
+						      size_t count)
+{
+	const struct catalog_reader_options *options = columns->options;
+	const struct catalog_reader_census *title = NULL;
+	struct catalog_reader_row_check check = {.headings = KIND(DATASET), .count = count};
+	struct signs signs = {0};
+	bool is_supported;
+
+	for (size_t i = 0; i < columns->count; i++) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+
+		if (censuses[i].filled > 0)
+			add_signs(&signs, column, &censuses[i]);
+		if (catalog_reader_columns_is(column, "title") &&
+		    (title == NULL || title->filled == 0 ||
+		     (column->better == CATALOG_READER_COLUMNS_NONE &&
+		      censuses[i].filled >= title->filled)))
+			title = &censuses[i];
+	}
+	is_supported = title != NULL && catalog_reader_evidence_lacks(columns) == NULL;
+	check.cells = count > 0 ? read_cells(&signs, title, is_supported) : KIND(DATASET);
+	check.example = title != NULL ? title->first : "";
+	check.titles = title != NULL ? title->distinct : 0;
+	if (title == NULL || (!is_supported && check.cells == KIND(DATA)))
+		check.headings = KIND(DATA);
+	else if (columns->has_fields)
+		check.headings = KIND(COLUMN);
+	else if (columns->group > 0 || signs.has_files)
+		check.headings = KIND(FILE);
+	if (options->rows != KIND(UNSTATED))
+		check.headings = options->rows;
+	else
+		check.doubt = find_doubt(&check, title, &signs,
+					 signs.has_files || options->group_column != NULL);
+	return check;
+}
+
+/* --- the report ------------------------------------------------------------------------------- */
 
 int catalog_reader_describe_new(const struct catalog_reader_options *options, size_t column_count,
 				struct catalog_reader_describe **ret_samples)
@@ -207,7 +415,7 @@ static void describe_column(const struct catalog_reader_columns *columns,
 		.line = (uint64_t)(column - columns->columns) + 1,
 		.is_internal = column->is_internal,
 		.proposed = proposed,
-		.has_names = catalog_reader_proposal_has_names(column),
+		.has_names = proposal_has_names(column),
 		.is_about_access =
 			catalog_reader_words_has(column->name, &catalog_list_signs_deciding),
 		.groups_files = column->groups_files,
@@ -280,15 +488,13 @@ void catalog_reader_describe_table(const struct catalog_reader_describe *samples
 		return;
 	fact.line = columns->line;
 	if (samples->censuses != NULL && (samples->counted > 0 || columns->has_title))
-		fact.rows =
-			catalog_reader_row_kind_check(columns, samples->censuses, samples->counted);
+		fact.rows = row_kind_check(columns, samples->censuses, samples->counted);
 	options->described(options->described_arg, &fact);
 	for (size_t i = 0; i < columns->count; i++)
 		if (columns->columns[i].has_name || samples->columns[i].count > 0)
 			describe_column(columns, &columns->columns[i], &samples->columns[i],
 					samples->censuses != NULL
-						? catalog_reader_proposal_target(
-							  columns, samples->censuses, i)
+						? proposal_target(columns, samples->censuses, i)
 						: NULL,
 					options);
 }

@@ -20,7 +20,7 @@ void catalog_reader_describe_row(struct catalog_reader_describe *samples,
 void catalog_reader_describe_values(struct catalog_reader_describe *samples,
 				    const struct catalog_value *cells, bool counts_empty);
 
-/* Count the first row of a dataset for row_kind.h and proposal.h.  samples may be NULL. */
+/* Count the first row of a dataset for the row check and the proposals.  samples may be NULL. */
 void catalog_reader_describe_count(struct catalog_reader_describe *samples,
 				   const struct catalog_reader_columns *columns,
 				   const struct catalog_value *cells);

@@ -2,11 +2,9 @@ libreader_a_SOURCES += \
 	%D%/input_counts.c %D%/input_counts.h \
 	%D%/annotation.c %D%/annotation.h \
 	%D%/adjacent.c %D%/adjacent.h \
-	%D%/assemble.c %D%/assemble.h \
 	%D%/cells.c %D%/cells.h \
 	%D%/census.c %D%/census.h \
 	%D%/columns.c %D%/columns.h \
-	%D%/combine.c %D%/combine.h \
 	%D%/csv.c %D%/csv.h \
 	%D%/dataset.c %D%/dataset.h \
 	%D%/describe.c %D%/describe.h \
@@ -25,14 +23,11 @@ libreader_a_SOURCES += \
 	%D%/listopad.c %D%/listopad.h \
 	%D%/withhold_marker.c %D%/withhold_marker.h \
 	%D%/merged.c %D%/merged.h \
-	%D%/notes.c %D%/notes.h \
 	%D%/order.c %D%/order.h \
-	%D%/proposal.c %D%/proposal.h \
 	%D%/put.c %D%/put.h \
 	%D%/reading.h \
 	%D%/release.c %D%/release.h \
 	%D%/resources.c %D%/resources.h \
-	%D%/row_kind.c %D%/row_kind.h \
 	%D%/rows.h \
 	%D%/rules.c %D%/rules.h \
 	%D%/section.c %D%/section.h \

@@ -9,7 +9,6 @@ libreader_a_SOURCES += \
 	%D%/workbook.c %D%/workbook.h \
 	%D%/xls.c %D%/xls.h \
 	%D%/xlsx.c %D%/xlsx.h \
-	%D%/xlsx_formats.c %D%/xlsx_formats.h \
 	%D%/xlsx_links.c %D%/xlsx_links.h \
 	%D%/xlsx_strings.c %D%/xlsx_strings.h \
 	%D%/xml2003.c %D%/xml2003.h \

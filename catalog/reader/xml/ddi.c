@@ -7,13 +7,12 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/format/build/tree.h"
-#include "catalog/reader/xml/parallel.h"
 #include "catalog/vocabulary/reader_country.h"
-#include "catalog/base/url.h"
 
 #define VARIABLES_BYTES_MAX ((size_t)64 * 1024) /* of names and labels */
 
@@ -26,6 +25,74 @@ static const char *const names[] = {"AuthEnty", "producer", "distrbtr",
 				    "contact",  "accsPlac", NULL};
 const struct catalog_reader_elements_mixed catalog_reader_ddi_mixed = {.apart = apart,
 								       .names = names};
+
+/* --- translated elements ---------------------------------------------------------------------- */
+
+/* Joins DDI elements that are repeated for each language. */
+
+#define LANGUAGES_MAX 30
+
+/* Whether two elements of a list have the same attribute, or both lack it. */
+static bool agree(const struct catalog_value *list, size_t i, size_t k, const char *key)
+{
+	const struct catalog_value *a = catalog_value_get(catalog_reader_build_at(list, i), key);
+	const struct catalog_value *b = catalog_value_get(catalog_reader_build_at(list, k), key);
+
+	return a == NULL || b == NULL ? a == b : catalog_value_equal(a, b);
+}
+
+/* The number of elements in a list that precede their translations.  A list has translations if it
+ * consists of equally long runs, one for each language, whose codes, dates and links agree.
+ * Otherwise this is the length of the list. */
+static size_t parallel_count(const struct catalog_value *list)
+{
+	static const char *const codes[] = {"abbr", "date", "event", "email", "URI"};
+	size_t all = catalog_reader_build_count(list), run = 0;
+
+	while (run < all && agree(list, 0, run, "@language"))
+		run++;
+	if (run == all || run == 0 || all % run != 0 || all / run > LANGUAGES_MAX)
+		return all;
+	for (size_t i = 0; i < all; i++) {
+		if (catalog_value_get(catalog_reader_build_at(list, i), "@language") == NULL ||
+		    !agree(list, i, i - i % run, "@language"))
+			return all;
+		for (size_t k = i % run; k < i; k += run)
+			if (agree(list, i, k, "@language"))
+				return all;
+		for (size_t k = 0; k < COUNT(codes); k++)
+			if (!agree(list, i, i % run, codes[k]))
+				return all;
+	}
+	return run;
+}
+
+/* Add the translations of element i to the "name" of its node, and keep their attributes where they
+ * differ.  count is the result of parallel_count().  Errors are sticky in build. */
+static void parallel_join(struct catalog_reader_build *build, const struct catalog_value *list,
+			  size_t i, size_t count, struct catalog_value *node)
+{
+	for (size_t k = i + count; k < catalog_reader_build_count(list) && build->error == 0;
+	     k += count) {
+		struct catalog_value *other =
+			catalog_reader_tree_named(build, catalog_reader_build_at(list, k), NULL, 0);
+		struct catalog_value *name = catalog_value_take(other, "name");
+		const struct catalog_value *rest = catalog_value_get(other, "extra");
+
+		if (name != NULL && catalog_reader_build_add(node, "name", name) != 0)
+			build->error = -ENOMEM;
+		for (size_t a = 0; a < catalog_value_count(rest); a++) {
+			const char *key;
+			const struct catalog_value *value = catalog_value_at(rest, a, &key);
+
+			if (!agree(list, i, k, key))
+				catalog_reader_tree_keep(build, node, key, value);
+		}
+		catalog_value_free(other);
+	}
+}
+
+/* --- the study -------------------------------------------------------------------------------- */
 
 /* The text of a value, or preferably that of an attribute: <distDate date="2020-03-01"/>. */
 static struct catalog_value *text_of(struct catalog_reader_build *build,
@@ -102,8 +169,7 @@ static void agents(struct catalog_reader_build *build,
 {
 	static const struct catalog_reader_tree_move moves[] = {{"email", "email"}, {"URI", "url"}};
 	bool is_contact = strcmp(target->key, "contact") == 0; /* its name has no translations */
-	size_t count = is_contact ? catalog_reader_build_count(value)
-				  : catalog_reader_parallel_count(value);
+	size_t count = is_contact ? catalog_reader_build_count(value) : parallel_count(value);
 
 	for (size_t i = 0; i < count && build->error == 0; i++) {
 		struct catalog_value *node = catalog_reader_tree_named(
@@ -111,7 +177,7 @@ static void agents(struct catalog_reader_build *build,
 
 		if (node == NULL)
 			return;
-		catalog_reader_parallel_join(build, value, i, count, node);
+		parallel_join(build, value, i, count, node);
 		if (is_contact)
 			catalog_reader_part_contacts(build, target, node);
 		else if (strcmp(target->key, "creator") == 0)
@@ -275,7 +341,7 @@ static void periods(struct catalog_reader_build *build,
 		    const struct catalog_value *value)
 {
 	struct catalog_value *period = NULL;
-	size_t count = catalog_reader_parallel_count(value);
+	size_t count = parallel_count(value);
 
 	/* Collection dates are used as temporal coverage only if there is no other. */
 	if (catalog_value_get(target->into, target->key) != NULL) {
@@ -339,7 +405,7 @@ static void coverage(struct catalog_reader_build *build,
 	struct catalog_value *summary = catalog_value_clone(value);
 	struct catalog_value *nations = catalog_reader_tree_take(build, summary, "nation");
 	struct catalog_value *boxes = catalog_reader_tree_take(build, summary, "geoBndBox");
-	size_t nation_count = catalog_reader_parallel_count(nations);
+	size_t nation_count = parallel_count(nations);
 	size_t box_count = catalog_reader_build_count(boxes);
 	bool is_one = nation_count == 1 && box_count == 1;
 
@@ -355,7 +421,7 @@ static void coverage(struct catalog_reader_build *build,
 			catalog_reader_tree_set(build, node, "name",
 						catalog_value_take(first, "name"));
 			catalog_value_free(first);
-			catalog_reader_parallel_join(build, nations, i, nation_count, node);
+			parallel_join(build, nations, i, nation_count, node);
 		}
 		if (is_one)
 			catalog_reader_tree_set(

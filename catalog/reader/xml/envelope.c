@@ -10,8 +10,10 @@
 #include <strings.h>
 
 #include "catalog/base/map.h"
+#include "catalog/format/build/build.h"
 #include "catalog/format/build/field.h"
 #include "catalog/format/build/tree.h"
+#include "catalog/format/text/literature.h"
 #include "catalog/reader/core/format.h"
 #include "catalog/reader/core/invenio.h"
 #include "catalog/reader/core/portal_link.h"
@@ -25,8 +27,6 @@
 #include "catalog/reader/xml/schema.h"
 #include "catalog/reader/xml/sdmx.h"
 #include "catalog/reader/xml/unmapped.h"
-#include "catalog/reader/xml/unsupported.h"
-#include "catalog/format/text/literature.h"
 
 #define NAME_BYTES   80
 #define SPACE_BYTES  200
@@ -76,6 +76,126 @@ struct reading {
 		struct named unknown; /* its first element in an unsupported format */
 	} oai;
 };
+
+/* --- unsupported formats ---------------------------------------------------------------------- */
+
+/* Recognises unsupported XML formats and suggests an
+ * alternative. */
+
+#define UNSUPPORTED_EMPTY "*" /* for child: nothing of the file could be read */
+
+#define ISO     "export ISO 19139 or DCAT"
+#define CSW     "use the GetRecords response instead"
+#define OAI     "use the ListRecords response instead"
+#define LIBRARY "export Dublin Core (oai_dc), DataCite or DCAT"
+#define DATA    "the file contains data, so publish its metadata instead, as DCAT, ISO 19139 or CSV"
+
+static const struct {
+	const char *root;
+	const char *space; /* a part of its namespace; "": any */
+	const char *child; /* an element in it; NULL: any */
+	const char *name;
+	const char *instead;
+} formats[] = {
+	{"metadata", "", "dataIdInfo", "ArcGIS metadata", ISO},
+	{"DIF", "", NULL, "NASA DIF metadata", ISO},
+	{"FC_FeatureCatalogue", "", NULL, "a feature catalogue (ISO 19110)", ISO},
+	{"DDIInstance", "", NULL, "DDI Lifecycle", "export DDI Codebook 2.5 or DCAT"},
+	{"FragmentInstance", "ddi", NULL, "DDI Lifecycle", "export DDI Codebook 2.5 or DCAT"},
+	{"Capabilities", "/cat/csw", NULL, "a CSW capabilities document", CSW},
+	{"Capabilities", "", NULL, "the capabilities document of an unsupported map service",
+	 "use the WMS or WFS GetCapabilities response of the server"},
+	{"WMS_Capabilities", "", UNSUPPORTED_EMPTY, "a map service without layers", ISO},
+	{"WFS_Capabilities", "", UNSUPPORTED_EMPTY, "a map service without layers", ISO},
+	{"WMT_MS_Capabilities", "", UNSUPPORTED_EMPTY, "a map service without layers", ISO},
+	{"WCS_Capabilities", "", NULL, "the capabilities document of an unsupported map service",
+	 "use the WMS or WFS GetCapabilities response of the server"},
+	{"OAI-PMH", "", "Identify", "an OAI-PMH Identify response", OAI},
+	{"OAI-PMH", "", "ListSets", "an OAI-PMH ListSets response", OAI},
+	{"OAI-PMH", "", "ListIdentifiers", "an OAI-PMH ListIdentifiers response", OAI},
+	{"OAI-PMH", "", "ListMetadataFormats", "an OAI-PMH ListMetadataFormats response", OAI},
+	{"collection", "MARC21", NULL, "MARC 21", LIBRARY},
+	{"record", "MARC21", NULL, "MARC 21", LIBRARY},
+	{"mods", "", NULL, "MODS", LIBRARY},
+	{"modsCollection", "", NULL, "MODS", LIBRARY},
+	{"mets", "", NULL, "METS", LIBRARY},
+	{"ead", "", NULL, "EAD", LIBRARY},
+	{"CMD", "", NULL, "CMDI", LIBRARY},
+	{"TEI", "", NULL, "TEI", LIBRARY},
+	{"feed", "Atom", UNSUPPORTED_EMPTY, "an Atom feed that does not list datasets",
+	 "use the feed of an INSPIRE download service, or list the datasets in a table"},
+	{"rss", "", NULL, "an RSS feed", "export DCAT, or list the datasets in a table"},
+	{"urlset", "", NULL, "a sitemap", "export DCAT"},
+	{"sitemapindex", "", NULL, "a sitemap", "export DCAT"},
+	{"Structure", "sdmx", UNSUPPORTED_EMPTY, "SDMX without dataflows",
+	 "request the dataflows (/dataflow/AGENCY) instead"},
+	{"GenericData", "sdmx", NULL, "SDMX", DATA},
+	{"catalog", "thredds", NULL, "a THREDDS catalogue, which lists files rather than datasets",
+	 "export ISO 19139 with ncISO, or list the datasets in a table"},
+	{"tree", "eurostat", NULL, "the Eurostat table of contents in XML",
+	 "use the text version, table_of_contents_en.txt"},
+	{"sparql", "sparql-results", NULL, "SPARQL results in XML",
+	 "request JSON or CSV results with a variable named ?title"},
+	{"sources", "worldbank", NULL, "a World Bank API response", "list the datasets in a table"},
+	{"Workbook", "gnumeric", NULL, "a Gnumeric workbook", "save it as .xlsx or .ods"},
+	{"Objs", "powershell", NULL, "PowerShell Export-Clixml output", "use Export-Csv instead"},
+	{"response", "", "summary", "a GeoNetwork search response", ISO},
+	{"kml", "", NULL, "KML", DATA},
+	{"gpx", "", NULL, "GPX", DATA},
+	{"FeatureCollection", "", NULL, "GML", DATA},
+};
+
+/* Whether an XML file is of such a format by its root element and one of the elements in that;
+ * child NULL asks about the root alone.  If so, *ret_error says which. */
+static bool unsupported_is(const struct catalog_reader_element *root, const char *child,
+			   struct catalog_reader_error *ret_error)
+{
+	for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
+		const char *wanted = formats[i].child;
+
+		if (strcmp(root->name, formats[i].root) != 0 ||
+		    strcasestr(root->space, formats[i].space) == NULL ||
+		    (wanted != NULL && (child == NULL || strcmp(child, wanted) != 0)))
+			continue;
+		snprintf(ret_error->text, sizeof ret_error->text,
+			 "unsupported input: %s (root element \"%s\"); %s", formats[i].name,
+			 root->name, formats[i].instead);
+		return true;
+	}
+	return false;
+}
+
+/* Say of any other file that nobody here knows it. */
+static void unsupported_explain(const struct catalog_reader_element *root,
+				struct catalog_reader_error *ret_error)
+{
+	snprintf(ret_error->text, sizeof ret_error->text,
+		 "unsupported XML format with the root element \"%.60s\"%s%.80s%s; export DCAT, "
+		 "ISO 19139, DDI Codebook or DataCite",
+		 root->name, root->space[0] == '\0' ? "" : " in the namespace \"", root->space,
+		 root->space[0] == '\0' ? "" : "\"");
+}
+
+/* Describe a server's error response, given the value of its error element (or NULL). */
+static void unsupported_explain_error(const struct catalog_value *error,
+				      struct catalog_reader_error *ret_error)
+{
+	const char *code = catalog_value_text(catalog_value_get(error, "code"));
+	char room[32];
+	const char *text = catalog_reader_build_text(error, room);
+
+	if (code == NULL)
+		code = catalog_value_text(catalog_value_get(error, "exceptionCode"));
+	if (text == NULL)
+		text = catalog_value_text(catalog_value_get(error, "ExceptionText"));
+	snprintf(ret_error->text, sizeof ret_error->text,
+		 "the input is an error response from a server, not a catalogue: %.60s%s%.150s; "
+		 "repeat the request",
+		 code == NULL ? "" : code, code == NULL || text == NULL ? "" : ": ",
+		 text == NULL ? "" : text);
+}
+
+/* --- the envelope ----------------------------------------------------------------------------- */
 
 static void copy_named(const struct catalog_reader_element *element, struct named *ret_named)
 {
@@ -428,12 +548,11 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 	if (reading->depth == 0) {
 		copy_named(element, &reading->root);
 		reading->sink->is_repository = is_oai(reading);
-		if (reading->format == NULL &&
-		    catalog_reader_unsupported_is(element, NULL, reading->error))
+		if (reading->format == NULL && unsupported_is(element, NULL, reading->error))
 			return -EBADMSG;
 	} else if (reading->depth == 1 && reading->format == NULL && reading->sink->count == 0 &&
 		   reading->fgdc.record == NULL &&
-		   catalog_reader_unsupported_is(&root, element->name, reading->error)) {
+		   unsupported_is(&root, element->name, reading->error)) {
 		return -EBADMSG;
 	}
 	if (reading->format != NULL && reading->fgdc.record != NULL)
@@ -518,7 +637,7 @@ static int whole(void *arg, const struct catalog_reader_element *element,
 		r = take_token(reading, value);
 	} else if (!catalog_reader_layers_take(&reading->layers, element, value, &r) &&
 		   strcmp(element->name, "about") != 0) {
-		catalog_reader_unsupported_explain_error(value, reading->error);
+		unsupported_explain_error(value, reading->error);
 		r = -EBADMSG;
 	}
 	catalog_reader_unmapped_check(&reading->unmapped, element->name, element->texts);
@@ -570,9 +689,8 @@ int catalog_reader_envelope_read(struct catalog_reader_source *source,
 							    .name = reading.root.name};
 
 		r = -EBADMSG;
-		if (!catalog_reader_unsupported_is(&root, CATALOG_READER_UNSUPPORTED_EMPTY,
-						   ret_error)) {
-			catalog_reader_unsupported_explain(&root, ret_error);
+		if (!unsupported_is(&root, UNSUPPORTED_EMPTY, ret_error)) {
+			unsupported_explain(&root, ret_error);
 			r = -ENOENT;
 		}
 	}

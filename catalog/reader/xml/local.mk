@@ -10,17 +10,13 @@ libreader_a_SOURCES += \
 	%D%/fgdc.c %D%/fgdc.h \
 	%D%/frame.c %D%/frame.h \
 	%D%/iso.c %D%/iso.h \
-	%D%/iso_extent.c %D%/iso_extent.h \
 	%D%/iso_online.c %D%/iso_online.h \
-	%D%/iso_party.c %D%/iso_party.h \
 	%D%/iso_plain.c %D%/iso_plain.h \
 	%D%/layers.c %D%/layers.h \
-	%D%/parallel.c %D%/parallel.h \
 	%D%/prose.c %D%/prose.h \
 	%D%/schema.c %D%/schema.h \
 	%D%/sdmx.c %D%/sdmx.h \
-	%D%/unmapped.c %D%/unmapped.h \
-	%D%/unsupported.c %D%/unsupported.h
+	%D%/unmapped.c %D%/unmapped.h
 
 WORD_LISTS += catalog/list/xml_boilerplate.c
 nodist_libreader_a_SOURCES += catalog/list/xml_boilerplate.c

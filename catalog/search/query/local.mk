@@ -2,15 +2,12 @@ libsearch_a_SOURCES += \
 	%D%/admission.c %D%/admission.h \
 	%D%/answer.c %D%/answer.h \
 	%D%/facet_filter.c %D%/facet_filter.h \
-	%D%/guess_language.c %D%/guess_language.h \
 	%D%/best.c %D%/best.h \
 	%D%/choice.c %D%/choice.h \
 	%D%/collect.c %D%/collect.h \
 	%D%/mix.c %D%/mix.h \
-	%D%/combine.c %D%/combine.h \
 	%D%/concept.c %D%/concept.h \
 	%D%/mentions.c %D%/mentions.h \
-	%D%/place_ways.c %D%/place_ways.h \
 	%D%/scorer.c %D%/scorer.h \
 	%D%/compound.c %D%/compound.h \
 	%D%/current_word.c %D%/current_word.h \
@@ -19,7 +16,6 @@ libsearch_a_SOURCES += \
 	%D%/filter.c %D%/filter.h \
 	%D%/index.c %D%/index.h \
 	%D%/index_query.c %D%/index_query.h \
-	%D%/joined.c %D%/joined.h \
 	%D%/leaf.c %D%/leaf.h \
 	%D%/missing.c %D%/missing.h \
 	%D%/same_title.c %D%/same_title.h \
@@ -42,8 +38,7 @@ libsearch_a_SOURCES += \
 	%D%/tally.c %D%/tally.h \
 	%D%/threshold.c %D%/threshold.h \
 	%D%/user_terms.c %D%/user_terms.h \
-	%D%/typo.c %D%/typo.h \
-	%D%/written.c %D%/written.h
+	%D%/typo.c %D%/typo.h
 
 WORD_LISTS += catalog/list/optional_words.c
 nodist_libsearch_a_SOURCES += catalog/list/optional_words.c

@@ -1,6 +1,6 @@
 /* catalog/search/query/semantic.h - builds the pages of a semantic search.
  *
- * The first page chooses up to ten hits by words and vectors (catalog/search/query/combine.h).  The
+ * The first page chooses up to ten hits by words and vectors (catalog/search/query/semantic.c). The
  * word search's hits follow in their own order, without the chosen ones and their title groups.
  * Each page runs the word search for somewhat more hits than it returns.  A results page may run
  * it twice more: to choose as the API does, and to learn which of the chosen hits it has counted.

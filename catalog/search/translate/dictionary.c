@@ -5,18 +5,20 @@
 #include <ctype.h>
 #include <errno.h>
 #include <stdarg.h>
+#include <stdbool.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/vocabulary/concept.h"
-#include "catalog/vocabulary/reader_language.h"
+#include "catalog/base/buffer.h"
 #include "catalog/search/translate/entry.h"
 #include "catalog/search/translate/input.h"
-#include "catalog/search/translate/licence.h"
 #include "catalog/search/translate/pair.h"
 #include "catalog/search/translate/transducer.h"
+#include "catalog/vocabulary/concept.h"
+#include "catalog/vocabulary/reader_language.h"
 
 #define PATH_BYTES      4200
 #define PLACES_MAX      (8u * 1024 * 1024)
@@ -43,6 +45,57 @@ struct place {
 
 static int fail(struct reading *reading, int r, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+
+/* --- the licence ------------------------------------------------------------------------------ */
+
+/* Extracts a short licence statement from a dictionary's own
+ * description. Pure functions. */
+
+/* What a text says has to hold all of these, whatever the white space between words. */
+static const struct {
+	const char *parts[3];
+	const char *spdx;
+} licences[] = {
+	{{"creative commons attribution-sharealike 4.0", "", ""}, "CC-BY-SA-4.0"},
+	{{"creativecommons.org/licenses/by-sa/4.0", "", ""}, "CC-BY-SA-4.0"},
+	{{"creative commons attribution-sharealike 3.0", "", ""}, "CC-BY-SA-3.0"},
+	{{"creativecommons.org/licenses/by-sa/3.0", "", ""}, "CC-BY-SA-3.0"},
+	{{"affero general public license", "version 3", ""}, "GPL-3.0 and AGPL-3.0"},
+	{{"general public license", "version 3", "later"}, "GPL-3.0-or-later"},
+	{{"general public license", "version 3", ""}, "GPL-3.0"},
+	{{"general public license", "2", "any later version"}, "GPL-2.0-or-later"},
+	{{"general public license", "2", "or later"}, "GPL-2.0-or-later"},
+	{{"general public license", "", ""}, "GPL"},
+	{{"public domain", "", ""}, "public domain"},
+};
+
+/* Copy the SPDX identifier of the first licence that text names, or nothing. */
+static void licence_find(struct catalog_span text, char *ret_licence, size_t room)
+{
+	char plain[32 * 1024];
+	size_t len = 0;
+
+	for (size_t i = 0; i < text.len && len + 1 < sizeof plain; i++) {
+		char c = (char)tolower(text.bytes[i]);
+
+		c = (char)(c == '\n' || c == '\t' ? ' ' : c);
+		if (c != '\0' && (c != ' ' || len == 0 || plain[len - 1] != ' '))
+			plain[len++] = c;
+	}
+	plain[len] = '\0';
+	for (size_t i = 0; i < sizeof licences / sizeof *licences; i++) {
+		bool all = true;
+
+		for (size_t k = 0; k < 3; k++)
+			all = all && strstr(plain, licences[i].parts[k]) != NULL;
+		if (!all)
+			continue;
+		(void)snprintf(ret_licence, room, "%s", licences[i].spdx); /* they are short */
+		return;
+	}
+}
+
+/* --- dictionary files ------------------------------------------------------------------------- */
 
 static int fail(struct reading *reading, int r, const char *format, ...)
 {
@@ -267,8 +320,8 @@ static int take_entry(struct reading *reading, struct catalog_span entry, bool i
 
 	if (is_about) {
 		if (reading->options->licence == NULL && reading->source.licence[0] == '\0')
-			catalog_words_licence_find(entry, reading->source.licence,
-						   sizeof reading->source.licence);
+			licence_find(entry, reading->source.licence,
+				     sizeof reading->source.licence);
 		return 0;
 	}
 	r = begin(reading);
@@ -409,8 +462,8 @@ static int read_text(struct reading *reading, const char *path)
 		}
 		if (line.len == 0 || line.bytes[0] == '#') {
 			if (reading->source.licence[0] == '\0' && !reading->is_begun)
-				catalog_words_licence_find(line, reading->source.licence,
-							   sizeof reading->source.licence);
+				licence_find(line, reading->source.licence,
+					     sizeof reading->source.licence);
 			continue;
 		}
 		if (cedict && (r = begin(reading)) == 0)

@@ -1,17 +1,20 @@
 #include "catalog/search/translate/expand.h"
 
 #include <errno.h>
+#include <math.h>
 #include <string.h>
-
 #include <unicode/utf8.h>
 
 #include "catalog/search/index/ending.h"
+#include "catalog/search/lists/terms.h"
 #include "catalog/search/query/compound.h"
 #include "catalog/search/query/filter.h"
+#include "catalog/search/query/prepared.h"
 #include "catalog/search/query/relax.h"
-#include "catalog/search/translate/rarity.h"
+#include "catalog/search/translate/language.h"
 #include "catalog/search/translate/senses.h"
 #include "catalog/search/translate/synonyms.h"
+#include "catalog/search/translate/translate.h"
 
 #define NONE CATALOG_INDEX_PLAN_NONE
 #define STEM 0.8f /* weight of another form of a translation */
@@ -26,6 +29,136 @@
 #define SYNONYM            0.5f
 
 #define GROUP_LEAVES_MAX 96 /* the rest are kept for spelling, compounds and the title */
+
+/* --- rarity ----------------------------------------------------------------------------------- */
+
+/* Weights each query word in each language: the fewer listings
+ * in that language contain one of its translations, the higher the weight.
+ *
+ * "Foreign" is common in a catalogue of American securities, while "ausländisch" is rare among
+ * German towns. The weights are normalised to the same sum in every language, so that no language
+ * ranks higher for having rarer words or fewer listings.
+ *
+ * No side effects. */
+
+struct rarity {
+	struct {
+		char language[CATALOG_WORDS_TABLE_TAG_BYTES];
+		float words[CATALOG_WORDS_TRANSLATE_WORDS_MAX]; /* per query word; above 0 */
+	} spoken[CATALOG_WORDS_LANGUAGE_MAX];
+	size_t count;
+};
+
+#define LEAST 0.3f /* of the average in a language */
+
+/* Count the listings that are in a language. */
+static int count_spoken(struct catalog_index_prepared *question, const char *language,
+			uint64_t *ret_count)
+{
+	struct catalog_buffer values = {0};
+	int r = catalog_index_filter_read(question->txn, question->state, question->text,
+					  CATALOG_INDEX_FACET_LANGUAGE, language, strlen(language),
+					  &values);
+	size_t len;
+
+	*ret_count = 0;
+	for (size_t at = 0; r == 0 && at < values.len; at += 2 + len) {
+		len = values.bytes[at] | (size_t)values.bytes[at + 1] << 8;
+		for (size_t s = 0; r == 0 && s < question->state->count; s++) {
+			struct catalog_index_list list = {.count = 0};
+
+			r = catalog_index_terms_find(
+				question->cursor, question->state->segments[s].id,
+				(struct catalog_span){values.bytes + at + 2, len}, &list);
+			*ret_count += list.count;
+			r = r == -ENOENT ? 0 : r;
+		}
+	}
+	catalog_buffer_close(&values);
+	return r;
+}
+
+/* How rare a word is among the listings of a language; 0 if it means nothing there. */
+static float weigh_word(const struct catalog_words_meant *meant, size_t count, const char *language,
+			size_t nth, double spoken)
+{
+	double found = 0;
+
+	for (size_t i = 0; i < count; i++)
+		if (nth >= meant[i].first && nth < meant[i].first + meant[i].count &&
+		    strcmp(meant[i].language, language) == 0)
+			found += (double)meant[i].found * (double)meant[i].weight;
+	if (found <= 0)
+		return 0;
+	found = fmin(found, spoken);
+	return (float)log(1 + (spoken - found + 0.5) / (found + 0.5));
+}
+
+/* Let the words tell as much together in each language as they do on average. */
+static void level(struct rarity *rarity, size_t words)
+{
+	float sums[CATALOG_WORDS_LANGUAGE_MAX] = {0}, sum = 0;
+	size_t known[CATALOG_WORDS_LANGUAGE_MAX] = {0}, all = 0;
+
+	for (size_t i = 0; i < rarity->count; i++) {
+		for (size_t w = 0; w < words; w++) {
+			sums[i] += rarity->spoken[i].words[w];
+			known[i] += rarity->spoken[i].words[w] > 0;
+		}
+		sum += sums[i];
+		all += known[i];
+	}
+	for (size_t i = 0; i < rarity->count; i++)
+		for (size_t w = 0; w < words; w++) {
+			float *own = &rarity->spoken[i].words[w];
+
+			*own = fmaxf(LEAST, sums[i] > 0 ? *own * (float)known[i] / sums[i] : 1) *
+			       (all > 0 ? sum / (float)all : 1);
+		}
+}
+
+/* Weight the words of a query, given their number and their translations meant[0..count).
+ * Returns 0, -ENOMEM, -EIO. */
+static int rarity_weigh(struct catalog_index_prepared *question, size_t words,
+			const struct catalog_words_meant *meant, size_t count,
+			struct rarity *ret_rarity)
+{
+	struct rarity *rarity = ret_rarity;
+
+	rarity->count = 0;
+	for (size_t i = 0; i < count; i++) {
+		const char *language = meant[i].language;
+		uint64_t spoken;
+		size_t at = 0;
+		int r;
+
+		while (at < rarity->count && strcmp(rarity->spoken[at].language, language) != 0)
+			at++;
+		if (at < rarity->count || at == CATALOG_WORDS_LANGUAGE_MAX)
+			continue;
+		r = count_spoken(question, language, &spoken);
+		if (r != 0)
+			return r;
+		rarity->count++;
+		memcpy(rarity->spoken[at].language, language, sizeof meant[i].language);
+		for (size_t w = 0; w < words; w++)
+			rarity->spoken[at].words[w] =
+				weigh_word(meant, count, language, w, (double)spoken);
+	}
+	level(rarity, words);
+	return 0;
+}
+
+/* Return the weight of the nth word in a language for which it was computed. */
+static float rarity_of(const struct rarity *rarity, const char *language, size_t nth)
+{
+	for (size_t i = 0; i < rarity->count; i++)
+		if (strcmp(rarity->spoken[i].language, language) == 0)
+			return rarity->spoken[i].words[nth];
+	return 1; /* nobody asks */
+}
+
+/* --- expansion -------------------------------------------------------------------------------- */
 
 static const struct catalog_index_leaf *
 leaf_of(const struct catalog_index_plan *plan, const struct catalog_words_topics *words, size_t nth)
@@ -344,8 +477,7 @@ static bool is_translated(const struct catalog_words_topics *widen, size_t nth,
 
 /* Replace a word with its translations, and those of phrases that it is in. */
 static int replace_word(const struct catalog_words_topics *widen, size_t nth,
-			const struct catalog_words_rarity *rarity,
-			struct catalog_index_prepared *question)
+			const struct rarity *rarity, struct catalog_index_prepared *question)
 {
 	struct catalog_index_plan *plan = &question->plan;
 	uint16_t word = widen->nodes[nth], group;
@@ -364,7 +496,7 @@ static int replace_word(const struct catalog_words_topics *widen, size_t nth,
 			CATALOG_INDEX_PLAN_WORD);
 	for (size_t i = 0; r == 0 && i < widen->count; i++) {
 		const struct catalog_words_meant *meant = &widen->meant[i];
-		float own = catalog_words_rarity_of(rarity, meant->language, nth);
+		float own = rarity_of(rarity, meant->language, nth);
 
 		if (!is_of(meant, nth))
 			continue;
@@ -423,7 +555,7 @@ int catalog_words_expand_others(void *arg, struct catalog_index_prepared *questi
 {
 	struct catalog_words_topics *widen = arg;
 	struct catalog_index_plan *plan = &question->plan;
-	struct catalog_words_rarity rarity;
+	struct rarity rarity;
 	int r = catalog_words_topics_find(widen, question, NULL, 0);
 
 	if (r != 0 || widen->count == 0)
@@ -437,8 +569,8 @@ int catalog_words_expand_others(void *arg, struct catalog_index_prepared *questi
 	if (!has_own(widen))
 		r = leave_out_language(question, question->text, widen->question.language);
 	if (r == 0)
-		r = catalog_words_rarity_weigh(question, widen->question.count, widen->meant,
-					       widen->count, &rarity);
+		r = rarity_weigh(question, widen->question.count, widen->meant, widen->count,
+				 &rarity);
 	for (size_t i = 0; r == 0 && i < widen->question.count; i++)
 		r = replace_word(widen, i, &rarity, question);
 	plan->guessed = true;

@@ -1,19 +1,16 @@
 libsearch_a_SOURCES += \
-	%D%/character.c %D%/character.h \
 	%D%/dictionary.c %D%/dictionary.h \
 	%D%/entry.c %D%/entry.h \
 	%D%/frequency.c %D%/frequency.h \
 	%D%/input.c %D%/input.h \
 	%D%/language.c %D%/language.h \
 	%D%/shared_table.c %D%/shared_table.h \
-	%D%/licence.c %D%/licence.h \
 	%D%/builder.c %D%/builder.h \
 	%D%/names.c %D%/names.h \
 	%D%/pair.c %D%/pair.h \
 	%D%/parts.c %D%/parts.h \
 	%D%/phrase.c %D%/phrase.h \
 	%D%/pool.c %D%/pool.h \
-	%D%/rarity.c %D%/rarity.h \
 	%D%/cache.c %D%/cache.h \
 	%D%/senses.c %D%/senses.h \
 	%D%/known.c %D%/known.h \

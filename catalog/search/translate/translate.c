@@ -7,12 +7,16 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unicode/utf8.h>
 
 #include "catalog/base/scratch.h"
+#include "catalog/search/lists/terms.h"
 #include "catalog/search/query/filter.h"
-#include "catalog/search/translate/character.h"
-#include "catalog/search/translate/parts.h"
+#include "catalog/search/text/letter.h"
 #include "catalog/search/translate/cache.h"
+#include "catalog/search/translate/frequency.h"
+#include "catalog/search/translate/parts.h"
+#include "catalog/search/translate/pool.h"
 #include "catalog/search/translate/senses.h"
 #include "catalog/search/translate/terms.h"
 #include "catalog/search/translate/vocabulary.h"
@@ -60,6 +64,122 @@ struct translating {
 	size_t known_count, span_first; /* span_first: start of the current span's entries */
 	size_t span_parts;              /* first entry of a compound's parts; or SIZE_MAX */
 };
+
+/* --- shared Chinese characters ---------------------------------------------------------------- */
+
+/* Finds the characters that most Chinese translations of a
+ * word share. They serve as stems: a query for fishing (漁撈) should also find fisheries (漁業) and
+ * fishing ports (漁港).
+ *
+ * No side effects. */
+
+#define CHARACTER_MAX 8
+
+struct character {
+	struct catalog_words_word word;
+	uint64_t found; /* listings that have it, also within words of titles and keywords */
+	float share;    /* weighted share of the translations, 0 to 1 */
+};
+
+#define LIKELY   0.5f        /* of the weightiest: these are asked */
+#define SHARE    0.25f       /* of them, at least */
+#define SEEN_MAX 128         /* characters; likely translations have fewer */
+#define BYTES    3           /* of a character */
+#define LONGEST  (3 * BYTES) /* what is longer is put together, or a saying */
+#define FIRST    0x4e00
+#define LAST     0x9fff
+
+struct shares {
+	struct {
+		uint16_t letter; /* simplified */
+		float weight;
+	} of[SEEN_MAX];
+	size_t count;
+	float all;
+};
+
+/* Count a translation for each of its characters. */
+static void add(struct shares *shares, const struct catalog_words_candidate *item)
+{
+	const uint8_t *text = (const uint8_t *)item->text;
+	size_t len = strlen(item->text);
+
+	shares->all += item->weight;
+	for (size_t i = 0; i < len;) {
+		size_t at = 0;
+		uint16_t letter;
+		UChar32 c;
+
+		U8_NEXT(text, i, len, c);
+		if (c < FIRST || c > LAST)
+			continue;
+		letter = catalog_index_letter_simplify((uint16_t)c);
+		while (at < shares->count && shares->of[at].letter != letter)
+			at++;
+		if (at == SEEN_MAX)
+			return;
+		if (at == shares->count) {
+			shares->of[at].letter = letter;
+			shares->of[at].weight = 0;
+			shares->count++;
+		}
+		shares->of[at].weight += item->weight;
+	}
+}
+
+/* Count the listings that have a character, alone or within a word. */
+static int count_listings(struct catalog_words_frequency *found, struct catalog_span character,
+			  uint64_t *ret_count)
+{
+	int r = 0;
+
+	*ret_count = 0;
+	for (size_t i = 0; r == 0 && i < found->count; i++) {
+		struct catalog_index_list lists[CATALOG_INDEX_TERMS_FORMS];
+
+		r = catalog_index_terms_find_forms(found->cursor, found->segments[i], character,
+						   lists);
+		for (size_t f = 0; r == 0 && f < CATALOG_INDEX_TERMS_FORMS; f++)
+			*ret_count += lists[f].count;
+	}
+	return r;
+}
+
+/* Find the shared characters of items[0..count), highest weight first.  Characters in more than
+ * `most` listings are too common to use.  Returns 0, -ENOMEM, -EIO. */
+static int character_find(struct catalog_index_text *text, struct catalog_words_frequency *found,
+			  const struct catalog_words_candidate *items, size_t count, uint64_t most,
+			  struct character ret_characters[CHARACTER_MAX], size_t *ret_count)
+{
+	struct shares shares = {.count = 0};
+	int r = 0;
+
+	*ret_count = 0;
+	for (size_t i = 0; i < count && items[i].weight >= LIKELY * items[0].weight; i++)
+		if (strlen(items[i].text) <= LONGEST)
+			add(&shares, &items[i]);
+	for (size_t i = 0; r == 0 && i < shares.count && *ret_count < CHARACTER_MAX; i++) {
+		struct character *to = &ret_characters[*ret_count];
+		uint8_t bytes[BYTES];
+		struct catalog_span character = {bytes, 0};
+		struct catalog_words_phrase phrase;
+
+		to->share = shares.of[i].weight / shares.all;
+		if (to->share < SHARE)
+			continue;
+		U8_APPEND_UNSAFE(bytes, character.len, shares.of[i].letter);
+		r = catalog_words_phrase_read(text, CHINESE, character, &phrase);
+		if (r == 0)
+			r = count_listings(found, character, &to->found);
+		if (r != 0 || to->found == 0 || to->found > most)
+			continue;
+		to->word = phrase.words[0];
+		++*ret_count;
+	}
+	return r;
+}
+
+/* --- translation ------------------------------------------------------------------------------ */
 
 /* Whether a multi-word translation is redundant: one of its words is already a translation or, in
  * scripts with spaces, there is any good one-word translation. */
@@ -192,10 +312,10 @@ static bool is_known(const struct translating *t, const struct catalog_words_mea
 static int add_characters(struct translating *t, size_t first, size_t count,
 			  const struct catalog_words_candidate *items, size_t item_count)
 {
-	struct catalog_words_character characters[CATALOG_WORDS_CHARACTER_MAX];
+	struct character characters[CHARACTER_MAX];
 	size_t character_count;
-	int r = catalog_words_character_find(t->senses.text, &t->found, items, item_count, t->rare,
-					     characters, &character_count);
+	int r = character_find(t->senses.text, &t->found, items, item_count, t->rare, characters,
+			       &character_count);
 
 	for (size_t i = 0; r == 0 && i < character_count; i++) {
 		struct catalog_words_meant *to = &t->known[t->known_count];

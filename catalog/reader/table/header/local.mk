@@ -1,5 +1,4 @@
 libreader_a_SOURCES += \
-	%D%/language.c %D%/language.h \
 	%D%/names.c %D%/names.h \
 	%D%/phrase.c %D%/phrase.h \
 	%D%/property.c %D%/property.h \
