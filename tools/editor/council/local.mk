@@ -1,4 +1,3 @@
 libeditor_a_SOURCES += \
 	%D%/module.c %D%/module.h \
-	%D%/officer.c %D%/officer.h \
-	%D%/propose.c %D%/propose.h
+	%D%/officer.c %D%/officer.h

@@ -13,7 +13,6 @@ libeditor_a_SOURCES += \
 	%D%/model.c %D%/model.h \
 	%D%/model_apply.c \
 	%D%/module.c %D%/module.h \
-	%D%/naming.c %D%/naming.h \
 	%D%/origin.c %D%/origin.h \
 	%D%/personal.c %D%/personal.h \
 	%D%/profile.c %D%/profile.h \

@@ -1,7 +1,6 @@
 libeditor_a_SOURCES += \
 	%D%/advice.c %D%/advice.h \
 	%D%/cache.c %D%/cache.h \
-	%D%/draft_lists.c %D%/draft_lists.h \
 	%D%/headers.c %D%/headers.h \
 	%D%/module.c %D%/module.h \
 	%D%/revoked.c %D%/revoked.h \

@@ -1,33 +1,173 @@
 /* tools/editor/home/module.c - the home page with its to-do list, Settings and Help. */
 #include "tools/editor/home/module.h"
 
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/entry.h"
 #include "tools/command/call.h"
 #include "tools/editor/colleague/pending.h"
 #include "tools/editor/council/module.h"
-#include "tools/editor/http/portal_url.h"
-#include "tools/editor/secretariat/complaints.h"
 #include "tools/editor/desk/list.h"
+#include "tools/editor/draft/browser.h"
 #include "tools/editor/home/advice.h"
 #include "tools/editor/home/cache.h"
-#include "tools/editor/home/draft_lists.h"
 #include "tools/editor/home/headers.h"
 #include "tools/editor/home/revoked.h"
 #include "tools/editor/home/scan.h"
 #include "tools/editor/home/stored.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/embedded.h"
+#include "tools/editor/http/paging.h"
+#include "tools/editor/http/portal_url.h"
+#include "tools/editor/http/request.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/member/download.h"
 #include "tools/editor/member/hosted.h"
+#include "tools/editor/secretariat/complaints.h"
 #include "tools/editor/secretariat/module.h"
 #include "tools/editor/source/view.h"
 #include "tools/editor/source/waiting.h"
 #include "tools/editor/usage/page.h"
 
 #define ITEMS_SHOWN 5
+
+/* --- lists of drafts -------------------------------------------------------------------------- */
+
+/* The lists of drafts on the home page, and the page /drafts,
+ * which shows one of them in full (?show=waiting, mine, others or published). */
+
+#define DRAFTS_PER_PAGE 25
+
+enum group { WAITING, MINE, OTHERS, PUBLISHED, GROUPS };
+
+static const struct {
+	const char *name, *heading;
+} groups[GROUPS] = {
+	[WAITING] = {"waiting", NODE_WORDS("Waiting for approval")},
+	[MINE] = {"mine", NODE_WORDS("Your drafts")},
+	[OTHERS] = {"others", NODE_WORDS("Colleagues' drafts")},
+	[PUBLISHED] = {"published", NODE_WORDS("Recently published")},
+};
+
+struct drafts {
+	struct editor_draft *items;
+	size_t count;
+};
+
+static enum group group_of(const struct editor_draft *draft, const char *user)
+{
+	switch (draft->state) {
+	case EDITOR_DRAFT_PUBLISHED: return PUBLISHED;
+	case EDITOR_DRAFT_SUBMITTED:
+	case EDITOR_DRAFT_PUBLISHING:
+	case EDITOR_DRAFT_FAILED: return WAITING;
+	default:
+		if (draft->kind == EDITOR_DRAFT_TRANSLATION) /* it has no author to submit it */
+			return WAITING;
+		return editor_draft_is_author(draft, user) || strcmp(draft->submitter, user) == 0
+			       ? MINE
+			       : OTHERS;
+	}
+}
+
+static size_t count_group(const struct editor_request *request, const struct drafts *drafts,
+			  enum group group)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < drafts->count; i++)
+		count += group_of(&drafts->items[i], request->user.name) == group;
+	return count;
+}
+
+static void add_draft(struct node_view *view, const struct editor_draft *draft)
+{
+	bool is_published = draft->state == EDITOR_DRAFT_PUBLISHED;
+	char date[CATALOG_DATE_BYTES_MAX + 1];
+
+	catalog_date_from_seconds(is_published ? draft->published_s : draft->changed_s, date);
+	node_view_text(view, "id", draft->id);
+	node_view_text(view, "title", draft->title);
+	node_view_text(view, "kind", editor_draft_kind_name(draft->kind));
+	node_view_text(view, "state", editor_draft_state_name(draft->state));
+	node_view_text(view, "person",
+		       is_published                  ? draft->approver
+		       : draft->submitter[0] != '\0' ? draft->submitter
+						     : draft->creator);
+	node_view_time(view, "ago", NODE_VIEW_AGO, date);
+	if (draft->state == EDITOR_DRAFT_RETURNED) {
+		node_view_text(view, "commenter", draft->commenter);
+		node_view_text(view, "comment", draft->comment);
+	}
+}
+
+static void add_group(struct editor_request *request, const char *key, const struct drafts *drafts,
+		      enum group group, struct editor_paging shown)
+{
+	struct node_view *view = node_view_map(request->view, key);
+	struct node_view *list = node_view_list(view, "drafts");
+	size_t number = 0;
+
+	for (size_t i = 0; i < drafts->count; i++) {
+		if (group_of(&drafts->items[i], request->user.name) != group)
+			continue;
+		if (number >= shown.first && number < shown.end)
+			add_draft(node_view_map(list, NULL), &drafts->items[i]);
+		number++;
+	}
+	node_view_text(view, "show", groups[group].name);
+	node_view_text(view, "heading", editor_request_words(request, groups[group].heading));
+	node_view_number(view, "count", (int64_t)number);
+	node_view_flag(view, "more", number > shown.end);
+}
+
+static int list_drafts(struct editor_request *request, struct drafts *ret_drafts)
+{
+	if (request->editor->hosted[0] != '\0')
+		editor_browser_expire(request->editor->drafts);
+	return editor_drafts_list(request->editor->drafts, EDITOR_DRAFTS_ALL, &ret_drafts->items,
+				  &ret_drafts->count, &request->error);
+}
+
+/* Add each list of unpublished drafts that is not empty, under its name, with at most count_max
+ * drafts. Returns as editor_drafts_list(). */
+static int draft_lists_add(struct editor_request *request, size_t count_max)
+{
+	struct drafts drafts = {0};
+	int r = list_drafts(request, &drafts);
+
+	for (enum group group = WAITING; r == 0 && group < PUBLISHED; group++)
+		if (count_group(request, &drafts, group) > 0)
+			add_group(request, groups[group].name, &drafts, group,
+				  (struct editor_paging){0, count_max});
+	editor_drafts_list_free(drafts.items, drafts.count);
+	return r;
+}
+
+static int draft_lists_show(struct editor_request *request)
+{
+	const char *name = editor_request_query(request, "show");
+	struct drafts drafts = {0};
+	enum group group = WAITING;
+	int r;
+
+	while (name[0] != '\0' && group < GROUPS && strcmp(groups[group].name, name) != 0)
+		group++;
+	r = group < GROUPS ? list_drafts(request, &drafts) : -ENOENT;
+	if (r != 0)
+		return r;
+	add_group(
+		request, "group", &drafts, group,
+		editor_paging_add(request, count_group(request, &drafts, group), DRAFTS_PER_PAGE));
+	editor_drafts_list_free(drafts.items, drafts.count);
+	return editor_response_page(request, "draft-list", groups[group].heading);
+}
+
+/* --- the home page ---------------------------------------------------------------------------- */
 
 static void add_problem(struct editor_request *request, const char *key,
 			const struct tools_quality_report *report, int indicator)
@@ -141,7 +281,7 @@ static int show_home(struct editor_request *request)
 
 	if (editor_hosted_has_decision(request))
 		return editor_response_redirect(request, NULL, "/key");
-	r = editor_draft_lists_add(request, ITEMS_SHOWN);
+	r = draft_lists_add(request, ITEMS_SHOWN);
 	if (r != 0)
 		return r;
 	if (editor_hosted_is_applicant(request)) {
@@ -182,7 +322,7 @@ static int show_help(struct editor_request *request)
 static const struct editor_route routes[] = {
 	{"GET", "/", EDITOR_ROLE_EDITOR, 0, show_home},
 	{"GET", "/advice", EDITOR_ROLE_EDITOR, 0, editor_advice_show},
-	{"GET", "/drafts", EDITOR_ROLE_EDITOR, 0, editor_draft_lists_show},
+	{"GET", "/drafts", EDITOR_ROLE_EDITOR, 0, draft_lists_show},
 	{"GET", "/help", EDITOR_ROLE_EDITOR, 0, show_help},
 	{"GET", "/settings", EDITOR_ROLE_EDITOR, 0, show_settings},
 	{"GET", "/settings/files", EDITOR_ROLE_EDITOR, 0, editor_stored_show},

@@ -1,31 +1,408 @@
 #include "tools/editor/review/module.h"
 
 #include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/casefold.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "node/ask/hosting.h"
 #include "node/http/page/assets/embedded.h"
+#include "tools/editor/account/audit.h"
+#include "tools/editor/account/gate.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/attachment/pending.h"
+#include "tools/editor/draft/batch.h"
 #include "tools/editor/draft/browser.h"
+#include "tools/editor/draft/publisher.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/hosted/module.h"
+#include "tools/editor/http/paging.h"
+#include "tools/editor/http/portal_url.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/mail/notify.h"
-#include "tools/editor/review/browser.h"
 #include "tools/editor/review/choices.h"
 #include "tools/editor/review/files.h"
 #include "tools/editor/review/item.h"
 #include "tools/editor/review/overview.h"
-#include "tools/editor/review/result.h"
-#include "tools/editor/review/trail.h"
+#include "tools/editor/review/session.h"
+#include "tools/editor/review/settings.h"
 #include "tools/editor/signing/custody.h"
+#include "tools/editor/signing/json.h"
+#include "tools/editor/signing/page.h"
+#include "tools/editor/signing/state.h"
 
 #define WAIT_MS   1500 /* a draft that is published within this time needs no progress page */
 #define REFRESH_S "2"
 
 #define ROWS_FORM_BYTES  ((size_t)1000 * 1000)     /* a page of long ids, escaped */
 #define BATCH_FORM_BYTES ((size_t)8 * 1000 * 1000) /* the largest bundle in base64, escaped */
+
+/* --- the audit log ---------------------------------------------------------------------------- */
+
+/* Records the decisions about a draft in the audit log. */
+
+static int write_event(const struct editor *editor, const struct editor_audit_event *event)
+{
+	int r = editor_audit_write(editor->dir, event);
+
+	if (r != 0)
+		node_log_line(editor->log, NODE_LOG_ERROR,
+			      "cannot record \"%s\" of draft %s in the audit log: %s",
+			      event->action, event->draft, strerror(-r));
+	return r;
+}
+
+/* The detail that names a draft: its file, or NULL.  The log is never purged, so it must not have
+ * the title of a listing, which may be erased. */
+static const char *trail_file_name(const struct editor_draft *draft)
+{
+	return editor_draft_is_file(draft) ? draft->title : NULL;
+}
+
+/* Record an action that the user has completed.  A failure is logged. */
+static void trail_note(const struct editor_review *review, const char *action, const char *detail)
+{
+	const struct editor_request *request = review->request;
+	const struct editor_audit_event event = {.action = action,
+						 .user = request->user.name,
+						 .client = request->peer,
+						 .draft = review->draft.id,
+						 .digest = review->draft.digest,
+						 .detail = detail};
+
+	(void)write_event(request->editor, &event); /* logged; the action cannot be undone */
+}
+
+/* Write one event with the ids of the signed items of the outcomes first to last, if there are
+ * any. */
+static int note_signed(const struct editor *editor, struct editor_audit_event event,
+		       const struct editor_plan *result, enum editor_outcome first,
+		       enum editor_outcome last)
+{
+	const struct editor_plan_summary *summary = editor_plan_summary(result);
+	const char **ids = calloc(editor_plan_changes(summary, false) + 1, sizeof *ids);
+	struct editor_item item;
+	int r = ids == NULL ? -ENOMEM : 0;
+
+	for (enum editor_outcome outcome = first; outcome <= last; outcome++)
+		for (uint64_t i = 0; r == 0 && i < summary->counts[outcome]; i++) {
+			r = editor_plan_at(result, outcome, i, &item);
+			if (r == 0)
+				ids[event.id_count++] = item.id;
+		}
+	event.ids = ids;
+	if (r == 0 && event.id_count > 0)
+		r = write_event(editor, &event);
+	free(ids);
+	return r;
+}
+
+/* Write one event with the ids whose older versions were erased, if there are any. */
+static int note_older(const struct editor *editor, struct editor_audit_event event,
+		      const struct editor_plan *result)
+{
+	uint64_t count = editor_plan_summary(result)->older;
+	const char **ids = calloc(count + 1, sizeof *ids);
+	struct editor_item item;
+	size_t cursor = 0;
+	int r = ids == NULL ? -ENOMEM : 0;
+
+	while (r == 0 && event.id_count < count &&
+	       (r = editor_plan_next(result, &cursor, &item)) == 0)
+		if (editor_item_has_older(&item))
+			ids[event.id_count++] = item.id;
+	event.action = "erase-older";
+	event.ids = ids;
+	if (r == 0 && event.id_count > 0)
+		r = write_event(editor, &event);
+	free(ids);
+	return r;
+}
+
+/* An editor_publish_audit whose argument is the struct editor. */
+static int trail_note_publishing(void *editor, const struct editor_publish_event *event)
+{
+	static const struct {
+		const char *action;
+		enum editor_outcome first, last;
+	} groups[] = {
+		{"publish", EDITOR_OUTCOME_NEW, EDITOR_OUTCOME_CHANGED},
+		{"withdraw", EDITOR_OUTCOME_WITHDRAW, EDITOR_OUTCOME_WITHDRAW},
+		{"erase", EDITOR_OUTCOME_ERASE, EDITOR_OUTCOME_ERASE},
+	};
+	const struct editor_draft *draft = event->draft;
+	struct editor_audit_event entry = {.user = draft->approver,
+					   .draft = draft->id,
+					   .digest = draft->digest,
+					   .detail = trail_file_name(draft)};
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && event->result != NULL && i < sizeof groups / sizeof *groups;
+	     i++) {
+		entry.action = groups[i].action;
+		r = note_signed(editor, entry, event->result, groups[i].first, groups[i].last);
+	}
+	if (r == 0 && event->result != NULL)
+		r = note_older(editor, entry, event->result);
+	if (r != 0 || strcmp(event->what, "published") == 0 || strcmp(event->what, "partial") == 0)
+		return r;
+	entry.action = event->erases_older ? "approve-erase-older" : "approve";
+	if (strcmp(event->what, "approved") != 0) {
+		entry.action = "publish-failed";
+		entry.detail =
+			draft->problem_text[0] != '\0' ? draft->problem_text : draft->problem;
+	}
+	return write_event(editor, &entry);
+}
+
+/* --- a published draft ------------------------------------------------------------------------ */
+
+/* The page of a published draft, and its receipts.  The functions
+ * return as a handler does. */
+
+#define ITEMS_PER_PAGE 50
+
+static const enum editor_outcome outcomes[] = {EDITOR_OUTCOME_NEW, EDITOR_OUTCOME_CHANGED,
+					       EDITOR_OUTCOME_WITHDRAW, EDITOR_OUTCOME_ERASE};
+
+/* The listings that were signed again only to erase their older versions. */
+static uint64_t count_kept(const struct editor_review *review)
+{
+	struct editor_item item;
+	uint64_t count = 0;
+
+	for (uint64_t i = 0; review->plan != NULL && review->summary->older > 0 &&
+			     editor_plan_at(review->plan, EDITOR_OUTCOME_CHANGED, i, &item) == 0;
+	     i++)
+		count += (item.flags & EDITOR_ITEM_KEPT) != 0;
+	return count;
+}
+
+/* Link to the only changed dataset, or else to the member. */
+static void add_lead(struct editor_review *review, const char *site)
+{
+	struct node_view *view = node_view_map(review->request->view, "lead");
+	struct editor_item item;
+
+	if (review->plan != NULL && editor_plan_changes(review->summary, false) == 1 &&
+	    (editor_plan_at(review->plan, EDITOR_OUTCOME_NEW, 0, &item) == 0 ||
+	     editor_plan_at(review->plan, EDITOR_OUTCOME_CHANGED, 0, &item) == 0))
+		editor_portal_url_add_listing(view, site, review->request->member, item.id);
+	else if (site[0] != '\0')
+		node_view_print(view, "public_url", "%s/members/%s", site, review->request->member);
+}
+
+static int add_items(struct editor_review *review, const char *site)
+{
+	struct node_view *view = review->request->view, *counts = node_view_map(view, "counts");
+	struct node_view *list = node_view_list(view, "items");
+	struct editor_paging paging = editor_paging_add(
+		review->request, editor_plan_changes(review->summary, false), ITEMS_PER_PAGE);
+	size_t index = paging.first, start = 0;
+	struct editor_item item;
+
+	node_view_count(counts, "older", (int64_t)review->summary->older);
+	for (size_t k = 0; k < sizeof outcomes / sizeof *outcomes; k++) {
+		uint64_t count = review->summary->counts[outcomes[k]];
+		uint64_t kept = outcomes[k] == EDITOR_OUTCOME_CHANGED ? count_kept(review) : 0;
+
+		node_view_count(counts, editor_outcome_name(outcomes[k]), (int64_t)(count - kept));
+		for (; index < paging.end && index - start < count; index++) {
+			int r = editor_plan_at(review->plan, outcomes[k], index - start, &item);
+
+			if (r != 0)
+				return r;
+			if (index == paging.first && review->summary->older == 0 &&
+			    review->summary->counts[EDITOR_OUTCOME_ERASE] == 0)
+				node_view_print(review->request->view, "end", "%" PRId64,
+						item.entry + 1); /* within the publication */
+			view = node_view_map(list, NULL);
+			editor_review_add_item(review, view, &item);
+			node_view_flag(view, "is_kept", (item.flags & EDITOR_ITEM_KEPT) != 0);
+			editor_portal_url_add_listing(view, site, review->request->member, item.id);
+		}
+		start += count;
+	}
+	return 0;
+}
+
+static int result_write(struct editor_review *review)
+{
+	struct node_view *view = review->request->view;
+	char site[NODE_CONFIG_URL_BYTES];
+	int r;
+
+	editor_portal_url(review->request, site);
+	if (site[0] != '\0')
+		node_view_print(view, "charter_url", "%s/charter", site);
+	add_lead(review, site);
+	editor_review_add_settings(review);
+	if (review->summary == NULL || editor_plan_changes(review->summary, false) > 0)
+		editor_signing_add_nodes(review->request);
+	node_view_flag(view, "expired", review->plan == NULL);
+	r = review->summary != NULL ? add_items(review, site) : 0;
+	return r != 0 ? r
+		      : editor_response_page(review->request, "review-result",
+					     NODE_WORDS("Changes published"));
+}
+
+/* Send the receipt for the entry that the draft signed for "?id=", even if a newer one exists. */
+static int result_send_receipt(struct editor_review *review)
+{
+	struct editor_request *request = review->request;
+	const char *id = editor_request_query(request, "id"), *receipt;
+	char name[EDITOR_MEMBER_BYTES + sizeof "-18446744073709551615.tlog-proof"];
+	struct catalog_value *message, *answer = NULL;
+	struct editor_item item;
+	int r;
+
+	if (review->draft.state != EDITOR_DRAFT_PUBLISHED || review->plan == NULL ||
+	    editor_plan_find(review->plan, id, &item) != 0 || item.entry < 0)
+		return node_error_set(&request->error, -ENOENT,
+				      "this draft has not published a listing with id \"%.200s\"",
+				      id);
+	message = catalog_map_new();
+	catalog_map_text(&message, "op", "prove");
+	catalog_map_bool(&message, "own", true);
+	catalog_map_text(&message, "member", request->member);
+	catalog_map_text(&message, "id", id);
+	catalog_map_count(&message, "entry", (uint64_t)item.entry);
+	r = editor_request_ask(request, message, &answer);
+	if (r != 0)
+		return r;
+	receipt = catalog_value_get_text(answer, "receipt");
+	(void)snprintf(name, sizeof name, "%s-%" PRId64 ".tlog-proof", request->member,
+		       item.entry); /* it fits */
+	r = editor_response_bytes(request, "text/plain; charset=utf-8", name,
+				  (struct catalog_span){(const uint8_t *)receipt, strlen(receipt)});
+	catalog_value_free(answer);
+	return r;
+}
+
+/* --- signing in the browser ------------------------------------------------------------------- */
+
+/* The handlers with which a browser signs an approved draft of a
+ * hosted member.  Those for a POST return -ENOENT for the node's own member. */
+
+/* End the draft if it is complete or abandoned, and find out whether it needs a browser. */
+static int settle(struct editor_request *request, bool *ret_is_publishing)
+{
+	struct editor_drafts *drafts = request->editor->drafts;
+	struct editor_draft draft = {0};
+	int r = editor_browser_settle(drafts, request->segment, false, &request->error);
+
+	if (r == 0)
+		r = editor_drafts_get(drafts, request->segment, &draft, &request->error);
+	*ret_is_publishing = r == 0 && draft.state == EDITOR_DRAFT_PUBLISHING;
+	editor_draft_close(&draft);
+	return r;
+}
+
+/* Show the signing page, or redirect to the draft if it is not being published any more. */
+static int show_signing(struct editor_review *review)
+{
+	struct editor_request *request = review->request;
+	struct node_view *view = node_view_map(request->view, "signing");
+	const char *id = review->draft.id;
+	bool is_publishing;
+	int r = settle(request, &is_publishing);
+
+	if (r != 0)
+		return r;
+	if (!is_publishing)
+		return editor_response_redirect(request, NULL, "/drafts/%s", id);
+	node_view_text(view, "subject", "draft");
+	/* Another approver who opens the draft must not start to sign without being asked. */
+	node_view_flag(view, "waits", strcmp(review->draft.approver, request->user.name) != 0);
+	return editor_signing_page(request, "review-signing");
+}
+
+/* Send the next batch of changes as JSON (signing/page.h). */
+static int send_changes(struct editor_request *request)
+{
+	struct catalog_value *state = NULL, *batch = NULL;
+	bool is_refused = false;
+	int r;
+
+	if (request->editor->hosted[0] == '\0')
+		return -ENOENT;
+	r = editor_signing_state(request, -1, &state);
+	if (r != 0)
+		return editor_signing_send_error(request, r);
+	if (editor_signing_is_at_limit(state))
+		r = settle(request, &is_refused);
+	else
+		r = editor_browser_next(request->editor->drafts, request->segment,
+					editor_request_field(request, "digest"), &batch,
+					&request->error);
+	catalog_value_free(state);
+	if (is_refused)
+		return editor_signing_send_limit(request);
+	if (r != 0 && r != -ENOENT) /* the draft's page explains that it is gone */
+		return editor_signing_send_error(request, -EIO);
+	return editor_signing_send(request, batch != NULL ? batch : catalog_map_new());
+}
+
+/* Stop the signing, so that the draft can be changed, discarded or approved again. */
+static int stop_signing(struct editor_request *request)
+{
+	int r = request->editor->hosted[0] == '\0'
+			? -ENOENT
+			: editor_browser_settle(request->editor->drafts, request->segment, true,
+						&request->error);
+
+	return r != 0 ? r : editor_response_redirect(request, NULL, "/drafts/%s", request->segment);
+}
+
+/* A browser can send a stored batch after its draft was discarded, so every batch is recorded. */
+static void record_batch(struct editor_request *request, const struct catalog_value *answer)
+{
+	uint64_t size = catalog_value_get_count(answer, "size");
+	char detail[64];
+
+	(void)snprintf(detail, sizeof detail, "%" PRIu64 "–%" PRIu64,
+		       size - catalog_value_get_count(answer, "entries"), size - 1); /* it fits */
+	editor_gate_note(request, "batch", NULL, detail);
+}
+
+/* Pass a signed batch to the node, with the rows of its draft's source. */
+static int receive_batch(struct editor_request *request)
+{
+	struct catalog_value *answer = NULL, *local = NULL;
+	struct catalog_buffer bundle = {0};
+	struct node_client *client = NULL;
+	int r;
+
+	if (request->editor->hosted[0] == '\0')
+		return -ENOENT;
+	r = editor_signing_decode(editor_request_field(request, "bundle"), &bundle);
+	if (r == -EBADMSG)
+		r = node_error_set(&request->error, -EINVAL, "invalid bundle: expected base64");
+	if (r == 0)
+		r = editor_batch_find_rows(request->editor->drafts, catalog_buffer_span(&bundle),
+					   &local, &request->error);
+	if (r == 0)
+		r = editor_request_node(request, &client);
+	if (r == 0)
+		r = node_hosting_submit(client, request->editor->hosted,
+					catalog_buffer_span(&bundle), local, request->user.name,
+					request->peer, &answer, &request->error);
+	catalog_value_free(local);
+	catalog_buffer_close(&bundle);
+	if (r != 0)
+		return editor_signing_send_error(request, r);
+	if (catalog_value_get(answer, "code") != NULL)
+		request->status = (unsigned)catalog_value_get_int(answer, "status", 400);
+	else if (!catalog_value_get_bool(answer, "repeated"))
+		record_batch(request, answer);
+	return editor_signing_send(request, answer);
+}
+
+/* --- decisions and routes --------------------------------------------------------------------- */
 
 static int go_to_draft(const struct editor_review *review)
 {
@@ -43,7 +420,7 @@ static int show_progress(struct editor_review *review)
 	if (review->draft.state != EDITOR_DRAFT_PUBLISHING)
 		return go_to_draft(review);
 	if (editor_browser_is_signing(review->request->editor->drafts, &review->draft))
-		return editor_review_show_signing(review);
+		return show_signing(review);
 	if (!editor_publisher_progress(review->request->editor->host->publisher, review->draft.id,
 				       0, &progress))
 		progress = (struct editor_progress){.step = "finishing"};
@@ -81,7 +458,7 @@ static int show_draft(struct editor_review *review)
 		return editor_response_redirect(review->request, NULL, "/drafts/%s/progress",
 						review->draft.id);
 	if (review->draft.state == EDITOR_DRAFT_PUBLISHED)
-		return editor_result_write(review);
+		return result_write(review);
 	return editor_overview_write(review, "");
 }
 
@@ -233,7 +610,7 @@ static int submit(struct editor_review *review)
 	if (review->draft.state != EDITOR_DRAFT_SUBMITTED ||
 	    strcmp(review->draft.submitter, request->user.name) != 0)
 		editor_notify_draft(request->editor, review->draft.id, request->user.name);
-	editor_trail_note(review, "submit", editor_trail_file_name(&review->draft));
+	trail_note(review, "submit", trail_file_name(&review->draft));
 	return go_to_draft(review);
 }
 
@@ -273,7 +650,7 @@ static int save_rows(struct editor_review *review, int (*next)(struct editor_rev
 	if (review->plan == NULL || (r != 0 && r != -EALREADY))
 		return show_refusal(review, review->plan == NULL ? -ESTALE : r);
 	if (r == 0)
-		editor_trail_note(review, "edit", editor_trail_file_name(&review->draft));
+		trail_note(review, "edit", trail_file_name(&review->draft));
 	return go_to_row(review);
 }
 
@@ -298,7 +675,7 @@ static int send_back(struct editor_review *review)
 				 comment, &request->error);
 	if (r != 0)
 		return show_refusal(review, r);
-	editor_trail_note(review, "return", comment);
+	trail_note(review, "return", comment);
 	return go_to_draft(review);
 }
 
@@ -314,7 +691,7 @@ static int discard(struct editor_review *review)
 	r = editor_drafts_discard(request->editor->drafts, review->draft.id, &request->error);
 	if (r != 0)
 		return show_refusal(review, r);
-	editor_trail_note(review, "discard", editor_trail_file_name(&review->draft));
+	trail_note(review, "discard", trail_file_name(&review->draft));
 	return editor_response_redirect(request, NODE_WORDS("The draft was discarded."), "/");
 }
 
@@ -336,7 +713,7 @@ HANDLER(get_changes, editor_item_write_changes)
 HANDLER(get_preview, editor_item_write_preview)
 HANDLER(get_attachment, editor_files_send)
 HANDLER(get_progress, show_progress)
-HANDLER(get_receipt, editor_result_send_receipt)
+HANDLER(get_receipt, result_send_receipt)
 ROWS_HANDLER(post_rows, is_confirmation(review->request) ? publish : NULL)
 ROWS_HANDLER(post_submit, submit)
 HANDLER(post_discard, discard)
@@ -359,9 +736,9 @@ static const struct editor_route routes[] = {
 	{"POST", "/drafts/{draft}/discard", EDITOR, EDITOR_BODY_FORM, post_discard},
 	{"POST", "/drafts/{draft}/return", APPROVER, EDITOR_BODY_FORM, post_return},
 	{"POST", "/drafts/{draft}/publish", APPROVER, ROWS_FORM_BYTES, post_publish},
-	{"POST", "/drafts/{draft}/sign", APPROVER, EDITOR_BODY_FORM, editor_review_send_changes},
-	{"POST", "/drafts/{draft}/stop", APPROVER, EDITOR_BODY_FORM, editor_review_stop_signing},
-	{"POST", "/signing/batch", APPROVER, BATCH_FORM_BYTES, editor_review_receive_batch},
+	{"POST", "/drafts/{draft}/sign", APPROVER, EDITOR_BODY_FORM, send_changes},
+	{"POST", "/drafts/{draft}/stop", APPROVER, EDITOR_BODY_FORM, stop_signing},
+	{"POST", "/signing/batch", APPROVER, BATCH_FORM_BYTES, receive_batch},
 	{0},
 };
 
@@ -371,7 +748,7 @@ static int on_publishing(void *arg, const struct editor_publish_event *event)
 
 	if (strcmp(event->what, "published") == 0) /* after a failure, the copies expire */
 		(void)editor_pending_prune(editor->drafts, event->draft->id, NULL, NULL);
-	return editor_trail_note_publishing(editor, event);
+	return trail_note_publishing(editor, event);
 }
 
 static int open_module(struct editor *editor, struct node_error *ret_error)

@@ -6,13 +6,11 @@ libeditor_a_SOURCES += \
 	%D%/invite.c \
 	%D%/invitee.c %D%/invitee.h \
 	%D%/keys.c %D%/keys.h \
-	%D%/lines.c %D%/lines.h \
 	%D%/list.c \
 	%D%/module.c %D%/module.h \
 	%D%/needs.c %D%/needs.h \
 	%D%/pages.h \
 	%D%/register.c %D%/register.h \
-	%D%/reset.c %D%/reset.h \
 	%D%/rows.c %D%/rows.h \
 	%D%/short_name.c %D%/short_name.h \
 	%D%/sheet.c %D%/sheet.h \

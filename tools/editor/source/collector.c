@@ -6,11 +6,13 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/listing.h"
+#include "node/source/derived.h"
 #include "tools/command/call.h"
+#include "tools/editor/draft/builder.h"
 #include "tools/editor/draft/listings.h"
 #include "tools/editor/mail/notify.h"
 #include "tools/editor/source/fetch.h"
-#include "tools/editor/source/scans.h"
 #include "tools/scan/hosted.h"
 
 #define CREATOR "fedcat harvest"
@@ -24,6 +26,81 @@ struct run {
 	struct catalog_value *result;
 	struct node_error error;
 };
+
+/* --- scans and translations ------------------------------------------------------------------- */
+
+/* Turns scan results or machine translations into a draft. */
+
+static int add_item(struct editor_builder *builder, struct editor_listings *listings,
+		    const char *id, const struct catalog_value *item, struct node_error *error)
+{
+	struct catalog_value *listing = NULL;
+	struct catalog_buffer bytes = {0};
+	int64_t entry;
+	int r = editor_listings_version(listings, id, EDITOR_ENTRY_ANY, &listing, &entry, error);
+
+	if (r == 0 && entry != catalog_value_get_int(item, "expected_entry", -1))
+		r = -ENOENT;
+	if (r == 0)
+		r = node_derived_carry(listing, catalog_value_get(item, "listing"),
+				       CATALOG_LISTING_BYTES_MAX);
+	if (r == 0)
+		r = catalog_value_encode(listing, &bytes);
+	if (r == 0)
+		r = editor_builder_put_scanned(builder, id, catalog_buffer_span(&bytes), entry);
+	catalog_value_free(listing);
+	catalog_buffer_close(&bytes);
+	return r == -ENOENT ? 0 : r;
+}
+
+/* Keep only the draft id, and only if it changes something. */
+static int discard_others(struct editor_drafts *drafts, enum editor_draft_kind kind, const char *id,
+			  struct node_error *error)
+{
+	struct editor_draft *list = NULL;
+	size_t count = 0;
+	int r = editor_drafts_list(drafts, EDITOR_DRAFTS_UNPUBLISHED, &list, &count, error);
+
+	for (size_t i = 0; i < count; i++)
+		if (list[i].kind == kind &&
+		    (strcmp(list[i].id, id) != 0 || list[i].counts[EDITOR_OUTCOME_CHANGED] == 0))
+			(void)editor_drafts_discard(drafts, list[i].id, error); /* unless in use */
+	editor_drafts_list_free(list, count);
+	return r;
+}
+
+/* Replace earlier drafts of this kind.  Only scan results and translations are taken from the items
+ * (tools/scan/hosted.h), and only for listings that have not changed since.  Returns as in
+ * draft/builder.h. */
+static int scans_draft(struct editor_drafts *drafts, struct editor_listings *listings,
+		       enum editor_draft_kind kind, const struct catalog_value *items,
+		       struct node_error *ret_error)
+{
+	const char *creator = kind == EDITOR_DRAFT_SCAN ? "fedcat scan" : "fedcat translate";
+	struct editor_builder *builder = NULL;
+	char draft[EDITOR_DRAFT_ID_BYTES] = "";
+	int r = catalog_value_type(items) != CATALOG_VALUE_MAP
+			? node_error_set(ret_error, -EBADMSG, "the results are invalid")
+			: editor_drafts_create(drafts, kind, "", creator, NULL, draft, ret_error);
+
+	if (r == 0)
+		r = editor_builder_new(drafts, draft, &(struct editor_builder_options){0}, &builder,
+				       ret_error);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++) {
+		const char *id;
+		const struct catalog_value *item = catalog_value_at(items, i, &id);
+
+		r = add_item(builder, listings, id, item, ret_error);
+	}
+	if (r == 0)
+		r = editor_builder_commit(builder, ret_error);
+	editor_builder_free(builder);
+	if (r != 0) /* report the first error */
+		(void)editor_drafts_discard(drafts, draft, &(struct node_error){0});
+	return r != 0 ? r : discard_others(drafts, kind, draft, ret_error);
+}
+
+/* --- the collector ---------------------------------------------------------------------------- */
 
 /* Discard the drafts of earlier runs.  One stays instead of the new draft if it has the same
  * changes, so that its review is not lost, or if it is being signed. */
@@ -152,9 +229,9 @@ static void collect(void *arg, const struct tools_spool_file *file, const struct
 	if (r == 0 && !is_scan && !is_translation) {
 		r = editor_listings_source(listings, run.name, &source, &run.error);
 	} else if (r == 0) {
-		r = editor_scans_draft(run.editor->drafts, listings,
-				       is_scan ? EDITOR_DRAFT_SCAN : EDITOR_DRAFT_TRANSLATION,
-				       catalog_value_get(header, "items"), &run.error);
+		r = scans_draft(run.editor->drafts, listings,
+				is_scan ? EDITOR_DRAFT_SCAN : EDITOR_DRAFT_TRANSLATION,
+				catalog_value_get(header, "items"), &run.error);
 		if (r != 0)
 			node_log_line(run.editor->log, NODE_LOG_WARNING,
 				      "cannot make a draft of %s/spool/run.%s.: %s", file->dir,

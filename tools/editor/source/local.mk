@@ -2,6 +2,5 @@ libeditor_a_SOURCES += \
 	%D%/collector.c %D%/collector.h \
 	%D%/fetch.c %D%/fetch.h \
 	%D%/module.c %D%/module.h \
-	%D%/scans.c %D%/scans.h \
 	%D%/view.c %D%/view.h \
 	%D%/waiting.c %D%/waiting.h

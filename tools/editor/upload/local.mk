@@ -1,18 +1,13 @@
 libeditor_a_SOURCES += \
-	%D%/access.c %D%/access.h \
 	%D%/answers.c %D%/answers.h \
 	%D%/choices.c %D%/choices.h \
 	%D%/columns.c %D%/columns.h \
 	%D%/defaults.c %D%/defaults.h \
 	%D%/description.c %D%/description.h \
-	%D%/layout.c %D%/layout.h \
 	%D%/menus.c %D%/menus.h \
 	%D%/migration.c %D%/migration.h \
 	%D%/module.c %D%/module.h \
-	%D%/pack.c %D%/pack.h \
 	%D%/pass.c %D%/pass.h \
 	%D%/queue.c %D%/queue.h \
 	%D%/reading.c %D%/reading.h \
-	%D%/rows.c %D%/rows.h \
-	%D%/schema.c %D%/schema.h \
 	%D%/source.c %D%/source.h

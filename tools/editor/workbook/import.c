@@ -7,15 +7,17 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "node/http/page/words.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/workbook/marker.h"
 #include "tools/editor/workbook/row.h"
 #include "tools/editor/workbook/snapshot.h"
 #include "tools/editor/workbook/table.h"
-#include "tools/editor/workbook/template.h"
 
 #define TEMPORARY_BYTES_MAX ((uint64_t)1024 * 1024 * 1024) /* of each file of the reader */
 #define READING_MS_MAX      120000
@@ -42,6 +44,113 @@ struct item {
 	struct catalog_problem problem;
 	bool breaks_schema; /* problem is that of catalog_listing_check(), and not advice */
 };
+
+/* --- templates -------------------------------------------------------------------------------- */
+
+/* Converts a filled template into an ordinary table. */
+
+/* Whether a workbook has rows, and no version of any listing. */
+static bool is_template(const struct editor_workbook_table *table)
+{
+	return table->newest < 0 && table->count > 0 &&
+	       editor_workbook_columns_find(&table->columns, EDITOR_WORKBOOK_VERSION) ==
+		       table->columns.count;
+}
+
+static int put_heading(const struct editor_workbook_column *column, struct catalog_buffer *csv)
+{
+	bool has_tag = column->language[0] != '\0' && strcmp(column->language, "und") != 0;
+	const char *name = column->field->shape == EDITOR_WORKBOOK_FILES ||
+					   column->field->shape == EDITOR_WORKBOOK_COUNTRIES
+				   ? column->field->name
+				   : column->field->key;
+
+	return catalog_buffer_print(csv, "%s%s%s", name, has_tag ? "@" : "",
+				    has_tag ? column->language : "");
+}
+
+/* Write a cell, with values in place of the labels of a drop-down list. */
+static int put_cell(const struct catalog_value *choices, const char *text,
+		    struct catalog_buffer *csv)
+{
+	int r = 0;
+
+	for (bool starts_item = true; r == 0 && *text != '\0';) {
+		const char *value = NULL;
+		size_t len = starts_item ? strcspn(text, ";\n") : 0;
+
+		while (len > 0 && text[len - 1] == ' ')
+			len--;
+		for (size_t i = 0; len > 0 && i < catalog_value_count(choices); i++) {
+			const struct catalog_value *choice = catalog_value_at(choices, i, NULL);
+			const char *label = catalog_value_text(catalog_value_at(choice, 1, NULL));
+
+			if (strlen(label) == len && strncasecmp(label, text, len) == 0)
+				value = catalog_value_text(catalog_value_at(choice, 0, NULL));
+		}
+		starts_item = *text == ';' || *text == '\n' || (starts_item && *text == ' ');
+		if (value != NULL && strchr(value, '"') == NULL) {
+			r = catalog_buffer_append(csv, value, strlen(value));
+			text += len;
+		} else {
+			r = catalog_buffer_append(csv, *text == '"' ? "\"\"" : text,
+						  1 + (*text == '"'));
+			text++;
+		}
+	}
+	return r;
+}
+
+/* Write the headings if cells is NULL.  The user's own columns are left out. */
+static int put_row(const struct editor_workbook_table *table, const struct catalog_value *cells,
+		   struct catalog_buffer *csv)
+{
+	const char *start = "\"";
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < table->columns.count; i++) {
+		const struct editor_workbook_column *column = &table->columns.list[i];
+
+		if (column->field == NULL || column->field->shape == EDITOR_WORKBOOK_NOTE)
+			continue;
+		r = catalog_buffer_append(csv, start, strlen(start));
+		start = "\",\"";
+		if (r == 0 && cells == NULL)
+			r = put_heading(column, csv);
+		else if (r == 0 && i < catalog_value_count(cells))
+			r = put_cell(
+				column->property != NULL
+					? catalog_value_get(table->choices, column->property->name)
+					: NULL,
+				catalog_value_text(catalog_value_at(cells, i, NULL)), csv);
+	}
+	return r == 0 ? catalog_buffer_print(csv, "\"\n") : r;
+}
+
+/* Write CSV whose headings and choices do not depend on the language of the editor.  Returns 0 or,
+ * with an empty buffer, -EBADMSG with table->refusal, -EIO, -ENOMEM. */
+static int template_convert(struct editor_workbook_table *table, struct catalog_buffer *ret_csv)
+{
+	int r = put_row(table, NULL, ret_csv);
+
+	for (uint64_t i = 0; r == 0 && i < table->count; i++) {
+		struct editor_workbook_table_row row = {0};
+
+		r = editor_workbook_table_get(table, i, &row);
+		if (r == 0 && catalog_value_count(row.cells) == 0) {
+			table->refusal = NODE_WORDS("This row cannot be read. It may be too long.");
+			r = node_error_set(table->error, -EBADMSG, "row %" PRIu64, row.number);
+		}
+		if (r == 0)
+			r = put_row(table, row.cells, ret_csv);
+		catalog_value_free(row.cells);
+	}
+	if (r != 0)
+		catalog_buffer_close(ret_csv);
+	return r;
+}
+
+/* --- the import ------------------------------------------------------------------------------- */
 
 static const char *id_or_null(const struct item *item)
 {
@@ -336,10 +445,8 @@ int editor_workbook_import(struct editor_request *request, char ret_draft[EDITOR
 		return node_error_set(&request->error, -ENOMEM, "out of memory");
 	import->request = request;
 	r = read_table(import);
-	if (r == 0 && editor_workbook_template_is(&import->table))
-		r = (r = editor_workbook_template_convert(&import->table, ret_table)) != 0
-			    ? r
-			    : -ENOENT;
+	if (r == 0 && is_template(&import->table))
+		r = (r = template_convert(&import->table, ret_table)) != 0 ? r : -ENOENT;
 	else if (r == 0)
 		r = make_draft(import, ret_draft);
 	if (r != 0 && r != -ENOENT && request->error.text[0] == '\0')

@@ -7,5 +7,4 @@ libeditor_a_SOURCES += \
 	%D%/row.c %D%/row.h \
 	%D%/snapshot.c %D%/snapshot.h \
 	%D%/table.c %D%/table.h \
-	%D%/template.c %D%/template.h \
 	%D%/write.c %D%/write.h
