@@ -29,12 +29,10 @@ extern const struct catalog_wordlist catalog_list_licence_placeholders;
 
 /* --- Creative Commons ------------------------------------------------------------------------- */
 
-/* Recognises Creative Commons licences by the components of their
- * names, in many languages.
+/* Recognises Creative Commons licences by the components of their names, in many languages.
  *
- * Recognises the names of Creative Commons licences.  A text matches
- * only if every word is known: the words of the titles of versions 2.0 to 4.0, in all their
- * languages. */
+ * A text matches only if every word is known: the words of the titles of versions 2.0 to 4.0, in
+ * all their languages. */
 
 struct commons {
 	unsigned terms;   /* bits of enum catalog_licences_terms */
@@ -114,7 +112,7 @@ static size_t commons_sign_len(const unsigned char *text, size_t len)
 	return len >= 2 && text[0] == 0xc2 ? 2 : 0;
 }
 
-struct commons {
+struct commons_words {
 	unsigned parts;
 	char version[4]; /* "4.0", or "" */
 	char port[4];    /* of a country: "at" */
@@ -122,7 +120,7 @@ struct commons {
 	bool after_deed; /* a language code may follow, and is ignored */
 };
 
-static bool take_port(struct commons *commons, const char *word)
+static bool take_port(struct commons_words *commons, const char *word)
 {
 	const char *country = word;
 
@@ -140,7 +138,7 @@ static bool take_port(struct commons *commons, const char *word)
 	return true;
 }
 
-static bool take_digits(struct commons *commons, const char *word)
+static bool take_digits(struct commons_words *commons, const char *word)
 {
 	size_t have = strlen(commons->version);
 
@@ -156,7 +154,7 @@ static bool take_digits(struct commons *commons, const char *word)
 }
 
 /* Consume a word.  Returns whether it can occur in the name of a Creative Commons licence. */
-static bool take(struct commons *commons, const char *word)
+static bool take(struct commons_words *commons, const char *word)
 {
 	size_t len = strlen(word);
 	unsigned parts;
@@ -176,7 +174,7 @@ static bool take(struct commons *commons, const char *word)
 
 /* Whether the words name a Creative Commons licence.  "Attribution 4.0 International" is
  * sufficient. */
-static bool is_commons(const struct commons *commons)
+static bool is_commons(const struct commons_words *commons)
 {
 	return (commons->parts & OWN) != 0 ||
 	       ((commons->parts & BY) != 0 && (commons->parts & WORLD) != 0 &&
@@ -184,10 +182,10 @@ static bool is_commons(const struct commons *commons)
 }
 
 /* Parse a name.  Repetitions count once, as in "4.0 International (CC BY 4.0)". */
-static bool read_commons(const char *name, size_t name_len, struct commons *ret_commons)
+static bool read_commons(const char *name, size_t name_len, struct commons_words *ret_commons)
 {
 	char plain[TEXT_MAX + 1], text[2 * TEXT_MAX + 1], word[WORD_BYTES];
-	struct commons commons = {0};
+	struct commons_words commons = {0};
 	size_t count = 0, taken = 0, len;
 
 	memcpy(plain, name, name_len);
@@ -237,7 +235,7 @@ static unsigned terms_of(unsigned parts)
 /* Parse text[0..len), which must name a licence and nothing else.  Returns 0, -ENOENT. */
 static int commons_read(const char *text, size_t len, struct commons *ret_commons)
 {
-	struct commons commons;
+	struct commons_words commons;
 	unsigned parts;
 
 	if (len > TEXT_MAX || !read_commons(text, len, &commons))

@@ -45,9 +45,8 @@ struct catalog_reader_describe {
 
 /* --- proposed targets ------------------------------------------------------------------------- */
 
-/* The targets that are proposed only for a new source, where a
- * person confirms them.  Reading a table never applies them, so published listings do not change.
- */
+/* The targets that are proposed only for a new source, where a person confirms them.  Reading a
+ * table never applies them, so published listings do not change. */
 
 extern const struct catalog_wordlist catalog_list_signs_contact, catalog_list_signs_person,
 	catalog_list_signs_organisation, catalog_list_signs_other_date,
@@ -116,8 +115,7 @@ static const char *proposal_target(const struct catalog_reader_columns *columns,
 
 /* --- the kind of a row ------------------------------------------------------------------------ */
 
-/* The headings propose what one row of a table is, and the cells
- * check that proposal.
+/* The headings propose what one row of a table is, and the cells check that proposal.
  *
  * For example, "table_name" may be the title, which proposes one dataset for each row.  If each
  * title is repeated beside values such as "boat_id", the cells say that a row is a column.

@@ -67,8 +67,8 @@ struct group {
  *   landingPage                 the further pages become references
  *   any other                   the dataset has all
  *
- * The dataset also keeps the values of a row without files, and of the row of a field (fields.h).
- */
+ * The dataset also keeps the values of a row without files, and of the row of a field
+ * (fields.h). */
 
 struct combined {
 	struct catalog_value *record;

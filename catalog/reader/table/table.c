@@ -55,8 +55,8 @@
 
 /* --- the second pass -------------------------------------------------------------------------- */
 
-/* The second pass over a table: assembles its rows into datasets
- * and puts them into the sink.  Both functions return 0, -ENOMEM or the result of the sink. */
+/* The second pass over a table: assembles its rows into datasets and puts them into the sink.
+ * Both functions return 0, -ENOMEM or the result of the sink. */
 
 /* Add the files that another sheet has for the open dataset to its record. */
 static int join_files(const struct table *table, struct catalog_value *record)

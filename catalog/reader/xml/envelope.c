@@ -79,8 +79,7 @@ struct reading {
 
 /* --- unsupported formats ---------------------------------------------------------------------- */
 
-/* Recognises unsupported XML formats and suggests an
- * alternative. */
+/* Recognises unsupported XML formats and suggests an alternative. */
 
 #define UNSUPPORTED_EMPTY "*" /* for child: nothing of the file could be read */
 

@@ -22,8 +22,7 @@
 
 /* --- extents ---------------------------------------------------------------------------------- */
 
-/* Imports the spatial and temporal extent of an ISO 19139 or
- * 19115-3 record. */
+/* Imports the spatial and temporal extent of an ISO 19139 or 19115-3 record. */
 
 #define RING_POINT_MIN 4
 
@@ -376,8 +375,7 @@ static void iso_extent_field(struct catalog_reader_build *build,
 
 /* --- parties ---------------------------------------------------------------------------------- */
 
-/* Imports the publisher, creators and contacts of an ISO 19139 or
- * 19115-3 record by their roles. */
+/* Imports the publisher, creators and contacts of an ISO 19139 or 19115-3 record by their roles. */
 
 static const struct {
 	const char *role;

@@ -19,8 +19,8 @@
 
 /* --- matching a place ------------------------------------------------------------------------- */
 
-/* The ways in which a listing meets a place: by its countries,
- * by its member's or publisher's name, or by a name of the place in its text. */
+/* The ways in which a listing meets a place: by its countries, by its member's or publisher's
+ * name, or by a name of the place in its text. */
 
 #define LANGUAGES_MAX 64 /* of the index, in which names are looked for */
 #define NAMES_MAX     32

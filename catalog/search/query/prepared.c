@@ -29,12 +29,11 @@ struct catalog_index_looked_up {
 
 /* --- the language of the query ---------------------------------------------------------------- */
 
-/* Infers the language of a query from the listings that
- * contain its words, when neither the client nor stop words identify it.
+/* Infers the language of a query from the listings that contain its words, when neither the
+ * client nor stop words identify it.
  *
- * Guesses the language of a query from the listings that
- * contain its words.  A possible stop word of another language ("dem" in "DEM Kenya") is ignored,
- * unless there is no other word.  One block of a word's longest list is a sufficient sample. */
+ * A possible stop word of another language ("dem" in "DEM Kenya") is ignored, unless there is no
+ * other word.  One block of a word's longest list is a sufficient sample. */
 
 #define WINDOW    CATALOG_INDEX_LIST_WINDOW
 #define LANGUAGES 32
@@ -206,8 +205,8 @@ static int guess_language(struct catalog_index_prepared *question)
 
 /* --- words written together or apart ---------------------------------------------------------- */
 
-/* Matches words written together or apart: "open street map" finds
- * OpenStreetMap, and "landuse" finds land use. */
+/* Matches words written together or apart: "open street map" finds OpenStreetMap, and "landuse"
+ * finds land use. */
 
 #define NONE   CATALOG_INDEX_PLAN_NONE
 #define MOST   3  /* words that are joined */

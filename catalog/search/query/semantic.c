@@ -23,8 +23,8 @@
  *	rank = word score / best word score + 0.2 * z
  *
  * z is the listing's cosine with the query, in standard deviations above that of evenly spaced
- * listings, so the weight does not depend on the model.  The candidates are the first hits of the
- * word search, and the listings with the nearest sign bits, whose word score is 0. */
+ * listings, so the weight does not depend on the model.  The candidates are the first hits of
+ * the word search, and the listings with the nearest sign bits, whose word score is 0. */
 
 #define COMBINE_HITS 50 /* of the word search */
 

@@ -28,18 +28,10 @@
 #define RARE_RATIO    30   /* by which the right word is more frequent */
 #define ENDING_MAX    3    /* letters that an inflection adds to a stem */
 
-/* What a word may stand for, the likeliest first. */
-struct guess {
-	struct catalog_index_spelled words[CATALOG_INDEX_SPELL_MAX];
-	size_t count;
-	struct written written; /* of the first */
-};
-
 /* --- the written form of a word --------------------------------------------------------------- */
 
-/* Finds how listings write a folded word: "educacion" is written
- * "educación".  The index has no accents, so this reads the best few listings that have the word.
- */
+/* Finds how listings write a folded word: "educacion" is written "educación".  The index has no
+ * accents, so this reads the best few listings that have the word. */
 
 struct written {
 	char text[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1]; /* in lower case */
@@ -159,6 +151,13 @@ static int written_find(const struct catalog_index_prepared *question, const cha
 	catalog_index_found_close(&found);
 	return r == -E2BIG ? 0 : r;
 }
+
+/* What a word may stand for, the likeliest first. */
+struct guess {
+	struct catalog_index_spelled words[CATALOG_INDEX_SPELL_MAX];
+	size_t count;
+	struct written written; /* of the first */
+};
 
 /* --- candidates --------------------------------------------------------------------------- */
 

@@ -48,8 +48,7 @@ static int fail(struct reading *reading, int r, const char *format, ...)
 
 /* --- the licence ------------------------------------------------------------------------------ */
 
-/* Extracts a short licence statement from a dictionary's own
- * description. Pure functions. */
+/* Extracts a short licence statement from a dictionary's own description. Pure functions. */
 
 /* What a text says has to hold all of these, whatever the white space between words. */
 static const struct {

@@ -32,12 +32,12 @@
 
 /* --- rarity ----------------------------------------------------------------------------------- */
 
-/* Weights each query word in each language: the fewer listings
- * in that language contain one of its translations, the higher the weight.
+/* Weights each query word in each language: the fewer listings in that language contain one of
+ * its translations, the higher the weight.
  *
  * "Foreign" is common in a catalogue of American securities, while "ausländisch" is rare among
- * German towns. The weights are normalised to the same sum in every language, so that no language
- * ranks higher for having rarer words or fewer listings.
+ * German towns. The weights are normalised to the same sum in every language, so that no
+ * language ranks higher for having rarer words or fewer listings.
  *
  * No side effects. */
 

@@ -67,9 +67,8 @@ struct translating {
 
 /* --- shared Chinese characters ---------------------------------------------------------------- */
 
-/* Finds the characters that most Chinese translations of a
- * word share. They serve as stems: a query for fishing (漁撈) should also find fisheries (漁業) and
- * fishing ports (漁港).
+/* Finds the characters that most Chinese translations of a word share. They serve as stems: a
+ * query for fishing (漁撈) should also find fisheries (漁業) and fishing ports (漁港).
  *
  * No side effects. */
 

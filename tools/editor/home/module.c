@@ -37,8 +37,8 @@
 
 /* --- lists of drafts -------------------------------------------------------------------------- */
 
-/* The lists of drafts on the home page, and the page /drafts,
- * which shows one of them in full (?show=waiting, mine, others or published). */
+/* The lists of drafts on the home page, and the page /drafts, which shows one of them in full
+ * (?show=waiting, mine, others or published). */
 
 #define DRAFTS_PER_PAGE 25
 

@@ -161,8 +161,7 @@ static int trail_note_publishing(void *editor, const struct editor_publish_event
 
 /* --- a published draft ------------------------------------------------------------------------ */
 
-/* The page of a published draft, and its receipts.  The functions
- * return as a handler does. */
+/* The page of a published draft, and its receipts.  The functions return as a handler does. */
 
 #define ITEMS_PER_PAGE 50
 
@@ -285,8 +284,8 @@ static int result_send_receipt(struct editor_review *review)
 
 /* --- signing in the browser ------------------------------------------------------------------- */
 
-/* The handlers with which a browser signs an approved draft of a
- * hosted member.  Those for a POST return -ENOENT for the node's own member. */
+/* The handlers with which a browser signs an approved draft of a hosted member.  Those for a
+ * POST return -ENOENT for the node's own member. */
 
 /* End the draft if it is complete or abandoned, and find out whether it needs a browser. */
 static int settle(struct editor_request *request, bool *ret_is_publishing)

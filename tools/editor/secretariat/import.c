@@ -38,8 +38,7 @@ static const char *const fields[EDITOR_SHEET_FIELDS] = {"title",       "country"
 
 /* --- lines of the list ------------------------------------------------------------------------ */
 
-/* Compares an uploaded list with the register, and chooses short
- * names for its new institutions. */
+/* Compares an uploaded list with the register, and chooses short names for its new institutions. */
 
 /* Hashes of the letters of a name, with and without its accents; 0: there is no name. */
 struct line_spelling {

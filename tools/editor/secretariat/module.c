@@ -42,8 +42,8 @@ struct queue {
 
 /* --- accounts of a hosted member -------------------------------------------------------------- */
 
-/* The officers' page for a hosted member's accounts, where they
- * send reset links and approve account changes as the second person. */
+/* The officers' page for a hosted member's accounts, where they send reset links and approve
+ * account changes as the second person. */
 
 struct listing {
 	struct editor_request *request;
