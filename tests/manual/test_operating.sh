@@ -11,14 +11,36 @@ prepare
 expect 0 fedcat publish schools.json --dir hd/nbs
 expect 0 fedcat publish hospitals.json --prefix hospital- --dir hd/nbs
 
+# shows_at PAGE DIR COMMAND: like shows, for a page on which DIR is /var/lib/fedcat and backups are in /var/backups.
+shows_at() {
+	typed "$work/$2" "$3" /var/lib/fedcat "$work/$2" /var/backups "$work/backups" "${@:4}"
+	sed -i "s|$work/$2|/var/lib/fedcat|g; s|$work/backups|/var/backups|g" out err
+	python3 "$srcdir/tests/manual/shown_output.py" "$reference/$1" "$3" out err || fail "$1 shows another output for: $3"
+}
+
+# The first examples of the pages, on a member that has published two listings.
+expect 0 fedcat federation create "Health and Data" --out first-steps --member "nbs=Bureau,country=KE" \
+	--member "uni=University,country=TZ" --member "moh=Ministry of Health,country=UG"
+expect 0 fedcat publish schools.json --dir first-steps/nbs
+mkdir backups
+shows_at backup.md first-steps/nbs 'fedcat backup /var/backups/nbs'
+shows_at backup.md brought-back 'fedcat restore /var/backups/nbs --dir /var/lib/fedcat'
+shows_at installation.md first-steps/nbs 'sudo fedcatd --dir /var/lib/fedcat --check' 'sudo ' ''
+shows containers.md first-steps/nbs 'docker compose exec node fedcat audit' 'docker compose exec node ' ''
+shows_at troubleshooting.md first-steps/nbs 'fedcat doctor' doctor 'doctor; [ $? = 1 ]'
+shows keys.md first-steps/nbs 'fedcat key show'
+shows charter.md first-steps/nbs 'fedcat charter show'
+printf 'listen = 0.0.0.0:7420\npeers = uni@node.uni.example:7420\n' >>first-steps/nbs/config
+shows configuration.md first-steps/nbs 'fedcat config'
+shows networking.md first-steps/nbs 'fedcat doctor --firewall'
+
 # takedown.md
 expect 0 fedcat federation create Surveys --out surveys --member "nbs=Bureau,country=KE"
 printf 'ID,Title,Licence\nsurvey-2019,Household survey,CC0\n' >datasets.csv
 expect 0 fedcat publish datasets.csv --dir surveys/nbs
-typed surveys/nbs 'fedcat hide nbs/survey-2019 --reason personal-data --note "case 2031/17"'
-typed surveys/nbs 'fedcat hidden'
-says out 'case 2031/17'
-typed surveys/nbs 'fedcat unhide nbs/survey-2019'
+shows takedown.md surveys/nbs 'fedcat hide nbs/survey-2019 --reason personal-data --note "case 2031/17"'
+shows takedown.md surveys/nbs 'fedcat hidden'
+shows takedown.md surveys/nbs 'fedcat unhide nbs/survey-2019'
 typed surveys/nbs 'fedcat charter propose --delist nbs/survey-2019 --reason copyright'
 typed surveys/nbs 'fedcat hidden'
 says out copyright
@@ -33,12 +55,13 @@ typed . 'fedcat federation create "Health and Data" --members members.csv --coun
 says table/to_send/sea.txt "fedcat join charter"
 
 # charter.md: two of three members sign an amendment file
-typed hd/nbs 'fedcat charter propose --suspend moh' moh 'moh --output amendment-7.txt'
-typed hd/nbs 'fedcat charter show amendment-7.txt'
+shows charter.md hd/nbs 'fedcat charter propose --suspend moh'
+typed hd/nbs 'fedcat charter show amendment-1.txt'
 says out moh
-typed hd/uni 'fedcat charter sign amendment-7.txt'
-typed hd/uni 'fedcat charter submit amendment-7.txt'
-expect 0 fedcat charter submit amendment-7.txt --dir hd/nbs
+typed hd/uni 'fedcat charter sign amendment-1.txt'
+typed hd/uni 'fedcat charter submit amendment-1.txt'
+expect 0 fedcat charter submit amendment-1.txt --dir hd/nbs
+rm amendment-1.txt
 
 # networking.md, installation.md and troubleshooting.md: bundles, a snapshot and an audit
 typed hd/nbs 'fedcat bundle export /media/usb/monday' /media/usb/ "$work/"
@@ -52,17 +75,12 @@ says out 'Rice yield'
 typed hd/nbs 'fedcat audit --dir /var/lib/fedcat' /var/lib/fedcat hd/nbs
 
 # backup.md and configuration.md: backups and settings
-typed hd/nbs 'fedcat backup /var/backups/nbs' /var/backups/nbs "$work/backup-of-nbs"
-typed hd/nbs 'fedcat restore /var/backups/nbs --dir /var/lib/fedcat' /var/backups/nbs "$work/backup-of-nbs" \
-	/var/lib/fedcat brought-back
 typed hd/nbs 'fedcat backup /var/backups/rolled-back --dir /var/lib/fedcat' /var/backups "$work" /var/lib/fedcat snapshot
 typed hd/nbs 'fedcat restore /var/backups/rolled-back --dir /var/lib/fedcat --yes' /var/backups "$work" /var/lib/fedcat snapshot
 expect 4 fedcat publish schools.json --dir snapshot
 typed hd/nbs 'fedcat doctor --watch scanner=on'
 typed hd/nbs 'fedcat doctor --watch backup=8'
 typed hd/nbs 'fedcat doctor --watch editor=off'
-typed hd/nbs 'fedcat config'
-says out retention-days
 typed hd/nbs 'fedcat harvests'
 typed hd/nbs 'fedcatd --dir /var/lib/fedcat --check' /var/lib/fedcat hd/nbs
 
@@ -119,8 +137,7 @@ FEDCAT_PASSPHRASE_FILE=passphrase typed moved 'fedcat init --charter https://exa
 # hosting.md: the host list
 mkdir -p hd/nbs/editor
 echo 'url = https://edit.example.org' >hd/nbs/editor/config
-typed hd/nbs 'fedcat host invite "ngo=Water Network,country=MW"'
-says out https://edit.example.org/hosted/ngo/invitation/
+shows hosting.md hd/nbs 'fedcat host invite "ngo=Water Network,country=MW"'
 typed hd/nbs 'fedcat host add ngo'
 typed hd/nbs 'fedcat host'
 says out waiting
@@ -128,10 +145,29 @@ typed hd/nbs 'fedcat host remove ngo'
 
 # monitoring.md
 serve
-as_printed monitoring.md 'fedcat health'
+shows monitoring.md one/nbs 'fedcat health'
+shows reverse-proxy.md one/nbs 'curl -s localhost:7480/healthz' localhost:7480 "$http"
 curl -fsS -H 'Accept: text/plain' "$http/metrics" | sed -n 's/^# HELP //p' >described
 in_table monitoring.md
 
+# mail.md, with a server that accepts one message
+python3 - >smtp-port <<'END' &
+import socket
+
+with socket.create_server(("127.0.0.1", 0)) as server:
+    server.settimeout(60)
+    print(server.getsockname()[1], flush=True)
+    client = server.accept()[0]
+    client.sendall(b"220 ready\r\n")
+    in_message = False
+    for line in client.makefile("rb"):
+        if not in_message or line == b".\r\n":
+            in_message = line == b"DATA\r\n"
+            client.sendall(b"354 go on\r\n" if in_message else b"250 ok\r\n")
+END
+within 60 test -s smtp-port
+printf 'mail-server = smtp://127.0.0.1:%s\nmail-from = data@example.org\n' "$(cat smtp-port)" >>hd/nbs/editor/config
+shows mail.md hd/nbs 'fedcat doctor --mail you@example.org'
 
 finish <<'COMMANDS'
 cli/council/test_admit.sh fedcat charter propose --admit-request inbox/ --online
@@ -141,7 +177,6 @@ cli/test_motions.sh fedcat charter propose --online --suspend moh
 cli/test_motions.sh fedcat charter vote 3f9a07c1
 council/test_decisions.py fedcat charter propose --edition 4 --online
 cli/council/test_rivals.sh fedcat charter submit CHARTER --replace
-cli/council/test_delist.sh fedcat charter propose --delist moh/patients-2024 --reason personal-data --online
 cli/council/test_base.sh fedcat charter propose --base https://data.example.org --online
 cli/test_rotate.sh fedcat key rotate --online
 cli/council/test_cancel_rotation.sh fedcat key rotate --cancel
@@ -152,15 +187,12 @@ editor/review/test_revoked.py fedcat revoked
 editor/review/test_revoked.py fedcat revoked --sign DIGEST
 editor/review/test_revoked.py fedcat revoked --dismiss DIGEST
 cli/operate/test_confirm.sh fedcat confirm moh=1204 uni=1198
-cli/test_key.sh fedcat key encrypt
 integration/test_setup_proxy.sh sudo fedcat setup
 integration/test_container.sh sudo make install && sudo systemd-sysusers && sudo systemd-tmpfiles --create
 cli/hosted/test_via.sh fedcat join https://data.example.org --as "ngo=Water Network,country=MW" --hosted
 cli/hosted/test_via.sh fedcat publish wells.csv --via https://data.example.org
 editor/signer/test_nodes.sh curl -fsS https://edit.example.org/hosted/ngo/scripts/signer.js | sha256sum
-editor/inbox/test_mail.py fedcat doctor --mail you@example.org
 cli/operate/test_reload.sh systemctl reload fedcatd
-integration/test_service.sh systemctl start fedcatd
 integration/test_package.sh sudo apt install ./build-package/fedcat_*.deb
 system/test_apt.py sudo install -D -m 644 /srv/fedcat-release/fedcat.gpg /etc/apt/keyrings/fedcat.gpg
 system/test_apt.py echo "deb [signed-by=/etc/apt/keyrings/fedcat.gpg] file:/srv/fedcat-release/apt $VERSION_CODENAME main" |
@@ -169,6 +201,8 @@ integration/test_container.sh buildah bud --format docker -t fedcat -f tools/con
 integration/test_container.sh docker compose exec -T bureau fedcat publish - <data.json
 integration/test_container.sh docker build -t fedcat -f tools/container/Containerfile .
 integration/test_container.sh docker run --rm -it --no-healthcheck -p 127.0.0.1:7500-7509:7500-7509 --entrypoint fedcat-demo fedcat
+- docker load -i fedcat-0.6.0-image-amd64.tar
+- docker tag localhost/fedcat:0.6.0 fedcat
 system/test_compose.py docker compose up -d
 system/test_compose.py docker compose logs setup
 cli/operate/test_first_start.sh docker run -v fedcat:/var/lib/fedcat -e FEDCAT_JOIN=https://example.org -e FEDCAT_JOIN_AS=moh=MoH,country=UG fedcat
