@@ -122,6 +122,7 @@ fedcat harvest --dir "$dir" >harvest.out 2>&1 &
 harvester=$! nodes="$nodes $!"
 find_run() { run=$(grep -ls "^PPid:.$harvester\$" /proc/[0-9]*/status | cut -d / -f 3) && grep -qs late.jsonl "/proc/$run/cmdline"; }
 within 60 find_run
+kill -STOP "$run"
 kill -TERM "$harvester"
 kill -KILL "$run"
 wait "$harvester" || :

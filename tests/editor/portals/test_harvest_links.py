@@ -6,11 +6,14 @@ import contextlib
 import json
 import pathlib
 import shutil
+import signal
+import socket
+import subprocess
 import sys
 from collections.abc import Iterator
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import Site  # noqa: E402
+from client import BUILD, TIMEOUT_S, Site  # noqa: E402
 from repositories import TABLE, Dataverse, Deposit, Json, Query, Response  # noqa: E402
 from runner import needs, run_tests, using  # noqa: E402
 from portals.test_portals import ALLOW, connect, fetched  # noqa: E402
@@ -146,6 +149,23 @@ def test_files(site: Site, portal: Portal) -> None:
     exported = json.loads(site.fedcat("export", "--format", "datajson").stdout)["dataset"]
     levels = {one["title"]: one["accessLevel"] for one in exported if one["title"].startswith(("Limited", "Trial"))}
     assert list(levels.values()) == ["restricted public"] * 8, levels
+
+
+def test_a_signal_ends_the_wait_for_a_silent_portal(site: Site) -> None:
+    """The signal reaches only the harvester, and not the process that fetches the catalogue."""
+    config = site.dir / "config"
+    settings = config.read_text() if config.exists() else ""
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        server.settimeout(TIMEOUT_S)
+        config.write_text(f"{settings}[harvest silent]\nurl = http://127.0.0.1:{server.getsockname()[1]}/data.json\n"
+                          "prefix = silent-\nprivate-addresses = yes\n")
+        for number in signal.SIGTERM, signal.SIGINT:
+            with subprocess.Popen([BUILD / "fedcat", "harvest", "--once", "--dir", site.dir], env=site.environment,
+                                  stdout=subprocess.PIPE, text=True) as harvester, server.accept()[0]:
+                harvester.send_signal(number)
+                assert "silent: interrupted" in harvester.communicate(timeout=15)[0]
+                assert harvester.returncode == 130
+    config.write_text(settings)
 
 
 @contextlib.contextmanager

@@ -261,7 +261,7 @@ static void become(const struct command *command, int out, int err)
 	_exit(TOOLS_EXIT_FAILED);
 }
 
-/* Run `fedcat publish` and wait for it.  It also receives Ctrl-C and systemd's signal. */
+/* Run `fedcat publish` and wait for it.  An interrupt stops it too. */
 static int publish(const struct tools_call *call, const char *dir, const struct command *command,
 		   struct outcome *ret_outcome, struct node_error *error)
 {
@@ -275,8 +275,10 @@ static int publish(const struct tools_call *call, const char *dir, const struct 
 		r = -errno;
 	/* A harvest can take hours, and a steward may be waiting for a first result. */
 	for (unsigned naps = 1; r == 0 && waitpid(pid, &status, WNOHANG) == 0; naps++) {
-		if (naps % POLL_NAPS == 0)
+		if (naps % POLL_NAPS == 0) {
+			tools_interrupt_forward(pid);
 			tools_harvest_portals_serve(call, dir);
+		}
 		uv_sleep(NAP_MS);
 	}
 	if (r == 0)
