@@ -72,8 +72,6 @@ libnode_a_SOURCES = \
 	%D%/source/layout_plan.c %D%/source/plan.h %D%/source/plan_state.h \
 	%D%/source/plan_answers.c %D%/source/layout_changes.c %D%/source/plan_columns.c \
 	%D%/source/match.c %D%/source/match.h \
-	%D%/source/match_finish.c %D%/source/match_state.h \
-	%D%/source/match_group.c %D%/source/match_group.h \
 	%D%/source/pairing.c %D%/source/pairing.h \
 	%D%/source/fields.c %D%/source/fields.h \
 	%D%/source/erased.c %D%/source/erased.h \
@@ -88,7 +86,7 @@ libnode_a_SOURCES = \
 	%D%/source/index.c %D%/source/index.h \
 	%D%/source/migrate.c %D%/source/migrate.h \
 	%D%/source/merge.c %D%/source/merge.h %D%/source/merge_defaults.c \
-	%D%/source/merge_columns.c %D%/source/merge_columns.h %D%/source/merge_edits.c \
+	%D%/source/merge_edits.c \
 	%D%/source/gate_holds.c %D%/source/gate_holds.h \
 	%D%/source/derived.c %D%/source/derived.h \
 	%D%/error.c %D%/error.h \
@@ -160,7 +158,6 @@ libnode_a_SOURCES = \
 	%D%/http/ckan/search.c %D%/http/ckan/search.h \
 	%D%/http/ckan/site.c %D%/http/ckan/site.h \
 	%D%/http/ckan/sort.c %D%/http/ckan/sort.h \
-	%D%/http/ckan/stream.c %D%/http/ckan/stream.h \
 	%D%/answer/display_case.c %D%/answer/display_case.h \
 	%D%/http/ckan/tag.c %D%/http/ckan/tag.h \
 	%D%/http/ckan/tag_index.c %D%/http/ckan/tag_index.h \
@@ -175,13 +172,11 @@ libnode_a_SOURCES = \
 	%D%/http/export/dump.c %D%/http/export/dump.h \
 	%D%/http/export/item.c %D%/http/export/item.h \
 	%D%/http/export/links.c %D%/http/export/links.h \
-	%D%/http/export/rank.c %D%/http/export/rank.h \
 	%D%/http/export/rdf.c %D%/http/export/rdf.h \
 	%D%/http/export/sitemap.c %D%/http/export/sitemap.h \
 	%D%/http/export/stamp.c %D%/http/export/stamp.h \
 	%D%/http/oai/oai.c %D%/http/oai/oai.h \
 	%D%/http/oai/record.c %D%/http/oai/record.h \
-	%D%/http/oai/theme_set.c %D%/http/oai/theme_set.h \
 	%D%/http/oai/token.c %D%/http/oai/token.h \
 	%D%/http/ogc/items.c \
 	%D%/http/ogc/ogc.c %D%/http/ogc/ogc.h \
@@ -190,7 +185,6 @@ libnode_a_SOURCES = \
 	%D%/http/api/log.c %D%/http/api/log.h \
 	%D%/http/api/mcp.c %D%/http/api/mcp.h \
 	%D%/http/client.c %D%/http/client.h \
-	%D%/http/multipart.c %D%/http/multipart.h \
 	%D%/http/percent.c %D%/http/percent.h \
 	%D%/http/api/node.c %D%/http/api/node.h \
 	%D%/http/reply.c %D%/http/reply.h \
@@ -237,13 +231,8 @@ libnode_a_SOURCES = \
 	%D%/peer/connections.c \
 	%D%/peer/links.c %D%/peer/links.h %D%/peer/links_state.h \
 	%D%/log.c %D%/log.h \
-	%D%/http/api/harvest_metrics.c %D%/http/api/harvest_metrics.h \
 	%D%/http/api/metrics.c %D%/http/api/metrics.h \
-	%D%/mcp/dataset.c %D%/mcp/dataset.h \
 	%D%/mcp/mcp.c %D%/mcp/mcp.h \
-	%D%/mcp/member.c %D%/mcp/member.h \
-	%D%/mcp/receipt.c %D%/mcp/receipt.h \
-	%D%/mcp/search.c %D%/mcp/search.h \
 	%D%/mcp/response.c %D%/mcp/response.h \
 	%D%/mcp/tool.c %D%/mcp/tool.h \
 	%D%/answer/council.c %D%/answer/council.h \
@@ -327,7 +316,6 @@ libnode_a_SOURCES = \
 	%D%/http/page/dataset/facts.c %D%/http/page/dataset/facts.h \
 	%D%/http/page/error_page.c %D%/http/page/error_page.h \
 	%D%/http/page/federation/federation.c %D%/http/page/federation/federation.h \
-	%D%/http/page/federation/growth.c %D%/http/page/federation/growth.h \
 	%D%/http/page/dataset/files.c %D%/http/page/dataset/files.h \
 	%D%/http/page/dataset/preview.c %D%/http/page/dataset/preview.h \
 	%D%/http/page/form.c %D%/http/page/form.h \
@@ -340,7 +328,6 @@ libnode_a_SOURCES = \
 	%D%/http/page/federation/members.c %D%/http/page/federation/members.h \
 	%D%/http/page/names.c %D%/http/page/names.h \
 	%D%/http/page/search/examples.c %D%/http/page/search/examples.h \
-	%D%/http/page/search/understood.c %D%/http/page/search/understood.h \
 	%D%/http/page/order.c %D%/http/page/order.h \
 	%D%/http/page/page.c %D%/http/page/page.h \
 	%D%/http/page/site/pages.c %D%/http/page/site/pages.h \
@@ -360,8 +347,6 @@ libnode_a_SOURCES = \
 	%D%/http/page/search/coverage.c %D%/http/page/search/coverage.h \
 	%D%/http/page/lists.c %D%/http/page/lists.h \
 	%D%/http/page/federation/operator.c %D%/http/page/federation/operator.h \
-	%D%/http/page/search/translated.c %D%/http/page/search/translated.h \
-	%D%/http/page/dataset/snippet.c %D%/http/page/dataset/snippet.h \
 	%D%/http/page/site/site.c %D%/http/page/site/site.h \
 	%D%/branding/branding.c %D%/branding/branding.h \
 	%D%/branding/colour.c %D%/branding/colour.h \

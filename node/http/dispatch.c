@@ -1,17 +1,101 @@
 #include "node/http/dispatch.h"
 
 #include <errno.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
+#include <microhttpd.h>
+
+#include "catalog/base/buffer.h"
 #include "node/http/check.h"
 #include "node/http/encode.h"
 #include "node/http/etag.h"
-#include "node/http/multipart.h"
 #include "node/http/stream.h"
 #include "node/http/upgrade.h"
 
 #define BASE_BYTES 512 /* of a URL, with the NUL */
+
+/* --- multipart forms -------------------------------------------------------------------------- */
+
+/* Converts multipart/form-data, as sent by `curl -F` and R's crul, to
+ * application/x-www-form-urlencoded, the only form encoding that handlers read. */
+
+#define READ_BYTES 4096 /* of a field that libmicrohttpd hands out at a time */
+
+/* Return whether a Content-Type (NULL: none) is multipart/form-data. */
+static bool is_multipart(const char *content_type)
+{
+	static const char type[] = "multipart/form-data";
+
+	return content_type != NULL && strncasecmp(content_type, type, sizeof type - 1) == 0;
+}
+
+/* Append bytes as a form has them: all but letters and digits as %XX. */
+static int encode_form_text(const char *bytes, size_t len, struct catalog_buffer *form)
+{
+	int r = 0;
+
+	for (size_t i = 0; i < len && r == 0; i++) {
+		unsigned char c = (unsigned char)bytes[i];
+		bool is_plain =
+			(c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+
+		r = is_plain ? catalog_buffer_append(form, &bytes[i], 1)
+			     : catalog_buffer_print(form, "%%%02X", c);
+	}
+	return r;
+}
+
+/* A field, or some more of the one before. */
+static enum MHD_Result take_part(void *arg, enum MHD_ValueKind kind, const char *key,
+				 const char *file_name, const char *type, const char *coding,
+				 const char *data, uint64_t offset, size_t len)
+{
+	struct catalog_buffer *form = arg;
+	int r = 0;
+
+	(void)kind;
+	(void)file_name; /* a file is a text like others */
+	(void)type;
+	(void)coding;
+	if (offset == 0) {
+		r = catalog_buffer_append(form, "&", 1);
+		if (r == 0)
+			r = encode_form_text(key != NULL ? key : "", key != NULL ? strlen(key) : 0,
+					     form);
+		if (r == 0)
+			r = catalog_buffer_append(form, "=", 1);
+	}
+	if (r == 0)
+		r = encode_form_text(data, len, form);
+	return r == 0 ? MHD_YES : MHD_NO;
+}
+
+/* Replace a request body with its URL-encoded equivalent, NUL-terminated.
+ * Returns 0, -EBADMSG if it is not a valid multipart form, -ENOMEM. */
+static int unpack_multipart(struct MHD_Connection *connection, struct catalog_buffer *body)
+{
+	struct catalog_buffer form = {0};
+	struct MHD_PostProcessor *reader =
+		MHD_create_post_processor(connection, READ_BYTES, take_part, &form);
+	bool is_read = reader != NULL &&
+		       MHD_post_process(reader, (const char *)body->bytes, body->len) == MHD_YES;
+
+	if (reader != NULL && MHD_destroy_post_processor(reader) != MHD_YES)
+		is_read = false; /* it ended in the middle */
+	if (!is_read || catalog_buffer_reserve(&form, 1) != 0) {
+		catalog_buffer_close(&form);
+		return -EBADMSG;
+	}
+	form.bytes[form.len] = '\0';
+	catalog_buffer_close(body);
+	*body = form;
+	return 0;
+}
+
+/* --- requests --------------------------------------------------------------------------------- */
 
 /* Write the base URL by which the client reaches this server, or "" if it is unknown, because
  * HTTP/1.0 needs no Host header. */
@@ -221,9 +305,9 @@ static int read_body(struct node_http_exchange *exchange, struct node_http_reque
 	const char *type =
 		node_http_send_header(exchange->connection, MHD_HTTP_HEADER_CONTENT_TYPE);
 
-	if (!node_http_multipart_is(type) || exchange->body.len == 0)
+	if (!is_multipart(type) || exchange->body.len == 0)
 		return node_http_request_read_body(request, &exchange->body, type, error);
-	if (node_http_multipart_unpack(exchange->connection, &exchange->body) != 0)
+	if (unpack_multipart(exchange->connection, &exchange->body) != 0)
 		return node_error_set(error, -EBADMSG,
 				      "the request body is not valid multipart/form-data");
 	return node_http_request_read_body(request, &exchange->body, NULL, error);

@@ -1,19 +1,167 @@
 #include "node/source/match.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/array.h"
 #include "catalog/base/hash.h"
+#include "catalog/base/multimap.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/value_read.h"
 #include "catalog/format/spool/temporary.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/model/stored.h"
+#include "node/reader/read.h"
+#include "node/reader/records.h"
 #include "node/source/fields.h"
 #include "node/source/layout.h"
-#include "node/source/match_state.h"
+#include "node/source/pairing.h"
+
+#define NONE     NODE_PAIRING_NONE
+#define ID_BYTES (CATALOG_ID_BYTES_MAX + 1)
+
+#define FILTER_BITS ((size_t)1 << 20)
+#define ENTRIES_MAX (1u << 28)
+
+/* --- grouped rows ----------------------------------------------------------------------------- */
+
+/* Detects a record that combines several rows, one of which may be a held, erased or edited
+ * listing.  Such a record would bypass the restrictions of that listing. */
+
+struct group_row {
+	uint64_t title;
+	uint32_t item;
+	bool is_ordinary; /* it is listed, and has no edited terms */
+};
+
+/* The held or listed rows that no record matches, by title; {0} is empty. */
+struct group {
+	struct group_row *rows;
+	size_t count;
+};
+
+static int compare_rows(const void *a, const void *b)
+{
+	const struct group_row *x = a, *y = b;
+
+	if (x->is_ordinary != y->is_ordinary)
+		return x->is_ordinary ? 1 : -1;
+	return (x->title > y->title) - (x->title < y->title);
+}
+
+/* Fill an empty index from rows that have been through pairing.  Returns 0, -ENOMEM. */
+static int index_group(struct group *group, const struct node_pairing_item *rows, size_t count)
+{
+	group->rows = calloc(count, sizeof *group->rows);
+	if (group->rows == NULL)
+		return -ENOMEM;
+	for (uint32_t i = 0; i < count; i++) {
+		const struct node_pairing_item *row = &rows[i];
+
+		if (row->kind != NODE_PAIRING_DORMANT && !row->is_paired &&
+		    row->keys.exact[NODE_BASE_TITLE] != 0)
+			group->rows[group->count++] = (struct group_row){
+				row->keys.exact[NODE_BASE_TITLE], i,
+				row->kind != NODE_PAIRING_HELD && !row->has_edited_terms};
+	}
+	qsort(group->rows, group->count, sizeof *group->rows, compare_rows);
+	return 0;
+}
+
+static void close_group(struct group *group)
+{
+	free(group->rows);
+	*group = (struct group){0};
+}
+
+/* Find an indexed row with one of the titles (may be NULL), each of which ends with a newline.
+ * is_ordinary selects the listed rows without edited terms, and false selects the others.  *ret_row
+ * is its position among the rows, or NODE_PAIRING_NONE.  Returns 0, -ENOMEM. */
+static int find_in_group(const struct group *group, const struct node_base_source *source,
+			 const char *titles, bool is_ordinary, uint32_t *ret_row)
+{
+	struct group_row wanted = {.is_ordinary = is_ordinary};
+	const struct group_row *found = NULL;
+	int r = 0;
+
+	for (const char *end; r == 0 && found == NULL && group->count > 0 && titles != NULL &&
+			      (end = strchr(titles, '\n')) != NULL;
+	     titles = end + 1) {
+		char *title = strndup(titles, (size_t)(end - titles));
+		struct node_base_keys keys;
+
+		r = title != NULL ? node_pairing_guess(source, NULL, title, &keys) : -ENOMEM;
+		if (r == 0) {
+			wanted.title = keys.exact[NODE_BASE_TITLE];
+			found = bsearch(&wanted, group->rows, group->count, sizeof *group->rows,
+					compare_rows);
+		}
+		free(title);
+	}
+	*ret_row = found != NULL ? found->item : NODE_PAIRING_NONE;
+	return r;
+}
+
+/* The reason for rejecting a record that may include the listing with this id. */
+static struct catalog_problem group_problem(const char *id, bool is_edited)
+{
+	struct catalog_problem problem = {.path = "/title"};
+
+	(void)snprintf(problem.found, sizeof problem.found,
+		       "grouped rows that may include the %s listing %.60s",
+		       is_edited ? "edited" : "erased or held", id);
+	(void)snprintf(problem.expected, sizeof problem.expected, "%s",
+		       is_edited ? "that listing's access and terms in its row; publish the row "
+				   "with them before you group it"
+				 : "the release of that listing; first delete its row if it is not "
+				   "public");
+	return problem;
+}
+
+/* --- the state -------------------------------------------------------------------------------- */
+
+/* What stays in memory of each row and distinct waiting record. Most rows are unchanged, so their
+ * items are written to a file and never loaded. */
+struct entry {
+	uint64_t content;
+	uint32_t id;
+	unsigned item : 29; /* its position, once the items are loaded */
+	unsigned kind : 2, is_paired : 1;
+};
+
+struct node_match {
+	struct node_match_options options;
+	struct node_base_source source;
+	struct entry *entries; /* the rows, and then the distinct waiting records */
+	size_t entry_count, entry_room, row_entries;
+	FILE *item_file;
+	uint8_t filter[FILTER_BITS / 8]; /* a bit for each key of a waiting record */
+	/* In the same order. The first stands for all paired rows that are not loaded. */
+	struct node_pairing_item *items;
+	size_t count, room, row_count, prefix_len;
+	struct catalog_buffer ids; /* of the rows, with prefixes */
+	/* Open-addressed tables of positions: of all entries, and of the rows. */
+	uint32_t *by_content, *by_id;
+	size_t slot_count;
+	struct catalog_multimap origins; /* of the rows; a position in entries for each */
+	bool has_bare_number;            /* of an erased row, only its number is known */
+	FILE *spool;
+	size_t waiting;
+	struct node_reader_out message;
+	struct catalog_buffer scratch;
+	const char *renamed;
+	struct group group;
+};
+
+/* Precedes each message in the spool. */
+struct spooled {
+	uint32_t position, len;
+};
+
+/* --- the first pass: rows and arriving records ------------------------------------------------ */
 
 int node_match_new(const struct node_match_options *options, struct node_match **ret_match)
 {
@@ -42,14 +190,15 @@ void node_match_free(struct node_match *match)
 	catalog_buffer_close(&match->message.bytes);
 	catalog_buffer_close(&match->scratch);
 	free(match->items);
-	node_match_group_close(&match->group);
+	close_group(&match->group);
 	free(match->by_content);
 	free(match->by_id);
 	catalog_multimap_close(&match->origins);
 	free(match);
 }
 
-const char *node_match_id_at(const struct node_match *match, uint32_t offset)
+/* The id at an offset in match->ids, without its prefix. */
+static const char *id_at(const struct node_match *match, uint32_t offset)
 {
 	return (const char *)match->ids.bytes + offset + match->prefix_len;
 }
@@ -69,13 +218,13 @@ static uint32_t *id_slot(const struct node_match *match, const char *id)
 	for (size_t i = (size_t)catalog_hash_quick(id, strlen(id));; i++) {
 		uint32_t *slot = &match->by_id[i % match->slot_count];
 
-		if (*slot == NONE ||
-		    strcmp(node_match_id_at(match, match->entries[*slot].id), id) == 0)
+		if (*slot == NONE || strcmp(id_at(match, match->entries[*slot].id), id) == 0)
 			return slot;
 	}
 }
 
-uint32_t node_match_find_entry(const struct node_match *match, const char *id)
+/* The position in match->entries of the row with this id, or NONE. */
+static uint32_t find_entry(const struct node_match *match, const char *id)
 {
 	return *id_slot(match, id);
 }
@@ -106,7 +255,7 @@ static int reserve_slot(struct node_match *match)
 		     (i < match->row_entries && match->entries[i].id == match->entries[*slot].id)))
 			*slot = i;
 		if (i < match->row_entries)
-			*id_slot(match, node_match_id_at(match, match->entries[i].id)) = i;
+			*id_slot(match, id_at(match, match->entries[i].id)) = i;
 	}
 	return 0;
 }
@@ -122,9 +271,9 @@ static int push(struct node_match *match, struct node_pairing_item *item)
 	    CATALOG_ARRAY_RESERVE(&match->entries, &match->entry_room, match->entry_count + 1) != 0)
 		return -ENOMEM;
 	match->entries[match->entry_count++] =
-		(struct node_match_entry){.content = item->keys.exact[NODE_BASE_CONTENT],
-					  .id = item->id,
-					  .kind = item->kind & 3u};
+		(struct entry){.content = item->keys.exact[NODE_BASE_CONTENT],
+			       .id = item->id,
+			       .kind = item->kind & 3u};
 	for (size_t i = 0; item->kind == NODE_PAIRING_RECORD && i < NODE_BASE_KEY_COUNT; i++)
 		match->filter[item->keys.exact[i] % FILTER_BITS / 8] |=
 			(uint8_t)(1u << item->keys.exact[i] % 8);
@@ -143,7 +292,8 @@ static enum node_pairing_kind kind_of(const struct catalog_value *row)
 	return strcmp(state, "listed") == 0 ? NODE_PAIRING_LISTED : NODE_PAIRING_DORMANT;
 }
 
-bool node_match_is_row_number(const char *id)
+/* Whether an id may be a row number. */
+static bool is_row_number(const char *id)
 {
 	size_t digits = strspn(id, "0123456789");
 
@@ -154,7 +304,7 @@ bool node_match_is_row_number(const char *id)
 static int add_former(struct node_match *match, const struct catalog_value *former,
 		      struct node_pairing_item item)
 {
-	const char *id = node_match_id_at(match, item.id);
+	const char *id = id_at(match, item.id);
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(former); i++) {
@@ -185,7 +335,7 @@ static int add_origins(struct node_match *match, const char *origin,
 
 	return r != 0 ? r
 		      : catalog_multimap_add(&match->origins,
-					     hash_text(match, node_match_id_at(match, item->id)) +
+					     hash_text(match, id_at(match, item->id)) +
 						     item->keys.exact[NODE_BASE_TITLE],
 					     row);
 }
@@ -217,7 +367,7 @@ int node_match_add_rows(struct node_match *match, const struct catalog_value *ro
 			id = moved;
 		}
 		match->has_bare_number |= keys == NULL && item.kind == NODE_PAIRING_HELD &&
-					  node_match_is_row_number(id + match->prefix_len);
+					  is_row_number(id + match->prefix_len);
 		r = keys != NULL ? node_base_keys_from_value(keys, &item.keys)
 				 : node_pairing_guess(&match->source, id + match->prefix_len, NULL,
 						      &item.keys);
@@ -276,7 +426,7 @@ static int spool(struct node_match *match, uint32_t position,
 		 const struct catalog_reader_record *record, const struct catalog_value *repairs)
 {
 	struct catalog_buffer *bytes = &match->message.bytes;
-	struct node_match_spooled header;
+	struct spooled header;
 	int r = 0;
 
 	match->scratch.len = bytes->len = 0;
@@ -290,7 +440,7 @@ static int spool(struct node_match *match, uint32_t position,
 						    *record, catalog_buffer_span(&match->scratch)});
 	if (r != 0)
 		return r;
-	header = (struct node_match_spooled){position, (uint32_t)bytes->len};
+	header = (struct spooled){position, (uint32_t)bytes->len};
 	if (fwrite(&header, sizeof header, 1, match->spool) != 1 ||
 	    fwrite(bytes->bytes, bytes->len, 1, match->spool) != 1)
 		return -errno;
@@ -320,8 +470,9 @@ static int deliver(const struct node_match *match, struct catalog_reader_record 
 	return match->options.each(match->options.arg, &record, repairs);
 }
 
-int node_match_pass_on(struct node_match *match, const char *id,
-		       struct catalog_reader_record record, const struct catalog_value *repairs)
+/* Call options.each with a record under this id, which may be NULL.  Returns its result. */
+static int pass_on(struct node_match *match, const char *id, struct catalog_reader_record record,
+		   const struct catalog_value *repairs)
 {
 	int r;
 
@@ -376,7 +527,7 @@ static uint32_t find_origin(struct node_match *match, uint64_t key,
 			    const struct catalog_reader_record *record)
 {
 	uint32_t named = record->id != NULL ? *id_slot(match, record->id) : NONE, best = NONE;
-	const struct node_match_entry *entries = match->entries;
+	const struct entry *entries = match->entries;
 	size_t count;
 	const struct catalog_multimap_item *found =
 		catalog_multimap_find(&match->origins, key, &count);
@@ -409,13 +560,13 @@ static int pass_copy(struct node_match *match, const struct catalog_reader_recor
 				  record);
 	}
 	if (row == NONE || match->entries[row].kind != NODE_PAIRING_LISTED)
-		return node_match_pass_on(match, NULL, copy, NULL);
+		return pass_on(match, NULL, copy, NULL);
 	/* A copy may have replaced the member's own listing, which the original takes back. */
 	copy.has_identifier = record->id == NULL;
 	match->entries[row].is_paired = record->id != NULL;
-	copy.id = node_match_id_at(match, match->entries[row].id);
+	copy.id = id_at(match, match->entries[row].id);
 	copy.former_id = NULL;
-	return node_match_pass_on(match, copy.id, copy, NULL);
+	return pass_on(match, copy.id, copy, NULL);
 }
 
 /* The row that was made of the same dataset, or NONE. An erased row has only its id. */
@@ -454,9 +605,7 @@ int node_match_record(void *arg, const struct catalog_reader_record *record,
 		return pass_copy(match, record);
 	if (record->origin != NULL && (position = dataset_row(match, record)) != NONE) {
 		match->entries[position].is_paired = true;
-		return node_match_pass_on(match,
-					  node_match_id_at(match, match->entries[position].id),
-					  *record, repairs);
+		return pass_on(match, id_at(match, match->entries[position].id), *record, repairs);
 	}
 	if (match->options.is_plain && !record->is_taken &&
 	    (record->id == NULL || *id_slot(match, record->id) == NONE))
@@ -469,9 +618,7 @@ int node_match_record(void *arg, const struct catalog_reader_record *record,
 	position = *content_slot(match, content);
 	if (position < match->row_entries) {
 		match->entries[position].is_paired = true;
-		return node_match_pass_on(match,
-					  node_match_id_at(match, match->entries[position].id),
-					  *record, repairs);
+		return pass_on(match, id_at(match, match->entries[position].id), *record, repairs);
 	}
 	if (position == NONE) {
 		position = (uint32_t)match->entry_count;
@@ -483,4 +630,296 @@ int node_match_record(void *arg, const struct catalog_reader_record *record,
 const char *node_match_renamed(const struct node_match *match)
 {
 	return match->renamed;
+}
+
+/* --- the second pass: the spooled records ----------------------------------------------------- */
+
+static const char *id_of(const struct node_match *match, uint32_t row)
+{
+	return id_at(match, match->items[row].id);
+}
+
+/* A paired row matters only if it makes a key of a waiting record ambiguous. */
+static bool may_share_key(const struct node_match *match, const struct node_base_keys *keys)
+{
+	for (size_t i = 0; i < NODE_BASE_KEY_COUNT; i++)
+		if (keys->exact[i] != 0 &&
+		    (match->filter[keys->exact[i] % FILTER_BITS / 8] >> keys->exact[i] % 8 & 1) !=
+			    0)
+			return true;
+	return false;
+}
+
+static int load_items(struct node_match *match)
+{
+	struct node_pairing_item item = {.partner = NONE, .is_paired = true};
+
+	if (fflush(match->item_file) != 0 || fseek(match->item_file, 0, SEEK_SET) != 0)
+		return -errno;
+	if (CATALOG_ARRAY_RESERVE(&match->items, &match->room, 1) != 0)
+		return -ENOMEM;
+	match->items[0] = item;
+	match->count = match->row_count = 1;
+	for (size_t i = 0; i < match->entry_count; i++) {
+		if (fread(&item, sizeof item, 1, match->item_file) != 1 ||
+		    (item.partner != NONE && item.partner >= i))
+			return -EIO;
+		item.is_paired = match->entries[i].is_paired;
+		if (item.is_paired && item.kind != NODE_PAIRING_HELD && !match->has_bare_number &&
+		    !may_share_key(match, &item.keys))
+			continue;
+		if (CATALOG_ARRAY_RESERVE(&match->items, &match->room, match->count + 1) != 0)
+			return -ENOMEM;
+		if (item.partner != NONE)
+			item.partner = match->entries[item.partner].item;
+		match->entries[i].item = match->count & (2 * ENTRIES_MAX - 1);
+		match->items[match->count++] = item;
+		match->row_count += i < match->row_entries;
+	}
+	return 0;
+}
+
+/* The item of the row with this id, or NONE. */
+static uint32_t find_row(const struct node_match *match, const char *id)
+{
+	uint32_t entry = find_entry(match, id);
+
+	return entry != NONE ? (uint32_t)match->entries[entry].item : NONE;
+}
+
+/* Make a record's opaque id, avoiding the rows that other records have. Returns the missing row
+ * that already has this id, or NONE. */
+static uint32_t make_id(const struct node_match *match, const struct node_base_keys *keys,
+			char ret_id[ID_BYTES])
+{
+	uint64_t number = keys->exact[NODE_BASE_CONTENT];
+
+	if (number == 0)
+		number = keys->exact[NODE_BASE_LINK] + keys->exact[NODE_BASE_TITLE];
+	for (;; number++) {
+		uint32_t row;
+
+		(void)snprintf(ret_id, ID_BYTES, "%016" PRIx64, number);
+		row = find_row(match, ret_id);
+		if (row == NONE || !match->items[row].is_paired)
+			return row;
+	}
+}
+
+/* The row that an unpaired record claims: by its opaque id, an accepted rename or, if the row is
+ * held, by resemblance. */
+static uint32_t claimed_row(const struct node_match *match, struct node_pairing_item *record)
+{
+	char id[ID_BYTES], prefixed[2 * ID_BYTES];
+	uint32_t row = make_id(match, &record->keys, id);
+	const char *old;
+
+	(void)snprintf(prefixed, sizeof prefixed, "%s%s", match->options.prefix, id);
+	old = catalog_value_text(catalog_value_get(match->options.renames, prefixed));
+	if (row == NONE && old != NULL &&
+	    strncmp(old, match->options.prefix, match->prefix_len) == 0)
+		row = find_row(match, old + match->prefix_len);
+	if (row != NONE && !match->items[row].is_paired) {
+		record->score = NODE_PAIRING_CERTAIN;
+		record->partner = row;
+		return row;
+	}
+	row = record->partner;
+	return row != NONE && match->items[row].kind == NODE_PAIRING_HELD ? row : NONE;
+}
+
+/* Give each row to its only certain claimant, or else to its only claimant. */
+static int settle_claims(struct node_match *match)
+{
+	struct node_pairing_item *items = match->items;
+	struct claim {
+		uint32_t record; /* 0: none; NONE: several */
+		bool is_certain;
+	} *claims = calloc(match->row_count + 1, sizeof *claims);
+
+	if (claims == NULL)
+		return -ENOMEM;
+	for (uint32_t i = (uint32_t)match->row_count; i < match->count; i++) {
+		uint32_t row = items[i].is_paired || items[i].keys.exact[NODE_BASE_IDENTIFIER] != 0
+				       ? NONE
+				       : claimed_row(match, &items[i]);
+		bool is_certain = items[i].score == NODE_PAIRING_CERTAIN;
+
+		if (row == NONE || items[row].is_paired)
+			continue;
+		if (claims[row].record == 0 || (is_certain && !claims[row].is_certain))
+			claims[row] = (struct claim){i, is_certain};
+		else if (is_certain == claims[row].is_certain)
+			claims[row].record = NONE;
+	}
+	for (size_t row = 0; row < match->row_count; row++)
+		if (claims[row].record != 0 && claims[row].record != NONE)
+			items[row].is_paired = items[claims[row].record].is_paired = true;
+	free(claims);
+	return 0;
+}
+
+/* Whether a record with another identifier has been given this id. */
+static bool is_displaced(const struct node_match *match, const struct node_pairing_item *item,
+			 const char *id)
+{
+	uint32_t position = find_row(match, id);
+	const struct node_pairing_item *row;
+
+	if (position == NONE)
+		return false;
+	row = &match->items[position];
+	if (row->keys.exact[NODE_BASE_IDENTIFIER] == item->keys.exact[NODE_BASE_IDENTIFIER])
+		return false;
+	if (row->is_paired)
+		return true;
+	/* A renumbered row keeps its id while it is missing, unless the record may be that row. */
+	for (size_t key = NODE_BASE_LINK; key <= NODE_BASE_DESCRIPTION; key++)
+		if (row->keys.exact[key] != 0 && row->keys.exact[key] == item->keys.exact[key])
+			return false;
+	return row->kind != NODE_PAIRING_HELD && row->keys.exact[NODE_BASE_IDENTIFIER] != 0 &&
+	       is_row_number(id);
+}
+
+static int reject_group(struct node_match *match, const struct catalog_reader_record *record,
+			uint32_t row)
+{
+	bool is_edited = match->items[row].kind != NODE_PAIRING_HELD;
+	struct catalog_problem problem =
+		group_problem(id_of(match, row) - match->prefix_len, is_edited);
+
+	/* With its id, the edited listing is never withdrawn as missing, and keeps its terms. */
+	return pass_on(match, is_edited ? id_of(match, row) : NULL,
+		       (struct catalog_reader_record){.place = record->place,
+						      .files = record->files,
+						      .is_row = record->is_row,
+						      .problem = &problem},
+		       NULL);
+}
+
+static int resolve(struct node_match *match, uint32_t position, struct catalog_reader_record record,
+		   const struct catalog_value *repairs)
+{
+	static const struct catalog_problem ambiguous = {
+		.path = "/title",
+		.found = "one of several rows that resemble an erased or held listing",
+		.expected = "a distinct title and description"};
+	static const struct catalog_problem renumbered = {
+		.path = "/identifier",
+		.found = "a row that may be an erased or held listing with a new identifier",
+		.expected = "the previous identifiers, or the release of that listing"};
+	struct node_pairing_item *item = &match->items[position];
+	const struct node_pairing_item *row =
+		item->partner != NONE ? &match->items[item->partner] : NULL;
+	bool is_held = item->is_paired && row != NULL && row->kind == NODE_PAIRING_HELD;
+	char id[ID_BYTES];
+	uint32_t named, combined;
+	/* A new group is rejected whether the held row or a listed one would give it its id. */
+	int r = find_in_group(&match->group, &match->source, record.titles, is_held, &combined);
+
+	if (r != 0 || combined != NONE)
+		return r != 0 ? r
+			      : reject_group(match, &record, is_held ? item->partner : combined);
+	if (item->is_paired)
+		return pass_on(match, id_of(match, item->partner), record, repairs);
+	if (item->is_suspect && record.problem == NULL && record.hidden == CATALOG_READER_SHOWN)
+		record = (struct catalog_reader_record){.place = record.place,
+							.id = record.id,
+							.has_identifier = record.has_identifier,
+							.files = record.files,
+							.is_row = record.is_row,
+							.problem = &renumbered};
+	named = record.origin != NULL && record.id != NULL ? find_row(match, record.id) : NONE;
+	if (named != NONE && !match->items[named].is_paired && !record.has_identifier) {
+		match->items[named].is_paired = item->is_paired = true;
+		item->partner = named; /* for a repeat */
+		return pass_on(match, record.id, record, repairs);
+	}
+	if (named != NONE && match->items[named].is_paired) {
+		record.has_identifier = false;
+		if (catalog_id_make(record.origin, id) == 0 && find_row(match, id) == NONE)
+			return pass_on(match, id, record, repairs);
+	}
+	if (record.has_identifier && record.id != NULL && !is_displaced(match, item, record.id))
+		return pass_on(match, record.id, record, repairs);
+	if (record.problem != NULL || (record.id == NULL && record.encoded.len == 0))
+		return pass_on(match, NULL, record, repairs);
+	(void)make_id(match, &item->keys, id);
+	if (row != NULL && !row->is_paired && record.hidden == CATALOG_READER_SHOWN) {
+		if (row->kind == NODE_PAIRING_HELD)
+			return pass_on(match, id,
+				       (struct catalog_reader_record){.place = record.place,
+								      .files = record.files,
+								      .is_row = record.is_row,
+								      .problem = &ambiguous},
+				       NULL);
+		if (row->partner == position &&
+		    id_of(match, item->partner)[0] != CATALOG_PREFIX_NONE)
+			match->renamed = id_of(match, item->partner) - match->prefix_len;
+	}
+	return pass_on(match, id, record, repairs);
+}
+
+static int replay(struct node_match *match)
+{
+	uint8_t *bytes = match->message.bytes.bytes; /* it has held every message */
+	const struct catalog_value *repairs = NULL;
+	struct node_reader_record record;
+	struct catalog_problem problem;
+	struct node_reader_in in;
+	struct spooled header;
+	size_t len;
+	int r;
+
+	if (fread(&header, sizeof header, 1, match->spool) != 1 ||
+	    header.position >= match->entry_count || header.len > match->message.bytes.room ||
+	    fread(bytes, header.len, 1, match->spool) != 1)
+		return -EIO;
+	r = node_reader_wire_open((struct catalog_span){bytes, header.len}, &in, &len);
+	if (r == 0)
+		r = node_reader_records_take(&in, &record, &problem);
+	if (r == 0 && record.repairs.len > 0)
+		r = catalog_value_read(record.repairs, CATALOG_VALUE_DEPTH_MAX, &match->scratch,
+				       &repairs);
+	return r != 0 ? r
+		      : resolve(match, match->entries[header.position].item, record.it, repairs);
+}
+
+/* Once rows are renumbered, any new record may be the erased one that has only its number. */
+static void suspect_renumbered(struct node_match *match)
+{
+	bool has_moved = false;
+
+	for (uint32_t i = 1; i < match->row_count && !has_moved; i++) {
+		const char *id = id_of(match, i);
+
+		has_moved = match->items[i].is_paired && is_row_number(id) &&
+			    match->items[i].keys.exact[NODE_BASE_IDENTIFIER] != 0 &&
+			    match->items[i].keys.exact[NODE_BASE_IDENTIFIER] !=
+				    node_base_hash(&match->source, id, strlen(id));
+	}
+	for (size_t i = match->row_count; has_moved && i < match->count; i++)
+		match->items[i].is_suspect = true;
+}
+
+int node_match_finish(struct node_match *match)
+{
+	int r;
+
+	if (match->waiting == 0)
+		return 0;
+	if (fflush(match->spool) != 0 || fseek(match->spool, 0, SEEK_SET) != 0)
+		return -errno;
+	r = load_items(match);
+	if (r == 0)
+		r = node_pairing_run(match->items, match->count);
+	if (r == 0)
+		r = settle_claims(match);
+	if (r == 0)
+		r = index_group(&match->group, match->items, match->row_count);
+	if (match->has_bare_number)
+		suspect_renumbered(match);
+	for (; r == 0 && match->waiting > 0; match->waiting--)
+		r = replay(match);
+	return r;
 }

@@ -1,18 +1,74 @@
-#include "node/answer/problems.h"
 #include "node/http/api/node.h"
 
 #include <errno.h>
 #include <inttypes.h>
 #include <time.h>
 
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
+#include "node/answer/problems.h"
+#include "node/disk_health.h"
 #include "node/home/results.h"
 #include "node/home/services.h"
 #include "node/http/api/api.h"
-#include "node/http/api/harvest_metrics.h"
 #include "node/http/api/metrics.h"
-#include "node/disk_health.h"
+
+/* --- the metrics of harvests ------------------------------------------------------------------ */
+
+/* Formats the results of the scheduled harvests as OpenMetrics.
+ *
+ * Threads  any. */
+
+static const struct family {
+	const char *name, *help, *key;
+	bool is_time;
+} harvest_families[] = {
+	{"fedcat_harvest_failing", "Whether the harvest's last run failed.", "failed", false},
+	{"fedcat_harvest_late",
+	 "Whether the last run is over two intervals, and at least ten minutes, old.", "late",
+	 false},
+	{"fedcat_harvest_last_run_timestamp_seconds",
+	 "Start of the harvest's last finished run, or 0 if there is none.", "began_s", true},
+	{"fedcat_harvest_last_success_timestamp_seconds",
+	 "Start of the harvest's last successful run, or 0 if none is known.", "succeeded_s", true},
+};
+
+static int print_family(const struct family *family, const struct catalog_value *harvests,
+			struct catalog_buffer *buffer)
+{
+	int r = catalog_buffer_print(buffer, "# TYPE %s gauge\n", family->name);
+
+	if (r == 0 && family->is_time)
+		r = catalog_buffer_print(buffer, "# UNIT %s seconds\n", family->name);
+	if (r == 0)
+		r = catalog_buffer_print(buffer, "# HELP %s %s\n", family->name, family->help);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(harvests); i++) {
+		const struct catalog_value *harvest = catalog_value_at(harvests, i, NULL);
+		int64_t value = family->is_time ? catalog_value_get_int(harvest, family->key, 0)
+						: catalog_value_get_bool(harvest, family->key);
+
+		r = catalog_buffer_print(buffer, "%s{harvest=\"%s\"} %" PRId64 "\n", family->name,
+					 catalog_value_get_text(harvest, "name"), value);
+	}
+	return r;
+}
+
+/* Append the metrics for the list in the answer to "harvests".  Its names are distinct and contain
+ * only letters, digits, "-" and "_", so labels need no escaping.  Returns 0, -ENOMEM. */
+static int print_harvests(const struct catalog_value *harvests, struct catalog_buffer *buffer)
+{
+	int r = 0;
+
+	if (catalog_value_count(harvests) == 0)
+		return 0;
+	for (size_t i = 0; r == 0 && i < sizeof harvest_families / sizeof harvest_families[0]; i++)
+		r = print_family(&harvest_families[i], harvests, buffer);
+	return r;
+}
+
+/* --- the node --------------------------------------------------------------------------------- */
 
 static enum node_results_store store_state(const struct node_http_context *context)
 {
@@ -143,7 +199,7 @@ int node_http_node_metrics(struct node_http_context *context, struct node_http_r
 	}
 	reply->fresh = true;
 	node_http_node_check(context, status, harvests, &health);
-	r = node_harvest_metrics_print(catalog_value_get(harvests, "harvests"), &metrics);
+	r = print_harvests(catalog_value_get(harvests, "harvests"), &metrics);
 	catalog_value_free(harvests);
 	if (r == 0)
 		r = print_services(health.services, &metrics);

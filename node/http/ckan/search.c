@@ -7,21 +7,202 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/array.h"
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "node/answer/answer.h"
 #include "node/clock.h"
 #include "node/http/ckan/count.h"
 #include "node/http/ckan/dataset.h"
+#include "node/http/ckan/field.h"
 #include "node/http/ckan/filter.h"
 #include "node/http/ckan/lookup.h"
 #include "node/http/ckan/order.h"
 #include "node/http/ckan/parameter.h"
 #include "node/http/ckan/sort.h"
-#include "node/http/ckan/stream.h"
 
 #define RANKED_MAX  CATALOG_INDEX_HITS_MAX /* further matches are in arrival order */
 #define WORDS_LEAST 3                      /* minimum query length for partial matching */
+
+/* --- streams ---------------------------------------------------------------------------------- */
+
+/* Streams a list of datasets or of their names as JSON. */
+
+#define NAMES_MAX 65536 /* that are sorted with one snapshot */
+
+/* Allocate it with calloc(), and fill in the first group of members. */
+struct stream {
+	struct catalog_buffer text, after; /* before and after the list */
+	struct catalog_value *fields;      /* dataset fields to include; NULL or empty: all */
+	bool is_names;
+	size_t names_left; /* that follow those that were added, in the order of names */
+	struct node_ckan_sort_position last;
+
+	const struct node_ckan *ckan;
+	char *site, *base;
+	struct node_ckan_entry *entries;
+	size_t count, room, next;
+	bool has_one, has_ended;
+	size_t read; /* of text */
+};
+
+#define STEP_BYTES ((size_t)64 * 1024) /* made with one snapshot, or one dataset that is longer */
+
+/* NULL is allowed */
+static void free_stream(struct stream *stream)
+{
+	if (stream == NULL)
+		return;
+	catalog_value_free(stream->fields);
+	catalog_buffer_close(&stream->text);
+	catalog_buffer_close(&stream->after);
+	free(stream->site);
+	free(stream->base);
+	free(stream->entries);
+	free(stream);
+}
+
+static void end_stream(void *arg)
+{
+	free_stream(arg);
+}
+
+static int separate(struct stream *stream)
+{
+	int r = stream->has_one ? catalog_buffer_append(&stream->text, ",\n", 2) : 0;
+
+	stream->has_one = true;
+	return r;
+}
+
+static int add_row(struct stream *stream, const struct node_ckan_match *match, size_t row)
+{
+	struct catalog_index_keys keys;
+	int r;
+
+	if (stream->is_names) /* slugs need no escaping */
+		return separate(stream) != 0
+			       ? -ENOMEM
+			       : catalog_buffer_print(&stream->text, "\"%s\"",
+						      node_ckan_match_keys(match, row, &keys));
+	r = CATALOG_ARRAY_RESERVE(&stream->entries, &stream->room, stream->count + 1);
+	if (r == 0)
+		stream->entries[stream->count++] = node_ckan_match_entry(match, row);
+	return r;
+}
+
+/* Add the live rows of node_ckan_sort_page() to the list, and set last.  Returns likewise. */
+static int add_to_stream(struct stream *stream, const struct node_ckan_sort *order, size_t offset,
+			 size_t count)
+{
+	size_t *rows = calloc(count + 1, sizeof *rows);
+	int r = rows != NULL ? node_ckan_sort_page(order, offset, count, rows, &stream->last)
+			     : -ENOMEM;
+
+	for (size_t i = 0; r == 0 && i < count; i++)
+		if (rows[i] < order->match->live_end)
+			r = add_row(stream, order->match, rows[i]);
+	free(rows);
+	return r;
+}
+
+static int write_names(struct stream *stream)
+{
+	struct node_ckan_match match;
+	const struct node_ckan_sort order = {
+		.match = &match, .sort = "name asc", .previous = &stream->last};
+	size_t offset = 0, count = NAMES_MAX;
+	struct node_error error;
+	int r = node_ckan_match_open(stream->ckan, NULL, &match, &error);
+
+	if (r == 0)
+		r = node_ckan_sort_seek(&order, &offset);
+	if (r == 0) {
+		size_t left = node_ckan_match_size(&match) - offset;
+
+		left = left < stream->names_left ? left : stream->names_left;
+		count = left < count ? left : count;
+		stream->names_left = left == count ? 0 : stream->names_left - count;
+		r = add_to_stream(stream, &order, offset, count);
+	}
+	node_ckan_match_close(&match);
+	return r == -EAGAIN ? -EIO : r;
+}
+
+static int write_dataset(struct stream *stream, struct catalog_txn *txn, struct node_ckan_entry at)
+{
+	bool has_fields = catalog_value_count(stream->fields) > 0;
+	struct catalog_value *value = NULL;
+	int r = (has_fields ? node_ckan_dataset_make : node_ckan_dataset_make_exact)(
+		stream->ckan, txn, at, stream->site, stream->base, &value);
+
+	if (r == 0 && has_fields)
+		r = node_ckan_field_select(stream->fields, &value);
+	if (r == 0)
+		r = separate(stream);
+	if (r == 0)
+		r = catalog_json_write(value, CATALOG_JSON_COMPACT, &stream->text);
+	catalog_value_free(value);
+	return r == -ENOENT ? 0 : r;
+}
+
+/* Make the next part of the text. */
+static int make_more(struct stream *stream)
+{
+	struct catalog_txn *txn;
+	int r;
+
+	stream->text.len = stream->read = 0;
+	if (stream->names_left > 0)
+		return write_names(stream);
+	if (stream->next == stream->count) {
+		stream->has_ended = true;
+		return catalog_buffer_append(&stream->text, stream->after.bytes, stream->after.len);
+	}
+	r = catalog_store_begin(stream->ckan->store, &txn);
+	if (r != 0)
+		return r;
+	while (r == 0 && stream->next < stream->count && stream->text.len < STEP_BYTES)
+		r = write_dataset(stream, txn, stream->entries[stream->next++]);
+	catalog_store_end(txn);
+	return r;
+}
+
+static ssize_t read_stream(void *arg, char *ret_bytes, size_t len_max)
+{
+	struct stream *stream = arg;
+	size_t len;
+
+	while (stream->read == stream->text.len) {
+		int r = stream->has_ended ? 0 : make_more(stream);
+
+		if (r != 0)
+			return r;
+		if (stream->has_ended && stream->read == stream->text.len)
+			return 0;
+	}
+	len = stream->text.len - stream->read;
+	len = len < len_max ? len : len_max;
+	memcpy(ret_bytes, stream->text.bytes + stream->read, len);
+	stream->read += len;
+	return (ssize_t)len;
+}
+
+/* Set the list as the reply's body, or as its stream if it is long, and pass its ownership to the
+ * reply.  Datasets withdrawn meanwhile are omitted.  Returns 0, -ENOMEM, -EIO. */
+static int send_stream(const struct node_http_context *http, struct stream *stream,
+		       struct node_http_reply *reply)
+{
+	stream->ckan = node_ckan_of(http);
+	stream->site = strdup(http->site);
+	stream->base = strdup(http->base);
+	reply->stream = (struct node_http_reply_stream){.read = read_stream,
+							.end = end_stream,
+							.arg = stream,
+							.len = NODE_HTTP_REPLY_LEN_UNKNOWN};
+	return stream->site != NULL && stream->base != NULL ? node_http_reply_settle(reply)
+							    : -ENOMEM;
+}
 
 /* --- matching ----------------------------------------------------------------------------- */
 
@@ -263,18 +444,17 @@ static int locate(struct node_ckan_call *ask, struct page *page)
 
 /* Add the rows of the page, and remember its end.  An empty page would be taken for the last, so
  * one of withdrawn listings has the next rows instead. */
-static int fill(struct page *page, struct node_ckan_stream *stream)
+static int fill(struct page *page, struct stream *stream)
 {
 	struct node_ckan_order_mark *mark = &page->mark;
-	size_t most =
-		page->most < NODE_CKAN_STREAM_NAMES_MAX ? page->most : NODE_CKAN_STREAM_NAMES_MAX;
+	size_t most = page->most < NAMES_MAX ? page->most : NAMES_MAX;
 	int r = 0;
 
 	for (size_t at = mark->offset;
 	     r == 0 && most > 0 && at < page->total && stream->count == 0 && !stream->has_one;
 	     at += most) {
-		r = node_ckan_stream_add(stream, &page->order, at,
-					 most < page->total - at ? most : page->total - at);
+		r = add_to_stream(stream, &page->order, at,
+				  most < page->total - at ? most : page->total - at);
 		if (at == mark->offset)
 			mark->last = stream->last;
 	}
@@ -333,7 +513,7 @@ static int send_page(struct node_ckan_call *ask, enum form form, int64_t start, 
 		.start = (size_t)start,
 		.most = (size_t)most,
 		.order = {&page.match, node_ckan_call_text(ask, "sort"), &page.ranked, 0, NULL}};
-	struct node_ckan_stream *stream = calloc(1, sizeof *stream);
+	struct stream *stream = calloc(1, sizeof *stream);
 	int r;
 
 	if (stream == NULL)
@@ -354,8 +534,8 @@ static int send_page(struct node_ckan_call *ask, enum form form, int64_t start, 
 	catalog_index_found_close(&page.ranked);
 	node_ckan_match_close(&page.match);
 	if (r == 0)
-		return node_ckan_stream_send(ask->http, stream, ask->reply);
-	node_ckan_stream_free(stream);
+		return send_stream(ask->http, stream, ask->reply);
+	free_stream(stream);
 	return r;
 }
 

@@ -7,24 +7,95 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
 #include "catalog/base/count.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/xml.h"
+#include "catalog/ledger/log/arrival.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/search/index/entry.h"
+#include "catalog/search/query/index.h"
 #include "catalog/vocabulary/theme.h"
 #include "node/budget.h"
 #include "node/home/config.h"
 #include "node/http/export/stamp.h"
 #include "node/http/oai/record.h"
-#include "node/http/oai/theme_set.h"
 #include "node/http/oai/token.h"
 
 #define DAY_SECONDS     86400
 #define TOKEN_DAYS      7 /* as advertised; a token is valid for the life of the store */
 #define ENTRIES_AT_ONCE 10000
+
+/* --- the set of a theme ----------------------------------------------------------------------- */
+
+/* Skips the listings of other themes without reading them.  The theme's listings are
+ * hashed into a bitmap of constant size. */
+
+#define WORDS 32768
+
+struct theme_set {
+	struct catalog_index_entry_reader indexed;
+	uint64_t words[WORDS]; /* each for 64 neighbouring entries */
+};
+
+static uint64_t *word_of(struct theme_set *set, uint32_t log, uint64_t index)
+{
+	return &set->words[(log * UINT64_C(20251) + index / 64) % WORDS]; /* the golden ratio */
+}
+
+static bool add_match(void *arg, uint32_t log, uint64_t index)
+{
+	*word_of(arg, log, index) |= UINT64_C(1) << index % 64;
+	return false;
+}
+
+/* Only an indexed entry is known not to have the theme. */
+static uint64_t skip_other_themes(void *arg, uint32_t log, uint64_t index)
+{
+	struct theme_set *set = arg;
+	uint64_t word = *word_of(set, log, index);
+
+	if (word == 0 && index % 64 == 0 &&
+	    catalog_index_entry_count(&set->indexed, log, index, 64) == 64)
+		return 64;
+	return catalog_index_entry_count(&set->indexed, log, index, ~word >> index % 64 & 1);
+}
+
+/* Filter a walk for a theme, numbered as for catalog_theme_code().  Withdrawals, hidden listings
+ * and a few others still pass.  Free the result after the last step of the walk.  It is NULL, and
+ * the walk is unchanged, if the index cannot be searched completely. */
+static struct theme_set *new_theme_set(struct catalog_txn *txn, uint32_t theme,
+				       struct catalog_arrival_walk *walk)
+{
+	struct theme_set *set = calloc(1, sizeof *set);
+	struct catalog_query query = {.text = "", .limit = 1, .wants = add_match, .wants_arg = set};
+	struct catalog_found found = {0};
+	const char *why;
+
+	query.theme = theme < CATALOG_THEME_CODES ? catalog_theme_code(theme) : "none";
+	if (set != NULL && catalog_index_find(txn, &query, &found, &why) == 0 && !found.partial) {
+		set->indexed.txn = txn;
+		catalog_arrival_walk_filter(
+			walk, (struct catalog_arrival_filter){skip_other_themes, set});
+	} else {
+		free(set);
+		set = NULL;
+	}
+	catalog_index_found_close(&found);
+	return set;
+}
+
+static void free_theme_set(struct theme_set *set)
+{
+	if (set != NULL)
+		catalog_store_cursor_close(set->indexed.cursor);
+	free(set);
+}
+
+/* --- requests and responses ------------------------------------------------------------------- */
 
 /* The protocol's arguments. */
 enum argument {
@@ -385,7 +456,7 @@ static int list(struct question *question, enum node_http_record_part part)
 	struct catalog_arrival_walk *walk = NULL;
 	struct catalog_arrival arrival;
 	struct node_http_token token = {0};
-	struct node_http_theme_set *theme = NULL;
+	struct theme_set *theme = NULL;
 	uint64_t cursor;
 	int r = 0;
 
@@ -400,7 +471,7 @@ static int list(struct question *question, enum node_http_record_part part)
 	if (r == 0 && token.set == NODE_HTTP_TOKEN_MEMBER)
 		catalog_arrival_walk_filter(walk, catalog_arrival_only(&token.number));
 	else if (r == 0 && token.set == NODE_HTTP_TOKEN_THEME)
-		theme = node_http_theme_set_new(question->txn, token.number, walk);
+		theme = new_theme_set(question->txn, token.number, walk);
 	if (r == 0)
 		r = next_record(question, &token, walk, &arrival);
 	for (size_t i = 0;
@@ -414,7 +485,7 @@ static int list(struct question *question, enum node_http_record_part part)
 	}
 	if (r == 0)
 		token.place = arrival.place;
-	node_http_theme_set_free(theme);
+	free_theme_set(theme);
 	catalog_arrival_walk_close(walk);
 	if (r != 0 && r != -ENOENT)
 		return r;

@@ -1,16 +1,176 @@
 #include "node/http/page/search/results.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/search/mention/mention.h"
+#include "catalog/search/mention/place.h"
+#include "node/answer/control.h"
+#include "node/http/page/member_search.h"
+#include "node/http/page/names.h"
+#include "node/http/page/page.h"
 #include "node/http/page/search/examples.h"
 #include "node/http/page/search/facets.h"
 #include "node/http/page/search/front.h"
 #include "node/http/page/search/hits.h"
-#include "node/http/page/member_search.h"
-#include "node/http/page/search/translated.h"
-#include "node/http/page/search/understood.h"
+
+/* --- translations ----------------------------------------------------------------------------- */
+
+/* The languages in which a query was searched. */
+
+#define SUGGESTED_MAX 5 /* languages */
+
+/* Whether one of the first count items of searched is in a language. */
+static bool has_language(const struct catalog_value *searched, size_t count, const char *language)
+{
+	for (size_t i = 0; i < count; i++)
+		if (strcmp(catalog_value_get_text(catalog_value_at(searched, i, NULL), "language"),
+			   language) == 0)
+			return true;
+	return false;
+}
+
+/* Highlight the translations in hits.  Returns the number of their languages, other than own. */
+static int64_t add_words(struct node_page *page, const struct catalog_value *searched,
+			 const char *own)
+{
+	int64_t count = 0;
+
+	for (size_t i = 0; i < catalog_value_count(searched); i++) {
+		const struct catalog_value *one = catalog_value_at(searched, i, NULL);
+		const struct catalog_value *words = catalog_value_get(one, "translations");
+		const char *language = catalog_value_get_text(one, "language");
+
+		count += language[0] != '\0' && strcmp(language, own) != 0 &&
+			 !has_language(searched, i, language);
+		for (size_t k = 0; k < catalog_value_count(words); k++)
+			node_highlight_add(&page->translations,
+					   catalog_value_text(catalog_value_at(words, k, NULL)),
+					   language);
+	}
+	return count;
+}
+
+/* Add the data of translations.html, and set page->translations from page->highlight. */
+static void add_translated(struct node_page *page, const struct catalog_value *found)
+{
+	static const struct node_http_search_change on = {"translate", NULL};
+	static const struct node_http_search_change off = {"translate", "no"};
+	const struct catalog_value *searched = catalog_value_get(found, "searched");
+	const char *own = catalog_value_get_text(found, "query_lang");
+	const char *mode = node_page_parameter(page, "translate");
+	struct node_view *view;
+	int64_t others;
+
+	if (strcmp(mode, "no") == 0)
+		node_page_target(page, page->view, "translate_url", "/", &on, 1);
+	if (strcmp(mode, "only") == 0)
+		node_page_target(page, page->view, "main_url", "/", &on, 1);
+	node_view_flag(page->view, "not_translated",
+		       catalog_value_get(catalog_value_get(found, "others"), "left_out") != NULL);
+	page->translations = page->highlight;
+	if (catalog_value_count(searched) == 0)
+		return;
+	others = add_words(page, searched, own);
+	view = node_view_map(page->view, "translations");
+	node_page_target(page, view, "url", "/", &off, 1);
+	node_view_number(view, "count", others + 1);
+	node_names_add(page, view, "language", "language", others > 0 ? own : "");
+}
+
+/* Add the catalogue's main languages, as advice for a query that could not be translated. */
+static void suggest_languages(struct node_page *page, struct node_session *session)
+{
+	struct catalog_value *request = catalog_map_new(), *found = NULL;
+	struct node_view *list = node_view_list(page->view, "try_languages");
+	const struct catalog_value *values;
+
+	catalog_map_text(&request, "op", "search");
+	catalog_map_text(&request, "facets", "language");
+	catalog_map_count(&request, "limit", 1);
+	if (request != NULL)
+		(void)node_control_handle(session, request, &found, NULL); /* else no advice */
+	values = catalog_value_get(catalog_value_get(found, "facets"), "language");
+	for (size_t i = 0; i < catalog_value_count(values) && i < SUGGESTED_MAX; i++)
+		node_names_add(page, list, NULL, "language",
+			       catalog_value_get_text(catalog_value_at(values, i, NULL), "value"));
+	catalog_value_free(request);
+	catalog_value_free(found);
+}
+
+/* --- places and periods ----------------------------------------------------------------------- */
+
+/* The places and periods that were recognised in a query. */
+
+/* A country has the same name as on the other pages, which the operator may have chosen. */
+static void add_place(struct node_page *page, struct node_view *view,
+		      const struct catalog_value *item)
+{
+	const char *code = catalog_value_get_text(item, "code");
+	const struct catalog_place *place = catalog_place_find(code);
+
+	if (place == NULL)
+		node_view_text(view, "place", catalog_value_get_text(item, "text"));
+	else if (catalog_place_kind(place) == CATALOG_PLACE_COUNTRY)
+		node_names_add(page, view, "place", "country", code);
+	else
+		node_view_text(view, "place", catalog_place_name(place, page->locale.tag));
+}
+
+/* The open end of a period is "". */
+static void add_year(struct node_page *page, struct node_view *view, const char *key, int64_t year)
+{
+	char digits[24] = "";
+
+	if (year > CATALOG_MENTION_YEAR_MIN && year < CATALOG_MENTION_YEAR_MAX)
+		(void)snprintf(digits, sizeof digits, "%" PRId64, year); /* it fits */
+	node_names_add(page, view, key, "year", digits);
+}
+
+static void add_period(struct node_page *page, struct node_view *view,
+		       const struct catalog_value *item)
+{
+	int64_t from = catalog_value_get_int(item, "from", CATALOG_MENTION_YEAR_MIN);
+	int64_t to = catalog_value_get_int(item, "to", CATALOG_MENTION_YEAR_MAX);
+
+	if (from == to) {
+		add_year(page, view, "year", from);
+	} else {
+		add_year(page, view, "start", from);
+		add_year(page, view, "end", to);
+	}
+}
+
+/* Add to search.html's data how the query was read, with a link to search the words only, or the
+ * link back from such a search.  found is the response to "search". */
+static void add_understood(struct node_page *page, const struct catalog_value *found)
+{
+	const struct catalog_value *items = catalog_value_get(found, "understood");
+	bool is_literal = strcmp(node_page_parameter(page, "literal"), "yes") == 0;
+	const struct node_http_search_change other = {"literal", is_literal ? NULL : "yes"};
+	struct node_view *view, *list;
+
+	if (is_literal && node_page_is_given(page, "q"))
+		node_page_target(page, page->view, "recognise_url", "/", &other, 1);
+	if (catalog_value_count(items) == 0)
+		return;
+	view = node_view_map(page->view, "understood");
+	node_page_target(page, view, "url", "/", &other, 1);
+	list = node_view_list(view, "items");
+	for (size_t i = 0; i < catalog_value_count(items); i++) {
+		const struct catalog_value *item = catalog_value_at(items, i, NULL);
+
+		if (strcmp(catalog_value_get_text(item, "kind"), "place") == 0)
+			add_place(page, node_view_map(list, NULL), item);
+		else
+			add_period(page, node_view_map(list, NULL), item);
+	}
+}
+
+/* --- above the list --------------------------------------------------------------------------- */
 
 static void add_orders(const struct node_page *page)
 {
@@ -163,12 +323,12 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	if (total + more > 0) /* other orders have only matches of the words */
 		add_orders(page);
 	add_meant(page, catalog_value_get_text(found, "did_you_mean"));
-	node_understood_add(page, found);
+	add_understood(page, found);
 	node_facets_add_filters(page, found);
 	node_facets_add(page, found);
 	node_highlight_read(&page->highlight, query);
 	node_highlight_skip(&page->highlight, query, page->texts);
-	node_translated_add(page, found);
+	add_translated(page, found);
 	node_hits_add(page, view, found);
 	if (catalog_value_count(hits) > 0 && total + more > 0)
 		add_downloads(page, found);
@@ -190,7 +350,7 @@ void node_results_write(struct node_page *page, struct node_session *session,
 		if (catalog_value_get_bool(found, "untranslated") &&
 		    (catalog_value_get_count(found, "total") == 0 ||
 		     catalog_value_get(found, "did_you_mean") == NULL))
-			node_translated_suggest(page, session);
+			suggest_languages(page, session);
 		add_semantic(page, session, found);
 		write_found(page, found);
 	} else {
