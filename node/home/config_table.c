@@ -145,6 +145,55 @@ static int check_embedder(enum setting setting, const char *text, struct node_er
 		"or query; http:// is only for loopback and private networks");
 }
 
+/* The settings of the site and of outside services. */
+static int set_site_or_service(struct node_config *config, enum setting setting, const char *text,
+			       struct node_error *ret_error)
+{
+	switch (setting) {
+	case SETTING_PUBLIC_URL: return node_config_value_url(text, config->public_url, ret_error);
+	case SETTING_PUBLIC_INBOX:
+		return node_config_value_url(text, config->public_inbox, ret_error);
+	case SETTING_OLD_URLS: return node_config_value_urls(text, config->old_urls, ret_error);
+	case SETTING_TRUSTED_PROXIES:
+		return node_config_value_networks(text, config->trusted_proxies, ret_error);
+	case SETTING_CONTACT: return node_config_value_email(text, config->contact, ret_error);
+	case SETTING_OPERATOR_CONTACT:
+		return node_config_value_email(text, config->operator_contact, ret_error);
+	case SETTING_SITE_TITLE: return set_line(text, config->site.title, ret_error);
+	case SETTING_SITE_EDITOR:
+		return node_config_value_url(text, config->site.editor, ret_error);
+	case SETTING_SITE_LOGO: return node_config_value_path(text, config->site.logo, ret_error);
+	case SETTING_SITE_COLOUR: return set_colour(text, &config->site, ret_error);
+	case SETTING_SITE_IMPRINT:
+		return node_config_value_path(text, config->site.imprint, ret_error);
+	case SETTING_SITE_PRIVACY:
+		return node_config_value_path(text, config->site.privacy, ret_error);
+	case SETTING_SITE_FILTER: return set_line(text, config->site.filter, ret_error);
+	case SETTING_SITE_PLACE_NAMES:
+		return node_config_value_path(text, config->site.place_names, ret_error);
+	case SETTING_CUSTODY:
+	case SETTING_USAGE: return set_word(config, setting, text, ret_error);
+	case SETTING_COLLECT_USAGE:
+		return node_config_value_yes(text, &config->collects_usage, ret_error);
+	case SETTING_SEND_REFERRER:
+		return node_config_value_yes(text, &config->sends_referrer, ret_error);
+	case SETTING_BEHIND_TLS: return node_config_value_yes(text, &config->behind_tls, ret_error);
+	case SETTING_TRANSLATOR:
+	case SETTING_TRANSLATE_TO:
+	case SETTING_TRANSLATE_FROM: return check_translator(setting, text, ret_error);
+	case SETTING_TRANSLATOR_MODEL:
+	case SETTING_TRANSLATOR_KEY_FILE: return 0;
+	case SETTING_EMBEDDER:
+	case SETTING_EMBEDDER_MODEL:
+	case SETTING_EMBEDDER_KEY_FILE:
+	case SETTING_EMBEDDER_QUERY_PREFIX:
+	case SETTING_EMBEDDER_LISTING_PREFIX: return check_embedder(setting, text, ret_error);
+	default: break;
+	}
+	assert(false); /* a row without a case; node_config_load() parses the default of each */
+	return -EINVAL;
+}
+
 int node_config_table_set(struct node_config *config, size_t row, const char *text,
 			  struct node_error *ret_error)
 {
@@ -207,46 +256,6 @@ int node_config_table_set(struct node_config *config, size_t row, const char *te
 		return node_config_value_path(text, config->member_key_file, ret_error);
 	case SETTING_NODE_KEY_FILE:
 		return node_config_value_path(text, config->node_key_file, ret_error);
-	case SETTING_PUBLIC_URL: return node_config_value_url(text, config->public_url, ret_error);
-	case SETTING_PUBLIC_INBOX:
-		return node_config_value_url(text, config->public_inbox, ret_error);
-	case SETTING_OLD_URLS: return node_config_value_urls(text, config->old_urls, ret_error);
-	case SETTING_TRUSTED_PROXIES:
-		return node_config_value_networks(text, config->trusted_proxies, ret_error);
-	case SETTING_CONTACT: return node_config_value_email(text, config->contact, ret_error);
-	case SETTING_OPERATOR_CONTACT:
-		return node_config_value_email(text, config->operator_contact, ret_error);
-	case SETTING_SITE_TITLE: return set_line(text, config->site.title, ret_error);
-	case SETTING_SITE_EDITOR:
-		return node_config_value_url(text, config->site.editor, ret_error);
-	case SETTING_SITE_LOGO: return node_config_value_path(text, config->site.logo, ret_error);
-	case SETTING_SITE_COLOUR: return set_colour(text, &config->site, ret_error);
-	case SETTING_SITE_IMPRINT:
-		return node_config_value_path(text, config->site.imprint, ret_error);
-	case SETTING_SITE_PRIVACY:
-		return node_config_value_path(text, config->site.privacy, ret_error);
-	case SETTING_SITE_FILTER: return set_line(text, config->site.filter, ret_error);
-	case SETTING_SITE_PLACE_NAMES:
-		return node_config_value_path(text, config->site.place_names, ret_error);
-	case SETTING_CUSTODY:
-	case SETTING_USAGE: return set_word(config, setting, text, ret_error);
-	case SETTING_COLLECT_USAGE:
-		return node_config_value_yes(text, &config->collects_usage, ret_error);
-	case SETTING_SEND_REFERRER:
-		return node_config_value_yes(text, &config->sends_referrer, ret_error);
-	case SETTING_BEHIND_TLS: return node_config_value_yes(text, &config->behind_tls, ret_error);
-	case SETTING_TRANSLATOR:
-	case SETTING_TRANSLATE_TO:
-	case SETTING_TRANSLATE_FROM: return check_translator(setting, text, ret_error);
-	case SETTING_TRANSLATOR_MODEL:
-	case SETTING_TRANSLATOR_KEY_FILE: return 0;
-	case SETTING_EMBEDDER:
-	case SETTING_EMBEDDER_MODEL:
-	case SETTING_EMBEDDER_KEY_FILE:
-	case SETTING_EMBEDDER_QUERY_PREFIX:
-	case SETTING_EMBEDDER_LISTING_PREFIX: return check_embedder(setting, text, ret_error);
-	case SETTING_COUNT: break;
+	default: return set_site_or_service(config, setting, text, ret_error);
 	}
-	assert(false); /* not a row of the table */
-	return -EINVAL;
 }
