@@ -1,5 +1,5 @@
 # The commands that the manual prints.
-EXTRA_DIST += %D%/lib.sh %D%/shown_output.py
+EXTRA_DIST += %D%/datasets.csv %D%/lib.sh %D%/shown_output.py
 DEFAULT_TESTS += %D%/test_finding.sh
 DEFAULT_TESTS += %D%/test_operating.sh
 DEFAULT_TESTS += %D%/test_publishing.sh

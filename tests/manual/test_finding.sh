@@ -6,46 +6,86 @@ pages='search semantic-search reuse receipts data python api ckan standards mcp 
 	tested-systems'
 # shellcheck source=tests/manual/lib.sh
 . "$srcdir/tests/manual/lib.sh"
-prepare
 
-# data.md and receipts.md
-expect 0 fedcat publish hospitals.json --prefix hospital- --dir hd/nbs
-typed hd/nbs 'fedcat scan'
+expect 0 fedcat federation create "Health and Data" --out hd --member "nbs=Bureau of Statistics,country=KE"
+expect 0 fedcat publish "$srcdir/tests/manual/datasets.csv" --dir hd/nbs
+
+# search.md, semantic-search.md, dictionaries.md and reuse.md
+shows search.md hd/nbs 'fedcat search rice yield'
+shows search.md hd/nbs 'fedcat search "rice Kenya 2024"'
+shows search.md hd/nbs 'fedcat search --country KE --country TZ --facets year'
+shows search.md hd/nbs 'fedcat search "primery schools"'
+shows search.md hd/nbs 'fedcat search riz --lang fr'
+shows search.md hd/nbs 'fedcat search rice --explain'
+shows semantic-search.md hd/nbs 'fedcat search "where can children learn to read" --semantic'
+shows dictionaries.md hd/nbs 'fedcat dictionary'
+shows reuse.md hd/nbs 'fedcat show nbs/rice-prices'
+shows reuse.md hd/nbs 'fedcat search rice --availability open --permits commercial'
+
+# receipts.md
+typed hd/nbs 'fedcat prove nbs/rice-yield-2024 --output rice.tlog-proof'
+shows receipts.md hd/nbs 'fedcat verify rice.tlog-proof --charter hd/charter'
+
+# data.md: the scan has a node of its own, whose listings have no files to download.
+expect 0 fedcat federation create Scans --out scans --member "nbs=Bureau,country=KE"
+catalogue 2023 2024 >unlinked.json
+expect 0 fedcat publish unlinked.json --dir scans/nbs
+typed scans/nbs 'fedcat scan'
 says out 'Nothing was signed'
-typed hd/nbs 'fedcat prove nbs/rice-yield-2024 --output rice.tlog-proof' nbs/ nbs/hospital-
-typed hd/nbs 'fedcat verify rice.tlog-proof --charter hd/charter'
-says out 'newest version'
 
-serve
-as_printed api.md "curl -s 'localhost:7480/api/v1/search?q=rice&limit=1'"
+fedcatd --dir hd/nbs --listen 127.0.0.1:0 --http 127.0.0.1:0 2>fedcatd.log &
+trap 'fedcat stop --dir "$work/hd/nbs" >/dev/null || :; rm -rf "$work"' EXIT
+within 60 test -s hd/nbs/addresses
+http=$(awk '$1 == "http" {print $2}' hd/nbs/addresses)
+export XDG_STATE_HOME=$PWD/state XDG_CACHE_HOME=$PWD/cache
+
+# responds PAGE COMMAND [PLACEHOLDER VALUE]...: like shows, for a request to the running node.
+responds() {
+	shows "$1" hd/nbs "$2" localhost:7480 "$http" https://data.example.org "http://$http" "${@:3}"
+}
+
+# contains COMMAND TEXT [PLACEHOLDER VALUE]...: the response to a request whose output no page shows has the text.
+contains() {
+	typed hd/nbs "$1" localhost:7480 "$http" "${@:3}"
+	says out "$2"
+}
+
+# api.md
+responds api.md "curl -s 'localhost:7480/api/v1/search?q=rice+yield&limit=1' | jq '.total, (.hits[] | {member, id, title})'"
+responds api.md "curl -s 'localhost:7480/api/v1/search?q=accidents+Taiwan+2015' | jq -c '.understood[]'"
+responds api.md "curl -s 'localhost:7480/api/v1/search?q=where+children+learn&semantic=yes' | jq -c .semantic"
+responds api.md "curl -s 'localhost:7480/api/v1/search?q=rice+yield' | jq -c '.hits[0].use.because'"
+responds api.md "curl -s 'localhost:7480/search.csv?q=rice&bom=true'"
+responds api.md "curl -s 'localhost:7480/api/v1/search?limit=0'"
+typed '' 'curl -OJ localhost:7480/api/v1/listings/nbs/rice-yield-2024/receipt' localhost:7480 "$http"
+contains 'fedcat verify nbs-rice-yield-2024.tlog-proof --charter charter' 'newest version' '--charter ' '--charter hd/'
 curl -fsS "$http/api/openapi.json" | jq -r '.components.parameters as $all |
 	.paths["/api/v1/search"].get.parameters[] | $all[.["$ref"] | split("/") | last] |
 	select(.description | startswith("Filter by ") | not) | "\(.name) \(.description)"' >described
 in_table api.md
+[ "$(curl -s -H 'Accept: image/png' -w '%{http_code} ' -o out "$http/catalog" -o out "$http/api/v1/search")" = "406 200 " ] ||
+	fail "api.md says that only a path with several formats gives 406"
 
-shown 'fedcat search "rice yield" --country KE' nbs/rice-yield-2024
-shown 'fedcat search --country KE --country TZ --facets year' nbs/rice-yield-2024
-shown 'fedcat search rice --explain' nbs/rice-yield-2024
-shown 'fedcat search "where can children learn to read" --semantic' 'words only'
-shown "curl -s 'localhost:7480/api/v1/search?q=where+children+learn&semantic=yes'" '"semantic":'
-shown "curl -s 'localhost:7480/api/v1/search?q=rice&country=KE&country=TZ&facets=year'" 'Rice yield 2024'
-shown "curl -s 'localhost:7480/search.csv?q=rice&bom=true'" 'Rice yield 2024'
-shown 'fedcat search rice --use yes' nbs/rice-yield-2024
-shown 'fedcat search rice --availability open --permits commercial' nbs/rice-yield-2024
-shown 'curl -s localhost:7480/listing/nbs/rice-yield-2024.bib' 'title = {Rice yield 2024}'
-shown "curl -s 'localhost:7480/catalog.ttl?modified_since=2026-12-20'" 'Rice yield 2024' 2026 2020
-shown "curl -s 'localhost:7480/oai?verb=ListRecords&metadataPrefix=oai_dc&from=2026-12-01'" 'Rice yield 2024' 2026 2020
-shown "curl -s 'localhost:7480/feed.atom?theme=HEAL&since=2026-11-01'" '</feed>'
-shown "curl -s 'localhost:7480/api/3/action/package_search?q=rice&fq=res_format:CSV&rows=5'" '"success":true'
-typed '' 'curl -OJ localhost:7480/api/v1/listings/nbs/rice-yield-2024/receipt' localhost:7480 "$http"
-shown 'fedcat verify nbs-rice-yield-2024.tlog-proof --charter charter' 'newest version' '--charter ' '--charter one/'
-as_printed feeds.md 'curl -s localhost:7480/api/v1/changes.ndjson'
+# ckan.md, standards.md, mcp.md and feeds.md
+responds ckan.md \
+	"curl -s 'localhost:7480/api/3/action/package_search?q=rice&fq=res_format:CSV&fl=name,title' | jq -c .result.results"
+responds standards.md "curl -s 'localhost:7480/catalog.ttl?modified_since=2026-12-20'" 2026 2020
+responds standards.md 'curl -s localhost:7480/listing/nbs/rice-yield-2024.bib'
+contains "curl -s 'localhost:7480/oai?verb=ListRecords&metadataPrefix=oai_dc&from=2026-12-01'" 'Rice yield 2024' 2026 2020
+contains "curl -s 'localhost:7480/feed.atom?theme=HEAL&since=2026-11-01'" '</feed>'
+responds mcp.md \
+	"curl -s localhost:7480/mcp --json '{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"tools/list\"}' | jq -r '.result.tools[].name'"
+responds feeds.md "curl -s 'localhost:7480/api/v1/changes.ndjson?limit=1'"
 
-# data.md
-XDG_STATE_HOME=$PWD/state
-export XDG_STATE_HOME
-shown 'fedcat search rice yield --url https://data.example.org' 'Rice yield 2024' https://data.example.org "http://$http"
-shown 'fedcat show nbs/rice-yield-2024 --url https://data.example.org' Attested https://data.example.org "http://$http"
+# data.md and python.md
+responds data.md 'fedcat show nbs/rice-yield-2024 --url https://data.example.org'
+example="python3 -c 'import fedcat; print(fedcat.connect(\"https://data.example.org\").search(\"rice yield\")[0].title)'"
+if /usr/bin/python3 -c 'import cryptography, msgpack' 2>/dev/null; then
+	PYTHONPATH=$srcdir/tools/python PYTHONDONTWRITEBYTECODE=1 responds python.md "$example" python3 /usr/bin/python3
+else
+	echo "not run without cryptography and msgpack: $example"
+	echo "$example" >>run
+fi
 
 finish <<'COMMANDS'
 cli/api/test_feed.sh fedcat feed postgresql://analyst@localhost/catalogue
