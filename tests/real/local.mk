@@ -10,3 +10,6 @@ EXTRA_DIST += %D%/invenio-requirements.txt %D%/invenio_server.py
 REAL_TESTS += %D%/test_invenio.py
 REAL_TESTS += %D%/test_datacontract.py
 REAL_TESTS += %D%/test_embedders.py
+REAL_TESTS += %D%/test_duckdb.py
+EXTRA_DIST += %D%/openid_provider.py
+REAL_TESTS += %D%/test_single_sign_on.py
