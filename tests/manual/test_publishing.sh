@@ -10,11 +10,11 @@ prepare
 
 # tables.md, input-formats.md and mappings.md: dry runs
 block tables.md 1 | cmp - inventory.csv
-typed hd/nbs 'fedcat publish inventory.csv --dry-run --explain'
-says out 'rows-above-header'
+shows tables.md hd/nbs 'fedcat publish inventory.csv --dry-run --explain'
+counts=$(block publishing.md 2)
+[[ $(cat out) == *"$counts"* ]] || fail "publishing.md shows other input counts than: $(cat out)"
 gzip -k schools.json
-typed hd/nbs 'fedcat publish schools.json.gz --dry-run'
-grep -qE '^ +new +2$' out || fail "$(cat out)"
+shows input-formats.md hd/nbs 'fedcat publish schools.json.gz --dry-run'
 cat >contract.yaml <<'END'
 apiVersion: v3.0.2
 kind: DataContract
@@ -31,10 +31,8 @@ fedcat export --format native --dir hd/uni >out
 grep -q captain out && ! grep -q raw_line out || fail "$(cat out)"
 block mappings.md 1 >page.json
 block mappings.md 2 >museum.jq
-typed '' "jq -L . 'include \"museum\"; records | record' page.json"
-says out '"title": "Coins"'
-typed hd/nbs 'fedcat publish page.json --mapping museum.jq --dry-run'
-grep -qE '^ +new +1$' out || fail "$(cat out)"
+shows mappings.md '' "jq -L . 'include \"museum\"; records | record' page.json"
+shows mappings.md hd/nbs 'fedcat publish page.json --mapping museum.jq --dry-run'
 
 # sources.md
 # excerpt NUMBER: the output has each line that this block shows below its command, apart from "...".
@@ -58,44 +56,87 @@ excerpt 4
 sed -i 's/GBP 500 per year//' register.csv
 typed sources/bw "$update"
 excerpt 5
-typed sources/bw 'fedcat source set assets --answer change:BW-3=refuse'
-excerpt 6
-typed sources/bw 'fedcat source'
-typed sources/bw 'fedcat source show assets'
+shows sources.md sources/bw 'fedcat source set assets --answer change:BW-3=refuse'
+shows sources.md sources/bw 'fedcat withdraw BW-1'
+typed sources/bw "$update"
+says out 'BW-1: withdrawn'
+shows sources.md sources/bw 'fedcat source set assets --answer row:BW-1=accept'
+typed sources/bw "$update"
+grep -qE '^ +new +1$' out || fail "$(cat out)"
 typed sources/bw 'fedcat source set assets --default license=CC-BY-4.0 --default country=KE'
 typed sources/bw 'fedcat source set assets --url https://portal.example.org/register.csv --every 6h'
-typed sources/bw 'fedcat source remove assets'
+shows sources.md sources/bw 'fedcat source remove assets'
 
 # publishing.md: two sources of one member
-typed hd/nbs 'fedcat publish schools.json --withdraw-missing'
+shows publishing.md hd/nbs 'fedcat publish schools.json --withdraw-missing'
 typed hd/nbs 'fedcat publish hospitals.json --withdraw-missing --prefix hospital-'
 grep -qE '^ +new +2$' out || fail "$(cat out)"
 typed hd/nbs 'fedcat links --output links.csv' # these listings have no links
 says links.csv since
 
-# editor.md
-typed hd/nbs 'fedcat quality'
-says out 'Rice yield'
+# editor.md and inbox.md
 mkdir -p hd/nbs/editor
-block editor.md 1 >hd/nbs/editor/config
-typed hd/nbs 'sudo fedcat editor invite amina@example.org --role admin' 'sudo ' ''
-says out https://edit.example.org/invitation/
+block editor.md 2 >hd/nbs/editor/config
+shows editor.md hd/nbs 'sudo fedcat editor invite amina@example.org --role admin' 'sudo ' ''
+shows inbox.md hd/nbs 'fedcat member set --inbox https://example.org/requests'
+typed hd/nbs 'fedcat member set --applications yes'
+says out accepted
 
 # usage.md and listing.md
 serve
+curl -fsS -A Mozilla/5.0 -H 'Content-Type: application/json' -o out \
+	-d '{"member": "nbs", "id": "rice-yield-2024", "event": "view"}' "$http/api/v1/usage/report"
+is_counted() { curl -fsS "$http/api/v1/usage?member=nbs" | grep -qF '"views":1'; }
+within 60 is_counted
 typed one/nbs 'fedcat harvest --usage'
-shown 'fedcat usage' counted
-shown "curl -s 'localhost:7480/api/v1/usage?member=nbs&from=2026-03'" '"usage":'
-shown 'fedcat show nbs/rice-yield-2024 --cite bibtex' 'title = {Rice yield 2024}'
-typed one/nbs 'fedcat export --member nbs --output nbs.jsonld'
+shows usage.md one/nbs 'fedcat usage'
+shows usage.md one/nbs "curl -s 'localhost:7480/api/v1/usage?member=nbs&from=2026-03'" localhost:7480 "$http" 2026 2020
+shows listing.md one/nbs 'fedcat show nbs/rice-yield-2024 --json | jq -c .listing'
+shows listing.md one/nbs 'fedcat show nbs/rice-yield-2024 --cite bibtex'
+shows listing.md one/nbs 'fedcat export --member nbs --output nbs.jsonld'
 says nbs.jsonld 'Rice yield 2024'
+
+# A portal, a translation service and an inbox, each of which prints its address when it is ready.
+python3 -B "$srcdir/tests/cli/portal.py" >portal &
+servers=($!)
+PYTHONPATH=$srcdir/tests/editor python3 -B -c \
+	'import signal, translator; print(translator.Translator().url, flush=True); signal.pause()' >translator &
+servers+=($!)
+fedcat editor serve --dir one/nbs --listen 127.0.0.1:0 --inbox-listen 127.0.0.1:0 --json >editor 2>editor.log &
+servers+=($!)
+trap 'kill "${servers[@]}" || :; wait "${servers[@]}" || :; fedcat stop --dir "$work/one/nbs" >/dev/null || :; rm -rf "$work"' EXIT
+for server in portal translator editor; do
+	within 60 test -s $server
+done
+
+# harvesting.md
+portal=http://127.0.0.1:$(cat portal)/ckan
+shows harvesting.md hd/moh 'fedcat publish https://data.example.org --withdraw-missing' https://data.example.org "$portal" \
+	-missing "-missing --private-addresses yes --rate 6000 >report && sed 's|$portal|https://data.example.org|' report"
+
+# files.md: the file is stored as the editor stores an approved one
+printf 'village,depth_m\nKisumu,40\n' >village-wells.csv
+key=$(printf 'fedcat-thing-v1\0\1village-wells' | sha256sum | cut -c -64)
+sum=$(sha256sum <village-wells.csv | cut -c -64)
+install -D village-wells.csv "one/nbs/editor/files/$key/$sum"
+jq -c --arg key "$key" --arg sum "$sum" '{id: "village-wells", listing: {title: {en: "Village wells"}, license: "CC BY 4.0",
+	distribution: [{downloadURL: "\(.inbox)/files/\($key)/village-wells.csv",
+	checksum: {algorithm: "SHA-256", value: $sum}}]}}' editor >wells.json
+expect 0 fedcat publish wells.json --dir one/nbs
+shows files.md one/nbs 'fedcat get nbs/village-wells --output wells' --output '--private-addresses yes --output'
+
+# translation.md
+shows translation.md one/nbs 'fedcat translate --to fr,zh --translator http://localhost:5000' \
+	http://localhost:5000 "$(cat translator)"
+shows translation.md one/nbs 'fedcat translate --remove --to fr'
 
 # write-api.md
 shown 'TOKEN=$(fedcat token make library --prefix library-)' library ')' '); echo "$TOKEN" >token; fedcat token'
 TOKEN=$(cat token)
 export TOKEN
 typed '' "echo '{\"title\": {\"en\": \"Rice yield\"}}' >rice.json"
-shown 'curl -T rice.json -H "Authorization: Bearer $TOKEN" localhost:7480/api/v1/listings/library-rice' '"outcome":"new"'
+shows write-api.md one/nbs 'curl -s -T rice.json -H "Authorization: Bearer $TOKEN" localhost:7480/api/v1/listings/library-rice' \
+	localhost:7480 "$http"
 printf 'ID,Title,Licence\nlibrary-maps,Maps,CC0\n' >maps.csv
 shown 'curl -H "Authorization: Bearer $TOKEN" --data-binary @inventory.xlsx localhost:7480/api/v1/listings' '"new":1' \
 	inventory.xlsx maps.csv
@@ -103,11 +144,6 @@ shown 'curl -H "Authorization: Bearer $TOKEN" --data-binary @inventory.xlsx loca
 finish <<'COMMANDS'
 editor/portals/test_repositories.py fedcat publish https://zenodo.org/communities/NAME
 cli/source/test_source_shape.sh fedcat source set health --sheet Clinics --sheet Laboratories --heading-row 3 --group-by Title
-cli/source/test_harvest.sh fedcat publish https://data.example.org --withdraw-missing
-cli/publish/test_mapping.sh fedcat publish https://museum.example/api/search --mapping museum.jq
-cli/download/test_get.sh fedcat get nbs/rice-yield-2024 --output rice
-editor/officers/test_apply.py fedcat member set --applications yes
-editor/attached/test_dataset_page.py fedcat member set --inbox https://example.org/requests
 integration/test_editor_unit.sh sudo systemctl enable --now fedcat-editor
 editor/operate/test_invalid_listings.py fedcat show nbs/rice
 cli/source/test_source_forgotten.sh curl -H "Authorization: Bearer $TOKEN" --data-binary @inventory.xlsx 'localhost:7480/api/v1/listings?source=health'

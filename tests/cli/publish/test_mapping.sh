@@ -18,9 +18,9 @@ example 1 >page.json
 example 2 >museum.jq
 example 5 >table.jq
 
-expect 0 sh -c "$(example 3 | sed -n 1p)"
+expect 0 sh -c "$(example 3 | sed -n 's,^[$] jq ,jq ,p')"
 is '.title == "Coins"'
-expect 0 sh -c "$(example 3 | sed -n 2p)"
+expect 0 sh -c "$(example 3 | sed -n 's,^[$] fedcat ,fedcat ,p')"
 for mapping in museum.jq table.jq; do
 	expect 0 fedcat publish page.json --mapping $mapping --force-new-log
 	expect 0 fedcat export --format native
