@@ -295,16 +295,21 @@ static void put_title_link(struct catalog_reader_dataset *dataset,
 							      (const char *)link.bytes, link.len));
 }
 
+static void begin_row(struct catalog_reader_dataset *dataset)
+{
+	dataset->row_files = dataset->file_count;
+	dataset->excess += dataset->row_excess;
+	dataset->row_excess = 0;
+	memset(dataset->more_links, 0, sizeof dataset->more_links);
+}
+
 /* file_link is the result of find_file_link(). */
 static void put_row(struct catalog_reader_dataset *dataset, const struct catalog_value *cells,
 		    bool is_first, size_t file_link)
 {
 	const struct catalog_reader_columns *columns = dataset->columns;
 
-	dataset->row_files = dataset->file_count;
-	dataset->excess += dataset->row_excess;
-	dataset->row_excess = 0;
-	memset(dataset->more_links, 0, sizeof dataset->more_links);
+	begin_row(dataset);
 	for (size_t i = 0; i < columns->count && dataset->error == 0; i++) {
 		const struct catalog_reader_column *column = &columns->columns[i];
 		char room[32];

@@ -232,6 +232,35 @@ uint64_t catalog_index_collect_good(const struct catalog_index_search *search,
 	return good;
 }
 
+/* Offer a hit that no earlier page had.  Returns as catalog_index_best_keep(), or false if the hit
+ * is not wanted. */
+static bool offer(struct catalog_index_search *search, struct catalog_index_hit *hit)
+{
+	if (catalog_index_same_title_has(&search->given, hit->title))
+		return false;
+	if (search->query->least > 0 && is_poor(search, hit))
+		return false;
+	if (search->query->for_page || search->places != NULL)
+		catalog_index_missing_note(search, hit);
+	return catalog_index_best_keep(&search->best, hit);
+}
+
+/* Open the columns that the keys of a window need.  own is the reader's language, or 0. */
+static int open_keys(struct catalog_index_search *search, const struct catalog_index_part *segment,
+		     uint32_t window, uint32_t own, struct catalog_index_column *ret_modified,
+		     struct catalog_index_column *ret_spoken)
+{
+	int r = 0;
+
+	if (search->query->sort == CATALOG_QUERY_BY_MODIFIED)
+		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_MODIFIED,
+				ret_modified);
+	if (r == 0 && own != 0)
+		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_LANGUAGES,
+				ret_spoken);
+	return r;
+}
+
 int catalog_index_collect_best(struct catalog_index_search *search,
 			       const struct catalog_index_part *segment, uint32_t window,
 			       const uint16_t *slots, size_t count)
@@ -247,12 +276,8 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 	uint32_t own =
 		by_time || search->flat || grades != NULL ? 0 : search->plan->own; /* scorer.c */
 	float floor = floor_of(search, lone), partial_floor = floors_of(search).partial;
-	int r = 0;
+	int r = open_keys(search, segment, window, own, &modified, &spoken);
 
-	if (by_time)
-		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_MODIFIED, &modified);
-	if (r == 0 && own != 0)
-		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_LANGUAGES, &spoken);
 	if (r == 0 && search->best.titles != NULL)
 		r = open_groups(search, segment, window, slots, count, &groups);
 	if (r == 0 && search->mix != NULL)
@@ -301,13 +326,7 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 			r = given ? catalog_index_same_title_add(&search->given, hit.title) : 0;
 			continue;
 		}
-		if (given || catalog_index_same_title_has(&search->given, hit.title))
-			continue;
-		if (search->query->least > 0 && is_poor(search, &hit))
-			continue;
-		if (search->query->for_page || search->places != NULL)
-			catalog_index_missing_note(search, &hit);
-		if (catalog_index_best_keep(&search->best, &hit))
+		if (!given && offer(search, &hit))
 			floor = floor_of(search, lone);
 	}
 	catalog_index_match_set_floors(search->match, floors_of(search));
