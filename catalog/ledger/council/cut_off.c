@@ -1,3 +1,14 @@
+/* catalog/ledger/council/cut_off.c - prevents pruning from making a cut-off impossible.
+ *
+ * Pruning deletes superseded entries, and a cut-off can make such an entry current again.  For
+ * example, entry 30 publishes a listing and entry 50 replaces it.  A cut-off at size 40 revokes
+ * entry 50, so the listing returns to entry 30.  If that entry has been pruned, the listing is
+ * lost.
+ *
+ * Two rules prevent this.  A log is not pruned while an undecided motion has a cut-off for it,
+ * or while a rotation of its key is unfinished.  Conversely, catalog_cut_off_check() refuses a
+ * cut-off whose state this store has already pruned.
+ */
 #include "catalog/ledger/council/cut_off.h"
 
 #include <errno.h>

@@ -1,3 +1,24 @@
+/* catalog/ledger/council/latest.c - moves the cut-off of a suspension or expulsion to the end of
+ * the vote.
+ *
+ * Such a motion names a cut-off: the size of the member's log beyond which entries are revoked.
+ * The vote may take days, and the member may go on publishing in good faith.  For example, a
+ * motion suspends a member at size 40, and the log has 55 entries when the last vote arrives.
+ * The ballots then propose an amendment with the cut-off 55, so the 15 entries stay valid:
+ *
+ *   motion      [suspend at 40, latest]
+ *   amendment   [suspend at 55]
+ *
+ * Seats may have received different parts of the log.  The "reach" of a ballot is the sum of its
+ * cut-offs, and the ballot rules prefer the largest reach (rounds.c).
+ *
+ * Invariants:
+ * - The voters consent to this by voting for a motion that ends with "latest".
+ * - The amendment differs from the motion only in that last change and in larger cut-offs.
+ *   Every node checks this with catalog_latest_matches() before it accepts a ballot.
+ * - A seat raises a cut-off only to a verified checkpoint whose entries it has, and never in a
+ *   faulty log.
+ */
 #include "catalog/ledger/council/latest.h"
 
 #include <assert.h>

@@ -1,3 +1,21 @@
+/* catalog/ledger/council/poll.c - reads the seats' ballots, and turns their signatures into an
+ * amendment.
+ *
+ * No node has the task of announcing the result.  Every node, also one without a seat, reads the
+ * newest ballot in each seat's log and adopts the amendment once it has enough signatures.  For
+ * example, with a threshold of 2, a signed ballot for X in round 2 and another in round 3 adopt
+ * X.  The rounds need not be equal, because a seat signs only one amendment for each number
+ * (rounds.c).
+ *
+ * Invariants:
+ * - Only a verified ballot for the charter's next number is used.  Any other ballot counts as
+ *   absent, so a faulty seat cannot make the poll fail.
+ * - From edition 4, a current seat's signature is taken only from its ballot, never from its
+ *   vote.  A key that the motion adds to the council has no ballot yet, so its vote is its
+ *   signature.
+ * - The assembled amendment goes through catalog_charter_store_take(), which checks it like one
+ *   from a peer.
+ */
 #include "catalog/ledger/council/poll.h"
 
 #include <assert.h>

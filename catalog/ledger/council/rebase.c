@@ -1,3 +1,22 @@
+/* catalog/ledger/council/rebase.c - keeps a motion alive when another amendment takes its
+ * number.
+ *
+ * For example, two motions for amendment 7 each admit a member with the index 12.  After one is
+ * adopted, the other is rewritten as amendment 8 with the index 13, and the seats repeat their
+ * votes for it (seat.c).  If both motions had changed the profile, the second would be dropped
+ * instead, because its voters did not know the first change.
+ *
+ * catalog_rebase_on() collects the parts of the charter that the adopted amendments have changed
+ * (struct touched), compares each change of the motion with them, and then rewrites the motion.
+ * rebase.h lists the conflicts.
+ *
+ * Invariants:
+ * - The result depends only on the motion and the charter.  Votes name a motion by its hash, so
+ *   all nodes must produce the same bytes.
+ * - Only the number, the predecessor, the indexes of admitted members and the rotated keys of
+ *   seats change.  All other changes are copied byte for byte.
+ * - A motion that is already in force is returned under that number, and is not proposed again.
+ */
 #include "catalog/ledger/council/rebase.h"
 
 #include <assert.h>

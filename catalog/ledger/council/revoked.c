@@ -1,3 +1,24 @@
+/* catalog/ledger/council/revoked.c - finds the work that a member lost through a cut-off.
+ *
+ * A cut-off revokes a thief's entries and the member's own entries alike.  They are set aside
+ * (beyond.h), so that the member can review them and publish the good ones again.  For example,
+ * after a cut-off at size 40:
+ *
+ *   revoked 40   put "wells"    not reported, because revoked entry 42 supersedes it
+ *   revoked 41   put "roads"    not reported, because of the valid entry below
+ *   revoked 42   put "wells"    reported
+ *   valid   40   put "roads"    signed after the cut-off, so it is the newer decision
+ *
+ * An index can thus belong to both a revoked and a valid entry.  Revoked entries are therefore
+ * ordered by the amendment that revoked them, and only then by their index.
+ *
+ * Invariants:
+ * - Each listing is reported at most once.
+ * - An erasure that is still needed is not lost when a later revoked entry supersedes it: that
+ *   entry gets the flag `erases`.
+ * - Nothing here changes a log.  Dismissing only stores the number of the newest amendment that
+ *   the member has dealt with.
+ */
 #include "catalog/ledger/council/revoked.h"
 
 #include <errno.h>

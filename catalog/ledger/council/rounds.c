@@ -1,4 +1,25 @@
-/* catalog/ledger/council/rounds.c - a variant of Ben-Or's protocol.
+/* catalog/ledger/council/rounds.c - lets the seats agree on one amendment, without a leader.
+ *
+ * The council may approve two motions for the same amendment number.  If the seats signed both,
+ * the charter would fork.  They therefore exchange ballots in numbered rounds, and sign only
+ * once no other amendment can win.  A ballot is "firm" if a threshold t of the previous round's
+ * ballots agreed with it.  For example, with three seats, t = 2 and the approved motions X and
+ * Y:
+ *
+ *   A   round 1, X                 rule 2
+ *   B   round 1, Y                 rule 2; it has not received A's ballot
+ *   C   round 2, X, firm           rule 2 takes the better one, X; rule 4 counts A and C
+ *   A   round 2, X, firm, signed   rule 1 copies C's ballot; rule 3 counts A and C
+ *   B   round 2, X, firm, signed   the same; X now has two signatures and is adopted
+ *
+ * If a round has t ballots but no t of them agree, rule 5 starts another round after a random
+ * wait.
+ *
+ * Invariants:
+ * - A seat's round only increases.
+ * - A seat signs at most one amendment for each number, and its later ballots all agree with it.
+ *
+ * The rules are a variant of Ben-Or's protocol.
  *
  * With a majority threshold t, any two sets of t seats overlap, so the firm ballots of one round
  * all agree.  Once t are firm, every seat that leaves the round sees one of them, and later rounds

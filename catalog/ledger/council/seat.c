@@ -1,3 +1,27 @@
+/* catalog/ledger/council/seat.c - decides which entries a council member's node signs without
+ * asking a person.
+ *
+ * A person votes once for a motion, but adopting it can take several more signatures.  For
+ * example, the motions X and Y are both proposed as amendment 7, and this member votes for both.
+ * If both are approved, the node takes part in the ballots (rounds.c), which choose X.  Y is
+ * then renumbered as amendment 8 (rebase.c).  That changes its hash, so the node repeats the
+ * member's vote for the new hash, and the ballots start again for number 8.
+ *
+ * The seat has no state of its own, apart from a timer.  Its previous votes and its ballot are
+ * read from its log, so it continues correctly after a restart.
+ *
+ * Invariants:
+ * - A vote is repeated only if the member voted for the same motion under an earlier number, and
+ *   the motion is still open, understood and valid.
+ * - A ballot is not a vote.  A seat also takes part in the ballots for a motion that its member
+ *   did not vote for, because the ballot contains the votes that approved it.
+ * - A batch has either repeated votes or one ballot, so a ballot is based only on committed
+ *   votes.
+ * - A stored ballot that cannot be verified is replaced only once the charter has reached its
+ *   number.
+ * - Before edition 4 there are no ballots.  The seat then repeats its votes for only one
+ *   supported motion at a time, and waits up to PATIENCE_S for that motion's adoption.
+ */
 #include "catalog/ledger/council/seat.h"
 
 #include <assert.h>

@@ -1,3 +1,19 @@
+/* catalog/ledger/council/votes.c - keeps approving a motion separate from signing its amendment.
+ *
+ * Anybody who collects a threshold of signatures on an amendment can adopt it.  If votes were
+ * such signatures, two popular motions for amendment 7 could both be adopted, on different
+ * nodes.  From edition 4, a seat's vote therefore signs APPROVAL_DOMAIN and the motion's hash.
+ * It proves the member's consent, but is useless in an amendment.  The seats sign the amendment
+ * later, after the ballots have chosen one motion (rounds.c).
+ *
+ * A motion that changes the council needs the thresholds of both councils.  For example, if A, B
+ * and C (threshold 2) are replaced by A, B and D (threshold 3), then A and B give approvals,
+ * which count in both councils.  D has no seat yet, so it signs the amendment itself.
+ *
+ * Invariants:
+ * - A key counts once in each council, however many votes it has signed.
+ * - An invalid vote is ignored, and does not invalidate the other votes.
+ */
 #include "catalog/ledger/council/votes.h"
 
 #include <assert.h>

@@ -1,3 +1,30 @@
+/* catalog/search/query/mix.c - lets the members take turns on a results page without a query.
+ *
+ * In order of age, one large import would fill the first pages.  Each member therefore has two
+ * "lanes", one for the reader's language and one for all others.  A match's turn is its position
+ * in its lane, counted from the newest.  The turn becomes an ordinary sort key, so the usual
+ * code selects the best hits and continues from a cursor.  For an English reader, newest first:
+ *
+ *   match   member   language   turn   key             position
+ *   a3      A        English    1      -1              1
+ *   b2      B        French     1      -1 - FOREIGN    5
+ *   a2      A        English    2      -2              3
+ *   a1      A        English    3      -3              4
+ *   b1      B        English    1      -1              2
+ *
+ * Of two equal keys, the newer match comes first.  Consecutive matches of one series, such as
+ * "Budget 2024" and "Budget 2023", share a turn, because the page shows them as one row.
+ *
+ * Invariants:
+ * - Turns must be counted from the newest match.  The search visits the newest segment first,
+ *   but delivers a segment's windows from the oldest.  They are therefore stored, and read
+ *   backwards at the end of the segment.
+ * - The keys of a lane never increase, and the "floor", the lowest key that can still matter,
+ *   never decreases during a pass.  A lane that has fallen below the floor can thus be skipped
+ *   without counting its turns.
+ * - Every foreign key is lower than every key in the reader's language.  Keys are integers below
+ *   2^53 in magnitude, so a double holds them exactly.
+ */
 #include "catalog/search/query/mix.h"
 
 #include <errno.h>
@@ -10,9 +37,11 @@
 #include "catalog/search/query/results.h"
 #include "catalog/search/text/text.h"
 
-#define LOGS_MAX 512    /* further members share the turns of another */
-#define TAGS_MAX 1024   /* values of the facet "language" that are compared */
-#define FOREIGN  0x1p32 /* more than any number of turns */
+#define LOGS_MAX 512  /* further members share the turns of another */
+#define TAGS_MAX 1024 /* values of the facet "language" that are compared */
+
+#define FOREIGN  ((double)UINT32_MAX + 1) /* more than any number of turns */
+#define NO_FLOOR (-2 * FOREIGN)           /* lower than any key */
 
 struct catalog_index_mix {
 	/* The reader's language as a set.  Only languages with a stemmer have one; for the others,
@@ -21,9 +50,10 @@ struct catalog_index_mix {
 	bool is_own[TAGS_MAX];
 	struct lane {
 		uint32_t turn, series; /* of the member's previous match */
-	} lanes[LOGS_MAX][2];
+	} lanes[LOGS_MAX][2];          /* by log, and by whether the language is foreign */
 };
 
+/* A window's matches, which wait for the end of their segment. */
 struct window {
 	struct catalog_index_same_title_window groups;
 	struct catalog_index_column languages;
@@ -99,6 +129,11 @@ static bool is_foreign(const struct catalog_index_mix *mix, const struct window 
 	return true;
 }
 
+static double key_of(const struct lane *lane, bool foreign)
+{
+	return -(double)lane->turn - (foreign ? FOREIGN : 0);
+}
+
 /* Give a match its turn.  Returns 1 if older matches of its member cannot matter, 0, -ENOMEM. */
 static int take(struct catalog_index_search *search, const struct catalog_index_part *segment,
 		const struct window *window, uint32_t at)
@@ -106,7 +141,7 @@ static int take(struct catalog_index_search *search, const struct catalog_index_
 	const struct catalog_index_hit *least = catalog_index_best_least(&search->best);
 	const struct catalog_index_cursor *from = search->from;
 	bool is_noting = search->doing == CATALOG_INDEX_SEARCH_NOTE_GIVEN, given;
-	double floor = is_noting ? from->key : least != NULL ? least->key : -2 * FOREIGN;
+	double floor = is_noting ? from->key : least != NULL ? least->key : NO_FLOOR;
 	bool foreign = is_foreign(search->mix, window, at);
 	struct catalog_index_hit hit;
 	struct lane *lane;
@@ -117,15 +152,17 @@ static int take(struct catalog_index_search *search, const struct catalog_index_
 		return 0;
 	catalog_index_columns_entry(&window->groups.entries, at, &log, &index);
 	lane = &search->mix->lanes[log % LOGS_MAX][foreign];
-	if (-(double)lane->turn - (foreign ? FOREIGN : 0) < floor)
-		return !foreign;
+	if (key_of(lane, foreign) < floor)
+		return !foreign; /* the foreign lane is lower still, but not the reverse */
 	hit = (struct catalog_index_hit){
 		.whole = true, .segment = segment->at, .slot = window->groups.start + at};
 	if (catalog_index_columns_u32(&window->groups.years, at) != 0)
 		hit.title = catalog_index_columns_u32(&window->groups.titles, at);
 	lane->turn += hit.title == 0 || hit.title != lane->series; /* a series is one row */
 	lane->series = hit.title;
-	hit.key = -(double)lane->turn - (foreign ? FOREIGN : 0);
+	hit.key = key_of(lane, foreign);
+	/* Earlier pages had the hits up to the cursor.  A first pass notes their series, so that
+	 * this page does not repeat one. */
 	given = from != NULL &&
 		(hit.key > from->key || (hit.key >= from->key && hit.slot >= segment->after));
 	if (is_noting)
@@ -142,6 +179,7 @@ int catalog_index_mix_segment(struct catalog_index_search *search,
 
 	for (size_t i = search->deferred.len / sizeof *windows; i-- > 0;) {
 		const struct window *window = &windows[i];
+		/* The entries of a window are stored as offsets only if they are all of one log. */
 		bool has_one_log = window->groups.entries.width != 0;
 		int r = 0;
 
