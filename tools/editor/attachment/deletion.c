@@ -1,3 +1,18 @@
+/* tools/editor/attachment/deletion.c - applies the rule for deleting stored files; deletion.h
+ * has an example.
+ *
+ * Each file has a note with two values.  `since` is the first entry of the log that can release
+ * the file, and `released` is the time at which the wait for its deletion began.
+ * editor_deletion_judge() moves the file between these cases, in this order:
+ *
+ *   erased    unused, and erased at or after `since`       delete it at once
+ *   needed    used, or no entry at or after `since`        cancel any wait
+ *   released  unused, and the log is confirmed             begin the wait
+ *   expired   released for at least retention-days         delete it
+ *
+ * A log is confirmed if no other node is known or suspected to have a longer one.  Otherwise, a
+ * newer entry that uses the file may still arrive, so the wait neither begins nor ends.
+ */
 #include "tools/editor/attachment/deletion.h"
 
 #include <assert.h>

@@ -30,7 +30,7 @@ struct editor_file_uses {
 };
 
 /* Ask about the listings of all stored files, and with has_current also about all that name a file.
- * The caller frees ret_survey->listings, also after an error.  Returns as editor_connect() and
+ * The caller frees ret_uses->listings, also after an error.  Returns as editor_connect() and
  * editor_attachment_visit(). */
 int editor_deletion_find_uses(const struct editor *editor, bool has_current,
 			      struct editor_file_uses *ret_uses, struct node_error *ret_error);

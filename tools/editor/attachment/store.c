@@ -1,3 +1,27 @@
+/* tools/editor/attachment/store.c - stores the data files that the listings of a member link to.
+ *
+ * A signed listing names a file by its checksum, but the file is not in the log.  It must exist
+ * before the listing is signed, and must stay until the listing no longer needs it.  For
+ * example, wells.csv passes through these modules:
+ *
+ *   pending.c        the upload is kept in the draft, and is not public
+ *   review/files.c   the approval calls editor_attachment_keep(), before any signing
+ *   inbox/file.c     it is served if the node reports it as a public file of the listing
+ *   deletion.c       it is deleted after an erasure, or some time after it was replaced
+ *
+ * Storing a file thus does not publish it.  If the signing fails, the file only uses some of the
+ * quota.
+ *
+ * Invariants:
+ * - The digest is checked while the file is copied, and the copy gets its name only if the
+ *   digest matches.
+ * - A file belongs to one listing.  Equal files of two listings are stored twice, so that
+ *   erasing one listing does not affect the other.
+ * - The directory decides which files exist.  The notes are rebuilt from it at each visit, so a
+ *   missing or damaged files.json loses no file.
+ * - Keeping a file sets its note's `since` to the size of the log.  An older withdrawal or
+ *   erasure of the same id therefore cannot delete it (deletion.h).
+ */
 #include "tools/editor/attachment/store.h"
 
 #include <dirent.h>
@@ -25,7 +49,8 @@
 #define NAME_BYTES      (2 * CATALOG_HASH_HEX_BYTES)
 #define DIRECTORY       (O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
 
-/* Guards the files and notes of all members. */
+/* Guards the files and notes of all members.  It is recursive, because editor_attachment_keep()
+ * holds it across its visits, so that no other thread takes the room or deletes the new file. */
 static pthread_mutex_t changing = PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP;
 
 static bool is_digest(const char *text)

@@ -1,5 +1,37 @@
+/* tools/editor/draft/attempt.c - signs an approved plan exactly once, even if it takes several
+ * attempts.
+ *
+ * Two things can go wrong between the review and the last signature.  Somebody else may change a
+ * listing, so that signing would overwrite a version that the approver never saw.  And the
+ * editor or the node may stop after signing a part.  The log answers both questions, so the
+ * editor keeps no record of its progress.  Each item of the plan names the entry that it was
+ * compared with, and a "survey" asks the node for each listing's newest entry.  For example, an
+ * item was compared with entry 12:
+ *
+ *   newest entry                                  the item is   so it is
+ *   12                                            current       signed
+ *   20, which follows 12 and has the same bytes   done          skipped
+ *   20, with other bytes                          stale         reviewed again
+ *   25, which follows 20                          stale         reviewed again
+ *
+ * An item can be done before signing only if an earlier attempt may have signed a part
+ * (is_resumed).  Otherwise the same bytes came from somebody else, and the item is stale.
+ *
+ * editor_attempt_run() has these steps:
+ *
+ *   1. If the plan has a source or rows to save, survey the items and save them.
+ *   2. Open a publishing run, which excludes other publishers, and survey the items.
+ *   3. Sign the puts, and then the withdrawals.
+ *   4. Survey again, to find the new entries for the result, and end the run.
+ *
+ * Invariants:
+ * - If any item or the source is stale, the attempt signs nothing.
+ * - Every request names the entry that it expects to replace, so the node checks it too.
+ * - The result has only items whose entries were found in the log.
+ */
 #include "tools/editor/draft/attempt.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <string.h>
 
@@ -326,6 +358,7 @@ static int sign_all(struct run *run, uint64_t count)
 {
 	int r;
 
+	assert(run->stale == 0 && !run->is_after);
 	run->done = 0;
 	run->total = count;
 	r = report(run, "signing");

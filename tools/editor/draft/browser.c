@@ -1,3 +1,20 @@
+/* tools/editor/draft/browser.c - hands out an approved draft to the browser that has the
+ * member's key.
+ *
+ * The host cannot sign for such a member, and the browser may be closed at any time.  The editor
+ * therefore keeps no signing session.  For each request, it surveys the plan against the log
+ * (attempt.c), and returns as many unsigned changes as fit into a batch.  For example, a draft
+ * needs three batches, and the browser is closed after sending the first.  Another browser gets
+ * the second batch with its first request.  If the second was handed out but never sent, it is
+ * simply handed out again.
+ *
+ * Invariants:
+ * - The draft is marked as partly published before any change is handed out.
+ * - No batch is handed out if any item of the plan is stale.  The draft then needs a new review.
+ * - The draft becomes "published" only when the log has all its changes, not when a browser says
+ *   so.
+ * - A lock on the draft's directory makes concurrent requests take turns.
+ */
 #include "tools/editor/draft/browser.h"
 
 #include <errno.h>

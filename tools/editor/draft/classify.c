@@ -1,3 +1,30 @@
+/* tools/editor/draft/classify.c - decides what publishing would do to each listing.
+ *
+ * A producer, such as an upload or a form, states an action for each id.  The outcome depends on
+ * the log, so the node compares each item with the current listing.  For example, a source has
+ * published a, b and c, and its next file has a, b and d:
+ *
+ *   a   the same as its listing   unchanged
+ *   b   has a new title           changed
+ *   d   has no listing            new
+ *   c   is not in the file        missing; withdrawn only if a person chooses that
+ *
+ * An edit in a form also names the entry that its author saw.  If the listing has changed since,
+ * and differs from the edit, the outcome is a conflict.
+ *
+ * The input can also be an earlier plan.  That is how a draft is compared again after a choice
+ * in the review, or after its listings have changed.
+ *
+ * Invariants:
+ * - A compared item records the entry that it was compared with.  attempt.c signs it only if
+ *   that entry is still the newest.
+ * - The ids that the producer gave are claimed first, so that no alias or hidden record takes
+ *   the id of a public record.
+ * - A decision about a conflict, a hold or a missing listing applies only to the version for
+ *   which it was made.  It is dropped if the listing has a newer entry.
+ * - The input is never changed.  The new plan is written to a temporary file, and then
+ *   installed.
+ */
 #include "tools/editor/draft/classify.h"
 
 #include <errno.h>

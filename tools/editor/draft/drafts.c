@@ -1,3 +1,22 @@
+/* tools/editor/draft/drafts.c - stores drafts, and ensures that an approval covers only the
+ * reviewed version.
+ *
+ * Several people can have one draft open.  For example, Ann submits an upload, and Ben opens its
+ * review, whose form contains the digest of the plan.  Ann then replaces the file.  That removes
+ * the digest from the draft and makes it "preparing", and the next plan has another digest if
+ * its contents differ.  Ben's approval is refused with -ESTALE, and he reviews the draft again.
+ *
+ * README.md lists all states.  This file has the changes of state that users make before an
+ * approval; job.c has the later ones.
+ *
+ * Invariants:
+ * - Metadata is read, changed and saved under one lock.  Readers need no lock, because files are
+ *   replaced by renaming.
+ * - A user's change invalidates the plan before it replaces a file, so a crash cannot leave a
+ *   valid plan beside a different file.
+ * - The signed part of a failed attempt is recorded before a user changes or discards the draft.
+ *   Afterwards, the plan that identifies this part may be gone (partial.h).
+ */
 #include "tools/editor/draft/drafts.h"
 
 #include <dirent.h>

@@ -1,3 +1,27 @@
+/* tools/editor/draft/job.c - keeps a draft's state and the audit log consistent with the signed
+ * entries.
+ *
+ * The audit log, the draft and the member's log are separate files, and the editor can stop
+ * between any two writes.  A signature cannot be undone, so the writes have a fixed order:
+ *
+ *   write                                 after a crash at this point
+ *   1. audit log: "approved"              the draft is unchanged, and is approved again
+ *   2. draft: "publishing"                nothing is signed
+ *   3. draft: "partial"                   the next attempt looks for its own entries
+ *   4. the member's log, batch by batch   the next attempt signs only the rest
+ *   5. the result; audit: "published"     the next attempt signs nothing, and audits again
+ *   6. draft: "published"                 the draft is complete
+ *
+ * After a crash in steps 2 to 5, a draft that the node signs is "failed" and needs another
+ * approval.  One that a browser signs stays "publishing" (browser.c).
+ *
+ * Invariants:
+ * - Nothing is signed without an approval in the audit log.  An event may be recorded twice, but
+ *   a draft is never "published" without its event.
+ * - An approval must name the digest of both the draft's metadata and its plan file.
+ * - The choice to erase older versions cannot change while a part may be signed, because the
+ *   next attempt needs it to recognise that part.
+ */
 #include "tools/editor/draft/job.h"
 
 #include <errno.h>

@@ -1,8 +1,36 @@
-/* The file is {named: {email, link, expires}, ready: {key, account}, done, KEY: true...}, with an
- * entry for every successor's key so far.  A restore keeps only the entries on which both states
- * agree.  The file therefore outlasts the succession: a restore revives no cancelled link, but
- * repeats a succession that the backup had not completed.  If the council has adopted a successor's
- * key that the file lacks, the accounts come from an even older backup.
+/* tools/editor/hosted/succession.c - gives a hosted member to a new person when all its users
+ * have left.
+ *
+ * Replacing all accounts is also how a member could be stolen, so an officer cannot do it alone.
+ * For example, an officer names Ada, and the existing accounts are warned.  Ada opens her link,
+ * and one of two procedures follows:
+ *
+ *   With a vote                            With a notice (only the host has the key)
+ *   1. Ada creates a key and an account.   1. Ada creates an account, the "heir".
+ *   2. The council rotates to that key.    2. Seven days pass without an objection.
+ *   3. The charter has the key.            3. The date is signed into the member's details.
+ *   4. complete() replaces the accounts.   4. complete() replaces the accounts.
+ *
+ * Step 3 is the point of no return.  It is recorded in the charter or the member's log, which
+ * peers give back after a restore, whereas the accounts and successor.json return to the state
+ * of the backup.  The editor therefore keeps comparing the two.  If the file has the successor's
+ * account, complete() runs again.  If the backup is older than that, repeat() closes the old
+ * accounts, and the successor must be invited again.
+ *
+ * Invariants:
+ * - The existing accounts work until step 3, and the successor's account only after it.
+ * - open_file() completes a succession whose key is in the charter, and every request of a
+ *   hosted member's user opens the file before the account is identified.
+ * - The notice counts only running time (node/home/age.h), so a clock that jumps cannot shorten
+ *   it.
+ * - One mutex orders all uses of the files, so an objection either precedes the signing of the
+ *   date or is refused.
+ *
+ * successor.json is {named: {email, link, expires}, ready: {key, account}, done, KEY: true...},
+ * with an entry for every successor's key so far.  A restore keeps only the entries on which both
+ * states agree.  The file therefore outlasts the succession: a restore revives no cancelled link,
+ * but repeats a succession that the backup had not completed.  If the council has adopted a
+ * successor's key that the file lacks, the accounts come from an even older backup.
  *
  * A succession without a vote has {notice: {wall, steady, epoch}, heir: account, signing: date} in
  * place of ready, and an entry for its date in place of the key's.  An objection deletes notice. */
