@@ -42,7 +42,7 @@ STEPS
 cat >images <<'IMAGES'
 translated | 1100,804 | http://127.0.0.1:38461/?q=naissances&lang=fr | Prénoms des nouveau-nés | Heat and premature births
 search     | 1200,727 | http://127.0.0.1:38461/?q=water | Search English only | Place covered | Kenya | Sector | More filters | Export results CSV | BibTeX | Feed Atom
-dataset    | 1100,1150 | http://127.0.0.1:38461/listing/health/cholera-water-points | 48 rows | Columns 6 | Download CSV | Any purpose | Share derived works | Licence | All details | Contact | Cite this dataset | BibTeX RIS CSL-JSON | Download with code | Report a problem with this dataset | The signature is valid
+dataset    | 1100,880 | http://127.0.0.1:38461/listing/health/cholera-water-points | 48 rows | Columns 6 | Download CSV | Any purpose | Share derived works | Licence | All details | Contact | Cite this dataset | BibTeX RIS CSL-JSON | Download with code | Report a problem with this dataset | The signature is valid
 operator   | 1100,660 | http://127.0.0.1:7480/operator | No problems detected | In sync
 IMAGES
 

@@ -82,6 +82,7 @@ async function admit(user) {
 	await take(user, "columns", await endOf(user, "form > .page") + BAR);
 
 	await select(user, "Continue");
+	await take(user, "access", await endOf(user, "form > .page") + BAR);
 	await select(user, "Continue to review");
 	await user.find("#decision").waitFor();
 	await take(user, "review", await endOf(user, "section:has(#list-new)") + MARGIN + BAR);
