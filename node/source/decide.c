@@ -1,4 +1,44 @@
-/* node/source/decide.c - node_source_decide(): the verdict on one record, and the row to store. */
+/* node/source/decide.c - node_source_decide(): the verdict on one record, and the row to store.
+ *
+ * source.c has the overview and the terms.  A decision reads the store and writes nothing.  The
+ * caller signs the listing, if there is one, and stores decision->row with it.
+ *
+ * For a source's record, the first line that applies gives the verdict:
+ *
+ *   the id                                            verdict
+ *   belongs to another source                         FOREIGN: the record is rejected
+ *   has a hold that needs a release, and has none     HELD: only stricter terms and omitted
+ *                                                     columns apply (node_gate_record_restrict())
+ *   is listed, and its base was made of this record   SAME: nothing is merged, so edits stay
+ *   would get an invalid or oversized listing         INVALID: the listing and base stay
+ *   must wait as a whole (gate_holds.c)               HELD, with a `row` question
+ *   any other                                         PUT: the result of merge.c
+ *
+ * There are four holds:
+ *
+ *   unticked     a person left the row out, or refused it           until it is released
+ *   withdrawn    a person withdrew the listing                      until it is released
+ *   erased       the listing was erased                             until it is released
+ *   visibility   a cell marks the row as private, or is undecided   until the source offers it
+ *
+ * For example, a steward withdraws listing 7, but its row stays in the file.  Every run holds the
+ * record, however it changes, until a person releases it, as with --release 7.  If the source
+ * itself withdrew 7, because the row was missing or private, no release is needed: the next public
+ * record is merged with the version before the withdrawal.  But if the column that made a row
+ * private leaves the file, the hold becomes `unticked`, because losing a column does not state that
+ * the row is public.
+ *
+ * Other items take other paths.  decide_row() stores a hold that the reader found, or the outcome
+ * of a review in the editor, which has merged already.  decide_plain() handles a listing without a
+ * source, such as an edit: it leaves the base alone, which is why the change counts as an edit
+ * later.  answer(), reset() and move() store a person's decision for the next run.
+ *
+ * Invariants
+ * - A held record never replaces the base of a listing, so edits are still known after a release.
+ * - A held row keeps the hashes of its title, link and description, and of its earlier wordings, so
+ *   that it is recognised under another id.
+ * - A row is written only if it changes, so an unchanged input costs no write per record.
+ */
 #include "node/source/source.h"
 
 #include <errno.h>
@@ -216,6 +256,7 @@ static bool was_marked_by(const struct node_source_step *step, const char *state
 					   node_layout_key(step->row.column, key));
 }
 
+/* A source's record that no client has merged: hold it, skip it as unchanged, or merge it. */
 static int decide_record(struct node_source_step *step, const struct catalog_value *record,
 			 bool needs_listing)
 {
@@ -421,6 +462,7 @@ static int check_limit(const struct node_source_step *step)
 	return r == 0 && ++source->unpublished > NODE_SOURCE_HELD_MAX ? NODE_SOURCE_FULL : r;
 }
 
+/* Queue the row, unless it equals the stored one. */
 static int queue_if_changed(struct node_source_step *step)
 {
 	const struct node_source_row *old = &step->state.row;

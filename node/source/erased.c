@@ -1,3 +1,24 @@
+/* node/source/erased.c - recognises erased data without keeping it.
+ *
+ * An erasure removes text from the log, but not from the member's spreadsheet, whose next run would
+ * publish it again.  Keeping the text for comparison would defeat the erasure.  So salted hashes
+ * are taken just before the erasing entry is appended:
+ *
+ *   keys    of the link, title and description of each version.  They recognise the dataset under
+ *           any id (gate_holds.c).
+ *   texts   of each text that is lost, if the listing stays and only its older versions are
+ *           erased.  They recognise that value in a later record (gate.c).
+ *   marks   of the names of the properties that lost a text.
+ *
+ * For example, a steward removes a telephone number from a description, and erases the older
+ * versions.  The file still has the number, but its cell is unchanged, so the edit stays.  Later
+ * someone corrects a word in that cell.  No hash matches the new text, but the description has a
+ * mark, so the conflict is reported as one that may restore erased text (may_restore() in merge.c).
+ *
+ * Invariants
+ * - A text that the listing has again, after a confirmation, no longer counts as erased.
+ * - Hashes match only whole values.  phrase.c finds removed personal data inside other text.
+ */
 #include "node/source/erased.h"
 
 #include <errno.h>

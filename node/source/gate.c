@@ -1,5 +1,40 @@
+/* node/source/gate.c - only a statement lifts a restriction.
+ *
+ * A restriction can vanish from an input by accident: a cell is cleared, an export loses a key, or
+ * somebody types "see notes".  Publishing that would tell readers that they may use the data.  So
+ * before merge.c replaces a listing's value, node_gate_judge() compares what both values deny:
+ *
+ *   listing               record          result
+ *   CC BY 4.0             no sharing      published: it lifts nothing
+ *   non-commercial only   CC BY 4.0       published and reported; a review asks first ("loosened")
+ *   non-commercial only   empty or "n/a"  the listing's value waits ("absent")
+ *   non-commercial only   "see notes"     likewise, because unrecognised text would hide the ban
+ *   non-commercial only   a default       likewise, because the record itself says nothing
+ *   CC BY 4.0             empty           published: a duty such as attribution is no restriction
+ *   anything              an erased text  the listing's value waits ("erased"); for any property
+ *
+ * A value that waits is a `change` question; merge.c explains the effect of each answer.  The same
+ * rules apply to the terms of each file, and to those of a file whose URL has changed.
+ *
+ * Absence is a statement where somebody has evidently chosen it:
+ *
+ * - in the editor's form, PUT and the native format, which give whole listings (is_stated);
+ * - with --absent-terms remove or --erase-older (is_stated too);
+ * - for the access level, if a portal's own flags say that the dataset is open (is_open);
+ * - in the first run after the property's default was changed, or its column was omitted or given
+ *   another target (node_gate_changes()).  A renamed column states nothing about its empty cells.
+ *
+ * If neither the run nor the listing has a source, the gate stops nothing and only reports.
+ *
+ * Invariants
+ * - A stricter value that the record states and that lifts nothing never waits, unless it is an
+ *   erased text.
+ * - Text is judged by catalog_use_judge(), which also tells readers whether they may use a dataset,
+ *   so the gate and the dataset's page cannot disagree.
+ */
 #include "node/source/gate.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -19,13 +54,24 @@
 #define RECORD  NODE_FIELDS_RECORD
 #define LISTING NODE_FIELDS_LISTING
 
-/* Without a licence nothing is granted, but an explicit restriction is stricter still. */
-#define DENIES_ALL     (~0u)
-#define DENIES_UNCLEAR (~0u >> 1)
-#define DENIES_UNSAID  (~0u >> 2)
-#define DUTIES         (CATALOG_LICENCES_SOURCE | CATALOG_LICENCES_ALIKE | CATALOG_LICENCES_CHANGES)
-#define HAS_POLICY     (1u << 16)
+/* What a value denies to readers is a set of bits, so that two values can be compared: one is
+ * stricter if it has a bit that the other lacks.  Two licences can each be stricter than the other.
+ * A recognised licence has the bits of its conditions.  The three DENIES_ sets rank above every
+ * licence, and each contains the one before it. */
+#define ANY_CONDITION 0xffffu    /* covers enum catalog_licences_terms */
+#define NO_GRANT      (1u << 16) /* nothing says that any use is allowed */
+#define NEEDS_ASKING  (1u << 17) /* there are terms, but they are unrecognised or for some users */
+#define FORBIDDEN     (1u << 18) /* use is explicitly denied */
+#define HAS_POLICY    (1u << 19) /* any policy is a restriction, whatever it permits */
 
+#define DENIES_UNSAID  (ANY_CONDITION | NO_GRANT)
+#define DENIES_UNCLEAR (DENIES_UNSAID | NEEDS_ASKING)
+#define DENIES_ALL     (DENIES_UNCLEAR | FORBIDDEN)
+
+/* These conditions forbid no use, so losing them lifts no restriction. */
+#define DUTIES (CATALOG_LICENCES_SOURCE | CATALOG_LICENCES_ALIKE | CATALOG_LICENCES_CHANGES)
+
+/* The fields that can hold a restriction. */
 static const struct {
 	const char *key, *subkey;
 } terms[] = {
@@ -126,7 +172,8 @@ bool node_gate_terms_differ(const struct catalog_value *listing, const struct ca
 
 /* --- restrictions ----------------------------------------------------------------------------- */
 
-/* What one side's value of a field denies to readers, as bits. */
+/* What one side's value of a field denies to readers, as bits.  The value is judged alone, in an
+ * otherwise empty dataset under CC0, so that any denial must come from this field. */
 static unsigned denials(int *error, const struct node_gate *gate, const struct node_field *field,
 			enum node_fields_side side)
 {
@@ -153,6 +200,7 @@ static unsigned denials(int *error, const struct node_gate *gate, const struct n
 		catalog_use_judge(part, gate != NULL ? gate->memory : NULL,
 				  &(struct catalog_odrl_question){0}, &use, &licences);
 	catalog_value_free(part);
+	assert((use.terms & ~ANY_CONDITION) == 0);
 	if (use.answer == CATALOG_USE_YES)
 		return use.terms;
 	if (use.answer == CATALOG_USE_NO)
@@ -192,7 +240,8 @@ bool node_gate_is_stricter(int *error, const struct node_field *field)
 	return (denials(error, NULL, field, RECORD) & ~denials(error, NULL, field, LISTING)) != 0;
 }
 
-/* The denials that are restrictions. */
+/* The denials that are restrictions: neither duties nor the mere lack of a licence.  An access
+ * level of rank n has the lowest n bits, so that a stricter level contains a looser one. */
 static unsigned restrictions(int *error, const struct node_gate *gate,
 			     const struct node_field *field, enum node_fields_side side)
 {

@@ -1,3 +1,34 @@
+/* node/source/gate_holds.c - makes a whole record wait.
+ *
+ * A hold is stored under an id, but a dataset can return under another: a row is renumbered, copied
+ * into a second file, or published without its source.  And an id can pass to another dataset.
+ * After the merge, node_gate_holds_check() therefore compares the hashes of title, link and
+ * description with those of all the member's rows and erased listings.  Two records *match* if more
+ * of the three agree than differ.  A link or description that three listings share is no evidence.
+ *
+ *   reason          the record
+ *   like_erased     is not listed, and matches an erased listing or has removed personal data
+ *   like_withheld   is not listed, and matches a source's row that a person withdrew or left out,
+ *                   or a private row of another source
+ *   duplicate       is not listed, and matches a listing of another source; --yes permits that
+ *   replaced        has the id of an edited listing, but is another dataset
+ *   no_terms        is new or another dataset, and the source's column of terms is missing
+ *
+ * The first reason that applies is given.  "Another dataset" means that none of the three hashes
+ * agrees with the base and at least two differ, so a new title alone is an ordinary change.
+ *
+ * For example, "Patients" is erased from the source "clinics", and then appears with the same
+ * description in the source "health".  It waits as like_erased.  Accepting its `row` question
+ * publishes it; refusing holds the id as `unticked`.  A run without a source cannot ask, so it
+ * rejects such a record.  If the erased listing had no source either, it is published and reported.
+ *
+ * A missing column must not look like a column of empty cells.  node_gate_holds_keep_lost() copies
+ * the listing's values of such a column into the record before the merge.
+ *
+ * Invariants
+ * - A record that waits here changes its listing, if it has one, only as a held record does.
+ * - A listed id without edits never waits here while its source has all its columns of terms.
+ */
 #include "node/source/gate_holds.h"
 
 #include <errno.h>

@@ -1,3 +1,21 @@
+/* node/source/gate_record.c - takes one record through merge.c and the gate, with its answers.
+ *
+ * An answer is often given long before the run that applies it, and the input may change in
+ * between.  A person who accepted one record has not accepted whatever has that id later.  So when
+ * something waits, its reason and the hash of the record are stored (struct node_source_waiting),
+ * and an acceptance counts only while the record still has that hash.
+ *
+ * For example, a run reports that the fee of id 7 is absent, and `fedcat source set` accepts that.
+ * If the next run brings the same record, the fee goes.  If any published cell of the row has
+ * changed too, the acceptance lapses and the question is asked again.  In the editor's review, the
+ * person sees the very record, so no hash is needed.
+ *
+ * A refusal publishes nothing new, so it covers any record.  It cannot stop stricter terms that the
+ * person has not seen (is_unseen in merge.h).
+ *
+ * Answers are stored in the `like` text of the waiting row, one path on each line, with "-" before
+ * a refused one.  A text without a newline is the id that a held record resembles.
+ */
 #include "node/source/gate_record.h"
 
 #include <errno.h>
@@ -334,6 +352,7 @@ int node_gate_record(struct node_source_step *step, const struct catalog_value *
 
 	if (r == 0 && step->waited.hash != 0)
 		r = hash_record(step);
+	/* If no record was reported, both hashes are 0, and an answer covers this one. */
 	is_reported = step->waits.hash == step->waited.hash;
 	may_confirm = is_reported || step->source->is_review;
 	if (may_confirm)

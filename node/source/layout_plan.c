@@ -1,5 +1,29 @@
-/* node/source/layout_plan.c - proposes targets, roles and meanings, and runs the planner; see
- * plan.h. */
+/* node/source/layout_plan.c - plans how a file is read: proposes targets, roles and meanings.
+ *
+ * A table can disclose data through a column that nobody has looked at, or through a value such as
+ * "Secret" that nobody has explained.  So a source has a *closed* layout: it lists the columns with
+ * their targets, and no other column is published.  A column *decides* if its values have meanings,
+ * such as "Confidential" = private or "Commercial" = on request.
+ *
+ * For a first upload, the planner proposes the whole layout, and a person confirms it.  For an
+ * update, it compares the file with the stored layout:
+ *
+ *   the file has                           result
+ *   a new column                           it is not published, and is asked about (`column`)
+ *   a new value in a deciding column       its rows wait, and it is asked about (`value`); this
+ *                                          includes an empty cell, but not a date of publication
+ *   a value that means private             the row is held, and its listing is withdrawn
+ *   a renamed or missing column            see plan_columns.c
+ *   its columns in another order           nothing changes
+ *
+ * Rows that wait for a value keep their listings, so a typing error withdraws nothing.  A published
+ * column of terms takes new text without a question, unless one of its values means private or
+ * restricts access.
+ *
+ * node_layout_plan() applies the answers (plan_answers.c), follows the file's columns
+ * (plan_columns.c), makes proposals for whatever is still open (this file), and lists the questions
+ * (layout_changes.c).  plan.h has the interface and the invariants.
+ */
 #include "node/source/plan_state.h"
 
 #include <errno.h>

@@ -1,5 +1,45 @@
+/* node/source/match.c - gives each record the id that its dataset had in the last run.
+ *
+ * Ids are permanent, and edits, holds and citations depend on them.  But many tables have no id
+ * column, and in others it is a row number, which changes when a row is inserted.  So a record is
+ * identified by its content first, and by its identifier only if that finds nothing:
+ *
+ *   rows of the last run    records of this run     id
+ *   1 Wells                 1 Wells                 1: the same content
+ *   2 Pipes                 3 Pipes                 2: the same title and description
+ *   3 Meters (erased)       4 Meters                3: likewise, so it stays held
+ *   4 Dams                                          no record takes the id 4, so it is missing
+ *                           2 Tanks                 opaque, because Pipes has the id 2
+ *                           5 Pumps                 5: a new row keeps its identifier
+ *
+ * If the file had "4 Budget" and no Meters, nothing else would identify that record, and it would
+ * get the id 4 as a changed row; gate_holds.c then decides whether it must wait.  Without an id
+ * column, a row whose title, link and description all change is a new dataset, and the old one is
+ * missing.  match.h lists the rules for portals' records, and pairing.c has those for comparing
+ * keys.
+ *
+ * Whether a key is unique is known only at the end of the input, so there are two passes.  The
+ * first passes on each unchanged record at once, and writes the others to a temporary file.  The
+ * second, node_match_finish(), takes these steps:
+ *
+ *   load_items()         loads the keys of the spooled records, and of the rows that could matter
+ *   node_pairing_run()   pairs records with rows, and finds the most similar row for the rest
+ *   settle_claims()      gives a held row to the one record that resembles it
+ *   resolve()            gives each record its partner's id, its identifier or an opaque id
+ *
+ * Invariants
+ * - The ids do not depend on the order of the records.
+ * - Resemblance alone never gives a record the id of a row that is not held.  It only suggests a
+ *   rename (node_match_renamed()), which a person may accept.
+ * - Resemblance is enough for a held row, because a mistake then publishes nothing.  If several
+ *   records resemble it, all of them are rejected.  So is one with another identifier, if it shares
+ *   a key with that row.
+ * - An opaque id is a salted hash of the content.  It discloses no text, since ids cannot be
+ *   erased.
+ */
 #include "node/source/match.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -265,6 +305,7 @@ static int push(struct node_match *match, struct node_pairing_item *item)
 	uint64_t *keys = item->keys.exact;
 	int r = 0;
 
+	/* Mixing the link into the other keys makes a plain run match only rows with that link. */
 	for (size_t i = NODE_BASE_TITLE; match->options.is_plain && i <= NODE_BASE_DESCRIPTION; i++)
 		keys[i] += keys[i] != 0 ? keys[NODE_BASE_LINK] : 0;
 	if (match->entry_count >= ENTRIES_MAX || match->ids.len >= NONE ||
@@ -672,6 +713,7 @@ static int load_items(struct node_match *match)
 			return -ENOMEM;
 		if (item.partner != NONE)
 			item.partner = match->entries[item.partner].item;
+		assert(match->count <= ENTRIES_MAX); /* push() limits it; the mask is for gcc */
 		match->entries[i].item = match->count & (2 * ENTRIES_MAX - 1);
 		match->items[match->count++] = item;
 		match->row_count += i < match->row_entries;
@@ -797,6 +839,8 @@ static int reject_group(struct node_match *match, const struct catalog_reader_re
 		       NULL);
 }
 
+/* Pass a spooled record on with the first id that applies: that of its paired row, its origin's,
+ * its own identifier or an opaque one.  A record that could bypass a hold is rejected instead. */
 static int resolve(struct node_match *match, uint32_t position, struct catalog_reader_record record,
 		   const struct catalog_value *repairs)
 {

@@ -1,6 +1,43 @@
-/* The merged listing starts as a copy of the record, and the edits that stay are put into it. */
+/* node/source/merge.c - the three-way merge of a record, its listing and their base.
+ *
+ * A source and the editor both change a listing, and neither may silently undo the other.  As in
+ * version control, the common ancestor tells who changed what.  It is the base: one hash for each
+ * field of the record that the source last gave.  A field is a property, one language of a text,
+ * one key of "extra", a file, or one property of a file.
+ *
+ *   base      record    listing          result
+ *   "Pipes"   "Mains"   "Pipes"          "Mains": the source changed it
+ *   "Pipes"   "Pipes"   "Water pipes"    "Water pipes": an edit stays
+ *   "Pipes"   "Mains"   "Mains"          "Mains": both agree, so the edit has ended
+ *   "Pipes"   "Mains"   "Water pipes"    "Water pipes", and a conflict is reported
+ *
+ * Absence counts as a value, so a deleted keyword or an added file is an edit too.  Without a base,
+ * as when a source adopts a listing, the record's values apply, and only attached files are kept.
+ *
+ * The merged listing starts as a copy of the record, and the values that stay are put into it.
+ * keeps() decides about each field, in two steps.  keeps_edit() applies the table, with three
+ * exceptions: stricter access or terms win a conflict, an edit goes if its column is now omitted,
+ * and a value that may bring back erased text waits.  If the record's value would apply,
+ * is_stopped() then asks gate.c whether it lifts a restriction.
+ *
+ * No conflict is stored.  It is all in the hash that the field gets in the next base, `next`:
+ *
+ *   open       the old hash stays, so the next run finds the same conflict
+ *   accepted   the record's value is published, and its hash is stored
+ *   refused    the record's hash is stored, so the listing's value becomes an ordinary edit, and
+ *              is questioned again only when the source changes that field again
+ *
+ * Invariants
+ * - Fields are independent: an open question about one does not delay the others.
+ * - While a question is open, the base has the stamp 0, so decide.c cannot skip the record as
+ *   unchanged.
+ * - Nothing of a held record becomes public but stricter terms (keeps_while_held()).
+ * - If the edits make the result invalid or too large, the record is rejected.  If it has stricter
+ *   terms, the edits are dropped instead, and reported.
+ */
 #include "node/source/merge.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -28,7 +65,8 @@
 
 /* --- the columns of a dataset ----------------------------------------------------------------- */
 
-/* Merges a source's columns into an edited listing, one by one.
+/* These are the columns that a dataset describes, not those of the source's own table.  They are
+ * merged into an edited listing one by one, without conflicts.
  *
  * A column that the source no longer gives is removed, even if it was edited.  Otherwise a
  * deleted or added column stays so, as does an edited description.  An edited type stays until
@@ -83,6 +121,7 @@ static struct catalog_value *merge_column(struct columns *merge,
 	const struct catalog_value *type = merge->only_removes ? published : given,
 				   *text = published;
 
+	/* The old type is that of side i / 2, and the old description that of side i % 2. */
 	for (size_t i = 0; i < 4 && merge->error == 0 && !merge->only_removes; i++) {
 		struct catalog_value *old =
 			with(catalog_value_clone(published), sides[i / 2], "type");
@@ -471,6 +510,8 @@ static const struct catalog_value *predecessor(const struct merge *merge,
 		if (old->key != NULL || old->value[LISTING] == NULL || old->value[RECORD] != NULL ||
 		    node_derived_is_attached(old->value[LISTING]))
 			continue;
+		/* Each comparison is one binary digit, so an earlier key outweighs all later ones.
+		 */
 		for (size_t k = 0; k < COUNT(keys); k++) {
 			const struct catalog_value *a = catalog_value_get(old->value[LISTING],
 									  keys[k]),
@@ -796,6 +837,7 @@ static int run(struct merge *merge, size_t bytes_max)
 		merge->duties[0] = duties_of(merge, merge->record);
 		merge->duties[1] = duties_of(merge, merge->listing);
 	}
+	/* A second build drops edits that block stricter terms, or defaults beside kept terms. */
 	r = build(merge, bytes_max);
 	for (size_t i = 0; r == -EBADMSG && i < merge->fields.count; i++) {
 		const struct node_field *field = &merge->fields.items[i];
@@ -838,6 +880,7 @@ int node_merge_record(const struct node_merge_input *input, struct node_merge_re
 	struct catalog_value *record = NULL, *listing = NULL;
 	int r = node_merge_defaults_prepare(&merge.record, input->source->defaults, &record);
 
+	assert(!input->is_held || (input->gate != NULL && input->listing != NULL));
 	*ret_result = (struct node_merge_result){0};
 	if (r == 0)
 		r = catalog_listing_check(merge.record, &ret_result->problem);

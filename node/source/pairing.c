@@ -1,3 +1,27 @@
+/* node/source/pairing.c - pairs changed records with the rows of the last run.
+ *
+ * Only hashes are known of a row, and any cell may have changed.  A record and a row are paired if
+ * they share a key that no other record and no other row has.  The keys are tried in this order:
+ * link, title, description, and then combinations of these with each other or with the first file.
+ *
+ * For example, two rows have the portal's home page as their link, and the titles "Wells" and
+ * "Pipes".  The link is not unique, so it pairs nothing.  A record "Wells" with a new description
+ * is paired by its title.  A record "Mains" with the description of "Pipes" is paired by that.
+ *
+ * node_pairing_run() has four rounds:
+ *
+ *   1. All keys, for items with the same identifier or with none.
+ *   2. All keys, across identifiers, which follows renumbered rows.  Two of link, title and
+ *      description must then agree, unless the row is held or has no others.  Other digits in the
+ *      title rule it out: "Budget 2025" is not "Budget 2024".  If only one side has an identifier,
+ *      one key is enough.
+ *   3. Similarity, which pairs nothing.  It notes the most similar row in `partner` for match.c.
+ *   4. The identifier alone, unless the record may be a renumbered held row (is_suspect).
+ *
+ * Invariants
+ * - Each round sorts by key and takes only unique pairs, so the order of the items does not matter.
+ * - An item is paired at most once, and paired items still count when uniqueness is judged.
+ */
 #include "node/source/pairing.h"
 
 #include <errno.h>

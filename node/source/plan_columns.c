@@ -1,4 +1,30 @@
-/* node/source/plan_columns.c - follows columns that are new, renamed, empty or gone; see plan.h. */
+/* node/source/plan_columns.c - follows columns that are new, renamed, empty or gone.
+ *
+ * If a missing column were read as empty, one renamed heading would strip a property from every
+ * listing, or publish every private row.  So the reading stops, and the planner works out how much
+ * of the file is still safe to use.
+ *
+ * Suppose "Rights" is missing and "Usage" is new.  suggest() proposes that one replaces the other,
+ * because of the new heading's meaning or its place.  renamed.c tests that against the published
+ * cells.  If they confirm it, or a person maps the column, replace() gives "Usage" the target, role
+ * and meanings of "Rights", and the run is an ordinary one.  Otherwise a run without a review has
+ * the following result (note_waiting()), and a review waits for the person:
+ *
+ *   the missing column             until its `column` question is answered
+ *   has the ids or the titles      nothing is published
+ *   gives access or terms          listings keep these values, and new rows wait
+ *   decides                        its cells count as empty, so its rows wait
+ *   gives another property, and    listings keep these values, and other changes apply
+ *     some heading is new
+ *
+ * Any other missing column stops nothing, and its values leave the listings.
+ *
+ * A person may answer that the column has gone for good.  That still lifts no restriction.  The
+ * terms that it gave become `lost`: listings keep them, and new rows wait until another column or a
+ * default gives them (note_lost()).  The rows that it marked as private stay out until each is
+ * released (NODE_LAYOUT_GONE).  Mapping a column to "omit" is different: that is a statement, and
+ * removes its terms (gate.c).
+ */
 #include "node/source/plan_state.h"
 
 #include <stdio.h>

@@ -1,3 +1,18 @@
+/* node/source/restore.c - restores an earlier version of a listing, without its withheld parts.
+ *
+ * Undoing a publication signs an old version again.  That version may have something that was
+ * deliberately removed since, and the person who undoes a later mistake cannot be expected to know.
+ *
+ * For example, version 1 has a contact from the column "Officer".  The source then omits that
+ * column, and version 3 gets a wrong title.  Restoring version 1 brings back the title, but not the
+ * contact, whose path is reported.
+ *
+ * withhold() gives each barred property its current value, and the result passes the gate like any
+ * record.  A property is barred if it has an erased text, or may have come from a column that is
+ * now omitted.  The whole version is rejected if its dataset is erased, private or left out, if it
+ * is a copy of such a dataset, or if withholding a property would lose one of its restrictions.  No
+ * answer overrides these limits.
+ */
 #include "node/source/restore.h"
 
 #include <errno.h>

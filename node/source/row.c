@@ -1,3 +1,20 @@
+/* node/source/row.c - stores the rows, and combines each with what the log says about its id.
+ *
+ * The log is the truth about a listing, and it can change without the source: a person withdraws
+ * the listing, or the council revokes entries of a stolen key.  So a row does not copy the log's
+ * state.  node_source_row_state() derives it each time, from the row and the id's newest entry.
+ *
+ * For example, entry 40 publishes a record, and entry 55 its next version.  The row has the bases
+ * of both.  If a cut-off revokes entry 55, the listing of entry 40 is current again.  Against the
+ * newer base, its old values would look like edits and stay for ever, so the older base applies.
+ * Another entry may get the index 55 later; a version's `mark`, a hash of its entry's salt, tells
+ * them apart.
+ *
+ * Invariants
+ * - The holds `withdrawn` and `erased` are read from the log.  A withdrawal holds the id unless its
+ *   reason is one that a source gives (node_source_row_reason()).
+ * - A release refers to one entry, so a later withdrawal or erasure holds the id again.
+ */
 #include "node/source/row.h"
 
 #include <errno.h>

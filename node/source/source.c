@@ -1,3 +1,115 @@
+/* node/source/source.c - sources: an overview of this directory, and the ownership of ids.
+ *
+ * THE PROBLEM
+ *
+ * A source is a file or portal that a member publishes again and again.  Between two runs, rows are
+ * changed, renumbered and deleted, columns are renamed, and people edit the listings in the editor.
+ * A signed entry cannot be recalled, and most runs have nobody watching.  So every run must apply
+ * the changes that are certain, and turn each doubtful one into a question.  While a question is
+ * open, the published value stays, and the rest of the file still applies.
+ *
+ * TERMS
+ *
+ *   record    one dataset as the reader made it of the input; in a table, usually one line
+ *   listing   the signed, public version of a dataset
+ *   row       what this node stores about an id: its source, hold and base (row.h)
+ *   layout    how the source's table is read: columns' targets and values' meanings (layout.h)
+ *   base      salted hashes of each field of the record that the source last gave (base.h)
+ *   edit      a value of the listing that differs from the base, whoever published it
+ *   conflict  an edited field that the source has changed too
+ *   hold      a reason for not publishing an id, such as its withdrawal by a person (decide.c)
+ *   gate      the checks that keep restrictions and erased text from changing unnoticed
+ *   to wait   of a record or one of its values: to stay unpublished until a question is answered
+ *   release   a person's confirmation that a held or waiting row may be published
+ *
+ * THE WAY OF A RECORD
+ *
+ *   1. layout_plan.c   Can the file be read with the stored layout?    asks column:, value:
+ *   2. match.c         Which id does the record have?
+ *   3. decide.c        Is the id ours, held or unchanged?
+ *   4. merge.c         Which fields come from the record?              asks change:
+ *   5. gate.c          Would a field lose a restriction?               asks change:
+ *   6. gate_holds.c    Is the record a withheld or another dataset?    asks row:
+ *   7. node/answer/withdrawing.c   Which listings did the input lack?  asks missing:
+ *
+ * Steps 1 and 2 run where the file is read, in the command or the editor.  The others run in the
+ * node, which stores each row in the same transaction as its signed entry.  Step 4 calls step 5 for
+ * each field.  Each of these files, except the last, opens with its own rules.
+ *
+ * A WORKED EXAMPLE
+ *
+ * The source "water" has published this file.  Its column Classification *decides*: the layout says
+ * that "Public" has no effect and that "Confidential" means private, so id 4 is not listed.
+ *
+ *   ID  Title       Description             Rights                   Classification
+ *   1   Wells       Depth of each well      Non-commercial use only  Public
+ *   2   Pipes       Length of the network                            Public
+ *   3   Meters      Monthly readings                                 Public
+ *   4   Complaints  Letters from customers                           Confidential
+ *
+ * Each case below starts from this state.  A run with the same file, or with its rows or columns in
+ * another order, signs nothing.
+ *
+ * A restriction is emptied.  The Rights cell of row 1 is cleared.  Absence is no statement, so the
+ * listing keeps its rights, the row's other changes apply, and every run asks "change:1".
+ * Accepting removes the rights.  Refusing turns them into an edit, which stays without a question
+ * until the cell changes again.  If the cell said "CC BY 4.0" instead, that would be a statement:
+ * it is published and reported as looser, and only a review in the editor asks first.  An emptied
+ * cell that restricted nothing, such as a description, is simply removed from the listing.
+ *
+ * A deciding cell changes.  If row 3 becomes "Confidential", its listing is withdrawn, and it
+ * returns when the cell says "Public" again.  If the cell is emptied or gets an unknown value, the
+ * run asks "value:Classification=...".  Meanwhile the listing stays public, and takes nothing from
+ * its row but stricter terms.  A new row with such a value is not published.
+ *
+ * A column is renamed.  "Rights" becomes "Usage".  The file is read on trial as if the new column
+ * were the old one.  If most of its filled cells equal the published values, the layout follows the
+ * new heading, and nothing is asked or signed.  Otherwise the run asks "column:Rights" and
+ * "column:Usage", and the command exits with 1.  Listings keep their rights and take their other
+ * changes, and new rows wait, because they could lack their terms.  If "Classification" is renamed,
+ * no published cell can prove that, so all rows wait until the new column is said to decide.
+ *
+ * A listing is edited, and then its row changes.  A steward changes the title of 2 to "Water
+ * pipes".  If the file then changes the description, the listing gets that description and keeps
+ * the edited title.  If the file changes the title to "Mains", that is a conflict: "Water pipes"
+ * stays, and every run asks "change:2".  Accepting publishes "Mains".  Refusing keeps the edit
+ * until the file's title changes again.  Only stricter access or terms replace an edit unasked;
+ * omitting its column removes it.
+ *
+ * A row vanishes.  Row 3 is deleted.  Its listing stays, unless the run withdraws missing listings,
+ * as --withdraw-missing and scheduled harvests do, or a reviewer chooses that.  Even then, nothing
+ * is withdrawn after an incomplete input, and more than 20% of the listings need an answer to
+ * "missing:".  A listing that was withdrawn as missing is published again when its row returns,
+ * with its id and its edits.
+ *
+ * An id is reused.  Row 2 now describes "Budget", with another description.  What happens depends
+ * on the old dataset:
+ *
+ * - If "Pipes" is still in the file under another number, the rows were renumbered.  "Pipes" keeps
+ *   the id 2, and "Budget" gets a new, opaque id.
+ * - If it is gone and has no edit, "Budget" is published as a new version of listing 2.
+ *   Restrictions of the old version stay where the new row is empty, with a question as above.
+ * - If it is gone and has an edit, the whole record waits as "row:2", because the edit would pass
+ *   to another dataset.  After the release, it is merged like any changed row, conflicts included.
+ * - If a person has withdrawn or erased listing 2, or left its row out, the id is held.  No record
+ *   is published under it until it is released.
+ *
+ * A withheld row returns under a new id.  If listing 1 was erased or withdrawn by a person, a
+ * record with its title and description gets the id 1 again and stays held.  If it cannot get that
+ * id, for example in another source, it waits as a copy of a withheld row.
+ *
+ * INVARIANTS
+ *
+ * - An id has at most one source.  Another source's record for it is rejected.
+ * - Only a statement lifts a restriction, and only a person ends a hold that a person has caused.
+ * - Stricter terms do not wait.  They reach the listing even if its row is held or edited.
+ * - A question is made from the input in every run, and only its answer is stored.  An acceptance
+ *   covers only the record that was reported, and lapses if that record changes.
+ * - Settings and rows are local: they are in backups, but never in the log.  A base has no text, so
+ *   an erasure need not rewrite it.
+ *
+ * The functions in this file load and save a source's settings, and say which ids it owns.
+ */
 #include "node/source/source.h"
 
 #include <errno.h>

@@ -1,5 +1,6 @@
 /* node/source/source.h - applies a source to a member's log: which ids it owns, what becomes of a
  * record, and which rows to store.  node/answer/source.h describes items and rows.
+ * Start with source.c, which has an overview of this directory and a worked example.
  *
  * Threads  one caller at a time.  Unless stated, functions return 0, -ENOMEM, -EIO.
  */
