@@ -1,3 +1,33 @@
+/* node/answer/custody.c - the life of a key that a host keeps for a member.
+ *
+ * A member without staff for keys lets its host create the key and sign for it.  The member can
+ * download the key and leave at any time, without telling the host.  If both then signed, the log
+ * would fork.  So the host stores no flag that says "I am in charge".  read_state() derives that
+ * from the member's signed details, which name the host and the key while custody lasts.
+ *
+ *   state      condition                                          the host
+ *   waiting    the charter has never named the key                signs only a join request
+ *   kept       the charter names it, and custody has not ended    signs (kept.c)
+ *   ended      the key has signed, the log is complete, and its   refuses to sign
+ *              details do not name this custody
+ *   released   ended, the key was downloaded, and the details     deletes the key, once peers
+ *              name no custody at all                             have confirmed the log
+ *   retired    the key was replaced, or the member was expelled   deletes the key after 30 days
+ *              or removed from the host                           of running time
+ *
+ * For example, ngo downloads its recovery file.  That changes nothing: the host still signs.  Then
+ * ngo publishes with that file, and its batch has details without the custody field.  When the host
+ * has that batch, it refuses to sign, and the hourly sweep deletes its copy of the key.
+ *
+ * Invariants
+ * - A key is deleted at once only if its member has downloaded it and has signed elsewhere.
+ * - The 30 days are counted on the monotonic clock, so a wrong date deletes no key.  They start
+ *   again if the reason goes away.
+ * - A log that is shorter than it is known to have been never ends custody, because the missing
+ *   entries may have the details.
+ *
+ * node/hosting/custody.c stores the keys.
+ */
 #include "node/answer/custody.h"
 
 #include <errno.h>

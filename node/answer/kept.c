@@ -1,3 +1,28 @@
+/* node/answer/kept.c - signs for a hosted member, if that cannot fork its log.
+ *
+ * A hosted member publishes through the same code as the node's own member.  node_kept_new() makes
+ * a copy of the session's options that has the member's decrypted key, and the key is wiped when
+ * the request or run ends.  The danger is a host whose copy of the log is outdated, so open_key()
+ * requires all of the following:
+ *
+ * - The host still hosts the member and keeps its current key, and custody has not ended
+ *   (custody.c).
+ * - The member is in good standing, and its log is neither forked nor broken.
+ * - Peers have confirmed this log since the start (node/peer/recovery.c gives an overview).
+ * - The log is as long as it is known to have been, by the key's file, the charter and the peers.
+ * - The member is below its daily limit of batches.
+ *
+ * For example, the host has signed 12 entries, and is restored from a backup with 7.  It first
+ * answers "unconfirmed", while it asks its peers and fetches the other five.  If no peer has them,
+ * the key's file still says 12, and the answer becomes "entries-lost".  The way on is to import the
+ * entries or to replace the key.
+ *
+ * Invariants
+ * - No option overrides these checks; force_new_log is refused.  A dry run signs nothing, so it
+ *   needs only the key and good standing.
+ * - The signed size is recorded with the key after every request, even a failed one, because a run
+ *   commits its batches one by one.
+ */
 #include "node/answer/kept.h"
 
 #include <assert.h>

@@ -1,5 +1,30 @@
-/* node/peer/recovery.c - the marks are files beside the store, not rows in it: they have to outlive
- * a lost store, and must not travel with a backup of it. */
+/* node/peer/recovery.c - remembers that a store may be outdated, until its log is confirmed.
+ *
+ * A member that signs two different entries with the same index has forked its log, and cannot take
+ * that back.  A store that was restored from a backup looks just like one that never had more
+ * entries, so only other members can tell.  After each start, a node therefore signs nothing until
+ * its log is *confirmed*.  Four parts work together:
+ *
+ *   this file               decides whether the node is *recovering*, which makes the rule strict
+ *   gossip/confirm.c        collects the peers' answers, for the node's log and each hosted log
+ *   node/answer/confirm.c   refuses to sign meanwhile, and explains what the node is waiting for
+ *   node/peer/seen.c        records the size of the node's own log outside the store
+ *
+ * For example, a member has signed 120 entries, and its node is restored from a backup with 100.
+ * The restore writes the mark `recovering`.  The node then needs answers from three other members,
+ * or from all that run a node if there are fewer.  One of them proves a checkpoint of 120 entries,
+ * so the node fetches the missing 20.  Only then is the mark removed, and the next entry gets the
+ * index 120.  After an ordinary restart, there is no mark, and one answer is enough after ten
+ * seconds.  A peer that claims more entries without proof delays signing for a minute, so a liar
+ * cannot silence a member.  gossip/confirm.h has the exact rules.
+ *
+ * Invariants
+ * - The marks are files beside the store, not rows in it: they have to outlive a lost store, and
+ *   must not travel with a backup of it.
+ * - The mark is written before any entry is fetched.  A partly refilled store looks intact, so a
+ *   restart would otherwise end the recovery.
+ * - An empty store counts as lost, unless the mark `new` says that this key has never signed.
+ */
 #include "node/peer/recovery.h"
 
 #include <errno.h>

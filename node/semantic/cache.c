@@ -1,3 +1,34 @@
+/* node/semantic/cache.c - keeps a vector for each listing's text, in step with the search index.
+ *
+ * Semantic search compares the vector of a query with those of all listings.  Vectors come from an
+ * outside service, which is slow and may fail, so each text should be sent only once.  But the
+ * index renumbers its documents when it is rebuilt, and a vector discloses its text, so it must go
+ * when the listing is hidden or erased.  The cache therefore has two layers:
+ *
+ *   texts.c   hash of a text -> vector.  This is the only file that survives a restart.
+ *   rows.c    document of the index -> text.  It is derived from the index at each start.
+ *
+ * For example, a listing gets a new licence.  The index deletes document 7 and adds document 90.
+ * The next update deletes the row of 7 and adds one for 90, which finds the same text and is ready
+ * at once.  If the title had changed, the new row would wait: node_cache_take() hands out its text,
+ * updater.c has it embedded, and node_cache_put() stores the vector.  The old text then has no row,
+ * and the sweep overwrites it with zeros.
+ *
+ * While the index is being refilled, a text without rows may only be waiting for its document, so
+ * the sweep is put off.  A hiding or erasure cannot wait for that.  It changes the *stamp*, and the
+ * cache then walks through the logs, marks the texts of listings that are not indexed yet, and
+ * sweeps the rest.
+ *
+ * Invariants
+ * - The cache can be deleted at any time.  That only costs requests to the service.
+ * - If the file's stamp is the store's, it has no vector that only a hidden or erased listing had.
+ *   If such a vector cannot be overwritten, the whole file is deleted.
+ * - All vectors come from one model.  Another fingerprint (embedder.c) empties the cache.
+ * - A search gets rows only if they belong to the epoch of the index that it reads.
+ * - An update does a bounded amount of work, and returns -EAGAIN if more remains.
+ *
+ * README.md has the file's format and the states of texts and rows.
+ */
 #include "node/semantic/cache.h"
 
 #include <assert.h>

@@ -1,3 +1,22 @@
+/* node/semantic/rows.c - follows the search index with one row for each document.
+ *
+ * A search scans the sign bits of all rows, and reads full vectors only for the best candidates.
+ * So the bits are in one dense array, in the order of the documents.  The index reports no changes,
+ * and comparing every document after each write would be too slow.  Two of its properties help: a
+ * new document has a higher number than all others, and a deleted one never returns.
+ *
+ * New documents are thus those from next_doc on.  For deletions, node_rows_update() remembers how
+ * many live documents each window of the index had.  If a window had 990 and still has 990, it is
+ * skipped.  If it has 989, its documents are compared with the rows.
+ *
+ *   waiting -> ready | skipped | deleted     skipped -> ready | deleted     ready -> deleted
+ *
+ * Invariants
+ * - Rows are in ascending order of their documents, and change state only as above (set_state()).
+ * - A row's bits are written before its ready bit is set, so searches need no lock against that.
+ *   This file takes the exclusive lock only when the arrays move, in reserve() and compact().
+ * - Each row that is not deleted holds one reference to its text, if it has one.
+ */
 #include "node/semantic/rows.h"
 
 #include <assert.h>

@@ -1,3 +1,20 @@
+/* node/semantic/texts.c - stores vectors under the salted hash of their text.
+ *
+ * The file is an array of records of one size, so a text's number gives its offset, and a vector
+ * can be destroyed in place.  The hash table is rebuilt from the file at each start.  Listings with
+ * the same text share a record, which counts its references.
+ *
+ * For example, two listings have text 5.  When one is erased, the record stays for the other.  When
+ * both are gone, the next sweep overwrites record 5 with zeros and puts the number on the free
+ * list.
+ *
+ * Invariants
+ * - Adding a vector needs no fsync().  A record that a crash has torn fails its checksum, and its
+ *   text is embedded again.
+ * - Removing one does: the stamp is written only after the zeros are on disk, so a crash in between
+ *   causes another sweep.
+ * - The file has no text, and a free record is all zeros.
+ */
 #include "node/semantic/texts.h"
 
 #include <assert.h>
@@ -379,7 +396,7 @@ int node_texts_sweep(struct node_texts *texts, uint32_t sweep, uint64_t stamp, u
 	if (texts->needs_sync && fdatasync(texts->fd) != 0)
 		return -errno;
 	texts->needs_sync = false;
-	if (stamp != texts->stamp)
+	if (stamp != texts->stamp) /* only now, when the zeros are on disk */
 		r = write_at(texts->fd, &stamp, sizeof stamp, offsetof(struct header, stamp));
 	if (r == 0)
 		texts->stamp = stamp;

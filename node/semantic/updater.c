@@ -1,3 +1,25 @@
+/* node/semantic/updater.c - drives the cache and the embedder from the event loop.
+ *
+ * The cache reads the store and the disk, so it runs on a worker.  The embedder uses sockets, so it
+ * runs on the loop.  A *step* is one job on a worker: it stores the last batch, updates the cache
+ * and chooses the next batch.  `phase` says who owns the batch:
+ *
+ *   IDLE       a step may fill it; the loop then sends it, if the embedder is idle
+ *   SENT       the embedder has it; steps go on following the index, and leave the batch alone
+ *   ANSWERED   the next step stores its vectors, or its failure
+ *
+ * One bad text must not block the others.  For example, a batch of eight fails because the service
+ * rejects one text.  All eight become suspect, and are sent one by one.  Seven get vectors, and the
+ * listings of the eighth are skipped.  It is tried again after 10 seconds, and then at doubling
+ * intervals of up to an hour.  If SKIPS_MAX texts in a row are skipped, the service is reported as
+ * faulty instead.
+ *
+ * Invariants
+ * - At most one step and one batch are under way.
+ * - A batch is sent directly after the step that chose it, or is chosen again, because one of its
+ *   listings may have been hidden meanwhile.
+ * - The updater is freed only after its timer, its step and its batch have all ended.
+ */
 #include "node/semantic/updater.h"
 
 #include <errno.h>
