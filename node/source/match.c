@@ -34,7 +34,7 @@
  * - Resemblance is enough for a held row, because a mistake then publishes nothing.  If several
  *   records resemble it, all of them are rejected.  So is one with another identifier, if it shares
  *   a key with that row.
- * - An opaque id is a salted hash of the content.  It discloses no text, since ids cannot be
+ * - An opaque id is a salted hash of the content.  It must disclose no text, because ids cannot be
  *   erased.
  */
 #include "node/source/match.h"
@@ -713,7 +713,7 @@ static int load_items(struct node_match *match)
 			return -ENOMEM;
 		if (item.partner != NONE)
 			item.partner = match->entries[item.partner].item;
-		assert(match->count <= ENTRIES_MAX); /* push() limits it; the mask is for gcc */
+		assert(match->count <= ENTRIES_MAX); /* push() limits it to fit the 29 bits */
 		match->entries[i].item = match->count & (2 * ENTRIES_MAX - 1);
 		match->items[match->count++] = item;
 		match->row_count += i < match->row_entries;
