@@ -102,26 +102,29 @@ servers=($!)
 PYTHONPATH=$srcdir/tests/editor python3 -B -c \
 	'import signal, translator; print(translator.Translator().url, flush=True); signal.pause()' >translator &
 servers+=($!)
-fedcat editor serve --dir one/nbs --listen 127.0.0.1:0 --inbox-listen 127.0.0.1:0 --json >editor 2>editor.log &
+fedcat editor serve --dir one/nbs --listen 127.0.0.1:0 --inbox-listen 127.0.0.1:0 --json >inbox 2>editor.log &
 servers+=($!)
-trap 'kill "${servers[@]}" || :; wait "${servers[@]}" || :; fedcat stop --dir "$work/one/nbs" >/dev/null || :; rm -rf "$work"' EXIT
-for server in portal translator editor; do
+trap 'kill "${servers[@]}" || :; wait "${servers[@]}" || :
+	fedcat stop --dir "$work/one/nbs" >/dev/null || :; rm -rf "$work"' EXIT
+for server in portal translator inbox; do
 	within 60 test -s $server
 done
 
 # harvesting.md
 portal=http://127.0.0.1:$(cat portal)/ckan
-shows harvesting.md hd/moh 'fedcat publish https://data.example.org --withdraw-missing' https://data.example.org "$portal" \
-	-missing "-missing --private-addresses yes --rate 6000 >report && sed 's|$portal|https://data.example.org|' report"
+shows harvesting.md hd/moh 'fedcat publish https://data.example.org --withdraw-missing' \
+	https://data.example.org "$portal" --withdraw-missing '--withdraw-missing --private-addresses yes --rate 6000' \
+	'rate 6000' "rate 6000 >report && sed 's|$portal|https://data.example.org|' report"
 
 # files.md: the file is stored as the editor stores an approved one
 printf 'village,depth_m\nKisumu,40\n' >village-wells.csv
 key=$(printf 'fedcat-thing-v1\0\1village-wells' | sha256sum | cut -c -64)
 sum=$(sha256sum <village-wells.csv | cut -c -64)
 install -D village-wells.csv "one/nbs/editor/files/$key/$sum"
-jq -c --arg key "$key" --arg sum "$sum" '{id: "village-wells", listing: {title: {en: "Village wells"}, license: "CC BY 4.0",
-	distribution: [{downloadURL: "\(.inbox)/files/\($key)/village-wells.csv",
-	checksum: {algorithm: "SHA-256", value: $sum}}]}}' editor >wells.json
+jq -c --arg key "$key" --arg sum "$sum" '{id: "village-wells",
+	listing: {title: {en: "Village wells"}, license: "CC BY 4.0", distribution: [{
+		downloadURL: "\(.inbox)/files/\($key)/village-wells.csv",
+		checksum: {algorithm: "SHA-256", value: $sum}}]}}' inbox >wells.json
 expect 0 fedcat publish wells.json --dir one/nbs
 shows files.md one/nbs 'fedcat get nbs/village-wells --output wells' --output '--private-addresses yes --output'
 
@@ -135,7 +138,8 @@ shown 'TOKEN=$(fedcat token make library --prefix library-)' library ')' '); ech
 TOKEN=$(cat token)
 export TOKEN
 typed '' "echo '{\"title\": {\"en\": \"Rice yield\"}}' >rice.json"
-shows write-api.md one/nbs 'curl -s -T rice.json -H "Authorization: Bearer $TOKEN" localhost:7480/api/v1/listings/library-rice' \
+shows write-api.md one/nbs \
+	'curl -s -T rice.json -H "Authorization: Bearer $TOKEN" localhost:7480/api/v1/listings/library-rice' \
 	localhost:7480 "$http"
 printf 'ID,Title,Licence\nlibrary-maps,Maps,CC0\n' >maps.csv
 shown 'curl -H "Authorization: Bearer $TOKEN" --data-binary @inventory.xlsx localhost:7480/api/v1/listings' '"new":1' \
