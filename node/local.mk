@@ -204,6 +204,7 @@ libnode_a_SOURCES = \
 	%D%/periodic.c %D%/periodic.h \
 	%D%/answer/hide.c %D%/answer/hide.h \
 	%D%/answer/history.c %D%/answer/history.h \
+	%D%/home/jsonfile.c %D%/home/jsonfile.h \
 	%D%/home/keyfile.c %D%/home/keyfile.h \
 	%D%/home/keyseal.c %D%/home/keyseal.h \
 	%D%/home/recovery_file.c %D%/home/recovery_file.h \

@@ -7,12 +7,12 @@
 #include <unistd.h>
 
 #include "catalog/base/date.h"
-#include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
 #include "node/answer/source.h"
 #include "node/home/config_file.h"
+#include "node/home/jsonfile.h"
 #include "node/home/state.h"
 #include "node/source/source.h"
 
@@ -33,14 +33,10 @@ int node_harvests_path(const char *dir, const char *name, char ret_path[NODE_DAT
 struct catalog_value *node_harvests_report(const char *dir, const char *name)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
-	struct catalog_buffer bytes = {0};
 	struct catalog_value *report = NULL;
 
-	if (node_harvests_path(dir, name, path, NULL) == 0 &&
-	    node_datadir_read(path, REPORT_MAX, &bytes, NULL) == 0 &&
-	    catalog_json_read(catalog_buffer_span(&bytes), &report, NULL) != 0)
-		report = NULL;
-	catalog_buffer_close(&bytes);
+	if (node_harvests_path(dir, name, path, NULL) == 0)
+		(void)node_jsonfile_load(path, REPORT_MAX, &report, NULL); /* or NULL */
 	return report;
 }
 

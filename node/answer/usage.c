@@ -7,7 +7,6 @@
 #include <sys/param.h>
 #include <time.h>
 
-#include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/node.h"
@@ -15,6 +14,7 @@
 #include "catalog/model/listing.h"
 #include "node/answer/answer.h"
 #include "node/home/datadir.h"
+#include "node/home/jsonfile.h"
 #include "node/hosting/list.h"
 #include "node/transport/url.h"
 
@@ -33,13 +33,9 @@ struct catalog_value *node_usage_report(const char *dir)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_value *report = NULL;
-	struct catalog_buffer json = {0};
 
-	if (node_datadir_path(dir, NODE_USAGE_REPORT, path, NULL) != 0 ||
-	    node_datadir_read(path, REPORT_BYTES_MAX, &json, NULL) != 0 ||
-	    catalog_json_read(catalog_buffer_span(&json), &report, NULL) != 0)
-		report = NULL;
-	catalog_buffer_close(&json);
+	if (node_datadir_path(dir, NODE_USAGE_REPORT, path, NULL) == 0)
+		(void)node_jsonfile_load(path, REPORT_BYTES_MAX, &report, NULL); /* or NULL */
 	return report;
 }
 

@@ -9,7 +9,6 @@
 
 #include <sodium.h>
 
-#include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/back.h"
@@ -21,6 +20,7 @@
 #include "node/answer/own_log.h"
 #include "node/answer/requests.h"
 #include "node/home/datadir.h"
+#include "node/home/jsonfile.h"
 #include "node/hosting/authorization.h"
 #include "node/hosting/limits.h"
 #include "node/peer/recovery.h"
@@ -278,19 +278,15 @@ int node_via_check_sent(const char *dir, struct catalog_store *store,
 {
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_value *file = NULL;
-	struct catalog_buffer text = {0};
 	int r = node_datadir_path(dir, NODE_DATADIR_HOST, path, ret_error);
 
 	if (r == 0)
-		r = node_datadir_read(path, NODE_VIA_FILE_BYTES_MAX, &text, ret_error);
-	if (r == 0) {
-		(void)catalog_json_read(catalog_buffer_span(&text), &file, NULL); /* or NULL */
+		r = node_jsonfile_load(path, NODE_VIA_FILE_BYTES_MAX, &file, ret_error);
+	if (r == 0 || r == -EBADMSG) /* a damaged file names no member, which is an error */
 		r = check_file(file, dir, store, charter, ret_error);
-	} else if (r == -ENOENT) {
+	else if (r == -ENOENT)
 		r = 0;
-	}
 	catalog_value_free(file);
-	catalog_buffer_close(&text);
 	return r;
 }
 

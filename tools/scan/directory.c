@@ -10,6 +10,7 @@
 #include "catalog/base/json.h"
 #include "node/file.h"
 #include "node/home/datadir.h"
+#include "node/home/jsonfile.h"
 #include "node/home/owner.h"
 
 #define REQUEST    "request"
@@ -85,33 +86,22 @@ bool tools_scan_directory_is_locked(const char *dir)
 struct catalog_value *tools_scan_directory_read(const char *dir, const char *name, size_t len_max)
 {
 	struct catalog_value *value = NULL;
-	struct catalog_buffer text = {0};
 	char path[PATH_BYTES];
 	struct stat file;
 
 	path_of(dir, name, path);
-	if (lstat(path, &file) == 0 && S_ISREG(file.st_mode) &&
-	    node_datadir_read(path, len_max, &text, NULL) == 0)
-		(void)catalog_json_read(catalog_buffer_span(&text), &value, NULL); /* or NULL */
-	catalog_buffer_close(&text);
-	if (catalog_value_type(value) == CATALOG_VALUE_MAP)
-		return value;
-	catalog_value_free(value);
-	return NULL;
+	if (lstat(path, &file) == 0 && S_ISREG(file.st_mode))
+		(void)node_jsonfile_load(path, len_max, &value, NULL); /* or NULL */
+	return value;
 }
 
 int tools_scan_directory_write(const char *dir, const char *name, const struct catalog_value *value,
 			       struct node_error *ret_error)
 {
-	struct catalog_buffer text = {0};
 	char path[PATH_BYTES];
-	int r = value == NULL ? -ENOMEM : catalog_json_write(value, CATALOG_JSON_COMPACT, &text);
 
 	path_of(dir, name, path);
-	r = r == 0 ? node_datadir_write(path, catalog_buffer_span(&text), 0644, ret_error)
-		   : node_error_set(ret_error, r, "out of memory");
-	catalog_buffer_close(&text);
-	return r;
+	return node_jsonfile_save(path, value, CATALOG_JSON_COMPACT, 0644, ret_error);
 }
 
 int tools_scan_directory_request(const char *dir, struct node_error *ret_error)

@@ -28,6 +28,7 @@
 #include "node/home/config_file.h"
 #include "node/home/config_value.h"
 #include "node/home/datadir.h"
+#include "node/home/jsonfile.h"
 #include "node/home/state.h"
 #include "node/home/tokens.h"
 #include "node/peer/recovery.h"
@@ -73,10 +74,8 @@ static struct catalog_value *read_object(const char *dir, const char *name)
 	struct catalog_value *value = NULL;
 	struct catalog_buffer text = {0};
 
-	if (tools_tree_read(dir, name, &text) == 0 &&
-	    catalog_json_read(catalog_buffer_span(&text), &value, NULL) == 0 &&
-	    catalog_value_type(value) != CATALOG_VALUE_MAP)
-		catalog_map_drop(&value);
+	if (tools_tree_read(dir, name, &text) == 0)
+		(void)node_jsonfile_parse(catalog_buffer_span(&text), &value); /* or NULL */
 	catalog_buffer_close(&text);
 	return value;
 }

@@ -18,6 +18,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/attached.h"
+#include "node/home/jsonfile.h"
 #include "node/home/link_report.h"
 #include "tools/command/call.h"
 #include "tools/command/interrupt.h"
@@ -42,20 +43,13 @@ static struct catalog_value *load_since(const struct tools_call *call)
 {
 	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_value *since = NULL;
-	struct catalog_buffer text = {0};
 	int r = tools_call_dir(call, dir) == 0
 			? node_link_report_find(dir, NODE_DATADIR_LINKS, path)
 			: -EINVAL;
 
 	if (r == 0)
-		r = node_datadir_read(path, BYTES_MAX, &text, NULL);
-	if (r == 0)
-		r = catalog_json_read(catalog_buffer_span(&text), &since, NULL);
-	catalog_buffer_close(&text);
-	if (r == 0 && catalog_value_type(since) == CATALOG_VALUE_MAP)
-		return since;
-	catalog_value_free(since);
-	return catalog_value_new_map(); /* it is the first time, or all is new again */
+		r = node_jsonfile_load(path, BYTES_MAX, &since, NULL);
+	return r == 0 ? since : catalog_value_new_map(); /* every failure then counts as new */
 }
 
 /* Return a URL's day, or "", and get its key. */

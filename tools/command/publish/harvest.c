@@ -19,6 +19,7 @@
 #include "catalog/base/value_get.h"
 #include "node/answer/harvests.h"
 #include "node/file.h"
+#include "node/home/jsonfile.h"
 #include "node/home/services.h"
 #include "tools/command/call.h"
 #include "tools/command/interrupt.h"
@@ -110,7 +111,6 @@ static int keep(const char *dir, const struct tools_plan_source *source, int64_t
 {
 	char path[NODE_DATADIR_PATH_BYTES], began[CATALOG_DATE_BYTES_MAX + 1];
 	struct catalog_value *kept = catalog_value_new_map();
-	struct catalog_buffer json = {0};
 	int r;
 
 	catalog_map_optional(&kept, "name", source->name);
@@ -139,19 +139,14 @@ static int keep(const char *dir, const struct tools_plan_source *source, int64_t
 	if (outcome->problem != NULL)
 		catalog_map_value(&kept, "problem", outcome->problem);
 	outcome->answer = outcome->problem = NULL; /* now owned by kept */
-	r = kept != NULL ? catalog_json_write(kept, CATALOG_JSON_INDENTED, &json) : -ENOMEM;
-	catalog_value_free(kept);
-	if (r != 0)
-		(void)node_error_set(error, r, "out of memory");
-	if (r == 0)
-		r = node_datadir_path(dir, NODE_DATADIR_HARVEST, path, error);
+	r = node_datadir_path(dir, NODE_DATADIR_HARVEST, path, error);
 	if (r == 0)
 		(void)node_file_mkdir(path, 0700); /* the write reports any failure */
 	if (r == 0)
 		r = node_harvests_path(dir, source->name, path, error);
 	if (r == 0)
-		r = node_datadir_write(path, catalog_buffer_span(&json), 0644, error);
-	catalog_buffer_close(&json);
+		r = node_jsonfile_save(path, kept, CATALOG_JSON_INDENTED, 0644, error);
+	catalog_value_free(kept);
 	return r;
 }
 

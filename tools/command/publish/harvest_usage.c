@@ -10,6 +10,7 @@
 #include "catalog/base/value_get.h"
 #include "node/answer/usage.h"
 #include "node/file.h"
+#include "node/home/jsonfile.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/job.h"
 #include "tools/web/outgoing.h"
@@ -139,7 +140,6 @@ static int collect_all(const struct tools_call *call, const char *dir,
 			     *report;
 	const struct catalog_value *urls = catalog_value_get(plan, "urls");
 	char path[NODE_DATADIR_PATH_BYTES];
-	struct catalog_buffer json = {0};
 	size_t silent = 0;
 	int r = 0;
 
@@ -166,14 +166,12 @@ static int collect_all(const struct tools_call *call, const char *dir,
 	catalog_map_count(&report, "known", catalog_value_count(nodes) + silent);
 	if (tools_interrupt_came())
 		r = node_error_set(error, -EINTR, "interrupted");
-	else if (r != 0 || report == NULL ||
-		 catalog_json_write(report, CATALOG_JSON_COMPACT, &json) != 0)
+	else if (r != 0 || report == NULL)
 		r = node_error_set(error, -ENOMEM, "out of memory");
 	if (r == 0 && (r = node_datadir_path(dir, NODE_DATADIR_HARVEST, path, error)) == 0)
 		(void)node_file_mkdir(path, 0700); /* writing reports a failure */
 	if (r == 0 && (r = node_datadir_path(dir, NODE_USAGE_REPORT, path, error)) == 0)
-		r = node_datadir_write(path, catalog_buffer_span(&json), 0644, error);
-	catalog_buffer_close(&json);
+		r = node_jsonfile_save(path, report, CATALOG_JSON_COMPACT, 0644, error);
 	catalog_value_free(report);
 	catalog_value_free(nodes);
 	return r;

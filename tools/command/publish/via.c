@@ -13,6 +13,7 @@
 #include "catalog/ledger/council/revoked.h"
 #include "node/answer/revoked.h"
 #include "node/answer/via.h"
+#include "node/home/jsonfile.h"
 #include "node/temporary.h"
 #include "tools/command/call.h"
 #include "tools/command/interrupt.h"
@@ -60,16 +61,15 @@ static int load_state(struct tools_via *via)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_value *file = NULL;
-	struct catalog_buffer text = {0};
 	struct node_url url = {0};
 	int r = node_datadir_path(via->dir, NODE_DATADIR_HOST, path, &via->error);
 
 	if (r == 0)
-		r = node_datadir_read(path, NODE_VIA_FILE_BYTES_MAX, &text, &via->error);
-	if (r == 0 && (catalog_json_read(catalog_buffer_span(&text), &file, NULL) != 0 ||
-		       node_url_parse(catalog_value_get_text(file, "url"), &url, NULL) != 0 ||
-		       catalog_value_get(file, "nodes") == NULL ||
-		       catalog_value_type(catalog_value_get(file, "nodes")) != CATALOG_VALUE_MAP))
+		r = node_jsonfile_load(path, NODE_VIA_FILE_BYTES_MAX, &file, &via->error);
+	if (r == -EBADMSG ||
+	    (r == 0 && (node_url_parse(catalog_value_get_text(file, "url"), &url, NULL) != 0 ||
+			catalog_value_get(file, "nodes") == NULL ||
+			catalog_value_type(catalog_value_get(file, "nodes")) != CATALOG_VALUE_MAP)))
 		r = node_error_set(&via->error, -EIO,
 				   "%s is damaged; start in a new directory with 'fedcat init "
 				   "--key'",
@@ -81,7 +81,6 @@ static int load_state(struct tools_via *via)
 	(void)snprintf(via->newest.note, sizeof via->newest.note, "%s",
 		       catalog_value_get_text(file, "newest")); /* a longer one does not verify */
 	catalog_value_free(file);
-	catalog_buffer_close(&text);
 	if (via->nodes == NULL)
 		return node_error_set(&via->error, -ENOMEM, "out of memory");
 	return r == -ENOENT ? 0 : r;
@@ -91,7 +90,6 @@ static int load_state(struct tools_via *via)
 static int save_state(struct tools_via *via)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
-	struct catalog_buffer text = {0};
 	struct catalog_value *file;
 	int r;
 
@@ -103,14 +101,10 @@ static int save_state(struct tools_via *via)
 	catalog_map_count(&file, "published", via->published);
 	catalog_map_text(&file, "newest", via->newest.note);
 	catalog_map_value(&file, "nodes", catalog_value_clone(via->nodes));
-	if (file == NULL || catalog_json_write(file, CATALOG_JSON_COMPACT, &text) != 0)
-		r = node_error_set(&via->error, -ENOMEM, "out of memory");
-	else
-		r = node_datadir_path(via->dir, NODE_DATADIR_HOST, path, &via->error);
+	r = node_datadir_path(via->dir, NODE_DATADIR_HOST, path, &via->error);
 	if (r == 0)
-		r = node_datadir_write(path, catalog_buffer_span(&text), 0644, &via->error);
+		r = node_jsonfile_save(path, file, CATALOG_JSON_COMPACT, 0644, &via->error);
 	catalog_value_free(file);
-	catalog_buffer_close(&text);
 	return r;
 }
 

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "node/file.h"
+#include "node/home/jsonfile.h"
 #include "node/home/owner.h"
 #include "tools/editor/http/settings.h"
 
@@ -150,4 +151,29 @@ int editor_directory_replace(int dir_fd, const char *name, struct catalog_span b
 	r = inherit_owner(dir_fd, fileno(file.stream));
 	return node_file_end(&file, r == 0 ? node_file_append(fileno(file.stream), bytes) : r,
 			     NULL);
+}
+
+int editor_directory_load(int dir_fd, const char *name, size_t len_max,
+			  struct catalog_value **ret_map)
+{
+	struct catalog_buffer text = {0};
+	int r = editor_directory_read(dir_fd, name, len_max, &text);
+
+	*ret_map = NULL;
+	if (r == 0)
+		r = node_jsonfile_parse(catalog_buffer_span(&text), ret_map);
+	catalog_buffer_close(&text);
+	return r;
+}
+
+int editor_directory_save(int dir_fd, const char *name, const struct catalog_value *map,
+			  enum catalog_json_style style)
+{
+	struct catalog_buffer text = {0};
+	int r = map != NULL ? catalog_json_write(map, style, &text) : -ENOMEM;
+
+	if (r == 0)
+		r = editor_directory_replace(dir_fd, name, catalog_buffer_span(&text));
+	catalog_buffer_close(&text);
+	return r;
 }

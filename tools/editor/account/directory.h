@@ -11,6 +11,7 @@
 #include <stdbool.h>
 
 #include "catalog/base/buffer.h"
+#include "catalog/base/json.h"
 #include "node/home/datadir.h"
 
 /* Create NODE-DIR/editor/ if it is missing, and write its path.  Unless hosted is NULL, do the same
@@ -33,5 +34,11 @@ int editor_directory_flush(int fd, struct catalog_span bytes);
 
 /* Replace a file atomically and durably.  The caller holds flock() on dir_fd. */
 int editor_directory_replace(int dir_fd, const char *name, struct catalog_span bytes);
+
+/* Like node_jsonfile_load() and node_jsonfile_save(), but with the rules of this directory. */
+int editor_directory_load(int dir_fd, const char *name, size_t len_max,
+			  struct catalog_value **ret_map);
+int editor_directory_save(int dir_fd, const char *name, const struct catalog_value *map,
+			  enum catalog_json_style style);
 
 #endif

@@ -46,7 +46,6 @@ void editor_outbox_mailbox(const char *address, char ret_mailbox[EDITOR_STORE_EM
 static int store(int fd, const struct editor_message *message)
 {
 	struct catalog_value *map = catalog_map_new();
-	struct catalog_buffer text = {0};
 	struct timespec now;
 	char name[64];
 	int r;
@@ -74,10 +73,7 @@ static int store(int fd, const struct editor_message *message)
 				  node_description_summarise(message->motion, message->about));
 	(void)clock_gettime(CLOCK_REALTIME, &now); /* cannot fail with this clock */
 	snprintf(name, sizeof name, "%011lld%09ld.json", (long long)now.tv_sec, now.tv_nsec);
-	r = map != NULL ? catalog_json_write(map, CATALOG_JSON_INDENTED, &text) : -ENOMEM;
-	if (r == 0)
-		r = editor_directory_replace(fd, name, catalog_buffer_span(&text));
-	catalog_buffer_close(&text);
+	r = editor_directory_save(fd, name, map, CATALOG_JSON_INDENTED);
 	catalog_value_free(map);
 	return r;
 }

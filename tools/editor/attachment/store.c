@@ -41,6 +41,7 @@
 #include "catalog/vocabulary/attached.h"
 #include "node/file.h"
 #include "node/health/health.h"
+#include "node/home/jsonfile.h"
 #include "node/http/prefix.h"
 #include "tools/command/call.h"
 
@@ -169,31 +170,25 @@ int editor_attachment_visit(const char *dir,
 {
 	char path[NODE_DATADIR_PATH_BYTES], notes_path[NODE_DATADIR_PATH_BYTES];
 	struct visit visit = {each, arg, NULL, catalog_map_new(), 0};
-	struct catalog_buffer text = {0};
+	bool has_file;
 	int r = node_datadir_path(dir, NOTES_FILE, notes_path, NULL);
 
 	pthread_mutex_lock(&changing);
 	if (r == 0)
 		r = node_datadir_path(dir, EDITOR_ATTACHMENT_DIR, path, NULL);
 	if (r == 0)
-		r = node_datadir_read(notes_path, NOTES_BYTES_MAX, &text, NULL);
-	if (r == 0)
-		r = catalog_json_read(catalog_buffer_span(&text), &visit.old_notes, NULL);
+		r = node_jsonfile_load(notes_path, NOTES_BYTES_MAX, &visit.old_notes, NULL);
+	has_file = r != -ENOENT;
 	if (r == 0 || r == -ENOENT || r == -EBADMSG)
 		r = visit_folder(&visit, AT_FDCWD, path, NULL);
 	if (r == 0 && visit.notes == NULL)
 		r = -ENOMEM;
-	if (r == 0 && catalog_value_count(visit.notes) + text.len > 0 &&
-	    !catalog_values_match(visit.old_notes, visit.notes)) {
-		text.len = 0;
-		r = catalog_json_write(visit.notes, CATALOG_JSON_COMPACT, &text);
-		if (r == 0)
-			r = node_datadir_write(notes_path, catalog_buffer_span(&text), 0600, NULL);
-	}
+	if (r == 0 && (has_file || catalog_value_count(visit.notes) > 0) &&
+	    !catalog_values_match(visit.old_notes, visit.notes))
+		r = node_jsonfile_save(notes_path, visit.notes, CATALOG_JSON_COMPACT, 0600, NULL);
 	pthread_mutex_unlock(&changing);
 	catalog_value_free(visit.old_notes);
 	catalog_value_free(visit.notes);
-	catalog_buffer_close(&text);
 	return r != 0 ? r : visit.error;
 }
 

@@ -44,13 +44,10 @@ static int id_of(const char *dir, const struct catalog_value *change,
 /* Read the changes that have not lapsed.  The caller frees *ret_all in every case. */
 static int load(const char *dir, struct catalog_value **ret_all)
 {
-	struct catalog_buffer text = {0};
 	struct catalog_value *stored = NULL;
 	int fd = editor_directory_open(dir, NULL, false);
-	int r = fd < 0 ? fd : editor_directory_read(fd, PENDING_FILE, BYTES_MAX, &text);
+	int r = fd < 0 ? fd : editor_directory_load(fd, PENDING_FILE, BYTES_MAX, &stored);
 
-	if (r == 0)
-		r = catalog_json_read(catalog_buffer_span(&text), &stored, NULL);
 	if (r == -ENOENT || r == -EBADMSG || r == -E2BIG)
 		r = 0; /* a damaged file must not block new requests */
 	*ret_all = catalog_map_check(&r, catalog_value_new_map());
@@ -70,21 +67,16 @@ static int load(const char *dir, struct catalog_value **ret_all)
 	if (fd >= 0)
 		close(fd);
 	catalog_value_free(stored);
-	catalog_buffer_close(&text);
 	return r;
 }
 
 static int save(const char *dir, const struct catalog_value *all)
 {
-	struct catalog_buffer text = {0};
 	int r, fd = editor_directory_open(dir, NULL, false);
 
 	if (fd < 0)
 		return fd;
-	r = catalog_json_write(all, CATALOG_JSON_INDENTED, &text);
-	if (r == 0)
-		r = editor_directory_replace(fd, PENDING_FILE, catalog_buffer_span(&text));
-	catalog_buffer_close(&text);
+	r = editor_directory_save(fd, PENDING_FILE, all, CATALOG_JSON_INDENTED);
 	close(fd);
 	return r;
 }

@@ -15,6 +15,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "node/file.h"
+#include "node/home/jsonfile.h"
 #include "tools/editor/draft/plan_file.h"
 
 /* Room above EDITOR_DRAFT_META_MAX, so that a draft with large options can still change state. */
@@ -171,7 +172,6 @@ int editor_drafts_get(struct editor_drafts *drafts, const char *id, struct edito
 		      struct node_error *ret_error)
 {
 	char path[EDITOR_STORAGE_PATH_BYTES];
-	struct catalog_buffer bytes = {0};
 	int r;
 
 	*ret_draft = (struct editor_draft){0};
@@ -180,16 +180,13 @@ int editor_drafts_get(struct editor_drafts *drafts, const char *id, struct edito
 		return -ENOENT;
 	}
 	editor_storage_path(drafts, id, EDITOR_STORAGE_META, path);
-	r = node_datadir_read(path, META_FILE_MAX, &bytes, NULL);
-	if (r == 0)
-		r = catalog_json_read(catalog_buffer_span(&bytes), &ret_draft->meta, NULL);
+	r = node_jsonfile_load(path, META_FILE_MAX, &ret_draft->meta, NULL);
 	if (r == 0)
 		r = unpack(ret_draft);
 	if (r == 0 && strcmp(ret_draft->id, id) != 0)
 		r = -EBADMSG;
 	if (r != 0)
 		editor_draft_close(ret_draft);
-	catalog_buffer_close(&bytes);
 	return editor_storage_fail(r, ret_error);
 }
 

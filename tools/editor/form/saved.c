@@ -14,6 +14,7 @@
 #include "catalog/model/mention.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
+#include "node/home/jsonfile.h"
 #include "tools/editor/form/model.h"
 #include "tools/editor/form/terms.h"
 #include "tools/editor/form/tree.h"
@@ -126,24 +127,20 @@ static int load(const struct editor *editor, struct catalog_value **ret_saved,
 		struct node_error *error)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
-	struct catalog_buffer bytes = {0};
 	int r = node_datadir_path(editor->dir, FILE_NAME, path, error);
 
 	*ret_saved = NULL;
 	if (r == 0)
-		r = node_datadir_read(path, FILE_BYTES_MAX, &bytes, error);
+		r = node_jsonfile_load(path, FILE_BYTES_MAX, ret_saved, error);
 	if (r == -ENOENT) {
 		*error = (struct node_error){0};
 		r = (*ret_saved = catalog_value_new_map()) != NULL ? 0 : -ENOMEM;
-	} else if (r == 0 &&
-		   (catalog_json_read(catalog_buffer_span(&bytes), ret_saved, NULL) != 0 ||
-		    catalog_value_type(*ret_saved) != CATALOG_VALUE_MAP)) {
+	} else if (r == -EBADMSG) {
 		r = node_error_set(error, -EIO,
 				   "the editor's " FILE_NAME " is damaged; restore or remove it");
 	} else if (r == 0) {
 		r = rename_overridden(ret_saved);
 	}
-	catalog_buffer_close(&bytes);
 	return r;
 }
 

@@ -82,18 +82,13 @@ struct file {
 
 static int save(const struct file *file)
 {
-	struct catalog_buffer text = {0};
-	int r = file->record != NULL ? catalog_json_write(file->record, CATALOG_JSON_COMPACT, &text)
-				     : -ENOMEM;
+	int r = flock(file->fd, LOCK_EX) == 0 ? 0 : -errno;
 
 	if (r == 0)
-		r = flock(file->fd, LOCK_EX) == 0 ? 0 : -errno;
-	if (r == 0)
-		r = editor_directory_replace(file->fd, EDITOR_SUCCESSION_FILE,
-					     catalog_buffer_span(&text));
+		r = editor_directory_save(file->fd, EDITOR_SUCCESSION_FILE, file->record,
+					  CATALOG_JSON_COMPACT);
 	(void)flock(file->fd, LOCK_UN); /* at the latest, closing releases it */
 	atomic_store(&has_saved, true);
-	catalog_buffer_close(&text);
 	return r;
 }
 
@@ -257,7 +252,6 @@ static int interpret(struct file *file, const struct catalog_charter *charter)
 static int open_file(struct editor *host, const struct catalog_charter *charter, const char *member,
 		     struct editor_succession *state, struct file *ret_file)
 {
-	struct catalog_buffer text = {0};
 	int fd, r;
 
 	*state = (struct editor_succession){0};
@@ -266,11 +260,8 @@ static int open_file(struct editor *host, const struct catalog_charter *charter,
 	*ret_file = (struct file){.host = host, .member = member, .state = state, .fd = fd};
 	pthread_mutex_lock(&mutex);
 	r = fd < 0 ? fd
-		   : editor_directory_read(fd, EDITOR_SUCCESSION_FILE, EDITOR_RECORD_BYTES_MAX,
-					   &text);
-	if (r == 0)
-		r = catalog_json_read(catalog_buffer_span(&text), &ret_file->record, NULL);
-	catalog_buffer_close(&text);
+		   : editor_directory_load(fd, EDITOR_SUCCESSION_FILE, EDITOR_RECORD_BYTES_MAX,
+					   &ret_file->record);
 	return r == 0 ? interpret(ret_file, charter) : r == -ENOENT ? 0 : r;
 }
 

@@ -203,16 +203,13 @@ static void keep(struct pass *pass, const char *path, int64_t age_s)
 static void process(struct pass *pass, const char *name)
 {
 	struct catalog_value *message = NULL;
-	struct catalog_buffer text = {0};
 	struct stat file = {.st_mtime = pass->now_s};
 	char path[sizeof pass->sender->kept];
 	/* On a read-only disk, the message would be sent again and again. */
 	int r = faccessat(pass->fd, ".", W_OK, 0) == 0 && fstatat(pass->fd, name, &file, 0) == 0
-			? editor_directory_read(pass->fd, name, FILE_BYTES_MAX, &text)
+			? editor_directory_load(pass->fd, name, FILE_BYTES_MAX, &message)
 			: -errno;
 
-	if (r == 0)
-		r = catalog_json_read(catalog_buffer_span(&text), &message, NULL);
 	if (r == 0 && !editor_outbox_is_address(catalog_value_get_text(message, "to")))
 		r = -EBADMSG;
 	snprintf(path, sizeof path, "%s%s", pass->is_bulk ? EDITOR_OUTBOX_BULK_DIR "/" : "", name);
@@ -238,7 +235,6 @@ static void process(struct pass *pass, const char *name)
 	else
 		keep(pass, path, pass->now_s - file.st_mtime);
 	catalog_value_free(message);
-	catalog_buffer_close(&text);
 }
 
 /* A delivery does not clear the failure of another message that is still queued. */

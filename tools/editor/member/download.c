@@ -63,13 +63,10 @@ static int load(const struct editor_request *request, struct consent *ret_consen
 	const char *dir = request->editor->dir;
 	int fd = editor_directory_open(dir, NULL, false);
 	struct catalog_value *stored = NULL;
-	struct catalog_buffer text = {0};
 
 	if (fd < 0)
 		return fd;
-	if (editor_directory_read(fd, CONSENT_FILE, CONSENT_BYTES_MAX, &text) == 0)
-		(void)catalog_json_read(catalog_buffer_span(&text), &stored,
-					NULL); /* or it is NULL */
+	(void)editor_directory_load(fd, CONSENT_FILE, CONSENT_BYTES_MAX, &stored); /* or NULL */
 	ret_consent->time_s = (int64_t)catalog_value_get_count(stored, "time");
 	read_person(dir, catalog_value_get(stored, "requester"), &ret_consent->requester);
 	read_person(dir, catalog_value_get(stored, "approver"), &ret_consent->approver);
@@ -77,7 +74,6 @@ static int load(const struct editor_request *request, struct consent *ret_consen
 	    llabs(time(NULL) - ret_consent->time_s) > CONSENT_S)
 		ret_consent->requester.name[0] = ret_consent->approver.name[0] = '\0';
 	catalog_value_free(stored);
-	catalog_buffer_close(&text);
 	(void)close(fd); /* only read */
 	return editor_store_read(dir, request->user.name, &ret_consent->user);
 }
@@ -89,7 +85,6 @@ static int save(struct editor_request *request, const struct editor_account *req
 	struct catalog_value *map = catalog_map_new();
 	int fd = editor_directory_open(request->editor->dir, NULL, false);
 	int r = fd < 0 ? fd : flock(fd, LOCK_EX) == 0 ? 0 : -errno;
-	struct catalog_buffer text = {0};
 
 	catalog_map_count(&map, "time", (uint64_t)time(NULL));
 	if (requester != NULL)
@@ -97,11 +92,8 @@ static int save(struct editor_request *request, const struct editor_account *req
 	if (approver != NULL)
 		catalog_map_value(&map, "approver", describe(approver));
 	if (r == 0)
-		r = map != NULL ? catalog_json_write(map, CATALOG_JSON_COMPACT, &text) : -ENOMEM;
-	if (r == 0)
-		r = editor_directory_replace(fd, CONSENT_FILE, catalog_buffer_span(&text));
+		r = editor_directory_save(fd, CONSENT_FILE, map, CATALOG_JSON_COMPACT);
 	catalog_value_free(map);
-	catalog_buffer_close(&text);
 	if (fd >= 0)
 		(void)close(fd); /* a directory */
 	return r;

@@ -31,9 +31,8 @@ extern const struct catalog_wordlist catalog_list_register_languages;
 
 static pthread_mutex_t mutex = PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP;
 
-static int finish_file(int fd, struct catalog_buffer *text, int r, struct node_error *error)
+static int finish_file(int fd, int r, struct node_error *error)
 {
-	catalog_buffer_close(text);
 	if (fd >= 0)
 		close(fd);
 	return r == 0 ? 0
@@ -44,30 +43,25 @@ static int finish_file(int fd, struct catalog_buffer *text, int r, struct node_e
 int editor_register_open(struct editor *host, struct editor_register *ret_register,
 			 struct node_error *ret_error)
 {
-	struct catalog_buffer text = {0};
 	int r, fd = editor_directory_open(host->dir, NULL, false);
 
 	pthread_mutex_lock(&mutex);
 	*ret_register = (struct editor_register){.host = host};
-	r = fd < 0 ? fd : editor_directory_read(fd, FILE_NAME, FILE_BYTES_MAX, &text);
+	r = fd < 0 ? fd
+		   : editor_directory_load(fd, FILE_NAME, FILE_BYTES_MAX, &ret_register->entries);
 	if (r == -ENOENT)
-		r = catalog_buffer_print(&text, "{}");
-	if (r == 0)
-		r = catalog_json_read(catalog_buffer_span(&text), &ret_register->entries, NULL);
-	if (r == 0 && catalog_value_type(ret_register->entries) != CATALOG_VALUE_MAP)
-		r = -EBADMSG;
-	return finish_file(fd, &text, r, ret_error);
+		r = (ret_register->entries = catalog_value_new_map()) != NULL ? 0 : -ENOMEM;
+	return finish_file(fd, r, ret_error);
 }
 
 int editor_register_save(const struct editor_register *stored, struct node_error *ret_error)
 {
-	struct catalog_buffer text = {0};
 	int fd = editor_directory_open(stored->host->dir, NULL, false);
-	int r = fd < 0 ? fd : catalog_json_write(stored->entries, CATALOG_JSON_INDENTED, &text);
+	int r = fd < 0 ? fd
+		       : editor_directory_save(fd, FILE_NAME, stored->entries,
+					       CATALOG_JSON_INDENTED);
 
-	if (r == 0)
-		r = editor_directory_replace(fd, FILE_NAME, catalog_buffer_span(&text));
-	return finish_file(fd, &text, r, ret_error);
+	return finish_file(fd, r, ret_error);
 }
 
 void editor_register_close(struct editor_register *stored)

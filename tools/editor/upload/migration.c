@@ -6,11 +6,11 @@
 #include <string.h>
 
 #include "catalog/base/heading.h"
-#include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/home/columns.h"
 #include "node/home/datadir.h"
+#include "node/home/jsonfile.h"
 #include "tools/editor/upload/description.h"
 #include "node/source/layout.h"
 
@@ -23,15 +23,12 @@ static struct catalog_value *load(const struct editor_drafts *drafts)
 {
 	const char *hosted = editor_drafts_hosted(drafts);
 	char path[NODE_DATADIR_PATH_BYTES];
-	struct catalog_buffer text = {0};
 	struct catalog_value *memory = NULL;
 
 	(void)snprintf(path, sizeof path,
 		       "%s/editor%s%s/upload.json", /* a draft's path is longer */
 		       editor_drafts_node_dir(drafts), hosted[0] != '\0' ? "/hosted/" : "", hosted);
-	if (node_datadir_read(path, FILE_BYTES_MAX, &text, NULL) == 0)
-		(void)catalog_json_read(catalog_buffer_span(&text), &memory, NULL); /* else NULL */
-	catalog_buffer_close(&text);
+	(void)node_jsonfile_load(path, FILE_BYTES_MAX, &memory, NULL); /* or NULL */
 	return memory;
 }
 
