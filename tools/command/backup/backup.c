@@ -1,3 +1,29 @@
+/* tools/command/backup/backup.c - makes a backup without endangering the earlier ones.
+ *
+ * Backups run unattended, and each replaces an earlier one.  If the node has silently lost a key or
+ * damaged its store, a plain copy would spread that loss until no backup had the data.  So the new
+ * backup is verified first, and an old one is deleted only if a later one can replace it.
+ *
+ *   1. Copy the keys, settings and store to DIR.part (generations.h).  fedcatd may be running.
+ *   2. Compare the copied keys, and audit the copied store.  If it is damaged, audit the original
+ *      too, to tell the operator which disk is at fault.
+ *   3. Copy the attached files (files.h).  The editor stores a file before it signs the listing,
+ *      so copying them after the store includes the files of every listing in the copy.
+ *   4. Apply the copied store's erasures to the copied files of the editor (erased.h).
+ *   5. Take any current key that the node has lost from the previous backup (inventory.h).
+ *   6. Add the files that settings name, write the file "backup", and rename DIR.part to DIR.
+ *   7. Delete the generations beyond --keep, unless they have something that later ones lack.
+ *
+ * For example, with --keep 1, somebody deletes member.key and the kept key of a hosted member.  The
+ * next backup takes member.key from the previous one, and warns.  Kept keys are not inherited, so
+ * the previous backup stays as DIR.old-000001, with the reason "it has a key that the new backup
+ * lacks", for as long as that key is in use.
+ *
+ * Invariants:
+ *   - A directory is a complete backup exactly if it has the file "backup", which is written last.
+ *   - After a failure in steps 1 to 5, DIR is unchanged and no complete backup has been deleted.
+ *   - A damaged attached file is a warning, not a failure, so it cannot stop all further backups.
+ */
 #include "tools/command/backup/backup.h"
 
 #include <errno.h>

@@ -1,3 +1,25 @@
+/* tools/command/backup/custody.c - carries the kept keys of hosted members across a restore.
+ *
+ * A host keeps a hosted member's key in custody/MEMBER.KEY, encrypted with the secret in
+ * custody.key (node/hosting/custody.h).  That file may be the only copy, and without it the member
+ * cannot sign until the council replaces its key.  A restore therefore takes the union of the
+ * backup's keys and the replaced node's.  The difficulty is that the restored node can have only
+ * one custody.key:
+ *
+ *   Backup  Replaced node  Result
+ *   S       S or none      S stays, and the key files are merged as they are
+ *   none    S              S is copied, and the key files are merged as they are
+ *   S       T              S stays, and each later key is decrypted with T and encrypted with S
+ *
+ * For example, the backup has the library's key, and the museum joined afterwards.  The restored
+ * node keeps both.  If the library has downloaded its key since, the node also remembers that, and
+ * does not claim that the key has never left the host.
+ *
+ * Invariants:
+ *   - A merge deletes no kept key, not even one that neither secret decrypts.
+ *   - The signed size and the time of the last download of a key never decrease.
+ *   - The delay before a retired key is deleted starts again.
+ */
 #include "tools/command/backup/custody.h"
 
 #include <errno.h>
@@ -50,7 +72,8 @@ static int reseal(const struct node_hosting_custody_key *kept, void *arg)
 					   NULL) == 0)
 		memcpy(copy.sealed, saved.sealed, sizeof copy.sealed);
 	node_keyfile_wipe(&secret);
-	copy.retired_s = kept->retired_s > 0; /* the delay before a deletion starts again */
+	/* A retired key stays retired, but the delay before its deletion starts again. */
+	copy.retired_s = kept->retired_s > 0 ? 1 : 0;
 	return node_hosting_custody_write(resealing->dir, &copy, resealing->error);
 }
 

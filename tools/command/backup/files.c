@@ -1,3 +1,21 @@
+/* tools/command/backup/files.c - copies attached files between nodes and backups.
+ *
+ * Attached files are large and never change, so a backup links to the previous backup's copy
+ * instead of storing another.  A link would also pass on damage, so every copy is first checked
+ * against the SHA-256 in its name.  For each file of the node, a backup does this:
+ *
+ *   On the node  In the previous backup  Result
+ *   intact       intact                  a hard link, or a copy if links are not possible
+ *   intact       damaged or missing      a copy of the node's file
+ *   damaged      intact                  as in the first row, and the file is reported
+ *   damaged      damaged or missing      the file is left out and reported
+ *
+ * A file that the node has lost completely is not visited.  tools_files_has_only_copy() then keeps
+ * the earlier backup, for as long as a current listing names the file.
+ *
+ * A restore calls tools_files_copy() twice: it links the replaced node's intact files, and then
+ * copies the rest from the backup.  The header has the invariants.
+ */
 #include "tools/command/backup/files.h"
 
 #include <errno.h>

@@ -1,3 +1,18 @@
+/* tools/command/backup/inventory.c - decides whether a backup can replace an earlier one.
+ *
+ * Age does not decide this.  For example, a node whose store was lost on Tuesday makes a valid but
+ * empty backup that night, and Monday's backup has the only copy of the log.  A newer backup
+ * replaces an older one only if it is of the same node, and has the older one's:
+ *
+ *   - amendments;
+ *   - log entries, apart from those that the council has since revoked with a cut-off;
+ *   - member key, pending key, node key and custody.key;
+ *   - kept keys that are still in use;
+ *   - intact attached files that a current listing names.
+ *
+ * The comparison needs no passphrase: it uses the public halves of the keys.  In case of doubt,
+ * the older backup is kept.
+ */
 #include "tools/command/backup/inventory.h"
 
 #include <errno.h>

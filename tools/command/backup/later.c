@@ -1,3 +1,41 @@
+/* tools/command/backup/later.c - merges the replaced node's later decisions into a restored node.
+ *
+ * A decision is a choice by a person that restricts something, such as a hiding rule, an omitted
+ * column or a removed account.  A restore must not undo one silently.  But the replaced node may be
+ * the reason for the restore: its files may be damaged, or an intruder may have added accounts.  So
+ * the merge follows one rule: keep later restrictions, but add no account, token or approval.
+ *
+ * For example, the backup has the tokens A and B.  Later, B was revoked and C was made.  The
+ * restored node has only A: B stays revoked, and C must be made again.
+ *
+ * node/home/state.h gives each path a format, which selects the merge:
+ *
+ *   STORE      hiding rules, sources and other rows, by node/decision/merge.h; then the later
+ *              amendments and log entries, verified like a bundle from a stranger
+ *   TOKENS     only those that both nodes have
+ *   GRANTS     likewise, and HEADERS too: only the entries on which both agree
+ *   ACCOUNTS   only those that both have, with the later credentials and the lower role
+ *   COLUMNS    the later mappings, unless they would publish a column that the backup withholds
+ *   CONFIG     the backup's general settings, and the later sections with the omissions of both;
+ *              the two-people rule stays on
+ *   REGISTER   the later version of each entry; removed entries stay removed
+ *   MARKER     present if either node has it
+ *   LATEST     the replaced node's copy
+ *   ENROLMENT  the same, and a deletion too, if the replaced node has that member's accounts
+ *
+ * Absence is ambiguous: an item may have been removed on purpose, or lost.  If a whole file is
+ * missing from the replaced node, the backup's version stays, and its path is listed in
+ * later->unknown so that the operator can repeat the decisions.  The same holds for most damaged
+ * files.  A damaged file of tokens or grants, or of one account, instead grants nothing.  A missing
+ * row of the store or section of a configuration file counts as removed only if both stores have
+ * the same history (later->is_related).
+ *
+ * Invariants:
+ *   - The replaced node's decisions are not changed, so the merge can be repeated.
+ *   - Only a child process opens the replaced store, because damage can crash or hang its reader.
+ *     If that fails, the file "decisions" (node/decision/file.h) supplies the rows.
+ *   - A log is only extended: entries from a forked or different history are not imported.
+ */
 #include "tools/command/backup/later.h"
 
 #include <assert.h>

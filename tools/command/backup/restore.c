@@ -1,5 +1,54 @@
+/* tools/command/backup/restore.c - replaces a node directory with a backup.
+ *
+ * Copying the files back would be simple, but a backup is older than the node that it replaces,
+ * and going back in time is harmful in three ways:
+ *
+ *   - The member's log would be shorter.  Signing now would give a second entry the same position,
+ *     which forks the log.
+ *   - Later restrictions would end.  A withdrawn listing would be public again, and a revoked token
+ *     would work.
+ *   - Data that exists nowhere else would be lost: keys made since, and attached files.
+ *
+ * So a restore moves the existing files to DIR/replaced-TIME, copies the backup, and then takes
+ * from the replaced node whatever is still readable there.
+ *
+ * For example, Monday's backup has 100 entries.  On Tuesday the member withdraws a listing (entry
+ * 101), the operator revokes a token, and a hosted member gets a kept key.  After a restore over
+ * that directory, the log has 101 entries, the token stays revoked, and the key is still kept.
+ * After a restore on a new machine, there is no replaced node.  The node then fetches entry 101
+ * from its peers before it signs, the command warns that later decisions are missing, and the new
+ * kept key is lost.
+ *
+ * carry_out() has the steps.  Those after the copy depend on the replaced node:
+ *
+ *   Taken from the replaced node                 Same node  With --exact  Another node
+ *   the log size that this member key reached    yes        yes           only for the same key
+ *   the inbox, if that size is known             yes        yes           only for the same key
+ *   decisions, amendments and entries (later.c)  yes        no            no
+ *   a rotated member key or node key             see below  no            no
+ *   kept keys of hosted members (custody.c)      yes        yes           no
+ *   attached files (files.h), and queued mail    yes        yes           no
+ *
+ * "Another node" has a different federation or member (tools_later_is_same()); a directory that is
+ * too damaged to tell counts as the same.  A rotated key is taken only if all later entries were
+ * imported, and the result accepts that key but no longer the backup's.
+ *
+ * The file "restoring" makes an interrupted restore safe to repeat.  It contains "moving NAME"
+ * while the node is moved to NAME, and "copying NAME" afterwards.  A repetition either completes
+ * the move, or moves the half-restored files to a second directory.  In both cases it merges from
+ * NAME, the real predecessor.  This is why `aside` and `previous` can differ.
+ *
+ * Invariants:
+ *   - Nothing changes while fedcatd or a service runs there, and no node is replaced without --yes.
+ *   - The backup is only read.  The replaced node is moved, not deleted; it loses only its caches,
+ *     and the inbox, mail and attached files that the restored node has taken over.
+ *   - The node does not start while "restoring" exists, and only a complete restore removes it.
+ *   - The mark of recovery (node/peer/recovery.h) is written before the store is copied, so no
+ *     interruption leaves an old store that looks current.
+ */
 #include "tools/command/backup/restore.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -44,7 +93,9 @@ struct restore {
 	char previous[NODE_DATADIR_PATH_BYTES]; /* the replaced node: aside, or that of an
 						   interrupted restore */
 	struct tools_later later;
-	bool is_merged, has_kept_mail, has_kept_key;
+	bool is_merged;     /* later decisions are kept: it is the same node, without --exact */
+	bool has_kept_mail; /* the mail queue is the replaced node's */
+	bool has_kept_key;  /* so is the member key; unrelated to the kept keys of hosted members */
 	char time[TOOLS_COPY_TIME_BYTES];
 	struct tools_keys keys;
 	bool has_store;
@@ -266,6 +317,7 @@ static int keep_key(struct restore *restore, struct node_error *error)
 	struct node_error ignored;
 	int r;
 
+	assert(restore->is_merged || !restore->later.has_entries); /* --exact takes no key */
 	if (!restore->later.has_entries || restore->keys.member == NULL ||
 	    node_rotation_is_on(restore->dir, NODE_DATADIR_KEY))
 		return 0;
@@ -425,6 +477,7 @@ static int carry_out(struct restore *restore)
 	bool has_store, is_same;
 	int r;
 
+	assert(restore->aside[0] == '\0' || restore->previous[0] != '\0');
 	r = move_aside(restore, &error);
 	is_same = restore->previous[0] != '\0' &&
 		  tools_later_is_same(restore->previous, &restore->keys);

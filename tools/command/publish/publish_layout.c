@@ -1,3 +1,42 @@
+/* tools/command/publish/publish_layout.c - settles how a named source is read.
+ *
+ * A table does not say which of its columns may be public, or what a value such as "Internal"
+ * means, and publishing cannot be undone.  The source's layout (node/source/layout.h) records these
+ * decisions.  The planner (node/source/plan.h) makes it, but does no I/O.  This file gives the
+ * planner its inputs: the stored layout, the answers from options and from the terminal, and a
+ * description of the file from a survey, which is a pass that publishes nothing (survey.h).
+ *
+ * The description depends on the layout, for example on its sheet and heading row, and the layout
+ * depends on the description.  decide_layout() therefore plans, surveys, and plans again.
+ *
+ * A first upload, for which no complete layout is stored (survey_first() and confirm()):
+ *
+ *   1. Survey all columns, and look for sample rows among the published listings.  If some are
+ *      there, the source adopts them and their prefix, instead of publishing duplicates.
+ *   2. Otherwise ask, on a terminal, what one row is.  Another answer needs another survey.
+ *   3. Plan, with the layout of a source that has similar headings, if there is one.
+ *   4. Print the proposal.  On a terminal, ask whether the columns are correct and what the
+ *      deciding values mean, and plan again.  A script must give --accept-layout instead, which
+ *      does not settle a doubt about what one row is.  This step is skipped if the input has no
+ *      columns, or the stored layout is marked `open`.
+ *
+ * An update (plan_update()) never prompts.  It surveys the file with the stored layout.  If a
+ * required column is missing, it looks for that column under a new heading.  New columns and values
+ * become questions in the run's report (source_answers.c).
+ *
+ * For example, `fedcat publish --source stock stock.csv` in a script prints the proposed columns,
+ * publishes nothing, and fails.  With --accept-layout it publishes, but rows whose column "Class"
+ * has the unexplained value "Paid" wait.  A later run with --answer value:Class=Paid=request
+ * publishes them, and the layout remembers the answer.
+ *
+ * A [harvest] section of the configuration file has no layout, and is read like plain `publish`.
+ *
+ * Invariants:
+ *   - Nothing is stored or signed here.  The settings collect in named->changes, which the node
+ *     only validates; publish-begin stores them.  So a refusal changes no setting.
+ *   - An option that omits a column must match one, because a typing error would publish it.
+ *   - The end of the terminal's input, or Ctrl-C, is a refusal and never a confirmation.
+ */
 #include "tools/command/publish/publish_layout.h"
 
 #include <errno.h>
@@ -44,7 +83,7 @@ static char choose(const struct tools_call *call, const char *prompt, const char
 	char line[LINE_BYTES];
 
 	while (tools_question_read(call, prompt, line, sizeof line)) {
-		char letter = (char)(line[0] | ('a' ^ 'A'));
+		char letter = (char)(line[0] | ('a' ^ 'A')); /* ASCII lower case */
 
 		if (line[0] == '\0' || strchr(letters, letter) != NULL)
 			return (char)(line[0] == '\0' ? '\n' : letter);
@@ -224,6 +263,7 @@ static int plan(struct planning *p)
 	return status != 0 || survey->layout != NULL ? status : fail_memory(survey->run);
 }
 
+/* Whether the command prompts for the layout. */
 static bool converses(const struct tools_call *call)
 {
 	return tools_question_can_ask(call) &&
@@ -333,7 +373,8 @@ static int survey_first(struct planning *p)
 		       : status;
 }
 
-static int save(struct planning *p)
+/* Add the planned layout to the run's changes, if it differs from the stored one. */
+static int accept_layout(struct planning *p)
 {
 	if (p->input.stored == NULL || !catalog_value_equal(p->input.stored, p->survey.layout))
 		catalog_map_value(&p->survey.run->named->changes, "layout",
@@ -359,6 +400,7 @@ static int print_proposal(const struct tools_survey *survey)
 	return r == 0 ? 0 : fail_memory(survey->run);
 }
 
+/* Show the layout of a first upload, and refuse the run unless it is accepted or a dry run. */
 static int confirm(struct planning *p)
 {
 	const struct tools_call *call = p->survey.run->call;
@@ -383,7 +425,7 @@ static int confirm(struct planning *p)
 	if (!ask_about_plan(call, p->plan, &p->answers))
 		return refuse(p, NOT_CONFIRMED);
 	status = plan(p);
-	return status == 0 ? save(p) : status;
+	return status == 0 ? accept_layout(p) : status;
 }
 
 /* Plan an update.  If a column is missing, look for it under a new heading, and then try to read
@@ -460,10 +502,11 @@ static int decide_layout(struct tools_publish_run *run,
 	if (status == 0 && p.survey.description != NULL)
 		status = tools_survey_check_omissions(&p.survey, stored);
 	if (status == 0)
-		status = save(&p);
+		status = accept_layout(&p);
 	if (status == 0 && is_first && !is_open &&
 	    catalog_value_count(catalog_value_get(p.survey.description, "columns")) > 0)
 		status = confirm(&p);
+	/* A layout of version 0.4.0 has no accepted values.  Report those that it gains. */
 	if (!is_first && catalog_value_get(stored, "holds") != NULL &&
 	    count_accepted(stored) == 0 &&
 	    !catalog_value_get_bool(catalog_value_get(stored, "accepted"), "complete"))

@@ -11,8 +11,10 @@
 #include "tools/command/publish/publish_sources.h"
 #include "tools/harvest/idset.h"
 
-#define STAYS   CATALOG_READER_HIDDEN_COUNT
-#define MATCHED (2U * STAYS) /* added to a reason if the id is not the reader's */
+/* The queue run->hidden stores one number with each id: an enum catalog_reader_hidden, to which
+ * either or both of these are added.  The reason is thus the number modulo STAYS. */
+#define STAYS   CATALOG_READER_HIDDEN_COUNT /* it may be public, so its listing is kept */
+#define MATCHED (2U * STAYS)                /* the id comes from matching, not from the reader */
 
 /* How reading the files ended. */
 enum ending {

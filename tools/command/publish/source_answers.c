@@ -1,3 +1,26 @@
+/* tools/command/publish/source_answers.c - asks a run's questions, and applies answers.
+ *
+ * Most runs are unattended, so a doubt about one row cannot wait for a reply.  The run publishes
+ * the other rows, and reports a question with a stable name (node/source/question.h).  The answer
+ * is an option of a later run.  For example, the report asks "change:BW-004" because a fee has
+ * disappeared from that row, and `--answer change:BW-004=accept` publishes the change.
+ *
+ * Each kind of answer is applied where its question arose:
+ *
+ *   rows, column, value  by the planner, before the run (source_options.c, publish_layout.c)
+ *   change, row          by the node, which receives the answer with the record (publish_named.c)
+ *   missing              by the node, at the end of the run
+ *
+ * Two answers about a row refer to the previous run, so this file looks up the waiting row first:
+ * "move" needs the listing that the row duplicates, and "accept" needs the text of a remark.  The
+ * acceptance covers only that text, so a changed remark is a new question.
+ *
+ * --ask adds no second way of answering.  It turns the replies into --answer options, and runs the
+ * command once more without --ask.  A skipped question stays open.
+ *
+ * Questions are not stored.  `fedcat source show` rebuilds them from the waiting rows and the last
+ * result (tools_source_answers_open()).
+ */
 #include "tools/command/publish/source_answers.h"
 
 #include <stdio.h>
@@ -200,7 +223,7 @@ int tools_source_answers_ask(const struct tools_call *call, const struct catalog
 	next.given = calloc(call->given_count + count, sizeof *next.given);
 	if (next.given == NULL)
 		return check_memory(call, 0, -1);
-	while (strcmp(option->name, "answer") != 0)
+	while (strcmp(option->name, "answer") != 0) /* a command with --ask has this option */
 		option++;
 	next.given_count = 0;
 	for (size_t i = 0; i < call->given_count; i++)

@@ -12,6 +12,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/vocabulary/terms.h"
+#include "node/home/jsonfile.h"
 #include "tools/harvest/plan.h"
 #include "node/source/layout.h"
 #include "node/source/shape.h"
@@ -194,16 +195,13 @@ static struct catalog_value *load_terms(const struct tools_call *call, const cha
 {
 	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES + 20];
 	struct catalog_value *all = NULL, *terms = NULL;
-	struct catalog_buffer text = {0};
 
 	if (tools_call_dir(call, dir) != 0)
 		return NULL;
 	(void)snprintf(path, sizeof path, "%s/editor/terms.json", dir); /* it fits */
-	if (node_datadir_read(path, TERMS_BYTES_MAX, &text, &(struct node_error){0}) == 0 &&
-	    catalog_json_read(catalog_buffer_span(&text), &all, NULL) == 0 &&
+	if (node_jsonfile_load(path, TERMS_BYTES_MAX, &all, NULL) == 0 &&
 	    catalog_value_get(all, name) != NULL)
 		terms = catalog_terms_read(catalog_value_get(all, name));
-	catalog_buffer_close(&text);
 	catalog_value_free(all);
 	return terms;
 }

@@ -1,3 +1,29 @@
+/* tools/command/publish/via.c - publishes through a host without forking the log.
+ *
+ * A hosted member runs no node, and may sign on several devices or from a restored directory.  Its
+ * local log can therefore be out of date, and signing on top of it would give two entries the same
+ * position.  The host could also cause that, by showing an old state of the log.  So before it
+ * signs, the command compares the local log with the host's checkpoint, with those of up to
+ * NODES_ASKED other nodes, and with the largest that it has ever seen.
+ *
+ * The count `published` divides the local log.  Another node is known to have had the entries
+ * before it, so they are permanent.  The later ones are an outbox, and may be discarded.
+ *
+ * For example, the local log has 12 entries, of which 10 are published:
+ *
+ *   The host shows                        Result
+ *   10 or 11 of the same entries          the rest is sent
+ *   15 entries that include the 12        the local log gains 3
+ *   15 entries that differ after the 10   2 are discarded and 5 downloaded: another device won
+ *   10 entries that differ                refused: the key has signed two histories
+ *   10 entries, but another node has 15   refused: the host is behind, or lies
+ *
+ * Invariants:
+ *   - A batch is committed locally before it is sent, and the host accepts a repetition.  So a lost
+ *     response causes no second signature.
+ *   - A published entry is never replaced, unless the council has revoked it with a cut-off.
+ *   - A checkpoint counts only if the member's key has signed it, so no node can invent a history.
+ */
 #include "tools/command/publish/via.h"
 
 #include <errno.h>
