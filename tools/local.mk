@@ -11,8 +11,9 @@ EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.ya
 	%D%/container/check-volume %D%/container/fedcat-demo %D%/container/prepare-volume \
 	%D%/container/member/semantic.yaml %D%/make-model
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
-	debian/postrm debian/rules debian/source/format
-EXTRA_DIST += %D%/README.md %D%/release %D%/packaging
+	debian/postrm debian/rules debian/source/format debian/clean debian/fedcat-doc.doc-base debian/fedcat-doc.install \
+	debian/fedcat-doc.links
+EXTRA_DIST += %D%/README.md %D%/release %D%/packaging %D%/manual %D%/dev/diagrams
 EXTRA_DIST += %D%/check %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
 	%D%/demo-data/ferries.odcs.yaml %D%/demo-data/inventory.csv %D%/demo-data/files %D%/demo-serve \
 	%D%/demo-hosted \

@@ -3,3 +3,5 @@ EXTRA_DIST += %D%/hostile.jsonl %D%/chromium.sh %D%/modules.sh %D%/package.json 
 BROWSER_TESTS += %D%/test_pages.sh
 EXTRA_DIST += %D%/preview.js
 BROWSER_TESTS += %D%/test_preview.sh
+EXTRA_DIST += %D%/manual.js %D%/manual-questions.txt
+BROWSER_TESTS += %D%/test_manual.sh
