@@ -16,6 +16,9 @@ sed -n '/^Build-Depends:/,/^[A-Z]/s/^ \([a-z0-9.+-]*\),$/\1/p' "$srcdir/debian/c
 	grep -vE '^(bash-completion|dh-sequence-installsysusers)$' | sort >"$work/control"
 cmp "$work/build" "$work/control" || fail "debian/control builds with other packages: $(diff "$work/build" "$work/control")"
 
+manual=$(awk '$1 == "manual" {printf "%s%s", separator, $2; separator = ", "}' "$srcdir/tools/packages")
+grep -qxF "Build-Depends-Indep: $manual" "$srcdir/debian/control" || fail "debian/control must build fedcat-doc with $manual"
+
 # dpkg-shlibdeps finds the libraries.  Every other package that the programs need at run time must be named.
 for package in $(awk '$1 == "run" && $2 !~ /^z?lib/ {print $2}' "$srcdir/tools/packages"); do
 	grep -qE "^Depends:.* $package(,|\$)" "$srcdir/debian/control" || fail "debian/control does not depend on $package"

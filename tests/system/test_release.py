@@ -109,6 +109,17 @@ class Contents(Case):
             self.assertIn(f"distro=debian-{number}", bill)
             self.assertIn(self.commit[:10], bill)
 
+    def test_manual_is_in_the_archive_and_the_packages(self) -> None:
+        run("tar", "-xf", self.one("*-manual.tar.gz"), "-C", self.work)
+        site = self.work / f"fedcat-{self.version}-manual"
+        names = {path.relative_to(site) for path in site.rglob("*")} - {Path("assets/lunr-copyright.txt")}
+        self.assertLessEqual({"index.html", "guides/operator.html", "assets/index.js"}, set(map(str, names)))
+        self.assertIn("lunr.stemmer", (site / "assets/lunr.js").read_text())
+        for suite in ("bookworm", "trixie"):
+            run("dpkg-deb", "--extract", self.one(f"apt/pool/{suite}/fedcat-doc_*_all.deb"), self.work / suite)
+            packaged = self.work / suite / "usr/share/doc/fedcat-doc/html"
+            self.assertEqual({path.relative_to(packaged) for path in packaged.rglob("*")}, names)
+
     def test_image_runs_the_packaged_programs(self) -> None:
         buildah = ["buildah", "--root", self.work / "images", "--runroot", self.work / "run", "--storage-driver", "vfs"]
         name = f"localhost/fedcat:{self.version}"
@@ -140,7 +151,8 @@ class Reproduction(unittest.TestCase):
         release, source = packages.release()
         suites = os.environ.get("RELEASE_SUITES", "bookworm")
         print(output := run(source / "tools/release", "--reproduce", "--suites", suites, release), file=sys.stderr)
-        self.assertEqual(len(re.findall(r"(?m)^identical: .*/fedcat_.*\.deb$", output)), len(suites.split(",")))
+        for name in ("fedcat", "fedcat-doc"):
+            self.assertEqual(len(re.findall(rf"(?m)^identical: .*/{name}_.*\.deb$", output)), len(suites.split(",")))
 
 
 if __name__ == "__main__":
