@@ -89,7 +89,8 @@ def to_html(path: str) -> str:
     if path.endswith(".md"):
         return subprocess.check_output(["cmark-gfm", "-e", "table", "-e", "strikethrough", file], encoding="utf-8")
     if file.is_dir():
-        text = "\n".join(sorted(child.name + "/" * child.is_dir() for child in file.iterdir()))
+        names = (child.name + "/" * child.is_dir() for child in file.iterdir())
+        text = "\n".join(sorted(name for name in names if not re.search(r"^\.|\.o$", name)))  # without build products
     else:
         text = file.read_text("utf-8", "replace")
     return (f"<h1>{html.escape(path)}</h1>\n<p>This {'directory' if file.is_dir() else 'file'} is part of fedcat's "
