@@ -36,6 +36,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
+#include "catalog/model/stored.h"
 #include "node/answer/withdrawing.h"
 #include "tools/editor/draft/comparer.h"
 #include "tools/editor/draft/plan_file.h"
@@ -501,7 +502,7 @@ static int keep_missing(struct classifier *classifier)
 			continue;
 		r = tools_idset_add(&classifier->missing, item.id);
 		if (r == 0 && item.old.len > 0)
-			r = catalog_value_decode(item.old, &listing);
+			r = catalog_stored_decode(item.old, CATALOG_LISTING_ANY_KEYS, &listing);
 		if (r == 0)
 			r = add_missing(classifier, item.id, item.entry, listing);
 		catalog_value_free(listing);
