@@ -172,6 +172,7 @@ libtools_a_SOURCES = \
 	%D%/command/terminal.c %D%/command/terminal.h \
 	%D%/web/web_options.c %D%/web/web_options.h \
 	%D%/web/address.c %D%/web/address.h \
+	%D%/harvest/recover.c %D%/harvest/recover.h \
 	%D%/harvest/response.c %D%/harvest/response.h \
 	%D%/web/coding.c %D%/web/coding.h \
 	%D%/web/page.c %D%/web/page.h \

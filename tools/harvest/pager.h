@@ -2,7 +2,7 @@
  *
  * A list is complete only with positive evidence: it has as many distinct records as the server
  * announced; or no total was announced, the protocol ended the list, and nothing suggests a page
- * limit.  A record that the server cannot deliver is skipped (see pager.c), and counts
+ * limit.  A record that the server cannot deliver is skipped (tools/harvest/recover.h), and counts
  * towards the total.
  *
  * Limits   TOOLS_PAGER_PAGES_MAX pages.
