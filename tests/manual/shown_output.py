@@ -2,9 +2,9 @@
 
 Usage: shown_output.py PAGE COMMAND STDOUT-FILE STDERR-FILE
 
-Each shown line must be a whole line of the output, in the same order within its stream.  A line "..." stands for omitted
-lines, and without one, no line of the standard output may be missing.  Within a line, "..." stands for any text.  Amounts
-of space, times, dates and hexadecimal hashes may differ.
+Each shown line must be a whole line of the output, in the same order within its stream.  A line "..." stands for
+omitted lines, and without one, no line of the standard output may be missing.  Within a line, "..." stands for any
+text.  Amounts of space, times, dates and hexadecimal hashes may differ.
 """
 import re
 import sys
