@@ -328,15 +328,14 @@ static int choose_names(const struct editor_rows *rows, const struct editor_shee
 	return U_SUCCESS(status) ? 0 : -ENOMEM;
 }
 
-/* Interpret the rows of a sheet.  Line i is new despite a similar row if form has the field
- * "other-i".  It takes its short name from "name-i", and corrections from "title-i", "country-i"
- * and "email-i".  "replace-i" chooses its contact, with "protected" even over a protected one. form
- * may be NULL.  The caller frees *ret_lines, which borrow from the arguments, in every case.
- * Returns 0, -ENOMEM. */
+/* Interpret the `count` rows below the header of a sheet.  Line i is new despite a similar row if
+ * form has the field "other-i".  It takes its short name from "name-i", and corrections from
+ * "title-i", "country-i" and "email-i".  "replace-i" chooses its contact, with "protected" even
+ * over a protected one. form may be NULL.  The caller frees *ret_lines, which borrow from the
+ * arguments, in every case. Returns 0, -ENOMEM. */
 static int lines_read(const struct editor_rows *rows, const struct editor_sheet *sheet,
-		      const struct editor_fields *form, struct line **ret_lines)
+		      const struct editor_fields *form, size_t count, struct line **ret_lines)
 {
-	size_t count = catalog_value_count(sheet->table) - 1;
 	struct line *lines = *ret_lines = calloc(count + 1, sizeof *lines);
 	struct known *known = lines != NULL ? calloc(rows->count + 1, sizeof *known) : NULL;
 	const char *choice;
@@ -705,7 +704,7 @@ static int check(struct editor_rows *rows, const struct editor_sheet *sheet)
 	node_page_take(request->view, "table", &json, r);
 	form = strcmp(editor_request_field(request, "shown"), shown) == 0 ? form : NULL;
 	is_accepted = form != NULL && editor_request_field(request, "refresh")[0] == '\0';
-	r = lines_read(rows, sheet, form, &lines);
+	r = lines_read(rows, sheet, form, count, &lines);
 	hash_texts(lines, r == 0 ? count : 0, texts);
 	if (editor_fields_at(&request->form, "texts", 0) != NULL)
 		is_accepted &= strcmp(editor_request_field(request, "texts"), texts) == 0;
