@@ -86,7 +86,7 @@
  * on the old dataset:
  *
  * - If "Pipes" is still in the file under another number, the rows were renumbered.  "Pipes" keeps
- *   the id 2, and "Budget" gets a new, opaque id.
+ *   the id 2, and "Budget" gets a new, opaque id.  The public identifier of each is its new number.
  * - If it is gone and has no edit, "Budget" is published as a new version of listing 2.
  *   Restrictions of the old version stay where the new row is empty, with a question as above.
  * - If it is gone and has an edit, the whole record waits as "row:2", because the edit would pass
