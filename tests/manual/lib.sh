@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # What the tests of the reference pages share.  Source it with the pages in $pages, and call finish at the end.  A
 # command that these pages print in a code block, and that the test neither runs nor lists, fails the test.
 # shellcheck source=tests/cli/lib.sh
