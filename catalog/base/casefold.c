@@ -5,6 +5,7 @@
 
 #include <unicode/uchar.h>
 #include <unicode/unorm2.h>
+#include <unicode/ustring.h>
 
 #include "catalog/base/utf8.h"
 
@@ -30,41 +31,55 @@ static uint32_t lower_of(uint32_t character)
 	}
 }
 
-/* Take the accents that stand by themselves behind a character, as the Mac writes them in names,
- * and join them with it.  Returns how many bytes they are. */
-static size_t join_accents(const char *text, size_t len, uint32_t *character)
+/* Accents, nuktas (class 7) and the optional points of Hebrew and Arabic.  The vowel signs of other
+ * scripts, the voicing marks of Japanese and the breve of the Cyrillic short i are not optional. */
+static bool is_accent(uint32_t mark, uint32_t letter)
 {
-	size_t used = 0;
+	uint8_t class = u_getCombiningClass((UChar32)mark);
 
-	while (used + 1 < len &&
-	       ((unsigned char)text[used] & 0xfe) == 0xcc) { /* U+0300 to U+037F */
-		UErrorCode error = U_ZERO_ERROR;
-		const UNormalizer2 *form = unorm2_getNFCInstance(&error);
-		uint32_t accent;
-		int taken = catalog_utf8_next(text + used, len - used, &accent);
-		UChar32 joined =
-			taken < 0 || U_FAILURE(error)
-				? U_SENTINEL
-				: unorm2_composePair(form, (UChar32)*character, (UChar32)accent);
-
-		if (joined < 0)
-			break;
-		*character = (uint32_t)joined;
-		used += (size_t)taken;
-	}
-	return used;
+	return (mark != 0x306 || lower_of(letter) != 0x438) &&
+	       ((mark >= 0x300 && mark <= 0x36f) || (mark >= 0x653 && mark <= 0x655) ||
+		(class == 7 && mark < 0x1000) || (class >= 10 && class <= 35));
 }
 
-/* Consume the character at text[*at], and write its lower case.  Returns the bytes written. */
-static size_t take(const char *text, size_t len, size_t *at, char ret_bytes[4])
+static uint32_t plain_of(const UNormalizer2 *form, uint32_t lower)
 {
-	uint32_t character;
-	int taken = catalog_utf8_next(text + *at, len - *at, &character);
+	static const UChar letters[] = u"łøđħıς", typed[] = u"lodhiσ";
+	UErrorCode error = U_ZERO_ERROR;
+	UChar parts[4];
+	int32_t count = unorm2_getRawDecomposition(form, (UChar32)lower, parts, 4, &error);
+	const UChar *letter = u_strchr32(letters, (UChar32)lower);
+
+	if (count == 1 || (count == 2 && is_accent(parts[1], parts[0])))
+		return plain_of(form, parts[0]);
+	return letter != NULL ? typed[letter - letters] : lower;
+}
+
+/* Consume the character at text[*at] with its combining accents, and write its lower case.  Returns
+ * the bytes written.  Stored hashes depend on the result (node/source/phrase.h). */
+static size_t take(const char *text, size_t len, size_t *at, bool is_plain, char ret_bytes[4])
+{
+	const UNormalizer2 *form = unorm2_getNFCInstance(&(UErrorCode){U_ZERO_ERROR});
+	uint32_t character, mark;
+	int taken = catalog_utf8_next(text + *at, len - *at, &character), more;
 
 	*at += taken < 0 ? 1 : (size_t)taken;
-	if (taken > 0 && *at < len)
-		*at += join_accents(text + *at, len - *at, &character);
-	return taken < 0 ? 0 : catalog_utf8_write(lower_of(character), ret_bytes);
+	if (taken < 0)
+		return 0;
+	for (; form != NULL && (unsigned char)text[*at] >= 0xcc &&
+	       (more = catalog_utf8_next(text + *at, len - *at, &mark)) > 0;
+	     *at += (size_t)more) {
+		UChar32 joined = unorm2_composePair(form, (UChar32)character, (UChar32)mark);
+
+		if (joined >= 0 && (is_plain || mark < 0x380))
+			character = (uint32_t)joined;
+		else if (!is_plain || !is_accent(mark, character))
+			break;
+	}
+	character = lower_of(character);
+	if (is_plain && character >= 0x80 && form != NULL)
+		character = plain_of(form, character);
+	return catalog_utf8_write(character, ret_bytes);
 }
 
 size_t catalog_casefold_spaces(const char *text)
@@ -76,7 +91,8 @@ size_t catalog_casefold_spaces(const char *text)
 	return len;
 }
 
-const char *catalog_casefold_find(const char *text, const char *lower, size_t *ret_len)
+const char *catalog_casefold_find(const char *text, const char *lower, bool is_plain,
+				  size_t *ret_len)
 {
 	size_t len = strlen(text);
 
@@ -94,7 +110,7 @@ const char *catalog_casefold_find(const char *text, const char *lower, size_t *r
 			at += spaces;
 			if (spaces > 0)
 				rest += strspn(rest, " ");
-			else if ((written = take(text, len, &at, bytes)) > 0 &&
+			else if ((written = take(text, len, &at, is_plain, bytes)) > 0 &&
 				 strncmp(rest, bytes, written) == 0)
 				rest += written;
 			else
@@ -107,13 +123,13 @@ const char *catalog_casefold_find(const char *text, const char *lower, size_t *r
 	return NULL;
 }
 
-size_t catalog_casefold_write(const char *text, char *ret_lower, size_t room)
+size_t catalog_casefold_write_as(const char *text, bool is_plain, char *ret_lower, size_t room)
 {
 	size_t len = strlen(text), used = 0;
 
 	for (size_t i = 0; i < len;) {
 		char bytes[4];
-		size_t written = take(text, len, &i, bytes);
+		size_t written = take(text, len, &i, is_plain, bytes);
 
 		if (used + written >= room) {
 			used = 0;
@@ -124,4 +140,9 @@ size_t catalog_casefold_write(const char *text, char *ret_lower, size_t room)
 	}
 	ret_lower[used] = '\0';
 	return used;
+}
+
+size_t catalog_casefold_write(const char *text, char *ret_lower, size_t room)
+{
+	return catalog_casefold_write_as(text, false, ret_lower, room);
 }

@@ -2,6 +2,7 @@
 #ifndef CATALOG_BASE_CASEFOLD_H
 #define CATALOG_BASE_CASEFOLD_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /* Copy text in lower case with accents composed.  Digits of any script, full-width letters
@@ -9,11 +10,15 @@
  * Returns the length, or 0 and "" if it would be room bytes or more. */
 size_t catalog_casefold_write(const char *text, char *ret_lower, size_t room);
 
+/* With is_plain, also remove accents and compose all scripts: "Łódź" becomes "lodz". */
+size_t catalog_casefold_write_as(const char *text, bool is_plain, char *ret_lower, size_t room);
+
 /* The bytes of white space, including no-break spaces, at the start of text. */
 size_t catalog_casefold_spaces(const char *text);
 
-/* Find the first place in text that has lower, a result of catalog_casefold_write(), and its length
+/* Find the first place in text that has lower, written with the same is_plain, and its length
  * there.  A space matches any run of white space.  NULL if there is none, or if lower is "". */
-const char *catalog_casefold_find(const char *text, const char *lower, size_t *ret_len);
+const char *catalog_casefold_find(const char *text, const char *lower, bool is_plain,
+				  size_t *ret_len);
 
 #endif

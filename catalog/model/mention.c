@@ -15,6 +15,7 @@
 #include "catalog/base/utf8.h"
 
 #define SHORT_BYTES 6
+#define PLAIN_BYTES 2048 /* a longer text is compared with its accents */
 
 enum word_class { NO_WORD, LETTER, DIGIT };
 
@@ -58,16 +59,31 @@ bool catalog_mention_counts(const char *text, const char *at, size_t len, size_t
 	return wanted_len >= SHORT_BYTES || (is_boundary(text, at) && is_boundary(text, at + len));
 }
 
+/* White space counts once. */
+static size_t length_of(const char *lower)
+{
+	size_t len = 0;
+
+	for (; *lower != '\0'; len++)
+		lower += catalog_casefold_spaces(lower) > 0 ? catalog_casefold_spaces(lower) : 1;
+	return len;
+}
+
 const char *catalog_mention_next(const char *text, const char *from, const char *lower,
 				 size_t *ret_len)
 {
-	size_t wanted_len = 0;
+	char room[PLAIN_BYTES];
+	bool is_plain = catalog_casefold_write_as(lower, true, room, sizeof room) >
+			2; /* "Lê" is not "le" */
+	const char *plain = is_plain ? room : lower;
+	size_t len = length_of(plain), typed_len = length_of(lower), exact_len;
 
-	for (const char *at = lower; *at != '\0'; wanted_len++) /* white space counts once */
-		at += catalog_casefold_spaces(at) > 0 ? catalog_casefold_spaces(at) : 1;
-	while ((from = catalog_casefold_find(from, lower, ret_len)) != NULL &&
-	       !catalog_mention_counts(text, from, *ret_len, wanted_len))
-		from++;
+	for (; (from = catalog_casefold_find(from, plain, is_plain, ret_len)) != NULL; from++)
+		if (((len >= SHORT_BYTES || len == typed_len || len == *ret_len) &&
+		     catalog_mention_counts(text, from, *ret_len, len)) ||
+		    (catalog_mention_counts(text, from, *ret_len, typed_len) &&
+		     catalog_casefold_find(from, lower, false, &exact_len) == from))
+			break;
 	return from;
 }
 

@@ -3,7 +3,9 @@
  * lower is the text as catalog_casefold_write() gives it.  Strings, integers and the keys below
  * "extra" and "original" are searched, also with their percent-encoding decoded.  A text of under
  * six bytes matches only whole words: "Ali" is in "Mr Ali's" and "ali_2020", but not in "quality".
- * Scripts without spaces, such as Chinese, have a boundary at every character.  Pure functions.
+ * Scripts without spaces, such as Chinese, have a boundary at every character.  Accents are
+ * ignored, except that those of a short text may only be absent: "Đức" is in "Duc", but not in
+ * "dục".
  */
 #ifndef CATALOG_MODEL_MENTION_H
 #define CATALOG_MODEL_MENTION_H

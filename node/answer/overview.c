@@ -212,7 +212,8 @@ static void find_word(void *arg, const char *property, const char *text)
 
 	(void)property;
 	if (!search->is_found)
-		search->is_found = catalog_casefold_find(text, search->word, &(size_t){0}) != NULL;
+		search->is_found =
+			catalog_casefold_find(text, search->word, false, &(size_t){0}) != NULL;
 }
 
 /* words has a NUL after each word, and len bytes. */
@@ -225,7 +226,8 @@ static bool has_all_words(struct overview *overview, const struct line *line, co
 	for (const char *word = words; word < words + len; word += strlen(word) + 1) {
 		struct word_search search = {.word = word};
 
-		if (word[0] == '\0' || catalog_casefold_find(line->id, word, &(size_t){0}) != NULL)
+		if (word[0] == '\0' ||
+		    catalog_casefold_find(line->id, word, false, &(size_t){0}) != NULL)
 			continue;
 		if (listing == NULL && line->title != NULL && line->title->is_withdrawn)
 			(void)read_version(overview, &index); /* the withdrawal */

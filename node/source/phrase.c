@@ -22,6 +22,7 @@ static_assert(2 * sizeof(struct fingerprint) + 1 == NODE_PHRASE_TEXT_BYTES, "two
 struct texts {
 	struct catalog_buffer bytes;
 	int error;
+	bool is_plain; /* without accents */
 };
 
 static void add_text(void *arg, const char *property, const char *text)
@@ -35,7 +36,7 @@ static void add_text(void *arg, const char *property, const char *text)
 		texts->error = -ENOMEM;
 		return;
 	}
-	(void)catalog_casefold_write(text, lower, room); /* it fits */
+	(void)catalog_casefold_write_as(text, texts->is_plain, lower, room); /* it fits */
 	for (const char *at = lower; *at != '\0';) {
 		size_t spaces = catalog_casefold_spaces(at);
 
@@ -131,23 +132,25 @@ bool node_phrase_is_in(int *error, const struct node_phrase_set *set, const char
 		       const char *name, const struct catalog_value *value)
 {
 	const struct fingerprint *all = (const void *)set->fingerprints.bytes;
-	struct texts given = {0}, published = {0};
 	bool is_found = false;
 
-	if (*error != 0 || set->fingerprints.len == 0)
-		return false;
-	if (name != NULL)
-		add_text(&given, key, name);
-	catalog_mention_texts(key, value, add_text, &given);
-	for (size_t i = 0; !is_found && i < set->fingerprints.len / sizeof *all; i++) {
-		if (!contains(&given, &all[i]))
-			continue;
-		if (published.bytes.len == 0)
-			catalog_mention_texts(NULL, set->listing, add_text, &published);
-		is_found = !contains(&published, &all[i]);
+	for (int pass = 0; pass < 2 && !is_found && *error == 0 && set->fingerprints.len > 0;
+	     pass++) {
+		struct texts given = {.is_plain = pass == 1}, published = given;
+
+		if (name != NULL)
+			add_text(&given, key, name);
+		catalog_mention_texts(key, value, add_text, &given);
+		for (size_t i = 0; !is_found && i < set->fingerprints.len / sizeof *all; i++) {
+			if (!contains(&given, &all[i]))
+				continue;
+			if (published.bytes.len == 0)
+				catalog_mention_texts(NULL, set->listing, add_text, &published);
+			is_found = !contains(&published, &all[i]);
+		}
+		*error = given.error != 0 ? given.error : published.error;
+		catalog_buffer_close(&given.bytes);
+		catalog_buffer_close(&published.bytes);
 	}
-	*error = given.error != 0 ? given.error : published.error;
-	catalog_buffer_close(&given.bytes);
-	catalog_buffer_close(&published.bytes);
 	return is_found;
 }

@@ -2,7 +2,7 @@
  *
  * A fingerprint has the text's length, the low byte of the sum of its bytes, a random salt and the
  * salted hash.  The first two select the few places in a listing that need hashing.  Texts match as
- * in catalog/model/mention.h.
+ * in catalog/model/mention.h, but only the fingerprint of a text without accents ignores them.
  */
 #ifndef NODE_SOURCE_PHRASE_H
 #define NODE_SOURCE_PHRASE_H

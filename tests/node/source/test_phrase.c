@@ -39,7 +39,7 @@ static void make_text(unsigned *seed, int count, char ret_text[TEXT_BYTES])
 			parts[(size_t)rand_r(seed) % (sizeof parts / sizeof *parts)]);
 }
 
-/* Everything that the search finds is recognised.  Only white space can make other texts match. */
+/* Everything that the search finds is recognised.  Only white space and accents add matches. */
 static void test_a_fingerprint_matches_as_the_search_does(void **state)
 {
 	const char *given = getenv("SEED");
@@ -62,8 +62,14 @@ static void test_a_fingerprint_matches_as_the_search_does(void **state)
 		make_text(&seed, 1 + i % 3, typed);
 		make_text(&seed, 1 + i % 40, text);
 		assert_true(catalog_casefold_write(typed, lower, sizeof lower) > 0);
-		assert_int_equal(node_phrase_fingerprint(lower, digits), 0);
-		assert_int_equal(catalog_store_write(store, store_and_load, &storing), -ECANCELED);
+		for (int is_plain = 0; is_plain < 2; is_plain++) { /* as the editor does */
+			if (catalog_casefold_write_as(lower, is_plain, typed, sizeof typed) <= 2 &&
+			    is_plain)
+				continue;
+			assert_int_equal(node_phrase_fingerprint(typed, digits), 0);
+			assert_int_equal(catalog_store_write(store, store_and_load, &storing),
+					 -ECANCELED);
+		}
 		set.fingerprints = catalog_buffer_span(&storing.loaded);
 		listing = i % 2 == 0 ? catalog_map_of("title", catalog_value_new_string(text))
 				     : catalog_map_of(
@@ -72,7 +78,8 @@ static void test_a_fingerprint_matches_as_the_search_does(void **state)
 		is_in = node_phrase_is_in(&error, &set, NULL, NULL, listing);
 		is_mentioned = catalog_mention_each(listing, lower, NULL, NULL) > 0;
 		if (is_mentioned ||
-		    (strpbrk(lower, " \n") == NULL && strstr(lower, "\u00a0") == NULL))
+		    (strpbrk(lower, " \n") == NULL && strstr(lower, "\u00a0") == NULL &&
+		     strstr(lower, "\u00eb") == NULL))
 			assert_int_equal(is_in, is_mentioned);
 		found += is_in;
 		set.listing = listing;
@@ -89,7 +96,7 @@ static void test_a_fingerprint_matches_as_the_search_does(void **state)
 	scratch_remove(dir);
 }
 
-static void test_a_short_text_matches_only_whole_words(void **state)
+static void test_word_boundaries_and_accents(void **state)
 {
 	static const struct {
 		const char *lower, *text, *replaced; /* NULL: it is not mentioned */
@@ -105,6 +112,23 @@ static void test_a_short_text_matches_only_whole_words(void **state)
 		{"1234", "912345", NULL},
 		{"maria", "Mariana", NULL},
 		{"hassan", "MrHassanAli", "MrXAli"},
+		{"penalosa", "Marta Peñalosa, PEN\u0303ALOSA.", "Marta X, X."},
+		{"jose", "Jose\u0301 and Josef", "X and Josef"},
+		{"lukasz", "Łukasz", "X"},
+		{"nguyen", "Nguyễn Nguye\u0302\u0303n", "X X"},
+		{"петр", "Пётр", "X"},
+		{"маиа", "Майа Маи\u0306а", NULL},
+		{"محمد", "مُحَمَّد", "X"},
+		{"कमल", "कोमल", NULL},
+		{"सरश", "सुरेश", NULL},
+		{"สดา", "สุดา", NULL},
+		{"かとう", "がとう か\u3099とう", NULL},
+		{"ごとう", "こ\u3099とう", "X"},
+		{"김하", "\u1100\u1175\u11b7\u1112\u1161 김한", "X 김한"},
+		/* Earlier releases stored only the fingerprint with accents. */
+		{"peñalosa", "Pen\u0303alosa", "X"},
+		{"đức", "Đức, Duc, giáo dục, product", "X, X, giáo dục, product"},
+		{"lê", "Lê et le lac", "X et le lac"},
 	};
 	char dir[SCRATCH_BYTES], digits[NODE_PHRASE_TEXT_BYTES];
 	struct catalog_store *store = scratch_store(dir, 1);
@@ -169,7 +193,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_fingerprint_matches_as_the_search_does),
-		cmocka_unit_test(test_a_short_text_matches_only_whole_words),
+		cmocka_unit_test(test_word_boundaries_and_accents),
 		cmocka_unit_test(test_each_log_has_a_limit),
 	};
 

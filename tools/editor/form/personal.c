@@ -251,11 +251,23 @@ static int add_results(struct removal *removal)
 static int make_draft(const struct removal *removal)
 {
 	struct catalog_value *ids = catalog_value_new_list(), *options = NULL;
-	char phrase[EDITOR_DRAFT_PHRASES_MAX * NODE_PHRASE_TEXT_BYTES];
-	int r = node_phrase_fingerprint(removal->lower, phrase);
+	char phrase[EDITOR_DRAFT_PHRASES_MAX * NODE_PHRASE_TEXT_BYTES] = "",
+					       plain[sizeof removal->lower];
+	size_t spare = CONTACTS_MAX - removal->selected.count;
+	int r = 0;
 
-	for (size_t i = 0; r == 0 && i < removal->selected.count; i++)
-		r = node_phrase_fingerprint(removal->selected.texts[i], phrase + strlen(phrase));
+	for (size_t i = 0; r == 0 && i <= removal->selected.count; i++) {
+		const char *lower = i == 0 ? removal->lower : removal->selected.texts[i - 1];
+
+		if (catalog_casefold_write_as(lower, true, plain, sizeof plain) <= 2)
+			memcpy(plain, lower, sizeof plain); /* as in catalog_mention_next() */
+		r = node_phrase_fingerprint(plain, phrase + strlen(phrase));
+		/* Without its accents, a text may be so short that it matches only whole words. */
+		if (r == 0 && spare > 0 && strcmp(plain, lower) != 0) {
+			r = node_phrase_fingerprint(lower, phrase + strlen(phrase));
+			spare--;
+		}
+	}
 	if (r == 0)
 		options = catalog_map_check(
 			&r, catalog_map_of("phrase", catalog_value_new_string(phrase)));

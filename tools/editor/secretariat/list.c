@@ -41,11 +41,11 @@ static bool is_shown(const struct editor_rows *rows, const struct editor_row *ro
 	size_t len;
 
 	return is_in(row, editor_request_query(request, "show")) &&
-	       (q[0] == '\0' || catalog_casefold_find(row->title, q, &len) != NULL ||
-		catalog_casefold_find(other, q, &len) != NULL || strstr(row->name, q) != NULL ||
-		strcasestr(row->email, q) != NULL ||
+	       (q[0] == '\0' || catalog_casefold_find(row->title, q, false, &len) != NULL ||
+		catalog_casefold_find(other, q, false, &len) != NULL ||
+		strstr(row->name, q) != NULL || strcasestr(row->email, q) != NULL ||
 		catalog_casefold_find(node_names_of(&request->page, "country", row->country, room),
-				      q, &len) != NULL);
+				      q, false, &len) != NULL);
 }
 
 static void add_totals(const struct editor_rows *rows)
