@@ -37,9 +37,7 @@ static int not_here(struct catalog_txn *txn, const struct catalog_member *member
 			member->title, member->name, id, held, (unsigned)kind);
 	}
 	if (status.size >= status.target_size)
-		return node_error_set(
-			error, -ENOENT,
-			"%s (%s) has no listing with id \"%s\"; use 'fedcat search' to find ids",
+		return node_error_set(error, -ENOENT, "%s (%s) has no listing with id \"%s\"; search for its title",
 			member->title, member->name, id);
 	node_verify_number(status.size, held);
 	node_verify_number(status.target_size, target);
