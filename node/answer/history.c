@@ -127,7 +127,7 @@ static struct catalog_value *compare(const struct catalog_value *before,
 struct history {
 	struct catalog_txn *txn;
 	uint32_t log;
-	bool is_own;
+	bool is_own, is_step; /* the latter: the next version to add only erases older ones */
 	const char *lang;
 	struct catalog_buffer bytes;
 	struct catalog_value *versions;
@@ -171,7 +171,9 @@ static int add_version(struct history *history, uint64_t index, int64_t time_s,
 		&fields, "title",
 		is_put ? catalog_listing_text(catalog_value_get(body, "title"), history->lang, NULL)
 		       : NULL);
-	if (is_put && body == NULL)
+	if (history->is_step)
+		catalog_map_bool(&fields, "erases_older", true);
+	else if (is_put && body == NULL)
 		catalog_map_bool(&fields, "invalid", true);
 	else if (is_put && before != NULL)
 		catalog_map_value(&fields, "changes", compare(before, body, history->lang));
@@ -205,6 +207,10 @@ static int walk(struct history *history, uint64_t index, bool *ret_older)
 
 			r = added != 0 ? added : r;
 		}
+		/* A batch ends with a state entry, so readers never saw this withdrawal. */
+		history->is_step = false;
+		if (r == 0 && kind == CATALOG_ENTRY_PUT && prev + 1 == index)
+			(void)catalog_entry_erases(older.kind, older.body, &history->is_step);
 		catalog_value_free(body);
 		body = before;
 		entry = older;

@@ -107,7 +107,7 @@
 #define HISTORY_SHAPE                                                                              \
 	"{member:text,id:text,versions:[{entry:int,time:text,state:text,reason:text|null,"         \
 	"title:text|null,invalid?:bool,changes?:[{field:text,from?:text|null,to?:text|null,"       \
-	"added?:int,removed?:int,scan?:bool}]}],older:bool}"
+	"added?:int,removed?:int,scan?:bool}],erases_older?:bool}],older:bool}"
 #define COVERAGE_SHAPE                                                                             \
 	"{countries:[{country:text,least_developed:bool,datasets:int,industries:map,"              \
 	"unclassified:int,gaps:text}],partial:bool,unplaced?:int}"

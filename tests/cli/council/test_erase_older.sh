@@ -92,6 +92,19 @@ for one in a b; do
 	import_bundle $one
 	is_erased c
 done
+# Only rice-3 was really withdrawn.
+for expected in "1 0" "3 1"; do
+	id=rice-${expected% *}
+	get a "/listing/a/$id" >page
+	on a log "a/$id" >versions
+	for file in page versions; do
+		[ "$(grep -ci 'earlier versions erased' $file) $(grep -ci withdrawn $file)" = "1 ${expected#* }" ] ||
+			fail "the history of $id is wrong: $(cat $file)"
+	done
+done
+[ "$(get a /api/v1/listings/a/rice-3/history | jq -c '[.versions[] | [.state, .erases_older]]')" = \
+	'[["listed",null],["withdrawn",true],["withdrawn",null]]' ] || fail "the API does not mark the erasing step"
+! get a /listing/a/none | grep "fedcat search" || fail "a page advises a command"
 ! get a /feed.atom | grep -qi withdrawn || fail "the Atom feed reports a withdrawal"
 
 # A new node fills from the peer alone.

@@ -68,6 +68,20 @@ def test_personal_data(site: Site, user: Browser) -> None:
     assert not [path for path in kept if path.is_file() and b"quill" in path.read_bytes().lower()]
 
 
+def test_personal_data_without_accents(site: Site, user: Browser) -> None:
+    for name, typed, others in (("Peñalosa", "penalosa", ("Pen\u0303alosa", "Penalosa")),
+                                ("Göran", "göran", ("Goran", "Görans"))):
+        source = typed[0]
+        run(site, source, f"1,Wells {source},Ask {name} first\n")
+        confirm(find(user, typed).submit(REVIEW, {"replacement": "us"}), 0)
+        for spelling in (name, *others):
+            run(site, source, f"1,Wells {source},Ask {name} first\n2,Pumps,By {spelling}\n3,Taps {source},Hand\n")
+            assert f"{source}-3" in listings(site) and f"{source}-2" not in listings(site), spelling
+        assert list(stored(site, f"{source}-1")["description"].values()) == ["Ask us first"]
+    history = user.get("/listing/history?id=p-1").text
+    assert "Earlier versions erased" in history and "Withdrawn" not in history, history
+
+
 def test_removal_leaves_a_valid_listing(site: Site, user: Browser) -> None:
     site.publish([dataset("solo", title="Okoro", landingPage="https://example.org/~okoro/",
                           contactPoint={"fn": "Desk", "hasEmail": "mailto:okoro@example.org"})])

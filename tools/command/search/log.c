@@ -64,6 +64,12 @@ static void show_change(const struct tools_call *call, const struct catalog_valu
 	show_value(call, "now", to);
 }
 
+static bool is_withdrawal(const struct catalog_value *version)
+{
+	return strcmp(catalog_value_get_text(version, "state"), "withdrawn") == 0 &&
+	       !catalog_value_get_bool(version, "erases_older");
+}
+
 /* Return the label of version i of a history, unless it is a withdrawal.  Earlier versions may have
  * been pruned. */
 static const char *name_version(const struct catalog_value *history, size_t i)
@@ -72,12 +78,11 @@ static const char *name_version(const struct catalog_value *history, size_t i)
 
 	if (catalog_value_get_bool(catalog_value_at(versions, i, NULL), "invalid"))
 		return "invalid listing";
+	if (catalog_value_get_bool(catalog_value_at(versions, i, NULL), "erases_older"))
+		return "earlier versions erased";
 	if (i + 1 < catalog_value_count(versions))
-		return strcmp(catalog_value_get_text(catalog_value_at(versions, i + 1, NULL),
-						     "state"),
-			      "withdrawn") == 0
-			       ? "listed again"
-			       : "changed";
+		return is_withdrawal(catalog_value_at(versions, i + 1, NULL)) ? "listed again"
+									      : "changed";
 	return catalog_value_get_bool(history, "older") ? "listed" : "new";
 }
 
@@ -92,7 +97,7 @@ static void show_version(const struct tools_call *call, const struct catalog_val
 
 	tools_output_time(catalog_value_get_text(version, "time"), time);
 	tools_terminal_print(&call->out, "%s  ", time);
-	if (strcmp(catalog_value_get_text(version, "state"), "withdrawn") == 0) {
+	if (is_withdrawal(version)) {
 		tools_terminal_text(&call->out, TOOLS_TERMINAL_WORSE, "withdrawn");
 		tools_terminal_print(&call->out, "%s", reason[0] != '\0' ? ": " : "");
 		tools_terminal_wrap(&call->out, TOOLS_TERMINAL_PLAIN, reason, 4);

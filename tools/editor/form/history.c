@@ -142,7 +142,7 @@ static int add_version(struct editor_request *request, struct node_view *list,
 	struct node_view *view = node_view_map(list, NULL);
 
 	node_view_time(view, "date", NODE_VIEW_MOMENT, catalog_value_get_text(version, "time"));
-	node_view_copy(view, version, "state reason title invalid");
+	node_view_copy(view, version, "state reason title invalid erases_older");
 	node_view_print(view, "version", "%" PRIu64, entry);
 	node_view_flag(view, "restorable",
 		       is_older && is_listed(version) &&

@@ -82,7 +82,7 @@ static void add_version(struct node_page *page, struct node_view *view,
 	const char *event = catalog_value_count(changes) == 0 ? "listed" : "changed";
 
 	if (strcmp(catalog_value_get_text(version, "state"), "withdrawn") == 0)
-		event = "withdrawn";
+		event = catalog_value_get_bool(version, "erases_older") ? "erased" : "withdrawn";
 	else if (is_first)
 		event = "first";
 	node_view_text(view, "event", event);
