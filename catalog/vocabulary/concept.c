@@ -148,9 +148,16 @@ int catalog_concept_name(const char *text, char ret_name[CATALOG_CONCEPT_NAME_BY
 		return -ENOENT;
 	memcpy(core, url.bytes, url.len);
 	core[url.len] = '\0';
-	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
-		if (strncmp(core, kinds[i].start, strlen(kinds[i].start)) == 0)
-			return kinds[i].name(core + strlen(kinds[i].start), ret_name);
+	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+		if (strncmp(core, kinds[i].start, strlen(kinds[i].start)) != 0)
+			continue;
+		if (kinds[i].name(core + strlen(kinds[i].start), ret_name) != 0)
+			return -ENOENT;
+		/* The full name has the jurisdiction, "CC BY 3.0 IT".  Otherwise the first stays. */
+		if (strstr(kinds[i].start, "/licen") != NULL)
+			(void)name_address(core, ret_name);
+		return 0;
+	}
 	return find(&catalog_list_interval_labels, core, ret_name) == 0
 		       ? 0
 		       : name_address(core, ret_name);

@@ -12,7 +12,7 @@
 #include "catalog/base/values.h"
 #include "catalog/vocabulary/tables.h"
 #include "catalog/vocabulary/terms_policy.h"
-#include "catalog/vocabulary/use.h"
+#include "catalog/vocabulary/use_wording.h"
 
 #define ACCESS "http://publications.europa.eu/resource/authority/access-right/"
 
@@ -245,6 +245,68 @@ static void name_file_licence(int *error, struct catalog_value *terms,
 		put_text(error, terms, "licence", all.each[0].text);
 }
 
+/* Whether a key of the terms has the text or licence that a reason quotes, perhaps shortened. */
+static bool is_quoted(const struct catalog_value *terms, const char *key, const char *by)
+{
+	const char *text = catalog_value_get_text(terms, key), *cut = strstr(by, "...");
+	struct catalog_licence licence;
+
+	return (cut != NULL && cut != by ? strncmp(text, by, (size_t)(cut - by)) == 0
+					 : strcmp(text, by) == 0) ||
+	       (catalog_licence_read(text, strlen(text), &licence) == 0 &&
+		strcmp(licence.name, by) == 0);
+}
+
+/* Append the credit lines of a dataset or file.  DCAT-AP.de has a full IRI as the key, and CKAN
+ * only its last part. */
+static void add_credits(int *error, struct catalog_value *lines, const struct catalog_value *part)
+{
+	const struct catalog_value *extra = catalog_value_get(part, "extra");
+
+	for (size_t i = 0; i < catalog_value_count(extra); i++) {
+		const char *key = "";
+		const struct catalog_value *value = catalog_value_at(extra, i, &key);
+		bool is_list = catalog_value_type(value) == CATALOG_VALUE_LIST;
+
+		if (strstr(key, "licenseAttributionByText") == NULL)
+			continue;
+		for (size_t k = 0; k < (is_list ? catalog_value_count(value) : 1); k++) {
+			const struct catalog_value *one =
+				is_list ? catalog_value_at(value, k, NULL) : value;
+			const char *text = catalog_value_text(one);
+
+			text = text != NULL ? text : catalog_value_get_text(one, "@value");
+			if (text[0] != '\0' && !catalog_values_contain_text(lines, text))
+				catalog_map_push(error, lines, catalog_value_new_string(text));
+		}
+	}
+}
+
+/* Add "reason", "duties" and "attribution", from the same decision that the page shows. */
+static void add_duties(int *error, struct catalog_value *terms, const struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	struct catalog_value *duties = catalog_value_new_list(), *lines = catalog_value_new_list();
+	struct catalog_use_wording told;
+	const char *word;
+
+	catalog_use_wording_read(listing, NULL, &(struct catalog_odrl_question){0}, &told);
+	if ((told.use.source == CATALOG_USE_BY_LICENCE || strcmp(told.why, "own-terms") == 0) &&
+	    !is_quoted(terms, "licence", told.by) && !is_quoted(terms, "conditions", told.by))
+		put_text(error, terms, "reason", told.reason);
+	for (size_t i = 0; (word = catalog_use_term(told.use.terms, i)) != NULL; i++)
+		catalog_map_push(error, duties, catalog_value_new_string(word));
+	add_credits(error, lines, listing);
+	for (size_t i = 0; i < catalog_value_count(files); i++)
+		add_credits(error, lines, catalog_value_at(files, i, NULL));
+	if (catalog_value_count(duties) > 0)
+		catalog_map_put(error, terms, "duties", catalog_value_clone(duties));
+	if (catalog_value_count(lines) > 0)
+		catalog_map_put(error, terms, "attribution", catalog_value_clone(lines));
+	catalog_value_free(duties);
+	catalog_value_free(lines);
+}
+
 struct catalog_value *catalog_terms_statement(const struct catalog_value *listing)
 {
 	const struct catalog_value *rules;
@@ -266,6 +328,8 @@ struct catalog_value *catalog_terms_statement(const struct catalog_value *listin
 		add_answers(&r, terms, listing, catalog_value_count(custom) > 0);
 	if (r == 0 && catalog_value_count(catalog_value_get(listing, "distribution")) > 0)
 		name_file_licence(&r, terms, listing);
+	if (r == 0)
+		add_duties(&r, terms, listing);
 	/* The stored terms are no offer while the publisher takes no requests. */
 	if (r == 0 && is(terms, "access", "none") &&
 	    !catalog_value_get_bool(terms, "requestable")) {

@@ -34,7 +34,9 @@ bool catalog_terms_is_marked(const struct catalog_value *extra);
 struct catalog_value *catalog_terms_read(const struct catalog_value *listing);
 
 /* The same for readers, not for writing back: purposes and countries include the effect of the
- * licence and of custom policies, and "policy" summarises those policies in English. */
+ * licence and of custom policies, and "policy" summarises those policies in English.  "duties"
+ * lists the conditions of a permitted use (catalog_use_term()), and "attribution" the prescribed
+ * credit lines.  "reason" names deciding terms other than "licence" and "conditions". */
 struct catalog_value *catalog_terms_statement(const struct catalog_value *listing);
 
 /* Change the parts of a listing in which its terms differ from these.  An absent key or an empty

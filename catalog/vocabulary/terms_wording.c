@@ -5,6 +5,8 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/terms.h"
 
 struct text {
@@ -42,6 +44,26 @@ static void say_all(struct text *text, const char *start, const struct catalog_v
 	catalog_buffer_close(&list);
 }
 
+/* The same sentences as in the page's use-duties.html. */
+static void say_duties(struct text *text, const struct catalog_value *terms)
+{
+	static const char *const duties[][2] = {
+		{"source", "Credit the source"},
+		{"alike", "Share derived works under the same licence"},
+		{"changes", "Indicate any changes that you make"},
+		{"no-commerce", "Do not use the data for commercial purposes"},
+		{"no-changes", "Do not distribute modified versions"},
+		{"no-sharing", "Do not redistribute the data"},
+		{"ask-commerce", "Obtain permission for commercial use"}};
+	const struct catalog_value *lines = catalog_value_get(terms, "attribution");
+
+	for (size_t i = 0; i < COUNT(duties); i++)
+		if (catalog_values_contain_text(catalog_value_get(terms, "duties"), duties[i][0]))
+			say(text, "", duties[i][1]);
+	for (size_t i = 0; i < catalog_value_count(lines); i++)
+		say(text, "Credit line: ", catalog_value_text(catalog_value_at(lines, i, NULL)));
+}
+
 struct catalog_value *catalog_terms_wording(const struct catalog_value *terms, bool is_complete)
 {
 	/* catalog_access_read() understands these. */
@@ -49,12 +71,14 @@ struct catalog_value *catalog_terms_wording(const struct catalog_value *terms, b
 		{"open", "Public"}, {"request", "On request"}, {"none", "Not public"}};
 	static const char *const quoted[][2] = {{"fee", "Fee: "},
 						{"licence", "Licence: "},
+						{"reason", ""},
 						{"conditions", "Conditions: "},
 						{"policy", "Usage policy: "},
 						{"sample", "Sample: "}};
 	const struct catalog_value *countries = catalog_value_get(terms, "countries");
 	bool is_only = strcmp(catalog_value_get_text(countries, "rule"), "only") == 0;
 	struct catalog_value *result = NULL;
+	char name[CATALOG_CONCEPT_NAME_BYTES];
 	struct text text = {0};
 
 	for (size_t i = 0; i < COUNT(levels); i++)
@@ -73,8 +97,16 @@ struct catalog_value *catalog_terms_wording(const struct catalog_value *terms, b
 		say(&text, "", "A fee is required");
 	if (catalog_value_get_bool(terms, "custom"))
 		say(&text, "", "Use is subject to a usage policy");
-	for (size_t i = 0; is_complete && i < COUNT(quoted); i++)
-		say(&text, quoted[i][1], catalog_value_get_text(terms, quoted[i][0]));
+	if (is_complete)
+		say_duties(&text, terms);
+	for (size_t i = 0; is_complete && i < COUNT(quoted); i++) {
+		const char *own = catalog_value_get_text(terms, quoted[i][0]);
+
+		say(&text, quoted[i][1],
+		    strcmp(quoted[i][0], "conditions") == 0 && catalog_concept_name(own, name) == 0
+			    ? name
+			    : own);
+	}
 	if (text.bytes.len == 0)
 		say(&text, "", "No terms are specified for the dataset as a whole");
 	if (is_complete)

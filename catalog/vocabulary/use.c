@@ -234,10 +234,15 @@ static void add_limits(struct catalog_use_licences *all, struct catalog_licence_
 		if ((*terms & CATALOG_LICENCES_NOTHING) != 0 ||
 		    ((*terms & CATALOG_LICENCES_ASK) != 0 && !is_neutral(listing, &stated))) {
 			all->restriction = stated.text;
-		} else if ((*terms & BANS & ~all->terms) != 0) {
-			all->terms |= *terms & BANS;
-			all->limit = stated.text;
+			break;
 		}
+		if ((*terms & BANS & ~all->terms) != 0)
+			all->limit = stated.text;
+		/* A known licence applies in full, including attribution and share-alike. */
+		if (stated.licence.url[0] != '\0' && (*terms & CATALOG_LICENCES_ASK) == 0 &&
+		    (*terms & ~(all->terms | CATALOG_LICENCES_CHANGES)) != 0)
+			add_licence(all, &stated);
+		all->terms |= *terms & BANS;
 	}
 }
 

@@ -226,12 +226,15 @@ static void say_licence(const struct catalog_use_licences *all, const struct cat
 			struct catalog_use_wording *wording)
 {
 	const struct catalog_use_stated *first = &all->each[0];
+	struct catalog_licence known;
 
 	assert(first->text != NULL); /* a licence decided, so there is one */
 	put(wording->url, sizeof wording->url, first->licence.url);
 	if (all->restriction != NULL) {
 		say_own(all->restriction, wording);
-	} else if (all->limit != NULL && use->answer != CATALOG_USE_ASK) {
+	} else if (all->limit != NULL && use->answer != CATALOG_USE_ASK &&
+		   (catalog_licence_read(all->limit, strlen(all->limit), &known) != 0 ||
+		    known.url[0] == '\0')) {
 		say_own(all->limit, wording);
 	} else if (all->count > 1 || (all->count == 1 && all->untold)) {
 		say_several(all, wording);

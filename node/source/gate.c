@@ -201,8 +201,10 @@ static unsigned denials(int *error, const struct node_gate *gate, const struct n
 				  &(struct catalog_odrl_question){0}, &use, &licences);
 	catalog_value_free(part);
 	assert((use.terms & ~ANY_CONDITION) == 0);
+	/* Only the bans in rights count here, so that an unchanged source keeps a listing's edits.
+	 */
 	if (use.answer == CATALOG_USE_YES)
-		return use.terms;
+		return is(field, "rights") ? use.terms & ~(unsigned)DUTIES : use.terms;
 	if (use.answer == CATALOG_USE_NO)
 		return DENIES_ALL;
 	return use.answer == CATALOG_USE_ASK ? DENIES_UNCLEAR : DENIES_UNSAID;

@@ -126,6 +126,18 @@ class RealNode(Case):
         with self.assertRaisesRegex(fedcat.Error, "another dataset or version"):
             self.publish(self.file("a.csv")).download("python")
 
+    def test_verify_states_the_signed_terms(self) -> None:
+        dataset = self.publish(self.file("a.csv", license="CC BY-ND 4.0",
+                                         extra={"licenseAttributionByText": "Port office, 2020"}))
+        dataset.download("python")
+        self.get("c")
+        for folder in ("python", "c"):
+            self.assertIn("Credit line: Port office, 2020\n", Path(folder, "LICENSE.txt").read_text())
+            Path(folder, "LICENSE.txt").write_text("CC0")
+            for text in (repr(fedcat.verify(folder)), self.command("verify", folder)):
+                self.assertIn("Licence of a.csv: CC BY-ND 4.0", text)
+                self.assertIn("not checked: LICENSE.txt, CITATION.txt", text)
+
     def test_changed_file(self) -> None:
         dataset = self.publish(self.file("a.csv", route=CSV + b"Siaya,1\n"))
         with self.refused("a.csv~different-"):

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/terms.h"
 #include "catalog/vocabulary/use.h"
@@ -173,12 +174,15 @@ static void add_texts(const struct node_page *page, struct node_view *view,
 		node_page_link(view, "licence", r == 0 ? licence.url : name,
 			       r == 0 ? licence.name : name);
 	r = catalog_licence_read(rights, strlen(rights), &licence);
-	has_rights = r != -ENODATA && rights[0] != '\0' && !is(because, "by", rights) &&
-		     (r != 0 || !is(because, "by", licence.name));
+	has_rights =
+		r != -ENODATA && rights[0] != '\0' && !is(because, "by", rights) &&
+		(r != 0 || strstr(catalog_value_get_text(because, "by"), licence.name) == NULL);
 	node_view_flag(view, "conditional",
 		       has_rights || catalog_value_get_bool(terms, "contract") ||
 			       catalog_value_count(catalog_value_get(because, "terms")) > 0);
-	if (has_rights)
+	if (has_rights && r == 0 && catalog_url_check(rights) == 0)
+		node_page_link(view, "rights", rights, licence.name);
+	else if (has_rights)
 		node_page_text(page, view, "conditions", catalog_value_get(listing, "rights"),
 			       SIZE_MAX);
 	node_view_flag(view, "custom",
@@ -198,6 +202,7 @@ void node_terms_add_statement(struct node_page *page, struct node_view *view,
 	const struct catalog_value *duties = catalog_value_get(because, "terms");
 	const char *url = catalog_value_get_text(use, "url");
 	struct catalog_value *terms = catalog_terms_statement(listing);
+	const struct catalog_value *lines;
 	struct node_view *list;
 
 	if (terms == NULL)
@@ -212,6 +217,10 @@ void node_terms_add_statement(struct node_page *page, struct node_view *view,
 	add_purposes(page, view, terms, listing);
 	view = node_view_map(view, "stated");
 	node_view_copy(view, terms, "fee policy");
+	lines = catalog_value_get(terms, "attribution");
+	list = node_view_list(view, "attribution");
+	for (size_t i = 0; i < catalog_value_count(lines); i++)
+		node_view_text(list, NULL, catalog_value_text(catalog_value_at(lines, i, NULL)));
 	node_view_flag(view, "requestable", catalog_value_get_bool(terms, "requestable"));
 	node_view_flag(view, "contract", catalog_value_get_bool(terms, "contract"));
 	if (catalog_value_get(terms, "personal_data") != NULL)

@@ -33,7 +33,8 @@ static void test_a_licence_is_known_however_its_url_is_written(void **state)
 	assert_string_equal(name_of("https://creativecommons.org/licenses/by/4.0/"), "CC BY 4.0");
 	assert_string_equal(name_of("creativecommons.org/licenses/by/4.0"), "CC BY 4.0");
 	assert_string_equal(name_of("http://www.creativecommons.org/licenses/by-nc-sa/3.0/igo/"),
-			    "CC BY-NC-SA 3.0");
+			    "CC BY-NC-SA 3.0 IGO");
+	assert_string_equal(name_of("https://creativecommons.org/licenses/by/3.0/it/"), "CC BY 3.0 IT");
 	assert_string_equal(name_of(AUTHORITY "licence/CC_BYNCND_3_0"), "CC BY-NC-ND 3.0");
 	assert_string_equal(name_of(AUTHORITY "licence/CC0"), "CC0 1.0");
 	assert_string_equal(name_of("http://www.opendatacommons.org/licenses/odbl/1.0/"),

@@ -88,6 +88,24 @@ static void test_rights_limit_a_licence_wherever_it_stands(void **state)
 	}
 }
 
+static void test_a_known_licence_in_the_rights_adds_its_conditions(void **state)
+{
+#define SWISS(id) "http://dcat-ap.ch/vocabulary/licenses/terms_" id
+	static const char *const forms[] = {
+		BESIDE("CC0"), OF_A_FILE("CC0"),
+		"{'rights':{'und':'%s'},'distribution':[{'license':'CC0'}]}",
+		"{'distribution':[{'license':'CC0','rights':{'und':'%s'}}]}"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+		EXPECT(forms[i], "free", SWISS("open"));
+		EXPECT(forms[i], "source", SWISS("by"), "CC BY 4.0",
+		       "NonCommercialAllowed-CommercialAllowed-ReferenceRequired");
+		EXPECT(forms[i], "alike", "ODbL");
+		EXPECT(forms[i], "noncommercial", SWISS("ask"), SWISS("by_ask"));
+	}
+}
+
 static void test_unrecognised_text_means_ask(void **state)
 {
 	static const char *const forms[] = {
@@ -146,6 +164,7 @@ TEST_MAIN("rights", cmocka_unit_test(test_in_copyright_leaves_a_licence_as_it_is
 	  cmocka_unit_test(test_a_statement_that_limits_use_means_ask),
 	  cmocka_unit_test(test_a_statement_may_keep_commerce_out),
 	  cmocka_unit_test(test_rights_limit_a_licence_wherever_it_stands),
+	  cmocka_unit_test(test_a_known_licence_in_the_rights_adds_its_conditions),
 	  cmocka_unit_test(test_unrecognised_text_means_ask),
 	  cmocka_unit_test(test_rights_may_repeat_that_changes_are_out),
 	  cmocka_unit_test(test_a_policy_of_the_dataset_lifts_no_doubt_about_a_file))

@@ -12,6 +12,7 @@
 #include "catalog/base/values.h"
 #include "catalog/vocabulary/tables.h"
 #include "catalog/vocabulary/terms.h"
+#include "catalog/vocabulary/terms_wording.h"
 
 #define COMBINATIONS (3 * 2 * 4 * 5 * 2)
 #define ODRL         "http://www.w3.org/ns/odrl/2/"
@@ -182,6 +183,41 @@ static void test_statement_names_the_licence_that_applies(void **state)
 	}
 }
 
+static void test_summary_has_every_condition(void **state)
+{
+	static const char *const cases[][2] = {
+		{"{'distribution':[{'license':'CC BY-ND 4.0'},{'license':'CC0'}]}",
+		 "research. Credit the source. Do not distribute modified versions. The files have "
+		 "different licences: CC BY-ND 4.0, CC0 1.0. This"},
+		{"{'distribution':[{'license':'CC0'},{}]}",
+		 "Some files have no licence; the other files use CC0 1.0. This"},
+		{"{'distribution':[{'license':'CC0','rights':{'en':'Staff only'}}]}",
+		 "Custom terms apply: Staff only. This"},
+		{"{'license':'CC0'}", "research. Licence: CC0. This"},
+		{"{'license':'CC0','rights':{'und':'http://dcat-ap.ch/vocabulary/licenses/"
+		 "terms_by_ask'}}",
+		 "Credit the source. Obtain permission for commercial use. Licence: CC0. Several "
+		 "licences apply: CC0 1.0, opendata.swiss: name the source, ask before commerce. "
+		 "Conditions: opendata.swiss: name"},
+		{"{'license':'CC BY-ND "
+		 "4.0','extra':{'licenseAttributionByText':'Port'},'distribution':[{'extra':{'http:"
+		 "//dcat-ap.de/def/dcatde/"
+		 "licenseAttributionByText':['Port',{'@value':'City'},7]}}]}",
+		 "versions. Credit line: Port. Credit line: City. Licence: CC BY-ND 4.0. This"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct catalog_value *listing = parse(cases[i][0]);
+		struct catalog_value *terms = catalog_terms_wording_statement(listing);
+
+		if (strstr(catalog_value_get_text(terms, "summary"), cases[i][1]) == NULL)
+			fail_msg("%s", catalog_value_get_text(terms, "summary"));
+		catalog_value_free(terms);
+		catalog_value_free(listing);
+	}
+}
+
 static void test_contradictions(void **state)
 {
 	static const struct {
@@ -234,6 +270,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(test_released_form),
 		cmocka_unit_test(test_custom_policy),
 		cmocka_unit_test(test_statement_names_the_licence_that_applies),
+		cmocka_unit_test(test_summary_has_every_condition),
 		cmocka_unit_test(test_contradictions),
 	};
 

@@ -327,6 +327,22 @@ def check_terms(site: Site, _: str) -> None:
         assert found("--permits", purpose) == {key for key, case in cases.items() if purpose in case[3]}, purpose
     lists = [[item.text for item in ul.all("li")] for ul in listing_page(site, "nc").all("#use")[0].all("ul")]
     assert lists == [["Research", "Education", "Redistribution"], ["Commercial use"], ["AI training"]], lists
+    swiss = {"und": "http://dcat-ap.ch/vocabulary/licenses/terms_by"}
+    site.publish([record("swiss", license="CC0-1.0", rights=swiss),
+                  record("held-swiss", license="CC0-1.0", rights=swiss, accessRights="restricted"),
+                  record("credit", distribution=[{
+                      "downloadURL": "https://example.org/a.csv",
+                      "license": "https://creativecommons.org/licenses/by/3.0/it/",
+                      "checksum": {"algorithm": "http://dcat-ap.de/def/hashAlgorithms/sha/256", "value": "ab" * 32},
+                      "extra": {"licenseAttributionByText": "<b>Port</b> *office*"}}])])
+    for name in ("swiss", "held-swiss"):
+        text = listing_page(site, name).all("#use")[0].text
+        assert "name the source" in text and "terms_by" not in text, text
+        assert ("Credit the source." in text) == (name == "swiss"), text
+    page = listing_page(site, "credit")
+    assert "<b>Port</b> *office*" in page.all("#use")[0].text, page
+    assert page.all(".checksum")[0].all("summary")[0].text == "Checksum SHA-256", page
+    assert page.text.count("CC BY 3.0") == page.text.count("CC BY 3.0 IT") > 1, page
 
 
 def main(with_r: bool = False) -> None:

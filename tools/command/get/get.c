@@ -62,13 +62,13 @@ static void blank_controls(struct catalog_buffer *text, size_t from)
 }
 
 /* Indent further lines, so that a publisher's text cannot imitate the command's output. */
-static int append_indented(const struct catalog_buffer *words, struct catalog_buffer *text)
+static int append_indented(const char *words, size_t len, struct catalog_buffer *text)
 {
 	int r = 0;
 
-	for (size_t i = 0; i < words->len && r == 0; i++)
-		r = words->bytes[i] == '\n' ? catalog_buffer_append(text, "\n  ", 3)
-					    : catalog_buffer_append(text, words->bytes + i, 1);
+	for (size_t i = 0; i < len && r == 0; i++)
+		r = words[i] == '\n' ? catalog_buffer_append(text, "\n  ", 3)
+				     : catalog_buffer_append(text, words + i, 1);
 	return r == 0 ? catalog_buffer_append(text, "\n", 1) : r;
 }
 
@@ -82,6 +82,8 @@ static int say_statement(struct catalog_buffer *words, const struct catalog_valu
 		return -ENOMEM;
 	catalog_value_free(catalog_value_take(terms, "licence"));
 	catalog_value_free(catalog_value_take(terms, "conditions"));
+	catalog_value_free(catalog_value_take(terms, "reason"));
+	catalog_value_free(catalog_value_take(terms, "attribution"));
 	summary = catalog_terms_wording(terms, true);
 	r = summary != NULL ? catalog_buffer_print(words, "%s", catalog_value_text(summary))
 			    : -ENOMEM;
@@ -128,32 +130,42 @@ static int add_terms(const struct catalog_value *listing, const struct catalog_v
 		r = catalog_buffer_print(text, "%s%s%s: ", rows[i].label,
 					 name != NULL ? " of " : "", name != NULL ? name : "");
 		if (r == 0)
-			r = append_indented(&words, text);
+			r = append_indented((const char *)words.bytes, words.len, text);
 	}
 	catalog_buffer_close(&words);
 	return r;
 }
 
-/* The reuse summary, licences, rights and policies of a listing and its files, in lines without
- * control characters.  lang may be NULL. */
-static int format_terms(const struct catalog_value *listing, const struct tools_files *files,
-			const char *lang, struct catalog_buffer *ret_text)
+int tools_command_get_terms(const struct catalog_value *listing, const struct tools_files *files,
+			    const char *lang, struct catalog_buffer *ret_text)
 {
 	const struct catalog_odrl_question question = {0};
 	struct catalog_licence_memory memory = {0};
+	struct catalog_value *terms = catalog_terms_statement(listing);
+	const struct catalog_value *lines = catalog_value_get(terms, "attribution");
 	struct catalog_use_wording wording;
 	size_t from = ret_text->len;
 	int r;
 
+	if (terms == NULL)
+		return -ENOMEM;
 	catalog_use_wording_read(listing, &memory, &question, &wording);
 	r = catalog_buffer_print(ret_text, "Reuse: %s. %s\n", wording.answer, wording.reason);
+	for (size_t i = 0; i < catalog_value_count(lines) && r == 0; i++) {
+		const char *line = catalog_value_text(catalog_value_at(lines, i, NULL));
+
+		r = catalog_buffer_print(ret_text, "Credit line: ");
+		if (r == 0)
+			r = append_indented(line, strlen(line), ret_text);
+	}
+	catalog_value_free(terms);
 	if (r == 0)
 		r = add_terms(listing, listing, NULL, lang, ret_text);
 	for (size_t i = 0; i < files->count && r == 0; i++)
 		r = add_terms(listing, files->each[i].distribution, files->each[i].name, lang,
 			      ret_text);
 	blank_controls(ret_text, from);
-	return r;
+	return r == 0 ? catalog_buffer_append(ret_text, "", 1) : r;
 }
 
 /* The input for `sha256sum -c`: a line for each file with a recorded digest. */
@@ -419,10 +431,8 @@ static int read_listing(struct run *run)
 		r = tools_item_read(remote->about, remote->answer, remote->member->name,
 				    &run->item);
 	if (r == 0)
-		r = format_terms(remote->listing, &run->files,
-				 call->lang[0] != '\0' ? call->lang : NULL, &run->terms);
-	if (r == 0)
-		r = catalog_buffer_append(&run->terms, "", 1);
+		r = tools_command_get_terms(remote->listing, &run->files,
+					    call->lang[0] != '\0' ? call->lang : NULL, &run->terms);
 	if (r == 0)
 		r = find_access(run);
 	if (r != 0)

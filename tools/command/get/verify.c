@@ -13,6 +13,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/get/folder.h"
+#include "tools/command/get/get.h"
 #include "tools/command/get/report.h"
 #include "tools/command/prove/belief.h"
 #include "tools/command/prove/prove.h"
@@ -175,12 +176,35 @@ static struct catalog_value *find_others(const struct check *check)
 	return NULL;
 }
 
+/* Print and return the terms of the signed listing, since anybody can edit the folder's copy of
+ * them; NULL on failure. */
+static struct catalog_value *report_terms(const struct check *check)
+{
+	const struct tools_call *call = check->call;
+	struct catalog_buffer text = {0};
+	struct catalog_value *terms = NULL;
+
+	if (tools_command_get_terms(catalog_value_get(check->result, "listing"), &check->files,
+				    call->lang[0] != '\0' ? call->lang : NULL, &text) == 0)
+		terms = catalog_value_new_string((const char *)text.bytes);
+	if (terms != NULL && !call->json) {
+		tools_terminal_print(&call->out, "\nTerms in the signed listing:\n");
+		tools_terminal_wrap(&call->out, TOOLS_TERMINAL_PLAIN, (const char *)text.bytes, 0);
+		tools_terminal_say(&call->out, "Not signed and not checked: " TOOLS_FILES_LICENCE
+					       ", " TOOLS_FILES_CITATION ", " TOOLS_FILES_BIBTEX
+					       " and datapackage.json.");
+	}
+	catalog_buffer_close(&text);
+	return terms;
+}
+
 static int report(const struct check *check)
 {
 	struct catalog_value *map = catalog_value_clone(check->result);
 	int status = 0;
 
 	catalog_map_value(&map, "others", find_others(check));
+	catalog_map_value(&map, "terms", report_terms(check));
 	tools_report_summary(check->call, &check->files);
 	tools_report_fields(&map, &check->files);
 	if (check->belief.charter != NULL)

@@ -17,7 +17,7 @@ from ._display import plain, table
 from ._encoding import lookup, sha256
 from ._errors import AccessError, Error, NotFoundError, VerificationError, warn
 from ._files import CHARTER, OWN, PACKAGE, RECEIPT, SUMS, File, best_text, hash_file, read_files, url_of
-from ._folder import Folder, PathLike, folder_receipt, is_regular, outcome, read_sums, replace
+from ._folder import Folder, PathLike, folder_receipt, is_regular, outcome, read_sums, replace, terms_of
 from ._frame import import_pandas, read_frame, reader_of
 from ._http import Node
 from ._names import safe_stem
@@ -67,18 +67,6 @@ class Dataset:
     def terms(self) -> dict[str, Any]:
         """The node's summary of the current terms. It is not signed, and is empty if the node is too old."""
         return lookup(self._node.json(f"/api/v1/listings/{self._path}"), dict[str, Any](), "terms")
-
-    def _terms(self) -> list[str]:
-        lines = []
-        for suffix, part in [("", self.listing), *((f" of {file.name}", file.distribution) for file in self.files)]:
-            for key, label in (("license", "Licence"), ("rights", "Rights"), ("accessRights", "Access rights")):
-                if text := lookup(part, "", key) or best_text(part.get(key)):
-                    lines.append(plain(f"{label}{suffix}: {text}"))
-            if fee := lookup(part, "", "extra", "accessFee"):
-                lines.append(plain(f"Fee{suffix}: {fee}"))
-            if "policy" in part:
-                lines.append(f"A usage policy{suffix} applies; see {self.url}")
-        return lines or ["No terms of use are stated; ask the publisher before reusing the data."]
 
     def _select(self, pattern: str | File | None) -> list[File]:
         if isinstance(pattern, File):
@@ -149,7 +137,7 @@ class Dataset:
                     hash_file(folder / CHARTER) != sha256(self._charter.data).hex()):
                 raise Error(f"{folder / taken[-1]} already exists; choose a new folder")
         documents = {CHARTER: self._charter.data, RECEIPT: receipt.data, "CITATION.txt": f"{self.citation}\n".encode(),
-                     "LICENSE.txt": "".join(f"{line}\n" for line in self._terms()).encode()}
+                     "LICENSE.txt": "".join(f"{line}\n" for line in terms_of(self.listing, self.url)).encode()}
         with suppress(Error):  # the data matters more than its citation
             documents["CITATION.bib"] = self._node.read(f"/listing/{self._path}.bib", 1 << 20)
         for name, data in documents.items():
@@ -208,6 +196,7 @@ class Dataset:
 
     def _repr_html_(self) -> str:
         return table(self.title, [f"{self.member}/{self.id}, signed by {self._signer}", self.description,
-                                  *self._terms(), *self.links], ["File", "Bytes", "Signed digest", "Columns"],
+                                  *terms_of(self.listing, self.url), *self.links],
+                     ["File", "Bytes", "Signed digest", "Columns"],
                      ([file.name, "" if file.size is None else f"{file.size:,}", file.algorithm or "none",
                        ", ".join(file.columns)] for file in self.files))

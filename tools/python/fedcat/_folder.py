@@ -4,16 +4,43 @@ import re
 import secrets
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Union
+from typing import Any, Union
 
 from ._charter import CHARTER_BYTES_MAX
-from ._display import table
+from ._display import plain, table
+from ._encoding import lookup
 from ._errors import NotFoundError, require, warn
-from ._files import CHARTER, RECEIPT, SUMS, File, hash_file, read_files
+from ._files import CHARTER, RECEIPT, SUMS, File, best_text, hash_file, read_files
 from ._receipt import PUT, RECEIPT_BYTES_MAX, Receipt, verify_receipt
 
 SUMS_BYTES_MAX = 1 << 20
 PathLike = Union[str, "os.PathLike[str]"]
+UNCHECKED = "Not signed and not checked: LICENSE.txt, CITATION.txt, CITATION.bib and datapackage.json."
+
+
+def _credits(part: Any) -> list[str]:
+    """Return the credit lines that a dataset or file prescribes, as in DCAT-AP.de."""
+    values = [value for key, value in lookup(part, dict[str, Any](), "extra").items()
+              if "licenseAttributionByText" in str(key)]
+    return [lookup(one, "") or lookup(one, "", "@value")
+            for value in values for one in (value if isinstance(value, list) else [value])]
+
+
+def terms_of(listing: Any, where: str) -> list[str]:
+    """Return the terms of a listing and its files as lines. `where` tells the reader where to find a policy."""
+    credits = [line for part in [listing, *lookup(listing, list[Any](), "distribution")] for line in _credits(part)]
+    files = [file for file in read_files(listing) if file.is_file]
+    lines = []
+    for suffix, part in [("", listing), *((f" of {file.name}", file.distribution) for file in files)]:
+        for key, label in (("license", "Licence"), ("rights", "Rights"), ("accessRights", "Access rights")):
+            if text := lookup(part, "", key) or best_text(part.get(key)):
+                lines.append(plain(f"{label}{suffix}: {text}"))
+        if fee := lookup(part, "", "extra", "accessFee"):
+            lines.append(plain(f"Fee{suffix}: {fee}"))
+        if "policy" in part:
+            lines.append(f"A usage policy{suffix} applies; see {where}")
+    lines = lines or ["No terms of use are stated; ask the publisher before reusing the data."]
+    return lines + [plain(f"Credit line: {line}") for line in dict.fromkeys(credits) if line]
 
 
 @dataclass(frozen=True)
@@ -23,6 +50,18 @@ class Folder:
     receipt: Receipt
     files: dict[str, str]
 
+    @property
+    def terms(self) -> list[str]:
+        """The terms in the signed listing. LICENSE.txt is only a copy, which anyone can edit."""
+        return terms_of(self.receipt.body, "the listing in the receipt")
+
+    def _notes(self) -> list[str]:
+        return [f"Federation id: {self.receipt.federation}", "Terms in the signed listing:", *self.terms, UNCHECKED]
+
+    def __repr__(self) -> str:
+        return "\n".join([f"<Folder {str(self.path)!r}, {self.receipt.member}/{plain(self.receipt.id)}, "
+                          f"files: {self.files!r}>", *self._notes()])
+
     def __fspath__(self) -> str:
         return str(self.path)
 
@@ -31,7 +70,7 @@ class Folder:
 
     def _repr_html_(self) -> str:
         return table(f"{self.receipt.member}/{self.receipt.id} in {self.path}",
-                     [f"Federation id: {self.receipt.federation}"], ["File", "Result"], self.files.items())
+                     self._notes(), ["File", "Result"], self.files.items())
 
 
 def is_regular(path: Path) -> bool:
@@ -86,6 +125,7 @@ def verify(folder: PathLike, *, federation: str | None = None, charter: PathLike
     """Check a folder from Dataset.download() or `fedcat get`, offline.
 
     Anyone could replace the folder's own charter, so give a trusted `federation` id or `charter` file.
+    LICENSE.txt, the citations and datapackage.json are not checked; the result's `terms` are the signed terms.
     """
     path = Path(folder).expanduser()
     if not path.is_dir():

@@ -171,13 +171,20 @@ static void add_checksum(struct node_view *view, const struct catalog_value *one
 {
 	const struct catalog_value *checksum = catalog_value_get(one, "checksum");
 	const char *algorithm = catalog_value_get_text(checksum, "algorithm");
+	static const char *const names[] = {[CATALOG_SCANNED_MD5] = "md5",
+					    [CATALOG_SCANNED_SHA1] = "sha1",
+					    [CATALOG_SCANNED_SHA256] = "sha256",
+					    [CATALOG_SCANNED_SHA512] = "sha512"};
+	struct catalog_scanned_digest digest;
 	char name[FORMAT_MAX + 1] = "";
 
 	if (catalog_value_get_text(checksum, "value")[0] == '\0')
 		return;
 	view = node_view_map(view, "checksum");
 	node_view_copy(view, checksum, "value");
-	if (strstr(algorithm, SPDX) != NULL)
+	if (catalog_scanned_source_digest(one, &digest))
+		algorithm = names[digest.algorithm];
+	else if (strstr(algorithm, SPDX) != NULL)
 		algorithm = strstr(algorithm, SPDX) + strlen(SPDX);
 	for (size_t i = 0; strlen(algorithm) <= FORMAT_MAX && algorithm[i] != '\0'; i++)
 		name[i] = (char)toupper((unsigned char)algorithm[i]);
