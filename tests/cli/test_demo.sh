@@ -106,7 +106,7 @@ kill -0 $started || fail "not all nodes run on"
 code=0
 "$demo" >"$work/out" 2>&1 || code=$?
 [ "$code" -eq 1 ] || fail "a second demo ended with $code"
-says 'tools/demo --stop'
+says 'FEDCAT_DEMO_BUILD=.* tools/demo --stop'
 
 "$demo" --stop >"$work/out" 2>&1 || fail "--stop ended with $?"
 none_run $started
