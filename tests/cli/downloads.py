@@ -217,7 +217,8 @@ def test_difficult_servers() -> None:
     busy = server.files["/one.csv"] = File(b"Busy", status=503)
     assert "HTTP 503" in run(1, *GET, "nbs/one", "--output", "busy", "--tries", "2").stdout and len(busy.requests) == 2
     server.files["/one.csv"] = File(b"", status=404)
-    assert "HTTP 404" in run(1, *GET, "nbs/one", "--output", "absent").stdout
+    output = run(1, *GET, "nbs/one", "--output", "absent").stdout
+    assert "HTTP 404" in output and "fedcat verify" not in output
     assert set(os.listdir("absent")) <= OWN
 
 
@@ -239,7 +240,7 @@ def test_second_run() -> None:
             first.send_signal(signal.SIGINT)
     hold.set()
     assert first.returncode == 130
-    run(0, *GET, "nbs/one", "--output", "again")
+    assert "fedcat verify again" in run(0, *GET, "nbs/one", "--output", "again").stdout
     assert file.requests == [(None, None), ("bytes=50000-", file.tag())]
     assert set(os.listdir("again")) == OWN | {"one.csv"}
     # A damaged part is not blamed on the server.

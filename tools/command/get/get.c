@@ -692,6 +692,11 @@ static int report(const struct run *run)
 		if (run->path == NULL)
 			return 0;
 		tools_report_summary(call, &run->files);
+		if (tools_files_count(&run->files, TOOLS_FILE_VERIFIED) +
+			    tools_files_count(&run->files, TOOLS_FILE_UNSIGNED) +
+			    tools_files_count(&run->files, TOOLS_FILE_UNVERIFIED) ==
+		    0)
+			return 0; /* the folder has no data to check */
 		tools_terminal_print(&call->out, "To check the folder later: fedcat verify ");
 		tools_terminal_argument(&call->out, run->path);
 		tools_terminal_print(&call->out, "%s\n",
