@@ -26,7 +26,8 @@ struct reference {
 	const char *address; /* on the web; may be NULL */
 	bool has_doi;
 	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES];
-	char year[5];       /* "" if nothing tells when */
+	char site[CATALOG_EXPORT_FACTS_LABEL_BYTES]; /* of a publisher without a name */
+	char year[5];                                /* "" if nothing tells when */
 	char retrieved[11]; /* the day of the entry, if there is no year; else "" */
 	struct catalog_buffer *buffer;
 	int error; /* 0, -ENOMEM; then nothing more is written */
@@ -448,8 +449,8 @@ static void attribute(struct reference *reference, char author[AUTHOR_BYTES])
 		      catalog_value_get(item->listing, "landingPage") == NULL &&
 		      catalog_value_get(item->listing, "page") == NULL;
 
-	/* An identifier or an address is no name to cite. */
-	if (catalog_value_get(agent, "name") == NULL)
+	reference->publisher = catalog_export_facts_label(agent, "en", NULL, reference->site);
+	if (reference->publisher == NULL)
 		reference->publisher = member;
 	reference->author = reference->publisher;
 	if (!reference->has_doi && strcasestr(reference->publisher, member) == NULL)
@@ -476,7 +477,6 @@ int catalog_export_cite_write(enum catalog_export_cite_style style,
 		.item = item,
 		.creators = catalog_value_get(item->listing, "creator"),
 		.title = catalog_export_facts_title(item),
-		.publisher = catalog_export_facts_publisher(item),
 		.date = catalog_export_facts_some_date(item),
 		.version = catalog_value_text(catalog_value_get(item->listing, "version")),
 		.address = catalog_export_facts_link(item, link),

@@ -51,6 +51,25 @@ const char *catalog_export_facts_name(const struct catalog_value *agent)
 	return name;
 }
 
+const char *catalog_export_facts_label(const struct catalog_value *agent, const char *lang,
+				       const char **ret_tag,
+				       char room[CATALOG_EXPORT_FACTS_LABEL_BYTES])
+{
+	const char *const urls[] = {text_of(agent, "url"), text_of(agent, "id")};
+	const char *name = catalog_listing_text(catalog_value_get(agent, "name"), lang, ret_tag);
+
+	for (size_t i = 0; i < COUNT(urls) && name == NULL; i++) {
+		struct catalog_span core = catalog_url_core(urls[i] != NULL ? urls[i] : "");
+
+		if (core.len == 0 || core.len >= CATALOG_EXPORT_FACTS_LABEL_BYTES ||
+		    (const char *)core.bytes == urls[i]) /* it has no web scheme */
+			continue;
+		room[core.len] = '\0';
+		name = memcpy(room, core.bytes, core.len);
+	}
+	return name;
+}
+
 const char *catalog_export_facts_place(const struct catalog_value *place)
 {
 	const char *country = text_of(place, "country"), *name = lang_of(place, "name");

@@ -24,6 +24,13 @@ const char *catalog_export_facts_description(const struct catalog_export_item *i
 /* Return the name of an agent or contact, else its id, email address or page, else NULL. */
 const char *catalog_export_facts_name(const struct catalog_value *agent);
 
+#define CATALOG_EXPORT_FACTS_LABEL_BYTES 256
+/* Return an agent's name, as catalog_listing_text() does, else its web address in the short form
+ * "example.org", which is written to room, else NULL. */
+const char *catalog_export_facts_label(const struct catalog_value *agent, const char *lang,
+				       const char **ret_tag,
+				       char room[CATALOG_EXPORT_FACTS_LABEL_BYTES]);
+
 /* Return the name of a place, else its country's name, else its id, else NULL. */
 const char *catalog_export_facts_place(const struct catalog_value *place);
 

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "catalog/base/map.h"
+#include "catalog/export/facts.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/placeholder.h"
 #include "catalog/vocabulary/reader_country.h"
@@ -119,26 +120,22 @@ static struct catalog_value *formats_of(const struct catalog_value *listing)
 }
 
 static struct catalog_value *countries_of(const struct catalog_value *listing,
-					  const char *member_country)
+					  const char *member_country,
+					  const struct catalog_value *details)
 {
-	const struct catalog_value *places = catalog_value_get(listing, "spatial");
-	struct catalog_mention_coverage titles = {0};
+	struct catalog_mention_coverage titles;
+	struct catalog_index_derive_places places;
 	struct catalog_value *list = catalog_value_new_list();
 	int r = list == NULL ? -1 : 0;
 
-	for (size_t i = 0;
-	     r == 0 && i < catalog_value_count(places) && catalog_value_count(list) < COUNTRIES_MAX;
-	     i++) {
-		const char *country =
-			catalog_value_get_text(catalog_value_at(places, i, NULL), "country");
-
-		if (country[0] != '\0')
-			r = add_once(list, country, strlen(country));
-	}
-	if (r == 0 && catalog_value_count(list) == 0)
-		catalog_index_derive_coverage(listing, member_country, &titles);
+	catalog_index_derive_coverage(listing, member_country, &titles);
+	catalog_index_derive_places(listing, member_country, &titles, &places);
+	(void)catalog_index_derive_default(&places, details); /* its city is not needed */
 	for (size_t i = 0; r == 0 && i < titles.country_count; i++)
 		r = add_once(list, titles.countries[i], 2);
+	for (size_t i = 0; r == 0 && i < places.count && catalog_value_count(list) < COUNTRIES_MAX;
+	     i++)
+		r = add_once(list, places.codes[i], 2);
 	if (r == 0 && catalog_value_count(list) == 0 && member_country[0] != '\0')
 		r = add_once(list, member_country, strlen(member_country));
 	if (r == 0)
@@ -164,11 +161,12 @@ static void add_period(struct catalog_value **fields, const struct catalog_value
 
 void node_brief_add(struct catalog_value **fields, const struct catalog_value *listing,
 		    const char *lang, const char *member_country,
-		    struct catalog_licence_memory *memory)
+		    const struct catalog_value *details, struct catalog_licence_memory *memory)
 {
 	const struct catalog_value *publisher = catalog_value_get(listing, "publisher"),
 				   *periods = catalog_value_get(listing, "temporal");
 	struct catalog_use_wording wording;
+	char site[CATALOG_EXPORT_FACTS_LABEL_BYTES];
 
 	if (member_country == NULL && memory != NULL) {
 		read_use(listing, memory, &wording);
@@ -177,7 +175,7 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 	if (member_country == NULL)
 		return;
 	catalog_map_text(fields, "publisher",
-			 catalog_listing_text(catalog_value_get(publisher, "name"), lang, NULL));
+			 catalog_export_facts_label(publisher, lang, NULL, site));
 	if (memory != NULL) {
 		read_use(listing, memory, &wording);
 		catalog_map_text(fields, "licence",
@@ -191,7 +189,7 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 		add_period(fields, periods);
 	else
 		catalog_map_null(fields, "temporal");
-	catalog_map_value(fields, "countries", countries_of(listing, member_country));
+	catalog_map_value(fields, "countries", countries_of(listing, member_country, details));
 }
 
 /* The city or subdivision of a country that the listing's only place below a country names, or
@@ -284,27 +282,35 @@ struct origin {
 
 static struct node_memo origins = NODE_MEMO_OF(struct origin, 2048);
 
+void node_brief_add_publisher(struct catalog_value **fields, const struct catalog_value *listing,
+			      const char *lang, const struct catalog_member *member,
+			      const struct catalog_value *details)
+{
+	const struct catalog_value *agent = catalog_value_get(listing, "publisher");
+	const struct catalog_value *names = catalog_value_get(agent, "name");
+	char site[CATALOG_EXPORT_FACTS_LABEL_BYTES];
+	const char *tag = NULL, *name = catalog_export_facts_label(agent, lang, &tag, site);
+	const char *english = catalog_value_text(catalog_value_get(names, "en"));
+
+	if (name == NULL || catalog_placeholder_is(name, strlen(name)) ||
+	    is_member(names, member, details))
+		return;
+	catalog_map_text(fields, "publisher", name);
+	catalog_map_text(fields, "publisher_lang", tag);
+	catalog_map_text(fields, "publisher_value",
+			 english != NULL ? english
+					 : catalog_value_text(catalog_value_first(names)));
+}
+
 void node_brief_add_origin(struct catalog_value **fields, const struct catalog_value *listing,
 			   const struct catalog_hash *key, const char *lang,
 			   const struct catalog_member *member, const struct catalog_value *details)
 {
-	const struct catalog_value *names =
-		catalog_value_get(catalog_value_get(listing, "publisher"), "name");
-	const char *tag = NULL, *name = catalog_listing_text(names, lang, &tag);
-	const char *english = catalog_value_text(catalog_value_get(names, "en"));
 	struct origin origin;
 	struct catalog_index_derive_places *places = &origin.places;
 	char codes[2 * CATALOG_INDEX_FACET_VALUES_MAX];
 	const char *city;
 
-	if (name != NULL && !catalog_placeholder_is(name, strlen(name)) &&
-	    !is_member(names, member, details)) {
-		catalog_map_text(fields, "publisher", name);
-		catalog_map_text(fields, "publisher_lang", tag);
-		catalog_map_text(fields, "publisher_value",
-				 english != NULL ? english
-						 : catalog_value_text(catalog_value_first(names)));
-	}
 	if (!node_memo_get(&origins, key, &origin)) {
 		catalog_index_derive_coverage(listing, member->country, &origin.titles);
 		catalog_index_derive_places(listing, member->country, &origin.titles, places);

@@ -13,15 +13,20 @@
 
 /* Add a listing's publisher, licence, use, formats, issued, temporal and countries, as specified
  * for `search` in node/answer/control.h.  member_country is the default for a listing without a
- * country; NULL adds only use.
+ * country, unless the member's details (may be NULL) have a default place; NULL adds only use.
  * memory is a cache shared between listings; NULL omits licence, use and formats. */
 void node_brief_add(struct catalog_value **fields, const struct catalog_value *listing,
 		    const char *lang, const char *member_country,
-		    struct catalog_licence_memory *memory);
+		    const struct catalog_value *details, struct catalog_licence_memory *memory);
 
-/* Add the origin that a row of a web page shows: [publisher, publisher_lang, publisher_value: of
- * the facet; unless it is the member], [places: the codes of the facet, as in "KEUG"], [locality: a
- * city or district], [from], [to] (years).  The member's details may be NULL.
+/* Add the publisher that a web page shows, unless it is the member: publisher, publisher_lang and
+ * publisher_value (of the facet; null if it has no name).  The member's details may be NULL. */
+void node_brief_add_publisher(struct catalog_value **fields, const struct catalog_value *listing,
+			      const char *lang, const struct catalog_member *member,
+			      const struct catalog_value *details);
+
+/* Add the coverage that a row of a web page shows: [places: the codes of the facet, as in "KEUG"],
+ * [locality: a city or district], [from], [to] (years).  The member's details may be NULL.
  * key identifies the listing in this snapshot (node_memo_key()). */
 void node_brief_add_origin(struct catalog_value **fields, const struct catalog_value *listing,
 			   const struct catalog_hash *key, const char *lang,

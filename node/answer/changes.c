@@ -8,6 +8,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "catalog/export/facts.h"
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/ledger/log/hidden.h"
@@ -291,8 +292,8 @@ static struct catalog_value *keywords_of(const struct catalog_value *listing, co
 static int add_item(struct changes *changes, const struct catalog_member *member, uint64_t index,
 		    const struct catalog_entry *entry, const struct catalog_value *listing)
 {
-	const struct catalog_value *publisher =
-		catalog_value_get(catalog_value_get(listing, "publisher"), "name");
+	const struct catalog_value *publisher = catalog_value_get(listing, "publisher");
+	char site[CATALOG_EXPORT_FACTS_LABEL_BYTES];
 	const char *title_tag = NULL, *tag = NULL;
 	struct catalog_value *fields;
 	int r;
@@ -317,7 +318,7 @@ static int add_item(struct changes *changes, const struct catalog_member *member
 		catalog_map_null(&fields, "summary");
 	catalog_map_text(&fields, "summary_lang", tag);
 	catalog_map_text(&fields, "publisher",
-			 catalog_listing_text(publisher, changes->lang, NULL));
+			 catalog_export_facts_label(publisher, changes->lang, NULL, site));
 	catalog_map_value(&fields, "keywords", keywords_of(listing, title_tag));
 	catalog_map_count(&fields, "entry", index);
 	catalog_map_time(&fields, "updated", entry->time_s);

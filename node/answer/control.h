@@ -142,7 +142,7 @@
  *          [translate: "no"|"only"], [others 0..100, default 5], [literal: "yes"], [copies: "yes"],
  *          [semantic: "yes"; adds semantic: {used, pending}, and semantic: true to similar hits],
  *          [skip_tail, and with it partial: "no" for full matches only],
- *          [skip_labels], [skip_details: no snippet, countries or publisher],
+ *          [skip_labels], [skip_details: no snippet or countries; publisher as for_page],
  *          [for_page: fields of node_brief_add_origin(), _match()]} ->
  *          {total, [more: those with some of the words, which follow], offset, hits: [{member,
  *          member_title, id, title, title_lang, snippet|null, snippet_lang|null, entry, score,

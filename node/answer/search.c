@@ -50,7 +50,7 @@ struct search {
 		struct catalog_value *details; /* NULL: not read */
 	} members[MEMBERS];
 	bool skip_labels;
-	bool skip_details; /* hits have no snippet, countries or publisher */
+	bool skip_details; /* hits have no snippet or countries */
 };
 
 /* What takes most of a listing's bytes, and has no say in a hit. */
@@ -314,8 +314,10 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 		catalog_map_value(&fields, "score", catalog_value_new_double(hit->score));
 	catalog_map_text(&fields, "modified", modified_of(listing));
 	node_brief_add(&fields, listing, search->lang,
-		       for_page || search->skip_details ? NULL : member->country,
+		       for_page || search->skip_details ? NULL : member->country, details_of(search, hit->log),
 		       search->snippet != NULL ? node_snippet_licences(search->snippet) : NULL);
+	if (for_page || search->skip_details)
+		node_brief_add_publisher(&fields, listing, search->lang, member, details_of(search, hit->log));
 	if (for_page)
 		node_brief_add_origin(&fields, listing, &key, search->lang, member,
 				      details_of(search, hit->log));

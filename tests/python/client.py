@@ -181,10 +181,14 @@ class RealNode(Case):
         person = {"name": {"und": "A B"}, "extra": {"givenName": "A", "familyName": "B", "suffix": "Jr."}}
         for fields in ({}, {"landingPage": "https://example.org/a", "version": "2", "issued": "2020-01-02"},
                        {"identifier": ["x", "doi:10.5072/a#b"], "creator": [person, {"name": {"en": "C"}}]},
-                       {"publisher": {"name": {"en": "Retail"}}},
+                       {"publisher": {"name": {"en": "Retail"}}}, {"publisher": {"id": "https://www.met.example/"}},
                        {"page": ["https://example.org/b"], "creator": [person], "publisher": person}):
             citation = self.publish(self.file("a.csv"), **fields).citation
             self.assertIn(citation, self.command("show", "nbs/rice", "--url", NODE, "--cite", "text").splitlines())
+
+    def test_show_prints_the_box_of_a_polygon(self) -> None:
+        self.publish(self.file("a.csv"), spatial=[{"geometry": "POLYGON ((1 2, 3 2, 3 4, 1 2))"}])
+        self.assertRegex(self.command("show", "nbs/rice", "--url", NODE), r"west 1, south 2, east 3, north 4\n")
 
     def test_pasted_names_and_natural_values(self) -> None:
         dataset = self.publish(self.file("a.csv"), self.file("b.csv", b"b,c\n1,2\n"), spatial=[{"bbox": [1, 1, 2, 2]}])

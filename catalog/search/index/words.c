@@ -526,8 +526,11 @@ static int add_derived(struct catalog_index_words *words, const struct catalog_m
 	words->placed[words->count - 1].is_silent = places.is_silent;
 	for (size_t i = 0; r == 0 && i < coverage.country_count; i++)
 		r = each_value(words, CATALOG_INDEX_FACET_COUNTRY, coverage.countries[i], 2);
-	for (size_t i = 0; r == 0 && i < places.count; i++)
+	for (size_t i = 0; r == 0 && i < places.count; i++) {
 		r = each_value(words, CATALOG_INDEX_FACET_PLACE, places.codes[i], 2);
+		if (r == 0)
+			r = each_value(words, CATALOG_INDEX_FACET_COUNTRY, places.codes[i], 2);
+	}
 	for (size_t i = 0; r == 0 && i < sector_count; i++)
 		r = each_value(words, CATALOG_INDEX_FACET_INDUSTRY, sectors[i], strlen(sectors[i]));
 	return r;

@@ -77,13 +77,25 @@ static void test_a_reference_names_the_member_once(void **state)
 static void test_the_member_stands_for_a_publisher_without_a_name(void **state)
 {
 	static const char listing[] =
-		"{\"title\":{\"en\":\"Rain\"},\"publisher\":{\"id\":\"https://example.org/7\"}}";
+		"{\"title\":{\"en\":\"Rain\"},\"publisher\":{\"id\":\"urn:example:7\"}}";
 
 	(void)state;
 	cites(listing, CATALOG_EXPORT_CITE_TEXT, "Bureau (2026). Rain");
 	cites(listing, CATALOG_EXPORT_CITE_BIBTEX, "author = {{Bureau}}");
-	cites(listing, CATALOG_EXPORT_CITE_RIS, "!example.org/7");
-	cites(listing, CATALOG_EXPORT_CITE_CSL, "!example.org/7");
+	cites(listing, CATALOG_EXPORT_CITE_RIS, "!example:7");
+	cites(listing, CATALOG_EXPORT_CITE_CSL, "!example:7");
+}
+
+static void test_a_publisher_without_a_name_is_cited_by_its_site(void **state)
+{
+	static const char listing[] =
+		"{\"title\":{\"en\":\"Rain\"},\"publisher\":{\"id\":\"https://www.met.example/\"}}";
+
+	(void)state;
+	cites(listing, CATALOG_EXPORT_CITE_TEXT, "met.example (2026). Rain [Data set]. Bureau.");
+	cites(listing, CATALOG_EXPORT_CITE_BIBTEX, "author = {{met.example}}");
+	cites(listing, CATALOG_EXPORT_CITE_RIS, "AU  - met.example");
+	cites(listing, CATALOG_EXPORT_CITE_CSL, "\"met.example\"");
 }
 
 /* BibTeX counts braces whatever stands before them. */
@@ -189,6 +201,7 @@ TEST_MAIN("cite", cmocka_unit_test(test_datacite_has_orcid_and_ror_ids),
 	  cmocka_unit_test(test_a_reference_has_the_year_of_the_data),
 	  cmocka_unit_test(test_a_reference_names_the_member_once),
 	  cmocka_unit_test(test_the_member_stands_for_a_publisher_without_a_name),
+	  cmocka_unit_test(test_a_publisher_without_a_name_is_cited_by_its_site),
 	  cmocka_unit_test(test_braces_do_not_end_a_field_of_bibtex),
 	  cmocka_unit_test(test_a_page_of_references_has_an_address_and_no_urn),
 	  cmocka_unit_test(test_a_list_of_references_names_no_receipt),

@@ -309,6 +309,40 @@ static void test_of_a_whole_paragraph_the_beginning_is_asked_for(void **state)
 	xmlFreeDoc(doc);
 }
 
+static void expect_on_page(const char *target, const char *expression)
+{
+	htmlDocPtr doc = parse(target);
+
+	expect_count(doc, target, expression, 1);
+	xmlFreeDoc(doc);
+}
+
+static void test_the_origin_of_a_harvested_listing_is_not_the_member(void **state)
+{
+	(void)state;
+	do_control("{'op':'publish-begin'}");
+	do_control("{'op':'publish-put','items':["
+		   "{'id':'box','listing':{'title':{'en':'Prison census'},"
+		   "'spatial':[{'bbox':[8.5,53.25,10.5,54.0]}]}},"
+		   "{'id':'ref','listing':{'title':{'en':'Dykes'},"
+		   "'spatial':[{'id':'https://places.example/7'},{'geometry':'POINT (3.75 4)'}]}},"
+		   "{'id':'law','listing':{'title':{'en':'Argentine prison census'},"
+		   "'publisher':{'id':'https://www.law.example/'}}}]}");
+	do_control("{'op':'publish-end'}");
+	get("/search.csv?q=prison&country=AR");
+	expect_text("\"Argentine prison census\",\"law.example\",\"AR\",");
+	get("/search.csv?q=prison&country=KE");
+	expect_text("\"Prison census\"");
+	assert_null(strstr(f.body, "Argentine"));
+	expect_on_page("/?q=prison", "//span[@class = 'by']/span/bdi[. = 'law.example']");
+	expect_on_page("/", "//p[@class = 'by meta']/span/bdi[. = 'law.example']");
+	expect_on_page("/listing/nbs/box", "//section[@class = 'like']//small[. = 'law.example']");
+	expect_on_page("/listing/nbs/box",
+		       "//div[dt = 'Place']/dd/span[contains(., 'South')][contains(., '53.25')]");
+	expect_on_page("/listing/nbs/ref", "//div[dt = 'Place'][contains(., 'places.example/7')]");
+	expect_on_page("/listing/nbs/ref", "//div[dt = 'Place'][contains(., '3.75')]");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -323,6 +357,7 @@ int main(void)
 		cmocka_unit_test(test_what_two_values_are_called_is_there_once),
 		cmocka_unit_test(test_who_follows_all_links_comes_to_an_end),
 		cmocka_unit_test(test_of_a_whole_paragraph_the_beginning_is_asked_for),
+		cmocka_unit_test(test_the_origin_of_a_harvested_listing_is_not_the_member),
 	};
 
 	return cmocka_run_group_tests(tests, set_up, tear_down);

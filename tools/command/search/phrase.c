@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/format/build/geometry.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/base/date.h"
@@ -208,13 +209,13 @@ static bool is_all(const struct catalog_buffer *words, const char *text)
 static int say_place(struct catalog_buffer *words, const char *lang,
 		     const struct catalog_value *value)
 {
-	const struct catalog_value *box = catalog_value_get(value, "bbox");
 	const struct catalog_value *name = catalog_value_get(value, "name");
 	const char *code = catalog_value_get_text(value, "country");
 	const char *id = catalog_value_get_text(value, "id");
 	char found[CATALOG_CONCEPT_NAME_BYTES];
 	const char *country = catalog_concept_country(code, found) == 0 ? found : code;
 	struct catalog_buffer one = {0};
+	double box[4];
 	int r = name != NULL ? say_lang(&one, lang, name) : 0;
 
 	/* A place may be called as its country is, and its URL may be that of the country. */
@@ -222,14 +223,11 @@ static int say_place(struct catalog_buffer *words, const char *lang,
 		r = say_next(&one, ", ", country);
 	if (r == 0 && (one.len == 0 || catalog_concept_name(id, found) != 0))
 		r = say_next(&one, ", ", id);
-	if (r == 0 && catalog_value_count(box) == 4)
+	if (r == 0 && catalog_reader_geometry_place_box(value, box) == 0)
 		r = catalog_buffer_print(&one, "%swest %g, south %g, east %g, north %g",
 					 one.len > 0 ? ", " : "",
-					 catalog_value_double(catalog_value_at(box, 0, NULL)),
-					 catalog_value_double(catalog_value_at(box, 1, NULL)),
-					 catalog_value_double(catalog_value_at(box, 2, NULL)),
-					 catalog_value_double(catalog_value_at(box, 3, NULL)));
-	if (r == 0)
+					 box[0], box[1], box[2], box[3]);
+	else if (r == 0)
 		r = say_next(&one, ", ", catalog_value_get_text(value, "geometry"));
 	return say_gathered(words, "\n", &one, r);
 }

@@ -17,6 +17,13 @@ def _name(agent: Any) -> str:
             or lookup(agent, "", "email") or lookup(agent, "", "url"))
 
 
+def _site(agent: Any) -> str:
+    """The web address in the short form "example.org"; empty if there is none."""
+    matches = (re.match(r"https?://(?:www\.)?(.*)", lookup(agent, "", key)) for key in ("url", "id"))
+    sites = (match[1].rstrip("/#") for match in matches if match)
+    return next((site for site in sites if 0 < len(site.encode()) < 256), "")
+
+
 def _author(agent: Any) -> str:
     """The name, with the family name first if the source gives its parts."""
     def part(keys: str) -> str:
@@ -44,7 +51,7 @@ def _address(listing: dict[str, Any], local_id: str, page: str) -> str:
 
 def cite(listing: dict[str, Any], local_id: str, member_title: str, page: str, entry_time: int) -> str:
     agent, creators = lookup(listing, dict[str, Any](), "publisher"), lookup(listing, list[Any](), "creator")
-    publisher = best_text(lookup(agent, dict[str, Any](), "name")) or member_title
+    publisher = best_text(lookup(agent, dict[str, Any](), "name")) or _site(agent) or member_title
     address = _address(listing, local_id, page)
     has_doi = bool(DOI.fullmatch(address))
     is_own = not has_doi and not {"landingPage", "page"} & listing.keys()

@@ -4,6 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/export/facts.h"
+#include "catalog/format/build/geometry.h"
 #include "catalog/format/text/text.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/frequency.h"
@@ -239,6 +241,21 @@ static bool is_country(const struct node_view *countries, const char *name)
 	return false;
 }
 
+/* Add the bounding box of a place.  Returns whether it has one. */
+static bool add_bounds(struct node_view *list, const struct catalog_value *place)
+{
+	static const char *const sides[] = {"west", "south", "east", "north"};
+	struct node_view *view;
+	double box[4];
+
+	if (catalog_reader_geometry_place_box(place, box) != 0)
+		return false;
+	view = node_view_map(list, NULL);
+	for (size_t i = 0; i < 4; i++)
+		node_view_print(view, sides[i], "%g", box[i]);
+	return true;
+}
+
 /* The stated places, and the countries under which the facet "place" has the listing. */
 static void add_places(const struct facts *facts, const struct catalog_value *details)
 {
@@ -246,10 +263,11 @@ static void add_places(const struct facts *facts, const struct catalog_value *de
 	struct node_view *fact = node_view_map(facts->page->view, "where");
 	struct node_view *countries = node_view_list(fact, "countries");
 	struct node_view *list = node_view_list(fact, "places");
+	struct node_view *boxes = node_view_list(fact, "bounds");
 	struct catalog_index_derive_places derived;
 	const char *city;
 
-	if (countries == NULL || list == NULL)
+	if (countries == NULL || list == NULL || boxes == NULL)
 		return;
 	catalog_index_derive_places(facts->listing,
 				    facts->member != NULL ? facts->member->country : "", NULL,
@@ -266,14 +284,18 @@ static void add_places(const struct facts *facts, const struct catalog_value *de
 		node_names_add(facts->page, view, "country", "country", derived.codes[i]);
 	}
 	for (size_t i = 0; i < catalog_value_count(places) && i < TERMS_MAX; i++) {
-		const struct catalog_value *names =
-			catalog_value_get(catalog_value_at(places, i, NULL), "name");
+		const struct catalog_value *place = catalog_value_at(places, i, NULL);
+		const struct catalog_value *names = catalog_value_get(place, "name");
+		const char *id = catalog_value_get_text(place, "id");
 		const char *name = catalog_listing_text(names, facts->page->texts, NULL);
 
 		if (name != NULL && !is_country(countries, name))
 			node_page_text(facts->page, list, NULL, names, SIZE_MAX);
+		if (name == NULL && catalog_value_get(place, "country") == NULL &&
+		    !add_bounds(boxes, place) && id[0] != '\0' && derived.count == 0)
+			node_view_text(node_view_map(list, NULL), "text", id);
 	}
-	node_view_flag(fact, "named", countries->number + list->number > 0);
+	node_view_flag(fact, "named", countries->number + list->number + boxes->number > 0);
 	node_order_by_name(facts->page, list, "text");
 	node_order_by_name(facts->page, countries, "country");
 	node_map_add_places(fact, places);
@@ -464,9 +486,9 @@ void node_facts_add(struct node_page *page, const struct catalog_value *show,
 	const struct facts summary = {page, node_view_list(page->view, "summary"), listing, member};
 	const struct facts legal = {page, node_view_list(page->view, "legal"), listing, member};
 	const struct facts facts = {page, node_view_list(page->view, "facts"), listing, member};
-	const char *publisher = catalog_listing_text(
-		catalog_value_get(catalog_value_get(listing, "publisher"), "name"), page->texts,
-		NULL);
+	char site[CATALOG_EXPORT_FACTS_LABEL_BYTES];
+	const char *publisher = catalog_export_facts_label(catalog_value_get(listing, "publisher"),
+							   page->texts, NULL, site);
 	bool is_other = publisher != NULL &&
 			strcasecmp(publisher, catalog_value_get_text(owner, "title")) != 0;
 

@@ -126,7 +126,7 @@ static void add_maker(struct node_view *view, const struct catalog_value *hit)
 	node_page_lang(view, catalog_value_get_text(hit, "publisher_lang"));
 	if (isdigit((unsigned char)name[0]) && strchr(name, ' ') != NULL)
 		name = strchr(name, ' '); /* some portals put an agency's number first */
-	node_names_add_monogram(view, value, name);
+	node_names_add_monogram(view, value[0] != '\0' ? value : name, name);
 }
 
 /* Add "places", as in "Bonn, Germany".  A locality may already include its country. */
@@ -316,5 +316,6 @@ void node_hits_add_titles(struct node_page *page, struct node_view *view,
 	struct node_view *list = node_view_list(view, "hits");
 
 	for (size_t i = 0; i < catalog_value_count(hits) && i < max_count; i++)
-		add_title(page, list, catalog_value_at(hits, i, NULL));
+		add_maker(add_title(page, list, catalog_value_at(hits, i, NULL)),
+			  catalog_value_at(hits, i, NULL));
 }
