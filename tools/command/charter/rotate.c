@@ -198,6 +198,18 @@ static int finish_last_rotation(const char *dir, const char *mounted, struct nod
 	return r;
 }
 
+/* A sole council member adopts its rotation at once. */
+static bool is_in_force(const char *dir)
+{
+	struct catalog_charter *charter = NULL;
+	char next[NODE_DATADIR_PATH_BYTES];
+	bool is_named = node_datadir_charter(dir, &charter, NULL) == 0 &&
+			node_mounted_use_next(dir, charter, next);
+
+	catalog_charter_free(charter);
+	return is_named || !node_rotation_is_on(dir, NODE_DATADIR_KEY);
+}
+
 static void print_advice(const struct tools_call *call, const char *dir)
 {
 	struct node_client *client = NULL;
@@ -206,6 +218,11 @@ static void print_advice(const struct tools_call *call, const char *dir)
 			  tools_signing_is_rotating(client);
 
 	node_client_close(client);
+	if (is_in_force(dir)) {
+		tools_terminal_say(&call->out, "The new key is in use. Back it up with 'fedcat backup'.%s",
+				   revokes ? " Run 'fedcat revoked' to review any revoked changes." : "");
+		return;
+	}
 	tools_terminal_say(&call->out,
 			   "The new key is in member.key.next. Back it up with 'fedcat key backup'.\n"
 			   "The current key is used until the amendment is in force.");
@@ -274,10 +291,11 @@ static int rotate_member(const struct tools_call *call, const char *dir)
 		print_advice(call, dir);
 	if (status == 0 && !call->json && is_mounted)
 		tools_terminal_print(&call->out,
-				     "When the amendment is in force, and not before, copy\n  %s\n"
+				     "%s copy\n  %s\n"
 				     "into the secret that is mounted at\n  %s\n"
 				     "and restart fedcatd. Until then, it uses the key in the node "
 				     "directory.\n",
+				     is_in_force(dir) ? "Now" : "When the amendment is in force, and not before,",
 				     next, mounted);
 	return status;
 }
