@@ -60,6 +60,12 @@ says 'is missing'
 rm -r "$(dir ngo)/store"
 exits 4 ngo publish bees.csv --source bees --accept-layout --yes
 says "source bees was rebuilt"
+on ngo source
+grep -q "^bees .*blocked until reviewed" out || fail "the list does not say that bees is blocked: $(cat out)"
+on ngo source show bees
+says "This source was rebuilt"
 on ngo publish bees.csv --source bees --dry-run
 on ngo publish bees.csv --source bees "$(grep -o -e '--reviewed=[0-9a-f]*' err)"
 on ngo publish bees.csv --source bees
+on ngo source show bees
+! grep -q rebuilt out || fail "bees is still shown as blocked"

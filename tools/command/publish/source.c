@@ -130,7 +130,9 @@ static int print_list(const struct tools_terminal *t, const struct catalog_value
 				       listings,
 				       held,
 				       result != NULL ? last_run(result, time) : "",
-				       summarise(result)};
+				       catalog_value_get(source, "rebuilt") != NULL
+					       ? "blocked until reviewed"
+					       : summarise(result)};
 
 		tools_output_count(catalog_value_get_count(source, "listings"), listings);
 		tools_output_count(catalog_value_get_count(source, "held"), held);
@@ -223,6 +225,13 @@ static int print_settings(const struct tools_terminal *t, const struct catalog_v
 				     catalog_value_get_count(counts, "changed"),
 				     catalog_value_get_count(counts, "withdrawn"),
 				     catalog_value_get_count(counts, "rejected"));
+	if (catalog_value_get(settings, "rebuilt") != NULL)
+		tools_terminal_say(
+			t,
+			"This source was rebuilt without its record of listings and edits, so its "
+			"runs are blocked. Restore a backup, or review a run in the editor or with "
+			"'fedcat publish %s --source %s --dry-run'.",
+			portal != NULL ? "URL" : "FILE", catalog_value_get_text(settings, "name"));
 	tools_source_print_field(t, "Problem", catalog_value_get_text(result, "problem"));
 	for (size_t i = 0; r == 0 && i < catalog_value_count(defaults); i++) {
 		struct catalog_buffer line = {0};
