@@ -583,14 +583,14 @@ static void print_services(const struct tools_terminal *t, const char *dir)
 		}
 	if (!states[NODE_SERVICE_HARVESTER].is_watched) /* it leaves no sign in a backup */
 		tools_terminal_print(t, "\nAny scheduled harvests also need 'fedcat harvest'.");
-	tools_terminal_print(t, "\nThen run 'fedcat doctor'.\n");
+	tools_terminal_print(t, "\n");
 }
 
 /* A backup has no reverse proxy, certificates or enabled units. */
 static void print_setup(const struct tools_terminal *t, const char *dir)
 {
-	tools_terminal_say(t, "On a new server, run this instead. It keeps the restored keys and "
-			      "settings, and sets up the rest:");
+	tools_terminal_say(t, "On a new server, run the setup instead of the start command above. "
+			      "It keeps the restored keys and settings, and sets up the rest:");
 	if (tools_running_has_systemd(dir)) {
 		tools_terminal_print(t, "  sudo fedcat setup\n");
 		return;
@@ -728,6 +728,7 @@ static int report_restored(const struct restore *restore)
 		print_services(t, restore->dir);
 		if (restore->keys.has_member)
 			print_setup(t, restore->dir);
+		tools_terminal_say(t, "When the node is running, run 'fedcat doctor'.");
 	}
 	if (restore->keys.has_member)
 		tell_what_is_missing(restore);
