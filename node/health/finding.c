@@ -19,6 +19,7 @@ static const struct node_finding_row rows[NODE_CHECK_SERVICES + 1] = {
 	[NODE_CHECK_SIGNING] = {"signing", "keys", NODE_FINDING_ADVICE, true},
 	[NODE_CHECK_SPARE_KEY] = {"spare-key", "spare-key", NODE_FINDING_ADVICE, true},
 	[NODE_CHECK_REVOKED] = {"revoked", "revoked", NODE_FINDING_ADVICE, false},
+	[NODE_CHECK_KEY_BACKUP] = {"key-backup", "backup", NODE_FINDING_ADVICE, false},
 	[NODE_CHECK_HOST_BACKUP] = {"host-backup", "backup", NODE_FINDING_ADVICE, false},
 	[NODE_CHECK_CUSTODY_BACKUP] = {"custody-backup", "backup", NODE_FINDING_ADVICE, false},
 	[NODE_CHECK_CUSTODY_KEY] = {"custody-key", "custody", NODE_FINDING_ADVICE, true},

@@ -97,7 +97,8 @@ static void check_services(const char *dir, const struct catalog_value *own,
 	}
 }
 
-static void check_harvests(const struct catalog_value *list, struct node_finding *findings)
+static void check_harvests(const struct catalog_value *list, bool has_harvester,
+			   struct node_finding *findings)
 {
 	unsigned at = NODE_CHECK_HARVESTS;
 	size_t waiting = 0;
@@ -118,10 +119,11 @@ static void check_harvests(const struct catalog_value *list, struct node_finding
 	}
 	if (waiting == 0 || at == NODE_FINDINGS)
 		return;
-	/* Only a note: it is normal just after a harvest was added. */
-	node_finding_add(findings, at, NODE_FINDING_OK,
-			 "%zu scheduled %s not run yet: check that 'fedcat harvest' is running",
-			 waiting, waiting == 1 ? "harvest has" : "harvests have");
+	/* With a running harvester, this is normal just after a harvest was added. */
+	node_finding_advise(findings, at, has_harvester ? NODE_FINDING_OK : NODE_FINDING_ADVICE,
+			    "Check that 'fedcat harvest' is running.",
+			    "%zu scheduled %s not run yet", waiting,
+			    waiting == 1 ? "harvest has" : "harvests have");
 	(void)snprintf(findings[at].id, sizeof findings[at].id, "harvest"); /* it fits */
 }
 
@@ -170,7 +172,10 @@ void node_health_check(struct node_health *health)
 		node_seats_check(health->charter, findings);
 	check_revoked(health->revoked, findings);
 	check_services(health->dir, health->member, health->services, findings);
-	check_harvests(catalog_value_get(health->harvests, "harvests"), findings);
+	check_harvests(catalog_value_get(health->harvests, "harvests"),
+		       health->services[NODE_SERVICE_HARVESTER].is_watched &&
+			       !health->services[NODE_SERVICE_HARVESTER].is_failing,
+		       findings);
 	node_setup_check(health);
 	node_custody_check_health(health);
 }

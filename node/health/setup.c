@@ -10,6 +10,9 @@
 
 #include "catalog/base/value_get.h"
 #include "node/home/config.h"
+#include "node/home/keyfile.h"
+#include "node/home/mounted.h"
+#include "node/home/nodekey.h"
 
 #define FILES_WANTED 512 /* for all peer and HTTP connections */
 
@@ -125,6 +128,57 @@ static void check_host_backup(struct node_health *health)
 				    count == 1 ? "" : "s");
 }
 
+/* The file "keys-saved" has the public keys of the last backup, with zeros for a missing key. */
+struct saved_keys {
+	struct catalog_key member, next;
+	struct catalog_node_key node;
+};
+
+void node_setup_note_backup(const char *dir, const char *backup)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct saved_keys keys = {0};
+	struct catalog_span bytes = {(const uint8_t *)&keys, sizeof keys};
+
+	if (node_datadir_path(backup, NODE_DATADIR_KEY, path, NULL) == 0)
+		(void)node_keyfile_look(path, &(bool){false}, &keys.member, NULL);
+	if (node_datadir_path(backup, NODE_DATADIR_KEY ".next", path, NULL) == 0)
+		(void)node_keyfile_look(path, &(bool){false}, &keys.next, NULL);
+	if (node_datadir_path(backup, NODE_DATADIR_NODE_KEY, path, NULL) == 0)
+		(void)node_nodekey_look(path, &(bool){false}, &keys.node, NULL);
+	if (node_datadir_path(dir, "keys-saved", path, NULL) == 0) /* a failure keeps the advice */
+		(void)node_datadir_write(path, bytes, 0600, NULL);
+}
+
+/* A backup needs no node key, because the first one is derived from the member key. */
+static void check_key_backup(struct node_health *health)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_buffer file = {0};
+	struct saved_keys saved, now = {0};
+	const char *lacking = NULL;
+
+	if (health->charter != NULL &&
+	    node_datadir_path(health->dir, "keys-saved", path, NULL) == 0 &&
+	    node_datadir_read(path, sizeof saved, &file, NULL) == 0 && file.len == sizeof saved) {
+		memcpy(&saved, file.bytes, sizeof saved);
+		if (memcmp(&saved.node, &now.node, sizeof now.node) != 0 &&
+		    node_datadir_key_path(health->dir, NODE_DATADIR_NODE_KEY, path, NULL) == 0 &&
+		    node_nodekey_look(path, &(bool){false}, &now.node, NULL) == 0 &&
+		    memcmp(&saved.node, &now.node, sizeof now.node) != 0)
+			lacking = "node";
+		if (node_mounted_member_key(health->dir, health->charter, path, NULL) == 0 &&
+		    node_keyfile_look(path, &(bool){false}, &now.member, NULL) == 0 &&
+		    memmem(&saved, sizeof saved, &now.member, sizeof now.member) == NULL)
+			lacking = "member";
+	}
+	catalog_buffer_close(&file);
+	if (lacking != NULL && !node_services_is_off(health->dir, NODE_SERVICE_BACKUP))
+		NODE_FINDING_ADVISE(health->findings, KEY_BACKUP,
+				    "Run 'fedcat backup' or 'fedcat key backup'.",
+				    "the last backup predates the current %s key", lacking);
+}
+
 void node_setup_check(struct node_health *health)
 {
 	check_time_sync(health->findings);
@@ -133,5 +187,6 @@ void node_setup_check(struct node_health *health)
 	check_address(health);
 	check_spare_key(health->dir, "council-spare.key", health->findings);
 	check_spare_key(health->dir, "../council-spare.key", health->findings);
+	check_key_backup(health);
 	check_host_backup(health);
 }

@@ -152,6 +152,7 @@ const struct node_state node_state_table[] = {
 	ROW("security-queue", RUNTIME, PLAIN, 0, ""),
 	ROW("backup.result", RUNTIME, PLAIN, 0, "result of the last backup"),
 	ROW("embedder.result", RUNTIME, PLAIN, 0, ""),
+	ROW("keys-saved", RUNTIME, PLAIN, 0, ""),
 	ROW("custody-saved", RUNTIME, PLAIN, 0, ""),
 	ROW("damaged-files", RUNTIME, PLAIN, 0, ""),
 	ROW("last-backup", RUNTIME, PLAIN, 0, ""),

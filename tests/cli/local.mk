@@ -118,6 +118,7 @@ DEFAULT_TESTS += %D%/council/test_cancel_rotation.sh
 DEFAULT_TESTS += %D%/council/test_member_gone.sh
 DEFAULT_TESTS += %D%/test_rotate.sh
 DEFAULT_TESTS += %D%/operate/test_restored_node_key.sh
+DEFAULT_TESTS += %D%/operate/test_key_backup_advice.sh
 DEFAULT_TESTS += %D%/operate/test_durable_files.sh
 DEFAULT_TESTS += %D%/publish/test_fast_growth.sh
 DEFAULT_TESTS += %D%/council/test_lost_next_key.sh

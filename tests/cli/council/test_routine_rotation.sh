@@ -248,6 +248,8 @@ on two charter submit "$(dir one)/charter" --replace --yes
 within 60 reports "missing or retired.*; see 'fedcat doctor'"
 fedcat doctor --dir "$(dir two)" >out 2>err || true
 says "member.key.old"
+[ "$(grep -c "missing or retired" out)" = 1 ] && ! grep -qi "see 'fedcat" out || fail "doctor repeats itself: $(cat out)"
+[ "$(fedcat health --dir "$(dir two)" | grep -o "missing or retired" | wc -l)" = 1 ] || fail "health repeats itself"
 stop two
 mv "$(dir two)/member.key.old" "$(dir two)/member.key"
 start two

@@ -60,7 +60,7 @@ start hub --http="$http" --listen="$gossip" --public-url="$url"
 rules() { fedcat doctor --firewall --json --dir "$(dir "$1")" | jq -r '[.rules[] | "\(.direction) \(.port)"] | join(",")'; }
 [ "$(rules hub)" = "in $tls_port" ] || fail "rules of the hub: $(rules hub)"
 fedcat member set --inbox HTTPS://requests.example.org/ask --dir "$(dir hub)" >/dev/null
-[ "$(rules hub)" = "in $tls_port,in 443" ] || fail "rules with an inbox: $(rules hub)"
+[ "$(rules hub)" = "in $tls_port,in 443,in 80" ] || fail "rules with an inbox: $(rules hub)"
 printf 'peers = hub@%s, near@10.0.0.1:7421\nproxy = %s\nno-proxy = 10.0.0.0/8\n' "$url" "$proxy" >"$(dir far)/config"
 [ "$(rules far)" = "out $proxy_port,proxy $tls_port,out 7421" ] || fail "rules behind a proxy: $(rules far)"
 fedcat doctor --firewall --dir "$(dir far)" | grep -q "^proxy .* $tls_port .*peer hub" || fail "no table"
@@ -68,7 +68,15 @@ mkdir "$(dir far)/editor"
 echo https://edit.example.org:8443 >"$(dir far)/editor/address"
 echo 'mail-server = smtps://mail.example.org' >"$(dir far)/editor/config"
 [ "$(rules far)" = "in 8443,out 465,out $proxy_port,proxy $tls_port,out 7421" ] || fail "rules with an editor: $(rules far)"
+echo http://127.0.0.1:7490/ >"$(dir far)/editor/address"
+[ "$(rules far)" = "out 465,out $proxy_port,proxy $tls_port,out 7421" ] || fail "a loopback editor is listed: $(rules far)"
 rm -r "$(dir far)/editor"
+cp "$(dir far)/config" config.saved
+printf '[harvest %s]\nurl = %s\nevery = 1d\nprefix = %s-\n' a 'https://me:secret@portal.example.org:8443?a=b@c' a \
+	b http://10.0.0.2/data.json b c /srv/data.csv c >>"$(dir far)/config"
+[ "$(rules far)" = "out $proxy_port,proxy $tls_port,out 7421,proxy 8443,out 80" ] || fail "rules with harvests: $(rules far)"
+fedcat doctor --firewall --dir "$(dir far)" | grep -q "^proxy  *portal.example.org  *8443  *harvest a" || fail "no harvest"
+mv config.saved "$(dir far)/config"
 for case in 'https://embed.example.org/v1=,proxy 443' 'http://embedder:8080/v1=,out 8080'; do
 	[ "$(FEDCAT_EMBEDDER=${case%=*} rules far)" = "$(rules far)${case#*=}" ] || fail "rules with the embedder ${case%=*}"
 done

@@ -22,6 +22,8 @@ fedcat harvests --dir "$dir" >out || fail "no list"
 fedcat health --dir "$dir" | grep -q "2 scheduled harvests have not run yet" || fail "health does not mention them"
 fedcat health --dir "$dir" --json | jq -e '[.checks[] | select(.check == "harvest").state] == ["ok"]' >/dev/null ||
 	fail "they change the state"
+fedcat doctor --dir "$dir" --json | jq -e '[.checks[] | select(.check == "harvest").state] == ["warning"]' >/dev/null ||
+	fail "doctor does not warn that no harvester runs"
 code=0
 fedcat harvest --once --dir "$dir" >out 2>err || code=$?
 [ "$code" -ne 0 ] || fail "ends with 0 although one source is not there: $(cat out)"

@@ -4,7 +4,7 @@
 
 #include "tools/command/operate/keys.h"
 
-/* Record in a node directory which kept keys a backup has, for the check custody-backup. */
+/* Record in a node directory which keys a backup has, for key-backup and custody-backup. */
 void tools_custody_note_saved(const char *dir, const char *backup);
 
 /* Add the kept keys of the node in `replaced` to the restored node in dir.  The backup's

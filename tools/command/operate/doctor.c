@@ -30,6 +30,7 @@
 #include "tools/command/operate/site.h"
 #include "tools/command/output.h"
 #include "tools/command/publish/harvest_check.h"
+#include "tools/command/publish/harvest_portals.h"
 #include "tools/command/search/dictionary.h"
 #include "tools/command/search/packages.h"
 #include "tools/command/table.h"
@@ -139,16 +140,51 @@ static void add(struct catalog_value **rules, const char *direction, const char 
 	}
 }
 
+/* Whether url is an HTTP or HTTPS URL.  Any user name and password are skipped. */
+static bool parse_site(const char *url, struct node_socket_place *ret_place)
+{
+	bool is_tls = strncasecmp(url, "https://", 8) == 0;
+	const char *host, *end, *at;
+
+	if (!is_tls && strncasecmp(url, "http://", 7) != 0)
+		return false;
+	host = url + (is_tls ? 8 : 7);
+	end = host + strcspn(host, "/?#");
+	if ((at = memrchr(host, '@', (size_t)(end - host))) != NULL)
+		host = at + 1;
+	return node_url_parse_authority(host, (size_t)(end - host), is_tls ? 443 : 80, ret_place) ==
+	       0;
+}
+
 /* url may be empty. */
 static void add_site(struct catalog_value **rules, const char *url, const char *purpose)
 {
-	const char *authority = strstr(url, "://");
 	struct node_socket_place place;
 
-	if (authority != NULL &&
-	    node_url_parse_authority(authority + 3, strcspn(authority + 3, "/"),
-				     strncasecmp(url, "https:", 6) == 0 ? 443 : 80, &place) == 0)
-		add(rules, "in", place.host, place.port, purpose);
+	if (!parse_site(url, &place))
+		return;
+	add(rules, "in", place.host, place.port, purpose);
+	if (place.port == 443)
+		add(rules, "in", place.host, 80, "certificates and redirects (recommended)");
+}
+
+static void add_harvests(struct catalog_value **rules, const char *dir,
+			 const struct node_proxy *proxy)
+{
+	struct node_socket_place place;
+	char purpose[PURPOSE_BYTES];
+	struct node_error ignored;
+	struct tools_plan plan;
+
+	(void)tools_plan_open(dir, &plan, &ignored); /* the checks report an invalid section */
+	tools_harvest_portals_add(dir, false, &plan);
+	for (size_t i = 0; i < plan.count; i++) {
+		(void)snprintf(purpose, sizeof purpose, "harvest %.90s", plan.sources[i].name);
+		if (parse_site(plan.sources[i].url, &place))
+			add(rules, node_proxy_applies(proxy, place.host) ? "proxy" : "out",
+			    place.host, place.port, purpose);
+	}
+	tools_plan_close(&plan);
 }
 
 static void add_inbound(struct catalog_value **rules, const struct node_config *config)
@@ -208,7 +244,9 @@ static void add_editor(struct catalog_value **rules, const char *dir)
 	const char *server = "", *host;
 
 	(void)node_services_read(dir, NODE_SERVICES_EDITOR_URL, url, sizeof url); /* or "" */
-	add_site(rules, url, "web editor");
+	if (parse_site(url, &place) && strncmp(place.host, "127.", 4) != 0 &&
+	    !catalog_one_of_words(place.host, "localhost ::1"))
+		add_site(rules, url, "web editor");
 	if (node_datadir_path(dir, "editor", path, NULL) == 0 &&
 	    node_config_file_open(path, &file, NULL) == 0)
 		while (node_config_file_next(&file, NULL) != 0)
@@ -259,10 +297,12 @@ static void print_notes(const struct tools_terminal *t, const struct tools_netwo
 	tools_terminal_say(t, "For replication, one reachable peer is enough, and inbound rules "
 			      "are optional. The machine also needs DNS (port 53), time "
 			      "synchronisation (UDP port 123), and HTTP or HTTPS access to the "
-			      "portals that it harvests and the files that it scans.");
+			      "files that it scans and any hosts that portals redirect to. Caddy "
+			      "needs outbound HTTPS to its certificate authorities.");
 	if (network->nodes == NULL)
 		tools_terminal_say(t, "fedcatd is not running, so addresses that members announce "
-				      "in their logs are missing.");
+				      "in their logs, and portals that were connected in the "
+				      "editor, are missing.");
 }
 
 /* Print the rules, without connecting to anything but fedcatd.  Returns an exit status. */
@@ -280,6 +320,7 @@ static int run_firewall(const struct tools_call *call, const char *dir)
 	add_site(&rules, network->inbox, "inbox (access requests and problem reports)");
 	add_editor(&rules, dir);
 	add_outbound(&rules, network);
+	add_harvests(&rules, dir, &network->config.proxy);
 	add_embedder(&rules, &network->config);
 	if (call->json) {
 		report = catalog_value_new_map();
@@ -451,9 +492,11 @@ static void report_findings(struct tools_doctor *doctor, const struct node_findi
 {
 	for (enum node_finding_check i = 0; i < NODE_FINDINGS; i++) {
 		const struct node_finding *one = &findings[i];
-		const char *topic = node_finding_row(i)->topic;
+		const char *topic = node_finding_row(i)->topic, *text = one->message.text;
+		const char *referral = strstr(text, "; see 'fedcat doctor'");
 
 		if (one->id[0] == '\0' || topic == NULL ||
+		    (i == NODE_CHECK_LOGS && tools_health_repeats_signing(findings)) ||
 		    (i >= NODE_CHECK_SERVICES && i < NODE_CHECK_HARVESTS))
 			continue;
 		if (one->state != NODE_FINDING_OK)
@@ -462,11 +505,15 @@ static void report_findings(struct tools_doctor *doctor, const struct node_findi
 				one->is_blocking || one->state == NODE_FINDING_UNHEALTHY
 					? TOOLS_DOCTOR_BAD
 					: TOOLS_DOCTOR_WARNING,
-				topic, one->advice != NULL ? one->advice : "See 'fedcat health'.",
-				"%s", one->message.text);
+				topic,
+				one->advice != NULL ? one->advice
+				: referral != NULL  ? ""
+						    : "See 'fedcat health'.",
+				"%.*s",
+				(int)(referral != NULL ? (size_t)(referral - text) : strlen(text)),
+				text);
 		else if (strcmp(topic, "health") != 0)
-			tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, topic, "", "%s",
-						one->message.text);
+			tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, topic, "", "%s", text);
 	}
 }
 
@@ -520,6 +567,8 @@ int tools_command_doctor_run(const struct tools_call *call,
 	}
 	check_site(&doctor);
 	check_editor(&doctor);
+	if (health.findings[NODE_CHECK_KEY_BACKUP].state != NODE_FINDING_OK)
+		health.services[NODE_SERVICE_BACKUP].is_watched = false; /* it is not "good" */
 	tools_doctor_network_check_services(&doctor, health.services);
 	status = tools_doctor_report_print(&doctor);
 	catalog_value_free(status_answer);
