@@ -167,7 +167,8 @@ static void check_key_backup(struct node_health *health)
 		    node_nodekey_look(path, &(bool){false}, &now.node, NULL) == 0 &&
 		    memcmp(&saved.node, &now.node, sizeof now.node) != 0)
 			lacking = "node";
-		if (node_mounted_member_key(health->dir, health->charter, path, NULL) == 0 &&
+		if ((node_mounted_use_next(health->dir, health->charter, path) ||
+		     node_datadir_key_path(health->dir, NODE_DATADIR_KEY, path, NULL) == 0) &&
 		    node_keyfile_look(path, &(bool){false}, &now.member, NULL) == 0 &&
 		    memmem(&saved, sizeof saved, &now.member, sizeof now.member) == NULL)
 			lacking = "member";

@@ -34,6 +34,12 @@ on a backup night >/dev/null
 is_quiet a "after a backup"
 stop a
 
+# Without fedcatd, the adopted key is still in member.key.next.
+on a key rotate --online >/dev/null
+advises a member || fail "no advice on a stopped node"
+on a backup night >/dev/null
+is_quiet a "on a stopped node"
+
 # A backup that was made during the vote already contains the new key.
 rm -r federation
 found b c
