@@ -4,11 +4,8 @@
 #include "catalog/vocabulary/concept.h"
 
 #include <assert.h>
-#include <ctype.h>
 #include <errno.h>
-#include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include <unicode/uloc.h>
 
@@ -37,29 +34,6 @@ static int find(const struct catalog_wordlist *labels, const char *code,
 	return give(catalog_fold_concept(labels, code, strlen(code)), ret_name);
 }
 
-/* "by-nc-sa/4.0" and what may follow it, "BYNCSA_4_0": "CC BY-NC-SA 4.0". */
-static int name_creative_commons(const char *code, char ret_name[CATALOG_CONCEPT_NAME_BYTES])
-{
-	static const char *const parts[] = {"BY", "NC", "ND", "SA"};
-	char name[CATALOG_CONCEPT_NAME_BYTES] = "CC ";
-	size_t len = 3, count = 0;
-
-	for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-		if (strncasecmp(code, parts[i], 2) != 0)
-			continue;
-		len += (size_t)snprintf(name + len, sizeof name - len, "%s%s",
-					count++ > 0 ? "-" : "", parts[i]);
-		code += code[2] == '-' ? 3 : 2;
-	}
-	if (count > 0 && code[0] == '\0')
-		return give(name, ret_name);
-	if (count == 0 || (code[0] != '/' && code[0] != '_') || !isdigit((unsigned char)code[1]) ||
-	    (code[2] != '.' && code[2] != '_') || !isdigit((unsigned char)code[3]))
-		return -ENOENT;
-	(void)snprintf(name + len, sizeof name - len, " %c.%c", code[1], code[3]); /* it fits */
-	return give(name, ret_name);
-}
-
 /* Any licence that is known by its address. */
 static int name_address(const char *core, char ret_name[CATALOG_CONCEPT_NAME_BYTES])
 {
@@ -68,13 +42,6 @@ static int name_address(const char *core, char ret_name[CATALOG_CONCEPT_NAME_BYT
 	return strchr(core, '/') != NULL && catalog_licence_read(core, strlen(core), &licence) == 0
 		       ? give(licence.name, ret_name)
 		       : -ENOENT;
-}
-
-static int name_licence(const char *code, char ret_name[CATALOG_CONCEPT_NAME_BYTES])
-{
-	if (strcmp(code, "CC0") == 0)
-		return give("CC0 1.0", ret_name);
-	return strncmp(code, "CC_", 3) == 0 ? name_creative_commons(code + 3, ret_name) : -ENOENT;
 }
 
 static int name_frequency(const char *code, char ret_name[CATALOG_CONCEPT_NAME_BYTES])
@@ -131,10 +98,8 @@ int catalog_concept_name(const char *text, char ret_name[CATALOG_CONCEPT_NAME_BY
 		const char *start;
 		int (*name)(const char *code, char ret_name[CATALOG_CONCEPT_NAME_BYTES]);
 	} kinds[] = {
-		{"creativecommons.org/licenses/", name_creative_commons},
 		{AUTHORITY "frequency/", name_frequency},
 		{AUTHORITY "access-right/", name_access},
-		{AUTHORITY "licence/", name_licence},
 		{AUTHORITY "data-theme/", name_theme},
 		{AUTHORITY "country/", name_country},
 		{AUTHORITY "language/", name_language},
@@ -148,16 +113,9 @@ int catalog_concept_name(const char *text, char ret_name[CATALOG_CONCEPT_NAME_BY
 		return -ENOENT;
 	memcpy(core, url.bytes, url.len);
 	core[url.len] = '\0';
-	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-		if (strncmp(core, kinds[i].start, strlen(kinds[i].start)) != 0)
-			continue;
-		if (kinds[i].name(core + strlen(kinds[i].start), ret_name) != 0)
-			return -ENOENT;
-		/* The full name has the jurisdiction, "CC BY 3.0 IT".  Otherwise the first stays. */
-		if (strstr(kinds[i].start, "/licen") != NULL)
-			(void)name_address(core, ret_name);
-		return 0;
-	}
+	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+		if (strncmp(core, kinds[i].start, strlen(kinds[i].start)) == 0)
+			return kinds[i].name(core + strlen(kinds[i].start), ret_name);
 	return find(&catalog_list_interval_labels, core, ret_name) == 0
 		       ? 0
 		       : name_address(core, ret_name);

@@ -36,6 +36,11 @@ static void test_a_licence_is_known_however_its_url_is_written(void **state)
 			    "CC BY-NC-SA 3.0 IGO");
 	assert_string_equal(name_of("https://creativecommons.org/licenses/by/3.0/it/"), "CC BY 3.0 IT");
 	assert_string_equal(name_of(AUTHORITY "licence/CC_BYNCND_3_0"), "CC BY-NC-ND 3.0");
+	assert_string_equal(name_of("https://creativecommons.org/licenses/by/4"), "CC BY 4.0");
+	assert_string_equal(name_of(AUTHORITY "licence/CC_BY_4_0"), "CC BY 4.0");
+	assert_string_equal(name_of(AUTHORITY "licence/CC_BYSA_4_0"), "CC BY-SA 4.0");
+	assert_string_equal(name_of(AUTHORITY "licence/CC_BY_3_0_AT"), "CC BY 3.0 AT");
+	assert_string_equal(name_of("https://creativecommons.org/licenses/by-nd/4.0/deed.de"), "CC BY-ND 4.0");
 	assert_string_equal(name_of(AUTHORITY "licence/CC0"), "CC0 1.0");
 	assert_string_equal(name_of("http://www.opendatacommons.org/licenses/odbl/1.0/"),
 			    "ODbL 1.0");
@@ -50,7 +55,6 @@ static void test_what_is_not_known_has_no_name(void **state)
 		"https://data.example.org/licence",
 		"https://creativecommons.org/licenses/",
 		"https://creativecommons.org/licenses/b",
-		"https://creativecommons.org/licenses/by/4",
 		"https://creativecommons.org/licenses/byte/4.0",
 		AUTHORITY "frequency/SELDOM",
 		AUTHORITY "language/",
