@@ -70,6 +70,6 @@ for guide in publisher researcher operator secretariat; do
 done
 
 sed -n 's/^skipped: //p' followed | sort -u | diff - <(sort not-run) || fail "a listed step is in no guide"
-sed -n 's/^image: \(.*\)/\1.png/p' followed | sort -u | diff - <(ls "$srcdir/docs/images") ||
+sed -n 's/^image: \(.*\)/\1.png/p' followed | sort -u | diff - <(ls -I diagrams "$srcdir/docs/images") ||
 	fail "docs/images does not contain exactly the images of the guides"
 echo "ran $(grep -c '^command: ' followed) commands of the guides"
