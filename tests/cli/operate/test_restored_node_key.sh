@@ -12,6 +12,7 @@ on() {
 key() { on "$1" key show --json | jq -r .node.public; }
 has_state() { [ "$(on a nodes --json | jq -r --arg key "$1" '.nodes[] | select(.key == $key) | .state')" = "$2" ]; }
 is_withdrawn() { has_state "$1" withdrawn; }
+has_new_key() { [ "$(key b)" != "$old" ] && has_state "$(key b)" good; }
 is_refused() { on "$1" status --json | jq -e .work.key_withdrawn >/dev/null; }
 connect() { start "$1" --peers="a@$(address gossip a)"; }
 publish() {
@@ -47,9 +48,9 @@ stop b
 rm -rf "$(dir b)"
 on b restore night >/dev/null
 connect b
+within 60 has_new_key # the node restarts with it, which would interrupt a command
 publish 4
 [ "$(key b)" != "$old" ] && is_withdrawn "$old" || fail "the withdrawn key is in use"
-within 60 has_state "$(key b)" good # or it could take the place of the withdrawn key in the list
 on b key withdraw "$later" >/dev/null
 within 60 is_withdrawn "$later"
 
@@ -81,5 +82,6 @@ on b doctor >out || :
 tr -s ' \n' ' ' <out | grep -q "key rotate --node" && ! grep -qE "by a firewall|network firewalls" out || fail "wrong advice: $(cat out)"
 [ "$(key b)" = "$old" ] || fail "a node that was not restored has replaced its key"
 on b key rotate --node >/dev/null
+within 60 has_new_key
 publish 5
 on a audit >out || fail "$(cat out)"
