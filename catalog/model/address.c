@@ -1,10 +1,12 @@
 #include "catalog/model/address.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/url.h"
+#include "catalog/model/name.h"
 
 /* The suffixes that routes append to an id.  tests/cli/addresses.py tries those of every route. */
 static const struct {
@@ -62,4 +64,31 @@ void catalog_address_trim(char *segment)
 	if (!catalog_address_is_ambiguous(CATALOG_ADDRESS_PAGE, segment) &&
 	    !catalog_address_is_ambiguous(CATALOG_ADDRESS_IRI, segment))
 		segment[len - 1] = ' ';
+}
+
+int catalog_address_read(const struct catalog_hash *federation, const char *text, char *ret_member,
+			 char ret_id[CATALOG_ID_BYTES_MAX + 1])
+{
+	static const char *const paths[] = {"/listing/", "/dataset/", "/api/v1/listings/"};
+	size_t len = strlen(CATALOG_ADDRESS_TERMINATOR);
+	const char *end = text + strcspn(text, "?#");
+	char front[CATALOG_NAME_URN_BYTES], urn[2 * CATALOG_NAME_URN_BYTES];
+	int r = catalog_name_read_urn(federation, text, ret_member, ret_id);
+
+	if (end > text + len && strncmp(end - len, CATALOG_ADDRESS_TERMINATOR, len) == 0)
+		end -= len;
+	catalog_name_member(federation, "", front);
+	for (size_t i = 0; r != 0 && i < COUNT(paths); i++) {
+		const char *member = strstr(text, paths[i]), *id;
+
+		if (member == NULL || (id = strchr(member += strlen(paths[i]), '/')) == NULL ||
+		    id >= end)
+			continue;
+		/* A URN encodes the id in the same way.  A truncated one is too long to be valid.
+		 */
+		(void)snprintf(urn, sizeof urn, "%s%.*s:%.*s", front, (int)(id - member), member,
+			       (int)(end - id - 1), id + 1);
+		r = catalog_name_read_urn(federation, urn, ret_member, ret_id);
+	}
+	return r;
 }

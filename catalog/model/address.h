@@ -12,6 +12,7 @@
 
 #include <stdbool.h>
 
+#include "catalog/base/hash.h"
 #include "catalog/model/id.h"
 
 #define CATALOG_ADDRESS_SEGMENT_BYTES (3 * CATALOG_ID_BYTES_MAX + 1)
@@ -32,5 +33,10 @@ const char *catalog_address_segment(enum catalog_address_kind kind, const char *
 
 /* Remove the terminator from a decoded segment, if the id needs it in any kind of address. */
 void catalog_address_trim(char *segment);
+
+/* Parse a listing's URN, or its URL of any kind; a query and a fragment are ignored.  ret_member
+ * and the result are as for catalog_name_read_urn(). */
+int catalog_address_read(const struct catalog_hash *federation, const char *text, char *ret_member,
+			 char ret_id[CATALOG_ID_BYTES_MAX + 1]);
 
 #endif

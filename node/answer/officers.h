@@ -24,8 +24,8 @@
  * Passkey data is as in node/officer/webauthn.h.  A refusal is -EPERM, and its message starts with
  * a stable code and a colon: one of node/officer/policy.h, or not-officer, not-registered,
  * link-invalid, nonce-invalid, assertion-invalid, stale-draft, unknown-member, invalid-request,
- * name-taken, invalid-change, no-effect, edition-required, not-voter, already-voted, motion-closed
- * or too-many-motions.
+ * name-taken, invalid-change, no-effect, edition-required, not-voter, already-voted, motion-closed,
+ * too-many-motions, unknown-listing or other-member, whose text is that member's title and name.
  */
 #ifndef NODE_ANSWER_OFFICERS_H
 #define NODE_ANSWER_OFFICERS_H

@@ -11,6 +11,7 @@
 #include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/council/rebase.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/model/address.h"
 #include "node/officer/policy.h"
 
 #define DRAFT_S (24 * 3600)
@@ -55,6 +56,70 @@ static int read_cut_off(struct catalog_txn *txn, uint32_t log, struct catalog_bu
 	return r;
 }
 
+static bool has_listing(const struct node_officer_draft *draft, uint32_t log, const char *id)
+{
+	enum catalog_entry_kind kind;
+	uint64_t index;
+
+	return catalog_id_check(id) == 0 &&
+	       catalog_log_find(draft->txn, log, CATALOG_ENTRY_PUT, id, &index, &kind) == 0;
+}
+
+/* The member whose listing a URN, a URL, MEMBER/ID or a bare id names, or NULL. */
+static const struct catalog_member *find_owner(const struct node_officer_draft *draft,
+					       const char *text,
+					       char ret_id[CATALOG_ID_BYTES_MAX + 1])
+{
+	const struct catalog_charter *charter = draft->charter;
+	char name[CATALOG_MEMBER_NAME_BYTES_MAX + 1];
+	size_t len = strcspn(text, "/");
+
+	if (catalog_address_read(catalog_charter_federation(charter), text, name, ret_id) == 0)
+		return catalog_charter_member_named(charter, name);
+	for (size_t i = 0; i < catalog_charter_member_count(charter); i++) {
+		const struct catalog_member *member = catalog_charter_member_at(charter, i);
+		bool is_named = text[len] == '/' && strlen(member->name) == len &&
+				strncmp(member->name, text, len) == 0;
+
+		if (is_named ? catalog_id_check(text + len + 1) == 0
+			     : has_listing(draft, member->index, text)) {
+			snprintf(ret_id, CATALOG_ID_BYTES_MAX + 1, "%s",
+				 is_named ? text + len + 1 : text);
+			return member;
+		}
+	}
+	return NULL;
+}
+
+/* Read the id of a delisting or relisting.  An id can look like an address, so one that the member
+ * has is taken literally.  One that no member has is accepted, because it may still arrive. */
+static int read_id(const struct node_officer_draft *draft, const char *text,
+		   struct catalog_change *change)
+{
+	uint32_t log = change->as.delist.member;
+	const struct catalog_member *owner;
+	struct catalog_delisting found;
+
+	snprintf(change->as.delist.id, sizeof change->as.delist.id, "%s", text);
+	if (text[0] == '\0' || has_listing(draft, log, text) ||
+	    (change->verb == CATALOG_CHANGE_RELIST &&
+	     catalog_delisting_find(catalog_charter_delistings(draft->charter), log, text, &found)))
+		return 0;
+	owner = find_owner(draft, text, change->as.delist.id);
+	if (owner != NULL)
+		return owner->index == log
+			       ? 0
+			       : node_error_refuse(draft->error, "other-member", "%s (%s)",
+						   owner->title, owner->name);
+	if (strlen(text) > CATALOG_ID_BYTES_MAX)
+		return refuse(draft, "invalid-change", "the id is too long");
+	if (strstr(text, "://") != NULL || strcmp(text, change->as.delist.id) != 0 ||
+	    strstr(text, "urn:fedcat:") != NULL)
+		return refuse(draft, "unknown-listing",
+			      "not the address of a listing in this federation");
+	return 0;
+}
+
 /* change starts as zeros, and borrows from bytes. */
 static int read_change(const struct node_officer_draft *draft, const struct catalog_value *item,
 		       struct catalog_buffer *bytes, struct catalog_change *change)
@@ -83,8 +148,8 @@ static int read_change(const struct node_officer_draft *draft, const struct cata
 	case CATALOG_CHANGE_RELIST:
 		change->as.delist.member = index;
 		is_valid =
-			copy(item, "id", change->as.delist.id, sizeof change->as.delist.id) &&
 			copy(item, "reason", change->as.delist.reason, CATALOG_CHANGE_WORD_BYTES);
+		r = read_id(draft, catalog_value_get_text(item, "id"), change);
 		break;
 	case CATALOG_CHANGE_ROTATE:
 	case CATALOG_CHANGE_SUSPEND:

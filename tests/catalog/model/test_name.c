@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/json.h"
+#include "catalog/model/address.h"
 #include "catalog/model/name.h"
 
 static const struct catalog_hash federation = {{0xd5, 0x0d, 0x4e, 0x3c}};
@@ -158,6 +159,17 @@ static void test_names_are_read_back(void **state)
 	/* Some clients decode what they were given, and do not encode it again. */
 	assert_int_equal(catalog_name_read_urn(&federation, FRONT ":nbs:a/b?c", member, id), 0);
 	assert_string_equal(id, "a/b?c");
+	assert_int_equal(catalog_address_read(&federation,
+					      "http://x/dataset/listing/a%2F.ttl%20?b#c", member,
+					      id),
+			 0);
+	assert_string_equal(member, "listing");
+	assert_string_equal(id, "a/.ttl");
+	assert_int_equal(catalog_address_read(&federation, "http://x/listing/nbs/", member, id),
+			 -ENOENT);
+	assert_int_equal(
+		catalog_address_read(&federation, "http://x/?q=/listing/nbs/a", member, id),
+		-ENOENT);
 	assert_int_equal(catalog_name_read_urn(&federation, FRONT ":nbs", member, id), -ENOENT);
 	assert_int_equal(catalog_name_read_urn(&federation, FRONT ":nbs:", member, id), -ENOENT);
 	assert_int_equal(catalog_name_read_urn(&federation, FRONT ":nbs:a%00b", member, id),

@@ -7,7 +7,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/address.h"
-#include "catalog/model/name.h"
 #include "node/http/export/stamp.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
@@ -17,43 +16,13 @@
 
 /* --- requests -------------------------------------------------------------------------------- */
 
-/* Rewrite BASE/listing/MEMBER/ID or BASE/dataset/MEMBER/ID as a URN, in which the id is encoded in
- * the same way.  A query and a fragment are dropped.  Returns whether the URL has that form. */
-static bool url_to_urn(const struct catalog_hash *federation, const char *url,
-		       char ret_urn[CATALOG_NAME_URN_BYTES])
-{
-	const char *end = url + strcspn(url, "?#"), *slashes[3] = {NULL};
-	size_t found = 0, len;
-	int added;
-
-	for (const char *at = end; at > url && found < COUNT(slashes);)
-		if (*--at == '/')
-			slashes[found++] = at;
-	if (found < COUNT(slashes) || (strncmp(slashes[2], "/listing/", strlen("/listing/")) != 0 &&
-				       strncmp(slashes[2], "/dataset/", strlen("/dataset/")) != 0))
-		return false;
-	len = strlen(CATALOG_ADDRESS_TERMINATOR);
-	if (strncmp(end - len, CATALOG_ADDRESS_TERMINATOR, len) == 0)
-		end -= len;
-	catalog_name_member(federation, "", ret_urn);
-	len = strlen(ret_urn);
-	added = snprintf(ret_urn + len, CATALOG_NAME_URN_BYTES - len, "%.*s:%.*s",
-			 (int)(slashes[0] - slashes[1] - 1), slashes[1] + 1,
-			 (int)(end - slashes[0] - 1), slashes[0] + 1);
-	return added > 0 && (size_t)added < CATALOG_NAME_URN_BYTES - len;
-}
-
 /* Convert a URN or a page's URL to MEMBER/ID. */
 static int read_named_target(const struct tools_call *call, const struct catalog_charter *charter,
 			     const char *text, char ret_target[TARGET_BYTES])
 {
 	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1], id[CATALOG_ID_BYTES_MAX + 1];
-	const struct catalog_hash *federation = catalog_charter_federation(charter);
-	char urn[CATALOG_NAME_URN_BYTES];
 
-	if (catalog_name_read_urn(federation, text, member, id) != 0 &&
-	    (!url_to_urn(federation, text, urn) ||
-	     catalog_name_read_urn(federation, urn, member, id) != 0))
+	if (catalog_address_read(catalog_charter_federation(charter), text, member, id) != 0)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "\"%.100s\" is not the URL or URN of a listing in this "
 				       "federation; use MEMBER/ID",

@@ -14,11 +14,9 @@
 #include "catalog/base/values.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/council/motion.h"
-#include "catalog/model/address.h"
 #include "catalog/model/entry.h"
 #include "catalog/vocabulary/fold.h"
 #include "node/http/page/amendment.h"
-#include "node/http/percent.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/desk/module.h"
 #include "tools/editor/hosted/keys.h"
@@ -124,21 +122,6 @@ static void set_trimmed(struct catalog_value **change, const char *key, const ch
 		catalog_map_text_n(change, key, text, catalog_trim_end(text, strlen(text), SPACES));
 }
 
-/* Set the id, given as such or as the URL of the dataset's page. */
-static void set_id(struct catalog_value **change, const char *member, const char *text)
-{
-	char path[sizeof "/listing//" + EDITOR_MEMBER_BYTES], id[CATALOG_ADDRESS_SEGMENT_BYTES];
-	const char *segment;
-	size_t len;
-
-	snprintf(path, sizeof path, "/listing/%s/", member);
-	segment = strstr(text, path) != NULL ? strstr(text, path) + strlen(path) : "";
-	len = strcspn(segment, "?#" SPACES);
-	if (len > 0 && len < sizeof id && node_http_percent_decode(segment, len, 0, id) == 0)
-		text = id;
-	set_trimmed(change, "id", text);
-}
-
 /* Whether the officer has typed a request's fingerprint, among others.  The node explains an
  * invalid request. */
 static bool is_confirmed(const struct editor_request *request, const struct catalog_value *change)
@@ -242,7 +225,7 @@ static int read_change(struct editor_request *request, enum catalog_change_verb 
 	change = catalog_map_of("verb", catalog_value_new_string(catalog_change_word(verb)));
 	catalog_map_text(&change, "member", member->name);
 	if (is_single)
-		set_id(&change, member->name, id);
+		set_trimmed(&change, "id", id);
 	else if (verb == CATALOG_CHANGE_RELIST && id[0] != '\0')
 		catalog_map_text(&change, "id", id);
 	set_trimmed(&change, "reason", field(request, "reason"));
