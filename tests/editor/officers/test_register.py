@@ -173,6 +173,7 @@ def test_reminders(links: dict[str, list[str]]) -> None:
     accept(site.visitor(), links["lake"][3])
     for address in ("lake@example.org", "second@example.org"):
         amina.get(f"{REGISTER}/lake").submit("Save", {"email": address})
+        assert bool(remind("lake").all(".no-account")) == (address == "second@example.org")
         assert "invitation" not in download(remind("lake"))["lake"][3]
         assert len(site.json("editor", "users", "--member", "lake")["users"]) == 1
     assert "went to lake@example.org" in amina.get(REGISTER).all("#candidate-lake")[0].text
@@ -229,6 +230,14 @@ def test_motion(links: dict[str, list[str]]) -> None:
                                                           "Fingerprint confirmed"]
     press(preview)
     assert stages(show="member") == dict.fromkeys(("nbs", "port", "tema"), "member")
+    page = remind("port")
+    assert "only a reminder" in page.text and "new invitation" not in page.text and not page.all(".no-account"), page
+    upload(as_csv([ROWS[0], ["Harbour Authority", "", "KE", "successor@example.org"]])).submit("Continue")
+    page = remind("port")
+    assert "successor@example.org has no account" in page.all(".no-account")[0].text, page
+    assert page.click("Replace the admin").path == "/council/keys/port"
+    assert "invitation" not in download(page)["port"][3]
+    assert [user["name"] for user in site.json("editor", "users", "--member", "port")["users"]] == ["port@example.org"]
     port.get("/hosted/port/key/new").form("/key/next").submit({"key": Key(site, "next").public.hex()})
     assert list(stages().items())[:2] == [("gulf", "check"), ("port", "new_key")]
 

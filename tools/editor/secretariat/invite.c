@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/file.h>
 #include <time.h>
 #include <unistd.h>
@@ -266,6 +267,24 @@ static void add_preview(const struct editor_rows *rows, const struct editor_row 
 	catalog_value_free(message);
 }
 
+static int has_address(const struct editor_account *account, void *address)
+{
+	return strcasecmp(account->email, address) == 0 || strcasecmp(account->name, address) == 0;
+}
+
+/* A reminder creates no account, so the officer must know if its recipient cannot sign in. */
+static void add_kind(const struct editor_rows *rows, struct editor_row *row, struct node_view *view)
+{
+	bool is_reminder = row->member != NULL || row->stage == EDITOR_ROW_ACCOUNT;
+	struct editor_offer_tenant tenant;
+
+	if (is_reminder && editor_offer_read(rows->request, row->name, &tenant, NULL) == 0)
+		node_view_flag(view, "no_account",
+			       editor_store_each(tenant.dir, has_address, row->email, NULL) == 0);
+	node_view_flag(rows->request->view, is_reminder ? "has_reminders" : "has_invitations",
+		       true);
+}
+
 /* The first recipient in each language has a preview. */
 static void add_recipients(const struct editor_rows *rows, const char *paragraph)
 {
@@ -275,7 +294,7 @@ static void add_recipients(const struct editor_rows *rows, const char *paragraph
 	struct catalog_value *seen = catalog_value_new_map();
 	char name[NODE_LOCALE_NAME_BYTES];
 
-	for (const struct editor_row *row = rows->items; row < rows->items + rows->count; row++) {
+	for (struct editor_row *row = rows->items; row < rows->items + rows->count; row++) {
 		const char *tag = catalog_value_get_text(editor_rows_entry(rows, row), "language");
 		struct node_view *view = node_view_map(list, NULL);
 
@@ -284,6 +303,7 @@ static void add_recipients(const struct editor_rows *rows, const char *paragraph
 		node_view_text(view, "language",
 			       node_locale_language(&request->page.locale, tag, name) ? name : tag);
 		editor_rows_describe(rows, row, view);
+		add_kind(rows, row, view);
 		if (catalog_value_get(seen, tag) != NULL)
 			continue;
 		catalog_map_named(&seen, tag, catalog_value_new_null());
