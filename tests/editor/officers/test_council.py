@@ -121,6 +121,11 @@ def test_standing(amina: Browser, passkey: Passkey) -> None:
         assert text in page.all("#decisions")[0].text, page
 
 
+def check_counts(officer: Browser, heading: str, in_register: str) -> None:
+    assert officer.get(PREFIX + "/").all("h1")[0].text == heading
+    assert in_register in officer.get(COUNCIL + "/members").all("#member-nbs")[0].text
+
+
 @needs(test_standing)
 def test_delisting(site: Site, amina: Browser, passkey: Passkey) -> None:
     site.publish([{"id": "a/b&c", "listing": {"title": {"en": "Patients"}}}])
@@ -128,7 +133,22 @@ def test_delisting(site: Site, amina: Browser, passkey: Passkey) -> None:
     assert problem(page) == "no-id"
     pasted = page.submit(CHECK, {"id": " https://data.example.org/listing/nbs/a%2Fb%26c?lang=fr#files "})
     assert "Patients a/b&c Reason" in pasted.text and "no published dataset" not in pasted.text, pasted
+    urn = f"urn:fedcat:{site.json('status')['federation']['id']}:nbs:a%2Fb%26c"
+    other = start(amina, "Delist").click("Health")
+    for text in ("https://data.example.org/listing/nbs/a%2Fb%26c?lang=fr", "https://example.org/dataset/nbs/a/b&c",
+                 "http://example.org/api/v1/listings/nbs/a%2Fb%26c", "nbs/a/b&c", urn, "a/b&c"):
+        assert "Patients a/b&c Reason" in page.submit(CHECK, {"id": text}).text, text
+        for refused in (other.submit(CHECK, {"reason": "legal", "id": text}),
+                        amina.get(COUNCIL + "/propose", {"verb": "relist", "member": "moh", "id": text})):
+            assert problem(refused) == "other-member" and "Statistics (nbs). Start" in refused.text, refused
+    for text in ("https://data.example.org/members/nbs", "https://data.example.org/listing/nbs/", "urn:fedcat:0:nbs:a"):
+        assert problem(page.submit(CHECK, {"id": text})) == "unknown-listing"
+    assert "no published dataset" in page.submit(CHECK, {"id": "not/arrived"}).text
+    site.publish([{"id": "moh/visits", "listing": {"title": {"en": "Visits"}}}])
+    assert "Visits moh/visits Reason" in page.submit(CHECK, {"id": "moh/visits"}).text
+    check_counts(amina, "2 published datasets", "2 datasets")
     adopt(page.submit(CHECK, {"id": "a/b&c"}), passkey, "Patients a/b&c Reason Legal requirement")
+    check_counts(amina, "1 published dataset", "1 dataset")
     choice = start(amina, "Relist")
     relisting = choice.click("Statistics: a/b&c").text
     assert "Legal requirement" in choice.text and "Reason for the delisting Legal requirement" in relisting, relisting

@@ -98,6 +98,14 @@ def test_old_nodes(site: Federation, officer: Browser) -> None:
     assert "quiet" in warning and "late" not in warning and "Newcomer" not in warning, warning
 
 
+def test_newcomer(site: Federation, officer: Browser) -> None:
+    """A member that was just admitted has had no time to connect, unless it waits for an account here."""
+    found = needs(officer, "?show=unconnected")
+    assert "absent" in found and "new" not in found and needs(officer, "")["new"] == {}, found
+    site.fedcat("host", "add", "new")
+    assert "no account" in needs(officer)["new"]["unconnected"]
+
+
 def test_host_limits(site: Federation, officer: Browser) -> None:
     site.amend("--listings", "100000")
     site.fedcat("host", "add", "busy")

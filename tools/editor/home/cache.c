@@ -7,6 +7,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/display.h"
 #include "tools/quality/overdue.h"
 
 /* Everything that a report depends on. */
@@ -172,7 +173,7 @@ static int ask(struct editor_request *request, const char *op, struct catalog_va
 }
 
 static int read_version(struct editor_request *request, struct version *ret_version,
-			uint64_t *ret_listing_count)
+			struct editor_cached *ret_cached)
 {
 	struct catalog_value *status = NULL, *links = NULL;
 	int r = ask(request, "status", &status);
@@ -186,7 +187,8 @@ static int read_version(struct editor_request *request, struct version *ret_vers
 		if (strcmp(catalog_value_get_text(member, "name"), request->member) != 0)
 			continue;
 		ret_version->entries = catalog_value_get_count(member, "entries");
-		*ret_listing_count = catalog_value_get_count(member, "live");
+		ret_cached->listing_count = catalog_value_get_count(member, "live");
+		ret_cached->shown_count = node_display_shown(member, "live");
 	}
 	ret_version->link_run = catalog_value_get_count(catalog_value_get(links, "summary"), "run");
 	ret_version->amendment =
@@ -204,7 +206,7 @@ int editor_cache_take(struct editor_request *request, struct editor_cached *ret_
 	int r;
 
 	*ret_cached = (struct editor_cached){0};
-	r = read_version(request, &version, &ret_cached->listing_count);
+	r = read_version(request, &version, ret_cached);
 	if (r != 0)
 		return r;
 	pthread_mutex_lock(&mutex);

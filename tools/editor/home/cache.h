@@ -22,6 +22,7 @@ struct editor_cached {
 	const struct tools_quality_report *report; /* NULL: the first one is not ready */
 	bool is_updating;                          /* report is missing or out of date */
 	uint64_t listing_count;                    /* always current */
+	uint64_t shown_count;                      /* those that are neither hidden nor delisted */
 	struct editor_snapshot *snapshot;          /* private */
 };
 

@@ -256,7 +256,7 @@ static int add_catalogue(struct editor_request *request)
 
 	if (r != 0)
 		return r;
-	node_view_count(request->view, "total", (int64_t)cached.listing_count);
+	node_view_count(request->view, "total", (int64_t)cached.shown_count);
 	node_view_flag(request->view, "empty", cached.listing_count == 0);
 	node_view_flag(request->view, "updating", cached.is_updating);
 	if (cached.report != NULL && cached.listing_count > 0) {

@@ -10,6 +10,8 @@
 #include "node/hosting/limits.h"
 
 #define NEAR_PERCENT 90
+/* An amendment has the time of its proposal, so allow two weeks for the vote and one to start. */
+#define NEWCOMER_S (21 * 24 * 3600)
 
 enum need {
 	OUTDATED,
@@ -61,6 +63,23 @@ static bool check_quotas(const struct editor_rows *rows, const struct editor_row
 	return is_near;
 }
 
+uint32_t editor_needs_first_newcomer(const struct editor_request *request)
+{
+	struct catalog_amendment amendment;
+	struct catalog_change change;
+
+	for (uint64_t i = 1; i <= catalog_charter_number(request->charter); i++) {
+		if (catalog_amendment_decode(catalog_charter_amendment(request->charter, i),
+					     &amendment) != 0 ||
+		    amendment.time_s < request->page.now_s - NEWCOMER_S)
+			continue;
+		while (catalog_amendment_next(&amendment.changes, &change, NULL) == 0)
+			if (change.verb == CATALOG_CHANGE_ADMIT)
+				return change.as.admit.index;
+	}
+	return UINT32_MAX;
+}
+
 unsigned editor_needs_find(const struct editor_rows *rows, const struct editor_row *row)
 {
 	const struct catalog_value *member = row->member;
@@ -74,8 +93,11 @@ unsigned editor_needs_find(const struct editor_rows *rows, const struct editor_r
 	/* The log is frozen, so its other facts are out of date. */
 	if (strcmp(state, "forked") == 0 || strcmp(state, "broken") == 0)
 		return 1U << (strcmp(state, "forked") == 0 ? FORKED : BROKEN);
-	/* For a member with an editor here, the stage says this. */
+	/* For a member with an editor here, the stage says this.  One that is hosted here without
+	 * an account cannot start, however new it is. */
 	if (catalog_value_get_count(member, "target") == 0 && !row->has_editor &&
+	    (row->hosted != NULL ||
+	     catalog_value_get_count(member, "index") < rows->first_newcomer) &&
 	    strcmp(row->name, rows->request->member) != 0 &&
 	    catalog_values_find(catalog_value_get(rows->status, "peers"), "member", row->name) ==
 		    NULL)
@@ -107,7 +129,7 @@ void editor_needs_add(const struct editor_rows *rows, const struct editor_row *r
 	char now[CATALOG_DATE_BYTES_MAX + 1];
 
 	catalog_date_from_seconds(rows->request->page.now_s, now);
-	node_view_copy(view, row->member, "version");
+	node_view_copy(view, row->member, "version has_node");
 	node_view_flag(view, "hosted_here", row->hosted != NULL);
 	node_view_flag(view, "clock_ahead", strcmp(current, now) > 0);
 	node_view_time(view, "date", NODE_VIEW_DATE, current);

@@ -14,4 +14,8 @@ unsigned editor_needs_named(const char *name);
 void editor_needs_add(const struct editor_rows *rows, const struct editor_row *row,
 		      struct node_view *view);
 
+/* The lowest index of a member that was admitted too recently to be expected to have connected, or
+ * UINT32_MAX. */
+uint32_t editor_needs_first_newcomer(const struct editor_request *request);
+
 #endif

@@ -10,6 +10,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/answer/display.h"
 #include "node/home/mail.h"
 #include "node/http/page/dataset/report.h"
 #include "node/http/page/names.h"
@@ -295,6 +296,7 @@ static int add_all(struct editor_rows *rows)
 	int r = 0;
 
 	read_queue(rows);
+	rows->first_newcomer = editor_needs_first_newcomer(rows->request);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(members); i++)
 		r = add_member(rows, catalog_value_at(members, i, NULL));
 	if (r == 0)
@@ -419,7 +421,7 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 	node_view_text(view, "filter", editor_row_stage_names[row->stage]);
 	node_view_text(view, "application", row->application);
 	node_view_copy(view, row->member, "standing");
-	node_view_count(view, "datasets", (int64_t)catalog_value_get_count(row->member, "live"));
+	node_view_count(view, "datasets", (int64_t)node_display_shown(row->member, "live"));
 	node_view_flag(view, "kept_key", catalog_value_get_bool(custody, "kept"));
 	editor_response_add_time(view, "downloaded", NODE_VIEW_DATE,
 				 catalog_value_get_int(custody, "downloaded", 0));

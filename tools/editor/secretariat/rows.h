@@ -55,6 +55,7 @@ struct editor_rows {
 	struct catalog_value *queued; /* the recipients of unsent invitations, by short name */
 	struct editor_row *items;
 	size_t count;
+	uint32_t first_newcomer;    /* editor_needs_first_newcomer() */
 	struct catalog_buffer room; /* of items */
 };
 
