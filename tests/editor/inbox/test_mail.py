@@ -544,7 +544,8 @@ def test_sender_name_and_informed_member() -> None:
         server.take(ANN)
         assert [(one.display_name, one.addr_spec) for one in server.last["From"].addresses] == [(title, USER)]
     motion = site.json("charter", "propose", "--online", "--rename", "ngo=Wells")["id"]
-    assert "has sent no email" in ann.get(f"/council/motions/{motion}").all("#informed")[0].text
+    notice = ann.get(f"/council/motions/{motion}").all("#informed")[0].text
+    assert "has sent no email" in notice and "informed" not in notice, notice
     site.restart()
     assert "has proposed" in server.take(ANN)[0] and "concerns your" in server.take(NGO)[0]
     check_nothing_else()

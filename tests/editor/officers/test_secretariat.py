@@ -264,6 +264,7 @@ def test_former_member() -> None:
     one.join()
     amend(f"--admit=gone={one.title},country=MW,key={one.key.public.hex()}")
     amina.wait(REGISTER, lambda page: "Members: 3. Candidates: 1." in page.text)
+    assert "ask your operator" in one.status().all("#next-step")[0].text
     assert "can publish" in one.status().text and not one.page("admitted").all("#namesake")
     namesake.title = one.title
     namesake.join()
