@@ -53,6 +53,20 @@ static struct node_layout_column *stored_of(struct node_planner *p,
 
 /* --- targets ---------------------------------------------------------------------------------- */
 
+/* A target that a person has seen stays, although another answer has changed the proposal: "Notes"
+ * must not become the description when "Description" becomes the title.  If that answer has taken
+ * the target, the column is omitted. */
+static const char *keep_shown(struct node_planner *p, const char *key, const char *proposal)
+{
+	const struct catalog_value *answered = catalog_value_get(p->in->answers, "columns");
+	const char *shown = catalog_value_get_text(catalog_value_get(p->in->answers, "shown"), key);
+
+	if (shown[0] == '\0' || strcmp(shown, proposal) == 0)
+		return proposal;
+	return catalog_values_contain_text(answered, shown) && strcmp(shown, "extra") != 0 ? "omit"
+											   : shown;
+}
+
 static void propose_target(struct node_planner *p, struct node_layout_column *column)
 {
 	const char *target = catalog_value_get_text(column->described, "target");
@@ -72,7 +86,7 @@ static void propose_target(struct node_planner *p, struct node_layout_column *co
 		language = "";
 	(void)snprintf(text, sizeof text, "%s%s%s", target, language[0] != '\0' ? "@" : "",
 		       language);
-	node_layout_set_target(&p->layout, column, text);
+	node_layout_set_target(&p->layout, column, keep_shown(p, column->key, text));
 }
 
 /* Whether a meaning only restricts, and so may be inherited. */
@@ -250,8 +264,17 @@ static enum node_layout_meaning propose_meaning(struct node_planner *p,
 						const struct catalog_value *value)
 {
 	const char *verdict = catalog_value_get_text(value, "verdict");
+	const struct catalog_value *shown = catalog_values_find(
+		catalog_value_get(p->in->answers, "shown_values"), "key", column->key);
 	bool is_visibility = column->role == NODE_LAYOUT_VISIBILITY, accepts;
 
+	/* An answer for "No" must not change the meaning that was shown for its synonym "N". */
+	shown = catalog_values_find(catalog_value_get(shown, "values"), "value",
+				    catalog_value_get_text(value, "value"));
+	if (node_plan_is(shown, "meaning", "private") && p->is_first)
+		return NODE_LAYOUT_PRIVATE;
+	if (node_plan_is(shown, "meaning", "none") && strcmp(verdict, "synonym") == 0)
+		return NODE_LAYOUT_ACCEPTED;
 	if (strcmp(verdict, "private") == 0)
 		return p->is_first && (is_visibility || !p->in->is_migrated)
 			       ? NODE_LAYOUT_PRIVATE

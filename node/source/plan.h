@@ -16,6 +16,8 @@
  *                as in a layout; "" is automatic
  *   columns      {KEY: target, as for node_layout_set_target()}; "" is no answer, "unlisted"
  *                removes the column, and "gone" drops a missing one without lifting its terms
+ *   shown        {KEY: target} that a person last saw; it replaces a proposal
+ *   shown_values the `deciding` of the plan that was last seen, likewise
  *   new_sheets   {name: whether to read it}
  *   holds        {KEY: whether the column decides}
  *   meanings     {KEY: {value: meaning}}; the column then decides.  A meaning is "open",

@@ -84,6 +84,52 @@ def test_target_keeps_the_row_filter(site: Site, amina: Browser) -> None:
     assert sorted(titles(site).values()) == ["Substations", "Wells"]
 
 
+def targets(page: Page) -> dict[str, str]:
+    """The selected target of each column that the page shows, by key."""
+    fields = page.form("/columns").fields
+    return {fields[name.replace("use", "key")]: target for name, target in fields.items() if name.startswith("use-")}
+
+
+def test_one_answer_changes_no_other_column(site: Site, amina: Browser) -> None:
+    table = (b"ID,Added,Description,Notes,Link,Mirror\n"
+             b"1,2016-02-29,Boats,Ask Bob,https://example.org/a,see the wiki\n"
+             b"2,2016-03-30,Dues,Disputed,https://example.org/b,none\n")
+    for heading, target in (("Description", "omit"), ("Added", "omit"), ("Link", "extra"), ("Mirror", "title"),
+                            ("Description", "title")):
+        page = columns(upload(amina, "boats.csv", table))
+        before = targets(page)
+        assert before["notes"] == "omit", page
+        page = proceed(page, {field(page, heading): "more", field(page, heading, "more"): target})
+        assert targets(columns(page)) == {**before, heading.lower(): target}, (heading, target, before, page)
+    publish(review(page))
+    assert titles(site) == {"1": "Boats", "2": "Dues"} and "Bob" not in str(listings(site))
+
+
+def test_an_answer_takes_a_guessed_target(site: Site, amina: Browser) -> None:
+    page = columns(upload(amina, "a.csv", b"Title,Description,Foo,Bar\nWells,Deep,2020-01-31,2021-01-31\n"))
+    assert [use(page, name) for name in ("Foo", "Bar")] == ["modified", "omit"], page
+    publish(review(page, {field(page, "Bar"): "more", field(page, "Bar", "more"): "modified"}))
+    assert "2021-01-31" in str(found := listings(site)) and "2020-01-31" not in str(found), found
+
+
+def test_an_unseen_target_is_shown(amina: Browser) -> None:
+    page = columns(upload(amina, "a.csv", b"Title,Description\nWells,Deep\n"))
+    page = columns(proceed(page, {field(page, "Description"): "omit"}))
+    page = proceed(page, {field(page, "Description"): "more", field(page, "Description", "more"): "auto"})
+    assert step(page) == "columns" and use(page, "Description") == "description", page
+    assert step(proceed(page)) == "access"
+
+
+def test_one_answer_changes_no_other_value(amina: Browser) -> None:
+    values = ("Yes", "Y", "No", "N", "Internal")
+    table = "Title,Description,Publish\n" + "".join(f"Set {i},Text {i},{one}\n" for i, one in enumerate(values))
+    for value in values:
+        page = access(upload(amina, "a.csv", table.encode()))
+        before = answers(page, "publish")
+        page = access(proceed(page, meanings(page, {value: "open"})))
+        assert answers(page, "publish") == {**before, value: "open"}, (value, before, page)
+
+
 def test_access_rights_in_words(site: Site, amina: Browser) -> None:
     table = "标题,描述,开放属性\n甲,水,无条件开放\n乙,电,有条件开放\n丙,气,Public\n"
     page = access(upload(amina, "open.csv", table.encode()))

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/source/plan.h"
@@ -80,11 +81,28 @@ struct catalog_value *editor_choices_filters(const struct catalog_value *descrip
 
 			(void)snprintf(cell, sizeof cell, "%s=%s", key, /* it fits */
 				       catalog_value_get_text(value, "value"));
-			if (meaning[0] != '\0')
+			if (catalog_one_of_words(meaning, "none private")) /* terms stay */
 				node_plan_answers_put(
 					&answers, "accepted", cell,
 					catalog_value_new_bool(strcmp(meaning, "private") != 0));
 		}
 	}
 	return answers;
+}
+
+bool editor_choices_has_unseen(const struct catalog_value *description)
+{
+	const struct catalog_value *choices = catalog_value_get(description, "choices");
+	const struct catalog_value *targets =
+		catalog_value_get(catalog_value_get(description, "layout"), "columns");
+
+	for (size_t i = 0; i < catalog_value_count(targets); i++) {
+		const char *key, *target = catalog_value_text(catalog_value_at(targets, i, &key));
+
+		if (target != NULL && strcmp(target, "omit") != 0 &&
+		    text_in(choices, "columns", key)[0] == '\0' &&
+		    strcmp(target, text_in(choices, "shown", key)) != 0)
+			return catalog_value_count(catalog_value_get(choices, "shown")) > 0;
+	}
+	return false;
 }

@@ -174,21 +174,25 @@ bool editor_columns_has_questions(const struct catalog_value *description)
 		 has(description, "new_sheets")));
 }
 
-static const char *target_of(const struct table *table, const struct catalog_value *column)
+/* After a problem, the description has the reader's guesses, but the layout is what applies. */
+static const char *target_of(const struct table *table, const struct catalog_value *column,
+			     char room[KEY_BYTES])
 {
-	char room[KEY_BYTES];
 	const char *target = node_layout_target(table->layout, key_of(column, room));
 
-	return target != NULL && strcmp(target, "omit") == 0
-		       ? target
-		       : catalog_value_get_text(column, "target");
+	if (target == NULL || (strcmp(target, "omit") != 0 &&
+			       catalog_value_get(table->description, "problem") == NULL))
+		return catalog_value_get_text(column, "target");
+	(void)snprintf(room, KEY_BYTES, "%.*s", (int)strcspn(target, "@"), target); /* it fits */
+	return room;
 }
 
 /* The group in which the page shows a column; see upload-picks.html. */
 static const char *place_of(const struct table *table, const struct catalog_value *column)
 {
+	char room[KEY_BYTES];
 	const char *doubt = doubt_of(table->description, column),
-		   *target = target_of(table, column);
+		   *target = target_of(table, column, room);
 	bool is_omitted = strcmp(target, "omit") == 0;
 
 	if (is_omitted && !table->is_update && catalog_value_get_bool(column, "names") &&
@@ -205,8 +209,8 @@ static void add_column(const struct table *table, struct node_view *view,
 		       const struct catalog_value *column, size_t i)
 {
 	const struct catalog_value *samples = catalog_value_get(column, "samples");
-	char room[KEY_BYTES], property[80];
-	const char *key = key_of(column, room), *target = target_of(table, column);
+	char room[KEY_BYTES], shown[KEY_BYTES], property[80];
+	const char *key = key_of(column, room), *target = target_of(table, column, shown);
 	const char *doubt = doubt_of(table->description, column);
 	const char *replaced = catalog_value_get_text(table->replacements, key);
 	const char *old =

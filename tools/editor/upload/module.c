@@ -502,6 +502,7 @@ static int go_on(struct editor_request *request, const struct upload *upload, co
 				 editor_description_asks(upload->description, "rows")))
 		next = "rows";
 	else if (upload->draft.state == EDITOR_DRAFT_PREPARING || strcmp(next, "rows") == 0 ||
+		 editor_choices_has_unseen(upload->description) ||
 		 (next[0] == '\0' && editor_columns_has_questions(upload->description)))
 		next = "columns";
 	else if (strcmp(next, "result") == 0 && access_add_result(drafts_of(request), id, NULL))
@@ -620,6 +621,8 @@ static int apply(struct editor_request *request, const struct upload *upload,
 		 const struct catalog_value *changes)
 {
 	const struct catalog_value *source = catalog_value_get(upload->description, "source");
+	const struct catalog_value *layout = catalog_value_get(upload->description, "layout");
+	const struct catalog_value *deciding = catalog_value_get(upload->description, "deciding");
 	const struct catalog_value *defaults = catalog_value_get(changes, "defaults");
 	struct catalog_value *merged = editor_choices_merge(upload->choices, changes), *options;
 	struct catalog_value *filters = editor_choices_filters(upload->description, changes);
@@ -629,6 +632,18 @@ static int apply(struct editor_request *request, const struct upload *upload,
 
 	catalog_value_free(merged);
 	catalog_value_free(filters);
+	/* Another kind of row or source needs new proposals, which the next step shows. */
+	if (catalog_value_get(changes, "rows") != NULL ||
+	    catalog_value_get(changes, "source") != NULL) {
+		catalog_map_value(&choices, "shown", catalog_map_new());
+	} else if (upload->is_described &&
+		   strcmp(editor_request_field(request, "step"), "rows") != 0) {
+		catalog_map_value(&choices, "shown",
+				  editor_choices_merge(catalog_value_get(layout, "columns"),
+						       catalog_value_get(changes, "columns")));
+		if (deciding != NULL)
+			catalog_map_value(&choices, "shown_values", catalog_value_clone(deciding));
+	}
 	/* The answer about rows belongs to the cells that were shown. */
 	if (choices != NULL && (changes_table(upload, changes) ||
 				strcmp(catalog_value_get_text(choices, "rows"), "data") == 0))
@@ -705,7 +720,8 @@ static int take_columns(struct editor_request *request)
 	/* Without a change, the plan stays, and the user does not become an author. */
 	else if (r == 0 && is_editable(&upload) &&
 		 (catalog_value_count(changes) > 0 || !upload.is_described ||
-		  upload.draft.state == EDITOR_DRAFT_PREPARING))
+		  upload.draft.state == EDITOR_DRAFT_PREPARING ||
+		  editor_choices_has_unseen(upload.description)))
 		r = apply(request, &upload, changes);
 	pthread_mutex_unlock(&mutex);
 	if (r == 0 && !is_data)
