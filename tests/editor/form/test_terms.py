@@ -51,6 +51,9 @@ def test_public_links(site: Site, user: Browser) -> None:
         files = [{key: f"https://example.org/{key}"}]
         site.publish([{"id": key, "listing": {"title": {"en": key}, "distribution": files}}])
         assert len(edit(user, key).all("#public-links")) == shown
+        for access in ("request", "none", "open"):
+            page = edit(user, key).submit(REVIEW, {"/terms/access": access, "/license": BY})
+            assert ("download links stay public" in page.text) == (shown and access != "open"), (access, page)
 
 
 def test_released_fields(site: Site, user: Browser) -> None:

@@ -12,7 +12,6 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/tables.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/http/page/terms.h"
@@ -21,6 +20,7 @@
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/review/changes.h"
+#include "tools/editor/review/files.h"
 
 #define FEE_BYTES_MAX 1000
 
@@ -298,9 +298,7 @@ void editor_form_terms_add(struct node_page *page, struct node_view *view, struc
 			   const struct catalog_value *work)
 {
 	struct catalog_value *terms = read_answers(work);
-	const struct catalog_value *files = catalog_value_get(work, "distribution");
 	struct node_view *purposes = node_view_list(view, "purposes");
-	bool has_downloads = false;
 	int contradictions = terms != NULL ? catalog_terms_contradictions(terms) : -ENOMEM;
 	const char *key;
 
@@ -308,14 +306,7 @@ void editor_form_terms_add(struct node_page *page, struct node_view *view, struc
 		node_view_fail(view);
 	node_view_copy(view, terms, "access licence custom");
 	node_view_flag(view, "contradicts", contradictions > 0);
-	for (size_t i = 0; i < catalog_value_count(files); i++) {
-		const char *url =
-			catalog_value_get_text(catalog_value_at(files, i, NULL), "downloadURL");
-
-		has_downloads |= url[0] != '\0' &&
-				 !catalog_attached_parse(url, &(struct catalog_attached){0});
-	}
-	node_view_flag(view, "has_downloads", has_downloads);
+	node_view_flag(view, "has_downloads", editor_files_has_downloads(work));
 	node_view_flag(view, "has_rules",
 		       differ(terms, NULL, "purposes") || differ(terms, NULL, "countries"));
 	for (size_t i = 0; (key = catalog_terms_purpose(i)) != NULL; i++) {

@@ -94,10 +94,13 @@ static void add_step(struct writer *writer, struct node_view *path,
 {
 	char room[NODE_LOCALE_NAME_BYTES];
 	const char *name = step->key;
+	const struct catalog_property *property = step->property;
 	size_t len;
 
-	if (step->property != NULL) {
-		node_view_text(path, NULL, editor_changes_label(writer->page, step->property));
+	if (name != NULL && name[0] == '/') /* an original value, such as "/issued" */
+		property = catalog_property_find(CATALOG_PROPERTY_DATASET, name + 1);
+	if (property != NULL) {
+		node_view_text(path, NULL, editor_changes_label(writer->page, property));
 		return;
 	}
 	if (name != NULL && parent == NULL &&

@@ -327,3 +327,17 @@ int editor_files_keep(struct editor_review *review, const struct editor_approval
 		r = visit_plan(review, require_file, &count);
 	return r == 0 && count > 0 ? visit_plan(review, keep_file, NULL) : r;
 }
+
+bool editor_files_has_downloads(const struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+
+	for (size_t i = 0; i < catalog_value_count(files); i++) {
+		const char *url =
+			catalog_value_get_text(catalog_value_at(files, i, NULL), "downloadURL");
+
+		if (url[0] != '\0' && !catalog_attached_parse(url, &(struct catalog_attached){0}))
+			return true;
+	}
+	return false;
+}

@@ -50,4 +50,7 @@ int editor_files_send(struct editor_review *review);
  * missing, or as editor_publisher_check() and editor_attachment_keep(). */
 int editor_files_keep(struct editor_review *review, const struct editor_approval *approval);
 
+/* Whether a listing has a download link other than that of an attached file. */
+bool editor_files_has_downloads(const struct catalog_value *listing);
+
 #endif

@@ -16,6 +16,7 @@
 #include "node/source/merge.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/review/changes.h"
+#include "tools/editor/review/files.h"
 
 #define FIELD_BYTES (CATALOG_ID_BYTES_MAX + 32)
 #define FILES       "/distribution/"
@@ -203,6 +204,7 @@ static int add_versions(struct editor_review *review, struct node_view *view,
 	    (list->kind == EDITOR_LIST_NEW || is_list_of(list, "extra distribution")))
 		r = add_columns(view, item->old.len > 0 ? old : NULL, new);
 	node_view_flag(view, "is_policy", is_policy);
+	node_view_flag(view, "has_downloads", editor_files_has_downloads(new));
 	if (r == 0 && list->property != NULL)
 		add_property(review, view, list->property->name, old, new);
 	else if (r == 0 && list->kind == EDITOR_LIST_NEW)
