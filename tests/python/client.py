@@ -187,7 +187,8 @@ class RealNode(Case):
             self.assertIn(citation, self.command("show", "nbs/rice", "--url", NODE, "--cite", "text").splitlines())
 
     def test_show_prints_the_box_of_a_polygon(self) -> None:
-        self.publish(self.file("a.csv"), spatial=[{"geometry": "POLYGON ((1 2, 3 2, 3 4, 1 2))"}])
+        self.publish(self.file("a.csv"),
+                     spatial=[{"geometry": "POLYGON ((1 2, 3 2, 3 4, 1 2))", "bbox": [1, 2, 3, 4]}])
         self.assertRegex(self.command("show", "nbs/rice", "--url", NODE), r"west 1, south 2, east 3, north 4\n")
 
     def test_pasted_names_and_natural_values(self) -> None:

@@ -530,14 +530,6 @@ int catalog_reader_geometry_box(const struct catalog_value *value, double ret_bo
 	return r == 0 ? catalog_reader_geometry_degrees(&geometry, ret_box) : r;
 }
 
-int catalog_reader_geometry_place_box(const struct catalog_value *place, double ret_box[4])
-{
-	const struct catalog_value *box = catalog_value_get(place, "bbox");
-
-	return catalog_reader_geometry_box(box != NULL ? box : catalog_value_get(place, "geometry"),
-					   ret_box);
-}
-
 /* --- several forms ----------------------------------------------------------------------- */
 
 const struct catalog_value *catalog_reader_geometry_value(const struct catalog_value *value)

@@ -32,9 +32,6 @@ int catalog_reader_geometry_degrees(const struct catalog_reader_geometry *geomet
 /* Parse value and write its box in degrees, combining the two functions above. */
 int catalog_reader_geometry_box(const struct catalog_value *value, double ret_box[4]);
 
-/* Write the box of a listing's place: its bbox, or else that of its geometry.  Returns as above. */
-int catalog_reader_geometry_place_box(const struct catalog_value *place, double ret_box[4]);
-
 /* Strip the RDF wrapper from a source value: return the text of {"@value": text}, or of a node that
  * has one. */
 const struct catalog_value *catalog_reader_geometry_value(const struct catalog_value *value);

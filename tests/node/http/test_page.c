@@ -325,7 +325,7 @@ static void test_the_origin_of_a_harvested_listing_is_not_the_member(void **stat
 		   "{'id':'box','listing':{'title':{'en':'Prison census'},"
 		   "'spatial':[{'bbox':[8.5,53.25,10.5,54.0]}]}},"
 		   "{'id':'ref','listing':{'title':{'en':'Dykes'},"
-		   "'spatial':[{'id':'https://places.example/7'},{'geometry':'POINT (3.75 4)'}]}},"
+		   "'spatial':[{'id':'https://places.example/7'},{'bbox':[3.75,4.0,3.75,4.0]}]}},"
 		   "{'id':'law','listing':{'title':{'en':'Argentine prison census'},"
 		   "'publisher':{'id':'https://www.law.example/'}}}]}");
 	do_control("{'op':'publish-end'}");

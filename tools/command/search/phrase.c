@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
-#include "catalog/format/build/geometry.h"
+#include "catalog/base/bounds.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/base/date.h"
@@ -215,7 +215,7 @@ static int say_place(struct catalog_buffer *words, const char *lang,
 	char found[CATALOG_CONCEPT_NAME_BYTES];
 	const char *country = catalog_concept_country(code, found) == 0 ? found : code;
 	struct catalog_buffer one = {0};
-	double box[4];
+	struct catalog_bounds box;
 	int r = name != NULL ? say_lang(&one, lang, name) : 0;
 
 	/* A place may be called as its country is, and its URL may be that of the country. */
@@ -223,10 +223,10 @@ static int say_place(struct catalog_buffer *words, const char *lang,
 		r = say_next(&one, ", ", country);
 	if (r == 0 && (one.len == 0 || catalog_concept_name(id, found) != 0))
 		r = say_next(&one, ", ", id);
-	if (r == 0 && catalog_reader_geometry_place_box(value, box) == 0)
+	if (r == 0 && catalog_bounds_read(catalog_value_get(value, "bbox"), &box))
 		r = catalog_buffer_print(&one, "%swest %g, south %g, east %g, north %g",
 					 one.len > 0 ? ", " : "",
-					 box[0], box[1], box[2], box[3]);
+					 box.west, box.south, box.east, box.north);
 	else if (r == 0)
 		r = say_next(&one, ", ", catalog_value_get_text(value, "geometry"));
 	return say_gathered(words, "\n", &one, r);

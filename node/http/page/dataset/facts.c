@@ -4,8 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/bounds.h"
 #include "catalog/export/facts.h"
-#include "catalog/format/build/geometry.h"
 #include "catalog/format/text/text.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/frequency.h"
@@ -244,15 +244,16 @@ static bool is_country(const struct node_view *countries, const char *name)
 /* Add the bounding box of a place.  Returns whether it has one. */
 static bool add_bounds(struct node_view *list, const struct catalog_value *place)
 {
-	static const char *const sides[] = {"west", "south", "east", "north"};
+	struct catalog_bounds box;
 	struct node_view *view;
-	double box[4];
 
-	if (catalog_reader_geometry_place_box(place, box) != 0)
+	if (!catalog_bounds_read(catalog_value_get(place, "bbox"), &box))
 		return false;
 	view = node_view_map(list, NULL);
-	for (size_t i = 0; i < 4; i++)
-		node_view_print(view, sides[i], "%g", box[i]);
+	node_view_print(view, "west", "%g", box.west);
+	node_view_print(view, "south", "%g", box.south);
+	node_view_print(view, "east", "%g", box.east);
+	node_view_print(view, "north", "%g", box.north);
 	return true;
 }
 
