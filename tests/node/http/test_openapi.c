@@ -53,6 +53,11 @@ static void publish(void)
 		   "'fedcat:translations':{'title':" TRANSLATED ",'description':" TRANSLATED
 		   "}}}}]}");
 	do_control("{'op':'publish-end'}");
+	/* A version that erases the older one. */
+	do_control("{'op':'publish-begin','erase_older':true}");
+	do_control("{'op':'publish-put','items':[{'id':'maize','listing':"
+		   "{'title':{'en':'Maize yield'},'version':'2'}}]}");
+	do_control("{'op':'publish-end'}");
 }
 
 static struct catalog_value *describe(void)
@@ -207,6 +212,7 @@ static void test_answers_hold_the_fields_that_are_told(void **state)
 		{"/api/v1/listings/{member}/{id}", "/api/v1/listings/nbs/rice"},
 		{"/api/v1/listings/{member}/{id}/history", "/api/v1/listings/nbs/rice/history"},
 		{"/api/v1/listings/{member}/{id}/history", "/api/v1/listings/nbs/tea/history"},
+		{"/api/v1/listings/{member}/{id}/history", "/api/v1/listings/nbs/maize/history"},
 		{"/api/v1/hidden", "/api/v1/hidden"},
 		{"/api/v1/coverage", "/api/v1/coverage"},
 		{"/api/v1/search", "/api/v1/search?q=rice+yield+coast"},
