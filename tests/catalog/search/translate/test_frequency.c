@@ -116,7 +116,7 @@ static void write_table(const char *path, const char *const *texts, size_t count
 	assert_int_equal(catalog_words_builder_add_source(builder, &source, &row.source), 0);
 	for (size_t i = 0; i <= count; i++) {
 		row.text = texts[i % count];
-		row.rank = i + 1 == count ? CATALOG_WORDS_TABLE_RANK_MAX : (uint8_t)(1 + i % count);
+		row.rank = (uint8_t)(i + 1 == count ? CATALOG_WORDS_TABLE_RANK_MAX : 1 + i % count);
 		row.is_reverse = i == count;
 		assert_int_equal(catalog_words_builder_add(builder, &row), 0);
 	}
