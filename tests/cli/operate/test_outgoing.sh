@@ -70,6 +70,8 @@ echo 'mail-server = smtps://mail.example.org' >"$(dir far)/editor/config"
 [ "$(rules far)" = "in 8443,out 465,out $proxy_port,proxy $tls_port,out 7421" ] || fail "rules with an editor: $(rules far)"
 echo http://127.0.0.1:7490/ >"$(dir far)/editor/address"
 [ "$(rules far)" = "out 465,out $proxy_port,proxy $tls_port,out 7421" ] || fail "a loopback editor is listed: $(rules far)"
+echo https://127.example.org:8443 >"$(dir far)/editor/address"
+[ "$(rules far)" = "in 8443,out 465,out $proxy_port,proxy $tls_port,out 7421" ] || fail "a host name counts as loopback"
 rm -r "$(dir far)/editor"
 cp "$(dir far)/config" config.saved
 printf '[harvest %s]\nurl = %s\nevery = 1d\nprefix = %s-\n' a 'https://me:secret@portal.example.org:8443?a=b@c' a \

@@ -21,6 +21,7 @@
 #include "node/home/results.h"
 #include "node/home/services.h"
 #include "node/home/system_data.h"
+#include "node/http/page/dataset/preview.h"
 #include "node/peer/reach.h"
 #include "tools/command/call.h"
 #include "tools/command/operate/doctor_network.h"
@@ -244,8 +245,7 @@ static void add_editor(struct catalog_value **rules, const char *dir)
 	const char *server = "", *host;
 
 	(void)node_services_read(dir, NODE_SERVICES_EDITOR_URL, url, sizeof url); /* or "" */
-	if (parse_site(url, &place) && strncmp(place.host, "127.", 4) != 0 &&
-	    !catalog_one_of_words(place.host, "localhost ::1"))
+	if (!node_preview_is_loopback(url))
 		add_site(rules, url, "web editor");
 	if (node_datadir_path(dir, "editor", path, NULL) == 0 &&
 	    node_config_file_open(path, &file, NULL) == 0)
