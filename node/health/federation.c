@@ -111,10 +111,11 @@ static void check_lost(const struct catalog_value *status, size_t with_node,
 
 	if (lost > 0 && (with_node == 1 ||
 			 catalog_value_get_count(status, "uptime_s") >= NODE_FEDERATION_START_S))
-		DEGRADE(findings, LOGS,
-			"%" PRIu64 " %s of this member's log %s missing from the store, "
-			"so signing is blocked; see 'fedcat doctor'",
-			lost, lost == 1 ? "entry" : "entries", lost == 1 ? "is" : "are");
+		node_finding_refer(
+			DEGRADE(findings, LOGS,
+				"%" PRIu64 " %s of this member's log %s missing from the store, "
+				"so signing is blocked",
+				lost, lost == 1 ? "entry" : "entries", lost == 1 ? "is" : "are"));
 }
 
 /* Entries are known to be missing, and none arrives. */
@@ -234,8 +235,8 @@ static void check_peers(const struct catalog_value *status, size_t with_node,
 	for (size_t i = 0; i < catalog_value_count(peers); i++)
 		linked += catalog_value_get_bool(catalog_value_at(peers, i, NULL), "greeted");
 	if (catalog_value_get_bool(catalog_value_get(status, "work"), "key_withdrawn"))
-		DEGRADE(findings, PEERS,
-			"peers refuse this node's withdrawn key; see 'fedcat doctor'");
+		node_finding_refer(
+			DEGRADE(findings, PEERS, "peers refuse this node's withdrawn key"));
 	else if (linked == 0 && node_turns_is_turned_away(status))
 		DEGRADE(findings, PEERS, NODE_TURNS_WAITING);
 	else if (linked == 0 && with_node > 1 && !starting)

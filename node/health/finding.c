@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 static const struct node_finding_row rows[NODE_CHECK_SERVICES + 1] = {
 	[NODE_CHECK_FEDCATD] = {"fedcatd", "health", NODE_FINDING_UNHEALTHY, false},
@@ -42,8 +43,10 @@ const struct node_finding_row *node_finding_row(enum node_finding_check check)
 	return &rows[check < NODE_CHECK_SERVICES ? check : NODE_CHECK_SERVICES];
 }
 
-void node_finding_advise(struct node_finding *findings, enum node_finding_check check,
-			 enum node_finding_state state, const char *advice, const char *format, ...)
+struct node_finding *node_finding_advise(struct node_finding *findings,
+					 enum node_finding_check check,
+					 enum node_finding_state state, const char *advice,
+					 const char *format, ...)
 {
 	struct node_finding *finding = &findings[check];
 	char text[NODE_ERROR_BYTES];
@@ -51,16 +54,30 @@ void node_finding_advise(struct node_finding *findings, enum node_finding_check 
 
 	assert(state <= node_finding_row(check)->severity);
 	if (finding->id[0] != '\0' && finding->state >= state)
-		return;
+		return NULL;
 	if (check < NODE_CHECK_SERVICES)
 		(void)snprintf(finding->id, sizeof finding->id, "%s",
 			       rows[check].name); /* it fits */
 	finding->state = state;
 	finding->advice = advice;
+	finding->repeats_signing = false;
+	finding->referral_at = 0;
 	va_start(args, format);
 	(void)vsnprintf(text, sizeof text, format, args); /* for people */
 	va_end(args);
 	(void)node_error_set(&finding->message, -EIO, "%s", text); /* which makes it valid UTF-8 */
+	return finding;
+}
+
+struct node_finding *node_finding_refer(struct node_finding *finding)
+{
+	if (finding != NULL) {
+		struct node_error own = finding->message;
+
+		finding->referral_at = strlen(own.text);
+		(void)node_error_set(&finding->message, -EIO, "%s; see 'fedcat doctor'", own.text);
+	}
+	return finding;
 }
 
 const char *node_finding_word(enum node_finding_state state)

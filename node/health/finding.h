@@ -66,15 +66,21 @@ struct node_finding {
 	char id[80];        /* the check's name, or "harvest:NAME"; "": it was not run */
 	const char *advice; /* static; NULL if the text has it */
 	enum node_finding_state state;
-	bool is_blocking; /* the node cannot sign, start or become ready, so `doctor` fails */
+	bool is_blocking;     /* the node cannot sign, start or become ready, so `doctor` fails */
+	bool repeats_signing; /* it only says why the member cannot sign, as "signing" does */
+	size_t referral_at;   /* the offset of the message's referral to `doctor`; 0: it has none */
 	struct node_error message;
 };
 
 /* Record a finding, unless the check has an equal or worse one.  advice is static, or NULL.  For a
- * service or harvest, the caller then sets the id. */
-void node_finding_advise(struct node_finding *findings, enum node_finding_check check,
-			 enum node_finding_state state, const char *advice, const char *format, ...)
+ * service or harvest, the caller then sets the id.  Returns the finding if it was recorded. */
+struct node_finding *
+node_finding_advise(struct node_finding *findings, enum node_finding_check check,
+		    enum node_finding_state state, const char *advice, const char *format, ...)
 	__attribute__((format(printf, 5, 6)));
+
+/* Append a referral to `fedcat doctor` to the message, unless finding is NULL.  Returns finding. */
+struct node_finding *node_finding_refer(struct node_finding *finding);
 
 #define node_finding_add(findings, check, state, ...)                                              \
 	node_finding_advise(findings, check, state, NULL, __VA_ARGS__)

@@ -55,6 +55,17 @@ static void report_no_member(const char *dir, bool lacks_key, struct node_findin
 				 "no member key; this node is a mirror");
 }
 
+/* The check "signing" gives only advice, so "logs" repeats it to make the node degraded. */
+static void repeat_in_logs(struct node_finding *findings)
+{
+	struct node_finding *copy =
+		node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED, "%s",
+				 findings[NODE_CHECK_SIGNING].message.text);
+
+	if (node_finding_refer(copy) != NULL)
+		copy->repeats_signing = true;
+}
+
 void node_signing_check(struct node_health *health)
 {
 	struct node_finding *findings = health->findings;
@@ -121,6 +132,5 @@ void node_signing_check(struct node_health *health)
 			"%s is %s, and cannot publish%s", member, standing,
 			strcmp(standing, "suspended") == 0 ? " until the council readmits it" : "");
 	else if (own->is_blocking)
-		node_finding_add(findings, NODE_CHECK_LOGS, NODE_FINDING_DEGRADED,
-				 "%s; see 'fedcat doctor'", own->message.text);
+		repeat_in_logs(findings);
 }

@@ -356,12 +356,26 @@ static void test_the_advice_to_a_restored_node_states_the_retry_delay(void **sta
 	catalog_value_free(status);
 }
 
+static void test_a_referral_is_kept_apart_from_its_finding(void **state)
+{
+	struct node_finding findings[NODE_FINDINGS] = {0}, *store = &findings[NODE_CHECK_STORE];
+
+	(void)state;
+	node_finding_refer(node_finding_add(findings, NODE_CHECK_STORE, NODE_FINDING_DEGRADED, "slow"));
+	assert_null(node_finding_refer(node_finding_add(findings, NODE_CHECK_STORE, NODE_FINDING_DEGRADED, "late")));
+	assert_string_equal(store->message.text, "slow; see 'fedcat doctor'");
+	assert_int_equal(store->referral_at, strlen("slow"));
+	node_finding_add(findings, NODE_CHECK_STORE, NODE_FINDING_UNHEALTHY, "damaged");
+	assert_int_equal(store->referral_at, 0);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("tools/command_health", TEST(test_without_fedcatd_it_is_unhealthy),
 	  TEST(test_a_fedcatd_that_hangs_is_unhealthy), TEST(test_all_well_is_one_line),
 	  TEST(test_a_reset_of_dates_is_only_advice),
 	  TEST(test_the_advice_to_a_restored_node_states_the_retry_delay),
+		TEST(test_a_referral_is_kept_apart_from_its_finding),
 	  TEST(test_a_spare_key_is_advice_and_keeps_the_exit_status),
 	  TEST(test_only_a_host_without_a_backup_gets_advice),
 	  TEST(test_each_check_has_a_row_and_a_unique_name),

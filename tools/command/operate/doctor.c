@@ -493,10 +493,8 @@ static void report_findings(struct tools_doctor *doctor, const struct node_findi
 	for (enum node_finding_check i = 0; i < NODE_FINDINGS; i++) {
 		const struct node_finding *one = &findings[i];
 		const char *topic = node_finding_row(i)->topic, *text = one->message.text;
-		const char *referral = strstr(text, "; see 'fedcat doctor'");
 
-		if (one->id[0] == '\0' || topic == NULL ||
-		    (i == NODE_CHECK_LOGS && tools_health_repeats_signing(findings)) ||
+		if (one->id[0] == '\0' || topic == NULL || one->repeats_signing ||
 		    (i >= NODE_CHECK_SERVICES && i < NODE_CHECK_HARVESTS))
 			continue;
 		if (one->state != NODE_FINDING_OK)
@@ -506,11 +504,11 @@ static void report_findings(struct tools_doctor *doctor, const struct node_findi
 					? TOOLS_DOCTOR_BAD
 					: TOOLS_DOCTOR_WARNING,
 				topic,
-				one->advice != NULL ? one->advice
-				: referral != NULL  ? ""
-						    : "See 'fedcat health'.",
+				one->advice != NULL    ? one->advice
+				: one->referral_at > 0 ? ""
+						       : "See 'fedcat health'.",
 				"%.*s",
-				(int)(referral != NULL ? (size_t)(referral - text) : strlen(text)),
+				(int)(one->referral_at > 0 ? one->referral_at : strlen(text)),
 				text);
 		else if (strcmp(topic, "health") != 0)
 			tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, topic, "", "%s", text);

@@ -94,14 +94,6 @@ static void ask(const char *dir, struct node_health *health)
 
 /* --- what is said -------------------------------------------------------------------------- */
 
-bool tools_health_repeats_signing(const struct node_finding *findings)
-{
-	const char *text = findings[NODE_CHECK_SIGNING].message.text;
-
-	return findings[NODE_CHECK_SIGNING].is_blocking &&
-	       strncmp(findings[NODE_CHECK_LOGS].message.text, text, strlen(text)) == 0;
-}
-
 static enum node_finding_state worst_of(const struct node_finding *findings)
 {
 	enum node_finding_state worst = NODE_FINDING_OK;
@@ -177,7 +169,7 @@ static void print_line(const struct tools_call *call, const struct node_finding 
 	between = "; advice: ";
 	for (size_t i = 0; i < NODE_FINDINGS; i++) {
 		if (findings[i].state != NODE_FINDING_ADVICE ||
-		    (i == NODE_CHECK_SIGNING && tools_health_repeats_signing(findings)))
+		    (i == NODE_CHECK_SIGNING && findings[NODE_CHECK_LOGS].repeats_signing))
 			continue;
 		tools_terminal_print(&call->out, "%s", between);
 		tools_terminal_text(&call->out, TOOLS_TERMINAL_DIM, findings[i].message.text);

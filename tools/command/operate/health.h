@@ -16,7 +16,4 @@ void tools_health_check(const char *dir, const struct catalog_value *status,
 /* Run `fedcat health`.  Returns an exit status (enum tools_exit) after saying what is wrong. */
 int tools_command_health_run(const struct tools_call *call);
 
-/* Whether the finding "logs" only repeats why the member cannot sign. */
-bool tools_health_repeats_signing(const struct node_finding *findings);
-
 #endif
