@@ -91,10 +91,10 @@ def test_relay_0_1() -> None:
         await_charter(b.charter(), a, relay, mirror)
 
 
-def test_released_seat() -> None:
-    """The vote of a 0.4.0 seat counts as an approval. The node of b completes the ballots, although b does not vote."""
+def check_seat(version: str) -> None:
+    """The release has a seat and publishes. The node of b completes the ballots, although b does not vote."""
     with Federation("abr", council="abr") as federation:
-        federation.members["r"].build = release("0.4.0")
+        federation.members["r"].build = release(version)
         federation.hurry()
         a, b, old = federation.start("abr")
         federation.decide([a, old], "--name", "Voted by the release")
@@ -102,7 +102,20 @@ def test_released_seat() -> None:
         await_charter(a.charter(), b, old)
         assert old.status()["federation"]["name"] == "Proposed by the release"
         assert not any(node.conflicts() for node in (a, b, old))
+        a.put("new", "From this version")
+        old.put("old", "From the release")
+        for node in (a, b, old):
+            node.await_catalogue({"a/new": "From this version", "r/old": "From the release"})
         old.fedcat("audit")
+
+
+def test_seat_0_5() -> None:
+    check_seat("0.5.0")
+
+
+def test_seat_0_4() -> None:
+    """Its vote counts as an approval."""
+    check_seat("0.4.0")
 
 
 def test_relayed_remarks() -> None:

@@ -1,3 +1,3 @@
 #!/bin/sh
-# A peer of the latest release erases older versions, too.
+# A peer of 0.2.0 erases older versions, too.
 exec "${srcdir:?}/tests/cli/council/test_erase_older.sh" 0.2.0

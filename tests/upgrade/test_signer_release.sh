@@ -1,3 +1,3 @@
 #!/bin/sh
-# The latest release accepts a log that the signer wrote.  The test also runs tests/editor/signer/replay.
+# Release 0.2.0 accepts a log that the signer wrote.  The test also runs tests/editor/signer/replay.
 exec "${srcdir:?}/tests/editor/signer/test_history.sh" 0.2.0 2
