@@ -7,10 +7,7 @@
 #include "catalog/base/values.h"
 #include "catalog/ledger/council/votes.h"
 #include "node/home/keyfile.h"
-#include "node/home/state.h"
 #include "node/hosting/custody.h"
-
-#define SAVED_BYTES_MAX (1024u * 1024)
 
 struct keys {
 	struct node_health *health;
@@ -66,9 +63,8 @@ void node_custody_check_health(struct node_health *health)
 
 	if (health->charter != NULL)
 		check_seats(health);
-	if (node_datadir_path(health->dir, NODE_STATE_CUSTODY_SAVED, path, NULL) == 0)
-		(void)node_datadir_read(path, SAVED_BYTES_MAX, &keys.saved, NULL); /* or none */
-	(void)node_hosting_custody_each(health->dir, NULL, count_key, &keys);      /* likewise */
+	node_setup_read_saved(health->dir, &keys.saved);
+	(void)node_hosting_custody_each(health->dir, NULL, count_key, &keys); /* or none */
 	catalog_buffer_close(&keys.saved);
 	if (keys.count == 0 ||
 	    node_datadir_path(health->dir, NODE_HOSTING_CUSTODY_SECRET, path, NULL) != 0)

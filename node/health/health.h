@@ -34,7 +34,10 @@ void node_custody_check_health(struct node_health *health);
 /* Whether a member of the status is hosted by this node's member, and not expelled. */
 bool node_health_hosts(const struct catalog_value *status, const struct catalog_value *member);
 
-/* Record in a node directory which of its own keys a backup has, for the check key-backup. */
+/* Record in a node directory which keys a backup has, for key-backup and custody-backup. */
 void node_setup_note_backup(const char *dir, const char *backup);
+
+/* Append the public keys of the last backup to keys, or nothing if there is no record of one. */
+void node_setup_read_saved(const char *dir, struct catalog_buffer *keys);
 
 #endif

@@ -13,8 +13,11 @@
 #include "node/home/keyfile.h"
 #include "node/home/mounted.h"
 #include "node/home/nodekey.h"
+#include "node/home/state.h"
+#include "node/hosting/custody.h"
 
-#define FILES_WANTED 512 /* for all peer and HTTP connections */
+#define FILES_WANTED    512 /* for all peer and HTTP connections */
+#define SAVED_BYTES_MAX (1024u * 1024)
 
 static void check_time_sync(struct node_finding *findings)
 {
@@ -128,17 +131,23 @@ static void check_host_backup(struct node_health *health)
 				    count == 1 ? "" : "s");
 }
 
-/* The file "keys-saved" has the public keys of the last backup, with zeros for a missing key. */
+/* The file NODE_STATE_KEYS_SAVED has the public keys of the last backup: this structure, with zeros
+ * for a missing key, and then the keys that the node keeps for hosted members. */
 struct saved_keys {
 	struct catalog_key member, next;
 	struct catalog_node_key node;
 };
 
+static int append_key(const struct node_hosting_custody_key *kept, void *file)
+{
+	return catalog_buffer_append(file, kept->key.bytes, sizeof kept->key.bytes);
+}
+
 void node_setup_note_backup(const char *dir, const char *backup)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct saved_keys keys = {0};
-	struct catalog_span bytes = {(const uint8_t *)&keys, sizeof keys};
+	struct catalog_buffer file = {0};
 
 	if (node_datadir_path(backup, NODE_DATADIR_KEY, path, NULL) == 0)
 		(void)node_keyfile_look(path, &(bool){false}, &keys.member, NULL);
@@ -146,8 +155,21 @@ void node_setup_note_backup(const char *dir, const char *backup)
 		(void)node_keyfile_look(path, &(bool){false}, &keys.next, NULL);
 	if (node_datadir_path(backup, NODE_DATADIR_NODE_KEY, path, NULL) == 0)
 		(void)node_nodekey_look(path, &(bool){false}, &keys.node, NULL);
-	if (node_datadir_path(dir, "keys-saved", path, NULL) == 0) /* a failure keeps the advice */
-		(void)node_datadir_write(path, bytes, 0600, NULL);
+	/* After a failure, the checks go on advising a backup. */
+	if (catalog_buffer_append(&file, &keys, sizeof keys) == 0 &&
+	    node_datadir_path(dir, NODE_STATE_KEYS_SAVED, path, NULL) == 0) {
+		(void)node_hosting_custody_each(backup, NULL, append_key, &file);
+		(void)node_datadir_write(path, catalog_buffer_span(&file), 0600, NULL);
+	}
+	catalog_buffer_close(&file);
+}
+
+void node_setup_read_saved(const char *dir, struct catalog_buffer *keys)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	if (node_datadir_path(dir, NODE_STATE_KEYS_SAVED, path, NULL) == 0)
+		(void)node_datadir_read(path, SAVED_BYTES_MAX, keys, NULL); /* or none */
 }
 
 /* A backup needs no node key, because the first one is derived from the member key. */
@@ -158,9 +180,8 @@ static void check_key_backup(struct node_health *health)
 	struct saved_keys saved, now = {0};
 	const char *lacking = NULL;
 
-	if (health->charter != NULL &&
-	    node_datadir_path(health->dir, "keys-saved", path, NULL) == 0 &&
-	    node_datadir_read(path, sizeof saved, &file, NULL) == 0 && file.len == sizeof saved) {
+	node_setup_read_saved(health->dir, &file);
+	if (health->charter != NULL && file.len >= sizeof saved) {
 		memcpy(&saved, file.bytes, sizeof saved);
 		if (memcmp(&saved.node, &now.node, sizeof now.node) != 0 &&
 		    node_datadir_key_path(health->dir, NODE_DATADIR_NODE_KEY, path, NULL) == 0 &&

@@ -153,7 +153,6 @@ const struct node_state node_state_table[] = {
 	ROW("backup.result", RUNTIME, PLAIN, 0, "result of the last backup"),
 	ROW("embedder.result", RUNTIME, PLAIN, 0, ""),
 	ROW("keys-saved", RUNTIME, PLAIN, 0, ""),
-	ROW("custody-saved", RUNTIME, PLAIN, 0, ""),
 	ROW("damaged-files", RUNTIME, PLAIN, 0, ""),
 	ROW("last-backup", RUNTIME, PLAIN, 0, ""),
 	ROW(".fedcat~*", RUNTIME, PLAIN, 0, ""),

@@ -13,7 +13,7 @@
 #define NODE_STATE_RESTORING "restoring"
 #define NODE_STATE_LINK_DIR  "link-check"
 /* The public halves of the kept keys in the last backup, 32 bytes each. */
-#define NODE_STATE_CUSTODY_SAVED "custody-saved"
+#define NODE_STATE_KEYS_SAVED "keys-saved"
 /* The attached files that the last backup found damaged, one relative path per line. */
 #define NODE_STATE_DAMAGED_FILES "damaged-files"
 /* In a folder of accounts: the last one was removed, so an empty folder is not a lost one. */

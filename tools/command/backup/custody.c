@@ -29,28 +29,13 @@
 #include "node/health/health.h"
 #include "node/home/keyfile.h"
 #include "node/home/owner.h"
-#include "node/home/state.h"
 #include "node/hosting/custody.h"
 #include "tools/command/operate/copy.h"
 
-static int append_key(const struct node_hosting_custody_key *kept, void *keys)
-{
-	return catalog_buffer_append(keys, kept->key.bytes, sizeof kept->key.bytes);
-}
-
 void tools_custody_note_saved(const char *dir, const char *backup)
 {
-	char path[NODE_DATADIR_PATH_BYTES];
-	struct catalog_buffer keys = {0};
-
-	if (tools_copy_is_one(dir))
-		return;
-	node_setup_note_backup(dir, backup);
-	/* After a failure, the check goes on advising a backup. */
-	if (node_hosting_custody_each(backup, NULL, append_key, &keys) == 0 && keys.len > 0 &&
-	    node_datadir_path(dir, NODE_STATE_CUSTODY_SAVED, path, NULL) == 0)
-		(void)node_datadir_write(path, catalog_buffer_span(&keys), 0600, NULL);
-	catalog_buffer_close(&keys);
+	if (!tools_copy_is_one(dir))
+		node_setup_note_backup(dir, backup);
 }
 
 struct resealing {
