@@ -28,6 +28,7 @@ with Site() as site:
     site.fedcat("backup", backup)  # replaces the first one
     assert (outside / "file").exists() and not (site.work / "backup.part").exists()
 
+    assert ": editor, fedcatd; first stop" in site.fedcat("restore", backup, "--yes", status=7).stderr
     site.stop_node()
     assert ": editor; first stop" in site.fedcat("restore", backup, "--yes", status=7).stderr
     site.stop_editor()

@@ -742,6 +742,7 @@ static int replace(struct restore *restore)
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct node_error error;
 	int status, lock = -1, r;
+	const char *also;
 
 	if (node_file_mkdir(restore->dir, 0700) != 0 && errno == ENOENT) {
 		node_datadir_make_parents(restore->dir);
@@ -750,14 +751,15 @@ static int replace(struct restore *restore)
 	r = node_services_enter(restore->dir, NODE_SERVICE_RESTORE, &error);
 	if (r == 0 && tools_copy_has_running_editor(restore->dir)) /* of version 0.3.0 */
 		r = node_error_set(&error, -EBUSY, "still running in %s: editor", restore->dir);
+	also = r == -EBUSY && node_client_is_there(restore->dir) ? ", fedcatd" : "";
 	if (r == 0)
 		r = node_datadir_lock(restore->dir, &lock, &error);
 	if (r == -EBUSY)
-		return tools_call_fail(restore->call, TOOLS_EXIT_BUSY,
-				       "%s; first stop fedcatd and all services%s", error.text,
-				       tools_running_has_systemd(restore->dir)
-					       ? ": systemctl stop 'fedcat*'"
-					       : "");
+		return tools_call_fail(
+			restore->call, TOOLS_EXIT_BUSY,
+			"%s%s; first stop fedcatd and all services%s", error.text, also,
+			tools_running_has_systemd(restore->dir) ? ": systemctl stop 'fedcat*'"
+								: "");
 	if (r != 0)
 		return tools_call_fail_code(restore->call, r, &error);
 	status = choose_aside(restore);
