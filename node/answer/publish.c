@@ -12,6 +12,7 @@
 #include "catalog/format/input_counts.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
+#include "catalog/ledger/log/hidden.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/charter/profile.h"
 #include "catalog/ledger/publish/publisher.h"
@@ -655,6 +656,22 @@ int node_publish_withdrawals(struct node_publish *run, const struct catalog_valu
 
 /* --- the end of a run ---------------------------------------------------------------------- */
 
+/* The number of the member's listings that the council has delisted; 0 if it cannot be read. */
+static uint64_t count_delisted(const struct node_control_options *options)
+{
+	struct catalog_hidden_counts counts;
+	struct catalog_txn *txn;
+	uint64_t sum = 0;
+
+	if (catalog_store_begin(options->store, &txn) != 0)
+		return 0;
+	if (catalog_hidden_count(txn, options->member->index, &counts) == 0)
+		for (size_t i = 0; i < CATALOG_HIDDEN_REASON_COUNT; i++)
+			sum += counts.delisted[i];
+	catalog_store_end(txn);
+	return sum;
+}
+
 int node_publish_end(struct node_publish *run, const struct catalog_value *request,
 		     struct catalog_value **ret_answer, struct node_error *ret_error)
 {
@@ -691,6 +708,7 @@ int node_publish_end(struct node_publish *run, const struct catalog_value *reque
 	catalog_map_value(&fields, "missing_ids",
 			  catalog_value_clone(node_withdrawing_missing(run->withdrawing)));
 	catalog_map_count(&fields, "live", after.live);
+	catalog_map_count(&fields, "delisted", count_delisted(run->options));
 	node_own_log_add_checkpoint(&fields, &after);
 	catalog_map_count(&fields, "wait_s", node_peers_wait_s(run->options->peers));
 	r = node_source_run_end(&run->sourced,

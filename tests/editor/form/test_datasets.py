@@ -58,7 +58,9 @@ def test_states(site: Site, user: Browser) -> None:
     site.fedcat("unhide", "nbs/o-0")
     assert not titles(user, "show=hidden")
     for name in ("o-2", "o-3"):
-        publish(user.get("/listing/erase", {"id": name}).submit(REVIEW, {"confirm": "on"}))
+        publish(page := user.get("/listing/erase", {"id": name}).submit(REVIEW, {"confirm": "on"}))
+    notice = user.get(page.path).all("#delisted")[0].text
+    assert "Delisted by the council (1)" in notice and "stay hidden" in notice, notice
     assert titles(user, "show=withdrawn") == ["o-3", "o-2"] and not titles(user, "show=withdrawn&q=coles")
 
 

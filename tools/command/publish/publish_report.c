@@ -181,6 +181,9 @@ struct catalog_value *tools_publish_report_make(const struct tools_publish_repor
 		catalog_map_count(&report, "wait_s",
 				  catalog_value_get_count(run->answer, "wait_s"));
 	}
+	if (catalog_value_get_count(run->answer, "delisted") > 0)
+		catalog_map_count(&report, "delisted",
+				  catalog_value_get_count(run->answer, "delisted"));
 	catalog_map_value(&report, "input", node_input_counts_value(&tally->input_counts));
 	catalog_map_value(&report, "withdrawals", catalog_value_clone(tally->withdrawals));
 	catalog_map_value(&report, "notes", catalog_value_clone(tally->notes));
@@ -416,6 +419,12 @@ static void show_log(const struct tools_terminal *t, const struct catalog_value 
 				     catalog_value_get_text(checkpoint, "root"));
 	}
 	tools_terminal_print(t, "\n");
+	tools_output_count(catalog_value_get_count(report, "delisted"), count);
+	if (catalog_value_get(report, "delisted") != NULL)
+		tools_terminal_say(t,
+				   "Delisted by the council: %s. These datasets stay hidden, even "
+				   "if you publish them again; see 'fedcat charter show'.",
+				   count);
 	if (page[0] != '\0') {
 		tools_terminal_print(t, "Web page: ");
 		tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, page);

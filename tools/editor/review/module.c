@@ -229,6 +229,19 @@ static int add_items(struct editor_review *review, const char *site)
 	return 0;
 }
 
+/* A delisting outlasts every publication.  The result is shown even if the node is down. */
+static void add_delisted(struct editor_request *request)
+{
+	struct catalog_value *message = catalog_map_of("op", catalog_value_new_string("overview")),
+			     *answer = NULL;
+
+	catalog_map_text(&message, "state", "delisted");
+	catalog_map_count(&message, "limit", 1);
+	if (editor_request_ask(request, message, &answer) == 0)
+		node_view_copy(request->view, catalog_value_get(answer, "counts"), "delisted");
+	catalog_value_free(answer);
+}
+
 static int result_write(struct editor_review *review)
 {
 	struct node_view *view = review->request->view;
@@ -239,6 +252,8 @@ static int result_write(struct editor_review *review)
 	if (site[0] != '\0')
 		node_view_print(view, "charter_url", "%s/charter", site);
 	add_lead(review, site);
+	if (catalog_charter_delistings(review->request->charter)->count > 0)
+		add_delisted(review->request);
 	editor_review_add_settings(review);
 	if (review->summary == NULL || editor_plan_changes(review->summary, false) > 0)
 		editor_signing_add_nodes(review->request);
