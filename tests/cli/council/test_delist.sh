@@ -59,6 +59,10 @@ propose 2 --delist two --reason boring
 propose 4 --relist two/rice-1
 says "cannot relist two/rice-1: it is not delisted"
 propose 4 --rename two=Two
+for id in three/rice-1 https://data.example.org/listing/three/rice-1; do
+	propose 4 --delist "two/$id"
+	says "it belongs to Three (three)"
+done
 [ "$(charter .amendment)" = 1 ] || fail "a refused proposal changed the charter"
 
 # A delisting applies on every node.
@@ -69,6 +73,9 @@ says "this node has no listing two/typo"
 grep -q "no listing two/rice-1" out && fail "a warning about a listing that exists"
 for name in one two three; do within 60 answers $name two/rice-1 451; done
 answers two two/rice-2 200 || fail "another listing is hidden"
+fedcat publish data.jsonl --dir "$(dir two)" >out
+says "Delisted by the council: 1."
+[ "$(fedcat publish data.jsonl --json --dir "$(dir two)" | jq -c '[.live, .delisted]')" = "[3,1]" ] || fail "publish --json"
 propose 4 --delist two/rice-1 --reason copyright
 says "it is already delisted"
 [ "$(charter '.delistings[0]')" = '{"amendment":2,"id":"rice-1","member":"two","reason":"copyright"}' ] ||

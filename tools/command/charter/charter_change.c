@@ -484,6 +484,27 @@ static int read_rename(struct reading *reading, const char *spec)
 	return wrong == NULL ? 0 : refuse(reading, "rename", spec, wrong);
 }
 
+/* Refuse to delist another member's listing, with the check for officers' motions.  Its other
+ * failures are ignored, because a proposal must work with a damaged store or an older fedcatd. */
+static int check_owner(const struct reading *reading, const char *value)
+{
+	struct catalog_value *request = tools_call_request("officer-draft"),
+			     *changes = catalog_value_new_list(),
+			     *item = catalog_map_of("verb", catalog_value_new_string("delist"));
+	struct node_error error = {0};
+
+	catalog_map_text_n(&item, "member", value, strcspn(value, "/"));
+	catalog_map_text(&item, "id", reading->change->as.delist.id);
+	catalog_map_push(&(int){0}, changes, item); /* an empty list is not checked */
+	catalog_map_value(&request, "changes", changes);
+	if (node_client_call(reading->client, request, NULL, &error) != -EPERM ||
+	    !node_error_is(&error, "other-member"))
+		return 0;
+	return tools_call_fail(reading->call, TOOLS_EXIT_REFUSED,
+			       "cannot delist %s: it belongs to %s; give that member's name and the id",
+			       value, error.text + strlen("other-member: "));
+}
+
 /* --delist, --relist or --rename. */
 static int read_display(struct reading *reading, enum catalog_change_verb verb, const char *value)
 {
@@ -500,6 +521,8 @@ static int read_display(struct reading *reading, enum catalog_change_verb verb, 
 	if (status == 0 && reading->edition < CATALOG_EDITION_DISPLAY)
 		status = tools_charter_edition_require(reading->call, reading->charter,
 						       CATALOG_EDITION_DISPLAY, what);
+	if (status == 0 && verb == CATALOG_CHANGE_DELIST && strchr(value, '/') != NULL)
+		status = check_owner(reading, value);
 	return status != 0 ? status : add(reading, option, value);
 }
 
