@@ -119,6 +119,9 @@ def test_standing(amina: Browser, passkey: Passkey) -> None:
     assert not page.all("#other-motions") and not page.all("#injected"), page
     for text in ("Renaming of the member met", "Suspension of Health", "Readmission of Health"):
         assert text in page.all("#decisions")[0].text, page
+    for link, text in zip(page.all("#decisions")[0].all("a"), ("Readmission", "Suspension", "Renaming"), strict=True):
+        decided = amina.get(link.attrs["href"])
+        assert text in decided.all("h1")[0].text and "Statistics" in decided.all("#in-favour")[0].text, decided
 
 
 def check_counts(officer: Browser, heading: str, in_register: str) -> None:
@@ -149,6 +152,8 @@ def test_delisting(site: Site, amina: Browser, passkey: Passkey) -> None:
     check_counts(amina, "2 published datasets", "2 datasets")
     adopt(page.submit(CHECK, {"id": "a/b&c"}), passkey, "Patients a/b&c Reason Legal requirement")
     check_counts(amina, "1 published dataset", "1 dataset")
+    refused = site.fedcat("charter", "propose", "--delist=moh/a/b&c", status=4).stderr
+    assert "belongs to Statistics (nbs)" in " ".join(refused.split())
     choice = start(amina, "Relist")
     relisting = choice.click("Statistics: a/b&c").text
     assert "Legal requirement" in choice.text and "Reason for the delisting Legal requirement" in relisting, relisting

@@ -135,6 +135,7 @@ def test_invitations() -> dict[str, list[str]]:
     assert names(page.submit("Continue", {"column": ["1", "2", "3", "4", "-1", "-1"]})) == ["a-b"]
     page = page.submit("Continue", {"name-0": "port", "name-1": "lake", "name-2": "energy", "name-3": "gulf",
                                     "name-4": "tema"})
+    assert "The register is updated. Next, invite" in page.text, page
     assert "Recipients: 5" in page.text and "The limit is 1,000" in page.text and stages()["port"] == "uninvited", page
     assert press(page, Passkey()).status == 422 and site.json("host")["members"] == []
     amina.get(f"{REGISTER}/gulf").submit("Save", {"email": "ports@example.org"})

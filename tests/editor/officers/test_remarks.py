@@ -153,8 +153,11 @@ def test_member_concerned(motion: str) -> None:
     assert mail() == [("adopted", "head@example.org", ["suspend"])]
     page, size = amina.get(f"{COUNCIL}/motions/{motion}"), public("/log/moh/checkpoint").splitlines()[1]
     assert all(text in page.text for text in ("Adopted", OBJECTION, f"stay valid {size}", "Clear your")), page
+    page = amina.get(f"{COUNCIL}/members/moh")
+    assert "late@example.org" in page.all("#contacts")[0].text and "votes to readmit" in page.text, page
+    assert "votes to readmit" in public("/members/moh")
     page = tenant.get(HOSTED + "/")
-    assert "has suspended your institution" in page.all("#barred")[0].text, page
+    assert "has suspended your institution" in page.all("#barred")[0].text and "votes to readmit" in page.text, page
     assert "went unanswered" in page.click("See the decision").text
     assert "went unanswered" in entries(site.member)
     site.fedcat("charter", "clear", motion)

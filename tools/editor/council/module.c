@@ -16,6 +16,7 @@
 #include "catalog/ledger/council/motion.h"
 #include "catalog/model/entry.h"
 #include "catalog/vocabulary/fold.h"
+#include "node/health/seats.h"
 #include "node/http/page/amendment.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/desk/module.h"
@@ -418,6 +419,18 @@ static int compare_rows(const void *left, const void *right)
 	return a->is_open ? order : -order;
 }
 
+/* Link the decisions to their motions.  An amendment from a file has none. */
+static void link_decisions(const struct node_view *decisions, const struct catalog_value *motion)
+{
+	for (struct node_view *one = decisions != NULL ? decisions->first : NULL; one != NULL;
+	     one = one->next) {
+		const struct node_view *number = node_view_get(one, "number", strlen("number"));
+
+		if (number != NULL && number->number == catalog_value_get_int(motion, "number", 0))
+			node_view_text(one, "motion_id", catalog_value_get_text(motion, "id"));
+	}
+}
+
 static int add_lists(struct editor_request *request, size_t closed_max)
 {
 	struct node_view *open = node_view_list(request->view, "open_motions");
@@ -438,14 +451,15 @@ static int add_lists(struct editor_request *request, size_t closed_max)
 			strcmp(catalog_value_get_text(rows[i].motion, "state"), "open") == 0;
 	}
 	qsort(rows, count, sizeof *rows, compare_rows);
-	for (size_t i = 0; i < count && (rows[i].is_open || closed_count < closed_max); i++) {
+	/* Decisions are listed from the charter, since new motions overwrite old ones. */
+	for (size_t i = 0; i < count; i++)
 		if (strcmp(catalog_value_get_text(rows[i].motion, "state"), "adopted") == 0)
-			continue; /* listed from the charter, since new motions overwrite old ones
-				   */
-		closed_count += !rows[i].is_open;
-		add_motion(request, node_view_map(rows[i].is_open ? open : closed, NULL),
-			   rows[i].motion, NODE_AMENDMENT_BRIEF);
-	}
+			link_decisions(
+				node_view_get(request->view, "amendments", strlen("amendments")),
+				rows[i].motion);
+		else if (rows[i].is_open || closed_count++ < closed_max)
+			add_motion(request, node_view_map(rows[i].is_open ? open : closed, NULL),
+				   rows[i].motion, NODE_AMENDMENT_BRIEF);
 	free(rows);
 	catalog_value_free(council);
 	return r;
@@ -471,10 +485,10 @@ static int show_motions(struct editor_request *request)
 {
 	int r = editor_officer_identify(request, "motions");
 
-	if (r >= 0)
-		r = add_lists(request, CLOSED_SHOWN);
-	if (r == 0)
-		node_amendment_add_history(&request->page);
+	if (r < 0)
+		return r;
+	node_amendment_add_history(&request->page);
+	r = add_lists(request, CLOSED_SHOWN);
 	return r != 0 ? r : editor_response_page(request, "council", NODE_WORDS("Motions"));
 }
 
@@ -525,6 +539,26 @@ static void add_seats(const struct editor_request *request, struct node_view *vi
 		       missing == 1 && !catalog_value_get_bool(motion, "council_changes"));
 }
 
+/* List the signers of an amendment.  The council or their keys may have changed since. */
+static void add_signers(const struct catalog_charter *charter, struct node_view *list,
+			uint64_t number)
+{
+	const struct catalog_member *owners[CATALOG_AMENDMENT_SIGNATURES_MAX];
+	struct catalog_amendment amendment;
+
+	if (number > catalog_charter_number(charter) ||
+	    catalog_amendment_decode(catalog_charter_amendment(charter, number), &amendment) != 0)
+		return;
+	for (size_t i = 0, first; i < amendment.signature_count; i++) {
+		owners[i] = node_seats_owner(charter, &amendment.signatures[i].key);
+		for (first = 0; owners[first] != owners[i];)
+			first++;
+		if (owners[i] == NULL || first == i) /* in a rotation, a member signs twice */
+			node_view_text(node_view_map(list, NULL), "title",
+				       owners[i] != NULL ? owners[i]->title : "");
+	}
+}
+
 static const struct action {
 	const char *name, *label, *notice;
 } actions[] = {
@@ -568,6 +602,9 @@ static int show_motion(struct editor_request *request)
 	editor_keys_add_motion(request, motion);
 	editor_concerns_add_informed(request->editor, view, motion);
 	add_seats(request, view, catalog_value_get(council, "seats"), motion);
+	if (strcmp(catalog_value_get_text(motion, "state"), "adopted") == 0)
+		add_signers(request->charter, node_view_list(view, "signers"),
+			    catalog_value_get_count(motion, "number"));
 	node_view_text(view, "action", action->name);
 	node_view_text(view, "typed_note", editor_request_field(request, "note"));
 	node_view_flag(view, "may_object",

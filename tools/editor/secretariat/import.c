@@ -658,7 +658,10 @@ static int save(struct editor_rows *rows, const struct editor_sheet *sheet,
 	if (r != 0 || has_uninvited)
 		return r != 0 ? r
 			      : editor_response_redirect(
-					request, NULL,
+					request,
+					NODE_WORDS("The register is updated. Next, invite the "
+						   "institutions "
+						   "below, now or later."),
 					"/council/invitations?show=uninvited&batch=%s", batch);
 	return editor_response_redirect(request, NODE_WORDS("The register is updated."),
 					EDITOR_REGISTER_PATH);
