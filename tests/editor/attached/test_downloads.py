@@ -137,6 +137,7 @@ def test_downloads_end_at_once(site: InboxSite) -> None:
     publish(200)
     site.fedcat("withdraw", "ending", "--erase", "--yes")
     expect(410)
+    wait_for(lambda: not (site.dir / "editor/files" / key_of("ending")).exists(), "the deletion of the erased file")
     publish(200)
     site.fedcat("charter", "propose", "--online", "--delist", "nbs/ending", "--reason", "legal")
     expect(451)
