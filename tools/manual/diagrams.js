@@ -24,10 +24,11 @@ function blocks(folder) {
 
 // Runs in the browser.
 async function draw([source, colours, fontFamily]) {
+	const rankSpacing = source.includes("subgraph") ? 56 : 30; // a group's title gets half of this height
 	mermaid.initialize({
 		theme: "base", htmlLabels: false, fontFamily, handDrawnSeed: 1, deterministicIds: true,
 		themeCSS: ".edgeLabel rect { opacity: 1; }",
-		flowchart: { htmlLabels: false, nodeSpacing: 30, rankSpacing: 30, padding: 10, wrappingWidth: 300 },
+		flowchart: { htmlLabels: false, nodeSpacing: 30, rankSpacing, padding: 10, wrappingWidth: 300 },
 		sequence: { mirrorActors: false, height: 40 },
 		themeVariables: {
 			fontFamily, background: colours.paper, edgeLabelBackground: colours.paper, primaryColor: colours.box,
