@@ -136,7 +136,7 @@ static struct catalog_value *countries_of(const struct catalog_value *listing,
 	for (size_t i = 0; r == 0 && i < places.count && catalog_value_count(list) < COUNTRIES_MAX;
 	     i++)
 		r = add_once(list, places.codes[i], 2);
-	if (r == 0 && catalog_value_count(list) == 0 && member_country[0] != '\0')
+	if (r == 0 && places.is_silent && places.count == 0 && member_country[0] != '\0')
 		r = add_once(list, member_country, strlen(member_country));
 	if (r == 0)
 		return list;

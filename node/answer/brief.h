@@ -13,7 +13,7 @@
 
 /* Add a listing's publisher, licence, use, formats, issued, temporal and countries, as specified
  * for `search` in node/answer/control.h.  member_country is the default for a listing without a
- * country, unless the member's details (may be NULL) have a default place; NULL adds only use.
+ * place, unless the member's details (may be NULL) have a default place; NULL adds only use.
  * memory is a cache shared between listings; NULL omits licence, use and formats. */
 void node_brief_add(struct catalog_value **fields, const struct catalog_value *listing,
 		    const char *lang, const char *member_country,
