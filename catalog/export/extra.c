@@ -1,11 +1,16 @@
 #include "catalog/export/extra.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/iri.h"
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/url.h"
+
+#define ODRL           "http://www.w3.org/ns/odrl/2/"
+#define ODRL_IRI_BYTES 1024
 
 static struct catalog_value *others(struct catalog_export_make *maker,
 				    const struct catalog_value *value);
@@ -177,16 +182,85 @@ void catalog_export_extra_add(struct catalog_export_make *maker, const struct ca
 	catalog_value_free(named);
 }
 
+/* --- policies ----------------------------------------------------------------------------- */
+
+/* The terms whose text the ODRL context reads as a word of its vocabulary, or as an IRI. */
+#define ODRL_WORDS "action conflict leftOperand operator"
+#define ODRL_LINKS "assignee assigner inheritFrom profile rightOperandReference target uid"
+
+/* Apply the ODRL context to the value of key.  A policy may be plain JSON, which is evaluated but
+ * has no RDF properties: {"action": "sell"} becomes {"odrl:action": {"@id": ".../odrl/2/sell"}}. */
+static struct catalog_value *qualify(struct catalog_export_make *maker, const char *key,
+				     const struct catalog_value *value)
+{
+	bool is_list = catalog_value_type(value) == CATALOG_VALUE_LIST;
+	bool is_name = catalog_one_of_words(key, "@id id @type type");
+	const char *text = catalog_value_text(value), *name = key;
+	struct catalog_value *made;
+	char iri[ODRL_IRI_BYTES];
+
+	if (text != NULL && (is_name || catalog_one_of_words(key, ODRL_WORDS))) {
+		const char *word = strncmp(text, "odrl:", 5) == 0 ? text + 5 : text;
+
+		if (strchr(word, ':') == NULL && (word != text || !catalog_one_of_words(key, "@id id")) &&
+		    snprintf(iri, sizeof iri, ODRL "%s", word) < (int)sizeof iri &&
+		    catalog_export_make_is_iri(iri))
+			text = iri;
+		if (is_name)
+			return catalog_map_check(&maker->error, catalog_value_new_string(text));
+	}
+	if (catalog_export_make_is_iri(text) &&
+	    catalog_one_of_words(key, ODRL_WORDS " " ODRL_LINKS))
+		return catalog_export_make_pair(maker, "@id", text, NULL, NULL);
+	if (catalog_value_get(value, "@value") != NULL ||
+	    (!is_list && catalog_value_type(value) != CATALOG_VALUE_MAP))
+		return catalog_export_make_literal(maker, value);
+	made = catalog_map_check(&maker->error,
+				 is_list ? catalog_value_new_list() : catalog_value_new_map());
+	for (size_t i = 0; made != NULL && i < catalog_value_count(value); i++) {
+		const struct catalog_value *child =
+			catalog_value_at(value, i, is_list ? NULL : &name);
+		const char *prefix = catalog_one_of_words(name, "id type") ? "@"
+				     : strcmp(name, "value") == 0          ? "rdf:"
+				     : strpbrk(name, "@:") == NULL         ? "odrl:"
+									   : "";
+
+		if (is_list)
+			catalog_map_push(&maker->error, made, qualify(maker, key, child));
+		else if (snprintf(iri, sizeof iri, "%s%s", prefix, name) < (int)sizeof iri)
+			catalog_map_put(&maker->error, made, iri, qualify(maker, name, child));
+	}
+	return made;
+}
+
+/* A policy that cannot be written remains as an empty one, so that readers know of it. */
+static struct catalog_value *policy(struct catalog_export_make *maker,
+				    const struct catalog_value *value)
+{
+	struct catalog_value *qualified = qualify(maker, "", value), *named = NULL, *node = NULL;
+
+	if (maker->error == 0)
+		maker->error = catalog_iri_compact_tree(qualified, &named);
+	if (maker->error == 0)
+		node = others(maker, named);
+	catalog_value_free(qualified);
+	catalog_value_free(named);
+	return node != NULL ? node
+			    : catalog_export_make_pair(maker, "@type", "odrl:Policy", NULL, NULL);
+}
+
 struct catalog_value *catalog_export_extra_policies(struct catalog_export_make *maker,
 						    const struct catalog_value *list)
 {
-	struct catalog_value *named = NULL, *all;
+	return catalog_export_make_each(maker, list, policy);
+}
 
-	if (catalog_iri_compact_tree(list, &named) < 0) {
-		maker->error = -ENOMEM;
-		return NULL;
-	}
-	all = catalog_export_make_each(maker, named, others);
-	catalog_value_free(named);
-	return all;
+struct catalog_value *catalog_export_extra_one_policy(struct catalog_export_make *maker,
+						      const struct catalog_value *list)
+{
+	struct catalog_value *all = catalog_export_extra_policies(maker, list);
+
+	if (catalog_value_count(all) < 2)
+		return all;
+	return catalog_map_check(&maker->error, catalog_map_of("odrl:inheritFrom", all));
 }

@@ -16,4 +16,8 @@ void catalog_export_extra_add(struct catalog_export_make *maker, const struct ca
 struct catalog_value *catalog_export_extra_policies(struct catalog_export_make *maker,
 						    const struct catalog_value *list);
 
+/* The same for a distribution.  DCAT-AP allows it one policy, so one inherits from several. */
+struct catalog_value *catalog_export_extra_one_policy(struct catalog_export_make *maker,
+						      const struct catalog_value *list);
+
 #endif

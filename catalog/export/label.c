@@ -37,6 +37,7 @@ static const char *const properties[] = {
 	"dct:type",
 	"foaf:page",
 	"odrl:hasPolicy", /* ODRL requires a uid, which in RDF is the IRI */
+	"odrl:inheritFrom",
 	"spdx:algorithm",
 };
 

@@ -205,7 +205,7 @@ static const struct catalog_export_make_exception exceptions[] = {
 	{CATALOG_PROPERTY_DATASET, "distribution", distributions},
 	{CATALOG_PROPERTY_DISTRIBUTION, "accessURL", catalog_export_term_address},
 	{CATALOG_PROPERTY_DISTRIBUTION, "downloadURL", catalog_export_term_address},
-	{CATALOG_PROPERTY_DISTRIBUTION, "policy", catalog_export_extra_policies},
+	{CATALOG_PROPERTY_DISTRIBUTION, "policy", catalog_export_extra_one_policy},
 	{CATALOG_PROPERTY_CHECKSUM, "algorithm", catalog_export_term_algorithm},
 	{.property = NULL},
 };

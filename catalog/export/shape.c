@@ -32,8 +32,7 @@ enum kind {
 enum often {
 	MANY,
 	ONCE,
-	ONCE_IN_FILE, /* DCAT-AP limits it only in a distribution */
-	ONE_NODE,     /* one node with all texts: the same statement in several languages */
+	ONE_NODE, /* one node with all texts: the same statement in several languages */
 };
 
 struct rule {
@@ -105,7 +104,8 @@ static const struct rule rules[] = {
 	 ONCE, 0},
 	{"http://www.w3.org/2006/time#hasEnd", NODE, "http://www.w3.org/2006/time#Instant", ONCE,
 	 0},
-	{"odrl:hasPolicy", NODE, "odrl:Policy", ONCE_IN_FILE, 0},
+	{"odrl:hasPolicy", NODE, "odrl:Policy", MANY, 0},
+	{"odrl:inheritFrom", NODE, "odrl:Policy", MANY, 0},
 	{"prov:qualifiedAttribution", NODE, "prov:Attribution", MANY, 0},
 	{"prov:wasGeneratedBy", NODE, "prov:Activity", MANY, 0},
 	{"skos:notation", TEXT, NULL, ONCE, 0},
@@ -373,7 +373,7 @@ static void join_texts(struct catalog_export_make *maker, const struct rule *rul
 }
 
 static struct catalog_value *make_property(struct catalog_export_make *maker, const char *name,
-					   const struct catalog_value *values, const char *class)
+					   const struct catalog_value *values)
 {
 	const struct rule *rule = bsearch(name, rules, COUNT(rules), sizeof *rules, compare_rule);
 	enum often often = rule != NULL ? rule->often : MANY;
@@ -382,8 +382,6 @@ static struct catalog_value *make_property(struct catalog_export_make *maker, co
 
 	if (all == NULL)
 		return NULL;
-	if (often == ONCE_IN_FILE && class != NULL && strcmp(class, "dcat:Distribution") == 0)
-		often = ONCE;
 	if (often == ONE_NODE)
 		join_texts(maker, rule, values, all);
 	for (size_t i = 0; i < catalog_reader_build_count(values) && maker->error == 0; i++) {
@@ -494,7 +492,7 @@ static struct catalog_value *make_node(struct catalog_export_make *maker,
 			catalog_map_put(&maker->error, made, name, catalog_value_clone(value));
 		if (name[0] == '@' || catalog_one_of_texts(name, left_out, COUNT(left_out)))
 			continue;
-		one = make_property(maker, name, value, class);
+		one = make_property(maker, name, value);
 		if (one != NULL)
 			catalog_map_put(&maker->error, made, name, one);
 	}

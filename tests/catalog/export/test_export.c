@@ -223,6 +223,40 @@ static void test_every_policy_is_exported_with_an_iri(void **state)
 	items_close(&items);
 }
 
+#define ODRL_IRI(name) "<http://www.w3.org/ns/odrl/2/" name ">"
+
+static void test_no_policy_is_lost(void **state)
+{
+	static const char listing[] =
+		"{\"title\": {\"en\": \"Rice\"}, \"policy\": [{\"type\": \"Offer\", \"prohibition\": [{\"action\": \"sell\","
+		" \"constraint\": {\"leftOperand\": \"odrl:spatial\", \"rightOperand\": \"KE\"}}]}, {\"no rule\": 1}],"
+		" \"distribution\": [{\"policy\": [{\"prohibition\": {\"action\": [{\"@id\": \"odrl:derive\"}]}}]},"
+		" {\"policy\": [" POLICY("permission", "use") "," POLICY("obligation", "compensate") "]}]}";
+	static const char *const parts[] = {
+		"#type> " ODRL_IRI("Offer"),
+		ODRL_IRI("action") " " ODRL_IRI("sell"),
+		ODRL_IRI("leftOperand") " " ODRL_IRI("spatial"),
+		ODRL_IRI("rightOperand") " \"KE\"",
+		"/rice#hasPolicy-/2> ",
+		ODRL_IRI("action") " " ODRL_IRI("derive"),
+		"#inheritFrom-/2> " ODRL_IRI("obligation"),
+		ODRL_IRI("action") " " ODRL_IRI("compensate"),
+	};
+	struct catalog_buffer text = {0};
+	struct items items;
+
+	(void)state;
+	items_init(&items);
+	items_add_json(&items, "rice", listing);
+	export_items(&items, CATALOG_EXPORT_NTRIPLES, &text);
+	assert_int_equal(catalog_buffer_append(&text, "", 1), 0);
+	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+		if (strstr((char *)text.bytes, parts[i]) == NULL)
+			fail_msg("%s is not in %s", parts[i], (char *)text.bytes);
+	catalog_buffer_close(&text);
+	items_close(&items);
+}
+
 static void test_an_export_is_plain_dcat(void **state)
 {
 	struct catalog_buffer text = {0};
@@ -404,6 +438,7 @@ TEST_MAIN("catalog/export", cmocka_unit_test(test_a_listing_with_everything_come
 	  cmocka_unit_test(test_a_record_set_with_a_value_is_exported),
 	  cmocka_unit_test(test_an_empty_catalogue_is_one),
 	  cmocka_unit_test(test_every_policy_is_exported_with_an_iri),
+		cmocka_unit_test(test_no_policy_is_lost),
 	  cmocka_unit_test(test_an_export_is_plain_dcat),
 	  cmocka_unit_test(test_an_export_links_to_the_proof),
 	  cmocka_unit_test(test_links_to_the_proof_are_none_of_the_listing),
