@@ -70,7 +70,8 @@ def prepare() -> None:
                   served("/rice.csv", TABLE), served("/packed.csv.gz", packed, Content_Encoding="gzip"),
                   *(served(path, b"path\n" + path.encode(), Content_Disposition='attachment; filename="../sent.txt"')
                     for path in HOSTILE),
-                  {**served("/empty.txt", b""), "checksum": {"algorithm": "MD5", "value": hashlib.md5().hexdigest()}},
+                  {**served("/empty.txt", b""), "rights": {"und": "http://dcat-ap.de/def/licenses/dl-by-de/2.0"},
+                   "checksum": {"algorithm": "MD5", "value": hashlib.md5().hexdigest()}},
                   {"accessURL": server.url + "/portal"}]},
         one={"distribution": [served("/one.csv", TABLE)]})
     run(0, "fedcat", "scan", "rice", "one", "--private-addresses", "yes", "--rate", "60000", "--dir", PUBLISHER)
@@ -117,6 +118,7 @@ def test_whole_listing() -> None:
     assert gzip.decompress(Path("nbs-rice/packed.csv.gz").read_bytes()) == TABLE
     assert rice.requests[:4] == [(None, None)] + [(f"bytes={n}-", rice.tag()) for n in (30000, 30000, 60000)]
     assert "CC BY 4.0" in Path("nbs-rice/LICENSE.txt").read_text()
+    assert "Rights of empty.txt: Datenlizenz Deutschland BY 2.0, http" in Path("nbs-rice/LICENSE.txt").read_text()
     assert "Title of rice" in Path("nbs-rice/CITATION.txt").read_text()
     check_package("nbs-rice")
     fields = json.loads(Path("nbs-rice/datapackage.json").read_text())["resources"][0]["schema"]["fields"]

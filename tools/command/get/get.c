@@ -101,7 +101,7 @@ static int add_terms(const struct catalog_value *listing, const struct catalog_v
 		enum tools_phrase_shape shape;
 	} rows[] = {{"license", "Licence", TOOLS_PHRASE_LICENCE},
 		    {"accessRights", "Access rights", TOOLS_PHRASE_CONCEPTS},
-		    {"rights", "Rights", TOOLS_PHRASE_LANG},
+		    {"rights", "Rights", TOOLS_PHRASE_RIGHTS},
 		    {"policy", "Terms", TOOLS_PHRASE_POLICY}};
 	const struct catalog_value *extra = catalog_value_get(listing, "extra");
 	const struct catalog_value *access = catalog_value_get(listing, "accessRights");

@@ -14,6 +14,7 @@
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/odrl_answer.h"
 #include "catalog/vocabulary/theme.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/call.h"
 #include "tools/command/output.h"
@@ -160,6 +161,23 @@ static int say_lang(struct catalog_buffer *words, const char *lang,
 	return say_next(words, " ", catalog_listing_text(value, lang, NULL));
 }
 
+/* Many portals give the URL of a licence or of an access right in place of a text. */
+static int say_rights(struct catalog_buffer *words, const char *lang,
+		      const struct catalog_value *value)
+{
+	const char *text = catalog_listing_text(value, lang, NULL);
+	char name[CATALOG_CONCEPT_NAME_BYTES];
+	struct catalog_licence licence;
+
+	if (text == NULL || catalog_url_check(text) != 0)
+		return say_lang(words, lang, value);
+	if (catalog_licence_read(text, strlen(text), &licence) == 0)
+		return catalog_buffer_print(words, "%s, %s", licence.name, text);
+	if (catalog_concept_name(text, name) == 0)
+		return catalog_buffer_print(words, "%s, %s", name, text);
+	return say(words, text);
+}
+
 /* The keywords of the language asked for, else English, else those nobody gave a language, else the
  * first; catalog_listing_text() chooses on a map of the same tags. */
 static int say_keywords(struct catalog_buffer *words, const char *lang,
@@ -281,6 +299,7 @@ int tools_phrase_say(struct catalog_buffer *words, const char *lang, enum tools_
 	case TOOLS_PHRASE_CONCEPTS: return say_names(words, value, find_concept);
 	case TOOLS_PHRASE_LANGUAGES: return say_names(words, value, catalog_concept_language);
 	case TOOLS_PHRASE_LICENCE: return say_licence(words, value);
+	case TOOLS_PHRASE_RIGHTS: return say_rights(words, lang, value);
 	case TOOLS_PHRASE_LANG: return say_lang(words, lang, value);
 	case TOOLS_PHRASE_KEYWORDS: return say_keywords(words, lang, value);
 	case TOOLS_PHRASE_AGENT:

@@ -15,6 +15,7 @@ enum tools_phrase_shape {
 	TOOLS_PHRASE_LANGUAGES, /* tags, likewise */
 	TOOLS_PHRASE_LICENCE,   /* what the URL stands for, and the URL, which says the rest */
 	TOOLS_PHRASE_LANG,      /* map from tag to text */
+	TOOLS_PHRASE_RIGHTS,    /* likewise, with the name of a known URL */
 	TOOLS_PHRASE_KEYWORDS,  /* map from tag to list of text */
 	TOOLS_PHRASE_AGENT,     /* {name, email, url, ...} or a list of them */
 	TOOLS_PHRASE_PLACE,
