@@ -149,7 +149,8 @@ def filters(page: str) -> dict[str, list[str]]:
 def test_six_filters_have_a_fixed_order() -> None:
     page = get("/?sort=entry")
     found = filters(page)
-    assert list(found) == ["Access to data", "Permitted use", "Place covered", "Sector", "Year issued", "Format"], found
+    assert list(found) == ["Access to data", "Permitted use", "Place covered", "Sector (estimated)", "Year issued",
+                           "Format"], found
     assert found["Access to data"] == ["Open 1", "Terms missing or unclear 6"]
     assert found["Permitted use"] == ["Research 1"]  # the licence is non-commercial, and Education would select the same
     assert found["Place covered"] == ["Kenya 1"]  # not the member's country

@@ -25,18 +25,18 @@
 	FACET(20, PLACE, "place", "Place covered", "COUNTRY", NULL,                                \
 	      "Filter by a country or area that the listing states or its title names: a code, "   \
 	      "such as KE, or a name.")                                                            \
-	FACET(21, INDUSTRY, "industry", "Sector", "SECTOR",                                        \
+	FACET(21, INDUSTRY, "industry", "Sector (estimated)", "SECTOR",                            \
 	      "agriculture manufacturing energy water construction trade transport tourism "       \
 	      "information finance science government education health",                           \
-	      "Filter by the sector of the data: agriculture, manufacturing, energy, water, "      \
+	      "Filter by the estimated sector: agriculture, manufacturing, energy, water, "        \
 	      "construction, trade, transport, tourism, information, finance, science, "           \
 	      "government, education or health.")                                                  \
 	FACET(3, THEME, "theme", "Theme", "THEME", NULL,                                           \
 	      "Filter by EU data theme (heal or Health), industry (finance), or the name or URL "  \
 	      "of any other theme.")                                                               \
 	FACET(2, COUNTRY, "country", "Country of data or member", "COUNTRY", NULL,                 \
-	      "Filter by the country or area that the data covers, or else by that of the "        \
-	      "member: a code, such as KE, or a name.")                                            \
+	      "Filter by the country or area that the data covers, or by the member's if the "     \
+	      "listing names no place: a code, such as KE, or a name.")                            \
 	FACET(15, REGION, "region", "Region of data or member", "REGION", NULL,                    \
 	      "Filter by United Nations region, such as Eastern Africa, or by "                    \
 	      "\"least developed countries\".")                                                    \

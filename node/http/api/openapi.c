@@ -63,7 +63,8 @@ static const struct parameter {
 	{"explain", "Include an explanation of each score.", "1"},
 	{"copies", "List the same dataset at other members with each result.", "yes no"},
 	{"by",
-	 "How to count: by the filters country and theme (default), or by place and industry.",
+	 "How to count: by the filters country and theme (default), or by place and industry, "
+	 "which is an estimate.",
 	 "country place"},
 	{"bom", "Start with a byte order mark, which Excel needs to read UTF-8 correctly.", "true"},
 	{"like",

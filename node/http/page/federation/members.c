@@ -158,7 +158,7 @@ int node_members_write(struct node_page *page, struct node_error *ret_error)
 static void add_facets(struct node_page *page, const struct catalog_value *found)
 {
 	static const char *const facets[][2] = {{"availability", NODE_WORDS("Access to data")},
-						{"industry", NODE_WORDS("Sector")},
+						{"industry", NODE_WORDS("Sector (estimated)")},
 						{"format", NODE_WORDS("Format")}};
 	struct node_view *list = node_view_list(page->view, "facets");
 
