@@ -310,6 +310,8 @@ static void show_facets(const struct tools_terminal *t, const struct catalog_val
 			continue;
 		tools_terminal_print(t, "\n");
 		tools_terminal_text(t, TOOLS_TERMINAL_BOLD, facet);
+		if (strcmp(facet, "industry") == 0)
+			tools_terminal_print(t, " (estimated)");
 		tools_output_count(catalog_value_get_count(totals, facet), count);
 		if (catalog_value_get_count(totals, facet) > catalog_value_count(values))
 			tools_terminal_print(t, " (first %zu of %s)", catalog_value_count(values),
