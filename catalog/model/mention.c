@@ -14,7 +14,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 
-#define SHORT_BYTES 6
 #define PLAIN_BYTES 2048 /* a longer text is compared with its accents */
 
 enum word_class { NO_WORD, LETTER, DIGIT };
@@ -56,7 +55,8 @@ static bool is_boundary(const char *text, const char *at)
 
 bool catalog_mention_counts(const char *text, const char *at, size_t len, size_t wanted_len)
 {
-	return wanted_len >= SHORT_BYTES || (is_boundary(text, at) && is_boundary(text, at + len));
+	return wanted_len >= CATALOG_MENTION_SHORT_BYTES ||
+	       (is_boundary(text, at) && is_boundary(text, at + len));
 }
 
 /* White space counts once. */
@@ -79,7 +79,7 @@ const char *catalog_mention_next(const char *text, const char *from, const char 
 	size_t len = length_of(plain), typed_len = length_of(lower), exact_len;
 
 	for (; (from = catalog_casefold_find(from, plain, is_plain, ret_len)) != NULL; from++)
-		if (((len >= SHORT_BYTES || len == typed_len || len == *ret_len) &&
+		if (((len >= CATALOG_MENTION_SHORT_BYTES || len == typed_len || len == *ret_len) &&
 		     catalog_mention_counts(text, from, *ret_len, len)) ||
 		    (catalog_mention_counts(text, from, *ret_len, typed_len) &&
 		     catalog_casefold_find(from, lower, false, &exact_len) == from))

@@ -12,6 +12,8 @@
 
 #include "catalog/base/value.h"
 
+#define CATALOG_MENTION_SHORT_BYTES 6 /* a text of fewer bytes is short */
+
 /* Whether the len bytes at a place in text, which equal a text of wanted_len bytes, mention it. */
 bool catalog_mention_counts(const char *text, const char *at, size_t len, size_t wanted_len);
 

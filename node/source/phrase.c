@@ -11,6 +11,8 @@
 #include "catalog/base/number.h"
 #include "catalog/model/mention.h"
 
+#define EXACT_BYTES 4 /* zeros at the start of a salt mark a fingerprint as exact */
+
 struct fingerprint {
 	uint8_t len[2], sum;
 	uint8_t salt[crypto_shorthash_siphash24_KEYBYTES], hash[crypto_shorthash_siphash24_BYTES];
@@ -54,6 +56,8 @@ static bool contains(const struct texts *texts, const struct fingerprint *wanted
 	size_t len = (size_t)catalog_number_get(wanted->len, sizeof wanted->len);
 	uint8_t sum = 0, hash[sizeof wanted->hash];
 
+	if (texts->is_plain && sodium_is_zero(wanted->salt, EXACT_BYTES))
+		return false;
 	for (size_t end = 1; end <= texts->bytes.len; end++) {
 		sum = (uint8_t)(sum + bytes[end - 1] - (end > len ? bytes[end - 1 - len] : 0));
 		if (end < len || sum != wanted->sum)
@@ -67,7 +71,8 @@ static bool contains(const struct texts *texts, const struct fingerprint *wanted
 	return false;
 }
 
-int node_phrase_fingerprint(const char *text, char ret_fingerprint[NODE_PHRASE_TEXT_BYTES])
+int node_phrase_fingerprint(const char *text, bool had_accents,
+			    char ret_fingerprint[NODE_PHRASE_TEXT_BYTES])
 {
 	struct fingerprint made = {0};
 	struct texts texts = {0};
@@ -82,6 +87,8 @@ int node_phrase_fingerprint(const char *text, char ret_fingerprint[NODE_PHRASE_T
 		for (size_t i = 0; i < len; i++)
 			made.sum = (uint8_t)(made.sum + texts.bytes.bytes[i]);
 		randombytes_buf(made.salt, sizeof made.salt);
+		if (had_accents && len < CATALOG_MENTION_SHORT_BYTES)
+			memset(made.salt, 0, EXACT_BYTES);
 		crypto_shorthash_siphash24(made.hash, texts.bytes.bytes, len, made.salt);
 		sodium_bin2hex(ret_fingerprint, NODE_PHRASE_TEXT_BYTES, (const uint8_t *)&made,
 			       sizeof made);

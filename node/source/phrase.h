@@ -3,6 +3,9 @@
  * A fingerprint has the text's length, the low byte of the sum of its bytes, a random salt and the
  * salted hash.  The first two select the few places in a listing that need hashing.  Texts match as
  * in catalog/model/mention.h, but only the fingerprint of a text without accents ignores them.
+ *
+ * For example, "Đức" is stored as "đức" and "duc".  The second fingerprint is *exact*: it matches
+ * "Duc", but not the different word "dục".
  */
 #ifndef NODE_SOURCE_PHRASE_H
 #define NODE_SOURCE_PHRASE_H
@@ -18,8 +21,10 @@ struct node_phrase_set {
 	const struct catalog_value *listing;
 };
 
-/* Returns 0, -ENOMEM, or -EINVAL if the text is empty or over 65,535 bytes. */
-int node_phrase_fingerprint(const char *text, char ret_fingerprint[NODE_PHRASE_TEXT_BYTES]);
+/* had_accents: the caller has removed accents from text, and also stores the original's
+ * fingerprint.  Returns 0, -ENOMEM, or -EINVAL if the text is empty or over 65,535 bytes. */
+int node_phrase_fingerprint(const char *text, bool had_accents,
+			    char ret_fingerprint[NODE_PHRASE_TEXT_BYTES]);
 
 /* Returns as in store.h, -EINVAL if it is malformed, or -E2BIG if the log has too many. */
 int node_phrase_store(struct catalog_txn *txn, uint32_t log, const char *fingerprint);

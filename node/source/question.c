@@ -20,6 +20,8 @@ static const struct kind {
 	[NODE_QUESTION_MISSING] = {"missing", "accept refuse", false, false},
 };
 
+#define ACCENTS " The match can ignore accents; if it is a different word, answer \"accept\"."
+
 /* The first sentence applies whose kind and reason match, and whose {fields} the question has. */
 static const struct sentence {
 	enum node_question_kind kind;
@@ -45,9 +47,10 @@ static const struct sentence {
 	 "The {label} was \"{was}\", and the input no longer states it."},
 	{NODE_QUESTION_CHANGE, "absent", "The input no longer states a restriction."},
 	{NODE_QUESTION_CHANGE, "erased",
-	 "The {label} is \"{was}\". The input has \"{now}\", which may contain erased text."},
-	{NODE_QUESTION_CHANGE, "erased", "The input's {label} may contain erased text."},
-	{NODE_QUESTION_CHANGE, "erased", "The input may contain erased text."},
+	 "The {label} is \"{was}\". The input has \"{now}\", which may contain erased "
+	 "text." ACCENTS},
+	{NODE_QUESTION_CHANGE, "erased", "The input's {label} may contain erased text." ACCENTS},
+	{NODE_QUESTION_CHANGE, "erased", "The input may contain erased text." ACCENTS},
 	{NODE_QUESTION_CHANGE, "edited",
 	 "The {label} was edited to \"{was}\", and the input now has \"{now}\"."},
 	{NODE_QUESTION_CHANGE, "edited",
@@ -60,7 +63,7 @@ static const struct sentence {
 	{NODE_QUESTION_CHANGE, NULL, "The input has looser terms."},
 	{NODE_QUESTION_ROW, "like_erased", "This row looks like the erased listing {like}."},
 	{NODE_QUESTION_ROW, "like_erased",
-	 "This row contains a text that was removed as personal data."},
+	 "This row contains a text that was removed as personal data." ACCENTS},
 	{NODE_QUESTION_ROW, "like_withheld", "This row looks like {like}, which is not published."},
 	{NODE_QUESTION_ROW, "duplicate",
 	 "This row looks like {like}, which is already published. If this input updates an "

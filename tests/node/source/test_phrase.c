@@ -66,7 +66,9 @@ static void test_a_fingerprint_matches_as_the_search_does(void **state)
 			if (catalog_casefold_write_as(lower, is_plain, typed, sizeof typed) <= 2 &&
 			    is_plain)
 				continue;
-			assert_int_equal(node_phrase_fingerprint(typed, digits), 0);
+			assert_int_equal(node_phrase_fingerprint(
+						 typed, strlen(typed) < strlen(lower), digits),
+					 0);
 			assert_int_equal(catalog_store_write(store, store_and_load, &storing),
 					 -ECANCELED);
 		}
@@ -144,7 +146,7 @@ static void test_word_boundaries_and_accents(void **state)
 
 		assert_string_equal(catalog_value_text(catalog_value_get(copy, "title")),
 				    is_mentioned ? cases[i].replaced : cases[i].text);
-		assert_int_equal(node_phrase_fingerprint(cases[i].lower, digits), 0);
+		assert_int_equal(node_phrase_fingerprint(cases[i].lower, false, digits), 0);
 		assert_int_equal(catalog_store_write(store, store_and_load, &storing), -ECANCELED);
 		set.fingerprints = catalog_buffer_span(&storing.loaded);
 		assert_int_equal(node_phrase_is_in(&(int){0}, &set, NULL, NULL, listing),
@@ -152,6 +154,47 @@ static void test_word_boundaries_and_accents(void **state)
 		catalog_buffer_close(&storing.loaded);
 		catalog_value_free(listing);
 		catalog_value_free(copy);
+	}
+	catalog_store_close(store);
+	scratch_remove(dir);
+}
+
+static void test_a_short_text_does_not_match_other_accents(void **state)
+{
+	static const struct {
+		const char *lower, *plain, *text;
+		bool is_in;
+	} cases[] = {
+		{"đức", "duc", "Ông ĐỨC", true},
+		{"đức", "duc", "Đu\u031b\u0301c", true},
+		{"đức", "duc", "Mr Duc", true},
+		{"đức", "duc", "giáo dục", false},
+		{"đức", "duc", "giáo du\u0323c", false},
+		{"hùng", "hung", "Hưng Yên", false},
+		{"josé garcía", "jose garcia", "José Garcia", true},
+	};
+	char dir[SCRATCH_BYTES], digits[NODE_PHRASE_TEXT_BYTES];
+	struct catalog_store *store = scratch_store(dir, 1);
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct catalog_value *listing =
+			catalog_map_of("title", catalog_value_new_string(cases[i].text));
+		struct storing storing = {.fingerprint = digits};
+		struct node_phrase_set set = {0};
+
+		for (int is_plain = 0; is_plain < 2; is_plain++) {
+			const char *text = is_plain ? cases[i].plain : cases[i].lower;
+
+			assert_int_equal(node_phrase_fingerprint(text, is_plain, digits), 0);
+			assert_int_equal(catalog_store_write(store, store_and_load, &storing),
+					 -ECANCELED);
+		}
+		set.fingerprints = catalog_buffer_span(&storing.loaded);
+		assert_int_equal(node_phrase_is_in(&(int){0}, &set, NULL, NULL, listing),
+				 cases[i].is_in);
+		catalog_buffer_close(&storing.loaded);
+		catalog_value_free(listing);
 	}
 	catalog_store_close(store);
 	scratch_remove(dir);
@@ -169,11 +212,11 @@ static int fill(struct catalog_txn *txn, void *arg)
 			node_source_store_write(txn, 0, NODE_SOURCE_ERASED_PHRASE, digits, mark),
 			0);
 	}
-	assert_int_equal(node_phrase_fingerprint("", digits), -EINVAL);
-	assert_int_equal(node_phrase_fingerprint("the last", digits), 0);
+	assert_int_equal(node_phrase_fingerprint("", false, digits), -EINVAL);
+	assert_int_equal(node_phrase_fingerprint("the last", false, digits), 0);
 	assert_int_equal(node_phrase_store(txn, 0, digits), 0);
 	assert_int_equal(node_phrase_store(txn, 0, digits), 0); /* a repeated attempt */
-	assert_int_equal(node_phrase_fingerprint("one more", digits), 0);
+	assert_int_equal(node_phrase_fingerprint("one more", false, digits), 0);
 	assert_int_equal(node_phrase_store(txn, 1, digits), 0);
 	return node_phrase_store(txn, 0, digits);
 }
@@ -194,6 +237,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_fingerprint_matches_as_the_search_does),
 		cmocka_unit_test(test_word_boundaries_and_accents),
+		cmocka_unit_test(test_a_short_text_does_not_match_other_accents),
 		cmocka_unit_test(test_each_log_has_a_limit),
 	};
 

@@ -261,10 +261,11 @@ static int make_draft(const struct removal *removal)
 
 		if (catalog_casefold_write_as(lower, true, plain, sizeof plain) <= 2)
 			memcpy(plain, lower, sizeof plain); /* as in catalog_mention_next() */
-		r = node_phrase_fingerprint(plain, phrase + strlen(phrase));
+		r = node_phrase_fingerprint(plain, spare > 0 && strlen(plain) < strlen(lower),
+					    phrase + strlen(phrase));
 		/* Without its accents, a text may be so short that it matches only whole words. */
 		if (r == 0 && spare > 0 && strcmp(plain, lower) != 0) {
-			r = node_phrase_fingerprint(lower, phrase + strlen(phrase));
+			r = node_phrase_fingerprint(lower, false, phrase + strlen(phrase));
 			spare--;
 		}
 	}
