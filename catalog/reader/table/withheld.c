@@ -303,9 +303,12 @@ catalog_reader_withheld_propose(const struct catalog_reader_column *column, cons
 		return CATALOG_READER_VERDICT_EXEMPT;
 	if (catalog_reader_term_columns_is(column) && catalog_reader_term_columns_is_clear(text))
 		return CATALOG_READER_VERDICT_ACCEPTABLE;
-	if (text == NULL)
+	if (text == NULL) /* beside "yes" or a tick, an empty cell may mean no */
 		is_acceptable =
-			column->release != CATALOG_READER_RELEASE_LEVEL || !column->has_cells;
+			!column->has_cells || (column->release != CATALOG_READER_RELEASE_LEVEL &&
+					       column->release != CATALOG_READER_RELEASE_PUBLIC &&
+					       (column->release != CATALOG_READER_RELEASE_PUBLISH ||
+						column->is_release_likely));
 	else if (column->release == CATALOG_READER_RELEASE_STATE) /* "Ongoing", "Completed" */
 		is_acceptable = says_open(text) ||
 				(!column->has_secrets && !column->has_levels &&

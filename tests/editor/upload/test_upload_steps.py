@@ -196,6 +196,17 @@ def test_deciding_columns(amina: Browser) -> None:
     assert result(proceed(page, {"hold-2": None})) == {"unstated": "Wells · Staff"}
 
 
+def test_an_empty_cell_is_not_a_yes(amina: Browser) -> None:
+    """In a column that an update adds, only a clear yes starts as "No effect"."""
+    rows = ["ID,Title,Description", "1,Wells,Depths", "2,Lakes,Levels", "3,Rain,Totals"]
+    publish(review(upload(amina, "ticks.csv", "\n".join(rows).encode())))
+    for cells in (["Public", "x", "", ""], ["Public", "yes", "", "no"], ["Publish", "yes", "", "no"]):
+        page = access(upload(amina, "ticks.csv", "\n".join(map(",".join, zip(rows, cells))).encode()))
+        fields = page.form("/columns").fields
+        chosen = {cell: fields.get(name) for name, cell in meanings(page, {one: one for one in cells[1:]}).items()}
+        assert [cell for cell, meaning in chosen.items() if meaning == "none"] == [cells[1]], chosen
+
+
 def test_data(site: Site, amina: Browser) -> None:
     page = upload(amina, "survey.csv", SURVEY)
     assert page.form("/columns").fields["rows"] == "data", page
