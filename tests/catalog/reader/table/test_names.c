@@ -141,6 +141,8 @@ static void test_words_for_the_dataset_and_umlauts_do_not_matter(void **state)
 	reads("default.title", "title", "", 0); /* OpenDataSoft */
 	reads("dcat.contact_email", "contact.email", "", 0);
 	reads("resource_url", "distribution.accessURL", "", 0);
+	reads("distribution_issued", "distribution.issued", "", 0);
+	reads("distribution_modified", "distribution.modified", "", 0);
 	reads("https://example.org/dataset/title", NULL, "", 0);
 }
 
