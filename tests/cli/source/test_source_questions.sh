@@ -83,6 +83,7 @@ exits 0 source set v --answer 'value:DATASETCLASSIFICATIONNAME=Level 1=request'
 gives '[.questions[].name] == ["value:DATASETCLASSIFICATIONNAME=Level 0"]' source show v
 exits 0 publish levels.csv --source v
 says '1 published, 0 not published, 1 waiting, 1 question.'
+says '1 undecided'
 exits 0 source show v
 says 'Meanings of "DATASETCLASSIFICATIONNAME" on request Level 1 waiting any other value'
 fedcat export --format native | jq -es 'map(select(.id == "v-2"))[0].listing.extra.accessFee == "500 GBP a year"' >/dev/null ||

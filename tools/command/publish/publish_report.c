@@ -124,8 +124,11 @@ static struct catalog_value *left_out_kinds(const struct tools_publish_tally *ta
 	struct catalog_value *map = catalog_value_new_map();
 
 	for (size_t i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)
-		catalog_map_named(&map, catalog_reader_hidden_name((enum catalog_reader_hidden)i),
-				  catalog_value_new_int((int64_t)tally->left_out[i]));
+		catalog_map_count(&map, catalog_reader_hidden_name((enum catalog_reader_hidden)i),
+				  tally->left_out[i] -
+					  (i == CATALOG_READER_PRIVATE ? tally->undecided : 0));
+	if (tally->undecided > 0)
+		catalog_map_count(&map, "undecided", tally->undecided);
 	return map;
 }
 

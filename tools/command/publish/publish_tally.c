@@ -102,16 +102,21 @@ void tools_publish_tally_add(struct tools_publish_tally *tally,
 	tally->read++;
 	node_input_counts_record(&tally->input_counts, record);
 	if (record->hidden != CATALOG_READER_SHOWN) {
+		bool waits = record->hold.is_undecided && record->hidden == CATALOG_READER_PRIVATE;
+
 		tally->left_out[record->hidden]++;
+		tally->undecided += waits;
 		tools_publish_findings_add(
-			tally->finds, &(struct tools_publish_find){
-					      .what = "left out",
-					      .kind = catalog_reader_hidden_name(record->hidden),
-					      .file = tally->file,
-					      .place = record->place,
-					      .id = record->id,
-					      .path = record->hold.column,
-					      .found = record->hold.value});
+			tally->finds,
+			&(struct tools_publish_find){
+				.what = "left out",
+				.kind = waits ? "undecided"
+					      : catalog_reader_hidden_name(record->hidden),
+				.file = tally->file,
+				.place = record->place,
+				.id = record->id,
+				.path = record->hold.column,
+				.found = record->hold.value});
 		return;
 	}
 	tally->has_identifiers |= record->has_identifier;

@@ -30,6 +30,7 @@ struct tools_publish_tally {
 	uint64_t repeats; /* good records that equal an earlier one, and are not sent again */
 	uint64_t taken;   /* rejected, since another file has their id */
 	uint64_t left_out[CATALOG_READER_HIDDEN_COUNT];
+	uint64_t undecided; /* of those left out as private: they wait for an answer */
 	struct node_input_counts input_counts;
 	struct catalog_value *rejections;           /* a list of those reported individually */
 	struct catalog_value *withdrawals;          /* likewise: listed, and not public any more */
