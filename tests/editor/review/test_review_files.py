@@ -157,10 +157,12 @@ def test_undo_of_restriction(site: InboxSite, user: Browser) -> None:
     first, form = attached(site), user.get("/listing", {"id": "wells"}).form("review")
     review = form.submit({"/terms/access": "request"}, button="review")
     assert effects(review) == ["stopped"], review
+    assert "Scan results › Rows" in review.text and "Added Restricted" in review.text, review
+    assert "› added" not in review.text and "access-right" not in review.text, review
     publish(review)
     review = undo(user)
     assert len(review.all(".question")) == 1 and effects(review) == ["closed"], review
-    assert "Other details removed" in review.text and review.text.count(first["downloadURL"]) == 1, review
+    assert "Columns or other metadata removed" in review.text and review.text.count(first["downloadURL"]) == 1, review
     publish(review)
     assert attached(site) == first and served(site, first["downloadURL"]) is None
     form = user.get("/listing", {"id": "wells"}).form("review")

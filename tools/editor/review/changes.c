@@ -30,12 +30,14 @@
 #define MARKED_BYTES  24   /* shorter texts are read at a glance and get no marks */
 #define MACHINE       '|'  /* before the tag of a machine translation; it sorts after all tags */
 #define ODRL          "http://www.w3.org/ns/odrl/2/"
+#define AUTHORITY     "http://publications.europa.eu/resource/authority/"
 
 struct writer {
 	struct node_page *page;
 	struct node_view *list;
 	size_t room_bytes; /* SIZE_MAX: no limit */
 	bool is_abridged;
+	bool is_in_scan; /* the current change is within scan results */
 };
 
 const char *editor_changes_label(const struct node_page *page,
@@ -138,9 +140,33 @@ static void add_step(struct writer *writer, struct node_view *path,
 		node_view_print(path, NULL, "%.*s…", (int)character_start(name, NAME_BYTES), name);
 }
 
-/* The label of a key that fedcat itself stores in "extra", or NULL. */
-static const char *own_label(const struct editor_diff_step *step)
+static bool is_in_scan(const struct writer *writer, const struct editor_diff_step *steps,
+		       size_t depth)
 {
+	for (size_t i = 0; i < depth; i++)
+		if (steps[i].key != NULL && strcmp(steps[i].key, CATALOG_SCANNED_KEY) == 0)
+			return true;
+	return writer->is_in_scan;
+}
+
+/* A scan's list "added" only names values that are shown themselves. */
+static bool is_internal(const struct writer *writer, const struct editor_diff_step *steps,
+			size_t depth)
+{
+	return depth > 0 && steps[depth - 1].key != NULL &&
+	       strcmp(steps[depth - 1].key, "added") == 0 && is_in_scan(writer, steps, depth);
+}
+
+/* The label of a key that fedcat itself stores in "extra" or in scan results, or NULL. */
+static const char *own_label(const struct editor_diff_step *step, bool is_of_scan)
+{
+	static const char *const scan_keys[][2] = {
+		{"date", NODE_WORDS("Date")},         {"rows", NODE_WORDS("Rows")},
+		{"size", NODE_WORDS("Size")},         {"sha256", NODE_WORDS("Checksum")},
+		{"dialect", NODE_WORDS("Format")},    {"delimiter", NODE_WORDS("Separator")},
+		{"encoding", NODE_WORDS("Encoding")}, {"header_row", NODE_WORDS("Heading row")},
+		{"table", NODE_WORDS("Table")},       {"format", NODE_WORDS("Format")},
+		{"sheet", NODE_WORDS("Sheet")},       {"headings", NODE_WORDS("Columns")}};
 	static const char *const keys[][2] = {
 		{CATALOG_SCANNED_KEY, NODE_WORDS("Scan results")},
 		{CATALOG_COLUMNS_KEY, NODE_WORDS("Columns")},
@@ -153,6 +179,9 @@ static const char *own_label(const struct editor_diff_step *step)
 	for (size_t i = 0; step->key != NULL && i < COUNT(keys); i++)
 		if (strcmp(step->key, keys[i][0]) == 0)
 			return keys[i][1];
+	for (size_t i = 0; is_of_scan && step->key != NULL && i < COUNT(scan_keys); i++)
+		if (strcmp(step->key, scan_keys[i][0]) == 0)
+			return scan_keys[i][1];
 	return NULL;
 }
 
@@ -169,11 +198,15 @@ static const struct catalog_property *add_path(struct writer *writer, struct nod
 	const struct catalog_property *property = NULL;
 
 	for (size_t i = 0; i < depth; i++) {
-		const char *label = i == 0 || is_extra(&steps[i - 1]) ? own_label(&steps[i]) : NULL;
+		bool is_of_scan = is_in_scan(writer, steps, i);
+		const char *label = i == 0 || is_of_scan || is_extra(&steps[i - 1])
+					    ? own_label(&steps[i], is_of_scan)
+					    : NULL;
 
 		if (label != NULL)
 			node_page_label(writer->page, path, NULL, label);
-		else if (i + 1 == depth || !is_extra(&steps[i]) || own_label(&steps[i + 1]) == NULL)
+		else if (i + 1 == depth || !is_extra(&steps[i]) ||
+			 own_label(&steps[i + 1], false) == NULL)
 			add_step(writer, path, property, &steps[i]);
 		(void)spend(writer, ENTRY_BYTES); /* a label is never cut */
 		if (steps[i].key != NULL)
@@ -277,18 +310,25 @@ static void add_value(struct writer *writer, struct node_view *line,
 	struct node_view *runs = node_view_list(line, "runs");
 	struct catalog_buffer json = {0};
 	char room[NODE_LOCALE_NAME_BYTES];
+	const char *name =
+		catalog_value_text_len(value) > 0
+			? name_of_code(writer->page, property, catalog_value_text(value), room)
+			: "";
 
+	/* The name of a standard term says all that its URL does. */
+	if (name[0] != '\0' &&
+	    strncmp(catalog_value_text(value), AUTHORITY, strlen(AUTHORITY)) == 0) {
+		text.bytes = (const uint8_t *)name;
+		name = "";
+		marks = NULL;
+	}
 	if (catalog_value_type(value) == CATALOG_VALUE_BOOL)
 		text.bytes = (const uint8_t *)node_words_text(
 			writer->page->words,
 			catalog_value_bool(value) ? NODE_WORDS("Yes") : NODE_WORDS("No"));
 	if (text.bytes != NULL)
 		text.len = strlen((const char *)text.bytes);
-	node_view_text(
-		line, "meaning",
-		catalog_value_text_len(value) > 0
-			? name_of_code(writer->page, property, catalog_value_text(value), room)
-			: "");
+	node_view_text(line, "meaning", name);
 	if (text.len == 0) {
 		if (catalog_json_write(value, CATALOG_JSON_COMPACT, &json) != 0)
 			node_view_fail(line);
@@ -311,6 +351,8 @@ static void add_lines(struct writer *writer, struct node_view *lines,
 	enum catalog_value_type first = catalog_value_type(catalog_value_first(value));
 	struct node_view *line;
 
+	if (is_internal(writer, steps, depth))
+		return;
 	if (catalog_value_count(value) == 0 ||
 	    (!is_map && first != CATALOG_VALUE_STRING && first != CATALOG_VALUE_MAP)) {
 		if (spend(writer, ENTRY_BYTES) == 0)
@@ -389,10 +431,14 @@ static int add_change(void *context, const struct editor_diff_change *change)
 	struct node_view *view;
 	int r;
 
+	writer->is_in_scan = false;
+	if (is_internal(writer, change->steps, change->depth))
+		return 0;
 	if (spend(writer, ENTRY_BYTES) < ENTRY_BYTES)
 		return -ECANCELED;
 	view = node_view_map(writer->list, NULL);
 	property = add_path(writer, view, change->steps, change->depth);
+	writer->is_in_scan = is_in_scan(writer, change->steps, change->depth);
 	r = find_marks(change, marks);
 	node_view_flag(view, "by_words", r == 0);
 	for (size_t side = 0; side < 2; side++) {
@@ -424,7 +470,7 @@ void editor_changes_add_value(struct node_page *page, struct node_view *view,
 			      const struct catalog_property *property,
 			      const struct catalog_value *value)
 {
-	struct writer writer = {page, node_view_list(view, "lines"), SIZE_MAX, false};
+	struct writer writer = {page, node_view_list(view, "lines"), SIZE_MAX, false, false};
 	struct editor_diff_step steps[CATALOG_VALUE_DEPTH_MAX + 1];
 
 	if (value != NULL)
@@ -461,7 +507,8 @@ void editor_changes_add(struct node_page *page, struct node_view *view,
 			enum editor_changes_detail detail)
 {
 	struct writer writer = {page, node_view_list(view, "changes"),
-				detail == EDITOR_CHANGES_BRIEF ? BRIEF_BYTES : SIZE_MAX, false};
+				detail == EDITOR_CHANGES_BRIEF ? BRIEF_BYTES : SIZE_MAX, false,
+				false};
 	struct catalog_value *old = NULL, *new = NULL;
 	int r = move_translations(&before, &old);
 

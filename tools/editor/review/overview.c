@@ -410,9 +410,11 @@ static void add_heading(struct editor_review *review, struct node_view *view,
 			       ? "held"
 			       : list->kind_name);
 	node_view_text(view, "property",
-		       list->property != NULL
-			       ? editor_changes_label(&review->request->page, list->property)
-			       : "");
+		       list->property == NULL ? ""
+		       : list->property->type == CATALOG_PROPERTY_MAP
+			       ? node_words_text(review->request->page.words,
+						 NODE_WORDS("Columns or other metadata"))
+			       : editor_changes_label(&review->request->page, list->property));
 	node_view_number(view, "total", (int64_t)(is_question ? list->count : list->open_count));
 	node_view_number(view, "size", (int64_t)list->count);
 	node_view_number(view, "open_count", (int64_t)list->open_count);
