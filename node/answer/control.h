@@ -86,7 +86,7 @@
  * growth   {} -> {points: [{time, listings}]}.  How many listings there were, at most 200 points, the
  *          last as of now
  * harvests {} -> {harvests: [{name, began: time|null (it has not run), late (it should have run
- *          again long ago), new, changed, withdrawn, trouble: text|null, failed, began_s,
+ *          again long ago), new, changed, withdrawn, trouble: text|null, failed, waits, began_s,
  *          succeeded_s (seconds since 1970; 0: never)}]}.  What `fedcat harvest`
  *          publishes by itself, and how the last run of each went
  * prove    {member, id, [absent], [entry: index]} -> {member, id, claim: "current"|"withdrawn"|

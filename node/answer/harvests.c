@@ -9,6 +9,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "node/answer/answer.h"
 #include "node/answer/source.h"
 #include "node/home/config_file.h"
@@ -108,6 +109,17 @@ int64_t node_harvests_succeeded_s(const struct catalog_value *report)
 	return catalog_value_get_int(report, has_failed ? "succeeded_s" : "began_s", 0);
 }
 
+bool node_harvests_waits(const struct catalog_value *report)
+{
+	const struct catalog_value *error =
+		catalog_value_get(catalog_value_get(report, "problem"), "error");
+
+	return strcmp(catalog_value_get_text(error, "code"), "refused") == 0 &&
+	       catalog_values_find(
+		       catalog_value_get(catalog_value_get(report, "answer"), "questions"), "name",
+		       "missing") != NULL;
+}
+
 void node_harvests_redact(const char *text, char ret_text[NODE_ERROR_BYTES])
 {
 	bool is_in_url = false;
@@ -136,15 +148,6 @@ void node_harvests_redact(const char *text, char ret_text[NODE_ERROR_BYTES])
 	ret_text[len] = '\0';
 }
 
-static bool is_listed(const struct catalog_value *list, const char *name)
-{
-	for (size_t i = 0; i < catalog_value_count(list); i++)
-		if (strcmp(catalog_value_get_text(catalog_value_at(list, i, NULL), "name"), name) ==
-		    0)
-			return true;
-	return false;
-}
-
 /* Takes report. */
 static int add_source(struct catalog_value *list, const char *name, struct catalog_value *report)
 {
@@ -164,6 +167,7 @@ static int add_source(struct catalog_value *list, const char *name, struct catal
 	catalog_map_value(&fields, "succeeded_s",
 			  catalog_value_new_int(node_harvests_succeeded_s(report)));
 	catalog_map_bool(&fields, "failed", has_failed);
+	catalog_map_bool(&fields, "waits", node_harvests_waits(report));
 	catalog_map_bool(&fields, "late", is_late(report, (int64_t)time(NULL)));
 	catalog_map_count(&fields, "new", catalog_value_get_count(answer, "new"));
 	catalog_map_count(&fields, "changed", catalog_value_get_count(answer, "changed"));
@@ -193,7 +197,7 @@ static int add_portals(struct catalog_value *list, const struct node_control_opt
 		char began[CATALOG_DATE_BYTES_MAX + 1];
 		struct catalog_value *report;
 
-		if (portal == NULL || is_listed(list, name))
+		if (portal == NULL || catalog_values_find(list, "name", name) != NULL)
 			continue;
 		report = node_harvests_report(options->dir, name);
 		if (strcmp(catalog_value_get_text(report, "url"),
@@ -232,7 +236,7 @@ int node_harvests_answer(const struct node_control_options *options,
 			node_config_file_harvest(file.section != NULL ? file.section : "");
 
 		if (name != NULL && catalog_value_count(list) < NODE_HARVESTS_MAX &&
-		    !is_listed(list, name))
+		    catalog_values_find(list, "name", name) == NULL)
 			r = add_source(list, name, node_harvests_report(options->dir, name));
 	}
 	if (r == 0 && options->dir != NULL && options->member != NULL)

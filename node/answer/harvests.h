@@ -30,6 +30,9 @@ void node_harvests_forget(const char *dir, const struct catalog_value *all, cons
  * none is known. */
 int64_t node_harvests_succeeded_s(const struct catalog_value *report);
 
+/* Whether the last run only waits for someone to confirm its withdrawals. */
+bool node_harvests_waits(const struct catalog_value *report);
+
 /* Copy a message without the user names, passwords and queries of its URLs, which may be secret. */
 void node_harvests_redact(const char *text, char ret_text[NODE_ERROR_BYTES]);
 

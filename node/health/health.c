@@ -112,7 +112,10 @@ static void check_harvests(const struct catalog_value *list, bool has_harvester,
 		if (!failed && !catalog_value_get_bool(one, "late"))
 			continue;
 		node_finding_add(findings, at, NODE_FINDING_DEGRADED, "the harvest %s %s%s", name,
-				 failed ? "failed: " : "is overdue",
+				 catalog_value_get_bool(one, "waits")
+					 ? "is waiting for a decision: "
+				 : failed ? "failed: "
+					  : "is overdue",
 				 catalog_value_get_text(one, "trouble"));
 		(void)snprintf(findings[at].id, sizeof findings[at].id, "harvest:%s", name);
 		findings[at++].advice = "See 'fedcat harvests'.";

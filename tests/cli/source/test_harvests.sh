@@ -60,6 +60,8 @@ fedcat harvest --once portal --dir "$dir" >out 2>&1 && fail "withdrew more than 
 [ "$(grep -c "^portal: " told)" -eq 1 ] || fail "told again: $(cat told)"
 [ "$(metric failing portal)" -eq 1 ] && [ "$(metric last_success_timestamp_seconds portal)" -gt 0 ] ||
 	fail "the last success is forgotten after two failures"
+fedcat health --dir "$dir" >out || :
+grep -q "harvest portal is waiting for a decision" out || fail "the guard is called a failure: $(cat out)"
 grep -q "fedcat harvest --once --yes portal" told || fail "no advice: $(cat told)"
 fedcat harvest --once --yes portal --dir "$dir" >out || fail "not withdrawn: $(cat out)"
 [ "$(ask nbs .listings)" -eq 23 ] || fail "not withdrawn with --yes"

@@ -918,7 +918,9 @@ static int list_table(const struct tools_call *call, const char *dir, const stru
 
 		if (catalog_value_get_int(kept, "status", 0) != 0) {
 			summarise_report(kept, text);
-			tools_terminal_say(&call->out, "\n%s failed: %s", plan->sources[i].name,
+			tools_terminal_say(&call->out, "\n%s %s: %s", plan->sources[i].name,
+					   node_harvests_waits(kept) ? "is waiting for a decision"
+								     : "failed",
 					   text);
 		}
 		catalog_value_free(kept);

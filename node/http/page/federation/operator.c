@@ -76,7 +76,7 @@ static void add_needs(struct node_view *needs, const struct catalog_value *statu
 		      const struct catalog_value *harvests)
 {
 	const struct catalog_value *members = catalog_value_get(status, "members");
-	int64_t silent = 0, overdue = 0, failed = 0;
+	int64_t silent = 0, overdue = 0, failed = 0, waiting = 0;
 
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
@@ -87,7 +87,9 @@ static void add_needs(struct node_view *needs, const struct catalog_value *statu
 	for (size_t i = 0; i < catalog_value_count(harvests); i++) {
 		const struct catalog_value *one = catalog_value_at(harvests, i, NULL);
 
-		failed += catalog_value_get_text(one, "trouble")[0] != '\0' ||
+		waiting += catalog_value_get_bool(one, "waits");
+		failed += (catalog_value_get_text(one, "trouble")[0] != '\0' &&
+			   !catalog_value_get_bool(one, "waits")) ||
 			  catalog_value_get_bool(one, "late");
 	}
 	add_own_needs(needs, status);
@@ -101,6 +103,7 @@ static void add_needs(struct node_view *needs, const struct catalog_value *statu
 	add_need(needs, "silent", silent);
 	add_need(needs, "overdue", overdue);
 	add_need(needs, "harvests", failed);
+	add_need(needs, "withdrawals", waiting);
 }
 
 /* Whether the needs above, if there are any, already describe the cause of a check's finding. */
