@@ -91,7 +91,8 @@ static void add_filter(struct node_page *page, struct node_view *list, const cha
 	node_page_target(page, view, "url", "/", without, 2);
 	node_page_label(page, view, "label", title);
 	node_view_text(view, "value", value);
-	node_view_flag(view, "plain", catalog_one_of_words(name, "availability place format"));
+	node_view_flag(view, "plain",
+		       catalog_one_of_words(name, "availability place industry format"));
 	node_view_flag(view, "numeric", is_number);
 }
 
