@@ -12,7 +12,7 @@
 #define NODE_STATE_DECISIONS "decisions"
 #define NODE_STATE_RESTORING "restoring"
 #define NODE_STATE_LINK_DIR  "link-check"
-/* The public halves of the kept keys in the last backup, 32 bytes each. */
+/* The public keys in the last backup; see node/health/setup.c. */
 #define NODE_STATE_KEYS_SAVED "keys-saved"
 /* The attached files that the last backup found damaged, one relative path per line. */
 #define NODE_STATE_DAMAGED_FILES "damaged-files"
