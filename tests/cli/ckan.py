@@ -204,8 +204,7 @@ def pages(base: str) -> None:
                            ("/dataset/nbs_none.ttl", 404), ("/dataset?colour=blue", 400),
                            ("/dataset?sort=name+asc", 400), ("/catalog.nt?page=0", 400)):
         assert follow(base, target)[0] == status, target
-    # Two listings state a place without a known country, so they are not in their member's country.
-    for query, counts in ("", [2, 2, 1, 0]), ("&member=nbs", [2, 2, 0]), ("&country=KE", [2, 1, 0]):
+    for query, counts in ("", [2, 2, 1, 0]), ("&member=nbs", [2, 2, 0]), ("&country=KE", [2, 2, 1, 0]):
         bodies = [follow(base, f"/catalog.nt?limit=2&page={n + 1}{query}")[2] for n in range(len(counts))]
         found = [[line for line in body.splitlines() if line.endswith("dcat#Dataset> .")] for body in bodies]
         assert [len(one) for one in found] == counts and len(set(sum(found, []))) == sum(counts), (query, found)

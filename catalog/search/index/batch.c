@@ -150,14 +150,14 @@ static int end(struct catalog_index_batch *batch, const struct catalog_member *m
 	if (r == 0 && member->sector[0] != '\0')
 		r = catalog_index_words_add_value(batch->own, CATALOG_INDEX_FACET_SECTOR,
 						  member->sector);
-	if (r == 0 && placed.is_silent && member->country[0] != '\0')
+	if (r == 0 && !placed.has_country && member->country[0] != '\0')
 		r = catalog_index_words_add_value(batch->own, CATALOG_INDEX_FACET_COUNTRY,
 						  member->country);
 	if (r == 0 && placed.is_silent)
 		r = catalog_index_default_place_get(batch->txn, member->index, place);
 	if (r == 0 && place[0] != '\0')
 		r = catalog_index_words_add_value(batch->own, CATALOG_INDEX_FACET_PLACE, place);
-	if (r == 0 && place[0] != '\0')
+	if (r == 0 && place[0] != '\0' && !placed.has_country)
 		r = catalog_index_words_add_value(batch->own, CATALOG_INDEX_FACET_COUNTRY, place);
 	return r;
 }

@@ -387,8 +387,12 @@ static int each_value(void *arg, enum catalog_index_facet facet, const char *tex
 	uint8_t kind = (uint8_t)facet;
 	int r;
 
-	if (facet == CATALOG_INDEX_FACET_COUNTRY && (r = add_regions(words, text, len)) != 0)
-		return r;
+	if (facet == CATALOG_INDEX_FACET_COUNTRY) {
+		words->placed[words->count - 1].has_country = true;
+		r = add_regions(words, text, len);
+		if (r != 0)
+			return r;
+	}
 	words->folded.len = 0;
 	if ((r = catalog_buffer_append(&words->folded, front, sizeof front)) != 0 ||
 	    (r = catalog_buffer_append(&words->folded, &kind, 1)) != 0)

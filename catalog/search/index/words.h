@@ -56,13 +56,14 @@ int catalog_index_words_sort(struct catalog_index_words *words);
 size_t catalog_index_words_bytes(const struct catalog_index_words *words);
 
 /* How many slots; the languages of the texts (catalog/index_text); of a slot, its numbers and
- * whether a place was named. */
+ * whether a country was named. */
 uint32_t catalog_index_words_count(const struct catalog_index_words *words);
 uint32_t catalog_index_words_languages(const struct catalog_index_words *words);
 
 /* What a listing says about its place; its member supplies the rest. */
 struct catalog_index_words_placed {
-	bool is_silent; /* as in struct catalog_index_derive_places */
+	bool has_country; /* a value of the facet "country" */
+	bool is_silent;   /* as in struct catalog_index_derive_places */
 };
 const struct catalog_index_numbers *
 catalog_index_words_of(const struct catalog_index_words *words, uint32_t slot,

@@ -332,11 +332,9 @@ static void test_the_origin_of_a_harvested_listing_is_not_the_member(void **stat
 	get("/search.csv?q=prison&country=AR");
 	expect_text("\"Argentine prison census\",\"law.example\",\"AR\",");
 	get("/search.csv?q=prison&country=KE");
-	assert_null(strstr(f.body, "Prison census")); /* its box is in Germany */
-	assert_null(strstr(f.body, "Argentine"));
-	get("/search.csv?q=prison");
 	expect_text("\"Prison census\"");
-	assert_null(strstr(f.body, "\"KE\""));
+	assert_null(strstr(f.body, "Argentine"));
+	assert_null(strstr(f.body, "\"KE\"")); /* its box is in Germany */
 	expect_on_page("/?q=prison", "//span[@class = 'by']/span/bdi[. = 'law.example']");
 	expect_on_page("/", "//p[@class = 'by meta']/span/bdi[. = 'law.example']");
 	expect_on_page("/listing/nbs/box", "//section[@class = 'like']//small[. = 'law.example']");

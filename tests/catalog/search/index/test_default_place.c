@@ -4,7 +4,6 @@
 
 #include <sodium.h>
 
-#include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/ledger/charter/founding.h"
 #include "catalog/ledger/log/details.h"
@@ -80,10 +79,10 @@ static void finish(struct catalog_publisher *publisher)
 	catalog_publisher_free(publisher);
 }
 
-/* Takes the listing. */
-static void publish_listing(uint32_t log, unsigned first, unsigned count,
-			    struct catalog_value *listing)
+static void publish(uint32_t log, unsigned first, unsigned count, const char *title)
 {
+	struct catalog_value *listing =
+		catalog_map_of("title", catalog_map_of("en", catalog_value_new_string(title)));
 	struct catalog_publisher *publisher = begin(log);
 	enum catalog_publisher_outcome outcome;
 	char id[32];
@@ -95,13 +94,6 @@ static void publish_listing(uint32_t log, unsigned first, unsigned count,
 	}
 	finish(publisher);
 	catalog_value_free(listing);
-}
-
-static void publish(uint32_t log, unsigned first, unsigned count, const char *title)
-{
-	publish_listing(
-		log, first, count,
-		catalog_map_of("title", catalog_map_of("en", catalog_value_new_string(title))));
 }
 
 static void set_place(uint32_t log, const char *code)
@@ -126,8 +118,11 @@ static int step(void)
 	return catalog_index_default_place_step(f.store, f.charter, &f.turn);
 }
 
-static uint64_t total_of(struct catalog_query query)
+/* Count the listings of a place, or all for NULL. */
+static uint64_t found(const char *place)
 {
+	struct catalog_query query = {
+		.text = "", .limit = 1, .values[CATALOG_INDEX_FACET_PLACE] = place};
 	struct catalog_found result;
 	struct catalog_txn *txn;
 	const char *why;
@@ -139,13 +134,6 @@ static uint64_t total_of(struct catalog_query query)
 	catalog_index_found_close(&result);
 	catalog_store_end(txn);
 	return total;
-}
-
-/* Count the listings of a place, or all for NULL. */
-static uint64_t found(const char *place)
-{
-	return total_of((struct catalog_query){
-		.text = "", .limit = 1, .values[CATALOG_INDEX_FACET_PLACE] = place});
 }
 
 /* The document of the first indexed entry from index on.  Reindexing gives it another number. */
@@ -231,30 +219,8 @@ static void test_superseded_entries_cost_no_step(void **state)
 	assert_int_equal(found("TZ"), STEP / 4);
 }
 
-static void test_only_a_listing_without_a_place_has_the_members_country(void **state)
-{
-	static const char *const placed[] = {
-		"{\"title\":{\"en\":\"Ice\"},\"spatial\":[{\"bbox\":[-10,80,10,85]}]}",
-		"{\"title\":{\"en\":\"Fish\"},\"spatial\":[{\"name\":{\"en\":\"Open sea\"}}]}",
-		"{\"title\":{\"en\":\"Rivers of Europe\"}}"};
-
-	(void)state;
-	publish(FIRST, 0, 1, "Wells");
-	for (unsigned i = 0; i < sizeof placed / sizeof *placed; i++) {
-		struct catalog_span json = {(const uint8_t *)placed[i], strlen(placed[i])};
-		struct catalog_value *listing;
-
-		assert_int_equal(catalog_json_read(json, &listing, NULL), 0);
-		publish_listing(FIRST, 1 + i, 1, listing);
-	}
-	assert_int_equal(found(NULL), 4);
-	assert_int_equal(total_of((struct catalog_query){.text = "country:UG", .limit = 1}), 1);
-	assert_int_equal(total_of((struct catalog_query){.text = "region:Africa", .limit = 1}), 1);
-}
-
 #define PLACE_TEST(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
 TEST_MAIN("default_place", PLACE_TEST(test_only_affected_listings_are_reindexed),
 	  PLACE_TEST(test_changes_are_coalesced), PLACE_TEST(test_members_take_turns),
-	  PLACE_TEST(test_superseded_entries_cost_no_step),
-	  PLACE_TEST(test_only_a_listing_without_a_place_has_the_members_country))
+	  PLACE_TEST(test_superseded_entries_cost_no_step))
