@@ -385,6 +385,15 @@ static void tell(struct catalog_odrl_told *told, enum catalog_odrl_answer answer
 	say_rule(&said, "", rule);
 }
 
+/* Report a prohibition that may cover the request.  The text of a rule names its purposes and
+ * places, so only another constraint is called a condition. */
+static void tell_doubt(struct catalog_odrl_told *told, const struct rule *rule)
+{
+	tell(told, CATALOG_ODRL_DOUBTFUL, rule->other ? "policy-prohibits-if" : "policy-prohibits",
+	     rule);
+	told->why = "policy-prohibits-if";
+}
+
 static void tell_conflict(struct catalog_odrl_told *told, const struct rule *permission,
 			  const struct rule *prohibition)
 {
@@ -443,17 +452,16 @@ static void answer_policy(struct catalog_span rules, char strategy,
 	}
 	if (judged.prohibited == FITS_PERHAPS && strategy != 'p') {
 		if (judged.permitted == FITS_NOT || !only_commerce) {
-			tell(told, CATALOG_ODRL_DOUBTFUL, "policy-prohibits-if",
-			     &judged.prohibition);
+			tell_doubt(told, &judged.prohibition);
 			return;
 		}
 		told->terms |= CATALOG_LICENCES_NO_COMMERCE;
 	}
 	if (judged.near.text.len > 0 && (strategy != 'p' || judged.permitted == FITS_NOT)) {
-		tell(told, CATALOG_ODRL_DOUBTFUL,
-		     holds(&judged.near, question) == FITS ? "policy-prohibits"
-							   : "policy-prohibits-if",
-		     &judged.near);
+		if (holds(&judged.near, question) == FITS)
+			tell(told, CATALOG_ODRL_DOUBTFUL, "policy-prohibits", &judged.near);
+		else
+			tell_doubt(told, &judged.near);
 		return;
 	}
 	if (judged.permitted == FITS_NOT) {

@@ -188,12 +188,14 @@ static void add_custom_countries(int *error, struct catalog_value *terms,
 	catalog_value_free(codes[1]);
 }
 
-/* Answer each purpose for a country in which use is not prohibited. */
-static void add_answers(int *error, struct catalog_value *terms,
-			const struct catalog_value *listing, bool is_custom)
+/* Answer each purpose for a country in which use is not prohibited.  Returns the conditions of the
+ * permitted purposes, as in struct catalog_use. */
+static unsigned add_answers(int *error, struct catalog_value *terms,
+			    const struct catalog_value *listing, bool is_custom)
 {
 	struct catalog_value *answers = catalog_value_take(terms, "purposes");
 	const char *country = NULL, *purpose;
+	unsigned conditions = 0;
 
 	for (size_t i = 0; !is_custom && country == NULL && i < catalog_countries_count; i++)
 		if (catalog_value_get(terms, "countries") != NULL &&
@@ -211,8 +213,11 @@ static void add_answers(int *error, struct catalog_value *terms,
 			put_text(error, answers, purpose, "prohibited");
 		else if (use.answer == CATALOG_USE_YES && !is(answers, purpose, "prohibited"))
 			put_text(error, answers, purpose, "permitted");
+		if (use.answer == CATALOG_USE_YES)
+			conditions |= use.terms;
 	}
 	catalog_map_put(error, terms, "purposes", answers);
+	return conditions;
 }
 
 /* If the licences of the files replace the dataset's, name theirs, or none if they differ. */
@@ -282,8 +287,10 @@ static void add_credits(int *error, struct catalog_value *lines, const struct ca
 	}
 }
 
-/* Add "reason", "duties" and "attribution", from the same decision that the page shows. */
-static void add_duties(int *error, struct catalog_value *terms, const struct catalog_value *listing)
+/* Add "reason", "duties" and "attribution", from the same decision that the page shows.  If
+ * the answer depends on the purpose or country, the conditions of the permitted purposes apply. */
+static void add_duties(int *error, struct catalog_value *terms, const struct catalog_value *listing,
+		       unsigned conditions)
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	struct catalog_value *duties = catalog_value_new_list(), *lines = catalog_value_new_list();
@@ -294,7 +301,8 @@ static void add_duties(int *error, struct catalog_value *terms, const struct cat
 	if ((told.use.source == CATALOG_USE_BY_LICENCE || strcmp(told.why, "own-terms") == 0) &&
 	    !is_quoted(terms, "licence", told.by) && !is_quoted(terms, "conditions", told.by))
 		put_text(error, terms, "reason", told.reason);
-	for (size_t i = 0; (word = catalog_use_term(told.use.terms, i)) != NULL; i++)
+	conditions = told.use.terms | (told.use.answer != CATALOG_USE_YES ? conditions : 0);
+	for (size_t i = 0; (word = catalog_use_term(conditions, i)) != NULL; i++)
 		catalog_map_push(error, duties, catalog_value_new_string(word));
 	add_credits(error, lines, listing);
 	for (size_t i = 0; i < catalog_value_count(files); i++)
@@ -311,6 +319,7 @@ struct catalog_value *catalog_terms_statement(const struct catalog_value *listin
 {
 	const struct catalog_value *rules;
 	struct catalog_buffer words = {0};
+	unsigned conditions = 0;
 	int r = 0;
 	struct catalog_value *custom = catalog_value_new_list(),
 			     *terms = read_terms(&r, listing, custom, &rules);
@@ -325,11 +334,11 @@ struct catalog_value *catalog_terms_statement(const struct catalog_value *listin
 				catalog_value_new_string_n((const char *)words.bytes, words.len));
 	}
 	if (r == 0)
-		add_answers(&r, terms, listing, catalog_value_count(custom) > 0);
+		conditions = add_answers(&r, terms, listing, catalog_value_count(custom) > 0);
 	if (r == 0 && catalog_value_count(catalog_value_get(listing, "distribution")) > 0)
 		name_file_licence(&r, terms, listing);
 	if (r == 0)
-		add_duties(&r, terms, listing);
+		add_duties(&r, terms, listing, conditions);
 	/* The stored terms are no offer while the publisher takes no requests. */
 	if (r == 0 && is(terms, "access", "none") &&
 	    !catalog_value_get_bool(terms, "requestable")) {

@@ -179,7 +179,7 @@ static void add_texts(const struct node_page *page, struct node_view *view,
 		(r != 0 || strstr(catalog_value_get_text(because, "by"), licence.name) == NULL);
 	node_view_flag(view, "conditional",
 		       has_rights || catalog_value_get_bool(terms, "contract") ||
-			       catalog_value_count(catalog_value_get(because, "terms")) > 0);
+			       catalog_value_get(terms, "duties") != NULL);
 	if (has_rights && r == 0 && catalog_url_check(rights) == 0)
 		node_page_link(view, "rights", rights, licence.name);
 	else if (has_rights)
@@ -199,10 +199,9 @@ void node_terms_add_statement(struct node_page *page, struct node_view *view,
 			      const struct catalog_value *use, const struct catalog_value *listing)
 {
 	const struct catalog_value *because = catalog_value_get(use, "because");
-	const struct catalog_value *duties = catalog_value_get(because, "terms");
 	const char *url = catalog_value_get_text(use, "url");
 	struct catalog_value *terms = catalog_terms_statement(listing);
-	const struct catalog_value *lines;
+	const struct catalog_value *duties = catalog_value_get(terms, "duties"), *lines;
 	struct node_view *list;
 
 	if (terms == NULL)

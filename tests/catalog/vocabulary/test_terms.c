@@ -193,6 +193,10 @@ static void test_summary_has_every_condition(void **state)
 		 "Some files have no licence; the other files use CC0 1.0. This"},
 		{"{'distribution':[{'license':'CC0','rights':{'en':'Staff only'}}]}",
 		 "Custom terms apply: Staff only. This"},
+		{"{'license':'CC BY-SA "
+		 "4.0','policy':[{'prohibition':[{'action':'use','constraint':[{"
+		 "'leftOperand':'purpose','operator':'eq','rightOperand':'ai-training'}]}]}]}",
+		 "Credit the source. Share derived works under the same licence."},
 		{"{'license':'CC0'}", "research. Licence: CC0. This"},
 		{"{'license':'CC0','rights':{'und':'http://dcat-ap.ch/vocabulary/licenses/"
 		 "terms_by_ask'}}",

@@ -63,6 +63,9 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 		 NULL, "noncommercial", NULL, "Usage policy: permitted: use, but not: sell.", NULL},
 		{"{'policy':{'prohibition':{'action':'read'}}}", NULL, "ask", NULL,
 		 "Usage policy: prohibited: read.", NULL},
+		{"{'policy':{'prohibition':{'action':'use','constraint':{'leftOperand':'purpose',"
+		 "'operator':'eq','rightOperand':'research'}}}}",
+		 NULL, "ask", NULL, "Usage policy: prohibited: use for research.", NULL},
 		{"{'license':'MIT; see the website'}", NULL, "ask", NULL,
 		 "Custom terms apply: MIT; see the website", NULL},
 		{"{'license':'Open data'}", NULL, "ask", "Check with the publisher",
