@@ -121,7 +121,7 @@ def test_standing(amina: Browser, passkey: Passkey) -> None:
         assert text in page.all("#decisions")[0].text, page
     for link, text in zip(page.all("#decisions")[0].all("a"), ("Readmission", "Suspension", "Renaming"), strict=True):
         decided = amina.get(link.attrs["href"])
-        assert text in decided.all("h1")[0].text and "Statistics" in decided.all("#in-favour")[0].text, decided
+        assert text in decided.all("h1")[0].text, decided
 
 
 def check_counts(officer: Browser, heading: str, in_register: str) -> None:
@@ -143,7 +143,7 @@ def test_delisting(site: Site, amina: Browser, passkey: Passkey) -> None:
         assert "Patients a/b&c Reason" in page.submit(CHECK, {"id": text}).text, text
         for refused in (other.submit(CHECK, {"reason": "legal", "id": text}),
                         amina.get(COUNCIL + "/propose", {"verb": "relist", "member": "moh", "id": text})):
-            assert problem(refused) == "other-member" and "Statistics (nbs). Start" in refused.text, refused
+            assert problem(refused) == "other-member" and "to Statistics (nbs). Start" in refused.text, refused
     for text in ("https://data.example.org/members/nbs", "https://data.example.org/listing/nbs/", "urn:fedcat:0:nbs:a"):
         assert problem(page.submit(CHECK, {"id": text})) == "unknown-listing"
     assert "no published dataset" in page.submit(CHECK, {"id": "not/arrived"}).text

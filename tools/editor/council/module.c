@@ -16,7 +16,6 @@
 #include "catalog/ledger/council/motion.h"
 #include "catalog/model/entry.h"
 #include "catalog/vocabulary/fold.h"
-#include "node/health/seats.h"
 #include "node/http/page/amendment.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/desk/module.h"
@@ -539,26 +538,6 @@ static void add_seats(const struct editor_request *request, struct node_view *vi
 		       missing == 1 && !catalog_value_get_bool(motion, "council_changes"));
 }
 
-/* List the signers of an amendment.  The council or their keys may have changed since. */
-static void add_signers(const struct catalog_charter *charter, struct node_view *list,
-			uint64_t number)
-{
-	const struct catalog_member *owners[CATALOG_AMENDMENT_SIGNATURES_MAX];
-	struct catalog_amendment amendment;
-
-	if (number > catalog_charter_number(charter) ||
-	    catalog_amendment_decode(catalog_charter_amendment(charter, number), &amendment) != 0)
-		return;
-	for (size_t i = 0, first; i < amendment.signature_count; i++) {
-		owners[i] = node_seats_owner(charter, &amendment.signatures[i].key);
-		for (first = 0; owners[first] != owners[i];)
-			first++;
-		if (owners[i] == NULL || first == i) /* in a rotation, a member signs twice */
-			node_view_text(node_view_map(list, NULL), "title",
-				       owners[i] != NULL ? owners[i]->title : "");
-	}
-}
-
 static const struct action {
 	const char *name, *label, *notice;
 } actions[] = {
@@ -602,9 +581,6 @@ static int show_motion(struct editor_request *request)
 	editor_keys_add_motion(request, motion);
 	editor_concerns_add_informed(request->editor, view, motion);
 	add_seats(request, view, catalog_value_get(council, "seats"), motion);
-	if (strcmp(catalog_value_get_text(motion, "state"), "adopted") == 0)
-		add_signers(request->charter, node_view_list(view, "signers"),
-			    catalog_value_get_count(motion, "number"));
 	node_view_text(view, "action", action->name);
 	node_view_text(view, "typed_note", editor_request_field(request, "note"));
 	node_view_flag(view, "may_object",
