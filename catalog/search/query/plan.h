@@ -33,7 +33,7 @@
 #define CATALOG_INDEX_PLAN_SMALL 0.3f
 
 /* The same of a word that was taken for another. */
-#define CATALOG_INDEX_PLAN_GUESS 0.7f
+#define CATALOG_INDEX_PLAN_GUESS 0.6f
 
 /* Of what all words are worth that occur as often as in a text about them: less is by the way. */
 #define CATALOG_INDEX_PLAN_THIN 0.6

@@ -237,6 +237,21 @@ static void test_a_misspelling_is_corrected_although_it_matches(void **state)
 	expect(fixture, "nitrite", 1, NULL);
 }
 
+/* "export" is a correct word that no listing has, so its correction is only a guess. */
+static void test_a_typed_word_outweighs_a_corrected_one(void **state)
+{
+	struct fixture *fixture = *state;
+	struct catalog_found found;
+
+	add(fixture, 0, titled("en", "Milk"));
+	add(fixture, 1, titled("en", "Expert"));
+	found = ask(fixture, (struct catalog_query){.text = "milk export", .lenient = true});
+	assert_int_equal(found.count, 2);
+	assert_int_equal(found.hits[0].index, 0);
+	assert_true(found.hits[1].score < 0.65f * found.hits[0].score);
+	catalog_index_found_close(&found);
+}
+
 static void test_a_corrected_place_is_a_place(void **state)
 {
 	struct fixture *fixture = *state;
@@ -797,6 +812,7 @@ TEST_MAIN("catalog/search/index/words",
 	  A_TEST(test_a_question_may_be_a_sentence), A_TEST(test_a_stem_of_two_letters_is_none),
 	  A_TEST(test_a_doi_finds_its_listing), A_TEST(test_a_slip_of_the_finger_is_forgiven),
 	  A_TEST(test_a_misspelling_is_corrected_although_it_matches),
+	  A_TEST(test_a_typed_word_outweighs_a_corrected_one),
 	  A_TEST(test_a_corrected_place_is_a_place),
 	  A_TEST(test_words_for_dataset_are_optional_beside_a_topic),
 	  A_TEST(test_a_format_is_preferred_and_hides_nothing),
