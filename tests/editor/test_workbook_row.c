@@ -76,7 +76,8 @@ static void check(const char *base, const char *heading, const char *text, const
 
 static void test_headings(void **state)
 {
-	static const char *const invalid[] = {"[title]", "[title@]", "[title@e n]", "[issued@en]"};
+	static const char *const invalid[] = {"[title]", "[title@]", "[title@e n]", "[issued@en]",
+					      "[title@portuguese]"};
 	static const char *const foreign[] = {"", "Title", "[", "[]", "[title", "[titel@en]"};
 	struct editor_workbook_column column;
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/language_tag.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/words.h"
 #include "tools/editor/form/text.h"
@@ -168,7 +169,8 @@ static bool read_language(const char *text, char ret_tag[CATALOG_READER_LANGUAGE
 	    text[1 + len] != ']')
 		return false;
 	memcpy(ret_tag, text + 1, len);
-	return true;
+	ret_tag[len] = '\0';
+	return catalog_language_tag_is_valid(ret_tag);
 }
 
 int editor_workbook_columns_parse(const char *heading, struct editor_workbook_column *ret_column)
