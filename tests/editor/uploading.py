@@ -26,7 +26,8 @@ def step(page: Page) -> str:
 
 def proceed(page: Page, values: Values | None = None) -> Page:
     """Change fields of a step, and press its main button."""
-    return settle(page.submit(page.all("button.primary")[0].text, values))
+    buttons = page.all("button.primary")  # 0.4.0 and earlier mark none
+    return settle(page.submit(buttons[0].text if buttons else "review", values))
 
 
 def columns(page: Page) -> Page:
