@@ -56,10 +56,9 @@ int editor_officer_refuse(struct editor_request *request, const char *code)
 {
 	struct node_view *view = node_view_map(request->view, "officer_problem");
 	const char *detail = request->error.text;
-	size_t len = strlen(code);
 
-	if (strncmp(detail, code, len) == 0 && strncmp(detail + len, ": ", 2) == 0)
-		detail += len + 2; /* node_error_refuse() puts the code first */
+	if (node_error_is(&request->error, "other-member")) /* a sentence quotes its text */
+		detail += strlen("other-member: ");
 	node_view_text(view, "code", code);
 	node_view_text(view, "detail", detail);
 	request->status = 422;
