@@ -10,6 +10,7 @@ Servers use free loopback ports. Leaving the block stops them and checks their e
 """
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import gzip
 import html.parser
@@ -20,6 +21,7 @@ import pathlib
 import re
 import secrets
 import shutil
+import socket
 import subprocess
 import sys
 import tempfile
@@ -296,6 +298,8 @@ class Site:
         self.dir = self.work / "federation" / self.member
         self.options, self.secret, self.starts = list(options), secrets.token_hex(32), start
         self.address = self.url = ""
+        self.reservation = socket.socket()  # of the editor's port
+        self.reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         self.node: subprocess.Popen[bytes] | None = None
         self.editor: subprocess.Popen[bytes] | None = None
         if proxy:
@@ -322,6 +326,7 @@ class Site:
         if kind is not None or any(statuses):
             for log in sorted(self.work.glob("*.log")):
                 print(f"--- {log.name}\n{log.read_text(errors='replace')[-4000:]}", file=sys.stderr)
+        self.reservation.close()
         shutil.rmtree(self.work)
         assert kind is not None or not any(statuses), f"the editor and fedcatd ended with {statuses}"
 
@@ -383,6 +388,9 @@ class Site:
     def stop_editor(self, kill: bool = False) -> None:
         editor, self.editor = self.editor, None
         assert self.stop(editor, kill) == 0, "the editor failed"
+        # The editor can listen on a port that is bound in this way, but a request for any free port never gets it.
+        with contextlib.suppress(OSError):  # it is bound already
+            self.reservation.bind(("127.0.0.1", urllib.parse.urlsplit(f"//{self.address}").port or 0))
 
     def visitor(self) -> Browser:
         """A browser that is not signed in."""
