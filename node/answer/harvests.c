@@ -117,7 +117,7 @@ bool node_harvests_waits(const struct catalog_value *report)
 	return strcmp(catalog_value_get_text(error, "code"), "refused") == 0 &&
 	       catalog_values_find(
 		       catalog_value_get(catalog_value_get(report, "answer"), "questions"), "name",
-		       "missing") != NULL;
+		       "missing:") != NULL;
 }
 
 void node_harvests_redact(const char *text, char ret_text[NODE_ERROR_BYTES])
