@@ -55,6 +55,7 @@ def test_states(site: Site, user: Browser) -> None:
     page = user.get("/").click("Delisted by the council")
     page = page.click("apples 10")
     assert "Public page" not in page.text and "Copyright" in page.all("#hidden")[0].text
+    assert "See the decision" in (notice := page.all("#hidden")[0].text) and "operator" not in notice, notice
     site.fedcat("unhide", "nbs/o-0")
     assert not titles(user, "show=hidden")
     for name in ("o-2", "o-3"):

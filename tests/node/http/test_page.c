@@ -317,6 +317,18 @@ static void expect_on_page(const char *target, const char *expression)
 	xmlFreeDoc(doc);
 }
 
+static void test_a_banned_purpose_keeps_the_duties_of_the_licence(void **state)
+{
+	(void)state;
+	do_control("{'op':'publish-begin'}");
+	do_control("{'op':'publish-put','items':[{'id':'ban','listing':{'title':{'en':'Tides'},"
+		   "'license':'https://creativecommons.org/licenses/by/4.0/',"
+		   "'policy':[{'prohibition':[{'action':'use','constraint':[{'leftOperand':"
+		   "'purpose','operator':'eq','rightOperand':'ai-training'}]}]}]}}]}");
+	do_control("{'op':'publish-end'}");
+	expect_on_page("/listing/nbs/ban", "//dd[contains(., 'Credit the source.')]");
+}
+
 static void test_the_origin_of_a_harvested_listing_is_not_the_member(void **state)
 {
 	(void)state;
@@ -359,6 +371,7 @@ int main(void)
 		cmocka_unit_test(test_who_follows_all_links_comes_to_an_end),
 		cmocka_unit_test(test_of_a_whole_paragraph_the_beginning_is_asked_for),
 		cmocka_unit_test(test_the_origin_of_a_harvested_listing_is_not_the_member),
+		cmocka_unit_test(test_a_banned_purpose_keeps_the_duties_of_the_licence),
 	};
 
 	return cmocka_run_group_tests(tests, set_up, tear_down);
