@@ -6,7 +6,7 @@ import sys
 import time
 
 sys.dont_write_bytecode = True
-from federation import PATIENT, Federation, await_charter, submit_rival, wait_for  # noqa: E402
+from federation import PATIENT, Federation, Peer, await_charter, submit_rival, wait_for  # noqa: E402
 from runner import run_tests  # noqa: E402
 
 
@@ -56,6 +56,16 @@ def test_suspension_after_wrong_clock() -> None:
         assert not [one for one in a.checks() if one["state"] == "degraded"], a.checks()
 
 
+def operator_page_while_connected(node: Peer) -> bytes:
+    """When two nodes dial each other, one may close the first connection before the other has the second."""
+
+    def read() -> bytes:
+        page = node.get("/operator")
+        return b"" if b"not connected to any other node" in page else page
+
+    return bytes(wait_for(read, f"a peer of {node}"))
+
+
 def test_operator_page_names_wrong_clock() -> None:
     """A connected member whose clock is wrong is stale, but not out of contact."""
     for days, alert in ((365, b"timestamps from b are in the future"), (-3, b"its clock may be wrong")):
@@ -65,7 +75,7 @@ def test_operator_page_names_wrong_clock() -> None:
             a, b = federation.start("ab")
             b.put("rice", "Rice")
             a.await_catalogue({"b/rice": "Rice"})
-            page = a.get("/operator")
+            page = operator_page_while_connected(a)
             assert a.log(b)["old"] and alert in page and b"No contact" not in page, (days, a.checks())
 
 
