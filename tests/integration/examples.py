@@ -47,7 +47,7 @@ def wait_for(what: str, check: Callable[[], object]) -> None:
         except RuntimeError as error:
             problem = str(error)
         for container in started:
-            assert container.process.poll() is None, f"{container.name} exited"
+            assert container.process.poll() is None, f"{container.name} exited: {container.log()[-400:]}"
         time.sleep(0.5)
     raise AssertionError(f"timeout: {what}: {problem}")
 
