@@ -45,7 +45,7 @@ jq -e '.running and ([.settings[] | select(.source != "default") | .name + " " +
 # What is read again is in force, and says so; what is not stays.
 printf 'retention-days = 60\nhttp = 127.0.0.1:0\n' >"$dir/config"
 kill -HUP "$pid_nbs"
-value() { fedcat config --dir "$dir" --json | jq -r --arg name "$1" '.settings[] | select(.name == $name).value'; }
+value() { fedcat config --dir "$dir" --json | jq -r --arg name "$1" 'select(.running).settings[] | select(.name == $name).value'; }
 has() { [ "$(value "$1")" = "$2" ]; }
 within 60 has retention-days 60
 [ "$(value http)" = 0.0.0.0:0 ] || fail "http changed while it ran"
