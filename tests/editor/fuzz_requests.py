@@ -254,7 +254,9 @@ class Round:
         assert response.status != 500, f"status 500: {response.text}"
         assert not REPORT.search(content), f"the reader failed: {response.text}"
         route = self.find_route(user, form)
-        if route and response.status not in (0, 403, 404, 405, 413, 414) and "/sign-in?next" not in response.location:
+        if response.status in (0, 403, 404, 405, 413, 414):
+            return response  # its language menu links to the refused URL, which this user would then keep trying
+        if route and "/sign-in?next" not in response.location:
             route.is_reached = True
             if not self.known.get((user, route)):
                 self.remember(user, Form(form.method, form.path))
