@@ -4,7 +4,7 @@ AM_DEFAULT_SOURCE_EXT = .c
 
 # Add each test to exactly one of these lists: the stage of tools/check that runs it.  It may use the packages of that
 # stage in tools/packages.  A script needs no other line; a program also goes into check_PROGRAMS.
-# Under 10 CPU seconds, with only Python's standard library, curl, jq, openssl and xmllint:
+# Under 10 CPU seconds:
 DEFAULT_TESTS =
 # cmocka programs of the default stage; these are added to check_PROGRAMS and SANITIZE_TESTS below:
 UNIT_TESTS =
