@@ -2,19 +2,12 @@
 
 #include <assert.h>
 #include <errno.h>
-#include <stdio.h>
+#include <fcntl.h>
 #include <stdlib.h>
-#include <string.h>
-#include <sys/stat.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include "node/ask/connection.h"
-#include "node/ask/restricted.h"
-#include "node/file.h"
-#include "node/home/datadir.h"
 
-#define BACKLOG    64
 #define READ_BYTES (64u * 1024)
 #define SLOTS      ((size_t)NODE_CONNECTION_SOCKETS * NODE_SERVER_CONNECTIONS_MAX)
 
@@ -32,8 +25,30 @@ struct node_server {
 	/* NULL: free.  Each socket has its own range, so that restricted clients cannot lock the
 	 * operator out. */
 	struct node_connection *connections[SLOTS];
+	void (*drained)(void *arg); /* NULL: not draining */
 	char read[READ_BYTES];
 };
+
+static void close_listener(struct listener *listener)
+{
+	if (listener->is_open)
+		uv_close((uv_handle_t *)&listener->pipe, NULL);
+	listener->is_open = false;
+}
+
+static void continue_draining(struct node_server *server)
+{
+	if (server->drained == NULL || server->shared.stopping)
+		return;
+	/* libuv has already taken a waiting client from the queue, and closing would drop it. */
+	for (size_t i = 0; i < NODE_CONNECTION_SOCKETS; i++)
+		if (!server->listeners[i].backlog)
+			close_listener(&server->listeners[i]);
+	for (size_t i = 0; i < SLOTS; i++)
+		if (server->connections[i] != NULL)
+			return;
+	server->drained(server->shared.arg);
+}
 
 /* Take the connection that waits, if there is room; else it is taken when another ends: libuv
  * accepts no more until then. */
@@ -70,6 +85,7 @@ static void on_ended(void *arg, struct node_connection *connection)
 	listener = &server->listeners[i / NODE_SERVER_CONNECTIONS_MAX];
 	if (listener->backlog && !server->shared.stopping)
 		accept_one(listener);
+	continue_draining(server);
 }
 
 static void on_connection(uv_stream_t *pipe, int status)
@@ -115,82 +131,48 @@ static void share(struct node_server *server, const struct node_server_options *
 	server->shared.own_size = node_connection_own_size(&server->shared);
 }
 
-/* libuv removes the socket when the listener is closed. */
 static int listen_on(struct node_server *server, enum node_connection_socket socket,
-		     const char *path, struct node_error *error)
+		     const struct node_listeners_socket *from)
 {
 	struct listener *listener = &server->listeners[socket];
-	mode_t mask;
-	int r;
+	int fd, r;
 
-	if (strlen(path) >= sizeof((struct sockaddr_un *)0)->sun_path)
-		return node_error_set(
-			error, -ENAMETOOLONG,
-			"%s: socket path too long (limit %zu bytes); choose a shorter --dir", path,
-			sizeof((struct sockaddr_un *)0)->sun_path - 1);
-	if (unlink(path) != 0 && errno != ENOENT) {
-		r = -errno;
-		return node_error_set(error, r, "cannot remove the old socket %s: %s", path,
-				      node_error_words(r));
-	}
-	*listener = (struct listener){.server = server, .socket = socket};
+	if (!from->is_open)
+		return 0;
+	fd = fcntl(from->fd, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
+	if (fd < 0)
+		return -errno;
+	*listener = (struct listener){.server = server, .socket = socket, .is_open = true};
 	(void)uv_pipe_init(server->shared.loop, &listener->pipe, 0); /* never fails */
 	listener->pipe.data = listener;
-	/* No other thread makes files yet. */
-	mask = umask(0177);
-	r = uv_pipe_bind(&listener->pipe, path);
-	(void)umask(mask);
-	if (r == 0)
-		r = uv_listen((uv_stream_t *)&listener->pipe, BACKLOG, on_connection);
+	r = uv_pipe_open(&listener->pipe, fd);
 	if (r != 0) {
-		uv_close((uv_handle_t *)&listener->pipe, NULL);
-		return node_error_set(error, r, "cannot listen on %s: %s", path,
-				      node_error_words(r));
+		(void)close(fd); /* nothing was written */
+		return r;
 	}
-	listener->is_open = true;
-	return 0;
+	return uv_listen((uv_stream_t *)&listener->pipe, NODE_LISTENERS_BACKLOG, on_connection);
 }
 
-/* Listen on the restricted socket of the directory that control_path is in. */
-static int listen_restricted(struct node_server *server, const char *control_path,
-			     struct node_error *error)
-{
-	const char *slash = strrchr(control_path, '/');
-	int len = slash != NULL ? (int)(slash + 1 - control_path) : 0, r;
-	char path[NODE_DATADIR_PATH_BYTES];
-
-	/* Both fit: control_path is the address of a socket. */
-	(void)snprintf(path, sizeof path, "%.*s" NODE_RESTRICTED_DIR, len, control_path);
-	if (node_file_mkdir(path, 0700) != 0 && errno != EEXIST) {
-		r = -errno;
-		return node_error_set(error, r, "cannot create %s: %s", path, node_error_words(r));
-	}
-	(void)snprintf(path, sizeof path, "%.*s" NODE_RESTRICTED_SOCKET, len, control_path);
-	return listen_on(server, NODE_CONNECTION_RESTRICTED, path, error);
-}
-
-int node_server_open(const struct node_server_options *options, const char *path,
+int node_server_open(const struct node_server_options *options,
+		     const struct node_listeners *listeners,
 		     struct node_server **ret_server, struct node_error *ret_error)
 {
 	struct node_server *server = calloc(1, sizeof *server);
-	struct node_error why;
 	int r;
 
 	if (server == NULL)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
 	share(server, options);
-	r = listen_on(server, NODE_CONNECTION_CONTROL, path, ret_error);
+	r = listen_on(server, NODE_CONNECTION_CONTROL, &listeners->control);
+	if (r == 0)
+		r = listen_on(server, NODE_CONNECTION_RESTRICTED, &listeners->restricted);
 	if (r != 0) {
-		if (server->listeners[NODE_CONNECTION_CONTROL].server != NULL)
-			(void)uv_run(options->loop, UV_RUN_NOWAIT); /* so that its pipe is closed */
+		node_server_stop(server);
+		(void)uv_run(options->loop, UV_RUN_NOWAIT); /* so that its pipes are closed */
 		free(server);
-		return r;
+		return node_error_set(ret_error, r, "cannot listen on the local sockets: %s",
+				      node_error_words(r));
 	}
-	if (listen_restricted(server, path, &why) != 0) /* a node with a full disk still serves */
-		node_log_line(options->log, NODE_LOG_WARNING,
-			      "%s; the harvest service cannot publish until you fix this and "
-			      "restart fedcatd",
-			      why.text);
 	*ret_server = server;
 	return 0;
 }
@@ -211,14 +193,19 @@ void node_server_witnessed(struct node_server *server, size_t found)
 	}
 }
 
+void node_server_drain(struct node_server *server, void (*drained)(void *arg))
+{
+	server->drained = drained;
+	continue_draining(server);
+}
+
 void node_server_stop(struct node_server *server)
 {
 	if (server->shared.stopping)
 		return;
 	server->shared.stopping = true;
 	for (size_t i = 0; i < NODE_CONNECTION_SOCKETS; i++)
-		if (server->listeners[i].is_open)
-			uv_close((uv_handle_t *)&server->listeners[i].pipe, NULL);
+		close_listener(&server->listeners[i]);
 	for (size_t i = 0; i < SLOTS; i++) {
 		if (server->connections[i] != NULL)
 			node_connection_stop(server->connections[i]);

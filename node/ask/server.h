@@ -11,6 +11,7 @@
 #include <uv.h>
 
 #include "node/answer/control.h"
+#include "node/ask/listeners.h"
 #include "node/jobs.h"
 #include "node/log.h"
 
@@ -44,11 +45,10 @@ struct node_server_options {
 	void *arg;
 };
 
-/* Listen on the socket at path, replacing one that a killed process left: the caller holds the
- * directory's lock.  The socket is 0600.  Also listen on the restricted socket of the same directory
- * (node/ask/restricted.h); a failure of that is only logged.  The caller owns *ret_server.
- * Returns 0, -ENAMETOOLONG, -EACCES, ..., -ENOMEM. */
-int node_server_open(const struct node_server_options *options, const char *path,
+/* Accept clients from the open sockets of listeners, through copies of their descriptors.  The
+ * caller owns *ret_server.  Returns 0, -EMFILE, ..., -ENOMEM. */
+int node_server_open(const struct node_server_options *options,
+		     const struct node_listeners *listeners,
 		     struct node_server **ret_server, struct node_error *ret_error);
 
 /* What vector() says may be another now: those who wait for that are answered. */
@@ -56,6 +56,11 @@ void node_server_changed(struct node_server *server);
 
 /* So many were found. */
 void node_server_witnessed(struct node_server *server, size_t found);
+
+/* Leave new clients in the sockets' queues for the next server, and continue to serve the accepted
+ * ones.  Calls drained with the options' arg when none is left, possibly before returning, but not
+ * after node_server_stop(). */
+void node_server_drain(struct node_server *server, void (*drained)(void *arg));
 
 /* Take nothing more in; what has begun is finished and answered, what has not is answered with
  * "stopping".  The connections then end; the loop runs on meanwhile. */

@@ -3,7 +3,10 @@
  * Shutdown uses the same event loop: every part is told to stop, finishes its current work and
  * closes its handles, and uv_run() returns when no handle is left.  There are two deadlines.  After
  * the first, stalled connections are aborted.  After the second, the process exits even if a job is
- * still running; this loses no acknowledged change, because transactions are atomic. */
+ * still running; this loses no acknowledged change, because transactions are atomic.
+ *
+ * To apply a setting or a new key, the process stops all parts and starts them again.  It keeps the
+ * directory's lock and the local sockets, so that no command mistakes it for a stopped node. */
 #include "node/daemon/daemon.h"
 
 #include <assert.h>
@@ -12,6 +15,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/eventfd.h>
 #include <unistd.h>
 
 #include <uv.h>
@@ -71,13 +75,18 @@ static void note_signal(int number)
 	is_asked_to_end = 1;
 }
 
-/* The same for SIGHUP, which always needs a handler because it would otherwise end the process. */
-static volatile sig_atomic_t is_hung_up;
+/* An eventfd that counts SIGHUP for the life of the process.  Closing a libuv handle for a restart
+ * would drop a queued signal, and restore the default action, which ends the process. */
+static int hangups = -1;
 
 static void note_hangup(int number)
 {
+	const uint64_t one = 1;
+	int saved = errno;
+
 	(void)number;
-	is_hung_up = 1;
+	(void)!write(hangups, &one, sizeof one); /* the counter cannot overflow */
+	errno = saved;
 }
 
 static void note_signals(void)
@@ -135,9 +144,10 @@ static void stop(void *arg)
 	uv_close((uv_handle_t *)&daemon->terminate, NULL);
 	uv_close((uv_handle_t *)&daemon->interrupt, NULL);
 	uv_close((uv_handle_t *)&daemon->hangup, NULL);
-	(void)signal(SIGHUP, note_hangup); /* valid signal: cannot fail */
 	if (daemon->is_restarting)
 		note_signals();
+	else
+		node_listeners_close(&daemon->kept->listeners);
 	uv_close((uv_handle_t *)&daemon->seen_due, NULL);
 	node_links_show(daemon->links);
 	save_progress(daemon);
@@ -178,11 +188,31 @@ static void on_restart(uv_timer_t *timer)
 	stop(timer->data);
 }
 
-void node_daemon_restart(struct node_daemon *daemon)
+static void schedule_restart(struct node_daemon *daemon, uint64_t delay_ms)
 {
 	daemon->is_restarting = true;
+	/* The next run handles a further SIGHUP, which would now discard the pending settings. */
+	(void)uv_poll_stop(&daemon->hangup); /* never fails */
+	/* The keys in the directory may no longer be those that this run would announce. */
+	node_announce_stop(daemon->announce);
+	daemon->announce = NULL;
+	(void)uv_timer_start(&daemon->deadline, on_restart, delay_ms, 0); /* as in stop() */
+}
+
+void node_daemon_restart_now(void *arg)
+{
+	struct node_daemon *daemon = arg;
+
 	if (!daemon->stopping)
-		(void)uv_timer_start(&daemon->deadline, on_restart, 0, 0); /* as in stop() */
+		schedule_restart(daemon, 0);
+}
+
+void node_daemon_restart(struct node_daemon *daemon)
+{
+	if (daemon->stopping || daemon->is_restarting)
+		return;
+	schedule_restart(daemon, NODE_DAEMON_DRAIN_MS_MAX);
+	node_server_drain(daemon->server, node_daemon_restart_now);
 }
 
 void node_daemon_stop(void *arg)
@@ -270,12 +300,13 @@ static void reload(struct node_daemon *daemon)
 
 /* Reload on SIGHUP, but stop if our terminal was closed: the user would see no more output and
  * might not know that the daemon is still running. */
-static void on_hangup(uv_signal_t *handle, int number)
+static void on_hangup(uv_poll_t *handle, int status, int events)
 {
 	struct node_daemon *daemon = handle->data;
+	eventfd_t count;
 
-	(void)number; /* SIGHUP */
-	if (uv_is_closing((uv_handle_t *)handle))
+	(void)status, (void)events;
+	if (eventfd_read(hangups, &count) != 0)
 		return;
 	if (daemon->settings->is_at_terminal && !isatty(output_of(daemon->config))) {
 		node_log_line(daemon->log, NODE_LOG_INFO, "the terminal was closed");
@@ -308,9 +339,9 @@ static void open_signals(struct node_daemon *daemon)
 	(void)uv_signal_start(&daemon->interrupt, on_signal, SIGINT);
 	note_queued(SIGTERM);
 	note_queued(SIGINT);
-	(void)uv_signal_init(&daemon->loop, &daemon->hangup);
+	(void)uv_poll_init(&daemon->loop, &daemon->hangup, hangups);
 	daemon->hangup.data = daemon;
-	(void)uv_signal_start(&daemon->hangup, on_hangup, SIGHUP);
+	(void)uv_poll_start(&daemon->hangup, UV_READABLE, on_hangup);
 }
 
 /* Write the listening addresses to the address file and to the log. */
@@ -404,18 +435,16 @@ static void free_secrets(struct node_home_secrets *secrets)
 }
 
 /* Run the daemon until it stops or restarts.  Automatically assigned ports are saved in the
- * settings, so that a restart keeps them.  The keys are kept in *secrets, so that a restart needs
- * no passphrase. */
+ * settings, so that a restart keeps them. */
 static int run_once(struct node_reload_settings *settings, const struct node_reload_source *source,
-		    struct node_home_secrets *secrets, bool *ret_restart,
+		    struct node_daemon_kept *kept, bool *ret_restart,
 		    struct node_error *ret_error)
 {
 	struct node_config *config = &settings->now;
 	struct node_daemon daemon = {.config = config,
 				     .settings = settings,
 				     .source = source,
-				     .before = secrets,
-				     .home = {.lock = -1}};
+				     .kept = kept};
 	int r;
 
 	/* Name lookups cannot be cancelled, and shutdown waits for them. */
@@ -439,15 +468,13 @@ static int run_once(struct node_reload_settings *settings, const struct node_rel
 		else if (node_notify_send(getenv("NOTIFY_SOCKET"), "READY=1") != 0)
 			node_log_line(daemon.log, NODE_LOG_WARNING,
 				      "cannot send the readiness notification to NOTIFY_SOCKET");
-		if (is_hung_up && !daemon.stopping) {
-			is_hung_up = 0;
-			on_hangup(&daemon.hangup, SIGHUP);
-		}
+		if (!daemon.stopping) /* a pending reload goes before the commands in the queue */
+			on_hangup(&daemon.hangup, 0, UV_READABLE);
 		(void)uv_run(&daemon.loop, UV_RUN_DEFAULT); /* until stop() closes all handles */
 		uv_close((uv_handle_t *)&daemon.deadline, NULL);
 	}
-	free_secrets(secrets);
-	*secrets = (struct node_home_secrets){daemon.home.secret, daemon.home.node_secret,
+	free_secrets(&kept->secrets);
+	kept->secrets = (struct node_home_secrets){daemon.home.secret, daemon.home.node_secret,
 					      daemon.home.custody_secret};
 	daemon.home.secret = NULL; /* kept for the next run */
 	daemon.home.node_secret = NULL;
@@ -473,18 +500,25 @@ static void ignore_signals(void)
 int node_daemon_run(const struct node_config *config, const struct node_reload_source *source,
 		    struct node_error *ret_error)
 {
-	struct node_reload_settings *settings = malloc(sizeof *settings);
-	struct node_home_secrets secrets = {0};
+	struct node_reload_settings *settings;
+	struct node_daemon_kept kept = {.lock = -1};
+	const struct sigaction hangup = {.sa_handler = note_hangup, .sa_flags = SA_RESTART};
 	bool again = true;
 	int r = 0;
 
+	hangups = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+	if (hangups < 0) {
+		r = -errno;
+		return node_error_set(ret_error, r, "cannot start: %s", node_error_words(r));
+	}
+	settings = malloc(sizeof *settings);
 	if (settings == NULL)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
 	settings->loaded = settings->anew = *config;
 	settings->branding = settings->next_branding = NULL;
 	settings->is_at_terminal = isatty(output_of(config));
 	ignore_signals();
-	(void)signal(SIGHUP, note_hangup); /* as above */
+	(void)sigaction(SIGHUP, &hangup, NULL); /* valid signal: cannot fail */
 	if (getpid() == 1)
 		note_signals();
 	while (r == 0 && again) {
@@ -494,9 +528,12 @@ int node_daemon_run(const struct node_config *config, const struct node_reload_s
 			settings->branding = settings->next_branding;
 			settings->next_branding = NULL;
 		}
-		r = run_once(settings, source, &secrets, &again, ret_error);
+		r = run_once(settings, source, &kept, &again, ret_error);
 	}
-	free_secrets(&secrets);
+	node_listeners_close(&kept.listeners);
+	if (kept.lock >= 0)
+		node_datadir_unlock(kept.lock);
+	free_secrets(&kept.secrets);
 	node_branding_free(settings->branding);
 	node_branding_free(settings->next_branding);
 	free(settings);

@@ -7,7 +7,8 @@
 #include "node/home/config.h"
 #include "node/home/reload.h"
 
-#define NODE_DAEMON_STOP_MS_MAX 10000 /* from the stop request to process exit */
+#define NODE_DAEMON_STOP_MS_MAX  10000 /* from the stop request to process exit */
+#define NODE_DAEMON_DRAIN_MS_MAX 3000  /* a restart waits so long for running commands */
 
 /* Run a node with these settings until SIGTERM, SIGINT or a "stop" on the control socket.  Logs to
  * standard error.  SIGHUP reloads the settings from source and applies those that it can

@@ -110,12 +110,12 @@ static uint64_t later_of(const struct node_config *config)
 /* Take the directory.  A command that works on the store itself has it for a moment: that is waited
  * for; another fedcatd, which answers, is not. */
 static int lock_directory(const struct node_config *config, struct node_log *log,
-			  struct node_home *home, struct node_error *ret_error)
+			  int *ret_lock, struct node_error *ret_error)
 {
 	const struct timespec pause = {0, LOCK_PAUSE_MS * 1000000};
 	const char *dir = config->dir;
 	struct node_channel *other;
-	int r = node_datadir_lock(dir, &home->lock, ret_error);
+	int r = node_datadir_lock(dir, ret_lock, ret_error);
 
 	for (unsigned i = 0; r == -EBUSY && i < LOCK_MS_MAX / LOCK_PAUSE_MS; i++) {
 		if (node_channel_open(dir, &other) == 0) {
@@ -126,7 +126,7 @@ static int lock_directory(const struct node_config *config, struct node_log *log
 			node_log_line(log, NODE_LOG_INFO, "waiting for the lock: %s",
 				      ret_error->text);
 		(void)nanosleep(&pause, NULL); /* a signal only makes it shorter */
-		r = node_datadir_lock(dir, &home->lock, ret_error);
+		r = node_datadir_lock(dir, ret_lock, ret_error);
 	}
 	return r;
 }
@@ -278,7 +278,8 @@ static void open_custody_key(const struct node_config *config, const struct cata
 }
 
 static int open_all(const struct node_config *config, const struct node_home_secrets *before,
-		    struct node_log *log, struct node_home *home, struct node_error *ret_error)
+		    int *lock, struct node_log *log, struct node_home *home,
+		    struct node_error *ret_error)
 {
 	const char *dir = config->dir;
 	bool has_switched = false;
@@ -286,12 +287,10 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 
 	if (config->charter_file[0] != '\0')
 		r = node_datadir_adopt(dir, config->charter_file, ret_error);
-	if (r == 0)
-		r = lock_directory(config, log, home, ret_error);
-	if (r != 0) {
-		home->lock = -1;
+	if (r == 0 && *lock < 0)
+		r = lock_directory(config, log, lock, ret_error);
+	if (r != 0)
 		return r;
-	}
 	r = node_decision_file_check_restore(dir, ret_error);
 	if (r == 0)
 		r = node_datadir_charter(dir, &home->charter, ret_error);
@@ -326,10 +325,11 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 }
 
 int node_home_open(const struct node_config *config, const struct node_home_secrets *before,
-		   struct node_log *log, struct node_home *ret_home, struct node_error *ret_error)
+		   int *lock, struct node_log *log, struct node_home *ret_home,
+		   struct node_error *ret_error)
 {
-	*ret_home = (struct node_home){.lock = -1};
-	return open_all(config, before, log, ret_home, ret_error);
+	*ret_home = (struct node_home){0};
+	return open_all(config, before, lock, log, ret_home, ret_error);
 }
 
 void node_home_close(struct node_home *home)
@@ -339,8 +339,6 @@ void node_home_close(struct node_home *home)
 	node_keyfile_free(home->secret);
 	node_keyfile_free(home->custody_secret);
 	node_nodekey_free(home->node_secret);
-	if (home->lock >= 0)
-		node_datadir_unlock(home->lock);
 }
 
 /* Whether the charter gives our member another key, and that is here to begin anew with. */

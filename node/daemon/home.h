@@ -1,4 +1,4 @@
-/* node/daemon/home.h - what a fedcatd holds of its directory while it runs: the lock, the charter, the
+/* node/daemon/home.h - what a fedcatd holds of its directory while it runs: the charter, the
  * store, the keys.
  */
 #ifndef NODE_DAEMON_HOME_H
@@ -13,7 +13,6 @@
 #include "node/log.h"
 
 struct node_home {
-	int lock; /* -1: not held */
 	struct catalog_charter *charter;
 	struct catalog_secret *secret;       /* the member's, also while it waits; NULL: a mirror */
 	const struct catalog_member *member; /* NULL: we have no key that a member's is */
@@ -32,9 +31,11 @@ struct node_home_secrets {
 };
 
 /* Take the directory of the settings and open what is in it.  What is opened, also when it fails,
- * the caller ends with node_home_close().  Returns 0, -EBUSY, ..., with a sentence. */
+ * the caller ends with node_home_close().  The lock is taken only if *lock is -1, and the caller
+ * releases it with node_datadir_unlock().  Returns 0, -EBUSY, ..., with a sentence. */
 int node_home_open(const struct node_config *config, const struct node_home_secrets *before,
-		   struct node_log *log, struct node_home *ret_home, struct node_error *ret_error);
+		   int *lock, struct node_log *log, struct node_home *ret_home,
+		   struct node_error *ret_error);
 void node_home_close(struct node_home *home);
 
 /* After the charter was amended: whether it has another place for us than the one that was opened,

@@ -244,7 +244,8 @@ static void on_amended(void *arg)
 	share_charter(daemon);
 	look_for_votes(daemon); /* a motion may follow this amendment */
 	look_at_keys(daemon);   /* our log may have stepped back */
-	if (!daemon->stopping && node_home_is_outdated(&daemon->home, daemon->config, daemon->log))
+	if (!daemon->stopping && !daemon->is_restarting &&
+	    node_home_is_outdated(&daemon->home, daemon->config, daemon->log))
 		node_daemon_restart(daemon);
 }
 
@@ -258,7 +259,7 @@ static void on_turned(void *arg)
 		node_log_line(daemon->log, NODE_LOG_WARNING, "%s", error.text);
 	if (daemon->stopping)
 		return;
-	node_daemon_restart(daemon);
+	node_daemon_restart_now(daemon);
 }
 
 /* Decide whether the node has to recover, and record that before any entry arrives. */
@@ -366,12 +367,12 @@ static int open_server(struct node_daemon *daemon, struct node_error *ret_error)
 		.settings = on_settings,
 		.arg = daemon,
 	};
-	char path[NODE_DATADIR_PATH_BYTES];
+	struct node_listeners *listeners = &daemon->kept->listeners;
 	int r;
 
-	r = node_datadir_path(daemon->config->dir, NODE_DATADIR_CONTROL, path, ret_error);
+	r = node_listeners_open(listeners, daemon->config->dir, daemon->log, ret_error);
 	if (r == 0)
-		r = node_server_open(&options, path, &daemon->server, ret_error);
+		r = node_server_open(&options, listeners, &daemon->server, ret_error);
 	if (r == 0)
 		share_charter(daemon);
 	return r;
@@ -637,8 +638,8 @@ int node_daemon_parts_open(struct node_daemon *daemon, struct node_error *ret_er
 	if (r == 0)
 		r = node_files_raise(daemon->log, &http_connections, ret_error);
 	if (r == 0)
-		r = node_home_open(daemon->config, daemon->before, daemon->log, &daemon->home,
-				   ret_error);
+		r = node_home_open(daemon->config, &daemon->kept->secrets, &daemon->kept->lock,
+				   daemon->log, &daemon->home, ret_error);
 	if (r == 0)
 		r = node_seen_open(daemon->config->dir, (int64_t)time(NULL), &daemon->seen,
 				   ret_error);

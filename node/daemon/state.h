@@ -33,6 +33,13 @@
 #include "node/semantic/updater.h"
 #include "node/usage/counter.h"
 
+/* The resources that outlive a restart of the components. */
+struct node_daemon_kept {
+	struct node_home_secrets secrets; /* so that a restart needs no passphrase */
+	int lock;                         /* of the node directory; -1: not held */
+	struct node_listeners listeners;
+};
+
 struct node_daemon {
 	const struct node_config *config; /* settings->now */
 	struct node_reload_settings *settings;
@@ -65,14 +72,15 @@ struct node_daemon {
 	struct node_usage_counter *usage;
 	struct node_http *http;
 	struct node_slots places; /* HTTP connection slots */
-	uv_signal_t terminate, interrupt, hangup;
+	uv_signal_t terminate, interrupt;
+	uv_poll_t hangup;
 	uv_timer_t deadline;
 	struct node_seen *seen;
 	uv_timer_t seen_due;
 	bool has_recovery_mark; /* node/peer/recovery.h */
 	bool stopping;
 	bool is_restarting; /* start again after stopping */
-	const struct node_home_secrets *before;
+	struct node_daemon_kept *kept;
 	char addresses[NODE_DATADIR_PATH_BYTES], words[NODE_DATADIR_PATH_BYTES];
 };
 
@@ -80,8 +88,13 @@ struct node_daemon {
  * Returns 0, or the failing component's error, described in *ret_error. */
 int node_daemon_parts_open(struct node_daemon *daemon, struct node_error *ret_error);
 
-/* Schedule a restart of all components.  It is deferred so that the caller can finish. */
+/* Restart all components once the connected commands have finished, or after
+ * NODE_DAEMON_DRAIN_MS_MAX.  New commands wait until the restart is over. */
 void node_daemon_restart(struct node_daemon *daemon);
+
+/* Restart as soon as the caller has returned to the loop, because no further request can be
+ * answered correctly; arg is the node. */
+void node_daemon_restart_now(void *arg);
 
 /* Request shutdown; arg is the node.  Runs on the loop. */
 void node_daemon_stop(void *arg);

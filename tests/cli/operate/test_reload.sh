@@ -61,7 +61,33 @@ for days in 7 8 9; do
 done
 within 60 is_back
 within 60 is_linked b
+
+# The node keeps its lock and its sockets, so a command reaches it at any moment of a reload.
+flock "$a/lock" touch unlocked &
+locker=$!
+for round in 1 2 3 4 5; do
+	echo "site-title = Round $round" >"$a/config"
+	kill -HUP "$(pid a)"
+	fedcat config --dir "$a" --json | jq -e .running >/dev/null || fail "a command missed the node in round $round"
+done
+has_title() { get a / 2>/dev/null | grep -q "$1"; }
+within 60 has_title "Round 5"
+
+# An idle client only delays a reload, and a second signal during that delay loses no setting.
+python3 -c 'import socket, sys
+with socket.socket(socket.AF_UNIX) as client:
+    client.connect(sys.argv[1])
+    print("connected", flush=True)
+    client.recv(1)' "$a/control.sock" >idle &
+within 60 test -s idle
+fedcat status --dir "$a" >/dev/null # clients are accepted in order
+echo "site-title = Delayed" >"$a/config"
+hang_up "SIGHUP: restarting services to apply: site-title"
+hang_up "SIGHUP: configuration reloaded"
+has_title Delayed || fail "the second signal discarded the new title"
+[ ! -e unlocked ] || fail "a reload released the lock"
 stop a
+wait "$locker"
 stop b
 
 # doctor reports what a reload did not apply, or would reject.

@@ -27,7 +27,10 @@ struct fixture {
 	char path[NODE_DATADIR_PATH_BYTES];
 	uv_thread_t thread;
 	uv_loop_t loop;
-	uv_async_t change, end;
+	uv_async_t change, end, drain;
+	uv_sem_t draining;
+	struct node_listeners listeners;
+	struct node_server_options options;
 	struct node_jobs *jobs;
 	struct node_server *server;
 	size_t equal; /* peers, before uv_async_send(&change) */
@@ -59,14 +62,28 @@ static void on_show(void *arg)
 	(void)arg;
 }
 
-static void stop(void *arg)
+static void stop_server(void *arg)
 {
 	(void)arg;
 	node_server_stop(f.server);
 	if (!uv_is_closing((uv_handle_t *)&f.change)) {
 		uv_close((uv_handle_t *)&f.change, NULL);
 		uv_close((uv_handle_t *)&f.end, NULL);
+		uv_close((uv_handle_t *)&f.drain, NULL);
 	}
+}
+
+static void stop(void *arg)
+{
+	node_listeners_close(&f.listeners);
+	stop_server(arg);
+}
+
+static void on_drain(uv_async_t *async)
+{
+	(void)async;
+	node_server_drain(f.server, stop_server);
+	uv_sem_post(&f.draining);
 }
 
 static void on_vector(void *arg, struct catalog_hash *ret_vector, size_t *ret_equal)
@@ -92,6 +109,17 @@ static void run(void *arg)
 {
 	(void)arg;
 	(void)uv_run(&f.loop, UV_RUN_DEFAULT);
+}
+
+static int start_server(void)
+{
+	assert_int_equal(uv_async_init(&f.loop, &f.change, on_change), 0);
+	assert_int_equal(uv_async_init(&f.loop, &f.end, on_end), 0);
+	assert_int_equal(uv_async_init(&f.loop, &f.drain, on_drain), 0);
+	if (node_listeners_open(&f.listeners, f.scratch.dir, f.log, &f.error) != 0 ||
+	    node_server_open(&f.options, &f.listeners, &f.server, &f.error) != 0)
+		fail_msg("%s", f.error.text);
+	return uv_thread_create(&f.thread, run, NULL);
 }
 
 static int set_up(void **state)
@@ -120,17 +148,15 @@ static int set_up(void **state)
 	assert_int_equal(node_control_new(&control, &f.control), 0);
 	assert_int_equal(node_log_new(null, NODE_LOG_DEBUG, &f.log), 0);
 	assert_int_equal(uv_loop_init(&f.loop), 0);
-	assert_int_equal(uv_async_init(&f.loop, &f.change, on_change), 0);
-	assert_int_equal(uv_async_init(&f.loop, &f.end, on_end), 0);
+	assert_int_equal(uv_sem_init(&f.draining, 0), 0);
 	assert_int_equal(node_jobs_new(&f.loop, &f.jobs), 0);
 	options.jobs = f.jobs;
 	options.log = f.log;
 	options.control = f.control;
 	options.store = f.store;
 	assert_int_equal(node_datadir_path(f.scratch.dir, NODE_DATADIR_CONTROL, f.path, NULL), 0);
-	if (node_server_open(&options, f.path, &f.server, &f.error) != 0)
-		fail_msg("%s", f.error.text);
-	return uv_thread_create(&f.thread, run, NULL);
+	f.options = options;
+	return start_server();
 }
 
 static int tear_down(void **state)
@@ -139,6 +165,7 @@ static int tear_down(void **state)
 	(void)uv_async_send(&f.end); /* it may have stopped already */
 	assert_int_equal(uv_thread_join(&f.thread), 0);
 	node_server_close(f.server);
+	uv_sem_destroy(&f.draining);
 	node_jobs_free(f.jobs);
 	assert_int_equal(uv_loop_close(&f.loop), 0);
 	node_control_free(f.control);
@@ -700,6 +727,74 @@ static void test_a_withdrawal_is_refused_unless_the_expected_entry_is_current(vo
 	close(fd);
 }
 
+static void begin_draining(void)
+{
+	assert_int_equal(uv_async_send(&f.drain), 0);
+	uv_sem_wait(&f.draining);
+}
+
+static void replace_drained_server(void)
+{
+	assert_int_equal(uv_thread_join(&f.thread), 0);
+	node_server_close(f.server);
+	assert_int_equal(start_server(), 0);
+}
+
+static void expect_status(int fd)
+{
+	say(fd, "{'op':'status'}");
+	expect_ok(fd, "ok/vector");
+}
+
+static void test_a_restart_serves_accepted_clients_and_queues_new_ones(void **state)
+{
+	int accepted = dial(), queued[2];
+
+	(void)state;
+	expect_status(accepted);
+	begin_draining();
+	queued[0] = dial();
+	queued[1] = dial_restricted();
+	put_expecting(accepted, "A", "null");
+	end_put(accepted);
+	close(accepted);
+	replace_drained_server();
+	for (size_t i = 0; i < 2; i++) {
+		expect_status(queued[i]);
+		close(queued[i]);
+	}
+}
+
+static void test_a_restart_serves_the_client_that_waited_for_a_slot(void **state)
+{
+	int fds[NODE_SERVER_CONNECTIONS_MAX + 1];
+
+	(void)state;
+	for (size_t i = 0; i <= NODE_SERVER_CONNECTIONS_MAX; i++) {
+		fds[i] = dial();
+		expect_status(fds[i % NODE_SERVER_CONNECTIONS_MAX]);
+	}
+	begin_draining();
+	for (size_t i = 0; i <= NODE_SERVER_CONNECTIONS_MAX; i++) {
+		expect_status(fds[i]);
+		close(fds[i]);
+	}
+	replace_drained_server();
+}
+
+static void test_a_restart_recreates_a_removed_socket(void **state)
+{
+	int fd;
+
+	(void)state;
+	assert_int_equal(unlink(f.path), 0);
+	begin_draining();
+	replace_drained_server();
+	fd = dial();
+	expect_status(fd);
+	close(fd);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("server", TEST(test_the_socket_is_the_owners_alone),
@@ -716,5 +811,8 @@ TEST_MAIN("server", TEST(test_the_socket_is_the_owners_alone),
 	  TEST(test_an_expectation_sees_earlier_puts_of_its_run),
 	  TEST(test_a_withdrawal_is_refused_unless_the_expected_entry_is_current),
 	  TEST(test_who_waits_is_answered_when_it_comes_true_or_too_late),
+	  TEST(test_a_restart_serves_accepted_clients_and_queues_new_ones),
+	  TEST(test_a_restart_serves_the_client_that_waited_for_a_slot),
+	  TEST(test_a_restart_recreates_a_removed_socket),
 	  TEST(test_stopping_answers_who_waits_and_closes),
 	  TEST(test_a_client_that_reads_nothing_does_not_keep_others_waiting))
